@@ -107,6 +107,7 @@ informer_t *controller_informer_of(controller_t *c, const kind_t *kind); // NULL
 
 // In start: each change of an object of this kind touches its own key.
 void controller_touch_each(controller_t *c, size_t what);
+// A sync that touches its own key goes on when its writes have ended; with back-off if one fails.
 void controller_touch(controller_t *c, const char *key);
 void controller_touch_after(controller_t *c, const char *key, int64_t delay_ms);
 void controller_touch_record(controller_t *c, const record_t *r); // key: the record's own

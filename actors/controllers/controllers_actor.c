@@ -2,6 +2,7 @@
 #include "actors/controllers/controller.h"
 #include "runtime/actor/timeouts.h"
 #include "runtime/api/helpers/cluster_ranges.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_outcomes.h"
@@ -21,6 +22,8 @@ enum {
     TAG_KINDS,
     TAG_INFORMERS = 100,   // + position
     SYNCS_PER_SETTLE = 64, // a round stays below its 5 ms
+    STEPS_PER_SETTLE = 1000 * 1000, // budget.h; the end of a round also frees its arena
+    STEPS_PER_REST_MS = 100 * 1000, // a costly key waits for about as long as its sync has taken
     AGES_RETRY_MS = 200,
 };
 
@@ -88,6 +91,7 @@ enum { CREATING_MAX_BYTES = 4 << 20 }; // objects in creation, and one more
 typedef struct {
     size_t writes;
     bool failed;
+    bool has_more; // the sync has left work to the next one
 } under_way_t;
 
 // A kind that some controller follows: whole where one declares it, else as metadata alone.
@@ -106,6 +110,7 @@ struct controller {
     const char *key; // being synced, else NULL
     bool retry;      // asked for during the present sync
     bool has_created; // during the present sync
+    bool has_more;    // the present sync has touched its own key
     void *state;
     map_t memories;        // key -> what the controller remembers of it
     following_t **follows; // as def->follows
@@ -126,6 +131,7 @@ typedef struct controllers {
     VEC(any_subscriber_t) any;
     controller_t *all; // as controller_rows
     size_t all_len;
+    size_t turn;   // the controller with which the next settle begins
     imap_t writes; // ask id -> write_t
     size_t creating_bytes; // the size of the objects that they create
     api_outcomes_t outcomes;
@@ -187,6 +193,10 @@ informer_t *controller_informer_of(controller_t *c, const kind_t *kind) {
 }
 
 void controller_touch(controller_t *c, const char *key) {
+    if (c->key && streq(key, c->key)) {
+        c->has_more = true;
+        return;
+    }
     c->queue.now_ms = actor_now_ms(c->shell->me);
     workqueue_add(&c->queue, key);
 }
@@ -341,12 +351,13 @@ static void write_free(write_t *w) {
 }
 
 // The last outcome of a key is known: it may be synced again.
-static void finish_key(controller_t *c, const char *key, bool failed) {
+static void finish_key(controller_t *c, const char *key, bool failed, bool has_more) {
     c->queue.now_ms = actor_now_ms(c->shell->me);
     if (failed)
         workqueue_add_limited(&c->queue, key, c->queue.now_ms);
     else
         workqueue_forget(&c->queue, key);
+    if (has_more && !failed) workqueue_add(&c->queue, key);
     workqueue_finish(&c->queue, key); // last: it may free the key
 }
 
@@ -359,7 +370,7 @@ static void settle_write(write_t *w, const ProtobufCMessage *obj, const api_fail
     if (c->def->outcome) c->def->outcome(c, w, obj, failure);
     if (--key->writes == 0) {
         map_remove(&c->under_way, w->key);
-        finish_key(c, w->key, key->failed);
+        finish_key(c, w->key, key->failed, key->has_more);
         free(key);
     }
     write_free(w);
@@ -502,14 +513,16 @@ static void on_timer(actor_t *me, uint64_t tag) {
 
 static void sync_key(controller_t *c, const char *key) {
     c->key = key;
-    c->retry = c->has_created = false;
+    c->retry = c->has_created = c->has_more = false;
+    int64_t steps = budget_left.steps;
     c->def->sync(c, key);
+    steps -= budget_left.steps;
+    if (steps > STEPS_PER_SETTLE) controller_rest(c, steps / STEPS_PER_REST_MS);
     c->key = NULL;
     under_way_t *under_way = map_get(&c->under_way, key);
-    if (under_way)
-        under_way->failed |= c->retry;
-    else
-        finish_key(c, key, c->retry);
+    if (!under_way) return finish_key(c, key, c->retry, c->has_more);
+    under_way->failed |= c->retry;
+    under_way->has_more = c->has_more;
 }
 
 // A kind that is refused (an API server of another version) stops those who need it, not the rest.
@@ -525,12 +538,21 @@ static void settle(actor_t *me) {
     int64_t now_ms = actor_now_ms(me), next_ms = INT64_MAX;
     size_t budget = SYNCS_PER_SETTLE;
     size_t writes_max = (size_t)self->args->concurrent_writes_max;
+    int64_t steps_end = budget_left.steps - STEPS_PER_SETTLE;
+    size_t first = self->turn;
+    self->turn = 0;
     // One key of each in turn, so that a busy controller does not starve the others.
     for (bool any = true; any && budget;) {
         any = false;
-        for (size_t i = 0; i < self->all_len && budget; i++) {
-            if (imap_len(&self->writes) >= writes_max || self->creating_bytes >= CREATING_MAX_BYTES)
-                return; // the next outcome settles again
+        for (size_t k = 0; k < self->all_len && budget; k++) {
+            size_t i = (first + k) % self->all_len;
+            bool is_full =
+                imap_len(&self->writes) >= writes_max || self->creating_bytes >= CREATING_MAX_BYTES;
+            if (is_full || budget_left.steps < steps_end) {
+                self->turn = i;
+                if (!is_full) actor_settle_again(me); // else the next outcome settles again
+                return;
+            }
             if (!has_its_caches(&self->all[i])) continue;
             const char *key = workqueue_next(&self->all[i].queue, now_ms);
             if (!key) continue;

@@ -2,6 +2,14 @@
 
 typedef enum { ITEM_IDLE, ITEM_WAITING, ITEM_QUEUED, ITEM_PROCESSING } item_state_t;
 
+enum { TURNS_FROM_LEN = 8 }; // a shorter queue is first in, first out
+
+// The queued keys of one namespace. One of them is in the queue's list, and the others wait here.
+typedef struct {
+    workitem_t *first, *last;
+    char name[];
+} workqueue_group_t;
+
 // idle: remembered only for its failures.
 struct workitem {
     char *key;
@@ -16,10 +24,12 @@ struct workitem {
     int64_t failing_since_ms;
     int64_t since_ms; // queued, or processing
     workitem_t *next; // queued
+    workqueue_group_t *group; // queued; NULL: the queue was short
 };
 
 void workqueue_init(workqueue_t *q, int64_t backoff_first_ms, int64_t backoff_max_ms) {
     *q = (workqueue_t){
+        .groups.borrows_keys = true,
         .backoff_first_ms = backoff_first_ms ? backoff_first_ms : WORKQUEUE_BACKOFF_FIRST_MS,
         .backoff_max_ms = backoff_max_ms ? backoff_max_ms : WORKQUEUE_BACKOFF_MAX_MS,
     };
@@ -37,6 +47,8 @@ void workqueue_done_all(workqueue_t *q) {
     void *item;
     while (map_next(&q->items, &at, &key, &item)) item_free(item);
     map_done(&q->items);
+    for (at = 0; map_next(&q->groups, &at, &key, &item);) free(item);
+    map_done(&q->groups);
     vec_done(&q->heap);
     *q = (workqueue_t){0};
 }
@@ -96,17 +108,46 @@ static workitem_t *item_of(workqueue_t *q, const char *key) {
     return item;
 }
 
+static void append(workitem_t **first, workitem_t **last, workitem_t *item) {
+    item->next = NULL;
+    *(*last ? &(*last)->next : first) = item;
+    *last = item;
+}
+
+static workitem_t *take_first(workitem_t **first, workitem_t **last) {
+    workitem_t *item = *first;
+    if (item) *first = x_steal(&item->next);
+    if (!*first) *last = NULL;
+    return item;
+}
+
+static void join_group(workqueue_t *q, workitem_t *item) {
+    const char *slash = strrchr(item->key, '/');
+    size_t len = slash ? (size_t)(slash - item->key) : 0;
+    item->group = map_get_n(&q->groups, item->key, len);
+    if (item->group) return append(&item->group->first, &item->group->last, item);
+    item->group = mem_new(sizeof *item->group + len + 1);
+    memcpy(item->group->name, item->key, len);
+    map_put(&q->groups, item->group->name, item->group);
+    append(&q->first, &q->last, item);
+}
+
+static void leave_group(workqueue_t *q, workitem_t *item) {
+    workqueue_group_t *group = x_steal(&item->group);
+    workitem_t *next = take_first(&group->first, &group->last);
+    if (next) return append(&q->first, &q->last, next);
+    free(map_remove(&q->groups, group->name));
+}
+
 static void enqueue(workqueue_t *q, workitem_t *item) {
     if (item->state == ITEM_WAITING) heap_remove(q, item);
     item->state = ITEM_QUEUED;
     item->since_ms = q->now_ms;
     q->adds++;
-    item->next = NULL;
-    if (q->last)
-        q->last->next = item;
+    if (q->queued_len < TURNS_FROM_LEN && !map_len(&q->groups))
+        append(&q->first, &q->last, item);
     else
-        q->first = item;
-    q->last = item;
+        join_group(q, item);
     q->queued_len++;
 }
 
@@ -212,13 +253,11 @@ const char *workqueue_next(workqueue_t *q, int64_t now_ms) {
             end_rest(q, q->heap.at[0]);
         else
             enqueue(q, q->heap.at[0]);
-    workitem_t *item = q->first;
+    workitem_t *item = take_first(&q->first, &q->last);
     if (!item) return NULL;
-    q->first = item->next;
-    if (!q->first) q->last = NULL;
+    if (item->group) leave_group(q, item);
     q->queued_len--;
     q->processing_len++;
-    item->next = NULL;
     item->state = ITEM_PROCESSING;
     histogram_add(&q->waits, (now_ms - item->since_ms) * 1000);
     item->since_ms = now_ms;

@@ -11,6 +11,8 @@
 // With a rest a key comes at most once in so many milliseconds: the first time at once, whatever is
 // added meanwhile when the rest is over. What changes in a burst is then worked on a few times, not
 // after each change.
+//
+// In a long queue the namespaces take turns. A key's namespace is the text before its last slash.
 #pragma once
 #include "runtime/actor/metrics.h"
 #include "runtime/base/map.h"
@@ -25,6 +27,7 @@ typedef struct workitem workitem_t;
 typedef struct {
     map_t items;              // key -> workitem_t, owned
     workitem_t *first, *last; // queued, in order
+    map_t groups;             // namespace -> its further queued keys, owned
     VEC(workitem_t *) heap;   // waiting, earliest due first
     size_t queued_len, processing_len;
     int64_t backoff_first_ms, backoff_max_ms;

@@ -544,6 +544,25 @@ Test(cluster, each_step_of_a_rollout_is_told_once)
     ", containers: [{name: c, image: i}]}}}}"
 #define SELECTS "selector: {matchLabels: {app: w}},"
 
+Test(cluster, a_plan_in_parts_backs_off_while_its_pods_are_refused)
+{
+    enum { STEPS_MAX = 200 * 1000 };
+    api_rig_t *rig = cluster_new(14, 1);
+    cr_assert_str_eq(rig_create(rig, "{kind: ResourceQuota, apiVersion: v1, metadata: {name: q}, "
+                                     "spec: {hard: {pods: '0'}}}"),
+                     "CREATED");
+    sim_run_for(rig->sim, 1000);
+    cr_assert_str_eq(
+        rig_create(rig, WORKLOAD("StatefulSet", "apps/v1",
+                                 SELECTS "replicas: 1000, podManagementPolicy: Parallel,", "Always")),
+        "CREATED");
+    int64_t end_ms = sim_now_ms(rig->sim) + 60 * 1000;
+    for (int steps = 0; sim_now_ms(rig->sim) < end_ms && sim_step(rig->sim); steps++)
+        cr_assert_lt(steps, STEPS_MAX);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 Test(cluster, nothing_is_written_while_pods_are_refused)
 {
     static const char *const objects[] = {

@@ -1,19 +1,10 @@
 #include "actors/controllers/common/adoption.h"
-#include "runtime/api/selector.h"
+#include "actors/controllers/common/may_select.h"
 #include "runtime/format/json_writer.h"
 
 void adopter_done(adopter_t *a) {
     free(a->uid);
     *a = (adopter_t){0};
-}
-
-static bool selects(controller_t *c, const adoption_t *what, const record_t *owner,
-                    const record_t *owned) {
-    const Meta__LabelSelector *wanted = what->selector(controller_arena(c), owner->object);
-    const selector_t *selector;
-    return wanted &&
-           selector_from_message(controller_arena(c), wanted, &selector, NULL) == ERR_OK &&
-           selector_matches(selector, owned->object);
 }
 
 void adoption_touch(controller_t *c, const adoption_t *what, const record_t *owned) {
@@ -27,8 +18,10 @@ void adoption_touch(controller_t *c, const adoption_t *what, const record_t *own
         return;
     }
     records_t all = controller_by(c, what->owners, index_by_namespace, owned->namespace_);
+    CLEANUP(arena_done) arena_t scratch = {0};
     for (size_t i = 0; i < all.len; i++)
-        if (selects(c, what, all.at[i], owned)) controller_touch_record(c, all.at[i]);
+        if (may_select(&scratch, what->selector(&scratch, all.at[i]->object), owned->object))
+            controller_touch_record(c, all.at[i]);
 }
 
 const char *finalizers_json(arena_t *arena, const ProtobufCMessage *obj, const char *finalizer,

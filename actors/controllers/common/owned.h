@@ -24,6 +24,12 @@ Meta__OwnerReference *controller_reference(arena_t *arena, const char *api_versi
 Core__Pod *pod_from_template(arena_t *arena, const Core__PodTemplateSpec *template,
                              const Meta__ObjectMeta *owner, Meta__OwnerReference *reference,
                              const char *name);
+// Returns true if a plan has taken so much of the arena since it had `used_before` bytes that the
+// next sync should make the further objects.
+static inline bool owned_plan_is_full(const arena_t *arena, size_t used_before) {
+    enum { PLAN_MAX_BYTES = 8 << 20 };
+    return arena->used - used_before > PLAN_MAX_BYTES;
+}
 // Names of generated objects: "base-" and five letters or digits that make no words.
 const char *generated_name(arena_t *arena, const char *base, uint64_t *seed);
 // The part of a name that stands for a template: FNV-32a of its packed form and of the number of

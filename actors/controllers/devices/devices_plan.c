@@ -1,4 +1,5 @@
 #include "actors/controllers/devices/devices_plan.h"
+#include "actors/controllers/common/metadata_merge.h"
 #include "actors/controllers/common/owned.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/repeated.h"
@@ -30,12 +31,10 @@ Resource__ResourceClaim *claim_from_template(arena_t *arena, const Core__Pod *po
     Meta__ObjectMeta *meta = object_meta(arena, &claim->base);
     meta->namespace_ = owner->namespace_;
     meta->name = claim_name(arena, owner, item->name, attempt);
-    for (size_t i = 0; from && i < from->n_labels; i++)
-        object_set_label(arena, &claim->base, from->labels[i]->key,
-                         or_empty(from->labels[i]->value));
-    for (size_t i = 0; from && i < from->n_annotations; i++)
-        object_set_annotation(arena, &claim->base, from->annotations[i]->key,
-                              or_empty(from->annotations[i]->value));
+    if (from) {
+        metadata_merge_labels(arena, &claim->base, from->labels, from->n_labels);
+        metadata_merge_annotations(arena, &claim->base, from->annotations, from->n_annotations);
+    }
     object_set_annotation(arena, &claim->base, DEVICE_POD_CLAIM_NAME, item->name);
     REPEATED_ADD(arena, meta, ownerreferences, controller_reference(arena, "v1", "Pod", owner));
     claim->spec = template->spec->spec;

@@ -1,6 +1,7 @@
 // podclaims - generates the ResourceClaims of a pod from templates and names them in its status.
 // It also reserves allocated claims for pods that got their node without a scheduler.
 // Keys: "NS/NAME" of pods.
+#include "actors/controllers/common/owned.h"
 #include "actors/controllers/devices/devices_plan.h"
 #include "actors/controllers/rows.h"
 #include "runtime/api/message/repeated.h"
@@ -119,7 +120,12 @@ static void sync(controller_t *c, const char *key) {
     Core__PodStatus *status = NULL;
     map_remove(&((podclaims_t *)controller_state(c))->waiting, key);
     if (!pod || !pod->status || pod->metadata->deletiontimestamp || pod_has_ended(pod)) return;
+    size_t used_before = arena->used;
     for (size_t i = 0; i < pod->spec->n_resourceclaims; i++) {
+        if (owned_plan_is_full(arena, used_before)) {
+            controller_touch(c, key);
+            break;
+        }
         const Core__PodResourceClaim *item = pod->spec->resourceclaims[i];
         const char *name = pod_device_claim_name(pod, item);
         if (name && !*name) continue;

@@ -162,7 +162,13 @@ static void make_missing(job_planning_t *p, size_t missing) {
     bool *used = ARENA_ARRAY(p->arena, bool, p->view->names_kept_len + 1);
     uint64_t seed = p->view->seed;
     if (p->is_indexed) missing = choose_indexes(p, missing, indexes);
+    size_t used_before = p->arena->used;
     for (size_t i = 0; i < missing; i++) {
+        if (owned_plan_is_full(p->arena, used_before)) {
+            p->plan->cut = true;
+            missing = i;
+            break;
+        }
         int32_t index = p->is_indexed ? indexes[i] : JOB_INDEX_NONE;
         const job_pod_t *held = held_for(p, index);
         const char *name = name_for(p, index, used, &seed);

@@ -1,5 +1,6 @@
 #include "actors/controllers/network/balancer_plan.h"
 #include "actors/controllers/network/endpoints_plan.h"
+#include "runtime/api/shares.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
 
@@ -9,6 +10,7 @@ typedef struct {
     map_t port_owners;    // "80/TCP" or "ADDRESS 80/TCP" -> "service ns/name"
     map_t address_owners; // address -> the first Core__Service that has it
     map_t kept_addresses; // a service that gains a family must not take one of them
+    map_t host_ports;     // "80/TCP" -> host_port_user_t
     struct {
         size_t range;
         ip_t ip;
@@ -67,24 +69,31 @@ static const char *ports_message(arena_t *arena, const Core__Service *s) {
     return text_str(&out);
 }
 
-static bool has_host_port(arena_t *arena, const Core__Pod *pod, const char *port) {
+typedef struct host_port_user {
+    const Core__Pod *pod;
+    struct host_port_user *next;
+} host_port_user_t;
+
+static void index_host_ports(balancer_planner_t *p, const Core__Pod *pod) {
     for (size_t c = 0; c < pod->spec->n_containers; c++)
         for (size_t i = 0; i < pod->spec->containers[c]->n_ports; i++) {
             const Core__ContainerPort *own = pod->spec->containers[c]->ports[i];
-            if (streq(load_balancer_port_name(arena, own->hostport, own->protocol), port))
-                return true;
+            if (!own->hostport) continue;
+            host_port_user_t *user = ARENA_NEW(p->arena, host_port_user_t);
+            user->pod = pod;
+            user->next =
+                map_put(&p->host_ports,
+                        load_balancer_port_name(p->arena, own->hostport, own->protocol), user);
         }
-    return false;
 }
 
 // The service's own pods may have the port: they get the traffic either way.
 static const char *pod_with_port(const balancer_planner_t *p, const Core__Service *s,
                                  const char *port) {
-    for (size_t i = 0; i < p->view->pods_len; i++) {
-        const Core__Pod *pod = p->view->pods[i];
-        bool is_own = streq(pod->metadata->namespace_, s->metadata->namespace_) &&
-                      service_selects(s, &pod->base);
-        if (!is_own && has_host_port(p->arena, pod, port))
+    for (const host_port_user_t *user = map_get(&p->host_ports, port); user; user = user->next) {
+        const Core__Pod *pod = user->pod;
+        if (!streq(pod->metadata->namespace_, s->metadata->namespace_) ||
+            !service_selects(s, &pod->base))
             return arena_printf(p->arena, "pod %s/%s", pod->metadata->namespace_,
                                 pod->metadata->name);
     }
@@ -103,6 +112,7 @@ static void reserve_ports(balancer_planner_t *p) {
     for (size_t i = 0; i < LENGTH_OF(own_ports); i++)
         map_put(&p->port_owners, own_ports[i], (void *)"the masters");
     if (p->view->has_ingresses) reserve_web_ports(p);
+    for (size_t i = p->view->pods_len; i-- > 0;) index_host_ports(p, p->view->pods[i]);
     for (size_t i = 0; i < p->view->services_len; i++) {
         const Core__Service *s = p->view->services[i];
         for (size_t k = 0; s->spec && k < s->spec->n_ports; k++) {
@@ -196,6 +206,11 @@ static bool pool_has_family(const address_pool_t *pool, ip_family_t family) {
 }
 
 // Addresses that end in 0 or 255 are left out: in most networks they are not those of hosts.
+static bool is_drawn(ip_t ip) {
+    uint8_t last = ip.at[ip_len(ip) - 1];
+    return last && last != UINT8_MAX;
+}
+
 static ip_t next_free_address(balancer_planner_t *p, ip_family_t family) {
     const address_pool_t *pool = &p->view->settings.pool;
     ip_t *ip = &p->next[family].ip;
@@ -203,9 +218,8 @@ static ip_t next_free_address(balancer_planner_t *p, ip_family_t family) {
         if (pool->at[*at].first.family != family) continue;
         if (ip->family == IP_NONE) *ip = pool->at[*at].first;
         for (; ip_compare(*ip, pool->at[*at].last) <= 0; *ip = ip_add(*ip, 1)) {
-            uint8_t last = ip->at[ip_len(*ip) - 1];
             const char *address = ip_print(p->arena, *ip);
-            if (last && last != UINT8_MAX && is_assignable(p->view, *ip) &&
+            if (is_drawn(*ip) && is_assignable(p->view, *ip) &&
                 !map_get(&p->address_owners, address) && !map_get(&p->kept_addresses, address))
                 return *ip;
         }
@@ -246,6 +260,11 @@ static const char *choose_announcer(const balancer_view_t *view, const Core__Ser
     return best ? best : present;
 }
 
+static const balancer_result_t range_full = {
+    .reason = "RangeFull",
+    .message =
+        "all addresses are in use; add a range with `troupe network loadBalancer=RANGE,RANGE`"};
+
 // Takes an address of the family. The result has no reason, or says why there is none. `*ret_first`
 // is set if another service has the address.
 static balancer_result_t take_address(balancer_planner_t *p, const Core__Service *s,
@@ -257,9 +276,7 @@ static balancer_result_t take_address(balancer_planner_t *p, const Core__Service
         if (!ip.family || map_get(&p->address_owners, ip_print(p->arena, ip)))
             ip = next_free_address(p, family);
     }
-    if (ip.family == IP_NONE)
-        return (balancer_result_t){"RangeFull", "all addresses are in use; add a range with "
-                                                "`troupe network loadBalancer=RANGE,RANGE`"};
+    if (ip.family == IP_NONE) return range_full;
     const char *address = *ret_address = ip_print(p->arena, ip);
     const Core__Service *first = map_get(&p->address_owners, address);
     if (first && !may_share(first, s))
@@ -275,10 +292,17 @@ static balancer_result_t take_address(balancer_planner_t *p, const Core__Service
     return (balancer_result_t){0};
 }
 
+// Returns true also if the service names no address.
+static bool can_have_named(const balancer_view_t *view, const Core__Service *s) {
+    ip_t named = ip_parse(s->spec->loadbalancerip);
+    return is_empty(s->spec->loadbalancerip) ||
+           (is_assignable(view, named) && has_family(s, ip_family_name(named.family)));
+}
+
 static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service *s) {
     const char *wish = or_empty(s->spec->loadbalancerip);
     ip_t named = ip_parse(wish);
-    if (*wish && !(is_assignable(p->view, named) && has_family(s, ip_family_name(named.family))))
+    if (!can_have_named(p->view, s))
         return (balancer_result_t){
             "AddressNotAvailable",
             arena_printf(p->arena,
@@ -379,6 +403,7 @@ typedef struct {
     int rank; // 0: keeps what it has; 1: names an address; 2: takes any
     int64_t created_ms;
     size_t position;
+    bool is_left_out; // the pool is full, and the service's namespace has its share
 } balancer_claim_t;
 
 static int claim_order(const void *va, const void *vb) {
@@ -406,6 +431,85 @@ static int rank_of(balancer_planner_t *p, const Core__Service *s) {
     return has_pool && !is_empty(s->spec->loadbalancerip) ? 1 : 2;
 }
 
+// ---- shares of a full pool ----------------------------------------------------------------------
+
+// Stops counting at `enough`.
+static uint64_t count_pool(const balancer_planner_t *of, ip_family_t family, uint64_t enough) {
+    CLEANUP(arena_done) arena_t scratch = {0};
+    CLEANUP(map_done) map_t seen = {0}; // ranges may overlap
+    balancer_planner_t p = {.view = of->view, .arena = &scratch};
+    for (ip_t ip; map_len(&seen) < enough && (ip = next_free_address(&p, family)).family;) {
+        map_put(&seen, ip_print(&scratch, ip), &seen);
+        p.next[family].ip = ip_add(ip, 1);
+    }
+    return map_len(&seen);
+}
+
+// Sets one cost for each family. An address that several services name is charged to the first;
+// returns the item of that one, or else `item`. `payers` has these items by address.
+static const share_item_t *charge(const balancer_planner_t *p, const Core__Service *s,
+                                  share_item_t *item, map_t *payers) {
+    const share_item_t *payer = item;
+    ip_t named = ip_parse(s->spec->loadbalancerip);
+    *item = shares_item_of_service(s->metadata);
+    if (!can_have_named(p->view, s)) return item;
+    for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
+        if (!has_family(s, ip_family_name(family)) ||
+            !pool_has_family(&p->view->settings.pool, family))
+            continue;
+        ip_t ip = named.family == family ? named : kept_address(p->view, s, family);
+        const share_item_t *first = ip.family ? map_get(payers, ip_print(p->arena, ip)) : NULL;
+        if (first && named.family == family) {
+            payer = first;
+            continue;
+        }
+        if (ip.family && !first) map_put(payers, ip_print(p->arena, ip), item);
+        item->costs[family == IP_V6] = !ip.family || is_drawn(ip);
+    }
+    return payer;
+}
+
+// `claims` are sorted. Services of kube-system are served first, and the others share the rest.
+static void divide_pool(balancer_planner_t *p, balancer_claim_t *claims, size_t len) {
+    share_item_t *items = ARENA_ARRAY(p->arena, share_item_t, len);
+    const share_item_t **payers = ARENA_ARRAY(p->arena, const share_item_t *, len);
+    CLEANUP(map_done) map_t by_address = {0};
+    share_limit_t limits[] = {{.max = count_pool(p, IP_V4, len)},
+                              {.max = count_pool(p, IP_V6, len)}};
+    for (size_t i = 0; i < len; i++) {
+        payers[i] = charge(p, claims[i].service, &items[i], &by_address);
+        items[i].rank = (int64_t)i;
+        for (size_t k = 0; items[i].is_exempt && k < LENGTH_OF(limits); k++) {
+            limits[k].max -= limits[k].max ? items[i].costs[k] : 0;
+            items[i].costs[k] = 0;
+        }
+    }
+    shares_divide(items, len, limits, LENGTH_OF(limits));
+    for (size_t i = 0; i < len; i++) {
+        const Core__Service *s = claims[i].service;
+        claims[i].is_left_out = !items[i].is_exempt && (items[i].exceeded || payers[i]->exceeded);
+        for (ip_family_t family = IP_V4; claims[i].is_left_out && family <= IP_V6; family++) {
+            const char *address = ip_print(p->arena, kept_address(p->view, s, family));
+            if (map_get(&p->kept_addresses, address) == s) map_remove(&p->kept_addresses, address);
+        }
+    }
+}
+
+// A service that has never had an address only waits for one.
+static balancer_result_t plan_left_out(const balancer_planner_t *p, const Core__Service *s) {
+    const Meta__Condition *old = load_balancer_condition(s);
+    if (!old || (!ingress_len(s) && !streq(or_empty(old->reason), SHARE_EVENT_REASON)))
+        return range_full;
+    return (balancer_result_t){
+        .reason = SHARE_EVENT_REASON,
+        .message = arena_printf(p->arena,
+                                "namespace %s exceeds its share of the addresses, and all are in "
+                                "use; add a range with `troupe network loadBalancer=RANGE,RANGE`",
+                                s->metadata->namespace_)};
+}
+
+// ---- the plan -----------------------------------------------------------------------------------
+
 void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t *ret_plan) {
     balancer_planner_t p = {.view = view, .arena = arena};
     balancer_claim_t *claims = ARENA_ARRAY(arena, balancer_claim_t, view->services_len + 1);
@@ -423,13 +527,16 @@ void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t 
     }
     qsort(claims, len, sizeof *claims, claim_order);
     if (len && !view->settings.pool.len) reserve_ports(&p);
+    if (len && view->settings.pool.len) divide_pool(&p, claims, len);
     for (size_t i = 0; i < len; i++) {
         const Core__Service *s = claims[i].service;
-        balancer_result_t result =
-            view->settings.pool.len ? plan_in_pool(&p, s) : plan_on_nodes(&p, s);
+        balancer_result_t result = claims[i].is_left_out     ? plan_left_out(&p, s)
+                                   : view->settings.pool.len ? plan_in_pool(&p, s)
+                                                             : plan_on_nodes(&p, s);
         add_action(&p, s, &result, ret_plan);
     }
     map_done(&p.port_owners);
     map_done(&p.address_owners);
     map_done(&p.kept_addresses);
+    map_done(&p.host_ports);
 }

@@ -2,7 +2,8 @@
 //
 // Without a pool a service gets its ports on the addresses of all nodes. With a pool it gets an
 // address of its own in each family, which one node announces. A service keeps what it has; free
-// ports and addresses go to the oldest service that asks for them.
+// ports and addresses go to the oldest service that asks for them. Only a full pool is divided
+// among the namespaces (shares.h).
 #pragma once
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/client/load_balancer.h"

@@ -1,8 +1,12 @@
 // endpoints - keeps the Endpoints and EndpointSlices of each Service. A key is the service's
-// "ns/name".
+// "ns/name", or SHARES for the division of the cluster's limits.
 #include "actors/controllers/network/endpoints.h"
+#include "actors/controllers/common/may_select.h"
+#include "actors/controllers/network/endpoints_shares.h"
 #include "actors/controllers/rows.h"
 #include "runtime/client/records.h"
+
+#define SHARES "shares"
 
 enum { SERVICES, PODS, ENDPOINTS, SLICES, NODES };
 static const follow_t follows[] = {
@@ -21,9 +25,12 @@ static bool is_managed(const record_t *slice) {
 
 static void touch_services(controller_t *c, const record_t *pod) {
     records_t services = controller_by(c, SERVICES, index_by_namespace, pod->namespace_);
-    for (size_t i = 0; i < services.len; i++)
-        if (service_selects(RECORD_AS(Core__Service, services.at[i]), pod->object))
+    for (size_t i = 0; i < services.len; i++) {
+        const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
+        if ((service->spec && service->spec->n_selector > MAY_SELECT_ENTRIES_MAX) ||
+            service_selects(service, pod->object))
             controller_touch_record(c, services.at[i]);
+    }
 }
 
 static void on_pod(void *arg, const record_t *was, const record_t *is) {
@@ -96,7 +103,36 @@ static bool is_ours(const record_t *endpoints) {
     return by && streq(by, "endpoint-controller");
 }
 
+static void on_verdict(void *arg, const char *key) { controller_touch(arg, key); }
+
+static void report_loss(void *arg, const char *key, const share_limit_t *limit) {
+    const record_t *service = informer_get_key(controller_cache(arg, SERVICES), key);
+    if (!service) return;
+    controller_event(arg, &service_kind, service->object, EVENT_WARNING, SHARE_EVENT_REASON,
+                     "this Service gets no endpoints: namespace %s exceeds its share of the "
+                     "cluster's %llu %s; delete or shrink some of its services",
+                     service->namespace_, (unsigned long long)limit->max, limit->what);
+}
+
+static void sync_shares(controller_t *c) {
+    enum { REST_MS = 200 };
+    endpoints_shares_t *shares = controller_state(c);
+    endpoints_shares_divide(shares, on_verdict, c);
+    if (endpoints_shares_report(shares, actor_now_ms(controller_actor(c)), report_loss, c))
+        controller_touch_after(c, SHARES, SHARE_REPORT_AGAIN_MS);
+    controller_rest(c, REST_MS);
+}
+
+// Returns false if the service's namespace exceeds its share, and the service loses.
+static bool take_share(controller_t *c, const char *key, const endpoints_view_t *view) {
+    endpoints_shares_t *shares = controller_state(c);
+    if (endpoints_shares_set(shares, key, view)) controller_touch(c, SHARES);
+    if (endpoints_shares_must_divide(shares)) endpoints_shares_divide(shares, on_verdict, c);
+    return endpoints_shares_serves(shares, key);
+}
+
 static void sync(controller_t *c, const char *key) {
+    if (streq(key, SHARES)) return sync_shares(c);
     arena_t *arena = controller_arena(c);
     const char *slash = strchr(key, '/');
     assert(slash);
@@ -125,6 +161,7 @@ static void sync(controller_t *c, const char *key) {
         if (is_managed(slices.at[i]))
             managed[view.slices_len++] = RECORD_AS(Discovery__EndpointSlice, slices.at[i]);
     view.slices = managed;
+    if (!take_share(c, key, &view)) view.pods_len = 0;
     endpoints_plan_t plan;
     endpoints_plan(&view, arena, &plan);
     endpoints_perform(c, &plan);
@@ -149,11 +186,15 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
                      failure->why);
 }
 
+static void stop(controller_t *c) { endpoints_shares_done(controller_state(c)); }
+
 const controller_def_t endpoints_controller = {
     .name = "endpoint-slice-controller",
     .rest_ms = CONTROLLER_REST_MS,
+    .state_size = sizeof(endpoints_shares_t),
     .follows = follows,
     .start = start,
     .sync = sync,
     .outcome = outcome,
+    .stop = stop,
 };

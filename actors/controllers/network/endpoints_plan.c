@@ -1,7 +1,9 @@
 #include "actors/controllers/network/endpoints_plan.h"
 #include "actors/controllers/controller.h"
+#include "actors/controllers/common/metadata_merge.h"
 #include "actors/controllers/common/owned.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
@@ -12,14 +14,18 @@
 #define HEADLESS      "service.kubernetes.io/headless"
 #define OVER_CAPACITY "endpoints.kubernetes.io/over-capacity"
 
-// A pod that serves, with its ports as they come to in it.
+// The pods in which the service's ports have the same numbers.
 typedef struct {
+    const int32_t *numbers;        // for each port of the service; 0: these pods lack it
+    struct backend *first, *last; // by name
+} port_group_t;
+
+// A pod that serves.
+typedef struct backend {
     const Core__Pod *pod;
     const char *ip;
-    const char *ports_key;           // equal for pods whose ports come to the same
-    const Core__ServicePort **ports; // those that the pod has
-    int32_t *numbers;
-    size_t ports_len;
+    const port_group_t *group;
+    struct backend *next; // in its group
     bool is_ready, is_leaving, is_published; // published: ready as far as the service cares
     bool is_placed;                          // in a slice of the plan
     const char *served_zone;                 // by zone_hints.h; NULL: none
@@ -32,6 +38,8 @@ typedef struct {
     const char *family; // of the backends: "IPv4" or "IPv6"
     backend_t *backends;
     size_t backends_len;
+    VEC(port_group_t *) groups;
+    map_t by_uid;   // of the backends
     uint64_t names; // seed of slice names: the same for the same service
 } planning_t;
 
@@ -47,48 +55,78 @@ bool service_selects(const Core__Service *service, const ProtobufCMessage *pod) 
     return true;
 }
 
-static int32_t port_of_container(const Core__Container *container, const char *name,
-                                 const char *protocol) {
+// Finds the numbers of all named target ports with one pass over a pod's ports.
+typedef struct {
+    map_t by_name;    // -> one of `found` for each protocol
+    int32_t *found;   // in the present pod; 0: none
+    int32_t **of_port; // for each port of the service: its number, or a place in `found`
+    size_t ports_len;
+} target_ports_t;
+enum { PROTOCOLS = 3 };
+
+static size_t protocol_index(const char *protocol) {
+    return streq(or_empty(protocol), "UDP") + 2 * (size_t)streq(or_empty(protocol), "SCTP");
+}
+
+static target_ports_t target_ports_of(arena_t *arena, const Core__ServiceSpec *spec) {
+    target_ports_t t = {.by_name.borrows_keys = true,
+                        .found = ARENA_ARRAY(arena, int32_t, PROTOCOLS * spec->n_ports + 1),
+                        .of_port = ARENA_ARRAY(arena, int32_t *, spec->n_ports + 1),
+                        .ports_len = spec->n_ports};
+    for (size_t i = 0; i < spec->n_ports; i++) {
+        Intstr__IntOrString *target = spec->ports[i]->targetport;
+        if (!target || !target->type) {
+            t.of_port[i] = target && target->intval ? &target->intval : &spec->ports[i]->port;
+            continue;
+        }
+        int32_t *found = map_get(&t.by_name, or_empty(target->strval));
+        if (!found) {
+            found = t.found + PROTOCOLS * map_len(&t.by_name);
+            map_put(&t.by_name, or_empty(target->strval), found);
+        }
+        t.of_port[i] = found + protocol_index(spec->ports[i]->protocol);
+    }
+    return t;
+}
+
+static void find_named_ports(target_ports_t *t, const Core__Container *container) {
     for (size_t i = 0; i < container->n_ports; i++) {
         const Core__ContainerPort *port = container->ports[i];
-        const char *has = is_empty(port->protocol) ? "TCP" : port->protocol;
-        if (streq(or_empty(port->name), name) && streq(has, protocol)) return port->containerport;
+        int32_t *found = map_get(&t->by_name, or_empty(port->name));
+        size_t protocol = protocol_index(port->protocol);
+        if (found && !found[protocol]) found[protocol] = port->containerport;
     }
-    return 0;
 }
 
 // Containers first, then sidecars. Other init containers have ended before the pod is ready.
-static int32_t named_port(const Core__Pod *pod, const char *name, const char *protocol) {
-    int32_t number = 0;
-    for (size_t i = 0; i < pod->spec->n_containers && !number; i++)
-        number = port_of_container(pod->spec->containers[i], name, protocol);
-    for (size_t i = 0; i < pod->spec->n_initcontainers && !number; i++)
-        if (container_is_sidecar(pod->spec->initcontainers[i]))
-            number = port_of_container(pod->spec->initcontainers[i], name, protocol);
-    return number;
+static void find_named_in_pod(target_ports_t *t, const Core__PodSpec *spec) {
+    if (!map_len(&t->by_name)) return;
+    budget_spend(map_len(&t->by_name));
+    memset(t->found, 0, PROTOCOLS * map_len(&t->by_name) * sizeof *t->found);
+    for (size_t i = 0; i < spec->n_containers; i++)
+        find_named_ports(t, spec->containers[i]);
+    for (size_t i = 0; i < spec->n_initcontainers; i++)
+        if (container_is_sidecar(spec->initcontainers[i]))
+            find_named_ports(t, spec->initcontainers[i]);
 }
 
-// The port's number in this pod; 0: it has no such port.
-static int32_t target_port(const Core__Pod *pod, const Core__ServicePort *port) {
-    const Intstr__IntOrString *target = port->targetport;
-    const char *protocol = is_empty(port->protocol) ? "TCP" : port->protocol;
-    if (target && target->type) return named_port(pod, or_empty(target->strval), protocol);
-    return target && target->intval ? target->intval : port->port;
-}
-
-static void find_ports(planning_t *p, backend_t *b) {
-    const Core__ServiceSpec *spec = p->view->service->spec;
-    text_t key = {.arena = p->arena};
-    b->ports = ARENA_ARRAY(p->arena, const Core__ServicePort *, spec->n_ports + 1);
-    b->numbers = ARENA_ARRAY(p->arena, int32_t, spec->n_ports + 1);
-    for (size_t i = 0; i < spec->n_ports; i++) {
-        int32_t number = target_port(b->pod, spec->ports[i]);
-        if (!number) continue;
-        b->ports[b->ports_len] = spec->ports[i];
-        b->numbers[b->ports_len++] = number;
-        text_addf(&key, "%zu:%d ", i, number);
+// `by_hash` has the groups so far.
+static void join_group(planning_t *p, imap_t *by_hash, backend_t *b, const int32_t *numbers) {
+    size_t size = p->view->service->spec->n_ports * sizeof *numbers;
+    uint64_t hash = hash_fnv64a(numbers, size);
+    port_group_t *group;
+    while ((group = imap_get(by_hash, hash)) && memcmp(group->numbers, numbers, size) != 0) hash++;
+    if (group) {
+        group->last->next = b;
+    } else {
+        group = ARENA_NEW(p->arena, port_group_t);
+        *group = (port_group_t){.numbers = arena_dup(p->arena, numbers, size + sizeof *numbers),
+                                .first = b};
+        imap_put(by_hash, hash, group);
+        vec_push(&p->groups, group);
     }
-    b->ports_key = text_str(&key);
+    group->last = b;
+    b->group = group;
 }
 
 // Returns "" if the pod has no address of the family.
@@ -102,15 +140,46 @@ static const char *ip_of(const Core__Pod *pod, const char *family) {
     return "";
 }
 
+static bool is_backend(const Core__Service *service, const Core__Pod *pod) {
+    return pod->spec && !pod_has_ended(pod) && service_selects(service, &pod->base);
+}
+
+// Pods in which a named port has different numbers need different slices.
+endpoints_size_t endpoints_size_of(const endpoints_view_t *view) {
+    endpoints_size_t size = {0};
+    if (!view->service || !view->service->spec || !view->pods_len) return size;
+    CLEANUP(arena_done) arena_t scratch = {0};
+    target_ports_t targets = target_ports_of(&scratch, view->service->spec);
+    size_t found_bytes = PROTOCOLS * map_len(&targets.by_name) * sizeof *targets.found;
+    imap_t groups = {0}; // hashes; a collision only makes the count too low by one
+    for (size_t i = 0; i < view->pods_len; i++) {
+        const Core__Pod *pod = view->pods[i];
+        if (!(*ip_of(pod, "IPv4") || *ip_of(pod, "IPv6")) || !is_backend(view->service, pod))
+            continue;
+        size.pods++;
+        find_named_in_pod(&targets, pod->spec);
+        imap_put(&groups, hash_fnv64a(targets.found, found_bytes), &groups);
+    }
+    size.slices = imap_len(&groups) + size.pods / SLICE_ENDPOINTS_MAX;
+    imap_done(&groups);
+    map_done(&targets.by_name);
+    return size;
+}
+
 static void find_backends(planning_t *p) {
     const Core__Service *service = p->view->service;
+    target_ports_t targets = target_ports_of(p->arena, service->spec);
+    int32_t *numbers = ARENA_ARRAY(p->arena, int32_t, targets.ports_len + 1);
+    imap_t by_hash = {0};
+    vec_reset(&p->groups);
+    map_done(&p->by_uid);
+    p->by_uid = (map_t){.borrows_keys = true};
     p->backends_len = 0;
     p->backends = ARENA_ARRAY(p->arena, backend_t, p->view->pods_len + 1);
     for (size_t i = 0; i < p->view->pods_len; i++) {
         const Core__Pod *pod = p->view->pods[i];
         const char *ip = ip_of(pod, p->family);
-        if (!*ip || !pod->spec || pod_has_ended(pod) || !service_selects(service, &pod->base))
-            continue;
+        if (!*ip || !is_backend(service, pod)) continue;
         backend_t *b = &p->backends[p->backends_len++];
         *b = (backend_t){.pod = pod, .ip = ip};
         b->is_ready = pod_is_ready(pod);
@@ -118,8 +187,14 @@ static void find_backends(planning_t *p) {
         b->is_published = service->spec->publishnotreadyaddresses ||
                           (b->is_ready && !b->is_leaving) ||
                           (CANARY(ENDPOINTS_KEEP_LEAVING) && b->is_leaving);
-        find_ports(p, b);
+        find_named_in_pod(&targets, pod->spec);
+        for (size_t k = 0; k < targets.ports_len; k++) numbers[k] = *targets.of_port[k];
+        budget_spend(targets.ports_len);
+        join_group(p, &by_hash, b, numbers);
+        map_put(&p->by_uid, or_empty(object_meta_read(&pod->base)->uid), b);
     }
+    imap_done(&by_hash);
+    map_done(&targets.by_name);
 }
 
 bool endpoints_pods_alike(const Core__Pod *a, const Core__Pod *b) {
@@ -169,49 +244,51 @@ static Core__EndpointAddress *address_of(planning_t *p, const backend_t *b) {
     return a;
 }
 
-// A port of the service as it comes to in some pods.
-typedef struct {
+// A port of the service with one of its numbers.
+typedef struct shared_port {
     const Core__ServicePort *port; // NULL: the service has none
     int32_t number;
-    const char **keys; // of the pods that have it so: their ports_key
-    size_t keys_len;
+    text_t groups;            // positions of those with this number, each followed by a space
+    struct shared_port *next; // with the same groups
+    size_t alike_len;         // in the first one of such a list: its length
 } shared_port_t;
-typedef struct {
-    shared_port_t *at;
-    size_t len;
-} shared_ports_t;
+typedef VEC(shared_port_t *) shared_ports_t;
 
-static bool has_key(const shared_port_t *port, const char *key) {
-    return str_list_has(port->keys, port->keys_len, key);
-}
-
-static void add_shared(planning_t *p, shared_ports_t *all, const backend_t *b,
-                       const Core__ServicePort *port, int32_t number) {
-    size_t i = 0;
-    while (i < all->len && (all->at[i].port != port || all->at[i].number != number)) i++;
-    if (i == all->len)
-        all->at[all->len++] =
-            (shared_port_t){port, number, ARENA_ARRAY(p->arena, const char *, p->backends_len), 0};
-    shared_port_t *shared = &all->at[i];
-    if (!has_key(shared, b->ports_key)) shared->keys[shared->keys_len++] = b->ports_key;
-}
-
-// Of pods with the same ports the first is enough.
-static shared_ports_t share_ports(planning_t *p) {
+// Returns false if there are more than an object may hold.
+static bool share_ports(planning_t *p, shared_ports_t *all) {
     const Core__ServiceSpec *spec = p->view->service->spec;
-    shared_port_t seen = {.keys = ARENA_ARRAY(p->arena, const char *, p->backends_len + 1)};
-    size_t max = 1;
-    for (size_t i = 0; i < p->backends_len; i++) max += p->backends[i].ports_len;
-    shared_ports_t all = {.at = ARENA_ARRAY(p->arena, shared_port_t, max)};
-    for (size_t i = 0; i < p->backends_len; i++) {
-        const backend_t *b = &p->backends[i];
-        if (has_key(&seen, b->ports_key)) continue;
-        seen.keys[seen.keys_len++] = b->ports_key;
-        for (size_t j = 0; j < b->ports_len; j++)
-            add_shared(p, &all, b, b->ports[j], b->numbers[j]);
-        if (!spec->n_ports) add_shared(p, &all, b, NULL, 0);
+    imap_t known = {0}; // by the port's position and its number
+    size_t ports_len = spec->n_ports ? spec->n_ports : 1, g = 0;
+    for (; g < p->groups.len && all->len < ENDPOINTS_PORTS_MAX; g++)
+        for (size_t i = 0; i < ports_len; i++) {
+            int32_t number = spec->n_ports ? p->groups.at[g]->numbers[i] : 0;
+            if (spec->n_ports && !number) continue;
+            uint64_t key = (uint64_t)(i + 1) << 32 | (uint32_t)number;
+            shared_port_t *shared = imap_get(&known, key);
+            if (!shared) {
+                shared = ARENA_NEW(p->arena, shared_port_t);
+                *shared = (shared_port_t){.port = spec->n_ports ? spec->ports[i] : NULL,
+                                          .number = number,
+                                          .groups.arena = p->arena};
+                imap_put(&known, key, shared);
+                vec_push(all, shared);
+            }
+            text_addf(&shared->groups, "%zu ", g);
+        }
+    imap_done(&known);
+    return g == p->groups.len;
+}
+
+// Links the ports that the same pods have.
+static void link_alike(const shared_ports_t *all) {
+    map_t later = {.borrows_keys = true};
+    for (size_t i = all->len; i-- > 0;) {
+        shared_port_t *shared = all->at[i];
+        shared->next = map_put(&later, text_str(&shared->groups), shared);
+        shared->alike_len = 1 + (shared->next ? shared->next->alike_len : 0);
+        if (shared->next) shared->next->alike_len = 0;
     }
-    return all;
+    map_done(&later);
 }
 
 static void add_port(planning_t *p, Core__EndpointSubset *s, const shared_port_t *shared) {
@@ -232,53 +309,47 @@ static int by_ip(const void *a, const void *b) {
     return strcmp(x->ip, y->ip);
 }
 
-// False: the object is full.
+// Returns false if the object is full.
 static bool add_addresses(planning_t *p, Core__EndpointSubset *s, const shared_port_t *like,
                           size_t *addresses) {
-    s->addresses = ARENA_ARRAY(p->arena, Core__EndpointAddress *, p->backends_len);
-    s->notreadyaddresses = ARENA_ARRAY(p->arena, Core__EndpointAddress *, p->backends_len);
+    VEC(Core__EndpointAddress *) lists[2] = {0}; // not ready, ready
     bool has_room = true;
-    for (size_t i = 0; i < p->backends_len && has_room; i++) {
-        const backend_t *b = &p->backends[i];
-        if ((b->is_leaving && !b->is_published) || !has_key(like, b->ports_key)) continue;
-        has_room = (*addresses)++ < ENDPOINTS_ADDRESSES_MAX;
-        if (has_room && b->is_published)
-            s->addresses[s->n_addresses++] = address_of(p, b);
-        else if (has_room)
-            s->notreadyaddresses[s->n_notreadyaddresses++] = address_of(p, b);
+    for (char *id = like->groups.at; *id && has_room; id++)
+        for (const backend_t *b = p->groups.at[strtoul(id, &id, 10)]->first; b && has_room;
+             b = b->next) {
+            if (b->is_leaving && !b->is_published) continue;
+            has_room = (*addresses)++ < ENDPOINTS_ADDRESSES_MAX;
+            if (has_room) vec_push(&lists[b->is_published], address_of(p, b));
+        }
+    for (size_t i = 0; i < LENGTH_OF(lists); i++) {
+        budget_sort(lists[i].at, lists[i].len, sizeof(void *), by_ip);
+        *(i ? &s->n_addresses : &s->n_notreadyaddresses) = lists[i].len;
+        *(i ? &s->addresses : &s->notreadyaddresses) =
+            arena_dup(p->arena, lists[i].at, lists[i].len * sizeof(void *));
+        vec_done(&lists[i]);
     }
-    qsort(s->addresses, s->n_addresses, sizeof *s->addresses, by_ip);
-    qsort(s->notreadyaddresses, s->n_notreadyaddresses, sizeof *s->notreadyaddresses, by_ip);
     return has_room;
 }
 
-static bool is_of_same_pods(const shared_port_t *a, const shared_port_t *b) {
-    if (a->keys_len != b->keys_len) return false;
-    for (size_t i = 0; i < a->keys_len; i++)
-        if (!streq(a->keys[i], b->keys[i])) return false;
-    return true;
-}
-
-// Subsets: ports that the same pods have stand together. True: there were more addresses than an
-// object may hold.
+// Subsets: ports that the same pods have stand together. True: there were more addresses or ports
+// than an object may hold.
 static bool fill_subsets(planning_t *p, Core__Endpoints *e) {
-    shared_ports_t ports = share_ports(p);
+    shared_ports_t ports = {0};
+    bool has_all_ports = share_ports(p, &ports), has_room = true;
+    link_alike(&ports);
     e->subsets = ARENA_ARRAY(p->arena, Core__EndpointSubset *, ports.len + 1);
     size_t addresses = 0;
-    for (size_t i = 0; i < ports.len; i++) {
-        size_t first = 0;
-        while (!is_of_same_pods(&ports.at[first], &ports.at[i])) first++;
-        if (first < i) continue; // stands there already
+    for (size_t i = 0; i < ports.len && has_room; i++) {
+        if (!ports.at[i]->alike_len) continue; // it is in an earlier subset
         Core__EndpointSubset *s =
             MSG_NEW(p->arena, Core__EndpointSubset, core__endpoint_subset__descriptor);
-        s->ports = ARENA_ARRAY(p->arena, Core__EndpointPort *, ports.len);
-        for (size_t j = i; j < ports.len; j++)
-            if (is_of_same_pods(&ports.at[i], &ports.at[j])) add_port(p, s, &ports.at[j]);
-        bool has_room = add_addresses(p, s, &ports.at[i], &addresses);
+        s->ports = ARENA_ARRAY(p->arena, Core__EndpointPort *, ports.at[i]->alike_len);
+        for (const shared_port_t *one = ports.at[i]; one; one = one->next) add_port(p, s, one);
+        has_room = add_addresses(p, s, ports.at[i], &addresses);
         if (s->n_addresses || s->n_notreadyaddresses) e->subsets[e->n_subsets++] = s;
-        if (!has_room) return true;
     }
-    return false;
+    vec_done(&ports);
+    return !has_room || !has_all_ports;
 }
 
 static bool is_headless(const Core__Service *service) {
@@ -288,8 +359,7 @@ static bool is_headless(const Core__Service *service) {
 // Labels of the service go along; those that this controller sets stand above them.
 static void label_object(planning_t *p, ProtobufCMessage *obj) {
     const Meta__ObjectMeta *meta = object_meta_read(&p->view->service->base);
-    for (size_t i = 0; i < meta->n_labels; i++)
-        object_set_label(p->arena, obj, meta->labels[i]->key, or_empty(meta->labels[i]->value));
+    metadata_merge_labels(p->arena, obj, meta->labels, meta->n_labels);
     object_set_label(p->arena, obj, HEADLESS, is_headless(p->view->service) ? "" : NULL);
 }
 
@@ -384,24 +454,31 @@ static Discovery__Endpoint *endpoint_of(planning_t *p, const backend_t *b) {
     return e;
 }
 
-static Discovery__EndpointPort **slice_ports(planning_t *p, const backend_t *b, size_t *ret_len) {
+static Discovery__EndpointPort **slice_ports(planning_t *p, const port_group_t *group,
+                                             size_t *ret_len) {
+    const Core__ServiceSpec *spec = p->view->service->spec;
     Discovery__EndpointPort **ports =
-        ARENA_ARRAY(p->arena, Discovery__EndpointPort *, b->ports_len + 1);
-    for (size_t i = 0; i < b->ports_len; i++) {
-        ports[i] = MSG_NEW(p->arena, Discovery__EndpointPort, discovery__endpoint_port__descriptor);
-        ports[i]->name = or_empty(b->ports[i]->name);
-        ports[i]->protocol = is_empty(b->ports[i]->protocol) ? "TCP" : b->ports[i]->protocol;
-        ports[i]->has_port = true;
-        ports[i]->port = b->numbers[i];
-        ports[i]->appprotocol = b->ports[i]->appprotocol;
+        ARENA_ARRAY(p->arena, Discovery__EndpointPort *, spec->n_ports + 1);
+    *ret_len = 0;
+    for (size_t i = 0; i < spec->n_ports; i++) {
+        if (!group->numbers[i]) continue;
+        Discovery__EndpointPort *port = ports[(*ret_len)++] =
+            MSG_NEW(p->arena, Discovery__EndpointPort, discovery__endpoint_port__descriptor);
+        port->name = or_empty(spec->ports[i]->name);
+        port->protocol = is_empty(spec->ports[i]->protocol) ? "TCP" : spec->ports[i]->protocol;
+        port->has_port = true;
+        port->port = group->numbers[i];
+        port->appprotocol = spec->ports[i]->appprotocol;
     }
-    *ret_len = b->ports_len;
     return ports;
 }
 
+// Numbers are compared first: they differ between groups, and they are cheap.
 static bool has_ports(const Discovery__EndpointSlice *slice, Discovery__EndpointPort *const *ports,
                       size_t len) {
     if (slice->n_ports != len) return false;
+    for (size_t i = 0; i < len; i++)
+        if (slice->ports[i]->port != ports[i]->port) return false;
     for (size_t i = 0; i < len; i++)
         if (!msg_equal(&slice->ports[i]->base, &ports[i]->base)) return false;
     return true;
@@ -460,15 +537,10 @@ static Discovery__EndpointSlice *slice_like(planning_t *p, const Discovery__Endp
     return s;
 }
 
-static backend_t *backend_in(planning_t *p, const Discovery__Endpoint *e, const char *ports_key) {
-    const char *uid = e->targetref ? or_empty(e->targetref->uid) : "";
-    for (size_t i = 0; i < p->backends_len; i++) {
-        backend_t *b = &p->backends[i];
-        if (!b->is_placed && streq(b->ports_key, ports_key) &&
-            streq(or_empty(object_meta_read(&b->pod->base)->uid), uid))
-            return b;
-    }
-    return NULL;
+static backend_t *backend_in(planning_t *p, const Discovery__Endpoint *e,
+                             const port_group_t *group) {
+    backend_t *b = map_get(&p->by_uid, e->targetref ? or_empty(e->targetref->uid) : "");
+    return b && !b->is_placed && b->group == group ? b : NULL;
 }
 
 static void put(planning_t *p, Discovery__EndpointSlice *slice, backend_t *b) {
@@ -490,9 +562,9 @@ static bool is_placeholder(const Discovery__EndpointSlice *slice) {
 
 // All backends whose ports come to the same: those that are in a slice stay there, the others fill
 // the room that is left, then new slices.
-static void plan_group(planning_t *p, slice_plan_t *slices, size_t *len, const backend_t *like) {
+static void plan_group(planning_t *p, slice_plan_t *slices, size_t *len, const port_group_t *group) {
     size_t ports_len;
-    Discovery__EndpointPort **ports = slice_ports(p, like, &ports_len);
+    Discovery__EndpointPort **ports = slice_ports(p, group, &ports_len);
     for (size_t i = 0; i < *len; i++) {
         slice_plan_t *sp = &slices[i];
         if (sp->is_used || !(is_placeholder(sp->was) || has_ports(sp->was, ports, ports_len)))
@@ -501,16 +573,15 @@ static void plan_group(planning_t *p, slice_plan_t *slices, size_t *len, const b
         sp->wanted = slice_like(p, sp->was, ports, ports_len);
         for (size_t j = 0;
              j < sp->was->n_endpoints && sp->wanted->n_endpoints < SLICE_ENDPOINTS_MAX; j++) {
-            backend_t *b = backend_in(p, sp->was->endpoints[j], like->ports_key);
+            backend_t *b = backend_in(p, sp->was->endpoints[j], group);
             if (b) put(p, sp->wanted, b);
         }
     }
     size_t at = 0;
-    for (size_t i = 0; i < p->backends_len; i++) {
-        backend_t *b = &p->backends[i];
-        if (b->is_placed || !streq(b->ports_key, like->ports_key)) continue;
+    for (backend_t *b = group->first; b; b = b->next) {
+        if (b->is_placed) continue;
         while (at < *len &&
-               (!slices[at].wanted || !has_ports(slices[at].wanted, ports, ports_len) ||
+               (!slices[at].wanted || slices[at].wanted->ports != ports ||
                 slices[at].wanted->n_endpoints == SLICE_ENDPOINTS_MAX))
             at++;
         if (at == *len)
@@ -525,8 +596,7 @@ static void plan_slices(planning_t *p) {
     size_t len = 0;
     for (size_t i = 0; i < v->slices_len; i++)
         if (streq(or_empty(v->slices[i]->addresstype), p->family)) slices[len++].was = v->slices[i];
-    for (size_t i = 0; i < p->backends_len; i++)
-        if (!p->backends[i].is_placed) plan_group(p, slices, &len, &p->backends[i]);
+    for (size_t i = 0; i < p->groups.len; i++) plan_group(p, slices, &len, p->groups.at[i]);
     if (!p->backends_len) { // one empty slice stays, so that a service always has one
         if (len)
             slices[0].wanted = slice_like(p, slices[0].was, NULL, 0);
@@ -580,6 +650,8 @@ void endpoints_plan(const endpoints_view_t *view, arena_t *arena, endpoints_plan
         if (view->zones.len) divide_among_zones(&p);
         plan_slices(&p);
     }
+    vec_done(&p.groups);
+    map_done(&p.by_uid);
     for (size_t i = 0; i < view->slices_len; i++)
         if (!str_list_has(families, families_len, or_empty(view->slices[i]->addresstype)))
             add_action(&p, ENDPOINTS_DELETE, view->slices[i]);

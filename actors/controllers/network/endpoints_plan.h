@@ -14,6 +14,7 @@
 enum {
     SLICE_ENDPOINTS_MAX = 100,      // as Kubernetes' default
     ENDPOINTS_ADDRESSES_MAX = 1000, // of an Endpoints object; the rest is cut and said
+    ENDPOINTS_PORTS_MAX = 10000,    // different ones; the pods with further ones are cut
 };
 
 typedef struct {
@@ -42,6 +43,13 @@ typedef struct {
 
 void endpoints_plan(const endpoints_view_t *view, arena_t *arena, endpoints_plan_t *ret_plan);
 void endpoints_plan_print(const endpoints_plan_t *plan, text_t *out);
+
+typedef struct {
+    size_t pods;   // that the service selects and that have an address
+    size_t slices; // about as many as these need in one family
+} endpoints_size_t;
+// Needs far less memory than the plan.
+endpoints_size_t endpoints_size_of(const endpoints_view_t *view);
 
 bool service_selects(const Core__Service *service, const ProtobufCMessage *pod);
 // Would these two states of a pod give the same endpoints?

@@ -1,4 +1,5 @@
 #include "actors/controllers/network/mirror_plan.h"
+#include "actors/controllers/common/metadata_merge.h"
 #include "actors/controllers/common/owned.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
@@ -61,16 +62,12 @@ static bool is_alike(const mirror_slice_t *slice, const char *family,
 // Labels and annotations of the Endpoints go along.
 static void copy_metadata(mirror_planning_t *p, mirror_slice_t *slice) {
     const Meta__ObjectMeta *from = p->view->endpoints->metadata;
-    for (size_t i = 0; i < from->n_labels; i++)
-        object_set_label(p->arena, &slice->base, from->labels[i]->key,
-                         or_empty(from->labels[i]->value));
+    metadata_merge_labels(p->arena, &slice->base, from->labels, from->n_labels);
     object_set_label(p->arena, &slice->base, "kubernetes.io/service-name", from->name);
     object_set_label(p->arena, &slice->base, MANAGED_BY, MANAGER);
-    for (size_t i = 0; i < from->n_annotations; i++) {
-        const char *key = or_empty(from->annotations[i]->key);
-        if (!streq(key, LAST_APPLIED) && !streq(key, LAST_CHANGE))
-            object_set_annotation(p->arena, &slice->base, key, from->annotations[i]->value);
-    }
+    metadata_merge_annotations(p->arena, &slice->base, from->annotations, from->n_annotations);
+    object_set_annotation(p->arena, &slice->base, LAST_APPLIED, NULL);
+    object_set_annotation(p->arena, &slice->base, LAST_CHANGE, NULL);
 }
 
 static mirror_slice_t *new_slice(mirror_planning_t *p, const char *family,
@@ -100,10 +97,13 @@ static mirror_slice_t *slice_for(mirror_planning_t *p, const Core__EndpointSubse
     return new_slice(p, family, ports, subset->n_ports);
 }
 
+// `slices` has the subset's slice of each family, once it is known.
 static void add_address(mirror_planning_t *p, const Core__EndpointSubset *subset,
-                        const Core__EndpointAddress *address, bool is_ready) {
-    const char *family = strchr(or_empty(address->ip), ':') ? "IPv6" : "IPv4";
-    mirror_slice_t *slice = slice_for(p, subset, family);
+                        mirror_slice_t *slices[2], const Core__EndpointAddress *address,
+                        bool is_ready) {
+    bool is_ipv6 = strchr(or_empty(address->ip), ':');
+    if (!slices[is_ipv6]) slices[is_ipv6] = slice_for(p, subset, is_ipv6 ? "IPv6" : "IPv4");
+    mirror_slice_t *slice = slices[is_ipv6];
     if (slice->n_endpoints == MIRRORED_ADDRESSES_MAX) return;
     Discovery__Endpoint *e =
         MSG_NEW(p->arena, Discovery__Endpoint, discovery__endpoint__descriptor);
@@ -124,9 +124,11 @@ static void want_slices(mirror_planning_t *p) {
     p->wanted = ARENA_ARRAY(p->arena, mirror_slice_t *, 2 * e->n_subsets + 1); // two families
     for (size_t i = 0; i < e->n_subsets; i++) {
         const Core__EndpointSubset *s = e->subsets[i];
-        for (size_t j = 0; j < s->n_addresses; j++) add_address(p, s, s->addresses[j], true);
+        mirror_slice_t *slices[2] = {0};
+        for (size_t j = 0; j < s->n_addresses; j++)
+            add_address(p, s, slices, s->addresses[j], true);
         for (size_t j = 0; j < s->n_notreadyaddresses; j++)
-            add_address(p, s, s->notreadyaddresses[j], false);
+            add_address(p, s, slices, s->notreadyaddresses[j], false);
     }
 }
 

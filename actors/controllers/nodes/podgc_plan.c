@@ -1,5 +1,6 @@
 #include "actors/controllers/nodes/podgc_plan.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/shares.h"
 
 void podgc_plan_node(records_t pods, bool is_here, bool is_gone, arena_t *arena,
                      podgc_plan_t *ret_plan) {
@@ -32,5 +33,14 @@ void podgc_plan_finished(records_t pods, size_t finished_max, arena_t *arena,
     for (size_t i = 0; i < pods.len; i++)
         if (pod_has_ended(RECORD_AS(Core__Pod, pods.at[i]))) ret_plan->gone[len++] = pods.at[i];
     qsort(ret_plan->gone, len, sizeof *ret_plan->gone, by_age);
-    if (len > finished_max) ret_plan->gone_len = len - finished_max;
+    if (len <= finished_max) return;
+    share_item_t *items = ARENA_ARRAY(arena, share_item_t, len);
+    for (size_t i = 0; i < len; i++)
+        items[i] = (share_item_t){.namespace_name = ret_plan->gone[i]->namespace_,
+                                  .costs = {1},
+                                  .rank = -(int64_t)i};
+    const share_limit_t limit = {.what = "finished pods", .max = finished_max};
+    shares_divide(items, len, &limit, 1);
+    for (size_t i = 0; i < len; i++)
+        if (items[i].exceeded) ret_plan->gone[ret_plan->gone_len++] = ret_plan->gone[i];
 }

@@ -1,5 +1,6 @@
 // disruption - keeps the status of PodDisruptionBudgets, by which evictions are allowed. A key is
 // "ns/name" of a budget.
+#include "actors/controllers/common/may_select.h"
 #include "actors/controllers/rows.h"
 #include "actors/controllers/scaling/disruption_plan.h"
 #include "runtime/api/check.h"
@@ -22,10 +23,13 @@ static bool is_alike(const record_t *was, const record_t *is) {
 
 static void touch_budgets(controller_t *c, const record_t *pod) {
     records_t budgets = controller_by(c, BUDGETS, index_by_namespace, pod->namespace_);
-    for (size_t i = 0; i < budgets.len; i++)
-        if (budget_selects(controller_arena(c),
-                           RECORD_AS(Policy__PodDisruptionBudget, budgets.at[i]), pod->object))
+    CLEANUP(arena_done) arena_t scratch = {0};
+    for (size_t i = 0; i < budgets.len; i++) {
+        const Policy__PodDisruptionBudgetSpec *spec =
+            RECORD_AS(Policy__PodDisruptionBudget, budgets.at[i])->spec;
+        if (spec && may_select(&scratch, spec->selector, pod->object))
             controller_touch_record(c, budgets.at[i]);
+    }
 }
 
 static void on_pod(void *arg, const record_t *was, const record_t *is) {

@@ -37,6 +37,7 @@ typedef struct {
     daemonset_place_t *places;
     int32_t surge, unavailable;
     size_t created, deleted, kept_names;
+    size_t used_before; // of the arena, at the first creation
     uint64_t seed;
 } daemonset_planning_t;
 
@@ -129,7 +130,8 @@ static void add_action(daemonset_planning_t *p, daemonset_action_kind_t kind, co
 
 static void make(daemonset_planning_t *p, const char *node) {
     const Meta__ObjectMeta *owner = p->set->metadata;
-    if (p->created == p->view->create_max) {
+    if (!p->created) p->used_before = p->arena->used;
+    if (p->created == p->view->create_max || owned_plan_is_full(p->arena, p->used_before)) {
         p->plan->cut = true;
         return;
     }

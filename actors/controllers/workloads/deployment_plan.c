@@ -1,4 +1,5 @@
 #include "actors/controllers/workloads/deployment_plan.h"
+#include "actors/controllers/common/metadata_merge.h"
 #include "actors/controllers/controller.h"
 #include "actors/controllers/common/owned.h"
 #include "actors/controllers/workloads/revisions.h"
@@ -257,10 +258,11 @@ static const char *size_text(planning_t *p, bool maximum) {
 
 static void annotate_made(planning_t *p, Apps__ReplicaSet *set) {
     const Meta__ObjectMeta *meta = p->d->metadata;
+    const void **copied = ARENA_ARRAY(p->arena, const void *, meta->n_annotations);
+    size_t len = 0;
     for (size_t i = 0; i < meta->n_annotations; i++)
-        if (is_copied(or_empty(meta->annotations[i]->key)))
-            object_set_annotation(p->arena, &set->base, meta->annotations[i]->key,
-                                  meta->annotations[i]->value);
+        if (is_copied(or_empty(meta->annotations[i]->key))) copied[len++] = meta->annotations[i];
+    metadata_merge_annotations(p->arena, &set->base, copied, len);
     object_set_annotation(p->arena, &set->base, REVISION, text_of(p, p->revision));
     object_set_annotation(p->arena, &set->base, DESIRED, size_text(p, false));
     object_set_annotation(p->arena, &set->base, MAXIMUM, size_text(p, true));

@@ -4,6 +4,7 @@
 // A ReplicationController is a ReplicaSet with another form of selector: it becomes one here, and
 // one plan serves both.
 #include "actors/controllers/common/adoption.h"
+#include "actors/controllers/common/may_select.h"
 #include "actors/controllers/common/pod_control.h"
 #include "actors/controllers/workloads/replicaset_plan.h"
 #include "actors/controllers/rows.h"
@@ -83,6 +84,11 @@ static void write_status(controller_t *c, const record_t *r, const Apps__Replica
 // ---- what touches a set ------------------------------------------------------------------------
 
 static const Meta__LabelSelector *selector_of(arena_t *arena, const ProtobufCMessage *set) {
+    static const Meta__LabelSelector all = {.base.descriptor = &meta__label_selector__descriptor};
+    const Core__ReplicationController *rc = (const Core__ReplicationController *)set;
+    if (set->descriptor == &core__replication_controller__descriptor && rc->spec &&
+        rc->spec->n_selector > MAY_SELECT_ENTRIES_MAX)
+        return &all; // the sync converts it
     const Apps__ReplicaSetSpec *spec = set_of(arena, set)->spec;
     return spec ? spec->selector : NULL;
 }

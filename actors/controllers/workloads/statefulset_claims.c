@@ -1,7 +1,9 @@
 #include "actors/controllers/workloads/statefulset_claims.h"
+#include "actors/controllers/common/metadata_merge.h"
 #include "actors/controllers/common/owned.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/map.h"
 #include "runtime/format/json_writer.h"
 
 static bool deletes(const char *policy) { return streq(or_empty(policy), "Delete"); }
@@ -38,9 +40,8 @@ Core__PersistentVolumeClaim *claim_of_template(arena_t *arena, const Apps__State
     meta->n_annotations = from->n_annotations;
     meta->finalizers = from->finalizers;
     meta->n_finalizers = from->n_finalizers;
-    for (size_t i = 0; selector && i < selector->n_matchlabels; i++)
-        object_set_label(arena, &claim->base, selector->matchlabels[i]->key,
-                         or_empty(selector->matchlabels[i]->value));
+    if (selector)
+        metadata_merge_labels(arena, &claim->base, selector->matchlabels, selector->n_matchlabels);
     if (wanted_owner(set, NULL, false)) {
         meta->n_ownerreferences = 1;
         meta->ownerreferences = ARENA_NEW(arena, Meta__OwnerReference *);
@@ -76,12 +77,10 @@ void claims_mount(arena_t *arena, const Apps__StatefulSet *set, int64_t ordinal,
         all[len++] = volume_of(arena, or_empty(object_meta_read(&template->base)->name),
                                claim_name(arena, set, template, ordinal));
     }
-    for (size_t i = 0; i < spec->n_volumes; i++) {
-        bool is_claimed = false;
-        for (size_t k = 0; k < of->n_volumeclaimtemplates; k++)
-            is_claimed |= streq(or_empty(spec->volumes[i]->name), all[k]->name);
-        if (!is_claimed) all[len++] = spec->volumes[i];
-    }
+    CLEANUP(map_done) map_t claimed = {.borrows_keys = true};
+    for (size_t i = 0; i < len; i++) map_put(&claimed, all[i]->name, all[i]);
+    for (size_t i = 0; i < spec->n_volumes; i++)
+        if (!map_get(&claimed, or_empty(spec->volumes[i]->name))) all[len++] = spec->volumes[i];
     spec->volumes = all;
     spec->n_volumes = len;
 }

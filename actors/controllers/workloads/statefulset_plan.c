@@ -2,6 +2,7 @@
 #include "actors/controllers/controller.h"
 #include "actors/controllers/workloads/statefulset_claims.h"
 #include "runtime/api/helpers/revision.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/canary.h"
 
 #define NAME_LABEL  "statefulset.kubernetes.io/pod-name"
@@ -26,6 +27,8 @@ typedef struct {
     size_t first, end;   // those of `all` that are wanted
     int64_t start, stop; // wanted ordinals: start … stop - 1
     bool ordered;
+    size_t actions_cap;
+    size_t used_before; // of the arena, when the pods were sorted
 } statefulset_planning_t;
 
 // ---- pods ---------------------------------------------------------------------------------------
@@ -60,16 +63,34 @@ static statefulset_member_t member_of(statefulset_planning_t *p, const Core__Pod
     return m;
 }
 
+static statefulset_action_t *next_action(statefulset_planning_t *p) {
+    statefulset_plan_t *plan = p->plan;
+    if (plan->actions_len == p->actions_cap) {
+        p->actions_cap = 2 * p->actions_cap + 4;
+        statefulset_action_t *more = ARENA_ARRAY(p->arena, statefulset_action_t, p->actions_cap);
+        if (plan->actions_len) memcpy(more, plan->actions, plan->actions_len * sizeof *more);
+        plan->actions = more;
+    }
+    return &plan->actions[plan->actions_len++];
+}
+
+// Returns true, and cuts the plan, if further objects are left to the next sync.
+static bool cut_if_full(statefulset_planning_t *p) {
+    bool is_full = p->plan->actions_len && owned_plan_is_full(p->arena, p->used_before);
+    p->plan->cut |= is_full;
+    return is_full;
+}
+
 static void add_action(statefulset_planning_t *p, statefulset_action_kind_t kind,
                        const Core__Pod *pod, Core__Pod *made) {
-    p->plan->actions[p->plan->actions_len++] =
-        (statefulset_action_t){.kind = kind, .pod = pod, .made = made};
+    *next_action(p) = (statefulset_action_t){.kind = kind, .pod = pod, .made = made};
 }
 
 static void add_claim(statefulset_planning_t *p, const Core__PersistentVolumeClaim *claim,
                       const char *json) {
-    p->plan->actions[p->plan->actions_len++] = (statefulset_action_t){
-        .kind = json ? STATEFULSET_OWN : STATEFULSET_CLAIM, .claim = claim, .json = json};
+    *next_action(p) = (statefulset_action_t){.kind = json ? STATEFULSET_OWN : STATEFULSET_CLAIM,
+                                             .claim = claim,
+                                             .json = json};
 }
 
 static int by_ordinal(const void *va, const void *vb) {
@@ -145,8 +166,14 @@ static Core__Pod *make_pod(const statefulset_planning_t *p, int64_t ordinal) {
 }
 
 // ---- volume claims ------------------------------------------------------------------------------
-static const Core__PersistentVolumeClaim *claim_at(const statefulset_planning_t *p,
-                                                   const char *name) {
+// This runs for each pod and template, so it takes nothing from the arena.
+static const Core__PersistentVolumeClaim *claim_at(const statefulset_planning_t *p, size_t template,
+                                                   const char *pod) {
+    enum { NAME_MAX_BYTES = 512, LOOKUP_STEPS = 20 };
+    char name[NAME_MAX_BYTES];
+    const Meta__ObjectMeta *meta = object_meta_read(&p->spec->volumeclaimtemplates[template]->base);
+    snprintf(name, sizeof name, "%s-%s", or_empty(meta->name), pod);
+    budget_spend(LOOKUP_STEPS);
     return p->view->claim ? p->view->claim(p->view->claim_arg, name) : NULL;
 }
 
@@ -157,10 +184,10 @@ static bool have_claims(statefulset_planning_t *p, int64_t ordinal, const Core__
         arena_printf(p->arena, "%s-%lld", p->set->metadata->name, (long long)ordinal);
     bool all = true;
     for (size_t i = 0; i < p->spec->n_volumeclaimtemplates; i++) {
-        Core__PersistentVolumeClaim *wanted =
-            claim_of_template(p->arena, p->set, p->spec->volumeclaimtemplates[i], ordinal);
-        const Core__PersistentVolumeClaim *claim = claim_at(p, wanted->metadata->name);
-        if (!claim) add_claim(p, wanted, NULL);
+        const Core__PersistentVolumeClaim *template = p->spec->volumeclaimtemplates[i];
+        const Core__PersistentVolumeClaim *claim = claim_at(p, i, name);
+        if (!claim && cut_if_full(p)) return false;
+        if (!claim) add_claim(p, claim_of_template(p->arena, p->set, template, ordinal), NULL);
         if (!claim || claim_is_stale(claim, name, pod)) all = false;
     }
     return all;
@@ -171,10 +198,7 @@ static bool own_claims(statefulset_planning_t *p, const statefulset_member_t *m,
     const char *pod = object_meta_read(&m->pod->base)->name;
     bool all = true;
     for (size_t i = 0; i < p->spec->n_volumeclaimtemplates; i++) {
-        const ProtobufCMessage *template = &p->spec->volumeclaimtemplates[i]->base;
-        const Core__PersistentVolumeClaim *claim =
-            claim_at(p, arena_printf(p->arena, "%s-%s", or_empty(object_meta_read(template)->name),
-                                     pod));
+        const Core__PersistentVolumeClaim *claim = claim_at(p, i, pod);
         const char *json =
             claim ? claim_owner_patch(p->arena, p->set, m->pod, claim, surplus) : NULL;
         if (json) add_claim(p, claim, json);
@@ -223,7 +247,7 @@ static bool make_missing(statefulset_planning_t *p) {
         bool is_there = at < p->end && p->all[at].ordinal == ordinal;
         if (is_there && !keep_up(p, &p->all[at++]) && p->ordered) return false;
         if (is_there) continue;
-        if (made == STATEFULSET_BURST_MAX) {
+        if (made == STATEFULSET_BURST_MAX || cut_if_full(p)) {
             p->plan->cut = true;
             return false;
         }
@@ -310,9 +334,6 @@ void statefulset_plan(const statefulset_view_t *view, arena_t *arena,
     const Apps__StatefulSetSpec *spec = view->set->spec;
     const selector_t *selector;
     *ret_plan = (statefulset_plan_t){.again_in_ms = INT64_MAX};
-    ret_plan->actions = ARENA_ARRAY(arena, statefulset_action_t,
-                                    (view->pods_len + STATEFULSET_BURST_MAX + 1) *
-                                        (spec->n_volumeclaimtemplates + 3));
     statefulset_planning_t p = {
         .view = view, .set = view->set, .spec = spec, .arena = arena, .plan = ret_plan};
     p.all = ARENA_ARRAY(arena, statefulset_member_t, view->pods_len + 1);
@@ -322,6 +343,7 @@ void statefulset_plan(const statefulset_view_t *view, arena_t *arena,
     if (selector_from_message(arena, spec->selector, &selector, NULL)) return;
     claim_pods(&p, selector);
     plan_status(&p);
+    p.used_before = arena->used;
     if (view->set->metadata->deletiontimestamp) return;
     if (!own_wanted_claims(&p)) return;
     if (!make_missing(&p) && p.ordered) return;

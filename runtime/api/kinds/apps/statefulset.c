@@ -174,6 +174,10 @@ static void statefulset_validate(const ProtobufCMessage *obj, const ProtobufCMes
     check_meta(e, obj, old, true, rule_dns_label);
     check_template_pod_level(e, obj, old);
     check_statefulset_spec(e, path, statefulset_spec(obj));
+    enum { CLAIM_TEMPLATES_MAX = 2000 }; // a node admits no pod with more volumes
+    size_t claims = statefulset_spec(obj)->n_volumeclaimtemplates;
+    if (!old && claims > CLAIM_TEMPLATES_MAX)
+        tell_too_many(e, PATH(path, "volumeClaimTemplates"), claims, CLAIM_TEMPLATES_MAX);
     if (old && changes_fixed(statefulset_spec(obj), statefulset_spec(old)))
         tell_forbidden(e, path,
                        "updates to statefulset spec for fields other than 'replicas', 'ordinals', "

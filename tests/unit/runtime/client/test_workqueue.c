@@ -205,3 +205,26 @@ Test(workqueue, counts_how_long_keys_wait_and_are_worked_on)
     workqueue_done_all(&q);
     ASSERT_NO_LEAKS();
 }
+
+Test(workqueue, a_namespace_does_not_wait_for_all_keys_of_another)
+{
+    enum { LOUD = 1000 };
+    workqueue_t q = new_queue();
+    char key[32];
+    for (int i = 0; i < LOUD; i++) {
+        snprintf(key, sizeof key, "loud/%d", i);
+        workqueue_add(&q, key);
+    }
+    workqueue_add(&q, "quiet/a");
+    workqueue_add(&q, "quiet/b");
+    int loud = 0;
+    for (const char *next; !streq(next = workqueue_next(&q, 0), "quiet/b");) {
+        if (streq(next, "quiet/a")) continue;
+        snprintf(key, sizeof key, "loud/%d", loud++);
+        cr_assert_str_eq(next, key);
+    }
+    cr_assert_leq(loud, 10);
+    cr_assert_eq(q.queued_len, (size_t)(LOUD - loud));
+    workqueue_done_all(&q);
+    ASSERT_NO_LEAKS();
+}

@@ -1,4 +1,6 @@
 // owned: which objects an owner claims, and the pods it makes.
+#include "actors/controllers/common/may_select.h"
+#include "actors/controllers/common/metadata_merge.h"
 #include "actors/controllers/common/owned.h"
 #include "k8s/apps_v1.pb-c.h"
 #include "tests/support/build.h"
@@ -36,4 +38,37 @@ Test(owned, an_owner_claims_what_it_selects_and_no_other_has)
         arena_done(&arena);
     }
     ASSERT_NO_LEAKS();
+}
+
+Test(metadata_merge, added_entries_replace_others_and_all_stay_sorted)
+{
+    arena_t arena = {0};
+    Core__Pod *pod = build(&arena, &core__pod__descriptor,
+                           "metadata.labels[a]=1; metadata.labels[c]=1; metadata.labels[e]=1");
+    const Meta__LabelSelector *added =
+        build(&arena, &meta__label_selector__descriptor,
+              "matchLabels[b]=2; matchLabels[c]=2; matchLabels[d]=2");
+    metadata_merge_labels(&arena, &pod->base, added->matchlabels, added->n_matchlabels);
+    const char *all = "";
+    for (size_t i = 0; i < pod->metadata->n_labels; i++)
+        all = arena_printf(&arena, "%s%s%s ", all, pod->metadata->labels[i]->key,
+                           pod->metadata->labels[i]->value);
+    cr_expect_str_eq(all, "a1 b2 c2 d2 e1 ");
+    arena_done(&arena);
+}
+
+Test(may_select, only_small_selectors_are_compared)
+{
+    arena_t arena = {0}, scratch = {0};
+    const ProtobufCMessage *pod = build(&arena, &core__pod__descriptor, MATCHING);
+    Meta__LabelSelector *selector =
+        build(&arena, &meta__label_selector__descriptor, "matchLabels[app]=web");
+    cr_expect(may_select(&scratch, selector, pod));
+    cr_expect_not(may_select(&scratch, NULL, pod));
+    for (int i = 1; i <= MAY_SELECT_ENTRIES_MAX; i++) {
+        build_into(&arena, selector, arena_printf(&arena, "matchLabels[k%d]=v", i));
+        cr_expect_eq(may_select(&scratch, selector, pod), i == MAY_SELECT_ENTRIES_MAX);
+    }
+    arena_done(&scratch);
+    arena_done(&arena);
 }

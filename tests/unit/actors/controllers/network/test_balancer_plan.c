@@ -236,3 +236,40 @@ Test(balancer_plan, a_service_gets_an_address_for_each_family_that_the_range_has
     build_into(&world.arena, world.services[0], "spec.ipFamilies[1]=IPv4");
     EXPECT_PLAN("six: 10.0.0.51 2001:db8::3\n");
 }
+
+Test(balancer_plan, a_full_range_is_divided_among_the_namespaces)
+{
+#define AT(ip) ip " (announced by node n1)\n"
+#define LOST   "(namespace d exceeds its share of the addresses, and all are in use)\n"
+    set("10.0.0.10-10.0.0.12");
+    world.view.nodes_len = 1;
+    add("a", "");
+    add("b", "");
+    add("c", "");
+    add("d", "");
+    EXPECT_PLAN("a: " AT("10.0.0.10") "b: " AT("10.0.0.11") "c: " AT(
+        "10.0.0.12") "d: (all addresses are in use)\n");
+    add("quiet", "metadata.namespace=e");
+    EXPECT_PLAN("c: " LOST "quiet: " AT("10.0.0.12"));
+    add("second", "metadata.namespace=e");
+    EXPECT_PLAN("second: (all addresses are in use)\n");
+    add("system", "metadata.namespace=kube-system");
+    EXPECT_PLAN("b: " LOST "system: " AT("10.0.0.11"));
+}
+
+Test(balancer_plan, a_shared_address_counts_once_and_is_lost_by_all_of_its_services)
+{
+    set("10.0.0.10-10.0.0.11");
+    world.view.nodes_len = 1;
+    add("a", "");
+    add("tcp", "spec.loadBalancerIP=10.0.0.11");
+    add("udp", "spec.loadBalancerIP=10.0.0.11; spec.ports[0].protocol=UDP");
+    EXPECT_PLAN("tcp: " AT("10.0.0.11") "udp: " AT("10.0.0.11") "a: " AT("10.0.0.10"));
+    add("quiet", "metadata.namespace=e");
+    balancer_plan_t plan;
+    balancer_plan(&world.view, &world.arena, &plan);
+    cr_assert_eq(plan.len, 3);
+    for (size_t i = 0; i < 2; i++)
+        cr_expect_str_eq(plan.at[i].new_condition->reason, "ShareExceeded");
+    cr_expect_str_eq(plan.at[2].status->loadbalancer->ingress[0]->ip, "10.0.0.11");
+}

@@ -2,6 +2,8 @@
 #include "actors/controllers/network/endpoints_plan.h"
 #include "runtime/api/kinds.h"
 #include "runtime/base/rng.h"
+#include "actors/controllers/network/endpoints_shares.h"
+#include "runtime/base/budget.h"
 #include "tests/support/build.h"
 #include "tests/support/leaks.h"
 #include <criterion/criterion.h>
@@ -311,6 +313,79 @@ Test(endpoints_plan, obeying_converges)
         }
         end_world(w);
     }
+    ASSERT_NO_LEAKS();
+}
+
+// Each pod has its own numbers for the named ports.
+static world_t *wide_world(int pods, int ports, int labels) {
+    world_t *w = new_world("");
+    text_t service = {.arena = &w->arena};
+    for (int i = 0; i < ports; i++)
+        text_addf(&service, "spec.ports[%d].name=p%d; spec.ports[%d].targetPort=p%d;", i, i, i, i);
+    for (int i = 0; i < labels; i++) text_addf(&service, "metadata.labels[k%05d]=v;", i);
+    build_into(&w->arena, w->service, text_str(&service));
+    for (int k = 0; k < pods; k++) {
+        text_t more = {.arena = &w->arena};
+        for (int i = 0; i < ports; i++)
+            text_addf(&more, "spec.containers[0].ports[%d].name=p%d; spec.containers[0].ports[%d].containerPort=%d;", i, i, i, 1 + i + k);
+        pod(w, arena_printf(&w->arena, "p%03d", k), arena_printf(&w->arena, "10.0.0.%d", k + 1), text_str(&more));
+    }
+    return w;
+}
+
+Test(endpoints_plan, work_and_memory_are_linear_in_the_result)
+{
+    static const int sizes[][3] = {{100, 300, 0}, {1, 1, 3000}}; // pods, ports, labels
+    for (size_t i = 0; i < LENGTH_OF(sizes); i++) {
+        world_t *w = wide_world(sizes[i][0], sizes[i][1], sizes[i][2]);
+        arena_t arena = {0};
+        endpoints_plan_t out;
+        int64_t steps = budget_left.steps;
+        endpoints_plan(&w->view, &arena, &out);
+        cr_expect_lt(steps - budget_left.steps, 5000000, "row %zu", i);
+        cr_expect_lt(arena.used, 12u << 20, "row %zu", i);
+        cr_expect_eq(out.actions_len, 1u + (size_t)sizes[i][0]);
+        const char *cut = object_annotation(out.actions[0].object, "endpoints.kubernetes.io/over-capacity");
+        cr_expect_eq(cut != NULL, i == 0);
+        arena_done(&arena);
+        end_world(w);
+    }
+    ASSERT_NO_LEAKS();
+}
+
+static void note_key(void *out, const char *key) { text_addf(out, "%s ", key); }
+static void note_loss(void *out, const char *key, const share_limit_t *limit) { note_key(out, key); }
+
+Test(endpoints_shares, the_namespace_beyond_its_share_loses_its_newest_services)
+{
+    world_t *w = wide_world(100, 1, 0);
+    Core__ServiceSpec *spec = w->service->spec;
+    Core__ServicePort *port = spec->ports[0];
+    spec->ports = ARENA_ARRAY(&w->arena, Core__ServicePort *, 2500);
+    for (spec->n_ports = 0; spec->n_ports < 2500;) spec->ports[spec->n_ports++] = port;
+    endpoints_shares_t shares = {0};
+    text_t changed = {.arena = &w->arena}, reported = {.arena = &w->arena};
+    cr_expect_not(endpoints_shares_set(&shares, "default/a", &w->view));
+    cr_expect_not(endpoints_shares_set(&shares, "default/b", &w->view), "the limit is reached exactly");
+    cr_expect_not(endpoints_shares_must_divide(&shares));
+    build_into(&w->arena, w->service, "metadata.namespace=quiet; metadata.creationTimestamp=9");
+    spec->n_ports = 1;
+    cr_expect(endpoints_shares_set(&shares, "quiet/web", &w->view));
+    cr_expect(endpoints_shares_must_divide(&shares));
+    endpoints_shares_divide(&shares, note_key, &changed);
+    cr_expect_str_eq(text_str(&changed), "default/b ");
+    cr_expect(endpoints_shares_serves(&shares, "quiet/web"));
+    cr_expect_not(endpoints_shares_serves(&shares, "default/b"));
+    static const int64_t times_ms[] = {0, 1, SHARE_REPORT_AGAIN_MS};
+    for (size_t i = 0; i < LENGTH_OF(times_ms); i++)
+        cr_expect(endpoints_shares_report(&shares, times_ms[i], note_loss, &reported));
+    cr_expect_str_eq(text_str(&reported), "default/b default/b ");
+    cr_expect(endpoints_shares_set(&shares, "default/a", &(endpoints_view_t){0}));
+    endpoints_shares_divide(&shares, note_key, &changed);
+    cr_expect(endpoints_shares_serves(&shares, "default/b"), "it fits again");
+    cr_expect_not(endpoints_shares_report(&shares, 0, note_loss, &reported));
+    endpoints_shares_done(&shares);
+    end_world(w);
     ASSERT_NO_LEAKS();
 }
 

@@ -81,6 +81,20 @@ Test(podgc_plan, stuck_is_who_was_never_placed_and_is_to_go)
     ASSERT_NO_LEAKS();
 }
 
+Test(podgc_plan, a_namespace_with_few_finished_pods_keeps_them)
+{
+    world_t w = {0};
+    pod(&w, "quiet", "metadata.namespace=a; status.phase=Failed; metadata.creationTimestamp=1");
+    for (int i = 2; i < 6; i++)
+        pod(&w, arena_printf(&w.arena, "loud%d", i),
+            arena_printf(&w.arena, "metadata.namespace=b; status.phase=Failed; metadata.creationTimestamp=%d", i));
+    podgc_plan_t plan;
+    podgc_plan_finished(all(&w), 3, &w.arena, &plan);
+    cr_assert_str_eq(text_of(&w, &plan), "loud2 loud3 ");
+    end_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(canary, asserts_are_alive, .signal = SIGABRT)
 {
     record_t *nobody = record_new(NULL);

@@ -382,3 +382,26 @@ Test(statefulset_plan, a_claim_takes_the_place_of_a_volume_of_its_name)
     end_world(w);
     ASSERT_NO_LEAKS();
 }
+
+Test(statefulset_plan, replicas_times_claims_times_labels_are_made_in_parts)
+{
+    statefulset_plan_world_t *w = new_world(PARALLEL "spec.replicas=500");
+    text_t more = {.arena = &w->arena};
+    for (int i = 0; i < 100; i++)
+        text_addf(
+            &more,
+            "spec.volumeClaimTemplates[%d].metadata.name=v%d; spec.selector.matchLabels[k%03d]=v;",
+            i, i, i);
+    build_into(&w->arena, (void *)w->view.set, text_str(&more));
+    arena_t arena = {0};
+    statefulset_plan_t out;
+    statefulset_plan(&w->view, &arena, &out);
+    cr_expect(out.cut);
+    cr_expect_lt(arena.used, 10u << 20);
+    cr_assert_gt(out.actions_len, 100);
+    cr_expect_str_eq(out.actions[100].claim->metadata->name, "v0-web-1");
+    cr_expect_eq(out.actions[100].claim->metadata->n_labels, 101);
+    arena_done(&arena);
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}
