@@ -4,8 +4,9 @@
 #include "runtime/client/records.h"
 
 enum {
-    ROUND_STEPS = 1000 * 1000, // of allocation; the next round goes on from there
-    EXPRESSIONS_KEPT = 256,    // compiled selectors, while no pod is pending
+    ROUND_STEPS = 1000 * 1000,    // of allocation, for each namespace; the next round goes on
+    EXPRESSIONS_KEPT = 256,       // compiled selectors, while no pod is pending
+    MATCHES_MAX_BYTES = 32 << 20, // the same at any time
 };
 
 // ---- the view -----------------------------------------------------------------------------------
@@ -50,23 +51,35 @@ static device_placement_t place(device_gate_t *g, const char *key, const Core__N
     return device_place(&g->scratch, &view, &demand, node);
 }
 
+// One namespace's searches must not keep those of others waiting. `key` is a pod's.
+static int64_t *steps_of(device_gate_t *g, const char *key) {
+    int64_t *left = map_get_n(&g->steps_left, key, strcspn(key, "/"));
+    if (left) return left;
+    left = arena_dup(actor_arena(g->me), &(int64_t){ROUND_STEPS}, sizeof *left);
+    map_put(&g->steps_left, arena_strndup(actor_arena(g->me), key, strcspn(key, "/")), left);
+    return left;
+}
+
 static sched_verdict_t try_node(void *arg, const char *key, const Core__Node *node) {
     static const sched_verdict_kind_t kinds[] = {[DEVICES_FIT] = SCHED_FITS,
                                                  [DEVICES_NOT_HERE] = SCHED_NOT_HERE,
                                                  [DEVICES_NOWHERE] = SCHED_NOWHERE,
                                                  [DEVICES_LATER] = SCHED_LATER};
-    device_placement_t placement = place(arg, key, node);
+    device_gate_t *g = arg;
+    int64_t *left = steps_of(g, key);
+    g->steps = *left;
+    device_placement_t placement = place(g, key, node);
+    *left = g->steps;
     return (sched_verdict_t){kinds[placement.verdict], placement.why, placement.rank};
 }
 
 static void take_node(void *arg, const char *key, const Core__Node *node) {
     device_gate_t *g = arg;
     device_job_t *job = map_get(&g->jobs, key);
-    int64_t left = g->steps;
     if (!job || job->state != JOB_IDLE) return;
     g->steps = ROUND_STEPS; // the same has just been tried
     device_placement_t placement = place(g, key, node);
-    g->steps = left - (ROUND_STEPS - g->steps);
+    *steps_of(g, key) -= ROUND_STEPS - g->steps;
     device_job_reserve(g, job, node, &placement);
 }
 
@@ -160,6 +173,7 @@ void device_gate_done(device_gate_t *g) {
     device_pools_destroy(&g->pools);
     device_matches_done(&g->matches);
     device_use_done(&g->use);
+    map_done(&g->steps_left);
     arena_done(&g->scratch);
 }
 
@@ -186,7 +200,7 @@ void device_gate_settle(device_gate_t *g) {
         catch_up_start(&g->catch_up, g->me, &g->informers, 0, g->first_tag + DEVICE_TAG_CATCH_UP);
     bool was_done = g->catch_up.is_done, was_open = g->is_open;
     g->is_open = catch_up_is_done(&g->catch_up) || informer_is_refused(g->classes);
-    g->steps = ROUND_STEPS;
+    map_done(&g->steps_left);
     if (!g->is_open) return;
     if (!was_open || was_done != g->catch_up.is_done || g->has_new_classes ||
         g->resources_len != sched_resources_len(g->core)) {
@@ -196,7 +210,8 @@ void device_gate_settle(device_gate_t *g) {
         sched_find_served(g->core);
     }
     if (g->has_work) device_jobs_settle(g);
-    if (!map_len(&g->jobs) && map_len(&g->matches.by_text) > EXPRESSIONS_KEPT)
+    if ((!map_len(&g->jobs) && map_len(&g->matches.by_text) > EXPRESSIONS_KEPT) ||
+        g->matches.arena.used > MATCHES_MAX_BYTES)
         device_matches_done(&g->matches);
 }
 

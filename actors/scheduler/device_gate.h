@@ -38,7 +38,8 @@ typedef struct {
     device_matches_t matches;
     device_use_t use; // by the cached claims, and by planned allocations
     arena_t scratch;
-    int64_t steps;            // left for this round
+    int64_t steps;            // left for the present search
+    map_t steps_left;         // namespace -> int64_t, in the round's arena: for this round
     map_t jobs;               // "ns/name" of a pending pod -> device_job_t
     VEC(device_job_t *) busy; // jobs that are not idle, also those of pods that are gone
     map_t planned; // "ns/name" of a claim -> the allocation that is not written yet; owned

@@ -130,8 +130,11 @@ static bool passes_resources(const sched_t *s, const sched_class_t *c, uint32_t 
 
 static void explain_resources(const sched_t *s, const sched_class_t *c, uint32_t slot,
                               arena_t *arena, sched_reasons_t *reasons) {
-    if (c->is_beyond)
+    bool has_all_columns = s->resources_len < SCHED_RESOURCES_MAX;
+    if (c->is_beyond && !has_all_columns)
         add(reasons, "Insufficient resources of more kinds than can be followed", false);
+    for (size_t i = 0; has_all_columns && i < c->unknown.len; i++)
+        add(reasons, arena_printf(arena, "Insufficient %s", c->unknown.names[i]), true);
     if (lacks(s, c, slot, RES_PODS)) add(reasons, "Too many pods", true);
     for (size_t i = 0; i < s->resources_len; i++) {
         if (i == RES_PODS || !lacks(s, c, slot, i)) continue;

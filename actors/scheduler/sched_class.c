@@ -12,8 +12,14 @@
 
 typedef struct {
     int64_t amount[SCHED_RESOURCES_MAX];
-    bool is_beyond;
+    sched_unknown_t unknown;
 } amounts_t;
+
+static void add_unknown(sched_unknown_t *unknown, const char *const *names, size_t len) {
+    for (size_t i = 0; i < len && unknown->len < SCHED_UNKNOWN_MAX; i++)
+        if (!str_list_has(unknown->names, unknown->len, names[i]))
+            unknown->names[unknown->len++] = names[i];
+}
 
 static int64_t amount_of(size_t resource, const Resource__Quantity *quantity) {
     quantity_t q;
@@ -23,20 +29,21 @@ static int64_t amount_of(size_t resource, const Resource__Quantity *quantity) {
 
 static void add_amount(sched_t *s, amounts_t *sum, const char *resource,
                        const Resource__Quantity *quantity) {
-    size_t column = sched_resource(s, or_empty(resource));
+    resource = or_empty(resource);
+    size_t column = sched_resource(s, resource);
     if (column < SCHED_RESOURCES_MAX)
         sum->amount[column] += amount_of(column, quantity);
-    else
-        sum->is_beyond = true;
+    else if (amount_of(column, quantity) > 0)
+        add_unknown(&sum->unknown, &resource, 1);
 }
 
 static void add_amounts(amounts_t *sum, const amounts_t *more) {
-    sum->is_beyond |= more->is_beyond;
+    add_unknown(&sum->unknown, more->unknown.names, more->unknown.len);
     for (size_t i = 0; i < SCHED_RESOURCES_MAX; i++) sum->amount[i] += more->amount[i];
 }
 
 static void raise_to(amounts_t *most, const amounts_t *other) {
-    most->is_beyond |= other->is_beyond;
+    add_unknown(&most->unknown, other->unknown.names, other->unknown.len);
     for (size_t i = 0; i < SCHED_RESOURCES_MAX; i++)
         if (other->amount[i] > most->amount[i]) most->amount[i] = other->amount[i];
 }
@@ -219,17 +226,22 @@ static const char *find_only_node(const Core__PodSpec *spec) {
     return NULL;
 }
 
+static void count_requests(sched_t *s, sched_class_t *c) {
+    amounts_t request = pod_requests(s, c->spec->spec, false);
+    memcpy(c->request, request.amount, sizeof c->request);
+    c->unknown = request.unknown;
+    c->is_beyond = request.unknown.len;
+}
+
 static sched_class_t *class_new(sched_t *s, bytes_t signature) {
     sched_class_t *c = NEW(sched_class_t);
     c->signature = (bytes_t){arena_dup(&c->arena, signature.at, signature.len), signature.len};
     c->spec = msg_unpack_own(&c->arena, &core__pod__descriptor, c->signature);
     assert(c->spec && c->spec->spec);
-    amounts_t request = pod_requests(s, c->spec->spec, false);
-    memcpy(c->request, request.amount, sizeof c->request);
+    count_requests(s, c);
     amounts_t scored = pod_requests(s, c->spec->spec, true);
     c->scored_cpu = scored.amount[RES_CPU];
     c->scored_memory = scored.amount[RES_MEMORY];
-    c->is_beyond = request.is_beyond;
     c->only_node = find_only_node(c->spec->spec);
     c->priority = c->spec->spec->priority;
     c->gated = c->spec->spec->n_schedulinggates > 0;
@@ -292,6 +304,24 @@ static void drop_tree(sched_t *s, sched_class_t *shape) {
     shape->tree = NULL;
     assert(s->trees_len > 0);
     s->trees_len--;
+}
+
+static void add_columns(sched_t *s, sched_class_t *c, size_t first) {
+    count_requests(s, c);
+    drop_tree(s, c);
+    uint64_t key;
+    for (size_t at = 0; imap_next(&c->on_node, &at, &key, NULL);)
+        for (size_t i = first; i < s->resources_len; i++)
+            s->used[i][key - 1] += c->request[i] * class_count_on(c, (uint32_t)key - 1);
+}
+
+void sched_classes_add_columns(sched_t *s, size_t first) {
+    const imap_t *const both[] = {&s->classes, &s->shapes};
+    void *value;
+    for (size_t i = 0; i < LENGTH_OF(both); i++)
+        for (size_t at = 0; imap_next(both[i], &at, NULL, &value);)
+            for (sched_class_t *c = value; c; c = c->same_hash)
+                if (c->is_beyond) add_columns(s, c, first);
 }
 
 static void drop(imap_t *all, sched_class_t *c) {

@@ -1,4 +1,5 @@
 #include "actors/scheduler/sched_state.h"
+#include "actors/scheduler/sched_turns.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/values/quantity.h"
@@ -82,6 +83,7 @@ void sched_destroy(sched_t **s_p) {
     vec_done(&s->nominated);
     sched_budgets_done(s);
     map_done(&s->slot_of);
+    map_done(&s->deferred);
     arena_done(&s->scratch);
     free(s->scheduler_name);
     free(s);
@@ -110,10 +112,16 @@ static void grow(sched_t *s) {
     s->change_log = mem_resize(s->change_log, s->change_log_cap * sizeof *s->change_log);
 }
 
-size_t sched_resource(sched_t *s, const char *name) {
+size_t sched_resource(const sched_t *s, const char *name) {
     for (size_t i = 0; i < s->resources_len; i++)
         if (streq(s->resource_names[i], name)) return i;
-    if (s->resources_len == SCHED_RESOURCES_MAX) return SCHED_RESOURCES_MAX;
+    return SCHED_RESOURCES_MAX;
+}
+
+// Returns SCHED_RESOURCES_MAX if no column is left.
+static size_t take_column(sched_t *s, const char *name) {
+    size_t known = sched_resource(s, name);
+    if (known < SCHED_RESOURCES_MAX || s->resources_len == SCHED_RESOURCES_MAX) return known;
     size_t i = s->resources_len++;
     s->resource_names[i] = str_dup(name);
     if (s->slots_cap) {
@@ -186,7 +194,7 @@ void sched_read_allocatable(sched_t *s, uint32_t slot) {
     const Core__NodeStatus *status = s->nodes[slot].node->status;
     for (size_t i = 0; i < s->resources_len; i++) s->allocatable[i][slot] = 0;
     for (size_t i = 0; status && i < status->n_allocatable; i++) {
-        size_t column = sched_resource(s, or_empty(status->allocatable[i]->key));
+        size_t column = take_column(s, or_empty(status->allocatable[i]->key));
         quantity_t q;
         const Resource__Quantity *value = status->allocatable[i]->value;
         if (column == SCHED_RESOURCES_MAX || !value || quantity_parse(or_empty(value->string), &q))
@@ -218,7 +226,9 @@ void sched_node_set(sched_t *s, const Core__Node *node) {
     entry->arena = arena;
     entry->node = slim;
     entry->exists = true;
+    size_t columns = s->resources_len;
     sched_read_allocatable(s, slot);
+    if (s->resources_len > columns) sched_classes_add_columns(s, columns);
     s->nodes_changed++;
     s->room++;
 }
@@ -547,12 +557,18 @@ static void heap_pop(heap_t *h) {
     if (h->len) heap_down(h, 0);
 }
 
-// Classes with pods that may fit as far as is known.
-static heap_t runnable(sched_t *s, arena_t *arena) {
-    heap_t h = {.at = ARENA_ARRAY(arena, sched_class_t *, s->with_pending.len)};
+// Classes with pods that may fit as far as is known. Sets `*ret_has_more` if others wait for their
+// turn.
+static heap_t runnable(sched_t *s, sched_turns_t *turns, bool *ret_has_more) {
+    heap_t h = {.at = ARENA_ARRAY(turns->arena, sched_class_t *, s->with_pending.len)};
     for (size_t i = 0; i < s->with_pending.len; i++) {
         sched_class_t *c = s->with_pending.at[i];
-        if (!c->gated && c->failed_at != s->room) h.at[h.len++] = c;
+        bool is_early = sched_turns_is_early(s, turns, c);
+        if (c->gated || c->failed_at == s->room) continue;
+        if (is_early)
+            *ret_has_more = true;
+        else
+            h.at[h.len++] = c;
     }
     for (size_t i = h.len / 2; i-- > 0;) heap_down(&h, i);
     return h;
@@ -683,47 +699,54 @@ static bool may_preempt(const sched_t *s, const sched_class_t *c, preemptions_t 
     return c->priority > p->lowest;
 }
 
-static void bind_all(sched_t *s, int64_t now_ms, size_t actions_max, arena_t *arena,
-                     sched_plan_t *plan) {
-    if (CANARY(SCHEDULER_FORGETS_ASSUMED)) forget_assumed(s);
-    heap_t heap = runnable(s, arena);
-    preemptions_t preemptions = {.left = PREEMPTIONS_MAX};
-    while (heap.len) {
-        if (plan->actions_len == actions_max) {
-            plan->cut = true;
-            return;
-        }
-        sched_class_t *c = heap.at[0];
-        uint32_t slot = sched_class_best(s, c);
-        if (slot == UINT32_MAX && c->refusals && s->devices_are_late) {
-            plan->cut = true;
-            heap_pop(&heap);
-            continue;
-        }
-        if (slot == UINT32_MAX) {
-            bool tries = now_ms >= c->preempt_at_ms && may_preempt(s, c, &preemptions);
-            if (tries && !preemptions.left) {
-                plan->cut = true;
-                heap_pop(&heap);
-                continue;
-            }
-            if (tries) preemptions.left--;
-            if (!tries || !preempt(s, c, now_ms, arena, plan)) c->failed_at = s->room;
-            if (c->pending_len && c->failed_at != s->room)
-                heap_down(&heap, 0);
-            else
-                heap_pop(&heap);
-            continue;
-        }
+// Binds the first pod of the class, or makes room for it. Returns true if the class is to be tried
+// again in this plan.
+static bool try_class(sched_t *s, sched_class_t *c, int64_t now_ms, preemptions_t *preemptions,
+                      arena_t *arena, sched_plan_t *plan) {
+    uint32_t slot = sched_class_best(s, c);
+    if (slot != UINT32_MAX) {
         sched_pod_t *pod = c->pending.at[c->pending_first];
         sched_unpend(s, pod);
         sched_place(s, pod, slot, POD_ASSUMED);
         add_binding(s, plan, pod);
-        if (c->pending_len)
+        return c->pending_len;
+    }
+    bool is_late = c->refusals && s->devices_are_late;
+    bool tries = !is_late && now_ms >= c->preempt_at_ms && may_preempt(s, c, preemptions);
+    if (is_late || (tries && !preemptions->left)) {
+        plan->cut = true;
+        return false;
+    }
+    if (tries) preemptions->left--;
+    if (!tries || !preempt(s, c, now_ms, arena, plan)) {
+        c->failed_at = s->room;
+        c->has_had_turn = true;
+    }
+    return c->pending_len && c->failed_at != s->room;
+}
+
+// Returns true if classes are left to the next plan, because their namespaces had their turns.
+static bool bind_all(sched_t *s, int64_t now_ms, size_t actions_max, arena_t *arena,
+                     sched_plan_t *plan) {
+    if (CANARY(SCHEDULER_FORGETS_ASSUMED)) forget_assumed(s);
+    sched_turns_t turns = sched_turns_begin(arena);
+    bool has_more = false;
+    heap_t heap = runnable(s, &turns, &has_more);
+    preemptions_t preemptions = {.left = PREEMPTIONS_MAX};
+    while (heap.len && plan->actions_len < actions_max) {
+        sched_class_t *c = heap.at[0];
+        bool has_turn = sched_turns_take(&turns, c);
+        bool stays = has_turn && try_class(s, c, now_ms, &preemptions, arena, plan);
+        if (has_turn) sched_turns_charge(&turns, c);
+        has_more |= !has_turn;
+        if (stays)
             heap_down(&heap, 0);
         else
             heap_pop(&heap);
     }
+    plan->cut |= heap.len > 0;
+    sched_turns_end(s, &turns);
+    return has_more;
 }
 
 // Works out why the class waits, unless that was done a moment ago. False: no budget left.
@@ -783,16 +806,17 @@ void sched_plan(sched_t *s, int64_t now_ms, size_t actions_max, arena_t *arena,
     *ret_plan = (sched_plan_t){.actions = ARENA_ARRAY(arena, sched_action_t, actions_max)};
     ret_plan->wake_ms = end_backoffs(s, now_ms);
     bind_nominated(s, now_ms, actions_max, ret_plan);
-    bind_all(s, now_ms, actions_max, arena, ret_plan);
+    bool has_more = bind_all(s, now_ms, actions_max, arena, ret_plan);
     size_t budget = SCHED_EXPLAIN_MAX;
     for (size_t i = 0; i < s->with_pending.len && !ret_plan->cut; i++) {
         sched_class_t *c = s->with_pending.at[i];
-        if (!c->gated && c->failed_at != s->room) continue;
+        if ((!c->gated && c->failed_at != s->room) || sched_turns_is_deferred(s, arena, c)) continue;
         if (refresh_message(s, c, now_ms, &budget, arena, ret_plan))
             explain_class(c, actions_max, arena, ret_plan);
         else
             ret_plan->cut = true;
     }
+    ret_plan->cut |= has_more;
     assert(ret_plan->actions_len <= actions_max);
 }
 

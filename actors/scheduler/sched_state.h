@@ -38,6 +38,14 @@ typedef struct {
     char *of_pod;   // on no node; NULL: it depends on the node
 } sched_refusals_t;
 
+// The first resources of a pod that have no column. Only nodes add columns: there are few, and they
+// stay for ever.
+enum { SCHED_UNKNOWN_MAX = 4 };
+typedef struct {
+    const char *names[SCHED_UNKNOWN_MAX];
+    size_t len;
+} sched_unknown_t;
+
 // Pods that every rule treats alike: one template, one namespace, one owner.
 struct sched_class {
     arena_t arena;         // holds signature and spec
@@ -51,7 +59,9 @@ struct sched_class {
     int32_t priority;
     bool gated;
     bool has_rules; // about other pods
-    bool is_beyond; // asks for a resource past SCHED_RESOURCES_MAX: fits nowhere
+    bool is_beyond; // asks for a resource that has no column: fits nowhere
+    sched_unknown_t unknown;
+    bool has_had_turn; // sched_turns.h
 
     size_t pods_len;                   // all pods of the class, in whatever state
     imap_t on_node;                    // node slot + 1 -> count of placed and assumed pods
@@ -186,6 +196,7 @@ struct sched {
     size_t trees_len;
     size_t rules_waiting; // listed classes with rules about other pods
     size_t pending_len;
+    map_t deferred; // namespaces whose classes the last plan did not all try (sched_turns.h)
 
     uint64_t room;         // counts changes that may make a waiting pod fit; from 1
     uint32_t *change_log;  // ring: slots in the order they changed
@@ -214,7 +225,7 @@ typedef struct {
     const char *text;
     bool helped_by_leaving; // would the node do if pods left it? (preemption's question)
 } sched_reason_t;
-enum { SCHED_REASONS_MAX = SCHED_RESOURCES_MAX + 2 };
+enum { SCHED_REASONS_MAX = SCHED_RESOURCES_MAX + SCHED_UNKNOWN_MAX };
 typedef struct {
     sched_reason_t at[SCHED_REASONS_MAX];
     size_t len;
@@ -256,8 +267,9 @@ int32_t sched_key(const sched_t *s, const sched_class_t *c, uint32_t slot); // <
 // without a word about preemption.
 const char *sched_class_reasons(sched_t *s, sched_class_t *c, arena_t *arena);
 const char *sched_class_message(sched_t *s, sched_class_t *c, arena_t *arena);
-size_t sched_resource(sched_t *s,
-                      const char *name); // column of a resource; SCHED_RESOURCES_MAX: none left
+size_t sched_resource(const sched_t *s, const char *name); // its column; SCHED_RESOURCES_MAX: none
+// Counts the requests of all classes for the columns from `first` on, which are new.
+void sched_classes_add_columns(sched_t *s, size_t first);
 bool tolerates(const sched_class_t *c, const Core__Taint *taint);
 
 // ---- pods beside pods (sched_pairs.c) ----------------------------------------------------------

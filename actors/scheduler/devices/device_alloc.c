@@ -160,17 +160,29 @@ static device_match_t select_offer(device_search_t *s, const device_option_t *op
     return match;
 }
 
+// Results are looked up by the text of their selector, for each device.
+static int64_t lookup_steps(const device_option_t *option) {
+    enum { BYTES_PER_STEP = 64 };
+    size_t bytes = 0;
+    for (size_t i = 0; i < option->selectors_len; i++)
+        if (option->selectors[i]->cel)
+            bytes += strlen(or_empty(option->selectors[i]->cel->expression));
+    return (int64_t)(option->selectors_len + bytes / BYTES_PER_STEP);
+}
+
 // A request for all devices gets the count 0 if one of them is not available or not known.
 // Returns false if the caller's steps ran out.
 static bool list_candidates(device_search_t *s, device_option_t *option) {
     bool is_exact = !s->unusable;
     option->offers = ARENA_ARRAY(s->arena, device_offer_t *, s->offers_len + 1);
-    for (size_t i = 0; i < s->offers_len; i++) {
+    int64_t steps = lookup_steps(option);
+    for (size_t i = 0; i < s->offers_len && s->steps > 0; i++) {
         device_offer_t *offer = &s->offers[i];
         const Resource__Device *spec = offer->device->spec;
         bool is_usable = is_free(option, offer) && is_tolerated(option, spec);
         if (!is_usable && !option->is_all) continue;
         if (*s->view->steps <= 0) return false;
+        s->steps -= steps;
         device_match_t match = select_offer(s, option, offer->device);
         is_exact &= match != DEVICE_MATCH_ERROR;
         if (match != DEVICE_MATCH_YES || !has_capacities(option, spec)) continue;
@@ -329,7 +341,7 @@ static device_allocations_t search(device_search_t *s, size_t claims_len) {
                 return (device_allocations_t){DEVICES_LATER};
             has_option |= is_possible(&s->asks[i].options[k]);
         }
-        if (!has_option) return refusal(s);
+        if (!has_option || s->steps <= 0) return refusal(s);
     }
     if (!serve(s, 0)) return refusal(s);
     device_allocations_t out = {

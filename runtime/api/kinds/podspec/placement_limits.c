@@ -4,6 +4,7 @@
 
 enum {
     SPREAD_CONSTRAINTS_MAX = 64,
+    RESOURCE_CLAIMS_MAX = 1024, // the scheduler serves no more requests for one pod
     POD_RULES_MAX_BYTES = 16 * 1024,
     NODE_RULES_MAX_BYTES = 128 * 1024,
 };
@@ -42,6 +43,9 @@ void check_placement_limits(field_errors_t *e, const path_t *path, const Core__P
     if (!old && spec->n_topologyspreadconstraints > SPREAD_CONSTRAINTS_MAX)
         tell_too_many(e, PATH(path, "topologySpreadConstraints"), spec->n_topologyspreadconstraints,
                       SPREAD_CONSTRAINTS_MAX);
+    if (spec->n_resourceclaims > RESOURCE_CLAIMS_MAX &&
+        (!old || spec->n_resourceclaims > old->n_resourceclaims))
+        tell_too_many(e, PATH(path, "resourceClaims"), spec->n_resourceclaims, RESOURCE_CLAIMS_MAX);
     if (grows_beyond(pod_rules_bytes, spec, old, POD_RULES_MAX_BYTES))
         tell_forbidden(e, path,
                        "podAffinity, podAntiAffinity and topologySpreadConstraints together may "

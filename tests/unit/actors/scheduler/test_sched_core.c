@@ -1,6 +1,7 @@
 // sched_core: nodes and pods go in as objects, the plan comes out as text.
 #include "actors/scheduler/sched_core.h"
 #include "runtime/base/rng.h"
+#include "runtime/base/budget.h"
 #include "tests/support/build.h"
 #include "tests/support/leaks.h"
 #include <criterion/criterion.h>
@@ -644,6 +645,59 @@ Test(sched_core, random_histories_keep_the_books)
         }
         end_world(&w);
     }
+    ASSERT_NO_LEAKS();
+}
+
+Test(sched_core, resources_that_only_pods_name_take_no_column)
+{
+    world_t w = new_world();
+    node(&w, "n", "");
+    for (int i = 0; i < SCHED_RESOURCES_MAX; i++) {
+        pod(&w, "loud", arena_printf(&w.arena, "spec.containers[0].resources.requests[a.b/r%d]=1", i));
+        sched_pod_remove(w.s, "default", "loud");
+    }
+#define GPU "spec.containers[0].resources.requests[a.b/gpu]=1;"
+    pod(&w, "there", GPU "spec.nodeName=n");
+    pod(&w, "p", GPU);
+    EXPECT_PLAN(&w, NO("Insufficient a.b/gpu", VICTIMS));
+    node(&w, "n", "status.allocatable[a.b/gpu]=1");
+    EXPECT_PLAN(&w, "nothing to do\n");
+    node(&w, "n", "status.allocatable[a.b/gpu]=2");
+    EXPECT_PLAN(&w, "bind default/p to n\n");
+    end_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
+// Room is made before each plan, so all that have failed are to be tried again.
+Test(sched_core, costly_pods_keep_no_other_waiting)
+{
+#define NEAR_TERM "spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]"
+    enum { PLACED = 100, COSTLY = 200, VALUES = 200, PLANS_MAX = 2 * COSTLY };
+    world_t w = new_world();
+    node(&w, "n", "status.allocatable[pods]=1000");
+    text_t term = {.arena = &w.arena};
+    text_add(&term, NEAR_TERM ".topologyKey=z;" NEAR_TERM ".labelSelector.matchExpressions[0].key=a;" NEAR_TERM ".labelSelector.matchExpressions[0].operator=In;");
+    for (int i = 0; i < VALUES; i++) text_addf(&term, NEAR_TERM ".labelSelector.matchExpressions[0].values[%d]=v%d;", i, i);
+    for (int i = 0; i < PLACED + COSTLY; i++)
+        pod(&w, arena_printf(&w.arena, "p%d", i),
+            arena_printf(&w.arena, "metadata.labels[n]=%d; %s", i, i < PLACED ? "spec.nodeName=n" : term.at));
+    pod(&w, "own", "");
+    pod(&w, "other", "metadata.namespace=quiet");
+    const char *text = "";
+    for (int i = 0; !strstr(text, "bind default/own"); i++) {
+        cr_assert_lt(i, PLANS_MAX);
+        pod(&w, "short", "spec.nodeName=n");
+        sched_pod_remove(w.s, "default", "short");
+        sched_plan_t out;
+        int64_t steps = budget_left.steps;
+        sched_plan(w.s, 0, 100, &w.arena, &out);
+        cr_assert_lt(steps - budget_left.steps, 10000000);
+        text_t printed = {.arena = &w.arena};
+        sched_plan_print(&out, &printed);
+        text = text_str(&printed);
+        cr_assert(i || (strstr(text, "bind quiet/other") && out.cut), "%s", text);
+    }
+    end_world(&w);
     ASSERT_NO_LEAKS();
 }
 
