@@ -1,4 +1,5 @@
 #include "actors/dns/lookups.h"
+#include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include <errno.h>
 #include <sys/epoll.h>
@@ -25,6 +26,7 @@ typedef struct {
 typedef struct {
     dns_question_t question;
     dns_route_t route;
+    uint64_t source; // a hash of the first client's address
     size_t server;
     int tries, fd;
     uint16_t id;
@@ -287,6 +289,35 @@ bytes_t dns_lookups_known(const dns_lookups_t *l, const dns_question_t *q, int64
     return dns_cache_get(&l->cache, q, actor_now_ms(l->me), ret_age_s);
 }
 
+// All clients of TCP count as one source.
+static uint64_t source_of(const dns_client_t *client) {
+    struct sockaddr_in v4;
+    memcpy(&v4, &client->peer, sizeof v4);
+    return client->peer.sin6_family == AF_INET
+               ? hash_fnv64a(&v4.sin_addr, sizeof v4.sin_addr)
+               : hash_fnv64a(&client->peer.sin6_addr, sizeof client->peer.sin6_addr);
+}
+
+// A pod that asks for names whose servers do not answer must not take all places. The source with
+// the most lookups loses its oldest one. Returns false if `source` has about as many.
+static bool make_room(dns_lookups_t *l, uint64_t source) {
+    size_t counts[LOOKUPS_MAX] = {0}, *most = counts;
+    dns_lookup_t *oldest[LOOKUPS_MAX] = {0};
+    CLEANUP(imap_done) imap_t by_source = {0}; // -> one of `counts`
+    for (size_t i = 0; i < l->all.len; i++) {
+        dns_lookup_t *one = l->all.at[i];
+        size_t *count = imap_get(&by_source, one->source);
+        if (!count) imap_put(&by_source, one->source, count = &counts[i]);
+        dns_lookup_t **first = &oldest[count - counts];
+        if (!*first || one->end_ms < (*first)->end_ms) *first = one;
+        if (++*count > *most) most = count;
+    }
+    const size_t *own = imap_get(&by_source, source);
+    if (!oldest[most - counts] || *most <= (own ? *own : 0) + 1) return false;
+    finish(l, oldest[most - counts], (bytes_t){0});
+    return true;
+}
+
 bool dns_lookups_ask(dns_lookups_t *l, const dns_question_t *q, const dns_route_t *route,
                      dns_client_t **client) {
     for (size_t i = 0; i < l->all.len; i++) {
@@ -296,9 +327,10 @@ bool dns_lookups_ask(dns_lookups_t *l, const dns_question_t *q, const dns_route_
         vec_push(&one->clients, x_steal(client));
         return true;
     }
-    if (l->all.len == LOOKUPS_MAX) return false;
+    uint64_t source = source_of(*client);
+    if (l->all.len == LOOKUPS_MAX && !make_room(l, source)) return false;
     dns_lookup_t *one = NEW(dns_lookup_t);
-    *one = (dns_lookup_t){.question = *q, .route = *route, .fd = -1};
+    *one = (dns_lookup_t){.question = *q, .route = *route, .source = source, .fd = -1};
     one->end_ms = actor_now_ms(l->me) + LOOKUP_MS;
     for (size_t i = 0; i < TRIES; i++) one->late[i].fd = -1;
     while (one->server + 1 < route->len && is_silent(l, &route->servers[one->server]))

@@ -9,7 +9,7 @@
 // One of the slices with endpoints of a service, or with endpoints of an address.
 typedef struct dns_link {
     const Discovery__EndpointSlice *slice;
-    struct dns_link *next;
+    struct dns_link *next, *previous;
 } dns_link_t;
 
 typedef struct {
@@ -17,6 +17,7 @@ typedef struct {
     map_t of_services;                  // "ns/service" -> dns_link_t *
     map_t addresses;                    // of services: "10.96.0.10" -> record_t *, borrowed
     map_t endpoints;                    // of slices: "10.244.0.7" -> dns_link_t *
+    imap_t links; // address of a slice -> the links that lead to it, one array, owned
 } dns_names_t;
 
 // As a watch tells it: `is` NULL: it is gone. `key` is the record's.

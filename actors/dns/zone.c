@@ -1,4 +1,5 @@
 #include "actors/dns/zone.h"
+#include "runtime/base/budget.h"
 #include "runtime/format/ip.h"
 #include <arpa/inet.h>
 #include <ctype.h>
@@ -91,13 +92,16 @@ static void add_endpoint(const zone_asked_t *a, const endpoints_t *e, dns_sectio
                          const Discovery__EndpointSlice *slice, const char *host, const char *ip) {
     dns_name_t target;
     bool has_port = false;
+    if (dns_is_truncated(a->r)) return;
     if (section == DNS_ANSWER && !e->port.at) add_address(a, DNS_ANSWER, a->owner, ip);
     if (!wants(a, DNS_SRV) || !full_name(a->zone, host, e->service, e->ns, &target)) return;
-    for (size_t i = 0; i < slice->n_ports; i++) {
+    for (size_t i = 0; i < slice->n_ports && !dns_is_truncated(a->r); i++) {
         const Discovery__EndpointPort *p = slice->ports[i];
+        budget_spend(1);
         if (!p->has_port || !matches(p->name, p->protocol, e->port, e->protocol)) continue;
-        if (section == DNS_ANSWER) add_server(a, (uint16_t)p->port, &target);
         has_port = true;
+        if (section != DNS_ANSWER) break;
+        add_server(a, (uint16_t)p->port, &target);
     }
     if (section == DNS_ADDITIONAL && has_port) add_address(a, DNS_ADDITIONAL, &target, ip);
 }
@@ -308,7 +312,8 @@ static bool answer_address(const zone_asked_t *a, const char *ip) {
     }
     char buffer[INET6_ADDRSTRLEN];
     bool is_known = false;
-    for (const dns_link_t *at = map_get(&a->zone->names.endpoints, ip); at; at = at->next)
+    for (const dns_link_t *at = map_get(&a->zone->names.endpoints, ip);
+         at && !dns_is_truncated(a->r); at = at->next)
         for (size_t i = 0; i < at->slice->n_endpoints; i++) {
             const Discovery__Endpoint *e = at->slice->endpoints[i];
             if (!e->n_addresses || !streq(e->addresses[0], ip) || !dns_endpoint_is_ready(e))

@@ -187,14 +187,14 @@ static const actor_def_t asker = {.role = "asker",
                                   .on_timer = on_timer,
                                   .stop = stop};
 
-static void ask(lookups_wish_t *w) {
+static void ask(const actor_def_t *def, lookups_wish_t *w) {
     process_t *p;
     why_t why;
     struct timespec until;
     sem_init(&w->told, 0, 0);
     cr_assert_eq(process_new(&(process_options_t){.name = "p"}, &p, &why), ERR_OK, "%s", why.text);
     cr_assert_eq(process_add_dispatcher(p, "d", &why), ERR_OK);
-    cr_assert_eq(process_spawn(p, "d", &asker, "a", &w, NULL, &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(process_spawn(p, "d", def, "a", &w, NULL, &why), ERR_OK, "%s", why.text);
     clock_gettime(CLOCK_REALTIME, &until);
     until.tv_sec += WAIT_S;
     for (int i = 0; i < CLIENTS; i++) cr_assert_eq(sem_timedwait(&w->told, &until), 0);
@@ -232,7 +232,7 @@ Test(dns_lookups, every_fault_of_a_server_is_survived_where_another_one_helps)
             start_server(&servers[k], stop_pipe[0]);
             wish.route.servers[k] = servers[k].address;
         }
-        ask(&wish);
+        ask(&asker, &wish);
         close(stop_pipe[1]);
         for (size_t k = 0; k < rows[i].len; k++) end_server(&servers[k]);
         close(stop_pipe[0]);
@@ -244,5 +244,41 @@ Test(dns_lookups, every_fault_of_a_server_is_survived_where_another_one_helps)
         cr_expect_eq(wish.is_kept, rows[i].want == 'a', "row %zu", i);
         cr_expect_eq(servers[rows[i].len - 1].asked, rows[i].asked, "row %zu", i);
     }
+    ASSERT_NO_LEAKS();
+}
+
+// ---- many questions -----------------------------------------------------------------------------
+enum { LOUD = 1, QUIET };
+
+static bool ask_from(lookups_asker_t *self, uint8_t source, uint16_t type) {
+    struct sockaddr_in6 peer = {.sin6_family = AF_INET6, .sin6_addr.s6_addr[15] = source};
+    dns_client_t *client = dns_client_new(0, &peer, bytes_of_str("q"));
+    bool is_asked = dns_lookups_ask(self->lookups, &(dns_question_t){question.name, type},
+                                    &self->wish->route, &client);
+    free(client);
+    return is_asked;
+}
+
+// No answer is read before this returns.
+static err_t start_flood(actor_t *me, const void *args, why_t *why) {
+    lookups_asker_t *self = actor_state(me);
+    self->wish = *(lookups_wish_t *const *)args;
+    self->lookups = dns_lookups_new(me, 1, found, self);
+    uint16_t type = 1;
+    while (ask_from(self, LOUD, type)) type++;
+    cr_assert_eq(self->wish->failures, 0);
+    for (int i = 0; i < CLIENTS; i++) cr_assert(ask_from(self, QUIET, ++type));
+    cr_assert_eq(self->wish->failures, CLIENTS);
+    cr_assert_not(ask_from(self, LOUD, ++type));
+    return ERR_OK;
+}
+
+Test(dns_lookups, one_client_does_not_take_all_places)
+{
+    lookups_server_t server = {.fault = CLOSED};
+    start_server(&server, -1);
+    actor_def_t flooder = asker;
+    flooder.start = start_flood;
+    ask(&flooder, &(lookups_wish_t){.route = {.servers = {server.address}, .len = 1}});
     ASSERT_NO_LEAKS();
 }

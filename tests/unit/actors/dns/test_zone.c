@@ -1,5 +1,6 @@
 // Questions and answers of the cluster's zone, as `dig` would show them.
 #include "actors/dns/zone.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/rng.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
@@ -352,6 +353,33 @@ Test(dns_zone, any_bytes_get_an_answer_that_can_be_read_or_none)
         }
         arena_done(&arena);
     }
+    close_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(dns_zone, the_work_for_an_answer_ends_when_it_is_full)
+{
+    zone_world_t w;
+    open_world(&w);
+    text_t ports = {.arena = &w.arena}, endpoints = {.arena = &w.arena};
+    for (int i = 1; i <= 1000; i++) text_addf(&ports, "{name: p%d, port: %d},", i, i);
+    for (int i = 1; i <= 100; i++) text_addf(&endpoints, "{addresses: [10.244.9.%d]},", i);
+    record_t *slice =
+        record_new(valid_object(&w.arena, arena_printf(&w.arena, SLICE("none", "%s", "%s"),
+                                                       ports.at, endpoints.at)));
+    vec_push(&w.records, slice);
+    set(&w, slice, true);
+    bytes_t query = make_query(&w.arena, DNS_SRV, "_p1000._tcp.none.prod.svc.cluster.local", 0);
+    dns_query_t q;
+    dns_code_t code;
+    dns_reply_t reply;
+    dns_name_t name;
+    uint8_t buffer[DNS_UDP_BYTES];
+    cr_assert(dns_query_read(query, &q, &code));
+    int64_t steps = budget_left.steps;
+    cr_assert(dns_answer(&w.zone, query, &q, buffer, sizeof buffer, &reply, &name));
+    cr_expect(dns_is_truncated(&reply));
+    cr_expect_lt(steps - budget_left.steps, 20000);
     close_world(&w);
     ASSERT_NO_LEAKS();
 }
