@@ -2,6 +2,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/host_check.h"
+#include "runtime/linux/nftables.h"
 #include "runtime/linux/own_address.h"
 #include "runtime/linux/program.h"
 #include <fcntl.h>
@@ -82,9 +83,13 @@ static void read_routes(arena_t *arena, host_facts_t *facts) {
     netlink_destroy(&netlink);
 }
 
+// These programs begin again whenever a rule changes, and tenants can have many rules that change
+// often. Pods wait for this check.
 static const char *output_of(arena_t *arena, const char *const *argv) {
+    enum { LIST_TIMEOUT_MS = 10 * 1000 };
     text_t output = {.arena = arena};
-    return program_run(argv, NULL, &output, NULL) == 0 ? text_str(&output) : NULL;
+    return program_run_within(LIST_TIMEOUT_MS, argv, NULL, &output, NULL) == 0 ? text_str(&output)
+                                                                               : NULL;
 }
 
 // Without `-t`, iptables-legacy-save would list the tables that exist; with it, it creates one.
@@ -103,11 +108,10 @@ static const char *read_filter_rules(arena_t *arena, bool is_ipv6) {
 }
 
 static const char *read_nft_tables(arena_t *arena, bool is_ipv6) {
-    const char *list = output_of(arena, (const char *const[]){"nft", "list", "tables", NULL});
-    text_t tables = {.arena = arena};
-    char family[16], name[256];
-    for (const char *line = list; line && (line = strstr(line, "table ")); line++) {
-        if (sscanf(line, "table %15s %255s", family, name) != 2) continue;
+    text_t list = {.arena = arena}, tables = {.arena = arena};
+    nftables_list_tables(&list);
+    for (char *rest = list.at, *name; (name = strsep(&rest, "\n")) && *name;) {
+        const char *family = strsep(&name, " ");
         bool is_of_iptables = streq(name, "filter") || streq(name, "nat");
         if (!streq(family, "inet") && (!streq(family, is_ipv6 ? "ip6" : "ip") || is_of_iptables))
             continue;

@@ -19,10 +19,10 @@ static char *program_path(const char *name) {
     return NULL;
 }
 
-static int program_wait(pid_t pid) {
+static int program_wait(pid_t pid, int timeout_ms) {
     CLEANUP(close_fdp) int fd = (int)syscall(SYS_pidfd_open, pid, 0);
     struct pollfd exited = {.fd = fd, .events = POLLIN};
-    if (fd >= 0 && poll(&exited, 1, PROGRAM_TIMEOUT_MS) == 0) kill(pid, SIGKILL);
+    if (fd >= 0 && poll(&exited, 1, timeout_ms) == 0) kill(pid, SIGKILL);
     int status = -1;
     while (waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
     return WIFEXITED(status) ? WEXITSTATUS(status) : PROGRAM_FAILED;
@@ -37,6 +37,11 @@ static void program_read(int fd, text_t *out) {
 }
 
 int program_run(const char *const *argv, const text_t *input, text_t *output, text_t *errors) {
+    return program_run_within(PROGRAM_TIMEOUT_MS, argv, input, output, errors);
+}
+
+int program_run_within(int timeout_ms, const char *const *argv, const text_t *input, text_t *output,
+                       text_t *errors) {
     CLEANUP(free_charp) char *path = program_path(argv[0]);
     if (!path) return PROGRAM_NOT_FOUND;
     CLEANUP(close_fdp) int in = memfd_create("input", MFD_CLOEXEC);
@@ -48,7 +53,7 @@ int program_run(const char *const *argv, const text_t *input, text_t *output, te
     pid_t pid;
     if (spawn_start(&(spawn_t){argv, path, .fds = {{in, 0}, {out, 1}, {err, 2}}}, &pid)) pid = 0;
     if (!pid) return PROGRAM_FAILED;
-    int code = program_wait(pid);
+    int code = program_wait(pid, timeout_ms);
     program_read(out, output);
     program_read(err, errors);
     return code;

@@ -13,3 +13,6 @@ enum {
 // Searches argv[0] in PATH, /usr/sbin and /sbin; argv ends with NULL. Returns the exit code, or one
 // of the negative values above. Each of the texts may be NULL.
 int program_run(const char *const *argv, const text_t *input, text_t *output, text_t *errors);
+// The same with another limit than PROGRAM_TIMEOUT_MS.
+int program_run_within(int timeout_ms, const char *const *argv, const text_t *input, text_t *output,
+                       text_t *errors);

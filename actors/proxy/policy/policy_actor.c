@@ -6,6 +6,7 @@
 #include "runtime/base/log.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/netlink_watch.h"
+#include "runtime/linux/nftables.h"
 #include <sys/epoll.h>
 
 enum {
@@ -114,7 +115,7 @@ static void watch_commits(actor_t *me, policy_actor_t *self, bool is_wanted) {
         if (self->commits_fd >= 0) actor_watch_fd(me, self->commits_fd, EPOLLIN);
     } else if (!is_wanted && self->commits_fd >= 0) {
         actor_unwatch_fd(me, self->commits_fd);
-        close_fdp(&self->commits_fd);
+        nftables_close_socket(&self->commits_fd);
     }
 }
 

@@ -1,6 +1,7 @@
 #include "actors/proxy/policy/policy_kernel.h"
 #include "actors/proxy/policy/policy_render.h"
 #include "runtime/linux/host_check.h"
+#include "runtime/linux/nftables.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <ifaddrs.h>
@@ -16,7 +17,7 @@ enum { BUFFER_BYTES = 8192, READS_MAX = 1024 };
 // The kernel prepares the first part of a dump while it receives the request, so nothing blocks.
 bool policy_kernel_has_rules(void) {
     _Alignas(struct nlmsghdr) char buf[BUFFER_BYTES] = {0};
-    CLEANUP(close_fdp)
+    CLEANUP(nftables_close_socket)
     int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_NETFILTER);
     struct nlmsghdr *header = mnl_nlmsg_put_header(buf);
     header->nlmsg_type = NFT_TYPE(NFT_MSG_GETRULE);
