@@ -430,7 +430,7 @@ static void on_store(actor_t *me, const message_t *msg, const void *body) {
 }
 
 static const handler_t handlers[] = {
-    {&devices__store__descriptor, on_store, "kubelet test", false},
+    {&devices__store__descriptor, on_store, "kubelet runtime test", false},
     {&node__host_prepare__descriptor, on_prepare, "pod kubelet test", false},
     {&node__host_remove__descriptor, on_remove, "pod kubelet runtime test", false},
     {&node__host_mount__descriptor, on_mount, "pod kubelet test", false},

@@ -4,8 +4,10 @@
 //          │           └ fails ─► STAND_IN ─► FALLBACK      the node's copy, else PULL the stand-in
 //          └ Never ─► FOLDER ─► PULL, or STAND_IN ─► PULL
 //
+// The runtime reports a private image as missing to a pod without credentials for it.
 // A stand-in is an image that comes with Troupe (registry.h). After a failed pull, the `id` of an
 // operation holds the error. That of OP_PULL is set if it pulls a stand-in.
+#include "actors/kubelet/images/image_access.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "actors/kubelet/pod/pull_secrets.h"
 #include "actors/kubelet/runtime/registry.h"
@@ -95,8 +97,56 @@ static Cri__ImageSpec image_spec(actor_t *me, const op_t *op, const char *name) 
     return image;
 }
 
+static size_t credentials_of(actor_t *me, const char *image, pull_credential_t **ret_credentials) {
+    pod_t *self = actor_state(me);
+    const Core__PodSpec *spec = self->pod->spec;
+    pod_scene_t scene = pod_scene_of(self, me);
+    const Core__Secret **secrets =
+        ARENA_ARRAY(actor_arena(me), const Core__Secret *, spec->n_imagepullsecrets + 1);
+    size_t len = 0;
+    for (size_t i = 0; i < spec->n_imagepullsecrets; i++) {
+        const char *name = or_empty(spec->imagepullsecrets[i]->name);
+        const Core__Secret *found = scene.find(scene.find_arg, OBJECT_SECRET, name);
+        if (found) secrets[len++] = found;
+    }
+    return pull_credentials(actor_arena(me), secrets, len, image, ret_credentials);
+}
+
+static void add_proof(arena_t *arena, Cri__ImageSpec *image, const char *key, const char *value) {
+    for (size_t i = 0; i < image->n_annotations; i++)
+        if (streq(image->annotations[i]->key, key)) return;
+    Cri__ImageSpec__AnnotationsEntry *proof =
+        msg_new(arena, &cri__image_spec__annotations_entry__descriptor);
+    proof->key = key;
+    proof->value = value;
+    image->annotations[image->n_annotations++] = proof;
+}
+
+// Adds why the pod may use a private image that is on the node (image_access.h).
+static void add_proofs(actor_t *me, size_t at, Cri__ImageSpec *image) {
+    const pod_t *self = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    pull_credential_t *credentials;
+    size_t len = credentials_of(me, image_of(me, at), &credentials);
+    image->user_specified_image = image_of(me, at);
+    image->annotations =
+        ARENA_ARRAY(arena, Cri__ImageSpec__AnnotationsEntry *, len + self->containers.len + 1);
+    for (size_t i = 0; i < len; i++)
+        add_proof(arena, image, image_access_hash(arena, &credentials[i].auth),
+                  credentials[i].secret_uid);
+    for (size_t i = 0; i < self->containers.len; i++) {
+        const pod_container_t *c = &self->containers.at[i];
+        if (streq(c->name, self->more.at[at].name) && !is_empty(c->image_ref))
+            add_proof(arena, image, c->image_ref, IMAGE_ACCESS_RAN);
+    }
+    if (self->more.at[at].image_ref)
+        add_proof(arena, image, self->more.at[at].image_ref, IMAGE_ACCESS_RAN);
+}
+
 static void ask_status(actor_t *me, op_t *op, const char *name) {
+    const pod_t *self = actor_state(me);
     Cri__ImageSpec image = image_spec(me, op, name);
+    if (!self->args->kubelet->simulated) add_proofs(me, pod_member_at(self, op->member), &image);
     Cri__ImageStatusRequest request = {.base.descriptor = &cri__image_status_request__descriptor,
                                        .image = &image};
     pod_ask_runtime(me, op, &request.base, POD_CALL_TIMEOUT_MS);
@@ -116,30 +166,15 @@ static void ask_pull(actor_t *me, op_t *op, const char *name, Cri__AuthConfig *c
     pod_ask_runtime(me, op, &request.base, pull_timeout_ms(actor_state(me)));
 }
 
-static size_t credentials_of(actor_t *me, const char *image, Cri__AuthConfig **ret_credentials) {
-    pod_t *self = actor_state(me);
-    const Core__PodSpec *spec = self->pod->spec;
-    pod_scene_t scene = pod_scene_of(self, me);
-    const Core__Secret **secrets =
-        ARENA_ARRAY(actor_arena(me), const Core__Secret *, spec->n_imagepullsecrets + 1);
-    size_t len = 0;
-    for (size_t i = 0; i < spec->n_imagepullsecrets; i++) {
-        const char *name = or_empty(spec->imagepullsecrets[i]->name);
-        const Core__Secret *found = scene.find(scene.find_arg, OBJECT_SECRET, name);
-        if (found) secrets[len++] = found;
-    }
-    return pull_credentials(actor_arena(me), secrets, len, image, ret_credentials);
-}
-
 // Pulls with the n-th credential that fits the image; without any, 0 is an anonymous pull. Returns
 // false if there are not so many.
 static bool pull_with(actor_t *me, size_t at, uint32_t credential) {
-    Cri__AuthConfig *credentials;
+    pull_credential_t *credentials;
     size_t len = credentials_of(me, image_of(me, at), &credentials);
     if (credential && credential >= len) return false;
     op_t *op = op_for(me, OP_PULL, NULL, at);
     op->attempt = credential;
-    ask_pull(me, op, image_of(me, at), len ? &credentials[credential] : NULL);
+    ask_pull(me, op, image_of(me, at), len ? &credentials[credential].auth : NULL);
     return true;
 }
 

@@ -13,7 +13,7 @@ enum { LABEL_MAX_BYTES = 63 };
 
 typedef struct {
     const char *registry; // host[:port][/path]
-    Cri__AuthConfig auth;
+    pull_credential_t credential;
     size_t order; // as found
 } pull_secret_entry_t;
 
@@ -49,16 +49,18 @@ static bool read_auth(arena_t *arena, const char *text, Cri__AuthConfig *auth) {
     return true;
 }
 
-static void add_registries(keyring_t *k, const node_t *registries) {
+static void add_registries(keyring_t *k, const node_t *registries, const char *secret_uid) {
     if (!registries || registries->type != NODE_MAP) return;
     for (const node_t *n = registries->first; n; n = n->next) {
-        pull_secret_entry_t e = {.registry = registry_of(k->arena, n->key),
-                                 .auth = {.base.descriptor = &cri__auth_config__descriptor,
-                                          .username = or_empty(node_get_str(n, "username")),
-                                          .password = or_empty(node_get_str(n, "password"))},
-                                 .order = k->all.len};
+        Cri__AuthConfig login = {.base.descriptor = &cri__auth_config__descriptor,
+                                 .username = or_empty(node_get_str(n, "username")),
+                                 .password = or_empty(node_get_str(n, "password"))};
         const char *auth = node_get_str(n, "auth");
-        if (is_empty(auth) || read_auth(k->arena, auth, &e.auth)) vec_push(&k->all, e);
+        if (!is_empty(auth) && !read_auth(k->arena, auth, &login)) continue;
+        const pull_secret_entry_t e = {.registry = registry_of(k->arena, n->key),
+                                       .credential = {.auth = login, .secret_uid = secret_uid},
+                                       .order = k->all.len};
+        vec_push(&k->all, e);
     }
 }
 
@@ -75,7 +77,8 @@ static void add_secret(keyring_t *k, const Core__Secret *secret) {
         if (k->read_bytes > PULL_SECRETS_MAX_BYTES ||
             node_parse_json(k->arena, (const char *)data->data, data->len, NODES_MAX, &root, &why))
             continue;
-        add_registries(k, is_new ? node_get(root, "auths") : root);
+        add_registries(k, is_new ? node_get(root, "auths") : root,
+                       secret->metadata ? or_empty(secret->metadata->uid) : "");
     }
 }
 
@@ -114,26 +117,26 @@ static int by_registry(const void *a, const void *b) {
     return order ? order : (x->order > y->order) - (x->order < y->order);
 }
 
-static size_t take(keyring_t *k, const char *image, bool of_hub, Cri__AuthConfig *out) {
+static size_t take(keyring_t *k, const char *image, bool of_hub, pull_credential_t *out) {
     const location_t location = location_of(k->arena, image);
     size_t len = 0;
     for (size_t i = 0; i < k->all.len && len < PULL_CREDENTIALS_MAX; i++) {
         const pull_secret_entry_t *e = &k->all.at[i];
         if (of_hub ? streq(e->registry, DOCKER_HUB) : fits(k->arena, e->registry, &location))
-            out[len++] = e->auth;
+            out[len++] = e->credential;
     }
     return len;
 }
 
 size_t pull_credentials(arena_t *arena, const Core__Secret *const *secrets, size_t secrets_len,
-                        const char *image, Cri__AuthConfig **ret_credentials) {
+                        const char *image, pull_credential_t **ret_credentials) {
     char *whole CLEANUP(free_charp) = image_whole_name(image);
     keyring_t k = {.arena = arena};
     *ret_credentials = NULL;
     if (!whole) return 0;
     for (size_t i = 0; i < secrets_len; i++) add_secret(&k, secrets[i]);
     if (k.all.len > 1) qsort(k.all.at, k.all.len, sizeof *k.all.at, by_registry);
-    *ret_credentials = ARENA_ARRAY(arena, Cri__AuthConfig, PULL_CREDENTIALS_MAX);
+    *ret_credentials = ARENA_ARRAY(arena, pull_credential_t, PULL_CREDENTIALS_MAX);
     size_t len = take(&k, whole, false, *ret_credentials);
     if (!len && has_prefix(whole, "docker.io/")) len = take(&k, whole, true, *ret_credentials);
     vec_done(&k.all);

@@ -13,10 +13,15 @@
 // Further Secrets of a pod, and further credentials that fit an image, are ignored.
 enum { PULL_SECRETS_MAX_BYTES = 4 << 20, PULL_CREDENTIALS_MAX = 64 };
 
+typedef struct {
+    Cri__AuthConfig auth;
+    const char *secret_uid;
+} pull_credential_t;
+
 // In the arena; the returned number of credentials is 0 when none fits. Parts of secrets that
 // cannot be read are ignored.
 size_t pull_credentials(arena_t *arena, const Core__Secret *const *secrets, size_t secrets_len,
-                        const char *image, Cri__AuthConfig **ret_credentials);
+                        const char *image, pull_credential_t **ret_credentials);
 
 typedef enum {
     PULL_NO_ANSWER,    // no registry answered

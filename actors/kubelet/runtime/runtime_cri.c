@@ -4,6 +4,7 @@
 //
 // containerd itself: found running and adopted, or started; started again when it dies.
 #include "actors/kubelet/images/pull_source.h"
+#include "actors/kubelet/images/image_gate.h"
 #include "actors/kubelet/runtime/cni_cache.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/containerd.h"
@@ -74,6 +75,7 @@ enum {
     TAG_SYNC_CHILD,
     TAG_REPAIR,
     TAG_EXPIRY,
+    TAG_GATE,
     TAG_PROBE = 1 << 16,
     TAG_CALL = 1ll << 40 // + the call's number
 };
@@ -156,7 +158,7 @@ typedef struct {
     actor_t *me;
     const route_t *route;
     caller_t *caller;
-    blob_t *request; // while it waits for its turn
+    blob_t *request; // until it is sent; that of a pod for an image's status, until its answer
     uint64_t number;
     int64_t began_us;
     pull_source_t source;
@@ -192,6 +194,7 @@ typedef struct {
     registry_t *registry;
     master_images_t master_images;
     pull_sources_t sources;
+    image_gate_t gate;
     bool has_sandbox_image; // a sandbox has started on this containerd, so the next pulls nothing
     unpacker_t unpacker;
     shim_sweep_t shims;
@@ -241,7 +244,9 @@ static void tell_state(actor_t *me, bool ready, bool network_ready, const char *
     tell(me, &self->state.base);
 }
 
-static void on_heard(actor_t *me, const message_t *msg, const void *body) {}
+static void on_heard(actor_t *me, const message_t *msg, const void *body) {
+    if (msg->tag == TAG_GATE) image_gate_on_stored(&((runtime_t *)actor_state(me))->gate, ERR_OK, "");
+}
 
 static void tell_again(actor_t *me) {
     runtime_t *self = actor_state(me);
@@ -671,6 +676,11 @@ static void restart_containerd(actor_t *me, const char *reason) {
     self->is_restarting = true;
 }
 
+static bool is_image_of_pod(const call_t *call) {
+    return call->route->request == &cri__image_status_request__descriptor &&
+           has_prefix(caller_address(call->caller), "pod/");
+}
+
 static void on_answer(void *arg, const grpc_result_t *result) {
     call_t *call = arg;
     actor_t *me = call->me;
@@ -678,6 +688,7 @@ static void on_answer(void *arg, const grpc_result_t *result) {
     imap_remove(&self->calls, call->number);
     operation_count(&self->operations[call->route - routes], actor_now_us(me) - call->began_us,
                     result->err);
+    if (call->route->class == CALL_PULL) image_gate_end_pull(&self->gate, call, result);
     if (end_source(me, call, result)) {
         caller_fail(me, &call->caller, ERR_UNAVAILABLE, "the pull must be repeated to get its error");
     } else if (result->err) {
@@ -689,6 +700,10 @@ static void on_answer(void *arg, const grpc_result_t *result) {
         bool is_starting = streq(result->message, "server is not initialized yet");
         caller_fail(me, &call->caller, is_starting ? ERR_UNAVAILABLE : result->err,
                     result->message);
+    } else if (is_image_of_pod(call) &&
+               !image_gate_admit(&self->gate, blob_bytes(call->request), result->body)) {
+        // The pod pulls the image, so the registry checks its credentials.
+        caller_reply(me, &call->caller, msg_new(actor_arena(me), call->route->response));
     } else {
         blob_t *body = blob_from(result->body.at, result->body.len);
         caller_reply_blob(me, &call->caller, call->route->response, body);
@@ -727,10 +742,26 @@ static bool waits_for_grace(actor_t *me, const call_t *call) {
            ((const Cri__StopContainerRequest *)stop)->timeout > 0;
 }
 
-static void begin(actor_t *me, call_t *call) {
-    runtime_t *self = actor_state(me);
+static void send_call(call_t *call) {
+    actor_t *me = call->me;
+    const runtime_t *self = actor_state(me);
     int64_t deadline_ms = caller_deadline_ms(call->caller);
     int64_t timeout_ms = deadline_ms ? deadline_ms - actor_now_ms(me) : CALL_TIMEOUT_MS;
+    mind_outputs(me, call->route, blob_bytes(call->request));
+    (void)grpc_send(self->grpc, call->route->path, blob_bytes(call->request),
+                    timeout_ms < 1 ? 1 : timeout_ms, NULL, on_answer, call);
+    if (!is_image_of_pod(call)) blob_unref(&call->request);
+}
+
+static void on_pull_ready(void *call, const grpc_result_t *result) {
+    if (result->err)
+        on_answer(call, result);
+    else
+        send_call(call);
+}
+
+static void begin(actor_t *me, call_t *call) {
+    runtime_t *self = actor_state(me);
     self->running[call->route->class]++;
     call->counts = true;
     call->number = ++self->call_next;
@@ -743,11 +774,13 @@ static void begin(actor_t *me, call_t *call) {
     why_t why;
     if (begin_source(me, call, &why))
         return on_answer(call, &(grpc_result_t){.err = ERR_INVALID, .message = why.text});
-    blob_t *request = x_steal(&call->request);
-    mind_outputs(me, call->route, blob_bytes(request));
-    (void)grpc_send(self->grpc, call->route->path, blob_bytes(request),
-                    timeout_ms < 1 ? 1 : timeout_ms, NULL, on_answer, call);
-    blob_unref(&request);
+    void *pull;
+    if (call->route->class != CALL_PULL)
+        send_call(call);
+    else if (msg_unpack(actor_arena(me), call->route->request, blob_bytes(call->request), &pull, &why))
+        on_answer(call, &(grpc_result_t){.err = ERR_INVALID, .message = why.text});
+    else
+        image_gate_begin_pull(&self->gate, pull, on_pull_ready, call);
 }
 
 // Applies registries.yaml. ERR_UNAVAILABLE: containerd must be restarted for it, which has begun.
@@ -823,6 +856,11 @@ static void on_image_part(actor_t *me, const message_t *msg, const void *body) {
 static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     runtime_t *self = actor_state(me);
     if (msg->tag == TAG_EXPIRY) return; // its timer repeats it
+    if (msg->tag == TAG_GATE) {
+        const Actor__Failure *failure = body;
+        image_gate_on_stored(&self->gate, (err_t)failure->err, failure->why);
+        return;
+    }
     if (msg->tag < MASTER_IMAGES_TAG) {
         actor_timer(me, TAG_TELL, RUNTIME_TELL_AGAIN_MS);
         return;
@@ -1137,6 +1175,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     grpc_loop_t loop = {me, loop_watch, loop_unwatch, loop_timer, loop_now, loop_connection};
     self->grpc = grpc_new(socket, &loop, 0);
     grpc_set_header(self->grpc, "containerd-namespace", "k8s.io");
+    image_gate_init(&self->gate, me, self->grpc, self->args->data_dir, TAG_GATE);
     if (!is_empty(self->args->socket)) return ERR_OK;
     shim_sweep_init(&self->shims, me, self->grpc, socket, TAG_SHIMS);
     self->layers = (layer_sync_t){.me = me,
@@ -1151,6 +1190,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
 static void stop(actor_t *me) {
     runtime_t *self = actor_state(me);
     grpc_destroy(&self->grpc);
+    image_gate_done(&self->gate);
     shim_sweep_done(&self->shims);
     layer_sync_done(&self->layers);
     containerd_repair_done(&self->repair);

@@ -34,6 +34,7 @@ push() { # NAME
     from_lan curl -fsS -T "$WORK/image/blobs/${manifest/://}" -H 'Content-Type: application/vnd.oci.image.manifest.v1+json' "http://$PLAIN/v2/$1/manifests/1"
 }
 check "the registry has an image" push team/app
+check "and a private one" push team/private
 check "and one below a prefix" push cache/team/other
 
 check "troupe up starts a cluster" m1_up
@@ -41,7 +42,7 @@ await 60 m1_ready || exit
 await 60 ctl get serviceaccount default
 pod() { # NAME IMAGE [SPEC]
     ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {terminationGracePeriodSeconds: 0, ${3:-}
-        containers: [{name: c, image: '$2', imagePullPolicy: Always, command: [sleep, '3600']}]}}"
+        containers: [{name: c, image: '$2', imagePullPolicy: ${POLICY:-Always}, command: [sleep, '3600']}]}}"
 }
 has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep -E -- "$2"; } # POD REGEX
 is_pulled() { pod "$1" "$2" && until_true 60 has_event "$1" 'Successfully pulled' && ! has_event "$1" 'Failed to pull'; } # POD IMAGE
@@ -52,6 +53,28 @@ check "an unknown CA is refused" is_refused no-ca "$SAFE/team/app:1" 'certificat
 echo "configs: {'$SAFE': {tls: {ca_file: $WORK/tls.crt}}}" > "$FILE"
 check "with the CA, the password is missing" is_refused no-password "$SAFE/team/app:1" 'authoriz'
 check "a missing pull secret is named" is_refused no-secret "$SAFE/team/app:1" 'pull secrets \(login\)' 'imagePullSecrets: [{name: login}],'
+
+# ---- a private image that is on the node
+PRIVATE=$SAFE/team/private:1 with_login='imagePullSecrets: [{name: team}],'
+keys="{\"auths\": {\"$SAFE\": {\"auth\": \"$(printf 'team:12 "3\134' | base64)\"}}}"
+ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Secret, metadata: {name: team}, type: kubernetes.io/dockerconfigjson, stringData: {.dockerconfigjson: '$keys'}}"
+runs() { pod "$1" "$2" "${3:-}" && ctl wait --for=condition=Ready "pod/$1" --timeout="$(limit_s 60)s"; } # POD IMAGE [SPEC]
+never() { POLICY=Never "$@"; }
+check "a pod with a pull secret runs a private image" runs owner "$PRIVATE" "$with_login"
+POLICY=IfNotPresent check "a pod without it must ask the registry" is_refused other "$PRIVATE" 'authoriz'
+await 20 grep -q '^grant' "$WORK/m1/data/image-access"
+ctl chaos kill runtime/m1 > /dev/null
+check "the policy Never does not help, also after a restart" never is_refused other-never "$PRIVATE" ErrImageNeverPull
+check "a pod with the secret needs no registry" never runs colleague "$PRIVATE" "$with_login"
+rm "$WORK/m1/data/image-access"; ctl chaos kill runtime/m1 > /dev/null
+await 20 grep -q 'image-access is missing' "$WORK/m1/data/troupe.log"
+check "lost records open nothing" never is_refused other-lost "$PRIVATE" ErrImageNeverPull
+id=$(ctl get pod colleague -o 'jsonpath={.status.containerStatuses[0].containerID}')
+on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io tasks kill -s KILL "${id##*/}"
+has_restarted() { [ "$(ctl get pod colleague -o 'jsonpath={.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready}')" = '1 true' ]; }
+check "but a container that ran starts again" until_true 60 has_restarted
+
+# ---- the node's own password
 login="configs: {'$SAFE': {tls: {ca_file: $WORK/tls.crt}, auth: {username: team, password: '12 \"3\\'}}}"
 echo "$login" > "$FILE"
 check "with both the image is pulled" is_pulled direct "$SAFE/team/app:1"

@@ -23,10 +23,10 @@ static const char *users(arena_t *arena, const char *names, const char *image) {
     Core__Secret secret =
         secret_of(arena, "kubernetes.io/dockerconfigjson", ".dockerconfigjson", text_str(&json));
     const Core__Secret *all[] = {&secret};
-    Cri__AuthConfig *found;
+    pull_credential_t *found;
     size_t len = pull_credentials(arena, all, 1, image, &found);
     text_t out = {.arena = arena};
-    for (size_t i = 0; i < len; i++) text_addf(&out, "%s%s", i ? " " : "", found[i].username);
+    for (size_t i = 0; i < len; i++) text_addf(&out, "%s%s", i ? " " : "", found[i].auth.username);
     return text_str(&out);
 }
 
@@ -62,7 +62,7 @@ Test(pull_secrets, fit_as_in_kubernetes)
 Test(pull_secrets, are_read_in_both_formats)
 {
     arena_t arena = {0};
-    Cri__AuthConfig *found;
+    pull_credential_t *found;
     Core__Secret old = secret_of(&arena, "kubernetes.io/dockercfg", ".dockercfg",
                                  "{\"a.io\": {\"auth\": \"dXNlcjpwYTpzcw==\"}, "
                                  "\"b.io\": {\"auth\": \"dXNlcjpwYTpzcw\"}, "
@@ -74,8 +74,8 @@ Test(pull_secrets, are_read_in_both_formats)
     for (const char *const *image = (const char *const[]){"a.io/x", "b.io/x", NULL}; *image;
          image++) {
         cr_assert_eq(pull_credentials(&arena, all, 3, *image, &found), 1, "%s", *image);
-        cr_expect_str_eq(found->username, "user");
-        cr_expect_str_eq(found->password, "pa:ss", "only the first colon divides");
+        cr_expect_str_eq(found->auth.username, "user");
+        cr_expect_str_eq(found->auth.password, "pa:ss", "only the first colon divides");
     }
     cr_expect_eq(pull_credentials(&arena, all, 3, "c.io/x", &found), 0);
     cr_expect_eq(pull_credentials(&arena, all, 3, "no name", &found), 0);
@@ -115,7 +115,7 @@ Test(pull_secrets, a_download_that_fails_or_takes_too_long_had_a_registry)
 static size_t count_for(arena_t *arena, const char *json, size_t times, const char *image) {
     const Core__Secret secret = secret_of(arena, "kubernetes.io/dockercfg", ".dockercfg", json);
     const Core__Secret **all = ARENA_ARRAY(arena, const Core__Secret *, times);
-    Cri__AuthConfig *found;
+    pull_credential_t *found;
     for (size_t i = 0; i < times; i++) all[i] = &secret;
     return pull_credentials(arena, all, times, image, &found);
 }
