@@ -1,6 +1,9 @@
 // Bytes of a client inside TLS. The first one chooses the protocol, and how many are given at once.
 // This file takes the place of tls.c: it has one connection, in memory.
+#include "actors/gateway/auth/users.h"
+#include "actors/gateway/rest/route.h"
 #include "runtime/net/http.h"
+#include "runtime/net/upgrade.h"
 
 struct tls_link {
     const tls_handler_t *handler;
@@ -80,7 +83,21 @@ static void on_body(void *arg, http_exchange_t *x) {
     text_done(&body);
 }
 
+// Reads what the gateway reads of a request before it knows the sender's rights.
+static void read_headers(const http_exchange_t *x) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *refusal = NULL;
+    const user_t *user = users_authenticate(&(users_t){0}, &arena, x);
+    assert(user && !user_is_master(user));
+    user = users_impersonate(&arena, user, x, &refusal);
+    assert(user ? !user_is_master(user) && user_identity(&arena, user) : refusal != NULL);
+    (void)route_parse(&arena, x->path);
+    for (upgrade_use_t use = 0; use <= UPGRADE_FOR_WATCH && upgrade_of(x); use++)
+        (void)upgrade_accept(&arena, x, use);
+}
+
 static void on_request(void *arg, http_exchange_t *x) {
+    read_headers(x);
     ++*(size_t *)arg;
     if (!x->pending_bytes || strlen(x->path) % 2 || http_read_body(x)) on_body(arg, x);
 }
