@@ -165,11 +165,13 @@ static void add_members(status_page_t *page) {
 // ---- nodes and faults ---------------------------------------------------------------------------
 // A node that reports this by itself runs, so starting it would not help.
 static void advise_not_ready(status_page_t *page, const char *name, const char *message) {
-    text_addf(&page->next, "Node %s is not Ready: %s. %s\n", name, message,
-              has_prefix(message, "container runtime not ready")
-                  ? "Troupe restarts its own containerd if that exits or hangs. If this lasts, "
-                    "read containerd.log in the node's data folder."
-                  : "If this lasts, read the node's log.");
+    const char *advice = "If this lasts, read the node's log.";
+    if (has_prefix(message, "container runtime not ready"))
+        advice = "Troupe restarts its own containerd if that exits or hangs. If this lasts, read "
+                 "containerd.log in the node's data folder.";
+    if (has_prefix(message, "node is shutting down"))
+        advice = "After `troupe node stop`, type there: `sudo troupe down; sudo troupe up -d`.";
+    text_addf(&page->next, "Node %s is not Ready: %s. %s\n", name, message, advice);
 }
 
 // Returns true if the node's own report explains why it is not Ready. Findings of a node that does

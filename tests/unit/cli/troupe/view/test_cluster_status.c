@@ -106,8 +106,9 @@ Test(cluster_status, a_node_that_reports_not_ready_is_shown_with_its_message)
     const char *out = text_str(&s.out);
     cr_expect(strstr(out, "Node n1 is not Ready: container runtime not ready: containerd hangs. "
                           "Troupe restarts its own containerd"));
-    cr_expect(strstr(out, "Node n2 is not Ready: node is shutting down. If this lasts"));
-    cr_expect_null(strstr(out, "troupe up"));
+    cr_expect(strstr(out, "Node n2 is not Ready: node is shutting down. After `troupe node "
+                          "stop`, type there: `sudo troupe down; sudo troupe up -d`.\n"));
+    cr_expect_null(strstr(out, "Start a stopped one"));
     text_done(&s.out);
     ASSERT_NO_LEAKS();
 }
