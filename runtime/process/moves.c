@@ -215,6 +215,10 @@ void moves_on_order(moves_t *m, actor_t *me, const process_options_t *o, const m
         take(me, o, msg, move);
         return;
     }
+    if (msg->principal && has_prefix(msg->from, "system/")) {
+        actor_fail(me, msg, ERR_FORBIDDEN, "another process may only offer an actor");
+        return;
+    }
     err_t err = may_leave(m, me, o, move, &process, &is_far, &why);
     if (err) {
         actor_fail(me, msg, err, why.text);

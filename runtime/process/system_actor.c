@@ -425,13 +425,14 @@ static void system_stop(actor_t *me) {
     burner_set(&self->burner, 0);
 }
 
-#define WHO_ASKS "apiserver gateway cli admin chaos system"
+// Not "system": every worker has such an actor.
+#define WHO_ASKS "apiserver gateway cli admin chaos"
 static const handler_t system_rows[] = {
     {&actor__list_actors__descriptor, on_list, WHO_ASKS},
     {&actor__get_metrics__descriptor, on_metrics, WHO_ASKS},
     {&actor__kill_actor__descriptor, on_kill_or_pause, WHO_ASKS},
     {&actor__pause_actor__descriptor, on_kill_or_pause, WHO_ASKS},
-    {&actor__move_actor__descriptor, on_move, WHO_ASKS " link"},
+    {&actor__move_actor__descriptor, on_move, WHO_ASKS " link system"},
     {&actor__set_faults__descriptor, on_set_faults, WHO_ASKS},
     {&actor__clear_faults__descriptor, on_clear_faults, WHO_ASKS},
     {&actor__list_faults__descriptor, on_list_faults, WHO_ASKS},
