@@ -42,9 +42,9 @@ endif()
 # gnu17 defines `linux` and `unix`, which are field names of Kubernetes and CRI messages.
 add_compile_options(-Ulinux -Uunix)
 add_compile_definitions(_GNU_SOURCE)
+include(cmake/hardening.cmake)
 if(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo")
-    add_compile_options(-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2) # Ubuntu's compiler and dpkg set it, too
-    add_link_options(-Wl,--gc-sections -Wl,-z,relro,-z,now)
+    add_link_options(-Wl,--gc-sections)
     # The descriptors of messages have 30,000 pointers. Unpacked, their relocations take 700 KiB.
     include(CheckLinkerFlag)
     check_linker_flag(C "-Wl,--fatal-warnings,-z,pack-relative-relocs" LINKER_PACKS_RELOCATIONS)
@@ -79,6 +79,7 @@ pkg_check_modules(ISAL REQUIRED IMPORTED_TARGET libisal)
 pkg_check_modules(GNUTLS REQUIRED IMPORTED_TARGET gnutls)
 pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
 pkg_check_modules(MNL REQUIRED IMPORTED_TARGET libmnl)
+pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp)
 pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd)
 find_library(WSLAY wslay REQUIRED)
 # libzmq names Kerberos' headers (which nobody here includes) with -isystem: CMake reads that as a folder

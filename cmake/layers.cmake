@@ -33,7 +33,7 @@ target_link_libraries(pattern_re2 PRIVATE PkgConfig::RE2)
 troupe_layer(troupe_runtime ${CMAKE_SOURCE_DIR}/runtime/*.c ${CMAKE_SOURCE_DIR}/runtime/base/*.cc)
 target_link_libraries(troupe_runtime PUBLIC proto_troupe proto_k8s PkgConfig::CZMQ PkgConfig::ZMQ
     PkgConfig::YAML PkgConfig::NGHTTP2 PkgConfig::GNUTLS pattern_re2 PkgConfig::MNL PkgConfig::MICROHTTPD
-    PkgConfig::ZLIB PkgConfig::ISAL ${WSLAY} Threads::Threads m)
+    PkgConfig::ZLIB PkgConfig::ISAL PkgConfig::SECCOMP ${WSLAY} Threads::Threads m)
 
 macro(troupe_scope_of name scope_var)
     get_target_property(_type ${name} TYPE)
@@ -75,6 +75,8 @@ function(troupe_program name)
     if(EXISTS ${main})
         add_executable(${name} ${main} ${build_id})
         target_link_libraries(${name} PRIVATE troupe_flags ${rest} ${ARGN})
+        # The tables of lines are a third of the file.
+        target_link_options(${name} PRIVATE $<$<CONFIG:RelWithDebInfo>:-Wl,--compress-debug-sections=zlib>)
     endif()
 endfunction()
 troupe_program(troupe cli_options cli_client troupe_actors)
