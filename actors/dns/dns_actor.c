@@ -7,8 +7,10 @@
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
+#include "runtime/confine/keeper_ops.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/netlink_watch.h"
+#include "runtime/linux/own_alias.h"
 #include <arpa/inet.h>
 #include <errno.h>
 #include <sys/epoll.h>
@@ -55,7 +57,6 @@ typedef struct {
     int udp, tcp;                      // -1: not open
     bool serves;                       // else what comes waits in the sockets
     int addresses_fd;                  // notifications of the kernel; -1: none
-    netlink_t *netlink;
     dns_connections_t *connections;
     dns_lookups_t *lookups;
     dns_routes_t routes;
@@ -230,7 +231,7 @@ static err_t open_socket(actor_t *me, const char *ip, int type, int *ret_fd, why
         setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
         if (type == SOCK_DGRAM) setsockopt(fd, SOL_SOCKET, SO_RCVBUF, &bytes, sizeof bytes);
     }
-    if (fd < 0 || bind(fd, (struct sockaddr *)&at, len) < 0 ||
+    if (fd < 0 || keeper_bind(fd, &at, len) < 0 ||
         (type == SOCK_STREAM && listen(fd, LISTEN_BACKLOG) < 0)) {
         int code = errno;
         close_fdp(&fd);
@@ -261,15 +262,12 @@ static void set_address(actor_t *me, dns_t *self, const char *ip) {
     if (streq(self->address, ip)) return;
     close_socket(me, &self->udp);
     close_socket(me, &self->tcp);
-    if (*self->address &&
-        netlink_delete_local(self->netlink, DNS_ADDRESS_LABEL, self->address, &why))
+    if (own_alias_set_local(DNS_ADDRESS_LABEL, ip, &why))
         log_warn(actor_address(me), "%s", why.text);
     snprintf(self->address, sizeof self->address, "%s", ip);
     self->routes_until_ms = 0;
     vec_reset(&self->routes); // which leave it out
     if (!*ip) return log_info(actor_address(me), "the pods of Service " DNS_SERVICE " answer");
-    if (netlink_add_local(self->netlink, DNS_ADDRESS_LABEL, "lo", ip, &why))
-        log_warn(actor_address(me), "%s", why.text);
     log_info(actor_address(me), "answers on %s", ip);
     open_sockets(me, self);
 }
@@ -278,8 +276,7 @@ static void set_address(actor_t *me, dns_t *self, const char *ip) {
 static void keep_address(actor_t *me, dns_t *self) {
     why_t why;
     (void)netlink_watch_read(self->addresses_fd);
-    if (*self->address &&
-        netlink_add_local(self->netlink, DNS_ADDRESS_LABEL, "lo", self->address, &why))
+    if (*self->address && own_alias_set_local(DNS_ADDRESS_LABEL, self->address, &why))
         log_warn(actor_address(me), "%s", why.text);
 }
 
@@ -426,8 +423,6 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                on_config);
     self->lookups = dns_lookups_new(me, TAG_LOOKUPS, found, me);
     self->connections = dns_connections_new(me, TAG_CONNECTIONS, asked, me);
-    err_t err = netlink_new(&self->netlink, why);
-    if (err) return err;
     snprintf(self->address, sizeof self->address, "%s",
              netlink_local_of(actor_arena(me), DNS_ADDRESS_LABEL));
     if (!*self->address) {
@@ -448,7 +443,6 @@ static void stop(actor_t *me) {
     close_socket(me, &self->addresses_fd);
     dns_connections_destroy(&self->connections);
     dns_lookups_destroy(&self->lookups);
-    netlink_destroy(&self->netlink);
     informers_done(&self->informers);
     dns_names_done(&self->zone.names);
     vec_done(&self->routes);

@@ -5,8 +5,7 @@
 #include "actors/gateway/tables.h"
 #include "runtime/api/helpers/api_address.h"
 #include "runtime/base/log.h"
-#include "runtime/linux/neighbours.h"
-#include "runtime/linux/netlink.h"
+#include "runtime/linux/own_alias.h"
 
 enum { TAG_INFORMER, TAG_ASK };
 
@@ -14,9 +13,8 @@ typedef struct {
     actor_t *me;
     char *host; // owned; NULL: none is set
     bool is_virtual, is_asking, has_warned;
-    netlink_t *netlink; // NULL until the address is first held, as is the socket
-    int arp_fd;
-    char *device; // owned; NULL: the address is not held
+    bool may_have, is_held; // it has tried to take the address; it has succeeded
+    own_alias_t alias;
     address_lease_t lease;
     int64_t asked_ms;
 } gateway_address_t;
@@ -27,37 +25,32 @@ static gateway_address_t *state_of(actor_t *me) {
 
 const char *gateway_api_host(actor_t *me) { return or_empty(state_of(me)->host); }
 
-static void release(gateway_address_t *a) {
-    if (!a->device) return;
-    (void)!netlink_hold_address(a->netlink, a->device, a->host, 0, NULL); // else it expires
-    log_info("gateway", "gives up the API's address %s", a->host);
-    free_charp(&a->device);
+static const gateway_args_t *args_of(const gateway_address_t *a) {
+    return &((const gateway_state_t *)actor_state(a->me))->args;
 }
 
-static err_t take(gateway_address_t *a, why_t *why) {
-    const gateway_args_t *args = &((const gateway_state_t *)actor_state(a->me))->args;
-    const char *device =
-        neighbours_device_for(actor_arena(a->me), or_empty(args->node_ip), a->host);
-    if (!device) return why_set(why, ERR_INVALID, "it is not in the subnet of this node's address");
-    if (!gateway_listens_on_all(args))
-        return why_set(why, ERR_INVALID, "the gateway listens only on %s", args->address);
-    err_t err = a->netlink ? ERR_OK : netlink_new(&a->netlink, why);
-    if (!err)
-        err = netlink_hold_address(a->netlink, device, a->host, ADDRESS_LEASE_LIFETIME_S, why);
-    if (err) return err;
-    a->device = str_dup(device);
-    log_info("gateway", "takes the API's address %s on %s", a->host, device);
-    return ERR_OK;
+static err_t change(gateway_address_t *a, own_alias_step_t step, why_t *why) {
+    return own_alias_change(&a->alias, step, or_empty(args_of(a)->node_ip), a->host, why);
+}
+
+static void release(gateway_address_t *a) {
+    if (a->may_have) (void)!change(a, OWN_ALIAS_RELEASE, NULL);
+    if (a->is_held) log_info("gateway", "gives up the API's address %s", a->host);
+    a->may_have = a->is_held = false;
 }
 
 static void hold(gateway_address_t *a, bool announces) {
-    why_t why;
-    err_t err = a->device ? netlink_hold_address(a->netlink, a->device, a->host,
-                                                 ADDRESS_LEASE_LIFETIME_S, &why)
-                          : take(a, &why);
-    if (!err && announces) err = neighbours_announce(&a->arp_fd, a->device, a->host, &why);
+    why_t said;
+    a->may_have = true;
+    err_t err =
+        gateway_listens_on_all(args_of(a))
+            ? change(a, announces ? OWN_ALIAS_ANNOUNCE : OWN_ALIAS_HOLD, &said)
+            : why_set(&said, ERR_INVALID, "the gateway listens only on %s", args_of(a)->address);
+    if (!err && !a->is_held)
+        log_info("gateway", "takes the API's address %s on %s", a->host, said.text);
     if (err && !a->has_warned)
-        log_warn("gateway", "the API's address %s is not served: %s", a->host, why.text);
+        log_warn("gateway", "the API's address %s is not served: %s", a->host, said.text);
+    a->is_held |= !err;
     a->has_warned = err;
 }
 
@@ -112,7 +105,8 @@ static err_t start(actor_t *me, why_t *why) {
                                   .namespace_ = API_ADDRESS_NAMESPACE,
                                   .field_selector = "metadata.name=" API_ADDRESS_NAME,
                                   .tag = gateway_tag(&virtual_address_module, TAG_INFORMER)};
-    *state_of(me) = (gateway_address_t){.me = me, .arp_fd = -1};
+    *state_of(me) =
+        (gateway_address_t){.me = me, .alias = OWN_ALIAS_INIT(ADDRESS_LEASE_LIFETIME_S)};
     informer_subscribe(informers_add(&g->informers, &spec), on_setting, state_of(me));
     return ERR_OK;
 }
@@ -121,8 +115,7 @@ static void stop(actor_t *me) {
     gateway_address_t *a = state_of(me);
     if (!a->me) return;
     release(a);
-    netlink_destroy(&a->netlink);
-    close_fdp(&a->arp_fd);
+    own_alias_done(&a->alias);
     free(a->host);
 }
 

@@ -4,9 +4,8 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
+#include "store/aside.h"
 #include "store/damage.h"
-#include "store/folder_link.h"
-#include "store/offline.h"
 #include "troupe/raft.pb-c.h"
 
 enum { ASK_MS = 1000, HEARD_MS = 1000, LATELY_MS = 24 * 3600 * 1000 };
@@ -37,11 +36,6 @@ typedef struct {
     why_t refusal;    // why the folder could not be set aside; empty: it was not tried
 } repairer_t;
 
-static const char *real_dir(actor_t *me) {
-    const repairer_t *self = actor_state(me);
-    return folder_link_follow(actor_arena(me), self->args->data_dir);
-}
-
 static const char *alarm_text(actor_t *me) {
     static const char *const steps[] = {
         [REPAIR_NOW] = "It is being rebuilt from the other members",
@@ -63,13 +57,15 @@ static const char *alarm_text(actor_t *me) {
 
 static void set_aside(actor_t *me) {
     repairer_t *self = actor_state(me);
-    CLEANUP(free_charp) char *kept = NULL;
-    if (offline_rebuild(real_dir(me), DISK_REJOIN_MARK, &kept, &self->refusal)) {
+    why_t said;
+    if (aside_move(self->args->data_dir, DISK_REJOIN_MARK, &said)) {
+        self->refusal = said;
         log_error(actor_address(me), "cannot set the damaged store aside: %s", self->refusal.text);
         self->damage.needs_person = true;
         return;
     }
-    actor_exit_process(me, arena_printf(actor_arena(me), "the damaged store is now in %s", kept));
+    actor_exit_process(me,
+                       arena_printf(actor_arena(me), "the damaged store is now in %s", said.text));
 }
 
 static void decide(actor_t *me, const Store__MemberReply *leader) {
@@ -124,7 +120,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->verdict = REPAIR_NO_MAJORITY;
     (void)damage_read(self->args->data_dir, &self->damage);
     self->was_repaired_lately =
-        offline_damaged_since(actor_arena(me), real_dir(me), actor_wall_ms(me) - LATELY_MS);
+        aside_find(actor_arena(me), self->args->data_dir, actor_wall_ms(me) - LATELY_MS);
     actor_gauge(me, "store_damaged", 1);
     actor_timer(me, 0, HEARD_MS);
     return ERR_OK;

@@ -15,7 +15,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
-#include "store/folder_link.h"
+#include "store/aside.h"
 #include "store/offline.h"
 
 enum {
@@ -221,10 +221,10 @@ static void add_foreign_peers(actor_t *me, Store__StatusReply *reply) {
 }
 
 void store_add_alarms(actor_t *me, Store__StatusReply *reply) {
-    const store_t *s = actor_state(me);
+    store_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
-    const char *dir = s->args->kv ? NULL : folder_link_follow(arena, s->args->data_dir);
-    const char *kept = dir ? offline_damaged_since(arena, dir, 0) : NULL;
+    const char *kept = s->args->kv || s->has_none_aside ? NULL : aside_find(arena, s->args->data_dir, 0);
+    s->has_none_aside = !kept;
     if (s->damage) add_alarm(reply, arena, store_damage_alarm(me));
     if (kept)
         add_alarm(reply, arena,

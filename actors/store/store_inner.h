@@ -147,6 +147,7 @@ typedef struct {
     int64_t measured_ms; // see measure.c
     blob_t *verified;    // the last key that verify.c has read; NULL: it starts at the first
     char *damage;        // what a verification has found; owned; NULL: nothing
+    bool has_none_aside; // no damaged store lies beside it; none is added while it runs
     bool has_lost;       // entries that it had synced: it must vote for nobody
 
     VEC(entry_t) proposals; // of this round

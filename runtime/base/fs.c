@@ -6,6 +6,36 @@
 
 enum { CHUNK_BYTES = 16 * 1024 };
 
+// ---- calls with a fallback ----------------------------------------------------------------------
+static fs_fallback_fn *fallback_fn;
+
+void fs_set_fallback(fs_fallback_fn *fallback) { fallback_fn = fallback; }
+
+static bool falls_back(int result) {
+    return result < 0 && fallback_fn && (errno == ENOENT || errno == EACCES || errno == EROFS);
+}
+
+int fs_open(const char *path, int flags, mode_t mode) {
+    int fd = open(path, flags | O_CLOEXEC, mode);
+    return falls_back(fd) ? fallback_fn(FS_CALL_OPEN, path, NULL, flags, mode) : fd;
+}
+
+int fs_unlink(const char *path) {
+    int result = unlink(path);
+    return falls_back(result) ? fallback_fn(FS_CALL_UNLINK, path, NULL, 0, 0) : result;
+}
+
+int fs_rename(const char *from, const char *to) {
+    int result = rename(from, to);
+    return falls_back(result) ? fallback_fn(FS_CALL_RENAME, from, to, 0, 0) : result;
+}
+
+int fs_find(const char *path) {
+    struct stat st;
+    int result = lstat(path, &st);
+    return falls_back(result) ? fallback_fn(FS_CALL_FIND, path, NULL, 0, 0) : result;
+}
+
 // ---- reading ------------------------------------------------------------------------------------
 err_t fs_read_fd(int fd, const char *name, size_t max_bytes, text_t *out, why_t *why) {
     char chunk[CHUNK_BYTES];
@@ -21,12 +51,12 @@ err_t fs_read_fd(int fd, const char *name, size_t max_bytes, text_t *out, why_t 
 }
 
 err_t fs_read(const char *path, size_t max_bytes, text_t *out, why_t *why) {
-    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
+    CLEANUP(close_fdp) int fd = fs_open(path, O_RDONLY, 0);
     return fd < 0 ? why_errno(why, errno, "%s", path) : fs_read_fd(fd, path, max_bytes, out, why);
 }
 
 bool fs_read_start(const char *path, char *buf, size_t size) {
-    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    CLEANUP(close_fdp) int fd = fs_open(path, O_RDONLY | O_NONBLOCK, 0);
     ssize_t got = fd < 0 ? -1 : read(fd, buf, size - 1);
     buf[got < 0 ? 0 : got] = 0;
     return got >= 0;

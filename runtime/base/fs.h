@@ -6,6 +6,22 @@
 #include "runtime/base/why.h"
 #include <sys/types.h>
 
+// ---- files that a confined process reaches only through its keeper ------------------------------
+// As open(2) with O_CLOEXEC, unlink(2), rename(2) and lstat(2): -1 and errno. The functions that
+// read use fs_open.
+int fs_open(const char *path, int flags, mode_t mode);
+int fs_unlink(const char *path);
+int fs_rename(const char *from, const char *to);
+int fs_find(const char *path);
+
+typedef enum { FS_CALL_OPEN, FS_CALL_UNLINK, FS_CALL_RENAME, FS_CALL_FIND } fs_call_t;
+// It gets each of these calls that has failed for a missing or closed path. Set it before threads
+// are started.
+typedef int fs_fallback_fn(fs_call_t call, const char *path, const char *to, int flags,
+                           mode_t mode);
+void fs_set_fallback(fs_fallback_fn *fallback);
+
+// ---- whole files --------------------------------------------------------------------------------
 // Adds the file's content to `out`. It may be a pipe or a file of /proc. ERR_TOO_LARGE.
 err_t fs_read(const char *path, size_t max_bytes, text_t *out, why_t *why);
 // The same for an open file, which `name` stands for in errors.

@@ -1,5 +1,6 @@
 #include "runtime/base/log.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log_copy.h"
 #include <fcntl.h>
 #include <stdarg.h>
@@ -35,11 +36,12 @@ log_level_t log_level(void) {
 #define COPY_VARIABLE "TROUPE_LOG_COPY"
 
 void log_copy_to(const char *path) { setenv(COPY_VARIABLE, path, 1); }
+const char *log_copy_path(void) { return getenv(COPY_VARIABLE); }
 
 // Opens the file for each line: its folder may not exist yet, and lines are rare.
 static void copy_line(const char *line, size_t len) {
-    const char *path = getenv(COPY_VARIABLE);
-    int fd = path ? open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0640) : -1;
+    const char *path = log_copy_path();
+    int fd = path ? fs_open(path, O_WRONLY | O_CREAT | O_APPEND, 0640) : -1;
     if (fd < 0) return;
     (void)!write(fd, line, len);
     close(fd);

@@ -3,3 +3,4 @@
 
 // Applies to this process and to those that it starts later. Call it before threads are started.
 void log_copy_to(const char *path);
+const char *log_copy_path(void); // NULL: there is no copy

@@ -1,5 +1,6 @@
 #include "runtime/crypto/jwt.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/base/fs.h"
 #include "runtime/crypto/jwks.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/format/base64.h"
@@ -96,20 +97,18 @@ static err_t open_keyring(const Keys__Keyring *ring, jwt_key_t **ret_key, why_t 
 
 static err_t open_file(const char *dir, jwt_key_t **ret_key, why_t *why) {
     char *path = str_printf("%s/sa.key", dir), *ca_path = str_printf("%s/ca.key", dir);
-    gnutls_datum_t pem = {0};
-    int code = gnutls_load_file(path, &pem);
-    if (code < 0) code = gnutls_load_file(ca_path, &pem);
-    err_t err = code < 0
+    CLEANUP(text_done) text_t text = TEXT_HEAP;
+    err_t err = fs_read(path, KEYRING_FILE_MAX_BYTES, &text, NULL) &&
+                        fs_read(ca_path, KEYRING_FILE_MAX_BYTES, &text, NULL)
                     ? why_set(why, ERR_NOT_FOUND, "neither %s nor %s can be read", path, ca_path)
                     : ERR_OK;
+    gnutls_datum_t pem = {(unsigned char *)text.at, (unsigned)text.len};
+    int code = 0;
     jwt_key_t *key = NEW(jwt_key_t);
     if (!err) code = import(key, &pem);
     if (!err && code < 0)
         err = why_set(why, ERR_CORRUPT, "key in %s: %s", dir, gnutls_strerror(code));
-    if (pem.data) {
-        gnutls_memset(pem.data, 0, pem.size);
-        gnutls_free(pem.data);
-    }
+    if (pem.data) gnutls_memset(pem.data, 0, pem.size);
     free(path);
     free(ca_path);
     if (err)

@@ -1,9 +1,10 @@
 #include "runtime/crypto/sealed.h"
-#include "runtime/base/text.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
 #include "runtime/format/base64.h"
 #include "runtime/io/typed_file.h"
 #include <errno.h>
+#include <fcntl.h>
 #include <gnutls/crypto.h>
 #include <stdio.h>
 #include <sys/stat.h>
@@ -64,7 +65,8 @@ static err_t read_lines(char *text, const char *path, sealed_keys_t *keys, text_
 
 static err_t read_keys(const char *path, sealed_keys_t **ret_keys, text_t *warnings, why_t *why) {
     struct stat st;
-    if (stat(path, &st) < 0) return why_errno(why, errno, "read the keys in %s", path);
+    CLEANUP(close_fdp) int fd = fs_open(path, O_RDONLY | O_NONBLOCK, 0);
+    if (fd < 0 || fstat(fd, &st) < 0) return why_errno(why, errno, "read the keys in %s", path);
     if (st.st_mode & (S_IRWXG | S_IRWXO))
         return why_set(why, ERR_INVALID, "%s can be read by others; set its mode to 0600", path);
     arena_t arena = {0};

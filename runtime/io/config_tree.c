@@ -400,7 +400,7 @@ const char *config_nearest(const char *wrong, const char *const *known, size_t k
 }
 
 err_t config_load_file(const char *path, char **ret_text, size_t *ret_len, why_t *why) {
-    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK); // a FIFO: refused
+    CLEANUP(close_fdp) int fd = fs_open(path, O_RDONLY | O_NONBLOCK, 0); // a FIFO: refused
     if (fd < 0) return why_errno(why, errno, "%s", path);
     struct stat st;
     if (fstat(fd, &st) < 0) return why_errno(why, errno, "%s", path);

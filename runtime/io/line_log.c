@@ -1,4 +1,5 @@
 #include "runtime/io/line_log.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -21,7 +22,7 @@ struct line_log {
 
 static int open_file(line_log_t *log) {
     struct stat st;
-    log->fd = open(log->path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
+    log->fd = fs_open(log->path, O_WRONLY | O_APPEND | O_CREAT, 0600);
     log->size = log->fd >= 0 && fstat(log->fd, &st) == 0 ? st.st_size : 0;
     return log->fd;
 }
@@ -32,9 +33,9 @@ static void rotate(line_log_t *log) {
         char *from = i ? str_printf("%s.%lld", log->path, (long long)i) : str_dup(log->path);
         char *to = str_printf("%s.%lld", log->path, (long long)i + 1);
         if (i == log->files_max)
-            unlink(from);
+            fs_unlink(from);
         else
-            rename(from, to);
+            fs_rename(from, to);
         free(from);
         free(to);
     }

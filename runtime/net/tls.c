@@ -1,5 +1,6 @@
 #include "runtime/net/tls.h"
 #include "runtime/base/vec.h"
+#include "runtime/confine/keeper_ops.h"
 #include "runtime/crypto/foreign_keys.h"
 #include "runtime/crypto/subject_name.h"
 #include "runtime/net/byte_queue.h"
@@ -548,7 +549,7 @@ static err_t listen_at(tls_t *t, const tls_options_t *o, why_t *why) {
     if (at.ss_family == AF_INET6)
         setsockopt(t->listener, IPPROTO_IPV6, IPV6_V6ONLY, &no, sizeof no);
     setsockopt(t->listener, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
-    if (bind(t->listener, (struct sockaddr *)&at, len) || listen(t->listener, SOMAXCONN) ||
+    if (keeper_bind(t->listener, &at, len) || listen(t->listener, SOMAXCONN) ||
         getsockname(t->listener, (struct sockaddr *)&at, &len))
         return why_errno(why, errno, "listen on %s:%u", o->address ? o->address : "*", o->port);
     t->port = ip_port_of_sockaddr(&at);

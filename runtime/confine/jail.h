@@ -1,0 +1,50 @@
+// jail - takes root from this process, and shows it only the folders that it needs.
+//
+// The process gets a mount namespace with an empty, read-only root. Its folders appear there under
+// their usual paths, even if the machine's parent folders are closed. No other mount of the machine
+// stays in the namespace, so it keeps no volume busy. Then the process changes to its user, and
+// loses all capabilities. Landlock and seccomp follow (restrict.h).
+//
+//     jail_adopt ─► keeper_start ─► jail_enter ─► restrict_files, restrict_calls ─► threads
+#pragma once
+#include "runtime/base/why.h"
+#include "runtime/confine/keeper.h"
+#include <sys/types.h>
+
+typedef enum {
+    JAIL_SOCKETS, // stays root's; the process connects to the sockets in it
+    JAIL_KEYS,    // the user owns it and its subfolders. The files keep their owners
+    JAIL_STORE,   // the user owns all in it
+} jail_folder_kind_t;
+
+typedef struct {
+    const char *path; // absolute
+    jail_folder_kind_t kind;
+    dev_t device; // this and the next are set by jail_adopt
+    ino_t inode;
+} jail_folder_t;
+
+typedef struct {
+    uid_t uid; // also the group
+    jail_folder_t *folders;
+    size_t folders_len;
+    bool is_client; // it resolves names, and needs the machine's CAs and time zones
+    // Set by jail_adopt: the store's disk has only blocks that are reserved for root. The process
+    // then keeps CAP_SYS_RESOURCE, without which it could not write a deletion.
+    bool needs_reserved_blocks;
+} jail_t;
+
+// Returns the user of the confined process with this small number. It needs no account. Where the
+// machine has all ids, it is above those that a pod can choose.
+uid_t jail_uid(unsigned number);
+
+// Makes missing folders, and gives them to the user. It follows no link below a folder.
+err_t jail_adopt(jail_t *jail, why_t *why) MUST_USE;
+// The process must have one thread. After ERR_UNSUPPORTED it is still root and can go on; after
+// another error it must exit.
+err_t jail_enter(const jail_t *jail, why_t *why) MUST_USE;
+
+// Fails if the process must start again to get another jail: a folder was replaced, or it needs the
+// reserved blocks now. Its `arg` is the jail_t, and its subject is JAIL_SUBJECT.
+keeper_op_fn jail_op_check;
+#define JAIL_SUBJECT "jail"

@@ -1,0 +1,93 @@
+// jail_folders - chooses the users, and gives them their folders. See jail.h.
+#include "runtime/base/fs.h"
+#include "runtime/confine/jail.h"
+#include "runtime/io/disk_reserve.h"
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+enum { STORE_DEPTH = 2, ROOM_BYTES = 2 << 20 };
+
+// Some containers have only 65,536 ids. Debian and systemd give none of the low ones to a user.
+uid_t jail_uid(unsigned number) {
+    static const uid_t high = 0x80000000U, low = 65520;
+    char map[128];
+    bool has_all = !fs_read_start("/proc/self/uid_map", map, sizeof map) ||
+                   strstr(map, " 4294967295\n") != NULL;
+    return (has_all ? high : low) + number;
+}
+
+static bool give(int fd, uid_t uid) {
+    struct stat st;
+    return !fstat(fd, &st) && (st.st_uid == uid || !fchownat(fd, "", uid, uid, AT_EMPTY_PATH));
+}
+
+// Another process of the same user may delete files meanwhile.
+// NOLINTNEXTLINE(misc-no-recursion): at most STORE_DEPTH levels
+static err_t give_below(int folder, const char *path, const jail_t *jail, jail_folder_kind_t kind,
+                        int depth, why_t *why) {
+    int fd = openat(folder, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    DIR *dir = fd < 0 ? NULL : fdopendir(fd);
+    if (!dir) return why_errno(why, errno, "list %s", path);
+    err_t err = ERR_OK;
+    for (const struct dirent *e; !err && (e = readdir(dir));) {
+        struct stat st;
+        CLEANUP(free_charp) char *name = str_printf("%s/%s", path, e->d_name);
+        CLEANUP(close_fdp) int one = openat(fd, e->d_name, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+        if (streq(e->d_name, ".") || streq(e->d_name, "..") || one < 0 || fstat(one, &st)) continue;
+        if (S_ISLNK(st.st_mode) && kind == JAIL_STORE)
+            err = why_set(why, ERR_UNSUPPORTED, "%s is a link", name);
+        else if ((S_ISDIR(st.st_mode) || kind == JAIL_STORE) && !give(one, jail->uid))
+            err = why_errno(why, errno, "change the owner of %s", name);
+        else if (S_ISDIR(st.st_mode) && kind == JAIL_STORE && depth < STORE_DEPTH)
+            err = give_below(one, name, jail, kind, depth + 1, why);
+    }
+    closedir(dir);
+    return err;
+}
+
+static bool has_only_reserved_blocks(const jail_folder_t *folder) {
+    struct statvfs disk;
+    return folder->kind == JAIL_STORE && !statvfs(folder->path, &disk) &&
+           disk.f_bavail * disk.f_frsize < ROOM_BYTES &&
+           (disk.f_bfree - disk.f_bavail) * disk.f_frsize >= ROOM_BYTES;
+}
+
+static err_t adopt(jail_t *jail, jail_folder_t *folder, why_t *why) {
+    struct stat st;
+    err_t err = fs_make_dirs(folder->path, folder->kind == JAIL_KEYS ? 0755 : 0700, why);
+    if (err || folder->kind == JAIL_SOCKETS) return err;
+    CLEANUP(close_fdp) int fd = open(folder->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    if (fd < 0 || fstat(fd, &st) || !give(fd, jail->uid))
+        return why_errno(why, errno, "change the owner of %s", folder->path);
+    folder->device = st.st_dev;
+    folder->inode = st.st_ino;
+    jail->needs_reserved_blocks |= has_only_reserved_blocks(folder);
+    return give_below(fd, folder->path, jail, folder->kind, 1, why);
+}
+
+err_t jail_adopt(jail_t *jail, why_t *why) {
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < jail->folders_len; i++)
+        err = adopt(jail, &jail->folders[i], why);
+    return err;
+}
+
+// A missing folder is no reason: the process goes on with the one that it has. ext4 also counts
+// blocks as free that not even root can use, so the keeper tries them.
+void jail_op_check(void *arg, const keeper_request_t *request, keeper_reply_t *reply) {
+    const jail_t *jail = arg;
+    for (const jail_folder_t *f = jail->folders; f < jail->folders + jail->folders_len; f++) {
+        struct stat st;
+        if (f->kind == JAIL_SOCKETS || stat(f->path, &st)) continue;
+        if (st.st_dev != f->device || st.st_ino != f->inode)
+            reply->err = why_set(&reply->why, ERR_CONFLICT, "%s was replaced", f->path);
+        else if (!jail->needs_reserved_blocks && has_only_reserved_blocks(f) &&
+                 !disk_check_room(f->path, NULL))
+            reply->err = why_set(&reply->why, ERR_DISK_FULL,
+                                 "the disk of %s has room only for root", f->path);
+    }
+}
