@@ -65,6 +65,7 @@ typedef struct {
     const char *resolv_conf;      // the node's resolver file for pods; default: see pod_resolver.h
     config_strings_t cluster_dns; // name servers of pods; none: Service kube-system/kube-dns where
     bool has_dns;                 // the node runs an actor dns/NODE, else the node's own
+    bool has_port_actor;          // the topology runs port/NODE; else the kubelet starts it
     config_strings_t labels;      // "key=value"
     config_strings_t taints;      // "key=value:Effect"
     config_strings_t runtimes;    // "handler=/path/of/oci-runtime", "handler=io.containerd.NAME.vN"
@@ -112,6 +113,7 @@ extern const actor_def_t pod_actor;         // pod/…
 extern const actor_def_t runtime_cri_actor; // runtime/NODE
 extern const actor_def_t host_actor;        // host/NODE; args: those of its kubelet
 extern const actor_def_t runtime_sim_actor; // runtime/NODE
+extern const actor_def_t port_actor;        // port/NODE; no args
 
 typedef struct {
     const kubelet_args_t *kubelet;

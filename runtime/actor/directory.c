@@ -152,7 +152,7 @@ static bool entry_is_newer(const entry_t *e, const place_t *place) {
 static bool same_place(const place_t *a, const place_t *b) {
     return a->incarnation == b->incarnation && a->ready == b->ready && a->leader == b->leader &&
            a->degraded == b->degraded && a->epoch == b->epoch && a->port == b->port &&
-           name_eq(a->link, b->link);
+           a->is_relayed == b->is_relayed && name_eq(a->link, b->link);
 }
 
 static void tell_gone(directory_t *d, place_t *place, const char *reason) {
@@ -253,8 +253,8 @@ bool directory_find(directory_t *d, const char *address, place_t *ret_place) {
 }
 
 static int distance(const place_t *place, uint32_t port) {
-    int steps = place->link || place->process ? 2 : place->port != port;
-    return place->degraded ? steps + 3 : steps;
+    int steps = place->link || place->process ? 2 + place->is_relayed : place->port != port;
+    return place->degraded ? steps + 4 : steps;
 }
 
 static int place_order(const void *a, const void *b) {

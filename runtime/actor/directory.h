@@ -24,6 +24,8 @@ typedef struct {
     name_t *process; // borrowed; its process; NULL: this one
     name_t *host;    // borrowed; that process' machine; NULL: this one's, or not known
     bool degraded;   // see actor_set_degraded
+    bool is_in_part; // its process is a part of this one, which relays its messages (link.h)
+    bool is_relayed; // the peer of `link` passes its messages on
 } place_t;
 
 // One change, as dispatchers and links are told.
@@ -72,8 +74,8 @@ uint64_t directory_version(const directory_t *d);
 // A copy of the entry with references of its own (place_done); false: nobody known there.
 bool directory_find(directory_t *d, const char *address, place_t *ret_place);
 // Whom a bare role means: the leader with the highest epoch; if there is none, the nearest ready
-// instances (those on `port`, else those of this process, else the others), in address order.
-// Degraded instances count as the farthest.
+// instances (those on `port`, else those of this process, else of its peers, else the others), in
+// address order. Degraded instances count as the farthest.
 // Returned: an array of places with references of their own (place_done each, then free).
 size_t directory_resolve(directory_t *d, const char *role, uint32_t port, place_t **ret_places);
 // All entries in address order, under the lock: `each` must not call the directory.

@@ -13,7 +13,7 @@ enum {
 };
 
 bool link_default_may_speak_as(void *arg, const char *principal, const char *address) {
-    if (streq(principal, "part")) return true;
+    if (streq(principal, "part") || streq(principal, LINK_PRINCIPAL_HUB)) return true;
     return streq(principal, "admin") &&
            (has_prefix(address, "cli/") || has_prefix(address, "admin/"));
 }
@@ -181,14 +181,6 @@ static err_t put_own(conn_t *c, const ProtobufCMessage *body) {
 }
 
 // ---- Hello: what we tell ------------------------------------------------------------------------
-// Links and stewards are every process' own; they have the same names everywhere. Pods, of which
-// there are most, speak with their kubelet and its runtime alone.
-static bool is_told(const place_t *place) {
-    const char *address = place->address->text;
-    return !place->link && !has_prefix(address, "link/") && !has_prefix(address, "steward/") &&
-           !has_prefix(address, "pod/");
-}
-
 static Actor__ActorEntry entry_of(const place_t *place) {
     return (Actor__ActorEntry){
         PROTOBUF_C_MESSAGE_INIT(&actor__actor_entry__descriptor),
@@ -198,19 +190,30 @@ static Actor__ActorEntry entry_of(const place_t *place) {
         .leader = place->leader,
         .epoch = place->epoch,
         .degraded = place->degraded,
+        .process = place->link && place->process ? place->process->text : "",
+        .host = place->link && place->host ? place->host->text : "",
     };
 }
 
 typedef struct {
+    const link_t *link;
     arena_t *arena;
     VEC(Actor__ActorEntry *) entries;
 } listing_t;
 static void list_place(void *arg, const place_t *place) {
     listing_t *listing = arg;
-    if (!is_told(place)) return;
+    if (!link_lists(listing->link, place)) return;
     Actor__ActorEntry entry = entry_of(place);
     entry.address = arena_strdup(listing->arena, entry.address);
+    entry.process = arena_strdup(listing->arena, entry.process);
+    entry.host = arena_strdup(listing->arena, entry.host);
     vec_push(&listing->entries, arena_dup(listing->arena, &entry, sizeof entry));
+}
+
+static const char *uid_for_parts(const link_t *l) {
+    if (!l->args->listen.is_for_parts) return "";
+    const link_cluster_uid_t uid = link_cluster_uid(actor_cluster(l->me));
+    return arena_strdup(actor_arena(l->me), uid.text);
 }
 
 // Who we are, without our actors.
@@ -227,6 +230,8 @@ static Actor__Hello introduction(const link_t *l, lane_kind_t kind, uint64_t ses
     hello.format = WIRE_FORMAT;
     hello.cluster_id = cluster.id;
     hello.cluster_firm = cluster.firm;
+    hello.cluster_uid = uid_for_parts(l);
+    hello.knows_parts = true;
     link_member_t own = link_cluster_member(actor_cluster(l->me));
     if (*own.name && own.cluster == cluster.id) {
         link_member_t *member = arena_dup(actor_arena(l->me), &own, sizeof own);
@@ -239,7 +244,7 @@ static Actor__Hello introduction(const link_t *l, lane_kind_t kind, uint64_t ses
 
 void conn_greet(conn_t *c, lane_kind_t kind, uint64_t session) {
     Actor__Hello hello = introduction(c->link, kind, session);
-    listing_t listing = {.arena = actor_arena(c->link->me)};
+    listing_t listing = {c->link, actor_arena(c->link->me)};
     c->kind = kind;
     hello.whole = kind == LANE_CONTROL;
     if (hello.whole) directory_each(actor_directory(c->link->me), list_place, &listing);
@@ -255,13 +260,15 @@ void conn_greet(conn_t *c, lane_kind_t kind, uint64_t session) {
 }
 
 void link_changed(link_t *l, const notice_t *notice) {
-    if (!is_told(&notice->place) || (map_len(&l->peers) == 0 && !l->is_greeting)) return;
+    if (!link_lists(l, &notice->place) || (map_len(&l->peers) == 0 && !l->is_greeting)) return;
     if (l->news.len >= NEWS_MAX) { // nobody answers our Hello: the next one has them all
         if (l->own[LANE_CONTROL]) l->lose(l, l->own[LANE_CONTROL]);
         return;
     }
     Actor__ActorEntry entry = entry_of(&notice->place);
     entry.address = str_dup(entry.address);
+    entry.process = str_dup(entry.process);
+    entry.host = str_dup(entry.host);
     entry.gone = notice->gone;
     entry.reason = notice->gone ? str_dup(or_empty(notice->reason)) : "";
     vec_push(&l->news, entry);
@@ -270,6 +277,8 @@ void link_changed(link_t *l, const notice_t *notice) {
 static void forget_news(link_t *l) {
     for (size_t i = 0; i < l->news.len; i++) {
         free((char *)l->news.at[i].address);
+        free((char *)l->news.at[i].process);
+        free((char *)l->news.at[i].host);
         if (l->news.at[i].gone) free((char *)l->news.at[i].reason);
     }
     vec_reset(&l->news);
@@ -291,6 +300,7 @@ static void tell_news(link_t *l) {
     hello.boot_id = l->args->of.boot_id;
     hello.version = (char *)TROUPE_VERSION;
     hello.lane = (char *)"bulk";
+    hello.cluster_uid = uid_for_parts(l);
     hello.actors = entries.at;
     hello.n_actors = entries.len;
     blob_t *body = msg_blob(&hello.base);
@@ -351,8 +361,7 @@ static void refuse_foreign(conn_t *c, const char *process, uint64_t cluster_id) 
 // ---- peers: what they tell ----------------------------------------------------------------------
 static bool may_speak_as(const conn_t *c, const char *address) {
     const link_process_t *of = &c->link->args->of;
-    const char *process = c->peer->process;
-    if (has_prefix(address, "system/")) return streq(address + strlen("system/"), process);
+    if (has_prefix(address, "system/")) return link_has_process(c, address + strlen("system/"));
     if (has_prefix(address, "link/") || has_prefix(address, "steward/")) return false;
     // Handlers trust the role of tests, so it never comes from another process.
     if (streq(address, "test") || has_prefix(address, "test/")) return false;
@@ -400,6 +409,8 @@ static void yield_to_home(const link_t *l, const peer_t *p, const char *address)
 static void learn_actor(conn_t *c, const Actor__ActorEntry *entry) {
     link_t *l = c->link;
     peer_t *p = c->peer;
+    // A hub lists this process' own actors, too.
+    if (streq(or_empty(entry->process), l->args->of.process)) return;
     // Not listed: nobody here reaches it. (A worker's pod actors, which speak to their kubelet
     // only.)
     if (!wire_is_address(bytes_of_str(entry->address)) || !may_speak_as(c, entry->address)) {
@@ -432,22 +443,23 @@ static void learn_actor(conn_t *c, const Actor__ActorEntry *entry) {
     }
     a->incarnation = entry->incarnation;
     map_put(&l->carriers, entry->address, p);
-    directory_set(actor_directory(l->me), &(place_t){
-                                              .address = a->address,
-                                              .incarnation = entry->incarnation,
-                                              .ready = entry->ready,
-                                              .leader = entry->leader,
-                                              .epoch = entry->epoch,
-                                              .port = actor_port(l->me),
-                                              .link = actor_full_name(l->me),
-                                              .process = p->name,
-                                              .host = p->host,
-                                              .degraded = entry->degraded,
-                                          });
+    bool is_relayed = !is_empty(entry->process) && link_has_process(c, entry->process);
+    bool is_far = is_relayed && l->args->connect.is_hub;
+    place_t place = {.address = name_ref(a->address),
+                     .incarnation = entry->incarnation,
+                     .ready = entry->ready,
+                     .leader = entry->leader,
+                     .epoch = entry->epoch,
+                     .port = actor_port(l->me),
+                     .link = name_ref(actor_full_name(l->me)),
+                     .process = is_relayed ? name_cut(entry->process) : name_ref(p->name),
+                     .host = is_far ? name_cut(or_empty(entry->host)) : name_ref(p->host),
+                     .degraded = entry->degraded,
+                     .is_in_part = l->args->listen.is_for_parts,
+                     .is_relayed = is_relayed};
+    directory_set(actor_directory(l->me), &place);
+    place_done(&place);
 }
-
-// Over a socket that only processes of this machine can open.
-static bool is_of_machine(const name_t *principal) { return streq(principal->text, "part"); }
 
 static void peer_destroy(link_t *l, peer_t **peer, const char *reason) {
     peer_t *p = x_steal(peer);
@@ -468,7 +480,7 @@ static void peer_destroy(link_t *l, peer_t **peer, const char *reason) {
     map_done(&p->actors);
     for (size_t i = 0; i < PEER_BURIED; i++) name_unref(&p->buried[i].address);
     arena_done(&p->hello_arena);
-    link_cluster_leave(actor_cluster(l->me), p->cluster, is_of_machine(p->principal));
+    link_cluster_leave(actor_cluster(l->me), p->cluster, link_is_local(p->principal));
     name_unref(&p->name);
     name_unref(&p->host);
     name_unref(&p->principal);
@@ -504,6 +516,7 @@ static peer_t *peer_new(conn_t *c, const Actor__Hello *hello) {
     p->host = name_cut(hello->host);
     p->boot_id = hello->boot_id;
     p->session = hello->session;
+    p->knows_parts = hello->knows_parts;
     p->principal = name_ref(c->principal);
     map_put(&c->link->peers, p->process, p);
     for (int i = 0; i < LANES; i++) {
@@ -585,6 +598,8 @@ static const char *hello_mistake(const conn_t *c, const Actor__Hello *hello) {
     if (streq(hello->process, args->of.process)) return "it has the name of this process";
     if (!is_empty(args->connect.peer) && !streq(hello->process, args->connect.peer))
         return "another process answers here than the one that was meant";
+    if (args->listen.peer && !streq(hello->process, args->listen.peer))
+        return "this socket is for another process";
     if (!streq(hello->lane, "control") && !streq(hello->lane, "bulk")) return "no such lane";
     if (hello->n_actors > HELLO_ACTORS_MAX) return "too many actors";
     return NULL;
@@ -616,7 +631,7 @@ static void first_hello(conn_t *c, const Actor__Hello *hello, bytes_t packed) {
     lane_kind_t kind = streq(hello->lane, "control") ? LANE_CONTROL : LANE_BULK;
     link_cluster_t *cluster = actor_cluster(c->link->me);
     link_claim_t claim = {hello->cluster_id, hello->cluster_firm};
-    if (!mistake && !link_cluster_accepts(cluster, claim, is_of_machine(c->principal))) {
+    if (!mistake && !link_cluster_accepts(cluster, claim, link_is_local(c->principal))) {
         // With our own Hello the other side sees the same, and reports it as well.
         Actor__Hello ours = introduction(c->link, kind, hello->session);
         if (c->id_len > 0 && put_own(c, &ours.base))
@@ -640,7 +655,7 @@ static void first_hello(conn_t *c, const Actor__Hello *hello, bytes_t packed) {
     c->peer->lanes[kind] = c;
     c->greeted = true;
     if (is_server) greet_back(c->peer);
-    if (kind == LANE_CONTROL && link_cluster_join(cluster, claim, is_of_machine(c->principal)))
+    if (kind == LANE_CONTROL && link_cluster_join(cluster, claim, link_is_local(c->principal)))
         c->peer->cluster = claim;
     if (kind == LANE_CONTROL)
         c->peer->hello = msg_unpack_own(&c->peer->hello_arena, &actor__hello__descriptor, packed);
@@ -655,6 +670,9 @@ static void on_hello(conn_t *c, bytes_t packed) {
         return;
     }
     const Actor__Hello *hello = body;
+    // Before the actors: an informer must not follow an API server of another cluster.
+    if (c->link->args->connect.is_hub && !is_empty(hello->cluster_uid))
+        link_cluster_set_uid(actor_cluster(c->link->me), hello->cluster_uid);
     if (!c->greeted) {
         first_hello(c, hello, packed);
     } else if (c->kind != LANE_BULK || hello->whole || hello->n_actors > HELLO_ACTORS_MAX ||
@@ -906,7 +924,7 @@ static void drop_foreign(link_t *l) {
     while (map_next(&l->peers, &at, &process, &value)) {
         const peer_t *p = value;
         if (p->lanes[LANE_CONTROL] &&
-            !link_cluster_accepts(cluster, p->cluster, is_of_machine(p->principal)))
+            !link_cluster_accepts(cluster, p->cluster, link_is_local(p->principal)))
             vec_push(&foreign, p->lanes[LANE_CONTROL]);
     }
     for (size_t i = 0; i < foreign.len; i++)
@@ -938,6 +956,7 @@ err_t link_carry(link_t *l, envelope_t **env) {
     if (envelope_bytes(*env) > MESSAGE_MAX_BYTES) return ERR_TOO_LARGE;
     peer_t *p = map_get(&l->carriers, (*env)->to->text);
     if (!p) return ERR_UNAVAILABLE;
+    if ((*env)->principal && !link_may_relay(l, p, *env)) return ERR_FORBIDDEN;
     conn_t *c = p->lanes[(*env)->control ? LANE_CONTROL : LANE_BULK];
     err_t e = c ? send_or_queue(c, env) : ERR_UNAVAILABLE;
     if (e == ERR_UNAVAILABLE && c && !c->lost) conn_lose(c, "the connection is gone");

@@ -14,10 +14,17 @@
 //               ◄── messages, LaneCredit ─────────────────►
 //               ◄── Hello{changes} ─────────────── bulk ──►
 //
+// A process forwards messages only for its parts: processes of its machine that have no other link.
+// As their hub it lists their actors among its own, and lists all that it knows to them. So a part
+// needs no key, and other machines need no link to it.
+//
+//      m2 ◄── tcp ──► m1 (hub) ◄── ipc ──► m1/agent, m1/edge (parts)
+//
 // What a stranger may send is limited, checked and counted: a wrong frame costs it its connection,
 // never us the process. `from` must be an address that the peer's principal may speak as.
 #pragma once
 #include "runtime/actor/actor.h"
+#include "runtime/confine/keeper.h"
 #include "runtime/process/process.h"
 
 enum {
@@ -27,6 +34,11 @@ enum {
     LINK_RETRY_FIRST_MS = 10,
     LINK_RETRY_MAX_MS = 400,
 };
+
+// Principals that no machine can have. A hub's messages may come from any of its peers, so actors
+// do not trust it like "part". An edge may send only as dns/NODE and port/NODE.
+#define LINK_PRINCIPAL_HUB  "part:hub"
+#define LINK_PRINCIPAL_EDGE "part:edge"
 
 // What every link of a process shares.
 typedef struct {
@@ -50,6 +62,10 @@ extern const actor_def_t link_connect_actor; // link_args_t
 // Says which CURVE keys may connect (RFC 27/ZAP): those in the `allowed` folder of the listening
 // socket. One per process, before the first socket with keys. link_process_t
 extern const actor_def_t link_zap_actor;
+
+// Opens the listening socket of an ipc endpoint, or with a `number` of 0 removes its file. The
+// subject is the endpoint, and `arg` its listen_options_t.
+keeper_op_fn link_op_listen;
 
 // The default of process_options_t.may_speak_as: "part" as anybody, "admin" as cli/… and admin/….
 bool link_default_may_speak_as(void *arg, const char *principal, const char *address);

@@ -48,7 +48,8 @@ static void try_again(connector_t *self, actor_t *me, const char *reason) {
     if (self->was_up) self->attempts = 0, self->is_told = false;
     // A process of this machine usually starts along with us, and an attempt costs little.
     unsigned quick = self->is_tcp ? 0 : QUICK_IPC_ATTEMPTS;
-    if (!self->is_told && self->attempts == quick + 3)
+    // The parent reports the state of a hub.
+    if (!self->is_told && self->attempts == quick + 3 && !o->is_hub)
         log_warn(actor_address(me), "%s (%s): %s; trying on",
                  is_empty(o->peer) ? "the peer" : o->peer, o->endpoint, reason);
     self->is_told |= self->attempts == quick + 3;
@@ -61,7 +62,7 @@ static void try_again(connector_t *self, actor_t *me, const char *reason) {
 // The name of a certificate is the name of its owner.
 static char *principal_of_server(const connector_t *self) {
     const connect_options_t *o = &self->link.args->connect;
-    if (!self->is_tcp) return str_dup("part");
+    if (!self->is_tcp) return str_dup(o->is_hub ? LINK_PRINCIPAL_HUB : "part");
     if (o->server_key) return str_dup(o->peer);
     const char *file = o->server_key_file, *slash = strrchr(file, '/');
     const char *base = slash ? slash + 1 : file, *dot = strrchr(base, '.');

@@ -69,6 +69,7 @@ struct peer {
     arena_t hello_arena;
     link_claim_t cluster; // joined with (link_cluster.h); id 0: not joined
     bool up;              // its actors are in the directory
+    bool knows_parts;    // see Hello
     bool talks;           // greeted on both lanes: it knows our actors, too
 };
 
@@ -123,6 +124,14 @@ bool link_is_for_machines(const link_t *l); // it listens, for the machines of t
 const char *link_machine_mistake(const conn_t *c, const char *process);
 void link_drop_machines(link_t *l); // lets go peers whose machine was removed or changed
 
+// ---- hubs and their parts (link_relay.c) --------------------------------------------------------
+bool link_is_local(const name_t *principal); // its socket is open only to processes of this machine
+bool link_lists(const link_t *l, const place_t *place); // are the link's peers told of this actor?
+// Is this the name of the peer's process, of one of its parts, or of one that its hub knows?
+bool link_has_process(const conn_t *c, const char *process);
+// May a message that came over a link go on to this peer?
+bool link_may_relay(const link_t *l, const peer_t *to, const envelope_t *env);
+
 // ---- sockets -----------------------------------------------------------------------------------
 // Socket with limits, watched by the actor; not yet bound or connected. `domain`: who may connect.
 err_t link_socket_open(actor_t *me, const link_process_t *of, int type, bool has_heartbeats,
@@ -144,7 +153,5 @@ bool link_socket_event(link_socket_t *s, uint16_t *ret_event, uint32_t *ret_valu
 // Did this descriptor of ours ring for the monitor?
 bool link_socket_rang(link_socket_t *s, int fd);
 
-err_t link_prepare_ipc(const listen_options_t *o, why_t *why) MUST_USE; // the folder, before bind
-err_t link_open_ipc(const listen_options_t *o, why_t *why) MUST_USE; // owner and mode, after bind
 err_t link_curve_server(void *socket, const listen_options_t *o, why_t *why) MUST_USE;
 err_t link_curve_client(void *socket, const connect_options_t *o, why_t *why) MUST_USE;

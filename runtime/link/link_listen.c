@@ -18,7 +18,7 @@ typedef struct {
     link_socket_t socket;
     imap_t conns; // routing id → conn_t *, owned
     uint64_t settles;
-    bool is_tcp;
+    bool is_tcp, has_file;
     int keys_fd; // inotify on the folder of allowed keys; -1: not needed yet
 } listener_t;
 
@@ -201,14 +201,24 @@ static int bind_when_free(listener_t *self, const char *endpoint) {
     return code;
 }
 
+static err_t open_ipc(const listen_options_t *o, int *ret_fd, why_t *why) {
+    const keeper_reply_t reply =
+        keeper_call(link_op_listen, (void *)o, &(keeper_request_t){o->endpoint, .number = 1});
+    *ret_fd = reply.fd;
+    return keeper_result(&reply, why);
+}
+
 static err_t bind_socket(listener_t *self, const listen_options_t *o, why_t *why) {
-    err_t e =
-        self->is_tcp ? link_curve_server(self->socket.socket, o, why) : link_prepare_ipc(o, why);
+    CLEANUP(close_fdp) int fd = -1;
+    err_t e = self->is_tcp ? link_curve_server(self->socket.socket, o, why) : open_ipc(o, &fd, why);
     if (e) return e;
-    if (bind_when_free(self, o->endpoint) < 0)
+    self->has_file = !self->is_tcp;
+    if (zmq_setsockopt(self->socket.socket, ZMQ_USE_FD, &fd, sizeof fd) < 0 ||
+        bind_when_free(self, o->endpoint) < 0)
         return why_set(why, errno == EADDRINUSE ? ERR_EXISTS : err_from_errno(errno), "%s: %s",
                        o->endpoint, zmq_strerror(errno));
-    return self->is_tcp ? ERR_OK : link_open_ipc(o, why);
+    fd = -1; // libzmq closes it
+    return ERR_OK;
 }
 
 static err_t start(actor_t *me, const void *args_at, why_t *why) {
@@ -248,6 +258,10 @@ static void stop(actor_t *me) {
     }
     imap_done(&self->conns);
     link_socket_close(me, &self->socket);
+    if (self->has_file) {
+        const listen_options_t *o = &self->link.args->listen;
+        keeper_call(link_op_listen, (void *)o, &(keeper_request_t){o->endpoint});
+    }
     if (self->keys_fd < 0) return;
     actor_unwatch_fd(me, self->keys_fd);
     close(self->keys_fd);

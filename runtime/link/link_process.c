@@ -94,6 +94,9 @@ err_t process_listen(process_t *p, const listen_options_t *o, why_t *why) {
         .principal = arena_strdup(arena, o->principal),
         .key_file = arena_strdup(arena, o->key_file),
         .allowed_keys_dir = arena_strdup(arena, o->allowed_keys_dir),
+        .is_for_parts = o->is_for_parts,
+        .peer = arena_strdup(arena, o->peer),
+        .peer_gid = o->peer_gid,
         .has_heartbeats = o->has_heartbeats,
     };
     if (is_tcp) e = spawn_zap(p, args, why);
@@ -115,6 +118,7 @@ err_t process_connect(process_t *p, const connect_options_t *o, why_t *why) {
         .key_file = arena_strdup(arena, o->key_file),
         .server_key_file = arena_strdup(arena, o->server_key_file),
         .server_key = arena_strdup(arena, o->server_key),
+        .is_hub = o->is_hub,
         .has_heartbeats = o->has_heartbeats,
     };
     return spawn_link(p, o->dispatcher, "connect", o->endpoint, &link_connect_actor, args, why);

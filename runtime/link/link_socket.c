@@ -1,11 +1,9 @@
-// Sockets of links: options, monitors, ipc folders, CURVE keys.
+// Sockets of links: options, monitors, CURVE keys.
 #include "runtime/link/link_inner.h"
 #include "runtime/base/log.h"
 #include "runtime/io/config_tree.h"
 #include <errno.h>
-#include <grp.h>
 #include <sys/epoll.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 static void set_int(void *socket, int option, int value) {
@@ -143,49 +141,6 @@ bool link_socket_event(link_socket_t *s, uint16_t *ret_event, uint32_t *ret_valu
     zmq_msg_close(&event), zmq_msg_close(&address);
     s->look_monitor = found;
     return found;
-}
-
-// ---- ipc ----------------------------------------------------------------------------------------
-static const char *ipc_path(const listen_options_t *o) { return o->endpoint + strlen("ipc://"); }
-
-err_t link_prepare_ipc(const listen_options_t *o, why_t *why) {
-    CLEANUP(free_charp) char *folder = str_dup(ipc_path(o));
-    char *slash = strrchr(folder, '/');
-    if (!slash || slash == folder)
-        return why_set(why, ERR_INVALID, "%s: no folder of its own", o->endpoint);
-    *slash = 0;
-    bool is_private = (o->socket_mode & 077) == 0;
-    if (mkdir(folder, is_private ? 0700 : 0755) < 0 && errno != EEXIST)
-        return why_errno(why, errno, "make folder %s", folder);
-    struct stat st;
-    if (lstat(folder, &st) < 0) return why_errno(why, errno, "%s", folder);
-    if (!S_ISDIR(st.st_mode) || st.st_uid != geteuid())
-        return why_set(why, ERR_PERMISSION, "%s: must be a folder that user %d owns", folder,
-                       (int)geteuid());
-    // Whoever reaches a socket in here is taken for a part: nobody else may.
-    if (is_private && (st.st_mode & 077) && chmod(folder, 0700) < 0)
-        return why_errno(why, errno, "chmod 0700 %s", folder);
-    return ERR_OK;
-}
-
-// The command line's socket belongs to the user who called sudo, and to the group, where it exists.
-static void choose_owner(const listen_options_t *o, uid_t *ret_uid, gid_t *ret_gid) {
-    const char *sudo_uid = getenv("SUDO_UID");
-    const struct group *group = o->socket_group ? getgrnam(o->socket_group) : NULL;
-    *ret_uid = sudo_uid && geteuid() == 0 ? (uid_t)strtoul(sudo_uid, NULL, 10) : (uid_t)-1;
-    *ret_gid = group ? group->gr_gid : (gid_t)-1;
-}
-
-err_t link_open_ipc(const listen_options_t *o, why_t *why) {
-    const char *path = ipc_path(o);
-    mode_t mode = o->socket_mode ? o->socket_mode : 0600;
-    uid_t uid;
-    gid_t gid;
-    choose_owner(o, &uid, &gid);
-    if ((mode & 077) && (uid != (uid_t)-1 || gid != (gid_t)-1) && chown(path, uid, gid) < 0)
-        return why_errno(why, errno, "chown %s", path);
-    if (chmod(path, mode) < 0) return why_errno(why, errno, "chmod %s", path);
-    return ERR_OK;
 }
 
 // ---- CURVE --------------------------------------------------------------------------------------

@@ -70,6 +70,9 @@ typedef struct {
     // messages are for it saves a thread's wake-up each way, and stands still when that one does.
     const char *dispatcher;
     bool has_heartbeats; // ipc: a peer that is stopped is dropped, as over tcp
+    bool is_for_parts;   // ipc: this process is the hub of those that connect (link.h)
+    const char *peer;    // ipc: the only name that a peer may have; NULL: any
+    gid_t peer_gid;      // ipc with mode 0600: this group may connect, too; 0: none
 } listen_options_t;
 err_t process_listen(process_t *p, const listen_options_t *options, why_t *why) MUST_USE;
 
@@ -81,6 +84,7 @@ typedef struct {
     const char *server_key;      // … or the key itself, Z85; `peer` is its principal then
     const char *dispatcher;      // as of listen_options_t
     bool has_heartbeats;         // the same
+    bool is_hub;                 // ipc: this process is a part of the peer (link.h)
 } connect_options_t;
 err_t process_connect(process_t *p, const connect_options_t *options, why_t *why) MUST_USE;
 void process_disconnect(process_t *p, const char *endpoint); // for good

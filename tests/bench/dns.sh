@@ -20,7 +20,7 @@ ctl create -f "$WORK/services.yaml" > /dev/null
 ctl get services -o jsonpath='{range .items[*]}{.spec.clusterIP} {.metadata.name}.default.svc.cluster.local{"\n"}{end}' > "$WORK/hosts"
 on m1 dnsmasq --keep-in-foreground --user=root --port=5300 --listen-address="$IP" --bind-interfaces --no-resolv --no-hosts --addn-hosts="$WORK/hosts" --pid-file= --conf-file=/dev/null & JOBS+=($!)
 wait_s 5 # the proxy writes its rules
-server=$(on m1 pgrep -f "troupe actor-process .*--process main ")
+server=$(on m1 pgrep -f "troupe actor-process .*--process main/edge ")
 peer=$(on m1 pgrep -x dnsmasq)
 load=()
 if chrt --fifo 10 true 2> /dev/null; then

@@ -22,7 +22,7 @@ host_with_disk() { # NAME LAST-BYTE
 device_counters() { awk '{print $5, $7}' "/sys/block/${DEVICE[$1]}/stat"; } # HOST: write requests, sectors
 switches() { # HOST: a line "TID NAME COUNT" for each thread
     local pid
-    for pid in $(pgrep -f -- "troupe (up|init|join|run|actor-process) .*$WORK/$1/"); do cat "/proc/$pid"/task/*/status; done |
+    for pid in $(pgrep -f -- "troupe (up|init|join|run|actor-process|keeper) .*$WORK/$1/"); do cat "/proc/$pid"/task/*/status; done |
         awk '/^Name:/ {name = $2} /^Pid:/ {tid = $2} /^voluntary_ctxt/ {print tid, name, $2}'
 }
 report() { # HOST LIMIT-MIB [LIMIT-WAKE-UPS]

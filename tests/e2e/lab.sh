@@ -177,6 +177,7 @@ CTL_HOST=
 ctl() { ctl_on "$CTL_HOST" "$@"; }
 # Of the topology, on the first host or a named one.
 pid_of() { on "${2:-m1}" pgrep -f "troupe actor-process .*--process $1 " | head -1; } # PROCESS [HOST]
+kill_actors() { on "${1:-m1}" sh -c 'kill -9 $(pgrep -f "^troupe actor-process")'; } # [HOST]: all of its processes but the parent
 images() { # made once, kept between runs of the tests
     local dir=${TROUPE_TEST_IMAGES:-$here/build/images}
     "$here/scripts/images" "$dir" > "$WORK/images.log" 2>&1 || { cat "$WORK/images.log"; return 1; }

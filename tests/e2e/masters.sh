@@ -76,7 +76,7 @@ leader_seen_by() { host_of "$(member "$1" list 2> /dev/null | awk '$5 == "leads"
 leader() { local h l; for h in "${MASTERS[@]}"; do l=$(leader_seen_by "$h"); [ -n "$l" ] && { echo "$l"; return; }; done; }
 another() { local h; for h in "${MASTERS[@]}"; do [ "$h" != "$1" ] && { echo "$h"; return; }; done; }
 whole() { [ "$(for h in "${MASTERS[@]}"; do leader_seen_by "$h"; done | sort | uniq -c | awk '{print $1}')" = 3 ]; }
-process_of() { on "$1" pgrep -f 'troupe actor-process' | head -1; }
+process_of() { on "$1" pgrep -af 'troupe actor-process' | grep -vE -- '--process [^ ]*/(agent|edge) ' | head -1 | cut -d ' ' -f 1; }
 # When the masters' logs say it first (awk's REGEX) from SINCE on, both in ms; nothing: they do not.
 logged() { # SINCE REGEX
     local at; at=$(date -u -d "@$(($1 / 1000)).$(printf %03d $(($1 % 1000)))" +%Y-%m-%dT%H:%M:%S.%3NZ)

@@ -89,4 +89,6 @@ Y
 dns_works() { # HOST
     on "$1" busybox nslookup -type=a kubernetes.default.svc.cluster.local "$(ctl get service kube-dns -n kube-system -o jsonpath='{.spec.clusterIP}')"
 }
+# The port needs a certificate from its kubelet for this answer.
+port_works() { from_lan curl -sk --max-time 3 "https://${IP_OF[$1]}:10250/healthz" | grep -x Unauthorized; } # HOST
 has_probe() { declare -F "$1_works" > /dev/null; } # ROLE

@@ -53,7 +53,7 @@ pods_have_restarted() { vm_until "troupectl get pods --no-headers | grep -c ' 1/
 vm_needs "pods run" pods_have_restarted 0
 check_text "limits are those of cgroup v2" '^67108864 50000 100000$' "$(ctl exec sized -- cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/cpu.max | xargs)"
 check_text "a Guaranteed pod is killed last" '^-997$' "$(ctl exec sized -- cat /proc/1/oom_score_adj)"
-check_text "Troupe and containerd after all pods" '^-999$' "$(vm 'for pid in $(pgrep -x troupe:main) $(pgrep -x containerd); do cat /proc/$pid/oom_score_adj; done | sort -u | xargs')"
+check_text "Troupe and containerd after all pods" '^-999$' "$(vm 'for pid in $(pgrep ^troupe:) $(pgrep -x containerd); do cat /proc/$pid/oom_score_adj; done | sort -u | xargs')"
 check_text "all pods together, and each one, have limits" '^[0-9]+ [0-9]+ [0-9]+$' "$(vm 'cd /sys/fs/cgroup/kubepods; cat memory.max pids.max pod*/pids.max | xargs')"
 check_text "a BestEffort pod first" '^1000$' "$(ctl exec caller -- cat /proc/1/oom_score_adj)"
 

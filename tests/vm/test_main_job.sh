@@ -31,6 +31,16 @@ check "a pod reaches the service by its name" ctl exec "$pod" -- sh -ec 'for i i
 check_text "out of memory, the kernel would kill the whole container" '^1$' "$(ctl exec "$pod" -- cat /sys/fs/cgroup/memory.oom.group)"
 check_text "BestEffort has the least CPU weight" '^1$' "$(vm cat /sys/fs/cgroup/kubepods/besteffort/cpu.weight)"
 
+# ---- least privilege -------------------------------------------------------------------------------------------
+for process in main main/edge; do
+    check_text "process $process has no root and no capability, and a seccomp filter" '^Uid:( [1-9][0-9]*){4}( Cap...: 0{16}){5} NoNewPrivs: 1 Seccomp: 2$' \
+        "$(vm "grep -E '^(Uid|Cap...|NoNewPrivs|Seccomp):' /proc/\$(pgrep -f '^[^ ]*troupe actor-process .*--process $process ')/status | xargs")"
+done
+check "neither sees containerd's socket, and the edge sees no key" vm 'control=$(pgrep -x troupe:main) edge=$(pgrep -f "^[^ ]*troupe actor-process .*--process main/edge ")
+    test -S /run/troupe/containerd.sock -a -e /proc/$control/root/var/lib/troupe/pki/ca.key -a ! -e /proc/$edge/root/var/lib/troupe/pki \
+        -a ! -e /proc/$control/root/run/troupe/containerd.sock -a ! -e /proc/$edge/root/run/troupe/containerd.sock'
+check "no protection is missing" vm '! grep -E "keeps root|runs without" /var/lib/troupe/troupe.log && grep -qw landlock /sys/kernel/security/lsm'
+
 # ---- it heals --------------------------------------------------------------------------------------------------
 state='{.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready} {.status.podIP}'
 check "a container is removed by hand" vm "troupe node rm ${id#*//}"

@@ -18,6 +18,7 @@
 #include "troupe/devices.pb-c.h"
 #include "troupe/mounts.pb-c.h"
 #include "troupe/netpol.pb-c.h"
+#include "troupe/port.pb-c.h"
 #include "troupe/usage.pb-c.h"
 
 // ---- the module of the informers and the recorder -----------------------------------------------
@@ -121,6 +122,11 @@ static const handler_t handlers[] = {
     {&api__pod_logs__descriptor, kubelet_on_logs, "apiserver test"},
     {&api__pod_exec__descriptor, kubelet_on_exec, "apiserver test"},
     {&api__exec_input__descriptor, kubelet_on_exec_input, "apiserver test"},
+    {&port__refresh__descriptor, kubelet_on_port_refresh, "port"},
+    {&port__idle__descriptor, kubelet_on_port_idle, "port"},
+    {&port__authorize__descriptor, kubelet_on_port_authorize, "port"},
+    {&port__page__descriptor, kubelet_on_port_page, "port"},
+    {&port__listening__descriptor, modules_on_reply, "port"},
     {&api__watch_events__descriptor, modules_on_reply},
     {&api__reply__descriptor, kubelet_count_outcome},
     {&api__recorded__descriptor, modules_on_reply},

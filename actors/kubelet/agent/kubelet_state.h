@@ -188,6 +188,10 @@ void kubelet_link_logs_soon(actor_t *me); // a container may be new
 int32_t kubelet_port(actor_t *me);                    // as node_state_t has it
 Node__HostFinding *kubelet_port_finding(actor_t *me); // NULL: the port is open, or not wanted
 void kubelet_port_on_settings(void *arg, const record_t *was, const record_t *is);
+void kubelet_on_port_refresh(actor_t *me, const message_t *msg, const void *body);
+void kubelet_on_port_idle(actor_t *me, const message_t *msg, const void *body);
+void kubelet_on_port_authorize(actor_t *me, const message_t *msg, const void *body);
+void kubelet_on_port_page(actor_t *me, const message_t *msg, const void *body);
 void kubelet_count_outcome(actor_t *me, const message_t *msg, const void *body); // and pass it on
 
 // ---- the cluster that the node belongs to (kubelet_cluster.c) -----------------------------------

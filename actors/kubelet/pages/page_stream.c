@@ -1,7 +1,8 @@
-// page_stream - serves the kubelet's pages to nodes/NAME/proxy. The API server has authorized the
-// client, and passes the bytes of an HTTP/1.1 request and of its answer through a stream.
+// page_stream - sends a page of the kubelet through a stream, as the bytes of an HTTP/1.1 answer.
+// For nodes/NAME/proxy the API server pushes the bytes of the request; the port sends it parsed.
+// Both have authorized the client.
 #include "actors/kubelet/agent/kubelet_stream.h"
-#include "actors/kubelet/pages/pages.h"
+#include "actors/kubelet/pages/port.h"
 #include "runtime/format/percent.h"
 
 enum { REQUEST_MAX_BYTES = 64 << 10, PIECE_BYTES = 32 << 10, INPUT_WINDOW = 16 };
@@ -82,9 +83,22 @@ static void on_done(actor_t *me, stream_t *s) {
 static const stream_kind_t stream_page = {
     .name = "page", .input = on_input, .credit = pump, .done = on_done};
 
-void kubelet_open_page(actor_t *me, const message_t *msg) {
-    stream_t *s = stream_add(me, msg, INPUT_WINDOW);
-    if (!s) return;
+static stream_t *add_stream(actor_t *me, const message_t *msg, uint32_t input_window) {
+    stream_t *s = stream_add(me, msg, input_window);
+    if (!s) return NULL;
     s->kind = &stream_page;
     s->page = NEW(struct page_stream);
+    return s;
+}
+
+void kubelet_open_page(actor_t *me, const message_t *msg) { add_stream(me, msg, INPUT_WINDOW); }
+
+void kubelet_on_port_page(actor_t *me, const message_t *msg, const void *body) {
+    const Port__Page *wanted = body;
+    stream_t *s = port_check_sender(me, msg) ? add_stream(me, msg, 0) : NULL;
+    if (!s) return;
+    const page_request_t request = {wanted->method, wanted->path, wanted->has_log_query};
+    s->page->is_begun = true;
+    s->page->has_no_body = streq(wanted->method, "HEAD");
+    s->page->page = page_open(me, &request, on_part, s);
 }

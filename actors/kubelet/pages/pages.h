@@ -1,9 +1,9 @@
 // pages - the kubelet's HTTP pages: metrics, statistics, pods, configuration, the node's logs.
 //
-//     nodes/NAME/proxy ─► page_stream.c ─┐    ┌─► page_texts.c    known at once
-//                                        ├─► pages.c ─► page_counts.c   cgroups and volumes
-//     port 10250 ─► port.c ──────────────┘    ├─► page_logs.c     files, in parts
-//                                             └─► page_state.c    kernel, containerd and HAProxy
+//     nodes/NAME/proxy ─┐                       ┌─► page_texts.c    known at once
+//                       ├─► page_stream.c ─► pages.c ─► page_counts.c   cgroups and volumes
+//     port/NODE ────────┘                       ├─► page_logs.c     files, in parts
+//                                               └─► page_state.c    kernel, containerd and HAProxy
 //
 // All pages only read. Private to this folder.
 #pragma once
@@ -13,7 +13,7 @@
 
 #define PAGE_TEXT "text/plain; charset=utf-8"
 
-// ---- for the two transports ---------------------------------------------------------------------
+// ---- for the stream -----------------------------------------------------------------------------
 typedef struct {
     const char *method, *path; // the path is decoded
     bool has_log_query;        // it has the parameter "query"

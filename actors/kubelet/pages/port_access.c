@@ -9,10 +9,35 @@
 #include "k8s/authentication_v1.pb-c.h"
 #include "k8s/authorization_v1.pb-c.h"
 #include "runtime/format/base64.h"
+#include "runtime/net/shares.h"
 #include <gnutls/crypto.h>
-#include <strings.h>
 
-enum { ALLOWED_MS = 10 * 1000, REFUSED_MS = 2000, CACHE_MAX = 256, TOKEN_MAX_BYTES = 16 << 10 };
+enum { ALLOWED_MS = 10 * 1000, REFUSED_MS = 2000, CACHE_MAX = 256, CHECKS_MAX = 4096 };
+
+typedef struct {
+    int code;         // 200, 401, 403 or 503
+    const char *text; // with 200 the user's name, else the body of the refusal
+    shares_rank_t rank;
+} port_decision_t;
+
+// One client whose rights are being asked for.
+typedef struct {
+    uint64_t id;
+    caller_t *port; // owned
+    arena_t arena;
+    const char *key; // of the decision in the cache
+    const char *user, *uid;
+    const char **groups;
+    size_t groups_len;
+    const char *const *subresources;
+    size_t refused; // how many of them
+} port_check_t;
+
+typedef struct {
+    map_t cache;   // key -> port_cached_t, owned
+    imap_t checks; // id -> port_check_t, owned
+    uint64_t last_id;
+} port_access_t;
 
 typedef struct {
     port_decision_t decision; // its text is `text`
@@ -20,8 +45,27 @@ typedef struct {
     char text[];
 } port_cached_t;
 
+static port_access_t *state_of(actor_t *me) { return module_state(me, MODULE_ACCESS); }
+
+static void free_check(actor_t *me, port_check_t *v) {
+    imap_remove(&state_of(me)->checks, v->id);
+    caller_drop(&v->port);
+    arena_done(&v->arena);
+    free(v);
+}
+
+// Frees the check.
+static void finish(actor_t *me, port_check_t *v, const port_decision_t *decision) {
+    Port__Decision reply = PORT__DECISION__INIT;
+    reply.code = decision->code;
+    reply.text = decision->text;
+    reply.rank = decision->rank;
+    caller_reply(me, &v->port, &reply.base);
+    free_check(me, v);
+}
+
 // ---- the cache ----------------------------------------------------------------------------------
-static map_t *cache_of_port(actor_t *me) { return module_state(me, MODULE_ACCESS); }
+static map_t *cache_of_port(actor_t *me) { return &state_of(me)->cache; }
 
 void port_access_expire(actor_t *me, int64_t now_ms) {
     map_t *cache = cache_of_port(me);
@@ -35,7 +79,7 @@ void port_access_expire(actor_t *me, int64_t now_ms) {
 }
 
 // Refusals take at most half of the cache, so that they cannot crowd out users.
-static void decide(actor_t *me, port_visit_t *v, port_decision_t decision) {
+static void decide(actor_t *me, port_check_t *v, port_decision_t decision) {
     map_t *cache = cache_of_port(me);
     bool is_allowed = decision.code == 200;
     if (v->key && map_len(cache) < (is_allowed ? CACHE_MAX : CACHE_MAX / 2)) {
@@ -46,11 +90,11 @@ static void decide(actor_t *me, port_visit_t *v, port_decision_t decision) {
         cached->until_ms = actor_now_ms(me) + (is_allowed ? ALLOWED_MS : REFUSED_MS);
         free(map_put(cache, v->key, cached));
     }
-    port_on_decision(me, v, &decision);
+    finish(me, v, &decision);
 }
 
 // Returns NULL if the credential cannot be hashed.
-static const char *key_of(port_visit_t *v, const char *token) {
+static const char *key_of(port_check_t *v, const char *token) {
     text_t all = {.arena = &v->arena};
     uint8_t hash[32];
     text_addf(&all, "%s %s", v->subresources[0], v->user ? "user" : "token");
@@ -62,7 +106,7 @@ static const char *key_of(port_visit_t *v, const char *token) {
 }
 
 // ---- rights -------------------------------------------------------------------------------------
-static void ask_right(actor_t *me, const port_visit_t *v) {
+static void ask_right(actor_t *me, const port_check_t *v) {
     Authorization__ResourceAttributes what = AUTHORIZATION__RESOURCE_ATTRIBUTES__INIT;
     Authorization__SubjectAccessReviewSpec who = AUTHORIZATION__SUBJECT_ACCESS_REVIEW_SPEC__INIT;
     Authorization__SubjectAccessReview review = AUTHORIZATION__SUBJECT_ACCESS_REVIEW__INIT;
@@ -80,7 +124,7 @@ static void ask_right(actor_t *me, const port_visit_t *v) {
     api_create(me, &subjectaccessreview_kind, &review.base, module_tag(MODULE_ACCESS, v->id));
 }
 
-static void on_right(actor_t *me, port_visit_t *v,
+static void on_right(actor_t *me, port_check_t *v,
                      const Authorization__SubjectAccessReview *review) {
     if (review->status && review->status->allowed) {
         port_decision_t decision = {200, v->user, SHARES_USER};
@@ -97,28 +141,15 @@ static void on_right(actor_t *me, port_visit_t *v,
 }
 
 // ---- users --------------------------------------------------------------------------------------
-static void take_certificate(port_visit_t *v) {
-    const char *const *organizations = v->http->organizations;
-    size_t len = 0;
-    while (organizations[len]) len++;
-    v->user = v->http->common_name;
-    v->groups = ARENA_ARRAY(&v->arena, const char *, len + 1);
-    for (size_t i = 0; i < len; i++) v->groups[v->groups_len++] = organizations[i];
+static void take_certificate(port_check_t *v, const Port__Authorize *who) {
+    v->user = arena_strdup(&v->arena, who->common_name);
+    v->groups = ARENA_ARRAY(&v->arena, const char *, who->n_organizations + 1);
+    for (size_t i = 0; i < who->n_organizations; i++)
+        v->groups[v->groups_len++] = arena_strdup(&v->arena, who->organizations[i]);
     v->groups[v->groups_len++] = "system:authenticated";
 }
 
-// Returns "" if the request has no bearer token that could be valid.
-static const char *token_of(const http_exchange_t *x) {
-    const char *header = http_request_header(x, "Authorization");
-    if (!header || strncasecmp(header, "Bearer ", strlen("Bearer ")) != 0) return "";
-    const char *token = header + strlen("Bearer ");
-    token += strspn(token, " ");
-    for (const unsigned char *c = (const unsigned char *)token; *c; c++)
-        if (*c <= ' ' || *c > '~') return "";
-    return strlen(token) <= TOKEN_MAX_BYTES ? token : "";
-}
-
-static void ask_user(actor_t *me, const port_visit_t *v, const char *token) {
+static void ask_user(actor_t *me, const port_check_t *v, const char *token) {
     Authentication__TokenReviewSpec spec = AUTHENTICATION__TOKEN_REVIEW_SPEC__INIT;
     Authentication__TokenReview review = AUTHENTICATION__TOKEN_REVIEW__INIT;
     spec.token = token;
@@ -126,7 +157,7 @@ static void ask_user(actor_t *me, const port_visit_t *v, const char *token) {
     api_create(me, &tokenreview_kind, &review.base, module_tag(MODULE_ACCESS, v->id));
 }
 
-static void on_user(actor_t *me, port_visit_t *v, const Authentication__TokenReview *review) {
+static void on_user(actor_t *me, port_check_t *v, const Authentication__TokenReview *review) {
     const Authentication__TokenReviewStatus *status = review->status;
     if (!status || !status->authenticated || !status->user || is_empty(status->user->username))
         return decide(me, v, (port_decision_t){401, "Unauthorized"});
@@ -137,16 +168,22 @@ static void on_user(actor_t *me, port_visit_t *v, const Authentication__TokenRev
     ask_right(me, v);
 }
 
-void port_access_check(actor_t *me, port_visit_t *v) {
-    const char *token = token_of(v->http);
-    v->subresources = page_subresources(&v->arena, v->http->path);
-    if (*v->http->common_name) take_certificate(v);
-    if (!v->user && !*token)
-        return port_on_decision(me, v, &(port_decision_t){401, "Unauthorized"});
+void kubelet_on_port_authorize(actor_t *me, const message_t *msg, const void *body) {
+    port_access_t *k = state_of(me);
+    const Port__Authorize *who = body;
+    const char *token = who->token;
+    if (!port_check_sender(me, msg)) return;
+    if (imap_len(&k->checks) >= CHECKS_MAX)
+        return actor_fail(me, msg, ERR_OVERLOADED, "too many clients wait for their rights");
+    port_check_t *v = NEW(port_check_t);
+    *v = (port_check_t){.id = ++k->last_id, .port = actor_keep_caller(me, msg)};
+    imap_put(&k->checks, v->id, v);
+    v->subresources = page_subresources(&v->arena, who->path);
+    if (*who->common_name) take_certificate(v, who);
     v->key = key_of(v, token);
     const port_cached_t *cached = v->key ? map_get(cache_of_port(me), v->key) : NULL;
     if (cached && cached->until_ms > actor_now_ms(me))
-        port_on_decision(me, v, &cached->decision);
+        finish(me, v, &cached->decision);
     else if (v->user)
         ask_right(me, v);
     else
@@ -154,14 +191,14 @@ void port_access_check(actor_t *me, port_visit_t *v) {
 }
 
 // ---- the module ---------------------------------------------------------------------------------
-static void cannot_decide(actor_t *me, port_visit_t *v) {
-    port_on_decision(me, v,
-                     &(port_decision_t){
-                         503, "the node cannot ask the API server for the rights of this client"});
+static void cannot_decide(actor_t *me, port_check_t *v) {
+    finish(me, v,
+           &(port_decision_t){503,
+                              "the node cannot ask the API server for the rights of this client"});
 }
 
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {
-    port_visit_t *v = port_visit(me, tag_id(msg->tag));
+    port_check_t *v = imap_get(&state_of(me)->checks, tag_id(msg->tag));
     void *review;
     if (!v) return;
     if (api_reply_object(&v->arena, body, v->user ? &subjectaccessreview_kind : &tokenreview_kind,
@@ -174,10 +211,18 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
 }
 
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
-    port_visit_t *v = port_visit(me, tag_id(msg->tag));
+    port_check_t *v = imap_get(&state_of(me)->checks, tag_id(msg->tag));
     if (v) cannot_decide(me, v);
 }
 
-const module_t kubelet_access_module = {.state_size = sizeof(map_t),
+static void stop(actor_t *me) {
+    size_t at = 0;
+    for (void *v; imap_next(&state_of(me)->checks, &at, NULL, &v);) free_check(me, v);
+    imap_done(&state_of(me)->checks);
+    port_access_expire(me, INT64_MAX);
+}
+
+const module_t kubelet_access_module = {.state_size = sizeof(port_access_t),
+                                        .stop = stop,
                                         .replies = {{&api__reply__descriptor, on_reply}},
                                         .on_failure = on_failure};

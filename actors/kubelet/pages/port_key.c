@@ -8,6 +8,7 @@
 enum { INCOMPLETE_AGAIN_MS = 60 * 1000 }; // another node may have given up a name
 
 typedef struct {
+    caller_t *port; // waits for the outcome of the ask; owned
     uint64_t ask;   // 0: none is open
     char *key;      // of the request in that ask; NULL: it only asks for the state
     uint64_t state; // as in the answer that had the certificate
@@ -34,9 +35,14 @@ static void report(actor_t *me, const char *what, const char *why) {
                        why);
 }
 
+static void send_nothing_new(actor_t *me) {
+    const Port__Certificate none = PORT__CERTIFICATE__INIT;
+    if (state_of(me)->port) caller_reply(me, &state_of(me)->port, &none.base);
+}
+
 static void fail(actor_t *me, const char *why) {
     report(me, "gets no certificate", why);
-    port_lacks_certificate(me);
+    send_nothing_new(me);
 }
 
 static void ask(actor_t *me, bool wants_certificate) {
@@ -62,8 +68,26 @@ static bool is_old(actor_t *me) {
            age_ms > (half_ms > AGE_MIN_MS ? half_ms : AGE_MIN_MS);
 }
 
-void port_key_refresh(actor_t *me) {
-    const port_key_t *k = state_of(me);
+static void count_requests(actor_t *me, const Port__Refresh *refresh) {
+    enum { CODES_MAX = 600 };
+    for (size_t code = 0; code < refresh->n_served && code < CODES_MAX; code++)
+        if (refresh->served[code])
+            actor_count(me,
+                        arena_printf(actor_arena(me), "kubelet_port_requests_total{code=\"%zu\"}",
+                                     code),
+                        refresh->served[code]);
+}
+
+// Gets a certificate if there is none, or if it is old, or if the CA or the node's addresses have
+// changed.
+void kubelet_on_port_refresh(actor_t *me, const message_t *msg, const void *body) {
+    port_key_t *k = state_of(me);
+    if (!port_check_sender(me, msg)) return;
+    port_access_expire(me, actor_now_ms(me));
+    count_requests(me, body);
+    caller_drop(&k->port);
+    k->port = actor_keep_caller(me, msg);
+    if (!((const Port__Refresh *)body)->has_certificate) k->ends_wall_ms = 0;
     bool may_get_more =
         !is_empty(k->left_out) && actor_now_ms(me) - k->signed_ms >= INCOMPLETE_AGAIN_MS;
     if (!k->ask) ask(me, is_old(me) || may_get_more);
@@ -74,14 +98,16 @@ static void on_answer(actor_t *me, const message_t *msg, const void *body) {
     port_key_t *k = state_of(me);
     CLEANUP(free_charp) char *key = x_steal(&k->key);
     k->ask = 0;
-    if (!key && answer->state != k->state) ask(me, true);
-    if (!key) return;
+    if (!key && (answer->state != k->state || !k->ends_wall_ms)) return ask(me, true);
+    if (!key) return send_nothing_new(me);
     k->signed_ms = actor_now_ms(me);
     if (!is_old(me) && answer->state == k->state && streq(answer->left_out, or_empty(k->left_out)))
-        return;
-    const tls_options_t pem = {.cert = answer->chain, .key = key, .client_ca = answer->client_ca};
-    why_t why;
-    if (port_use_certificate(me, &pem, &why)) return fail(me, why.text);
+        return send_nothing_new(me);
+    Port__Certificate pem = PORT__CERTIFICATE__INIT;
+    pem.chain = answer->chain;
+    pem.key = key;
+    pem.client_ca = answer->client_ca;
+    caller_reply(me, &k->port, &pem.base);
     const char *own = pki_first_cert(actor_arena(me), answer->chain);
     k->state = answer->state;
     k->issued_wall_ms = actor_wall_ms(me);
@@ -97,12 +123,14 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     bool had_request = k->key;
     k->ask = 0;
     free(x_steal(&k->key));
-    if (had_request) fail(me, failure->why);
+    if (had_request) report(me, "gets no certificate", failure->why);
+    send_nothing_new(me);
 }
 
 void port_key_forget(actor_t *me) {
     port_key_t *k = state_of(me);
     if (k->ask) actor_forget(me, k->ask);
+    caller_drop(&k->port);
     free(k->key);
     free(k->left_out);
     free(k->problem);
@@ -117,6 +145,7 @@ void port_key_collect(actor_t *me, metrics_sink_t *sink) {
 }
 
 const module_t kubelet_port_key_module = {.state_size = sizeof(port_key_t),
+                                          .stop = port_key_forget,
                                           .replies = {{&keys__kubelet_certificate__descriptor,
                                                        on_answer}},
                                           .on_failure = on_failure};

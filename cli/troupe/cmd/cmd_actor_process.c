@@ -6,6 +6,7 @@
 #include "cli/troupe/supervisor/former_master.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
+#include "cli/troupe/supervisor/confinement.h"
 #include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/data_record.h"
@@ -33,8 +34,9 @@ enum { PREPARE_STOP_MS = 500 }; // the parent may kill this process 1 s after SI
 typedef struct {
     topology_vars_t vars;
     const char *topology, *process;
-    int64_t parent, restarts;
+    int64_t parent, restarts, separates;
     const char *last_reason;
+    char *verb; // the word of the command line
 } child_options_t;
 
 static const option_t options[] = {
@@ -43,6 +45,7 @@ static const option_t options[] = {
     {"process", 0, OPTION_STRING, offsetof(child_options_t, process), "NAME", NULL},
     {"parent", 0, OPTION_COUNT, offsetof(child_options_t, parent), "PID", NULL},
     {"restarts", 0, OPTION_COUNT, offsetof(child_options_t, restarts), "N", NULL},
+    {"separate", 0, OPTION_COUNT, offsetof(child_options_t, separates), "N", NULL},
     {"last-reason", 0, OPTION_STRING, offsetof(child_options_t, last_reason), "TEXT", NULL},
     {NULL},
 };
@@ -305,6 +308,7 @@ static err_t wait_for_end(cell_t *cell, int signal_fd, why_t *why) {
             report(cell->p, hang_ms, &hung);
             report_ms = clock_monotonic_ms() + every_ms;
         }
+        if (n <= 0) e = confinement_check(why);
         if (n <= 0 || fds[2].revents) look_at_machines(cell, n <= 0);
         announcement_follow(&cell->announcement, cell->topology, &cell->of, cell->p);
         former_master_follow(&cell->former, cell->topology, &cell->of);
@@ -340,15 +344,26 @@ static err_t open_signals(int *ret_fd, why_t *why) {
     return *ret_fd < 0 ? why_errno(why, errno, "signalfd") : ERR_OK;
 }
 
+// Does all that needs root.
+static err_t prepare(const child_options_t *o, arena_t *arena, topology_t *t,
+                     topology_process_t *ret_of, int *ret_signal_fd, why_t *why) {
+    err_t e = topology_load(arena, o->topology, &o->vars, t, why);
+    if (!e && o->separates) confinement_separate(arena, t);
+    if (!e) e = find_process(t, o->process, arena, ret_of, why);
+    if (!e && ret_of->user == TOPOLOGY_USER_EDGE) t->machines = NULL;
+    // The parent prepares a first start.
+    if (!e && o->restarts && ret_of->user != TOPOLOGY_USER_EDGE)
+        e = data_record_prepare_restart(t, why);
+    if (!e) e = open_signals(ret_signal_fd, why);
+    if (!e && t->machines && access(t->machines, F_OK)) e = why_errno(why, errno, "%s", t->machines);
+    return e ? e : confinement_enter(arena, t, ret_of, o->verb, why);
+}
+
 static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
     topology_t topology;
     cell_t cell = {.topology = &topology, .arena = arena};
     CLEANUP(close_fdp) int signal_fd = -1;
-    err_t e = topology_load(arena, o->topology, &o->vars, &topology, why);
-    // The parent prepares a first start.
-    if (!e && o->restarts) e = data_record_prepare_restart(&topology, why);
-    if (!e) e = find_process(&topology, o->process, arena, &cell.of, why);
-    if (!e) e = open_signals(&signal_fd, why);
+    err_t e = prepare(o, arena, &topology, &cell.of, &signal_fd, why);
     if (!e && topology.machines) e = machine_folder_open(topology.machines, &cell.folder, why);
     topology.folder = cell.folder;
     if (!e)
@@ -393,7 +408,7 @@ static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
 }
 
 err_t cmd_actor_process(int argc, char **argv, why_t *why) {
-    child_options_t o = {0};
+    child_options_t o = {.verb = argv[0]};
     size_t positional_len;
     err_t e = options_parse(options, argc - 1, argv + 1, &o, NULL, 0, &positional_len, why);
     if (!e && (!o.topology || !o.process || !o.parent))

@@ -2,9 +2,9 @@
 #include "actors/machines/moved_actor.h"
 #include "cli/troupe/topology/topology_machines.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/text.h"
-#include <unistd.h>
 
 // The announcement lasts a little longer than `moved-from`: a member may not have received it yet.
 enum { LINGER_MS = 3000, TRACE_HOPS_MAX = 16 };
@@ -17,13 +17,13 @@ static bool may_speak_as(void *arg, const char *principal, const char *address) 
 static bool is_marked(const topology_t *t, const process_t *p, const machine_entry_t *machines,
                       size_t len) {
     CLEANUP(free_charp) char *mark = str_printf("%s/" ANNOUNCEMENT_MARK, t->vars.data);
-    if (access(mark, F_OK)) return false;
+    if (fs_find(mark)) return false;
     for (size_t i = 0; i < len; i++) {
         bool is_member = machines[i].role == MACHINE_MASTER || machines[i].role == MACHINE_WITNESS;
         CLEANUP(free_charp) char *address = str_printf("machines/%s", machines[i].name);
         if (is_member && !process_knows_ready(p, address)) return true;
     }
-    (void)unlink(mark);
+    (void)fs_unlink(mark);
     return false;
 }
 

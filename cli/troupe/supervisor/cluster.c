@@ -4,6 +4,7 @@
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
+#include "cli/troupe/supervisor/confinement.h"
 #include "cli/troupe/supervisor/notify.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/parent.h"
@@ -136,6 +137,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     err_t e = topology_load(arena, o->topology, &o->vars, &topology, why);
     if (!e) e = role_check_topology(&topology, why);
     if (!e) e = placement_check_topology(&topology, why);
+    if (!e) confinement_separate(arena, &topology);
     if (!e) e = cluster_check_links(&topology, why);
     if (!e) e = cluster_check_node_ip(&topology, why);
     notify_init();

@@ -3,7 +3,6 @@
 #include "cli/troupe/topology/topology_machines.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
-#include <unistd.h>
 
 enum { ADDRESS_BYTES = 64, TRACE_HOPS_MAX = 16 };
 
@@ -64,7 +63,7 @@ void former_master_follow(former_master_t *f, const topology_t *t, const topolog
     why_t why;
     f->has_read = true;
     if (!fs_read_start(path, address, sizeof address) || is_reused(t, address)) {
-        (void)unlink(path);
+        (void)fs_unlink(path);
         former_master_done(f);
     } else if (!f->process) {
         f->address = arena_strdup(&f->arena, address);

@@ -104,6 +104,7 @@ static int spawn(const parent_options_t *o, child_t *c, int status_write_fd) {
                           "--data",        v->data,          "--run-dir",  v->run,
                           "--config-dir",  v->config,        "--node",     v->node,
                           "--node-ip",     v->node_ip,       "--restarts", restarts,
+                          "--separate",    o->topology->is_separated ? "1" : "0",
                           "--last-reason", c->last_reason,   NULL};
     if (!c->last_reason) argv[LENGTH_OF(argv) - 3] = NULL;
     const spawn_t child = {

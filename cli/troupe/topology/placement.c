@@ -1,5 +1,6 @@
 #include "cli/troupe/topology/placement.h"
 #include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/separation.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/files.h"
 
@@ -140,8 +141,10 @@ static bool connects_to(const topology_process_t *p, const char *peer) {
     return false;
 }
 
+// A hub relays the messages of its parts.
 static bool are_linked(const topology_process_t *a, const topology_process_t *b) {
-    return streq(a->name, b->name) || connects_to(a, b->name) || connects_to(b, a->name);
+    const char *one = a->hub ? a->hub : a->name, *other = b->hub ? b->hub : b->name;
+    return streq(one, other) || connects_to(a, other) || connects_to(b, one);
 }
 
 static bool serves_command_lines(const topology_process_t *p) {
@@ -172,6 +175,11 @@ static const topology_actor_t *partner_in(const topology_process_t *q, const rol
 // peers of its home only: with each of those, too.
 static err_t check_links(const topology_t *t, const home_t *home, const role_t *role,
                          const topology_process_t *to, why_t *why) {
+    if (to->hub && to->user == TOPOLOGY_USER_ROOT && separation_user_of(role->role) == to->user)
+        return ERR_OK;
+    if (t->is_separated && (to->hub || to->user != home->process->user))
+        return why_set(why, ERR_FORBIDDEN, "process %s runs as another user than process %s",
+                       to->name, home->process->name);
     if (has_word(role->speaks_with, "cli") && !serves_command_lines(to))
         return why_set(
             why, ERR_FORBIDDEN,
@@ -242,6 +250,8 @@ err_t placement_check(arena_t *arena, const topology_t *t, const char *address, 
     topology_process_t own;
     const topology_process_t *target = topology_process(t, to);
     bool is_ours = placement_home(t, address, &home);
+    // The name of a hub stands for its parts, too.
+    if (is_ours && streq(or_empty(home.process->hub), to)) target = home.process;
     if (is_ours && !target && (streq(to, "own") || streq(to, address))) {
         placement_own_process(arena, t, &home, address, &own);
         target = &own;
@@ -342,8 +352,25 @@ static void connect_once(topology_process_t *own, connect_options_t *all,
     added->dispatcher = NULL; // the home process' own
 }
 
+// The kubelet and the proxy of a separated machine stay behind its hub.
+static topology_process_t own_part(arena_t *arena, const topology_t *t, const home_t *home,
+                                   const char *address) {
+    const char *hub = t->processes[0].name;
+    const connect_options_t link = separation_agent_link(arena, t, hub);
+    return (topology_process_t){.name = arena_strdup(arena, address),
+                                .connects = arena_dup(arena, &link, sizeof link),
+                                .connects_len = 1,
+                                .hang_ms = home->process->hang_ms,
+                                .hub = hub,
+                                .line = home->actor->line};
+}
+
 void placement_own_process(arena_t *arena, const topology_t *t, const home_t *home,
                            const char *address, topology_process_t *ret) {
+    if (t->is_separated && separation_user_of(home->actor->role) == TOPOLOGY_USER_ROOT) {
+        *ret = own_part(arena, t, home, address);
+        return;
+    }
     size_t len_max = home->process->connects_len + home->process->mesh_len;
     for (size_t i = 0; i < t->processes_len; i++) len_max += t->processes[i].listens_len;
     connect_options_t *all = ARENA_ARRAY(arena, connect_options_t, len_max + 1);
@@ -353,11 +380,13 @@ void placement_own_process(arena_t *arena, const topology_t *t, const home_t *ho
                                 .machine_links = home->process->machine_links == MACHINE_LINKS_MESH
                                                      ? MACHINE_LINKS_MEMBERS
                                                      : home->process->machine_links,
+                                .user = home->process->user,
                                 .line = home->actor->line};
     for (size_t i = 0; i < t->processes_len; i++)
         for (size_t k = 0; k < t->processes[i].listens_len; k++) {
             const listen_options_t *l = &t->processes[i].listens[k];
-            if (has_prefix(l->endpoint, "ipc:") && streq(or_empty(l->principal), "part"))
+            if (has_prefix(l->endpoint, "ipc:") && streq(or_empty(l->principal), "part") &&
+                !l->is_for_parts)
                 connect_once(ret, all,
                              &(connect_options_t){.peer = t->processes[i].name,
                                                   .endpoint = l->endpoint});

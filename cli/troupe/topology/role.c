@@ -1,9 +1,9 @@
 #include "cli/troupe/topology/role.h"
 #include "actors/kubelet/kubelet.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
 #include "runtime/format/ip.h"
 #include <errno.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 const role_t *role_find(const char *role) {
@@ -13,8 +13,7 @@ const role_t *role_find(const char *role) {
 }
 
 bool role_file_is_absent(const char *path) {
-    struct stat st;
-    return lstat(path, &st) && errno != EIO;
+    return fs_find(path) && errno != EIO;
 }
 
 static err_t read_file(const role_t *role, const char *path, bool must_exist, arena_t *arena,
@@ -85,8 +84,9 @@ err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t 
                 arena_t *arena, const void **ret_args, why_t *why) {
     void *args = arena_alloc(arena, role->args_size + 1);
     if (role->defaults) memcpy(args, role->defaults, role->args_size);
-    if (role->beside)
-        *(bool *)((char *)args + role->beside_at) = find_actor(t, role->beside, actor->name);
+    for (size_t i = 0; i < LENGTH_OF(role->beside) && role->beside[i].role; i++)
+        *(bool *)((char *)args + role->beside[i].at) =
+            find_actor(t, role->beside[i].role, actor->name);
     if (role->file_option)
         *(const char **)((char *)args + offset_of(role, role->file_option)) =
             arena_printf(arena, "%s/%s", t->vars.config, role->file_name);

@@ -20,9 +20,11 @@ typedef struct {
     // Runs wherever this role runs, with its name and args, on a thread of its own. Topologies do
     // not name it. NULL: none.
     const actor_def_t *companion;
-    // A bool of its args that says whether the topology has another role with the same name.
-    const char *beside;
-    size_t beside_at;
+    // Bools of its args that say whether the topology has another role with the same name.
+    struct {
+        const char *role;
+        size_t at;
+    } beside[2];
     // An option whose default is a file in the configuration folder. NULL: none.
     const char *file_option, *file_name;
     // An option that has another default on a machine whose address is IPv6. NULL: none.

@@ -394,6 +394,13 @@ static err_t topology_folder(reader_t *r, const node_t *n, void *into) {
     return e || **folder == '/' ? e : bad(r, n, "must be the absolute path of a folder");
 }
 
+static err_t topology_separate(reader_t *r, const node_t *n, void *into) {
+    if (!config_is_scalar(n) || (!streq(n->text, "true") && !streq(n->text, "false")))
+        return bad(r, n, "must be true or false");
+    ((topology_t *)into)->stays_whole = streq(n->text, "false");
+    return ERR_OK;
+}
+
 // The others find a machine's process by the machine's name.
 static err_t check_machine_links(reader_t *r, const topology_t *t) {
     for (size_t i = 0; i < t->processes_len; i++) {
@@ -466,7 +473,8 @@ err_t topology_parse(arena_t *arena, const char *file, const char *text, size_t 
     static const member_t members[] = {{"kind", true, topology_kind},
                                        {"processes", true, topology_processes},
                                        {"principals", false, topology_principals},
-                                       {"machines", false, topology_folder}};
+                                       {"machines", false, topology_folder},
+                                       {"separate", false, topology_separate}};
     assert(vars->data && vars->run && vars->config && vars->node && vars->node_ip);
     reader_t r = {.arena = arena, .file = file, .vars = vars, .why = why};
     node_t *root;

@@ -49,6 +49,8 @@ typedef struct {
     supervise_t strategy; // of its actors
 } topology_dispatcher_t;
 
+typedef enum { TOPOLOGY_USER_ROOT, TOPOLOGY_USER_CONTROL, TOPOLOGY_USER_EDGE } topology_user_t;
+
 typedef struct {
     const char *name;
     const char *host; // the machine that it stands for; NULL: this one, ${node}
@@ -62,6 +64,8 @@ typedef struct {
     connect_options_t *mesh; // as written; what of it is ours to connect stands in connects
     size_t mesh_len;
     machine_links_kind_t machine_links; // `mesh: machines`, `connect: machines`
+    topology_user_t user;               // this and the next are set by separation_apply
+    const char *hub;                    // the process that it is a part of; NULL: none
     size_t line;
 } topology_process_t;
 
@@ -79,6 +83,8 @@ typedef struct {
     size_t principals_len;
     const char *machines;     // the folder of machines; NULL: none
     machine_folder_t *folder; // the same while a process follows it; NULL: it gives no rights
+    bool stays_whole;         // `separate: false`
+    bool is_separated;        // by separation_apply
 } topology_t;
 
 enum { TOPOLOGY_PROCESSES_MAX = 256, TOPOLOGY_ACTORS_MAX = 8192 };

@@ -1,6 +1,7 @@
 // Which peer may send as which actor: by the principals of the topology and the roles of machines.
-#include "cli/troupe/topology/topology.h"
+#include "cli/troupe/topology/placement.h"
 #include "runtime/io/proxy_roles.h"
+#include "runtime/link/link.h"
 
 // Returns the proxy's address for one of its children, else `address`.
 static const char *as_proxy(const char *address, char buffer[static ADDRESS_MAX]) {
@@ -10,15 +11,16 @@ static const char *as_proxy(const char *address, char buffer[static ADDRESS_MAX]
 }
 
 // ---- machines -----------------------------------------------------------------------------------
-enum { RIGHTS_MAX = 13 };
+enum { RIGHTS_MAX = 14 };
 
 // With a slash: only the actor that has the machine's name. Without: every actor of the role, since
 // these may move from master to master.
 static const char *const rights[][RIGHTS_MAX + 1] = {
-    [MACHINE_MASTER] = {"store/", "disk/", "informers/", "kubelet/", "proxy/", "dns/", "machines/",
-                        "moved/", "gateway", "apiserver", "controllers", "scheduler", "chaos"},
+    [MACHINE_MASTER] = {"store/", "disk/", "informers/", "kubelet/", "proxy/", "dns/", "port/",
+                        "machines/", "moved/", "gateway", "apiserver", "controllers", "scheduler",
+                        "chaos"},
     [MACHINE_WITNESS] = {"store/", "disk/", "machines/", "moved/"},
-    [MACHINE_WORKER] = {"kubelet/", "proxy/", "dns/", "machines/"},
+    [MACHINE_WORKER] = {"kubelet/", "proxy/", "dns/", "port/", "machines/"},
     [MACHINE_CLIENT] = {"cli"},
 };
 
@@ -41,16 +43,23 @@ static bool is_of_role(const char *address, const char *role) {
     return strncmp(address, role, len) == 0 && (address[len] == '/' || !address[len]);
 }
 
-// A node's DNS server belongs to its kubelet: principals of earlier releases do not name it.
+static bool is_at_edge(const char *address) {
+    return has_prefix(address, "dns/") || has_prefix(address, "port/");
+}
+
+// A node's DNS server and port belong to its kubelet: principals of earlier releases name neither.
 static bool covers(const char *role, const char *address) {
     char proxy[ADDRESS_MAX];
     return is_of_role(as_proxy(address, proxy), role) ||
-           (has_prefix(role, "kubelet") && has_prefix(address, "dns/") &&
-            is_of_role(address + strlen("dns"), role + strlen("kubelet")));
+           (has_prefix(role, "kubelet") && is_at_edge(address) &&
+            is_of_role(strchr(address, '/'), role + strlen("kubelet")));
 }
 
 bool topology_may_speak_as(const topology_t *t, const char *principal, const char *address) {
-    if (streq(principal, "part")) return true;
+    home_t home;
+    if (streq(principal, "part") || streq(principal, LINK_PRINCIPAL_HUB)) return true;
+    if (streq(principal, LINK_PRINCIPAL_EDGE))
+        return is_at_edge(address) && placement_home(t, address, &home);
     if (streq(principal, "admin"))
         return is_of_role(address, "cli") || is_of_role(address, "admin");
     for (size_t i = 0; i < t->principals_len; i++) {

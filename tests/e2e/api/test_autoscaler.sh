@@ -21,7 +21,7 @@ spec:
         command: [sh, -c, 'until [ -e /quiet ]; do :; done; sleep 3600']
         resources: {requests: {cpu: 100m}, limits: {cpu: 200m}}
 Y
-check_text "autoscale makes an autoscaler" 'horizontalpodautoscaler.*/busy autoscaled' "$(ctl autoscale deployment busy --min=1 --max=3 --cpu-percent=60 2>&1)"
+check_text "autoscale makes an autoscaler" 'horizontalpodautoscaler.*/busy autoscaled' "$(ctl autoscale deployment busy --min=1 --max=3 --cpu-percent=30 2>&1)"
 ctl patch hpa busy --type=merge -p '{"spec": {"behavior": {"scaleDown": {"stabilizationWindowSeconds": 0}}}}' > /dev/null
 check "the first pod runs" ctl rollout status deployment/busy --timeout=40s
 

@@ -15,7 +15,7 @@ processes() { on m1 pgrep -f '/troupe up |^troupe actor-process' | xargs; }
 
 if [ -d /sys/fs/cgroup/memory ]; then group=/sys/fs/cgroup/memory/$LAB-limit limit=memory.limit_in_bytes
 else group=/sys/fs/cgroup/$LAB-limit limit=memory.max; fi
-started=$(processes) master=$(on m1 pgrep -f 'troupe actor-process')
+started=$(processes) master=$(pid_of main)
 limit_memory() {
     mkdir "$group" && echo $(((256 << 20) - (had_kb << 10))) > "$group/$limit" &&
         for pid in $(pgrep --ns "${INIT_PID[m1]}" --nslist pid -f '/troupe up |^troupe actor-process'); do echo "$pid" > "$group/cgroup.procs" || return; done

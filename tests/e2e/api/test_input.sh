@@ -30,7 +30,7 @@ Y
 rolled() { ctl rollout status deployment/web --timeout=1s; }
 await 10 rolled
 everything() { ctl get namespaces,services,configmaps,deployments,replicasets,pods -A -o jsonpath='{range .items[*]}{.kind}/{.metadata.namespace}/{.metadata.name} {.metadata.resourceVersion}{"\n"}{end}' | sort; }
-process() { on m1 pgrep -f 'troupe actor-process' | head -1; }
+process() { pid_of main; }
 # The controllers write some objects a moment after the start: whatever comes later is a change.
 settled() {
     BEFORE=$(everything); wait_s 1

@@ -15,8 +15,10 @@ until_true 30 runs 2 > /dev/null && ok "two pods run" || not_ok "two pods run"
 before=$(containers)
 
 movers="scheduler controllers chaos kubelet proxy store"
+home_of() { [[ $1 = kubelet || $1 = proxy ]] && echo main/agent || echo main; }
+check_text "no actor moves to a process of another user" "runs as another user" "$(ctl actors move scheduler/m1 --to main/agent 2>&1)"
 for role in $movers; do
-    check_text "$role moves to a process of its own" "moved from process main to $role/m1 in" "$(ctl actors move "$role/m1" --to own 2>&1)"
+    check_text "$role moves to a process of its own" "moved from process $(home_of "$role") to $role/m1 in" "$(ctl actors move "$role/m1" --to own 2>&1)"
 done
 check_text "the disk of the store stays, and why" "holds the files of its store member" "$(ctl actors move disk/m1 --to own 2>&1)"
 check_text "the API server stays where command lines reach it" "no socket for command lines" "$(ctl actors move apiserver/m1 --to own 2>&1)"
@@ -43,10 +45,10 @@ for role in $movers; do
     until_true 5 lives_alone > /dev/null && ok "and $role is where it was moved to" || not_ok "and $role is where it was moved to"
 done
 for role in $movers; do
-    check_text "$role goes home" "moved from process $role/m1 to main in" "$(ctl actors move "$role/m1" --to main 2>&1)"
+    check_text "$role goes home" "moved from process $role/m1 to $(home_of "$role") in" "$(ctl actors move "$role/m1" --to main 2>&1)"
 done
-is_one() { [ "$(on m1 pgrep -cf 'troupe actor-process')" = 1 ]; }
-until_true 5 is_one > /dev/null && ok "and the processes have ended" || { not_ok "and the processes have ended"; on m1 pgrep -af troupe | sed 's/^/#   /'; }
+are_home() { [ "$(on m1 pgrep -cf 'troupe actor-process')" = 3 ]; }
+until_true 5 are_home > /dev/null && ok "and the processes have ended" || { not_ok "and the processes have ended"; on m1 pgrep -af troupe | sed 's/^/#   /'; }
 
 # ---- a segfault where all are threads of one process -----------------------------------------------------
 began=$(now_ms) victim=$(pid_of main)

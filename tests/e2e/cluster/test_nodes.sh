@@ -63,7 +63,7 @@ seen=$(for i in $(seq 30); do from_lan curl -fs --max-time "$(limit_s 2)" "http:
 # ---- the master's process dies: pods do not notice ----------------------------------------------------------
 ids() { ctl get pods -l run=web -o jsonpath='{.items[*].status.containerStatuses[0].containerID}' | tr ' ' '\n' | sort; }
 before=$(ids)
-on m1 kill -9 "$(on m1 pgrep -f 'troupe actor-process' | head -1)"
+kill_actors
 api() { ctl get nodes --request-timeout=2s; }
 took=$(until_true 10 api) && ok "the API answers again ($took ms)" || not_ok "the API answers again"
 took=$(until_true 10 ready_are 4) && ok "all nodes are Ready again ($took ms)" || not_ok "all nodes are Ready again"
@@ -106,7 +106,7 @@ took=$(until_true 20 ready_are 4) && ok "it is Ready again ($took ms)" || not_ok
 # ---- a worker and the master's process at once: nobody remembers the node, it is noticed all the same ---------
 others() { ctl get nodes node-1 node-2 master-1 -o jsonpath='{range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status} {.status.conditions[?(@.type=="Ready")].lastTransitionTime}{"\n"}{end}'; }
 before=$(others) victim=n3
-power_cut $victim; on m1 kill -9 "$(on m1 pgrep -f 'troupe actor-process' | head -1)"; start_ms=$(now_ms)
+power_cut $victim; kill_actors; start_ms=$(now_ms)
 not_ready() { ctl get node node-3 --no-headers --request-timeout=1s | grep -qw NotReady; }
 check_time "a node that died with the master is NotReady" "$(until_true 20 not_ready)" 2500
 [ "$(wc -l <<< "$before")" = 3 ] && [ "$(others)" = "$before" ] && ok "and no other was, for a moment" || { not_ok "and no other was"; diff <(echo "$before") <(others) | sed 's/^/#   /'; }

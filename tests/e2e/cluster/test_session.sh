@@ -50,10 +50,8 @@ ctl delete pod traced > /dev/null
 restarts() { ctl get pod box -o jsonpath='{.status.containerStatuses[*].restartCount}'; }
 api_answers() { ctl get pod box --request-timeout=2s; }
 before=$(ctl get pod box -o jsonpath='{.status.containerStatuses[*].containerID}')
-child=$(pgrep -P "$(cat "$WORK/m1/run/troupe.pid" | tr -dc 0-9)" | head -1)
 for round in 1 2 3; do
-    child=$(on m1 pgrep -f 'troupe actor-process' | head -1)
-    on m1 kill -9 "$child"
+    kill_actors
     took=$(until_true 10 api_answers) && ok "the API answers again after SIGKILL of the process ($took ms)" || not_ok "the API answers again after SIGKILL"
 done
 await 10 phase_is box Running

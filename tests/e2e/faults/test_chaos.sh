@@ -26,7 +26,7 @@ answers() { from_lan curl -fsS --max-time 2 -o /dev/null "http://$IP:$port/"; }
 until_true 10 answers > /dev/null || { not_ok "the service answers"; exit 1; }
 
 # ---- single faults -----------------------------------------------------------------------------------
-listed() { ctl chaos list 2> /dev/null | grep -c "^f-"; }
+listed() { ctl chaos list 2> /dev/null | grep -o "^f-[^ /]*" | sort -u | wc -l; } # a fault has a row for each process
 none_listed() { [ "$(listed)" = 0 ]; }
 restarts() { ctl get actors --no-headers | awk -v a="$1" '$1 == a { print $3, $0 }'; }
 check_text "kill says what it did" "^Killed scheduler/m1 \(fault f-[0-9a-f]+\)\.$" "$(ctl chaos kill scheduler)"

@@ -10,7 +10,7 @@
 #                      machine is busy is no failure; the table says how long it was)
 . "$(dirname "$0")/../lab.sh"
 . "$here/tests/e2e/roles.sh"
-ROLES=(disk store apiserver informers scheduler controllers chaos gateway webhooks kubelet host runtime pod proxy policy ingress dns link)
+ROLES=(disk store apiserver informers scheduler controllers chaos gateway webhooks kubelet host runtime pod proxy policy ingress dns port link)
 ROLES_AFTER_INIT=(machines) # only a cluster made by `troupe init` has them
 ROUNDS=${KILL_ROUNDS:-1} SEED=${KILL_SEED:-}
 API_MAX_MS=$(limit_ms "${KILL_API_MAX_MS:-5000}") WANTED_MAX_MS=30000 CLIENTS=6
@@ -203,7 +203,7 @@ kill_whole() { on m1 kill -9 "$(tr -dc 0-9 < "$WORK/m1/run/troupe.pid")" && m1_u
 # The oldest: a child that is being forked bears the same name.
 kill_containerd() { on m1 kill -9 "$(on m1 pgrep -xo containerd)"; }
 for round in $(seq "$ROUNDS"); do
-    act "process main" 1 kill_process main
+    for process in main main/agent main/edge; do act "process $process" 1 kill_process $process; done
     act "everything" 1 kill_whole
     act "containerd" 1 kill_containerd
 done

@@ -20,7 +20,7 @@ ONLY=${MATRIX_ONLY:-} SHARE=${MATRIX_SHARE:-20} SEED=${MATRIX_SEED:-0}
 [ -n "$ONLY" ] && SHARE=1
 LIMIT_S=${MATRIX_SECONDS:-100000}
 DIR=${MATRIX_DIR:-$here/build/matrix} FOR_S=1 STILL_S=${MATRIX_STILL_S:-5}
-MASTER_ACTORS=(disk store apiserver informers controllers scheduler chaos gateway webhooks link) NODE_ACTORS=(kubelet host runtime pod proxy policy ingress dns)
+MASTER_ACTORS=(disk store apiserver informers controllers scheduler chaos gateway webhooks link) NODE_ACTORS=(kubelet host runtime pod proxy policy ingress dns port)
 JOINED_ACTORS=(machines) HOST_KINDS=(master worker)
 ACTORS=("${MASTER_ACTORS[@]}" "${NODE_ACTORS[@]}" "${JOINED_ACTORS[@]}" "${HOST_KINDS[@]}")
 FAULTS=(kill pause partition delay duplicate reorder disk-slow cpu) SITUATIONS=(idle rolling failover)

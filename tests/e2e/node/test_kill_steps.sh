@@ -158,7 +158,7 @@ nothing_is_left() { ! grep . <<< "$(leftovers 2>&1)"; }
 # ---- rounds -----------------------------------------------------------------------------------------------------------
 is_replaced() { local now; now=$("${@:2}") && [ -n "$now" ] && [ "$now" != "$1" ] && ctl get node m1; } # PID COMMAND…
 kill_process() { local pid; pid=$("$@") && on m1 kill -9 "$pid" && await 60 is_replaced "$pid" "$@"; }  # COMMAND… that prints its pid
-kill_kubelet() { kill_process pid_of main; }
+kill_kubelet() { kill_process pid_of main/agent; }
 kill_containerd() { kill_process pid_of_containerd; }
 step() { # WHAT COMMAND…: a later check would only repeat a failure
     if "${@:2}"; then ok "$TITLE: $1"; else not_ok "$TITLE: $1"; exit 1; fi

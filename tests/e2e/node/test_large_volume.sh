@@ -49,7 +49,7 @@ fill second $((FILES > 300000 ? FILES : 300000))
 uid=$(uid_of second)
 ctl delete pod second --wait=false > /dev/null
 await 20 is_being_deleted "$uid"
-on m1 kill -9 "$(pid_of main)"
+on m1 kill -9 "$(pid_of main/agent)"
 is_being_deleted "$uid" && ok "the process is killed before all files are deleted" || not_ok "the process is killed before all files are deleted"
 until_true 500 is_deleted "$uid" > /dev/null && ok "the next process deletes them" || not_ok "the next process deletes them"
 until_true 30 is_gone second > /dev/null && ok "and the pod is gone" || not_ok "and the pod is gone"

@@ -52,7 +52,7 @@ for victim in troupe containerd; do
         rm -f "$GATE/arrived"; touch "$GATE/$step"; restart
         await 60 test -e "$GATE/arrived"
         before=$(passes)
-        if [ $victim = troupe ]; then on m1 kill -9 "$(pid_of main)"; else on m1 kill -9 "$(cut -d' ' -f1 "$RUN/containerd.pid")"; fi
+        if [ $victim = troupe ]; then kill_actors; else on m1 kill -9 "$(cut -d' ' -f1 "$RUN/containerd.pid")"; fi
         rm "$GATE/$step"
         await 60 has_passed_since "$before"
         check "$victim is killed during the test's $step: nothing is left" until_true 60 nothing_is_left

@@ -1,0 +1,26 @@
+// confinement - lists what a process of a separated topology needs of its machine, and confines it
+// to that (runtime/confine/jail.h).
+#pragma once
+#include "cli/troupe/topology/topology.h"
+#include "runtime/confine/jail.h"
+
+// Separates the topology, if that is possible and this process has root.
+void confinement_separate(arena_t *arena, topology_t *t);
+
+typedef struct {
+    jail_t *jail;
+    const keeper_grant_t *grants;
+    size_t grants_len;
+} confinement_t;
+
+// Plans for a process whose user is not root. ERR_UNSUPPORTED: a folder that the user would own
+// holds other data, too. In the arena.
+err_t confinement_plan(arena_t *arena, const topology_t *t, const topology_process_t *of,
+                       confinement_t *ret, why_t *why) MUST_USE;
+
+// Confines this process, which has one thread. Where the machine does not allow that, it logs why
+// and keeps root. `title` is for keeper_start.
+err_t confinement_enter(arena_t *arena, const topology_t *t, const topology_process_t *of,
+                        char *title, why_t *why) MUST_USE;
+// Fails if the process must start again (jail_op_check). Call it every few seconds.
+err_t confinement_check(why_t *why) MUST_USE;

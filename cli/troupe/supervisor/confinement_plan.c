@@ -1,0 +1,215 @@
+// confinement_plan - the folders of a confined process, and the grants of its keeper.
+#include "actors/apiserver/apiserver_actor.h"
+#include "actors/controllers/controllers_actor.h"
+#include "actors/dns/dns_actor.h"
+#include "actors/gateway/address_lease.h"
+#include "actors/gateway/gateway_actor.h"
+#include "actors/kubelet/kubelet.h"
+#include "actors/machines/machines_actor.h"
+#include "actors/store/disk_actor.h"
+#include "actors/store/store_actor.h"
+#include "cli/troupe/supervisor/announcement.h"
+#include "cli/troupe/supervisor/confinement.h"
+#include "cli/troupe/supervisor/former_master.h"
+#include "cli/troupe/topology/placement.h"
+#include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/topology_machines.h"
+#include "cli/troupe/topology/vars.h"
+#include "runtime/base/log_copy.h"
+#include "runtime/base/vec.h"
+#include "runtime/confine/keeper_ops.h"
+#include "runtime/link/link.h"
+#include "runtime/linux/own_alias.h"
+#include "store/aside.h"
+#include <limits.h>
+
+typedef struct {
+    arena_t *arena;
+    const topology_t *t;
+    topology_user_t user;
+    VEC(jail_folder_t) folders;
+    VEC(keeper_grant_t) grants;
+    err_t err;
+    why_t *why;
+} confinement_needs_t;
+
+// ---- kinds of needs -----------------------------------------------------------------------------
+static void grant(confinement_needs_t *n, keeper_op_fn *op, const char *subject,
+                  keeper_scope_t scope, void *arg) {
+    if (!is_empty(subject)) vec_push(&n->grants, ((keeper_grant_t){op, subject, scope, arg}));
+}
+
+static void need_file(confinement_needs_t *n, const char *path) {
+    grant(n, keeper_op_read, path, KEEPER_EXACT, NULL);
+    grant(n, keeper_op_find, path, KEEPER_EXACT, NULL);
+}
+
+static void need_mark(confinement_needs_t *n, const char *name) {
+    const char *path = arena_printf(n->arena, "%s/%s", n->t->vars.data, name);
+    need_file(n, path);
+    grant(n, keeper_op_remove, path, KEEPER_EXACT, NULL);
+}
+
+// Commands write files of root into these folders, so the keeper may read there.
+static void need_folder(confinement_needs_t *n, const char *path, jail_folder_kind_t kind) {
+    if (is_empty(path)) return;
+    const jail_folder_t folder = {vars_absolute(n->arena, path), kind};
+    if (kind != JAIL_SOCKETS) grant(n, keeper_op_read, path, KEEPER_BELOW, NULL);
+    for (size_t i = 0; i < n->folders.len; i++)
+        if (streq(n->folders.at[i].path, folder.path)) return;
+    vec_push(&n->folders, folder);
+}
+
+static void need_port(confinement_needs_t *n, int64_t port) {
+    if (port > 0)
+        grant(n, keeper_op_bind, arena_printf(n->arena, "%lld", (long long)port), KEEPER_EXACT,
+              NULL);
+}
+
+// ---- of each role -------------------------------------------------------------------------------
+static void add_gateway(confinement_needs_t *n, const void *args) {
+    const gateway_args_t *a = args;
+    const char *const files[] = {a->cert_file,  a->key_file,     a->client_ca_file,
+                                 a->token_file, a->audit_policy, a->authentication_config};
+    for (size_t i = 0; i < LENGTH_OF(files); i++) need_file(n, files[i]);
+    need_folder(n, a->pki_dir, JAIL_KEYS);
+    need_port(n, a->port);
+    grant(n, own_alias_op_held, a->node_ip, KEEPER_EXACT,
+          arena_dup(n->arena, &OWN_ALIAS_INIT(ADDRESS_LEASE_LIFETIME_S), sizeof(own_alias_t)));
+    if (is_empty(a->audit_policy)) return;
+    grant(n, keeper_op_append, a->audit_log, KEEPER_EXACT, NULL);
+    grant(n, keeper_op_remove, a->audit_log, KEEPER_NUMBERED, NULL);
+    grant(n, keeper_op_rename, a->audit_log, KEEPER_NUMBERED, NULL);
+}
+
+static void add_apiserver(confinement_needs_t *n, const void *args) {
+    const apiserver_args_t *a = args;
+    need_folder(n, a->pki_dir, JAIL_KEYS);
+    need_file(n, a->encryption_keys);
+}
+
+static void add_controllers(confinement_needs_t *n, const void *args) {
+    need_folder(n, ((const controllers_args_t *)args)->pki_dir, JAIL_KEYS);
+}
+
+static void add_disk(confinement_needs_t *n, const void *args) {
+    need_folder(n, ((const disk_args_t *)args)->data_dir, JAIL_STORE);
+}
+
+static void add_store(confinement_needs_t *n, const void *args) {
+    const char *dir = ((const store_args_t *)args)->data_dir;
+    need_folder(n, dir, JAIL_STORE);
+    grant(n, aside_op_find, dir, KEEPER_EXACT, NULL);
+    grant(n, aside_op_move, dir, KEEPER_EXACT, (void *)DISK_REJOIN_MARK);
+}
+
+static void add_machines(confinement_needs_t *n, const void *args) {
+    const char *folder = ((const machines_args_t *)args)->folder;
+    need_folder(n, folder, JAIL_KEYS);
+    need_folder(n, arena_printf(n->arena, "%s/../keys", folder), JAIL_KEYS);
+}
+
+static void add_dns(confinement_needs_t *n, const void *args) {
+    const dns_args_t *a = args;
+    need_file(n, a->resolv_conf);
+    need_port(n, a->has_proxy ? NODE_DNS_PORT : NODE_DNS_ASKED_PORT);
+    grant(n, own_alias_op_local, DNS_ADDRESS_LABEL, KEEPER_EXACT, NULL);
+}
+
+static void add_kubelet_port(confinement_needs_t *n, const void *args) {
+    need_port(n, ((const kubelet_args_t *)args)->port);
+}
+
+// Every process may read the files of all roles, since one role takes defaults from another.
+static void add_actor(void *arg, const home_t *home) {
+    static const struct {
+        const char *role;
+        topology_user_t user;
+        void (*add)(confinement_needs_t *n, const void *args);
+    } rows[] = {{"gateway", TOPOLOGY_USER_CONTROL, add_gateway},
+                {"apiserver", TOPOLOGY_USER_CONTROL, add_apiserver},
+                {"controllers", TOPOLOGY_USER_CONTROL, add_controllers},
+                {"disk", TOPOLOGY_USER_CONTROL, add_disk},
+                {"store", TOPOLOGY_USER_CONTROL, add_store},
+                {"machines", TOPOLOGY_USER_CONTROL, add_machines},
+                {"dns", TOPOLOGY_USER_EDGE, add_dns},
+                {"kubelet", TOPOLOGY_USER_EDGE, add_kubelet_port}};
+    confinement_needs_t *n = arg;
+    need_file(n, role_file(n->arena, n->t, home->actor));
+    for (size_t i = 0; !n->err && i < LENGTH_OF(rows); i++) {
+        const void *args;
+        if (rows[i].user != n->user || !streq(rows[i].role, home->actor->role)) continue;
+        n->err = role_args(role_find(rows[i].role), n->t, home->actor, n->arena, &args, n->why);
+        if (!n->err) rows[i].add(n, args);
+    }
+}
+
+// ---- of the process -----------------------------------------------------------------------------
+static void add_links(confinement_needs_t *n, const topology_process_t *of) {
+    for (listen_options_t *l = of->listens; l < of->listens + of->listens_len; l++) {
+        if (has_prefix(l->endpoint, "ipc:")) grant(n, link_op_listen, l->endpoint, KEEPER_EXACT, l);
+        need_file(n, l->key_file);
+        need_folder(n, l->allowed_keys_dir, JAIL_KEYS);
+    }
+    for (const connect_options_t *c = of->connects; c < of->connects + of->connects_len; c++) {
+        const char *path = c->endpoint + strlen("ipc://");
+        if (has_prefix(c->endpoint, "ipc:"))
+            need_folder(n, arena_strndup(n->arena, path, (size_t)(strrchr(path, '/') - path)),
+                        JAIL_SOCKETS);
+        need_file(n, c->key_file);
+        need_file(n, c->server_key_file);
+    }
+}
+
+static void add_control(confinement_needs_t *n, const topology_process_t *of) {
+    const topology_t *t = n->t;
+    grant(n, keeper_op_read, getenv("ZONEINFO"), KEEPER_BELOW, NULL);
+    if (!t->machines) return;
+    need_folder(n, t->machines, JAIL_KEYS);
+    need_folder(n, arena_printf(n->arena, "%s/machines", t->vars.config), JAIL_KEYS);
+    need_file(n, topology_machine_links(n->arena, t, of).key_file);
+    need_mark(n, ANNOUNCEMENT_MARK);
+    need_mark(n, FORMER_MASTER_FILE);
+}
+
+static const char *real_folder(arena_t *arena, const char *path) {
+    char real[PATH_MAX];
+    const char *text = realpath(path, real) ? real : path;
+    return arena_printf(arena, "%s%s", text, has_suffix(text, "/") ? "" : "/");
+}
+
+// The data folder has the volumes, and the run folder has containerd's socket.
+static err_t check_folders(const confinement_needs_t *n) {
+    const topology_vars_t *vars = &n->t->vars;
+    const char *const shared[] = {vars->data, vars->run, vars->config, "/etc"};
+    for (const jail_folder_t *f = n->folders.at; f < n->folders.at + n->folders.len; f++)
+        for (size_t i = 0; f->kind != JAIL_SOCKETS && i < LENGTH_OF(shared); i++)
+            if (has_prefix(real_folder(n->arena, shared[i]), real_folder(n->arena, f->path)))
+                return why_set(n->why, ERR_UNSUPPORTED,
+                               "the store and the keys need folders of their own, but %s holds %s",
+                               f->path, shared[i]);
+    return ERR_OK;
+}
+
+err_t confinement_plan(arena_t *arena, const topology_t *t, const topology_process_t *of,
+                       confinement_t *ret, why_t *why) {
+    confinement_needs_t n = {.arena = arena, .t = t, .user = of->user, .why = why};
+    jail_t *jail = ARENA_NEW(arena, jail_t);
+    placement_each(t, add_actor, &n);
+    add_links(&n, of);
+    if (of->user == TOPOLOGY_USER_CONTROL) add_control(&n, of);
+    need_file(&n, placement_file(arena, &t->vars));
+    grant(&n, keeper_op_append, log_copy_path(), KEEPER_EXACT, NULL);
+    grant(&n, jail_op_check, JAIL_SUBJECT, KEEPER_EXACT, jail);
+    if (!n.err) n.err = check_folders(&n);
+    *jail = (jail_t){.uid = jail_uid(of->user),
+                     .folders = ARENA_ARRAY(arena, jail_folder_t, n.folders.len + 1),
+                     .folders_len = n.folders.len,
+                     .is_client = of->user == TOPOLOGY_USER_CONTROL};
+    for (size_t i = 0; i < n.folders.len; i++) jail->folders[i] = n.folders.at[i];
+    *ret = (confinement_t){jail, arena_dup(arena, n.grants.at, n.grants.len * sizeof *n.grants.at),
+                           n.grants.len};
+    vec_done(&n.folders);
+    vec_done(&n.grants);
+    return n.err;
+}
