@@ -77,6 +77,8 @@ typedef struct controller_def {
     void (*on_ages)(controller_t *c, const Api__NodeAges *ages);
     void (*on_kinds)(controller_t *c); // the scheme has new kinds; may be NULL
     void (*stop)(controller_t *c);
+    // Returns the object of a key that is not its name (key_object.h). May be NULL.
+    const record_t *(*object_of)(controller_t *c, const char *key, const kind_t **ret_kind);
 } controller_def_t;
 extern const controller_def_t *const controller_rows[]; // ends with NULL
 // Those of them that Kubernetes runs in kube-apiserver.

@@ -1,5 +1,6 @@
 #include "actors/controllers/controllers_actor.h"
 #include "actors/controllers/controller.h"
+#include "actors/controllers/key_object.h"
 #include "runtime/actor/timeouts.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/base/budget.h"
@@ -515,7 +516,8 @@ static void sync_key(controller_t *c, const char *key) {
     c->key = key;
     c->retry = c->has_created = c->has_more = false;
     int64_t steps = budget_left.steps;
-    c->def->sync(c, key);
+    SUSPECT_MARK(key_object_suspect(c, c->def, key));
+    if (!suspect_leave_out(suspect_mark.suspect)) c->def->sync(c, key);
     steps -= budget_left.steps;
     if (steps > STEPS_PER_SETTLE) controller_rest(c, steps / STEPS_PER_REST_MS);
     c->key = NULL;
@@ -668,7 +670,8 @@ void controller_follow_all(controller_t *c, any_changed_fn changed, void *arg) {
     if (self->any.len > 1) return;
     follow_others(self);
     for (size_t i = 0; i < self->followed.len; i++)
-        informer_subscribe(self->followed.at[i]->informer, on_any_change, self->followed.at[i]);
+        informer_subscribe_to_all(self->followed.at[i]->informer, on_any_change,
+                                  self->followed.at[i]);
 }
 
 static void on_kinds(actor_t *me, const message_t *msg, const void *body) {
@@ -678,7 +681,8 @@ static void on_kinds(actor_t *me, const message_t *msg, const void *body) {
     size_t first = self->followed.len;
     follow_others(self);
     for (size_t i = first; i < self->followed.len; i++) {
-        informer_subscribe(self->followed.at[i]->informer, on_any_change, self->followed.at[i]);
+        informer_subscribe_to_all(self->followed.at[i]->informer, on_any_change,
+                                  self->followed.at[i]);
         informer_start(self->followed.at[i]->informer, me);
     }
     for (size_t i = 0; i < self->all_len; i++)

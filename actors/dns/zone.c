@@ -1,4 +1,5 @@
 #include "actors/dns/zone.h"
+#include "runtime/api/suspect.h"
 #include "runtime/base/budget.h"
 #include "runtime/format/ip.h"
 #include <arpa/inet.h>
@@ -171,6 +172,7 @@ static bool answer_service(zone_asked_t *a, const label_t *l, size_t len) {
     const record_t *record = find(&names->services, l[1], l[2]);
     const Core__Service *s = record ? RECORD_AS(Core__Service, record) : NULL;
     if (!s || !s->spec) return false;
+    SUSPECT_MARK(suspect_of("dns", &service_kind, &s->base));
     const dns_link_t *slices = find(&names->of_services, l[1], l[2]);
     endpoints_t e = {.service = record->name, .ns = record->namespace_};
     const char *const *ips;

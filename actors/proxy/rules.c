@@ -458,6 +458,7 @@ void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains)
     add_fixed_chains(&b);
     add_open_ports(&b);
     for (size_t i = 0; i < view->ports_len; i++) {
+        SUSPECT_MARK(proxy_port_suspect(&view->ports[i]));
         add_port(&b, &view->ports[i]);
         arena_clear(&scratch);
     }

@@ -14,6 +14,7 @@
 // kept apart so that a change of one service touches its own and single rules of those that list
 // services.
 #pragma once
+#include "runtime/api/suspect.h"
 #include "runtime/base/arena.h"
 #include "runtime/base/text.h"
 
@@ -43,7 +44,11 @@ typedef struct {
     int32_t affinity_seconds;
     const proxy_endpoint_t *endpoints; // those that get traffic, sorted by ip and port
     size_t endpoints_len;
+    const ProtobufCMessage *object; // the Service, valid in the round of the view; may be NULL
 } proxy_port_t;
+static inline suspect_t proxy_port_suspect(const proxy_port_t *port) {
+    return port->object ? suspect_of("proxy", &service_kind, port->object) : (suspect_t){0};
+}
 
 // A load balancer asks this port whether the node has ready endpoints of the service.
 typedef struct {

@@ -1,5 +1,6 @@
 #include "actors/proxy/service_shares.h"
 #include "actors/proxy/service_costs.h"
+#include "runtime/api/suspect.h"
 #include "runtime/client/records.h"
 
 void service_shares_start(service_shares_t *self, const char *node, uint64_t first_tag) {
@@ -25,8 +26,15 @@ void service_shares_settle(service_shares_t *self, actor_t *me,
     self->is_dirty = false;
     CLEANUP(arena_done) arena_t scratch = {0};
     records_t all = informer_all(input->services);
+    map_t left_out = {0};
     share_item_t *items = mem_new((all.len + 1) * sizeof *items);
     for (size_t i = 0; i < all.len; i++) {
+        SUSPECT_MARK(suspect_of("proxy", &service_kind, all.at[i]->object));
+        items[i] = (share_item_t){.namespace_name = all.at[i]->namespace_};
+        if (suspect_leave_out(suspect_mark.suspect)) {
+            map_put(&left_out, all.at[i]->key, self);
+            continue;
+        }
         records_t slices = informer_by(input->slices, 0, all.at[i]->key);
         items[i] =
             service_costs_of(&scratch, RECORD_AS(Core__Service, all.at[i]),
@@ -34,7 +42,6 @@ void service_shares_settle(service_shares_t *self, actor_t *me,
         arena_clear(&scratch);
     }
     shares_divide(items, all.len, service_limits, SERVICE_COSTS);
-    map_t left_out = {0};
     VEC(share_loss_t) losses = {0};
     for (size_t i = 0; i < all.len; i++) {
         if (!items[i].exceeded) continue;

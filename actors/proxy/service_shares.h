@@ -1,7 +1,8 @@
 // service_shares - keeps the list of Services that get no rules, because their namespace exceeds
 // its share. A part of the proxy actor.
 //
-// Such a Service is closed: no rule translates its addresses or node ports.
+// A Service that is set aside is in the list, too. Such a Service is closed:
+// no rule translates its addresses or node ports.
 #pragma once
 #include "actors/proxy/share_events.h"
 #include "runtime/client/informer.h"

@@ -1,5 +1,6 @@
 #include "actors/proxy/view.h"
 #include "runtime/api/kinds/core/service_ranges.h"
+#include "runtime/api/suspect.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include "runtime/client/load_balancer.h"
@@ -225,7 +226,8 @@ static proxy_port_t view_port(const proxy_objects_t *o, const Core__Service *s,
                               const Core__ServicePort *p, const slices_t *slices, arena_t *arena) {
     enum { AFFINITY_DEFAULT_SECONDS = 10800 };
     const Core__ServiceSpec *spec = s->spec;
-    proxy_port_t port = {.ns = s->metadata->namespace_,
+    proxy_port_t port = {.object = &s->base,
+                         .ns = s->metadata->namespace_,
                          .service = s->metadata->name,
                          .port_name = or_empty(p->name),
                          .protocol = lower(arena, is_empty(p->protocol) ? "TCP" : p->protocol),
@@ -318,6 +320,7 @@ void proxy_view(const proxy_objects_t *o, arena_t *arena, proxy_view_t *ret_view
     group_slices(o, arena, &groups);
     for (size_t i = 0; i < o->services_len; i++) {
         const Core__Service *s = o->services[i];
+        SUSPECT_MARK(suspect_of("proxy", &service_kind, &s->base));
         if (!cluster_ip_of(o, s, arena)) continue;
         const char *key = arena_printf(arena, "%s/%s", s->metadata->namespace_, s->metadata->name);
         const slices_t *slices = index_slices(arena, map_get(&groups, key));

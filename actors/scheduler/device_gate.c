@@ -155,7 +155,7 @@ static informer_t *follow(device_gate_t *g, const kind_t *kind, informer_changed
                             .tag = g->first_tag + g->informers.all.len,
                             .shared = true};
     informer_t *informer = informers_add(&g->informers, &spec);
-    informer_subscribe(informer, changed, g);
+    informer_subscribe_to_all(informer, changed, g); // else a claim's devices would count as free
     return informer;
 }
 

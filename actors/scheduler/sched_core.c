@@ -2,9 +2,11 @@
 #include "actors/scheduler/sched_turns.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/suspect.h"
 #include "runtime/api/values/quantity.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/hash.h"
+#include "runtime/client/api_client.h"
 
 enum {
     SLOTS_MIN = 64,
@@ -481,6 +483,7 @@ void sched_pod_set(sched_t *s, const Core__Pod *pod, int64_t now_ms) {
     }
     if (!entry) {
         entry = pod_new(s, pod, key);
+        entry->revision = object_revision(&pod->base);
         entry->class_ = sched_class_take(s, pod);
         entry->is_leaving = meta->deletiontimestamp;
         if (*node)
@@ -489,6 +492,7 @@ void sched_pod_set(sched_t *s, const Core__Pod *pod, int64_t now_ms) {
             sched_pend(s, entry);
         return;
     }
+    entry->revision = object_revision(&pod->base);
     reclass(s, entry, pod);
     set_leaving(s, entry, meta->deletiontimestamp);
     if (!*node) return;
@@ -699,10 +703,16 @@ static bool may_preempt(const sched_t *s, const sched_class_t *c, preemptions_t 
     return c->priority > p->lowest;
 }
 
+static suspect_t first_suspect(const sched_class_t *c) {
+    const sched_pod_t *pod = c->pending.at[c->pending_first];
+    return (suspect_t){"scheduler", "Pod", pod->namespace_, pod->name, pod->uid, pod->revision};
+}
+
 // Binds the first pod of the class, or makes room for it. Returns true if the class is to be tried
 // again in this plan.
 static bool try_class(sched_t *s, sched_class_t *c, int64_t now_ms, preemptions_t *preemptions,
                       arena_t *arena, sched_plan_t *plan) {
+    SUSPECT_MARK(first_suspect(c));
     uint32_t slot = sched_class_best(s, c);
     if (slot != UINT32_MAX) {
         sched_pod_t *pod = c->pending.at[c->pending_first];
@@ -766,6 +776,7 @@ static bool refresh_message(sched_t *s, sched_class_t *c, int64_t now_ms, size_t
     }
     if (!*budget) return false;
     (*budget)--;
+    SUSPECT_MARK(c->pending_len ? first_suspect(c) : (suspect_t){0});
     const char *message = sched_class_message(s, c, arena);
     if (!c->message || !streq(c->message, message)) {
         free(c->message);

@@ -130,6 +130,7 @@ struct sched_pod {
     uint8_t failures;
     uint32_t explained; // hash of the message last told; 0: none
     uint64_t arrival;
+    int64_t revision;
     size_t pending_at;     // pending: its place in the class' list
     int64_t not_before_ms; // backoff; nominated: how long it waits for its victims
     uint64_t seen_room;    // nominated: s->room when other nodes were looked at

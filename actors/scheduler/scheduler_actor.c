@@ -3,6 +3,7 @@
 #include "actors/scheduler/sched_core.h"
 #include "actors/scheduler/volume_gate.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/suspect.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/catch_up.h"
@@ -92,6 +93,8 @@ static void on_node(void *arg, const record_t *was, const record_t *is) {
 
 static void look_at_pod(void *arg, const record_t *pod) {
     scheduler_t *self = arg;
+    SUSPECT_MARK(suspect_of("scheduler", &pod_kind, pod->object));
+    if (suspect_leave_out(suspect_mark.suspect)) return;
     const Core__Pod *seen =
         device_gate_pass(&self->devices, pod, volume_gate_pass(&self->gate, pod));
     if (seen)
@@ -115,12 +118,24 @@ static void on_pod(void *arg, const record_t *was, const record_t *is) {
         volume_gate_release(&self->gate, was->key);
 }
 
+// Returns a budget of this name that selects all pods of its namespace, and allows no disruption.
+static const Policy__PodDisruptionBudget *closed_budget(arena_t *arena, const record_t *record) {
+    Policy__PodDisruptionBudget *budget = msg_new(arena, record->object->descriptor);
+    Meta__ObjectMeta *meta = object_meta(arena, &budget->base);
+    meta->namespace_ = record->namespace_;
+    meta->name = record->name;
+    budget->spec = msg_new(arena, &policy__pod_disruption_budget_spec__descriptor);
+    budget->spec->selector = msg_new(arena, &meta__label_selector__descriptor);
+    return budget;
+}
+
 static void on_budget(void *arg, const record_t *was, const record_t *is) {
     scheduler_t *self = arg;
-    if (is)
-        sched_budget_set(self->core, RECORD_AS(Policy__PodDisruptionBudget, is));
-    else
-        sched_budget_remove(self->core, was->namespace_, was->name);
+    if (!is) return sched_budget_remove(self->core, was->namespace_, was->name);
+    SUSPECT_MARK(suspect_of("scheduler", &poddisruptionbudget_kind, is->object));
+    sched_budget_set(self->core, suspect_leave_out(suspect_mark.suspect)
+                                     ? closed_budget(actor_arena(self->me), is)
+                                     : RECORD_AS(Policy__PodDisruptionBudget, is));
 }
 
 static ProtobufCMessage *slim_pod(arena_t *arena, const ProtobufCMessage *pod) {
@@ -525,7 +540,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                                     .first_tag = TAG_DEVICES};
     informer_subscribe(self->gate.nodes, on_node, self);
     informer_subscribe(self->gate.pods, on_pod, self);
-    informer_subscribe(informers_add(&self->informers, &budgets), on_budget, self);
+    informer_subscribe_to_all(informers_add(&self->informers, &budgets), on_budget, self);
     volume_gate_start(&self->gate, &self->informers, TAG_VOLUMES);
     informers_start(&self->informers, me);
     election_start(&self->election, me, "scheduler", TAG_ELECTION);

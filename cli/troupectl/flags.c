@@ -176,6 +176,7 @@ const option_t flags_table[] = {
     VALUE("jitter", 0, jitter, "DURATION", "random additional delay, at most this"),
     VALUE("offset", 0, offset, "DURATION", "added to the clock; may be negative (default 1m)"),
     VALUE("message", 0, message, "PATTERN", "only messages of this type (*Renew)"),
+    VALUE("object", 0, object, "KIND/NS/NAME", "crash or hang in the handling of this object"),
     FLAG("one-way", 0, one_way, "only messages from A to B, of a link A:B"),
     VALUE("perfetto", 0, perfetto, "FILE", "write the trace as JSON for ui.perfetto.dev"),
     VALUE("to", 0, to, "PROCESS|HOST", "target process or host; own: a new process for this actor"),

@@ -16,6 +16,7 @@ typedef struct {
     const char *replicas, *current_replicas, *revision, *to_revision, *sort_by, *labels, *for_;
     const char *protocol, *image_pull_policy, *cascade, *patch, *subresource, *field_manager,
         *group, *dry_run, *address, *probability, *delay, *jitter, *offset, *message, *perfetto,
+        *object,
         *to;
     const char *types, *pod_selector, *external_name, *template_, *verbs, *namespaced;
     const char *as, *role, *clusterrole, *duration;

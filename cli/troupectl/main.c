@@ -175,9 +175,10 @@ static const verb_t verbs[] = {
     {"chaos",
      "FAULT TARGET… | resume TARGET… | list | clear [ID…] | report NAME\n"
      "  FAULT: kill pause partition delay drop duplicate reorder skew disk-slow disk-full cpu\n"
+     "         crash hang\n"
      "  TARGET: scheduler  scheduler/m1  'kubelet/*'  process/main  node/n1  A:B (a link)",
      "cause faults on purpose, for a limited time",
-     "for probability delay jitter offset message one-way force output", cmd_chaos,
+     "for probability delay jitter offset message object one-way force output", cmd_chaos,
      "troupectl chaos kill scheduler\ntroupectl chaos delay store --delay 50ms --for 30s\n"
      "troupectl chaos partition node/n1 --for 5s\ntroupectl chaos partition "
      "kubelet/n1:apiserver\n"

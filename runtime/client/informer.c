@@ -3,6 +3,7 @@
 #include "runtime/actor/link_cluster.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/packed.h"
+#include "runtime/api/suspect.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"
@@ -16,6 +17,7 @@ enum {
     RETRY_MAX_MS = 5 * 1000,
     RETRY_BUSY_MS = 1000,  // as Retry-After says; the API server may only wait for its store
     RETRY_NOBODY_MS = 400, // behind a pulled cable: a look that leaves the process costs nobody
+    ROLE_MAX = 32,
     KEY_MAX = 640,         // namespace (63) + name (253, files allow more) + '/'
 };
 
@@ -109,6 +111,7 @@ static void index_drop(map_t *index, const char *key, const entry_t *e) {
 typedef struct {
     informer_changed_fn changed;
     void *arg;
+    bool gets_all; // also the objects that are set aside
 } subscriber_t;
 
 struct informer {
@@ -121,6 +124,8 @@ struct informer {
     map_t older;      // key -> record_t of this listing that is older than what the cache knows
     uint64_t changes; // count, from 1
     VEC(subscriber_t) subscribers;
+    char role[ROLE_MAX]; // of its actor
+    map_t last_told;     // key of an object that is set aside -> the record_t that subscribers have
     char *feeder;     // the process's informers, once found; NULL: the API server itself
     uint64_t stream;  // ask id of the open watch; 0: none
     int64_t revision; // everything up to here was seen; 0: start with a listing
@@ -174,6 +179,9 @@ void informer_destroy(informer_t **inf_p) {
     at = 0;
     while (map_next(&inf->buried, &at, &key, &value)) free(value);
     map_done(&inf->buried);
+    at = 0;
+    while (map_next(&inf->last_told, &at, &key, &value)) record_unref(&(record_t *){value});
+    map_done(&inf->last_told);
     forget_older(inf);
     list_done(&inf->all);
     vec_done(&inf->subscribers);
@@ -184,6 +192,11 @@ void informer_destroy(informer_t **inf_p) {
 void informer_subscribe(informer_t *inf, informer_changed_fn changed, void *arg) {
     assert(changed);
     vec_push(&inf->subscribers, ((subscriber_t){changed, arg}));
+}
+
+void informer_subscribe_to_all(informer_t *inf, informer_changed_fn changed, void *arg) {
+    informer_subscribe(inf, changed, arg);
+    inf->subscribers.at[inf->subscribers.len - 1].gets_all = true;
 }
 
 // ---- changes -----------------------------------------------------------------------------------
@@ -218,10 +231,31 @@ static void replace(informer_t *inf, const entry_t *e, const record_t *was, cons
     }
 }
 
+static suspect_t suspect_in(const informer_t *inf, const record_t *r) {
+    if (!r) return (suspect_t){0};
+    return (suspect_t){inf->role, inf->spec.kind->name, r->namespace_, r->name, r->uid, r->revision};
+}
+
+// An object that is set aside stays in the cache. Subscribers keep the state that they had before.
+// They always get its deletion, because they may have read it from the cache.
 static void tell(informer_t *inf, const record_t *was, const record_t *is) {
     assert(was || is);
-    for (size_t i = 0; i < inf->subscribers.len; i++)
-        inf->subscribers.at[i].changed(inf->subscribers.at[i].arg, was, is);
+    bool was_set_aside = suspect_leave_out(suspect_in(inf, was));
+    if (was) suspect_note_change(was->uid, was->revision);
+    bool is_set_aside = suspect_leave_out(suspect_in(inf, is));
+    record_t *kept = was_set_aside ? map_remove(&inf->last_told, was->key) : NULL;
+    const record_t *told = was_set_aside && (kept || is) ? kept : was;
+    if (is_set_aside && told) map_put(&inf->last_told, is->key, record_ref(told));
+    for (size_t i = 0; i < inf->subscribers.len; i++) {
+        const subscriber_t subscriber = inf->subscribers.at[i];
+        if (subscriber.gets_all) {
+            subscriber.changed(subscriber.arg, was, is);
+        } else if (!is_set_aside) {
+            SUSPECT_MARK(suspect_in(inf, is));
+            subscriber.changed(subscriber.arg, told, is);
+        }
+    }
+    record_unref(&kept);
 }
 
 // After a rollback of the store, one revision may stand for two states.
@@ -372,6 +406,8 @@ static void open_watch(informer_t *inf, actor_t *me) {
 }
 
 void informer_start(informer_t *inf, actor_t *me) {
+    const char *address = actor_address(me);
+    snprintf(inf->role, sizeof inf->role, "%.*s", (int)strcspn(address, "/"), address);
     if (!inf->stream) open_watch(inf, me);
 }
 

@@ -61,6 +61,10 @@ void informer_destroy(informer_t **inf); // the stream ends with the actor, or i
 // `was` NULL: added; `is` NULL: deleted (or no longer selected). Both borrowed; ref to keep.
 typedef void (*informer_changed_fn)(void *arg, const record_t *was, const record_t *is);
 void informer_subscribe(informer_t *inf, informer_changed_fn changed, void *arg);
+// The same, also for objects that are set aside (runtime/api/suspect.h). It is for a subscriber
+// that would delete or open something if it missed an object, or that counts objects. A crash in it
+// is blamed on no object, unless it sets a mark of its own.
+void informer_subscribe_to_all(informer_t *inf, informer_changed_fn changed, void *arg);
 void informer_start(informer_t *inf, actor_t *me); // opens the watch
 // Watches anew where it is, and hears how far the store is now: for a cache that must reach a
 // revision of which its kind, being idle, hears only by the next mark.

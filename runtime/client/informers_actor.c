@@ -109,7 +109,7 @@ static wish_t *wish_new(actor_t *me, const kind_t *kind, const Api__Watch *ask) 
         .tag = ++self->last_tag,
     };
     w->inf = informer_new(&w->spec);
-    informer_subscribe(w->inf, on_change, w);
+    informer_subscribe_to_all(w->inf, on_change, w);
     informer_start(w->inf, me);
     vec_push(&self->wishes, w);
     return w;

@@ -12,6 +12,7 @@
 #include "runtime/base/log.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
+#include "runtime/process/crash_report.h"
 #include <errno.h>
 #include <pthread.h>
 #include <sys/epoll.h>
@@ -38,6 +39,7 @@ struct dispatcher {
     bus_port_t *port;
     stage_t *stage;
     pthread_t thread;
+    crash_thread_t crash;
     int epoll;
     imap_t watches; // fd -> watch_t
     uint32_t last_serial;
@@ -185,6 +187,7 @@ static void *run(void *arg) {
     snprintf(thread_name, sizeof thread_name, "%s", d->name);
     pthread_setname_np(pthread_self(), thread_name);
     bus_port_enter(d->port);
+    crash_report_enter_thread(&d->crash);
     struct epoll_event events[EVENTS_MAX];
     for (size_t round = 0; !d->stopping; round++) {
         bool busy = has_work(d);
@@ -195,6 +198,7 @@ static void *run(void *arg) {
     }
     stage_destroy(&d->stage);
     bus_flush(d->port);
+    crash_report_leave_thread(&d->crash);
     return NULL;
 }
 
@@ -235,11 +239,14 @@ void dispatcher_call(dispatcher_t *d, void (*fn)(stage_t *stage, void *arg), voi
 const char *dispatcher_name(const dispatcher_t *d) { return d->name; }
 uint32_t dispatcher_port(const dispatcher_t *d) { return bus_port_number(d->port); }
 
-const char *dispatcher_hung(const dispatcher_t *d, int64_t hang_ms) {
+const char *dispatcher_hung(dispatcher_t *d, int64_t hang_ms) {
+    enum { CPU_SHARE = 20 }; // a spinning thread gets that part of the time, also on a busy machine
     int64_t since_us;
     const actor_def_t *called = stage_at_work(d->stage, &since_us);
     if (!called || called->may_block) return NULL;
-    return clock_monotonic_us() - since_us >= hang_ms * 1000 ? called->role : NULL;
+    bool is_hung = clock_monotonic_us() - since_us >= hang_ms * 1000;
+    crash_report_check_thread(&d->crash, is_hung, hang_ms / CPU_SHARE);
+    return is_hung ? called->role : NULL;
 }
 
 static err_t thread_start(dispatcher_t *d, why_t *why) {

@@ -30,8 +30,8 @@ void dispatcher_stop(dispatcher_t *d);
 void dispatcher_destroy(dispatcher_t **d); // stops it first
 const char *dispatcher_name(const dispatcher_t *d);
 uint32_t dispatcher_port(const dispatcher_t *d);
-// Any thread: as process_hung.
-const char *dispatcher_hung(const dispatcher_t *d, int64_t hang_ms);
+// For the one thread of the watchdog: as process_hung.
+const char *dispatcher_hung(dispatcher_t *d, int64_t hang_ms);
 
 // Runs fn on the dispatcher's thread, between two rounds' messages, and waits until it has
 // returned. From a thread that is no dispatcher (two dispatchers that call each other would wait

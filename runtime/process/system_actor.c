@@ -8,7 +8,10 @@
 #include "runtime/io/files.h"
 #include "runtime/process/burner.h"
 #include "runtime/process/moves.h"
+#include "runtime/process/object_trap.h"
+#include "runtime/process/set_aside_events.h"
 #include "runtime/process/surveyor.h"
+#include "troupe/api.pb-c.h"
 #include <signal.h>
 #include <unistd.h>
 
@@ -19,6 +22,7 @@ enum {
     TAG_AWAY,
     TAG_SLEEP,
     TAG_REMIND,
+    TAG_TRAP,
     REMIND_MS = 1000,
     DIE_MS = 20,    // after the answer has left
     SLEEP_MS = 100, // and those of others have passed through this process
@@ -47,6 +51,7 @@ typedef struct {
     burner_t *burner;     // owned
     surveyor_t *surveyor; // owned; NULL until the first survey
     int death;            // signal that ends this process at TAG_DIE
+    set_aside_events_t set_aside;
 } system_t;
 
 static void trip_destroy(system_t *self, uint64_t tag) {
@@ -120,6 +125,8 @@ static void on_steward(actor_t *me, const message_t *msg, const void *body) {
 static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     system_t *self = actor_state(me);
     const Actor__Failure *failure = body;
+    if (msg->tag == SET_ASIDE_EVENTS_TAG)
+        return set_aside_events_on_outcome(&self->set_aside, me, (err_t)failure->err);
     round_trip_t *t = imap_get(&self->trips, msg->tag);
     if (SURVEYOR_TAG(msg->tag)) surveyor_on_outcome(self->surveyor, msg, (err_t)failure->err);
     if (MOVES_TAG(msg->tag))
@@ -132,6 +139,11 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     }
     caller_fail(me, &t->caller, (err_t)failure->err, failure->why);
     trip_destroy(self, msg->tag);
+}
+
+static void on_event_created(actor_t *me, const message_t *msg, const void *body) {
+    system_t *self = actor_state(me);
+    if (msg->tag == SET_ASIDE_EVENTS_TAG) set_aside_events_on_outcome(&self->set_aside, me, ERR_OK);
 }
 
 static void on_list(actor_t *me, const message_t *msg, const void *body) {
@@ -311,6 +323,7 @@ static void strike(actor_t *me, const Actor__FaultRule *r) {
     const process_options_t *o = self->args->options;
     Actor__KillActor kill = {PROTOBUF_C_MESSAGE_INIT(&actor__kill_actor__descriptor)};
     kill.address = (char *)r->target;
+    kill.object = or_empty(r->object);
     kill.reason = arena_printf(actor_arena(me), "chaos %s", or_empty(r->name));
     if (process_meant(r)) {
         o->tell_parent(o->tell_parent_arg, "kill",
@@ -374,7 +387,9 @@ static void on_clear_faults(actor_t *me, const message_t *msg, const void *body)
 }
 
 static void on_list_faults(actor_t *me, const message_t *msg, const void *body) {
+    const system_t *self = actor_state(me);
     Actor__Faults faults = what_is_on(me);
+    set_aside_events_list(&self->set_aside, actor_arena(me), &faults);
     actor_reply(me, msg, &faults.base);
 }
 
@@ -385,6 +400,7 @@ static void die_of(int signal_number) {
 
 static void system_timer(actor_t *me, uint64_t tag) {
     system_t *self = actor_state(me);
+    if (tag == SET_ASIDE_EVENTS_TAG) return set_aside_events_on_timer(&self->set_aside, me);
     if (SURVEYOR_TAG(tag)) return surveyor_on_timer(self->surveyor, tag);
     if (tag == TAG_DIE) die_of(self->death);
     if (tag == TAG_SLEEP) put_to_sleep(me);
@@ -410,6 +426,7 @@ static err_t system_start(actor_t *me, const void *args, why_t *why) {
     system_t *self = actor_state(me);
     self->args = args;
     moves_start(me, self->args->options);
+    set_aside_events_start(&self->set_aside, me, self->args->process);
     apply_faults(me); // those set before it was killed still end in time
     return ERR_OK;
 }
@@ -421,6 +438,7 @@ static void system_stop(actor_t *me) {
     while (imap_next(&self->trips, &at, &tag, NULL)) trip_destroy(self, tag);
     imap_done(&self->trips);
     moves_done(&self->moves);
+    set_aside_events_stop(&self->set_aside);
     surveyor_destroy(&self->surveyor);
     burner_set(&self->burner, 0);
 }
@@ -446,6 +464,7 @@ static const handler_t system_rows[] = {
     {&actor__actor_infos__descriptor, on_steward, "steward"},
     {&actor__metrics__descriptor, on_steward, "steward"},
     {&actor__done__descriptor, on_steward, "steward system"},
+    {&api__reply__descriptor, on_event_created, "apiserver"},
     {&actor__failure__descriptor, on_failure},
     {&actor__down__descriptor, on_down},
     {&actor__up__descriptor, on_up},
@@ -462,6 +481,17 @@ const actor_def_t system_actor = {
 };
 
 // ---- steward -----------------------------------------------------------------------------------
+
+typedef struct {
+    char *address;    // owned
+    caller_t *caller; // owned
+    int64_t deadline_ms;
+} leaver_t;
+
+typedef struct {
+    VEC(leaver_t) leavers;
+    object_trap_t trap;
+} steward_t;
 
 static void steward_list(actor_t *me, const message_t *msg, const void *body) {
     Actor__ActorInfos infos = {PROTOBUF_C_MESSAGE_INIT(&actor__actor_infos__descriptor)};
@@ -505,6 +535,13 @@ static void steward_kill(actor_t *me, const message_t *msg, const void *body) {
     if (!victim) return;
     reply_done(me, msg);
     const char *reason = is_empty(kill->reason) ? "killed" : kill->reason;
+    if (!is_empty(kill->object)) {
+        // The actor's next life handles all objects again.
+        object_trap_set(&((steward_t *)actor_state(me))->trap, kill->object,
+                        kill->how == ACTOR__KILL_ACTOR__HOW__HANG);
+        actor_timer(me, TAG_TRAP, OBJECT_TRAP_MS);
+        return stage_kill(actor_stage(me), victim, reason);
+    }
     if (kill->how == ACTOR__KILL_ACTOR__HOW__CRASH)
         crash(me, reason);
     else if (kill->how == ACTOR__KILL_ACTOR__HOW__HANG)
@@ -526,16 +563,6 @@ static void steward_pause(actor_t *me, const message_t *msg, const void *body) {
 }
 
 // ---- steward: actors that leave ----------------------------------------------------------------
-
-typedef struct {
-    char *address;    // owned
-    caller_t *caller; // owned
-    int64_t deadline_ms;
-} leaver_t;
-
-typedef struct {
-    VEC(leaver_t) leavers;
-} steward_t;
 
 static void leaver_done(leaver_t *l) {
     free(l->address);
@@ -572,6 +599,8 @@ static void steward_retire(actor_t *me, const message_t *msg, const void *body) 
 static void steward_timer(actor_t *me, uint64_t tag) {
     if (tag == TAG_DRAIN)
         drain(me);
+    else if (tag == TAG_TRAP)
+        object_trap_clear(&((steward_t *)actor_state(me))->trap);
     else
         die_of(SIGSEGV);
 }
@@ -580,6 +609,7 @@ static void steward_stop(actor_t *me) {
     steward_t *self = actor_state(me);
     for (size_t i = 0; i < self->leavers.len; i++) leaver_done(&self->leavers.at[i]);
     vec_done(&self->leavers);
+    object_trap_clear(&self->trap);
 }
 
 static const handler_t steward_rows[] = {

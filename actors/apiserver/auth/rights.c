@@ -72,6 +72,8 @@ RULES(machines_timeouts_rules) = {RULE(MAY(READ), GROUP(""), ON("configmaps"),
 // addresses of members.
 RULES(machines_master_rules) = {
     RULE(MAY(READ, "create", "patch"), GROUP("cluster.troupe.io"), ON("machines"))};
+// For the event about an object that a process has set aside.
+RULES(process_rules) = {RULE(MAY("create"), GROUP(""), ON("events"))};
 RULES(dns_rules) = {
     RULE(MAY(READ), GROUP(""), ON("services", "namespaces")),
     RULE(MAY(READ), GROUP("discovery.k8s.io"), ON("endpointslices")),
@@ -109,6 +111,7 @@ static const binding_t bindings[] = {
      LENGTH_OF(machines_timeouts_rules)},
     {"system:dns", NULL, BIND(dns_rules)},
     {"system:dns", NULL, "kube-system", dns_service_rules, LENGTH_OF(dns_service_rules)},
+    {"system:process", NULL, BIND(process_rules)},
     {"system:chaos", NULL, BIND(chaos_rules)},
     {"system:gateway", NULL, BIND(gateway_rules)},
     {"system:gateway", NULL, API_ADDRESS_NAMESPACE, gateway_address_rules,
@@ -134,6 +137,7 @@ static const struct {
     {"informers", "system:informers", NULL, false},
     {"proxy", "system:kube-proxy", NULL, false},
     {"dns", "system:dns", NULL, false},
+    {"system", "system:process", NULL, false},
     {"gateway", "system:gateway", NULL, false},
     {"machines", "system:machines", NULL, false},
     {"webhooks", "system:apiserver", GROUP_MASTERS, false}, // a part of the API server

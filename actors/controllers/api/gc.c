@@ -75,6 +75,12 @@ static void on_kinds(controller_t *c) {
     gc_graph_touch_custom(&state->graph, touch, c);
 }
 
+static const record_t *object_of(controller_t *c, const char *key, const kind_t **ret_kind) {
+    const gc_node_t *node = map_get(&((state_t *)controller_state(c))->graph.nodes, key);
+    if (node) *ret_kind = node->kind;
+    return node ? node->record : NULL;
+}
+
 static void stop(controller_t *c) { gc_graph_done(&((state_t *)controller_state(c))->graph); }
 
 const controller_def_t gc_controller = {
@@ -85,4 +91,5 @@ const controller_def_t gc_controller = {
     .outcome = outcome,
     .on_kinds = on_kinds,
     .stop = stop,
+    .object_of = object_of,
 };

@@ -213,9 +213,10 @@ static void on_lease(void *arg, const record_t *was, const record_t *is) {
 
 static void start(controller_t *c) {
     ((state_t *)controller_state(c))->zones.limits = limits_of(c);
-    informer_subscribe(controller_cache(c, NODES), on_node, c);
     informer_subscribe(controller_cache(c, PODS), on_pod, c);
-    informer_subscribe(controller_cache(c, LEASES), on_lease, c);
+    // A missed renewal would evict the node's pods.
+    informer_subscribe_to_all(controller_cache(c, NODES), on_node, c);
+    informer_subscribe_to_all(controller_cache(c, LEASES), on_lease, c);
 }
 
 // What was told before counts no more.

@@ -75,7 +75,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     recorder_init(&self->recorder, "kubelet", actor_name(me), module_tag(MODULE_CLIENTS, 0));
     self->pods = add_informer(me, &pod_kind, "spec.nodeName", MODULE_PODS);
     self->node = add_informer(me, kubelet_node_kind(), "metadata.name", MODULE_NODE);
-    informer_subscribe(self->pods, kubelet_on_pod_changed, me);
+    informer_subscribe_to_all(self->pods, kubelet_on_pod_changed, me);
     informer_subscribe(self->node, kubelet_on_node_changed, me);
     const actor_def_t *runtime = self->args.simulated ? &runtime_sim_actor : &runtime_cri_actor;
     if (!self->args.has_runtime) {

@@ -2,9 +2,14 @@
 // pod as it is wanted.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/suspect.h"
 #include "runtime/base/log.h"
 
 // ---- entries ----------------------------------------------------------------------------------
+static suspect_t pod_suspect(const record_t *pod) {
+    return pod ? suspect_of("kubelet", &pod_kind, pod->object) : (suspect_t){0};
+}
+
 entry_t *kubelet_entry(actor_t *me, const char *uid, const char *ns, const char *name) {
     kubelet_t *self = actor_state(me);
     entry_t *e = map_get(&self->by_uid, uid);
@@ -74,7 +79,9 @@ void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is) 
     self->room_changed = true;
     record_unref((record_t **)&e->record);
     e->record = record_ref(is);
-    kubelet_volumes_of_pod(me, RECORD_AS(Core__Pod, is));
+    SUSPECT_MARK(pod_suspect(is));
+    if (!suspect_leave_out(suspect_mark.suspect))
+        kubelet_volumes_of_pod(me, RECORD_AS(Core__Pod, is));
     e->gone = false;
     e->dirty = e->doubted = self->stirred = true;
 }
@@ -145,10 +152,26 @@ static void drop_removed_pod(actor_t *me, entry_t *e) {
     actor_settle_again(me);
 }
 
+// A pod that was set aside has no actor, but may have containers. It is removed like an orphan.
+static void remove_set_aside_pod(actor_t *me, entry_t *e) {
+    record_t *bare = kubelet_bare_pod(actor_arena(me), e->own->namespace_, e->own->name, e->uid);
+    suspect_note_change(e->uid, e->own->revision);
+    record_unref((record_t **)&e->own);
+    e->own = bare;
+    spawn_pod(me, e);
+}
+
 static void sync_pod(actor_t *me, entry_t *e) {
     e->dirty = false;
+    if (e->gone && !e->spawned && !e->done && e->was_set_aside) remove_set_aside_pod(me, e);
     if (e->gone && (!e->spawned || e->done)) {
         drop_removed_pod(me, e);
+        return;
+    }
+    // The entry of a pod that is set aside keeps its containers, folders and volumes.
+    SUSPECT_MARK(pod_suspect(e->gone ? NULL : e->is_static ? e->own : e->record));
+    if (suspect_leave_out(suspect_mark.suspect)) {
+        e->was_set_aside = true;
         return;
     }
     if (!e->spawned && !kubelet_takes(me, e)) {

@@ -82,8 +82,7 @@ static void list_done(actor_t *me) {
     for (entry_t *e; (e = kubelet_next_entry(self, &at));) kubelet_send_look(me, e);
 }
 
-// Returns a pod with a sandbox's metadata, which is enough to find and remove its leftovers.
-static record_t *pod_of_labels(arena_t *arena, const char *ns, const char *name, const char *uid) {
+record_t *kubelet_bare_pod(arena_t *arena, const char *ns, const char *name, const char *uid) {
     Core__Pod *pod = MSG_NEW(arena, Core__Pod, core__pod__descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, &pod->base);
     meta->name = name;
@@ -100,7 +99,7 @@ static void add_orphan(actor_t *me, const char *ns, const char *name, const char
     if (map_get(&self->by_uid, uid)) return;
     for (size_t i = 0; i < self->orphans.len; i++)
         if (streq(self->orphans.at[i]->uid, uid)) return;
-    vec_push(&self->orphans, pod_of_labels(actor_arena(me), ns, name, uid));
+    vec_push(&self->orphans, kubelet_bare_pod(actor_arena(me), ns, name, uid));
     self->stirred = true;
 }
 

@@ -88,6 +88,7 @@ typedef struct {
     bool doubted;   // the API's record has changed: does it still say what we said?
     bool is_static; // defined by a file; `record` is its mirror then
     bool mirroring, mirror_dirty;
+    bool was_set_aside; // so it may have containers, although it has no actor
     admission_t admission;
     pod_use_t use;             // POD_TAKEN
     const record_t *granted;   // the pod with the sizes that the node grants; NULL: not decided yet
@@ -161,6 +162,8 @@ entry_t *kubelet_entry(actor_t *me, const char *uid, const char *ns, const char 
 void kubelet_entry_drop(actor_t *me, entry_t *e);
 // Returns true if neither the API, nor a file, nor the runtime has this pod.
 bool kubelet_is_forgotten(actor_t *me, const char *uid);
+// Returns a pod with only this metadata, which is enough to find and remove its leftovers.
+record_t *kubelet_bare_pod(arena_t *arena, const char *ns, const char *name, const char *uid);
 void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is);
 void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod);
 void kubelet_send_look(actor_t *me, const entry_t *e);

@@ -9,12 +9,18 @@
 #include "cri/google.pb-c.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/suspect.h"
 #include "runtime/base/log.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/number.h"
 #include "troupe/devices.pb-c.h"
 #include "troupe/mounts.pb-c.h"
+
+// The kubelet is what leaves out a pod that is set aside.
+static suspect_t pod_suspect(const record_t *pod) {
+    return pod ? suspect_of("kubelet", &pod_kind, pod->object) : (suspect_t){0};
+}
 
 // ---- handlers ---------------------------------------------------------------------------------
 static void set_kill_time(pod_t *self, int64_t kill_at_ms) {
@@ -63,6 +69,7 @@ static void heard(actor_t *me, const message_t *msg) {
 
 static void on_wish(actor_t *me, const message_t *msg, const void *body) {
     pod_t *self = actor_state(me);
+    SUSPECT_MARK(pod_suspect(blob_attached(msg->body) ? blob_attached(msg->body) : self->record));
     heard(me, msg);
     const Node__PodWish *wish = body;
     bool first = !self->pod;
@@ -108,6 +115,7 @@ static void on_look(actor_t *me, const message_t *msg, const void *body) {
 
 static void on_change(actor_t *me, const message_t *msg, const void *body) {
     pod_t *self = actor_state(me);
+    SUSPECT_MARK(pod_suspect(self->record));
     const Node__ContainerChange *change = body;
     heard(me, msg);
     if (pod_sandbox_at(self, change->id) != SIZE_MAX) {
@@ -132,6 +140,7 @@ static void on_change(actor_t *me, const message_t *msg, const void *body) {
 
 static void on_answer(actor_t *me, const message_t *msg, const void *body) {
     pod_t *self = actor_state(me);
+    SUSPECT_MARK(pod_suspect(self->record));
     op_t op;
     if (!pod_take_op(self, msg->tag, &op)) return;
     self->stirred |= op.kind != OP_TELL;
@@ -151,6 +160,7 @@ static void on_answer(actor_t *me, const message_t *msg, const void *body) {
 
 static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     pod_t *self = actor_state(me);
+    SUSPECT_MARK(pod_suspect(self->record));
     op_t op;
     if (!pod_take_op(self, msg->tag, &op)) return;
     self->stirred = true;
@@ -168,6 +178,7 @@ static void hook_slept(actor_t *me, uint64_t tag) {
 
 static void on_timer(actor_t *me, uint64_t tag) {
     pod_t *self = actor_state(me);
+    SUSPECT_MARK(pod_suspect(self->record));
     self->stirred = true;
     if ((tag == POD_TAG_LOOK || tag == POD_TAG_LOOK_SOON) && self->pod)
         pod_look(me);
@@ -368,6 +379,7 @@ static bool is_reading_termination_message(const pod_t *self) {
 
 static void settle(actor_t *me) {
     pod_t *self = actor_state(me);
+    SUSPECT_MARK(pod_suspect(self->record));
     if (!self->pod || !self->stirred || is_reading_termination_message(self)) return;
     self->stirred = false;
     int64_t now_ms = actor_wall_ms(me);

@@ -125,7 +125,9 @@ static void add_port(nft_render_t *r, const proxy_port_t *p) {
 
 void nft_elements(const proxy_view_t *view, arena_t *arena, nft_elements_t *out) {
     nft_render_t r = {view, nft_family(view->is_ipv6), arena, out};
-    for (size_t i = 0; i < view->ports_len; i++)
+    for (size_t i = 0; i < view->ports_len; i++) {
+        SUSPECT_MARK(proxy_port_suspect(&view->ports[i]));
         if (!proxy_port_is_answered_by_nodes(&view->ports[i])) add_port(&r, &view->ports[i]);
+    }
     map_done(&r.claimed);
 }

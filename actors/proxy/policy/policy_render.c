@@ -1,5 +1,6 @@
 #include "actors/proxy/policy/policy_render.h"
 #include "actors/proxy/policy/policy_blocks.h"
+#include "runtime/api/suspect.h"
 #include "runtime/io/node_dns.h"
 
 // Before the filter rules of iptables, and after the translation of services.
@@ -328,6 +329,14 @@ static void add_jumps(renderer_t *r, const network_policy_t *policy, policy_dire
     r->largest_steps = r->costs[COST_STEPS] - steps_before;
 }
 
+// A policy that is set aside may select any pod of its namespace, in both directions.
+static void isolate_namespace(const renderer_t *r, const char *namespace_name,
+                              policy_isolation_t *isolations) {
+    if (r->only_namespace && !streq(r->only_namespace, namespace_name)) return;
+    for (size_t i = 0; i < r->pods.local.len; i++)
+        isolations[i].is_isolated |= streq(r->pods.local.at[i]->namespace_name, namespace_name);
+}
+
 // ---- the fixed part -----------------------------------------------------------------------------
 static void add_fixed_set(renderer_t *r, policy_object_kind_t kind, const char *prefix,
                           const family_words_t *f, const char *declaration, const text_t *lines) {
@@ -342,9 +351,14 @@ static void add_fixed_set(renderer_t *r, policy_object_kind_t kind, const char *
 static void add_isolated(renderer_t *r, policy_direction_t direction, policy_local_t *locals) {
     policy_isolation_t *isolations =
         ARENA_ARRAY(r->scratch, policy_isolation_t, r->pods.local.len + 1);
-    for (size_t i = 0; i < r->world->policies_len && !has_stopped(r); i++)
-        if (policy_has_type(r->world->policies[i], direction))
-            add_jumps(r, r->world->policies[i], direction, isolations);
+    for (size_t i = 0; i < r->world->policies_len && !has_stopped(r); i++) {
+        const network_policy_t *policy = r->world->policies[i];
+        SUSPECT_MARK(suspect_of("policy", &networkpolicy_kind, &policy->base));
+        if (suspect_leave_out(suspect_mark.suspect))
+            isolate_namespace(r, suspect_mark.suspect.namespace_, isolations);
+        else if (policy_has_type(policy, direction))
+            add_jumps(r, policy, direction, isolations);
+    }
     EACH_FAMILY(f) {
         text_t lines = {.arena = r->scratch};
         for (size_t i = 0; i < r->pods.local.len; i++) {

@@ -15,6 +15,7 @@
 #include "cli/troupe/topology/store_damage.h"
 #include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/process/crash_report.h"
 #include "runtime/process/trim.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
@@ -35,7 +36,7 @@ typedef struct {
     topology_vars_t vars;
     const char *topology, *process;
     int64_t parent, restarts, separates;
-    const char *last_reason;
+    const char *last_reason, *set_aside;
     char *verb; // the word of the command line
 } child_options_t;
 
@@ -47,6 +48,7 @@ static const option_t options[] = {
     {"restarts", 0, OPTION_COUNT, offsetof(child_options_t, restarts), "N", NULL},
     {"separate", 0, OPTION_COUNT, offsetof(child_options_t, separates), "N", NULL},
     {"last-reason", 0, OPTION_STRING, offsetof(child_options_t, last_reason), "TEXT", NULL},
+    {"set-aside", 0, OPTION_STRING, offsetof(child_options_t, set_aside), "LINES", NULL},
     {NULL},
 };
 
@@ -417,6 +419,8 @@ err_t cmd_actor_process(int argc, char **argv, why_t *why) {
     if (e) return e;
     CLEANUP(free_charp) char *title = str_printf("troupe:%s", o.process);
     prctl(PR_SET_NAME, title);
+    suspect_load_list(o.set_aside);
+    crash_report_start(CHILD_STATUS_FD);
     arena_t arena = {0};
     e = vars_complete(&arena, &o.vars, why);
     if (!e) disk_reserve_give_all(o.vars.data);

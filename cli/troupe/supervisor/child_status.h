@@ -7,6 +7,7 @@
 //     ending SENTENCE      it gives up by itself (an actor used up its restarts, …)
 //     alive                every actor's last call has returned; said four times per `hang_ms`
 //     hung SENTENCE        one has not: it will be silent from now on, and killed for it
+//     suspect LINE         it has crashed or hung on this object (runtime/process/crash_report.h)
 //     place ADDRESS PROCESS    this actor has ended here and goes there (placement.h)
 //     refused ADDRESS SENTENCE it was moved here and could not start
 //     pause PROCESS MILLISECONDS   stop this child of yours for so long (a fault of chaos); 0: no

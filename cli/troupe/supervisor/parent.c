@@ -3,12 +3,14 @@
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/manifest_watch.h"
 #include "cli/troupe/supervisor/notify.h"
+#include "cli/troupe/supervisor/strikes.h"
 #include "cli/troupe/topology/placement.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/text.h"
 #include "runtime/io/logfile.h"
 #include "runtime/linux/spawn.h"
+#include "runtime/process/crash_report.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -55,6 +57,8 @@ typedef struct {
     int64_t heard_ms;            // its last word: the watchdog's
     int64_t paused_until_ms;     // stopped by a fault; 0: it runs
     int64_t started_ms, due_ms;  // due: when to start it (again); unwanted: to kill it
+    char *suspect;               // the object that this life has crashed or hung on; owned
+    strikes_t strikes;
 } child_t;
 
 typedef struct {
@@ -99,14 +103,18 @@ static int spawn(const parent_options_t *o, child_t *c, int status_write_fd) {
     snprintf(parent_pid, sizeof parent_pid, "%d", (int)getpid());
     char restarts[16];
     snprintf(restarts, sizeof restarts, "%u", c->restarts);
+    CLEANUP(text_done) text_t set_aside = TEXT_HEAP;
+    strikes_print(&c->strikes, &set_aside);
     const char *argv[] = {"troupe",        "actor-process",  "--topology", o->topology_file,
                           "--process",     c->process->name, "--parent",   parent_pid,
                           "--data",        v->data,          "--run-dir",  v->run,
                           "--config-dir",  v->config,        "--node",     v->node,
                           "--node-ip",     v->node_ip,       "--restarts", restarts,
                           "--separate",    o->topology->is_separated ? "1" : "0",
-                          "--last-reason", c->last_reason,   NULL};
-    if (!c->last_reason) argv[LENGTH_OF(argv) - 3] = NULL;
+                          "--last-reason", c->last_reason,   "--set-aside", set_aside.at,
+                          NULL};
+    if (!set_aside.len) argv[LENGTH_OF(argv) - 3] = NULL;
+    if (!c->last_reason) argv[LENGTH_OF(argv) - 5] = NULL;
     const spawn_t child = {
         argv,
         "/proc/self/exe", // the very program that runs, even when its file was replaced meanwhile
@@ -125,6 +133,7 @@ static void start_child(parent_t *p, child_t *c) {
     c->ready = c->hung = c->condemned = false;
     c->renew_ms = 0;
     text_reset(&c->heard);
+    free_charp(&c->suspect);
     free_charp(&c->last_words);
     if (pipe2(pipe_fds, O_CLOEXEC) < 0) {
         died(p, c, strerror(errno));
@@ -310,6 +319,8 @@ static void hear(parent_t *p, child_t *c) {
         } else if (streq(word, "place") || streq(word, "refused") || streq(word, "pause") ||
                    streq(word, "kill")) {
             hear_of_others(p, word, sentence);
+        } else if (streq(word, CRASH_REPORT_WORD)) {
+            if (!c->suspect) c->suspect = str_dup(sentence);
         } else if (!streq(word, "alive")) {
             c->hung |= streq(word, "hung");
             free_charp(&c->last_words);
@@ -322,6 +333,12 @@ static void hear(parent_t *p, child_t *c) {
 }
 
 // ---- death --------------------------------------------------------------------------------------
+static void count_strike(child_t *c) {
+    bool is_set_aside = strikes_add(&c->strikes, c->suspect);
+    log_error("troupe", "process %s: failed at an object%s: %s", c->process->name,
+              is_set_aside ? " again, which is now set aside" : "", c->suspect);
+}
+
 static void died(parent_t *p, child_t *c, const char *how) {
     int64_t now_ms = clock_monotonic_ms();
     close_fdp(&c->status_fd);
@@ -340,6 +357,7 @@ static void died(parent_t *p, child_t *c, const char *how) {
     }
     c->deaths = parent_deaths_in_row(c->deaths, c->ready, now_ms - c->started_ms);
     c->restarts++;
+    if (c->suspect) count_strike(c);
     free_charp(&c->last_reason);
     c->last_reason =
         str_printf("process %s%s%s", how, c->last_words ? ": " : "", or_empty(c->last_words));
@@ -547,6 +565,8 @@ err_t parent_run(const parent_options_t *options, why_t *why) {
         text_done(&p.children[i].heard);
         free_charp(&p.children[i].last_words);
         free_charp(&p.children[i].last_reason);
+        free_charp(&p.children[i].suspect);
+        strikes_done(&p.children[i].strikes);
     }
     free(p.children);
     arena_done(&p.placed);

@@ -213,6 +213,19 @@ static void add_nodes(status_page_t *page) {
                   "one there with `sudo troupe up -d`.\n");
 }
 
+static void add_set_aside(status_page_t *page) {
+    const Actor__Faults *faults = page->status->faults;
+    for (size_t i = 0; i < faults->n_set_aside; i++)
+        text_addf(&page->next,
+                  "%s is set aside: %s in process %s has crashed or hung twice on it.\n",
+                  faults->set_aside[i]->object, faults->set_aside[i]->by,
+                  faults->set_aside[i]->process);
+    if (faults->n_set_aside)
+        text_add(&page->next,
+                 "Change or delete such an object. A restart of Troupe on that machine "
+                 "also tries it again.\n");
+}
+
 static void add_faults(status_page_t *page) {
     const Actor__Faults *faults = page->status->faults;
     if (!faults->n_rules) return;
@@ -291,6 +304,7 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
     } else {
         add_nodes(&page);
         add_faults(&page);
+        add_set_aside(&page);
         add_versions(&page);
         if (idle_api_server(status))
             text_addf(&page.next,

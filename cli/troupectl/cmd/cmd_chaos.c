@@ -48,7 +48,12 @@ static bool read_rule(const ctl_t *ctl, Actor__FaultRule__Kind kind, Actor__Faul
             return false;
         }
     }
+    if (ctl->o.object && kind <= ACTOR__FAULT_RULE__KIND__KILL) {
+        refuse("--object is for the faults crash and hang");
+        return false;
+    }
     rule->kind = kind;
+    rule->object = or_empty(ctl->o.object);
     rule->for_ms = at_once ? 0 : (uint32_t)for_ms;
     rule->delay_ms = (uint32_t)delay_ms;
     rule->jitter_ms = (uint32_t)jitter_ms;

@@ -1,5 +1,6 @@
 #include "runtime/api/ingress/ingress_annotations.h"
 #include "runtime/api/kinds.h"
+#include "runtime/api/suspect.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
 
@@ -56,6 +57,13 @@ static void add_key(text_t *list, const char *key) {
 }
 
 ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking__Ingress *ingress) {
+    SUSPECT_MARK(suspect_of("ingress", &ingress_kind, &ingress->base));
+    if (suspect_leave_out(suspect_mark.suspect))
+        return (ingress_annotations_t){.protecting = "any",
+                                       .ignored = "",
+                                       .protects_hosts = true,
+                                       .has_patterns = true,
+                                       .is_set_aside = true};
     const Meta__ObjectMeta *meta = object_meta_read(&ingress->base);
     text_t protecting = {.arena = arena}, ignored = {.arena = arena};
     bool redirects = false, covers_hosts = false, has_patterns = false;

@@ -11,6 +11,7 @@ typedef struct {
     const char *ignored;    // the others
     bool protects_hosts;    // a protection may cover all paths of the Ingress's hosts
     bool has_patterns;      // ingress-nginx reads all paths of these hosts as patterns
+    bool is_set_aside;      // nothing was read, and all protections are assumed
 } ingress_annotations_t;
 
 ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking__Ingress *ingress);

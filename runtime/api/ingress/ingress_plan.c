@@ -5,6 +5,7 @@
 #include "runtime/api/ingress/ingress_shares.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/suspect.h"
 #include "runtime/base/map.h"
 #include "runtime/format/percent.h"
 
@@ -269,8 +270,19 @@ static void begin(ingress_planner_t *p, const Networking__Ingress *ingress) {
     p->claims_len = 0;
 }
 
+// Only its hosts are read. They are refused, because it may have protected any of their paths.
+static void add_set_aside(ingress_planner_t *p) {
+    const Networking__IngressSpec *spec = p->ingress->spec;
+    for (size_t i = 0; i < spec->n_rules; i++) {
+        const char *host = or_empty(spec->rules[i]->host);
+        if (is_valid_host(p, host)) add_fence(p, host, "/", SIZE_MAX);
+    }
+}
+
 static void add_ingress(ingress_planner_t *p, const Networking__Ingress *ingress) {
+    SUSPECT_MARK(suspect_of("ingress", &ingress_kind, &ingress->base));
     begin(p, ingress);
+    if (p->annotations.is_set_aside) return add_set_aside(p);
     if (*p->annotations.protecting)
         warn(p, "UnsupportedProtection",
              "all requests are refused, because these annotations may restrict access and Troupe "

@@ -1,6 +1,7 @@
 // informer: an actor that follows pods of an API server in the simulator and writes down each
 // change: "+a" added, "~a" changed, "-a" gone.
 #include "runtime/actor/link_cluster.h"
+#include "runtime/api/suspect.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/catch_up.h"
 #include "runtime/client/informer.h"
@@ -528,5 +529,28 @@ Test(informer, who_bears_refusals_waits_for_the_kinds_that_may_be_watched)
         cr_expect_eq(args.is_done, bears);
         rig_destroy(&rig);
     }
+    ASSERT_NO_LEAKS();
+}
+
+// Sets aside the object of the rig's last answer.
+static void set_aside(world_t *w) {
+    const char *uid = arena_strdup(&w->rig->arena, rig_field(w->rig, "metadata.uid"));
+    suspect_load_list(arena_printf(&w->rig->arena, "test %s %s Pod default a", uid,
+                                   rig_field(w->rig, "metadata.resourceVersion")));
+}
+
+Test(informer, subscribers_get_only_the_deletion_of_an_object_that_is_set_aside)
+{
+    world_t *w = new_world(&(informer_spec_t){0});
+    create(w, "b", "");
+    create(w, "a", "");
+    set_aside(w);
+    begin(w);
+    EXPECT_SEEN(w, "+b ");
+    cr_assert_not_null(informer_get(w->probe.inf, "default", "a"));
+    rig_delete(w->rig, "v1", "Pod", "default", "a");
+    EXPECT_SEEN(w, "-a ");
+    end_world(w);
+    suspect_load_list(NULL);
     ASSERT_NO_LEAKS();
 }

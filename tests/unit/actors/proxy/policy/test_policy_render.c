@@ -2,6 +2,7 @@
 #include "actors/proxy/policy/policy_blocks.h"
 #include "actors/proxy/policy/policy_refused.h"
 #include "actors/proxy/policy/policy_render.h"
+#include "runtime/api/suspect.h"
 #include "tests/support/build.h"
 #include "tests/support/leaks.h"
 
@@ -139,4 +140,16 @@ Test(policy_render, refused_flows_are_read_from_a_listed_set)
         &page);
     cr_expect_str_eq(text_str(&page),
                      "10.0.0.2 10.0.1.3 TCP 80 3 2\nfd00::1 fd00::2 SCTP 9 1 590\n");
+}
+
+Test(policy_render, a_policy_that_is_set_aside_closes_all_pods_of_its_namespace)
+{
+    suspect_load_list("policy u 0 NetworkPolicy shop secret");
+    const char *text = CHANGE("metadata.uid=u; " FROM_WEB, POD("db", "here", "10.0.0.2"),
+                              POD("web", "here", "10.0.0.3"));
+    suspect_load_list(NULL);
+    cr_expect(rendered.locals[0].is_selected && rendered.locals[1].is_selected);
+    cr_expect_null(strstr(text, "jump policy"), "%s", text);
+    const char *first = strstr(text, "10.0.0.3 : jump");
+    cr_expect(first && strstr(first + 1, "10.0.0.3 : jump"), "in both directions");
 }

@@ -1,6 +1,7 @@
 // From Ingresses to routes, certificates and warnings.
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/ingress/ingress_plan.h"
+#include "runtime/api/suspect.h"
 #include "tests/support/build.h"
 #include "tests/support/leaks.h"
 #include "tests/support/valid.h"
@@ -379,4 +380,13 @@ Test(ingress_plan, an_ingress_that_no_node_could_serve_is_refused)
                        "name: a}, spec: {rules: [{}]}}",
                        rows, LENGTH_OF(rows));
     arena_done(&arena);
+}
+
+Test(ingress_plan, an_ingress_that_is_set_aside_closes_its_hosts)
+{
+    suspect_load_list("ingress u 0 Ingress d a");
+    expect(INGRESS("a, uid: u", 1, "", "rules: [" RULE("h", PATH("Prefix", "/admin", WEB)) "]")
+               INGRESS("b", 2, "", ROOT_OF("h")) INGRESS("c", 3, "", ROOT_OF("other")),
+           "prefix h refused\nprefix other d_web_80\nfence h/\nb Conflict\n");
+    suspect_load_list(NULL);
 }
