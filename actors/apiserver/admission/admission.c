@@ -86,6 +86,7 @@ const admission_plugin_t admission_plugins[] = {
     {"ServiceAccount", .mutate = account_admit_pod, .validate = account_check_mirror},
     {"ServiceAccountToken", .mutate = account_admit_secret},
     {"NodeRestriction", .mutate = node_restriction_mutate, .validate = node_restriction_validate},
+    {"DNSRestriction", .mutate = dns_restriction_check},
     {"PodSecurity", .validate = podsecurity_validate},
     {"DeviceAdminAccess", .validate = devices_validate},
     {"DeviceStatusRights", .validate = claim_status_validate},

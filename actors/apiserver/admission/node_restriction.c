@@ -277,9 +277,6 @@ static const char *other_name_refusal(const deciding_t *d) {
 
 bool node_restriction_validate(deciding_t *d) {
     const request_t *r = d->r;
-    if (identity_is_role(&r->who, "dns") && r->verb == VERB_CREATE && streq(r->ns, "kube-system") &&
-        !streq(r->name, "kube-dns"))
-        return plugin_forbid(d, "the DNS server of a node can only create objects named kube-dns");
     if (!r->who.node) return true;
     const char *why = NULL;
     if (r->stored == &pod_kind)

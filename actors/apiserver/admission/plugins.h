@@ -8,7 +8,8 @@ bool limits_validate(deciding_t *d);
 bool node_restriction_mutate(deciding_t *d); // NodeRestriction
 bool node_restriction_validate(deciding_t *d);
 bool node_restriction_check_token(deciding_t *d, const Authentication__TokenRequest *request);
-bool priority_mutate(deciding_t *d); // Priority
+bool dns_restriction_check(deciding_t *d); // DNSRestriction
+bool priority_mutate(deciding_t *d);       // Priority
 bool priority_validate(deciding_t *d);
 bool quota_validate(deciding_t *d);      // ResourceQuota
 bool runtimeclass_mutate(deciding_t *d); // RuntimeClass

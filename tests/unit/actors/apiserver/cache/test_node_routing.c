@@ -101,8 +101,9 @@ Test(node_routing, no_role_of_a_worker_reads_other_nodes_or_their_pods)
 
 Test(node_routing, a_dns_server_uses_only_objects_named_kube_dns)
 {
-    static const char *const rows[][2] = {{"Service", "spec: {ports: [{port: 53}]}"},
-                                          {"Endpoints", "subsets: []"}};
+    static const char *const rows[][2] = {
+        {"Service", "spec: {clusterIP: 10.96.0.10, ports: [{port: 53}]}"},
+        {"Endpoints", "subsets: [{addresses: [{ip: 10.96.0.10}], ports: [{port: 53}]}]"}};
     api_rig_t *rig = rig_new(1);
     rig->as = "dns/n1";
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
@@ -120,6 +121,45 @@ Test(node_routing, a_dns_server_uses_only_objects_named_kube_dns)
     expect_forbidden(rig_list(rig, "v1", "ConfigMap", &list));
     list.field_selector = "metadata.name=kube-dns"; // as all releases watch it
     cr_expect_str_eq(rig_list(rig, "v1", "ConfigMap", &list), "");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(node_routing, a_dns_server_cannot_redirect_the_queries_of_other_nodes)
+{
+    static const char *const services[] = {
+        "spec: {ports: [{port: 53}], selector: {a: b}}",
+        "spec: {ports: [{port: 53}], externalIPs: [192.0.2.1]}",
+        "spec: {type: ExternalName, externalName: example.org, ports: [{port: 53}]}",
+        "spec: {clusterIP: None, ports: [{port: 53}]}", "spec: {ports: [{port: 443}]}"};
+    static const char *const patches[] = {
+        "{\"subsets\":[{\"addresses\":[{\"ip\":\"192.0.2.1\"}],\"ports\":[{\"port\":53}]}]}",
+        "{\"subsets\":[{\"addresses\":[{\"ip\":\"10.96.0.10\"}],\"ports\":[{\"port\":54}]}]}",
+        "{\"subsets\":[]}", "{\"metadata\":{\"labels\":{\"a\":\"b\"}}}"};
+#define DNS_OBJECT(kind) \
+    "{apiVersion: v1, kind: " kind ", metadata: {namespace: kube-system, name: kube-dns}, %s}"
+    api_rig_t *rig = rig_new(1);
+    arena_t *arena = &rig->arena;
+    rig->as = "dns/n1";
+    for (size_t i = 0; i < LENGTH_OF(services); i++)
+        expect_forbidden(rig_create(rig, arena_printf(arena, DNS_OBJECT("Service"), services[i])));
+    cr_assert_str_eq(rig_create(rig,
+                                arena_printf(arena, DNS_OBJECT("Service"),
+                                             "spec: {clusterIP: 10.96.0.10, ports: [{port: 53}]}")),
+                     "CREATED");
+    cr_assert_str_eq(
+        rig_create(rig,
+                   arena_printf(arena, DNS_OBJECT("Endpoints"),
+                                "subsets: [{addresses: [{ip: 10.96.0.10}], ports: [{port: 53}]}]")),
+        "CREATED");
+    for (size_t i = 0; i < LENGTH_OF(patches); i++)
+        expect_forbidden(rig_patch(rig, "v1", "Endpoints", "kube-system", "kube-dns", NULL,
+                                   API__PATCH__TYPE__MERGE, patches[i]));
+    cr_expect_str_eq(rig_patch(rig, "v1", "Endpoints", "kube-system", "kube-dns", NULL,
+                               API__PATCH__TYPE__MERGE,
+                               "{\"subsets\":[{\"addresses\":[{\"ip\":\"10.96.0.10\"}],\"ports\":[{"
+                               "\"name\":\"dns\",\"port\":53}]}]}"),
+                     "CONFIGURED");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
