@@ -55,6 +55,10 @@ static err_t write_file(backup_job_t *job, const char *part, why_t *why) {
     last_start_t last;
     Store__SnapshotChunk machine;
     err_t err = last_start_load(job->arena, vars->data, &last, why);
+    if (!err && !last.topology)
+        err =
+            why_set(why, ERR_NOT_FOUND, "%s is missing; name the master's data folder with --data",
+                    last_start_file(job->arena, vars->data));
     if (!err) err = backup_files_collect(job->arena, &last, job->config.dir, &machine, why);
     (void)unlink(plain);
     if (!err) err = snapshot_save(job->ops, plain, &machine, &job->content, why);
