@@ -1,7 +1,7 @@
 #include "actors/proxy/proxy_actor.h"
 #include "actors/proxy/balancer_node.h"
 #include "actors/proxy/flow_sweep.h"
-#include "actors/proxy/health.h"
+#include "actors/proxy/health_sync.h"
 #include "actors/proxy/iptables_sync.h"
 #include "actors/proxy/nftables/nft_sync.h"
 #include "actors/proxy/parts.h"
@@ -62,9 +62,7 @@ typedef struct {
     bool uses_nftables, writes_all; // in the present stage
     bool untold; // the API server went away: the next one has not heard what is applied
     int64_t next_revision, applied_revision; // of the slices; 0: no rules were written yet
-    arena_t checks_arena;
-    VEC(health_check_t) checks; // of the rules that are being written; sorted by port
-    health_t *health;           // NULL: nothing can be opened here
+    health_sync_t health;
     char *made_with; // the node's addresses and the ranges that the rules were made with; owned
     char *dns_ip;    // owned; NULL: not read yet
     // "": no dual stack. They stay if the settings are deleted, as the pods' addresses do.
@@ -262,42 +260,6 @@ static void end_check(actor_t *me, proxy_t *self) {
     if (!self->is_check_soon) actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
 }
 
-// ---- health checks -----------------------------------------------------------------------------
-
-// Copies them, with their texts: the objects may be gone when the rules have been written. A
-// service of both families has one port.
-static void keep_checks(proxy_t *self, const proxy_view_t *views, size_t len) {
-    arena_t *arena = &self->checks_arena;
-    arena_clear(arena);
-    vec_reset(&self->checks);
-    for (size_t f = 0; f < len; f++)
-        for (size_t i = 0; i < views[f].checks_len; i++) {
-            health_check_t check = views[f].checks[i];
-            size_t at = vec_place(&self->checks, it, it->port < check.port);
-            if (at < self->checks.len && self->checks.at[at].port == check.port) continue;
-            check.ns = arena_strdup(arena, check.ns);
-            check.service = arena_strdup(arena, check.service);
-            vec_insert(&self->checks, at, check);
-        }
-}
-
-static void answer_checks(actor_t *me, proxy_t *self) {
-    why_t why;
-    if (!self->health) return;
-    health_set_written(self->health, self->nft.has_table ? "nftables" : "iptables",
-                       actor_wall_ms(me));
-    // In a cluster from 0.1.0, a pod may expect these ports to be free.
-    if (self->held.settings.has_proxy_pages) health_open_own_pages(self->health);
-    if (health_set(self->health, self->checks.at, self->checks.len, &why))
-        log_warn(actor_address(me), "%s; trying again with the next change", why.text);
-}
-
-static void serve_checks(actor_t *me, proxy_t *self) {
-    health_serve(self->health);
-    int64_t timeout_ms = health_timeout_ms(self->health);
-    if (timeout_ms >= 0) actor_timer(me, TAG_HEALTH, timeout_ms);
-}
-
 // ---- writing the rules -------------------------------------------------------------------------
 
 static uint16_t api_port_here(const proxy_t *self, const proxy_view_t *view) {
@@ -371,7 +333,7 @@ static void write_iptables(actor_t *me, proxy_t *self) {
         iptables_sync_write(&self->iptables[i], me, &views[i]);
     }
     flow_sweep_prepare(&self->flows, views, len);
-    keep_checks(self, views, len);
+    health_sync_plan(&self->health, views, len);
     self->api_port = api_port_here(self, &views[len > 1 && first_family(self) == IP_V6]);
 }
 
@@ -390,7 +352,9 @@ static void end_write(actor_t *me, proxy_t *self) {
     if (self->writes_all && !self->is_check_soon)
         actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
     self->writes_all = false;
-    answer_checks(me, self);
+    // In a cluster from 0.1.0, a pod may expect the ports of kube-proxy's pages to be free.
+    health_sync_apply(&self->health, me, self->nft.has_table ? "nftables" : "iptables",
+                      self->held.settings.has_proxy_pages);
     if (balancer_node_end_rules(&self->balancer)) actor_settle_again(me);
     self->applied_revision = self->next_revision;
     actor_set_ready(me, true);
@@ -445,7 +409,7 @@ static void settle(actor_t *me) {
     proxy_t *self = actor_state(me);
     arena_t *arena = actor_arena(me);
     watch_commits(me, self);
-    if (self->health) health_set_working(self->health, !has_failed(self));
+    health_sync_set_working(&self->health, me, !has_failed(self));
     if (!network_follow_is_known(self->settings) || !informer_is_synced(self->services)) return;
     network_settings_t settings = network_follow_held(&self->held, self->settings);
     bool is_real = !self->args->fake, uses_nftables = settings.uses_nftables && is_real;
@@ -489,7 +453,7 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
         nft_sync_on_fd(&self->nft, me, fd) || iptables_sync_on_fd(&self->iptables[0], me, fd) ||
         iptables_sync_on_fd(&self->iptables[1], me, fd))
         return;
-    if (self->health && fd == health_fd(self->health)) serve_checks(me, self);
+    if (health_sync_on_fd(&self->health, me, fd)) return;
     if (fd == self->addresses_fd) read_addresses(me, self);
     if (fd == self->rules_fd) read_commits(me, self);
 }
@@ -500,15 +464,20 @@ static void on_timer(actor_t *me, uint64_t tag) {
         informers_timer(&self->parts.triggers, me, tag) ||
         route_sync_on_timer(&self->routes, me, tag) || flow_sweep_on_timer(&self->flows, me, tag) ||
         balancer_node_on_timer(&self->balancer, me, tag) ||
-        nft_sync_on_timer(&self->nft, me, tag) ||
+        nft_sync_on_timer(&self->nft, me, tag) || health_sync_on_timer(&self->health, me, tag) ||
         iptables_sync_on_timer(&self->iptables[0], me, tag) ||
         iptables_sync_on_timer(&self->iptables[1], me, tag))
         return;
     if (tag == TAG_CHECK) self->is_check_due = true, self->is_check_soon = false;
     if (share_events_on_timer(&self->shares.events, me, tag))
         self->rules_dirty = self->shares.is_dirty = true;
-    if (tag == TAG_HEALTH) serve_checks(me, self);
 }
+
+static void on_port_up(actor_t *me, const message_t *msg, const void *body) {
+    health_sync_on_up(&((proxy_t *)actor_state(me))->health, me);
+}
+
+static void on_port_down(actor_t *me, const message_t *msg, const void *body) {}
 
 // ---- what the kubelet reports ------------------------------------------------------------------
 
@@ -564,9 +533,8 @@ static informer_t *follow(proxy_t *self, informer_spec_t spec, informer_changed_
 }
 
 static err_t open_kernel(actor_t *me, proxy_t *self, why_t *why) {
-    err_t err = health_new(&self->health, why);
+    err_t err = health_sync_start(&self->health, me, self->args->has_port_actor, TAG_HEALTH, why);
     if (err) return err;
-    actor_watch_fd(me, health_fd(self->health), EPOLLIN);
     flow_sweep_start(&self->flows, me, TAG_FLOWS);
     nft_sync_start(&self->nft, TAG_NFT);
     balancer_node_start(&self->balancer, self->node, TAG_BALANCER);
@@ -614,16 +582,13 @@ static void stop(actor_t *me) {
     service_shares_stop(&self->shares);
     informers_done(&self->informers);
     informers_done(&self->parts.triggers);
-    if (self->health) actor_unwatch_fd(me, health_fd(self->health));
-    health_destroy(&self->health);
+    health_sync_stop(&self->health, me);
     blob_unref(&self->policy_finding);
     free(self->made_with);
     free(self->dns_ip);
     record_unref(&self->api_service);
     close_watch(me, &self->addresses_fd);
     close_watch(me, &self->rules_fd);
-    vec_done(&self->checks);
-    arena_done(&self->checks_arena);
 }
 
 const config_field_t proxy_config[] = {
@@ -651,6 +616,8 @@ static const handler_t handlers[] = {
     {&actor__failure__descriptor, on_reply, NULL, false},
     {&api__reply__descriptor, on_reply, NULL, false},
     {&api__recorded__descriptor, on_reply, NULL, false},
+    {&actor__up__descriptor, on_port_up},
+    {&actor__down__descriptor, on_port_down},
     {&node__network_check__descriptor, on_check, "kubelet test", false},
     {&node__host_finding__descriptor, on_policy_finding, "policy", false},
     {NULL},

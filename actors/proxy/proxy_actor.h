@@ -24,6 +24,7 @@ typedef struct {
     tables_fake_t *fake;       // rules are kept there, and the kernel is left alone; NULL: iptables
     netlink_t *fake_routes;    // the same for routes; with `fake` alone none are made
     bool no_routes;            // another network carries pods between nodes
+    bool has_port_actor;       // the topology runs port/NODE (health_sync.h)
 } proxy_args_t;
 #define PROXY_ARGS_DEFAULT                                                                  \
     {                                                                                       \

@@ -17,6 +17,7 @@
 #include "runtime/api/suspect.h"
 #include "runtime/base/arena.h"
 #include "runtime/base/text.h"
+#include "runtime/io/health.h"
 
 typedef struct {
     const char *ip;
@@ -49,13 +50,6 @@ typedef struct {
 static inline suspect_t proxy_port_suspect(const proxy_port_t *port) {
     return port->object ? suspect_of("proxy", &service_kind, port->object) : (suspect_t){0};
 }
-
-// A load balancer asks this port whether the node has ready endpoints of the service.
-typedef struct {
-    const char *ns, *service;
-    uint16_t port;
-    size_t local_len; // ready endpoints on this node
-} health_check_t;
 
 typedef struct {
     const char *cluster_cidr;  // pods: traffic from elsewhere is masqueraded; "" : none is known

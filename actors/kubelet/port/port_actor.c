@@ -18,7 +18,13 @@ enum {
     REFRESH_TIMEOUT_MS = 30 * 1000,
     BACKLOG = 128,
 };
-enum { TIMER_WATCH = 1, TIMER_TICK, TIMER_HTTP };
+
+bool port_check_own_node(actor_t *me, const message_t *msg) {
+    const char *name = strchr(msg->from, '/');
+    if (name && streq(name + 1, actor_name(me))) return true;
+    actor_fail(me, msg, ERR_FORBIDDEN, "only an actor of this node may send that");
+    return false;
+}
 
 // ---- serving ------------------------------------------------------------------------------------
 static void refresh(actor_t *me) {
@@ -45,7 +51,7 @@ static err_t use_certificate(actor_t *me, const Port__Certificate *pem, why_t *w
     http_fds(self->http, fds);
     for (size_t i = 0; i < LENGTH_OF(fds); i++) actor_watch_fd(me, fds[i], EPOLLIN);
     self->asked_ms = actor_now_ms(me);
-    actor_beat(me, TIMER_TICK, TICK_MS);
+    actor_beat(me, PORT_TIMER_TICK, TICK_MS);
     return ERR_OK;
 }
 
@@ -59,7 +65,7 @@ static void end_refresh(actor_t *me, bool is_lost) {
         CLEANUP(close_fdp) int fd = accept4(self->listener, NULL, NULL, SOCK_CLOEXEC);
         if (fd < 0) break;
     }
-    actor_timer(me, TIMER_WATCH, REFUSE_MS);
+    actor_timer(me, PORT_TIMER_WATCH, REFUSE_MS);
 }
 
 static void on_certificate(actor_t *me, const message_t *msg, const void *body) {
@@ -93,7 +99,7 @@ static void tick(actor_t *me) {
     }
     http_reap(self->http, actor_now_ms(me));
     refresh(me);
-    actor_beat(me, TIMER_TICK, TICK_MS);
+    actor_beat(me, PORT_TIMER_TICK, TICK_MS);
 }
 
 // ---- the socket ---------------------------------------------------------------------------------
@@ -138,6 +144,7 @@ static int open_port(actor_t *me, const Port__Listen *wanted) {
 
 static void on_listen(actor_t *me, const message_t *msg, const void *body) {
     Port__Listening reply = PORT__LISTENING__INIT;
+    if (!port_check_own_node(me, msg)) return;
     reply.error = open_port(me, body);
     actor_reply(me, msg, &reply.base);
 }
@@ -149,12 +156,13 @@ static void settle(actor_t *me) {
     self->must_run = false;
     http_run(self->http, actor_now_ms(me));
     int64_t delay_ms = http_timeout_ms(self->http);
-    if (delay_ms >= 0) actor_timer(me, TIMER_HTTP, delay_ms);
+    if (delay_ms >= 0) actor_timer(me, PORT_TIMER_HTTP, delay_ms);
 }
 
 // The connection waits in the socket's backlog until there is a certificate.
 static void on_fd(actor_t *me, int fd, uint32_t events) {
     port_server_t *self = actor_state(me);
+    if (self->health && fd == health_fd(self->health)) return port_health_serve(me);
     self->must_run = true;
     if (self->http || fd != self->listener) return;
     actor_unwatch_fd(me, fd);
@@ -163,10 +171,11 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
 
 static void on_timer(actor_t *me, uint64_t tag) {
     port_server_t *self = actor_state(me);
+    if (tag == PORT_TIMER_HEALTH) return port_health_serve(me);
     self->must_run = true;
-    if (tag == TIMER_WATCH && self->listener >= 0 && !self->http)
+    if (tag == PORT_TIMER_WATCH && self->listener >= 0 && !self->http)
         actor_watch_fd(me, self->listener, EPOLLIN);
-    if (tag == TIMER_TICK && self->http) tick(me);
+    if (tag == PORT_TIMER_TICK && self->http) tick(me);
 }
 
 static void on_failure(actor_t *me, const message_t *msg, const void *body) {
@@ -187,7 +196,13 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     return ERR_OK;
 }
 
+static void stop(actor_t *me) {
+    close_port(me);
+    port_health_stop(me);
+}
+
 static const handler_t handlers[] = {
+    {&port__health_checks__descriptor, port_on_health_checks, "proxy"},
     {&port__listen__descriptor, on_listen, "kubelet"},
     {&port__certificate__descriptor, on_certificate, "kubelet"},
     {&port__decision__descriptor, port_on_decision, "kubelet"},
@@ -205,5 +220,5 @@ const actor_def_t port_actor = {
     .settle = settle,
     .on_timer = on_timer,
     .on_fd = on_fd,
-    .stop = close_port,
+    .stop = stop,
 };

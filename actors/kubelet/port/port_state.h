@@ -8,9 +8,11 @@
 //
 // It reads what strangers send, so it can run without root. It asks the kubelet for all else
 // (port.proto). A node that no client asks has one socket, and no key, timer or state of TLS.
+// It also serves the health check ports of Services for the proxy.
 #pragma once
 #include "runtime/actor/kit.h"
 #include "runtime/base/map.h"
+#include "runtime/io/health.h"
 #include "runtime/net/http.h"
 
 enum { PORT_CODES = 600 };
@@ -29,10 +31,20 @@ typedef struct {
     size_t pages;                // visits with a stream
     int64_t asked_ms;            // the last request
     uint32_t served[PORT_CODES]; // as in Refresh
+    health_t *health;            // NULL: no Service has a health check port
 } port_server_t;
 
 // The tags of requests begin at 1.
 enum { PORT_TAG_REFRESH = 0 };
+enum { PORT_TIMER_WATCH = 1, PORT_TIMER_TICK, PORT_TIMER_HTTP, PORT_TIMER_HEALTH };
+
+// Fails a message from an actor of another node, and returns false then.
+bool port_check_own_node(actor_t *me, const message_t *msg);
+
+// ---- port_health.c ------------------------------------------------------------------------------
+void port_on_health_checks(actor_t *me, const message_t *msg, const void *body);
+void port_health_serve(actor_t *me);
+void port_health_stop(actor_t *me);
 
 // ---- port_visits.c ------------------------------------------------------------------------------
 extern const http_handler_t port_visits_handler; // its `arg` is the actor

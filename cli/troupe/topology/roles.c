@@ -44,7 +44,7 @@ const role_t roles[] = {
      machines_config, false, "apiserver", "it keeps files of its machine"},
     {"port", &port_actor, 0, NULL, NULL, NULL, false, "kubelet", "clients are connected to it"},
     {"proxy", &proxy_actor, sizeof(proxy_args_t), &proxy_args_default, "Proxy", proxy_config, true,
-     "apiserver"},
+     "apiserver", .beside = {{"port", offsetof(proxy_args_t, has_port_actor)}}},
     {"scheduler", &scheduler_actor, sizeof(scheduler_args_t), &scheduler_args_default, "Scheduler",
      scheduler_config, false, "apiserver", NULL, true},
     {"store", &store_actor, sizeof(store_args_t), NULL, "Store", store_config, false,

@@ -7,8 +7,16 @@
 //
 // kube-proxy's own pages are served, too: /healthz, /livez and /proxyMode.
 #pragma once
-#include "actors/proxy/rules.h"
 #include "runtime/base/why.h"
+#include <stdbool.h>
+#include <stdint.h>
+
+// A load balancer asks this port whether the node has ready endpoints of the service.
+typedef struct {
+    const char *ns, *service;
+    uint16_t port;
+    size_t local_len; // ready endpoints on this node
+} health_check_t;
 
 typedef struct health health_t;
 err_t health_new(health_t **ret_health, why_t *why) MUST_USE;

@@ -1,6 +1,6 @@
 // Health check ports: what a load balancer is told.
-#include "actors/proxy/health.h"
 #include "runtime/base/text.h"
+#include "runtime/io/health.h"
 #include "tests/support/leaks.h"
 #include <arpa/inet.h>
 #include <fcntl.h>

@@ -1,4 +1,4 @@
-#include "actors/proxy/health.h"
+#include "runtime/io/health.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
