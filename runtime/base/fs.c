@@ -36,6 +36,8 @@ int fs_find(const char *path) {
     return falls_back(result) ? fallback_fn(FS_CALL_FIND, path, NULL, 0, 0) : result;
 }
 
+bool fs_is_missing(const char *path) { return fs_find(path) && errno == ENOENT; }
+
 // ---- reading ------------------------------------------------------------------------------------
 err_t fs_read_fd(int fd, const char *name, size_t max_bytes, text_t *out, why_t *why) {
     char chunk[CHUNK_BYTES];

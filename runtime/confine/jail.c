@@ -39,36 +39,39 @@ static err_t make_link(const char *name, const char *target, why_t *why) {
                : ERR_OK;
 }
 
+static err_t make_names_folder(uid_t uid, why_t *why) {
+    CLEANUP(free_charp) char *options = str_printf("mode=700,uid=%u,size=160m", uid);
+    err_t err = fs_make_dirs(NEW_ROOT JAIL_NAMES, 0755, why);
+    if (!err &&
+        mount("names", NEW_ROOT JAIL_NAMES, "tmpfs", MS_NOSUID | MS_NODEV | MS_NOEXEC, options))
+        err = why_errno(why, errno, "mount " JAIL_NAMES);
+    for (size_t i = 0; !err && i < JAIL_NAME_FILES; i++) {
+        CLEANUP(free_charp)
+        char *copy = str_printf(JAIL_NAMES "%s", strrchr(jail_name_files[i], '/'));
+        err = make_link(jail_name_files[i], copy, why);
+    }
+    return err;
+}
+
 // /etc stays a folder of the jail's own, since the configuration folder is below it. Its links lead
 // to the machine's present files, also after a program has replaced one.
-static err_t show_settings(why_t *why) {
-    static const char *const names[] = {
-        "resolv.conf", "resolvconf", "hosts", "host.conf",    "gai.conf",        "nsswitch.conf",
-        "ld.so.cache", "ssl",        "pki",   "alternatives", "ca-certificates", "localtime"};
+static err_t show_settings(const jail_t *jail, why_t *why) {
+    static const char *const names[] = {"ld.so.cache",     "ssl",      "pki", "alternatives",
+                                        "ca-certificates", "localtime"};
     err_t err = show("/etc", HOST "/etc", false, why);
     if (!err) err = fs_make_dirs(NEW_ROOT "/etc", 0755, why);
-    if (!err) err = make_link(HOST "/run", "/run", why);
     if (!err) err = make_link(HOST "/usr", "/usr", why);
     for (size_t i = 0; !err && i < LENGTH_OF(names); i++) {
         CLEANUP(free_charp) char *name = str_printf("/etc/%s", names[i]);
         CLEANUP(free_charp) char *target = str_printf(HOST "%s", name);
         err = make_link(name, target, why);
     }
-    return err;
-}
-
-// The folder into which /etc/resolv.conf points may be missing early in the boot.
-static err_t show_resolver(why_t *why) {
-    char real[PATH_MAX];
-    if (!realpath("/etc/resolv.conf", real) || has_prefix(real, "/etc/"))
-        return show_if_there("/run/systemd/resolve", true, why);
-    *strrchr(real, '/') = 0;
-    return *real ? show(real, real, true, why) : ERR_OK;
+    return err ? err : make_names_folder(jail->uid, why);
 }
 
 static err_t show_for_client(why_t *why) {
     static const char *const folders[] = {"/lib", "/lib64", "/usr/lib", "/usr/lib64", "/usr/share"};
-    err_t err = show_resolver(why);
+    err_t err = ERR_OK;
     for (size_t i = 0; !err && i < LENGTH_OF(folders); i++)
         err = show_if_there(folders[i], false, why);
     return err;
@@ -88,7 +91,7 @@ static err_t build_root(const jail_t *jail, const char *cwd, why_t *why) {
     if (!err && jail->is_client) err = show_for_client(why);
     for (size_t i = 0; !err && i < jail->folders_len; i++)
         err = show(jail->folders[i].path, jail->folders[i].path, false, why);
-    if (!err && jail->is_client) err = show_settings(why);
+    if (!err && jail->is_client) err = show_settings(jail, why);
     if (!err) (void)!fs_make_dirs(place, 0755, NULL);
     umask(mask);
     if (!err && mount(NULL, NEW_ROOT, NULL, MS_REMOUNT | MS_BIND | MS_RDONLY, NULL))

@@ -20,7 +20,8 @@ typedef enum {
 typedef struct {
     const char *path; // absolute
     jail_folder_kind_t kind;
-    dev_t device; // this and the next are set by jail_adopt
+    bool is_named; // it lies outside Troupe's own folders, so it may serve another user, too
+    dev_t device;  // this and the next are set by jail_adopt
     ino_t inode;
 } jail_folder_t;
 
@@ -39,12 +40,21 @@ typedef struct {
 uid_t jail_uid(unsigned number);
 
 // Makes missing folders, and gives them to the user. It follows no link below a folder.
+// ERR_UNSUPPORTED: a folder has a link that would not work in the jail, or another user owns it.
 err_t jail_adopt(jail_t *jail, why_t *why) MUST_USE;
 // The process must have one thread. After ERR_UNSUPPORTED it is still root and can go on; after
 // another error it must exit.
 err_t jail_enter(const jail_t *jail, why_t *why) MUST_USE;
 
 // Fails if the process must start again to get another jail: a folder was replaced, or it needs the
-// reserved blocks now. Its `arg` is the jail_t, and its subject is JAIL_SUBJECT.
+// reserved blocks now. Its `arg` is the jail_t, and its subject is JAIL_SUBJECT. Its result is the
+// jail_names_stamp as text.
 keeper_op_fn jail_op_check;
 #define JAIL_SUBJECT "jail"
+
+// ---- name lookups of a client -------------------------------------------------------------------
+#define JAIL_NAMES   "/.names" // a folder in memory, with copies of these files
+enum { JAIL_NAME_FILES = 5 };
+extern const char *const jail_name_files[JAIL_NAME_FILES]; // each needs a grant of keeper_op_read
+uint64_t jail_names_stamp(void); // outside the jail; it changes when one of the files does
+err_t jail_names_copy(why_t *why) MUST_USE; // inside the jail; a failure keeps the last copy

@@ -5,24 +5,36 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
 enum { STORE_DEPTH = 2, ROOM_BYTES = 2 << 20 };
+#define HIGH_UIDS 0x80000000U
+#define LOW_UIDS  65520U
 
 // Some containers have only 65,536 ids. Debian and systemd give none of the low ones to a user.
 uid_t jail_uid(unsigned number) {
-    static const uid_t high = 0x80000000U, low = 65520;
     char map[128];
     bool has_all = !fs_read_start("/proc/self/uid_map", map, sizeof map) ||
                    strstr(map, " 4294967295\n") != NULL;
-    return (has_all ? high : low) + number;
+    return (has_all ? HIGH_UIDS : LOW_UIDS) + number;
 }
 
 static bool give(int fd, uid_t uid) {
     struct stat st;
     return !fstat(fd, &st) && (st.st_uid == uid || !fchownat(fd, "", uid, uid, AT_EMPTY_PATH));
+}
+
+// The keeper opens a link to a key file. It opens no folder, and a missing target may become one.
+static bool is_allowed_link(int folder, const char *name, jail_folder_kind_t kind) {
+    struct stat st;
+    return kind == JAIL_KEYS && !fstatat(folder, name, &st, 0) && S_ISREG(st.st_mode);
+}
+
+static bool is_foreign(uid_t owner, uid_t uid) {
+    return owner && owner != uid && owner < HIGH_UIDS && (owner < LOW_UIDS || owner > LOW_UIDS + 2);
 }
 
 // Another process of the same user may delete files meanwhile.
@@ -38,7 +50,7 @@ static err_t give_below(int folder, const char *path, const jail_t *jail, jail_f
         CLEANUP(free_charp) char *name = str_printf("%s/%s", path, e->d_name);
         CLEANUP(close_fdp) int one = openat(fd, e->d_name, O_PATH | O_NOFOLLOW | O_CLOEXEC);
         if (streq(e->d_name, ".") || streq(e->d_name, "..") || one < 0 || fstat(one, &st)) continue;
-        if (S_ISLNK(st.st_mode) && kind == JAIL_STORE)
+        if (S_ISLNK(st.st_mode) && !is_allowed_link(fd, e->d_name, kind))
             err = why_set(why, ERR_UNSUPPORTED, "%s is a link", name);
         else if ((S_ISDIR(st.st_mode) || kind == JAIL_STORE) && !give(one, jail->uid))
             err = why_errno(why, errno, "change the owner of %s", name);
@@ -61,8 +73,10 @@ static err_t adopt(jail_t *jail, jail_folder_t *folder, why_t *why) {
     err_t err = fs_make_dirs(folder->path, folder->kind == JAIL_KEYS ? 0755 : 0700, why);
     if (err || folder->kind == JAIL_SOCKETS) return err;
     CLEANUP(close_fdp) int fd = open(folder->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    if (fd < 0 || fstat(fd, &st) || !give(fd, jail->uid))
-        return why_errno(why, errno, "change the owner of %s", folder->path);
+    if (fd < 0 || fstat(fd, &st)) return why_errno(why, errno, "%s", folder->path);
+    if (folder->is_named && is_foreign(st.st_uid, jail->uid))
+        return why_set(why, ERR_UNSUPPORTED, "%s belongs to user %u", folder->path, st.st_uid);
+    if (!give(fd, jail->uid)) return why_errno(why, errno, "change the owner of %s", folder->path);
     folder->device = st.st_dev;
     folder->inode = st.st_ino;
     jail->needs_reserved_blocks |= has_only_reserved_blocks(folder);
@@ -80,6 +94,8 @@ err_t jail_adopt(jail_t *jail, why_t *why) {
 // blocks as free that not even root can use, so the keeper tries them.
 void jail_op_check(void *arg, const keeper_request_t *request, keeper_reply_t *reply) {
     const jail_t *jail = arg;
+    snprintf(reply->why.text, sizeof reply->why.text, "%llx",
+             (unsigned long long)jail_names_stamp());
     for (const jail_folder_t *f = jail->folders; f < jail->folders + jail->folders_len; f++) {
         struct stat st;
         if (f->kind == JAIL_SOCKETS || stat(f->path, &st)) continue;

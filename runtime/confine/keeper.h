@@ -1,11 +1,14 @@
 // keeper - does the few things that need root on behalf of a confined process.
 //
-//     confined process ── request ──► keeper: root, one thread, a fork from before the confinement
+//     confined process ── request ──► keeper: root, a fork from before the confinement
 //                      ◄── reply ───          runs the operation if one of its grants allows it
 //
 // A module defines an operation, and calls it with keeper_call. In a process without a keeper the
 // operation runs at once, so callers need not know whether they are confined. The keeper trusts
 // nothing in a request. It ends when the confined process does.
+//
+// Each thread that calls has its own socket and its own thread in the keeper, so a file that hangs
+// holds up no other thread.
 #pragma once
 #include "runtime/base/why.h"
 #include <stdbool.h>

@@ -36,6 +36,7 @@ err_t restrict_files(const jail_t *jail, why_t *why) {
     CLEANUP(close_fdp)
     int ruleset = (int)syscall(SYS_landlock_create_ruleset, &handled, sizeof handled, 0);
     bool is_ok = ruleset >= 0 && allow(ruleset, "/", READING);
+    if (is_ok && jail->is_client) is_ok = allow(ruleset, JAIL_NAMES, READING | WRITING);
     for (size_t i = 0; is_ok && i < jail->folders_len; i++)
         if (jail->folders[i].kind != JAIL_SOCKETS)
             is_ok = allow(ruleset, jail->folders[i].path, READING | WRITING);

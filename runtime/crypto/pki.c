@@ -239,10 +239,8 @@ static err_t create_token_key(const char *dir, why_t *why) {
 }
 
 static bool exists(const char *dir, const char *name) {
-    char *path = str_printf("%s/%s", dir, name);
-    bool is_there = access(path, F_OK) == 0;
-    free(path);
-    return is_there;
+    CLEANUP(free_charp) char *path = str_printf("%s/%s", dir, name);
+    return !fs_is_missing(path);
 }
 
 // ca.key comes behind sa.key, which is looked for first (runtime/crypto/jwt.h). An sa.key that an

@@ -1,5 +1,6 @@
 #include "cli/troupe/supervisor/confinement.h"
 #include "cli/troupe/topology/separation.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/confine/keeper_ops.h"
 #include "runtime/confine/restrict.h"
@@ -11,7 +12,10 @@ enum { HAS_JAIL = false }; // the leak check traces the process, and reports nee
 enum { HAS_JAIL = true };
 #endif
 
-static bool has_folders_to_check;
+enum { MARK_BYTES_MAX = 4096 };
+
+static bool has_folders_to_check, copies_names;
+static why_t names_stamp; // of the last copy
 
 void confinement_separate(arena_t *arena, topology_t *t) {
     if (geteuid() == 0 && separation_is_possible(t))
@@ -30,31 +34,60 @@ static void add_restrictions(const jail_t *jail, const char *process) {
         log_warn("troupe", "process %s keeps CAP_SYS_RESOURCE: the store's disk is full", process);
 }
 
-static err_t keep_root(const char *process, const why_t *why) {
+static const char *root_mark(arena_t *arena, const topology_vars_t *vars, topology_user_t user) {
+    return arena_printf(arena, "%s/%s-keeps-root", vars->run,
+                        user == TOPOLOGY_USER_EDGE ? "edge" : "control");
+}
+
+static err_t keep_root(const char *process, const char *mark, const why_t *why) {
+    CLEANUP(free_charp) char *line = str_printf("Process %s keeps root: %s\n", process, why->text);
     log_warn("troupe", "process %s keeps root: %s", process, why->text);
+    (void)!fs_replace_unsynced(mark, line, strlen(line), 0644, NULL);
     return ERR_OK;
+}
+
+const char *confinement_describe_root(arena_t *arena, const topology_vars_t *vars) {
+    text_t lines = {.arena = arena};
+    (void)!fs_read(root_mark(arena, vars, TOPOLOGY_USER_CONTROL), MARK_BYTES_MAX, &lines, NULL);
+    (void)!fs_read(root_mark(arena, vars, TOPOLOGY_USER_EDGE), MARK_BYTES_MAX, &lines, NULL);
+    return lines.len ? text_str(&lines) : NULL;
 }
 
 err_t confinement_enter(arena_t *arena, const topology_t *t, const topology_process_t *of,
                         char *title, why_t *why) {
     confinement_t plan;
+    const char *mark = root_mark(arena, &t->vars, of->user);
+    if (!t->is_separated) {
+        (void)unlink(mark);
+        (void)unlink(root_mark(arena, &t->vars, TOPOLOGY_USER_EDGE));
+    }
     if (of->user == TOPOLOGY_USER_ROOT) return ERR_OK;
+    (void)unlink(mark);
     err_t err = confinement_plan(arena, t, of, &plan, why);
     if (err && err != ERR_UNSUPPORTED) return err;
-    if (err || jail_adopt(plan.jail, why)) return keep_root(of->name, why);
+    if (err || jail_adopt(plan.jail, why)) return keep_root(of->name, mark, why);
     err = keeper_start(plan.grants, plan.grants_len, title, why);
     if (err) return err;
     has_folders_to_check = of->user == TOPOLOGY_USER_CONTROL;
     err = HAS_JAIL ? jail_enter(plan.jail, why) : ERR_OK;
-    if (err) return err == ERR_UNSUPPORTED ? keep_root(of->name, why) : err;
+    if (err) return err == ERR_UNSUPPORTED ? keep_root(of->name, mark, why) : err;
     keeper_serve_files();
     if (HAS_JAIL) add_restrictions(plan.jail, of->name);
-    return ERR_OK;
+    copies_names = HAS_JAIL && plan.jail->is_client;
+    return confinement_check(why);
 }
 
 err_t confinement_check(why_t *why) {
     if (!has_folders_to_check) return ERR_OK;
     const keeper_reply_t reply =
         keeper_call(jail_op_check, NULL, &(keeper_request_t){.subject = JAIL_SUBJECT});
-    return keeper_result(&reply, why);
+    if (reply.err) return keeper_result(&reply, why);
+    if (!copies_names || streq(reply.why.text, names_stamp.text)) return ERR_OK;
+    static bool has_failed;
+    why_t problem;
+    bool had_failed = has_failed;
+    has_failed = jail_names_copy(&problem) != ERR_OK;
+    if (!has_failed) names_stamp = reply.why;
+    if (has_failed && !had_failed) log_warn("troupe", "name lookups may fail: %s", problem.text);
+    return ERR_OK;
 }

@@ -22,5 +22,8 @@ err_t confinement_plan(arena_t *arena, const topology_t *t, const topology_proce
 // and keeps root. `title` is for keeper_start.
 err_t confinement_enter(arena_t *arena, const topology_t *t, const topology_process_t *of,
                         char *title, why_t *why) MUST_USE;
-// Fails if the process must start again (jail_op_check). Call it every few seconds.
+// Returns a line for each process of this machine that has kept root, or NULL. In the arena.
+const char *confinement_describe_root(arena_t *arena, const topology_vars_t *vars);
+// Fails if the process must start again (jail_op_check), and renews the files for name lookups.
+// Call it every few seconds.
 err_t confinement_check(why_t *why) MUST_USE;

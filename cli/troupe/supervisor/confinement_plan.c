@@ -33,6 +33,16 @@ typedef struct {
     why_t *why;
 } confinement_needs_t;
 
+static const char *real_folder(arena_t *arena, const char *path) {
+    char real[PATH_MAX];
+    const char *text = realpath(path, real) ? real : path;
+    return arena_printf(arena, "%s%s", text, has_suffix(text, "/") ? "" : "/");
+}
+
+static bool is_below(arena_t *arena, const char *path, const char *folder) {
+    return has_prefix(real_folder(arena, path), real_folder(arena, folder));
+}
+
 // ---- kinds of needs -----------------------------------------------------------------------------
 static void grant(confinement_needs_t *n, keeper_op_fn *op, const char *subject,
                   keeper_scope_t scope, void *arg) {
@@ -53,8 +63,13 @@ static void need_mark(confinement_needs_t *n, const char *name) {
 // Commands write files of root into these folders, so the keeper may read there.
 static void need_folder(confinement_needs_t *n, const char *path, jail_folder_kind_t kind) {
     if (is_empty(path)) return;
-    const jail_folder_t folder = {vars_absolute(n->arena, path), kind};
-    if (kind != JAIL_SOCKETS) grant(n, keeper_op_read, path, KEEPER_BELOW, NULL);
+    jail_folder_t folder = {.path = vars_absolute(n->arena, path), .kind = kind};
+    folder.is_named = !is_below(n->arena, folder.path, n->t->vars.data) &&
+                      !is_below(n->arena, folder.path, n->t->vars.config);
+    if (kind != JAIL_SOCKETS) {
+        grant(n, keeper_op_read, path, KEEPER_BELOW, NULL);
+        grant(n, keeper_op_find, path, KEEPER_BELOW, NULL);
+    }
     for (size_t i = 0; i < n->folders.len; i++)
         if (streq(n->folders.at[i].path, folder.path)) return;
     vec_push(&n->folders, folder);
@@ -164,6 +179,8 @@ static void add_links(confinement_needs_t *n, const topology_process_t *of) {
 static void add_control(confinement_needs_t *n, const topology_process_t *of) {
     const topology_t *t = n->t;
     grant(n, keeper_op_read, getenv("ZONEINFO"), KEEPER_BELOW, NULL);
+    for (size_t i = 0; i < JAIL_NAME_FILES; i++)
+        grant(n, keeper_op_read, jail_name_files[i], KEEPER_EXACT, NULL);
     if (!t->machines) return;
     need_folder(n, t->machines, JAIL_KEYS);
     need_folder(n, arena_printf(n->arena, "%s/machines", t->vars.config), JAIL_KEYS);
@@ -172,22 +189,21 @@ static void add_control(confinement_needs_t *n, const topology_process_t *of) {
     need_mark(n, FORMER_MASTER_FILE);
 }
 
-static const char *real_folder(arena_t *arena, const char *path) {
-    char real[PATH_MAX];
-    const char *text = realpath(path, real) ? real : path;
-    return arena_printf(arena, "%s%s", text, has_suffix(text, "/") ? "" : "/");
-}
-
-// The data folder has the volumes, and the run folder has containerd's socket.
-static err_t check_folders(const confinement_needs_t *n) {
+// The data folder has the volumes, and the run folder has containerd's socket. A folder below those
+// of the machine's CAs would hide these.
+static err_t check_folder(const confinement_needs_t *n, const char *path) {
     const topology_vars_t *vars = &n->t->vars;
     const char *const shared[] = {vars->data, vars->run, vars->config, "/etc"};
-    for (const jail_folder_t *f = n->folders.at; f < n->folders.at + n->folders.len; f++)
-        for (size_t i = 0; f->kind != JAIL_SOCKETS && i < LENGTH_OF(shared); i++)
-            if (has_prefix(real_folder(n->arena, shared[i]), real_folder(n->arena, f->path)))
-                return why_set(n->why, ERR_UNSUPPORTED,
-                               "the store and the keys need folders of their own, but %s holds %s",
-                               f->path, shared[i]);
+    static const char *const of_machine[] = {"/etc/ssl", "/etc/pki", "/etc/ca-certificates"};
+    for (size_t i = 0; i < LENGTH_OF(shared); i++)
+        if (is_below(n->arena, shared[i], path))
+            return why_set(n->why, ERR_UNSUPPORTED,
+                           "the store and the keys need folders of their own, but %s holds %s",
+                           path, shared[i]);
+    for (size_t i = 0; i < LENGTH_OF(of_machine); i++)
+        if (is_below(n->arena, path, of_machine[i]))
+            return why_set(n->why, ERR_UNSUPPORTED, "%s lies in %s, which has the machine's CAs",
+                           path, of_machine[i]);
     return ERR_OK;
 }
 
@@ -201,7 +217,8 @@ err_t confinement_plan(arena_t *arena, const topology_t *t, const topology_proce
     need_file(&n, placement_file(arena, &t->vars));
     grant(&n, keeper_op_append, log_copy_path(), KEEPER_EXACT, NULL);
     grant(&n, jail_op_check, JAIL_SUBJECT, KEEPER_EXACT, jail);
-    if (!n.err) n.err = check_folders(&n);
+    for (size_t i = 0; !n.err && i < n.folders.len; i++)
+        if (n.folders.at[i].kind != JAIL_SOCKETS) n.err = check_folder(&n, n.folders.at[i].path);
     *jail = (jail_t){.uid = jail_uid(of->user),
                      .folders = ARENA_ARRAY(arena, jail_folder_t, n.folders.len + 1),
                      .folders_len = n.folders.len,

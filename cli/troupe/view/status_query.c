@@ -5,6 +5,7 @@
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/manifests/manifest_folder.h"
+#include "cli/troupe/supervisor/confinement.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
@@ -216,6 +217,7 @@ err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, 
     ask_about_keys(o, arena, ret);
     look_at_backups(&o->vars, arena, ret);
     ret->manifest_problems = run_file(&o->vars, arena, MANIFEST_PROBLEMS_FILE);
+    ret->kept_root = confinement_describe_root(arena, &o->vars);
     ret->open_rotations = open_rotations(arena, arena_printf(arena, "%s/pki", o->vars.data));
     ret->ending_ca = pki_warn_of_end(arena, arena_printf(arena, "%s/pki", o->vars.data));
     return ERR_OK;

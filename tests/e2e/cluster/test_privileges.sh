@@ -33,7 +33,6 @@ check_text "the agents have root" '^0 0$' "$(user_of m1 m1/agent) $(user_of w1 w
 check "no process lacks a protection" prints_no_line 'keeps root|runs without' cat "$DATA/troupe.log" "$WORK/w1/data/troupe.log"
 ports_of() { on "$1" ss -Hlntup | grep "pid=$(pid_of "$2" "$1")," | awk '{ print $5 }' | sort -u; } # HOST PROCESS
 check_text "the edge has the kubelet's port and DNS" '^\*:1000 10\.96\.0\.10:6453$' "$(await 20 eval '[ "$(ports_of w1 w1/edge | wc -l)" = 2 ]'; ports_of w1 w1/edge | xargs)"
-check_text "the agents listen only on loopback" '^127\.0\.0\.1$' "$({ ports_of m1 m1/agent; ports_of w1 w1; } | sed 's/:[0-9]*$//' | sort -u | xargs)"
 
 # ---- what they reach -----------------------------------------------------------------------------------------------
 opens() { on "$1" python3 -B "$here/tests/e2e/privileges.py" "$(pid_of "$2" "$1")" "${@:3}" | xargs; } # HOST PROCESS PATH…
@@ -57,12 +56,25 @@ ctl create clusterrolebinding reader --clusterrole=cluster-admin --serviceaccoun
 TOKEN=$(ctl create token reader)
 check_text "the kubelet serves a port below 1024" '^ok$' "$(get "$TOKEN" "${IP_OF[w1]}:1000/healthz")"
 for h in m1 w1; do
-    ctl apply -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: on-$h},
+    ctl apply -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: on-$h, labels: {node: $h}},
         spec: {nodeName: $h, containers: [{name: main, image: busybox, command: [sleep, '1000']}]}}"
 done
 check "pods run on both nodes" ctl wait --for=condition=Ready pod --all --timeout="$(limit_s 30)s"
 resolves() { ctl exec "on-$1" -- nslookup -type=a kubernetes.default.svc.cluster.local | grep -q 10.96.0.1; }
 for h in m1 w1; do check "a pod on $h resolves a name" await 20 resolves $h; done
+ctl apply -f - > /dev/null <<< "{apiVersion: v1, kind: Service, metadata: {name: local}, spec: {type: LoadBalancer,
+    externalTrafficPolicy: Local, healthCheckNodePort: 31000, selector: {node: w1}, ports: [{port: 81}]}}"
+health_is() { [ "$(from_lan curl -s -m 3 -o /dev/null -w '%{http_code}' "${IP_OF[$1]}:31000")" = "$2" ]; } # HOST CODE
+check "a health check port answers on the node of the pod" await 20 health_is w1 200
+check "and refuses on the other node" await 20 health_is m1 503
+check_text "the agents listen only on loopback" '^127\.0\.0\.1$' "$({ ports_of m1 m1/agent; ports_of w1 w1; } | sed 's/:[0-9]*$//' | sort -u | xargs)"
+on w1 kill -9 "$(pid_of w1/edge w1)"
+check "a new edge opens the health check port again" await 30 health_is w1 200
+ctl delete service local > /dev/null
+check "and closes it with its Service" await 20 health_is w1 000
+chmod 600 "$WORK/resolv.conf" && echo 'options attempts:3' >> "$WORK/resolv.conf"
+check "the control plane follows a resolv.conf that only root can read" await 20 on m1 grep -q attempts:3 "/proc/$(pid_of m1)/root/.names/resolv.conf"
+check_text "under its usual name" '^/etc/resolv.conf$' "$(opens m1 m1 /etc/resolv.conf)"
 actors() { ctl get actors -o 'jsonpath={range .items[*]}{.metadata.name}@{.status.process}{"\n"}{end}' | grep -E '^(kubelet|dns|store)/' | sort | xargs; }
 check_text "each actor is listed with its process" '^dns/m1@m1/edge dns/w1@w1/edge kubelet/m1@m1/agent kubelet/w1@w1 store/m1@m1$' "$(actors)"
 
@@ -88,6 +100,12 @@ serves_port() { get "$TOKEN" "$IP:10250/healthz" | grep -x ok; }
 check "and serves the kubelet's port" await 20 serves_port
 down > /dev/null
 sed -i '$d' "$CONFIG/topology.yaml"
-check "the separated one starts again" cluster m1 up -d
+mv "$DATA"/pki/ca.{crt,key} "$OWN" && ln -s "$OWN"/ca.{crt,key} "$DATA/pki"
+check "the separated one starts again, with links to the CA's files" cluster m1 up -d
+check "the CA is the same" cmp "$OWN/ca.crt" "$DATA/pki/ca.crt"
 check "and has what root has written" await 30 ctl get configmap whole
 check_text "without root" "$CONFINED" "$(status_of m1 m1)"
+down > /dev/null
+mkdir "$OWN/folder" && ln -s "$OWN/folder" "$DATA/pki/folder"
+check "it starts with a link to a folder, which the jail would not show" cluster m1 up -d
+check_text "and status says that it keeps root" 'Process m1 keeps root: .*/pki/folder is a link' "$(cluster m1 status)"

@@ -5,6 +5,7 @@
 #include <criterion/criterion.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -71,4 +72,33 @@ Test(keeper, it_opens_the_granted_files_and_nothing_else)
     cr_expect_eq(call(keeper_op_remove, granted).code, EACCES);
     cr_expect_eq(access(granted, F_OK), 0);
     scratch_remove(dir);
+}
+
+// Reads one byte from the request's descriptor, after it has written one there.
+static void op_wait(void *arg, const keeper_request_t *request, keeper_reply_t *reply) {
+    char byte = 0;
+    if (write(*request->fd, &byte, 1) != 1 || read(*request->fd, &byte, 1) != 1)
+        keeper_fail(reply, request->subject);
+}
+
+static void *call_wait(void *fd) {
+    const keeper_request_t request = {.subject = "slow", .fd = fd};
+    return keeper_call(op_wait, NULL, &request).err ? NULL : fd;
+}
+
+Test(keeper, an_operation_that_hangs_holds_up_no_other_thread, .timeout = 60)
+{
+    const keeper_grant_t grants[] = {{op_wait, "slow"}, {keeper_op_find, "/"}};
+    int pair[2];
+    char byte;
+    pthread_t thread;
+    void *result;
+    cr_assert_eq(keeper_start(grants, LENGTH_OF(grants), NULL, NULL), ERR_OK);
+    cr_assert_eq(socketpair(AF_UNIX, SOCK_STREAM, 0, pair), 0);
+    cr_assert_eq(pthread_create(&thread, NULL, call_wait, &pair[1]), 0);
+    cr_assert_eq(read(pair[0], &byte, 1), 1);
+    cr_expect_eq(call(keeper_op_find, "/").err, ERR_OK);
+    cr_assert_eq(write(pair[0], &byte, 1), 1);
+    cr_assert_eq(pthread_join(thread, &result), 0);
+    cr_expect_not_null(result);
 }

@@ -117,3 +117,17 @@ Test(pki, a_public_key_has_the_hash_that_kubeadm_shows)
     cr_expect_eq(pki_key_hash("no", 2, hash, &why), ERR_MALFORMED);
     ASSERT_NO_LEAKS();
 }
+
+Test(pki, links_that_lead_nowhere_found_no_new_ca)
+{
+    char dir[SCRATCH_PATH_BYTES];
+    pki_ca_t *ca = NULL;
+    scratch_make(dir);
+    CLEANUP(free_charp) char *cert = str_printf("%s/ca.crt", dir);
+    CLEANUP(free_charp) char *key = str_printf("%s/ca.key", dir);
+    cr_assert_eq(symlink("gone/ca.crt", cert), 0);
+    cr_assert_eq(symlink("gone/ca.key", key), 0);
+    cr_expect_neq(pki_open_or_create(dir, &ca, NULL), ERR_OK);
+    cr_expect_neq(access(key, F_OK), 0);
+    scratch_remove(dir);
+}
