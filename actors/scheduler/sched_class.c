@@ -7,6 +7,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/utf8.h"
+#include "runtime/format/number.h"
 
 // ---- requests ----------------------------------------------------------------------------------
 
@@ -24,7 +25,8 @@ static void add_unknown(sched_unknown_t *unknown, const char *const *names, size
 static int64_t amount_of(size_t resource, const Resource__Quantity *quantity) {
     quantity_t q;
     if (!quantity || quantity_parse(or_empty(quantity->string), &q)) return 0;
-    return resource == RES_CPU ? quantity_milli(q) : quantity_value(q);
+    return number_within(resource == RES_CPU ? quantity_milli(q) : quantity_value(q),
+                         SCHED_AMOUNT_MAX);
 }
 
 static void add_amount(sched_t *s, amounts_t *sum, const char *resource,
@@ -32,14 +34,16 @@ static void add_amount(sched_t *s, amounts_t *sum, const char *resource,
     resource = or_empty(resource);
     size_t column = sched_resource(s, resource);
     if (column < SCHED_RESOURCES_MAX)
-        sum->amount[column] += amount_of(column, quantity);
+        sum->amount[column] =
+            number_within(sum->amount[column] + amount_of(column, quantity), SCHED_AMOUNT_MAX);
     else if (amount_of(column, quantity) > 0)
         add_unknown(&sum->unknown, &resource, 1);
 }
 
 static void add_amounts(amounts_t *sum, const amounts_t *more) {
     add_unknown(&sum->unknown, more->unknown.names, more->unknown.len);
-    for (size_t i = 0; i < SCHED_RESOURCES_MAX; i++) sum->amount[i] += more->amount[i];
+    for (size_t i = 0; i < SCHED_RESOURCES_MAX; i++)
+        sum->amount[i] = number_within(sum->amount[i] + more->amount[i], SCHED_AMOUNT_MAX);
 }
 
 static void raise_to(amounts_t *most, const amounts_t *other) {

@@ -7,6 +7,7 @@
 #include "runtime/base/canary.h"
 #include "runtime/base/hash.h"
 #include "runtime/client/api_client.h"
+#include "runtime/format/number.h"
 
 enum {
     SLOTS_MIN = 64,
@@ -201,7 +202,8 @@ void sched_read_allocatable(sched_t *s, uint32_t slot) {
         const Resource__Quantity *value = status->allocatable[i]->value;
         if (column == SCHED_RESOURCES_MAX || !value || quantity_parse(or_empty(value->string), &q))
             continue;
-        s->allocatable[column][slot] = column == RES_CPU ? quantity_milli(q) : quantity_value(q);
+        s->allocatable[column][slot] = number_within(
+            column == RES_CPU ? quantity_milli(q) : quantity_value(q), SCHED_AMOUNT_MAX - 1);
     }
     for (size_t i = RES_FIRST_OTHER; i < s->resources_len; i++)
         if (s->is_served[i] && !s->allocatable[i][slot]) s->allocatable[i][slot] = INT32_MAX;

@@ -38,6 +38,10 @@ typedef struct {
     char *of_pod;   // on no node; NULL: it depends on the node
 } sched_refusals_t;
 
+// A larger request counts as this one, 64 TiB, and a node has less. So the sums for 100,000 pods of
+// a node, and the products of scores, fit into 64 bits.
+#define SCHED_AMOUNT_MAX (INT64_C(1) << 46)
+
 // The first resources of a pod that have no column. Only nodes add columns: there are few, and they
 // stay for ever.
 enum { SCHED_UNKNOWN_MAX = 4 };

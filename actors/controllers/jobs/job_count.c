@@ -21,7 +21,7 @@ static uids_t keep_uncounted(job_planning_t *p, const char *const *uids, size_t 
         if (map_get(tracked, uids[i]))
             left.at[left.len++] = uids[i];
         else
-            ++*counter;
+            *counter += *counter < INT32_MAX;
     }
     return left;
 }

@@ -64,8 +64,8 @@ static void count_indexes(job_planning_t *p) {
 
 void job_sum_up(job_planning_t *p) {
     const Batch__UncountedTerminatedPods *u = p->was->uncountedterminatedpods;
-    p->succeeded = p->was->succeeded + (u ? (int32_t)u->n_succeeded : 0);
-    p->failed = p->was->failed + (u ? (int32_t)u->n_failed : 0);
+    p->succeeded = p->was->succeeded + (u ? (int64_t)u->n_succeeded : 0);
+    p->failed = p->was->failed + (u ? (int64_t)u->n_failed : 0);
     for (size_t i = 0; i < p->pods_len; i++) {
         if (!job_pod_is_news(p, &p->pods[i])) continue;
         p->succeeded += p->pods[i].has_succeeded;

@@ -39,7 +39,7 @@ typedef struct {
     job_pod_t *pods;
     size_t pods_len;
     size_t active, ready, leaving, made; // active: those that are made now, too
-    int32_t succeeded, failed;           // with those that are not counted yet
+    int64_t succeeded, failed;           // with those that are not counted yet
     index_set_t completed, failed_indexes;
     imap_t held; // index + 1 -> the pod that is held for it
     job_end_t end;

@@ -185,7 +185,7 @@ static size_t wanted_pods(const job_planning_t *p) {
     if (p->spec->suspend) return 0;
     // One success is the end: those that still run may finish.
     if (!p->spec->has_completions) return p->succeeded ? p->active : parallel;
-    int32_t left = p->spec->completions - p->succeeded;
+    int64_t left = p->spec->completions - p->succeeded;
     return left < 0 ? 0 : (size_t)left < parallel ? (size_t)left : parallel;
 }
 

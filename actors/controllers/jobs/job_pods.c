@@ -42,12 +42,13 @@ int32_t job_pod_index(const Core__Pod *pod) {
 }
 
 int32_t job_pod_failures_before(const Core__Pod *pod, bool all) {
-    return number_of(pod, ANNOTATION_FAILURES, 0) +
-           (all ? number_of(pod, ANNOTATION_IGNORED, 0) : 0);
+    int64_t ignored = all ? number_of(pod, ANNOTATION_IGNORED, 0) : 0;
+    // Callers add the pod's own failure.
+    return (int32_t)number_within(number_of(pod, ANNOTATION_FAILURES, 0) + ignored, INT32_MAX - 1);
 }
 
-int32_t job_pod_restarts(const Core__Pod *pod) {
-    int32_t restarts = 0;
+int64_t job_pod_restarts(const Core__Pod *pod) {
+    int64_t restarts = 0;
     const Core__PodStatus *s = pod->status;
     for (size_t i = 0; s && i < s->n_initcontainerstatuses; i++)
         restarts += s->initcontainerstatuses[i]->restartcount;

@@ -1,4 +1,5 @@
 // daemonset - keeps a DaemonSet's pod on each node that fits. A key is "ns/name".
+#include "actors/controllers/common/owned.h"
 #include "actors/controllers/common/pod_control.h"
 #include "actors/controllers/rows.h"
 #include "actors/controllers/workloads/daemonset_plan.h"
@@ -161,7 +162,8 @@ static void sync_pods(controller_t *c, const record_t *r, daemonset_memory_t *m,
         .names_kept = (const char *const *)m->pods.names_kept.at,
         .names_kept_len = m->pods.names_kept.len,
         .create_max = m->pods.create_failure ? 1 : DAEMONSET_BURST_MAX,
-        .collisions = (set->status ? set->status->collisioncount : 0) + m->history.collisions,
+        .collisions =
+            collisions_sum(set->status ? set->status->collisioncount : 0, m->history.collisions),
         .now_wall_ms = actor_wall_ms(controller_actor(c)),
         .seed = rng_next(actor_rng(controller_actor(c))),
     };

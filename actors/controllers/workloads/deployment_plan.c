@@ -8,6 +8,7 @@
 #include "runtime/api/selector.h"
 #include "runtime/base/canary.h"
 #include "runtime/format/json_writer.h"
+#include "runtime/format/number.h"
 
 #define HASH_LABEL       "pod-template-hash"
 #define REVISION         "deployment.kubernetes.io/revision"
@@ -19,8 +20,8 @@
 typedef struct {
     const Apps__ReplicaSet *set;
     Apps__ReplicaSet *made;            // the one that is made by this plan; then set is NULL
-    int32_t was, replicas;             // wanted pods before and now
-    int32_t present, ready, available, terminating; // from its status
+    int64_t was, replicas;             // wanted pods before and now
+    int64_t present, ready, available, terminating; // from its status
     int64_t revision, created_ms;
     bool is_leaving;
 } rs_t;
@@ -33,27 +34,30 @@ typedef struct {
     rs_t *all; // claimed sets, oldest first; the new one may be among them
     size_t all_len;
     rs_t *fresh; // the one with the present template; NULL: none
-    int32_t wanted, surge, unavailable;
+    int64_t wanted, surge, unavailable; // wanted + surge fits into a ReplicaSet
     int64_t revision; // of the new one
     int32_t collisions;
 } planning_t;
 
 // ---- small questions ---------------------------------------------------------------------------
 
-static int32_t min32(int32_t a, int32_t b) { return a < b ? a : b; }
-static int32_t max32(int32_t a, int32_t b) { return a > b ? a : b; }
+static int64_t min64(int64_t a, int64_t b) { return a < b ? a : b; }
+static int64_t max64(int64_t a, int64_t b) { return a > b ? a : b; }
+static int32_t as_count(int64_t number) { return (int32_t)min64(max64(number, 0), INT32_MAX); }
 
-static int64_t number_of(const char *text) { return text ? strtoll(text, NULL, 10) : 0; }
+static int64_t number_of(const char *text) {
+    return text ? number_within(strtoll(text, NULL, 10), INT64_MAX - 1) : 0;
+}
 
 static int64_t annotation_number(const Apps__ReplicaSet *set, const char *key) {
     return number_of(object_annotation(&set->base, key));
 }
 
-static int32_t share_of(const Intstr__IntOrString *v, int32_t whole, bool round_up) {
+static int32_t share_of(const Intstr__IntOrString *v, int64_t whole, bool round_up) {
     if (!v) return 0;
     if (!v->type) return v->intval;
-    int64_t percent = number_of(v->strval);
-    return (int32_t)((percent * whole + (round_up ? 99 : 0)) / 100);
+    int64_t percent = as_count(number_of(v->strval));
+    return as_count((percent * whole + (round_up ? 99 : 0)) / 100);
 }
 
 static bool is_recreate(const Apps__Deployment *d) {
@@ -65,10 +69,10 @@ static void resolve_fences(planning_t *p) {
     const Apps__RollingUpdateDeployment *rolling =
         p->d->spec->strategy ? p->d->spec->strategy->rollingupdate : NULL;
     if (is_recreate(p->d) || !rolling) return;
-    p->surge = share_of(rolling->maxsurge, p->wanted, true);
+    p->surge = min64(share_of(rolling->maxsurge, p->wanted, true), INT32_MAX - p->wanted);
     p->unavailable = share_of(rolling->maxunavailable, p->wanted, false);
     if (!p->surge && !p->unavailable) p->unavailable = 1;
-    p->unavailable = min32(p->unavailable, p->wanted);
+    p->unavailable = min64(p->unavailable, p->wanted);
 }
 
 // ---- templates ---------------------------------------------------------------------------------
@@ -179,15 +183,15 @@ static void find_fresh(planning_t *p) {
 
 static bool is_old(const planning_t *p, const rs_t *rs) { return rs != p->fresh; }
 
-static int32_t total_of(const planning_t *p, bool old_only) {
-    int32_t sum = 0;
+static int64_t total_of(const planning_t *p, bool old_only) {
+    int64_t sum = 0;
     for (size_t i = 0; i < p->all_len; i++)
         if (!old_only || is_old(p, &p->all[i])) sum += p->all[i].replicas;
     return sum;
 }
 
-static int32_t available_of(const planning_t *p) {
-    int32_t sum = 0;
+static int64_t available_of(const planning_t *p) {
+    int64_t sum = 0;
     for (size_t i = 0; i < p->all_len; i++) sum += p->all[i].available;
     return sum;
 }
@@ -303,11 +307,11 @@ static void make_fresh(planning_t *p) {
 }
 
 // How many pods the new set may have now.
-static int32_t fresh_size(const planning_t *p) {
+static int64_t fresh_size(const planning_t *p) {
     if (is_recreate(p->d)) return p->wanted;
-    int32_t room = p->wanted + p->surge - total_of(p, false);
+    int64_t room = p->wanted + p->surge - total_of(p, false);
     if (room <= 0) return p->fresh->replicas;
-    return p->fresh->replicas + min32(room, max32(p->wanted - p->fresh->replicas, 0));
+    return p->fresh->replicas + min64(room, max64(p->wanted - p->fresh->replicas, 0));
 }
 
 static void size_fresh(planning_t *p) {
@@ -323,21 +327,21 @@ static void size_fresh(planning_t *p) {
 // reconcileOldReplicaSets).
 static void shrink_old(planning_t *p) {
     if (!total_of(p, true)) return;
-    int32_t min_available = CANARY(DEPLOYMENT_IGNORES_MINIMUM) ? 0 : p->wanted - p->unavailable;
-    int32_t fresh_unavailable = p->fresh->replicas - p->fresh->available;
-    int32_t may_go = total_of(p, false) - min_available - fresh_unavailable;
+    int64_t min_available = CANARY(DEPLOYMENT_IGNORES_MINIMUM) ? 0 : p->wanted - p->unavailable;
+    int64_t fresh_unavailable = p->fresh->replicas - p->fresh->available;
+    int64_t may_go = total_of(p, false) - min_available - fresh_unavailable;
     for (size_t i = 0; i < p->all_len && may_go > 0; i++) {
         rs_t *rs = &p->all[i];
         if (!is_old(p, rs) || rs->replicas <= rs->available) continue;
-        int32_t go = min32(may_go, rs->replicas - rs->available);
+        int64_t go = min64(may_go, rs->replicas - rs->available);
         rs->replicas -= go;
         may_go -= go;
     }
-    int32_t spare = min32(available_of(p) - min_available, may_go);
+    int64_t spare = min64(available_of(p) - min_available, may_go);
     for (size_t i = 0; i < p->all_len && spare > 0; i++) {
         rs_t *rs = &p->all[i];
         if (!is_old(p, rs)) continue;
-        int32_t go = min32(spare, rs->replicas);
+        int64_t go = min64(spare, rs->replicas);
         rs->replicas -= go;
         spare -= go;
     }
@@ -356,45 +360,44 @@ static bool is_scaled(const planning_t *p) {
 
 static int bigger_first_newer(const void *va, const void *vb) {
     const rs_t *a = *(rs_t *const *)va, *b = *(rs_t *const *)vb;
-    if (a->replicas != b->replicas) return b->replicas - a->replicas;
+    if (a->replicas != b->replicas) return a->replicas > b->replicas ? -1 : 1;
     if (a->created_ms != b->created_ms) return a->created_ms > b->created_ms ? -1 : 1;
     return a < b ? 1 : -1;
 }
 
 static int bigger_first_older(const void *va, const void *vb) {
     const rs_t *a = *(rs_t *const *)va, *b = *(rs_t *const *)vb;
-    if (a->replicas != b->replicas) return b->replicas - a->replicas;
+    if (a->replicas != b->replicas) return a->replicas > b->replicas ? -1 : 1;
     if (a->created_ms != b->created_ms) return a->created_ms < b->created_ms ? -1 : 1;
     return a < b ? -1 : 1;
 }
 
 // This set's part of `to_add`, by its part of what the whole was allowed to be.
-static int32_t proportion(const planning_t *p, const rs_t *rs, int32_t to_add, int32_t added) {
+static int64_t proportion(const planning_t *p, const rs_t *rs, int64_t to_add, int64_t added) {
     if (!rs->replicas || !to_add || added == to_add) return 0;
-    int64_t annotated = rs->set ? annotation_number(rs->set, MAXIMUM) : 0;
+    int64_t annotated = rs->set ? as_count(annotation_number(rs->set, MAXIMUM)) : 0;
     if (!annotated) annotated = p->d->status ? p->d->status->replicas : 0;
     if (!annotated) return 0;
     int64_t allowed_whole = p->wanted + p->surge;
-    int64_t twice = 2 * (int64_t)rs->replicas * allowed_whole;
-    int32_t part =
-        (int32_t)((twice + annotated) / (2 * annotated)) - rs->replicas; // rounded half up
-    int32_t left = to_add - added;
-    return to_add > 0 ? min32(part, left) : max32(part, left);
+    int64_t twice = 2 * rs->replicas * allowed_whole;
+    int64_t part = as_count((twice + annotated) / (2 * annotated)) - rs->replicas; // rounded half up
+    int64_t left = to_add - added;
+    return to_add > 0 ? min64(part, left) : max64(part, left);
 }
 
 static void scale_in_proportion(planning_t *p, rs_t **active, size_t len) {
-    int32_t allowed = p->wanted > 0 ? p->wanted + p->surge : 0, present = 0, added = 0;
+    int64_t allowed = p->wanted > 0 ? p->wanted + p->surge : 0, present = 0, added = 0;
     for (size_t i = 0; i < len; i++) present += active[i]->replicas;
-    int32_t to_add = allowed - present;
+    int64_t to_add = allowed - present;
     qsort(active, len, sizeof *active, to_add > 0 ? bigger_first_newer : bigger_first_older);
-    int32_t *sizes = ARENA_ARRAY(p->arena, int32_t, len + 1);
+    int64_t *sizes = ARENA_ARRAY(p->arena, int64_t, len + 1);
     for (size_t i = 0; i < len; i++) {
-        int32_t more = proportion(p, active[i], to_add, added);
+        int64_t more = proportion(p, active[i], to_add, added);
         sizes[i] = active[i]->replicas + more;
         added += more;
     }
-    if (len) sizes[0] = max32(sizes[0] + to_add - added, 0); // what rounding left over
-    for (size_t i = 0; i < len; i++) active[i]->replicas = max32(sizes[i], 0);
+    if (len) sizes[0] = max64(sizes[0] + to_add - added, 0); // what rounding left over
+    for (size_t i = 0; i < len; i++) active[i]->replicas = as_count(sizes[i]);
 }
 
 static bool is_saturated(const planning_t *p) {
@@ -426,7 +429,7 @@ static void scale(planning_t *p) {
 
 static void roll_over(planning_t *p) {
     if (!p->fresh) make_fresh(p);
-    int32_t before = p->fresh->replicas;
+    int64_t before = p->fresh->replicas;
     size_fresh(p);
     // As Kubernetes does it: what the new set asks for is seen first, then the old ones give way.
     if (p->fresh->replicas == before && !p->fresh->made) shrink_old(p);
@@ -495,7 +498,7 @@ static void patch_set(planning_t *p, const rs_t *rs, bool resized) {
         add_annotation(&annotations, rs->set, DESIRED, size_text(p, false), &len);
         add_annotation(&annotations, rs->set, MAXIMUM, size_text(p, true), &len);
     }
-    if (rs->was != rs->replicas) json_addf(&spec, "'replicas':%d", rs->replicas);
+    if (rs->was != rs->replicas) json_addf(&spec, "'replicas':%d", as_count(rs->replicas));
     if (rs == p->fresh && rs->set->spec->minreadyseconds != p->d->spec->minreadyseconds)
         json_addf(&spec, ",'minReadySeconds':%d", p->d->spec->minreadyseconds);
     if (!len && !spec.len) return;
@@ -505,7 +508,7 @@ static void patch_set(planning_t *p, const rs_t *rs, bool resized) {
     text_addc(&json, '}');
     deployment_action_t *a = add_action(p, DEPLOYMENT_PATCH, rs);
     a->json = text_str(&json);
-    a->from = rs->was;
+    a->from = as_count(rs->was);
     a->to = rs->replicas;
 }
 
@@ -513,7 +516,7 @@ static void write_sets(planning_t *p, bool resized) {
     for (size_t i = 0; i < p->all_len; i++) {
         rs_t *rs = &p->all[i];
         if (rs->made) {
-            rs->made->spec->replicas = rs->replicas;
+            rs->made->spec->replicas = as_count(rs->replicas);
             deployment_action_t *a = add_action(p, DEPLOYMENT_CREATE, rs);
             a->made = rs->made;
             a->to = rs->replicas;
@@ -565,16 +568,16 @@ static Apps__DeploymentStatus *counted_status(planning_t *p) {
     const Apps__DeploymentStatus *was = p->d->status;
     Apps__DeploymentStatus *s =
         MSG_NEW(p->arena, Apps__DeploymentStatus, apps__deployment_status__descriptor);
-    int32_t asked = 0;
+    int64_t asked = 0;
     for (size_t i = 0; i < p->all_len; i++) {
         asked += p->all[i].was;
-        s->replicas += p->all[i].present;
-        s->readyreplicas += p->all[i].ready;
-        s->availablereplicas += p->all[i].available;
-        s->terminatingreplicas += p->all[i].terminating;
+        s->replicas = as_count(s->replicas + p->all[i].present);
+        s->readyreplicas = as_count(s->readyreplicas + p->all[i].ready);
+        s->availablereplicas = as_count(s->availablereplicas + p->all[i].available);
+        s->terminatingreplicas = as_count(s->terminatingreplicas + p->all[i].terminating);
     }
-    s->updatedreplicas = p->fresh ? p->fresh->present : 0;
-    s->unavailablereplicas = max32(asked - s->availablereplicas, 0);
+    s->updatedreplicas = p->fresh ? as_count(p->fresh->present) : 0;
+    s->unavailablereplicas = as_count(asked - s->availablereplicas);
     s->observedgeneration = p->d->metadata->generation;
     s->has_observedgeneration = s->has_replicas = s->has_updatedreplicas = s->has_readyreplicas =
         s->has_availablereplicas = s->has_unavailablereplicas = true;
@@ -718,8 +721,8 @@ void deployment_plan(const deployment_view_t *view, arena_t *arena, deployment_p
     *ret_plan = (deployment_plan_t){.again_in_ms = INT64_MAX};
     ret_plan->actions = ARENA_ARRAY(arena, deployment_action_t, 3 * view->sets_len + 4);
     planning_t p = {.view = view, .d = view->deployment, .arena = arena, .plan = ret_plan};
-    p.wanted = max32(p.d->spec->replicas, 0);
-    p.collisions = (p.d->status ? p.d->status->collisioncount : 0) + view->collisions;
+    p.wanted = max64(p.d->spec->replicas, 0);
+    p.collisions = collisions_sum(p.d->status ? p.d->status->collisioncount : 0, view->collisions);
     p.all = ARENA_ARRAY(arena, rs_t, view->sets_len + 1);
     resolve_fences(&p);
     const selector_t *selector;

@@ -1,4 +1,5 @@
 #include "actors/controllers/workloads/history.h"
+#include "actors/controllers/common/owned.h"
 #include "runtime/api/helpers/revision.h"
 #include "runtime/format/json_writer.h"
 
@@ -24,7 +25,7 @@ void history_decide(controller_t *c, const adoption_t *what, history_memory_t *m
     add(own, meta->namespace_, list, &view->revisions_len);
     add(orphans, meta->namespace_, list, &view->revisions_len);
     view->revisions = list;
-    view->collisions = status_collisions + m->collisions;
+    view->collisions = collisions_sum(status_collisions, m->collisions);
     history_plan(view, controller_arena(c), ret_plan);
 }
 

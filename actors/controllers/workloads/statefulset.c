@@ -1,4 +1,5 @@
 // statefulset - keeps a StatefulSet's pods, each under its own name. A key is "ns/name".
+#include "actors/controllers/common/owned.h"
 #include "actors/controllers/rows.h"
 #include "actors/controllers/workloads/history.h"
 #include "actors/controllers/workloads/set_pods.h"
@@ -152,7 +153,7 @@ static void sync_pods(controller_t *c, const record_t *r, statefulset_memory_t *
         .update = history->present,
         .claim = find_claim,
         .claim_arg = &claims,
-        .collisions = (status ? status->collisioncount : 0) + m->history.collisions,
+        .collisions = collisions_sum(status ? status->collisioncount : 0, m->history.collisions),
         .now_wall_ms = actor_wall_ms(controller_actor(c)),
     };
     statefulset_plan_t plan;

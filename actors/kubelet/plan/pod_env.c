@@ -156,7 +156,7 @@ const char *pod_resource(const pod_scene_t *scene, const Core__ResourceFieldSele
                  : is_cpu     ? 1000
                               : 1;
     if (by < 1) by = 1;
-    return arena_printf(arena, "%lld", (long long)((value + by - 1) / by));
+    return arena_printf(arena, "%lld", (long long)(value / by + (value % by > 0)));
 }
 
 // ---- the downward API -------------------------------------------------------------------------

@@ -4,16 +4,17 @@
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/values/quantity.h"
+#include "runtime/format/number.h"
 
 enum { SHARES_MIN = 2, SHARES_PER_CPU = 1024, QUOTA_MIN_US = 1000 }; // the kernel's least
 
 int64_t cpu_shares_of(int64_t cpu_milli) {
-    int64_t shares = cpu_milli * SHARES_PER_CPU / 1000;
+    int64_t shares = number_product(cpu_milli, SHARES_PER_CPU) / 1000;
     return shares < SHARES_MIN ? SHARES_MIN : shares;
 }
 
 int64_t cpu_quota_us_of(int64_t cpu_milli) {
-    int64_t quota_us = cpu_milli * CFS_PERIOD_US / 1000;
+    int64_t quota_us = number_product(cpu_milli, CFS_PERIOD_US) / 1000;
     if (cpu_milli <= 0) return 0;
     return quota_us < QUOTA_MIN_US ? QUOTA_MIN_US : quota_us;
 }
@@ -40,14 +41,14 @@ static int64_t overhead_of(const pod_resources_amount_t *a) {
 static int64_t containers_amount(const pod_resources_amount_t *a) {
     int64_t running = 0, sidecars = 0, starting = 0;
     for (size_t i = 0; i < a->spec->n_containers; i++)
-        running += amount_of(a, a->spec->containers[i]);
+        running = number_sum(running, amount_of(a, a->spec->containers[i]));
     for (size_t i = 0; i < a->spec->n_initcontainers; i++) {
         const Core__Container *c = a->spec->initcontainers[i];
-        int64_t step = sidecars + amount_of(a, c);
+        int64_t step = number_sum(sidecars, amount_of(a, c));
         if (container_is_sidecar(c)) sidecars = step;
         if (step > starting) starting = step;
     }
-    running += sidecars;
+    running = number_sum(running, sidecars);
     return running > starting ? running : starting;
 }
 
@@ -56,12 +57,12 @@ static int64_t pod_limit(const Core__Pod *pod, const char *resource, bool in_mil
     const Core__PodSpec *spec = pod->spec;
     const pod_resources_amount_t a = {spec, resource, true, in_milli};
     int64_t own = resources_amount(pod_level_enforced(pod), true, resource, in_milli, 0);
-    if (own > 0) return own + overhead_of(&a);
+    if (own > 0) return number_sum(own, overhead_of(&a));
     for (size_t i = 0; i < spec->n_containers; i++)
         if (amount_of(&a, spec->containers[i]) <= 0) return 0;
     for (size_t i = 0; i < spec->n_initcontainers; i++)
         if (amount_of(&a, spec->initcontainers[i]) <= 0) return 0;
-    return containers_amount(&a) + overhead_of(&a);
+    return number_sum(containers_amount(&a), overhead_of(&a));
 }
 
 // Returns the request without overhead.
@@ -72,7 +73,7 @@ static int64_t pod_request(const Core__Pod *pod, const pod_resources_amount_t *a
 
 cgroup_limits_t pod_cgroup_limits(const Core__Pod *pod) {
     const pod_resources_amount_t cpu = {pod->spec, "cpu", false, true};
-    int64_t cpu_request = pod_request(pod, &cpu) + overhead_of(&cpu);
+    int64_t cpu_request = number_sum(pod_request(pod, &cpu), overhead_of(&cpu));
     return (cgroup_limits_t){.cpu_shares = cpu_shares_of(cpu_request),
                              .cpu_quota_us = cpu_quota_us_of(pod_limit(pod, "cpu", true)),
                              .memory_bytes = pod_limit(pod, "memory", false)};

@@ -648,6 +648,25 @@ Test(sched_core, random_histories_keep_the_books)
     ASSERT_NO_LEAKS();
 }
 
+Test(sched_core, the_largest_requests_do_not_add_up_to_a_small_one)
+{
+#define HUGE_MEMORY(container) "spec.containers[" #container "].resources.requests[memory]=7Ei;"
+    world_t w = new_world();
+    node(&w, "n", "");
+    pod(&w, "sum", HUGE_MEMORY(0) HUGE_MEMORY(1));
+    pod(&w, "a", HUGE_MEMORY(0) "spec.nodeName=n");
+    pod(&w, "b", HUGE_MEMORY(0) "spec.nodeName=n");
+    pod(&w, "small", "spec.containers[0].resources.requests[memory]=1");
+    sched_plan_t out;
+    text_t printed = {.arena = &w.arena};
+    sched_plan(w.s, 0, 100, &w.arena, &out);
+    sched_plan_print(&out, &printed);
+    cr_expect(strstr(text_str(&printed), "Insufficient memory") && !strstr(printed.at, "bind"), "%s",
+              printed.at);
+    end_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(sched_core, resources_that_only_pods_name_take_no_column)
 {
     world_t w = new_world();

@@ -164,6 +164,14 @@ Test(job_plan, too_many_failures_end_the_job_and_its_other_pods)
                    "uncounted 0 + 2, FailureTarget\n");
 }
 
+Test(job_plan, a_failure_beyond_the_largest_count_ends_the_job)
+{
+    job_plan_world_t *w = new_world("status.failed=2147483647");
+    pod(w, "a", TRACKED FAILED);
+    EXPECT_PLAN(w, "status 0 active, 0 ready, 0 succeeded, 2147483647 failed, "
+                   "uncounted 0 + 1, FailureTarget\n");
+}
+
 Test(job_plan, a_surplus_pod_loses_its_finalizer_first_then_it_is_deleted)
 {
     job_plan_world_t *w = new_world("spec.completions=5");

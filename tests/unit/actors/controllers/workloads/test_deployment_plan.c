@@ -265,6 +265,21 @@ Test(deployment_plan, a_resize_in_mid_rollout_is_shared_in_proportion)
     ASSERT_NO_LEAKS();
 }
 
+Test(deployment_plan, the_largest_numbers_do_not_overflow)
+{
+    static const char *const surges[] = {"2147483646", "2147483647%", "18446744073709551616%"};
+    for (size_t i = 0; i < LENGTH_OF(surges); i++) {
+        world_t *w = new_world(20, REV("2"));
+        build_into(&w->arena, w->d,
+                   arena_printf(&w->arena, "spec.strategy.rollingUpdate.maxSurge=%s", surges[i]));
+        set(w, "old", "v1", 20, 20, REV("1"));
+        set(w, "new", "v2", 0, 0, REV("2"));
+        EXPECT(w, true, "scale new 0 -> 20\n");
+        end_world(w);
+    }
+    ASSERT_NO_LEAKS();
+}
+
 Test(deployment_plan, paused_it_scales_but_does_not_roll)
 {
     world_t *w = new_world(5, REV("1") "spec.paused=true");

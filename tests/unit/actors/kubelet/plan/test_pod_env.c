@@ -53,7 +53,8 @@ static const void *find(void *arg, object_kind_t kind, const char *name) {
 static const char *env_text(world_t *w) {
     env_t env = {.arena = &w->arena};
     why_t why = {0};
-    const pod_scene_t scene = {.pod = w->pod, .find = find, .find_arg = w};
+    const pod_scene_t scene = {
+        .pod = w->pod, .args = &(kubelet_args_t){0}, .find = find, .find_arg = w};
     if (pod_env(&scene, w->pod->spec->containers[0], &env, &why))
         return arena_strdup(&w->arena, why.text);
     text_t out = {.arena = &w->arena};
@@ -71,6 +72,16 @@ static const char *env_text(world_t *w) {
     "KUBERNETES_PORT_443_TCP_PROTO=tcp\n"           \
     "KUBERNETES_PORT_443_TCP_PORT=443\n"            \
     "KUBERNETES_PORT_443_TCP_ADDR=10.96.0.1\n"
+
+Test(pod_env, the_largest_limit_is_divided_without_overflow)
+{
+    world_t w;
+    world_open(&w, "default",
+               "{containers: [{name: c, image: i, resources: {limits: {memory: 8Ei}}, env: [{name: "
+               "A, valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: 1Ei}}}]}]}");
+    cr_expect(strstr(env_text(&w), "A=8\n"), "%s", env_text(&w));
+    arena_done(&w.arena);
+}
 
 Test(pod_env, a_service_is_told_of_in_variables)
 {

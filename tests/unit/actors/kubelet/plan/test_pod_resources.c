@@ -46,6 +46,9 @@ Test(pod_resources, the_cgroup_has_room_for_every_moment_of_a_pod)
          "resources: {requests: {cpu: 2}, limits: {cpu: 3}}, overhead: {cpu: 1}, "
          "containers: [" C("cpu: 1, memory: 2Ki") "]",
          {3072, 400000, 2 * 1024}},
+        {"limits that add up to more than 64 bits stay large",
+         "overhead: {memory: 7Ei}, containers: [" C("cpu: 1e18, memory: 7Ei") "]",
+         {INT64_MAX / 1000, INT64_MAX / 1000, INT64_MAX}},
         {"overhead comes on top",
          "overhead: {cpu: 1, memory: 1Ki}, containers: [" C("cpu: 1, memory: 2Ki") "]",
          {2048, 200000, 3 * 1024}},
