@@ -54,13 +54,15 @@ static bool is_gc_finalizer(const char *name) {
 }
 
 // The propagation that was asked for decides about the garbage collector's finalizers; asked for
-// none, those that are there stay, else the kind decides. Nothing depends on events.
+// none, those that are there stay, else the kind decides. The garbage collector does not follow
+// events, so it would never remove these finalizers from one.
 static void set_finalizers(deciding_t *d, Meta__ObjectMeta *meta, const char *propagation) {
     unsigned strategy = d->r->stored->strategy;
     bool has_any = false;
     for (size_t i = 0; i < meta->n_finalizers; i++) has_any |= is_gc_finalizer(meta->finalizers[i]);
     if (is_empty(propagation) && !has_any && (strategy & STRATEGY_ORPHANS)) propagation = "Orphan";
-    if (is_empty(propagation) || (strategy & STRATEGY_EXPIRES)) return;
+    if (strategy & STRATEGY_EXPIRES) propagation = "Background";
+    if (is_empty(propagation)) return;
     const char **next = ARENA_ARRAY(d->arena, const char *, meta->n_finalizers + 1);
     size_t len = 0;
     for (size_t i = 0; i < meta->n_finalizers; i++)

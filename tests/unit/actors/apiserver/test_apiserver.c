@@ -597,6 +597,10 @@ Test(apiserver, nothing_depends_on_events_so_they_go_at_once)
     Api__Delete options = API__DELETE__INIT;
     options.propagation = "Foreground";
     cr_expect_str_eq(rig_delete_with(rig, "v1", "Event", "default", "e", &options), "DELETED");
+    cr_expect_str_eq(rig_create(rig, "{kind: Event, apiVersion: v1, metadata: {name: f, "
+                                     "finalizers: [orphan]}, involvedObject: {namespace: default}}"),
+                     "CREATED");
+    cr_expect_str_eq(rig_delete(rig, "v1", "Event", "default", "f"), "DELETED");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
