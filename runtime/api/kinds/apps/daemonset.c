@@ -131,7 +131,7 @@ static void check_strategy(field_errors_t *e, const path_t *path,
                            const Apps__DaemonSetUpdateStrategy *strategy) {
     static const char *const types[] = {"RollingUpdate", "OnDelete", NULL};
     const char *type = strategy ? or_empty(strategy->type) : "";
-    if (!is_one_of(type, types))
+    if (!strategy || !is_one_of(type, types))
         tell_not_supported(e, path, type, types);
     else if (streq(type, "RollingUpdate") && !strategy->rollingupdate)
         tell_required(e, PATH(path, "rollingUpdate"), NULL);

@@ -81,7 +81,8 @@ static const char *balancer_text(arena_t *a, const Core__Service *service) {
 
 CELL(service_external_ip, Core__Service) {
     const Core__ServiceSpec *spec = o->spec;
-    const char *type = spec ? or_empty(spec->type) : "";
+    if (!spec) return "<unknown>";
+    const char *type = or_empty(spec->type);
     if (streq(type, "ExternalName")) return or_empty(spec->externalname);
     bool balanced = streq(type, "LoadBalancer");
     if (!balanced && !streq(type, "ClusterIP") && !streq(type, "NodePort")) return "<unknown>";
