@@ -43,3 +43,12 @@ add_custom_command(
     DEPENDS ${PROTO_DIR}/gen/gen.py ${PROTO_K8S} ${PROTO_OWN}
     VERBATIM)
 target_sources(proto_troupe PRIVATE ${PROTO_OUT}/fields.inc)
+
+# The descriptions of fields, which runtime/api/print/explain_text.c includes.
+file(GLOB_RECURSE PROTO_TEXTS CONFIGURE_DEPENDS ${PROTO_DIR}/texts/*.txt)
+add_custom_command(
+    OUTPUT ${PROTO_OUT}/texts.inc
+    COMMAND ${PYTHON3} -B ${PROTO_DIR}/gen/texts.py ${PROTO_DIR} ${PROTO_OUT}/texts.inc
+    DEPENDS ${PROTO_DIR}/gen/texts.py ${PROTO_DIR}/gen/gen.py ${PROTO_TEXTS} ${PROTO_K8S} ${PROTO_OWN}
+    VERBATIM)
+target_sources(proto_troupe PRIVATE ${PROTO_OUT}/texts.inc)

@@ -100,3 +100,5 @@ add_test(NAME tidy_paths COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/paths.
 add_test(NAME tidy_metrics COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/metrics.py)
 # The generator of the side table.
 add_test(NAME tidy_schemas COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/schemas.py)
+# The generator of the fields' descriptions.
+add_test(NAME tidy_descriptions COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/descriptions.py)

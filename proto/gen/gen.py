@@ -197,6 +197,17 @@ def check_message(schema: Schema, message: Message) -> None:
         names.add(row.field.json)
 
 
+def read_schema(root: Path) -> Schema:
+    """Reads and checks all schemas."""
+    schema: Schema = {}
+    for path in sorted([*root.glob("k8s/*.proto"), *root.glob("troupe/*.proto")]):
+        read_file(path, schema)
+    need(schema, str(root), "no schemas in k8s or troupe")
+    for message in schema.values():
+        check_message(schema, message)
+    return schema
+
+
 # ---- writing ---------------------------------------------------------------------------------------
 def flags_of(f: Field) -> str:
     flags = {FLAG_OF_TAG[tag] for tag in f.tags if tag in FLAG_OF_TAG}
@@ -218,7 +229,7 @@ def c_array(declaration: str, lines: list[str]) -> list[str]:
 
 
 def side_table(schema: Schema) -> str:
-    index = {name: i for i, name in enumerate(sorted(schema))}  # fields.c asserts this order
+    index = {name: i for i, name in enumerate(sorted(schema))}  # fields.c asserts this order; texts.py uses it
     fields: list[str] = []
     by_name, by_field, enums, defaults, types, key_arrays = [], [], [], [], [], set()
     for message in (schema[name] for name in index):
@@ -257,14 +268,8 @@ def main() -> None:
     if len(sys.argv) != 3:
         sys.exit(__doc__)
     root, out = Path(sys.argv[1]), Path(sys.argv[2])
-    schema: Schema = {}
     try:
-        for path in sorted([*root.glob("k8s/*.proto"), *root.glob("troupe/*.proto")]):
-            read_file(path, schema)
-        need(schema, str(root), "no schemas in k8s or troupe")
-        for message in schema.values():
-            check_message(schema, message)
-        out.write_text(side_table(schema), encoding="utf-8")
+        out.write_text(side_table(read_schema(root)), encoding="utf-8")
     except (SchemaError, OSError) as error:
         sys.exit(str(error))
 

@@ -67,11 +67,6 @@ typedef struct {
     const char *spec_replicas, *status_replicas, *label_selector;
 } scale_paths_t;
 
-// What `explain` says of a message ("DeploymentSpec") or of a field ("DeploymentSpec.replicas").
-typedef struct {
-    const char *name, *text;
-} explain_text_t;
-
 // Pointers to functions may be NULL: nothing to do for this kind. `defaults` works on this very
 // version; prepare and validate work on the stored one: convert first, then ask kind_stored(k).
 // An object that was prepared with `old` may share parts with it and must not outlive it.
@@ -110,8 +105,7 @@ struct kind {
     // each perhaps behind another name that selectors have for it: "status.successful=status.x".
     const char *selectable_fields;
     void (*describe)(page_t *page, const ProtobufCMessage *obj); // NULL: field by field
-    const explain_text_t *explain; // of messages that only this kind has; ends with a row of NULL
-    const column_t *columns;       // ends with a row whose name is NULL; NULL: Name and Age
+    const column_t *columns;           // ends with a row whose name is NULL; NULL: Name and Age
     const subresource_t *subresources; // ends with a row whose name is NULL; NULL: none
     const scale_paths_t *scale;        // NULL: no scale subresource
     // One field by which lists and watches often select, and the API server's cache finds objects.

@@ -38,19 +38,8 @@ void openapi_refer(document_t *d, const ProtobufCMessageDescriptor *type) {
     add_reference(d, (int)(api_type_of(type) - api_type_at(0)));
 }
 
-// A text may belong to one kind only: each kind of the document is asked.
-static void add_description(const document_t *d, const char *owner, const char *field) {
-    char name[NAME_MAX_BYTES];
-    snprintf(name, sizeof name, "%s%s%s", owner, field ? "." : "", or_empty(field));
-    const char *text = NULL;
-    const kind_t *k;
-    bool lacks_common = false; // then only the kinds with texts of their own are left
-    for (size_t i = 0; !text && (k = scheme_at(d->scheme, i)); i++) {
-        if ((lacks_common && !k->explain) || !openapi_has(d, k)) continue;
-        text = explain_text(k, name);
-        lacks_common = true;
-    }
-    json_addf(d->out, "'description':'%s'", text);
+static void add_description(const char *text, text_t *out) {
+    if (text) json_addf(out, "'description':'%s'", text);
 }
 
 // ---- values -------------------------------------------------------------------------------------
@@ -193,7 +182,7 @@ static void add_property(document_t *d, const api_type_t *type, const api_field_
     proto_field_t *f;
     msg_holder(NULL, type->descriptor, row, &f);
     json_addf(d->out, ",'%.*s':{", (int)row->json_len, row->json);
-    add_description(d, type->descriptor->short_name, row->json);
+    add_description(explain_field_text(type, row), d->out);
     if (row->flags & API_MAP) {
         json_addf(d->out, ",'type':'object','additionalProperties':");
         add_element(d, row, &((const ProtobufCMessageDescriptor *)f->descriptor)->fields[1]);
@@ -304,7 +293,7 @@ static void add_union(const api_type_t *type, text_t *out) {
 static void add_schema(document_t *d, const api_type_t *type) {
     char name[NAME_MAX_BYTES];
     json_addf(d->out, ",'%s':{", type_name(type, name));
-    add_description(d, type->descriptor->short_name, NULL);
+    add_description(explain_type_text(type), d->out);
     if (type->special) {
         bool is_any = type->descriptor == &apiextensions__json__descriptor;
         if (!is_any) add_special(d, type->special);
@@ -333,21 +322,34 @@ static void add_external_schemas(const document_t *d) {
 }
 
 static void add_version_schema(const document_t *d) {
-    static const char *const required[] = {"major",     "minor",        "gitVersion",
-                                           "gitCommit", "gitTreeState", "buildDate",
-                                           "goVersion", "compiler",     "platform"},
-                             *const others[] = {"emulationMajor", "emulationMinor",
-                                                "minCompatibilityMajor", "minCompatibilityMinor"};
+    static const struct {
+        const char *name, *text;
+        bool is_required;
+    } fields[] = {
+        {"major", "The major version of the Kubernetes API that is served.", true},
+        {"minor", "The minor version of the Kubernetes API that is served.", true},
+        {"gitVersion", "The full version of the server.", true},
+        {"gitCommit", "The commit from which the server was built.", true},
+        {"gitTreeState", "Whether the source had uncommitted changes.", true},
+        {"buildDate", "The time of the build, if it is known.", true},
+        {"goVersion", "The version of Go, which Troupe does not use.", true},
+        {"compiler", "The compiler that built the server.", true},
+        {"platform", "The operating system and the architecture, such as linux/amd64.", true},
+        {"emulationMajor", "The major version of the release whose behavior is emulated."},
+        {"emulationMinor", "The minor version of the release whose behavior is emulated."},
+        {"minCompatibilityMajor", "The major version of the oldest compatible release."},
+        {"minCompatibilityMinor", "The minor version of the oldest compatible release."},
+    };
     json_addf(d->out, ",'" OPENAPI_VERSION_NAME "':{'description':'Version of the API "
                       "server.','type':'object','properties':{");
-    for (size_t i = 0; i < LENGTH_OF(required); i++)
-        json_addf(d->out,
-                  d->is_2 ? ",'%s':{'type':'string'}" : ",'%s':{'type':'string','default':''}",
-                  required[i]);
-    for (size_t i = 0; i < LENGTH_OF(others); i++)
-        json_addf(d->out, ",'%s':{'type':'string'}", others[i]);
+    for (size_t i = 0; i < LENGTH_OF(fields); i++) {
+        json_addf(d->out, ",'%s':{'description':'%s','type':'string'", fields[i].name,
+                  fields[i].text);
+        json_addf(d->out, fields[i].is_required && !d->is_2 ? ",'default':''}" : "}");
+    }
     json_addf(d->out, "},'required':[");
-    for (size_t i = 0; i < LENGTH_OF(required); i++) json_addf(d->out, ",'%s'", required[i]);
+    for (size_t i = 0; i < LENGTH_OF(fields); i++)
+        if (fields[i].is_required) json_addf(d->out, ",'%s'", fields[i].name);
     text_add(d->out, "]}");
 }
 

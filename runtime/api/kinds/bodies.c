@@ -3,12 +3,6 @@
 #include "k8s/policy_v1.pb-c.h"
 #include "runtime/api/kinds/kind.h"
 
-static const explain_text_t binding_texts[] = {
-    {"Binding", "Gives a pod its node; a scheduler creates it."},
-    {"Binding.target", "The node."},
-    {0},
-};
-
 // Also a resource: POST bindings is POST pods/NAME/binding.
 const kind_t binding_kind = {
     .group = "",
@@ -23,7 +17,6 @@ const kind_t binding_kind = {
     .defaults = meta_defaults,
     .prepare_create = plain_prepare_create,
     .prepare_update = plain_prepare_update,
-    .explain = binding_texts,
 };
 
 const kind_t eviction_kind = {

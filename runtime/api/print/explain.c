@@ -1,4 +1,4 @@
-// The layout is that of `kubectl explain` over OpenAPI v3; the texts are our own (explain_text.c),
+// The layout is that of `kubectl explain` over OpenAPI v3; the texts are our own (proto/texts),
 // everything else comes from the descriptors and the side table.
 #include "runtime/api/print/explain.h"
 #include "runtime/api/print/explain_text.h"
@@ -81,21 +81,12 @@ static bool item_at(const api_type_t *type, size_t i, item_t *ret_item) {
     }
 }
 
-static const char *text_of(arena_t *arena, const kind_t *k, const item_t *item) {
+static const char *text_of(const item_t *item) {
     if (!item->row)
         return streq(item->name, "kind")
-                   ? "What sort of object this is; it cannot change."
+                   ? "The name of the object's kind, such as Deployment."
                    : "Group and version of the schema that this object follows.";
-    // Inlined fields are described where they are declared.
-    const ProtobufCMessageDescriptor *d = item->owner->descriptor;
-    const char *text = explain_text(k, arena_printf(arena, "%s.%s", d->short_name, item->name));
-    for (size_t i = 0; !text && i < LENGTH_OF(item->row->via) && item->row->via[i]; i++) {
-        d = d->fields[item->row->via[i] - 1].descriptor;
-        text = explain_text(k, arena_printf(arena, "%s.%s", d->short_name, item->name));
-    }
-    const api_type_t *value = api_type_at(item->row->type);
-    if (!text && value) text = explain_text(k, value->descriptor->short_name);
-    return text ? text : "(no text)";
+    return explain_field_text(item->owner, item->row);
 }
 
 // Paragraph of words, broken before the last column.
@@ -145,17 +136,17 @@ static bool is_shown(const shown_t *shown, const api_type_t *type) {
     return shown != NULL;
 }
 
-static void add_fields(arena_t *arena, text_t *out, const kind_t *k, const api_type_t *type,
-                       bool recursive, size_t depth, const shown_t *up) {
+static void add_fields(arena_t *arena, text_t *out, const api_type_t *type, bool recursive,
+                       size_t depth, const shown_t *up) {
     const shown_t shown = {up, type};
     item_t item = {0};
     for (size_t i = 0; item_at(type, i, &item); i++) {
         add_heading(arena, out, 2 * depth, &item);
         if (!recursive) {
-            explain_add_words(out, text_of(arena, k, &item), TEXT_INDENT);
+            explain_add_words(out, or_empty(text_of(&item)), TEXT_INDENT);
             text_addc(out, '\n');
         } else if (inside(&item) && !is_shown(&shown, inside(&item))) {
-            add_fields(arena, out, k, inside(&item), true, depth + 1, &shown);
+            add_fields(arena, out, inside(&item), true, depth + 1, &shown);
         }
     }
 }
@@ -203,18 +194,22 @@ err_t explain_print(arena_t *arena, const kind_t *k, const char *path, bool recu
     if (err) return err;
     if (*k->group) text_addf(out, "%-12s%s\n", "GROUP:", k->group);
     text_addf(out, "%-12s%s\n%-12s%s\n\n", "KIND:", k->name, "VERSION:", k->version);
-    const char *words = item.name ? text_of(arena, k, &item) : explain_text(k, k->type->short_name);
     if (item.name) {
         text_addf(out, "FIELD: %s %s\n", item.name, type_name(arena, &item));
         add_values(out, &item);
         text_addc(out, '\n');
     }
     text_add(out, "DESCRIPTION:\n");
-    explain_add_words(out, words ? words : "(no text)", TEXT_INDENT);
+    // As in kubectl: the text of the field, and then that of its type.
+    const api_type_t *value = item.row ? api_type_at(item.row->type) : type;
+    const char *texts[] = {item.name ? text_of(&item) : NULL,
+                           value ? explain_type_text(value) : NULL};
+    for (size_t i = 0; i < LENGTH_OF(texts); i++)
+        if (texts[i]) explain_add_words(out, texts[i], TEXT_INDENT);
     text_add(out, "    \n");
     if (!type) return ERR_OK;
     text_add(out, "FIELDS:\n");
-    add_fields(arena, out, k, type, recursive, 1, NULL);
+    add_fields(arena, out, type, recursive, 1, NULL);
     text_addc(out, '\n');
     return ERR_OK;
 }

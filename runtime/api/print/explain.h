@@ -1,5 +1,5 @@
 // explain - what the fields of a kind mean: names, types, which are required, the values an
-// enumeration takes, and a line of text for the common ones. In the layout of `kubectl explain`.
+// enumeration takes, and a text for each field. In the layout of `kubectl explain`.
 #pragma once
 #include "runtime/api/kinds.h"
 #include "runtime/base/text.h"

@@ -1,7 +1,9 @@
-// explain_text - a line in our own words for kinds, types and fields that people ask about.
+// explain_text - returns the descriptions of messages and fields, for `explain` and OpenAPI.
+// The build compiles them from proto/texts. They are constant data without pointers, so they take
+// memory only after they are read. A lookup is one access to an array.
 #pragma once
-#include "runtime/api/kinds.h"
+#include "runtime/api/message/fields.h"
 
-// `name`: "Pod", "PodSpec.nodeName" – message and JSON name, the same in all versions. What only
-// one kind has stands in its row. NULL: none.
-const char *explain_text(const kind_t *k, const char *name);
+// Both return NULL if there is no text. `field` is one of api_fields(type).
+const char *explain_type_text(const api_type_t *type);
+const char *explain_field_text(const api_type_t *type, const api_field_t *field);

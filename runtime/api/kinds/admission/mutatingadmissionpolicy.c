@@ -121,16 +121,6 @@ static const column_t mutating_policy_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t mutating_policy_texts[] = {
-    {"MutatingAdmissionPolicy", "Expressions in CEL that change objects before they are stored."},
-    {"MutatingAdmissionPolicySpec.failurePolicy", "What happens when an expression fails."},
-    {"MutatingAdmissionPolicySpec.matchConstraints", "The requests that the policy changes."},
-    {"MutatingAdmissionPolicySpec.mutations", "The changes, in their order."},
-    {"MutatingAdmissionPolicySpec.reinvocationPolicy",
-     "Whether the policy runs again after a later policy or webhook has changed the object."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t mutatingadmissionpolicy_kind = {
     .group = "admissionregistration.k8s.io",
@@ -149,5 +139,4 @@ const kind_t mutatingadmissionpolicy_kind = {
     .prepare_update = counted_prepare_update,
     .validate = mutating_policy_validate,
     .columns = mutating_policy_columns,
-    .explain = mutating_policy_texts,
 };

@@ -38,14 +38,6 @@ static const column_t mutating_binding_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t mutating_binding_texts[] = {
-    {"MutatingAdmissionPolicyBinding", "Makes a mutating policy take effect, with its parameters."},
-    {"MutatingAdmissionPolicyBindingSpec.matchResources", "Selects requests; unset: all."},
-    {"MutatingAdmissionPolicyBindingSpec.paramRef", "The policy's parameters."},
-    {"MutatingAdmissionPolicyBindingSpec.policyName", "The policy that takes effect."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t mutatingadmissionpolicybinding_kind = {
     .group = "admissionregistration.k8s.io",
@@ -64,5 +56,4 @@ const kind_t mutatingadmissionpolicybinding_kind = {
     .prepare_update = counted_prepare_update,
     .validate = mutating_binding_validate,
     .columns = mutating_binding_columns,
-    .explain = mutating_binding_texts,
 };

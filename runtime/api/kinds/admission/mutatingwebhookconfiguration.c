@@ -40,13 +40,6 @@ static const column_t hooks_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t hooks_texts[] = {
-    {"MutatingWebhookConfiguration", "Programs that may change objects before they are stored."},
-    {"MutatingWebhookConfiguration.webhooks",
-     "The programs that are asked, and for which requests."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t mutatingwebhookconfiguration_kind = {
     .group = "admissionregistration.k8s.io",
@@ -65,5 +58,4 @@ const kind_t mutatingwebhookconfiguration_kind = {
     .prepare_update = counted_prepare_update,
     .validate = hooks_validate,
     .columns = hooks_columns,
-    .explain = hooks_texts,
 };

@@ -116,14 +116,6 @@ static const column_t policy_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t policy_texts[] = {
-    {"ValidatingAdmissionPolicy", "Conditions in CEL that objects must meet to be stored."},
-    {"ValidatingAdmissionPolicySpec.failurePolicy", "What a condition that fails to run means."},
-    {"ValidatingAdmissionPolicySpec.matchConstraints", "For which requests the policy is."},
-    {"ValidatingAdmissionPolicySpec.validations", "The conditions, and the texts of refusals."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t validatingadmissionpolicy_kind = {
     .group = "admissionregistration.k8s.io",
@@ -145,5 +137,4 @@ const kind_t validatingadmissionpolicy_kind = {
     .validate = policy_validate,
     .validate_status = policy_validate_status,
     .columns = policy_columns,
-    .explain = policy_texts,
 };

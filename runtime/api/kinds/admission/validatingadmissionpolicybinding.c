@@ -55,16 +55,6 @@ static const column_t binding_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t binding_texts[] = {
-    {"ValidatingAdmissionPolicyBinding", "Makes a policy take effect, with its parameters."},
-    {"ValidatingAdmissionPolicyBindingSpec.matchResources", "For which requests; unset: all."},
-    {"ValidatingAdmissionPolicyBindingSpec.paramRef", "The policy's parameters."},
-    {"ValidatingAdmissionPolicyBindingSpec.policyName", "The policy that takes effect."},
-    {"ValidatingAdmissionPolicyBindingSpec.validationActions",
-     "What happens when a condition is not met."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t validatingadmissionpolicybinding_kind = {
     .group = "admissionregistration.k8s.io",
@@ -83,5 +73,4 @@ const kind_t validatingadmissionpolicybinding_kind = {
     .prepare_update = counted_prepare_update,
     .validate = binding_validate,
     .columns = binding_columns,
-    .explain = binding_texts,
 };

@@ -38,13 +38,6 @@ static const column_t hooks_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t hooks_texts[] = {
-    {"ValidatingWebhookConfiguration", "Programs that may refuse objects before they are stored."},
-    {"ValidatingWebhookConfiguration.webhooks",
-     "The programs that are asked, and for which requests."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t validatingwebhookconfiguration_kind = {
     .group = "admissionregistration.k8s.io",
@@ -63,5 +56,4 @@ const kind_t validatingwebhookconfiguration_kind = {
     .prepare_update = counted_prepare_update,
     .validate = hooks_validate,
     .columns = hooks_columns,
-    .explain = hooks_texts,
 };

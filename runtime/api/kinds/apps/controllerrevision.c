@@ -69,18 +69,11 @@ static const column_t revision_columns[] = {
 };
 
 // ---- the rows -----------------------------------------------------------------------------------
-static const explain_text_t revision_texts[] = {
-    {"ControllerRevision", "One state of a stateful set or a daemon set, kept to go back to."},
-    {"ControllerRevision.data", "The state, as a patch of the object that it belongs to."},
-    {"ControllerRevision.revision", "Its number: a higher one is a later state."},
-    {0},
-};
-
 #define REVISION_IN_ANY_VERSION                                                                \
     .name = "ControllerRevision", .plural = "controllerrevisions",                             \
     .singular = "controllerrevision", .group = "apps", .verbs = ALL_VERBS, .namespaced = true, \
     .strategy = PLAIN, .storage_prefix = "controllerrevisions", .columns = revision_columns,   \
-    .explain = revision_texts, .defaults = meta_defaults
+    .defaults = meta_defaults
 
 const kind_t controllerrevision_kind = {
     REVISION_IN_ANY_VERSION,

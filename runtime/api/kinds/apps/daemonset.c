@@ -241,28 +241,12 @@ static void describe_daemonset(page_t *page, const ProtobufCMessage *obj) {
 }
 
 // ---- the rows -----------------------------------------------------------------------------------
-static const explain_text_t daemonset_texts[] = {
-    {"DaemonSet", "One pod on each node that fits."},
-    {"DaemonSetSpec.minReadySeconds", "How long a new pod must be ready to count as available."},
-    {"DaemonSetSpec.revisionHistoryLimit", "How many old revisions are kept to go back to."},
-    {"DaemonSetSpec.selector",
-     "Which pods are counted as its own; must match the template's labels and cannot change."},
-    {"DaemonSetSpec.template", "What its pods look like, and which nodes they may run on."},
-    {"DaemonSetSpec.templateGeneration", "A number that grows with each change of the template."},
-    {"DaemonSetSpec.updateStrategy", "How old pods give way to new ones."},
-    {"DaemonSetUpdateStrategy.rollingUpdate",
-     "On how many nodes a pod may be missing, or a second one may run, on the way."},
-    {"DaemonSetUpdateStrategy.type", "Replace pods node by node, or only those that are deleted."},
-    {0},
-};
-
 #define DAEMONSET_IN_ANY_VERSION                                                               \
     .name = "DaemonSet", .plural = "daemonsets", .singular = "daemonset", .short_names = "ds", \
     .categories = "all", .verbs = ALL_VERBS, .namespaced = true, .strategy = WORKLOAD,         \
     .storage_prefix = "daemonsets", .columns = daemonset_columns, .subresources = with_status, \
     .pod_selector = ".spec.selector", .pod_template = ".spec.template",                        \
-    .describe = describe_daemonset, .explain = daemonset_texts,                                \
-    .rollout = "status history undo restart"
+    .describe = describe_daemonset, .rollout = "status history undo restart"
 
 const kind_t daemonset_kind = {
     DAEMONSET_IN_ANY_VERSION,

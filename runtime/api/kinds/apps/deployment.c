@@ -325,34 +325,13 @@ static void describe_deployment(page_t *page, const ProtobufCMessage *obj) {
 }
 
 // ---- the rows -----------------------------------------------------------------------------------
-static const explain_text_t deployment_texts[] = {
-    {"Deployment", "A number of equal pods, and how they change from one template to the next."},
-    {"Deployment.spec", "What is wanted."},
-    {"Deployment.status", "What was seen last."},
-    {"DeploymentSpec.minReadySeconds", "How long a new pod must be ready to count as available."},
-    {"DeploymentSpec.paused", "While true, a change of the template starts nothing."},
-    {"DeploymentSpec.progressDeadlineSeconds",
-     "How long a rollout may stand still before it is reported as failed."},
-    {"DeploymentSpec.replicas", "How many pods are wanted, 1 when unset."},
-    {"DeploymentSpec.revisionHistoryLimit", "How many old replica sets are kept to go back to."},
-    {"DeploymentSpec.rollbackTo", "The revision to go back to; of old versions of this kind."},
-    {"DeploymentSpec.selector",
-     "Which pods are counted as its own; must match the template's labels and cannot change."},
-    {"DeploymentSpec.strategy", "How old pods give way to new ones."},
-    {"DeploymentSpec.template", "What a pod of this deployment looks like."},
-    {"DeploymentStrategy.rollingUpdate",
-     "How many pods may be missing or too many on the way; only for RollingUpdate."},
-    {"DeploymentStrategy.type", "Replace pods little by little, or end all before new ones start."},
-    {0},
-};
-
 #define DEPLOYMENT_IN_ANY_VERSION                                                            \
     .name = "Deployment", .plural = "deployments", .singular = "deployment",                 \
     .short_names = "deploy", .categories = "all", .verbs = ALL_VERBS, .namespaced = true,    \
     .strategy = WORKLOAD, .storage_prefix = "deployments", .columns = deployment_columns,    \
     .subresources = with_scale, .scale = &workload_scale, .pod_selector = ".spec.selector",  \
     .pod_template = ".spec.template", .rollout = "status history undo restart pause resume", \
-    .describe = describe_deployment, .explain = deployment_texts
+    .describe = describe_deployment
 
 const kind_t deployment_kind = {
     DEPLOYMENT_IN_ANY_VERSION,

@@ -117,21 +117,13 @@ static void describe_replicaset(page_t *page, const ProtobufCMessage *obj) {
 }
 
 // ---- the rows -----------------------------------------------------------------------------------
-static const explain_text_t replicaset_texts[] = {
-    {"ReplicaSet", "A number of equal pods."},
-    {"ReplicaSetSpec.replicas", "How many pods are wanted, 1 when unset."},
-    {"ReplicaSetSpec.selector", "Which pods are counted as its own."},
-    {"ReplicaSetSpec.template", "What its pods look like."},
-    {0},
-};
-
 #define REPLICASET_IN_ANY_VERSION                                                                 \
     .name = "ReplicaSet", .plural = "replicasets", .singular = "replicaset", .short_names = "rs", \
     .categories = "all", .verbs = ALL_VERBS, .namespaced = true, .strategy = WORKLOAD,            \
     .storage_prefix = "replicasets", .selectable_fields = "status.replicas",                      \
     .columns = replicaset_columns, .subresources = with_scale, .scale = &workload_scale,          \
     .pod_selector = ".spec.selector", .pod_template = ".spec.template",                           \
-    .describe = describe_replicaset, .explain = replicaset_texts
+    .describe = describe_replicaset
 
 const kind_t replicaset_kind = {
     REPLICASET_IN_ANY_VERSION,

@@ -282,36 +282,13 @@ static void describe_statefulset(page_t *page, const ProtobufCMessage *obj) {
 }
 
 // ---- the rows -----------------------------------------------------------------------------------
-static const explain_text_t statefulset_texts[] = {
-    {"StatefulSet", "Pods that each keep a name, a host name and volumes of their own."},
-    {"StatefulSetSpec.minReadySeconds", "How long a new pod must be ready to count as available."},
-    {"StatefulSetSpec.ordinals", "The number of the first pod; 0 when unset."},
-    {"StatefulSetSpec.persistentVolumeClaimRetentionPolicy",
-     "What happens to the volume claims of pods that are no longer wanted."},
-    {"StatefulSetSpec.podManagementPolicy",
-     "Whether pods are made and deleted one by one, in order, or all at once."},
-    {"StatefulSetSpec.replicas", "How many pods are wanted, 1 when unset."},
-    {"StatefulSetSpec.revisionHistoryLimit", "How many old revisions are kept to go back to."},
-    {"StatefulSetSpec.selector",
-     "Which pods are counted as its own; must match the template's labels and cannot change."},
-    {"StatefulSetSpec.serviceName", "The headless service that gives the pods their host names."},
-    {"StatefulSetSpec.template", "What its pods look like."},
-    {"StatefulSetSpec.updateStrategy", "How old pods give way to new ones."},
-    {"StatefulSetSpec.volumeClaimTemplates", "A volume claim of each kind is made for each pod."},
-    {"StatefulSetUpdateStrategy.type",
-     "Replace pods one by one, the last first, or only those that are deleted."},
-    {"RollingUpdateStatefulSetStrategy.partition",
-     "Only pods with this number or a higher one are replaced."},
-    {0},
-};
-
 #define STATEFULSET_IN_ANY_VERSION                                                               \
     .name = "StatefulSet", .plural = "statefulsets", .singular = "statefulset", .group = "apps", \
     .short_names = "sts", .categories = "all", .verbs = ALL_VERBS, .namespaced = true,           \
     .strategy = WORKLOAD, .storage_prefix = "statefulsets", .columns = statefulset_columns,      \
     .subresources = with_scale, .scale = &workload_scale, .pod_selector = ".spec.selector",      \
     .pod_template = ".spec.template", .describe = describe_statefulset,                          \
-    .explain = statefulset_texts, .rollout = "status history undo restart"
+    .rollout = "status history undo restart"
 
 const kind_t statefulset_kind = {
     STATEFULSET_IN_ANY_VERSION,

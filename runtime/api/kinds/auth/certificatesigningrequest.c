@@ -78,18 +78,6 @@ static void describe_csr(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t csr_texts[] = {
-    {"CertificateSigningRequest", "A request for a certificate, and the certificate."},
-    {"CertificateSigningRequestSpec.expirationSeconds", "How long it is to be valid."},
-    {"CertificateSigningRequestSpec.request", "The request: PKCS#10 in PEM."},
-    {"CertificateSigningRequestSpec.signerName", "Which signer is asked."},
-    {"CertificateSigningRequestSpec.usages", "What the key may be used for."},
-    {"CertificateSigningRequestSpec.username", "The user that asks; set by the server."},
-    {"CertificateSigningRequestStatus.certificate", "The certificate, once it is signed."},
-    {"CertificateSigningRequestStatus.conditions", "Whether the request is approved or denied."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 static const subresource_t csr_subresources[] = {
     {.name = "approval",
@@ -122,5 +110,4 @@ const kind_t certificatesigningrequest_kind = {
     .validate_status = csr_validate_status,
     .columns = csr_columns,
     .describe = describe_csr,
-    .explain = csr_texts,
 };

@@ -21,20 +21,6 @@ static void describe_clusterrole(page_t *page, const ProtobufCMessage *obj) {
     describe_policy_rules(page, obj, role->rules, role->n_rules);
 }
 
-static const explain_text_t clusterrole_texts[] = {
-    {"ClusterRole",
-     "Rights in the whole cluster, or in one namespace if a RoleBinding gives them."},
-    {"ClusterRole.aggregationRule", "The rules are those of other ClusterRoles, kept up to date."},
-    {"ClusterRole.rules", "What is allowed. Nothing is ever forbidden by a rule."},
-    {"AggregationRule.clusterRoleSelectors", "Each selects ClusterRoles by their labels."},
-    {"PolicyRule.apiGroups", "Groups of the resources; \"\" is the core group, * all of them."},
-    {"PolicyRule.nonResourceURLs", "Paths that are no resources, such as /healthz or /logs/*."},
-    {"PolicyRule.resourceNames", "Names of the objects; empty: all of them."},
-    {"PolicyRule.resources", "Plural names, such as pods or pods/log; * is all of them."},
-    {"PolicyRule.verbs", "What may be done, such as get, list or create; * is everything."},
-    {0},
-};
-
 const kind_t clusterrole_kind = {
     .group = RBAC_GROUP,
     .version = "v1",
@@ -52,5 +38,4 @@ const kind_t clusterrole_kind = {
     .columns = dated_columns,
     .validate = clusterrole_validate,
     .describe = describe_clusterrole,
-    .explain = clusterrole_texts,
 };

@@ -2,15 +2,6 @@
 // cluster.
 #include "runtime/api/kinds/auth/rbac.h"
 
-static const explain_text_t clusterrolebinding_texts[] = {
-    {"ClusterRoleBinding",
-     "Gives the rights of a role to users, groups and service accounts, in the whole cluster."},
-    {"ClusterRoleBinding.roleRef",
-     "The role. It cannot be changed: delete the binding and create another."},
-    {"ClusterRoleBinding.subjects", "The users, groups and service accounts that get the rights."},
-    {0},
-};
-
 const kind_t clusterrolebinding_kind = {
     .group = RBAC_GROUP,
     .version = "v1",
@@ -28,5 +19,4 @@ const kind_t clusterrolebinding_kind = {
     .columns = binding_columns,
     .validate = clusterrolebinding_validate,
     .describe = describe_binding,
-    .explain = clusterrolebinding_texts,
 };

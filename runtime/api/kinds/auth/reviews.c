@@ -3,64 +3,37 @@
 #include "k8s/authorization_v1.pb-c.h"
 #include "runtime/api/kinds/kind.h"
 
-#define REVIEW(row, group_, name_, plural_, singular_, namespaced_, type_, texts) \
-    const kind_t row = {                                                          \
-        .group = group_ ".k8s.io",                                                \
-        .version = "v1",                                                          \
-        .name = (name_),                                                          \
-        .plural = (plural_),                                                      \
-        .singular = (singular_),                                                  \
-        .verbs = "create",                                                        \
-        .namespaced = (namespaced_),                                              \
-        .strategy = STRATEGY_ANSWERED,                                            \
-        .type = &(type_),                                                         \
-        .defaults = meta_defaults,                                                \
-        .prepare_create = plain_prepare_create,                                   \
-        .prepare_update = plain_prepare_update,                                   \
-        .explain = (texts),                                                       \
+#define REVIEW(row, group_, name_, plural_, singular_, namespaced_, type_) \
+    const kind_t row = {                                                   \
+        .group = group_ ".k8s.io",                                         \
+        .version = "v1",                                                   \
+        .name = (name_),                                                   \
+        .plural = (plural_),                                               \
+        .singular = (singular_),                                           \
+        .verbs = "create",                                                 \
+        .namespaced = (namespaced_),                                       \
+        .strategy = STRATEGY_ANSWERED,                                     \
+        .type = &(type_),                                                  \
+        .defaults = meta_defaults,                                         \
+        .prepare_create = plain_prepare_create,                            \
+        .prepare_update = plain_prepare_update,                            \
     }
 
-static const explain_text_t self_texts[] = {
-    {"SelfSubjectReview", "Asks who the user of the request is."},
-    {0},
-};
-static const explain_text_t token_texts[] = {
-    {"TokenReview", "Asks whose token this is, and whether it is valid."},
-    {0},
-};
-static const explain_text_t access_texts[] = {
-    {"SubjectAccessReview", "Asks whether a user may do something."},
-    {0},
-};
-static const explain_text_t local_texts[] = {
-    {"LocalSubjectAccessReview", "Asks whether a user may do something in one namespace."},
-    {0},
-};
-static const explain_text_t self_access_texts[] = {
-    {"SelfSubjectAccessReview", "Asks whether the user of the request may do something."},
-    {0},
-};
-static const explain_text_t rules_texts[] = {
-    {"SelfSubjectRulesReview", "Asks what the user of the request may do in a namespace."},
-    {0},
-};
-
 REVIEW(selfsubjectreview_kind, "authentication", "SelfSubjectReview", "selfsubjectreviews",
-       "selfsubjectreview", false, authentication__self_subject_review__descriptor, self_texts);
+       "selfsubjectreview", false, authentication__self_subject_review__descriptor);
 REVIEW(tokenreview_kind, "authentication", "TokenReview", "tokenreviews", "tokenreview", false,
-       authentication__token_review__descriptor, token_texts);
+       authentication__token_review__descriptor);
 REVIEW(localsubjectaccessreview_kind, "authorization", "LocalSubjectAccessReview",
        "localsubjectaccessreviews", "localsubjectaccessreview", true,
-       authorization__local_subject_access_review__descriptor, local_texts);
+       authorization__local_subject_access_review__descriptor);
 REVIEW(selfsubjectaccessreview_kind, "authorization", "SelfSubjectAccessReview",
        "selfsubjectaccessreviews", "selfsubjectaccessreview", false,
-       authorization__self_subject_access_review__descriptor, self_access_texts);
+       authorization__self_subject_access_review__descriptor);
 REVIEW(selfsubjectrulesreview_kind, "authorization", "SelfSubjectRulesReview",
        "selfsubjectrulesreviews", "selfsubjectrulesreview", false,
-       authorization__self_subject_rules_review__descriptor, rules_texts);
+       authorization__self_subject_rules_review__descriptor);
 REVIEW(subjectaccessreview_kind, "authorization", "SubjectAccessReview", "subjectaccessreviews",
-       "subjectaccessreview", false, authorization__subject_access_review__descriptor,
-       access_texts);
+       "subjectaccessreview", false, authorization__subject_access_review__descriptor);
 
 static void tokenrequest_defaults(arena_t *arena, ProtobufCMessage *obj) {
     enum { SECONDS_DEFAULT = 3600 };

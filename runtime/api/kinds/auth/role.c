@@ -13,12 +13,6 @@ static void describe_role(page_t *page, const ProtobufCMessage *obj) {
     describe_policy_rules(page, obj, role->rules, role->n_rules);
 }
 
-static const explain_text_t role_texts[] = {
-    {"Role", "Rights inside one namespace. A RoleBinding gives them to users."},
-    {"Role.rules", "What is allowed. Nothing is ever forbidden by a rule."},
-    {0},
-};
-
 const kind_t role_kind = {
     .group = RBAC_GROUP,
     .version = "v1",
@@ -37,5 +31,4 @@ const kind_t role_kind = {
     .columns = dated_columns,
     .validate = role_validate,
     .describe = describe_role,
-    .explain = role_texts,
 };

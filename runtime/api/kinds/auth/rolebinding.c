@@ -1,17 +1,6 @@
 // rolebinding - RoleBinding: gives the rights of a role to users, inside one namespace.
 #include "runtime/api/kinds/auth/rbac.h"
 
-static const explain_text_t rolebinding_texts[] = {
-    {"RoleBinding",
-     "Gives the rights of a role to users, groups and service accounts, inside one namespace."},
-    {"RoleBinding.roleRef",
-     "The role. It cannot be changed: delete the binding and create another."},
-    {"RoleBinding.subjects", "The users, groups and service accounts that get the rights."},
-    {"Subject.kind", "User, Group or ServiceAccount."},
-    {"Subject.namespace", "Of a service account."},
-    {0},
-};
-
 const kind_t rolebinding_kind = {
     .group = RBAC_GROUP,
     .version = "v1",
@@ -30,5 +19,4 @@ const kind_t rolebinding_kind = {
     .columns = binding_columns,
     .validate = rolebinding_validate,
     .describe = describe_binding,
-    .explain = rolebinding_texts,
 };

@@ -274,31 +274,12 @@ static void describe_hpa_v1(page_t *page, const ProtobufCMessage *obj) {
     describe_hpa(page, autoscaler_v1_to_stored(page->arena, obj));
 }
 
-static const explain_text_t hpa_texts[] = {
-    {"HorizontalPodAutoscaler", "Changes the number of pods of a workload with their load."},
-    {"HorizontalPodAutoscalerBehavior.scaleDown", "How fast pods may be removed."},
-    {"HorizontalPodAutoscalerBehavior.scaleUp", "How fast pods may be added."},
-    {"HorizontalPodAutoscalerSpec.behavior", "How fast the number of pods may change."},
-    {"HorizontalPodAutoscalerSpec.maxReplicas", "The most pods."},
-    {"HorizontalPodAutoscalerSpec.metrics", "What is measured, and the value that it should have; "
-                                            "the metric that needs most pods decides."},
-    {"HorizontalPodAutoscalerSpec.minReplicas", "The least pods, 1 when unset."},
-    {"HorizontalPodAutoscalerSpec.scaleTargetRef", "The workload to scale."},
-    {"HorizontalPodAutoscalerSpec.targetCPUUtilizationPercentage",
-     "How much CPU the pods should use, in percent of what they request."},
-    {"HPAScalingRules.policies", "How many pods may be added or removed in a time."},
-    {"HPAScalingRules.selectPolicy", "Which policy counts: Max, Min, or Disabled for no change."},
-    {"HPAScalingRules.stabilizationWindowSeconds",
-     "Earlier recommendations of this time are considered, so that the number does not oscillate."},
-    {0},
-};
-
 // ---- the rows -----------------------------------------------------------------------------------
-#define HPA_IN_ANY_VERSION                                                                       \
-    .group = "autoscaling", .name = "HorizontalPodAutoscaler",                                   \
-    .plural = "horizontalpodautoscalers", .singular = "horizontalpodautoscaler",                 \
-    .short_names = "hpa", .categories = "all", .verbs = ALL_VERBS, .namespaced = true,           \
-    .strategy = WITH_STATUS, .storage_prefix = "horizontalpodautoscalers", .explain = hpa_texts, \
+#define HPA_IN_ANY_VERSION                                                             \
+    .group = "autoscaling", .name = "HorizontalPodAutoscaler",                         \
+    .plural = "horizontalpodautoscalers", .singular = "horizontalpodautoscaler",       \
+    .short_names = "hpa", .categories = "all", .verbs = ALL_VERBS, .namespaced = true, \
+    .strategy = WITH_STATUS, .storage_prefix = "horizontalpodautoscalers",             \
     .subresources = with_status
 
 const kind_t horizontalpodautoscaler_kind = {

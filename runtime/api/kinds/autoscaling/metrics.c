@@ -61,25 +61,10 @@ static const column_t node_columns[] = USAGE_COLUMNS(node);
 static const column_t pod_columns[] = USAGE_COLUMNS(pod);
 
 // ---- the rows -----------------------------------------------------------------------------------
-static const explain_text_t texts[] = {
-    {"ContainerMetrics.name", "The container, as the pod names it."},
-    {"ContainerMetrics.usage", "Processors (cpu) and bytes (memory) in use."},
-    {"NodeMetrics", "What a node uses, all its programs together."},
-    {"NodeMetrics.timestamp", "When it was measured."},
-    {"NodeMetrics.usage", "Processors (cpu) and bytes (memory) in use."},
-    {"NodeMetrics.window", "Time over which processor time was counted."},
-    {"PodMetrics", "What the containers of a pod use."},
-    {"PodMetrics.containers", "Each container that runs."},
-    {"PodMetrics.timestamp", "When it was measured."},
-    {"PodMetrics.window", "Time over which processor time was counted."},
-    {0},
-};
-
-#define OF_METRICS                                                                  \
-    .group = "metrics.k8s.io", .version = "v1beta1", .verbs = "get list",           \
-    .strategy = STRATEGY_NOT_STORED, .defaults = meta_defaults,                     \
-    .prepare_create = plain_prepare_create, .prepare_update = plain_prepare_update, \
-    .explain = texts
+#define OF_METRICS                                                        \
+    .group = "metrics.k8s.io", .version = "v1beta1", .verbs = "get list", \
+    .strategy = STRATEGY_NOT_STORED, .defaults = meta_defaults,           \
+    .prepare_create = plain_prepare_create, .prepare_update = plain_prepare_update
 
 const kind_t nodemetrics_kind = {
     OF_METRICS,

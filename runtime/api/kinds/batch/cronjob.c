@@ -263,33 +263,12 @@ static void describe_cronjob(page_t *page, const ProtobufCMessage *obj) {
 }
 
 // ---- the rows -----------------------------------------------------------------------------------
-static const explain_text_t cronjob_texts[] = {
-    {"CronJob", "Starts a Job whenever its schedule says so."},
-    {"CronJob.spec", "What is wanted."},
-    {"CronJob.status", "What was seen last."},
-    {"CronJobSpec.concurrencyPolicy", "What happens when a job is due while one is active: start "
-                                      "it as well, leave it out, or delete "
-                                      "the active one first."},
-    {"CronJobSpec.failedJobsHistoryLimit", "How many failed jobs are kept, 1 when unset."},
-    {"CronJobSpec.jobTemplate", "What its jobs look like."},
-    {"CronJobSpec.schedule", "When a job is due: minute, hour, day, month, day of the week."},
-    {"CronJobSpec.startingDeadlineSeconds", "How late a job may be started; later it is left out."},
-    {"CronJobSpec.successfulJobsHistoryLimit", "How many completed jobs are kept, 3 when unset."},
-    {"CronJobSpec.suspend", "While true, no job is started."},
-    {"CronJobSpec.timeZone",
-     "Whose clocks the schedule means (\"Europe/Berlin\"), UTC when unset."},
-    {"CronJobStatus.active", "Its jobs that have not ended."},
-    {"CronJobStatus.lastScheduleTime", "The time for which a job was last started."},
-    {"CronJobStatus.lastSuccessfulTime", "When one of its jobs was last completed."},
-    {0},
-};
-
 #define CRONJOB_IN_ANY_VERSION                                                                 \
     .name = "CronJob", .plural = "cronjobs", .singular = "cronjob", .short_names = "cj",       \
     .categories = "all", .verbs = ALL_VERBS, .namespaced = true, .storage_prefix = "cronjobs", \
     .columns = cronjob_columns, .subresources = with_status,                                   \
     .pod_template = ".spec.jobTemplate.spec.template", .describe = describe_cronjob,           \
-    .explain = cronjob_texts, .group = "batch"
+    .group = "batch"
 
 const kind_t cronjob_kind = {
     CRONJOB_IN_ANY_VERSION,

@@ -212,42 +212,6 @@ static void describe_job(page_t *page, const ProtobufCMessage *obj) {
 }
 
 // ---- the row ------------------------------------------------------------------------------------
-static const explain_text_t job_texts[] = {
-    {"Job", "Runs pods until so many of them have succeeded."},
-    {"Job.spec", "What is wanted."},
-    {"Job.status", "What was seen last."},
-    {"JobSpec.activeDeadlineSeconds", "How long it may run in all; then it fails."},
-    {"JobSpec.backoffLimit", "How many pods may fail before the job does, 6 when unset."},
-    {"JobSpec.backoffLimitPerIndex", "How many pods of one index may fail; only for Indexed."},
-    {"JobSpec.completionMode",
-     "NonIndexed: any pods count. Indexed: each number from 0 on needs a pod that succeeds."},
-    {"JobSpec.completions", "How many pods must succeed; unset: one success ends the job."},
-    {"JobSpec.managedBy", "The controller that runs this job; unset: the built-in one."},
-    {"JobSpec.manualSelector", "True: the selector and its labels are given, not made."},
-    {"JobSpec.maxFailedIndexes", "How many indexes may fail before the job does."},
-    {"JobSpec.parallelism", "How many pods run at a time, 1 when unset."},
-    {"JobSpec.podFailurePolicy", "What a failed pod means, by exit code or condition."},
-    {"JobSpec.podReplacementPolicy",
-     "Whether a pod is replaced when its deletion begins, or only once it has ended."},
-    {"JobSpec.selector", "Which pods are counted as its own; made from its uid."},
-    {"JobSpec.successPolicy", "Which indexes are enough to end the job; only for Indexed."},
-    {"JobSpec.suspend", "While true, it has no pods."},
-    {"JobSpec.template", "What its pods look like."},
-    {"JobSpec.ttlSecondsAfterFinished", "How long it is kept after its end; unset: for ever."},
-    {"JobStatus.active", "Pods that have not ended and are not being deleted."},
-    {"JobStatus.completedIndexes", "Indexes that have succeeded, as in \"0,3-5\"."},
-    {"JobStatus.completionTime", "When it was completed."},
-    {"JobStatus.failed", "Pods that have failed."},
-    {"JobStatus.failedIndexes", "Indexes that have failed, as in \"0,3-5\"."},
-    {"JobStatus.ready", "Active pods that are ready."},
-    {"JobStatus.startTime", "When it was started, or resumed."},
-    {"JobStatus.succeeded", "Pods that have succeeded."},
-    {"JobStatus.terminating", "Pods that are being deleted and have not ended."},
-    {"JobStatus.uncountedTerminatedPods",
-     "Pods that have ended and are about to be counted: each still has its finalizer."},
-    {0},
-};
-
 const kind_t job_kind = {
     .group = "batch",
     .version = "v1",
@@ -274,5 +238,4 @@ const kind_t job_kind = {
     .warn = template_warn,
     .validate_status = job_validate_status,
     .describe = describe_job,
-    .explain = job_texts,
 };

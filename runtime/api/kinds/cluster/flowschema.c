@@ -243,17 +243,6 @@ static const column_t flowschema_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t flowschema_texts[] = {
-    {"FlowSchema", "Says which requests to the API belong to a priority level."},
-    {"FlowSchemaSpec.priorityLevelConfiguration", "The priority level of requests that match."},
-    {"FlowSchemaSpec.matchingPrecedence",
-     "Of the schemas that match a request, the one with the lowest number counts; 1 to 10000."},
-    {"FlowSchemaSpec.distinguisherMethod",
-     "What makes requests one flow: their user (ByUser) or their namespace (ByNamespace)."},
-    {"FlowSchemaSpec.rules", "A request that matches one of them matches the schema."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t flowschema_kind = {
     .group = "flowcontrol.apiserver.k8s.io",
@@ -274,5 +263,4 @@ const kind_t flowschema_kind = {
     .validate = flowschema_validate,
     .validate_status = flowschema_validate_status,
     .columns = flowschema_columns,
-    .explain = flowschema_texts,
 };

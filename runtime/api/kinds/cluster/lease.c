@@ -50,16 +50,6 @@ static const column_t lease_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t lease_texts[] = {
-    {"Lease", "Who holds something, and until when."},
-    {"LeaseSpec.acquireTime", "When the holder took it."},
-    {"LeaseSpec.holderIdentity", "Who holds it."},
-    {"LeaseSpec.leaseDurationSeconds", "How long after renewTime others must wait."},
-    {"LeaseSpec.leaseTransitions", "How often it changed hands."},
-    {"LeaseSpec.renewTime", "When the holder renewed it last."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t lease_kind = {
     .group = "coordination.k8s.io",
@@ -78,5 +68,4 @@ const kind_t lease_kind = {
     .prepare_update = lease_prepare_update,
     .columns = lease_columns,
     .validate = lease_validate,
-    .explain = lease_texts,
 };

@@ -139,29 +139,13 @@ static void describe_pdb(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t pdb_texts[] = {
-    {"PodDisruptionBudget", "How many pods of an application may be evicted at the same time."},
-    {"PodDisruptionBudgetSpec.maxUnavailable", "The most pods that may be unavailable."},
-    {"PodDisruptionBudgetSpec.minAvailable", "The least pods that must stay available."},
-    {"PodDisruptionBudgetSpec.selector", "The pods of the application."},
-    {"PodDisruptionBudgetSpec.unhealthyPodEvictionPolicy",
-     "Whether pods that are not ready may be evicted although too few are available."},
-    {"PodDisruptionBudgetStatus.currentHealthy", "How many pods are ready."},
-    {"PodDisruptionBudgetStatus.desiredHealthy", "How many pods must stay ready."},
-    {"PodDisruptionBudgetStatus.disruptedPods",
-     "Pods whose eviction was allowed and which still exist, with the time of that."},
-    {"PodDisruptionBudgetStatus.disruptionsAllowed", "How many pods may be evicted now."},
-    {"PodDisruptionBudgetStatus.expectedPods", "How many pods there should be."},
-    {0},
-};
-
 // ---- the rows -----------------------------------------------------------------------------------
 #define PDB_IN_ANY_VERSION                                                                         \
     .name = "PodDisruptionBudget", .plural = "poddisruptionbudgets",                               \
     .singular = "poddisruptionbudget", .short_names = "pdb", .verbs = ALL_VERBS,                   \
     .namespaced = true, .strategy = STRATEGY_HAS_STATUS | STRATEGY_HAS_GENERATION,                 \
     .storage_prefix = "poddisruptionbudgets", .columns = pdb_columns, .subresources = with_status, \
-    .describe = describe_pdb, .explain = pdb_texts, .defaults = spec_status_defaults
+    .describe = describe_pdb, .defaults = spec_status_defaults
 
 const kind_t poddisruptionbudget_kind = {
     PDB_IN_ANY_VERSION,

@@ -96,16 +96,6 @@ static void describe_priorityclass(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t priorityclass_texts[] = {
-    {"PriorityClass", "A name for a priority that pods can have."},
-    {"PriorityClass.description", "When to use this class; for people."},
-    {"PriorityClass.globalDefault", "Whether pods that name no class have this one."},
-    {"PriorityClass.preemptionPolicy",
-     "Whether pods of this class may remove pods of lower priority to get their place."},
-    {"PriorityClass.value", "The priority; pods with a higher one are scheduled first."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t priorityclass_kind = {
     .group = "scheduling.k8s.io",
@@ -125,5 +115,4 @@ const kind_t priorityclass_kind = {
     .columns = priorityclass_columns,
     .validate = priorityclass_validate,
     .describe = describe_priorityclass,
-    .explain = priorityclass_texts,
 };

@@ -215,19 +215,6 @@ static const column_t level_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t level_texts[] = {
-    {"PriorityLevelConfiguration",
-     "Says how many requests of a priority level are processed at once."},
-    {"PriorityLevelConfigurationSpec.type", "Exempt: requests never wait. Limited: they may."},
-    {"PriorityLevelConfigurationSpec.limited", "The limits of a level of type Limited."},
-    {"PriorityLevelConfigurationSpec.exempt", "What a level of type Exempt lends to others."},
-    {"LimitedPriorityLevelConfiguration.nominalConcurrencyShares",
-     "The level's share of the requests that are processed at once."},
-    {"LimitedPriorityLevelConfiguration.limitResponse",
-     "Whether requests above the limit wait (Queue) or are refused (Reject)."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t prioritylevelconfiguration_kind = {
     .group = "flowcontrol.apiserver.k8s.io",
@@ -248,5 +235,4 @@ const kind_t prioritylevelconfiguration_kind = {
     .validate = level_validate,
     .validate_status = level_validate_status,
     .columns = level_columns,
-    .explain = level_texts,
 };

@@ -65,17 +65,6 @@ static const column_t runtimeclass_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t runtimeclass_texts[] = {
-    {"RuntimeClass", "Which container runtime runs a pod."},
-    {"RuntimeClass.handler", "The name of the runtime in the configuration of the nodes."},
-    {"RuntimeClass.overhead", "What a pod of this class needs beside its containers."},
-    {"RuntimeClass.scheduling", "Which nodes have this runtime."},
-    {"Overhead.podFixed", "An amount that every pod of the class needs."},
-    {"Scheduling.nodeSelector", "Labels of such nodes; pods of this class get them."},
-    {"Scheduling.tolerations", "Taints of such nodes that pods of this class tolerate."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t runtimeclass_kind = {
     .group = "node.k8s.io",
@@ -93,5 +82,4 @@ const kind_t runtimeclass_kind = {
     .prepare_update = plain_prepare_update,
     .columns = runtimeclass_columns,
     .validate = runtimeclass_validate,
-    .explain = runtimeclass_texts,
 };

@@ -25,12 +25,6 @@ static const column_t component_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t component_texts[] = {
-    {"ComponentStatus", "Whether a part of the control plane works."},
-    {"ComponentStatus.conditions", "One of type Healthy."},
-    {0},
-};
-
 const kind_t componentstatus_kind = {
     .group = "",
     .version = "v1",
@@ -48,5 +42,4 @@ const kind_t componentstatus_kind = {
     .prepare_create = plain_prepare_create,
     .prepare_update = plain_prepare_update,
     .columns = component_columns,
-    .explain = component_texts,
 };

@@ -92,14 +92,6 @@ static void describe_configmap(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t configmap_texts[] = {
-    {"ConfigMap", "Configuration as keys and values."},
-    {"ConfigMap.binaryData", "Values that are not text, as base64."},
-    {"ConfigMap.data", "Values that are text."},
-    {"ConfigMap.immutable", "Once true, neither data nor this can change."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t configmap_kind = {
     .group = "",
@@ -120,5 +112,4 @@ const kind_t configmap_kind = {
     .columns = configmap_columns,
     .validate = configmap_validate,
     .describe = describe_configmap,
-    .explain = configmap_texts,
 };

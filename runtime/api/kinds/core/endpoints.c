@@ -116,12 +116,6 @@ static void describe_endpoints(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t endpoints_texts[] = {
-    {"Endpoints", "The addresses behind a service; EndpointSlice is the newer form."},
-    {"Endpoints.subsets", "Addresses with the ports they share."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t endpoints_kind = {
     .group = "",
@@ -143,5 +137,4 @@ const kind_t endpoints_kind = {
     .columns = endpoints_columns,
     .validate = endpoints_validate,
     .describe = describe_endpoints,
-    .explain = endpoints_texts,
 };

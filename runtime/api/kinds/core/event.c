@@ -124,18 +124,6 @@ const column_t event_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t event_texts[] = {
-    {"Event", "Something that happened to an object."},
-    {"Event.count", "How often it happened."},
-    {"Event.firstTimestamp", "When it was seen first."},
-    {"Event.involvedObject", "The object it happened to."},
-    {"Event.lastTimestamp", "When it was seen last."},
-    {"Event.message", "What happened, for people."},
-    {"Event.reason", "What happened, as one word."},
-    {"Event.type", "Normal or Warning."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t event_kind = {
     .group = "",
@@ -160,5 +148,4 @@ const kind_t event_kind = {
         "source=source.component|reportingComponent type",
     .columns = event_columns,
     .validate = event_validate,
-    .explain = event_texts,
 };

@@ -130,21 +130,6 @@ static void new_event_validate(const ProtobufCMessage *obj, const ProtobufCMessa
         tell_required(e, PATH(series, "lastObservedTime"), NULL);
 }
 
-// ---- texts --------------------------------------------------------------------------------------
-static const explain_text_t new_event_texts[] = {
-    {"Event", "Something that happened to an object."},
-    {"Event.action", "What was done, as one word."},
-    {"Event.eventTime", "When it was seen first."},
-    {"Event.note", "What happened, for people."},
-    {"Event.reason", "What happened, as one word."},
-    {"Event.regarding", "The object it happened to."},
-    {"Event.related", "Another object that has to do with it."},
-    {"Event.reportingController", "The controller that reports it."},
-    {"Event.series", "How often it happened, and when last."},
-    {"Event.type", "Normal or Warning."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t event_events_kind = {
     .group = "events.k8s.io",
@@ -173,5 +158,4 @@ const kind_t event_events_kind = {
         "regarding.resourceVersion=involvedObject.resourceVersion "
         "regarding.fieldPath=involvedObject.fieldPath",
     .columns = event_columns,
-    .explain = new_event_texts,
 };

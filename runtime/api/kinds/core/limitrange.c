@@ -247,18 +247,6 @@ static void describe_limitrange(page_t *page, const ProtobufCMessage *obj) {
     for (size_t i = 0; spec && i < spec->n_limits; i++) describe_item(page, spec->limits[i]);
 }
 
-static const explain_text_t limitrange_texts[] = {
-    {"LimitRange", "What a single pod, container or volume claim of a namespace may ask for."},
-    {"LimitRangeSpec.limits", "The rules, at most one for each type."},
-    {"LimitRangeItem.default", "Limits of containers that name none."},
-    {"LimitRangeItem.defaultRequest", "Requests of containers that name none."},
-    {"LimitRangeItem.max", "The most that may be asked for."},
-    {"LimitRangeItem.maxLimitRequestRatio", "How many times its request a limit may be."},
-    {"LimitRangeItem.min", "The least that must be asked for."},
-    {"LimitRangeItem.type", "What the rule is about: Pod, Container or PersistentVolumeClaim."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t limitrange_kind = {
     .group = "",
@@ -279,5 +267,4 @@ const kind_t limitrange_kind = {
     .columns = dated_columns,
     .validate = limitrange_validate,
     .describe = describe_limitrange,
-    .explain = limitrange_texts,
 };

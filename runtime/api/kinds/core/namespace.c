@@ -103,13 +103,6 @@ static void describe_namespace(page_t *page, const ProtobufCMessage *obj) {
     page_add(page, 0, "\nNo resource quota.\n\nNo LimitRange resource.\n");
 }
 
-static const explain_text_t namespace_texts[] = {
-    {"Namespace", "A scope for names."},
-    {"NamespaceSpec.finalizers", "While any stands here, the namespace is not removed."},
-    {"NamespaceStatus.phase", "Active, or on its way out."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 static const subresource_t namespace_subresources[] = {
     {.name = "finalize", .verbs = "update"},
@@ -142,5 +135,4 @@ const kind_t namespace_kind = {
     .validate = namespace_validate,
     .validate_status = namespace_validate_status,
     .describe = describe_namespace,
-    .explain = namespace_texts,
 };

@@ -385,22 +385,6 @@ static void describe_node(page_t *page, const ProtobufCMessage *obj) {
 }
 
 // ---- the row ------------------------------------------------------------------------------------
-static const explain_text_t node_texts[] = {
-    {"Node", "A machine that pods run on."},
-    {"NodeSpec.podCIDR", "The range that addresses of this node's pods come from."},
-    {"NodeSpec.podCIDRs", "The ranges of all families."},
-    {"NodeSpec.providerID", "The machine's name at its cloud provider."},
-    {"NodeSpec.taints", "Marks that keep pods away which do not tolerate them."},
-    {"NodeSpec.unschedulable", "Whether new pods are kept away (cordon)."},
-    {"NodeStatus.addresses", "Names and addresses that the node is reached by."},
-    {"NodeStatus.allocatable", "What pods may use of it."},
-    {"NodeStatus.capacity", "What the machine has."},
-    {"NodeStatus.conditions", "How the node is: ready, and short of memory, disk or process ids."},
-    {"NodeStatus.images", "Images that lie on the node."},
-    {"NodeStatus.nodeInfo", "Versions, kernel, operating system and ids of the machine."},
-    {0},
-};
-
 static const subresource_t node_subresources[] = {
     {.name = "proxy", .verbs = PROXY_VERBS, .is_stream = true, .options = "NodeProxyOptions"},
     {.name = "status", .verbs = STATUS_VERBS},
@@ -429,5 +413,4 @@ const kind_t node_kind = {
     .validate = node_validate,
     .validate_status = node_validate,
     .describe = describe_node,
-    .explain = node_texts,
 };

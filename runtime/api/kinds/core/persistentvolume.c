@@ -293,23 +293,6 @@ static void describe_volume(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t volume_texts[] = {
-    {"PersistentVolume", "A piece of storage, which a claim can have for itself."},
-    {"PersistentVolumeSpec.accessModes", "How the volume can be mounted."},
-    {"PersistentVolumeSpec.capacity", "The size of the volume."},
-    {"PersistentVolumeSpec.claimRef", "The claim that has the volume, or is to get it."},
-    {"PersistentVolumeSpec.hostPath", "A folder of the node, for clusters of one node."},
-    {"PersistentVolumeSpec.local", "A folder or disk of the nodes that nodeAffinity selects."},
-    {"PersistentVolumeSpec.mountOptions", "Options for mounting it; not checked."},
-    {"PersistentVolumeSpec.nodeAffinity", "The nodes that can reach the volume."},
-    {"PersistentVolumeSpec.persistentVolumeReclaimPolicy",
-     "What happens after its claim is deleted: the volume is kept or deleted."},
-    {"PersistentVolumeSpec.storageClassName", "Only claims of this class get the volume."},
-    {"PersistentVolumeSpec.volumeMode", "A file system, or a block device without one."},
-    {"PersistentVolumeStatus.phase", "Available, Bound to a claim, Released by it, or Failed."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t persistentvolume_kind = {
     .group = "",
@@ -333,5 +316,4 @@ const kind_t persistentvolume_kind = {
     .warn = volume_warn,
     .columns = volume_columns,
     .describe = describe_volume,
-    .explain = volume_texts,
 };

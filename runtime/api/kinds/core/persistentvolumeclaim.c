@@ -286,24 +286,6 @@ static void describe_claim(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t claim_texts[] = {
-    {"PersistentVolumeClaim", "A request for storage, which pods name in place of a volume."},
-    {"PersistentVolumeClaimSpec.accessModes", "How the volume must be able to be mounted."},
-    {"PersistentVolumeClaimSpec.dataSource", "A snapshot or claim whose content the volume gets."},
-    {"PersistentVolumeClaimSpec.dataSourceRef", "As dataSource, for objects of any kind."},
-    {"PersistentVolumeClaimSpec.resources", "The size that the volume must have at least."},
-    {"PersistentVolumeClaimSpec.selector", "Only volumes with these labels are considered."},
-    {"PersistentVolumeClaimSpec.storageClassName",
-     "The class that makes the volume. Unset: the default class; empty: none."},
-    {"PersistentVolumeClaimSpec.volumeMode", "A file system, or a block device without one."},
-    {"PersistentVolumeClaimSpec.volumeName", "The volume that the claim is bound to."},
-    {"PersistentVolumeClaimStatus.accessModes", "How the volume can be mounted."},
-    {"PersistentVolumeClaimStatus.capacity", "The size that the volume has."},
-    {"PersistentVolumeClaimStatus.phase",
-     "Pending without a volume, Bound with one, Lost when its volume is gone."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t persistentvolumeclaim_kind = {
     .group = "",
@@ -328,5 +310,4 @@ const kind_t persistentvolumeclaim_kind = {
     .warn = claim_warn,
     .columns = claim_columns,
     .describe = describe_claim,
-    .explain = claim_texts,
 };

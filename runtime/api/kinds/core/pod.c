@@ -257,30 +257,6 @@ static void describe_pod(page_t *page, const ProtobufCMessage *obj) {
 }
 
 // ---- the row ------------------------------------------------------------------------------------
-static const explain_text_t pod_texts[] = {
-    {"Pod",
-     "Containers that run together on one node: they share an address, volumes and their fate."},
-    {"Pod.metadata", "Name, labels and what the system keeps about the object."},
-    {"Pod.spec", "What is wanted of the pod."},
-    {"Pod.status", "What was seen last; written by the kubelet."},
-    {"PodStatus", "What was seen of a pod."},
-    {"PodStatus.conditions",
-     "Where the pod stands: scheduled, initialized, containers ready, ready."},
-    {"PodStatus.containerStatuses", "The state of each container, in the order of the spec."},
-    {"PodStatus.hostIP", "Address of the node that the pod runs on."},
-    {"PodStatus.initContainerStatuses", "The state of each init container."},
-    {"PodStatus.message", "For people: why the pod is in this state."},
-    {"PodStatus.nominatedNodeName", "The node where others are being evicted for this pod."},
-    {"PodStatus.phase", "The pod's life in one word."},
-    {"PodStatus.podIP", "The pod's address in the cluster."},
-    {"PodStatus.podIPs", "All addresses of the pod, one for each family."},
-    {"PodStatus.qosClass",
-     "How the pod fares when its node runs out of memory; from its requests and limits."},
-    {"PodStatus.reason", "One word: why the pod is in this state."},
-    {"PodStatus.startTime", "When the kubelet took the pod on, before any image was pulled."},
-    {0},
-};
-
 static const subresource_t pod_subresources[] = {
     {.name = "attach", .verbs = "create get", .is_stream = true, .options = "PodAttachOptions"},
     {.name = "binding", .verbs = "create", .body = &binding_kind},
@@ -333,5 +309,4 @@ const kind_t pod_kind = {
     .warn = pod_warn,
     .validate_status = pod_validate_status,
     .describe = describe_pod,
-    .explain = pod_texts,
 };

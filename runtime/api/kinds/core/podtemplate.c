@@ -41,12 +41,6 @@ static const column_t podtemplate_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t podtemplate_texts[] = {
-    {"PodTemplate", "A pod's template, kept to be used by others."},
-    {"PodTemplate.template", "What a pod of this template looks like."},
-    {0},
-};
-
 const kind_t podtemplate_kind = {
     .group = "",
     .version = "v1",
@@ -65,5 +59,4 @@ const kind_t podtemplate_kind = {
     .validate = podtemplate_validate,
     .warn = template_warn,
     .columns = podtemplate_columns,
-    .explain = podtemplate_texts,
 };

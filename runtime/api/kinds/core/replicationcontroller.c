@@ -139,17 +139,6 @@ static void describe_replicationcontroller(page_t *page, const ProtobufCMessage 
 }
 
 // ---- the row ------------------------------------------------------------------------------------
-static const explain_text_t replicationcontroller_texts[] = {
-    {"ReplicationController", "A number of equal pods. Deployments have taken its place."},
-    {"ReplicationControllerSpec.minReadySeconds",
-     "How long a new pod must be ready to count as available."},
-    {"ReplicationControllerSpec.replicas", "How many pods are wanted, 1 when unset."},
-    {"ReplicationControllerSpec.selector",
-     "Labels of the pods that are counted as its own; those of the template when unset."},
-    {"ReplicationControllerSpec.template", "What its pods look like."},
-    {0},
-};
-
 const kind_t replicationcontroller_kind = {
     .group = "",
     .version = "v1",
@@ -178,5 +167,4 @@ const kind_t replicationcontroller_kind = {
     .pod_selector = ".spec.selector",
     .pod_template = ".spec.template",
     .describe = describe_replicationcontroller,
-    .explain = replicationcontroller_texts,
 };

@@ -237,19 +237,6 @@ static void describe_resourcequota(page_t *page, const ProtobufCMessage *obj) {
     }
 }
 
-static const explain_text_t resourcequota_texts[] = {
-    {"ResourceQuota", "What all objects of a namespace together may use."},
-    {"ResourceQuotaSpec.hard", "The most that may be used of each resource."},
-    {"ResourceQuotaSpec.scopeSelector", "Count only pods that all of these rules match."},
-    {"ResourceQuotaSpec.scopes", "Count only pods that are in all of these scopes."},
-    {"ResourceQuotaStatus.hard", "The limits that are in force."},
-    {"ResourceQuotaStatus.used", "What is used of each resource."},
-    {"ScopedResourceSelectorRequirement.operator", "In, NotIn, Exists or DoesNotExist."},
-    {"ScopedResourceSelectorRequirement.scopeName", "The scope that the rule is about."},
-    {"ScopedResourceSelectorRequirement.values", "What the scope is compared with."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t resourcequota_kind = {
     .group = "",
@@ -272,6 +259,5 @@ const kind_t resourcequota_kind = {
     .validate = resourcequota_validate,
     .validate_status = resourcequota_validate_status,
     .describe = describe_resourcequota,
-    .explain = resourcequota_texts,
     .subresources = with_status,
 };

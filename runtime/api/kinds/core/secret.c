@@ -139,15 +139,6 @@ static void describe_secret(page_t *page, const ProtobufCMessage *obj) {
                  secret->data[i]->value.len);
 }
 
-static const explain_text_t secret_texts[] = {
-    {"Secret", "Like a config map, for what should not be seen."},
-    {"Secret.data", "Values as base64."},
-    {"Secret.immutable", "Once true, neither data nor this can change."},
-    {"Secret.stringData", "Values as plain text; written into data, never shown."},
-    {"Secret.type", "What the secret is for, so that others know which keys to look for."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t secret_kind = {
     .group = "",
@@ -168,5 +159,4 @@ const kind_t secret_kind = {
     .columns = secret_columns,
     .validate = secret_validate,
     .describe = describe_secret,
-    .explain = secret_texts,
 };

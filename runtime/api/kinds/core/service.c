@@ -207,42 +207,6 @@ static void describe_service(page_t *page, const ProtobufCMessage *obj) {
 }
 
 // ---- the row ------------------------------------------------------------------------------------
-static const explain_text_t service_texts[] = {
-    {"Service", "One name and address for the pods that a selector finds."},
-    {"ServicePort.appProtocol", "What is spoken over the port, for those who want to know."},
-    {"ServicePort.name", "Name of the port; needed when there are several."},
-    {"ServicePort.nodePort", "Port on every node; chosen from 30000 to 32767 when unset."},
-    {"ServicePort.port", "The port that the service offers."},
-    {"ServicePort.protocol", "The port's protocol, TCP when unset."},
-    {"ServicePort.targetPort", "Number or name of the port on the pods; that of port when unset."},
-    {"ServiceSpec.allocateLoadBalancerNodePorts",
-     "Whether a LoadBalancer service has node ports as well."},
-    {"ServiceSpec.clusterIP",
-     "The service's address; chosen when unset, None for no address at all. Cannot change."},
-    {"ServiceSpec.clusterIPs", "All addresses, one for each family; the first is clusterIP."},
-    {"ServiceSpec.externalIPs",
-     "Addresses outside the cluster's care for which nodes take packets as well."},
-    {"ServiceSpec.externalName", "The name that an ExternalName service stands for."},
-    {"ServiceSpec.externalTrafficPolicy",
-     "Whether traffic from outside is sent to pods of all nodes or only of the node it came to."},
-    {"ServiceSpec.healthCheckNodePort",
-     "Node port where a load balancer asks whether a node has pods of the service."},
-    {"ServiceSpec.internalTrafficPolicy",
-     "Whether traffic from inside is sent to pods of all nodes or only of the sender's."},
-    {"ServiceSpec.ipFamilies", "IPv4, IPv6 or both."},
-    {"ServiceSpec.ipFamilyPolicy",
-     "One family, both if the cluster has both, or both without fail."},
-    {"ServiceSpec.loadBalancerClass", "Which load balancer takes care of the service."},
-    {"ServiceSpec.ports", "The ports that the service offers."},
-    {"ServiceSpec.publishNotReadyAddresses", "Whether pods count before they are ready."},
-    {"ServiceSpec.selector",
-     "Labels of the pods that the traffic goes to; without it, endpoints are written by others."},
-    {"ServiceSpec.sessionAffinity", "ClientIP sends a client to the same pod each time."},
-    {"ServiceSpec.type",
-     "Reachable inside, on a port of every node, through a load balancer, or only a name."},
-    {0},
-};
-
 static void service_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                          warnings_t *warnings) {
     const Core__ServiceSpec *spec = ((const Core__Service *)obj)->spec;
@@ -283,5 +247,4 @@ const kind_t service_kind = {
     .warn = service_warn,
     .validate_status = service_validate_status,
     .describe = describe_service,
-    .explain = service_texts,
 };

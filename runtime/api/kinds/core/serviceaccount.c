@@ -53,11 +53,6 @@ static void describe_serviceaccount(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t serviceaccount_texts[] = {
-    {"ServiceAccount", "An identity for what runs in pods."},
-    {0},
-};
-
 static const subresource_t serviceaccount_subresources[] = {
     {.name = "token", .verbs = "create", .body = &tokenrequest_kind}, {0}};
 
@@ -82,5 +77,4 @@ const kind_t serviceaccount_kind = {
     .validate = serviceaccount_validate,
     .describe = describe_serviceaccount,
     .subresources = serviceaccount_subresources,
-    .explain = serviceaccount_texts,
 };

@@ -121,18 +121,6 @@ static const column_t apiservice_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t apiservice_texts[] = {
-    {"APIService", "Says which server answers for one group and version of the API."},
-    {"APIServiceSpec.service", "The service that answers; none: this server does."},
-    {"APIServiceSpec.group", "The API group."},
-    {"APIServiceSpec.version", "The version of the group."},
-    {"APIServiceSpec.caBundle", "Certificates by which the server's own is checked."},
-    {"APIServiceSpec.insecureSkipTLSVerify", "Whether the server's certificate is not checked."},
-    {"APIServiceSpec.groupPriorityMinimum", "Groups with a higher number are listed first."},
-    {"APIServiceSpec.versionPriority", "Versions with a higher number are listed first."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t apiservice_kind = {
     .group = "apiregistration.k8s.io",
@@ -154,5 +142,4 @@ const kind_t apiservice_kind = {
     .validate_status = apiservice_validate_status,
     .columns = apiservice_columns,
     .subresources = with_status,
-    .explain = apiservice_texts,
 };

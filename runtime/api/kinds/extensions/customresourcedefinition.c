@@ -72,28 +72,6 @@ static void definition_begin_deletion(arena_t *arena, ProtobufCMessage *obj) {
         time_wall_ms(meta->deletiontimestamp));
 }
 
-// ---- texts --------------------------------------------------------------------------------------
-static const explain_text_t definition_texts[] = {
-    {"CustomResourceDefinition", "Adds a kind to the API while the cluster runs."},
-    {"CustomResourceDefinitionSpec.group", "The API group of the kind, such as example.com."},
-    {"CustomResourceDefinitionSpec.names", "How the kind is called in the API and by clients."},
-    {"CustomResourceDefinitionSpec.scope",
-     "Whether objects are in namespaces: Namespaced or Cluster."},
-    {"CustomResourceDefinitionSpec.versions", "The versions of the kind; one of them is stored."},
-    {"CustomResourceDefinitionSpec.conversion", "How objects of one version become another one."},
-    {"CustomResourceDefinitionVersion.served", "Whether clients can use this version."},
-    {"CustomResourceDefinitionVersion.storage", "Whether objects are stored in this version."},
-    {"CustomResourceDefinitionVersion.schema", "Which fields the objects have."},
-    {"CustomResourceDefinitionVersion.subresources", "Whether there are /status and /scale."},
-    {"CustomResourceDefinitionVersion.additionalPrinterColumns",
-     "What tables show beside the name."},
-    {"CustomResourceDefinitionVersion.selectableFields", "By which fields lists can be filtered."},
-    {"CustomResourceDefinitionStatus.acceptedNames", "The names that are in use."},
-    {"CustomResourceDefinitionStatus.conditions", "Whether the kind is served: Established."},
-    {"CustomResourceDefinitionStatus.storedVersions", "Versions in which objects may be stored."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t customresourcedefinition_kind = {
     .group = "apiextensions.k8s.io",
@@ -117,7 +95,6 @@ const kind_t customresourcedefinition_kind = {
     .warn = definition_warn,
     .columns = dated_columns,
     .subresources = with_status,
-    .explain = definition_texts,
     .has_finalizers = definition_must_stay,
     .begin_deletion = definition_begin_deletion,
 };

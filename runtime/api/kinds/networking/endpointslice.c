@@ -160,14 +160,6 @@ static const column_t endpointslice_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t endpointslice_texts[] = {
-    {"EndpointSlice", "A part of the addresses behind a service."},
-    {"EndpointSlice.addressType", "What the addresses are; cannot change."},
-    {"EndpointSlice.endpoints", "Addresses with their conditions."},
-    {"EndpointSlice.ports", "The ports that all of them offer."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t endpointslice_kind = {
     .group = "discovery.k8s.io",
@@ -186,5 +178,4 @@ const kind_t endpointslice_kind = {
     .prepare_update = endpointslice_prepare_update,
     .columns = endpointslice_columns,
     .validate = endpointslice_validate,
-    .explain = endpointslice_texts,
 };

@@ -210,23 +210,11 @@ static void describe_ingress(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t ingress_texts[] = {
-    {"Ingress", "Rules by which requests from outside reach services."},
-    {"IngressSpec.backend", "Where requests go that match no rule."},
-    {"IngressSpec.defaultBackend", "Where requests go that match no rule."},
-    {"IngressSpec.ingressClassName", "The class, and so the controller, that serves the rules."},
-    {"IngressSpec.rules", "Hosts and paths, and the services behind them."},
-    {"IngressSpec.tls", "Hosts that are served with a certificate."},
-    {"IngressStatus.loadBalancer", "Where the rules are served."},
-    {0},
-};
-
 // ---- the rows -----------------------------------------------------------------------------------
 #define INGRESS                                                                                \
     .name = "Ingress", .plural = "ingresses", .singular = "ingress", .short_names = "ing",     \
     .verbs = ALL_VERBS, .namespaced = true, .strategy = WORKLOAD, .storage_prefix = "ingress", \
-    .subresources = with_status, .columns = ingress_columns, .describe = describe_ingress,     \
-    .explain = ingress_texts
+    .subresources = with_status, .columns = ingress_columns, .describe = describe_ingress
 
 const kind_t ingress_kind = {
     INGRESS,

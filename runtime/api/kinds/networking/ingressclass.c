@@ -80,13 +80,6 @@ static void describe_class(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t class_texts[] = {
-    {"IngressClass", "A controller that serves ingresses, and its settings."},
-    {"IngressClassSpec.controller", "The controller that serves the class. Cannot change."},
-    {"IngressClassSpec.parameters", "An object with the controller's settings."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t ingressclass_kind = {
     .group = "networking.k8s.io",
@@ -105,5 +98,4 @@ const kind_t ingressclass_kind = {
     .validate = class_validate,
     .columns = class_columns,
     .describe = describe_class,
-    .explain = class_texts,
 };

@@ -66,12 +66,6 @@ static void describe_address(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t address_texts[] = {
-    {"IPAddress", "An address of the services' range that an object has."},
-    {"IPAddressSpec.parentRef", "The object that has the address."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t ipaddress_kind = {
     .group = "networking.k8s.io",
@@ -91,5 +85,4 @@ const kind_t ipaddress_kind = {
     .validate = address_validate,
     .columns = address_columns,
     .describe = describe_address,
-    .explain = address_texts,
 };

@@ -180,21 +180,12 @@ static const column_t policy_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t policy_texts[] = {
-    {"NetworkPolicy", "Which traffic some pods may have."},
-    {"NetworkPolicySpec.egress", "What the pods may reach; unset with type Egress: nothing."},
-    {"NetworkPolicySpec.ingress", "What may reach the pods; unset with type Ingress: nothing."},
-    {"NetworkPolicySpec.podSelector", "The pods that the policy is for. An empty one: all."},
-    {"NetworkPolicySpec.policyTypes", "Which directions the policy limits."},
-    {0},
-};
-
 // ---- the rows -----------------------------------------------------------------------------------
 #define POLICY                                                                         \
     .name = "NetworkPolicy", .plural = "networkpolicies", .singular = "networkpolicy", \
     .short_names = "netpol", .verbs = ALL_VERBS, .namespaced = true,                   \
     .strategy = PLAIN | STRATEGY_HAS_GENERATION, .storage_prefix = "networkpolicies",  \
-    .columns = policy_columns, .explain = policy_texts
+    .columns = policy_columns
 
 const kind_t networkpolicy_kind = {
     POLICY,

@@ -96,13 +96,6 @@ static void describe_range(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t range_texts[] = {
-    {"ServiceCIDR", "A range from which services get their addresses."},
-    {"ServiceCIDRSpec.cidrs", "The ranges, one for each IP family."},
-    {"ServiceCIDRStatus.conditions", "Whether the range is in use."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t servicecidr_kind = {
     .group = "networking.k8s.io",
@@ -124,5 +117,4 @@ const kind_t servicecidr_kind = {
     .validate_status = range_validate_status,
     .columns = range_columns,
     .describe = describe_range,
-    .explain = range_texts,
 };

@@ -19,19 +19,6 @@ static void device_class_validate(const ProtobufCMessage *obj, const ProtobufCMe
         check_device_configuration(e, PATH_AT(configs, i), spec->config[i]->deviceconfiguration);
 }
 
-// ---- texts --------------------------------------------------------------------------------------
-static const explain_text_t device_class_texts[] = {
-    {"DeviceClass", "A sort of devices that claims ask for."},
-    {"DeviceClassSpec.config", "How drivers set up devices of the class."},
-    {"DeviceClassSpec.extendedResourceName", "The resource by which containers may ask for them."},
-    {"DeviceClassSpec.selectors", "What is true of every device of the class."},
-    {"DeviceSelector.cel", "An expression about `device`: its driver, attributes and capacity."},
-    {"CELDeviceSelector.expression", "The expression; it gives true for devices that match."},
-    {"OpaqueDeviceConfiguration.driver", "The driver that the configuration is for."},
-    {"OpaqueDeviceConfiguration.parameters", "An object that only the driver understands."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t deviceclass_kind = {
     .group = "resource.k8s.io",
@@ -48,5 +35,4 @@ const kind_t deviceclass_kind = {
     .prepare_create = counted_prepare_create,
     .prepare_update = counted_prepare_update,
     .validate = device_class_validate,
-    .explain = device_class_texts,
 };

@@ -66,31 +66,6 @@ static const column_t claim_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t claim_texts[] = {
-    {"ResourceClaim", "Devices that pods want."},
-    {"ResourceClaim.spec", "The devices that are wanted; it cannot change."},
-    {"ResourceClaim.status", "The devices that were allocated, and the pods that use them."},
-    {"ResourceClaimSpec.devices", "Requests for devices, with constraints and configurations."},
-    {"ResourceClaimStatus.allocation", "The allocated devices; unset: none yet."},
-    {"ResourceClaimStatus.devices", "What drivers report about the allocated devices."},
-    {"ResourceClaimStatus.reservedFor", "The pods that may use the devices."},
-    {"DeviceClaim.config", "How drivers set up the devices."},
-    {"DeviceClaim.constraints", "What the devices of several requests must have in common."},
-    {"DeviceClaim.requests", "The devices that are wanted; all requests must be met."},
-    {"DeviceConstraint.distinctAttribute", "An attribute in which all the devices must differ."},
-    {"DeviceConstraint.matchAttribute", "An attribute in which all the devices must be equal."},
-    {"DeviceRequest.exactly", "Devices of one class."},
-    {"DeviceRequest.firstAvailable", "Alternatives; the first that can be met is taken."},
-    {"ExactDeviceRequest.adminAccess", "Whether devices that others use are good, too."},
-    {"ExactDeviceRequest.allocationMode", "ExactCount: as many as `count`; All: all that match."},
-    {"ExactDeviceRequest.capacity", "How much of each device's capacity is needed."},
-    {"ExactDeviceRequest.count", "How many devices are wanted."},
-    {"ExactDeviceRequest.deviceClassName", "The class of the devices."},
-    {"ExactDeviceRequest.selectors", "What must be true of the devices, besides their class."},
-    {"ExactDeviceRequest.tolerations", "The taints that the devices may have."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t resourceclaim_kind = {
     .group = "resource.k8s.io",
@@ -112,5 +87,4 @@ const kind_t resourceclaim_kind = {
     .validate = claim_validate,
     .validate_status = claim_validate_status,
     .columns = claim_columns,
-    .explain = claim_texts,
 };

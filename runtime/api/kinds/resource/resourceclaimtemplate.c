@@ -38,15 +38,6 @@ static void claim_template_validate(const ProtobufCMessage *obj, const ProtobufC
     if (old && !same_field(obj, old, "spec")) tell_invalid_raw(e, path, "{}", TEXT_IMMUTABLE);
 }
 
-// ---- texts --------------------------------------------------------------------------------------
-static const explain_text_t claim_template_texts[] = {
-    {"ResourceClaimTemplate", "From which each pod that names it gets a ResourceClaim of its own."},
-    {"ResourceClaimTemplate.spec", "What the claims are made from; it cannot change."},
-    {"ResourceClaimTemplateSpec.metadata", "Labels and annotations of the claims."},
-    {"ResourceClaimTemplateSpec.spec", "The spec of the claims."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t resourceclaimtemplate_kind = {
     .group = "resource.k8s.io",
@@ -64,5 +55,4 @@ const kind_t resourceclaimtemplate_kind = {
     .prepare_create = plain_prepare_create,
     .prepare_update = plain_prepare_update,
     .validate = claim_template_validate,
-    .explain = claim_template_texts,
 };

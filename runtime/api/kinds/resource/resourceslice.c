@@ -201,30 +201,6 @@ static const column_t slice_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t slice_texts[] = {
-    {"ResourceSlice", "Devices that a driver offers."},
-    {"ResourceSliceSpec.allNodes", "Whether every node has access to the devices."},
-    {"ResourceSliceSpec.devices", "The devices, at most 128."},
-    {"ResourceSliceSpec.driver", "The driver of the devices; it cannot change."},
-    {"ResourceSliceSpec.nodeName", "The node that has the devices; it cannot change."},
-    {"ResourceSliceSpec.nodeSelector", "The nodes that have access to the devices."},
-    {"ResourceSliceSpec.perDeviceNodeSelection", "Whether each device names its own nodes."},
-    {"ResourceSliceSpec.sharedCounters", "Amounts that the devices of the pool consume."},
-    {"ResourceSliceSpec.pool", "The pool of the devices, which may have several slices."},
-    {"ResourcePool.generation", "Of a pool, the slices with the highest generation count."},
-    {"ResourcePool.resourceSliceCount", "How many slices the pool has in this generation."},
-    {"Device.attributes",
-     "What selectors can ask for, each a number, a truth, a text or a version."},
-    {"Device.allowMultipleAllocations", "Whether several requests may share its capacity."},
-    {"Device.bindingConditions", "Conditions that must be true before a pod is bound."},
-    {"Device.bindingFailureConditions", "Conditions that make the scheduler allocate again."},
-    {"Device.bindsToNode", "Whether an allocation is valid only on its first pod's node."},
-    {"Device.consumesCounters", "What it takes from the pool's counters while it is allocated."},
-    {"Device.taints", "Only requests that tolerate them get the device."},
-    {"Device.capacity", "Amounts that selectors can ask for."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t resourceslice_kind = {
     .group = "resource.k8s.io",
@@ -245,5 +221,4 @@ const kind_t resourceslice_kind = {
     .selectable_fields = "spec.nodeName spec.driver",
     .indexed_field = ".spec.nodeName",
     .columns = slice_columns,
-    .explain = slice_texts,
 };

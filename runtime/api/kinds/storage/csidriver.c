@@ -142,17 +142,6 @@ static const column_t driver_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t driver_texts[] = {
-    {"CSIDriver", "What a storage driver of the cluster needs."},
-    {"CSIDriverSpec.attachRequired", "Whether volumes are attached to a node before the mount."},
-    {"CSIDriverSpec.fsGroupPolicy", "Whether the owner of files is changed for a pod's fsGroup."},
-    {"CSIDriverSpec.podInfoOnMount", "Whether the driver is told which pod a volume is for."},
-    {"CSIDriverSpec.storageCapacity", "Whether pods wait for a node where the driver has room."},
-    {"CSIDriverSpec.tokenRequests", "Tokens of the pod's service account that the driver gets."},
-    {"CSIDriverSpec.volumeLifecycleModes", "Volumes with claims, or those of a single pod."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t csidriver_kind = {
     .group = "storage.k8s.io",
@@ -171,5 +160,4 @@ const kind_t csidriver_kind = {
     .validate = driver_validate,
     .warn = driver_warn,
     .columns = driver_columns,
-    .explain = driver_texts,
 };

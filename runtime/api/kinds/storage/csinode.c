@@ -95,15 +95,6 @@ static void describe_csinode(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t csinode_texts[] = {
-    {"CSINode", "The storage drivers that a node has."},
-    {"CSINodeDriver.allocatable", "How many volumes of the driver the node can have."},
-    {"CSINodeDriver.name", "The driver."},
-    {"CSINodeDriver.nodeID", "What the driver calls the node."},
-    {"CSINodeDriver.topologyKeys", "Labels of nodes that say where volumes can be reached."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t csinode_kind = {
     .group = "storage.k8s.io",
@@ -122,5 +113,4 @@ const kind_t csinode_kind = {
     .validate = csinode_validate,
     .columns = csinode_columns,
     .describe = describe_csinode,
-    .explain = csinode_texts,
 };

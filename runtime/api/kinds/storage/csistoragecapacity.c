@@ -28,16 +28,6 @@ static void capacity_validate(const ProtobufCMessage *obj, const ProtobufCMessag
         tell_invalid(e, PATH(ROOT, "storageClassName"), capacity->storageclassname, TEXT_IMMUTABLE);
 }
 
-// ---- texts --------------------------------------------------------------------------------------
-static const explain_text_t capacity_texts[] = {
-    {"CSIStorageCapacity", "How much room a storage class has on some nodes."},
-    {"CSIStorageCapacity.capacity", "The room in all."},
-    {"CSIStorageCapacity.maximumVolumeSize", "The largest volume that can be made."},
-    {"CSIStorageCapacity.nodeTopology", "The nodes that this is about."},
-    {"CSIStorageCapacity.storageClassName", "The class that this is about."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t csistoragecapacity_kind = {
     .group = "storage.k8s.io",
@@ -54,6 +44,5 @@ const kind_t csistoragecapacity_kind = {
     .prepare_create = plain_prepare_create,
     .prepare_update = plain_prepare_update,
     .validate = capacity_validate,
-    .explain = capacity_texts,
     .columns = dated_columns,
 };

@@ -190,19 +190,6 @@ static void describe_class(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t class_texts[] = {
-    {"StorageClass", "How volumes are made for the claims that name this class."},
-    {"StorageClass.allowVolumeExpansion", "Whether claims may ask for more later."},
-    {"StorageClass.allowedTopologies", "The nodes for which volumes are made; unset: all."},
-    {"StorageClass.mountOptions", "Mount options of the volumes that are made; not checked."},
-    {"StorageClass.parameters", "What the provisioner is told."},
-    {"StorageClass.provisioner", "The program that makes the volumes."},
-    {"StorageClass.reclaimPolicy", "What happens to a volume after its claim is deleted."},
-    {"StorageClass.volumeBindingMode",
-     "Whether a claim gets its volume at once, or when the first pod that uses it has a node."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t storageclass_kind = {
     .group = "storage.k8s.io",
@@ -222,5 +209,4 @@ const kind_t storageclass_kind = {
     .validate = class_validate,
     .columns = class_columns,
     .describe = describe_class,
-    .explain = class_texts,
 };

@@ -93,15 +93,6 @@ static const column_t attachment_columns[] = {
     COLUMNS_END,
 };
 
-static const explain_text_t attachment_texts[] = {
-    {"VolumeAttachment", "A volume that a node is to have, and whether it has it."},
-    {"VolumeAttachmentSpec.attacher", "The driver that attaches the volume."},
-    {"VolumeAttachmentSpec.nodeName", "The node that gets the volume."},
-    {"VolumeAttachmentSpec.source", "The volume."},
-    {"VolumeAttachmentStatus.attached", "Whether the node has the volume."},
-    {0},
-};
-
 // ---- the row ------------------------------------------------------------------------------------
 const kind_t volumeattachment_kind = {
     .group = "storage.k8s.io",
@@ -122,5 +113,4 @@ const kind_t volumeattachment_kind = {
     .validate = attachment_validate,
     .validate_status = attachment_validate,
     .columns = attachment_columns,
-    .explain = attachment_texts,
 };

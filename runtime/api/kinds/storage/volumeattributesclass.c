@@ -53,14 +53,6 @@ static void describe_attributes(page_t *page, const ProtobufCMessage *obj) {
     page_events(page);
 }
 
-static const explain_text_t attributes_texts[] = {
-    {"VolumeAttributesClass",
-     "Properties of volumes that can change later, such as their speed; claims name the class."},
-    {"VolumeAttributesClass.driverName", "The storage driver of the volumes; it cannot change."},
-    {"VolumeAttributesClass.parameters", "What the driver is told; it cannot change."},
-    {0},
-};
-
 // ---- the rows -----------------------------------------------------------------------------------
 REPACK_FN(attributes_to_stored, storage__volume_attributes_class__descriptor)
 REPACK_FN(attributes_from_stored, storage_v1beta1__volume_attributes_class__descriptor)
@@ -70,7 +62,7 @@ REPACK_FN(attributes_from_stored, storage_v1beta1__volume_attributes_class__desc
     .plural = "volumeattributesclasses", .singular = "volumeattributesclass",               \
     .short_names = "vac", .verbs = ALL_VERBS, .strategy = PLAIN | STRATEGY_RETURNS_DELETED, \
     .storage_prefix = "volumeattributesclasses", .defaults = meta_defaults,                 \
-    .columns = attributes_columns, .describe = describe_attributes, .explain = attributes_texts
+    .columns = attributes_columns, .describe = describe_attributes
 
 const kind_t volumeattributesclass_kind = {
     ATTRIBUTES_IN_ANY_VERSION,

@@ -55,28 +55,6 @@ static const column_t actor_columns[] = {
 };
 
 // ---- the row ------------------------------------------------------------------------------------
-static const explain_text_t actor_texts[] = {
-    {"Actor", "One actor of the cluster itself; deleting it kills the actor, and its supervisor "
-              "starts it again."},
-    {"ActorSpec.dispatcher", "The thread that runs it."},
-    {"ActorSpec.process", "The process that runs it."},
-    {"ActorSpec.role", "What it does; with its name, its address."},
-    {"ActorStatus.handlingMicros", "Time spent in its handlers since it started."},
-    {"ActorStatus.host", "The machine it runs on."},
-    {"ActorStatus.incarnation", "Counts its lives."},
-    {"ActorStatus.lastRestartTime", "When it was started again last."},
-    {"ActorStatus.mailbox", "Messages that wait."},
-    {"ActorStatus.mailboxMax", "How many may wait."},
-    {"ActorStatus.messages", "Messages handled since it started."},
-    {"ActorStatus.messagesPerMinute", "Messages handled in a minute, as of the last seconds."},
-    {"ActorStatus.process", "The process it was seen in."},
-    {"ActorStatus.reason", "Why it ended last."},
-    {"ActorStatus.restarts", "How often its supervisor started it again."},
-    {"ActorStatus.startTime", "When this life began."},
-    {"ActorStatus.state", "Whether it runs, starts or is given up."},
-    {0},
-};
-
 const kind_t actor_kind = {
     .group = "actors.troupe.io",
     .version = "v1",
@@ -94,5 +72,4 @@ const kind_t actor_kind = {
     .prepare_update = keep_status,
     .prepare_status = keep_spec,
     .columns = actor_columns,
-    .explain = actor_texts,
 };

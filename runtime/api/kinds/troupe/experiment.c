@@ -108,34 +108,6 @@ static const column_t experiment_columns[] = {
 };
 
 // ---- the row ------------------------------------------------------------------------------------
-static const explain_text_t experiment_texts[] = {
-    {"Experiment",
-     "Faults on a schedule, set on this very cluster, and a verdict on how it fared."},
-    {"ExperimentCheck.address", "HTTP: the ADDRESS:PORT that must answer a GET."},
-    {"ExperimentCheck.type",
-     "API (it answers), Replicas (of a Deployment) or HTTP (of an address)."},
-    {"ExperimentComponent.name", "A role, or the process, node or link that was hit."},
-    {"ExperimentFault.action", "What goes wrong: kill, pause, partition, delay, drop, …"},
-    {"ExperimentFault.at", "When, after the start."},
-    {"ExperimentFault.every", "Again and again, up to a quarter of this later as the seed says."},
-    {"ExperimentFault.for", "How long it lasts."},
-    {"ExperimentFault.message", "Faults of the bus: only messages of this type; '*' for any run."},
-    {"ExperimentFault.oneWay", "Faults of the bus: only from the first to the second of A:B."},
-    {"ExperimentFault.targets",
-     "Roles, actors, leader/ROLE, process/NAME, node/NAME, or A:B for a link."},
-    {"ExperimentSpec.abortAfterErrors", "It ends, Failed, when clients have seen so many."},
-    {"ExperimentSpec.abortAfterUnsteady",
-     "It ends, Failed, when all has not been well for so long."},
-    {"ExperimentSpec.abortWhenBroken", "It ends, Failed, as soon as an invariant is broken."},
-    {"ExperimentSpec.duration", "How long faults are set."},
-    {"ExperimentSpec.recoveryTimeout", "How soon all must be well before, and again after them."},
-    {"ExperimentSpec.steadyState", "What must hold."},
-    {"ExperimentStatus.components", "How soon each was missed and was back, over all its strikes."},
-    {"ExperimentStatus.verdict", "Passed when every invariant holds, else Failed."},
-    {"ExperimentStrike.number", "Its place in the schedule; what was hit together shares it."},
-    {0},
-};
-
 const kind_t experiment_kind = {
     .group = "chaos.troupe.io",
     .version = "v1",
@@ -155,5 +127,4 @@ const kind_t experiment_kind = {
     .prepare_status = keep_spec,
     .columns = experiment_columns,
     .validate = experiment_validate,
-    .explain = experiment_texts,
 };

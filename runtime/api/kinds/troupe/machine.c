@@ -103,27 +103,6 @@ static const column_t machine_columns[] = {
 };
 
 // ---- the row ------------------------------------------------------------------------------------
-static const explain_text_t machine_texts[] = {
-    {"Machine", "A computer that belongs to the cluster. `troupe join` creates it. Deleting it "
-                "removes the machine: a master leaves the store, the Node object is deleted, and "
-                "the machine's key is refused."},
-    {"Machine.spec", "The machine's role, key and address."},
-    {"Machine.status", "Whether the machine is a member of the store."},
-    {"MachineSpec.address", "IP address or DNS name, without a port. Masters and witnesses need "
-                            "one: other machines connect to them."},
-    {"MachineSpec.publicKey",
-     "The machine's public CURVE key, 40 characters of Z85. No other machine may have it. It can "
-     "change only to secondPublicKey."},
-    {"MachineSpec.secondPublicKey",
-     "A key that is accepted, too, while `troupe rotate machine` replaces the machine's key."},
-    {"MachineSpec.role",
-     "master (stores the cluster's data and decides), witness (only votes), worker (runs pods) or "
-     "client (runs troupectl). It cannot change."},
-    {"MachineStatus.conditions",
-     "StoreMember, of masters and witnesses: True for a member of the store that votes."},
-    {0},
-};
-
 const kind_t machine_kind = {
     .group = "cluster.troupe.io",
     .version = "v1",
@@ -142,5 +121,4 @@ const kind_t machine_kind = {
     .prepare_status = keep_spec,
     .columns = machine_columns,
     .validate = machine_validate,
-    .explain = machine_texts,
 };

@@ -1,6 +1,5 @@
 // What `explain` prints.
 #include "runtime/api/print/explain.h"
-#include "runtime/api/print/explain_text.h"
 #include "support/leaks.h"
 
 static const char *explained(arena_t *a, const char *kind, const char *path, bool recursive) {
@@ -21,7 +20,8 @@ Test(explain, a_kind_begins_with_its_group_and_text)
                   "VERSION:    v1\n"
                   "\n"
                   "DESCRIPTION:\n"
-                  "    A number of equal pods, and how they change from one template to the next.\n"
+                  "    Runs a number of identical pods, and replaces them when their template\n"
+                  "    changes.\n"
                   "    \n"
                   "FIELDS:\n"
                   "  apiVersion\t<string>\n"
@@ -47,19 +47,20 @@ Test(explain, a_field_has_type_values_and_text)
                      "    OnFailure\n"
                      "\n"
                      "DESCRIPTION:\n"
-                     "    When containers are started again after they have ended.\n"
+                     "    When the node restarts a container that has exited: Always, OnFailure (exit\n"
+                     "    code other than 0) or Never. Default: Always.\n"
                      "    \n");
     const char *container = explained(&a, "pods", "spec.containers", false);
-    cr_expect(strstr(container, "\n  resources\t<ResourceRequirements>\n    How much CPU"), "%s",
+    cr_expect(strstr(container, "\n  resources\t<ResourceRequirements>\n    The cpu, memory"), "%s",
               container);
     cr_expect(strstr(container, "FIELD: containers <[]Container>\n"));
     cr_expect(
         strstr(container,
-               "\n  name\t<string> -required-\n    Name of the container, unique in its pod.\n"));
+               "\n  name\t<string> -required-\n    The container's name: a DNS label"));
     cr_expect(
         strstr(container,
                "\n  imagePullPolicy\t<string>\n  enum: Always, IfNotPresent, Never\n    When the "
-               "image is pulled. Always for the tag latest or none, else\n    IfNotPresent.\n"),
+               "node pulls the image"),
         "%s", container);
     cr_expect(strstr(explained(&a, "pods", "metadata.labels", false),
                      "FIELD: labels <map[string]string>\n"));
@@ -93,15 +94,13 @@ Test(explain, names_the_step_that_is_not_there)
     ASSERT_NO_LEAKS();
 }
 
-Test(explain, every_text_is_found_and_every_kind_has_one)
+Test(explain, a_field_has_its_own_text_and_that_of_its_type)
 {
-    for (size_t i = 0; kind_at(i); i++) {
-        const kind_t *k = kind_at(i);
-        if (strstr(or_empty(k->verbs), "list"))
-            cr_expect(explain_text(k, k->type->short_name), "%s", k->name);
-    }
-    cr_expect_str_eq(explain_text(&pod_kind, "VolumeMount.subPath"),
-                     "A path inside the volume to mount in place of its root.");
-    cr_expect_null(explain_text(&pod_kind, "Pod.nothing"));
+    arena_t a = {0};
+    const char *probe = explained(&a, "pods", "spec.containers.livenessProbe", false);
+    cr_expect(strstr(probe, "DESCRIPTION:\n    A periodic check."), "%s", probe);
+    cr_expect(strstr(probe, "applies.\n    Set exactly one of exec,"), "%s", probe);
+    cr_expect(strstr(probe, "\n  exec\t<ExecAction>\n    Runs a command"), "%s", probe); // inlined
+    arena_done(&a);
     ASSERT_NO_LEAKS();
 }
