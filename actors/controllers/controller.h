@@ -41,6 +41,7 @@ typedef enum {
     WRITE_DELETE_ALL,
     WRITE_LIST,
     WRITE_MEMBERS,
+    WRITE_READ,
 } write_verb_t;
 typedef struct write {
     uint64_t ask_id;
@@ -141,6 +142,10 @@ void controller_delete_all(controller_t *c, const kind_t *k, const char *ns); //
 // A message about members of the store (store.proto), through the API server. Outcome: the
 // Store__MemberReply.
 void controller_ask_members(controller_t *c, const char *member, const ProtobufCMessage *wish);
+
+// Reads a path of the server of an APIService (webhook.proto). The outcome has the path as its name,
+// and the Webhook__Answer. A failure does not bring the key back.
+void controller_read(controller_t *c, const char *ns, const char *group, const char *path);
 
 // Inside outcome: reads live what the write was about, for the same key.
 void controller_look(controller_t *c, const write_t *w);

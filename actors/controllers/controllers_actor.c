@@ -12,6 +12,7 @@
 #include "runtime/client/election.h"
 #include "runtime/format/ip.h"
 #include "troupe/store.pb-c.h"
+#include "troupe/webhook.pb-c.h"
 
 enum {
     TAG_ELECTION = 1,
@@ -319,6 +320,16 @@ void controller_delete_all(controller_t *c, const kind_t *k, const char *ns) {
     remember(c, id, k, ns, "", WRITE_DELETE_ALL);
 }
 
+void controller_read(controller_t *c, const char *ns, const char *group, const char *path) {
+    enum { READ_TIMEOUT_MS = 12 * 1000 }; // longer than the gateway waits
+    Webhook__Read read = WEBHOOK__READ__INIT;
+    read.group = group;
+    read.path = path;
+    read.share = arena_printf(controller_arena(c), "system:controllers:%s", ns);
+    uint64_t id = actor_ask(c->shell->me, "gateway", &read.base, READ_TIMEOUT_MS, TAG_WRITE);
+    remember(c, id, &apiservice_kind, ns, path, WRITE_READ);
+}
+
 void controller_ask_members(controller_t *c, const char *member, const ProtobufCMessage *wish) {
     uint64_t id = actor_ask(c->shell->me, API_SERVER, wish, API_TIMEOUT_MS, TAG_WRITE);
     remember(c, id, &machine_kind, "", member, WRITE_MEMBERS);
@@ -367,7 +378,7 @@ static void settle_write(write_t *w, const ProtobufCMessage *obj, const api_fail
     under_way_t *key = map_get(&c->under_way, w->key);
     assert(key && key->writes > 0);
     c->shell->creating_bytes -= w->bytes;
-    if (failure && w->verb != WRITE_LIST) key->failed = true;
+    if (failure && w->verb != WRITE_LIST && w->verb != WRITE_READ) key->failed = true;
     if (c->def->outcome) c->def->outcome(c, w, obj, failure);
     if (--key->writes == 0) {
         map_remove(&c->under_way, w->key);
@@ -780,6 +791,7 @@ static const handler_t handlers[] = {
     {&api__recorded__descriptor, on_recorded, "apiserver"},
     {&api__delete_collection_reply__descriptor, on_delete_collection_reply, "apiserver"},
     {&api__list_reply__descriptor, on_list_reply, "apiserver"},
+    {&webhook__answer__descriptor, on_list_reply, "gateway"},
     {&store__member_reply__descriptor, on_member_reply, "apiserver"},
     {&api__elect_reply__descriptor, on_elect_reply, "apiserver"},
     {&api__current_revision_reply__descriptor, on_current_revision, "apiserver"},

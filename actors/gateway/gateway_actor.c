@@ -3,6 +3,7 @@
 //
 //     HTTP request ──► stages ──► handler ──► ask, or open a stream ──► API server
 //     HTTP answer  ◄───────────── handler ◄── reply, events         ◄──┘
+#include "actors/gateway/extension_reads.h"
 #include "actors/gateway/tables.h"
 #include "runtime/actor/actor.h"
 #include "runtime/base/log.h"
@@ -10,6 +11,7 @@
 #include "troupe/audit.pb-c.h"
 #include "troupe/keys.pb-c.h"
 #include "troupe/store.pb-c.h"
+#include "troupe/webhook.pb-c.h"
 #include <sys/epoll.h>
 
 enum {
@@ -270,6 +272,7 @@ static const handler_t handlers[] = {
     {&audit__decision__descriptor, on_message, .from = "apiserver test"},
     {&audit__command__descriptor, gateway_on_command, .from = "apiserver test"},
     {&keys__reload__descriptor, gateway_on_reload, .from = "apiserver test"},
+    {&webhook__read__descriptor, extension_reads_on_read, .from = "controllers test"},
     {&actor__metrics__descriptor, on_message, .from = "apiserver test"},
     {&api__watch_events__descriptor, on_message, .from = "apiserver informers test"},
     {&api__log_chunk__descriptor, on_message, .from = "apiserver test"},

@@ -30,6 +30,7 @@
     ROW(virtual_address_module) \
     ROW(aggregator_module)      \
     ROW(extensions_module)      \
+    ROW(extension_reads_module) \
     ROW(presence_module)        \
     ROW(lists_module)           \
     ROW(steps_module)           \

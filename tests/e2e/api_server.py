@@ -1,6 +1,7 @@
 """A small API server behind an APIService: api_server.py PORT CERTIFICATE KEY CLIENT-CA [modern]
 
 Its group has one kind, Guest. There is one object of it: the client, as the gateway names it.
+It also serves one external metric for autoscalers.
 A modern server has aggregated discovery and OpenAPI documents, too.
 /page is an HTML page; /moved leads there and names the path at which the proxy was asked; /cut is a
 page that breaks off; /echo changes to a protocol that sends back each line.
@@ -19,6 +20,7 @@ ROOT = f"/apis/{GROUP_VERSION}"
 DISCOVERY = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
 KIND = {"group": GROUP, "version": "v1", "kind": "Guest"}
 
+QUEUE = "/apis/external.metrics.k8s.io/v1beta1/namespaces/default/queue"
 PAGE = b'<a href="/rewriteme">test</a>'
 RESOURCES = {
     "kind": "APIResourceList",
@@ -101,6 +103,7 @@ def document(path: str, user: str, groups: list[str], proxy: str) -> dict[str, A
             "metadata": {},
             "items": [guest],
         },
+        QUEUE: {"kind": "ExternalMetricValueList", "items": [{"metricName": "queue", "value": "30"}]},
     }
     return documents.get(path)
 

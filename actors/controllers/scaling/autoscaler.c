@@ -1,13 +1,15 @@
 // autoscaler - performs autoscaler_plan, every 15 seconds for each HorizontalPodAutoscaler. A key
 // is "ns/name" of one.
 //
-//     sync: ask for PodMetrics ──► outcome: keep the answer ──► sync: plan, scale, write the status
+//     sync: ask for the metrics ──► outcome: keep the answer ──► sync: plan, scale, write the
+//     status
 //
 // The cache has only the metadata of custom objects: a target of such a kind is asked for before.
 #include "actors/controllers/rows.h"
 #include "actors/controllers/scaling/autoscaler_plan.h"
 #include "runtime/api/selector.h"
 #include "runtime/format/json_writer.h"
+#include "troupe/webhook.pb-c.h"
 
 enum { AUTOSCALERS, PODS };
 static const follow_t follows[] = {
@@ -24,14 +26,20 @@ typedef struct {
     blob_t *target; // the answer about a custom object: a packed ListReply; NULL: none
     blob_t *usage;  // the answer about its pods: a packed ListReply; NULL: none
     char *no_usage; // or why there is none
-    char *rescale;  // the scale that is being written
-    char *refusal;  // why it was refused
+    map_t served;   // path of a metric -> its metric_values_t, in served_arena
+    arena_t served_arena;
+    char *rescale; // the scale that is being written
+    char *refusal; // why it was refused
 } autoscaler_memory_t;
 
 static void forget_answers(autoscaler_memory_t *m) {
     blob_unref(&m->target);
     blob_unref(&m->usage);
     free(x_steal(&m->no_usage));
+    map_done(&m->served);
+    m->served = (map_t){0};
+    arena_done(&m->served_arena);
+    m->served_arena = (arena_t){0};
 }
 
 static void forget_rescale(autoscaler_memory_t *m) {
@@ -103,9 +111,9 @@ static autoscaler_target_t target_of(controller_t *c, const record_t *hpa,
     return target;
 }
 
-static int32_t replicas_of(const autoscaler_target_t *target) {
+static int32_t replicas_at(const autoscaler_target_t *target, const char *path) {
     int64_t replicas = 0;
-    msg_int_at(target->object, target->kind->scale->spec_replicas, &replicas);
+    msg_int_at(target->object, path, &replicas);
     return (int32_t)replicas;
 }
 
@@ -184,6 +192,31 @@ static void use_answer(controller_t *c, const record_t *r, const char *selector,
     gather_pods(c, r, selector, &usages, &view->load);
 }
 
+// Returns false while it waits for a metric. They are asked for one after the other.
+static bool gather_metrics(controller_t *c, const record_t *r, const char *selector,
+                           autoscaler_memory_t *m, autoscaler_view_t *view) {
+    arena_t *arena = controller_arena(c);
+    const AutoscalingV2__HorizontalPodAutoscalerSpec *spec = view->hpa->spec;
+    metric_values_t *values = ARENA_ARRAY(arena, metric_values_t, spec->n_metrics + 1);
+    for (size_t i = 0; i < spec->n_metrics; i++) {
+        const metric_source_t source = metric_source_of(arena, controller_scheme(c), r->namespace_,
+                                                        selector, spec->metrics[i]);
+        const metric_values_t *known = source.group ? map_get(&m->served, source.path) : NULL;
+        values[i] = known ? *known : (metric_values_t){.failure = source.failure};
+        if (source.group && !known) {
+            controller_read(c, r->namespace_, source.group, source.path);
+            return false;
+        }
+        if (!source.group && !source.failure && !m->usage && !m->no_usage) {
+            controller_list(c, &podmetrics_kind, r->namespace_, selector, NULL);
+            return false;
+        }
+    }
+    view->values = values;
+    use_answer(c, r, selector, m, view);
+    return true;
+}
+
 static void scale(controller_t *c, const record_t *r, autoscaler_memory_t *m,
                   autoscaler_view_t *view) {
     autoscaler_target_t target = target_of(c, r, m);
@@ -192,12 +225,9 @@ static void scale(controller_t *c, const record_t *r, autoscaler_memory_t *m,
     if (target.object) {
         const char *selector = selector_of(c, &target);
         view->lacks_selector = is_empty(selector);
-        if (!view->lacks_selector && !m->usage && !m->no_usage) {
-            controller_list(c, &podmetrics_kind, r->namespace_, selector, NULL);
-            return;
-        }
-        if (!view->lacks_selector) use_answer(c, r, selector, m, view);
-        view->load.replicas = replicas_of(&target);
+        if (!view->lacks_selector && !gather_metrics(c, r, selector, m, view)) return;
+        view->load.replicas = replicas_at(&target, target.kind->scale->spec_replicas);
+        view->load.status_replicas = replicas_at(&target, target.kind->scale->status_replicas);
     }
     autoscaler_plan_t plan;
     autoscaler_plan(view, &m->past, controller_arena(c), &plan);
@@ -261,11 +291,26 @@ static void keep_answer(autoscaler_memory_t *m, const write_t *w, const Protobuf
         m->usage = msg_blob(obj);
 }
 
+static void keep_values(controller_t *c, autoscaler_memory_t *m, const char *path,
+                        const Webhook__Answer *answer, const api_failure_t *failure) {
+    arena_t *arena = &m->served_arena;
+    metric_values_t *values = ARENA_NEW(arena, metric_values_t);
+    if (failure)
+        values->failure = arena_strdup(arena, failure->why);
+    else
+        *values = metric_values_parse(arena, controller_arena(c), answer->code,
+                                      (bytes_t){answer->body.data, answer->body.len});
+    map_put(&m->served, path, values);
+}
+
 static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
                     const api_failure_t *failure) {
     autoscaler_memory_t *m = controller_memory(c, w->key);
     if (w->verb == WRITE_LIST) {
         keep_answer(m, w, obj, failure);
+        controller_touch(c, w->key);
+    } else if (w->verb == WRITE_READ) {
+        keep_values(c, m, w->name, (const Webhook__Answer *)obj, failure);
         controller_touch(c, w->key);
     } else if (w->verb == WRITE_PATCH) {
         on_scaled(c, w->key, m, failure);

@@ -26,6 +26,10 @@ static bool is_starting(const load_pod_t *p, int64_t now_ms) {
 
 // What the pod, or its container, uses, in milli. -1: not measured.
 static int64_t used(arena_t *arena, const load_pod_t *p, const load_metric_t *m) {
+    if (m->values) {
+        const metric_value_t *value = metric_values_find(m->values, p->pod->metadata->name);
+        return !value ? -1 : value->milli > 0 ? value->milli : 0;
+    }
     int64_t sum = 0;
     size_t found = 0;
     for (size_t i = 0; p->usage && i < p->usage->n_containers; i++) {
@@ -137,6 +141,7 @@ static bool is_near(double ratio, const goal_t *goal) {
 
 static int32_t rounded_up(double pods) {
     if (pods >= INT32_MAX) return INT32_MAX;
+    if (!(pods > 0)) return 0;
     int32_t whole = (int32_t)pods;
     return whole + (pods - whole > 1e-9);
 }
@@ -172,8 +177,8 @@ static load_answer_t fail(const char *why) { return (load_answer_t){.failure = w
 
 load_answer_t load_replicas(const load_view_t *v, const load_metric_t *m, arena_t *arena) {
     quantity_t amount = {0};
-    goal_t goal = {.percent =
-                       m->target->has_averageutilization ? m->target->averageutilization : 0};
+    bool is_percent = m->target->has_averageutilization && !m->values;
+    goal_t goal = {.percent = is_percent ? m->target->averageutilization : 0};
     const Resource__Quantity *value = m->target->averagevalue;
     if (!goal.percent && (!value || quantity_parse(or_empty(value->string), &amount)))
         return fail("invalid resource metric source: neither an average utilization target nor an "
@@ -189,7 +194,8 @@ load_answer_t load_replicas(const load_view_t *v, const load_metric_t *m, arena_
             goal.percent ? requested(arena, p->pod, m) : (autoscaler_load_request_t){0};
         if (!failure) failure = request.failure;
         int64_t use = used(arena, p, m);
-        group_t group = group_of(p, use, streq(m->resource, "cpu"), v->now_wall_ms);
+        bool is_cpu = !m->values && streq(m->resource, "cpu");
+        group_t group = group_of(p, use, is_cpu, v->now_wall_ms);
         add(&sums[group], &(sums_t){.pods = 1, .requested = request.sum}, use > 0 ? use : 0);
     }
     const sums_t *counted = &sums[POD_COUNTED];
@@ -202,4 +208,43 @@ load_answer_t load_replicas(const load_view_t *v, const load_metric_t *m, arena_
         .utilization = (int32_t)percent_of(counted),
         .average = average_of(counted),
     };
+}
+
+// ---- one value for all pods ---------------------------------------------------------------------
+static int64_t milli_of(const Resource__Quantity *text) {
+    quantity_t amount;
+    return !text || quantity_parse(or_empty(text->string), &amount) ? 0 : quantity_milli(amount);
+}
+
+static size_t count_ready(const load_view_t *v) {
+    size_t ready = 0;
+    for (size_t i = 0; i < v->pods_len; i++) {
+        const Core__Pod *pod = v->pods[i].pod;
+        const Core__PodCondition *condition = pod->status ? pod_condition(pod, "Ready") : NULL;
+        ready += condition && streq(or_empty(condition->status), "True") &&
+                 streq(or_empty(pod->status->phase), "Running");
+    }
+    return ready;
+}
+
+load_answer_t load_replicas_by_total(const load_view_t *v, const load_metric_t *m) {
+    const goal_t goal = {.behavior = m->behavior};
+    int64_t each = milli_of(m->target->averagevalue), whole = milli_of(m->target->value);
+    load_answer_t answer = {.replicas = v->replicas};
+    for (size_t i = 0; i < m->values->len; i++)
+        answer.total = number_sum(answer.total, m->values->at[i].milli);
+    if (each > 0) {
+        double wanted = (double)answer.total / (double)each;
+        int64_t pods = v->status_replicas > 0 ? v->status_replicas : 1;
+        bool stays = v->status_replicas > 0 && is_near(wanted / (double)pods, &goal);
+        answer.replicas = stays ? v->status_replicas : rounded_up(wanted);
+        answer.average = answer.total / pods + (answer.total % pods > 0);
+        return answer;
+    }
+    if (whole <= 0) return fail("neither a value target nor an average value target was set");
+    double ratio = (double)answer.total / (double)whole;
+    if (is_near(ratio, &goal)) return answer;
+    if (!v->pods_len) return fail("no pods returned by selector while calculating replica count");
+    answer.replicas = rounded_up(ratio * (double)count_ready(v));
+    return answer;
 }

@@ -63,12 +63,17 @@ static autoscaler_status_t *status_copy(const autoscaler_view_t *v, arena_t *are
 
 // ---- metrics ------------------------------------------------------------------------------------
 typedef AutoscalingV2__MetricValueStatus value_t;
+
+static Resource__Quantity *quantity_of(arena_t *arena, int64_t milli) {
+    Resource__Quantity *amount = MSG_NEW(arena, Resource__Quantity, resource__quantity__descriptor);
+    amount->string = quantity_canonical(arena, arena_printf(arena, "%lldm", (long long)milli));
+    return amount;
+}
+
 static void show_value(draft_t *d, value_t *now, const load_metric_t *m,
                        const load_answer_t *answer) {
     if (m->target->has_averageutilization) SET_NUM(now, averageutilization, answer->utilization);
-    now->averagevalue = MSG_NEW(d->arena, Resource__Quantity, resource__quantity__descriptor);
-    now->averagevalue->string =
-        quantity_canonical(d->arena, arena_printf(d->arena, "%lldm", (long long)answer->average));
+    now->averagevalue = quantity_of(d->arena, answer->average);
 }
 
 static void show_metric(draft_t *d, size_t i, const load_metric_t *m, const load_answer_t *answer) {
@@ -90,24 +95,6 @@ static void show_metric(draft_t *d, size_t i, const load_metric_t *m, const load
 typedef struct {
     const char *reason, *event, *error; // of the condition and event; of the whole
 } metric_failure_t;
-
-// Metrics of other kinds than processor time and memory are not collected.
-static metric_failure_t unknown_metric(draft_t *d, const char *type) {
-    static const struct {
-        const char *type, *reason, *what;
-    } others[] = {
-        {"Pods", "FailedGetPodsMetric", "pods"},
-        {"Object", "FailedGetObjectMetric", "object"},
-        {"External", "FailedGetExternalMetric", "external"},
-    };
-    size_t i = 0;
-    while (i + 1 < LENGTH_OF(others) && !streq(type, others[i].type)) i++;
-    return (metric_failure_t){
-        others[i].reason, "no metrics of this type are collected",
-        arena_printf(d->arena,
-                     "failed to get %s metric value: no metrics of this type are collected",
-                     others[i].what)};
-}
 
 static metric_failure_t failure_of(draft_t *d, const load_metric_t *m, const char *why) {
     const char *event =
@@ -139,15 +126,80 @@ static const char *metric_name(arena_t *arena, const load_metric_t *m) {
                         m->container ? "container " : "");
 }
 
+// A metric of pods, of an object, or an external one.
+typedef struct {
+    const char *type, *field; // "Pods", "pods"
+    AutoscalingV2__MetricIdentifier *id;
+    const AutoscalingV2__MetricTarget *target;
+    AutoscalingV2__CrossVersionObjectReference *object;
+} served_metric_t;
+
+static served_metric_t served_metric_of(const AutoscalingV2__MetricSpec *m) {
+    const char *type = or_empty(m->type);
+    if (streq(type, "Pods") && m->pods)
+        return (served_metric_t){type, "pods", m->pods->metric, m->pods->target};
+    if (streq(type, "Object") && m->object)
+        return (served_metric_t){type, "object", m->object->metric, m->object->target,
+                                 m->object->describedobject};
+    if (streq(type, "External") && m->external)
+        return (served_metric_t){type, "external", m->external->metric, m->external->target};
+    return (served_metric_t){0};
+}
+
+static void show_served(draft_t *d, size_t i, const served_metric_t *s,
+                        const load_answer_t *answer) {
+    AutoscalingV2__MetricStatus *metric = d->status->currentmetrics[i];
+    value_t *now = fill_message(d->arena, fill_message(d->arena, metric, s->field), "current");
+    metric->type = s->type;
+    if (metric->pods) metric->pods->metric = s->id;
+    if (metric->external) metric->external->metric = s->id;
+    if (metric->object) {
+        metric->object->metric = s->id;
+        metric->object->describedobject = s->object;
+    }
+    if (s->target->averagevalue)
+        now->averagevalue = quantity_of(d->arena, answer->average);
+    else
+        now->value = quantity_of(d->arena, answer->total);
+}
+
+// As ask_metric, for a metric that an APIService serves.
+static bool ask_served(draft_t *d, size_t i, load_answer_t *ret_answer, const char **ret_name,
+                       metric_failure_t *ret_failure) {
+    const served_metric_t s = served_metric_of(d->v->hpa->spec->metrics[i]);
+    if (!s.id || !s.target || !d->v->values) {
+        *ret_failure = (metric_failure_t){"InvalidMetricSourceType", "unknown metric source type",
+                                          "unknown metric source type"};
+        return false;
+    }
+    const load_metric_t m = {.target = s.target,
+                             .behavior = d->v->hpa->spec->behavior,
+                             .values = &d->v->values[i]};
+    const char *name = or_empty(s.id->name);
+    *ret_answer = m.values->failure       ? (load_answer_t){.failure = m.values->failure}
+                  : streq(s.type, "Pods") ? load_replicas(&d->v->load, &m, d->arena)
+                                          : load_replicas_by_total(&d->v->load, &m);
+    if (ret_answer->failure) {
+        const char *event =
+            arena_printf(d->arena, "unable to get metric %s: %s", name, ret_answer->failure);
+        *ret_failure =
+            (metric_failure_t){arena_printf(d->arena, "FailedGet%sMetric", s.type), event,
+                               arena_printf(d->arena, "failed to get %s metric value: %s", s.field,
+                                            event)};
+        return false;
+    }
+    show_served(d, i, &s, ret_answer);
+    *ret_name =
+        arena_printf(d->arena, "%s metric %s", s.object ? or_empty(s.object->kind) : s.field, name);
+    return true;
+}
+
 // What one metric asks for. False: nothing, and `ret_failure` says why.
 static bool ask_metric(draft_t *d, size_t i, load_answer_t *ret_answer, const char **ret_name,
                        metric_failure_t *ret_failure) {
     load_metric_t m;
     const AutoscalingV2__MetricSpec *spec = d->v->hpa->spec->metrics[i];
-    if (!is_measurable(spec, &m)) {
-        *ret_failure = unknown_metric(d, or_empty(spec->type));
-        return false;
-    }
+    if (!is_measurable(spec, &m)) return ask_served(d, i, ret_answer, ret_name, ret_failure);
     m.behavior = d->v->hpa->spec->behavior;
     if (d->v->no_metrics)
         *ret_answer = (load_answer_t){

@@ -23,6 +23,9 @@ typedef struct {
     const char *no_metrics; // why nothing was measured; NULL: it was
     bool lacks_selector;    // the target does not say which pods it has
     load_view_t load;
+    // One for each metric of the spec; those of resources are not read. NULL: it has only
+    // resources.
+    const metric_values_t *values;
 } autoscaler_view_t;
 
 typedef struct {

@@ -207,6 +207,20 @@ openapi=$(as admin GET /openapi/v3 | grep -o '/openapi/v3/apis/guests.example.co
 check_text "their fields are described by that server" 'Name of the gateway' "$(as admin GET "$openapi")"
 described() { as admin GET /openapi/v2 | grep -q 'Name of the gateway'; }
 check "and in the document that old clients read" until_true 10 described
+ctl apply -f - > /dev/null << Y
+{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1beta1.external.metrics.k8s.io},
+ spec: {group: external.metrics.k8s.io, version: v1beta1, groupPriorityMinimum: 100, versionPriority: 100,
+        caBundle: $(base64 -w0 "$WORK/guests.crt"), service: {namespace: default, name: guests}}}
+---
+{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: worker}, spec: {selector: {matchLabels: {app: worker}},
+ template: {metadata: {labels: {app: worker}}, spec: {nodeSelector: {pool: none}, containers: [{name: c, image: busybox}]}}}}
+---
+{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: worker}, spec: {maxReplicas: 5,
+ scaleTargetRef: {apiVersion: apps/v1, kind: ReplicaSet, name: worker},
+ metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]}}
+Y
+check "an autoscaler follows a metric of that server" ctl wait --for=jsonpath='{.spec.replicas}'=3 replicaset/worker --timeout="$(limit_s 40)s"
+ctl delete hpa/worker replicaset/worker apiservice/v1beta1.external.metrics.k8s.io > /dev/null
 page=/api/v1/namespaces/default/pods/https:guests:8443/proxy
 check_text "links of a page lead through the proxy" "^<a href=\"$page/rewriteme\">test</a>$" "$(as admin GET $page/page)"
 moved=$(as admin GET $page/moved -i | tr -d '\r')

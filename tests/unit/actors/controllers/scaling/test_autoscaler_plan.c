@@ -253,3 +253,64 @@ Test(autoscaler_plan, what_a_new_leader_finds_is_not_undone_at_once)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+// Plans for two ready pods, p0 and p1.
+static autoscaler_plan_t plan_served(arena_t *arena, const char *metric,
+                                     const metric_values_t *values) {
+    autoscaler_past_t past = {0};
+    load_pod_t pods[2];
+    for (int i = 0; i < 2; i++) {
+        Core__Pod *pod = ready_pod(arena);
+        pod->metadata->name = arena_printf(arena, "p%d", i);
+        pods[i] = (load_pod_t){pod};
+    }
+    autoscaler_view_t view = {
+        .hpa = build(arena, &autoscaling_v2__horizontal_pod_autoscaler__descriptor,
+                     arena_printf(arena, "spec.minReplicas=1; spec.maxReplicas=9; %s", metric)),
+        .load = {pods, 2, 2, NOW_S * INT64_C(1000), 2},
+        .values = values};
+    vec_push(&past.wanted, ((scale_past_t){1, 1}));
+    autoscaler_plan_t plan;
+    autoscaler_plan(&view, &past, arena, &plan);
+    autoscaler_past_done(&past);
+    return plan;
+}
+
+#define SERVED(type, field, target)                         \
+    "spec.metrics[0].type=" type "; spec.metrics[0]." field \
+    ".metric.name=cpu; spec.metrics[0]." field ".target." target
+
+Test(autoscaler_plan, by_metrics_of_pods_objects_and_external_ones)
+{
+    static const struct {
+        const char *metric;
+        metric_value_t values[2];
+        int32_t want;
+    } rows[] = {
+        {SERVED("External", "external", "averageValue=10"), {{"", 20000}, {"", 10000}}, 3},
+        {SERVED("External", "external", "averageValue=10"), {{"", 21000}, {"", 0}}, -1},
+        {SERVED("External", "external", "averageValue=10"), {{"", -5000}, {"", 0}}, 1},
+        {SERVED("External", "external", "averageValue=1m"), {{"", INT64_MAX}, {"", INT64_MAX}}, 4},
+        {SERVED("External", "external", "value=10"), {{"", 15000}, {"", 0}}, 3},
+        {SERVED("Object", "object", "value=10"), {{"a", 5000}, {"b", 0}}, 1},
+        {SERVED("Pods", "pods", "averageValue=10"), {{"p0", 30000}, {"p1", 10000}}, 4},
+        // A pod without a value counts as idle before pods are added.
+        {SERVED("Pods", "pods", "averageValue=10"), {{"other", 90000}, {"p1", 20000}}, -1},
+    };
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        autoscaler_plan_t plan =
+            plan_served(&arena, rows[i].metric, &(metric_values_t){rows[i].values, 2});
+        cr_expect_eq(plan.replicas, rows[i].want, "row %zu: %d", i, plan.replicas);
+        cr_expect_str_eq(condition(&plan, "ScalingActive")->reason, "ValidMetricFound");
+        if (!i)
+            cr_expect_str_eq(
+                plan.status->currentmetrics[0]->external->current->averagevalue->string, "15");
+    }
+    autoscaler_plan_t plan =
+        plan_served(&arena, rows[0].metric, &(metric_values_t){.failure = "down"});
+    cr_expect_eq(plan.replicas, -1);
+    cr_expect_str_eq(condition(&plan, "ScalingActive")->reason, "FailedGetExternalMetric");
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
