@@ -33,6 +33,9 @@ typedef struct {
     // Set by jail_adopt: the store's disk has only blocks that are reserved for root. The process
     // then keeps CAP_SYS_RESOURCE, without which it could not write a deletion.
     bool needs_reserved_blocks;
+    const char *new_store_mark; // the name of a file that only a store without data has
+    const char *report_file;    // jail_op_check writes there while the store is replaced
+    bool has_reported;
 } jail_t;
 
 // Returns the user of the confined process with this small number. It needs no account. Where the
@@ -46,9 +49,10 @@ err_t jail_adopt(jail_t *jail, why_t *why) MUST_USE;
 // another error it must exit.
 err_t jail_enter(const jail_t *jail, why_t *why) MUST_USE;
 
-// Fails if the process must start again to get another jail: a folder was replaced, or it needs the
-// reserved blocks now. Its `arg` is the jail_t, and its subject is JAIL_SUBJECT. Its result is the
-// jail_names_stamp as text.
+// Gives back a folder whose owner was changed. Fails if the process must start again to get another
+// jail: a folder of keys was replaced, the store was made anew, or it needs the reserved blocks
+// now. Its `arg` is the jail_t, and its subject is JAIL_SUBJECT. Its result is the jail_names_stamp
+// as text.
 keeper_op_fn jail_op_check;
 #define JAIL_SUBJECT "jail"
 

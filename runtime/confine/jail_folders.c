@@ -39,8 +39,8 @@ static bool is_foreign(uid_t owner, uid_t uid) {
 
 // Another process of the same user may delete files meanwhile.
 // NOLINTNEXTLINE(misc-no-recursion): at most STORE_DEPTH levels
-static err_t give_below(int folder, const char *path, const jail_t *jail, jail_folder_kind_t kind,
-                        int depth, why_t *why) {
+static err_t give_below(int folder, const char *path, uid_t uid, jail_folder_kind_t kind, int depth,
+                        why_t *why) {
     int fd = openat(folder, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     DIR *dir = fd < 0 ? NULL : fdopendir(fd);
     if (!dir) return why_errno(why, errno, "list %s", path);
@@ -52,10 +52,10 @@ static err_t give_below(int folder, const char *path, const jail_t *jail, jail_f
         if (streq(e->d_name, ".") || streq(e->d_name, "..") || one < 0 || fstat(one, &st)) continue;
         if (S_ISLNK(st.st_mode) && !is_allowed_link(fd, e->d_name, kind))
             err = why_set(why, ERR_UNSUPPORTED, "%s is a link", name);
-        else if ((S_ISDIR(st.st_mode) || kind == JAIL_STORE) && !give(one, jail->uid))
+        else if ((S_ISDIR(st.st_mode) || kind == JAIL_STORE) && !give(one, uid))
             err = why_errno(why, errno, "change the owner of %s", name);
         else if (S_ISDIR(st.st_mode) && kind == JAIL_STORE && depth < STORE_DEPTH)
-            err = give_below(one, name, jail, kind, depth + 1, why);
+            err = give_below(one, name, uid, kind, depth + 1, why);
     }
     closedir(dir);
     return err;
@@ -68,42 +68,74 @@ static bool has_only_reserved_blocks(const jail_folder_t *folder) {
            (disk.f_bfree - disk.f_bavail) * disk.f_frsize >= ROOM_BYTES;
 }
 
-static err_t adopt(jail_t *jail, jail_folder_t *folder, why_t *why) {
+static err_t adopt(jail_folder_t *folder, uid_t uid, why_t *why) {
     struct stat st;
     err_t err = fs_make_dirs(folder->path, folder->kind == JAIL_KEYS ? 0755 : 0700, why);
     if (err || folder->kind == JAIL_SOCKETS) return err;
     CLEANUP(close_fdp) int fd = open(folder->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
     if (fd < 0 || fstat(fd, &st)) return why_errno(why, errno, "%s", folder->path);
-    if (folder->is_named && is_foreign(st.st_uid, jail->uid))
+    if (folder->is_named && is_foreign(st.st_uid, uid))
         return why_set(why, ERR_UNSUPPORTED, "%s belongs to user %u", folder->path, st.st_uid);
-    if (!give(fd, jail->uid)) return why_errno(why, errno, "change the owner of %s", folder->path);
+    if (!give(fd, uid)) return why_errno(why, errno, "change the owner of %s", folder->path);
     folder->device = st.st_dev;
     folder->inode = st.st_ino;
-    jail->needs_reserved_blocks |= has_only_reserved_blocks(folder);
-    return give_below(fd, folder->path, jail, folder->kind, 1, why);
+    return give_below(fd, folder->path, uid, folder->kind, 1, why);
 }
 
 err_t jail_adopt(jail_t *jail, why_t *why) {
     err_t err = ERR_OK;
-    for (size_t i = 0; !err && i < jail->folders_len; i++)
-        err = adopt(jail, &jail->folders[i], why);
+    for (size_t i = 0; !err && i < jail->folders_len; i++) {
+        err = adopt(&jail->folders[i], jail->uid, why);
+        jail->needs_reserved_blocks |= has_only_reserved_blocks(&jail->folders[i]);
+    }
+    jail->has_reported = true; // by an earlier life, perhaps
     return err;
+}
+
+// Returns true if the process should take the folder that now has this name. A copy of the store
+// may be older than what the process has acknowledged.
+static bool should_follow(const jail_t *jail, const jail_folder_t *folder) {
+    if (folder->kind != JAIL_STORE) return true;
+    CLEANUP(free_charp) char *mark = str_printf("%s/%s", folder->path, jail->new_store_mark);
+    return !access(mark, F_OK);
+}
+
+static void report_replaced(jail_t *jail, const jail_folder_t *folder) {
+    if (!folder == !jail->has_reported) return;
+    jail->has_reported = folder != NULL;
+    if (!folder) {
+        (void)unlink(jail->report_file);
+        return;
+    }
+    CLEANUP(free_charp)
+    char *line = str_printf(
+        "%s was replaced while Troupe runs, and writes still go to the earlier folder. Put that "
+        "one back before the next start. To move the store, type `sudo troupe down` first.\n",
+        folder->path);
+    jail->has_reported = !fs_replace_unsynced(jail->report_file, line, strlen(line), 0644, NULL);
 }
 
 // A missing folder is no reason: the process goes on with the one that it has. ext4 also counts
 // blocks as free that not even root can use, so the keeper tries them.
 void jail_op_check(void *arg, const keeper_request_t *request, keeper_reply_t *reply) {
-    const jail_t *jail = arg;
+    jail_t *jail = arg;
     snprintf(reply->why.text, sizeof reply->why.text, "%llx",
              (unsigned long long)jail_names_stamp());
-    for (const jail_folder_t *f = jail->folders; f < jail->folders + jail->folders_len; f++) {
+    const jail_folder_t *replaced = NULL;
+    for (jail_folder_t *f = jail->folders; f < jail->folders + jail->folders_len; f++) {
         struct stat st;
         if (f->kind == JAIL_SOCKETS || stat(f->path, &st)) continue;
-        if (st.st_dev != f->device || st.st_ino != f->inode)
+        bool is_same = st.st_dev == f->device && st.st_ino == f->inode;
+        if (!is_same && !should_follow(jail, f))
+            replaced = f;
+        else if (!is_same)
             reply->err = why_set(&reply->why, ERR_CONFLICT, "%s was replaced", f->path);
+        else if (st.st_uid != jail->uid && adopt(f, jail->uid, &(why_t){0}))
+            reply->err = why_set(&reply->why, ERR_CONFLICT, "%s has another owner", f->path);
         else if (!jail->needs_reserved_blocks && has_only_reserved_blocks(f) &&
                  !disk_check_room(f->path, NULL))
             reply->err = why_set(&reply->why, ERR_DISK_FULL,
                                  "the disk of %s has room only for root", f->path);
     }
+    report_replaced(jail, replaced);
 }

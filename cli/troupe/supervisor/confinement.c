@@ -46,10 +46,12 @@ static err_t keep_root(const char *process, const char *mark, const why_t *why) 
     return ERR_OK;
 }
 
-const char *confinement_describe_root(arena_t *arena, const topology_vars_t *vars) {
+const char *confinement_describe(arena_t *arena, const topology_vars_t *vars) {
     text_t lines = {.arena = arena};
     (void)!fs_read(root_mark(arena, vars, TOPOLOGY_USER_CONTROL), MARK_BYTES_MAX, &lines, NULL);
     (void)!fs_read(root_mark(arena, vars, TOPOLOGY_USER_EDGE), MARK_BYTES_MAX, &lines, NULL);
+    (void)!fs_read(arena_printf(arena, "%s/" CONFINEMENT_REPORT, vars->run), MARK_BYTES_MAX, &lines,
+                   NULL);
     return lines.len ? text_str(&lines) : NULL;
 }
 
@@ -60,6 +62,7 @@ err_t confinement_enter(arena_t *arena, const topology_t *t, const topology_proc
     if (!t->is_separated) {
         (void)unlink(mark);
         (void)unlink(root_mark(arena, &t->vars, TOPOLOGY_USER_EDGE));
+        (void)unlink(arena_printf(arena, "%s/" CONFINEMENT_REPORT, t->vars.run));
     }
     if (of->user == TOPOLOGY_USER_ROOT) return ERR_OK;
     (void)unlink(mark);

@@ -7,6 +7,8 @@
 // Separates the topology, if that is possible and this process has root.
 void confinement_separate(arena_t *arena, topology_t *t);
 
+#define CONFINEMENT_REPORT "store-replaced" // in the run folder: jail_t.report_file
+
 typedef struct {
     jail_t *jail;
     const keeper_grant_t *grants;
@@ -22,8 +24,9 @@ err_t confinement_plan(arena_t *arena, const topology_t *t, const topology_proce
 // and keeps root. `title` is for keeper_start.
 err_t confinement_enter(arena_t *arena, const topology_t *t, const topology_process_t *of,
                         char *title, why_t *why) MUST_USE;
-// Returns a line for each process of this machine that has kept root, or NULL. In the arena.
-const char *confinement_describe_root(arena_t *arena, const topology_vars_t *vars);
+// Returns lines about this machine's processes that have kept root, and about a store that was
+// replaced; or NULL. In the arena.
+const char *confinement_describe(arena_t *arena, const topology_vars_t *vars);
 // Fails if the process must start again (jail_op_check), and renews the files for name lookups.
 // Call it every few seconds.
 err_t confinement_check(why_t *why) MUST_USE;

@@ -222,7 +222,9 @@ err_t confinement_plan(arena_t *arena, const topology_t *t, const topology_proce
     *jail = (jail_t){.uid = jail_uid(of->user),
                      .folders = ARENA_ARRAY(arena, jail_folder_t, n.folders.len + 1),
                      .folders_len = n.folders.len,
-                     .is_client = of->user == TOPOLOGY_USER_CONTROL};
+                     .is_client = of->user == TOPOLOGY_USER_CONTROL,
+                     .new_store_mark = DISK_REJOIN_MARK,
+                     .report_file = arena_printf(arena, "%s/" CONFINEMENT_REPORT, t->vars.run)};
     for (size_t i = 0; i < n.folders.len; i++) jail->folders[i] = n.folders.at[i];
     *ret = (confinement_t){jail, arena_dup(arena, n.grants.at, n.grants.len * sizeof *n.grants.at),
                            n.grants.len};

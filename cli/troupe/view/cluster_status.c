@@ -320,7 +320,7 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
                   status->manifest_problems);
     if (status->file_problem) text_addf(&page.next, "%s\n", status->file_problem);
     if (status->key_problem) text_addf(&page.next, "%s\n", status->key_problem);
-    if (status->kept_root) text_add(&page.next, status->kept_root);
+    if (status->confinement) text_add(&page.next, status->confinement);
     if (status->ending_ca) text_addf(&page.next, "%s\n", status->ending_ca);
     if (status->open_rotations) text_add(&page.next, status->open_rotations);
     if (page.next.len) text_addf(out, "\n%s", text_str(&page.next));

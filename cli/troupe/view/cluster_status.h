@@ -28,7 +28,7 @@ typedef struct {
     const char *timeouts;          // the cluster's setting in words; NULL: it has none
     const char *backup;            // this master's last backup in words; NULL: it makes none
     const char *backup_failure;    // why the last attempt failed; NULL: it did not
-    const char *kept_root;         // lines; NULL: none
+    const char *confinement;       // lines; NULL: none
     const char *manifest_problems; // lines; NULL: none
     const char *ending_ca;         // a warning; NULL: none
     const char *file_problem;      // a lost file or disk of this machine; NULL: none

@@ -217,7 +217,7 @@ err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, 
     ask_about_keys(o, arena, ret);
     look_at_backups(&o->vars, arena, ret);
     ret->manifest_problems = run_file(&o->vars, arena, MANIFEST_PROBLEMS_FILE);
-    ret->kept_root = confinement_describe_root(arena, &o->vars);
+    ret->confinement = confinement_describe(arena, &o->vars);
     ret->open_rotations = open_rotations(arena, arena_printf(arena, "%s/pki", o->vars.data));
     ret->ending_ca = pki_warn_of_end(arena, arena_printf(arena, "%s/pki", o->vars.data));
     return ERR_OK;

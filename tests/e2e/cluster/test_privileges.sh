@@ -88,6 +88,18 @@ cp -r "$CONFIG/machines" "$CONFIG/copy" && mv "$CONFIG/machines" "$CONFIG/old" &
 check "and when one of its folders is replaced" await 30 is_new m1 "$pid"
 check_text "the other processes go on" "^$others\$" "$(pid_of m1/agent) $(pid_of m1/edge)"
 check "and are linked again" await 30 resolves m1
+pid=$(pid_of m1)
+chown -R root:root "$CONFIG" "$DATA/store"
+is_given_back() { [ "$(stat -c %u "$CONFIG/machines" "$DATA/store/log" | sort -u)" = "$CONTROL" ]; }
+check "folders get their owner back" await 30 is_given_back
+cp -a "$DATA/store" "$DATA/copy"
+ctl create configmap after-copy > /dev/null
+mv "$DATA/store" "$DATA/real" && mv "$DATA/copy" "$DATA/store"
+names_copy() { cluster m1 status | grep 'store was replaced while Troupe runs'; }
+check "status names a copy in the place of the store" await 30 names_copy
+mv "$DATA/store" "$DATA/copy" && mv "$DATA/real" "$DATA/store"
+check "until the store is back" await 30 eval '! names_copy'
+check_text "the process has kept its data" "^$pid configmap/after-copy\$" "$(pid_of m1) $(ctl get configmap after-copy -o name)"
 
 down() { troupe m1 down --run-dir "$WORK/m1/run"; }
 check "the master stops" down

@@ -446,8 +446,9 @@ Test(parent, the_service_manager_is_told)
 }
 
 // ---- actors that move --------------------------------------------------------------------------
+// The role `chaos` of these tests reads and deletes a file, which a confined process could not.
 #define MOVES                                                                             \
-    "kind: Topology\nprocesses:\n- name: one\n  dispatchers:\n  - name: d\n    actors:\n" \
+    "kind: Topology\nseparate: false\nprocesses:\n- name: one\n  dispatchers:\n  - name: d\n    actors:\n" \
     "    - {role: sitter, name: s}\n"                                                     \
     "    - {role: chaos, name: c, set: {orders: \"${config}/orders\"}}\n"
 
@@ -569,7 +570,7 @@ Test(parent, a_paused_process_is_killed_at_the_word_of_another_and_its_next_life
 
 Test(parent, one_word_in_the_topology_gives_an_actor_a_process_of_its_own)
 {
-    stand_t s = stand_new("kind: Topology\nprocesses:\n- name: one\n  dispatchers:\n"
+    stand_t s = stand_new("kind: Topology\nseparate: false\nprocesses:\n- name: one\n  dispatchers:\n"
                           "  - name: d\n    actors:\n    - {role: sitter, name: s, process: own}\n"
                           "    - {role: chaos, name: c, set: {orders: \"${config}/orders\"}}\n"
                           "  listen:\n"
