@@ -231,26 +231,6 @@ static void replace_active(cronjob_planning_t *p) {
     }
 }
 
-// "Mon, 21 Dec 2026 23:00:00 +0000"
-static const char *mail_time(arena_t *arena, int64_t at_s) {
-    static const char *const days[] = {"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
-    static const char *const months[] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
-                                         "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
-    time_parts_t t = time_zone_parts(NULL, at_s);
-    return arena_printf(arena, "%s, %02d %s %04d %02d:%02d:%02d +0000", days[t.weekday], t.day,
-                        months[t.month - 1], t.year, t.hour, t.minute, t.second);
-}
-
-// Nothing is due: tells of the last time that has passed its deadline unused.
-static void tell_missed(cronjob_planning_t *p) {
-    int64_t now_s = p->now_s - p->spec->startingdeadlineseconds;
-    cronjob_due_t missed = find_due(p->view->cron, last_time_s(p->view->cronjob), now_s);
-    if (missed.at_s == NO_TIME || was_started(p, missed.at_s)) return;
-    tell(p, EVENT_WARNING, "MissSchedule",
-         arena_printf(p->arena, "Missed scheduled time to start a job: %s",
-                      mail_time(p->arena, missed.at_s)));
-}
-
 static void start_due(cronjob_planning_t *p) {
     const char *policy = or_empty(p->spec->concurrencypolicy);
     int64_t since_s = last_time_s(p->view->cronjob), deadline_s = p->spec->startingdeadlineseconds;
@@ -263,7 +243,6 @@ static void start_due(cronjob_planning_t *p) {
                           "invalid schedule: %s : time difference between two schedules is less "
                           "than 1 second",
                           or_empty(p->spec->schedule)));
-    if (due.at_s == NO_TIME && p->spec->has_startingdeadlineseconds) tell_missed(p);
     if (due.at_s == NO_TIME || was_started(p, due.at_s)) return;
     if (due.many)
         tell(p, EVENT_WARNING, "TooManyMissedTimes",

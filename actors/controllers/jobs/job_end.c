@@ -57,7 +57,10 @@ static void count_indexes(job_planning_t *p) {
     p->succeeded = index_set_count(&p->completed);
     if (!p->spec->has_backofflimitperindex) return;
     before = index_set_parse(p->arena, or_empty(p->was->failedindexes), completions);
-    now = job_indexes_of(p, ends_index);
+    // The pods that a failed Job stops have not used up the retries of their indexes.
+    const Batch__JobCondition *failure = job_condition(p->was, "FailureTarget");
+    bool is_stopping = failure && streq(or_empty(failure->status), "True");
+    now = is_stopping ? before : job_indexes_of(p, ends_index);
     p->failed_indexes = index_set_union(p->arena, &before, &now);
     hold_last_failures(p);
 }

@@ -90,7 +90,7 @@ Test(cronjob_plan, of_missed_times_the_last_is_started)
 Test(cronjob_plan, what_is_too_late_is_left_out)
 {
     EXPECT_PLAN(new_world("0 0 1 1 *", MINUTE - 1, "spec.startingDeadlineSeconds=20"),
-                "tell MissSchedule\nagain in 31622370100 ms\n");
+                "again in 31622370100 ms\n");
     EXPECT_PLAN(new_world("0 0 1 1 *", MINUTE - 1, "spec.startingDeadlineSeconds=40"),
                 "create tick-28401120\nagain in 31622370100 ms\n");
 }

@@ -243,6 +243,17 @@ Test(job_plan, an_index_that_has_failed_too_often_fails_alone)
                    "failed indexes 0\n");
 }
 
+Test(job_plan, the_pods_that_a_failed_job_stops_add_no_failed_index)
+{
+    job_plan_world_t *w = new_world(
+        INDEXED "spec.backoffLimitPerIndex=0; spec.maxFailedIndexes=0; spec.completions=2; "
+                "status.failedIndexes=0; status.failed=1; status.conditions[0].type=FailureTarget; "
+                "status.conditions[0].status=True");
+    pod(w, "b", TRACKED FAILED INDEX("1"));
+    EXPECT_PLAN(w, "status 0 active, 0 ready, 0 succeeded, 1 failed, uncounted 0 + 1, "
+                   "failed indexes 0, FailureTarget\n");
+}
+
 Test(job_plan, a_failed_pod_stays_until_the_next_of_its_index_is_there)
 {
     job_plan_world_t *w = new_world(INDEXED "spec.backoffLimitPerIndex=3; spec.completions=1");
