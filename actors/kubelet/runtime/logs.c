@@ -12,6 +12,17 @@ int64_t logs_time_ms(const char *text, size_t len) {
     return rfc3339_parse(text, len, &seconds, &nanos) ? -1 : seconds * 1000 + nanos / 1000000;
 }
 
+// The runtime leaves out zeros at the end of the fraction. Clients cut a fixed number of columns.
+static void add_time(const char *time, size_t len, text_t *out) {
+    enum { SECONDS_LEN = sizeof "2006-01-02T15:04:05" - 1, DIGITS = 9 };
+    if (len <= SECONDS_LEN) return text_addn(out, time, len);
+    size_t first = SECONDS_LEN + (time[SECONDS_LEN] == '.'), end = first;
+    while (end < len && time[end] >= '0' && time[end] <= '9') end++;
+    text_addf(out, "%.*s.%.*s", SECONDS_LEN, time, (int)(end - first), time + first);
+    for (size_t digits = end - first; digits < DIGITS; digits++) text_addc(out, '0');
+    text_addn(out, time + end, len - end);
+}
+
 static void one_line(log_filter_t *f, const char *line, size_t len, text_t *out) {
     const char *end = line + len;
     const char *stream = memchr(line, ' ', len);
@@ -23,7 +34,7 @@ static void one_line(log_filter_t *f, const char *line, size_t len, text_t *out)
         f->skipping = f->options.since_ms &&
                       logs_time_ms(line, (size_t)(stream - line)) < f->options.since_ms;
         if (!f->skipping && f->options.timestamps) {
-            text_addn(out, line, (size_t)(stream - line));
+            add_time(line, (size_t)(stream - line), out);
             text_addc(out, ' ');
         }
     }

@@ -40,8 +40,14 @@ Test(logs, timestamps_stand_before_each_line)
     log_filter_t filter = {.options.timestamps = true};
     text_t out = TEXT_HEAP;
     (void)logs_filter(&filter, file_text, strlen(file_text), &out);
-    cr_assert_str_eq(out.at, "2026-11-22T08:00:00.1Z one\n2026-11-22T08:00:01.2Z two "
-                             "words\n2026-11-22T08:00:02.3Z three\n2026-11-22T08:00:03.5Z \n");
+    cr_assert_str_eq(out.at, "2026-11-22T08:00:00.100000000Z one\n"
+                             "2026-11-22T08:00:01.200000000Z two words\n"
+                             "2026-11-22T08:00:02.300000000Z three\n"
+                             "2026-11-22T08:00:03.500000000Z \n");
+    static const char whole[] = "2026-11-22T08:00:04+01:00 stdout F four\n";
+    text_reset(&out);
+    (void)logs_filter(&filter, whole, strlen(whole), &out);
+    cr_assert_str_eq(out.at, "2026-11-22T08:00:04.000000000+01:00 four\n");
     text_done(&out);
     ASSERT_NO_LEAKS();
 }
