@@ -62,6 +62,8 @@ const config_field_t apiserver_config[] = {
           "file of the keys that encrypt stored Secrets; empty: they are not encrypted"),
     FIELD("disabledAdmissionPlugins", CONFIG_STRINGS, disabled_plugins, 0, 0,
           "for tests: admission plugins that do not run, such as ServiceAccount"),
+    FIELD("enabledAdmissionPlugins", CONFIG_STRINGS, enabled_plugins, 0, 0,
+          "admission plugins to turn on: OwnerReferencesPermissionEnforcement"),
     FIELD("restartsWhenCutOff", CONFIG_BOOL, restarts_when_cut_off, 0, 0,
           "for tests: after `chaos partition` of its master, clients move to the other masters"),
     {NULL},
@@ -213,7 +215,9 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     cache_init(&s->cache, s->scheme);
     err_t err = alloc_ranges_parse(s->args.service_range, s->args.node_port_range, &s->ranges, why);
     const config_strings_t *disabled = &s->args.disabled_plugins;
-    if (!err) err = admission_disable(disabled->at, disabled->len, &s->disabled_plugins, why);
+    if (!err) err = admission_disable(disabled->at, disabled->len, &s->switched_plugins, why);
+    const config_strings_t *enabled = &s->args.enabled_plugins;
+    if (!err) err = admission_enable(enabled->at, enabled->len, &s->switched_plugins, why);
     if (!err) err = encryption_start(&s->encryption, s->args.encryption_keys, why);
     if (!err) err = shared_keys_start(me, why);
     if (err) return why_wrap(why, err, "apiserver");

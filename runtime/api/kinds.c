@@ -70,6 +70,10 @@ const char *kind_api_version(arena_t *arena, const kind_t *k) {
     return *k->group ? arena_printf(arena, "%s/%s", k->group, k->version) : k->version;
 }
 
+bool kind_is_removed(const kind_t *k) {
+    return k->stored_as && !kind_is_custom(k) && strstr(k->version, "beta");
+}
+
 const char *kind_qualified_plural(arena_t *arena, const kind_t *k) {
     assert(k->plural);
     return *k->group ? arena_printf(arena, "%s.%s", k->plural, k->group) : k->plural;

@@ -141,6 +141,8 @@ static inline const kind_t *kind_stored(const kind_t *k) { return k->stored_as ?
 const char *kind_api_version(arena_t *arena, const kind_t *k); // "v1", "apps/v1"
 // "deployments.apps", "pods": as error texts and -o name (singular: "deployment.apps") name it.
 const char *kind_qualified_plural(arena_t *arena, const kind_t *k);
+// Returns true for a beta version of a compiled kind that has a stable one. Kubernetes serves none.
+bool kind_is_removed(const kind_t *k);
 const char *kind_qualified_singular(arena_t *arena, const kind_t *k);
 // The compiled kind whose message this is; NULL: none, or a custom one. An object's kind travels
 // with it: this is for tests, which build objects by hand.

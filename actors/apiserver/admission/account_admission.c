@@ -119,7 +119,7 @@ static bool is_own_kubelet(const deciding_t *d) { return d->r->who.node && !d->r
 
 bool account_admit_pod(deciding_t *d) {
     const world_t *world = d->world;
-    if (d->change != CHANGE_CREATE || d->r->stored != &pod_kind || !world->find) return true;
+    if (d->change != CHANGE_CREATE || d->r->stored != &pod_kind) return true;
     Core__PodSpec *spec = ((Core__Pod *)d->obj)->spec;
     if (!spec) return true;
     if (pod_is_mirror(d->obj)) {
@@ -129,6 +129,8 @@ bool account_admit_pod(deciding_t *d) {
     const char *name = !is_empty(spec->serviceaccountname) ? spec->serviceaccountname
                        : !is_empty(spec->serviceaccount)   ? spec->serviceaccount
                                                            : "default";
+    spec->serviceaccountname = spec->serviceaccount = name;
+    if (!world->find) return true;
     const Core__ServiceAccount *account = decide_find(d, &serviceaccount_kind, d->r->ns, name);
     bool has_tokens = world->tokens != NULL;
     // The default account of a new namespace comes within a moment, and its pods wait for it.

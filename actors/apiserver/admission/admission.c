@@ -4,6 +4,7 @@
 #include "actors/apiserver/admission/plugins.h"
 #include "runtime/api/helpers/network_policy.h"
 #include "runtime/api/helpers/network_settings.h"
+#include "runtime/api/message/repeated.h"
 
 #define TAINT_NOT_READY   "node.kubernetes.io/not-ready"
 #define TAINT_UNREACHABLE "node.kubernetes.io/unreachable"
@@ -33,7 +34,7 @@ static void tolerate(arena_t *arena, Core__PodSpec *spec, const char *taint, int
 }
 
 // With the seconds of this cluster's configuration. (What needs no configuration, as the defaults
-// of ServiceAccount and Priority, the kind's strategy does.)
+// of Priority, the kind's strategy does.)
 static bool add_tolerations(deciding_t *d) {
     bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
     if (!is_written || d->r->stored != &pod_kind) return true;
@@ -54,6 +55,18 @@ static bool warn_of_unenforced_policy(deciding_t *d) {
     network_settings_t settings = network_settings_of(map);
     if (!settings.has_policies && settings.pod_network != POD_NETWORK_NONE)
         warnings_add(&d->warnings, NETWORK_POLICIES_OFF);
+    return true;
+}
+
+// ---- StorageObjectInUseProtection ---------------------------------------------------------------
+static bool protect_storage(deciding_t *d) {
+    const kind_t *k = d->r->stored;
+    const char *name = k == &persistentvolume_kind        ? "kubernetes.io/pv-protection"
+                       : k == &persistentvolumeclaim_kind ? "kubernetes.io/pvc-protection"
+                                                          : NULL;
+    if (d->change != CHANGE_CREATE || !name) return true;
+    Meta__ObjectMeta *meta = object_meta(d->arena, d->obj);
+    if (!REPEATED_HAS(meta, finalizers, name)) REPEATED_ADD(d->arena, meta, finalizers, name);
     return true;
 }
 
@@ -97,10 +110,13 @@ const admission_plugin_t admission_plugins[] = {
     {"DefaultTolerationSeconds", .mutate = add_tolerations},
     {"PersistentVolumeClaimResize", .validate = check_claim_resize},
     {"DefaultStorageClass", .mutate = set_storage_class},
+    {"StorageObjectInUseProtection", .mutate = protect_storage},
+    {"OwnerReferencesPermissionEnforcement", .validate = owner_rights_validate, .is_off = true},
     {"RuntimeClass", .mutate = runtimeclass_mutate, .validate = runtimeclass_validate},
     {"DefaultIngressClass", .mutate = set_ingress_class},
     {"PodTopologyLabels", .mutate = pod_node_copy_topology},
     {"NodeDeclaredFeatureValidator", .validate = pod_node_check_features},
+    {"PodResizeValidator", .validate = pod_node_check_room},
     {"OlderMasters", .validate = older_masters_validate},
     {"MutatingAdmissionPolicy, MutatingAdmissionWebhook", .mutate = policies_and_webhooks_mutate},
     {"ValidatingAdmissionPolicy", .validate = policies_validate},
@@ -113,15 +129,31 @@ static_assert(LENGTH_OF(admission_plugins) <= 64, "world_t has one bit for each 
 // The others keep stored objects consistent, or guard the rights of users and nodes.
 static const char optional_plugins[] =
     " ServiceAccount LimitRanger PodSecurity DefaultTolerationSeconds PersistentVolumeClaimResize "
-    "DefaultStorageClass RuntimeClass DefaultIngressClass PodTopologyLabels "
+    "DefaultStorageClass RuntimeClass DefaultIngressClass PodTopologyLabels PodResizeValidator "
     "ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota ";
+
+static size_t find_plugin(const char *name) {
+    size_t at = 0;
+    while (admission_plugins[at].name && !streq(admission_plugins[at].name, name)) at++;
+    return at;
+}
+
+err_t admission_enable(const char *const *names, size_t len, uint64_t *ret_bits, why_t *why) {
+    for (size_t i = 0; i < len; i++) {
+        size_t at = find_plugin(names[i]);
+        if (!admission_plugins[at].is_off)
+            return why_set(why, ERR_INVALID, "Troupe has no admission plugin \"%s\" that is off",
+                           names[i]);
+        *ret_bits |= UINT64_C(1) << at;
+    }
+    return ERR_OK;
+}
 
 err_t admission_disable(const char *const *names, size_t len, uint64_t *ret_bits, why_t *why) {
     *ret_bits = 0;
     for (size_t i = 0; i < len; i++) {
         CLEANUP(free_charp) char *word = str_printf(" %s ", names[i]);
-        size_t at = 0;
-        while (admission_plugins[at].name && !streq(admission_plugins[at].name, names[i])) at++;
+        size_t at = find_plugin(names[i]);
         if (!admission_plugins[at].name || !strstr(optional_plugins, word))
             return why_set(why, ERR_INVALID,
                            "admission plugin \"%s\" cannot be disabled; these can:%s", names[i],

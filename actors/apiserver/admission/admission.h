@@ -8,11 +8,15 @@ struct admission_plugin {
     const char *name;              // NULL ends an array of them
     bool (*mutate)(deciding_t *d); // one after the other: each sees what those before it changed
     bool (*validate)(deciding_t *d);
+    bool is_off; // by default
 };
 extern const admission_plugin_t admission_plugins[];
 // Sets the bit of each named plugin, by its index. ERR_INVALID names those that may be disabled.
 err_t admission_disable(const char *const *names, size_t len, uint64_t *ret_bits,
                         why_t *why) MUST_USE;
+// Adds the bits of plugins that are off by default. A bit reverses the default of its plugin.
+err_t admission_enable(const char *const *names, size_t len, uint64_t *ret_bits,
+                       why_t *why) MUST_USE;
 
 // ---- plugins of classes (admission_classes.c) ---------------------------------------------------
 bool set_storage_class(deciding_t *d);

@@ -40,14 +40,9 @@ change_resource_t change_resource(const deciding_t *d, const kind_t *k) {
                               : (change_resource_t){k->plural, d->r->sub};
 }
 
-// Kubernetes serves no beta version of a compiled kind that has a stable one. So webhooks and
-// policies that are written for it do not expect them.
-static bool is_removed_version(const kind_t *k) {
-    return k->stored_as && !kind_is_custom(k) && strstr(k->version, "beta");
-}
-
+// Webhooks and policies that are written for Kubernetes do not expect a removed version.
 const kind_t *change_version(const deciding_t *d) {
-    return is_removed_version(d->r->asked) ? d->r->stored : d->r->asked;
+    return kind_is_removed(d->r->asked) ? d->r->stored : d->r->asked;
 }
 
 // ---- rules --------------------------------------------------------------------------------------

@@ -1,6 +1,7 @@
 // pod_node - the admission plugins that read the Node of a pod.
 #include "actors/apiserver/admission/plugins.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/quantities.h"
 #include "runtime/base/str_list.h"
 
 static const Core__Node *node_of(const deciding_t *d) {
@@ -57,4 +58,37 @@ bool pod_node_check_features(deciding_t *d) {
             require_feature(d, "InPlacePodLevelResourcesVerticalScaling")) &&
            (!resizes_init_container(spec, old) ||
             require_feature(d, "InPlacePodVerticalScalingInitContainers"));
+}
+
+// ---- PodResizeValidator -------------------------------------------------------------------------
+static void add_excess(const quantities_t *requests, const quantities_t *room, const char *name,
+                       text_t *out) {
+    const quantities_item_t *wanted = quantities_find(requests, name);
+    const quantities_item_t *there = quantities_find(room, name);
+    int64_t unit = streq(name, "cpu") ? 1 : 1000;
+    if (!wanted || !there || quantity_milli(wanted->q) <= quantity_milli(there->q)) return;
+    text_addf(out, "%s%s, requested: %lld, allocatable: %lld", out->len ? "; " : "", name,
+              (long long)(quantity_milli(wanted->q) / unit),
+              (long long)(quantity_milli(there->q) / unit));
+}
+
+bool pod_node_check_room(deciding_t *d) {
+    if (!plugin_is_resize(d)) return true;
+    const Core__PodSpec *spec = ((Core__Pod *)d->obj)->spec, *old = ((Core__Pod *)d->old)->spec;
+    const Core__Node *node = node_of(d);
+    if (!node || !node->status || msg_equal(&spec->base, &old->base)) return true;
+    quantities_t requests = pod_requests(d->arena, spec);
+    quantities_t room =
+        quantities_read(d->arena, node->status->allocatable, node->status->n_allocatable);
+    text_t excess = {.arena = d->arena};
+    add_excess(&requests, &room, "cpu", &excess);
+    add_excess(&requests, &room, "memory", &excess);
+    if (!excess.len) return true;
+    plugin_forbid(d, arena_printf(d->arena, "node didn't have enough allocatable resources: %s",
+                                  text_str(&excess)));
+    Meta__StatusCause *cause = MSG_NEW(d->arena, Meta__StatusCause, meta__status_cause__descriptor);
+    cause->reason = "NodeCapacity";
+    d->out->status->details->causes = arena_dup(d->arena, &cause, sizeof(void *));
+    d->out->status->details->n_causes = 1;
+    return false;
 }

@@ -102,7 +102,7 @@ typedef struct {
     int64_t event_ttl_ms;
     const scheme_t *scheme;            // NULL: the compiled kinds
     const admission_plugin_t *plugins; // admission.h; NULL: none
-    uint64_t disabled_plugins;         // a bit for each index of `plugins`
+    uint64_t switched_plugins;         // by index of `plugins`: its default is reversed
     const rights_t *rights;            // NULL: nothing is checked against them any more
     const tokens_t *tokens;            // of service accounts; NULL: none
     const answer_t *answers;           // to the calls of earlier decisions on this request
@@ -130,6 +130,7 @@ typedef struct {
     Store__TxnRequest *txn; // fence not yet filled in
     blob_t *value;          // *owned*: obj in stored form; the txn borrows its bytes
     bool changes_others;    // WRITE: changes other objects, too, as a quota that is charged
+    bool removes_next;      // WRITE: the txn only marks the object; request_removal follows
     bool conforms;          // WRITE: as in present_t
     const call_t *calls;
     size_t calls_len;
@@ -156,6 +157,8 @@ Meta__Status *request_name(arena_t *arena, request_t *r);
 bool request_may_create(const request_t *r); // the state of its namespace matters
 // Reads what the store holds under that name, then the namespace, if one may be needed.
 Store__TxnRequest *request_state(arena_t *arena, const request_t *r);
+// Deletes the object if it still has this revision, and reads it otherwise.
+Store__TxnRequest *request_removal(arena_t *arena, const request_t *r, int64_t revision);
 
 // One line, for the log and for tests: "write CONFIGURED if /registry/pods/default/x at 7: put …".
 void decision_print(const decision_t *d, text_t *out);

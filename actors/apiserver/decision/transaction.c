@@ -220,6 +220,16 @@ void decide_remove(deciding_t *d) {
                            .changes_others = d->also_len > 0};
 }
 
+Store__TxnRequest *request_removal(arena_t *arena, const request_t *r, int64_t revision) {
+    const char *key = keys_object(arena, r->stored, r->ns, r->name);
+    txn_builder_t b;
+    txn_begin(arena, 1, &b);
+    txn_expect(&b, key, STORE__COMPARE__TARGET__MOD, revision);
+    txn_else_read(&b, key);
+    txn_delete(&b, key);
+    return b.txn;
+}
+
 // ---- reading what stands there ------------------------------------------------------------------
 bool request_may_create(const request_t *r) {
     return !*r->sub && r->verb != VERB_GET && r->verb != VERB_DELETE;

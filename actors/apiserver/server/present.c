@@ -105,7 +105,7 @@ world_t request_world(actor_t *me, const request_t *r) {
         .lookup_arg = lookup,
         .scheme = s->scheme,
         .plugins = admission_plugins,
-        .disabled_plugins = s->disabled_plugins,
+        .switched_plugins = s->switched_plugins,
         .rights = &s->rights,
         .tokens = accounts_tokens(me),
     };

@@ -14,6 +14,14 @@ static bool check_metadata(deciding_t *d, const ProtobufCMessage *asked) {
                                              "the namespace sent on the request"));
 }
 
+// Admission must not see what a client claims here, and a webhook may not set it either.
+static void clear_system_fields(Meta__ObjectMeta *meta) {
+    meta->uid = meta->selflink = NULL;
+    meta->creationtimestamp = meta->deletiontimestamp = NULL;
+    meta->has_deletiongraceperiodseconds = false;
+    meta->deletiongraceperiodseconds = 0;
+}
+
 bool decode_new(deciding_t *d, ProtobufCMessage *asked) {
     if (d->r->no_creation) return decide_fail(d, d->r->no_creation);
     if (d->r->stored->strategy & STRATEGY_ENDING)
@@ -23,6 +31,7 @@ bool decode_new(deciding_t *d, ProtobufCMessage *asked) {
     if (!check_metadata(d, asked)) return false;
     d->change = CHANGE_CREATE;
     d->obj = decide_to_stored(d, asked);
+    clear_system_fields(object_meta(d->arena, d->obj));
     if (!d->owners) own_update(d, d->r->asked, NULL, decide_completed(d, asked, d->obj));
     return true;
 }
@@ -37,14 +46,11 @@ bool decode_create(deciding_t *d) {
 // What the server alone says about a new object.
 static void fill_system_fields(deciding_t *d) {
     Meta__ObjectMeta *meta = object_meta(d->arena, d->obj);
+    clear_system_fields(meta);
     meta->name = d->r->name;
     meta->namespace_ = d->r->stored->namespaced ? d->r->ns : NULL;
     meta->uid = decide_uuid(d);
     meta->creationtimestamp = time_new(d->arena, d->world->now_wall_ms / 1000 * 1000);
-    meta->deletiontimestamp = NULL;
-    meta->has_deletiongraceperiodseconds = false;
-    meta->deletiongraceperiodseconds = 0;
-    meta->selflink = NULL;
 }
 
 void prepare_create(deciding_t *d) {

@@ -126,20 +126,28 @@ static bool must_wait(const kind_t *k, const ProtobufCMessage *obj) {
     return object_meta_read(obj)->n_finalizers > 0 || (k->has_finalizers && k->has_finalizers(obj));
 }
 
+// Controllers act on the first watch event with a deletionTimestamp, so that is stored first. A pod
+// that has no room for it goes in one step.
+static void mark_and_remove(deciding_t *d) {
+    decide_put(d, API__OUTCOME__DELETED, NULL);
+    if (d->out->kind == DECISION_FAIL)
+        decide_remove(d);
+    else
+        d->out->removes_next = d->out->kind == DECISION_WRITE;
+}
+
 // No grace, or none left: what has finalizers waits for them. An object that could have had grace
 // shows that it had none, also in the answer to its deletion.
 static void remove_or_wait(deciding_t *d) {
     const kind_t *k = d->r->stored;
     const Meta__ObjectMeta *meta = object_meta_read(d->obj);
     bool waits = must_wait(k, d->obj);
-    if (!meta->deletiontimestamp && (waits || (k->strategy & STRATEGY_GRACEFUL_DELETE)))
+    bool is_sudden = !meta->deletiontimestamp && (k->strategy & STRATEGY_GRACEFUL_DELETE);
+    if (is_sudden || (!meta->deletiontimestamp && waits))
         decide_set_deletion(d, d->obj, 0);
     else if (meta->deletiontimestamp && meta->deletiongraceperiodseconds > 0)
         shrink_grace(d, d->obj, 0);
-    if (!waits) {
-        decide_remove(d);
-        return;
-    }
+    if (!waits) return is_sudden ? mark_and_remove(d) : decide_remove(d);
     if (k->begin_deletion) k->begin_deletion(d->arena, d->obj);
     put_or_leave(d);
 }

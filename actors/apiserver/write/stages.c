@@ -53,7 +53,7 @@ static void restore_unknown(deciding_t *d, const ProtobufCMessage *before) {
 }
 
 static bool is_enabled(const deciding_t *d, const admission_plugin_t *p) {
-    return !(d->world->disabled_plugins >> (p - d->world->plugins) & 1);
+    return (d->world->switched_plugins >> (p - d->world->plugins) & 1) == p->is_off;
 }
 
 static bool mutate(deciding_t *d) {
@@ -152,6 +152,10 @@ void request_decide(arena_t *arena, const request_t *r, const present_t *present
         return;
     }
     rng_init(&d.rng, r->seed + r->attempt);
+    if (r->who.is_client && r->verb != VERB_GET && kind_is_removed(r->asked))
+        warnings_add(&d.warnings, "Kubernetes no longer serves %s %s; use %s",
+                     kind_api_version(arena, r->asked), r->asked->name,
+                     kind_api_version(arena, r->stored));
     present_t now;
     convert_present(&d, present, &now);
     for (size_t i = 0; stages[i](&d); i++) assert(i + 1 < LENGTH_OF(stages));

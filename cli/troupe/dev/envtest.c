@@ -172,6 +172,7 @@ static err_t run_apiserver(arena_t *arena, int argc, const char *const *argv, in
     envtest_apiserver_flags_t flags;
     err_t err = envtest_apiserver_flags(arena, argc - 1, argv + 1, &flags, why);
     if (!err && flags.help) return print_help("kube-apiserver", envtest_apiserver_help);
+    if (!err) fputs(flags.warnings, stderr);
     if (!err) err = read_settings(arena, argv[0], &flags.cluster.shape, why);
     if (!err) err = use_certificates(arena, &flags, why);
     if (!err) err = envtest_etcd_ask(arena, flags.etcd, &flags.cluster, why);

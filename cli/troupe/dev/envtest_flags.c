@@ -1,4 +1,5 @@
 #include "cli/troupe/dev/envtest_flags.h"
+#include "runtime/api/kinds.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/format/number.h"
@@ -10,9 +11,10 @@ typedef enum {
     FLAG_URL,       // an envtest_endpoint_t at `offset`
     FLAG_APISERVER, // the option `key` of that role's file
     FLAG_GATEWAY,
-    FLAG_PLUGINS, // admission plugins to disable
-    FLAG_ONE_OF,  // its value is one of the words in `key`
-    FLAG_SOME_OF, // each of its values, between commas, is one of them
+    FLAG_PLUGINS,  // admission plugins to disable
+    FLAG_VERSIONS, // GROUP/VERSION=true, between commas
+    FLAG_ONE_OF,   // its value is one of the words in `key`
+    FLAG_SOME_OF,  // each of its values, between commas, is one of them
     FLAG_IGNORED,
 } envtest_flag_type_t;
 
@@ -25,7 +27,8 @@ typedef struct {
     bool is_boolean;    // the next word is not its value
 } envtest_flag_t;
 
-#define API(member) offsetof(envtest_apiserver_flags_t, member)
+#define OWNER_PLUGIN "OwnerReferencesPermissionEnforcement" // the only one that is off by default
+#define API(member)  offsetof(envtest_apiserver_flags_t, member)
 #define ALWAYS(name, words, reason) \
     { name, FLAG_ONE_OF, 0, " " words " ", reason }
 #define ALWAYS_SWITCH(name, word, reason) \
@@ -60,14 +63,32 @@ static const envtest_flag_t apiserver_flags[] = {
      "PodSecurity Priority DefaultTolerationSeconds DefaultStorageClass DefaultIngressClass "
      "StorageObjectInUseProtection PersistentVolumeClaimResize RuntimeClass CertificateApproval "
      "CertificateSigning CertificateSubjectRestriction PodTopologyLabels MutatingAdmissionPolicy "
-     "MutatingAdmissionWebhook ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota ",
+     "MutatingAdmissionWebhook ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota "
+     "NodeDeclaredFeatureValidator PodResizeValidator " OWNER_PLUGIN " ",
      "Troupe has no such plugin"},
     {"feature-gates", FLAG_SOME_OF, 0,
-     " AggregatedDiscoveryEndpoint=true CustomResourceFieldSelectors=true "
-     "CustomResourceValidationExpressions=true DynamicResourceAllocation=true "
-     "InPlacePodVerticalScaling=true MutatingAdmissionPolicy=true SidecarContainers=true "
-     "ValidatingAdmissionPolicy=true WatchList=true ",
+     " AggregatedDiscoveryEndpoint=true AnyVolumeDataSource=true AuthorizeWithSelectors=true "
+     "ConsistentListFromCache=true ConstrainedImpersonation=true ContainerRestartRules=true "
+     "CRDValidationRatcheting=true CustomResourceFieldSelectors=true "
+     "CustomResourceValidationExpressions=true DeploymentReplicaSetTerminatingReplicas=true "
+     "DRAAdminAccess=true DRAConsumableCapacity=true DRADeviceBindingConditions=true "
+     "DRADeviceTaints=true DRAExtendedResource=true DRAPartitionableDevices=true "
+     "DRAPrioritizedList=true DRAResourceClaimDeviceStatus=true DynamicResourceAllocation=true "
+     "EnvFiles=true HostnameOverride=true HPAConfigurableTolerance=true ImageVolume=true "
+     "InPlacePodLevelResourcesVerticalScaling=true InPlacePodVerticalScaling=true "
+     "InPlacePodVerticalScalingInitContainers=true JobBackoffLimitPerIndex=true "
+     "JobManagedBy=true JobPodReplacementPolicy=true JobSuccessPolicy=true "
+     "MatchLabelKeysInPodAffinity=true MatchLabelKeysInPodTopologySpread=true "
+     "MultiCIDRServiceAllocator=true MutablePodResourcesForSuspendedJobs=true "
+     "MutableSchedulingDirectivesForSuspendedJobs=true MutatingAdmissionPolicy=true "
+     "NodeDeclaredFeatures=true PodLevelResources=true PodLifecycleSleepAction=true "
+     "PodObservedGenerationTracking=true PodSchedulingReadiness=true "
+     "PodTopologyLabelsAdmission=true PreferSameTrafficDistribution=true ProcMountType=true "
+     "RecursiveReadOnlyMounts=true RestartAllContainersOnContainerExits=true "
+     "SidecarContainers=true SupplementalGroupsPolicy=true UserNamespacesSupport=true "
+     "ValidatingAdmissionPolicy=true VolumeAttributesClass=true WatchList=true ",
      "Troupe has no feature gates, and accepts only some that name what it always does"},
+    {"runtime-config", FLAG_VERSIONS},
     ALWAYS("authorization-mode", "RBAC Node,RBAC RBAC,Node", "Troupe always uses RBAC"),
     ALWAYS("insecure-port", "0", "Troupe serves only HTTPS"),
     ALWAYS_SWITCH("allow-privileged", "true", "use Pod Security labels to forbid such pods"),
@@ -97,7 +118,8 @@ static const envtest_flag_t etcd_flags[] = {
 typedef struct {
     arena_t *arena;
     char *into;
-    text_t apiserver, gateway, plugins;
+    text_t apiserver, gateway, plugins, warnings;
+    bool checks_owners;
     uint64_t seen; // a bit for each row
 } envtest_reader_t;
 
@@ -116,16 +138,40 @@ static bool read_url(arena_t *arena, const char *url, envtest_endpoint_t *ret) {
     return ip_parse(ret->host).family != IP_NONE;
 }
 
+static bool is_served(arena_t *arena, const char *api_version) {
+    const kind_t *k;
+    for (size_t i = 0; (k = kind_at(i)); i++)
+        if (streq(kind_api_version(arena, k), api_version)) return true;
+    return false;
+}
+
+// Suites turn on versions that only some of their tests need, so that gives a warning.
+static const char *read_version(envtest_reader_t *r, char *entry) {
+    const char *version = strsep(&entry, "=");
+    bool is_on = !entry || streq(entry, "true"), is_there = is_served(r->arena, version);
+    if (!is_on && (is_there || has_prefix(version, "api/") || !streq(entry, "false")))
+        return arena_printf(r->arena, "%s: Troupe cannot turn off a version", version);
+    if (is_on && !is_there)
+        text_addf(&r->warnings, "warning: --runtime-config: %s adds no version to Troupe's API\n",
+                  version);
+    return NULL;
+}
+
 static const char *read_list(envtest_reader_t *r, const envtest_flag_t *flag, const char *value) {
     char *rest = arena_strdup(r->arena, value);
-    for (const char *one; (one = strsep(&rest, ","));) {
+    const char *wrong = NULL;
+    for (char *one; !wrong && (one = strsep(&rest, ","));) {
         if (!*one) continue;
         if (flag->type == FLAG_PLUGINS)
             json_addf(&r->plugins, ",'%s'", one);
+        else if (flag->type == FLAG_VERSIONS)
+            wrong = read_version(r, one);
         else if (!is_word_of(r->arena, flag->key, one))
-            return arena_printf(r->arena, "%s: %s", one, flag->reason);
+            wrong = arena_printf(r->arena, "%s: %s", one, flag->reason);
+        else
+            r->checks_owners |= streq(one, OWNER_PLUGIN);
     }
-    return NULL;
+    return wrong;
 }
 
 // Returns NULL, or why the value is refused.
@@ -141,6 +187,7 @@ static const char *read_value(envtest_reader_t *r, const envtest_flag_t *flag, c
     case FLAG_APISERVER: json_addf(&r->apiserver, "%s: '%s'\n", flag->key, value); return NULL;
     case FLAG_GATEWAY: json_addf(&r->gateway, "%s: '%s'\n", flag->key, value); return NULL;
     case FLAG_PLUGINS:
+    case FLAG_VERSIONS:
     case FLAG_SOME_OF: return read_list(r, flag, value);
     case FLAG_ONE_OF: return is_word_of(r->arena, flag->key, value) ? NULL : flag->reason;
     case FLAG_IGNORED: return NULL;
@@ -194,11 +241,14 @@ err_t envtest_apiserver_flags(arena_t *arena, int argc, const char *const *argv,
                               envtest_apiserver_flags_t *ret, why_t *why) {
     enum { USUAL_PORT = 6443 };
     *ret = (envtest_apiserver_flags_t){.cluster.port = USUAL_PORT};
-    envtest_reader_t r = {arena, (char *)ret, {.arena = arena}, {.arena = arena}, {.arena = arena}};
+    envtest_reader_t r = {
+        arena, (char *)ret, {.arena = arena}, {.arena = arena}, {.arena = arena}, {.arena = arena}};
     text_add(&r.plugins, "[");
     err_t err = read_flags(&r, apiserver_flags, argc, argv, why);
     if (err || ret->help) return err;
     text_addf(&r.apiserver, "disabledAdmissionPlugins: %s]\n", text_str(&r.plugins));
+    if (r.checks_owners) text_add(&r.apiserver, "enabledAdmissionPlugins: [" OWNER_PLUGIN "]\n");
+    ret->warnings = text_str(&r.warnings);
     ret->cluster.apiserver_lines = text_str(&r.apiserver);
     ret->cluster.gateway_lines = text_str(&r.gateway);
     return check_apiserver_flags(ret, why);

@@ -15,6 +15,7 @@ typedef struct {
     envtest_endpoint_t etcd;
     const char *cert_dir, *cert_file, *key_file, *client_ca_file; // NULL: not given
     const char *verifying_key;                                    // of service account tokens
+    const char *warnings;                                         // lines; NULL with `help`
     bool help;
 } envtest_apiserver_flags_t;
 

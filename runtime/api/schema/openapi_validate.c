@@ -242,10 +242,15 @@ static void check_map(field_errors_t *e, const openapi_t *s, const node_t *v,
 }
 
 // ---- combined schemas ---------------------------------------------------------------------------
-static bool holds(field_errors_t *e, const openapi_t *s, const node_t *v, const path_t *path) {
+static size_t count_errors(field_errors_t *e, const openapi_t *s, const node_t *v,
+                           const path_t *path) {
     field_errors_t found = {.arena = e->arena, .len = FIELD_ERRORS_MAX}; // full: no text is built
     validate(&found, s, v, NULL, path);
-    return found.dropped == 0;
+    return found.dropped;
+}
+
+static bool holds(field_errors_t *e, const openapi_t *s, const node_t *v, const path_t *path) {
+    return count_errors(e, s, v, path) == 0;
 }
 
 static size_t count_holding(field_errors_t *e, const openapi_list_t *list, const node_t *v,
@@ -262,6 +267,18 @@ static void tell_combined(field_errors_t *e, const path_t *path, const node_t *v
     tell_invalid_raw(e, path, shown(e, v), arena_printf(e->arena, "%s %s", name, rule));
 }
 
+// Adds the errors of the alternative that has the fewest.
+static void tell_nearest(field_errors_t *e, const openapi_list_t *list, const node_t *v,
+                         const path_t *path) {
+    if (e->len >= FIELD_ERRORS_MAX) return;
+    size_t nearest = 0, fewest = SIZE_MAX;
+    for (size_t i = 0; i < list->len; i++) {
+        size_t errors = count_errors(e, list->at[i], v, path);
+        if (errors < fewest) nearest = i, fewest = errors;
+    }
+    validate(e, list->at[nearest], v, NULL, path);
+}
+
 static void check_combined(field_errors_t *e, const openapi_t *s, const node_t *v,
                            const path_t *path) {
     if (s->any_of.len && !count_holding(e, &s->any_of, v, path))
@@ -272,6 +289,7 @@ static void check_combined(field_errors_t *e, const openapi_t *s, const node_t *
             e, path, v,
             one ? "must validate one and only one schema (oneOf). Found more than one valid"
                 : "must validate one and only one schema (oneOf). Found none valid");
+    if (!one) tell_nearest(e, &s->one_of, v, path);
     if (s->all_of.len && count_holding(e, &s->all_of, v, path) < s->all_of.len)
         tell_combined(e, path, v, "must validate all the schemas (allOf)");
     if (s->not_ && holds(e, s->not_, v, path))

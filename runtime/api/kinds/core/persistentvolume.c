@@ -59,7 +59,6 @@ static void volume_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     volume->status->phase = "Pending";
     volume->status->lastphasetransitiontime = object_meta(arena, obj)->creationtimestamp;
     drop_unused_attributes(volume->spec);
-    add_finalizer(arena, obj, "kubernetes.io/pv-protection");
 }
 
 static void volume_prepare_update(arena_t *arena, ProtobufCMessage *obj,

@@ -31,7 +31,6 @@ static void claim_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
                             core__persistent_volume_claim_status__descriptor);
     claim->status->phase = "Pending";
     claim_spec_prepare(arena, claim->spec, NULL);
-    add_finalizer(arena, obj, "kubernetes.io/pvc-protection");
 }
 
 static void claim_prepare_update(arena_t *arena, ProtobufCMessage *obj,

@@ -41,8 +41,6 @@ static void pod_admit(arena_t *arena, Core__Pod *pod) {
 static void pod_admit_create(arena_t *arena, Core__Pod *pod) {
     Core__PodSpec *spec = pod->spec;
     pod_admit(arena, pod);
-    if (is_empty(spec->serviceaccountname) && !pod_is_mirror(&pod->base))
-        spec->serviceaccountname = "default";
     spec->serviceaccount = spec->serviceaccountname;
     if (is_empty(spec->priorityclassname)) {
         FILL_PTR(spec, priority, 0);

@@ -57,6 +57,21 @@ Test(pod_node, a_whole_pod_is_resized_only_on_a_node_that_declares_it)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_node, a_pod_is_not_resized_beyond_its_node)
+{
+    api_rig_t *rig = rig_with_node();
+    cr_assert_str_eq(rig_create(rig, POD("a", "nodeName: m, resources: {requests: {cpu: 1}}, ")),
+                     "CREATED");
+    set_status(rig, "{\"declaredFeatures\":[\"InPlacePodLevelResourcesVerticalScaling\"],"
+                    "\"allocatable\":{\"cpu\":\"1500m\"}}");
+    cr_expect_str_eq(resize(rig), "pods \"a\" is forbidden: node didn't have enough allocatable "
+                                  "resources: cpu, requested: 2000, allocatable: 1500");
+    set_status(rig, "{\"allocatable\":{\"cpu\":\"2\"}}");
+    cr_expect_str_eq(resize(rig), "CONFIGURED");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 Test(older_masters, new_fields_wait_for_the_last_master)
 {
     api_rig_t *rig = rig_with_node();

@@ -14,6 +14,8 @@ Test(envtest_flags, become_options)
                                 "--service-account-issuer=a\"\nb",
                                 "--disable-admission-plugins=ServiceAccount,LimitRanger",
                                 "--disable-admission-plugins=PodSecurity",
+                                "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
+                                "--runtime-config=batch/v1=true,resource.k8s.io/v1beta2=true",
                                 "--token-auth-file=/t"};
     arena_t arena = {0};
     envtest_apiserver_flags_t f;
@@ -25,7 +27,11 @@ Test(envtest_flags, become_options)
     cr_expect_eq(f.cluster.port, 7443);
     cr_expect_str_eq(f.cluster.apiserver_lines,
                      "serviceAccountIssuer: \"a\\\"\\nb\"\ndisabledAdmissionPlugins: "
-                     "[\"ServiceAccount\",\"LimitRanger\",\"PodSecurity\"]\n");
+                     "[\"ServiceAccount\",\"LimitRanger\",\"PodSecurity\"]\n"
+                     "enabledAdmissionPlugins: [OwnerReferencesPermissionEnforcement]\n");
+    cr_expect_str_eq(
+        f.warnings,
+        "warning: --runtime-config: resource.k8s.io/v1beta2 adds no version to Troupe's API\n");
     cr_expect_str_eq(f.cluster.gateway_lines, "tokenFile: \"/t\"\n");
     arena_done(&arena);
     ASSERT_NO_LEAKS();
@@ -38,7 +44,8 @@ Test(envtest_flags, without_an_effect_are_refused_with_a_reason)
         {"--allow-privileged=false", "Pod Security"},
         {"--feature-gates=WatchList=true,Other=true", "Other=true: Troupe has no feature gates"},
         {"--enable-admission-plugins=AlwaysPullImages", "no such plugin"},
-        {"--runtime-config=api/all=true", "--runtime-config: Troupe has no such setting"},
+        {"--runtime-config=batch/v1=false", "batch/v1: Troupe cannot turn off a version"},
+        {"--max-requests-inflight=1", "--max-requests-inflight: Troupe has no such setting"},
         {"--insecure-port=8080", "only HTTPS"},
         {"--secure-port=x", "1 to 65535"},
         {"--secure-port", "needs a value"},
