@@ -1,6 +1,7 @@
 // replies - sends answers: a Status, objects or text, with warnings and compression.
 #include "actors/gateway/gateway.h"
 #include "runtime/base/clock.h"
+#include "runtime/format/json_indent.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/net/gzip.h"
 #include <ctype.h>
@@ -87,7 +88,20 @@ void gateway_begin_made(gateway_request_t *r, bool is_gzip) {
     http_stream(r->http, 200, type_of_objects(r), headers);
 }
 
+static void indent_if_asked(const gateway_request_t *r, pieces_t *body) {
+    enum { INDENTED_BYTES_MAX = 8 << 20 };
+    const char *pretty = or_empty(http_query(r->http, "pretty"));
+    if (r->form.media.type != MEDIA_JSON || !(streq(pretty, "true") || streq(pretty, "1"))) return;
+    CLEANUP(text_done) text_t compact = TEXT_HEAP;
+    pieces_t indented = {0};
+    pieces_join(body, &compact);
+    bool fits = json_indent(compact.at, compact.len, INDENTED_BYTES_MAX, &indented.own);
+    pieces_done(fits ? body : &indented);
+    if (fits) *body = indented;
+}
+
 static void send_body(gateway_request_t *r, int code, pieces_t *body, bool is_gzip) {
+    if (!is_gzip) indent_if_asked(r, body);
     size_t len;
     http_header_t *headers = gateway_headers(r, 2, &len);
     if (is_gzip)

@@ -43,6 +43,15 @@ char *pki_print_key(gnutls_x509_privkey_t key) {
     return text;
 }
 
+// Java's fabric8 client takes a key in PKCS #8 for RSA. So a client's key has the form of SEC 1.
+static char *print_client_key(gnutls_x509_privkey_t key) {
+    gnutls_datum_t out = {0};
+    if (gnutls_x509_privkey_export2(key, GNUTLS_X509_FMT_PEM, &out) < 0) return NULL;
+    char *text = str_dup_n((const char *)out.data, out.size);
+    gnutls_free(out.data);
+    return text;
+}
+
 // ---- certificates -------------------------------------------------------------------------------
 int pki_set_names(gnutls_x509_crt_t cert, const pki_subject_t *subject) {
     int code = 0;
@@ -136,7 +145,10 @@ static int make(const pki_subject_t *subject, int days, gnutls_x509_crt_t ca_cer
     if (code >= 0)
         code = gnutls_x509_crt_sign2(cert, ca_cert ? ca_cert : cert, ca_key ? ca_key : key,
                                      GNUTLS_DIG_SHA256, 0);
-    if (code >= 0) *ret_pair = (pki_pair_t){pki_print_cert(cert), pki_print_key(key)};
+    bool is_client = ca_cert && !subject->is_server;
+    if (code >= 0)
+        *ret_pair = (pki_pair_t){pki_print_cert(cert),
+                                 is_client ? print_client_key(key) : pki_print_key(key)};
     if (code >= 0 && (!ret_pair->cert || !ret_pair->key)) {
         pki_pair_done(ret_pair);
         code = GNUTLS_E_MEMORY_ERROR;

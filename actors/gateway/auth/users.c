@@ -1,5 +1,6 @@
 #include "actors/gateway/auth/users.h"
 #include "actors/gateway/auth/token_file.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/format/percent.h"
 #include "runtime/io/typed_file.h"
 #include <strings.h>
@@ -85,6 +86,7 @@ enum { GROUPS_MAX = 64, EXTRA_MAX = 64 };
 typedef struct {
     arena_t *arena;
     user_t *user;
+    size_t values_len;
 } users_extra_t;
 
 // The key in the name of a header: small letters, with %XX for those that a name cannot have.
@@ -98,14 +100,16 @@ static const char *extra_key(arena_t *arena, const char *name) {
 static void add_extra(void *arg, const char *name, const char *value) {
     users_extra_t *in = arg;
     user_t *user = in->user;
-    if (strncasecmp(name, EXTRA, strlen(EXTRA)) != 0 || user->extra_len == EXTRA_MAX) return;
-    Api__Extra *extra = ARENA_NEW(in->arena, Api__Extra);
-    api__extra__init(extra);
-    extra->key = extra_key(in->arena, name + strlen(EXTRA));
-    value = arena_strdup(in->arena, value);
-    extra->values = arena_dup(in->arena, &value, sizeof value);
-    extra->n_values = 1;
-    user->extra[user->extra_len++] = extra;
+    if (strncasecmp(name, EXTRA, strlen(EXTRA)) != 0 || in->values_len == EXTRA_MAX) return;
+    const char *key = extra_key(in->arena, name + strlen(EXTRA));
+    size_t at = 0;
+    while (at < user->extra_len && !streq(user->extra[at]->key, key)) at++;
+    if (at == user->extra_len) {
+        user->extra[user->extra_len++] = MSG_NEW(in->arena, Api__Extra, api__extra__descriptor);
+        user->extra[at]->key = key;
+    }
+    REPEATED_ADD(in->arena, user->extra[at], values, arena_strdup(in->arena, value));
+    in->values_len++;
 }
 
 static void find_impersonation(void *arg, const char *name, const char *value) {

@@ -139,6 +139,7 @@ static bool add_document(arena_t *arena, const rest_route_t *route, const docume
     case ROUTE_CORE:
     case ROUTE_GROUPS: {
         bool is_core = route->kind == ROUTE_CORE;
+        if (ask->shape != SHAPE_DISCOVERY) group_versions_drop_removed(&all);
         if (ask->shape == SHAPE_DISCOVERY)
             add_aggregated(arena, ask, &all, is_core, ret);
         else if (is_core)

@@ -115,3 +115,21 @@ group_versions_t group_versions_list(arena_t *arena, const scheme_t *s,
             add(&o, registered[i].group, registered[i].version, &registered[i]);
     return o.list;
 }
+
+static bool is_removed(const group_version_t *one) {
+    bool has_kind = false;
+    const kind_t *k;
+    for (size_t i = 0; !one->external && (k = kind_at(i)); i++) {
+        if (!streq(k->group, one->group) || !streq(k->version, one->version)) continue;
+        if (!kind_is_removed(k)) return false;
+        has_kind = true;
+    }
+    return has_kind;
+}
+
+void group_versions_drop_removed(group_versions_t *list) {
+    size_t kept = 0;
+    for (size_t i = 0; i < list->len; i++)
+        if (!is_removed(&list->at[i])) list->at[kept++] = list->at[i];
+    list->len = kept;
+}

@@ -33,3 +33,6 @@ group_versions_t group_versions_list(arena_t *arena, const scheme_t *s,
 // The first version of a group; `list->len`: there is no such group.
 size_t group_versions_find(const group_versions_t *list, const char *group);
 bool group_versions_is_first(const group_versions_t *list, size_t at); // of its group
+// Drops the versions that Kubernetes has removed. Clients of the older form of discovery, such as
+// kopf, give up on a resource that two groups have. kubectl reads the aggregated form.
+void group_versions_drop_removed(group_versions_t *list);

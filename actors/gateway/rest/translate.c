@@ -5,6 +5,7 @@
 #include "k8s/authentication_v1.pb-c.h"
 #include "k8s/policy_v1.pb-c.h"
 #include "runtime/api/codec/json_read.h"
+#include "runtime/api/tree/node.h"
 #include "troupe/apply.pb-c.h"
 
 static const char *query(const rest_call_t *call, const char *name) {
@@ -313,6 +314,13 @@ static Meta__Status *make_patch(arena_t *arena, const rest_route_t *route, const
 }
 
 // ---- deletions ----------------------------------------------------------------------------------
+// Generated clients send this for options that are not set.
+static bool is_json_null(arena_t *arena, bytes_t body) {
+    node_t *root;
+    return !node_parse_json(arena, (const char *)body.at, body.len, 1, &root, &(why_t){0}) &&
+           root->type == NODE_NULL;
+}
+
 static Meta__Status *read_delete_options(arena_t *arena, const rest_call_t *call,
                                          Meta__DeleteOptions **ret_options) {
     const ProtobufCMessageDescriptor *type = &meta__delete_options__descriptor;
@@ -323,7 +331,7 @@ static Meta__Status *read_delete_options(arena_t *arena, const rest_call_t *call
     if (!media_of_body(call->content_type, &media)) media = MEDIA_JSON;
     if (call->body.len && media == MEDIA_PROTOBUF)
         err = msg_unpack(arena, type, object_stored_packed(call->body), &options, &why);
-    else if (call->body.len)
+    else if (call->body.len && !is_json_null(arena, call->body))
         err = json_read_msg(arena, type, (const char *)call->body.at, call->body.len, false,
                             &options, &why);
     *ret_options = options;

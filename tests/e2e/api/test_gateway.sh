@@ -179,6 +179,15 @@ check_text "nor all of them" '^403$' "$(as m1 GET $secrets)"
 check_text "another node does not read it" "no relationship found between node 'm2' and this object" "$(as m2 GET $secrets/used)"
 ctl delete pod inside reader --now > /dev/null
 
+# Clients that are not built on client-go.
+check "the older form of discovery has no removed version" prints_no_line 'extensions|apps/v1beta' as admin GET /apis
+check_text "an answer is indented on request" '^  "kind": "Namespace",$' "$(as admin GET '/api/v1/namespaces/default?pretty=true')"
+ctl create configmap doomed > /dev/null
+check_text "a deletion may have the body null" '"status":"Success"' "$(as admin DELETE /api/v1/namespaces/default/configmaps/doomed -H 'Content-Type: application/json' -d null)"
+check_text "an impersonated key has all its values" '"scopes":\["read","write"\]' "$(as admin POST /apis/authentication.k8s.io/v1/selfsubjectreviews \
+    -H 'Impersonate-User: anna' -H 'Impersonate-Extra-Scopes: read' -H 'Impersonate-Extra-Scopes: write' -H 'Content-Type: application/json' -d '{}')"
+check_text "the key of a kubeconfig has the form that Java reads" '^-----BEGIN EC PRIVATE KEY-----$' "$(sed -n 's/.*client-key-data: *//p' "$WORK/admin.conf" | base64 -d | head -n 1)"
+
 # An API server of the user, in a pod.
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=guests \
     -addext 'subjectAltName=DNS:guests.default.svc' -keyout "$WORK/guests.key" -out "$WORK/guests.crt" 2> /dev/null
