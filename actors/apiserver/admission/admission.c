@@ -100,6 +100,7 @@ const admission_plugin_t admission_plugins[] = {
     {"ServiceAccountToken", .mutate = account_admit_secret},
     {"NodeRestriction", .mutate = node_restriction_mutate, .validate = node_restriction_validate},
     {"DNSRestriction", .mutate = dns_restriction_check},
+    {"ExternalIPs", .validate = external_ips_validate},
     {"PodSecurity", .validate = podsecurity_validate},
     {"DeviceAdminAccess", .validate = devices_validate},
     {"DeviceStatusRights", .validate = claim_status_validate},

@@ -179,6 +179,18 @@ check_text "nor all of them" '^403$' "$(as m1 GET $secrets)"
 check_text "another node does not read it" "no relationship found between node 'm2' and this object" "$(as m2 GET $secrets/used)"
 ctl delete pod inside reader --now > /dev/null
 
+# A tenant cannot take the cluster's own traffic.
+ctl create rolebinding tenant --clusterrole=edit --user=tenant > /dev/null
+external() { # USER ADDRESS PORT
+    as admin POST '/api/v1/namespaces/default/services?dryRun=All' ${1:+-H "Impersonate-User: $1"} -H 'Content-Type: application/json' \
+        -d "{\"metadata\":{\"name\":\"x\"},\"spec\":{\"externalIPs\":[\"$2\"],\"ports\":[{\"port\":$3}]}}"
+}
+for taken in '10.96.0.10 53' '010.244.0.7 80' "$IP 6440" "$IP 31000"; do
+    check_text "externalIPs with $taken are refused" 'the cluster uses' "$(external tenant "${taken% *}" "${taken#* }")"
+done
+check_text "other externalIPs are accepted" '"kind":"Service"' "$(external tenant "$IP" 8080)"
+check_text "an administrator may take any" '"kind":"Service"' "$(external '' "$IP" 6443)"
+
 # Clients that are not built on client-go.
 check "the older form of discovery has no removed version" prints_no_line 'extensions|apps/v1beta' as admin GET /apis
 check_text "an answer is indented on request" '^  "kind": "Namespace",$' "$(as admin GET '/api/v1/namespaces/default?pretty=true')"

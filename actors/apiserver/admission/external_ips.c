@@ -1,0 +1,69 @@
+// external_ips - keeps the externalIPs of a tenant's Service away from the cluster's own addresses
+// and ports. Every node would send that traffic to the tenant's pods, also its link to the masters.
+//
+// A user who may write the status of Services can claim any address anyway, and is not limited.
+#include "actors/apiserver/admission/plugins.h"
+#include "runtime/api/helpers/cluster_ranges.h"
+
+static bool may_claim_any_address(const deciding_t *d) {
+    const access_t what = {.verb = "patch",
+                           .group = "",
+                           .plural = "services",
+                           .subresource = "status",
+                           .ns = d->r->ns,
+                           .name = d->r->name};
+    return !d->world->rights || rights_allow(d->world->rights, &d->r->who, &what);
+}
+
+static bool has_same_addresses(const Core__ServiceSpec *spec, const Core__ServiceSpec *old) {
+    if (!old || spec->n_externalips != old->n_externalips || spec->n_ports != old->n_ports)
+        return false;
+    for (size_t i = 0; i < spec->n_externalips; i++)
+        if (!streq(spec->externalips[i], old->externalips[i])) return false;
+    for (size_t i = 0; i < spec->n_ports; i++)
+        if (spec->ports[i]->port != old->ports[i]->port) return false;
+    return true;
+}
+
+static bool is_cluster_port(const alloc_ranges_t *ranges, int32_t port) {
+    static const int32_t own[] = {6440, 6441, 6443, 10250};
+    for (size_t i = 0; i < LENGTH_OF(own); i++)
+        if (port == own[i]) return true;
+    return port >= ranges->port_first && port <= ranges->port_last;
+}
+
+static bool is_in_range(const char *text, ip_t ip) {
+    cidr_t range;
+    return cidr_parse_sloppy(text, &range) && cidr_contains(range, ip);
+}
+
+static bool is_cluster_address(const alloc_ranges_t *ranges, const char *pod_range, ip_t ip) {
+    for (size_t i = 0; i < ranges->further_len; i++)
+        if (cidr_contains(ranges->further[i], ip)) return true;
+    return cidr_contains(ranges->services, ip) || is_in_range(pod_range, ip) ||
+           is_in_range(CLUSTER_POD_RANGE_IPV6, ip);
+}
+
+bool external_ips_validate(deciding_t *d) {
+    bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
+    if (!is_written || d->r->stored != &service_kind) return true;
+    const Core__ServiceSpec *spec = ((const Core__Service *)d->obj)->spec;
+    const Core__ServiceSpec *old = d->old ? ((const Core__Service *)d->old)->spec : NULL;
+    if (!spec || !spec->n_externalips || has_same_addresses(spec, old) || may_claim_any_address(d))
+        return true;
+    const alloc_ranges_t *ranges = &d->world->ranges;
+    const char *pod_range =
+        cluster_pod_range(CLUSTER_POD_RANGE,
+                          decide_find(d, &service_kind, "default", "kubernetes"));
+    const char *taken = NULL;
+    for (size_t i = 0; !taken && i < spec->n_ports; i++)
+        if (is_cluster_port(ranges, spec->ports[i]->port))
+            taken = arena_printf(d->arena, "port %d", spec->ports[i]->port);
+    for (size_t i = 0; !taken && i < spec->n_externalips; i++)
+        if (is_cluster_address(ranges, pod_range, ip_parse_sloppy(spec->externalips[i])))
+            taken = arena_printf(d->arena, "the address %s", spec->externalips[i]);
+    return !taken || plugin_forbid(d, arena_printf(d->arena,
+                                                   "externalIPs: the cluster uses %s; that needs "
+                                                   "the right to patch services/status",
+                                                   taken));
+}
