@@ -6,7 +6,8 @@
 enum {
     ADDRESS_ENDPOINTS_MAX = 250000,
     NFT_RULES_MAX = 50000,
-    RANGE_LIST_RULES = 10, // such a rule has a set, and nft needs 4 s for 5,000 of them
+    IPTABLES_CHAINS_MAX = 100000, // iptables-restore must write them within its timeout
+    RANGE_LIST_RULES = 10,        // such a rule has a set, and nft needs 4 s for 5,000 of them
 };
 
 const share_limit_t service_limits[SERVICE_COSTS] = {
@@ -18,6 +19,8 @@ const share_limit_t service_limits[SERVICE_COSTS] = {
                                         .max = ADDRESS_ENDPOINTS_MAX},
     [SERVICE_COST_NFT_RULES] = {.what = "nftables rules for session affinity and source ranges",
                                 .max = NFT_RULES_MAX},
+    [SERVICE_COST_IPTABLES_CHAINS] = {.what = "iptables chains for service ports and endpoints",
+                                      .max = IPTABLES_CHAINS_MAX},
 };
 
 static uint64_t count_endpoints(const Core__ServiceSpec *spec,
@@ -57,5 +60,7 @@ share_item_t service_costs_of(arena_t *arena, const Core__Service *service,
         item.costs[SERVICE_COST_NFT_RULES] =
             RANGE_LIST_RULES * size.range_lists +
             count_affinity_rules(service->spec, size.addresses, endpoints);
+    else
+        item.costs[SERVICE_COST_IPTABLES_CHAINS] = service->spec->n_ports + endpoints;
     return item;
 }

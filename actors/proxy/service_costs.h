@@ -13,6 +13,7 @@ typedef enum {
     SERVICE_COST_ADDRESS_RULES,     // ports × external addresses and source ranges
     SERVICE_COST_ADDRESS_ENDPOINTS, // ports × external addresses × endpoints
     SERVICE_COST_NFT_RULES,         // for session affinity and source ranges
+    SERVICE_COST_IPTABLES_CHAINS,   // one for each port and for each of its endpoints
     SERVICE_COSTS,
 } service_cost_t;
 extern const share_limit_t service_limits[SERVICE_COSTS];

@@ -44,14 +44,14 @@ static const Discovery__EndpointSlice *slice_of(const char *family) {
 Test(service_costs, sizes_are_multiplied)
 {
     static const char *const rows[][2] = {
-        {"", "2 6 0 0 0 "},
-        {EXTERNAL, "2 6 4 12 0 "},
+        {"", "2 6 0 0 0 0 "},
+        {EXTERNAL, "2 6 4 12 0 0 "},
         {BALANCER "spec.loadBalancerSourceRanges[0]=::/1; spec.loadBalancerSourceRanges[1]=::/2",
-         "2 6 6 6 20 "},
+         "2 6 6 6 20 0 "},
         {BALANCER
          "metadata.annotations[service.beta.kubernetes.io/load-balancer-source-ranges]=a,b",
-         "2 6 6 6 20 "},
-        {EXTERNAL "spec.clusterIP=None", "0 0 0 0 0 "},
+         "2 6 6 6 20 0 "},
+        {EXTERNAL "spec.clusterIP=None", "0 0 0 0 0 0 "},
     };
     const Discovery__EndpointSlice *slices[] = {slice_of("IPv4"), slice_of("IPv6")};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
@@ -85,6 +85,17 @@ Test(service_costs, the_rules_for_affinity_are_those_that_nft_gets)
                  rules);
     cr_expect_eq(service_costs_of(&arena, service, &slice, 1, false).costs[SERVICE_COST_NFT_RULES],
                  0);
+}
+
+Test(service_costs, chains_count_only_with_iptables)
+{
+    const Core__Service *service = service_of("d", "web", "");
+    for (int uses_nftables = 0; uses_nftables < 2; uses_nftables++) {
+        share_item_t item = service_costs_of(&arena, service, NULL, 0, uses_nftables);
+        cr_assert_gt(item.costs[SERVICE_COST_PORTS], 0);
+        cr_expect_eq(item.costs[SERVICE_COST_IPTABLES_CHAINS],
+                     uses_nftables ? 0 : item.costs[SERVICE_COST_PORTS]);
+    }
 }
 
 Test(service_costs, only_the_services_of_the_cluster_are_exempt)
