@@ -4,6 +4,8 @@
 #include <sys/epoll.h>
 
 enum { PLAIN_PORT_MIN = 1024 }; // a lower one needs root
+enum { TAG_SERVE, TAG_ORDER };
+enum { ORDER_TIMEOUT_MS = 2000, ORDER_RETRY_MS = 1000 };
 
 static const char *port_address(actor_t *me) {
     return arena_printf(actor_arena(me), "port/%s", actor_name(me));
@@ -52,7 +54,9 @@ static void send_checks(health_sync_t *s, actor_t *me) {
         one->local_endpoints = s->written.at[i].local_len;
         order.checks[order.n_checks++] = one;
     }
-    actor_tell(me, port_address(me), &order.base);
+    if (s->ask) actor_forget(me, s->ask);
+    s->ask =
+        actor_ask(me, port_address(me), &order.base, ORDER_TIMEOUT_MS, s->first_tag + TAG_ORDER);
     s->has_opened = len > 0;
 }
 
@@ -78,16 +82,23 @@ void health_sync_set_working(health_sync_t *s, actor_t *me, bool is_working) {
     send_checks(s, me);
 }
 
-// The last order may have been lost with the link.
-void health_sync_on_up(health_sync_t *s, actor_t *me) {
+void health_sync_send_again(health_sync_t *s, actor_t *me) {
     s->has_opened = true;
     send_checks(s, me);
+}
+
+bool health_sync_on_reply(health_sync_t *s, actor_t *me, const message_t *msg, const void *body) {
+    if (!s->health || msg->tag != s->first_tag + TAG_ORDER) return false;
+    s->ask = 0;
+    if (((const ProtobufCMessage *)body)->descriptor == &actor__failure__descriptor)
+        actor_timer(me, msg->tag, ORDER_RETRY_MS);
+    return true;
 }
 
 static void serve(health_sync_t *s, actor_t *me) {
     health_serve(s->health);
     int64_t timeout_ms = health_timeout_ms(s->health);
-    if (timeout_ms >= 0) actor_timer(me, s->timer_tag, timeout_ms);
+    if (timeout_ms >= 0) actor_timer(me, s->first_tag + TAG_SERVE, timeout_ms);
 }
 
 bool health_sync_on_fd(health_sync_t *s, actor_t *me, int fd) {
@@ -97,17 +108,20 @@ bool health_sync_on_fd(health_sync_t *s, actor_t *me, int fd) {
 }
 
 bool health_sync_on_timer(health_sync_t *s, actor_t *me, uint64_t tag) {
-    if (!s->health || tag != s->timer_tag) return false;
-    serve(s, me);
+    if (!s->health || tag - s->first_tag >= HEALTH_SYNC_TAGS) return false;
+    if (tag == s->first_tag + TAG_SERVE)
+        serve(s, me);
+    else
+        health_sync_send_again(s, me);
     return true;
 }
 
-err_t health_sync_start(health_sync_t *s, actor_t *me, bool has_port_actor, uint64_t timer_tag,
+err_t health_sync_start(health_sync_t *s, actor_t *me, bool has_port_actor, uint64_t first_tag,
                         why_t *why) {
     err_t err = health_new(&s->health, why);
     if (err) return err;
     s->has_port_actor = has_port_actor;
-    s->timer_tag = timer_tag;
+    s->first_tag = first_tag;
     actor_watch_fd(me, health_fd(s->health), EPOLLIN);
     if (has_port_actor) actor_monitor(me, port_address(me));
     return ERR_OK;

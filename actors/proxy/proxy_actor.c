@@ -26,7 +26,7 @@ enum {
     TAG_CHECK,
     TAG_FLOWS,
     TAG_HEALTH,
-    TAG_IPTABLES,
+    TAG_IPTABLES = TAG_HEALTH + HEALTH_SYNC_TAGS,
     TAG_NFT = TAG_IPTABLES + PROXY_FAMILIES * IPTABLES_SYNC_TAGS,
     TAG_BALANCER = TAG_NFT + RULE_PROGRAM_TAGS,
     TAG_SHARES = TAG_BALANCER + BALANCER_NODE_TAGS,
@@ -436,6 +436,7 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     proxy_t *self = actor_state(me);
     if (self->balancer.timer_tag && recorder_handle(&self->balancer.recorder, me, msg, body))
         return;
+    if (health_sync_on_reply(&self->health, me, msg, body)) return;
     if (recorder_handle(&self->shares.events.recorder, me, msg, body)) return;
     if (informers_handle(&self->parts.triggers, me, msg, body)) return;
     informers_handle(&self->informers, me, msg, body);
@@ -474,7 +475,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
 }
 
 static void on_port_up(actor_t *me, const message_t *msg, const void *body) {
-    health_sync_on_up(&((proxy_t *)actor_state(me))->health, me);
+    health_sync_send_again(&((proxy_t *)actor_state(me))->health, me);
 }
 
 static void on_port_down(actor_t *me, const message_t *msg, const void *body) {}
@@ -616,6 +617,7 @@ static const handler_t handlers[] = {
     {&actor__failure__descriptor, on_reply, NULL, false},
     {&api__reply__descriptor, on_reply, NULL, false},
     {&api__recorded__descriptor, on_reply, NULL, false},
+    {&actor__done__descriptor, on_reply, "port"},
     {&actor__up__descriptor, on_port_up},
     {&actor__down__descriptor, on_port_down},
     {&node__network_check__descriptor, on_check, "kubelet test", false},

@@ -2,6 +2,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
+#include "runtime/base/vec.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/rfc3339.h"
 #include <errno.h>
@@ -9,19 +10,28 @@
 #include <sys/epoll.h>
 #include <unistd.h>
 
-enum { CONNECTIONS_MAX = 16, CONNECTION_TIMEOUT_S = 10 };
+// A probe takes a moment, so the oldest connection makes room for a new one. The library's own
+// limit leaves room for those that are being closed.
+enum { PORT_CONNECTIONS_MAX = 16, CONNECTIONS_MAX = 512, LIBRARY_CONNECTIONS_MAX = 64 };
+enum { CONNECTION_TIMEOUT_S = 10 };
 enum { STATUS_PORT = 10249, HEALTH_PORT = 10256 };
 
 typedef struct {
-    const health_t *health;
+    health_t *health;
     struct MHD_Daemon *daemon;
     char *ns, *service; // NULL: the proxy's own pages
     uint16_t port;
     size_t local_len;
 } proxy_check_t;
 
+typedef struct {
+    const proxy_check_t *check;
+    int fd; // the library's
+} health_connection_t;
+
 struct health {
-    int epoll_fd; // holds the epoll descriptor of each daemon
+    VEC(health_connection_t) connections; // oldest first
+    int epoll_fd;                         // holds the epoll descriptor of each daemon
     bool is_working, has_own_pages;
     const char *mode; // the mode in which the last rules were written
     int64_t written_wall_ms;
@@ -68,6 +78,35 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
                  check->local_len && is_working ? MHD_HTTP_OK : MHD_HTTP_SERVICE_UNAVAILABLE, text);
 }
 
+// ---- connections -------------------------------------------------------------------------------
+
+static void end_connection(health_t *h, size_t at) {
+    shutdown(h->connections.at[at].fd, SHUT_RDWR);
+    vec_remove(&h->connections, at);
+}
+
+static void add_connection(const proxy_check_t *check, int fd) {
+    health_t *h = check->health;
+    size_t of_port = 0, oldest = 0;
+    for (size_t i = h->connections.len; i-- > 0;)
+        if (h->connections.at[i].check == check) of_port++, oldest = i;
+    if (of_port >= PORT_CONNECTIONS_MAX)
+        end_connection(h, oldest);
+    else if (h->connections.len >= CONNECTIONS_MAX)
+        end_connection(h, 0);
+    vec_push(&h->connections, ((health_connection_t){check, fd}));
+}
+
+static void on_connection(void *arg, struct MHD_Connection *connection, void **state,
+                          enum MHD_ConnectionNotificationCode code) {
+    const proxy_check_t *check = arg;
+    health_t *h = check->health;
+    int fd = MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd;
+    if (code == MHD_CONNECTION_NOTIFY_STARTED) return add_connection(check, fd);
+    for (size_t i = h->connections.len; i-- > 0;)
+        if (h->connections.at[i].fd == fd) vec_remove(&h->connections, i);
+}
+
 // ---- ports -------------------------------------------------------------------------------------
 
 static void close_check(health_t *h, proxy_check_t *check) {
@@ -82,7 +121,8 @@ static struct MHD_Daemon *start_daemon(proxy_check_t *check, unsigned flags) {
     struct sockaddr_storage loopback;
     ip_to_sockaddr(ip_parse("127.0.0.1"), check->port, &loopback);
     return MHD_start_daemon(MHD_USE_EPOLL | flags, check->port, NULL, NULL, on_request, check,
-                            MHD_OPTION_CONNECTION_LIMIT, (unsigned)CONNECTIONS_MAX,
+                            MHD_OPTION_CONNECTION_LIMIT, (unsigned)LIBRARY_CONNECTIONS_MAX,
+                            MHD_OPTION_NOTIFY_CONNECTION, on_connection, check,
                             MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)CONNECTION_TIMEOUT_S,
                             MHD_OPTION_SOCK_ADDR, check->service ? NULL : &loopback,
                             MHD_OPTION_END);
@@ -200,6 +240,7 @@ void health_destroy(health_t **p) {
     void *check;
     while (imap_next(&h->checks, &at, &port, &check)) close_check(h, check);
     imap_done(&h->checks);
+    vec_done(&h->connections);
     close(h->epoll_fd);
     free(h);
 }

@@ -38,6 +38,7 @@ void port_on_health_checks(actor_t *me, const message_t *msg, const void *body) 
         port_health_stop(me);
     else if (open_checks(me, order, &why))
         log_warn(actor_address(me), "%s; trying again with the next change", why.text);
+    actor_reply(me, msg, msg_new(actor_arena(me), &actor__done__descriptor));
 }
 
 void port_health_serve(actor_t *me) {

@@ -92,3 +92,28 @@ Test(proxy_health, a_port_in_use_is_an_error_until_it_is_free)
     health_destroy(&h);
     ASSERT_NO_LEAKS();
 }
+
+Test(proxy_health, idle_connections_do_not_keep_a_probe_out)
+{
+    health_t *h;
+    const health_check_t check = {"d", "web", free_port(), 1};
+    const struct sockaddr_in to = {.sin_family = AF_INET,
+                                   .sin_port = htons(check.port),
+                                   .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+    int idle[100];
+    char byte;
+    cr_assert_eq(health_new(&h, NULL), ERR_OK);
+    health_set_working(h, true);
+    cr_assert_eq(health_set(h, &check, 1, NULL), ERR_OK);
+    for (size_t i = 0; i < LENGTH_OF(idle); i++) {
+        idle[i] = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+        cr_assert_eq(connect(idle[i], (const struct sockaddr *)&to, sizeof to), 0);
+        health_serve(h);
+    }
+    expect(h, check.port, "HTTP/1.1 200", "\"localEndpoints\": 1");
+    cr_expect_eq(recv(idle[0], &byte, 1, MSG_DONTWAIT), 0);
+    cr_expect_eq(recv(idle[LENGTH_OF(idle) - 1], &byte, 1, MSG_DONTWAIT), -1);
+    for (size_t i = 0; i < LENGTH_OF(idle); i++) close(idle[i]);
+    health_destroy(&h);
+    ASSERT_NO_LEAKS();
+}
