@@ -368,7 +368,8 @@ static void settle(actor_t *me) {
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     const kubelet_t *self = actor_state(me);
     const entry_t *e = imap_get(&self->by_number, tag_id(msg->tag));
-    if (tag_id(msg->tag) == TAG_MANIFESTS) actor_timer(me, msg->tag, DELETE_AGAIN_MS);
+    if (tag_id(msg->tag) == TAG_MANIFESTS && failure->err != ERR_NOT_FOUND)
+        actor_timer(me, msg->tag, DELETE_AGAIN_MS);
     if (!e) return;
     log_debug(actor_address(me), "mirror of %s: %s", e->address,
               api_failure(actor_arena(me), failure->body).why);
