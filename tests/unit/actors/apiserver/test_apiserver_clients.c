@@ -10,6 +10,7 @@ Test(apiserver_clients, a_pod_that_goes_at_once_is_first_stored_with_its_deletio
 {
     api_rig_t *rig = rig_new(1);
     cr_assert_str_eq(rig_create(rig, POD("a")), "CREATED");
+    cr_expect_str_eq(rig_field(rig, "spec.serviceAccountName"), "default");
     rig_watcher_t *watcher =
         rig_watch(rig, "w",
                   &(rig_watch_t){.api_version = "v1",

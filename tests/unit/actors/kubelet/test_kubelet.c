@@ -1100,6 +1100,9 @@ Test(kubelet, a_resize_waits_for_room)
     cr_expect_str_eq(rig_create(b.rig, SIZED("b", "", "400m", "64Mi")), "CREATED");
     wait_for(&b, "Pod", "a", "status.phase", "Running");
     wait_for(&b, "Pod", "b", "status.phase", "Running");
+    // Admission checks only the Node object, which may be outdated.
+    rig_patch(b.rig, "v1", "Node", "", "n1", "status", API__PATCH__TYPE__MERGE,
+              "{\"status\":{\"allocatable\":{\"cpu\":\"2\"}}}");
     resize(&b, "a", SIZE("2", "64Mi"));
     wait_for_reason(&b, "a", "PodResizePending", "Infeasible");
     resize(&b, "a", SIZE("800m", "64Mi"));

@@ -125,7 +125,7 @@ Test(informer, sees_what_is_there_then_each_change)
     EXPECT_SEEN(w, "~a ");
     cr_assert_str_eq(object_label(informer_get(w->probe.inf, "default", "a")->object, "n"), "1");
     rig_delete(w->rig, "v1", "Pod", "default", "b");
-    EXPECT_SEEN(w, "-b ");
+    EXPECT_SEEN(w, "~b -b ");
     cr_assert_null(informer_get_key(w->probe.inf, "default/b"));
     records_t all = informer_all(w->probe.inf);
     cr_assert_eq(all.len, 2);
@@ -277,7 +277,7 @@ Test(informer, follows_only_the_cluster_of_its_process)
     cr_assert_not(informer_is_refused(w->probe.inf)); // its actor would go on without the objects
     link_cluster_set_uid(actor_cluster(w->probe.me), uid);
     sim_run_for(w->rig->sim, 10 * 1000);
-    EXPECT_SEEN(w, "-a ");
+    EXPECT_SEEN(w, "~a -a ");
     free_charp(&uid);
     end_world(w);
     ASSERT_NO_LEAKS();
@@ -385,7 +385,7 @@ Test(informer, an_answer_that_comes_after_the_watch_brings_no_deleted_object_bac
     int64_t made = w->rig->revision;
     EXPECT_SEEN(w, "+a ");
     rig_delete(w->rig, "v1", "Pod", "default", "a");
-    EXPECT_SEEN(w, "-a ");
+    EXPECT_SEEN(w, "~a -a ");
     informer_learn(w->probe.inf, &pod_at(&w->rig->arena, "a", (int)made)->base);
     cr_assert_eq(informer_len(w->probe.inf), 0);
     end_world(w);
@@ -539,7 +539,7 @@ static void set_aside(world_t *w) {
                                    rig_field(w->rig, "metadata.resourceVersion")));
 }
 
-Test(informer, subscribers_get_only_the_deletion_of_an_object_that_is_set_aside)
+Test(informer, subscribers_get_nothing_of_an_object_that_is_set_aside_until_its_deletion)
 {
     world_t *w = new_world(&(informer_spec_t){0});
     create(w, "b", "");
@@ -549,7 +549,7 @@ Test(informer, subscribers_get_only_the_deletion_of_an_object_that_is_set_aside)
     EXPECT_SEEN(w, "+b ");
     cr_assert_not_null(informer_get(w->probe.inf, "default", "a"));
     rig_delete(w->rig, "v1", "Pod", "default", "a");
-    EXPECT_SEEN(w, "-a ");
+    EXPECT_SEEN(w, "+a -a "); // the deletionTimestamp is a change, so the pod is tried again
     end_world(w);
     suspect_load_list(NULL);
     ASSERT_NO_LEAKS();

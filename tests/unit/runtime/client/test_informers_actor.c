@@ -116,8 +116,8 @@ Test(informers_actor, followers_see_the_same_records)
     label(w, "x", 1);
     rig_delete(w->rig, "v1", "Pod", "default", "u");
     sim_run_for(w->rig->sim, 500);
-    EXPECT_SEEN(w->a, "~x -u ");
-    EXPECT_SEEN(w->b, "~x -u ");
+    EXPECT_SEEN(w->a, "~x ~u -u ");
+    EXPECT_SEEN(w->b, "~x ~u -u ");
     end_world(w);
 }
 
@@ -144,7 +144,7 @@ Test(informers_actor, a_deletion_takes_what_a_follower_knows_newer)
     informer_learn(w->a.inf, w->rig->obj); // before the watch brings it
     rig_delete(w->rig, "v1", "Pod", "default", "x");
     sim_run_for(w->rig->sim, 500);
-    EXPECT_SEEN(w->a, "+x ~x -x ");
+    EXPECT_SEEN(w->a, "+x ~x ~x -x ");
     end_world(w);
 }
 

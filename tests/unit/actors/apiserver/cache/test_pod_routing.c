@@ -56,11 +56,13 @@ Test(pod_routing, a_proxy_watches_reduced_pods_and_cannot_select_them)
         const char *seen;
     } rows[] = {
         {{"v1", "Pod", .shows = "spec.hostname"},
-         "ADDED default/p h\nMARK\nMODIFIED default/p h\nDELETED default/p h\n"},
+         "ADDED default/p h\nMARK\nMODIFIED default/p h\nMODIFIED default/p h\nDELETED default/p "
+         "h\n"},
         {{"v1", "Pod", .shows = "spec.hostname", .is_proxy = true},
-         "ADDED default/p \nMARK\nMODIFIED default/p \nDELETED default/p \n"},
+         "ADDED default/p \nMARK\nMODIFIED default/p \nMODIFIED default/p \nDELETED default/p \n"},
         {{"v1", "Pod", .shows = "metadata.labels.app", .is_proxy = true},
-         "ADDED default/p a\nMARK\nMODIFIED default/p b\nDELETED default/p b\n"},
+         "ADDED default/p a\nMARK\nMODIFIED default/p b\nMODIFIED default/p b\nDELETED default/p "
+         "b\n"},
         {{"v1", "Pod", .ns = "default", .is_proxy = true}, "END FORBIDDEN\n"},
         {{"v1", "Pod", .field_selector = "spec.nodeName=n2", .is_proxy = true}, "END FORBIDDEN\n"},
         {{"v1", "Pod", .field_selector = "spec.serviceAccountName=x", .is_proxy = true},

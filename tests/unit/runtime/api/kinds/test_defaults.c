@@ -195,7 +195,6 @@ Test(defaults, a_created_pod_is_pending_and_tolerates_a_lost_node_for_a_while)
     cr_assert_eq(pod->metadata->generation, 1);
     cr_assert_eq(pod->spec->n_tolerations, 2);
     cr_assert_str_eq(pod->spec->tolerations[1]->key, "node.kubernetes.io/unreachable");
-    cr_assert_str_eq(pod->spec->serviceaccountname, "default");
 
     Core__Pod *next = msg_dup(&arena, &pod->base);
     next->status->phase = "Failed";

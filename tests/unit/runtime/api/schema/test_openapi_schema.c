@@ -137,7 +137,9 @@ Test(openapi_schema, says_what_is_wrong_as_kubernetes_does)
          "spec.few: Invalid value: [1,1]: spec.few in body shouldn't contain duplicates\n"},
         {"{'size':1,'either':true}",
          "spec.either: Invalid value: true: \"spec.either\" must validate one and only one schema "
-         "(oneOf). Found none valid\n"},
+         "(oneOf). Found none valid\n"
+         "spec.either: Invalid value: \"boolean\": spec.either in body must be of type string: "
+         "\"boolean\"\n"},
     };
     arena_t a = {0};
     const openapi_t *schema = schema_of(&a, SCHEMA);

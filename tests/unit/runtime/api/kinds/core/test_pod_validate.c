@@ -242,7 +242,9 @@ Test(pod_validate, volumes)
         {V("\"projected\":{\"sources\":[{\"serviceAccountToken\":{\"path\":\"t\","
            "\"expirationSeconds\":5}}]}"),
          "spec.volumes[0].projected.sources[0].serviceAccountToken.expirationSeconds: Invalid "
-         "value: 5: may not specify a duration less than 10 minutes"},
+         "value: 5: may not specify a duration less than 10 minutes\n"
+         "spec.volumes[0].projected.sources[0].serviceAccountToken: Forbidden: must not be "
+         "specified when serviceAccountName is not set"},
         {V("\"projected\":{\"sources\":[{\"secret\":{\"name\":\"a\"},\"configMap\":{\"name\":\"b\"}"
            "}]}"),
          "spec.volumes[0].projected.sources[0].configMap: Forbidden: may not specify more than 1 "
