@@ -125,6 +125,8 @@ static void on_message(actor_t *me, uint64_t number, const ProtobufCMessage *bod
         on_end(me, read, ((const Actor__StreamEnd *)body)->why);
     else if (body->descriptor == &actor__failure__descriptor)
         on_end(me, read, ((const Actor__Failure *)body)->why);
+    else
+        pod_http_run(read->http); // the stream has room
 }
 
 static void on_timer(actor_t *me, uint64_t number) {

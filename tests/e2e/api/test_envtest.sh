@@ -38,7 +38,7 @@ check_text "without etcd it does not start" "etcd-servers.*refused" "$(refusal)"
 background etcd assets/etcd --advertise-client-urls=http://127.0.0.1:2379 --data-dir="$PWD/data" --listen-client-urls=http://127.0.0.1:2379 \
     --listen-peer-urls=http://127.0.0.1:2380 --unsafe-no-fsync=true
 check "etcd is healthy" until_true 30 on h1 curl -f http://127.0.0.1:2379/health
-check_text "an unknown flag is refused" "runtime-config: Troupe has no such setting" "$(refusal --runtime-config=api/all=true)"
+check_text "an unknown flag is refused" "max-requests-inflight: Troupe has no such setting" "$(refusal --max-requests-inflight=1)"
 check_text "a plugin that must run" '"RBAC" cannot be disabled' "$(refusal --disable-admission-plugins=RBAC)"
 check_text "another key for tokens" "verifies tokens only with" "$(refusal --service-account-key-file=other.crt)"
 check_text "a certificate with the wrong key" "private key is another" "$(refusal --tls-cert-file=apiserver.crt --tls-private-key-file=other.key)"

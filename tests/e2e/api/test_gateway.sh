@@ -192,7 +192,7 @@ check_text "other externalIPs are accepted" '"kind":"Service"' "$(external tenan
 check_text "an administrator may take any" '"kind":"Service"' "$(external '' "$IP" 6443)"
 
 # Clients that are not built on client-go.
-check "the older form of discovery has no removed version" prints_no_line 'extensions|apps/v1beta' as admin GET /apis
+check "the older form of discovery has no removed version" prints_no_line '"extensions"|apps/v1beta' as admin GET /apis
 check_text "an answer is indented on request" '^  "kind": "Namespace",$' "$(as admin GET '/api/v1/namespaces/default?pretty=true')"
 ctl create configmap doomed > /dev/null
 check_text "a deletion may have the body null" '"status":"Success"' "$(as admin DELETE /api/v1/namespaces/default/configmaps/doomed -H 'Content-Type: application/json' -d null)"
