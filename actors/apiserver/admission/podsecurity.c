@@ -1,6 +1,6 @@
 #include "actors/apiserver/admission/podsecurity.h"
 #include "actors/apiserver/admission/plugins.h"
-#include "actors/apiserver/admission/security_checks.h"
+#include "actors/apiserver/pod_security/security_checks.h"
 #include "runtime/api/check.h"
 #include "runtime/base/budget.h"
 #include <limits.h>

@@ -1,4 +1,4 @@
-#include "actors/apiserver/admission/security_checks.h"
+#include "actors/apiserver/pod_security/security_checks.h"
 #include "runtime/api/check.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/text.h"

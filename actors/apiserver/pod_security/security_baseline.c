@@ -1,5 +1,5 @@
 // What Pod Security's level "baseline" forbids.
-#include "actors/apiserver/admission/security_checks.h"
+#include "actors/apiserver/pod_security/security_checks.h"
 #include "runtime/api/check.h"
 
 static bool has_profile(const char *type, const char *unconfined, terms_t *values) {

@@ -1,5 +1,5 @@
 // What Pod Security's level "restricted" forbids beyond that, and demands.
-#include "actors/apiserver/admission/security_checks.h"
+#include "actors/apiserver/pod_security/security_checks.h"
 #include "runtime/api/check.h"
 #include "runtime/base/text.h"
 
