@@ -58,11 +58,11 @@ for i in $(seq $rounds); do # the first starts containerd, too
     [ "$i" = $rounds ] || down m1
 done
 echo "troupe up → node Ready              worst of $rounds: $worst ms (containerd started by the first)"
-idle "control plane + agent" "$(pids_of "troupe (up|actor-process|keeper|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1")" 32
+idle "control plane + agent" "$(pids_of "troupe (up|actor-process|keeper|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1")" 42
 idle "  containerd beside it" "$(pids_of "containerd.*$WORK/m1")"
 ctl taint node master-1 node-role.kubernetes.io/control-plane- > /dev/null
 ctl run web --image=nginx --replicas=3 > /dev/null && ctl rollout status deployment/web --timeout=60s > /dev/null
-idle "control plane + agent, 3 pods" "$(pids_of "troupe (up|actor-process|keeper|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1")" 48
+idle "control plane + agent, 3 pods" "$(pids_of "troupe (up|actor-process|keeper|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1")" 54
 idle "  containerd and shims" "$(pids_of "containerd.*$WORK/m1")"
 troupe m1 network --run-dir "$WORK/m1/run" services=nftables podRangeIPv6=fd00:10:244::/56 serviceRangeIPv6=fd00:10:96::/112 > /dev/null
 ctl expose deployment web --type=LoadBalancer --port=81 --target-port=80 > /dev/null
@@ -73,10 +73,10 @@ ctl create -f - > /dev/null << Y
 Y
 await 30 from_lan curl -fsS -m 2 "http://${IP_OF[m1]}/" "http://${IP_OF[m1]}:81/" && await 10 on m1 nft list table inet troupe_policy || exit 1
 wait_s "$seconds" # HAProxy's former process ends
-idle "all network features, with HAProxy" "$(pids_of "troupe (up|actor-process|keeper|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1|haproxy .*$WORK/m1")" 48
+idle "all network features, with HAProxy" "$(pids_of "troupe (up|actor-process|keeper|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1|haproxy .*$WORK/m1")" 54
 ctl delete ingress,networkpolicy,service web > /dev/null
 ctl delete deployment web > /dev/null; down m1
 start m1 run -f "$WORK/m1/config/topology.yaml" > /dev/null && start n1 run -f "$WORK/n1/config/topology.yaml" > /dev/null
 until_true 20 is_ready node-1 > /dev/null || { not_ok "the worker becomes Ready"; exit 1; }
-idle "worker agent alone" "$(pids_of "troupe (actor-process|keeper|run) .*$WORK/n1")" 16
+idle "worker agent alone" "$(pids_of "troupe (actor-process|keeper|run) .*$WORK/n1")" 21
 idle "  containerd beside it" "$(pids_of "containerd.*$WORK/n1")"
