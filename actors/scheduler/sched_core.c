@@ -707,7 +707,7 @@ static bool may_preempt(const sched_t *s, const sched_class_t *c, preemptions_t 
 
 static suspect_t first_suspect(const sched_class_t *c) {
     const sched_pod_t *pod = c->pending.at[c->pending_first];
-    return (suspect_t){"scheduler", "Pod", pod->namespace_, pod->name, pod->uid, pod->revision};
+    return (suspect_t){"scheduler", "Pod", pod->namespace_, pod->name, pod->uid, pod->revision, NULL};
 }
 
 // Binds the first pod of the class, or makes room for it. Returns true if the class is to be tried

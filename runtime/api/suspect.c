@@ -1,4 +1,5 @@
 #include "runtime/api/suspect.h"
+#include "runtime/base/hash.h"
 #include "runtime/base/vec.h"
 #include <stdatomic.h>
 
@@ -13,7 +14,37 @@ suspect_t suspect_of(const char *by, const kind_t *kind, const ProtobufCMessage 
                        .namespace_ = or_empty(meta->namespace_),
                        .name = or_empty(meta->name),
                        .uid = or_empty(meta->uid),
-                       .revision = strtoll(or_empty(meta->resourceversion), NULL, 10)};
+                       .revision = strtoll(or_empty(meta->resourceversion), NULL, 10),
+                       .object = object};
+}
+
+typedef struct {
+    ProtobufCBuffer base;
+    uint64_t hash;
+} checksum_buffer_t;
+
+static void add_to_checksum(ProtobufCBuffer *buffer, size_t len, const uint8_t *at) {
+    checksum_buffer_t *sum = (checksum_buffer_t *)buffer;
+    sum->hash = hash_fnv64a_more(sum->hash, at, len);
+}
+
+// Allocates nothing, since a signal handler calls it.
+static int64_t state_of(const suspect_t *s) {
+    void *copy[64];
+    const ProtobufCMessageDescriptor *type = s->object ? s->object->descriptor : NULL;
+    if (!type || type->sizeof_message > sizeof copy) return s->revision;
+    Meta__ObjectMeta meta = *object_meta_read(s->object);
+    meta.resourceversion = NULL;
+    meta.n_managedfields = 0;
+    memcpy((void *)copy, s->object, type->sizeof_message);
+    for (const ProtobufCFieldDescriptor *f = type->fields; f < type->fields + type->n_fields; f++) {
+        if (f->type != PROTOBUF_C_TYPE_MESSAGE) continue;
+        if (streq(f->name, "metadata")) copy[f->offset / sizeof *copy] = &meta;
+        if (streq(f->name, "status")) copy[f->offset / sizeof *copy] = NULL;
+    }
+    checksum_buffer_t sum = {.base.append = add_to_checksum, .hash = hash_fnv64a("", 0)};
+    protobuf_c_message_pack_to_buffer((const ProtobufCMessage *)copy, &sum.base);
+    return (int64_t)(sum.hash >> 1);
 }
 
 // The name of a role may have any byte.
@@ -26,7 +57,7 @@ static size_t add_word(char *line, size_t len, const char *word) {
 
 void suspect_print(const suspect_t *s, char line[static SUSPECT_LINE_MAX]) {
     char digits[24] = {0}, *first = &digits[sizeof digits - 1];
-    uint64_t rest = (uint64_t)s->revision;
+    uint64_t rest = (uint64_t)state_of(s);
     do *--first = (char)('0' + rest % 10);
     while (rest /= 10);
     const char *const words[] = {s->by, s->uid, first, s->kind, s->namespace_, s->name};
@@ -77,21 +108,22 @@ suspect_entry_t *suspect_list(size_t *ret_len) {
     return entries.at;
 }
 
-static bool is_for(const suspect_entry_t *entry, const char *uid, int64_t revision) {
-    return entry->suspect.revision == revision && streq(entry->suspect.uid, uid);
+static bool is_for(const suspect_entry_t *entry, const suspect_t *s) {
+    return s->uid && streq(entry->suspect.uid, s->uid) &&
+           (entry->suspect.revision == s->revision || entry->suspect.revision == state_of(s));
 }
 
 bool suspect_leave_out(suspect_t s) {
     for (size_t i = 0; s.by && i < entries.len; i++) {
-        if (!is_for(&entries.at[i], s.uid, s.revision) || !streq(entries.at[i].suspect.by, s.by))
-            continue;
+        if (!streq(entries.at[i].suspect.by, s.by) || !is_for(&entries.at[i], &s)) continue;
         entries.at[i].is_active = true;
         return true;
     }
     return false;
 }
 
-void suspect_note_change(const char *uid, int64_t revision) {
+void suspect_note_change(suspect_t was, suspect_t is) {
     for (size_t i = 0; i < entries.len; i++)
-        if (is_for(&entries.at[i], uid, revision)) entries.at[i].is_active = false;
+        if (is_for(&entries.at[i], &was) && !is_for(&entries.at[i], &is))
+            entries.at[i].is_active = false;
 }

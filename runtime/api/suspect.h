@@ -4,12 +4,15 @@
 //
 // A crash or a busy hang between a mark and the end of its block is reported to the parent process
 // (runtime/process/crash_report.h). After two reports the parent starts the process with the object
-// in the list below. Code with a mark must then leave out that revision of the object, without
+// in the list below. Code with a mark must then leave out that state of the object, without
 // taking it for deleted and without opening what it protects (docs/dev/set-aside.md).
 //
 // A suspect is printed as one line; "-" stands for an empty word:
 //
-//     BY UID REVISION KIND NAMESPACE NAME
+//     BY UID STATE KIND NAMESPACE NAME
+//
+// STATE is a checksum of the object without its status, because a node that hangs changes the
+// status of its pods, Services and Ingresses. A mark without the object has the revision there.
 #pragma once
 #include "runtime/api/kinds.h"
 
@@ -20,6 +23,7 @@ typedef struct {
     const char *by; // a role or a controller; NULL: nothing is marked
     const char *kind, *namespace_, *name, *uid;
     int64_t revision;
+    const ProtobufCMessage *object; // may be NULL
 } suspect_t;
 
 suspect_t suspect_of(const char *by, const kind_t *kind, const ProtobufCMessage *object);
@@ -52,7 +56,7 @@ void suspect_leave(const suspect_mark_t *mark);
 
 // ---- the objects that are set aside in this process ---------------------------------------------
 typedef struct {
-    suspect_t suspect;
+    suspect_t suspect;      // its revision is the STATE of the line
     _Atomic bool is_active; // an actor has left it out, and it has not changed since
 } suspect_entry_t;
 
@@ -61,5 +65,5 @@ void suspect_load_list(const char *lines);
 suspect_entry_t *suspect_list(size_t *ret_len);
 // Returns true if the caller must leave the object out, and makes its entry active.
 bool suspect_leave_out(suspect_t suspect);
-// Makes the entries of this revision inactive: the object has changed, or is gone.
-void suspect_note_change(const char *uid, int64_t revision);
+// Makes the entries inactive that fit `was` but not `is`, which is zero for a deleted object.
+void suspect_note_change(suspect_t was, suspect_t is);

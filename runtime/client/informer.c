@@ -233,7 +233,8 @@ static void replace(informer_t *inf, const entry_t *e, const record_t *was, cons
 
 static suspect_t suspect_in(const informer_t *inf, const record_t *r) {
     if (!r) return (suspect_t){0};
-    return (suspect_t){inf->role, inf->spec.kind->name, r->namespace_, r->name, r->uid, r->revision};
+    return (suspect_t){inf->role, inf->spec.kind->name, r->namespace_, r->name,
+                       r->uid,    r->revision,          r->object};
 }
 
 // An object that is set aside stays in the cache. Subscribers keep the state that they had before.
@@ -241,7 +242,7 @@ static suspect_t suspect_in(const informer_t *inf, const record_t *r) {
 static void tell(informer_t *inf, const record_t *was, const record_t *is) {
     assert(was || is);
     bool was_set_aside = suspect_leave_out(suspect_in(inf, was));
-    if (was) suspect_note_change(was->uid, was->revision);
+    suspect_note_change(suspect_in(inf, was), suspect_in(inf, is));
     bool is_set_aside = suspect_leave_out(suspect_in(inf, is));
     record_t *kept = was_set_aside ? map_remove(&inf->last_told, was->key) : NULL;
     const record_t *told = was_set_aside && (kept || is) ? kept : was;

@@ -155,7 +155,7 @@ static void drop_removed_pod(actor_t *me, entry_t *e) {
 // A pod that was set aside has no actor, but may have containers. It is removed like an orphan.
 static void remove_set_aside_pod(actor_t *me, entry_t *e) {
     record_t *bare = kubelet_bare_pod(actor_arena(me), e->own->namespace_, e->own->name, e->uid);
-    suspect_note_change(e->uid, e->own->revision);
+    suspect_note_change(pod_suspect(e->own), (suspect_t){0});
     record_unref((record_t **)&e->own);
     e->own = bare;
     spawn_pod(me, e);
