@@ -27,10 +27,10 @@ static bool give(int fd, uid_t uid) {
     return !fstat(fd, &st) && (st.st_uid == uid || !fchownat(fd, "", uid, uid, AT_EMPTY_PATH));
 }
 
-// The keeper opens a link to a key file. It opens no folder, and a missing target may become one.
+// The keeper opens a link to a key file, but no folder. A missing target must not end the jail.
 static bool is_allowed_link(int folder, const char *name, jail_folder_kind_t kind) {
     struct stat st;
-    return kind == JAIL_KEYS && !fstatat(folder, name, &st, 0) && S_ISREG(st.st_mode);
+    return kind == JAIL_KEYS && (fstatat(folder, name, &st, 0) || S_ISREG(st.st_mode));
 }
 
 static bool is_foreign(uid_t owner, uid_t uid) {

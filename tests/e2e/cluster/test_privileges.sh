@@ -113,7 +113,8 @@ check "and serves the kubelet's port" await 20 serves_port
 down > /dev/null
 sed -i '$d' "$CONFIG/topology.yaml"
 mv "$DATA"/pki/ca.{crt,key} "$OWN" && ln -s "$OWN"/ca.{crt,key} "$DATA/pki"
-check "the separated one starts again, with links to the CA's files" cluster m1 up -d
+ln -s "$OWN/missing" "$DATA/pki/earlier.crt"
+check "the separated one starts again, with links to the CA's files and to a missing one" cluster m1 up -d
 check "the CA is the same" cmp "$OWN/ca.crt" "$DATA/pki/ca.crt"
 check "and has what root has written" await 30 ctl get configmap whole
 check_text "without root" "$CONFINED" "$(status_of m1 m1)"
