@@ -28,6 +28,7 @@ typedef struct {
     char *no_usage; // or why there is none
     map_t served;   // path of a metric -> its metric_values_t, in served_arena
     arena_t served_arena;
+    size_t asked;  // index of the metric that was asked for last
     char *rescale; // the scale that is being written
     char *refusal; // why it was refused
 } autoscaler_memory_t;
@@ -40,6 +41,7 @@ static void forget_answers(autoscaler_memory_t *m) {
     m->served = (map_t){0};
     arena_done(&m->served_arena);
     m->served_arena = (arena_t){0};
+    m->asked = 0;
 }
 
 static void forget_rescale(autoscaler_memory_t *m) {
@@ -192,13 +194,16 @@ static void use_answer(controller_t *c, const record_t *r, const char *selector,
     gather_pods(c, r, selector, &usages, &view->load);
 }
 
-// Returns false while it waits for a metric. They are asked for one after the other.
+// Returns false while it waits for a metric. They are asked for one after the other. Each pass
+// begins where the last one stopped, so that the work does not grow with the square of their
+// number.
 static bool gather_metrics(controller_t *c, const record_t *r, const char *selector,
                            autoscaler_memory_t *m, autoscaler_view_t *view) {
     arena_t *arena = controller_arena(c);
     const AutoscalingV2__HorizontalPodAutoscalerSpec *spec = view->hpa->spec;
     metric_values_t *values = ARENA_ARRAY(arena, metric_values_t, spec->n_metrics + 1);
-    for (size_t i = 0; i < spec->n_metrics; i++) {
+    for (size_t n = 0, first = m->asked; n < spec->n_metrics; n++) {
+        size_t i = m->asked = (first + n) % spec->n_metrics;
         const metric_source_t source = metric_source_of(arena, controller_scheme(c), r->namespace_,
                                                         selector, spec->metrics[i]);
         const metric_values_t *known = source.group ? map_get(&m->served, source.path) : NULL;
