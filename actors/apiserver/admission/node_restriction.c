@@ -191,13 +191,6 @@ static size_t count_ranges(const ProtobufCMessage *node) {
     return spec ? spec->n_podcidrs : 0;
 }
 
-static bool has_same_owners(const Meta__ObjectMeta *a, const Meta__ObjectMeta *b) {
-    if (a->n_ownerreferences != b->n_ownerreferences) return false;
-    for (size_t i = 0; i < a->n_ownerreferences; i++)
-        if (!msg_equal(&a->ownerreferences[i]->base, &b->ownerreferences[i]->base)) return false;
-    return true;
-}
-
 // Returns what the node is not allowed to do, or NULL.
 static const char *forbidden_node_change(const deciding_t *d) {
     text_t labels = {.arena = d->arena};
@@ -212,7 +205,7 @@ static const char *forbidden_node_change(const deciding_t *d) {
         return "modify taints";
     if (count_ranges(d->old) && count_ranges(d->obj) > count_ranges(d->old))
         return "modify podCIDRs";
-    if (!has_same_owners(object_meta_read(d->obj), object_meta_read(d->old)))
+    if (!REPEATED_EQUAL(object_meta_read(d->obj), object_meta_read(d->old), ownerreferences))
         return "modify ownerReferences";
     add_changed_labels(d->obj, d->old, true, &labels);
     add_changed_labels(d->old, d->obj, false, &labels);

@@ -2,14 +2,8 @@
 // reference lets the garbage collector delete an object, or delay the deletion of its owner, so the
 // user needs the rights for that.
 #include "actors/apiserver/admission/plugins.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/map.h"
-
-static bool has_same_owners(const Meta__ObjectMeta *a, const Meta__ObjectMeta *b) {
-    if (a->n_ownerreferences != b->n_ownerreferences) return false;
-    for (size_t i = 0; i < a->n_ownerreferences; i++)
-        if (!msg_equal(&a->ownerreferences[i]->base, &b->ownerreferences[i]->base)) return false;
-    return true;
-}
 
 static bool may_delete(const deciding_t *d) {
     const request_t *r = d->r;
@@ -49,7 +43,7 @@ bool owner_rights_validate(deciding_t *d) {
     static const Meta__ObjectMeta none = {0};
     const Meta__ObjectMeta *meta = object_meta_read(d->obj);
     const Meta__ObjectMeta *old = d->old ? object_meta_read(d->old) : &none;
-    if (has_same_owners(meta, old)) return true;
+    if (REPEATED_EQUAL(meta, old, ownerreferences)) return true;
     if (d->old && !may_delete(d))
         return plugin_forbid(d, "cannot set an ownerRef on a resource you can't delete");
     CLEANUP(map_done) map_t blocking = {.borrows_keys = true}; // by uid, before this change

@@ -18,7 +18,7 @@ typedef struct {
     const char *encryption_keys; // file of keys for stored Secrets; NULL, "": not encrypted
     const scheme_t *scheme;      // kinds at start; NULL: the compiled ones
     bool without_first_objects;  // do not make the namespaces and the kubernetes service
-    config_strings_t disabled_plugins, enabled_plugins; // of admission, by name
+    config_strings_t disabled_plugins, enabled_plugins; // names of admission plugins
     bool restarts_when_cut_off;                         // by a fault; see lasting.c
     int64_t threads;                                    // as for thread_pool_new
 } apiserver_args_t;

@@ -35,7 +35,7 @@ struct server {
     apiserver_args_t args;
     alloc_ranges_t ranges;
     const scheme_t *scheme; // all kinds; one reference
-    uint64_t switched_plugins; // of admission, as in world_t
+    uint64_t switched_plugins; // admission plugins, as in world_t
     rights_t rights;
     rbac_index_t rbac; // the objects behind them
     node_uses_t nodes; // what kubelets may read

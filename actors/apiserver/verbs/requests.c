@@ -37,7 +37,7 @@ typedef struct {
 typedef enum { REQUEST_STEP_ONLY, REQUEST_STEP_MARK, REQUEST_STEP_REMOVE } request_step_t;
 
 typedef struct {
-    request_step_t step;   // of the last write
+    request_step_t step;   // the last write's step
     bool reads_ns;         // the second answer of the transaction under way is the namespace
     int64_t sent_after;    // the cache's revision when the last write was sent
     char *key;             // of the transaction under way

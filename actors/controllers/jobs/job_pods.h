@@ -23,7 +23,7 @@ int32_t job_pod_index(const Core__Pod *pod);            // JOB_INDEX_NONE: none
 int64_t job_pod_finished_wall_ms(const Core__Pod *pod); // or when its end began
 // How many pods of this index failed before this one; `all`: the ignored ones, too.
 int32_t job_pod_failures_before(const Core__Pod *pod, bool all);
-int64_t job_pod_restarts(const Core__Pod *pod); // of all containers
+int64_t job_pod_restarts(const Core__Pod *pod); // summed over all containers
 
 // What the Job's pod failure policy says of a pod that has failed.
 typedef enum {

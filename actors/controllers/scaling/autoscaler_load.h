@@ -26,7 +26,7 @@ typedef struct {
     const char *container; // NULL: all of the pod
     const AutoscalingV2__MetricTarget *target;
     const AutoscalingV2__HorizontalPodAutoscalerBehavior *behavior; // has tolerances; may be NULL
-    const metric_values_t *values; // of a metric that is no resource; else NULL
+    const metric_values_t *values;                                  // NULL for a resource metric
 } load_metric_t;
 
 typedef struct {
@@ -34,7 +34,7 @@ typedef struct {
     int32_t utilization; // percent of the requests, where the target is one
     int64_t average;     // per pod, in milli
     const char *failure; // why it cannot be said; NULL: it can
-    int64_t total;       // of load_replicas_by_total, in milli
+    int64_t total;       // in milli; load_replicas_by_total sets it
 } load_answer_t;
 
 load_answer_t load_replicas(const load_view_t *view, const load_metric_t *metric, arena_t *arena);

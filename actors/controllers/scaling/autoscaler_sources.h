@@ -15,7 +15,7 @@ metric_source_t metric_source_of(arena_t *arena, const scheme_t *scheme, const c
                                  const char *pod_selector, const AutoscalingV2__MetricSpec *metric);
 
 typedef struct {
-    const char *name; // of the described object; "" for an external metric
+    const char *name; // names the described object; "" for an external metric
     int64_t milli;
 } metric_value_t;
 
