@@ -90,36 +90,56 @@ static void find_exceptions(arena_t *arena, const ingress_plan_t *plan, map_t *e
     }
 }
 
+// The line of a certificate that still takes names.
+typedef struct {
+    text_t text;
+    size_t words;
+} certificate_line_t;
+
+// Returns a line of the certificate that has room for these words. HAProxy builds a TLS context of
+// 28 KiB for each line, so a certificate has as few as possible.
+static certificate_line_t *line_for(arena_t *arena, map_t *open, const char *file, size_t words,
+                                    size_t bytes, bool *ret_is_new) {
+    certificate_line_t *line = map_get(open, file);
+    *ret_is_new = !line || line->words + words > NAMES_PER_LINE ||
+                  line->text.len + bytes > EXCEPTIONS_MAX_BYTES;
+    if (!*ret_is_new) return line;
+    map_put(open, file, line = ARENA_NEW(arena, certificate_line_t));
+    line->text.arena = arena;
+    text_add(&line->text, file);
+    return line;
+}
+
 // The first line is the default. Every line has a filter: otherwise a certificate would be used for
-// all names that it contains, also for those of other Ingresses.
+// all names that it contains, also for those of other Ingresses. A line with exceptions has no
+// exact names, which they might cancel.
 static const char *render_certificates(arena_t *arena, const haproxy_host_t *host,
                                        const ingress_plan_t *plan) {
-    const char *first = arena_printf(arena, "%s/" HAPROXY_SELF_SIGNED, host->folder), *key = "";
-    text_t lines = {.arena = arena};
-    size_t names = 0;
-    CLEANUP(map_done) map_t exceptions = {0};
+    const char *first = arena_printf(arena, "%s/" HAPROXY_SELF_SIGNED, host->folder);
+    certificate_line_t **all = ARENA_ARRAY(arena, certificate_line_t *, plan->certificates.len + 1);
+    size_t len = 0;
+    CLEANUP(map_done) map_t exceptions = {0}, plain = {0}, excepting = {0};
     find_exceptions(arena, plan, &exceptions);
     for (size_t i = 0; i < plan->certificates.len; i++) {
         const ingress_certificate_t *one = &plan->certificates.at[i];
+        const char *file = certificate_file(arena, host, one->secret_key);
         if (!*one->host) {
-            first = certificate_file(arena, host, one->secret_key);
+            first = file;
             continue;
         }
         const wildcard_exceptions_t *of =
             *one->host == '*' ? map_get(&exceptions, one->host + 1) : NULL;
-        if (of) {
-            text_addf(&lines, "\n%s %s%s", certificate_file(arena, host, one->secret_key),
-                      one->host, text_str(&of->words));
-            key = "";
-            continue;
-        }
-        if (!streq(key, one->secret_key) || ++names == NAMES_PER_LINE) {
-            key = one->secret_key;
-            names = 0;
-            text_addf(&lines, "\n%s", certificate_file(arena, host, key));
-        }
-        text_addf(&lines, " %s", one->host);
+        const char *names = arena_printf(arena, " %s%s", one->host, of ? text_str(&of->words) : "");
+        size_t words = 1 + (of ? of->len : 0);
+        bool is_new;
+        certificate_line_t *line =
+            line_for(arena, of ? &excepting : &plain, file, words, strlen(names), &is_new);
+        if (is_new) all[len++] = line;
+        text_add(&line->text, names);
+        line->words += words;
     }
+    text_t lines = {.arena = arena};
+    for (size_t i = 0; i < len; i++) text_addf(&lines, "\n%s", all[i]->text.at);
     return arena_printf(arena, "%s !*%s\n", first, text_str(&lines));
 }
 

@@ -47,6 +47,22 @@ Test(haproxy_config, a_certificate_serves_only_its_hosts)
     ASSERT_NO_LEAKS();
 }
 
+Test(haproxy_config, certificates_that_take_turns_share_their_lines)
+{
+    arena_t arena = {0};
+    ingress_certificate_t all[] = {{"*.a", "d/one"}, {"x.a", "d/two"}, {"*.b", "d/one"},
+                                   {"x.b", "d/two"}, {"y.a", "d/one"}, {"z", "d/two"}};
+    const ingress_plan_t plan = {.certificates = {all, LENGTH_OF(all)}};
+    haproxy_servers_t none = {0};
+    cr_expect_str_eq(haproxy_config_render(&arena, &host, &plan, &none).certificate_list,
+                     "/run/i/self-signed.pem !*\n"
+                     "/run/i/certificates/one.pem *.a !x.a !y.a *.b !x.b\n"
+                     "/run/i/certificates/two.pem x.a x.b z\n"
+                     "/run/i/certificates/one.pem y.a\n");
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(haproxy_config, servers_do_not_change_the_version)
 {
     arena_t arena = {0};
