@@ -1,5 +1,8 @@
 #include "actors/proxy/policy/policy_pods.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/base/hash.h"
+
+enum { ITEMS_PER_STEP = 8, PORT_KEY_BYTES = 160 };
 
 typedef struct address_link {
     const policy_address_t *address;
@@ -41,7 +44,50 @@ static void add_addresses(policy_pods_t *pods, const Core__Pod *pod, arena_t *te
                                .is_local = streq(or_empty(pod->spec->nodename), pods->world->node)};
 }
 
-static void index_address(policy_pods_t *pods, const policy_address_t *address) {
+static void print_port_key(const policy_address_t *address, const char *name, const char *protocol,
+                           char key[static PORT_KEY_BYTES]) {
+    snprintf(key, PORT_KEY_BYTES, "%s %s %s", address->text, is_empty(protocol) ? "TCP" : protocol,
+             name);
+}
+
+// The first port with a name counts.
+static void index_container(policy_pods_t *pods, const policy_address_t *address,
+                            const Core__Container *container) {
+    for (size_t i = 0; i < container->n_ports; i++) {
+        Core__ContainerPort *port = container->ports[i];
+        char key[PORT_KEY_BYTES];
+        if (is_empty(port->name)) continue;
+        print_port_key(address, port->name, port->protocol, key);
+        if (!map_get(&pods->named_ports, key)) map_put(&pods->named_ports, key, port);
+    }
+}
+
+static void index_ports(policy_pods_t *pods, policy_address_t *address) {
+    const Core__PodSpec *spec = address->pod->spec;
+    size_t items = 0;
+    for (size_t i = 0; i < spec->n_containers; i++) items += 1 + spec->containers[i]->n_ports;
+    for (size_t i = 0; i < spec->n_initcontainers; i++)
+        items += 1 + spec->initcontainers[i]->n_ports;
+    address->has_indexed_ports = items > 2 * (size_t)ITEMS_PER_STEP;
+    if (!address->has_indexed_ports) return;
+    for (size_t i = 0; i < spec->n_containers; i++)
+        index_container(pods, address, spec->containers[i]);
+    for (size_t i = 0; i < spec->n_initcontainers; i++)
+        if (container_is_sidecar(spec->initcontainers[i]))
+            index_container(pods, address, spec->initcontainers[i]);
+}
+
+int policy_pods_port(const policy_pods_t *pods, const policy_address_t *address, const char *name,
+                     const char *protocol) {
+    if (!address->has_indexed_ports) return policy_pod_port(address->pod, name, protocol);
+    char key[PORT_KEY_BYTES];
+    print_port_key(address, name, protocol, key);
+    const Core__ContainerPort *port = map_get(&pods->named_ports, key);
+    return port ? port->containerport : 0;
+}
+
+static void index_address(policy_pods_t *pods, policy_address_t *address) {
+    index_ports(pods, address);
     const Meta__ObjectMeta *meta = object_meta_read(&address->pod->base);
     pods->has_family[address->family] = true;
     if (address->is_local) vec_push(&pods->local, address);
@@ -76,6 +122,7 @@ void policy_pods_done(policy_pods_t *pods) {
     vec_done(&pods->local);
     map_done(&pods->namespaces);
     imap_done(&pods->lists);
+    map_done(&pods->named_ports);
 }
 
 // ---- selecting ----------------------------------------------------------------------------------
@@ -100,6 +147,13 @@ static bool *match_namespaces(const policy_pods_t *pods, const Meta__LabelSelect
     return matches;
 }
 
+size_t policy_pods_selector_steps(const Meta__LabelSelector *selector) {
+    size_t items = selector ? selector->n_matchlabels + selector->n_matchexpressions : 0;
+    for (size_t i = 0; selector && i < selector->n_matchexpressions; i++)
+        items += selector->matchexpressions[i]->n_values;
+    return 1 + items / ITEMS_PER_STEP;
+}
+
 size_t policy_pods_select(const policy_pods_t *pods, const char *namespace_name,
                           const Networking__NetworkPolicyPeer *peer, policy_addresses_t *out) {
     const Meta__LabelSelector *labels = peer->podselector;
@@ -114,7 +168,10 @@ size_t policy_pods_select(const policy_pods_t *pods, const char *namespace_name,
                         or_empty(labels->matchlabels[i]->value)),
                &candidates);
     const address_link_t *link = candidates.list;
-    size_t compared = matches ? pods->world->namespaces_len : 0;
+    size_t pod_steps = policy_pods_selector_steps(labels);
+    size_t steps =
+        matches ? pods->world->namespaces_len * policy_pods_selector_steps(peer->namespaceselector)
+                : 0;
     for (size_t i = 0; candidates.is_narrowed ? link != NULL : i < pods->all_len; i++) {
         const policy_address_t *address = link ? link->address : &pods->all[i];
         bool is_in_namespace =
@@ -123,8 +180,8 @@ size_t policy_pods_select(const policy_pods_t *pods, const char *namespace_name,
         if (is_in_namespace && selector_matches(selector, &address->pod->base))
             vec_push(out, address);
         if (link) link = link->next;
-        compared++;
+        steps += is_in_namespace ? pod_steps : 1;
     }
     free(matches);
-    return compared;
+    return steps;
 }

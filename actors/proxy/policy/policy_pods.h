@@ -24,6 +24,7 @@ typedef struct {
     const char *namespace_name;
     const Core__Namespace *const *namespace_; // in the world's array; NULL: not known
     bool is_local;
+    bool has_indexed_ports;
 } policy_address_t;
 typedef VEC(const policy_address_t *) policy_addresses_t;
 
@@ -35,7 +36,8 @@ typedef struct {
     policy_addresses_t local;
     bool has_family[IP_V6 + 1]; // some pod has such an address
     map_t namespaces;           // name -> its place in the world's array
-    imap_t lists; // hash of a label or of a namespace's name -> the addresses that may have it
+    imap_t lists;      // hash of a label or of a namespace's name -> the addresses that may have it
+    map_t named_ports; // "ADDRESS PROTOCOL NAME" -> its ContainerPort, for pods with many ports
 } policy_pods_t;
 
 // The printed addresses are allocated in `texts`, and all else in `scratch`.
@@ -43,6 +45,11 @@ void policy_pods_init(policy_pods_t *pods, const policy_world_t *world, arena_t 
                       arena_t *scratch);
 void policy_pods_done(policy_pods_t *pods);
 // Appends the addresses that the selectors of a peer match, for a policy in `namespace_name`.
-// Returns how many pods and namespaces it has compared.
+// Returns the steps of its comparisons with pods and namespaces.
 size_t policy_pods_select(const policy_pods_t *pods, const char *namespace_name,
                           const Networking__NetworkPolicyPeer *peer, policy_addresses_t *out);
+// Returns the steps of one comparison with the selector, which may be NULL.
+size_t policy_pods_selector_steps(const Meta__LabelSelector *selector);
+// Returns what policy_pod_port does, in a time that does not grow with the pod's ports.
+int policy_pods_port(const policy_pods_t *pods, const policy_address_t *address, const char *name,
+                     const char *protocol);

@@ -36,6 +36,7 @@ static const share_limit_t limits[COSTS] = {
     [COST_ELEMENTS] = {.what = "pods in sets of policies", .max = POLICY_ELEMENTS_MAX},
     [COST_STEPS] = {.what = "steps of work for policies", .max = POLICY_STEPS_MAX}};
 enum { ITEM_STEPS = 20 }; // to read or print a range, a port, a peer or a jump
+enum { SHORT_LIST = 8 };
 
 typedef struct {
     const policy_world_t *world;
@@ -121,7 +122,7 @@ static const policy_object_t *named_port_set(renderer_t *r, policy_direction_t d
             direction == POLICY_INGRESS ? r->pods.local.at[i] : &r->pods.all[i];
         r->costs[COST_STEPS]++;
         if (address->family != f->family) continue;
-        int number = policy_pod_port(address->pod, port.name, port.protocol);
+        int number = policy_pods_port(&r->pods, address, port.name, port.protocol);
         if (number) text_addf(&lines, "%s . %d\n", address->text, number);
     }
     set->declaration = arena_printf(&r->table->arena, "type %s . inet_service;", f->type);
@@ -151,7 +152,11 @@ static const char *ports_verdict(renderer_t *r, policy_direction_t direction,
         if (port.last > port.first) text_addf(&rules, "-%d", port.last);
         text_add(&rules, " accept\n");
     }
-    return arena_printf(r->scratch, "jump %s", shared_chain(r, "ports", &rules));
+    // A packet may pass a shared chain once for each rule, so a long one counts each time.
+    uint64_t before = r->costs[COST_RULES];
+    const char *chain = shared_chain(r, "ports", &rules);
+    if (rule->ports_len > SHORT_LIST) r->costs[COST_RULES] = before + count_lines(&rules);
+    return arena_printf(r->scratch, "jump %s", chain);
 }
 
 // ---- peers --------------------------------------------------------------------------------------
@@ -309,6 +314,7 @@ static void add_jumps(renderer_t *r, const network_policy_t *policy, policy_dire
     if (r->only_namespace && !streq(r->only_namespace, namespace_name)) return;
     bool is_closed = r->closed && map_get(r->closed, namespace_name);
     uint64_t steps_before = r->costs[COST_STEPS];
+    size_t match_steps = policy_pods_selector_steps(policy->spec->podselector);
     const selector_t *selector = NULL;
     const char *chain = NULL;
     for (size_t i = 0; i < r->pods.local.len; i++) {
@@ -316,7 +322,7 @@ static void add_jumps(renderer_t *r, const network_policy_t *policy, policy_dire
         if (!streq(address->namespace_name, namespace_name)) continue;
         if (is_closed && isolations[i].is_isolated) continue;
         if (!selector) selector = policy_selector(r->scratch, policy->spec->podselector);
-        r->costs[COST_STEPS]++;
+        r->costs[COST_STEPS] += match_steps;
         if (!selector_matches(selector, &address->pod->base)) continue;
         isolations[i].is_isolated = true;
         if (is_closed) continue;

@@ -172,6 +172,44 @@ Test(policy_limits, a_common_list_costs_nothing_when_one_namespace_alone_has_too
     expect_closed("address ranges");
 }
 
+Test(policy_limits, a_long_list_of_ports_counts_for_each_rule)
+{
+    add_neighbours("large");
+    for (size_t i = 0; i < 51; i++) add_policy("large", ports, 0, POLICY_RULES_MAX / 50);
+    expect_closed("rules");
+}
+
+static const char *value(size_t number) { return arena_printf(&arena, "'v%zu'", number); }
+
+Test(policy_limits, a_long_selector_costs_more_steps)
+{
+    static const policy_shape_t values = {
+        .start =
+            "{'from':[{'podSelector':{'matchExpressions':[{'key':'app','operator':'In','values':[",
+        .end = "]}]}}]}",
+        .item = value};
+    add_neighbours("large");
+    for (size_t i = 0; i < 2000; i++) add_pod("large", "web", "there");
+    for (size_t i = 0; i < 20; i++) add_policy("large", values, i, 4000);
+    expect_closed("steps");
+}
+
+Test(policy_limits, the_ports_of_a_large_pod_are_found_by_an_index)
+{
+    text_t json = {.arena = &arena};
+    text_add(&json, "{'status':{'podIP':'10.0.0.1'},'spec':{'containers':[{'ports':[");
+    for (int i = 1; i <= 100; i++) text_addf(&json, "{'name':'p%d','containerPort':%d},", i, i);
+    text_add(&json, "{'name':'u','containerPort':200,'protocol':'UDP'}]},"
+                    "{'ports':[{'name':'p1','containerPort':300}]}]}}");
+    pods[world.pods_len++] = object_of(&pod_kind, json.at);
+    CLEANUP(policy_pods_done) policy_pods_t all;
+    policy_pods_init(&all, &world, &arena, &arena);
+    cr_assert(all.all_len == 1 && all.all->has_indexed_ports);
+    cr_expect_eq(policy_pods_port(&all, all.all, "p1", "TCP"), 1);
+    cr_expect_eq(policy_pods_port(&all, all.all, "u", "UDP"), 200);
+    cr_expect_eq(policy_pods_port(&all, all.all, "u", "TCP"), 0);
+}
+
 Test(policy_limits, too_many_sets)
 {
     add_neighbours("large");
