@@ -36,7 +36,7 @@ typedef struct {
     VEC(sync_object_t) objects; // of the files, in their order
     inventory_t before, wanted;
     const char *stored; // the inventory's text in the cluster; NULL: there is no ConfigMap
-    bool has_broken_file;
+    bool has_broken_file, has_refused_object;
     map_t data_owners; // see manifest_owners_find
 } manifest_sync_t;
 
@@ -99,6 +99,7 @@ static void add_object(manifest_sync_t *s, const char *file, const manifest_t *m
     const char *ns = is_empty(meta->namespace_) ? "default" : meta->namespace_;
     const inventory_item_t item = {m->kind->group, or_empty(m->kind->plural),
                                    m->kind->namespaced ? ns : "", or_empty(meta->name), file};
+    s->has_broken_file |= !*item.name || !*item.plural;
     if (!*item.name || !*item.plural)
         add_problem(s, arena_printf(s->arena, "%s:%d: this %s has no name, or cannot be stored",
                                     file, m->line, m->kind->name));
@@ -185,11 +186,13 @@ static err_t create_or_adopt(const manifest_sync_t *s, const sync_object_t *o,
     return err || count_masters(object) > 1 ? err : apply_annotated(s, o, true, ret_reply, why);
 }
 
-static void apply_object(const manifest_sync_t *s, const sync_object_t *o) {
+static void apply_object(manifest_sync_t *s, const sync_object_t *o) {
     const manifest_t *m = &o->manifest;
     Api__Reply *reply = NULL;
     why_t why;
-    if (create_or_adopt(s, o, &reply, &why))
+    err_t err = create_or_adopt(s, o, &reply, &why);
+    s->has_refused_object |= err != ERR_OK;
+    if (err)
         add_problem(s, arena_printf(s->arena, "%s:%d: %s", o->item.file, m->line, why.text));
     else if (reply->outcome != API__OUTCOME__UNCHANGED)
         text_addf(&s->run->report, "%s: %s %s is applied\n", o->item.file, m->kind->name,
@@ -197,7 +200,7 @@ static void apply_object(const manifest_sync_t *s, const sync_object_t *o) {
 }
 
 // Namespaces and definitions come first, since other objects need them.
-static void apply_all(const manifest_sync_t *s) {
+static void apply_all(manifest_sync_t *s) {
     for (int pass = 0; pass < 2; pass++)
         for (size_t i = 0; i < s->objects.len; i++) {
             const sync_object_t *o = &s->objects.at[i];
@@ -299,6 +302,13 @@ static bool begin_pruning(manifest_sync_t *s, const char *dir, const manifest_fo
     manifest_run_t *run = s->run;
     why_t why;
     if (s->has_broken_file) return false;
+    // The refused object may be an old one with a mistyped name. It may also need the old one's
+    // port.
+    if (s->has_refused_object && run->needs_quiet) {
+        add_problem(s, "nothing is pruned while an object is refused. To prune all the same: `sudo "
+                       "troupe manifests`");
+        return false;
+    }
     if (run->is_first && !folder->len) {
         text_addf(&run->report, "%s is empty, so nothing is pruned; `troupe manifests` prunes\n",
                   dir);

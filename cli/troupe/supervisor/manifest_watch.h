@@ -2,6 +2,7 @@
 // when the folder has changed. After a failure it tries again, with a back-off.
 #pragma once
 #include "cli/troupe/topology/topology.h"
+#include "runtime/io/side_call.h"
 #include <sys/types.h>
 
 typedef struct {
@@ -9,8 +10,11 @@ typedef struct {
     uint64_t seen, applied;      // fingerprints of the folder: at the last look, at the last run
     int64_t look_ms;             // the next look
     int64_t retry_ms, delay_ms;  // 0: the last run succeeded
-    pid_t pid;                   // 0: none runs
-    bool has_changed;            // the folder, since the first run
+    side_call_t *reading;        // a look at the folder that has not ended in time; NULL: none
+    int64_t reading_since_ms;
+    bool has_reported_hang;
+    pid_t pid;        // 0: none runs
+    bool has_changed; // the folder, since the first run
 } manifest_watch_t;
 
 // `topology` is borrowed.

@@ -59,6 +59,17 @@ uid=$(ctl get configmap first -o 'jsonpath={.metadata.uid}')
 check "an object can move to another file" until_true 60 has first 3
 check_text "and remains the same" "^$uid\$" "$(ctl get configmap first -o 'jsonpath={.metadata.uid}')"
 check "the command reports no problem then" until_true 60 cluster m1 manifests
+map Third_ 1 > "$one/new.yaml"
+check "a mistyped name prunes nothing" until_true 60 status_says '^nothing is pruned while an object is refused'
+map '""' 1 > "$one/new.yaml"
+check_text "nor does a missing one" 'has no name.* 1$' "$(prune | tr '\n' ' ') $(ctl get configmap third -o 'jsonpath={.data.v}')"
+map third 1 > "$one/new.yaml"
+if [ -c /dev/fuse ]; then
+    mkdir "$one/nas"; start_hang m1 "$one/nas"
+    check "status names a mount that hangs in the folder" until_true 60 status_says '^reading .*/manifests hangs'
+    end_hang "$one/nas"
+    await 60 on m1 rmdir "$one/nas"
+fi
 
 # ---- pruning
 owned_by() { echo "ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: $1, uid: $(ctl get configmap "$1" -o 'jsonpath={.metadata.uid}')}]"; }
