@@ -34,6 +34,8 @@ enum { KUBELET_STATE_SIMULATED = 501 }; // the HTTP status of that page on a sim
 
 enum { USER_RANGE_IDS = 1 << 16 }; // user and group ids of one pod with `hostUsers: false`
 
+enum { KUBELET_TRASH_DEFAULT_MS = 24 * 60 * 60 * 1000 };
+
 // All configuration of a node. Strings NULL or "": the default.
 typedef struct {
     const char *node_ip;    // default: the address of the default route's interface

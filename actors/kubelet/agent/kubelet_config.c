@@ -168,7 +168,7 @@ kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, c
     if (!a.image_gc_high_percent) a.image_gc_high_percent = 85;
     if (!a.image_gc_low_percent) a.image_gc_low_percent = 80;
     if (!a.image_min_age_ms) a.image_min_age_ms = 2 * 60 * 1000;
-    if (!a.volume_trash_ms) a.volume_trash_ms = 24 * 60 * 60 * 1000;
+    if (!a.volume_trash_ms) a.volume_trash_ms = KUBELET_TRASH_DEFAULT_MS;
     if (!a.alive_interval_ms) a.alive_interval_ms = 200;
     if (!a.lease_interval_ms) a.lease_interval_ms = 10 * 1000;
     if (!a.status_interval_ms) a.status_interval_ms = 5 * 60 * 1000;

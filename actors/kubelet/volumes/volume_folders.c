@@ -1,6 +1,7 @@
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/io/needed_disks.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -52,6 +53,15 @@ static err_t add_folders(volume_folders_t *all, bool in_trash, why_t *why) {
     return ERR_OK;
 }
 
+// A disk may go away while Troupe runs. New data below its mount point would be hidden later.
+static err_t check_disk(arena_t *arena, const char *root, why_t *why) {
+    text_t record = {.arena = arena};
+    const char *name = strrchr(root, '/');
+    const char *path = arena_printf(arena, "%.*s/" NEEDED_DISKS_RECORD, (int)(name - root), root);
+    if (fs_read(path, SIZE_MAX, &record, NULL)) return ERR_OK;
+    return needed_disks_check(text_str(&record), name, NULL, why) ? ERR_UNAVAILABLE : ERR_OK;
+}
+
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) {
     *all = (volume_folders_t){.lock_fd = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
     if (all->lock_fd < 0 || flock(all->lock_fd, LOCK_EX))
@@ -61,7 +71,8 @@ err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) {
     all->root = arena_strdup(&all->arena, root);
     all->now = (volume_clock_t){.boot_id = arena_strdup(&all->arena, boot_id),
                                 .uptime_ms = clock_monotonic_ms()};
-    err_t err = add_folders(all, false, why);
+    err_t err = check_disk(&all->arena, root, why);
+    if (!err) err = add_folders(all, false, why);
     return err ? err : add_folders(all, true, why);
 }
 

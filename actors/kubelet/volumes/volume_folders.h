@@ -33,8 +33,8 @@ typedef struct {
     size_t len;
 } volume_folders_t;
 
-// Waits for the lock, and lists. ERR_NOT_FOUND: there is no `root`. Call volume_folders_done also
-// after an error.
+// Waits for the lock, and lists. ERR_NOT_FOUND: there is no `root`. ERR_UNAVAILABLE: its disk is
+// not mounted. Call volume_folders_done also after an error.
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) MUST_USE;
 void volume_folders_unlock(volume_folders_t *all);
 void volume_folders_done(volume_folders_t *all);

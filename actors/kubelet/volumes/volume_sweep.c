@@ -153,10 +153,25 @@ static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume
     return true;
 }
 
-// The kernel sends no notice of an error, so sized volumes are polled.
+// Returns whether the volumes have a disk of their own. The node's conditions do not cover that.
+static bool report_own_disk(volume_sweep_t *s) {
+    enum { ROOM_MIN_BYTES = 1 << 20 };
+    struct statvfs disk;
+    if (disk_use_is_shared(s->data_dir, s->all.root) || statvfs(s->all.root, &disk)) return false;
+    bool is_full =
+        disk.f_bavail * disk.f_frsize < ROOM_MIN_BYTES || (disk.f_files && !disk.f_ffree);
+    why_t why;
+    why_set(&why, ERR_IO, "the disk of %s is %s", s->all.root,
+            disk.f_flag & ST_RDONLY ? "read-only; look at `dmesg`, and mount it writable"
+                                    : "full; free some space there");
+    if (is_full || disk.f_flag & ST_RDONLY) note_failure(s, &why);
+    return true;
+}
+
+// The kernel sends no notice of an error, so sized volumes and a disk for volumes are polled.
 static void report_damage(volume_sweep_t *s) {
     volume_loops_t loops = volume_loops(s->arena, s->all.root);
-    bool polls = loops.len;
+    bool polls = report_own_disk(s) || loops.len;
     for (size_t i = 0; i < s->request->n_volumes; i++)
         polls |= report_if_unsound(s, s->request->volumes[i]);
     if (polls && (!s->reply->next_ms || s->reply->next_ms > DAMAGE_PERIOD_MS))

@@ -10,6 +10,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/io/needed_disks.h"
 #include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <sys/stat.h>
@@ -127,13 +128,29 @@ static lineage_t own_lineage(const backup_job_t *job) {
     return own;
 }
 
+// Makes the folder, unless the share or disk that had it at the last backup is not mounted. The
+// start of Troupe checks the disk of the data folder.
+static err_t prepare_folder(const backup_job_t *job, why_t *why) {
+    const char *dir = job->config.dir, *data = job->ops->vars.data;
+    const char *path = arena_printf(job->arena, "%s/backup-disk", data);
+    text_t was = {.arena = job->arena}, is = {.arena = job->arena};
+    bool is_apart = !has_prefix(dir, arena_printf(job->arena, "%s/", data));
+    if (is_apart) (void)!fs_read(path, 3 * (size_t)PATH_MAX, &was, NULL);
+    err_t err = needed_disks_check(text_str(&was), dir, path, why);
+    if (!err) err = fs_make_dirs(dir, 0700, why);
+    if (err || !is_apart) return err;
+    text_add(&is, "\n");
+    needed_disks_print(dir, "", &is);
+    return streq(text_str(&was), is.at) ? ERR_OK : fs_replace(path, is.at, is.len, 0600, why);
+}
+
 static err_t write_into_folder(backup_job_t *job, why_t *why) {
     const backup_config_t *c = &job->config;
     const char *node = job->ops->vars.node;
     int64_t now_ms = clock_wall_ms();
     job->path = arena_printf(job->arena, "%s/%s", c->dir,
                              backup_name(job->arena, node, now_ms, c->recipients.len));
-    err_t err = fs_make_dirs(c->dir, 0700, why);
+    err_t err = prepare_folder(job, why);
     if (!err) err = check_room(job, backup_list(job->arena, c->dir, node, now_ms), why);
     if (!err) err = write_file(job, arena_printf(job->arena, "%s/.%s.new", c->dir, node), why);
     if (!err && c->recipients.len)

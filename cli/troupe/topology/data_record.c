@@ -4,7 +4,6 @@
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
 #include "cli/troupe/topology/last_start.h"
-#include "cli/troupe/topology/needed_disks.h"
 #include "cli/troupe/topology/needed_files.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/store_damage.h"
@@ -14,6 +13,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/crypto/keyring_files.h"
+#include "runtime/io/needed_disks.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
 #include "store/offline.h"
@@ -48,7 +48,7 @@ static const char *record_path(arena_t *arena, const topology_vars_t *vars) {
 }
 
 static const char *copy_path(arena_t *arena, const topology_vars_t *vars) {
-    return arena_printf(arena, "%s/in-use", vars->data);
+    return arena_printf(arena, "%s/" NEEDED_DISKS_RECORD, vars->data);
 }
 
 typedef struct {
@@ -296,7 +296,7 @@ static err_t check_disks(const record_file_t *r, why_t *why) {
     text_t present = {.arena = r->arena};
     for (size_t i = 0; i < LENGTH_OF(paths); i++)
         if (!access(paths[i], F_OK)) text_addf(&present, "%s%s", present.len ? " " : "", paths[i]);
-    return needed_disks_check(r->text, text_str(&present), why);
+    return needed_disks_check(r->text, "", text_str(&present), why);
 }
 
 static err_t check_files(const record_file_t *r, const topology_t *t, why_t *why) {

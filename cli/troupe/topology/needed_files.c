@@ -44,8 +44,9 @@ static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NE
     ret[1] = config_file(arena, t, "apiserver", "ApiServer", "encryptionKeys",
                          api ? api->encryption_keys : NULL);
     const kubelet_args_t *kubelet = role_first_args("kubelet", t, arena);
-    ret[2] = config_file(arena, t, "kubelet", "Kubelet", "staticPodPath",
+    ret[2] = config_file(arena, t, "kubelet", "Kubelet", "staticPodPath or volumeTrashPeriod",
                          kubelet ? kubelet->manifest_dir : NULL);
+    ret[2].is_in_use |= kubelet && kubelet->volume_trash_ms > KUBELET_TRASH_DEFAULT_MS;
 }
 
 static bool is_missed(arena_t *arena, const needed_file_t *file, const char *record) {

@@ -15,6 +15,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki.h"
+#include "runtime/io/path_probe.h"
 #include <unistd.h>
 
 enum { STATUS_TIMEOUT_MS = 5000, KEYS_TIMEOUT_MS = 1000, FAILURE_MAX_BYTES = 1 << 20 };
@@ -125,13 +126,17 @@ static const char *run_file(const topology_vars_t *vars, arena_t *arena, const c
 static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster_status_t *status) {
     backup_entry_t last = backup_last(arena, vars);
     int64_t age_ms = clock_wall_ms() - last.made_wall_ms;
+    why_t hang;
+    bool hangs = last.path && path_probe(last.path, &hang);
     if (last.path)
         status->backup =
             arena_printf(arena, "%s old, %s%s", human_duration(arena, age_ms > 0 ? age_ms : 0),
-                         last.path, access(last.path, F_OK) ? " (the file is missing)" : "");
+                         last.path,
+                         !hangs && access(last.path, F_OK) ? " (the file is missing)" : "");
     else if (!access(arena_printf(arena, "%s/pki", vars->data), F_OK))
         status->backup = "none yet";
-    status->backup_failure = run_file(vars, arena, BACKUP_FAILURE_FILE);
+    status->backup_failure =
+        hangs ? arena_strdup(arena, hang.text) : run_file(vars, arena, BACKUP_FAILURE_FILE);
 }
 
 // Returns lines about the rotations that wait for a command, or NULL.

@@ -46,6 +46,16 @@ check "a hook that fails is reported" until_true 30 says 'last backup failed: .*
 settings 'interval: 0s, keep: 2'
 await 30 t m1 backup
 check_text "two are kept, and only root reads them" '^600 600$' "$(stat -c %a "$backups"/* | xargs)"
+mkdir "$WORK/nas"; on m1 mount -t tmpfs nas "$WORK/nas"
+settings "interval: 0s, dir: $WORK/nas/troupe"
+await 30 t m1 backup
+on m1 umount "$WORK/nas"
+check_text "none is written below a share that is not mounted" 'nas, which is not mounted' "$(t m1 backup)"
+if [ -c /dev/fuse ]; then
+    start_hang m1 "$WORK/nas"
+    check_text "status names a share that hangs" 'reading .*/nas/troupe/.* hangs' "$(t m1 status)"
+    end_hang "$WORK/nas"
+fi
 settings 'dir: backups'
 check_text "a mistake names its line" 'backup.yaml:1: dir: must be a path that begins with /' "$(t m1 backup)"
 check_text "a worker makes none" 'type the command on a master' "$(t w1 backup)"

@@ -183,15 +183,18 @@ static void put(record_bench_t *b, const char *name, const char *text) {
 Test(data_record, a_lost_configuration_file_turns_no_protection_off)
 {
     static const struct {
-        const char *name, *kind, *option;
-    } files[] = {{"config/gateway.yaml", "Gateway", "auditPolicy"},
-                 {"config/kubelet.yaml", "Kubelet", "staticPodPath"},
-                 {"config/apiserver.yaml", "ApiServer", "encryptionKeys"}};
+        const char *name, *kind, *option, *value;
+    } files[] = {{"config/gateway.yaml", "Gateway", "auditPolicy", "/f"},
+                 {"config/kubelet.yaml", "Kubelet", "staticPodPath", "/f"},
+                 {"config/kubelet.yaml", "Kubelet", "volumeTrashPeriod", "25h"},
+                 {"config/apiserver.yaml", "ApiServer", "encryptionKeys", "/f"}};
     record_bench_t b;
     bench_open(&b, "");
     for (size_t i = 0; i < LENGTH_OF(files); i++) {
         const char *name = files[i].name;
-        put(&b, name, arena_printf(&b.arena, "{kind: %s, %s: /f}", files[i].kind, files[i].option));
+        put(&b, name,
+            arena_printf(&b.arena, "{kind: %s, %s: %s}", files[i].kind, files[i].option,
+                         files[i].value));
         cr_assert_eq(start(&b), ERR_OK, "%s", b.why.text);
         put(&b, name, "");
         data_record_write(&b.topology);

@@ -11,7 +11,8 @@
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
-#define NEEDED_DISKS_WORD "disk "
+#define NEEDED_DISKS_WORD   "disk "
+#define NEEDED_DISKS_RECORD "in-use" // the record's copy in the data folder
 
 // Compares a recorded folder with the present one.
 typedef struct {
@@ -24,6 +25,7 @@ bool needed_disk_is_missing(needed_disk_view_t view); // pure
 
 // Adds the folder's line for the next record. The line of a missing disk stays as in `record`.
 void needed_disks_print(const char *folder, const char *record, text_t *out);
-// Returns ERR_NOT_FOUND, with the next steps, if a disk of `record` is missing. `record_paths`
-// names the files of the record.
-err_t needed_disks_check(const char *record, const char *record_paths, why_t *why) MUST_USE;
+// Returns ERR_NOT_FOUND, with the next steps, if the disk of a folder whose name ends with `suffix`
+// is missing. `record_paths` names the files of the record; NULL: the only advice is to mount it.
+err_t needed_disks_check(const char *record, const char *suffix, const char *record_paths,
+                         why_t *why) MUST_USE;

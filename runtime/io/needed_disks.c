@@ -1,4 +1,4 @@
-#include "cli/troupe/topology/needed_disks.h"
+#include "runtime/io/needed_disks.h"
 #include <fcntl.h>
 #include <sys/stat.h>
 
@@ -81,15 +81,17 @@ void needed_disks_print(const char *folder, const char *record, text_t *out) {
     if (!streq(point, "/")) print_disk(&disk, out);
 }
 
-err_t needed_disks_check(const char *record, const char *record_paths, why_t *why) {
+err_t needed_disks_check(const char *record, const char *suffix, const char *record_paths,
+                         why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     text_t found = {.arena = &arena};
     for (needed_disk_t disk; next_missing(&arena, &record, &disk);) {
         const char *where = arena_printf(&arena, " was on a disk at %s, which", disk.point);
-        if (!strstr(text_str(&found), where))
+        if (has_suffix(disk.folder, suffix) && !strstr(text_str(&found), where))
             text_addf(&found, "%s%s is not mounted. ", disk.folder, where);
     }
     if (!found.len) return ERR_OK;
+    if (!record_paths) return why_set(why, ERR_NOT_FOUND, "%sMount it", text_str(&found));
     return why_set(why, ERR_NOT_FOUND,
                    "%sMount it. To use the files that are there now, which may be outdated or "
                    "missing: sudo sed -i '/^" NEEDED_DISKS_WORD "/d' %s",
