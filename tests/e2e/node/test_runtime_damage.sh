@@ -39,6 +39,12 @@ await 60 ctl wait '--for=jsonpath={.status.containerStatuses[0].state.terminated
 await 60 ctl wait '--for=jsonpath={.status.initContainerStatuses[0].started}=true' pod/early
 await 60 work; await 60 ctl wait --for=condition=Ready pod/once
 
+# ---- the network's folder is deleted while containerd runs
+troupe w1 down --run-dir "$WORK/w1/run" > /dev/null; rm -r "$WORK/w1/data/cni"; w1 up -d > /dev/null
+ctl run new --image=busybox --command -- sleep 3600 > /dev/null
+check "a new pod starts after the folder of the network was lost" ctl wait --for=condition=Ready pod/new --timeout=60s
+ctl delete pod new --now > /dev/null
+
 # ---- containerd cannot start
 touch "$WORK/wrong"; kill_containerd; restart
 check "the node is NotReady, with containerd's words" until_true 30 says '^False .*containerd fails: wrong setting'
