@@ -174,6 +174,36 @@ static void add_unbound(pod_volumes_work_t *w, const Core__Pod *pod,
     w->unbound[w->out.claims_len++] = object_meta_read(&claim->base)->name;
 }
 
+static bool is_for_one_pod(const Core__PersistentVolumeClaim *claim) {
+    return claim && claim->spec && REPEATED_HAS(claim->spec, accessmodes, "ReadWriteOncePod");
+}
+
+const Core__Pod *pod_with_claim_ports(arena_t *arena, const Core__Pod *pod,
+                                      const volume_source_t *source) {
+    const char *ns = or_empty(object_meta_read(&pod->base)->namespace_);
+    Core__Container *holder = msg_new(arena, &core__container__descriptor);
+    holder->ports = ARENA_ARRAY(arena, Core__ContainerPort *, pod->spec->n_volumes + 1);
+    for (size_t i = 0; i < pod->spec->n_volumes; i++) {
+        const char *name = pod_claim_name(arena, pod, pod->spec->volumes[i]);
+        if (!name || !is_for_one_pod(source->claim(source->arg, ns, name))) continue;
+        Core__ContainerPort *port = msg_new(arena, &core__container_port__descriptor);
+        port->protocol = arena_printf(arena, "%s/%s", ns, name);
+        port->has_hostport = true;
+        port->hostport = 1;
+        holder->ports[holder->n_ports++] = port;
+    }
+    if (!holder->n_ports) return pod;
+    Core__Pod *ret = arena_dup(arena, pod, sizeof *pod);
+    ret->spec = arena_dup(arena, pod->spec, sizeof *pod->spec);
+    REPEATED_ADD(arena, ret->spec, containers, holder);
+    return ret;
+}
+
+static bool may_preempt(const Core__PodSpec *spec, const Core__PodSpec *user) {
+    return !is_empty(user->nodename) && user->priority < spec->priority &&
+           !streq(or_empty(spec->preemptionpolicy), "Never");
+}
+
 static void add_claim(pod_volumes_work_t *w, const Core__Pod *pod, const Core__Volume *use,
                       const char *name) {
     const char *ns = or_empty(object_meta_read(&pod->base)->namespace_);
@@ -187,10 +217,16 @@ static void add_claim(pod_volumes_work_t *w, const Core__Pod *pod, const Core__V
         return;
     }
     const char *conflict = pod_claim_conflict(w->arena, pod, use, claim);
-    if (!conflict && REPEATED_HAS(claim->spec, accessmodes, "ReadWriteOncePod") &&
-        w->source->is_in_use(w->source->arg, pod, name))
+    const Core__Pod *user =
+        !conflict && is_for_one_pod(claim) ? w->source->user(w->source->arg, pod, name) : NULL;
+    if (user && may_preempt(pod->spec, user->spec)) {
+        const char **node = arena_dup(w->arena, &user->spec->nodename, sizeof *node);
+        w->nodes = both(w->arena, w->nodes, by_names(w->arena, "In", node, 1));
+        w->out.must_preempt = true;
+    } else if (user) {
         conflict = "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access "
                    "mode already in-use by another pod";
+    }
     if (conflict) {
         wait_for(w, conflict);
         return;
@@ -218,6 +254,6 @@ pod_volumes_t pod_volumes(arena_t *arena, const Core__Pod *pod, const volume_sou
     w.out.claims = w.unbound;
     if (w.out.state == VOLUMES_WAIT) return w.out;
     w.out.state = w.out.claims_len ? VOLUMES_NEED_NODE : VOLUMES_READY;
-    w.out.pod = with_nodes(arena, pod, w.nodes);
+    w.out.pod = with_nodes(arena, pod_with_claim_ports(arena, pod, source), w.nodes);
     return w.out;
 }

@@ -17,8 +17,8 @@ typedef struct {
     // Those of one class.
     const Core__PersistentVolume *const *(*volumes)(void *arg, const char *class, size_t *ret_len);
     void *arg;
-    // Whether a pod other than `pod` has a node and uses the claim. Asked for ReadWriteOncePod.
-    bool (*is_in_use)(void *arg, const Core__Pod *pod, const char *claim);
+    // Returns another pod that uses the claim and has a node, or is being bound to one.
+    const Core__Pod *(*user)(void *arg, const Core__Pod *pod, const char *claim);
     // Returns the name of a node that the pod may use, on which earlier data of the claim wait.
     const char *(*awaiting_node)(void *arg, const Core__Pod *pod,
                                  const Core__PersistentVolumeClaim *claim);
@@ -30,10 +30,15 @@ typedef struct {
     const char *const *claims; // NEED_NODE: to be told the node
     size_t claims_len;
     const Core__Pod *pod; // READY, NEED_NODE: with the node affinity of its volumes
+    bool must_preempt;    // a pod of lower priority has its ReadWriteOncePod claim
 } pod_volumes_t;
 
 bool pod_has_claims(const Core__Pod *pod);
 // Returns the pod with a node affinity that leaves out these nodes.
 const Core__Pod *pod_without_nodes(arena_t *arena, const Core__Pod *pod, const char **names,
                                    size_t len);
+// Returns the pod with a made-up host port for each of its ReadWriteOncePod claims. So the core
+// preempts the user of such a claim as it does for a port, and only if the pod then fits.
+const Core__Pod *pod_with_claim_ports(arena_t *arena, const Core__Pod *pod,
+                                      const volume_source_t *source);
 pod_volumes_t pod_volumes(arena_t *arena, const Core__Pod *pod, const volume_source_t *source);

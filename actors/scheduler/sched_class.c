@@ -271,10 +271,25 @@ static sched_class_t *take(sched_t *s, imap_t *all, bytes_t signature) {
     return c;
 }
 
+void sched_use_namespaces(sched_t *s, sched_namespace_fn *find, void *arg) {
+    s->find_namespace = find;
+    s->namespace_arg = arg;
+}
+
+// A class keeps the labels of its namespace as its annotations, unless that has only its name.
+static void add_namespace_labels(const sched_t *s, Meta__ObjectMeta *meta) {
+    const Meta__ObjectMeta *of =
+        s->find_namespace ? s->find_namespace(s->namespace_arg, or_empty(meta->namespace_)) : NULL;
+    if (!of || of->n_labels <= 1) return;
+    meta->annotations = (Meta__ObjectMeta__AnnotationsEntry **)of->labels; // entries of one shape
+    meta->n_annotations = of->n_labels;
+}
+
 sched_class_t *sched_class_take(sched_t *s, const Core__Pod *pod) {
     arena_t *arena = &s->scratch;
     arena_clear(arena);
     Core__Pod *slim = signature_of(arena, pod);
+    add_namespace_labels(s, slim->metadata);
     sched_class_t *c = take(s, &s->classes, msg_pack(arena, &slim->base));
     if (c->pods_len > 1) return c;
     if (sched_class_keeps_away(c)) vec_push(&s->anti, c);

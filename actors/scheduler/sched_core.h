@@ -50,6 +50,10 @@ void sched_node_remove(sched_t *s, const char *name);
 // known name with another uid is another pod.
 void sched_pod_set(sched_t *s, const Core__Pod *pod, int64_t now_ms);
 void sched_pod_remove(sched_t *s, const char *ns, const char *name);
+// Names where the labels of a namespace are found; `find` returns NULL for an unknown one. They are
+// read in sched_pod_set, so the caller sets the pods of a namespace again when its labels change.
+typedef const Meta__ObjectMeta *sched_namespace_fn(void *arg, const char *name);
+void sched_use_namespaces(sched_t *s, sched_namespace_fn *find, void *arg);
 // Preemption overdraws as few of them as it can. Copied.
 void sched_budget_set(sched_t *s, const Policy__PodDisruptionBudget *budget);
 void sched_budget_remove(sched_t *s, const char *ns, const char *name);

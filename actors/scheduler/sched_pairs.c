@@ -41,17 +41,31 @@ static bool labels_match(arena_t *arena, const Meta__LabelSelector *selector,
            selector_matches(parsed, &other->spec->base);
 }
 
-// Labels of namespaces are not known here: a selector of namespaces means all of them.
-static bool namespace_matches(const sched_class_t *owner, const sched_class_t *other,
-                              const Core__PodAffinityTerm *term) {
-    if (term->namespaceselector) return true;
-    if (!term->n_namespaces) return streq(namespace_of(owner), namespace_of(other));
-    return REPEATED_HAS(term, namespaces, namespace_of(other));
+static bool selects_namespace(arena_t *arena, const Meta__LabelSelector *selector,
+                              const sched_class_t *other) {
+    const Meta__ObjectMeta *meta = other->spec->metadata;
+    Meta__ObjectMeta__LabelsEntry name = {.key = "kubernetes.io/metadata.name",
+                                          .value = namespace_of(other)},
+                                  *only_name = &name;
+    const selector_t *parsed;
+    if (selector_from_message(arena, selector, &parsed, NULL)) return false;
+    return meta->n_annotations
+               ? selector_matches_labels(parsed, (Meta__ObjectMeta__LabelsEntry **)meta->annotations,
+                                         meta->n_annotations)
+               : selector_matches_labels(parsed, &only_name, 1);
+}
+
+static bool namespace_matches(arena_t *arena, const sched_class_t *owner,
+                              const sched_class_t *other, const Core__PodAffinityTerm *term) {
+    if (!term->n_namespaces && !term->namespaceselector)
+        return streq(namespace_of(owner), namespace_of(other));
+    return REPEATED_HAS(term, namespaces, namespace_of(other)) ||
+           (term->namespaceselector && selects_namespace(arena, term->namespaceselector, other));
 }
 
 static bool term_means(arena_t *arena, const sched_class_t *owner, const sched_class_t *other,
                        const Core__PodAffinityTerm *term) {
-    return namespace_matches(owner, other, term) &&
+    return namespace_matches(arena, owner, other, term) &&
            labels_match(arena, term->labelselector, other) &&
            keys_agree(owner, other, term->matchlabelkeys, term->n_matchlabelkeys, true) &&
            keys_agree(owner, other, term->mismatchlabelkeys, term->n_mismatchlabelkeys, false);

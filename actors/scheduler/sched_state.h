@@ -201,6 +201,8 @@ struct sched {
     size_t trees_len;
     size_t rules_waiting; // listed classes with rules about other pods
     size_t pending_len;
+    sched_namespace_fn *find_namespace; // may be NULL
+    void *namespace_arg;
     map_t deferred; // namespaces whose classes the last plan did not all try (sched_turns.h)
 
     uint64_t room;         // counts changes that may make a waiting pod fit; from 1

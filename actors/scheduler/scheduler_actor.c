@@ -3,6 +3,7 @@
 #include "actors/scheduler/sched_core.h"
 #include "actors/scheduler/volume_gate.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/suspect.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
@@ -25,6 +26,7 @@ enum {
     TAG_NODES = 100,
     TAG_PODS,
     TAG_BUDGETS,
+    TAG_NAMESPACES,
     TAG_VOLUMES,
     TAG_CLAIM = TAG_VOLUMES + VOLUME_GATE_TAGS, // a claim is told its node; timer: that failed
     TAG_DEVICES = 200,                          // DEVICE_GATE_TAGS of them
@@ -67,6 +69,8 @@ typedef struct {
     imap_t victims;      // ask id of the condition -> "NAMESPACE/NAME/UID", owned
     imap_t looks;        // ask id -> key of `unknown`, owned
     workqueue_t unknown; // "ns/name": bound or not? to be read live
+    informer_t *namespaces;
+    map_t relabelled; // names of namespaces whose pods the core must get again
     volume_gate_t gate;
     int64_t attempts[ATTEMPT_RESULTS];
     histogram_t durations; // of attempts that bound a pod
@@ -116,6 +120,28 @@ static void on_pod(void *arg, const record_t *was, const record_t *is) {
         was && (!is || !streq(was->uid, is->uid) || pod_has_ended(RECORD_AS(Core__Pod, is)));
     if (has_left && pod_has_claims(RECORD_AS(Core__Pod, was)))
         volume_gate_release(&self->gate, was->key);
+}
+
+static const Meta__ObjectMeta *find_namespace(void *arg, const char *name) {
+    const record_t *r = informer_get(((scheduler_t *)arg)->namespaces, "", name);
+    return r ? object_meta_read(r->object) : NULL;
+}
+
+static void on_namespace(void *arg, const record_t *was, const record_t *is) {
+    scheduler_t *self = arg;
+    if (!is) return;
+    const Meta__ObjectMeta *meta = object_meta_read(is->object);
+    if (was ? !REPEATED_EQUAL(meta, object_meta_read(was->object), labels) : meta->n_labels > 1)
+        map_put(&self->relabelled, is->name, self);
+}
+
+static void look_at_relabelled(scheduler_t *self) {
+    if (!map_len(&self->relabelled)) return;
+    records_t pods = informer_all(self->gate.pods);
+    for (size_t i = 0; i < pods.len; i++)
+        if (map_get(&self->relabelled, pods.at[i]->namespace_)) look_at_pod(self, pods.at[i]);
+    map_done(&self->relabelled);
+    self->relabelled = (map_t){0};
 }
 
 // Returns a budget of this name that selects all pods of its namespace, and allows no disruption.
@@ -452,6 +478,7 @@ static void settle(actor_t *me) {
     scheduler_t *self = actor_state(me);
     if (!self->election.leads || !catch_up_is_done(&self->catch_up)) return;
     look_at_unknown(self);
+    look_at_relabelled(self);
     device_gate_settle(&self->devices);
     volume_gate_settle(&self->gate);
     explain_waiting(self);
@@ -538,6 +565,11 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                                     .calls = {look_at_pod, on_devices_reserved, on_devices_failed,
                                               on_devices_wait, self},
                                     .first_tag = TAG_DEVICES};
+    self->namespaces = informers_add(
+        &self->informers,
+        &(informer_spec_t){.kind = &namespace_kind, .tag = TAG_NAMESPACES, .shared = true});
+    sched_use_namespaces(self->core, find_namespace, self);
+    informer_subscribe(self->namespaces, on_namespace, self);
     informer_subscribe(self->gate.nodes, on_node, self);
     informer_subscribe(self->gate.pods, on_pod, self);
     informer_subscribe_to_all(informers_add(&self->informers, &budgets), on_budget, self);
@@ -562,6 +594,7 @@ static void stop(actor_t *me) {
     while (imap_next(&self->victims, &at, &id, &value)) free(value);
     imap_done(&self->victims);
     workqueue_done_all(&self->unknown);
+    map_done(&self->relabelled);
     recorder_done(&self->recorder);
     volume_gate_done(&self->gate);
     device_gate_done(&self->devices);

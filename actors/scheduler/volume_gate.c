@@ -2,6 +2,7 @@
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/json_writer.h"
 
@@ -76,7 +77,7 @@ static const Core__PersistentVolume *const *volumes_of_class(void *arg, const ch
     return all;
 }
 
-static bool is_in_use(void *arg, const Core__Pod *pod, const char *claim) {
+static const Core__Pod *user_of(void *arg, const Core__Pod *pod, const char *claim) {
     volume_gate_t *g = arg;
     const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
     records_t users = informer_by(g->pods, 0, claim);
@@ -86,9 +87,9 @@ static bool is_in_use(void *arg, const Core__Pod *pod, const char *claim) {
         if (streq(r->namespace_, meta->namespace_) && !streq(r->name, meta->name) &&
             !pod_has_ended(other) &&
             (!is_empty(other->spec->nodename) || map_get(&g->binding, r->key)))
-            return true;
+            return other;
     }
-    return false;
+    return NULL;
 }
 
 static const char *awaiting_node(void *arg, const Core__Pod *pod,
@@ -105,7 +106,7 @@ static const char *awaiting_node(void *arg, const Core__Pod *pod,
 
 static volume_source_t source_of(volume_gate_t *g) {
     return (volume_source_t){find_claim,       find_volume, find_class, has_node,
-                             volumes_of_class, g,           is_in_use,  awaiting_node};
+                             volumes_of_class, g,           user_of,    awaiting_node};
 }
 
 static pod_volumes_t look(volume_gate_t *g, const record_t *r) {
@@ -206,6 +207,12 @@ static void explain_claims(volume_gate_t *g, const record_t *r, text_t *out) {
         if (awaiting)
             text_addf(out, " The earlier data of claim \"%s\" are on node \"%s\".", name, awaiting);
         if (claim_is_bound(claim)) explain_volume(g, claim, out);
+        const Core__Pod *user = REPEATED_HAS(claim->spec, accessmodes, "ReadWriteOncePod")
+                                    ? user_of(g, pod, name)
+                                    : NULL;
+        if (user)
+            text_addf(out, " The ReadWriteOncePod claim \"%s\" is in use by pod \"%s\".", name,
+                      user->metadata->name);
     }
 }
 
@@ -338,14 +345,18 @@ const Core__Pod *volume_gate_pass(volume_gate_t *g, const record_t *r) {
         pod->spec->n_schedulinggates || !is_ours(g, pod->spec)) {
         if (map_len(&g->waiting) || map_len(&g->limited)) volume_gate_forget(g, r);
         if (map_len(&g->binding)) free(map_remove(&g->binding, r->key));
-        return pod;
+        const volume_source_t source = source_of(g);
+        return pod_has_claims(pod) ? pod_with_claim_ports(actor_arena(g->me), pod, &source) : pod;
     }
     pod_volumes_t volumes = look(g, r);
     if (volumes.state == VOLUMES_WAIT) {
         hold(g, r->key, volumes.why);
         return NULL;
     }
-    told_free(map_remove(&g->waiting, r->key));
+    if (volumes.must_preempt)
+        hold(g, r->key, NULL); // it is passed again when a claim is released
+    else
+        told_free(map_remove(&g->waiting, r->key));
     return map_get(&g->limited, r->key) ? without_full_nodes(g, r, volumes.pod) : volumes.pod;
 }
 
@@ -354,6 +365,7 @@ bool volume_gate_holds(volume_gate_t *g, const char *ns, const char *name, const
     const record_t *r = informer_get(g->pods, ns, name);
     if (!r || !pod_has_claims(RECORD_AS(Core__Pod, r))) return false;
     pod_volumes_t volumes = look(g, r);
+    if (volumes.must_preempt) volumes.state = VOLUMES_WAIT;
     if (volumes.state != VOLUMES_WAIT && refusal_of(g, r, informer_get(g->nodes, "", node))) {
         free(map_put(&g->limited, r->key, str_dup("")));
         g->has_changes = true;
