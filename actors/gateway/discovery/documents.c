@@ -31,6 +31,24 @@ static const document_check_t health_checks[] = {
     {"autoregister-completion", CHECK_HAS_STARTED},
 };
 
+// Liveness is the gateway's own: a restart of it would not bring an API server back.
+static bool holds(const document_ask_t *ask, const char *probe, const document_check_t *check) {
+    return ask->is_ready || check->needs == CHECK_ALWAYS || streq(probe, "livez") ||
+           (check->needs == CHECK_HAS_STARTED && !ask->is_starting);
+}
+
+static document_result_t make_health_metrics(const document_ask_t *ask, http_document_t *ret) {
+    static const char *const probes[] = {"healthz", "livez", "readyz"};
+    ret->content_type = "text/plain; version=0.0.4; charset=utf-8";
+    text_add(&ret->body, "# HELP kubernetes_healthcheck 1 if the check passes now, else 0.\n"
+                         "# TYPE kubernetes_healthcheck gauge\n");
+    for (size_t i = 0; i < LENGTH_OF(health_checks); i++)
+        for (size_t k = 0; k < LENGTH_OF(probes); k++)
+            text_addf(&ret->body, "kubernetes_healthcheck{name=\"%s\",type=\"%s\"} %d\n",
+                      health_checks[i].name, probes[k], holds(ask, probes[k], &health_checks[i]));
+    return DOCUMENT_FOUND;
+}
+
 static void add_health(const document_ask_t *ask, const char *probe, const char *only,
                        http_document_t *ret) {
     bool is_ok = true;
@@ -39,12 +57,9 @@ static void add_health(const document_ask_t *ask, const char *probe, const char 
     for (size_t i = 0; i < LENGTH_OF(health_checks); i++) {
         const document_check_t *check = &health_checks[i];
         if (*only && !streq(only, check->name)) continue;
-        // Liveness is the gateway's own: a restart of it would not bring an API server back.
-        bool holds = ask->is_ready || check->needs == CHECK_ALWAYS || streq(probe, "livez") ||
-                     (check->needs == CHECK_HAS_STARTED && !ask->is_starting);
         if (streq(excluded, check->name)) {
             text_addf(&details, "[+]%s excluded: ok\n", check->name);
-        } else if (holds) {
+        } else if (holds(ask, probe, check)) {
             text_addf(&details, "[+]%s ok\n", check->name);
         } else {
             text_addf(&details, "[-]%s failed: no API server is reachable\n", check->name);
@@ -176,6 +191,7 @@ document_result_t document_make(arena_t *arena, const rest_route_t *route,
     *ret = (http_document_t){.code = 200, .content_type = "application/json", .body = TEXT_HEAP};
     if (route->kind == ROUTE_HEALTH) return make_health(arena, ask, ret);
     bool is_read = streq(ask->method, "GET");
+    if (is_read && streq(ask->path, "/metrics/slis")) return make_health_metrics(ask, ret);
     if (route->kind == ROUTE_UNKNOWN)
         return has_prefix(ask->path, "/api/") ? DOCUMENT_NO_RESOURCE : DOCUMENT_NO_PATH;
     if (!is_read) return DOCUMENT_NO_METHOD;

@@ -207,6 +207,7 @@ Test(documents, each_path_has_its_answer)
         {"GET", "/livez", {0}, DOCUMENT_FOUND, 200, "ok"},
         {"GET", "/livez", {"verbose", ""}, DOCUMENT_FOUND, 200, "[+]ping ok"},
         {"GET", "/readyz", {"exclude", "etcd"}, DOCUMENT_FOUND, 200, "ok"},
+        {"GET", "/metrics/slis", {0}, DOCUMENT_FOUND, 200, "# HELP kubernetes_healthcheck"},
         {"GET", "/readyz/ping", {0}, DOCUMENT_FOUND, 200, "ok"},
         {"GET", "/livez/none", {0}, DOCUMENT_NO_PATH, 0, NULL},
         {"GET", "/none", {0}, DOCUMENT_NO_PATH, 0, NULL},
@@ -224,6 +225,9 @@ Test(documents, each_path_has_its_answer)
             cr_expect_eq(made.code, rows[i].code, "%s: %d", rows[i].path, made.code);
             cr_expect(has_prefix(text_str(&made.body), rows[i].begin), "%s: %s", rows[i].path,
                       text_str(&made.body));
+            if (has_suffix(rows[i].path, "slis"))
+                cr_expect(strstr(made.body.at, "\"etcd\",type=\"livez\"} 1\n") &&
+                          strstr(made.body.at, "\"etcd\",type=\"readyz\"} 0\n"));
             text_done(&made.body);
         }
         arena_done(&arena);
