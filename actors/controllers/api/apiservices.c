@@ -48,13 +48,16 @@ static void start(controller_t *c) {
 }
 
 // ---- can it be reached? -------------------------------------------------------------------------
-static bool has_ready_endpoint(controller_t *c, const char *ns, const char *service) {
+static bool has_ready_endpoint(controller_t *c, const char *ns, const char *service,
+                               bool must_be_pod) {
     const char *key = arena_printf(controller_arena(c), "%s/%s", ns, service);
     records_t slices = controller_by(c, SLICES, index_by_service_name, key);
     for (size_t i = 0; i < slices.len; i++) {
         const Discovery__EndpointSlice *slice = RECORD_AS(Discovery__EndpointSlice, slices.at[i]);
         for (size_t k = 0; k < slice->n_endpoints; k++) {
             const Discovery__EndpointConditions *is = slice->endpoints[k]->conditions;
+            const Core__ObjectReference *target = slice->endpoints[k]->targetref;
+            if (must_be_pod && !(target && streq(or_empty(target->kind), "Pod"))) continue;
             if (!is || !is->has_ready || is->ready) return true;
         }
     }
@@ -79,10 +82,16 @@ static void judge(controller_t *c, const Apiregistration__ServiceReference *to, 
         ret->reason = "ServicePortError";
         ret->message = arena_printf(arena, "service/%s in \"%s\" is not listening on port %d", name,
                                     ns, to->port);
-    } else if (!has_ready_endpoint(c, ns, name)) {
+    } else if (!has_ready_endpoint(c, ns, name, false)) {
         ret->reason = "MissingEndpoints";
         ret->message =
             arena_printf(arena, "endpoints for service/%s in \"%s\" have no addresses", name, ns);
+    } else if (!has_ready_endpoint(c, ns, name, true)) {
+        ret->reason = "EndpointsAccessError";
+        ret->message = arena_printf(arena,
+                                    "no endpoint of service/%s in \"%s\" is a pod; Troupe does "
+                                    "not pass requests to servers outside the cluster",
+                                    name, ns);
     } else {
         ret->status = "True";
         ret->reason = "Passed";

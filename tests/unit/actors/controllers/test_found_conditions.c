@@ -65,6 +65,12 @@ Test(found_conditions, of_api_services)
                                 "addressType: IPv4, endpoints: [{addresses: [10.1.2.3]}], "
                                 "ports: [{port: 443}]}"),
                      "CREATED");
+    cr_expect_str_eq(condition(rig, API, "APIService", "v1.a.example"),
+                     "False EndpointsAccessError");
+    rig_patch(rig, "discovery.k8s.io/v1", "EndpointSlice", "default", "s", "",
+              API__PATCH__TYPE__MERGE,
+              "{\"endpoints\":[{\"addresses\":[\"10.1.2.3\"],"
+              "\"targetRef\":{\"kind\":\"Pod\",\"name\":\"p\"}}]}");
     cr_expect_str_eq(condition(rig, API, "APIService", "v1.a.example"), "True Passed");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
