@@ -348,6 +348,18 @@ static void write_status(controller_t *c, const claim_view_t *v, const claim_pla
             status->capacity[status->n_capacity++] = entry;
         }
     }
+    bool has_grown = spec && volume_local_folder(plan->volume) &&
+                     claim_present_size(v->claim).nano > 0 &&
+                     quantity_cmp(claim_present_size(v->claim), volume_size(plan->volume)) < 0;
+    if (has_grown && status->n_capacity) {
+        Core__PersistentVolumeClaimStatus__AllocatedResourcesEntry *entry =
+            msg_new(arena,
+                    &core__persistent_volume_claim_status__allocated_resources_entry__descriptor);
+        entry->key = status->capacity[0]->key;
+        entry->value = status->capacity[0]->value;
+        status->allocatedresources = arena_dup(arena, &entry, sizeof(void *));
+        status->n_allocatedresources = 1;
+    }
     controller_write_status(c, CLAIMS, &v->claim->base, &status->base);
 }
 

@@ -104,8 +104,10 @@ static void on_grown(actor_t *me, const message_t *msg, const void *body) {
     const Core__PersistentVolumeSpec *spec = volume_of(in_progress(me))->spec;
     const Resource__Quantity *size = spec->n_capacity ? spec->capacity[0]->value : NULL;
     text_t json = {.arena = actor_arena(me)};
-    json_addf(&json, "{'status':{'capacity':{'storage':'%s'}}}",
-              size ? or_empty(size->string) : "");
+    const char *text = size ? or_empty(size->string) : "";
+    json_addf(&json,
+              "{'status':{'capacity':{'storage':'%s'},'allocatedResources':{'storage':'%s'}}}",
+              text, text);
     api_patch(me, &persistentvolumeclaim_kind, spec->claimref->namespace_, spec->claimref->name,
               "status", API__PATCH__TYPE__MERGE, text_str(&json), 0, msg->tag);
 }

@@ -1,6 +1,7 @@
 // kubelet_pods - keeps an entry and a pod actor for each pod of the node, and sends the actor the
 // pod as it is wanted.
 #include "actors/kubelet/agent/kubelet_state.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/suspect.h"
 #include "runtime/base/log.h"
@@ -109,6 +110,7 @@ void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod) {
         wish.resize_reason = or_empty(e->resize_reason);
         wish.resize_message = or_empty(e->resize_message);
         wish.claims_in_use = kubelet_claims_in_use(me, e);
+        e->may_wait_for_claim = *wish.claims_in_use && !pod_has_started(RECORD_AS(Core__Pod, pod));
         blob_t *blob =
             blob_with(msg_pack(actor_arena(me), &wish.base), record_ref(pod), drop_record);
         actor_ask_blob(me, e->address, wish.base.descriptor, blob, KUBELET_HEARD_TIMEOUT_MS,
@@ -235,6 +237,9 @@ static int by_age(const void *a, const void *b) {
 static void sync_pods(actor_t *me) {
     kubelet_t *self = actor_state(me);
     if (self->room_changed) kubelet_resizes_again(me);
+    size_t at = 0;
+    for (entry_t *e; self->room_changed && (e = kubelet_next_entry(self, &at));)
+        if (e->may_wait_for_claim) e->dirty = self->stirred = true;
     self->room_changed = false;
     if (!self->stirred || !self->known) return;
     // Static pods start at once. All others wait until the pods of the API are listed.
@@ -242,7 +247,7 @@ static void sync_pods(actor_t *me) {
     if (is_synced) take_orphans(me);
     self->stirred = !is_synced;
     VEC(entry_t *) dirty = {0};
-    size_t at = 0;
+    at = 0;
     for (entry_t *e; (e = kubelet_next_entry(self, &at));)
         if (e->dirty && (is_synced || e->is_static)) vec_push(&dirty, e);
     if (dirty.len > 1) qsort(dirty.at, dirty.len, sizeof *dirty.at, by_age);

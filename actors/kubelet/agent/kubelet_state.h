@@ -89,6 +89,7 @@ typedef struct {
     bool is_static; // defined by a file; `record` is its mirror then
     bool mirroring, mirror_dirty;
     bool was_set_aside; // so it may have containers, although it has no actor
+    bool may_wait_for_claim; // it has not started, and an earlier pod uses one of its claims
     admission_t admission;
     pod_use_t use;             // POD_TAKEN
     const record_t *granted;   // the pod with the sizes that the node grants; NULL: not decided yet

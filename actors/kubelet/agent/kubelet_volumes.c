@@ -12,6 +12,7 @@
 // need to. One sweep runs at a time. `troupe volume` asks for one by writing to RUN/volumes.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/fs.h"
@@ -134,25 +135,34 @@ void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod) {
     }
 }
 
-static bool is_in_use(actor_t *me, const entry_t *e, const char *claim) {
+static const Core__Pod *active_pod(const entry_t *e) {
+    const Core__Pod *pod = e->record && !e->done ? RECORD_AS(Core__Pod, e->record) : NULL;
+    return pod && pod->spec && !pod_has_ended(pod) ? pod : NULL;
+}
+
+// A pod that has started comes first. Among the others, that which the node has seen first.
+static void add_earlier_claims(actor_t *me, const entry_t *e, map_t *claims) {
     size_t at = 0;
     for (entry_t *other; (other = kubelet_next_entry(actor_state(me), &at));) {
-        const Core__Pod *pod = other == e || !other->record ? NULL : kubelet_running_pod(other);
-        if (pod && pod->status && streq(or_empty(pod->status->phase), "Running") &&
-            streq(other->record->namespace_, e->record->namespace_) &&
-            pod_uses_claim(actor_arena(me), pod, claim))
-            return true;
+        const Core__Pod *pod = other == e ? NULL : active_pod(other);
+        if (!pod || !streq(other->record->namespace_, e->record->namespace_)) continue;
+        if (!pod_has_started(pod) && (pod_has_started(active_pod(e)) || other->number > e->number))
+            continue;
+        for (size_t i = 0; i < pod->spec->n_volumes; i++) {
+            const char *claim = pod_claim_name(actor_arena(me), pod, pod->spec->volumes[i]);
+            if (claim) map_put(claims, claim, other);
+        }
     }
-    return false;
 }
 
 const char *kubelet_claims_in_use(actor_t *me, const entry_t *e) {
-    const Core__Pod *pod = e->record ? kubelet_running_pod(e) : NULL;
-    if (!pod || !pod->spec->securitycontext || !pod->spec->securitycontext->has_fsgroup) return "";
+    const Core__Pod *pod = active_pod(e);
+    CLEANUP(map_done) map_t earlier = {.borrows_keys = true};
     text_t names = {.arena = actor_arena(me)};
-    for (size_t i = 0; i < pod->spec->n_volumes; i++) {
+    for (size_t i = 0, claims = 0; pod && i < pod->spec->n_volumes; i++) {
         const char *claim = pod_claim_name(actor_arena(me), pod, pod->spec->volumes[i]);
-        if (claim && is_in_use(me, e, claim))
+        if (claim && !claims++) add_earlier_claims(me, e, &earlier);
+        if (claim && map_get(&earlier, claim))
             text_addf(&names, "%s%s/", names.len ? "" : "/", claim);
     }
     return text_str(&names);

@@ -79,6 +79,10 @@ static err_t require_path(const Node__HostStep *s, why_t *why) {
                            (streq(type, "Socket") && S_ISSOCK(st.st_mode)) ||
                            (streq(type, "CharDevice") && S_ISCHR(st.st_mode)) ||
                            (streq(type, "BlockDevice") && S_ISBLK(st.st_mode)));
+    if (exists && S_ISBLK(st.st_mode) && streq(type, "Directory"))
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s is a block device; a local volume mounts it only by a path below /dev",
+                       s->path);
     int shown = (int)strlen(type) - (has_suffix(type, "OrCreate") ? (int)strlen("OrCreate") : 0);
     return fits ? ERR_OK
                 : why_set(why, ERR_NOT_FOUND, "hostPath type check failed: %s is not a %.*s",

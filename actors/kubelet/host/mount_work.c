@@ -1,4 +1,5 @@
 #include "actors/kubelet/host/mount_work.h"
+#include "actors/kubelet/host/device_mount.h"
 #include "actors/kubelet/host/mount_records.h"
 #include "actors/kubelet/host/volume_group.h"
 #include "actors/kubelet/volumes/mounts.h"
@@ -15,7 +16,7 @@
 
 enum { OUTPUT_MAX_BYTES = 600 };
 
-// ---- NFS ----------------------------------------------------------------------------------------
+// ---- NFS and devices ----------------------------------------------------------------------------
 // Sends nothing to the server.
 static err_t find_mount(const char *path, bool *ret_is_mounted, why_t *why) {
     struct statx about;
@@ -53,29 +54,31 @@ static err_t run_mount_nfs(side_work_t *w, int lock, why_t *why) {
                    text_str(&text));
 }
 
-static err_t mount_nfs(side_work_t *w, int lock, why_t *why) {
+static err_t mount_once(side_work_t *w, int lock, why_t *why) {
     const Node__HostMount *request = w->request;
     bool is_mounted = false;
     err_t err = find_mount(request->record->path, &is_mounted, why);
-    return err || is_mounted ? err : run_mount_nfs(w, lock, why);
+    if (err || is_mounted) return err;
+    return request->kind == NODE__HOST_MOUNT__KIND__MOUNT_NFS ? run_mount_nfs(w, lock, why)
+                                                              : device_mount(request, why);
 }
 
 // A lazy unmount does not need the server.
-static err_t unmount_nfs(const char *path, why_t *why) {
+static err_t unmount(const char *path, why_t *why) {
     while (umount2(path, MNT_DETACH | UMOUNT_NOFOLLOW) == 0) {}
     return errno == EINVAL || errno == ENOENT ? ERR_OK : why_errno(why, errno, "unmount %s", path);
 }
 
-// The lock is on the folder with all NFS volumes of the pod.
-static err_t change_nfs(side_work_t *w, why_t *why) {
+// The lock is on the folder with the pod's volumes of this kind.
+static err_t change_mount(side_work_t *w, why_t *why) {
     const Node__HostMount *request = w->request;
     const char *path = request->record->path;
-    bool mounts = request->kind == NODE__HOST_MOUNT__KIND__MOUNT_NFS;
+    bool mounts = request->kind != NODE__HOST_MOUNT__KIND__UNMOUNT;
     const char *folder = arena_strndup(&w->arena, path, (size_t)(strrchr(path, '/') - path));
     int lock CLEANUP(close_fdp) = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (lock < 0 && errno == ENOENT && !mounts) return ERR_OK;
     if (lock < 0 || flock(lock, LOCK_EX)) return why_errno(why, errno, "lock %s", folder);
-    err_t err = mounts ? mount_nfs(w, lock, why) : unmount_nfs(path, why);
+    err_t err = mounts ? mount_once(w, lock, why) : unmount(path, why);
     (void)flock(lock, LOCK_UN); // a daemon that mount.nfs has started may have the descriptor
     return err;
 }
@@ -119,7 +122,8 @@ static err_t perform(void *arg, why_t *why) {
     case NODE__HOST_MOUNT__KIND__FORGET:
         return mount_record_forget(w->data_dir, w->root_dir, request->record, why);
     case NODE__HOST_MOUNT__KIND__MOUNT_NFS:
-    case NODE__HOST_MOUNT__KIND__UNMOUNT_NFS: return change_nfs(w, why);
+    case NODE__HOST_MOUNT__KIND__MOUNT_DEVICE:
+    case NODE__HOST_MOUNT__KIND__UNMOUNT: return change_mount(w, why);
     case NODE__HOST_MOUNT__KIND__MEASURE: return measure(w, request->record->path, why);
     case NODE__HOST_MOUNT__KIND__SET_GROUP:
         for (size_t i = 0; i < request->n_paths; i++)

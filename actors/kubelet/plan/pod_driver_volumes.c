@@ -52,14 +52,14 @@ static bool is_block(const Core__PersistentVolume *volume) {
     return volume && streq(or_empty(volume->spec->volumemode), "Block");
 }
 
-static const char *target_of(const char *root, const Node__MountRecord *r, arena_t *arena) {
+static const char *target_of(const char *root, const Node__MountRecord *r,
+                             const Core__PersistentVolume *volume, arena_t *arena) {
     if (r->is_block)
         return arena_printf(arena, "%s/" CSI_PLUGIN_FOLDER "/volumeDevices/publish/%s/%s", root,
                             r->name, r->pod_uid);
-    return arena_printf(arena,
-                        *r->driver ? "%s/pods/%s/volumes/kubernetes.io~csi/%s/mount"
-                                   : "%s/pods/%s/volumes/kubernetes.io~nfs/%s",
-                        root, r->pod_uid, r->name);
+    const char *plugin = *r->driver ? "csi" : volume_is_on_device(volume) ? "local-volume" : "nfs";
+    return arena_printf(arena, "%s/pods/%s/volumes/kubernetes.io~%s/%s%s", root, r->pod_uid, plugin,
+                        r->name, *r->driver ? "/mount" : "");
 }
 
 Node__Mount *pod_driver_volume(const pod_scene_t *scene, const Core__Volume *v, arena_t *arena) {
@@ -77,7 +77,7 @@ Node__Mount *pod_driver_volume(const pod_scene_t *scene, const Core__Volume *v, 
     record->handle = csi ? or_empty(csi->volumehandle) : "";
     record->is_inline = !claim;
     record->is_block = is_block(volume);
-    record->path = target_of(scene->args->root_dir, record, arena);
+    record->path = target_of(scene->args->root_dir, record, volume, arena);
     mount->volume = (Core__PersistentVolume *)volume;
     mount->read_only = pod_volume_is_read_only(scene, v, arena);
     if (claim)

@@ -1,9 +1,10 @@
-// pod_driver_volumes - the volumes of a pod that a CSI driver or mount.nfs provides. Pure.
+// pod_driver_volumes - the volumes of a pod that come from a CSI driver, NFS or a device. Pure.
 //
 // Their paths are those of Kubernetes, because drivers and backup tools rely on them:
 //
 //     ROOT/pods/UID/volumes/kubernetes.io~csi/NAME/mount
 //     ROOT/pods/UID/volumes/kubernetes.io~nfs/NAME
+//     ROOT/pods/UID/volumes/kubernetes.io~local-volume/NAME
 //     ROOT/plugins/kubernetes.io/csi/volumeDevices/publish/NAME/UID
 #pragma once
 #include "actors/kubelet/plan/pod_config.h"

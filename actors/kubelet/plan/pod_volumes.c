@@ -363,7 +363,7 @@ static const char *path_of_volume(const pod_scene_t *s, const Core__PersistentVo
                                   arena_t *arena) {
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
     bool is_device = streq(or_empty(volume->spec->volumemode), "Block");
-    if (!source || (is_device && !source->local)) return NULL;
+    if (!source || (is_device && !source->local) || volume_is_on_device(volume)) return NULL;
     if (source->hostpath) return or_empty(source->hostpath->path);
     if (source->local) return or_empty(source->local->path);
     const char *folder = local_volume_folder(s->args, volume, arena);
@@ -442,12 +442,20 @@ static int64_t memory_volume_bytes(const pod_scene_t *s, const Core__EmptyDirVol
 }
 
 // ---- volumes ----------------------------------------------------------------------------------
+static bool is_in_use(const pod_scene_t *scene, const char *claim, arena_t *arena) {
+    return strstr(or_empty(scene->claims_in_use), arena_printf(arena, "/%s/", claim));
+}
+
 static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
     const Core__VolumeSource *src = v->volumesource;
     const char *claim = pod_claim_name(s->arena, s->scene->pod, v);
     const Core__PersistentVolumeClaim *found =
         claim ? s->scene->find(s->scene->find_arg, OBJECT_CLAIM, claim) : NULL;
     const char *conflict = found ? pod_claim_conflict(s->arena, s->scene->pod, v, found) : NULL;
+    if (!conflict && found && found->spec && !pod_has_started(s->scene->pod) &&
+        REPEATED_HAS(found->spec, accessmodes, "ReadWriteOncePod") &&
+        is_in_use(s->scene, claim, s->arena))
+        conflict = "volume uses the ReadWriteOncePod access mode and is already in use by another pod";
     if (conflict) return why_set(why, ERR_NOT_FOUND, "%s", conflict);
     if (pod_volume_check_use(s->scene, v, s->arena, why)) return ERR_UNSUPPORTED;
     if (pod_driver_volume(s->scene, v, s->arena)) return ERR_OK; // pod_mounts.c asks for it
@@ -472,6 +480,7 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
         if (!streq(medium, "Memory"))
             return why_set(why, ERR_UNSUPPORTED, "the medium \"%s\" is not supported", medium);
         folder->kind = NODE__HOST_STEP__KIND__TMPFS;
+        folder->mode = 01777; // as in Kubernetes
         folder->size_limit = memory_volume_bytes(s->scene, src->emptydir);
         return ERR_OK;
     }
@@ -628,9 +637,7 @@ Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena) {
         if (!path || volume->spec->persistentvolumesource->hostpath) continue;
         if (streq(or_empty(volume->spec->volumemode), "Block")) continue;
         if (!pod_mounts_volume(spec, spec->volumes[i])) continue;
-        if (volume->spec->persistentvolumesource->local &&
-            strstr(or_empty(scene->claims_in_use), arena_printf(arena, "/%s/", claim)))
-            continue;
+        if (volume->spec->persistentvolumesource->local && is_in_use(scene, claim, arena)) continue;
         if (!pod_volume_is_read_only(scene, spec->volumes[i], arena))
             walk->paths[walk->n_paths++] = path;
     }

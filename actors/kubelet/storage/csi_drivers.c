@@ -276,7 +276,10 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     for (size_t i = 0; is_refused && i < k->plugins.len; i++)
         if (k->plugins.at[i]->info && !k->plugins.at[i]->is_accepted)
             refuse(me, k->plugins.at[i], why);
-    actor_timer(me, tag_of(TIMER_WRITE), WRITE_AGAIN_MS);
+    if (is_refused && !k->plugins.len)
+        k->is_writing = k->is_dirty = false;
+    else
+        actor_timer(me, tag_of(TIMER_WRITE), WRITE_AGAIN_MS);
 }
 
 void csi_on_node_changed(actor_t *me, const record_t *was, const record_t *is) {
@@ -285,9 +288,10 @@ void csi_on_node_changed(actor_t *me, const record_t *was, const record_t *is) {
     const char *ids = object_annotation(is->object, CSI_NODE_IDS);
     if (ids && !k->grace_has_begun) actor_timer(me, tag_of(TIMER_GRACE), RESTART_GRACE_MS);
     k->grace_has_begun |= ids != NULL;
-    if (!k->plugins.len) return;
-    k->is_dirty |= !was || !streq(was->uid, is->uid) ||
-                   !streq(or_empty(ids), or_empty(object_annotation(was->object, CSI_NODE_IDS))) ||
+    if (((const kubelet_t *)actor_state(me))->args.simulated && !k->plugins.len) return;
+    k->is_dirty |= !was || !streq(was->uid, is->uid);
+    if (!was || !k->plugins.len) return;
+    k->is_dirty |= !streq(or_empty(ids), or_empty(object_annotation(was->object, CSI_NODE_IDS))) ||
                    object_meta_read(was->object)->n_labels > object_meta_read(is->object)->n_labels;
 }
 

@@ -190,6 +190,7 @@ Csi__NodeExpandVolumeRequest *csi_expand_request(arena_t *arena, const csi_input
 bool csi_needs_group(const csi_inputs_t *in) {
     const char *policy = in->driver ? or_empty(in->driver->fsgrouppolicy) : "";
     const Core__PersistentVolumeSpec *spec = in->volume->spec;
+    if (volume_is_on_device(in->volume)) return has_group(in->pod) && !in->mount->read_only;
     if (!source_of(in) || !has_group(in->pod) || in->mount->read_only ||
         in->mount->record->is_block || csi_can(in->capabilities, CSI_CAN_SET_GROUP) ||
         streq(policy, "None"))
@@ -206,15 +207,15 @@ bool csi_error_is_final(int code) {
            code != UNAVAILABLE;
 }
 
-// ---- NFS ----------------------------------------------------------------------------------------
+// ---- NFS and devices ----------------------------------------------------------------------------
 static bool is_host(const char *text) {
     static const char allowed[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_:[]%";
     return *text && *text != '-' && !text[strspn(text, allowed)];
 }
 
-err_t nfs_mount_request(arena_t *arena, const csi_inputs_t *in, Node__HostMount *request,
-                        why_t *why) {
+static err_t nfs_mount_request(arena_t *arena, const csi_inputs_t *in, Node__HostMount *request,
+                               why_t *why) {
     const Core__PersistentVolumeSpec *spec = in->volume->spec;
     const Core__NFSVolumeSource *nfs = spec->persistentvolumesource->nfs;
     const char *server = or_empty(nfs->server);
@@ -222,6 +223,7 @@ err_t nfs_mount_request(arena_t *arena, const csi_inputs_t *in, Node__HostMount 
         return why_set(why, ERR_INVALID, "the server \"%.200s\" is no host name or address",
                        server);
     bool is_ipv6 = strchr(server, ':') && *server != '[';
+    request->kind = NODE__HOST_MOUNT__KIND__MOUNT_NFS;
     request->source =
         arena_printf(arena, is_ipv6 ? "[%s]:%s" : "%s:%s", server, or_empty(nfs->path));
     text_t options = {.arena = arena};
@@ -229,6 +231,25 @@ err_t nfs_mount_request(arena_t *arena, const csi_inputs_t *in, Node__HostMount 
     for (size_t i = 0; i < spec->n_mountoptions; i++)
         text_addf(&options, ",%s", spec->mountoptions[i]);
     if (in->mount->read_only) text_add(&options, ",ro");
+    request->options = text_str(&options);
+    return ERR_OK;
+}
+
+// The kernel refuses to mount a device read-only that another pod writes to. The container's own
+// mount is read-only where the pod asks for it.
+err_t own_mount_request(arena_t *arena, const csi_inputs_t *in, Node__HostMount *request,
+                        why_t *why) {
+    const Core__PersistentVolumeSpec *spec = in->volume->spec;
+    if (spec->persistentvolumesource->nfs) return nfs_mount_request(arena, in, request, why);
+    const Core__LocalVolumeSource *local = spec->persistentvolumesource->local;
+    if (!local) return why_set(why, ERR_INVALID, "the volume has another source now");
+    request->kind = NODE__HOST_MOUNT__KIND__MOUNT_DEVICE;
+    request->source = or_empty(local->path);
+    request->fs_type = or_empty(local->fstype);
+    text_t options = {.arena = arena};
+    text_add(&options, "defaults");
+    for (size_t i = 0; i < spec->n_mountoptions; i++)
+        text_addf(&options, ",%s", spec->mountoptions[i]);
     request->options = text_str(&options);
     return ERR_OK;
 }

@@ -1,4 +1,4 @@
-// csi_requests - builds the requests to a CSI driver, and the arguments of mount.nfs. Pure.
+// csi_requests - builds the requests to a CSI driver, and those for NFS and local devices. Pure.
 #pragma once
 #include "k8s/storage_v1.pb-c.h"
 #include "runtime/base/arena.h"
@@ -45,5 +45,5 @@ bool csi_needs_group(const csi_inputs_t *in);
 bool csi_error_is_final(int code);
 
 // Fills the source and the options.
-err_t nfs_mount_request(arena_t *arena, const csi_inputs_t *in, Node__HostMount *request,
+err_t own_mount_request(arena_t *arena, const csi_inputs_t *in, Node__HostMount *request,
                         why_t *why) MUST_USE;

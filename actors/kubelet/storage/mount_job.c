@@ -334,13 +334,13 @@ static void on_mounted(actor_t *me, uint64_t tag, const plugin_reply_t *reply) {
 static bool mount_it(mount_job_t *j) {
     arena_t *arena = actor_arena(j->me);
     const csi_inputs_t in = inputs_of(j);
-    Node__HostMount nfs = {.kind = NODE__HOST_MOUNT__KIND__MOUNT_NFS};
+    Node__HostMount own = {0};
     why_t why;
-    if (!is_csi(j) && nfs_mount_request(arena, &in, &nfs, &why)) return fail(j, why.text);
+    if (!is_csi(j) && own_mount_request(arena, &in, &own, &why)) return fail(j, why.text);
     j->existed = target_of(j)->may_exist;
     target_of(j)->may_exist = true;
     j->mount->needs_group = csi_needs_group(&in);
-    if (!is_csi(j)) return ask_host(j, nfs, take_mounted);
+    if (!is_csi(j)) return ask_host(j, own, take_mounted);
     if (j->step == MOUNT_STEP_STAGE)
         return call(j, CSI_NODE_SERVICE "NodeStageVolume", csi_stage_request(arena, &in),
                     on_mounted);
@@ -446,7 +446,7 @@ static void on_unmounted(actor_t *me, uint64_t tag, const plugin_reply_t *reply)
 static bool unmount_it(mount_job_t *j) {
     j->mount->is_done = false;
     if (!is_csi(j))
-        return ask_host(j, (Node__HostMount){.kind = NODE__HOST_MOUNT__KIND__UNMOUNT_NFS},
+        return ask_host(j, (Node__HostMount){.kind = NODE__HOST_MOUNT__KIND__UNMOUNT},
                         take_unmounted);
     Csi__VolumeAtPath request = {.base.descriptor = &csi__volume_at_path__descriptor,
                                  .volume_id = j->mount->record->handle,

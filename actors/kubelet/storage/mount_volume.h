@@ -12,8 +12,8 @@ typedef struct mount_job mount_job_t;
 
 typedef struct {
     uint64_t number;
-    char *key;    // "kubernetes.io/csi/DRIVER^HANDLE"; for NFS the path of its only mount
-    char *driver; // "": NFS
+    char *key;    // "kubernetes.io/csi/DRIVER^HANDLE"; otherwise the path of its only mount
+    char *driver; // "": NFS, or a local device
     bool is_inline;
     mount_state_t state;
     mount_job_t *job; // NULL: no step is in progress

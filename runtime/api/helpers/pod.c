@@ -60,6 +60,11 @@ const Core__PodCondition *pod_condition(const Core__Pod *pod, const char *type) 
     return CONDITION_OF(pod->status, type);
 }
 
+bool pod_has_started(const Core__Pod *pod) {
+    return pod->status &&
+           (!is_empty(pod->status->podip) || streq(or_empty(pod->status->phase), "Running"));
+}
+
 bool pod_has_ended(const Core__Pod *pod) {
     const char *phase = pod->status ? or_empty(pod->status->phase) : "";
     return streq(phase, "Succeeded") || streq(phase, "Failed");

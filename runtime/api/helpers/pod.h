@@ -9,6 +9,7 @@ const char *pod_qos_class(const Core__PodSpec *spec);
 // Returns the class by the containers alone. Earlier releases gave it to every pod.
 const char *pod_containers_qos_class(const Core__PodSpec *spec);
 const Core__PodCondition *pod_condition(const Core__Pod *pod, const char *type); // NULL: none
+bool pod_has_started(const Core__Pod *pod); // it has had a sandbox, as its status says
 bool pod_has_ended(const Core__Pod *pod); // Succeeded or Failed: never runs again
 // What the table shows of a pod: STATUS, READY and RESTARTS, as kubectl does.
 typedef struct {

@@ -302,10 +302,20 @@ const Core__CSIPersistentVolumeSource *volume_csi(const Core__PersistentVolume *
     return s && !volume_local_folder(volume) ? s->csi : NULL;
 }
 
+// Only a few folders below /dev are file systems that hold files.
+bool volume_is_on_device(const Core__PersistentVolume *volume) {
+    const Core__PersistentVolumeSource *s =
+        volume->spec ? volume->spec->persistentvolumesource : NULL;
+    const char *path = s && s->local ? or_empty(s->local->path) : "";
+    return has_prefix(path, "/dev/") && !has_prefix(path, "/dev/shm") &&
+           !has_prefix(path, "/dev/hugepages") && !has_prefix(path, "/dev/mqueue") &&
+           !streq(or_empty(volume->spec->volumemode), "Block");
+}
+
 bool volume_has_driver(const Core__PersistentVolume *volume) {
     const Core__PersistentVolumeSource *s =
         volume->spec ? volume->spec->persistentvolumesource : NULL;
-    return s && (s->nfs || volume_csi(volume));
+    return s && (s->nfs || volume_csi(volume) || volume_is_on_device(volume));
 }
 
 bool csi_needs_attachment(const Storage__CSIDriverSpec *spec) {

@@ -68,7 +68,9 @@ void volume_set_capacity(arena_t *arena, Core__PersistentVolumeSpec *spec,
 // ---- drivers ------------------------------------------------------------------------------------
 // Returns the source of a volume that a CSI driver serves. NULL: another one, also a built-in one.
 const Core__CSIPersistentVolumeSource *volume_csi(const Core__PersistentVolume *volume);
-bool volume_has_driver(const Core__PersistentVolume *volume);  // a CSI driver, or NFS
+// Returns true for a `local` volume whose file system the node must mount from a device.
+bool volume_is_on_device(const Core__PersistentVolume *volume);
+bool volume_has_driver(const Core__PersistentVolume *volume);  // a CSI driver, NFS, or a device
 bool csi_needs_attachment(const Storage__CSIDriverSpec *spec); // NULL: there is no CSIDriver object
 // Returns whether an administrator has declared that the node is off. NULL: no.
 bool node_is_out_of_service(const Core__Node *node);

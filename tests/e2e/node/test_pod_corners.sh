@@ -37,7 +37,7 @@ pod needy "volumes: [$OUT]," "$(box c "$IN_OUT" "echo \$LATE_SERVICE_PORT > /out
 pod paths "volumes: [{name: items, configMap: {name: words, items: [{key: key, path: ./file}]}}, {name: links, hostPath: {path: $WORK/releases}},
     {name: scratch, emptyDir: {}}, {name: memory, emptyDir: {medium: Memory}}, {name: unused, secret: {secretName: missing}}],
     initContainers: [$(box side 'restartPolicy: Always,' ": marker; $FOREVER")]," \
-    "$(box c 'volumeMounts: [{name: items, mountPath: /items}, {name: links, mountPath: /app, subPath: current}, {name: scratch, mountPath: scratch}, {name: memory, mountPath: /memory}],') $(box d '')"
+    "$(box c 'volumeMounts: [{name: items, mountPath: /items}, {name: links, mountPath: /app, subPath: current}, {name: scratch, mountPath: scratch}, {name: memory, mountPath: /memory}, {name: memory, mountPath: /part, subPath: new}],') $(box d '')"
 pod job "restartPolicy: OnFailure, volumes: [$OUT]," \
     "$(box once "$IN_OUT" 'echo ran >> /out/once')
      $(box stays "$IN_OUT lifecycle: {preStop: {exec: {command: [sh, -c, 'echo hook >> /out/stays']}}}," "trap 'exit 0' TERM; echo began; echo start >> /out/stays; sleep 3600 & wait")"
@@ -51,6 +51,7 @@ touch "$WORK/out/go"
 # ---- paths
 check "a pod starts although the Secret of an unused volume is missing" until_true 60 is_ready paths
 check_text "an item's path may begin with ./, and a subPath may be a link" '^helloone$' "$(ctl exec paths -c c -- cat /items/file /app/name)"
+check_text "a new subPath has the sticky bit of a volume in memory" '^1777$' "$(ctl exec paths -c c -- stat -c %a /part)"
 ctl exec paths -c c -- sh -c 'chmod 700 /scratch; echo 192.0.2.1 added >> /etc/hosts'
 check "the containers of a pod share /etc/hosts" ctl exec paths -c d -- grep added /etc/hosts
 if on m1 unshare -m mount -t tmpfs -o noswap tmpfs "$WORK/out" 2> /dev/null; then

@@ -88,3 +88,32 @@ check_empty "which is mounted in place of the old one" ctl exec four -- ls /v
 ctl delete pod four > /dev/null; ctl delete pvc data > /dev/null
 is_gone() { [ -z "$(ls "$VOLUMES")$(ctl get pv -o name)" ] && [ "$(loops)" = 0 ]; }
 check "deleting the claim removes the folder and the loop device" until_true 60 is_gone
+
+# ---- local volumes on devices: a blank one, and one whose superblock is lost
+on_device() { # NAME
+    local device
+    device=$(losetup -f --show "$WORK/$1.img") && exec {held}< "$device" && losetup -d "$device" # it goes with this script
+    ctl create -f - > /dev/null << Y
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: $1}, spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Mi}, storageClassName: $1, local: {path: $device},
+  mountOptions: [noatime], nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w1]}]}]}}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1}, spec: {storageClassName: $1, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
+Y
+}
+truncate -s 32M "$WORK"/{blank,used}.img
+printf data | dd of="$WORK/used.img" bs=1M seek=30 conv=notrunc 2> /dev/null
+before=$(sha256sum < "$WORK/used.img")
+on_device blank; user_of left blank; user_of right blank
+on_device used; user_of careful used
+check "a blank device is formatted, and two pods mount it" is_ready left right
+check "the fsGroup may write" ctl exec left -- sh -c 'echo kept > /v/word'
+check_text "it has the volume's options" ' /v ext4 rw,noatime' "$(ctl exec right -- cat /proc/mounts)"
+check "a device with unknown data is refused" until_true 60 has_event careful 'FailedMount.*only a blank device is formatted'
+check_text "and not changed" "^$before$" "$(sha256sum < "$WORK/used.img")"
+ctl delete pod left right careful > /dev/null
+is_unmounted() { local all; all=$(on w1 cat /proc/mounts) && [[ $all != *local-volume* ]]; }
+check "the device is unmounted after its pods" until_true 60 is_unmounted
+user_of later blank
+check "and keeps its data" until_true 60 has_word later
+ctl delete pod later > /dev/null
+check_text "a node without drivers has a CSINode" '^csinode.*/w1$' "$(ctl get csinode w1 -o name)"

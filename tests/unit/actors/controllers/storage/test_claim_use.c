@@ -85,6 +85,54 @@ Test(claim_use, read_write_once_pod_admits_one_pod_at_a_time)
     cr_expect_str_eq(field("Pod", second, "status.phase"), "Running");
 }
 
+// Creates a pod of claim "c" with further fields in its spec.
+static void create_user(const char *name, const char *fields) {
+    create(arena_printf(&rig->arena,
+                        "{kind: Pod, apiVersion: v1, metadata: {name: %s}, spec: {%s, volumes: "
+                        "[{name: v, " USES("c") "}], containers: [{name: c, image: i, "
+                                                "volumeMounts: [{name: v, mountPath: /v}]}]}}",
+                        name, fields));
+}
+
+Test(claim_use, read_write_once_pod_preempts_only_for_a_pod_that_fits)
+{
+    create(CLAIM("c", "local-path", "ReadWriteOncePod"));
+    create(POD("low", USES("c")));
+    cr_assert_str_eq(field("Pod", "low", "status.phase"), "Running");
+    create_user("unfit", "priorityClassName: system-node-critical, nodeSelector: {a: b}");
+    cr_expect(strstr(field("Pod", "unfit", "status.conditions[0].message"), "by pod \"low\""));
+    cr_assert_str_eq(field("Pod", "low", "status.phase"), "Running");
+    create_user("high", "priorityClassName: system-cluster-critical");
+    cr_expect_str_eq(field("Pod", "high", "status.phase"), "Running");
+    cr_expect_str_neq(field("Pod", "low", "status.phase"), "Running");
+}
+
+Test(claim_use, read_write_once_pod_holds_back_a_pod_with_a_node_name)
+{
+    create(CLAIM("c", "local-path", "ReadWriteOncePod"));
+    create(POD("first", USES("c")));
+    cr_assert_str_eq(field("Pod", "first", "status.phase"), "Running");
+    const char *node = arena_printf(&rig->arena, "nodeName: %s", rig_field(rig, "spec.nodeName"));
+    create_user("second", node);
+    create_user("third", node);
+    cr_expect_str_eq(field("Pod", "second", "status.phase"), "Pending");
+    rig_delete(rig, "v1", "Pod", "default", "first");
+    rig_run(rig, 60 * 1000);
+    cr_expect_str_eq(field("Pod", "second", "status.phase"), "Running");
+    cr_expect_str_eq(field("Pod", "third", "status.phase"), "Pending");
+}
+
+Test(claim_use, a_claim_that_has_grown_says_what_is_allocated)
+{
+    create(CLAIM("c", "local-path", "ReadWriteOnce"));
+    create(POD("a", USES("c")));
+    cr_assert_str_eq(field("Pod", "a", "status.phase"), "Running");
+    rig_patch(rig, "v1", "PersistentVolumeClaim", "default", "c", "", API__PATCH__TYPE__MERGE,
+              "{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"2\"}}}}");
+    cr_expect_str_eq(field("PersistentVolumeClaim", "c", "status.allocatedResources[storage]"),
+                     "2");
+}
+
 Test(claim_use, a_claim_stays_for_a_pod_that_the_cache_does_not_have_yet)
 {
     create(CLAIM("c", "local-path", "ReadWriteOnce"));

@@ -85,11 +85,11 @@ Test(csi, nfs_gets_brackets_and_the_options_of_the_volume)
         inputs(NFS "server=fd00::1;" NFS "path=/a; spec.mountOptions[0]=vers=4.1", NULL, 0);
     ((Node__Mount *)in.mount)->read_only = true;
     Node__HostMount request = {0};
-    cr_assert_eq(nfs_mount_request(&arena, &in, &request, NULL), ERR_OK);
+    cr_assert_eq(own_mount_request(&arena, &in, &request, NULL), ERR_OK);
     cr_expect_str_eq(request.source, "[fd00::1]:/a");
     cr_expect_str_eq(request.options, "retry=0,vers=4.1,ro");
     in = inputs(NFS "server=a,b;" NFS "path=/a", NULL, 0);
-    cr_expect_eq(nfs_mount_request(&arena, &in, &request, NULL), ERR_INVALID);
+    cr_expect_eq(own_mount_request(&arena, &in, &request, NULL), ERR_INVALID);
 }
 
 #define HAS(size)       "status.capacity[storage]=" size ";"
