@@ -1,5 +1,6 @@
 #include "actors/controllers/network/balancer_plan.h"
 #include "actors/controllers/network/endpoints_plan.h"
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/shares.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
@@ -60,12 +61,14 @@ static const balancer_candidate_t *node_with(const balancer_view_t *view, ip_t i
 
 // ---- the nodes' addresses -----------------------------------------------------------------------
 
+// The message is also the record of the ports that the service holds, so it depends on all of them.
 static const char *ports_message(arena_t *arena, const Core__Service *s) {
     enum { LISTED_MAX = 100 }; // a condition's message is limited
-    text_t out = {.arena = arena};
+    text_t out = {.arena = arena}, rest = {.arena = arena};
     text_add(&out, "each node serves");
-    for (size_t i = 0; i < s->spec->n_ports && i < LISTED_MAX; i++)
-        text_addf(&out, " %s", port_name(arena, s->spec->ports[i]));
+    for (size_t i = 0; i < s->spec->n_ports; i++)
+        text_addf(i < LISTED_MAX ? &out : &rest, " %s", port_name(arena, s->spec->ports[i]));
+    if (rest.len) text_addf(&out, " and more (checksum %s)", csi_hash(arena, rest.at));
     return text_str(&out);
 }
 

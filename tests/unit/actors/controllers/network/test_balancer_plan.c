@@ -103,6 +103,17 @@ Test(balancer_plan, a_port_stays_with_the_service_that_has_it)
     EXPECT_PLAN("young:\nold: 10.0.0.1 (each node serves 80/TCP)\n");
 }
 
+Test(balancer_plan, a_service_with_many_ports_cannot_add_that_of_another)
+{
+    text_t ports = {.arena = &world.arena};
+    for (int i = 0; i <= 100; i++) text_addf(&ports, "spec.ports[%d].port=%d;", i, 1000 + i);
+    Core__Service *old = add("old", ports.at);
+    add("young", "");
+    apply();
+    old->spec->ports[100]->port = 80;
+    EXPECT_PLAN("old: (port 80/TCP is used by service d/young)\n");
+}
+
 Test(balancer_plan, ports_of_masters_node_ports_and_other_pods_are_not_given_away)
 {
     const Core__Pod *pod = build(&world.arena, &core__pod__descriptor,
