@@ -7,6 +7,7 @@ enum {
     ADDRESS_ENDPOINTS_MAX = 250000,
     NFT_RULES_MAX = 50000,
     IPTABLES_CHAINS_MAX = 100000, // iptables-restore must write them within its timeout
+    AFFINITY_CHAINS = 20,         // the kernel searches all its lists of clients for each new one
     RANGE_LIST_RULES = 10,        // such a rule has a set, and nft needs 4 s for 5,000 of them
 };
 
@@ -34,10 +35,14 @@ static uint64_t count_endpoints(const Core__ServiceSpec *spec,
     return v4 > v6 ? v4 : v6;
 }
 
+static bool is_sticky(const Core__ServiceSpec *spec) {
+    return streq(or_empty(spec->sessionaffinity), "ClientIP");
+}
+
 // Each endpoint has two rules for each way to it. The policy Local doubles the external ways.
 static uint64_t count_affinity_rules(const Core__ServiceSpec *spec, uint64_t addresses,
                                      uint64_t endpoints) {
-    if (!streq(or_empty(spec->sessionaffinity), "ClientIP")) return 0;
+    if (!is_sticky(spec)) return 0;
     bool has_node_port = false;
     for (size_t i = 0; i < spec->n_ports; i++) has_node_port |= spec->ports[i]->nodeport != 0;
     uint64_t external = addresses + has_node_port;
@@ -61,6 +66,7 @@ share_item_t service_costs_of(arena_t *arena, const Core__Service *service,
             RANGE_LIST_RULES * size.range_lists +
             count_affinity_rules(service->spec, size.addresses, endpoints);
     else
-        item.costs[SERVICE_COST_IPTABLES_CHAINS] = service->spec->n_ports + endpoints;
+        item.costs[SERVICE_COST_IPTABLES_CHAINS] =
+            service->spec->n_ports + endpoints * (is_sticky(service->spec) ? AFFINITY_CHAINS : 1);
     return item;
 }

@@ -98,6 +98,15 @@ Test(service_costs, chains_count_only_with_iptables)
     }
 }
 
+Test(service_costs, an_endpoint_with_affinity_counts_for_twenty_chains)
+{
+    const Discovery__EndpointSlice *slice = slice_of("IPv4");
+    share_item_t item = service_costs_of(&arena, service_of("d", "web", STICKY), &slice, 1, false);
+    cr_assert_gt(item.costs[SERVICE_COST_ENDPOINTS], 0);
+    cr_expect_eq(item.costs[SERVICE_COST_IPTABLES_CHAINS],
+                 2 + 20 * item.costs[SERVICE_COST_ENDPOINTS]);
+}
+
 Test(service_costs, only_the_services_of_the_cluster_are_exempt)
 {
     cr_expect(
