@@ -125,6 +125,26 @@ void data_list_outside(const char *data, text_t *out) {
     if (dir) closedir(dir);
 }
 
+// Returns true for a backup, and for a folder with one. It follows no link.
+// NOLINTNEXTLINE(misc-no-recursion): at most `depth` levels
+static bool holds_backups(int parent, const char *name, int depth) {
+    if (has_suffix(name, ".backup") || has_suffix(name, ".backup.age")) return true;
+    int fd = depth ? openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
+    DIR *dir = fd < 0 ? NULL : fdopendir(fd);
+    bool is_found = false;
+    for (const struct dirent *f; dir && !is_found && (f = readdir(dir));)
+        is_found = f->d_name[0] != '.' && holds_backups(fd, f->d_name, depth - 1);
+    if (dir) closedir(dir);
+    return is_found;
+}
+
+// backup.yaml may name any folder. Pods choose the names in the folders that are left out here.
+static bool has_users_backups(int data, const char *name) {
+    enum { DEPTH = 4 };
+    return !streq(name, "pods") && !streq(name, "containerd") && name[0] != '.' &&
+           holds_backups(data, name, DEPTH);
+}
+
 err_t data_remove(const char *data, why_t *why) {
     DIR *dir = opendir(data);
     if (!dir) return errno == ENOENT ? ERR_OK : why_errno(why, errno, "open %s", data);
@@ -136,7 +156,8 @@ err_t data_remove(const char *data, why_t *why) {
             continue;
         }
         CLEANUP(free_charp) char *path = str_printf("%s/%s", data, f->d_name);
-        if (!is_kept(data, f->d_name)) err = tree_remove(path, TREE_MOUNTS_STAY, why);
+        if (!is_kept(data, f->d_name) && !has_users_backups(dirfd(dir), f->d_name))
+            err = tree_remove(path, TREE_MOUNTS_STAY, why);
     }
     closedir(dir);
     return err;
