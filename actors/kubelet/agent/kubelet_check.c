@@ -11,7 +11,9 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
+#include "runtime/io/run_reports.h"
 #include "runtime/linux/host_check.h"
+#include <unistd.h>
 
 enum {
     CHECK_PERIOD_MS = 10 * 1000, // or leaseInterval, if that is shorter
@@ -65,10 +67,31 @@ void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *b
     if (streq(msg->from, address_beside(me, "proxy"))) kubelet_check_again(me);
 }
 
+// Returns NULL if the run folder lacks that report.
+static Node__HostFinding *report_finding(actor_t *me, const char *file, const char *name,
+                                         const char *what) {
+    const kubelet_t *self = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    if (self->args.simulated ||
+        access(arena_printf(arena, "%s/%s", self->args.run_dir, file), F_OK))
+        return NULL;
+    Node__HostFinding *finding = msg_new(arena, &node__host_finding__descriptor);
+    finding->name = name;
+    finding->text = arena_printf(arena, "%s; `sudo troupe status` on that master says why", what);
+    return finding;
+}
+
 static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
-    Node__HostFinding *own[] = {kubelet_port_finding(me),    kubelet_unclaimed_finding(me),
-                                kubelet_damage_finding(me),  kubelet_sweep_finding(me),
-                                kubelet_sandbox_finding(me), kubelet_static_finding(me)};
+    Node__HostFinding *own[] = {kubelet_port_finding(me),
+                                kubelet_unclaimed_finding(me),
+                                kubelet_damage_finding(me),
+                                kubelet_sweep_finding(me),
+                                kubelet_sandbox_finding(me),
+                                kubelet_static_finding(me),
+                                report_finding(me, BACKUP_FAILURE_FILE, "BackupFailed",
+                                               "its last backup has failed"),
+                                report_finding(me, MANIFEST_PROBLEMS_FILE, "ManifestsFailed",
+                                               "its folder of manifests is not applied in full")};
     Node__NetworkCheckReply more = NODE__NETWORK_CHECK_REPLY__INIT;
     for (size_t i = 0; i < LENGTH_OF(own); i++) {
         if (!own[i]) continue;

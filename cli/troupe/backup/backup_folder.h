@@ -5,9 +5,8 @@
 // show its cluster, so the hidden file .NAME.cluster beside it has the id.
 #pragma once
 #include "cli/troupe/backup/backup_config.h"
+#include "runtime/io/run_reports.h"
 #include "store/lineage.h"
-
-#define BACKUP_FAILURE_FILE "backup-failed" // in the run folder: why the last scheduled one failed
 
 typedef struct {
     const char *path;

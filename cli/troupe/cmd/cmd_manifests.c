@@ -106,7 +106,10 @@ err_t cmd_manifests(int argc, char **argv, why_t *why) {
     if (!err) err = check_folder(&arena, &flags.vars, why);
     if (err) return err;
     const char *dir = arena_printf(&arena, "%s/" MANIFEST_FOLDER, flags.vars.config);
-    manifest_run_t run = {.is_first = flags.is_first, .needs_quiet = flags.is_scheduled};
+    manifest_run_t run = {.is_first = flags.is_first,
+                          .needs_quiet = flags.is_scheduled,
+                          .own_list =
+                              arena_printf(&arena, "%s/manifests-applied", flags.vars.data)};
     err = run_once(&arena, &flags, dir, &run, why);
     if (!run.pending_fingerprint) return err;
     if (!flags.is_scheduled)

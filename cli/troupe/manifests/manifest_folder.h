@@ -1,9 +1,9 @@
 // manifest_folder - finds the files of CONFIG/manifests and its subfolders.
 #pragma once
 #include "cli/troupe/topology/topology.h"
+#include "runtime/io/run_reports.h"
 
-#define MANIFEST_FOLDER        "manifests"        // below the configuration folder
-#define MANIFEST_PROBLEMS_FILE "manifests-failed" // in the run folder: a line for each problem
+#define MANIFEST_FOLDER "manifests" // below the configuration folder
 
 typedef struct {
     const char **names; // relative to the folder, sorted

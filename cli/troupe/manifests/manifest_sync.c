@@ -34,7 +34,7 @@ typedef struct {
     const scheme_t *scheme;
     manifest_run_t *run;
     VEC(sync_object_t) objects; // of the files, in their order
-    inventory_t before, wanted;
+    inventory_t before, wanted, own;
     const char *stored; // the inventory's text in the cluster; NULL: there is no ConfigMap
     bool has_broken_file, has_refused_object;
     map_t data_owners; // see manifest_owners_find
@@ -69,8 +69,15 @@ static void add_problem(const manifest_sync_t *s, const char *text) {
     text_addf(&s->run->problems, "%s\n", text);
 }
 
+static void add_problem_once(const manifest_sync_t *s, const char *text) {
+    if (!strstr(text_str(&s->run->problems), text)) add_problem(s, text);
+}
+
 // ---- the inventory ------------------------------------------------------------------------------
 static err_t load_inventory(manifest_sync_t *s, why_t *why) {
+    text_t own = {.arena = s->arena};
+    if (!fs_read(s->run->own_list, FILE_MAX_BYTES, &own, NULL))
+        inventory_parse(&s->own, text_str(&own));
     Core__ConfigMap *map = NULL;
     err_t err = admin_get(s->client, s->arena, &configmap_kind, NAMESPACE, s->inventory_name,
                           (void **)&map, why);
@@ -291,10 +298,31 @@ static bool is_in_empty_folder(const manifest_sync_t *s, const char *dir,
                                         "%s is empty, so its objects stay. Is its disk mounted? To "
                                         "delete them: `sudo troupe manifests`",
                                         prefix);
-        if (!strstr(text_str(&s->run->problems), text)) add_problem(s, text);
+        add_problem_once(s, text);
         return true;
     }
     return false;
+}
+
+static bool is_of_earlier_folder(const manifest_sync_t *s, const inventory_item_t *item) {
+    if (!s->run->needs_quiet || inventory_has(&s->own, item)) return false;
+    add_problem_once(s, arena_printf(s->arena,
+                                     "%s: objects stay that a restore has brought back, or that an "
+                                     "earlier machine of this name has applied. Put them into the "
+                                     "folder, or delete them: `sudo troupe manifests`",
+                                     item->file));
+    return true;
+}
+
+// Objects that this machine has not applied stay out of its list.
+static err_t store_own_list(const manifest_sync_t *s, size_t applied_len, why_t *why) {
+    CLEANUP(inventory_done) inventory_t own = {s->arena};
+    for (size_t i = 0; i < s->wanted.items.len; i++)
+        if (i < applied_len || inventory_has(&s->own, &s->wanted.items.at[i]))
+            inventory_add(&own, s->wanted.items.at[i]);
+    const char *text = inventory_print(&own);
+    if (streq(text, inventory_print(&s->own))) return ERR_OK;
+    return fs_replace(s->run->own_list, text, strlen(text), 0600, why);
 }
 
 // Decides whether the objects that have left the folder are pruned in this run.
@@ -341,10 +369,11 @@ static err_t sync_folder(manifest_sync_t *s, const char *dir, why_t *why) {
     apply_all(s);
     bool prunes = wanted_len < all.items.len && begin_pruning(s, dir, &folder);
     for (size_t i = wanted_len; i < all.items.len; i++)
-        if (is_in_empty_folder(s, dir, &folder, all.items.at[i].file) || !prunes ||
-            !prune(s, &all.items.at[i]))
+        if (is_in_empty_folder(s, dir, &folder, all.items.at[i].file) ||
+            is_of_earlier_folder(s, &all.items.at[i]) || !prunes || !prune(s, &all.items.at[i]))
             inventory_add(&s->wanted, all.items.at[i]);
-    return store_inventory(s, &s->wanted, why);
+    err = store_inventory(s, &s->wanted, why);
+    return err ? err : store_own_list(s, wanted_len, why);
 }
 
 err_t manifest_sync(client_t *client, arena_t *arena, const char *dir, const char *node,
@@ -360,13 +389,15 @@ err_t manifest_sync(client_t *client, arena_t *arena, const char *dir, const cha
                          .inventory_name = arena_printf(arena, "manifests-%s", name),
                          .run = run,
                          .before = {arena},
-                         .wanted = {arena}};
+                         .wanted = {arena},
+                         .own = {arena}};
     run->pending_fingerprint = 0;
     err_t err = sync_folder(&s, dir, why);
     map_done(&s.data_owners);
     vec_done(&s.objects);
     inventory_done(&s.before);
     inventory_done(&s.wanted);
+    inventory_done(&s.own);
     scheme_unref(&s.scheme);
     return err;
 }

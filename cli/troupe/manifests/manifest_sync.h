@@ -4,7 +4,9 @@
 // master's annotation, and none of another master, is deleted. An object that the manifests did not
 // create gets the annotation troupe.io/existed-before-manifests, and stays. The ConfigMap
 // kube-system/manifests-MASTER holds the inventory. It is written before the objects, so an
-// interrupted run forgets none.
+// interrupted run forgets none. The master keeps its own list in a file, because the inventory may
+// come from a backup, or from an earlier machine of the same name. Only a person prunes the objects
+// that this list lacks.
 #pragma once
 #include "cli/troupe/admin/admin_api.h"
 
@@ -12,6 +14,7 @@ typedef struct {
     bool is_first;    // since the master's start: an empty folder may be a disk that is not mounted
     bool needs_quiet; // prune only if the folder has `quiet_fingerprint`
     uint64_t quiet_fingerprint;
+    const char *own_list; // the path of that file
     // Results. There is a line for each change, and for each file or object that fails.
     text_t report, problems;
     uint64_t pending_fingerprint; // of the folder, if pruning waits until it is quiet; else 0

@@ -72,6 +72,10 @@ if [ -c /dev/fuse ]; then
 fi
 
 # ---- pruning
+map heir 1 > "$one/heir.yaml"; await 60 prune
+rm "$WORK/m1/data/manifests-applied" "$one/heir.yaml"
+check "objects of an earlier machine are named" until_true 60 status_says '^heir.yaml: objects stay'
+check_text "and only the command prunes them" 'heir is deleted' "$(prune)"
 owned_by() { echo "ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: $1, uid: $(ctl get configmap "$1" -o 'jsonpath={.metadata.uid}')}]"; }
 { map database 1; map taken 2; map plain 1; } > "$one/db.yaml"
 await 60 prune
@@ -97,7 +101,9 @@ mkdir "$two"; cp "$one/new.yaml" "$two"
 # shellcheck disable=SC2086
 check "a second master joins" cluster m2 join $line --master
 await 60 logged m2 'ConfigMap third is applied'
-rm "$one/new.yaml"
+echo 'kind: [' > "$two/broken.yaml"
+check "status names the failure of another master" until_true 60 status_says '^Warning on node m2: .*folder of manifests'
+rm "$two/broken.yaml" "$one/new.yaml"
 check_text "an object stays while another master has it" 'third stays, because another master' "$(prune)"
 mv "$one" "$one.disk"; mkdir "$one"
 check_text "a folder that is empty at the start prunes nothing" 'is empty, so nothing is pruned.* 3$' \
