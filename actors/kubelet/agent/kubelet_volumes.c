@@ -260,7 +260,8 @@ static void keep_unclaimed(actor_t *me, const Node__HostSweepReply *reply) {
 
 static void keep_damage(actor_t *me, const Node__HostSweepReply *reply) {
     static const char *const cure = "its file system has met an error, and is read-only. Delete "
-                                    "all its pods: it is checked before the next one starts";
+                                    "all its pods, and any with a hostPath above it: it is checked "
+                                    "before the next one starts";
     kubelet_t *self = actor_state(me);
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
     text_t text = {.arena = actor_arena(me)};
@@ -283,6 +284,13 @@ static void keep_damage(actor_t *me, const Node__HostSweepReply *reply) {
     }
 }
 
+static void set_error(actor_t *me, const char *text) {
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    if (!replace_text(&k->error, text)) return;
+    if (k->error) log_warn(actor_address(me), "folders of volumes: %s", k->error);
+    kubelet_check_again(me);
+}
+
 static void on_swept(actor_t *me, const message_t *msg, const void *body) {
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
     const Node__HostSweepReply *reply = body;
@@ -298,10 +306,7 @@ static void on_swept(actor_t *me, const message_t *msg, const void *body) {
         keep_unclaimed(me, reply);
         keep_damage(me, reply);
     }
-    if (replace_text(&k->error, reply->error)) {
-        if (k->error) log_warn(actor_address(me), "folders of volumes: %s", k->error);
-        kubelet_check_again(me);
-    }
+    set_error(me, reply->error);
     int64_t next_ms = k->error ? AFTER_ERROR_MS : k->unclaimed ? UNCLAIMED_MS : 0;
     if (!next_ms || (reply->next_ms && reply->next_ms < next_ms)) next_ms = reply->next_ms;
     if (next_ms) actor_timer(me, msg->tag, next_ms);
@@ -377,14 +382,17 @@ static void on_timer(actor_t *me, uint64_t id) {
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
     if (tag_id(msg->tag) == TAG_FINALIZER && failure->err == ERR_NOT_FOUND) return;
+    const char *why = api_failure(actor_arena(me), failure->body).why;
     if (tag_id(msg->tag) == TAG_SWEEP) {
         forget_deleted(k);
         k->is_sweeping = false;
         // With ERR_UNAVAILABLE, host/NODE may be starting.
         if (failure->err != ERR_UNAVAILABLE) k->can_give_bytes = k->can_give_inodes = false;
+        if (failure->err == ERR_IO) set_error(me, why);
+        if (failure->err == ERR_TIMEOUT)
+            set_error(me, "the folder of volumes has not answered for a minute; check its disk");
     }
-    log_debug(actor_address(me), "folders of volumes: %s",
-              api_failure(actor_arena(me), failure->body).why);
+    log_debug(actor_address(me), "folders of volumes: %s", why);
     actor_timer(me, msg->tag, KUBELET_RETRY_MS);
 }
 

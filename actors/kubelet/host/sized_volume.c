@@ -166,7 +166,9 @@ static err_t check_file_system(const sized_volume_t *v, why_t *why) {
     const volume_loop_t *loop = volume_loop_of(&arena, v->folder);
     if (loop && loop->has_errors)
         return why_set(why, ERR_UNAVAILABLE,
-                       "%s has errors, and is checked when no process has it mounted", v->image);
+                       "%s has errors, and is checked when no process has it mounted. Delete its "
+                       "pods, and any pod of the node with a hostPath above it",
+                       v->image);
     if (loop) return ERR_OK;
     const char *argv[] = {"e2fsck", "-p", v->image, NULL};
     int code = program_run(argv, NULL, NULL, NULL);

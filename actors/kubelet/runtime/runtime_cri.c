@@ -1135,9 +1135,11 @@ static err_t start_own(actor_t *me, why_t *why) {
     log_info(actor_address(me), "container runtime: %s, with cgroup %s%s",
              containerd_oci_runtime(a, m), m->cgroup_v2 ? "v2" : "v1",
              m->cgroup_hybrid ? " (hybrid)" : "");
-    // A containerd that has outlived the folder of the network's configuration watches it no more.
-    bool has_lost_folder = access(arena_printf(actor_arena(me), "%s/cni", a->data_dir), F_OK) &&
-                   containerd_find(a);
+    // A containerd that has outlived these folders still has the deleted ones open.
+    bool has_lost_folder =
+        (access(arena_printf(actor_arena(me), "%s/cni", a->data_dir), F_OK) ||
+         access(arena_printf(actor_arena(me), "%s/containerd", a->data_dir), F_OK)) &&
+        containerd_find(a);
     err_t err = containerd_prepare(a, why);
     if (err) return err;
     char *installed CLEANUP(free_charp) = registry_installed_dir();
@@ -1150,7 +1152,7 @@ static err_t start_own(actor_t *me, why_t *why) {
     unpacker_init(&self->unpacker, a->images_dir, copies, TAG_UNPACK);
     (void)unpacker_run(&self->unpacker, me);
     start_containerd(me);
-    if (has_lost_folder) restart_containerd(me, "a folder that containerd watches was deleted");
+    if (has_lost_folder) restart_containerd(me, "a folder of containerd was deleted");
     return ERR_OK;
 }
 

@@ -59,7 +59,7 @@ static err_t check_disk(arena_t *arena, const char *root, why_t *why) {
     const char *name = strrchr(root, '/');
     const char *path = arena_printf(arena, "%.*s/" NEEDED_DISKS_RECORD, (int)(name - root), root);
     if (fs_read(path, SIZE_MAX, &record, NULL)) return ERR_OK;
-    return needed_disks_check(text_str(&record), name, NULL, why) ? ERR_UNAVAILABLE : ERR_OK;
+    return needed_disks_check(text_str(&record), name, NULL, why) ? ERR_IO : ERR_OK;
 }
 
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) {

@@ -3,6 +3,7 @@
 //     DATA/volumes/NAME                  the data; a pod sees only this
 //     DATA/volumes/.claims/NAME          the record (volume_record.h)
 //     DATA/volumes/.claims/.NAME.unsound e2fsck has failed on this sized volume
+//     DATA/volumes/.claims/.NAME.disk    its folder is a mount point (needed_disks.h)
 //     DATA/volumes/.trash/NAME           the data of a deleted volume
 //     DATA/volumes/.trash/.claims/NAME
 //
@@ -17,6 +18,7 @@
 #define VOLUME_RECORDS ".claims"
 #define VOLUME_TRASH   ".trash"
 #define VOLUME_UNSOUND "%s/" VOLUME_RECORDS "/.%s.unsound" // takes the root and a name
+#define VOLUME_DISK    "%s/" VOLUME_RECORDS "/.%s.disk"    // the same
 
 typedef struct {
     const char *name; // NULL: it has been deleted since the listing
@@ -33,7 +35,7 @@ typedef struct {
     size_t len;
 } volume_folders_t;
 
-// Waits for the lock, and lists. ERR_NOT_FOUND: there is no `root`. ERR_UNAVAILABLE: its disk is
+// Waits for the lock, and lists. ERR_NOT_FOUND: there is no `root`. ERR_IO: its disk is
 // not mounted. Call volume_folders_done also after an error.
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) MUST_USE;
 void volume_folders_unlock(volume_folders_t *all);

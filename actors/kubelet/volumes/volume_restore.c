@@ -7,7 +7,9 @@
 #include <errno.h>
 #include <unistd.h>
 
-#define STOP_PODS "stop the pods of claim %s first, for example with `troupectl scale --replicas=0`"
+#define STOP_PODS                                                                          \
+    "stop the pods of claim %s first, for example with `troupectl scale --replicas=0`. A " \
+    "StatefulSet with `whenScaled: Delete` would lose its claims, so change that before"
 
 static volume_folder_t *folder_of(const volume_folders_t *all, volume_state_t state,
                                   const char *namespace_, const char *claim) {

@@ -8,6 +8,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/utf8.h"
+#include "runtime/io/needed_disks.h"
 #include "runtime/io/tree_remove.h"
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -68,10 +69,23 @@ static err_t check_earlier_volumes(const volume_folders_t *all, const Node__Loca
     return ERR_OK;
 }
 
+// Refuses a folder that had a disk of its own at the last start of a pod, and has it no more.
+static err_t check_own_disk(const char *root, const char *path, const char *name, why_t *why) {
+    CLEANUP(free_charp) char *mark = str_printf(VOLUME_DISK, root, name);
+    CLEANUP(text_done) text_t was = TEXT_HEAP, is = TEXT_HEAP;
+    (void)!fs_read(mark, 3 * (size_t)PATH_MAX, &was, NULL);
+    err_t err = needed_disks_check(text_str(&was), "", mark, why);
+    if (err || disk_use_is_shared(root, path)) return err;
+    text_add(&is, "\n");
+    needed_disks_print(path, "", &is);
+    if (!streq(text_str(&was), is.at)) (void)!fs_replace(mark, is.at, is.len, 0600, NULL);
+    return ERR_OK;
+}
+
 err_t volume_sweep_prepare(const char *path, const Node__LocalVolume *volume, why_t *why) {
     struct stat st;
-    if (lstat(path, &st) == 0) return ERR_OK;
     char *root CLEANUP(free_charp) = str_dup_n(path, (size_t)(strrchr(path, '/') - path));
+    if (lstat(path, &st) == 0) return check_own_disk(root, path, volume->folder, why);
     if (fs_make_dirs(root, 0755, why)) return ERR_IO;
     volume_folders_t all CLEANUP(volume_folders_done);
     err_t err = volume_folders_init(&all, root, why);
@@ -100,6 +114,7 @@ static err_t delete_volume(volume_sweep_t *s, volume_folder_t *folder,
                            const volume_record_t *record, why_t *why) {
     // The record says "released" until the data have moved, so no later claim gets them.
     err_t written = volume_folder_write(&s->all, folder, record, why);
+    (void)unlink(arena_printf(s->arena, VOLUME_DISK, s->all.root, folder->name));
     err_t err = volume_trash_put(&s->all, folder, s->mounts_of, why);
     if (err == ERR_UNSUPPORTED) {
         log_warn("host", "%s to the trash; its data stay there", why->text);

@@ -9,6 +9,8 @@
 #include "support/leaks.h"
 #include <criterion/criterion.h>
 #include <fcntl.h>
+#include <sched.h>
+#include <sys/mount.h>
 #include <unistd.h>
 
 #define TEXT(...) arena_printf(&arena, __VA_ARGS__)
@@ -246,9 +248,21 @@ Test(volume_sweep, no_volume_is_made_while_the_disk_for_volumes_is_not_mounted)
     use("before");
     const char *record = TEXT("\ndisk 1-1.1\t%s/volumes\t%s/volumes\n", data, data);
     cr_assert_eq(fs_write(TEXT("%s/in-use", data), record, strlen(record), NULL), ERR_OK);
-    cr_expect_eq(prepare(volume("new", BOUND)), ERR_UNAVAILABLE);
+    cr_expect_eq(prepare(volume("new", BOUND)), ERR_IO);
     Node__HostSweepReply *reply;
     why_t why;
-    cr_expect_eq(volume_sweep_run(&arena, &request, data, 0, &reply, &why), ERR_UNAVAILABLE);
+    cr_expect_eq(volume_sweep_run(&arena, &request, data, 0, &reply, &why), ERR_IO);
     cr_expect(strstr(why.text, "is not mounted. Mount it"), "%s", why.text);
+}
+
+Test(volume_sweep, a_volume_on_a_disk_of_its_own_is_not_used_without_it)
+{
+    if (unshare(CLONE_NEWNS)) cr_skip_test("needs root");
+    cr_assert_eq(mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL), 0);
+    use("own");
+    cr_assert_eq(mount("disk", path_of("own"), "tmpfs", 0, NULL), 0);
+    cr_expect_eq(prepare(volume("own", BOUND)), ERR_OK);
+    cr_expect_eq(prepare(volume("own", BOUND)), ERR_OK);
+    cr_assert_eq(umount(path_of("own")), 0);
+    cr_expect_eq(prepare(volume("own", BOUND)), ERR_NOT_FOUND);
 }
