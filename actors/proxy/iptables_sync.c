@@ -166,13 +166,16 @@ static void child_ended(iptables_sync_t *self, actor_t *me) {
 
 // ---- for the proxy ------------------------------------------------------------------------------
 
+static size_t transaction_max(const iptables_sync_t *self) {
+    return streq(self->backend, "nft") ? NFT_TRANSACTION_MAX : 0;
+}
+
 static void print_all(iptables_sync_t *self, arena_t *arena, text_t *out) {
     saved_t saved;
     chains_t stale;
     saved_read(arena, text_str(&self->saved), &saved);
     saved_stale(&saved, &self->next, arena, &stale);
-    chains_print(&self->next, &stale, saved.missing_jumps,
-                 streq(self->backend, "nft") ? NFT_TRANSACTION_MAX : 0, out);
+    chains_print(&self->next, &stale, saved.missing_jumps, transaction_max(self), out);
 }
 
 void iptables_sync_write(iptables_sync_t *self, actor_t *me, const proxy_view_t *view) {
@@ -182,7 +185,8 @@ void iptables_sync_write(iptables_sync_t *self, actor_t *me, const proxy_view_t 
     proxy_rules(view, &self->next_arena, &self->next);
     if (!self->is_ipv6) actor_gauge(me, "proxy_chains", (int64_t)self->next.len);
     if (!self->applied.len) print_all(self, actor_arena(me), &input);
-    if (!self->applied.len || chains_print_change(&self->applied, &self->next, &input)) {
+    if (!self->applied.len ||
+        chains_print_change(&self->applied, &self->next, transaction_max(self), &input)) {
         for (const char *at = text_str(&input); (at = strstr(at, "COMMIT\n")); at++)
             self->program.commits += streq(self->backend, "nft");
         // This transaction is not counted as ours, so a check follows: a pod may just be ending.

@@ -502,12 +502,13 @@ static void print_chains(const chain_refs_t *chains, text_t *out) {
     for (size_t i = 0; i < chains->len; i++) text_add(out, chains->at[i]->rules);
 }
 
-// A chain's rules lead only to chains of a lower level.
+// A chain's rules lead only to chains of a lower level, except on the top level.
+enum { TOP_LEVEL = 5 };
 static int level_of(const chain_t *chain) {
-    static const char *const prefixes[] = {"KUBE-MARK-MASQ", "KUBE-SEP-", "KUBE-SV", "KUBE-EXT-",
-                                           "KUBE-FW-"};
+    static const char *const prefixes[TOP_LEVEL] = {"KUBE-MARK-MASQ", "KUBE-SEP-", "KUBE-SV",
+                                                    "KUBE-EXT-", "KUBE-FW-"};
     int level = 0;
-    while (level < (int)LENGTH_OF(prefixes) && !has_prefix(chain->name, prefixes[level])) level++;
+    while (level < TOP_LEVEL && !has_prefix(chain->name, prefixes[level])) level++;
     return level;
 }
 
@@ -552,13 +553,30 @@ static void print_table(table_t table, const table_change_t *change, text_t *out
     text_add(out, "COMMIT\n");
 }
 
+// Many chains that go are deleted afterwards, `max` in a transaction, from the top level down.
+static void print_in_blocks(table_t table, size_t max, table_change_t *change, text_t *out) {
+    const chain_refs_t gone = change->gone;
+    size_t left = 0;
+    if (gone.len > max) qsort(gone.at, gone.len, sizeof *gone.at, by_level);
+    while (gone.len - left > max && level_of(gone.at[left]) < TOP_LEVEL) left++;
+    print_blocks(table, max, &change->written, out);
+    table_change_t first = *change;
+    first.gone = (chain_refs_t){.at = left ? gone.at + left : gone.at, .len = gone.len - left};
+    print_table(table, &first, out);
+    while (left) {
+        size_t len = left < max ? left : max;
+        left -= len;
+        print_table(table, &(table_change_t){.gone = {.at = gone.at + left, .len = len}}, out);
+    }
+}
+
 // Prints and frees the changes.
-static bool print_tables(table_change_t changes[TABLE_COUNT], text_t *out) {
+static bool print_tables(table_change_t changes[TABLE_COUNT], size_t transaction_max, text_t *out) {
     bool any = false;
     for (table_t t = 0; t < TABLE_COUNT; t++) {
         if (changes[t].written.len || changes[t].gone.len || changes[t].edits.len) {
             any = true;
-            print_table(t, &changes[t], out);
+            print_in_blocks(t, transaction_max ? transaction_max : SIZE_MAX, &changes[t], out);
         }
         vec_done(&changes[t].written);
         vec_done(&changes[t].gone);
@@ -574,9 +592,7 @@ void chains_print(const chains_t *chains, const chains_t *stale, uint32_t missin
         vec_push(&changes[chains->at[i].table].written, &chains->at[i]);
     for (size_t i = 0; stale && i < stale->len; i++)
         vec_push(&changes[stale->at[i].table].gone, &stale->at[i]);
-    for (table_t t = 0; t < TABLE_COUNT && transaction_max; t++)
-        print_blocks(t, transaction_max, &changes[t].written, out);
-    print_tables(changes, out);
+    print_tables(changes, transaction_max, out);
 }
 
 // The chains that have a rule for each service. These rules do not overlap, so that their order
@@ -631,7 +647,8 @@ static void change_chain(const chain_t *was, const chain_t *is, table_change_t *
     vec_push(&change->written, is);
 }
 
-bool chains_print_change(const chains_t *was, const chains_t *is, text_t *out) {
+bool chains_print_change(const chains_t *was, const chains_t *is, size_t transaction_max,
+                         text_t *out) {
     table_change_t changes[TABLE_COUNT] = {0};
     size_t a = 0, b = 0;
     while (a < was->len || b < is->len) { // both sorted: one walk over the two
@@ -645,5 +662,5 @@ bool chains_print_change(const chains_t *was, const chains_t *is, text_t *out) {
         a += order <= 0;
         b += order >= 0;
     }
-    return print_tables(changes, out);
+    return print_tables(changes, transaction_max, out);
 }

@@ -99,12 +99,13 @@ void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains)
 // Input for iptables-restore --noflush: everything. The chains of `stale` (KUBE- chains that exist
 // and are not wanted; NULL: none) are emptied and deleted; of proxy_jumps, those whose bit is set
 // in `missing_jumps` are inserted. At most `transaction_max` chains a transaction (0: all in one
-// for each table); what packets meet first changes in the last.
+// for each table); what packets meet first changes after the others, and old chains go last.
 void chains_print(const chains_t *chains, const chains_t *stale, uint32_t missing_jumps,
                   size_t transaction_max, text_t *out);
 // Only what differs between two sets: whole chains, and single rules of those that have one for
 // each service. False: they are equal and nothing was printed.
-bool chains_print_change(const chains_t *was, const chains_t *is, text_t *out);
+bool chains_print_change(const chains_t *was, const chains_t *is, size_t transaction_max,
+                         text_t *out);
 // The jumps from the built-in chains into ours. Each is inserted first in its chain, in this order:
 // of several in one chain, a packet meets the last row first.
 typedef struct {

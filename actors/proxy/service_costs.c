@@ -8,7 +8,7 @@ enum {
     NFT_RULES_MAX = 50000,
     IPTABLES_CHAINS_MAX = 100000, // iptables-restore must write them within its timeout
     AFFINITY_CHAINS = 20,         // the kernel searches all its lists of clients for each new one
-    RANGE_LIST_RULES = 10,        // such a rule has a set, and nft needs 4 s for 5,000 of them
+    RANGE_LIST_RULES = 25, // such a rule has a set; the time for sets grows with their square
 };
 
 const share_limit_t service_limits[SERVICE_COSTS] = {

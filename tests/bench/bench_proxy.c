@@ -124,7 +124,7 @@ static void measure(const char *backend, services_t *s) {
             arena_clear(&arenas[(i + 1) % 2]);
             render(s, len, &arenas[(i + 1) % 2], &is);
             text_reset(&input);
-            if (!chains_print_change(&was, &is, &input)) abort();
+            if (!chains_print_change(&was, &is, 0, &input)) abort();
             build_us[i] = cpu_us(RUSAGE_SELF) - start_us;
             restore_us[i] = restore(backend, &input);
             was = is;

@@ -37,6 +37,7 @@ static const share_limit_t limits[COSTS] = {
     [COST_STEPS] = {.what = "steps of work for policies", .max = POLICY_STEPS_MAX}};
 enum { ITEM_STEPS = 20 }; // to read or print a range, a port, a peer or a jump
 enum { SHORT_LIST = 8 };
+enum { SET_OBJECTS = 4 }; // the kernel's time for sets grows with the square of their number
 
 typedef struct {
     const policy_world_t *world;
@@ -94,7 +95,7 @@ static policy_object_t *object_for(renderer_t *r, policy_object_kind_t kind, con
     char *whole CLEANUP(free_charp) = str_printf("%s %s", prefix, key);
     policy_object_t *object = map_get(&r->table->by_key, whole);
     *ret_is_new = !object;
-    r->costs[COST_OBJECTS] += !object;
+    r->costs[COST_OBJECTS] += object ? 0 : kind == POLICY_OBJECT_SET ? SET_OBJECTS : 1;
     return object ? object : policy_table_add_keyed(r->table, r->previous, kind, prefix, whole);
 }
 

@@ -90,6 +90,7 @@ is_gone() { [ -z "$(ls "$VOLUMES")$(ctl get pv -o name)" ] && [ "$(loops)" = 0 ]
 check "deleting the claim removes the folder and the loop device" until_true 60 is_gone
 
 # ---- local volumes on devices: a blank one, and one whose superblock is lost
+# shellcheck disable=SC2034 # the descriptor keeps the device
 on_device() { # NAME
     local device
     device=$(losetup -f --show "$WORK/$1.img") && exec {held}< "$device" && losetup -d "$device" # it goes with this script

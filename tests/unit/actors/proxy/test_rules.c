@@ -1,5 +1,6 @@
 // Services as iptables chains: the text that goes to iptables-restore.
 #include "actors/proxy/rules.h"
+#include "actors/proxy/tables_fake.h"
 #include "support/leaks.h"
 #include <signal.h>
 
@@ -189,14 +190,14 @@ Test(proxy_rules, a_change_touches_only_what_changed)
     before[1].node_port = after[1].node_port = 0;
     chains_t was = render(&arena, before, 2), is = render(&arena, after, 2);
     text_t change = TEXT_HEAP;
-    cr_assert(chains_print_change(&was, &is, &change));
+    cr_assert(chains_print_change(&was, &is, 0, &change));
     const char *svc = chain_name(&arena, "KUBE-SVC-", "default/othertcp");
     const char *sep = chain_name(&arena, "KUBE-SEP-", "default/othertcp10.244.2.2:80");
     const char *expect = arena_printf(&arena, "*nat\n:%s - [0:0]\n:%s - [0:0]\n%s-X %s\nCOMMIT\n",
                                       svc, sep, find(&is, TABLE_NAT, svc)->rules, sep);
     cr_assert_str_eq(change.at, expect);
     text_reset(&change);
-    cr_assert_not(chains_print_change(&is, &is, &change));
+    cr_assert_not(chains_print_change(&is, &is, 0, &change));
     cr_assert_eq(change.len, 0);
     text_done(&change);
     arena_done(&arena);
@@ -217,7 +218,7 @@ Test(proxy_rules, a_service_that_comes_or_goes_is_one_rule_of_the_list)
     }
     chains_t was = render(&arena, ports, LEN - 1), is = render(&arena, ports + 1, LEN - 1);
     text_t change = TEXT_HEAP;
-    cr_assert(chains_print_change(&was, &is, &change));
+    cr_assert(chains_print_change(&was, &is, 0, &change));
 #define REJECTED(verb, ip, name)                                                       \
     "-" verb " KUBE-SERVICES -d " ip "/32 -p tcp -m comment --comment \"default/" name \
     " has no endpoints\" -m tcp --dport 80 -j REJECT\n"
@@ -225,9 +226,41 @@ Test(proxy_rules, a_service_that_comes_or_goes_is_one_rule_of_the_list)
                                     REJECTED("I", "10.96.1.299", "s299") "COMMIT\n");
     text_reset(&change);
     is = render(&arena, ports + LEN / 2, LEN / 2);
-    cr_assert(chains_print_change(&was, &is, &change));
+    cr_assert(chains_print_change(&was, &is, 0, &change));
     cr_assert_not_null(strstr(change.at, ":KUBE-SERVICES - [0:0]\n"), "half of it: written anew");
     text_done(&change);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+// The fake tables refuse a jump to a missing chain, and the deletion of one that is in use.
+Test(proxy_rules, a_large_change_is_divided_into_transactions_that_work)
+{
+    enum { LEN = 20, MAX = 7 };
+    arena_t arena = {0};
+    proxy_port_t ports[LEN];
+    for (size_t i = 0; i < LEN; i++) {
+        ports[i] = web(3);
+        ports[i].service = arena_printf(&arena, "s%02zu", i);
+        ports[i].cluster_ip = arena_printf(&arena, "10.96.1.%zu", i);
+    }
+    const chains_t was = render(&arena, ports, LEN / 2);
+    const chains_t is = render(&arena, ports + LEN / 2, LEN / 2);
+    text_t first = {.arena = &arena}, change = {.arena = &arena}, saved = {.arena = &arena};
+    chains_print(&was, NULL, 0, 0, &first);
+    cr_assert(chains_print_change(&was, &is, MAX, &change));
+    for (const char *at = change.at, *end; (end = strstr(at, "COMMIT\n")); at = end + 1) {
+        size_t declared = 0;
+        for (const char *c = at; c < end; c++) declared += has_prefix(c, "\n:");
+        cr_expect_leq(declared, 2 * MAX);
+    }
+    tables_fake_t *fake = tables_fake_new();
+    why_t why;
+    cr_assert_eq(tables_fake_restore(fake, first.at, &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(tables_fake_restore(fake, change.at, &why), ERR_OK, "%s", why.text);
+    tables_fake_save(fake, &saved);
+    cr_expect(strstr(saved.at, "default/s19") && !strstr(saved.at, "default/s0"));
+    tables_fake_destroy(&fake);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }

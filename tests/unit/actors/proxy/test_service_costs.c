@@ -47,10 +47,10 @@ Test(service_costs, sizes_are_multiplied)
         {"", "2 6 0 0 0 0 "},
         {EXTERNAL, "2 6 4 12 0 0 "},
         {BALANCER "spec.loadBalancerSourceRanges[0]=::/1; spec.loadBalancerSourceRanges[1]=::/2",
-         "2 6 6 6 20 0 "},
+         "2 6 6 6 50 0 "},
         {BALANCER
          "metadata.annotations[service.beta.kubernetes.io/load-balancer-source-ranges]=a,b",
-         "2 6 6 6 20 0 "},
+         "2 6 6 6 50 0 "},
         {EXTERNAL "spec.clusterIP=None", "0 0 0 0 0 0 "},
     };
     const Discovery__EndpointSlice *slices[] = {slice_of("IPv4"), slice_of("IPv6")};
