@@ -25,6 +25,7 @@ struct selector {
     size_t len;
 };
 enum { SEARCHED_MAX = 8 }; // with more requirements, the labels are read only once
+enum { SCANNED_MAX = 32 }; // more labels are searched by bisection
 enum { REQUIREMENTS_MAX = 1000, VALUES_MAX = 10000 }; // of one selector, of one requirement
 
 // ---- words --------------------------------------------------------------------------------------
@@ -326,9 +327,26 @@ static bool are_all_met(const selector_t *sel, size_t met) {
     return met == 0;
 }
 
+// Labels are sorted, so an object with very many costs no more than another.
+static bool matches_many_labels(const selector_t *sel, Meta__ObjectMeta__LabelsEntry *const *labels,
+                                size_t len) {
+    const struct {
+        Meta__ObjectMeta__LabelsEntry *const *at;
+        size_t len;
+    } all = {labels, len};
+    for (size_t i = 0; i < sel->len; i++) {
+        const char *key = sel->at[i].key;
+        size_t k = vec_place(&all, label, strcmp(or_empty((*label)->key), key) < 0);
+        bool is_there = k < len && streq(or_empty(labels[k]->key), key);
+        if (!holds(&sel->at[i], is_there ? or_empty(labels[k]->value) : NULL)) return false;
+    }
+    return true;
+}
+
 bool selector_matches_labels(const selector_t *sel, Meta__ObjectMeta__LabelsEntry *const *labels,
                              size_t len) {
     if (sel->nothing) return false;
+    if (len > SCANNED_MAX) return matches_many_labels(sel, labels, len);
     if (sel->len > SEARCHED_MAX) {
         size_t met = 0;
         for (size_t k = 0; k < len; k++)

@@ -1,5 +1,7 @@
 #include "runtime/io/needed_disks.h"
+#include "runtime/base/fs.h"
 #include <fcntl.h>
+#include <limits.h>
 #include <sys/stat.h>
 
 typedef struct {
@@ -96,4 +98,24 @@ err_t needed_disks_check(const char *record, const char *suffix, const char *rec
                    "%sMount it. To use the files that are there now, which may be outdated or "
                    "missing: sudo sed -i '/^" NEEDED_DISKS_WORD "/d' %s",
                    text_str(&found), record_paths);
+}
+
+uint64_t needed_disks_device(const char *folder) {
+    struct statx st;
+    return read_status(folder, &st) ? (uint64_t)st.stx_dev_major << 32 | st.stx_dev_minor : 0;
+}
+
+// A mark that cannot be written, as on a full disk, does not hold up the folder's user.
+err_t needed_disks_guard(const char *folder, const char *mark, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t was = {.arena = &arena}, is = {.arena = &arena};
+    (void)!fs_read(mark, 3 * (size_t)PATH_MAX, &was, NULL);
+    err_t err = needed_disks_check(text_str(&was), folder, mark, why);
+    if (err || !needed_disks_device(folder)) return err;
+    text_add(&is, "\n");
+    needed_disks_print(folder, "", &is);
+    if ((is.len > 1 || was.len) && !streq(text_str(&was), is.at) &&
+        !fs_make_dirs(parent_of(&arena, mark), 0700, NULL))
+        (void)!fs_replace(mark, is.at, is.len, 0600, NULL);
+    return ERR_OK;
 }

@@ -29,3 +29,8 @@ void needed_disks_print(const char *folder, const char *record, text_t *out);
 // is missing. `record_paths` names the files of the record; NULL: the only advice is to mount it.
 err_t needed_disks_check(const char *record, const char *suffix, const char *record_paths,
                          why_t *why) MUST_USE;
+// Returns the device of a folder, from cached attributes. 0: the folder is missing.
+uint64_t needed_disks_device(const char *folder);
+// Guards one folder by a record of its own, the file `mark`. Fails if the disk that is recorded
+// there is missing. Otherwise it records the folder's disk, unless that is the root.
+err_t needed_disks_guard(const char *folder, const char *mark, why_t *why) MUST_USE;

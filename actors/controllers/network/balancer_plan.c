@@ -431,7 +431,8 @@ static bool reserve_addresses(balancer_planner_t *p, const Core__Service *s) {
 static int rank_of(balancer_planner_t *p, const Core__Service *s) {
     bool has_pool = p->view->settings.pool.len;
     if (has_pool ? reserve_addresses(p, s) : keeps_ports(p->arena, s)) return 0;
-    return has_pool && !is_empty(s->spec->loadbalancerip) ? 1 : 2;
+    // A service whose ports have changed comes before those that wait for one of them.
+    return (has_pool ? !is_empty(s->spec->loadbalancerip) : load_balancer_is_on_nodes(s)) ? 1 : 2;
 }
 
 // ---- shares of a full pool ----------------------------------------------------------------------

@@ -218,7 +218,7 @@ static const Core__Node *node_of(controller_t *c, const claim_view_t *v) {
 }
 
 static bool has_unused_folder(const Core__PersistentVolume *volume) {
-    return volume && volume_local_folder(volume) &&
+    return volume && (volume_local_folder(volume) || volume_is_on_device(volume)) &&
            !object_annotation(&volume->base, ANNOTATION_FOLDER_USED);
 }
 

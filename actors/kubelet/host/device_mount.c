@@ -1,5 +1,6 @@
 #include "actors/kubelet/host/device_mount.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/log.h"
 #include "runtime/base/utf8.h"
 #include "runtime/linux/program.h"
 #include <errno.h>
@@ -51,14 +52,20 @@ static bool is_in_use(const char *device) {
 }
 
 // A file system without a checker is mounted as it is.
-static err_t prepare(const char *device, int fd, const char *type, why_t *why) {
+static err_t prepare(const Node__HostMount *request, int fd, why_t *why) {
+    const char *device = request->source, *type = *request->fs_type ? request->fs_type : "ext4";
     bool is_blank = false;
     err_t err = device_is_blank(fd, &is_blank, why);
     if (err) return err;
-    if (is_blank)
-        return run((const char *[]){"mkfs", "-t", *type ? type : "ext4", device, NULL}, why)
-                   ? ERR_IO
-                   : ERR_OK;
+    if (is_blank && !request->may_format)
+        return why_set(why, ERR_NOT_FOUND,
+                       "it is blank, but the volume was used before or is read-only. Is it the "
+                       "right disk? To start without data: sudo mkfs -t %s %s",
+                       type, device);
+    if (is_blank) {
+        log_info("host", "%s is blank, and is formatted with %s", device, type);
+        return run((const char *[]){"mkfs", "-t", type, device, NULL}, why) ? ERR_IO : ERR_OK;
+    }
     int code = run((const char *[]){"fsck", "-a", device, NULL}, NULL);
     if (code <= 0 || !(code & FSCK_UNCORRECTED)) return ERR_OK;
     return why_set(why, ERR_IO, "its file system has errors; on the node, run: sudo fsck %s",
@@ -73,7 +80,7 @@ err_t device_mount(const Node__HostMount *request, why_t *why) {
     CLEANUP(close_fdp) int fd = open(device, O_RDONLY | O_CLOEXEC);
     if (fd < 0 || flock(fd, LOCK_EX)) return why_errno(why, errno, "lock %s", device);
     why_t cause;
-    if (!is_in_use(device) && prepare(device, fd, type, &cause))
+    if (!is_in_use(device) && prepare(request, fd, &cause))
         return why_set(why, ERR_IO, "%s: %s", device, cause.text);
     const char *argv[] = {"mount",          "-t",   *type ? type : "auto", "-o",
                           request->options, device, request->record->path, NULL};

@@ -6,6 +6,7 @@
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/utf8.h"
+#include "runtime/io/needed_disks.h"
 #include <unistd.h>
 
 // ---- which requests -----------------------------------------------------------------------------
@@ -66,6 +67,10 @@ err_t user_paths_prepare(side_work_t *work) {
         work->path = is_empty(step->source) ? step->path : step->source;
         const Node__HostPrepare one = {.n_steps = 1, .steps = &request->steps[i]};
         if (step->volume) err = volume_sweep_prepare(step->path, step->volume, &work->why);
+        if (step->kind == NODE__HOST_STEP__KIND__REQUIRE && !is_empty(step->below))
+            err = needed_disks_guard(
+                step->path, arena_printf(&work->arena, "%s/disks/%s", work->data_dir, step->below),
+                &work->why);
         if (!err) err = host_prepare(&one, work->mounts_of, &work->why);
     }
     return err;

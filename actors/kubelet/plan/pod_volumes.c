@@ -420,10 +420,12 @@ static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
         if (!volume_is_sized(volume)) folder->volume = local_volume_describe(volume, s->arena);
         set_group(s, folder);
     } else {
-        add(s, NODE__HOST_STEP__KIND__REQUIRE, path)->host_path_type =
-            source->hostpath                                     ? or_empty(source->hostpath->type)
-            : streq(or_empty(volume->spec->volumemode), "Block") ? "BlockDevice"
-                                                                 : "Directory";
+        bool is_block = streq(or_empty(volume->spec->volumemode), "Block");
+        Node__HostStep *step = add(s, NODE__HOST_STEP__KIND__REQUIRE, path);
+        step->host_path_type = source->hostpath ? or_empty(source->hostpath->type)
+                               : is_block       ? "BlockDevice"
+                                                : "Directory";
+        step->below = is_block ? "" : or_empty(object_meta_read(&volume->base)->uid);
     }
     return ERR_OK;
 }

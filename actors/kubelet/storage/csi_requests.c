@@ -1,6 +1,7 @@
 #include "actors/kubelet/storage/csi_requests.h"
 #include "actors/kubelet/plan/pod_driver_volumes.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/utf8.h"
@@ -246,6 +247,8 @@ err_t own_mount_request(arena_t *arena, const csi_inputs_t *in, Node__HostMount 
     request->kind = NODE__HOST_MOUNT__KIND__MOUNT_DEVICE;
     request->source = or_empty(local->path);
     request->fs_type = or_empty(local->fstype);
+    request->may_format =
+        !in->mount->read_only && !object_annotation(&in->volume->base, ANNOTATION_FOLDER_USED);
     text_t options = {.arena = arena};
     text_add(&options, "defaults");
     for (size_t i = 0; i < spec->n_mountoptions; i++)

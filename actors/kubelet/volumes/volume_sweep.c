@@ -72,14 +72,8 @@ static err_t check_earlier_volumes(const volume_folders_t *all, const Node__Loca
 // Refuses a folder that had a disk of its own at the last start of a pod, and has it no more.
 static err_t check_own_disk(const char *root, const char *path, const char *name, why_t *why) {
     CLEANUP(free_charp) char *mark = str_printf(VOLUME_DISK, root, name);
-    CLEANUP(text_done) text_t was = TEXT_HEAP, is = TEXT_HEAP;
-    (void)!fs_read(mark, 3 * (size_t)PATH_MAX, &was, NULL);
-    err_t err = needed_disks_check(text_str(&was), "", mark, why);
-    if (err || disk_use_is_shared(root, path)) return err;
-    text_add(&is, "\n");
-    needed_disks_print(path, "", &is);
-    if (!streq(text_str(&was), is.at)) (void)!fs_replace(mark, is.at, is.len, 0600, NULL);
-    return ERR_OK;
+    bool is_plain = disk_use_is_shared(root, path) && access(mark, F_OK);
+    return is_plain ? ERR_OK : needed_disks_guard(path, mark, why);
 }
 
 err_t volume_sweep_prepare(const char *path, const Node__LocalVolume *volume, why_t *why) {

@@ -132,16 +132,11 @@ static lineage_t own_lineage(const backup_job_t *job) {
 // start of Troupe checks the disk of the data folder.
 static err_t prepare_folder(const backup_job_t *job, why_t *why) {
     const char *dir = job->config.dir, *data = job->ops->vars.data;
-    const char *path = arena_printf(job->arena, "%s/backup-disk", data);
-    text_t was = {.arena = job->arena}, is = {.arena = job->arena};
-    bool is_apart = !has_prefix(dir, arena_printf(job->arena, "%s/", data));
-    if (is_apart) (void)!fs_read(path, 3 * (size_t)PATH_MAX, &was, NULL);
-    err_t err = needed_disks_check(text_str(&was), dir, path, why);
+    const char *mark = arena_printf(job->arena, "%s/backup-disk", data);
+    if (has_prefix(dir, arena_printf(job->arena, "%s/", data))) return fs_make_dirs(dir, 0700, why);
+    err_t err = needed_disks_guard(dir, mark, why);
     if (!err) err = fs_make_dirs(dir, 0700, why);
-    if (err || !is_apart) return err;
-    text_add(&is, "\n");
-    needed_disks_print(dir, "", &is);
-    return streq(text_str(&was), is.at) ? ERR_OK : fs_replace(path, is.at, is.len, 0600, why);
+    return err ? err : needed_disks_guard(dir, mark, why); // it records only a folder that exists
 }
 
 static err_t write_into_folder(backup_job_t *job, why_t *why) {

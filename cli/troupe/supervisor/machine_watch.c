@@ -9,6 +9,7 @@
 #include "runtime/base/log.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki.h"
+#include "runtime/io/needed_disks.h"
 #include "runtime/linux/netlink_watch.h"
 #include <errno.h>
 #include <limits.h>
@@ -25,6 +26,7 @@ enum {
 };
 
 struct machine_watch {
+    uint64_t volumes_device; // at the last look
     topology_t *topology;
     const char *topology_file;
     bool writes_kubeconfig;
@@ -152,13 +154,23 @@ static void watch_keys(machine_watch_t *w) {
     w->has_new_keys |= w->watches_keys;
 }
 
+// Returns true once for each disk that is mounted for volumes. The next start must find it.
+static bool has_new_disk(machine_watch_t *w) {
+    const char *data = w->topology->vars.data;
+    CLEANUP(free_charp) char *volumes = str_printf("%s/volumes", data);
+    uint64_t was = w->volumes_device;
+    w->volumes_device = needed_disks_device(volumes);
+    return w->volumes_device && w->volumes_device != was &&
+           w->volumes_device != needed_disks_device(data);
+}
+
 bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
     int64_t now_ms = clock_monotonic_ms();
     bool has_jumped = has_clock_jumped(w, now_ms);
     bool has_changed = has_new_address(w, now_ms) || has_jumped;
     bool has_rotated = has_new_keyring(w);
     watch_keys(w);
-    if (has_rotated || w->has_new_keys) data_record_write_keys(w->topology);
+    if (has_new_disk(w) || has_rotated || w->has_new_keys) data_record_write_keys(w->topology);
     w->has_new_keys = false;
     if (has_rotated || has_changed) update_files(w);
     check_certificates(w, now_ms);
@@ -212,6 +224,7 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_fi
                            .clock_offset_ms = clock_wall_ms() - clock_monotonic_ms()};
     if (topology->vars.node_ip_is_detected) watch_addresses(w);
     (void)has_new_keyring(w);
+    (void)has_new_disk(w);
     update_files(w);
     return w;
 }
@@ -219,7 +232,7 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_fi
 void machine_watch_destroy(machine_watch_t **watch) {
     machine_watch_t *w = x_steal(watch);
     if (!w) return;
-    if (has_new_keyring(w)) data_record_write_keys(w->topology);
+    if (has_new_disk(w) || has_new_keyring(w)) data_record_write_keys(w->topology);
     close_fdp(&w->fd);
     close_fdp(&w->netlink_fd);
     close_fdp(&w->keys_fd);

@@ -19,7 +19,7 @@
 #define ANNOTATION_BIND_DONE     "pv.kubernetes.io/bind-completed"
 #define ANNOTATION_BOUND_BY_US   "pv.kubernetes.io/bound-by-controller"
 #define ANNOTATION_PROVISIONER   "pv.kubernetes.io/provisioned-by"
-#define ANNOTATION_FOLDER_USED   "troupe.io/folder-used" // a pod has run on this local-path volume
+#define ANNOTATION_FOLDER_USED   "troupe.io/folder-used" // a pod has run on this folder or device
 // On a built-in volume: the UID of its claim's namespace.
 #define ANNOTATION_NAMESPACE_UID "troupe.io/namespace-uid"
 // On a Node: ",NAMESPACE/CLAIM,…," for the claims whose earlier data wait there.

@@ -90,16 +90,19 @@ is_gone() { [ -z "$(ls "$VOLUMES")$(ctl get pv -o name)" ] && [ "$(loops)" = 0 ]
 check "deleting the claim removes the folder and the loop device" until_true 60 is_gone
 
 # ---- local volumes on devices: a blank one, and one whose superblock is lost
-# shellcheck disable=SC2034 # the descriptor keeps the device
-on_device() { # NAME
-    local device
-    device=$(losetup -f --show "$WORK/$1.img") && exec {held}< "$device" && losetup -d "$device" # it goes with this script
+local_volume() { # NAME PATH
     ctl create -f - > /dev/null << Y
-{apiVersion: v1, kind: PersistentVolume, metadata: {name: $1}, spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Mi}, storageClassName: $1, local: {path: $device},
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: $1}, spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Mi}, storageClassName: $1, local: {path: $2},
   mountOptions: [noatime], nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w1]}]}]}}}}
 ---
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1}, spec: {storageClassName: $1, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
 Y
+}
+# shellcheck disable=SC2034 # the descriptor keeps the device until this script ends
+on_device() { # NAME
+    local device
+    device=$(losetup -f --show "$WORK/$1.img") && exec {held}< "$device" && losetup -d "$device"
+    local_volume "$1" "$device"
 }
 truncate -s 32M "$WORK"/{blank,used}.img
 printf data | dd of="$WORK/used.img" bs=1M seek=30 conv=notrunc 2> /dev/null
@@ -118,3 +121,20 @@ user_of later blank
 check "and keeps its data" until_true 60 has_word later
 ctl delete pod later > /dev/null
 check_text "a node without drivers has a CSINode" '^csinode.*/w1$' "$(ctl get csinode w1 -o name)"
+await 60 is_unmounted
+blkdiscard -fz "$(ctl get pv blank -o 'jsonpath={.spec.local.path}')" 2> /dev/null; user_of last blank
+check "a device that has become blank is not formatted again" until_true 60 has_event last 'FailedMount.*was used before'
+ctl delete pod last > /dev/null
+
+# ---- disks that are mounted while Troupe runs
+mkdir "$WORK/w1/disk"; on w1 mount -t tmpfs disk "$WORK/w1/disk"; on w1 mount -t tmpfs volumes "$VOLUMES"
+check "one for volumes is recorded" until_true 60 grep -q "^disk .*/volumes$(printf '\t')" "$WORK/w1/data/in-use"
+local_volume folder "$WORK/w1/disk"; user_of before folder
+await 60 is_ready before
+ctl delete pod before > /dev/null
+on w1 umount -l "$WORK/w1/disk" "$VOLUMES"; user_of after folder
+check "a local volume does not start without its disk" until_true 60 has_event after 'FailedMount.*/disk, which is not mounted'
+names_disk() { cluster m1 status | grep 'on node w1: .*/volumes, which is not mounted'; }
+touch "$WORK/w1/run/volumes/changed"
+check "and the master names the missing disk for volumes" until_true 60 names_disk
+ctl delete pod after > /dev/null

@@ -238,3 +238,18 @@ Test(selector, a_long_one_matches_like_a_short_one)
     arena_done(&a);
     ASSERT_NO_LEAKS();
 }
+
+Test(selector, each_of_many_labels_is_found)
+{
+    arena_t arena = {0};
+    ProtobufCMessage *pod = msg_new(&arena, pod_kind.type);
+    for (int i = 0; i < 100; i++) object_set_label(&arena, pod, arena_printf(&arena, "k%d", i), "v");
+    for (int i = 0; i <= 100; i++) {
+        const selector_t *sel;
+        cr_assert_eq(selector_parse(&arena, arena_printf(&arena, "k%d=v,!a,!z", i), &sel, NULL),
+                     ERR_OK);
+        cr_expect_eq(selector_matches(sel, pod), i < 100, "%d", i);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -99,6 +99,11 @@ Test(balancer_plan, a_port_stays_with_the_service_that_has_it)
     apply();
     old->spec->ports[0]->port = 80;
     EXPECT_PLAN("old: (port 80/TCP is used by service d/young)\n");
+    Core__ServiceSpec *young = world.services[1]->spec;
+    Core__ServicePort more = {.port = 82}, *both[] = {young->ports[0], &more};
+    young->ports = both;
+    young->n_ports = 2;
+    EXPECT_PLAN("young: 10.0.0.1 (each node serves 80/TCP 82/TCP)\n");
     world.services[1]->spec->type = "ClusterIP";
     EXPECT_PLAN("young:\nold: 10.0.0.1 (each node serves 80/TCP)\n");
 }
