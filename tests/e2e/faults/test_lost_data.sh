@@ -180,6 +180,16 @@ wait "$rebuild"
 check_text "that advice brings it back" 'm1 has everything and votes' "$(cat "$WORK/rebuild.out")"
 check "with the cluster's objects" until_true 60 ctl get pod db
 
+# ---- the worker starts while no API server is ready
+for h in w1 m1 m2 m3; do down $h; done
+: > "$WORK/w1/data/troupe.log"
+t m2 up -d --wait 1 > /dev/null; t w1 up -d --wait 1 > /dev/null
+is_linked() { on w1 ss -Htn state established dport = :6440 | grep -F "${IP_OF[m2]}"; }
+await 60 is_linked
+t m3 up -d --wait 1 > /dev/null
+check "it registers when they have a majority" until_true 60 logs w1 'node is registered'
+await 60 t m1 up -d
+
 # ---- a master gets the keys of another cluster
 down m3; mv "$WORK/m3/data/pki" "$WORK/m3.pki"
 check_text "a master with peers is not advised to make new keys" 'ca.crt is missing.*restore FILE --keys.$' "$(t m3 up -d)"
