@@ -917,7 +917,7 @@ static void drop_foreign(link_t *l) {
     uint64_t version = link_cluster_version(cluster);
     if (version == l->cluster_version) return;
     l->cluster_version = version;
-    VEC(conn_t *) foreign = {0};
+    VEC(conn_t *) foreign = {0}, misled = {0};
     size_t at = 0;
     const char *process;
     void *value;
@@ -926,7 +926,15 @@ static void drop_foreign(link_t *l) {
         if (p->lanes[LANE_CONTROL] &&
             !link_cluster_accepts(cluster, p->cluster, link_is_local(p->principal)))
             vec_push(&foreign, p->lanes[LANE_CONTROL]);
+        else if (p->lanes[LANE_CONTROL] && !p->cluster.id && link_cluster_claim(cluster).firm &&
+                 !streq(p->principal->text, "admin"))
+            vec_push(&misled, p->lanes[LANE_CONTROL]);
     }
+    // A peer that came without an id has adopted our former one, and keeps it while it is linked.
+    for (size_t i = 0; i < misled.len; i++)
+        refuse(misled.at[i], ERR_UNAVAILABLE, misled.at[i]->peer->process,
+               "the cluster's id has changed");
+    vec_done(&misled);
     for (size_t i = 0; i < foreign.len; i++)
         refuse_foreign(foreign.at[i], foreign.at[i]->peer->process,
                        foreign.at[i]->peer->cluster.id);

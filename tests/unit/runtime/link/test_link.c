@@ -1049,6 +1049,29 @@ Test(link, two_clusters_are_not_linked_and_both_logs_say_so)
     ASSERT_NO_LEAKS();
 }
 
+static void await_cluster(process_t *p, uint64_t id) {
+    link_cluster_t *own = directory_cluster(process_directory(p));
+    int64_t end_ms = clock_monotonic_ms() + 60 * 1000;
+    while (link_cluster_claim(own).id != id && clock_monotonic_ms() < end_ms) poll(NULL, 0, 1);
+    cr_assert_eq(link_cluster_claim(own).id, id);
+}
+
+Test(link, a_peer_follows_a_member_that_changes_its_cluster)
+{
+    pair_t p;
+    pair_open(&p);
+    link_cluster_t *a = directory_cluster(process_directory(p.a));
+    link_cluster_own(a, 0xa1);
+    listen_ipc(p.a, p.endpoint, "part");
+    connect_ipc(p.b, "a", p.endpoint);
+    await_cluster(p.b, 0xa1);
+    link_cluster_own(a, 0xb2);
+    spawn_echo(p.a, "wakes-the-link");
+    await_cluster(p.b, 0xb2);
+    pair_close(&p);
+    ASSERT_NO_LEAKS();
+}
+
 // Returns true if a passes b's store member on to its own store.
 static bool is_member_noted(const char *principal, uint64_t a_replaces) {
     pair_t p;
