@@ -84,6 +84,8 @@ static void read_entry(disk_use_t *u) {
     if (is_mount_point(dirfd(dir), e->d_name)) return;
     if (fstatat(dirfd(dir), e->d_name, &st, AT_SYMLINK_NOFOLLOW)) return; // deleted meanwhile
     if (u->visit && st.st_dev == u->device) u->visit(u->visit_arg, dirfd(dir), e->d_name);
+    if (S_ISDIR(st.st_mode) && u->levels.len >= DISK_USE_DEPTH_MAX && u->bytes < DISK_USE_UNKNOWN)
+        u->bytes += DISK_USE_UNKNOWN;
     if (!S_ISDIR(st.st_mode) || u->levels.len >= DISK_USE_DEPTH_MAX)
         count(u, &st);
     else

@@ -10,6 +10,8 @@
 
 // Deeper folders are not entered. A pod that moves folders could lead the walk down without end.
 enum { DISK_USE_DEPTH_MAX = 8192 };
+#define DISK_USE_UNKNOWN \
+    (1LL << 40) // bytes that such a folder counts for, so that it hides nothing
 
 // A folder on the way from the top to the one that is being read.
 typedef struct {

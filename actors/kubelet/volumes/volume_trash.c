@@ -118,12 +118,18 @@ static bool is_worth(volume_folders_t *all, const volume_folder_t *folder, volum
     return has.bytes > worth.bytes || has.files > worth.files;
 }
 
+// `troupe volume restore` has promised their time to the data that it replaced.
+static bool can_go_early(volume_folders_t *all, const volume_folder_t *folder) {
+    bool was_replaced = !is_empty(folder->record.claim) && is_empty(folder->record.claim_uid);
+    return !was_replaced && can_give_up(all, folder);
+}
+
 static volume_folder_t *oldest(volume_folders_t *all, volume_worth_t worth) {
     size_t found = all->len;
     int64_t found_ms = -1;
     for (size_t i = 0; i < all->len; i++) {
         int64_t age_ms = volume_record_age_ms(&all->at[i].record, all->now);
-        if (age_ms <= found_ms || !can_give_up(all, &all->at[i]) ||
+        if (age_ms <= found_ms || !can_go_early(all, &all->at[i]) ||
             !is_worth(all, &all->at[i], worth))
             continue;
         found = i;
@@ -173,7 +179,7 @@ static int64_t bytes_of(volume_folders_t *all, const volume_folder_t *folder) {
 void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_of) {
     int64_t total = 0;
     for (size_t i = 0; i < all->len && total < bytes; i++)
-        if (can_give_up(all, &all->at[i])) total += bytes_of(all, &all->at[i]);
+        if (can_go_early(all, &all->at[i])) total += bytes_of(all, &all->at[i]);
     if (total < bytes) return;
     const volume_worth_t any_bytes = {.files = INT64_MAX};
     for (volume_folder_t *folder; bytes > 0 && (folder = oldest(all, any_bytes));) {

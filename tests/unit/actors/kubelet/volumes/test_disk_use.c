@@ -113,6 +113,7 @@ Test(disk_use, the_depth_of_a_walk_is_limited)
     disk_use_begin(&use, root);
     while (disk_use_step(&use, 1000)) {}
     cr_expect_eq(use.files, DISK_USE_DEPTH_MAX + 1);
+    cr_expect_geq(use.bytes, DISK_USE_UNKNOWN);
     disk_use_done(&use);
 }
 

@@ -266,3 +266,20 @@ Test(volume_sweep, a_volume_on_a_disk_of_its_own_is_not_used_without_it)
     cr_assert_eq(umount(path_of("own")), 0);
     cr_expect_eq(prepare(volume("own", BOUND)), ERR_NOT_FOUND);
 }
+
+Test(volume_sweep, pressure_does_not_take_the_data_that_a_restore_has_replaced)
+{
+    use_and_delete("a");
+    use("b");
+    enlarge("b/b");
+    volume_folders_t all;
+    volume_restored_t done;
+    const volume_target_t target = {.namespace_ = "shop", .claim = "db", .namespace_uid = "shop-1"};
+    cr_assert_eq(volume_folders_init(&all, TEXT("%s/volumes", data), NULL), ERR_OK);
+    cr_assert_eq(volume_restore(&all, volume_folders_find(&all, "a", true), target, &done, NULL),
+                 ERR_OK);
+    volume_folders_done(&all);
+    request.free_bytes = INT64_MAX;
+    cr_expect_not(sweep(volume("b", BOUND))->can_give_room);
+    cr_expect(exists("b/a") && exists(".trash/b/b"));
+}
