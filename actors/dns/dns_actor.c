@@ -2,7 +2,9 @@
 #include "actors/dns/connections.h"
 #include "actors/dns/lookups.h"
 #include "actors/dns/service.h"
+#include "actors/dns/work_shares.h"
 #include "actors/dns/zone.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
@@ -46,6 +48,7 @@ typedef struct {
 
 typedef struct {
     const dns_args_t *args;
+    dns_work_shares_t work;
     informers_t informers;
     informer_t *services, *slices, *spaces, *config;
     dns_zone_t zone;
@@ -102,6 +105,48 @@ static void read_routes(actor_t *me, dns_t *self) {
     text_done(&complaints);
 }
 
+// The arguments and the result of dns_answer.
+typedef struct {
+    const dns_zone_t *zone;
+    bytes_t message;
+    const dns_query_t *query;
+    uint8_t *buffer;
+    size_t max;
+    dns_reply_t *reply;
+    dns_name_t *name;
+    bool is_answered;
+} zone_call_t;
+
+static void call_zone(void *arg) {
+    zone_call_t *c = arg;
+    c->is_answered =
+        dns_answer(c->zone, c->message, c->query, c->buffer, c->max, c->reply, c->name);
+}
+
+// All clients that ask by TCP have one share together.
+static struct in6_addr client_of(const struct sockaddr_in6 *peer) {
+    struct in6_addr client = {0};
+    if (peer && peer->sin6_family == AF_INET6) return peer->sin6_addr;
+    if (peer) memcpy(&client, &((const struct sockaddr_in *)peer)->sin_addr, sizeof(in_addr_t));
+    return client;
+}
+
+// Returns what dns_answer does. A client without a share gets SERVFAIL in place of a costly answer.
+static bool answer_within_share(actor_t *me, const struct sockaddr_in6 *peer, zone_call_t *call) {
+    dns_t *self = actor_state(me);
+    const struct in6_addr client = client_of(peer);
+    int64_t before = budget_left.steps;
+    if (dns_work_has_share(&self->work, &client, actor_now_ms(me))) {
+        call_zone(call);
+        dns_work_spend(&self->work, &client, before - budget_left.steps);
+        return call->is_answered;
+    }
+    const budget_t cheap = {.bytes = INT32_MAX, .steps = DNS_CHEAP_STEPS};
+    if (!budget_run(cheap, call_zone, call, NULL)) return call->is_answered;
+    dns_refuse(call->message, call->query, DNS_SERVFAIL, call->buffer, call->reply);
+    return true;
+}
+
 // True: `ret` has the answer. False: it comes later, or never.
 static bool answer(actor_t *me, dns_t *self, bytes_t message, uint32_t connection,
                    const struct sockaddr_in6 *peer, uint8_t *buffer, dns_reply_t *ret) {
@@ -118,7 +163,8 @@ static bool answer(actor_t *me, dns_t *self, bytes_t message, uint32_t connectio
         return true;
     }
     size_t max = connection ? DNS_TCP_BYTES : q.udp_bytes;
-    if (dns_answer(&self->zone, message, &q, buffer, max, ret, &name)) return true;
+    zone_call_t call = {&self->zone, message, &q, buffer, max, ret, &name};
+    if (answer_within_share(me, peer, &call)) return true;
     dns_question_t question = question_of(&q, &name);
     if (actor_now_ms(me) >= self->routes_until_ms) read_routes(me, self);
     bytes_t known = dns_lookups_known(self->lookups, &question, &age_s);
@@ -438,6 +484,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
 // The address stays for the next one; `troupe reset` removes it.
 static void stop(actor_t *me) {
     dns_t *self = actor_state(me);
+    vec_done(&self->work.debts);
     leave_socket(me, LEFT_UDP, &self->udp);
     leave_socket(me, LEFT_TCP, &self->tcp);
     close_socket(me, &self->addresses_fd);

@@ -9,6 +9,7 @@ enum {
     LABELS_MAX = 5, // _PORT._PROTOCOL.SERVICE.NS.svc
     CNAMES_MAX = 8, // one behind the other
     TEXT_BYTES = 1024,
+    ENDPOINT_STEPS = 20, // to print and compare its name
 };
 
 typedef struct {
@@ -115,6 +116,7 @@ static size_t each_endpoint(const zone_asked_t *a, const endpoints_t *e, const d
     for (const dns_link_t *at = slices; at; at = at->next)
         for (size_t i = 0; i < at->slice->n_endpoints; i++) {
             const Discovery__Endpoint *one = at->slice->endpoints[i];
+            budget_spend(ENDPOINT_STEPS);
             if (!one->n_addresses || !dns_endpoint_is_ready(one)) continue;
             const char *ip = one->addresses[0], *host = host_of(one, ip, buffer);
             if (e->host.at && !label_is(e->host, host)) continue;
@@ -143,6 +145,7 @@ static void add_ports(const zone_asked_t *a, const Core__Service *s, label_t por
         return;
     for (size_t i = 0; i < s->spec->n_ports; i++) {
         const Core__ServicePort *p = s->spec->ports[i];
+        budget_spend(1);
         if (!matches(p->name, p->protocol, port, protocol)) continue;
         add_server(a, (uint16_t)p->port, &target);
         has_port = true;

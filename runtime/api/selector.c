@@ -376,6 +376,17 @@ static const char *packed_label(arena_t *arena, bytes_t metadata, const char *ke
     return NULL;
 }
 
+bool selector_has_many_labels(bytes_t packed) {
+    enum { METADATA = 1, LABELS = 11, FEW_BYTES = 1024 };
+    if (packed.len <= FEW_BYTES) return false;
+    bytes_t metadata = packed_at(packed, METADATA);
+    packed_field_t field;
+    size_t count = 0;
+    while (count <= SCANNED_MAX && packed_next(&metadata, &field) && field.number <= LABELS)
+        count += field.number == LABELS;
+    return count > SCANNED_MAX;
+}
+
 bool selector_matches_packed(arena_t *arena, const selector_t *sel, bytes_t packed) {
     enum { METADATA = 1 };
     bytes_t metadata = packed_at(packed, METADATA);

@@ -14,6 +14,8 @@ bool selector_matches_labels(const selector_t *sel, Meta__ObjectMeta__LabelsEntr
                              size_t len);
 // Of a packed object (packed.h). Only the labels that it names are copied, into the arena.
 bool selector_matches_packed(arena_t *arena, const selector_t *sel, bytes_t packed);
+// Returns true if the object is better unpacked once than searched for each selector.
+bool selector_has_many_labels(bytes_t packed);
 const char *selector_text(arena_t *arena, const Meta__LabelSelector *msg); // as columns print it
 // The selector that stands in an object at `path` (of kind_t: pod_selector, scale), as a text: of a
 // LabelSelector, a map of labels, or a text. NULL: unset.

@@ -96,9 +96,16 @@ static bool fields_match(const selection_t *s, arena_t *arena, const cached_t *r
                                                                           blob_bytes(converted)));
 }
 
+// The record keeps an object with many labels unpacked: thousands of watches may test it.
+static bool labels_match(const selection_t *s, arena_t *arena, const cached_t *r) {
+    return selector_has_many_labels(blob_bytes(r->blob))
+               ? selector_matches(s->labels, cached_setting((cached_t *)r))
+               : selector_matches_packed(arena, s->labels, blob_bytes(r->blob));
+}
+
 bool selection_matches(const selection_t *s, arena_t *arena, const cached_t *r) {
     if (!selection_may_match(s, r)) return false;
-    if (s->labels && !selector_matches_packed(arena, s->labels, blob_bytes(r->blob))) return false;
+    if (s->labels && !labels_match(s, arena, r)) return false;
     return !s->fields || fields_match(s, arena, r, cached_object(arena, r));
 }
 

@@ -103,11 +103,13 @@ void haproxy_servers_add(arena_t *arena, haproxy_servers_t *servers,
     if (haproxy_servers_have_affinity(backend)) add_ids(arena, servers->at + first, len - first);
 }
 
-// Endpoints that are not ready count, too.
+// Endpoints that are not ready count, too. HAProxy makes a TLS context for each server with TLS.
 static share_item_t costs_of(const ingress_upstream_t *backend, haproxy_slices_t slices) {
+    enum { TLS_SERVERS = 5 };
+    size_t each = streq(protocol_of(backend->port).suffix, "-tls") ? TLS_SERVERS : 1;
     share_item_t item = shares_item_of_service(object_meta_read(&backend->service->base));
     for (size_t i = 0; i < slices.len; i++)
-        if (is_used(backend, slices.at[i])) item.costs[0] += slices.at[i]->n_endpoints;
+        if (is_used(backend, slices.at[i])) item.costs[0] += each * slices.at[i]->n_endpoints;
     return item;
 }
 

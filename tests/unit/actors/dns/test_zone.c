@@ -379,7 +379,7 @@ Test(dns_zone, the_work_for_an_answer_ends_when_it_is_full)
     int64_t steps = budget_left.steps;
     cr_assert(dns_answer(&w.zone, query, &q, buffer, sizeof buffer, &reply, &name));
     cr_expect(dns_is_truncated(&reply));
-    cr_expect_lt(steps - budget_left.steps, 20000);
+    cr_expect_lt(steps - budget_left.steps, 20000 + 4 * 100 * 20); // four passes over the endpoints
     close_world(&w);
     ASSERT_NO_LEAKS();
 }

@@ -243,13 +243,16 @@ Test(selector, each_of_many_labels_is_found)
 {
     arena_t arena = {0};
     ProtobufCMessage *pod = msg_new(&arena, pod_kind.type);
-    for (int i = 0; i < 100; i++) object_set_label(&arena, pod, arena_printf(&arena, "k%d", i), "v");
+    for (int i = 0; i < 100; i++) object_set_label(&arena, pod, arena_printf(&arena, "k%d", i), "value");
     for (int i = 0; i <= 100; i++) {
         const selector_t *sel;
-        cr_assert_eq(selector_parse(&arena, arena_printf(&arena, "k%d=v,!a,!z", i), &sel, NULL),
+        cr_assert_eq(selector_parse(&arena, arena_printf(&arena, "k%d=value,!a,!z", i), &sel, NULL),
                      ERR_OK);
         cr_expect_eq(selector_matches(sel, pod), i < 100, "%d", i);
     }
+    cr_expect(selector_has_many_labels(msg_pack(&arena, pod)));
+    object_meta(&arena, pod)->n_labels = 3;
+    cr_expect_not(selector_has_many_labels(msg_pack(&arena, pod)));
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
