@@ -39,7 +39,8 @@ const char *store_damage_alarm(actor_t *me) {
                         "majority, but may stop at any write. Type now: `sudo troupe backup`. Then "
                         "start the missing masters; if none is missing, restore that backup. If "
                         "the backup fails, save what has changed since the last one with "
-                        "`troupectl get KIND -A -o yaml` before you stop this master.",
+                        "`troupectl get KIND -A -o yaml` before you stop this master. If that "
+                        "fails, too, restart Troupe here: the start names the next step.",
                         s->args->member, s->damage);
 }
 

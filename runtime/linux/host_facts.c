@@ -1,6 +1,7 @@
 // Reads the facts that host_check.c judges. Nothing here changes the machine.
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/io/disk_health.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/nftables.h"
 #include "runtime/linux/own_address.h"
@@ -137,9 +138,11 @@ static bool find_disk(arena_t *arena, const char *path, struct statfs *ret_disk)
 
 static void read_disk(arena_t *arena, const char *data_dir, host_facts_t *facts) {
     struct statfs disk;
-    if (find_disk(arena, arena_printf(arena, "%s/containerd", data_dir), &disk)) {
+    const char *of_runtime = arena_printf(arena, "%s/containerd", data_dir);
+    facts->is_read_only = disk_refuses_writes(data_dir) || disk_refuses_writes(of_runtime);
+    if (find_disk(arena, of_runtime, &disk)) {
         facts->is_on_overlayfs = disk.f_type == OVERLAYFS_SUPER_MAGIC;
-        facts->is_read_only = disk.f_flags & ST_RDONLY;
+        facts->is_read_only |= (disk.f_flags & ST_RDONLY) != 0;
     }
     if (!find_disk(arena, data_dir, &disk)) return;
     facts->is_read_only |= (disk.f_flags & ST_RDONLY) != 0;

@@ -64,15 +64,15 @@ static err_t check_disk(arena_t *arena, const char *root, why_t *why) {
 
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) {
     *all = (volume_folders_t){.lock_fd = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
-    if (all->lock_fd < 0 || flock(all->lock_fd, LOCK_EX))
-        return why_errno(why, errno, "lock %s", root);
+    int code = all->lock_fd < 0 || flock(all->lock_fd, LOCK_EX) ? errno : 0;
+    err_t err = check_disk(&all->arena, root, why);
+    if (err || code) return err ? err : why_errno(why, code, "lock %s", root);
     char boot_id[BOOT_ID_BYTES];
     (void)fs_read_start("/proc/sys/kernel/random/boot_id", boot_id, sizeof boot_id);
     all->root = arena_strdup(&all->arena, root);
     all->now = (volume_clock_t){.boot_id = arena_strdup(&all->arena, boot_id),
                                 .uptime_ms = clock_monotonic_ms()};
-    err_t err = check_disk(&all->arena, root, why);
-    if (!err) err = add_folders(all, false, why);
+    err = add_folders(all, false, why);
     return err ? err : add_folders(all, true, why);
 }
 

@@ -8,6 +8,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/utf8.h"
+#include "runtime/io/disk_health.h"
 #include "runtime/io/needed_disks.h"
 #include "runtime/io/tree_remove.h"
 #include <sys/stat.h>
@@ -169,11 +170,12 @@ static bool report_own_disk(volume_sweep_t *s) {
     if (disk_use_is_shared(s->data_dir, s->all.root) || statvfs(s->all.root, &disk)) return false;
     bool is_full =
         disk.f_bavail * disk.f_frsize < ROOM_MIN_BYTES || (disk.f_files && !disk.f_ffree);
+    bool is_read_only = disk_refuses_writes(s->all.root);
     why_t why;
     why_set(&why, ERR_IO, "the disk of %s is %s", s->all.root,
-            disk.f_flag & ST_RDONLY ? "read-only; look at `dmesg`, and mount it writable"
-                                    : "full; free some space there");
-    if (is_full || disk.f_flag & ST_RDONLY) note_failure(s, &why);
+            is_read_only ? "read-only; look at `dmesg`, and mount it writable"
+                         : "full; free some space there");
+    if (is_full || is_read_only) note_failure(s, &why);
     return true;
 }
 

@@ -182,13 +182,17 @@ static err_t back_up(backup_job_t *job, const char *named, why_t *why) {
     return named ? write_named(job, named, why) : write_into_folder(job, why);
 }
 
-// `troupe status` shows the file.
+// `troupe status` shows the file in the run folder. The data folder's outlasts a boot, but its disk
+// may be the one that is full.
 static void record_outcome(const backup_job_t *job, err_t err, const why_t *why) {
-    const char *path = arena_printf(job->arena, "%s/" BACKUP_FAILURE_FILE, job->ops->vars.run);
-    if (err)
-        (void)!fs_replace_unsynced(path, why->text, strlen(why->text), 0644, NULL);
-    else
-        (void)unlink(path);
+    const char *const folders[] = {job->ops->vars.run, job->ops->vars.data};
+    for (size_t i = 0; i < LENGTH_OF(folders); i++) {
+        const char *path = arena_printf(job->arena, "%s/" BACKUP_FAILURE_FILE, folders[i]);
+        if (err)
+            (void)!fs_replace_unsynced(path, why->text, strlen(why->text), 0644, NULL);
+        else
+            (void)unlink(path);
+    }
 }
 
 err_t cmd_backup(int argc, char **argv, why_t *why) {

@@ -28,9 +28,20 @@ static void pause_for(backup_timer_t *t, int64_t wait_ms) {
     t->due_ms = clock_monotonic_ms() + (wait_ms > PAUSE_MIN_MS ? wait_ms : PAUSE_MIN_MS);
 }
 
+// A boot empties the run folder.
+static void report_earlier_failure(const topology_vars_t *vars) {
+    CLEANUP(free_charp) char *kept = str_printf("%s/" BACKUP_FAILURE_FILE, vars->data);
+    CLEANUP(free_charp) char *shown = str_printf("%s/" BACKUP_FAILURE_FILE, vars->run);
+    why_t failure = {0};
+    if (fs_read_start(kept, failure.text, sizeof failure.text) && *failure.text)
+        (void)!fs_replace_unsynced(shown, failure.text, strlen(failure.text), 0644, NULL);
+}
+
 backup_timer_t backup_timer_init(const topology_t *topology) {
     backup_timer_t t = {&topology->vars, INT64_MAX};
-    if (role_is_in(topology, "store") && role_is_in(topology, "apiserver")) pause_for(&t, PAUSE_MS);
+    if (!role_is_in(topology, "store") || !role_is_in(topology, "apiserver")) return t;
+    report_earlier_failure(t.vars);
+    pause_for(&t, PAUSE_MS);
     return t;
 }
 

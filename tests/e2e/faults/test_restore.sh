@@ -44,6 +44,8 @@ check_text "so do the metrics" '^troupe_backup_timestamp_seconds\{node="m1"\} [0
 touch "$WORK/refuse"
 check "a hook that fails is reported" until_true 30 says 'last backup failed: .* is written, but the hook .* status 1' m1 status
 settings 'interval: 0s, keep: 2'
+down m1; rm "$WORK/m1/run/backup-failed"; t m1 up -d > /dev/null
+check "also after a boot" until_true 30 says 'last backup failed: .* the hook' m1 status
 await 30 t m1 backup
 check_text "two are kept, and only root reads them" '^600 600$' "$(stat -c %a "$backups"/* | xargs)"
 mkdir "$WORK/nas"; on m1 mount -t tmpfs nas "$WORK/nas"

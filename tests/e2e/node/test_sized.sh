@@ -138,3 +138,11 @@ names_disk() { cluster m1 status | grep 'on node w1: .*/volumes, which is not mo
 touch "$WORK/w1/run/volumes/changed"
 check "and the master names the missing disk for volumes" until_true 60 names_disk
 ctl delete pod after > /dev/null
+
+# ---- ext4 stops writing to the disk for volumes
+truncate -s 32M "$WORK/volumes.img"; mkfs.ext4 -q "$WORK/volumes.img"
+on w1 mount -o loop,errors=remount-ro "$WORK/volumes.img" "$VOLUMES"
+loop=$(losetup -nO NAME -j "$WORK/volumes.img")
+echo test > "/sys/fs/ext4/${loop#/dev/}/trigger_fs_error"
+names_error() { touch "$WORK/w1/run/volumes/changed"; cluster m1 status | grep 'on node w1: .*/volumes is read-only'; }
+check "the master names a disk for volumes that has met an error" until_true 60 names_error
