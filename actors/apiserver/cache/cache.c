@@ -74,9 +74,14 @@ static cached_form_t *add_form(cached_t *r, uint64_t of, blob_t *blob) {
     return form;
 }
 
-const ProtobufCMessage *cached_setting(cached_t *r) {
+const ProtobufCMessage *cached_kept(const cached_t *r) {
     for (const cached_form_t *form = r->forms; form; form = form->next)
         if (form->obj) return form->obj;
+    return NULL;
+}
+
+const ProtobufCMessage *cached_setting(cached_t *r) {
+    if (cached_kept(r)) return cached_kept(r);
     BUDGET_SUSPEND();
     arena_t scratch = {0};
     cached_object(&scratch, r); // how much memory it takes

@@ -120,6 +120,7 @@ void *cached_object(arena_t *arena, const cached_t *r);
 // The same, *borrowed* from the record: for settings that many requests look up (namespaces,
 // classes), not for kinds with many objects, because the record keeps it.
 const ProtobufCMessage *cached_setting(cached_t *r);
+const ProtobufCMessage *cached_kept(const cached_t *r); // the same; NULL: it was not made yet
 // Packed in the version `asked`; *borrowed* from the record, made on first use. NULL: a webhook has
 // to convert it, and its answer comes here (conversion_calls.h).
 blob_t *cached_blob(cached_t *r, const kind_t *asked);

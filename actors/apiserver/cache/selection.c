@@ -106,7 +106,9 @@ static bool labels_match(const selection_t *s, arena_t *arena, const cached_t *r
 bool selection_matches(const selection_t *s, arena_t *arena, const cached_t *r) {
     if (!selection_may_match(s, r)) return false;
     if (s->labels && !labels_match(s, arena, r)) return false;
-    return !s->fields || fields_match(s, arena, r, cached_object(arena, r));
+    if (!s->fields) return true;
+    const ProtobufCMessage *kept = cached_kept(r);
+    return fields_match(s, arena, r, kept ? kept : cached_object(arena, r));
 }
 
 static void drop_others(const selection_t *s, cached_list_t *records) {

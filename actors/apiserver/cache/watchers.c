@@ -239,11 +239,19 @@ static bool change_is_known(const selection_t *s, const change_t *ch) {
            (!ch->was || selection_is_known(s, ch->was));
 }
 
+// A large object is unpacked once, because thousands of watches may select by its fields.
+static bool change_matches(const selection_t *s, arena_t *arena, cached_t *r) {
+    enum { LARGE_BYTES = 32 << 10 };
+    if (r && s->fields && r->blob->len > LARGE_BYTES && selection_may_match(s, r))
+        (void)cached_setting(r);
+    return r && selection_matches(s, arena, r);
+}
+
 // What a change looks like from here: the object to send; NULL: nothing.
 static cached_t *seen_change(const selection_t *s, arena_t *arena, change_t *ch,
                              Api__WatchEvent__Type *ret_type) {
-    bool now = ch->now && selection_matches(s, arena, ch->now);
-    bool was = ch->was && selection_matches(s, arena, ch->was);
+    bool now = change_matches(s, arena, ch->now);
+    bool was = change_matches(s, arena, ch->was);
     *ret_type = now && was ? API__WATCH_EVENT__TYPE__MODIFIED
                 : now      ? API__WATCH_EVENT__TYPE__ADDED
                            : API__WATCH_EVENT__TYPE__DELETED;

@@ -54,9 +54,10 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
     const Meta__ObjectMeta *meta = object_meta_read(n->record->object);
     for (size_t i = 0; i < meta->n_ownerreferences; i++) {
         const Meta__OwnerReference *ref = meta->ownerreferences[i];
-        const kind_t *kind = scheme_by_api_version(controller_scheme(c), or_empty(ref->apiversion),
-                                                   or_empty(ref->kind));
-        bool is_meant = kind == w->kind && streq(or_empty(ref->name), w->name);
+        bool is_meant = streq(or_empty(ref->name), w->name) &&
+                        w->kind == scheme_by_api_version(controller_scheme(c),
+                                                         or_empty(ref->apiversion),
+                                                         or_empty(ref->kind));
         if (!is_meant) continue;
         if (!streq(found, or_empty(ref->uid)))
             gc_graph_set_absent(&state->graph, or_empty(ref->uid));

@@ -28,7 +28,6 @@ void gc_graph_done(gc_graph_t *g) {
     void *node;
     while (map_next(&g->nodes, &at, &uid, &node)) node_free(node);
     map_done(&g->nodes);
-    map_done(&g->absent);
     *g = (gc_graph_t){0};
 }
 
@@ -158,6 +157,7 @@ void gc_graph_change(gc_graph_t *g, const kind_t *kind, const record_t *was, con
         return;
     }
     n->kind = kind;
+    n->is_gone = false; // a restore can bring it back
     n->record = record_ref(is);
     link_owners(g, n);
     const Meta__ObjectMeta *meta = meta_of(n);
@@ -167,11 +167,8 @@ void gc_graph_change(gc_graph_t *g, const kind_t *kind, const record_t *was, con
 }
 
 void gc_graph_set_absent(gc_graph_t *g, const char *uid) {
-    if (map_len(&g->absent) >= GC_ABSENT_MAX) {
-        map_done(&g->absent);
-        g->absent = (map_t){0};
-    }
-    map_put(&g->absent, uid, (void *)1);
+    gc_node_t *n = map_get(&g->nodes, uid);
+    if (n) n->is_gone = true;
 }
 
 // ---- the plan ----------------------------------------------------------------------------------
@@ -211,7 +208,7 @@ static owner_state_t state_of(const planning_t *p, const gc_node_t *n,
     if (is_here && CANARY(GC_TAKES_LIVING) && owner->record->revision > n->record->revision)
         return OWNER_GONE;
     if (is_here) return waits_for_dependents(owner) ? OWNER_WAITING : OWNER_SOLID;
-    return map_get(&p->g->absent, or_empty(ref->uid)) ? OWNER_GONE : OWNER_UNSURE;
+    return owner && owner->is_gone ? OWNER_GONE : OWNER_UNSURE;
 }
 
 // The list of owners without those that are gone or waiting (or, `drop` given, without that one).
@@ -293,7 +290,7 @@ static void plan_orphaning(planning_t *p, const gc_node_t *n) {
 static void plan_dependent(planning_t *p, const gc_node_t *n) {
     const Meta__ObjectMeta *meta = meta_of(n);
     size_t solid = 0, waiting = 0, gone = 0, unsure = 0;
-    for (size_t i = 0; i < meta->n_ownerreferences; i++) {
+    for (size_t i = 0; i < meta->n_ownerreferences && unsure < GC_LOOKS_MAX; i++) {
         const kind_t *kind;
         switch (state_of(p, n, meta->ownerreferences[i], &kind)) {
         case OWNER_SOLID:

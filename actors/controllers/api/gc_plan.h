@@ -20,14 +20,14 @@ struct gc_node {
     char *uid;
     const kind_t *kind; // NULL: absent, known only as somebody's owner
     record_t *record;   // one reference; NULL: absent
+    bool is_gone;       // a live look did not find it
     VEC(gc_node_t *) dependents;
 };
 typedef struct {
     map_t nodes;            // uid -> gc_node_t
-    map_t absent;           // uids that a live look did not find: uids never come back
     const scheme_t *scheme; // kinds of owners; NULL: the compiled ones. Borrowed
 } gc_graph_t;
-enum { GC_ABSENT_MAX = 20 * 1000 }; // past it all are forgotten and looked for again
+enum { GC_LOOKS_MAX = 8 }; // in one plan, so that other objects get their turn
 
 void gc_graph_done(gc_graph_t *g);
 // A change as the caches tell it (`was` NULL: added; `is` NULL: gone). Calls `touch` with the uid

@@ -98,6 +98,29 @@ Test(gc_plan, a_missing_owner_is_looked_for_before_anything_is_collected)
     ASSERT_NO_LEAKS();
 }
 
+Test(gc_plan, many_missing_owners_are_looked_for_in_turns_and_none_twice)
+{
+    enum { OWNERS = 100 };
+    world_t w = {0};
+    text_t owners = {.arena = &w.arena};
+    for (int i = 0; i < OWNERS; i++)
+        text_addf(&owners,
+                  "metadata.ownerReferences[%d].apiVersion=v1; metadata.ownerReferences[%d].kind=Pod;"
+                  "metadata.ownerReferences[%d].uid=u%d;",
+                  i, i, i, i);
+    put(&w, "p1", owners.at);
+    for (int looked = 0; looked < OWNERS;) {
+        gc_plan_t turn;
+        gc_plan(&w.g, "p1", &w.arena, &turn);
+        cr_assert(turn.actions_len && turn.actions_len <= GC_LOOKS_MAX);
+        for (size_t i = 0; i < turn.actions_len; i++, looked++)
+            gc_graph_set_absent(&w.g, turn.actions[i].owner->uid);
+    }
+    EXPECT(&w, "p1", "delete p1 Background\n");
+    end_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(gc_plan, dependents_are_touched_when_their_owner_goes)
 {
     world_t w = {0};
