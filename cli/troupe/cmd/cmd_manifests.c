@@ -66,8 +66,10 @@ static err_t run_once(arena_t *arena, const manifests_flags_t *flags, const char
     err_t err = sync_folder(arena, &flags->vars, dir, run, why);
     if (err) text_addf(problems, "%s\n", why->text);
     const char *path = arena_printf(arena, "%s/" MANIFEST_PROBLEMS_FILE, flags->vars.run);
-    (void)unlink(path);
-    if (problems->len && err != ERR_NOT_FOUND)
+    // A typed command that could not run, as on a worker, says nothing about the folder.
+    bool is_about_folder = !err || (flags->is_scheduled && err != ERR_NOT_FOUND);
+    if (is_about_folder || err == ERR_NOT_FOUND) (void)unlink(path);
+    if (problems->len && is_about_folder)
         (void)!fs_replace_unsynced(path, problems->at, problems->len, 0600, NULL);
     if (!err && problems->len)
         err = why_set(why, ERR_INVALID, "%.*s", (int)problems->len - 1, problems->at);
