@@ -19,7 +19,8 @@ typedef enum {
 } hook_outcome_t;
 
 typedef struct {
-    const char *config; // the object that it stands in
+    const kind_t *kind; // of the object that it stands in
+    const char *config; // that object's name
     webhook_t of;
 } hook_t;
 typedef struct {
@@ -49,7 +50,8 @@ static bool is_exempt(const deciding_t *d) {
             type config = (type)found.at[i];                                              \
             for (size_t j = 0; j < config->n_webhooks; j++) {                             \
                 const __auto_type hook = config->webhooks[j];                             \
-                *next++ = (hook_t){config->metadata->name,                                \
+                *next++ = (hook_t){configuration,                                         \
+                                   config->metadata->name,                                \
                                    {WEBHOOK_OF(hook), .reinvocation_policy = (repeats)}}; \
             }                                                                             \
         }                                                                                 \
@@ -88,8 +90,9 @@ static const answer_t *ask(deciding_t *d, const hook_t *hook, const review_quest
     int timeout_s = timeout_of(hook);
     const char *query = arena_printf(d->arena, "timeout=%ds", timeout_s);
     Webhook__Call *call = question_call(d->arena, &place, query, timeout_s, &question->json);
-    const char *name = arena_printf(d->arena, CALL_WEBHOOK "%s/%s/%s", hook->config,
-                                    or_empty(hook->of.name), question->uid);
+    // A mutating and a validating webhook may have the same names, and get the same review.
+    const char *name = arena_printf(d->arena, CALL_WEBHOOK "%s/%s/%s/%s", hook->kind->plural,
+                                    hook->config, or_empty(hook->of.name), question->uid);
     return decide_call(d, &(call_t){name, "webhooks", &call->base});
 }
 

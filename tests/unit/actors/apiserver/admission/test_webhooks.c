@@ -127,6 +127,18 @@ Test(webhooks, one_that_refuses_ends_the_request_with_its_words)
     done(&rig, &story);
 }
 
+Test(webhooks, a_validating_one_is_asked_although_a_mutating_one_has_its_names)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    cr_expect_str_eq(rig_create(rig, MAP("old")), "CREATED");
+    configure(rig, MUTATING, "same", "/allow", "");
+    configure(rig, VALIDATING, "same", "/deny", "");
+    cr_expect_str_eq(rig_delete(rig, "v1", "ConfigMap", "default", "old"),
+                     "admission webhook \"same.example.com\" denied the request: not today");
+    done(&rig, &story);
+}
+
 Test(webhooks, one_that_does_not_answer_ends_the_request_unless_it_may_fail)
 {
     text_t story = TEXT_HEAP;
