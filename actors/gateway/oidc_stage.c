@@ -61,8 +61,8 @@ static bool check_token(actor_t *me, gateway_request_t *r, bool may_wait) {
     why_t why;
     const char *reviewed = r->translated.reviewed_token;
     const user_t *user;
-    if (!oidc_token_read(&scratch, &s->config, reviewed ? reviewed : users_bearer_token(r->http),
-                         &token))
+    if (!oidc_token_read(&scratch, &s->config,
+                         reviewed ? reviewed : users_bearer_token(&scratch, r->http), &token))
         return true;
     const oidc_issuer_t *issuer = &s->config.issuers[token.issuer];
     const jwks_t *keys = s->keys[token.issuer].keys;
@@ -83,7 +83,7 @@ static bool check_token(actor_t *me, gateway_request_t *r, bool may_wait) {
 bool gateway_check_oidc(actor_t *me, gateway_request_t *r) {
     const oidc_config_t *config = &state_of(me)->config;
     if (!state_of(me)->keys || *r->http->common_name) return true;
-    if (*users_bearer_token(r->http)) return check_token(me, r, true);
+    if (*users_bearer_token(&r->arena, r->http)) return check_token(me, r, true);
     if (oidc_config_allows_anonymous(config, r->http->path)) return true;
     gateway_send_status(r, status_new(&r->arena, 401, "Unauthorized", "Unauthorized"));
     return false;

@@ -133,6 +133,7 @@ class Server(http.server.BaseHTTPRequestHandler):
             self.send_response(302)
             self.send_header("Location", f"/page?from={self.headers.get('X-Forwarded-Uri')}")
             self.send_header("Access-Control-Allow-Origin", "*")
+            self.send_header("X-Protocols", self.headers.get("Sec-WebSocket-Protocol", "none"))
             self.end_headers()
             return
         is_page = path in ("/page", "/cut")

@@ -1,8 +1,10 @@
 #include "actors/gateway/auth/users.h"
+#include "actors/gateway/auth/socket_token.h"
 #include "actors/gateway/auth/token_file.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/format/percent.h"
 #include "runtime/io/typed_file.h"
+#include "runtime/net/upgrade.h"
 #include <strings.h>
 
 // Returns the groups that a row of the token file lists, and the one that every authenticated user
@@ -55,12 +57,22 @@ static const user_t *user_of_certificate(arena_t *arena, const http_exchange_t *
 
 static const char *const no_groups[] = {NULL};
 
-const char *users_bearer_token(const http_exchange_t *x) {
+static const char *token_of_socket(arena_t *arena, const http_exchange_t *x) {
+    enum { LINES_MAX = 16 };
+    const char *lines[LINES_MAX];
+    size_t len = http_request_headers(x, "Sec-WebSocket-Protocol", lines, LINES_MAX);
+    text_t all = {.arena = arena};
+    for (size_t i = 0; i < len && i < LINES_MAX; i++) text_addf(&all, "%s,", lines[i]);
+    return socket_token_read(arena, text_str(&all));
+}
+
+const char *users_bearer_token(arena_t *arena, const http_exchange_t *x) {
     static const char scheme[] = "Bearer ";
     const char *header = http_request_header(x, "Authorization");
     bool is_bearer = header && strncasecmp(header, scheme, strlen(scheme)) == 0;
     const char *token = is_bearer ? header + strlen(scheme) : "";
-    return token + strspn(token, " ");
+    token += strspn(token, " ");
+    return *token || upgrade_of(x) != UPGRADE_WEBSOCKET ? token : token_of_socket(arena, x);
 }
 
 const user_t *users_authenticate(const users_t *users, arena_t *arena, const http_exchange_t *x) {
@@ -69,7 +81,7 @@ const user_t *users_authenticate(const users_t *users, arena_t *arena, const htt
                                      .uid = "",
                                      .groups = unauthenticated};
     if (*x->common_name) return user_of_certificate(arena, x);
-    const char *token = users_bearer_token(x);
+    const char *token = users_bearer_token(arena, x);
     if (!*token) return x->is_certificate_refused ? NULL : &anonymous;
     const user_t *known = map_get(&users->by_token, token);
     if (known) return known;

@@ -29,7 +29,8 @@ typedef struct {
 // `path` NULL or "": no tokens.
 err_t users_load(users_t *users, const char *path, why_t *why) MUST_USE;
 void users_done(users_t *users);
-const char *users_bearer_token(const http_exchange_t *x); // "": none
+// Returns the token of the header Authorization, or else that of a WebSocket. "": none.
+const char *users_bearer_token(arena_t *arena, const http_exchange_t *x);
 // A request without a certificate and a token comes from system:anonymous. NULL: it has no token,
 // and a certificate that is not accepted.
 const user_t *users_authenticate(const users_t *users, arena_t *arena, const http_exchange_t *x);

@@ -1,4 +1,5 @@
 #include "actors/gateway/proxy/proxy.h"
+#include "actors/gateway/auth/socket_token.h"
 #include "actors/gateway/proxy/html_page.h"
 #include "actors/gateway/proxy/pod_http.h"
 #include "actors/gateway/proxy/tunnel.h"
@@ -67,7 +68,10 @@ static void add_header(void *arg, const char *name, const char *value) {
     if (!to->has_identity && is_one_of_names(name, forwarded)) return; // add_forwarded has them
     if (strncasecmp(name, "Impersonate-", strlen("Impersonate-")) == 0) return;
     if (to->has_identity && strncasecmp(name, "X-Remote-", strlen("X-Remote-")) == 0) return;
-    http_head_add(to->out, name, value);
+    arena_t arena CLEANUP(arena_done) = {0};
+    bool is_offer = strcasecmp(name, "Sec-WebSocket-Protocol") == 0;
+    if (is_offer) value = socket_token_remove(&arena, value);
+    if (*value || !is_offer) http_head_add(to->out, name, value);
 }
 
 // Where the client asked, and by which other proxies.
