@@ -148,7 +148,7 @@ static err_t add_protobuf(arena_t *arena, const answer_form_t *form, const kind_
                           bytes_t packed, encode_cache_use_t use, text_t *out) {
     if (!make_protobuf(arena, form, k, use, &packed)) return ERR_CORRUPT;
     if (form->media.shape == SHAPE_METADATA)
-        add_unknown(arena, META_VERSION, "PartialObjectMetadata", packed, out);
+        add_unknown(arena, shapes_version(form), "PartialObjectMetadata", packed, out);
     else
         add_unknown(arena, kind_api_version(arena, k), k->name, packed, out);
     return ERR_OK;
@@ -168,6 +168,13 @@ static err_t add_json(arena_t *arena, const answer_form_t *form, const kind_t *k
     return obj ? ERR_OK : ERR_CORRUPT;
 }
 
+static err_t json_to_yaml(arena_t *arena, const text_t *json, text_t *out) {
+    node_t *tree;
+    err_t err = node_parse_json(arena, json->at, json->len, SIZE_MAX, &tree, NULL);
+    if (!err) node_write_yaml(tree, out);
+    return err;
+}
+
 err_t answer_object(arena_t *arena, const answer_form_t *form, const Api__Object *object,
                     pieces_t *out) {
     const kind_t *k = object ? kind_of_object(form, object) : NULL;
@@ -175,10 +182,16 @@ err_t answer_object(arena_t *arena, const answer_form_t *form, const Api__Object
     bytes_t packed = bytes_in(object->raw);
     if (is_protobuf(form))
         return add_protobuf(arena, form, k, packed, ENCODE_CACHE_FOR_READ, &out->own);
-    if (form->media.type == MEDIA_YAML) {
-        const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
-        if (obj) yaml_write_object(k, obj, &out->own);
-        return obj ? ERR_OK : ERR_CORRUPT;
+    if (is_yaml(form)) {
+        ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
+        if (!obj) return ERR_CORRUPT;
+        if (form->media.shape == SHAPE_METADATA) {
+            text_t json = {.arena = arena};
+            shapes_add_metadata(arena, form, k, obj, &json);
+            return json_to_yaml(arena, &json, &out->own);
+        }
+        yaml_write_object(k, obj, &out->own);
+        return ERR_OK;
     }
     err_t err = add_json(arena, form, k, packed, ENCODE_CACHE_FOR_READ, true, out);
     if (!err) text_addc(&out->own, '\n');
@@ -235,7 +248,7 @@ static void begin_protobuf_list(arena_t *arena, const answer_form_t *form, const
     bool is_partial = form->media.shape == SHAPE_METADATA;
     text_t meta = {.arena = arena};
     packed_add_field(&meta, 1, pack_with_zeros(arena, &list_meta(arena, list)->base));
-    begin_unknown(arena, is_partial ? META_VERSION : kind_api_version(arena, k),
+    begin_unknown(arena, is_partial ? shapes_version(form) : kind_api_version(arena, k),
                   is_partial ? "PartialObjectMetadataList" : arena_printf(arena, "%sList", k->name),
                   meta.len + items_bytes, out);
     text_addn(out, meta.at, meta.len);
@@ -290,13 +303,6 @@ static err_t add_item(arena_t *arena, const answer_form_t *form, const kind_t *k
 }
 
 #define YAML_ITEMS "items:\n"
-
-static err_t json_to_yaml(arena_t *arena, const text_t *json, text_t *out) {
-    node_t *tree;
-    err_t err = node_parse_json(arena, json->at, json->len, SIZE_MAX, &tree, NULL);
-    if (!err) node_write_yaml(tree, out);
-    return err;
-}
 
 // The item is written inside of a list, so that it has the right indentation. A key follows
 // it, because a document that ends with a block of text may get an end marker.
