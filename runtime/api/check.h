@@ -113,8 +113,7 @@ void check_annotations(field_errors_t *e, const path_t *path, const Meta__Object
 void check_label_selector(field_errors_t *e, const path_t *path,
                           const Meta__LabelSelector *selector);
 const char *lower_text(arena_t *arena, const char *text); // ASCII capitals made small
-// Go's way to show a map[string]string and a LabelSelector.
+// Return a map of strings, a LabelSelector and a list of strings in JSON, as Go prints them.
 const char *go_map(arena_t *arena, const void *entries, size_t len);
 const char *go_selector(arena_t *arena, const Meta__LabelSelector *selector);
-// A []TYPE of strings.
-const char *go_strings(arena_t *arena, const char *type, const char *const *at, size_t len);
+const char *go_strings(arena_t *arena, const char *const *at, size_t len);

@@ -23,11 +23,12 @@ typedef struct {
     const char *path;
     const char *message;
 } field_error_t;
-typedef struct {
+typedef struct field_errors {
     arena_t *arena;
     field_error_t *at;
     size_t len, cap;
-    size_t dropped; // past FIELD_ERRORS_MAX
+    size_t dropped;              // past FIELD_ERRORS_MAX
+    struct field_errors *strict; // takes the errors of strict checks (strict.h); NULL: this list
 } field_errors_t;
 enum { FIELD_ERRORS_MAX = 256 }; // further ones are counted, not kept
 

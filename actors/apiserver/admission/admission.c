@@ -63,6 +63,7 @@ static bool protect_storage(deciding_t *d) {
     const kind_t *k = d->r->stored;
     const char *name = k == &persistentvolume_kind        ? "kubernetes.io/pv-protection"
                        : k == &persistentvolumeclaim_kind ? "kubernetes.io/pvc-protection"
+                       : k == &volumeattributesclass_kind ? "kubernetes.io/vac-protection"
                                                           : NULL;
     if (d->change != CHANGE_CREATE || !name) return true;
     Meta__ObjectMeta *meta = object_meta(d->arena, d->obj);

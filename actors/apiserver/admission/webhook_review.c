@@ -49,6 +49,12 @@ static void add_delete_options(text_t *out, const Api__Delete *options) {
         text_addf(out, ",\"gracePeriodSeconds\":%lld", (long long)options->grace_seconds);
     if (!is_empty(options->propagation))
         json_addf(out, ",'propagationPolicy':'%s'", options->propagation);
+    if (is_empty(options->uid) && is_empty(options->resource_version)) return;
+    json_addf(out, ",'preconditions':{");
+    if (!is_empty(options->uid)) json_addf(out, ",'uid':'%s'", options->uid);
+    if (!is_empty(options->resource_version))
+        json_addf(out, ",'resourceVersion':'%s'", options->resource_version);
+    json_addf(out, "}");
 }
 
 static void add_about(const deciding_t *d, const view_t *view, text_t *out) {
@@ -75,6 +81,7 @@ static void add_about(const deciding_t *d, const view_t *view, text_t *out) {
     }
     json_addf(out, ",'options':{'kind':'%s','apiVersion':'meta.k8s.io/v1'", kind);
     if (d->change == CHANGE_DELETE) add_delete_options(out, d->options);
+    if (r->verb == VERB_APPLY) json_addf(out, ",'fieldManager':'%s'", r->apply->field_manager);
     json_addf(out, r->dry_run ? ",'dryRun':['All']}" : "}");
 }
 

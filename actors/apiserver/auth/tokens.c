@@ -257,6 +257,13 @@ Meta__Status *tokens_prepare(arena_t *arena, const token_request_t *of,
                           "must match the service account name if specified");
         return status_invalid(arena, "authentication.k8s.io", "TokenRequest", of->account, &errors);
     }
+    if (!is_empty(meta->uid) && !streq(meta->uid, or_empty(of->account_uid)))
+        return status_conflict(arena, "authentication.k8s.io", "TokenRequest", of->account,
+                               arena_printf(arena,
+                                            "the UID in the token request (%s) does not match the "
+                                            "UID of the service account (%s)",
+                                            meta->uid, of->account_uid));
+    meta->uid = of->account_uid;
     meta->name = of->account;
     meta->namespace_ = of->ns;
     Authentication__TokenRequestSpec *spec = request->spec;

@@ -194,7 +194,7 @@ static void check_named_ip(allocator_t *a, const char *ip) {
     for (size_t i = 0; i <= a->ranges->further_len; i++)
         is_inside |= can_give(range_at(a->ranges, i), ip_parse(ip));
     if (is_inside && is_free(a, key)) return add_ip(a->want, key);
-    field_invalid_raw(a->errors, "spec.clusterIPs", arena_printf(a->arena, "[]string{\"%s\"}", ip),
+    field_invalid_raw(a->errors, "spec.clusterIPs", arena_printf(a->arena, "[\"%s\"]", ip),
                       arena_printf(a->arena, "failed to allocate IP %s: %s", ip,
                                    is_inside
                                        ? "provided IP is already allocated"

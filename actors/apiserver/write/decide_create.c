@@ -32,6 +32,7 @@ bool decode_new(deciding_t *d, ProtobufCMessage *asked) {
     d->change = CHANGE_CREATE;
     d->obj = decide_to_stored(d, asked);
     clear_system_fields(object_meta(d->arena, d->obj));
+    object_meta(d->arena, d->obj)->namespace_ = d->r->stored->namespaced ? d->r->ns : NULL;
     if (!d->owners) own_update(d, d->r->asked, NULL, decide_completed(d, asked, d->obj));
     return true;
 }

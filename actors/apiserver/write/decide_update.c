@@ -4,6 +4,7 @@
 #include "actors/apiserver/write/stages.h"
 #include "k8s/autoscaling_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/message/fill.h"
 #include "runtime/api/patch/patch.h"
 #include "runtime/api/patch/patch_text.h"
 #include "runtime/format/rfc3339.h"
@@ -16,7 +17,7 @@ static bool conflict(deciding_t *d, const char *cause) {
 
 static bool refuse_unconditional(deciding_t *d) {
     field_errors_t errors = {.arena = d->arena};
-    field_invalid_raw(&errors, "metadata.resourceVersion", "0x0",
+    field_invalid_raw(&errors, "metadata.resourceVersion", "0",
                       "must be specified for an update");
     return decide_fail(d, status_invalid(d->arena, d->r->asked->group, d->r->asked->plural,
                                          d->r->name, &errors));
@@ -49,10 +50,9 @@ static bool check_deletion(deciding_t *d, const Meta__ObjectMeta *wanted) {
         return true;
     field_errors_t errors = {.arena = d->arena};
     char text[TIME_TEXT_MAX];
-    rfc3339_of_ms(time_wall_ms(wanted->deletiontimestamp), text); // "2020-01-01T00:00:00Z"
-    const char *printed = arena_printf(d->arena, "%.10s %.8s +0000 UTC", text, text + 11);
+    rfc3339_of_ms(time_wall_ms(wanted->deletiontimestamp), text);
     for (int i = 0; i < 2; i++) // found by two checks, and told twice
-        field_invalid_raw(&errors, "metadata.deletionTimestamp", printed, "field is immutable");
+        field_invalid_str(&errors, "metadata.deletionTimestamp", text, "field is immutable");
     return decide_fail(d, status_invalid(d->arena, d->r->asked->group, d->r->stored->name,
                                          d->r->name, &errors));
 }
@@ -204,7 +204,11 @@ bool decode_replicas(deciding_t *d, ProtobufCMessage *wanted, int32_t *ret_repli
     if (!body_mutate(d, &body)) return false;
     const Autoscaling__Scale *scale = (const Autoscaling__Scale *)body.obj;
     *ret_replicas = scale->spec ? scale->spec->replicas : 0;
-    return *ret_replicas < 0 ? refuse_replicas(d, *ret_replicas) : body_validate(d, &body);
+    if (*ret_replicas < 0) return refuse_replicas(d, *ret_replicas);
+    // Validating webhooks and policies get the Scale as it will be, not as it was sent.
+    body.obj = msg_dup(d->arena, body.old);
+    field_set_int(fill_message(d->arena, body.obj, "spec"), "replicas", *ret_replicas);
+    return body_validate(d, &body);
 }
 
 static bool decode_scale(deciding_t *d, ProtobufCMessage *scale) {

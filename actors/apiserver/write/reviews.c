@@ -30,7 +30,7 @@ static void check_attributes(field_errors_t *e, const Authorization__ResourceAtt
                                        field_quoted(e, or_empty(path->verb))),
                           "cannot be specified in combination with resourceAttributes");
     else if (!resource && !path)
-        field_invalid_str(e, "spec.resourceAttributes", "null",
+        field_invalid_raw(e, "spec.resourceAttributes", "null",
                           "exactly one of nonResourceAttributes or resourceAttributes must be "
                           "specified");
 }
@@ -40,7 +40,8 @@ static void check_meta_is_empty(field_errors_t *e, const ProtobufCMessage *obj, 
     const Meta__ObjectMeta *meta = object_meta_read(obj);
     bool is_empty_meta = is_empty(meta->name) && is_empty(meta->generatename) &&
                          (namespaced || is_empty(meta->namespace_)) && !meta->n_labels &&
-                         !meta->n_annotations && is_empty(meta->uid);
+                         !meta->n_annotations && is_empty(meta->uid) && !meta->n_finalizers &&
+                         !meta->n_ownerreferences;
     if (!is_empty_meta) field_invalid_raw(e, "metadata", "{}", "must be empty");
 }
 
@@ -102,6 +103,9 @@ static bool review_subject(deciding_t *d, ProtobufCMessage *obj) {
         return refuse(d, &errors);
     }
     check_attributes(&errors, resource, spec->nonresourceattributes);
+    if (is_local && spec->nonresourceattributes)
+        field_invalid_raw(&errors, "spec.nonResourceAttributes", "{}",
+                          "disallowed on this kind of request");
     if (is_empty(spec->user) && !spec->n_groups)
         field_invalid_str(&errors, "spec.user", "",
                           "at least one of user or group must be specified");

@@ -1,8 +1,11 @@
 #include "actors/apiserver/write/stages.h"
 #include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/write/reviews.h"
+#include "runtime/api/check.h"
 #include "runtime/api/custom_check.h"
+#include "runtime/api/kinds/disabled.h"
 #include "runtime/api/message/unknown_fields.h"
+#include "runtime/api/strict.h"
 #include "runtime/base/budget.h"
 
 static bool decode_get(deciding_t *d) {
@@ -39,7 +42,7 @@ static const struct {
     [CHANGE_CREATE] = {prepare_create, true, commit_create},
     [CHANGE_UPDATE] = {prepare_update, true, commit_update},
     [CHANGE_STATUS] = {prepare_status, true, commit_update},
-    [CHANGE_FINALIZE] = {prepare_finalize, false, commit_update},
+    [CHANGE_FINALIZE] = {prepare_finalize, true, commit_update},
     [CHANGE_DELETE] = {NULL, false, commit_delete},
     [CHANGE_BIND] = {NULL, false, commit_binding},
 };
@@ -64,7 +67,42 @@ static bool mutate(deciding_t *d) {
     return true;
 }
 
+// Troupe's actors copy parts of stored objects, and need the copies unchanged. So their writes pass
+// no strict checks, and keep the fields of features that are off.
+static bool is_own_actor(const identity_t *who) {
+    return !who->is_client && !identity_is_role(who, "cli") && !identity_is_role(who, "test");
+}
+
+// Kubernetes keeps the first of equal owner references.
+static void drop_repeated_owners(deciding_t *d) {
+    if (object_meta_read(d->obj)->n_ownerreferences < 2) return;
+    Meta__ObjectMeta *meta = object_meta(d->arena, d->obj);
+    Meta__OwnerReference **all = meta->ownerreferences;
+    names_t uids = NAMES(d->arena, all, meta->n_ownerreferences, Meta__OwnerReference, uid);
+    text_t repeated = {.arena = d->arena};
+    meta->ownerreferences = ARENA_ARRAY(d->arena, Meta__OwnerReference *, uids.len);
+    meta->n_ownerreferences = 0;
+    for (size_t i = 0; i < uids.len; i++) {
+        size_t first = names_find(&uids, or_empty(all[i]->uid));
+        if (first < i && msg_equal(&all[first]->base, &all[i]->base))
+            text_addf(&repeated, "%s%s", repeated.len ? ", " : "", or_empty(all[i]->uid));
+        else
+            meta->ownerreferences[meta->n_ownerreferences++] = all[i];
+    }
+    if (meta->n_ownerreferences == uids.len) return;
+    bool is_patch = d->r->verb == VERB_PATCH || d->r->verb == VERB_APPLY;
+    warnings_add(&d->warnings,
+                 ".metadata.ownerReferences contains duplicate entries%s; API server dedups owner "
+                 "references in 1.20+, and may reject such requests as early as 1.24; please fix "
+                 "your requests; duplicate UID(s) observed: %.1000s",
+                 is_patch ? " after mutating admission happens" : "", text_str(&repeated));
+}
+
 static bool fill_defaults(deciding_t *d) {
+    if (changes[d->change].validates && !is_own_actor(&d->r->who)) {
+        disabled_fields_drop(decide_kind(d->r), d->obj, d->old);
+        drop_repeated_owners(d);
+    }
     if (changes[d->change].prepare) changes[d->change].prepare(d);
     fill_server_fields(d);
     if (changes[d->change].prepare) restore_unknown(d, d->old);
@@ -72,17 +110,29 @@ static bool fill_defaults(deciding_t *d) {
 }
 
 // The rules of the stored version; a subresource or the asked version may have rules of its own.
-static void find_errors(const deciding_t *d, field_errors_t *errors) {
+static void apply_rules(const deciding_t *d, const ProtobufCMessage *obj, field_errors_t *errors) {
     const kind_t *k = decide_kind(d->r), *asked = d->r->asked;
     const subresource_t *sub = *d->r->sub ? kind_subresource(k, d->r->sub) : NULL;
-    if (d->change == CHANGE_STATUS && sub && sub->validate)
-        sub->validate(d->obj, d->old, errors);
+    if (d->change == CHANGE_FINALIZE) // only the rules for a new namespace check its finalizers
+        k->validate(obj, NULL, strict(errors));
+    else if (d->change == CHANGE_STATUS && sub && sub->validate)
+        sub->validate(obj, d->old, errors);
     else if (d->change == CHANGE_STATUS && k->validate_status)
-        k->validate_status(d->obj, d->old, errors);
+        k->validate_status(obj, d->old, errors);
     else if (d->change != CHANGE_STATUS && asked->validate)
-        asked->validate(d->obj, d->old, errors);
+        asked->validate(obj, d->old, errors);
     else if (d->change != CHANGE_STATUS && k->validate)
-        k->validate(d->obj, d->old, errors);
+        k->validate(obj, d->old, errors);
+}
+
+static void find_errors(const deciding_t *d, field_errors_t *errors) {
+    field_errors_t found = {.arena = d->arena}, stored = {.arena = d->arena};
+    errors->strict = &found;
+    apply_rules(d, d->obj, errors);
+    errors->strict = NULL;
+    if (!found.len || is_own_actor(&d->r->who)) return;
+    if (d->old) apply_rules(d, d->old, &(field_errors_t){.arena = d->arena, .strict = &stored});
+    strict_add_new(errors, &found, &stored);
 }
 
 static void find_schema_errors(deciding_t *d, field_errors_t *errors) {

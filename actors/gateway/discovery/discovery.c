@@ -92,9 +92,8 @@ static void add_storage_hash(const kind_t *k, text_t *out) {
     uint8_t hash[SHA256_BYTES];
     char text[HASH_BYTES * 2] = "";
     text_t name = TEXT_HEAP;
-    // Kubernetes 1.33 still stores these as they were before they became stable.
-    bool is_beta =
-        k == &ipaddress_kind || k == &servicecidr_kind || k == &customresourcedefinition_kind;
+    // Kubernetes still stores these as they were before they became stable.
+    bool is_beta = k == &customresourcedefinition_kind;
     text_addf(&name, "%s/%s/%s", stored->group, is_beta ? "v1beta1" : stored->version,
               stored->name);
     if (!gnutls_hash_fast(GNUTLS_DIG_SHA256, text_str(&name), name.len, hash)) {
@@ -197,8 +196,8 @@ static void add_aggregated_group(const scheme_t *s, const group_versions_t *all,
                                  text_t *out) {
     const char *group = all->at[first].group;
     json_addf(out, ",{'metadata':{");
-    if (*group) json_addf(out, "'name':'%s',", group);
-    json_addf(out, "'creationTimestamp':null},'versions':[");
+    if (*group) json_addf(out, "'name':'%s'", group);
+    json_addf(out, "},'versions':[");
     for (size_t i = first; i < all->len && streq(all->at[i].group, group); i++) {
         if (all->at[i].external)
             add_external_version(all->at[i].external, out);

@@ -41,8 +41,7 @@ static void check_manager(field_errors_t *errors, const char *manager) {
 
 static void check_dry_run(field_errors_t *errors, const char *dry_run) {
     if (!*dry_run || streq(dry_run, "All")) return;
-    const char *printed =
-        arena_printf(errors->arena, "[]string{%s}", field_quoted(errors, dry_run));
+    const char *printed = arena_printf(errors->arena, "[%s]", field_quoted(errors, dry_run));
     static const char *const known[] = {"All", NULL};
     field_not_supported_raw(errors, "dryRun", printed, known);
 }

@@ -301,7 +301,7 @@ static err_t add_projected(steps_t *s, const char *volume, const Core__Projected
         } else if (one->serviceaccounttoken) {
             err =
                 add_token(s, token_name(s->arena, volume, i), one->serviceaccounttoken, mode, why);
-        } else {
+        } else if (one->clustertrustbundle) { // an empty source adds no files
             err =
                 why_set(why, ERR_UNSUPPORTED, "this source of a projected volume is not supported");
         }

@@ -9,6 +9,7 @@
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/api/message/special.h"
 #include "runtime/api/schema/openapi_schema.h"
+#include "runtime/api/schema/schema.h"
 #include "runtime/api/values/quantity.h"
 #include "runtime/base/nul.h"
 #include "runtime/format/base64.h"
@@ -500,7 +501,8 @@ static void read_fields(read_t *r, const api_type_t *type, ProtobufCMessage *msg
         const api_field_t *row = api_field_find(type, c->key, c->key_len, guess);
         path_t here = {path, c->key, 0, false};
         if (!row) {
-            if (!is_type_meta(type, c)) strict_error(r, c, "unknown", &here);
+            if (!is_type_meta(type, c) && !schema_drops_field(type, c->key, c->key_len))
+                strict_error(r, c, "unknown", &here);
             continue;
         }
         guess = (size_t)(row - rows) + 1;

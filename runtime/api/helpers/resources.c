@@ -59,17 +59,13 @@ bool resource_is_for_quota(const char *name) {
 }
 
 // A ResourceName is printed without quotes.
-static void tell_name(field_errors_t *e, const path_t *path, const char *name, const char *detail) {
-    tell_invalid_raw(e, path, name, detail);
-}
-
 // False: not even a name.
 static bool check_name(field_errors_t *e, const path_t *path, const char *name) {
     faults_t faults = rule_qualified_name(e->arena, name);
-    for (size_t i = 0; i < faults.len; i++) tell_name(e, path, name, faults.at[i]);
+    for (size_t i = 0; i < faults.len; i++) tell_invalid(e, path, name, faults.at[i]);
     if (faults.len) return false;
     if (!strchr(name, '/') && !resource_is_for_quota(name) && !streq(name, "storage"))
-        tell_name(e, path, name, "must be a standard resource type or fully qualified");
+        tell_invalid(e, path, name, "must be a standard resource type or fully qualified");
     return true;
 }
 
@@ -82,16 +78,16 @@ void check_container_resource(field_errors_t *e, const path_t *path, const char 
     if (!check_name(e, path, name)) return;
     if (strchr(name, '/')) {
         if (!is_native(name) && !resource_is_extended(name))
-            tell_name(e, path, name, "doesn't follow extended resource name standard");
+            tell_invalid(e, path, name, "doesn't follow extended resource name standard");
     } else if (!is_one_of(name, of_containers) && !has_prefix(name, HUGEPAGES)) {
-        tell_name(e, path, name, "must be a standard resource for containers");
+        tell_invalid(e, path, name, "must be a standard resource for containers");
     }
 }
 
 void check_quota_resource(field_errors_t *e, const path_t *path, const char *name) {
     check_name(e, path, name);
     if (!strchr(name, '/') && !resource_is_for_quota(name))
-        tell_name(e, path, name, "must be a standard resource for quota");
+        tell_invalid(e, path, name, "must be a standard resource for quota");
 }
 
 const char *resource_amount(const quantity_entry_t *entry) {

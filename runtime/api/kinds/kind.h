@@ -6,6 +6,7 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/print/page.h"
+#include "runtime/api/strict.h"
 
 // ---- the row ------------------------------------------------------------------------------------
 #define ALL_VERBS    "create delete deletecollection get list patch update watch"

@@ -1,5 +1,6 @@
 // meta_validate - metadata of every kind, and label selectors.
 #include "runtime/api/custom.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/meta_warnings.h"
 #include "runtime/api/message/repeated.h"
@@ -40,14 +41,23 @@ void check_annotations(field_errors_t *e, const path_t *path, const Meta__Object
 
 // ---- owners, finalizers, managed fields ---------------------------------------------------------
 // Kubernetes mostly names the list, not the item, of owners and of finalizers.
+static const char *go_json(arena_t *arena, const ProtobufCMessage *msg) {
+    text_t out = {.arena = arena};
+    json_write_msg(msg, &out);
+    return text_str(&out);
+}
+
 static void check_owner(field_errors_t *e, const path_t *path, const Meta__OwnerReference *owner) {
-    if (is_empty(owner->apiversion))
-        tell_invalid(e, PATH(path, "apiVersion"), "", "version must not be empty");
-    if (is_empty(owner->kind)) tell_invalid(e, PATH(path, "kind"), "", "kind must not be empty");
-    if (is_empty(owner->name)) tell_invalid(e, PATH(path, "name"), "", "name must not be empty");
-    if (is_empty(owner->uid)) tell_invalid(e, PATH(path, "uid"), "", "uid must not be empty");
+    const char *version = or_empty(owner->apiversion), *slash = strchr(version, '/');
+    if (!*version || (slash && (!slash[1] || strchr(slash + 1, '/'))))
+        tell_invalid(*version ? strict(e) : e, PATH(path, "apiVersion"), version,
+                     "version must not be empty");
+    if (is_empty(owner->kind)) tell_invalid(e, PATH(path, "kind"), "", "must not be empty");
+    if (is_empty(owner->name)) tell_invalid(e, PATH(path, "name"), "", "must not be empty");
+    if (is_empty(owner->uid)) tell_invalid(e, PATH(path, "uid"), "", "must not be empty");
     if (streq(or_empty(owner->apiversion), "v1") && streq(or_empty(owner->kind), "Event"))
-        tell_invalid(e, path, "Event", "/v1, Kind=Event is disallowed from being an owner");
+        tell_invalid_raw(e, path, go_json(e->arena, &owner->base),
+                         "/v1, Kind=Event is disallowed from being an owner");
 }
 
 static void check_owners(field_errors_t *e, const path_t *path, const Meta__ObjectMeta *meta) {
@@ -115,7 +125,7 @@ static void check_finalizers(field_errors_t *e, const path_t *path, const Protob
     if (REPEATED_HAS(meta, finalizers, "orphan") &&
         REPEATED_HAS(meta, finalizers, "foregroundDeletion"))
         tell_invalid_raw(e, path,
-                         go_strings(e->arena, "string", (const char *const *)meta->finalizers,
+                         go_strings(e->arena, (const char *const *)meta->finalizers,
                                     meta->n_finalizers),
                          "finalizer orphan and foregroundDeletion cannot be both set");
 }
@@ -225,10 +235,13 @@ static void check_update(field_errors_t *e, const path_t *path, const Meta__Obje
 void check_meta(field_errors_t *e, const ProtobufCMessage *obj, const ProtobufCMessage *old,
                 bool namespaced, rule_fn *name) {
     const path_t *path = PATH(ROOT, "metadata");
-    if (old)
-        check_update(e, path, object_meta_read(obj), object_meta_read(old));
-    else
+    if (!old) {
         check_create(e, path, obj, namespaced, name);
+        return;
+    }
+    check_update(e, path, object_meta_read(obj), object_meta_read(old));
+    if (obj->descriptor != &core__event__descriptor) // Kubernetes checks little of core events
+        check_finalizers(strict(e), PATH(path, "finalizers"), obj);
 }
 
 // ---- selectors ----------------------------------------------------------------------------------
@@ -264,49 +277,26 @@ void check_label_selector(field_errors_t *e, const path_t *path,
 // ---- as Go prints them --------------------------------------------------------------------------
 const char *go_map(arena_t *arena, const void *entries, size_t len) {
     str_entry_t *const *at = entries;
-    if (!len) return "map[string]string(nil)";
+    if (!len) return "null";
     field_errors_t quoting = {.arena = arena};
     text_t out = {.arena = arena};
-    text_add(&out, "map[string]string{");
     for (size_t i = 0; i < len; i++)
-        text_addf(&out, "%s%s:%s", i ? ", " : "", field_quoted(&quoting, at[i]->key),
+        text_addf(&out, "%c%s:%s", i ? ',' : '{', field_quoted(&quoting, at[i]->key),
                   field_quoted(&quoting, at[i]->value));
     text_addc(&out, '}');
     return text_str(&out);
 }
 
-const char *go_strings(arena_t *arena, const char *type, const char *const *at, size_t len) {
+const char *go_strings(arena_t *arena, const char *const *at, size_t len) {
+    if (!len) return "null";
     field_errors_t quoting = {.arena = arena};
-    if (!len) return arena_printf(arena, "[]%s(nil)", type);
     text_t out = {.arena = arena};
-    text_addf(&out, "[]%s{", type);
     for (size_t i = 0; i < len; i++)
-        text_addf(&out, "%s%s", i ? ", " : "", field_quoted(&quoting, at[i]));
-    text_addc(&out, '}');
+        text_addf(&out, "%c%s", i ? ',' : '[', field_quoted(&quoting, at[i]));
+    text_addc(&out, ']');
     return text_str(&out);
-}
-
-static void go_requirement(arena_t *arena, text_t *out, const Meta__LabelSelectorRequirement *r) {
-    field_errors_t quoting = {.arena = arena};
-    text_addf(out, "v1.LabelSelectorRequirement{Key:%s, Operator:%s, Values:[]string",
-              field_quoted(&quoting, r->key), field_quoted(&quoting, r->operator_));
-    text_add(out, r->n_values ? "{" : "(nil)");
-    for (size_t i = 0; i < r->n_values; i++)
-        text_addf(out, "%s%s", i ? ", " : "", field_quoted(&quoting, r->values[i]));
-    text_add(out, r->n_values ? "}}" : "}");
 }
 
 const char *go_selector(arena_t *arena, const Meta__LabelSelector *selector) {
-    if (!selector) return "\"null\"";
-    text_t out = {.arena = arena};
-    text_addf(&out,
-              "v1.LabelSelector{MatchLabels:%s, MatchExpressions:[]v1.LabelSelectorRequirement",
-              go_map(arena, selector->matchlabels, selector->n_matchlabels));
-    text_add(&out, selector->n_matchexpressions ? "{" : "(nil)");
-    for (size_t i = 0; i < selector->n_matchexpressions; i++) {
-        if (i) text_add(&out, ", ");
-        go_requirement(arena, &out, selector->matchexpressions[i]);
-    }
-    text_add(&out, selector->n_matchexpressions ? "}}" : "}");
-    return text_str(&out);
+    return selector ? go_json(arena, &selector->base) : "null";
 }

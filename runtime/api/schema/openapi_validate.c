@@ -167,16 +167,16 @@ static int place_order(const void *a, const void *b) {
     return (x > y) - (x < y);
 }
 
-// The item as it is compared and shown: a value, or its keys as Go prints a map.
+// The item as it is compared and shown: a value, or its keys in JSON.
 static const char *identity_of(field_errors_t *e, const openapi_t *s, const node_t *item) {
     if (!s->list_keys) return shown(e, item);
     text_t out = {.arena = e->arena};
-    text_add(&out, "map[string]interface {}{");
+    text_addc(&out, '{');
     size_t len = 0;
     for (const char *const *key = s->list_keys; *key; key++) {
         const node_t *value = node_get(item, *key);
         if (!value) continue;
-        const char *const parts[] = {len++ ? ", \"" : "\"", *key, "\":", shown(e, value)};
+        const char *const parts[] = {len++ ? ",\"" : "\"", *key, "\":", shown(e, value)};
         for (size_t i = 0; i < LENGTH_OF(parts); i++) text_add(&out, parts[i]);
     }
     text_addc(&out, '}');
@@ -383,7 +383,7 @@ void openapi_validate_rules(const openapi_t *schema, const node_t *object, const
     if (has_right_types)
         openapi_check_rules(schema, object, old, errors, tolerated);
     else if (schema->has_rules)
-        tell_invalid_raw(errors, ROOT, "\"null\"",
+        tell_invalid_raw(errors, ROOT, "null",
                          "some validation rules were not checked because the object was invalid; "
                          "correct the existing errors to complete validation");
 }

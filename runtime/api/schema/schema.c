@@ -46,10 +46,32 @@ static schema_t one_value(const api_type_t *type, const ProtobufCFieldDescriptor
 
 schema_t schema_of_type(const api_type_t *type) { return one_value(type, NULL); }
 
+bool schema_drops_field(const api_type_t *type, const char *name, size_t len) {
+    static const char *const fields[][2] = {
+        {"CSIDriverSpec", "preventPodSchedulingIfMissing"},
+        {"Device", "nodeAllocatableResourceMappings"},
+        {"DeviceAttribute", "bools"},
+        {"DeviceAttribute", "ints"},
+        {"DeviceAttribute", "strings"},
+        {"DeviceAttribute", "versions"},
+        {"PodSpec", "schedulingGroup"},
+        {"PodStatus", "nodeAllocatableResourceClaimStatuses"},
+        {"VolumeMountStatus", "volumeStatus"},
+        {"VolumeProjection", "podCertificate"},
+    };
+    for (size_t i = 0; i < LENGTH_OF(fields); i++)
+        if (strlen(fields[i][1]) == len && memcmp(fields[i][1], name, len) == 0 &&
+            streq(type->descriptor->short_name, fields[i][0]))
+            return true;
+    return false;
+}
+
 static schema_t field_of_type(const schema_t *s, const char *name, size_t len) {
     const api_field_t *row = api_field_find(s->type, name, len, SIZE_MAX);
     bool is_type_meta = s->type->type_meta && ((len == 4 && memcmp(name, "kind", 4) == 0) ||
                                                (len == 10 && memcmp(name, "apiVersion", 10) == 0));
+    if (!row && schema_drops_field(s->type, name, len))
+        return (schema_t){.form = SCHEMA_ANY, .is_atomic = true};
     if (!row) return (schema_t){.form = is_type_meta ? SCHEMA_STRING : SCHEMA_UNKNOWN};
     const ProtobufCFieldDescriptor *f;
     msg_holder(NULL, s->type->descriptor, row, &f);

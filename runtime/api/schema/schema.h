@@ -42,6 +42,9 @@ schema_t schema_of_kind(const kind_t *k);
 // Of a field in a struct, or of a value in a map. SCHEMA_UNKNOWN: there is no such field.
 schema_t schema_field(const schema_t *s, const char *name, size_t len);
 schema_t schema_item(const schema_t *list);
+// Returns true for a field that Kubernetes has for a feature that is off by default, and that the
+// message lacks. It is dropped without an error or a warning.
+bool schema_drops_field(const api_type_t *type, const char *name, size_t len);
 
 // ---- strategic merge ----------------------------------------------------------------------------
 bool schema_merges(const schema_t *s);           // a list that merges item by item

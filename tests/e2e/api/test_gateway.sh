@@ -247,6 +247,8 @@ check_text "links of a page lead through the proxy" "^<a href=\"$page/rewriteme\
 moved=$(as admin GET $page/moved -i | tr -d '\r')
 check_text "so do redirects; the program learns its own path" "^location: $page/page\?from=$page/moved$" "$moved"
 check_text "it cannot open this cluster's address to other sites" '^0$' "$(grep -ci access-control <<< "$moved")"
+check_text "a token among the subprotocols does not reach the pod" '^x-protocols: chat$' \
+    "$(as admin GET $page/moved -i -H 'Sec-WebSocket-Protocol: base64url.bearer.authorization.k8s.io.YQ, chat' | tr -d '\r' | tr '[:upper:]' '[:lower:]')"
 echo_through() { # PATH: changes the protocol, sends a long line and prints how much of it comes back
     on m1 python3 - "$IP" "$1" "$WORK/ca.crt" "$WORK/admin.crt" "$WORK/admin.key" <<'PYTHON'
 import socket, ssl, sys
@@ -310,7 +312,7 @@ check_text "a forwarded port is named on the data channel first" '^0UAA= 1UAA=$'
     "$(in_browser '/api/v1/namespaces/default/pods/guests/portforward?ports=80' v4.base64.channel.k8s.io 2>&1 | xargs)"
 check_text "a proxy's path ends with a slash" "^location: $page/\?a=b" "$(as admin GET "$page?a=b" -i | tr -d '\r')"
 ctl delete pod guests --now > /dev/null
-check "a server that is gone makes its version stale" until_true 20 discovered '"guests.example.com",[^]]*"freshness":"Stale"'
+check "a server that is gone makes its version stale" until_true 20 discovered '"guests.example.com"},[^]]*"freshness":"Stale"'
 ctl delete apiservice v1.guests.example.com > /dev/null
 check "without its APIService the group is gone" until_true 10 eval "! discovered guests.example.com"
 

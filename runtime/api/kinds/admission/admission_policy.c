@@ -1,8 +1,22 @@
 #include "runtime/api/kinds/admission/admission_policy.h"
 #include "runtime/api/selector.h"
+#include <ctype.h>
 
 const char *const policy_variables[] = {"object",          "oldObject", "request",   "authorizer",
                                         "namespaceObject", "params",    "variables", NULL};
+
+static bool is_identifier(const char *name) {
+    const char *c = name;
+    while (isalnum((unsigned char)*c) || *c == '_') c++;
+    return !*c && !isdigit((unsigned char)*name);
+}
+
+void check_variable_name(field_errors_t *e, const path_t *path, const char *name) {
+    if (!has_expression(name))
+        tell_required(e, path, "name is not specified");
+    else if (!is_identifier(name))
+        tell_invalid(e, path, name, "must be a valid CEL identifier");
+}
 
 void check_param_kind(field_errors_t *e, const path_t *path, const param_kind_t *kind) {
     const path_t *at = PATH(path, "apiVersion");
@@ -43,7 +57,7 @@ void check_param_ref(field_errors_t *e, const path_t *path, const param_ref_t *r
     }
     if (is_empty(ref->name) && !ref->selector)
         tell_required(e, path, "one of name or selector must be specified");
-    if (!ref->parameternotfoundaction)
+    if (is_empty(ref->parameternotfoundaction))
         tell_required(e, action, NULL);
     else if (!is_one_of(ref->parameternotfoundaction, actions))
         tell_not_supported(e, action, ref->parameternotfoundaction, actions);

@@ -8,6 +8,7 @@ typedef Admissionregistration__ParamRef param_ref_t;
 // The variables of a policy's expressions. Ends with NULL.
 extern const char *const policy_variables[];
 
+void check_variable_name(field_errors_t *e, const path_t *path, const char *name);
 void check_param_kind(field_errors_t *e, const path_t *path, const param_kind_t *kind);
 void check_param_ref(field_errors_t *e, const path_t *path, const param_ref_t *ref);
 // Checks the requests that a policy selects. `match` may be NULL, which is an error.

@@ -1,7 +1,6 @@
 // mutatingadmissionpolicy - MutatingAdmissionPolicy.
 #include "runtime/api/cel/cel.h"
 #include "runtime/api/kinds/admission/admission_policy.h"
-#include <ctype.h>
 
 typedef Admissionregistration__MutatingAdmissionPolicy mutating_policy_object_t;
 
@@ -38,18 +37,9 @@ static bool check_required_one_of(field_errors_t *e, const path_t *path, const c
     return is_one_of(or_empty(value), allowed);
 }
 
-static bool is_identifier(const char *name) {
-    const char *c = name;
-    while (isalnum((unsigned char)*c) || *c == '_') c++;
-    return !*c && !isdigit((unsigned char)*name);
-}
-
 static void check_variable(field_errors_t *e, const path_t *path,
                            const Admissionregistration__Variable *variable) {
-    if (!has_expression(variable->name))
-        tell_required(e, PATH(path, "name"), "name is not specified");
-    else if (!is_identifier(variable->name))
-        tell_invalid(e, PATH(path, "name"), variable->name, "must be a valid CEL identifier");
+    check_variable_name(e, PATH(path, "name"), variable->name);
     if (!has_expression(variable->expression))
         tell_required(e, PATH(path, "expression"), "expression is not specified");
     else

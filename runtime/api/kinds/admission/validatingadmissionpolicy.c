@@ -1,5 +1,7 @@
 // validatingadmissionpolicy - ValidatingAdmissionPolicy.
+#include "runtime/api/cel/cel.h"
 #include "runtime/api/kinds/admission/admission_policy.h"
+#include "runtime/api/kinds/conditions.h"
 
 typedef Admissionregistration__ValidatingAdmissionPolicy admission_policy_object_t;
 typedef Admissionregistration__ValidatingAdmissionPolicySpec policy_spec_t;
@@ -39,6 +41,20 @@ static void check_validation(field_errors_t *e, const path_t *path,
         tell_not_supported(e, PATH(path, "reason"), v->reason, reasons);
 }
 
+static void check_annotation_value(field_errors_t *e, const path_t *path, const char *text) {
+    const cel_t *cel;
+    why_t why;
+    if (cel_compile(e->arena, text, policy_variables, &cel, &why)) {
+        tell_invalid(e, path, text, arena_printf(e->arena, "compilation failed: %s", why.text));
+        return;
+    }
+    const char *type = cel_gives(cel);
+    if (type && !streq(type, "string") && !has_prefix(type, "null"))
+        tell_invalid(e, path, text,
+                     arena_printf(e->arena, "must evaluate to one of [string null_type] but got %s",
+                                  type));
+}
+
 static void check_annotations_of(field_errors_t *e, const path_t *path, const char *policy,
                                  const policy_spec_t *spec) {
     names_t keys = NAMES(e->arena, spec->auditannotations, spec->n_auditannotations,
@@ -54,6 +70,8 @@ static void check_annotations_of(field_errors_t *e, const path_t *path, const ch
             tell_required(e, value, "valueExpression is not specified");
         else if (strlen(a->valueexpression) > VALUE_MAX_BYTES)
             tell_required(e, value, "must not exceed 5120 bytes in length");
+        else
+            check_annotation_value(strict(e), value, a->valueexpression);
         if (names_repeat(&keys, i)) tell_duplicate(e, PATH(at, "key"), a->key);
     }
 }
@@ -76,9 +94,15 @@ static void policy_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
         tell_required(e, validations, NOTHING_TO_DO);
         tell_required(e, notes, NOTHING_TO_DO);
     }
-    for (size_t i = 0; i < spec->n_variables; i++)
-        check_cel(e, PATH(PATH_AT(PATH(path, "variables"), i), "expression"),
-                  or_empty(spec->variables[i]->expression), policy_variables, NULL);
+    for (size_t i = 0; i < spec->n_variables; i++) {
+        const path_t *at = PATH_AT(PATH(path, "variables"), i);
+        const char *text = spec->variables[i]->expression;
+        check_variable_name(strict(e), PATH(at, "name"), spec->variables[i]->name);
+        if (has_expression(text))
+            check_cel(e, PATH(at, "expression"), text, policy_variables, NULL);
+        else
+            tell_required(e, PATH(at, "expression"), "expression is not specified");
+    }
     for (size_t i = 0; i < spec->n_validations; i++)
         check_validation(e, PATH_AT(validations, i), spec->validations[i]);
     check_annotations_of(e, notes, or_empty(object_meta_read(obj)->name), spec);
@@ -98,6 +122,9 @@ static void policy_validate_status(const ProtobufCMessage *obj, const ProtobufCM
         if (!has_expression(types->expressionwarnings[i]->fieldref))
             tell_required(e, PATH(at, "fieldRef"), NULL);
     }
+    if (status)
+        check_conditions(strict(e), PATH(PATH(ROOT, "status"), "conditions"), status->conditions,
+                         status->n_conditions);
 }
 
 // ---- texts --------------------------------------------------------------------------------------

@@ -19,7 +19,7 @@ static void check_actions(field_errors_t *e, const path_t *path, const char *con
         if (names_repeat(&names, i)) tell_duplicate(e, PATH_AT(path, i), at[i]);
     }
     if (names_has(&names, "Deny") && names_has(&names, "Warn"))
-        tell_invalid_raw(e, path, "[]",
+        tell_invalid_raw(e, path, go_strings(e->arena, at, len),
                          "must not contain both Deny and Warn (repeating the same validation "
                          "failure information in the API response and headers serves no purpose)");
     if (!len) tell_required(e, path, "at least one validation action is required");

@@ -159,7 +159,7 @@ static void check_match_policy(field_errors_t *e, const path_t *path, const char
 void check_match_resources(field_errors_t *e, const path_t *path, const match_resources_t *match) {
     check_match_policy(e, PATH(path, "matchPolicy"), match->matchpolicy);
     check_label_selector(e, PATH(path, "namespaceSelector"), match->namespaceselector);
-    check_label_selector(e, PATH(path, "labelSelector"), match->objectselector);
+    check_label_selector(e, PATH(path, "objectSelector"), match->objectselector);
     check_named_rules(e, PATH(path, "resourceRules"), match->resourcerules, match->n_resourcerules);
     check_named_rules(e, PATH(path, "excludeResourceRules"), match->excluderesourcerules,
                       match->n_excluderesourcerules);
@@ -168,7 +168,7 @@ void check_match_resources(field_errors_t *e, const path_t *path, const match_re
 // ---- where a webhook is -------------------------------------------------------------------------
 #define URL_FORM "; desired format: https://host[/path]"
 
-static void check_url(field_errors_t *e, const path_t *path, const char *url) {
+void check_webhook_url(field_errors_t *e, const path_t *path, const char *url) {
     const char *colon = strstr(url, "://");
     const char *scheme = colon ? arena_strndup(e->arena, url, (size_t)(colon - url)) : "";
     const char *rest = colon ? colon + 3 : url, *query = strchr(url, '?'), *part = strchr(url, '#');
@@ -207,6 +207,13 @@ static void check_url_path(field_errors_t *e, const path_t *path, const char *va
     }
 }
 
+void check_webhook_service(field_errors_t *e, const path_t *path, int32_t port,
+                           const char *url_path) {
+    if (port < 1 || port > UINT16_MAX)
+        tell_invalid_int(e, PATH(path, "port"), port, "port is not valid: " TEXT_PORT_RANGE);
+    if (url_path) check_url_path(e, PATH(path, "path"), url_path);
+}
+
 static void check_client(field_errors_t *e, const path_t *path,
                          const Admissionregistration__WebhookClientConfig *client) {
     const Admissionregistration__ServiceReference *service = client ? client->service : NULL;
@@ -214,16 +221,12 @@ static void check_client(field_errors_t *e, const path_t *path,
     if (!url == !service) {
         tell_required(e, path, "exactly one of url or service is required");
     } else if (url) {
-        check_url(e, PATH(path, "url"), url);
+        check_webhook_url(e, PATH(path, "url"), url);
     } else {
         const path_t *at = PATH(path, "service");
-        if (is_empty(service->name)) tell_required(e, PATH(at, "name"), "service name is required");
-        if (is_empty(service->namespace_))
-            tell_required(e, PATH(at, "namespace"), "service namespace is required");
-        if (service->has_port && (service->port < 1 || service->port > UINT16_MAX))
-            tell_invalid_int(e, PATH(at, "port"), service->port,
-                             "port is not valid: " TEXT_PORT_RANGE);
-        if (service->path) check_url_path(e, PATH(at, "path"), service->path);
+        if (is_empty(service->name)) tell_required(e, PATH(at, "name"), NULL);
+        if (is_empty(service->namespace_)) tell_required(e, PATH(at, "namespace"), NULL);
+        check_webhook_service(e, at, service->has_port ? service->port : HTTPS_PORT, service->path);
     }
 }
 
@@ -237,15 +240,16 @@ static void check_name(field_errors_t *e, const path_t *path, const char *name) 
                      "should be a domain with at least three segments separated by dots");
 }
 
-static void check_versions(field_errors_t *e, const path_t *path, const webhook_t *hook) {
+void check_review_versions(field_errors_t *e, const path_t *path, const char *const *versions,
+                           size_t len) {
     bool known = false;
-    names_t names = names_of(e->arena, hook->versions, hook->versions_len, NAMES_ARE_ITEMS);
-    if (!hook->versions_len) {
+    names_t names = names_of(e->arena, versions, len, NAMES_ARE_ITEMS);
+    if (!len) {
         tell_required(e, path, "must specify one of v1, v1beta1");
         return;
     }
-    for (size_t i = 0; i < hook->versions_len; i++) {
-        const char *version = hook->versions[i];
+    for (size_t i = 0; i < len; i++) {
+        const char *version = versions[i];
         if (names_repeat(&names, i)) {
             tell_invalid(e, PATH_AT(path, i), version, "duplicate version");
             continue;
@@ -253,7 +257,9 @@ static void check_versions(field_errors_t *e, const path_t *path, const webhook_
         check_rule(e, PATH_AT(path, i), version, rule_dns1035_label);
         known |= streq(version, "v1") || streq(version, "v1beta1");
     }
-    if (!known) tell_invalid_raw(e, path, "[]", "must include at least one of v1, v1beta1");
+    if (!known)
+        tell_invalid_raw(e, path, go_strings(e->arena, versions, len),
+                         "must include at least one of v1, v1beta1");
 }
 
 static void check_webhook(field_errors_t *e, const path_t *path, const webhook_t *hook) {
@@ -278,7 +284,8 @@ static void check_webhook(field_errors_t *e, const path_t *path, const webhook_t
     check_client(e, PATH(path, "clientConfig"), hook->client);
     check_match_conditions(e, PATH(path, "matchConditions"), hook->conditions, hook->conditions_len,
                            false);
-    check_versions(e, PATH(path, "admissionReviewVersions"), hook);
+    check_review_versions(e, PATH(path, "admissionReviewVersions"), hook->versions,
+                          hook->versions_len);
 }
 
 void check_webhooks(field_errors_t *e, const webhook_t *hooks, size_t len) {

@@ -4,6 +4,7 @@
 #include "k8s/apps_v1beta2.pb-c.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/kinds/podspec/volume.h"
 #include "runtime/api/kinds/podspec/workload.h"
 #include "runtime/api/selector.h"
 
@@ -108,7 +109,34 @@ static void check_retention(field_errors_t *e, const path_t *path,
         tell_not_supported(e, PATH(path, "whenScaled"), policy->whenscaled, policies);
 }
 
-// Kubernetes checks the template's metadata and leaves its spec to the pods.
+// Returns the spec that the pods get: each claim template adds a volume, or replaces one.
+static const Core__PodSpec *spec_of_pods(arena_t *arena, const Apps__StatefulSetSpec *set) {
+    const Core__PodSpec *given = set->template_->spec;
+    if (!given) return NULL;
+    size_t claims = set->n_volumeclaimtemplates;
+    Core__PodSpec *spec = arena_dup(arena, given, sizeof *given);
+    spec->hostname = spec->subdomain = NULL;
+    spec->volumes = ARENA_ARRAY(arena, Core__Volume *, claims + given->n_volumes + 1);
+    spec->n_volumes = 0;
+    const char **all = ARENA_ARRAY(arena, const char *, claims + 1);
+    for (size_t i = 0; i < claims; i++)
+        all[i] = or_empty(object_meta_read(&set->volumeclaimtemplates[i]->base)->name);
+    names_t names = names_of(arena, all, claims, NAMES_ARE_ITEMS);
+    for (size_t i = 0; i < claims; i++) {
+        if (names_repeat(&names, i)) continue;
+        Core__Volume *volume = MSG_NEW(arena, Core__Volume, core__volume__descriptor);
+        volume->name = all[i];
+        volume->volumesource = MSG_NEW(arena, Core__VolumeSource, core__volume_source__descriptor);
+        fill_str(fill_message(arena, volume->volumesource, "persistentVolumeClaim"), "claimName",
+                 all[i]);
+        spec->volumes[spec->n_volumes++] = volume;
+    }
+    for (size_t i = 0; i < given->n_volumes; i++)
+        if (!names_has(&names, or_empty(given->volumes[i]->name)))
+            spec->volumes[spec->n_volumes++] = given->volumes[i];
+    return spec;
+}
+
 static void check_pod_template(field_errors_t *e, const path_t *path,
                                const Apps__StatefulSetSpec *spec) {
     const Core__PodTemplateSpec *template = spec->template_;
@@ -118,6 +146,7 @@ static void check_pod_template(field_errors_t *e, const path_t *path,
         const Meta__ObjectMeta *meta = object_meta_read(&template->base);
         check_labels(e, PATH(path, "labels"), meta->labels, meta->n_labels);
         check_annotations(e, PATH(path, "annotations"), meta);
+        check_template_spec(strict(e), path, meta, spec_of_pods(e->arena, spec));
     }
     workload_check_restart(e, path, template, "StatefulSet");
 }
@@ -135,6 +164,9 @@ static void check_statefulset_spec(field_errors_t *e, const path_t *path,
     check_strategy(e, PATH(path, "updateStrategy"), spec->updatestrategy);
     check_retention(e, PATH(path, "persistentVolumeClaimRetentionPolicy"),
                     spec->persistentvolumeclaimretentionpolicy);
+    for (size_t i = 0; i < spec->n_volumeclaimtemplates; i++)
+        check_claim_spec(strict(e), PATH(PATH_AT(PATH(path, "volumeClaimTemplates"), i), "spec"),
+                         spec->volumeclaimtemplates[i]->spec);
     check_not_negative(e, PATH(path, "replicas"), spec->replicas);
     check_not_negative(e, PATH(path, "minReadySeconds"), spec->minreadyseconds);
     if (spec->ordinals)
@@ -152,9 +184,28 @@ static const Apps__StatefulSetSpec *statefulset_spec(const ProtobufCMessage *obj
     return spec ? spec : &empty;
 }
 
+// No claim was ever made from an invalid template, so its spec may be corrected.
+static bool only_corrects_claims(arena_t *arena, const Apps__StatefulSetSpec *now,
+                                 const Apps__StatefulSetSpec *old) {
+    if (now->n_volumeclaimtemplates != old->n_volumeclaimtemplates) return false;
+    for (size_t i = 0; i < now->n_volumeclaimtemplates; i++) {
+        Core__PersistentVolumeClaim claim = *now->volumeclaimtemplates[i];
+        const Core__PersistentVolumeClaim *stored = old->volumeclaimtemplates[i];
+        field_errors_t errors = {.arena = arena};
+        if (msg_equal(&claim.base, &stored->base)) continue;
+        check_claim_spec(&errors, ROOT, stored->spec);
+        claim.spec = stored->spec;
+        if (!errors.len || !msg_equal(&claim.base, &stored->base)) return false;
+    }
+    return true;
+}
+
 // Does `now` differ from `old` in what may not change?
-static bool changes_fixed(const Apps__StatefulSetSpec *now, const Apps__StatefulSetSpec *old) {
+static bool changes_fixed(arena_t *arena, const Apps__StatefulSetSpec *now,
+                          const Apps__StatefulSetSpec *old) {
     Apps__StatefulSetSpec other = *now;
+    if (only_corrects_claims(arena, now, old))
+        other.volumeclaimtemplates = old->volumeclaimtemplates;
     other.has_replicas = old->has_replicas;
     other.replicas = old->replicas;
     other.ordinals = old->ordinals;
@@ -178,7 +229,7 @@ static void statefulset_validate(const ProtobufCMessage *obj, const ProtobufCMes
     size_t claims = statefulset_spec(obj)->n_volumeclaimtemplates;
     if (!old && claims > CLAIM_TEMPLATES_MAX)
         tell_too_many(e, PATH(path, "volumeClaimTemplates"), claims, CLAIM_TEMPLATES_MAX);
-    if (old && changes_fixed(statefulset_spec(obj), statefulset_spec(old)))
+    if (old && changes_fixed(e->arena, statefulset_spec(obj), statefulset_spec(old)))
         tell_forbidden(e, path,
                        "updates to statefulset spec for fields other than 'replicas', 'ordinals', "
                        "'template', 'updateStrategy', 'revisionHistoryLimit', "
@@ -213,6 +264,18 @@ static void statefulset_validate_status(const ProtobufCMessage *obj, const Proto
     }
     check_meta(e, obj, old, true, rule_dns_label);
     workload_check_collisions(e, path, s ? s->collisioncount : 0, was ? was->collisioncount : 0);
+}
+
+static void statefulset_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old,
+                             warnings_t *w) {
+    const Apps__StatefulSetSpec *spec = statefulset_spec(obj);
+    template_warn(obj, old, w);
+    for (size_t i = 0; !old && i < spec->n_volumeclaimtemplates; i++)
+        warn_of_claim_size(w, arena_printf(w->arena, "spec.volumeClaimTemplates[%zu]", i),
+                           spec->volumeclaimtemplates[i]->spec);
+    if (spec->revisionhistorylimit < 0)
+        warnings_add(w, "spec.revisionHistoryLimit: a negative value retains all historical "
+                        "revisions; a value >= 0 is recommended");
 }
 
 // ---- columns ------------------------------------------------------------------------------------
@@ -300,7 +363,7 @@ const kind_t statefulset_kind = {
     .prepare_update = statefulset_prepare_update,
     .prepare_status = keep_spec,
     .validate = statefulset_validate,
-    .warn = template_warn,
+    .warn = statefulset_warn,
     .validate_status = statefulset_validate_status,
 };
 

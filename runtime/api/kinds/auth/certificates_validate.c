@@ -45,12 +45,8 @@ static const char *request_fault(arena_t *arena, ProtobufCBinaryData request) {
 }
 
 static const char *go_bytes(arena_t *arena, ProtobufCBinaryData data) {
-    if (!data.len) return "[]byte(nil)";
-    text_t out = {.arena = arena};
-    text_add(&out, "[]byte{");
-    for (size_t i = 0; i < data.len; i++) text_addf(&out, "%s0x%x", i ? ", " : "", data.data[i]);
-    text_add(&out, "}");
-    return text_str(&out);
+    return data.len ? arena_printf(arena, "\"%s\"", base64_encode(arena, data.data, data.len))
+                    : "null";
 }
 
 // ---- the spec -----------------------------------------------------------------------------------
@@ -148,7 +144,7 @@ static void check_conditions(field_errors_t *e, const path_t *path, const csr_st
         if (is_empty(c->type)) tell_required(e, type, NULL);
         check_enum(e, PATH(at, "status"), c->status, is_one_of(c->type, lasting) ? yes : any);
         if (other && names_find(&types, other) < i)
-            tell_invalid(e, type, c->type, "Approved and Denied conditions are mutually exclusive");
+            tell_invalid(e, path, c->type, "Approved and Denied conditions are mutually exclusive");
         if (names_repeat(&types, i)) tell_duplicate(e, type, c->type);
     }
 }

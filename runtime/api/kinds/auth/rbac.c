@@ -9,8 +9,7 @@ static void check_urls(field_errors_t *e, const path_t *path, const Rbac__Policy
     const path_t *urls = PATH(path, "nonResourceURLs");
     bool has_resources = rule->n_apigroups || rule->n_resources || rule->n_resourcenames;
     if (!namespaced && !has_resources) return;
-    const char *printed =
-        go_strings(e->arena, "string", rule->nonresourceurls, rule->n_nonresourceurls);
+    const char *printed = go_strings(e->arena, rule->nonresourceurls, rule->n_nonresourceurls);
     if (namespaced)
         tell_invalid_raw(e, urls, printed, "namespaced rules cannot apply to non-resource URLs");
     if (has_resources)

@@ -6,9 +6,17 @@ enum { WINDOW_MAX_S = 3600, PERIOD_MAX_S = 1800 };
 
 // ---- metrics ------------------------------------------------------------------------------------
 static void check_reference(field_errors_t *e, const path_t *path,
-                            const AutoscalingV2__CrossVersionObjectReference *ref) {
+                            const AutoscalingV2__CrossVersionObjectReference *ref,
+                            bool needs_group) {
+    const char *version = ref ? or_empty(ref->apiversion) : "", *slash = strchr(version, '/');
     check_required_rule(e, PATH(path, "kind"), ref ? ref->kind : NULL, rule_path_segment);
     check_required_rule(e, PATH(path, "name"), ref ? ref->name : NULL, rule_path_segment);
+    if (slash && strchr(slash + 1, '/'))
+        tell_invalid(strict(e), PATH(path, "apiVersion"), version,
+                     arena_printf(e->arena, "unexpected GroupVersion string: %s", version));
+    else if (needs_group && (!slash || slash == version))
+        tell_invalid(strict(e), PATH(path, "apiVersion"), version,
+                     "apiVersion must specify API group");
 }
 
 static void check_identifier(field_errors_t *e, const path_t *path,
@@ -49,7 +57,7 @@ static void check_target(field_errors_t *e, const path_t *path,
 static void check_object(field_errors_t *e, const path_t *path, const void *source) {
     const AutoscalingV2__ObjectMetricSource *s = source;
     const AutoscalingV2__MetricTarget *target = target_of(s->target);
-    check_reference(e, PATH(path, "describedObject"), s->describedobject);
+    check_reference(e, PATH(path, "describedObject"), s->describedobject, false);
     check_identifier(e, PATH(path, "metric"), s->metric);
     check_target(e, PATH(path, "target"), target);
     if (!target->value && !target->averagevalue)
@@ -214,7 +222,9 @@ static void check_spec(field_errors_t *e, const path_t *path,
     if (spec->has_minreplicas && spec->maxreplicas < spec->minreplicas)
         tell_invalid_int(e, PATH(path, "maxReplicas"), spec->maxreplicas,
                          "must be greater than or equal to `minReplicas`");
-    check_reference(e, PATH(path, "scaleTargetRef"), spec->scaletargetref);
+    const AutoscalingV2__CrossVersionObjectReference *target = spec->scaletargetref;
+    check_reference(e, PATH(path, "scaleTargetRef"), target,
+                    !target || !streq(or_empty(target->kind), "ReplicationController"));
     check_metrics(e, PATH(path, "metrics"), spec);
     if (!spec->behavior) return;
     check_rules(e, PATH(PATH(path, "behavior"), "scaleUp"), spec->behavior->scaleup);

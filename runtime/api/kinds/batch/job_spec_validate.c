@@ -18,19 +18,18 @@ enum {
 };
 
 // ---- values in texts ----------------------------------------------------------------------------
-// Kubernetes prints such a value in Go's syntax up to 1.33 and as JSON from 1.34 on.
 const char *go_message(field_errors_t *e, const ProtobufCMessage *msg) {
-    if (!msg) return "\"null\"";
+    if (!msg) return "null";
     text_t out = {.arena = e->arena};
     json_write_msg(msg, &out);
     return text_str(&out);
 }
 
 static const char *go_numbers(field_errors_t *e, const int32_t *at, size_t len) {
-    if (!len) return "[]int32(nil)";
+    if (!len) return "null";
     text_t out = {.arena = e->arena};
-    for (size_t i = 0; i < len; i++) text_addf(&out, "%s%d", i ? ", " : "[]int32{", at[i]);
-    text_addc(&out, '}');
+    for (size_t i = 0; i < len; i++) text_addf(&out, "%c%d", i ? ',' : '[', at[i]);
+    text_addc(&out, ']');
     return text_str(&out);
 }
 

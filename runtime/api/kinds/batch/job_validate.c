@@ -116,13 +116,13 @@ static void check_template_change(field_errors_t *e, const path_t *path, const B
 static void check_number_change(field_errors_t *e, const path_t *path, bool has, int32_t now,
                                 bool had, int32_t was) {
     if (has == had && (!has || now == was)) return;
-    tell_invalid_raw(e, path, has ? arena_printf(e->arena, "%d", now) : "\"null\"", TEXT_IMMUTABLE);
+    tell_invalid_raw(e, path, has ? arena_printf(e->arena, "%d", now) : "null", TEXT_IMMUTABLE);
 }
 
 static void check_text_change(field_errors_t *e, const path_t *path, const char *now,
                               const char *was) {
     if (!now == !was && streq(or_empty(now), or_empty(was))) return;
-    tell_invalid_raw(e, path, now ? field_quoted(e, now) : "\"null\"", TEXT_IMMUTABLE);
+    tell_invalid_raw(e, path, now ? field_quoted(e, now) : "null", TEXT_IMMUTABLE);
 }
 
 static void check_completions_change(field_errors_t *e, const path_t *path,
@@ -144,7 +144,7 @@ static void check_spec_change(field_errors_t *e, const Batch__JobSpec *now, cons
 #define BASE(msg) ((msg) ? &(msg)->base : NULL)
     if (!msg_equal(BASE(now->selector), BASE(was->selector)))
         tell_invalid_raw(e, PATH(path, "selector"),
-                         now->selector ? go_selector(e->arena, now->selector) : "\"null\"",
+                         now->selector ? go_selector(e->arena, now->selector) : "null",
                          TEXT_IMMUTABLE);
     check_template_change(e, PATH(path, "template"), now, old);
     check_text_change(e, PATH(path, "completionMode"), now->completionmode, was->completionmode);

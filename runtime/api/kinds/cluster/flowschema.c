@@ -85,7 +85,7 @@ static bool check_words(field_errors_t *e, const path_t *path, flowschema_words_
     for (size_t i = 0; i < words.len; i++) has_any |= streq(words.at[i], "*");
     if (!words.len) tell_required(e, path, if_none);
     if (has_any && words.len > 1)
-        tell_invalid_raw(e, path, go_strings(e->arena, "string", words.at, words.len), if_mixed);
+        tell_invalid_raw(e, path, go_strings(e->arena, words.at, words.len), if_mixed);
     return words.len && !has_any;
 }
 

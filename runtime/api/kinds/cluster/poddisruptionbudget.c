@@ -2,6 +2,7 @@
 // once.
 #include "k8s/policy_v1.pb-c.h"
 #include "k8s/policy_v1beta1.pb-c.h"
+#include "runtime/api/kinds/conditions.h"
 #include "runtime/api/kinds/podspec/workload.h"
 #include "runtime/api/selector.h"
 
@@ -93,6 +94,7 @@ static void pdb_validate_status(const ProtobufCMessage *obj, const ProtobufCMess
     const path_t *path = PATH(ROOT, "status");
     check_meta(e, obj, old, true, rule_any_name);
     if (!status) return;
+    check_conditions(strict(e), PATH(path, "conditions"), status->conditions, status->n_conditions);
     check_not_negative(e, PATH(path, "disruptionsAllowed"), status->disruptionsallowed);
     check_not_negative(e, PATH(path, "currentHealthy"), status->currenthealthy);
     check_not_negative(e, PATH(path, "desiredHealthy"), status->desiredhealthy);

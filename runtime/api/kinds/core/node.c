@@ -1,6 +1,7 @@
 // node - Node.
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/quantities.h"
+#include "runtime/api/helpers/resources.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/repeated.h"
@@ -58,9 +59,7 @@ static void taint_not_ready(arena_t *arena, Core__Node *node) {
 
 static void node_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     plain_prepare_create(arena, obj);
-    Core__Node *node = (Core__Node *)obj;
-    if (node->spec) node->spec->configsource = NULL;
-    taint_not_ready(arena, node);
+    taint_not_ready(arena, (Core__Node *)obj);
 }
 
 // ---- validation ---------------------------------------------------------------------------------
@@ -139,14 +138,33 @@ static void check_node_update(field_errors_t *e, const ProtobufCMessage *obj,
     if (!is_empty(before->providerid) && !streq(or_empty(spec->providerid), before->providerid))
         tell_forbidden(e, PATH(path, "providerID"),
                        "node updates may not change providerID except from \"\" to valid");
-    if (!is_empty(before->externalid) && !streq(or_empty(spec->externalid), before->externalid))
-        tell_forbidden(e, PATH(path, "externalID"), "may not be updated");
+    if (!streq(or_empty(spec->externalid), or_empty(before->externalid)))
+        tell_forbidden(is_empty(before->externalid) ? strict(e) : e, PATH(path, "externalID"),
+                       "may not be updated");
+}
+
+static void check_amounts(field_errors_t *e, const char *field, const void *entries, size_t len) {
+    const quantity_entry_t *const *at = entries;
+    quantity_t q;
+    for (size_t i = 0; i < len; i++)
+        check_resource_amount(e, PATH(PATH(PATH(ROOT, "status"), field), or_empty(at[i]->key)),
+                              at[i], &q);
+}
+
+static void node_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old, warnings_t *w) {
+    if (!is_empty(node_spec(obj)->externalid))
+        warnings_add(w, "spec.externalID: this field is deprecated, and is unused by Kubernetes");
 }
 
 static void node_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                           field_errors_t *e) {
     check_meta(e, obj, old, false, rule_dns_subdomain);
     check_taints(e, node_spec(obj));
+    const Core__NodeStatus *status = ((const Core__Node *)obj)->status;
+    if (status) {
+        check_amounts(strict(e), "capacity", status->capacity, status->n_capacity);
+        check_amounts(strict(e), "allocatable", status->allocatable, status->n_allocatable);
+    }
     check_pod_ranges(e, node_spec(obj));
     if (old) check_node_update(e, obj, old);
 }
@@ -411,6 +429,7 @@ const kind_t node_kind = {
     .selectable_fields = "spec.unschedulable",
     .columns = node_columns,
     .validate = node_validate,
+    .warn = node_warn,
     .validate_status = node_validate,
     .describe = describe_node,
 };

@@ -1,4 +1,5 @@
 // persistentvolume - PersistentVolume.
+#include "runtime/api/kinds/podspec/foreign_sources.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/kinds/podspec/volume.h"
 #include "runtime/api/patch/patch.h"
@@ -122,6 +123,14 @@ static void volume_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
     const path_t *path = PATH(ROOT, "spec");
     check_meta(e, obj, old, false, rule_dns_subdomain);
     check_volume_spec(e, path, spec, false);
+    if (spec && spec->persistentvolumesource && spec->persistentvolumesource->iscsi) {
+        const Core__ISCSIPersistentVolumeSource *iscsi = spec->persistentvolumesource->iscsi;
+        check_iscsi_interface(strict(e), PATH(PATH(path, "iscsi"), "targetportal"),
+                              iscsi->targetportal, or_empty(object_meta_read(obj)->name), iscsi);
+    }
+    if (spec && spec->volumeattributesclassname)
+        check_rule(strict(e), PATH(path, "volumeAttributesClassName"),
+                   spec->volumeattributesclassname, rule_dns_subdomain);
     if (!spec || !before) return;
     if (!same_source(e->arena, before->persistentvolumesource, spec->persistentvolumesource))
         tell_forbidden(e, PATH(path, "persistentvolumesource"),
@@ -154,6 +163,7 @@ static void volume_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old
         warnings_add(w, "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is "
                         "deprecated. Instead, the recommended approach is to use dynamic "
                         "provisioning.");
+    if (spec) warn_of_old_source(w, "spec", field_message(spec, "persistentVolumeSource"));
 }
 
 // ---- columns ------------------------------------------------------------------------------------

@@ -1,4 +1,5 @@
 // persistentvolumeclaim - PersistentVolumeClaim.
+#include "runtime/api/helpers/resources.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/kinds/podspec/volume.h"
 #include "runtime/api/values/quantity.h"
@@ -134,6 +135,13 @@ static void claim_validate_status(const ProtobufCMessage *obj, const ProtobufCMe
     const Core__PersistentVolumeClaimStatus *status = ((const claim_object_t *)obj)->status;
     const path_t *path = PATH(ROOT, "status");
     check_meta(e, obj, old, true, rule_dns_subdomain);
+    for (size_t i = 0; status && i < status->n_capacity; i++) {
+        const quantity_entry_t *entry = (const quantity_entry_t *)status->capacity[i];
+        quantity_t q;
+        if (!quantity_parse(resource_amount(entry), &q) && quantity_milli(q) < 0)
+            tell_invalid_raw(strict(e), PATH_KEY(PATH(path, "capacity"), or_empty(entry->key)),
+                             resource_amount(entry), "must be a valid resource quantity");
+    }
     for (size_t i = 0; status && i < status->n_allocatedresourcestatuses; i++) {
         const char *key = or_empty(status->allocatedresourcestatuses[i]->key);
         const path_t *at = PATH(path, "allocatedResourceStatuses");
@@ -150,16 +158,6 @@ static void claim_validate_status(const ProtobufCMessage *obj, const ProtobufCMe
 }
 
 // ---- warnings -----------------------------------------------------------------------------------
-static void warn_of_fraction(warnings_t *w, const char *part, const void *entries, size_t len) {
-    const char *text = storage_of(entries, len);
-    quantity_t q;
-    if (!quantity_parse(text, &q) && quantity_milli(q) % 1000 != 0)
-        warnings_add(w,
-                     "spec.resources.%s[storage]: fractional byte value \"%s\" is invalid, must "
-                     "be an integer",
-                     part, text);
-}
-
 static void claim_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old, warnings_t *w) {
     const Core__PersistentVolumeClaimSpec *spec = ((const claim_object_t *)obj)->spec;
     if (object_annotation(obj, CLASS_ANNOTATION))
@@ -167,9 +165,7 @@ static void claim_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                      "metadata.annotations[%s]: deprecated since v1.8; use \"storageClassName\" "
                      "attribute instead",
                      CLASS_ANNOTATION);
-    if (!spec || !spec->resources) return;
-    warn_of_fraction(w, "requests", spec->resources->requests, spec->resources->n_requests);
-    warn_of_fraction(w, "limits", spec->resources->limits, spec->resources->n_limits);
+    warn_of_claim_size(w, "spec", spec);
 }
 
 // ---- columns ------------------------------------------------------------------------------------

@@ -58,6 +58,8 @@ static void check_pod(field_errors_t *e, const Core__Pod *pod) {
     const path_t *path = PATH(ROOT, "spec");
     const Core__PodSpec *spec = spec_of(pod);
     check_pod_annotations(e, PATH(PATH(ROOT, "metadata"), "annotations"), pod);
+    check_profile_annotations(strict(e), PATH(PATH(ROOT, "metadata"), "annotations"),
+                              object_meta_read(&pod->base), spec);
     check_podspec(e, path, spec, true);
     check_tokens(e, PATH(path, "volumes"), spec);
     check_images(e, PATH(path, "containers"), spec->containers, spec->n_containers);
@@ -100,7 +102,8 @@ static bool check_deadline(field_errors_t *e, const path_t *path, const Core__Po
     int64_t now = spec->activedeadlineseconds;
     if (!spec->has_activedeadlineseconds) {
         if (old->has_activedeadlineseconds)
-            tell_invalid(e, path, "null", "must not update from a positive integer to nil value");
+            tell_invalid_raw(e, path, "null",
+                             "must not update from a positive integer to nil value");
         return true;
     }
     size_t before = e->len;
@@ -353,6 +356,7 @@ void pod_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage *ol
         check_rule(e, PATH(PATH_AT(PATH(path, "conditions"), i), "Type"),
                    status->conditions[i]->type, rule_qualified_name);
     check_extended_claim(e, PATH(path, "extendedResourceClaimStatus"), pod);
+    check_pod_reports(strict(e), path, spec_of(pod), status);
     check_pod_ips(e, PATH(path, "podIPs"), status);
     check_host_ips(e, PATH(path, "hostIPs"), status);
 }

@@ -65,8 +65,7 @@ static void check_conflicts(field_errors_t *e, const path_t *path, const char *c
 
 static void check_scopes(field_errors_t *e, const path_t *path,
                          const Core__ResourceQuotaSpec *spec) {
-    const char *printed =
-        go_strings(e->arena, "core.ResourceQuotaScope", spec->scopes, spec->n_scopes);
+    const char *printed = go_strings(e->arena, spec->scopes, spec->n_scopes);
     for (size_t i = 0; i < spec->n_scopes; i++) {
         const char *scope = or_empty(spec->scopes[i]);
         if (!is_scope(scope)) tell_invalid_raw(e, path, printed, "unsupported scope");
@@ -94,8 +93,7 @@ static void check_scope_operator(field_errors_t *e, const path_t *path,
                           "selector");
     } else if (is_one_of(operator, without)) {
         if (r->n_values)
-            tell_invalid_raw(e, PATH(path, "values"),
-                             go_strings(e->arena, "string", r->values, r->n_values),
+            tell_invalid_raw(e, PATH(path, "values"), go_strings(e->arena, r->values, r->n_values),
                              "must be no value when `operator` is 'Exist' or 'DoesNotExist' for "
                              "scope selector");
     } else {
@@ -116,8 +114,7 @@ static void check_scope_selector(field_errors_t *e, const path_t *spec_path,
         check_scope_resources(e, path, scopes[i], spec, "core.ScopeSelector{}");
         check_scope_operator(e, path, r);
     }
-    check_conflicts(e, path, scopes, selector->n_matchexpressions,
-                    "[]core.ResourceQuotaScope(nil)");
+    check_conflicts(e, path, scopes, selector->n_matchexpressions, "null");
 }
 
 static void check_amounts(field_errors_t *e, const path_t *path, const void *entries, size_t len) {
@@ -158,9 +155,7 @@ static void resourcequota_validate(const ProtobufCMessage *obj, const ProtobufCM
     if (spec->scopeselector) check_scope_selector(e, path, spec);
     if (old && !same_scopes(e->arena, spec, quota_spec(old)))
         tell_invalid_raw(e, PATH(path, "scopes"),
-                         go_strings(e->arena, "core.ResourceQuotaScope", spec->scopes,
-                                    spec->n_scopes),
-                         TEXT_IMMUTABLE);
+                         go_strings(e->arena, spec->scopes, spec->n_scopes), TEXT_IMMUTABLE);
 }
 
 static void resourcequota_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage *old,

@@ -84,11 +84,8 @@ static const char **port_keys(const service_check_t *c, bool node_ports) {
 }
 
 static const char *go_port(field_errors_t *e, const Core__ServicePort *port) {
-    return arena_printf(e->arena,
-                        "core.ServicePort{Name:\"\", Protocol:%s, AppProtocol:(*string)(nil), "
-                        "Port:%d, TargetPort:intstr.IntOrString{Type:0, IntVal:0, StrVal:\"\"}, "
-                        "NodePort:0}",
-                        field_quoted(e, port->protocol), port->port);
+    return arena_printf(e->arena, "{\"Protocol\":%s,\"Port\":%d}", field_quoted(e, port->protocol),
+                        port->port);
 }
 
 static void check_unique_ports(const service_check_t *c) {
@@ -114,7 +111,7 @@ static void check_unique_ports(const service_check_t *c) {
 static void check_in_step(const service_check_t *c) {
     const Core__ServiceSpec *spec = c->spec;
     const path_t *path = PATH(c->path, "clusterIPs");
-    const char *printed = go_strings(c->e->arena, "string", spec->clusterips, spec->n_clusterips);
+    const char *printed = go_strings(c->e->arena, spec->clusterips, spec->n_clusterips);
     if (is_empty(spec->clusterip)) {
         if (spec->n_clusterips)
             tell_invalid_raw(c->e, path, printed,
@@ -178,7 +175,7 @@ static void check_cluster_ips(const service_check_t *c) {
     size_t before = c->e->len;
     check_in_step(c);
     check_families(c);
-    const char *printed = go_strings(c->e->arena, "string", spec->clusterips, spec->n_clusterips);
+    const char *printed = go_strings(c->e->arena, spec->clusterips, spec->n_clusterips);
     bool right = true;
     for (size_t i = 0; i < spec->n_clusterips; i++) {
         bool none = i == 0 && streq(spec->clusterips[i], "None");
@@ -334,7 +331,7 @@ static void check_size(field_errors_t *e, const ProtobufCMessage *obj,
 static void check_kept_ips(const service_check_t *c) {
     const Core__ServiceSpec *spec = c->spec, *old = c->old;
     const path_t *path = PATH(c->path, "clusterIPs");
-    const char *printed = go_strings(c->e->arena, "string", spec->clusterips, spec->n_clusterips);
+    const char *printed = go_strings(c->e->arena, spec->clusterips, spec->n_clusterips);
     if (type_is(spec, "ExternalName") || type_is(old, "ExternalName") || !old->n_clusterips) return;
     if (!spec->n_clusterips)
         tell_invalid_raw(c->e, PATH_AT(path, 0), printed, "primary clusterIP can not be unset");
@@ -350,7 +347,7 @@ static void check_kept_ips(const service_check_t *c) {
 static void check_kept_families(const service_check_t *c) {
     const Core__ServiceSpec *spec = c->spec, *old = c->old;
     const path_t *first = PATH_AT(PATH(c->path, "ipFamilies"), 0);
-    const char *printed = go_strings(c->e->arena, "string", spec->ipfamilies, spec->n_ipfamilies);
+    const char *printed = go_strings(c->e->arena, spec->ipfamilies, spec->n_ipfamilies);
     if (type_is(spec, "ExternalName") || type_is(old, "ExternalName") || !old->n_ipfamilies) return;
     if (!spec->n_ipfamilies)
         tell_invalid_raw(c->e, first, printed, "primary ipFamily can not be unset");

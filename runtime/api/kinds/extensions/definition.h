@@ -5,6 +5,7 @@
 //     definition_schema.c          the schemas of the versions
 //     definition_patterns.c        regular expressions that schemas have
 //     definition_rules.c           rules in CEL that schemas have
+//     definition_paths.c           paths that lead to a field of a schema
 //     definition_types.c           the types and sizes that these rules are checked with
 #pragma once
 #include "k8s/apiextensions_v1.pb-c.h"
@@ -37,6 +38,13 @@ kind_validate_fn definition_validate, definition_validate_status;
 // `has_status`: the version has a status subresource, so the root of the schema must be an object.
 void check_definition_schema(field_errors_t *e, const path_t *path, const schema_props_t *schema,
                              bool has_status, definition_patterns_t *patterns);
+// Checks that a path such as ".spec.color" leads to a string, a boolean or an integer of the
+// schema.
+void check_selectable_path(field_errors_t *e, const path_t *path, const schema_props_t *schema,
+                           const char *field);
+// Checks the fieldPath of a rule of this schema.
+void check_rule_path(field_errors_t *e, const path_t *path, const schema_props_t *schema,
+                     const char *field);
 void check_rule_texts(field_errors_t *e, const path_t *path, const schema_props_t *schema);
 // Checks the types and the costs of all rules in the schema. An expression that fails in the stored
 // definition, too, is accepted: earlier releases checked less.

@@ -39,18 +39,20 @@ static void check_texts(field_errors_t *e, const path_t *at, const definition_ru
 }
 
 void check_rule_texts(field_errors_t *e, const path_t *path, const schema_props_t *s) {
-    for (size_t i = 0; i < s->n_xkubernetesvalidations; i++)
-        check_texts(e, PATH_AT(PATH(path, "x-kubernetes-validations"), i),
-                    s->xkubernetesvalidations[i]);
+    for (size_t i = 0; i < s->n_xkubernetesvalidations; i++) {
+        const path_t *at = PATH_AT(PATH(path, "x-kubernetes-validations"), i);
+        check_texts(e, at, s->xkubernetesvalidations[i]);
+        check_rule_path(strict(e), PATH(at, "fieldPath"), s,
+                        or_empty(s->xkubernetesvalidations[i]->fieldpath));
+    }
 }
 
 // ---- expressions --------------------------------------------------------------------------------
 // The rule as Go prints it.
 static const char *go_rule(field_errors_t *e, const definition_rules_rule_t *rule) {
     return arena_printf(e->arena,
-                        "apiextensions.ValidationRule{Rule:%s, Message:%s, MessageExpression:%s, "
-                        "Reason:(*apiextensions.FieldValueErrorReason)(nil), FieldPath:%s, "
-                        "OptionalOldSelf:(*bool)(nil)}",
+                        "{\"Rule\":%s,\"Message\":%s,\"MessageExpression\":%s,\"Reason\":null,"
+                        "\"FieldPath\":%s,\"OptionalOldSelf\":null}",
                         field_quoted(e, or_empty(rule->rule)),
                         field_quoted(e, or_empty(rule->message)),
                         field_quoted(e, or_empty(rule->messageexpression)),

@@ -216,6 +216,8 @@ static void check_unsupported(field_errors_t *e, const path_t *path, const schem
     };
     if (!is_empty(s->type) && !is_one_of(s->type, types))
         tell_not_supported(e, PATH(path, "type"), s->type, types);
+    if (!is_empty(s->schema))
+        tell_forbidden(strict(e), PATH(path, "$schema"), "$schema is not supported");
     if (s->default_ && in->no_defaults)
         tell_forbidden(e, PATH(path, "default"),
                        arena_printf(e->arena, "must not be set %s", in->no_defaults));
@@ -250,8 +252,8 @@ static void check_key(field_errors_t *e, const path_t *path, const schema_props_
     const schema_props_t *p = property_of(item, key);
     const path_t *keys = PATH(path, "x-kubernetes-list-map-keys"),
                  *property = PATH_KEY(PATH(PATH(path, "items"), "properties"), key);
-    const char *all = go_strings(e->arena, "string", list->xkuberneteslistmapkeys,
-                                 list->n_xkuberneteslistmapkeys);
+    const char *all =
+        go_strings(e->arena, list->xkuberneteslistmapkeys, list->n_xkuberneteslistmapkeys);
     if (!p) tell_invalid_raw(e, keys, all, "entries must all be names of item properties");
     if (p && (has_type(p, "array") || has_type(p, "object")))
         tell_invalid(e, PATH(property, "type"), item->type,
@@ -375,12 +377,26 @@ static void check_defaults(field_errors_t *e, const path_t *path, const schema_p
         openapi_check_defaults(parsed, path, e);
 }
 
+// With a status subresource, the status is checked alone, so the root may have no rules about it.
+static void check_root_with_status(field_errors_t *e, const path_t *path, const schema_props_t *s) {
+    if (s->n_allof || s->n_anyof || s->n_oneof || s->not_ || s->default_ || s->n_enum_ ||
+        s->has_minproperties || s->has_maxproperties || s->xkubernetesmaptype ||
+        s->xkubernetesembeddedresource || s->xkubernetesintorstring)
+        tell_invalid_raw(e, path, "{}",
+                         "only [Description Type Format Title Maximum ExclusiveMaximum Minimum "
+                         "ExclusiveMinimum MaxLength MinLength Pattern MaxItems MinItems "
+                         "UniqueItems MultipleOf Required Items Properties ExternalDocs Example "
+                         "XPreserveUnknownFields XValidations] fields are allowed at the root of "
+                         "the schema if the status subresource is enabled");
+}
+
 void check_definition_schema(field_errors_t *e, const path_t *path, const schema_props_t *schema,
                              bool has_status, definition_patterns_t *patterns) {
     static const char root[] = "only \"object\" is allowed as the type at the root of the schema "
                                "if the status subresource is enabled";
     if (has_status && !is_empty(schema->type) && !has_type(schema, "object"))
         tell_invalid(e, PATH(path, "type"), schema->type, root);
+    if (has_status) check_root_with_status(strict(e), path, schema);
     if (schema->nullable)
         tell_forbidden(e, PATH(path, "nullable"), "nullable cannot be true at the root");
     size_t first = e->len;

@@ -1,5 +1,6 @@
 // Validation of CustomResourceDefinitions. Kubernetes keeps what all versions have in common at one
 // place, so errors in it are told there: "spec.validation", not "spec.versions[0].schema".
+#include "runtime/api/kinds/admission/webhook.h"
 #include "runtime/api/kinds/extensions/definition.h"
 #include "runtime/api/message/repeated.h"
 
@@ -41,30 +42,14 @@ static bool has_status(const definition_version_t *v) {
     return v->subresources && v->subresources->status;
 }
 
-// The versions as Go prints them, without what stands at the common place.
+// Returns the versions in JSON, with only the fields that the errors are about.
 static const char *go_versions(field_errors_t *e, const definition_spec_t *spec) {
     text_t out = {.arena = e->arena};
-    shared_t shared = shared_by(spec);
-    text_add(&out, "[]apiextensions.CustomResourceDefinitionVersion");
-    text_add(&out, spec->n_versions ? "{" : "(nil)");
-    for (size_t i = 0; i < spec->n_versions; i++) {
-        const definition_version_t *v = spec->versions[i];
-        text_addf(&out,
-                  "%sapiextensions.CustomResourceDefinitionVersion{Name:%s, Served:%s, Storage:%s, "
-                  "Deprecated:%s, DeprecationWarning:(*string)(%s), "
-                  "Schema:(*apiextensions.CustomResourceValidation)(%s), "
-                  "Subresources:(*apiextensions.CustomResourceSubresources)(%s), "
-                  "AdditionalPrinterColumns:[]apiextensions.CustomResourceColumnDefinition%s, "
-                  "SelectableFields:[]apiextensions.SelectableField%s}%s",
-                  i ? ", " : "", field_quoted(e, or_empty(v->name)), v->served ? "true" : "false",
-                  v->storage ? "true" : "false", v->deprecated ? "true" : "false",
-                  v->deprecationwarning ? "0xc000000000" : "nil",
-                  v->schema && !shared.schema ? "0xc000000000" : "nil",
-                  v->subresources && !shared.subresources ? "0xc000000000" : "nil",
-                  v->n_additionalprintercolumns && !shared.columns ? "{}" : "(nil)",
-                  v->n_selectablefields && !shared.fields ? "{}" : "(nil)",
-                  i + 1 < spec->n_versions ? "" : "}");
-    }
+    for (size_t i = 0; i < spec->n_versions; i++)
+        text_addf(&out, "%c{\"Name\":%s,\"Storage\":%s}", i ? ',' : '[',
+                  field_quoted(e, spec->versions[i]->name),
+                  spec->versions[i]->storage ? "true" : "false");
+    text_add(&out, spec->n_versions ? "]" : "null");
     return text_str(&out);
 }
 
@@ -147,6 +132,8 @@ static void check_columns(field_errors_t *e, const path_t *path, const definitio
 static void check_selectable(field_errors_t *e, const path_t *path, const definition_version_t *v) {
     enum { FIELDS_MAX = 8 };
     const path_t *list = PATH(path, "selectableFields");
+    names_t names = NAMES(e->arena, v->selectablefields, v->n_selectablefields,
+                          Apiextensions__SelectableField, jsonpath);
     for (size_t i = 0; i < v->n_selectablefields; i++) {
         const path_t *at = PATH(PATH_AT(list, i), "jsonPath");
         const char *field = or_empty(v->selectablefields[i]->jsonpath);
@@ -154,6 +141,10 @@ static void check_selectable(field_errors_t *e, const path_t *path, const defini
             tell_required(e, at, NULL);
         else if (has_prefix(field, ".metadata"))
             tell_invalid(e, at, field, "must not point to fields in metadata");
+        else if (names_repeat(&names, i))
+            tell_duplicate(strict(e), at, field);
+        else if (i < FIELDS_MAX && schema_of_version(v))
+            check_selectable_path(strict(e), at, schema_of_version(v), field);
     }
     if (v->n_selectablefields > FIELDS_MAX)
         tell_too_many(e, list, v->n_selectablefields, FIELDS_MAX);
@@ -180,7 +171,10 @@ static void check_subresources(field_errors_t *e, const path_t *path,
     check_scale_path(e, PATH(at, "statusReplicasPath"), scale->statusreplicaspath, ".status.",
                      "should be a json path under .status");
     const char *selector = or_empty(scale->labelselectorpath);
-    if (*selector && !has_prefix(selector, ".spec.") && !has_prefix(selector, ".status."))
+    if (*selector && *selector != '.')
+        tell_invalid(e, PATH(at, "labelSelectorPath"), selector,
+                     "must be a simple json path starting with .");
+    else if (*selector && !has_prefix(selector, ".spec.") && !has_prefix(selector, ".status."))
         tell_invalid(e, PATH(at, "labelSelectorPath"), selector,
                      "should be a json path under either .spec or .status");
 }
@@ -235,8 +229,7 @@ static void check_versions(field_errors_t *e, const path_t *path, const definiti
                           !shared->fields};
     for (size_t i = 0; i < spec->n_versions; i++)
         if (!schema_of_version(spec->versions[i]))
-            tell_required(e, PATH(PATH(PATH_AT(versions, i), "schema"), "openAPIV3Schema"),
-                          "schemas are required");
+            tell_required(e, PATH(PATH(PATH_AT(versions, i), "schema"), "openAPIV3Schema"), NULL);
     bool has_defaults = false;
     for (size_t i = 0; i < spec->n_versions; i++)
         has_defaults |= definition_has_defaults(schema_of_version(spec->versions[i]));
@@ -264,10 +257,12 @@ static void check_client(field_errors_t *e, const path_t *path,
         return;
     }
     const path_t *at = PATH(path, "service");
-    if (service && is_empty(service->name))
-        tell_required(e, PATH(at, "name"), "service name is required");
-    if (service && is_empty(service->namespace_))
-        tell_required(e, PATH(at, "namespace"), "service namespace is required");
+    if (service && is_empty(service->name)) tell_required(e, PATH(at, "name"), NULL);
+    if (service && is_empty(service->namespace_)) tell_required(e, PATH(at, "namespace"), NULL);
+    if (service)
+        check_webhook_service(strict(e), at, service->port, service->path);
+    else
+        check_webhook_url(strict(e), PATH(path, "url"), client->url);
 }
 
 static void check_conversion(field_errors_t *e, const path_t *path,
@@ -288,7 +283,11 @@ static void check_conversion(field_errors_t *e, const path_t *path,
         tell_required(e, client, "required when strategy is set to Webhook");
     else
         check_client(e, client, webhook->clientconfig);
-    if (!webhook || !webhook->n_conversionreviewversions) tell_required(e, versions, NULL);
+    if (!webhook || !webhook->n_conversionreviewversions)
+        tell_required(e, versions, NULL);
+    else
+        check_review_versions(strict(e), versions, webhook->conversionreviewversions,
+                              webhook->n_conversionreviewversions);
 }
 
 // ---- all of it ----------------------------------------------------------------------------------
@@ -320,7 +319,7 @@ static void check_stored(field_errors_t *e, const definition_t *definition) {
     const definition_spec_t *spec = definition->spec;
     const path_t *path = PATH(PATH(ROOT, "status"), "storedVersions");
     size_t len = status ? status->n_storedversions : 0;
-    const char *all = go_strings(e->arena, "string", len ? status->storedversions : NULL, len);
+    const char *all = go_strings(e->arena, len ? status->storedversions : NULL, len);
     if (!len) {
         tell_invalid_raw(e, path, all, "must have at least one stored version");
         return;

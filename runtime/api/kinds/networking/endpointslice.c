@@ -13,14 +13,24 @@ static void endpointslice_defaults(arena_t *arena, ProtobufCMessage *obj) {
 }
 
 // ---- preparation --------------------------------------------------------------------------------
-static void endpointslice_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
-    SET_NUM(object_meta(arena, obj), generation, 1);
-    Discovery__EndpointSlice *slice = (Discovery__EndpointSlice *)obj;
+// This version of the API cannot write the field.
+static void drop_topology(Discovery__EndpointSlice *slice) {
     for (size_t i = 0; i < slice->n_endpoints; i++) {
         slice->endpoints[i]->deprecatedtopology = NULL;
         slice->endpoints[i]->n_deprecatedtopology = 0;
     }
+}
+
+static void endpointslice_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
+    plain_prepare_create(arena, obj);
+    SET_NUM(object_meta(arena, obj), generation, 1);
+    drop_topology((Discovery__EndpointSlice *)obj);
+}
+
+static bool same_endpoints(const Discovery__EndpointSlice *a, const Discovery__EndpointSlice *b) {
+    for (size_t i = 0; a->n_endpoints == b->n_endpoints && i < a->n_endpoints; i++)
+        if (!msg_equal(&a->endpoints[i]->base, &b->endpoints[i]->base)) return false;
+    return a->n_endpoints == b->n_endpoints;
 }
 
 static bool same_labels(const Meta__ObjectMeta *a, const Meta__ObjectMeta *b) {
@@ -38,6 +48,7 @@ static void endpointslice_prepare_update(arena_t *arena, ProtobufCMessage *obj,
     plain_prepare_update(arena, obj, old);
     Discovery__EndpointSlice a = *(const Discovery__EndpointSlice *)obj;
     Discovery__EndpointSlice b = *(const Discovery__EndpointSlice *)old;
+    if (!same_endpoints(&a, &b)) drop_topology(&a);
     bool same = same_labels(object_meta_read(obj), object_meta_read(old));
     a.metadata = b.metadata = NULL;
     if (!same || !msg_equal(&a.base, &b.base)) raise_generation(obj, old);
@@ -51,14 +62,23 @@ enum {
     SLICE_HINTS_MAX = 8,
 };
 
+static void check_hint_names(field_errors_t *e, const path_t *path, const names_t *names,
+                             rule_fn *rule) {
+    if (names->len > SLICE_HINTS_MAX) tell_too_many(e, path, names->len, SLICE_HINTS_MAX);
+    for (size_t i = 0; i < names->len; i++) {
+        const path_t *at = PATH(PATH_AT(path, i), "name");
+        const char *name = field_str(names->items[i], "name");
+        if (names_repeat(names, i)) tell_duplicate(strict(e), at, name);
+        check_rule(e, at, name, rule);
+    }
+}
+
 static void check_hints(field_errors_t *e, const path_t *path, const Discovery__EndpointHints *h) {
     const path_t *zones = PATH(path, "forZones"), *nodes = PATH(path, "forNodes");
-    if (h->n_forzones > SLICE_HINTS_MAX) tell_too_many(e, zones, h->n_forzones, SLICE_HINTS_MAX);
-    for (size_t i = 0; i < h->n_forzones; i++)
-        check_rule(e, PATH(PATH_AT(zones, i), "name"), h->forzones[i]->name, rule_label_value);
-    if (h->n_fornodes > SLICE_HINTS_MAX) tell_too_many(e, nodes, h->n_fornodes, SLICE_HINTS_MAX);
-    for (size_t i = 0; i < h->n_fornodes; i++)
-        check_rule(e, PATH(PATH_AT(nodes, i), "name"), h->fornodes[i]->name, rule_dns_subdomain);
+    names_t zone_names = NAMES(e->arena, h->forzones, h->n_forzones, Discovery__ForZone, name);
+    names_t node_names = NAMES(e->arena, h->fornodes, h->n_fornodes, Discovery__ForNode, name);
+    check_hint_names(e, zones, &zone_names, rule_label_value);
+    check_hint_names(e, nodes, &node_names, rule_dns_subdomain);
 }
 
 static void check_slice_address(field_errors_t *e, const path_t *list, size_t i, const char *text,
@@ -109,6 +129,12 @@ static void check_slice_ports(field_errors_t *e, const Discovery__EndpointSlice 
         if (port->appprotocol)
             check_rule(e, PATH(at, "appProtocol"), port->appprotocol, rule_qualified_name);
     }
+}
+
+static void endpointslice_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old,
+                               warnings_t *w) {
+    if (!old && streq(field_str(obj, "addressType"), "FQDN"))
+        warnings_add(w, "spec.addressType: FQDN endpoints are deprecated");
 }
 
 static void endpointslice_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
@@ -178,4 +204,5 @@ const kind_t endpointslice_kind = {
     .prepare_update = endpointslice_prepare_update,
     .columns = endpointslice_columns,
     .validate = endpointslice_validate,
+    .warn = endpointslice_warn,
 };

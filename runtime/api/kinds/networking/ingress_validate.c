@@ -160,8 +160,7 @@ void ingress_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old, 
     check_meta(e, obj, old, true, rule_dns_subdomain);
     if (!spec) spec = &empty;
     if (!spec->n_rules && !spec->defaultbackend)
-        tell_invalid_raw(e, path, "[]networking.IngressRule(nil)",
-                         "either `defaultBackend` or `rules` must be specified");
+        tell_invalid_raw(e, path, "null", "either `defaultBackend` or `rules` must be specified");
     if (spec->defaultbackend) check_backend(e, PATH(path, "defaultBackend"), spec->defaultbackend);
     for (size_t i = 0; i < spec->n_rules; i++)
         check_ingress_rule(e, PATH_AT(PATH(path, "rules"), i), spec->rules[i]);

@@ -200,6 +200,11 @@ void check_field_ref(field_errors_t *e, const path_t *path, const Core__ObjectFi
         tell_required(e, PATH(path, "fieldPath"), NULL);
         return;
     }
+    if (!streq(ref->apiversion, "v1"))
+        tell_invalid(strict(e), PATH(path, "fieldPath"), ref->fieldpath,
+                     arena_printf(e->arena,
+                                  "error converting fieldPath: unsupported pod version: %s",
+                                  ref->apiversion));
     const char *base, *key = subscript_of(e->arena, ref->fieldpath, &base);
     if (key && !is_one_of(base, maps)) {
         tell_invalid(e, path, base, "does not support subscript");
@@ -269,7 +274,7 @@ void check_resource_ref(field_errors_t *e, const path_t *path,
 static void check_key_ref(field_errors_t *e, const path_t *path,
                           const Core__LocalObjectReference *reference, const char *key) {
     const char *name = reference ? or_empty(reference->name) : "";
-    if (*name) check_rule(e, PATH(path, "name"), name, rule_dns_subdomain);
+    check_rule(*name ? e : strict(e), PATH(path, "name"), name, rule_dns_subdomain);
     check_required_rule(e, PATH(path, "key"), key, rule_config_key);
 }
 
@@ -502,6 +507,8 @@ static void check_common(const spec_check_t *s, const path_t *path, const Core__
     check_devices(s, PATH(path, "volumeDevices"), c, &taken);
     check_enum(e, PATH(path, "imagePullPolicy"), c->imagepullpolicy, pull_policies);
     if (c->resources) check_requirements(e, PATH(path, "resources"), c->resources);
+    if (c->resources)
+        check_container_claims(s, PATH(PATH(path, "resources"), "claims"), c->resources);
     check_resize(s, PATH(path, "resizePolicy"), c);
     if (c->securitycontext)
         check_container_security(s, PATH(path, "securityContext"), c->securitycontext);
@@ -559,10 +566,28 @@ void check_init_containers(const spec_check_t *c, const path_t *path) {
     }
 }
 
+#define TEXT_EPHEMERAL "cannot be set for an Ephemeral Container"
+
+// A container that is added later can get no resources, and no mounts that need preparation.
+static void check_ephemeral_needs(field_errors_t *e, const path_t *path, const Core__Container *c) {
+    const Core__ResourceRequirements *r = c->resources;
+    if (r && (r->n_limits || r->n_requests || r->n_claims))
+        tell_forbidden(e, PATH(path, "resources"), TEXT_EPHEMERAL);
+    if (c->n_resizepolicy) tell_forbidden(e, PATH(path, "resizePolicy"), TEXT_EPHEMERAL);
+    if (c->restartpolicy) tell_forbidden(e, PATH(path, "restartPolicy"), TEXT_EPHEMERAL);
+    for (size_t i = 0; i < c->n_volumemounts; i++) {
+        const path_t *at = PATH_AT(PATH(path, "volumeMounts"), i);
+        if (!is_empty(c->volumemounts[i]->subpath))
+            tell_forbidden(e, PATH(at, "subPath"), TEXT_EPHEMERAL);
+        if (!is_empty(c->volumemounts[i]->subpathexpr))
+            tell_forbidden(e, PATH(at, "subPathExpr"), TEXT_EPHEMERAL);
+    }
+}
+
 // Ephemeral containers come by their own subresource; what stands is checked as a container that
 // may not hold on to anything.
 void check_ephemeral_containers(const spec_check_t *c, const path_t *path) {
-    static const char text[] = "cannot be set for an Ephemeral Container";
+    static const char text[] = TEXT_EPHEMERAL;
     const Core__PodSpec *spec = c->spec;
     for (size_t i = 0; i < spec->n_ephemeralcontainers; i++) {
         const Core__Container *container = ephemeral_as_container(spec->ephemeralcontainers[i]);
@@ -586,5 +611,20 @@ void check_ephemeral_containers(const spec_check_t *c, const path_t *path) {
         if (container->lifecycle) tell_forbidden(c->e, PATH(at, "lifecycle"), text);
         if (container->n_restartpolicyrules)
             tell_forbidden(c->e, PATH(at, "restartPolicyRules"), text);
+        check_ephemeral_needs(strict(c->e), at, container);
+    }
+}
+
+void podspec_visit_containers(const path_t *path, const Core__PodSpec *spec,
+                              void (*visit)(void *arg, const path_t *path,
+                                            const Core__Container *container),
+                              void *arg) {
+    for (size_t i = 0; i < spec->n_initcontainers; i++)
+        visit(arg, PATH_AT(PATH(path, "initContainers"), i), spec->initcontainers[i]);
+    for (size_t i = 0; i < spec->n_containers; i++)
+        visit(arg, PATH_AT(PATH(path, "containers"), i), spec->containers[i]);
+    for (size_t i = 0; i < spec->n_ephemeralcontainers; i++) {
+        const Core__Container *c = ephemeral_as_container(spec->ephemeralcontainers[i]);
+        if (c) visit(arg, PATH_AT(PATH(path, "ephemeralContainers"), i), c);
     }
 }

@@ -4,7 +4,7 @@
 
 // ---- node affinity ------------------------------------------------------------------------------
 static void check_node_requirement(field_errors_t *e, const path_t *path,
-                                   const Core__NodeSelectorRequirement *r) {
+                                   const Core__NodeSelectorRequirement *r, bool is_required) {
     static const char *const with_values[] = {"In", "NotIn", NULL};
     static const char *const without[] = {"Exists", "DoesNotExist", NULL};
     static const char *const with_one[] = {"Gt", "Lt", NULL};
@@ -24,7 +24,7 @@ static void check_node_requirement(field_errors_t *e, const path_t *path,
         tell_invalid(e, PATH(path, "operator"), r->operator_, "not a valid selector operator");
     }
     check_rule(e, PATH(path, "key"), r->key, rule_qualified_name);
-    for (size_t i = 0; i < r->n_values; i++)
+    for (size_t i = 0; is_required && i < r->n_values; i++)
         check_rule(e, PATH_AT(values, i), r->values[i], rule_label_value);
 }
 
@@ -47,10 +47,10 @@ static void check_node_field(field_errors_t *e, const path_t *path,
 }
 
 static void check_node_term(field_errors_t *e, const path_t *path,
-                            const Core__NodeSelectorTerm *term) {
+                            const Core__NodeSelectorTerm *term, bool is_required) {
     for (size_t i = 0; term && i < term->n_matchexpressions; i++)
         check_node_requirement(e, PATH_AT(PATH(path, "matchExpressions"), i),
-                               term->matchexpressions[i]);
+                               term->matchexpressions[i], is_required);
     for (size_t i = 0; term && i < term->n_matchfields; i++)
         check_node_field(e, PATH_AT(PATH(path, "matchFields"), i), term->matchfields[i]);
 }
@@ -68,7 +68,7 @@ void check_node_selector(field_errors_t *e, const path_t *path, const Core__Node
     if (!s->n_nodeselectorterms)
         tell_required(e, terms, "must have at least one node selector term");
     for (size_t i = 0; i < s->n_nodeselectorterms; i++)
-        check_node_term(e, PATH_AT(terms, i), s->nodeselectorterms[i]);
+        check_node_term(e, PATH_AT(terms, i), s->nodeselectorterms[i], true);
 }
 
 static void check_node_affinity(field_errors_t *e, const path_t *path,
@@ -80,7 +80,7 @@ static void check_node_affinity(field_errors_t *e, const path_t *path,
             affinity->preferredduringschedulingignoredduringexecution[i];
         const path_t *at = PATH_AT(PATH(path, PREFERRED), i);
         check_weight(e, at, term->weight);
-        check_node_term(e, PATH(at, "preference"), term->preference);
+        check_node_term(e, PATH(at, "preference"), term->preference, false);
     }
 }
 
@@ -107,6 +107,13 @@ static void check_pod_term(field_errors_t *e, const path_t *path,
                      term->labelselector);
     check_match_keys(e, path, "mismatchLabelKeys", term->mismatchlabelkeys,
                      term->n_mismatchlabelkeys, term->labelselector);
+    names_t others =
+        names_of(e->arena, term->mismatchlabelkeys, term->n_mismatchlabelkeys, NAMES_ARE_ITEMS);
+    for (size_t i = 0; i < term->n_matchlabelkeys; i++)
+        if (names_has(&others, term->matchlabelkeys[i]))
+            tell_invalid(strict(e), PATH_AT(PATH(path, "matchLabelKeys"), i),
+                         term->matchlabelkeys[i],
+                         "exists in both matchLabelKeys and mismatchLabelKeys");
     if (is_empty(term->topologykey))
         tell_required(e, PATH(path, "topologyKey"), "can not be empty");
     check_rule(e, PATH(path, "topologyKey"), term->topologykey, rule_qualified_name);

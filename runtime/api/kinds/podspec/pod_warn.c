@@ -1,6 +1,7 @@
 // pod_warn - what a client should know about a pod, or a template of pods, that is taken as it is.
 // The texts are Kubernetes'.
 #include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/kinds/podspec/volume.h"
 #include "runtime/api/values/quantity.h"
 
 typedef struct {
@@ -36,6 +37,15 @@ static void warn_of_term(pod_warning_t *p, const char *path, const Core__NodeSel
             warnings_add(p->out,
                          "%sspec.affinity.nodeAffinity.%s.matchExpressions[%zu].key: %s is %s",
                          p->at, path, i, key, fault);
+        for (size_t k = 0; k < term->matchexpressions[i]->n_values; k++) {
+            const char *value = term->matchexpressions[i]->values[k];
+            faults_t faults = rule_label_value(p->quoting.arena, value);
+            for (size_t f = 0; f < faults.len; f++)
+                warnings_add(p->out,
+                             "%sspec.affinity.nodeAffinity.%s.matchExpressions[%zu].values[%zu]: "
+                             "%s is invalid, %s",
+                             p->at, path, i, k, value, faults.at[f]);
+        }
     }
 }
 
@@ -73,32 +83,6 @@ static void warn_of_labels(pod_warning_t *p) {
         if (fault)
             warnings_add(p->out, "%sspec.topologySpreadConstraints[%zu].topologyKey: %s is %s",
                          p->at, i, c->topologykey, fault);
-    }
-}
-
-static void warn_of_volumes(pod_warning_t *p) {
-    for (size_t i = 0; i < p->spec->n_volumes; i++) {
-        const Core__VolumeSource *v = p->spec->volumes[i]->volumesource;
-        if (!v) continue;
-        const struct {
-            const void *given;
-            const char *name, *fault;
-        } old[] = {
-            {v->photonpersistentdisk, "photonPersistentDisk",
-             "deprecated in v1.11, non-functional in v1.16+"},
-            {v->gitrepo, "gitRepo", "deprecated in v1.11"},
-            {v->scaleio, "scaleIO", "deprecated in v1.16, non-functional in v1.22+"},
-            {v->flocker, "flocker", "deprecated in v1.22, non-functional in v1.25+"},
-            {v->storageos, "storageOS", "deprecated in v1.22, non-functional in v1.25+"},
-            {v->quobyte, "quobyte", "deprecated in v1.22, non-functional in v1.25+"},
-            {v->glusterfs, "glusterfs", "deprecated in v1.25, non-functional in v1.26+"},
-            {v->cephfs, "cephfs", "deprecated in v1.28, non-functional in v1.31+"},
-            {v->rbd, "rbd", "deprecated in v1.28, non-functional in v1.31+"},
-        };
-        for (size_t k = 0; k < LENGTH_OF(old); k++)
-            if (old[k].given)
-                warnings_add(p->out, "%sspec.volumes[%zu].%s: %s", p->at, i, old[k].name,
-                             old[k].fault);
     }
 }
 
@@ -293,7 +277,7 @@ static void warn_of_spec(warnings_t *w, const char *at, const Core__PodSpec *spe
     if (!spec) return;
     pod_warning_t p = {.out = w, .quoting = {.arena = w->arena}, .at = at, .spec = spec};
     warn_of_labels(&p);
-    warn_of_volumes(&p);
+    warn_of_volumes(w, at, spec);
     warn_of_lists(&p);
     if (spec->n_overhead) warn_of_fractions(&p, "overhead", spec->overhead, spec->n_overhead);
     warn_of_containers(&p);

@@ -7,6 +7,9 @@
 // ---- Pod (pod_defaults.c, pod_validate.c) -------------------------------------------------------
 kind_defaults_fn pod_defaults;
 kind_validate_fn pod_validate, pod_validate_status;
+// A part of pod_validate_status (pod_status_validate.c). `path` is that of the status.
+void check_pod_reports(field_errors_t *e, const path_t *path, const Core__PodSpec *spec,
+                       const Core__PodStatus *status);
 void podspec_defaults(arena_t *arena, Core__PodSpec *spec);
 void template_defaults(arena_t *arena, Core__PodTemplateSpec *template);
 void quantity_list_round(arena_t *arena, void *entries, size_t len);
@@ -18,11 +21,17 @@ typedef struct {
     field_errors_t *e;
     const Core__PodSpec *spec;
     const bool *volume_is_right; // per volume: mounts find only those without errors
-    names_t volumes, containers, init_containers;
+    names_t volumes, containers, init_containers, claims;
     bool is_pod; // a pod; false: a template
 } spec_check_t;
 
 typedef enum { CONTAINER_MAIN, CONTAINER_INIT, CONTAINER_EPHEMERAL } container_role_t;
+
+// Calls `visit` for each container of every role. `path` is that of the spec.
+void podspec_visit_containers(const path_t *path, const Core__PodSpec *spec,
+                              void (*visit)(void *arg, const path_t *path,
+                                            const Core__Container *container),
+                              void *arg);
 
 void check_volumes(field_errors_t *e, const path_t *path, const Core__PodSpec *spec,
                    bool *ret_is_right);
@@ -39,6 +48,12 @@ void check_placement_limits(field_errors_t *e, const path_t *path, const Core__P
 void check_pod_security(const spec_check_t *c, const path_t *spec_path);
 void check_container_security(const spec_check_t *c, const path_t *path,
                               const Core__SecurityContext *s);
+void check_os_fields(field_errors_t *e, const path_t *path, const Core__PodSpec *spec);
+// `path` is that of the annotations. `spec` may be NULL.
+void check_profile_annotations(field_errors_t *e, const path_t *path, const Meta__ObjectMeta *meta,
+                               const Core__PodSpec *spec);
+void check_container_claims(const spec_check_t *s, const path_t *path,
+                            const Core__ResourceRequirements *r);
 void check_requirements(field_errors_t *e, const path_t *path, const Core__ResourceRequirements *r);
 typedef void resource_name_check_fn(field_errors_t *e, const path_t *path, const char *name);
 void check_requirements_named(field_errors_t *e, const path_t *path,
@@ -54,6 +69,9 @@ void check_handler_sources(field_errors_t *e, const path_t *path, const Core__Ex
                            int64_t grace_s);
 void check_podspec(field_errors_t *e, const path_t *path, const Core__PodSpec *spec, bool is_pod);
 void check_template(field_errors_t *e, const path_t *path, const Core__PodTemplateSpec *template);
+// Does the same, but leaves out the form of labels and annotations. `path` is that of the template.
+void check_template_spec(field_errors_t *e, const path_t *path, const Meta__ObjectMeta *meta,
+                         const Core__PodSpec *spec);
 
 // Checks spec.resources (pod_level_validate.c). This is not part of check_podspec, because earlier
 // releases stored the field unchecked, and those objects must stay updatable.

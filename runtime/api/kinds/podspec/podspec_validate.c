@@ -66,12 +66,18 @@ static void check_host_network(const spec_check_t *c, const path_t *path,
         }
 }
 
+#define TEXT_OWN_USERS "when `hostUsers` is false"
+
+static void forbid_devices(void *e, const path_t *path, const Core__Container *c) {
+    if (c->n_volumedevices) tell_forbidden(e, PATH(path, "volumeDevices"), TEXT_OWN_USERS);
+}
+
 static void check_host_users(field_errors_t *e, const path_t *path, const Core__PodSpec *spec) {
-    static const char text[] = "when `pod.Spec.HostUsers` is false";
     if (!spec->has_hostusers || spec->hostusers) return;
-    if (spec->hostnetwork) tell_forbidden(e, PATH(path, "hostNetwork"), text);
-    if (spec->hostpid) tell_forbidden(e, PATH(path, "HostPID"), text);
-    if (spec->hostipc) tell_forbidden(e, PATH(path, "HostIPC"), text);
+    if (spec->hostnetwork) tell_forbidden(e, PATH(path, "hostNetwork"), TEXT_OWN_USERS);
+    if (spec->hostpid) tell_forbidden(e, PATH(path, "HostPID"), TEXT_OWN_USERS);
+    if (spec->hostipc) tell_forbidden(e, PATH(path, "HostIPC"), TEXT_OWN_USERS);
+    podspec_visit_containers(path, spec, forbid_devices, strict(e));
 }
 
 static void check_hostname_override(field_errors_t *e, const path_t *path,
@@ -102,11 +108,15 @@ static void check_gates(field_errors_t *e, const path_t *path, const Core__PodSp
     }
 }
 
-static void check_claims(field_errors_t *e, const path_t *path, const Core__PodSpec *spec) {
+static void check_claims(const spec_check_t *c, const path_t *path) {
+    field_errors_t *e = c->e;
+    const Core__PodSpec *spec = c->spec;
     for (size_t i = 0; i < spec->n_resourceclaims; i++) {
         const Core__PodResourceClaim *claim = spec->resourceclaims[i];
         const path_t *at = PATH_AT(path, i);
         check_required_rule(e, PATH(at, "name"), claim->name, rule_dns_label);
+        if (!is_empty(claim->name) && names_repeat(&c->claims, i))
+            tell_duplicate(strict(e), PATH(at, "name"), claim->name);
         if (claim->resourceclaimname && claim->resourceclaimtemplatename)
             tell_invalid_raw(e, at, "{}",
                              "at most one of `resourceClaimName` or `resourceClaimTemplateName` "
@@ -153,6 +163,14 @@ static const char *const dns_policies[] = {"ClusterFirstWithHostNet", "ClusterFi
 static const char *const preemption_policies[] = {"PreemptLowerPriority", "Never", NULL};
 static const char *const systems[] = {"linux", "windows", NULL};
 
+static void check_overhead(field_errors_t *e, const path_t *path, const Core__PodSpec *spec) {
+    Core__ResourceRequirements r = {
+        .base.descriptor = &core__resource_requirements__descriptor,
+        .limits = (Core__ResourceRequirements__LimitsEntry **)spec->overhead,
+        .n_limits = spec->n_overhead};
+    check_requirements(e, path, &r);
+}
+
 void check_podspec(field_errors_t *e, const path_t *path, const Core__PodSpec *given, bool is_pod) {
     static const Core__PodSpec empty = {.base.descriptor = &core__pod_spec__descriptor};
     const Core__PodSpec *spec = given ? given : &empty;
@@ -165,12 +183,14 @@ void check_podspec(field_errors_t *e, const path_t *path, const Core__PodSpec *g
         .containers = NAMES(e->arena, spec->containers, spec->n_containers, Core__Container, name),
         .init_containers =
             NAMES(e->arena, spec->initcontainers, spec->n_initcontainers, Core__Container, name),
+        .claims = NAMES(e->arena, spec->resourceclaims, spec->n_resourceclaims,
+                        Core__PodResourceClaim, name),
         .is_pod = is_pod,
     };
     if (!spec->has_terminationgraceperiodseconds)
         tell_required(e, PATH(path, "terminationGracePeriodSeconds"), NULL);
     check_volumes(e, PATH(path, "volumes"), spec, right);
-    check_claims(e, PATH(path, "resourceClaims"), spec);
+    check_claims(&c, PATH(path, "resourceClaims"));
     check_containers(&c, PATH(path, "containers"));
     check_init_containers(&c, PATH(path, "initContainers"));
     check_ephemeral_containers(&c, PATH(path, "ephemeralContainers"));
@@ -188,19 +208,27 @@ void check_podspec(field_errors_t *e, const path_t *path, const Core__PodSpec *g
     check_names(e, path, spec);
     if (spec->preemptionpolicy)
         check_enum(e, PATH(path, "preemptionPolicy"), spec->preemptionpolicy, preemption_policies);
+    if (spec->n_overhead) check_overhead(strict(e), PATH(path, "overhead"), spec);
+    check_os_fields(strict(e), path, spec);
     if (!spec->os) return;
     if (is_empty(spec->os->name))
-        tell_required(e, PATH(PATH(path, "os"), "name"), "cannot be empty");
+        tell_required(e, PATH(PATH(path, "os"), "name"), NULL);
     else if (!is_one_of(spec->os->name, systems))
         tell_not_supported(e, PATH(path, "os"), spec->os->name, systems);
+}
+
+void check_template_spec(field_errors_t *e, const path_t *path, const Meta__ObjectMeta *meta,
+                         const Core__PodSpec *spec) {
+    check_profile_annotations(strict(e), PATH(path, "annotations"), meta, spec);
+    check_podspec(e, PATH(path, "spec"), spec, false);
+    if (spec && spec->n_ephemeralcontainers)
+        tell_forbidden(e, PATH(PATH(path, "spec"), "ephemeralContainers"),
+                       "ephemeral containers not allowed in pod template");
 }
 
 void check_template(field_errors_t *e, const path_t *path, const Core__PodTemplateSpec *template) {
     const Meta__ObjectMeta *meta = object_meta_read(&template->base);
     check_labels(e, PATH(path, "labels"), meta->labels, meta->n_labels);
     check_annotations(e, PATH(path, "annotations"), meta);
-    check_podspec(e, PATH(path, "spec"), template->spec, false);
-    if (template->spec && template->spec->n_ephemeralcontainers)
-        tell_forbidden(e, PATH(PATH(path, "spec"), "ephemeralContainers"),
-                       "ephemeral containers not allowed in pod template");
+    check_template_spec(e, path, meta, template->spec);
 }

@@ -41,6 +41,18 @@ static bool has_hugepages(const void *entries, size_t len) {
     return false;
 }
 
+static void check_whole_pages(field_errors_t *e, const path_t *path, const quantity_entry_t *entry,
+                              quantity_t amount) {
+    const char *name = or_empty(entry->key);
+    if (!has_prefix(name, HUGEPAGES)) return;
+    quantity_t size;
+    bool has_size = !quantity_parse(name + strlen(HUGEPAGES), &size) && size.nano > 0;
+    if (!has_size || amount.nano % size.nano != 0)
+        tell_invalid(e, path, resource_amount(entry),
+                     arena_printf(e->arena, "%s is not positive integer multiple of %s",
+                                  resource_amount(entry), name));
+}
+
 void check_requirements_named(field_errors_t *e, const path_t *path,
                               const Core__ResourceRequirements *r,
                               resource_name_check_fn *check_name) {
@@ -49,7 +61,8 @@ void check_requirements_named(field_errors_t *e, const path_t *path,
         const char *name = or_empty(r->limits[i]->key);
         const path_t *at = PATH_KEY(PATH(path, "limits"), name);
         check_name(e, at, name);
-        check_resource_amount(e, at, (const quantity_entry_t *)r->limits[i], &q);
+        if (check_resource_amount(e, at, (const quantity_entry_t *)r->limits[i], &q))
+            check_whole_pages(strict(e), at, (const quantity_entry_t *)r->limits[i], q);
     }
     for (size_t i = 0; i < r->n_requests; i++)
         check_request(e, path, r, (const quantity_entry_t *)r->requests[i], check_name);

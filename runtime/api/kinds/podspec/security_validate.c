@@ -112,6 +112,11 @@ void check_pod_security(const spec_check_t *c, const path_t *spec_path) {
     if (s->supplementalgroupspolicy && !is_one_of(s->supplementalgroupspolicy, group_policies))
         tell_not_supported(c->e, PATH(path, "supplementalGroupsPolicy"),
                            s->supplementalgroupspolicy, group_policies);
+    // "MountOption" belongs to the feature SELinuxMount, which is off in Kubernetes.
+    static const char *const label_policies[] = {"Recursive", NULL};
+    if (s->selinuxchangepolicy && !is_one_of(s->selinuxchangepolicy, label_policies))
+        tell_not_supported(strict(c->e), PATH(path, "seLinuxChangePolicy"), s->selinuxchangepolicy,
+                           label_policies);
 }
 
 static bool adds_sys_admin(const Core__SecurityContext *s) {

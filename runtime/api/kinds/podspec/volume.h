@@ -40,6 +40,14 @@ void check_volume_spec(field_errors_t *e, const path_t *path,
 // The one source of a volume: its JSON name; NULL: none.
 const char *volume_source_name(const Core__PersistentVolumeSpec *spec);
 
+// ---- warnings (volume_warn.c) -------------------------------------------------------------------
+// `prefix` stands before "spec": "" or "spec.template.".
+void warn_of_volumes(warnings_t *w, const char *prefix, const Core__PodSpec *spec);
+// `source` is a VolumeSource, a PersistentVolumeSource or NULL.
+void warn_of_old_source(warnings_t *w, const char *path, const ProtobufCMessage *source);
+void warn_of_claim_size(warnings_t *w, const char *path,
+                        const Core__PersistentVolumeClaimSpec *spec);
+
 // ---- classes (storageclass.c) -------------------------------------------------------------------
 bool is_default_class(const ProtobufCMessage *obj); // is it marked as the default StorageClass?
 void check_provisioner(field_errors_t *e, const path_t *path, const char *name);

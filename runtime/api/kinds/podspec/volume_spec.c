@@ -1,4 +1,6 @@
 // volume_spec - the spec of a PersistentVolume, which a VolumeAttachment may have inside.
+#include "runtime/api/helpers/resources.h"
+#include "runtime/api/kinds/podspec/foreign_sources.h"
 #include "runtime/api/kinds/podspec/volume.h"
 
 #define NOT_INLINE "may not be specified in the context of inline volumes"
@@ -42,42 +44,34 @@ static void check_csi(field_errors_t *e, const path_t *path,
     check_secret(e, PATH(path, "nodeExpandSecretRef"), csi->nodeexpandsecretref);
 }
 
-static void check_monitors(field_errors_t *e, const path_t *path,
-                           const Core__PersistentVolumeSource *s) {
-    if (s->rbd ? !s->rbd->n_monitors : !s->cephfs->n_monitors)
-        tell_required(e, PATH(path, "monitors"), NULL);
-}
-
 // ---- all sources --------------------------------------------------------------------------------
-enum { SOURCE_FIELDS_MAX = 3 };
 // In Kubernetes' order. `name` is what errors call the source.
 static const struct {
     const char *field, *name;
-    source_check_fn *check; // NULL: only the fields below
-    const char *required[SOURCE_FIELDS_MAX + 1];
+    source_check_fn *check; // NULL: see foreign_sources.h
 } sources[] = {
-    {"hostPath", "hostPath", check_host_path, {0}},
-    {"gcePersistentDisk", "gcePersistentDisk", NULL, {"pdName"}},
-    {"awsElasticBlockStore", "awsElasticBlockStore", NULL, {"volumeID"}},
-    {"glusterfs", "glusterfs", NULL, {"endpoints", "path"}},
-    {"flocker", "flocker", NULL, {0}},
-    {"nfs", "nfs", check_nfs, {0}},
-    {"rbd", "rbd", check_monitors, {"image"}},
-    {"quobyte", "quobyte", NULL, {"volume"}},
-    {"cephfs", "cephFS", check_monitors, {0}},
-    {"iscsi", "iscsi", NULL, {"targetPortal", "iqn"}},
-    {"cinder", "cinder", NULL, {"volumeID"}},
-    {"fc", "fc", NULL, {0}},
-    {"flexVolume", "flexVolume", NULL, {"driver"}},
-    {"azureFile", "azureFile", NULL, {"secretName", "shareName"}},
-    {"vsphereVolume", "vsphereVolume", NULL, {"volumePath"}},
-    {"photonPersistentDisk", "photonPersistentDisk", NULL, {"pdID"}},
-    {"portworxVolume", "portworxVolume", NULL, {"volumeID"}},
-    {"azureDisk", "azureDisk", NULL, {"diskName", "diskURI"}},
-    {"scaleIO", "scaleIO", NULL, {"gateway", "system", "volumeName"}},
-    {"local", "local", check_local, {0}},
-    {"storageos", "storageos", NULL, {"volumeName"}},
-    {"csi", "csi", check_csi, {0}},
+    {"hostPath", "hostPath", check_host_path},
+    {"gcePersistentDisk", "persistentDisk", NULL},
+    {"awsElasticBlockStore", "awsElasticBlockStore", NULL},
+    {"glusterfs", "glusterfs", NULL},
+    {"flocker", "flocker", NULL},
+    {"nfs", "nfs", check_nfs},
+    {"rbd", "rbd", NULL},
+    {"quobyte", "quobyte", NULL},
+    {"cephfs", "cephfs", NULL},
+    {"iscsi", "iscsi", NULL},
+    {"cinder", "cinder", NULL},
+    {"fc", "fc", NULL},
+    {"flexVolume", "flexVolume", NULL},
+    {"azureFile", "azureFile", NULL},
+    {"vsphereVolume", "vsphereVolume", NULL},
+    {"photonPersistentDisk", "photonPersistentDisk", NULL},
+    {"portworxVolume", "portworxVolume", NULL},
+    {"azureDisk", "azureDisk", NULL},
+    {"scaleIO", "scaleIO", NULL},
+    {"local", "local", check_local},
+    {"storageos", "storageos", NULL},
+    {"csi", "csi", check_csi},
 };
 
 const char *volume_source_name(const Core__PersistentVolumeSpec *spec) {
@@ -96,12 +90,13 @@ static void check_sources(field_errors_t *e, const path_t *path,
         const path_t *at = PATH(path, sources[i].name);
         if (!one) continue;
         if (count++) {
-            tell_forbidden(e, at, "may not specify more than 1 volume type");
+            tell_forbidden(e, PATH(path, one == source->cephfs ? "cephFS" : sources[i].field),
+                           "may not specify more than 1 volume type");
             continue;
         }
         if (sources[i].check) sources[i].check(e, at, source);
-        for (const char *const *f = sources[i].required; *f; f++)
-            if (!*field_str(one, *f)) tell_required(e, PATH(at, *f), NULL);
+        check_foreign_required(e, at, sources[i].field, one);
+        check_foreign_values(strict(e), at, sources[i].field, one);
         if (source->local && !spec->nodeaffinity && streq(sources[i].field, "local"))
             tell_required(e, PATH(path, "nodeAffinity"), "Local volume requires node affinity");
     }
@@ -109,6 +104,15 @@ static void check_sources(field_errors_t *e, const path_t *path,
 }
 
 // ---- the rest -----------------------------------------------------------------------------------
+static const char *capacity_text(field_errors_t *e, const Core__PersistentVolumeSpec *spec) {
+    text_t out = {.arena = e->arena};
+    for (size_t i = 0; i < spec->n_capacity; i++)
+        text_addf(&out, "%c%s:%s", i ? ',' : '{', field_quoted(e, spec->capacity[i]->key),
+                  field_quoted(e, resource_amount((const quantity_entry_t *)spec->capacity[i])));
+    text_add(&out, spec->n_capacity ? "}" : "null");
+    return text_str(&out);
+}
+
 static void check_capacity(field_errors_t *e, const path_t *path,
                            const Core__PersistentVolumeSpec *spec) {
     static const char *const known[] = {"storage", NULL};
@@ -119,8 +123,7 @@ static void check_capacity(field_errors_t *e, const path_t *path,
         has_storage |= streq(or_empty(spec->capacity[i]->key), known[0]);
     if (!len) tell_required(e, at, NULL);
     if (!has_storage || len > 1)
-        field_not_supported_raw(e, path_text(e, at),
-                                len ? "core.ResourceList{}" : "core.ResourceList(nil)", known);
+        field_not_supported_raw(e, path_text(e, at), capacity_text(e, spec), known);
     for (size_t i = 0; i < len; i++)
         check_more_than_none(e, PATH_KEY(at, or_empty(spec->capacity[i]->key)),
                              spec->capacity[i]->value);

@@ -1,4 +1,5 @@
 // volume_validate - the volumes of a pod.
+#include "runtime/api/kinds/podspec/foreign_sources.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/kinds/podspec/volume.h"
 #include "runtime/api/message/msg_walk.h"
@@ -192,11 +193,56 @@ static void check_projection(field_errors_t *e, const path_t *volume, const path
     if (count > 1) tell_forbidden(e, at, "may not specify more than 1 volume type per source");
 }
 
+// The files of a projected volume. `shown` is what an error calls each of them.
+typedef struct {
+    const char **paths, **shown;
+    size_t len;
+} projected_files_t;
+
+// With NULL in `paths` it only counts.
+static void add_file(projected_files_t *files, const char *path, const char *shown) {
+    if (is_empty(path)) return;
+    if (files->paths) {
+        files->paths[files->len] = path;
+        files->shown[files->len] = shown;
+    }
+    files->len++;
+}
+
+static void add_files(projected_files_t *files, const Core__ProjectedVolumeSource *volume) {
+    for (size_t i = 0; i < volume->n_sources; i++) {
+        const Core__VolumeProjection *p = volume->sources[i];
+        for (size_t k = 0; p->secret && k < p->secret->n_items; k++)
+            add_file(files, p->secret->items[k]->path,
+                     reference_name(p->secret->localobjectreference));
+        for (size_t k = 0; p->configmap && k < p->configmap->n_items; k++)
+            add_file(files, p->configmap->items[k]->path,
+                     reference_name(p->configmap->localobjectreference));
+        for (size_t k = 0; p->downwardapi && k < p->downwardapi->n_items; k++)
+            add_file(files, p->downwardapi->items[k]->path, p->downwardapi->items[k]->path);
+    }
+}
+
+static void check_distinct_files(field_errors_t *e, const path_t *path,
+                                 const Core__ProjectedVolumeSource *volume) {
+    projected_files_t counted = {0};
+    add_files(&counted, volume);
+    if (counted.len < 2) return;
+    projected_files_t files = {.paths = ARENA_ARRAY(e->arena, const char *, counted.len),
+                               .shown = ARENA_ARRAY(e->arena, const char *, counted.len)};
+    add_files(&files, volume);
+    names_t names = names_of(e->arena, files.paths, files.len, NAMES_ARE_ITEMS);
+    for (size_t i = 0; i < files.len; i++)
+        if (names_repeat(&names, i))
+            tell_invalid(e, path, files.shown[i], "conflicting duplicate paths");
+}
+
 static void check_projected(field_errors_t *e, const path_t *path, const Core__VolumeSource *s) {
     check_mode(e, PATH(path, "defaultMode"), s->projected->has_defaultmode,
                s->projected->defaultmode);
     for (size_t i = 0; i < s->projected->n_sources; i++)
         check_projection(e, path, PATH_AT(PATH(path, "sources"), i), s->projected->sources[i]);
+    check_distinct_files(strict(e), path, s->projected);
 }
 
 void check_driver_name(field_errors_t *e, const path_t *path, const char *name) {
@@ -213,31 +259,55 @@ static void check_csi(field_errors_t *e, const path_t *path, const Core__VolumeS
     check_driver_name(e, PATH(path, "driver"), s->csi->driver);
     if (s->csi->nodepublishsecretref && !*reference_name(s->csi->nodepublishsecretref))
         tell_required(e, PATH(PATH(path, "nodePublishSecretRef"), "name"), NULL);
+    else if (s->csi->nodepublishsecretref)
+        check_rule(strict(e), PATH(path, "name"), s->csi->nodepublishsecretref->name,
+                   rule_dns_subdomain);
+}
+
+// The claim gets all other metadata from its pod.
+static void check_template_meta(field_errors_t *e, const path_t *path,
+                                const Meta__ObjectMeta *meta) {
+    const ProtobufCMessageDescriptor *type = meta->base.descriptor;
+    check_annotations(e, PATH(path, "annotations"), meta);
+    check_labels(e, PATH(path, "labels"), meta->labels, meta->n_labels);
+    for (const ProtobufCFieldDescriptor *f = type->fields; f < type->fields + type->n_fields; f++) {
+        bool is_allowed = streq(f->name, "labels") || streq(f->name, "annotations") ||
+                          (streq(f->name, "creationTimestamp") &&
+                           !time_wall_ms(meta->creationtimestamp)); // clients send it empty
+        if (!is_allowed && msg_field_is_set(api_type_of(type), &meta->base, f))
+            tell_forbidden(e, PATH(path, f->name), "cannot be set");
+    }
 }
 
 static void check_ephemeral(field_errors_t *e, const path_t *path, const Core__VolumeSource *s) {
     const path_t *at = PATH(path, "volumeClaimTemplate");
     const Core__PersistentVolumeClaimTemplate *template = s->ephemeral->volumeclaimtemplate;
-    if (template)
-        check_claim_spec(e, PATH(at, "spec"), template->spec);
-    else
+    if (!template) {
         tell_required(e, at, NULL);
+        return;
+    }
+    if (template->metadata)
+        check_template_meta(strict(e), PATH(at, "metadata"), template->metadata);
+    check_claim_spec(e, PATH(at, "spec"), template->spec);
 }
 
 static void check_image(field_errors_t *e, const path_t *path, const Core__VolumeSource *s) {
+    static const char *const policies[] = {"Always", "IfNotPresent", "Never", NULL};
     if (is_empty(s->image->reference)) tell_required(e, PATH(path, "reference"), NULL);
+    if (!is_empty(s->image->pullpolicy))
+        check_enum(strict(e), PATH(path, "pullPolicy"), s->image->pullpolicy, policies);
 }
 
 // In Kubernetes' order. `name` is what errors call the source; `type` only where Kubernetes calls
 // it otherwise when it is one too many (its own slips, kept: clients have seen no other).
 static const struct {
     const char *field, *name, *type;
-    source_fn *check; // NULL: another's driver looks at the rest
+    source_fn *check; // NULL: see foreign_sources.h
 } sources[] = {
     {"emptyDir", "emptyDir", NULL, check_empty_dir},
     {"hostPath", "hostPath", NULL, check_host_path},
     {"gitRepo", "gitRepo", NULL, NULL},
-    {"gcePersistentDisk", "gcePersistentDisk", NULL, NULL},
+    {"gcePersistentDisk", "persistentDisk", "gcePersistentDisk", NULL},
     {"awsElasticBlockStore", "awsElasticBlockStore", NULL, NULL},
     {"secret", "secret", NULL, check_secret},
     {"nfs", "nfs", NULL, check_nfs},
@@ -289,6 +359,10 @@ static void check_source(field_errors_t *e, const path_t *path, const Core__Volu
             tell_forbidden(e, PATH(path, type), "may not specify more than 1 volume type");
         } else if (sources[i].check) {
             sources[i].check(e, PATH(path, sources[i].name), source);
+        } else {
+            const void *one = field_message(source, sources[i].field);
+            check_foreign_required(strict(e), PATH(path, sources[i].name), sources[i].field, one);
+            check_foreign_values(strict(e), PATH(path, sources[i].name), sources[i].field, one);
         }
     }
     if (!count) tell_required(e, path, "must specify a volume type");
@@ -302,6 +376,9 @@ void check_volumes(field_errors_t *e, const path_t *path, const Core__PodSpec *s
         const char *name = or_empty(spec->volumes[i]->name);
         size_t before = e->len;
         check_source(e, at, spec->volumes[i]->volumesource);
+        if (spec->volumes[i]->volumesource)
+            check_iscsi_interface(strict(e), PATH(at, "name"), name, name,
+                                  spec->volumes[i]->volumesource->iscsi);
         check_required_rule(e, PATH(at, "name"), name, rule_dns_label);
         size_t first = names_find(&names, name);
         if (first < i && ret_is_right[first]) tell_duplicate(e, PATH(at, "name"), name);

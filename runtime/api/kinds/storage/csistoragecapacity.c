@@ -24,6 +24,8 @@ static void capacity_validate(const ProtobufCMessage *obj, const ProtobufCMessag
     if (!before) return;
     if (!same_field(obj, old, "nodeTopology"))
         tell_invalid_raw(e, PATH(ROOT, "nodeTopology"), "{}", TEXT_IMMUTABLE);
+    else if (!capacity->nodetopology != !before->nodetopology) // no node, or all nodes
+        tell_invalid_raw(strict(e), PATH(ROOT, "nodeTopology"), "{}", TEXT_IMMUTABLE);
     if (!streq(or_empty(capacity->storageclassname), or_empty(before->storageclassname)))
         tell_invalid(e, PATH(ROOT, "storageClassName"), capacity->storageclassname, TEXT_IMMUTABLE);
 }

@@ -82,8 +82,9 @@ static void check_topologies(field_errors_t *e, const storage_class_object_t *cl
     }
     names_t names = names_of(e->arena, texts, len, NAMES_ARE_ITEMS);
     for (size_t i = 0; i < len; i++)
-        if (names_repeat(&names, i))
-            tell_duplicate(e, PATH(PATH_AT(path, i), "matchLabelExpressions"), "");
+        if (names_repeat(&names, i) || !*texts[i]) // Kubernetes calls an empty term a duplicate
+            tell_duplicate(names_repeat(&names, i) ? e : strict(e),
+                           PATH(PATH_AT(path, i), "matchLabelExpressions"), "");
 }
 
 static void check_class_update(field_errors_t *e, const storage_class_object_t *class,
@@ -106,6 +107,7 @@ static void class_validate(const ProtobufCMessage *obj, const ProtobufCMessage *
     check_meta(e, obj, old, false, rule_dns_subdomain);
     if (old) {
         check_class_update(e, class, (const storage_class_object_t *)old);
+        check_topologies(strict(e), class);
         return;
     }
     check_provisioner(e, PATH(ROOT, "provisioner"), class->provisioner);

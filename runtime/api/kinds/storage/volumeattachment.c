@@ -3,7 +3,7 @@
 #include "runtime/api/kinds/podspec/volume.h"
 
 typedef Storage__VolumeAttachment attachment_object_t;
-enum { TEXT_MAX_BYTES = 256 << 10 };
+enum { TEXT_MAX_BYTES = 256 << 10, MESSAGE_MAX_BYTES = 1 << 10 };
 
 static void attachment_defaults(arena_t *arena, ProtobufCMessage *obj) {
     attachment_object_t *attachment = (attachment_object_t *)obj;
@@ -39,8 +39,9 @@ static void check_source(field_errors_t *e, const path_t *path,
 }
 
 static void check_error(field_errors_t *e, const path_t *path, const Storage__VolumeError *error) {
-    if (error && strlen(or_empty(error->message)) > TEXT_MAX_BYTES)
-        tell_too_long(e, PATH(path, "message"), TEXT_MAX_BYTES);
+    size_t len = error ? strlen(or_empty(error->message)) : 0;
+    if (len > MESSAGE_MAX_BYTES) // Kubernetes' text names the larger limit
+        tell_too_long(len > TEXT_MAX_BYTES ? e : strict(e), PATH(path, "message"), TEXT_MAX_BYTES);
     if (error && error->has_errorcode && error->errorcode < 0)
         tell_invalid_int(e, PATH(path, "errorCode"), error->errorcode,
                          "must be between 0 and 2147483647, inclusive");

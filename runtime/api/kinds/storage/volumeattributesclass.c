@@ -6,11 +6,6 @@
 
 typedef Storage__VolumeAttributesClass attributes_object_t;
 
-static void attributes_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
-    add_finalizer(arena, obj, "kubernetes.io/vac-protection");
-}
-
 // ---- validation ---------------------------------------------------------------------------------
 static void check_attributes_update(field_errors_t *e, const attributes_object_t *class,
                                     const attributes_object_t *old) {
@@ -69,7 +64,7 @@ const kind_t volumeattributesclass_kind = {
     .version = "v1",
     .type = &storage__volume_attributes_class__descriptor,
     .list_type = &storage__volume_attributes_class_list__descriptor,
-    .prepare_create = attributes_prepare_create,
+    .prepare_create = plain_prepare_create,
     .prepare_update = plain_prepare_update,
     .validate = attributes_validate,
 };

@@ -140,10 +140,10 @@ Test(apiserver, bad_creates_are_refused_to_the_letter_and_change_nothing)
          "Service \"x\" is invalid: spec.ports[0].nodePort: Invalid value: 80: provided port is "
          "not in the valid range. The range of valid ports is 30000-32767"},
         {SERVICE("x", "clusterIP: 10.96.0.1, ports: [{port: 80}]"),
-         "Service \"x\" is invalid: spec.clusterIPs: Invalid value: []string{\"10.96.0.1\"}: "
+         "Service \"x\" is invalid: spec.clusterIPs: Invalid value: [\"10.96.0.1\"]: "
          "failed to allocate IP 10.96.0.1: provided IP is already allocated"},
         {SERVICE("x", "clusterIP: 10.97.0.1, ports: [{port: 80}]"),
-         "Service \"x\" is invalid: spec.clusterIPs: Invalid value: []string{\"10.97.0.1\"}: "
+         "Service \"x\" is invalid: spec.clusterIPs: Invalid value: [\"10.97.0.1\"]: "
          "failed to allocate IP 10.97.0.1: the provided network does not match the current range"},
     };
     api_rig_t *rig = rig_new(1);
@@ -267,7 +267,7 @@ Test(apiserver, a_lease_must_say_which_revision_it_updates)
     cr_expect_str_eq(rig_update(rig, lease, ""), "CREATED", "PUT of what is not there makes it");
     cr_expect_str_eq(rig_update(rig, lease, ""),
                      "leases.coordination.k8s.io \"a\" is invalid: metadata.resourceVersion: "
-                     "Invalid value: 0x0: must be specified for an update");
+                     "Invalid value: 0: must be specified for an update");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }

@@ -957,7 +957,7 @@ Test(kubelet, a_token_is_renewed_when_four_fifths_of_its_time_are_over)
             b.rig,
             POD("a",
                 "automountServiceAccountToken: false, volumes: [{name: t, projected: {sources: "
-                "[{serviceAccountToken: {path: token, "
+                "[{}, {serviceAccountToken: {path: token, "
                 "expirationSeconds: 600}}]}}], ")),
         "CREATED");
     wait_for(&b, "Pod", "a", "status.phase", "Running");

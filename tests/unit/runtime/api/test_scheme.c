@@ -149,7 +149,7 @@ Test(scheme, a_custom_object_is_typed_metadata_and_canonical_text)
     json_write_object(k, obj, &json);
     cr_expect_str_eq(text_str(&json),
                      "{\"apiVersion\":\"example.com/v1\",\"kind\":\"Widget\",\"metadata\":{"
-                     "\"creationTimestamp\":null,\"labels\":{\"x\":\"y\"},\"name\":\"a\"},"
+                     "\"labels\":{\"x\":\"y\"},\"name\":\"a\"},"
                      "\"spec\":{\"color\":\"red\",\"size\":3}}");
     cr_expect_str_eq(msg_text_at(&arena, obj, ".spec.size"), "3");
     cr_expect_str_eq(msg_text_at(&arena, obj, "metadata.labels.x"), "y");

@@ -78,15 +78,15 @@ Test(allocs, a_write_takes_what_is_new_and_gives_back_what_is_gone)
          "spec.clusterIP=10.0.0.9; spec.type=NodePort; spec.ports[0].nodePort=105",
          "take port/106\ngive port/105\n"},
         {"spec.clusterIP=10.0.0.8; spec.type=ClusterIP", NULL,
-         "spec.clusterIPs: Invalid value: []string{\"10.0.0.8\"}: failed to allocate IP 10.0.0.8: "
+         "spec.clusterIPs: Invalid value: [\"10.0.0.8\"]: failed to allocate IP 10.0.0.8: "
          "provided IP is already allocated\n"},
         {"spec.clusterIP=10.0.0.9; spec.type=NodePort; spec.ports[0].nodePort=104", NULL,
          "spec.ports[0].nodePort: Invalid value: 104: provided port is already allocated\n"},
         {"spec.clusterIP=10.0.0.0; spec.type=ClusterIP", NULL,
-         "spec.clusterIPs: Invalid value: []string{\"10.0.0.0\"}: failed to allocate IP 10.0.0.0: "
+         "spec.clusterIPs: Invalid value: [\"10.0.0.0\"]: failed to allocate IP 10.0.0.0: "
          "the provided network does not match the current range\n"},
         {"spec.clusterIP=10.0.0.255; spec.type=ClusterIP", NULL,
-         "spec.clusterIPs: Invalid value: []string{\"10.0.0.255\"}: failed to allocate IP "
+         "spec.clusterIPs: Invalid value: [\"10.0.0.255\"]: failed to allocate IP "
          "10.0.0.255: the provided network does not match the current range\n"},
     };
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {

@@ -68,9 +68,9 @@ Test(group_versions, aggregated_discovery_has_the_kinds_of_other_servers)
     text_t out = {.arena = &arena};
     group_versions_t all = group_versions_list(&arena, &scheme_compiled, external, 2);
     discovery_aggregated(&scheme_compiled, &all, false, &out);
-    expect_end(&out, "{\"metadata\":{\"name\":\"a.io\",\"creationTimestamp\":null},\"versions\":[{"
+    expect_end(&out, "{\"metadata\":{\"name\":\"a.io\"},\"versions\":[{"
                      "\"version\":\"v1\",\"resources\":[{}],\"freshness\":\"Current\"}]},"
-                     "{\"metadata\":{\"name\":\"b.io\",\"creationTimestamp\":null},\"versions\":[{"
+                     "{\"metadata\":{\"name\":\"b.io\"},\"versions\":[{"
                      "\"version\":\"v1\",\"freshness\":\"Stale\"}]}]}\n");
     text_reset(&out);
     discovery_groups(&all, &out);

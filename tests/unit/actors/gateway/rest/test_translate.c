@@ -232,8 +232,8 @@ Test(translate, parameters_that_make_no_sense_are_refused)
         const char *method, *path, *why; // NULL: taken
     } rows[] = {
         {"POST", MAPS "?dryRun=Some",
-         "CreateOptions.meta.k8s.io \"\" is invalid: dryRun: Unsupported value: "
-         "[]string{\"Some\"}: supported values: \"All\""},
+         "CreateOptions.meta.k8s.io \"\" is invalid: dryRun: Unsupported value: [\"Some\"]: "
+         "supported values: \"All\""},
         {"POST", MAPS "?fieldValidation=Other", "fieldValidation: Unsupported value: \"Other\""},
         {"PUT", MAPS "/m?fieldManager=a\nb",
          "UpdateOptions.meta.k8s.io \"\" is invalid: fieldManager: Invalid value: \"a\\nb\": "

@@ -90,7 +90,7 @@ Test(managed, shares_takes_and_gives_up_fields)
         {"b", true, "{'data':{'a':'9'}}",
          "Apply failed with 1 conflict: conflict with 'a': .data.a", NULL},
         {"b!", true, "{'data':{'a':'9'}}", "b Apply {'f:data':{'f:a':{}}}", "'data':{'a':'9'}"},
-        {"b", true, "{}", "", "'metadata':{'creationTimestamp':null}}"},
+        {"b", true, "{}", "", "'metadata':{}}"},
         {"a", true, "{'data':{'a':'1'}}", "a Apply {'f:data':{'f:a':{}}}", NULL},
         {"u", false, "{'data':{'a':'2','u':'1'}}", "u Update {'f:data':{'f:a':{},'f:u':{}}}", NULL},
         {"a", true, "{'data':{'a':'1'}}",
@@ -255,7 +255,7 @@ Test(managed, leaves_what_is_not_its_own)
         {"", false, "{'metadata':{'annotations':{'revision':'1'},'uid':'u','finalizers':['f']}}",
          "a Apply {'f:metadata':{'f:annotations':{'f:y':{}},'f:labels':{'f:x':{}}}}", NULL},
         {"a", true, "{'metadata':{'name':'d'}}", "",
-         "'metadata':{'name':'d','uid':'u','creationTimestamp':null,'annotations':{'revision':'1'},"
+         "'metadata':{'name':'d','uid':'u','annotations':{'revision':'1'},"
          "'finalizers':['f']}"},
     };
     static const managed_step_t node[] = {

@@ -43,19 +43,19 @@ static void expect_error(const char *given, bool strict, const char *wanted) {
 }
 
 #define POD(inner) "{\"kind\":\"Pod\",\"apiVersion\":\"v1\"," inner "}"
-#define META       "\"metadata\":{\"name\":\"p\",\"creationTimestamp\":null}"
+#define META       "\"metadata\":{\"name\":\"p\"}"
 
 Test(codec, writes_what_a_server_writes)
 {
     expect_json(POD("\"metadata\":{\"name\":\"p\"}"),
-                POD("\"metadata\":{\"name\":\"p\",\"creationTimestamp\":null},\"spec\":{"
+                POD("\"metadata\":{\"name\":\"p\"},\"spec\":{"
                     "\"containers\":null},\"status\":{}"));
     expect_json(
         POD("\"status\":{},\"spec\":{\"containers\":[{\"image\":\"nginx\",\"name\":\"c\"}],"
             "\"hostNetwork\":false,"
             "\"terminationGracePeriodSeconds\":0},\"metadata\":{\"labels\":{\"b\":\"2\",\"a\":"
             "\"1\"},\"name\":\"p\"}"),
-        POD("\"metadata\":{\"name\":\"p\",\"creationTimestamp\":null,\"labels\":{\"a\":\"1\",\"b\":"
+        POD("\"metadata\":{\"name\":\"p\",\"labels\":{\"a\":\"1\",\"b\":"
             "\"2\"}},"
             "\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"nginx\",\"resources\":{}}],"
             "\"terminationGracePeriodSeconds\":0},\"status\":{}"));
@@ -78,7 +78,7 @@ Test(codec, special_types_have_their_own_form)
     expect_json(
         "{\"kind\":\"Secret\",\"apiVersion\":\"v1\",\"data\":{\"b\":\"AAECAw==\",\"a\":\"\",\"c\":"
         "\"aGFsbG8=\"}}",
-        "{\"kind\":\"Secret\",\"apiVersion\":\"v1\",\"metadata\":{\"creationTimestamp\":null},"
+        "{\"kind\":\"Secret\",\"apiVersion\":\"v1\",\"metadata\":{},"
         "\"data\":{\"a\":\"\",\"b\":\"AAECAw==\",\"c\":\"aGFsbG8=\"}}");
     expect_json(POD(META ",\"spec\":{\"containers\":[{\"name\":\"c\",\"resources\":{\"limits\":{"
                          "\"cpu\":0.5,\"memory\":\"1024Mi\"}}}],"
@@ -90,18 +90,18 @@ Test(codec, special_types_have_their_own_form)
     expect_json(
         POD("\"spec\":{\"containers\":[{\"name\":\"c\",\"livenessProbe\":{\"httpGet\":{}},"
             "\"resources\":{\"limits\":{\"cpu\":null}}}]}"),
-        POD("\"metadata\":{\"creationTimestamp\":null},\"spec\":{\"containers\":[{\"name\":\"c\","
+        POD("\"metadata\":{},\"spec\":{\"containers\":[{\"name\":\"c\","
             "\"resources\":{\"limits\":{\"cpu\":\"0\"}},\"livenessProbe\":{\"httpGet\":{\"port\":0}"
             "}}]},"
             "\"status\":{}"));
     expect_json("{\"kind\":\"Lease\",\"apiVersion\":\"coordination.k8s.io/"
                 "v1\",\"spec\":{\"renewTime\":\"2026-11-22T12:00:00.123456789Z\"}}",
                 "{\"kind\":\"Lease\",\"apiVersion\":\"coordination.k8s.io/"
-                "v1\",\"metadata\":{\"creationTimestamp\":null},"
+                "v1\",\"metadata\":{},"
                 "\"spec\":{\"renewTime\":\"2026-11-22T12:00:00.123456Z\"}}");
     expect_json(POD("\"metadata\":{\"managedFields\":[{\"manager\":\"m\",\"fieldsV1\":{ \"f:a\" : "
                     "{\"b\":[1, 2.50]}}}]}"),
-                POD("\"metadata\":{\"creationTimestamp\":null,\"managedFields\":[{\"manager\":"
+                POD("\"metadata\":{\"managedFields\":[{\"manager\":"
                     "\"m\",\"fieldsV1\":{\"f:a\":{\"b\":[1,2.50]}}}]},"
                     "\"spec\":{\"containers\":null},\"status\":{}"));
     ASSERT_NO_LEAKS();
@@ -112,7 +112,7 @@ Test(codec, strings_are_escaped_as_in_go)
     expect_json(
         "{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\",\"data\":{\"a\":\"<&>\\\"\\\\\\/"
         "\\b\\f\\n\\r\\t\\u0001\\u007f\\u00e4\\u2028\\u2029\\ud83d\\ude00\\ud83d!\"}}",
-        "{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\",\"metadata\":{\"creationTimestamp\":null},"
+        "{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\",\"metadata\":{},"
         "\"data\":{\"a\":\"\\u003c\\u0026\\u003e\\\"\\\\/"
         "\\b\\f\\n\\r\\t\\u0001\x7f\xc3\xa4\\u2028\\u2029\xf0\x9f\x98\x80\xef\xbf\xbd!\"}}");
     ASSERT_NO_LEAKS();
@@ -225,8 +225,7 @@ static const char *read_manifests(arena_t *a, const char *text) {
 }
 
 #define CONFIG_MAP                                                                \
-    "{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"c\"," \
-    "\"creationTimestamp\":null}"
+    "{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"c\"}"
 
 Test(codec, manifests_are_read_as_kubectl_reads_them)
 {
@@ -789,7 +788,7 @@ Test(codec, stored_bytes_may_have_zeros_and_maps_in_any_order)
     cr_assert(json_write_packed(&meta__object_meta__descriptor,
                                 (bytes_t){(const uint8_t *)PACKED, sizeof PACKED - 1}, &json));
     cr_expect_str_eq(text_str(&json),
-                     "{\"creationTimestamp\":null,\"deletionGracePeriodSeconds\":0,"
+                     "{\"deletionGracePeriodSeconds\":0,"
                      "\"labels\":{\"k\":\"x\",\"z\":\"y\"}}");
     text_done(&json);
     ASSERT_NO_LEAKS();

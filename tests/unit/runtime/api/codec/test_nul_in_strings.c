@@ -6,8 +6,7 @@
 #include "support/leaks.h"
 
 #define HEAD "{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\","
-static const char JSON[] = HEAD
-    "\"metadata\":{\"creationTimestamp\":null},\"data\":{\"k\":\"\\u0000a\\n\\u0000\\u0000\"}}";
+static const char JSON[] = HEAD "\"metadata\":{},\"data\":{\"k\":\"\\u0000a\\n\\u0000\\u0000\"}}";
 
 static const ProtobufCMessage *from_text(arena_t *arena, const char *text) {
     manifests_t read;

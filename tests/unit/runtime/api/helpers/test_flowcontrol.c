@@ -49,7 +49,7 @@ Test(flowcontrol, flow_schemas)
          "can only do suffix matching"},
         {RULES("{" USER ",\"resourceRules\":[{\"verbs\":[\"*\",\"get\"],\"apiGroups\":[],"
                "\"resources\":[\"pods\"]}]}"),
-         "spec.rules[0].resourceRules[0].verbs: Invalid value: []string{\"*\", \"get\"}: if '*' is "
+         "spec.rules[0].resourceRules[0].verbs: Invalid value: [\"*\",\"get\"]: if '*' is "
          "present, must not specify other verbs\n"
          "spec.rules[0].resourceRules[0].apiGroups: Required value: resource rules must supply at "
          "least one api group\n"

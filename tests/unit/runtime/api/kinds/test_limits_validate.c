@@ -62,19 +62,19 @@ Test(limits_validate, resource_quotas)
     static const valid_row_t rows[] = {
         {NULL, ""},
         {"{\"spec\":{\"hard\":{\"none\":\"1\"}}}",
-         "spec.hard[none]: Invalid value: none: must be a standard resource type or fully "
+         "spec.hard[none]: Invalid value: \"none\": must be a standard resource type or fully "
          "qualified\n"
-         "spec.hard[none]: Invalid value: none: must be a standard resource for quota"},
+         "spec.hard[none]: Invalid value: \"none\": must be a standard resource for quota"},
         {"{\"spec\":{\"hard\":{\"pods\":\"-1\"}}}",
          "spec.hard[pods]: Invalid value: \"-1\": must be greater than or equal to 0"},
         {"{\"spec\":{\"hard\":{\"pods\":\"1500m\"}}}",
          "spec.hard[pods]: Invalid value: \"1500m\": must be an integer"},
         {"{\"spec\":{\"hard\":{\"services\":\"1\"},\"scopes\":[\"BestEffort\"]}}",
-         "spec.scopes: Invalid value: []core.ResourceQuotaScope{\"BestEffort\"}: unsupported scope "
+         "spec.scopes: Invalid value: [\"BestEffort\"]: unsupported scope "
          "applied to resource"},
         {"{\"spec\":{\"scopes\":[\"BestEffort\",\"NotBestEffort\"]}}",
-         "spec.scopes: Invalid value: []core.ResourceQuotaScope{\"BestEffort\", "
-         "\"NotBestEffort\"}: conflicting scopes"},
+         "spec.scopes: Invalid value: [\"BestEffort\","
+         "\"NotBestEffort\"]: conflicting scopes"},
         {"{\"spec\":{\"scopeSelector\":{\"matchExpressions\":[{\"scopeName\":\"PriorityClass\","
          "\"operator\":\"In\"}]}}}",
          "spec.scopeSelector.matchExpressions.values: Required value: must be at least one value "
@@ -83,7 +83,7 @@ Test(limits_validate, resource_quotas)
     static const valid_row_t updates[] = {
         {"{\"spec\":{\"hard\":{\"pods\":\"2\"}}}", ""},
         {"{\"spec\":{\"scopes\":[\"NotBestEffort\"]}}",
-         "spec.scopes: Invalid value: []core.ResourceQuotaScope{\"NotBestEffort\"}: field is "
+         "spec.scopes: Invalid value: [\"NotBestEffort\"]: field is "
          "immutable"},
     };
     valid_check_create(quota, rows, LENGTH_OF(rows));
@@ -187,10 +187,11 @@ Test(limits_validate, runtime_classes)
 
 Test(limits_validate, autoscalers)
 {
-    static const char hpa[] = "apiVersion: autoscaling/v2\n"
-                              "kind: HorizontalPodAutoscaler\n"
-                              "metadata: {name: h}\n"
-                              "spec: {maxReplicas: 3, scaleTargetRef: {kind: D, name: d}}\n";
+    static const char hpa[] =
+        "apiVersion: autoscaling/v2\n"
+        "kind: HorizontalPodAutoscaler\n"
+        "metadata: {name: h}\n"
+        "spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: a/v1, kind: D, name: d}}\n";
     static const valid_row_t rows[] = {
         {NULL, ""},
         {"{\"spec\":{\"minReplicas\":4}}", "spec.maxReplicas: Invalid value: 3: must be greater "
@@ -217,7 +218,7 @@ Test(limits_validate, an_autoscaler_keeps_everything_on_its_way_through_v1)
         "metadata: {name: h}\n"
         "spec:\n"
         "  maxReplicas: 3\n"
-        "  scaleTargetRef: {kind: D, name: d}\n"
+        "  scaleTargetRef: {apiVersion: a/v1, kind: D, name: d}\n"
         "  behavior: {scaleDown: {selectPolicy: Disabled}}\n"
         "  metrics:\n"
         "  - {type: Pods, pods: {metric: {name: m}, target: {type: AverageValue, averageValue: "

@@ -15,7 +15,7 @@ Test(network_validate, ingresses)
 #define BACKEND     "\"backend\":{\"service\":{\"name\":\"s\",\"port\":{\"name\":\"http\"}}}"
     static const valid_row_t rows[] = {
         {NULL, ""},
-        {"{\"spec\":null}", "spec: Invalid value: []networking.IngressRule(nil): either "
+        {"{\"spec\":null}", "spec: Invalid value: null: either "
                             "`defaultBackend` or `rules` must be specified"},
         {"{\"spec\":{\"defaultBackend\":{\"service\":{\"port\":{\"number\":null}}}}}",
          "spec.defaultBackend: Required value: port name or number is required"},
@@ -106,7 +106,7 @@ Test(network_validate, certificate_requests)
                                   "expirationSeconds: 1}\n";
     static const valid_row_t rows[] = {
         {"{\"spec\":{\"usages\":[\"any\"]}}",
-         "spec.request: Invalid value: []byte{0x78}: PEM block type must be CERTIFICATE REQUEST\n"
+         "spec.request: Invalid value: \"eA==\": PEM block type must be CERTIFICATE REQUEST\n"
          "spec.signerName: Invalid value: \"x\": must be a fully qualified domain and path of the "
          "form 'example.com/signer-name'\n"
          "spec.expirationSeconds: Invalid value: 1: may not specify a duration less than 600 "

@@ -21,7 +21,7 @@ Test(rbac_kinds, rules_name_verbs_and_resources)
                              "rules[0].resources: Required value: resource rules must supply at "
                              "least one resource"},
         {"{\"rules\":[{\"verbs\":[\"get\"],\"nonResourceURLs\":[\"/x\"]}]}",
-         "rules[0].nonResourceURLs: Invalid value: []string{\"/x\"}: namespaced rules cannot apply "
+         "rules[0].nonResourceURLs: Invalid value: [\"/x\"]: namespaced rules cannot apply "
          "to non-resource URLs"},
         {"{\"metadata\":{\"name\":\"a/b\"}}",
          "metadata.name: Invalid value: \"a/b\": may not contain '/'"},
@@ -42,7 +42,7 @@ Test(rbac_kinds, cluster_roles_may_select_others)
          "aggregationRule.clusterRoleSelectors: Required value: at least one clusterRoleSelector "
          "required if aggregationRule is non-nil"},
         {"{\"rules\":[{\"verbs\":[\"get\"],\"apiGroups\":[\"\"],\"nonResourceURLs\":[\"/x\"]}]}",
-         "rules[0].nonResourceURLs: Invalid value: []string{\"/x\"}: rules cannot apply to both "
+         "rules[0].nonResourceURLs: Invalid value: [\"/x\"]: rules cannot apply to both "
          "regular resources and non-resource URLs"},
     };
     valid_check_create(role, rows, LENGTH_OF(rows));

@@ -65,7 +65,7 @@ Test(storage_validate, volumes)
         {"{\"spec\":null}",
          "spec.accessModes: Required value\n"
          "spec.capacity: Required value\n"
-         "spec.capacity: Unsupported value: core.ResourceList(nil): supported values: \"storage\"\n"
+         "spec.capacity: Unsupported value: null: supported values: \"storage\"\n"
          "spec: Required value: must specify a volume type"},
         {"{\"spec\":{\"nfs\":{\"server\":\"a\",\"path\":\"/b\"}}}",
          "spec.nfs: Forbidden: may not specify more than 1 volume type"},

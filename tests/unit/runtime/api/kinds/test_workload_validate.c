@@ -29,22 +29,20 @@ Test(workload_validate, a_deployment)
          "spec.replicas: Invalid value: -1: must be greater than or equal to 0"},
         {SPEC("\"selector\":null"),
          "spec.selector: Required value\n"
-         "spec.template.metadata.labels: Invalid value: map[string]string{\"app\":\"web\"}: "
+         "spec.template.metadata.labels: Invalid value: {\"app\":\"web\"}: "
          "`selector` does not match template `labels`"},
         {SPEC("\"selector\":{\"matchLabels\":null}"),
-         "spec.selector: Invalid value: v1.LabelSelector{MatchLabels:map[string]string(nil), "
-         "MatchExpressions:[]v1.LabelSelectorRequirement(nil)}: empty selector is invalid for "
+         "spec.selector: Invalid value: {}: empty selector is invalid for "
          "deployment"},
         {SPEC("\"selector\":{\"matchLabels\":{\"app\":\"other\"}}"),
-         "spec.template.metadata.labels: Invalid value: map[string]string{\"app\":\"web\"}: "
+         "spec.template.metadata.labels: Invalid value: {\"app\":\"web\"}: "
          "`selector` does not match template `labels`"},
         {SPEC("\"selector\":{\"matchExpressions\":[{\"key\":\"a\",\"operator\":\"Is\"}]}"),
          "spec.selector.matchExpressions[0].operator: Invalid value: \"Is\": not a valid selector "
          "operator\n"
          "spec.selector: Invalid value: "
-         "v1.LabelSelector{MatchLabels:map[string]string{\"app\":\"web\"}, "
-         "MatchExpressions:[]v1.LabelSelectorRequirement{v1.LabelSelectorRequirement{Key:\"a\", "
-         "Operator:\"Is\", Values:[]string(nil)}}}: invalid label selector"},
+         "{\"matchLabels\":{\"app\":\"web\"},\"matchExpressions\":[{\"key\":\"a\",\"operator\":"
+         "\"Is\"}]}: invalid label selector"},
         {SPEC("\"selector\":{\"matchExpressions\":[{\"key\":\"app\",\"operator\":\"In\",\"values\":"
               "[\"web\"]}]}"),
          ""},
@@ -93,8 +91,7 @@ Test(workload_validate, a_selector_stays)
         {SPEC("\"selector\":{\"matchLabels\":{\"app\":\"web2\"}},\"template\":{\"metadata\":{"
               "\"labels\":{\"app\":\"web2\"}}}"),
          "spec.selector: Invalid value: "
-         "v1.LabelSelector{MatchLabels:map[string]string{\"app\":\"web2\"}, "
-         "MatchExpressions:[]v1.LabelSelectorRequirement(nil)}: field is immutable"},
+         "{\"matchLabels\":{\"app\":\"web2\"}}: field is immutable"},
     };
     valid_check_update(deployment, rows, LENGTH_OF(rows), false);
     valid_check_update(replicaset, rows, LENGTH_OF(rows), false);
@@ -128,7 +125,7 @@ Test(workload_validate, a_replica_set)
         {SPEC("\"minReadySeconds\":-1"),
          "spec.minReadySeconds: Invalid value: -1: must be greater than or equal to 0"},
         {SPEC("\"selector\":{\"matchLabels\":{\"app\":\"other\"}}"),
-         "spec.template.metadata.labels: Invalid value: map[string]string{\"app\":\"web\"}: "
+         "spec.template.metadata.labels: Invalid value: {\"app\":\"web\"}: "
          "`selector` does not match template `labels`"},
     };
     valid_check_create(replicaset, rows, LENGTH_OF(rows));
@@ -175,10 +172,9 @@ Test(workload_validate, a_stateful_set)
          "\"Always\"\n"
          "spec.template.spec.activeDeadlineSeconds: Forbidden: activeDeadlineSeconds in "
          "StatefulSet is not Supported"},
-        // Mounts of claims are checked when the pods are made.
         {TEMPLATE("\"containers\":[{\"name\":\"c\",\"volumeMounts\":[{\"name\":\"data\","
                   "\"mountPath\":\"/data\"}]}]"),
-         ""},
+         "spec.template.spec.containers[0].volumeMounts[0].name: Not found: \"data\""},
     };
     static const valid_row_t updates[] = {
         {SPEC("\"replicas\":5,\"minReadySeconds\":3,\"ordinals\":{\"start\":2},"
@@ -220,8 +216,7 @@ Test(workload_validate, a_daemon_set)
          "spec.updateStrategy.rollingUpdate.maxUnavailable: Invalid value: \"101%\": must not be "
          "greater than 100%"},
         {SPEC("\"selector\":{\"matchLabels\":null}"),
-         "spec.selector: Invalid value: v1.LabelSelector{MatchLabels:map[string]string(nil), "
-         "MatchExpressions:[]v1.LabelSelectorRequirement(nil)}: empty selector is invalid for "
+         "spec.selector: Invalid value: {}: empty selector is invalid for "
          "daemonset"},
         {TEMPLATE("\"restartPolicy\":\"Never\""),
          "spec.template.spec.restartPolicy: Unsupported value: \"Never\": supported values: "
@@ -248,7 +243,7 @@ Test(workload_validate, a_replication_controller)
     static const valid_row_t rows[] = {
         {NULL, ""},
         {SPEC("\"selector\":{\"app\":\"x\"}"),
-         "spec.template.metadata.labels: Invalid value: map[string]string{\"app\":\"web\"}: "
+         "spec.template.metadata.labels: Invalid value: {\"app\":\"web\"}: "
          "`selector` does not match template `labels`"},
         {SPEC("\"selector\":null,\"template\":null"),
          "spec.selector: Required value\nspec.template: Required value"},

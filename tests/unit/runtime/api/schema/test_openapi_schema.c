@@ -114,7 +114,7 @@ Test(openapi_schema, says_what_is_wrong_as_kubernetes_does)
          "\"integer\"\nspec.color: Unsupported value: 7: supported values: \"red\", \"blue\"\n"},
         {"{'size':1,'tags':['a','a']}", "spec.tags[1]: Duplicate value: \"a\"\n"},
         {"{'size':1,'parts':[{'id':'a'},{'id':'a'}]}",
-         "spec.parts[1]: Duplicate value: map[string]interface {}{\"id\":\"a\"}\n"},
+         "spec.parts[1]: Duplicate value: {\"id\":\"a\"}\n"},
         {"{'size':1,'parts':[{}]}", "spec.parts[0].id: Required value\n"},
         {"{'size':1,'when':'x'}",
          "spec.when: Invalid value: \"x\": spec.when in body must be of type date-time: \"x\"\n"},
@@ -166,7 +166,7 @@ Test(openapi_schema, names_rules_that_were_not_checked)
     cr_assert_eq(errors.len, 2);
     cr_expect_str_eq(
         field_error_text(&a, &errors.at[1]),
-        "<nil>: Invalid value: \"null\": some validation rules were not checked because the object "
+        "<nil>: Invalid value: null: some validation rules were not checked because the object "
         "was invalid; correct the existing errors to complete validation");
     arena_done(&a);
 }

@@ -80,7 +80,7 @@ Test(job_validate, policies)
          "for "
          "the In operator\n"
          "spec.podFailurePolicy.rules[0].onExitCodes.values[2]: Duplicate value: 7\n"
-         "spec.podFailurePolicy.rules[0].onExitCodes.values: Invalid value: []int32{7, 0, 7}: must "
+         "spec.podFailurePolicy.rules[0].onExitCodes.values: Invalid value: [7,0,7]: must "
          "be ordered"},
         {SPEC("\"successPolicy\":{}"), "spec.successPolicy.rules: Required value: at least one "
                                        "rules must be specified when the successPolicy is "

@@ -55,12 +55,12 @@ Test(pod_validate, metadata)
                                             "nor is it fully qualified"},
         {META("\"finalizers\":[\"a.io/b\",\"orphan\"]"), ""},
         {META("\"finalizers\":[\"orphan\",\"foregroundDeletion\"]"),
-         "metadata.finalizers: Invalid value: []string{\"orphan\", \"foregroundDeletion\"}: "
+         "metadata.finalizers: Invalid value: [\"orphan\",\"foregroundDeletion\"]: "
          "finalizer orphan and foregroundDeletion "
          "cannot be both set"},
         {META("\"ownerReferences\":[{\"apiVersion\":\"v1\",\"kind\":\"Node\",\"name\":\"n\","
               "\"uid\":\"\"}]"),
-         "metadata.ownerReferences.uid: Invalid value: \"\": uid must not be empty"},
+         "metadata.ownerReferences.uid: Invalid value: \"\": must not be empty"},
         {META("\"annotations\":{\"controller.kubernetes.io/pod-deletion-cost\":\"x\"}"),
          "metadata.annotations[controller.kubernetes.io/pod-deletion-cost]: Invalid value: \"x\": "
          "must be a 32bit integer"},
@@ -180,13 +180,13 @@ Test(pod_validate, containers)
          "spec.containers[0].resources.requests[memory]: Invalid value: \"-1\": must be greater "
          "than or equal to 0"},
         {C("\"resources\":{\"limits\":{\"disk\":\"1\"},\"requests\":{\"disk\":\"1\"}}"),
-         "spec.containers[0].resources.limits[disk]: Invalid value: disk: must be a standard "
+         "spec.containers[0].resources.limits[disk]: Invalid value: \"disk\": must be a standard "
          "resource type or fully qualified\n"
-         "spec.containers[0].resources.limits[disk]: Invalid value: disk: must be a standard "
+         "spec.containers[0].resources.limits[disk]: Invalid value: \"disk\": must be a standard "
          "resource for containers\n"
-         "spec.containers[0].resources.requests[disk]: Invalid value: disk: must be a standard "
+         "spec.containers[0].resources.requests[disk]: Invalid value: \"disk\": must be a standard "
          "resource type or fully qualified\n"
-         "spec.containers[0].resources.requests[disk]: Invalid value: disk: must be a standard "
+         "spec.containers[0].resources.requests[disk]: Invalid value: \"disk\": must be a standard "
          "resource for containers"},
         {C("\"resources\":{\"requests\":{\"example.com/gpu\":\"1\"}}"),
          "spec.containers[0].resources.limits: Required value: Limit must be set for non "
@@ -301,7 +301,7 @@ Test(pod_validate, the_rest_of_the_spec)
          "`hostNetwork` is true"},
         {SPEC("\"hostNetwork\":true"), ""},
         {SPEC("\"hostNetwork\":true,\"hostUsers\":false"),
-         "spec.hostNetwork: Forbidden: when `pod.Spec.HostUsers` is false"},
+         "spec.hostNetwork: Forbidden: when `hostUsers` is false"},
         {SPEC("\"tolerations\":[{\"value\":\"x\"}]"),
          "spec.tolerations[0].operator: Invalid value: \"\": operator must be Exists when `key` is "
          "empty, which means \"match all values and all keys\""},

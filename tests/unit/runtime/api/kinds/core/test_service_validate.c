@@ -64,7 +64,7 @@ Test(service_validate, created)
          "spec.clusterIPs[0]: Invalid value: \"10.96.0.300\": must be a valid IP address, (e.g. "
          "10.9.8.7 or 2001:db8::ffff)"},
         {SPEC("\"clusterIP\":\"10.96.0.3\",\"clusterIPs\":[\"10.96.0.4\"]"),
-         "spec.clusterIPs: Invalid value: []string{\"10.96.0.4\"}: first value must match "
+         "spec.clusterIPs: Invalid value: [\"10.96.0.4\"]: first value must match "
          "`clusterIP`"},
         {SPEC("\"clusterIP\":\"fd00::1\",\"ipFamilies\":[\"IPv4\"]"),
          "spec.clusterIPs[0]: Invalid value: \"fd00::1\": expected an IPv4 value as indicated by "
@@ -122,7 +122,7 @@ Test(service_validate, updated)
         {NULL, ""},
         {SPEC("\"clusterIP\":null,\"clusterIPs\":null"), ""},
         {SPEC("\"clusterIP\":\"10.96.0.8\""),
-         "spec.clusterIPs[0]: Invalid value: []string{\"10.96.0.8\"}: may not change once set"},
+         "spec.clusterIPs[0]: Invalid value: [\"10.96.0.8\"]: may not change once set"},
         {SPEC("\"type\":\"ClusterIP\""), ""},
         {SPEC("\"type\":\"ExternalName\",\"externalName\":\"a.b\""), ""},
         {SPEC("\"ipFamilies\":[\"IPv6\"]"),

@@ -61,9 +61,8 @@ Test(definition_validate, created)
          ""},
         {FIELD_SCHEMA("{\"type\":\"integer\",\"x-kubernetes-validations\":[{\"rule\":\"1\"}]}"),
          AT ".properties[a].x-kubernetes-validations[0].rule: Invalid value: "
-            "apiextensions.ValidationRule{Rule:\"1\", Message:\"\", MessageExpression:\"\", "
-            "Reason:(*apiextensions.FieldValueErrorReason)(nil), FieldPath:\"\", "
-            "OptionalOldSelf:(*bool)(nil)}: cel expression must evaluate to a bool"},
+            "{\"Rule\":\"1\",\"Message\":\"\",\"MessageExpression\":\"\",\"Reason\":null,"
+            "\"FieldPath\":\"\",\"OptionalOldSelf\":null}: cel expression must evaluate to a bool"},
         {FIELD_SCHEMA("{\"type\":\"array\",\"items\":{\"type\":\"integer\","
                       "\"x-kubernetes-validations\":[{\"rule\":\"self > oldSelf\"}]}}"),
          AT ".properties[a].items.x-kubernetes-validations[0].rule: Invalid value: \"self > "

@@ -34,7 +34,7 @@ Test(pod_warn, what_a_pod_can_be_warned_of)
          "spec.nodeSelector[beta.kubernetes.io/os]: deprecated since v1.14; use "
          "\"kubernetes.io/os\" instead"},
         {"containers: [{name: c, image: i}], volumes: [{name: v, gitRepo: {repository: r}}]",
-         "spec.volumes[0].gitRepo: deprecated in v1.11"},
+         "spec.volumes[0].gitRepo: deprecated in v1.11, and disabled by default in v1.33+"},
         {"containers: [{name: c, image: i}], terminationGracePeriodSeconds: -1", ""}, // is 1
         {"containers: [{name: c, image: i, resources: {limits: {memory: 100m}}}]",
          "spec.containers[0].resources.limits[memory]: fractional byte value \"100m\" is invalid, "

@@ -79,7 +79,8 @@ Test(device_sharing, names_of_resources_and_claims)
     static const valid_row_t pods[] = {
         {NULL, ""},
         {"{\"spec\":{\"resourceClaims\":null}}",
-         ""}, // Kubernetes refuses it; the first release did not
+         "spec.containers[0].resources.claims[0]: Not found: \"g\": must be one of the names in "
+         "pod.spec.resourceClaims which is empty"},
     };
     valid_check_create("{apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: c}}",
                        classes, LENGTH_OF(classes));
