@@ -33,7 +33,8 @@ etcd --data-dir "$work/etcd" --unsafe-no-fsync --listen-client-urls "http://127.
 real+=($!)
 # These are on by default in Kubernetes 1.36.
 gates=$(printf '%s=true,' ContainerRestartRules EnvFiles HostnameOverride ImageVolume RelaxedServiceNameValidation \
-    MutableCSINodeAllocatableCount DRA{ConsumableCapacity,DeviceTaints,ExtendedResource,PartitionableDevices,DeviceBindingConditions})
+    DeploymentReplicaSetTerminatingReplicas HPAConfigurableTolerance ResourceHealthStatus MutableCSINodeAllocatableCount \
+    DRA{ConsumableCapacity,DeviceTaints,ExtendedResource,PartitionableDevices,DeviceBindingConditions})
 kube-apiserver --feature-gates="${gates%,}" --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --secure-port="$real_port" --cert-dir="$work/certificates" \
     --etcd-servers="http://127.0.0.1:$client" --endpoint-reconciler-type=none --service-cluster-ip-range=10.96.0.0/16 \
     --token-auth-file="$work/tokens" --enable-bootstrap-token-auth --authorization-mode=Node,RBAC \

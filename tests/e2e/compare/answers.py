@@ -1,4 +1,5 @@
 """answers - removes what must differ between two servers from their answers, and lists the rest."""
+import functools
 import json
 import re
 import time
@@ -15,7 +16,7 @@ MASKS = [(re.compile(pattern), text) for pattern, text in (
     (r"^eyJ[\w.-]+$", "TOKEN"),
     (r"(ResourceVersion in (record|object meta):? \(?)\d+", r"\1N"),
 )]
-DRAWN = ("resourceVersion", "nodePort", "healthCheckNodePort")
+DRAWN = ("resourceVersion", "nodePort", "healthCheckNodePort", "expirationTimestamp")
 ABSENT = object()
 
 
@@ -35,11 +36,16 @@ def manager_key(entry: dict[str, Any], entries: list[dict[str, Any]]) -> str:
     return name(entry) if is_alone else f"{name(entry)}/{entry.get('apiVersion')}"
 
 
+@functools.lru_cache(maxsize=4096)
+def masked_text(value: str) -> str:
+    for pattern, text in MASKS:
+        value = pattern.sub(text, value)
+    return value
+
+
 def masked(value: Any) -> Any:
     if isinstance(value, str):
-        for pattern, text in MASKS:
-            value = pattern.sub(text, value)
-        return value
+        return masked_text(value)
     if isinstance(value, list):
         return [masked(item) for item in value]
     if not isinstance(value, dict):
@@ -57,13 +63,15 @@ def shown(value: Any) -> str:
 
 
 def walk(path: str, real: Any, troupe: Any) -> Iterator[str]:
+    if real == troupe:
+        return
     if isinstance(real, dict) and isinstance(troupe, dict):
         for key in sorted(real.keys() | troupe.keys()):
             yield from walk(f"{path}.{key}", real.get(key, ABSENT), troupe.get(key, ABSENT))
     elif isinstance(real, list) and isinstance(troupe, list) and len(real) == len(troupe):
         for index, (a, b) in enumerate(zip(real, troupe)):
             yield from walk(f"{path}[{index}]", a, b)
-    elif real != troupe:
+    else:
         yield f"{path}: {shown(real)} | {shown(troupe)}"
 
 

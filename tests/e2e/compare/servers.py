@@ -5,8 +5,9 @@ import os
 import re
 import ssl
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -31,25 +32,37 @@ class Request:
 
 class Server:
     def __init__(self, name: str, port: int) -> None:
-        self.name = name
+        self.name, self.port = name, port
         self.tokens = {"root": "secret", "anonymous": ""}  # other users have their name as token
         self.used_at = 0.0
+        self.connection = self.connect()
+
+    def connect(self) -> http.client.HTTPSConnection:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname = False
         context.verify_mode = ssl.CERT_NONE
-        self.connection = http.client.HTTPSConnection("127.0.0.1", port, timeout=PATIENCE_S, context=context)
+        return http.client.HTTPSConnection("127.0.0.1", self.port, timeout=PATIENCE_S, context=context)
 
-    def send(self, request: Request) -> Answer:
+    def begin(self, connection: http.client.HTTPSConnection, request: Request) -> http.client.HTTPResponse:
         headers = {"User-Agent": "compare", "Content-Type": request.content_type, **request.headers}
         token = self.tokens.get(request.user, request.user)
         if token:
             headers["Authorization"] = "Bearer " + token
         body = request.body(self) if callable(request.body) else request.body
+        connection.request(request.method, request.path, None if body is None else json.dumps(body).encode(), headers)
+        return connection.getresponse()
+
+    @contextmanager
+    def open(self, request: Request) -> Iterator[http.client.HTTPResponse]:
+        """Sends the request on a connection of its own. The caller reads as much of the answer as it needs."""
+        with closing(self.connect()) as connection, self.begin(connection, request) as response:
+            yield response
+
+    def send(self, request: Request) -> Answer:
         if time.monotonic() - self.used_at > 10:  # the server may have closed the idle connection
             self.connection.close()
-        self.connection.request(request.method, request.path, None if body is None else json.dumps(body).encode(), headers)
         self.used_at = time.monotonic()
-        response = self.connection.getresponse()
+        response = self.begin(self.connection, request)
         warnings: list[str] = response.headers.get_all("Warning", [])
         if "watch=true" in request.path and response.status == 200:
             self.connection.close()
@@ -102,12 +115,15 @@ class Pair:
                 self.found.append((line, request))
         return len(self.found) == before and real.code == troupe.code
 
-    def compare(self, case: str, request: Request) -> bool:
-        """Returns whether the codes agree, and all other differences are known."""
+    def send(self, request: Request) -> tuple[Answer, Answer]:
         real = self.thread.submit(self.real.send, request)
         troupe = self.troupe.send(request)
+        return real.result(), troupe
+
+    def compare(self, case: str, request: Request, reduce: Callable[[Answer, Answer], tuple[Answer, Answer]] = lambda a, b: (a, b)) -> bool:
+        """Returns whether the codes agree, and all other differences are known."""
         body = "" if request.body is None or callable(request.body) else json.dumps(request.body)
-        return self.record(case, real.result(), troupe, f"{request.method} {request.path} {body}")
+        return self.record(case, *reduce(*self.send(request)), f"{request.method} {request.path} {body}")
 
     def must(self, request: Request) -> None:
         for server in self.both:
