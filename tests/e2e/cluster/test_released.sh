@@ -29,8 +29,8 @@ down() { troupe m1 down --run-dir "$WORK/m1/run"; }
 new_data() { rm -rf "$WORK"/m1/data/{store,last-start.yaml,in-use} "$WORK/m1/config/data-folders"; }
 # The revisions of a restored snapshot are new ones.
 kind_is_the_same() { # FOLDER KIND [IGNORED-REGEX]
-    # The API server adds the network settings.
-    diff <(grep -vE "${3:-^$}" "$1/objects/$2.json") <(ctl get "$2" -A --field-selector 'metadata.name!=troupe-network' -o json | grep -vE "${3:-^$}")
+    # The API server adds the network settings. It leaves out a time that is not set, as Kubernetes 1.34 does.
+    diff <(grep -vE "${3:-^$}|\"creationTimestamp\": null,$" "$1/objects/$2.json") <(ctl get "$2" -A --field-selector 'metadata.name!=troupe-network' -o json | grep -vE "${3:-^$}")
 }
 all_kinds_are_the_same() { # FOLDER [IGNORED-REGEX]
     local file kind
