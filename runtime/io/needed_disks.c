@@ -89,7 +89,8 @@ err_t needed_disks_check(const char *record, const char *suffix, const char *rec
     text_t found = {.arena = &arena};
     for (needed_disk_t disk; next_missing(&arena, &record, &disk);) {
         const char *where = arena_printf(&arena, " was on a disk at %s, which", disk.point);
-        if (has_suffix(disk.folder, suffix) && !strstr(text_str(&found), where))
+        if (has_suffix(arena_printf(&arena, "\t%s", disk.folder), suffix) &&
+            !strstr(text_str(&found), where))
             text_addf(&found, "%s%s is not mounted. ", disk.folder, where);
     }
     if (!found.len) return ERR_OK;
@@ -110,7 +111,7 @@ err_t needed_disks_guard(const char *folder, const char *mark, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     text_t was = {.arena = &arena}, is = {.arena = &arena};
     (void)!fs_read(mark, 3 * (size_t)PATH_MAX, &was, NULL);
-    err_t err = needed_disks_check(text_str(&was), folder, mark, why);
+    err_t err = needed_disks_check(text_str(&was), arena_printf(&arena, "\t%s", folder), mark, why);
     if (err || !needed_disks_device(folder)) return err;
     text_add(&is, "\n");
     needed_disks_print(folder, "", &is);

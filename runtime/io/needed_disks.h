@@ -26,7 +26,8 @@ bool needed_disk_is_missing(needed_disk_view_t view); // pure
 // Adds the folder's line for the next record. The line of a missing disk stays as in `record`.
 void needed_disks_print(const char *folder, const char *record, text_t *out);
 // Returns ERR_NOT_FOUND, with the next steps, if the disk of a folder whose name ends with `suffix`
-// is missing. `record_paths` names the files of the record; NULL: the only advice is to mount it.
+// is missing. A tab stands for the start of the name. `record_paths` names the files of the record;
+// NULL: the only advice is to mount it.
 err_t needed_disks_check(const char *record, const char *suffix, const char *record_paths,
                          why_t *why) MUST_USE;
 // Returns the device of a folder, from cached attributes. 0: the folder is missing.

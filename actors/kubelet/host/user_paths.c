@@ -59,6 +59,12 @@ bool user_paths_are_removed(const Node__HostRemove *request, const kubelet_args_
 }
 
 // ---- on the side thread -------------------------------------------------------------------------
+static err_t guard_disk(side_work_t *work, const Node__HostStep *step) {
+    if (step->kind != NODE__HOST_STEP__KIND__REQUIRE || is_empty(step->below)) return ERR_OK;
+    const char *mark = arena_printf(&work->arena, "%s/disks/%s", work->data_dir, step->below);
+    return needed_disks_guard(step->path, mark, &work->why);
+}
+
 err_t user_paths_prepare(side_work_t *work) {
     const Node__HostPrepare *request = work->request;
     err_t err = ERR_OK;
@@ -67,11 +73,9 @@ err_t user_paths_prepare(side_work_t *work) {
         work->path = is_empty(step->source) ? step->path : step->source;
         const Node__HostPrepare one = {.n_steps = 1, .steps = &request->steps[i]};
         if (step->volume) err = volume_sweep_prepare(step->path, step->volume, &work->why);
-        if (step->kind == NODE__HOST_STEP__KIND__REQUIRE && !is_empty(step->below))
-            err = needed_disks_guard(
-                step->path, arena_printf(&work->arena, "%s/disks/%s", work->data_dir, step->below),
-                &work->why);
+        if (!err) err = guard_disk(work, step);
         if (!err) err = host_prepare(&one, work->mounts_of, &work->why);
+        if (!err) err = guard_disk(work, step); // it records only a folder that exists
     }
     return err;
 }

@@ -758,6 +758,18 @@ static void add_image_volumes(steps_t *s, const Core__Container *c) {
     }
 }
 
+// The runtime would make an empty folder for a volume whose disk has gone since the pod's start.
+static void add_claims_again(steps_t *s, const Core__Container *c) {
+    const Core__Pod *pod = s->scene->pod;
+    for (size_t i = 0; i < pod->spec->n_volumes; i++) {
+        const Core__Volume *v = pod->spec->volumes[i];
+        const char *claim = pod_claim_name(s->arena, pod, v);
+        if (claim && REPEATED_NAMED(c, volumemounts, or_empty(v->name)) &&
+            !pod_driver_volume(s->scene, v, s->arena))
+            (void)!add_claim(s, claim, NULL);
+    }
+}
+
 Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_member_t *m,
                                        uint32_t attempt, arena_t *arena) {
     steps_t s = steps_new(scene, arena);
@@ -778,6 +790,7 @@ Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_membe
     add(&s, NODE__HOST_STEP__KIND__FILE, pod_message_path(scene, m->spec->name, attempt, arena))
         ->mode = 0666;
     add_image_volumes(&s, m->spec);
+    add_claims_again(&s, m->spec);
     env_t env = {.arena = arena};
     // What is wrong with the environment is said when the container is made.
     if (pod_env(scene, m->spec, &env, NULL)) env.len = 0;

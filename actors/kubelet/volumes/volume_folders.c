@@ -53,8 +53,9 @@ static err_t add_folders(volume_folders_t *all, bool in_trash, why_t *why) {
     return ERR_OK;
 }
 
-// A disk may go away while Troupe runs. New data below its mount point would be hidden later.
-static err_t check_disk(arena_t *arena, const char *root, why_t *why) {
+err_t volume_folders_check_disk(const char *root, why_t *why) {
+    CLEANUP(arena_done) arena_t scratch = {0};
+    arena_t *arena = &scratch;
     text_t record = {.arena = arena};
     const char *name = strrchr(root, '/');
     const char *path = arena_printf(arena, "%.*s/" NEEDED_DISKS_RECORD, (int)(name - root), root);
@@ -65,7 +66,7 @@ static err_t check_disk(arena_t *arena, const char *root, why_t *why) {
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) {
     *all = (volume_folders_t){.lock_fd = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
     int code = all->lock_fd < 0 || flock(all->lock_fd, LOCK_EX) ? errno : 0;
-    err_t err = check_disk(&all->arena, root, why);
+    err_t err = volume_folders_check_disk(root, why);
     if (err || code) return err ? err : why_errno(why, code, "lock %s", root);
     char boot_id[BOOT_ID_BYTES];
     (void)fs_read_start("/proc/sys/kernel/random/boot_id", boot_id, sizeof boot_id);

@@ -35,6 +35,9 @@ typedef struct {
     size_t len;
 } volume_folders_t;
 
+// Returns ERR_IO if the disk of `root` has gone while Troupe runs. Data below its mount point are
+// outdated, and would be hidden later.
+err_t volume_folders_check_disk(const char *root, why_t *why) MUST_USE;
 // Waits for the lock, and lists. ERR_NOT_FOUND: there is no `root`. ERR_IO: its disk is
 // not mounted. Call volume_folders_done also after an error.
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) MUST_USE;

@@ -80,6 +80,7 @@ static err_t check_own_disk(const char *root, const char *path, const char *name
 err_t volume_sweep_prepare(const char *path, const Node__LocalVolume *volume, why_t *why) {
     struct stat st;
     char *root CLEANUP(free_charp) = str_dup_n(path, (size_t)(strrchr(path, '/') - path));
+    if (volume_folders_check_disk(root, why)) return ERR_IO;
     if (lstat(path, &st) == 0) return check_own_disk(root, path, volume->folder, why);
     if (fs_make_dirs(root, 0755, why)) return ERR_IO;
     volume_folders_t all CLEANUP(volume_folders_done);

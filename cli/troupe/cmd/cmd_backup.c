@@ -133,10 +133,10 @@ static lineage_t own_lineage(const backup_job_t *job) {
 static err_t prepare_folder(const backup_job_t *job, why_t *why) {
     const char *dir = job->config.dir, *data = job->ops->vars.data;
     const char *mark = arena_printf(job->arena, "%s/backup-disk", data);
-    if (has_prefix(dir, arena_printf(job->arena, "%s/", data))) return fs_make_dirs(dir, 0700, why);
-    err_t err = needed_disks_guard(dir, mark, why);
+    err_t err = access(mark, F_OK) ? ERR_OK : needed_disks_guard(dir, mark, why);
     if (!err) err = fs_make_dirs(dir, 0700, why);
-    return err ? err : needed_disks_guard(dir, mark, why); // it records only a folder that exists
+    if (err || needed_disks_device(dir) == needed_disks_device(data)) return err;
+    return needed_disks_guard(dir, mark, why); // it records only a folder that exists
 }
 
 static err_t write_into_folder(backup_job_t *job, why_t *why) {

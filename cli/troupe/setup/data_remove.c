@@ -138,11 +138,12 @@ static bool holds_backups(int parent, const char *name, int depth) {
     return is_found;
 }
 
-// backup.yaml may name any folder. Pods choose the names in the folders that are left out here.
+// backup.yaml may name any folder. Troupe's own go in any case: the next cluster must not get the
+// keys or the store of this one, and pods choose the names of their files.
 static bool has_users_backups(int data, const char *name) {
     enum { DEPTH = 4 };
-    return !streq(name, "pods") && !streq(name, "containerd") && name[0] != '.' &&
-           holds_backups(data, name, DEPTH);
+    return name[0] != '.' && !streq(name, "pods") && !streq(name, "containerd") &&
+           !streq(name, "pki") && !streq(name, "store") && holds_backups(data, name, DEPTH);
 }
 
 err_t data_remove(const char *data, why_t *why) {

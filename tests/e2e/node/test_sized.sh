@@ -131,13 +131,14 @@ mkdir "$WORK/w1/disk"; on w1 mount -t tmpfs disk "$WORK/w1/disk"; on w1 mount -t
 check "one for volumes is recorded" until_true 60 grep -q "^disk .*/volumes$(printf '\t')" "$WORK/w1/data/in-use"
 local_volume folder "$WORK/w1/disk"; user_of before folder
 await 60 is_ready before
-ctl delete pod before > /dev/null
 on w1 umount -l "$WORK/w1/disk" "$VOLUMES"; user_of after folder
+ctl exec before -- kill 1
+check "a container is not restarted without the disk of its volume" until_true 60 has_event before 'Failed.*/disk, which is not mounted'
 check "a local volume does not start without its disk" until_true 60 has_event after 'FailedMount.*/disk, which is not mounted'
 names_disk() { cluster m1 status | grep 'on node w1: .*/volumes, which is not mounted'; }
 touch "$WORK/w1/run/volumes/changed"
 check "and the master names the missing disk for volumes" until_true 60 names_disk
-ctl delete pod after > /dev/null
+ctl delete pod before after > /dev/null
 
 # ---- ext4 stops writing to the disk for volumes
 truncate -s 32M "$WORK/volumes.img"; mkfs.ext4 -q "$WORK/volumes.img"

@@ -249,6 +249,7 @@ Test(volume_sweep, no_volume_is_made_while_the_disk_for_volumes_is_not_mounted)
     const char *record = TEXT("\ndisk 1-1.1\t%s/volumes\t%s/volumes\n", data, data);
     cr_assert_eq(fs_write(TEXT("%s/in-use", data), record, strlen(record), NULL), ERR_OK);
     cr_expect_eq(prepare(volume("new", BOUND)), ERR_IO);
+    cr_expect_eq(prepare(volume("before", BOUND)), ERR_IO);
     Node__HostSweepReply *reply;
     why_t why;
     cr_expect_eq(volume_sweep_run(&arena, &request, data, 0, &reply, &why), ERR_IO);

@@ -99,8 +99,11 @@ Test(data_remove, spares_backups_in_any_folder_of_the_user)
     make_folder("data/mine/daily");
     make_folder("data/pods/u-1");
     cr_assert_eq(fs_write("data/mine/daily/m1.backup", "", 0, &why), ERR_OK);
+    make_folder("data/pki");
+    cr_assert_eq(fs_write("data/pki/ca.crt.backup", "", 0, &why), ERR_OK);
     cr_assert_eq(fs_write("data/pods/u-1/a.backup", "", 0, &why), ERR_OK);
     cr_assert_eq(data_remove("data", &why), ERR_OK, "%s", why.text);
     cr_expect_eq(access("data/mine/daily/m1.backup", F_OK), 0);
     cr_expect_neq(access("data/pods", F_OK), 0);
+    cr_expect_neq(access("data/pki", F_OK), 0);
 }
