@@ -6,7 +6,8 @@
 #include <gnutls/crypto.h>
 
 enum { HASH_CHARS = 16, SHA256_BYTES = 32 };
-#define MARK "0x4000/0x4000"
+#define MARK       "0x4000/0x4000"
+#define NO_SERVICE "-m comment --comment \"no service has this address and port\""
 
 const char *const table_names[TABLE_COUNT] = {"nat", "filter"};
 
@@ -470,9 +471,7 @@ void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains)
         "-A KUBE-SERVICES -m comment --comment \"kubernetes service nodeports; NOTE: this must be "
         "the last rule in this chain\" -m addrtype --dst-type LOCAL -j KUBE-NODEPORTS\n");
     if (view->service_cidr[0])
-        text_addf(&b.reject_services,
-                  "-A KUBE-SERVICES -d %s -m comment --comment \"no service has this address and "
-                  "port\" -j REJECT\n",
+        text_addf(&b.reject_services, "-A KUBE-SERVICES -d %s " NO_SERVICE " -j REJECT\n",
                   view->service_cidr);
     add_chain(&b, TABLE_NAT, "KUBE-SERVICES", &b.services);
     add_chain(&b, TABLE_NAT, "KUBE-NODEPORTS", &b.nodeports);
@@ -596,7 +595,7 @@ void chains_print(const chains_t *chains, const chains_t *stale, uint32_t missin
 }
 
 // The chains that have a rule for each service. These rules do not overlap, so that their order
-// does not matter; only the last one must stay last, and it never changes.
+// does not matter; only the last one must stay last.
 static bool is_list(const chain_t *chain) {
     static const char *const names[] = {"KUBE-SERVICES", "KUBE-NODEPORTS", "KUBE-EXTERNAL-SERVICES",
                                         "KUBE-PROXY-FIREWALL"};
@@ -618,6 +617,11 @@ static void count_rules(map_t *counts, arena_t *arena, const char *rules, int by
     }
 }
 
+// The rule for the whole service range comes and goes with the range. It belongs behind the others.
+static char verb_to_add(const char *rule) {
+    return strstr(rule, NO_SERVICE) ? 'A' : 'I';
+}
+
 // Deletes and inserts single rules. False: so many differ that the chain is better written anew.
 static bool edit_rules(const chain_t *was, const chain_t *is, text_t *out) {
     enum { EDITS_MAX = 64 };
@@ -634,7 +638,8 @@ static bool edit_rules(const chain_t *was, const chain_t *is, text_t *out) {
     for (size_t i = 0; few && i < map_len(&counts); i++)
         for (intptr_t count = (intptr_t)map_get(&counts, rules[i]); count;
              count -= count > 0 ? 1 : -1)
-            text_addf(out, "-%c%s\n", count > 0 ? 'I' : 'D', rules[i] + strlen("-A"));
+            text_addf(out, "-%c%s\n", count > 0 ? verb_to_add(rules[i]) : 'D',
+                      rules[i] + strlen("-A"));
     free(rules);
     map_done(&counts);
     arena_done(&arena);

@@ -233,6 +233,23 @@ Test(proxy_rules, a_service_that_comes_or_goes_is_one_rule_of_the_list)
     ASSERT_NO_LEAKS();
 }
 
+// In front of the others, this rule would reject what goes to the node's DNS server.
+Test(proxy_rules, the_rule_for_a_service_range_that_comes_later_is_the_last_one)
+{
+    arena_t arena = {0};
+    proxy_view_t view = {.cluster_cidr = "", .service_cidr = "", .dns_ip = "10.96.0.10"};
+    chains_t was, is;
+    proxy_rules(&view, &arena, &was);
+    view.service_cidr = "10.96.0.0/16";
+    proxy_rules(&view, &arena, &is);
+    text_t change = {.arena = &arena};
+    cr_assert(chains_print_change(&was, &is, 0, &change));
+    cr_assert_str_eq(change.at, "*filter\n-A KUBE-SERVICES -d 10.96.0.0/16 -m comment --comment "
+                                "\"no service has this address and port\" -j REJECT\nCOMMIT\n");
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
 // The fake tables refuse a jump to a missing chain, and the deletion of one that is in use.
 Test(proxy_rules, a_large_change_is_divided_into_transactions_that_work)
 {
