@@ -90,11 +90,16 @@ static void share_changed(void *arg, const char *service) {
     nft_sync_touch(&self->nft, service);
 }
 
+static const Core__Service *api_service(const proxy_t *self) {
+    return self->api_service ? RECORD_AS(Core__Service, self->api_service) : NULL;
+}
+
 static void service_changed(void *arg, const record_t *was, const record_t *is) {
     proxy_t *self = arg;
     const char *keys[INDEX_KEYS_MAX];
     rules_changed(self, (is ? is : was)->key, was && is);
-    if (is && streq(is->key, "default/kubernetes")) {
+    if (is && streq(is->key, "default/kubernetes") &&
+        !cluster_lacks_a_range(api_service(self), RECORD_AS(Core__Service, is))) {
         record_unref(&self->api_service);
         self->api_service = record_ref(is);
         self->routes.is_dirty = true;
@@ -138,10 +143,6 @@ static const char *own_ip(const proxy_t *self, ip_family_t family) {
 static const char *own_zone(const proxy_t *self) {
     const Core__Node *node = own_node(self);
     return or_empty(node ? object_label(&node->base, "topology.kubernetes.io/zone") : NULL);
-}
-
-static const Core__Service *api_service(const proxy_t *self) {
-    return self->api_service ? RECORD_AS(Core__Service, self->api_service) : NULL;
 }
 
 static ip_family_t first_family(const proxy_t *self) {

@@ -22,6 +22,14 @@ const char *cluster_service_range(const char *configured, const Core__Service *k
                   CLUSTER_SERVICE_RANGE_KEY);
 }
 
+bool cluster_lacks_a_range(const Core__Service *was, const Core__Service *is) {
+    static const char *const keys[] = {CLUSTER_POD_RANGE_KEY, CLUSTER_SERVICE_RANGE_KEY};
+    for (size_t i = 0; was && i < LENGTH_OF(keys); i++)
+        if (object_annotation(&was->base, keys[i]) && !object_annotation(&is->base, keys[i]))
+            return true;
+    return false;
+}
+
 int cluster_node_bits(cidr_t pod_range, int64_t configured) {
     enum { PARTS_BITS_USUAL = 8, PARTS_BITS_MAX = 16, HOST_BITS_MIN = 2, IPV6_NETWORK_BITS = 64 };
     int64_t bits = configured, most = pod_range.bits + PARTS_BITS_MAX;

@@ -23,6 +23,9 @@ enum { CLUSTER_NODE_BITS = 24 };
 // The Service may be NULL. The result is borrowed from one of the arguments.
 const char *cluster_pod_range(const char *configured, const Core__Service *kubernetes);
 const char *cluster_service_range(const char *configured, const Core__Service *kubernetes);
+// Returns true if `is` lacks a range that `was` has. A Service that is made anew gets them a moment
+// later, and the defaults must not apply until then. `was` may be NULL.
+bool cluster_lacks_a_range(const Core__Service *was, const Core__Service *is);
 // Returns the prefix length of a node's part of the pods' range, or 0 if the range cannot be
 // divided so. With IPv6 the default stands for /64, or for the nearest length that fits.
 int cluster_node_bits(cidr_t pod_range, int64_t configured);

@@ -22,6 +22,19 @@ Test(cluster_ranges, a_default_gives_way_to_the_service_kubernetes)
     arena_done(&arena);
 }
 
+Test(cluster_ranges, a_service_that_is_made_anew_lacks_the_ranges_of_the_old_one)
+{
+    arena_t arena = {0};
+    const Core__Service *bare = build(&arena, &core__service__descriptor, "spec.type=ClusterIP");
+    const Core__Service *ranged =
+        build(&arena, &core__service__descriptor, PUBLISHED "10.1.0.0/16");
+    cr_expect(cluster_lacks_a_range(ranged, bare));
+    cr_expect_not(cluster_lacks_a_range(bare, ranged));
+    cr_expect_not(cluster_lacks_a_range(ranged, ranged));
+    cr_expect_not(cluster_lacks_a_range(NULL, bare));
+    arena_done(&arena);
+}
+
 Test(cluster_ranges, a_node_gets_a_part_that_fits)
 {
     static const struct {
