@@ -7,7 +7,7 @@ from pathlib import Path
 import cluster
 import drawn
 import events
-import fields
+import every_field
 import guards
 import rights
 import transports
@@ -20,7 +20,7 @@ SHOWN_MAX = 40
 FIXED = (("the built-in roles", rights.compare_roles), ("every verb for every user", rights.compare_verbs),
          ("what policies see", guards.compare_policies), ("what webhooks see", webhooks.compare_webhooks),
          ("guards", guards.compare_guards), ("transports", transports.compare_transports), ("watch events", events.compare_events),
-         ("every field", fields.compare_fields))
+         ("every field", every_field.compare_fields))
 DRAWN = (("random objects and patches", drawn.compare_objects), ("random applies", drawn.compare_applies),
          ("random delete options", drawn.compare_deletes), ("a custom kind that is upgraded", upgrades.compare_gadgets),
          ("autoscalers in two versions", upgrades.compare_autoscalers))

@@ -133,6 +133,7 @@ Test(haproxy_servers, the_namespace_beyond_its_share_loses_backends)
     cr_expect_str_eq(servers.at[servers.len - 1].backend, "500");
     cr_expect(map_len(&losers) == 1 && map_get(&losers, "499"));
     for (int i = 0; i < BACKENDS; i++) all[i].service->spec->ports[0]->appprotocol = "https";
+    vec_done(&servers);
     servers = haproxy_servers_of(&arena, &(ingress_plan_t){.backends = {all, BACKENDS}}, same_slice,
                                  &slice, NULL);
     cr_expect_eq(servers.len, haproxy_servers_limit.max / 5);

@@ -1,4 +1,4 @@
-"""fields - sends every field of every kind with valid and invalid values, one field at a time."""
+"""every_field - sends every field of every kind with valid and invalid values, one field at a time."""
 import itertools
 import re
 from collections.abc import Iterator
