@@ -4,3 +4,6 @@
 
 #define BACKUP_FAILURE_FILE    "backup-failed"    // why the last scheduled one failed
 #define MANIFEST_PROBLEMS_FILE "manifests-failed" // a line for each problem
+
+// Removes both files, for a machine that leaves its cluster.
+void run_reports_remove(const char *run_dir);

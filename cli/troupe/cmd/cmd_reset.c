@@ -305,11 +305,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     data_list_outside(r->vars.data, &outside);
     size_t runtimes = kill_runtime(r), mounts;
     ingress_remove(r->vars.run);
-    static const char *const reports[] = {BACKUP_FAILURE_FILE, MANIFEST_PROBLEMS_FILE};
-    for (size_t i = 0; i < LENGTH_OF(reports); i++) {
-        CLEANUP(free_charp) char *path = str_printf("%s/%s", r->vars.run, reports[i]);
-        (void)unlink(path);
-    }
+    run_reports_remove(r->vars.run);
     if (leaves_cluster(r)) device_sockets_reset(r->root_dir);
     bool emptied = empty_cgroups(r);
     why_t mounts_why;
