@@ -93,12 +93,19 @@ err_t sealed_keys_check(const char *path, text_t *warnings, why_t *why) {
     return err;
 }
 
-bool sealed_text_is_valid(const char *text) {
+sealed_keys_t *sealed_keys_parse(bytes_t content) {
     CLEANUP(arena_done) arena_t arena = {0};
     sealed_keys_t *keys = NEW(sealed_keys_t);
-    err_t err = read_lines(typed_text(&arena, text, strlen(text)).at, "", keys, NULL, NULL);
+    char *text = typed_text(&arena, (const char *)content.at, content.len).at;
+    if (read_lines(text, "", keys, NULL, NULL)) sealed_keys_destroy(&keys);
+    return keys;
+}
+
+bool sealed_text_is_valid(const char *text) {
+    sealed_keys_t *keys = sealed_keys_parse((bytes_t){(const uint8_t *)text, strlen(text)});
+    bool is_valid = keys;
     sealed_keys_destroy(&keys);
-    return !err;
+    return is_valid;
 }
 
 static void add_from_keyring(sealed_keys_t *keys, const Keys__Key *from) {

@@ -20,7 +20,8 @@ typedef struct sealed_keys sealed_keys_t;
 err_t sealed_keys_read(const char *path, sealed_keys_t **ret_keys, why_t *why) MUST_USE;
 // Reads the file only to report its errors and warnings (typed_file.h).
 err_t sealed_keys_check(const char *path, text_t *warnings, why_t *why) MUST_USE;
-bool sealed_text_is_valid(const char *text); // as the content of that file
+sealed_keys_t *sealed_keys_parse(bytes_t content) MUST_USE; // of that file; NULL: it is invalid
+bool sealed_text_is_valid(const char *text);                // as the content of that file
 // Returns the keys of both, or NULL if there are none. The active key of the keyring seals, if
 // there is one. Both arguments may be NULL.
 sealed_keys_t *sealed_keys_join(const sealed_keys_t *of_file, const Keys__Keyring *ring) MUST_USE;

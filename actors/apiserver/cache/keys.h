@@ -13,6 +13,7 @@
 #include "runtime/api/scheme.h"
 
 #define KEYS_REGISTRY     "/registry/"
+#define KEYS_SECRETS      KEYS_REGISTRY "secrets/"
 #define KEYS_REGISTRY_END "/registry0" // '0' follows '/'
 #define KEYS_PORTS "/troupe/alloc/port/"
 #define KEYS_EPOCHS       "/troupe/epoch/"

@@ -13,8 +13,6 @@
 #include "runtime/crypto/sealed.h"
 #include "troupe/store.pb-c.h"
 
-#define KEYS_SECRETS KEYS_REGISTRY "secrets/"
-
 typedef struct {
     sealed_keys_t *keys;       // NULL: nothing is encrypted
     sealed_keys_t *of_file;    // NULL: there is no file

@@ -3,6 +3,7 @@
 #include "actors/gateway/gateway_actor.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/topology_machines.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
@@ -104,9 +105,10 @@ static err_t add_named(backup_collector_t *c, const topology_t *t, Store__Snapsh
 }
 
 // Backups without the keys would replace the good ones, one by one.
-static err_t check_keys(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+static err_t check_keys(arena_t *arena, const topology_t *t, why_t *why) {
     key_folder_t keys;
-    err_t err = data_record_read_keys(arena, vars, &keys, why);
+    err_t err = topology_check_own_key(t, why);
+    if (!err) err = data_record_read_keys(arena, &t->vars, &keys, why);
     return err ? err : key_folder_check_running(&keys, why);
 }
 
@@ -120,7 +122,7 @@ err_t backup_files_collect(arena_t *arena, const last_start_t *last, const char 
     origin->topology = name_of(&c, last->topology);
     topology_t topology;
     err_t err = topology_load(arena, last->topology, &last->vars, &topology, why);
-    if (!err) err = check_keys(arena, &last->vars, why);
+    if (!err) err = check_keys(arena, &topology, why);
     if (!err) err = add_named(&c, &topology, origin, why);
     if (!err) err = add_folder(&c, "config", last->vars.config, why);
     *ret = (Store__SnapshotChunk){.origin = origin, .n_files = c.files.len};
@@ -198,6 +200,12 @@ static err_t append_keys(arena_t *arena, const Store__SnapshotFile *saved, const
     if (all.len == len) return ERR_OK;
     printf("%s gets the keys of the backup's Secrets; copy it to the other masters\n", path);
     return fs_replace(path, all.at, all.len, FS_KEEP_MODE, why);
+}
+
+err_t backup_files_add_keys(arena_t *arena, const Store__SnapshotChunk *backup, why_t *why) {
+    const char *path = backup->origin->encryption_keys;
+    const Store__SnapshotFile *saved = backup_file(backup, path);
+    return saved ? append_keys(arena, saved, path, why) : ERR_OK;
 }
 
 err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,

@@ -21,7 +21,10 @@ const char *backup_file_path(arena_t *arena, const topology_vars_t *vars, const 
 // The files of key_folder.h are left out.
 err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,
                            const topology_vars_t *vars, const char *prefix, why_t *why) MUST_USE;
-// Appends the backup's keys of Secrets to the file that the API server of `topology` reads.
+// Appends the backup's keys of Secrets to the file that they came from.
+err_t backup_files_add_keys(arena_t *arena, const Store__SnapshotChunk *backup,
+                            why_t *why) MUST_USE;
+// Appends them to the file that the API server of `topology` reads.
 err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,
                               const char *topology, const topology_vars_t *vars,
                               why_t *why) MUST_USE;

@@ -37,16 +37,25 @@ err_t backup_keys_read(arena_t *arena, const Store__SnapshotChunk *backup,
 }
 
 // ---- the key of the machine ---------------------------------------------------------------------
-// Returns the backup's file of this machine's key, if the machine has lost its own; else NULL.
-static const Store__SnapshotFile *
-lost_machine_key(arena_t *arena, const Store__SnapshotChunk *backup, const topology_vars_t *vars) {
-    const char *name = arena_printf(arena, "config/keys/%s.cert_secret", backup->origin->node);
-    const char *path = backup_file_path(arena, vars, name);
+static const char *machine_key_name(arena_t *arena, const Store__SnapshotChunk *backup) {
+    return arena_printf(arena, "config/keys/%s.cert_secret", backup->origin->node);
+}
+
+static bool is_machine_key_lost(arena_t *arena, const Store__SnapshotChunk *backup,
+                                const topology_vars_t *vars) {
+    const char *path = backup_file_path(arena, vars, machine_key_name(arena, backup));
     char key[LINK_KEY_TEXT];
     bool is_lost = path && (link_read_key(path, "secret-key", key, NULL) ||
                             link_read_key(path, "public-key", key, NULL));
     explicit_bzero(key, sizeof key);
-    return is_lost ? backup_file(backup, name) : NULL;
+    return is_lost;
+}
+
+// Returns the backup's file of this machine's key, if the machine has lost its own; else NULL.
+static const Store__SnapshotFile *
+lost_machine_key(arena_t *arena, const Store__SnapshotChunk *backup, const topology_vars_t *vars) {
+    const Store__SnapshotFile *saved = backup_file(backup, machine_key_name(arena, backup));
+    return saved && saved->data.len && is_machine_key_lost(arena, backup, vars) ? saved : NULL;
 }
 
 err_t backup_keys_check_machine(arena_t *arena, const Store__SnapshotChunk *backup,
@@ -54,8 +63,14 @@ err_t backup_keys_check_machine(arena_t *arena, const Store__SnapshotChunk *back
     const Store__SnapshotFile *saved = lost_machine_key(arena, backup, vars);
     const char *folder = arena_printf(arena, "%s/machines", vars->config);
     known_machine_t own;
-    if (!saved || machine_files_read_one(arena, folder, backup->origin->node, &own, NULL) ||
-        memmem(saved->data.data, saved->data.len, own.public_key, strlen(own.public_key)))
+    if (!is_machine_key_lost(arena, backup, vars) ||
+        machine_files_read_one(arena, folder, backup->origin->node, &own, NULL))
+        return ERR_OK;
+    if (!saved)
+        return why_set(why, ERR_CONFLICT,
+                       "the key of this machine is lost, and this backup lacks it, too. Use an "
+                       "older backup");
+    if (memmem(saved->data.data, saved->data.len, own.public_key, strlen(own.public_key)))
         return ERR_OK;
     return why_set(
         why, ERR_CONFLICT,

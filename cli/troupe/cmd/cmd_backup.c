@@ -5,6 +5,7 @@
 #include "cli/troupe/backup/backup_files.h"
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/backup_origin.h"
+#include "cli/troupe/backup/backup_secrets.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/base/clock.h"
@@ -46,6 +47,19 @@ static err_t rename_synced(arena_t *arena, const char *from, const char *to, why
     return err ? err : files_sync_dir(files_real(), dir, why);
 }
 
+// This file exists while the last backup is an encrypted one, also a named one.
+static const char *encryption_mark(const backup_job_t *job) {
+    return arena_printf(job->arena, "%s/backup-encrypted", job->ops->vars.data);
+}
+
+static err_t record_encryption(const backup_job_t *job, why_t *why) {
+    const char *mark = encryption_mark(job);
+    if (job->config.recipients.len)
+        return access(mark, F_OK) ? fs_replace(mark, "", 0, 0600, why) : ERR_OK;
+    (void)unlink(mark);
+    return ERR_OK;
+}
+
 // The file gets its name only after it has been read again. What is to be encrypted lies in the
 // data folder meanwhile, since the folder of backups may be on another machine.
 static err_t write_file(backup_job_t *job, const char *part, why_t *why) {
@@ -64,8 +78,10 @@ static err_t write_file(backup_job_t *job, const char *part, why_t *why) {
     (void)unlink(plain);
     if (!err) err = snapshot_save(job->ops, plain, &machine, &job->content, why);
     if (!err) err = snapshot_verify(job->arena, plain, &job->content, why);
+    if (!err) err = backup_secrets_check(job->arena, plain, &machine, why);
     if (!err && recipients->len) err = backup_encrypt(job->arena, plain, part, recipients, why);
     if (!err) err = rename_synced(job->arena, part, job->path, why);
+    if (!err) err = record_encryption(job, why);
     (void)unlink(plain);
     (void)unlink(part);
     return err;
@@ -78,6 +94,8 @@ static err_t check_old_file(const backup_job_t *job, why_t *why) {
     if (backup_is_encrypted(path)) {
         if (!has_suffix(path, ".backup") && !has_suffix(path, ".backup.age"))
             what = "is encrypted, and its name does not end in .backup or .backup.age";
+        else if (!job->config.recipients.len)
+            what = "is encrypted, but backup.yaml has no recipients";
     } else if (snapshot_may_create(files_real(), path, NULL)) {
         what = "is no backup";
     } else if (!snapshot_verify(job->arena, path, &old, NULL) &&
@@ -160,8 +178,9 @@ static err_t write_into_folder(backup_job_t *job, why_t *why) {
 // ---- the verb -----------------------------------------------------------------------------------
 static err_t check_encryption(const backup_job_t *job, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
-    if (job->config.has_file || !has_suffix(or_empty(backup_last(job->arena, vars).path), ".age"))
-        return ERR_OK;
+    bool was_encrypted = !access(encryption_mark(job), F_OK) ||
+                         has_suffix(or_empty(backup_last(job->arena, vars).path), ".age");
+    if (job->config.has_file || !was_encrypted) return ERR_OK;
     return why_set(why, ERR_NOT_FOUND,
                    "the last backup was encrypted, and %s/backup.yaml is missing or empty. Put it "
                    "back. For backups in plain text: echo 'kind: Backup' | sudo tee %s/backup.yaml",

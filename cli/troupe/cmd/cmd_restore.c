@@ -282,8 +282,7 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
     if (!err) err = write_keys(job, KEY_OCCASION_RESTORE_KEYS, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "pki/", why);
     if (!err) err = backup_keys_restore_machine(job->arena, files, vars, why);
-    if (!err && !is_empty(files->origin->encryption_keys))
-        err = backup_files_restore(job->arena, files, vars, files->origin->encryption_keys, why);
+    if (!err) err = backup_files_add_keys(job->arena, files, why);
     if (err) return err;
     printf("Missing and damaged keys are put back. Sound ones stay, unless the backup has newer "
            "ones.\n%s\n",

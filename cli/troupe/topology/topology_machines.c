@@ -46,18 +46,28 @@ static err_t read_pair(const char *file, char ret_public[static LINK_KEY_TEXT], 
     return e;
 }
 
+static err_t read_own_key(const char *file, char ret_key[static LINK_KEY_TEXT], why_t *why) {
+    err_t e = read_pair(file, ret_key, why);
+    if (e != ERR_NOT_FOUND && e != ERR_INVALID) return e;
+    return why_set(why, e,
+                   "the secret key of this machine, %s, is %s. On a master, take it from a backup: "
+                   "`sudo troupe restore FILE --keys`. Otherwise, if another master runs, remove "
+                   "the machine from the cluster, type `troupe reset`, and join again",
+                   file, e == ERR_INVALID ? "damaged" : "missing");
+}
+
+err_t topology_check_own_key(const topology_t *t, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    char key[LINK_KEY_TEXT];
+    return t->machines ? read_own_key(key_file(&arena, t), key, why) : ERR_OK;
+}
+
 static err_t check_own_key(const topology_t *t, const machine_entry_t *machines, size_t len,
                            why_t *why) {
     arena_t arena = {0};
     char key[LINK_KEY_TEXT];
     const char *file = key_file(&arena, t);
-    err_t e = read_pair(file, key, why);
-    if (e == ERR_NOT_FOUND || e == ERR_INVALID)
-        why_set(why, e,
-                "the secret key of this machine, %s, is %s. On a master, take it from a backup: "
-                "`sudo troupe restore FILE --keys`. Otherwise remove the machine from the cluster, "
-                "type `troupe reset`, and join again",
-                file, e == ERR_INVALID ? "damaged" : "missing");
+    err_t e = read_own_key(file, key, why);
     for (size_t i = 0; !e && i < len; i++)
         if (streq(machines[i].name, t->vars.node) && !streq(machines[i].public_key, key) &&
             !streq(machines[i].second_key, key))

@@ -17,3 +17,5 @@ machine_links_options_t topology_machine_links(arena_t *arena, const topology_t 
 // Before the start: the folder, the keys of this machine and, for a worker, a master are there. The
 // topology has the key `machines`.
 err_t topology_check_machines(const topology_t *t, why_t *why) MUST_USE;
+// Checks only that the machine's secret key is there and sound, if the topology needs one.
+err_t topology_check_own_key(const topology_t *t, why_t *why) MUST_USE;

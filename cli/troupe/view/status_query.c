@@ -9,12 +9,14 @@
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/view/master_keys.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki.h"
+#include "runtime/crypto/sealed.h"
 #include "runtime/io/path_probe.h"
 #include <unistd.h>
 
@@ -168,11 +170,26 @@ static bool load_last_topology(arena_t *arena, const topology_vars_t *vars, topo
            !topology_load(arena, last.topology, &last.vars, ret, NULL);
 }
 
-static bool has_own_key_file(arena_t *arena, const topology_vars_t *vars) {
+// Returns the file that `encryptionKeys` names; "": none.
+static const char *own_key_file(arena_t *arena, const topology_vars_t *vars) {
     topology_t topology;
-    if (!load_last_topology(arena, vars, &topology)) return false;
+    if (!load_last_topology(arena, vars, &topology)) return "";
     const apiserver_args_t *api = role_first_args("apiserver", &topology, arena);
-    return api && !is_empty(api->encryption_keys);
+    return api ? or_empty(api->encryption_keys) : "";
+}
+
+// Checks the keys outside of the pki folder.
+static err_t check_other_keys(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    topology_t topology;
+    if (!load_last_topology(arena, vars, &topology)) return ERR_OK;
+    const char *file = own_key_file(arena, vars);
+    err_t err = topology_check_own_key(&topology, why);
+    if (err || !*file) return err;
+    why_t cause;
+    err = sealed_keys_check(file, NULL, &cause);
+    if (!err) return ERR_OK;
+    return why_set(why, err, "%s. If it is lost or empty: `sudo troupe restore FILE --keys`",
+                   cause.text);
 }
 
 // Returns what a person must do about this master's key files, or NULL. Only root can read them.
@@ -181,10 +198,11 @@ static const char *key_problem(arena_t *arena, const topology_vars_t *vars) {
     why_t why;
     err_t err = data_record_read_keys(arena, vars, &keys, &why);
     if (!err) err = key_folder_check_running(&keys, &why);
+    if (!err) err = check_other_keys(arena, vars, &why);
     if (err) return err == ERR_PERMISSION ? NULL : arena_strdup(arena, why.text);
     const key_record_t record = key_folder_record(&keys);
     if (!key_folder_plan(&keys, KEY_OCCASION_START_ALONE).ignores_secrets ||
-        has_own_key_file(arena, vars))
+        *own_key_file(arena, vars))
         return key_record_advise(arena, &record);
     return arena_printf(arena,
                         "%s/secrets.keys is not in use, because there is no keyring. If Secrets "

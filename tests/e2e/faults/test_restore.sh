@@ -64,9 +64,24 @@ check_text "a worker makes none" 'type the command on a master' "$(t w1 backup)"
 age-keygen -o "$WORK/age.key" 2> /dev/null; age-keygen -o "$WORK/other.key" 2> /dev/null
 settings 'interval: 0s'
 check "a backup is written to a named file" until_true 30 says verified m1 backup "$WORK/plain"
+key=$(cat "$WORK/secrets.keys")
+: > "$WORK/secrets.keys"
+check_text "status names an empty file of keys" 'secrets.keys.*restore FILE --keys' "$(t m1 status)"
+echo "key1 $(printf '%032d' 8 | base64)" > "$WORK/secrets.keys"
+check_text "no backup is written with a key that was overwritten" 'do not decrypt the Secret.*restore FILE --keys' "$(t m1 backup "$WORK/keyless")"
+mv "$WORK/m1/config/keys/m1.cert_secret" "$WORK"
+check_text "or without the machine's key" 'secret key of this machine.*is missing' "$(t m1 backup "$WORK/keyless")"
+check_text "which status names, too" 'secret key of this machine.*is missing' "$(t m1 status)"
+check "the advice puts both back" t m1 restore "$WORK/plain" --keys --yes
+check_text "so backups go on" verified "$(t m1 backup "$WORK/with-keys")"
+echo "$key" > "$WORK/secrets.keys"
 settings "interval: 0s, recipients: [$(age-keygen -y "$WORK/age.key")]"
 for i in once again; do check "an encrypted one, $i" t m1 backup "$WORK/sealed.backup"; done
-mv "$WORK/sealed.backup" "$WORK/sealed"
+mv "$WORK/m1/config/backup.yaml" "$WORK"
+check_text "after a named one, a lost backup.yaml does not end the encryption" 'last backup was encrypted' "$(t m1 backup "$WORK/new.backup")"
+settings 'interval: 0s'
+check_text "a plain backup does not replace an encrypted one" 'is encrypted, but backup.yaml has no recipients' "$(t m1 backup "$WORK/sealed.backup")"
+mv "$WORK/backup.yaml" "$WORK/m1/config"; mv "$WORK/sealed.backup" "$WORK/sealed"
 await 30 t m1 backup; mv "$WORK/m1/config/backup.yaml" "$WORK"
 check_text "a lost backup.yaml does not end the encryption" 'last backup was encrypted.*missing or empty' "$(t m1 backup)"
 mv "$WORK/backup.yaml" "$WORK/m1/config"
