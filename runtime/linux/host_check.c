@@ -333,6 +333,13 @@ static void check_disk(const host_checking_t *c) {
         report(c, "DiskUnfit", HOST_ERROR,
                arena_printf(c->arena, "a disk of %s is read-only: no pod can start", dir),
                "if `sudo dmesg` shows errors of that disk, repair it; then mount it writable");
+    // As an error it would also take the pods that run out of their services.
+    if (f->refuses_logs)
+        report(c, "LogDiskUnfit", HOST_WARNING,
+               arena_printf(c->arena, "the disk of %s is full or read-only: new pods may not start",
+                            c->needs->log_dir),
+               arena_printf(c->arena, "delete files, or mount it writable; see `df %s`",
+                            c->needs->log_dir));
     if (f->disk_free_bytes < least_bytes)
         report(c, "DiskAlmostFull", HOST_WARNING,
                arena_printf(c->arena,

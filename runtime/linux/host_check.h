@@ -58,6 +58,7 @@ typedef struct {
     bool is_ipv6;            // the node's address
     const char *bridge;      // the pods' bridge, whose route is no overlap
     const char *data_dir;    // need not exist yet
+    const char *log_dir;     // of pods; need not exist yet
     const char *resolv_conf; // path
     bool with_firewall;      // reading it starts programs
     const uint16_t *ports;   // TCP ports that other machines must reach
@@ -126,6 +127,7 @@ typedef struct {
     int64_t disk_bytes, disk_free_bytes, inodes, inodes_free; // 0 in total: not known
     bool is_on_overlayfs; // containerd's folder in the data folder
     bool is_read_only;    // that folder, or the data folder
+    bool refuses_logs;    // the disk of the pods' logs is another one, and full or read-only
     int64_t wall_ms;
 } host_facts_t;
 

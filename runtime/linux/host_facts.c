@@ -152,6 +152,15 @@ static void read_disk(arena_t *arena, const char *data_dir, host_facts_t *facts)
     facts->inodes_free = (int64_t)disk.f_ffree;
 }
 
+static bool refuses_logs(arena_t *arena, const host_needs_t *needs) {
+    struct statfs logs, data;
+    if (!find_disk(arena, needs->log_dir, &logs) || !find_disk(arena, needs->data_dir, &data) ||
+        !memcmp(&logs.f_fsid, &data.f_fsid, sizeof logs.f_fsid))
+        return false;
+    return (logs.f_blocks && !logs.f_bavail) || (logs.f_files && !logs.f_ffree) ||
+           logs.f_flags & ST_RDONLY || disk_refuses_writes(needs->log_dir);
+}
+
 void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *ret_facts) {
     host_facts_t facts = {.wall_ms = clock_wall_ms()};
     char text[SMALL_FILE_BYTES];
@@ -173,5 +182,7 @@ void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *re
     if (!is_empty(needs->resolv_conf) && fs_read_start(needs->resolv_conf, text, sizeof text))
         facts.resolv_conf = arena_strdup(arena, text);
     if (!is_empty(needs->data_dir)) read_disk(arena, needs->data_dir, &facts);
+    facts.refuses_logs =
+        !is_empty(needs->data_dir) && !is_empty(needs->log_dir) && refuses_logs(arena, needs);
     *ret_facts = facts;
 }

@@ -301,6 +301,7 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
                           .is_ipv6 = ip_is_v6(self->args.node_ip),
                           .bridge = self->args.bridge,
                           .data_dir = self->args.data_dir,
+                          .log_dir = self->args.pod_log_dir,
                           .resolv_conf = is_empty(self->args.resolv_conf) ? "/etc/resolv.conf"
                                                                           : self->args.resolv_conf,
                           .with_firewall = is_firewall_due(me, network),

@@ -7,6 +7,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/io/needed_disks.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -28,6 +29,14 @@ static const option_t options[] = {
     {NULL},
 };
 
+// The folder below a disk that was unmounted is empty or outdated. A typed command accepts it.
+static err_t check_disk(arena_t *arena, const topology_vars_t *vars, const char *dir,
+                        const manifest_run_t *run, why_t *why) {
+    const char *mark = arena_printf(arena, "%s/manifests-disk", vars->data);
+    if (!run->needs_quiet) (void)unlink(mark);
+    return needed_disks_guard(dir, mark, why) ? ERR_CONFLICT : ERR_OK;
+}
+
 static err_t sync_folder(arena_t *arena, const topology_vars_t *vars, const char *dir,
                          manifest_run_t *run, why_t *why) {
     const char *path = arena_printf(arena, "%s/manifests.lock", vars->run);
@@ -35,6 +44,7 @@ static err_t sync_folder(arena_t *arena, const topology_vars_t *vars, const char
     client_t *client = NULL;
     err_t err = admin_connect(vars, 0, &client, why);
     if (!err && (lock < 0 || flock(lock, LOCK_EX))) err = why_errno(why, errno, "lock %s", path);
+    if (!err) err = check_disk(arena, vars, dir, run, why);
     if (!err) err = manifest_sync(client, arena, dir, vars->node, run, why);
     client_destroy(&client);
     return err;

@@ -284,14 +284,18 @@ static err_t run_behind(cluster_options_t *o, char **argv, arena_t *arena, why_t
 }
 
 // A machine that was prepared for a larger cluster, with a new data folder: to start a cluster of
-// its own there would be a mistake. False: there is no such file.
-static bool use_prepared_topology(cluster_options_t *o, arena_t *arena, const char *data) {
+// its own there would be a mistake. So would a second start of that file, if --data was forgotten.
+// Without such a file o->topology stays NULL.
+static err_t use_prepared_topology(cluster_options_t *o, arena_t *arena, const char *data,
+                                   why_t *why) {
     const char *config = vars_absolute(arena, o->vars.config ? o->vars.config : "/etc/troupe");
     const char *file = arena_printf(arena, "%s/topology.yaml", config);
-    if (o->wants_builtin || access(file, R_OK) < 0) return false;
+    if (o->wants_builtin || access(file, R_OK) < 0) return ERR_OK;
+    err_t e = data_record_check_others(&(topology_vars_t){.data = data, .config = config}, why);
+    if (e) return e;
     o->topology = file;
     if (!o->status_fd) printf("starting %s; nothing was started on %s before\n", file, data);
-    return true;
+    return ERR_OK;
 }
 
 static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
@@ -299,8 +303,8 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
     last_start_t last;
     if (o->topology) return ERR_OK;
     err_t e = last_start_load(arena, data, &last, why);
-    if (!e && !last.topology && use_prepared_topology(o, arena, data)) return ERR_OK;
-    if (e || !last_start_apply(&last, o->builtin, &o->topology, &o->vars)) return e;
+    if (!e && !last.topology) e = use_prepared_topology(o, arena, data, why);
+    if (e || o->topology || !last_start_apply(&last, o->builtin, &o->topology, &o->vars)) return e;
     if (o->wants_builtin)
         return why_set(why, ERR_CONFLICT,
                        "%s was last started with the topology %s: start that with `troupe up`, or "

@@ -17,6 +17,7 @@
 #include "store/folder_link.h"
 #include "store/lineage.h"
 #include "store/offline.h"
+#include <dirent.h>
 #include <errno.h>
 #include <unistd.h>
 
@@ -341,6 +342,27 @@ err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) {
     for (const char *dir; (dir = next_store(&arena, &at, &id));)
         if (!has_store(stores, dir)) add_store(&arena, &stores, (record_store_t){.dir = dir});
     return check_all(&record, stores, why);
+}
+
+err_t data_record_check_others(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    if (record_load(&arena, vars).exists) return ERR_OK;
+    const char *folder = arena_printf(&arena, "%s/" DATA_RECORD_FOLDER, vars->config);
+    DIR *all = opendir(folder);
+    err_t err = ERR_OK;
+    for (const struct dirent *entry; all && !err && (entry = readdir(all));) {
+        const char *path = arena_printf(&arena, "%s/%s", folder, entry->d_name);
+        text_t text = {.arena = &arena};
+        if (*entry->d_name == '.' || fs_read(path, RECORD_BYTES_MAX, &text, NULL)) continue;
+        const char *data = value_of(&(record_file_t){&arena, .text = text_str(&text)}, "data");
+        if (data)
+            err = why_set(why, ERR_CONFLICT,
+                          "this machine has its data in %s, not in %s. Start it with `sudo troupe "
+                          "up -d --data %s`. To start without those data: rm %s",
+                          data, vars->data, data, path);
+    }
+    if (all) closedir(all);
+    return err;
 }
 
 bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t cluster_id) {

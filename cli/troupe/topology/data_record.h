@@ -47,6 +47,8 @@ err_t data_record_check_files(const topology_t *t, why_t *why) MUST_USE;
 err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks the data folder and its stores, for a machine on which Troupe does not run.
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Returns ERR_CONFLICT if this data folder has no record, and another one has.
+err_t data_record_check_others(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks, makes a lost keyring anew, marks the stores that must be rebuilt and records those that
 // exist. Hold the data folder's lock.
 err_t data_record_prepare(const topology_t *t, why_t *why) MUST_USE;

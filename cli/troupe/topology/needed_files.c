@@ -39,14 +39,19 @@ static needed_file_t config_file(arena_t *arena, const topology_t *t, const char
 static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NEEDED_FILES]) {
     const gateway_args_t *gateway = role_first_args("gateway", t, arena);
     const apiserver_args_t *api = role_first_args("apiserver", t, arena);
-    ret[0] = config_file(arena, t, "gateway", "Gateway", "auditPolicy",
-                         gateway ? gateway->audit_policy : NULL);
+    ret[0] =
+        config_file(arena, t, "gateway", "Gateway", "auditPolicy, authenticationConfig or address",
+                    gateway ? gateway->audit_policy : NULL);
+    ret[0].is_in_use |=
+        gateway && (!is_empty(gateway->authentication_config) || !gateway_listens_on_all(gateway));
     ret[1] = config_file(arena, t, "apiserver", "ApiServer", "encryptionKeys",
                          api ? api->encryption_keys : NULL);
     const kubelet_args_t *kubelet = role_first_args("kubelet", t, arena);
-    ret[2] = config_file(arena, t, "kubelet", "Kubelet", "staticPodPath or volumeTrashPeriod",
+    ret[2] = config_file(arena, t, "kubelet", "Kubelet",
+                         "staticPodPath, volumeTrashPeriod or nodeLogDir",
                          kubelet ? kubelet->manifest_dir : NULL);
-    ret[2].is_in_use |= kubelet && kubelet->volume_trash_ms > KUBELET_TRASH_DEFAULT_MS;
+    ret[2].is_in_use |= kubelet && (kubelet->volume_trash_ms > KUBELET_TRASH_DEFAULT_MS ||
+                                    streq(or_empty(kubelet->node_log_dir), "none"));
 }
 
 static bool is_missed(arena_t *arena, const needed_file_t *file, const char *record) {

@@ -106,6 +106,10 @@ check "status names the failure of another master" until_true 60 status_says '^W
 rm "$two/broken.yaml" "$one/new.yaml"
 check_text "an object stays while another master has it" 'third stays, because another master' "$(prune)"
 mv "$one" "$one.disk"; mkdir "$one"
+on m1 sh -c "mount -t tmpfs disk $one && cp -a $one.disk/. $one"; prune > /dev/null; on m1 umount "$one"
+check_text "a disk that is unmounted prunes nothing" 'mounted.* 3$' \
+    "$(cluster m1 manifests --scheduled 2>&1 | tr '\n' ' ') $(ctl get configmap first -o 'jsonpath={.data.v}')"
+rm "$WORK/m1/data/manifests-disk"
 check_text "a folder that is empty at the start prunes nothing" 'is empty, so nothing is pruned.* 3$' \
     "$(cluster m1 manifests --scheduled --first 2>&1 | tr '\n' ' ') $(ctl get configmap first -o 'jsonpath={.data.v}')"
 rmdir "$one"; mv "$one.disk" "$one"

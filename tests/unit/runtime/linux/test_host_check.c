@@ -316,6 +316,10 @@ Test(host_check, a_read_only_disk_is_an_error)
     scene_open(&s);
     s.facts.is_read_only = true;
     scene_finds(&s, "DiskUnfit:E ", "dmesg");
+    scene_open(&s);
+    s.needs.log_dir = "/logs";
+    s.facts.refuses_logs = true;
+    scene_finds(&s, "LogDiskUnfit:W ", "df /logs");
 }
 
 Test(host_check, the_commands_for_a_firewall_of_ipv6_are_of_that_family)

@@ -185,6 +185,9 @@ Test(data_record, a_lost_configuration_file_turns_no_protection_off)
     static const struct {
         const char *name, *kind, *option, *value;
     } files[] = {{"config/gateway.yaml", "Gateway", "auditPolicy", "/f"},
+                 {"config/gateway.yaml", "Gateway", "authenticationConfig", "/f"},
+                 {"config/gateway.yaml", "Gateway", "address", "127.0.0.1"},
+                 {"config/kubelet.yaml", "Kubelet", "nodeLogDir", "none"},
                  {"config/kubelet.yaml", "Kubelet", "staticPodPath", "/f"},
                  {"config/kubelet.yaml", "Kubelet", "volumeTrashPeriod", "25h"},
                  {"config/apiserver.yaml", "ApiServer", "encryptionKeys", "/f"}};
