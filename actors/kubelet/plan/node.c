@@ -278,7 +278,7 @@ static Core__NodeSystemInfo *system_info(const node_facts_t *f, const node_state
             : arena_printf(arena, "%s://%s", st->runtime_name, st->runtime_version);
     i->kubeletversion =
         arena_printf(arena, KUBERNETES_VERSION "+troupe-%s", f->build ? f->build : TROUPE_VERSION);
-    i->kubeproxyversion = i->kubeletversion;
+    i->kubeproxyversion = "";
     i->operatingsystem = "linux";
     i->architecture = f->build ? TROUPE_ARCH : "amd64"; // a seed gives the same run everywhere
     return i;

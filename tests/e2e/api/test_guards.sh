@@ -78,6 +78,29 @@ check_text "a stricter level names the pods that violate it" 'existing pods in n
 check_text "a template that violates it gets a warning" '^HTTP/2 201 .*would violate PodSecurity' \
     "$(api t-admin POST $DEFAULT/podtemplates -d '{"metadata":{"name":"t"},"template":{"spec":{"hostPID":true,"containers":[{"name":"c","image":"i"}]}}}')"
 
+# ---- rights that a request needs beside its own
+ctl apply -f - > /dev/null << E2
+{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: ben}, rules: [{apiGroups: [""], resources: [pods/exec], verbs: [get]},
+  {apiGroups: [certificates.k8s.io], resources: [certificatesigningrequests/approval, certificatesigningrequests/status], verbs: [patch]}]}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: ben}, subjects: [{kind: User, name: ben}],
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: ben}}
+E2
+as_ben() { TYPE=merge-patch+json api t-admin "$@" -H 'Impersonate-User: ben'; }
+api t-admin POST $REQUESTS -d "$(signing_request other legacy | sed 's,kubernetes.io/legacy,example.com/own,')" > /dev/null
+check_text "an approval needs the right for the signer" '^HTTP/2 403 .*not permitted to approve' \
+    "$(as_ben PATCH $REQUESTS/other/approval -d '{"status":{"conditions":[{"type":"Approved","status":"True"}]}}')"
+check_text "and so does a signature" '^HTTP/2 403 .*not permitted to sign' \
+    "$(as_ben PATCH $REQUESTS/other/status -d '{"status":{"conditions":[{"type":"Failed","status":"True"}]}}')"
+check_text "exec by WebSocket needs the verb create" '^HTTP/1.1 403 .*cannot create resource .{1,2}pods/exec' \
+    "$(as_ben GET "$DEFAULT/pods/a/exec?command=id&stdout=true" --http1.1 -H 'Connection: Upgrade' -H 'Upgrade: websocket' \
+        -H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: MDEyMzQ1Njc4OWFiY2RlZg==' -H 'Sec-WebSocket-Protocol: v5.channel.k8s.io')"
+check_text "a Service's name may begin with a digit" '^HTTP/2 201 ' \
+    "$(api t-admin POST "$DEFAULT/services?dryRun=All" -d '{"metadata":{"name":"1st"},"spec":{"ports":[{"port":1}]}}')"
+check_text "a new ServiceCIDR has no status from its client" '^HTTP/2 201 .*"status": ?\{ ?\}' \
+    "$(api t-admin POST '/apis/networking.k8s.io/v1/servicecidrs?dryRun=All' -d '{"metadata":{"name":"c"},"spec":{"cidrs":["10.97.0.0/24"]},
+        "status":{"conditions":[{"type":"Ready","status":"True","reason":"Mine","lastTransitionTime":"2026-01-01T00:00:00Z"}]}}')"
+
 # ---- nodes
 token() { # ACCOUNT POD AUDIENCES
     api t-node POST "$DEFAULT/serviceaccounts/$1/token" -d '{"spec":{"audiences":['"$3"'],"boundObjectRef":{"apiVersion":"v1",
@@ -87,6 +110,8 @@ check_text "a node gets the token of its pod" '^HTTP/2 201 ' "$(token default a 
 check_text "and one for the audience of a volume" '^HTTP/2 201 ' "$(token default c '"vault"')"
 check_text "but none for another audience" '^HTTP/2 403 .*not found in pod spec' "$(token default a '"vault"')"
 check_text "or another account" '^HTTP/2 403 .*different service account' "$(token robot a '')"
+check_text "a token is for the account with the UID that the request names" '^HTTP/2 409 .*does not match the UID of the service account' \
+    "$(api t-admin POST $DEFAULT/serviceaccounts/default/token -d '{"metadata":{"uid":"other"},"spec":{}}')"
 check_text "a node asks for no certificate with another name" '^HTTP/2 403 .*CN=system:node:n1' \
     "$(api t-node POST $REQUESTS -d "$(signing_request other kube-apiserver-client-kubelet)")"
 check_text "a node does not register with a protected label" '^HTTP/2 403 .*set the following labels' \

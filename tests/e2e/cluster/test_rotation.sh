@@ -94,6 +94,9 @@ await 30 secret_token new.robot
 check_text "old credentials are refused" '^401 401 401$' "$(on_all by_cert old) $(on_all by_token old.token) $(on_all by_token old.robot)"
 check_text "new ones are accepted, also by a client that trusts only the old CA" '^200 200 200$' \
     "$(on_all by_cert new) $(on_all by_token new.token) $(on_all by_token new.robot)"
+at_kubelet() { from_lan curl -sk -m "$(limit_s 5)" -o /dev/null -w '%{http_code}' --cert "$WORK/$1.client-certificate" --key "$WORK/$1.client-key" "https://${IP_OF[m1]}:10250/healthz"; }
+kubelet_follows() { [ "$(at_kubelet old) $(at_kubelet new)" = "401 200" ]; }
+check "the kubelet's port accepts only the new CA" until_true 60 kubelet_follows
 check_text "the old CAs are no longer published" '^2$' \
     "$(ctl get configmap -n kube-system extension-apiserver-authentication -o 'jsonpath={.data}' | grep -o BEGIN | wc -l)"
 check "a strict client of the old CA accepts the new one" from_lan sh -c \
@@ -147,6 +150,9 @@ down m1
 t m2 restore "$WORK/newest.backup" --yes > /dev/null
 check "a master that has missed a rotation brings no old key back" test "$keys" = "$(CTL_HOST=m2 key_of w1)"
 down m2; down w1 # it cannot find a master at a new address
-host_add spare 14; lab_kubelet spare
+host_add spare 14; lab_kubelet spare && images
 check "the last backup is restored on an empty machine" t spare restore "$WORK/last.backup" --yes
 check_text "which reads the Secrets" swordfish "$(password spare)"
+# Until its kubelet has written a status, the Node has the Ready of the backup.
+is_ready_anew() { grep -q 'pods can start' "$WORK/spare/data/troupe.log" && ctl_on spare wait --for=condition=Ready node/m1 --timeout=1s; }
+check "and can start pods" until_true 60 is_ready_anew

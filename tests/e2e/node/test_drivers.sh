@@ -17,7 +17,7 @@ PATH=$WORK/bin:$PATH lab_cluster 1
 
 # ---- registration
 create << Y
-{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: csi.test}, spec: {podInfoOnMount: true}}
+{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: csi.test}, spec: {podInfoOnMount: true, nodeAllocatableUpdatePeriodSeconds: 10}}
 ---
 {apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: pod.csi.test}, spec: {attachRequired: false, requiresRepublish: true,
  volumeLifecycleModes: [Ephemeral], tokenRequests: [{audience: vault}], serviceAccountTokenInSecrets: true, podInfoOnMount: true}}
@@ -46,6 +46,7 @@ check "a driver whose zone is not the node's is refused" until_true 60 called '^
 rm "$DRIVER/zone" "$ROOT"/plugins_registry/loop-*
 check "and registered when that is mended" until_true 60 has csinode/w1 '{.spec.drivers[?(@.name=="csi.test")]}' '"count":4.*id-of-w1.*csi.test/zone|id-of-w1.*csi.test/zone.*"count":4'
 check "a driver in a pod registers, too" until_true 60 has node/w1 '{.metadata.annotations}' 'csi.test.*id-of-w1.*pod.csi.test.*id-of-w1'
+echo 5 > "$DRIVER/limit"
 
 # ---- one volume, two pods
 await 60 has node/w1 '{.status.volumesInUse}' 'kubernetes.io/csi/csi.test\^data'
@@ -60,6 +61,7 @@ check_text "its files belong to the fsGroup" '^7$' "$(stat -c %g "$DRIVER/volume
 check_text "the container has the group that the volume names" '\b777\b' "$(ctl exec one -- id -G)"
 has_figures() { ctl get --raw /api/v1/nodes/w1/proxy/metrics | grep -E '^kubelet_volume_stats_used_bytes.*"data".* 400$'; }
 check "the node's metrics have the driver's figures" until_true 30 has_figures
+check "the CSINode follows the driver's limit" until_true 60 has csinode/w1 '{.spec.drivers[?(@.name=="csi.test")].allocatable.count}' '^5$'
 ctl exec one -- sh -c 'mkdir /v/part; echo kept > /v/part/word'
 pod two 'persistentVolumeClaim: {claimName: data, readOnly: true}' '' 'volumeMounts: [{name: v, mountPath: /v, subPath: part}]'
 truncate -s 1M "$WORK/disk"; device=$(losetup --find --show "$WORK/disk"); exec {OPEN}< "$device"; losetup -d "$device" # it goes with the lab

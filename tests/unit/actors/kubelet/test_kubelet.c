@@ -61,6 +61,7 @@ Test(kubelet, a_node_registers_and_becomes_ready)
     cr_expect_str_eq(rig_field(b.rig, "spec.podCIDR"), "10.244.3.0/24");
     cr_expect_str_eq(rig_field(b.rig, "status.nodeInfo.containerRuntimeVersion"),
                      "sim://" TROUPE_VERSION);
+    cr_expect_str_eq(rig_field(b.rig, "status.nodeInfo.kubeProxyVersion"), "");
     bench_close(&b);
 }
 
@@ -784,6 +785,15 @@ Test(kubelet, a_container_is_ready_once_its_post_start_hook_has_ended)
     bench_close(&b);
 }
 
+Test(kubelet, a_hook_may_sleep_for_no_time)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    create_with(&b, "lifecycle: {postStart: {sleep: {seconds: 0}}}");
+    wait_for(&b, "Pod", "a", "status.containerStatuses[0].ready", "true");
+    bench_close(&b);
+}
+
 Test(kubelet, a_container_whose_post_start_hook_fails_is_restarted)
 {
     bench_t b;
@@ -1088,6 +1098,27 @@ Test(kubelet, a_resize_policy_may_demand_a_restart)
     rig_run(b.rig, 5000);
     cr_expect_str_eq(field(&b, "Pod", "a", STATUS "restartCount"), "2");
     cr_expect_str_eq(field(&b, "Pod", "a", STATUS "ready"), "true");
+    bench_close(&b);
+}
+
+Test(kubelet, an_init_container_is_resized_while_it_runs)
+{
+#define INIT_STATUS "status.initContainerStatuses[0]."
+    bench_t b;
+    bench_open(&b, NULL);
+    cr_assert_str_eq(rig_create(b.rig, "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {"
+                                       "nodeName: n1, containers: [{name: c, image: nginx}], "
+                                       "initContainers: [{name: i, image: busybox, command: "
+                                       "[sleep, '600'], resources: {requests: {cpu: 100m}}}]}}"),
+                     "CREATED");
+    wait_for(&b, "Pod", "a", INIT_STATUS "resources.requests.cpu", "100m");
+    cr_expect_str_eq(resize(&b, "a",
+                            "{\"spec\":{\"initContainers\":[{\"name\":\"i\",\"resources\":{"
+                            "\"requests\":{\"cpu\":\"200m\"}}}]}}"),
+                     "CONFIGURED");
+    wait_for(&b, "Pod", "a", INIT_STATUS "resources.requests.cpu", "200m");
+    cr_expect_str_eq(rig_field(b.rig, INIT_STATUS "restartCount"), "");
+    cr_expect_str_eq(rig_field(b.rig, "status.phase"), "Pending");
     bench_close(&b);
 }
 

@@ -501,6 +501,28 @@ Test(sched_core, spreading_holds_the_skew)
     ASSERT_NO_LEAKS();
 }
 
+Test(sched_core, label_keys_divide_the_pods_that_a_rule_counts)
+{
+#define AVOID NEAR("podAntiAffinity", "host", "web") \
+    "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]."
+    static const char *const rules[][2] = {
+        {AVOID "matchLabelKeys[0]=hash", "n2"},
+        {AVOID "mismatchLabelKeys[0]=hash", "n1"},
+        {SPREAD("host", "1") "spec.topologySpreadConstraints[0].matchLabelKeys[0]=hash", "n2"}};
+    for (size_t i = 0; i < LENGTH_OF(rules); i++) {
+        world_t w = new_world();
+        node(&w, "n1", HOST("n1", "a"));
+        node(&w, "n2", HOST("n2", "a"));
+        pod(&w, "same", APP("web") "metadata.labels[hash]=new; spec.nodeName=n1");
+        pod(&w, "old-1", APP("web") "metadata.labels[hash]=old; spec.nodeName=n2");
+        pod(&w, "old-2", APP("web") "metadata.labels[hash]=old; spec.nodeName=n2");
+        pod(&w, "p", arena_printf(&w.arena, APP("web") "metadata.labels[hash]=new; %s", rules[i][0]));
+        EXPECT_PLAN(&w, arena_printf(&w.arena, "bind default/p to %s\n", rules[i][1]));
+        end_world(&w);
+    }
+    ASSERT_NO_LEAKS();
+}
+
 Test(sched_core, pods_that_are_being_deleted_do_not_count_for_spreading)
 {
     world_t w = new_world();

@@ -90,3 +90,17 @@ Test(older_masters, new_fields_wait_for_the_last_master)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+Test(pod_node, a_binding_clears_the_nominated_node)
+{
+    api_rig_t *rig = rig_with_node();
+    cr_assert_str_eq(rig_create(rig, POD("a", "")), "CREATED");
+    rig_patch(rig, "v1", "Pod", "default", "a", "status", API__PATCH__TYPE__MERGE,
+              "{\"status\":{\"nominatedNodeName\":\"m\"}}");
+    cr_assert_str_eq(rig_field(rig, "status.nominatedNodeName"), "m");
+    cr_assert_str_eq(rig_bind(rig, "default", "a", "m"), "CONFIGURED");
+    rig_get(rig, "v1", "Pod", "default", "a");
+    cr_expect_str_eq(rig_field(rig, "status.nominatedNodeName"), "");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}

@@ -84,6 +84,58 @@ Test(podsecurity, baseline_refuses_apparmor_annotations_and_hosts_of_probes)
     ASSERT_NO_LEAKS();
 }
 
+// The pod of each row breaks one rule. The fields of the rows are those of the pod's
+// securityContext, of its spec, of the container's securityContext, and of the container.
+Test(podsecurity, each_check_refuses_a_pod_that_breaks_only_its_rule)
+{
+#define USER      "runAsNonRoot: true, "
+#define PROFILE   "seccompProfile: {type: RuntimeDefault}, "
+#define NO_GAIN   "allowPrivilegeEscalation: false, "
+#define NO_RIGHTS "capabilities: {drop: [ALL]}, "
+    static const struct {
+        const char *level, *reason, *pod, *spec, *own, *container;
+    } rows[] = {
+        {"baseline", "forbidden AppArmor profile", "appArmorProfile: {type: Unconfined}"},
+        {"baseline", "non-default capabilities", .own = "capabilities: {add: [NET_RAW]}"},
+        {"baseline", "host namespaces", .spec = "hostIPC: true,"},
+        {"baseline", "hostPath volumes", .spec = "volumes: [{name: v, hostPath: {path: /a}}],"},
+        {"baseline", "hostPort", .container = "ports: [{containerPort: 1, hostPort: 1}]"},
+        {"baseline", "privileged", .own = "privileged: true"},
+        {"baseline", "procMount", .spec = "hostUsers: false,", .own = "procMount: Unmasked"},
+        {"baseline", "seLinuxOptions", "seLinuxOptions: {type: spc_t}"},
+        {"baseline", "seccompProfile", "seccompProfile: {type: Unconfined}"},
+        {"baseline", "forbidden sysctls", "sysctls: [{name: kernel.msgmax, value: '1'}]"},
+        {"restricted", "allowPrivilegeEscalation != false", USER PROFILE, .own = NO_RIGHTS},
+        {"restricted", "unrestricted capabilities", USER PROFILE, .own = NO_GAIN},
+        {"restricted", "restricted volume types", USER PROFILE,
+         "volumes: [{name: v, nfs: {server: s, path: /}}],", NO_GAIN NO_RIGHTS},
+        {"restricted", "runAsNonRoot != true", PROFILE, .own = NO_GAIN NO_RIGHTS},
+        {"restricted", "runAsUser=0", USER PROFILE "runAsUser: 0", .own = NO_GAIN NO_RIGHTS},
+        {"restricted", "seccompProfile", USER, .own = NO_GAIN NO_RIGHTS},
+        {"restricted", NULL, USER PROFILE, .own = NO_GAIN NO_RIGHTS},
+    };
+    api_rig_t *rig = rig_new(1);
+    arena_t *arena = &rig->arena;
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        rig_patch(rig, "v1", "Namespace", "", "default", "", API__PATCH__TYPE__MERGE,
+                  arena_printf(arena,
+                               "{\"metadata\":{\"labels\":{\"pod-security.kubernetes.io/"
+                               "enforce\":\"%s\"}}}",
+                               rows[i].level));
+        const char *said = create(rig, "name: a",
+                                  arena_printf(arena, "securityContext: {%s}, %s",
+                                               or_empty(rows[i].pod), or_empty(rows[i].spec)),
+                                  arena_printf(arena, "securityContext: {%s}, %s",
+                                               or_empty(rows[i].own), or_empty(rows[i].container)));
+        expect_text(said, rows[i].reason ? arena_printf(arena, "\"%s:latest\": %s (", rows[i].level,
+                                                        rows[i].reason)
+                                         : "CREATED");
+        cr_expect_null(strstr(said, "), "), "a second reason: %s", said);
+    }
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 static found_t list_large_pods(void *arg, const kind_t *k, const char *ns) {
     enum { PODS = 100, CAPABILITIES = 50 * 1000 };
     arena_t *arena = arg;

@@ -59,6 +59,33 @@ Test(kubelet_static, only_a_deleted_or_changed_file_ends_its_pod)
     ASSERT_NO_LEAKS();
 }
 
+Test(kubelet_static, a_pod_that_names_a_secret_gives_its_node_no_right_to_it)
+{
+    char dir[SCRATCH_PATH_BYTES];
+    scratch_make(dir);
+    cr_assert_eq(chdir(dir) | mkdir("static", 0700), 0);
+    put("static/a.yaml", "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {containers: "
+                         "[{name: c, image: x, envFrom: [{secretRef: {name: s}}]}]}}");
+    const kubelet_args_t args = {.simulated = true,
+                                 .pod_range = "10.244.3.0/24",
+                                 .data_dir = "data",
+                                 .manifest_dir = "static"};
+    api_rig_t *rig = rig_new(7);
+    cr_assert_str_eq(rig_create(rig, "{kind: Secret, apiVersion: v1, metadata: {name: s}}"),
+                     "CREATED");
+    cr_assert_eq(sim_spawn(rig->sim, "n1", "n1", &kubelet_actor, "n1", &args, NULL), ERR_OK);
+    cr_expect_not(runs(rig, "a-n1"));
+    cr_assert_eq(rig->err, ERR_OK, "the pod has a mirror");
+    cr_assert_str_eq(rig_create(rig, "{kind: Pod, apiVersion: v1, metadata: {name: b}, spec: {"
+                                     "nodeName: n1, containers: [{name: c, image: x, envFrom: "
+                                     "[{secretRef: {name: s}}]}]}}"),
+                     "CREATED");
+    cr_expect(runs(rig, "b"), "an ordinary pod gives that right");
+    rig_destroy(&rig);
+    scratch_remove(dir);
+    ASSERT_NO_LEAKS();
+}
+
 // ---- changes while the kubelet is stopped -------------------------------------------------------
 #define CONTAINER_ID "status.containerStatuses[0].containerID"
 
