@@ -30,13 +30,23 @@ static secret_file_t *entry_of(certificate_files_t *files, const char *key) {
     return file;
 }
 
-// Deletes the present file. `id` is that of the next one, or "".
+// `id` is that of the next file, or "". The present one is deleted later.
 static void replace(certificate_files_t *files, secret_file_t *file, const char *id) {
-    char *old CLEANUP(free_charp) = path_of(files, file->id);
-    if (*file->id && !streq(file->id, id)) unlink(old);
+    if (*file->id) map_put(&files->replaced, file->id, files);
+    map_remove(&files->replaced, id);
     snprintf(file->id, sizeof file->id, "%.*s", SERVER_PAIR_ID_BYTES - 1, id);
     file->is_rejected = false;
     files->has_changed = true;
+}
+
+void certificate_files_delete_replaced(certificate_files_t *files) {
+    const char *id;
+    void *value;
+    for (size_t at = 0; map_next(&files->replaced, &at, &id, &value);) {
+        char *path CLEANUP(free_charp) = path_of(files, id);
+        unlink(path);
+    }
+    map_done(&files->replaced);
 }
 
 void certificate_files_init(certificate_files_t *files, const char *folder, uint64_t tag) {
@@ -63,6 +73,7 @@ void certificate_files_done(certificate_files_t *files, actor_t *me) {
     for (size_t at = 0; map_next(&files->secrets, &at, NULL, &file);) free(file);
     map_done(&files->secrets);
     map_done(&files->rejected);
+    map_done(&files->replaced);
     child_done(&files->trial, me);
     *files = (certificate_files_t){files->folder, files->tag};
     child_init(&files->trial, files->tag + 1);

@@ -23,13 +23,16 @@ typedef struct {
     child_t trial;
     bool has_changed; // the owner clears it
     map_t rejected;   // keys of Secrets; the owner reports and clears them
+    map_t replaced;   // ids of files that a starting HAProxy may still read
 } certificate_files_t;
 
 // Uses CERTIFICATE_FILES_TAGS tags from `tag`. The first is that of its asks.
 enum { CERTIFICATE_FILES_TAGS = 2 };
 void certificate_files_init(certificate_files_t *files, const char *folder, uint64_t tag);
 void certificate_files_done(certificate_files_t *files, actor_t *me); // the files stay
-// Deletes what `list` does not name any more, and fetches what is missing. `list` may be NULL.
+// Call it while no HAProxy starts: a missing file would fail the start for all namespaces.
+void certificate_files_delete_replaced(certificate_files_t *files);
+// Drops what `list` does not name any more, and fetches what is missing. `list` may be NULL.
 void certificate_files_sync(certificate_files_t *files, actor_t *me, const Core__ConfigMap *list);
 // Takes the outcome of an ask: a reply, or NULL. Returns false if the fetch has to be repeated.
 bool certificate_files_fetched(certificate_files_t *files, actor_t *me, const message_t *msg,

@@ -256,6 +256,8 @@ static void sync_certificates(actor_t *me, ingress_t *self) {
     if (self->is_list_dirty || self->certificates.has_changed)
         certificate_files_sync(&self->certificates, me,
                                list ? RECORD_AS(Core__ConfigMap, list) : NULL);
+    if (!child_is_running(&self->haproxy.starter))
+        certificate_files_delete_replaced(&self->certificates);
     self->is_dirty |= self->certificates.has_changed;
     self->is_list_dirty = self->certificates.has_changed = false;
 }
