@@ -129,3 +129,10 @@ enum { RUNTIME_HEARD_TIMEOUT_MS = 5 * 1000, RUNTIME_TELL_AGAIN_MS = 250 };
 
 // `args` with every default filled in; new strings live in the arena.
 kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, const char *node);
+
+// Returns the namespace of the actor "pod/NAMESPACE.NAME.UID", or "" for another one. The caller
+// frees it.
+static inline char *pod_address_namespace(const char *address) {
+    const char *name = has_prefix(address, "pod/") ? address + strlen("pod/") : "";
+    return str_dup_n(name, strcspn(name, "."));
+}

@@ -15,7 +15,7 @@
 
 enum {
     GRPC_MESSAGE_MAX_BYTES = 16 << 20, // one answer: what containerd itself allows
-    GRPC_CALLS_MAX = 1024,             // under way or waiting; HTTP/2 peers allow 100..250 at once
+    GRPC_CALLS_MAX = 4096,             // under way or waiting; HTTP/2 peers allow 100..250 at once
     GRPC_BACKOFF_FIRST_MS = 20,
     GRPC_BACKOFF_MAX_MS = 1000,
 };

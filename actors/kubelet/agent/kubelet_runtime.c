@@ -6,7 +6,7 @@
 #include "actors/kubelet/agent/sandbox_test.h"
 #include "runtime/api/message/msg.h"
 
-enum { TAG_LIST, TAG_FOLDERS, TAG_FEATURES, TAG_OUTAGE };
+enum { TAG_LIST, TAG_CONTAINERS, TAG_FOLDERS, TAG_FEATURES, TAG_OUTAGE };
 
 typedef struct {
     size_t listing; // replies that are still missing
@@ -15,6 +15,7 @@ typedef struct {
     blob_t *features;  // StatusResponse; NULL: none yet
     blob_t *counting;  // HostCount, in progress; NULL: none
     bool is_outage_reported;
+    bool is_list_too_large;
 } kubelet_runtime_t;
 
 // ---- features -----------------------------------------------------------------------------------
@@ -57,7 +58,8 @@ static void list_runtime(actor_t *me) {
     k->listing_failed = false;
     arena_t *arena = actor_arena(me);
     kubelet_ask_runtime(me, msg_new(arena, &cri__list_pod_sandbox_request__descriptor), tag);
-    kubelet_ask_runtime(me, msg_new(arena, &cri__list_containers_request__descriptor), tag);
+    kubelet_ask_runtime(me, msg_new(arena, &cri__list_containers_request__descriptor),
+                        module_tag(MODULE_RUNTIME, TAG_CONTAINERS));
     if (!self->args.simulated)
         actor_ask(me, self->host_address, msg_new(arena, &node__host_list_pods__descriptor),
                   KUBELET_LOOK_TIMEOUT_MS, module_tag(MODULE_RUNTIME, TAG_FOLDERS));
@@ -80,6 +82,17 @@ static void list_done(actor_t *me) {
     // After a later list, each pod actor checks its own containers.
     size_t at = 0;
     for (entry_t *e; (e = kubelet_next_entry(self, &at));) kubelet_send_look(me, e);
+}
+
+Node__HostFinding *kubelet_list_finding(actor_t *me) {
+    const kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    if (!k->is_list_too_large) return NULL;
+    Node__HostFinding *finding = msg_new(actor_arena(me), &node__host_finding__descriptor);
+    finding->name = "TooManyContainers";
+    finding->text =
+        "the runtime's list of containers has more than 8 MiB, so logs are not rotated. "
+        "To fix it: delete the pods with the most containers";
+    return finding;
 }
 
 record_t *kubelet_bare_pod(arena_t *arena, const char *ns, const char *name, const char *uid) {
@@ -125,6 +138,7 @@ static void on_list_sandboxes(actor_t *me, const message_t *msg, const void *bod
 static void on_list_containers(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
     const Cri__ListContainersResponse *list = body;
+    ((kubelet_runtime_t *)module_state(me, MODULE_RUNTIME))->is_list_too_large = false;
     for (size_t i = 0; i < list->n_containers; i++) {
         const char *uid = container_label(list->containers[i], LABEL_POD_UID);
         if (!is_empty(uid) && !map_get(&self->on_runtime, uid))
@@ -198,9 +212,14 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
     if (tag_id(msg->tag) == TAG_FEATURES) k->has_features = false;
     if (tag_id(msg->tag) == TAG_OUTAGE) blob_unref(&k->counting);
-    if (tag_id(msg->tag) != TAG_LIST) return; // the next list repeats it
+    bool is_of_containers = tag_id(msg->tag) == TAG_CONTAINERS;
+    if (tag_id(msg->tag) != TAG_LIST && !is_of_containers) return; // the next list repeats it
     if (failure->err == ERR_TIMEOUT) kubelet_sandbox_test_again(me, false);
-    k->listing_failed = true;
+    // The sandboxes name the pods, too. Without them no pod could be deleted to shorten the list.
+    if (is_of_containers && failure->err == ERR_TOO_LARGE)
+        k->is_list_too_large = true;
+    else
+        k->listing_failed = true;
     list_done(me);
 }
 

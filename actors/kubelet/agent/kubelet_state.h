@@ -223,6 +223,7 @@ void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *b
 
 // ---- the test sandbox (kubelet_sandbox_test.c) --------------------------------------------------
 const char *kubelet_sandbox_test_pending(actor_t *me);   // why it has not passed; NULL: it has
+Node__HostFinding *kubelet_list_finding(actor_t *me);    // NULL: the runtime's lists can be read
 Node__HostFinding *kubelet_sandbox_finding(actor_t *me); // NULL: no failure has lasted
 void kubelet_sandbox_test_reset(actor_t *me);            // the runtime is down: results are void
 // Repeats a test that has passed. Without `at_once`, such tests are a minute apart.

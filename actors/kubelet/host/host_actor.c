@@ -9,7 +9,8 @@
 //     kubelet/NODE ── HostSweep ──► host/NODE ──► volume_sweep.h
 //     kubelet/NODE ── HostSupply ──► host/NODE ──► host_supply.h, runtime/io/disk_reserve.h
 //
-// Paths of users may hang, so only side threads touch them (user_paths.h).
+// Paths of users may hang, so only side threads touch them (user_paths.h). These also write
+// volumes with many files.
 //
 // It runs on a thread of its own beside every kubelet (roles.c), so a slow disk or a volume with
 // millions of files delays neither the kubelet nor the container runtime. Removing a pod's folder
@@ -114,11 +115,30 @@ static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
     actor_timer(me, TIMER_REMOVE, PAUSE_MS);
 }
 
+// A namespace has one thread for volumes with many files.
+static const char *files_key(actor_t *me, const message_t *msg) {
+    CLEANUP(free_charp) char *namespace_name = pod_address_namespace(msg->from);
+    return arena_printf(actor_arena(me), "files %s", namespace_name);
+}
+
+// Fails the request while that thread runs.
+static bool fail_for_files(actor_t *me, const message_t *msg) {
+    const host_t *self = actor_state(me);
+    if (!side_threads_is_running(&self->side_threads, me, files_key(me, msg))) return false;
+    actor_fail(me, msg, ERR_OVERLOADED,
+               "the node is writing a volume of this namespace that has many files");
+    return true;
+}
+
 // The node's own steps come first, so they stay in order with the removal of the pod.
 static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
     why_t why = {0};
     const host_t *self = actor_state(me);
     Node__HostPrepare own, of_user;
+    bool has_many_files = user_paths_has_many_files(body);
+    if (has_many_files && fail_for_files(me, msg)) return;
+    const char *key = has_many_files ? files_key(me, msg)
+                                     : user_paths_prepare_key(actor_arena(me), msg->from, body);
     user_paths_divide(actor_arena(me), body, self->args.data_dir, &own, &of_user);
     Node__HostPrepareReply reply = {.base.descriptor = &node__host_prepare_reply__descriptor};
     err_t err = mount_images(self, &own, &why);
@@ -129,8 +149,8 @@ static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
     if (err)
         actor_fail(me, msg, err, why.text);
     else if (of_user.n_steps)
-        run_aside(me, msg, user_paths_prepare_key(actor_arena(me), msg->from, body),
-                  user_paths_prepare, &(side_work_t){.request = &of_user, .reply = &reply.base});
+        run_aside(me, msg, key, user_paths_prepare,
+                  &(side_work_t){.request = &of_user, .reply = &reply.base});
     else
         actor_reply(me, msg, &reply.base);
 }
@@ -170,6 +190,7 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
     }
     free(map_remove(&self->busy_cgroups, cgroup));
     wanted.n_cgroups = 0;
+    if (fail_for_files(me, msg)) return; // that thread would make the pod's folder again
     if (pod_logs_remove(actor_arena(me), self->args.pod_log_dir, &wanted))
         log_links_remove_broken(self->args.log_link_dir, self->args.pod_log_dir);
     if (user_paths_are_removed(&wanted, &self->args)) {

@@ -42,6 +42,10 @@ static const side_thread_t *find(const side_threads_t *all, actor_t *me, const c
     return NULL;
 }
 
+bool side_threads_is_running(const side_threads_t *all, actor_t *me, const char *key) {
+    return find(all, me, key, 0) != NULL;
+}
+
 bool side_threads_is_stuck(const side_threads_t *all, actor_t *me, const char *key) {
     return find(all, me, key, STUCK_MS) != NULL;
 }

@@ -28,6 +28,7 @@ typedef VEC(side_thread_t *) side_threads_t;
 // only if the earlier one is stuck.
 void side_threads_start(side_threads_t *all, actor_t *me, const message_t *msg, const char *key,
                         side_work_fn *run, const side_work_t *work);
+bool side_threads_is_running(const side_threads_t *all, actor_t *me, const char *key);
 // Returns whether a request with this key has been in progress for some seconds.
 bool side_threads_is_stuck(const side_threads_t *all, actor_t *me, const char *key);
 // Answers the request of a thread that has ended. Returns its function; NULL: none has ended.

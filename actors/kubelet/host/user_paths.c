@@ -26,14 +26,27 @@ static bool is_step_of_user(const Node__HostStep *step, const char *data_dir) {
     }
 }
 
+bool user_paths_has_many_files(const Node__HostPrepare *all) {
+    enum { INODES_MAX = 1000 }; // they take about a tenth of a second
+    size_t inodes = 0;
+    for (size_t i = 0; i < all->n_steps && inodes <= INODES_MAX; i++)
+        for (size_t k = 0; k < all->steps[i]->n_files; k++)
+            for (const char *at = all->steps[i]->files[k]->path; at; at = strchr(at + 1, '/'))
+                inodes++;
+    return inodes > INODES_MAX;
+}
+
 void user_paths_divide(arena_t *arena, const Node__HostPrepare *all, const char *data_dir,
                        Node__HostPrepare *ret_own, Node__HostPrepare *ret_of_user) {
     *ret_own = *ret_of_user = *all;
     ret_own->n_steps = ret_of_user->n_steps = 0;
     ret_own->steps = ARENA_ARRAY(arena, Node__HostStep *, all->n_steps + 1);
     ret_of_user->steps = ARENA_ARRAY(arena, Node__HostStep *, all->n_steps + 1);
+    bool has_many_files = user_paths_has_many_files(all);
     for (size_t i = 0; i < all->n_steps; i++) {
-        Node__HostPrepare *part = is_step_of_user(all->steps[i], data_dir) ? ret_of_user : ret_own;
+        bool is_aside = is_step_of_user(all->steps[i], data_dir) ||
+                        (has_many_files && all->steps[i]->kind == NODE__HOST_STEP__KIND__FILES);
+        Node__HostPrepare *part = is_aside ? ret_of_user : ret_own;
         part->steps[part->n_steps++] = all->steps[i];
     }
 }

@@ -7,6 +7,8 @@
 #include "actors/kubelet/kubelet.h"
 #include "troupe/node.pb-c.h"
 
+// Returns true if the files of ConfigMaps and the like are so many that a side thread writes them.
+bool user_paths_has_many_files(const Node__HostPrepare *all);
 // Divides the steps, and keeps their order. No step of `ret_own` depends on one of `ret_of_user`.
 void user_paths_divide(arena_t *arena, const Node__HostPrepare *all, const char *data_dir,
                        Node__HostPrepare *ret_own, Node__HostPrepare *ret_of_user);

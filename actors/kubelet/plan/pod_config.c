@@ -17,6 +17,10 @@
 #include "runtime/api/values/quantity.h"
 #include "runtime/format/number.h"
 
+// The runtime's lists have the labels and annotations of all pods, and must fit into one message.
+// Troupe reads none of these two.
+enum { LISTED_LABELS_MAX = 50, LISTED_PATH_MAX = 256 };
+
 enum { KERNEL_HOSTNAME_MAX = 64 };
 
 // What even root inside a container shall not see, respectively not change (unless privileged).
@@ -293,7 +297,7 @@ Cri__PodSandboxConfig *pod_sandbox_config(const pod_scene_t *s, uint32_t attempt
     LABEL(LABEL_POD_NAMESPACE, or_empty(meta->namespace_));
     LABEL(LABEL_POD_UID, or_empty(meta->uid));
     // With labels of these names, a sandbox would seem to belong to another pod.
-    for (size_t i = 0; i < meta->n_labels; i++)
+    for (size_t i = 0; i < meta->n_labels && i < LISTED_LABELS_MAX; i++)
         if (!has_prefix(or_empty(meta->labels[i]->key), "io.kubernetes.pod."))
             LABEL(or_empty(meta->labels[i]->key), or_empty(meta->labels[i]->value));
 #undef LABEL
@@ -480,6 +484,10 @@ static err_t add_mounts(const pod_scene_t *s, const pod_member_t *m, uint32_t at
     const char *message =
         is_empty(c->terminationmessagepath) ? "/dev/termination-log" : c->terminationmessagepath;
     add_mount(config, arena, pod_message_path(s, c->name, attempt, arena), message, false);
+    for (size_t i = 0; i < config->n_mounts; i++) // the runtime would work on it for hours
+        if (strlen(config->mounts[i]->container_path) >= PATH_MAX)
+            return why_set(why, ERR_INVALID, "the path \"%.40s…\" has more than %d bytes",
+                           config->mounts[i]->container_path, PATH_MAX - 1);
     // Files keep the owners that they would have without a user namespace.
     for (size_t i = 0; s->first_user && i < config->n_mounts; i++) {
         Cri__Mount *mount = config->mounts[i];
@@ -507,9 +515,9 @@ static void add_marks(const pod_scene_t *s, const pod_member_t *m, uint32_t atte
     LABEL(LABEL_POD_UID, or_empty(meta->uid));
     NOTE(ANNOTATION_HASH, arena_printf(arena, "%x", m->hash));
     NOTE(ANNOTATION_RESTARTS, str_number(arena, attempt));
-    NOTE(ANNOTATION_MESSAGE, is_empty(m->spec->terminationmessagepath)
-                                 ? "/dev/termination-log"
-                                 : m->spec->terminationmessagepath);
+    const char *message = m->spec->terminationmessagepath;
+    if (strlen(or_empty(message)) <= LISTED_PATH_MAX)
+        NOTE(ANNOTATION_MESSAGE, is_empty(message) ? "/dev/termination-log" : message);
     NOTE(ANNOTATION_MESSAGE_POLICY,
          is_empty(m->spec->terminationmessagepolicy) ? "File" : m->spec->terminationmessagepolicy);
     NOTE(ANNOTATION_GRACE, str_number(arena, pod_grace_s(spec)));

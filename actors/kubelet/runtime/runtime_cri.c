@@ -5,6 +5,7 @@
 // containerd itself: found running and adopted, or started; started again when it dies.
 #include "actors/kubelet/images/pull_source.h"
 #include "actors/kubelet/images/image_gate.h"
+#include "actors/kubelet/runtime/call_queue.h"
 #include "actors/kubelet/runtime/cni_cache.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/containerd.h"
@@ -49,7 +50,8 @@ enum {
     // is sent, so it counts for this long.
     STOPS_MAX = 4,
     STOP_BUSY_MS = 250,
-    QUEUE_MAX = 2048,
+    DIRECT_CALLS_MAX = 64, // those of this actor itself, which wait in no queue
+    CALLS_RESERVE = 256,
     STATUS_SOON_MS = 100, // while it is not ready
     STATUS_SOON_MAX_MS = 2000,
     STATUS_LATER_MS = 30 * 1000,
@@ -58,7 +60,8 @@ enum {
     EVENTS_AGAIN_MS = 100,
     CALL_TIMEOUT_MS = 10 * 1000,
     HUNG_CALLS = 4, // so many calls for its state in a row have timed out
-    PROBES_MAX = 512,
+    PROBES_MAX = 2048,
+    PROBES_RESERVE = 128,
     REPAIR_AGAIN_MS = 5000,
     EXPIRY_AGAIN_MS = 60 * 1000,
 };
@@ -158,6 +161,7 @@ typedef struct {
     actor_t *me;
     const route_t *route;
     caller_t *caller;
+    char *namespace_name;
     blob_t *request; // until it is sent; that of a pod for an image's status, until its answer
     uint64_t number;
     int64_t began_us;
@@ -177,6 +181,7 @@ typedef struct {
 typedef struct {
     probe_t probe;
     caller_t *caller;
+    char *namespace_name;
     uint64_t id;
 } probing_t;
 
@@ -202,8 +207,8 @@ typedef struct {
     containerd_repair_t repair;
     int64_t started_ms; // when containerd was started or adopted
     bool has_refused;   // this containerd has refused a request that a sound one answers
-    size_t running[CALL_CLASSES];
-    VEC(call_t *) queue[CALL_CLASSES];
+    call_queue_t queue[CALL_CLASSES];
+    shares_t call_shares, probe_shares; // by namespace
     imap_t calls; // call_t by number: under way
     uint64_t call_next;
     imap_t probes; // probing_t by fd
@@ -539,6 +544,7 @@ static void call_done(call_t **call_p) {
     call_t *call = *call_p;
     if (call->caller) caller_drop(&call->caller);
     blob_unref(&call->request);
+    free(call->namespace_name);
     free(call);
     *call_p = NULL;
 }
@@ -607,14 +613,16 @@ static void begin_next(actor_t *me, call_class_t class) {
     runtime_t *self = actor_state(me);
     if (class == CALL_PULL && child_is_running(&self->unpacker.child)) return;
     if ((class == CALL_PULL || class == CALL_HEAVY) && self->layers.is_checking) return;
-    for (size_t i = 0; class == CALL_PULL && i < self->queue[class].len; i++)
-        if (self->queue[class].at[i]->source == PULL_SOURCE_UNKNOWN)
-            find_source(me, self->queue[class].at[i]);
-    while (self->queue[class].len && self->running[class] < class_max[class]) {
-        call_t *next = self->queue[class].at[0];
-        if (!pull_source_can_begin(&self->sources, next->source)) return;
-        vec_remove(&self->queue[class], 0);
-        begin(me, next);
+    call_queue_t *queue = &self->queue[class];
+    for (size_t i = 0; class == CALL_PULL && i < queue->waiting.len; i++) {
+        call_t *call = queue->waiting.at[i].call;
+        if (call->source == PULL_SOURCE_UNKNOWN) find_source(me, call);
+    }
+    for (const waiting_call_t *next; (next = call_queue_next(queue, &self->call_shares));) {
+        call_t *call = next->call;
+        if (!pull_source_can_begin(&self->sources, call->source)) return;
+        call_queue_begin(queue, next, &self->call_shares);
+        begin(me, call);
     }
 }
 
@@ -632,8 +640,8 @@ static void make_room(actor_t *me, call_t *call) {
     call_class_t class = call->route->class;
     if (!call->counts) return;
     call->counts = false;
-    assert(self->running[class] > 0);
-    self->running[class]--;
+    assert(self->queue[class].used_places > 0);
+    self->queue[class].used_places--;
     begin_next(me, class);
 }
 
@@ -710,8 +718,10 @@ static void on_answer(void *arg, const grpc_result_t *result) {
         blob_unref(&body);
     }
     if (call->route->class != CALL_LIGHT) actor_timer_cancel(me, TAG_CALL + call->number);
+    call_queue_end(&self->queue[call->route->class], call->namespace_name, &self->call_shares);
     make_room(me, call);
-    if (call->source == PULL_SOURCE_FOLDER) begin_next(me, CALL_PULL);
+    // The end also frees a share of its namespace, or the folder's registry for a pull.
+    for (call_class_t class = 0; class < CALL_CLASSES; class ++) begin_next(me, class);
     call_done(&call);
     if (self->needs_restart && !imap_len(&self->calls))
         restart_containerd(me, "containerd cannot finish the removal of a container");
@@ -762,7 +772,6 @@ static void on_pull_ready(void *call, const grpc_result_t *result) {
 
 static void begin(actor_t *me, call_t *call) {
     runtime_t *self = actor_state(me);
-    self->running[call->route->class]++;
     call->counts = true;
     call->number = ++self->call_next;
     imap_put(&self->calls, call->number, call);
@@ -805,20 +814,21 @@ static void on_cri(actor_t *me, const message_t *msg, const void *body) {
         actor_fail(me, msg, err, why.text);
         return;
     }
-    if (self->queue[route->class].len >= QUEUE_MAX) {
-        actor_fail(me, msg, ERR_OVERLOADED, "too many calls of the container runtime are waiting");
-        return;
-    }
     call_t *call = NEW(call_t);
     *call = (call_t){.me = me,
                      .route = route,
                      .caller = actor_keep_caller(me, msg),
+                     .namespace_name = pod_address_namespace(msg->from),
                      .request = blob_ref(msg->body)};
+    if (!call_queue_add(&self->queue[route->class], call, call->namespace_name)) {
+        caller_fail(me, &call->caller, ERR_OVERLOADED,
+                    "too many calls of the container runtime are waiting");
+        return call_done(&call);
+    }
     if (route->class == CALL_PULL && self->registry) {
         call->source = PULL_SOURCE_UNKNOWN;
         (void)unpacker_run(&self->unpacker, me);
     }
-    vec_push(&self->queue[route->class], call);
     begin_next(me, route->class);
 }
 
@@ -936,17 +946,22 @@ static void probing_end(actor_t *me, probing_t *probing, int fd, bool ok, const 
                               .status_code = probing->probe.status_code};
     caller_reply(me, &probing->caller, &reply.base);
     probe_done(&probing->probe);
+    shares_change(&self->probe_shares, probing->namespace_name, 1, 0);
+    free(probing->namespace_name);
     free(probing);
 }
 
 static void on_probe(actor_t *me, const message_t *msg, const void *body) {
     runtime_t *self = actor_state(me);
     const Node__Probe *what = body;
-    if (imap_len(&self->probes) >= PROBES_MAX) {
-        actor_fail(me, msg, ERR_OVERLOADED, "too many probes at once");
+    CLEANUP(free_charp) char *name = pod_address_namespace(msg->from);
+    if (!shares_has_room(&self->probe_shares, name, call_queue_rank(name), 1)) {
+        actor_fail(me, msg, ERR_OVERLOADED, "this namespace has too many probes at once");
         return;
     }
+    shares_change(&self->probe_shares, name, 0, 1);
     probing_t *probing = NEW(probing_t);
+    probing->namespace_name = x_steal(&name);
     probing->caller = actor_keep_caller(me, msg);
     probing->id = self->probe_next++;
     if (!probe_start(&probing->probe, what)) {
@@ -1164,6 +1179,10 @@ static void collect_metrics(actor_t *me, metrics_sink_t *sink) {
 
 static err_t start(actor_t *me, const void *args, why_t *why) {
     runtime_t *self = actor_state(me);
+    for (int class = 0; class < CALL_CLASSES; class ++) self->queue[class].places = class_max[class];
+    self->call_shares =
+        (shares_t){.max = GRPC_CALLS_MAX - DIRECT_CALLS_MAX, .reserve = CALLS_RESERVE};
+    self->probe_shares = (shares_t){.max = PROBES_MAX, .reserve = PROBES_RESERVE};
     self->args = self->repair.args = args;
     metrics_set_collector(me, collect_metrics);
     self->pidfd = -1;
@@ -1214,15 +1233,21 @@ static void stop(actor_t *me) {
     outputs_done(&self->outputs);
     free(self->state_dir);
     for (int class = 0; class < CALL_CLASSES; class ++) {
-        for (size_t i = 0; i < self->queue[class].len; i++) call_done(&self->queue[class].at[i]);
-        vec_done(&self->queue[class]);
+        for (size_t i = 0; i < self->queue[class].waiting.len; i++) {
+            call_t *call = self->queue[class].waiting.at[i].call;
+            call_done(&call);
+        }
+        call_queue_done(&self->queue[class]);
     }
+    shares_done(&self->call_shares);
+    shares_done(&self->probe_shares);
     at = 0;
     while (imap_next(&self->probes, &at, &key, &value)) {
         probing_t *probing = value;
         actor_unwatch_fd(me, probing->probe.fd);
         probe_done(&probing->probe);
         caller_drop(&probing->caller);
+        free(probing->namespace_name);
         free(probing);
     }
     imap_done(&self->probes);

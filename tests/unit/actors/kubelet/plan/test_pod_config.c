@@ -518,6 +518,24 @@ Test(pod_config, a_relative_mount_path_begins_at_the_root)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_config, a_long_path_stays_out_of_the_lists_and_one_too_long_is_refused)
+{
+    stage_t s;
+    stage_open(&s, NULL, BOX);
+    const pod_member_t member = {.spec = s.scene.pod->spec->containers[0]};
+    const char **path = &s.scene.pod->spec->containers[0]->terminationmessagepath;
+    Cri__ContainerConfig *config;
+    *path = arena_printf(&s.arena, "/%01000d", 0);
+    cr_assert_eq(pod_container_config(&s.scene, &member, 0, "i", &s.arena, &config, NULL), ERR_OK);
+    for (size_t i = 0; i < config->n_annotations; i++)
+        cr_expect_str_neq(config->annotations[i]->value, *path);
+    *path = arena_printf(&s.arena, "/%04095d", 0);
+    cr_expect_eq(pod_container_config(&s.scene, &member, 0, "i", &s.arena, &config, NULL),
+                 ERR_INVALID);
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_config, the_downward_api_knows_init_containers_and_quotes_as_go_does)
 {
     stage_t s;
