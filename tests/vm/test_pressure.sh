@@ -127,6 +127,7 @@ create << Y
 Y
 check "a pod fills a sized volume that leaves 50 MiB of the disk" vm_until "troupectl logs database | grep 'No space left' || ! sleep 0.5"
 check_empty "that causes no pressure" observed "$since" '$2 == "low"'
+check_text "Troupe and containerd were not restarted" "^${before:-none ran}\$" "$(processes)"
 evicted "a pod whose logs fill the rest" ephemeral-storage logs "$FLOOD"
 check "the node is healthy again" is_healthy
 recovered logs DiskPressure disk-pressure
@@ -136,7 +137,9 @@ all_answered web "the web server"
 all_answered api "the API"
 check_empty "the node was Ready" observed 0 '$2 == "api" && !/ Ready /'
 check_text "the other pods run, without a restart" '^Running Running 0 0$' "$(ctl get pods web database -o 'jsonpath={.items[*].status.phase} {.items[*].status.containerStatuses[0].restartCount}')"
-check_text "Troupe and containerd were not restarted" "^${before:-none ran}\$" "$(processes)"
+# If the logs took the last block, the control plane has restarted once to get the blocks of root (docs/security.md).
+for_blocks=$(vm 'journalctl -u troupe | grep -c "process main: ended with status.* has room only for root"')
+check "no process has restarted for another reason" test "$(xargs -n 1 <<< "$before" | grep -cvxFf <(processes | xargs -n 1))" = "$for_blocks" -a "$for_blocks" -le 1
 check_empty "the kernel has killed nothing" vm '! dmesg | grep "Killed process"'
 check_text "a pod that crashes for ever is still restarted" '^Running [4-9]$' "$(ctl get pod crasher -o 'jsonpath={.status.phase} {.status.containerStatuses[0].restartCount}')"
 check_text "it has the logs of two containers at most" '^[12]$' "$(vm 'ls /var/log/pods/default_crasher_*/c | wc -l')"

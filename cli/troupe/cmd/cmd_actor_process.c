@@ -393,6 +393,8 @@ static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
         child_status_send(CHILD_STATUS_FD, "ready", NULL);
         e = wait_for_end(&cell, signal_fd, why);
         if (e) child_status_send(CHILD_STATUS_FD, "ending", why->text);
+        // RocksDB aborts if it cannot flush while it closes. The log has all that was confirmed.
+        if (e == ERR_DISK_FULL) _exit(EXIT_FAILURE);
         // At a power-off the containers end, too: no restart may be announced.
         if (!e && !unit_machine_is_stopping()) process_prepare_stop(cell.p, PREPARE_STOP_MS);
     } else {
