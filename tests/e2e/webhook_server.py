@@ -1,7 +1,8 @@
 """Webhooks: webhook_server.py PORT CERTIFICATE KEY
 
 They label what may have labels (/label), refuse objects that are labelled "forbidden" (/check) and
-all connections (/connect), and convert objects: what v1 calls `size` is `width` in v2 (/convert).
+all connections (/connect), send a warning (/warn), and convert objects: what v1 calls `size` is
+`width` in v2 (/convert).
 """
 
 import base64
@@ -27,6 +28,8 @@ def answer(path: str, request: dict[str, Any]) -> dict[str, Any]:
     if path.startswith("/convert"):
         return convert(request)
     response: dict[str, Any] = {"uid": request["uid"], "allowed": True}
+    if path.startswith("/warn"):
+        return {**response, "warnings": ["advice of a webhook"]}
     if path.startswith("/connect"):
         text = f"no {request['subResource']} in {request['name']}"
         return {**response, "allowed": False, "status": {"code": 403, "message": text}}

@@ -58,7 +58,6 @@ static found_t select_objects(const deciding_t *d, found_t all, const Meta__Labe
 }
 
 static found_t find_params(const deciding_t *d, const kind_t *k, const param_ref_t *ref) {
-    if (!ref) return (found_t){0};
     const char *ns = !k->namespaced ? "" : !is_empty(ref->namespace_) ? ref->namespace_ : d->r->ns;
     if (is_empty(ref->name))
         return ref->selector ? select_objects(d, decide_list(d, k, ns), ref->selector)
@@ -79,9 +78,10 @@ policy_params_t policy_params(const deciding_t *d, const bound_policy_t *bound) 
     if (!k || !k->plural)
         return (policy_params_t){
             .fault = "failed to configure policy: failed to find resource referenced by paramKind"};
+    if (!ref) return (policy_params_t){&none, 1};
     k = kind_stored(k);
     found_t found = find_params(d, k, ref);
-    if (!found.len && !(ref && streq(or_empty(ref->parameternotfoundaction), "Allow")))
+    if (!found.len && !streq(or_empty(ref->parameternotfoundaction), "Allow"))
         return (policy_params_t){
             .fault = "failed to configure binding: no params found for policy binding with `Deny` "
                      "parameterNotFoundAction"};

@@ -60,18 +60,24 @@ static bool deny(deciding_t *d, const policy_t *policy, const policy_binding_t *
     return decide_fail(d, status);
 }
 
+// Performs the binding's actions for a failed check. Returns false if it denies the request.
+static bool enforce(deciding_t *d, const policy_t *policy, const policy_binding_t *binding,
+                    const char *reason, const char *message) {
+    if (acts(binding, "Deny")) return deny(d, policy, binding, reason, message);
+    if (acts(binding, "Warn"))
+        warnings_add(&d->warnings,
+                     "Validation failed for ValidatingAdmissionPolicy '%s' with binding '%s': %s",
+                     policy->metadata->name, binding->metadata->name, message);
+    return true;
+}
+
 // False: it refuses.
 static bool validate(deciding_t *d, const policy_t *policy, const policy_binding_t *binding,
                      const cel_value_t *about) {
     for (size_t i = 0; i < policy->spec->n_validations; i++) {
         const Admissionregistration__Validation *v = policy->spec->validations[i];
         const char *message = refusal_of(d->arena, policy, v, about);
-        if (message && acts(binding, "Deny")) return deny(d, policy, binding, v->reason, message);
-        if (message && acts(binding, "Warn"))
-            warnings_add(
-                &d->warnings,
-                "Validation failed for ValidatingAdmissionPolicy '%s' with binding '%s': %s",
-                policy->metadata->name, binding->metadata->name, message);
+        if (message && !enforce(d, policy, binding, v->reason, message)) return false;
     }
     return true;
 }
@@ -83,23 +89,30 @@ static bool apply_binding(deciding_t *d, const policy_binding_t *binding) {
     if (!policy || !policy->spec) return true;
     const bound_policy_t bound = BOUND_POLICY(policy, binding);
     policy_params_t params = policy_params(d, &bound);
-    const char *fault = params.fault;
-    for (size_t i = 0; i < params.len && !fault; i++) {
+    // As in Kubernetes, missing parameters deny the request whatever the binding's actions are.
+    if (params.fault)
+        return bound.ignores_faults || deny(d, policy, binding, "Invalid", params.fault);
+    for (size_t i = 0; i < params.len; i++) {
         policy_run_t run;
+        const char *fault = NULL;
         if (policy_begin(d, &bound, params.at[i], &run, &fault) &&
             !validate(d, policy, binding, run.about))
             return false;
-        if (bound.ignores_faults) fault = NULL;
+        if (fault && !bound.ignores_faults && !enforce(d, policy, binding, "Invalid", fault))
+            return false;
     }
-    return !fault || bound.ignores_faults || deny(d, policy, binding, "Invalid", fault);
+    return true;
 }
 
+// The first denial is returned, with the warnings of all bindings.
 bool policies_validate(deciding_t *d) {
     if (policy_is_exempt(d)) return true;
     found_t bindings = decide_list(d, &validatingadmissionpolicybinding_kind, "");
+    Meta__Status *denial = NULL;
     for (size_t i = 0; i < bindings.len; i++) {
         const policy_binding_t *binding = (const policy_binding_t *)bindings.at[i];
-        if (binding->spec && !apply_binding(d, binding)) return false;
+        if (!binding->spec || (denial && !acts(binding, "Warn"))) continue;
+        if (!apply_binding(d, binding) && !denial) denial = d->out->status;
     }
-    return true;
+    return !denial || decide_fail(d, denial);
 }

@@ -215,8 +215,10 @@ bool webhooks_mutate(deciding_t *d) {
     return true;
 }
 
+// The first refusal is returned, with the warnings of all webhooks that have answered.
 bool webhooks_validate(deciding_t *d) {
     hooks_t hooks = validating_hooks(d);
+    Meta__Status *refusal = NULL;
     bool goes_on = true;
     for (size_t i = 0; i < hooks.len; i++) {
         const kind_t *k = version_for(d, &hooks.at[i].of);
@@ -224,8 +226,8 @@ bool webhooks_validate(deciding_t *d) {
         view_t view = view_in(d, k);
         review_answer_t answer;
         hook_outcome_t outcome = consult(d, &hooks.at[i], &view, &answer);
-        if (outcome == HOOK_REFUSES) return false;
+        if (outcome == HOOK_REFUSES && !refusal) refusal = d->out->status;
         if (outcome == HOOK_WAITS) goes_on = false;
     }
-    return goes_on;
+    return refusal ? decide_fail(d, refusal) : goes_on;
 }

@@ -42,6 +42,31 @@ check_text "what it refuses is not" 'admission webhook "check.example.com" denie
     "$(ctl label configmap second forbidden=1 2>&1)"
 check_empty "and stays as it was" ctl get configmap second -o 'jsonpath={.metadata.labels.forbidden}'
 
+# Webhooks and bindings are evaluated in the order of their names, so the warnings come after the refusals.
+troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
+for part in certificate key; do sed -n "s/.*client-$part-data: //p" "$WORK/admin.conf" | base64 -d > "$WORK/admin.$part"; done
+as_admin() { on m1 curl -sSk --max-time "$(limit_s 10)" --cert "$WORK/admin.certificate" --key "$WORK/admin.key" "$@"; }
+post_forbidden() {
+    as_admin -i -H 'Content-Type: application/json' -d '{"metadata": {"name": "x", "labels": {"forbidden": "1"}}}' \
+        "https://$IP:6443/api/v1/namespaces/default/configmaps" | tr -d '\r\n'
+}
+configuration ValidatingWebhookConfiguration late 'url: "https://127.0.0.1:8443/check"' | ctl apply -f - > /dev/null
+configuration ValidatingWebhookConfiguration warn 'url: "https://127.0.0.1:8443/warn"' | ctl apply -f - > /dev/null
+check_text "the first refusal is returned with the warnings of all webhooks" \
+    'advice of a webhook.*check.example.com.. denied the request' "$(post_forbidden)"
+ctl delete validatingwebhookconfigurations late warn > /dev/null
+policy_object() { echo "{kind: ValidatingAdmissionPolicy$1, apiVersion: admissionregistration.k8s.io/v1, metadata: {name: $2}, spec: {$3}}"; echo ---; }
+{
+    policy_object "" none "validations: [{expression: 'false'}],
+        matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]}"
+    policy_object Binding a "policyName: none, validationActions: [Deny]"
+    policy_object Binding b "policyName: none, validationActions: [Deny]"
+    policy_object Binding c "policyName: none, validationActions: [Warn]"
+} | ctl apply -f - > /dev/null
+check_text "the first denial is returned with the warnings of all policies" \
+    "Validation failed .* with binding 'c'.*with binding 'a' denied request" "$(post_forbidden)"
+ctl delete validatingadmissionpolicybindings a b c > /dev/null
+
 configuration ValidatingWebhookConfiguration stranger 'url: "https://127.0.0.1:8443/check"' | sed "s/caBundle: [^,]*,//" | ctl apply -f - > /dev/null
 check_text "a certificate of strangers is not trusted" 'failed to verify certificate' "$(ctl create configmap third 2>&1)"
 ctl delete validatingwebhookconfigurations stranger check > /dev/null
@@ -86,11 +111,8 @@ ctl get boxes.v2.example.com --field-selector spec.width=2 --watch -o name > "$W
 await 10 grep -q b2 "$WORK/seen"
 ctl patch boxes.v1.example.com b1 --type merge -p '{"spec": {"size": 2}}' > /dev/null
 check "by watches as well" until_true 10 grep -q b1 "$WORK/seen"
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
-for part in certificate key; do sed -n "s/.*client-$part-data: //p" "$WORK/admin.conf" | base64 -d > "$WORK/admin.$part"; done
 echo "{kind: Box, apiVersion: example.com/v1, metadata: {name: b3}, spec: {size: 3}}" | ctl apply -f - > /dev/null
-on m1 curl -sSk --max-time 10 --cert "$WORK/admin.certificate" --key "$WORK/admin.key" -X DELETE \
-    "https://$IP:6443/apis/example.com/v2/namespaces/default/boxes?fieldSelector=spec.width%3D3" > "$WORK/deleted"
+as_admin -X DELETE "https://$IP:6443/apis/example.com/v2/namespaces/default/boxes?fieldSelector=spec.width%3D3" > "$WORK/deleted"
 check_text "and by the deletion of many" '^b1 b2$' "$(ctl get boxes.v1.example.com -o 'jsonpath={.items[*].metadata.name}')"
 ctl create namespace old > /dev/null
 echo "{kind: Box, apiVersion: example.com/v1, metadata: {name: b, namespace: old}, spec: {size: 1}}" | ctl apply -f - > /dev/null

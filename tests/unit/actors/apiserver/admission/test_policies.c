@@ -77,6 +77,33 @@ Test(policies, parameters_are_objects_of_the_cluster)
     done(&rig);
 }
 
+Test(policies, parameters_are_null_if_the_binding_names_none)
+{
+    api_rig_t *rig = rig_new(1);
+    make_policy(rig, "paramKind: {apiVersion: v1, kind: Secret}, validations: "
+                     "[{expression: \"params == null && object.data.k == 'good'\", message: bad}]");
+    bind(rig, "validationActions: [Deny]");
+    cr_expect_str_eq(rig_create(rig, MAP("bad")), REFUSED "bad");
+    cr_expect_str_eq(rig_create(rig, MAP("good")), "CREATED");
+    done(&rig);
+}
+
+Test(policies, an_error_in_a_condition_refuses_only_if_the_binding_denies)
+{
+    const char *const cases[][2] = {{"validationActions: [Deny]", REFUSED},
+                                    {"validationActions: [Warn]", "CREATED"},
+                                    {"validationActions: [Audit]", "CREATED"}};
+    for (size_t i = 0; i < LENGTH_OF(cases); i++) {
+        api_rig_t *rig = rig_new(1);
+        make_policy(rig, "matchConditions: [{name: c, expression: \"object.data.absent == 'x'\"}], "
+                         "validations: [{expression: 'true'}]");
+        bind(rig, cases[i][0]);
+        const char *answer = rig_create(rig, MAP("v"));
+        cr_expect(has_prefix(answer, cases[i][1]), "%s: %s", cases[i][0], answer);
+        done(&rig);
+    }
+}
+
 Test(policies, an_expression_that_is_none_is_refused_when_it_is_written)
 {
     api_rig_t *rig = rig_new(1);
