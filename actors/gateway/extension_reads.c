@@ -86,7 +86,11 @@ void extension_reads_on_read(actor_t *me, const message_t *msg, const void *body
                     "localhost");
     http_head_add(&request, "Connection", "close");
     http_head_add(&request, "Accept", "application/json");
-    http_head_add(&request, "X-Remote-User", "system:kube-controller-manager");
+    // The server authorizes this user. Kubernetes' roles and the charts of adapters give it rights.
+    http_head_add(&request, "X-Remote-User",
+                  "system:serviceaccount:kube-system:horizontal-pod-autoscaler");
+    http_head_add(&request, "X-Remote-Group", "system:serviceaccounts");
+    http_head_add(&request, "X-Remote-Group", "system:serviceaccounts:kube-system");
     http_head_add(&request, "X-Remote-Group", "system:authenticated");
     http_head_end(&request, (bytes_t){0});
     extension_read_t *read = NEW(extension_read_t);

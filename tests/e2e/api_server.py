@@ -1,7 +1,7 @@
 """A small API server behind an APIService: api_server.py PORT CERTIFICATE KEY CLIENT-CA [modern]
 
 Its group has one kind, Guest. There is one object of it: the client, as the gateway names it.
-It also serves one external metric for autoscalers.
+It also serves one external metric for autoscalers, and prints the user that reads it.
 A modern server has aggregated discovery and OpenAPI documents, too.
 /page is an HTML page; /moved leads there and names the path at which the proxy was asked; /cut is a
 page that breaks off; /echo changes to a protocol that sends back each line.
@@ -119,6 +119,8 @@ class Server(http.server.BaseHTTPRequestHandler):
             self.headers.get_all("X-Remote-Group", []),
             names.get("commonName", "unknown"),
         )
+        if path == QUEUE:
+            print("metric read by", self.headers.get("X-Remote-User"), flush=True)
         if not found and "modern" in sys.argv:
             found = modern_document(path, self.headers.get("Accept", ""))
         if path.endswith("/echo") and self.headers.get("Upgrade") == "echo":

@@ -241,6 +241,14 @@ ctl apply -f - > /dev/null << Y
  metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]}}
 Y
 check "an autoscaler follows a metric of that server" ctl wait --for=jsonpath='{.spec.replicas}'=3 replicaset/worker --timeout="$(limit_s 40)s"
+metric_reader() { ctl logs guests | sed -n 's/^metric read by //p' | tail -n 1 | grep .; }
+await 10 metric_reader
+may_read_metric() { # GROUP VERB; a real server of metrics sends this review
+    as admin POST /apis/authorization.k8s.io/v1/subjectaccessreviews -H 'Content-Type: application/json' -d '{"spec": {"user": "'"$(metric_reader)"'",
+        "resourceAttributes": {"group": "'"$1"'", "verb": "'"$2"'", "namespace": "default", "resource": "queue"}}}'
+}
+check_text "its user may list external metrics" '"allowed":true' "$(may_read_metric external.metrics.k8s.io list)"
+check_text "and get custom metrics" '"allowed":true' "$(may_read_metric custom.metrics.k8s.io get)"
 ctl delete hpa/worker replicaset/worker apiservice/v1beta1.external.metrics.k8s.io > /dev/null
 page=/api/v1/namespaces/default/pods/https:guests:8443/proxy
 check_text "links of a page lead through the proxy" "^<a href=\"$page/rewriteme\">test</a>$" "$(as admin GET $page/page)"
