@@ -15,6 +15,8 @@ struct fake_store {
     int64_t revision, compacted;
     int64_t last_lease;
     int lose;
+    const char *rival_key; // NULL: no rival
+    bool rival_has_written;
     char *behind;          // this key is changed behind what is lost; NULL: none
     blob_t *behind_value;  // to this; NULL: deleted
     bool keeps;            // the next write is kept back …
@@ -101,6 +103,15 @@ void fake_store_lose_and_change(fake_store_t *s, const char *key, const blob_t *
     s->lose = 1;
     s->behind = str_dup(key);
     s->behind_value = value ? blob_ref((blob_t *)value) : NULL;
+}
+void fake_store_add_rival(fake_store_t *s, const char *key) { s->rival_key = key; }
+static void rival_acts(fake_store_t *s) {
+    const change_t *one = find(s, s->rival_key);
+    const blob_t *value = one && !s->rival_has_written ? one->value : NULL;
+    if (one)
+        change(s, s->rival_key, value ? value->at : NULL, value ? value->len : 0, 0, ++s->revision);
+    s->rival_has_written = value != NULL;
+    if (!value) s->rival_key = NULL;
 }
 void fake_store_keep_back(fake_store_t *s) { s->keeps = true; }
 void fake_store_put(fake_store_t *s, const char *key, const char *value) {
@@ -376,6 +387,7 @@ static void on_txn(actor_t *me, const message_t *msg, const void *body) {
         actor_fail(me, msg, ERR_DEPOSED, err_text(ERR_DEPOSED));
         return;
     }
+    if (is_write && s->rival_key) rival_acts(s);
     if (!reply.succeeded || !is_write || s->lose == 0) {
         actor_reply(me, msg, &reply.base);
         return;

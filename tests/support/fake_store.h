@@ -28,6 +28,8 @@ void fake_store_put(fake_store_t *store, const char *key, const char *value);
 void fake_store_lose_answers(fake_store_t *store, int n);
 // The next one's is lost, and at once another client puts `value` at `key` (NULL: deletes it).
 void fake_store_lose_and_change(fake_store_t *store, const char *key, const blob_t *value);
+// After the next write another client writes `key` (borrowed) again. After the second it deletes it.
+void fake_store_add_rival(fake_store_t *store, const char *key);
 // The next transaction that would write comes late: carried out, unanswered, when it is let go.
 void fake_store_keep_back(fake_store_t *store);
 void fake_store_let_go(fake_store_t *store);

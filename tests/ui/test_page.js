@@ -180,9 +180,9 @@ await check('the page recovers when all masters were killed', async () => {
 
 await check('the page recovers from a lost connection, and has what it missed', async () => {
     ui.child.kill('SIGSTOP');
-    await page.sees('.notice', 'connection to troupectl ui is lost');
-    await ctl('delete', 'pod', 'picky');
-    ui.child.kill('SIGCONT');
+    await page.sees('.notice', 'connection to troupectl ui is lost')
+        .then(() => ctl('delete', 'pod', 'picky'))
+        .finally(() => ui.child.kill('SIGCONT'));
     await page.locator('.notice').waitFor({ state: 'detached' });
     await page.press('Workloads');
     await page.getByLabel('Filter').fill('');

@@ -157,7 +157,7 @@ Meta__Status *request_name(arena_t *arena, request_t *r);
 bool request_may_create(const request_t *r); // the state of its namespace matters
 // Reads what the store holds under that name, then the namespace, if one may be needed.
 Store__TxnRequest *request_state(arena_t *arena, const request_t *r);
-// Deletes the object if it still has this revision, and reads it otherwise.
+// Deletes the object that existed at this revision, but no later one of its name. It may be repeated.
 Store__TxnRequest *request_removal(arena_t *arena, const request_t *r, int64_t revision);
 
 // One line, for the log and for tests: "write CONFIGURED if /registry/pods/default/x at 7: put …".

@@ -224,8 +224,8 @@ Store__TxnRequest *request_removal(arena_t *arena, const request_t *r, int64_t r
     const char *key = keys_object(arena, r->stored, r->ns, r->name);
     txn_builder_t b;
     txn_begin(arena, 1, &b);
-    txn_expect(&b, key, STORE__COMPARE__TARGET__MOD, revision);
-    txn_else_read(&b, key);
+    txn_expect(&b, key, STORE__COMPARE__TARGET__CREATE, revision + 1);
+    b.compares[0]->result = STORE__COMPARE__RESULT__LESS;
     txn_delete(&b, key);
     return b.txn;
 }

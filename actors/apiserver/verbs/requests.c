@@ -33,11 +33,8 @@ typedef struct {
     namespace_state_t ns;
 } fresh_t;
 
-// A pod that goes at once takes two transactions.
-typedef enum { REQUEST_STEP_ONLY, REQUEST_STEP_MARK, REQUEST_STEP_REMOVE } request_step_t;
-
 typedef struct {
-    request_step_t step;   // the last write's step
+    bool removes_next;     // a pod that goes at once is marked first; `wrote` says that it is
     bool reads_ns;         // the second answer of the transaction under way is the namespace
     int64_t sent_after;    // the cache's revision when the last write was sent
     char *key;             // of the transaction under way
@@ -191,7 +188,7 @@ static void write_txn(actor_t *me, job_t *job, const request_t *r, decision_t *d
     work->reads_ns = decision->txn->n_else_ > 1 && decision->outcome == API__OUTCOME__CREATED &&
                      r->stored->namespaced;
     work->outcome = decision->outcome;
-    work->step = decision->removes_next ? REQUEST_STEP_MARK : REQUEST_STEP_ONLY;
+    work->removes_next = decision->removes_next;
     // An update that ends a deletion writes nothing: its answer has the revision of before.
     bool is_end = decision->outcome == API__OUTCOME__DELETED && r->verb != VERB_DELETE;
     work->answers_as_of = is_end ? decision->revision : 0;
@@ -390,11 +387,17 @@ static void on_decided(actor_t *me, job_t *job, const decision_input_t *input,
     }
 }
 
+// The deletion has succeeded once its mark is stored, even if another request removes the pod.
+static bool is_marked(const request_work_t *work) { return work->removes_next && work->wrote; }
+
 static void run(actor_t *me, job_t *job) {
     if (!job->work) job->work = NEW(request_work_t);
+    const request_work_t *work = job->work;
     request_t r;
     actor_set_trace(me, job->trace_id);
     if (!read_request(me, job, &r)) return;
+    if (is_marked(work))
+        return job_send(me, job, &r.who, request_removal(actor_arena(me), &r, work->wrote));
     if (settle_unknown(me, job, &r)) return;
     if ((r.stored->strategy & STRATEGY_NOT_STORED)) {
         job_become(me, job, unstored_job(r.stored));
@@ -460,22 +463,14 @@ static void learn(actor_t *me, job_t *job, const Store__TxnReply *reply) {
     }
 }
 
-static void remove_marked(actor_t *me, job_t *job, int64_t revision) {
-    request_work_t *work = job->work;
-    request_t r;
-    if (!read_request(me, job, &r)) return;
-    work->step = REQUEST_STEP_REMOVE;
-    fresh_reset(&work->fresh);
-    job_send(me, job, &r.who, request_removal(actor_arena(me), &r, revision));
-}
-
 static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *answer) {
     request_work_t *work = job->work;
     server_t *s = actor_state(me);
-    if (answer->succeeded && !job->only_reads) {
+    bool was_marked = is_marked(work);
+    if (was_marked || (answer->succeeded && !job->only_reads)) {
         request_t r;
         work->wrote = answer->revision;
-        if (work->step == REQUEST_STEP_MARK) return remove_marked(me, job, answer->revision);
+        if (work->removes_next && !was_marked) return run(me, job);
         if (work->conforms_to && s->feed.is_ready && answer->revision > s->cache.revision)
             // NOLINTNEXTLINE(performance-no-int-to-ptr): the map holds numbers
             imap_put(&s->conforming, (uint64_t)answer->revision, (void *)work->conforms_to);
@@ -491,11 +486,6 @@ static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *answer) {
         return;
     }
     learn(me, job, answer);
-    if (work->step == REQUEST_STEP_REMOVE && !(work->fresh.exists && has_our_uid(job))) {
-        request_t r; // another request has removed the marked pod
-        if (read_request(me, job, &r)) finish_write(me, job, &r, answer->revision);
-        return;
-    }
     if (!job->only_reads && ++job->attempt >= REQUEST_ATTEMPTS_MAX) {
         job_fail(me, job, ERR_CONFLICT,
                  "the object has been modified; please apply your changes to the latest "

@@ -517,6 +517,18 @@ Test(apiserver, a_pod_without_a_node_or_a_finished_one_goes_at_once)
     ASSERT_NO_LEAKS();
 }
 
+// The collector of pods fails and removes a pod without a node as soon as it is marked.
+Test(apiserver, a_deletion_succeeds_when_another_removes_the_pod_that_it_has_marked)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, POD("unbound"));
+    fake_store_add_rival(rig->store, "/registry/pods/default/unbound");
+    cr_expect_str_eq(rig_delete(rig, "v1", "Pod", "default", "unbound"), "DELETED");
+    cr_expect_null(fake_store_blob(rig->store, "/registry/pods/default/unbound"));
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 Test(apiserver, finalizers_hold_an_object_until_the_last_is_taken)
 {
     api_rig_t *rig = rig_new(1);
