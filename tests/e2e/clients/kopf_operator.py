@@ -1,7 +1,7 @@
 """An operator for kopf. It prints what its handlers are called for, and gives each Shelf a status."""
 from typing import Any
 
-import kopf  # type: ignore[import-not-found,unused-ignore]
+import kopf  # type: ignore  # only its lab installs it
 
 
 def seen(name: str, resource: Any, **_: Any) -> None:

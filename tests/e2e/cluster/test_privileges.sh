@@ -93,7 +93,7 @@ chown -R root:root "$CONFIG" "$DATA/store"
 is_given_back() { [ "$(stat -c %u "$CONFIG/machines" "$DATA/store/log" | sort -u)" = "$CONTROL" ]; }
 check "folders get their owner back" await 30 is_given_back
 cp -a "$DATA/store" "$DATA/copy"
-ctl create configmap after-copy > /dev/null
+check "and the store takes writes again" await 30 ctl create configmap after-copy
 mv "$DATA/store" "$DATA/real" && mv "$DATA/copy" "$DATA/store"
 names_copy() { cluster m1 status | grep 'store was replaced while Troupe runs'; }
 check "status names a copy in the place of the store" await 30 names_copy
