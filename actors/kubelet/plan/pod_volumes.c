@@ -396,7 +396,8 @@ static void add_claim_mark(steps_t *s, const char *folder) {
         (ProtobufCBinaryData){strlen(pod), (uint8_t *)pod};
 }
 
-static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
+// `is_prepared`: this pod has used the volume, although its copy of the object may not say so.
+static err_t add_claim(steps_t *s, const char *claim, bool is_prepared, why_t *why) {
     const Core__PersistentVolume *volume = claimed(s->scene, claim, why);
     if (!volume) return ERR_NOT_FOUND;
     const char *path = path_of_volume(s->scene, volume, s->arena);
@@ -404,7 +405,7 @@ static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
         return why_set(why, ERR_UNSUPPORTED, "this kind of volume is not supported: \"%s\"",
                        or_empty(object_meta_read(&volume->base)->name));
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
-    bool is_used = object_annotation(&volume->base, ANNOTATION_FOLDER_USED) != NULL;
+    bool is_used = is_prepared || object_annotation(&volume->base, ANNOTATION_FOLDER_USED);
     if (source->csi) add_claim_mark(s, volume_local_folder(volume));
     if (volume_is_sized(volume)) {
         Node__HostStep *image = add(s, NODE__HOST_STEP__KIND__SIZED_VOLUME,
@@ -461,7 +462,7 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
     if (conflict) return why_set(why, ERR_NOT_FOUND, "%s", conflict);
     if (pod_volume_check_use(s->scene, v, s->arena, why)) return ERR_UNSUPPORTED;
     if (pod_driver_volume(s->scene, v, s->arena)) return ERR_OK; // pod_mounts.c asks for it
-    if (claim) return add_claim(s, claim, why);
+    if (claim) return add_claim(s, claim, false, why);
     if (src && src->image) return ERR_OK; // mounted before the first container that needs it
     const char *dir =
         arena_printf(s->arena, "%s/volumes/%s", pod_dir(s->scene, s->arena), or_empty(v->name));
@@ -766,7 +767,7 @@ static void add_claims_again(steps_t *s, const Core__Container *c) {
         const char *claim = pod_claim_name(s->arena, pod, v);
         if (claim && REPEATED_NAMED(c, volumemounts, or_empty(v->name)) &&
             !pod_driver_volume(s->scene, v, s->arena))
-            (void)!add_claim(s, claim, NULL);
+            (void)!add_claim(s, claim, pod_mounts_volume(pod->spec, v), NULL);
     }
 }
 

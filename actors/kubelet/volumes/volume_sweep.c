@@ -11,6 +11,7 @@
 #include "runtime/io/disk_health.h"
 #include "runtime/io/needed_disks.h"
 #include "runtime/io/tree_remove.h"
+#include <errno.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -148,14 +149,29 @@ static void follow_volumes(volume_sweep_t *s) {
     }
 }
 
+// The entry `data` in the mount point shows that the file has been complete.
+static bool lacks_image(const volume_sweep_t *s, const Node__LocalVolume *volume) {
+    const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
+    struct stat st;
+    return access(arena_printf(s->arena, "%s/" VOLUME_IMAGE, folder), F_OK) && errno == ENOENT &&
+           !lstat(arena_printf(s->arena, "%s/" SIZED_VOLUME_MOUNT "/data", folder), &st);
+}
+
 // Returns whether the volume is a sized one with a claim.
 static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume) {
     if (!volume->is_sized) return false;
     const char *mark = arena_printf(s->arena, VOLUME_UNSOUND, s->all.root, volume->folder);
     if (volume->state == NODE__LOCAL_VOLUME__STATE__DELETED) (void)unlink(mark);
     if (volume->state != NODE__LOCAL_VOLUME__STATE__BOUND) return false;
-    if (access(mark, F_OK)) return true;
     why_t why;
+    if (lacks_image(s, volume)) {
+        why_set(&why, ERR_NOT_FOUND,
+                "the file %s/%s/" VOLUME_IMAGE " of claim %s/%s is missing. Put it back, or copy "
+                "the data out of a pod that still runs: they end with its mount",
+                s->all.root, volume->folder, volume->namespace_, volume->claim);
+        note_failure(s, &why);
+    }
+    if (access(mark, F_OK)) return true;
     why_set(&why, ERR_IO,
             "the file system of claim %s/%s could not be repaired; `troupectl events -n %s` has "
             "the command to type",

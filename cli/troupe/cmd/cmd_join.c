@@ -18,9 +18,11 @@
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/net/https_client.h"
+#include "store/offline.h"
 #include <unistd.h>
 
 enum { TIMEOUT_MS = 15 * 1000 };
@@ -113,6 +115,32 @@ static err_t fetch_ca(arena_t *arena, const char *master, const char *hash, cons
     return err;
 }
 
+// A master of another cluster would lose its keys or its role. A worker leaves the files of a
+// stopped cluster of `troupe up` as they are.
+static err_t check_former_cluster(arena_t *arena, const join_args_t *a, const char *ca,
+                                  why_t *why) {
+    enum { CA_MAX_BYTES = 1 << 20 };
+    const char *data = a->vars.data;
+    bool is_set_up = machine_setup_is_done(&a->vars);
+    text_t own = {.arena = arena};
+    char hash[PKI_HASH_MAX];
+    if ((!is_set_up && role_of(a) == MACHINE_WORKER) ||
+        !offline_has_log(arena_printf(arena, "%s/store", data)) ||
+        fs_read(arena_printf(arena, "%s/pki/ca.crt", data), CA_MAX_BYTES, &own, NULL) ||
+        pki_key_hash(text_str(&own), own.len, hash, NULL) || streq(hash, a->ca_hash) ||
+        strstr(text_str(&own), ca) || strstr(ca, text_str(&own)))
+        return ERR_OK;
+    if (is_set_up)
+        return why_set(why, ERR_CONFLICT,
+                       "this machine is a master of a cluster with another CA. To delete its part "
+                       "of that cluster: `sudo troupe down`, then `sudo troupe reset`");
+    return why_set(
+        why, ERR_CONFLICT,
+        "%s has the store and the keys of another cluster. Type `sudo troupe reset`, and "
+        "move the folders `store` and `pki` out of it",
+        data);
+}
+
 static err_t refused(arena_t *arena, const https_answer_t *answer, why_t *why) {
     const char *message = join_answer_message(arena, text_str(&answer->body));
     if (answer->code == 401)
@@ -172,6 +200,7 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     const char *topology = arena_printf(arena, "@cluster-%s", machine_role_text(self.role));
     if (!err) err = config_check_start(topology, &a->vars, 0, why);
     if (!err) err = fetch_ca(arena, master, a->ca_hash, &ca, why);
+    if (!err) err = check_former_cluster(arena, a, ca, why);
     if (!err)
         err = key_files_open(arena_printf(arena, "%s/keys", a->vars.config), self.name,
                              self.public_key, why);

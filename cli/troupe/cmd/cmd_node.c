@@ -1,6 +1,7 @@
 // node: lists and ends the containers of this node, without the API. `ps` and `rm` ask the runtime
 // itself, so they work when nothing else does.
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/volume_use.h"
 #include "cli/troupe/admin/runtime_client.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/supervisor/shutdown.h"
@@ -8,6 +9,9 @@
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include <fcntl.h>
+#include <unistd.h>
 
 enum { ID_SHOWN = 13, ARGS_MAX = 64 };
 
@@ -106,6 +110,17 @@ static err_t rm(runtime_client_t *client, const char *const *ids, size_t len, wh
 }
 
 // ---- stop -------------------------------------------------------------------------------------
+// They stay mounted, and a copy of their files must have what the pods wrote last.
+static void sync_sized_volumes(arena_t *arena, const char *data) {
+    const volume_loops_t loops = volume_loops(arena, arena_printf(arena, "%s/volumes", data));
+    for (size_t i = 0; i < loops.len; i++) {
+        CLEANUP(close_fdp)
+        int fd = open(arena_printf(arena, "%s/" SIZED_VOLUME_MOUNT, loops.at[i].folder),
+                      O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+        if (fd >= 0) (void)syncfs(fd);
+    }
+}
+
 // The unit runs it on every machine, also on one without a node or without a network.
 static err_t stop_all(node_options_t *node, why_t *why) {
     if (node->only_at_shutdown && !unit_machine_is_stopping()) return ERR_OK;
@@ -113,6 +128,7 @@ static err_t stop_all(node_options_t *node, why_t *why) {
     node->vars.node = "stop", node->vars.node_ip = "127.0.0.1"; // not asked here
     err_t e = vars_complete(&arena, &node->vars, why);
     if (!e) e = shutdown_pods(&arena, &node->vars, why);
+    if (!e) sync_sized_volumes(&arena, node->vars.data);
     if (!e)
         printf("The pods of this node are stopped. They run again after a restart of Troupe.\n");
     return e == ERR_NOT_FOUND && node->only_at_shutdown ? ERR_OK : e;

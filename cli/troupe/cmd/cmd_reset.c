@@ -300,6 +300,11 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
         return why_set(why, ERR_CONFLICT,
                        "the cluster still runs (process %d): stop it first with `troupe down`",
                        (int)pid);
+    const char *record, *other = data_record_find_other(arena, &r->vars, &record);
+    if (other && leaves_cluster(r))
+        return why_set(why, ERR_CONFLICT,
+                       "this machine has its data in %s, not in %s. Add `--data %s`", other,
+                       r->vars.data, other);
     if (!is_confirmed(r)) return why_set(why, ERR_CANCELLED, "nothing was changed");
     text_t outside = {.arena = arena};
     data_list_outside(r->vars.data, &outside);
@@ -334,6 +339,9 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     if (!err && !r->keep_data) err = data_record_remove(&r->vars, why);
     if (err || !leaves_cluster(r)) return err;
     err = leave_cluster(r, why);
+    text_t others = {.arena = arena};
+    if (!err) data_list_others(r->vars.data, &others);
+    if (others.len) printf("Files of other programs stay in %s: %s.\n", r->vars.data, others.at);
     if (!err && outside.len)
         printf("%sThey may hold the cluster's Secrets and keys, so delete them yourself.\n",
                text_str(&outside));

@@ -27,6 +27,9 @@ static err_t would_save(const store_ops_t *o, const char *path, arena_t *arena, 
 
 static err_t save(const store_ops_t *o, const char *path, arena_t *arena, why_t *why) {
     snapshot_content_t saved;
+    if (!snapshot_verify(arena, path, &saved, NULL) && saved.machine.origin)
+        return why_set(why, ERR_EXISTS,
+                       "%s is a backup, and a snapshot has no keys; choose another name", path);
     err_t err = snapshot_save(o, path, NULL, &saved, why);
     if (err == ERR_OK)
         printf("%s: revision %lld, %llu keys, %llu leases, %s\n", path,

@@ -8,12 +8,55 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <mntent.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 static const char *const kept_folders[] = {DATA_VOLUMES, BACKUP_FOLDER, "images"};
+
+// All that any release writes into the data folder. A user's disk may hold other files, too.
+static const char *const own_names[] = {
+    ".part-*",
+    "announce-address",
+    "backup-disk",
+    "backup-encrypted",
+    "backup-failed",
+    "backup.new",
+    "cluster-uid",
+    "cni",
+    "containerd",
+    "containerd.*",
+    "devices.state",
+    "disks",
+    "former-master",
+    "had-registries",
+    "images-unpacked",
+    "in-use",
+    "last-backup*",
+    "last-start.yaml",
+    "manifests-applied",
+    "manifests-disk",
+    "mounts",
+    "opt",
+    "pki",
+    "placement.yaml*",
+    "pods",
+    "registry",
+    "reserve",
+    "store",
+    "store.*",
+    "troupe.lock",
+    "troupe.log*",
+    "unfinished",
+};
+
+static bool is_own(const char *name) {
+    for (size_t i = 0; i < LENGTH_OF(own_names); i++)
+        if (!fnmatch(own_names[i], name, 0)) return true;
+    return false;
+}
 
 // Returns what follows `folder` in `path`: "" or "/…". NULL: the path lies elsewhere.
 static const char *rest_below(const char *path, const char *folder) {
@@ -52,7 +95,10 @@ static bool must_unmount(const data_folders_t *f, const char *point) {
             return streq(kept_folders[i], DATA_VOLUMES) &&
                    (f->deletes_volumes || strchr(rest + 1, '/'));
     }
-    return !is_empty(rest_below(point, f->data)) || !is_empty(rest_below(point, f->run));
+    const char *rest = rest_below(point, f->data);
+    CLEANUP(free_charp)
+    char *name = is_empty(rest) ? NULL : str_dup_n(rest + 1, strcspn(rest + 1, "/"));
+    return (name && is_own(name)) || !is_empty(rest_below(point, f->run));
 }
 
 // The newest mount goes first, since it may lie on an older one.
@@ -110,7 +156,7 @@ void data_list_outside(const char *data, text_t *out) {
     CLEANUP(free_charp) char *top = realpath(data, NULL);
     DIR *dir = opendir(data);
     for (const struct dirent *f; dir && (f = readdir(dir));) {
-        if (f->d_name[0] == '.' || is_kept(data, f->d_name)) continue;
+        if (!is_own(f->d_name) || is_kept(data, f->d_name)) continue;
         CLEANUP(free_charp) char *path = str_printf("%s/%s", data, f->d_name);
         CLEANUP(free_charp) char *target = realpath(path, NULL);
         struct statx st;
@@ -125,25 +171,17 @@ void data_list_outside(const char *data, text_t *out) {
     if (dir) closedir(dir);
 }
 
-// Returns true for a backup, and for a folder with one. It follows no link.
-// NOLINTNEXTLINE(misc-no-recursion): at most `depth` levels
-static bool holds_backups(int parent, const char *name, int depth) {
-    if (has_suffix(name, ".backup") || has_suffix(name, ".backup.age")) return true;
-    int fd = depth ? openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
-    DIR *dir = fd < 0 ? NULL : fdopendir(fd);
-    bool is_found = false;
-    for (const struct dirent *f; dir && !is_found && (f = readdir(dir));)
-        is_found = f->d_name[0] != '.' && holds_backups(fd, f->d_name, depth - 1);
+void data_list_others(const char *data, text_t *out) {
+    enum { NAMED_MAX = 10 };
+    size_t count = 0;
+    DIR *dir = opendir(data);
+    for (const struct dirent *f; dir && (f = readdir(dir));) {
+        if (f->d_name[0] == '.' || streq(f->d_name, "lost+found") || is_kept(data, f->d_name))
+            continue;
+        if (++count <= NAMED_MAX) text_addf(out, "%s%s", count > 1 ? ", " : "", f->d_name);
+    }
+    if (count > NAMED_MAX) text_addf(out, " and %zu more", count - NAMED_MAX);
     if (dir) closedir(dir);
-    return is_found;
-}
-
-// backup.yaml may name any folder. Troupe's own go in any case: the next cluster must not get the
-// keys or the store of this one, and pods choose the names of their files.
-static bool has_users_backups(int data, const char *name) {
-    enum { DEPTH = 4 };
-    return name[0] != '.' && !streq(name, "pods") && !streq(name, "containerd") &&
-           !streq(name, "pki") && !streq(name, "store") && holds_backups(data, name, DEPTH);
 }
 
 err_t data_remove(const char *data, why_t *why) {
@@ -157,7 +195,7 @@ err_t data_remove(const char *data, why_t *why) {
             continue;
         }
         CLEANUP(free_charp) char *path = str_printf("%s/%s", data, f->d_name);
-        if (!is_kept(data, f->d_name) && !has_users_backups(dirfd(dir), f->d_name))
+        if (is_own(f->d_name) && !is_kept(data, f->d_name))
             err = tree_remove(path, TREE_MOUNTS_STAY, why);
     }
     closedir(dir);

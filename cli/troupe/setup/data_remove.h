@@ -11,8 +11,11 @@ err_t data_unmount(const char *data, const char *run, bool deletes_volumes, size
                    why_t *why) MUST_USE;
 // The logs of the pods in DATA/pods, which are in a folder of their own: LOGS/NAMESPACE_NAME_UID.
 void data_remove_logs(const char *data, const char *logs);
-// All but the images, the volumes and the backups. A mount point stays, and is an error.
+// Deletes the files that Troupe has made, except the images, the volumes and the backups. A mount
+// point in them stays, and is an error.
 err_t data_remove(const char *data, why_t *why) MUST_USE;
+// Adds the names of the other files that are left after data_remove, separated by commas.
+void data_list_others(const char *data, text_t *out);
 // Adds a line for each folder whose data data_remove cannot reach: a link to another place, or a
 // mount point. Call it before data_unmount.
 void data_list_outside(const char *data, text_t *out);

@@ -5,6 +5,7 @@
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
+#include "runtime/crypto/keyring_files.h"
 #include "runtime/io/typed_file.h"
 #include <dirent.h>
 #include <errno.h>
@@ -106,6 +107,9 @@ static err_t write_pki(arena_t *arena, const machine_setup_t *s, why_t *why) {
         const char *path = arena_printf(arena, "%s/pki/%s", s->vars->data, s->pki[i].name);
         err = fs_make_dirs(arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path)), 0755,
                            why);
+        if (!err && has_suffix(path, ".key") && !streq(read_file(arena, path), s->pki[i].text))
+            err = keyring_keep_file(arena_printf(arena, "%s/pki", s->vars->data), s->pki[i].name,
+                                    why);
         if (!err)
             err = write_file(path, has_suffix(path, ".key") ? 0600 : 0644, s->pki[i].text, why);
     }

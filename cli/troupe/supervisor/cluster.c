@@ -290,9 +290,19 @@ static err_t use_prepared_topology(cluster_options_t *o, arena_t *arena, const c
                                    why_t *why) {
     const char *config = vars_absolute(arena, o->vars.config ? o->vars.config : "/etc/troupe");
     const char *file = arena_printf(arena, "%s/topology.yaml", config);
+    const topology_vars_t folders = {.data = data, .config = config};
+    if (access(file, R_OK) < 0 && data_record_is_of_worker(&folders))
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s is missing, and %s has served a worker. Type its `troupe join` line "
+                       "again. To found a new cluster instead: `troupe reset`",
+                       file, data);
     if (o->wants_builtin || access(file, R_OK) < 0) return ERR_OK;
-    err_t e = data_record_check_others(&(topology_vars_t){.data = data, .config = config}, why);
-    if (e) return e;
+    const char *record, *other = data_record_find_other(arena, &folders, &record);
+    if (other)
+        return why_set(why, ERR_CONFLICT,
+                       "this machine has its data in %s, not in %s. Start it with `sudo troupe up "
+                       "-d --data %s`. To start without those data: rm %s",
+                       other, data, other, record);
     o->topology = file;
     if (!o->status_fd) printf("starting %s; nothing was started on %s before\n", file, data);
     return ERR_OK;

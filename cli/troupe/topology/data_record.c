@@ -344,25 +344,26 @@ err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) {
     return check_all(&record, stores, why);
 }
 
-err_t data_record_check_others(const topology_vars_t *vars, why_t *why) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    if (record_load(&arena, vars).exists) return ERR_OK;
-    const char *folder = arena_printf(&arena, "%s/" DATA_RECORD_FOLDER, vars->config);
+const char *data_record_find_other(arena_t *arena, const topology_vars_t *vars,
+                                   const char **ret_record) {
+    if (record_load(arena, vars).exists) return NULL;
+    const char *folder = arena_printf(arena, "%s/" DATA_RECORD_FOLDER, vars->config), *data = NULL;
     DIR *all = opendir(folder);
-    err_t err = ERR_OK;
-    for (const struct dirent *entry; all && !err && (entry = readdir(all));) {
-        const char *path = arena_printf(&arena, "%s/%s", folder, entry->d_name);
-        text_t text = {.arena = &arena};
-        if (*entry->d_name == '.' || fs_read(path, RECORD_BYTES_MAX, &text, NULL)) continue;
-        const char *data = value_of(&(record_file_t){&arena, .text = text_str(&text)}, "data");
-        if (data)
-            err = why_set(why, ERR_CONFLICT,
-                          "this machine has its data in %s, not in %s. Start it with `sudo troupe "
-                          "up -d --data %s`. To start without those data: rm %s",
-                          data, vars->data, data, path);
+    for (const struct dirent *entry; all && !data && (entry = readdir(all));) {
+        text_t text = {.arena = arena};
+        *ret_record = arena_printf(arena, "%s/%s", folder, entry->d_name);
+        if (*entry->d_name != '.' && !fs_read(*ret_record, RECORD_BYTES_MAX, &text, NULL))
+            data = value_of(&(record_file_t){arena, .text = text_str(&text)}, "data");
     }
     if (all) closedir(all);
-    return err;
+    return data;
+}
+
+bool data_record_is_of_worker(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_file_t record = record_load(&arena, vars);
+    return !access(record_path(&arena, vars), F_OK) && *record.text &&
+           !value_of(&record, "store") && !value_of(&record, "pki");
 }
 
 bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t cluster_id) {

@@ -47,8 +47,11 @@ err_t data_record_check_files(const topology_t *t, why_t *why) MUST_USE;
 err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks the data folder and its stores, for a machine on which Troupe does not run.
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) MUST_USE;
-// Returns ERR_CONFLICT if this data folder has no record, and another one has.
-err_t data_record_check_others(const topology_vars_t *vars, why_t *why) MUST_USE;
+// If this data folder has no record, returns another one that has, and that file. Else NULL.
+const char *data_record_find_other(arena_t *arena, const topology_vars_t *vars,
+                                   const char **ret_record);
+// Returns true if the folder is recorded, and has served a machine without a store.
+bool data_record_is_of_worker(const topology_vars_t *vars);
 // Checks, makes a lost keyring anew, marks the stores that must be rebuilt and records those that
 // exist. Hold the data folder's lock.
 err_t data_record_prepare(const topology_t *t, why_t *why) MUST_USE;

@@ -94,6 +94,16 @@ cluster w2 down > /dev/null 2>&1 || troupe w2 down --run-dir "$WORK/w2/run" > /d
 # As a runtime leaves it that is killed while it ends a container. Version 2 has no such file.
 frozen=/sys/fs/cgroup/freezer/$LAB-w2/kubepods/freezer.state
 [ ! -e "$frozen" ] || echo FROZEN > "$frozen"
+mkdir "$WORK/w2/data/photos"
+check_text "a reset of another folder is refused" "has its data in $WORK/w2/data, not in $WORK/w2\\." \
+    "$(troupe w2 reset --yes --data "$WORK/w2" --run-dir "$WORK/w2/run" --config-dir "$WORK/w2/config" 2>&1)"
+mv "$WORK/w2/config/topology.yaml" "$WORK/w2/data/last-start.yaml" "$WORK"
+check_text "without its topology a worker founds nothing" 'has served a worker' "$(cluster w2 up -d 2>&1)"
+mv "$WORK/topology.yaml" "$WORK/w2/config"; mv "$WORK/last-start.yaml" "$WORK/w2/data"
 check "and reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --config-dir "$WORK/w2/config" --node w2
+check "the folder of another program stays" rmdir "$WORK/w2/data/photos"
 check_text "its own configuration is left, and its images" '^config/kubelet.yaml data/images $' "$(cd "$WORK/w2" && shopt -s nullglob && echo config/* data/* pod-logs/* '')"
+cluster w2 up -d > /dev/null; troupe w2 down --run-dir "$WORK/w2/run" > /dev/null; key=$(cat "$WORK/w2/data/pki/ca.key")
+check_text "a machine with another cluster does not become a master" 'has the store and the keys of another cluster' "$(join w2 --master 2>&1)"
+check "and keeps its keys" test "$key" = "$(cat "$WORK/w2/data/pki/ca.key")"
 check "it may join again" join w2
