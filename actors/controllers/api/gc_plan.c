@@ -6,7 +6,7 @@
 
 #define FOREGROUND "foregroundDeletion"
 #define ORPHAN     "orphan"
-enum { CIRCLE_STEPS_MAX = 1000 };
+enum { CIRCLE_LEN_MAX = 1000, CIRCLE_STEPS_MAX = 2 * 1000 * 1000 };
 
 // ---- the graph ---------------------------------------------------------------------------------
 
@@ -69,19 +69,25 @@ static void drop_if_unused(gc_graph_t *g, gc_node_t *n) {
     node_free(n);
 }
 
+// An object may name one owner many times. It is its dependent only once.
 static void link_owners(gc_graph_t *g, gc_node_t *n) {
     const Meta__ObjectMeta *meta = meta_of(n);
     for (size_t i = 0; i < meta->n_ownerreferences; i++) {
         const char *uid = or_empty(meta->ownerreferences[i]->uid);
-        if (*uid) vec_push(&node_of(g, uid)->dependents, n);
+        if (!*uid) continue;
+        gc_node_t *owner = node_of(g, uid);
+        size_t len = owner->dependents.len;
+        if (!len || owner->dependents.at[len - 1] != n) vec_push(&owner->dependents, n);
     }
 }
 
 static void unlink_owners(gc_graph_t *g, gc_node_t *n) {
     const Meta__ObjectMeta *meta = meta_of(n);
+    CLEANUP(map_done) map_t seen = {.borrows_keys = true};
     for (size_t i = 0; i < meta->n_ownerreferences; i++) {
-        gc_node_t *owner = map_get(&g->nodes, or_empty(meta->ownerreferences[i]->uid));
-        if (!owner) continue;
+        const char *uid = or_empty(meta->ownerreferences[i]->uid);
+        gc_node_t *owner = map_get(&g->nodes, uid);
+        if (!owner || (meta->n_ownerreferences > 1 && map_put(&seen, uid, n))) continue;
         for (size_t j = owner->dependents.len; j-- > 0;) {
             if (owner->dependents.at[j] != n) continue;
             vec_swap_remove(&owner->dependents, j);
@@ -252,25 +258,33 @@ static bool blocks(const gc_node_t *dependent, const char *owner_uid) {
     return ref && ref->blockownerdeletion;
 }
 
+typedef struct {
+    int objects_left;   // in the search from one dependent
+    int64_t steps_left; // in the whole plan
+} circle_budget_t;
+
 // Does `from` wait, perhaps over others that wait, for `n`?
-static bool is_held_by(const gc_node_t *from, const gc_node_t *n, int *steps_left) {
-    if (!waits_for_dependents(from) || --*steps_left < 0) return false;
-    for (size_t i = 0; i < from->dependents.len; i++) {
+static bool is_held_by(const gc_node_t *from, const gc_node_t *n, circle_budget_t *budget) {
+    budget->steps_left -= (int64_t)meta_of(from)->n_finalizers;
+    if (!waits_for_dependents(from) || --budget->objects_left < 0) return false;
+    for (size_t i = 0; i < from->dependents.len && budget->steps_left > 0; i++) {
         const gc_node_t *dependent = from->dependents.at[i];
+        budget->steps_left -= (int64_t)meta_of(dependent)->n_ownerreferences;
         if (dependent == from || !blocks(dependent, from->uid)) continue;
-        if (dependent == n || is_held_by(dependent, n, steps_left)) return true;
+        if (dependent == n || is_held_by(dependent, n, budget)) return true;
     }
     return false;
 }
 
 // The object waits for those that block it; when none is left its finalizer goes.
 static void plan_waiting(planning_t *p, const gc_node_t *n) {
+    circle_budget_t budget = {.steps_left = CIRCLE_STEPS_MAX};
     for (size_t i = 0; i < n->dependents.len; i++) {
         const gc_node_t *dependent = n->dependents.at[i];
         if (dependent == n || !blocks(dependent, n->uid)) continue;
         // They wait in a circle, which is cut here.
-        int steps_left = CIRCLE_STEPS_MAX;
-        if (!is_held_by(dependent, n, &steps_left)) return;
+        budget.objects_left = CIRCLE_LEN_MAX;
+        if (!is_held_by(dependent, n, &budget)) return;
     }
     add_action(p, GC_PATCH, n)->json = finalizers_json(p, n, FOREGROUND);
 }

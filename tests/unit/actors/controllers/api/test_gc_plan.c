@@ -231,6 +231,18 @@ Test(gc_plan, orphaning_frees_the_dependents_first)
     ASSERT_NO_LEAKS();
 }
 
+Test(gc_plan, an_object_that_names_its_owner_twice_is_patched_once)
+{
+    world_t w = {0};
+    put(&w, "rs1", DELETING("orphan"));
+    put(&w, "p1", OWNED_BY(0, "rs1") OWNED_BY(1, "rs1"));
+    EXPECT(&w, "rs1", "patch p1 {\"metadata\":{\"ownerReferences\":[]}}\n");
+    put(&w, "p1", "");
+    EXPECT(&w, "rs1", "patch rs1 {\"metadata\":{\"finalizers\":[]}}\n");
+    end_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(gc_plan, a_name_made_anew_is_another_object)
 {
     world_t w = {0};
