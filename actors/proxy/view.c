@@ -176,15 +176,16 @@ static const char *cluster_ip_of(const proxy_objects_t *o, const Core__Service *
 }
 
 static bool is_on_this_node(const proxy_objects_t *o, const Core__Service *s,
-                            const Core__ServicePort *p, arena_t *arena) {
-    return load_balancer_is_on_nodes(s) &&
-           !(o->taken_ports &&
-             map_get(o->taken_ports, load_balancer_port_name(arena, p->port, p->protocol)));
+                            const Core__ServicePort *p, bool keeps_ports, arena_t *arena) {
+    if (!load_balancer_is_on_nodes(s)) return false;
+    const char *name = load_balancer_port_name(arena, p->port, p->protocol);
+    return (keeps_ports || load_balancer_lists_port(s, name)) &&
+           !(o->taken_ports && map_get(o->taken_ports, name));
 }
 
 // A load balancer with the mode Proxy must see the traffic itself.
 static void fill_external_ips(const proxy_objects_t *o, const Core__Service *s,
-                              const Core__ServicePort *p, arena_t *arena, proxy_port_t *port) {
+                              bool is_on_node, arena_t *arena, proxy_port_t *port) {
     const Core__LoadBalancerStatus *balancer = s->status ? s->status->loadbalancer : NULL;
     size_t ingress_len = balancer ? balancer->n_ingress : 0, len = 0;
     const char **ips = ARENA_ARRAY(arena, const char *, s->spec->n_externalips + ingress_len + 1);
@@ -195,7 +196,7 @@ static void fill_external_ips(const proxy_objects_t *o, const Core__Service *s,
         if (!streq(or_empty(balancer->ingress[i]->ipmode), "Proxy") &&
             (ips[len] = address_of(o, balancer->ingress[i]->ip, arena)))
             len++;
-    if (is_on_this_node(o, s, p, arena) && (ips[len] = address_of(o, o->node_ip, arena))) len++;
+    if (is_on_node && (ips[len] = address_of(o, o->node_ip, arena))) len++;
     port->external_ips = ips;
     port->external_ips_len = len;
     port->balancer_ips_len = len - own_len;
@@ -223,7 +224,8 @@ static void fill_source_ranges(const proxy_objects_t *o, const Core__Service *s,
 }
 
 static proxy_port_t view_port(const proxy_objects_t *o, const Core__Service *s,
-                              const Core__ServicePort *p, const slices_t *slices, arena_t *arena) {
+                              const Core__ServicePort *p, bool keeps_ports, const slices_t *slices,
+                              arena_t *arena) {
     enum { AFFINITY_DEFAULT_SECONDS = 10800 };
     const Core__ServiceSpec *spec = s->spec;
     proxy_port_t port = {.object = &s->base,
@@ -245,7 +247,7 @@ static proxy_port_t view_port(const proxy_objects_t *o, const Core__Service *s,
         port.affinity_seconds = config && config->has_timeoutseconds ? config->timeoutseconds
                                                                      : AFFINITY_DEFAULT_SECONDS;
     }
-    fill_external_ips(o, s, p, arena, &port);
+    fill_external_ips(o, s, is_on_this_node(o, s, p, keeps_ports, arena), arena, &port);
     fill_source_ranges(o, s, arena, &port);
     port.endpoints_len = collect(o, slices, p, USE_READY, arena, &port.endpoints);
     if (!port.endpoints_len)
@@ -328,9 +330,10 @@ void proxy_view(const proxy_objects_t *o, arena_t *arena, proxy_view_t *ret_view
             checks[checks_len++] =
                 (health_check_t){s->metadata->namespace_, s->metadata->name,
                                  (uint16_t)s->spec->healthchecknodeport, count_local(o, slices)};
+        bool keeps_ports = load_balancer_keeps_ports(arena, s);
         for (size_t p = 0; p < s->spec->n_ports; p++)
             if (s->spec->ports[p]->port > 0 && s->spec->ports[p]->port <= UINT16_MAX)
-                vec_push(&ports, view_port(o, s, s->spec->ports[p], slices, arena));
+                vec_push(&ports, view_port(o, s, s->spec->ports[p], keeps_ports, slices, arena));
     }
     if (ports.len) qsort(ports.at, ports.len, sizeof *ports.at, port_order);
     qsort(checks, checks_len, sizeof *checks, check_order);

@@ -1,4 +1,6 @@
 #include "runtime/client/load_balancer.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/base/text.h"
 
 static bool is_balanced(const Core__Service *service) {
     return service->spec && streq(or_empty(service->spec->type), "LoadBalancer");
@@ -22,10 +24,33 @@ bool load_balancer_is_on_nodes(const Core__Service *service) {
     return message_if(service, LOAD_BALANCER_ON_NODES);
 }
 
-// The message lists the ports that it has got; the spec may already ask for others.
+const char *load_balancer_ports_message(arena_t *arena, const Core__Service *service) {
+    enum { LISTED_MAX = 100 }; // a condition's message is limited
+    text_t out = {.arena = arena}, rest = {.arena = arena};
+    text_add(&out, "each node serves");
+    for (size_t i = 0; i < service->spec->n_ports; i++) {
+        const Core__ServicePort *port = service->spec->ports[i];
+        text_addf(i < LISTED_MAX ? &out : &rest, " %s",
+                  load_balancer_port_name(arena, port->port, port->protocol));
+    }
+    if (rest.len) text_addf(&out, " and more (checksum %s)", csi_hash(arena, rest.at));
+    return text_str(&out);
+}
+
+bool load_balancer_keeps_ports(arena_t *arena, const Core__Service *service) {
+    const char *message = message_if(service, LOAD_BALANCER_ON_NODES);
+    return message && streq(message, load_balancer_ports_message(arena, service));
+}
+
+bool load_balancer_lists_port(const Core__Service *service, const char *port_name) {
+    char word[32];
+    snprintf(word, sizeof word, " %s", port_name);
+    return strstr(or_empty(message_if(service, LOAD_BALANCER_ON_NODES)), word);
+}
+
 bool load_balancer_has_web_port(const Core__Service *service) {
-    const char *ports = or_empty(message_if(service, LOAD_BALANCER_ON_NODES));
-    return strstr(ports, " 80/TCP") || strstr(ports, " 443/TCP");
+    return load_balancer_lists_port(service, "80/TCP") ||
+           load_balancer_lists_port(service, "443/TCP");
 }
 
 const char *load_balancer_announcer(const Core__Service *service) {

@@ -16,6 +16,11 @@
 const Meta__Condition *load_balancer_condition(const Core__Service *service); // or NULL
 // Returns true if each node serves the service's ports on its own address.
 bool load_balancer_is_on_nodes(const Core__Service *service);
+// The message of that condition is the record of the ports that the service holds. Its spec may
+// already ask for others, which another service can have.
+const char *load_balancer_ports_message(arena_t *arena, const Core__Service *service);
+bool load_balancer_keeps_ports(arena_t *arena, const Core__Service *service); // all, and no other
+bool load_balancer_lists_port(const Core__Service *service, const char *port_name);
 // Returns true if the service has got TCP port 80 or 443 of the nodes. No Ingress is served then.
 bool load_balancer_has_web_port(const Core__Service *service);
 // Returns the node that answers ARP requests for the service's address, or "".

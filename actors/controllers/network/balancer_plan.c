@@ -1,6 +1,5 @@
 #include "actors/controllers/network/balancer_plan.h"
 #include "actors/controllers/network/endpoints_plan.h"
-#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/shares.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
@@ -60,17 +59,6 @@ static const balancer_candidate_t *node_with(const balancer_view_t *view, ip_t i
 }
 
 // ---- the nodes' addresses -----------------------------------------------------------------------
-
-// The message is also the record of the ports that the service holds, so it depends on all of them.
-static const char *ports_message(arena_t *arena, const Core__Service *s) {
-    enum { LISTED_MAX = 100 }; // a condition's message is limited
-    text_t out = {.arena = arena}, rest = {.arena = arena};
-    text_add(&out, "each node serves");
-    for (size_t i = 0; i < s->spec->n_ports; i++)
-        text_addf(i < LISTED_MAX ? &out : &rest, " %s", port_name(arena, s->spec->ports[i]));
-    if (rest.len) text_addf(&out, " and more (checksum %s)", csi_hash(arena, rest.at));
-    return text_str(&out);
-}
 
 typedef struct host_port_user {
     const Core__Pod *pod;
@@ -146,11 +134,6 @@ static const char *take_ports(balancer_planner_t *p, const Core__Service *s, con
     return NULL;
 }
 
-static bool keeps_ports(arena_t *arena, const Core__Service *s) {
-    return load_balancer_is_on_nodes(s) &&
-           streq(or_empty(load_balancer_condition(s)->message), ports_message(arena, s));
-}
-
 static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Service *s) {
     const balancer_view_t *view = p->view;
     const char *wish = or_empty(s->spec->loadbalancerip);
@@ -162,14 +145,14 @@ static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Servic
                          "loadBalancerIP %.50s is not the address of a node; set a range that has "
                          "it with `troupe network loadBalancer=RANGE`",
                          wish)};
-    const char *conflict = take_ports(p, s, "", !keeps_ports(p->arena, s));
+    const char *conflict = take_ports(p, s, "", !load_balancer_keeps_ports(p->arena, s));
     if (conflict)
         return (balancer_result_t){
             "PortInUse", arena_printf(p->arena,
                                       "%s; choose another port, or give each service an address "
                                       "with `troupe network loadBalancer=RANGE`",
                                       conflict)};
-    balancer_result_t result = {LOAD_BALANCER_ON_NODES, ports_message(p->arena, s),
+    balancer_result_t result = {LOAD_BALANCER_ON_NODES, load_balancer_ports_message(p->arena, s),
                                 ARENA_ARRAY(p->arena, const char *,
                                             BALANCER_NODE_ADDRESSES_MAX + 1)};
     for (size_t i = 0; i < view->nodes_len && result.ips_len < BALANCER_NODE_ADDRESSES_MAX; i++) {
@@ -430,7 +413,7 @@ static bool reserve_addresses(balancer_planner_t *p, const Core__Service *s) {
 
 static int rank_of(balancer_planner_t *p, const Core__Service *s) {
     bool has_pool = p->view->settings.pool.len;
-    if (has_pool ? reserve_addresses(p, s) : keeps_ports(p->arena, s)) return 0;
+    if (has_pool ? reserve_addresses(p, s) : load_balancer_keeps_ports(p->arena, s)) return 0;
     // A service whose ports have changed comes before those that wait for one of them.
     return (has_pool ? !is_empty(s->spec->loadbalancerip) : load_balancer_is_on_nodes(s)) ? 1 : 2;
 }

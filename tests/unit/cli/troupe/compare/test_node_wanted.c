@@ -136,13 +136,14 @@ Test(node_wanted, names_are_compared_with_cluster_ips_and_ready_endpoints)
     end_test();
 }
 
-Test(node_wanted, a_load_balancer_may_leave_out_only_a_port_in_use)
+// Port 24 is new in the spec, and may be that of another load balancer.
+Test(node_wanted, a_load_balancer_serves_the_ports_that_it_has_got_unless_they_are_in_use)
 {
     static const char balancer[] =
         "{apiVersion: v1, kind: Service, metadata: {name: b, namespace: a}, spec: {type: "
-        "LoadBalancer, clusterIP: 10.96.0.7, ports: [{port: 22}, {port: 23}]}, status: "
-        "{conditions: "
-        "[{type: troupe.io/LoadBalancer, status: 'True', reason: NodeAddresses}]}}";
+        "LoadBalancer, clusterIP: 10.96.0.7, ports: [{port: 22}, {port: 23}, {port: 24}]}, "
+        "status: {conditions: [{type: troupe.io/LoadBalancer, status: 'True', reason: "
+        "NodeAddresses, message: each node serves 22/TCP 23/TCP 124/TCP}]}}";
     state_facts_t facts = {.arena = &arena};
     service_facts_read_listeners("sl local rem st\n 0: 00000000:0016 00000000:0000 0A 0\n"
                                  " 1: 0100007F:0017 0100007F:9999 01 0\n",
