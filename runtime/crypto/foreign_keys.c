@@ -200,6 +200,21 @@ static err_t check_private_outline(bytes_t der, why_t *why) {
     return ERR_OK;
 }
 
+// A signature costs the cube of the primes' size, which is half of that of a real key.
+static err_t check_primes(gnutls_x509_privkey_t key, why_t *why) {
+    enum { MODULUS, E, D, P, Q, U, E1, E2, NUMBERS, SLACK_BYTES = 16 };
+    gnutls_datum_t n[NUMBERS] = {0};
+    bool fits = gnutls_x509_privkey_export_rsa_raw2(key, n + MODULUS, n + E, n + D, n + P, n + Q,
+                                                    n + U, n + E1, n + E2) >= 0;
+    for (size_t i = 0; i < NUMBERS; i++) {
+        fits &= n[i].size <= n[MODULUS].size / (i < P ? 1 : 2) + SLACK_BYTES;
+        if (n[i].data) gnutls_memset(n[i].data, 0, n[i].size);
+        gnutls_free(n[i].data);
+    }
+    return fits ? ERR_OK
+                : why_set(why, ERR_INVALID, "the RSA key's numbers are too large for its modulus");
+}
+
 err_t foreign_private_key_read(bytes_t pem, gnutls_x509_privkey_t key, why_t *why) {
     static const char *const labels[] = {"PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY", NULL};
     CLEANUP(text_done) text_t der = TEXT_HEAP;
@@ -211,7 +226,9 @@ err_t foreign_private_key_read(bytes_t pem, gnutls_x509_privkey_t key, why_t *wh
     if (err) return err;
     if (gnutls_x509_privkey_import(key, &data, GNUTLS_X509_FMT_DER) < 0)
         return why_set(why, ERR_NOT_FOUND, "there is no readable key");
-    return gnutls_x509_privkey_get_pk_algorithm(key) == GNUTLS_PK_DSA ? refuse_type(why) : ERR_OK;
+    int type = gnutls_x509_privkey_get_pk_algorithm(key);
+    if (type == GNUTLS_PK_RSA || type == GNUTLS_PK_RSA_PSS) return check_primes(key, why);
+    return type == GNUTLS_PK_DSA ? refuse_type(why) : ERR_OK;
 }
 
 // ---- handshakes ---------------------------------------------------------------------------------

@@ -158,6 +158,10 @@ Test(foreign_keys, both_parts_of_a_secret_are_checked)
     const bytes_t wrapped = SEQUENCE(version, SEQUENCE(RAW(RSA)), DER(DER_OCTET_STRING, rsa));
     cr_expect_eq(read_secret(cert, pem_of("PRIVATE KEY", wrapped)), ERR_INVALID);
     EXPECT_WHY("tls.key: the key has more than 8192 bits");
+    const bytes_t slow = SEQUENCE(version, number(2048), number(16), number(2040), number(2032),
+                                  RAW("\x02\x01\x65"), repeated(number(8), 3));
+    cr_expect_eq(read_secret(cert, pem_of("RSA PRIVATE KEY", slow)), ERR_INVALID);
+    EXPECT_WHY("tls.key: the RSA key's numbers are too large");
     cr_expect_eq(read_secret(cert, pem_of("RSA PRIVATE KEY", dsa)), ERR_INVALID);
     EXPECT_WHY("tls.key: the key's type");
 }
