@@ -295,8 +295,14 @@ bool kubelet_is_mirror(const record_t *record) {
     return object_annotation(record->object, KUBELET_MIRROR) != NULL;
 }
 
+// Any user who may create pods can write the annotation, with the uid of another's pod.
 static entry_t *of_mirror(kubelet_t *self, const record_t *record) {
-    return map_get(&self->by_uid, or_empty(object_annotation(record->object, KUBELET_MIRROR)));
+    entry_t *e =
+        map_get(&self->by_uid, or_empty(object_annotation(record->object, KUBELET_MIRROR)));
+    const record_t *pod = e && e->is_static ? e->own : NULL;
+    return pod && streq(pod->namespace_, record->namespace_) && streq(pod->name, record->name)
+               ? e
+               : NULL;
 }
 
 // Deletes a mirror whose file is gone or has changed. One that is being deleted goes at once: its

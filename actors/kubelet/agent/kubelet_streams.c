@@ -120,18 +120,21 @@ static const record_t *find_pod(actor_t *me, const message_t *msg, const char *n
     return NULL;
 }
 
-static void ask_containers(actor_t *me, const stream_t *s, const char *uid) {
-    Cri__ContainerFilter__LabelSelectorEntry of_uid = {
-        .base.descriptor = &cri__container_filter__label_selector_entry__descriptor,
-        .key = LABEL_POD_UID,
-        .value = uid};
-    Cri__ContainerFilter__LabelSelectorEntry of_name = {
-        .base.descriptor = &cri__container_filter__label_selector_entry__descriptor,
-        .key = LABEL_CONTAINER_NAME,
-        .value = s->container};
-    Cri__ContainerFilter__LabelSelectorEntry *entries[] = {&of_name, &of_uid};
+// The uid of a mirror comes from a user, so the pod's names must match, too.
+static void ask_containers(actor_t *me, const stream_t *s, const record_t *pod, const char *uid) {
+    const char *const labels[][2] = {{LABEL_CONTAINER_NAME, s->container},
+                                     {LABEL_POD_NAME, pod->name},
+                                     {LABEL_POD_NAMESPACE, pod->namespace_},
+                                     {LABEL_POD_UID, uid}};
+    Cri__ContainerFilter__LabelSelectorEntry *entries[LENGTH_OF(labels)];
+    for (size_t i = 0; i < LENGTH_OF(labels); i++) {
+        entries[i] = MSG_NEW(actor_arena(me), Cri__ContainerFilter__LabelSelectorEntry,
+                             cri__container_filter__label_selector_entry__descriptor);
+        entries[i]->key = labels[i][0];
+        entries[i]->value = labels[i][1];
+    }
     Cri__ContainerFilter filter = {.base.descriptor = &cri__container_filter__descriptor,
-                                   .n_label_selector = 2,
+                                   .n_label_selector = LENGTH_OF(labels),
                                    .label_selector = entries};
     Cri__ListContainersRequest request = {.base.descriptor =
                                               &cri__list_containers_request__descriptor,
@@ -182,7 +185,7 @@ stream_t *stream_open(actor_t *me, const message_t *msg, const char *ns, const c
     const char *dir =
         pod_log_dir(&self->args, record->namespace_, record->name, uid, actor_arena(me));
     s->path = str_printf("%s/%s", dir, found);
-    ask_containers(me, s, uid);
+    ask_containers(me, s, record, uid);
     return s;
 }
 

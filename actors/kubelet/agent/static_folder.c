@@ -73,6 +73,7 @@ static void complete(static_reader_t *r, Core__Pod *pod, const text_t *text) {
     Meta__ObjectMeta *meta = object_meta(r->arena, &pod->base);
     if (is_empty(meta->namespace_)) meta->namespace_ = "default";
     pod->status = NULL;
+    meta->resourceversion = NULL;
     meta->uid = choose_uid(r, pod, text);
     meta->name = arena_printf(r->arena, "%s-%s", meta->name, r->folder->node);
     object_set_annotation(r->arena, &pod->base, "kubernetes.io/config.hash", meta->uid);

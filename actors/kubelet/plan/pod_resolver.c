@@ -1,5 +1,6 @@
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/map.h"
 #include "runtime/base/str_list.h"
 
 // glibc reads no more than three servers; the others are Kubernetes' limits.
@@ -28,16 +29,17 @@ static void add_name(pod_resolver_names_t *n, const char *name) {
     append(n, name);
 }
 
-// "ndots:5": a later value replaces an earlier one of the same name.
-static void add_option(pod_resolver_names_t *n, const char *option) {
-    size_t name_len = strcspn(option, ":");
+// "ndots:5": a later value replaces an earlier one of the same name. A pod may have very many.
+static void drop_replaced_options(pod_resolver_names_t *n) {
+    CLEANUP(map_done) map_t places = {.borrows_keys = true};
+    size_t len = 0;
     for (size_t i = 0; i < n->len; i++) {
-        if (strcspn(n->at[i], ":") != name_len || strncmp(n->at[i], option, name_len) != 0)
-            continue;
-        n->at[i] = option;
-        return;
+        const char *name = arena_strndup(n->arena, n->at[i], strcspn(n->at[i], ":"));
+        const char **place = map_get(&places, name);
+        if (!place) map_put(&places, name, place = &n->at[len++]);
+        *place = n->at[i];
     }
-    append(n, option);
+    n->len = len;
 }
 
 // ---- resolv.conf ------------------------------------------------------------------------------
@@ -61,7 +63,7 @@ static void parse_line(resolv_t *r, char *line, arena_t *arena) {
     while ((is_search || is_options) && (word = strtok_r(NULL, BLANKS, &rest))) {
         size_t len = strlen(word);
         if (is_options)
-            add_option(&r->options, word);
+            append(&r->options, word);
         else if (len > 1)
             add_name(&r->searches,
                      word[len - 1] == '.' ? arena_strndup(arena, word, len - 1) : word);
@@ -113,7 +115,7 @@ static resolv_t resolv_of_cluster(const pod_scene_t *s, pod_resolver_names_t ser
     add_name(&r.searches, arena_printf(arena, "svc.%s", domain));
     add_name(&r.searches, domain);
     for (size_t i = 0; i < node->searches.len; i++) add_name(&r.searches, node->searches.at[i]);
-    add_option(&r.options, arena_printf(arena, "ndots:%d", NDOTS));
+    append(&r.options, arena_printf(arena, "ndots:%d", NDOTS));
     return r;
 }
 
@@ -122,7 +124,7 @@ static void merge(resolv_t *r, const Core__PodDNSConfig *own, arena_t *arena) {
     for (size_t i = 0; i < own->n_searches; i++) add_name(&r->searches, own->searches[i]);
     for (size_t i = 0; i < own->n_options; i++) {
         const char *value = own->options[i]->value, *name = or_empty(own->options[i]->name);
-        add_option(&r->options, is_empty(value) ? name : arena_printf(arena, "%s:%s", name, value));
+        append(&r->options, is_empty(value) ? name : arena_printf(arena, "%s:%s", name, value));
     }
 }
 
@@ -158,6 +160,7 @@ Cri__DNSConfig *pod_dns_config(const pod_scene_t *s, arena_t *arena) {
     resolv_t r = is_none ? resolv_new(arena) : resolv_parse(or_empty(s->resolv_conf), arena);
     if (servers.len) r = resolv_of_cluster(s, servers, &r, arena);
     if (s->pod->spec->dnsconfig) merge(&r, s->pod->spec->dnsconfig, arena);
+    drop_replaced_options(&r.options);
     Cri__DNSConfig *d = MSG_NEW(arena, Cri__DNSConfig, cri__dnsconfig__descriptor);
     d->servers = r.servers.at;
     d->n_servers = r.servers.len < SERVERS_MAX ? r.servers.len : SERVERS_MAX;

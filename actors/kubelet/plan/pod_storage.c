@@ -31,9 +31,13 @@ bool pod_limits_layers(const Core__PodSpec *spec, arena_t *arena) {
     return limit_of_pod(spec, arena) != NULL;
 }
 
-bool pod_is_never_evicted(const Core__Pod *pod) {
-    return pod->spec->priority >= POD_SYSTEM_PRIORITY_MIN ||
+bool pod_is_static(const Core__Pod *pod) {
+    return is_empty(pod->metadata->resourceversion) &&
            streq(or_empty(object_annotation(&pod->base, KUBELET_CONFIG_SOURCE)), "file");
+}
+
+bool pod_is_never_evicted(const Core__Pod *pod) {
+    return pod->spec->priority >= POD_SYSTEM_PRIORITY_MIN || pod_is_static(pod);
 }
 
 size_t pod_storage_folders(const pod_scene_t *scene, arena_t *arena,

@@ -1,6 +1,7 @@
 // pod_objects - fetches the objects that a pod names: ConfigMaps, Secrets, claims, services,
 // tokens.
 #include "actors/kubelet/plan/pod_resolver.h"
+#include "actors/kubelet/plan/pod_storage.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/client/api_client.h"
@@ -168,8 +169,7 @@ void pod_object_received(actor_t *me, const op_t *op, const void *body) {
 
 // A static pod starts without an API server, and then gets no variables for services.
 static bool goes_without(const pod_t *self, object_kind_t kind) {
-    return object_is_of_services(kind) &&
-           streq(or_empty(object_annotation(&self->pod->base, KUBELET_CONFIG_SOURCE)), "file");
+    return object_is_of_services(kind) && pod_is_static(self->pod);
 }
 
 // In a new cluster the first pod may start before the DNS server has created its service.

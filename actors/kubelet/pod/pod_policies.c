@@ -6,6 +6,7 @@
 //
 // The API server answers the first two, because a cache may not have seen a new policy yet. They
 // are asked while the sandbox is made, so a cluster without policies does not wait for them.
+#include "actors/kubelet/plan/pod_storage.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/client/api_client.h"
@@ -114,9 +115,7 @@ void pod_policies_answered(actor_t *me, const op_t *op, const void *body) {
 // policies. If the node has rules by then, they keep an unknown address closed.
 static bool may_go_without_api(const pod_t *self) {
     const pod_policies_t *p = &self->policies;
-    bool is_static =
-        streq(or_empty(object_annotation(&self->pod->base, KUBELET_CONFIG_SOURCE)), "file");
-    return !p->are_in_force && (p->was_known || is_static);
+    return !p->are_in_force && (p->was_known || pod_is_static(self->pod));
 }
 
 static void report_failure(actor_t *me, pod_policies_t *p, const char *why) {

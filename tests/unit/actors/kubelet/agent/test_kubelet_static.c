@@ -86,6 +86,27 @@ Test(kubelet_static, a_pod_that_names_a_secret_gives_its_node_no_right_to_it)
     ASSERT_NO_LEAKS();
 }
 
+Test(kubelet_static, a_forged_mirror_is_deleted_and_changes_no_other_pod)
+{
+    const kubelet_args_t args = {.simulated = true, .pod_range = "10.244.3.0/24"};
+    api_rig_t *rig = rig_new(7);
+    cr_assert_eq(sim_spawn(rig->sim, "n1", "n1", &kubelet_actor, "n1", &args, NULL), ERR_OK);
+    rig_create(rig, "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {nodeName: n1, "
+                    "containers: [{name: c, image: x}]}}");
+    cr_assert(runs(rig, "a"));
+    const char *forged =
+        arena_printf(&rig->arena,
+                     "{kind: Pod, apiVersion: v1, metadata: {name: b, annotations: "
+                     "{kubernetes.io/config.mirror: %s}}, spec: {nodeName: n1, containers: "
+                     "[{name: c, image: x}]}}",
+                     rig_field(rig, "metadata.uid"));
+    cr_assert_str_eq(rig_create(rig, forged), "CREATED");
+    cr_expect(runs(rig, "a"));
+    cr_expect_str_eq(rig_get(rig, "v1", "Pod", "default", "b"), "pods \"b\" not found");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 // ---- changes while the kubelet is stopped -------------------------------------------------------
 #define CONTAINER_ID "status.containerStatuses[0].containerID"
 

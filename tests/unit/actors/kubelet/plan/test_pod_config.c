@@ -74,6 +74,27 @@ static const char *dns_text(stage_t *s) {
     "dnsConfig: {nameservers: [1.1.1.1, 10.0.0.2], searches: [own.example, lan.example], " \
     "options: [{name: ndots, value: '3'}, {name: edns0}]}, "
 
+// Comparing each with all others would take minutes.
+Test(pod_config, a_pod_may_have_very_many_dns_options)
+{
+    enum { NAMES = 200 * 1000 };
+    stage_t s;
+    stage_open(&s, NULL, "dnsPolicy: None, dnsConfig: {nameservers: [1.1.1.1]}, " BOX);
+    Core__PodDNSConfig *dns = s.scene.pod->spec->dnsconfig;
+    dns->options = ARENA_ARRAY(&s.arena, Core__PodDNSConfigOption *, NAMES + 1);
+    for (; dns->n_options <= NAMES; dns->n_options++) {
+        Core__PodDNSConfigOption *option = ARENA_NEW(&s.arena, Core__PodDNSConfigOption);
+        option->name = arena_printf(&s.arena, "o%zu", dns->n_options % NAMES);
+        option->value = arena_printf(&s.arena, "%zu", dns->n_options);
+        dns->options[dns->n_options] = option;
+    }
+    const Cri__DNSConfig *d = pod_dns_config(&s.scene, &s.arena);
+    cr_assert_eq(d->n_options, NAMES);
+    cr_expect_str_eq(d->options[0], "o0:200000");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_config, dns_is_merged_into_what_the_policy_gives)
 {
     static const struct {

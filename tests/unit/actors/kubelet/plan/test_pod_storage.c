@@ -49,6 +49,18 @@ Test(pod_storage, only_pods_with_limits_are_measured)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_storage, an_annotation_does_not_make_a_pod_static)
+{
+    arena_t arena = {0};
+    const Core__Pod *pod = scene_of(&arena, NULL, BOX).pod;
+    object_set_annotation(&arena, (ProtobufCMessage *)&pod->base, KUBELET_CONFIG_SOURCE, "file");
+    cr_expect(pod_is_never_evicted(pod));
+    pod->metadata->resourceversion = "7";
+    cr_expect_not(pod_is_never_evicted(pod));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
 static Cri__ListContainerStatsResponse *layer_of_c(arena_t *arena, uint64_t bytes) {
     Cri__ListContainerStatsResponse *all = MSG_NEW(arena, Cri__ListContainerStatsResponse,
                                                    cri__list_container_stats_response__descriptor);
