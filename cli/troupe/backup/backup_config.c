@@ -23,11 +23,15 @@ const role_t backup_role = {.role = "backup",
                             .config_kind = "Backup",
                             .config = fields};
 
-static err_t refuse(arena_t *arena, const char *path, const char *text, const char *key,
-                    const char *rule, why_t *why) {
+static const node_t *key_of(arena_t *arena, const char *path, const char *text, const char *key) {
     node_t *root = NULL;
     (void)!config_tree_parse(arena, path, text, strlen(text), &root, NULL);
-    const node_t *at = node_get(root, key);
+    return node_get(root, key);
+}
+
+static err_t refuse(arena_t *arena, const char *path, const char *text, const char *key,
+                    const char *rule, why_t *why) {
+    const node_t *at = key_of(arena, path, text, key);
     return config_error(why, ERR_INVALID, path, at ? at->line : 1, "%s: must be %s", key, rule);
 }
 
@@ -38,6 +42,8 @@ static err_t read_file(arena_t *arena, const char *path, backup_config_t *c, why
     if (!err) err = config_read(arena, path, text, len, backup_role.config_kind, fields, c, why);
     if (err) return err;
     c->has_file = len > 0;
+    const node_t *recipients = key_of(arena, path, text, "recipients");
+    c->is_cut = recipients && recipients->type == NODE_NULL;
     if (!is_empty(c->dir) && *c->dir != '/')
         return refuse(arena, path, text, "dir", "a path that begins with /", why);
     if (!is_empty(c->hook) && *c->hook != '/')

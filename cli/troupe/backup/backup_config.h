@@ -10,6 +10,7 @@ typedef struct {
     const char *dir, *hook;
     config_strings_t recipients;
     bool has_file; // backup.yaml exists, and is not empty
+    bool is_cut;   // it has `recipients:` without a value, as a half-written file can
 } backup_config_t;
 
 extern const role_t backup_role; // describes the file for `troupe config`; it has no actor

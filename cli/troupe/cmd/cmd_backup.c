@@ -157,6 +157,24 @@ static err_t prepare_folder(const backup_job_t *job, why_t *why) {
     return needed_disks_guard(dir, mark, why); // it records only a folder that exists
 }
 
+// The mark exists while backup.yaml sends backups elsewhere, so that the file's loss is noticed.
+static err_t check_destination(const backup_job_t *job, why_t *why) {
+    const backup_config_t *c = &job->config;
+    const topology_vars_t *vars = &job->ops->vars;
+    const char *mark = arena_printf(job->arena, "%s/backup-elsewhere", vars->data);
+    bool is_marked = !access(mark, F_OK);
+    if (is_marked && !c->has_file)
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s is written, but `dir` and `hook` are lost: %s/backup.yaml is missing or "
+                       "empty. Put it back, or type: echo 'kind: Backup' | sudo tee %s/backup.yaml",
+                       job->path, vars->config, vars->config);
+    if (!is_empty(c->hook) ||
+        !streq(c->dir, arena_printf(job->arena, "%s/" BACKUP_FOLDER, vars->data)))
+        return is_marked ? ERR_OK : fs_replace(mark, "", 0, 0600, why);
+    (void)unlink(mark);
+    return ERR_OK;
+}
+
 static err_t write_into_folder(backup_job_t *job, why_t *why) {
     const backup_config_t *c = &job->config;
     const char *node = job->ops->vars.node;
@@ -172,7 +190,10 @@ static err_t write_into_folder(backup_job_t *job, why_t *why) {
     if (err) return err;
     const lineage_t own = own_lineage(job);
     backup_retain(backup_list(job->arena, c->dir, node, now_ms), &own, c, job->path);
-    return is_empty(c->hook) ? ERR_OK : run_hook(job, why);
+    err = is_empty(c->hook) ? ERR_OK : run_hook(job, why);
+    why_t ignored;
+    err_t lost = check_destination(job, err ? &ignored : why);
+    return err ? err : lost;
 }
 
 // ---- the verb -----------------------------------------------------------------------------------
@@ -180,6 +201,11 @@ static err_t check_encryption(const backup_job_t *job, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
     bool was_encrypted = !access(encryption_mark(job), F_OK) ||
                          has_suffix(or_empty(backup_last(job->arena, vars).path), ".age");
+    if (was_encrypted && job->config.is_cut)
+        return why_set(why, ERR_INVALID,
+                       "the last backup was encrypted, and `recipients` in %s/backup.yaml has no "
+                       "value. Put the keys back. For backups in plain text, delete that line",
+                       vars->config);
     if (job->config.has_file || !was_encrypted) return ERR_OK;
     return why_set(why, ERR_NOT_FOUND,
                    "the last backup was encrypted, and %s/backup.yaml is missing or empty. Put it "

@@ -21,6 +21,7 @@ static const char *const own_names[] = {
     ".part-*",
     "announce-address",
     "backup-disk",
+    "backup-elsewhere",
     "backup-encrypted",
     "backup-failed",
     "backup.new",

@@ -85,6 +85,11 @@ mv "$WORK/backup.yaml" "$WORK/m1/config"; mv "$WORK/sealed.backup" "$WORK/sealed
 await 30 t m1 backup; mv "$WORK/m1/config/backup.yaml" "$WORK"
 check_text "a lost backup.yaml does not end the encryption" 'last backup was encrypted.*missing or empty' "$(t m1 backup)"
 mv "$WORK/backup.yaml" "$WORK/m1/config"
+mv "$WORK/m1/config/backup.yaml" "$WORK"; printf 'kind: Backup\nrecipients:\n' > "$WORK/m1/config/backup.yaml"
+check_text "nor does one that is cut short" 'last backup was encrypted.*has no value' "$(t m1 backup)"
+settings 'interval: 0s, hook: /bin/true'; await 30 t m1 backup; rm "$WORK/m1/config/backup.yaml"
+check_text "the loss of a hook is reported" 'is written, but .dir. and .hook. are lost' "$(t m1 backup 2>&1)"
+mv "$WORK/backup.yaml" "$WORK/m1/config"; await 30 t m1 backup
 check_text "it shows no key" '^1 0$' "$(grep -c -m1 'PRIVATE KEY' "$WORK/plain") $(grep -c 'PRIVATE KEY' "$WORK/sealed")"
 check_text "another file is not replaced" 'is there already' "$(t m1 backup "$WORK/hook")"
 check_text "nor an encrypted one with another name" 'does not end in .backup' "$(t m1 backup "$WORK/sealed")"
