@@ -92,14 +92,22 @@ static bool add_mount(arena_t *arena, Core__Container *c, const char *volume) {
     return true;
 }
 
+static const char *find_token_volume(const Core__PodSpec *spec) {
+    for (size_t i = 0; i < spec->n_volumes; i++)
+        if (has_prefix(or_empty(spec->volumes[i]->name), VOLUME_PREFIX))
+            return spec->volumes[i]->name;
+    return NULL;
+}
+
 static void add_token(deciding_t *d, Core__PodSpec *spec) {
-    const char *name = decide_name(d->arena, VOLUME_PREFIX, rng_next(&d->rng));
+    const char *found = find_token_volume(spec);
+    const char *name = found ? found : decide_name(d->arena, VOLUME_PREFIX, rng_next(&d->rng));
     bool is_used = false;
     for (size_t i = 0; i < spec->n_initcontainers; i++)
         is_used |= add_mount(d->arena, spec->initcontainers[i], name);
     for (size_t i = 0; i < spec->n_containers; i++)
         is_used |= add_mount(d->arena, spec->containers[i], name);
-    if (!is_used) return;
+    if (!is_used || found) return;
     Core__Volume **all = ARENA_ARRAY(d->arena, Core__Volume *, spec->n_volumes + 1);
     if (spec->n_volumes) memcpy(all, spec->volumes, spec->n_volumes * sizeof *all);
     all[spec->n_volumes++] = make_volume(d->arena, name);

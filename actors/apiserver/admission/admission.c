@@ -96,8 +96,8 @@ static bool check_namespace(deciding_t *d) {
 const admission_plugin_t admission_plugins[] = {
     {"RBAC", .mutate = escalation_check},
     {"NamespaceLifecycle", .mutate = check_namespace},
-    {"LimitRanger", .mutate = limits_mutate, .validate = limits_validate},
-    {"ServiceAccount", .mutate = account_admit_pod, .validate = account_check_mirror},
+    {"LimitRanger", .mutate = limits_mutate, .validate = limits_validate, .repeats = true},
+    {"ServiceAccount", .mutate = account_admit_pod, .validate = account_check_mirror, .repeats = true},
     {"ServiceAccountToken", .mutate = account_admit_secret},
     {"NodeRestriction", .mutate = node_restriction_mutate, .validate = node_restriction_validate},
     {"DNSRestriction", .mutate = dns_restriction_check},
@@ -108,15 +108,15 @@ const admission_plugin_t admission_plugins[] = {
     {"Certificates", .validate = certificates_validate},
     {"NetworkPolicyWarning", .validate = warn_of_unenforced_policy},
     {"ClusterSettings", .mutate = cluster_settings_mutate, .validate = cluster_settings_validate},
-    {"Priority", .mutate = priority_mutate, .validate = priority_validate},
-    {"DefaultTolerationSeconds", .mutate = add_tolerations},
+    {"Priority", .mutate = priority_mutate, .validate = priority_validate, .repeats = true},
+    {"DefaultTolerationSeconds", .mutate = add_tolerations, .repeats = true},
     {"PersistentVolumeClaimResize", .validate = check_claim_resize},
-    {"DefaultStorageClass", .mutate = set_storage_class},
-    {"StorageObjectInUseProtection", .mutate = protect_storage},
+    {"DefaultStorageClass", .mutate = set_storage_class, .repeats = true},
+    {"StorageObjectInUseProtection", .mutate = protect_storage, .repeats = true},
     {"OwnerReferencesPermissionEnforcement", .validate = owner_rights_validate, .is_off = true},
-    {"RuntimeClass", .mutate = runtimeclass_mutate, .validate = runtimeclass_validate},
-    {"DefaultIngressClass", .mutate = set_ingress_class},
-    {"PodTopologyLabels", .mutate = pod_node_copy_topology},
+    {"RuntimeClass", .mutate = runtimeclass_mutate, .validate = runtimeclass_validate, .repeats = true},
+    {"DefaultIngressClass", .mutate = set_ingress_class, .repeats = true},
+    {"PodTopologyLabels", .mutate = pod_node_copy_topology, .repeats = true},
     {"NodeDeclaredFeatureValidator", .validate = pod_node_check_features},
     {"PodResizeValidator", .validate = pod_node_check_room},
     {"OlderMasters", .validate = older_masters_validate},
@@ -127,6 +127,20 @@ const admission_plugin_t admission_plugins[] = {
     {0},
 };
 static_assert(LENGTH_OF(admission_plugins) <= 64, "world_t has one bit for each plugin");
+
+bool admission_is_enabled(const deciding_t *d, const admission_plugin_t *p) {
+    return (d->world->switched_plugins >> (p - d->world->plugins) & 1) == p->is_off;
+}
+
+// The plugins change the object in place, and the caller compares it with earlier states.
+bool admission_mutate_again(deciding_t *d) {
+    ProtobufCMessage *before = d->obj;
+    d->obj = msg_dup(d->arena, before);
+    for (const admission_plugin_t *p = d->world->plugins; p && p->name; p++)
+        if (p->repeats && admission_is_enabled(d, p) && !p->mutate(d)) return false;
+    if (msg_equal(before, d->obj)) d->obj = before;
+    return true;
+}
 
 // The others keep stored objects consistent, or guard the rights of users and nodes.
 static const char optional_plugins[] =

@@ -22,6 +22,10 @@ bool policies_validate(deciding_t *d);     // ValidatingAdmissionPolicy
 bool webhooks_mutate(deciding_t *d);       // MutatingAdmissionWebhook
 bool policies_and_webhooks_mutate(deciding_t *d); // MutatingAdmissionPolicy, around the last one
 bool webhooks_validate(deciding_t *d);            // ValidatingAdmissionWebhook
+// The two rounds of webhooks_mutate. `seen` is the result of the first webhook that wants to be
+// called again after a change, or NULL.
+bool webhooks_mutate_first(deciding_t *d, const ProtobufCMessage **ret_seen);
+bool webhooks_mutate_again(deciding_t *d, const ProtobufCMessage *seen);
 
 bool pod_node_copy_topology(deciding_t *d);  // PodTopologyLabels
 bool pod_node_check_features(deciding_t *d); // NodeDeclaredFeatureValidator

@@ -201,18 +201,28 @@ static bool is_repeated(const hook_t *hook) {
     return streq(or_empty(hook->of.reinvocation_policy), "IfNeeded");
 }
 
-bool webhooks_mutate(deciding_t *d) {
+bool webhooks_mutate_first(deciding_t *d, const ProtobufCMessage **ret_seen) {
     hooks_t hooks = mutating_hooks(d);
-    const ProtobufCMessage *seen = NULL; // by the first that is asked again when others change it
+    *ret_seen = NULL;
     for (size_t i = 0; i < hooks.len; i++) {
         if (consult_and_patch(d, &hooks.at[i]) != HOOK_ALLOWS) return false;
-        if (is_repeated(&hooks.at[i]) && !seen) seen = d->obj;
+        if (is_repeated(&hooks.at[i]) && !*ret_seen) *ret_seen = d->obj;
     }
+    return true;
+}
+
+bool webhooks_mutate_again(deciding_t *d, const ProtobufCMessage *seen) {
     if (!seen || seen == d->obj) return true;
+    hooks_t hooks = mutating_hooks(d);
     for (size_t i = 0; i < hooks.len; i++)
         if (is_repeated(&hooks.at[i]) && consult_and_patch(d, &hooks.at[i]) != HOOK_ALLOWS)
             return false;
     return true;
+}
+
+bool webhooks_mutate(deciding_t *d) {
+    const ProtobufCMessage *seen = NULL;
+    return webhooks_mutate_first(d, &seen) && webhooks_mutate_again(d, seen);
 }
 
 // The first refusal is returned, with the warnings of all webhooks that have answered.

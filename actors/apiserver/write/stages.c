@@ -55,14 +55,10 @@ static void restore_unknown(deciding_t *d, const ProtobufCMessage *before) {
                                    "version of Troupe; they are removed with it");
 }
 
-static bool is_enabled(const deciding_t *d, const admission_plugin_t *p) {
-    return (d->world->switched_plugins >> (p - d->world->plugins) & 1) == p->is_off;
-}
-
 static bool mutate(deciding_t *d) {
     const ProtobufCMessage *sent = d->change == CHANGE_CREATE ? d->obj : NULL;
     for (const admission_plugin_t *p = d->world->plugins; p && p->name; p++)
-        if (p->mutate && is_enabled(d, p) && !p->mutate(d)) return false;
+        if (p->mutate && admission_is_enabled(d, p) && !p->mutate(d)) return false;
     restore_unknown(d, sent); // a webhook's patch works on JSON
     return true;
 }
@@ -162,7 +158,7 @@ static bool validate(deciding_t *d) {
 static bool admit(deciding_t *d) {
     bool goes_on = true;
     for (const admission_plugin_t *p = d->world->plugins; p && p->name; p++) {
-        if (!p->validate || !is_enabled(d, p) || p->validate(d)) continue;
+        if (!p->validate || !admission_is_enabled(d, p) || p->validate(d)) continue;
         if (d->out->kind != DECISION_CALL) return false;
         goes_on = false;
     }

@@ -6,41 +6,9 @@
 #include "runtime/api/message/repeated.h"
 
 // ---- preparation and deletion -------------------------------------------------------------------
-enum { TAINT_GRACE_SECONDS = 300 };
-
-static bool tolerates(const Core__PodSpec *spec, const char *taint) {
-    for (size_t i = 0; i < spec->n_tolerations; i++) {
-        const Core__Toleration *t = spec->tolerations[i];
-        bool key = is_empty(t->key) || streq(t->key, taint);
-        bool effect = is_empty(t->effect) || streq(t->effect, "NoExecute");
-        if (key && effect) return true;
-    }
-    return false;
-}
-
-static void add_toleration(arena_t *arena, Core__PodSpec *spec, const char *taint) {
-    Core__Toleration *t = MSG_NEW(arena, Core__Toleration, core__toleration__descriptor);
-    t->key = taint;
-    t->operator_ = "Exists";
-    t->effect = "NoExecute";
-    SET_NUM(t, tolerationseconds, TAINT_GRACE_SECONDS);
-    REPEATED_ADD(arena, spec, tolerations, t);
-}
-
-// What Kubernetes' admission plugins DefaultTolerationSeconds, ServiceAccount and Priority do
-// without looking at other objects.
-static void pod_admit(arena_t *arena, Core__Pod *pod) {
-    static const char *const taints[] = {"node.kubernetes.io/not-ready",
-                                         "node.kubernetes.io/unreachable"};
-    bool lacks[LENGTH_OF(taints)];
-    for (size_t i = 0; i < LENGTH_OF(taints); i++) lacks[i] = !tolerates(pod->spec, taints[i]);
-    for (size_t i = 0; i < LENGTH_OF(taints); i++)
-        if (lacks[i]) add_toleration(arena, pod->spec, taints[i]);
-}
-
+// Sets the defaults of the admission plugins ServiceAccount and Priority that need no other object.
 static void pod_admit_create(arena_t *arena, Core__Pod *pod) {
     Core__PodSpec *spec = pod->spec;
-    pod_admit(arena, pod);
     spec->serviceaccount = spec->serviceaccountname;
     if (is_empty(spec->priorityclassname)) {
         FILL_PTR(spec, priority, 0);
@@ -80,7 +48,6 @@ static void keep_stored_resources(arena_t *arena, Core__PodSpec *spec,
 static void pod_prepare_update(arena_t *arena, ProtobufCMessage *obj, const ProtobufCMessage *old) {
     Core__Pod *pod = (Core__Pod *)obj;
     FILL_MSG(arena, pod->spec, Core__PodSpec, core__pod_spec__descriptor);
-    pod_admit(arena, pod);
     keep_stored_resources(arena, pod->spec, ((const Core__Pod *)old)->spec);
     workload_prepare_update(arena, obj, old);
 }

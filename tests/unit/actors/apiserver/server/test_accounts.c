@@ -51,6 +51,37 @@ static api_rig_t *rig_with_key(void) {
     return rig;
 }
 
+Test(accounts, an_injected_container_gets_the_token_and_default_limits, .init = set_up,
+     .fini = tear_down)
+{
+    static const char *const objects[] = {
+        "{apiVersion: v1, kind: LimitRange, metadata: {name: l}, spec: {limits: [{type: Container, "
+        "default: {cpu: 500m}}]}}",
+        "{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingAdmissionPolicy, metadata: "
+        "{name: p}, spec: {reinvocationPolicy: Never, matchConstraints: {resourceRules: "
+        "[{apiGroups: [''], apiVersions: [v1], resources: [pods], operations: [CREATE]}]}, "
+        "mutations: [{patchType: JSONPatch, jsonPatch: {expression: \"[JSONPatch{op: 'add', path: "
+        "'/spec/containers/-', value: {'name': 'side', 'image': 's'}}, "
+        "JSONPatch{op: 'remove', path: '/spec/tolerations'}]\"}}]}}",
+        "{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingAdmissionPolicyBinding, "
+        "metadata: {name: p}, spec: {policyName: p}}",
+        POD("a")};
+    api_rig_t *rig = rig_with_key();
+    for (size_t i = 0; i < LENGTH_OF(objects); i++)
+        cr_assert_str_eq(rig_create(rig, objects[i]), "CREATED");
+    const Core__PodSpec *spec = ((const Core__Pod *)rig->obj)->spec;
+    cr_assert_eq(spec->n_volumes, 1);
+    cr_assert_eq(spec->n_containers, 2);
+    for (size_t i = 0; i < spec->n_containers; i++) {
+        cr_assert_eq(spec->containers[i]->n_volumemounts, 1);
+        cr_expect_str_eq(spec->containers[i]->volumemounts[0]->name, spec->volumes[0]->name);
+    }
+    cr_expect_str_eq(rig_field(rig, "spec.containers[1].resources.limits.cpu"), "500m");
+    cr_expect_eq(spec->n_tolerations, 2);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 static bool is_valid(api_rig_t *rig, const char *token) {
     rig_create(rig, arena_printf(&rig->arena,
                                  "{apiVersion: authentication.k8s.io/v1, kind: TokenReview, spec: "

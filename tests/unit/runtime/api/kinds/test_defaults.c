@@ -180,7 +180,7 @@ Test(defaults, quality_of_service_comes_from_requests_and_limits)
     ASSERT_NO_LEAKS();
 }
 
-Test(defaults, a_created_pod_is_pending_and_tolerates_a_lost_node_for_a_while)
+Test(defaults, a_created_pod_is_pending)
 {
     arena_t arena = {0};
     const kind_t *k = kind_named("pods");
@@ -193,8 +193,6 @@ Test(defaults, a_created_pod_is_pending_and_tolerates_a_lost_node_for_a_while)
     cr_assert_str_eq(pod->status->qosclass, "BestEffort");
     cr_assert_null(pod->metadata->deletiontimestamp);
     cr_assert_eq(pod->metadata->generation, 1);
-    cr_assert_eq(pod->spec->n_tolerations, 2);
-    cr_assert_str_eq(pod->spec->tolerations[1]->key, "node.kubernetes.io/unreachable");
 
     Core__Pod *next = msg_dup(&arena, &pod->base);
     next->status->phase = "Failed";

@@ -363,16 +363,26 @@ Test(pod_validate, updates_change_little)
         {C("\"command\":[\"x\"]"), POD_UPDATE},
         {SPEC("\"nodeName\":\"n1\""), POD_UPDATE},
         {SPEC("\"activeDeadlineSeconds\":10"), ""},
-        {SPEC("\"tolerations\":[{\"key\":\"node.kubernetes.io/"
-              "not-ready\",\"operator\":\"Exists\"}]"),
-         "spec.tolerations: Forbidden: existing toleration can not be modified except its "
-         "tolerationSeconds"},
         {SPEC("\"containers\":[{\"name\":\"d\",\"image\":\"x\"}]"),
          "spec.containers: Forbidden: pod updates may not add or remove containers"},
         {META("\"name\":\"q\""), "metadata.name: Invalid value: \"q\": field is immutable"},
         {META("\"uid\":\"q\""), "metadata.uid: Invalid value: \"q\": field is immutable"},
     };
     valid_check_update(pod, rows, LENGTH_OF(rows), false);
+    ASSERT_NO_LEAKS();
+}
+
+Test(pod_validate, an_update_keeps_the_tolerations)
+{
+    static const valid_row_t rows[] = {
+        {SPEC("\"tolerations\":[{\"key\":\"a\",\"operator\":\"Exists\"}]"),
+         "spec.tolerations: Forbidden: existing toleration can not be modified except its "
+         "tolerationSeconds"},
+    };
+    valid_check_update("{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: default}, spec: "
+                       "{containers: [{name: c, image: i}], "
+                       "tolerations: [{key: a, operator: Exists, effect: NoExecute}]}}",
+                       rows, LENGTH_OF(rows), false);
     ASSERT_NO_LEAKS();
 }
 
