@@ -13,7 +13,21 @@ static const Scheduling__PriorityClass *default_class(const deciding_t *d) {
     return least;
 }
 
+// A manifest that replaces a pod lacks the fields that this plugin has set.
+static void keep_priority(const deciding_t *d) {
+    if (d->change != CHANGE_UPDATE || d->r->stored != &pod_kind) return;
+    Core__PodSpec *spec = ((Core__Pod *)d->obj)->spec;
+    const Core__PodSpec *old = ((const Core__Pod *)d->old)->spec;
+    if (!spec || !old) return;
+    if (!spec->has_priority) {
+        spec->has_priority = old->has_priority;
+        spec->priority = old->priority;
+    }
+    if (!spec->preemptionpolicy) spec->preemptionpolicy = old->preemptionpolicy;
+}
+
 bool priority_mutate(deciding_t *d) {
+    keep_priority(d);
     Core__PodSpec *spec = plugin_new_pod(d);
     if (!spec) return true;
     const Scheduling__PriorityClass *class;

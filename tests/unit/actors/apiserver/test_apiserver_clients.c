@@ -26,14 +26,17 @@ Test(apiserver_clients, a_pod_that_goes_at_once_is_first_stored_with_its_deletio
     ASSERT_NO_LEAKS();
 }
 
-Test(apiserver_clients, without_the_plugin_a_pod_gets_no_service_account)
+Test(apiserver_clients, without_the_plugins_a_pod_gets_no_service_account_and_no_tolerations)
 {
-    const char *plugin = "ServiceAccount";
+    const char *plugins[] = {"ServiceAccount", "DefaultTolerationSeconds"};
     apiserver_args_t args = apiserver_args_default;
-    args.disabled_plugins = (config_strings_t){&plugin, 1};
+    args.disabled_plugins = (config_strings_t){plugins, LENGTH_OF(plugins)};
     api_rig_t *rig = rig_new_with(1, &args);
     cr_assert_str_eq(rig_create(rig, POD("a")), "CREATED");
     cr_expect_str_eq(rig_field(rig, "spec.serviceAccountName"), "");
+    cr_expect_str_eq(rig_field(rig, "spec.tolerations[0].key"), "");
+    cr_expect_str_eq(rig_update(rig, POD("a, labels: {b: c}"), NULL), "CONFIGURED");
+    cr_expect_str_eq(rig_field(rig, "spec.preemptionPolicy"), "PreemptLowerPriority");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
