@@ -44,7 +44,7 @@ eventually "and so does an event" has_event bad proxy
 eventually "it is closed, and another one is served" serves_only_good
 check "its status can be written" ctl patch service bad --subresource=status --type=merge \
     -p '{"status":{"conditions":[{"type":"A","status":"True","reason":"A","message":"","lastTransitionTime":"2026-01-01T00:00:00Z"}]}}'
-ctl create service clusterip later --clusterip=10.96.7.3 --tcp=80 > /dev/null
+echo '{apiVersion: v1, kind: Service, metadata: {name: later}, spec: {clusterIP: 10.96.7.3, ports: [{port: 80}]}}' | ctl apply -f - > /dev/null
 await 60 serves 10.96.7.3
 check "which does not try it again" serves_only_good
 check "it can be read and changed" ctl annotate service bad changed=yes

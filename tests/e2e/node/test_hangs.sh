@@ -46,6 +46,7 @@ check "another pod starts and ends" others_work second
 
 # ---- the disk of a local-path volume
 volume=$(ctl get pvc data -o 'jsonpath={.spec.volumeName}')
+on m1 mount --bind "$WORK/m1/data/volumes"{,} # a disk that is still mounted when its hang ends
 start_hang m1 "$WORK/m1/data/volumes"
 summary() { ctl get --raw /api/v1/nodes/m1/proxy/stats/summary | grep -q '"name": *"db"'; }
 check "the node's figures are served" until_true 60 summary
