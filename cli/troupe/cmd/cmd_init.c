@@ -5,6 +5,7 @@
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/data_choice.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
@@ -42,6 +43,7 @@ static const option_t options[] = {
 // ---- before anything is changed -----------------------------------------------------------------
 static err_t check_machine(const init_args_t *a, why_t *why) {
     err_t err = machine_setup_check(&a->vars, why);
+    if (!err) err = data_choice_check(&a->vars, service_runs(&a->vars), why);
     if (!err) err = data_record_check_stopped(&a->vars, why);
     CLEANUP(free_charp) char *join = str_printf("%s/pki/ca.crt", a->vars.data);
     if (!err && machine_setup_is_done(&a->vars) && access(join, F_OK) < 0)

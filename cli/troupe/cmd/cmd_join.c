@@ -10,6 +10,7 @@
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/data_choice.h"
 #include "cli/troupe/setup/join_answer.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
@@ -74,6 +75,7 @@ static err_t check_machine(const join_args_t *a, why_t *why) {
                                      [MACHINE_WITNESS] = NEEDED_BY_WITNESS,
                                      [MACHINE_WORKER] = NEEDED_BY_WORKER};
     err_t err = machine_setup_check(&a->vars, why);
+    if (!err) err = data_choice_check(&a->vars, service_runs(&a->vars), why);
     if (!err && !service_runs(&a->vars)) err = data_record_check_stopped(&a->vars, why);
     if (err) return err;
     if (service_runs(&a->vars) && !machine_setup_is_done(&a->vars))

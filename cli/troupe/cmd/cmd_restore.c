@@ -15,6 +15,7 @@
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/data_choice.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/setup/successor_start.h"
@@ -310,6 +311,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     const char *typed_node = flags.ops.vars.node;
     CLEANUP(close_fdp) int plain = -1;
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
+    if (!err) err = data_choice_check(&flags.ops.vars, false, why);
     if (!err) err = data_record_check_disks(&flags.ops.vars, why);
     if (!err) err = open_backup(&job, flags.identity, &plain, why);
     if (err) return err;

@@ -2,6 +2,7 @@
 #include "cli/client/client.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/check/config_check.h"
+#include "cli/troupe/setup/data_choice.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/confinement.h"
@@ -296,13 +297,9 @@ static err_t use_prepared_topology(cluster_options_t *o, arena_t *arena, const c
                        "%s is missing, and %s has served a worker. Type its `troupe join` line "
                        "again. To found a new cluster instead: `troupe reset`",
                        file, data);
-    if (o->wants_builtin || access(file, R_OK) < 0) return ERR_OK;
-    const char *record, *other = data_record_find_other(arena, &folders, &record);
-    if (other)
-        return why_set(why, ERR_CONFLICT,
-                       "this machine has its data in %s, not in %s. Start it with `sudo troupe up "
-                       "-d --data %s`. To start without those data: rm %s",
-                       other, data, other, record);
+    bool is_prepared = !o->wants_builtin && !access(file, R_OK);
+    err_t e = data_choice_check(&folders, is_prepared, why);
+    if (e || !is_prepared) return e;
     o->topology = file;
     if (!o->status_fd) printf("starting %s; nothing was started on %s before\n", file, data);
     return ERR_OK;

@@ -344,6 +344,11 @@ err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) {
     return check_all(&record, stores, why);
 }
 
+bool data_record_exists(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    return record_load(&arena, vars).exists;
+}
+
 const char *data_record_find_other(arena_t *arena, const topology_vars_t *vars,
                                    const char **ret_record) {
     if (record_load(arena, vars).exists) return NULL;

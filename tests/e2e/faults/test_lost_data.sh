@@ -153,8 +153,9 @@ check_text "status asks for the rotation that was lost" 'old key, or none: sudo 
 check "a later backup is restored" t m1 restore "$WORK/late.backup" --yes
 check "and brings its keys" cmp "$WORK/late.keys" "$DATA/pki/secrets.keys"
 check_text "so status asks no more" '^0$' "$(t m1 status | grep -c 'troupe rotate')"
-check_text "a start with another data folder founds nothing" "has its data in $DATA, .*troupe up -d --data $DATA" \
+check_text "a start with another data folder founds nothing" "has its data in $DATA, .*--data $DATA" \
     "$(troupe m1 up -d --data "$WORK/m1/other" --run-dir "$WORK/m1/other-run" --config-dir "$WORK/m1/config" 2>&1)"
+check_text "nor does init" "has its data in $DATA, " "$(troupe m1 init --data "$WORK/m1/other" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" 2>&1)"
 : > "$WORK/w1/data/last-start.yaml"
 check_text "an empty record of the last start names its cure" 'sudo rm /.*/last-start.yaml., then .sudo troupe up -d' "$(t w1 up -d)"
 rm "$WORK/w1/data/last-start.yaml"

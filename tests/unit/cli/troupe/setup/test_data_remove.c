@@ -34,6 +34,17 @@ static void tear_down(void) {
 }
 TestSuite(data_remove, .init = set_up, .fini = tear_down);
 
+Test(data_remove, a_new_data_folder_must_not_have_files_that_a_reset_would_delete)
+{
+    make_folder("data/photos/2020");
+    make_folder("data/pods/lost+found");
+    cr_expect_eq(data_check_unshared("data", &why), ERR_OK);
+    make_folder("data/opt/app");
+    cr_expect_eq(data_check_unshared("data", &why), ERR_EXISTS);
+    make_folder("data/store/log");
+    cr_expect_eq(data_check_unshared("data", &why), ERR_OK, "a released version has used it");
+}
+
 Test(data_remove, spares_volumes_that_pods_have_mounted)
 {
     if (unshare(CLONE_NEWNS)) cr_skip_test("needs root");

@@ -1,0 +1,7 @@
+// data_choice - refuses a data folder that the user has probably not meant.
+#pragma once
+#include "cli/troupe/topology/vars.h"
+
+// Call it before a verb begins to fill `vars->data`. If the machine has a record of another folder,
+// it refuses the default one. With `is_in_use`, as on a machine that runs, it refuses any new one.
+err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why) MUST_USE;
