@@ -95,7 +95,7 @@ void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod) {
     int64_t shutdown_s = kubelet_shutdown_seconds(me, e);
     Node__PodWish wish = {.base.descriptor = &node__pod_wish__descriptor,
                           .gone = e->gone,
-                          .grace_seconds = KUBELET_ORPHAN_GRACE_S,
+                          .grace_seconds = kubelet_vanished_grace_s(e),
                           .eviction = or_empty(e->eviction),
                           .halts = shutdown_s > 0,
                           .stop_seconds = e->eviction ? e->eviction_grace_s : shutdown_s,
@@ -110,7 +110,11 @@ void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod) {
         wish.resize_reason = or_empty(e->resize_reason);
         wish.resize_message = or_empty(e->resize_message);
         wish.claims_in_use = kubelet_claims_in_use(me, e);
-        e->may_wait_for_claim = *wish.claims_in_use && !pod_has_started(RECORD_AS(Core__Pod, pod));
+        wish.claims_are_held = e->waits_for_vanished =
+            (wish.fresh || e->waits_for_vanished) && kubelet_waits_for_vanished(me, e);
+        e->may_wait_for_claim =
+            wish.claims_are_held ||
+            (*wish.claims_in_use && !pod_has_started(RECORD_AS(Core__Pod, pod)));
         blob_t *blob =
             blob_with(msg_pack(actor_arena(me), &wish.base), record_ref(pod), drop_record);
         actor_ask_blob(me, e->address, wish.base.descriptor, blob, KUBELET_HEARD_TIMEOUT_MS,
@@ -156,7 +160,8 @@ static void drop_removed_pod(actor_t *me, entry_t *e) {
 
 // A pod that was set aside has no actor, but may have containers. It is removed like an orphan.
 static void remove_set_aside_pod(actor_t *me, entry_t *e) {
-    record_t *bare = kubelet_bare_pod(actor_arena(me), e->own->namespace_, e->own->name, e->uid);
+    record_t *bare =
+        kubelet_bare_pod(actor_arena(me), e->own->namespace_, e->own->name, e->uid, NULL);
     suspect_note_change(pod_suspect(e->own), (suspect_t){0});
     record_unref((record_t **)&e->own);
     e->own = bare;
@@ -236,6 +241,8 @@ static int by_age(const void *a, const void *b) {
 
 static void sync_pods(actor_t *me) {
     kubelet_t *self = actor_state(me);
+    self->room_changed |= self->was_listing && !informer_is_listing(self->pods);
+    self->was_listing = informer_is_listing(self->pods);
     if (self->room_changed) kubelet_resizes_again(me);
     size_t at = 0;
     for (entry_t *e; self->room_changed && (e = kubelet_next_entry(self, &at));)

@@ -5,6 +5,7 @@
 #include "actors/kubelet/agent/pod_outage.h"
 #include "actors/kubelet/agent/sandbox_test.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/format/number.h"
 
 enum { TAG_LIST, TAG_CONTAINERS, TAG_FOLDERS, TAG_FEATURES, TAG_OUTAGE };
 
@@ -95,31 +96,47 @@ Node__HostFinding *kubelet_list_finding(actor_t *me) {
     return finding;
 }
 
-record_t *kubelet_bare_pod(arena_t *arena, const char *ns, const char *name, const char *uid) {
+record_t *kubelet_bare_pod(arena_t *arena, const char *ns, const char *name, const char *uid,
+                           const char *grace) {
     Core__Pod *pod = MSG_NEW(arena, Core__Pod, core__pod__descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, &pod->base);
     meta->name = name;
     meta->namespace_ = ns;
     meta->uid = uid;
     pod->spec = MSG_NEW(arena, Core__PodSpec, core__pod_spec__descriptor);
+    pod->spec->has_terminationgraceperiodseconds =
+        grace && number_parse(grace, 0, INT64_MAX, &pod->spec->terminationgraceperiodseconds);
     return record_new(&pod->base);
 }
 
 // A pod without an entry is removed, unless the first list of the API has it (kubelet_pods.c).
-static void add_orphan(actor_t *me, const char *ns, const char *name, const char *uid) {
+static void add_orphan(actor_t *me, const char *ns, const char *name, const char *uid,
+                       const char *grace) {
     kubelet_t *self = actor_state(me);
     if (streq(uid, SANDBOX_TEST_UID)) return kubelet_sandbox_test_again(me, true);
     if (map_get(&self->by_uid, uid)) return;
-    for (size_t i = 0; i < self->orphans.len; i++)
-        if (streq(self->orphans.at[i]->uid, uid)) return;
-    vec_push(&self->orphans, kubelet_bare_pod(actor_arena(me), ns, name, uid));
+    for (size_t i = 0; i < self->orphans.len; i++) {
+        if (!streq(self->orphans.at[i]->uid, uid)) continue;
+        if (!grace) return;
+        record_unref(&self->orphans.at[i]); // its folder was listed first
+        vec_remove(&self->orphans, i);
+        break;
+    }
+    vec_push(&self->orphans, kubelet_bare_pod(actor_arena(me), ns, name, uid, grace));
     self->stirred = true;
+}
+
+static const char *data_grace_of(const Cri__PodSandbox *sandbox) {
+    for (size_t i = 0; i < sandbox->n_annotations; i++)
+        if (streq(sandbox->annotations[i]->key, ANNOTATION_DATA_GRACE))
+            return sandbox->annotations[i]->value;
+    return NULL;
 }
 
 static void on_list_folders(actor_t *me, const message_t *msg, const void *body) {
     const Node__HostListPodsReply *list = body;
     for (size_t i = 0; i < list->n_pods; i++)
-        add_orphan(me, list->pods[i]->namespace_, list->pods[i]->name, list->pods[i]->uid);
+        add_orphan(me, list->pods[i]->namespace_, list->pods[i]->name, list->pods[i]->uid, NULL);
 }
 
 static void on_list_sandboxes(actor_t *me, const message_t *msg, const void *body) {
@@ -130,7 +147,7 @@ static void on_list_sandboxes(actor_t *me, const message_t *msg, const void *bod
         if (!m || is_empty(m->uid)) continue;
         if (!map_get(&self->on_runtime, m->uid) && !streq(m->uid, SANDBOX_TEST_UID))
             map_put(&self->on_runtime, m->uid, self);
-        add_orphan(me, m->namespace_, m->name, m->uid);
+        add_orphan(me, m->namespace_, m->name, m->uid, data_grace_of(list->items[i]));
     }
     list_done(me);
 }

@@ -90,6 +90,7 @@ typedef struct {
     bool mirroring, mirror_dirty;
     bool was_set_aside; // so it may have containers, although it has no actor
     bool may_wait_for_claim; // it has not started, and an earlier pod uses one of its claims
+    bool waits_for_vanished; // nothing of it runs yet, and kubelet_waits_for_vanished was true
     admission_t admission;
     pod_use_t use;             // POD_TAKEN
     const record_t *granted;   // the pod with the sizes that the node grants; NULL: not decided yet
@@ -120,6 +121,7 @@ typedef struct {
     int64_t runtime_lost_ms; // monotonic; since when it is not ready (our birth, too); 0: it is
     size_t resizes_waiting;  // pods with a resize_reason
     bool room_changed;       // another pod, or the node, is not as it was: ask for them again
+    bool was_listing;        // the informer of pods, in the last round
     bool pods_changed;       // a pod has come, changed or gone since kubelet_weights.c ran
     bool known;              // the runtime's sandboxes have been listed once
     bool stirred;     // some pod's entry wants a look in settle; most rounds are signs of life
@@ -164,11 +166,18 @@ void kubelet_entry_drop(actor_t *me, entry_t *e);
 // Returns true if neither the API, nor a file, nor the runtime has this pod.
 bool kubelet_is_forgotten(actor_t *me, const char *uid);
 // Returns a pod with only this metadata, which is enough to find and remove its leftovers.
-record_t *kubelet_bare_pod(arena_t *arena, const char *ns, const char *name, const char *uid);
+// `grace` is the sandbox's ANNOTATION_DATA_GRACE, or NULL.
+record_t *kubelet_bare_pod(arena_t *arena, const char *ns, const char *name, const char *uid,
+                           const char *grace);
 void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is);
 void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod);
 void kubelet_send_look(actor_t *me, const entry_t *e);
 void kubelet_on_owns(actor_t *me, const message_t *msg, const void *body);
+
+// ---- pods that have left the API without ending (kubelet_vanished.c) ----------------------------
+int64_t kubelet_vanished_grace_s(const entry_t *e);
+// Returns true if such a pod may still write to a claim of this one.
+bool kubelet_waits_for_vanished(actor_t *me, const entry_t *e);
 
 // ---- statuses and events of pods (kubelet_statuses.c) -------------------------------------------
 void kubelet_write_status(actor_t *me, entry_t *e); // if one waits, and no write is in progress

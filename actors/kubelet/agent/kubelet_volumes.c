@@ -128,10 +128,14 @@ static void start(actor_t *me) {
 
 void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod) {
     kubelet_t *self = actor_state(me);
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
     for (size_t i = 0; pod->spec && i < pod->spec->n_volumes; i++) {
         if (!pod_claim_name(actor_arena(me), pod, pod->spec->volumes[i])) continue;
         follow(me);
         self->volumes_changed = true;
+        // A pod that is not ready may be waiting for a folder that is missing.
+        const Core__PodCondition *ready = pod_condition(pod, "Ready");
+        k->is_dirty |= ready && !streq(or_empty(ready->status), "True");
     }
 }
 

@@ -4,6 +4,7 @@
 #include "actors/kubelet/plan/pod_env.h"
 #include "actors/kubelet/plan/pod_mount_options.h"
 #include "actors/kubelet/plan/pod_resolver.h"
+#include "actors/kubelet/plan/pod_storage.h"
 #include "actors/kubelet/plan/pod_resources.h"
 #include "actors/kubelet/plan/pod_status.h"
 #include "actors/kubelet/simulated/sim_script.h"
@@ -301,6 +302,11 @@ Cri__PodSandboxConfig *pod_sandbox_config(const pod_scene_t *s, uint32_t attempt
         if (!has_prefix(or_empty(meta->labels[i]->key), "io.kubernetes.pod."))
             LABEL(or_empty(meta->labels[i]->key), or_empty(meta->labels[i]->value));
 #undef LABEL
+    c->annotations = ARENA_ARRAY(arena, Cri__PodSandboxConfig__AnnotationsEntry *, 1);
+    if (pod_has_lasting_data(s->pod))
+        ADD_ENTRY(arena, c, annotations, Cri__PodSandboxConfig__AnnotationsEntry,
+                  cri__pod_sandbox_config__annotations_entry__descriptor, ANNOTATION_DATA_GRACE,
+                  str_number(arena, pod_grace_s(s->pod->spec)));
     c->linux = sandbox_linux(s, arena);
     return c;
 }

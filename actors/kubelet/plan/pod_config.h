@@ -42,6 +42,7 @@ typedef struct {
     uint32_t first_user;           // the first id in its user namespace; 0: none, or not known yet
     const cgroup_limits_t *limits; // the limits of the pod's cgroup; NULL: those of the spec
     const char *claims_in_use;     // as in PodWish; NULL: none
+    bool claims_are_held;          // as in PodWish
     // What the pod refers to, unpacked as object_kind_t says; NULL: it is not there.
     const void *(*find)(void *arg, object_kind_t kind, const char *name);
     void *find_arg;
@@ -59,6 +60,7 @@ typedef struct {
 #define ANNOTATION_MESSAGE        "io.kubernetes.container.terminationMessagePath"
 #define ANNOTATION_MESSAGE_POLICY "io.kubernetes.container.terminationMessagePolicy"
 #define ANNOTATION_SIZE           "troupe.io/container-size" // that it was created with
+#define ANNOTATION_DATA_GRACE     "troupe.io/data-grace-period" // of a sandbox with lasting data
 
 static inline const char *container_label(const Cri__Container *c, const char *key) {
     for (size_t i = 0; i < c->n_labels; i++)

@@ -36,6 +36,14 @@ bool pod_is_static(const Core__Pod *pod) {
            streq(or_empty(object_annotation(&pod->base, KUBELET_CONFIG_SOURCE)), "file");
 }
 
+bool pod_has_lasting_data(const Core__Pod *pod) {
+    for (size_t i = 0; i < pod->spec->n_volumes && !pod_is_static(pod); i++) {
+        const Core__VolumeSource *s = pod->spec->volumes[i]->volumesource;
+        if (s && (s->persistentvolumeclaim || s->ephemeral || s->hostpath || s->nfs)) return true;
+    }
+    return false;
+}
+
 bool pod_is_never_evicted(const Core__Pod *pod) {
     return pod->spec->priority >= POD_SYSTEM_PRIORITY_MIN || pod_is_static(pod);
 }

@@ -16,6 +16,8 @@ typedef struct {
 bool pod_is_never_evicted(const Core__Pod *pod);
 // Any pod of the API can have the annotation of a static pod, but it also has a resourceVersion.
 bool pod_is_static(const Core__Pod *pod);
+// Returns true if it is a pod of the API with a claim, a `hostPath` or an NFS volume.
+bool pod_has_lasting_data(const Core__Pod *pod);
 // The folders that must be measured to check the pod's limits. 0: it has none, or it is never
 // evicted.
 size_t pod_storage_folders(const pod_scene_t *scene, arena_t *arena,

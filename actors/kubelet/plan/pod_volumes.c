@@ -352,6 +352,7 @@ Node__LocalVolume *local_volume_describe(const Core__PersistentVolume *volume, a
         local->state = NODE__LOCAL_VOLUME__STATE__RELEASED;
     if (!claim) return local;
     local->namespace_ = or_empty(claim->namespace_);
+    local->is_used = object_annotation(&volume->base, ANNOTATION_FOLDER_USED) != NULL;
     local->namespace_uid = or_empty(object_annotation(&volume->base, ANNOTATION_NAMESPACE_UID));
     local->claim = or_empty(claim->name);
     local->claim_uid = or_empty(claim->uid);
@@ -459,6 +460,8 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
         REPEATED_HAS(found->spec, accessmodes, "ReadWriteOncePod") &&
         is_in_use(s->scene, claim, s->arena))
         conflict = "volume uses the ReadWriteOncePod access mode and is already in use by another pod";
+    if (!conflict && claim && s->scene->claims_are_held)
+        conflict = "waiting for the end of a removed pod that may still write to the claim";
     if (conflict) return why_set(why, ERR_NOT_FOUND, "%s", conflict);
     if (pod_volume_check_use(s->scene, v, s->arena, why)) return ERR_UNSUPPORTED;
     if (pod_driver_volume(s->scene, v, s->arena)) return ERR_OK; // pod_mounts.c asks for it

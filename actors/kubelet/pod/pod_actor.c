@@ -83,6 +83,7 @@ static void on_wish(actor_t *me, const message_t *msg, const void *body) {
         pod_set_text((const char **)&self->claims_in_use,
                      is_empty(wish->claims_in_use) ? NULL : wish->claims_in_use);
     const record_t *record = blob_attached(msg->body);
+    if (record) self->claims_are_held = wish->claims_are_held;
     if (record && RECORD_AS(Core__Pod, record)->spec && RECORD_AS(Core__Pod, record)->metadata)
         pod_take_spec(self, record);
     else if (record)

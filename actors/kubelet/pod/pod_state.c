@@ -448,6 +448,7 @@ pod_scene_t pod_scene_of(pod_t *self, actor_t *me) {
         .hosts = self->hosts,
         .first_user = self->first_user,
         .claims_in_use = self->claims_in_use,
+        .claims_are_held = self->claims_are_held,
         .find = find_object,
         .find_arg = finder,
     };

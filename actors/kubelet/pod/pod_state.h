@@ -247,6 +247,7 @@ typedef struct {
     uint32_t first_user; // as in the scene
     pod_mounts_t mounts;
     char *claims_in_use; // as in the scene
+    bool claims_are_held;
     char *host_ipv6;     // NULL: none
     size_t looking;            // questions of a look that are open
     bool look_failed;

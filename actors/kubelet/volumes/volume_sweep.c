@@ -154,7 +154,21 @@ static bool lacks_image(const volume_sweep_t *s, const Node__LocalVolume *volume
     const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
     struct stat st;
     return access(arena_printf(s->arena, "%s/" VOLUME_IMAGE, folder), F_OK) && errno == ENOENT &&
-           !lstat(arena_printf(s->arena, "%s/" SIZED_VOLUME_MOUNT "/data", folder), &st);
+           (volume->is_used ||
+            !lstat(arena_printf(s->arena, "%s/" SIZED_VOLUME_MOUNT "/data", folder), &st));
+}
+
+static void report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume) {
+    const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
+    if (volume->state != NODE__LOCAL_VOLUME__STATE__BOUND || !volume->is_used ||
+        !access(folder, F_OK) || errno != ENOENT)
+        return;
+    why_t why;
+    why_set(&why, ERR_NOT_FOUND,
+            "the folder %s of claim %s/%s is missing. Put it back. To go on without its data, type "
+            "on that node: sudo mkdir %s",
+            folder, volume->namespace_, volume->claim, folder);
+    note_failure(s, &why);
 }
 
 // Returns whether the volume is a sized one with a claim.
@@ -167,7 +181,8 @@ static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume
     if (lacks_image(s, volume)) {
         why_set(&why, ERR_NOT_FOUND,
                 "the file %s/%s/" VOLUME_IMAGE " of claim %s/%s is missing. Put it back, or copy "
-                "the data out of a pod that still runs: they end with its mount",
+                "the data out of a pod that still runs: they end with its mount. To go on without "
+                "them, create an empty file",
                 s->all.root, volume->folder, volume->namespace_, volume->claim);
         note_failure(s, &why);
     }
@@ -200,8 +215,10 @@ static bool report_own_disk(volume_sweep_t *s) {
 static void report_damage(volume_sweep_t *s) {
     volume_loops_t loops = volume_loops(s->arena, s->all.root);
     bool polls = report_own_disk(s) || loops.len;
-    for (size_t i = 0; i < s->request->n_volumes; i++)
+    for (size_t i = 0; i < s->request->n_volumes; i++) {
+        report_if_missing(s, s->request->volumes[i]);
         polls |= report_if_unsound(s, s->request->volumes[i]);
+    }
     if (polls && (!s->reply->next_ms || s->reply->next_ms > DAMAGE_PERIOD_MS))
         s->reply->next_ms = DAMAGE_PERIOD_MS;
     for (size_t i = 0; i < loops.len; i++)

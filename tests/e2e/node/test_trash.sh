@@ -153,10 +153,13 @@ check "all else stays" on w1 test -e "$VOLUMES/$own/word" -a -e "$VOLUMES/$secre
 end_container() { verb w1 node rm "$(verb w1 node ps | awk -v pod="default/$1" '$NF == pod {print $1}')" > /dev/null; }
 app default plain one; app default sized two local-sized 16Mi
 folder=$VOLUMES/$(volume_of default plain) image=$VOLUMES/$(volume_of default sized)/disk.img
-on w1 mv "$folder" "$VOLUMES/.away"; on w1 mv "$image" "$VOLUMES/.away.img"
+on w1 mv "$image" "$VOLUMES/.away.img"
 check "status names a missing file of a sized volume" until_true 120 status_has 'disk.img of claim default/sized is missing'
+on w1 mv "$folder" "$VOLUMES/.away"
 end_container plain; end_container sized
 check "a container that restarts waits for its folder" until_true 60 has_event "pod/plain .*folder .* is missing"
 check "or for its file" until_true 60 has_event "pod/sized .*disk.img is missing"
-on w1 mv -T "$VOLUMES/.away" "$folder"; on w1 mv "$VOLUMES/.away.img" "$image"
+on w1 mv "$VOLUMES/.away.img" "$image"
+check "status names the missing folder" until_true 120 status_has 'of claim default/plain is missing'
+on w1 mv -T "$VOLUMES/.away" "$folder"
 check_text "and then has its data" '^\[word\] one \[word\] two$' "$(content default plain) $(content default sized)"

@@ -122,6 +122,29 @@ Test(claim_use, read_write_once_pod_holds_back_a_pod_with_a_node_name)
     cr_expect_str_eq(field("Pod", "third", "status.phase"), "Pending");
 }
 
+#define SLOW_WRITER(name)                                                                     \
+    "{kind: Pod, apiVersion: v1, metadata: {name: " name                                      \
+    ", annotations: {simulated.troupe.io/stop-time: 25s}}, spec: {volumes: [{name: v, " USES( \
+        "c") "}], containers: [{name: c, image: i, volumeMounts: [{name: v, mountPath: /v}]}]}}"
+
+Test(claim_use, a_restored_pod_waits_until_the_newer_user_of_its_claim_has_stopped)
+{
+    const char *ready = "status.containerStatuses[0].ready";
+    create(CLAIM("c", "local-path", "ReadWriteOnce"));
+    create(SLOW_WRITER("old"));
+    cr_assert_str_eq(field("Pod", "old", ready), "true");
+    int64_t backup = fake_store_revision(rig->store);
+    rig_delete(rig, "v1", "Pod", "default", "old");
+    rig_run(rig, 60 * 1000);
+    create(SLOW_WRITER("new"));
+    cr_assert_str_eq(field("Pod", "new", ready), "true");
+    cluster_go_back(rig, backup, backup + 1000);
+    rig_run(rig, 10 * 1000);
+    cr_expect_str_neq(field("Pod", "old", ready), "true");
+    rig_run(rig, 30 * 1000);
+    cr_expect_str_eq(field("Pod", "old", ready), "true");
+}
+
 Test(claim_use, a_claim_that_has_grown_says_what_is_allocated)
 {
     create(CLAIM("c", "local-path", "ReadWriteOnce"));

@@ -1,0 +1,32 @@
+#!/usr/bin/env bash
+# A restore brings back a pod whose claim a newer pod uses. The newer one saves its data before the older one starts.
+# The worker knows the newer pod. The master's kubelet starts again, and finds only its sandbox.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+lab_cluster 1
+
+t() { troupe m1 "$@" --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config"; }
+writer() { # NODE VERSION: saving takes longer than a pod without data gets
+    ctl apply -f - > /dev/null << YAML
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
+---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: $1}, spec: {strategy: {type: Recreate}, selector: {matchLabels: {on-node: $1}},
+  template: {metadata: {labels: {on-node: $1}}, spec: {nodeSelector: {kubernetes.io/hostname: $1}, tolerations: [{operator: Exists}],
+    terminationGracePeriodSeconds: 120, volumes: [{name: v, persistentVolumeClaim: {claimName: $1}}],
+    containers: [{name: c, image: busybox, volumeMounts: [{name: v, mountPath: /v}],
+      command: [sh, -c, "trap 'sleep 8; echo saved-$2 >> /v/log; exit' TERM; echo loaded-$2 >> /v/log; sleep 3600 & wait"]}]}}}}
+YAML
+}
+log_of() { on "$1" sh -c "cat $WORK/$1/data/volumes/*/log" | xargs; } # NODE
+both_have() { [ "$(log_of m1 | wc -w) $(log_of w1 | wc -w)" = "$1 $1" ]; } # LINES
+
+for node in m1 w1; do writer $node old; done
+check "a pod writes on each node" until_true 60 both_have 1
+check "a backup is made" t backup "$WORK/old.backup"
+for node in m1 w1; do writer $node new; done
+check "both are replaced" until_true 90 both_have 3
+check "the backup is restored" t restore "$WORK/old.backup" --yes
+check "its pods run again" until_true 90 both_have 5
+for node in m1 w1; do
+    check_text "on $node the newer pod has saved before that" '^loaded-old saved-old loaded-new saved-new loaded-old$' "$(log_of $node)"
+done
