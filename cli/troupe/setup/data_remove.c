@@ -1,6 +1,5 @@
 #include "cli/troupe/setup/data_remove.h"
 #include "actors/kubelet/volumes/volume_folders.h"
-#include "actors/store/disk_actor.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/text.h"
@@ -60,34 +59,6 @@ static bool is_own(const char *name) {
     for (size_t i = 0; i < LENGTH_OF(own_names); i++)
         if (!fnmatch(own_names[i], name, 0)) return true;
     return false;
-}
-
-static bool has_entry(const char *data, const char *name, bool with_content) {
-    CLEANUP(free_charp) char *path = str_printf("%s/%s", data, name);
-    if (!with_content) return !access(path, F_OK);
-    DIR *dir = opendir(path);
-    bool has = false;
-    for (const struct dirent *f; dir && !has && (f = readdir(dir));)
-        has = f->d_name[0] != '.' && !streq(f->d_name, "lost+found");
-    if (dir) closedir(dir);
-    return has;
-}
-
-err_t data_check_unshared(const char *data, why_t *why) {
-    static const char *const traces[] = {"containerd.toml", "in-use",     "last-start.yaml",
-                                         "pki/ca.crt",      "store/log",  "store/" DISK_REJOIN_MARK,
-                                         "troupe.lock",     "troupe.log", "unfinished"};
-    static const char *const common[] = {"cni", "disks", "mounts",   "opt",
-                                         "pki", "pods",  "registry", "store"};
-    for (size_t i = 0; i < LENGTH_OF(traces); i++)
-        if (has_entry(data, traces[i], false)) return ERR_OK;
-    for (size_t i = 0; i < LENGTH_OF(common); i++)
-        if (has_entry(data, common[i], true))
-            return why_set(why, ERR_EXISTS,
-                           "%s/%s has files that Troupe has not made. It needs a folder of that "
-                           "name, and `troupe reset` would delete them. Use `--data %s/troupe`",
-                           data, common[i], data);
-    return ERR_OK;
 }
 
 // Returns what follows `folder` in `path`: "" or "/…". NULL: the path lies elsewhere.

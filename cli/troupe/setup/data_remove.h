@@ -14,8 +14,6 @@ void data_remove_logs(const char *data, const char *logs);
 // Deletes the files that Troupe has made, except the images, the volumes and the backups. A mount
 // point in them stays, and is an error.
 err_t data_remove(const char *data, why_t *why) MUST_USE;
-// Refuses a folder that Troupe has never used, if data_remove would delete other programs' files.
-err_t data_check_unshared(const char *data, why_t *why) MUST_USE;
 // Adds the names of the other files that are left after data_remove, separated by commas.
 void data_list_others(const char *data, text_t *out);
 // Adds a line for each folder whose data data_remove cannot reach: a link to another place, or a

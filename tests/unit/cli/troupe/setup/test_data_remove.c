@@ -1,5 +1,6 @@
 // A reset deletes no file of a volume, however the data folder is named.
 #include "cli/troupe/setup/data_remove.h"
+#include "cli/troupe/topology/data_choice.h"
 #include "runtime/base/fs.h"
 #include "support/leaks.h"
 #include "support/scratch.h"
@@ -36,13 +37,14 @@ TestSuite(data_remove, .init = set_up, .fini = tear_down);
 
 Test(data_remove, a_new_data_folder_must_not_have_files_that_a_reset_would_delete)
 {
+    const topology_vars_t vars = {.data = "data", .config = "config"};
     make_folder("data/photos/2020");
     make_folder("data/pods/lost+found");
-    cr_expect_eq(data_check_unshared("data", &why), ERR_OK);
+    cr_expect_eq(data_choice_check(&vars, false, &why), ERR_OK);
     make_folder("data/opt/app");
-    cr_expect_eq(data_check_unshared("data", &why), ERR_EXISTS);
+    cr_expect_eq(data_choice_check(&vars, false, &why), ERR_EXISTS);
     make_folder("data/store/log");
-    cr_expect_eq(data_check_unshared("data", &why), ERR_OK, "a released version has used it");
+    cr_expect_eq(data_choice_check(&vars, false, &why), ERR_OK, "a released version has used it");
 }
 
 Test(data_remove, spares_volumes_that_pods_have_mounted)

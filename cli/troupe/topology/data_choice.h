@@ -4,4 +4,5 @@
 
 // Call it before a verb begins to fill `vars->data`. If the machine has a record of another folder,
 // it refuses the default one. With `is_in_use`, as on a machine that runs, it refuses any new one.
+// It also refuses a folder that Troupe has never used, if a reset would delete others' files there.
 err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why) MUST_USE;
