@@ -344,7 +344,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
         informers_timer(&self->informers, me, tag) || election_timer(&self->election, me, tag) ||
         catch_up_timer(&self->catch_up, me, tag) || recorder_timer(&self->recorder, me, tag) ||
         device_gate_timer(&self->devices, tag);
-    if (tag == TAG_CLAIM) volume_gate_look(&self->gate);
+    if (tag == TAG_CLAIM) volume_gate_retry(&self->gate);
     assert(is_known || tag == TAG_WAKE || tag == TAG_CLAIM);
 }
 

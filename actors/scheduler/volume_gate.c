@@ -1,4 +1,5 @@
 #include "actors/scheduler/volume_gate.h"
+#include "actors/scheduler/static_claims.h"
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
@@ -11,6 +12,11 @@ typedef struct {
     bool is_told; // `why` was
     bool was_told;
 } volume_gate_told_t;
+
+typedef struct {
+    int64_t revision; // the highest of the pod's claims when they were given the node
+    char node[];
+} volume_gate_choice_t;
 
 static void told_free(volume_gate_told_t *t) {
     if (t) free(t->why);
@@ -119,9 +125,71 @@ static pod_volumes_t look(volume_gate_t *g, const record_t *r) {
     return volumes;
 }
 
-// ---- room for the volumes of drivers ------------------------------------------------------------
-static const char *refusal_of(volume_gate_t *g, const record_t *pod, const record_t *node) {
+// ---- nodes that claims were given ---------------------------------------------------------------
+static int64_t claims_revision(volume_gate_t *g, const record_t *pod,
+                               const pod_volumes_t *volumes) {
+    int64_t revision = 0;
+    for (size_t i = 0; i < volumes->claims_len; i++) {
+        const record_t *claim = informer_get(g->claims, pod->namespace_, volumes->claims[i]);
+        if (claim->revision > revision) revision = claim->revision;
+    }
+    return revision;
+}
+
+static void note_choice(volume_gate_t *g, const record_t *pod, const pod_volumes_t *volumes,
+                        const char *node) {
+    size_t size = strlen(node) + 1;
+    volume_gate_choice_t *choice = mem_new(sizeof *choice + size);
+    choice->revision = claims_revision(g, pod, volumes);
+    memcpy(choice->node, node, size);
+    free(map_put(&g->chosen, pod->key, choice));
+}
+
+// Returns whether the watch has yet to show the node in the claims. A second choice during that
+// time could give them different nodes.
+static bool is_choice_pending(volume_gate_t *g, const record_t *pod, const pod_volumes_t *volumes) {
+    const volume_gate_choice_t *choice = map_get(&g->chosen, pod->key);
+    return choice && volumes->state == VOLUMES_NEED_NODE &&
+           choice->revision == claims_revision(g, pod, volumes);
+}
+
+static void forget_choices(volume_gate_t *g) {
+    size_t at = 0;
+    const char *key;
+    for (void *choice; map_next(&g->chosen, &at, &key, &choice);) free(choice);
+    map_done(&g->chosen);
+    g->chosen = (map_t){0};
+}
+
+// ---- room for volumes ---------------------------------------------------------------------------
+static static_claims_t static_claims_in(volume_gate_t *g, const record_t *pod) {
     const volume_source_t source = source_of(g);
+    return static_claims_of(actor_arena(g->me), RECORD_AS(Core__Pod, pod), &source);
+}
+
+// Pods that were given this node earlier get their volumes first.
+static bool has_free_volumes(volume_gate_t *g, const record_t *pod, static_claims_t own,
+                             const record_t *node) {
+    VEC(static_claims_t) pods = {0};
+    size_t at = 0;
+    const char *key;
+    for (void *value; map_next(&g->chosen, &at, &key, &value);) {
+        const volume_gate_choice_t *choice = value;
+        const record_t *other =
+            streq(choice->node, node->name) ? informer_get_key(g->pods, key) : NULL;
+        if (other && other != pod) vec_push(&pods, static_claims_in(g, other));
+    }
+    vec_push(&pods, own);
+    bool fits = static_claims_fit(pods.at, pods.len, RECORD_AS(Core__Node, node));
+    vec_done(&pods);
+    return fits;
+}
+
+static const char *refusal_of(volume_gate_t *g, const record_t *pod, static_claims_t claims,
+                              const record_t *node) {
+    const volume_source_t source = source_of(g);
+    if (node && claims.len && !has_free_volumes(g, pod, claims, node))
+        return "node(s) didn't find available persistent volumes to bind";
     if (!node || !volume_room_concerns(&g->room, &source, RECORD_AS(Core__Pod, pod))) return NULL;
     records_t placed = informer_by(g->pods, 1, node->name);
     VEC(const record_t *) others = {0};
@@ -144,11 +212,12 @@ static const Core__Pod *without_full_nodes(volume_gate_t *g, const record_t *r,
                                            const Core__Pod *pod) {
     records_t nodes = informer_all(g->nodes);
     const char **full = ARENA_ARRAY(actor_arena(g->me), const char *, nodes.len + 1);
+    static_claims_t claims = static_claims_in(g, r);
     text_t reasons = TEXT_HEAP;
     size_t len = 0;
     for (size_t i = 0; i < nodes.len; i++) {
         if (!pod_selects_node(pod->spec, RECORD_AS(Core__Node, nodes.at[i]))) continue;
-        const char *why = refusal_of(g, r, nodes.at[i]);
+        const char *why = refusal_of(g, r, claims, nodes.at[i]);
         if (why) full[len++] = nodes.at[i]->name;
         if (why && !strstr(text_str(&reasons), why))
             text_addf(&reasons, "%s%s", reasons.len ? ", or " : "", why);
@@ -245,6 +314,11 @@ void volume_gate_look(volume_gate_t *g) {
     }
 }
 
+void volume_gate_retry(volume_gate_t *g) {
+    forget_choices(g);
+    volume_gate_look(g);
+}
+
 static void on_claim(void *arg, const record_t *was, const record_t *is) {
     volume_gate_t *g = arg;
     const record_t *r = is ? is : was;
@@ -278,9 +352,11 @@ static void on_node(void *arg, const record_t *was, const record_t *is) {
 
 void volume_gate_settle(volume_gate_t *g) {
     bool is_known = volume_room_is_known(&g->room);
-    if (g->has_changes || is_known != g->was_room_known) volume_gate_look(g);
+    bool is_due = g->has_changes || is_known != g->was_room_known;
     g->was_room_known = is_known;
     g->has_changes = false;
+    if (is_due) volume_gate_look(g);
+    if (g->has_changes) actor_settle_again(g->me);
 }
 
 void volume_gate_start(volume_gate_t *g, informers_t *set, uint64_t first_tag) {
@@ -310,16 +386,19 @@ void volume_gate_done(volume_gate_t *g) {
     map_done(&g->binding);
     for (at = 0; map_next(&g->limited, &at, &key, &value);) free(value);
     map_done(&g->limited);
+    forget_choices(g);
 }
 
 // ---- the gate -----------------------------------------------------------------------------------
 void volume_gate_forget(volume_gate_t *g, const record_t *pod) {
     told_free(map_remove(&g->waiting, pod->key));
     free(map_remove(&g->limited, pod->key));
+    free(map_remove(&g->chosen, pod->key));
 }
 
 void volume_gate_release(volume_gate_t *g, const char *key) {
     free(map_remove(&g->binding, key));
+    free(map_remove(&g->chosen, key));
     volume_gate_look(g);
 }
 
@@ -349,12 +428,17 @@ const Core__Pod *volume_gate_pass(volume_gate_t *g, const record_t *r) {
         return pod_has_claims(pod) ? pod_with_claim_ports(actor_arena(g->me), pod, &source) : pod;
     }
     pod_volumes_t volumes = look(g, r);
-    if (volumes.state == VOLUMES_WAIT) {
+    bool waits = volumes.state == VOLUMES_WAIT || is_choice_pending(g, r, &volumes);
+    if ((!waits || volumes.why) && map_get(&g->chosen, r->key)) {
+        free(map_remove(&g->chosen, r->key));
+        g->has_changes |= map_len(&g->limited) > 0;
+    }
+    if (waits) {
         hold(g, r->key, volumes.why);
         return NULL;
     }
-    if (volumes.must_preempt)
-        hold(g, r->key, NULL); // it is passed again when a claim is released
+    if (volumes.must_preempt || volumes.state == VOLUMES_NEED_NODE)
+        hold(g, r->key, NULL); // it is passed again when a claim is released or a volume changes
     else
         told_free(map_remove(&g->waiting, r->key));
     return map_get(&g->limited, r->key) ? without_full_nodes(g, r, volumes.pod) : volumes.pod;
@@ -366,7 +450,8 @@ bool volume_gate_holds(volume_gate_t *g, const char *ns, const char *name, const
     if (!r || !pod_has_claims(RECORD_AS(Core__Pod, r))) return false;
     pod_volumes_t volumes = look(g, r);
     if (volumes.must_preempt) volumes.state = VOLUMES_WAIT;
-    if (volumes.state != VOLUMES_WAIT && refusal_of(g, r, informer_get(g->nodes, "", node))) {
+    if (volumes.state != VOLUMES_WAIT &&
+        refusal_of(g, r, static_claims_in(g, r), informer_get(g->nodes, "", node))) {
         free(map_put(&g->limited, r->key, str_dup("")));
         g->has_changes = true;
         actor_settle_again(g->me);
@@ -383,6 +468,7 @@ bool volume_gate_holds(volume_gate_t *g, const char *ns, const char *name, const
     for (size_t i = 0; volumes.state == VOLUMES_NEED_NODE && i < volumes.claims_len; i++)
         api_patch(g->me, &persistentvolumeclaim_kind, ns, volumes.claims[i], NULL,
                   API__PATCH__TYPE__MERGE, text_str(&json), 0, tag);
+    if (volumes.state == VOLUMES_NEED_NODE) note_choice(g, r, &volumes, node);
     hold(g, r->key, volumes.why);
     if (volumes.why) actor_settle_again(g->me);
     return true;

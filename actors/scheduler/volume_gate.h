@@ -13,6 +13,8 @@ typedef struct {
     map_t binding;
     // "ns/name" of pods whose chosen node had no room for their volumes -> the reasons, owned
     map_t limited;
+    // "ns/name" of pods whose claims were given a node and are not bound yet -> the choice, owned
+    map_t chosen;
     volume_room_t room;
     bool was_room_known, has_changes;
     void (*again)(void *arg, const record_t *pod); // look at this pod once more
@@ -41,6 +43,7 @@ void volume_gate_release(volume_gate_t *g, const char *key);
 
 void volume_gate_look(volume_gate_t *g);   // at all pods that wait
 void volume_gate_settle(volume_gate_t *g); // the same, if that is due
+void volume_gate_retry(volume_gate_t *g);  // the same, after a claim could not be given its node
 // Returns the core's text about a pod that fits nowhere, with the reasons of its volumes.
 const char *volume_gate_explain(volume_gate_t *g, const char *ns, const char *name,
                                 const char *message);

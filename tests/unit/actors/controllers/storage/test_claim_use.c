@@ -188,3 +188,74 @@ Test(claim_use, a_pod_with_an_ephemeral_volume_is_deleted_in_the_foreground)
     rig_delete_with(rig, "v1", "Pod", "default", "a", &options);
     cr_expect_str_eq(field("Pod", "a", "status.phase"), "pods \"a\" not found");
 }
+
+#define STATIC_CLASS                                                                         \
+    "{kind: StorageClass, apiVersion: storage.k8s.io/v1, metadata: {name: s}, provisioner: " \
+    "kubernetes.io/no-provisioner, volumeBindingMode: WaitForFirstConsumer}"
+
+static void add_volumes(int node, int count) {
+    for (int i = 0; i < count; i++)
+        create(arena_printf(
+            &rig->arena,
+            "{kind: PersistentVolume, apiVersion: v1, metadata: {name: v%d-%d}, spec: "
+            "{storageClassName: s, accessModes: [ReadWriteOnce], capacity: {storage: 1}, local: "
+            "{path: /v%d}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: "
+            "kubernetes.io/hostname, operator: In, values: [node-%d]}]}]}}}}",
+            node, i, i, node));
+}
+
+// Creates a pod with two claims.
+static void add_pod(const char *name, const char *more) {
+    for (int i = 0; i < 2; i++)
+        create(arena_printf(&rig->arena, CLAIM("%s%d", "s", "ReadWriteOnce"), name, i));
+    create(arena_printf(
+        &rig->arena,
+        "{kind: Pod, apiVersion: v1, metadata: {name: %s}, spec: {%s containers: [{name: c, image: "
+        "i}], volumes: [{name: v, " USES("%s0") "}, {name: w, " USES("%s1") "}]}}",
+        name, more, name, name));
+}
+
+Test(claim_use, a_new_volume_on_the_right_node_starts_a_waiting_pod)
+{
+    create(STATIC_CLASS);
+    add_volumes(1, 2);
+    add_pod("a", "nodeSelector: {kubernetes.io/hostname: node-2},");
+    cr_expect_str_eq(field("Pod", "a", "spec.nodeName"), "");
+    add_volumes(2, 2);
+    cr_expect_str_eq(field("Pod", "a", "spec.nodeName"), "node-2");
+}
+
+Test(claim_use, no_claim_is_bound_on_a_node_with_too_few_volumes)
+{
+    create(STATIC_CLASS);
+    add_volumes(1, 1);
+    add_volumes(2, 1);
+    add_pod("a", "");
+    cr_expect(strstr(field("Pod", "a", "status.conditions[0].message"),
+                     "didn't find available persistent volumes"));
+    cr_expect_str_eq(field("PersistentVolumeClaim", "a0", "status.phase"), "Pending");
+    cr_expect_str_eq(field("PersistentVolumeClaim", "a1", "status.phase"), "Pending");
+    add_volumes(3, 2);
+    cr_expect_str_eq(field("Pod", "a", "spec.nodeName"), "node-3");
+}
+
+// All wait for the node's label, so the scheduler gets them in one round.
+Test(claim_use, pods_that_compete_for_volumes_get_all_or_none)
+{
+    static const char *const pods[] = {"a", "b", "c", "d"};
+    create(STATIC_CLASS);
+    add_volumes(1, 5);
+    for (size_t i = 0; i < LENGTH_OF(pods); i++) add_pod(pods[i], "nodeSelector: {a: b},");
+    rig_patch(rig, "v1", "Node", "", "node-1", NULL, API__PATCH__TYPE__MERGE,
+              "{\"metadata\":{\"labels\":{\"a\":\"b\"}}}");
+    int placed = 0, bound = 0;
+    for (size_t i = 0; i < LENGTH_OF(pods); i++) {
+        placed += *field("Pod", pods[i], "spec.nodeName") != 0;
+        for (int k = 0; k < 2; k++) {
+            char claim[] = {*pods[i], (char)('0' + k), 0};
+            bound += streq(field("PersistentVolumeClaim", claim, "status.phase"), "Bound");
+        }
+    }
+    cr_expect_eq(placed, 2);
+    cr_expect_eq(bound, 4);
+}
