@@ -4,6 +4,7 @@
 
 #define BACKUP_FAILURE_FILE    "backup-failed"    // why the last scheduled one failed
 #define MANIFEST_PROBLEMS_FILE "manifests-failed" // a line for each problem
+#define CRASH_LOOP_FILE        "process-failing"  // empty; on workers, too
 
-// Removes both files, for a machine that leaves its cluster.
+// Removes these files, for a machine that leaves its cluster.
 void run_reports_remove(const char *run_dir);

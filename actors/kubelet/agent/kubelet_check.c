@@ -67,6 +67,8 @@ void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *b
     if (streq(msg->from, address_beside(me, "proxy"))) kubelet_check_again(me);
 }
 
+#define ASK_MASTER "; `sudo troupe status` on that master says why"
+
 // Returns NULL if the run folder lacks that report.
 static Node__HostFinding *report_finding(actor_t *me, const char *file, const char *name,
                                          const char *what) {
@@ -77,22 +79,26 @@ static Node__HostFinding *report_finding(actor_t *me, const char *file, const ch
         return NULL;
     Node__HostFinding *finding = msg_new(arena, &node__host_finding__descriptor);
     finding->name = name;
-    finding->text = arena_printf(arena, "%s; `sudo troupe status` on that master says why", what);
+    finding->text = what;
     return finding;
 }
 
 static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
-    Node__HostFinding *own[] = {kubelet_port_finding(me),
-                                kubelet_unclaimed_finding(me),
-                                kubelet_damage_finding(me),
-                                kubelet_sweep_finding(me),
-                                kubelet_sandbox_finding(me),
-                                kubelet_static_finding(me),
-                                kubelet_list_finding(me),
-                                report_finding(me, BACKUP_FAILURE_FILE, "BackupFailed",
-                                               "its last backup has failed"),
-                                report_finding(me, MANIFEST_PROBLEMS_FILE, "ManifestsFailed",
-                                               "its folder of manifests is not applied in full")};
+    Node__HostFinding *own[] = {
+        kubelet_port_finding(me),
+        kubelet_unclaimed_finding(me),
+        kubelet_damage_finding(me),
+        kubelet_sweep_finding(me),
+        kubelet_sandbox_finding(me),
+        kubelet_static_finding(me),
+        kubelet_list_finding(me),
+        report_finding(me, BACKUP_FAILURE_FILE, "BackupFailed",
+                       "its last backup has failed" ASK_MASTER),
+        report_finding(me, MANIFEST_PROBLEMS_FILE, "ManifestsFailed",
+                       "its folder of manifests is not applied in full" ASK_MASTER),
+        report_finding(me, CRASH_LOOP_FILE, "ProcessFailing",
+                       "one of its processes crashes or hangs again and again; "
+                       "`sudo grep error troupe.log` in its data folder says how")};
     Node__NetworkCheckReply more = NODE__NETWORK_CHECK_REPLY__INIT;
     for (size_t i = 0; i < LENGTH_OF(own); i++) {
         if (!own[i]) continue;

@@ -1,4 +1,5 @@
 #include "cli/troupe/supervisor/parent.h"
+#include "cli/troupe/supervisor/crash_loop.h"
 #include "cli/troupe/supervisor/backup_timer.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/manifest_watch.h"
@@ -59,6 +60,7 @@ typedef struct {
     int64_t started_ms, due_ms;  // due: when to start it (again); unwanted: to kill it
     char *suspect;               // the object that this life has crashed or hung on; owned
     strikes_t strikes;
+    crash_loop_t loop;
 } child_t;
 
 typedef struct {
@@ -68,6 +70,7 @@ typedef struct {
     placement_t placement;
     arena_t placed, owned; // of the placement; of the processes of single actors
     int signal_fd;
+    bool has_crash_loop; // as reported
     bool was_ready;  // all of them, once
     bool has_served; // the same of `serves`
     int64_t ping_ms; // the service manager's watchdog; INT64_MAX: it has none
@@ -380,6 +383,10 @@ static void reap(parent_t *p, child_t *c) {
     else
         snprintf(how, sizeof how, "killed by signal %d (%s)%s", info.si_status,
                  strsignal(info.si_status), info.si_code == CLD_DUMPED ? ", core dumped" : "");
+    // A kill is a user's or the kernel's doing, and an object that is to blame gets set aside.
+    bool has_failed = c->condemned || (info.si_code != CLD_EXITED && info.si_status != SIGKILL &&
+                                       info.si_status != SIGTERM);
+    if (has_failed && !c->suspect) crash_loop_add(&c->loop, clock_monotonic_ms());
     died(p, c, how);
 }
 
@@ -410,8 +417,20 @@ static int64_t watch_child(child_t *c, int64_t now_ms) {
     return INT64_MAX;
 }
 
+// Returns when to look again.
+static int64_t report_crash_loops(parent_t *p, int64_t now_ms) {
+    int64_t until_ms = 0;
+    for (size_t i = 0; i < p->len; i++)
+        if (crash_loop_until_ms(&p->children[i].loop) > until_ms)
+            until_ms = crash_loop_until_ms(&p->children[i].loop);
+    if (p->has_crash_loop != (until_ms > now_ms))
+        crash_loop_report(p->options->topology->vars.run, p->has_crash_loop = until_ms > now_ms);
+    return p->has_crash_loop ? until_ms : INT64_MAX;
+}
+
 static int64_t watch_children(parent_t *p) {
-    int64_t now_ms = clock_monotonic_ms(), next_ms = p->ping_ms;
+    int64_t now_ms = clock_monotonic_ms(), next_ms = report_crash_loops(p, now_ms);
+    if (p->ping_ms < next_ms) next_ms = p->ping_ms;
     for (size_t i = 0; i < p->len && !p->stopping; i++) {
         int64_t due_ms = watch_child(&p->children[i], now_ms);
         if (due_ms < next_ms) next_ms = due_ms;
@@ -527,6 +546,7 @@ err_t parent_run(const parent_options_t *options, why_t *why) {
     sigemptyset(&watched);
     sigaddset(&watched, SIGINT), sigaddset(&watched, SIGTERM), sigaddset(&watched, SIGHUP);
     const topology_t *t = options->topology;
+    crash_loop_report(t->vars.run, false);
     parent_t p = {.options = options};
     err_t e = placement_load(&p.placed, placement_file(&p.placed, &t->vars), &p.placement, why);
     if (!e) {

@@ -1,12 +1,14 @@
 // The parent and its children, as real processes: this very binary is `troupe`, with roles of its
 // own.
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/supervisor/crash_loop.h"
 #include "cli/troupe/supervisor/parent.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/actor/targets.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/text.h"
+#include "runtime/io/run_reports.h"
 #include "support/leaks.h"
 #include <fcntl.h>
 #include <ftw.h>
@@ -261,6 +263,28 @@ Test(parent, a_killed_child_is_started_again_and_down_ends_all)
     cr_assert_eq(parent_of(&s), 0);
     cr_assert_eq(troupe(&s, "down", false, NULL), 0); // nothing to do is no error
     stand_done(&s);
+    ASSERT_NO_LEAKS();
+}
+
+Test(parent, a_child_that_crashes_again_and_again_is_reported_until_the_next_start)
+{
+    stand_t s = stand_new(ONE);
+    pid_t before[8], after[8];
+    start(&s);
+    CLEANUP(free_charp) char *report = str_printf("%s/" CRASH_LOOP_FILE, s.run);
+    for (int i = 0; i < CRASH_LOOP_ENDS; i++) {
+        cr_assert_neq(access(report, F_OK), 0);
+        cr_assert_eq(children_of(parent_of(&s), before), 1);
+        kill(before[0], SIGVTALRM);
+        WAIT_UNTIL(children_of(parent_of(&s), after) == 1 && after[0] != before[0]);
+    }
+    WAIT_UNTIL(access(report, F_OK) == 0);
+    cr_assert_eq(troupe(&s, "down", false, NULL), 0);
+    start(&s);
+    cr_assert_neq(access(report, F_OK), 0);
+    cr_assert_eq(troupe(&s, "down", false, NULL), 0);
+    stand_done(&s);
+    free_charp(&report);
     ASSERT_NO_LEAKS();
 }
 
