@@ -253,8 +253,15 @@ static const Meta__OwnerReference *reference_to(const gc_node_t *dependent, cons
     return NULL;
 }
 
-static bool blocks(const gc_node_t *dependent, const char *owner_uid) {
-    const Meta__OwnerReference *ref = reference_to(dependent, owner_uid);
+// An object of another namespace can name the owner, but is not its dependent.
+static bool can_own(const gc_node_t *owner, const gc_node_t *dependent) {
+    return !*owner->record->namespace_ ||
+           streq(owner->record->namespace_, dependent->record->namespace_);
+}
+
+static bool blocks(const gc_node_t *dependent, const gc_node_t *owner) {
+    const Meta__OwnerReference *ref =
+        can_own(owner, dependent) ? reference_to(dependent, owner->uid) : NULL;
     return ref && ref->blockownerdeletion;
 }
 
@@ -270,7 +277,7 @@ static bool is_held_by(const gc_node_t *from, const gc_node_t *n, circle_budget_
     for (size_t i = 0; i < from->dependents.len && budget->steps_left > 0; i++) {
         const gc_node_t *dependent = from->dependents.at[i];
         budget->steps_left -= (int64_t)meta_of(dependent)->n_ownerreferences;
-        if (dependent == from || !blocks(dependent, from->uid)) continue;
+        if (dependent == from || !blocks(dependent, from)) continue;
         if (dependent == n || is_held_by(dependent, n, budget)) return true;
     }
     return false;
@@ -281,7 +288,7 @@ static void plan_waiting(planning_t *p, const gc_node_t *n) {
     circle_budget_t budget = {.steps_left = CIRCLE_STEPS_MAX};
     for (size_t i = 0; i < n->dependents.len; i++) {
         const gc_node_t *dependent = n->dependents.at[i];
-        if (dependent == n || !blocks(dependent, n->uid)) continue;
+        if (dependent == n || !blocks(dependent, n)) continue;
         // They wait in a circle, which is cut here.
         budget.objects_left = CIRCLE_LEN_MAX;
         if (!is_held_by(dependent, n, &budget)) return;
@@ -293,7 +300,7 @@ static void plan_orphaning(planning_t *p, const gc_node_t *n) {
     size_t left = 0;
     for (size_t i = 0; i < n->dependents.len; i++) {
         const gc_node_t *dependent = n->dependents.at[i];
-        if (dependent == n) continue;
+        if (dependent == n || !can_own(n, dependent)) continue;
         left++;
         add_action(p, GC_PATCH, dependent)->json = owners_json(p, dependent, n->uid);
     }

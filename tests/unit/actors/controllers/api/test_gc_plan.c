@@ -243,6 +243,16 @@ Test(gc_plan, an_object_that_names_its_owner_twice_is_patched_once)
     ASSERT_NO_LEAKS();
 }
 
+Test(gc_plan, an_object_of_another_namespace_does_not_hold_an_owner)
+{
+    world_t w = {0};
+    put(&w, "rs1", DELETING("foregroundDeletion"));
+    put(&w, "p1", OWNED_BY(0, "rs1") "metadata.namespace=other");
+    EXPECT(&w, "rs1", "patch rs1 {\"metadata\":{\"finalizers\":[]}}\n");
+    end_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(gc_plan, a_name_made_anew_is_another_object)
 {
     world_t w = {0};
