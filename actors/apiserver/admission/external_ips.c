@@ -26,7 +26,7 @@ static bool has_same_addresses(const Core__ServiceSpec *spec, const Core__Servic
 }
 
 static bool is_cluster_port(const alloc_ranges_t *ranges, int32_t port) {
-    static const int32_t own[] = {6440, 6441, 6443, 10250};
+    static const int32_t own[] = {6440, 6441, 6443, 8472, 10250, 51820};
     for (size_t i = 0; i < LENGTH_OF(own); i++)
         if (port == own[i]) return true;
     return port >= ranges->port_first && port <= ranges->port_last;

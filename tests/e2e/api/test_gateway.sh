@@ -185,7 +185,7 @@ external() { # USER ADDRESS PORT
     as admin POST '/api/v1/namespaces/default/services?dryRun=All' ${1:+-H "Impersonate-User: $1"} -H 'Content-Type: application/json' \
         -d "{\"metadata\":{\"name\":\"x\"},\"spec\":{\"externalIPs\":[\"$2\"],\"ports\":[{\"port\":$3}]}}"
 }
-for taken in '10.96.0.10 53' '010.244.0.7 80' "$IP 6440" "$IP 31000"; do
+for taken in '10.96.0.10 53' '010.244.0.7 80' "$IP 6440" "$IP 8472" "$IP 31000"; do
     check_text "externalIPs with $taken are refused" 'the cluster uses' "$(external tenant "${taken% *}" "${taken#* }")"
 done
 check_text "other externalIPs are accepted" '"kind":"Service"' "$(external tenant "$IP" 8080)"
