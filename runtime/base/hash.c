@@ -1,4 +1,5 @@
 #include "runtime/base/hash.h"
+#include "runtime/base/rng.h"
 #if defined(__aarch64__)
 #include <arm_acle.h>
 #include <sys/auxv.h>
@@ -25,10 +26,23 @@ static uint64_t fold(uint64_t a, uint64_t b) {
     return (uint64_t)product ^ (uint64_t)(product >> 64);
 }
 
+static uint64_t secret;
+
+// It runs before other constructors, which may fill a map.
+__attribute__((constructor(101))) static void secret_draw(void) { secret = rng_seed_from_kernel(); }
+
+// The finaliser of splitmix64 spreads consecutive numbers.
+uint64_t hash_number(uint64_t number) {
+    uint64_t z = number ^ secret;
+    z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9ull;
+    z = (z ^ (z >> 27)) * 0x94d049bb133111ebull;
+    return z ^ (z >> 31);
+}
+
 uint64_t hash_words(const void *at, size_t len) {
     const uint64_t odd = 0x9e3779b97f4a7c15ull;
     const uint8_t *p = at;
-    uint64_t h = fold(len + 1, odd), word;
+    uint64_t h = fold(len ^ secret, odd), word;
     for (; len >= sizeof word; p += sizeof word, len -= sizeof word) {
         memcpy(&word, p, sizeof word);
         h = fold(h ^ word, odd);
@@ -44,7 +58,7 @@ uint64_t hash_object(const void *at, size_t len) {
     static const uint64_t odd[] = {0x9e3779b97f4a7c15ull, 0xc2b2ae3d27d4eb4full,
                                    0x165667b19e3779f9ull};
     enum { LANES = LENGTH_OF(odd) };
-    uint64_t lanes[LANES] = {len, len, len}, words[LANES][2];
+    uint64_t lanes[LANES] = {len ^ secret, len + secret, len - secret}, words[LANES][2];
     const uint8_t *p = at;
     for (; len >= sizeof words; p += sizeof words, len -= sizeof words) {
         memcpy(words, p, sizeof words);

@@ -1,56 +1,72 @@
 #include "runtime/base/map.h"
 #include "runtime/base/hash.h"
 
-// Both maps are open-addressed with linear probing, at most 3/4 full. A removed slot becomes a
-// tombstone (value NULL, key kept marked) until the next growth sweeps it out.
-// A map that is empty again holds no slots: most are, most of the time.
+// One allocation has the entries in the order of their insertion, and behind them an index of `cap`
+// places with linear probing. A place has the number of an entry, from 1, or 0. The hash is keyed
+// with a secret, so users cannot choose keys that collide, and it has no effect on a walk.
+//
+// A removed entry stays, without a value, until the entries are full and the table is built anew.
+// A map that is empty again holds no memory: most are, most of the time.
 enum { CAP_MIN = 4 };
 
 struct map_slot {
-    char *key; // owned or borrowed; NULL: never used. TOMB: removed
+    char *key; // owned or borrowed
     uint64_t hash;
     void *value;
 };
 struct imap_slot {
     uint64_t key;
-    void *value; // NULL: never used, or removed; then the key says which
+    void *value;
 };
-enum { NEVER_USED, REMOVED };
-static char tomb_mark;
-#define TOMB (&tomb_mark)
+
+static size_t entries_max(size_t cap) { return cap / 4 * 3; }
+#define INDEX_OF(m) ((uint32_t *)((m)->slots + entries_max((m)->cap)))
+
+static size_t next_cap(size_t cap, size_t len) {
+    assert(cap < UINT32_MAX / 2);
+    return !cap ? CAP_MIN : len * 2 >= cap ? cap * 2 : cap;
+}
+
+static void *table_new(size_t cap, size_t entry_bytes) {
+    return mem_new(entries_max(cap) * entry_bytes + cap * sizeof(uint32_t));
+}
+
+// Takes the place of a removed entry, too. Else a key that comes and goes would leave a long run.
+#define APPEND(m, hash, filled)                                                                \
+    do {                                                                                       \
+        uint32_t *index = INDEX_OF(m);                                                         \
+        size_t at = (hash) & ((m)->cap - 1);                                                   \
+        while (index[at] && (m)->slots[index[at] - 1].value) at = (at + 1) & ((m)->cap - 1); \
+        (m)->slots[(m)->used++] = (filled);                                                    \
+        index[at] = (uint32_t)(m)->used;                                                       \
+    } while (0)
 
 // ---- string keys --------------------------------------------------------------------------------
 
 static map_slot_t *find(const map_t *m, const char *key, size_t len, uint64_t hash) {
     if (!m->cap) return NULL;
-    for (size_t i = hash & (m->cap - 1);; i = (i + 1) & (m->cap - 1)) {
-        map_slot_t *slot = &m->slots[i];
-        if (!slot->key) return NULL;
-        if (slot->key != TOMB && slot->hash == hash && strncmp(slot->key, key, len) == 0 &&
+    const uint32_t *index = INDEX_OF(m);
+    for (size_t i = hash & (m->cap - 1); index[i]; i = (i + 1) & (m->cap - 1)) {
+        map_slot_t *slot = &m->slots[index[i] - 1];
+        if (slot->hash == hash && slot->value && strncmp(slot->key, key, len) == 0 &&
             slot->key[len] == 0)
             return slot;
     }
+    return NULL;
 }
 
-static void place(map_t *m, map_slot_t filled) {
-    for (size_t i = filled.hash & (m->cap - 1);; i = (i + 1) & (m->cap - 1))
-        if (!m->slots[i].key) {
-            m->slots[i] = filled;
-            m->used++;
-            return;
-        }
+static void append(map_t *m, map_slot_t filled) {
+    APPEND(m, filled.hash, filled);
 }
 
-static void grow(map_t *m) {
-    if (m->cap && m->used + 1 <= m->cap / 4 * 3) return;
-    map_t bigger = {.len = m->len,
-                    .cap = m->cap ? (m->len * 2 >= m->cap ? m->cap * 2 : m->cap) : CAP_MIN,
-                    .borrows_keys = m->borrows_keys};
-    bigger.slots = mem_new(bigger.cap * sizeof *bigger.slots);
-    for (size_t i = 0; i < m->cap; i++)
-        if (m->slots[i].key && m->slots[i].key != TOMB) place(&bigger, m->slots[i]);
+static void make_room(map_t *m) {
+    if (m->used < entries_max(m->cap)) return;
+    map_t next = {.len = m->len, .cap = next_cap(m->cap, m->len), .borrows_keys = m->borrows_keys};
+    next.slots = table_new(next.cap, sizeof *next.slots);
+    for (size_t i = 0; i < m->used; i++)
+        if (m->slots[i].value) append(&next, m->slots[i]);
     free(m->slots);
-    *m = bigger;
+    *m = next;
 }
 
 void *map_get_n(const map_t *m, const char *key, size_t len) {
@@ -71,8 +87,8 @@ void *map_put(map_t *m, const char *key, void *value) {
         if (m->borrows_keys) slot->key = (char *)key; // the old one may go with its value
         return old;
     }
-    grow(m);
-    place(m, (map_slot_t){m->borrows_keys ? (char *)key : str_dup_n(key, len), hash, value});
+    make_room(m);
+    append(m, (map_slot_t){m->borrows_keys ? (char *)key : str_dup_n(key, len), hash, value});
     m->len++;
     return NULL;
 }
@@ -83,25 +99,23 @@ void *map_remove(map_t *m, const char *key) {
     if (!slot) return NULL;
     void *old = slot->value;
     if (!m->borrows_keys) free(slot->key);
-    *slot = (map_slot_t){.key = TOMB};
+    *slot = (map_slot_t){0};
     if (--m->len == 0) map_done(m);
     return old;
 }
 
 void map_done(map_t *m) {
-    for (size_t i = 0; i < m->cap && !m->borrows_keys; i++)
-        if (m->slots[i].key != TOMB) free(m->slots[i].key);
+    for (size_t i = 0; i < m->used && !m->borrows_keys; i++) free(m->slots[i].key);
     free(m->slots);
     *m = (map_t){.borrows_keys = m->borrows_keys};
 }
 
 bool map_next(const map_t *m, size_t *at, const char **ret_key, void **ret_value) {
-    for (; *at < m->cap; (*at)++) {
-        const map_slot_t *slot = &m->slots[*at];
-        if (!slot->key || slot->key == TOMB) continue;
+    while (*at < m->used) {
+        const map_slot_t *slot = &m->slots[(*at)++];
+        if (!slot->value) continue;
         if (ret_key) *ret_key = slot->key;
         if (ret_value) *ret_value = slot->value;
-        (*at)++;
         return true;
     }
     return false;
@@ -121,29 +135,18 @@ const char **map_sorted_keys(const map_t *m) {
 
 // ---- number keys --------------------------------------------------------------------------------
 
-// Numbers are often consecutive: spread them (the finaliser of splitmix64).
-static uint64_t mix(uint64_t z) {
-    z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9ull;
-    z = (z ^ (z >> 27)) * 0x94d049bb133111ebull;
-    return z ^ (z >> 31);
-}
-
 static imap_slot_t *ifind(const imap_t *m, uint64_t key) {
     if (!m->cap) return NULL;
-    for (size_t i = mix(key) & (m->cap - 1);; i = (i + 1) & (m->cap - 1)) {
-        imap_slot_t *slot = &m->slots[i];
-        if (slot->value && slot->key == key) return slot;
-        if (!slot->value && slot->key == NEVER_USED) return NULL;
+    const uint32_t *index = INDEX_OF(m);
+    for (size_t i = hash_number(key) & (m->cap - 1); index[i]; i = (i + 1) & (m->cap - 1)) {
+        imap_slot_t *slot = &m->slots[index[i] - 1];
+        if (slot->key == key && slot->value) return slot;
     }
+    return NULL;
 }
 
-static void iplace(imap_t *m, uint64_t key, void *value) {
-    for (size_t i = mix(key) & (m->cap - 1);; i = (i + 1) & (m->cap - 1))
-        if (!m->slots[i].value && m->slots[i].key == NEVER_USED) {
-            m->slots[i] = (imap_slot_t){key, value};
-            m->used++;
-            return;
-        }
+static void iappend(imap_t *m, imap_slot_t filled) {
+    APPEND(m, hash_number(filled.key), filled);
 }
 
 void *imap_get(const imap_t *m, uint64_t key) {
@@ -159,16 +162,15 @@ void *imap_put(imap_t *m, uint64_t key, void *value) {
         slot->value = value;
         return old;
     }
-    if (!m->cap || m->used + 1 > m->cap / 4 * 3) {
-        imap_t bigger = {.len = m->len,
-                         .cap = m->cap ? (m->len * 2 >= m->cap ? m->cap * 2 : m->cap) : CAP_MIN};
-        bigger.slots = mem_new(bigger.cap * sizeof *bigger.slots);
-        for (size_t i = 0; i < m->cap; i++)
-            if (m->slots[i].value) iplace(&bigger, m->slots[i].key, m->slots[i].value);
+    if (m->used == entries_max(m->cap)) {
+        imap_t next = {.len = m->len, .cap = next_cap(m->cap, m->len)};
+        next.slots = table_new(next.cap, sizeof *next.slots);
+        for (size_t i = 0; i < m->used; i++)
+            if (m->slots[i].value) iappend(&next, m->slots[i]);
         free(m->slots);
-        *m = bigger;
+        *m = next;
     }
-    iplace(m, key, value);
+    iappend(m, (imap_slot_t){key, value});
     m->len++;
     return NULL;
 }
@@ -177,7 +179,7 @@ void *imap_remove(imap_t *m, uint64_t key) {
     imap_slot_t *slot = ifind(m, key);
     if (!slot) return NULL;
     void *old = slot->value;
-    *slot = (imap_slot_t){.key = REMOVED};
+    slot->value = NULL;
     if (--m->len == 0) imap_done(m);
     return old;
 }
@@ -188,12 +190,11 @@ void imap_done(imap_t *m) {
 }
 
 bool imap_next(const imap_t *m, size_t *at, uint64_t *ret_key, void **ret_value) {
-    for (; *at < m->cap; (*at)++) {
-        const imap_slot_t *slot = &m->slots[*at];
+    while (*at < m->used) {
+        const imap_slot_t *slot = &m->slots[(*at)++];
         if (!slot->value) continue;
         if (ret_key) *ret_key = slot->key;
         if (ret_value) *ret_value = slot->value;
-        (*at)++;
         return true;
     }
     return false;

@@ -2,7 +2,7 @@
 //
 // Open addressing; keys of a `map_t` are copied, unless it begins as {.borrows_keys = true}: then
 // the last one put stays in its place, in its value say. Values are borrowed: the map never frees
-// them. Iteration order is the hash's: sort before it can reach an output. Removing
+// them. A walk is in the order of insertion: sort before it can reach an output. Removing
 // during a walk is allowed for the entry just returned.
 #pragma once
 #include "runtime/base/check.h"

@@ -101,6 +101,33 @@ Test(map, a_walk_may_remove_all_it_meets_and_an_empty_map_holds_nothing)
     ASSERT_NO_LEAKS(); // nobody said done
 }
 
+// The hash differs from process to process, and must not show in a simulated run.
+Test(map, a_walk_is_in_the_order_of_insertion)
+{
+    enum { COUNT = 1000 };
+    map_t m = {0};
+    imap_t im = {0};
+    static int values[COUNT];
+    char key[16];
+    for (int i = 0; i < COUNT; i++) {
+        snprintf(key, sizeof key, "k%d", i);
+        map_put(&m, key, &values[i]);
+        imap_put(&im, (uint64_t)i, &values[i]);
+        map_put(&m, "comes and goes", values);
+        map_remove(&m, "comes and goes");
+    }
+    size_t at = 0, number_at = 0;
+    void *value, *by_number;
+    for (int i = 0; i < COUNT; i++) {
+        cr_assert(map_next(&m, &at, NULL, &value) && imap_next(&im, &number_at, NULL, &by_number));
+        cr_assert(value == &values[i] && by_number == &values[i]);
+    }
+    cr_assert_not(map_next(&m, &at, NULL, &value));
+    map_done(&m);
+    imap_done(&im);
+    ASSERT_NO_LEAKS();
+}
+
 Test(map, a_borrowed_key_is_the_last_one_put)
 {
     map_t m = {.borrows_keys = true};
