@@ -101,7 +101,7 @@ static bool should_follow(const jail_t *jail, const jail_folder_t *folder) {
 }
 
 static void report_replaced(jail_t *jail, const jail_folder_t *folder) {
-    if (!folder == !jail->has_reported) return;
+    if (!folder && !jail->has_reported) return;
     jail->has_reported = folder != NULL;
     if (!folder) {
         (void)unlink(jail->report_file);
@@ -109,9 +109,12 @@ static void report_replaced(jail_t *jail, const jail_folder_t *folder) {
     }
     CLEANUP(free_charp)
     char *line = str_printf(
-        "%s was replaced while Troupe runs, and writes still go to the earlier folder. Put that "
-        "one back before the next start. To move the store, type `sudo troupe down` first.\n",
-        folder->path);
+        "%s %s\n", folder->path,
+        access(folder->path, F_OK)
+            ? "is missing or empty, so the next start has no data. Put it back. If it is lost: "
+              "with other masters `troupe store rebuild`; else `troupe backup` now."
+            : "was replaced while Troupe runs, and writes still go to the earlier folder. Put that "
+              "one back before the next start. To move the store, type `sudo troupe down` first.");
     jail->has_reported = !fs_replace_unsynced(jail->report_file, line, strlen(line), 0644, NULL);
 }
 
@@ -124,7 +127,11 @@ void jail_op_check(void *arg, const keeper_request_t *request, keeper_reply_t *r
     const jail_folder_t *replaced = NULL;
     for (jail_folder_t *f = jail->folders; f < jail->folders + jail->folders_len; f++) {
         struct stat st;
-        if (f->kind == JAIL_SOCKETS || stat(f->path, &st)) continue;
+        if (f->kind == JAIL_SOCKETS) continue;
+        if (stat(f->path, &st)) {
+            if (f->kind == JAIL_STORE && errno == ENOENT) replaced = f;
+            continue;
+        }
         bool is_same = st.st_dev == f->device && st.st_ino == f->inode;
         if (!is_same && !should_follow(jail, f))
             replaced = f;

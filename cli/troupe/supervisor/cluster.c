@@ -284,12 +284,16 @@ static err_t run_behind(cluster_options_t *o, char **argv, arena_t *arena, why_t
     return e;
 }
 
+static const char *config_folder(const cluster_options_t *o, arena_t *arena) {
+    return vars_absolute(arena, o->vars.config ? o->vars.config : "/etc/troupe");
+}
+
 // A machine that was prepared for a larger cluster, with a new data folder: to start a cluster of
 // its own there would be a mistake. So would a second start of that file, if --data was forgotten.
 // Without such a file o->topology stays NULL.
 static err_t use_prepared_topology(cluster_options_t *o, arena_t *arena, const char *data,
                                    why_t *why) {
-    const char *config = vars_absolute(arena, o->vars.config ? o->vars.config : "/etc/troupe");
+    const char *config = config_folder(o, arena);
     const char *file = arena_printf(arena, "%s/topology.yaml", config);
     const topology_vars_t folders = {.data = data, .config = config};
     if (access(file, R_OK) < 0 && data_record_is_of_worker(&folders))
@@ -309,7 +313,9 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
     const char *data = vars_data(arena, &o->vars);
     last_start_t last;
     if (o->topology) return ERR_OK;
-    err_t e = last_start_load(arena, data, &last, why);
+    const topology_vars_t folders = {.data = data, .config = config_folder(o, arena)};
+    err_t e = o->vars.data ? ERR_OK : data_choice_check_outdated(&folders, why);
+    if (!e) e = last_start_load(arena, data, &last, why);
     if (!e && !last.topology) e = use_prepared_topology(o, arena, data, why);
     if (e || o->topology || !last_start_apply(&last, o->builtin, &o->topology, &o->vars)) return e;
     if (o->wants_builtin)

@@ -20,8 +20,8 @@ static err_t check_unshared(const char *data, why_t *why) {
     static const char *const traces[] = {
         "containerd.toml",           "in-use",      "last-start.yaml", "pki/ca.crt", "store/log",
         ("store/" DISK_REJOIN_MARK), "troupe.lock", "troupe.log",      "unfinished"};
-    static const char *const common[] = {"cni", "disks", "mounts",   "opt",
-                                         "pki", "pods",  "registry", "store"};
+    static const char *const common[] = {"cni", "containerd", "disks",    "mounts", "opt",
+                                         "pki", "pods",       "registry", "store"};
     for (size_t i = 0; i < LENGTH_OF(traces); i++)
         if (has_entry(data, traces[i], false)) return ERR_OK;
     for (size_t i = 0; i < LENGTH_OF(common); i++)
@@ -33,14 +33,29 @@ static err_t check_unshared(const char *data, why_t *why) {
     return ERR_OK;
 }
 
-err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    if (data_record_exists(vars)) return ERR_OK;
-    bool is_default = streq(vars->data, vars_data(&arena, &(topology_vars_t){0}));
-    const char *record, *other = data_record_find_other(&arena, vars, &record);
-    if (!other || !(is_default || is_in_use)) return check_unshared(vars->data, why);
+static err_t refuse(const char *data, const char *other, const char *record, why_t *why) {
     return why_set(why, ERR_CONFLICT,
                    "this machine has its data in %s, not in %s. Type the command with `--data %s`. "
                    "To go on without those data: rm %s",
-                   other, vars->data, other, record);
+                   other, data, other, record);
+}
+
+static bool is_default(arena_t *arena, const topology_vars_t *vars) {
+    return streq(vars->data, vars_data(arena, &(topology_vars_t){0}));
+}
+
+err_t data_choice_check_outdated(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *record, *later = data_record_find_later(&arena, vars, &record);
+    return later ? refuse(vars->data, later, record, why) : ERR_OK;
+}
+
+err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    bool is_doubtful = is_in_use || is_default(&arena, vars);
+    if (data_record_exists(vars))
+        return is_doubtful ? data_choice_check_outdated(vars, why) : ERR_OK;
+    const char *record, *other = data_record_find_other(&arena, vars, &record);
+    return other && is_doubtful ? refuse(vars->data, other, record, why)
+                                : check_unshared(vars->data, why);
 }

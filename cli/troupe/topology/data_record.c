@@ -19,6 +19,7 @@
 #include "store/offline.h"
 #include <dirent.h>
 #include <errno.h>
+#include <limits.h>
 #include <unistd.h>
 
 #define HEADING "# Written by troupe: this data folder is in use. `troupe reset` deletes this file."
@@ -46,6 +47,11 @@ static const char *record_path(arena_t *arena, const topology_vars_t *vars) {
     const char *data = plain_path(arena, vars->data);
     return arena_printf(arena, "%s/" DATA_RECORD_FOLDER "/%.64s-%08x", vars->config,
                         strrchr(data, '/') + 1, (unsigned)hash_fnv64a(data, strlen(data)));
+}
+
+// A link to the record of the data folder that was started last.
+static const char *last_link(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s/" DATA_RECORD_FOLDER "/.last", vars->config);
 }
 
 static const char *copy_path(arena_t *arena, const topology_vars_t *vars) {
@@ -364,6 +370,20 @@ const char *data_record_find_other(arena_t *arena, const topology_vars_t *vars,
     return data;
 }
 
+const char *data_record_find_later(arena_t *arena, const topology_vars_t *vars,
+                                   const char **ret_record) {
+    CLEANUP(free_charp) char *last = realpath(last_link(arena, vars), NULL);
+    text_t text = {.arena = arena};
+    if (!last || fs_read(last, RECORD_BYTES_MAX, &text, NULL)) return NULL;
+    const char *data = value_of(&(record_file_t){arena, .text = text_str(&text)}, "data");
+    CLEANUP(free_charp) char *real = data ? realpath(data, NULL) : NULL;
+    CLEANUP(free_charp) char *own = realpath(vars->data, NULL);
+    *ret_record = arena_strdup(arena, last);
+    return !data || streq(data, plain_path(arena, vars->data)) || (real && own && streq(real, own))
+               ? NULL
+               : data;
+}
+
 bool data_record_is_of_worker(const topology_vars_t *vars) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, vars);
@@ -424,6 +444,15 @@ static err_t replace_if_other(arena_t *arena, const char *path, const char *text
     return err ? err : fs_replace(path, text, strlen(text), 0644, why);
 }
 
+static void mark_as_last(arena_t *arena, const topology_vars_t *vars) {
+    const char *link = last_link(arena, vars), *name = strrchr(record_path(arena, vars), '/') + 1;
+    char present[NAME_MAX + 1] = "";
+    (void)!readlink(link, present, sizeof present - 1);
+    if (streq(present, name)) return;
+    (void)unlink(link);
+    (void)!symlink(name, link);
+}
+
 void data_record_write(const topology_t *t) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, &t->vars);
@@ -433,6 +462,7 @@ void data_record_write(const topology_t *t) {
     if (replace_if_other(&arena, record_path(&arena, &t->vars), text, &why) || err)
         log_warn("troupe", "%s; a missing data folder may not be noticed at the next start",
                  why.text);
+    mark_as_last(&arena, &t->vars);
 }
 
 void data_record_write_keys(const topology_t *t) {
@@ -497,6 +527,7 @@ err_t data_record_remove(const topology_vars_t *vars, why_t *why) {
     for (size_t i = 0; i < LENGTH_OF(paths) - keeps_copy; i++)
         if (access(paths[i], F_OK) == 0 && unlink(paths[i]) < 0)
             return why_errno(why, errno, "remove %s", paths[i]);
+    if (access(last_link(&arena, vars), F_OK)) (void)unlink(last_link(&arena, vars));
     (void)rmdir(arena_printf(&arena, "%s/" DATA_RECORD_FOLDER, vars->config)); // if it is empty
     // A reset may unmount disks, and delete configuration files.
     err_t err = replace_lines(&arena, copy_path(&arena, vars), NEEDED_DISKS_WORD, "", why);

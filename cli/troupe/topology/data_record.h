@@ -48,6 +48,9 @@ err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks the data folder and its stores, for a machine on which Troupe does not run.
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) MUST_USE;
 bool data_record_exists(const topology_vars_t *vars); // also a damaged one
+// If another data folder was started after this one, returns it and its record. Else NULL.
+const char *data_record_find_later(arena_t *arena, const topology_vars_t *vars,
+                                   const char **ret_record);
 // If this data folder has no record, returns another one that has, and that file. Else NULL.
 const char *data_record_find_other(arena_t *arena, const topology_vars_t *vars,
                                    const char **ret_record);

@@ -94,7 +94,9 @@ is_given_back() { [ "$(stat -c %u "$CONFIG/machines" "$DATA/store/log" | sort -u
 check "folders get their owner back" await 30 is_given_back
 cp -a "$DATA/store" "$DATA/copy"
 check "and the store takes writes again" await 30 ctl create configmap after-copy
-mv "$DATA/store" "$DATA/real" && mv "$DATA/copy" "$DATA/store"
+mv "$DATA/store" "$DATA/real"
+check "the loss of the store's folder is reported" await 30 grep -q 'store is missing or empty' "$WORK/m1/run/store-replaced"
+mv "$DATA/copy" "$DATA/store"
 names_copy() { cluster m1 status | grep 'store was replaced while Troupe runs'; }
 check "status names a copy in the place of the store" await 30 names_copy
 mv "$DATA/store" "$DATA/copy" && mv "$DATA/real" "$DATA/store"

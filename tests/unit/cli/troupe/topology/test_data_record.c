@@ -1,5 +1,6 @@
 // What a start does when a data folder or its store is missing, or is that of another cluster.
 #include "actors/store/disk_actor.h"
+#include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/fs.h"
@@ -173,6 +174,23 @@ Test(data_record, a_folder_that_was_moved_is_not_missed)
     cr_expect_eq(data_record_check_stopped(&b.topology.vars, &b.why), ERR_OK, "%s", b.why.text);
     cr_expect_eq(start(&b), ERR_OK);
     cr_expect_eq(data_record_check_stopped(&b.topology.vars, &b.why), ERR_OK, "%s", b.why.text);
+    bench_close(&b);
+}
+
+Test(data_record, a_folder_is_outdated_once_another_one_has_started)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    const topology_vars_t old = b.topology.vars;
+    cr_expect_eq(data_choice_check_outdated(&old, &b.why), ERR_OK);
+    move(&b, "data", "larger-disk");
+    load(&b, "@all-in-one", "larger-disk");
+    cr_assert_eq(start(&b), ERR_OK);
+    cr_expect_eq(data_choice_check_outdated(&old, &b.why), ERR_CONFLICT);
+    cr_expect(strstr(b.why.text, "larger-disk`"), "%s", b.why.text);
+    cr_expect_eq(data_choice_check_outdated(&b.topology.vars, &b.why), ERR_OK);
+    cr_assert_eq(data_record_remove(&b.topology.vars, &b.why), ERR_OK);
+    cr_expect_eq(data_choice_check_outdated(&old, &b.why), ERR_OK);
     bench_close(&b);
 }
 
