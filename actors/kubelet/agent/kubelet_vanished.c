@@ -27,10 +27,16 @@ int64_t kubelet_vanished_grace_s(const entry_t *e) {
     return grace_s > KUBELET_ORPHAN_GRACE_S ? grace_s : KUBELET_ORPHAN_GRACE_S;
 }
 
-static bool may_use_any(arena_t *arena, const Core__Pod *pod, const map_t *claims) {
+// Returns the name of a claim, the path of a `hostPath`, or NULL.
+static const char *data_of(arena_t *arena, const Core__Pod *pod, const Core__Volume *volume) {
+    const Core__VolumeSource *source = volume->volumesource;
+    return source && source->hostpath ? source->hostpath->path : pod_claim_name(arena, pod, volume);
+}
+
+static bool may_use_any(arena_t *arena, const Core__Pod *pod, const map_t *places) {
     for (size_t i = 0; i < pod->spec->n_volumes; i++) {
-        const char *claim = pod_claim_name(arena, pod, pod->spec->volumes[i]);
-        if (claim && map_get(claims, claim)) return true;
+        const char *place = data_of(arena, pod, pod->spec->volumes[i]);
+        if (place && map_get(places, place)) return true;
     }
     return has_unknown_data(pod);
 }
@@ -40,18 +46,18 @@ bool kubelet_waits_for_vanished(actor_t *me, const entry_t *e) {
     arena_t *arena = actor_arena(me);
     if (!e->record || e->is_static) return false;
     const Core__Pod *pod = RECORD_AS(Core__Pod, e->record);
-    CLEANUP(map_done) map_t claims = {.borrows_keys = true};
+    CLEANUP(map_done) map_t places = {.borrows_keys = true};
     for (size_t i = 0; pod->spec && i < pod->spec->n_volumes; i++) {
-        const char *claim = pod_claim_name(arena, pod, pod->spec->volumes[i]);
-        if (claim) map_put(&claims, claim, &claims);
+        const char *place = data_of(arena, pod, pod->spec->volumes[i]);
+        if (place) map_put(&places, place, &places);
     }
-    if (!map_len(&claims)) return false;
+    if (!map_len(&places)) return false;
     if (informer_is_listing(self->pods)) return true; // its end tells which pods have vanished
     size_t at = 0;
     for (const entry_t *other; (other = kubelet_next_entry(self, &at));) {
         const Core__Pod *gone = other->spawned && !other->done ? last_known(other) : NULL;
         if (gone && streq(other->own->namespace_, e->record->namespace_) &&
-            may_use_any(arena, gone, &claims))
+            may_use_any(arena, gone, &places))
             return true;
     }
     return false;

@@ -346,6 +346,8 @@ Node__LocalVolume *local_volume_describe(const Core__PersistentVolume *volume, a
     const char *phase = volume->status ? or_empty(volume->status->phase) : "";
     local->folder = volume_local_folder(volume);
     local->is_sized = volume_is_sized(volume);
+    local->uid = or_empty(object_meta_read(&volume->base)->uid);
+    local->has_claim = streq(phase, "Bound");
     local->revision =
         strtoll(or_empty(object_meta_read(&volume->base)->resourceversion), NULL, DECIMAL);
     if (!claim || is_empty(claim->uid) || streq(phase, "Released") || streq(phase, "Failed"))
@@ -460,8 +462,8 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
         REPEATED_HAS(found->spec, accessmodes, "ReadWriteOncePod") &&
         is_in_use(s->scene, claim, s->arena))
         conflict = "volume uses the ReadWriteOncePod access mode and is already in use by another pod";
-    if (!conflict && claim && s->scene->claims_are_held)
-        conflict = "waiting for the end of a removed pod that may still write to the claim";
+    if (!conflict && (claim || (src && src->hostpath)) && s->scene->claims_are_held)
+        conflict = "waiting for the end of a removed pod that may still write to the volume";
     if (conflict) return why_set(why, ERR_NOT_FOUND, "%s", conflict);
     if (pod_volume_check_use(s->scene, v, s->arena, why)) return ERR_UNSUPPORTED;
     if (pod_driver_volume(s->scene, v, s->arena)) return ERR_OK; // pod_mounts.c asks for it

@@ -28,6 +28,7 @@ volume_record_t volume_record_parse(arena_t *arena, const char *text) {
                               .namespace_uid = node_get_str(map, "namespaceUID"),
                               .claim = node_get_str(map, "claim"),
                               .claim_uid = node_get_str(map, "claimUID"),
+                              .volume_uid = node_get_str(map, "volumeUID"),
                               .is_sized = sized && sized->is_true,
                               .revision = number_at(map, "revision"),
                               .age_ms = number_at(map, "ageMs"),
@@ -45,6 +46,7 @@ const char *volume_record_print(arena_t *arena, const volume_record_t *r) {
               r->namespace_, r->claim, json_bool(r->is_sized));
     json_addf(&out, ",'namespaceUID':'%s','claimUID':'%s','revision':%lld", r->namespace_uid,
               r->claim_uid, (long long)r->revision);
+    json_addf(&out, ",'volumeUID':'%s'", r->volume_uid);
     if (r->state == VOLUME_STATE_DELETED)
         json_addf(&out, ",'ageMs':%lld,'uptimeMs':%lld,'bootID':'%s'", (long long)r->age_ms,
                   (long long)r->uptime_ms, r->boot_id);
@@ -72,6 +74,11 @@ static bool has_restore_since(const volume_record_t *record, int64_t revision) {
     return revision < record->revision || revision - record->revision > VOLUME_RESTORE_REVISIONS;
 }
 
+bool volume_record_is_of_other(const volume_record_t *record, const Node__LocalVolume *volume) {
+    return !volume->has_claim && !is_empty(record->volume_uid) &&
+           !streq(record->volume_uid, volume->uid);
+}
+
 volume_record_t volume_record_with(const volume_record_t *old, const Node__LocalVolume *volume,
                                    int64_t revision) {
     volume_record_t next = *old;
@@ -80,6 +87,7 @@ volume_record_t volume_record_with(const volume_record_t *old, const Node__Local
                                  .namespace_uid = volume->namespace_uid,
                                  .claim = volume->claim,
                                  .claim_uid = volume->claim_uid};
+    next.volume_uid = volume->uid;
     next.is_sized = volume->is_sized;
     next.state = volume->state == NODE__LOCAL_VOLUME__STATE__BOUND ? VOLUME_STATE_BOUND
                                                                    : VOLUME_STATE_RELEASED;

@@ -26,7 +26,7 @@ typedef enum {
 // A NULL text is like an empty one.
 typedef struct {
     volume_state_t state;
-    const char *namespace_, *namespace_uid, *claim, *claim_uid;
+    const char *namespace_, *namespace_uid, *claim, *claim_uid, *volume_uid;
     bool is_sized;
     int64_t revision; // the store's revision at some time when the volume existed
     // DELETED: the data had been in the trash for `age_ms` at this time since this boot.
@@ -46,6 +46,9 @@ const char *volume_record_print(arena_t *arena, const volume_record_t *record);
 const char *volume_record_claim(arena_t *arena, const volume_record_t *record);
 bool volume_record_names(const volume_record_t *record, const char *namespace_, const char *claim);
 
+// Returns true if the volume only names this folder. An applied export makes such a copy, which is
+// released and deleted at once, because its claim has a new UID.
+bool volume_record_is_of_other(const volume_record_t *record, const Node__LocalVolume *volume);
 // Returns the record for the folder of a volume that is in the API at `revision`.
 volume_record_t volume_record_with(const volume_record_t *old, const Node__LocalVolume *volume,
                                    int64_t revision);

@@ -130,6 +130,7 @@ static err_t follow_volume(volume_sweep_t *s, const Node__LocalVolume *volume, w
         return volume->state == NODE__LOCAL_VOLUME__STATE__BOUND
                    ? take_waiting_data(&s->all, volume, why)
                    : ERR_OK;
+    if (volume_record_is_of_other(&folder->record, volume)) return ERR_OK;
     const volume_record_t record =
         volume_record_with(&folder->record, volume, s->request->revision);
     return volume->state == NODE__LOCAL_VOLUME__STATE__DELETED
@@ -166,7 +167,7 @@ static void report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume
     why_t why;
     why_set(&why, ERR_NOT_FOUND,
             "the folder %s of claim %s/%s is missing. Put it back. To go on without its data, type "
-            "on that node: sudo mkdir %s",
+            "on that node: sudo mkdir -m 777 %s",
             folder, volume->namespace_, volume->claim, folder);
     note_failure(s, &why);
 }

@@ -145,6 +145,24 @@ Test(claim_use, a_restored_pod_waits_until_the_newer_user_of_its_claim_has_stopp
     cr_expect_str_eq(field("Pod", "old", ready), "true");
 }
 
+#define HOST_WRITER(name)                                                                      \
+    "{kind: Pod, apiVersion: v1, metadata: {name: " name                                       \
+    ", annotations: {simulated.troupe.io/stop-time: 25s}}, spec: {nodeName: node-1, volumes: " \
+    "[{name: v, hostPath: {path: /db}}], containers: [{name: c, image: i, volumeMounts: "      \
+    "[{name: v, mountPath: /v}]}]}}"
+
+Test(claim_use, a_pod_waits_for_a_vanished_user_of_its_host_path)
+{
+    int64_t backup = fake_store_revision(rig->store);
+    create(HOST_WRITER("a"));
+    cr_assert_str_eq(field("Pod", "a", "status.phase"), "Running");
+    cluster_go_back(rig, backup, backup + 1000);
+    create(HOST_WRITER("b"));
+    cr_expect_str_eq(field("Pod", "b", "status.phase"), "Pending");
+    rig_run(rig, 30 * 1000);
+    cr_expect_str_eq(field("Pod", "b", "status.phase"), "Running");
+}
+
 Test(claim_use, a_claim_that_has_grown_says_what_is_allocated)
 {
     create(CLAIM("c", "local-path", "ReadWriteOnce"));

@@ -47,7 +47,7 @@ static void put(const char *name, const char *text) {
 // A volume of the claim shop/db.
 static Node__LocalVolume *volume(const char *folder, Node__LocalVolume__State state) {
     Node__LocalVolume *v = msg_new(&arena, &node__local_volume__descriptor);
-    v->folder = v->claim_uid = folder;
+    v->folder = v->claim_uid = v->uid = folder;
     v->state = state;
     v->namespace_ = "shop";
     v->namespace_uid = "shop-1";
@@ -97,6 +97,23 @@ static void set_age(const char *name, int age_ms) {
 }
 
 // ---- the trash ----------------------------------------------------------------------------------
+Test(volume_sweep, a_copy_of_a_volume_deletes_data_only_after_it_was_bound)
+{
+    use("a");
+    Node__LocalVolume *copy = volume("a", BOUND);
+    copy->uid = "from an export";
+    sweep(copy);
+    copy->state = DELETED;
+    cr_expect_eq(sweep(copy)->n_finished, 1);
+    cr_expect(exists("a/a"));
+    cr_expect_eq(sweep(NULL)->n_unclaimed, 1);
+    copy->state = BOUND, copy->has_claim = true;
+    sweep(copy);
+    copy->state = DELETED, copy->has_claim = false;
+    sweep(copy);
+    cr_expect(exists(".trash/a/a"));
+}
+
 Test(volume_sweep, only_time_in_which_the_machine_runs_counts)
 {
     const volume_record_t record = {
