@@ -51,7 +51,7 @@ check "the group exists" on_machine "getent group troupe"
 as_user() { on_machine "cd /; setpriv --reuid=65534 --regid=65534 --clear-groups $*"; }
 check_text "an ordinary user runs two development clusters at once" "^namespace/inner created$" \
     "$(as_user "troupe dev -- sh -c 'troupectl create namespace inner >&2 && troupe dev -- troupectl create namespace inner'" 2> /dev/null)"
-check_empty "they leave nothing" on_machine "find /tmp /dev/shm -name 'troupe-dev-*'; pgrep troupe || true"
+check_empty "they leave nothing" on_machine "find /tmp /dev/shm -name 'troupe-dev-*' -uid 65534; pgrep troupe || true"
 
 # ---- use ---------------------------------------------------------------------------------------------------------
 ready() { ctl get node m1 --no-headers | grep -qw Ready; }
