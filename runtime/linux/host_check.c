@@ -336,7 +336,8 @@ static void check_disk(const host_checking_t *c) {
     // As an error it would also take the pods that run out of their services.
     if (f->refuses_logs)
         report(c, "LogDiskUnfit", HOST_WARNING,
-               arena_printf(c->arena, "the disk of %s is full or read-only: new pods may not start",
+               arena_printf(c->arena,
+                            "the disk of %s is missing, full or read-only: new pods may not start",
                             c->needs->log_dir),
                arena_printf(c->arena, "delete files, or mount it writable; see `df %s`",
                             c->needs->log_dir));

@@ -6,6 +6,7 @@
 #include "runtime/linux/nftables.h"
 #include "runtime/linux/own_address.h"
 #include "runtime/linux/program.h"
+#include <errno.h>
 #include <fcntl.h>
 #include <linux/magic.h>
 #include <sys/stat.h>
@@ -152,8 +153,17 @@ static void read_disk(arena_t *arena, const char *data_dir, host_facts_t *facts)
     facts->inodes_free = (int64_t)disk.f_ffree;
 }
 
+// Returns true if the folder cannot be made, as below a link to a disk that is not mounted.
+static bool is_blocked(arena_t *arena, const char *path) {
+    struct stat st;
+    char *dir = arena_strdup(arena, path);
+    for (char *slash; lstat(dir, &st) && (slash = strrchr(dir, '/'));) *slash = 0;
+    return *dir && (stat(dir, &st) ? errno == ENOENT : !S_ISDIR(st.st_mode));
+}
+
 static bool refuses_logs(arena_t *arena, const host_needs_t *needs) {
     struct statfs logs, data;
+    if (*or_empty(needs->log_dir) == '/' && is_blocked(arena, needs->log_dir)) return true;
     if (!find_disk(arena, needs->log_dir, &logs) || !find_disk(arena, needs->data_dir, &data) ||
         !memcmp(&logs.f_fsid, &data.f_fsid, sizeof logs.f_fsid))
         return false;
