@@ -1,4 +1,5 @@
 #include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/message/msg.h"
@@ -12,6 +13,7 @@ enum { CONNECT_MS = 1000, CALL_MS = 10 * 1000 };
 
 err_t admin_vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) {
     last_start_t last;
+    data_choice_follow(arena, vars);
     err_t err = last_start_load(arena, vars_data(arena, vars), &last, NULL);
     if (!err && !vars->node) vars->node = last.vars.node;
     if (!err) last_start_keep_node_ip(&last, vars);

@@ -1,5 +1,6 @@
 #include "cli/troupe/admin/store_ops.h"
 #include "actors/store/disk_actor.h"
+#include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/lock.h"
@@ -44,6 +45,7 @@ const option_t store_offline_options[] = {
 
 err_t store_vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) {
     last_start_t last;
+    data_choice_follow(arena, vars);
     err_t err = last_start_load(arena, vars_data(arena, vars), &last, NULL);
     if (err == ERR_OK && !vars->node) vars->node = last.vars.node;
     if (err == ERR_OK && !vars->run) vars->run = last.vars.run;

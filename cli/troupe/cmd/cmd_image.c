@@ -9,6 +9,7 @@
 #include "cli/troupe/admin/runtime_client.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
@@ -243,6 +244,7 @@ err_t cmd_image(int argc, char **argv, why_t *why) {
                        "say `import` and files, `list`, `remove` and images, `remove --unused`, or "
                        "`repair`");
     arena_t arena = {0};
+    data_choice_follow(&arena, &flags.vars);
     err = vars_complete(&arena, &flags.vars, why);
     for (size_t i = 1; !err && imports && i < len; i++) err = import(&flags, &arena, words[i], why);
     if (!err && repairs) err = repair(&flags, &arena, why);

@@ -238,6 +238,7 @@ err_t cmd_join(int argc, char **argv, why_t *why) {
     arena_t arena = {0};
     err = check_args(&args, master, why);
     if (!err && *token_address(&arena, master) == '[') args.vars.family = IP_V6;
+    data_choice_follow(&arena, &args.vars);
     if (!err) err = vars_complete(&arena, &args.vars, why);
     if (!err) err = join(&arena, &args, master, why);
     arena_done(&arena);

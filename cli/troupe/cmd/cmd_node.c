@@ -6,6 +6,7 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/supervisor/shutdown.h"
 #include "cli/troupe/supervisor/unit.h"
+#include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
@@ -126,6 +127,7 @@ static err_t stop_all(node_options_t *node, why_t *why) {
     if (node->only_at_shutdown && !unit_machine_is_stopping()) return ERR_OK;
     CLEANUP(arena_done) arena_t arena = {0};
     node->vars.node = "stop", node->vars.node_ip = "127.0.0.1"; // not asked here
+    data_choice_follow(&arena, &node->vars);
     err_t e = vars_complete(&arena, &node->vars, why);
     if (!e) e = shutdown_pods(&arena, &node->vars, why);
     if (!e) sync_sized_volumes(&arena, node->vars.data);
@@ -151,6 +153,7 @@ err_t cmd_node(int argc, char **argv, why_t *why) {
     if (!is_ps && !is_rm)
         return why_set(why, ERR_USAGE, "say `ps`, or `rm` and containers, or `stop`");
     arena_t arena = {0};
+    data_choice_follow(&arena, &node.vars);
     e = vars_complete(&arena, &node.vars, why);
     runtime_client_t client = {0};
     if (!e) e = runtime_client_open(&client, &arena, node.socket, node.vars.run, why);

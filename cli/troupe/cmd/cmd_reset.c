@@ -19,7 +19,9 @@
 #include "cli/troupe/setup/data_remove.h"
 #include "cli/troupe/setup/leftovers.h"
 #include "cli/troupe/setup/machine_setup.h"
+#include "cli/troupe/supervisor/data_place.h"
 #include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
@@ -305,12 +307,14 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
         return why_set(why, ERR_CONFLICT,
                        "this machine has its data in %s, not in %s. Add `--data %s`", other,
                        r->vars.data, other);
+    if (leaves_cluster(r) && data_choice_check_outdated(&r->vars, why)) return ERR_CONFLICT;
     if (!is_confirmed(r)) return why_set(why, ERR_CANCELLED, "nothing was changed");
     text_t outside = {.arena = arena};
     data_list_outside(r->vars.data, &outside);
     size_t runtimes = kill_runtime(r), mounts;
     ingress_remove(r->vars.run);
     run_reports_remove(r->vars.run);
+    data_place_forget(&r->vars);
     if (leaves_cluster(r)) device_sockets_reset(r->root_dir);
     bool emptied = empty_cgroups(r);
     why_t mounts_why;

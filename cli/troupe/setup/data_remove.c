@@ -8,7 +8,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <mntent.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
@@ -56,8 +55,10 @@ static const char *const own_names[] = {
 };
 
 static bool is_own(const char *name) {
-    for (size_t i = 0; i < LENGTH_OF(own_names); i++)
-        if (!fnmatch(own_names[i], name, 0)) return true;
+    for (size_t i = 0; i < LENGTH_OF(own_names); i++) {
+        size_t len = strcspn(own_names[i], "*"); // it can only be the last character
+        if (!strncmp(own_names[i], name, len) && (own_names[i][len] || !name[len])) return true;
+    }
     return false;
 }
 

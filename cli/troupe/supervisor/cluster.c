@@ -5,6 +5,7 @@
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/confinement.h"
+#include "cli/troupe/supervisor/data_place.h"
 #include "cli/troupe/supervisor/notify.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/parent.h"
@@ -147,11 +148,13 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     CLEANUP(close_fdp) int data_fd = -1;
     CLEANUP(close_fdp) int pid_fd = -1;
     e = take_locks(arena, &o->vars, &data_fd, &pid_fd, why);
+    if (!e) e = data_place_check(&o->vars, why);
     if (!e) e = data_record_prepare(&topology, why);
     if (e) return e;
     protect_data(o->vars.data);
     store_damage_forget(&topology);
     shutdown_forget(arena, &o->vars);
+    data_place_write(&o->vars);
     mark_master(arena, &o->vars, role_is_in(&topology, "apiserver"));
     if (role_is_in(&topology, "kubelet")) protect_from_oom_killer();
     machine_watch_t *watch = machine_watch_new(&topology, o->topology, o->writes_kubeconfig);
@@ -172,6 +175,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
                                        .status_fd = o->status_fd ? (int)o->status_fd : -1},
                    why);
     if (e) (void)store_is_damaged(&o->vars, why);
+    data_place_write(&o->vars);
     machine_watch_destroy(&watch);
     mark_master(arena, &o->vars, false);
     unlink(vars_pid_file(arena, &o->vars)); // still under its lock
@@ -284,16 +288,12 @@ static err_t run_behind(cluster_options_t *o, char **argv, arena_t *arena, why_t
     return e;
 }
 
-static const char *config_folder(const cluster_options_t *o, arena_t *arena) {
-    return vars_absolute(arena, o->vars.config ? o->vars.config : "/etc/troupe");
-}
-
 // A machine that was prepared for a larger cluster, with a new data folder: to start a cluster of
 // its own there would be a mistake. So would a second start of that file, if --data was forgotten.
 // Without such a file o->topology stays NULL.
 static err_t use_prepared_topology(cluster_options_t *o, arena_t *arena, const char *data,
                                    why_t *why) {
-    const char *config = config_folder(o, arena);
+    const char *config = vars_config(arena, &o->vars);
     const char *file = arena_printf(arena, "%s/topology.yaml", config);
     const topology_vars_t folders = {.data = data, .config = config};
     if (access(file, R_OK) < 0 && data_record_is_of_worker(&folders))
@@ -313,7 +313,7 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
     const char *data = vars_data(arena, &o->vars);
     last_start_t last;
     if (o->topology) return ERR_OK;
-    const topology_vars_t folders = {.data = data, .config = config_folder(o, arena)};
+    const topology_vars_t folders = {.data = data, .config = vars_config(arena, &o->vars)};
     err_t e = o->vars.data ? ERR_OK : data_choice_check_outdated(&folders, why);
     if (!e) e = last_start_load(arena, data, &last, why);
     if (!e && !last.topology) e = use_prepared_topology(o, arena, data, why);

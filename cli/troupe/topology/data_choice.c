@@ -59,3 +59,10 @@ err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why)
     return other && is_doubtful ? refuse(vars->data, other, record, why)
                                 : check_unshared(vars->data, why);
 }
+
+void data_choice_follow(arena_t *arena, topology_vars_t *vars) {
+    const topology_vars_t folders = {.data = vars_data(arena, vars),
+                                     .config = vars_config(arena, vars)};
+    const char *record;
+    if (!vars->data) vars->data = data_record_find_later(arena, &folders, &record);
+}

@@ -8,3 +8,5 @@
 err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why) MUST_USE;
 // Refuses a folder if another one was started after it, as after a copy to a larger disk.
 err_t data_choice_check_outdated(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Without --data, sets `vars->data` to the folder that was started last.
+void data_choice_follow(arena_t *arena, topology_vars_t *vars);

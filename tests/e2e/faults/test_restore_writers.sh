@@ -30,3 +30,23 @@ check "its pods run again" until_true 90 both_have 5
 for node in m1 w1; do
     check_text "on $node the newer pod has saved before that" '^loaded-old saved-old loaded-new saved-new loaded-old$' "$(log_of $node)"
 done
+
+# ---- a copy of the volumes that is made while the pod writes
+VOLUMES=$WORK/w1/data/volumes
+down() { troupe w1 down --run-dir "$WORK/w1/run" > /dev/null; }
+copy() { on w1 sh -ec "rm -rf $VOLUMES.old; mv $VOLUMES $VOLUMES.old; cp -ax $VOLUMES.old $VOLUMES"; }
+down; copy
+check_text "Troupe does not start on it" 'not the folder that the running containers write to' "$(cluster w1 up -d 2>&1)"
+on w1 sh -ec "rm -r $VOLUMES; mv $VOLUMES.old $VOLUMES"
+check "but on the earlier folder" cluster w1 up -d
+check "the pods are stopped first" await 60 troupe w1 node stop --data "$WORK/w1/data" --run-dir "$WORK/w1/run"
+down; copy
+check "then it starts on a copy" cluster w1 up -d
+has_all() { [[ $(log_of w1) = *'loaded-old saved-old loaded-old' ]]; }
+check "which has the last write" until_true 60 has_all
+
+# ---- logs behind a link to a disk that is missing
+down; on w1 sh -ec "mv $WORK/w1/pod-logs $WORK/w1/logs.old; ln -s /missing/logs $WORK/w1/pod-logs"; cluster w1 up -d > /dev/null
+names_logs() { { t status || true; } | grep 'pod-logs is missing'; }
+check "status says that pods may not start" until_true 60 names_logs
+on w1 sh -ec "rm $WORK/w1/pod-logs; mv $WORK/w1/logs.old $WORK/w1/pod-logs"

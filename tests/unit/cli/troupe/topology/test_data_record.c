@@ -189,6 +189,9 @@ Test(data_record, a_folder_is_outdated_once_another_one_has_started)
     cr_expect_eq(data_choice_check_outdated(&old, &b.why), ERR_CONFLICT);
     cr_expect(strstr(b.why.text, "larger-disk`"), "%s", b.why.text);
     cr_expect_eq(data_choice_check_outdated(&b.topology.vars, &b.why), ERR_OK);
+    topology_vars_t untyped = {.config = old.config};
+    data_choice_follow(&b.arena, &untyped);
+    cr_expect_str_eq(untyped.data, b.topology.vars.data);
     cr_assert_eq(data_record_remove(&b.topology.vars, &b.why), ERR_OK);
     cr_expect_eq(data_choice_check_outdated(&old, &b.why), ERR_OK);
     bench_close(&b);
