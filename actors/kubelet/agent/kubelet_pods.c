@@ -92,6 +92,7 @@ static void drop_record(void *record) { record_unref(&(record_t *){record}); }
 
 void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod) {
     kubelet_t *self = actor_state(me);
+    enum { HELD_LOOK_MS = 10 * 1000 };
     int64_t shutdown_s = kubelet_shutdown_seconds(me, e);
     Node__PodWish wish = {.base.descriptor = &node__pod_wish__descriptor,
                           .gone = e->gone,
@@ -112,6 +113,7 @@ void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod) {
         wish.claims_in_use = kubelet_claims_in_use(me, e);
         wish.claims_are_held = e->waits_for_vanished =
             (wish.fresh || e->waits_for_vanished) && kubelet_waits_for_vanished(me, e);
+        if (wish.claims_are_held) actor_timer(me, kubelet_pod_tag(e, POD_TAG_WISH), HELD_LOOK_MS);
         e->may_wait_for_claim =
             wish.claims_are_held ||
             (*wish.claims_in_use && !pod_has_started(RECORD_AS(Core__Pod, pod)));
@@ -208,6 +210,7 @@ static void take_orphans(actor_t *me) {
             entry_t *e = kubelet_entry(me, pod->uid, pod->namespace_, pod->name);
             e->own = record_ref(pod);
             e->gone = true;
+            e->gone_since_ms = actor_now_ms(me);
             spawn_pod(me, e);
             if (e->spawned) kubelet_send_wish(me, e, true);
             log_info(actor_address(me), "pod %s/%s (%s) is no longer in the API: removed",

@@ -6,6 +6,7 @@
 #include "actors/kubelet/plan/pod_plan.h"
 #include "actors/kubelet/plan/pod_storage.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/format/number.h"
 
 static const Core__Pod *last_known(const entry_t *e) {
     const Core__Pod *pod = e->gone && !e->is_static && e->own ? RECORD_AS(Core__Pod, e->own) : NULL;
@@ -38,7 +39,14 @@ static bool may_use_any(arena_t *arena, const Core__Pod *pod, const map_t *place
         const char *place = data_of(arena, pod, pod->spec->volumes[i]);
         if (place && map_get(places, place)) return true;
     }
-    return has_unknown_data(pod);
+    return false;
+}
+
+// Such a pod may use any data of its namespace. One whose mount hangs must not hold them for ever.
+static bool may_still_run(const entry_t *e, int64_t now_ms) {
+    enum { KILL_MS = 30 * 1000 };
+    return !e->gone_since_ms ||
+           now_ms - e->gone_since_ms - KILL_MS < number_duration_ms(kubelet_vanished_grace_s(e));
 }
 
 bool kubelet_waits_for_vanished(actor_t *me, const entry_t *e) {
@@ -57,7 +65,8 @@ bool kubelet_waits_for_vanished(actor_t *me, const entry_t *e) {
     for (const entry_t *other; (other = kubelet_next_entry(self, &at));) {
         const Core__Pod *gone = other->spawned && !other->done ? last_known(other) : NULL;
         if (gone && streq(other->own->namespace_, e->record->namespace_) &&
-            may_use_any(arena, gone, &places))
+            (has_unknown_data(gone) ? may_still_run(other, actor_now_ms(me))
+                                    : may_use_any(arena, gone, &places)))
             return true;
     }
     return false;

@@ -27,8 +27,9 @@ static err_t check_unshared(const char *data, why_t *why) {
     for (size_t i = 0; i < LENGTH_OF(common); i++)
         if (has_entry(data, common[i], true))
             return why_set(why, ERR_EXISTS,
-                           "%s/%s has files that Troupe has not made. It needs a folder of that "
-                           "name, and `troupe reset` would delete them. Use `--data %s/troupe`",
+                           "%s/%s has files. Troupe needs a folder of that name, and `troupe "
+                           "reset` would delete them. Use `--data %s/troupe`, or empty the folder "
+                           "if they are left from an earlier cluster",
                            data, common[i], data);
     return ERR_OK;
 }
