@@ -15,7 +15,9 @@ static const ProtobufCMessage *in_version(const deciding_t *d, const kind_t *k,
                                           ProtobufCMessage *obj) {
     const kind_t *answers = k;
     if (!obj || k == d->r->stored) return obj;
-    return decide_answer(d, obj, &answers);
+    if (k == d->r->asked) return decide_answer(d, obj, &answers);
+    return custom_conversion(k) ? decide_convert(d, d->r->stored->version, k, obj)
+                                : k->from_stored(d->arena, obj);
 }
 
 view_t view_in(const deciding_t *d, const kind_t *k) {
@@ -27,7 +29,7 @@ view_t view_in(const deciding_t *d, const kind_t *k) {
 
 bool view_replace(deciding_t *d, const view_t *view, ProtobufCMessage *changed) {
     if (!d->body_kind && view->kind != d->r->stored) {
-        d->obj = decide_to_stored(d, changed);
+        d->obj = decide_version_to_stored(d, view->kind, changed);
         return d->obj != NULL;
     }
     decide_defaults(d, view->kind, changed);
@@ -76,6 +78,16 @@ bool rule_matches(const deciding_t *d, const kind_t *k, const admission_rule_t *
     return false;
 }
 
+// Returns the next version of the same objects that is not the stored one. `*at` begins as 0.
+static const kind_t *next_equivalent(const deciding_t *d, scheme_group_t *customs, size_t *at) {
+    const kind_t *stored = d->r->stored, *k;
+    bool is_custom = kind_is_custom(stored);
+    while ((k = is_custom ? scheme_group_next(customs) : scheme_at(&scheme_compiled, (*at)++)))
+        if (k->stored_as == stored && !kind_is_removed(k) && !(k->strategy & STRATEGY_UNSERVED))
+            return k;
+    return NULL;
+}
+
 const kind_t *matching_version(const deciding_t *d, const char *match_policy,
                                bool (*matches)(const deciding_t *d, const kind_t *k,
                                                const void *of),
@@ -83,8 +95,14 @@ const kind_t *matching_version(const deciding_t *d, const char *match_policy,
     const kind_t *asked = d->r->asked, *stored = d->r->stored;
     if (change_version(d) != asked && matches(d, stored, of)) return stored;
     if (matches(d, asked, of)) return asked;
-    bool is_exact = streq(or_empty(match_policy), "Exact");
-    return !is_exact && stored != asked && matches(d, stored, of) ? stored : NULL;
+    if (streq(or_empty(match_policy), "Exact")) return NULL;
+    if (stored != asked && matches(d, stored, of)) return stored;
+    scheme_group_t customs = scheme_group(d->world->scheme ? d->world->scheme : &scheme_compiled,
+                                          stored->group, strlen(stored->group));
+    size_t at = 0;
+    for (const kind_t *k; (k = next_equivalent(d, &customs, &at));)
+        if (k != asked && matches(d, k, of)) return k;
+    return NULL;
 }
 
 // ---- selectors ----------------------------------------------------------------------------------

@@ -29,8 +29,8 @@ bool change_is_internal(const deciding_t *d);
 bool rule_matches(const deciding_t *d, const kind_t *k, const admission_rule_t *rule);
 bool labels_match(const deciding_t *d, const Meta__LabelSelector *namespaces,
                   const Meta__LabelSelector *objects);
-// Returns the first version in which `matches` holds: change_version, that of the request, or the
-// stored one where an equivalent is wanted. NULL: none.
+// Returns the first version in which `matches` holds: change_version, that of the request, or
+// where an equivalent is wanted, the stored one and then any other. NULL: none.
 const kind_t *matching_version(const deciding_t *d, const char *match_policy,
                                bool (*matches)(const deciding_t *d, const kind_t *k,
                                                const void *of),

@@ -164,7 +164,7 @@ static hook_outcome_t consult(deciding_t *d, const hook_t *hook, const view_t *v
     if (!answer) return HOOK_WAITS;
     if (answer->err) return fail(d, hook, answer->why);
     const Webhook__Answer *http = (const Webhook__Answer *)answer->reply;
-    if (http->code != 200)
+    if (http->code < 200 || http->code > 206)
         return fail(d, hook, arena_printf(d->arena, "it answered with HTTP code %d", http->code));
     why_t why;
     bytes_t body = {http->body.data, http->body.len};
@@ -192,9 +192,10 @@ static hook_outcome_t consult_and_patch(deciding_t *d, const hook_t *hook) {
     view_t view = view_in(d, k);
     review_answer_t answer;
     hook_outcome_t outcome = consult(d, hook, &view, &answer);
-    return outcome == HOOK_ALLOWS && answer.patch.len && view.obj
-               ? patch(d, hook, &view, answer.patch)
-               : outcome;
+    // Go encodes a list without operations as null.
+    bool has_patch = answer.patch.len && !bytes_eq(answer.patch, bytes_of_str("null"));
+    return outcome == HOOK_ALLOWS && has_patch && view.obj ? patch(d, hook, &view, answer.patch)
+                                                           : outcome;
 }
 
 static bool is_repeated(const hook_t *hook) {

@@ -90,6 +90,7 @@ ProtobufCMessage *decide_unpack(deciding_t *d, const kind_t *k, ProtobufCBinaryD
 void decide_defaults(deciding_t *d, const kind_t *k, ProtobufCMessage *obj);
 // Defaults of the asked version, conversion, defaults of the stored one.
 ProtobufCMessage *decide_to_stored(deciding_t *d, ProtobufCMessage *asked);
+ProtobufCMessage *decide_version_to_stored(deciding_t *d, const kind_t *k, ProtobufCMessage *given);
 // What the client sent, with all that was filled in for it: `obj` is the same in the stored
 // version.
 ProtobufCMessage *decide_completed(const deciding_t *d, ProtobufCMessage *asked,

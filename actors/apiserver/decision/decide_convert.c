@@ -63,14 +63,18 @@ ProtobufCMessage *decide_convert(const deciding_t *d, const char *from, const ki
     return obj;
 }
 
-ProtobufCMessage *decide_to_stored(deciding_t *d, ProtobufCMessage *asked) {
-    const request_t *r = d->r;
-    decide_defaults(d, r->asked, asked);
-    if (r->asked == r->stored) return asked;
-    ProtobufCMessage *obj =
-        decide_convert(d, r->asked->version, r->stored, r->asked->to_stored(d->arena, asked));
-    decide_defaults(d, r->stored, obj);
+ProtobufCMessage *decide_version_to_stored(deciding_t *d, const kind_t *k,
+                                           ProtobufCMessage *given) {
+    const kind_t *stored = d->r->stored;
+    decide_defaults(d, k, given);
+    if (k == stored) return given;
+    ProtobufCMessage *obj = decide_convert(d, k->version, stored, k->to_stored(d->arena, given));
+    decide_defaults(d, stored, obj);
     return obj;
+}
+
+ProtobufCMessage *decide_to_stored(deciding_t *d, ProtobufCMessage *asked) {
+    return decide_version_to_stored(d, d->r->asked, asked);
 }
 
 ProtobufCMessage *decide_completed(const deciding_t *d, ProtobufCMessage *asked,

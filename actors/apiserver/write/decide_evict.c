@@ -111,6 +111,7 @@ static const Api__Delete *options_of(arena_t *arena, const Meta__DeleteOptions *
     if (!given) return options;
     options->has_grace = given->has_graceperiodseconds;
     options->grace_seconds = given->graceperiodseconds;
+    options->propagation = or_empty(given->propagationpolicy);
     if (given->preconditions) options->uid = or_empty(given->preconditions->uid);
     if (given->preconditions)
         options->resource_version = or_empty(given->preconditions->resourceversion);
@@ -128,6 +129,11 @@ bool decode_eviction(deciding_t *d) {
         return decide_fail(
             d, status_bad_request(d->arena, "name in URL does not match name in Eviction object"));
     if (!body_validate(d, &body)) return false;
+    if (eviction->deleteoptions && eviction->deleteoptions->n_dryrun) { // a webhook may have set it
+        request_t *dry = arena_dup(d->arena, d->r, sizeof *dry);
+        dry->dry_run = true;
+        d->r = dry;
+    }
     if (!d->present->exists) return decide_not_found(d);
     Core__Pod *pod = msg_dup(d->arena, d->present->obj);
     if (!decode_deletion(d, &pod->base, options_of(d->arena, eviction->deleteoptions)))

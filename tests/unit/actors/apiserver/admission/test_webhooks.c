@@ -1,5 +1,6 @@
 // Webhooks as the API server sees them: which ones it asks, and what an answer does. The program
 // that answers is an actor in the place of the one that connects to real ones.
+#include "runtime/api/scheme.h"
 #include "runtime/format/base64.h"
 #include "runtime/net/url.h"
 #include "support/api_rig.h"
@@ -16,6 +17,8 @@ static const char *word_after(arena_t *arena, const char *json, const char *key)
 static const char *response_to(arena_t *arena, const char *path) {
     if (has_prefix(path, "/deny"))
         return "\"allowed\":false,\"status\":{\"code\":403,\"message\":\"not today\"}";
+    if (has_prefix(path, "/null"))
+        return "\"allowed\":true,\"patchType\":\"JSONPatch\",\"patch\":\"bnVsbA==\"";
     if (!has_prefix(path, "/add/")) return "\"allowed\":true,\"warnings\":[\"the name is long\"]";
     const char *key = path + strlen("/add/"), *value = strchr(key, '/') + 1;
     text_t patch = {.arena = arena};
@@ -106,6 +109,60 @@ Test(webhooks, those_that_change_are_asked_one_after_the_other)
                                        "CREATE configmaps /add/second/2?timeout=10s\n"
                                        "CREATE configmaps /add/third/3?timeout=10s\n");
     done(&rig, &story);
+}
+
+Test(webhooks, a_patch_that_is_null_changes_nothing)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    configure(rig, MUTATING, "a", "/null", "");
+    cr_expect_str_eq(rig_create(rig, MAP("x")), "CREATED");
+    cr_expect_str_eq(text_str(&story), "CREATE configmaps /null?timeout=10s\n");
+    done(&rig, &story);
+}
+
+#define LABELS_VERSION(name, rule)                                                             \
+    "{kind: " MUTATING ", apiVersion: admissionregistration.k8s.io/v1, metadata: {name: " name \
+    "}, webhooks: [{name: a.example.com, admissionReviewVersions: [v1], sideEffects: None, "   \
+    "clientConfig: {url: 'https://hooks.example.com/add/seen/1'}, rules: [{operations: "       \
+    "[CREATE], " rule "}]}]}"
+#define VERSION(name, is_stored)                                                        \
+    "{name: " name ", served: true, storage: " is_stored ", schema: {openAPIV3Schema: " \
+    "{type: object}}}"
+
+Test(webhooks, one_for_another_version_is_asked_too)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    const scheme_t *scheme = NULL;
+    rig_create(
+        rig, LABELS_VERSION("a", "apiGroups: [autoscaling], apiVersions: [v1], resources: ['*']"));
+    rig_create(rig, LABELS_VERSION("b", "apiGroups: [a.io], apiVersions: [v2], resources: ['*']"));
+    cr_expect_str_eq(
+        rig_create(rig, "{kind: HorizontalPodAutoscaler, apiVersion: autoscaling/v2, "
+                        "metadata: {name: h, labels: {a: b}}, spec: {maxReplicas: 2, "
+                        "scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: d}}}"),
+        "CREATED");
+    cr_expect_str_eq(rig_field(rig, "metadata.labels.seen"), "1");
+    rig_create(rig,
+               "{kind: CustomResourceDefinition, apiVersion: apiextensions.k8s.io/v1, metadata: "
+               "{name: marks.a.io}, spec: {group: a.io, scope: Namespaced, names: {plural: marks, "
+               "kind: Mark}, versions: [" VERSION("v1", "true") ", " VERSION(
+                   "v2", "false") ", " VERSION("v3", "false") "]}}");
+    rig_run(rig, 1000);
+    rig_learn_kinds(rig, &scheme);
+    for (int version = 1; version <= 3; version++) {
+        const char *mark = arena_printf(
+            &rig->arena,
+            "{kind: Mark, apiVersion: a.io/v%d, metadata: {name: m%d, labels: {a: b}}}", version,
+            version);
+        cr_expect_str_eq(rig_create(rig, mark), "CREATED");
+        cr_expect_str_eq(rig_field(rig, "metadata.labels.seen"), "1", "v%d", version);
+    }
+    rig_destroy(&rig);
+    scheme_unref(&scheme);
+    text_done(&story);
+    ASSERT_NO_LEAKS();
 }
 
 Test(webhooks, one_that_refuses_ends_the_request_with_its_words)
