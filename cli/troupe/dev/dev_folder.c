@@ -1,8 +1,8 @@
 #include "cli/troupe/dev/dev_folder.h"
-#include "cli/troupe/setup/data_remove.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
+#include "runtime/io/tree_remove.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -35,9 +35,7 @@ bool dev_folder_is(const char *path) {
     return access(mark, F_OK) == 0;
 }
 
-void dev_folder_remove(const char *path) {
-    if (!data_remove(path, NULL)) rmdir(path);
-}
+void dev_folder_remove(const char *path) { (void)!tree_remove(path, TREE_MOUNTS_STAY, NULL); }
 
 static void remove_if_abandoned(const char *path) {
     struct stat st;

@@ -112,6 +112,7 @@ await 60 has part phase Running
 check_agreement
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
 check_text "reset names the volumes that it keeps" "volumes stay: 1 in $volumes.* in the trash: 1;" "$(cluster m1 reset --yes | xargs -d '\n')"
-check "no mount of a pod is left" prints_no_line "$WORK/m1/large-disk/" on m1 cat /proc/self/mounts
+# The switch "hang" has mounted the user's share "nas", which stays.
+check "no mount of a pod is left" prints_no_line "$WORK/m1/large-disk/" on m1 grep -v "^hang $WORK/m1/large-disk/nas " /proc/self/mounts
 check "reset --delete-volumes" cluster m1 reset --yes --delete-volumes
 check "deletes them" test ! -e "$volumes"
