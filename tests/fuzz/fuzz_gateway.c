@@ -6,6 +6,11 @@ static const char *query_of(const void *arg, const char *name) {
     return strchr(arg, '?') ? strchr(arg, '?') + 1 : NULL;
 }
 
+static size_t query_all_of(const void *arg, const char *name, const char **ret_values, size_t max) {
+    ret_values[0] = query_of(arg, name);
+    return ret_values[0] != NULL;
+}
+
 // Cuts the text before `end` off the front of *at.
 static char *take(arena_t *arena, const char **at, char end) {
     const char *stop = strchrnul(*at, end);
@@ -17,7 +22,9 @@ static char *take(arena_t *arena, const char **at, char end) {
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len) {
     arena_t arena = {0};
     const char *at = arena_strndup(&arena, (const char *)data, len);
-    rest_call_t call = {.method = take(&arena, &at, ' '), .query = query_of};
+    rest_call_t call = {.method = take(&arena, &at, ' '),
+                        .query = query_of,
+                        .query_all = query_all_of};
     char *path = take(&arena, &at, '\n');
     call.arg = path;
     call.content_type = take(&arena, &at, '\n');
@@ -25,7 +32,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len) {
     if (!media_negotiate(take(&arena, &at, '\n'), MEDIA_SHAPES_OF_OBJECTS, &media))
         assert(media.type == MEDIA_JSON);
     call.body = bytes_of_str(at);
-    rest_route_t route = route_parse(&arena, path);
+    rest_route_t route = route_parse(&arena, arena_strndup(&arena, path, strcspn(path, "?")));
     translated_t out;
     if (route.kind == ROUTE_OBJECTS) {
         const Meta__Status *status = translate(&arena, &route, &call, &out);

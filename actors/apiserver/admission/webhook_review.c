@@ -57,6 +57,12 @@ static void add_delete_options(text_t *out, const Api__Delete *options) {
     json_addf(out, "}");
 }
 
+// A question must stay the same after its answer has renamed the object.
+static const char *shown_name(const deciding_t *d) {
+    const request_t *r = d->r;
+    return r->made && (*r->sent_name || !d->is_named) ? r->sent_name : r->name;
+}
+
 static void add_about(const deciding_t *d, const view_t *view, text_t *out) {
     const request_t *r = d->r;
     const char *operation = change_operation(d);
@@ -65,8 +71,9 @@ static void add_about(const deciding_t *d, const view_t *view, text_t *out) {
     const kind_t *asked = view->resource == r->asked ? r->asked : change_version(d);
     add_kind(out, "requestKind", d->body_kind ? d->body_kind : asked);
     add_resource(d, out, "requestResource", "requestSubResource", asked);
-    if (*r->name) json_addf(out, ",'name':'%s'", r->name);
-    const char *ns = r->stored == &namespace_kind ? r->name : r->ns;
+    const char *name = shown_name(d);
+    if (*name) json_addf(out, ",'name':'%s'", name);
+    const char *ns = r->stored == &namespace_kind ? name : r->ns;
     if (*ns) json_addf(out, ",'namespace':'%s'", ns);
     json_addf(out, ",'operation':'%s'", operation);
     add_user(out, &r->who);

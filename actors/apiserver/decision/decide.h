@@ -43,6 +43,7 @@ struct deciding {
     ProtobufCMessage *obj; // as it is to be; the one to be deleted
     ProtobufCMessage *old; // as it is; NULL: it is made
     const Api__Delete *options;
+    bool is_named; // mutating admission is over: the name of a new object is final
     // Set while webhooks and policies check a body that is not stored, such as a Scale or an
     // Eviction: the kind of obj and old (admission/bodies.h). Else NULL.
     const kind_t *body_kind;

@@ -168,13 +168,20 @@ Meta__Status *request_name(arena_t *arena, request_t *r) {
     const Meta__ObjectMeta *meta = object_meta_read(r->made);
     if (r->stored == &binding_kind && is_empty(meta->name))
         return status_bad_request(arena, "Name parameter required.");
+    r->sent_name = or_empty(meta->name);
     if (r->stored == &binding_kind)
         bind_named_pod(r, meta->name);
-    else if (!is_empty(meta->name))
-        r->name = meta->name;
-    else if (!is_empty(meta->generatename))
-        r->name = decide_name(arena, meta->generatename, r->seed + r->attempt);
+    else if (*r->sent_name || !is_empty(meta->generatename))
+        request_rename(arena, r, (new_name_t){r->sent_name, or_empty(meta->generatename)});
+    else
+        r->naming = (new_name_t){"", ""};
     return NULL;
+}
+
+void request_rename(arena_t *arena, request_t *r, new_name_t naming) {
+    bool is_generated = !*naming.name && *naming.prefix;
+    r->naming = naming;
+    r->name = is_generated ? decide_name(arena, naming.prefix, r->seed + r->attempt) : naming.name;
 }
 
 const ProtobufCMessage *request_answer(arena_t *arena, const request_t *r, ProtobufCMessage *obj,

@@ -4,7 +4,7 @@
 //                                         ▲                  │
 //                                         │ the race was lost├──► WRITE
 //                                         │                  │
-//                                         └──────────────────┴──► CALL: the answers are there
+//                                         └──────────────────┴──► CALL (with the answers), RENAME
 //
 // Deciding is pure: the whole present in, one decision out (write/stages.h); the same request
 // on the same present with the same random numbers gives the same bytes. The cached state is good
@@ -24,6 +24,11 @@ enum { REQUEST_ATTEMPTS_MAX = 5 + 8 }; // lost races, and generated names that w
 
 typedef enum { VERB_GET, VERB_CREATE, VERB_UPDATE, VERB_PATCH, VERB_APPLY, VERB_DELETE } verb_t;
 
+// A new object has `name`, or else a generated name that begins with `prefix`. Neither is NULL.
+typedef struct {
+    const char *name, *prefix;
+} new_name_t;
+
 // What is asked. Everything borrowed from the unpacked message, or in the arena.
 typedef struct {
     verb_t verb;
@@ -37,6 +42,8 @@ typedef struct {
         const Api__Delete *delete_;
     };
     ProtobufCMessage *made; // what a create bears, once request_name has read it
+    const char *sent_name;  // the name in `made` before admission; "": none
+    new_name_t naming;        // `name` follows from it
     identity_t who;
     // Of an update or apply that may make what is missing: why this user may not; NULL: it may.
     Meta__Status *no_creation;
@@ -118,6 +125,7 @@ typedef enum {
     DECISION_REPLY, // obj as it stands (dry run: as it would stand)
     DECISION_WRITE, // txn; when it succeeds: obj is what `value` holds
     DECISION_CALL,  // calls: ask them, all at once, and decide again with the answers
+    DECISION_RENAME, // admission has named the new object: request_rename, and decide again
 } decision_kind_t;
 
 typedef struct {
@@ -134,6 +142,7 @@ typedef struct {
     bool conforms;          // WRITE: as in present_t
     const call_t *calls;
     size_t calls_len;
+    new_name_t naming;     // RENAME
     warnings_t warnings; // REPLY, WRITE: what the answer tells besides
 } decision_t;
 
@@ -154,6 +163,7 @@ Meta__Status *request_resource(arena_t *arena, const scheme_t *scheme, const rig
 // The name under which to look: the asked one, or the one that a create generates in this attempt.
 // Resolves r->name. NULL, or the Status (a body that cannot be read).
 Meta__Status *request_name(arena_t *arena, request_t *r);
+void request_rename(arena_t *arena, request_t *r, new_name_t naming);
 bool request_may_create(const request_t *r); // the state of its namespace matters
 // Reads what the store holds under that name, then the namespace, if one may be needed.
 Store__TxnRequest *request_state(arena_t *arena, const request_t *r);

@@ -267,6 +267,10 @@ static void print_call(const call_t *call, text_t *out) {
 void decision_print(const decision_t *d, text_t *out) {
     for (size_t i = 0; i < d->calls_len; i++) print_call(&d->calls[i], out);
     if (d->kind == DECISION_CALL) return;
+    if (d->kind == DECISION_RENAME) {
+        text_addf(out, "rename %s\n", *d->naming.name ? d->naming.name : d->naming.prefix);
+        return;
+    }
     if (d->kind == DECISION_FAIL) {
         text_addf(out, "fail %d %s\n", d->status->code, or_empty(d->status->message));
         return;

@@ -45,8 +45,9 @@ static bool wants_lease(const decision_t *d) {
     return d->kind == DECISION_CALL && streq(d->calls->name, CALL_EVENT_LEASE);
 }
 
-static bool wants_webhook(const decision_t *d) {
-    return d->kind == DECISION_CALL && has_prefix(d->calls->name, CALL_WEBHOOK);
+static bool needs_own_request(const decision_t *d) {
+    return d->kind == DECISION_RENAME ||
+           (d->kind == DECISION_CALL && has_prefix(d->calls->name, CALL_WEBHOOK));
 }
 
 typedef struct {
@@ -80,7 +81,7 @@ static void split(actor_t *me, job_t *job, const Api__Record *record, const deci
     *work = (record_work_t){.is_split = true, .writing = record->n_events};
     job->state = JOB_WAITS_OTHERS;
     for (size_t i = 0; i < record->n_events; i++) {
-        if (decisions[i].kind != DECISION_WRITE && !wants_webhook(&decisions[i])) {
+        if (decisions[i].kind != DECISION_WRITE && !needs_own_request(&decisions[i])) {
             on_told(me, job->id, ERR_FORBIDDEN, NULL, 0);
             continue;
         }
@@ -121,7 +122,7 @@ static void run(actor_t *me, job_t *job) {
             merge(txn, decisions[i].txn);
         else if (wants_lease(&decisions[i]))
             lease = decisions[i].calls;
-        else if (wants_webhook(&decisions[i]))
+        else if (needs_own_request(&decisions[i]))
             asks_webhook = true;
         else
             work->refused++;

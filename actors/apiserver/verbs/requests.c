@@ -50,6 +50,8 @@ typedef struct {
     char *turn;           // the namespace where it writes alone, or will
     int64_t wrote;        // revision of its write
     uint64_t conforms_to; // the id of the custom kind whose schema `value` fits; 0: not known
+    char *name, *prefix;  // as admission has set them for a new object; NULL: as the client has
+    unsigned renames;
 } request_work_t;
 
 // ---- life ---------------------------------------------------------------------------------------
@@ -80,6 +82,8 @@ static void destroy(actor_t *me, job_t *job) {
     if (!work) return;
     turn_pass(me, job, work->turn, work->wrote);
     free(work->turn);
+    free(work->name);
+    free(work->prefix);
     free(work->key);
     blob_unref(&work->value);
     blob_unref(&work->answer);
@@ -221,6 +225,9 @@ static bool read_request(actor_t *me, job_t *job, request_t *r) {
         r->attempt = job->attempt;
         r->is_large = job->body->len > LARGE_BYTES;
         status = request_name(actor_arena(me), r);
+        const request_work_t *work = job->work;
+        if (!status && work->name)
+            request_rename(actor_arena(me), r, (new_name_t){work->name, work->prefix});
         r->read_bytes = actor_arena(me)->used - used_before;
     }
     if (status) {
@@ -350,7 +357,7 @@ static void perform(actor_t *me, job_t *job, const request_t *r, const decision_
 // Among ten thousand pods with one prefix, some generated names are taken. After an unknown outcome
 // the name must stay: the object that has it may be this request's own.
 static bool draws_name_again(job_t *job, const request_t *r, const present_t *present) {
-    bool is_generated = r->made && is_empty(object_meta_read(r->made)->name);
+    bool is_generated = r->made && !*r->naming.name;
     return is_generated && present->exists && !job->is_unknown &&
            ++job->attempt < REQUEST_ATTEMPTS_MAX;
 }
@@ -371,6 +378,20 @@ static bool reply_cached(actor_t *me, job_t *job, const request_t *r) {
     return true;
 }
 
+static void rename_object(actor_t *me, job_t *job, new_name_t naming) {
+    request_work_t *work = job->work;
+    if (job->is_unknown) return job_fail(me, job, ERR_TIMEOUT, WRITE_MAY_BE_DONE);
+    if (++work->renames >= REQUEST_ATTEMPTS_MAX)
+        return job_fail(me, job, ERR_CONFLICT, "admission gives the object another name each time");
+    char *name = str_dup(naming.name), *prefix = str_dup(naming.prefix);
+    free(work->name);
+    free(work->prefix);
+    work->name = name;
+    work->prefix = prefix;
+    fresh_reset(&work->fresh);
+    job_wait_cache(me, job, 0);
+}
+
 static void on_decided(actor_t *me, job_t *job, const decision_input_t *input,
                        decision_t *decision) {
     const request_t *r = &input->request;
@@ -384,6 +405,7 @@ static void on_decided(actor_t *me, job_t *job, const decision_input_t *input,
         break;
     case DECISION_WRITE: write_txn(me, job, r, decision); break;
     case DECISION_CALL: perform(me, job, r, decision); break;
+    case DECISION_RENAME: rename_object(me, job, decision->naming); break;
     }
 }
 

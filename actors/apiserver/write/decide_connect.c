@@ -43,14 +43,20 @@ request_t connect_request(const identity_t *who, const Api__PodExec *exec, uint6
                        .seed = seed};
 }
 
+static void set_ports(arena_t *arena, const Api__PodExec *exec, Core__PodPortForwardOptions *out) {
+    const Api__QueryPorts *query = exec->query_ports;
+    int32_t port = (int32_t)exec->port;
+    out->ports = query ? query->ports : arena_dup(arena, &port, sizeof port);
+    out->n_ports = query ? query->n_ports : 1;
+}
+
 static ProtobufCMessage *options_of(arena_t *arena, const kind_t *k, const Api__PodExec *exec) {
     ProtobufCMessage *obj = msg_new(arena, k->type);
-    if (k == &forward_options) {
-        Core__PodPortForwardOptions *forward = (Core__PodPortForwardOptions *)obj;
-        int32_t port = (int32_t)exec->port;
-        forward->ports = arena_dup(arena, &port, sizeof port);
-        forward->n_ports = 1;
-    }
+    const char *path = is_empty(exec->proxy_path) ? NULL : exec->proxy_path;
+    if (k == &forward_options) set_ports(arena, exec, (Core__PodPortForwardOptions *)obj);
+    if (k == &pod_proxy_options) ((Core__PodProxyOptions *)obj)->path = path;
+    if (k == &service_proxy_options) ((Core__ServiceProxyOptions *)obj)->path = path;
+    if (k == &node_proxy_options) ((Core__NodeProxyOptions *)obj)->path = path;
     if (k != &exec_options && k != &attach_options) return obj;
     // Both begin with the same fields.
     Core__PodExecOptions *options = (Core__PodExecOptions *)obj;

@@ -174,7 +174,7 @@ bool decode_deletion(deciding_t *d, ProtobufCMessage *obj, const Api__Delete *op
     return check_preconditions(d) && check_undeletable(d);
 }
 
-static bool check_propagation(deciding_t *d, const char *propagation) {
+bool decide_check_propagation(deciding_t *d, const char *propagation) {
     if (is_empty(propagation) || streq(propagation, "Background") ||
         streq(propagation, "Foreground") || streq(propagation, "Orphan"))
         return true;
@@ -185,7 +185,7 @@ static bool check_propagation(deciding_t *d, const char *propagation) {
 }
 
 bool decode_delete(deciding_t *d) {
-    if (!check_propagation(d, d->r->delete_->propagation)) return false;
+    if (!decide_check_propagation(d, d->r->delete_->propagation)) return false;
     if (!d->present->exists) return decide_not_found(d);
     return decode_deletion(d, msg_dup(d->arena, d->present->obj), d->r->delete_);
 }

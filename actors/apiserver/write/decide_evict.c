@@ -136,7 +136,9 @@ bool decode_eviction(deciding_t *d) {
     }
     if (!d->present->exists) return decide_not_found(d);
     Core__Pod *pod = msg_dup(d->arena, d->present->obj);
-    if (!decode_deletion(d, &pod->base, options_of(d->arena, eviction->deleteoptions)))
+    const Api__Delete *options = options_of(d->arena, eviction->deleteoptions);
+    if (!decide_check_propagation(d, options->propagation) ||
+        !decode_deletion(d, &pod->base, options))
         return false;
     if (!check_budgets(d, pod)) return false;
     if (!object_meta_read(&pod->base)->deletiontimestamp)

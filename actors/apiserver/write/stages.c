@@ -63,6 +63,16 @@ static bool mutate(deciding_t *d) {
     return true;
 }
 
+// The present state was looked up by the name before admission.
+static bool follow_name(deciding_t *d) {
+    if (!d->r->made) return true;
+    const Meta__ObjectMeta *meta = object_meta_read(d->obj);
+    new_name_t now = {or_empty(meta->name), or_empty(meta->generatename)}, was = d->r->naming;
+    d->is_named = streq(now.name, was.name) && (*now.name || streq(now.prefix, was.prefix));
+    if (!d->is_named) *d->out = (decision_t){.kind = DECISION_RENAME, .naming = now};
+    return d->is_named;
+}
+
 // Troupe's actors copy parts of stored objects, and need the copies unchanged. So their writes pass
 // no strict checks, and keep the fields of features that are off.
 static bool is_own_actor(const identity_t *who) {
@@ -177,14 +187,13 @@ static void ask_for_state(deciding_t *d) {
 
 // A cached state is not good enough to refuse on, nor to find nothing to do: ask the store itself.
 static void make_sure(deciding_t *d) {
-    bool is_sure =
-        d->present->is_fresh || d->out->kind == DECISION_WRITE || d->out->kind == DECISION_CALL;
-    if (!is_sure) ask_for_state(d);
+    bool is_final = d->out->kind == DECISION_FAIL || d->out->kind == DECISION_REPLY;
+    if (is_final && !d->present->is_fresh) ask_for_state(d);
 }
 
 void request_decide(arena_t *arena, const request_t *r, const present_t *present,
                     const world_t *world, decision_t *ret) {
-    static bool (*const stages[])(deciding_t * d) = {decode,   mutate, fill_defaults,
+    static bool (*const stages[])(deciding_t * d) = {decode,   mutate, follow_name, fill_defaults,
                                                      validate, admit,  commit};
     assert(!present->exists || present->obj);
     deciding_t d = {.arena = arena,

@@ -31,6 +31,7 @@ bool decode_replicas(deciding_t *d, ProtobufCMessage *wanted, int32_t *ret_repli
 bool decode_update(deciding_t *d);
 bool decode_patch(deciding_t *d);
 bool decode_delete(deciding_t *d);
+bool decide_check_propagation(deciding_t *d, const char *propagation);
 // Of `obj`, a copy of the present object that may be changed, too.
 bool decode_deletion(deciding_t *d, ProtobufCMessage *obj, const Api__Delete *options);
 bool decode_eviction(deciding_t *d);

@@ -1,4 +1,5 @@
 #include "actors/gateway/rest/options.h"
+#include "runtime/format/number.h"
 #include "runtime/format/rfc3339.h"
 
 enum { MANAGER_MAX_BYTES = 128 };
@@ -139,4 +140,32 @@ Meta__Status *options_read_log(arena_t *arena, const rest_call_t *call, Api__Pod
         field_invalid_int(&errors, "sinceSeconds", logs->since_seconds, "must be greater than 0");
     if (errors.len) return status_invalid(arena, "", "PodLogOptions", logs->pod, &errors);
     return *since_time ? read_since_time(arena, call, since_time, logs) : NULL;
+}
+
+// ---- port-forward -------------------------------------------------------------------------------
+static Meta__Status *add_port(arena_t *arena, const char *text, Api__QueryPorts *out) {
+    int64_t port;
+    if (!number_parse(text, 1, UINT16_MAX, &port))
+        return status_bad_request(arena,
+                                  arena_printf(arena, "\"%s\" is no port: from 1 to 65535", text));
+    if (out->n_ports == QUERY_PORTS_MAX)
+        return status_bad_request(arena, arena_printf(arena, "a port-forward has at most %d ports",
+                                                      QUERY_PORTS_MAX));
+    out->ports[out->n_ports++] = (int32_t)port;
+    return NULL;
+}
+
+Meta__Status *options_read_ports(arena_t *arena, const rest_call_t *call, Api__QueryPorts **ret) {
+    const char *lists[QUERY_PORTS_MAX + 1];
+    size_t len = call->query_all(call->arg, "ports", lists, LENGTH_OF(lists));
+    *ret = MSG_NEW(arena, Api__QueryPorts, api__query_ports__descriptor);
+    (*ret)->ports = ARENA_ARRAY(arena, int32_t, QUERY_PORTS_MAX);
+    for (size_t i = 0; i < len && i < LENGTH_OF(lists); i++)
+        for (const char *at = lists[i]; *at; at += *at == ',') {
+            size_t size = strcspn(at, ",");
+            Meta__Status *status = add_port(arena, arena_strndup(arena, at, size), *ret);
+            if (status) return status;
+            at += size;
+        }
+    return NULL;
 }

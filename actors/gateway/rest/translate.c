@@ -179,14 +179,15 @@ static Meta__Status *make_exec(arena_t *arena, const rest_route_t *route, const 
     return NULL;
 }
 
-// The client names the ports when it connects to them.
-static Meta__Status *make_forward(arena_t *arena, const rest_route_t *route, translated_t *out) {
+// With SPDY the client names the ports only when it connects to them.
+static Meta__Status *make_forward(arena_t *arena, const rest_route_t *route,
+                                  const rest_call_t *call, translated_t *out) {
     Api__PodExec *forward = MSG_NEW(arena, Api__PodExec, api__pod_exec__descriptor);
     forward->namespace_ = route->ns;
     forward->pod = route->name;
     out->message = &forward->base;
     out->answer = ANSWER_FORWARD;
-    return NULL;
+    return options_read_ports(arena, call, &forward->query_ports);
 }
 
 // The name is that of a pod or a service, perhaps between a scheme and a port: "https:web:443".
@@ -218,7 +219,8 @@ static Meta__Status *make_proxy(arena_t *arena, const rest_route_t *route, trans
                  : status_bad_request(arena, "the name of a node, a pod or a service is missing");
 }
 
-// The options of the deletion stand in the body, and a dry run may be one of them.
+// The options of the deletion stand in the body, and a dry run may be one of them. An API server of
+// an older release does not read it there.
 static bool is_dry_eviction(const kind_t *body, const ProtobufCMessage *obj) {
     if (body != &eviction_kind) return false;
     const Meta__DeleteOptions *options = ((const Policy__Eviction *)obj)->deleteoptions;
@@ -455,7 +457,7 @@ Meta__Status *translate(arena_t *arena, const rest_route_t *route, const rest_ca
     if (streq(route->sub, "log")) return make_log(arena, route, call, out);
     if (streq(route->sub, "exec") || streq(route->sub, "attach"))
         return make_exec(arena, route, call, out);
-    if (streq(route->sub, "portforward")) return make_forward(arena, route, out);
+    if (streq(route->sub, "portforward")) return make_forward(arena, route, call, out);
     if (streq(route->sub, "proxy")) return make_proxy(arena, route, out);
     if (sub && sub->is_stream)
         return status_new(arena, 501, "NotImplemented",

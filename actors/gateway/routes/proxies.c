@@ -58,6 +58,7 @@ static void start_pod_proxy(actor_t *me, gateway_request_t *r) {
     why_t why;
     err_t err = r->translated.has_tls ? tls_client_new(NULL, &tls, &why) : ERR_OK;
     assert(!err); // it trusts any certificate
+    ((Api__PodExec *)r->translated.message)->proxy_path = path;
     gateway_open(me, r, r->translated.message);
     state_of(r)->proxy = proxy_new(me, r->http, r->ask, path, &tls);
 }

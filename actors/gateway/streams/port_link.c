@@ -1,10 +1,11 @@
 #include "actors/gateway/streams/port_link.h"
+#include "actors/gateway/rest/options.h"
 #include "runtime/net/spdy_link.h"
 #include "runtime/net/upgrade.h"
 #include "runtime/net/websocket.h"
 #include <sys/epoll.h>
 
-enum { PORTS_MAX = 64, CHANNELS_MAX = 2 * PORTS_MAX };
+enum { PORTS_MAX = QUERY_PORTS_MAX, CHANNELS_MAX = 2 * PORTS_MAX };
 
 struct port_link {
     spdy_link_t *spdy; // NULL: channels

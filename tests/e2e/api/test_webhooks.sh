@@ -67,6 +67,19 @@ check_text "the first denial is returned with the warnings of all policies" \
     "Validation failed .* with binding 'c'.*with binding 'a' denied request" "$(post_forbidden)"
 ctl delete validatingadmissionpolicybindings a b c > /dev/null
 
+{
+    policy_object "" doors "validations: [{expression: 'false', messageExpression: \"has(object.path) ? 'path ' + object.path : has(object.ports) ? 'ports ' + object.ports.map(p, string(p)).join('+') : 'nothing'\"}],
+        matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CONNECT], resources: ['*/proxy', pods/portforward]}]}"
+    policy_object Binding doors "policyName: doors, validationActions: [Deny]"
+} | ctl apply -f - > /dev/null
+connect() { as_admin "https://$IP:6443/api/v1/namespaces/default/$1"; }
+check_text "a policy sees the decoded path of a proxy" 'request: path /admin/a"' "$(connect 'pods/hook/proxy/%61dmin/a?b=c')"
+check_text "also to a service" 'request: path /b"' "$(connect services/hook/proxy/b)"
+check_text "and the ports of a port-forward" 'request: ports 22\+80\+443"' "$(connect 'pods/hook/portforward?ports=22,80&ports=443')"
+check_text "if the query names them" 'request: nothing"' "$(connect pods/hook/portforward)"
+check_text "a port that is no number is refused" 'is no port' "$(connect 'pods/hook/portforward?ports=22x')"
+ctl delete validatingadmissionpolicybindings doors > /dev/null
+
 configuration ValidatingWebhookConfiguration stranger 'url: "https://127.0.0.1:8443/check"' | sed "s/caBundle: [^,]*,//" | ctl apply -f - > /dev/null
 check_text "a certificate of strangers is not trusted" 'failed to verify certificate' "$(ctl create configmap third 2>&1)"
 ctl delete validatingwebhookconfigurations stranger check > /dev/null

@@ -248,6 +248,26 @@ Test(admission_limits, evictions_obey_budgets)
     ASSERT_NO_LEAKS();
 }
 
+Test(admission_limits, an_eviction_has_the_options_of_a_deletion)
+{
+    api_rig_t *rig = rig_new(1);
+    cr_assert_str_eq(rig_create(rig, "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: "
+                                     "{nodeName: n1, containers: [{name: c, image: i}]}}"),
+                     "CREATED");
+#define EVICT(options)                            \
+    rig_create_below(rig, "Pod", "a", "eviction", \
+                     "{metadata: {name: a}, deleteOptions: " options "}")
+    cr_expect(strstr(EVICT("{propagationPolicy: Soon}"), "propagationPolicy: Unsupported value"));
+    EVICT("{dryRun: [All]}");
+    rig_get(rig, "v1", "Pod", "default", "a");
+    cr_expect_str_eq(rig_field(rig, "metadata.deletionTimestamp"), "");
+    EVICT("{gracePeriodSeconds: 77}");
+    rig_get(rig, "v1", "Pod", "default", "a");
+    cr_expect_str_eq(rig_field(rig, "metadata.deletionGracePeriodSeconds"), "77");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 Test(admission_limits, an_eviction_sees_a_budget_that_the_cache_does_not_have_yet)
 {
     api_rig_t *rig = rig_new(1);

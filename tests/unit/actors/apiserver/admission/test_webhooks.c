@@ -13,17 +13,21 @@ static const char *word_after(arena_t *arena, const char *json, const char *key)
     return at ? arena_strndup(arena, at + strlen(key), strcspn(at + strlen(key), "\"")) : "";
 }
 
-// By the path of its address: /deny, /silent (no answer in time), /add/KEY/VALUE (a label), /allow.
+// By the path of its address: /deny, /silent (no answer in time), /add/KEY/VALUE (a label),
+// /meta/FIELD/VALUE, /code/NUMBER, /allow.
 static const char *response_to(arena_t *arena, const char *path) {
     if (has_prefix(path, "/deny"))
         return "\"allowed\":false,\"status\":{\"code\":403,\"message\":\"not today\"}";
     if (has_prefix(path, "/null"))
         return "\"allowed\":true,\"patchType\":\"JSONPatch\",\"patch\":\"bnVsbA==\"";
-    if (!has_prefix(path, "/add/")) return "\"allowed\":true,\"warnings\":[\"the name is long\"]";
-    const char *key = path + strlen("/add/"), *value = strchr(key, '/') + 1;
+    bool is_label = has_prefix(path, "/add/");
+    if (!is_label && !has_prefix(path, "/meta/"))
+        return "\"allowed\":true,\"warnings\":[\"the name is long\"]";
+    const char *key = strchr(path + 1, '/') + 1, *value = strchr(key, '/') + 1;
     text_t patch = {.arena = arena};
-    text_addf(&patch, "[{\"op\":\"add\",\"path\":\"/metadata/labels/%.*s\",\"value\":\"%.*s\"}]",
-              (int)strcspn(key, "/"), key, (int)strcspn(value, "?"), value);
+    text_addf(&patch, "[{\"op\":\"add\",\"path\":\"/metadata/%s%.*s\",\"value\":\"%.*s\"}]",
+              is_label ? "labels/" : "", (int)strcspn(key, "/"), key, (int)strcspn(value, "?"),
+              value);
     char *coded = arena_alloc(arena, base64_size(patch.len) + 1);
     base64_print((const uint8_t *)patch.at, patch.len, coded);
     coded[base64_size(patch.len)] = 0;
@@ -47,7 +51,7 @@ static void on_call(actor_t *me, const message_t *msg, const void *body) {
         arena_printf(arena, "{\"response\":{\"uid\":\"%s\",%s}}",
                      word_after(arena, json, "\"uid\":\""), response_to(arena, path));
     Webhook__Answer answer = WEBHOOK__ANSWER__INIT;
-    answer.code = 200;
+    answer.code = has_prefix(path, "/code/") ? (int)strtol(path + strlen("/code/"), NULL, 10) : 200;
     answer.body = (ProtobufCBinaryData){strlen(text), (uint8_t *)text};
     actor_reply(me, msg, &answer.base);
 }
@@ -118,6 +122,54 @@ Test(webhooks, a_patch_that_is_null_changes_nothing)
     configure(rig, MUTATING, "a", "/null", "");
     cr_expect_str_eq(rig_create(rig, MAP("x")), "CREATED");
     cr_expect_str_eq(text_str(&story), "CREATE configmaps /null?timeout=10s\n");
+    done(&rig, &story);
+}
+
+Test(webhooks, an_answer_counts_with_the_codes_200_to_206)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    configure(rig, VALIDATING, "a", "/code/206", "");
+    cr_expect_str_eq(rig_create(rig, MAP("x")), "CREATED");
+    configure(rig, VALIDATING, "b", "/code/207", "");
+    cr_expect(strstr(rig_create(rig, MAP("z")), "it answered with HTTP code 207"));
+    done(&rig, &story);
+}
+
+Test(webhooks, one_can_name_a_new_object)
+{
+    static const char *const metadata[] = {"name: sent", "generateName: sent-", "labels: {a: b}"};
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    cr_assert_str_eq(rig_create(rig, MAP("sent")), "CREATED"); // the client's name may be taken
+    configure(rig, MUTATING, "a", "/meta/name/given", "");
+    for (size_t i = 0; i < LENGTH_OF(metadata); i++) {
+        const char *map =
+            arena_printf(&rig->arena, "{kind: ConfigMap, apiVersion: v1, metadata: {%s}}",
+                         metadata[i]);
+        text_done(&story);
+        cr_expect_str_eq(rig_create(rig, map), "CREATED");
+        cr_expect_str_eq(rig_field(rig, "metadata.name"), "given");
+        cr_expect_str_eq(text_str(&story), "CREATE configmaps /meta/name/given?timeout=10s\n");
+        cr_expect_str_eq(rig_create(rig, map), "configmaps \"given\" already exists");
+        cr_expect_str_eq(rig_delete(rig, "v1", "ConfigMap", "default", "given"), "DELETED");
+    }
+    done(&rig, &story);
+}
+
+Test(webhooks, one_can_set_the_prefix_of_a_generated_name)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    configure(rig, MUTATING, "a", "/meta/generateName/given-", "");
+    cr_expect_str_eq(
+        rig_create(rig, "{kind: ConfigMap, apiVersion: v1, metadata: {generateName: sent-}}"),
+        "CREATED");
+    const char *name = rig_field(rig, "metadata.name");
+    cr_expect(has_prefix(name, "given-") && strlen(name) == strlen("given-") + 5, "%s", name);
+    cr_expect_str_eq(rig_get(rig, "v1", "ConfigMap", "default", name), "UNCHANGED");
+    cr_expect_str_eq(rig_create(rig, MAP("x")), "CREATED");
+    cr_expect_str_eq(rig_field(rig, "metadata.name"), "x");
     done(&rig, &story);
 }
 
