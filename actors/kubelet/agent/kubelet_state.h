@@ -91,7 +91,7 @@ typedef struct {
     bool was_set_aside; // so it may have containers, although it has no actor
     bool may_wait_for_claim; // it has not started, and an earlier pod uses one of its claims
     bool waits_for_vanished; // nothing of it runs yet, and kubelet_waits_for_vanished was true
-    int64_t gone_since_ms;   // of an orphan; else 0
+    int64_t gone_since_ms;   // when it was found as an orphan; else 0
     admission_t admission;
     pod_use_t use;             // POD_TAKEN
     const record_t *granted;   // the pod with the sizes that the node grants; NULL: not decided yet

@@ -60,7 +60,8 @@ typedef struct {
 #define ANNOTATION_MESSAGE        "io.kubernetes.container.terminationMessagePath"
 #define ANNOTATION_MESSAGE_POLICY "io.kubernetes.container.terminationMessagePolicy"
 #define ANNOTATION_SIZE           "troupe.io/container-size" // that it was created with
-#define ANNOTATION_DATA_GRACE     "troupe.io/data-grace-period" // of a sandbox with lasting data
+// A sandbox has its pod's grace period if the pod has lasting data.
+#define ANNOTATION_DATA_GRACE "troupe.io/data-grace-period"
 
 static inline const char *container_label(const Cri__Container *c, const char *key) {
     for (size_t i = 0; i < c->n_labels; i++)

@@ -181,6 +181,13 @@ Test(hash, tells_objects_apart)
         for (size_t j = 0; j < i; j++) cr_assert_neq(seen[i], seen[j], "%zu and %zu", i, j);
 }
 
+// Without a secret both are 0.
+Test(hash, of_tables_has_a_secret)
+{
+    cr_expect_neq(hash_number(0), 0);
+    cr_expect_neq(hash_words("", 0), 0);
+}
+
 Test(rng, throws_the_same_dice_for_the_same_seed)
 {
     rng_t a, b;
