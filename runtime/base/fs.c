@@ -1,4 +1,5 @@
 #include "runtime/base/fs.h"
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -154,4 +155,13 @@ err_t fs_make_dirs(const char *path, mode_t mode, why_t *why) {
     }
     return mkdir(path, mode) && errno != EEXIST ? why_errno(why, errno, "make folder %s", path)
                                                 : ERR_OK;
+}
+
+bool fs_has_content(const char *folder) {
+    DIR *dir = opendir(folder);
+    bool has = false;
+    for (const struct dirent *f; dir && !has && (f = readdir(dir));)
+        has = f->d_name[0] != '.' && !streq(f->d_name, "lost+found");
+    if (dir) closedir(dir);
+    return has;
 }

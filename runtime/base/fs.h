@@ -15,6 +15,8 @@ int fs_rename(const char *from, const char *to);
 int fs_find(const char *path);
 // Returns false for a link that leads nowhere, and for a name that cannot be looked up.
 bool fs_is_missing(const char *path);
+// Returns true if the folder can be read and has an entry other than hidden ones and lost+found.
+bool fs_has_content(const char *folder);
 
 typedef enum { FS_CALL_OPEN, FS_CALL_UNLINK, FS_CALL_RENAME, FS_CALL_FIND } fs_call_t;
 // It gets each of these calls that has failed for a missing or closed path. Set it before threads

@@ -392,7 +392,9 @@ err_t cmd_reset(int argc, char **argv, why_t *why) {
         return why_set(why, ERR_INVALID, "--keep-data and --delete-volumes exclude each other");
     arena_t arena = {0};
     if (is_empty(r.vars.node_ip)) r.vars.node_ip = "127.0.0.1"; // not asked here
+    bool may_be_mistaken = r.delete_volumes && !r.vars.data;
     e = vars_complete(&arena, &r.vars, why);
+    if (!e && may_be_mistaken) e = data_choice_check_default(&r.vars, why);
     if (!e) e = find_pods(&arena, &r, why);
     if (!e && is_empty(r.log_links)) r.log_links = log_links_default_dir(&arena, r.pod_logs);
     if (!e) e = reset(&arena, &r, why);

@@ -305,15 +305,17 @@ static err_t use_prepared_topology(cluster_options_t *o, arena_t *arena, const c
     err_t e = data_choice_check(&folders, is_prepared, why);
     if (e || !is_prepared) return e;
     o->topology = file;
-    if (!o->status_fd) printf("starting %s; nothing was started on %s before\n", file, data);
+    if (!o->status_fd && !data_record_exists(&folders))
+        printf("starting %s; nothing was started on %s before\n", file, data);
     return ERR_OK;
 }
 
 static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
     const char *data = vars_data(arena, &o->vars);
     last_start_t last;
-    if (o->topology) return ERR_OK;
-    const topology_vars_t folders = {.data = data, .config = vars_config(arena, &o->vars)};
+    const topology_vars_t folders = {
+        .data = data, .run = o->vars.run, .config = vars_config(arena, &o->vars)};
+    if (o->topology) return o->vars.data ? ERR_OK : data_choice_check_default(&folders, why);
     err_t e = o->vars.data ? ERR_OK : data_choice_check_outdated(&folders, why);
     if (!e) e = last_start_load(arena, data, &last, why);
     if (!e && !last.topology) e = use_prepared_topology(o, arena, data, why);
@@ -363,6 +365,9 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     if (is_unit) log_copy_to(cluster_log(&arena, o));
     if (!e) e = check_record(o, &arena, why);
     if (!e) e = check_files(o, &arena, why);
+    const char *notice = e || o->status_fd ? NULL : data_choice_notice(&arena, &o->vars);
+    if (notice) e = data_place_check(&o->vars, why);
+    if (notice && !e) fprintf(stderr, "warning: %s\n", notice);
     if (!e && !o->background)
         e = run_here(o, &arena, why);
     else if (!e)

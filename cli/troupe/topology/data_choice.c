@@ -1,18 +1,12 @@
 #include "cli/troupe/topology/data_choice.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/topology/data_record.h"
-#include <dirent.h>
+#include "runtime/base/fs.h"
 #include <unistd.h>
 
 static bool has_entry(const char *data, const char *name, bool with_content) {
     CLEANUP(free_charp) char *path = str_printf("%s/%s", data, name);
-    if (!with_content) return !access(path, F_OK);
-    DIR *dir = opendir(path);
-    bool has = false;
-    for (const struct dirent *f; dir && !has && (f = readdir(dir));)
-        has = f->d_name[0] != '.' && !streq(f->d_name, "lost+found");
-    if (dir) closedir(dir);
-    return has;
+    return with_content ? fs_has_content(path) : !access(path, F_OK);
 }
 
 // A reset deletes folders with these names (data_remove.h).
@@ -56,9 +50,34 @@ err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why)
     bool is_doubtful = is_in_use || is_default(&arena, vars);
     if (data_record_exists(vars))
         return is_doubtful ? data_choice_check_outdated(vars, why) : ERR_OK;
-    const char *record, *other = data_record_find_other(&arena, vars, &record);
+    const char *record, *other = data_record_find_later(&arena, vars, &record);
+    if (!other) other = data_record_find_other(&arena, vars, &record);
     return other && is_doubtful ? refuse(vars->data, other, record, why)
                                 : check_unshared(vars->data, why);
+}
+
+// Returns the folder that the machine has used instead, and its record. Else NULL.
+static const char *find_rival(arena_t *arena, const topology_vars_t *vars,
+                              const char **ret_record) {
+    const char *later = data_record_find_later(arena, vars, ret_record);
+    const char *rival = later ? later : data_record_find_other(arena, vars, ret_record);
+    return rival && data_record_shares_run(arena, *ret_record, vars) ? rival : NULL;
+}
+
+err_t data_choice_check_default(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *record, *rival = find_rival(&arena, vars, &record);
+    return rival ? refuse(vars->data, rival, record, why) : ERR_OK;
+}
+
+const char *data_choice_notice(arena_t *arena, const topology_vars_t *vars) {
+    if (data_record_exists(vars) || has_entry(vars->data, "last-start.yaml", false)) return NULL;
+    const char *record, *rival = find_rival(arena, vars, &record);
+    if (!rival) return NULL;
+    return arena_printf(arena,
+                        "%s is new: Troupe starts without the data in %s. To go back to them: "
+                        "`troupe down`, then start with `--data %s`",
+                        vars->data, rival, rival);
 }
 
 void data_choice_follow(arena_t *arena, topology_vars_t *vars) {

@@ -1,6 +1,7 @@
 #include "cli/troupe/topology/data_record.h"
 #include "actors/gateway/gateway_actor.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/plan/pod_config.h"
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
 #include "cli/troupe/topology/last_start.h"
@@ -49,7 +50,8 @@ static const char *record_path(arena_t *arena, const topology_vars_t *vars) {
                         strrchr(data, '/') + 1, (unsigned)hash_fnv64a(data, strlen(data)));
 }
 
-// A link to the record of the data folder that was started last.
+// A link to the record of the data folder that was started last. After a reset it may be a file
+// that only names the folder.
 static const char *last_link(arena_t *arena, const topology_vars_t *vars) {
     return arena_printf(arena, "%s/" DATA_RECORD_FOLDER "/.last", vars->config);
 }
@@ -355,9 +357,7 @@ bool data_record_exists(const topology_vars_t *vars) {
     return record_load(&arena, vars).exists;
 }
 
-const char *data_record_find_other(arena_t *arena, const topology_vars_t *vars,
-                                   const char **ret_record) {
-    if (record_load(arena, vars).exists) return NULL;
+static const char *find_any(arena_t *arena, const topology_vars_t *vars, const char **ret_record) {
     const char *folder = arena_printf(arena, "%s/" DATA_RECORD_FOLDER, vars->config), *data = NULL;
     DIR *all = opendir(folder);
     for (const struct dirent *entry; all && !data && (entry = readdir(all));) {
@@ -368,6 +368,12 @@ const char *data_record_find_other(arena_t *arena, const topology_vars_t *vars,
     }
     if (all) closedir(all);
     return data;
+}
+
+const char *data_record_find_other(arena_t *arena, const topology_vars_t *vars,
+                                   const char **ret_record) {
+    bool is_recorded = record_load(arena, vars).exists || CANARY(START_IGNORES_RECORD);
+    return is_recorded ? NULL : find_any(arena, vars, ret_record);
 }
 
 const char *data_record_find_later(arena_t *arena, const topology_vars_t *vars,
@@ -382,6 +388,13 @@ const char *data_record_find_later(arena_t *arena, const topology_vars_t *vars,
     return !data || streq(data, plain_path(arena, vars->data)) || (real && own && streq(real, own))
                ? NULL
                : data;
+}
+
+bool data_record_shares_run(arena_t *arena, const char *record, const topology_vars_t *vars) {
+    text_t text = {.arena = arena};
+    (void)fs_read(record, RECORD_BYTES_MAX, &text, NULL);
+    const char *run = value_of(&(record_file_t){arena, .text = text_str(&text)}, "run");
+    return !run || streq(run, plain_path(arena, vars_run(arena, vars)));
 }
 
 bool data_record_is_of_worker(const topology_vars_t *vars) {
@@ -417,8 +430,8 @@ static void print_disks(const record_file_t *r, record_stores_t stores, text_t *
 static const char *record_print(const record_file_t *r, const topology_t *t) {
     const record_stores_t stores = stores_of(r->arena, t);
     text_t out = {.arena = r->arena};
-    text_addf(&out, HEADING "\ndata %s\nnode %s\n", plain_path(r->arena, r->vars->data),
-              r->vars->node);
+    text_addf(&out, HEADING "\ndata %s\nnode %s\nrun %s\n", plain_path(r->arena, r->vars->data),
+              r->vars->node, plain_path(r->arena, vars_run(r->arena, r->vars)));
     const char *pki = pki_dir_of(r->arena, t), *at = r->text;
     if (pki) print_keys(r, pki, &out);
     needed_files_print(t, r->text, &out);
@@ -518,6 +531,18 @@ err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
     return err ? err : replace_lines(arena, copy_path(arena, vars), "key", text_str(&after), why);
 }
 
+// Call it when the folder's record is gone, so that a link to it leads nowhere.
+static void release_last(arena_t *arena, const topology_vars_t *vars) {
+    const char *link = last_link(arena, vars), *data = plain_path(arena, vars->data), *record;
+    if (data_record_find_later(arena, vars, &record)) return;
+    (void)unlink(link);
+    bool is_default = streq(data, vars_data(arena, &(topology_vars_t){0}));
+    bool has_volumes = fs_has_content(arena_printf(arena, "%s/" VOLUMES_FOLDER, data));
+    if (is_default || !(has_volumes || find_any(arena, vars, &record))) return;
+    const char *text = arena_printf(arena, "# Written by troupe reset.\ndata %s\n", data);
+    (void)!fs_replace(link, text, strlen(text), 0644, NULL);
+}
+
 err_t data_record_remove(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *const paths[] = {record_path(&arena, vars),
@@ -527,7 +552,7 @@ err_t data_record_remove(const topology_vars_t *vars, why_t *why) {
     for (size_t i = 0; i < LENGTH_OF(paths) - keeps_copy; i++)
         if (access(paths[i], F_OK) == 0 && unlink(paths[i]) < 0)
             return why_errno(why, errno, "remove %s", paths[i]);
-    if (access(last_link(&arena, vars), F_OK)) (void)unlink(last_link(&arena, vars));
+    release_last(&arena, vars);
     (void)rmdir(arena_printf(&arena, "%s/" DATA_RECORD_FOLDER, vars->config)); // if it is empty
     // A reset may unmount disks, and delete configuration files.
     err_t err = replace_lines(&arena, copy_path(&arena, vars), NEEDED_DISKS_WORD, "", why);

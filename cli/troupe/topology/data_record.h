@@ -5,6 +5,7 @@
 //
 //     data PATH
 //     node NAME
+//     run PATH
 //     pki PATH
 //     key FILE HASH     one line for each part of the keys that is in use (key_folder.h)
 //     keyring NUMBER    its highest generation, after a rotation
@@ -54,6 +55,8 @@ const char *data_record_find_later(arena_t *arena, const topology_vars_t *vars,
 // If this data folder has no record, returns another one that has, and that file. Else NULL.
 const char *data_record_find_other(arena_t *arena, const topology_vars_t *vars,
                                    const char **ret_record);
+// Returns false if such a record names another run folder: it is of a second node on this machine.
+bool data_record_shares_run(arena_t *arena, const char *record, const topology_vars_t *vars);
 // Returns true if the folder is recorded, and has served a machine without a store.
 bool data_record_is_of_worker(const topology_vars_t *vars);
 // Checks, makes a lost keyring anew, marks the stores that must be rebuilt and records those that
@@ -74,5 +77,6 @@ err_t data_record_read_keys(arena_t *arena, const topology_vars_t *vars, key_fol
 err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
                             key_occasion_t occasion, why_t *why) MUST_USE;
 // Removes the record, so the next start may found a cluster, or serve any cluster as a worker. The
-// copy stays with stores that are still there, and guards them and their keys.
+// copy stays with stores that are still there, and guards them and their keys. The folder remains
+// the last one if it keeps volumes, or if an earlier one would take its place.
 err_t data_record_remove(const topology_vars_t *vars, why_t *why) MUST_USE;

@@ -93,9 +93,13 @@ const char *vars_config(arena_t *arena, const topology_vars_t *vars) {
     return vars_absolute(arena, vars->config ? vars->config : "/etc/troupe");
 }
 
+const char *vars_run(arena_t *arena, const topology_vars_t *vars) {
+    return vars_absolute(arena, vars->run ? vars->run : "/run/troupe");
+}
+
 err_t vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) {
     vars->data = vars_data(arena, vars);
-    vars->run = vars_absolute(arena, vars->run ? vars->run : "/run/troupe");
+    vars->run = vars_run(arena, vars);
     vars->config = vars_config(arena, vars);
     last_start_t last;
     if ((!vars->node || !vars->node_ip) && !last_start_load(arena, vars->data, &last, NULL)) {

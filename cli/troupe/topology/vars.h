@@ -34,6 +34,7 @@ const char *vars_socket(arena_t *arena, const char *socket, const char *run);
 const char *vars_socket_folder(arena_t *arena);
 // The data folder, also before vars_complete. In the arena.
 const char *vars_data(arena_t *arena, const topology_vars_t *vars);
+const char *vars_run(arena_t *arena, const topology_vars_t *vars);
 const char *vars_config(arena_t *arena, const topology_vars_t *vars);
 // `path` itself if it is absolute, else below the current folder. In the arena.
 const char *vars_absolute(arena_t *arena, const char *path);

@@ -45,6 +45,15 @@ check "then it starts on a copy" cluster w1 up -d
 has_all() { [[ $(log_of w1) = *'loaded-old saved-old loaded-old' ]]; }
 check "which has the last write" until_true 60 has_all
 
+# ---- another data folder while a pod without a claim runs
+DATA=$WORK/w1/data
+start_on() { troupe w1 run -d -f "$WORK/w1/config/topology.yaml" --run-dir "$WORK/w1/run" --config-dir "$WORK/w1/config" --node w1 --node-ip "${IP_OF[w1]}" "$@" 2>&1; }
+down; on w1 cp -ax "$DATA" "$DATA.copy"; on w1 rm -r "$DATA.copy/volumes"
+check_text "a copy of the whole folder does not start" 'not the folder that the running containers write to' "$(start_on --data "$DATA.copy")"
+check_text "nor a mistyped folder" "the containers of $DATA still run" "$(start_on --data "$DATA.typo")"
+check_text "nor the default one" "has its data in $DATA" "$(start_on)"
+check "but the earlier one" cluster w1 up -d
+
 # ---- logs behind a link to a disk that is missing
 down; on w1 sh -ec "mv $WORK/w1/pod-logs $WORK/w1/logs.old; ln -s /missing/logs $WORK/w1/pod-logs"; cluster w1 up -d > /dev/null
 names_logs() { { t status || true; } | grep 'pod-logs is missing'; }

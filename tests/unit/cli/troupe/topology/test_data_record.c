@@ -192,8 +192,39 @@ Test(data_record, a_folder_is_outdated_once_another_one_has_started)
     topology_vars_t untyped = {.config = old.config};
     data_choice_follow(&b.arena, &untyped);
     cr_expect_str_eq(untyped.data, b.topology.vars.data);
+    cr_expect_eq(data_choice_check_default(&old, &b.why), ERR_CONFLICT);
+    topology_vars_t second_node = old;
+    second_node.run = at(&b, "other-run");
+    cr_expect_eq(data_choice_check_default(&second_node, &b.why), ERR_OK);
+
     cr_assert_eq(data_record_remove(&b.topology.vars, &b.why), ERR_OK);
-    cr_expect_eq(data_choice_check_outdated(&old, &b.why), ERR_OK);
+    cr_expect_eq(data_choice_check_outdated(&old, &b.why), ERR_CONFLICT, "also after a reset");
+    cr_expect_eq(data_choice_check_outdated(&b.topology.vars, &b.why), ERR_OK);
+    bench_close(&b);
+}
+
+Test(data_record, a_folder_stays_the_last_after_a_reset_only_with_volumes)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    const topology_vars_t other = {.data = at(&b, "other"), .config = at(&b, "config")};
+    cr_assert_eq(fs_make_dirs(at(&b, "data/volumes/kept"), 0700, NULL), ERR_OK);
+    cr_assert_eq(data_record_remove(&b.topology.vars, &b.why), ERR_OK);
+    cr_expect_eq(data_choice_check_outdated(&other, &b.why), ERR_CONFLICT);
+    cr_assert_eq(rmdir(at(&b, "data/volumes/kept")), 0);
+    cr_assert_eq(data_record_remove(&b.topology.vars, &b.why), ERR_OK);
+    cr_expect_eq(data_choice_check_outdated(&other, &b.why), ERR_OK);
+    bench_close(&b);
+}
+
+Test(data_record, a_new_folder_beside_a_used_one_gets_a_warning)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    cr_expect_null(data_choice_notice(&b.arena, &b.topology.vars));
+    load(&b, "@all-in-one", "dtaa");
+    const char *notice = or_empty(data_choice_notice(&b.arena, &b.topology.vars));
+    cr_expect(strstr(notice, "dtaa is new") && strstr(notice, "/data`"), "%s", notice);
     bench_close(&b);
 }
 
