@@ -52,8 +52,14 @@ uint64_t hash_words(const void *at, size_t len) {
     return fold(h ^ word, odd);
 }
 
+uint64_t hash_words_more(uint64_t hash, const void *at, size_t len) {
+    const uint64_t both[] = {hash, hash_words(at, len)};
+    return hash_words(both, sizeof both);
+}
+
 // Three lanes, none of which waits for another: the processor multiplies them at the same time. The
-// sum tells two blocks of a lane from the same in the other order.
+// sum tells two blocks of a lane from the same in the other order. Both factors have the secret,
+// since a factor of 0 would erase the lane.
 uint64_t hash_object(const void *at, size_t len) {
     static const uint64_t odd[] = {0x9e3779b97f4a7c15ull, 0xc2b2ae3d27d4eb4full,
                                    0x165667b19e3779f9ull};
@@ -63,7 +69,7 @@ uint64_t hash_object(const void *at, size_t len) {
     for (; len >= sizeof words; p += sizeof words, len -= sizeof words) {
         memcpy(words, p, sizeof words);
         for (size_t i = 0; i < LANES; i++)
-            lanes[i] = fold(words[i][0] ^ odd[i], words[i][1] ^ lanes[i]) + odd[i];
+            lanes[i] = fold(words[i][0] ^ odd[i] ^ secret, words[i][1] ^ lanes[i]) + odd[i];
     }
     return hash_words(lanes, sizeof lanes) ^ hash_words(p, len);
 }

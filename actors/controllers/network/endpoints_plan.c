@@ -113,7 +113,7 @@ static void find_named_in_pod(target_ports_t *t, const Core__PodSpec *spec) {
 // `by_hash` has the groups so far.
 static void join_group(planning_t *p, imap_t *by_hash, backend_t *b, const int32_t *numbers) {
     size_t size = p->view->service->spec->n_ports * sizeof *numbers;
-    uint64_t hash = hash_fnv64a(numbers, size);
+    uint64_t hash = hash_words(numbers, size);
     port_group_t *group;
     while ((group = imap_get(by_hash, hash)) && memcmp(group->numbers, numbers, size) != 0) hash++;
     if (group) {
@@ -151,14 +151,14 @@ endpoints_size_t endpoints_size_of(const endpoints_view_t *view) {
     CLEANUP(arena_done) arena_t scratch = {0};
     target_ports_t targets = target_ports_of(&scratch, view->service->spec);
     size_t found_bytes = PROTOCOLS * map_len(&targets.by_name) * sizeof *targets.found;
-    imap_t groups = {0}; // hashes; a collision only makes the count too low by one
+    imap_t groups = {0}; // by the hash of their port numbers
     for (size_t i = 0; i < view->pods_len; i++) {
         const Core__Pod *pod = view->pods[i];
         if (!(*ip_of(pod, "IPv4") || *ip_of(pod, "IPv6")) || !is_backend(view->service, pod))
             continue;
         size.pods++;
         find_named_in_pod(&targets, pod->spec);
-        imap_put(&groups, hash_fnv64a(targets.found, found_bytes), &groups);
+        imap_put(&groups, hash_words(targets.found, found_bytes), &groups);
     }
     size.slices = imap_len(&groups) + size.pods / SLICE_ENDPOINTS_MAX;
     imap_done(&groups);

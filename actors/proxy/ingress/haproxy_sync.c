@@ -159,7 +159,7 @@ static void on_answer(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t *wa
     haproxy_difference_t d =
         haproxy_servers_compare(arena, text_str(&s->socket.answer), wanted->plan, wanted->servers);
     haproxy_socket_close(&s->socket, me);
-    uint64_t sent_hash = s->commands_hash, hash = hash_fnv64a(d.commands, strlen(d.commands));
+    uint64_t sent_hash = s->commands_hash, hash = hash_words(d.commands, strlen(d.commands));
     s->has_answer = false;
     s->commands_hash = 0;
     // For a moment after a reload, both processes accept on the admin socket.

@@ -214,7 +214,7 @@ static void report_problem(actor_t *me, ingress_t *self) {
         return;
     }
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
-    uint64_t hash = hash_fnv64a(text, strlen(text)) + plan.served.len;
+    uint64_t hash = hash_words(text, strlen(text)) + plan.served.len;
     if (hash == self->reported_hash && actor_now_ms(me) - self->reported_ms < REPORT_AGAIN_MS)
         return;
     self->reported_hash = hash;
@@ -267,7 +267,7 @@ static void sync_haproxy(actor_t *me, ingress_t *self) {
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
     haproxy_servers_t servers = find_servers(me, self, &plan);
     haproxy_files_t files = haproxy_config_render(arena, &self->host, &plan, &servers);
-    uint64_t hash = hash_fnv64a(files.config, strlen(files.config));
+    uint64_t hash = hash_words(files.config, strlen(files.config));
     self->haproxy.is_due |= hash != self->config_hash;
     self->config_hash = hash;
     self->is_dirty = false;

@@ -11,7 +11,7 @@ typedef struct address_link {
 } address_link_t;
 
 static uint64_t list_key(const char *key, const char *value) {
-    return hash_fnv64a_more(hash_fnv64a(key, strlen(key) + 1), value, strlen(value));
+    return hash_words_more(hash_words(key, strlen(key)), value, strlen(value));
 }
 
 static void add_to_list(policy_pods_t *pods, uint64_t key, const policy_address_t *address) {

@@ -244,12 +244,12 @@ device_demand_t device_demand(arena_t *arena, const device_view_t *view, const C
 }
 
 static uint64_t hash_text(uint64_t hash, const char *text) {
-    return hash_fnv64a_more(hash, text, strlen(text) + 1);
+    return hash_words_more(hash, text, strlen(text));
 }
 
 static uint64_t hash_message(arena_t *arena, uint64_t hash, const ProtobufCMessage *message) {
     bytes_t packed = msg_pack(arena, message);
-    return hash_text(hash_fnv64a_more(hash, packed.at, packed.len), "");
+    return hash_words_more(hash, packed.at, packed.len);
 }
 
 // Only its spec matters of a pod's own claim that has no allocation.

@@ -28,9 +28,8 @@ static void note_backend(imap_t *backends, const Networking__IngressBackend *bac
     const Networking__IngressServiceBackend *to = backend ? backend->service : NULL;
     if (!to || !to->port) return;
     const char *name = or_empty(to->name), *port = or_empty(to->port->name);
-    uint64_t hash = hash_fnv64a_more(hash_fnv64a(name, strlen(name) + 1), port, strlen(port));
-    imap_put(backends, hash_fnv64a_more(hash, &to->port->number, sizeof to->port->number),
-             backends);
+    uint64_t hash = hash_words_more(hash_words(name, strlen(name)), port, strlen(port));
+    imap_put(backends, hash_words_more(hash, &to->port->number, sizeof to->port->number), backends);
 }
 
 share_item_t ingress_costs_of(const Networking__Ingress *ingress) {

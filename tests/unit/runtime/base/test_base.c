@@ -188,6 +188,15 @@ Test(hash, of_tables_has_a_secret)
     cr_expect_neq(hash_words("", 0), 0);
 }
 
+// These words are the hash's own constants.
+Test(hash, no_block_erases_what_came_before)
+{
+    uint64_t words[] = {1, 1, 1, 1, 1, 1, 0x9e3779b97f4a7c15, 0, 0xc2b2ae3d27d4eb4f, 0, 0x165667b19e3779f9, 0};
+    uint64_t before = hash_object(words, sizeof words);
+    words[0] = 2;
+    cr_expect_neq(hash_object(words, sizeof words), before);
+}
+
 Test(rng, throws_the_same_dice_for_the_same_seed)
 {
     rng_t a, b;

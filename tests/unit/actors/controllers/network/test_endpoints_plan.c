@@ -356,6 +356,27 @@ Test(endpoints_plan, work_and_memory_are_linear_in_the_result)
 static void note_key(void *out, const char *key) { text_addf(out, "%s ", key); }
 static void note_loss(void *out, const char *key, const share_limit_t *limit) { note_key(out, key); }
 
+// The two lists of ports have the same FNV-1a hash.
+Test(endpoints_shares, chosen_port_numbers_count_as_two_groups)
+{
+    static const int ports[2][12] = {
+        {9735, 35925, 29041, 22200, 13687, 14957, 6928, 20570, 46505, 64450, 44819, 58785},
+        {25601, 31860, 4349, 13419, 63037, 58924, 13873, 21046, 49078, 22340, 38007, 58465}};
+    world_t *w = new_world("");
+    Core__Pod *pods[] = {pod(w, "a", "10.0.0.1", READY), pod(w, "b", "10.0.0.2", READY)};
+    for (int i = 0; i < 12; i++) {
+        build_into(&w->arena, w->service,
+                   arena_printf(&w->arena, "spec.ports[%d].protocol=TCP; spec.ports[%d].targetPort=p%d", i, i, i));
+        const char *port = arena_printf(&w->arena, "spec.containers[0].ports[%d]", i);
+        for (int j = 0; j < 2; j++)
+            build_into(&w->arena, pods[j],
+                       arena_printf(&w->arena, "%s.name=p%d; %s.protocol=TCP; %s.containerPort=%d",
+                                    port, i, port, port, ports[j][i]));
+    }
+    cr_expect_eq(endpoints_size_of(&w->view).slices, 2);
+    end_world(w);
+}
+
 Test(endpoints_shares, the_namespace_beyond_its_share_loses_its_newest_services)
 {
     world_t *w = wide_world(100, 1, 0);

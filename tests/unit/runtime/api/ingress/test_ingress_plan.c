@@ -1,6 +1,7 @@
 // From Ingresses to routes, certificates and warnings.
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/ingress/ingress_plan.h"
+#include "runtime/api/ingress/ingress_shares.h"
 #include "runtime/api/suspect.h"
 #include "tests/support/build.h"
 #include "tests/support/leaks.h"
@@ -389,4 +390,18 @@ Test(ingress_plan, an_ingress_that_is_set_aside_closes_its_hosts)
                INGRESS("b", 2, "", ROOT_OF("h")) INGRESS("c", 3, "", ROOT_OF("other")),
            "prefix h refused\nprefix other d_web_80\nfence h/\nb Conflict\n");
     suspect_load_list(NULL);
+}
+
+// The two names have the same FNV-1a hash.
+Test(ingress_shares, chosen_names_count_as_two_backends)
+{
+    arena_t arena = {0};
+    const Networking__Ingress *ingress = build(
+        &arena, &networking__ingress__descriptor,
+        "metadata.name=a; spec.defaultBackend.service.name=ee02b2b2xjiz5k1m10w0q;"
+        "spec.defaultBackend.service.port.number=80;"
+        "spec.rules[0].ingressRuleValue.http.paths[0].backend.service.name=ef34lvor52k8hln17qwot;"
+        "spec.rules[0].ingressRuleValue.http.paths[0].backend.service.port.number=80");
+    cr_expect_eq(ingress_costs_of(ingress).costs[INGRESS_COST_BACKENDS], 2);
+    arena_done(&arena);
 }
