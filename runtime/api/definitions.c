@@ -1,5 +1,6 @@
 #include "runtime/api/definitions.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/kinds/admission/webhook.h"
 #include "runtime/api/message/conditions.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/text.h"
@@ -260,6 +261,8 @@ static Api__KindConversion *conversion_of(arena_t *arena, const definition_t *de
     Api__KindConversion *to = MSG_NEW(arena, Api__KindConversion, api__kind_conversion__descriptor);
     to->url = or_empty(client->url);
     to->authorities = client->cabundle;
+    to->is_beta = webhook_wants_beta(from->webhook->conversionreviewversions,
+                                     from->webhook->n_conversionreviewversions);
     if (!client->service) return to;
     to->namespace_ = or_empty(client->service->namespace_);
     to->service = or_empty(client->service->name);

@@ -130,6 +130,14 @@ const kind_t *scheme_by_api_version(const scheme_t *s, const char *api_version, 
     return search_name(s, api_version, (size_t)(slash - api_version), slash + 1, name);
 }
 
+const kind_t *scheme_by_reference(const scheme_t *s, const char *api_version, const char *name) {
+    const kind_t *k = scheme_by_api_version(s, api_version, name);
+    size_t group_len = strchr(api_version, '/') ? strcspn(api_version, "/") : 0;
+    return k ? k
+             : search(s,
+                      &(kind_search_t){api_version, "", group_len, offsetof(kind_t, name), name});
+}
+
 static bool eq_n(const char *s, const char *word, size_t len) {
     return strlen(s) == len && strncasecmp(s, word, len) == 0;
 }

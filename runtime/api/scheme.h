@@ -64,6 +64,8 @@ const kind_t *scheme_by_plural(const scheme_t *s, const char *group, const char 
                                const char *plural);
 const kind_t *scheme_by_api_version(const scheme_t *s, const char *api_version,
                                     const char *name); // "apps/v1", "Deployment"
+// The same, but if that version is not served, any other of the group.
+const kind_t *scheme_by_reference(const scheme_t *s, const char *api_version, const char *name);
 // As a person types it: plural, singular, short name or kind, with optional ".group" or
 // ".version.group" and a trailing dot ("deployments.", "deploy", "po", "deployments.v1.apps").
 const kind_t *scheme_by_typed_name(const scheme_t *s, const char *typed);

@@ -50,11 +50,20 @@ static const char *websocket_protocol(const http_exchange_t *x, upgrade_use_t us
     return use == UPGRADE_FOR_WATCH || !http_request_header(x, header) ? or_empty(chosen) : chosen;
 }
 
+// A watch is the same in every protocol, but a browser wants one of its offers confirmed.
+static const char *any_offer(arena_t *arena, const http_exchange_t *x) {
+    const char *at = or_empty(http_request_header(x, "Sec-WebSocket-Protocol"));
+    for (at += strspn(at, ", "); has_prefix(at, "base64url.bearer."); at += strspn(at, ", "))
+        at += strcspn(at, ", ");
+    return arena_strndup(arena, at, strcspn(at, ", "));
+}
+
 static const http_header_t *accept_websocket(arena_t *arena, const http_exchange_t *x,
                                              upgrade_use_t use) {
     const char *key = http_request_header(x, "Sec-WebSocket-Key");
     const char *protocol = websocket_protocol(x, use);
     if (!key || !protocol) return NULL;
+    if (!*protocol && use == UPGRADE_FOR_WATCH) protocol = any_offer(arena, x);
     text_t accept = {.arena = arena};
     websocket_accept(key, &accept);
     http_header_t *headers = ARENA_ARRAY(arena, http_header_t, 4);

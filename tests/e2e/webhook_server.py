@@ -2,7 +2,7 @@
 
 They label what may have labels (/label), refuse objects that are labelled "forbidden" (/check) and
 all connections (/connect), send a warning (/warn), and convert objects: what v1 calls `size` is
-`width` in v2 (/convert).
+`width` in v2 (/convert). With /beta behind the path, they speak only v1beta1.
 """
 
 import base64
@@ -52,12 +52,12 @@ class Webhook(http.server.BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:  # noqa: N802 (the name that http.server calls)
         review = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        response = answer(self.path, review["request"])
+        if "/beta" in self.path:
+            assert review["apiVersion"].endswith("/v1beta1")
+            response = {key: response[key] for key in response.keys() - {"uid", "patchType"}}
         body = json.dumps(
-            {
-                "apiVersion": review["apiVersion"],
-                "kind": review["kind"],
-                "response": answer(self.path, review["request"]),
-            }
+            {"apiVersion": review["apiVersion"], "kind": review["kind"], "response": response}
         ).encode()
         self.send_response(200)
         self.send_header("Content-Length", str(len(body)))

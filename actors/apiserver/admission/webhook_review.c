@@ -101,24 +101,24 @@ const text_t *webhook_review_about(const deciding_t *d, const view_t *view) {
     return json;
 }
 
-review_question_t webhook_review_ask(const deciding_t *d, const view_t *view) {
+review_question_t webhook_review_ask(const deciding_t *d, const view_t *view, bool is_beta) {
     text_t request = {.arena = d->arena}, json = {.arena = d->arena};
     add_object(&request, "object", view->kind, view->obj);
     add_object(&request, "oldObject", view->kind, view->old);
     add_about(d, view, &request);
     const char *uid = question_uid(d->arena, d->r->seed, &request);
-    json_addf(&json,
-              "{'kind':'AdmissionReview','apiVersion':'admission.k8s.io/v1',"
-              "'request':{'uid':'%s',%s}}",
-              uid, text_str(&request));
-    return (review_question_t){uid, json};
+    json_addf(&json, "{'kind':'AdmissionReview','apiVersion':'%s','request':{'uid':'%s',%s}}",
+              is_beta ? "admission.k8s.io/v1beta1" : "admission.k8s.io/v1", uid,
+              text_str(&request));
+    return (review_question_t){uid, json, is_beta};
 }
 
 // ---- the answer ---------------------------------------------------------------------------------
-static err_t read_patch(arena_t *arena, const node_t *response, bytes_t *ret, why_t *why) {
+static err_t read_patch(arena_t *arena, const node_t *response, bool is_beta, bytes_t *ret,
+                        why_t *why) {
     const char *text = node_get_str(response, "patch");
     if (is_empty(text)) return ERR_OK;
-    if (!streq(or_empty(node_get_str(response, "patchType")), "JSONPatch"))
+    if (!is_beta && !streq(or_empty(node_get_str(response, "patchType")), "JSONPatch"))
         return why_set(why, ERR_MALFORMED, "webhook returned response.patch but not JSONPatch");
     ret->at = (const uint8_t *)base64_decode(arena, text, strlen(text), &ret->len);
     return ret->at ? ERR_OK : why_set(why, ERR_MALFORMED, "response.patch is not base64");
@@ -132,8 +132,9 @@ static void read_warnings(arena_t *arena, const node_t *warnings, review_answer_
     ret->warnings = all;
 }
 
-err_t webhook_review_read(arena_t *arena, bytes_t json, const char *uid, review_answer_t *ret,
-                          why_t *why) {
+err_t webhook_review_read(arena_t *arena, bytes_t json, const review_question_t *question,
+                          review_answer_t *ret, why_t *why) {
+    const char *uid = question->uid;
     node_t *root;
     *ret = (review_answer_t){.message = "", .reason = ""};
     err_t err =
@@ -142,7 +143,7 @@ err_t webhook_review_read(arena_t *arena, bytes_t json, const char *uid, review_
     const node_t *response = node_get(root, "response");
     if (!response || response->type != NODE_MAP)
         return why_set(why, ERR_MALFORMED, "webhook response was absent");
-    if (!streq(or_empty(node_get_str(response, "uid")), uid))
+    if (!question->is_beta && !streq(or_empty(node_get_str(response, "uid")), uid))
         return why_set(why, ERR_MALFORMED, "expected response.uid=\"%s\", got \"%s\"", uid,
                        or_empty(node_get_str(response, "uid")));
     const node_t *allowed = node_get(response, "allowed"), *status = node_get(response, "status");
@@ -153,5 +154,5 @@ err_t webhook_review_read(arena_t *arena, bytes_t json, const char *uid, review_
     const node_t *number = node_get(status, "code");
     if (number && node_is_int(number, &code) && code > 0 && code < 600) ret->code = (int32_t)code;
     read_warnings(arena, node_get(response, "warnings"), ret);
-    return read_patch(arena, response, &ret->patch, why);
+    return read_patch(arena, response, question->is_beta, &ret->patch, why);
 }

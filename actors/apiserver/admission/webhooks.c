@@ -97,11 +97,7 @@ static const answer_t *ask(deciding_t *d, const hook_t *hook, const review_quest
 }
 
 // ---- the answer ---------------------------------------------------------------------------------
-static hook_outcome_t fail(deciding_t *d, const hook_t *hook, const char *why) {
-    if (streq(or_empty(hook->of.failure_policy), "Ignore")) return HOOK_ALLOWS;
-    const char *text =
-        arena_printf(d->arena, "failed calling webhook \"%s\": failed to call webhook: %s",
-                     or_empty(hook->of.name), why);
+static hook_outcome_t fail_internally(deciding_t *d, const char *text) {
     Meta__Status *status = status_new(d->arena, 500, "InternalError",
                                       arena_printf(d->arena, "Internal error occurred: %s", text));
     status->details = MSG_NEW(d->arena, Meta__StatusDetails, meta__status_details__descriptor);
@@ -112,6 +108,13 @@ static hook_outcome_t fail(deciding_t *d, const hook_t *hook, const char *why) {
     status->details->n_causes = 1;
     decide_fail(d, status);
     return HOOK_REFUSES;
+}
+
+static hook_outcome_t fail(deciding_t *d, const hook_t *hook, const char *why) {
+    if (streq(or_empty(hook->of.failure_policy), "Ignore")) return HOOK_ALLOWS;
+    return fail_internally(
+        d, arena_printf(d->arena, "failed calling webhook \"%s\": failed to call webhook: %s",
+                        or_empty(hook->of.name), why));
 }
 
 static hook_outcome_t refuse(deciding_t *d, const hook_t *hook, const review_answer_t *answer) {
@@ -159,7 +162,8 @@ static hook_outcome_t consult(deciding_t *d, const hook_t *hook, const view_t *v
         decide_fail(d, status_bad_request(d->arena, text));
         return HOOK_REFUSES;
     }
-    review_question_t question = webhook_review_ask(d, view);
+    review_question_t question =
+        webhook_review_ask(d, view, webhook_wants_beta(hook->of.versions, hook->of.versions_len));
     const answer_t *answer = ask(d, hook, &question);
     if (!answer) return HOOK_WAITS;
     if (answer->err) return fail(d, hook, answer->why);
@@ -168,8 +172,7 @@ static hook_outcome_t consult(deciding_t *d, const hook_t *hook, const view_t *v
         return fail(d, hook, arena_printf(d->arena, "it answered with HTTP code %d", http->code));
     why_t why;
     bytes_t body = {http->body.data, http->body.len};
-    if (webhook_review_read(d->arena, body, question.uid, ret, &why))
-        return fail(d, hook, why.text);
+    if (webhook_review_read(d->arena, body, &question, ret, &why)) return fail(d, hook, why.text);
     for (size_t i = 0; i < ret->warnings_len; i++)
         warnings_add(&d->warnings, "%s", ret->warnings[i]);
     return ret->is_allowed ? HOOK_ALLOWS : refuse(d, hook, ret);
@@ -182,6 +185,11 @@ static hook_outcome_t patch(deciding_t *d, const hook_t *hook, const view_t *vie
     why_t why;
     err_t err = patch_json(d->arena, view->kind, view->obj, operations, PATCH_WORDS_KUBERNETES,
                            &patched, &why);
+    // The call has succeeded, so its failure policy does not count.
+    if (err == ERR_INVALID)
+        return fail_internally(d, arena_printf(d->arena,
+                                               "the patch of webhook \"%s\" does not fit: %s",
+                                               or_empty(hook->of.name), why.text));
     if (err && err != ERR_MALFORMED) return fail(d, hook, why.text); // unknown fields are dropped
     return view_replace(d, view, patched) ? HOOK_ALLOWS : HOOK_REFUSES;
 }

@@ -22,10 +22,9 @@ conversion_question_t conversion_ask(arena_t *arena, const kind_t *to, uint64_t 
         add_object(&request, to, &objects[i]);
     }
     const char *uid = question_uid(arena, seed, &request);
-    json_addf(&json,
-              "{'kind':'ConversionReview','apiVersion':'apiextensions.k8s.io/v1',"
-              "'request':{'uid':'%s',%s]}}",
-              uid, text_str(&request));
+    json_addf(&json, "{'kind':'ConversionReview','apiVersion':'%s','request':{'uid':'%s',%s]}}",
+              conversion->is_beta ? "apiextensions.k8s.io/v1beta1" : "apiextensions.k8s.io/v1", uid,
+              text_str(&request));
     const webhook_place_t place = {.url = conversion->url,
                                    .ns = conversion->namespace_,
                                    .name = conversion->service,
@@ -43,13 +42,14 @@ const char *conversion_failure(arena_t *arena, const kind_t *to, const char *fro
                         to->name, why);
 }
 
+// `uid` is NULL in v1beta1, whose answers need none.
 static err_t check_response(const node_t *response, const char *uid, why_t *why) {
     const node_t *result = node_get(response, "result");
     const char *status = or_empty(node_get_str(result, "status")),
                *message = or_empty(node_get_str(result, "message"));
     if (!response || response->type != NODE_MAP)
         return why_set(why, ERR_MALFORMED, "no response provided");
-    if (!streq(or_empty(node_get_str(response, "uid")), uid))
+    if (uid && !streq(or_empty(node_get_str(response, "uid")), uid))
         return why_set(why, ERR_MALFORMED, "expected response.uid=\"%s\", got \"%s\"", uid,
                        or_empty(node_get_str(response, "uid")));
     if (streq(status, "Success")) return ERR_OK;
@@ -113,7 +113,7 @@ err_t conversion_read(arena_t *arena, const kind_t *to, const char *uid, const v
                         &root, why))
         return why_wrap(why, ERR_MALFORMED, "its answer is no JSON");
     const node_t *response = node_get(root, "response");
-    err_t err = check_response(response, uid, why);
+    err_t err = check_response(response, custom_conversion(to)->is_beta ? NULL : uid, why);
     if (err) return err;
     const node_t *converted = node_get(response, "convertedObjects");
     size_t got = converted && converted->type == NODE_LIST ? node_len(converted) : 0;

@@ -91,7 +91,7 @@ static autoscaler_target_t target_of(controller_t *c, const record_t *hpa,
     const AutoscalingV2__CrossVersionObjectReference *ref =
         RECORD_AS(AutoscalingV2__HorizontalPodAutoscaler, hpa)->spec->scaletargetref;
     const char *version = or_empty(ref->apiversion), *name = or_empty(ref->name);
-    const kind_t *kind = scheme_by_api_version(controller_scheme(c), version, or_empty(ref->kind));
+    const kind_t *kind = scheme_by_reference(controller_scheme(c), version, or_empty(ref->kind));
     if (!kind || !kind_stored(kind)->scale)
         return (autoscaler_target_t){
             .why = arena_printf(arena, "no matches for kind \"%s\" in group \"%.*s\"",

@@ -29,7 +29,7 @@ static const char *add_object(arena_t *arena, const scheme_t *scheme,
                               const AutoscalingV2__CrossVersionObjectReference *ref, text_t *path) {
     if (!ref) return "the metric names no object";
     const char *version = is_empty(ref->apiversion) ? "v1" : ref->apiversion;
-    const kind_t *kind = scheme_by_api_version(scheme, version, or_empty(ref->kind));
+    const kind_t *kind = scheme_by_reference(scheme, version, or_empty(ref->kind));
     if (!kind)
         return arena_printf(arena, "no matches for kind \"%s\" in version \"%s\"",
                             or_empty(ref->kind), version);

@@ -48,7 +48,7 @@ static const record_t *owner_of(controller_t *c, const record_t *r, const kind_t
     const Meta__OwnerReference *ref = object_controller(r->object);
     if (!ref) return NULL;
     const kind_t *kind =
-        scheme_by_api_version(controller_scheme(c), or_empty(ref->apiversion), or_empty(ref->kind));
+        scheme_by_reference(controller_scheme(c), or_empty(ref->apiversion), or_empty(ref->kind));
     informer_t *informer = kind ? controller_informer_of(c, kind_stored(kind)) : NULL;
     const record_t *owner =
         informer ? informer_get(informer, r->namespace_, or_empty(ref->name)) : NULL;

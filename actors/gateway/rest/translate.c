@@ -137,7 +137,9 @@ static Meta__Status *make_watch(arena_t *arena, const rest_route_t *route, const
     out->wants_initial_events = query_bool(call, "sendInitialEvents");
     if (out->wants_initial_events) watch->from_revision = 0;
     out->from_revision = watch->from_revision;
-    watch->bookmarks = out->wants_bookmarks;
+    out->skips_initial_events =
+        *query(call, "sendInitialEvents") && !out->wants_initial_events && !watch->from_revision;
+    watch->bookmarks = out->wants_bookmarks || out->skips_initial_events;
     out->message = &watch->base;
     out->answer = ANSWER_WATCH;
     return status;

@@ -38,7 +38,7 @@ typedef struct {
     const kind_t *kind; // of the resource
     const char *verb;   // "list": as authorization names it
     // Of a watch.
-    bool wants_bookmarks, wants_initial_events;
+    bool wants_bookmarks, wants_initial_events, skips_initial_events;
     int64_t from_revision;
     int64_t timeout_s;          // 0: not given
     bool has_tls;               // of a proxy: the program speaks HTTPS

@@ -171,6 +171,7 @@ static void on_events(actor_t *me, gateway_request_t *r, uint64_t tag, const voi
             is_mark && r->translated.wants_initial_events && !stream->is_past_initial;
         if (is_mark) stream->is_past_initial = true;
         if (is_mark && !r->translated.wants_bookmarks) continue;
+        if (r->translated.skips_initial_events && !stream->is_past_initial) continue;
         err_t err = answer_event(arena, &r->form, r->translated.kind, event, !stream->has_events,
                                  ends_initial, &out);
         if (err) log_warn("gateway", "an event of %s cannot be read", r->translated.kind->plural);

@@ -205,10 +205,7 @@ static err_t run_one(run_t *r, const node_t *o) {
     if (!op || !path)
         return why_set(r->why, ERR_BAD_REQUEST,
                        "error decoding patch: an operation needs \"op\" and \"path\"");
-    bool needs_value = streq(op, "add") || streq(op, "replace") || streq(op, "test");
-    if (needs_value && !value)
-        return why_set(r->why, ERR_BAD_REQUEST, "error decoding patch: %s %s needs a \"value\"", op,
-                       path);
+    if (!value) value = node_new(r->arena, NODE_NULL); // Go's omitempty leaves a nil value out
     if (streq(op, "add")) return add(r, op, path, value);
     if (streq(op, "remove")) return take_away(r, op, path);
     if (streq(op, "replace")) return replace(r, path, value);

@@ -28,6 +28,8 @@ Y
 configuration MutatingWebhookConfiguration label 'url: "https://127.0.0.1:8443/label"' | ctl apply -f - > /dev/null
 check "an object that a webhook changes is made" ctl create configmap first
 check_text "it has the webhook's label" '^yes$' "$(ctl get configmap first -o 'jsonpath={.metadata.labels.seen}')"
+configuration MutatingWebhookConfiguration label 'url: "https://127.0.0.1:8443/label/beta"' | sed 's/Versions: .v1.$/Versions: [v9, v1beta1, v1]/' | ctl apply -f - > /dev/null
+check_text "a webhook gets the first version of reviews that both know" '^yes$' "$(ctl create configmap beta -o 'jsonpath={.metadata.labels.seen}' 2>&1)"
 
 # In a pod.
 host_service hook "python3, $WORK/webhook_server.py, '8443', $WORK/hook.crt, $WORK/hook.key" | ctl apply -f - > /dev/null
@@ -94,7 +96,7 @@ check "without the webhook it runs" ctl exec hook -- true
 version() { # NAME STORED FIELD
     echo "{name: $1, served: true, storage: $2, selectableFields: [{jsonPath: .spec.$3}], schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {$3: {type: integer}}}}}}}"
 }
-boxes() { # V1-IS-STORED V2-IS-STORED
+boxes() { # V1-IS-STORED V2-IS-STORED [beta1]
     cat << Y | ctl apply -f - > /dev/null
 kind: CustomResourceDefinition
 apiVersion: apiextensions.k8s.io/v1
@@ -107,8 +109,8 @@ spec:
   conversion:
     strategy: Webhook
     webhook:
-      conversionReviewVersions: [v1]
-      clientConfig: {caBundle: $AUTHORITIES, service: {namespace: default, name: hook, path: /convert}}
+      conversionReviewVersions: [v1${3:-}]
+      clientConfig: {caBundle: $AUTHORITIES, service: {namespace: default, name: hook, path: /convert${3:+/beta}}}
 Y
 }
 boxes true false
@@ -129,5 +131,6 @@ as_admin -X DELETE "https://$IP:6443/apis/example.com/v2/namespaces/default/boxe
 check_text "and by the deletion of many" '^b1 b2$' "$(ctl get boxes.v1.example.com -o 'jsonpath={.items[*].metadata.name}')"
 ctl create namespace old > /dev/null
 echo "{kind: Box, apiVersion: example.com/v1, metadata: {name: b, namespace: old}, spec: {size: 1}}" | ctl apply -f - > /dev/null
-boxes false true
+boxes false true beta1
+check_text "a conversion can be asked for in v1beta1" '^1$' "$(ctl get boxes.v2.example.com b -n old -o 'jsonpath={.spec.width}' 2>&1)"
 check "a namespace with an object of the former stored version can go" ctl delete namespace old --timeout=20s

@@ -80,6 +80,17 @@ expect(watch.headers["Sec-WebSocket-Protocol"], "base64.binary.k8s.io")
 expect((watch.event(), watch.frame()[0], watch.input.read()), ("ADDED a", CLOSE, b""))
 watch.send(CLOSE)
 
+# A browser ends the connection if none of its offers is confirmed.
+watch = Watch(OURS, "Sec-WebSocket-Protocol: v4.channel.k8s.io\r\n")
+expect((watch.headers["Sec-WebSocket-Protocol"], watch.event()), ("v4.channel.k8s.io", "ADDED a"))
+watch.close()
+
+watch = Watch(OURS + "&sendInitialEvents=false&resourceVersionMatch=NotOlderThan&resourceVersion=0")
+call("DELETE", MAPS + "/a")
+create("a")
+expect((watch.event(), watch.event()), ("DELETED a", "ADDED a"))
+watch.close()
+
 watch = Watch(OURS, "Accept: application/vnd.kubernetes.protobuf\r\n")
 frame_kind, message = watch.frame()
 expect((frame_kind, message[:7]), (BINARY, b"\x0a\x05ADDED"))

@@ -299,3 +299,9 @@ void check_webhooks(field_errors_t *e, const webhook_t *hooks, size_t len) {
             tell_duplicate(e, PATH(PATH_AT(path, i), "name"), texts[i]);
     }
 }
+
+bool webhook_wants_beta(const char *const *versions, size_t len) {
+    for (size_t i = 0; i < len && !streq(versions[i], "v1"); i++)
+        if (streq(versions[i], "v1beta1")) return true;
+    return false;
+}

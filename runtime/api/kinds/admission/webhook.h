@@ -23,6 +23,9 @@ typedef struct {
     match_condition_t *const *conditions;
     size_t conditions_len;
 } webhook_t;
+
+// Returns true if the first known version of reviews in the list is v1beta1.
+bool webhook_wants_beta(const char *const *versions, size_t len);
 #define WEBHOOK_OF(hook)                                                                      \
     .name = (hook)->name, .client = (hook)->clientconfig, .rules = (hook)->rules,             \
     .rules_len = (hook)->n_rules, .failure_policy = (hook)->failurepolicy,                    \

@@ -173,6 +173,16 @@ Test(webhooks, one_can_set_the_prefix_of_a_generated_name)
     done(&rig, &story);
 }
 
+Test(webhooks, a_patch_that_does_not_fit_ends_the_request_although_the_webhook_may_fail)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    configure(rig, MUTATING, "a", "/add/a/b", ", failurePolicy: Ignore");
+    const char *answer = rig_create(rig, "{kind: ConfigMap, apiVersion: v1, metadata: {name: x}}");
+    cr_expect(strstr(answer, "the patch of webhook \"a.example.com\" does not fit"), "%s", answer);
+    done(&rig, &story);
+}
+
 #define LABELS_VERSION(name, rule)                                                             \
     "{kind: " MUTATING ", apiVersion: admissionregistration.k8s.io/v1, metadata: {name: " name \
     "}, webhooks: [{name: a.example.com, admissionReviewVersions: [v1], sideEffects: None, "   \

@@ -234,8 +234,8 @@ Test(patch, json_patch_follows_rfc_6902)
          "add operation does not apply: x: missing path", NULL},
         {"an unknown operation", META("'name':'p'"), "[{'op':'spin','path':'/x'}]",
          "error decoding patch: unknown operation \"spin\"", NULL},
-        {"no value", META("'name':'p'"), "[{'op':'add','path':'/x'}]",
-         "error decoding patch: add /x needs a \"value\"", NULL},
+        {"no value", META("'name':'p'"), "[{'op':'add','path':'/metadata/labels'}]",
+         META("'name':'p'"), NULL},
         {"not a list", META("'name':'p'"), "{}",
          "error decoding patch: json: cannot unmarshal object into Go value of type "
          "[]handlers.jsonPatchOp",
