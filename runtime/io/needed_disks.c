@@ -3,6 +3,9 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
+
+enum { MARK_MAX_BYTES = 3 * PATH_MAX };
 
 typedef struct {
     const char *identity, *point, *folder;
@@ -43,17 +46,18 @@ static const char *identity_of(arena_t *arena, const char *folder) {
 }
 
 static bool is_missing(arena_t *arena, const needed_disk_t *disk) {
+    needed_disk_view_t view = {.is_mounted = is_mount_point(arena, disk->point)};
+    if (!needed_disk_is_missing(view)) return false; // a lookup below the mount might hang
     CLEANUP(free_charp) char *real = realpath(disk->folder, NULL);
-    return needed_disk_is_missing((needed_disk_view_t){
-        .is_mounted = is_mount_point(arena, disk->point),
-        .is_same = streq(identity_of(arena, disk->folder), disk->identity),
-        .is_elsewhere = real && !has_prefix(arena_printf(arena, "%s/", real),
-                                            arena_printf(arena, "%s/", disk->point))});
+    view.is_same = streq(identity_of(arena, disk->folder), disk->identity);
+    view.is_elsewhere = real && !has_prefix(arena_printf(arena, "%s/", real),
+                                            arena_printf(arena, "%s/", disk->point));
+    return needed_disk_is_missing(view);
 }
 
 // ---- the record ---------------------------------------------------------------------------------
-// Finds the next missing disk after *at, and advances *at.
-static bool next_missing(arena_t *arena, const char **at, needed_disk_t *ret_disk) {
+// Finds the next disk after *at, and advances *at.
+static bool next_disk(arena_t *arena, const char **at, needed_disk_t *ret_disk) {
     for (const char *line; (line = strstr(*at, "\n" NEEDED_DISKS_WORD));) {
         line += strlen("\n" NEEDED_DISKS_WORD);
         *at = strchrnul(line, '\n');
@@ -61,8 +65,14 @@ static bool next_missing(arena_t *arena, const char **at, needed_disk_t *ret_dis
         ret_disk->identity = strsep(&rest, "\t");
         ret_disk->point = strsep(&rest, "\t");
         ret_disk->folder = rest;
-        if (rest && is_missing(arena, ret_disk)) return true;
+        if (rest) return true;
     }
+    return false;
+}
+
+static bool next_missing(arena_t *arena, const char **at, needed_disk_t *ret_disk) {
+    while (next_disk(arena, at, ret_disk))
+        if (is_missing(arena, ret_disk)) return true;
     return false;
 }
 
@@ -110,7 +120,7 @@ uint64_t needed_disks_device(const char *folder) {
 err_t needed_disks_guard(const char *folder, const char *mark, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     text_t was = {.arena = &arena}, is = {.arena = &arena};
-    (void)!fs_read(mark, 3 * (size_t)PATH_MAX, &was, NULL);
+    (void)!fs_read(mark, MARK_MAX_BYTES, &was, NULL);
     err_t err = needed_disks_check(text_str(&was), arena_printf(&arena, "\t%s", folder), mark, why);
     if (err || !needed_disks_device(folder)) return err;
     text_add(&is, "\n");
@@ -119,4 +129,16 @@ err_t needed_disks_guard(const char *folder, const char *mark, why_t *why) {
         !fs_make_dirs(parent_of(&arena, mark), 0700, NULL))
         (void)!fs_replace(mark, is.at, is.len, 0600, NULL);
     return ERR_OK;
+}
+
+err_t needed_disks_check_mark(const char *mark, dev_t *ret_device, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t record = {.arena = &arena};
+    (void)!fs_read(mark, MARK_MAX_BYTES, &record, NULL);
+    const char *at = text_str(&record);
+    needed_disk_t disk;
+    struct statx st;
+    bool is_known = next_disk(&arena, &at, &disk) && read_status(disk.point, &st);
+    *ret_device = is_known ? makedev(st.stx_dev_major, st.stx_dev_minor) : 0;
+    return needed_disks_check(text_str(&record), "", mark, why);
 }

@@ -10,6 +10,7 @@
 #pragma once
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
+#include <sys/types.h>
 
 #define NEEDED_DISKS_WORD   "disk "
 #define NEEDED_DISKS_RECORD "in-use" // the record's copy in the data folder
@@ -35,3 +36,5 @@ uint64_t needed_disks_device(const char *folder);
 // Guards one folder by a record of its own, the file `mark`. Fails if the disk that is recorded
 // there is missing. Otherwise it records the folder's disk, unless that is the root.
 err_t needed_disks_guard(const char *folder, const char *mark, why_t *why) MUST_USE;
+// Fails if the disk in such a record is missing. Returns its device, or 0 without a record.
+err_t needed_disks_check_mark(const char *mark, dev_t *ret_device, why_t *why) MUST_USE;

@@ -81,10 +81,29 @@ static Node__LocalVolume *describe(actor_t *me, const record_t *r) {
     return local;
 }
 
+// Returns NULL unless the volume is bound, and has a path that this node may use.
+static Node__UserDisk *describe_user_disk(actor_t *me, const record_t *r) {
+    const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, r);
+    if (!volume->spec || !volume->spec->claimref || !volume->status ||
+        !streq(or_empty(volume->status->phase), "Bound"))
+        return NULL;
+    const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
+    if (!source || !(source->local || source->hostpath) ||
+        (volume_nodes(volume) && !is_here(me, volume)))
+        return NULL;
+    const Core__ObjectReference *claim = volume->spec->claimref;
+    Node__UserDisk *disk = msg_new(actor_arena(me), &node__user_disk__descriptor);
+    disk->uid = or_empty(volume->metadata->uid);
+    disk->path = or_empty(source->local ? source->local->path : source->hostpath->path);
+    disk->claim =
+        arena_printf(actor_arena(me), "%s/%s", or_empty(claim->namespace_), or_empty(claim->name));
+    return disk;
+}
+
 static void on_volume(void *arg, const record_t *was, const record_t *is) {
     kubelet_volumes_t *k = module_state(arg, MODULE_VOLUMES);
     ((kubelet_t *)actor_state(arg))->volumes_changed = true;
-    k->is_dirty |= describe(arg, is ? is : was) != NULL;
+    k->is_dirty |= describe(arg, is ? is : was) || describe_user_disk(arg, is ? is : was);
 }
 
 static void watch_command(actor_t *me) {
@@ -208,6 +227,8 @@ static void sweep(actor_t *me) {
     Node__HostSweep request = {.base.descriptor = &node__host_sweep__descriptor,
                                .volumes =
                                    ARENA_ARRAY(actor_arena(me), Node__LocalVolume *, all.len + 1),
+                               .user_disks =
+                                   ARENA_ARRAY(actor_arena(me), Node__UserDisk *, all.len + 1),
                                .keep_ms = self->args.volume_trash_ms,
                                .free_bytes = k->free_bytes,
                                .free_inodes = k->free_inodes,
@@ -215,6 +236,8 @@ static void sweep(actor_t *me) {
                                .revision = informer_revision(k->volumes)};
     for (size_t i = 0; i < all.len; i++) {
         Node__LocalVolume *local = describe(me, all.at[i]);
+        Node__UserDisk *disk = local ? NULL : describe_user_disk(me, all.at[i]);
+        if (disk) request.user_disks[request.n_user_disks++] = disk;
         if (!local) continue;
         request.volumes[request.n_volumes++] = local;
         if (local->state == NODE__LOCAL_VOLUME__STATE__ELSEWHERE ||

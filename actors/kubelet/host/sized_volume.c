@@ -232,15 +232,18 @@ err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) 
     struct stat st;
     bool exists = stat(v.image, &st) == 0;
     if (!exists && errno != ENOENT) return why_errno(why, errno, "%s", v.image);
-    if (!exists && step->must_exist)
+    const char *order = arena_printf(&arena, "%s/" VOLUME_START_EMPTY, v.folder);
+    bool lacks_data = !exists || !st.st_size;
+    if (lacks_data && step->must_exist && access(order, F_OK))
         return why_set(why, ERR_NOT_FOUND,
-                       "the volume's file %s is missing; restore it, or create an empty one to "
-                       "start without its data",
-                       v.image);
+                       "the volume's file %s is missing or empty; restore it. To start without its "
+                       "data, type on the node: sudo install -D /dev/null %s",
+                       v.image, order);
     err_t err = fs_make_dirs(v.mount, 0700, why);
     int lock CLEANUP(close_fdp) = -1;
     if (!err) err = lock_folder(v.folder, &lock, why);
-    if (!err && (!exists || !st.st_size)) err = create_once(&v, why);
+    if (!err && lacks_data) err = create_once(&v, why);
+    if (!err) (void)unlink(order); // it holds for one loss
     if (!err) fill_holes(&v);
     if (!err && (has_other_file(&v, &arena) || needs_repair(&v, &arena))) {
         mounts_remove(mounts_of, v.mount);

@@ -3,10 +3,10 @@
 #include "actors/kubelet/host/log_files.h"
 #include "actors/kubelet/host/volume_group.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
+#include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/utf8.h"
-#include "runtime/io/needed_disks.h"
 #include <unistd.h>
 
 // ---- which requests -----------------------------------------------------------------------------
@@ -74,8 +74,7 @@ bool user_paths_are_removed(const Node__HostRemove *request, const kubelet_args_
 // ---- on the side thread -------------------------------------------------------------------------
 static err_t guard_disk(side_work_t *work, const Node__HostStep *step) {
     if (step->kind != NODE__HOST_STEP__KIND__REQUIRE || is_empty(step->below)) return ERR_OK;
-    const char *mark = arena_printf(&work->arena, "%s/disks/%s", work->data_dir, step->below);
-    return needed_disks_guard(step->path, mark, &work->why);
+    return user_disk_guard(work->data_dir, step->below, step->path, &work->why);
 }
 
 err_t user_paths_prepare(side_work_t *work) {

@@ -1,6 +1,7 @@
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/api/message/msg.h"
@@ -154,7 +155,9 @@ static void follow_volumes(volume_sweep_t *s) {
 static bool lacks_image(const volume_sweep_t *s, const Node__LocalVolume *volume) {
     const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
     struct stat st;
-    return access(arena_printf(s->arena, "%s/" VOLUME_IMAGE, folder), F_OK) && errno == ENOENT &&
+    const char *image = arena_printf(s->arena, "%s/" VOLUME_IMAGE, folder);
+    return (stat(image, &st) ? errno == ENOENT : !st.st_size) &&
+           access(arena_printf(s->arena, "%s/" VOLUME_START_EMPTY, folder), F_OK) &&
            (volume->is_used ||
             !lstat(arena_printf(s->arena, "%s/" SIZED_VOLUME_MOUNT "/data", folder), &st));
 }
@@ -181,10 +184,12 @@ static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume
     why_t why;
     if (lacks_image(s, volume)) {
         why_set(&why, ERR_NOT_FOUND,
-                "the file %s/%s/" VOLUME_IMAGE " of claim %s/%s is missing. Put it back, or copy "
-                "the data out of a pod that still runs: they end with its mount. To go on without "
-                "them, create an empty file",
-                s->all.root, volume->folder, volume->namespace_, volume->claim);
+                "the file %s/%s/" VOLUME_IMAGE " of claim %s/%s is missing or empty. Put it back, "
+                "or copy the data out of a pod that still runs: they end with its mount. To go on "
+                "without them, delete its pods, and type on that node: sudo touch "
+                "%s/%s/" VOLUME_START_EMPTY,
+                s->all.root, volume->folder, volume->namespace_, volume->claim, s->all.root,
+                volume->folder);
         note_failure(s, &why);
     }
     if (access(mark, F_OK)) return true;
@@ -212,7 +217,19 @@ static bool report_own_disk(volume_sweep_t *s) {
     return true;
 }
 
-// The kernel sends no notice of an error, so sized volumes and a disk for volumes are polled.
+// The kernel sends no notice of an error, so sized volumes and the disks of volumes are polled.
+static void poll_again(volume_sweep_t *s) {
+    if (!s->reply->next_ms || s->reply->next_ms > DAMAGE_PERIOD_MS)
+        s->reply->next_ms = DAMAGE_PERIOD_MS;
+}
+
+static void report_user_disks(volume_sweep_t *s) {
+    why_t why;
+    for (size_t i = 0; i < s->request->n_user_disks; i++)
+        if (user_disk_check(s->data_dir, s->request->user_disks[i], &why)) note_failure(s, &why);
+    if (s->request->n_user_disks) poll_again(s);
+}
+
 static void report_damage(volume_sweep_t *s) {
     volume_loops_t loops = volume_loops(s->arena, s->all.root);
     bool polls = report_own_disk(s) || loops.len;
@@ -220,8 +237,7 @@ static void report_damage(volume_sweep_t *s) {
         report_if_missing(s, s->request->volumes[i]);
         polls |= report_if_unsound(s, s->request->volumes[i]);
     }
-    if (polls && (!s->reply->next_ms || s->reply->next_ms > DAMAGE_PERIOD_MS))
-        s->reply->next_ms = DAMAGE_PERIOD_MS;
+    if (polls) poll_again(s);
     for (size_t i = 0; i < loops.len; i++)
         for (size_t k = 0; loops.at[i].has_errors && k < s->request->n_volumes; k++) {
             Node__LocalVolume *volume = s->request->volumes[k];
@@ -343,5 +359,6 @@ err_t volume_sweep_run(arena_t *arena, const Node__HostSweep *request, const cha
         report_damage(&s);
     }
     volume_folders_done(&s.all);
+    report_user_disks(&s);
     return err == ERR_NOT_FOUND ? ERR_OK : err;
 }

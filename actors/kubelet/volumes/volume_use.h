@@ -4,7 +4,9 @@
 #include "runtime/base/arena.h"
 #include <sys/types.h>
 
-#define VOLUME_IMAGE "disk.img" // in the folder of a sized volume
+#define VOLUME_IMAGE       "disk.img" // in the folder of a sized volume
+// A person creates this file beside a missing or empty image, to go on without its data.
+#define VOLUME_START_EMPTY "start-empty"
 
 // A loop device that has the file of a sized volume.
 typedef struct {

@@ -83,7 +83,12 @@ mv "$image.away" "$image"
 check "the pod starts when the file is back" until_true 60 has_word three
 ctl delete pod three > /dev/null
 rm "$image"; touch "$image"; user_of four data
-check "an empty file in its place becomes a new volume" is_ready four
+check "nor is an empty file formatted" until_true 60 has_event four 'FailedMount.*disk.img is missing or empty'
+status_says() { touch "$WORK/w1/run/volumes/changed"; cluster m1 status | grep -E -- "$1"; }
+check "the master names it" until_true 60 status_says 'disk.img of claim default/data is missing or empty'
+eval "$(status_says start-empty | sed 's/.* sudo //')"
+check "the advised command gives a new volume" is_ready four
+check "and holds only once" test ! -e "${image%/*}/start-empty"
 check_empty "which is mounted in place of the old one" ctl exec four -- ls /v
 ctl delete pod four > /dev/null; ctl delete pvc data > /dev/null
 is_gone() { [ -z "$(ls "$VOLUMES")$(ctl get pv -o name)" ] && [ "$(loops)" = 0 ]; }
@@ -93,7 +98,7 @@ check "deleting the claim removes the folder and the loop device" until_true 60 
 local_volume() { # NAME PATH
     ctl create -f - > /dev/null << Y
 {apiVersion: v1, kind: PersistentVolume, metadata: {name: $1}, spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Mi}, storageClassName: $1, local: {path: $2},
-  mountOptions: [noatime], nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w1]}]}]}}}}
+  mountOptions: [noatime, errors=remount-ro], nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w1]}]}]}}}}
 ---
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1}, spec: {storageClassName: $1, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
 Y
@@ -119,10 +124,13 @@ is_unmounted() { local all; all=$(on w1 cat /proc/mounts) && [[ $all != *local-v
 check "the device is unmounted after its pods" until_true 60 is_unmounted
 user_of later blank
 check "and keeps its data" until_true 60 has_word later
+device=$(ctl get pv blank -o 'jsonpath={.spec.local.path}')
+echo test > "/sys/fs/ext4/${device#/dev/}/trigger_fs_error"
+check "the master names a device that has met an error" until_true 60 status_says "claim default/blank: the disk of $device has met an error"
 ctl delete pod later > /dev/null
 check_text "a node without drivers has a CSINode" '^csinode.*/w1$' "$(ctl get csinode w1 -o name)"
 await 60 is_unmounted
-blkdiscard -fz "$(ctl get pv blank -o 'jsonpath={.spec.local.path}')" 2> /dev/null; user_of last blank
+blkdiscard -fz "$device" 2> /dev/null; user_of last blank
 check "a device that has become blank is not formatted again" until_true 60 has_event last 'FailedMount.*was used before'
 ctl delete pod last > /dev/null
 
@@ -131,13 +139,13 @@ mkdir "$WORK/w1/disk"; on w1 mount -t tmpfs disk "$WORK/w1/disk"; on w1 mount -t
 check "one for volumes is recorded" until_true 60 grep -q "^disk .*/volumes$(printf '\t')" "$WORK/w1/data/in-use"
 local_volume folder "$WORK/w1/disk"; user_of before folder
 await 60 is_ready before
-on w1 umount -l "$WORK/w1/disk" "$VOLUMES"; user_of after folder
+on w1 umount -l "$WORK/w1/disk"
+check "the master names the missing disk of a local volume" until_true 60 status_says 'claim default/folder: .*/disk, which is not mounted'
+on w1 umount -l "$VOLUMES"; user_of after folder
 ctl exec before -- kill 1
 check "a container is not restarted without the disk of its volume" until_true 60 has_event before 'Failed.*/disk, which is not mounted'
 check "a local volume does not start without its disk" until_true 60 has_event after 'FailedMount.*/disk, which is not mounted'
-names_disk() { cluster m1 status | grep 'on node w1: .*/volumes, which is not mounted'; }
-touch "$WORK/w1/run/volumes/changed"
-check "and the master names the missing disk for volumes" until_true 60 names_disk
+check "and the master names the missing disk for volumes" until_true 60 status_says 'on node w1: .*/volumes, which is not mounted'
 ctl delete pod before after > /dev/null
 
 # ---- ext4 stops writing to the disk for volumes
@@ -145,5 +153,4 @@ truncate -s 32M "$WORK/volumes.img"; mkfs.ext4 -q "$WORK/volumes.img"
 on w1 mount -o loop,errors=remount-ro "$WORK/volumes.img" "$VOLUMES"
 loop=$(losetup -nO NAME -j "$WORK/volumes.img")
 echo test > "/sys/fs/ext4/${loop#/dev/}/trigger_fs_error"
-names_error() { touch "$WORK/w1/run/volumes/changed"; cluster m1 status | grep 'on node w1: .*/volumes is read-only'; }
-check "the master names a disk for volumes that has met an error" until_true 60 names_error
+check "the master names a disk for volumes that has met an error" until_true 60 status_says 'on node w1: .*/volumes is read-only'
