@@ -13,8 +13,11 @@
 #include "runtime/linux/own_process.h"
 #include "runtime/linux/spawn.h"
 #include <arpa/inet.h>
+#include <dirent.h>
 #include <net/if.h>
+#include <signal.h>
 #include <sys/ioctl.h>
+#include <sys/pidfd.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
 #include <unistd.h>
@@ -289,19 +292,63 @@ pid_t containerd_shim_with_own_mounts(const kubelet_args_t *a) {
     return found;
 }
 
-// A container outlives a shim that was killed.
-bool containerd_has_containers(const kubelet_args_t *a) {
+static bool has_pod_processes(const kubelet_args_t *a) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *pods = all_pods_cgroup(a, &arena);
-    if (fs_number_after(arena_printf(&arena, CGROUPS "%s/pids.current", pods), "") ||
-        fs_number_after(arena_printf(&arena, CGROUPS "/pids%s/pids.current", pods), ""))
-        return true;
+    return fs_number_after(arena_printf(&arena, CGROUPS "%s/pids.current", pods), "") ||
+           fs_number_after(arena_printf(&arena, CGROUPS "/pids%s/pids.current", pods), "");
+}
+
+static bool has_shims(const kubelet_args_t *a) {
     char *socket CLEANUP(free_charp) = containerd_socket(a);
     shim_list_t shims = {0};
     shims_find(socket, &shims);
-    bool has_shims = shims.len > 0;
+    bool has_any = shims.len > 0;
     vec_done(&shims);
-    return has_shims;
+    return has_any;
+}
+
+// A container outlives a shim that was killed.
+bool containerd_has_containers(const kubelet_args_t *a) {
+    return has_pod_processes(a) || has_shims(a);
+}
+
+bool containerd_has_lost_files(const kubelet_args_t *a) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *const paths[] = {arena_printf(&arena, "%s/cni", a->data_dir),
+                                 arena_printf(&arena, "%s/containerd", a->data_dir),
+                                 arena_printf(&arena, "%s/containerd", a->run_dir),
+                                 arena_printf(&arena, "%s/containerd.pid", a->run_dir)};
+    for (size_t i = 0; i < LENGTH_OF(paths); i++)
+        if (fs_is_missing(paths[i])) return true;
+    return false;
+}
+
+// Without the folders of its tasks, containerd reports running containers as exited.
+static err_t check_tasks(const kubelet_args_t *a, why_t *why) {
+    char *tasks CLEANUP(free_charp) =
+        str_printf("%s/containerd/io.containerd.runtime.v2.task/k8s.io", a->run_dir);
+    if (fs_has_content(tasks) || !has_pod_processes(a) || !has_shims(a)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "%s/containerd was deleted while containers ran, and containerd would start "
+                   "them a second time: reboot this machine",
+                   a->run_dir);
+}
+
+// A containerd whose pidfile was deleted still holds the locks of its databases.
+static void kill_unrecorded(const char *config) {
+    CLEANUP(text_done) text_t tail = TEXT_HEAP;
+    text_addf(&tail, "containerd%c--config%c%s%c", 0, 0, config, 0);
+    DIR *proc = opendir("/proc");
+    for (const struct dirent *e; proc && (e = readdir(proc));) {
+        pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
+        CLEANUP(close_fdp) int process = pid > 0 ? own_process_open(pid, NULL) : -1;
+        CLEANUP(text_done) text_t line = TEXT_HEAP;
+        if (process >= 0 && !own_process_arguments(process, &line) && line.len >= tail.len &&
+            !memcmp(line.at + line.len - tail.len, tail.at, tail.len))
+            (void)pidfd_send_signal(process, SIGKILL, NULL, 0);
+    }
+    if (proc) closedir(proc);
 }
 
 static uint64_t fingerprint_of(const kubelet_args_t *a, const containerd_probe_t *p,
@@ -325,6 +372,10 @@ bool containerd_is_outdated(const kubelet_args_t *a, const containerd_probe_t *p
 err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p,
                        const pull_settings_t *pulls, pid_t *ret_pid, why_t *why) {
     char *config CLEANUP(free_charp) = str_printf("%s/containerd.toml", a->data_dir);
+    kill_unrecorded(config);
+    err_t err = check_tasks(a, why);
+    if (!err) err = containerd_prepare(a, why);
+    if (err) return err;
     text_t toml CLEANUP(text_done) = TEXT_HEAP;
     containerd_config(a, p, &toml);
     text_add(&toml, pulls->logins);

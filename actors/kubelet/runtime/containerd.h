@@ -39,10 +39,13 @@ pid_t containerd_find(const kubelet_args_t *args);
 pid_t containerd_shim_with_own_mounts(const kubelet_args_t *args);
 // Returns whether one of its shims, or a process of a pod, exists.
 bool containerd_has_containers(const kubelet_args_t *args);
+// Returns whether files were deleted that a running containerd does not make again.
+bool containerd_has_lost_files(const kubelet_args_t *args);
 // Returns whether it was started with other settings.
 bool containerd_is_outdated(const kubelet_args_t *args, const containerd_probe_t *probe,
                             const pull_settings_t *pulls);
-// Writes containerd.toml, starts one and writes the pidfile.
+// Writes containerd.toml, starts one and writes the pidfile. ERR_CONFLICT: it would not find the
+// containers that run.
 err_t containerd_start(const kubelet_args_t *args, const containerd_probe_t *probe,
                        const pull_settings_t *pulls, pid_t *ret_pid, why_t *why) MUST_USE;
 

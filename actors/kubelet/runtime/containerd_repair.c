@@ -168,29 +168,27 @@ static void set_aside(containerd_repair_t *r, actor_t *me) {
              target);
 }
 
-// containerd takes an empty database of layers for a new one, and then cannot use any image. It
-// fills the file at once, so a mark records the damage.
-static bool has_lost_layers(const containerd_repair_t *r, actor_t *me) {
+// containerd takes an empty database or a missing folder of layers for a new one, and then cannot
+// use any image. It makes both at its start, so a mark records the damage.
+bool containerd_repair_find_lost_layers(const containerd_repair_t *r, actor_t *me) {
     const char *mark = data_path(r, me, "containerd/layers-lost");
+    const char *layers = data_path(r, me, LAYERS "/snapshots");
     struct stat file;
     if (!access(mark, F_OK)) return true;
-    if (stat(data_path(r, me, LAYERS "/metadata.db"), &file) ? errno != ENOENT : file.st_size > 0)
-        return false;
-    bool has_layers = false;
-    DIR *dir = opendir(data_path(r, me, LAYERS "/snapshots"));
-    for (const struct dirent *e; dir && !has_layers && (e = readdir(dir));)
-        has_layers = *e->d_name != '.';
-    if (dir) closedir(dir);
-    if (has_layers) (void)!fs_replace(mark, "", 0, 0644, NULL);
-    return has_layers;
+    bool has_database =
+        stat(data_path(r, me, LAYERS "/metadata.db"), &file) ? errno != ENOENT : file.st_size > 0;
+    bool is_lost = has_database ? fs_is_missing(layers) : fs_has_content(layers);
+    if (is_lost) (void)!fs_replace(mark, "", 0, 0644, NULL);
+    return is_lost;
 }
 
 void containerd_repair_before_start(containerd_repair_t *r, actor_t *me) {
-    r->is_damaged |= has_lost_layers(r, me);
+    r->is_damaged |= containerd_repair_find_lost_layers(r, me);
     bool is_unfinished = access(data_path(r, me, "containerd/" UNFINISHED), F_OK) == 0;
     if (containerd_repair_is_due(r, me) || (is_unfinished && !containerd_has_containers(r->args)))
         set_aside(r, me);
-    r->is_damaged = has_lost_layers(r, me); // each run must show other damage anew
+    r->is_damaged =
+        containerd_repair_find_lost_layers(r, me); // each run must show other damage anew
     struct stat log;
     r->log_offset = stat(data_path(r, me, "containerd.log"), &log) ? 0 : log.st_size;
 }

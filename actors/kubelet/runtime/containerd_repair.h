@@ -20,6 +20,8 @@ void containerd_repair_before_start(containerd_repair_t *r, actor_t *me);
 void containerd_repair_on_exit(containerd_repair_t *r, actor_t *me, int64_t ran_ms);
 // Call it when a request has failed that a sound containerd answers.
 void containerd_repair_on_error(containerd_repair_t *r, actor_t *me, const char *error);
+// Returns whether the layers or their database were deleted, and records that.
+bool containerd_repair_find_lost_layers(const containerd_repair_t *r, actor_t *me);
 // Returns whether the state is damaged and may be set aside now. Else `reason` has the obstacle.
 bool containerd_repair_is_due(containerd_repair_t *r, actor_t *me);
 // Returns the oldest folder that was set aside, and the time until its deletion. NULL: none.

@@ -27,6 +27,7 @@
 #include "cri/cri.pb-c.h"
 #include "cri/google.pb-c.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
@@ -395,7 +396,8 @@ static void subscribe(actor_t *me) {
 }
 
 // ---- its state --------------------------------------------------------------------------------
-#define HANGS "containerd hangs: it has not answered for 10 s"
+#define HANGS      "containerd hangs: it has not answered for 10 s"
+#define LOST_FILES "files of containerd were deleted"
 
 // Containers do not depend on containerd, so one that hangs is replaced.
 static void count_timeout(actor_t *me, err_t err) {
@@ -429,6 +431,18 @@ static void on_refusal(actor_t *me, const char *error) {
     try_repair(me);
 }
 
+static void repair_lost_files(actor_t *me) {
+    runtime_t *self = actor_state(me);
+    if (self->pidfd < 0 || self->repair.is_damaged) return;
+    if (containerd_has_lost_files(self->args) || containerd_repair_find_lost_layers(&self->repair, me))
+        return restart_containerd(me, LOST_FILES);
+    char *network CLEANUP(free_charp) = cni_path(self->args);
+    why_t why;
+    if (self->range && !self->machine.has_cni_plugin && fs_is_missing(network) &&
+        cni_write(self->args, self->range, &why))
+        log_warn(actor_address(me), "%s", why.text);
+}
+
 static void on_status(void *arg, const grpc_result_t *result) {
     actor_t *me = arg;
     runtime_t *self = actor_state(me);
@@ -451,6 +465,7 @@ static void on_status(void *arg, const grpc_result_t *result) {
                                "podNetwork is none: install a CNI plugin, which writes its "
                                "configuration to " CNI_PLUGIN_CONF_DIR " (%s)",
                                or_empty(message));
+    if (ready) repair_lost_files(me);
     ready &= !self->repair.is_damaged;
     if (!ready || !self->layers.is_checking) // else on_layers_checked asks again
         tell_state(me, ready, network && !self->is_restarting, or_empty(message));
@@ -1048,7 +1063,8 @@ static void start_containerd(actor_t *me) {
         log_warn(actor_address(me), "deleted %zu damaged files in " CNI_CACHE_DIR, damaged);
     containerd_repair_before_start(&self->repair, me);
     if (containerd_start(self->args, &self->machine, &pulls, &pid, &why)) {
-        log_error(actor_address(me), "%s", why.text);
+        if (!streq(or_empty(self->message), why.text)) log_error(actor_address(me), "%s", why.text);
+        containerd_repair_done(&self->repair); // its reason is that of an earlier run
         tell_state(me, false, false, why.text);
         self->start_delay_ms = self->start_delay_ms * 2 < START_DELAY_MAX_MS
                                    ? self->start_delay_ms * 2
@@ -1150,11 +1166,9 @@ static err_t start_own(actor_t *me, why_t *why) {
     log_info(actor_address(me), "container runtime: %s, with cgroup %s%s",
              containerd_oci_runtime(a, m), m->cgroup_v2 ? "v2" : "v1",
              m->cgroup_hybrid ? " (hybrid)" : "");
-    // A containerd that has outlived these folders still has the deleted ones open.
-    bool has_lost_folder =
-        (access(arena_printf(actor_arena(me), "%s/cni", a->data_dir), F_OK) ||
-         access(arena_printf(actor_arena(me), "%s/containerd", a->data_dir), F_OK)) &&
-        containerd_find(a);
+    char *socket CLEANUP(free_charp) = containerd_socket(a);
+    bool has_lost_files =
+        containerd_find(a) && (containerd_has_lost_files(a) || fs_is_missing(socket));
     err_t err = containerd_prepare(a, why);
     if (err) return err;
     char *installed CLEANUP(free_charp) = registry_installed_dir();
@@ -1167,7 +1181,7 @@ static err_t start_own(actor_t *me, why_t *why) {
     unpacker_init(&self->unpacker, a->images_dir, copies, TAG_UNPACK);
     (void)unpacker_run(&self->unpacker, me);
     start_containerd(me);
-    if (has_lost_folder) restart_containerd(me, "a folder of containerd was deleted");
+    if (has_lost_files) restart_containerd(me, LOST_FILES);
     return ERR_OK;
 }
 

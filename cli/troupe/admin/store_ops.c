@@ -95,7 +95,8 @@ err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_cl
     globfree(&found);
     if (err == ERR_OK) return ERR_OK;
     if (err == ERR_PERMISSION) return why_set(why, err, "%s", last.text);
-    if (data_record_check_stopped(&o->vars, why) || store_is_damaged(&o->vars, why))
+    if (data_record_check_stopped(&o->vars, why) || store_is_damaged(&o->vars, why) ||
+        lock_check_run_folder(&o->vars, why))
         return ERR_UNAVAILABLE;
     arena_t arena = {0};
     const char *no_leader = streq(peer, "store") ? store_no_leader(o, &arena, NULL) : NULL;

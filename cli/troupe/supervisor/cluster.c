@@ -69,6 +69,7 @@ static err_t take_locks(arena_t *arena, const topology_vars_t *vars, int *ret_da
     disk_reserve_give_all(vars->data);
     e = lock_take(vars_lock_file(arena, vars), LEFTOVER_WAIT_MS, ret_data_fd, why);
     if (e && e != ERR_EXISTS) return disk_check_room(vars->data, why) ? ERR_DISK_FULL : e;
+    if (e && lock_check_run_folder(vars, why)) return e;
     if (e)
         return why_wrap(why, e,
                         "Troupe is already running on data folder %s; `troupe down` stops it",

@@ -1,5 +1,7 @@
 #include "cli/troupe/topology/lock.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/linux/own_process.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -58,4 +60,27 @@ err_t lock_holder(const char *path, pid_t *ret_pid, why_t *why) {
     if (pid <= 0) return why_set(why, ERR_NOT_FOUND, "%s: no process id in it", path);
     *ret_pid = pid;
     return ERR_OK;
+}
+
+// `restore` and `recover` also lock the data folder.
+static bool is_parent(pid_t pid) {
+    CLEANUP(close_fdp) int process = own_process_open(pid, NULL);
+    CLEANUP(text_done) text_t line = TEXT_HEAP;
+    if (process < 0 || own_process_arguments(process, &line)) return false;
+    size_t verb_at = strlen(text_str(&line)) + 1;
+    return verb_at < line.len && (streq(line.at + verb_at, "up") || streq(line.at + verb_at, "run"));
+}
+
+err_t lock_check_run_folder(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *pid_file = vars_pid_file(&arena, vars);
+    pid_t pid = 0;
+    if (!fs_is_missing(pid_file) || lock_holder(vars_lock_file(&arena, vars), &pid, NULL) ||
+        !is_parent(pid))
+        return ERR_OK;
+    return why_set(why, ERR_EXISTS,
+                   "Troupe is already running on data folder %s, but %s is missing. If it has "
+                   "another run folder, name that with --run-dir. If the file was deleted: `sudo "
+                   "kill %d`, then `sudo troupe up -d`",
+                   vars->data, pid_file, (int)pid);
 }

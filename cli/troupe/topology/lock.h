@@ -5,7 +5,7 @@
 // leaves behind stops nobody. Children inherit the data folder's lock, so that a new parent waits
 // until the last child of a killed one is gone.
 #pragma once
-#include "runtime/base/why.h"
+#include "cli/troupe/topology/vars.h"
 #include <sys/types.h>
 
 // Creates the file where needed, locks it and writes our pid into it. A holder that is not a live
@@ -14,3 +14,6 @@
 err_t lock_take(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) MUST_USE;
 // Who holds it? ERR_NOT_FOUND: nobody (or no such file).
 err_t lock_holder(const char *path, pid_t *ret_pid, why_t *why) MUST_USE;
+// ERR_EXISTS, with the next step: Troupe runs on the data folder, but the run folder lacks its pid
+// file, so that `troupe down` would not find it.
+err_t lock_check_run_folder(const topology_vars_t *vars, why_t *why) MUST_USE;

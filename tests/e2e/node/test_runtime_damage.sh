@@ -45,6 +45,18 @@ ctl run new --image=busybox --command -- sleep 3600 > /dev/null
 check "a new pod starts after the folder of the network was lost" ctl wait --for=condition=Ready pod/new --timeout=60s
 ctl delete pod new --now > /dev/null
 
+rm -r "$WORK/w1/data/cni"
+ctl run new --image=busybox --command -- sleep 3600 > /dev/null
+check "also if Troupe runs meanwhile" ctl wait --for=condition=Ready pod/new --timeout=120s
+ctl delete pod new --now > /dev/null
+
+# ---- pid files are deleted
+rm "$WORK"/w1/run/{troupe,containerd}.pid
+pid=$(w1 up -d 2>&1 | sed -n 's/.*sudo kill \([0-9]*\).*/\1/p')
+check "up names the process that down does not find" on w1 kill "$pid"
+await 60 w1 up -d; await 60 work
+check_text "only one containerd runs" '^1$' "$(on w1 pgrep -cx containerd)"
+
 # ---- containerd cannot start
 touch "$WORK/wrong"; kill_containerd; restart
 check "the node is NotReady, with containerd's words" until_true 30 says '^False .*containerd fails: wrong setting'
@@ -83,6 +95,17 @@ power_cut w1; : > "$LAYERS"; boot
 check "an empty database of layers is damage, too" until_true 60 says '^False .*second time in an hour'
 rm -r "$STATE"/damaged-*
 check "and is set aside" until_true 90 work
+
+# ---- the layers, and then the run folder, are deleted while pods run
+rm -r "$STATE"/damaged-*; mv "${LAYERS%/*}/snapshots" "$WORK"
+check "missing layers are damage" until_true 90 says '^False .*damaged.*reboot this machine'
+power_cut w1; boot
+check "which a boot repairs" until_true 90 work
+mv "$WORK/w1/run/containerd" "$WORK/tasks"
+check "containerd does not start without its tasks" until_true 90 says '^False .*a second time: reboot this machine'
+check_text "so no container runs twice" '^1$' "$(on w1 pgrep -cf ': [p]od-a')"
+power_cut w1; boot
+check "a boot repairs that, too" until_true 90 work
 
 # ---- the database of the layers, on a disk of its own
 power_cut w1; rm -r "$STATE"/damaged-*; zero "$LAYERS" 0; mv "$STATE" "$WORK/state"; mkdir "$STATE"
