@@ -4,10 +4,12 @@
 #include "store/snapshot.h"
 #include <dirent.h>
 #include <errno.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
-#define STAMP "%Y%m%dT%H%M%SZ"
+#define STAMP     "%Y%m%dT%H%M%SZ"
+#define SIZE_FILE "last-backup.size" // "/NAME BYTES"
 
 const char *backup_name(arena_t *arena, const char *node, int64_t wall_ms, bool is_encrypted) {
     char stamp[sizeof "YYYYMMDDThhmmssZ"] = "";
@@ -99,8 +101,20 @@ backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars) {
 err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why) {
     CLEANUP(free_charp) char *link = str_printf("%s/last-backup", vars->data);
     CLEANUP(free_charp) char *next = str_printf("%s.new", link);
+    CLEANUP(free_charp) char *size_file = str_printf("%s/" SIZE_FILE, vars->data);
+    struct stat st;
     (void)unlink(next);
-    return symlink(path, next) || rename(next, link) ? why_errno(why, errno, "%s", link) : ERR_OK;
+    if (stat(path, &st) || symlink(path, next) || rename(next, link))
+        return why_errno(why, errno, "%s", link);
+    CLEANUP(free_charp)
+    char *size = str_printf("%s %lld\n", strrchr(path, '/'), (long long)st.st_size);
+    return fs_replace_unsynced(size_file, size, strlen(size), 0644, why);
+}
+
+bool backup_is_cut(const topology_vars_t *vars, const char *last) {
+    CLEANUP(free_charp) char *size_file = str_printf("%s/" SIZE_FILE, vars->data);
+    struct stat st;
+    return !stat(last, &st) && st.st_size < fs_number_after(size_file, strrchr(last, '/'));
 }
 
 int64_t backup_due_in_ms(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms) {

@@ -8,6 +8,9 @@
 #include "runtime/io/run_reports.h"
 #include "store/lineage.h"
 
+// This file of the data folder exists until the hook has succeeded for the last backup.
+#define BACKUP_HOOK_DUE "last-backup.hook-due"
+
 typedef struct {
     const char *path;
     int64_t made_wall_ms;
@@ -34,5 +37,7 @@ void backup_retain(backup_list_t all, const lineage_t *own, const backup_config_
 // backup. The path is NULL if there is none.
 backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars);
 err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why) MUST_USE;
+// Returns whether the last backup is shorter than it was written.
+bool backup_is_cut(const topology_vars_t *vars, const char *last);
 // Returns the time until the next backup; 0: it is due.
 int64_t backup_due_in_ms(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms);

@@ -22,12 +22,13 @@
 
 typedef struct {
     store_ops_t ops;
-    bool is_scheduled;
+    bool is_scheduled, repeats_hook;
 } backup_flags_t;
 
 static const option_t options[] = {
     VARS_OPTIONS(backup_flags_t, ops.vars),
     {"scheduled", 0, OPTION_FLAG, offsetof(backup_flags_t, is_scheduled), NULL, NULL},
+    {"repeat-hook", 0, OPTION_FLAG, offsetof(backup_flags_t, repeats_hook), NULL, NULL},
     {"help", 'h', OPTION_FLAG, offsetof(backup_flags_t, ops.help), NULL, "this text"},
     {NULL},
 };
@@ -35,6 +36,7 @@ static const option_t options[] = {
 typedef struct {
     arena_t *arena;
     const store_ops_t *ops;
+    bool repeats_hook;
     backup_config_t config;
     const char *path;
     snapshot_content_t content;
@@ -126,15 +128,29 @@ static err_t check_room(const backup_job_t *job, backup_list_t old, why_t *why) 
                    job->config.dir, human_bytes(job->arena, needed));
 }
 
+static const char *hook_mark(const backup_job_t *job) {
+    return arena_printf(job->arena, "%s/" BACKUP_HOOK_DUE, job->ops->vars.data);
+}
+
 static err_t run_hook(const backup_job_t *job, why_t *why) {
     const char *const argv[] = {job->config.hook, job->path, NULL};
     pid_t pid;
+    (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
     int code = spawn_start(&(spawn_t){argv}, &pid);
     if (code) return why_errno(why, code, "%s is written, but the hook %s", job->path, argv[0]);
     code = spawn_wait(pid);
-    if (!code) return ERR_OK;
-    return why_set(why, ERR_IO, "%s is written, but the hook %s ended with status %d", job->path,
-                   argv[0], code);
+    if (code)
+        return why_set(why, ERR_IO, "%s is written, but the hook %s ended with status %d",
+                       job->path, argv[0], code);
+    (void)unlink(hook_mark(job));
+    return ERR_OK;
+}
+
+// A new backup at each attempt would push the older ones out of the folder.
+static err_t repeat_hook(backup_job_t *job, why_t *why) {
+    job->path = backup_last(job->arena, &job->ops->vars).path;
+    if (job->path && !is_empty(job->config.hook)) return run_hook(job, why);
+    return why_set(why, ERR_NOT_FOUND, "there is no hook to repeat; type `sudo troupe backup`");
 }
 
 // A cluster that was restored or recovered goes on with the backups of the one before it.
@@ -224,6 +240,7 @@ static err_t back_up(backup_job_t *job, const char *named, why_t *why) {
     if (!err) err = lock_take(arena_printf(job->arena, "%s/backup.lock", vars->run), 0, &lock, why);
     if (err == ERR_EXISTS) return why_set(why, err, "another backup is being written; try again");
     if (err) return err;
+    if (job->repeats_hook) return repeat_hook(job, why);
     return named ? write_named(job, named, why) : write_into_folder(job, why);
 }
 
@@ -254,12 +271,12 @@ err_t cmd_backup(int argc, char **argv, why_t *why) {
                         "the hook. `troupe config backup` shows the options.",
                         options);
     CLEANUP(arena_done) arena_t arena = {0};
-    backup_job_t job = {&arena, &flags.ops};
+    backup_job_t job = {.arena = &arena, .ops = &flags.ops, .repeats_hook = flags.repeats_hook};
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (err) return err;
     err = back_up(&job, named, why);
     if (flags.is_scheduled || (!err && !named)) record_outcome(&job, err, why);
-    if (err) return err;
+    if (err || flags.repeats_hook) return err;
     const char *result =
         arena_printf(&arena, "%s: %llu keys and %zu files, %s, verified", job.path,
                      (unsigned long long)job.content.tally.keys, job.content.machine.n_files,

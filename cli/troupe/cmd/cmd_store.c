@@ -241,7 +241,8 @@ static err_t refuse_few_voters(const store_ops_t *o, const char *named, arena_t 
     if (!voters || (!found.log_is_read && begun > voters)) voters = begun;
     // Without a folder of machines, the other master cannot be asked.
     if (voters == 2 && listed > 1) return refuse_one_of_two(o, dir, arena, why);
-    if (voters != 1) return ERR_OK;
+    // Another master serves without this one if both were restored.
+    if (voters != 1 || (listed > 1 && other_masters_one_serves(arena, &o->vars))) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "%s is the only voting member of its store: no other member has its data. "
                    "`troupe store check` says whether the folder is damaged; to go back to a "

@@ -45,8 +45,10 @@ backup_timer_t backup_timer_init(const topology_t *topology) {
     return t;
 }
 
-static void start(backup_timer_t *t) {
-    const char *const argv[] = {"troupe", "backup", "--scheduled", "--data", t->vars->data, NULL};
+// `option` may be NULL.
+static void start(backup_timer_t *t, const char *option) {
+    const char *const argv[] = {"troupe",      "backup", "--scheduled", "--data",
+                                t->vars->data, option,   NULL};
     int code = spawn_start(&(spawn_t){argv, "/proc/self/exe", SPAWN_OWN_GROUP}, &t->pid);
     t->due_ms = clock_monotonic_ms() + DEADLINE_MS;
     if (!code) return;
@@ -65,10 +67,13 @@ static void start_if_due(backup_timer_t *t) {
     }
     int64_t left_ms =
         backup_due_in_ms(backup_last(&arena, t->vars).made_wall_ms, config.interval_ms, now_ms);
-    if (left_ms)
-        pause_for(t, left_ms);
+    const char *hook_mark = arena_printf(&arena, "%s/" BACKUP_HOOK_DUE, t->vars->data);
+    if (!left_ms)
+        start(t, NULL);
+    else if (!is_empty(config.hook) && !fs_is_missing(hook_mark))
+        start(t, "--repeat-hook");
     else
-        start(t);
+        pause_for(t, left_ms);
 }
 
 int64_t backup_timer_look(backup_timer_t *t) {

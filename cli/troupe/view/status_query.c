@@ -139,6 +139,8 @@ static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster
         status->backup = "none yet";
     status->backup_failure =
         hangs ? arena_strdup(arena, hang.text) : run_file(vars, arena, BACKUP_FAILURE_FILE);
+    if (!status->backup_failure && last.path && backup_is_cut(vars, last.path))
+        status->backup_failure = "its file has been cut short. Make a new one: sudo troupe backup";
 }
 
 // Returns lines about the rotations that wait for a command, or NULL.

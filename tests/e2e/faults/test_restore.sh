@@ -46,7 +46,14 @@ check "a hook that fails is reported" until_true 30 says 'last backup failed: .*
 settings 'interval: 0s, keep: 2'
 down m1; rm "$WORK/m1/run/backup-failed"; t m1 up -d > /dev/null
 check "also after a boot" until_true 30 says 'last backup failed: .* the hook' m1 status
-await 30 t m1 backup
+settings "interval: 0s, hook: $WORK/hook"; rm "$WORK/refuse" "$WORK/hooked"; last=$(readlink "$WORK/m1/data/last-backup")
+check "the hook stays due" test -e "$WORK/m1/data/last-backup.hook-due"
+await 30 t m1 backup --scheduled --repeat-hook
+check_text "it is repeated with the same file" "^${last##*/}\$" "$(cat "$WORK/hooked")"
+check "which ends the report" prints_no_line 'last backup failed' t m1 status
+truncate -s -1 "$last"
+check "a backup that is cut short is reported" says 'cut short. Make a new one' m1 status
+settings 'interval: 0s, keep: 2'; await 30 t m1 backup
 check_text "two are kept, and only root reads them" '^600 600$' "$(stat -c %a "$backups"/* | xargs)"
 mkdir "$WORK/nas"; on m1 mount -t tmpfs nas "$WORK/nas"
 settings "interval: 0s, dir: $WORK/nas/troupe"
@@ -142,6 +149,10 @@ down m1
 check_text "the other master's backup is restored" 'serves again, with m2' "$(restore m2 plain)"
 check_text "later changes are gone" 'not found' "$(ctl get configmap later 2>&1)"
 check "its old data stay" compgen -G "$WORK/m2/data/store.before-*"
+down m2; restore m1 plain > /dev/null; t m2 up -d > /dev/null
+check "two restored masters get a command" until_true 60 says 'm1 is refused: .*sudo troupe store rebuild' m2 status
+check "which joins them" rebuild m1
+await 60 voters_are m2 2; down m1
 touch "$WORK/m1/data/store/rejoin"
 check_text "a master that is being rebuilt is not recovered" 'being rebuilt, and lacks data' "$(t m1 recover --yes)"
 
