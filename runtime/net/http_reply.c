@@ -75,6 +75,8 @@ static err_t read_head(http_reply_t *r, size_t text_len, why_t *why) {
         r->length = LENGTH_TO_END;
         r->state = HTTP_REPLY_BODY;
     }
+    if (r->code < 200 && ++r->interim_len > HTTP_REPLY_INTERIM_MAX)
+        return why_set(why, ERR_MALFORMED, "too many 1xx informational responses");
     if (err || r->code < 200) return err; // 100 Continue: the answer follows
     bool has_none = r->has_no_body || r->code == 204 || r->code == 304 ||
                     (r->length == LENGTH_KNOWN && !r->left);

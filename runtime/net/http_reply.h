@@ -9,6 +9,7 @@ typedef struct {
 } http_header_t;
 
 enum { HTTP_REPLY_HEAD_MAX_BYTES = 64 * 1024, HTTP_REPLY_HEADERS_MAX = 128 };
+enum { HTTP_REPLY_INTERIM_MAX = 8 }; // heads with a code below 200; each stays in the arena
 
 typedef enum { HTTP_REPLY_HEAD, HTTP_REPLY_BODY, HTTP_REPLY_DONE } http_reply_state_t;
 typedef struct {
@@ -23,6 +24,7 @@ typedef struct {
     enum { LENGTH_TO_END, LENGTH_KNOWN, LENGTH_CHUNKS } length;
     uint64_t left; // of the body, or of the chunk
     bool is_in_chunk;
+    int interim_len;
 } http_reply_t;
 
 // What belongs to the body is appended to `body`. ERR_MALFORMED: that is no HTTP.

@@ -58,3 +58,16 @@ Test(http_reply, bodies_of_all_lengths_are_read)
         }
     ASSERT_NO_LEAKS();
 }
+
+Test(http_reply, informational_answers_are_limited)
+{
+    arena_t arena = {0};
+    const char *text = "HTTP/1.1 204 No Content\r\n\r\n";
+    for (int i = 0; i <= HTTP_REPLY_INTERIM_MAX; i++) {
+        cr_expect_str_eq(read_all(&arena, text, 7, false), "204 ");
+        text = arena_printf(&arena, "HTTP/1.1 100 Continue\r\n\r\n%s", text);
+    }
+    cr_expect_str_eq(read_all(&arena, text, 7, false), "too many 1xx informational responses");
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
