@@ -141,3 +141,30 @@ Test(node_statuses, a_pod_with_more_elements_than_a_request_runs_and_ends)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+Test(node_statuses, the_largest_pod_gets_a_phase_and_can_be_deleted)
+{
+    enum { CONTAINERS = 60, STEP_BYTES = 2000 };
+    api_rig_t *rig = new_node();
+    for (int filler = OBJECT_MAX_BYTES;; filler -= STEP_BYTES) {
+        CLEANUP(text_done) text_t pod = TEXT_HEAP;
+        text_addf(&pod,
+                  "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {nodeName: n1, "
+                  "containers: [{name: c, image: nginx, workingDir: '/%0*d'}",
+                  filler, 0);
+        for (int i = 0; i < CONTAINERS; i++) text_addf(&pod, ", {name: c%d, image: nginx}", i);
+        text_add(&pod, "]}}");
+        const char *outcome = rig_create(rig, text_str(&pod));
+        if (!rig->err) break;
+        cr_assert_eq(rig->err, ERR_TOO_LARGE, "%s", outcome);
+    }
+    wait_for(rig, "Pod", "status.phase", "Running");
+    cr_expect(strstr(field(rig, "Pod", "status.message"), "the pod is too large"));
+    rig_delete(rig, "v1", "Pod", "default", "a");
+    cr_assert_eq(rig->err, ERR_OK);
+    rig_run(rig, 60 * 1000);
+    (void)field(rig, "Pod", "metadata.name");
+    cr_expect_eq(rig->err, ERR_NOT_FOUND);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}

@@ -167,6 +167,19 @@ static bool is_known_to_conform(const deciding_t *d) {
     return streq(d->defaulted_content, or_empty(((const Custom__Object *)d->obj)->content));
 }
 
+// Other writes leave room for a status, and a status leaves room for the marks of a deletion. A
+// stored object that is larger may keep its size.
+static size_t size_limit(const deciding_t *d, size_t wanted_bytes) {
+    enum { RESERVE_BYTES = 4096 };
+    size_t reserves = d->change == CHANGE_DELETE ? 0 : d->change == CHANGE_STATUS ? 1 : 2;
+    size_t limit = OBJECT_MAX_BYTES - reserves * RESERVE_BYTES;
+    if (wanted_bytes <= limit || !d->present->exists) return limit;
+    deciding_t before = *d;
+    before.obj = msg_dup(d->arena, d->present->obj);
+    blob_t *stored CLEANUP(blob_unref) = stored_form(&before);
+    return stored->len > limit && stored->len <= OBJECT_MAX_BYTES ? stored->len : limit;
+}
+
 void decide_put(deciding_t *d, Api__Outcome outcome, const alloc_plan_t *allocs) {
     if (d->r->dry_run) {
         decide_reply(d, d->obj, outcome);
@@ -179,8 +192,9 @@ void decide_put(deciding_t *d, Api__Outcome outcome, const alloc_plan_t *allocs)
         lease = ((const Store__LeaseReply *)answer->reply)->id;
     }
     blob_t *value CLEANUP(blob_unref) = stored_form(d);
-    if (value->len > OBJECT_MAX_BYTES) {
-        decide_fail_err(d, ERR_TOO_LARGE, arena_printf(d->arena, "limit is %d", OBJECT_MAX_BYTES));
+    size_t limit = size_limit(d, value->len);
+    if (value->len > limit) {
+        decide_fail_err(d, ERR_TOO_LARGE, arena_printf(d->arena, "limit is %zu", limit));
         return;
     }
     txn_builder_t b;

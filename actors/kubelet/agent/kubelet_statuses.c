@@ -147,6 +147,23 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     if (e->done && e->record) kubelet_delete_pod(me, e);
 }
 
+// Services and policies depend on the phase, the addresses and readiness. So a status that is
+// too large is sent again with only those. Returns false if it has no more than them.
+static bool shorten_status(actor_t *me, entry_t *e) {
+    arena_t *arena = actor_arena(me);
+    if (!e->status) return false;
+    Core__PodStatus *s =
+        msg_unpack_own(arena, &core__pod_status__descriptor, blob_bytes(e->status));
+    if (!s->n_containerstatuses) return false;
+    s->n_containerstatuses = s->n_initcontainerstatuses = s->n_ephemeralcontainerstatuses = 0;
+    s->message = "the statuses of the containers are left out: the pod is too large";
+    for (size_t i = 0; i < s->n_conditions; i++) s->conditions[i]->message = NULL;
+    blob_t *shortened = msg_blob(&s->base);
+    blob_unref(&e->status);
+    e->status = shortened;
+    return true;
+}
+
 static void status_failed(actor_t *me, entry_t *e, const api_failure_t *failure) {
     e->writing = false;
     // Retry on the newest object, unless a newer status waits.
@@ -156,6 +173,8 @@ static void status_failed(actor_t *me, entry_t *e, const api_failure_t *failure)
         failure->err == ERR_TOO_LARGE) {
         // Retrying would fail the same way.
         log_warn(actor_address(me), "status of %s is refused: %s", e->address, failure->why);
+        if (failure->err == ERR_TOO_LARGE && shorten_status(me, e))
+            return kubelet_write_status(me, e);
         blob_unref(&e->status);
         if (e->done && e->record) kubelet_delete_pod(me, e);
         return;
