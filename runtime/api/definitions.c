@@ -319,7 +319,6 @@ Api__Kind **definition_kinds(arena_t *arena, const definition_t *definition, siz
         if (spec->versions[i]->storage) stored = or_empty(spec->versions[i]->name);
     Api__Kind **kinds = ARENA_ARRAY(arena, Api__Kind *, spec->n_versions + 1);
     for (size_t i = 0; i < spec->n_versions; i++)
-        if (spec->versions[i]->served || spec->versions[i]->storage)
-            kinds[(*ret_len)++] = kind_of_version(arena, definition, spec->versions[i], stored);
+        kinds[(*ret_len)++] = kind_of_version(arena, definition, spec->versions[i], stored);
     return kinds;
 }

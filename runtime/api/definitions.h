@@ -25,7 +25,7 @@ void definition_set_condition(arena_t *arena, definition_t *definition, const ch
 // the others; NULL: its status is right.
 definition_t *definition_settle(arena_t *arena, const definition_t *definition,
                                 const definition_t *const *others, size_t len, int64_t now_wall_ms);
-// One for each version that is served, and the one in which objects are stored. None before the
+// Returns one for each version: a webhook may also name one that is not served. None before the
 // definition is established.
 Api__Kind **definition_kinds(arena_t *arena, const definition_t *definition, size_t *ret_len);
 // Newest first: v2, v1, v1beta2, v1alpha1, then others by name.

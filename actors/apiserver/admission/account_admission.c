@@ -203,11 +203,11 @@ static bool has_data(const Core__Secret *secret, const char *key) {
     return false;
 }
 
-// The controller of tokens names the account's uid: from then on the Secret has a token.
+// The controller of tokens names the account's uid: from then on the Secret has a token. A
+// create gets none, since its user may lack the right to read Secrets.
 bool account_admit_secret(deciding_t *d) {
     const tokens_t *tokens = d->world->tokens;
-    bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
-    if (!is_written || d->r->stored != &secret_kind || !tokens) return true;
+    if (d->change != CHANGE_UPDATE || d->r->stored != &secret_kind || !tokens) return true;
     Core__Secret *secret = (Core__Secret *)d->obj;
     const char *name = object_annotation(d->obj, ACCOUNT_NAME);
     const char *uid = object_annotation(d->obj, ACCOUNT_UID);

@@ -98,7 +98,6 @@ const admission_plugin_t admission_plugins[] = {
     {"NamespaceLifecycle", .mutate = check_namespace},
     {"LimitRanger", .mutate = limits_mutate, .validate = limits_validate, .repeats = true},
     {"ServiceAccount", .mutate = account_admit_pod, .validate = account_check_mirror, .repeats = true},
-    {"ServiceAccountToken", .mutate = account_admit_secret},
     {"NodeRestriction", .mutate = node_restriction_mutate, .validate = node_restriction_validate},
     {"DNSRestriction", .mutate = dns_restriction_check},
     {"ExternalIPs", .validate = external_ips_validate},
@@ -123,6 +122,8 @@ const admission_plugin_t admission_plugins[] = {
     {"MutatingAdmissionPolicy, MutatingAdmissionWebhook", .mutate = policies_and_webhooks_mutate},
     {"ValidatingAdmissionPolicy", .validate = policies_validate},
     {"ValidatingAdmissionWebhook", .validate = webhooks_validate},
+    // After the webhooks: each signature differs, so their question would never be answered.
+    {"ServiceAccountToken", .validate = account_admit_secret},
     {"ResourceQuota", .validate = quota_validate}, // last: what others refuse is not charged
     {0},
 };

@@ -83,8 +83,7 @@ static const kind_t *next_equivalent(const deciding_t *d, scheme_group_t *custom
     const kind_t *stored = d->r->stored, *k;
     bool is_custom = kind_is_custom(stored);
     while ((k = is_custom ? scheme_group_next(customs) : scheme_at(&scheme_compiled, (*at)++)))
-        if (k->stored_as == stored && !kind_is_removed(k) && !(k->strategy & STRATEGY_UNSERVED))
-            return k;
+        if (k->stored_as == stored && !kind_is_removed(k)) return k;
     return NULL;
 }
 

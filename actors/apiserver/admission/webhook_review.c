@@ -114,14 +114,31 @@ review_question_t webhook_review_ask(const deciding_t *d, const view_t *view, bo
 }
 
 // ---- the answer ---------------------------------------------------------------------------------
+// Go reads bytes from base64 or from a list of numbers. Rust's kube-rs sends the list.
+static bool read_bytes(arena_t *arena, const node_t *value, bytes_t *ret) {
+    if (value->type == NODE_STRING)
+        ret->at = (const uint8_t *)base64_decode(arena, value->text, value->text_len, &ret->len);
+    if (value->type != NODE_LIST) return ret->at != NULL;
+    text_t bytes = {.arena = arena};
+    for (const node_t *one = value->first; one; one = one->next) {
+        int64_t byte = 0;
+        if (!node_is_int(one, &byte) || byte < 0 || byte > UINT8_MAX) return false;
+        text_addc(&bytes, (char)byte);
+    }
+    *ret = (bytes_t){(const uint8_t *)text_str(&bytes), bytes.len};
+    return true;
+}
+
 static err_t read_patch(arena_t *arena, const node_t *response, bool is_beta, bytes_t *ret,
                         why_t *why) {
-    const char *text = node_get_str(response, "patch");
-    if (is_empty(text)) return ERR_OK;
-    if (!is_beta && !streq(or_empty(node_get_str(response, "patchType")), "JSONPatch"))
+    const node_t *patch = node_get(response, "patch");
+    if (!patch || patch->type == NODE_NULL) return ERR_OK;
+    if (!read_bytes(arena, patch, ret))
+        return why_set(why, ERR_MALFORMED, "response.patch is not base64");
+    if (ret->len && !is_beta && !streq(or_empty(node_get_str(response, "patchType")), "JSONPatch"))
         return why_set(why, ERR_MALFORMED, "webhook returned response.patch but not JSONPatch");
-    ret->at = (const uint8_t *)base64_decode(arena, text, strlen(text), &ret->len);
-    return ret->at ? ERR_OK : why_set(why, ERR_MALFORMED, "response.patch is not base64");
+    while (ret->len && ret->at[ret->len - 1] == '\n') ret->len--; // as Go's Encoder writes it
+    return ERR_OK;
 }
 
 static void read_warnings(arena_t *arena, const node_t *warnings, review_answer_t *ret) {

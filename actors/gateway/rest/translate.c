@@ -168,6 +168,10 @@ static Meta__Status *make_exec(arena_t *arena, const rest_route_t *route, const 
     exec->container = query(call, "container");
     exec->stdin = query_bool(call, "stdin");
     exec->tty = query_bool(call, "tty");
+    // A request that names neither gets both.
+    bool names_output = call->query(call->arg, "stdout") || call->query(call->arg, "stderr");
+    out->drops_stdout = names_output && !query_bool(call, "stdout");
+    out->drops_stderr = names_output && !query_bool(call, "stderr");
     exec->attach = streq(route->sub, "attach");
     const char **words = ARENA_ARRAY(arena, const char *, WORDS_MAX);
     exec->n_command = call->query_all(call->arg, "command", words, WORDS_MAX);
@@ -384,6 +388,8 @@ static Meta__Status *make_delete(arena_t *arena, const rest_route_t *route, cons
     delete_->resource = translate_resource(arena, route);
     out->message = &delete_->base;
     out->answer = ANSWER_DELETED;
+    delete_->uid = query(call, "uid");
+    delete_->resource_version = query(call, "resourceVersion");
     Meta__Status *status = delete_of(arena, call, delete_);
     if (!status) warn_of_orphans(delete_, out);
     return status;

@@ -45,6 +45,7 @@ typedef struct {
     const char *reviewed_token; // set for a TokenReview
     // What the answer tells besides: what was passed over in the body, that the kind is deprecated.
     warnings_t warnings;
+    bool drops_stdout, drops_stderr; // the client of a command has not asked for this output
 } translated_t;
 
 // A refusal that is about no object: clients expect details without content.

@@ -12,6 +12,7 @@ struct remote {
     uint32_t events; // that are waited for
     channels_t *channels;
     bool is_held, has_status;
+    bool drops_stdout, drops_stderr;
     bool has_input, has_ended_input; // data was pushed; its end was pushed
     bool may_linger, lingers;        // see remote_lingers
     bool has_plain_errors;           // no Status, only the text of a failure
@@ -132,14 +133,17 @@ static void send_exit(remote_t *r, const Api__ExecOutput *output) {
 void remote_output(remote_t *r, const Api__ExecOutput *output) {
     if (r->lingers) return;
     bytes_t data = {output->data.data, output->data.len};
+    bool is_stderr = output->channel == API__EXEC_OUTPUT__CHANNEL__STDERR;
     if (output->channel == API__EXEC_OUTPUT__CHANNEL__EXIT)
         send_exit(r, output);
-    else
-        channels_send(r->channels,
-                      output->channel == API__EXEC_OUTPUT__CHANNEL__STDERR ? CHANNEL_STDERR
-                                                                           : CHANNEL_STDOUT,
-                      data);
+    else if (!(is_stderr ? r->drops_stderr : r->drops_stdout))
+        channels_send(r->channels, is_stderr ? CHANNEL_STDERR : CHANNEL_STDOUT, data);
     remote_run(r);
+}
+
+void remote_drop_output(remote_t *r, bool drops_stdout, bool drops_stderr) {
+    r->drops_stdout = drops_stdout;
+    r->drops_stderr = drops_stderr;
 }
 
 void remote_log(remote_t *r, bytes_t lines) {

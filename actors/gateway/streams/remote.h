@@ -22,6 +22,7 @@ void remote_run(remote_t *remote); // the socket is ready, or there is credit fo
 // to deliver that input. The owner limits this time.
 bool remote_lingers(const remote_t *remote);
 void remote_output(remote_t *remote, const Api__ExecOutput *output);
+void remote_drop_output(remote_t *remote, bool drops_stdout, bool drops_stderr);
 void remote_log(remote_t *remote, bytes_t lines);
 // The stream has ended. NULL: all is well.
 void remote_end(remote_t *remote, const Meta__Status *failure);

@@ -316,6 +316,9 @@ answers=$(in_browser "$command" v4.base64.channel.k8s.io "0$(echo words | base64
 check_text "a command's input and output in base64" "^1$(echo words | base64)$" "$answers"
 check_text "and its Status" '"status":"Success"' "$(sed -n 's/^3//p' <<< "$answers" | base64 -d)"
 check_text "then the server ends the connection" '^ended$' "$answers"
+both='/api/v1/namespaces/default/pods/guests/exec?command=ls&command=-d&command=/&command=/none'
+channels() { in_browser "$both&$1" v4.base64.channel.k8s.io 2>&1 | sed -n 's/^\([12]\)..*/\1/p' | sort -u | xargs; }
+check_text "only the output that was asked for is sent" '^1,2$' "$(channels 'stdout=true&stderr=false'),$(channels stderr=true)"
 check_text "a forwarded port is named on the data channel first" '^0UAA= 1UAA=$' \
     "$(in_browser '/api/v1/namespaces/default/pods/guests/portforward?ports=80' v4.base64.channel.k8s.io 2>&1 | xargs)"
 check_text "a proxy's path ends with a slash" "^location: $page/\?a=b" "$(as admin GET "$page?a=b" -i | tr -d '\r')"

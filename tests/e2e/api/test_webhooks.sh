@@ -31,6 +31,11 @@ check_text "it has the webhook's label" '^yes$' "$(ctl get configmap first -o 'j
 configuration MutatingWebhookConfiguration label 'url: "https://127.0.0.1:8443/label/beta"' | sed 's/Versions: .v1.$/Versions: [v9, v1beta1, v1]/' | ctl apply -f - > /dev/null
 check_text "a webhook gets the first version of reviews that both know" '^yes$' "$(ctl create configmap beta -o 'jsonpath={.metadata.labels.seen}' 2>&1)"
 
+configuration ValidatingWebhookConfiguration secrets 'url: "https://127.0.0.1:8443/check"' | sed s/configmaps/secrets/ | ctl apply -f - > /dev/null
+ctl create -f - > /dev/null <<< '{kind: Secret, apiVersion: v1, type: kubernetes.io/service-account-token, metadata: {name: t, annotations: {kubernetes.io/service-account.name: default}}}'
+has_token() { ctl get secret t -o 'jsonpath={.data.token}' | grep .; }
+check "a Secret that a webhook checks gets its token" until_true 30 has_token
+
 # In a pod.
 host_service hook "python3, $WORK/webhook_server.py, '8443', $WORK/hook.crt, $WORK/hook.key" | ctl apply -f - > /dev/null
 configuration ValidatingWebhookConfiguration check 'service: {namespace: default, name: hook, path: /check}' | ctl apply -f - > /dev/null

@@ -28,6 +28,12 @@ static const char *response_to(arena_t *arena, const char *path) {
     text_addf(&patch, "[{\"op\":\"add\",\"path\":\"/metadata/%s%.*s\",\"value\":\"%.*s\"}]",
               is_label ? "labels/" : "", (int)strcspn(key, "/"), key, (int)strcspn(value, "?"),
               value);
+    if (has_prefix(key, "bytes/")) {
+        text_t list = {.arena = arena};
+        for (size_t i = 0; i < patch.len; i++) text_addf(&list, "%s%d", i ? "," : "", patch.at[i]);
+        return arena_printf(arena, "\"allowed\":true,\"patchType\":\"JSONPatch\",\"patch\":[%s]",
+                            has_prefix(value, "no") ? patch.at : list.at);
+    }
     char *coded = arena_alloc(arena, base64_size(patch.len) + 1);
     base64_print((const uint8_t *)patch.at, patch.len, coded);
     coded[base64_size(patch.len)] = 0;
@@ -115,6 +121,18 @@ Test(webhooks, those_that_change_are_asked_one_after_the_other)
     done(&rig, &story);
 }
 
+Test(webhooks, a_patch_may_be_a_list_of_bytes_but_no_other_list)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    configure(rig, MUTATING, "a", "/add/bytes/yes", "");
+    rig_create(rig, "{kind: ConfigMap, apiVersion: v1, metadata: {name: x, labels: {a: b}}}");
+    cr_expect_str_eq(rig_field(rig, "metadata.labels.bytes"), "yes");
+    configure(rig, MUTATING, "0-first", "/add/bytes/no", "");
+    cr_expect(strstr(rig_create(rig, MAP("z")), "response.patch is not base64"));
+    done(&rig, &story);
+}
+
 Test(webhooks, a_patch_that_is_null_changes_nothing)
 {
     text_t story = TEXT_HEAP;
@@ -199,18 +217,20 @@ Test(webhooks, one_for_another_version_is_asked_too)
     const scheme_t *scheme = NULL;
     rig_create(
         rig, LABELS_VERSION("a", "apiGroups: [autoscaling], apiVersions: [v1], resources: ['*']"));
-    rig_create(rig, LABELS_VERSION("b", "apiGroups: [a.io], apiVersions: [v2], resources: ['*']"));
+    rig_create(rig, LABELS_VERSION("b", "apiGroups: [a.io], apiVersions: [v4], resources: ['*']"));
     cr_expect_str_eq(
         rig_create(rig, "{kind: HorizontalPodAutoscaler, apiVersion: autoscaling/v2, "
                         "metadata: {name: h, labels: {a: b}}, spec: {maxReplicas: 2, "
                         "scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: d}}}"),
         "CREATED");
     cr_expect_str_eq(rig_field(rig, "metadata.labels.seen"), "1");
-    rig_create(rig,
-               "{kind: CustomResourceDefinition, apiVersion: apiextensions.k8s.io/v1, metadata: "
-               "{name: marks.a.io}, spec: {group: a.io, scope: Namespaced, names: {plural: marks, "
-               "kind: Mark}, versions: [" VERSION("v1", "true") ", " VERSION(
-                   "v2", "false") ", " VERSION("v3", "false") "]}}");
+    rig_create(
+        rig,
+        "{kind: CustomResourceDefinition, apiVersion: apiextensions.k8s.io/v1, metadata: "
+        "{name: marks.a.io}, spec: {group: a.io, scope: Namespaced, names: {plural: marks, "
+        "kind: Mark}, versions: [" VERSION("v1", "true") ", " VERSION("v2", "false") ", " VERSION(
+            "v3",
+            "false") ", {name: v4, served: false, schema: {openAPIV3Schema: {type: object}}}]}}");
     rig_run(rig, 1000);
     rig_learn_kinds(rig, &scheme);
     for (int version = 1; version <= 3; version++) {

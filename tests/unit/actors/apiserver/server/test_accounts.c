@@ -99,6 +99,8 @@ static const char *token_of_new_secret(api_rig_t *rig) {
                                     "kubernetes.io/service-account.uid: '%s'}}}",
                                     rig_field(rig, "metadata.uid"));
     cr_assert_str_eq(rig_create(rig, text), "CREATED");
+    cr_assert_eq(((const Core__Secret *)rig->obj)->n_data, 0, "a create shows no token");
+    cr_assert_str_eq(rig_update(rig, text, NULL), "CONFIGURED");
     const Core__Secret *secret = (const Core__Secret *)rig->obj;
     const ProtobufCBinaryData token = secret->data[secret->n_data - 1]->value;
     return arena_strndup(&rig->arena, (const char *)token.data, token.len);

@@ -296,3 +296,14 @@ Test(translate, a_proxy_names_a_scheme_and_a_port_around_the_pod)
     }
     ASSERT_NO_LEAKS();
 }
+
+Test(translate, the_query_of_a_deletion_may_have_preconditions)
+{
+    asked_t asked = {0};
+    translated_t out;
+    cr_assert_null(ask(&asked, "DELETE", PODS "/p?uid=u&resourceVersion=7", NULL, NULL, &out));
+    cr_expect_str_eq(((const Api__Delete *)out.message)->uid, "u");
+    cr_expect_str_eq(((const Api__Delete *)out.message)->resource_version, "7");
+    arena_done(&asked.arena);
+    ASSERT_NO_LEAKS();
+}
