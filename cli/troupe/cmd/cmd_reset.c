@@ -296,12 +296,26 @@ static err_t leave_cluster(const reset_t *r, why_t *why) {
     return err;
 }
 
+// All clusters of a machine share its configuration, cgroups and rules.
+static err_t check_other_cluster(arena_t *arena, const reset_t *r, why_t *why) {
+    const char *record;
+    const topology_vars_t other = {.data = data_record_find_later(arena, &r->vars, &record)};
+    pid_t pid;
+    if (lock_check_run_folder(&r->vars, why)) return ERR_CONFLICT;
+    if (!other.data || lock_holder(vars_lock_file(arena, &other), &pid, NULL)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "Troupe runs on %s (process %d), and a reset would end its containers, too. Stop "
+                   "it first, or only delete the folder %s",
+                   other.data, (int)pid, r->vars.data);
+}
+
 static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     pid_t pid;
     if (lock_holder(vars_pid_file(arena, &r->vars), &pid, NULL) == ERR_OK)
         return why_set(why, ERR_CONFLICT,
                        "the cluster still runs (process %d): stop it first with `troupe down`",
                        (int)pid);
+    if (check_other_cluster(arena, r, why)) return ERR_CONFLICT;
     const char *record, *other = data_record_find_other(arena, &r->vars, &record);
     if (other && leaves_cluster(r))
         return why_set(why, ERR_CONFLICT,

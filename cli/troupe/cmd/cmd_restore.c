@@ -19,6 +19,7 @@
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/setup/successor_start.h"
 #include "cli/troupe/supervisor/announcement.h"
+#include "cli/troupe/supervisor/data_place.h"
 #include "cli/troupe/supervisor/former_master.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
@@ -316,6 +317,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     if (!err) err = open_backup(&job, flags.identity, &plain, why);
     if (err) return err;
     if (flags.only_keys) return store_result(job.ops, restore_keys(&job, why), why);
+    if (data_place_check(&flags.ops.vars, why)) return ERR_CONFLICT;
     job.successor = successor_load(&arena, job.ops, job.content.header.made_ms);
     err = check_machine(&job, typed_node, why);
     return err ? err : store_result(job.ops, restore(&job, why), why);

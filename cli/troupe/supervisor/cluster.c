@@ -176,7 +176,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
                                        .status_fd = o->status_fd ? (int)o->status_fd : -1},
                    why);
     if (e) (void)store_is_damaged(&o->vars, why);
-    data_place_write(&o->vars);
+    data_place_update(&o->vars);
     machine_watch_destroy(&watch);
     mark_master(arena, &o->vars, false);
     unlink(vars_pid_file(arena, &o->vars)); // still under its lock
@@ -311,7 +311,18 @@ static err_t use_prepared_topology(cluster_options_t *o, arena_t *arena, const c
     return ERR_OK;
 }
 
+// A forgotten --config-dir would bring the defaults back, such as an API on all addresses.
+static void keep_config_folder(cluster_options_t *o, arena_t *arena) {
+    last_start_t last;
+    if (o->vars.config || last_start_load(arena, vars_data(arena, &o->vars), &last, NULL) ||
+        is_empty(last.vars.config) || streq(last.vars.config, vars_config(arena, &o->vars)))
+        return;
+    o->vars.config = last.vars.config;
+    if (!o->status_fd) printf("using --config-dir %s, as at the last start\n", o->vars.config);
+}
+
 static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
+    keep_config_folder(o, arena);
     const char *data = vars_data(arena, &o->vars);
     last_start_t last;
     const topology_vars_t folders = {
@@ -364,6 +375,7 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     if (!e) e = vars_complete(&arena, &o->vars, why);
     bool is_unit = !e && !o->background && unit_logs_to_journal();
     if (is_unit) log_copy_to(cluster_log(&arena, o));
+    if (!e) e = data_choice_check_copy(&o->vars, why);
     if (!e) e = check_record(o, &arena, why);
     if (!e) e = check_files(o, &arena, why);
     const char *notice = e || o->status_fd ? NULL : data_choice_notice(&arena, &o->vars);

@@ -1,7 +1,10 @@
 #include "cli/troupe/supervisor/data_place.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/runtime/shims.h"
+#include "cli/troupe/topology/last_start.h"
 #include "runtime/base/fs.h"
+#include "runtime/io/path_probe.h"
 #include <limits.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -55,8 +58,26 @@ static err_t refuse_copy(const char *folder, const char *data, why_t *why) {
                    folder, data);
 }
 
+// A containerd with another run folder would start the containers a second time.
+static err_t check_run_folder(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    last_start_t last;
+    if (last_start_load(arena, vars->data, &last, NULL) || is_empty(last.vars.run) ||
+        streq(identity_of(arena, last.vars.run), identity_of(arena, vars->run)))
+        return ERR_OK;
+    shim_list_t shims = {0};
+    shims_find(arena_printf(arena, "%s/containerd.sock", last.vars.run), &shims);
+    bool has_shims = shims.len > 0;
+    vec_done(&shims);
+    if (!has_shims || !has_pods(arena, vars->data)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "containers of the last start still run. Start with `--run-dir %s`, or end them "
+                   "first: `sudo troupe reset --keep-data --data %s --run-dir %s`",
+                   last.vars.run, vars->data, last.vars.run);
+}
+
 err_t data_place_check(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
+    if (check_run_folder(&arena, vars, why)) return ERR_CONFLICT;
     if (!access(arena_printf(&arena, "%s/" KUBELET_SHUTDOWN_DONE, vars->run), F_OK)) return ERR_OK;
     const data_place_t was = place_read(&arena, vars), now = place_of(&arena, vars->data);
     if (*was.volumes && *now.volumes && !streq(was.volumes, now.volumes))
@@ -75,6 +96,17 @@ void data_place_write(const topology_vars_t *vars) {
     const data_place_t now = place_of(&arena, vars->data);
     const char *text = arena_printf(&arena, "%s\n%s\n%s", now.volumes, now.data, now.path);
     (void)!fs_replace_unsynced(file_of(&arena, vars), text, strlen(text), 0644, NULL);
+}
+
+void data_place_update(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const data_place_t was = place_read(&arena, vars);
+    const char *volumes = arena_printf(&arena, "%s/" VOLUMES_FOLDER, vars->data);
+    if (path_probe(volumes, NULL)) return;
+    const data_place_t now = place_of(&arena, vars->data);
+    bool is_same_folder = !*was.volumes || streq(was.volumes, identity_of(&arena, volumes));
+    if (is_same_folder && streq(was.data, now.data) && !streq(was.volumes, now.volumes))
+        data_place_write(vars);
 }
 
 void data_place_forget(const topology_vars_t *vars) {

@@ -1,5 +1,6 @@
 #include "cli/troupe/supervisor/machine_watch.h"
 #include "actors/machines/machine_files.h"
+#include "cli/troupe/supervisor/data_place.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
@@ -38,6 +39,7 @@ struct machine_watch {
     char node_ip[OWN_ADDRESS_SIZE]; // topology->vars.node_ip after a change
     int64_t due_ms;                 // when the addresses are read again
     int64_t certificates_ms;        // when their dates are checked again
+    int64_t place_ms;               // when the place of the volumes is recorded again
     int64_t clock_offset_ms;        // wall clock minus monotonic clock, at the last look
     int64_t keyring_changed_ns;     // of its file; 0: there is none
 };
@@ -174,6 +176,10 @@ bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
     w->has_new_keys = false;
     if (has_rotated || has_changed) update_files(w);
     check_certificates(w, now_ms);
+    if (now_ms >= w->place_ms) {
+        data_place_update(&w->topology->vars);
+        w->place_ms = now_ms + CLOCK_CHECK_MS;
+    }
     *ret_due_ms = w->due_ms < now_ms + CLOCK_CHECK_MS ? w->due_ms : now_ms + CLOCK_CHECK_MS;
     return has_changed;
 }
@@ -220,6 +226,7 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_fi
                            .netlink_fd = -1,
                            .keys_fd = -1,
                            .due_ms = INT64_MAX,
+                           .place_ms = clock_monotonic_ms() + CLOCK_CHECK_MS,
                            .certificates_ms = clock_monotonic_ms() + CLOCK_CHECK_MS,
                            .clock_offset_ms = clock_wall_ms() - clock_monotonic_ms()};
     if (topology->vars.node_ip_is_detected) watch_addresses(w);

@@ -107,6 +107,11 @@ err_t service_start_topology(const topology_vars_t *vars, const char *topology, 
                   ? start_by_unit(&arena, vars, topology, why)
                   : start_in_background(vars, topology, why);
     if (!err) unlink(unfinished);
+    if (!err && enables && unit_has_systemd() && !unit_applies(vars))
+        fprintf(stderr,
+                "warning: Troupe does not start at the next boot, because its unit has the usual "
+                "folders. Make a unit that runs: troupe up --data %s\n",
+                vars->data);
     arena_done(&arena);
     return err;
 }

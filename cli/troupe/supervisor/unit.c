@@ -15,7 +15,7 @@
 enum { PATH_MAX_BYTES = 4096, POLL_MS = 100 };
 
 // ---- systemctl ----------------------------------------------------------------------------------
-static bool has_systemd(void) { return access("/run/systemd/system", F_OK) == 0; }
+bool unit_has_systemd(void) { return access("/run/systemd/system", F_OK) == 0; }
 
 // `first` and `second` may be NULL.
 static err_t systemctl(const char *verb, const char *first, const char *second, why_t *why) {
@@ -81,14 +81,14 @@ static bool is_installed(void) {
 }
 
 bool unit_applies(const topology_vars_t *vars) {
-    return has_systemd() && streq(vars->data, "/var/lib/troupe") &&
+    return unit_has_systemd() && streq(vars->data, "/var/lib/troupe") &&
            streq(vars->run, "/run/troupe") && streq(vars->config, "/etc/troupe");
 }
 
 bool unit_machine_is_stopping(void) {
     const char *argv[] = {"systemctl", "is-system-running", NULL};
     CLEANUP(text_done) text_t state = TEXT_HEAP;
-    if (has_systemd()) (void)program_run(argv, NULL, &state, NULL);
+    if (unit_has_systemd()) (void)program_run(argv, NULL, &state, NULL);
     return has_prefix(text_str(&state), "stopping");
 }
 
@@ -134,7 +134,7 @@ bool unit_await_serving(int64_t wait_s) {
 
 bool unit_runs(pid_t pid) {
     CLEANUP(free_charp) char *text = str_printf("%d", (int)pid);
-    return has_systemd() &&
+    return unit_has_systemd() &&
            (pid ? property_is("MainPID", text) : property_is("ActiveState", "activating"));
 }
 

@@ -27,3 +27,4 @@ bool unit_machine_is_stopping(void);
 
 // Is this process's standard error connected to systemd's journal?
 bool unit_logs_to_journal(void);
+bool unit_has_systemd(void); // it is this machine's init

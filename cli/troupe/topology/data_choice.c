@@ -2,24 +2,44 @@
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/topology/data_record.h"
 #include "runtime/base/fs.h"
+#include <dirent.h>
+#include <fnmatch.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-static bool has_entry(const char *data, const char *name, bool with_content) {
+static bool has_entry(const char *data, const char *name) {
     CLEANUP(free_charp) char *path = str_printf("%s/%s", data, name);
-    return with_content ? fs_has_content(path) : !access(path, F_OK);
+    return !access(path, F_OK);
 }
 
-// A reset deletes folders with these names (data_remove.h).
-static err_t check_unshared(const char *data, why_t *why) {
+static bool was_used(const char *data) {
     static const char *const traces[] = {
         "containerd.toml",           "in-use",      "last-start.yaml", "pki/ca.crt", "store/log",
         ("store/" DISK_REJOIN_MARK), "troupe.lock", "troupe.log",      "unfinished"};
-    static const char *const common[] = {"cni", "containerd", "disks",    "mounts", "opt",
-                                         "pki", "pods",       "registry", "store"};
     for (size_t i = 0; i < LENGTH_OF(traces); i++)
-        if (has_entry(data, traces[i], false)) return ERR_OK;
+        if (has_entry(data, traces[i])) return true;
+    return false;
+}
+
+// `pattern` is one of fnmatch(3) with FNM_EXTMATCH. Hidden entries and lost+found do not count.
+static bool has_other_than(const char *data, const char *below, const char *pattern) {
+    CLEANUP(free_charp) char *path = str_printf("%s/%s", data, below);
+    DIR *dir = opendir(path);
+    bool has_other = false;
+    for (const struct dirent *e; dir && !has_other && (e = readdir(dir));)
+        has_other = *e->d_name != '.' && !streq(e->d_name, "lost+found") &&
+                    fnmatch(pattern, e->d_name, FNM_EXTMATCH);
+    if (dir) closedir(dir);
+    return has_other;
+}
+
+// A reset deletes folders with these names (data_remove.h), but may have kept volumes.
+static err_t check_unshared(const char *data, why_t *why) {
+    static const char *const common[] = {"cni", "containerd", "disks",    "mounts", "opt",
+                                         "pki", "pods",       "registry", "store",  "volumes"};
+    if (was_used(data)) return ERR_OK;
     for (size_t i = 0; i < LENGTH_OF(common); i++)
-        if (has_entry(data, common[i], true))
+        if (has_other_than(data, common[i], "pvc-*"))
             return why_set(why, ERR_EXISTS,
                            "%s/%s has files. Troupe needs a folder of that name, and `troupe "
                            "reset` would delete them. Use `--data %s/troupe`, or empty the folder "
@@ -43,6 +63,13 @@ err_t data_choice_check_outdated(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *record, *later = data_record_find_later(&arena, vars, &record);
     return later ? refuse(vars->data, later, record, why) : ERR_OK;
+}
+
+err_t data_choice_check_copy(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *record, *later = data_record_find_later(&arena, vars, &record);
+    if (!later || !data_record_is_copy(vars, later)) return ERR_OK;
+    return why_wrap(why, refuse(vars->data, later, record, why), "the folder is an outdated copy");
 }
 
 err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why) {
@@ -70,10 +97,21 @@ err_t data_choice_check_default(const topology_vars_t *vars, why_t *why) {
     return rival ? refuse(vars->data, rival, record, why) : ERR_OK;
 }
 
+static const char *notice_of_sharing(arena_t *arena, const char *data) {
+    struct stat st;
+    if (stat(data, &st) || !(st.st_mode & (S_IRWXG | S_IRWXO)) || st.st_mode & S_ISVTX ||
+        was_used(data) || !has_other_than(data, "", "@(images|manifests|backups|volumes)"))
+        return NULL;
+    return arena_printf(arena,
+                        "%s has other files, and gets the mode 0700: other users lose their access "
+                        "to them. To avoid that, use `--data %s/troupe`, and type: chmod %o %s",
+                        data, data, st.st_mode & ALLPERMS, data);
+}
+
 const char *data_choice_notice(arena_t *arena, const topology_vars_t *vars) {
-    if (data_record_exists(vars) || has_entry(vars->data, "last-start.yaml", false)) return NULL;
+    if (data_record_exists(vars) || has_entry(vars->data, "last-start.yaml")) return NULL;
     const char *record, *rival = find_rival(arena, vars, &record);
-    if (!rival) return NULL;
+    if (!rival) return notice_of_sharing(arena, vars->data);
     return arena_printf(arena,
                         "%s is new: Troupe starts without the data in %s. To go back to them: "
                         "`troupe down`, then start with `--data %s`",
@@ -83,6 +121,7 @@ const char *data_choice_notice(arena_t *arena, const topology_vars_t *vars) {
 void data_choice_follow(arena_t *arena, topology_vars_t *vars) {
     const topology_vars_t folders = {.data = vars_data(arena, vars),
                                      .config = vars_config(arena, vars)};
-    const char *record;
-    if (!vars->data) vars->data = data_record_find_later(arena, &folders, &record);
+    if (vars->data) return;
+    const char *record, *later = data_record_find_later(arena, &folders, &record);
+    if (later && (!vars->run || data_record_shares_run(arena, record, vars))) vars->data = later;
 }

@@ -8,9 +8,11 @@
 err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why) MUST_USE;
 // Refuses a folder if another one was started after it, as after a copy to a larger disk.
 err_t data_choice_check_outdated(const topology_vars_t *vars, why_t *why) MUST_USE;
+// The same for a folder that the user has named: only if the later one is a copy of it.
+err_t data_choice_check_copy(const topology_vars_t *vars, why_t *why) MUST_USE;
 // For a start with -f and without --data. Refuses if another folder is in use with this run folder.
 err_t data_choice_check_default(const topology_vars_t *vars, why_t *why) MUST_USE;
-// Returns a warning if the folder is new although the machine has used another one. Else NULL.
+// Returns a warning if the folder is new, and has other files or is not the machine's first one.
 const char *data_choice_notice(arena_t *arena, const topology_vars_t *vars);
 // Without --data, sets `vars->data` to the folder that was started last.
 void data_choice_follow(arena_t *arena, topology_vars_t *vars);

@@ -308,10 +308,28 @@ static err_t check_disks(const record_file_t *r, why_t *why) {
     return needed_disks_check(r->text, "", text_str(&present), why);
 }
 
+// A topology with other folders for its stores would found a cluster, which ends the node's pods.
+static err_t check_same_stores(const record_file_t *r, record_stores_t stores, why_t *why) {
+    bool founds = stores.len && !access(record_path(r->arena, r->vars), F_OK);
+    for (size_t i = 0; i < stores.len; i++)
+        founds &= !stores.at[i].joins && !offline_has_log(stores.at[i].dir);
+    const char *at = r->text;
+    uint64_t id = 0;
+    for (const char *dir; founds && (dir = next_store(r->arena, &at, &id));)
+        if (offline_has_log(dir))
+            return why_set(why, ERR_CONFLICT,
+                           "this machine's cluster is in %s, and this topology would found another "
+                           "one in %s. Start the earlier topology, or type `troupe reset` first",
+                           dir, stores.at[0].dir);
+    return ERR_OK;
+}
+
 static err_t check_files(const record_file_t *r, const topology_t *t, why_t *why) {
     if (!r->exists) return ERR_OK;
     err_t err = check_disks(r, why);
-    if (!err) err = check_all(r, stores_of(r->arena, t), why);
+    const record_stores_t stores = stores_of(r->arena, t);
+    if (!err) err = check_all(r, stores, why);
+    if (!err) err = check_same_stores(r, stores, why);
     return err ? err : needed_files_check(t, r->text, why);
 }
 
@@ -397,6 +415,24 @@ bool data_record_shares_run(arena_t *arena, const char *record, const topology_v
     return !run || streq(run, plain_path(arena, vars_run(arena, vars)));
 }
 
+static const char *cluster_uid(arena_t *arena, const char *data) {
+    text_t uid = {.arena = arena};
+    (void)fs_read(arena_printf(arena, "%s/" KUBELET_CLUSTER_FILE, data), NAME_MAX, &uid, NULL);
+    return text_str(&uid);
+}
+
+bool data_record_is_copy(const topology_vars_t *vars, const char *other_data) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const topology_vars_t other = {.data = other_data, .config = vars->config};
+    const record_file_t record = record_load(&arena, vars), later = record_load(&arena, &other);
+    const char *node = value_of(&record, "node"), *at = record.text;
+    if (!node || !streq(node, or_empty(value_of(&later, "node")))) return false;
+    for (uint64_t id = 0; next_store(&arena, &at, &id);)
+        if (data_record_has(&other, node, id)) return true;
+    const char *uid = cluster_uid(&arena, vars->data);
+    return *uid && streq(uid, cluster_uid(&arena, other_data));
+}
+
 bool data_record_is_of_worker(const topology_vars_t *vars) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, vars);
@@ -462,6 +498,11 @@ static void mark_as_last(arena_t *arena, const topology_vars_t *vars) {
     char present[NAME_MAX + 1] = "";
     (void)!readlink(link, present, sizeof present - 1);
     if (streq(present, name)) return;
+    // A cluster with a run folder of its own runs beside the usual one, and does not replace it.
+    const topology_vars_t usual = {0};
+    if (!access(link, F_OK) && data_record_shares_run(arena, link, &usual) &&
+        !data_record_shares_run(arena, link, vars))
+        return;
     (void)unlink(link);
     (void)!symlink(name, link);
 }

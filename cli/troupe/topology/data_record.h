@@ -80,3 +80,5 @@ err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
 // copy stays with stores that are still there, and guards them and their keys. The folder remains
 // the last one if it keeps volumes, or if an earlier one would take its place.
 err_t data_record_remove(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Returns whether both data folders have served the same node of the same cluster.
+bool data_record_is_copy(const topology_vars_t *vars, const char *other_data);

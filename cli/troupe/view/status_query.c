@@ -6,6 +6,7 @@
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/supervisor/confinement.h"
+#include "cli/troupe/supervisor/data_place.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
@@ -216,7 +217,8 @@ static const char *key_problem(arena_t *arena, const topology_vars_t *vars) {
 static const char *file_problem(arena_t *arena, const topology_vars_t *vars) {
     topology_t topology;
     why_t why;
-    if (!load_last_topology(arena, vars, &topology) || !data_record_check_files(&topology, &why))
+    if (!load_last_topology(arena, vars, &topology) ||
+        !(data_record_check_files(&topology, &why) || data_place_check(&topology.vars, &why)))
         return NULL;
     return arena_printf(arena, "This machine would not start again: %s", why.text);
 }

@@ -39,6 +39,9 @@ down; copy
 check_text "Troupe does not start on it" 'not the folder that the running containers write to' "$(cluster w1 up -d 2>&1)"
 on w1 sh -ec "rm -r $VOLUMES; mv $VOLUMES.old $VOLUMES"
 check "but on the earlier folder" cluster w1 up -d
+copy; down
+check_text "nor on a copy that was made while Troupe ran" 'not the folder that the running containers write to' "$(cluster w1 up -d 2>&1)"
+on w1 sh -ec "rm -r $VOLUMES; mv $VOLUMES.old $VOLUMES"; cluster w1 up -d > /dev/null
 check "the pods are stopped first" await 60 troupe w1 node stop --data "$WORK/w1/data" --run-dir "$WORK/w1/run"
 down; copy
 check "then it starts on a copy" cluster w1 up -d
@@ -52,7 +55,10 @@ down; on w1 cp -ax "$DATA" "$DATA.copy"; on w1 rm -r "$DATA.copy/volumes"
 check_text "a copy of the whole folder does not start" 'not the folder that the running containers write to' "$(start_on --data "$DATA.copy")"
 check_text "nor a mistyped folder" "the containers of $DATA still run" "$(start_on --data "$DATA.typo")"
 check_text "nor the default one" "has its data in $DATA" "$(start_on)"
-check "but the earlier one" cluster w1 up -d
+check_text "nor another run folder" "Start with .--run-dir $WORK/w1/run" "$(troupe w1 up -d --data "$DATA" --run-dir "$WORK/w1/other-run" 2>&1)"
+check_text "but the earlier one, which keeps its configuration" "using --config-dir $WORK/w1/config" "$(troupe w1 up -d --data "$DATA" 2>&1)"
+check_text "a reset of other folders does not touch it" "Troupe runs on $DATA " \
+    "$(troupe w1 reset --yes --keep-data --data "$DATA.typo" --run-dir "$WORK/w1/other-run" --config-dir "$WORK/w1/config" 2>&1)"
 
 # ---- logs behind a link to a disk that is missing
 down; on w1 sh -ec "mv $WORK/w1/pod-logs $WORK/w1/logs.old; ln -s /missing/logs $WORK/w1/pod-logs"; cluster w1 up -d > /dev/null

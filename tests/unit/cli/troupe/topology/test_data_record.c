@@ -189,6 +189,8 @@ Test(data_record, a_folder_is_outdated_once_another_one_has_started)
     cr_expect_eq(data_choice_check_outdated(&old, &b.why), ERR_CONFLICT);
     cr_expect(strstr(b.why.text, "larger-disk`"), "%s", b.why.text);
     cr_expect_eq(data_choice_check_outdated(&b.topology.vars, &b.why), ERR_OK);
+    cr_expect_eq(data_choice_check_copy(&old, &b.why), ERR_CONFLICT, "also if it is typed");
+    cr_expect_eq(data_choice_check_copy(&b.topology.vars, &b.why), ERR_OK);
     topology_vars_t untyped = {.config = old.config};
     data_choice_follow(&b.arena, &untyped);
     cr_expect_str_eq(untyped.data, b.topology.vars.data);
@@ -344,5 +346,48 @@ Test(data_record, a_disk_behind_a_link_is_needed_until_the_link_leads_elsewhere)
     cr_expect_eq(start(&b), ERR_NOT_FOUND);
     cr_assert_eq(unlink(link) | symlink(at(&b, "disk"), link), 0);
     cr_expect_eq(start(&b), ERR_OK, "%s", b.why.text);
+    bench_close(&b);
+}
+
+Test(data_record, a_cluster_beside_the_usual_one_does_not_replace_it)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    b.topology.vars.run = NULL;
+    data_record_write(&b.topology);
+    const topology_vars_t usual = b.topology.vars;
+    load(&b, "@all-in-one", "trial");
+    data_record_write(&b.topology);
+    cr_expect_eq(data_choice_check_outdated(&usual, &b.why), ERR_OK);
+    cr_expect_eq(data_choice_check_copy(&b.topology.vars, &b.why), ERR_OK);
+    topology_vars_t untyped = {.config = usual.config};
+    data_choice_follow(&b.arena, &untyped);
+    cr_expect_str_eq(untyped.data, usual.data);
+    bench_close(&b);
+}
+
+Test(data_record, a_topology_with_other_stores_founds_nothing_until_a_reset)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    load(&b, SOURCE_DIR "/configs/three-masters-ipc.yaml", "data");
+    cr_expect_eq(start(&b), ERR_CONFLICT);
+    cr_assert_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    cr_expect_eq(start(&b), ERR_OK, "%s", b.why.text);
+    bench_close(&b);
+}
+
+Test(data_record, files_of_other_programs_are_noticed)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    const topology_vars_t disk = {.data = at(&b, "disk"), .config = at(&b, "new-config")};
+    cr_assert_eq(fs_make_dirs(at(&b, "disk/volumes/pvc-1"), 0700, NULL), ERR_OK);
+    cr_expect_eq(data_choice_check(&disk, false, NULL), ERR_OK);
+    cr_expect_null(data_choice_notice(&b.arena, &disk));
+    cr_assert_eq(fs_make_dirs(at(&b, "disk/www"), 0700, NULL), ERR_OK);
+    cr_expect(strstr(or_empty(data_choice_notice(&b.arena, &disk)), "gets the mode 0700"));
+    move(&b, "disk/www", "disk/volumes/photos");
+    cr_expect_eq(data_choice_check(&disk, false, NULL), ERR_EXISTS);
     bench_close(&b);
 }
