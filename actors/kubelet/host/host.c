@@ -250,7 +250,7 @@ err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why)
             if (s->is_parent) err = ERR_OK;
             break;
         case NODE__HOST_STEP__KIND__SUBPATH: err = subpath_mount(s, mounts_of, why); break;
-        case NODE__HOST_STEP__KIND__IMAGE: break; // host_actor.c has mounted it
+        case NODE__HOST_STEP__KIND__IMAGE: break; // user_paths.c has mounted it
         case NODE__HOST_STEP__KIND__REQUIRE: err = require_path(s, why); break;
         default: err = why_set(why, ERR_INVALID, "unknown step %d", (int)s->kind);
         }

@@ -19,7 +19,6 @@
 // Between two slices requests of other pods are handled, and others get the processor and the disk.
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/host_supply.h"
-#include "actors/kubelet/host/image_volume.h"
 #include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/host/mount_work.h"
 #include "actors/kubelet/host/pod_folders.h"
@@ -75,18 +74,6 @@ static pid_t mounts_of(const host_t *self) {
     return self->has_shared_root ? 0 : containerd_shim_with_own_mounts(&self->args);
 }
 
-// They come before all other steps, because sub-paths may lie in them.
-static err_t mount_images(const host_t *self, const Node__HostPrepare *wanted, why_t *why) {
-    for (size_t i = 0; i < wanted->n_steps; i++) {
-        const Node__HostStep *step = wanted->steps[i];
-        if (step->kind != NODE__HOST_STEP__KIND__IMAGE) continue;
-        char *socket CLEANUP(free_charp) = containerd_socket(&self->args);
-        const image_runtime_t runtime = {socket, mounts_of(self)};
-        if (image_volume_mount(&runtime, step->source, step->path, why)) return ERR_IO;
-    }
-    return ERR_OK;
-}
-
 // Adds the node's folders to `work`.
 static void run_aside(actor_t *me, const message_t *msg, const char *key, side_work_fn *run,
                       side_work_t *work) {
@@ -95,6 +82,8 @@ static void run_aside(actor_t *me, const message_t *msg, const char *key, side_w
     work->root_dir = self->args.root_dir;
     work->node_log_dir = self->args.node_log_dir;
     work->node = actor_name(me);
+    char *socket CLEANUP(free_charp) = containerd_socket(&self->args);
+    work->socket = socket;
     work->mounts_of = mounts_of(self);
     side_threads_start(&self->side_threads, me, msg, key, run, work);
 }
@@ -141,8 +130,7 @@ static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
                                      : user_paths_prepare_key(actor_arena(me), msg->from, body);
     user_paths_divide(actor_arena(me), body, self->args.data_dir, &own, &of_user);
     Node__HostPrepareReply reply = {.base.descriptor = &node__host_prepare_reply__descriptor};
-    err_t err = mount_images(self, &own, &why);
-    if (!err) err = pod_logs_prepare(actor_arena(me), self->args.pod_log_dir, &own, &why);
+    err_t err = pod_logs_prepare(actor_arena(me), self->args.pod_log_dir, &own, &why);
     if (!err) err = host_prepare(&own, mounts_of(self), &why);
     if (!err && !is_empty(own.user_range_of))
         err = user_range_take(own.user_range_of, &reply.first_user, &why);
@@ -175,14 +163,6 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
     host_t *self = actor_state(me);
     Node__HostRemove wanted = *(const Node__HostRemove *)body;
     const char *cgroup = wanted.n_cgroups ? wanted.cgroups[0] : "";
-    char *socket CLEANUP(free_charp) = containerd_socket(&self->args);
-    const image_runtime_t runtime = {socket, mounts_of(self)};
-    why_t why;
-    if (!is_empty(wanted.image_volumes_of) &&
-        image_volumes_remove(&runtime, wanted.image_volumes_of, &why)) {
-        actor_fail(me, msg, ERR_UNAVAILABLE, why.text);
-        return;
-    }
     const Node__HostRemove cgroups = {.n_cgroups = wanted.n_cgroups, .cgroups = wanted.cgroups};
     if (!host_remove(&cgroups, NULL, 0) && !is_given_up(me, cgroup)) {
         actor_fail(me, msg, ERR_UNAVAILABLE, "the cgroup still has processes");
@@ -198,7 +178,7 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
                   user_paths_remove, &(side_work_t){.request = &wanted});
         return;
     }
-    (void)host_remove(&wanted, &self->removal, runtime.mounts_of);
+    (void)host_remove(&wanted, &self->removal, mounts_of(self));
     actor_timer(me, TIMER_REMOVE, PAUSE_MS);
     actor_reply(me, msg, msg_new(actor_arena(me), &node__host_remove_reply__descriptor));
 }

@@ -73,6 +73,7 @@ void side_threads_start(side_threads_t *all, actor_t *me, const message_t *msg, 
     t->work.data_dir = arena_strdup(arena, work->data_dir);
     t->work.root_dir = arena_strdup(arena, work->root_dir);
     t->work.node = arena_strdup(arena, work->node);
+    t->work.socket = arena_strdup(arena, or_empty(work->socket));
     t->work.mounts_of = work->mounts_of;
     t->fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
     int code = t->fd < 0 ? errno : side_call_start_thread(run_thread, t);

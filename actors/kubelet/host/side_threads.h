@@ -12,6 +12,7 @@ typedef struct {
     arena_t arena;
     const void *request;
     const char *data_dir, *root_dir, *node_log_dir, *node;
+    const char *socket;       // containerd's
     pid_t mounts_of;          // as in mounts.h
     bool shares_key;          // see side_threads_start
     const char *_Atomic path; // in `arena`: what the thread works on now; NULL: not known

@@ -1,7 +1,9 @@
 #include "actors/kubelet/host/user_paths.h"
 #include "actors/kubelet/host/host.h"
+#include "actors/kubelet/host/image_volume.h"
 #include "actors/kubelet/host/log_files.h"
 #include "actors/kubelet/host/volume_group.h"
+#include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
@@ -19,6 +21,7 @@ static bool is_step_of_user(const Node__HostStep *step, const char *data_dir) {
     case NODE__HOST_STEP__KIND__REQUIRE:
     case NODE__HOST_STEP__KIND__SIZED_VOLUME:
     case NODE__HOST_STEP__KIND__GROW:
+    case NODE__HOST_STEP__KIND__IMAGE:
     case NODE__HOST_STEP__KIND__SUBPATH: // also in an emptyDir: a link may lead anywhere
     case NODE__HOST_STEP__KIND__MOUNT_POINT: return true;
     case NODE__HOST_STEP__KIND__VOLUME: return !is_of_pod(step->path, data_dir);
@@ -26,14 +29,30 @@ static bool is_step_of_user(const Node__HostStep *step, const char *data_dir) {
     }
 }
 
+// Returns the number of files that take about as long.
+static size_t mount_cost(const Node__HostStep *step) {
+    enum { IMAGE_COST = 100, TMPFS_COST = 5 };
+    switch (step->kind) {
+    case NODE__HOST_STEP__KIND__IMAGE: return IMAGE_COST;
+    case NODE__HOST_STEP__KIND__TMPFS:
+    case NODE__HOST_STEP__KIND__SECRETS: return TMPFS_COST;
+    default: return 0;
+    }
+}
+
 bool user_paths_has_many_files(const Node__HostPrepare *all) {
     enum { INODES_MAX = 1000 }; // they take about a tenth of a second
     size_t inodes = 0;
+    for (size_t i = 0; i < all->n_steps; i++) inodes += mount_cost(all->steps[i]);
     for (size_t i = 0; i < all->n_steps && inodes <= INODES_MAX; i++)
         for (size_t k = 0; k < all->steps[i]->n_files; k++)
             for (const char *at = all->steps[i]->files[k]->path; at; at = strchr(at + 1, '/'))
                 inodes++;
     return inodes > INODES_MAX;
+}
+
+static bool is_of_volume(const Node__HostStep *step) {
+    return step->kind == NODE__HOST_STEP__KIND__FILES || mount_cost(step);
 }
 
 void user_paths_divide(arena_t *arena, const Node__HostPrepare *all, const char *data_dir,
@@ -45,7 +64,7 @@ void user_paths_divide(arena_t *arena, const Node__HostPrepare *all, const char 
     bool has_many_files = user_paths_has_many_files(all);
     for (size_t i = 0; i < all->n_steps; i++) {
         bool is_aside = is_step_of_user(all->steps[i], data_dir) ||
-                        (has_many_files && all->steps[i]->kind == NODE__HOST_STEP__KIND__FILES);
+                        (has_many_files && is_of_volume(all->steps[i]));
         Node__HostPrepare *part = is_aside ? ret_of_user : ret_own;
         part->steps[part->n_steps++] = all->steps[i];
     }
@@ -61,6 +80,9 @@ const char *user_paths_prepare_key(arena_t *arena, const char *sender,
 
 // The last unmount of a file system waits for its server.
 bool user_paths_are_removed(const Node__HostRemove *request, const kubelet_args_t *args) {
+    CLEANUP(free_charp)
+    char *images = str_printf("%s/" IMAGE_VOLUMES_FOLDER, or_empty(request->image_volumes_of));
+    if (!is_empty(request->image_volumes_of) && access(images, F_OK) == 0) return true;
     for (size_t i = 0; i < request->n_paths; i++) {
         const char *path = request->paths[i];
         if (!is_of_pod(path, args->data_dir)) return true;
@@ -77,9 +99,22 @@ static err_t guard_disk(side_work_t *work, const Node__HostStep *step) {
     return user_disk_guard(work->data_dir, step->below, step->path, &work->why);
 }
 
+// They come before all other steps, because sub-paths may lie in them.
+static err_t mount_images(side_work_t *work) {
+    const Node__HostPrepare *request = work->request;
+    const image_runtime_t runtime = {work->socket, work->mounts_of};
+    for (size_t i = 0; i < request->n_steps; i++) {
+        const Node__HostStep *step = request->steps[i];
+        if (step->kind == NODE__HOST_STEP__KIND__IMAGE &&
+            image_volume_mount(&runtime, step->source, step->path, &work->why))
+            return ERR_IO;
+    }
+    return ERR_OK;
+}
+
 err_t user_paths_prepare(side_work_t *work) {
     const Node__HostPrepare *request = work->request;
-    err_t err = ERR_OK;
+    err_t err = mount_images(work);
     for (size_t i = 0; i < request->n_steps && !err; i++) {
         const Node__HostStep *step = request->steps[i];
         work->path = is_empty(step->source) ? step->path : step->source;
@@ -93,6 +128,9 @@ err_t user_paths_prepare(side_work_t *work) {
 }
 
 err_t user_paths_remove(side_work_t *work) {
+    const char *pod = ((const Node__HostRemove *)work->request)->image_volumes_of;
+    const image_runtime_t runtime = {work->socket, work->mounts_of};
+    if (!is_empty(pod) && image_volumes_remove(&runtime, pod, &work->why)) return ERR_UNAVAILABLE;
     removal_t later;
     removal_init(&later, arena_printf(&work->arena, "%s/" HOST_TRASH, work->data_dir));
     (void)host_remove(work->request, &later, work->mounts_of);

@@ -26,3 +26,16 @@ Test(user_paths, many_files_or_folders_are_written_aside)
     cr_expect_eq(steps_aside(501, "folder/key"), 1);
     ASSERT_NO_LEAKS();
 }
+
+Test(user_paths, images_are_not_mounted_on_the_thread_of_all_pods)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    Node__HostStep image = {.kind = NODE__HOST_STEP__KIND__IMAGE, .path = "/data/pods/a/i"};
+    Node__HostStep *steps[20];
+    for (size_t i = 0; i < LENGTH_OF(steps); i++) steps[i] = &image;
+    Node__HostPrepare all = {.steps = steps, .n_steps = 1}, own, aside;
+    user_paths_divide(&arena, &all, "/data", &own, &aside);
+    cr_expect(!own.n_steps && aside.n_steps == 1 && !user_paths_has_many_files(&all));
+    all.n_steps = LENGTH_OF(steps);
+    cr_expect(user_paths_has_many_files(&all));
+}
