@@ -7,6 +7,7 @@
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/confinement.h"
+#include "cli/troupe/supervisor/data_place.h"
 #include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/data_record.h"
@@ -354,6 +355,7 @@ static err_t prepare(const child_options_t *o, arena_t *arena, topology_t *t,
     if (!e) e = find_process(t, o->process, arena, ret_of, why);
     if (!e && ret_of->user == TOPOLOGY_USER_EDGE) t->machines = NULL;
     // The parent prepares a first start.
+    if (!e && o->restarts) e = data_place_check_restart(&t->vars, why);
     if (!e && o->restarts && ret_of->user != TOPOLOGY_USER_EDGE)
         e = data_record_prepare_restart(t, why);
     if (!e) e = open_signals(ret_signal_fd, why);

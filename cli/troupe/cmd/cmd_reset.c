@@ -332,8 +332,10 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     if (leaves_cluster(r)) device_sockets_reset(r->root_dir);
     bool emptied = empty_cgroups(r);
     why_t mounts_why;
-    err_t mounts_err =
-        data_unmount(r->vars.data, r->vars.run, r->delete_volumes, &mounts, &mounts_why);
+    data_reset_t scope = r->keep_data        ? DATA_RESET_KEEP
+                         : r->delete_volumes ? DATA_RESET_VOLUMES
+                                             : DATA_RESET_PLAIN;
+    err_t mounts_err = data_unmount(r->vars.data, r->vars.run, scope, &mounts, &mounts_why);
     mounts += mount_records_reset(r->vars.data, r->root_dir, leaves_cluster(r));
     bool removed = remove_cgroups(r);
     size_t leftovers = leftovers_remove("", r->vars.data);

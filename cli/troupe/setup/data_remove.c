@@ -87,7 +87,7 @@ static bool is_kept(const char *data, const char *name) {
 // ---- mounts -------------------------------------------------------------------------------------
 typedef struct {
     char *data, *run, *kept[LENGTH_OF(kept_folders)]; // without links; NULL: missing
-    bool deletes_volumes;
+    bool deletes_volumes, keeps_data;
 } data_folders_t;
 
 // A disk that the user has mounted for a kept folder stays, as does that of one volume that stays.
@@ -102,6 +102,7 @@ static bool must_unmount(const data_folders_t *f, const char *point) {
     const char *rest = rest_below(point, f->data);
     CLEANUP(free_charp)
     char *name = is_empty(rest) ? NULL : str_dup_n(rest + 1, strcspn(rest + 1, "/"));
+    if (name && f->keeps_data && streq(rest + 1, name)) return false; // a disk, as for containerd
     return (name && is_own(name)) || !is_empty(rest_below(point, f->run));
 }
 
@@ -127,11 +128,12 @@ static err_t unmount_all(const data_folders_t *f, size_t *ret_count, why_t *why)
     return err;
 }
 
-err_t data_unmount(const char *data, const char *run, bool deletes_volumes, size_t *ret_count,
+err_t data_unmount(const char *data, const char *run, data_reset_t scope, size_t *ret_count,
                    why_t *why) {
     data_folders_t f = {.data = realpath(data, NULL),
                         .run = realpath(run, NULL),
-                        .deletes_volumes = deletes_volumes};
+                        .deletes_volumes = scope == DATA_RESET_VOLUMES,
+                        .keeps_data = scope == DATA_RESET_KEEP};
     for (size_t i = 0; i < LENGTH_OF(f.kept); i++) f.kept[i] = resolve(data, kept_folders[i]);
     *ret_count = 0;
     err_t err = CANARY(RESET_ENTERS_MOUNTS) ? ERR_OK : unmount_all(&f, ret_count, why);

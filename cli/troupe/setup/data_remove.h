@@ -3,11 +3,14 @@
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
+// A reset with --keep-data, a plain one, and one with --delete-volumes.
+typedef enum { DATA_RESET_KEEP, DATA_RESET_PLAIN, DATA_RESET_VOLUMES } data_reset_t;
+
 #define DATA_VOLUMES "volumes" // holds local-path volumes, below the data folder
 
 // Unmounts what lies below the data folder and the run folder, which may be links. The user's disks
 // for volumes, backups and images stay.
-err_t data_unmount(const char *data, const char *run, bool deletes_volumes, size_t *ret_count,
+err_t data_unmount(const char *data, const char *run, data_reset_t scope, size_t *ret_count,
                    why_t *why) MUST_USE;
 // The logs of the pods in DATA/pods, which are in a folder of their own: LOGS/NAMESPACE_NAME_UID.
 void data_remove_logs(const char *data, const char *logs);

@@ -91,6 +91,17 @@ err_t data_place_check(const topology_vars_t *vars, why_t *why) {
                    was.path, now.path, was.path, was.path);
 }
 
+err_t data_place_check_restart(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *was = place_read(&arena, vars).data, *now = identity_of(&arena, vars->data);
+    if (!*was || !*now || streq(was, now)) return ERR_OK;
+    return why_set(
+        why, ERR_CONFLICT,
+        "%s was replaced while Troupe ran, and may lack the last writes. Put the earlier "
+        "folder back, or unmount the disk that hides it",
+        vars->data);
+}
+
 void data_place_write(const topology_vars_t *vars) {
     CLEANUP(arena_done) arena_t arena = {0};
     const data_place_t now = place_of(&arena, vars->data);

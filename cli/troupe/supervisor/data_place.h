@@ -8,6 +8,8 @@
 // Refuses another folder if there are pods or volumes, unless `troupe node stop` has ended the
 // pods.
 err_t data_place_check(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Refuses to restart a process on another data folder than that of the parent's start.
+err_t data_place_check_restart(const topology_vars_t *vars, why_t *why) MUST_USE;
 void data_place_write(const topology_vars_t *vars);
 // Records that the first volume has come or the last one has gone. It accepts no other folder.
 void data_place_update(const topology_vars_t *vars);

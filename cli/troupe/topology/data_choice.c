@@ -68,6 +68,10 @@ err_t data_choice_check_outdated(const topology_vars_t *vars, why_t *why) {
 err_t data_choice_check_copy(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *record, *later = data_record_find_later(&arena, vars, &record);
+    if (later && !data_record_exists(vars) && has_entry(vars->data, "last-start.yaml") &&
+        has_entry(later, "store/log") && !has_entry(vars->data, "store/log") &&
+        data_record_shares_run(&arena, record, vars))
+        return why_wrap(why, refuse(vars->data, later, record, why), "the folder lacks its store");
     if (!later || !data_record_is_copy(vars, later)) return ERR_OK;
     return why_wrap(why, refuse(vars->data, later, record, why), "the folder is an outdated copy");
 }

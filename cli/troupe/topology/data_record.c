@@ -67,6 +67,26 @@ typedef struct {
     const char *text; // of both files; each line stands between two line ends
 } record_file_t;
 
+// The copy in a folder that was moved names its former place. Returns its lines with the new one,
+// and without those about disks.
+static const char *moved_lines(arena_t *arena, const char *text, const char *data) {
+    const char *name = strstr(text, "\ndata /");
+    if (!name) return "";
+    name += strlen("\ndata");
+    const char *former = arena_printf(arena, "%.*s/", (int)strcspn(name, "\n"), name);
+    text_t out = {.arena = arena};
+    char *rest = arena_strdup(arena, text);
+    for (const char *line; (line = strsep(&rest, "\n")) && rest;) {
+        const char *path = strstr(line, former);
+        if (has_prefix(line, NEEDED_DISKS_WORD) || has_prefix(line, "data ")) continue;
+        if (path)
+            text_addf(&out, "%.*s %s/%s\n", (int)(path - line), line, data, path + strlen(former));
+        else
+            text_addf(&out, "%s\n", line);
+    }
+    return text_str(&out);
+}
+
 static record_file_t record_load(arena_t *arena, const topology_vars_t *vars) {
     const char *const paths[] = {record_path(arena, vars), copy_path(arena, vars)};
     const char *own = arena_printf(arena, "\ndata %s\n", plain_path(arena, vars->data));
@@ -75,9 +95,11 @@ static record_file_t record_load(arena_t *arena, const topology_vars_t *vars) {
         text_t text = {.arena = arena};
         record.exists |= access(paths[i], F_OK) == 0;
         (void)fs_read(paths[i], RECORD_BYTES_MAX, &text, NULL);
-        // The copy in a folder that was moved names its former place.
-        if (strstr(text_str(&text), own))
-            record.text = arena_printf(arena, "%s\n%s", record.text, text_str(&text));
+        const char *lines =
+            strstr(text_str(&text), own) ? text.at
+            : *record.text               ? ""
+                           : moved_lines(arena, text_str(&text), plain_path(arena, vars->data));
+        if (*lines) record.text = arena_printf(arena, "%s\n%s", record.text, lines);
     }
     return record;
 }
@@ -426,6 +448,7 @@ bool data_record_is_copy(const topology_vars_t *vars, const char *other_data) {
     const topology_vars_t other = {.data = other_data, .config = vars->config};
     const record_file_t record = record_load(&arena, vars), later = record_load(&arena, &other);
     const char *node = value_of(&record, "node"), *at = record.text;
+    if (!value_of(&record, "data")) return false; // a new copy has never been started
     if (!node || !streq(node, or_empty(value_of(&later, "node")))) return false;
     for (uint64_t id = 0; next_store(&arena, &at, &id);)
         if (data_record_has(&other, node, id)) return true;

@@ -228,6 +228,7 @@ static err_t explain_refusal(arena_t *arena, const topology_vars_t *vars, err_t 
     topology_t topology;
     why_t refusal;
     if (err != ERR_PERMISSION && data_record_check_disks(vars, why)) return err;
+    if (data_place_check_restart(vars, why)) return err;
     if (!data_record_check_stopped(vars, NULL) && load_last_topology(arena, vars, &topology) &&
         data_record_check(&topology, &refusal) == ERR_NOT_FOUND)
         return why_set(why, err, "%s", refusal.text);

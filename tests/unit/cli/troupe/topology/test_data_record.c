@@ -391,3 +391,18 @@ Test(data_record, files_of_other_programs_are_noticed)
     cr_expect_eq(data_choice_check(&disk, false, NULL), ERR_EXISTS);
     bench_close(&b);
 }
+
+Test(data_record, a_moved_folder_keeps_its_record_and_an_incomplete_one_does_not_start)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    move(&b, "data", "larger-disk");
+    load(&b, "@all-in-one", "larger-disk");
+    cr_expect(data_record_has(&b.topology.vars, "m1", 7));
+    cr_expect_eq(data_choice_check_copy(&b.topology.vars, &b.why), ERR_OK);
+    move(&b, "larger-disk", "data");
+    cr_assert_eq(fs_make_dirs(at(&b, "larger-disk"), 0700, NULL), ERR_OK);
+    cr_assert_eq(fs_write(at(&b, "larger-disk/last-start.yaml"), "", 0, NULL), ERR_OK);
+    cr_expect_eq(data_choice_check_copy(&b.topology.vars, &b.why), ERR_CONFLICT);
+    bench_close(&b);
+}
