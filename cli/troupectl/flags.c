@@ -14,7 +14,8 @@ const option_t flags_common[] = {
     VALUE("server", 's', server, "ENDPOINT,…",
           "remote masters: tcp://ADDRESS:PORT; the first that answers is used (needs --key, "
           "--server-key)"),
-    VALUE("key", 0, key, "FILE", "this client's CURVE key, for --server"),
+    VALUE("key", 0, key, "FILE", "this client's CURVE key, for --server; or the key of --cert"),
+    VALUE("cert", 0, cert, "FILE", "the certificates of a TLS Secret, as PEM; --key names their key"),
     VALUE("server-key", 0, server_key, "FILE,…",
           "public keys of the masters, in the order of --server"),
     VALUE("namespace", 'n', namespace_, "NAME",

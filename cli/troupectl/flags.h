@@ -20,7 +20,7 @@ typedef struct {
         *to;
     const char *types, *pod_selector, *external_name, *template_, *verbs, *namespaced;
     const char *as, *role, *clusterrole, *duration;
-    const char *raw, *target, *kustomize, *since_time;
+    const char *raw, *target, *kustomize, *since_time, *cert;
     words_t as_group, user, user_group, serviceaccount, verb, resource, resource_name,
         non_resource_url, audience;
     const char *hard, *scopes, *value, *description, *preemption_policy, *min_available,

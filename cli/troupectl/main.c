@@ -27,6 +27,7 @@ static const verb_t verbs[] = {
      "selector all-namespaces", cmd_describe, "troupectl describe pod web"},
     {"create",
      "-f FILE | namespace|deployment|configmap|serviceaccount NAME | secret generic NAME\n"
+     "  | secret tls NAME --cert=FILE --key=FILE\n"
      "  | service clusterip|nodeport|loadbalancer|externalname NAME\n"
      "  | role|clusterrole|rolebinding|clusterrolebinding NAME | token SERVICE_ACCOUNT\n"
      "  | quota|priorityclass|poddisruptionbudget NAME\n"
@@ -34,7 +35,7 @@ static const verb_t verbs[] = {
      "  | cronjob NAME --image=IMAGE --schedule=SCHEDULE [-- COMMAND…]",
      "create objects from manifests or from options",
      "filename recursive kustomize output dry-run image replicas port from-literal from-file "
-     "from-env-file "
+     "from-env-file cert "
      "type tcp node-port external-name verb resource resource-name non-resource-url role "
      "clusterrole user group serviceaccount duration audience from schedule restart hard scopes "
      "value description preemption-policy global-default selector min-available max-unavailable",

@@ -6,8 +6,10 @@
 #include "cli/troupectl/make/make_limits.h"
 #include "cli/troupectl/make/make_rbac.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/crypto/server_pair.h"
 #include <dirent.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <sys/stat.h>
 
 // ---- manifests ---------------------------------------------------------------------------------
@@ -119,7 +121,24 @@ static ProtobufCMessage *new_config_map(ctl_t *ctl, const char *name, why_t *why
     return (ProtobufCMessage *)made;
 }
 
+static ProtobufCMessage *new_tls_secret(ctl_t *ctl, const char *name, why_t *why) {
+    const flags_t *o = &ctl->o;
+    if (is_empty(o->cert) || is_empty(o->key))
+        return why_set(why, ERR_USAGE, "key and cert must be specified"), NULL;
+    if (o->from_literals.len || o->from_files.len || o->from_env_files.len || !is_empty(o->type))
+        return why_set(why, ERR_USAGE, "a TLS Secret takes only --cert and --key"), NULL;
+    datas_t datas = {0};
+    err_t err = add_file(ctl, &datas, "tls.crt", o->cert, why);
+    if (!err) err = add_file(ctl, &datas, "tls.key", o->key, why);
+    Core__Secret *made = err ? NULL : make_secret(&ctl->arena, name, "kubernetes.io/tls", &datas);
+    vec_done(&datas);
+    if (err || server_pair_from_secret(made, &(text_t){.arena = &ctl->arena}, why)) return NULL;
+    return &made->base;
+}
+
 static ProtobufCMessage *new_secret(ctl_t *ctl, const char *name, why_t *why) {
+    if (streq(ctl->words.at[1], "tls")) return new_tls_secret(ctl, name, why);
+    if (!is_empty(ctl->o.cert)) return why_set(why, ERR_USAGE, "--cert is for secret tls"), NULL;
     datas_t datas = {0};
     err_t err = read_data(ctl, &datas, why);
     Core__Secret *made = err ? NULL : make_secret(&ctl->arena, name, ctl->o.type, &datas);
@@ -223,7 +242,7 @@ static ProtobufCMessage *new_priority_class(ctl_t *ctl, const char *name, why_t 
 
 typedef struct {
     const char *name, *short_name;
-    const char *sub_type; // the word between type and name: one, "*" for any, NULL for none
+    const char *sub_type; // the word between type and name: "a|b", "*" for any, NULL for none
     const char *group, *kind;
     ProtobufCMessage *(*make)(ctl_t *ctl, const char *name, why_t *why); // NULL: it said why
 } form_t;
@@ -233,7 +252,7 @@ static const form_t forms[] = {
     {"namespace", "ns", NULL, "", "Namespace", new_namespace},
     {"deployment", "deploy", NULL, "apps", "Deployment", new_deployment},
     {"configmap", "cm", NULL, "", "ConfigMap", new_config_map},
-    {"secret", "secret", "generic", "", "Secret", new_secret},
+    {"secret", "secret", "generic|tls", "", "Secret", new_secret},
     {"serviceaccount", "sa", NULL, "", "ServiceAccount", new_account},
     {"service", "svc", "*", "", "Service", new_service},
     {"role", "role", NULL, RBAC, "Role", new_role},
@@ -250,8 +269,8 @@ static const form_t forms[] = {
 
 static int create_form(ctl_t *ctl, const form_t *form) {
     size_t name_at = form->sub_type ? 2 : 1;
-    if (form->sub_type && (ctl->words.len < 2 || (!streq(form->sub_type, "*") &&
-                                                  !streq(form->sub_type, ctl->words.at[1]))))
+    const char *pattern = arena_printf(&ctl->arena, "@(%s)", or_empty(form->sub_type));
+    if (form->sub_type && (ctl->words.len < 2 || fnmatch(pattern, ctl->words.at[1], FNM_EXTMATCH)))
         return refuse("want: troupectl create %s %s NAME", form->name,
                       streq(form->sub_type, "*") ? "TYPE" : form->sub_type);
     if (ctl->words.len != name_at + 1)

@@ -21,6 +21,10 @@ deployment web > web.yaml
 deployment two | ctl create -f - -o json > two.json
 ctl apply -f web.yaml > /dev/null
 ctl create configmap settings --from-literal=tls.pem=text > /dev/null
+for name in a b; do openssl req -x509 -newkey ed25519 -nodes -subj /CN=shop -keyout "$WORK/$name.key" -out "$WORK/$name.crt" 2> /dev/null; done
+tls_secret() { ctl create secret tls shop --cert "$WORK/a.crt" --key "$WORK/$1.key" --dry-run=server -o 'jsonpath={.type}' 2>&1; }
+check_text "create secret tls takes a pair" '^kubernetes.io/tls$' "$(tls_secret a)"
+check_text "and refuses another key" '^error: .*key' "$(tls_secret b)"
 ctl create secret generic token-a --from-literal=client-key=text > /dev/null
 echo a=b > envs.txt
 echo 'resources: [web.yaml]' > kustomization.yaml

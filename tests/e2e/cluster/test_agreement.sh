@@ -10,7 +10,7 @@ resume() { ctl chaos clear > /dev/null; check "$1" nodes_agree m1 w1; }
 pod_process() { on w1 pgrep -xf "sleep $1"; }
 make_secret() {
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=shop.example -keyout "$WORK/key" -out "$WORK/crt" 2> /dev/null &&
-        ctl create secret generic shop --type kubernetes.io/tls --from-file "tls.crt=$WORK/crt" --from-file "tls.key=$WORK/key"
+        ctl create secret tls shop --cert "$WORK/crt" --key "$WORK/key"
 }
 pod() { # NAME NUMBER
     echo "{apiVersion: v1, kind: Pod, metadata: {name: $1, labels: {app: $1}}, spec: {terminationGracePeriodSeconds: 0,
