@@ -92,6 +92,7 @@ endif()
 # Words and names in docs, messages and new files; folders; the table of a pod's fields.
 add_test(NAME tidy_words COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/words.py)
 add_test(NAME tidy_layout COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/layout.py)
+add_test(NAME tidy_links COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/links.py)
 add_test(NAME tidy_features COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/features.py)
 add_test(NAME tidy_fields COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/fields.py)
 # Calls that give a library foreign bytes; calls by path in the code of a node.

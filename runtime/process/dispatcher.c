@@ -1,4 +1,4 @@
-// The loop, as FIRST_POD §3 has it:
+// The loop:
 //
 //   epoll (the bell of the port, fds of actors)  until the next timer
 //     └► begin ─► fds ─► inbox, up to a budget ─► run ─► flush ─► is there more? then no sleep

@@ -7,7 +7,7 @@ fetch() { from_lan curl -fsS --max-time "${2:-2}" "http://$IP:$1/"; } # PORT [SE
 ready_is() { [ "$(ctl get deployment "$1" -o jsonpath='{.status.readyReplicas}')" = "$2" ]; }
 pods_are() { [ "$(ctl get pods -l "$1" --no-headers | grep -cw Running)" = "$2" ] && [ "$(ctl get pods -l "$1" --no-headers | wc -l)" = "$2" ]; }
 
-# ---- run, expose (§1, §2) ---------------------------------------------------------------------------
+# ---- run, expose ---------------------------------------------------------------------------
 check_text "run --replicas makes a deployment" "^deployment.apps/nginx-deploy created$" "$(ctl run nginx-deploy --image=nginx --port=80 --replicas=2 2>&1)"
 took=$(until_true 30 ready_is nginx-deploy 2) && ok "two replicas are ready ($took ms)" || not_ok "two replicas are ready"
 check_text "get deployments. -o wide" "^nginx-deploy +2/2 +2 +2 .* nginx +nginx +|^nginx-deploy +2/2 +2 +2 " "$(ctl get deployments. -o wide)"
@@ -21,7 +21,7 @@ check "the cluster IP answers on the node" on m1 curl -fsS --max-time "$(limit_s
 pod=$(ctl get pods -l run=nginx-deploy -o jsonpath='{.items[0].metadata.name}')
 check "a pod reaches its own service (hairpin)" ctl exec "$pod" -- wget -q -O - "http://$cluster_ip/"
 
-# ---- it heals (§3) ----------------------------------------------------------------------------------
+# ---- it heals ----------------------------------------------------------------------------------
 restarts_of() { ctl get pod "$1" -o jsonpath='{.status.containerStatuses[0].restartCount}'; }
 restarted() { [ "$(restarts_of "$1")" = "$2" ] && ctl get pod "$1" --no-headers | grep -qw Running; }
 pod_ip=$(ctl get pod "$pod" -o jsonpath='{.status.podIP}')
@@ -111,7 +111,7 @@ check_text "also while the service is missing" "$cluster_ip" "$(names myweb.$zon
 ctl delete pod db --grace-period=0 --force > /dev/null 2>&1
 ctl delete service db away > /dev/null
 
-# ---- a file, old API group included (§4) --------------------------------------------------------------
+# ---- a file, old API group included --------------------------------------------------------------
 check "the first deployment goes" ctl delete deployment nginx-deploy
 check_text "apply makes both" "^deployment.extensions/nginx-deploy created
 service/nginx-svc created$" "$(ctl apply -f "$here/configs/examples/nginx.yaml" 2>&1)"
@@ -120,7 +120,7 @@ check_text "edited: configured" "^deployment.extensions/nginx-deploy configured$
 ctl apply -f "$here/configs/examples/nginx.yaml" > /dev/null
 took=$(until_true 30 pods_are app=web-server 3) && ok "three pods ($took ms)" || not_ok "three pods"
 
-# ---- balancing (§5) -----------------------------------------------------------------------------------
+# ---- balancing -----------------------------------------------------------------------------------
 until_true 10 fetch 30000 > /dev/null || not_ok "port 30000 answers"
 n=0
 for p in $(ctl get pods -l app=web-server -o jsonpath='{.items[*].metadata.name}'); do
@@ -134,7 +134,7 @@ sed 's/^/#   /' "$WORK/counts"
 [ "$(grep -c 'page-' "$WORK/counts")" = 3 ] && ! grep -q failed "$WORK/counts" && ok "all three pods answer, none fails, over $requests requests" || not_ok "all three pods answer"
 awk -v n=$requests '/page-/ {d = $1 / n - 1 / 3; if (d < 0) d = -d; if (d > worst) worst = d} END {printf "# furthest from a third: %.1f points\n", worst * 100; exit worst > 0.12}' "$WORK/counts" && ok "each close to a third" || not_ok "each close to a third"
 
-# ---- iptables (§6) --------------------------------------------------------------------------------------
+# ---- iptables --------------------------------------------------------------------------------------
 rules=$(on m1 iptables-save 2> /dev/null; on m1 iptables-legacy-save 2> /dev/null)
 check_text "KUBE-SERVICES leads to the service's chain" "KUBE-SERVICES -d $(ctl get svc nginx-svc -o jsonpath='{.spec.clusterIP}')/32 .*-j KUBE-SVC-" "$rules"
 check_text "a third to the first endpoint" "statistic --mode random --probability 0\.3333[0-9]* -j KUBE-SEP-" "$rules"

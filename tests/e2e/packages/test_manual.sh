@@ -81,7 +81,7 @@ type_on_joined_masters() { # PAGE…
 if grep -q '^```sh host=' "${pages[@]}"; then
     i=0; for h in master-1 master-2 master-3 node-1; do i=$((i + 1)); manual_host $h $((10 + i)); done
     images || exit 1
-    mapfile -t joined < <(printf '%s\n' "${pages[@]}" | grep -E '/(rotation|troubleshooting|upgrade).md$')
+    mapfile -t joined < <(printf '%s\n' "${pages[@]}" | grep -E '/(recovery|rotation|troubleshooting|upgrade).md$')
     [ ${#joined[@]} = 0 ] || type_on_joined_masters "${joined[@]}"
     mapfile -t pages < <(printf '%s\n' "${pages[@]}" | grep -v /rotation.md) # it needs Machine objects
     [ ${#pages[@]} = 0 ] || type_pages master-1 master-2 master-3 node-1

@@ -1,4 +1,4 @@
-// The five guided experiments. docs/guided-experiments.md has the same ones for the command line.
+// The five guided experiments. docs/failure-experiments.md has the same ones for the command line.
 /** @import {Model} from './types.js' */
 
 /**

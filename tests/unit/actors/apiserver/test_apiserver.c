@@ -1,6 +1,4 @@
-// Writes to the API server as its clients see them, in the simulator on a store in memory. The
-// lines of "Semantics that are easily got wrong" about the API server each have a test here or in
-// test_apiserver_reads.c.
+// Writes to the API server as its clients see them, in the simulator on a store in memory.
 #include "k8s/apps_v1.pb-c.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/leaks.h"
