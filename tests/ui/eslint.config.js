@@ -19,6 +19,6 @@ export default [
             semi: 'error',
         },
     },
-    { files: ['cli/**'], languageOptions: { globals: globals.browser } },
+    { files: ['cli/**', 'scripts/**'], languageOptions: { globals: globals.browser } },
     { files: ['tests/**'], languageOptions: { globals: { ...globals.browser, ...globals.node } } },
 ];
