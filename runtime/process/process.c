@@ -7,8 +7,8 @@
 #include "runtime/linux/thread_pool.h"
 #include "runtime/process/process_inner.h"
 #include "runtime/process/system_actor.h"
+#include "runtime/process/trim.h"
 #include <errno.h>
-#include <malloc.h>
 #include <poll.h>
 #include <pthread.h>
 #include <sys/eventfd.h>
@@ -173,17 +173,8 @@ static err_t start_system(process_t *p, why_t *why) {
     return process_spawn(p, "system", &system_actor, p->options.name, args, NULL, why);
 }
 
-// By default glibc gives what a thread has freed back to the kernel from 128 KiB on, and what a
-// round needs next is taken anew, page by page: more than half of what a list of 500 KiB cost.
-static void keep_freed_memory(void) {
-    enum { KEPT_BYTES = 4 << 20 }; // by each thread, at most
-    mallopt(M_TRIM_THRESHOLD, KEPT_BYTES);
-    mallopt(M_MMAP_THRESHOLD, KEPT_BYTES);
-    mallopt(M_TOP_PAD, KEPT_BYTES); // above the threshold all but this goes back
-}
-
 err_t process_new(const process_options_t *options, process_t **ret_process, why_t *why) {
-    keep_freed_memory();
+    trim_set_kept_bytes(TRIM_KEPT_BYTES);
     thread_pool_set_processors(thread_pool_count_processors());
     process_t *p = NEW(process_t);
     p->options = *options;

@@ -6,6 +6,12 @@
 #include <time.h>
 #include <unistd.h>
 
+void trim_set_kept_bytes(int bytes) {
+    mallopt(M_TRIM_THRESHOLD, bytes);
+    mallopt(M_MMAP_THRESHOLD, bytes);
+    mallopt(M_TOP_PAD, bytes); // above the threshold all but this goes back
+}
+
 bool trim_is_quiet(trim_t *t, int64_t now_ms, int64_t cpu_ms) {
     int64_t past_ms = now_ms - t->looked_ms, busy_ms = cpu_ms - t->cpu_ms;
     if (past_ms < TRIM_LOOK_MS) return false;

@@ -1,6 +1,6 @@
 // trim - gives freed memory back to the kernel once a process has been quiet for a while.
 //
-// What threads free stays with the process (keep_freed_memory), since the next round needs it.
+// What threads free stays with the process (trim_set_kept_bytes), since the next round needs it.
 // After a burst that may be hundreds of megabytes, which stay unused for days. Giving them back
 // holds up the threads that allocate (100 ms for 400 MiB), hence the quiet while.
 #pragma once
@@ -12,6 +12,12 @@ enum {
     TRIM_SPARE_MIN = 4 << 20,  // bytes that make it worthwhile
     TRIM_CPU_MAX_PERCENT = 75, // of one processor; a steady load must count as quiet
 };
+
+// By default glibc gives what a thread has freed back to the kernel from 128 KiB on, and what a
+// round needs next is taken anew, page by page: more than half of what a list of 500 KiB cost.
+// A node serves no lists, and would only keep what its start has used.
+enum { TRIM_KEPT_BYTES = 4 << 20, TRIM_NODE_KEPT_BYTES = 256 << 10 };
+void trim_set_kept_bytes(int bytes); // by each thread, at most
 
 typedef struct {
     int64_t looked_ms, cpu_ms; // at the last look; of the whole process

@@ -388,6 +388,9 @@ static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
         machine_folder_close(&cell.folder);
         return e;
     }
+    bool is_of_node = !role_is_in(&topology, "apiserver") && !role_is_in(&topology, "store");
+    if (topology.is_separated) is_of_node = cell.of.user != TOPOLOGY_USER_CONTROL;
+    if (is_of_node) trim_set_kept_bytes(TRIM_NODE_KEPT_BYTES);
     bool had_repair = store_damage_has_repair(&topology);
     e = build(&cell, why);
     if (!e) {
