@@ -195,8 +195,9 @@ static const char *foreign_text(arena_t *arena, const link_foreign_t *peer) {
     if (peer->id != LINK_FOREIGN_WORKER)
         return arena_printf(arena,
                             "%s is refused: it belongs to another cluster, %016llx. If that lasts "
-                            "for a minute, and this master has the data to keep, type there: `sudo "
-                            "troupe down; sudo troupe store rebuild; sudo troupe up -d`",
+                            "for a minute, and this master has the data to keep, type on the "
+                            "masters of that cluster: `sudo troupe down; sudo troupe store rebuild; "
+                            "sudo troupe up -d`",
                             peer->process, (unsigned long long)peer->id);
     return arena_printf(arena,
                         "The worker %s belongs to another cluster than these masters, and keeps its "
