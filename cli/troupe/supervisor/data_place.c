@@ -29,12 +29,6 @@ static const char *identity_of(arena_t *arena, const char *folder) {
                         (unsigned long long)st.st_ino);
 }
 
-static data_place_t place_of(arena_t *arena, const char *data) {
-    const char *volumes = arena_printf(arena, "%s/" VOLUMES_FOLDER, data);
-    return (data_place_t){fs_has_content(volumes) ? identity_of(arena, volumes) : "",
-                          identity_of(arena, data), data};
-}
-
 static data_place_t place_read(arena_t *arena, const topology_vars_t *vars) {
     text_t text = {.arena = arena};
     (void)fs_read(file_of(arena, vars), PLACE_MAX_BYTES, &text, NULL);
@@ -43,6 +37,16 @@ static data_place_t place_read(arena_t *arena, const topology_vars_t *vars) {
     place.data = or_empty(strsep(&rest, "\n"));
     place.path = or_empty(rest);
     return place;
+}
+
+// A folder of volumes that hangs counts as unchanged.
+static data_place_t place_of(arena_t *arena, const topology_vars_t *vars) {
+    const char *folder = arena_printf(arena, "%s/" VOLUMES_FOLDER, vars->data), *volumes = "";
+    if (path_probe(folder, NULL))
+        volumes = place_read(arena, vars).volumes;
+    else if (fs_has_content(folder))
+        volumes = identity_of(arena, folder);
+    return (data_place_t){volumes, identity_of(arena, vars->data), vars->data};
 }
 
 static bool has_pods(arena_t *arena, const char *data) {
@@ -79,7 +83,7 @@ err_t data_place_check(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     if (check_run_folder(&arena, vars, why)) return ERR_CONFLICT;
     if (!access(arena_printf(&arena, "%s/" KUBELET_SHUTDOWN_DONE, vars->run), F_OK)) return ERR_OK;
-    const data_place_t was = place_read(&arena, vars), now = place_of(&arena, vars->data);
+    const data_place_t was = place_read(&arena, vars), now = place_of(&arena, vars);
     if (*was.volumes && *now.volumes && !streq(was.volumes, now.volumes))
         return refuse_copy(arena_printf(&arena, "%s/" VOLUMES_FOLDER, now.path), now.path, why);
     if (!*was.data || streq(was.data, now.data)) return ERR_OK;
@@ -104,7 +108,7 @@ err_t data_place_check_restart(const topology_vars_t *vars, why_t *why) {
 
 void data_place_write(const topology_vars_t *vars) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const data_place_t now = place_of(&arena, vars->data);
+    const data_place_t now = place_of(&arena, vars);
     const char *text = arena_printf(&arena, "%s\n%s\n%s", now.volumes, now.data, now.path);
     (void)!fs_replace_unsynced(file_of(&arena, vars), text, strlen(text), 0644, NULL);
 }
@@ -114,7 +118,7 @@ void data_place_update(const topology_vars_t *vars) {
     const data_place_t was = place_read(&arena, vars);
     const char *volumes = arena_printf(&arena, "%s/" VOLUMES_FOLDER, vars->data);
     if (path_probe(volumes, NULL)) return;
-    const data_place_t now = place_of(&arena, vars->data);
+    const data_place_t now = place_of(&arena, vars);
     bool is_same_folder = !*was.volumes || streq(was.volumes, identity_of(&arena, volumes));
     if (is_same_folder && streq(was.data, now.data) && !streq(was.volumes, now.volumes))
         data_place_write(vars);

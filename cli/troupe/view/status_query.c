@@ -217,6 +217,8 @@ static const char *key_problem(arena_t *arena, const topology_vars_t *vars) {
 static const char *file_problem(arena_t *arena, const topology_vars_t *vars) {
     topology_t topology;
     why_t why;
+    if (path_probe(arena_printf(arena, "%s/volumes", vars->data), &why))
+        return arena_printf(arena, "Pods cannot use their volumes: %s", why.text);
     if (!load_last_topology(arena, vars, &topology) ||
         !(data_record_check_files(&topology, &why) || data_place_check(&topology.vars, &why)))
         return NULL;
