@@ -60,7 +60,9 @@ static err_t make_mount_point(const char *path, bool is_folder, why_t *why) {
     // An earlier container has left its mount. The sub-path may have been a file then.
     while (umount2(path, MNT_DETACH | UMOUNT_NOFOLLOW) == 0) {}
     (void)remove(path);
-    if (is_folder) return mkdir(path, 0750) ? why_errno(why, errno, "%s", path) : ERR_OK;
+    // In a copy of the data folder it stays, with the files that `cp` has found in the mount.
+    if (is_folder)
+        return mkdir(path, 0750) && errno != EEXIST ? why_errno(why, errno, "%s", path) : ERR_OK;
     CLEANUP(close_fdp) int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
     return fd < 0 ? why_errno(why, errno, "%s", path) : ERR_OK;
 }

@@ -4,6 +4,7 @@
 #include "actors/kubelet/volumes/volume_use.h"
 #include "cli/troupe/admin/runtime_client.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/data_remove.h"
 #include "cli/troupe/supervisor/shutdown.h"
 #include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/topology/data_choice.h"
@@ -131,6 +132,7 @@ static err_t stop_all(node_options_t *node, why_t *why) {
     err_t e = vars_complete(&arena, &node->vars, why);
     if (!e) e = shutdown_pods(&arena, &node->vars, why);
     if (!e) sync_sized_volumes(&arena, node->vars.data);
+    if (!e) e = data_unmount_subpaths(node->vars.data, why);
     if (!e)
         printf("The pods of this node are stopped. They run again after a restart of Troupe.\n");
     return e == ERR_NOT_FOUND && node->only_at_shutdown ? ERR_OK : e;

@@ -46,7 +46,7 @@ enum { TRIES = 500, TRY_AGAIN_MS = 20, OUTPUT_MAX_BYTES = 64 << 20 };
 typedef struct {
     topology_vars_t vars;
     const char *cgroup_root, *bridge, *pod_logs, *log_links, *root_dir;
-    bool keep_data, delete_volumes, yes, help;
+    bool keep_data, delete_data, delete_volumes, yes, help;
 } reset_t;
 
 static const option_t options[] = {
@@ -56,6 +56,7 @@ static const option_t options[] = {
     {"bridge", 0, OPTION_STRING, offsetof(reset_t, bridge), "NAME", "the pods' bridge [cni0]"},
     {"keep-data", 0, OPTION_FLAG, offsetof(reset_t, keep_data), NULL,
      "the machine stays in its cluster: delete no data and no configuration"},
+    {"delete-data", 0, OPTION_FLAG, offsetof(reset_t, delete_data), NULL, NULL}, // scripts/down
     {"delete-volumes", 0, OPTION_FLAG, offsetof(reset_t, delete_volumes), NULL,
      "also delete the data of local-path volumes"},
     {"yes", 'y', OPTION_FLAG, offsetof(reset_t, yes), NULL, "do not ask"},
@@ -250,12 +251,16 @@ static bool leaves_cluster(const reset_t *r) {
     return !r->keep_data && machine_setup_is_done(&r->vars);
 }
 
+static bool deletes_data(const reset_t *r) {
+    return leaves_cluster(r) || (r->delete_data && !r->keep_data);
+}
+
 static bool is_confirmed(const reset_t *r) {
     if (r->yes) return true;
     printf("This ends every container of the node in %s and takes its mounts, rules, routes and "
            "cgroups away.\n%s",
            r->vars.data,
-           leaves_cluster(r)
+           deletes_data(r)
                ? "It also deletes the machine's part of the cluster: its keys, its configuration "
                  "and ALL DATA of\nthe cluster that are stored here.\n"
                : "");
@@ -273,16 +278,20 @@ static bool is_confirmed(const reset_t *r) {
     return fgets(answer, sizeof answer, stdin) && (answer[0] == 'y' || answer[0] == 'Y');
 }
 
+static err_t remove_data(const reset_t *r, why_t *why) {
+    data_remove_logs(r->vars.data, r->pod_logs);
+    log_links_remove_broken(r->log_links, r->pod_logs);
+    (void)rmdir(r->log_links); // if it is empty now
+    return data_remove(r->vars.data, why);
+}
+
 // What `troupe init` or `troupe join` has made. The configuration goes last: an interrupted reset
 // can be repeated.
 static err_t leave_cluster(const reset_t *r, why_t *why) {
     CLEANUP(free_charp) char *store = str_printf("%s/store", r->vars.data);
     bool has_lost_name = lineage_has_lost_name(files_real(), store);
     err_t err = service_remove(&r->vars, why);
-    if (!err) data_remove_logs(r->vars.data, r->pod_logs);
-    if (!err) log_links_remove_broken(r->log_links, r->pod_logs);
-    if (!err) (void)rmdir(r->log_links); // if it is empty now
-    if (!err) err = data_remove(r->vars.data, why);
+    if (!err) err = remove_data(r, why);
     if (!err) err = machine_setup_remove(&r->vars, why);
     if (!err && has_lost_name)
         printf("This machine belongs to no cluster now. Another one has the name %s.\n",
@@ -332,9 +341,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     if (leaves_cluster(r)) device_sockets_reset(r->root_dir);
     bool emptied = empty_cgroups(r);
     why_t mounts_why;
-    data_reset_t scope = r->keep_data        ? DATA_RESET_KEEP
-                         : r->delete_volumes ? DATA_RESET_VOLUMES
-                                             : DATA_RESET_PLAIN;
+    data_reset_t scope = {.keeps_data = !deletes_data(r), .deletes_volumes = r->delete_volumes};
     err_t mounts_err = data_unmount(r->vars.data, r->vars.run, scope, &mounts, &mounts_why);
     mounts += mount_records_reset(r->vars.data, r->root_dir, leaves_cluster(r));
     bool removed = remove_cgroups(r);
@@ -357,8 +364,8 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     if (in_trash)
         printf("deleted volumes stay in the trash: %zu; --delete-volumes deletes them\n", in_trash);
     if (!err && !r->keep_data) err = data_record_remove(&r->vars, why);
-    if (err || !leaves_cluster(r)) return err;
-    err = leave_cluster(r, why);
+    if (err || !deletes_data(r)) return err;
+    err = leaves_cluster(r) ? leave_cluster(r, why) : remove_data(r, why);
     text_t others = {.arena = arena};
     if (!err) data_list_others(r->vars.data, &others);
     if (others.len) printf("Files of other programs stay in %s: %s.\n", r->vars.data, others.at);

@@ -8,6 +8,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <mntent.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
@@ -35,6 +36,7 @@ static const char *const own_names[] = {
     "images-unpacked",
     "in-use",
     "last-backup*",
+    "last-run",
     "last-start.yaml",
     "manifests-applied",
     "manifests-disk",
@@ -87,11 +89,23 @@ static bool is_kept(const char *data, const char *name) {
 // ---- mounts -------------------------------------------------------------------------------------
 typedef struct {
     char *data, *run, *kept[LENGTH_OF(kept_folders)]; // without links; NULL: missing
-    bool deletes_volumes, keeps_data;
+    bool deletes_volumes, keeps_data, only_subpaths;
 } data_folders_t;
+
+static bool is_subpath(const char *data, const char *point) {
+    for (const char *rest = point; data && (rest = strstr(rest, "/pods/")); rest++) {
+        if (fnmatch("/pods/*/subpaths/*/*", rest, FNM_PATHNAME)) continue;
+        CLEANUP(free_charp)
+        char *pod = str_printf("%s%.*s", data, (int)(strstr(rest, "/subpaths/") - rest), rest);
+        return !access(pod, F_OK);
+    }
+    return false;
+}
 
 // A disk that the user has mounted for a kept folder stays, as does that of one volume that stays.
 static bool must_unmount(const data_folders_t *f, const char *point) {
+    if (is_subpath(f->data, point)) return true;
+    if (f->only_subpaths) return false;
     for (size_t i = 0; i < LENGTH_OF(f->kept); i++) {
         if (rest_below(f->kept[i], point)) return false;
         const char *rest = rest_below(point, f->kept[i]);
@@ -132,8 +146,8 @@ err_t data_unmount(const char *data, const char *run, data_reset_t scope, size_t
                    why_t *why) {
     data_folders_t f = {.data = realpath(data, NULL),
                         .run = realpath(run, NULL),
-                        .deletes_volumes = scope == DATA_RESET_VOLUMES,
-                        .keeps_data = scope == DATA_RESET_KEEP};
+                        .deletes_volumes = scope.deletes_volumes,
+                        .keeps_data = scope.keeps_data};
     for (size_t i = 0; i < LENGTH_OF(f.kept); i++) f.kept[i] = resolve(data, kept_folders[i]);
     *ret_count = 0;
     err_t err = CANARY(RESET_ENTERS_MOUNTS) ? ERR_OK : unmount_all(&f, ret_count, why);
@@ -141,6 +155,12 @@ err_t data_unmount(const char *data, const char *run, data_reset_t scope, size_t
     free(f.data);
     free(f.run);
     return err;
+}
+
+err_t data_unmount_subpaths(const char *data, why_t *why) {
+    CLEANUP(free_charp) char *real = realpath(data, NULL);
+    size_t count = 0;
+    return unmount_all(&(data_folders_t){.data = real, .only_subpaths = true}, &count, why);
 }
 
 // ---- files --------------------------------------------------------------------------------------

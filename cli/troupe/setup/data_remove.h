@@ -3,8 +3,10 @@
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
-// A reset with --keep-data, a plain one, and one with --delete-volumes.
-typedef enum { DATA_RESET_KEEP, DATA_RESET_PLAIN, DATA_RESET_VOLUMES } data_reset_t;
+typedef struct {
+    bool keeps_data; // a disk for the store, the keys or containerd stays mounted
+    bool deletes_volumes;
+} data_reset_t;
 
 #define DATA_VOLUMES "volumes" // holds local-path volumes, below the data folder
 
@@ -12,6 +14,9 @@ typedef enum { DATA_RESET_KEEP, DATA_RESET_PLAIN, DATA_RESET_VOLUMES } data_rese
 // for volumes, backups and images stay.
 err_t data_unmount(const char *data, const char *run, data_reset_t scope, size_t *ret_count,
                    why_t *why) MUST_USE;
+// Unmounts the sub-paths of the folder's pods, also in a copy of it. Call it when their containers
+// have ended: `rm -r` and `mv` would delete the files of volumes through these mounts.
+err_t data_unmount_subpaths(const char *data, why_t *why) MUST_USE;
 // The logs of the pods in DATA/pods, which are in a folder of their own: LOGS/NAMESPACE_NAME_UID.
 void data_remove_logs(const char *data, const char *logs);
 // Deletes the files that Troupe has made, except the images, the volumes and the backups. A mount

@@ -58,7 +58,7 @@ Test(data_remove, spares_volumes_that_pods_have_mounted)
         size_t count;
         bind_mount("data/volumes/pvc-1", "data/pods/u-1/sub-path");
         cr_assert_eq(data_remove(spellings[i], &why), ERR_CONFLICT);
-        cr_assert_eq(data_unmount(spellings[i], "run", DATA_RESET_PLAIN, &count, &why), ERR_OK);
+        cr_assert_eq(data_unmount(spellings[i], "run", (data_reset_t){0}, &count, &why), ERR_OK);
         cr_assert_eq(count, 1, "%s", spellings[i]);
         cr_assert_eq(data_remove(spellings[i], &why), ERR_OK, "%s", why.text);
         cr_assert_neq(access("data/pods", F_OK), 0);
