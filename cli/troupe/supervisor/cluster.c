@@ -156,6 +156,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     store_damage_forget(&topology);
     shutdown_forget(arena, &o->vars);
     data_place_write(&o->vars);
+    data_record_count_run(&o->vars);
     mark_master(arena, &o->vars, role_is_in(&topology, "apiserver"));
     if (role_is_in(&topology, "kubelet")) protect_from_oom_killer();
     machine_watch_t *watch = machine_watch_new(&topology, o->topology, o->writes_kubeconfig);
@@ -177,6 +178,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
                    why);
     if (e) (void)store_is_damaged(&o->vars, why);
     data_place_update(&o->vars);
+    data_record_count_run(&o->vars);
     machine_watch_destroy(&watch);
     mark_master(arena, &o->vars, false);
     unlink(vars_pid_file(arena, &o->vars)); // still under its lock
@@ -312,17 +314,23 @@ static err_t use_prepared_topology(cluster_options_t *o, arena_t *arena, const c
 }
 
 // A forgotten --config-dir would bring the defaults back, such as an API on all addresses.
-static void keep_config_folder(cluster_options_t *o, arena_t *arena) {
+static err_t keep_config_folder(cluster_options_t *o, arena_t *arena, why_t *why) {
     last_start_t last;
     if (o->vars.config || last_start_load(arena, vars_data(arena, &o->vars), &last, NULL) ||
         is_empty(last.vars.config) || streq(last.vars.config, vars_config(arena, &o->vars)))
-        return;
+        return ERR_OK;
+    if (!fs_has_content(last.vars.config) && data_record_exists(&last.vars))
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s had the configuration at the last start, and is missing or empty. Put it "
+                       "back, or name the folder to use, as in `--config-dir %s`",
+                       last.vars.config, vars_config(arena, &o->vars));
     o->vars.config = last.vars.config;
     if (!o->status_fd) printf("using --config-dir %s, as at the last start\n", o->vars.config);
+    return ERR_OK;
 }
 
 static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
-    keep_config_folder(o, arena);
+    if (keep_config_folder(o, arena, why)) return ERR_NOT_FOUND;
     const char *data = vars_data(arena, &o->vars);
     last_start_t last;
     const topology_vars_t folders = {

@@ -443,12 +443,29 @@ static const char *cluster_uid(arena_t *arena, const char *data) {
     return text_str(&uid);
 }
 
+static const char *count_path(arena_t *arena, const char *data) {
+    return arena_printf(arena, "%s/last-run", data);
+}
+
+static int64_t count_of(arena_t *arena, const char *data) {
+    return fs_number_after(count_path(arena, data), "");
+}
+
+void data_record_count_run(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *text =
+        arena_printf(&arena, "%llu\n", (unsigned long long)count_of(&arena, vars->data) + 1);
+    (void)!fs_replace(count_path(&arena, vars->data), text, strlen(text), 0644, NULL);
+}
+
 bool data_record_is_copy(const topology_vars_t *vars, const char *other_data) {
     CLEANUP(arena_done) arena_t arena = {0};
     const topology_vars_t other = {.data = other_data, .config = vars->config};
     const record_file_t record = record_load(&arena, vars), later = record_load(&arena, &other);
     const char *node = value_of(&record, "node"), *at = record.text;
-    if (!value_of(&record, "data")) return false; // a new copy has never been started
+    // A copy that was never started is current until Troupe runs on the original again.
+    if (!value_of(&record, "data") && count_of(&arena, vars->data) >= count_of(&arena, other_data))
+        return false;
     if (!node || !streq(node, or_empty(value_of(&later, "node")))) return false;
     for (uint64_t id = 0; next_store(&arena, &at, &id);)
         if (data_record_has(&other, node, id)) return true;

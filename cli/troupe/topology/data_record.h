@@ -80,5 +80,9 @@ err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
 // copy stays with stores that are still there, and guards them and their keys. The folder remains
 // the last one if it keeps volumes, or if an earlier one would take its place.
 err_t data_record_remove(const topology_vars_t *vars, why_t *why) MUST_USE;
-// Returns whether both data folders have served the same node of the same cluster.
+// Counts a start or a stop in DATA/last-run, so that an earlier copy of the folder has a lower
+// count.
+void data_record_count_run(const topology_vars_t *vars);
+// Returns whether the folder has served the same node and cluster as the other one, and is not a
+// current copy of it.
 bool data_record_is_copy(const topology_vars_t *vars, const char *other_data);

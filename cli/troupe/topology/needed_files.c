@@ -54,9 +54,10 @@ static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NE
                                     streq(or_empty(kubelet->node_log_dir), "none"));
 }
 
+// The file may have been in another folder: --config-dir can be mistyped.
 static bool is_missed(arena_t *arena, const needed_file_t *file, const char *record) {
     return file->is_blank && !file->is_in_use &&
-           strstr(record, arena_printf(arena, "\n" NEEDED_FILES_WORD "%s\n", file->path));
+           strstr(record, arena_printf(arena, "%s\n", strrchr(file->path, '/')));
 }
 
 void needed_files_print(const topology_t *t, const char *record, text_t *out) {

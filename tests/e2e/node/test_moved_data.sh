@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# The folders of a machine are moved, copied and deleted. The user's files stay, and no outdated copy starts.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+lab_m1
+M=$WORK/m1
+on m1 sh -c 'mount --make-rslave / && mount --make-rshared /'
+t() { on m1 timeout "$(limit_s 30)" "$BIN/troupe" "$@" --run-dir "$M/run" 2>&1; }
+on_data() { t "${@:2}" --data "$M/$1" --config-dir "$M/config"; } # FOLDER VERB…
+down() { t down > /dev/null; }
+
+printf 'kind: Gateway\naddress: %s\n' "$IP" > "$M/config/gateway.yaml"
+mkdir -p "$M"/{old,nas/app,ssd,large/volumes/pvc-1}; cp -r "$M/data/images" "$M/old"; touch "$M/nas/app/photo"
+check "a cluster starts" on_data old up -d
+await 30 ctl get serviceaccount default
+ctl apply -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {terminationGracePeriodSeconds: 0,
+    volumes: [{name: v, hostPath: {path: $M/nas}}], automountServiceAccountToken: false,
+    containers: [{name: c, image: busybox, command: [sleep, '3600'], volumeMounts: [{name: v, mountPath: /v, subPath: app}]}]}}"
+await 30 ctl exec p -- true
+
+# ---- a move
+check "the pod is stopped" on_data old node stop
+down; on m1 sh -c "cp -ax $M/old $M/new; cp -ax $M/old $M/spare"
+for point in "$M"/new/pods/*/subpaths/c/0; do touch "$point/copied"; done
+check "Troupe starts on a copy" on_data new up -d
+check "so does the pod, although its mount point has files" until_true 30 ctl exec p -- ls /v/photo
+on m1 rm -rf "$M/old"
+check "deleting the old folder spares the files of a sub-path" test -e "$M/nas/app/photo"
+
+# ---- volumes that hang
+mkdir -p "$M/new/volumes"; on m1 mount --bind "$M/new/volumes" "$M/new/volumes"; start_hang m1 "$M/new/volumes"
+check_text "status names a folder of volumes that hangs" 'volumes hangs' "$(on_data new status)"
+end_hang "$M/new/volumes"
+on_data new node stop > /dev/null; down
+
+# ---- a reset
+mv "$M"/new/store/* "$M/ssd"; chmod 700 "$M/ssd"; on m1 mount --bind "$M/ssd" "$M/new/store"
+check_text "an earlier copy does not start" 'outdated copy' "$(on_data spare up -d)"; down
+check_text "nor a mistyped configuration" 'gateway.yaml had the option' "$(mkdir "$M/typo"; cp "$M/config/kubelet.yaml" "$M/typo"; t up -d --data "$M/new" --config-dir "$M/typo")"; down
+mv "$M/config" "$M/moved"
+check_text "nor one that was moved" 'had the configuration' "$(t up -d --data "$M/new")"; down
+mv -T "$M/moved" "$M/config"
+check "a reset that keeps the data" on_data new reset --yes
+check "leaves the disk of the store mounted" on m1 test -d "$M/new/store/log"
+on m1 sh -ec "cd $M/new; umount volumes; rm -r volumes; mkdir large; mount --bind $M/large large; ln -s large/volumes volumes; touch notes"
+check "the reset of scripts/down" on_data new reset --yes --delete-data
+check "deletes the cluster's files" test ! -e "$M/new/pki"
+check "and keeps volumes behind a link, and other files" ls "$M/large/volumes/pvc-1" "$M/new/notes"
