@@ -98,10 +98,19 @@ static void reserve_web_ports(balancer_planner_t *p) {
     map_put(&p->port_owners, "443/TCP", (void *)"the Ingresses");
 }
 
+// The port of an unused tunnel stays free: users run their own WireGuard behind a LoadBalancer.
+static void reserve_tunnel_port(balancer_planner_t *p) {
+    pod_network_t network = p->view->settings.pod_network;
+    if (network == POD_NETWORK_ROUTES || network == POD_NETWORK_NONE) return;
+    map_put(&p->port_owners, network == POD_NETWORK_WIREGUARD ? "51820/UDP" : "8472/UDP",
+            (void *)"the pod network");
+}
+
 static void reserve_ports(balancer_planner_t *p) {
     static const char *const own_ports[] = {"6440/TCP", "6441/TCP", "6443/TCP"};
     for (size_t i = 0; i < LENGTH_OF(own_ports); i++)
         map_put(&p->port_owners, own_ports[i], (void *)"the masters");
+    reserve_tunnel_port(p);
     if (p->view->has_ingresses) reserve_web_ports(p);
     for (size_t i = p->view->pods_len; i-- > 0;) index_host_ports(p, p->view->pods[i]);
     for (size_t i = 0; i < p->view->services_len; i++) {

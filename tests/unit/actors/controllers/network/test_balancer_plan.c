@@ -289,3 +289,19 @@ Test(balancer_plan, a_shared_address_counts_once_and_is_lost_by_all_of_its_servi
         cr_expect_str_eq(plan.at[i].new_condition->reason, "ShareExceeded");
     cr_expect_str_eq(plan.at[2].status->loadbalancer->ingress[0]->ip, "10.0.0.11");
 }
+
+Test(balancer_plan, only_the_port_of_the_chosen_tunnel_is_reserved)
+{
+    world.view.nodes_len = 1;
+    add("vx", "spec.ports[0].port=8472; spec.ports[0].protocol=UDP");
+    add("wg", "spec.ports[0].port=51820; spec.ports[0].protocol=UDP");
+    EXPECT_PLAN("vx: 10.0.0.1 (each node serves 8472/UDP)\n"
+                "wg: 10.0.0.1 (each node serves 51820/UDP)\n");
+    world.view.settings.pod_network = POD_NETWORK_AUTO;
+    EXPECT_PLAN("vx: (port 8472/UDP is used by the pod network)\n");
+    world.view.settings.pod_network = POD_NETWORK_VXLAN;
+    EXPECT_PLAN("");
+    world.view.settings.pod_network = POD_NETWORK_WIREGUARD;
+    EXPECT_PLAN("wg: (port 51820/UDP is used by the pod network)\n"
+                "vx: 10.0.0.1 (each node serves 8472/UDP)\n");
+}
