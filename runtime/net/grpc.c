@@ -338,6 +338,9 @@ static size_t frame_len(const text_t *in) {
 static err_t outcome(const call_t *call) {
     if (call->failed) return call->failed;
     if (call->code == CODE_NONE) return call->http_status == 200 ? ERR_INTERNAL : ERR_UNAVAILABLE;
+    // Servers in Go use the code of overload also for a response above their limit.
+    if (call->code == 8 && strstr(text_str(&call->message), "send message larger than max"))
+        return ERR_TOO_LARGE;
     if (call->code) return grpc_code_err(call->code);
     bool whole = call->in.len >= FRAME_HEAD_BYTES && call->in.at[0] == 0 &&
                  frame_len(&call->in) == call->in.len - FRAME_HEAD_BYTES;

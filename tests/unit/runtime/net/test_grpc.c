@@ -84,6 +84,10 @@ static void server_answer(nghttp2_session *s, int32_t stream, exchange_t *x) {
         x->message = "no such %22thing%22%0Ahere, 100%";
         text_reset(&x->body);
     }
+    if (streq(x->path, "/t/Huge")) {
+        x->status = "8";
+        x->message = "grpc: trying to send message larger than max (18000000 vs. 16777216)";
+    }
     if (streq(x->path, "/t/Big")) {
         size_t len = 3 << 20;
         uint8_t head[5] = {0, (uint8_t)(len >> 24), (uint8_t)(len >> 16), (uint8_t)(len >> 8),
@@ -297,6 +301,15 @@ Test(grpc, a_refusal_has_its_code_and_its_decoded_text)
     cr_assert_eq(l.err, ERR_NOT_FOUND);
     cr_assert_eq(l.code, 5);
     cr_assert_str_eq(l.message.at, "no such \"thing\"\nhere, 100%");
+    DONE_WITH_SERVER();
+}
+
+Test(grpc, a_response_above_the_limit_of_the_server_is_too_large)
+{
+    WITH_SERVER(0);
+    grpc_call(l.grpc, "/t/Huge", &request.base, 5000, on_done, &l);
+    turn_until_done(&l, 1);
+    cr_assert_eq(l.err, ERR_TOO_LARGE);
     DONE_WITH_SERVER();
 }
 
