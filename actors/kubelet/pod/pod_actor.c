@@ -345,6 +345,7 @@ static const Core__PodStatus *report(actor_t *me, const pod_view_t *view) {
     bool is_over = streq(status->phase, "Succeeded") || streq(status->phase, "Failed");
     if (is_over && !self->final_) {
         self->final_ = true;
+        pod_release_objects(self);
         settle_again(me);
     }
     bytes_t packed = msg_pack(arena, &status->base);

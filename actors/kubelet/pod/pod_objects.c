@@ -2,6 +2,7 @@
 // tokens.
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/plan/pod_storage.h"
+#include "actors/kubelet/pod/object_copies.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/client/api_client.h"
@@ -126,8 +127,9 @@ static bool store(pod_t *self, object_t *o, blob_t *packed) {
         return false;
     }
     self->objects_bytes = bytes;
-    blob_unref(&o->packed);
-    o->packed = packed;
+    blob_t *copy = object_copies_share(&packed);
+    object_copies_release(&o->packed);
+    o->packed = copy;
     return true;
 }
 
@@ -145,6 +147,11 @@ static void refuse(actor_t *me, object_t *o) {
         (void)store(self, &self->objects.at[i], NULL);
     }
     pause_fetching(me, POD_RETRY_MAX_MS);
+}
+
+void pod_release_objects(pod_t *self) {
+    for (size_t i = 0; i < self->objects.len; i++)
+        if (object_is_in_files(&self->objects.at[i])) (void)store(self, &self->objects.at[i], NULL);
 }
 
 static bool knows_all(const pod_t *self) {

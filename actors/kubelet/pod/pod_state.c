@@ -1,4 +1,5 @@
 #include "actors/kubelet/pod/pod_state.h"
+#include "actors/kubelet/pod/object_copies.h"
 #include "k8s/authentication_v1.pb-c.h"
 #include "k8s/node_v1.pb-c.h"
 #include "runtime/api/helpers/pod_level.h"
@@ -477,7 +478,7 @@ void pod_clear(pod_t *self) {
     vec_done(&self->ops);
     for (size_t i = 0; i < self->objects.len; i++) {
         free(self->objects.at[i].name);
-        blob_unref(&self->objects.at[i].packed);
+        object_copies_release(&self->objects.at[i].packed);
     }
     vec_done(&self->objects);
     pod_files_done(self);

@@ -175,7 +175,7 @@ typedef struct {
 typedef struct {
     object_kind_t kind;
     char *name;
-    blob_t *packed;
+    blob_t *packed; // shared: object_copies.h
     bool known;
     bool was_fetched; // at least once; it may be missing
 } object_t;
@@ -342,6 +342,7 @@ void pod_object_failed(actor_t *me, const op_t *op, err_t err);
 // Fetches services, ConfigMaps and Secrets again, for the variables of later containers. These wait
 // for the answers, but only for a short time and not after a failure.
 void pod_refresh_objects(actor_t *me);
+void pod_release_objects(pod_t *self); // frees the ConfigMaps and Secrets of a finished pod
 
 // ---- variables from files (pod_env_files.c) -----------------------------------------------------
 // Asks for the next file that the container names. Returns false if all are read.
