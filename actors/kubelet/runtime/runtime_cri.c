@@ -61,6 +61,7 @@ enum {
     EVENTS_AGAIN_MS = 100,
     CALL_TIMEOUT_MS = 10 * 1000,
     HUNG_CALLS = 4, // so many calls for its state in a row have timed out
+    EXEC_OUTPUT_MAX_BYTES = 10 << 10, // what Kubernetes keeps of a probe's output
     PROBES_MAX = 2048,
     PROBES_RESERVE = 128,
     REPAIR_AGAIN_MS = 5000,
@@ -704,6 +705,18 @@ static bool is_image_of_pod(const call_t *call) {
            has_prefix(caller_address(call->caller), "pod/");
 }
 
+// Cuts the output of a probe or hook, so that its exit code fits into a message.
+static void reply_to_exec(actor_t *me, call_t *call, bytes_t body) {
+    void *unpacked;
+    why_t why;
+    err_t err = msg_unpack(actor_arena(me), call->route->response, body, &unpacked, &why);
+    if (err) return caller_fail(me, &call->caller, err, why.text);
+    Cri__ExecSyncResponse *reply = unpacked;
+    if (reply->stdout.len > EXEC_OUTPUT_MAX_BYTES) reply->stdout.len = EXEC_OUTPUT_MAX_BYTES;
+    if (reply->stderr.len > EXEC_OUTPUT_MAX_BYTES) reply->stderr.len = EXEC_OUTPUT_MAX_BYTES;
+    caller_reply(me, &call->caller, &reply->base);
+}
+
 static void on_answer(void *arg, const grpc_result_t *result) {
     call_t *call = arg;
     actor_t *me = call->me;
@@ -727,6 +740,8 @@ static void on_answer(void *arg, const grpc_result_t *result) {
                !image_gate_admit(&self->gate, blob_bytes(call->request), result->body)) {
         // The pod pulls the image, so the registry checks its credentials.
         caller_reply(me, &call->caller, msg_new(actor_arena(me), call->route->response));
+    } else if (call->route->request == &cri__exec_sync_request__descriptor) {
+        reply_to_exec(me, call, result->body);
     } else {
         blob_t *body = blob_from(result->body.at, result->body.len);
         caller_reply_blob(me, &call->caller, call->route->response, body);

@@ -64,5 +64,9 @@ is_refused() { ctl get events --field-selector involvedObject.name=all | grep 'F
 check "one with 34 MB gets an event" until_true 30 is_refused
 check "and can be deleted" ctl delete pod all --timeout=30s
 
+ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: loud}, spec: {containers: [{name: c, image: busybox,
+    command: [sleep, '600'], readinessProbe: {timeoutSeconds: 20, exec: {command: [head, -c, '12000000', /dev/zero]}}}]}}"
+check "a probe may print 12 MB" ctl wait --for=condition=Ready pod/loud --timeout=60s
+
 check "the node is still Ready" m1_ready
 check_text "no process was restarted" "^$pid\$" "$(pid_of main)"
