@@ -120,8 +120,7 @@ static void change_network(actor_t *me) {
     if (k->is_changing || k->has_plugin == k->wants_plugin) return;
     if (!self->runtime.ready || !informer_is_synced(self->pods)) return;
     k->is_changing = true;
-    kubelet_ask_runtime(me, msg_new(actor_arena(me), &cri__list_pod_sandbox_request__descriptor),
-                        tag_of(TAG_LIST));
+    kubelet_list_ready_sandboxes(me, tag_of(TAG_LIST));
 }
 
 // ---- the offer ----------------------------------------------------------------------------------

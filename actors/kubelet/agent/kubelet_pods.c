@@ -103,7 +103,8 @@ void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod) {
                           .network_ready = self->told_network_ready,
                           .token_key = self->token_key,
                           .host_ipv6 = kubelet_ipv6(me),
-                          .fresh = !map_get(&self->on_runtime, e->uid)};
+                          .fresh = kubelet_sandbox_list(me) == SANDBOX_LIST_ALL &&
+                                   !map_get(&self->on_runtime, e->uid)};
     if (with_pod) {
         const record_t *pod = e->granted && !e->gone       ? e->granted
                               : e->record && !e->is_static ? e->record
@@ -223,6 +224,7 @@ static void take_orphans(actor_t *me) {
 
 bool kubelet_is_forgotten(actor_t *me, const char *uid) {
     const kubelet_t *self = actor_state(me);
+    if (kubelet_sandbox_list(me) == SANDBOX_LIST_NONE) return false; // the pod may still run
     if (!self->known || !informer_is_synced(self->pods) || map_get(&self->by_uid, uid))
         return false;
     for (size_t i = 0; i < self->orphans.len; i++)

@@ -7,7 +7,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/format/number.h"
 
-enum { TAG_LIST, TAG_CONTAINERS, TAG_FOLDERS, TAG_FEATURES, TAG_OUTAGE };
+enum { TAG_LIST, TAG_READY, TAG_CONTAINERS, TAG_FOLDERS, TAG_FEATURES, TAG_OUTAGE };
 
 typedef struct {
     size_t listing; // replies that are still missing
@@ -16,7 +16,8 @@ typedef struct {
     blob_t *features;  // StatusResponse; NULL: none yet
     blob_t *counting;  // HostCount, in progress; NULL: none
     bool is_outage_reported;
-    bool is_list_too_large;
+    bool is_list_too_large; // that of containers
+    sandbox_list_t sandboxes;
 } kubelet_runtime_t;
 
 // ---- features -----------------------------------------------------------------------------------
@@ -67,6 +68,26 @@ static void list_runtime(actor_t *me) {
     actor_timer(me, tag, KUBELET_RELIST_MS);
 }
 
+void kubelet_list_ready_sandboxes(actor_t *me, uint64_t tag) {
+    arena_t *arena = actor_arena(me);
+    Cri__ListPodSandboxRequest *request =
+        msg_new(arena, &cri__list_pod_sandbox_request__descriptor);
+    request->filter = msg_new(arena, &cri__pod_sandbox_filter__descriptor);
+    request->filter->state = msg_new(arena, &cri__pod_sandbox_state_value__descriptor);
+    request->filter->state->state = CRI__POD_SANDBOX_STATE__SANDBOX_READY;
+    kubelet_ask_runtime(me, &request->base, tag);
+}
+
+sandbox_list_t kubelet_sandbox_list(actor_t *me) {
+    return ((const kubelet_runtime_t *)module_state(me, MODULE_RUNTIME))->sandboxes;
+}
+
+static void set_sandbox_list(actor_t *me, sandbox_list_t sandboxes) {
+    kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    if (k->sandboxes != sandboxes) kubelet_check_again(me);
+    k->sandboxes = sandboxes;
+}
+
 static void list_done(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
@@ -87,12 +108,15 @@ static void list_done(actor_t *me) {
 
 Node__HostFinding *kubelet_list_finding(actor_t *me) {
     const kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
-    if (!k->is_list_too_large) return NULL;
+    if (!k->is_list_too_large && k->sandboxes == SANDBOX_LIST_ALL) return NULL;
     Node__HostFinding *finding = msg_new(actor_arena(me), &node__host_finding__descriptor);
     finding->name = "TooManyContainers";
     finding->text =
-        "the runtime's list of containers has more than 8 MiB, so logs are not rotated. "
-        "To fix it: delete the pods with the most containers";
+        k->is_list_too_large
+            ? "the runtime's list of containers has more than 8 MiB, so logs are not rotated. "
+              "To fix it: delete the pods with the most containers"
+            : "the runtime's list of pod sandboxes has more than 8 MiB. "
+              "To fix it: delete finished pods of this node";
     return finding;
 }
 
@@ -142,6 +166,7 @@ static void on_list_folders(actor_t *me, const message_t *msg, const void *body)
 static void on_list_sandboxes(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
     const Cri__ListPodSandboxResponse *list = body;
+    set_sandbox_list(me, tag_id(msg->tag) == TAG_READY ? SANDBOX_LIST_READY : SANDBOX_LIST_ALL);
     for (size_t i = 0; i < list->n_items; i++) {
         const Cri__PodSandboxMetadata *m = list->items[i]->metadata;
         if (!m || is_empty(m->uid)) continue;
@@ -227,16 +252,22 @@ static void begin_outage(actor_t *me) {
 
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
-    if (tag_id(msg->tag) == TAG_FEATURES) k->has_features = false;
-    if (tag_id(msg->tag) == TAG_OUTAGE) blob_unref(&k->counting);
-    bool is_of_containers = tag_id(msg->tag) == TAG_CONTAINERS;
-    if (tag_id(msg->tag) != TAG_LIST && !is_of_containers) return; // the next list repeats it
+    uint64_t id = tag_id(msg->tag);
+    if (id == TAG_FEATURES) k->has_features = false;
+    if (id == TAG_OUTAGE) blob_unref(&k->counting);
+    if (id != TAG_LIST && id != TAG_READY && id != TAG_CONTAINERS)
+        return; // the next list repeats it
     if (failure->err == ERR_TIMEOUT) kubelet_sandbox_test_again(me, false);
-    // The sandboxes name the pods, too. Without them no pod could be deleted to shorten the list.
-    if (is_of_containers && failure->err == ERR_TOO_LARGE)
-        k->is_list_too_large = true;
-    else
+    // The node works without a list that is too large, or no pod could be deleted to shorten it.
+    // The folders name the pods, too, and each pod actor lists its own sandboxes.
+    if (failure->err != ERR_TOO_LARGE)
         k->listing_failed = true;
+    else if (id == TAG_LIST)
+        return kubelet_list_ready_sandboxes(me, module_tag(MODULE_RUNTIME, TAG_READY));
+    else if (id == TAG_READY)
+        set_sandbox_list(me, SANDBOX_LIST_NONE);
+    else
+        k->is_list_too_large = true;
     list_done(me);
 }
 

@@ -190,6 +190,10 @@ void kubelet_on_done(actor_t *me, const message_t *msg, const void *body);
 
 // ---- the container runtime (kubelet_runtime.c) --------------------------------------------------
 void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *body);
+// Says which sandboxes the last list had. It has fewer than all if they do not fit into a message.
+typedef enum { SANDBOX_LIST_ALL, SANDBOX_LIST_READY, SANDBOX_LIST_NONE } sandbox_list_t;
+sandbox_list_t kubelet_sandbox_list(actor_t *me);
+void kubelet_list_ready_sandboxes(actor_t *me, uint64_t tag);
 const Cri__StatusResponse *kubelet_runtime_features(actor_t *me); // NULL: not known yet
 void kubelet_on_container_change(actor_t *me, const message_t *msg, const void *body);
 

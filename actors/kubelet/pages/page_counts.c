@@ -165,10 +165,7 @@ static void add_rates(kubelet_page_t *p, int64_t now_ms, map_t *rates) {
 }
 
 // ---- the steps ----------------------------------------------------------------------------------
-void page_count_all(actor_t *me, kubelet_page_t *p) {
-    kubelet_ask_runtime(me, msg_new(actor_arena(me), &cri__list_pod_sandbox_request__descriptor),
-                        p->tag);
-}
+void page_count_all(actor_t *me, kubelet_page_t *p) { kubelet_list_ready_sandboxes(me, p->tag); }
 
 void page_on_sandboxes(actor_t *me, kubelet_page_t *p, const Cri__ListPodSandboxResponse *list) {
     p->sandboxes = msg_dup(&p->arena, &list->base);

@@ -2,6 +2,7 @@
 // are deleted; the kubelet dies and adopts.
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/kubelet.h"
+#include "cri/cri.pb-c.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/base/version.h"
 #include "runtime/crypto/pki.h"
@@ -659,6 +660,46 @@ Test(kubelet, a_kubelet_that_starts_again_adopts_what_runs)
     rig_run(b.rig, 5000);
     cr_expect_str_eq(field(&b, "Pod", "a", "status.containerStatuses[0].containerID"), id);
     cr_expect_str_eq(rig_field(b.rig, "status.containerStatuses[0].restartCount"), "");
+    arena_done(&arena);
+    bench_close(&b);
+}
+
+static void list_only_one_pod(actor_t *me, const message_t *msg, const void *body) {
+    const Cri__ListPodSandboxRequest *sandboxes = body;
+    const Cri__ListContainersRequest *containers = body;
+    bool is_of_pod = strstr(msg->type, "Sandbox")
+                         ? sandboxes->filter && sandboxes->filter->n_label_selector
+                         : containers->filter != NULL;
+    if (!is_of_pod) return actor_fail(me, msg, ERR_TOO_LARGE, "the answer is too large");
+    for (const handler_t *h = runtime_sim_actor.handlers; h->type; h++)
+        if (streq(h->type->name, msg->type)) h->handle(me, msg, body);
+}
+
+Test(kubelet, pods_start_stay_and_end_while_the_lists_of_the_runtime_are_too_large)
+{
+    handler_t handlers[64] = {0};
+    actor_def_t crowded = runtime_sim_actor;
+    for (size_t i = 0; crowded.handlers[i].type; i++) {
+        handlers[i] = crowded.handlers[i];
+        if (handlers[i].type == &cri__list_pod_sandbox_request__descriptor ||
+            handlers[i].type == &cri__list_containers_request__descriptor)
+            handlers[i].handle = list_only_one_pod;
+    }
+    crowded.handlers = handlers;
+    bench_t b = {.rig = rig_new(7)};
+    arena_t arena = {0};
+    b.args = (kubelet_args_t){.simulated = true, .has_runtime = true, .pod_range = "10.244.3.0/24"};
+    kubelet_args_t runtime = kubelet_args_filled(&arena, &b.args, "n1");
+    cr_assert_eq(sim_spawn(b.rig->sim, "n1", "n1", &crowded, "n1", &runtime, NULL), 0);
+    cr_assert_eq(sim_spawn(b.rig->sim, "n1", "n1", &kubelet_actor, "n1", &b.args, NULL), 0);
+    rig_create(b.rig, POD("a", ""));
+    wait_for(&b, "Pod", "a", FIRST "ready", "true");
+    const char *id = arena_strdup(&arena, rig_field(b.rig, FIRST "containerID"));
+    sim_kill(b.rig->sim, "kubelet/n1", "test");
+    rig_run(b.rig, 5000);
+    cr_expect_str_eq(field(&b, "Pod", "a", FIRST "containerID"), id);
+    rig_delete(b.rig, "v1", "Pod", "default", "a");
+    wait_for(&b, "Pod", "a", "status.phase", "pods \"a\" not found");
     arena_done(&arena);
     bench_close(&b);
 }
