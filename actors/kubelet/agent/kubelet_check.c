@@ -92,6 +92,7 @@ static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
         kubelet_sandbox_finding(me),
         kubelet_static_finding(me),
         kubelet_list_finding(me),
+        kubelet_images_finding(me),
         report_finding(me, BACKUP_FAILURE_FILE, "BackupFailed",
                        "its last backup has failed" ASK_MASTER),
         report_finding(me, MANIFEST_PROBLEMS_FILE, "ManifestsFailed",

@@ -25,7 +25,7 @@ typedef struct {
     blob_t *list;       // ListImagesResponse, while containers are listed
     int64_t paused_ms;  // when no image could be deleted; 0: one could
     int64_t min_age_ms; // at the last measurement of the disk
-    bool is_busy, is_list_due, is_collecting;
+    bool is_busy, is_list_due, is_collecting, is_list_unreadable;
 } kubelet_images_t;
 
 bool kubelet_images_are_busy(actor_t *me) {
@@ -70,6 +70,23 @@ void kubelet_images_collect(actor_t *me) {
         list_images(me);
 }
 
+Node__HostFinding *kubelet_images_finding(actor_t *me) {
+    const kubelet_images_t *k = module_state(me, MODULE_IMAGES);
+    if (!k->is_list_unreadable) return NULL;
+    Node__HostFinding *finding = msg_new(actor_arena(me), &node__host_finding__descriptor);
+    finding->name = "ImagesNotListed";
+    finding->text = "the runtime's list of images is malformed or has more than 8 MiB, so unused "
+                    "images stay, and pulls with a secret may fail. To fix it: delete images with "
+                    "a very long or binary USER by `troupe image remove NAME`";
+    return finding;
+}
+
+static void set_list_unreadable(actor_t *me, bool is_unreadable) {
+    kubelet_images_t *k = module_state(me, MODULE_IMAGES);
+    if (k->is_list_unreadable != is_unreadable) kubelet_check_again(me);
+    k->is_list_unreadable = is_unreadable;
+}
+
 static void on_list(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
     kubelet_images_t *k = module_state(me, MODULE_IMAGES);
@@ -78,6 +95,7 @@ static void on_list(actor_t *me, const message_t *msg, const void *body) {
         !self->image_status || !bytes_eq(blob_bytes(self->image_status), blob_bytes(status));
     blob_unref(&self->image_status);
     self->image_status = status;
+    set_list_unreadable(me, false);
     k->list = blob_ref(msg->body);
     kubelet_ask_runtime(me, msg_new(actor_arena(me), &cri__list_containers_request__descriptor),
                         module_tag(MODULE_IMAGES, TAG_LIST));
@@ -149,6 +167,8 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     if (tag_id(msg->tag) == TAG_REMOVE)
         log_warn(actor_address(me), "cannot delete an image: %s",
                  api_failure(actor_arena(me), failure->body).why);
+    else if (!k->list && (failure->err == ERR_TOO_LARGE || failure->err == ERR_MALFORMED))
+        set_list_unreadable(me, true);
     k->is_busy = false;
     k->paused_ms = actor_now_ms(me);
     blob_unref(&k->list);

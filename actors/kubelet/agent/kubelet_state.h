@@ -256,6 +256,7 @@ void kubelet_find_ipv6(actor_t *me);   // reads the machine, if the node has an 
 void kubelet_pressure_measure(actor_t *me); // now, and again after a period
 void kubelet_images_changed(actor_t *me);   // lists them soon
 void kubelet_images_collect(actor_t *me); // after each measurement of the disk
+Node__HostFinding *kubelet_images_finding(actor_t *me); // NULL: the images can be listed
 bool kubelet_images_are_busy(actor_t *me); // they are being listed, or one is being deleted
 
 // ---- static pods (kubelet_static.c) -------------------------------------------------------------

@@ -69,12 +69,22 @@ void image_gate_on_stored(image_gate_t *g, err_t err, const char *why) {
     }
 }
 
+static bool has_begun_pull(const image_gate_t *g) {
+    for (size_t i = 0; i < g->pulls.len; i++)
+        if (!g->pulls.at[i]->on_ready) return true;
+    return false;
+}
+
 static void on_images(void *arg, const grpc_result_t *result) {
     image_gate_t *g = arg;
     const Cri__ListImagesResponse *images =
         result->err ? NULL : unpack(g, &cri__list_images_response__descriptor, result->body);
     if (!images) {
-        end_update(g, ERR_UNAVAILABLE, "the node's images cannot be listed");
+        // After ERR_UNAVAILABLE a pod retries soon, without an event. The cause may be the image of
+        // another pull, which image_check.h deletes.
+        bool is_lasting = (!result->err || result->err == ERR_TOO_LARGE) && !has_begun_pull(g);
+        end_update(g, is_lasting ? ERR_TOO_LARGE : ERR_UNAVAILABLE,
+                   "the node's images cannot be listed; see `troupe status`");
         return;
     }
     CLEANUP(map_done) map_t busy = {0};

@@ -4,6 +4,7 @@
 //
 // containerd itself: found running and adopted, or started; started again when it dies.
 #include "actors/kubelet/images/pull_source.h"
+#include "actors/kubelet/images/image_check.h"
 #include "actors/kubelet/images/image_gate.h"
 #include "actors/kubelet/runtime/call_queue.h"
 #include "actors/kubelet/runtime/cni_cache.h"
@@ -169,6 +170,7 @@ typedef struct {
     int64_t began_us;
     pull_source_t source;
     uint64_t source_mark;
+    image_check_t check;
     bool counts; // towards the limit of its class
 } call_t;
 
@@ -560,6 +562,7 @@ static void call_done(call_t **call_p) {
     call_t *call = *call_p;
     if (call->caller) caller_drop(&call->caller);
     blob_unref(&call->request);
+    image_check_done(&call->check);
     free(call->namespace_name);
     free(call);
     *call_p = NULL;
@@ -788,8 +791,12 @@ static void send_call(call_t *call) {
     int64_t deadline_ms = caller_deadline_ms(call->caller);
     int64_t timeout_ms = deadline_ms ? deadline_ms - actor_now_ms(me) : CALL_TIMEOUT_MS;
     mind_outputs(me, call->route, blob_bytes(call->request));
+    bool is_pull = call->route->class == CALL_PULL;
+    call->check = (image_check_t){.grpc = self->grpc, .on_checked = on_answer, .arg = call};
     (void)grpc_send(self->grpc, call->route->path, blob_bytes(call->request),
-                    timeout_ms < 1 ? 1 : timeout_ms, NULL, on_answer, call);
+                    timeout_ms < 1 ? 1 : timeout_ms, NULL,
+                    is_pull ? image_check_on_pulled : on_answer,
+                    is_pull ? (void *)&call->check : call);
     if (!is_image_of_pod(call)) blob_unref(&call->request);
 }
 

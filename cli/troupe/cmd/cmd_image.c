@@ -115,11 +115,41 @@ static err_t remove_images(node_images_t *node, const char *const *words, size_t
     return err;
 }
 
-static err_t read_node(node_images_t *node, why_t *why) {
+static bool is_unreadable(err_t err) { return err == ERR_TOO_LARGE || err == ERR_MALFORMED; }
+
+// Replaces an unreadable list by one of the named images.
+static err_t read_named(node_images_t *node, const char *const *names, size_t len, why_t *why) {
+    arena_t *arena = node->client.arena;
+    if (!len)
+        return why_set(
+            why, ERR_TOO_LARGE,
+            "the list of images is unreadable; delete those with a bad USER by name. `ctr -a "
+            "RUN-DIR/containerd.sock -n k8s.io images list` shows the names");
+    Cri__ListImagesResponse *found = msg_new(arena, &cri__list_images_response__descriptor);
+    node->images = found;
+    for (size_t i = 0; i < len; i++) {
+        Cri__ImageSpec spec = {.base.descriptor = &cri__image_spec__descriptor, .image = names[i]};
+        Cri__ImageStatusRequest request = {.base.descriptor =
+                                               &cri__image_status_request__descriptor,
+                                           .image = &spec};
+        Cri__ImageStatusResponse *status = NULL;
+        err_t err =
+            runtime_client_call(&node->client, "ImageService/ImageStatus", &request.base,
+                                &cri__image_status_response__descriptor, (void **)&status, why);
+        if (err && !is_unreadable(err)) return err;
+        Cri__Image *image = err ? msg_new(arena, &cri__image__descriptor) : status->image;
+        if (err) image->id = names[i]; // no pod can use an image without its status
+        if (image) REPEATED_ADD(arena, found, images, image);
+    }
+    return ERR_OK;
+}
+
+static err_t read_node(node_images_t *node, const char *const *names, size_t len, why_t *why) {
     err_t err =
         runtime_client_call(&node->client, "ImageService/ListImages",
                             msg_new(node->client.arena, &cri__list_images_request__descriptor),
                             &cri__list_images_response__descriptor, (void **)&node->images, why);
+    if (is_unreadable(err)) err = read_named(node, names, len, why);
     if (err) return err;
     if (node->images->n_images)
         qsort(node->images->images, node->images->n_images, sizeof(Cri__Image *), by_name);
@@ -149,7 +179,7 @@ static err_t list_or_remove(const image_flags_t *flags, arena_t *arena, const ch
     node_images_t node = {.users.names = &names};
     add_sandbox_image(flags, arena, &names);
     err_t err = runtime_client_open(&node.client, arena, flags->socket, flags->vars.run, why);
-    if (!err) err = read_node(&node, why);
+    if (!err) err = read_node(&node, words + 1, len - 1, why);
     if (!err && streq(words[0], "list"))
         list(&node, arena);
     else if (!err)

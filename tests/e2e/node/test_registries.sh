@@ -146,6 +146,26 @@ check_text "so is a damaged compression" 'gzip could not unpack' "$(gzip -1 < "$
 check_text "and a missing file" 'nothing.tar: No such file' "$(image import "$WORK/nothing.tar")"
 check "they leave no file" test "$(ls -A "$folder")" = "$files"
 
+# ---- images that would fill the runtime's list
+long_user() { # NAME BYTES
+    python3 -c 'import json, sys; c = json.load(sys.stdin); c["config"]["User"] = "u" * int(sys.argv[1]); print(json.dumps(c))' "$2" \
+        < "$WORK/saved/config.json" > "$WORK/saved/long.json"
+    echo "[{\"Config\": \"long.json\", \"RepoTags\": [\"lab.test/$1:1\"], \"Layers\": [\"a/layer.tar\"]}]" > "$WORK/saved/manifest.json"
+    tar -C "$WORK/saved" -c .
+}
+long_user long 2000 > "$folder/long.tar"
+check "an image with a very long user name is refused" is_refused long lab.test/long:1 'its USER has more than'
+check "and deleted" test -z "$(id_of lab.test/long:1)"
+long_user huge 17000000 | on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io images import - > /dev/null
+has_no_list() { ! image list; }
+await 20 has_no_list
+check "one that is there already is reported to pods" is_refused blocked "$PRIVATE" 'images cannot be listed' "$with_login"
+ctl chaos kill kubelet/m1 > /dev/null
+is_reported() { ctl get node m1 -o yaml | grep ImagesNotListed; }
+check "and by the node" until_true 60 is_reported
+check "it can be deleted by name" image remove lab.test/huge:1
+check "which repairs the list" image list
+
 # ---- a mistake
 printf 'mirrors:\n  far.test:\n    endpoints: ["http://far.test"]\n' > "$FILE"
 check "a mistake stops pulls, and the event has its line" is_refused wrong far.test/team/app:1 'registries.yaml:3: endpoints: unknown key'
