@@ -1,6 +1,7 @@
 #include "runtime/api/custom_check.h"
 #include "runtime/api/custom_scale.h"
 #include "runtime/api/schema/openapi_schema.h"
+#include "runtime/api/tree/node_numbers.h"
 #include "runtime/api/tree/node_outline.h"
 
 node_t *custom_conform(arena_t *arena, const kind_t *k, ProtobufCMessage *obj,
@@ -9,6 +10,7 @@ node_t *custom_conform(arena_t *arena, const kind_t *k, ProtobufCMessage *obj,
     if (!schema) return NULL;
     node_t *tree = custom_changed(arena, obj, old ? custom_outline(arena, old) : NULL);
     openapi_prune(arena, schema, tree, NULL, NULL);
+    node_normalize_numbers(arena, tree);
     // An earlier call has stopped at the limit if the object is this large.
     if (strlen(or_empty(((const Custom__Object *)obj)->content)) < OPENAPI_DEFAULTS_MAX_BYTES)
         openapi_default(arena, schema, tree);

@@ -1,5 +1,6 @@
 #include "runtime/api/codec/json_values.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/tree/node_numbers.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/base64.h"
 #include "runtime/format/json_plain.h"
@@ -17,19 +18,9 @@ void json_write_int(text_t *out, int64_t v) {
     text_addn(out, digits + at, sizeof digits - at);
 }
 
-// The shortest text that reads back the same, exponents as Go's JSON has them.
 void json_write_double(text_t *out, double v) {
-    char digits[40];
     if (!isfinite(v)) v = 0; // JSON has no form for it; nothing we read can hold it
-    for (int precision = 1; precision <= 17; precision++) {
-        snprintf(digits, sizeof digits, "%.*g", precision, v);
-        if (strtod(digits, NULL) == v) break;
-    }
-    if (strchr(digits, 'e') && fabs(v) < 1e21 && fabs(v) >= 1e-6)
-        snprintf(digits, sizeof digits, fabs(v) < 1 ? "%.10f" : "%.0f", v);
-    char *zero = strstr(digits, "e-0"); // Go writes 1e-7
-    if (zero) memmove(zero + 2, zero + 3, strlen(zero + 3) + 1);
-    text_add(out, digits);
+    node_write_double(out, v);
 }
 
 // ---- strings ------------------------------------------------------------------------------------

@@ -1,4 +1,5 @@
 #include "runtime/api/schema/openapi_shared.h"
+#include "runtime/api/tree/node_numbers.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/map.h"
 #include <pthread.h>
@@ -20,7 +21,9 @@ static map_t by_json = {.borrows_keys = true};
 static err_t parse(arena_t *arena, const char *json, const openapi_t **ret, why_t *why) {
     node_t *tree;
     err_t err = node_parse_json(arena, json, strlen(json), NODES_MAX, &tree, why);
-    return err ? err : openapi_parse(arena, tree, ret, why);
+    if (err) return err;
+    node_normalize_numbers(arena, tree); // enums and defaults are compared with objects as text
+    return openapi_parse(arena, tree, ret, why);
 }
 
 static err_t add_shared(const char *json, openapi_shared_t **ret, why_t *why) {

@@ -6,6 +6,7 @@
 // values, bytes and depth of the subtree count against the limits each time, which stops an alias
 // bomb. An anchor is known only once it is complete, so no tree can contain itself.
 #include "runtime/api/tree/node.h"
+#include "runtime/api/tree/node_numbers.h"
 #include "runtime/api/tree/yaml_reader.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/map.h"
@@ -214,18 +215,10 @@ static void set_text(parser_t *p, node_t *n, node_type_t type, const char *text,
     n->text_len = len;
 }
 
-// The shortest text that reads back as the same number, in Go's JSON form (1e+21).
 static void set_float(parser_t *p, node_t *n, const char *text) {
-    char out[64];
-    double v = strtod(text, NULL);
-    for (int digits = 1; digits <= 17; digits++) {
-        snprintf(out, sizeof out, "%.*g", digits, v);
-        if (strtod(out, NULL) == v) break;
-    }
-    if (strchr(out, 'e') && fabs(v) < 1e21 && fabs(v) >= 1e-6) snprintf(out, sizeof out, "%.0f", v);
-    char *zero = strstr(out, "e-0"); // C writes 1e-07
-    if (zero) memmove(zero + 2, zero + 3, strlen(zero + 3) + 1);
-    set_text(p, n, NODE_NUMBER, out, strlen(out));
+    text_t out = {.arena = p->arena};
+    node_write_double(&out, strtod(text, NULL));
+    set_text(p, n, NODE_NUMBER, out.at, out.len);
 }
 
 static err_t set_word(parser_t *p, node_t *n, const char *text, size_t len) {

@@ -138,3 +138,38 @@ Test(custom_check, an_update_owns_only_the_fields_that_it_changes)
     cr_expect_str_eq((const char *)meta->managedfields[1]->fieldsv1->raw.data,
                      "{\"f:status\":{\"f:size\":{}}}");
 }
+
+// Java's Gson reads 3 as a double, and writes it back as 3.0.
+Test(custom_check, equal_numbers_are_stored_in_one_spelling)
+{
+    static const char *const rows[][2] = {
+        {"3.0", "3"},
+        {"1.0E7", "10000000"},
+        {"0.50", "0.5"},
+        {"0.0", "0"},
+        {"0.0000001", "1e-7"},
+        {"5e-324", "5e-324"},
+        {"1e999", "1e999"},
+        {"9007199254740993", "9007199254740993"},
+        {"0.1234567890123456789", "0.12345678901234568"},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        ProtobufCMessage *obj = object_of(json_printf(&arena, "{'spec':{'size':%s}}", rows[i][0]));
+        custom_conform(&arena, &widget.row, obj, NULL);
+        cr_expect_str_eq(content_of(obj),
+                         json_printf(&arena, "{'spec':{'color':'red','size':%s}}", rows[i][1]));
+    }
+}
+
+Test(custom_check, an_enum_matches_a_number_in_any_spelling)
+{
+    Api__Kind d = API__KIND__INIT;
+    d.group = "example.com", d.version = "v1", d.kind = "Widget", d.plural = "widgets";
+    d.schema =
+        json_printf(&arena, "{'type':'object','properties':{'n':{'type':'number','enum':[1.0]}}}");
+    custom_kind_done(&widget);
+    cr_assert_eq(custom_kind(&arena, &d, &widget, &(why_t){0}), ERR_OK);
+    ProtobufCMessage *obj = object_of("{\"n\":1.00}");
+    custom_conform(&arena, &widget.row, obj, NULL);
+    cr_expect_str_empty(findings_of(&(custom_write_t){.obj = obj}));
+}
