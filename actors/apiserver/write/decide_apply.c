@@ -10,6 +10,21 @@ static bool refuse_options(deciding_t *d) {
     return decide_fail(d, status_invalid(d->arena, "meta.k8s.io", "PatchOptions", "", &errors));
 }
 
+static bool refuse_conflict(deciding_t *d, const char *cause) {
+    const kind_t *k = d->r->asked;
+    return decide_fail(d, status_conflict(d->arena, k->group, k->plural, d->r->name, cause));
+}
+
+// Returns true if the manifest names another uid or revision than the present object has.
+static bool is_outdated(const deciding_t *d, const node_t *manifest) {
+    const Meta__ObjectMeta *now = object_meta_read(d->present->obj);
+    const node_t *meta = node_get(manifest, "metadata");
+    const char *uid = node_get_str(meta, "uid"), *version = node_get_str(meta, "resourceVersion");
+    int64_t revision;
+    return (!is_empty(uid) && !streq(uid, or_empty(now->uid))) ||
+           revision_parse(version, &revision) || (revision && revision != d->present->revision);
+}
+
 // A Scale, as the part of its object that it stands for.
 static node_t *unscaled(arena_t *arena, const kind_t *k, const node_t *scale) {
     node_t *tree = node_new(arena, NODE_MAP), *at = tree;
@@ -47,6 +62,7 @@ static bool apply_scale(deciding_t *d, node_t *scale) {
     if (!streq(or_empty(node_get_str(scale, "kind")), scale_kind.name))
         return decide_fail(d,
                            status_bad_request(d->arena, "invalid object type: a Scale is wanted"));
+    if (is_outdated(d, scale)) return refuse_conflict(d, NULL);
     Meta__Status *status = managed_apply(d->arena, &writer, d->r->apply->force, d->present->obj,
                                          unscaled(d->arena, k, scale), &obj);
     if (status) return decide_fail(d, status);
@@ -84,6 +100,13 @@ bool decode_apply(deciding_t *d) {
     if (!decode_check_names(d, meta)) return false;
     d->owners = arena_dup(d->arena, meta, sizeof *meta);
     if (live) return decode_over(d, obj, true);
+    // Operators name the uid so that they cannot create a deleted object again. troupectl and the
+    // manifests folder also take exported objects.
+    if (r->who.is_client && !is_empty(meta->uid))
+        return refuse_conflict(d, arena_printf(d->arena,
+                                               "uid mismatch: the provided object specified uid "
+                                               "%s, and no existing object was found",
+                                               meta->uid));
     meta->uid = meta->resourceversion = "";
     return decode_new(d, obj);
 }
