@@ -362,8 +362,8 @@ static Meta__Status *delete_of(arena_t *arena, const rest_call_t *call, Api__Del
     const char *propagation = or_empty(options->propagationpolicy);
     if (!*propagation) propagation = query(call, "propagationPolicy");
     bool orphans = options->orphandependents || query_bool(call, "orphanDependents");
-    bool keeps_none = options->has_orphandependents && !options->orphandependents;
-    if (!*propagation) propagation = orphans ? "Orphan" : keeps_none ? "Background" : "";
+    bool is_given = options->has_orphandependents || call->query(call->arg, "orphanDependents");
+    if (!*propagation) propagation = orphans ? "Orphan" : is_given ? "Background" : "";
     out->propagation = propagation;
     if (options->preconditions) {
         out->uid = or_empty(options->preconditions->uid);

@@ -307,3 +307,13 @@ Test(translate, the_query_of_a_deletion_may_have_preconditions)
     arena_done(&asked.arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(translate, the_query_of_a_deletion_may_forbid_orphans)
+{
+    asked_t asked = {0};
+    translated_t out;
+    cr_assert_null(ask(&asked, "DELETE", PODS "/p?orphanDependents=False", NULL, NULL, &out));
+    cr_expect_str_eq(((const Api__Delete *)out.message)->propagation, "Background");
+    arena_done(&asked.arena);
+    ASSERT_NO_LEAKS();
+}
