@@ -10,14 +10,16 @@
 
 // A client closes the connection of its command; one that does not is cut off.
 enum { REMOTE_LINGER_MS = 10 * 1000 };
-enum { INPUT_LINGER_MS = 60 * 1000 }; // for a command to read the input of a client that has left
+enum { INPUT_LINGER_MS = 60 * 1000 };   // for a command to read the input of a client that has left
+enum { SESSION_LINGER_MS = 10 * 1000 }; // the same for terminals and ports, which may never end
 
 // All are NULL before the upgrade.
 typedef struct {
     actor_t *me;
     remote_t *remote;
     forward_t *forward;
-    bool lingers; // the timer of INPUT_LINGER_MS is set
+    bool lingers;    // the timer for the remaining input is set
+    bool had_output; // output was still queued when the timer last fired
 } gateway_upgraded_t;
 
 static gateway_upgraded_t *state_of(const gateway_request_t *r) { return r->state; }
@@ -51,18 +53,18 @@ static void on_remote_upgraded(actor_t *me, gateway_request_t *r, bytes_t extra)
         state_of(r)->remote = remote_new_log(me, r->http, r->ask, r->fd, extra);
         return;
     }
-    // Only these commands go on without their client.
     const Api__PodExec *exec = (const Api__PodExec *)r->translated.message;
-    state_of(r)->remote =
-        remote_new(me, r->http, r->ask, r->fd, extra, !exec->tty && !exec->attach);
+    state_of(r)->remote = remote_new(me, r->http, r->ask, r->fd, extra, exec->tty);
     remote_drop_output(state_of(r)->remote, r->translated.drops_stdout, r->translated.drops_stderr);
 }
 
 static void limit_lingering(gateway_request_t *r) {
     gateway_upgraded_t *u = state_of(r);
-    if (u->lingers || !remote_lingers(u->remote)) return;
+    if (u->lingers || !(u->forward ? forward_lingers(u->forward) : remote_lingers(u->remote)))
+        return;
     u->lingers = true;
-    gateway_timer(u->me, r, 0, INPUT_LINGER_MS);
+    bool is_session = u->forward || ((const Api__PodExec *)r->translated.message)->tty;
+    gateway_timer(u->me, r, 0, is_session ? SESSION_LINGER_MS : INPUT_LINGER_MS);
 }
 
 static void on_remote_output(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
@@ -85,8 +87,14 @@ static void on_remote_end(actor_t *me, gateway_request_t *r, uint64_t tag,
     remote_end(state_of(r)->remote, failure);
 }
 
+// A slow client gets all of the output, and then one more period to close its connection.
 static void on_linger_timer(actor_t *me, gateway_request_t *r, unsigned timer) {
-    http_close(r->http);
+    bool has_output = http_queued(r->http) > 0, waits = has_output || state_of(r)->had_output;
+    state_of(r)->had_output = has_output;
+    if (waits)
+        gateway_timer(me, r, 0, REMOTE_LINGER_MS);
+    else
+        http_close(r->http);
 }
 
 static void on_remote_ready(gateway_request_t *r) {
@@ -138,6 +146,7 @@ static void forget_port(actor_t *me, uint64_t tag) {
 }
 
 static void on_forward_upgraded(actor_t *me, gateway_request_t *r, bytes_t extra) {
+    state_of(r)->me = me;
     state_of(r)->forward =
         forward_new(me, r->http, r->fd, extra, (const Api__PodExec *)r->translated.message,
                     open_port, forget_port, r);
@@ -145,17 +154,23 @@ static void on_forward_upgraded(actor_t *me, gateway_request_t *r, bytes_t extra
 
 static void on_forward_output(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
     forward_output(state_of(r)->forward, tag, body);
+    limit_lingering(r);
 }
 
 static void on_forward_end(actor_t *me, gateway_request_t *r, uint64_t tag,
                            const Meta__Status *failure) {
-    if (state_of(r)->forward)
-        forward_end(state_of(r)->forward, tag, failure);
-    else
+    if (!state_of(r)->forward) {
         gateway_send_status(r, failure);
+        return;
+    }
+    forward_end(state_of(r)->forward, tag, failure);
+    limit_lingering(r);
 }
 
-static void on_forward_ready(gateway_request_t *r) { forward_run(state_of(r)->forward); }
+static void on_forward_ready(gateway_request_t *r) {
+    forward_run(state_of(r)->forward);
+    limit_lingering(r);
+}
 
 static void forward_done(actor_t *me, gateway_request_t *r) {
     forward_destroy(&state_of(r)->forward);
@@ -167,6 +182,7 @@ const gateway_handler_t forward_handler = {
     .replies = {{&api__reply__descriptor, on_forward_allowed},
                 {&api__exec_output__descriptor, on_forward_output}},
     .on_end = on_forward_end,
+    .on_timer = on_linger_timer,
     .on_upgraded = on_forward_upgraded,
     .on_ready = on_forward_ready,
     .done = forward_done,

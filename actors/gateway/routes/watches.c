@@ -110,6 +110,11 @@ static void end_stream(actor_t *me, gateway_request_t *r) {
     gateway_timer(me, r, TIMER_LINGER, WATCH_LINGER_MS);
 }
 
+// Clients resume a watch that just ends. After an ERROR event, those in Python raise an exception.
+static bool can_resume(const gateway_request_t *r, const Meta__Status *failure) {
+    return stream_of(r)->revision && (failure->code == 429 || failure->code == 503);
+}
+
 // A stream that has begun can report a failure only inside itself. A watch from a revision that is
 // gone also answers 200, and reports it in its first event.
 static void on_end(actor_t *me, gateway_request_t *r, uint64_t tag, const Meta__Status *failure) {
@@ -118,7 +123,7 @@ static void on_end(actor_t *me, gateway_request_t *r, uint64_t tag, const Meta__
         return;
     }
     send_headers(me, r);
-    if (failure && r->translated.answer == ANSWER_WATCH) {
+    if (failure && r->translated.answer == ANSWER_WATCH && !can_resume(r, failure)) {
         pieces_t out = {0};
         answer_event_error(&r->arena, &r->form, failure, &out.own);
         write_events(me, r, &out);

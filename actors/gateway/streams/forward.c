@@ -24,7 +24,7 @@ struct forward {
     forward_forget_fn *forget;
     void *arg;
     VEC(forwarded_t *) connections;
-    bool is_held;
+    bool is_held, lingers;
 };
 
 // ---- connections --------------------------------------------------------------------------------
@@ -116,9 +116,26 @@ static void tell_ends(const forward_t *f) {
 }
 
 // ---- to the client ------------------------------------------------------------------------------
+// Cancelling the streams now would drop the input that is still on its way to the node.
+static void linger(forward_t *f) {
+    if (f->events) actor_unwatch_fd(f->me, f->fd);
+    f->events = 0;
+    for (size_t i = 0; i < f->connections.len && !f->lingers; i++) {
+        f->connections.at[i]->end_is_due = true;
+        actor_stream_hold(f->me, f->connections.at[i]->ask, false);
+    }
+    f->lingers = true;
+    tell_ends(f);
+}
+
+bool forward_lingers(const forward_t *f) { return f->lingers; }
+
 void forward_run(forward_t *f) {
-    if (!port_link_run(f->link)) {
-        http_close(f->http); // on_gone ends the rest
+    if (f->lingers || !port_link_run(f->link)) {
+        if (f->connections.len && port_link_has_received_close(f->link))
+            linger(f);
+        else
+            http_close(f->http); // on_gone ends the rest
         return;
     }
     tell_ends(f);
@@ -143,7 +160,7 @@ static size_t of_tag(const forward_t *f, uint64_t tag) {
 
 void forward_output(forward_t *f, uint64_t tag, const Api__ExecOutput *output) {
     size_t i = of_tag(f, tag);
-    if (i == f->connections.len || !output->data.len) return;
+    if (i == f->connections.len || !output->data.len || f->lingers) return;
     bytes_t data = {output->data.data, output->data.len};
     port_link_send(f->link, f->connections.at[i]->data_stream, data, false);
     forward_run(f);

@@ -26,6 +26,9 @@ forward_t *forward_new(actor_t *me, http_exchange_t *x, int fd, bytes_t extra,
 void forward_destroy(forward_t **forward);
 
 void forward_run(forward_t *f); // the socket is ready, or there is credit for input again
+// Returns whether the client has closed its WebSocket, and connections are kept open to deliver its
+// input. The owner limits this time.
+bool forward_lingers(const forward_t *f);
 void forward_output(forward_t *f, uint64_t tag, const Api__ExecOutput *output);
 // The pod's connection has ended. NULL: all is well.
 void forward_end(forward_t *f, uint64_t tag, const Meta__Status *failure);

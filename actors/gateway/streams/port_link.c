@@ -94,6 +94,10 @@ bool port_link_run(port_link_t *l) {
     return websocket_run(l->websocket);
 }
 
+bool port_link_has_received_close(const port_link_t *l) {
+    return l->websocket && websocket_has_received_close(l->websocket);
+}
+
 uint32_t port_link_events(const port_link_t *l) {
     if (l->spdy) return spdy_link_events(l->spdy);
     return websocket_events(l->websocket) | (l->is_told ? 0 : EPOLLOUT);

@@ -17,7 +17,8 @@ port_link_t *port_link_new(const http_exchange_t *x, int fd, bytes_t extra,
                            const spdy_handler_t *handler, void *arg) MUST_USE;
 void port_link_destroy(port_link_t **link); // does not close the socket
 bool port_link_run(port_link_t *l); // reads and writes what the socket allows; false: it has ended
-uint32_t port_link_events(const port_link_t *l); // of epoll, to wait for
+uint32_t port_link_events(const port_link_t *l);         // of epoll, to wait for
+bool port_link_has_received_close(const port_link_t *l); // false with SPDY
 void port_link_send(port_link_t *l, uint32_t stream, bytes_t data, bool ends);
 void port_link_reset(port_link_t *l, uint32_t stream);
 size_t port_link_queued(const port_link_t *l);

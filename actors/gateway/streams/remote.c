@@ -3,6 +3,7 @@
 #include "actors/gateway/streams/channels.h"
 #include "runtime/api/codec/json_read.h"
 #include "runtime/net/upgrade.h"
+#include <strings.h>
 
 struct remote {
     actor_t *me;
@@ -11,20 +12,27 @@ struct remote {
     int fd;
     uint32_t events; // that are waited for
     channels_t *channels;
-    bool is_held, has_status;
+    bool is_held, has_status, is_terminal;
     bool drops_stdout, drops_stderr;
     bool has_input, has_ended_input; // data was pushed; its end was pushed
-    bool may_linger, lingers;        // see remote_lingers
+    bool lingers;                    // see remote_lingers
     bool has_plain_errors;           // no Status, only the text of a failure
 };
 
 // ---- from the client ----------------------------------------------------------------------------
+// Go sends "Width" and reads any case. The clients for Node and Java send "width".
+static const node_t *get_in_any_case(const node_t *map, const char *key) {
+    const node_t *field = map->type == NODE_MAP ? map->first : NULL;
+    while (field && strcasecmp(field->key, key) != 0) field = field->next;
+    return field;
+}
+
 static void read_size(const remote_t *r, bytes_t json, Api__ExecInput *input) {
     node_t *tree;
     int64_t width = 0, height = 0;
     if (node_parse_json(actor_arena(r->me), (const char *)json.at, json.len, 16, &tree, NULL))
         return;
-    const node_t *w = node_get(tree, "Width"), *h = node_get(tree, "Height");
+    const node_t *w = get_in_any_case(tree, "Width"), *h = get_in_any_case(tree, "Height");
     if (w && h && node_is_int(w, &width) && node_is_int(h, &height) && width > 0 && height > 0) {
         input->columns = (uint32_t)width;
         input->rows = (uint32_t)height;
@@ -73,6 +81,7 @@ static void linger(remote_t *r) {
     r->events = 0;
     r->lingers = true;
     actor_stream_hold(r->me, r->ask, false);
+    if (r->is_terminal) return; // ending its input would drop what the command has not read yet
     if (!r->has_ended_input) r->has_ended_input = actor_push(r->me, r->ask, &end.base);
 }
 
@@ -80,7 +89,7 @@ bool remote_lingers(const remote_t *r) { return r->lingers; }
 
 void remote_run(remote_t *r) {
     if (r->lingers || !channels_run(r->channels)) {
-        if (r->ask && r->may_linger && r->has_input && channels_has_received_close(r->channels))
+        if (r->ask && r->has_input && channels_has_received_close(r->channels))
             linger(r);
         else
             http_close(r->http); // on_gone ends the rest
@@ -89,6 +98,8 @@ void remote_run(remote_t *r) {
     bool is_full = channels_queued(r->channels) > HTTP_QUEUE_MAX_BYTES;
     if (r->ask && is_full != r->is_held) actor_stream_hold(r->me, r->ask, is_full);
     r->is_held = is_full;
+    // The limit on open streams no longer bounds this memory.
+    if (!r->ask) http_set_queued(r->http, channels_queued(r->channels));
     watch(r);
 }
 
@@ -164,10 +175,10 @@ void remote_end(remote_t *r, const Meta__Status *failure) {
 
 // ---- life ---------------------------------------------------------------------------------------
 remote_t *remote_new(actor_t *me, http_exchange_t *x, uint64_t ask, int fd, bytes_t extra,
-                     bool may_linger) {
+                     bool is_terminal) {
     bool is_spdy = upgrade_of(x) == UPGRADE_SPDY;
     remote_t *r = NEW(remote_t);
-    *r = (remote_t){.me = me, .http = x, .ask = ask, .fd = fd, .may_linger = may_linger};
+    *r = (remote_t){.me = me, .http = x, .ask = ask, .fd = fd, .is_terminal = is_terminal};
     r->has_plain_errors = upgrade_has_plain_errors(x);
     r->channels = channels_new(fd, extra, is_spdy, on_message, r);
     if (upgrade_has_base64(x, UPGRADE_FOR_COMMAND)) channels_use_base64(r->channels);

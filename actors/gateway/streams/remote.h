@@ -11,7 +11,7 @@ typedef struct remote remote_t;
 
 // `ask` is the stream of Api__ExecOutput. The remote reads and writes the exchange's socket.
 remote_t *remote_new(actor_t *me, http_exchange_t *x, uint64_t ask, int fd, bytes_t extra,
-                     bool may_linger) MUST_USE;
+                     bool is_terminal) MUST_USE;
 // A log: the client sends nothing that matters.
 remote_t *remote_new_log(actor_t *me, http_exchange_t *x, uint64_t ask, int fd,
                          bytes_t extra) MUST_USE;

@@ -321,6 +321,7 @@ channels() { in_browser "$both&$1" v4.base64.channel.k8s.io 2>&1 | sed -n 's/^\(
 check_text "only the output that was asked for is sent" '^1,2$' "$(channels 'stdout=true&stderr=false'),$(channels stderr=true)"
 check_text "a forwarded port is named on the data channel first" '^0UAA= 1UAA=$' \
     "$(in_browser '/api/v1/namespaces/default/pods/guests/portforward?ports=80' v4.base64.channel.k8s.io 2>&1 | xargs)"
+check "streams lose no data at their ends" on m1 python3 "$here/tests/e2e/api/stream_ends.py" "$IP" "$WORK/ca.crt" "$WORK/admin.crt" "$WORK/admin.key"
 check_text "a proxy's path ends with a slash" "^location: $page/\?a=b" "$(as admin GET "$page?a=b" -i | tr -d '\r')"
 ctl delete pod guests --now > /dev/null
 check "a server that is gone makes its version stale" until_true 20 discovered '"guests.example.com"},[^]]*"freshness":"Stale"'
