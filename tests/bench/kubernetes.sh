@@ -11,6 +11,7 @@
 # Variables: PODS created one by one [10000]  REPLICAS of the deployment [3000]  NODES [50]  WATCHERS [1000]
 #            ONLY=troupe|kubernetes           BIN=DIR with Troupe's programs [build/release/bin]
 #            HTTP=2|1.1 [2, as programs in Go use it: 20 watches share a connection]
+#            SEPARATE=false: as root, Troupe runs without its jail
 #            WORK=cluster|operators|"ROW…" [cluster and operators]
 #
 # The work of operators (operator_work.py has its rows) runs on API servers and stores alone, so DIR needs
@@ -63,6 +64,7 @@ start_troupe() { # FOLDER
       {role: controllers, name: bench, set: {pkiDir: \"$1/pki\", nodeUnheardAfter: 10m}}, {role: scheduler, name: bench}]}"
     cat > "$1/topology.yaml" << END
 kind: Topology
+${SEPARATE:+separate: $SEPARATE}
 processes:
 - name: main
   dispatchers:

@@ -24,29 +24,31 @@ static const Core__ServicePort *port_of(const Core__ServiceSpec *spec, const cha
     return NULL;
 }
 
-// A ready pod of the slice that has the port. False: none.
-static bool find_in_slice(const Discovery__EndpointSlice *slice, const char *port_name,
-                          proxy_target_t *ret) {
-    ret->port = 0;
+// Counts the slice's ready pods that have the port. Each pod counted so far is equally likely to be
+// the one in `ret`.
+static void draw_from_slice(actor_t *me, const Discovery__EndpointSlice *slice,
+                            const char *port_name, size_t *count, proxy_target_t *ret) {
+    uint32_t port = 0;
     for (size_t i = 0; i < slice->n_ports; i++)
         if (streq(or_empty(slice->ports[i]->name), port_name))
-            ret->port = (uint32_t)slice->ports[i]->port;
-    for (size_t i = 0; i < slice->n_endpoints && ret->port; i++) {
+            port = (uint32_t)slice->ports[i]->port;
+    for (size_t i = 0; i < slice->n_endpoints && port; i++) {
         const Discovery__Endpoint *endpoint = slice->endpoints[i];
         const Core__ObjectReference *ref = endpoint->targetref;
         bool is_ready = !endpoint->conditions || !endpoint->conditions->has_ready ||
                         endpoint->conditions->ready;
         if (!is_ready || !ref || !streq(or_empty(ref->kind), "Pod")) continue;
+        if (rng_below(actor_rng(me), ++*count)) continue;
         ret->pod = ref->name;
-        return true;
+        ret->port = port;
     }
-    return false;
 }
 
 static bool find_ready_pod(actor_t *me, const Api__PodExec *request, const char *port_name,
                            proxy_target_t *ret) {
     server_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
+    enum { DRAWN_PODS_MAX = 100 }; // further slices are not unpacked
     selection_t selection;
     why_t why;
     const char *label = arena_printf(arena, "kubernetes.io/service-name=%s", request->service);
@@ -54,12 +56,12 @@ static bool find_ready_pod(actor_t *me, const Api__PodExec *request, const char 
                                 &selection, &why);
     cached_list_t slices = {0};
     if (!err) err = selection_snapshot(&selection, &s->cache, NULL, 0, 0, &slices);
-    bool is_found = false;
-    for (size_t i = 0; !err && i < slices.len && !is_found; i++)
-        is_found = selection_matches(&selection, arena, slices.at[i]) &&
-                   find_in_slice((const void *)cached_object(arena, slices.at[i]), port_name, ret);
+    size_t count = 0;
+    for (size_t i = 0; !err && i < slices.len && count < DRAWN_PODS_MAX; i++)
+        if (selection_matches(&selection, arena, slices.at[i]))
+            draw_from_slice(me, cached_object(arena, slices.at[i]), port_name, &count, ret);
     cached_list_done(&slices);
-    return is_found;
+    return count > 0;
 }
 
 static const Meta__Status *target_of_service(actor_t *me, const Api__PodExec *request,

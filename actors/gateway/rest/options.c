@@ -69,6 +69,8 @@ Meta__Status *options_check_delete(arena_t *arena, const Meta__DeleteOptions *op
         field_invalid_str(&errors, "propagationPolicy", options->propagationpolicy,
                           "orphanDependents and deletionPropagation cannot be both set");
     check_dry_run(&errors, query(call, "dryRun"));
+    if (call->query(call->arg, "dryRun") && !*query(call, "dryRun"))
+        field_not_supported_raw(&errors, "dryRun", "[\"\"]", (const char *const[]){"All", NULL});
     for (size_t i = 0; i < options->n_dryrun; i++) check_dry_run(&errors, options->dryrun[i]);
     return refuse("DeleteOptions", &errors);
 }

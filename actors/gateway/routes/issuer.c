@@ -8,9 +8,15 @@
 
 static const http_header_t cacheable[] = {{"Cache-Control", "public, max-age=3600"}, {0}};
 
+// Generated clients add a slash.
+static bool has_path(const gateway_request_t *r, const char *path) {
+    if (!has_prefix(r->http->path, path)) return false;
+    const char *rest = r->http->path + strlen(path);
+    return !*rest || streq(rest, "/");
+}
+
 static bool is_issuer(const gateway_request_t *r) {
-    return streq(r->http->path, "/.well-known/openid-configuration") &&
-           streq(r->http->method, "GET");
+    return has_path(r, "/.well-known/openid-configuration") && streq(r->http->method, "GET");
 }
 
 static void send_issuer(actor_t *me, gateway_request_t *r) {
@@ -31,7 +37,7 @@ static void send_issuer(actor_t *me, gateway_request_t *r) {
 
 const gateway_handler_t issuer_route = {.matches = is_issuer, .start = send_issuer};
 
-static bool is_keys(const gateway_request_t *r) { return streq(r->http->path, PUBLIC_KEYS_PATH); }
+static bool is_keys(const gateway_request_t *r) { return has_path(r, PUBLIC_KEYS_PATH); }
 
 static void send_keys(actor_t *me, gateway_request_t *r) {
     const gateway_state_t *g = actor_state(me);

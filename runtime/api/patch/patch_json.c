@@ -67,19 +67,22 @@ static char *unescape(arena_t *arena, const char *text, size_t len) {
     return out;
 }
 
-// Index of a list's element: digits without a leading zero. "-" is `len`, behind the last one.
-static bool list_index(const char *step, size_t len, size_t *ret_i) {
-    if (streq(step, "-")) return *ret_i = len, true;
+// Index of a list's element: digits without a leading zero.
+// As in Kubernetes, a negative index counts from the end of `places` places.
+static bool list_index(const char *step, size_t places, size_t *ret_i) {
+    bool is_negative = *step == '-';
+    step += is_negative;
     size_t digits = strspn(step, "0123456789");
     if (digits == 0 || step[digits] || digits > 9 || (step[0] == '0' && digits > 1)) return false;
     *ret_i = strtoul(step, NULL, 10);
-    return true;
+    if (is_negative) *ret_i = places - *ret_i;
+    return *ret_i < places;
 }
 
 static node_t *child_at(node_t *parent, const char *step) {
     if (parent->type == NODE_MAP) return node_get(parent, step);
     size_t i;
-    if (parent->type != NODE_LIST || !list_index(step, SIZE_MAX, &i)) return NULL;
+    if (parent->type != NODE_LIST || !list_index(step, node_len(parent), &i)) return NULL;
     node_t *c = parent->first;
     while (c && i--) c = c->next;
     return c;
@@ -156,8 +159,8 @@ static err_t add(run_t *r, const char *op, const char *path, const node_t *given
     } else if (place.parent->type == NODE_MAP) {
         node_put(r->arena, place.parent, place.step, value);
     } else {
-        size_t i, len = node_len(place.parent);
-        if (!list_index(place.step, len, &i) || i > len)
+        size_t i = node_len(place.parent);
+        if (!streq(place.step, "-") && !list_index(place.step, i + 1, &i))
             return refuse(r, op, path, "invalid array index");
         insert_at(place.parent, i, value);
     }
@@ -181,7 +184,7 @@ static err_t replace(run_t *r, const char *path, const node_t *value) {
     bool is_new_key = !old && place.parent && place.parent->type == NODE_MAP;
     if (*path && !old && !is_new_key) return refuse(r, "replace", path, "missing path");
     bool in_list = old && place.parent->type == NODE_LIST;
-    err_t err = add(r, "replace", path, value); // in a list, in front of the old one, which goes
+    err_t err = add(r, "replace", path, value); // in a list, beside the old one, which goes
     if (err == ERR_OK && in_list) node_unlink(place.parent, old);
     return err;
 }

@@ -55,6 +55,7 @@ check_text "a token is accepted" "system:serviceaccount:default:robot" "$(on h1 
 check_text "its issuer is the given one" "\"iss\":\"$url/\"" "$(cut -d. -f2 <<< "$token" | basenc -d --base64url 2> /dev/null)"
 x=$(openssl pkey -in sa.key -pubout -outform DER | tail -c 64 | head -c 32 | basenc --base64url | tr -d =)
 check_text "and so is its key" "\"x\":\"$x\"" "$(get /openid/v1/jwks)"
+check_text "also with a slash, as generated clients ask" "\"x\":\"$x\"" "$(get /openid/v1/jwks/)"
 
 # ---- objects and webhooks ------------------------------------------------------------------------------------------------
 spec='spec: {containers: [{name: c, image: x}]}'

@@ -133,6 +133,12 @@ for i in $(seq $requests); do fetch 30000 "$(limit_s 2)" || echo failed; done | 
 sed 's/^/#   /' "$WORK/counts"
 [ "$(grep -c 'page-' "$WORK/counts")" = 3 ] && ! grep -q failed "$WORK/counts" && ok "all three pods answer, none fails, over $requests requests" || not_ok "all three pods answer"
 awk -v n=$requests '/page-/ {d = $1 / n - 1 / 3; if (d < 0) d = -d; if (d > worst) worst = d} END {printf "# furthest from a third: %.1f points\n", worst * 100; exit worst > 0.12}' "$WORK/counts" && ok "each close to a third" || not_ok "each close to a third"
+for part in certificate key; do sed -n "s/.*client-$part-data: //p" "$WORK/m1/run/kubeconfig" | base64 -d > "$WORK/admin.$part"; done
+proxy_reaches() {
+    on m1 curl -sSk -m 10 --cert "$WORK/admin.certificate" --key "$WORK/admin.key" \
+        "https://$IP:6443/api/v1/namespaces/default/services/nginx-svc:8080/proxy/" | grep -x "$1"
+}
+for n in 1 2 3; do check "the API's proxy, which webhooks use too, reaches pod $n" until_true 30 proxy_reaches "page-$n"; done
 
 # ---- iptables --------------------------------------------------------------------------------------
 rules=$(on m1 iptables-save 2> /dev/null; on m1 iptables-legacy-save 2> /dev/null)

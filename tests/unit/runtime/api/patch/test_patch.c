@@ -201,6 +201,11 @@ Test(patch, json_patch_follows_rfc_6902)
          "[{'op':'remove','path':'/metadata/finalizers/2'},{'op':'replace','path':'/metadata/"
          "finalizers/0','value':'n'}]",
          META("'finalizers':['n','b']"), NULL},
+        {"from the end of a list", META("'finalizers':['a','b','c']"),
+         "[{'op':'remove','path':'/metadata/finalizers/-1'},"
+         "{'op':'replace','path':'/metadata/finalizers/-2','value':'n'},"
+         "{'op':'add','path':'/metadata/finalizers/-1','value':'z'}]",
+         META("'finalizers':['n','b','z']"), NULL},
         {"move and copy", META("'name':'p','labels':{'a':'1'}"),
          "[{'op':'move','from':'/metadata/labels/a','path':'/metadata/labels/b'},"
          "{'op':'copy','from':'/metadata/labels','path':'/metadata/annotations'}]",
