@@ -15,7 +15,7 @@ typedef struct {
 err_t data_unmount(const char *data, const char *run, data_reset_t scope, size_t *ret_count,
                    why_t *why) MUST_USE;
 // Unmounts the sub-paths of the folder's pods, also in a copy of it. Call it when their containers
-// have ended: `rm -r` and `mv` would delete the files of volumes through these mounts.
+// have ended: deleting or moving the folder would delete the files of volumes through these mounts.
 err_t data_unmount_subpaths(const char *data, why_t *why) MUST_USE;
 // The logs of the pods in DATA/pods, which are in a folder of their own: LOGS/NAMESPACE_NAME_UID.
 void data_remove_logs(const char *data, const char *logs);
