@@ -168,3 +168,32 @@ Test(node_statuses, the_largest_pod_gets_a_phase_and_can_be_deleted)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+// With a stale address it would take the network policies from the next pod with that address.
+Test(node_statuses, a_pod_without_room_for_a_larger_status_ends)
+{
+    api_rig_t *rig = new_node();
+    CLEANUP(arena_done) arena_t arena = {0};
+    rig_create(rig, arena_printf(&arena,
+                                 "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: "
+                                 "{nodeName: n1, activeDeadlineSeconds: 60, "
+                                 "containers: [{name: c, image: nginx, "
+                                 "volumeMounts: [{name: v, mountPath: /%0*d}, "
+                                 "{name: v, mountPath: /a%0*d}], workingDir: "
+                                 "/%0*d}], volumes: [{name: v}]}}",
+                                 4000, 0, 4000, 0, OBJECT_MAX_BYTES - 18000, 0));
+    cr_assert_eq(rig->err, ERR_OK);
+    wait_for(rig, "Pod", "status.phase", "Running");
+    cr_assert(strstr(field(rig, "Pod", "status.message"), "the pod is too large"));
+    for (int filler = 0, step = 8192; step; step /= 2) {
+        rig_patch(rig, "v1", "Pod", "default", "a", "status", API__PATCH__TYPE__MERGE,
+                  arena_printf(&arena, "{\"metadata\":{\"annotations\":{\"a\":\"%0*d\"}}}",
+                               filler + step, 0));
+        if (!rig->err) filler += step;
+    }
+    rig_run(rig, 120 * 1000);
+    wait_for(rig, "Pod", "status.phase", "Failed");
+    rig_destroy(&rig);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

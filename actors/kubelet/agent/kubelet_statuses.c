@@ -148,13 +148,20 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
 }
 
 // Services and policies depend on the phase, the addresses and readiness. So a status that is
-// too large is sent again with only those. Returns false if it has no more than them.
+// too large is sent again with only those. If that is too large, too, only the phase is sent. It is
+// smaller than any stored status with an address, so no pod keeps an address that it has lost.
+// Returns false if nothing more can be left out.
 static bool shorten_status(actor_t *me, entry_t *e) {
     arena_t *arena = actor_arena(me);
     if (!e->status) return false;
     Core__PodStatus *s =
         msg_unpack_own(arena, &core__pod_status__descriptor, blob_bytes(e->status));
-    if (!s->n_containerstatuses) return false;
+    if (!s->n_containerstatuses) {
+        if (!s->n_conditions) return false;
+        s->n_conditions = s->n_podips = s->n_hostips = 0;
+        s->podip = s->hostip = NULL;
+    }
+    s->n_allocatedresources = 0;
     s->n_containerstatuses = s->n_initcontainerstatuses = s->n_ephemeralcontainerstatuses = 0;
     s->message = "the statuses of the containers are left out: the pod is too large";
     for (size_t i = 0; i < s->n_conditions; i++) s->conditions[i]->message = NULL;
