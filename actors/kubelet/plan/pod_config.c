@@ -590,6 +590,12 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
         MSG_NEW(arena, Cri__LinuxContainerConfig, cri__linux_container_config__descriptor);
     config->linux->resources = container_resources(s, c, arena);
     config->linux->security_context = security_of(s, m, arena);
+    size_t share_bytes = msg_packed_size(&c->base) + pod_env_share_bytes(s->pod->spec);
+    if (msg_packed_size(&config->base) > share_bytes)
+        return why_set(why, ERR_INVALID,
+                       "variables, arguments and mounts exceed this container's share of %zu KiB; "
+                       "shorten them, or use fewer containers",
+                       share_bytes >> 10);
     *ret_config = config;
     return set_groups_policy(s, config->linux->security_context, why);
 }

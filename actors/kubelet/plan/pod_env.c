@@ -17,6 +17,12 @@ enum {
     QUOTED_MAX_BYTES = 60,
 };
 
+size_t pod_env_share_bytes(const Core__PodSpec *spec) {
+    enum { POD_MAX_BYTES = 16 << 20 };
+    size_t count = spec->n_containers + spec->n_initcontainers + spec->n_ephemeralcontainers;
+    return POD_MAX_BYTES / (count ? count : 1);
+}
+
 static err_t spend(env_t *env, size_t bytes, why_t *why) {
     env->spent_bytes += bytes;
     if (env->spent_bytes <= SPENT_MAX_BYTES) return ERR_OK;
@@ -350,10 +356,53 @@ static err_t add_link(env_t *env, const char *prefix, const char *ip, const Core
     return err;
 }
 
+static bool has_variables(const Core__ServiceSpec *spec) {
+    return spec && !is_empty(spec->clusterip) && !streq(spec->clusterip, "None") && spec->n_ports;
+}
+
+static Core__ServiceSpec *reduce_spec(arena_t *arena, const Core__ServiceSpec *whole) {
+    Core__ServiceSpec *spec = msg_new(arena, &core__service_spec__descriptor);
+    spec->clusterip = whole->clusterip;
+    spec->ports = ARENA_ARRAY(arena, Core__ServicePort *, whole->n_ports);
+    spec->n_ports = whole->n_ports;
+    for (size_t i = 0; i < whole->n_ports; i++) {
+        Core__ServicePort *port = spec->ports[i] = msg_new(arena, &core__service_port__descriptor);
+        port->name = whole->ports[i]->name;
+        port->protocol = whole->ports[i]->protocol;
+        port->port = whole->ports[i]->port;
+        port->has_port = true;
+    }
+    return spec;
+}
+
+blob_t *pod_env_reduce_services(const Api__ListReply *all) {
+    enum { PORTS_MAX = ENV_MAX / 4 }; // each port has four variables, so pod_env fails with more
+    arena_t arena CLEANUP(arena_done) = {0};
+    Api__ListReply *list = msg_new(&arena, &api__list_reply__descriptor);
+    list->items = ARENA_ARRAY(&arena, ProtobufCBinaryData, all->n_items + 1);
+    for (size_t i = 0, ports = 0; i < all->n_items && ports <= PORTS_MAX; i++) {
+        arena_t scratch CLEANUP(arena_done) = {0};
+        const Core__Service *whole = msg_unpack_own(
+            &scratch, &core__service__descriptor, (bytes_t){all->items[i].data, all->items[i].len});
+        if (!whole || !whole->metadata) continue;
+        Core__Service *service = msg_new(&scratch, &core__service__descriptor);
+        object_meta(&scratch, &service->base)->name = whole->metadata->name;
+        if (has_variables(whole->spec)) {
+            service->spec = reduce_spec(&scratch, whole->spec);
+            ports += service->spec->n_ports;
+        } else if (!streq(or_empty(whole->metadata->name), "kubernetes")) {
+            continue;
+        }
+        bytes_t packed = msg_pack(&arena, &service->base);
+        list->items[list->n_items++] = (ProtobufCBinaryData){packed.len, (uint8_t *)packed.at};
+    }
+    return msg_blob(&list->base);
+}
+
 static err_t add_service(env_t *env, const Core__Service *service, why_t *why) {
     const Core__ServiceSpec *spec = service->spec;
-    const char *ip = spec ? or_empty(spec->clusterip) : "";
-    if (!*ip || streq(ip, "None") || !spec->n_ports) return ERR_OK;
+    if (!has_variables(spec)) return ERR_OK;
+    const char *ip = spec->clusterip;
     arena_t *arena = env->arena;
     const char *prefix = variable_name(arena, or_empty(service->metadata->name));
     err_t err = add(env, arena_printf(arena, "%s_SERVICE_HOST", prefix), ip, why);

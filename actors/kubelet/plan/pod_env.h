@@ -1,6 +1,7 @@
 // pod_env - a container's environment, and the downward API: facts about the pod as text.
 #pragma once
 #include "actors/kubelet/plan/pod_config.h"
+#include "troupe/api.pb-c.h"
 
 // Ordered as given; a later name replaces the value of an earlier one.
 typedef struct {
@@ -11,6 +12,11 @@ typedef struct {
 } env_t;
 
 err_t pod_env(const pod_scene_t *scene, const Core__Container *c, env_t *env, why_t *why) MUST_USE;
+// Returns a packed list with only those parts of the Services that pod_env reads; *returned*.
+blob_t *pod_env_reduce_services(const Api__ListReply *all) MUST_USE;
+// Returns by how much each container's configuration may exceed its spec, as by expanded variables.
+// The runtime keeps it in memory, outside the limits of the pod.
+size_t pod_env_share_bytes(const Core__PodSpec *spec);
 // Replaces "$(NAME)" by the environment; "$$(NAME)" is "$(NAME)"; an unknown name stays.
 // ERR_INVALID: the result is larger than Linux accepts.
 err_t env_expand(env_t *env, const char *text, const char **ret_text, why_t *why) MUST_USE;

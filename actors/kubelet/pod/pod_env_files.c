@@ -2,6 +2,7 @@
 //
 // The host reads one file at a time, and only the values are kept.
 #include "actors/kubelet/plan/env_file.h"
+#include "actors/kubelet/plan/pod_env.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/repeated.h"
 
@@ -47,7 +48,8 @@ static bool is_of_same_file(const Core__FileKeySelector *a, const Core__FileKeyS
 
 // Keeps the values of all variables that name the same file as `read`.
 static err_t take_values(member_more_t *more, const Core__Container *c,
-                         const Core__FileKeySelector *read, bytes_t file, why_t *why) {
+                         const Core__FileKeySelector *read, bytes_t file, size_t share_bytes,
+                         why_t *why) {
     size_t searched_bytes = 0, kept_bytes = 0;
     if (file.len > ENV_FILE_MAX_BYTES)
         return why_set(why, ERR_INVALID, "it has more than %d KiB", ENV_FILE_MAX_BYTES >> 10);
@@ -62,7 +64,8 @@ static err_t take_values(member_more_t *more, const Core__Container *c,
             searched_bytes += file.len;
         }
         kept_bytes += strlen(or_empty(more->file_values[i]));
-        if (searched_bytes > ENV_SEARCHED_MAX_BYTES || kept_bytes > ENV_VALUES_MAX_BYTES)
+        if (searched_bytes > ENV_SEARCHED_MAX_BYTES || kept_bytes > ENV_VALUES_MAX_BYTES ||
+            kept_bytes > share_bytes)
             return why_set(why, ERR_INVALID, "too many variables are read from it");
     }
     return ERR_OK;
@@ -75,7 +78,8 @@ void pod_env_files_read(actor_t *me, const op_t *op, const Node__HostReadReply *
     const Core__FileKeySelector *ref = selector_at(c, op->object);
     bytes_t text = file ? (bytes_t){file->data.data, file->data.len} : (bytes_t){0};
     why_t why;
-    if (!take_values(&self->more.at[member], c, ref, text, &why)) {
+    if (!take_values(&self->more.at[member], c, ref, text, pod_env_share_bytes(self->pod->spec),
+                     &why)) {
         pod_create_next(me, member, op->attempt, op->id);
         return;
     }

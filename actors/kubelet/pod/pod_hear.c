@@ -322,6 +322,7 @@ static void create_failed(actor_t *me, const op_t *op, err_t err, const char *wh
     pod_t *self = actor_state(me);
     size_t at = pod_member_at(self, op->member);
     if (at == SIZE_MAX) return;
+    pod_env_files_forget(&self->more.at[at]);
     // Ours to fix in the spec or its objects (INVALID), or the runtime's failure.
     bool is_config = err == ERR_INVALID;
     pod_member_t *m = &self->members.at[at];

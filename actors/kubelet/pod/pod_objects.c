@@ -1,5 +1,6 @@
 // pod_objects - fetches the objects that a pod names: ConfigMaps, Secrets, claims, services,
 // tokens.
+#include "actors/kubelet/plan/pod_env.h"
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/plan/pod_storage.h"
 #include "actors/kubelet/pod/object_copies.h"
@@ -113,13 +114,19 @@ static void pause_fetching(actor_t *me, int64_t pause_ms) {
 
 // ---- answers ------------------------------------------------------------------------------------
 static blob_t *packed_object(object_kind_t kind, const void *body) {
-    if (kind == OBJECT_SERVICES || kind == OBJECT_RUNTIME) return msg_blob(body);
+    if (kind == OBJECT_SERVICES) return pod_env_reduce_services(body);
+    if (kind == OBJECT_RUNTIME) return msg_blob(body);
     const Api__Reply *reply = body;
     return reply->object ? blob_from(reply->object->raw.data, reply->object->raw.len) : NULL;
 }
 
+static bool is_for_containers(const object_t *o) {
+    return o->kind == OBJECT_SERVICES || object_is_in_files(o);
+}
+
 // Takes `packed`. Returns false, and changes nothing, if the objects would be too large together.
 static bool store(pod_t *self, object_t *o, blob_t *packed) {
+    if (self->final_ && is_for_containers(o)) blob_unref(&packed); // a late answer
     size_t bytes = self->objects_bytes;
     if (object_is_in_files(o)) bytes = bytes - blob_bytes(o->packed).len + blob_bytes(packed).len;
     if (bytes > OBJECTS_MAX_BYTES) {
@@ -151,7 +158,7 @@ static void refuse(actor_t *me, object_t *o) {
 
 void pod_release_objects(pod_t *self) {
     for (size_t i = 0; i < self->objects.len; i++)
-        if (object_is_in_files(&self->objects.at[i])) (void)store(self, &self->objects.at[i], NULL);
+        if (is_for_containers(&self->objects.at[i])) (void)store(self, &self->objects.at[i], NULL);
 }
 
 static bool knows_all(const pod_t *self) {
@@ -204,7 +211,7 @@ void pod_refresh_objects(actor_t *me) {
     if (self->args->kubelet->simulated || goes_without(self, OBJECT_SERVICES)) return;
     for (size_t i = 0; i < self->objects.len; i++) {
         object_t *o = &self->objects.at[i];
-        if (o->kind != OBJECT_SERVICES && !object_is_in_files(o)) continue;
+        if (!is_for_containers(o)) continue;
         o->known = false;
         if (!self->fetch_pause_ms) self->refresh_until_ms = actor_wall_ms(me) + REFRESH_WAIT_MS;
     }

@@ -342,7 +342,7 @@ void pod_object_failed(actor_t *me, const op_t *op, err_t err);
 // Fetches services, ConfigMaps and Secrets again, for the variables of later containers. These wait
 // for the answers, but only for a short time and not after a failure.
 void pod_refresh_objects(actor_t *me);
-void pod_release_objects(pod_t *self); // frees the ConfigMaps and Secrets of a finished pod
+void pod_release_objects(pod_t *self); // frees a finished pod's ConfigMaps, Secrets and Services
 
 // ---- variables from files (pod_env_files.c) -----------------------------------------------------
 // Asks for the next file that the container names. Returns false if all are read.

@@ -21,6 +21,9 @@ WRITE=$(box write "printf \\\"SIZE='9'\\\\\\\\nTEXT='\\\\\$a\\\\\\\\nb'\\\" > /v
 pod vars "$SHARED initContainers: [$WRITE], containers: [$(box c 'echo $SIZE $TEXT $TWICE ${NONE-unset}' \
     "env: [$(from_file SIZE vars), $(from_file TEXT link), $(from_file NONE missing 'optional: true'), {name: TWICE, value: \$(SIZE)\$(SIZE)}],"),
     $(box outside true "env: [$(from_file SECRET out)],"), $(box wrong true "env: [$(from_file A wrong)],")]"
+LARGE=$(for i in {1..40}; do echo "{name: A$i, valueFrom: {fileKeyRef: {volumeName: v, path: f, key: A}}},"; done)
+pod large "$SHARED initContainers: [$(box write "printf \\\"A='%0120000d'\\\" 0 > /v/f" "$MOUNT")],
+    containers: [$(for i in 1 2 3; do echo "$(box "c$i" true "env: [$LARGE],"),"; done)]"
 pod image "volumes: [{name: v, image: {reference: nginx, pullPolicy: IfNotPresent}}], containers: [$(box c 'exec sleep 3600' \
     'volumeMounts: [{name: v, mountPath: /v}, {name: v, mountPath: /part, subPath: etc/nginx}],')]"
 pod missing "volumes: [{name: v, image: {reference: none.invalid/none, pullPolicy: Never}}], containers: [$(box c true "$MOUNT")]"
@@ -39,6 +42,7 @@ check "an init container that ran again shows its earlier end" has all 'initCont
 check_text "the log of the container that caused it is kept" '^first$' "$(ctl logs all -c c --previous)"
 check "variables come from a file" until_true 60 says vars '^9 \$a b 99 unset$'
 check "a link does not lead out of the volume" until_true 60 has vars 'containerStatuses[1].state.waiting.message' 'key "SECRET" not found'
+check "the containers share one limit for such values" until_true 60 has large 'containerStatuses[0].state.waiting.message' 'too many variables'
 check "a wrong file is named with its line" until_true 60 has vars 'containerStatuses[2].state.waiting.message' "\"wrong\".*line 1: '=' is missing"
 
 # ---- image volumes ----------------------------------------------------------------------------------

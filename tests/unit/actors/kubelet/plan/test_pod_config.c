@@ -692,3 +692,25 @@ Test(pod_config, a_mount_point_takes_its_type_from_the_mounted_sub_path)
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(pod_config, the_containers_of_a_pod_share_one_size_limit)
+{
+    for (int containers = 100; containers <= 200; containers += 100) {
+        text_t spec = TEXT_HEAP;
+        text_addf(&spec,
+                  "containers: [{name: c, image: i, args: [$(A)], env: [{name: A, value: a%0*d}]}",
+                  100 * 1000, 0);
+        for (int i = 1; i < containers; i++) text_addf(&spec, ", {name: c%d, image: i}", i);
+        text_add(&spec, "]");
+        stage_t s;
+        stage_open(&s, NULL, text_str(&spec));
+        const pod_member_t member = {.spec = s.scene.pod->spec->containers[0]};
+        Cri__ContainerConfig *config;
+        why_t why;
+        cr_expect_eq(pod_container_config(&s.scene, &member, 0, "i", &s.arena, &config, &why),
+                     containers == 100 ? ERR_OK : ERR_INVALID);
+        text_done(&spec);
+        arena_done(&s.arena);
+    }
+    ASSERT_NO_LEAKS();
+}

@@ -230,3 +230,29 @@ Test(pod_env, variables_that_repeat_each_other_are_limited)
     arena_done(&w.arena);
     ASSERT_NO_LEAKS();
 }
+
+// Returns the size of the reduced list, which must give the same variables.
+static size_t reduce_services(world_t *w) {
+    const char *before = env_text(w);
+    blob_t *reduced CLEANUP(blob_unref) = pod_env_reduce_services(&w->services);
+    w->services = *(Api__ListReply *)msg_unpack_own(&w->arena, &api__list_reply__descriptor,
+                                                    blob_bytes(reduced));
+    cr_expect_str_eq(env_text(w), before);
+    return reduced->len;
+}
+
+Test(pod_env, a_pod_keeps_little_of_the_services)
+{
+    world_t w;
+    world_open(&w, "test", "{containers: [{name: c, image: i}]}");
+    Core__Service *web =
+        service(&w, "web", "{clusterIP: 10.96.0.5, ports: [{name: a, port: 53, protocol: UDP}]}");
+    object_set_annotation(&w.arena, &web->base, "a", arena_printf(&w.arena, "%01000d", 0));
+    world_serve(&w, web);
+    world_serve(&w, service(&w, "kubernetes", "{clusterIP: None}"));
+    cr_expect_lt(reduce_services(&w), 100);
+    for (int i = 0; i < 2000; i++) world_serve(&w, web);
+    cr_expect_lt(reduce_services(&w), 50 * 1000);
+    arena_done(&w.arena);
+    ASSERT_NO_LEAKS();
+}
