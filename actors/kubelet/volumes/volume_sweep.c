@@ -170,7 +170,7 @@ static void report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume
     why_t why;
     why_set(&why, ERR_NOT_FOUND,
             "the folder %s of claim %s/%s is missing. Put it back. To go on without its data, type "
-            "on that node: sudo mkdir -m 777 %s",
+            "on that node: sudo mkdir -m 777 -p %s",
             folder, volume->namespace_, volume->claim, folder);
     note_failure(s, &why);
 }
@@ -338,6 +338,21 @@ static void empty_trash(volume_sweep_t *s, bool is_deleting) {
     s->reply->can_give_room &= is_on_data_disk(s);
 }
 
+// No volume has got its folder yet, or all of them are lost.
+static void sweep_without_root(volume_sweep_t *s, const char *root) {
+    s->all.root = root;
+    if (!fs_is_missing(root) && access(root, F_OK)) {
+        why_t why;
+        why_set(&why, ERR_NOT_FOUND,
+                "%s is a link to a missing folder, so no pod starts on a volume. Put that folder "
+                "back, or correct the link",
+                root);
+        return note_failure(s, &why);
+    }
+    follow_volumes(s);
+    for (size_t i = 0; i < s->request->n_volumes; i++) report_if_missing(s, s->request->volumes[i]);
+}
+
 err_t volume_sweep_run(arena_t *arena, const Node__HostSweep *request, const char *data_dir,
                        pid_t mounts_of, Node__HostSweepReply **ret_reply, why_t *why) {
     volume_sweep_t s = {.arena = arena,
@@ -349,7 +364,7 @@ err_t volume_sweep_run(arena_t *arena, const Node__HostSweep *request, const cha
     *ret_reply = s.reply;
     bool is_deleting = volume_trash_delete(root, DELETE_SLICE_MS);
     err_t err = volume_folders_init(&s.all, root, why);
-    if (err == ERR_NOT_FOUND) follow_volumes(&s); // no volume has got its folder yet
+    if (err == ERR_NOT_FOUND) sweep_without_root(&s, root);
     if (!err) {
         find_shortage(&s);
         if (s.request->is_complete) mark_lost_volumes(&s);

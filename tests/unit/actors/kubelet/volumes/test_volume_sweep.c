@@ -301,3 +301,22 @@ Test(volume_sweep, pressure_does_not_take_the_data_that_a_restore_has_replaced)
     cr_expect_not(sweep(volume("b", BOUND))->can_give_room);
     cr_expect(exists("b/a") && exists(".trash/b/b"));
 }
+
+static const char *error_of_sweep(Node__LocalVolume *only) {
+    request.volumes = &only;
+    request.n_volumes = 1;
+    Node__HostSweepReply *reply;
+    cr_assert_eq(volume_sweep_run(&arena, &request, data, 0, &reply, NULL), ERR_OK);
+    request.volumes = NULL;
+    return reply->error;
+}
+
+Test(volume_sweep, a_missing_folder_of_all_volumes_is_reported)
+{
+    Node__LocalVolume *v = volume("a", BOUND);
+    cr_expect_str_empty(error_of_sweep(v));
+    v->is_used = true;
+    cr_expect(strstr(error_of_sweep(v), "of claim shop/db is missing"));
+    cr_assert_eq(symlink("away", TEXT("%s/volumes", data)), 0);
+    cr_expect(strstr(error_of_sweep(v), "is a link to a missing folder"));
+}
