@@ -37,6 +37,7 @@
 #include "runtime/base/map.h"
 #include "runtime/io/disk_reserve.h"
 #include "runtime/io/path_probe.h"
+#include "runtime/linux/bridge_check.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/host_repair.h"
 #include "troupe/devices.pb-c.h"
@@ -58,6 +59,7 @@ typedef struct {
     bool has_shared_root;
     removal_t removal;
     side_threads_t side_threads;
+    bridge_check_t bridge_check;
     map_t busy_cgroups;        // path -> int64_t, owned: when its removal first failed
     disk_queue_t measurements; // the owner of each is a caller_t
     int64_t firewall_due_ms;   // when the firewall is read again
@@ -315,6 +317,7 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
     host_facts_read(&needs, actor_arena(me), &facts);
     if (!needs.resolv_conf) needs.resolv_conf = self->args.resolv_conf; // reported as unreadable
     host_check(&needs, &facts, actor_arena(me), findings);
+    bridge_check_run(&self->bridge_check, &needs, &facts, self->args.run_dir, findings);
     if (!network || !needs.with_firewall) return;
     self->firewall_port = network->api_port;
     self->firewall_tunnel_port = network->tunnel_port;

@@ -1,5 +1,6 @@
 #include "cli/troupe/compare/pod_reading.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/runtime/cni_plugin.h"
 #include "cli/troupe/admin/runtime_client.h"
 #include "cli/troupe/compare/mount_table.h"
 #include "cli/troupe/compare/pod_facts.h"
@@ -74,7 +75,9 @@ static void read_cable(pod_reader_t *r, const netlink_device_t *inner, const cha
     const netlink_device_t bridge = device_named(r->kubelet->bridge);
     char name[IF_NAMESIZE];
     const netlink_device_t outer = device_named(or_empty(if_indextoname(inner->peer, name)));
-    if (bridge.index && (!inner->is_up || !outer.is_up || outer.bridge != bridge.index))
+    bool needs_bridge = is_empty(r->kubelet->socket) && !cni_plugin_is_chosen(r->kubelet->data_dir);
+    bool is_attached = inner->is_up && outer.is_up && bridge.is_up && outer.bridge == bridge.index;
+    if ((bridge.index || needs_bridge) && !is_attached)
         state_facts_add(r->facts, FACTS_ADDRESSES, pod_facts_device_key(r->arena, key),
                         "it is down, or not on the node's bridge");
 }

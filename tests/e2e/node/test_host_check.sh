@@ -162,6 +162,18 @@ check_text "status shows the warning" "^Warning on node m1: /etc/resolv.conf nam
 echo "nameserver $NET.1" > "$WORK/resolv.conf"
 eventually "until it has a server" lacks_condition ResolverMissing
 
+# ---- another program breaks the bridge; the reset below ends its pods ---------------------------------
+differences() { cluster m1 check --no-traffic --wait 1 2>&1; }
+on m1 ip link set cni0 down
+eventually "a bridge that is down is a condition" has_condition PodsUnreachable 'bridge is down'
+check_text "and a difference" 'network device of pod default/client' "$(differences)"
+troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; m1_up > /dev/null
+eventually "a restart repairs it" gets_page
+eventually "and ends the condition" lacks_condition PodsUnreachable
+on m1 ip link del cni0
+eventually "a deleted bridge is a condition" has_condition PodsUnreachable 'bridge was deleted.*node stop'
+check_text "and a difference, too" 'network device of pod default/client' "$(differences)"
+
 # ---- reset ------------------------------------------------------------------------------------------
 check "troupe down" troupe m1 down --run-dir "$WORK/m1/run"
 check "troupe reset" troupe m1 reset --yes --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" --node m1

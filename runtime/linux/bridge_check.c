@@ -1,0 +1,77 @@
+#include "runtime/linux/bridge_check.h"
+#include "runtime/base/text.h"
+#include "runtime/linux/netlink_device.h"
+#include <dirent.h>
+#include <fnmatch.h>
+#include <net/if.h>
+
+#define POD_DEVICES "veth????????" // as the CNI plugin names them
+
+static const host_finding_t detached = {
+    .name = "PodsUnreachable",
+    .severity = HOST_WARNING,
+    .message = "the pods' bridge was deleted, so running pods have no network",
+    .cure = "sudo troupe node stop; sudo troupe down; sudo troupe up -d"};
+static const host_finding_t down = {
+    .name = "PodsUnreachable",
+    .severity = HOST_WARNING,
+    .message = "the pods' bridge is down or has lost its address, so pods have no network",
+    .cure = "sudo troupe down; sudo troupe up -d"};
+
+typedef struct {
+    size_t attached, loose; // to the bridge; to none
+} bridge_ports_t;
+
+static bridge_ports_t count_ports(unsigned bridge) {
+    bridge_ports_t ports = {0};
+    netlink_t *netlink = NULL;
+    struct if_nameindex *all = netlink_new(&netlink, NULL) ? NULL : if_nameindex();
+    for (const struct if_nameindex *at = all; at && at->if_name; at++) {
+        netlink_device_t device;
+        if (fnmatch(POD_DEVICES, at->if_name, 0) ||
+            netlink_read_device(netlink, at->if_name, &device, NULL) || !device.index)
+            continue;
+        ports.attached += bridge && device.bridge == bridge;
+        ports.loose += !device.bridge;
+    }
+    if (all) if_freenameindex(all);
+    netlink_destroy(&netlink);
+    return ports;
+}
+
+// The plugin host-local keeps a file for each address of a pod.
+static size_t count_pods(const char *run_dir, ip_family_t family) {
+    CLEANUP(free_charp) char *path = str_printf("%s/ipam/troupe", run_dir);
+    DIR *dir = opendir(path);
+    size_t count = 0;
+    for (const struct dirent *e; dir && (e = readdir(dir));)
+        count += ip_parse(e->d_name).family == family;
+    if (dir) closedir(dir);
+    return count;
+}
+
+// Any range counts: the bridge keeps an earlier one until its pods have ended.
+static bool has_route(const host_facts_t *facts, const char *bridge, ip_family_t family) {
+    for (size_t i = 0; i < facts->routes_len; i++) {
+        const route_t *route = &facts->routes[i];
+        if (streq(route->device, bridge) && cidr_parse_family(route->dst) == family &&
+            !has_prefix(route->dst, "fe80:"))
+            return true;
+    }
+    return false;
+}
+
+void bridge_check_run(bridge_check_t *self, const host_needs_t *needs, const host_facts_t *facts,
+                      const char *run_dir, host_findings_t *findings) {
+    if (is_empty(needs->node_range) && is_empty(needs->node_range_ipv6)) return;
+    ip_family_t family = is_empty(needs->node_range) ? IP_V6 : IP_V4;
+    unsigned index = if_nametoindex(needs->bridge);
+    bool is_routed = has_route(facts, needs->bridge, family);
+    if (is_routed && index == self->sound_index) return;
+    const bridge_ports_t ports = count_ports(index);
+    const host_finding_t *fault = ports.attached && !is_routed ? &down : NULL;
+    // Loose devices alone may be those of another program.
+    if (ports.loose && ports.attached < count_pods(run_dir, family)) fault = &detached;
+    if (fault && self->was_broken) host_findings_add(findings, *fault);
+    *self = (bridge_check_t){.sound_index = fault ? 0 : index, .was_broken = fault != NULL};
+}
