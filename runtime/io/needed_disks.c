@@ -36,8 +36,7 @@ static bool is_mount_point(arena_t *arena, const char *path) {
            (own.stx_dev_major != parent.stx_dev_major || own.stx_dev_minor != parent.stx_dev_minor);
 }
 
-// Returns "" if the folder is missing.
-static const char *identity_of(arena_t *arena, const char *folder) {
+const char *needed_disks_identity(arena_t *arena, const char *folder) {
     struct statx st;
     if (!read_status(folder, &st)) return "";
     if (!(st.stx_mask & STATX_BTIME)) st.stx_btime = (struct statx_timestamp){0};
@@ -49,7 +48,7 @@ static bool is_missing(arena_t *arena, const needed_disk_t *disk) {
     needed_disk_view_t view = {.is_mounted = is_mount_point(arena, disk->point)};
     if (!needed_disk_is_missing(view)) return false; // a lookup below the mount might hang
     CLEANUP(free_charp) char *real = realpath(disk->folder, NULL);
-    view.is_same = streq(identity_of(arena, disk->folder), disk->identity);
+    view.is_same = streq(needed_disks_identity(arena, disk->folder), disk->identity);
     view.is_elsewhere = real && !has_prefix(arena_printf(arena, "%s/", real),
                                             arena_printf(arena, "%s/", disk->point));
     return needed_disk_is_missing(view);
@@ -88,8 +87,9 @@ void needed_disks_print(const char *folder, const char *record, text_t *out) {
     CLEANUP(free_charp) char *real = realpath(folder, NULL);
     const char *point = real ? real : "/";
     while (!streq(point, "/") && !is_mount_point(&arena, point)) point = parent_of(&arena, point);
-    disk =
-        (needed_disk_t){.identity = identity_of(&arena, folder), .point = point, .folder = folder};
+    disk = (needed_disk_t){.identity = needed_disks_identity(&arena, folder),
+                           .point = point,
+                           .folder = folder};
     if (!streq(point, "/")) print_disk(&disk, out);
 }
 

@@ -156,7 +156,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     store_damage_forget(&topology);
     shutdown_forget(arena, &o->vars);
     data_place_write(&o->vars);
-    data_record_count_run(&o->vars);
+    data_record_count_run(&o->vars, RUN_COUNT_START);
     mark_master(arena, &o->vars, role_is_in(&topology, "apiserver"));
     if (role_is_in(&topology, "kubelet")) protect_from_oom_killer();
     machine_watch_t *watch = machine_watch_new(&topology, o->topology, o->writes_kubeconfig);
@@ -178,7 +178,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
                    why);
     if (e) (void)store_is_damaged(&o->vars, why);
     data_place_update(&o->vars);
-    data_record_count_run(&o->vars);
+    data_record_count_run(&o->vars, RUN_COUNT_STOP);
     machine_watch_destroy(&watch);
     mark_master(arena, &o->vars, false);
     unlink(vars_pid_file(arena, &o->vars)); // still under its lock

@@ -322,12 +322,16 @@ static err_t check_all(const record_file_t *r, record_stores_t stores, why_t *wh
                    r->vars->data, record_path(r->arena, r->vars), advise_node(r));
 }
 
-static err_t check_disks(const record_file_t *r, why_t *why) {
+static const char *present_paths(const record_file_t *r) {
     const char *const paths[] = {record_path(r->arena, r->vars), copy_path(r->arena, r->vars)};
     text_t present = {.arena = r->arena};
     for (size_t i = 0; i < LENGTH_OF(paths); i++)
         if (!access(paths[i], F_OK)) text_addf(&present, "%s%s", present.len ? " " : "", paths[i]);
-    return needed_disks_check(r->text, "", text_str(&present), why);
+    return text_str(&present);
+}
+
+static err_t check_disks(const record_file_t *r, why_t *why) {
+    return needed_disks_check(r->text, "", present_paths(r), why);
 }
 
 // A topology with other folders for its stores would found a cluster, which ends the node's pods.
@@ -352,6 +356,7 @@ static err_t check_files(const record_file_t *r, const topology_t *t, why_t *why
     const record_stores_t stores = stores_of(r->arena, t);
     if (!err) err = check_all(r, stores, why);
     if (!err) err = check_same_stores(r, stores, why);
+    if (!err) err = run_count_check(r->vars->data, r->text, present_paths(r), why);
     return err ? err : needed_files_check(t, r->text, why);
 }
 
@@ -443,28 +448,13 @@ static const char *cluster_uid(arena_t *arena, const char *data) {
     return text_str(&uid);
 }
 
-static const char *count_path(arena_t *arena, const char *data) {
-    return arena_printf(arena, "%s/last-run", data);
-}
-
-static int64_t count_of(arena_t *arena, const char *data) {
-    return fs_number_after(count_path(arena, data), "");
-}
-
-void data_record_count_run(const topology_vars_t *vars) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    const char *text =
-        arena_printf(&arena, "%llu\n", (unsigned long long)count_of(&arena, vars->data) + 1);
-    (void)!fs_replace(count_path(&arena, vars->data), text, strlen(text), 0644, NULL);
-}
-
 bool data_record_is_copy(const topology_vars_t *vars, const char *other_data) {
     CLEANUP(arena_done) arena_t arena = {0};
     const topology_vars_t other = {.data = other_data, .config = vars->config};
     const record_file_t record = record_load(&arena, vars), later = record_load(&arena, &other);
     const char *node = value_of(&record, "node"), *at = record.text;
     // A copy that was never started is current until Troupe runs on the original again.
-    if (!value_of(&record, "data") && count_of(&arena, vars->data) >= count_of(&arena, other_data))
+    if (!value_of(&record, "data") && run_count_read(vars->data) >= run_count_read(other_data))
         return false;
     if (!node || !streq(node, or_empty(value_of(&later, "node")))) return false;
     for (uint64_t id = 0; next_store(&arena, &at, &id);)
@@ -512,6 +502,7 @@ static const char *record_print(const record_file_t *r, const topology_t *t) {
     if (pki) print_keys(r, pki, &out);
     needed_files_print(t, r->text, &out);
     print_disks(r, stores, &out);
+    run_count_print(r->text, &out);
     uint64_t id = 0;
     for (const char *dir; (dir = next_store(r->arena, &at, &id));)
         if (has_store(stores, dir) || offline_has_log(dir)) add_line(r->arena, &out, id, dir);
@@ -596,6 +587,17 @@ static err_t replace_lines(arena_t *arena, const char *path, const char *word, c
         if (*line && !has_prefix(line, word)) text_addf(&out, "%s\n", line);
     text_add(&out, lines);
     return replace_if_other(arena, path, text_str(&out), why);
+}
+
+void data_record_count_run(const topology_vars_t *vars, run_count_event_t event) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t lines = {.arena = &arena};
+    const record_file_t record = record_load(&arena, vars);
+    run_count_raise(vars->data, record.text, event, &lines);
+    if (!value_of(&record, "data")) return; // a damaged record stays as it is
+    const char *const paths[] = {record_path(&arena, vars), copy_path(&arena, vars)};
+    for (size_t i = 0; i < LENGTH_OF(paths); i++)
+        (void)replace_lines(&arena, paths[i], RUN_COUNT_WORD, text_str(&lines), NULL);
 }
 
 err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,

@@ -10,11 +10,12 @@
 //     key FILE HASH     one line for each part of the keys that is in use (key_folder.h)
 //     keyring NUMBER    its highest generation, after a rotation
 //     key-NAME HASHES   the lineage, the keys of the CAs, and lost keys (key_record.h)
-//     disk ...          see needed_disks.h
+//     disk ...          see needed_disks.h and run_count.h
 //     needs PATH        see needed_files.h
 //     store ID PATH     one line for each cluster id that this store folder has had
 #pragma once
 #include "cli/troupe/topology/key_folder.h"
+#include "cli/troupe/topology/run_count.h"
 #include "cli/troupe/topology/topology.h"
 
 #define DATA_RECORD_FOLDER "data-folders"
@@ -80,9 +81,8 @@ err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
 // copy stays with stores that are still there, and guards them and their keys. The folder remains
 // the last one if it keeps volumes, or if an earlier one would take its place.
 err_t data_record_remove(const topology_vars_t *vars, why_t *why) MUST_USE;
-// Counts a start or a stop in DATA/last-run, so that an earlier copy of the folder has a lower
-// count.
-void data_record_count_run(const topology_vars_t *vars);
+// Counts a start or a stop (run_count.h).
+void data_record_count_run(const topology_vars_t *vars, run_count_event_t event);
 // Returns whether the folder has served the same node and cluster as the other one, and is not a
 // current copy of it.
 bool data_record_is_copy(const topology_vars_t *vars, const char *other_data);

@@ -33,6 +33,19 @@ check_text "status names a folder of volumes that hangs" 'volumes hangs' "$(on_d
 end_hang "$M/new/volumes"
 on_data new node stop > /dev/null; down
 
+# ---- earlier copies on the same path
+run_once() { on_data new up -d && on_data new node stop && down; }
+mkdir "$M/new/volumes/.claims"; check "a node has a folder of volumes" run_once
+on m1 sh -c "cp -ax $M/new $M/disk; cp -ax $M/new/volumes $M/volumes"; check "and runs again after a copy" run_once
+on m1 sh -c "mount --bind $M/disk $M/new; mount --bind $M/new/volumes $M/new/volumes"
+check_text "that copy of the data folder is refused" 'new is an outdated copy' "$(run_once)"
+on m1 sh -c "umount -l $M/new; mount --bind $M/volumes $M/new/volumes"
+refusal=$(run_once)
+check_text "so is that of the volumes" 'volumes is an outdated copy' "$refusal"
+on m1 sh -c "$(sed -n 's/.*: sudo //p' <<< "$refusal")"
+check "until the advice is typed" run_once
+on m1 umount "$M/new/volumes"
+
 # ---- a reset
 mv "$M"/new/store/* "$M/ssd"; chmod 700 "$M/ssd"; on m1 mount --bind "$M/ssd" "$M/new/store"
 check_text "an earlier copy does not start" 'outdated copy' "$(on_data spare up -d)"; down

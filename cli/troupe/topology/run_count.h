@@ -1,0 +1,25 @@
+// run_count - notices that an earlier copy has taken the place of a folder with data.
+//
+// The data folder and the folder of volumes each hold a count of Troupe's starts and stops. The
+// record of the data folder (data_record.h) has a line with the last count of each:
+//
+//     disk count NAME COUNT IDENTITY
+//
+// The identity and the first word are those of needed_disks.h, so one command ends both refusals.
+// A folder that goes back in place, as by a snapshot, keeps its identity and is accepted.
+#pragma once
+#include "runtime/io/needed_disks.h"
+
+#define RUN_COUNT_WORD NEEDED_DISKS_WORD "count "
+
+typedef enum { RUN_COUNT_START, RUN_COUNT_STOP } run_count_event_t;
+
+int64_t run_count_read(const char *data); // 0: the data folder has none
+// Raises the counts, and adds the lines for the next record. A stop leaves out a folder that was
+// replaced since the start: it may be an old copy below a lost mount.
+void run_count_raise(const char *data, const char *record, run_count_event_t event, text_t *out);
+// Adds the lines of `record` unchanged.
+void run_count_print(const char *record, text_t *out);
+// Returns ERR_NOT_FOUND, with the next steps, for another folder with a lower count.
+err_t run_count_check(const char *data, const char *record, const char *record_paths,
+                      why_t *why) MUST_USE;
