@@ -1,4 +1,5 @@
 #include "runtime/api/apply/merge.h"
+#include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/tree/node_map.h"
 
 // ---- is it a tree of the schema? ----------------------------------------------------------------
@@ -74,7 +75,7 @@ static void check_fields(merge_check_t *c, const schema_t *s, const node_t *map,
     for (const node_t *f = map->first; f; f = f->next) {
         schema_t inner = schema_field(s, f->key, f->key_len);
         where_t here = {at, f};
-        if (inner.form == SCHEMA_UNKNOWN)
+        if (inner.form == SCHEMA_UNKNOWN && !(s->open && openapi_tolerates_unknown(s->open)))
             refuse(c, &here, "field not declared in schema");
         else
             check(c, &inner, f, &here);
@@ -293,7 +294,8 @@ static bool prune_value(arena_t *arena, const schema_t *s, node_t *value, const 
         return true;
     if (place_is_leaf(s, value) || !value->first) return false;
     prune(arena, s, value, last, owned, false);
-    return !value->first;
+    // An empty map that a manager owns has a meaning, such as a selector for all objects.
+    return !value->first && !(s->open && value->type == NODE_MAP && owns(owned, false));
 }
 
 static void prune(arena_t *arena, const schema_t *s, node_t *live, const field_set_t *last,

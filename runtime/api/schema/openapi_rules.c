@@ -102,7 +102,8 @@ bool openapi_differs_in_cel(arena_t *arena, const openapi_t *s) {
     if (s->additional && s->additional->differs_in_cel) return true;
     for (size_t i = 0; i < s->properties_len; i++) {
         const openapi_property_t *p = &s->properties[i];
-        if (p->schema->differs_in_cel || openapi_name_in_cel(arena, p->name) != p->name)
+        if (p->schema->differs_in_cel || p->schema->is_nullable ||
+            openapi_name_in_cel(arena, p->name) != p->name)
             return true;
     }
     return false;
@@ -136,16 +137,18 @@ static cel_value_t value_of(arena_t *arena, const openapi_t *s, const node_t *v)
     size_t room = (node_len(v) + 1) * (s->properties_len ? 2 : 1), len = 0;
     cel_value_t *values = ARENA_ARRAY(arena, cel_value_t, room);
     const char **names = ARENA_ARRAY(arena, const char *, room);
-    for (const node_t *c = v->first; c; c = c->next, len++) {
+    for (const node_t *c = v->first; c; c = c->next) {
         bool is_item = v->type == NODE_LIST;
+        bool is_property = !is_item && openapi_property(s, c->key, c->key_len);
+        if (is_property && c->type == NODE_NULL) continue; // has() is false for it
         values[len] = value_of(arena, is_item ? s->items : openapi_value(s, c), c);
-        names[len] = c->key;
-        if (is_item || !openapi_property(s, c->key, c->key_len)) continue;
+        names[len++] = c->key;
+        if (!is_property) continue;
         if (openapi_is_reserved_in_cel(c->key)) { // it has both names
-            values[len + 1] = values[len];
+            values[len] = values[len - 1];
             len++;
         }
-        names[len] = openapi_name_in_cel(arena, c->key);
+        names[len - 1] = openapi_name_in_cel(arena, c->key);
     }
     return v->type == NODE_LIST ? cel_list(arena, values, len) : cel_map(arena, names, values, len);
 }

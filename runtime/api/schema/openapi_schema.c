@@ -28,6 +28,7 @@ static const openapi_t inside_any = {.type = "",
 typedef struct {
     arena_t *arena;
     why_t *why;
+    const openapi_t *parent; // of the schema that is being read; NULL for the root
 } parse_t;
 
 static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const openapi_t **ret);
@@ -149,6 +150,10 @@ static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const opena
     s->format = or_empty(node_get_str(tree, "format"));
     s->pattern = node_get_str(tree, "pattern");
     s->preserves_unknown = node_get_true(tree, "x-kubernetes-preserve-unknown-fields");
+    // A list passes this on to its items.
+    if (p->parent && streq(p->parent->type, "array"))
+        s->preserves_unknown |= p->parent->preserves_unknown;
+    s->is_in_preserved = s->preserves_unknown || (p->parent && p->parent->is_in_preserved);
     s->int_or_string = node_get_true(tree, "x-kubernetes-int-or-string");
     s->is_embedded = node_get_true(tree, "x-kubernetes-embedded-resource");
     s->is_nullable = node_get_true(tree, "nullable");
@@ -164,6 +169,8 @@ static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const opena
     parse_topology(p, tree, s);
     parse_limits(p, tree, s);
     depth++;
+    parse_t below = {.arena = p->arena, .why = p->why, .parent = s};
+    p = &below;
     err_t err = parse_properties(p, tree, depth, s);
     if (!err) err = parse_one(p, tree, "additionalProperties", depth, s, &s->additional);
     if (!err) err = parse_one(p, tree, "items", depth, s, &s->items);
@@ -292,7 +299,7 @@ static void prune(prune_t *p, const openapi_t *s, node_t *value, bool is_object,
     size_t i = 0;
     if (value->type == NODE_LIST && s->items)
         for (node_t *c = value->first; c; c = c->next)
-            prune(p, s->items, c, false, &(prune_path_t){path, NULL, i++});
+            prune(p, s->items, c, s->items->is_embedded, &(prune_path_t){path, NULL, i++});
     if (value->type != NODE_MAP) return;
     for (node_t *c = value->first; c; c = c->next) {
         const openapi_t *inside = openapi_value(s, c);
@@ -374,6 +381,10 @@ schema_t openapi_field(const schema_t *s, const char *name, size_t len) {
 schema_t openapi_item(const schema_t *list) {
     const openapi_t *items = list->open->items;
     return schema_of(items ? items : &inside_any, true);
+}
+
+bool openapi_tolerates_unknown(const openapi_t *s) {
+    return !s->properties_len || s->is_in_preserved;
 }
 
 const char *const *openapi_list_keys(const openapi_t *list) { return list->list_keys; }

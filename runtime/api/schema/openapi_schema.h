@@ -48,6 +48,8 @@ schema_t openapi_field(const schema_t *s, const char *name, size_t len);
 schema_t openapi_item(const schema_t *list);
 const char *const *openapi_list_keys(const openapi_t *list);
 const char *openapi_key_default(const openapi_t *list, const char *key);
+// Returns whether an apply may have unknown fields in this object. They are pruned afterwards.
+bool openapi_tolerates_unknown(const openapi_t *s);
 
 // Returns the name of a property in CEL: "a__dash__b" for "a-b", "__if__" for "if". Most names stay
 // as they are; then it returns `name` itself.

@@ -26,6 +26,7 @@ struct openapi {
     schema_form_t form;
     const char *format, *pattern;
     bool preserves_unknown, int_or_string, is_embedded, is_nullable;
+    bool is_in_preserved;   // it or a schema above it preserves unknown fields
     bool is_atomic, is_set; // by x-kubernetes-list-type and -map-type
     bool is_unique;         // uniqueItems
     bool excludes_maximum, excludes_minimum;

@@ -8,6 +8,7 @@
 #include "runtime/base/budget.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/duration.h"
+#include <float.h>
 #include <math.h>
 
 enum { VALUE_STEPS = 4, BYTES_PER_STEP = 4 }; // costs in the budget
@@ -119,12 +120,18 @@ static void tell_limit(field_errors_t *e, const path_t *path, const node_t *v, c
                             limit->node->text));
 }
 
+// A fraction such as 0.1 has no exact double, so its multiples may be off by a rounding error.
+static bool is_multiple(double number, double unit) {
+    double tolerance = unit == trunc(unit) ? 0 : 4 * DBL_EPSILON * fabs(number);
+    return fabs(remainder(number, unit)) <= tolerance;
+}
+
 static void check_number(field_errors_t *e, const openapi_t *s, const node_t *v,
                          const path_t *path) {
     const openapi_limit_t *max = &s->maximum, *min = &s->minimum, *unit = &s->multiple_of;
     if (!max->node && !min->node && !unit->node) return;
     double number = strtod(node_scalar_text(e->arena, v), NULL);
-    if (unit->node && unit->value != 0 && fmod(number, unit->value) != 0)
+    if (unit->node && unit->value != 0 && !is_multiple(number, unit->value))
         tell_limit(e, path, v, "a multiple of", unit);
     if (max->node && s->excludes_maximum && number >= max->value)
         tell_limit(e, path, v, "less than", max);

@@ -432,6 +432,20 @@ Test(managed, follows_a_map_that_becomes_atomic_and_granular_again)
     arena_done(&a);
 }
 
+Test(managed, keeps_a_custom_map_that_is_applied_empty)
+{
+    static const managed_step_t steps[] = {
+        {"a", true, "{'m':{'x':'1'}}", "a Apply {'f:m':{'f:x':{}}}"},
+        {"a", true, "{'m':{}}", "a Apply {'f:m':{}}", "'m':{}"},
+        {"a", true, "{}", "", "'kind':'Widget','metadata'"},
+    };
+    CLEANUP(arena_done) arena_t a = {0};
+    custom_kind_t widget;
+    make_widget(&a, "granular", &widget);
+    TELL(&widget.row, steps);
+    custom_kind_done(&widget);
+}
+
 // A documented limit: in Kubernetes the autoscaler is a manager, so its field would stay.
 Test(managed, drops_a_custom_field_with_what_an_actor_wrote_into_it)
 {

@@ -1,5 +1,6 @@
 // Schemas of custom kinds: what goes, what comes, and what is said of wrong objects (texts:
 // recorded answers of an API server to the same schema).
+#include "runtime/api/apply/merge.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/schema/openapi_shared.h"
 #include "support/leaks.h"
@@ -374,4 +375,63 @@ Test(openapi_schema, a_reserved_word_has_both_names_in_rules)
              tree_of(&a, "{'namespace':1}"), NULL, &errors);
     cr_expect_eq(errors.len, 0, "%s", errors.len ? errors.at[0].message : "");
     arena_done(&a);
+}
+
+#define ROOT_OF(schema) "{'type':'object','properties':{'v':" schema "}}"
+#define PRESERVES       "'x-kubernetes-preserve-unknown-fields':true"
+#define WITH_A          "'type':'object','properties':{'a':{'type':'object'}}"
+
+Test(openapi_schema, keeps_preserved_and_embedded_fields_in_lists)
+{
+    static const char *const rows[][3] = {
+        {ROOT_OF("{'type':'array'," PRESERVES ",'items':{" WITH_A "}}"),
+         "{'v':[{'a':{'x':1},'b':{'x':1}}]}", "{'v':[{'a':{},'b':{'x':1}}]}"},
+        {ROOT_OF("{'type':'array'," PRESERVES ",'items':{'type':'array','items':{" WITH_A "}}}"),
+         "{'v':[[{'b':1}]]}", "{'v':[[{'b':1}]]}"},
+        {ROOT_OF("{'type':'array','items':{'x-kubernetes-embedded-resource':true," WITH_A "}}"),
+         "{'v':[{'b':1,'kind':'A','metadata':{'name':'a','x':1}}]}",
+         "{'v':[{'kind':'A','metadata':{'name':'a'}}]}"},
+    };
+    CLEANUP(arena_done) arena_t a = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        node_t *object = tree_of(&a, rows[i][1]);
+        openapi_prune(&a, schema_of(&a, rows[i][0]), object, NULL, NULL);
+        cr_expect_str_eq(text_of(&a, object), rows[i][2]);
+    }
+}
+
+Test(openapi_schema, lets_an_apply_have_unknown_fields_in_open_objects)
+{
+    static const char *const rows[][2] = {
+        {ROOT_OF("{'type':'object'}"), ""},
+        {ROOT_OF("{'type':'object'," PRESERVES ",'properties':{'b':{" WITH_A "}}}"), ""},
+        {ROOT_OF("{" WITH_A "}"), ".v.b: field not declared in schema"},
+    };
+    CLEANUP(arena_done) arena_t a = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const schema_t root = {.form = SCHEMA_STRUCT, .open = schema_of(&a, rows[i][0])};
+        const char *refusal = merge_refusal(&a, &root, tree_of(&a, "{'v':{'b':{'x':1}}}"));
+        cr_expect_str_eq(or_empty(refusal), rows[i][1]);
+    }
+}
+
+Test(openapi_schema, checks_null_properties_and_fractions_as_kubernetes)
+{
+    static const char has_a[] =
+        ROOT_OF("{'type':'object','properties':{'a':{'type':'integer','nullable':true}},"
+                "'x-kubernetes-validations':[{'rule':'has(self.a)'}]}");
+    static const char tenths[] = ROOT_OF("{'type':'number','multipleOf':0.1}");
+    static const struct {
+        const char *schema, *object;
+        size_t errors;
+    } rows[] = {{has_a, "{'v':{'a':1}}", 0},
+                {has_a, "{'v':{'a':null}}", 1},
+                {tenths, "{'v':0.3}", 0},
+                {tenths, "{'v':0.31}", 1}};
+    CLEANUP(arena_done) arena_t a = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        field_errors_t errors = {.arena = &a};
+        validate(schema_of(&a, rows[i].schema), tree_of(&a, rows[i].object), NULL, &errors);
+        cr_expect_eq(errors.len, rows[i].errors, "%s", rows[i].object);
+    }
 }
