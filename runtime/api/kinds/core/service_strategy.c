@@ -15,6 +15,10 @@ static bool needs_cluster_ip(const Core__ServiceSpec *s) {
     return type_is(s, "ClusterIP") || type_is(s, "NodePort") || type_is(s, "LoadBalancer");
 }
 
+static bool allows_node_port(const Core__ServiceSpec *s) {
+    return type_is(s, "NodePort") || type_is(s, "LoadBalancer");
+}
+
 static bool needs_node_port(const Core__ServiceSpec *s) {
     if (type_is(s, "NodePort")) return true;
     return type_is(s, "LoadBalancer") &&
@@ -94,10 +98,19 @@ static void drop_balancer_fields(Core__ServiceSpec *s, const Core__ServiceSpec *
     if (same_text(s->loadbalancerclass, old->loadbalancerclass)) s->loadbalancerclass = NULL;
 }
 
+// The controller of a load balancer no longer follows a Service of another type.
+static void drop_balancer_status(arena_t *arena, Core__Service *service) {
+    const Core__ServiceStatus *status = service->status;
+    bool has_addresses = status && status->loadbalancer && status->loadbalancer->n_ingress;
+    if (!has_addresses || type_is(service->spec, "LoadBalancer")) return;
+    service->status = msg_dup(arena, &status->base);
+    service->status->loadbalancer->n_ingress = 0;
+}
+
 static void drop_what_no_longer_applies(arena_t *arena, Core__ServiceSpec *s,
                                         const Core__ServiceSpec *old) {
     drop_cluster_ip(s, old);
-    if (needs_node_port(old) && !needs_node_port(s) && adds_no_node_port(arena, s, old))
+    if (allows_node_port(old) && !allows_node_port(s) && adds_no_node_port(arena, s, old))
         for (size_t i = 0; i < s->n_ports; i++)
             s->ports[i]->has_nodeport = false, s->ports[i]->nodeport = 0;
     drop_balancer_fields(s, old);
@@ -127,14 +140,16 @@ static size_t port_before(const names_t *before, const char *key, const Core__Se
 static void keep_node_ports(arena_t *arena, Core__ServiceSpec *s, const Core__ServiceSpec *old) {
     names_t before = names_of(arena, port_keys(arena, old), old->n_ports, NAMES_ARE_ITEMS);
     const char **keys = port_keys(arena, s);
-    uint8_t *taken = node_ports_of(arena, s);
+    const uint8_t *taken = node_ports_of(arena, s);
+    // By old port, not by number: TCP and UDP may share one node port.
+    bool *is_kept = ARENA_ARRAY(arena, bool, old->n_ports + 1);
     for (size_t i = 0; i < s->n_ports; i++) {
         size_t at = s->ports[i]->nodeport ? SIZE_MAX
                                           : port_before(&before, keys[i], old, s->ports[i]->name);
-        int32_t kept = at == SIZE_MAX ? 0 : old->ports[at]->nodeport;
+        int32_t kept = at == SIZE_MAX || is_kept[at] ? 0 : old->ports[at]->nodeport;
         if (kept <= 0 || kept >= PORT_BITS || has_node_port(taken, kept)) continue;
         SET_NUM(s->ports[i], nodeport, kept);
-        taken[kept / 8] |= (uint8_t)(1 << kept % 8);
+        is_kept[at] = true;
     }
 }
 
@@ -233,6 +248,7 @@ void service_prepare_update(arena_t *arena, ProtobufCMessage *obj, const Protobu
     keep_allocated(arena, service->spec, before);
     follow_cluster_ip(arena, service->spec, before);
     drop_what_no_longer_applies(arena, service->spec, before);
+    drop_balancer_status(arena, service);
     if (!needs_cluster_ip(service->spec)) return;
     if (!service->spec->n_ipfamilies && needs_cluster_ip(before)) {
         service->spec->ipfamilies = before->ipfamilies;
