@@ -168,6 +168,13 @@ static Core__Container **with_images(arena_t *arena, Core__Container *const *now
     return copies;
 }
 
+static Core__Affinity affinity_to_pods(const Core__PodSpec *spec) {
+    Core__Affinity affinity = {.base.descriptor = &core__affinity__descriptor};
+    if (spec->affinity) affinity = *spec->affinity;
+    affinity.nodeaffinity = NULL;
+    return affinity;
+}
+
 // Is the spec the old one, but for what may change?
 static bool only_mutable_changes(arena_t *arena, const Core__PodSpec *spec,
                                  const Core__PodSpec *old) {
@@ -187,13 +194,42 @@ static bool only_mutable_changes(arena_t *arena, const Core__PodSpec *spec,
         // While gated a pod may still narrow where it goes.
         munged->nodeselector = old->nodeselector;
         munged->n_nodeselector = old->n_nodeselector;
-        munged->affinity = old->affinity;
+        Core__Affinity now = affinity_to_pods(spec), before = affinity_to_pods(old);
+        if (msg_equal(&now.base, &before.base)) munged->affinity = old->affinity;
     }
     return msg_equal(&munged->base, &old->base);
 }
 
+static const Core__NodeSelector *required_nodes(const Core__PodSpec *spec) {
+    const Core__NodeAffinity *nodes = spec->affinity ? spec->affinity->nodeaffinity : NULL;
+    return nodes ? nodes->requiredduringschedulingignoredduringexecution : NULL;
+}
+
+// Returns true if requirements were only appended. An empty term matches no node, and stays empty.
+static bool is_narrowed_term(const Core__NodeSelectorTerm *term,
+                             const Core__NodeSelectorTerm *old) {
+    Core__NodeSelectorTerm start = *term;
+    if (old->n_matchexpressions || old->n_matchfields) {
+        if (start.n_matchexpressions > old->n_matchexpressions)
+            start.n_matchexpressions = old->n_matchexpressions;
+        if (start.n_matchfields > old->n_matchfields) start.n_matchfields = old->n_matchfields;
+    }
+    return msg_equal(&start.base, &old->base);
+}
+
+static bool is_narrowed_selector(const Core__NodeSelector *now, const Core__NodeSelector *old) {
+    if (!old || !old->n_nodeselectorterms) return true;
+    if (!now || now->n_nodeselectorterms != old->n_nodeselectorterms) return false;
+    for (size_t i = 0; i < old->n_nodeselectorterms; i++)
+        if (!is_narrowed_term(now->nodeselectorterms[i], old->nodeselectorterms[i])) return false;
+    return true;
+}
+
 static void check_narrowed(field_errors_t *e, const path_t *path, const Core__PodSpec *spec,
                            const Core__PodSpec *old) {
+    if (!is_narrowed_selector(required_nodes(spec), required_nodes(old)))
+        tell_forbidden(e, PATH(PATH(path, "affinity"), "nodeAffinity"),
+                       "the required nodeSelectorTerms may only get further requirements");
     for (size_t i = 0; i < old->n_nodeselector; i++) {
         const char *now = str_entry_find(spec->nodeselector, spec->n_nodeselector,
                                          or_empty(old->nodeselector[i]->key));
