@@ -165,8 +165,10 @@ static void check_container(limits_check_t *c, const Core__LimitRangeItem *item,
 static void check_pod(limits_check_t *c, const Core__LimitRangeItem *item,
                       const Core__PodSpec *spec) {
     if (streq(c->type, "Pod")) {
-        c->requests = pod_requests(c->arena, spec);
-        c->limits = pod_limits(c->arena, spec);
+        Core__PodSpec own = *spec;
+        own.n_overhead = 0; // the RuntimeClass's overhead counts only for quotas
+        c->requests = pod_requests(c->arena, &own);
+        c->limits = pod_limits(c->arena, &own);
         check_item(c, item, true);
     }
     if (!streq(c->type, "Container")) return;
@@ -184,11 +186,19 @@ static void check_claim(limits_check_t *c, const Core__LimitRangeItem *item,
     check_item(c, item, false);
 }
 
+// Returns true if the claim is being deleted, and the request keeps its spec.
+static bool is_leaving_claim(const deciding_t *d) {
+    return d->old && object_meta_read(d->old)->deletiontimestamp &&
+           msg_equal(msg_message_at(d->obj, "spec"), msg_message_at(d->old, "spec"));
+}
+
 bool limits_validate(deciding_t *d) {
     const Core__PodSpec *pod = pod_of(d);
     bool is_claim = d->r->stored->type == &core__persistent_volume_claim__descriptor &&
                     (d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE);
     if (!pod && !is_claim) return true;
+    // A claim that is older than its LimitRange must be able to lose its finalizers.
+    if (is_claim && is_leaving_claim(d)) return true;
     found_t ranges = decide_list(d, &limitrange_kind, d->r->ns);
     for (size_t i = 0; i < ranges.len; i++) {
         const Core__LimitRangeSpec *spec = ((const Core__LimitRange *)ranges.at[i])->spec;

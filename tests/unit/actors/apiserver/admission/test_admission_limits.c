@@ -339,3 +339,31 @@ Test(admission_limits, a_quota_prints_amounts_beyond_64_bits)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+Test(admission_limits, a_claim_beyond_a_newer_range_can_be_deleted)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: "
+                    "{accessModes: [ReadWriteOnce], resources: {requests: {storage: 9Gi}}}}");
+    rig_create(rig, "{apiVersion: v1, kind: LimitRange, metadata: {name: l}, "
+                    "spec: {limits: [{type: PersistentVolumeClaim, max: {storage: 1Gi}}]}}");
+    rig_run(rig, 50);
+    cr_expect_str_eq(rig_delete(rig, "v1", "PersistentVolumeClaim", "default", "c"), "DELETING");
+    cr_expect_str_eq(rig_patch(rig, "v1", "PersistentVolumeClaim", "default", "c", "",
+                               API__PATCH__TYPE__MERGE, "{\"metadata\":{\"finalizers\":null}}"),
+                     "DELETED");
+    rig_destroy(&rig);
+}
+
+Test(admission_limits, a_range_does_not_count_the_overhead)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, "{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: r}, "
+                    "handler: r, overhead: {podFixed: {cpu: 500m}}}");
+    rig_create(rig, "{apiVersion: v1, kind: LimitRange, metadata: {name: l}, "
+                    "spec: {limits: [{type: Pod, max: {cpu: '1'}}]}}");
+    rig_run(rig, 50);
+    const char *pod = POD("a", "runtimeClassName: r, resources: {limits: {cpu: '1'}}, ");
+    cr_expect_str_eq(rig_create(rig, pod), "CREATED");
+    rig_destroy(&rig);
+}
