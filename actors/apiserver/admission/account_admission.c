@@ -1,7 +1,9 @@
 #include "actors/apiserver/admission/account_admission.h"
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/auth/node_uses.h"
+#include "runtime/api/check.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/kinds/podspec/podspec.h"
 
 #define TOKEN_FOLDER  "/var/run/secrets/kubernetes.io/serviceaccount"
 #define VOLUME_PREFIX "kube-api-access-"
@@ -167,7 +169,7 @@ static bool has_token_volume(const Core__PodSpec *spec) {
     return false;
 }
 
-bool account_check_mirror(deciding_t *d) {
+static bool check_mirror(deciding_t *d) {
     const Core__PodSpec *spec = plugin_new_pod(d);
     if (!spec || !pod_is_mirror(d->obj) || is_own_kubelet(d)) return true;
     if (!is_empty(spec->serviceaccountname))
@@ -177,6 +179,77 @@ bool account_check_mirror(deciding_t *d) {
     return !has_token_volume(spec) ||
            plugin_forbid(d, "a mirror pod may not use ServiceAccountToken volume projections");
 }
+
+// ---- mountable Secrets --------------------------------------------------------------------------
+typedef struct {
+    names_t listed;
+    const char *unlisted; // a Secret that the pod names and its account does not; NULL: none
+} mountable_check_t;
+
+static void check_listed(mountable_check_t *c, const char *name) {
+    if (!names_has(&c->listed, or_empty(name))) c->unlisted = or_empty(name);
+}
+
+static void check_reference(mountable_check_t *c, const Core__LocalObjectReference *ref) {
+    if (ref) check_listed(c, ref->name);
+}
+
+static void check_variables(mountable_check_t *c, const Core__Container *container) {
+    if (!container) return;
+    for (size_t i = 0; i < container->n_env; i++) {
+        const Core__EnvVarSource *from = container->env[i]->valuefrom;
+        if (from && from->secretkeyref)
+            check_reference(c, from->secretkeyref->localobjectreference);
+    }
+    for (size_t i = 0; i < container->n_envfrom; i++)
+        if (container->envfrom[i]->secretref)
+            check_reference(c, container->envfrom[i]->secretref->localobjectreference);
+}
+
+// Checks the same fields as Kubernetes, which leaves out projected volumes.
+static const char *find_unlisted(const deciding_t *d, const Core__PodSpec *spec,
+                                 const Core__ServiceAccount *account) {
+    mountable_check_t c = {.listed = NAMES(d->arena, account->secrets, account->n_secrets,
+                                           Core__ObjectReference, name)};
+    for (size_t i = 0; i < spec->n_ephemeralcontainers; i++)
+        check_variables(&c, ephemeral_as_container(spec->ephemeralcontainers[i]));
+    if (d->change != CHANGE_CREATE) return c.unlisted;
+    for (size_t i = 0; i < spec->n_initcontainers; i++)
+        check_variables(&c, spec->initcontainers[i]);
+    for (size_t i = 0; i < spec->n_containers; i++) check_variables(&c, spec->containers[i]);
+    for (size_t i = 0; i < spec->n_volumes; i++) {
+        const Core__VolumeSource *source = spec->volumes[i]->volumesource;
+        if (source && source->secret) check_listed(&c, source->secret->secretname);
+    }
+    c.listed = NAMES(d->arena, account->imagepullsecrets, account->n_imagepullsecrets,
+                     Core__LocalObjectReference, name);
+    for (size_t i = 0; i < spec->n_imagepullsecrets; i++)
+        check_reference(&c, spec->imagepullsecrets[i]);
+    return c.unlisted;
+}
+
+static bool limits_secrets(const Core__ServiceAccount *account) {
+    const char *value =
+        object_annotation(&account->base, "kubernetes.io/enforce-mountable-secrets");
+    return !is_empty(value) && kind_has_word("1 t T true True TRUE", value);
+}
+
+static bool check_mountable(deciding_t *d) {
+    bool adds_containers = d->change == CHANGE_CREATE || streq(d->r->sub, "ephemeralcontainers");
+    if (d->r->stored != &pod_kind || !adds_containers || !d->world->find) return true;
+    const Core__PodSpec *spec = ((const Core__Pod *)d->obj)->spec;
+    if (!spec || is_empty(spec->serviceaccountname)) return true;
+    const Core__ServiceAccount *account =
+        decide_find(d, &serviceaccount_kind, d->r->ns, spec->serviceaccountname);
+    const char *name = account && limits_secrets(account) ? find_unlisted(d, spec, account) : NULL;
+    if (!name) return true;
+    return plugin_forbid(d, arena_printf(d->arena,
+                                         "secret \"%s\" is not allowed because service account %s "
+                                         "does not reference that secret",
+                                         name, spec->serviceaccountname));
+}
+
+bool account_check_pod(deciding_t *d) { return check_mirror(d) && check_mountable(d); }
 
 // ---- Secrets ------------------------------------------------------------------------------------
 static void set_data(arena_t *arena, Core__Secret *secret, const char *key, const char *value) {

@@ -6,5 +6,6 @@
 // Two admission plugins' `mutate`.
 bool account_admit_pod(deciding_t *d);
 bool account_admit_secret(deciding_t *d);
-// Refuses a mirror pod that names an account or a Secret.
-bool account_check_mirror(deciding_t *d);
+// Refuses a mirror pod that names an account or a Secret, and a pod with a Secret that its account
+// does not allow (kubernetes.io/enforce-mountable-secrets).
+bool account_check_pod(deciding_t *d);

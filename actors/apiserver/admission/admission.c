@@ -97,7 +97,7 @@ const admission_plugin_t admission_plugins[] = {
     {"RBAC", .mutate = escalation_check},
     {"NamespaceLifecycle", .mutate = check_namespace},
     {"LimitRanger", .mutate = limits_mutate, .validate = limits_validate, .repeats = true},
-    {"ServiceAccount", .mutate = account_admit_pod, .validate = account_check_mirror, .repeats = true},
+    {"ServiceAccount", .mutate = account_admit_pod, .validate = account_check_pod, .repeats = true},
     {"NodeRestriction", .mutate = node_restriction_mutate, .validate = node_restriction_validate},
     {"DNSRestriction", .mutate = dns_restriction_check},
     {"ExternalIPs", .validate = external_ips_validate},
