@@ -134,12 +134,22 @@ typedef struct {
     AutoscalingV2__CrossVersionObjectReference *object;
 } served_metric_t;
 
-static served_metric_t served_metric_of(const AutoscalingV2__MetricSpec *m) {
+// Only an object's target may have both values. Its type decides.
+static const AutoscalingV2__MetricTarget *object_target(arena_t *arena,
+                                                        const AutoscalingV2__MetricTarget *given) {
+    if (!given || !given->value || !streq(or_empty(given->type), "Value")) return given;
+    AutoscalingV2__MetricTarget *target = arena_dup(arena, given, sizeof *given);
+    target->averagevalue = NULL;
+    return target;
+}
+
+static served_metric_t served_metric_of(arena_t *arena, const AutoscalingV2__MetricSpec *m) {
     const char *type = or_empty(m->type);
     if (streq(type, "Pods") && m->pods)
         return (served_metric_t){type, "pods", m->pods->metric, m->pods->target};
     if (streq(type, "Object") && m->object)
-        return (served_metric_t){type, "object", m->object->metric, m->object->target,
+        return (served_metric_t){type, "object", m->object->metric,
+                                 object_target(arena, m->object->target),
                                  m->object->describedobject};
     if (streq(type, "External") && m->external)
         return (served_metric_t){type, "external", m->external->metric, m->external->target};
@@ -166,7 +176,7 @@ static void show_served(draft_t *d, size_t i, const served_metric_t *s,
 // As ask_metric, for a metric that an APIService serves.
 static bool ask_served(draft_t *d, size_t i, load_answer_t *ret_answer, const char **ret_name,
                        metric_failure_t *ret_failure) {
-    const served_metric_t s = served_metric_of(d->v->hpa->spec->metrics[i]);
+    const served_metric_t s = served_metric_of(d->arena, d->v->hpa->spec->metrics[i]);
     if (!s.id || !s.target || !d->v->values) {
         *ret_failure = (metric_failure_t){"InvalidMetricSourceType", "unknown metric source type",
                                           "unknown metric source type"};

@@ -3,6 +3,7 @@
 #include "runtime/api/selector.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/format/percent.h"
+#include <ctype.h>
 
 #define CUSTOM_GROUP   "custom.metrics.k8s.io"
 #define EXTERNAL_GROUP "external.metrics.k8s.io"
@@ -63,7 +64,10 @@ metric_source_t metric_source_of(arena_t *arena, const scheme_t *scheme, const c
     } else {
         return (metric_source_t){0};
     }
-    if (!failure && !(id && add_segment(&path, id->name))) failure = "the metric's name is invalid";
+    char *name = arena_strdup(arena, id ? or_empty(id->name) : "");
+    // Kubernetes asks for an external metric as for a resource: in lower case.
+    for (char *c = name; is_external && *c; c++) *c = (char)tolower((unsigned char)*c);
+    if (!failure && !(id && add_segment(&path, name))) failure = "the metric's name is invalid";
     if (failure) return (metric_source_t){.failure = failure};
     if (is_of_pods) add_query(&path, "labelSelector", pod_selector);
     add_query(&path, is_external ? "labelSelector" : "metricLabelSelector",

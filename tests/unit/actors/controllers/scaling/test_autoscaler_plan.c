@@ -293,6 +293,11 @@ Test(autoscaler_plan, by_metrics_of_pods_objects_and_external_ones)
         {SERVED("External", "external", "averageValue=1m"), {{"", INT64_MAX}, {"", INT64_MAX}}, 4},
         {SERVED("External", "external", "value=10"), {{"", 15000}, {"", 0}}, 3},
         {SERVED("Object", "object", "value=10"), {{"a", 5000}, {"b", 0}}, 1},
+        {SERVED("Object", "object",
+                "value=10; spec.metrics[0].object.target.type=Value; "
+                "spec.metrics[0].object.target.averageValue=1"),
+         {{"a", 5000}, {"b", 0}},
+         1},
         {SERVED("Pods", "pods", "averageValue=10"), {{"p0", 30000}, {"p1", 10000}}, 4},
         // A pod without a value counts as idle before pods are added.
         {SERVED("Pods", "pods", "averageValue=10"), {{"other", 90000}, {"p1", 20000}}, -1},

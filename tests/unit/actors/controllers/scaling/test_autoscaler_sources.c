@@ -17,6 +17,7 @@ Test(autoscaler_sources, a_metric_has_a_path_in_the_namespace_of_its_autoscaler)
          "object.describedObject.name=other",
          "/namespaces/n/metrics/hits"},
         {"type=External; external.metric.name=a?b c", "/namespaces/n/a%3Fb%20c"},
+        {"type=External; external.metric.name=QueueLength", "/namespaces/n/queuelength"},
         {"type=External; external.metric.name=..", ""},
         {"type=External; external.metric.name=../other/queue", ""},
         {"type=Object; object.metric.name=hits; object.describedObject.kind=None", ""},
