@@ -41,7 +41,8 @@ public class Fabric8 {
 
     static String watch() throws Exception {
         try (var watch = client.configMaps().withLabel("of", "watched").watch(new Watcher<ConfigMap>() {
-            public void eventReceived(Action action, ConfigMap map) { seen.add(action.name()); }
+            // fabric8 asks for bookmarks, and a server may send one at any time.
+            public void eventReceived(Action action, ConfigMap map) { if (action != Action.BOOKMARK) seen.add(action.name()); }
             public void onClose(WatcherException cause) { seen.add(cause.toString()); }
         })) {
             createChangeDelete("watched");
