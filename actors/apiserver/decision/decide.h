@@ -85,6 +85,16 @@ static inline const kind_t *decide_kind(const request_t *r) {
     return kind_is_custom(r->asked) && !custom_conversion(r->asked) ? r->asked : r->stored;
 }
 
+// Returns the kind that prepares a write. One version may have /status while another has not.
+static inline const kind_t *decide_strategy(const request_t *r) {
+    return kind_is_custom(r->asked) ? r->asked : r->stored;
+}
+
+// Returns the version in which /scale reads and writes the object.
+static inline const kind_t *decide_scaled_kind(const request_t *r) {
+    return decide_kind(r)->scale ? decide_kind(r) : r->asked;
+}
+
 // ---- steps --------------------------------------------------------------------------------------
 // The body of the kind, unpacked; NULL: refused.
 ProtobufCMessage *decide_unpack(deciding_t *d, const kind_t *k, ProtobufCBinaryData body);
@@ -108,6 +118,8 @@ conversions_t *conversions_new(arena_t *arena);
 // answered, or if it failed: the object as it is, and the decision becomes a call, or a refusal.
 ProtobufCMessage *decide_convert(const deciding_t *d, const char *from, const kind_t *to,
                                  ProtobufCMessage *obj);
+// Converts an object of the stored version to decide_scaled_kind.
+ProtobufCMessage *decide_scaled(const deciding_t *d, ProtobufCMessage *obj);
 // request_answer, for an object in the stored version that is not written yet.
 const ProtobufCMessage *decide_answer(const deciding_t *d, ProtobufCMessage *obj,
                                       const kind_t **ret_kind);

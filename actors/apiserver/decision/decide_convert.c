@@ -108,11 +108,15 @@ void convert_present(deciding_t *d, const present_t *present, present_t *ret) {
     ret->version = stored->version;
 }
 
+ProtobufCMessage *decide_scaled(const deciding_t *d, ProtobufCMessage *obj) {
+    return decide_convert(d, d->r->stored->version, decide_scaled_kind(d->r), obj);
+}
+
 const ProtobufCMessage *decide_answer(const deciding_t *d, ProtobufCMessage *obj,
                                       const kind_t **ret_kind) {
     const request_t *r = d->r;
-    if (!custom_conversion(r->asked) || streq(r->sub, "scale"))
-        return request_answer(d->arena, r, obj, ret_kind);
+    if (streq(r->sub, "scale")) return request_answer(d->arena, r, decide_scaled(d, obj), ret_kind);
+    if (!custom_conversion(r->asked)) return request_answer(d->arena, r, obj, ret_kind);
     *ret_kind = r->asked;
     return decide_convert(d, r->stored->version, r->asked, obj);
 }
@@ -122,7 +126,8 @@ static void convert_answer(deciding_t *d) {
     decision_t *out = d->out;
     bool has_object = out->kind == DECISION_REPLY || out->kind == DECISION_WRITE;
     bool is_gone = r->verb == VERB_DELETE && out->outcome == API__OUTCOME__DELETED;
-    if (!has_object || is_gone || !custom_conversion(r->asked) || streq(r->sub, "scale")) return;
+    if (!has_object || is_gone || !custom_conversion(r->asked)) return;
+    if (streq(r->sub, "scale") && decide_scaled_kind(r) == r->stored) return;
     bool is_present = d->present->exists && out->obj == d->present->obj;
     ProtobufCMessage *answer =
         decide_convert(d, is_present ? d->present->version : r->stored->version, r->asked,
@@ -130,7 +135,7 @@ static void convert_answer(deciding_t *d) {
     if (out->kind == DECISION_REPLY)
         out->obj = answer;
     else if (r->asked != r->stored)
-        out->answer = answer;
+        out->answer = streq(r->sub, "scale") ? scale_of(d->arena, r->asked, answer) : answer;
 }
 
 void convert_decision(deciding_t *d) {

@@ -188,7 +188,7 @@ const ProtobufCMessage *request_answer(arena_t *arena, const request_t *r, Proto
                                        const kind_t **ret_kind) {
     if (streq(r->sub, "scale")) {
         *ret_kind = &scale_kind;
-        return scale_of(arena, decide_kind(r), obj);
+        return scale_of(arena, decide_scaled_kind(r), obj);
     }
     if (streq(r->sub, "token")) {
         *ret_kind = &tokenrequest_kind;

@@ -198,6 +198,7 @@ static void write_txn(actor_t *me, job_t *job, const request_t *r, decision_t *d
     work->answers_as_of = is_end ? decision->revision : 0;
     bool is_value = r->asked == r->stored && !streq(r->sub, "scale");
     work->answers = is_value || decision->answer ? r->asked : NULL;
+    if (decision->answer && streq(r->sub, "scale")) work->answers = &scale_kind;
     blob_unref(&work->answer);
     if (decision->answer) work->answer = msg_blob(decision->answer);
     blob_unref(&work->value);

@@ -56,24 +56,24 @@ static node_t *parse_wanted(deciding_t *d) {
 }
 
 static bool apply_scale(deciding_t *d, node_t *scale) {
-    const kind_t *k = d->r->stored;
-    ProtobufCMessage *obj;
+    const kind_t *k = decide_scaled_kind(d->r);
+    ProtobufCMessage *obj, *live = decide_scaled(d, d->present->obj);
     field_writer_t writer = own_writer(d, k);
     if (!streq(or_empty(node_get_str(scale, "kind")), scale_kind.name))
         return decide_fail(d,
                            status_bad_request(d->arena, "invalid object type: a Scale is wanted"));
     if (is_outdated(d, scale)) return refuse_conflict(d, NULL);
-    Meta__Status *status = managed_apply(d->arena, &writer, d->r->apply->force, d->present->obj,
+    Meta__Status *status = managed_apply(d->arena, &writer, d->r->apply->force, live,
                                          unscaled(d->arena, k, scale), &obj);
     if (status) return decide_fail(d, status);
     d->old = d->present->obj;
-    ProtobufCMessage *wanted = scale_of(d->arena, decide_kind(d->r), obj);
+    ProtobufCMessage *wanted = scale_of(d->arena, k, obj);
     int32_t applied = ((Autoscaling__Scale *)wanted)->spec->replicas, admitted;
     if (!decode_replicas(d, wanted, &admitted)) return false;
-    if (admitted != applied && !scale_set(d->arena, decide_kind(d->r), obj, admitted))
+    if (admitted != applied && !scale_set(d->arena, k, obj, admitted))
         return decide_fail_err(d, ERR_INVALID, "the field of the replicas is not in a map");
     d->change = CHANGE_UPDATE;
-    d->obj = obj;
+    d->obj = decide_convert(d, k->version, d->r->stored, obj);
     d->owners = object_meta_read(obj);
     return true;
 }

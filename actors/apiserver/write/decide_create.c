@@ -55,8 +55,8 @@ static void fill_system_fields(deciding_t *d) {
 }
 
 void prepare_create(deciding_t *d) {
-    const kind_t *k = decide_kind(d->r);
-    decide_defaults(d, k, d->obj);
+    const kind_t *k = decide_strategy(d->r);
+    decide_defaults(d, decide_kind(d->r), d->obj);
     fill_system_fields(d);
     address_choose_family(d);
     if (k->prepare_create) k->prepare_create(d->arena, d->obj);

@@ -137,8 +137,8 @@ static void keep_metadata(deciding_t *d) {
 
 // ---- default ------------------------------------------------------------------------------------
 void prepare_update(deciding_t *d) {
-    const kind_t *k = decide_kind(d->r);
-    decide_defaults(d, k, d->obj);
+    const kind_t *k = decide_strategy(d->r);
+    decide_defaults(d, decide_kind(d->r), d->obj);
     address_choose_family(d);
     if (k->prepare_update) k->prepare_update(d->arena, d->obj, d->old);
     own_prepared(d);
@@ -154,7 +154,7 @@ void prepare_finalize(deciding_t *d) {
 
 void prepare_status(deciding_t *d) {
     keep_system_fields(d); // a mutating webhook may have changed them
-    const kind_t *k = decide_kind(d->r);
+    const kind_t *k = decide_strategy(d->r);
     const subresource_t *sub = kind_subresource(k, d->r->sub);
     if (sub && sub->prepare) {
         sub->prepare(d->arena, d->obj, d->old);
@@ -200,7 +200,8 @@ static bool refuse_replicas(deciding_t *d, int32_t replicas) {
 }
 
 bool decode_replicas(deciding_t *d, ProtobufCMessage *wanted, int32_t *ret_replicas) {
-    admitted_body_t body = {&scale_kind, wanted, scale_of(d->arena, decide_kind(d->r), d->old)};
+    admitted_body_t body = {&scale_kind, wanted,
+                            scale_of(d->arena, decide_scaled_kind(d->r), decide_scaled(d, d->old))};
     if (!body_mutate(d, &body)) return false;
     const Autoscaling__Scale *scale = (const Autoscaling__Scale *)body.obj;
     *ret_replicas = scale->spec ? scale->spec->replicas : 0;
@@ -215,13 +216,15 @@ static bool decode_scale(deciding_t *d, ProtobufCMessage *scale) {
     int32_t replicas;
     if (!check_preconditions(d, object_meta_read(scale)) || !decode_replicas(d, scale, &replicas))
         return false;
-    const kind_t *k = decide_kind(d->r);
+    const kind_t *k = decide_scaled_kind(d->r);
+    const ProtobufCMessage *old = decide_scaled(d, d->old);
     d->change = CHANGE_UPDATE;
-    d->obj = msg_dup(d->arena, d->old);
+    d->obj = msg_dup(d->arena, old);
     if (!scale_set(d->arena, k, d->obj, replicas))
         return decide_fail_err(
             d, ERR_INVALID, arena_printf(d->arena, "%s is not in a map", k->scale->spec_replicas));
-    own_update(d, d->r->stored, d->old, d->obj);
+    own_update(d, k, old, d->obj);
+    d->obj = decide_convert(d, k->version, d->r->stored, d->obj);
     return true;
 }
 
