@@ -107,13 +107,12 @@ static blob_t *conforming_blob(cached_t *r, const kind_t *k) {
     if (!custom_schema(k)) return r->blob;
     blob_t *blob = form_of(r, form_id(k));
     if (blob) return blob;
-    arena_t scratch = {0};
+    CLEANUP(arena_done) arena_t scratch = {0};
     ProtobufCMessage *obj = cached_object(&scratch, r);
     const char *before = or_empty(((const Custom__Object *)obj)->content);
     custom_conform(&scratch, k, obj, NULL);
     blob =
         streq(before, ((const Custom__Object *)obj)->content) ? blob_ref(r->blob) : msg_blob(obj);
-    arena_done(&scratch);
     return add_form(r, form_id(k), blob)->blob;
 }
 

@@ -90,8 +90,10 @@ bool selection_is_known(const selection_t *s, const cached_t *r) {
 
 static bool fields_match(const selection_t *s, arena_t *arena, const cached_t *r,
                          const ProtobufCMessage *obj) {
-    if (!has_other_fields(s, r)) return field_selector_matches(s->fields, obj);
-    const blob_t *converted = cached_converted(r, s->asked);
+    // A custom object is selected as it is served: converted, and with the present defaults.
+    const blob_t *converted =
+        kind_is_custom(s->asked) ? cached_blob((cached_t *)r, s->asked) : r->blob;
+    if (converted == r->blob) return field_selector_matches(s->fields, obj);
     return !converted || field_selector_matches(s->fields, msg_unpack_own(arena, r->kind->type,
                                                                           blob_bytes(converted)));
 }
