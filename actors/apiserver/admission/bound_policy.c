@@ -21,15 +21,21 @@ static bool any_named(const deciding_t *d, const kind_t *k, named_rule_t *const 
 // A binding without rules of its own takes those of its policy.
 static bool rules_match(const deciding_t *d, const kind_t *k, const void *of) {
     const match_resources_t *match = of;
-    return (!match->n_resourcerules ||
-            any_named(d, k, match->resourcerules, match->n_resourcerules)) &&
-           !any_named(d, k, match->excluderesourcerules, match->n_excluderesourcerules);
+    return !match->n_resourcerules || any_named(d, k, match->resourcerules, match->n_resourcerules);
+}
+
+static bool rules_exclude(const deciding_t *d, const kind_t *k, const void *of) {
+    const match_resources_t *match = of;
+    return any_named(d, k, match->excluderesourcerules, match->n_excluderesourcerules);
 }
 
 // NULL: they do not concern this change.
 static const kind_t *version_for(const deciding_t *d, const match_resources_t *match) {
     if (!match) return change_version(d);
     const kind_t *k = matching_version(d, match->matchpolicy, rules_match, match);
+    if (k && match->n_excluderesourcerules &&
+        matching_version(d, match->matchpolicy, rules_exclude, match))
+        return NULL;
     return k && labels_match(d, match->namespaceselector, match->objectselector) ? k : NULL;
 }
 
