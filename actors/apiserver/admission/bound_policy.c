@@ -85,16 +85,19 @@ policy_params_t policy_params(const deciding_t *d, const bound_policy_t *bound) 
         return (policy_params_t){
             .fault = "failed to configure policy: failed to find resource referenced by paramKind"};
     if (!ref) return (policy_params_t){&none, 1};
-    k = kind_stored(k);
-    found_t found = find_params(d, k, ref);
+    found_t found = find_params(d, kind_stored(k), ref);
     if (!found.len && !streq(or_empty(ref->parameternotfoundaction), "Allow"))
         return (policy_params_t){
             .fault = "failed to configure binding: no params found for policy binding with `Deny` "
                      "parameterNotFoundAction"};
     cel_value_t *values = ARENA_ARRAY(d->arena, cel_value_t, found.len + 1);
-    for (size_t i = 0; i < found.len; i++)
-        values[i] =
-            cel_of_node(d->arena, found.at[i] ? object_tree(d->arena, k, found.at[i]) : NULL);
+    for (size_t i = 0; i < found.len; i++) {
+        const ProtobufCMessage *obj = found.at[i] ? decide_served(d, k, found.at[i]) : NULL;
+        if (found.at[i] && !obj)
+            return (policy_params_t){
+                .fault = "failed to configure binding: the conversion webhook of paramKind failed"};
+        values[i] = cel_of_node(d->arena, obj ? object_tree(d->arena, k, obj) : NULL);
+    }
     return (policy_params_t){values, found.len};
 }
 

@@ -118,6 +118,12 @@ conversions_t *conversions_new(arena_t *arena);
 // answered, or if it failed: the object as it is, and the decision becomes a call, or a refusal.
 ProtobufCMessage *decide_convert(const deciding_t *d, const char *from, const kind_t *to,
                                  ProtobufCMessage *obj);
+// The same, but returns NULL while there is no answer, and after a failure, which refuses nothing.
+ProtobufCMessage *decide_try_convert(const deciding_t *d, const char *from, const kind_t *to,
+                                     ProtobufCMessage *obj);
+// Returns a result of decide_find or decide_list as it is served in the version `k`. NULL as above.
+const ProtobufCMessage *decide_served(const deciding_t *d, const kind_t *k,
+                                      const ProtobufCMessage *found);
 // Converts an object of the stored version to decide_scaled_kind.
 ProtobufCMessage *decide_scaled(const deciding_t *d, ProtobufCMessage *obj);
 // request_answer, for an object in the stored version that is not written yet.

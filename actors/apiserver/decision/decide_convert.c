@@ -63,6 +63,28 @@ ProtobufCMessage *decide_convert(const deciding_t *d, const char *from, const ki
     return obj;
 }
 
+ProtobufCMessage *decide_try_convert(const deciding_t *d, const char *from, const kind_t *to,
+                                     ProtobufCMessage *obj) {
+    if (!conversion_is_needed(from, to)) return obj;
+    // An earlier conversion is open, so `obj` may not be of the version `from` yet.
+    if (d->conversions->len || d->conversions->failure) return NULL;
+    ProtobufCMessage *converted = decide_convert(d, from, to, obj);
+    d->conversions->failure = NULL;
+    return converted == obj ? NULL : converted;
+}
+
+const ProtobufCMessage *decide_served(const deciding_t *d, const kind_t *k,
+                                      const ProtobufCMessage *found) {
+    if (!kind_is_custom(k)) return k->from_stored ? k->from_stored(d->arena, found) : found;
+    if (!d->world->served) return found;
+    const char *version;
+    const ProtobufCMessage *obj = d->world->served(d->world->lookup_arg, k, found, &version);
+    if (obj) return obj;
+    obj = decide_try_convert(d, version, k, object_shallow(d->arena, found));
+    if (obj) d->world->keep_served(d->world->lookup_arg, k, obj);
+    return obj;
+}
+
 ProtobufCMessage *decide_version_to_stored(deciding_t *d, const kind_t *k,
                                            ProtobufCMessage *given) {
     const kind_t *stored = d->r->stored;

@@ -117,6 +117,11 @@ typedef struct {
     // Objects of the stored version that admission looks up; `ns` "": of the cluster. NULL: none.
     const ProtobufCMessage *(*find)(void *arg, const kind_t *k, const char *ns, const char *name);
     found_t (*list)(void *arg, const kind_t *k, const char *ns);
+    // Returns a custom object that was found, as it is served in the version `k`. NULL: a webhook
+    // must convert it from *ret_version, and `keep_served` caches the result. Both may be NULL.
+    const ProtobufCMessage *(*served)(void *arg, const kind_t *k, const ProtobufCMessage *found,
+                                      const char **ret_version);
+    void (*keep_served)(void *arg, const kind_t *k, const ProtobufCMessage *converted);
     void *lookup_arg;
 } world_t;
 

@@ -69,6 +69,32 @@ static found_t list_objects(void *arg, const kind_t *k, const char *ns) {
     return (found_t){at, cached.len};
 }
 
+static cached_t *cached_of(const present_lookup_t *lookup, const kind_t *k,
+                           const ProtobufCMessage *found) {
+    const Meta__ObjectMeta *meta = object_meta_read(found);
+    const char *path =
+        keys_path(lookup->arena, kind_stored(k), or_empty(meta->namespace_), meta->name);
+    cached_t *cached = cache_get(lookup->cache, kind_stored(k), path);
+    assert(cached); // the cache does not change during a decision
+    return cached;
+}
+
+static const ProtobufCMessage *
+find_served(void *arg, const kind_t *k, const ProtobufCMessage *found, const char **ret_version) {
+    const present_lookup_t *lookup = arg;
+    cached_t *cached = cached_of(lookup, k, found);
+    LOCK_LOOKUPS();
+    const blob_t *blob = cached_blob(cached, k);
+    *ret_version = cached->version;
+    if (blob == cached->blob) return found;
+    return blob ? msg_unpack_own(lookup->arena, k->type, blob_bytes(blob)) : NULL;
+}
+
+static void keep_served(void *arg, const kind_t *k, const ProtobufCMessage *converted) {
+    LOCK_LOOKUPS();
+    cached_set_converted(cached_of(arg, k, converted), k, converted);
+}
+
 static namespace_state_t namespace_of(const server_t *s, const request_t *r) {
     if (!r->stored->namespaced || !request_may_create(r)) return (namespace_state_t){0};
     cached_t *cached = cache_get(&s->cache, &namespace_kind, r->ns);
@@ -102,6 +128,8 @@ world_t request_world(actor_t *me, const request_t *r) {
         .event_ttl_ms = s->args.event_ttl_ms,
         .find = find_object,
         .list = list_objects,
+        .served = find_served,
+        .keep_served = keep_served,
         .lookup_arg = lookup,
         .scheme = s->scheme,
         .plugins = admission_plugins,

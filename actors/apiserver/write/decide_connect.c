@@ -77,6 +77,7 @@ static void admit(void *arg) {
     deciding_t *d = arg;
     if (webhooks_mutate(d) && policies_validate(d) && webhooks_validate(d))
         decide_reply(d, d->obj, API__OUTCOME__UNCHANGED);
+    convert_decision(d); // for the parameters of policies
 }
 
 void connect_decide(arena_t *arena, const request_t *r, const Api__PodExec *exec,
