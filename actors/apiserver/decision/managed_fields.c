@@ -16,8 +16,22 @@ static const char *manager_of(const request_t *r) {
     }
 }
 
+// As in Kubernetes, a failing webhook stops an apply, and no other write.
+static const ProtobufCMessage *convert(const void *arg, const kind_t *from, const kind_t *to,
+                                       ProtobufCMessage *obj, bool is_partial) {
+    const deciding_t *d = arg;
+    if (is_partial || d->r->verb != VERB_APPLY)
+        return decide_try_convert(d, from->version, to, obj);
+    const ProtobufCMessage *converted = decide_convert(d, from->version, to, obj);
+    return converted == obj ? NULL : converted;
+}
+
 field_writer_t own_writer(deciding_t *d, const kind_t *k) {
-    return (field_writer_t){k, manager_of(d->r), d->r->sub, d->world->now_wall_ms};
+    field_writer_t writer = {k, manager_of(d->r), d->r->sub, d->world->now_wall_ms};
+    if (custom_conversion(k))
+        writer.versions =
+            (field_versions_t){.scheme = d->world->scheme, .convert = convert, .arg = d};
+    return writer;
 }
 
 void own_update(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,

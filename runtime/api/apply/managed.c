@@ -174,7 +174,8 @@ void managers_fit_schema(const field_writer_t *w, managers_t *m) {
     if (!kind_is_custom(w->kind)) return;
     schema_t schema = schema_of_kind(w->kind);
     for (size_t i = 0; i < m->len; i++)
-        if (m->at[i].set != m->applied) m->at[i].set = places_fit(m->arena, &schema, m->at[i].set);
+        if (m->at[i].set != m->applied && !manager_version(w, &m->at[i]))
+            m->at[i].set = places_fit(m->arena, &schema, m->at[i].set);
 }
 
 size_t managers_count(const managers_t *m) {
@@ -395,6 +396,23 @@ static places_between_t objects_between(arena_t *arena, const field_writer_t *w,
     return managed_between(arena, w, was, is);
 }
 
+static bool is_in_metadata(const field_set_t *set) {
+    const field_set_t *first = set ? set->first : NULL;
+    return !first || (!first->next && streq(first->name, "f:metadata"));
+}
+
+// Keeps `diff` if only the metadata changes, so that a finalizer can go without the webhook.
+static void compare_by_webhook(arena_t *arena, const field_writer_t *w,
+                               const field_writer_t *theirs, const ProtobufCMessage *old,
+                               const ProtobufCMessage *new, places_between_t *diff) {
+    if (!old || (is_in_metadata(diff->changed) && is_in_metadata(diff->removed))) return;
+    const field_versions_t *v = &w->versions;
+    old = v->convert(v->arg, w->kind, theirs->kind, managed_bare(arena, w->kind, old), false);
+    if (!old) return;
+    new = v->convert(v->arg, w->kind, theirs->kind, managed_bare(arena, w->kind, new), false);
+    if (new) *diff = objects_between(arena, theirs, old, new);
+}
+
 void managers_compare(const field_writer_t *w, managers_t *m, const ProtobufCMessage *old,
                       const ProtobufCMessage *new, places_between_t diff) {
     for (size_t i = 0; i < m->len; i++) {
@@ -403,6 +421,10 @@ void managers_compare(const field_writer_t *w, managers_t *m, const ProtobufCMes
         one->diff = diff;
         if (!k) continue;
         const field_writer_t theirs = {k, w->manager, w->subresource, w->now_wall_ms};
+        if (w->versions.convert) {
+            compare_by_webhook(m->arena, w, &theirs, old, new, &one->diff);
+            continue;
+        }
         one->diff = objects_between(m->arena, &theirs, managed_converted(m->arena, w->kind, k, old),
                                     managed_converted(m->arena, w->kind, k, new));
     }

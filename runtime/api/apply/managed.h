@@ -11,11 +11,21 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/tree/node.h"
 
+// The versions of a custom kind that a webhook converts.
+typedef struct {
+    const scheme_t *scheme;
+    // Returns NULL if there is no result. `is_partial`: required fields may be missing.
+    const ProtobufCMessage *(*convert)(const void *arg, const kind_t *from, const kind_t *to,
+                                       ProtobufCMessage *obj, bool is_partial);
+    const void *arg;
+} field_versions_t;
+
 typedef struct {
     const kind_t *kind;      // the version that the client uses; objects are of it
     const char *manager;     // "kubectl-create"
     const char *subresource; // "", "status", "scale"
     int64_t now_wall_ms;
+    field_versions_t versions; // zero: no webhook converts the kind
 } field_writer_t;
 
 // Sets the managedFields of `obj`, which a client made of `old` (NULL: of nothing).

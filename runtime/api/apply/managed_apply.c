@@ -167,12 +167,14 @@ static const field_set_t *all_owned(const field_writer_t *w, const managers_t *m
 
 // Gives the writer the fields and the version of this apply. *ret_last is what it had before.
 // Earlier releases stored an entry for each version that it had used; these become one.
-static manager_t *enter_self(const field_writer_t *w, managers_t *m, const field_set_t **ret_last) {
+static manager_t *enter_self(const field_writer_t *w, managers_t *m, const node_t *live,
+                             const field_set_t **ret_last) {
     manager_t wanted = manager_self(m->arena, w, true), *self = NULL;
     *ret_last = NULL;
     for (size_t i = 0; i < m->len; i++) {
         if (!manager_is(&m->at[i], &wanted)) continue;
         self = &m->at[i];
+        if (w->versions.convert) self->set = manager_fields_as_written(m->arena, w, self, live);
         *ret_last = field_set_union(m->arena, *ret_last, self->set);
         self->set = NULL;
     }
@@ -210,7 +212,7 @@ Meta__Status *managed_apply(arena_t *arena, const field_writer_t *w, bool force,
     }
     managers_fit_schema(w, &managers);
     const field_set_t *last;
-    manager_t *self = enter_self(w, &managers, &last);
+    manager_t *self = enter_self(w, &managers, after, &last);
 
     merge_wanted(arena, &schema, after, wanted);
     if (last && !field_set_equal(last, self->set))

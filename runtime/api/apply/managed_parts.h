@@ -57,7 +57,7 @@ places_between_t managed_between(arena_t *arena, const field_writer_t *w, const 
                                  const node_t *after);
 
 // ---- managed_versions.c -------------------------------------------------------------------------
-// The version that the manager has written in. NULL: the writer's, or a custom kind's.
+// The version that the manager has written in. NULL: its fields have the writer's names.
 const kind_t *manager_version(const field_writer_t *w, const manager_t *one);
 const ProtobufCMessage *managed_converted(arena_t *arena, const kind_t *from, const kind_t *to,
                                           const ProtobufCMessage *obj);

@@ -237,16 +237,15 @@ Test(conversion, a_webhook_that_fails_leaves_the_stored_version)
     boxes_end(&b);
 }
 
-// A documented limit: Kubernetes converts the fields of each manager through the webhook.
-Test(conversion, apply_compares_the_fields_of_two_versions_by_name)
+Test(conversion, apply_compares_the_fields_of_two_versions_through_the_webhook)
 {
     boxes_t b;
     boxes_begin(&b, "/ok");
     cr_expect_str_eq(apply_box(&b, "first", V1, "{\"size\":3}"), "CREATED");
     cr_expect(strstr(apply_box(&b, "second", V1, "{\"size\":4}"), "conflict with \"first\""));
-    cr_expect_str_eq(apply_box(&b, "second", V2, "{\"width\":4}"), "CONFIGURED");
-    cr_expect_str_eq(rig_field(b.rig, "spec.width"), "4");
-    cr_expect_str_eq(apply_box(&b, "second", V1, "{}"), "CONFIGURED");
-    cr_expect_str_eq(rig_field(b.rig, "spec.size"), "4");
+    cr_expect(strstr(apply_box(&b, "second", V2, "{\"width\":4}"), "conflict with \"first\""));
+    cr_expect_str_eq(apply_box(&b, "second", V2, "{\"width\":3}"), "CONFIGURED");
+    cr_expect_str_eq(apply_box(&b, "first", V1, "{}"), "CONFIGURED");
+    cr_expect_str_eq(rig_field(b.rig, "spec.size"), "3");
     boxes_end(&b);
 }
