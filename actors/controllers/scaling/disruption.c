@@ -43,6 +43,63 @@ static void start(controller_t *c) {
     informer_subscribe(controller_cache(c, PODS), on_pod, c);
 }
 
+// ---- custom owners ------------------------------------------------------------------------------
+// The cache has only their metadata, so each generation is read from the API server.
+enum { READS_MAX = 16 }; // in one sync
+enum { REREAD_MS = 10 * 1000 };
+
+typedef struct {
+    map_t scales; // scale_key -> int64_t in `arena`; -1: no answer has it
+    arena_t arena;
+    size_t reads;     // begun by this sync
+    bool lacks_scale; // this sync misses a custom owner or its number
+} disruption_memory_t;
+
+static void forget(void *memory) {
+    disruption_memory_t *m = memory;
+    map_done(&m->scales);
+    arena_done(&m->arena);
+    *m = (disruption_memory_t){0};
+}
+
+static const char *scale_key(controller_t *c, const ProtobufCMessage *owner) {
+    const Meta__ObjectMeta *meta = object_meta_read(owner);
+    return arena_printf(controller_arena(c), "%s/%lld", or_empty(meta->uid),
+                        (long long)meta->generation);
+}
+
+static void keep_scale(disruption_memory_t *m, const char *key, int64_t scale) {
+    map_put(&m->scales, key, arena_dup(&m->arena, &scale, sizeof scale));
+}
+
+// Returns -1 if the number is not known yet, and begins to read it.
+static int64_t fetch_scale(controller_t *c, disruption_memory_t *m, const kind_t *kind,
+                           const record_t *owner) {
+    const char *key = scale_key(c, owner->object);
+    const int64_t *known = map_get(&m->scales, key);
+    if (known) return *known;
+    if (m->reads == READS_MAX) return -1;
+    m->reads++;
+    keep_scale(m, key, -1);
+    controller_list(c, kind, owner->namespace_, NULL,
+                    arena_printf(controller_arena(c), "metadata.name=%s", owner->name));
+    return -1;
+}
+
+static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
+                    const api_failure_t *failure) {
+    if (w->verb != WRITE_LIST) return;
+    controller_touch(c, w->key);
+    const Api__ListReply *list = (const Api__ListReply *)obj;
+    if (failure || !list->n_items) return;
+    const ProtobufCMessage *owner =
+        msg_unpack_own(controller_arena(c), w->kind->type,
+                       (bytes_t){list->items[0].data, list->items[0].len});
+    int64_t scale;
+    if (owner && msg_int_at(owner, w->kind->scale->spec_replicas, &scale) && scale <= INT32_MAX)
+        keep_scale(controller_memory(c, w->key), scale_key(c, owner), scale);
+}
+
 // ---- sync ---------------------------------------------------------------------------------------
 static const record_t *owner_of(controller_t *c, const record_t *r, const kind_t **ret_kind) {
     const Meta__OwnerReference *ref = object_controller(r->object);
@@ -52,22 +109,28 @@ static const record_t *owner_of(controller_t *c, const record_t *r, const kind_t
     informer_t *informer = kind ? controller_informer_of(c, kind_stored(kind)) : NULL;
     const record_t *owner =
         informer ? informer_get(informer, r->namespace_, or_empty(ref->name)) : NULL;
-    *ret_kind = kind ? kind_stored(kind) : NULL;
+    *ret_kind = kind && kind_stored(kind)->scale ? kind_stored(kind) : kind;
     return owner && streq(owner->uid, or_empty(ref->uid)) ? owner : NULL;
 }
 
 // The workload behind a pod, and how many pods it wants: of a ReplicaSet its Deployment's number.
-static budget_pod_t with_owner(controller_t *c, const record_t *pod) {
+// `m` is NULL if the budget does not depend on that number.
+static budget_pod_t with_owner(controller_t *c, disruption_memory_t *m, const record_t *pod) {
     budget_pod_t one = {.pod = RECORD_AS(Core__Pod, pod), .scale = -1};
     const Meta__OwnerReference *ref = object_controller(pod->object);
     if (!ref) return one;
     one.owner_uid = or_empty(ref->uid);
     const kind_t *kind, *above_kind;
     const record_t *owner = owner_of(c, pod, &kind);
+    if (!kind || (kind_is_custom(kind) && kind->scale)) {
+        if (kind && owner && m) one.scale = fetch_scale(c, m, kind, owner);
+        if (m) m->lacks_scale |= one.scale < 0;
+        return one;
+    }
     if (!owner) return one;
     const record_t *above =
         owner_is(ref, "apps", "ReplicaSet") ? owner_of(c, owner, &above_kind) : NULL;
-    if (above && above_kind->scale) {
+    if (above && above_kind == &deployment_kind) {
         owner = above;
         kind = above_kind;
     }
@@ -120,7 +183,10 @@ static void tell(controller_t *c, const ProtobufCMessage *budget, const disrupti
 
 static void sync(controller_t *c, const char *key) {
     const record_t *r = informer_get_key(controller_cache(c, BUDGETS), key);
-    if (!r || !RECORD_AS(Policy__PodDisruptionBudget, r)->spec) return;
+    if (!r || !RECORD_AS(Policy__PodDisruptionBudget, r)->spec) {
+        controller_forget(c, key);
+        return;
+    }
     arena_t *arena = controller_arena(c);
     records_t all = controller_by(c, PODS, index_by_namespace, r->namespace_);
     budget_pod_t *pods = ARENA_ARRAY(arena, budget_pod_t, all.len + 1);
@@ -128,9 +194,18 @@ static void sync(controller_t *c, const char *key) {
                               .pods = pods,
                               .now_wall_ms = actor_wall_ms(controller_actor(c))};
     const selector_t *selector = budget_selector(arena, view.budget);
+    const Policy__PodDisruptionBudgetSpec *spec = view.budget->spec;
+    bool is_relative =
+        spec->maxunavailable || (spec->minavailable && intstr_is_str(spec->minavailable));
+    disruption_memory_t *m = controller_memory(c, key);
+    m->reads = 0;
+    m->lacks_scale = false;
     for (size_t i = 0; selector && i < all.len; i++)
         if (selector_matches(selector, all.at[i]->object))
-            pods[view.pods_len++] = with_owner(c, all.at[i]);
+            pods[view.pods_len++] = with_owner(c, is_relative ? m : NULL, all.at[i]);
+    if (m->reads) return; // the outcomes touch the key
+    if (m->lacks_scale) controller_touch_after(c, key, REREAD_MS);
+    if (m->lacks_scale || m->scales.len > 2 * view.pods_len) forget(m); // failed or outdated reads
     disruption_plan_t plan;
     disruption_plan(&view, arena, &plan);
     tell(c, r->object, &view, &plan);
@@ -142,6 +217,9 @@ const controller_def_t disruption_controller = {
     .name = "controllermanager",
     .rest_ms = CONTROLLER_REST_MS,
     .follows = follows,
+    .memory_size = sizeof(disruption_memory_t),
+    .forget = forget,
     .start = start,
     .sync = sync,
+    .outcome = outcome,
 };
