@@ -19,7 +19,8 @@ def convert(request: dict[str, Any]) -> dict[str, Any]:
     old, new = ("size", "width") if wanted.endswith("/v2") else ("width", "size")
     for one in request["objects"]:
         one["apiVersion"] = wanted
-        one["spec"][new] = one["spec"].pop(old)
+        if old in one.get("spec", {}):
+            one["spec"][new] = one["spec"].pop(old)
     result = {"status": "Success"}
     return {"uid": request["uid"], "convertedObjects": request["objects"], "result": result}
 

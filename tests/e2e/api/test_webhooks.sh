@@ -134,6 +134,49 @@ check "by watches as well" until_true 10 grep -q b1 "$WORK/seen"
 echo "{kind: Box, apiVersion: example.com/v1, metadata: {name: b3}, spec: {size: 3}}" | ctl apply -f - > /dev/null
 as_admin -X DELETE "https://$IP:6443/apis/example.com/v2/namespaces/default/boxes?fieldSelector=spec.width%3D3" > "$WORK/deleted"
 check_text "and by the deletion of many" '^b1 b2$' "$(ctl get boxes.v1.example.com -o 'jsonpath={.items[*].metadata.name}')"
+
+# ---- owners of a field that has another name in each version
+patch_box() { # VERSION PATH TYPE BODY
+    as_admin -X PATCH -H "Content-Type: application/$3" -d "$4" "https://$IP:6443/apis/example.com/$1/namespaces/default/boxes/$2"
+}
+apply_box() { patch_box "$2" "owned?fieldManager=$1" apply-patch+yaml "{kind: Box, apiVersion: example.com/$2, spec: {$3}}"; }
+apply_box a v1 'size: 1' > /dev/null
+check_text "managers conflict across versions" 'conflict with .*spec.size' "$(apply_box b v2 'width: 2')"
+apply_box b v2 'width: 1' > /dev/null
+check_text "a field stays while another version's manager owns it" '"size":1' "$(apply_box a v1 '')"
+apply_box b v2 'width: 1' > /dev/null
+check_text "its last manager removes it in any version" '"spec":\{\}' "$(apply_box b v1 '')"
+
+# ---- parameters and exclusions of policies
+rule() { echo "{apiGroups: ['$1'], apiVersions: ['$2'], operations: ['*'], resources: [$3]}"; }
+{
+    policy_object "" wide "paramKind: {apiVersion: example.com/v2, kind: Box}, validations: [{expression: '!has(params.spec.width)'}],
+        matchConstraints: {resourceRules: [$(rule '*' '*' 'pods/exec, boxes')], excludeResourceRules: [$(rule example.com v1 boxes)]}"
+    policy_object Binding wide "policyName: wide, validationActions: [Deny], paramRef: {name: b1, parameterNotFoundAction: Deny}"
+} | ctl apply -f - > /dev/null
+check "a policy gets changed parameters" ctl label boxes.v1.example.com b1 changed=1
+check_text "in the version that it names" 'denied request: failed expression' "$(ctl exec hook -- true 2>&1)"
+ctl patch validatingadmissionpolicy wide --type merge -p '{"spec": {"validations": [{"expression": "false"}]}}' > /dev/null
+check "an exclusion holds for all versions" ctl label boxes.v2.example.com b1 excluded=1
+ctl delete validatingadmissionpolicybindings wide > /dev/null
+
+# ---- a new default, and subresources that the stored version lacks
+ctl patch crd boxes.example.com --type json -p '[{"op": "add", "path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/size/default", "value": 7},
+    {"op": "add", "path": "/spec/versions/1/subresources", "value": {"status": {}, "scale": {"specReplicasPath": ".spec.width", "statusReplicasPath": ".status.width"}}}]' > /dev/null
+check_text "a field selector sees a new default" '/owned$' "$(ctl get boxes.v1.example.com --field-selector spec.size=7 -o name)"
+ctl create -f - > /dev/null << Y
+{kind: Pod, apiVersion: v1, spec: {schedulerName: none, containers: [{name: c, image: nginx}]}, metadata: {name: boxed, labels: {in: box},
+  ownerReferences: [{apiVersion: example.com/v2, kind: Box, name: b2, controller: true, uid: $(ctl get box b2 -o 'jsonpath={.metadata.uid}')}]}}
+---
+{kind: PodDisruptionBudget, apiVersion: policy/v1, metadata: {name: boxed}, spec: {maxUnavailable: 1, selector: {matchLabels: {in: box}}}}
+Y
+expects_two() { [ "$(ctl get pdb boxed -o 'jsonpath={.status.expectedPods}')" = 2 ]; }
+check "a disruption budget reads the scale of a custom owner" until_true 30 expects_two
+check_text "only one version has /status" '"width":2' "$(patch_box v2 b2/status merge-patch+json '{"spec": {"width": 9}}')"
+check_text "and /scale" '"replicas":4' "$(patch_box v2 b2/scale merge-patch+json '{"spec": {"replicas": 4}}')"
+patch_box v2 'b2/scale?fieldManager=a&force=true' apply-patch+yaml '{kind: Scale, apiVersion: autoscaling/v1, spec: {replicas: 5}}' > /dev/null
+check_text "which changes the stored field" '^5$' "$(ctl get boxes.v1.example.com b2 -o 'jsonpath={.spec.size}')"
+
 ctl create namespace old > /dev/null
 echo "{kind: Box, apiVersion: example.com/v1, metadata: {name: b, namespace: old}, spec: {size: 1}}" | ctl apply -f - > /dev/null
 boxes false true beta1
