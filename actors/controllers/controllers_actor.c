@@ -688,6 +688,11 @@ void controller_follow_all(controller_t *c, any_changed_fn changed, void *arg) {
 static void on_kinds(actor_t *me, const message_t *msg, const void *body) {
     controllers_t *self = actor_state(me);
     discovery_handle(&self->discovery, me, msg, body);
+    if (self->discovery.outdated && self->any.len) {
+        actor_exit(me, arena_printf(actor_arena(me), "restart for the changed definition of %s",
+                                    self->discovery.outdated->name));
+        return;
+    }
     if (!self->discovery.has_new_kinds || !self->any.len) return;
     size_t first = self->followed.len;
     follow_others(self);

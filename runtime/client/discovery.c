@@ -1,4 +1,5 @@
 #include "runtime/client/discovery.h"
+#include "runtime/api/custom.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 
@@ -21,6 +22,36 @@ void discovery_done(discovery_t *d) {
     kinds_reply_done(&d->told);
 }
 
+static bool has_same_scale(const kind_t *k, const Api__Kind *now) {
+    if (!k->scale) return is_empty(now->spec_replicas_path);
+    return streq(k->scale->spec_replicas, or_empty(now->spec_replicas_path)) &&
+           streq(or_empty(k->scale->status_replicas), or_empty(now->status_replicas_path)) &&
+           streq(or_empty(k->scale->label_selector), or_empty(now->label_selector_path));
+}
+
+// A kind that is gone in all versions is not outdated: it has no objects.
+static bool is_outdated(const kind_t *k, const kinds_reply_t *all) {
+    bool has_other_version = false;
+    for (size_t i = 0; i < all->kinds.len; i++) {
+        const Api__Kind *now = all->kinds.at[i];
+        if (now->unserved || !streq(k->plural, now->plural) || !streq(k->group, now->group))
+            continue;
+        if (streq(k->version, now->version))
+            return !streq(k->name, now->kind) || k->namespaced != (bool)now->namespaced ||
+                   !has_same_scale(k, now);
+        has_other_version = true;
+    }
+    return has_other_version;
+}
+
+static const kind_t *find_outdated(const discovery_t *d) {
+    const kind_t *k;
+    for (size_t i = 0; (k = scheme_at(d->scheme, i)); i++)
+        if (kind_is_custom(k) && !(k->strategy & STRATEGY_UNSERVED) && is_outdated(k, &d->told))
+            return k;
+    return NULL;
+}
+
 // A definition that cannot be is an API server's mistake: the kinds stay as they are.
 static void learn(discovery_t *d, actor_t *me, const Api__Kinds *answer) {
     const scheme_t *more;
@@ -30,6 +61,7 @@ static void learn(discovery_t *d, actor_t *me, const Api__Kinds *answer) {
         return;
     }
     if (!d->told.is_changed) return;
+    d->outdated = find_outdated(d);
     if (kinds_reply_scheme(&d->told, d->scheme, &more, &why)) {
         log_warn("discovery", "the API server's kinds are not taken: %s", why.text);
         return;

@@ -15,6 +15,9 @@ typedef struct {
     kinds_reply_t told;
     uint64_t tag;       // of its ask and timer: its own within the actor
     bool has_new_kinds; // since discovery_handle was called last
+    // A version in `scheme` that its definition has changed or removed since; NULL: none. Kinds
+    // are only added, because the actor points to them. It gets a new scheme by a restart.
+    const kind_t *outdated;
 } discovery_t;
 
 void discovery_start(discovery_t *d, actor_t *me, uint64_t tag);

@@ -182,3 +182,6 @@ echo "{kind: Box, apiVersion: example.com/v1, metadata: {name: b, namespace: old
 boxes false true beta1
 check_text "a conversion can be asked for in v1beta1" '^1$' "$(ctl get boxes.v2.example.com b -n old -o 'jsonpath={.spec.width}' 2>&1)"
 check "a namespace with an object of the former stored version can go" ctl delete namespace old --timeout=20s
+ctl patch crd boxes.example.com --type json -p '[{"op": "replace", "path": "/spec/versions/0/served", "value": false}]' > /dev/null
+check "the garbage collector follows a kind whose first version is no longer served" \
+    ctl delete boxes.v2.example.com b2 --cascade=foreground --timeout="$(limit_s 30)s"
