@@ -223,21 +223,15 @@ static void fill_source_ranges(const proxy_objects_t *o, const Core__Service *s,
     port->source_ranges = ranges;
 }
 
-static proxy_port_t view_port(const proxy_objects_t *o, const Core__Service *s,
-                              const Core__ServicePort *p, bool keeps_ports, const slices_t *slices,
-                              arena_t *arena) {
+// Returns the fields that all ports of the Service have in common. It may have thousands of ports,
+// and its source ranges may be long texts.
+static proxy_port_t view_service(const proxy_objects_t *o, const Core__Service *s, arena_t *arena) {
     enum { AFFINITY_DEFAULT_SECONDS = 10800 };
     const Core__ServiceSpec *spec = s->spec;
     proxy_port_t port = {.object = &s->base,
                          .ns = s->metadata->namespace_,
                          .service = s->metadata->name,
-                         .port_name = or_empty(p->name),
-                         .protocol = lower(arena, is_empty(p->protocol) ? "TCP" : p->protocol),
-                         .cluster_ip = cluster_ip_of(o, s, arena),
-                         .port = (uint16_t)p->port,
-                         .node_port = p->nodeport > 0 && p->nodeport <= UINT16_MAX
-                                          ? (uint16_t)p->nodeport
-                                          : 0};
+                         .cluster_ip = cluster_ip_of(o, s, arena)};
     port.local_external = streq(or_empty(spec->externaltrafficpolicy), "Local");
     port.local_internal = streq(or_empty(spec->internaltrafficpolicy), "Local");
     if (streq(or_empty(spec->sessionaffinity), "ClientIP")) {
@@ -247,8 +241,19 @@ static proxy_port_t view_port(const proxy_objects_t *o, const Core__Service *s,
         port.affinity_seconds = config && config->has_timeoutseconds ? config->timeoutseconds
                                                                      : AFFINITY_DEFAULT_SECONDS;
     }
-    fill_external_ips(o, s, is_on_this_node(o, s, p, keeps_ports, arena), arena, &port);
     fill_source_ranges(o, s, arena, &port);
+    return port;
+}
+
+static proxy_port_t view_port(const proxy_objects_t *o, const Core__Service *s,
+                              const proxy_port_t *common, const Core__ServicePort *p,
+                              bool keeps_ports, const slices_t *slices, arena_t *arena) {
+    proxy_port_t port = *common;
+    port.port_name = or_empty(p->name);
+    port.protocol = lower(arena, is_empty(p->protocol) ? "TCP" : p->protocol);
+    port.port = (uint16_t)p->port;
+    port.node_port = p->nodeport > 0 && p->nodeport <= UINT16_MAX ? (uint16_t)p->nodeport : 0;
+    fill_external_ips(o, s, is_on_this_node(o, s, p, keeps_ports, arena), arena, &port);
     port.endpoints_len = collect(o, slices, p, USE_READY, arena, &port.endpoints);
     if (!port.endpoints_len)
         port.endpoints_len = collect(o, slices, p, USE_TERMINATING, arena, &port.endpoints);
@@ -331,9 +336,11 @@ void proxy_view(const proxy_objects_t *o, arena_t *arena, proxy_view_t *ret_view
                 (health_check_t){s->metadata->namespace_, s->metadata->name,
                                  (uint16_t)s->spec->healthchecknodeport, count_local(o, slices)};
         bool keeps_ports = load_balancer_keeps_ports(arena, s);
+        const proxy_port_t common = view_service(o, s, arena);
         for (size_t p = 0; p < s->spec->n_ports; p++)
             if (s->spec->ports[p]->port > 0 && s->spec->ports[p]->port <= UINT16_MAX)
-                vec_push(&ports, view_port(o, s, s->spec->ports[p], keeps_ports, slices, arena));
+                vec_push(&ports,
+                         view_port(o, s, &common, s->spec->ports[p], keeps_ports, slices, arena));
     }
     if (ports.len) qsort(ports.at, ports.len, sizeof *ports.at, port_order);
     qsort(checks, checks_len, sizeof *checks, check_order);

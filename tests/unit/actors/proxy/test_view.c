@@ -210,3 +210,18 @@ Test(view, a_port_is_found_by_its_name_and_protocol_among_others)
     cr_expect_eq(w.view.ports[0].endpoints[0].port, 4);
     arena_done(&w.arena);
 }
+
+Test(proxy_view, the_ports_of_a_service_share_one_list_of_source_ranges)
+{
+    view_world_t w = {0};
+    const Core__Service *service =
+        build(&w.arena, &core__service__descriptor,
+              "metadata.name=web; metadata.namespace=d; spec.clusterIP=10.96.0.9;"
+              "spec.type=LoadBalancer; spec.ports[0].port=80; spec.ports[1].port=81;" FIELD
+              "192.0.2.0/24");
+    proxy_view(&(proxy_objects_t){.services = &service, .services_len = 1}, &w.arena, &w.view);
+    cr_assert_eq(w.view.ports[1].source_ranges_len, 1);
+    cr_expect_eq(w.view.ports[0].source_ranges, w.view.ports[1].source_ranges);
+    arena_done(&w.arena);
+    ASSERT_NO_LEAKS();
+}
