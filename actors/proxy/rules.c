@@ -633,7 +633,10 @@ static bool edit_rules(const chain_t *was, const chain_t *is, text_t *out) {
         if (old[same] == '\n') line = same + 1;
     count_rules(&counts, &arena, old + line, -1);
     count_rules(&counts, &arena, new + line, 1);
-    bool few = map_len(&counts) <= EDITS_MAX;
+    size_t edits = 0; // equal rules count singly: each deletion searches the chain
+    void *more;
+    for (size_t at = 0; map_next(&counts, &at, NULL, &more);) edits += (size_t)labs((intptr_t)more);
+    bool few = edits <= EDITS_MAX;
     const char **rules = map_sorted_keys(&counts);
     for (size_t i = 0; few && i < map_len(&counts); i++)
         for (intptr_t count = (intptr_t)map_get(&counts, rules[i]); count;

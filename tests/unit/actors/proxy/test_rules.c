@@ -302,3 +302,21 @@ Test(proxy_rules, the_same_view_gives_the_same_bytes)
 
 Test(canary, asserts_are_alive, .signal = SIGABRT)
 { proxy_rules(&(proxy_view_t){"", "", NULL, 1}, NULL, NULL); }
+
+Test(proxy_rules, many_equal_rules_are_not_deleted_one_by_one)
+{
+    arena_t arena = {0};
+    text_t out = {.arena = &arena};
+    const char *ips[100];
+    for (size_t i = 0; i < LENGTH_OF(ips); i++) ips[i] = "192.0.2.1";
+    proxy_port_t port = web(1);
+    chains_t is = render(&arena, &port, 1);
+    port.external_ips = ips;
+    port.external_ips_len = LENGTH_OF(ips);
+    chains_t was = render(&arena, &port, 1);
+    cr_assert(chains_print_change(&was, &is, 0, &out));
+    cr_expect_not_null(strstr(text_str(&out), ":KUBE-SERVICES "));
+    cr_expect_null(strstr(text_str(&out), "-D "));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
