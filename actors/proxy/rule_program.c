@@ -2,18 +2,23 @@
 #include "runtime/base/log.h"
 
 enum {
-    CHILD_TIMEOUT_MS = 60 * 1000, // 10,000 services take iptables-nft 5 s of CPU
-    FAILURES_REPORTED = 3,        // in a row
+    TIMEOUT_FIRST_MS = 60 * 1000, // 10,000 services take iptables-nft 5 s of CPU
+    TIMEOUT_MAX_MS = 8 * TIMEOUT_FIRST_MS,
+    FAILURES_REPORTED = 3, // in a row
     ERROR_BYTES_MAX = 200,
+    OUTPUT_MAX_BYTES = 512 << 20, // a node's limits allow a million rules, each with long names
     RETRY_FIRST_MS = 200,
     RETRY_MAX_MS = 30 * 1000,
 };
 
 void rule_program_init(rule_program_t *self, uint64_t first_tag, const char *package) {
-    *self =
-        (rule_program_t){.retry_tag = first_tag, .package = package, .retry_ms = RETRY_FIRST_MS};
+    *self = (rule_program_t){.retry_tag = first_tag,
+                             .package = package,
+                             .retry_ms = RETRY_FIRST_MS,
+                             .timeout_ms = TIMEOUT_FIRST_MS};
     child_init(&self->child, first_tag + 1);
     self->child.needs_whole_input = true;
+    self->child.output_max_bytes = OUTPUT_MAX_BYTES;
 }
 
 void rule_program_done(rule_program_t *self, actor_t *me) {
@@ -25,7 +30,7 @@ bool rule_program_run(rule_program_t *self, actor_t *me, const char *const *argv
                       const text_t *input) {
     why_t why;
     bytes_t in = input ? (bytes_t){(const uint8_t *)text_str(input), input->len} : (bytes_t){0};
-    if (!child_start(&self->child, me, argv, in, CHILD_TIMEOUT_MS, &why)) return true;
+    if (!child_start(&self->child, me, argv, in, self->timeout_ms, &why)) return true;
     self->child.timed_out = false;
     text_reset(&self->child.errors);
     text_add(&self->child.errors, why.text);
@@ -60,6 +65,8 @@ void rule_program_fail(rule_program_t *self, actor_t *me, const char *what, bool
     log_warn(actor_address(me), "%s: %s; trying again in %lld ms", what, error,
              (long long)self->retry_ms);
     if (++self->failures >= FAILURES_REPORTED) keep_problem(self, what, error, has_rules);
+    // The next try writes all rules again, so a slow node would never finish in the same time.
+    if (self->child.timed_out && self->timeout_ms < TIMEOUT_MAX_MS) self->timeout_ms *= 2;
     actor_count(me, "proxy_sync_failures_total", 1);
     actor_timer(me, self->retry_tag, self->retry_ms);
     self->retry_ms = self->retry_ms * 2 < RETRY_MAX_MS ? self->retry_ms * 2 : RETRY_MAX_MS;

@@ -11,8 +11,9 @@ typedef struct {
     child_t child;
     const char *package; // of Debian, for the finding
     int64_t retry_ms;
-    unsigned failures; // in a row
-    size_t commits;    // transactions that it has begun; the proxy resets the count
+    int64_t timeout_ms; // of one run; each timeout doubles it
+    unsigned failures;  // in a row
+    size_t commits;     // transactions that it has begun; the proxy resets the count
     arena_t problem_arena;
     const host_finding_t *problem; // NULL: none
 } rule_program_t;

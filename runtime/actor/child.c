@@ -98,6 +98,7 @@ static void feed(child_t *c, actor_t *me) {
 
 static void drain(child_t *c, actor_t *me, int *fd, text_t *into) {
     char buf[READ_BYTES];
+    size_t max_bytes = c->output_max_bytes ? c->output_max_bytes : CHILD_OUTPUT_MAX_BYTES;
     while (*fd >= 0) {
         ssize_t got = read(*fd, buf, sizeof buf);
         if (got < 0 && errno == EINTR) continue;
@@ -106,7 +107,7 @@ static void drain(child_t *c, actor_t *me, int *fd, text_t *into) {
             drop_fd(me, fd);
             return;
         }
-        size_t room = CHILD_OUTPUT_MAX_BYTES - into->len;
+        size_t room = max_bytes - into->len;
         if ((size_t)got > room) c->output_cut = true;
         text_addn(into, buf, (size_t)got < room ? (size_t)got : room);
     }

@@ -7,7 +7,7 @@
 #include "runtime/actor/kit.h"
 #include "runtime/base/text.h"
 
-enum { CHILD_OUTPUT_MAX_BYTES = 64 << 20 }; // an iptables-save of 10,000 services is 8 MB
+enum { CHILD_OUTPUT_MAX_BYTES = 64 << 20 };
 
 typedef enum { CHILD_NOT_MINE, CHILD_RUNNING, CHILD_DONE } child_state_t;
 typedef struct {
@@ -22,6 +22,7 @@ typedef struct {
     // The owner sets it for a program that would act on half of its input if this process were
     // killed. The input is then a file in memory instead of a pipe.
     bool needs_whole_input;
+    size_t output_max_bytes; // the owner may set it; 0: CHILD_OUTPUT_MAX_BYTES
 } child_t;
 
 void child_init(child_t *c, uint64_t timer_tag);

@@ -116,6 +116,20 @@ ctl delete service sticky > /dev/null
 check "a deleted service has no rules" until_true 10 who_refuses lan "$M1:$gone"
 switch_to iptables
 
+# With long names, the rules within a node's limits have more than 64 MiB.
+mkdir "$WORK/bin"
+cat > "$WORK/bin/iptables-nft-save" << 'END'
+#!/bin/sh
+printf '#%70000000s\n' ''
+exec "/usr/sbin/${0##*/}"
+END
+chmod +x "$WORK/bin/iptables-nft-save"
+cp "$WORK"/bin/iptables-{nft,legacy}-save
+troupe w2 down --run-dir "$WORK/w2/run" > /dev/null
+PATH=$WORK/bin:$PATH cluster w2 up -d > /dev/null
+who_service late 89
+check "a node with very long rules serves a new Service" until_true 20 who_says w2 "$(inner late)" '[ab] .*'
+
 network services=nftables > /dev/null
 await 20 uses_nftables w2
 troupe w2 down --run-dir "$WORK/w2/run" > /dev/null
