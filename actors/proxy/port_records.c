@@ -35,6 +35,10 @@ static uint16_t port_of(const node_t *mapping, const char *key) {
                                                                                 : 0;
 }
 
+static const char *copy_of(arena_t *arena, const node_t *mapping, const char *key) {
+    return arena_strdup(arena, or_empty(node_get_str(mapping, key)));
+}
+
 static void read_address(arena_t *arena, const node_t *record, bool is_ipv6, port_sandbox_t *s) {
     const node_t *ips = node_get(node_get(record, "result"), "ips");
     for (const node_t *one = first_of(ips); one && !s->ip; one = one->next) {
@@ -42,7 +46,7 @@ static void read_address(arena_t *arena, const node_t *record, bool is_ipv6, por
         const char *ip = arena_strndup(arena, range, strcspn(range, "/"));
         if (!is_of_family(ip, is_ipv6) || range[strspn(range, "0123456789abcdef.:/")]) continue;
         s->ip = ip;
-        s->range = range;
+        s->range = arena_strdup(arena, range);
     }
 }
 
@@ -51,8 +55,8 @@ static void read_ports(arena_t *arena, const node_t *record, bool is_ipv6, port_
     if (!first_of(mappings)) return;
     s->ports = ARENA_ARRAY(arena, mapped_port_t, node_len(mappings));
     for (const node_t *one = first_of(mappings); one; one = one->next) {
-        mapped_port_t port = {.protocol = or_empty(node_get_str(one, "Protocol")),
-                              .host_ip = or_empty(node_get_str(one, "HostIP")),
+        mapped_port_t port = {.protocol = copy_of(arena, one, "Protocol"),
+                              .host_ip = copy_of(arena, one, "HostIP"),
                               .host_port = port_of(one, "HostPort"),
                               .pod_port = port_of(one, "ContainerPort")};
         if (*port.host_ip && !is_of_family(port.host_ip, is_ipv6)) continue;
@@ -69,12 +73,14 @@ static bool has_lease(arena_t *arena, const char *run_dir, const port_sandbox_t 
     return fs_read_start(path, owner, sizeof owner) && streq(owner, s->id);
 }
 
+// A record has the pod's annotations and may take megabytes, so only the result is in `arena`.
 static void read_record(arena_t *arena, const char *path, const char *run_dir, bool is_ipv6,
                         port_sandbox_t *s) {
-    text_t text = {.arena = arena};
+    CLEANUP(arena_done) arena_t scratch = {0};
+    text_t text = {.arena = &scratch};
     node_t *record;
     if (fs_read(path, RECORD_MAX_BYTES, &text, NULL) || !strstr(text_str(&text), "HostPort") ||
-        node_parse_json(arena, text.at, text.len, RECORD_MAX_BYTES, &record, NULL))
+        node_parse_json(&scratch, text.at, text.len, RECORD_MAX_BYTES, &record, NULL))
         return;
     read_address(arena, record, is_ipv6, s);
     if (!s->ip || !has_lease(arena, run_dir, s)) return;
