@@ -408,7 +408,7 @@ static int claim_order(const void *va, const void *vb) {
     return a->position < b->position ? -1 : 1;
 }
 
-// Returns false if the service keeps no address.
+// Returns false if the service keeps no address, or names one that it does not have yet.
 static bool reserve_addresses(balancer_planner_t *p, const Core__Service *s) {
     bool keeps = false;
     for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
@@ -417,7 +417,8 @@ static bool reserve_addresses(balancer_planner_t *p, const Core__Service *s) {
         map_put(&p->kept_addresses, ip_print(p->arena, ip), (void *)s);
         keeps = true;
     }
-    return keeps;
+    ip_family_t named = ip_parse(s->spec->loadbalancerip).family;
+    return keeps && (!named || kept_address(p->view, s, named).family);
 }
 
 static int rank_of(balancer_planner_t *p, const Core__Service *s) {

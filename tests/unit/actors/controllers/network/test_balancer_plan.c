@@ -305,3 +305,16 @@ Test(balancer_plan, only_the_port_of_the_chosen_tunnel_is_reserved)
     EXPECT_PLAN("wg: (port 51820/UDP is used by the pod network)\n"
                 "vx: 10.0.0.1 (each node serves 8472/UDP)\n");
 }
+
+Test(balancer_plan, an_older_service_with_two_families_cannot_name_the_address_of_another)
+{
+    world.view.nodes_len = 1;
+    set("10.0.0.50-10.0.0.59,2001:db8::/120");
+    Core__Service *old = add("old", "spec.ipFamilies[0]=IPv4; spec.ipFamilies[1]=IPv6");
+    add("young", "metadata.namespace=e");
+    apply();
+    old->spec->loadbalancerip = "10.0.0.52";
+    EXPECT_PLAN("old: 10.0.0.52 2001:db8::1\n");
+    old->spec->loadbalancerip = "10.0.0.51";
+    EXPECT_PLAN("old: (loadBalancerIP 10.0.0.51 is used by service e/young)\n");
+}
