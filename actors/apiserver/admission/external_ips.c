@@ -3,7 +3,9 @@
 //
 // A user who may write the status of Services can claim any address anyway, and is not limited.
 #include "actors/apiserver/admission/plugins.h"
+#include "k8s/networking_v1.pb-c.h"
 #include "runtime/api/helpers/cluster_ranges.h"
+#include "runtime/api/helpers/network_settings.h"
 
 static bool may_claim_any_address(const deciding_t *d) {
     const access_t what = {.verb = "patch",
@@ -32,16 +34,41 @@ static bool is_cluster_port(const alloc_ranges_t *ranges, int32_t port) {
     return port >= ranges->port_first && port <= ranges->port_last;
 }
 
-static bool is_in_range(const char *text, ip_t ip) {
-    cidr_t range;
-    return cidr_parse_sloppy(text, &range) && cidr_contains(range, ip);
+typedef struct {
+    cidr_t *at;
+    size_t len;
+} cluster_cidrs_t;
+
+static void add_range(cluster_cidrs_t *all, const char *text) {
+    if (cidr_parse_sloppy(text, &all->at[all->len])) all->len++;
 }
 
-static bool is_cluster_address(const alloc_ranges_t *ranges, const char *pod_range, ip_t ip) {
-    for (size_t i = 0; i < ranges->further_len; i++)
-        if (cidr_contains(ranges->further[i], ip)) return true;
-    return cidr_contains(ranges->services, ip) || is_in_range(pod_range, ip) ||
-           is_in_range(CLUSTER_POD_RANGE_IPV6, ip);
+// Returns the ranges of pods and Services. A ServiceCIDR that is being deleted still has Services.
+static cluster_cidrs_t find_cluster_ranges(const deciding_t *d) {
+    enum { FIXED_RANGES = 5, FAMILIES = 2 };
+    found_t further = decide_list(d, &servicecidr_kind, "");
+    network_settings_t settings = network_settings_of(
+        decide_find(d, &configmap_kind, NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME));
+    cluster_cidrs_t all = {
+        .at = ARENA_ARRAY(d->arena, cidr_t, FIXED_RANGES + FAMILIES * further.len)};
+    all.at[all.len++] = d->world->ranges.services;
+    if (settings.pod_range_ipv6.bits) all.at[all.len++] = settings.pod_range_ipv6;
+    if (settings.service_range_ipv6.bits) all.at[all.len++] = settings.service_range_ipv6;
+    add_range(&all, CLUSTER_POD_RANGE_IPV6);
+    add_range(&all, cluster_pod_range(CLUSTER_POD_RANGE,
+                                      decide_find(d, &service_kind, "default", "kubernetes")));
+    for (size_t i = 0; i < further.len; i++) {
+        const Networking__ServiceCIDR *one = (const Networking__ServiceCIDR *)further.at[i];
+        for (size_t k = 0; one->spec && k < one->spec->n_cidrs && k < FAMILIES; k++)
+            add_range(&all, one->spec->cidrs[k]);
+    }
+    return all;
+}
+
+static bool is_cluster_address(const cluster_cidrs_t *ranges, ip_t ip) {
+    for (size_t i = 0; i < ranges->len; i++)
+        if (cidr_contains(ranges->at[i], ip)) return true;
+    return false;
 }
 
 bool external_ips_validate(deciding_t *d) {
@@ -51,16 +78,13 @@ bool external_ips_validate(deciding_t *d) {
     const Core__ServiceSpec *old = d->old ? ((const Core__Service *)d->old)->spec : NULL;
     if (!spec || !spec->n_externalips || has_same_addresses(spec, old) || may_claim_any_address(d))
         return true;
-    const alloc_ranges_t *ranges = &d->world->ranges;
-    const char *pod_range =
-        cluster_pod_range(CLUSTER_POD_RANGE,
-                          decide_find(d, &service_kind, "default", "kubernetes"));
+    const cluster_cidrs_t ranges = find_cluster_ranges(d);
     const char *taken = NULL;
     for (size_t i = 0; !taken && i < spec->n_ports; i++)
-        if (is_cluster_port(ranges, spec->ports[i]->port))
+        if (is_cluster_port(&d->world->ranges, spec->ports[i]->port))
             taken = arena_printf(d->arena, "port %d", spec->ports[i]->port);
     for (size_t i = 0; !taken && i < spec->n_externalips; i++)
-        if (is_cluster_address(ranges, pod_range, ip_parse_sloppy(spec->externalips[i])))
+        if (is_cluster_address(&ranges, ip_parse_sloppy(spec->externalips[i])))
             taken = arena_printf(d->arena, "the address %s", spec->externalips[i]);
     return !taken || plugin_forbid(d, arena_printf(d->arena,
                                                    "externalIPs: the cluster uses %s; that needs "
