@@ -60,13 +60,13 @@ static err_t read_status_line(http_reply_t *r, why_t *why) {
 static err_t read_head(http_reply_t *r, size_t text_len, why_t *why) {
     char *text = arena_strndup(r->arena, r->in.at, text_len);
     take(&r->in, text_len);
-    char *line = strsep(&text, "\n");
+    strsep(&text, "\n"); // the status line
     r->code = r->early_code;
     r->length = LENGTH_TO_END;
     size_t len = 0;
     err_t err = ERR_OK;
     while (!err && text) {
-        line = strsep(&text, "\n");
+        char *line = strsep(&text, "\n");
         line[strcspn(line, "\r")] = 0;
         if (*line) err = read_header(r, line, &len, why);
     }
