@@ -443,6 +443,15 @@ static void heard_message(actor_t *me, const op_t *op, const Node__HostReadReply
 }
 
 // ---- stopping ---------------------------------------------------------------------------------
+// containerd may answer before the status shows the exit. If the exit came while the agent was
+// down, no event follows.
+static void confirm_stop(actor_t *me, const char *id) {
+    pod_t *self = actor_state(me);
+    size_t at = pod_container_at(self, id);
+    if (at != SIZE_MAX) self->containers_more.at[at].end_look_ms = POD_END_LOOK_MS;
+    pod_ask_container(me, id);
+}
+
 static void heard_removed_sandbox(actor_t *me, const char *id) {
     pod_t *self = actor_state(me);
     for (size_t i = self->containers.len; i-- > 0;)
@@ -573,7 +582,7 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     case OP_DRAIN: pod_stop_drained(me, op->id, op->grace_s); break;
     case OP_PRE_STOP: pre_stop_ended(me, op, !pod_hook_succeeded(body)); break;
     case OP_POST_START: post_start_ended(me, op, !pod_hook_succeeded(body)); break;
-    case OP_STOP: pod_ask_container(me, op->id); break;
+    case OP_STOP: confirm_stop(me, op->id); break;
     case OP_REMOVE: {
         size_t at = pod_container_at(self, op->id);
         if (at != SIZE_MAX) pod_drop_container(self, at, false, actor_wall_ms(me));

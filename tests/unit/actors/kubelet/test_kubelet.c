@@ -1268,3 +1268,20 @@ Test(kubelet, memory_pressure_evicts_one_pod_and_refuses_new_ones_for_a_while)
                      "143");
     bench_close(&b);
 }
+
+// The events of the exit went to the earlier agent, and containerd's status lags behind them.
+Test(kubelet, a_stopped_container_is_checked_until_it_shows_as_exited)
+{
+    bench_t b;
+    arena_t arena = {0};
+    open_beside_runtime(&b, &arena, &(kubelet_args_t){.sim_exit_ms = 10 * 1000});
+    rig_create(b.rig, POD("a", ""));
+    wait_for(&b, "Pod", "a", "status.phase", "Running");
+    cr_expect_str_eq(rig_delete(b.rig, "v1", "Pod", "default", "a"), "DELETING");
+    rig_run(b.rig, 3000);
+    sim_kill(b.rig->sim, "kubelet/n1", "test");
+    rig_run(b.rig, 20 * 1000);
+    cr_expect_str_eq(field(&b, "Pod", "a", "status.phase"), "pods \"a\" not found");
+    bench_close(&b);
+    arena_done(&arena);
+}
