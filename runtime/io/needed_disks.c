@@ -93,6 +93,12 @@ void needed_disks_print(const char *folder, const char *record, text_t *out) {
     if (!streq(point, "/")) print_disk(&disk, out);
 }
 
+void needed_disks_keep(const char *folder, const char *record, text_t *out) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (needed_disk_t disk; next_disk(&arena, &record, &disk);)
+        if (streq(disk.folder, folder)) return print_disk(&disk, out);
+}
+
 err_t needed_disks_check(const char *record, const char *suffix, const char *record_paths,
                          why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};

@@ -26,6 +26,8 @@ bool needed_disk_is_missing(needed_disk_view_t view); // pure
 
 // Adds the folder's line for the next record. The line of a missing disk stays as in `record`.
 void needed_disks_print(const char *folder, const char *record, text_t *out);
+// Adds the folder's line of `record` unchanged.
+void needed_disks_keep(const char *folder, const char *record, text_t *out);
 // Returns ERR_NOT_FOUND, with the next steps, if the disk of a folder whose name ends with `suffix`
 // is missing. A tab stands for the start of the name. `record_paths` names the files of the record;
 // NULL: the only advice is to mount it.

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <poll.h>
 #include <pthread.h>
+#include <unistd.h>
 
 static pthread_mutex_t late_lock = PTHREAD_MUTEX_INITIALIZER;
 static VEC(side_call_t *) late_calls; // the data of each is its path
@@ -51,4 +52,9 @@ static bool await_read(const char *path) {
 err_t path_probe(const char *path, why_t *why) {
     if (!sweep_late_calls(path) && await_read(path)) return ERR_OK;
     return why_set(why, ERR_TIMEOUT, "reading %s hangs; check its disk or server", path);
+}
+
+err_t path_probe_link(const char *path) {
+    char start;
+    return readlink(path, &start, 1) > 0 ? path_probe(path, NULL) : ERR_OK;
 }

@@ -18,8 +18,10 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/format/json_writer.h"
+#include <fcntl.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum {
@@ -142,7 +144,9 @@ static void follow(actor_t *me) {
 static void start(actor_t *me) {
     kubelet_t *self = actor_state(me);
     const char *folder = arena_printf(actor_arena(me), "%s/" VOLUMES_FOLDER, self->args.data_dir);
-    if (!self->args.simulated && access(folder, F_OK) == 0) follow(me);
+    if (self->args.simulated) return;
+    struct statx st; // cached, and not of a link's target: the folder's disk may hang
+    if (!statx(AT_FDCWD, folder, AT_SYMLINK_NOFOLLOW | AT_STATX_DONT_SYNC, 0, &st)) follow(me);
 }
 
 void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod) {

@@ -11,6 +11,7 @@
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/io/needed_disks.h"
+#include "runtime/io/path_probe.h"
 #include "runtime/linux/netlink_watch.h"
 #include <errno.h>
 #include <limits.h>
@@ -160,6 +161,7 @@ static void watch_keys(machine_watch_t *w) {
 static bool has_new_disk(machine_watch_t *w) {
     const char *data = w->topology->vars.data;
     CLEANUP(free_charp) char *volumes = str_printf("%s/volumes", data);
+    if (path_probe_link(volumes)) return false;
     uint64_t was = w->volumes_device;
     w->volumes_device = needed_disks_device(volumes);
     return w->volumes_device && w->volumes_device != was &&

@@ -15,6 +15,7 @@
 #include "runtime/base/log.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/io/needed_disks.h"
+#include "runtime/io/path_probe.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
 #include "store/offline.h"
@@ -487,8 +488,13 @@ static void add_line(arena_t *arena, text_t *out, uint64_t id, const char *dir) 
 static void print_disks(const record_file_t *r, record_stores_t stores, text_t *out) {
     static const char *const below[] = {"", "/pki", "/volumes", "/containerd", "/pods"};
     const char *data = plain_path(r->arena, r->vars->data);
-    for (size_t i = 0; i < LENGTH_OF(below); i++)
-        needed_disks_print(arena_printf(r->arena, "%s%s", data, below[i]), r->text, out);
+    for (size_t i = 0; i < LENGTH_OF(below); i++) {
+        const char *folder = arena_printf(r->arena, "%s%s", data, below[i]);
+        if (streq(below[i], "/" VOLUMES_FOLDER) && path_probe_link(folder))
+            needed_disks_keep(folder, r->text, out);
+        else
+            needed_disks_print(folder, r->text, out);
+    }
     for (size_t i = 0; i < stores.len; i++) needed_disks_print(stores.at[i].dir, r->text, out);
 }
 

@@ -30,8 +30,16 @@ check "deleting the old folder spares the files of a sub-path" test -e "$M/nas/a
 # ---- volumes that hang
 mkdir -p "$M/new/volumes"; on m1 mount --bind "$M/new/volumes" "$M/new/volumes"; start_hang m1 "$M/new/volumes"
 check_text "status names a folder of volumes that hangs" 'volumes hangs' "$(on_data new status)"
+down; check "the node starts meanwhile" on_data new up -d
 end_hang "$M/new/volumes"
+down; await 10 on m1 ls "$M/new/volumes"
+on m1 sh -ec "cd $M/new; umount -l volumes; mkdir ../share; mv volumes ../share; ln -s ../share/volumes; mount --bind ../share ../share"
+on_data new up -d > /dev/null; down; start_hang m1 "$M/share"
+check "also if a link leads there" on_data new up -d
+check "its disk stays recorded" grep "^disk .*/share" "$M/new/in-use"
+end_hang "$M/share"
 on_data new node stop > /dev/null; down
+on m1 sh -ec "cd $M/new; rm volumes; mkdir volumes; mount --bind volumes volumes"
 
 # ---- earlier copies on the same path
 run_once() { on_data new up -d && on_data new node stop && down; }
