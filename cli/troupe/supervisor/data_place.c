@@ -9,9 +9,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { PLACE_MAX_BYTES = PATH_MAX + 128 };
+enum { PLACE_MAX_BYTES = PATH_MAX + 256, BOOT_ID_BYTES = 40 };
 
-// The file has these three, a line each.
+// The file has the boot id and these three, a line each.
 typedef struct {
     const char *volumes; // the identity of that folder; "": it has no volume
     const char *data;    // the identity of the data folder; "": it is missing
@@ -29,11 +29,19 @@ static const char *identity_of(arena_t *arena, const char *folder) {
                         (unsigned long long)st.st_ino);
 }
 
+static const char *boot_id(arena_t *arena) {
+    char id[BOOT_ID_BYTES] = "";
+    (void)fs_read_start("/proc/sys/kernel/random/boot_id", id, sizeof id);
+    return arena_strndup(arena, id, strcspn(id, "\n"));
+}
+
+// A run folder on a disk outlasts a boot, which ends the containers and changes device numbers.
 static data_place_t place_read(arena_t *arena, const topology_vars_t *vars) {
     text_t text = {.arena = arena};
     (void)fs_read(file_of(arena, vars), PLACE_MAX_BYTES, &text, NULL);
     char *rest = arena_strdup(arena, text_str(&text));
-    data_place_t place = {.volumes = strsep(&rest, "\n")};
+    if (!streq(strsep(&rest, "\n"), boot_id(arena))) rest = NULL;
+    data_place_t place = {.volumes = or_empty(strsep(&rest, "\n"))};
     place.data = or_empty(strsep(&rest, "\n"));
     place.path = or_empty(rest);
     return place;
@@ -109,7 +117,8 @@ err_t data_place_check_restart(const topology_vars_t *vars, why_t *why) {
 void data_place_write(const topology_vars_t *vars) {
     CLEANUP(arena_done) arena_t arena = {0};
     const data_place_t now = place_of(&arena, vars);
-    const char *text = arena_printf(&arena, "%s\n%s\n%s", now.volumes, now.data, now.path);
+    const char *text =
+        arena_printf(&arena, "%s\n%s\n%s\n%s", boot_id(&arena), now.volumes, now.data, now.path);
     (void)!fs_replace_unsynced(file_of(&arena, vars), text, strlen(text), 0644, NULL);
 }
 

@@ -1,7 +1,7 @@
 // data_place - notices that the data folder was copied or changed while its containers still run.
 //
-// Containers outlive `troupe down`, and keep their mounts. A file in the run folder, which a boot
-// deletes, says where the data and the volumes were when Troupe last ran.
+// Containers outlive `troupe down`, and keep their mounts. A file in the run folder says where the
+// data and the volumes were when Troupe last ran. It counts until the next boot.
 #pragma once
 #include "cli/troupe/topology/vars.h"
 

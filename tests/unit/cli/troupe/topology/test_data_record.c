@@ -1,5 +1,6 @@
 // What a start does when a data folder or its store is missing, or is that of another cluster.
 #include "actors/store/disk_actor.h"
+#include "cli/troupe/supervisor/data_place.h"
 #include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/role.h"
@@ -346,6 +347,24 @@ Test(data_record, a_disk_behind_a_link_is_needed_until_the_link_leads_elsewhere)
     cr_expect_eq(start(&b), ERR_NOT_FOUND);
     cr_assert_eq(unlink(link) | symlink(at(&b, "disk"), link), 0);
     cr_expect_eq(start(&b), ERR_OK, "%s", b.why.text);
+    bench_close(&b);
+}
+
+Test(data_record, the_place_of_the_data_counts_only_until_the_next_boot)
+{
+    enter_own_mounts();
+    record_bench_t b;
+    bench_open(&b, "");
+    const topology_vars_t *vars = &b.topology.vars;
+    cr_assert_eq(fs_make_dirs(vars->run, 0700, NULL), ERR_OK);
+    data_place_write(vars);
+    move(&b, "data", "other-device");
+    cr_assert_eq(fs_make_dirs(at(&b, "data/pods/uid"), 0700, NULL), ERR_OK);
+    cr_expect_eq(data_place_check(vars, NULL), ERR_CONFLICT);
+    put(&b, "boot", "next\n");
+    cr_assert_eq(mount(at(&b, "boot"), "/proc/sys/kernel/random/boot_id", NULL, MS_BIND, NULL), 0);
+    cr_expect_eq(data_place_check(vars, &b.why), ERR_OK, "%s", b.why.text);
+    cr_expect_eq(data_place_check_restart(vars, &b.why), ERR_OK, "%s", b.why.text);
     bench_close(&b);
 }
 
