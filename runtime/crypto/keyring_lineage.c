@@ -20,12 +20,17 @@ const char *keyring_lineage(arena_t *arena, const Keys__Keyring *ring) {
     return text_str(&text);
 }
 
+bool keyring_lineages_overlap(const char *one, const char *other) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    char *rest = arena_strdup(&arena, one);
+    for (const char *mark; (mark = strsep(&rest, " "));)
+        if (*mark && strstr(other, mark)) return true;
+    return false;
+}
+
 bool keyring_is_of_lineage(const Keys__Keyring *ring, const char *lineage) {
     CLEANUP(arena_done) arena_t arena = {0};
-    char *rest = arena_strdup(&arena, keyring_lineage(&arena, ring));
-    for (const char *mark; (mark = strsep(&rest, " "));)
-        if (*mark && strstr(lineage, mark)) return true;
-    return false;
+    return keyring_lineages_overlap(keyring_lineage(&arena, ring), lineage);
 }
 
 const Keys__Keyring *keyring_after_offer(arena_t *arena, const Keys__Keyring *own, bool is_stored,

@@ -10,6 +10,7 @@
 #include "runtime/crypto/keyring.h"
 
 const char *keyring_lineage(arena_t *arena, const Keys__Keyring *ring);
+bool keyring_lineages_overlap(const char *one, const char *other);
 bool keyring_is_of_lineage(const Keys__Keyring *ring, const char *lineage);
 // Returns the keyring that a master uses after a peer's offer, or NULL if the offer is from another
 // cluster. If `is_stored` is false, `own` was only derived from the other key files.

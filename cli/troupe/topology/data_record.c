@@ -14,6 +14,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/crypto/keyring_files.h"
+#include "runtime/crypto/keyring_lineage.h"
 #include "runtime/io/needed_disks.h"
 #include "runtime/io/path_probe.h"
 #include "store/folder_link.h"
@@ -66,6 +67,7 @@ typedef struct {
     const topology_vars_t *vars;
     bool exists;      // also if it is empty or cannot be read
     const char *text; // of both files; each line stands between two line ends
+    const char *copy; // the end of `text` that is from the copy, if both files have lines
 } record_file_t;
 
 // The copy in a folder that was moved names its former place. Returns its lines with the new one,
@@ -100,6 +102,7 @@ static record_file_t record_load(arena_t *arena, const topology_vars_t *vars) {
             strstr(text_str(&text), own) ? text.at
             : *record.text               ? ""
                            : moved_lines(arena, text_str(&text), plain_path(arena, vars->data));
+        if (*lines && *record.text) record.copy = lines;
         if (*lines) record.text = arena_printf(arena, "%s\n%s", record.text, lines);
     }
     return record;
@@ -209,7 +212,7 @@ static key_loss_t loss_of(const record_file_t *r) {
     return loss;
 }
 
-static key_record_t keys_of(const record_file_t *r) {
+static key_record_t parse_keys(const record_file_t *r) {
     key_record_t keys = {.generation = strtoull(or_empty(value_of(r, "keyring")), NULL, 10),
                          .lineage = value_of(r, "key-lineage"),
                          .cas = value_of(r, "key-cas"),
@@ -220,6 +223,20 @@ static key_record_t keys_of(const record_file_t *r) {
     for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
         keys.ids[part] = value_of(r, key_word(r->arena, part));
     return keys;
+}
+
+// A configuration folder that is read-only, full or set back has missed rotations. The copy counts
+// then, but only with later keys of the same cluster.
+static key_record_t keys_of(const record_file_t *r) {
+    if (!r->copy) return parse_keys(r);
+    record_file_t one = *r;
+    one.text = arena_strndup(r->arena, r->text, strlen(r->text) - strlen(r->copy));
+    const key_record_t first = parse_keys(&one);
+    one.text = r->copy;
+    const key_record_t copy = parse_keys(&one);
+    bool is_later = copy.generation > first.generation && copy.generation > first.loss.generation &&
+                    keyring_lineages_overlap(or_empty(copy.lineage), or_empty(first.lineage));
+    return is_later ? copy : parse_keys(r);
 }
 
 static err_t read_keys(const record_file_t *r, const char *dir, key_folder_t *ret, why_t *why) {
@@ -606,6 +623,19 @@ void data_record_count_run(const topology_vars_t *vars, run_count_event_t event)
         (void)replace_lines(&arena, paths[i], RUN_COUNT_WORD, text_str(&lines), NULL);
 }
 
+// The configuration folder may be read-only if the copy is enough (keys_of).
+static err_t write_key_lines(arena_t *arena, const topology_vars_t *vars, const char *lines,
+                             why_t *why) {
+    err_t err = replace_lines(arena, record_path(arena, vars), "key", lines, why);
+    err_t copy_err = replace_lines(arena, copy_path(arena, vars), "key", lines, why);
+    if (copy_err || !err) return copy_err;
+    const record_file_t record = record_load(arena, vars);
+    const key_record_t keys = keys_of(&record);
+    text_t found = {.arena = arena};
+    print_key_lines(arena, &keys, &found);
+    return streq(text_str(&found), lines) ? ERR_OK : err;
+}
+
 err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
                             key_occasion_t occasion, why_t *why) {
     arena_t *arena = folder->arena;
@@ -616,8 +646,7 @@ err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
     err_t err = key_folder_mend(folder, occasion, why);
     print_key_lines(arena, &folder->record, &after);
     if (err || streq(text_str(&before), text_str(&after))) return err;
-    err = replace_lines(arena, record_path(arena, vars), "key", text_str(&after), why);
-    return err ? err : replace_lines(arena, copy_path(arena, vars), "key", text_str(&after), why);
+    return write_key_lines(arena, vars, text_str(&after), why);
 }
 
 // Call it when the folder's record is gone, so that a link to it leads nowhere.

@@ -54,6 +54,16 @@ on m1 sh -c "$(sed -n 's/.*: sudo //p' <<< "$refusal")"
 check "until the advice is typed" run_once
 on m1 umount "$M/new/volumes"
 
+# ---- a configuration folder that has become read-only
+on_data new up -d > /dev/null; on m1 mount --bind -o ro "$M/config" "$M/config"
+check "a key is rotated with a read-only configuration" on_data new rotate service-accounts
+check "and the old one is retired" on_data new rotate service-accounts --finish --force
+on_data new backup "$M/b.backup" > /dev/null
+check "a restore works then" on_data new restore "$M/b.backup" --yes
+down; rm "$M/new/pki/keyring"
+check "and a lost keyring is made anew" run_once
+on m1 umount "$M/config"
+
 # ---- a reset
 mv "$M"/new/store/* "$M/ssd"; chmod 700 "$M/ssd"; on m1 mount --bind "$M/ssd" "$M/new/store"
 check_text "an earlier copy does not start" 'outdated copy' "$(on_data spare up -d)"; down
