@@ -103,6 +103,7 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
 // ---- sync ---------------------------------------------------------------------------------------
 static const record_t *owner_of(controller_t *c, const record_t *r, const kind_t **ret_kind) {
     const Meta__OwnerReference *ref = object_controller(r->object);
+    *ret_kind = NULL;
     if (!ref) return NULL;
     const kind_t *kind =
         scheme_by_reference(controller_scheme(c), or_empty(ref->apiversion), or_empty(ref->kind));
