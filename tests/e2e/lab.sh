@@ -120,6 +120,8 @@ give_crun() { # HOST
 is_on() { [ -n "${INIT_PID[$1]:-}" ] && [ "$(readlink "/proc/${INIT_PID[$1]}/exe" 2> /dev/null)" = "$WORK/init" ]; } # HOST
 host_power_on() { # NAME
     local h=$1
+    # This file counts for one boot. A host of the lab keeps its boot id, but its disk may get another loop device.
+    rm -f "$WORK/$h/run/data-place"
     nsenter --net="/run/netns/$LAB-$h" unshare -m -u -i -p -f --mount-proc --propagation shared \
         sh -c "hostname $h; mount --bind $WORK/resolv.conf /etc/resolv.conf; exec $WORK/init" > "$WORK/$h/init.log" 2>&1 < /dev/null &
     local outer=$! i
