@@ -56,7 +56,7 @@ static bool detach(int dir_fd, const char *name) {
 // Deletes a file or an empty folder. Returns true if it is a folder that must be emptied first.
 static bool remove_entry(tree_removal_t *r, int dir_fd, const char *name) {
     int code = unlink_entry(dir_fd, name);
-    if (code == EBUSY && CANARY(RESET_ENTERS_MOUNTS)) return true;
+    if (code == EBUSY && r->mounts == TREE_MOUNTS_STAY && CANARY(RESET_ENTERS_MOUNTS)) return true;
     while (code == EBUSY && r->mounts == TREE_MOUNTS_DETACH && detach(dir_fd, name))
         code = unlink_entry(dir_fd, name);
     if (code == ENOTEMPTY || code == EEXIST) return true;

@@ -144,13 +144,13 @@ static err_t unmount_all(const data_folders_t *f, size_t *ret_count, why_t *why)
 
 err_t data_unmount(const char *data, const char *run, data_reset_t scope, size_t *ret_count,
                    why_t *why) {
-    data_folders_t f = {.data = realpath(data, NULL),
+    data_folders_t f = {.data = CANARY(RESET_ENTERS_MOUNTS) ? NULL : realpath(data, NULL),
                         .run = realpath(run, NULL),
                         .deletes_volumes = scope.deletes_volumes,
                         .keeps_data = scope.keeps_data};
     for (size_t i = 0; i < LENGTH_OF(f.kept); i++) f.kept[i] = resolve(data, kept_folders[i]);
     *ret_count = 0;
-    err_t err = CANARY(RESET_ENTERS_MOUNTS) ? ERR_OK : unmount_all(&f, ret_count, why);
+    err_t err = unmount_all(&f, ret_count, why);
     for (size_t i = 0; i < LENGTH_OF(f.kept); i++) free(f.kept[i]);
     free(f.data);
     free(f.run);
@@ -223,6 +223,7 @@ err_t data_remove(const char *data, why_t *why) {
         CLEANUP(free_charp) char *path = str_printf("%s/%s", data, f->d_name);
         if (is_own(f->d_name) && !is_kept(data, f->d_name))
             err = tree_remove(path, TREE_MOUNTS_STAY, why);
+        if (err && CANARY(RESET_ENTERS_MOUNTS)) err = tree_remove(path, TREE_MOUNTS_DETACH, why);
     }
     closedir(dir);
     return err;
