@@ -115,7 +115,7 @@ check_text "… nor does that of a snapshot" 'would save [0-9]+ keys' "$(store k
 check_text "the last voter is not removed" 'it is the last voter' "$(store kill member remove m1 --yes 2>&1)"
 check_text "… it still serves" 'voter, leads' "$(store kill store status 2>&1)"
 [ -n "$before" ] && [ "$(revision)" = "$before" ] && ok "the revision is what it was ($before)" || not_ok "the revision is what it was ($before, now $(revision))"
-check_text "a second process on the folder is refused" 'already running.*held by process' "$("$BIN/troupe" run -f "$WORK/store.yaml" --data "$WORK/kill/data" --run-dir "$WORK/second" --config-dir "$WORK/second" --node m1 --node-ip 127.0.0.1 -d --wait 20 2>&1)"
+check_text "a second process on the folder is refused" 'already running on data folder .*--run-dir.*kill [0-9]+' "$("$BIN/troupe" run -f "$WORK/store.yaml" --data "$WORK/kill/data" --run-dir "$WORK/second" --config-dir "$WORK/second" --node m1 --node-ip 127.0.0.1 -d --wait 20 2>&1)"
 stop kill > /dev/null 2>&1
 # RocksDB writes a diary of each opening; it may go on in it.
 bytes_of() { find "$WORK/kill/data/store" -type f ! -name lock ! -name 'LOG*' -print0 | sort -z | xargs -0 sha256sum | sha256sum; }
