@@ -101,9 +101,10 @@ class StreamEnds(unittest.TestCase):
         self.assertEqual({json.loads(line)["type"] for line in watch}, {"ADDED", "MODIFIED"})
 
 
+# `; true` keeps the shell, and so stdout. containerd ends an attach at once if stdout is closed.
 call("POST", DEFAULT + "/pods", {"metadata": {"name": "stream-ends"}, "spec": {"containers": [{
     "name": "main", "image": "busybox", "stdin": True,
-    "command": ["sh", "-c", "nc -l -p 90 -e sh -c 'cat > /forwarded; true' & cat > /attached"]}]}})
+    "command": ["sh", "-c", "nc -l -p 90 -e sh -c 'cat > /forwarded; true' & cat > /attached; true"]}]}})
 wait_for(lambda: json.load(call("GET", POD))["status"]["phase"], "Running")
 try:
     unittest.main(argv=sys.argv[:1], warnings="ignore")
