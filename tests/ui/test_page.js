@@ -94,6 +94,16 @@ await check('the keyboard alone kills an actor, which is back with its time', as
     assert.match(await ctl('get', 'actor', 'scheduler/master-2'), /chaos f-/);
 });
 
+await check('the buttons belong to a new selection at once', async () => {
+    await page.select('store/master-1');
+    const heading = await page.locator('aside td button', { hasText: 'store/master-2' }).evaluate(link => {
+        link.click();
+        return document.querySelector('aside h2').textContent;
+    });
+    assert.match(heading, /↔/);
+    await page.press('Close');
+});
+
 await check('a link is delayed, and a fault of the command line shows, too', async () => {
     await page.select('store/master-1');
     await page.locator('aside td button', { hasText: 'store/master-2' }).click();

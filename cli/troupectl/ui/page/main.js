@@ -34,10 +34,10 @@ let connection = 'connecting';
 let isDrawDue = false;
 let drawnAt = 0;
 
-/** @param {Partial<Choices>} change */
+/** Draws at once, because a button of the former picture would act on the former selection. @param {Partial<Choices>} change */
 function choose(change) {
     Object.assign(choices, change);
-    drawSoon();
+    draw();
 }
 
 /** @returns {Scene} */
@@ -83,7 +83,6 @@ function toggleTheme() {
 }
 
 function draw() {
-    isDrawDue = false;
     const scene = buildScene();
     const [look, summary] = describeQuorum(scene.model.quorum);
     const note = notice(scene);
@@ -103,7 +102,10 @@ function draw() {
 function drawSoon() {
     if (isDrawDue) return;
     isDrawDue = true;
-    setTimeout(() => requestAnimationFrame(draw), drawnAt + DRAW_APART_MS - performance.now());
+    setTimeout(() => requestAnimationFrame(() => {
+        isDrawDue = false;
+        draw();
+    }), drawnAt + DRAW_APART_MS - performance.now());
 }
 
 /** Incidents are updated for each point in time at which a part may have changed. @param {string[]} lines */
@@ -113,7 +115,7 @@ function takeLines(lines) {
         if (hasChanged && line[0] > history.last) incidents.update(history);
         hasChanged = (hasChanged && line[0] <= history.last) || ['process', 'node', 'clock'].includes(line[1]);
         history.take(line);
-        if (line[1] === 'recording') choose({ at: history.first, plays: !matchMedia('(prefers-reduced-motion)').matches });
+        if (line[1] === 'recording') Object.assign(choices, { at: history.first, plays: !matchMedia('(prefers-reduced-motion)').matches });
     }
     if (hasChanged) incidents.update(history);
     history.trim();
