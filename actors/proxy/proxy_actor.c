@@ -6,6 +6,7 @@
 #include "actors/proxy/nftables/nft_sync.h"
 #include "actors/proxy/parts.h"
 #include "actors/proxy/route_sync.h"
+#include "actors/proxy/service_costs.h"
 #include "actors/proxy/service_shares.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/base/canary.h"
@@ -36,6 +37,7 @@ enum {
     CHECK_PAUSE_MS = 1000, // at least between two such checks; more if a check takes long
     CHECK_PAUSE_FACTOR = 10,
     RANGE_TEXT_MAX = 48,
+    SLOW_WRITE_MS = 20 * 1000,
 };
 
 // A stage ends when none of its programs runs any more.
@@ -60,6 +62,8 @@ typedef struct {
     proxy_stage_t stage;
     bool rules_dirty;
     bool uses_nftables, writes_all; // in the present stage
+    bool is_large;                  // for SERVICE_MODE_AUTO
+    int64_t write_begun_ms;
     bool untold; // the API server went away: the next one has not heard what is applied
     int64_t next_revision, applied_revision; // of the slices; 0: no rules were written yet
     health_sync_t health;
@@ -119,6 +123,11 @@ static void slice_changed(void *arg, const record_t *was, const record_t *is) {
 
 static void routes_changed(void *arg, const record_t *was, const record_t *is) {
     ((proxy_t *)arg)->routes.is_dirty = true;
+}
+
+static void settings_changed(void *arg, const record_t *was, const record_t *is) {
+    proxy_t *self = arg;
+    self->routes.is_dirty = self->rules_dirty = true;
 }
 
 // ---- the node and its cluster ------------------------------------------------------------------
@@ -287,12 +296,14 @@ static bool needs_all(const proxy_t *self, bool uses_nftables) {
 
 // Each stage calls it, because services may change while nft runs.
 static void settle_shares(actor_t *me, proxy_t *self) {
-    service_shares_settle(&self->shares, me,
-                          &(service_shares_input_t){.services = self->services,
-                                                    .slices = self->slices,
-                                                    .uses_nftables = self->uses_nftables,
-                                                    .changed = share_changed,
-                                                    .arg = self});
+    bool is_left_to_iptables = self->nft.program.failures && !self->nft.has_table;
+    const service_shares_input_t input = {.services = self->services,
+                                          .slices = self->slices,
+                                          .uses_nftables =
+                                              self->uses_nftables && !is_left_to_iptables,
+                                          .changed = share_changed,
+                                          .arg = self};
+    service_shares_settle(&self->shares, me, &input);
 }
 
 // nftables is first. So when the mode changes, one of the two has the services at each moment.
@@ -300,6 +311,7 @@ static void begin_write(actor_t *me, proxy_t *self, bool uses_nftables) {
     proxy_objects_t families[PROXY_FAMILIES];
     self->stage = STAGE_NFT;
     self->uses_nftables = uses_nftables;
+    self->write_begun_ms = actor_now_ms(me);
     settle_shares(me, self);
     self->rules_dirty = false;
     self->writes_all |= needs_all(self, uses_nftables);
@@ -406,6 +418,15 @@ static void start_ipv6(actor_t *me, proxy_t *self, const network_settings_t *set
     read_addresses(me, self);
 }
 
+// After a restart, the table in the kernel says which mode the node had.
+static bool choose_nftables(proxy_t *self, service_mode_t mode) {
+    if (mode != SERVICE_MODE_AUTO) return mode == SERVICE_MODE_NFTABLES;
+    if (self->rules_dirty && !is_busy(self) && informer_is_synced(self->slices))
+        self->is_large = service_costs_need_nftables(
+            service_shares_count_chains(self->services, self->slices), self->nft.has_table);
+    return self->is_large;
+}
+
 static void settle(actor_t *me) {
     proxy_t *self = actor_state(me);
     arena_t *arena = actor_arena(me);
@@ -413,7 +434,8 @@ static void settle(actor_t *me) {
     health_sync_set_working(&self->health, me, !has_failed(self));
     if (!network_follow_is_known(self->settings) || !informer_is_synced(self->services)) return;
     network_settings_t settings = network_follow_held(&self->held, self->settings);
-    bool is_real = !self->args->fake, uses_nftables = settings.uses_nftables && is_real;
+    bool is_real = !self->args->fake;
+    bool uses_nftables = is_real && choose_nftables(self, settings.service_mode);
     if (is_real) start_ipv6(me, self, &settings);
     if (is_real) proxy_parts_settle(&self->parts, me, self->args, &settings, TAG_PARTS);
     if (informer_is_synced(self->nodes))
@@ -489,11 +511,23 @@ static void on_policy_finding(actor_t *me, const message_t *msg, const void *bod
     if (*((const Node__HostFinding *)body)->name) self->policy_finding = blob_ref(msg->body);
 }
 
+static const host_finding_t *find_slow_write(actor_t *me, const proxy_t *self) {
+    static const host_finding_t slow = {
+        .name = "RulesNotWritten",
+        .severity = HOST_WARNING,
+        .message = "the rules of services are out of date: iptables is still writing a change",
+        .cure = "`sudo apt install nftables` on each node, then `sudo troupe network services=auto`"};
+    bool is_slow = self->stage == STAGE_IPTABLES && !self->uses_nftables &&
+                   actor_now_ms(me) - self->write_begun_ms > SLOW_WRITE_MS;
+    return is_slow ? &slow : NULL;
+}
+
 static void on_check(actor_t *me, const message_t *msg, const void *body) {
     proxy_t *self = actor_state(me);
     const Node__NetworkCheck *request = body;
     bool knows_ranges = informer_is_synced(self->services);
-    const host_finding_t *const problems[] = {self->iptables[0].program.problem,
+    const host_finding_t *failure = self->iptables[0].program.problem;
+    const host_finding_t *const problems[] = {failure ? failure : find_slow_write(me, self),
                                               self->iptables[1].program.problem,
                                               self->nft.program.problem, self->routes.problem};
     arena_t *arena = actor_arena(me);
@@ -550,6 +584,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     proxy_t *self = actor_state(me);
     self->args = args;
     self->addresses_fd = self->rules_fd = -1;
+    self->rules_dirty = true;
     self->node = is_empty(self->args->node) ? actor_name(me) : self->args->node;
     const char *wish = self->args->backend;
     if (!streq(wish, "auto") && !streq(wish, "legacy") && !streq(wish, "nft"))
@@ -560,7 +595,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->services = follow(self, services, service_changed);
     self->slices = follow(self, slices, slice_changed);
     self->nodes = follow(self, (informer_spec_t){&node_kind, .tag = TAG_NODES}, routes_changed);
-    self->settings = follow(self, network_follow_spec(TAG_SETTINGS), routes_changed);
+    self->settings = follow(self, network_follow_spec(TAG_SETTINGS), settings_changed);
     err_t err = route_sync_start(&self->routes, me, args, TAG_ROUTES, why);
     if (!err && !self->args->fake) err = open_kernel(me, self, why);
     if (err) return err;

@@ -1,12 +1,12 @@
 #include "actors/proxy/rule_program.h"
 #include "runtime/base/log.h"
+#include "runtime/linux/program.h"
 
 enum {
     TIMEOUT_FIRST_MS = 60 * 1000, // 10,000 services take iptables-nft 5 s of CPU
     TIMEOUT_MAX_MS = 8 * TIMEOUT_FIRST_MS,
     FAILURES_REPORTED = 3, // in a row
     ERROR_BYTES_MAX = 200,
-    OUTPUT_MAX_BYTES = 512 << 20, // a node's limits allow a million rules, each with long names
     RETRY_FIRST_MS = 200,
     RETRY_MAX_MS = 30 * 1000,
 };
@@ -18,7 +18,7 @@ void rule_program_init(rule_program_t *self, uint64_t first_tag, const char *pac
                              .timeout_ms = TIMEOUT_FIRST_MS};
     child_init(&self->child, first_tag + 1);
     self->child.needs_whole_input = true;
-    self->child.output_max_bytes = OUTPUT_MAX_BYTES;
+    self->child.output_max_bytes = PROGRAM_OUTPUT_MAX_BYTES;
 }
 
 void rule_program_done(rule_program_t *self, actor_t *me) {

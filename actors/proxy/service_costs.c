@@ -7,6 +7,7 @@ enum {
     ADDRESS_ENDPOINTS_MAX = 250000,
     NFT_RULES_MAX = 50000,
     IPTABLES_CHAINS_MAX = 100000, // iptables-restore must write them within its timeout
+    AUTO_CHAINS_MAX = 4000,       // replacing 48,000 takes minutes, and all other changes wait
     AFFINITY_CHAINS = 20,         // the kernel searches all its lists of clients for each new one
     RANGE_LIST_RULES = 25, // such a rule has a set; the time for sets grows with their square
 };
@@ -67,6 +68,19 @@ share_item_t service_costs_of(arena_t *arena, const Core__Service *service,
             count_affinity_rules(service->spec, size.addresses, endpoints);
     else
         item.costs[SERVICE_COST_IPTABLES_CHAINS] =
-            service->spec->n_ports + endpoints * (is_sticky(service->spec) ? AFFINITY_CHAINS : 1);
+            service_costs_count_chains(service, slices, slices_len);
     return item;
+}
+
+uint64_t service_costs_count_chains(const Core__Service *service,
+                                    const Discovery__EndpointSlice *const *slices,
+                                    size_t slices_len) {
+    if (!proxy_view_has_rules(service)) return 0;
+    uint64_t endpoints = count_endpoints(service->spec, slices, slices_len);
+    return service->spec->n_ports + endpoints * (is_sticky(service->spec) ? AFFINITY_CHAINS : 1);
+}
+
+// The way back is at half the number, so a rolling update does not change the mode again and again.
+bool service_costs_need_nftables(uint64_t chains, bool uses_nftables) {
+    return chains > (uses_nftables ? AUTO_CHAINS_MAX / 2 : AUTO_CHAINS_MAX);
 }

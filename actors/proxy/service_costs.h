@@ -22,3 +22,10 @@ extern const share_limit_t service_limits[SERVICE_COSTS];
 share_item_t service_costs_of(arena_t *arena, const Core__Service *service,
                               const Discovery__EndpointSlice *const *slices, size_t slices_len,
                               bool uses_nftables);
+
+// Returns the cost SERVICE_COST_IPTABLES_CHAINS alone.
+uint64_t service_costs_count_chains(const Core__Service *service,
+                                    const Discovery__EndpointSlice *const *slices,
+                                    size_t slices_len);
+// Decides for SERVICE_MODE_AUTO, from the chains of all Services and the node's present mode.
+bool service_costs_need_nftables(uint64_t chains, bool uses_nftables);

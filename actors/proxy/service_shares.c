@@ -22,8 +22,9 @@ static void report_differences(const map_t *keys, const map_t *others,
 
 void service_shares_settle(service_shares_t *self, actor_t *me,
                            const service_shares_input_t *input) {
-    if (!self->is_dirty) return;
+    if (!self->is_dirty && self->uses_nftables == input->uses_nftables) return;
     self->is_dirty = false;
+    self->uses_nftables = input->uses_nftables;
     CLEANUP(arena_done) arena_t scratch = {0};
     records_t all = informer_all(input->services);
     map_t left_out = {0};
@@ -65,4 +66,19 @@ records_t service_shares_served(const service_shares_t *self, arena_t *arena, re
     for (size_t i = 0; i < services.len; i++)
         if (!map_get(&self->left_out, services.at[i]->key)) served[len++] = services.at[i];
     return (records_t){.at = served, .len = len};
+}
+
+uint64_t service_shares_count_chains(informer_t *services, informer_t *slices) {
+    CLEANUP(arena_done) arena_t scratch = {0};
+    records_t all = informer_all(services);
+    uint64_t chains = 0;
+    for (size_t i = 0; i < all.len; i++) {
+        SUSPECT_MARK(suspect_of("proxy", &service_kind, all.at[i]->object));
+        if (suspect_leave_out(suspect_mark.suspect)) continue;
+        records_t own = informer_by(slices, 0, all.at[i]->key);
+        chains += service_costs_count_chains(RECORD_AS(Core__Service, all.at[i]),
+                                             records_objects(&scratch, own), own.len);
+        arena_clear(&scratch);
+    }
+    return chains;
 }

@@ -9,8 +9,9 @@
 
 typedef struct {
     share_events_t events;
-    map_t left_out; // keys of Services
-    bool is_dirty;  // the owner sets it when a Service, a slice or the mode has changed
+    map_t left_out;     // keys of Services
+    bool is_dirty;      // the owner sets it when a Service or a slice has changed
+    bool uses_nftables; // in the last division
 } service_shares_t;
 
 typedef struct {
@@ -28,3 +29,5 @@ void service_shares_settle(service_shares_t *self, actor_t *me,
                            const service_shares_input_t *input);
 // Returns those of `services` that get rules, in the arena.
 records_t service_shares_served(const service_shares_t *self, arena_t *arena, records_t services);
+// Returns the chains that iptables would need for all Services.
+uint64_t service_shares_count_chains(informer_t *services, informer_t *slices);

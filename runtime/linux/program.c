@@ -56,5 +56,5 @@ int program_run_within(int timeout_ms, const char *const *argv, const text_t *in
     int code = program_wait(pid, timeout_ms);
     program_read(out, output);
     program_read(err, errors);
-    return code;
+    return output && lseek(out, 0, SEEK_END) > PROGRAM_OUTPUT_MAX_BYTES ? PROGRAM_FAILED : code;
 }

@@ -4,10 +4,11 @@
 #include "runtime/base/text.h"
 
 enum {
-    PROGRAM_OUTPUT_MAX_BYTES = 64 << 20,
+    PROGRAM_OUTPUT_MAX_BYTES = 512
+                               << 20, // iptables-save prints a million rules within a node's limits
     PROGRAM_TIMEOUT_MS = 60 * 1000,
     PROGRAM_NOT_FOUND = -1,
-    PROGRAM_FAILED = -2, // it could not be started, was ended by a signal or timed out
+    PROGRAM_FAILED = -2, // it could not be started, was killed, timed out or printed too much
 };
 
 // Searches argv[0] in PATH, /usr/sbin and /sbin; argv ends with NULL. Returns the exit code, or one

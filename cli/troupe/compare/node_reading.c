@@ -71,6 +71,8 @@ static void read_services(bool is_ipv6, state_facts_t *facts) {
         if (has_tables[i])
             service_rules_read_iptables(output_of(argv, FACTS_SERVICES, facts), is_ipv6, facts);
     }
+    if (nftables_has_active_table(family, NFT_SERVICES_TABLE))
+        state_facts_add(facts, FACTS_GIVEN, GIVEN_TABLE, NFT_SERVICES_TABLE);
     service_rules_read_nftables(list_table(family, NFT_SERVICES_TABLE, FACTS_SERVICES, facts),
                                 is_ipv6, facts);
 }

@@ -1,4 +1,5 @@
 #include "cli/troupe/compare/service_facts.h"
+#include "actors/proxy/nftables/nft_table.h"
 #include "actors/proxy/service_costs.h"
 #include "actors/proxy/view.h"
 #include "cli/troupe/compare/nft_listing.h"
@@ -17,6 +18,13 @@ void service_facts_read_listeners(const char *sockets, const char *protocol, sta
     }
 }
 
+// With `auto`, the mode also depends on the node's past, and either one is right.
+static bool uses_nftables(const node_wanted_t *w) {
+    service_mode_t mode = w->world->settings.service_mode;
+    if (mode != SERVICE_MODE_AUTO) return mode == SERVICE_MODE_NFTABLES;
+    return state_facts_has(w->real, FACTS_GIVEN, GIVEN_TABLE, NFT_SERVICES_TABLE);
+}
+
 // Fills in the Services that are within the shares of their namespaces.
 static void find_served(const node_wanted_t *w, proxy_objects_t *objects) {
     arena_t *arena = w->wanted->arena;
@@ -26,7 +34,7 @@ static void find_served(const node_wanted_t *w, proxy_objects_t *objects) {
     for (size_t i = 0; i < all->len; i++) {
         wanted_slices_t slices = wanted_world_slices(w->world, wanted_key_of(arena, all->at[i]));
         items[i] = service_costs_of(arena, (const Core__Service *)all->at[i], slices.at, slices.len,
-                                    w->world->settings.uses_nftables);
+                                    uses_nftables(w));
     }
     shares_divide(items, all->len, service_limits, SERVICE_COSTS);
     for (size_t i = 0; i < all->len; i++)
@@ -40,7 +48,7 @@ static void want_rules(const node_wanted_t *w, proxy_view_t *view) {
         {.arena = arena}, {.arena = arena}, {.arena = arena}, {.arena = arena}};
     CLEANUP(text_done) text_t text = TEXT_HEAP;
     chains_t chains;
-    view->is_in_nftables = w->world->settings.uses_nftables;
+    view->is_in_nftables = uses_nftables(w);
     proxy_rules(view, arena, &chains);
     chains_print(&chains, NULL, UINT32_MAX, 0, &text);
     service_rules_read_iptables(text_str(&text), view->is_ipv6, w->wanted);

@@ -19,7 +19,8 @@ const network_option_t network_options[] = {
     [POLICIES] = {"policies", "off on", "on", "nodes enforce NetworkPolicies"},
     [POD_NETWORK] = {"podNetwork", "routes auto wireguard none vxlan", "auto",
                      "how pods on different nodes reach each other"},
-    [SERVICES] = {"services", "iptables nftables", "iptables", "what routes services on each node"},
+    [SERVICES] = {"services", "iptables nftables auto", "auto",
+                  "what routes services on each node"},
     [POD_RANGE] = {"podRangeIPv6", "none CIDR", "none", "dual stack: the IPv6 addresses of pods"},
     [SERVICE_RANGE] = {"serviceRangeIPv6", "none CIDR", "none",
                        "dual stack: the IPv6 addresses of services"},
@@ -171,7 +172,7 @@ err_t network_settings_set(network_settings_t *settings, const char *key, const 
     if (row == POLICIES) settings->has_policies = position;
     if (row == KUBELET_PORT) settings->has_kubelet_port = position;
     if (row == POD_NETWORK) settings->pod_network = (pod_network_t)position;
-    if (row == SERVICES) settings->uses_nftables = position;
+    if (row == SERVICES) settings->service_mode = (service_mode_t)position;
     return ERR_OK;
 }
 

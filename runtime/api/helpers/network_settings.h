@@ -21,6 +21,12 @@ typedef enum {
     POD_NETWORK_VXLAN, // also within a segment, for networks that drop foreign source addresses
 } pod_network_t;
 
+typedef enum {
+    SERVICE_MODE_IPTABLES,
+    SERVICE_MODE_NFTABLES,
+    SERVICE_MODE_AUTO, // a node changes to nftables when iptables would be slow
+} service_mode_t;
+
 enum { ADDRESS_POOL_RANGES_MAX = 16 };
 typedef struct {
     ip_t first, last;
@@ -36,7 +42,7 @@ typedef struct {
     bool has_proxy_pages; // false in a cluster from 0.1.0, until one of its settings is changed
     address_pool_t pool;  // of load balancers; empty: they get the addresses of the nodes
     pod_network_t pod_network;
-    bool uses_nftables;                        // for services
+    service_mode_t service_mode;
     cidr_t pod_range_ipv6, service_range_ipv6; // masked; `bits` is 0 without dual stack
 } network_settings_t;
 

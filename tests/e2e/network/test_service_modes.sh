@@ -75,7 +75,7 @@ has_table() { on "$1" nft list tables | grep troupe_services; }
 has_chains() { on "$1" iptables-save -t nat | grep -c KUBE-SVC; }
 uses_nftables() { has_table "$1" && ! has_chains "$1"; }
 uses_iptables() { ! has_table "$1" && has_chains "$1"; }
-switch_to() { # MODE
+switch_to() { # MODE [COMMAND…]: the command makes the nodes change to that mode
     local address client
     address=$M1:$(node_port plain)
     rm -f "$WORK/stop"
@@ -83,7 +83,7 @@ switch_to() { # MODE
     client=$!
     JOBS+=("$client")
     await 10 test -s "$WORK/answers"
-    check_text "the mode becomes $1" "^services=$1$" "$(network "services=$1")"
+    if [ $# = 1 ]; then check_text "the mode becomes $1" "^services=$1$" "$(network "services=$1")"; else "${@:2}" > /dev/null; fi
     for h in m1 w1 w2; do await 20 "uses_$1" "$h"; done
     touch "$WORK/stop"
     wait "$client"
@@ -92,6 +92,18 @@ switch_to() { # MODE
 
 check "a new cluster uses iptables" uses_iptables w1
 check_services iptables
+# 100 ports times 50 endpoints are too many for iptables.
+PORTS=$(for i in {1..100}; do printf '{name: p%d, port: %d},' "$i" "$i"; done)
+cat > "$WORK/large.yaml" << END
+{kind: Service, apiVersion: v1, metadata: {name: large}, spec: {ports: [$PORTS]}}
+---
+{kind: EndpointSlice, apiVersion: discovery.k8s.io/v1, addressType: IPv4, ports: [$PORTS],
+ metadata: {name: large, labels: {kubernetes.io/service-name: large}}, endpoints: [$(printf '{addresses: [198.19.0.%d]},' {1..50})]}
+END
+switch_to nftables ctl create -f "$WORK/large.yaml"
+check_agreement
+switch_to iptables ctl delete -f "$WORK/large.yaml"
+switch_to iptables
 check_limit iptables
 check_text "an unknown mode is refused" 'choose one of: iptables nftables' "$(network services=ipvs 2>&1)"
 check_text "also in the ConfigMap" 'choose one of: iptables nftables' \
@@ -123,12 +135,25 @@ cat > "$WORK/bin/iptables-nft-save" << 'END'
 printf '#%70000000s\n' ''
 exec "/usr/sbin/${0##*/}"
 END
-chmod +x "$WORK/bin/iptables-nft-save"
+cat > "$WORK/bin/iptables-nft-restore" << END
+#!/bin/sh
+while [ -e "$WORK/slow" ]; do sleep 0.2; done
+exec "/usr/sbin/\${0##*/}" "\$@"
+END
+chmod +x "$WORK"/bin/*
 cp "$WORK"/bin/iptables-{nft,legacy}-save
+cp "$WORK"/bin/iptables-{nft,legacy}-restore
 troupe w2 down --run-dir "$WORK/w2/run" > /dev/null
 PATH=$WORK/bin:$PATH cluster w2 up -d > /dev/null
 who_service late 89
 check "a node with very long rules serves a new Service" until_true 20 who_says w2 "$(inner late)" '[ab] .*'
+check_agreement
+
+touch "$WORK/slow"
+who_service delayed 90
+is_named_as_slow() { { cluster m1 status || true; } | grep 'w2.*rules of services are out of date.*services=auto'; }
+check "status names a node whose iptables is slow" until_true 60 is_named_as_slow
+rm "$WORK/slow"
 
 network services=nftables > /dev/null
 await 20 uses_nftables w2

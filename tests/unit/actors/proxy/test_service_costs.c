@@ -64,6 +64,14 @@ Test(service_costs, sizes_are_multiplied)
     }
 }
 
+Test(service_costs, a_node_returns_to_iptables_at_half_the_size_at_which_it_left)
+{
+    cr_expect_not(service_costs_need_nftables(4000, false));
+    cr_expect(service_costs_need_nftables(4001, false));
+    cr_expect(service_costs_need_nftables(2001, true));
+    cr_expect_not(service_costs_need_nftables(2000, true));
+}
+
 Test(service_costs, the_rules_for_affinity_are_those_that_nft_gets)
 {
     const Core__Service *service =

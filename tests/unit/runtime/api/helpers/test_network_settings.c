@@ -12,7 +12,8 @@ Test(network_settings, a_cluster_without_the_configmap_has_no_feature_and_a_new_
     cr_expect(fresh.has_kubelet_port && !old.has_kubelet_port);
     cr_expect_eq(old.pod_network, POD_NETWORK_ROUTES);
     cr_expect(fresh.has_load_balancer && fresh.has_ingress && fresh.has_policies);
-    cr_expect_not(fresh.uses_nftables || fresh.pool.len || fresh.pod_network != POD_NETWORK_AUTO);
+    cr_expect(fresh.service_mode == SERVICE_MODE_AUTO && old.service_mode == SERVICE_MODE_IPTABLES);
+    cr_expect_not(fresh.pool.len || fresh.pod_network != POD_NETWORK_AUTO);
 }
 
 Test(network_settings, what_a_later_release_has_written_is_ignored)
@@ -22,7 +23,7 @@ Test(network_settings, what_a_later_release_has_written_is_ignored)
         network_settings_of(build(&arena, &core__config_map__descriptor,
                                   "data[mesh]=on; data[services]=bpf; data[ingress]=on"));
     cr_expect(settings.has_ingress);
-    cr_expect_not(settings.uses_nftables);
+    cr_expect_eq(settings.service_mode, SERVICE_MODE_IPTABLES);
 }
 
 Test(network_settings, what_is_missing_or_unreadable_turns_nothing_off)
