@@ -15,9 +15,8 @@
 #include <unistd.h>
 
 enum { DAY_S = 24 * 60 * 60, SERIAL_BYTES = 16, PEM_MAX_BYTES = 64 * 1024, KEY_ID_MAX_BYTES = 64 };
-// 2025-01-01, before the first release. A CA is valid from then on, since the clock of its first
-// start may be ahead.
-static const time_t earliest_s = 1735689600;
+// A CA is valid from then on, since the clock of its first start may be ahead.
+static const time_t earliest_s = PKI_CLOCK_EARLIEST_MS / 1000;
 #define CA_NAME "troupe-ca"
 
 static err_t tls_failed(why_t *why, int code, const char *what) {

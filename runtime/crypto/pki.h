@@ -20,7 +20,8 @@ typedef struct {
     const char *const *dns_names, *const *addresses; // of a server; end with NULL; may be NULL
 } pki_subject_t;
 
-// ERR_UNAVAILABLE, with the next step: the wall clock is before 2025, so it was not set yet.
+#define PKI_CLOCK_EARLIEST_MS 1735689600000LL // 2025-01-01, before the first release
+// ERR_UNAVAILABLE, with the next step: the wall clock shows an earlier time, so it was not set yet.
 err_t pki_check_clock(why_t *why) MUST_USE;
 // Creates the CA if DIR has none, unless pki_check_clock fails. A CA that Troupe made with a wrong
 // clock gets new dates and keeps its key. ERR_CORRUPT: one of the two files is missing or damaged.

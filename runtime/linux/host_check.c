@@ -1,6 +1,7 @@
 #include "runtime/linux/host_check.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/text.h"
+#include "runtime/crypto/pki.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/linux/host_firewall.h"
@@ -11,7 +12,6 @@ enum {
     INODES_FREE_PERCENT = 2, // less is a finding
 };
 #define DISK_ENOUGH_BYTES (2LL << 30)
-#define CLOCK_EARLIEST_MS 1767225600000LL // 2026-01-01, before the first release
 
 const host_module_t host_modules[HOST_MODULE_COUNT] = {
     [HOST_MODULE_BR_NETFILTER] = {"br_netfilter", "/proc/sys/net/bridge/bridge-nf-call-iptables",
@@ -358,10 +358,10 @@ static void check_disk(const host_checking_t *c) {
 
 static void check_clock(const host_checking_t *c) {
     char earliest[TIME_TEXT_MAX];
-    if (c->facts->wall_ms >= CLOCK_EARLIEST_MS) return;
+    if (c->facts->wall_ms >= PKI_CLOCK_EARLIEST_MS) return;
     report(c, "ClockWrong", HOST_WARNING,
            arena_printf(c->arena, "the clock shows a time before %.10s: certificates are not valid",
-                        rfc3339_of_ms(CLOCK_EARLIEST_MS, earliest)),
+                        rfc3339_of_ms(PKI_CLOCK_EARLIEST_MS, earliest)),
            "sudo timedatectl set-ntp true");
 }
 
