@@ -100,9 +100,9 @@ bool decode_apply(deciding_t *d) {
     if (!decode_check_names(d, meta)) return false;
     d->owners = arena_dup(d->arena, meta, sizeof *meta);
     if (live) return decode_over(d, obj, true);
-    // Operators name the uid so that they cannot create a deleted object again. troupectl and the
-    // manifests folder also take exported objects.
-    if (r->who.is_client && !is_empty(meta->uid))
+    // Operators name the uid so that they cannot create a deleted object again. kubectl, troupectl
+    // and the manifests folder also take exported objects, as in earlier releases.
+    if (r->who.is_client && !streq(r->apply->field_manager, "kubectl") && !is_empty(meta->uid))
         return refuse_conflict(d, arena_printf(d->arena,
                                                "uid mismatch: the provided object specified uid "
                                                "%s, and no existing object was found",

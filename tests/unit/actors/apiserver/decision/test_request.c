@@ -422,14 +422,14 @@ Test(request, validating_plugins_call_at_once_and_mutating_ones_in_turn)
 }
 
 // Returns the code of the refusal, or 0.
-static int apply_to_deployment(table_t *t, const char *sub, const char *json) {
+static int apply_to_deployment(table_t *t, const char *manager, const char *sub, const char *json) {
     Api__Resource resource = API__RESOURCE__INIT;
     resource.group = "apps", resource.version = "v1", resource.plural = "deployments";
     resource.namespace_ = "default", resource.name = "a", resource.subresource = sub;
     Apply__Manifest apply = APPLY__MANIFEST__INIT;
     apply.resource = &resource;
     apply.json = (ProtobufCBinaryData){strlen(json), (uint8_t *)json};
-    apply.field_manager = "me";
+    apply.field_manager = manager;
     identity_t who = rights_identify(&t->arena, "cli/x", NULL);
     request_t r;
     cr_assert_null(
@@ -449,10 +449,11 @@ Test(request, an_apply_has_preconditions)
     static const char fresh[] = "{\"kind\":\"Scale\",\"metadata\":{\"resourceVersion\":\"7\"}}";
     table_t t;
     table_init(&t);
-    cr_expect_eq(apply_to_deployment(&t, "", deleted), 409);
+    cr_expect_eq(apply_to_deployment(&t, "me", "", deleted), 409);
+    cr_expect_eq(apply_to_deployment(&t, "kubectl", "", deleted), 422, "it only lacks a spec");
     present(&t, "{kind: Deployment, apiVersion: apps/v1, metadata: {name: a}, spec: {}}");
-    cr_expect_eq(apply_to_deployment(&t, "scale", stale), 409);
-    cr_expect_neq(apply_to_deployment(&t, "scale", fresh), 409);
+    cr_expect_eq(apply_to_deployment(&t, "me", "scale", stale), 409);
+    cr_expect_neq(apply_to_deployment(&t, "me", "scale", fresh), 409);
     table_done(&t);
     ASSERT_NO_LEAKS();
 }
