@@ -129,6 +129,9 @@ static const char *describe_fault(const key_folder_t *f, key_part_t part) {
 static const char *advise_last_way(const key_folder_t *f, key_occasion_t occasion,
                                    key_part_t part) {
     const key_copy_t names = key_copies_names.of[part];
+    if (occasion == KEY_OCCASION_START_ALONE && key_copy_is_sound(part, f->own.copies.of[part]))
+        return ". If you have replaced it on purpose, or the whole data folder went back to before "
+               "a rotation, see docs/rotation.md";
     if (part == KEY_PART_SECRETS)
         return ". No Secret can be read without it. If all backups are older than the last `troupe "
                "rotate secrets`, restore one without --keys";

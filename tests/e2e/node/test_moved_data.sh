@@ -64,6 +64,17 @@ down; rm "$M/new/pki/keyring"
 check "and a lost keyring is made anew" run_once
 on m1 umount "$M/config"
 
+# ---- the data folder goes back in place, to before a rotation
+on m1 sh -c "mkdir $M/snapshot; cd $M/new; cp -a store pki in-use $M/snapshot"
+on_data new up -d > /dev/null
+check "Secrets get a key after a snapshot of the disk" on_data new rotate secrets
+on_data new rotate service-accounts > /dev/null; on_data new rotate service-accounts --finish --force > /dev/null
+on_data new node stop > /dev/null; down
+on m1 sh -c "cd $M/new; rm -r store pki; cp -a $M/snapshot/* ."
+check_text "its earlier keys are refused" 'the whole data folder went back' "$(run_once)"
+rm "$M/new/in-use" "$M"/config/data-folders/new-*
+check "until the record is deleted" run_once
+
 # ---- a reset
 mv "$M"/new/store/* "$M/ssd"; chmod 700 "$M/ssd"; on m1 mount --bind "$M/ssd" "$M/new/store"
 check_text "an earlier copy does not start" 'outdated copy' "$(on_data spare up -d)"; down
