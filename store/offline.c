@@ -12,6 +12,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <signal.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -103,6 +104,20 @@ err_t offline_look(const char *dir, offline_report_t *ret_report, why_t *why) {
     *ret_report = report_of(&f);
     folder_close(&f);
     return ERR_OK;
+}
+
+bool offline_has_revision_gap(const char *dir) {
+    folder_t f = {.db_dir = str_printf("%s/db", dir)};
+    // RocksDB starts threads that stay. They must not take the signals that the caller waits for.
+    sigset_t all, before;
+    sigfillset(&all);
+    pthread_sigmask(SIG_BLOCK, &all, &before);
+    bool has_gap = !rocks_open_read_only(f.db_dir, &f.kv, NULL) &&
+                   !mvcc_open(f.kv, &f.mvcc, NULL) &&
+                   mvcc_meta(f.mvcc)->revision >= OFFLINE_REVISION_GAP;
+    folder_close(&f);
+    pthread_sigmask(SIG_SETMASK, &before, NULL);
+    return has_gap;
 }
 
 static size_t count_voters(arena_t *arena, bytes_t packed) {

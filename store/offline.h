@@ -53,6 +53,9 @@ bool offline_log_is_whole(const char *dir);
 err_t offline_check_replaceable(const char *dir, why_t *why) MUST_USE;
 // Returns the id in the header of the log, also of a folder in use; 0: it cannot be read.
 uint64_t offline_cluster_id(const char *dir);
+// Returns true if a restore or a recovery has raised the revision by the usual gap, also in a
+// folder in use. The releases before 0.2.0 left no other sign of that.
+bool offline_has_revision_gap(const char *dir);
 
 // How many members vote, as far as the folder can still tell; damage is no error.
 typedef struct {

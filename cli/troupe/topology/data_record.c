@@ -23,6 +23,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <limits.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define HEADING "# Written by troupe: this data folder is in use. `troupe reset` deletes this file."
@@ -65,9 +66,10 @@ static const char *copy_path(arena_t *arena, const topology_vars_t *vars) {
 typedef struct {
     arena_t *arena;
     const topology_vars_t *vars;
-    bool exists;      // also if it is empty or cannot be read
-    const char *text; // of both files; each line stands between two line ends
-    const char *copy; // the end of `text` that is from the copy, if both files have lines
+    bool exists;        // also if it is empty or cannot be read
+    const char *text;   // of both files; each line stands between two line ends
+    const char *copy;   // the end of `text` that is from the copy, if both files have lines
+    bool is_superseded; // the file is there, but counts as missing
 } record_file_t;
 
 // The copy in a folder that was moved names its former place. Returns its lines with the new one,
@@ -90,6 +92,19 @@ static const char *moved_lines(arena_t *arena, const char *text, const char *dat
     return text_str(&out);
 }
 
+// Returns true if an earlier release, which does not know the record, has emptied the data folder
+// and started this node on it again.
+static bool is_superseded(arena_t *arena, const topology_vars_t *vars, const char *record) {
+    struct stat recorded, started;
+    last_start_t last;
+    return access(copy_path(arena, vars), F_OK) && !stat(record_path(arena, vars), &recorded) &&
+           !stat(last_start_file(arena, vars->data), &started) &&
+           started.st_mtime >= recorded.st_mtime &&
+           !last_start_load(arena, vars->data, &last, NULL) && last.is_of_earlier_release &&
+           strstr(record, arena_printf(arena, "\nnode %s\n", or_empty(last.vars.node))) &&
+           !needed_disks_check(record, "", "", NULL);
+}
+
 static record_file_t record_load(arena_t *arena, const topology_vars_t *vars) {
     const char *const paths[] = {record_path(arena, vars), copy_path(arena, vars)};
     const char *own = arena_printf(arena, "\ndata %s\n", plain_path(arena, vars->data));
@@ -105,7 +120,8 @@ static record_file_t record_load(arena_t *arena, const topology_vars_t *vars) {
         if (*lines && *record.text) record.copy = lines;
         if (*lines) record.text = arena_printf(arena, "%s\n%s", record.text, lines);
     }
-    return record;
+    if (!is_superseded(arena, vars, record.text)) return record;
+    return (record_file_t){.arena = arena, .vars = vars, .text = "", .is_superseded = true};
 }
 
 static const char *store_line(arena_t *arena, uint64_t id, const char *dir) {
@@ -175,7 +191,8 @@ static data_record_view_t view_of(const record_file_t *r, const record_store_t *
         .has_log = offline_has_log(store->dir),
         .is_marked = !access(arena_printf(r->arena, "%s/" DISK_REJOIN_MARK, store->dir), F_OK),
         .is_of_other = is_listed && id && !has_lineage &&
-                       !strstr(r->text, store_line(r->arena, id, store->dir)),
+                       !strstr(r->text, store_line(r->arena, id, store->dir)) &&
+                       !offline_has_revision_gap(store->dir),
         .joins = store->joins,
         .has_peers = store->has_peers};
 }
@@ -582,6 +599,7 @@ err_t data_record_prepare(const topology_t *t, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, &t->vars);
     const record_stores_t stores = stores_of(&arena, t);
+    if (record.is_superseded) (void)unlink(record_path(&arena, &t->vars));
     err_t err = check_files(&record, t, why);
     if (!err) err = check_keys(&record, t, true, why);
     bool has_log = false;

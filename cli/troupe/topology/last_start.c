@@ -8,6 +8,7 @@
 
 #define DETECTED "# nodeIP was detected, and follows the machine.\n"
 #define GIVEN    "# nodeIP was given by --node-ip.\n"
+#define RECORDED "# The file in-use records which cluster this folder belongs to.\n"
 
 static const config_field_t fields[] = {
     {"topology", CONFIG_STRING, offsetof(last_start_t, topology), 0, 0, "file, or @name"},
@@ -42,6 +43,7 @@ err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t
                  file);
     ret->vars.node_ip_is_detected = !e && was_detected(arena, text, ret->vars.node_ip);
     ret->lacks_origin = !strstr(text, GIVEN) && !strstr(text, DETECTED);
+    ret->is_of_earlier_release = !strstr(text, RECORDED);
     return e;
 }
 
@@ -69,6 +71,7 @@ err_t last_start_save(const last_start_t *start, why_t *why) {
         add_quoted(&text, value_of(start, f));
     }
     text_add(&text, start->vars.node_ip_is_detected ? DETECTED : GIVEN);
+    text_add(&text, RECORDED);
     const char *file = last_start_file(&arena, start->vars.data);
     err_t e = fs_replace(file, text.at, text.len, 0600, why);
     text_done(&text);
@@ -80,7 +83,8 @@ bool last_start_eq(const last_start_t *a, const last_start_t *b) {
     for (const config_field_t *f = fields; f->key; f++)
         if (!streq(value_of(a, f), value_of(b, f))) return false;
     return a->vars.node_ip_is_detected == b->vars.node_ip_is_detected &&
-           a->lacks_origin == b->lacks_origin;
+           a->lacks_origin == b->lacks_origin &&
+           a->is_of_earlier_release == b->is_of_earlier_release;
 }
 
 void last_start_keep_node_ip(const last_start_t *last, topology_vars_t *vars) {

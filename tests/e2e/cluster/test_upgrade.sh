@@ -152,4 +152,21 @@ for h in "${WORKERS[@]}" m3 m2 m1; do install "$h" "$OLD"; done
 touch "$WORK/stop"; wait "$WRITER"
 for h in "${MASTERS[@]}"; do check_empty "$h has all $(wc -l < "$WORK/acked") acknowledged writes" lost_writes "$h"; done
 note "$FAILED of $ALL requests failed"
+
+# ---- the old release restores and resets, and does not know the record of the data folder ---------------------------
+upgrades_again() { # WHAT
+    check "$1: upgrade --check accepts the data" until_true 60 new_t m1 upgrade --check
+    troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
+    check "… and the new release starts on them" new_t m1 up -d
+    new_t m1 down > /dev/null
+}
+for h in "${HOSTS[@]}"; do troupe "$h" down --run-dir "$WORK/$h/run" > /dev/null; done
+mv "$WORK/m1/data/store" "$WORK/m1/data/store.old"
+check "the old release restores the snapshot" t m1 snapshot restore "$WORK/before-upgrade.snap" --yes
+t m1 up -d > /dev/null
+upgrades_again "after a restore"
+check "the old release resets m1" t m1 reset --yes --cgroup-root "/$LAB-m1"
+images
+check "… and founds another cluster" cluster m1 init
+upgrades_again "after a reset"
 for h in "${HOSTS[@]}"; do power_cut "$h"; done # the old release cannot compare its nodes with the API

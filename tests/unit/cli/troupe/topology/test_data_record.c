@@ -3,16 +3,21 @@
 #include "cli/troupe/supervisor/data_place.h"
 #include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
+#include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/spawn.h"
 #include "store/lineage.h"
 #include "store/log/journal.h"
+#include "store/offline.h"
+#include "store/rocks.h"
 #include "support/leaks.h"
 #include "tests/support/scratch.h"
 #include <sched.h>
 #include <sys/mount.h>
+#include <time.h>
 #include <unistd.h>
+#include <utime.h>
 
 typedef struct {
     char dir[SCRATCH_PATH_BYTES];
@@ -139,6 +144,59 @@ Test(data_record, another_cluster_starts_only_if_a_restore_has_made_it)
     move(&b, "data/store", "second");
     move(&b, "first", "data/store");
     cr_expect_eq(start(&b), ERR_OK, "the way back: %s", b.why.text);
+    bench_close(&b);
+}
+
+// Gives the store a revision, as the restore of a release without lineages does.
+static void raise_revision(record_bench_t *b, revision_t revision) {
+    kv_t *kv = NULL;
+    mvcc_t *mvcc = NULL;
+    cr_assert_eq(rocks_open(at(b, "data/store/db"), &kv, NULL), ERR_OK);
+    cr_assert_eq(mvcc_open(kv, &mvcc, NULL), ERR_OK);
+    mvcc_begin_anew(mvcc, &(mvcc_anew_t){.revision = revision, .cluster_id = 8, .index = 1});
+    cr_assert_eq(mvcc_commit(mvcc, NULL), ERR_OK);
+    cr_assert_eq(kv_flush(kv, NULL), ERR_OK);
+    mvcc_destroy(&mvcc);
+    kv_destroy(&kv);
+}
+
+Test(data_record, a_store_that_an_earlier_release_has_restored_starts)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    move(&b, "data/store", "first");
+    make_log(&b, 8);
+    raise_revision(&b, OFFLINE_REVISION_GAP - 1);
+    cr_expect_eq(start(&b), ERR_CONFLICT);
+    raise_revision(&b, OFFLINE_REVISION_GAP + 5);
+    cr_expect_eq(start(&b), ERR_OK, "%s", b.why.text);
+    bench_close(&b);
+}
+
+static void start_as_earlier_release(record_bench_t *b, const char *node, time_t when) {
+    const char *file = at(b, "data/last-start.yaml");
+    const char *text = arena_printf(&b->arena, "{kind: LastStart, node: %s}", node);
+    cr_assert_eq(fs_write(file, text, strlen(text), NULL), ERR_OK);
+    cr_assert_eq(utime(file, &(struct utimbuf){.actime = when, .modtime = when}), 0);
+}
+
+Test(data_record, a_cluster_that_an_earlier_release_has_founded_anew_on_this_node_starts)
+{
+    record_bench_t b;
+    const time_t later = time(NULL) + 3600;
+    bench_open(&b, "");
+    move(&b, "data", "first");
+    make_log(&b, 8);
+    start_as_earlier_release(&b, "m1", 1);
+    cr_expect_eq(start(&b), ERR_CONFLICT, "an old disk");
+    start_as_earlier_release(&b, "m2", later);
+    cr_expect_eq(start(&b), ERR_CONFLICT, "the disk of another machine");
+    cr_assert_eq(last_start_save(&(last_start_t){"@all-in-one", b.topology.vars}, NULL), ERR_OK);
+    cr_expect_eq(start(&b), ERR_CONFLICT, "this release would have reset the record");
+    start_as_earlier_release(&b, "m1", later);
+    cr_expect_eq(start(&b), ERR_OK, "%s", b.why.text);
+    move(&b, "data/store", "away");
+    cr_expect_eq(start(&b), ERR_NOT_FOUND, "the new cluster is recorded");
     bench_close(&b);
 }
 
@@ -361,6 +419,7 @@ Test(data_record, the_place_of_the_data_counts_only_until_the_next_boot)
     move(&b, "data", "other-device");
     cr_assert_eq(fs_make_dirs(at(&b, "data/pods/uid"), 0700, NULL), ERR_OK);
     cr_expect_eq(data_place_check(vars, NULL), ERR_CONFLICT);
+    cr_expect_eq(data_place_check_restart(vars, NULL), ERR_CONFLICT);
     put(&b, "boot", "next\n");
     cr_assert_eq(mount(at(&b, "boot"), "/proc/sys/kernel/random/boot_id", NULL, MS_BIND, NULL), 0);
     cr_expect_eq(data_place_check(vars, &b.why), ERR_OK, "%s", b.why.text);
