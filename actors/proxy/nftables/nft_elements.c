@@ -44,6 +44,11 @@ static size_t count_chosen(const proxy_port_t *p, bool only_local) {
     return len;
 }
 
+// Only packets to these entrances pass the rules, so other services pay nothing for them.
+static void lead_to_rules(const nft_render_t *r, const nft_entrance_t *in) {
+    text_addf(&r->out->elements, "ruled_%s %s\n", in->ip ? "address" : "node", in->key);
+}
+
 // One set has the clients of all endpoints. nft 1.0 has no constants in a key, so numgen gives the
 // endpoint's number. If the set is full, these rules do not match and the map chooses.
 static void add_affinity(const nft_render_t *r, const proxy_port_t *p, const nft_entrance_t *in,
@@ -51,6 +56,7 @@ static void add_affinity(const nft_render_t *r, const proxy_port_t *p, const nft
     const char *match = match_of(r, p, in);
     text_t first_visits = {.arena = r->arena};
     size_t left = count_chosen(p, only_local);
+    lead_to_rules(r, in);
     for (size_t i = 0; i < p->endpoints_len; i++) {
         const proxy_endpoint_t *e = &p->endpoints[i];
         if (!is_chosen(e, only_local)) continue;
@@ -96,6 +102,7 @@ static void add_entrance(const nft_render_t *r, const proxy_port_t *p, const nft
 static void add_source_ranges(const nft_render_t *r, const proxy_port_t *p,
                               const nft_entrance_t *in) {
     text_t *rules = &r->out->source_ranges;
+    lead_to_rules(r, in);
     text_addf(rules, "%s %s saddr != {", match_of(r, p, in), r->family);
     for (size_t i = 0; i < p->source_ranges_len; i++) text_addf(rules, " %s,", p->source_ranges[i]);
     // Where the address is set up on this node, its own packets have it as their source, too.

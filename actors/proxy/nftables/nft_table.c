@@ -60,11 +60,12 @@ void nft_table_put(nft_table_t *t, const char *group, const char *elements) {
 }
 
 void nft_table_put_rules(nft_table_t *t, const nft_elements_t *rules) {
-    text_t *const own[] = {&t->source_ranges, &t->inside, &t->outside};
     const text_t *const given[] = {&rules->source_ranges, &rules->inside, &rules->outside};
-    for (size_t i = 0; i < LENGTH_OF(own); i++) {
-        text_reset(own[i]);
-        text_add(own[i], text_str(given[i]));
+    for (size_t i = 0; i < NFT_RULE_LISTS; i++) {
+        nft_rule_list_t *list = &t->lists[i];
+        list->has_changed |= !streq(text_str(&list->rules), text_str(given[i]));
+        text_reset(&list->rules);
+        text_add(&list->rules, text_str(given[i]));
     }
 }
 
@@ -116,11 +117,16 @@ static void print_fixed(bool is_dormant, text_t *out) {
         "set dropped_node { type inet_proto . inet_service; }\n"
         "set masquerade_node { type inet_proto . inet_service; }\n"
         "set refused_node { type inet_proto . inet_service; }\n"
+        "set ruled_address { type $A . inet_proto . inet_service; }\n"
+        "set ruled_node { type inet_proto . inet_service; }\n"
         "set hairpin { type $A . $A; }\n"
         "set affinity { typeof $F saddr . numgen inc mod 1; flags dynamic, timeout; size %d; }\n"
         "chain services { }\n"
         "chain outside { }\n"
         "chain inside { }\n"
+        "chain source_ranges { }\n"
+        "chain affinity_inside { }\n"
+        "chain affinity_outside { }\n"
         "chain prerouting { type nat hook prerouting priority -101; jump services; }\n"
         "chain output { type nat hook output priority -101; jump services; }\n"
         "chain postrouting { type nat hook postrouting priority 99;\n"
@@ -147,9 +153,15 @@ static void print_map(const char *name, text_t *out) {
               name, key, len, name, name, key, len, name);
 }
 
-static void print_rules(const char *chain, const text_t *rules, text_t *out) {
-    for (const char *at = text_str(rules); *at; at += strcspn(at, "\n") + 1)
-        text_addf(out, "add rule $T %s %.*s\n", chain, (int)strcspn(at, "\n"), at);
+static void print_changed_lists(nft_table_t *t, text_t *out) {
+    static const char *const chains[] = {"source_ranges", "affinity_inside", "affinity_outside"};
+    for (size_t i = 0; i < NFT_RULE_LISTS; i++) {
+        if (!t->lists[i].has_changed) continue;
+        t->lists[i].has_changed = false;
+        text_addf(out, "flush chain $T %s\n", chains[i]);
+        for (const char *at = text_str(&t->lists[i].rules); *at; at += strcspn(at, "\n") + 1)
+            text_addf(out, "add rule $T %s %.*s\n", chains[i], (int)strcspn(at, "\n"), at);
+    }
 }
 
 // The mark is set before the maps and taken back after them, since a translation ends the chain.
@@ -157,8 +169,8 @@ static void print_chains(const nft_table_t *t, const char **maps, const char *po
                          text_t *out) {
     char *no_pod CLEANUP(free_charp) = str_printf(*pod_range ? "$F saddr != %s " : "%s", pod_range);
     text_add(out, "flush chain $T services\nflush chain $T outside\nflush chain $T inside\n");
-    print_rules("services", &t->source_ranges, out);
     text_addf(out,
+              "add rule $T services $K @ruled_address jump source_ranges\n"
               "add rule $T services %sfib saddr type != local jump outside\n"
               "add rule $T services %s" MARK "\n"
               "add rule $T services $K @masquerade_external " MARK "\n"
@@ -167,10 +179,12 @@ static void print_chains(const nft_table_t *t, const char **maps, const char *po
               "add rule $T services " UNMARK "\n"
               "add rule $T outside $K @dropped_external drop\n"
               "add rule $T outside $P @dropped_node $N drop\n"
-              "add rule $T inside $K @dropped_cluster drop\n",
+              "add rule $T outside $K @ruled_address jump affinity_outside\n"
+              "add rule $T outside $P @ruled_node $N jump affinity_outside\n"
+              "add rule $T inside $K @dropped_cluster drop\n"
+              "add rule $T inside $K @ruled_address jump affinity_inside\n"
+              "add rule $T inside $P @ruled_node $N jump affinity_inside\n",
               no_pod, no_pod);
-    print_rules("outside", &t->outside, out);
-    print_rules("inside", &t->inside, out);
     for (size_t i = 0; i < map_len(&t->maps); i++)
         if (((const nft_map_t *)map_get(&t->maps, maps[i]))->len)
             text_addf(out, "add rule $T %s %s jump %s\n",
@@ -187,6 +201,7 @@ static void print_structure(nft_table_t *t, const char *pod_range, bool is_dorma
         if (map->len && !map->is_declared) print_map(maps[i], &text);
         map->is_declared |= map->len > 0;
     }
+    print_changed_lists(t, &text);
     print_chains(t, maps, pod_range, &chains);
     if (!streq(or_empty(t->chains), text_str(&chains))) text_add(&text, text_str(&chains));
     free(t->chains);
@@ -251,9 +266,7 @@ void nft_table_done(nft_table_t *t) {
     free_values(&t->maps);
     map_done(&t->counts);
     map_done(&t->changes);
-    text_done(&t->source_ranges);
-    text_done(&t->inside);
-    text_done(&t->outside);
+    for (size_t i = 0; i < NFT_RULE_LISTS; i++) text_done(&t->lists[i].rules);
     free(t->chains);
     *t = (nft_table_t){.is_ipv6 = t->is_ipv6};
 }

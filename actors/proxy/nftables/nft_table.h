@@ -13,6 +13,13 @@
 
 #define NFT_SERVICES_TABLE "troupe_services"
 
+// The rules for source ranges, and for affinity inside and outside. Each list has a chain.
+enum { NFT_RULE_LISTS = 3 };
+typedef struct {
+    text_t rules;
+    bool has_changed; // since the last transaction
+} nft_rule_list_t;
+
 // All zero but `is_ipv6`: an empty table. Its first transaction replaces the one in the kernel.
 typedef struct {
     bool is_ipv6;
@@ -20,7 +27,7 @@ typedef struct {
     map_t counts;  // element of a set -> the number of times that groups have it
     map_t changes; // element -> 1 if it was added since the last transaction, -1 if removed
     map_t maps;    // name -> nft_map_t *
-    text_t source_ranges, inside, outside;
+    nft_rule_list_t lists[NFT_RULE_LISTS];
     char *chains; // as the kernel has them; NULL: it has no table yet
 } nft_table_t;
 

@@ -103,6 +103,24 @@ Test(nft_table, the_elements_of_a_service_may_move_to_another_group)
     EXPECT_TEXT(transaction(), "");
 }
 
+Test(nft_table, other_services_neither_pass_the_rules_for_affinity_nor_write_them_again)
+{
+    proxy_port_t sticky = port_of("10.96.0.9", pods, 1);
+    sticky.affinity = AFFINITY_CLIENT_IP;
+    nft_elements_t out = {{&arena}, {&arena}, {&arena}, {&arena}};
+    nft_elements(&(proxy_view_t){.ports = &sticky, .ports_len = 1}, &arena, &out);
+    nft_table_put(&table, "a", text_str(&out.elements));
+    nft_table_put_rules(&table, &out);
+    const char *first = transaction();
+    cr_expect(strstr(first, "ruled_address {\n 10.96.0.9 . tcp . 80,\n}"), "%s", first);
+    cr_expect(strstr(first, "affinity_inside ip daddr 10.96.0.9 tcp dport 80"), "%s", first);
+    put("b", port_of("10.96.0.8", pods, 2));
+    nft_table_put_rules(&table, &out);
+    const char *next = transaction();
+    cr_expect(strstr(next, "jump cluster_2") && !strstr(next, "@affinity"), "%s", next);
+    cr_expect_not(strstr(next, "ruled_address {"), "%s", next);
+}
+
 // nft refuses the whole transaction if a key has two values.
 Test(nft_table, the_first_service_gets_an_external_address_that_two_name)
 {
