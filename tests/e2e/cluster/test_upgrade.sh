@@ -155,10 +155,10 @@ note "$FAILED of $ALL requests failed"
 
 # ---- the old release restores and resets, and does not know the record of the data folder ---------------------------
 upgrades_again() { # WHAT
-    check "$1: upgrade --check accepts the data" until_true 60 new_t m1 upgrade --check
+    check_text "$1: upgrade --check accepts the data" '^It accepts' "$(new_t m1 upgrade --check 2>&1)"
     troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
     check "… and the new release starts on them" new_t m1 up -d
-    new_t m1 down > /dev/null
+    troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
 }
 for h in "${HOSTS[@]}"; do troupe "$h" down --run-dir "$WORK/$h/run" > /dev/null; done
 mv "$WORK/m1/data/store" "$WORK/m1/data/store.old"
