@@ -2,6 +2,7 @@
 #include "actors/gateway/auth/socket_token.h"
 #include "actors/gateway/auth/token_file.h"
 #include "runtime/api/message/repeated.h"
+#include "runtime/base/utf8.h"
 #include "runtime/format/percent.h"
 #include "runtime/io/typed_file.h"
 #include "runtime/net/upgrade.h"
@@ -101,12 +102,19 @@ typedef struct {
     size_t values_len;
 } users_extra_t;
 
+// A header may hold any bytes, but answers and certificate requests show the user as JSON.
+static const char *copy_as_utf8(arena_t *arena, const char *value) {
+    text_t copy = {.arena = arena};
+    utf8_add_mended(&copy, or_empty(value), strlen(or_empty(value)));
+    return text_str(&copy);
+}
+
 // The key in the name of a header: small letters, with %XX for those that a name cannot have.
 static const char *extra_key(arena_t *arena, const char *name) {
     char *key = arena_strdup(arena, name);
     for (char *c = key; *c; c++)
         if (*c >= 'A' && *c <= 'Z') *c = (char)(*c - 'A' + 'a');
-    return percent_decode(key, PERCENT_PATH);
+    return copy_as_utf8(arena, percent_decode(key, PERCENT_PATH));
 }
 
 static void add_extra(void *arg, const char *name, const char *value) {
@@ -120,7 +128,7 @@ static void add_extra(void *arg, const char *name, const char *value) {
         user->extra[user->extra_len++] = MSG_NEW(in->arena, Api__Extra, api__extra__descriptor);
         user->extra[at]->key = key;
     }
-    REPEATED_ADD(in->arena, user->extra[at], values, arena_strdup(in->arena, value));
+    REPEATED_ADD(in->arena, user->extra[at], values, copy_as_utf8(in->arena, value));
     in->values_len++;
 }
 
@@ -137,9 +145,10 @@ const user_t *users_impersonate(arena_t *arena, const user_t *user, const http_e
     const char *uid = http_request_header(x, "Impersonate-Uid");
     const char **groups = ARENA_ARRAY(arena, const char *, GROUPS_MAX + 1);
     size_t count = http_request_headers(x, "Impersonate-Group", groups, GROUPS_MAX);
+    for (size_t i = 0; i < count && i < GROUPS_MAX; i++) groups[i] = copy_as_utf8(arena, groups[i]);
     user_t *other = ARENA_NEW(arena, user_t);
-    *other = (user_t){.name = arena_strdup(arena, or_empty(name)),
-                      .uid = arena_strdup(arena, or_empty(uid)),
+    *other = (user_t){.name = copy_as_utf8(arena, name),
+                      .uid = copy_as_utf8(arena, uid),
                       .groups = groups,
                       .extra = ARENA_ARRAY(arena, Api__Extra *, EXTRA_MAX),
                       .by = user};

@@ -3,15 +3,25 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/patch/patch_text.h"
 #include "runtime/api/schema/schema.h"
+#include "runtime/base/utf8.h"
 #include "runtime/format/byte_vector.h"
 
-const char *apply_manager(arena_t *arena, const rest_call_t *call) {
+// The name is stored. If it were not UTF-8, each list with the object would be invalid JSON.
+static const char *manager_name(arena_t *arena, const char *bytes, size_t len) {
     enum { NAME_MAX_BYTES = 128 };
+    text_t name = {.arena = arena};
+    utf8_add_mended(&name, bytes, len);
+    return arena_strndup(arena, text_str(&name), utf8_cut(text_str(&name), NAME_MAX_BYTES));
+}
+
+const char *apply_named_manager(arena_t *arena, const rest_call_t *call) {
     const char *given = or_empty(call->query(call->arg, "fieldManager"));
-    if (*given) return given;
-    const char *agent = or_empty(call->user_agent);
-    size_t len = strcspn(agent, "/");
-    const char *name = arena_strndup(arena, agent, len < NAME_MAX_BYTES ? len : NAME_MAX_BYTES);
+    return manager_name(arena, given, strlen(given));
+}
+
+const char *apply_manager(arena_t *arena, const rest_call_t *call) {
+    const char *name = apply_named_manager(arena, call), *agent = or_empty(call->user_agent);
+    if (!*name) name = manager_name(arena, agent, strcspn(agent, "/"));
     return *name ? name : "unknown";
 }
 

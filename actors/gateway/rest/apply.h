@@ -2,6 +2,8 @@
 #pragma once
 #include "actors/gateway/rest/translate.h"
 
+// Returns the parameter fieldManager as valid UTF-8, or "".
+const char *apply_named_manager(arena_t *arena, const rest_call_t *call);
 // Who writes: the parameter fieldManager, else the client's program ("kubectl" of
 // "kubectl/v1.33.0 (linux/amd64)").
 const char *apply_manager(arena_t *arena, const rest_call_t *call);

@@ -281,7 +281,7 @@ static Meta__Status *make_apply(arena_t *arena, const rest_route_t *route, const
                                 translated_t *out) {
     Apply__Manifest *apply = MSG_NEW(arena, Apply__Manifest, apply__manifest__descriptor);
     apply->resource = translate_resource(arena, route);
-    apply->field_manager = query(call, "fieldManager");
+    apply->field_manager = apply_named_manager(arena, call);
     apply->force = query_bool(call, "force");
     apply->dry_run = *query(call, "dryRun") != 0;
     out->message = &apply->base;

@@ -46,6 +46,9 @@ check_text "a handshake in small records ends" '^ok' "$(printf 'GET /healthz HTT
 check_text "a user without a group has no rights either" 'User \\"guest\\" cannot list resource' "$(as guest GET /api/v1/pods)"
 check_text "a space after a header's value is dropped" 'User \\"jane\\" cannot list' "$(as admin GET /api/v1/pods --http2 -H 'Impersonate-User: jane ')"
 check_text "an administrator acts as another user" 'User \\"jane\\" cannot list' "$(as admin GET /api/v1/pods -H 'Impersonate-User: jane')"
+check_text "names in Latin-1 become valid UTF-8" '"username":"j�","uid":"u�","groups":\["g�",.*"k�":\["v�"' \
+    "$(as admin POST /apis/authentication.k8s.io/v1/selfsubjectreviews "${json[@]}" -d '{}' -H $'Impersonate-User: j\xe9' \
+        -H $'Impersonate-Uid: u\xe9' -H $'Impersonate-Group: g\xe9' -H $'Impersonate-Extra-k%e9: v\xe9')"
 check_text "others may not" 'User \\"jane\\" cannot impersonate' "$(as jane GET /api/v1/pods -H 'Impersonate-User: admin')"
 ctl create -f - > /dev/null << Y
 {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: limited}, rules: [

@@ -1,8 +1,10 @@
 // Requests of Kubernetes' HTTP API, and the messages that they become.
+#include "actors/gateway/rest/apply.h"
 #include "actors/gateway/rest/translate.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
 #include "support/leaks.h"
+#include "troupe/apply.pb-c.h"
 
 // The request of a test: "a=1&b=2" behind the path is its query.
 typedef struct {
@@ -223,6 +225,24 @@ Test(translate, a_deletion_of_a_job_warns_unless_it_says_what_becomes_of_the_pod
         cr_expect_eq(out.warnings.len, rows[i].warnings, "%s", path);
         arena_done(&asked.arena);
     }
+    ASSERT_NO_LEAKS();
+}
+
+// The name is stored, and one that is not UTF-8 would make each list of the kind invalid JSON.
+Test(translate, the_name_of_a_field_manager_is_valid_utf8)
+{
+    asked_t asked = {0};
+    translated_t out;
+    rest_call_t call = {.query = query_of, .arg = &asked, .user_agent = "caf\xe9/1.0"};
+    cr_expect_str_eq(apply_manager(&asked.arena, &call), "caf\uFFFD");
+    call.user_agent = arena_printf(&asked.arena, "%0127d\u00e9/1.0", 0);
+    cr_expect_str_eq(apply_manager(&asked.arena, &call), arena_printf(&asked.arena, "%0127d", 0));
+    cr_assert_null(ask(&asked, "POST", MAPS "?fieldManager=caf\xe9", NULL, "{}", &out));
+    cr_expect_str_eq(((const Api__Create *)out.message)->field_manager, "caf\uFFFD");
+    cr_assert_null(ask(&asked, "PATCH", MAPS "/m?fieldManager=caf\xe9",
+                       "application/apply-patch+yaml", "{}", &out));
+    cr_expect_str_eq(((const Apply__Manifest *)out.message)->field_manager, "caf\uFFFD");
+    arena_done(&asked.arena);
     ASSERT_NO_LEAKS();
 }
 
