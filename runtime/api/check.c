@@ -1,4 +1,5 @@
 #include "runtime/api/check.h"
+#include "runtime/api/tree/node_numbers.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/text.h"
 #include <ctype.h>
@@ -345,6 +346,21 @@ void check_no_backsteps(field_errors_t *e, const path_t *path, const char *value
 void check_relative_path(field_errors_t *e, const path_t *path, const char *value) {
     if (value[0] == '/') tell_invalid(e, path, value, "must be a relative path");
     check_no_backsteps(e, path, value);
+}
+
+// ---- JSON ---------------------------------------------------------------------------------------
+bool check_json_numbers(field_errors_t *e, const path_t *path, const node_t *tree) {
+    if (node_is_too_large(e->arena, tree)) {
+        tell_invalid(e, path, "<value omitted>", "must fit into a 64-bit floating-point number");
+        return false;
+    }
+    if (tree->type != NODE_MAP && tree->type != NODE_LIST) return true;
+    path_t here = {.up = path};
+    for (const node_t *child = tree->first; child; child = child->next, here.index++) {
+        here.name = tree->type == NODE_MAP ? child->key : NULL;
+        if (!check_json_numbers(e, &here, child)) return false;
+    }
+    return true;
 }
 
 // ---- names in lists -----------------------------------------------------------------------------

@@ -10,6 +10,7 @@
 #include "runtime/api/errors.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/api/tree/node.h"
 #include "runtime/format/ip.h"
 
 // ---- paths --------------------------------------------------------------------------------------
@@ -77,6 +78,9 @@ void check_enum(field_errors_t *e, const path_t *path, const char *value,
 void check_relative_path(field_errors_t *e, const path_t *path,
                          const char *value); // no "..", no leading /
 void check_no_backsteps(field_errors_t *e, const path_t *path, const char *value);
+// Reports the first number in a tree that is too large for a 64-bit float. Go cannot decode such a
+// number, so one object would fail each list of its kind. Returns false if there is one.
+bool check_json_numbers(field_errors_t *e, const path_t *path, const node_t *tree);
 extern const char *const protocols[]; // SCTP, TCP, UDP
 
 // ---- names in lists -----------------------------------------------------------------------------

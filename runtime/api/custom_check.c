@@ -1,4 +1,5 @@
 #include "runtime/api/custom_check.h"
+#include "runtime/api/check.h"
 #include "runtime/api/custom_scale.h"
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/tree/node_numbers.h"
@@ -45,6 +46,13 @@ static void add_identity(arena_t *arena, const kind_t *k, const ProtobufCMessage
     node_put(arena, content, "kind", node_str(arena, k->name));
 }
 
+// An earlier release stored numbers that are too large. Such an object can still be updated.
+static void check_numbers(field_errors_t *errors, const node_t *now, const node_t *was) {
+    field_errors_t unreported = {.arena = errors->arena};
+    if (check_json_numbers(&unreported, ROOT, now)) return;
+    if (!was || check_json_numbers(&unreported, ROOT, was)) check_json_numbers(errors, ROOT, now);
+}
+
 void custom_validate(const kind_t *k, const custom_write_t *write, field_errors_t *errors,
                      warnings_t *warnings) {
     const openapi_t *schema = custom_schema(k);
@@ -55,6 +63,7 @@ void custom_validate(const kind_t *k, const custom_write_t *write, field_errors_
     expand_both(arena, now, was);
     add_identity(arena, k, write->obj, now);
     if (was) add_identity(arena, k, write->old, was);
+    check_numbers(errors, now, was);
     bool has_right_types = openapi_validate_values(schema, now, was, errors);
     if (k->scale) custom_scale_validate(k->scale, now, was, errors);
     field_errors_t tolerated = {.arena = arena};

@@ -6,3 +6,5 @@
 void node_write_double(text_t *out, double value);
 // Respells all numbers with a fraction or an exponent, so that equal numbers have equal texts.
 void node_normalize_numbers(arena_t *arena, node_t *tree);
+// Returns true for a number that is outside the range of a double.
+bool node_is_too_large(arena_t *arena, const node_t *n);

@@ -6,6 +6,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/podspec/workload.h"
+#include "runtime/api/strict.h"
 #include "runtime/api/tree/node.h"
 
 REPACK_FN(revision_to_stored, apps__controller_revision__descriptor)
@@ -31,6 +32,8 @@ static void check_data(field_errors_t *e, const path_t *path, ProtobufCBinaryDat
         tell_required(e, path, "data is mandatory");
     else if (node->type != NODE_MAP)
         tell_required(e, path, "data must be a valid JSON object");
+    else
+        check_json_numbers(strict(e), path, node);
 }
 
 static void revision_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,

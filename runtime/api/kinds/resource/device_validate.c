@@ -2,6 +2,7 @@
 #include "runtime/api/cel/cel.h"
 #include "runtime/api/kinds/podspec/volume.h"
 #include "runtime/api/kinds/resource/device.h"
+#include "runtime/api/strict.h"
 #include "runtime/api/tree/node.h"
 #include <ctype.h>
 
@@ -110,6 +111,8 @@ void check_json_object(field_errors_t *e, const path_t *path, const Runtime__Raw
         tell_required(e, path, NULL);
     else if (node->type != NODE_MAP)
         tell_invalid(e, path, "<value omitted>", "must be a valid JSON object");
+    else
+        check_json_numbers(strict(e), path, node);
 }
 
 void check_device_configuration(field_errors_t *e, const path_t *path,

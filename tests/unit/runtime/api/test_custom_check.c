@@ -106,6 +106,21 @@ Test(custom_check, an_unchanged_value_that_breaks_a_rule_gives_a_warning)
                      "spec: Invalid value: \"object\": failed rule: self.size < 5\n");
 }
 
+// Go cannot decode such a number, so kubectl and operators could not list the kind.
+Test(custom_check, a_number_beyond_64_bit_floats_is_refused_unless_it_is_stored)
+{
+    const char *digits =
+        json_printf(&arena, "{'x':[1,{'y':1%s}]}", arena_printf(&arena, "%0309d", 0));
+    const ProtobufCMessage *huge = object_of("{\"x\":[1,{\"y\":-1e309}]}");
+    const ProtobufCMessage *good = object_of("{\"x\":[1e308,1e-400,18446744073709551616]}");
+    const char *refusal = "x[1].y: Invalid value: \"<value omitted>\": must fit into a 64-bit "
+                          "floating-point number\n";
+    cr_expect_str_eq(findings_of(&(custom_write_t){good}), "");
+    cr_expect_str_eq(findings_of(&(custom_write_t){huge}), refusal);
+    cr_expect_str_eq(findings_of(&(custom_write_t){object_of(digits), good}), refusal);
+    cr_expect_str_eq(findings_of(&(custom_write_t){huge, huge}), "");
+}
+
 Test(custom_check, a_merge_patch_changes_only_the_fields_that_it_names)
 {
     const ProtobufCMessage *old = object_of("{\"spec\":{\"size\":2},\"status\":{\"size\":3}}");

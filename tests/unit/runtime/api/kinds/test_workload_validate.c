@@ -267,6 +267,8 @@ Test(workload_validate, the_data_of_a_revision_is_an_object_and_stays)
         {"{\"revision\":-1}", "revision" NOT_NEGATIVE},
         {"{\"data\":null}", "data: Required value: data is mandatory"},
         {"{\"data\":[1]}", "data: Required value: data must be a valid JSON object"},
+        {"{\"data\":{\"a\":1e400}}", "data.a: Invalid value: \"<value omitted>\": must fit into a "
+                                     "64-bit floating-point number"},
     };
     static const valid_row_t updates[] = {
         {"{\"revision\":7}", ""},

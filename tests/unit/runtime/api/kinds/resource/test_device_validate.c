@@ -29,6 +29,10 @@ Test(device_validate, device_classes)
          "spec.selectors[0].cel: Required value\n"
          "spec.selectors[1].cel.expression: Invalid value: \"1\": must evaluate to bool or the "
          "unknown type, not int"},
+        {"{\"spec\":{\"config\":[{\"opaque\":{\"driver\":\"a.com\",\"parameters\":{\"x\":1e400}}}]}"
+         "}",
+         "spec.config[0].opaque.parameters.x: Invalid value: \"<value omitted>\": must fit into a "
+         "64-bit floating-point number"},
         {"{\"spec\":{\"config\":[{},{\"opaque\":{\"driver\":\"a.com\",\"parameters\":[1]}},"
          "{\"opaque\":{\"driver\":\"a.com\",\"parameters\":{\"x\":1}}}]}}",
          "spec.config[0].opaque: Required value\n"
