@@ -117,14 +117,15 @@ static size_t mutators_of(const deciding_t *d, mutator_t **ret_all) {
 
 bool policies_and_webhooks_mutate(deciding_t *d) {
     mutator_t *all = NULL;
-    const ProtobufCMessage *sent = d->obj, *seen = NULL;
+    const ProtobufCMessage *sent = d->obj;
+    webhook_results_t results;
     size_t len = mutators_of(d, &all);
     for (size_t i = 0; i < len; i++)
         if (!run_mutator(d, &all[i])) return false;
-    if (!webhooks_mutate_first(d, &seen)) return false;
+    if (!webhooks_mutate_first(d, &results)) return false;
     bool is_changed = !d->body_kind && d->obj != sent && !msg_equal(sent, d->obj);
     if (is_changed && !admission_mutate_again(d)) return false;
-    if (!webhooks_mutate_again(d, seen)) return false;
+    if (!webhooks_mutate_again(d, &results)) return false;
     for (size_t i = 0; i < len; i++)
         if (all[i].result && !msg_equal(all[i].result, d->obj) && !run_mutator(d, &all[i]))
             return false;

@@ -22,10 +22,16 @@ bool policies_validate(deciding_t *d);     // ValidatingAdmissionPolicy
 bool webhooks_mutate(deciding_t *d);       // MutatingAdmissionWebhook
 bool policies_and_webhooks_mutate(deciding_t *d); // MutatingAdmissionPolicy, around the last one
 bool webhooks_validate(deciding_t *d);            // ValidatingAdmissionWebhook
-// The two rounds of webhooks_mutate. `seen` is the result of the first webhook that wants to be
-// called again after a change, or NULL.
-bool webhooks_mutate_first(deciding_t *d, const ProtobufCMessage **ret_seen);
-bool webhooks_mutate_again(deciding_t *d, const ProtobufCMessage *seen);
+
+// The object after each mutating webhook.
+typedef struct {
+    const ProtobufCMessage **at;
+    size_t len;
+} webhook_results_t;
+// The two rounds of webhooks_mutate. The second calls a webhook with the reinvocation policy
+// IfNeeded if the object differs from that webhook's result.
+bool webhooks_mutate_first(deciding_t *d, webhook_results_t *ret_results);
+bool webhooks_mutate_again(deciding_t *d, const webhook_results_t *results);
 
 bool pod_node_copy_topology(deciding_t *d);  // PodTopologyLabels
 bool pod_node_check_features(deciding_t *d); // NodeDeclaredFeatureValidator

@@ -210,28 +210,33 @@ static bool is_repeated(const hook_t *hook) {
     return streq(or_empty(hook->of.reinvocation_policy), "IfNeeded");
 }
 
-bool webhooks_mutate_first(deciding_t *d, const ProtobufCMessage **ret_seen) {
+bool webhooks_mutate_first(deciding_t *d, webhook_results_t *ret_results) {
     hooks_t hooks = mutating_hooks(d);
-    *ret_seen = NULL;
+    *ret_results =
+        (webhook_results_t){.at = ARENA_ARRAY(d->arena, const ProtobufCMessage *, hooks.len + 1),
+                            .len = hooks.len};
     for (size_t i = 0; i < hooks.len; i++) {
         if (consult_and_patch(d, &hooks.at[i]) != HOOK_ALLOWS) return false;
-        if (is_repeated(&hooks.at[i]) && !*ret_seen) *ret_seen = d->obj;
+        ret_results->at[i] = d->obj;
     }
     return true;
 }
 
-bool webhooks_mutate_again(deciding_t *d, const ProtobufCMessage *seen) {
-    if (!seen || seen == d->obj) return true;
+bool webhooks_mutate_again(deciding_t *d, const webhook_results_t *results) {
+    if (!results->len) return true;
     hooks_t hooks = mutating_hooks(d);
-    for (size_t i = 0; i < hooks.len; i++)
-        if (is_repeated(&hooks.at[i]) && consult_and_patch(d, &hooks.at[i]) != HOOK_ALLOWS)
-            return false;
+    assert(hooks.len == results->len);
+    for (size_t i = 0; i < hooks.len; i++) {
+        const ProtobufCMessage *result = results->at[i];
+        if (!is_repeated(&hooks.at[i]) || result == d->obj || msg_equal(result, d->obj)) continue;
+        if (consult_and_patch(d, &hooks.at[i]) != HOOK_ALLOWS) return false;
+    }
     return true;
 }
 
 bool webhooks_mutate(deciding_t *d) {
-    const ProtobufCMessage *seen = NULL;
-    return webhooks_mutate_first(d, &seen) && webhooks_mutate_again(d, seen);
+    webhook_results_t results;
+    return webhooks_mutate_first(d, &results) && webhooks_mutate_again(d, &results);
 }
 
 // The first refusal is returned, with the warnings of all webhooks that have answered.

@@ -121,6 +121,21 @@ Test(webhooks, those_that_change_are_asked_one_after_the_other)
     done(&rig, &story);
 }
 
+Test(webhooks, one_is_asked_again_only_after_a_change_by_another)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    configure(rig, MUTATING, "a", "/add/first/1", ", reinvocationPolicy: IfNeeded");
+    configure(rig, MUTATING, "b", "/add/second/2", ", reinvocationPolicy: IfNeeded");
+    configure(rig, MUTATING, "c", "/add/own/1", ""); // its patch changes nothing
+    rig_create(rig, "{kind: ConfigMap, apiVersion: v1, metadata: {name: x, labels: {own: '1'}}}");
+    cr_expect_str_eq(text_str(&story), "CREATE configmaps /add/first/1?timeout=10s\n"
+                                       "CREATE configmaps /add/second/2?timeout=10s\n"
+                                       "CREATE configmaps /add/own/1?timeout=10s\n"
+                                       "CREATE configmaps /add/first/1?timeout=10s\n");
+    done(&rig, &story);
+}
+
 Test(webhooks, a_patch_may_be_a_list_of_bytes_but_no_other_list)
 {
     text_t story = TEXT_HEAP;
