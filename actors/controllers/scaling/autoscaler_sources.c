@@ -45,6 +45,14 @@ static const char *add_object(arena_t *arena, const scheme_t *scheme,
                : "the name of the described object is invalid";
 }
 
+// The API does not validate this selector. As text, an invalid one would select other series.
+static const char *selector_failure(arena_t *arena, const Meta__LabelSelector *given) {
+    const selector_t *selector;
+    why_t why;
+    if (!selector_from_message(arena, given, &selector, &why)) return NULL;
+    return arena_printf(arena, "the metric's selector is invalid: %s", why.text);
+}
+
 metric_source_t metric_source_of(arena_t *arena, const scheme_t *scheme, const char *ns,
                                  const char *pod_selector,
                                  const AutoscalingV2__MetricSpec *metric) {
@@ -68,6 +76,7 @@ metric_source_t metric_source_of(arena_t *arena, const scheme_t *scheme, const c
     // Kubernetes asks for an external metric as for a resource: in lower case.
     for (char *c = name; is_external && *c; c++) *c = (char)tolower((unsigned char)*c);
     if (!failure && !(id && add_segment(&path, name))) failure = "the metric's name is invalid";
+    if (!failure) failure = selector_failure(arena, id->selector);
     if (failure) return (metric_source_t){.failure = failure};
     if (is_of_pods) add_query(&path, "labelSelector", pod_selector);
     add_query(&path, is_external ? "labelSelector" : "metricLabelSelector",

@@ -19,6 +19,11 @@ Test(autoscaler_sources, a_metric_has_a_path_in_the_namespace_of_its_autoscaler)
         {"type=External; external.metric.name=a?b c", "/namespaces/n/a%3Fb%20c"},
         {"type=External; external.metric.name=QueueLength", "/namespaces/n/queuelength"},
         {"type=External; external.metric.name=..", ""},
+        {"type=External; external.metric.name=queue; external.metric.selector.matchLabels[a]=b,c",
+         ""},
+        {"type=Pods; pods.metric.name=load; pods.metric.selector.matchExpressions[0].key=a; "
+         "pods.metric.selector.matchExpressions[0].operator=in",
+         ""},
         {"type=External; external.metric.name=../other/queue", ""},
         {"type=Object; object.metric.name=hits; object.describedObject.kind=None", ""},
     };
