@@ -21,7 +21,7 @@ static const follow_t follows[] = {
 
 static void on_lease(void *arg, const record_t *was, const record_t *is) {
     const record_t *r = is ? is : was;
-    if (object_label(r->object, GATEWAY_LABEL)) controller_touch(arg, SERVICE);
+    if (api_address_is_gateway_lease(r->object)) controller_touch(arg, SERVICE);
 }
 
 static void on_endpoints(void *arg, const record_t *was, const record_t *is) {
@@ -54,7 +54,7 @@ static gateways_t gateways_of(controller_t *c) {
     records_t all = informer_all(controller_cache(c, LEASES));
     for (size_t i = 0; i < all.len && found.len < GATEWAYS_MAX; i++) {
         const Coordination__LeaseSpec *spec = RECORD_AS(Coordination__Lease, all.at[i])->spec;
-        if (!object_label(all.at[i]->object, GATEWAY_LABEL) || !is_alive(all.at[i], now_ms))
+        if (!api_address_is_gateway_lease(all.at[i]->object) || !is_alive(all.at[i], now_ms))
             continue;
         const char *colon = strrchr(spec->holderidentity, ':');
         // A gateway that serves this machine alone is no endpoint: Kubernetes refuses loopback.

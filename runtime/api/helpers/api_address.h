@@ -19,3 +19,5 @@ typedef struct {
 
 // `map` may be NULL. A host that is not valid counts as none.
 api_address_t api_address_of(const Core__ConfigMap *map);
+// A tenant can write Leases with the label, too, but only in its own namespace.
+bool api_address_is_gateway_lease(const ProtobufCMessage *lease);
