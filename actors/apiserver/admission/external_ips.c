@@ -3,7 +3,9 @@
 //
 // A user who may write the status of Services can claim any address anyway, and is not limited.
 #include "actors/apiserver/admission/plugins.h"
+#include "k8s/coordination_v1.pb-c.h"
 #include "k8s/networking_v1.pb-c.h"
+#include "runtime/api/helpers/api_address.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/network_settings.h"
 
@@ -71,6 +73,38 @@ static bool is_cluster_address(const cluster_cidrs_t *ranges, ip_t ip) {
     return false;
 }
 
+static bool has_port(const Core__ServiceSpec *spec, long port) {
+    for (size_t i = 0; i < spec->n_ports; i++)
+        if (spec->ports[i]->port == port) return true;
+    return false;
+}
+
+static bool has_address(const Core__ServiceSpec *spec, const char *address) {
+    const ip_t ip = ip_parse(address);
+    for (size_t i = 0; ip.family && i < spec->n_externalips; i++)
+        if (!ip_compare(ip_parse_sloppy(spec->externalips[i]), ip)) return true;
+    return false;
+}
+
+// Returns the "ADDRESS:PORT" of the API that the Service would take, or NULL. A port that
+// gateway.yaml sets, such as 443, stays free at other addresses.
+static const char *find_taken_gateway(const deciding_t *d, const Core__ServiceSpec *spec) {
+    const char *common =
+        api_address_of(decide_find(d, &configmap_kind, API_ADDRESS_NAMESPACE, API_ADDRESS_NAME))
+            .host;
+    found_t leases = decide_list(d, &lease_kind, API_ADDRESS_NAMESPACE);
+    for (size_t i = 0; i < leases.len; i++) {
+        const Coordination__Lease *lease = (const Coordination__Lease *)leases.at[i];
+        if (!lease->spec || !api_address_is_gateway_lease(&lease->base)) continue;
+        const char *holder = or_empty(lease->spec->holderidentity), *colon = strrchr(holder, ':');
+        if (!colon || !has_port(spec, strtol(colon + 1, NULL, 10))) continue;
+        if (has_address(spec, arena_strndup(d->arena, holder, (size_t)(colon - holder))))
+            return holder;
+        if (has_address(spec, common)) return arena_printf(d->arena, "%s%s", common, colon);
+    }
+    return NULL;
+}
+
 bool external_ips_validate(deciding_t *d) {
     bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
     if (!is_written || d->r->stored != &service_kind) return true;
@@ -86,6 +120,7 @@ bool external_ips_validate(deciding_t *d) {
     for (size_t i = 0; !taken && i < spec->n_externalips; i++)
         if (is_cluster_address(&ranges, ip_parse_sloppy(spec->externalips[i])))
             taken = arena_printf(d->arena, "the address %s", spec->externalips[i]);
+    if (!taken) taken = find_taken_gateway(d, spec);
     return !taken || plugin_forbid(d, arena_printf(d->arena,
                                                    "externalIPs: the cluster uses %s; that needs "
                                                    "the right to patch services/status",

@@ -137,6 +137,24 @@ ctl patch prioritylevelconfiguration global-default --type=merge \
     -p '{"spec":{"limited":{"nominalConcurrencyShares":1,"borrowingLimitPercent":0}}}' > /dev/null
 check_text "no seat or share is lost" '^nothing is held$' "$(rude endings)"
 
+# ---- the addresses of the API
+gateway_lease() { # NAMESPACE HOLDER SECONDS
+    ctl create -f - > /dev/null <<< "{kind: Lease, apiVersion: coordination.k8s.io/v1,
+        metadata: {name: gateway-a, namespace: $1, labels: {troupe.io/gateway: 'true'}},
+        spec: {holderIdentity: '$2', leaseDurationSeconds: $3, renewTime: '2020-01-01T00:00:00.000000Z'}}"
+}
+external() { # ADDRESS PORT
+    api t-team POST "$DEFAULT/services?dryRun=All" -d "{\"metadata\":{\"name\":\"x\"},\"spec\":{\"externalIPs\":[\"$1\"],\"ports\":[{\"port\":$2}]}}"
+}
+gateway_lease default 192.0.2.7:8080 2000000000
+gateway_lease kube-system 192.0.2.9:8443 1
+check_text "externalIPs cannot take a master's API at another port" 'the cluster uses 192.0.2.9:8443' "$(external 192.0.2.9 8443)"
+check_text "that port is free at other addresses" '^HTTP/2 201 ' "$(external 192.0.2.8 8443)"
+check_text "a tenant's Lease reserves nothing" '^HTTP/2 201 ' "$(external 192.0.2.7 8080)"
+ctl delete endpoints kubernetes --wait=false > /dev/null
+await 20 ctl get endpoints kubernetes
+check_text "and is no endpoint of the API" " $IP:6443 " "$(ctl get endpoints kubernetes)"
+
 # ---- handshakes
 check_text "plain HTTP gets 400" 'HTTP request to an HTTPS server.*400$' "$(on m1 curl -s -w '%{http_code}' http://127.0.0.1:6443/ | tr -d '\n')"
 check_text "a failed handshake gets an alert" 'alert handshake failure' \
