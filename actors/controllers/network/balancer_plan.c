@@ -110,6 +110,9 @@ static void reserve_ports(balancer_planner_t *p) {
     static const char *const own_ports[] = {"6440/TCP", "6441/TCP", "6443/TCP"};
     for (size_t i = 0; i < LENGTH_OF(own_ports); i++)
         map_put(&p->port_owners, own_ports[i], (void *)"the masters");
+    // A node would find the port free while its kubelet restarts.
+    if (p->view->settings.has_kubelet_port)
+        map_put(&p->port_owners, "10250/TCP", (void *)"the kubelets");
     reserve_tunnel_port(p);
     if (p->view->has_ingresses) reserve_web_ports(p);
     for (size_t i = p->view->pods_len; i-- > 0;) index_host_ports(p, p->view->pods[i]);

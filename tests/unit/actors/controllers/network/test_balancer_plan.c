@@ -137,6 +137,15 @@ Test(balancer_plan, ports_of_masters_node_ports_and_other_pods_are_not_given_awa
                 "own: 10.0.0.1 (each node serves 80/TCP)\n");
 }
 
+Test(balancer_plan, the_port_of_the_kubelets_is_free_only_while_it_is_off)
+{
+    world.view.nodes_len = 1;
+    add("a", "spec.ports[0].port=10250");
+    EXPECT_PLAN("a: 10.0.0.1 (each node serves 10250/TCP)\n");
+    world.view.settings.has_kubelet_port = true;
+    EXPECT_PLAN("a: (port 10250/TCP is used by the kubelets)\n");
+}
+
 Test(balancer_plan, ingresses_have_the_web_ports_unless_a_service_was_first)
 {
     world.view.nodes_len = 1;
