@@ -25,6 +25,22 @@ static err_t patch(rotation_t *r, arena_t *arena, const kind_t *k, const Protobu
     return !err || err == ERR_NOT_FOUND ? ERR_OK : why_wrap(why, err, "%s %s", k->name, meta->name);
 }
 
+// A tenant can make its Secret immutable, or too large for a change. With --force, such a Secret
+// must not keep a stolen key valid. `done` is printed after the Secret's name; it may be NULL.
+static err_t patch_secret(rotation_t *r, arena_t *arena, const ProtobufCMessage *secret,
+                          const char *json, const char *done, why_t *why) {
+    const Meta__ObjectMeta *meta = object_meta_read(secret);
+    err_t err = patch(r, arena, &secret_kind, secret, json, why);
+    if (!err && done) printf("Secret %s/%s %s.\n", meta->namespace_, meta->name, done);
+    if (err != ERR_INVALID && err != ERR_TOO_LARGE) return err;
+    if (!r->forces)
+        return why_wrap(why, err, "delete the Secret %s/%s, or add --force", meta->namespace_,
+                        meta->name);
+    printf("Secret %s/%s cannot be changed, and is outdated now. Create it again.\n",
+           meta->namespace_, meta->name);
+    return ERR_OK;
+}
+
 // ---- tokens -------------------------------------------------------------------------------------
 static err_t notify_kubelets(rotation_t *r, arena_t *arena, const char *id, why_t *why) {
     const char *json =
@@ -59,11 +75,11 @@ static err_t update_tokens(rotation_t *r, arena_t *arena, const char *id, why_t 
         if (!jwt_is_of_other_key(arena, key, token_of(arena, (const Core__Secret *)secrets.at[i])))
             continue;
         if (r->finishes)
-            err = patch(r, arena, &secret_kind, secrets.at[i], "{\"data\":{\"token\":null}}", why);
-        if (!err)
-            printf(r->finishes ? "Secret %s/%s has a new token.\n"
-                               : "Secret %s/%s gets a new token at the end of the overlap.\n",
-                   meta->namespace_, meta->name);
+            err = patch_secret(r, arena, secrets.at[i], "{\"data\":{\"token\":null}}",
+                               "has a new token", why);
+        else
+            printf("Secret %s/%s gets a new token at the end of the overlap.\n", meta->namespace_,
+                   meta->name);
     }
     return err;
 }
@@ -95,7 +111,7 @@ static err_t update_ca(rotation_t *r, arena_t *arena, why_t *why) {
     const char *json =
         json_printf(arena, "{'data':{'ca.crt':'%s'}}", base64_encode(arena, pem, strlen(pem)));
     for (size_t i = 0; !err && i < secrets.len; i++)
-        err = patch(r, arena, &secret_kind, secrets.at[i], json, why);
+        err = patch_secret(r, arena, secrets.at[i], json, NULL, why);
     return err ? err : update_cluster_info(r, arena, pem, why);
 }
 

@@ -88,7 +88,12 @@ ca=$(cat "$WORK/m1/data/pki/ca.crt")
 check "the command typed again succeeds" rotate m3 ca
 check "and makes no third CA" test "$ca" = "$(cat "$WORK/m1/data/pki/ca.crt")"
 check_text "the overlap does not end by accident" 'began 0 minutes ago.*--force' "$(rotate m1 ca --finish | sed 's/began [0-9]*/began 0/')"
-check "it ends for the CA" rotate m1 ca --finish --force
+ctl create -f - > /dev/null <<< '{kind: Secret, apiVersion: v1, type: kubernetes.io/service-account-token,
+    metadata: {name: fixed, annotations: {kubernetes.io/service-account.name: default}}}'
+has_token() { ctl get secret fixed -o 'jsonpath={.data.token}' | grep -q .; }
+await 30 has_token
+ctl patch secret fixed -p '{"immutable":true}' > /dev/null
+check "it ends for the CA, although a tenant's Secret cannot be changed" rotate m1 ca --finish --force
 check_text "and for tokens" 'Secret default/robot has a new token' "$(rotate m3 service-accounts --finish --force)"
 await 30 secret_token new.robot
 check_text "old credentials are refused" '^401 401 401$' "$(on_all by_cert old) $(on_all by_token old.token) $(on_all by_token old.robot)"
