@@ -1,14 +1,17 @@
 #include "actors/dns/connections.h"
 #include "actors/dns/wire.h"
+#include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
+#include "runtime/format/ip.h"
 #include <errno.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 enum {
-    CONNECTIONS_MAX = 128, // then the oldest one ends
+    CONNECTIONS_MAX = 128, // then the address with the most loses one
+    ACCEPTS_MAX = 32,      // in one round
     IDLE_MS = 10 * 1000,
     CHECK_MS = 2 * 1000,
     OUT_BYTES_MAX = 4 * (DNS_TCP_BYTES + 2), // of a client that asks and does not read
@@ -17,6 +20,7 @@ enum {
 typedef struct {
     int fd;
     uint32_t number;
+    uint64_t source; // a hash of the client's address
     int64_t last_ms;
     uint8_t in[2 + DNS_QUERY_BYTES];
     size_t in_len, sent;
@@ -43,26 +47,50 @@ static void end(dns_connections_t *c, dns_connection_t *one) {
     free(one);
 }
 
-// Those without traffic for `idle_ms`; with 0 the one that has been idle longest.
-static void end_idle(dns_connections_t *c, int64_t idle_ms) {
-    dns_connection_t *oldest = NULL;
-    size_t at = 0;
+static void end_idle(dns_connections_t *c) {
     void *value;
-    while (imap_next(&c->by_fd, &at, NULL, &value)) {
+    for (size_t at = 0; imap_next(&c->by_fd, &at, NULL, &value);) {
         dns_connection_t *one = value;
-        if (idle_ms && actor_now_ms(c->me) - one->last_ms >= idle_ms)
-            end(c, one);
-        else if (!oldest || one->last_ms < oldest->last_ms)
-            oldest = one;
+        if (actor_now_ms(c->me) - one->last_ms >= IDLE_MS) end(c, one);
     }
-    if (!idle_ms && oldest) end(c, oldest);
 }
 
+static bool is_idle_longer(const dns_connection_t *a, const dns_connection_t *b) {
+    return a->last_ms != b->last_ms ? a->last_ms < b->last_ms : a->number < b->number;
+}
+
+// The address with the most connections loses the one that has been idle longest.
+static void make_room(dns_connections_t *c) {
+    size_t counts[CONNECTIONS_MAX] = {0}, len = 0, most = 0;
+    CLEANUP(imap_done) imap_t by_source = {0}; // -> one of `counts`
+    dns_connection_t *loser = NULL;
+    void *value;
+    for (size_t at = 0; imap_next(&c->by_fd, &at, NULL, &value);) {
+        uint64_t source = ((const dns_connection_t *)value)->source;
+        size_t *count = imap_get(&by_source, source);
+        if (!count) imap_put(&by_source, source, count = &counts[len++]);
+        if (++*count > most) most = *count;
+    }
+    for (size_t at = 0; imap_next(&c->by_fd, &at, NULL, &value);) {
+        dns_connection_t *one = value;
+        const size_t *count = imap_get(&by_source, one->source);
+        if (*count == most && (!loser || is_idle_longer(one, loser))) loser = one;
+    }
+    assert(loser);
+    end(c, loser);
+}
+
+// The socket stays readable if more wait, so other clients are served in between.
 void dns_connections_accept(dns_connections_t *c, int listen_fd) {
-    int fd;
-    while ((fd = accept4(listen_fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK)) >= 0) {
-        if (imap_len(&c->by_fd) == CONNECTIONS_MAX) end_idle(c, 0);
+    for (int i = 0; i < ACCEPTS_MAX; i++) {
+        struct sockaddr_storage peer = {0};
+        int fd = accept4(listen_fd, (struct sockaddr *)&peer, &(socklen_t){sizeof peer},
+                         SOCK_CLOEXEC | SOCK_NONBLOCK);
+        if (fd < 0) return;
+        if (imap_len(&c->by_fd) == CONNECTIONS_MAX) make_room(c);
+        const ip_t ip = ip_from_sockaddr((const struct sockaddr *)&peer);
         dns_connection_t *one = NEW(dns_connection_t);
+        one->source = hash_fnv64a(ip.at, ip_len(ip));
         one->fd = fd;
         one->number = ++c->last_number ? c->last_number : ++c->last_number;
         one->last_ms = actor_now_ms(c->me);
@@ -151,7 +179,7 @@ bool dns_connections_ready(dns_connections_t *c, int fd) {
 }
 
 void dns_connections_timer(dns_connections_t *c) {
-    end_idle(c, IDLE_MS);
+    end_idle(c);
     if (imap_len(&c->by_fd)) actor_timer(c->me, c->timer_tag, CHECK_MS);
 }
 

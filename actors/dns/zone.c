@@ -10,6 +10,8 @@ enum {
     CNAMES_MAX = 8, // one behind the other
     TEXT_BYTES = 1024,
     ENDPOINT_STEPS = 20, // to print and compare its name
+    SLICE_STEPS = 40,    // to fetch it from memory
+    PORT_STEPS = 5,      // to compare and write a port of a Service
 };
 
 typedef struct {
@@ -145,7 +147,7 @@ static void add_ports(const zone_asked_t *a, const Core__Service *s, label_t por
         return;
     for (size_t i = 0; i < s->spec->n_ports; i++) {
         const Core__ServicePort *p = s->spec->ports[i];
-        budget_spend(1);
+        budget_spend(PORT_STEPS);
         if (!matches(p->name, p->protocol, port, protocol)) continue;
         add_server(a, (uint16_t)p->port, &target);
         has_port = true;
@@ -318,7 +320,8 @@ static bool answer_address(const zone_asked_t *a, const char *ip) {
     char buffer[INET6_ADDRSTRLEN];
     bool is_known = false;
     for (const dns_link_t *at = map_get(&a->zone->names.endpoints, ip);
-         at && !dns_is_truncated(a->r); at = at->next)
+         at && !dns_is_truncated(a->r); at = at->next) {
+        budget_spend(SLICE_STEPS + ENDPOINT_STEPS * at->slice->n_endpoints);
         for (size_t i = 0; i < at->slice->n_endpoints; i++) {
             const Discovery__Endpoint *e = at->slice->endpoints[i];
             if (!e->n_addresses || !streq(e->addresses[0], ip) || !dns_endpoint_is_ready(e))
@@ -327,6 +330,7 @@ static bool answer_address(const zone_asked_t *a, const char *ip) {
                         at->slice->metadata->namespace_);
             is_known = true;
         }
+    }
     return is_known;
 }
 

@@ -1,4 +1,5 @@
 // Questions and answers of the cluster's zone, as `dig` would show them.
+#include "actors/dns/work_shares.h"
 #include "actors/dns/zone.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/rng.h"
@@ -380,6 +381,45 @@ Test(dns_zone, the_work_for_an_answer_ends_when_it_is_full)
     cr_assert(dns_answer(&w.zone, query, &q, buffer, sizeof buffer, &reply, &name));
     cr_expect(dns_is_truncated(&reply));
     cr_expect_lt(steps - budget_left.steps, 20000 + 4 * 100 * 20); // four passes over the endpoints
+    close_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
+static int64_t steps_of_answer(zone_world_t *w, uint16_t type, const char *name) {
+    bytes_t query = make_query(&w->arena, type, name, 0);
+    dns_query_t q;
+    dns_code_t code;
+    dns_reply_t reply;
+    dns_name_t elsewhere;
+    uint8_t buffer[DNS_UDP_BYTES];
+    cr_assert(dns_query_read(query, &q, &code));
+    int64_t steps = budget_left.steps;
+    (void)dns_answer(&w->zone, query, &q, buffer, sizeof buffer, &reply, &elsewhere);
+    return steps - budget_left.steps;
+}
+
+Test(zone, a_search_of_many_endpoints_or_ports_is_not_cheap)
+{
+    zone_world_t w;
+    open_world(&w);
+    text_t endpoints = {.arena = &w.arena}, ports = {.arena = &w.arena};
+    for (int i = 1; i <= 250; i++)
+        text_addf(&endpoints, "{addresses: [10.244.2.%d], conditions: {ready: false}},", i);
+    for (int i = 1; i <= 1000; i++) text_addf(&ports, "{name: p%d, port: %d},", i, i);
+    const char *more[] = {arena_printf(&w.arena, SLICE("none", HTTP, "%s"), endpoints.at),
+                          arena_printf(&w.arena,
+                                       "{apiVersion: v1, kind: Service, metadata: {name: wide, "
+                                       "namespace: prod}, spec: {clusterIP: 10.96.0.51, "
+                                       "clusterIPs: [10.96.0.51], ports: [%s]}}",
+                                       ports.at)};
+    for (size_t i = 0; i < LENGTH_OF(more); i++) {
+        vec_push(&w.records, record_new(valid_object(&w.arena, more[i])));
+        set(&w, w.records.at[w.records.len - 1], true);
+    }
+    cr_expect_gt(steps_of_answer(&w, DNS_PTR, "7.2.244.10.in-addr.arpa"), DNS_CHEAP_STEPS);
+    cr_expect_gt(steps_of_answer(&w, DNS_SRV, "wide.prod.svc.cluster.local"), DNS_CHEAP_STEPS);
+    cr_expect_lt(steps_of_answer(&w, DNS_PTR, "2.1.244.10.in-addr.arpa"), DNS_CHEAP_STEPS);
+    cr_expect_lt(steps_of_answer(&w, DNS_A, "wide.prod.svc.cluster.local"), DNS_CHEAP_STEPS);
     close_world(&w);
     ASSERT_NO_LEAKS();
 }
