@@ -2,7 +2,8 @@
 //
 //     NEW ──fits──────────────────────────────► TAKEN: its actor starts
 //      └──does not fit─► WAITS_FOR_NODE ─► HAS_NODE ──fits──► TAKEN
-//                        (reads the Node)      └──────────► REFUSED: phase Failed, with the reason
+//                        (reads the Node)      ├──────────► REFUSED: phase Failed, with the reason
+//                                              └─► WAITS_FOR_TURN ─► NEW
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/apparmor.h"
 #include "runtime/api/helpers/pod.h"
@@ -11,6 +12,11 @@
 #include "runtime/base/log.h"
 
 enum { REFUSE_EVERY_MS = 1000 };
+
+typedef struct {
+    map_t refused; // the namespaces with a refusal since the timer was set
+    bool has_timer;
+} kubelet_admit_t;
 
 static const Core__Pod *pod_of(const entry_t *e) {
     const record_t *record = e->record && !e->is_static ? e->record : e->own;
@@ -31,8 +37,10 @@ const Core__Pod *kubelet_running_pod(const entry_t *e) {
 }
 
 size_t kubelet_others(const kubelet_t *self, const entry_t *e, pod_on_node_t *ret) {
-    size_t len = 0, at = 0;
-    for (entry_t *other; (other = kubelet_next_entry(self, &at));) {
+    size_t len = 0;
+    void *value;
+    for (size_t at = 0; imap_next(&self->taken, &at, NULL, &value);) {
+        const entry_t *other = value;
         const Core__Pod *pod = kubelet_running_pod(other);
         if (pod && other != e) ret[len++] = (pod_on_node_t){pod->spec, other->use};
     }
@@ -63,22 +71,45 @@ static void refuse(actor_t *me, entry_t *e, const Core__Pod *pod, const pod_refu
     e->done = true; // nothing of it is on this node
 }
 
-// Controllers replace a refused pod at once, and the next one is refused, too: one a second.
-static bool must_wait(actor_t *me, entry_t *e) {
-    int64_t *refused_ms = module_state(me, MODULE_ADMIT); // the last refusal; 0: none
-    int64_t now_ms = actor_now_ms(me), next_ms = *refused_ms + REFUSE_EVERY_MS;
-    if (!*refused_ms || now_ms >= next_ms) {
-        *refused_ms = now_ms;
-        return false;
+static void set_timer(actor_t *me, kubelet_admit_t *k) {
+    if (!k->has_timer) actor_timer(me, module_tag(MODULE_ADMIT, 0), REFUSE_EVERY_MS);
+    k->has_timer = true;
+}
+
+// Controllers replace a refused pod at once, and the next one is refused, too. So each namespace
+// gets one refusal a second. Returns false if it has had that one.
+static bool take_turn(actor_t *me, const Core__Pod *pod) {
+    kubelet_admit_t *k = module_state(me, MODULE_ADMIT);
+    set_timer(me, k);
+    return !map_put(&k->refused, or_empty(object_meta_read(&pod->base)->namespace_), k);
+}
+
+// Only the oldest waiting pod of each namespace is decided again, so the others cause no work.
+static void on_timer(actor_t *me, uint64_t id) {
+    kubelet_t *self = actor_state(me);
+    kubelet_admit_t *k = module_state(me, MODULE_ADMIT);
+    CLEANUP(map_done) map_t oldest = {0}; // namespace -> entry_t
+    size_t at = 0;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
+        if (e->admission != POD_WAITS_FOR_TURN || !e->record) continue;
+        const entry_t *other = map_get(&oldest, e->record->namespace_);
+        if (!other || e->number < other->number) map_put(&oldest, e->record->namespace_, e);
     }
-    e->admission = POD_NEW;
-    actor_timer(me, kubelet_pod_tag(e, POD_TAG_RETRY), next_ms - now_ms);
-    return true;
+    void *value;
+    for (at = 0; map_next(&oldest, &at, NULL, &value);) {
+        entry_t *e = value;
+        e->admission = POD_NEW;
+        e->dirty = self->stirred = true;
+    }
+    map_done(&k->refused);
+    *k = (kubelet_admit_t){0};
+    if (map_len(&oldest)) set_timer(me, k);
 }
 
 static bool take(actor_t *me, entry_t *e, const Core__Pod *pod) {
     if (pod && pod->spec) e->use = pod_use(actor_arena(me), pod->spec);
     e->admission = POD_TAKEN;
+    imap_put(&((kubelet_t *)actor_state(me))->taken, e->number, e);
     return true;
 }
 
@@ -89,11 +120,11 @@ bool kubelet_takes(actor_t *me, entry_t *e) {
     if (e->admission == POD_TAKEN) return true;
     if (e->admission == POD_REFUSED) return false;
     if (!pod || !is_new(self, e, pod)) return take(me, e, pod);
-    if (e->admission == POD_WAITS_FOR_NODE) return false;
+    if (e->admission == POD_WAITS_FOR_NODE || e->admission == POD_WAITS_FOR_TURN) return false;
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
     pod_refusal_t refusal = {0};
     if (node) {
-        pod_on_node_t *others = ARENA_ARRAY(arena, pod_on_node_t, imap_len(&self->by_number) + 1);
+        pod_on_node_t *others = ARENA_ARRAY(arena, pod_on_node_t, imap_len(&self->taken) + 1);
         pod_admit_view_t view = {.node = RECORD_AS(Core__Node, node),
                                  .pod = {pod->spec, pod_use(arena, pod->spec)},
                                  .others = others,
@@ -107,9 +138,11 @@ bool kubelet_takes(actor_t *me, entry_t *e) {
     }
     if ((node && !refusal.reason) || (!node && e->admission == POD_HAS_NODE))
         return take(me, e, pod);
-    if (e->admission == POD_HAS_NODE && must_wait(me, e)) return false;
     if (e->admission == POD_HAS_NODE) {
-        refuse(me, e, pod, &refusal);
+        if (take_turn(me, pod))
+            refuse(me, e, pod, &refusal);
+        else
+            e->admission = POD_WAITS_FOR_TURN;
         return false;
     }
     e->admission = POD_WAITS_FOR_NODE;
@@ -145,6 +178,12 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     actor_timer(me, kubelet_pod_tag(e, POD_TAG_RETRY), KUBELET_RETRY_MS);
 }
 
-const module_t kubelet_admit_module = {.state_size = sizeof(int64_t),
+static void stop(actor_t *me) {
+    map_done(&((kubelet_admit_t *)module_state(me, MODULE_ADMIT))->refused);
+}
+
+const module_t kubelet_admit_module = {.state_size = sizeof(kubelet_admit_t),
+                                       .stop = stop,
+                                       .on_timer = on_timer,
                                        .replies = {{&api__reply__descriptor, on_node}},
                                        .on_failure = on_failure};

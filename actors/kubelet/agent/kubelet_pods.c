@@ -39,6 +39,7 @@ void kubelet_entry_drop(actor_t *me, entry_t *e) {
     map_remove(&self->by_uid, e->uid);
     map_remove(&self->on_runtime, e->uid);
     imap_remove(&self->by_number, e->number);
+    imap_remove(&self->taken, e->number);
     kubelet_resize_done(self, e);
     self->room_changed = self->pods_changed = true;
     record_unref((record_t **)&e->record);
@@ -71,6 +72,9 @@ void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is) 
         if (old) {
             record_unref((record_t **)&old->record);
             if (!old->own) old->own = record_ref(was);
+            // A restore removes pods only by a listing.
+            old->was_forced = object_meta_read(was->object)->deletiontimestamp &&
+                              !informer_is_listing(self->pods);
             old->gone = old->dirty = self->stirred = true;
         }
     }
@@ -324,6 +328,7 @@ static void stop(actor_t *me) {
     }
     map_done(&self->by_uid);
     imap_done(&self->by_number);
+    imap_done(&self->taken);
     map_done(&self->owners);
     map_done(&self->on_runtime);
     for (size_t i = 0; i < self->orphans.len; i++) record_unref(&self->orphans.at[i]);

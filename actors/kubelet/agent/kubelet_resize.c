@@ -90,7 +90,7 @@ static pod_refusal_t decide(actor_t *me, entry_t *e, const Core__Pod *pod) {
     kubelet_t *self = actor_state(me);
     arena_t *arena = actor_arena(me);
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
-    pod_on_node_t *others = ARENA_ARRAY(arena, pod_on_node_t, imap_len(&self->by_number) + 1);
+    pod_on_node_t *others = ARENA_ARRAY(arena, pod_on_node_t, imap_len(&self->taken) + 1);
     if (!node) return (pod_refusal_t){POD_RESIZE_DEFERRED, "the node's resources are not known"};
     pod_admit_view_t view = {.node = RECORD_AS(Core__Node, node),
                              .pod = {pod->spec, pod_use(arena, pod->spec)},

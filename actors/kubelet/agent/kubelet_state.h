@@ -71,7 +71,14 @@ enum {
 
 // Whether the node takes a new pod. Before it refuses one, it reads its Node object: labels and
 // taints of the cache may be older than the pod.
-typedef enum { POD_NEW, POD_WAITS_FOR_NODE, POD_HAS_NODE, POD_TAKEN, POD_REFUSED } admission_t;
+typedef enum {
+    POD_NEW,
+    POD_WAITS_FOR_NODE,
+    POD_HAS_NODE,
+    POD_WAITS_FOR_TURN,
+    POD_TAKEN,
+    POD_REFUSED
+} admission_t;
 
 // A pod that this node runs, or still has to get rid of.
 typedef struct {
@@ -88,6 +95,7 @@ typedef struct {
     bool doubted;   // the API's record has changed: does it still say what we said?
     bool is_static; // defined by a file; `record` is its mirror then
     bool mirroring, mirror_dirty;
+    bool was_forced;    // a deletion has removed it from the API while it was terminating
     bool was_set_aside; // so it may have containers, although it has no actor
     bool may_wait_for_claim; // it has not started, and an earlier pod uses one of its claims
     bool waits_for_vanished; // nothing of it runs yet, and kubelet_waits_for_vanished was true
@@ -117,6 +125,7 @@ typedef struct {
     recorder_t recorder;
     map_t by_uid;     // its uid -> entry_t, owned
     imap_t by_number; // the same
+    imap_t taken;     // those of them with POD_TAKEN; thousands may wait for their refusal
     map_t owners;     // container or sandbox id -> entry_t
     uint64_t entry_next;
     int64_t runtime_lost_ms; // monotonic; since when it is not ready (our birth, too); 0: it is

@@ -20,7 +20,7 @@ static bool has_unknown_data(const Core__Pod *pod) {
 
 int64_t kubelet_vanished_grace_s(const entry_t *e) {
     const Core__Pod *pod = last_known(e);
-    if (!pod || !(has_unknown_data(pod) || pod_has_lasting_data(pod)))
+    if (!pod || e->was_forced || !(has_unknown_data(pod) || pod_has_lasting_data(pod)))
         return KUBELET_ORPHAN_GRACE_S;
     const Meta__ObjectMeta *meta = pod->metadata;
     int64_t grace_s = meta->has_deletiongraceperiodseconds ? meta->deletiongraceperiodseconds

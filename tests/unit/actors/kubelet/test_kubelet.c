@@ -491,6 +491,34 @@ Test(kubelet, a_pod_whose_port_is_in_use_on_the_node_fails)
 }
 
 // The label is written to the node just before the pod: the kubelet may receive the pod first.
+Test(kubelet, pods_that_wait_for_their_refusal_cost_nothing_and_delay_no_other_namespace)
+{
+    enum { PODS = 100 };
+    bench_t b;
+    bench_open(&b, NULL);
+    wait_for(&b, "Node", "n1", "status.conditions[3].status", "True");
+    for (int i = 0; i < PODS; i++)
+        rig_create(b.rig, arena_printf(&b.rig->arena, POD("p%d", "nodeSelector: {a: b}, "), i));
+    rig_run(b.rig, 1000);
+    char *trace;
+    size_t trace_len, deliveries = 0;
+    FILE *out = open_memstream(&trace, &trace_len);
+    sim_trace_to(b.rig->sim, out);
+    rig_run(b.rig, 5000);
+    sim_trace_to(b.rig->sim, NULL);
+    fclose(out);
+    for (size_t i = 0; i < trace_len; i++) deliveries += trace[i] == '\n';
+    free(trace);
+    cr_expect_lt(deliveries, 5 * PODS, "%zu deliveries", deliveries);
+    rig_create(b.rig, POD("other, namespace: kube-public", "nodeSelector: {a: b}, "));
+    rig_run(b.rig, 200);
+    rig_get(b.rig, "v1", "Pod", "kube-public", "other");
+    cr_expect_str_eq(rig_field(b.rig, "status.reason"), "NodeAffinity");
+    cr_expect_str_eq(field(&b, "Pod", "p50", "status.phase"), "Pending");
+    wait_for(&b, "Pod", "p50", "status.reason", "NodeAffinity");
+    bench_close(&b);
+}
+
 Test(kubelet, a_pod_that_selects_a_label_written_a_moment_ago_is_taken)
 {
     bench_t b;
@@ -855,6 +883,27 @@ Test(kubelet, a_forced_deletion_ends_the_grace_period_of_an_earlier_one)
     int running = 0;
     bench_open(&b, &(kubelet_args_t){.sim_runs = count_runs, .sim_runs_arg = &running});
     create_with(&b, "lifecycle: {preStop: {sleep: {seconds: 30}}}");
+    wait_for(&b, "Pod", "a", "status.phase", "Running");
+    rig_delete(b.rig, "v1", "Pod", "default", "a");
+    rig_run(b.rig, 5000);
+    cr_expect_eq(running, 1);
+    Api__Delete forced = API__DELETE__INIT;
+    forced.has_grace = true;
+    rig_delete_with(b.rig, "v1", "Pod", "default", "a", &forced);
+    rig_run(b.rig, 5000);
+    cr_expect_eq(running, 0);
+    bench_close(&b);
+}
+
+Test(kubelet, a_forced_deletion_also_ends_a_terminating_pod_with_data)
+{
+    bench_t b;
+    int running = 0;
+    bench_open(&b, &(kubelet_args_t){.sim_runs = count_runs, .sim_runs_arg = &running});
+    rig_create(b.rig, SCRIPTED("stop-time: 1h",
+                               "terminationGracePeriodSeconds: 9000, "
+                               "volumes: [{name: v, hostPath: {path: /data}}], ",
+                               ", volumeMounts: [{name: v, mountPath: /v}]"));
     wait_for(&b, "Pod", "a", "status.phase", "Running");
     rig_delete(b.rig, "v1", "Pod", "default", "a");
     rig_run(b.rig, 5000);
