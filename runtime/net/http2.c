@@ -229,6 +229,14 @@ static http2_stream_t *stream_being_read(nghttp2_session *session, int32_t id) {
     return s && s->base.state == EXCHANGE_READING ? s : NULL;
 }
 
+// A client with "Expect: 100-continue" sends no body until it gets this answer.
+static void ask_for_body(const http2_stream_t *s) {
+    const nghttp2_nv status = field_of(":status", "100");
+    if (strcasecmp(or_empty(http_request_header(&s->base.face, "Expect")), "100-continue") == 0)
+        (void)nghttp2_submit_headers(s->connection->session, NGHTTP2_FLAG_NONE, s->id, NULL,
+                                     &status, 1, NULL);
+}
+
 static void http2_read_body(exchange_t *x) {
     http2_stream_t *s = (http2_stream_t *)x;
     set_held(s, 0);
@@ -330,6 +338,7 @@ static int on_frame(nghttp2_session *session, const nghttp2_frame *frame, void *
         exchange_end_body(&s->base, s->connection->link);
     } else if (is_head) {
         exchange_end_headers(&s->base);
+        if (s->base.state == EXCHANGE_READING) ask_for_body(s);
         deliver_if_large(s);
     }
     return 0;

@@ -35,6 +35,8 @@ for version in 1.1 2; do
         "$(as admin GET /api/v1/nodes --http$version -o /dev/null -w '%{http_version} %{http_code}')"
 done
 check_text "a timeout that is no duration is refused" 'invalid timeout specified.*"code":400' "$(as admin GET '/version?timeout=soon')"
+check_text "a client that waits before its body is told to go on" '^< HTTP/2 100' \
+    "$(as admin POST /apis/authentication.k8s.io/v1/selfsubjectreviews --http2 -v -H 'Expect: 100-continue' -d '{}' 2>&1)"
 check_text "a header may end in a space" '^ok' "$(as admin GET /healthz --http2 -H 'User-Agent: tool ')"
 check_text "a user without rights is refused by name" 'User \\"jane\\" cannot list resource \\"pods\\"' "$(as jane GET /api/v1/pods)"
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /O=system:masters/CN=admin \
