@@ -49,11 +49,13 @@ static void lead_to_rules(const nft_render_t *r, const nft_entrance_t *in) {
     text_addf(&r->out->elements, "ruled_%s %s\n", in->ip ? "address" : "node", in->key);
 }
 
-// One set has the clients of all endpoints. nft 1.0 has no constants in a key, so numgen gives the
-// endpoint's number. If the set is full, these rules do not match and the map chooses.
+// Each namespace has one set for the clients of all its endpoints. nft 1.0 has no constants in a
+// key, so numgen gives the endpoint's number. If the set is full, these rules do not match and the
+// map chooses.
 static void add_affinity(const nft_render_t *r, const proxy_port_t *p, const nft_entrance_t *in,
                          bool only_local, text_t *rules) {
     const char *match = match_of(r, p, in);
+    const char *set = arena_printf(r->arena, "@" NFT_AFFINITY_SET "%s", p->ns);
     text_t first_visits = {.arena = r->arena};
     size_t left = count_chosen(p, only_local);
     lead_to_rules(r, in);
@@ -65,10 +67,9 @@ static void add_affinity(const nft_render_t *r, const proxy_port_t *p, const nft
             arena_printf(r->arena, "%s/%s:%s %s", p->ns, p->service, p->port_name, target);
         const char *client = arena_printf(r->arena, "%s saddr . numgen inc mod 1 offset %u",
                                           r->family, hash_fnv32a(name, strlen(name)) >> 1);
-        const char *action =
-            arena_printf(r->arena, "update @affinity { %s timeout %ds } dnat to %s", client,
-                         p->affinity_seconds, target);
-        text_addf(rules, "%s %s @affinity %s\n", match, client, action);
+        const char *action = arena_printf(r->arena, "update %s { %s timeout %ds } dnat to %s", set,
+                                          client, p->affinity_seconds, target);
+        text_addf(rules, "%s %s %s %s\n", match, client, set, action);
         text_addf(&first_visits, "%s numgen random mod %zu 0 %s\n", match, left--, action);
     }
     text_add(rules, text_str(&first_visits));

@@ -12,6 +12,8 @@
 #pragma once
 #include "actors/proxy/rules.h"
 
+#define NFT_AFFINITY_SET "clients_" // and the namespace
+
 // All texts are lines.
 typedef struct {
     text_t elements;        // "SET KEY" or "MAP KEY : VALUE"

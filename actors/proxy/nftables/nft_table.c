@@ -107,38 +107,36 @@ static void expand(const nft_table_t *t, const char *text, text_t *out) {
 
 // The priorities are ahead of iptables. A translated packet no longer has a key of `refused_*`.
 static void print_fixed(bool is_dormant, text_t *out) {
-    text_addf(
-        out,
-        "table $T {%s\n"
-        "set dropped_cluster { type $A . inet_proto . inet_service; }\n"
-        "set dropped_external { type $A . inet_proto . inet_service; }\n"
-        "set masquerade_external { type $A . inet_proto . inet_service; }\n"
-        "set refused_address { type $A . inet_proto . inet_service; }\n"
-        "set dropped_node { type inet_proto . inet_service; }\n"
-        "set masquerade_node { type inet_proto . inet_service; }\n"
-        "set refused_node { type inet_proto . inet_service; }\n"
-        "set ruled_address { type $A . inet_proto . inet_service; }\n"
-        "set ruled_node { type inet_proto . inet_service; }\n"
-        "set hairpin { type $A . $A; }\n"
-        "set affinity { typeof $F saddr . numgen inc mod 1; flags dynamic, timeout; size %d; }\n"
-        "chain services { }\n"
-        "chain outside { }\n"
-        "chain inside { }\n"
-        "chain source_ranges { }\n"
-        "chain affinity_inside { }\n"
-        "chain affinity_outside { }\n"
-        "chain prerouting { type nat hook prerouting priority -101; jump services; }\n"
-        "chain output { type nat hook output priority -101; jump services; }\n"
-        "chain postrouting { type nat hook postrouting priority 99;\n"
-        "  ct status dnat $F saddr . $F daddr @hairpin masquerade fully-random; }\n"
-        "chain refuse_input { type filter hook input priority -1;\n"
-        "  ct state new $K @refused_address reject; ct state new $P @refused_node reject; }\n"
-        "chain refuse_forward { type filter hook forward priority -1;\n"
-        "  ct state new $K @refused_address reject; }\n"
-        "chain refuse_output { type filter hook output priority -1;\n"
-        "  ct state new $K @refused_address reject; }\n"
-        "}\n",
-        is_dormant ? " flags dormant;" : "", AFFINITY_CLIENTS_MAX);
+    text_addf(out,
+              "table $T {%s\n"
+              "set dropped_cluster { type $A . inet_proto . inet_service; }\n"
+              "set dropped_external { type $A . inet_proto . inet_service; }\n"
+              "set masquerade_external { type $A . inet_proto . inet_service; }\n"
+              "set refused_address { type $A . inet_proto . inet_service; }\n"
+              "set dropped_node { type inet_proto . inet_service; }\n"
+              "set masquerade_node { type inet_proto . inet_service; }\n"
+              "set refused_node { type inet_proto . inet_service; }\n"
+              "set ruled_address { type $A . inet_proto . inet_service; }\n"
+              "set ruled_node { type inet_proto . inet_service; }\n"
+              "set hairpin { type $A . $A; }\n"
+              "chain services { }\n"
+              "chain outside { }\n"
+              "chain inside { }\n"
+              "chain source_ranges { }\n"
+              "chain affinity_inside { }\n"
+              "chain affinity_outside { }\n"
+              "chain prerouting { type nat hook prerouting priority -101; jump services; }\n"
+              "chain output { type nat hook output priority -101; jump services; }\n"
+              "chain postrouting { type nat hook postrouting priority 99;\n"
+              "  ct status dnat $F saddr . $F daddr @hairpin masquerade fully-random; }\n"
+              "chain refuse_input { type filter hook input priority -1;\n"
+              "  ct state new $K @refused_address reject; ct state new $P @refused_node reject; }\n"
+              "chain refuse_forward { type filter hook forward priority -1;\n"
+              "  ct state new $K @refused_address reject; }\n"
+              "chain refuse_output { type filter hook output priority -1;\n"
+              "  ct state new $K @refused_address reject; }\n"
+              "}\n",
+              is_dormant ? " flags dormant;" : "");
 }
 
 // Each map has a chain, so that its rule is written only once, together with it: nft 1.0 cannot add
@@ -153,8 +151,38 @@ static void print_map(const char *name, text_t *out) {
               name, key, len, name, name, key, len, name);
 }
 
+static map_t find_affinity_sets(nft_table_t *t) {
+    map_t sets = {0};
+    for (size_t i = 0; i < NFT_RULE_LISTS; i++)
+        for (const char *at = text_str(&t->lists[i].rules); (at = strchr(at, '@'));) {
+            at++;
+            char *name CLEANUP(free_charp) = str_dup_n(at, strcspn(at, " "));
+            map_put(&sets, name, t);
+        }
+    return sets;
+}
+
+// Appends a command for each of `sets` that is not among `others`.
+static void print_sets(const map_t *sets, const map_t *others, bool adds, text_t *out) {
+    const char *name;
+    for (size_t at = 0; map_next(sets, &at, &name, NULL);) {
+        if (map_get(others, name)) continue;
+        text_addf(out, "%s set $T %s", adds ? "add" : "delete", name);
+        if (adds)
+            text_addf(out,
+                      " { typeof $F saddr . numgen inc mod 1; flags dynamic, timeout; size %d; }",
+                      AFFINITY_CLIENTS_MAX);
+        text_addc(out, '\n');
+    }
+}
+
 static void print_changed_lists(nft_table_t *t, text_t *out) {
     static const char *const chains[] = {"source_ranges", "affinity_inside", "affinity_outside"};
+    bool has_changed = false;
+    for (size_t i = 0; i < NFT_RULE_LISTS; i++) has_changed |= t->lists[i].has_changed;
+    if (!has_changed) return;
+    map_t sets = find_affinity_sets(t);
+    print_sets(&sets, &t->affinity_sets, true, out);
     for (size_t i = 0; i < NFT_RULE_LISTS; i++) {
         if (!t->lists[i].has_changed) continue;
         t->lists[i].has_changed = false;
@@ -162,6 +190,9 @@ static void print_changed_lists(nft_table_t *t, text_t *out) {
         for (const char *at = text_str(&t->lists[i].rules); *at; at += strcspn(at, "\n") + 1)
             text_addf(out, "add rule $T %s %.*s\n", chains[i], (int)strcspn(at, "\n"), at);
     }
+    print_sets(&t->affinity_sets, &sets, false, out);
+    map_done(&t->affinity_sets);
+    t->affinity_sets = sets;
 }
 
 // The mark is set before the maps and taken back after them, since a translation ends the chain.
@@ -265,6 +296,7 @@ void nft_table_done(nft_table_t *t) {
     free_values(&t->groups);
     free_values(&t->maps);
     map_done(&t->counts);
+    map_done(&t->affinity_sets);
     map_done(&t->changes);
     for (size_t i = 0; i < NFT_RULE_LISTS; i++) text_done(&t->lists[i].rules);
     free(t->chains);

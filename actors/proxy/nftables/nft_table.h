@@ -28,7 +28,8 @@ typedef struct {
     map_t changes; // element -> 1 if it was added since the last transaction, -1 if removed
     map_t maps;    // name -> nft_map_t *
     nft_rule_list_t lists[NFT_RULE_LISTS];
-    char *chains; // as the kernel has them; NULL: it has no table yet
+    map_t affinity_sets; // the names of those in the kernel
+    char *chains;        // as the kernel has them; NULL: it has no table yet
 } nft_table_t;
 
 // Replaces the elements of a group. An element of a set may be in several groups, that of a map

@@ -181,7 +181,7 @@ static void read_nft_rules(const char *rules, bool is_ipv6, state_facts_t *facts
         const char *key = service_rules_key(arena, ip_parse(ip).family ? ip : NULL,
                                             words.at[at + 1], words.at[at - 1], is_ipv6);
         const char *item =
-            word_after(words, "@affinity")
+            word_after(words, "update")
                 ? arena_printf(arena, "affinity to %s", words.at[words.len - 1])
                 : arena_printf(arena, "from %s",
                                nft_listing_ranges(arena, words.at + at, words.len - at));
@@ -195,7 +195,8 @@ void service_rules_read_nftables(const char *listing, bool is_ipv6, state_facts_
     for (size_t i = 0; i < table.objects.len; i++) {
         const policy_object_t *object = table.objects.at[i];
         read_nft_rules(object->rules, is_ipv6, facts);
-        for (size_t k = 0; !streq(object->name, "affinity") && k < object->elements_len; k++)
+        bool has_clients = has_prefix(object->name, NFT_AFFINITY_SET);
+        for (size_t k = 0; !has_clients && k < object->elements_len; k++)
             read_element(object->name, object->elements[k], is_ipv6, facts);
     }
     policy_table_done(&table);

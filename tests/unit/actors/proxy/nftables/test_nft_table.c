@@ -117,8 +117,15 @@ Test(nft_table, other_services_neither_pass_the_rules_for_affinity_nor_write_the
     put("b", port_of("10.96.0.8", pods, 2));
     nft_table_put_rules(&table, &out);
     const char *next = transaction();
-    cr_expect(strstr(next, "jump cluster_2") && !strstr(next, "@affinity"), "%s", next);
+    cr_expect(strstr(next, "jump cluster_2") && !strstr(next, "clients_d"), "%s", next);
     cr_expect_not(strstr(next, "ruled_address {"), "%s", next);
+    sticky.ns = "other";
+    out = (nft_elements_t){{&arena}, {&arena}, {&arena}, {&arena}};
+    nft_elements(&(proxy_view_t){.ports = &sticky, .ports_len = 1}, &arena, &out);
+    nft_table_put_rules(&table, &out);
+    const char *last = transaction();
+    cr_expect(has_prefix(last, "add set ip troupe_services clients_other {"), "%s", last);
+    cr_expect(has_suffix(last, "delete set ip troupe_services clients_d\n"), "%s", last);
 }
 
 // nft refuses the whole transaction if a key has two values.
