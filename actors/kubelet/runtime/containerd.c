@@ -324,11 +324,26 @@ bool containerd_has_lost_files(const kubelet_args_t *a) {
     return false;
 }
 
+// A deletion leaves the folder of a running task, because its root file system is mounted in it.
+static bool has_emptied_task(const kubelet_args_t *a, const char *tasks) {
+    char *socket CLEANUP(free_charp) = containerd_socket(a);
+    shim_list_t shims = {0};
+    bool is_emptied = false;
+    shims_find(socket, &shims);
+    for (size_t i = 0; i < shims.len && !is_emptied; i++) {
+        char *task CLEANUP(free_charp) = str_printf("%s/%s", tasks, shims.at[i].id);
+        char *config CLEANUP(free_charp) = str_printf("%s/config.json", task);
+        is_emptied = fs_is_missing(config) && !fs_is_missing(task);
+    }
+    vec_done(&shims);
+    return is_emptied;
+}
+
 // Without the folders of its tasks, containerd reports running containers as exited.
 static err_t check_tasks(const kubelet_args_t *a, why_t *why) {
-    char *tasks CLEANUP(free_charp) =
-        str_printf("%s/containerd/io.containerd.runtime.v2.task/k8s.io", a->run_dir);
-    if (fs_has_content(tasks) || !has_pod_processes(a) || !has_shims(a)) return ERR_OK;
+    char *tasks CLEANUP(free_charp) = str_printf("%s/" CONTAINERD_TASKS, a->run_dir);
+    bool are_lost = fs_has_content(tasks) ? has_emptied_task(a, tasks) : has_shims(a);
+    if (!are_lost || !has_pod_processes(a)) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "%s/containerd was deleted while containers ran, and containerd would start "
                    "them a second time: reboot this machine",

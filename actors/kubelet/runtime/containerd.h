@@ -8,6 +8,9 @@
 #include "runtime/base/text.h"
 #include <sys/types.h>
 
+// Below the run folder. It has a folder for each sandbox and container that runs.
+#define CONTAINERD_TASKS "containerd/io.containerd.runtime.v2.task/k8s.io"
+
 // What the machine allows, found out at start and said in the log.
 typedef struct {
     bool lacks_sys_resource; // oom_score_adj below 0 cannot be set: every sandbox would fail
