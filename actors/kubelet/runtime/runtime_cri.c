@@ -3,9 +3,10 @@
 // too.
 //
 // containerd itself: found running and adopted, or started; started again when it dies.
-#include "actors/kubelet/images/pull_source.h"
 #include "actors/kubelet/images/image_check.h"
 #include "actors/kubelet/images/image_gate.h"
+#include "actors/kubelet/images/pull_source.h"
+#include "actors/kubelet/plugins/address_leases.h"
 #include "actors/kubelet/runtime/call_queue.h"
 #include "actors/kubelet/runtime/cni_cache.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
@@ -207,6 +208,7 @@ typedef struct {
     bool has_sandbox_image; // a sandbox has started on this containerd, so the next pulls nothing
     unpacker_t unpacker;
     shim_sweep_t shims;
+    address_leases_t leases;
     layer_sync_t layers;
     containerd_repair_t repair;
     int64_t started_ms; // when containerd was started or adopted
@@ -434,11 +436,23 @@ static void on_refusal(actor_t *me, const char *error) {
     try_repair(me);
 }
 
+// An existing containerd and a CNI plugin of the user have a network of their own.
+static bool has_own_network(const runtime_t *self) {
+    return is_empty(self->args->socket) && !self->machine.has_cni_plugin;
+}
+
+static void repair_leases(actor_t *me) {
+    runtime_t *self = actor_state(me);
+    if (has_own_network(self))
+        address_leases_repair(&self->leases, self->args->run_dir, CONTAINERD_TASKS);
+}
+
 static void repair_lost_files(actor_t *me) {
     runtime_t *self = actor_state(me);
     if (self->pidfd < 0 || self->repair.is_damaged) return;
     if (containerd_has_lost_files(self->args) || containerd_repair_find_lost_layers(&self->repair, me))
         return restart_containerd(me, LOST_FILES);
+    repair_leases(me);
     char *network CLEANUP(free_charp) = cni_path(self->args);
     why_t why;
     if (self->range && !self->machine.has_cni_plugin && fs_is_missing(network) &&
@@ -720,6 +734,14 @@ static void reply_to_exec(actor_t *me, call_t *call, bytes_t body) {
     caller_reply(me, &call->caller, &reply->base);
 }
 
+static void record_leases(actor_t *me, const route_t *route, bytes_t body) {
+    runtime_t *self = actor_state(me);
+    void *reply;
+    if (route->request == &cri__pod_sandbox_status_request__descriptor && has_own_network(self) &&
+        !msg_unpack(actor_arena(me), route->response, body, &reply, NULL))
+        address_leases_add(&self->leases, ((const Cri__PodSandboxStatusResponse *)reply)->status);
+}
+
 static void on_answer(void *arg, const grpc_result_t *result) {
     call_t *call = arg;
     actor_t *me = call->me;
@@ -746,6 +768,7 @@ static void on_answer(void *arg, const grpc_result_t *result) {
     } else if (call->route->request == &cri__exec_sync_request__descriptor) {
         reply_to_exec(me, call, result->body);
     } else {
+        record_leases(me, call->route, result->body);
         blob_t *body = blob_from(result->body.at, result->body.len);
         caller_reply_blob(me, &call->caller, call->route->response, body);
         blob_unref(&body);
@@ -791,6 +814,7 @@ static void send_call(call_t *call) {
     int64_t deadline_ms = caller_deadline_ms(call->caller);
     int64_t timeout_ms = deadline_ms ? deadline_ms - actor_now_ms(me) : CALL_TIMEOUT_MS;
     mind_outputs(me, call->route, blob_bytes(call->request));
+    if (is_sandbox_start(call)) repair_leases(me);
     bool is_pull = call->route->class == CALL_PULL;
     call->check = (image_check_t){.grpc = self->grpc, .on_checked = on_answer, .arg = call};
     (void)grpc_send(self->grpc, call->route->path, blob_bytes(call->request),
@@ -938,9 +962,7 @@ static void on_set_pod_range(actor_t *me, const message_t *msg, const void *body
     runtime_t *self = actor_state(me);
     const Node__SetPodRange *wanted = body;
     why_t why;
-    // An existing containerd has a network of its own making.
-    bool is_ours = is_empty(self->args->socket) && !self->machine.has_cni_plugin;
-    bool is_new = is_ours && !streq(or_empty(self->range), wanted->pod_range);
+    bool is_new = has_own_network(self) && !streq(or_empty(self->range), wanted->pod_range);
     err_t err = is_new ? cni_write(self->args, wanted->pod_range, &why) : ERR_OK;
     if (err) {
         log_error(actor_address(me), "%s", why.text);
@@ -1253,6 +1275,7 @@ static void stop(actor_t *me) {
     grpc_destroy(&self->grpc);
     image_gate_done(&self->gate);
     shim_sweep_done(&self->shims);
+    address_leases_done(&self->leases);
     layer_sync_done(&self->layers);
     containerd_repair_done(&self->repair);
     size_t at = 0;

@@ -50,6 +50,14 @@ ctl run new --image=busybox --command -- sleep 3600 > /dev/null
 check "also if Troupe runs meanwhile" ctl wait --for=condition=Ready pod/new --timeout=120s
 ctl delete pod new --now > /dev/null
 
+# ---- the records of the pods' addresses are deleted
+addresses() { ctl get pods -o 'jsonpath={.items[*].status.podIP}' | xargs -n1 | sort; }
+rm -r "$WORK/w1/run/ipam"
+ctl run new --image=busybox --command -- sleep 3600 > /dev/null
+await 60 ctl wait --for=condition=Ready pod/new
+check_text "the addresses of running pods stay reserved" "^$(addresses | xargs)\$" "$(find "$WORK/w1/run/ipam" -name '[0-9]*' -printf '%f\n' | sort | xargs)"
+ctl delete pod new --now > /dev/null
+
 # ---- pid files are deleted
 rm "$WORK"/w1/run/{troupe,containerd}.pid
 pid=$(w1 up -d 2>&1 | sed -n 's/.*sudo kill \([0-9]*\).*/\1/p')
@@ -106,6 +114,11 @@ check "containerd does not start without its tasks" until_true 90 says '^False .
 check_text "so no container runs twice" '^1$' "$(on w1 pgrep -cf ': [p]od-a')"
 power_cut w1; boot
 check "a boot repairs that, too" until_true 90 work
+troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
+on w1 rm -rf --one-file-system "$WORK/w1/run" 2> /dev/null # the mount points in the folders of tasks stay
+w1 up -d > /dev/null
+check "nor with what rm leaves of the run folder" until_true 60 says '^False .*a second time: reboot this machine'
+check_text "and no container runs twice" '^1$' "$(on w1 pgrep -cf ': [p]od-a')"
 
 # ---- the database of the layers, on a disk of its own
 power_cut w1; rm -r "$STATE"/damaged-*; zero "$LAYERS" 0; mv "$STATE" "$WORK/state"; mkdir "$STATE"
