@@ -122,14 +122,26 @@ static bool has_own_network(const node_wanted_t *w) {
            state_facts_given(w->real, GIVEN_OWN_CNI);
 }
 
+// Returns false if another pod has the address. `holders` maps addresses to the keys of their pods.
+static bool want_alone(const node_wanted_t *w, map_t *holders, const char *ip, const char *key) {
+    const char *other = map_put(holders, ip, (void *)key);
+    if (other)
+        state_facts_add(w->wanted, FACTS_ADDRESSES, key,
+                        arena_printf(w->wanted->arena, "an address of its own; %s has %s", other,
+                                     ip));
+    return !other;
+}
+
 // A pod may add addresses of its own.
-static void want_addresses(const node_wanted_t *w, const Core__Pod *pod, const char *key) {
+static void want_addresses(const node_wanted_t *w, const Core__Pod *pod, const char *key,
+                           map_t *holders) {
     ip_t ips[2];
     size_t len = pod->spec->hostnetwork ? 0 : policy_pod_addresses(pod, ips), found = 0;
     for (size_t i = 0; i < len; i++) {
         const char *ip = ip_print(w->wanted->arena, ips[i]);
         state_facts_add(w->wanted, FACTS_ADDRESSES, key, ip);
-        found += state_facts_has(w->real, FACTS_ADDRESSES, key, ip);
+        if (state_facts_has(w->real, FACTS_ADDRESSES, key, ip))
+            found += want_alone(w, holders, ip, key);
         for (size_t k = 0; k < pod->spec->n_containers && has_own_network(w); k++)
             want_host_ports(w, pod->spec->containers[k], ips[i], key);
     }
@@ -139,7 +151,7 @@ static void want_addresses(const node_wanted_t *w, const Core__Pod *pod, const c
     if (len && found == len) state_facts_accept(w->wanted, w->real, FACTS_ADDRESSES, key);
 }
 
-static void want_pod(const node_wanted_t *w, const Core__Pod *pod) {
+static void want_pod(const node_wanted_t *w, const Core__Pod *pod, map_t *holders) {
     arena_t *arena = w->wanted->arena;
     const Core__PodStatus *s = pod->status;
     const char *key = pod_facts_key(arena, wanted_key_of(arena, &pod->base), NULL);
@@ -155,10 +167,11 @@ static void want_pod(const node_wanted_t *w, const Core__Pod *pod) {
         want_containers(w, pod, s->ephemeralcontainerstatuses, s->n_ephemeralcontainerstatuses);
     bool has_sandbox = state_facts_has(w->real, FACTS_CONTAINERS, key, sandbox);
     if (running || has_sandbox) state_facts_add(w->wanted, FACTS_CONTAINERS, key, sandbox);
-    if (has_sandbox) want_addresses(w, pod, key);
+    if (has_sandbox) want_addresses(w, pod, key, holders);
 }
 
 void pod_facts_want(const node_wanted_t *w) {
+    CLEANUP(map_done) map_t holders = {0};
     for (size_t i = 0; i < w->world->pods.len; i++) {
         const Core__Pod *pod = (const void *)w->world->pods.at[i];
         if (!pod->spec || !streq(or_empty(pod->spec->nodename), w->node->metadata->name)) continue;
@@ -166,7 +179,7 @@ void pod_facts_want(const node_wanted_t *w) {
         state_facts_accept(w->wanted, w->real, FACTS_MOUNTS,
                            pod_facts_folder_key(w->wanted->arena, pod_uid_on_node(&pod->base)));
         if (!pod_has_ended(pod) && (!end_ms || w->world->wall_ms < end_ms + LATE_END_MS))
-            want_pod(w, pod);
+            want_pod(w, pod, &holders);
     }
     accept_other_mounts(w);
     const char *key;

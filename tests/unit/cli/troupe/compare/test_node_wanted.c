@@ -109,6 +109,18 @@ Test(node_wanted, pods_are_compared_with_containers_addresses_and_mounts)
     end_test();
 }
 
+Test(node_wanted, two_pods_must_not_have_one_address)
+{
+    static const char pods[] =
+        SOUND("emptyDir: {}") "\n---\n{apiVersion: v1, kind: Pod, metadata: {name: q, namespace: "
+                              "a, uid: u2}, spec: {nodeName: n1}, status: {" RUNNING "}}";
+    static const char facts[] =
+        ALL "containers\tpod a/q\ta sandbox for UID u2\naddresses\tpod a/q\t10.1.0.2\n";
+    cr_expect_str_eq(differences(pods, facts, "addresses"),
+                     "addresses: pod a/q: missing: an address of its own; pod a/p has 10.1.0.2\n");
+    end_test();
+}
+
 #define SERVICE(name, spec) \
     "{apiVersion: v1, kind: Service, metadata: {name: " name "}, spec: {" spec "}}\n---\n"
 
