@@ -5,6 +5,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
+#include "runtime/io/needed_disks.h"
 #include <dirent.h>
 #include <errno.h>
 #include <sys/stat.h>
@@ -141,6 +142,12 @@ static void read_files(static_reader_t *r, struct dirent *const *names, size_t l
 }
 
 void static_folder_read(arena_t *arena, static_folder_t *f) {
+    why_t why;
+    if (needed_disks_guard(f->folder, arena_printf(arena, "%s.disk", f->uid_file), &why)) {
+        f->is_unreadable = true;
+        f->problem = arena_strdup(arena, why.text);
+        return;
+    }
     struct dirent **names = NULL;
     int len = scandir(f->folder, &names, is_manifest, alphasort);
     f->is_unreadable = len < 0;

@@ -2,7 +2,7 @@
 //
 // A UID is a hash of the file's text, as in all releases. A text that describes the same pod again
 // keeps the first UID, so a changed comment replaces nothing. The file of UIDs maps the hash of
-// each parsed pod to that UID.
+// each parsed pod to that UID. A file beside it records the folder's disk (needed_disks.h).
 #pragma once
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/arena.h"

@@ -127,6 +127,19 @@ names_hang() { status | grep "^Warning on node m1: static pods .* $WORK/static h
 eventually "and a folder that hangs, so the kubelet still works" names_hang
 end_hang "$WORK/nas"; rm "$WORK/static/link.yaml"
 eventually "until it can be read" lacks_condition StaticPodsUnreadable
+mkdir "$WORK/disk"
+echo '{apiVersion: v1, kind: Pod, metadata: {name: kept}, spec: {terminationGracePeriodSeconds: 0,
+  containers: [{name: c, image: busybox, command: [sleep, "3600"]}]}}' > "$WORK/disk/kept.yaml"
+on m1 mount --bind "$WORK/disk" "$WORK/static"; : > "$WORK/static/.wake" # a mount alone causes no inotify event
+await 60 ctl exec kept-m1 -- true
+on m1 umount "$WORK/static"; : > "$WORK/disk/.wake"
+names_disk() { status | grep "^Warning on node m1: static pods are left as they are: .* $WORK/static, which is not mounted"; }
+eventually "and a disk that is not mounted" names_disk
+check "its pod stays" ctl exec kept-m1 -- true
+command=$(condition StaticPodsUnreadable | grep -oE 'sudo .*')
+check "the command for an empty folder runs" on m1 sh -c "${command#sudo }"
+: > "$WORK/static/.wake"
+eventually "and ends the condition" lacks_condition StaticPodsUnreadable
 on m1 ip route flush proto 84
 eventually "routes come back" has_route '^10\.96\.0\.0/16'
 on m1 ip address del 10.96.0.10/32 dev lo
