@@ -71,10 +71,18 @@ static void write_files(const folder_view_t *v, folder_plan_t *plan) {
 }
 
 // ---- files --------------------------------------------------------------------------------------
+// Returns true if removing the file would cut this machine off from all masters.
+static bool is_last_link(const folder_view_t *v, const known_machine_t *file) {
+    for (const known_machine_t *other = v->files; other < v->files + v->files_len; other++)
+        if (other != file && other->is_linked) return false;
+    return file->is_linked && !is_master(v);
+}
+
 static void remove_files(const folder_view_t *v, folder_plan_t *plan) {
     for (size_t i = 0; i < v->files_len; i++) {
         const known_machine_t *file = &v->files[i], *object = object_of(v, file->name);
         if (streq(file->name, v->self) || (object && belongs_here(v, object))) continue;
+        if (!object && file->is_kept && is_last_link(v, file)) continue;
         // The key of a deleted machine is refused at once, also if a person wrote the file.
         if (file->is_kept || (object && !object->is_accepted))
             add(plan, FOLDER_REMOVE, file);

@@ -14,7 +14,9 @@
 // that into the object.
 //
 // The machine's own file is never removed. Without any Machine object nothing is removed: a new or
-// restored cluster would lose all connections. Pure.
+// restored cluster would lose all connections. For the same reason, the file of the only linked
+// master stays without an object: that master may have joined after the backup that it has
+// restored. Pure.
 #pragma once
 #include "runtime/base/text.h"
 
@@ -24,6 +26,7 @@ typedef struct {
     bool is_accepted;       // an object: the cluster accepts its key (machine_is_accepted)
     const char *moved_from; // a file: see above; "" or NULL: it has not moved
     const char *second_key; // during a rotation of its key; "" or NULL: none
+    bool is_linked;         // a file: it is that of a master whose API server is reachable
 } known_machine_t;
 
 typedef struct {

@@ -136,6 +136,10 @@ static void look(actor_t *me, machines_actor_t *self) {
     err_t err =
         machine_files_read(actor_arena(me), self->args->folder, &files, &view.files_len, &why);
     if (!err) {
+        for (known_machine_t *file = files; file < files + view.files_len; file++)
+            file->is_linked =
+                streq(file->role, MACHINE_ROLE_MASTER) &&
+                actor_is_known(me, arena_printf(actor_arena(me), API_SERVER "/%s", file->name));
         view.files = files;
         add_objects(actor_arena(me), self, &view);
         folder_plan_t plan = folder_plan(actor_arena(me), &view);

@@ -3,8 +3,8 @@
 #include "tests/support/leaks.h"
 #include <criterion/criterion.h>
 
-// "NAME ROLE KEY MARK …", four words for each machine. MARK of a file: "kept" or "own"; of an
-// object: "ok" or "deleted".
+// "NAME ROLE KEY MARK …", four words for each machine. MARK of a file: "kept", "own" or
+// "linked", which is also kept; of an object: "ok" or "deleted".
 static const known_machine_t *read_all(arena_t *arena, const char *text, size_t *ret_len) {
     known_machine_t *all = ARENA_ARRAY(arena, known_machine_t, 8);
     char *rest = arena_strdup(arena, text);
@@ -15,7 +15,8 @@ static const known_machine_t *read_all(arena_t *arena, const char *text, size_t 
         m->role = strtok_r(rest, " ", &rest);
         m->public_key = strtok_r(rest, " ", &rest);
         const char *mark = strtok_r(rest, " ", &rest);
-        m->is_kept = streq(mark, "kept");
+        m->is_linked = streq(mark, "linked");
+        m->is_kept = streq(mark, "kept") || m->is_linked;
         m->is_accepted = streq(mark, "ok");
     }
     return all;
@@ -71,6 +72,12 @@ Test(folder_plan, a_machine_does_not_cut_itself_off)
          ""}, // … and its name was given away
         {"m2", M2 "kept " M1 "own", M2 "ok", "leave m1"},
         {"m2", M2 "kept " W1 "own", M2 "ok " W1 "deleted", "remove w1"},
+        // m2 joined after the backup that it has restored.
+        {"w1", W1 "kept " M1 "kept " M2 "linked", M1 "ok " W1 "ok", ""},
+        {"w1", W1 "kept " M1 "linked " M2 "linked", M1 "ok " W1 "ok", "remove m2"},
+        {"w1", W1 "kept " M1 "kept " M2 "kept", M1 "ok " W1 "ok", "remove m2"},
+        {"w1", W1 "kept " M1 "kept " M2 "linked", M1 "ok " M2 "deleted " W1 "ok", "remove m2"},
+        {"m1", M1 "kept " M2 "linked", M1 "ok", "remove m2"},
     };
     check(rows, LENGTH_OF(rows));
 }
