@@ -94,6 +94,7 @@ static err_t follow_api_address(client_t *client, const successor_t *s, why_t *w
 typedef struct {
     known_machine_t self, *all; // the folder of machines before the start
     size_t len;
+    text_t unlisted; // the names of those without a Machine
 } successor_machines_t;
 
 // A master that was switched off may have older files than the backup. Its own file always counts.
@@ -119,11 +120,20 @@ static err_t set_key(client_t *client, arena_t *arena, const known_machine_t *m,
     return err ? err : admin_patch(client, arena, &machine_kind, m->name, then, why);
 }
 
+static void find_unlisted(successor_machines_t *known, admin_list_t objects) {
+    for (const known_machine_t *f = known->all; f < known->all + known->len; f++) {
+        bool is_listed = streq(f->name, known->self.name);
+        for (size_t i = 0; i < objects.len; i++)
+            is_listed |= streq(f->name, object_meta_read(objects.at[i])->name);
+        if (!is_listed && (machine_role_is_node(f->role) || machine_role_stores(f->role)))
+            text_addf(&known->unlisted, "%s%s", known->unlisted.len ? ", " : "", f->name);
+    }
+}
+
 // A machine keeps a key that it got after the backup.
 static err_t keep_newer_keys(client_t *client, arena_t *arena, const successor_machines_t *known,
-                             why_t *why) {
-    admin_list_t objects;
-    err_t err = admin_list(client, arena, &machine_kind, NULL, "", &objects, why);
+                             admin_list_t objects, why_t *why) {
+    err_t err = ERR_OK;
     for (size_t i = 0; !err && i < objects.len; i++) {
         const Machines__Machine *m = (const Machines__Machine *)objects.at[i];
         for (const known_machine_t *f = known->all; !err && f < known->all + known->len; f++)
@@ -135,7 +145,7 @@ static err_t keep_newer_keys(client_t *client, arena_t *arena, const successor_m
 }
 
 // The Machine is missing if this master joined after the backup, and its address may be outdated.
-static err_t make_join_line(const successor_t *s, const successor_machines_t *known,
+static err_t make_join_line(const successor_t *s, successor_machines_t *known,
                             const char **ret_line, why_t *why) {
     const known_machine_t *self = &known->self;
     const topology_vars_t *vars = &s->ops->vars;
@@ -144,7 +154,10 @@ static err_t make_join_line(const successor_t *s, const successor_machines_t *kn
     err_t err = join_token_new(&token, why);
     token.ends_wall_ms = clock_wall_ms() + TOKEN_MS;
     if (!err) err = admin_connect(vars, READY_MS, &client, why);
-    if (!err) err = keep_newer_keys(client, s->arena, known, why);
+    admin_list_t objects = {0};
+    if (!err) err = admin_list(client, s->arena, &machine_kind, NULL, "", &objects, why);
+    if (!err) find_unlisted(known, objects);
+    if (!err) err = keep_newer_keys(client, s->arena, known, objects, why);
     if (!err)
         err = token_add_master(client, s->arena, self->name, self->address, self->public_key, why);
     if (!err) err = token_create(client, s->arena, vars, self->address, &token, ret_line, why);
@@ -173,7 +186,7 @@ static void print_next_steps(const successor_t *s, const char *join_line) {
 err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
     const topology_vars_t *vars = &s->ops->vars;
     const char *folder = arena_printf(s->arena, "%s/machines", vars->config), *line = NULL;
-    successor_machines_t known = {0};
+    successor_machines_t known = {.unlisted = {.arena = s->arena}};
     bool has_machines = !machine_files_read_one(s->arena, folder, vars->node, &known.self, NULL) &&
                         !machine_files_read(s->arena, folder, &known.all, &known.len, NULL);
     if (has_machines) drop_older_files(s, folder, &known);
@@ -185,6 +198,10 @@ err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
                         "the data are in place, but the start did not finish; remove the cause and "
                         "type the command again");
     print_next_steps(s, line);
+    if (s->backup_ms && known.unlisted.len)
+        printf("\nThese machines joined after the backup, and are not listed until you type that "
+               "line there: %s.\n",
+               text_str(&known.unlisted));
     fflush(stdout);
     (void)unlink(unfinished_path(s));
     return ERR_OK;

@@ -145,8 +145,12 @@ check "the old master is rebuilt" rebuild m1
 await 60 voters_are m2 2 || exit 1
 
 # ---- restore on one of the masters
+ctl create -f - > /dev/null <<< "{apiVersion: cluster.troupe.io/v1, kind: Machine, metadata: {name: late}, spec: {role: worker, publicKey: '$(printf '%040d' 1)'}}"
+await 60 test -e "$WORK/m2/config/machines/late.cert"
 down m1
-check_text "the other master's backup is restored" 'serves again, with m2' "$(restore m2 plain)"
+said=$(restore m2 plain)
+check_text "the other master's backup is restored" 'serves again, with m2' "$said"
+check_text "a machine that joined after the backup is named" 'joined after the backup.*: late\.$' "$said"
 check_text "later changes are gone" 'not found' "$(ctl get configmap later 2>&1)"
 check "its old data stay" compgen -G "$WORK/m2/data/store.before-*"
 down m2; restore m1 plain > /dev/null; t m2 up -d > /dev/null
