@@ -222,7 +222,12 @@ static const char *file_problem(arena_t *arena, const topology_vars_t *vars) {
     if (!load_last_topology(arena, vars, &topology) ||
         !(data_record_check_files(&topology, &why) || data_place_check(&topology.vars, &why)))
         return NULL;
-    return arena_printf(arena, "This machine would not start again: %s", why.text);
+    // The running store still has its files open.
+    const char *first =
+        data_record_check_stopped(vars, NULL)
+            ? "Before you stop this master, save the objects: `sudo troupe backup`. "
+            : "";
+    return arena_printf(arena, "%sThis machine would not start again: %s", first, why.text);
 }
 
 // A start that was refused for a lost file leaves no socket, and "start it" would be wrong advice.

@@ -107,6 +107,7 @@ mv "$WORK/pki/keyring" "$DATA/pki"; t m1 up -d > /dev/null
 
 # ---- the only master loses its store
 mv "$DATA/store" "$WORK/store.lost"
+check_text "while it serves, status advises a backup before any restore" 'sudo troupe backup.*would not start again: .*store had' "$(t m1 status)"
 on m1 kill -9 "$(pid_of m1)"
 check "a process that is restarted without its store founds nothing" until_true 30 logs m1 'store had this cluster.s data, and is missing'
 down m1
