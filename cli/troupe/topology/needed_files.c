@@ -44,14 +44,18 @@ static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NE
                     gateway ? gateway->audit_policy : NULL);
     ret[0].is_in_use |=
         gateway && (!is_empty(gateway->authentication_config) || !gateway_listens_on_all(gateway));
-    ret[1] = config_file(arena, t, "apiserver", "ApiServer", "encryptionKeys",
-                         api ? api->encryption_keys : NULL);
+    ret[1] =
+        config_file(arena, t, "apiserver", "ApiServer", "encryptionKeys or enabledAdmissionPlugins",
+                    api ? api->encryption_keys : NULL);
+    ret[1].is_in_use |= api && api->enabled_plugins.len;
     const kubelet_args_t *kubelet = role_first_args("kubelet", t, arena);
-    ret[2] = config_file(arena, t, "kubelet", "Kubelet",
-                         "staticPodPath, volumeTrashPeriod or nodeLogDir",
-                         kubelet ? kubelet->manifest_dir : NULL);
+    ret[2] =
+        config_file(arena, t, "kubelet", "Kubelet",
+                    "staticPodPath, volumeTrashPeriod, nodeLogDir, address or containerdSocket",
+                    kubelet ? kubelet->manifest_dir : NULL);
     ret[2].is_in_use |= kubelet && (kubelet->volume_trash_ms > KUBELET_TRASH_DEFAULT_MS ||
-                                    streq(or_empty(kubelet->node_log_dir), "none"));
+                                    streq(or_empty(kubelet->node_log_dir), "none") ||
+                                    !is_empty(kubelet->address) || !is_empty(kubelet->socket));
 }
 
 // The file may have been in another folder: --config-dir can be mistyped.
