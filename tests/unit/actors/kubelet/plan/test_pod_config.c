@@ -693,6 +693,22 @@ Test(pod_config, a_mount_point_takes_its_type_from_the_mounted_sub_path)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_config, a_container_restarts_only_if_its_host_directory_exists)
+{
+    stage_t s;
+    stage_open(&s, NULL,
+               "volumes: [{name: v, hostPath: {path: /disk/db, type: Directory}}], containers: "
+               "[{name: c, image: i, volumeMounts: [{name: v, mountPath: /v}]}]");
+    const pod_member_t member = {.spec = s.scene.pod->spec->containers[0]};
+    const Node__HostPrepare *steps = pod_container_steps(&s.scene, &member, 1, &s.arena);
+    const Node__HostStep *last = steps->steps[steps->n_steps - 1];
+    cr_assert_eq(last->kind, NODE__HOST_STEP__KIND__REQUIRE);
+    cr_expect_str_eq(last->path, "/disk/db");
+    cr_expect_str_eq(last->host_path_type, "Directory");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_config, the_containers_of_a_pod_share_one_size_limit)
 {
     for (int containers = 100; containers <= 200; containers += 100) {
