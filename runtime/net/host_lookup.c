@@ -1,8 +1,10 @@
 #include "runtime/net/host_lookup.h"
 #include "runtime/base/text.h"
+#include "runtime/net/http_client.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <netdb.h>
+#include <netinet/tcp.h>
 #include <pthread.h>
 #include <unistd.h>
 
@@ -22,11 +24,13 @@ static void *ask(void *arg) {
     host_lookup_question_t *q = arg;
     struct addrinfo wanted = {.ai_socktype = SOCK_STREAM}, *found = NULL;
     host_lookup_t answer = {.code = getaddrinfo(q->host, q->port, &wanted, &found)};
-    if (!answer.code) {
-        answer.len = found->ai_addrlen;
-        memcpy(&answer.address, found->ai_addr, found->ai_addrlen);
-        freeaddrinfo(found);
+    for (struct addrinfo *one = found; one && answer.len < LENGTH_OF(answer.at);
+         one = one->ai_next) {
+        assert(one->ai_addrlen <= sizeof answer.at->address);
+        memcpy(&answer.at[answer.len].address, one->ai_addr, one->ai_addrlen);
+        answer.at[answer.len++].len = one->ai_addrlen;
     }
+    if (found) freeaddrinfo(found);
     // One write of less than a page is never cut; it is not read when the request has ended.
     ssize_t put = write(q->out, &answer, sizeof answer);
     (void)put;
@@ -55,4 +59,16 @@ host_lookup_t host_lookup_read(int fd) {
     host_lookup_t answer;
     ssize_t got = read(fd, &answer, sizeof answer);
     return got == sizeof answer ? answer : (host_lookup_t){.code = EAI_FAIL};
+}
+
+int host_lookup_connect(host_lookup_t *found) {
+    assert(host_lookup_has_more(found));
+    const int retries = 1;
+    int fd = -1;
+    for (; fd < 0 && host_lookup_has_more(found); found->tried++)
+        fd = http_socket_connect((const struct sockaddr *)&found->at[found->tried].address,
+                                 found->at[found->tried].len);
+    if (fd >= 0 && host_lookup_has_more(found))
+        (void)setsockopt(fd, IPPROTO_TCP, TCP_SYNCNT, &retries, sizeof retries);
+    return fd;
 }

@@ -26,6 +26,7 @@ typedef struct {
     bool is_lookup;  // fd is that of host_lookup_begin
     bool is_open;    // fd is connected
     uint64_t stream; // to a pod; 0: none
+    host_lookup_t found;
 } webhook_request_t;
 
 typedef struct {
@@ -84,14 +85,14 @@ static void continue_call(actor_t *me, webhook_request_t *c, err_t err, why_t *w
 }
 
 // ---- by a socket --------------------------------------------------------------------------------
-static void connect_to(actor_t *me, webhook_request_t *c, const host_lookup_t *found) {
+static void connect_to_next(actor_t *me, webhook_request_t *c) {
     close_fd(me, c);
     c->is_lookup = false;
-    if (found->code) {
-        fail(me, c, arena_printf(actor_arena(me), "lookup: %s", gai_strerror(found->code)));
+    if (c->found.code) {
+        fail(me, c, arena_printf(actor_arena(me), "lookup: %s", gai_strerror(c->found.code)));
         return;
     }
-    c->fd = http_socket_connect((const struct sockaddr *)&found->address, found->len);
+    c->fd = host_lookup_connect(&c->found);
     if (c->fd < 0) {
         fail(me, c, arena_printf(actor_arena(me), "connect: %s", strerror(errno)));
         return;
@@ -102,6 +103,7 @@ static void connect_to(actor_t *me, webhook_request_t *c, const host_lookup_t *f
 static void on_socket(actor_t *me, webhook_request_t *c) {
     why_t why;
     int code = c->is_open ? 0 : http_socket_error(c->fd);
+    if (code && host_lookup_has_more(&c->found)) return connect_to_next(me, c);
     c->is_open = true;
     err_t err = code ? why_errno(&why, code, "connect")
                      : http_client_on_socket(&c->http, c->fd, &c->body, &why);
@@ -117,8 +119,8 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
         webhook_request_t *c = value;
         if (c->fd != fd) continue;
         if (c->is_lookup) {
-            host_lookup_t found = host_lookup_read(fd);
-            connect_to(me, c, &found);
+            c->found = host_lookup_read(fd);
+            connect_to_next(me, c);
         } else {
             on_socket(me, c);
         }

@@ -1,5 +1,4 @@
 #include "actors/gateway/auth/oidc_fetch.h"
-#include "runtime/net/host_lookup.h"
 #include "runtime/net/url.h"
 #include <errno.h>
 #include <netdb.h>
@@ -62,15 +61,20 @@ err_t oidc_fetch_new(actor_t *me, const oidc_issuer_t *issuer, oidc_fetch_t **re
     return begin_get(me, *ret, issuer->discovery_url, why);
 }
 
-static err_t on_lookup(actor_t *me, oidc_fetch_t *f, why_t *why) {
-    host_lookup_t found = host_lookup_read(f->fd);
+static err_t connect_to_next(actor_t *me, oidc_fetch_t *f, why_t *why) {
     close_fd(me, f);
-    if (found.code) return why_set(why, ERR_UNAVAILABLE, "lookup: %s", gai_strerror(found.code));
     f->phase = OIDC_FETCH_CONNECT;
-    f->fd = http_socket_connect((const struct sockaddr *)&found.address, found.len);
+    f->fd = host_lookup_connect(&f->found);
     if (f->fd < 0) return why_errno(why, errno, "connect");
     actor_watch_fd(me, f->fd, EPOLLOUT);
     return ERR_OK;
+}
+
+static err_t on_lookup(actor_t *me, oidc_fetch_t *f, why_t *why) {
+    f->found = host_lookup_read(f->fd);
+    if (!f->found.code) return connect_to_next(me, f, why);
+    close_fd(me, f);
+    return why_set(why, ERR_UNAVAILABLE, "lookup: %s", gai_strerror(f->found.code));
 }
 
 static err_t on_answer(actor_t *me, oidc_fetch_t *f, jwks_t **ret_keys, why_t *why) {
@@ -87,6 +91,7 @@ err_t oidc_fetch_on_fd(actor_t *me, oidc_fetch_t *f, jwks_t **ret_keys, why_t *w
     *ret_keys = NULL;
     if (f->phase == OIDC_FETCH_LOOKUP) return on_lookup(me, f, why);
     int code = f->phase == OIDC_FETCH_CONNECT ? http_socket_error(f->fd) : 0;
+    if (code && host_lookup_has_more(&f->found)) return connect_to_next(me, f, why);
     if (code) return why_errno(why, code, "connect");
     f->phase = OIDC_FETCH_HTTP;
     err_t err = http_client_on_socket(&f->http, f->fd, &f->body, why);

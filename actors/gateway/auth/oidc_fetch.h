@@ -4,6 +4,7 @@
 #include "actors/gateway/auth/oidc_config.h"
 #include "runtime/actor/kit.h"
 #include "runtime/crypto/jwks.h"
+#include "runtime/net/host_lookup.h"
 #include "runtime/net/http_client.h"
 
 enum { OIDC_ANSWER_MAX_BYTES = 1 << 20 };
@@ -14,6 +15,7 @@ typedef struct {
     // Private.
     const oidc_issuer_t *issuer;
     enum { OIDC_FETCH_LOOKUP, OIDC_FETCH_CONNECT, OIDC_FETCH_HTTP } phase;
+    host_lookup_t found;
     http_client_t http;
     text_t body;
     arena_t arena;

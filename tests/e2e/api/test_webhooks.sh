@@ -2,10 +2,14 @@
 # Webhooks as users run them: one at an address of its own, one in a pod behind a service.
 here=$(cd "$(dirname "$0")/.." && pwd)
 . "$here/lab.sh"
-lab_m1_up
+lab_m1
+printf '127.0.0.1 localhost\n::1 hook.test\n127.0.0.1 hook.test\n' > "$WORK/hosts"
+on m1 sh -c "mount --make-rslave / && mount --make-rshared / && mount --bind $WORK/hosts /etc/hosts"
+check "troupe up starts a cluster" m1_up
+await 20 m1_ready || exit 1
 
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=hook \
-    -addext 'subjectAltName=DNS:hook.default.svc,IP:127.0.0.1' -keyout "$WORK/hook.key" -out "$WORK/hook.crt" 2> /dev/null
+    -addext 'subjectAltName=DNS:hook.default.svc,DNS:hook.test,IP:127.0.0.1' -keyout "$WORK/hook.key" -out "$WORK/hook.crt" 2> /dev/null
 AUTHORITIES=$(base64 -w0 "$WORK/hook.crt")
 cp "$here/tests/e2e/webhook_server.py" "$WORK/"
 on m1 python3 "$WORK/webhook_server.py" 8443 "$WORK/hook.crt" "$WORK/hook.key" > "$WORK/hook.log" 2>&1 &
@@ -30,6 +34,8 @@ check "an object that a webhook changes is made" ctl create configmap first
 check_text "it has the webhook's label" '^yes$' "$(ctl get configmap first -o 'jsonpath={.metadata.labels.seen}')"
 configuration MutatingWebhookConfiguration label 'url: "https://127.0.0.1:8443/label/beta"' | sed 's/Versions: .v1.$/Versions: [v9, v1beta1, v1]/' | ctl apply -f - > /dev/null
 check_text "a webhook gets the first version of reviews that both know" '^yes$' "$(ctl create configmap beta -o 'jsonpath={.metadata.labels.seen}' 2>&1)"
+configuration MutatingWebhookConfiguration label 'url: "https://hook.test:8443/label"' | ctl apply -f - > /dev/null
+check_text "the next address of a host is tried if the first refuses" '^yes$' "$(ctl create configmap by-name -o 'jsonpath={.metadata.labels.seen}' 2>&1)"
 
 configuration ValidatingWebhookConfiguration secrets 'url: "https://127.0.0.1:8443/check"' | sed s/configmaps/secrets/ | ctl apply -f - > /dev/null
 ctl create -f - > /dev/null <<< '{kind: Secret, apiVersion: v1, type: kubernetes.io/service-account-token, metadata: {name: t, annotations: {kubernetes.io/service-account.name: default}}}'
