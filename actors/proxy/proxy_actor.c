@@ -418,12 +418,14 @@ static void start_ipv6(actor_t *me, proxy_t *self, const network_settings_t *set
     read_addresses(me, self);
 }
 
-// After a restart, the table in the kernel says which mode the node had.
+// A node that has the table keeps it until its next boot. A change of the mode ends the affinity of
+// all clients, so a tenant must not be able to repeat it.
 static bool choose_nftables(proxy_t *self, service_mode_t mode) {
     if (mode != SERVICE_MODE_AUTO) return mode == SERVICE_MODE_NFTABLES;
+    if (self->nft.has_table) return true;
     if (self->rules_dirty && !is_busy(self) && informer_is_synced(self->slices))
-        self->is_large = service_costs_need_nftables(
-            service_shares_count_chains(self->services, self->slices), self->nft.has_table);
+        self->is_large =
+            service_shares_weigh(self->services, self->slices) > SERVICE_WEIGHT_IPTABLES_MAX;
     return self->is_large;
 }
 

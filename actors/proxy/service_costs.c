@@ -7,7 +7,6 @@ enum {
     ADDRESS_ENDPOINTS_MAX = 250000,
     NFT_RULES_MAX = 50000,
     IPTABLES_CHAINS_MAX = 100000, // iptables-restore must write them within its timeout
-    AUTO_CHAINS_MAX = 4000,       // replacing 48,000 takes minutes, and all other changes wait
     AFFINITY_CHAINS = 20,         // the kernel searches all its lists of clients for each new one
     RANGE_LIST_RULES = 25, // such a rule has a set; the time for sets grows with their square
 };
@@ -68,19 +67,12 @@ share_item_t service_costs_of(arena_t *arena, const Core__Service *service,
             count_affinity_rules(service->spec, size.addresses, endpoints);
     else
         item.costs[SERVICE_COST_IPTABLES_CHAINS] =
-            service_costs_count_chains(service, slices, slices_len);
+            service->spec->n_ports + endpoints * (is_sticky(service->spec) ? AFFINITY_CHAINS : 1);
     return item;
 }
 
-uint64_t service_costs_count_chains(const Core__Service *service,
-                                    const Discovery__EndpointSlice *const *slices,
-                                    size_t slices_len) {
-    if (!proxy_view_has_rules(service)) return 0;
-    uint64_t endpoints = count_endpoints(service->spec, slices, slices_len);
-    return service->spec->n_ports + endpoints * (is_sticky(service->spec) ? AFFINITY_CHAINS : 1);
-}
-
-// The way back is at half the number, so a rolling update does not change the mode again and again.
-bool service_costs_need_nftables(uint64_t chains, bool uses_nftables) {
-    return chains > (uses_nftables ? AUTO_CHAINS_MAX / 2 : AUTO_CHAINS_MAX);
+uint64_t service_costs_weigh(arena_t *arena, const Core__Service *service,
+                             const Discovery__EndpointSlice *const *slices, size_t slices_len) {
+    share_item_t item = service_costs_of(arena, service, slices, slices_len, false);
+    return item.costs[SERVICE_COST_IPTABLES_CHAINS] + item.costs[SERVICE_COST_ADDRESS_RULES];
 }

@@ -23,9 +23,9 @@ share_item_t service_costs_of(arena_t *arena, const Core__Service *service,
                               const Discovery__EndpointSlice *const *slices, size_t slices_len,
                               bool uses_nftables);
 
-// Returns the cost SERVICE_COST_IPTABLES_CHAINS alone.
-uint64_t service_costs_count_chains(const Core__Service *service,
-                                    const Discovery__EndpointSlice *const *slices,
-                                    size_t slices_len);
-// Decides for SERVICE_MODE_AUTO, from the chains of all Services and the node's present mode.
-bool service_costs_need_nftables(uint64_t chains, bool uses_nftables);
+// With SERVICE_MODE_AUTO, a node leaves iptables above this weight of all Services. Replacing
+// 48,000 chains takes minutes, and all other changes wait.
+enum { SERVICE_WEIGHT_IPTABLES_MAX = 4000 };
+// Returns the chains that iptables needs, plus the rules for external addresses and source ranges.
+uint64_t service_costs_weigh(arena_t *arena, const Core__Service *service,
+                             const Discovery__EndpointSlice *const *slices, size_t slices_len);

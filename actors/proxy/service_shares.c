@@ -68,17 +68,17 @@ records_t service_shares_served(const service_shares_t *self, arena_t *arena, re
     return (records_t){.at = served, .len = len};
 }
 
-uint64_t service_shares_count_chains(informer_t *services, informer_t *slices) {
+uint64_t service_shares_weigh(informer_t *services, informer_t *slices) {
     CLEANUP(arena_done) arena_t scratch = {0};
     records_t all = informer_all(services);
-    uint64_t chains = 0;
+    uint64_t weight = 0;
     for (size_t i = 0; i < all.len; i++) {
         SUSPECT_MARK(suspect_of("proxy", &service_kind, all.at[i]->object));
         if (suspect_leave_out(suspect_mark.suspect)) continue;
         records_t own = informer_by(slices, 0, all.at[i]->key);
-        chains += service_costs_count_chains(RECORD_AS(Core__Service, all.at[i]),
-                                             records_objects(&scratch, own), own.len);
+        weight += service_costs_weigh(&scratch, RECORD_AS(Core__Service, all.at[i]),
+                                      records_objects(&scratch, own), own.len);
         arena_clear(&scratch);
     }
-    return chains;
+    return weight;
 }

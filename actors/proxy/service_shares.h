@@ -29,5 +29,5 @@ void service_shares_settle(service_shares_t *self, actor_t *me,
                            const service_shares_input_t *input);
 // Returns those of `services` that get rules, in the arena.
 records_t service_shares_served(const service_shares_t *self, arena_t *arena, records_t services);
-// Returns the chains that iptables would need for all Services.
-uint64_t service_shares_count_chains(informer_t *services, informer_t *slices);
+// Returns the sum of service_costs_weigh for all Services.
+uint64_t service_shares_weigh(informer_t *services, informer_t *slices);

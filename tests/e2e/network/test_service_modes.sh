@@ -102,7 +102,10 @@ cat > "$WORK/large.yaml" << END
 END
 switch_to nftables ctl create -f "$WORK/large.yaml"
 check_agreement
-switch_to iptables ctl delete -f "$WORK/large.yaml"
+gone=$(field_of service/large .spec.clusterIP)
+ctl delete -f "$WORK/large.yaml" > /dev/null
+await 20 prints_no_line " $gone " on w1 nft list table ip troupe_services
+check "the node keeps that mode without the large Service" uses_nftables w1
 switch_to iptables
 check_limit iptables
 check_text "an unknown mode is refused" 'choose one of: iptables nftables' "$(network services=ipvs 2>&1)"

@@ -64,12 +64,12 @@ Test(service_costs, sizes_are_multiplied)
     }
 }
 
-Test(service_costs, a_node_returns_to_iptables_at_half_the_size_at_which_it_left)
+Test(service_costs, the_weight_for_iptables_has_chains_and_external_addresses)
 {
-    cr_expect_not(service_costs_need_nftables(4000, false));
-    cr_expect(service_costs_need_nftables(4001, false));
-    cr_expect(service_costs_need_nftables(2001, true));
-    cr_expect_not(service_costs_need_nftables(2000, true));
+    const Discovery__EndpointSlice *slice = slice_of("IPv4");
+    cr_expect_eq(service_costs_weigh(&arena, service_of("d", "web", ""), &slice, 1), 2 + 6);
+    cr_expect_eq(service_costs_weigh(&arena, service_of("d", "web", EXTERNAL), &slice, 1),
+                 2 + 6 + 4);
 }
 
 Test(service_costs, the_rules_for_affinity_are_those_that_nft_gets)
