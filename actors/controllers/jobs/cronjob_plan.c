@@ -4,6 +4,7 @@
 #include "runtime/api/kinds.h"
 #include "runtime/base/canary.h"
 #include "runtime/format/number.h"
+#include "runtime/format/rfc3339.h"
 
 #define ANNOTATION_TIME "batch.kubernetes.io/cronjob-scheduled-timestamp"
 enum {
@@ -57,6 +58,17 @@ static cronjob_due_t find_due(const cron_t *cron, int64_t since_s, int64_t now_s
                            (now_s - first_s) / (second_s - first_s) + 1 > MISSED_MAX, false};
 }
 
+static int64_t created_s(const Batch__CronJob *cronjob) {
+    return time_wall_ms(cronjob->metadata->creationtimestamp) / 1000;
+}
+
+// Earlier releases stored the number in the name of a manual Job as a time, often centuries ahead.
+static bool is_far_ahead(const cronjob_planning_t *p, const Meta__Time *time) {
+    enum { YEAR_S = 365 * 24 * 3600 };
+    bool is_clock_set = p->now_s >= created_s(p->view->cronjob);
+    return is_clock_set && time_wall_ms(time) / 1000 > p->now_s + YEAR_S;
+}
+
 static int64_t last_time_s(const Batch__CronJob *cronjob) {
     const Batch__CronJobStatus *status = cronjob->status;
     const Meta__Time *last = status ? status->lastscheduletime : NULL;
@@ -79,15 +91,22 @@ static const char *job_name(const cronjob_planning_t *p, int64_t at_s) {
                         (long long)(at_s / MINUTE_S));
 }
 
-// The time for which it was started; NO_TIME: by another owner.
+// Returns the time for which the Job was started, or NO_TIME for a manual run. The name of a manual
+// run often ends in a number too, such as a date.
 static int64_t time_of(const cronjob_planning_t *p, const Batch__Job *job) {
     const char *name = or_empty(object_meta_read(&job->base)->name);
     size_t len = strlen(p->view->cronjob->metadata->name);
     if (strncmp(name, p->view->cronjob->metadata->name, len) != 0 || name[len] != '-')
         return NO_TIME;
-    int64_t minute;
-    return number_parse(name + len + 1, 0, INT64_MAX / MINUTE_S, &minute) ? minute * MINUTE_S
-                                                                          : NO_TIME;
+    int64_t minute, at_s;
+    int32_t nanos;
+    if (!number_parse(name + len + 1, 0, INT64_MAX / MINUTE_S, &minute)) return NO_TIME;
+    const char *text = or_empty(object_annotation(&job->base, ANNOTATION_TIME));
+    if (!rfc3339_parse(text, strlen(text), &at_s, &nanos) && at_s / MINUTE_S == minute) return at_s;
+    // A webhook may have removed the annotation.
+    bool is_possible =
+        minute >= created_s(p->view->cronjob) / MINUTE_S && minute <= p->now_s / MINUTE_S;
+    return is_possible ? minute * MINUTE_S : NO_TIME;
 }
 
 static size_t active_place(const Batch__CronJobStatus *status, const char *uid) {
@@ -217,7 +236,7 @@ static const Batch__Job *make_job(cronjob_planning_t *p, int64_t at_s) {
 static bool was_started(const cronjob_planning_t *p, int64_t at_s) {
     if (CANARY(CRONJOB_TRUSTS_STATUS)) return false;
     for (size_t i = 0; i < p->view->jobs_len; i++)
-        if (time_of(p, p->view->jobs[i]) == at_s / MINUTE_S * MINUTE_S) return true;
+        if (time_of(p, p->view->jobs[i]) / MINUTE_S == at_s / MINUTE_S) return true;
     return false;
 }
 
@@ -280,6 +299,7 @@ void cronjob_plan(const cronjob_view_t *view, arena_t *arena, cronjob_plan_t *re
                             .now_s = view->now_wall_ms / 1000};
     p.status->active = ARENA_ARRAY(arena, Core__ObjectReference *, max + 1);
     for (size_t i = 0; i < was->n_active; i++) p.status->active[i] = was->active[i];
+    if (is_far_ahead(&p, was->lastscheduletime)) p.status->lastscheduletime = NULL;
     for (size_t i = 0; i < view->jobs_len; i++) follow_job(&p, view->jobs[i]);
     forget_missing(&p);
     trim_history(&p, "Complete", p.spec->successfuljobshistorylimit);

@@ -76,6 +76,35 @@ Test(cronjob_plan, a_started_job_is_written_down_and_not_started_again)
     EXPECT_PLAN(w, "status active tick-28401120, last 1704067200, success 1\nagain in 30100 ms\n");
 }
 
+Test(cronjob_plan, the_number_in_the_name_of_a_manual_job_is_no_schedule_time)
+{
+    static const char *const names[] = {"tick-1704067230", "tick-2401010000", "tick-20240101"};
+    for (size_t i = 0; i < LENGTH_OF(names); i++) {
+        cronjob_plan_world_t *w =
+            new_world("* * * * *", MINUTE - 1,
+                      "metadata.creationTimestamp=1704000000; spec.concurrencyPolicy=Replace");
+        job(w, names[i], "");
+        EXPECT_PLAN(w, "create tick-28401120\ntell UnexpectedJob\nagain in 30100 ms\n");
+    }
+}
+
+Test(cronjob_plan, a_schedule_time_in_the_far_future_is_replaced)
+{
+    cronjob_plan_world_t *w = new_world("* * * * *", 1, "spec.suspend=true");
+    w->cronjob->status->lastscheduletime->seconds = INT64_C(1704067230) * 60;
+    job(w, "tick-28401119", ENDED("Complete"));
+    EXPECT_PLAN(w, "status active, last 1704067140, success 1\n");
+}
+
+Test(cronjob_plan, an_interval_counts_from_the_second_of_the_last_start)
+{
+    cronjob_plan_world_t *w = new_world("@every 80s", MINUTE - 1, "");
+    job(w, "tick-28401120",
+        "metadata.annotations[batch.kubernetes.io/cronjob-scheduled-timestamp]="
+        "2024-01-01T00:00:20Z");
+    EXPECT_PLAN(w, "status active tick-28401120, last 1704067220, success 1\nagain in 70100 ms\n");
+}
+
 Test(cronjob_plan, of_missed_times_the_last_is_started)
 {
     EXPECT_PLAN(new_world("*/20 * * * *", MINUTE - 60, ""),
