@@ -157,6 +157,7 @@ static int32_t replicas_for(const sums_t sums[], const goal_t *goal, int32_t now
     const sums_t *counted = &sums[POD_COUNTED], *missing = &sums[POD_MISSING],
                  *unready = &sums[POD_UNREADY];
     double ratio = ratio_of(counted, goal);
+    if (ratio == 1.0) return now; // there is no direction in which to weigh the other pods
     bool weighs_unready = unready->pods && ratio > 1.0;
     if (!weighs_unready && !missing->pods)
         return is_near(ratio, goal) ? now : rounded_up(ratio * (double)counted->pods);

@@ -193,6 +193,20 @@ Test(autoscaler_load, idle_pods_go_unless_one_may_be_busy)
     ASSERT_NO_LEAKS();
 }
 
+Test(autoscaler_load, unmeasured_pods_stay_if_the_others_are_exactly_on_target)
+{
+    arena_t arena = {0};
+    load_pod_t pods[] = {other_pod(&arena, "", USES("50", "50")), other_pod(&arena, "", NULL),
+                         other_pod(&arena, "", NULL)};
+    load_view_t view = {pods, LENGTH_OF(pods), 3, NOW_S * INT64_C(1000)};
+    load_metric_t metric = {"cpu", NULL,
+                            build(&arena, &autoscaling_v2__metric_target__descriptor,
+                                  "averageUtilization=50")};
+    cr_expect_eq(load_replicas(&view, &metric, &arena).replicas, 3);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(autoscaler_load, a_container_without_request_is_named)
 {
     arena_t arena = {0};
