@@ -1,5 +1,6 @@
 #include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/controller.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/format/number.h"
 
@@ -152,6 +153,16 @@ static bool tolerates_taint(const Core__Toleration *t, const Core__Taint *taint)
     return exists || streq(or_empty(t->value), or_empty(taint->value));
 }
 
+// Returns when the pod came to its node, rounded up to a whole second, or 0. A kubelet with a wrong
+// clock may have written the condition, so a time in the future does not count.
+static int64_t arrival_ms(const nodelife_view_t *v, const Core__Pod *pod) {
+    const Core__PodCondition *bound = pod->status ? pod_condition(pod, "PodScheduled") : NULL;
+    int64_t at_ms = bound ? time_wall_ms(bound->lasttransitiontime) : 0;
+    if (!at_ms || at_ms > v->now_wall_ms + 1000)
+        at_ms = time_wall_ms(object_meta_read(&pod->base)->creationtimestamp);
+    return at_ms && at_ms <= v->now_wall_ms + 1000 ? at_ms + 1000 : 0;
+}
+
 // When this taint sends the pod away, in wall time; INT64_MAX: never. The first toleration that
 // matches the taint decides, as in Kubernetes (GetMatchingTolerations).
 static int64_t leaves_at_ms(const nodelife_view_t *v, const Core__Pod *pod,
@@ -163,7 +174,9 @@ static int64_t leaves_at_ms(const nodelife_view_t *v, const Core__Pod *pod,
         const Core__Toleration *t = pod->spec->tolerations[i];
         if (!tolerates_taint(t, taint)) continue;
         if (!t->has_tolerationseconds) return INT64_MAX;
-        return since_ms + (t->tolerationseconds > 0 ? number_duration_ms(t->tolerationseconds) : 0);
+        if (t->tolerationseconds <= 0) return since_ms;
+        int64_t came_ms = arrival_ms(v, pod);
+        return (came_ms > since_ms ? came_ms : since_ms) + number_duration_ms(t->tolerationseconds);
     }
     return since_ms;
 }

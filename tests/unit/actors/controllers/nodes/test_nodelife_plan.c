@@ -19,6 +19,9 @@ enum { NOW_S = 1000 };
 #define TOLERATE(seconds)                                                                          \
     "spec.tolerations[0].key=node.kubernetes.io/unreachable; spec.tolerations[0].operator=Exists;" \
     "spec.tolerations[0].effect=NoExecute; spec.tolerations[0].tolerationSeconds=" seconds ";"
+#define SCHEDULED(seconds)                                                      \
+    "status.conditions[0].type=PodScheduled; status.conditions[0].status=True;" \
+    "status.conditions[0].lastTransitionTime=" seconds ";"
 
 typedef struct {
     const char *name;
@@ -42,6 +45,15 @@ static const row_t rows[] = {
      UNKNOWN_READY UNREACHABLE_BOTH, TOLERATE("10"), "evict p\n"},
     {"and not before", NODE_SILENT, REPEL_NOW, UNKNOWN_READY UNREACHABLE_BOTH, TOLERATE("11"),
      "again in 1000 ms\n"},
+    {"a pod that is newer than the taint has its whole time", NODE_SILENT, REPEL_NOW,
+     UNKNOWN_READY UNREACHABLE_BOTH, TOLERATE("10") "metadata.creationTimestamp=995",
+     "again in 6000 ms\n"},
+    {"so has a pod that was bound later", NODE_SILENT, REPEL_NOW, UNKNOWN_READY UNREACHABLE_BOTH,
+     TOLERATE("10") SCHEDULED("997"), "again in 8000 ms\n"},
+    {"a time in the future delays no eviction", NODE_SILENT, REPEL_NOW,
+     UNKNOWN_READY UNREACHABLE_BOTH, TOLERATE("10") SCHEDULED("5000"), "evict p\n"},
+    {"a new pod without toleration goes at once", NODE_SILENT, REPEL_NOW,
+     UNKNOWN_READY UNREACHABLE_BOTH, SCHEDULED("1000"), "evict p\n"},
     {"what had begun goes on while no other node may be given up", NODE_SILENT, REPEL_LATER,
      UNKNOWN_READY UNREACHABLE_BOTH, TOLERATE("10"), "evict p\n"},
     {"unless every node is away: then it is called off", NODE_SILENT, REPEL_OFF,
