@@ -150,6 +150,8 @@ void job_set_end(job_planning_t *p) {
     set_condition(p, end->is_success ? "SuccessCriteriaMet" : "FailureTarget", true, end->reason,
                   end->message);
     if (!is_settled(p)) return;
+    // A suspended Job has no start time, and a finished one needs it.
+    if (!p->status->starttime) p->status->starttime = time_new(p->arena, p->view->now_wall_ms);
     set_condition(p, end->is_success ? "Complete" : "Failed", true, end->reason, end->message);
     if (!end->is_success) {
         tell(p, EVENT_WARNING, end->reason, end->message);

@@ -82,10 +82,14 @@ void job_end_with(job_planning_t *p, bool success, const char *reason, const cha
     p->end = (job_end_t){true, success, or_empty(reason), or_empty(message)};
 }
 
+// The exit code of a pod that the Job itself has stopped, as for a suspension, is no failure.
 static void end_by_policy(job_planning_t *p) {
-    for (size_t i = 0; i < p->pods_len && !p->end.is_reached; i++)
-        if (p->pods[i].has_failed && p->pods[i].failure == JOB_FAILURE_ENDS_JOB)
-            job_end_with(p, false, "PodFailurePolicy", p->pods[i].message);
+    for (size_t i = 0; i < p->pods_len && !p->end.is_reached; i++) {
+        const job_pod_t *one = &p->pods[i];
+        bool was_stopped = !one->is_tracked && object_meta_read(&one->pod->base)->deletiontimestamp;
+        if (one->has_failed && !was_stopped && one->failure == JOB_FAILURE_ENDS_JOB)
+            job_end_with(p, false, "PodFailurePolicy", one->message);
+    }
 }
 
 // Pods that are restarted in place fail by restarts.

@@ -311,6 +311,28 @@ Test(job_plan, a_suspended_job_loses_its_start_time)
     end_world(w);
 }
 
+Test(job_plan, a_suspended_job_that_ends_gets_a_start_time)
+{
+    job_plan_world_t *w = new_world("spec.suspend=true; spec.backoffLimit=0; status.failed=1");
+    w->job->status->starttime = NULL;
+    job_plan_t out;
+    job_plan(&w->view, &w->arena, &out);
+    cr_assert_not_null(out.status);
+    cr_expect_not_null(out.status->starttime, "the API server refuses the status without it");
+    end_world(w);
+}
+
+Test(job_plan, a_pod_that_was_stopped_for_a_suspension_does_not_fail_the_job)
+{
+    job_plan_world_t *w = new_world("spec.suspend=true;"
+                                    "spec.podFailurePolicy.rules[0].action=FailJob;"
+                                    "spec.podFailurePolicy.rules[0].onExitCodes.operator=NotIn;"
+                                    "spec.podFailurePolicy.rules[0].onExitCodes.values[0]=42");
+    pod(w, "a", LEAVING FAILED CODE("143"));
+    EXPECT_PLAN(w, "status 0 active, 0 ready, 0 succeeded, 0 failed, Suspended\n"
+                   "tell Suspended: Job suspended\n");
+}
+
 Test(job_plan, a_job_has_its_time)
 {
     job_plan_world_t *w = new_world("spec.activeDeadlineSeconds=100; status.active=1");
