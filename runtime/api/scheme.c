@@ -133,9 +133,10 @@ const kind_t *scheme_by_api_version(const scheme_t *s, const char *api_version, 
 const kind_t *scheme_by_reference(const scheme_t *s, const char *api_version, const char *name) {
     const kind_t *k = scheme_by_api_version(s, api_version, name);
     size_t group_len = strchr(api_version, '/') ? strcspn(api_version, "/") : 0;
-    return k ? k
-             : search(s,
-                      &(kind_search_t){api_version, "", group_len, offsetof(kind_t, name), name});
+    kind_search_t q = {api_version, "", group_len, offsetof(kind_t, name), name};
+    if (!k) k = search(s, &q);
+    q.field = offsetof(kind_t, singular); // Kubernetes also finds a kind in lower case
+    return k ? k : search(s, &q);
 }
 
 static bool eq_n(const char *s, const char *word, size_t len) {

@@ -18,6 +18,8 @@ Test(scheme, a_new_snapshot_has_a_kind_more_and_the_old_one_stays)
     cr_assert_eq(scheme_by_api_version(one, "example.com/v1", "Widget"), widget);
     cr_assert_eq(scheme_by_reference(one, "example.com/v1alpha1", "Widget"), widget);
     cr_assert_null(scheme_by_reference(one, "example.org/v1", "Widget"));
+    cr_assert_eq(scheme_by_reference(one, "example.com/v1", "widget"), widget);
+    cr_assert_null(scheme_by_reference(one, "example.org/v1", "widget"));
     cr_assert_null(scheme_by_typed_name(&scheme_compiled, "widgets"));
     cr_assert_eq(scheme_by_typed_name(one, "deploy"), &deployment_kind);
     cr_assert_eq(scheme_by_api_version(one, "autoscaling/v1", "Scale"), &scale_kind);
