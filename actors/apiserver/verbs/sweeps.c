@@ -105,7 +105,13 @@ static const Meta__Status *begin(actor_t *me, job_t *job, const Api__DeleteColle
     if (selection_parse(&sweep->arena, k, ask->resource->namespace_, or_empty(ask->resource->name),
                         ask->label_selector, ask->field_selector, &sweep->selection, &why))
         return status_bad_request(actor_arena(me), why.text);
-    err_t err = selection_snapshot(&sweep->selection, &s->cache, NULL, 0, 0, &sweep->records);
+    // The token gives only the place: objects are selected by their present labels.
+    const char *after = NULL;
+    int64_t listed_at;
+    if (!is_empty(ask->continue_) &&
+        keys_continue_parse(&sweep->arena, ask->continue_, &listed_at, &after, &why))
+        return status_bad_request(actor_arena(me), why.text);
+    err_t err = selection_snapshot(&sweep->selection, &s->cache, after, 0, 0, &sweep->records);
     assert(err == ERR_OK); // the present is always there
     return NULL;
 }

@@ -402,9 +402,13 @@ static Meta__Status *make_sweep(arena_t *arena, const rest_route_t *route, const
     sweep->resource = translate_resource(arena, route);
     sweep->label_selector = query(call, "labelSelector");
     sweep->field_selector = query(call, "fieldSelector");
+    sweep->continue_ = query(call, "continue");
     sweep->options = MSG_NEW(arena, Api__Delete, api__delete__descriptor);
     out->message = &sweep->base;
     out->answer = ANSWER_SWEPT;
+    if (streq(query(call, "resourceVersionMatch"), "Exact"))
+        return status_bad_request(arena, "a collection cannot be deleted as of an exact resource "
+                                         "version; list its objects, and delete each by name");
     bool given;
     Meta__Status *status = options_int(arena, call, "limit", &sweep->limit, &given);
     if (!status) status = delete_of(arena, call, sweep->options);

@@ -87,6 +87,13 @@ as admin DELETE /api/v1/namespaces//configmaps > /dev/null
 check_text "an empty namespace in a path does not address another object" '^configmaps +Active' "$(ctl get namespace configmaps 2>&1)"
 check_text "and no object is deleted" '^200$' "$(as admin GET /api/v1/namespaces/default/configmaps/a)"
 check_text "a list of it has all namespaces" '"namespace":"default"' "$(as admin GET /api/v1/namespaces//configmaps)"
+paged='/api/v1/namespaces/configmaps/configmaps?labelSelector=paged&limit=1'
+for name in one two; do as admin POST "${paged%\?*}" "${json[@]}" -d '{"metadata":{"name":"'$name'","labels":{"paged":""}}}' > /dev/null; done
+check_text "a collection is not deleted as of an exact revision" '^400$' \
+    "$(as admin DELETE "$paged&dryRun=All&resourceVersion=1&resourceVersionMatch=Exact")"
+check_text "nor with an invalid token" '^400$' "$(as admin DELETE "$paged&dryRun=All&continue=x")"
+as admin DELETE "$paged&continue=$(as admin GET "$paged" | sed -n 's/.*"continue":"\([^"]*\)".*/\1/p')" > /dev/null
+check_text "a deletion of a collection begins after its token" '^configmap/one$' "$(ctl get configmaps -n configmaps -l paged -o name)"
 waiting='{"kind":"Pod","apiVersion":"v1","metadata":{"name":"waiting"},"spec":{"schedulerName":"none",
     "containers":[{"name":"c","image":"busybox"}],"imagePullSecrets":[{}]}}'
 await 10 ctl get serviceaccount default
