@@ -3,7 +3,6 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
-#include "runtime/format/ip.h"
 #include <errno.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
@@ -21,6 +20,7 @@ typedef struct {
     int fd;
     uint32_t number;
     uint64_t source; // a hash of the client's address
+    ip_t client;
     int64_t last_ms;
     uint8_t in[2 + DNS_QUERY_BYTES];
     size_t in_len, sent;
@@ -91,6 +91,7 @@ void dns_connections_accept(dns_connections_t *c, int listen_fd) {
         const ip_t ip = ip_from_sockaddr((const struct sockaddr *)&peer);
         dns_connection_t *one = NEW(dns_connection_t);
         one->source = hash_fnv64a(ip.at, ip_len(ip));
+        one->client = ip;
         one->fd = fd;
         one->number = ++c->last_number ? c->last_number : ++c->last_number;
         one->last_ms = actor_now_ms(c->me);
@@ -130,6 +131,11 @@ static bool flush(dns_connections_t *c, dns_connection_t *one) {
     if (!one->has_asked_all || one->unanswered) return true;
     end(c, one);
     return false;
+}
+
+ip_t dns_connections_client(const dns_connections_t *c, uint32_t number) {
+    const dns_connection_t *one = imap_get(&c->by_number, number);
+    return one ? one->client : (ip_t){0};
 }
 
 void dns_connections_send(dns_connections_t *c, uint32_t number, bytes_t message) {

@@ -1,5 +1,6 @@
 #include "actors/dns/dns_actor.h"
 #include "actors/dns/connections.h"
+#include "actors/dns/floods.h"
 #include "actors/dns/lookups.h"
 #include "actors/dns/service.h"
 #include "actors/dns/work_shares.h"
@@ -28,6 +29,7 @@ enum {
     TAG_LOOKUPS,
     TAG_CONNECTIONS,
     TAG_HOLD,
+    TAG_FLOODS,
     PUBLISH_MS = 2 * 1000,  // between two attempts
     DELETED_MS = 60 * 1000, // so long an administrator has to install another one in its place
     OPEN_MS = 5 * 1000,
@@ -49,6 +51,7 @@ typedef struct {
 typedef struct {
     const dns_args_t *args;
     dns_work_shares_t work;
+    dns_floods_t floods;
     informers_t informers;
     informer_t *services, *slices, *spaces, *config;
     dns_zone_t zone;
@@ -123,18 +126,18 @@ static void call_zone(void *arg) {
         dns_answer(c->zone, c->message, c->query, c->buffer, c->max, c->reply, c->name);
 }
 
-// All clients that ask by TCP have one share together.
-static struct in6_addr client_of(const struct sockaddr_in6 *peer) {
+static struct in6_addr client_of(const dns_t *self, uint32_t connection,
+                                 const struct sockaddr_in6 *peer) {
+    const ip_t ip = connection ? dns_connections_client(self->connections, connection)
+                               : ip_from_sockaddr((const struct sockaddr *)peer);
     struct in6_addr client = {0};
-    if (peer && peer->sin6_family == AF_INET6) return peer->sin6_addr;
-    if (peer) memcpy(&client, &((const struct sockaddr_in *)peer)->sin_addr, sizeof(in_addr_t));
+    memcpy(&client, ip.at, ip_len(ip));
     return client;
 }
 
 // Returns what dns_answer does. A client without a share gets SERVFAIL in place of a costly answer.
-static bool answer_within_share(actor_t *me, const struct sockaddr_in6 *peer, zone_call_t *call) {
+static bool answer_within_share(actor_t *me, struct in6_addr client, zone_call_t *call) {
     dns_t *self = actor_state(me);
-    const struct in6_addr client = client_of(peer);
     int64_t before = budget_left.steps;
     if (dns_work_has_share(&self->work, &client, actor_now_ms(me))) {
         call_zone(call);
@@ -164,7 +167,7 @@ static bool answer(actor_t *me, dns_t *self, bytes_t message, uint32_t connectio
     }
     size_t max = connection ? DNS_TCP_BYTES : q.udp_bytes;
     zone_call_t call = {&self->zone, message, &q, buffer, max, ret, &name};
-    if (answer_within_share(me, peer, &call)) return true;
+    if (answer_within_share(me, client_of(self, connection, peer), &call)) return true;
     dns_question_t question = question_of(&q, &name);
     if (actor_now_ms(me) >= self->routes_until_ms) read_routes(me, self);
     bytes_t known = dns_lookups_known(self->lookups, &question, &age_s);
@@ -204,6 +207,14 @@ static void asked(void *arg, uint32_t connection, bytes_t query) {
         dns_connections_send(self->connections, connection, (bytes_t){reply.at, reply.len});
 }
 
+static void check_for_flood(actor_t *me, dns_t *self) {
+    ip_t senders[BATCH];
+    for (size_t i = 0; i < BATCH; i++)
+        senders[i] = ip_from_sockaddr((const struct sockaddr *)&self->packets[i].peer);
+    if (dns_floods_check(&self->floods, self->udp, senders, BATCH))
+        actor_timer(me, TAG_FLOODS, DNS_FLOOD_DROP_MS);
+}
+
 // False: there were fewer packets than places.
 static bool serve_batch(actor_t *me, dns_t *self) {
     struct mmsghdr in[BATCH] = {0}, out[BATCH] = {0};
@@ -218,6 +229,7 @@ static bool serve_batch(actor_t *me, dns_t *self) {
                                         .msg_iovlen = 1};
     }
     int got = recvmmsg(self->udp, in, BATCH, MSG_DONTWAIT, NULL);
+    if (got == BATCH) check_for_flood(me, self);
     for (int i = 0; i < got; i++) {
         packet_t *p = &self->packets[i];
         dns_reply_t reply;
@@ -429,6 +441,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
     if (informers_timer(&self->informers, me, tag)) return;
     if (tag == TAG_LOOKUPS) dns_lookups_timer(self->lookups);
     if (tag == TAG_CONNECTIONS) dns_connections_timer(self->connections);
+    if (tag == TAG_FLOODS) dns_floods_reset(&self->floods, self->udp);
     if (tag == TAG_OPEN) open_sockets(me, self);
     if (tag == TAG_HOLD) begin_to_serve(me, self);
     if (tag == TAG_PUBLISH) {
@@ -452,6 +465,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     if (self->addresses_fd >= 0) actor_watch_fd(me, self->addresses_fd, EPOLLIN);
     self->udp = actor_take_fd(me, LEFT_UDP);
     self->tcp = actor_take_fd(me, LEFT_TCP);
+    dns_floods_reset(&self->floods, self->udp);
     self->zone.domain = self->args->cluster_domain;
     if (!dns_name_parse(self->zone.domain, &self->zone.name) || self->zone.name.len == 1)
         return why_set(why, ERR_USAGE, "dns: clusterDomain \"%s\" is not a domain",

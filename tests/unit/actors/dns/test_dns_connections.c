@@ -36,6 +36,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     quiet = connect_from(connections, 2);
     for (size_t i = 0; i < LOUD_CONNECTIONS; i++) loud[i] = connect_from(connections, 3);
     cr_expect(is_open(quiet));
+    cr_expect_eq(ip_to_v4(dns_connections_client(connections, 1)), INADDR_LOOPBACK + 1);
     cr_expect(!is_open(loud[0]));
     cr_expect(is_open(loud[LOUD_CONNECTIONS - 1]));
     dns_connections_destroy(&connections);
