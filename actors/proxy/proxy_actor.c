@@ -331,8 +331,10 @@ static void write_iptables(actor_t *me, proxy_t *self) {
     proxy_view_t views[PROXY_FAMILIES];
     size_t len = families_of(self, families);
     size_t announced_len;
-    const char *const *announced = balancer_node_begin_rules(
-        &self->balancer, arena, informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY), &announced_len);
+    const char *const *announced =
+        balancer_node_begin_rules(&self->balancer, arena,
+                                  informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY),
+                                  &announced_len);
     self->stage = STAGE_IPTABLES;
     for (size_t i = 0; i < len; i++) {
         families[i].services = records_objects(arena, services);
@@ -384,8 +386,8 @@ static bool advance(actor_t *me, proxy_t *self, bool uses_nftables) {
     if (ended == STAGE_CHECK) end_check(me, self);
     if (ended != STAGE_IDLE) return true;
     if (self->iptables[0].phase != IPTABLES_IDLE) return false;
-    bool must_remove =
-        !uses_nftables && self->nft.has_table && self->nft.phase == NFT_IDLE && !has_failed(self);
+    bool must_remove = !uses_nftables && (self->nft.has_table || self->nft.program.problem) &&
+                       self->nft.phase == NFT_IDLE && !has_failed(self);
     if (self->is_check_due && self->iptables[0].applied.len)
         begin_check(me, self);
     else if (self->rules_dirty || must_remove || needs_all(self, uses_nftables))
@@ -518,7 +520,8 @@ static const host_finding_t *find_slow_write(actor_t *me, const proxy_t *self) {
         .name = "RulesNotWritten",
         .severity = HOST_WARNING,
         .message = "the rules of services are out of date: iptables is still writing a change",
-        .cure = "`sudo apt install nftables` on each node, then `sudo troupe network services=auto`"};
+        .cure =
+            "`sudo apt install nftables` on each node, then `sudo troupe network services=auto`"};
     bool is_slow = self->stage == STAGE_IPTABLES && !self->uses_nftables &&
                    actor_now_ms(me) - self->write_begun_ms > SLOW_WRITE_MS;
     return is_slow ? &slow : NULL;

@@ -143,6 +143,7 @@ cat > "$WORK/bin/iptables-nft-restore" << END
 while [ -e "$WORK/slow" ]; do sleep 0.2; done
 exec "/usr/sbin/\${0##*/}" "\$@"
 END
+printf '#!/bin/sh\n[ ! -e "%s/no-nft" ] && exec /usr/sbin/nft "$@"\n' "$WORK" > "$WORK/bin/nft"
 chmod +x "$WORK"/bin/*
 cp "$WORK"/bin/iptables-{nft,legacy}-save
 cp "$WORK"/bin/iptables-{nft,legacy}-restore
@@ -151,6 +152,15 @@ PATH=$WORK/bin:$PATH cluster w2 up -d > /dev/null
 who_service late 89
 check "a node with very long rules serves a new Service" until_true 20 who_says w2 "$(inner late)" '[ab] .*'
 check_agreement
+
+touch "$WORK/no-nft"
+network services=nftables > /dev/null
+problems_of_w2() { ctl get node w2 -o 'jsonpath={.status.conditions[?(@.status=="True")].message}'; }
+names_nft() { problems_of_w2 | grep 'nft: it failed'; }
+await 30 names_nft
+network services=iptables > /dev/null
+check "the warning about nft ends when the node no longer needs it" until_true 30 prints_no_line 'nft: it failed' problems_of_w2
+rm "$WORK/no-nft"
 
 touch "$WORK/slow"
 who_service delayed 90
