@@ -8,6 +8,10 @@ enum {
     NAMES_PER_LINE = 100,
     EXCEPTIONS_MAX = 2000, // HAProxy reads 2,048 words and 64 KiB in a line
     EXCEPTIONS_MAX_BYTES = 60 * 1000,
+    FDS_MAX = 20000,                   // HAProxy accepts a little less than half as many clients
+    FDS_UNSHARED = FDS_MAX / 10 * 9,   // up to here no share applies
+    FDS_FOR_REQUESTS = FDS_MAX - 1000, // the rest is for new clients
+    CONNECTIONS_PER_ADDRESS = 16,      // beyond FDS_UNSHARED
 };
 
 // ---- routes -------------------------------------------------------------------------------------
@@ -151,10 +155,10 @@ static void add_global(text_t *out, const haproxy_host_t *host) {
               "  group haproxy\n"
               "  chroot %s/" HAPROXY_ROOT "\n"
               "  stats socket %s/" HAPROXY_SOCKET " mode 600 level admin expose-fd listeners\n"
-              "  nbthread %d\n",
-              host->folder, host->folder, host->threads);
+              "  nbthread %d\n"
+              "  fd-hard-limit %d\n",
+              host->folder, host->folder, host->threads, FDS_MAX);
     text_add(out, "  noreuseport\n" // a second server on these ports must fail
-                  "  fd-hard-limit 20000\n"
                   "  hard-stop-after 1h\n"
                   "  tune.pattern.cache-size 0\n"
                   "  tune.ssl.cachesize 1000\n"
@@ -200,6 +204,28 @@ static void add_listeners(text_t *out, const haproxy_host_t *host) {
         "  http-request set-var(req.route) str(successor) if { stopping } { fc_http_major 1 }\n");
 }
 
+// Each client connection and each request in progress needs a file descriptor. One table counts the
+// connections of each address, the requests of each namespace, and all requests under the key "*".
+static void add_shares(text_t *out) {
+    text_addf(out,
+              "  stick-table type string len 64 size %d expire 1s store conn_cur\n"
+              "  tcp-request connection track-sc0 src\n"
+              "  tcp-request connection set-var(sess.requests) str(*),table_conn_cur\n"
+              "  tcp-request connection reject if { sc0_conn_cur gt %d } { fe_conn gt %d } ||"
+              " { sc0_conn_cur gt %d } { fe_conn,add(sess.requests) gt %d }\n",
+              2 * FDS_MAX, CONNECTIONS_PER_ADDRESS, FDS_UNSHARED / 2, CONNECTIONS_PER_ADDRESS,
+              FDS_UNSHARED);
+    // A backend's name begins with its namespace. That gets more while it holds less than is free.
+    text_addf(out,
+              "  http-request track-sc1 str(*)\n"
+              "  http-request track-sc2 var(req.route),field(1,_)\n"
+              "  http-request set-var(req.clients) fe_conn\n"
+              "  http-request set-var(req.fds) sc1_conn_cur,add(req.clients)\n"
+              "  http-request deny deny_status 503 if { var(req.fds) -m int gt %d }"
+              " { sc2_conn_cur,add(req.fds) gt %d }\n",
+              FDS_UNSHARED, FDS_FOR_REQUESTS);
+}
+
 static void add_lookups(text_t *out, const haproxy_host_t *host, bool has_fences) {
     static const char *const hosts[] = {"var(req.host),concat(|",
                                         "var(req.host),field(2,.,0),concat(!", "str(|),concat("};
@@ -240,13 +266,14 @@ static void add_routing(text_t *out, const haproxy_host_t *host, bool has_fences
     text_add(out,
              "  http-request deny deny_status 404 if !routed\n"
              "  http-request redirect scheme https code 308 if { var(req.route) -m end +https }"
-             " { req.hdr(x-forwarded-proto) -m str http }\n"
-             "  use_backend %[var(req.route),field(1,+)]\n"
-             "backend refused\n"
-             "  http-request deny\n"
-             "backend successor\n"
-             "  option http-server-close\n"
-             "  server next unix@/next.sock\n");
+             " { req.hdr(x-forwarded-proto) -m str http }\n");
+    add_shares(out);
+    text_add(out, "  use_backend %[var(req.route),field(1,+)]\n"
+                  "backend refused\n"
+                  "  http-request deny\n"
+                  "backend successor\n"
+                  "  option http-server-close\n"
+                  "  server next unix@/next.sock\n");
 }
 
 // `servers` NULL: they are left out.

@@ -207,6 +207,35 @@ note "HAProxy has $(on w1 awk '/^Pss:/ { print $2 }' "/proc/$(haproxies | tail -
 # No reload may run above: curl drops trailers after a GOAWAY, and a new HAProxy begins as root.
 ctl delete ingress rsa > /dev/null
 
+# ---- shares of the connections ----------------------------------------------------------------------
+from_lan ip address add "$NET.2/24" dev br0 # the kernel is slow to find 18,000 ports for one address
+ctl create namespace loud > /dev/null
+ctl -n loud apply -f - > /dev/null << Y
+{apiVersion: v1, kind: List, items: [
+  {apiVersion: v1, kind: Service, metadata: {name: mute}, spec: {ports: [{port: 80}]}},
+  {apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: mute, labels: {kubernetes.io/service-name: mute}},
+   addressType: IPv4, ports: [{name: "", port: 8099}], endpoints: [{addresses: [$NET.1]}, {addresses: [$NET.2]}]},
+  {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: mute}, spec: {rules: [$(rule mute.test "$(path Prefix / 80 mute)")]}}]}
+Y
+ingress quiet "rules: [$(rule quiet.test)]"
+await 15 is '^8001 GET quiet.test' fetch http://quiet.test/
+has_spare_fds() { # of the HAProxy that is under load
+    local pid most
+    most=$(for pid in $(haproxies); do on w1 ls "/proc/$pid/fd" | wc -l; done | sort -n | tail -1)
+    echo "$most"; [ "$most" -gt 8000 ] && [ "$most" -lt 19000 ]
+}
+is_served_beside() { # WHAT KIND
+    [ "$(ulimit -Hn)" -ge 20000 ] || { skip "$1" "needs 20,000 file descriptors"; return; }
+    client "$2" mute.test
+    check "$1" is '^8001 GET quiet.test' on m1 curl -s --noproxy '*' --max-time 20 -H 'Host: quiet.test' "http://$W1/"
+    check "and HAProxy has spare file descriptors" has_spare_fds
+    touch "$WORK/stop"; wait "${JOBS[-1]}"; rm "$WORK/stop"
+}
+is_served_beside "one client address does not take all connections" crowd
+await 15 is '^8001 GET quiet.test' fetch http://quiet.test/
+is_served_beside "a namespace whose backend hangs does not take all file descriptors" hang
+ctl delete ingress quiet > /dev/null; ctl delete namespace loud > /dev/null
+
 # ---- changes and wrong input, under load ------------------------------------------------------------
 client load secure.test; client idle secure.test; client socket socket
 certificate odd DNS:odd.test -pkeyopt ec_paramgen_curve:P-192
