@@ -154,7 +154,7 @@ def main() -> None:
     context.load_cert_chain(sys.argv[2], sys.argv[3])
     context.load_verify_locations(sys.argv[4])
     context.verify_mode = ssl.CERT_OPTIONAL  # a probe has none
-    server.socket = context.wrap_socket(server.socket, server_side=True)
+    server.socket = context.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
     server.serve_forever()
 
 

@@ -49,7 +49,7 @@ def serve() -> tuple[ThreadingHTTPServer, str]:
         context.load_cert_chain(certificate, key)
         bundle = base64.b64encode(certificate.read_bytes()).decode()
     server = ThreadingHTTPServer(("127.0.0.1", 0), Webhook)
-    server.socket = context.wrap_socket(server.socket, server_side=True)
+    server.socket = context.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     return server, bundle
 
