@@ -60,10 +60,11 @@ volume_plan_t volumes_plan(arena_t *arena, const volume_view_t *view) {
     if (streq(named, or_empty(object_meta_read(&volume->base)->name)))
         return in_phase(volume, "Bound");
     if (!*named) return (volume_plan_t){0}; // the claim is about to name it
-    if (volume_local_folder(volume)) return (volume_plan_t){.step = VOLUME_STEP_DELETE};
-    // It was made for this claim, which has taken another one meanwhile.
-    if (object_annotation(&volume->base, ANNOTATION_PROVISIONER) &&
-        streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Delete"))
+    // The claim has taken another volume.
+    const char *policy = or_empty(volume->spec->persistentvolumereclaimpolicy);
+    if (volume_local_folder(volume) && !streq(policy, "Retain"))
+        return (volume_plan_t){.step = VOLUME_STEP_DELETE};
+    if (object_annotation(&volume->base, ANNOTATION_PROVISIONER) && streq(policy, "Delete"))
         return plan_released(arena, volume);
     return (volume_plan_t){.step = VOLUME_STEP_FREE};
 }
