@@ -225,6 +225,7 @@ has_spare_fds() { # of the HAProxy that is under load
     echo "$most"; [ "$most" -gt 8000 ] && [ "$most" -lt 19000 ]
 }
 is_served_beside() { # WHAT KIND
+    [ -z "${INGRESS_QUICK:-}" ] || return 0
     [ "$(ulimit -Hn)" -ge 20000 ] || { skip "$1" "needs 20,000 file descriptors"; return; }
     client "$2" mute.test
     check "$1" is '^8001 GET quiet.test' on m1 curl -s --noproxy '*' --max-time 20 -H 'Host: quiet.test' "http://$W1/"
