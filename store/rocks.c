@@ -1,4 +1,5 @@
 #include "store/rocks.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/disk_reserve.h"
 #include "runtime/linux/thread_pool.h"
@@ -664,6 +665,28 @@ err_t rocks_open(const char *path, kv_t **ret_kv, why_t *why) {
 void rocks_uncache(kv_t *kv) {
     rocksdb_cache_set_capacity(rocks_of(kv)->cache, 0);
     rocksdb_cache_set_capacity(rocks_of(kv)->cache, ROCKS_CACHE_BYTES);
+}
+
+static const char *find_deleted_once(const rocks_t *rocks, arena_t *arena) {
+    char manifest[NAME_MAX] = "";
+    const char *path = arena_printf(arena, "%s/CURRENT", rocks->path);
+    if (fs_is_missing(path)) return path;
+    if (fs_read_start(path, manifest, sizeof manifest))
+        path = arena_printf(arena, "%s/%.*s", rocks->path, (int)strcspn(manifest, "\n"), manifest);
+    const rocksdb_livefiles_t *tables = rocksdb_livefiles(rocks->base.db);
+    const char *deleted = fs_is_missing(path) ? path : NULL;
+    for (int i = 0; !deleted && i < rocksdb_livefiles_count(tables); i++) {
+        path = arena_printf(arena, "%s%s", rocks->path, rocksdb_livefiles_name(tables, i));
+        if (fs_is_missing(path)) deleted = path;
+    }
+    rocksdb_livefiles_destroy(tables);
+    return deleted;
+}
+
+// A compaction may delete a file right after it was listed. The second list lacks that file.
+const char *rocks_find_deleted(kv_t *kv, arena_t *arena) {
+    const char *first = rocks_of(kv)->base.db ? find_deleted_once(rocks_of(kv), arena) : NULL;
+    return first && streq(first, or_empty(find_deleted_once(rocks_of(kv), arena))) ? first : NULL;
 }
 
 void rocks_never_wait(kv_t *kv) { rocks_of(kv)->never_waits = true; }

@@ -22,6 +22,8 @@ err_t rocks_open(const char *path, kv_t **ret_kv, why_t *why) MUST_USE;
 // comes) is refused instead: ERR_OVERLOADED, nothing is changed. For an owner who must go on.
 void rocks_never_wait(kv_t *kv);
 void rocks_uncache(kv_t *kv); // empties the block cache
+// Returns the path of a file that the open database needs and that was deleted, or NULL.
+const char *rocks_find_deleted(kv_t *kv, arena_t *arena);
 // To look at only; changes nothing, takes no lock. ERR_NOT_FOUND: there is no database.
 err_t rocks_open_read_only(const char *path, kv_t **ret_kv, why_t *why) MUST_USE;
 // A copy in the folder `path`, which is made: files are shared (hard links) where both are on one

@@ -210,6 +210,7 @@ void store_on_forward_reply(actor_t *me, const message_t *msg, const void *body)
     caller_t *caller = take_forward(actor_state(me), msg->in_reply_to);
     if (msg->tag == TAG_REJOIN) store_on_rejoin_answer(me, ERR_OK);
     if (msg->tag == TAG_DAMAGE) store_on_who_serves(me, body);
+    if (msg->tag == TAG_SOUND) store_on_peer_status(me, body);
     if (caller)
         caller_reply_blob(me, &caller, ((const ProtobufCMessage *)body)->descriptor, msg->body);
 }

@@ -27,6 +27,14 @@ repair_verdict_t repair_judge(const repair_view_t *view) {
     return view->was_repaired_lately ? REPAIR_TOO_OFTEN : REPAIR_NOW;
 }
 
+bool repair_reports_damage(const Store__StatusReply *reply) {
+    for (size_t i = 0; i < reply->n_alarms; i++)
+        if (has_prefix(reply->alarms[i], "The store of ") &&
+            strstr(reply->alarms[i], " is damaged: "))
+            return true;
+    return false;
+}
+
 typedef struct {
     const store_args_t *args;
     damage_t damage;

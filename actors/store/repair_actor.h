@@ -28,4 +28,7 @@ typedef struct {
 
 repair_verdict_t repair_judge(const repair_view_t *view); // pure
 
+// Returns true if the member has an alarm about damage, whether it still serves or not.
+bool repair_reports_damage(const Store__StatusReply *reply);
+
 extern const actor_def_t repair_actor;

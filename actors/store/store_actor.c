@@ -2,6 +2,7 @@
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/io/files.h"
@@ -213,6 +214,10 @@ static void on_status(actor_t *me, const message_t *msg, const void *body) {
     }
     fill_sync_times(me, reply);
     store_add_alarms(me, reply);
+    // Gateways and API servers ask often, and need no alarms.
+    bool is_poll = has_prefix(msg->from, "gateway/") || has_prefix(msg->from, "apiserver/");
+    const char *deletion = is_poll || s->damage ? NULL : store_deletion_alarm(me);
+    if (deletion) REPEATED_ADD(actor_arena(me), reply, alarms, deletion);
     actor_reply(me, msg, &reply->base);
 }
 

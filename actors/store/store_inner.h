@@ -35,6 +35,7 @@ typedef struct {
     uint64_t read_ask;             // contents are being read back from the log; 0: nothing
     bool disk_full;                // as of its last answer …
     uint64_t log_room;             // … and what its log takes all the same, in bytes
+    bool is_sound;                 // it has reported no damage since verify.c asked last
 } member_t;
 
 // A snapshot that is coming in.
@@ -115,7 +116,7 @@ enum {
     TIMER_VERIFY,
     TIMER_DAMAGE,
 };
-enum { TAG_RECOVER = 1, TAG_READ, TAG_PEER, TAG_FORWARD, TAG_REJOIN, TAG_DAMAGE };
+enum { TAG_RECOVER = 1, TAG_READ, TAG_PEER, TAG_FORWARD, TAG_REJOIN, TAG_DAMAGE, TAG_SOUND };
 
 typedef struct {
     const store_args_t *args;
@@ -148,6 +149,7 @@ typedef struct {
     blob_t *verified;    // the last key that verify.c has read; NULL: it starts at the first
     char *damage;        // what a verification has found; owned; NULL: nothing
     bool has_none_aside; // no damaged store lies beside it; none is added while it runs
+    bool had_log;        // its folder has had a segment; the disk actor may have another folder
     bool has_lost;       // entries that it had synced: it must vote for nobody
 
     VEC(entry_t) proposals; // of this round
@@ -292,11 +294,14 @@ bool store_has_lost(actor_t *me, const raft_message_t *m); // … what this mess
 void store_begin_verifying(actor_t *me);
 void store_verify_step(actor_t *me); // TIMER_VERIFY
 void store_on_disk_damaged(actor_t *me, const message_t *msg, const void *body);
-// The member stops when the others are a majority without it.
+// The member stops when the sound others are a majority without it.
 void store_note_damage(actor_t *me, const char *why);
 void store_ask_who_serves(actor_t *me); // TIMER_DAMAGE
 void store_on_who_serves(actor_t *me, const Store__MemberReply *leader);
+void store_on_peer_status(actor_t *me, const Store__StatusReply *reply);
 const char *store_damage_alarm(actor_t *me); // needs `damage`
+// Returns an alarm if a file that the member has open was deleted, else NULL.
+const char *store_deletion_alarm(actor_t *me);
 
 // ---- successor.c --------------------------------------------------------------------------------
 void store_follow_successor(actor_t *me); // may end the actor

@@ -1,8 +1,8 @@
 // verify - reads the whole database in the background, so that damage is found while other members
 // still have the data. RocksDB verifies the checksum of each block that it reads.
 //
-// A member with such damage stops only when the others are a majority without it. Until then it
-// serves what it can, so that a backup can be made.
+// A member with such damage stops only when the sound others are a majority without it. Until then
+// it serves what it can, so that a backup can be made.
 #include "actors/store/disk_actor.h"
 #include "actors/store/repair_actor.h"
 #include "actors/store/store_inner.h"
@@ -10,12 +10,14 @@
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "store/damage.h"
+#include "store/offline.h"
 #include "store/rocks.h"
 
 enum { ASK_MS = 1000 };
 
 void store_begin_verifying(actor_t *me) {
-    const store_t *s = actor_state(me);
+    store_t *s = actor_state(me);
+    s->had_log = !s->args->kv && offline_has_log(s->args->data_dir);
     if (!s->args->kv && !CANARY(STORE_SKIPS_VERIFYING))
         actor_timer(me, TIMER_VERIFY, DISK_VERIFY_FIRST_MS);
 }
@@ -27,21 +29,61 @@ void store_ask_who_serves(actor_t *me) {
 }
 
 void store_on_who_serves(actor_t *me, const Store__MemberReply *leader) {
-    const store_t *s = actor_state(me);
+    store_t *s = actor_state(me);
     const repair_view_t view = {.member = s->args->member, .leader = leader};
-    if (repair_judge(&view) != REPAIR_NO_MAJORITY) store_die(me, ERR_CORRUPT, s->damage);
+    if (repair_judge(&view) == REPAIR_NO_MAJORITY) return;
+    for (member_t *m = s->members.at; m < s->members.at + s->members.len; m++) {
+        m->is_sound = false;
+        actor_ask(me, m->address, msg_new(actor_arena(me), &store__status_request__descriptor),
+                  ASK_MS, TAG_SOUND);
+    }
+}
+
+// Masters that start together verify together. Each records its damage before it asks the others,
+// so two damaged members cannot both count the other one as sound.
+void store_on_peer_status(actor_t *me, const Store__StatusReply *reply) {
+    store_t *s = actor_state(me);
+    member_t *peer = store_member(s, store_member_id(reply->member));
+    if (!peer || !s->raft || s->stopping) return;
+    peer->is_sound = !repair_reports_damage(reply);
+    const raft_config_t *config = raft_config(s->raft);
+    size_t sound = 0;
+    for (size_t i = 0; i < config->len; i++) {
+        const member_t *m = store_member(s, config->members[i].id);
+        sound += m && m->is_sound && config->members[i].role != RAFT_MEMBER_LEARNER;
+    }
+    if (2 * sound > raft_config_voters(config)) store_die(me, ERR_CORRUPT, s->damage);
+}
+
+// The member does not stop for this: the file may come back, and all that is open is still sound.
+const char *store_deletion_alarm(actor_t *me) {
+    const store_t *s = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    if (s->args->kv || s->phase != STORE_RUNNING || s->stopping) return NULL;
+    const char *deleted = s->had_log && !offline_has_log(s->args->data_dir)
+                              ? arena_printf(arena, "the log in %s", s->args->data_dir)
+                              : rocks_find_deleted(s->kv, arena);
+    if (!deleted) return NULL;
+    return arena_printf(arena,
+                        "The store of %s is damaged: %s is missing. It serves until it stops, so "
+                        "type there now: `sudo troupe backup`. Then put back what was moved. If it "
+                        "is lost, and the other members are a sound majority: `sudo troupe down; "
+                        "sudo troupe store rebuild; sudo troupe up -d`. Otherwise restore that "
+                        "backup.",
+                        s->args->member, deleted);
 }
 
 const char *store_damage_alarm(actor_t *me) {
     const store_t *s = actor_state(me);
-    return arena_printf(actor_arena(me),
-                        "The store of %s is damaged: %s. It serves on while the others are no "
-                        "majority, but may stop at any write. Type now: `sudo troupe backup`. Then "
-                        "start the missing masters; if none is missing, restore that backup. If "
-                        "the backup fails, save what has changed since the last one with "
-                        "`troupectl get KIND -A -o yaml` before you stop this master. If that "
-                        "fails, too, restart Troupe here: the start names the next step.",
-                        s->args->member, s->damage);
+    return arena_printf(
+        actor_arena(me),
+        "The store of %s is damaged: %s. It serves on while the others are no "
+        "sound majority, but may stop at any write. Type now: `sudo troupe backup`. Then "
+        "start the missing masters; if none is missing, restore that backup. If "
+        "the backup fails, save what has changed since the last one with "
+        "`troupectl get KIND -A -o yaml` before you stop this master. If that "
+        "fails, too, restart Troupe here: the start names the next step.",
+        s->args->member, s->damage);
 }
 
 void store_note_damage(actor_t *me, const char *why) {
@@ -61,6 +103,7 @@ void store_on_disk_damaged(actor_t *me, const message_t *msg, const void *body) 
 void store_verify_step(actor_t *me) {
     store_t *s = actor_state(me);
     if (!s->verified) {
+        s->had_log |= offline_has_log(s->args->data_dir);
         rocks_uncache(s->kv);
         damage_uncache(s->args->data_dir, "db");
     }

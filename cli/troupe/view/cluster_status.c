@@ -255,6 +255,12 @@ const char *status_why_not_stop(arena_t *arena, const cluster_status_t *status) 
         if (!votes(p) || p->lag >= STATUS_BEHIND_ENTRIES)
             return arena_printf(arena, "%s is still catching up", p->member);
     }
+    for (size_t i = 0; i <= status->links.others_len; i++) {
+        const Store__StatusReply *of = i ? status->links.others[i - 1] : store;
+        if (repair_reports_damage(of))
+            return arena_printf(arena, "the store of %s is damaged; see `troupe status`",
+                                of->member);
+    }
     const char *idle = idle_api_server(status);
     if (idle) return arena_printf(arena, "the API server of %s does not serve", idle);
     return is_empty(status->links.missing) ? NULL : "links between the masters are missing";
