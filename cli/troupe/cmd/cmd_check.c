@@ -15,6 +15,7 @@
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/str_list.h"
 #include <unistd.h>
@@ -65,16 +66,21 @@ static const char *topology_of(arena_t *arena, const check_args_t *a, bool is_ru
     return access(prepared, R_OK) == 0 ? prepared : "@all-in-one";
 }
 
-static void report_files(check_report_t *report, arena_t *arena, const topology_t *t) {
+static void report_files(check_report_t *report, arena_t *arena, const topology_t *t,
+                         bool is_set_up) {
     why_t why;
     if (data_record_check_files(t, &why))
         return check_report_add(report, CHECK_FAILED, "data", why.text);
+    // A role that is not set up yet has no folder of machines. Only root can read the key.
+    err_t err = t->machines && is_set_up ? topology_check_machines(t, &why) : ERR_OK;
+    if (err && err != ERR_PERMISSION)
+        check_report_add(report, CHECK_FAILED, "configuration", why.text);
     const config_findings_t found = config_check(arena, t);
     check_report_add(report, CHECK_FAILED, "configuration", text_str(&found.errors));
     check_report_add(report,
                      config_check_is_new(arena, t->vars.data) ? CHECK_FAILED : CHECK_WARNING,
                      "configuration", text_str(&found.warnings));
-    if (!found.errors.len && !found.warnings.len)
+    if (!report->failures && !found.warnings.len)
         check_report_add(report, CHECK_OK, "configuration", "no mistakes");
 }
 
@@ -176,7 +182,7 @@ static err_t check(check_report_t *report, arena_t *arena, const check_args_t *a
     topology_t t;
     err_t err = topology_load(arena, topology_of(arena, a, is_running), &a->vars, &t, why);
     if (err) return err;
-    report_files(report, arena, &t);
+    report_files(report, arena, &t, is_running || !(a->master || a->worker || a->witness));
     if (is_running && role_is_in(&t, "apiserver")) return report_cluster(report, arena, a, why);
     if (a->nodes_len)
         return why_set(why, ERR_USAGE, "%s: nodes can be named only on a running master",

@@ -7,6 +7,7 @@
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/view/status_query.h"
 #include "runtime/base/version.h"
 #include "runtime/net/https_client.h"
@@ -89,6 +90,7 @@ static err_t check(const store_ops_t *o, arena_t *arena, why_t *why) {
         return why_set(why, ERR_INVALID, "it would not start with this configuration:\n%.*s",
                        (int)found.errors.len - 1, found.errors.at);
     err = data_record_check(&topology, why);
+    if (!err && topology.machines) err = topology_check_machines(&topology, why);
     if (err) return why_wrap(why, err, "it would not start");
     printf("It accepts the configuration%s\n%s", found.warnings.len ? ", with warnings:" : ".",
            text_str(&found.warnings));

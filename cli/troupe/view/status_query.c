@@ -214,14 +214,35 @@ static const char *key_problem(arena_t *arena, const topology_vars_t *vars) {
                         keys.dir);
 }
 
+static err_t check_topology_file(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    last_start_t last;
+    if (last_start_load(arena, vars->data, &last, NULL) || *or_empty(last.topology) != '/' ||
+        !fs_is_missing(last.topology))
+        return ERR_OK;
+    return why_set(why, ERR_NOT_FOUND,
+                   "%s is missing. Put it back. If `troupe init` or `troupe join` wrote it, type "
+                   "that again",
+                   last.topology);
+}
+
+// Only root can read the machine's key.
+static err_t check_machines(const topology_t *t, why_t *why) {
+    err_t err = t->machines ? topology_check_machines(t, why) : ERR_OK;
+    return err == ERR_PERMISSION ? ERR_OK : err;
+}
+
 static const char *file_problem(arena_t *arena, const topology_vars_t *vars) {
     topology_t topology;
     why_t why;
     if (path_probe(arena_printf(arena, "%s/volumes", vars->data), &why))
         return arena_printf(arena, "Pods cannot use their volumes: %s", why.text);
-    if (!load_last_topology(arena, vars, &topology) ||
-        !(data_record_check_files(&topology, &why) || data_place_check(&topology.vars, &why)))
-        return NULL;
+    // key_problem reports the machine's key.
+    bool is_refused =
+        load_last_topology(arena, vars, &topology)
+            ? data_record_check_files(&topology, &why) || data_place_check(&topology.vars, &why) ||
+                  (!topology_check_own_key(&topology, NULL) && check_machines(&topology, &why))
+            : check_topology_file(arena, vars, &why) != ERR_OK;
+    if (!is_refused) return NULL;
     // The running store still has its files open.
     const char *first =
         data_record_check_stopped(vars, NULL)
@@ -236,10 +257,12 @@ static err_t explain_refusal(arena_t *arena, const topology_vars_t *vars, err_t 
     why_t refusal;
     if (err != ERR_PERMISSION && data_record_check_disks(vars, why)) return err;
     if (data_place_check_restart(vars, why)) return err;
-    if (!data_record_check_stopped(vars, NULL) && load_last_topology(arena, vars, &topology) &&
-        data_record_check(&topology, &refusal) == ERR_NOT_FOUND)
-        return why_set(why, err, "%s", refusal.text);
-    return err;
+    if (data_record_check_stopped(vars, NULL)) return err;
+    bool is_refused = load_last_topology(arena, vars, &topology)
+                          ? data_record_check(&topology, &refusal) == ERR_NOT_FOUND ||
+                                check_machines(&topology, &refusal)
+                          : check_topology_file(arena, vars, &refusal) != ERR_OK;
+    return is_refused ? why_set(why, err, "%s", refusal.text) : err;
 }
 
 err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, why_t *why) {

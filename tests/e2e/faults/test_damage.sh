@@ -98,3 +98,32 @@ done
 check "one sound master of three rebuilds nothing" test -e "$WORK/m1/data/store/damaged"
 t m3 up -d > /dev/null
 check "with a majority the first master is repaired" until_true 90 is_repaired m1
+
+# ---- other files that a start needs
+mv "$WORK/m2/config/topology.yaml" "$WORK"
+check "status names a lost topology file" says 'would not start again: .*topology.yaml is missing' m2 status
+mv "$WORK/topology.yaml" "$WORK/m2/config"; mv "$WORK/m2/config/keys/m2.cert_secret" "$WORK"
+check "a master without its key may not be restarted" says 'would not start: the secret key' m2 upgrade --check
+mv "$WORK/m2.cert_secret" "$WORK/m2/config/keys"
+
+# ---- files of a store are deleted while it has them open
+tables=("$WORK"/m2/data/store/db/*.sst); mv "${tables[@]}" "$WORK"
+check "status on another master names a deleted table" says 'The store of m2 is damaged: .*sst is missing.*troupe backup' m1 status
+check "and no master may be restarted" says 'do not restart this machine now: the store of m2' m3 upgrade --check
+mv "$WORK"/*.sst "$WORK/m2/data/store/db"
+check "until it is put back" until_true 30 is_whole
+
+down m2; down m3; mv "$WORK/m2/config/machines" "$WORK"
+for verb in status check; do check "$verb on a stopped master names a lost folder of machines" says 'folder of machines .* is missing' m2 $verb; done
+mv "$WORK/machines" "$WORK/m2/config"
+
+# ---- two masters find their damage at the same time
+starting=()
+for h in m2 m3; do
+    { : > "$WORK/$h/data/troupe.log"; t $h up -d > /dev/null; rm "$WORK/$h"/data/store/log/0*.seg; } & starting+=($!)
+done
+wait "${starting[@]}"
+for h in m2 m3; do await 60 grep -q "The store of $h is damaged" "$WORK/$h/data/troupe.log"; done
+wait_s 3
+check "neither stops" test ! -e "$WORK/m2/data/store/damaged" -a ! -e "$WORK/m3/data/store/damaged"
+check "so a backup can be made" t m2 backup "$WORK/last.backup"
