@@ -341,6 +341,14 @@ static void check_disk(const host_checking_t *c) {
                             c->needs->log_dir),
                arena_printf(c->arena, "delete files, or mount it writable; see `df %s`",
                             c->needs->log_dir));
+    if (f->refuses_pods)
+        report(c, "DiskAlmostFull", HOST_WARNING,
+               arena_printf(c->arena,
+                            "the disk of %s/pods is missing or full: new pods may not start", dir),
+               arena_printf(c->arena,
+                            "mount it, or delete pods with large emptyDir volumes; see `sudo du "
+                            "-xhd1 %s/pods/`",
+                            dir));
     if (f->disk_free_bytes < least_bytes)
         report(c, "DiskAlmostFull", HOST_WARNING,
                arena_printf(c->arena,

@@ -126,7 +126,8 @@ typedef struct {
     const char *resolv_conf;  // text; NULL: it cannot be read
     int64_t disk_bytes, disk_free_bytes, inodes, inodes_free; // 0 in total: not known
     bool is_on_overlayfs; // containerd's folder in the data folder
-    bool is_read_only;    // that folder, or the data folder
+    bool is_read_only;    // that folder, the folder of pods, or the data folder
+    bool refuses_pods;    // the disk of the folder of pods is another one, and missing or full
     bool refuses_logs;    // the disk of the pods' logs is another one, and full or read-only
     int64_t wall_ms;
 } host_facts_t;

@@ -161,14 +161,21 @@ static bool is_blocked(arena_t *arena, const char *path) {
     return *dir && (stat(dir, &st) ? errno == ENOENT : !S_ISDIR(st.st_mode));
 }
 
-static bool refuses_logs(arena_t *arena, const host_needs_t *needs) {
-    struct statfs logs, data;
-    if (*or_empty(needs->log_dir) == '/' && is_blocked(arena, needs->log_dir)) return true;
-    if (!find_disk(arena, needs->log_dir, &logs) || !find_disk(arena, needs->data_dir, &data) ||
-        !memcmp(&logs.f_fsid, &data.f_fsid, sizeof logs.f_fsid))
+// Returns true if the folder cannot be made, or is on another disk that is full or read-only.
+static bool refuses_files(arena_t *arena, const char *dir, const char *data_dir) {
+    struct statfs own, data;
+    if (*dir == '/' && is_blocked(arena, dir)) return true;
+    if (!find_disk(arena, dir, &own) || !find_disk(arena, data_dir, &data) ||
+        !memcmp(&own.f_fsid, &data.f_fsid, sizeof own.f_fsid))
         return false;
-    return (logs.f_blocks && !logs.f_bavail) || (logs.f_files && !logs.f_ffree) ||
-           logs.f_flags & ST_RDONLY || disk_refuses_writes(needs->log_dir);
+    return (own.f_blocks && !own.f_bavail) || (own.f_files && !own.f_ffree) ||
+           own.f_flags & ST_RDONLY || disk_refuses_writes(dir);
+}
+
+static void read_pod_disk(arena_t *arena, const char *data_dir, host_facts_t *facts) {
+    const char *dir = arena_printf(arena, "%s/pods", data_dir);
+    facts->is_read_only |= disk_refuses_writes(dir);
+    facts->refuses_pods = !facts->is_read_only && refuses_files(arena, dir, data_dir);
 }
 
 void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *ret_facts) {
@@ -192,7 +199,8 @@ void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *re
     if (!is_empty(needs->resolv_conf) && fs_read_start(needs->resolv_conf, text, sizeof text))
         facts.resolv_conf = arena_strdup(arena, text);
     if (!is_empty(needs->data_dir)) read_disk(arena, needs->data_dir, &facts);
-    facts.refuses_logs =
-        !is_empty(needs->data_dir) && !is_empty(needs->log_dir) && refuses_logs(arena, needs);
+    if (!is_empty(needs->data_dir)) read_pod_disk(arena, needs->data_dir, &facts);
+    facts.refuses_logs = !is_empty(needs->data_dir) && !is_empty(needs->log_dir) &&
+                         refuses_files(arena, needs->log_dir, needs->data_dir);
     *ret_facts = facts;
 }

@@ -227,5 +227,11 @@ check "the command of the message gives it up" sh -c "$(grep -o 'sed -i .*' <<< 
 check "it starts on a plain disk, with an image for sandboxes that does not exist" m1_up
 eventually "the test sandbox fails" has_condition SandboxFails 'lab.invalid/pause:1.*troupe image import'
 check_text "and the node is not Ready for that" '^False pods cannot start' "$(condition Ready status) $(condition Ready)"
+on m1 sh -c 'mount -t tmpfs -o size=4k pods "$0" && head -c 4096 /dev/zero > "$0/file"' "$WORK/m1/data/pods"
+eventually "a full disk for the folders of pods is a condition" has_condition DiskAlmostFull 'data/pods is missing or full'
+on m1 mount -o remount,ro "$WORK/m1/data/pods"
+eventually "so is a read-only one" has_condition DiskUnfit 'is read-only'
+on m1 umount "$WORK/m1/data/pods"
+eventually "until it is writable" lacks_condition DiskUnfit
 on m1 sh -c 'mount --bind "$0" "$0" && mount -o remount,bind,ro "$0"' "$WORK/m1/data/containerd"
 eventually "a disk that becomes read-only is a condition" has_condition DiskUnfit 'is read-only'
