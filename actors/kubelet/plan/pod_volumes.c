@@ -776,13 +776,13 @@ static void add_claims_again(steps_t *s, const Core__Container *c) {
     }
 }
 
-// It would do the same for a hostPath that must be a directory.
-static void add_host_directories_again(steps_t *s, const Core__Container *c) {
+// It would do the same for a hostPath that must exist, or must not be a directory.
+static void add_host_paths_again(steps_t *s, const Core__Container *c) {
     const Core__PodSpec *spec = s->scene->pod->spec;
     for (size_t i = 0; i < spec->n_volumes; i++) {
         const Core__Volume *v = spec->volumes[i];
         const Core__HostPathVolumeSource *host = v->volumesource ? v->volumesource->hostpath : NULL;
-        if (host && streq(or_empty(host->type), "Directory") &&
+        if (host && !is_empty(host->type) && !streq(host->type, "DirectoryOrCreate") &&
             REPEATED_NAMED(c, volumemounts, or_empty(v->name)))
             add(s, NODE__HOST_STEP__KIND__REQUIRE, or_empty(host->path))->host_path_type =
                 host->type;
@@ -810,7 +810,7 @@ Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_membe
         ->mode = 0666;
     add_image_volumes(&s, m->spec);
     add_claims_again(&s, m->spec);
-    if (attempt) add_host_directories_again(&s, m->spec);
+    if (attempt) add_host_paths_again(&s, m->spec);
     env_t env = {.arena = arena};
     // What is wrong with the environment is said when the container is made.
     if (pod_env(scene, m->spec, &env, NULL)) env.len = 0;

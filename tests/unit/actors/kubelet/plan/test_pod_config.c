@@ -709,6 +709,27 @@ Test(pod_config, a_container_restarts_only_if_its_host_directory_exists)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_config, no_directory_takes_the_place_of_a_host_file_at_a_restart)
+{
+    static const char *const types[] = {"File", "FileOrCreate", "Socket", "CharDevice"};
+    for (size_t i = 0; i < LENGTH_OF(types); i++) {
+        char spec[256];
+        snprintf(spec, sizeof spec,
+                 "volumes: [{name: v, hostPath: {path: /f, type: %s}}], containers: "
+                 "[{name: c, image: i, volumeMounts: [{name: v, mountPath: /v}]}]",
+                 types[i]);
+        stage_t s;
+        stage_open(&s, NULL, spec);
+        const pod_member_t member = {.spec = s.scene.pod->spec->containers[0]};
+        const Node__HostPrepare *steps = pod_container_steps(&s.scene, &member, 1, &s.arena);
+        const Node__HostStep *last = steps->steps[steps->n_steps - 1];
+        cr_assert_eq(last->kind, NODE__HOST_STEP__KIND__REQUIRE, "%s", types[i]);
+        cr_expect_str_eq(last->host_path_type, types[i]);
+        arena_done(&s.arena);
+    }
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_config, the_containers_of_a_pod_share_one_size_limit)
 {
     for (int containers = 100; containers <= 200; containers += 100) {
