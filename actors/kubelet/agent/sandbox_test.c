@@ -53,6 +53,8 @@ const char *sandbox_test_failure_text(const kubelet_args_t *args, const char *er
                            "let the node reach the registry of %s, or import that image with "
                            "`sudo troupe image import FILE`",
                            args->sandbox_image)
+        : strstr(error, "failed to stat parent")
+            ? "an image has lost its files; type `sudo troupe image repair` there, and reboot"
             : "remove this cause; the node then repeats the test by itself";
     return arena_printf(arena, "pods cannot start: the test sandbox has failed: %s. To fix it: %s",
                         without_ids(error, arena), cure);

@@ -32,6 +32,8 @@ Test(sandbox_test, the_text_of_a_failure_is_short_and_the_same_at_each_attempt)
     cr_expect(strstr(text, "sandbox \"ID\": faded 12. To fix it"), "%s", text);
     cr_expect(strstr(sandbox_test_failure_text(&args, "failed to get sandbox image", &arena),
                      "registry of pause:1, or import"));
+    cr_expect(strstr(sandbox_test_failure_text(&args, "failed to stat parent: stat /x", &arena),
+                     "troupe image repair"));
     text_t error = {.arena = &arena};
     text_add(&error, "\xff");
     for (size_t i = 0; i < LONG_CHARACTERS; i++) text_add(&error, "ä");
