@@ -57,7 +57,10 @@ static err_t read_public(const char *path, char ret[static MACHINE_KEY_SIZE], wh
 err_t key_files_open(const char *dir, const char *name, char ret[static MACHINE_KEY_SIZE],
                      why_t *why) {
     CLEANUP(free_charp) char *path = str_printf("%s/%s.cert_secret", dir, name);
-    err_t err = fs_is_missing(path) ? key_files_create(dir, name, false, why) : ERR_OK;
+    CLEANUP(free_charp) char *public_path = str_printf("%s/%s.cert", dir, name);
+    bool is_new = fs_is_missing(path);
+    if (is_new) (void)unlink(public_path); // it is of no use without its secret key
+    err_t err = is_new ? key_files_create(dir, name, false, why) : ERR_OK;
     return err ? err : read_public(path, ret, why);
 }
 
