@@ -4,8 +4,8 @@
 #include "runtime/base/text.h"
 
 enum {
-    PROGRAM_OUTPUT_MAX_BYTES = 512
-                               << 20, // iptables-save prints a million rules within a node's limits
+    // Within a node's limits, iptables-save prints a million rules.
+    PROGRAM_OUTPUT_MAX_BYTES = 512 << 20,
     PROGRAM_TIMEOUT_MS = 60 * 1000,
     PROGRAM_NOT_FOUND = -1,
     PROGRAM_FAILED = -2, // it could not be started, was killed, timed out or printed too much

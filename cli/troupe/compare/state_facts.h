@@ -35,7 +35,7 @@ extern const char *const facts_subject_names[FACTS_SUBJECTS];
 #define GIVEN_DEVICE        "device" // with the node's address; missing: the proxy has noRoutes
 #define GIVEN_OTHER_ROUTE   "other route" // of other programs: "DESTINATION GATEWAY DEVICE"
 #define GIVEN_LISTENER      "listener"    // "80/tcp"
-#define GIVEN_TABLE         "table"       // of nftables
+#define GIVEN_TABLE         "table"       // an active nftables table
 #define GIVEN_OWN_CNI       "cni"         // Troupe's containerd and proxy connect the pods
 #define GIVEN_DNS           "dns"         // the node runs a DNS server
 
