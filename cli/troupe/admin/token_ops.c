@@ -1,11 +1,24 @@
 #include "cli/troupe/admin/token_ops.h"
+#include "actors/gateway/gateway.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/role.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/format/ip.h"
 
-const char *token_address(arena_t *arena, const char *address) {
-    if (ip_is_v6(address)) return ip_with_port(arena, address, GATEWAY_PORT);
+static int gateway_port(arena_t *arena, const topology_vars_t *vars) {
+    last_start_t last;
+    topology_t topology;
+    const gateway_args_t *gateway = NULL;
+    if (vars && !last_start_load(arena, vars->data, &last, NULL) && last.topology &&
+        !topology_load(arena, last.topology, vars, &topology, NULL))
+        gateway = role_first_args("gateway", &topology, arena);
+    return (int)(gateway && gateway->port ? gateway->port : gateway_args_default.port);
+}
+
+const char *token_address(arena_t *arena, const topology_vars_t *vars, const char *address) {
+    if (ip_is_v6(address)) return ip_with_port(arena, address, gateway_port(arena, vars));
     bool has_port = strchr(address, ':') && !has_suffix(address, "]");
-    return has_port ? address : arena_printf(arena, "%s:%d", address, GATEWAY_PORT);
+    return has_port ? address : arena_printf(arena, "%s:%d", address, gateway_port(arena, vars));
 }
 
 static err_t read_ca(arena_t *arena, const topology_vars_t *vars, const char **ret_pem,
@@ -34,7 +47,7 @@ err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars
                    const char *address, const join_token_t *token, const char **ret_line,
                    why_t *why) {
     if (!address) address = vars->node_ip;
-    const char *ca = "", *at = token_address(arena, address);
+    const char *ca = "", *at = token_address(arena, vars, address);
     char hash[PKI_HASH_MAX];
     err_t err = read_ca(arena, vars, &ca, why);
     if (!err) err = pki_key_hash(ca, strlen(ca), hash, why);
@@ -45,7 +58,9 @@ err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars
     err = admin_apply(client, arena, text_str(&rights), why);
     if (!err) err = admin_apply(client, arena, text_str(&secret), why);
     // Brackets would be a pattern to a shell.
-    join_line_print(&line, ip_is_v6(address) ? address : at, token->token, hash);
+    bool is_bare = ip_is_v6(address) && streq(at, token_address(arena, NULL, address));
+    if (!is_bare && *at == '[') at = arena_printf(arena, "'%s'", at);
+    join_line_print(&line, is_bare ? address : at, token->token, hash);
     *ret_line = text_str(&line);
     return err;
 }

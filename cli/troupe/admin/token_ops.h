@@ -3,10 +3,9 @@
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/join_token.h"
 
-#define GATEWAY_PORT 6443
-
-// "HOST:PORT" of a master; the port is added where `address` has none.
-const char *token_address(arena_t *arena, const char *address);
+// Returns "HOST:PORT" of a master. An address without a port gets that of this machine's gateway,
+// or the default if `vars` is NULL or the machine has none.
+const char *token_address(arena_t *arena, const topology_vars_t *vars, const char *address);
 
 // Creates or updates the Machine of a master.
 err_t token_add_master(client_t *client, arena_t *arena, const char *name, const char *address,

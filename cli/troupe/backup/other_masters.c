@@ -10,6 +10,7 @@ enum { TIMEOUT_MS = 2000 };
 
 typedef struct {
     arena_t *arena;
+    const topology_vars_t *vars;
     const char *ca;
     bool must_serve;
     map_t asked; // addresses
@@ -19,7 +20,8 @@ typedef struct {
 static void ask(master_probe_t *p, const char *name, const char *address) {
     if (p->found || is_empty(address) || map_get(&p->asked, address)) return;
     map_put(&p->asked, address, p);
-    const https_client_t client = {token_address(p->arena, address), p->ca, NULL, TIMEOUT_MS};
+    const https_client_t client = {token_address(p->arena, p->vars, address), p->ca, NULL,
+                                   TIMEOUT_MS};
     https_answer_t answer;
     if (https_call(&client, p->must_serve ? JOIN_INFO_PATH : "/livez", NULL, &answer, NULL)) return;
     const machine_entry_t master = {.name = name, .address = address};
@@ -45,7 +47,8 @@ static void ask_those_of_backup(master_probe_t *p, const Store__SnapshotChunk *b
     if (backup->origin) ask(p, backup->origin->node, backup->origin->node_ip);
 }
 
-static void ask_those_of_folder(master_probe_t *p, const topology_vars_t *vars) {
+static void ask_those_of_folder(master_probe_t *p) {
+    const topology_vars_t *vars = p->vars;
     known_machine_t *files = NULL;
     size_t len = 0;
     if (machine_files_read(p->arena, arena_printf(p->arena, "%s/machines", vars->config), &files,
@@ -67,16 +70,17 @@ const machine_entry_t *other_masters_find(arena_t *arena, const topology_vars_t 
     if (saved) text_addf(&ca, "%s\n", text_of(arena, saved));
     fs_read(arena_printf(arena, "%s/pki/ca.crt", vars->data), BACKUP_FILE_MAX_BYTES, &ca, NULL);
     if (!ca.len) return NULL;
-    master_probe_t p = {arena, text_str(&ca), must_serve};
-    ask_those_of_folder(&p, vars);
+    master_probe_t p = {
+        .arena = arena, .vars = vars, .ca = text_str(&ca), .must_serve = must_serve};
+    ask_those_of_folder(&p);
     if (backup) ask_those_of_backup(&p, backup);
     map_done(&p.asked);
     return p.found;
 }
 
 bool other_masters_one_serves(arena_t *arena, const topology_vars_t *vars) {
-    master_probe_t p = {.arena = arena, .must_serve = true};
-    ask_those_of_folder(&p, vars);
+    master_probe_t p = {.arena = arena, .vars = vars, .must_serve = true};
+    ask_those_of_folder(&p);
     map_done(&p.asked);
     return p.found;
 }

@@ -1,5 +1,6 @@
 // cmd_api_address - shows, sets or removes the one address under which clients reach all masters.
 #include "cli/troupe/admin/api_address_ops.h"
+#include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/topology/vars.h"
@@ -56,7 +57,7 @@ err_t cmd_api_address(int argc, char **argv, why_t *why) {
     client_destroy(&client);
     if (err) return err;
     if (*address.host)
-        printf("The API is at https://%s:6443, %s.\n", address.host,
+        printf("The API is at https://%s, %s.\n", token_address(&arena, &flags.vars, address.host),
                address.is_virtual ? "held by the leading master"
                                   : "which must lead to the masters");
     else

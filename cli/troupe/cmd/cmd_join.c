@@ -193,7 +193,7 @@ static err_t set_up(arena_t *arena, const join_args_t *a, const machine_entry_t 
 }
 
 static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t *why) {
-    const char *ca = NULL, *master = token_address(arena, typed);
+    const char *ca = NULL, *master = token_address(arena, NULL, typed);
     machine_entry_t self = {.name = a->vars.node, .role = role_of(a), .address = ""};
     if (self.role != MACHINE_WORKER) self.address = a->address ? a->address : a->vars.node_ip;
     join_answer_t answer = {0};
@@ -237,7 +237,7 @@ err_t cmd_join(int argc, char **argv, why_t *why) {
                         options);
     arena_t arena = {0};
     err = check_args(&args, master, why);
-    if (!err && *token_address(&arena, master) == '[') args.vars.family = IP_V6;
+    if (!err && *token_address(&arena, NULL, master) == '[') args.vars.family = IP_V6;
     data_choice_follow(&arena, &args.vars);
     if (!err) err = vars_complete(&arena, &args.vars, why);
     if (!err) err = join(&arena, &args, master, why);

@@ -45,7 +45,7 @@ static err_t check_member(const store_ops_t *o, arena_t *arena, why_t *why) {
 // needs none for this advice.
 static const char *ask_version(arena_t *arena, const char *address) {
     enum { TIMEOUT_MS = 3000 };
-    const https_client_t client = {.address = token_address(arena, address),
+    const https_client_t client = {.address = token_address(arena, NULL, address),
                                    .timeout_ms = TIMEOUT_MS};
     https_answer_t answer;
     if (https_call(&client, "/version", NULL, &answer, NULL)) return NULL;

@@ -90,7 +90,8 @@ static err_t update_cluster_info(rotation_t *r, arena_t *arena, const char *ca, 
     err_t err = admin_list(r->client, arena, &configmap_kind, "kube-public",
                            "metadata.name=cluster-info", &found, why);
     if (err || !found.len) return err;
-    const char *address = token_address(arena, api_address_or_own(arena, &r->ops.vars));
+    const char *address =
+        token_address(arena, &r->ops.vars, api_address_or_own(arena, &r->ops.vars));
     text_t objects = {.arena = arena};
     join_rights_print(&objects, arena_printf(arena, "https://%s", address), ca);
     return admin_apply(r->client, arena, text_str(&objects), why);

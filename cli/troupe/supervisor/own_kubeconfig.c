@@ -63,8 +63,8 @@ static const char *admin_path(arena_t *arena, const topology_vars_t *vars) {
 err_t own_kubeconfig_admin(arena_t *arena, const topology_vars_t *vars, const char *host,
                            why_t *why) {
     // The certificate has this name, whatever leads to the master.
-    const kubeconfig_t config = {.server =
-                                     arena_printf(arena, "https://%s", token_address(arena, host)),
+    const kubeconfig_t config = {.server = arena_printf(arena, "https://%s",
+                                                        token_address(arena, vars, host)),
                                  .server_name = streq(host, vars->node_ip) ? NULL : "kubernetes",
                                  .user = "admin"};
     return kubeconfig_save(admin_path(arena, vars), arena_printf(arena, "%s/pki", vars->data),
