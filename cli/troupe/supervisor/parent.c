@@ -1,12 +1,13 @@
 #include "cli/troupe/supervisor/parent.h"
-#include "cli/troupe/supervisor/crash_loop.h"
 #include "cli/troupe/supervisor/backup_timer.h"
 #include "cli/troupe/supervisor/child_status.h"
+#include "cli/troupe/supervisor/crash_loop.h"
 #include "cli/troupe/supervisor/manifest_watch.h"
 #include "cli/troupe/supervisor/notify.h"
 #include "cli/troupe/supervisor/strikes.h"
 #include "cli/troupe/topology/placement.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/text.h"
 #include "runtime/io/logfile.h"
@@ -37,6 +38,7 @@ enum {
     LATE_MS = 500,             // we were not running either: nobody's silence says anything
     LOG_MAX_BYTES = 16 << 20,  // one older log is kept
     LOG_LOOK_MS = 10 * 1000,   // at most so often, when something else woke us
+    SOCKETS_CHECK_MS = 5000,   // the same
     FD_FREE = 16,              // our descriptors lie above those that a child gets
 };
 
@@ -77,6 +79,7 @@ typedef struct {
     bool stopping;
     size_t stop_at;           // the child that is being stopped is children[stop_at - 1]
     int64_t log_due_ms;       // when its length is looked at next
+    int64_t sockets_due_ms;   // when the files of sockets are checked next
     int64_t stop_deadline_ms; // 0: it has not got its SIGTERM yet
     err_t failed;             // the first start went wrong
     why_t why;
@@ -441,10 +444,28 @@ static int64_t watch_children(parent_t *p) {
     return p->ping_ms < next_ms ? p->ping_ms : next_ms;
 }
 
-// Restarts all children if the machine's address or clock has changed. Returns when to look again.
+// Returns whether a socket between the children was deleted, so that none can connect again.
+static bool find_lost_socket(parent_t *p) {
+    int64_t now_ms = clock_monotonic_ms();
+    if (now_ms < p->sockets_due_ms) return false;
+    p->sockets_due_ms = now_ms + SOCKETS_CHECK_MS;
+    for (const child_t *c = p->children; c < p->children + p->len; c++)
+        for (size_t i = 0; c->ready && !c->renew_ms && i < c->process->listens_len; i++) {
+            const listen_options_t *socket = &c->process->listens[i];
+            if (!socket->is_for_parts || !fs_is_missing(socket->endpoint + strlen("ipc://")))
+                continue;
+            log_warn("troupe", "the socket %s was deleted", socket->endpoint);
+            return true;
+        }
+    return false;
+}
+
+// Restarts all children if the machine's address or clock has changed, or a socket is lost.
+// Returns when to look again.
 static int64_t watch_machine(parent_t *p) {
     int64_t due_ms = INT64_MAX;
-    if (p->stopping || !machine_watch_look(p->options->watch, &due_ms)) return due_ms;
+    if (p->stopping || (!machine_watch_look(p->options->watch, &due_ms) && !find_lost_socket(p)))
+        return due_ms;
     log_info("troupe", "restarting all processes; containers keep running");
     for (size_t i = 0; i < p->len; i++) {
         child_t *c = &p->children[i];

@@ -70,6 +70,9 @@ check "and refuses on the other node" await 20 health_is m1 503
 check_text "the agents listen only on loopback" '^127\.0\.0\.1$' "$({ ports_of m1 m1/agent; ports_of w1 w1; } | sed 's/:[0-9]*$//' | sort -u | xargs)"
 on w1 kill -9 "$(pid_of w1/edge w1)"
 check "a new edge opens the health check port again" await 30 health_is w1 200
+rm -r "$WORK/w1/run/edge"
+on w1 kill -9 "$(pid_of w1/edge w1)"
+check "also after its socket was deleted" await 30 health_is w1 200
 ctl delete service local > /dev/null
 check "and closes it with its Service" await 20 health_is w1 000
 chmod 600 "$WORK/resolv.conf" && echo 'options attempts:3' >> "$WORK/resolv.conf"
