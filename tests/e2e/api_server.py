@@ -2,6 +2,7 @@
 
 Its group has one kind, Guest. There is one object of it: the client, as the gateway names it.
 It also serves one external metric for autoscalers, and prints the user that reads it.
+The metric "held" has the same value, and is answered only after a request for /release.
 A modern server has aggregated discovery and OpenAPI documents, too.
 /page is an HTML page; /moved leads there and names the path at which the proxy was asked; /cut is a
 page that breaks off; /echo changes to a protocol that sends back each line.
@@ -12,6 +13,7 @@ import json
 import socketserver
 import ssl
 import sys
+import threading
 from typing import Any
 
 GROUP = "guests.example.com"
@@ -21,6 +23,8 @@ DISCOVERY = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryLis
 KIND = {"group": GROUP, "version": "v1", "kind": "Guest"}
 
 QUEUE = "/apis/external.metrics.k8s.io/v1beta1/namespaces/default/queue"
+HELD = QUEUE.replace("queue", "held")
+RELEASED = threading.Event()
 PAGE = b'<a href="/rewriteme">test</a>'
 RESOURCES = {
     "kind": "APIResourceList",
@@ -113,6 +117,12 @@ class Server(http.server.BaseHTTPRequestHandler):
         certificate = self.connection.getpeercert()
         names = dict(part[0] for part in (certificate or {}).get("subject", ()))
         path = self.path.partition("?")[0]
+        if path == "/release":
+            RELEASED.set()
+        if path == HELD:
+            print("a metric is held", flush=True)
+            RELEASED.wait(60)
+            path = QUEUE
         found = document(
             path,
             self.headers.get("X-Remote-User", ""),

@@ -4,7 +4,8 @@
 //     sync: ask for the metrics ──► outcome: keep the answer ──► sync: plan, scale, write the
 //     status
 //
-// The cache has only the metadata of custom objects: a target of such a kind is asked for before.
+// The cache has only the metadata of custom objects. A target of such a kind is read before each
+// metric and after the last, because a user may scale it while a slow metric is awaited.
 #include "actors/controllers/rows.h"
 #include "actors/controllers/scaling/autoscaler_plan.h"
 #include "runtime/api/selector.h"
@@ -311,6 +312,7 @@ static void keep_values(controller_t *c, autoscaler_memory_t *m, const char *pat
 static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
                     const api_failure_t *failure) {
     autoscaler_memory_t *m = controller_memory(c, w->key);
+    if (w->verb == WRITE_READ || w->kind == &podmetrics_kind) blob_unref(&m->target);
     if (w->verb == WRITE_LIST) {
         keep_answer(m, w, obj, failure);
         controller_touch(c, w->key);

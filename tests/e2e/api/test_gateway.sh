@@ -263,7 +263,25 @@ may_read_metric() { # GROUP VERB; a real server of metrics sends this review
 }
 check_text "its user may list external metrics" '"allowed":true' "$(may_read_metric external.metrics.k8s.io list)"
 check_text "and get custom metrics" '"allowed":true' "$(may_read_metric custom.metrics.k8s.io get)"
-ctl delete hpa/worker replicaset/worker apiservice/v1beta1.external.metrics.k8s.io > /dev/null
+ctl create -f - > /dev/null << Y
+{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: pools.scaled.test}, spec: {group: scaled.test, scope: Namespaced,
+  names: {kind: Pool, plural: pools}, versions: [{name: v1, served: true, storage: true,
+  subresources: {scale: {specReplicasPath: .spec.replicas, statusReplicasPath: .status.replicas, labelSelectorPath: .status.selector}},
+  schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}
+Y
+await 20 ctl apply -f - <<< '{apiVersion: scaled.test/v1, kind: Pool, metadata: {name: pool}, spec: {replicas: 1}, status: {replicas: 1, selector: app=pool}}'
+ctl create -f - > /dev/null << Y
+{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: pool}, spec: {maxReplicas: 5,
+ scaleTargetRef: {apiVersion: scaled.test/v1, kind: Pool, name: pool},
+ metrics: [{type: External, external: {metric: {name: held}, target: {type: AverageValue, averageValue: "10"}}}]}}
+Y
+is_metric_held() { ctl logs guests | grep 'a metric is held'; }
+await 40 is_metric_held
+ctl patch pool pool --type=merge -p '{"spec": {"replicas": 0}}' > /dev/null
+as admin GET /api/v1/namespaces/default/pods/https:guests:8443/proxy/release > /dev/null
+await 20 ctl wait --for=condition=AbleToScale hpa/pool
+check_text "a target that is scaled to 0 during the read of a metric stays there" '^0$' "$(ctl get pool pool -o 'jsonpath={.spec.replicas}')"
+ctl delete hpa/pool crd/pools.scaled.test hpa/worker replicaset/worker apiservice/v1beta1.external.metrics.k8s.io > /dev/null
 page=/api/v1/namespaces/default/pods/https:guests:8443/proxy
 check_text "links of a page lead through the proxy" "^<a href=\"$page/rewriteme\">test</a>$" "$(as admin GET $page/page)"
 moved=$(as admin GET $page/moved -i | tr -d '\r')
