@@ -404,6 +404,7 @@ static Meta__Status *make_sweep(arena_t *arena, const rest_route_t *route, const
     sweep->field_selector = query(call, "fieldSelector");
     sweep->continue_ = query(call, "continue");
     sweep->options = MSG_NEW(arena, Api__Delete, api__delete__descriptor);
+    sweep->options->uid = query(call, "uid");
     out->message = &sweep->base;
     out->answer = ANSWER_SWEPT;
     if (streq(query(call, "resourceVersionMatch"), "Exact"))

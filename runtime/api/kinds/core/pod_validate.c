@@ -78,7 +78,9 @@ static void check_created(field_errors_t *e, const Core__Pod *pod) {
 }
 
 // ---- updates ------------------------------------------------------------------------------------
-static void check_mirror_update(field_errors_t *e, const Core__Pod *pod, const Core__Pod *old) {
+static void check_annotations_update(field_errors_t *e, const Core__Pod *pod,
+                                     const Core__Pod *old) {
+    check_apparmor_update(e, object_meta_read(&pod->base), object_meta_read(&old->base));
     const path_t *path = PATH(PATH(ROOT, "metadata"), "annotations");
     const char *now = object_annotation(&pod->base, ANNOTATION_MIRROR);
     const char *before = object_annotation(&old->base, ANNOTATION_MIRROR);
@@ -245,7 +247,7 @@ static void check_narrowed(field_errors_t *e, const path_t *path, const Core__Po
 static void check_updated(field_errors_t *e, const Core__Pod *pod, const Core__Pod *old_pod) {
     const path_t *path = PATH(ROOT, "spec");
     const Core__PodSpec *spec = spec_of(pod), *old = spec_of(old_pod);
-    check_mirror_update(e, pod, old_pod);
+    check_annotations_update(e, pod, old_pod);
     if (!check_same_count(e, PATH(path, "containers"), spec->n_containers, old->n_containers))
         return;
     if (!check_same_count(e, PATH(path, "initContainers"), spec->n_initcontainers,
@@ -379,6 +381,7 @@ void pod_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage *ol
     const Core__PodStatus *status = status_of(pod), *was = status_of(before);
     const path_t *path = PATH(ROOT, "status");
     check_meta(e, obj, old, true, rule_dns_subdomain);
+    check_annotations_update(e, pod, before);
     if (!streq(or_empty(spec_of(pod)->nodename), or_empty(spec_of(before)->nodename)))
         tell_forbidden(e, PATH(path, "nodeName"), "may not be changed directly");
     if (!is_empty(status->nominatednodename))

@@ -49,6 +49,13 @@ void check_pod_security(const spec_check_t *c, const path_t *spec_path);
 void check_container_security(const spec_check_t *c, const path_t *path,
                               const Core__SecurityContext *s);
 void check_os_fields(field_errors_t *e, const path_t *path, const Core__PodSpec *spec);
+// `p` may be NULL.
+void check_apparmor(field_errors_t *e, const path_t *path, const Core__AppArmorProfile *p);
+// Gives each container the field for its AppArmor annotation, which is what policies read.
+void pod_copy_apparmor_annotations(arena_t *arena, Core__Pod *pod);
+// Refuses any change of a pod's AppArmor annotations.
+void check_apparmor_update(field_errors_t *e, const Meta__ObjectMeta *meta,
+                           const Meta__ObjectMeta *old);
 // `path` is that of the annotations. `spec` may be NULL.
 void check_profile_annotations(field_errors_t *e, const path_t *path, const Meta__ObjectMeta *meta,
                                const Core__PodSpec *spec);

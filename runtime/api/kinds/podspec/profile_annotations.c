@@ -1,5 +1,7 @@
-// profile_annotations - checks the old annotations that name seccomp and AppArmor profiles.
+// profile_annotations - checks the old annotations that name seccomp and AppArmor profiles, and
+// copies those of AppArmor to their fields.
 #include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/base/map.h"
 
 #define SECCOMP_POD       "seccomp.security.alpha.kubernetes.io/pod"
 #define SECCOMP_CONTAINER "container.seccomp.security.alpha.kubernetes.io/"
@@ -49,4 +51,72 @@ void check_profile_annotations(field_errors_t *e, const path_t *path, const Meta
                          arena_printf(e->arena, "invalid AppArmor profile name: %s",
                                       field_quoted(e, profile)));
     }
+}
+
+// Returns the profiles by the names of their containers. The caller frees the map.
+static map_t apparmor_annotations(const Meta__ObjectMeta *meta) {
+    map_t profiles = {0};
+    for (size_t i = 0; i < meta->n_annotations; i++) {
+        const char *key = or_empty(meta->annotations[i]->key);
+        if (has_prefix(key, APPARMOR))
+            map_put(&profiles, key + strlen(APPARMOR),
+                    (char *)or_empty(meta->annotations[i]->value));
+    }
+    return profiles;
+}
+
+void check_apparmor_update(field_errors_t *e, const Meta__ObjectMeta *meta,
+                           const Meta__ObjectMeta *old) {
+    const path_t *path = PATH(PATH(ROOT, "metadata"), "annotations");
+    CLEANUP(map_done) map_t now = apparmor_annotations(meta);
+    CLEANUP(map_done) map_t before = apparmor_annotations(old);
+    const char *name;
+    void *profile;
+    for (size_t at = 0; map_next(&before, &at, &name, &profile);)
+        if (!map_get(&now, name) || !streq(map_get(&now, name), profile))
+            tell_forbidden(e, PATH_KEY(path, arena_printf(e->arena, APPARMOR "%s", name)),
+                           "may not remove or update AppArmor annotations");
+    for (size_t at = 0; map_next(&now, &at, &name, &profile);)
+        if (!map_get(&before, name))
+            tell_forbidden(e, PATH_KEY(path, arena_printf(e->arena, APPARMOR "%s", name)),
+                           "may not add AppArmor annotations");
+}
+
+// Returns NULL for an annotation that no valid field can express.
+static Core__AppArmorProfile *field_from_annotation(arena_t *arena, const char *annotation) {
+    Core__AppArmorProfile *field =
+        MSG_NEW(arena, Core__AppArmorProfile, core__app_armor_profile__descriptor);
+    if (streq(annotation, "unconfined")) field->type = "Unconfined";
+    if (streq(annotation, "runtime/default")) field->type = "RuntimeDefault";
+    if (has_prefix(annotation, LOCAL)) {
+        field->type = "Localhost";
+        field->localhostprofile = annotation + strlen(LOCAL);
+    }
+    field_errors_t errors = {.arena = arena};
+    check_apparmor(&errors, ROOT, field);
+    return errors.len ? NULL : field;
+}
+
+static void copy_to_containers(arena_t *arena, const map_t *profiles, const Core__PodSpec *spec,
+                               Core__Container *const *containers, size_t len) {
+    const Core__AppArmorProfile *of_pod =
+        spec->securitycontext ? spec->securitycontext->apparmorprofile : NULL;
+    for (size_t i = 0; i < len; i++) {
+        Core__Container *c = containers[i];
+        const char *annotation = map_get(profiles, or_empty(c->name));
+        if (!annotation || (c->securitycontext && c->securitycontext->apparmorprofile)) continue;
+        Core__AppArmorProfile *field = field_from_annotation(arena, annotation);
+        if (!field || (of_pod && msg_equal(&of_pod->base, &field->base))) continue;
+        FILL_MSG(arena, c->securitycontext, Core__SecurityContext,
+                 core__security_context__descriptor);
+        c->securitycontext->apparmorprofile = field;
+    }
+}
+
+void pod_copy_apparmor_annotations(arena_t *arena, Core__Pod *pod) {
+    const Core__PodSpec *spec = pod->spec;
+    if (spec->os && streq(or_empty(spec->os->name), "windows")) return;
+    CLEANUP(map_done) map_t profiles = apparmor_annotations(object_meta_read(&pod->base));
+    copy_to_containers(arena, &profiles, spec, spec->initcontainers, spec->n_initcontainers);
+    copy_to_containers(arena, &profiles, spec, spec->containers, spec->n_containers);
 }

@@ -26,7 +26,7 @@ static void check_seccomp(field_errors_t *e, const path_t *path, const Core__Sec
                      "can only be set when seccomp type is Localhost");
 }
 
-static void check_apparmor(field_errors_t *e, const path_t *path, const Core__AppArmorProfile *p) {
+void check_apparmor(field_errors_t *e, const path_t *path, const Core__AppArmorProfile *p) {
     static const char *const types[] = {"Localhost", "RuntimeDefault", "Unconfined", NULL};
     if (!p) return;
     const path_t *file = PATH(path, "localhostProfile");

@@ -54,7 +54,7 @@ Test(podsecurity, checks_ephemeral_containers_and_new_images)
     cr_expect_neq(rig->err, ERR_OK);
     expect_text(patch(rig, "good", "status",
                       "{\"metadata\":{\"annotations\":{\"" APPARMOR "\":\"unconfined\"}}}"),
-                BASELINE "forbidden AppArmor profile");
+                "may not add AppArmor annotations");
     expect_text(rig_create_below(rig, "Pod", "good", "binding",
                                  "{metadata: {name: good, annotations: {" APPARMOR
                                  ": unconfined}}, target: {name: n1}}"),
@@ -80,6 +80,28 @@ Test(podsecurity, baseline_refuses_apparmor_annotations_and_hosts_of_probes)
                 BASELINE "probe or lifecycle host");
     enforce_baseline(rig, "v1.33");
     expect_text(create(rig, "name: b", "", probe), "CREATED");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(podsecurity, an_apparmor_annotation_becomes_the_field_and_cannot_change)
+{
+    static const char type[] = "spec.containers[0].securityContext.appArmorProfile.type";
+    static const char named[] =
+        "{apiVersion: v1, kind: Pod, metadata: {name: b, annotations: {" APPARMOR
+        ": localhost/web}}, spec: {containers: [{name: c, image: i}]}}";
+    api_rig_t *rig = rig_new(1);
+    expect_text(create(rig, "name: a, annotations: {" APPARMOR ": unconfined}", "", ""), "CREATED");
+    cr_expect_str_eq(rig_field(rig, type), "Unconfined");
+    expect_text(rig_apply(rig, named), "CREATED");
+    cr_expect_str_eq(rig_field(rig, type), "Localhost");
+    expect_text(rig_apply(rig, named), "UNCHANGED");
+    expect_text(patch(rig, "b", "", "{\"metadata\":{\"annotations\":{\"" APPARMOR "\":null}}}"),
+                "may not remove or update AppArmor annotations");
+    expect_text(create(rig, "name: plain", "", ""), "CREATED");
+    expect_text(patch(rig, "plain", "",
+                      "{\"metadata\":{\"annotations\":{\"" APPARMOR "\":\"unconfined\"}}}"),
+                "may not add AppArmor annotations");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }

@@ -324,6 +324,8 @@ Test(translate, the_query_of_a_deletion_may_have_preconditions)
     cr_assert_null(ask(&asked, "DELETE", PODS "/p?uid=u&resourceVersion=7", NULL, NULL, &out));
     cr_expect_str_eq(((const Api__Delete *)out.message)->uid, "u");
     cr_expect_str_eq(((const Api__Delete *)out.message)->resource_version, "7");
+    cr_assert_null(ask(&asked, "DELETE", PODS "?uid=u", NULL, NULL, &out));
+    cr_expect_str_eq(((const Api__DeleteCollection *)out.message)->options->uid, "u");
     cr_expect_not_null(ask(&asked, "DELETE", PODS "/p?dryRun", NULL, NULL, &out));
     arena_done(&asked.arena);
     ASSERT_NO_LEAKS();
