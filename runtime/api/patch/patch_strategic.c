@@ -20,18 +20,20 @@ static err_t unknown_directive(merge_t *m, const node_t *patch) {
 
 // ---- lists --------------------------------------------------------------------------------------
 // Applies each item of the patch to `merged`, which has room for all of them. Deleted items leave a
-// NULL.
+// NULL. Deletions come first: kubectl replaces a repeated item by the new one and then a deletion.
 static err_t merge_items(merge_t *m, const schema_t *schema, items_t *merged, const items_t *patch,
                          size_t ids) {
     schema_t element = schema_item(schema);
     patch_chains_t have = items_chain(m->arena, merged, ids);
+    for (size_t i = 0, at; i < patch->len; i++)
+        while (is_directive(patch->nodes[i], "delete") && chain_take(&have, patch->ids[i], &at))
+            merged->nodes[at] = NULL;
     for (size_t i = 0; i < patch->len; i++) {
         node_t *c = patch->nodes[i];
+        if (is_directive(c, "delete")) continue;
         const char *directive = node_get_str(c, PATCH_DIRECTIVE);
         size_t id = patch->ids[i], at = have.first[id];
-        if (directive && streq(directive, "delete")) {
-            while (chain_take(&have, id, &at)) merged->nodes[at] = NULL;
-        } else if (directive && !streq(directive, "merge")) {
+        if (directive && !streq(directive, "merge")) {
             return unknown_directive(m, c);
         } else if (at && c->type == NODE_MAP) {
             err_t err = merge_map(m, &element, merged->nodes[at - 1], c);

@@ -285,8 +285,12 @@ static void check_balancer(const service_check_t *c) {
     bool balanced = type_is(spec, "LoadBalancer");
     const path_t *ranges = PATH(c->path, "LoadBalancerSourceRanges"); // as Kubernetes writes it
     if (spec->n_loadbalancersourceranges && !balanced) tell_forbidden(c->e, ranges, text);
+    const service_ranges_t trimmed =
+        service_ranges_of(c->e->arena,
+                          &(Core__Service){.base.descriptor = &core__service__descriptor,
+                                           .spec = (Core__ServiceSpec *)spec});
     for (size_t i = 0; i < spec->n_loadbalancersourceranges && balanced; i++)
-        if (cidr_family(spec->loadbalancersourceranges[i]) == IP_NONE)
+        if (cidr_family(trimmed.at[i]) == IP_NONE)
             tell_invalid(c->e, PATH_AT(ranges, i), spec->loadbalancersourceranges[i], TEXT_CIDR);
     if (balanced && !spec->has_allocateloadbalancernodeports)
         tell_required(c->e, PATH(ROOT, "allocateLoadBalancerNodePorts"), NULL);

@@ -104,6 +104,7 @@ Test(service_validate, created)
     };
     static const valid_row_t of_balancer[] = {
         {NULL, ""},
+        {SPEC("\"loadBalancerSourceRanges\":[\" 10.0.0.0/8 \"]"), ""},
         {SPEC("\"loadBalancerSourceRanges\":[\"10.0.0.0/40\"]"),
          "spec.LoadBalancerSourceRanges[0]: Invalid value: \"10.0.0.0/40\": must be a valid CIDR "
          "value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"},
