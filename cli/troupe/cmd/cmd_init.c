@@ -11,10 +11,13 @@
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
+#include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
+#include "runtime/format/json_writer.h"
+#include "troupe/machines.pb-c.h"
 #include <unistd.h>
 
 enum { TOKEN_MS = 24 * 3600 * 1000, READY_MS = 30 * 1000 };
@@ -41,10 +44,28 @@ static const option_t options[] = {
 };
 
 // ---- before anything is changed -----------------------------------------------------------------
+// The other machines know only the key that this master had.
+static err_t check_key(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *key = arena_printf(&arena, "%s/keys/%s.cert_secret", vars->config, vars->node);
+    last_start_t last;
+    bool was_set_up = !last_start_load(&arena, vars->data, &last, NULL) &&
+                      has_suffix(or_empty(last.topology), "/topology.yaml") &&
+                      fs_has_content(arena_printf(&arena, "%s/store", vars->data));
+    if (!was_set_up || !fs_is_missing(key)) return ERR_OK;
+    return why_set(
+        why, ERR_NOT_FOUND,
+        "this master has lost %s. Put it back, or type `sudo troupe restore FILE --keys` "
+        "with one of its backups. Without a backup, type `sudo troupe keys %s --force --dir "
+        "%s/keys` and this command again; all other machines must then join again",
+        key, vars->node, vars->config);
+}
+
 static err_t check_machine(const init_args_t *a, why_t *why) {
     err_t err = machine_setup_check(&a->vars, why);
     if (!err) err = data_choice_check(&a->vars, service_runs(&a->vars), why);
     if (!err) err = data_record_check_stopped(&a->vars, why);
+    if (!err) err = check_key(&a->vars, why);
     CLEANUP(free_charp) char *join = str_printf("%s/pki/ca.crt", a->vars.data);
     if (!err && machine_setup_is_done(&a->vars) && access(join, F_OK) < 0)
         return why_set(why, ERR_CONFLICT,
@@ -81,8 +102,32 @@ static err_t set_up(arena_t *arena, const init_args_t *a, machine_entry_t *self,
 }
 
 // ---- objects ------------------------------------------------------------------------------------
+// Gives the Machine the present key. The API allows that in the two steps of a rotation.
+static err_t replace_key(client_t *client, arena_t *arena, const machine_entry_t *self,
+                         why_t *why) {
+    admin_list_t found;
+    err_t err = admin_list(client, arena, &machine_kind, "",
+                           arena_printf(arena, "metadata.name=%s", self->name), &found, why);
+    const Machines__Machine *was =
+        !err && found.len ? (const Machines__Machine *)found.at[0] : NULL;
+    if (!was || streq(was->spec->publickey, self->public_key)) return err;
+    err =
+        admin_patch(client, arena, &machine_kind, self->name,
+                    json_printf(arena, "{'spec':{'secondPublicKey':'%s'}}", self->public_key), why);
+    if (!err)
+        err = admin_patch(client, arena, &machine_kind, self->name,
+                          json_printf(arena, "{'spec':{'publicKey':'%s','secondPublicKey':null}}",
+                                      self->public_key),
+                          why);
+    if (!err)
+        puts("This master has a new key. Type the line below on all machines of the cluster.");
+    return err;
+}
+
 static err_t add_self(client_t *client, arena_t *arena, const machine_entry_t *self, why_t *why) {
-    err_t err = token_add_master(client, arena, self->name, self->address, self->public_key, why);
+    err_t err = replace_key(client, arena, self, why);
+    if (!err)
+        err = token_add_master(client, arena, self->name, self->address, self->public_key, why);
     // A new node registers with this label. That of a cluster of one machine is there already.
     if (!err)
         err = admin_patch(client, arena, &node_kind, self->name,

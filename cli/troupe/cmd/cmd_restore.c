@@ -265,6 +265,17 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     return err;
 }
 
+// A master that has lost its whole configuration folder needs more than its keys to start.
+static err_t restore_lost_config(const restore_job_t *job, why_t *why) {
+    const Store__SnapshotChunk *files = &job->content.machine;
+    const char *topology = backup_file_path(job->arena, &job->ops->vars, files->origin->topology);
+    if (!topology || !fs_is_missing(topology)) return ERR_OK;
+    err_t err = backup_files_restore(job->arena, files, &job->ops->vars, "config/", why);
+    if (!err)
+        puts("The missing files of the configuration are put back, as they were at the backup.");
+    return err;
+}
+
 static err_t restore_keys(const restore_job_t *job, why_t *why) {
     const Store__SnapshotChunk *files = &job->content.machine;
     const topology_vars_t *vars = &job->ops->vars;
@@ -284,6 +295,7 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
     if (!err) err = write_keys(job, KEY_OCCASION_RESTORE_KEYS, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "pki/", why);
     if (!err) err = backup_keys_restore_machine(job->arena, files, vars, why);
+    if (!err) err = restore_lost_config(job, why);
     if (!err) err = backup_files_add_keys(job->arena, files, why);
     if (err) return err;
     printf("Missing and damaged keys are put back. Sound ones stay, unless the backup has newer "

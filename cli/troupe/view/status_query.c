@@ -1,5 +1,6 @@
 #include "cli/troupe/view/status_query.h"
 #include "actors/apiserver/apiserver_actor.h"
+#include "actors/machines/key_files.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/timeouts_ops.h"
 #include "cli/troupe/backup/backup_folder.h"
@@ -19,6 +20,7 @@
 #include "runtime/crypto/pki.h"
 #include "runtime/crypto/sealed.h"
 #include "runtime/io/path_probe.h"
+#include "troupe/machines.pb-c.h"
 #include <unistd.h>
 
 enum { STATUS_TIMEOUT_MS = 5000, KEYS_TIMEOUT_MS = 1000, FAILURE_MAX_BYTES = 1 << 20 };
@@ -214,6 +216,24 @@ static const char *key_problem(arena_t *arena, const topology_vars_t *vars) {
                         keys.dir);
 }
 
+// Returns NULL if this machine's Machine has its key, or if one of them cannot be read.
+static const char *foreign_key_problem(arena_t *arena, const topology_vars_t *vars,
+                                       const cluster_status_t *status) {
+    char own[MACHINE_KEY_SIZE];
+    key_files_public(arena_printf(arena, "%s/keys", vars->config), vars->node, own);
+    for (size_t i = 0; *own && i < status->machines_len; i++) {
+        const Machines__Machine *m = (const Machines__Machine *)status->machines[i];
+        if (streq(m->metadata->name, vars->node) && !streq(m->spec->publickey, own) &&
+            !streq(or_empty(m->spec->secondpublickey), own))
+            return arena_printf(
+                arena,
+                "%s/keys/%s.cert_secret is not the key that the other machines accept. "
+                "Move it away, and type `sudo troupe restore FILE --keys` with a recent backup",
+                vars->config, vars->node);
+    }
+    return NULL;
+}
+
 static err_t check_topology_file(arena_t *arena, const topology_vars_t *vars, why_t *why) {
     last_start_t last;
     if (last_start_load(arena, vars->data, &last, NULL) || *or_empty(last.topology) != '/' ||
@@ -272,6 +292,7 @@ err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, 
     ask_about_nodes(o, arena, ret);
     ret->file_problem = file_problem(arena, &o->vars);
     ret->key_problem = key_problem(arena, &o->vars);
+    if (!ret->key_problem) ret->key_problem = foreign_key_problem(arena, &o->vars, ret);
     ask_about_keys(o, arena, ret);
     look_at_backups(&o->vars, arena, ret);
     ret->manifest_problems = run_file(&o->vars, arena, MANIFEST_PROBLEMS_FILE);

@@ -18,7 +18,10 @@ is_ready() { ctl get node "$1" --no-headers --request-timeout=3s | grep -qw Read
 voters_are() { [ "$(ctl get machines -o jsonpath='{range .items[*]}{.status.conditions[?(@.type=="StoreMember")].status}{"\n"}{end}' --request-timeout=3s | grep -c True)" = "$1" ]; }
 
 # ---- the first master --------------------------------------------------------------------------------
+printf 'kind: Gateway\nport: 7443\n' > "$WORK/m1/config/gateway.yaml"
 check "a cluster of one machine" cluster m1 up -d
+check_text "a kubeconfig has the port of the gateway" "server: https://${IP_OF[m1]}:7443$" "$(cluster m1 kubeconfig)"
+rm "$WORK/m1/config/gateway.yaml"
 ctl create configmap kept > /dev/null
 out=$(cluster m1 init --address m1.lab 2>&1)
 line=$(join_line <<< "$out")

@@ -55,6 +55,22 @@ check "the keys come back from the backup" t m1 restore "$backup" --keys
 check "all of them" diff -r "$DATA/pki" "$WORK/pki"
 check "and it starts" t m1 up -d
 
+is_back() { ctl exec shop -- true; }
+down m1; rm -r "$WORK/m1/config"
+check_text "init makes no new key for a master that has lost its configuration" 'has lost .*m1.cert_secret.*restore FILE --keys' "$(cluster m1 init 2>&1)"
+check "the backup has that, too" t m1 restore "$backup" --keys
+check "it starts" t m1 up -d
+check "and the worker is back" until_true 60 is_back
+down m1; cp -a "$WORK/m1/config/keys" "$WORK/keys"; troupe m1 keys m1 --force --dir "$WORK/m1/config/keys" > /dev/null
+line=$(cluster m1 init | join_line)
+# shellcheck disable=SC2086
+check "without a backup, the worker joins a master with a new key" cluster w1 join $line
+check "and is back" until_true 60 is_back
+check_text "the only master cannot be removed" 'this is the only master' "$(ctl delete machine m1 --wait=false 2>&1)"
+down m1; cp -a "$WORK/keys" "$WORK/m1/config"
+# shellcheck disable=SC2046
+cluster w1 join $(cluster m1 init | join_line) > /dev/null
+
 t m1 rotate secrets > /dev/null
 check "the record has a rotation at once" until_true 30 grep -q '^key secrets.keys ' "$DATA/in-use"
 mv "$DATA/pki/keyring" "$WORK/keyring"
