@@ -423,6 +423,8 @@ err_t offline_recover(const offline_anew_t *anew, offline_made_t *ret_made, why_
     err_t err = folder_open(&f, anew->dir, why);
     if (err != ERR_OK) return err;
     err = check_member(anew, &f, why);
+    if (err == ERR_OK && !journal_trail(f.journal)->last)
+        err = why_set(why, ERR_NOT_FOUND, "%s has never received the cluster's data", anew->dir);
     if (err == ERR_OK) err = made_begin(&m, anew, why);
     if (err == ERR_OK) err = copy_db(&f, &m, why);
     if (err == ERR_OK) err = made_open_db(&m, why);

@@ -235,7 +235,7 @@ static void report_damage(volume_sweep_t *s) {
     bool polls = report_own_disk(s) || loops.len;
     for (size_t i = 0; i < s->request->n_volumes; i++) {
         report_if_missing(s, s->request->volumes[i]);
-        polls |= report_if_unsound(s, s->request->volumes[i]);
+        polls |= report_if_unsound(s, s->request->volumes[i]) || s->request->volumes[i]->is_used;
     }
     if (polls) poll_again(s);
     for (size_t i = 0; i < loops.len; i++)

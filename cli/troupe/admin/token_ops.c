@@ -4,6 +4,7 @@
 #include "cli/troupe/topology/role.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/format/ip.h"
+#include "runtime/format/json_writer.h"
 
 static int gateway_port(arena_t *arena, const topology_vars_t *vars) {
     last_start_t last;
@@ -41,6 +42,16 @@ err_t token_add_master(client_t *client, arena_t *arena, const char *name, const
                                     "spec: {role: master, address: \"%s\", publicKey: '%s'}\n",
                                     name, address, public_key);
     return admin_apply(client, arena, yaml, why);
+}
+
+// A publicKey can change only to secondPublicKey, so this takes two writes.
+err_t token_set_machine_key(client_t *client, arena_t *arena, const char *name,
+                            const char *public_key, why_t *why) {
+    const char *first = json_printf(arena, "{'spec':{'secondPublicKey':'%s'}}", public_key);
+    const char *then =
+        json_printf(arena, "{'spec':{'publicKey':'%s','secondPublicKey':null}}", public_key);
+    err_t err = admin_patch(client, arena, &machine_kind, name, first, why);
+    return err ? err : admin_patch(client, arena, &machine_kind, name, then, why);
 }
 
 err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars,

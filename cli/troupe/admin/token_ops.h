@@ -11,6 +11,10 @@ const char *token_address(arena_t *arena, const topology_vars_t *vars, const cha
 err_t token_add_master(client_t *client, arena_t *arena, const char *name, const char *address,
                        const char *public_key, why_t *why) MUST_USE;
 
+// Replaces the key of an existing Machine.
+err_t token_set_machine_key(client_t *client, arena_t *arena, const char *name,
+                            const char *public_key, why_t *why) MUST_USE;
+
 // Creates the objects that the token needs. *ret_line: the command for the new machine, in the
 // arena. `address` NULL: that of this machine. DATA/pki has the cluster's CA.
 err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars,

@@ -16,7 +16,6 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
-#include "runtime/format/json_writer.h"
 #include "troupe/machines.pb-c.h"
 #include <unistd.h>
 
@@ -102,7 +101,7 @@ static err_t set_up(arena_t *arena, const init_args_t *a, machine_entry_t *self,
 }
 
 // ---- objects ------------------------------------------------------------------------------------
-// Gives the Machine the present key. The API allows that in the two steps of a rotation.
+// Gives the Machine the key that the user has made in the place of a lost one.
 static err_t replace_key(client_t *client, arena_t *arena, const machine_entry_t *self,
                          why_t *why) {
     admin_list_t found;
@@ -111,14 +110,7 @@ static err_t replace_key(client_t *client, arena_t *arena, const machine_entry_t
     const Machines__Machine *was =
         !err && found.len ? (const Machines__Machine *)found.at[0] : NULL;
     if (!was || streq(was->spec->publickey, self->public_key)) return err;
-    err =
-        admin_patch(client, arena, &machine_kind, self->name,
-                    json_printf(arena, "{'spec':{'secondPublicKey':'%s'}}", self->public_key), why);
-    if (!err)
-        err = admin_patch(client, arena, &machine_kind, self->name,
-                          json_printf(arena, "{'spec':{'publicKey':'%s','secondPublicKey':null}}",
-                                      self->public_key),
-                          why);
+    err = token_set_machine_key(client, arena, self->name, self->public_key, why);
     if (!err)
         puts("This master has a new key. Type the line below on all machines of the cluster.");
     return err;

@@ -1,4 +1,5 @@
 #include "cli/troupe/setup/machine_setup.h"
+#include "actors/machines/machine_files.h"
 #include "actors/machines/timeouts_file.h"
 #include "cli/troupe/setup/config_lines.h"
 #include "cli/troupe/topology/builtin.h"
@@ -87,6 +88,17 @@ static err_t write_store(arena_t *arena, const machine_setup_t *s, why_t *why) {
     return err;
 }
 
+// A process that runs would write the former key back from its cache.
+static bool has_other_keys(arena_t *arena, const machine_setup_t *s) {
+    const char *dir = config_file(arena, s->vars, "machines");
+    known_machine_t file;
+    for (const machine_entry_t *m = s->machines; m < s->machines + s->machines_len; m++)
+        if (!machine_files_read_one(arena, dir, m->name, &file, NULL) &&
+            !streq(file.public_key, m->public_key))
+            return true;
+    return false;
+}
+
 static err_t write_machines(arena_t *arena, const machine_setup_t *s, why_t *why) {
     const char *dir = config_file(arena, s->vars, "machines");
     err_t err = fs_make_dirs(dir, 0755, why);
@@ -132,13 +144,14 @@ err_t machine_setup(const machine_setup_t *s, bool *ret_is_new, why_t *why) {
     print_topology(&topology, s);
     const char *path = config_file(&arena, s->vars, "topology.yaml");
     bool is_other = !streq(read_file(&arena, path), text_str(&topology));
+    bool has_new_keys = has_other_keys(&arena, s);
     err_t err = fs_make_dirs(s->vars->data, 0700, why);
     if (!err) err = write_machines(&arena, s, why);
     if (!err) err = write_pki(&arena, s, why);
     if (!err && s->cluster) err = write_store(&arena, s, why);
     if (!err && is_other) err = write_file(path, 0644, text_str(&topology), why);
     if (!err) err = remember(&arena, s, ret_is_new, why);
-    *ret_is_new |= is_other;
+    *ret_is_new |= is_other || has_new_keys;
     arena_done(&arena);
     return err;
 }

@@ -9,6 +9,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/json_writer.h"
+#include "runtime/format/rfc3339.h"
 #include "runtime/linux/neighbours.h"
 #include "runtime/linux/own_address.h"
 #include "store/folder_link.h"
@@ -111,15 +112,6 @@ static void drop_older_files(const successor_t *s, const char *folder,
     known->len = len;
 }
 
-// A publicKey can change only to secondPublicKey, so this takes two writes.
-static err_t set_key(client_t *client, arena_t *arena, const known_machine_t *m, why_t *why) {
-    const char *first = json_printf(arena, "{'spec':{'secondPublicKey':'%s'}}", m->public_key);
-    const char *then =
-        json_printf(arena, "{'spec':{'publicKey':'%s','secondPublicKey':null}}", m->public_key);
-    err_t err = admin_patch(client, arena, &machine_kind, m->name, first, why);
-    return err ? err : admin_patch(client, arena, &machine_kind, m->name, then, why);
-}
-
 static void find_unlisted(successor_machines_t *known, admin_list_t objects) {
     for (const known_machine_t *f = known->all; f < known->all + known->len; f++) {
         bool is_listed = streq(f->name, known->self.name);
@@ -139,9 +131,22 @@ static err_t keep_newer_keys(client_t *client, arena_t *arena, const successor_m
         for (const known_machine_t *f = known->all; !err && f < known->all + known->len; f++)
             if (streq(f->name, m->metadata->name) && streq(f->role, machine_role(m)) &&
                 !streq(f->public_key, m->spec->publickey))
-                err = set_key(client, arena, f, why);
+                err = token_set_machine_key(client, arena, f->name, f->public_key, why);
     }
     return err;
+}
+
+// Other machines keep a Machine that is newer than the restored one until it is written again.
+static err_t mark_machines(client_t *client, arena_t *arena, admin_list_t objects, why_t *why) {
+    char now[TIME_TEXT_MAX];
+    const char *json =
+        json_printf(arena, "{'metadata':{'annotations':{'troupe.io/restored':'%s'}}}",
+                    rfc3339_of_ms(clock_wall_ms(), now));
+    err_t err = ERR_OK;
+    for (size_t i = 0; i < objects.len && (!err || err == ERR_NOT_FOUND); i++)
+        err = admin_patch(client, arena, &machine_kind, object_meta_read(objects.at[i])->name, json,
+                          why);
+    return err == ERR_NOT_FOUND ? ERR_OK : err;
 }
 
 // The Machine is missing if this master joined after the backup, and its address may be outdated.
@@ -160,6 +165,7 @@ static err_t make_join_line(const successor_t *s, successor_machines_t *known,
     if (!err) err = keep_newer_keys(client, s->arena, known, objects, why);
     if (!err)
         err = token_add_master(client, s->arena, self->name, self->address, self->public_key, why);
+    if (!err) err = mark_machines(client, s->arena, objects, why);
     if (!err) err = token_create(client, s->arena, vars, self->address, &token, ret_line, why);
     if (!err) err = follow_api_address(client, s, why);
     client_destroy(&client);

@@ -33,8 +33,7 @@ data_record_verdict_t data_record_judge(const data_record_view_t *view) {
     if (!view->is_recorded || view->is_marked) return DATA_RECORD_START;
     if (view->has_log) return view->is_of_other ? DATA_RECORD_OTHER : DATA_RECORD_START;
     if (!view->has_data) return DATA_RECORD_MISSING;
-    if (view->joins) return DATA_RECORD_START; // it waits until a leader adds it
-    return view->has_peers ? DATA_RECORD_REBUILD : DATA_RECORD_MISSING;
+    return view->joins || view->has_peers ? DATA_RECORD_REBUILD : DATA_RECORD_MISSING;
 }
 
 // ---- the file -----------------------------------------------------------------------------------

@@ -92,7 +92,8 @@ static void add_outsider(status_page_t *page) {
         return;
     }
     add_line(page, "store:",
-             streq(role, "joining") ? "this master waits for the leader to add it" : "starting");
+             streq(role, "joining") ? "this master has no data, and waits for the leader to add it"
+                                    : "starting");
     text_add(&page->next, "If that lasts, see `troupe status` on another master. If `troupectl get "
                           "machines` there lacks this one, it was removed: type `troupe down` and "
                           "`troupe reset`, and join again.\n");

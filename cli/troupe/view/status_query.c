@@ -3,6 +3,7 @@
 #include "actors/machines/key_files.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/timeouts_ops.h"
+#include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/manifests/manifest_folder.h"
@@ -142,6 +143,11 @@ static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster
         status->backup = "none yet";
     status->backup_failure =
         hangs ? arena_strdup(arena, hang.text) : run_file(vars, arena, BACKUP_FAILURE_FILE);
+    backup_config_t config;
+    why_t mistake;
+    if (!status->backup_failure &&
+        backup_config_read(arena, vars, &config, &mistake) == ERR_INVALID)
+        status->backup_failure = arena_strdup(arena, mistake.text);
     if (!status->backup_failure && last.path && backup_is_cut(vars, last.path))
         status->backup_failure = "its file has been cut short. Make a new one: sudo troupe backup";
 }

@@ -71,6 +71,16 @@ down m1; cp -a "$WORK/keys" "$WORK/m1/config"
 # shellcheck disable=SC2046
 cluster w1 join $(cluster m1 init | join_line) > /dev/null
 
+# ---- the master's key is rotated after the backup, and the master loses everything
+t m1 backup "$WORK/before.backup" > /dev/null; t m1 rotate machine m1 > /dev/null
+down m1; mv "$WORK/m1/config" "$WORK/config.lost"; mv "$DATA"/{store,pki,in-use,last-start.yaml} "$WORK/config.lost"
+# shellcheck disable=SC2046
+check "the worker joins the restored master" cluster w1 join $(t m1 restore "$WORK/before.backup" --yes --node-ip "$IP" | join_line)
+await 60 is_back
+ctl label machine w1 changed=yes > /dev/null # the worker then writes its folder of machines
+has_key() { is_back && grep -F -e "$(ctl get machine m1 -o 'jsonpath={.spec.publicKey}')" "$WORK/w1/config/machines/m1.cert"; }
+check "and keeps the restored key" has_key
+
 t m1 rotate secrets > /dev/null
 check "the record has a rotation at once" until_true 30 grep -q '^key secrets.keys ' "$DATA/in-use"
 mv "$DATA/pki/keyring" "$WORK/keyring"
@@ -227,7 +237,11 @@ check "no Secret was stored with the foreign key" ctl get secrets -A
 check_text "and status names it no more" '^0$' "$(t m1 status | grep -c 'keys of master')"
 
 # ---- too few masters have their data
-down m1; down m3; rm -r "$WORK/m3/data/store"
+down m1; down m2; down m3; rm -r "$WORK/m3/data/store"; t m3 up -d --wait 1 > /dev/null
+check_text "a master that has lost its store is not recovered" 'lacks data' "$(t m3 recover --yes)"
+rm "$WORK/m3/data/store/rejoin"
+check_text "nor one that an earlier release has started so" 'never received the cluster.s data' "$(t m3 recover --yes)"
+t m2 up -d --wait 1 > /dev/null; down m3; rm -r "$WORK/m3/data/store"
 t m3 store rebuild --yes > /dev/null & rebuild=$!; JOBS+=("$rebuild")
 await 30 test -e "$WORK/m3/data/store/rejoin" && t m3 up -d --wait 1 > /dev/null
 check "status names the empty one, and the ways out" until_true 60 status_says m2 'm3 gets its data only from a majority.*troupe recover'
