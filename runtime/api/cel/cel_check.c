@@ -233,6 +233,7 @@ static cel_estimate_t check_call(cel_checker_t *c, const expr_t *e) {
     c->allows_mixed_lists |= streq(e->function->name, "format");
     for (size_t i = 0; i < e->args_len; i++) args[i] = check(c, e->args[i]);
     c->allows_mixed_lists = allowed_mixed_lists;
+    if (c->has_failed) return of_decl(cel_decl(CEL_DECL_DYN), 0); // some were not checked
     cel_estimate_call(c->arena, e->function->name, args, e->args_len, &ret);
     if (!ret.decl) return fail_overload(c, e, e->function->name, args, e->args_len);
     check_literal_argument(c, e);

@@ -2,6 +2,7 @@
 // it where another part decides.
 #include "runtime/api/cel/cel_parts.h"
 #include "runtime/base/budget.h"
+#include <math.h>
 
 static cel_value_t eval(cel_run_t *run, const expr_t *e);
 
@@ -18,9 +19,9 @@ bool cel_pay(cel_run_t *run, size_t steps) {
 const cel_function_t *cel_find_function(const char *name, bool is_method, size_t args_len,
                                         bool *ret_is_known) {
     static const cel_function_t *const tables[] = {
-        cel_operators,        cel_conversions,     cel_text_functions,      cel_list_functions,
-        cel_time_functions,   cel_net_functions,   cel_quantity_functions,  cel_semver_functions,
-        cel_format_functions, cel_order_functions, cel_authorizer_functions};
+        cel_operators,        cel_conversions,     cel_text_functions,       cel_list_functions,
+        cel_time_functions,   cel_net_functions,   cel_quantity_functions,   cel_semver_functions,
+        cel_format_functions, cel_order_functions, cel_authorizer_functions, cel_url_functions};
     *ret_is_known = false;
     for (size_t t = 0; t < LENGTH_OF(tables); t++) {
         for (const cel_function_t *f = tables[t]; f->name; f++) {
@@ -55,17 +56,20 @@ static bool find_item(cel_run_t *run, const cel_value_t *in, const cel_value_t *
                                              : cel_error(run, "no such key");
         return false;
     }
-    if (in->type != CEL_LIST || (key->type != CEL_INT && key->type != CEL_UINT)) {
+    bool is_whole =
+        key->type == CEL_DOUBLE && fabs(key->real) < 0x1p63 && key->real == trunc(key->real);
+    const cel_value_t index = is_whole ? cel_int((int64_t)key->real) : *key;
+    if (in->type != CEL_LIST || (index.type != CEL_INT && index.type != CEL_UINT)) {
         if (ret_error) *ret_error = cel_no_overload(run);
         return false;
     }
     const cel_items_t *items = cel_items(run, in);
-    if (key->natural >= items->len) {
+    if (index.natural >= items->len) {
         if (ret_error)
-            *ret_error = cel_error(run, "index out of bounds: %lld", (long long)key->integer);
+            *ret_error = cel_error(run, "index out of bounds: %lld", (long long)index.integer);
         return false;
     }
-    *ret = items->at[key->natural];
+    *ret = items->at[index.natural];
     return true;
 }
 
@@ -87,8 +91,8 @@ static cel_value_t eval_select(cel_run_t *run, const expr_t *e) {
     bool was_optional, is_none;
     cel_value_t in = opened(&from, &was_optional, &is_none);
     if (is_none) return cel_of_bool(false);
-    return in.type == CEL_MAP ? cel_of_bool(cel_map_get(run, &in, &key, &found))
-                              : cel_no_overload(run);
+    if (in.type == CEL_LIST) return cel_no_overload(run);
+    return cel_of_bool(in.type == CEL_MAP && cel_map_get(run, &in, &key, &found));
 }
 
 static cel_value_t eval_index(cel_run_t *run, const expr_t *e) {
@@ -222,36 +226,42 @@ static cel_value_t eval_exists_one(cel_run_t *run, const expr_t *e, const macro_
     return cel_of_bool(found == 1);
 }
 
-// One more key of a map that a macro makes; false: it is there already.
-static bool add_key(cel_run_t *run, cel_items_t *to, const cel_value_t *key,
-                    const cel_value_t *value) {
-    cel_value_t there;
-    cel_value_t map = {.type = CEL_MAP, .items = to};
-    if (cel_map_get(run, &map, key, &there)) return false;
-    ((cel_value_t *)to->keys)[to->len] = *key;
-    ((cel_value_t *)to->at)[to->len++] = *value;
+// Adds the entries to a map that a macro makes, whose arrays have `room`. False: a key is repeated.
+static bool add_entries(cel_run_t *run, cel_items_t *to, size_t *room, const cel_items_t *entries) {
+    if (to->len + entries->len > *room) {
+        *room = 2 * (to->len + entries->len);
+        cel_value_t *both = ARENA_ARRAY(run->arena, cel_value_t, 2 * *room);
+        for (size_t i = 0; i < to->len; i++) {
+            both[i] = to->keys[i];
+            both[*room + i] = to->at[i];
+        }
+        to->keys = both;
+        to->at = both + *room;
+    }
+    cel_value_t there, map = {.type = CEL_MAP, .items = to};
+    for (size_t i = 0; i < entries->len; i++) {
+        if (cel_map_get(run, &map, &entries->keys[i], &there)) return false;
+        ((cel_value_t *)to->keys)[to->len] = entries->keys[i];
+        ((cel_value_t *)to->at)[to->len++] = entries->at[i];
+    }
     return true;
 }
 
 // transformMap(k, v, value), transformMapEntry(k, v, {key: value}), both perhaps with a condition
 static cel_value_t eval_to_map(cel_run_t *run, const expr_t *e, const macro_range_t *r) {
     cel_items_t *to = ARENA_NEW(run->arena, cel_items_t);
-    to->keys = ARENA_ARRAY(run->arena, cel_value_t, r->len + 1);
-    to->at = ARENA_ARRAY(run->arena, cel_value_t, r->len + 1);
+    size_t room = 0;
     for (size_t i = 0; i < r->len; i++) {
         cel_value_t condition = e->args_len == 3 ? eval_at(run, e, 1, r, i) : cel_of_bool(true);
         if (condition.type != CEL_BOOL)
             return condition.type == CEL_ERROR ? condition : cel_no_overload(run);
         if (!condition.is_true) continue;
-        cel_value_t one = eval_at(run, e, e->args_len - 1, r, i), key = r->at[i];
+        cel_value_t one = eval_at(run, e, e->args_len - 1, r, i);
         if (one.type == CEL_ERROR) return one;
-        if (e->kind == EXPR_TO_ENTRIES) {
-            const cel_items_t *entry = one.type == CEL_MAP ? cel_items(run, &one) : NULL;
-            if (!entry || entry->len != 1) return cel_no_overload(run);
-            key = entry->keys[0];
-            one = entry->at[0];
-        }
-        if (!add_key(run, to, &key, &one))
+        if (e->kind == EXPR_TO_ENTRIES && one.type != CEL_MAP) return cel_no_overload(run);
+        const cel_items_t entry = {.keys = &r->at[i], .at = &one, .len = 1};
+        if (!add_entries(run, to, &room,
+                         e->kind == EXPR_TO_ENTRIES ? cel_items(run, &one) : &entry))
             return cel_error(run, "insert failed: key already exists");
     }
     return (cel_value_t){.type = CEL_MAP, .items = to};
@@ -320,6 +330,8 @@ static cel_value_t eval_call(cel_run_t *run, const expr_t *e) {
     for (size_t i = 0; i < e->args_len; i++) {
         args[i] = eval(run, e->args[i]);
         if (args[i].type == CEL_ERROR) return args[i];
+        if (e->function->takes_default && (args->type != CEL_OPTIONAL || args->of))
+            return e->function->call(run, args, 1);
         if (args[i].type == CEL_STRING || args[i].type == CEL_BYTES) bytes += args[i].len;
     }
     // Any function may read all of its strings.

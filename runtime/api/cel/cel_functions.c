@@ -186,6 +186,7 @@ static cel_value_t to_int(cel_run_t *run, const cel_value_t *a, size_t len) {
     case CEL_INT: return *a;
     case CEL_UINT: return a->natural > INT64_MAX ? overflow(run) : cel_int(a->integer);
     case CEL_TIMESTAMP: return cel_int(a->seconds);
+    case CEL_DURATION: return cel_int(a->integer);
     case CEL_DOUBLE:
         return a->real > -9223372036854775808.0 && a->real < 9223372036854775808.0
                    ? cel_int((int64_t)a->real)
@@ -352,14 +353,11 @@ static cel_value_t value_of(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_OPTIONAL) return cel_no_overload(run);
     return a->of ? *a->of : cel_error(run, "optional.none() dereference");
 }
+// As in cel-go, both return a target that is not optional. Published policies rely on that.
 static cel_value_t or_value(cel_run_t *run, const cel_value_t *a, size_t len) {
-    if (a->type != CEL_OPTIONAL) return cel_no_overload(run);
-    return a->of ? *a->of : a[1];
+    return len == 1 && a->type == CEL_OPTIONAL ? *a->of : a[len - 1];
 }
-static cel_value_t or_other(cel_run_t *run, const cel_value_t *a, size_t len) {
-    if (a->type != CEL_OPTIONAL || a[1].type != CEL_OPTIONAL) return cel_no_overload(run);
-    return a->of ? *a : a[1];
-}
+static cel_value_t or_other(cel_run_t *run, const cel_value_t *a, size_t len) { return a[len - 1]; }
 
 const cel_function_t cel_conversions[] = {
     {"int", to_int, 1, 1, .is_global = true},
@@ -375,7 +373,7 @@ const cel_function_t cel_conversions[] = {
     {"optional.ofNonZeroValue", optional_of_value, 1, 1, .is_global = true},
     {"hasValue", has_value, 1, 1, .is_method = true},
     {"value", value_of, 1, 1, .is_method = true},
-    {"orValue", or_value, 2, 2, .is_method = true},
-    {"or", or_other, 2, 2, .is_method = true},
+    {"orValue", or_value, 2, 2, .is_method = true, .takes_default = true},
+    {"or", or_other, 2, 2, .is_method = true, .takes_default = true},
     {0},
 };

@@ -9,26 +9,31 @@ static int64_t characters_before(const char *text, const char *at) {
     return count;
 }
 
-static const char *last_place(const cel_value_t *in, const cel_value_t *what) {
+// Returns the last place of `what` that begins at `from` or before it, or NULL.
+static const char *last_place(const cel_value_t *in, const cel_value_t *what, const char *from) {
     if (what->len > in->len) return NULL;
-    for (const char *at = in->text + in->len - what->len; at >= in->text; at--)
+    if (from > in->text + in->len - what->len) from = in->text + in->len - what->len;
+    for (const char *at = from; at >= in->text; at--)
         if (memcmp(at, what->text, what->len) == 0) return at;
     return NULL;
 }
 
 static cel_value_t index_in_text(cel_run_t *run, const cel_value_t *a, size_t len, bool is_last) {
-    if (a[1].type != CEL_STRING || (len > 2 && (a[2].type != CEL_INT || is_last)))
-        return cel_no_overload(run);
+    if (a[1].type != CEL_STRING || (len > 2 && a[2].type != CEL_INT)) return cel_no_overload(run);
     if (!cel_pay(run, is_last ? a->len / 4 + a->len * a[1].len / 100 : 0))
         return cel_error(run, CEL_COSTLY);
-    const char *from = a->text, *end = a->text + a->len;
+    if (len > 2 && !a[1].len) return a[2];
+    if (len > 2 && a[2].integer < 0)
+        return cel_error(run, "index out of range: %lld", (long long)a[2].integer);
+    const char *end = a->text + a->len, *from = is_last && len == 2 ? end : a->text;
     for (int64_t skip = len > 2 ? a[2].integer : 0; skip > 0 && from < end; skip--) {
         size_t used;
         (void)utf8_at(from, (size_t)(end - from), &used);
         from += used;
     }
-    const char *at =
-        is_last ? last_place(a, &a[1]) : memmem(from, (size_t)(end - from), a[1].text, a[1].len);
+    if (len > 2 && from == end) return cel_int(-1);
+    const char *at = is_last ? last_place(a, &a[1], from)
+                             : memmem(from, (size_t)(end - from), a[1].text, a[1].len);
     return cel_int(at ? characters_before(a->text, at) : -1);
 }
 

@@ -5,3 +5,4 @@
 bool cel_net_is_url(const char *text);
 // As string() gives them. Of a URL: as it was written.
 const char *cel_net_text(arena_t *arena, const cel_value_t *v);
+const char *cel_url_text(const cel_value_t *v);

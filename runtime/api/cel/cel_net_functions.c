@@ -1,15 +1,10 @@
-// Addresses, ranges of addresses, URLs.
+// Addresses and ranges of addresses.
 #include "runtime/api/cel/cel_net.h"
 #include "runtime/api/cel/cel_parts.h"
 #include "runtime/api/check.h"
-#include "runtime/format/percent.h"
-
-typedef struct {
-    const char *text, *scheme, *host, *hostname, *port, *path, *query; // "" where it has none
-} cel_url_t;
 
 const char *cel_net_text(arena_t *arena, const cel_value_t *v) {
-    if (v->type == CEL_URL) return ((const cel_url_t *)v->parts)->text;
+    if (v->type == CEL_URL) return cel_url_text(v);
     const cidr_t *r = v->parts;
     return v->type == CEL_IP ? ip_print(arena, r->ip) : cidr_print(arena, *r);
 }
@@ -66,15 +61,16 @@ static cel_value_t family(cel_run_t *run, const cel_value_t *a, size_t len) {
 }
 
 typedef struct {
-    bool is_unspecified, is_loopback, is_link_local, is_multicast, is_link_multicast;
+    bool is_unspecified, is_loopback, is_link_local, is_multicast, is_link_multicast, is_broadcast;
 } nature_t;
 
 static nature_t nature_of(const ip_t *ip) {
     static const uint8_t zero[16], loopback[16] = {[15] = 1};
     const uint8_t *b = ip->at;
     if (ip->family == IP_V4)
-        return (nature_t){!memcmp(b, zero, 4), b[0] == 127, b[0] == 169 && b[1] == 254,
-                          b[0] >> 4 == 14, b[0] == 224 && !b[1] && !b[2]};
+        return (nature_t){!memcmp(b, zero, 4),           b[0] == 127,
+                          b[0] == 169 && b[1] == 254,    b[0] >> 4 == 14,
+                          b[0] == 224 && !b[1] && !b[2], (b[0] & b[1] & b[2] & b[3]) == 0xff};
     return (nature_t){!memcmp(b, zero, 16), !memcmp(b, loopback, 16),
                       b[0] == 0xfe && (b[1] & 0xc0) == 0x80, b[0] == 0xff,
                       b[0] == 0xff && (b[1] & 15) == 2};
@@ -89,7 +85,8 @@ NATURE(is_unspecified, is.is_unspecified)
 NATURE(is_loopback, is.is_loopback)
 NATURE(is_link_local, is.is_link_local)
 NATURE(is_link_multicast, is.is_link_multicast)
-NATURE(is_global, !is.is_unspecified && !is.is_loopback && !is.is_link_local && !is.is_multicast)
+NATURE(is_global, !is.is_unspecified && !is.is_loopback && !is.is_link_local && !is.is_multicast &&
+                      !is.is_broadcast)
 
 // ---- ranges -------------------------------------------------------------------------------------
 static cel_value_t cidr(cel_run_t *run, const cel_value_t *a, size_t len) {
@@ -132,84 +129,6 @@ static cel_value_t masked(cel_run_t *run, const cel_value_t *a, size_t len) {
     return make(run, CEL_CIDR, range.ip, range.bits);
 }
 
-// ---- URLs ---------------------------------------------------------------------------------------
-// An absolute URL, or an absolute path.
-static bool read_url(arena_t *arena, const char *text, cel_url_t *ret) {
-    const char *colon = strstr(text, "://"), *rest = text;
-    *ret = (cel_url_t){text, "", "", "", "", "", ""};
-    if (strpbrk(text, " \t\n\"<>\\^`{|}") || (!colon && *text != '/')) return false;
-    if (colon && (size_t)(colon - text) == strcspn(text, ":/?#")) {
-        ret->scheme = arena_strndup(arena, text, (size_t)(colon - text));
-        rest = colon + 3 + strcspn(colon + 3, "/?#");
-        ret->host = arena_strndup(arena, colon + 3, (size_t)(rest - colon - 3));
-        const char *at = strrchr(ret->host, '@'), *name = at ? at + 1 : ret->host;
-        const char *end = *name == '[' ? strchr(name, ']') : strchr(name, ':');
-        ret->host = name;
-        ret->hostname = !end ? name
-                             : arena_strndup(arena, name + (*name == '['),
-                                             (size_t)(end - name) - (*name == '['));
-        if (end && *end == ']') end = end[1] == ':' ? end + 1 : NULL;
-        if (end && *end == ':') ret->port = end + 1;
-    }
-    size_t path = strcspn(rest, "?#");
-    ret->path = arena_strndup(arena, rest, path);
-    if (rest[path] == '?')
-        ret->query = arena_strndup(arena, rest + path + 1, strcspn(rest + path + 1, "#"));
-    return true;
-}
-bool cel_net_is_url(const char *text) {
-    arena_t arena CLEANUP(arena_done) = {0};
-    cel_url_t found;
-    return read_url(&arena, text, &found);
-}
-static cel_value_t url(cel_run_t *run, const cel_value_t *a, size_t len) {
-    cel_url_t found;
-    if (a->type != CEL_STRING) return cel_no_overload(run);
-    if (!read_url(run->arena, a->text, &found))
-        return cel_error(run,
-                         "URL parse error during conversion from string: parse \"%s\": invalid "
-                         "URI for request",
-                         a->text);
-    return (cel_value_t){.type = CEL_URL, .parts = arena_dup(run->arena, &found, sizeof found)};
-}
-static cel_value_t is_url(cel_run_t *run, const cel_value_t *a, size_t len) {
-    cel_url_t found;
-    return a->type == CEL_STRING ? cel_of_bool(read_url(run->arena, a->text, &found))
-                                 : cel_no_overload(run);
-}
-#define URL_PART(name, field)                                                         \
-    static cel_value_t name(cel_run_t *run, const cel_value_t *a, size_t len) {       \
-        return a->type == CEL_URL ? cel_of_text(((const cel_url_t *)a->parts)->field) \
-                                  : cel_no_overload(run);                             \
-    }
-URL_PART(get_scheme, scheme)
-URL_PART(get_host, host)
-URL_PART(get_hostname, hostname)
-URL_PART(get_port, port)
-URL_PART(get_path, path)
-
-// A map from each name to the list of its values.
-static cel_value_t get_query(cel_run_t *run, const cel_value_t *a, size_t len) {
-    if (a->type != CEL_URL) return cel_no_overload(run);
-    const char *query = ((const cel_url_t *)a->parts)->query;
-    node_t *map = node_new(run->arena, NODE_MAP);
-    for (const char *at = query; *at; at += *at == '&') {
-        size_t pair_len = strcspn(at, "&");
-        char *value = arena_strndup(run->arena, at, pair_len);
-        if (!value) break;
-        char *name = percent_decode(strsep(&value, "="), PERCENT_QUERY);
-        at += pair_len;
-        if (!cel_pay(run, 1)) break;
-        node_t *values = node_get(map, name);
-        if (!values) {
-            values = node_new(run->arena, NODE_LIST);
-            node_put(run->arena, map, name, values);
-        }
-        node_add(values, node_str(run->arena, value ? percent_decode(value, PERCENT_QUERY) : ""));
-    }
-    return cel_of_node(run->arena, map);
-}
-
 const cel_function_t cel_net_functions[] = {
     {"ip", ip, 1, 1, .is_method = true, .is_global = true},
     {"isIP", is_ip, 1, 1, .is_global = true},
@@ -226,13 +145,5 @@ const cel_function_t cel_net_functions[] = {
     {"containsCIDR", contains_cidr, 2, 2, .is_method = true},
     {"prefixLength", prefix_length, 1, 1, .is_method = true},
     {"masked", masked, 1, 1, .is_method = true},
-    {"url", url, 1, 1, .is_global = true},
-    {"isURL", is_url, 1, 1, .is_global = true},
-    {"getScheme", get_scheme, 1, 1, .is_method = true},
-    {"getHost", get_host, 1, 1, .is_method = true},
-    {"getHostname", get_hostname, 1, 1, .is_method = true},
-    {"getPort", get_port, 1, 1, .is_method = true},
-    {"getEscapedPath", get_path, 1, 1, .is_method = true},
-    {"getQuery", get_query, 1, 1, .is_method = true},
     {0},
 };

@@ -76,12 +76,13 @@ struct cel_function {
     cel_call_fn *call;
     uint8_t args_min, args_max; // the target counts
     bool is_method, is_global;  // x.f(y), f(x, y)
+    bool takes_default;         // it gets its argument only if the target is an empty optional
 };
 #define CEL_REQUEST_RESOURCE "authorizer.requestResource" // a variable that is parsed as a call
 // Each table ends with a row without a name.
 extern const cel_function_t cel_operators[], cel_conversions[], cel_text_functions[],
-    cel_list_functions[], cel_time_functions[], cel_net_functions[], cel_quantity_functions[],
-    cel_semver_functions[], cel_format_functions[], cel_order_functions[],
+    cel_list_functions[], cel_time_functions[], cel_net_functions[], cel_url_functions[],
+    cel_quantity_functions[], cel_semver_functions[], cel_format_functions[], cel_order_functions[],
     cel_authorizer_functions[];
 const cel_function_t *cel_find_function(const char *name, bool is_method, size_t args_len,
                                         bool *ret_is_known);
@@ -94,6 +95,7 @@ struct cel_items {
     const cel_value_t *at;
     const cel_value_t *missing; // of a map: the value of all other keys; NULL: none
     size_t len;
+    bool is_unordered; // of a list: see cel_set
 };
 cel_value_t cel_error(cel_run_t *run, const char *fmt, ...) PRINTF_LIKE(2, 3);
 cel_value_t cel_no_overload(cel_run_t *run);

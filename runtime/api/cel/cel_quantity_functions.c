@@ -86,7 +86,7 @@ static cel_value_t compare_to(cel_run_t *run, const cel_value_t *a, size_t len) 
 const cel_function_t cel_quantity_functions[] = {
     {"quantity", quantity, 1, 1, .is_global = true},
     {"isQuantity", is_quantity, 1, 1, .is_global = true},
-    {"sign", sign, 1, 1, .is_method = true},
+    {"sign", sign, 1, 1, .is_method = true, .is_global = true},
     {"isInteger", is_integer, 1, 1, .is_method = true},
     {"asInteger", as_integer, 1, 1, .is_method = true},
     {"asApproximateFloat", as_double, 1, 1, .is_method = true},

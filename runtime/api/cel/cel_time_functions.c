@@ -21,18 +21,18 @@ static cel_value_t timestamp(cel_run_t *run, const cel_value_t *a, size_t len) {
 static cel_value_t duration(cel_run_t *run, const cel_value_t *a, size_t len) {
     cel_value_t v = {.type = CEL_DURATION};
     if (a->type == CEL_DURATION) return *a;
+    if (a->type == CEL_INT) return (cel_value_t){.type = CEL_DURATION, .integer = a->integer};
     if (a->type != CEL_STRING) return cel_no_overload(run);
     return duration_parse(a->text, a->len, &v.integer)
                ? cel_error(run, "time: invalid duration \"%s\"", a->text)
                : v;
 }
 
-// "+02:00", "-08:30", or the name of a place.
+// "+02:00", "02:00", "-08:30", or the name of a place.
 static bool zone_offset(cel_run_t *run, const char *zone, int64_t unix_s, int64_t *ret_s) {
     int hours, minutes;
-    char sign;
-    if (sscanf(zone, "%c%2d:%2d", &sign, &hours, &minutes) == 3 && (sign == '+' || sign == '-')) {
-        *ret_s = (hours * 60 + minutes) * 60ll * (sign == '-' ? -1 : 1);
+    if (sscanf(zone + (*zone == '+' || *zone == '-'), "%2d:%2d", &hours, &minutes) == 2) {
+        *ret_s = (hours * 60 + minutes) * 60ll * (*zone == '-' ? -1 : 1);
         return true;
     }
     const time_zone_t *found;

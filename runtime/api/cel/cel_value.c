@@ -40,6 +40,12 @@ cel_value_t cel_list(arena_t *arena, const cel_value_t *at, size_t len) {
     return (cel_value_t){.type = CEL_LIST, .items = items};
 }
 
+cel_value_t cel_set(arena_t *arena, const cel_value_t *at, size_t len) {
+    cel_value_t list = cel_list(arena, at, len);
+    list.items->is_unordered = true;
+    return list;
+}
+
 cel_value_t cel_map(arena_t *arena, const char *const *names, const cel_value_t *values,
                     size_t len) {
     cel_items_t *items = ARENA_NEW(arena, cel_items_t);
@@ -187,8 +193,15 @@ bool cel_compare(const cel_value_t *a, const cel_value_t *b, int *ret_order) {
 static bool are_equal_lists(cel_run_t *run, const cel_value_t *a, const cel_value_t *b) {
     const cel_items_t *x = cel_items(run, a), *y = cel_items(run, b);
     if (x->len != y->len) return false;
-    for (size_t i = 0; i < x->len; i++)
-        if (!cel_is_equal(run, &x->at[i], &y->at[i])) return false;
+    // The items of a set differ from each other, so each is found at another place.
+    size_t places = x->is_unordered ? y->len : 1;
+    for (size_t i = 0; i < x->len; i++) {
+        size_t k = 0;
+        while (k < places && run->cost > 0 &&
+               !cel_is_equal(run, &x->at[i], &y->at[(i + k) % y->len]))
+            k++;
+        if (k == places || run->cost <= 0) return false;
+    }
     return true;
 }
 

@@ -14,13 +14,13 @@ bool format_is_date(const char *text) {
     return strlen(text) == 10 && format_is_time(time);
 }
 
+// Each dash may be left out.
 bool format_is_uuid(const char *text) {
-    size_t i = 0;
-    for (; text[i]; i++) {
-        bool is_dash = i == 8 || i == 13 || i == 18 || i == 23;
-        if (is_dash ? text[i] != '-' : !isxdigit((unsigned char)text[i])) return false;
+    for (size_t i = 0; i < 32; i++, text++) {
+        text += (i == 8 || i == 12 || i == 16 || i == 20) && *text == '-';
+        if (!isxdigit((unsigned char)*text)) return false;
     }
-    return i == 36;
+    return !*text;
 }
 
 bool format_is_base64(const char *text) {

@@ -95,9 +95,11 @@ const char *openapi_name_in_cel(arena_t *arena, const char *name) {
     return text_str(&out);
 }
 
+static bool is_unordered(const openapi_t *s) { return s->is_set || s->list_keys; }
+
 bool openapi_differs_in_cel(arena_t *arena, const openapi_t *s) {
     static const char *const formats[] = {"date", "date-time", "duration", "byte", NULL};
-    if (streq(s->type, "number") || is_one_of(s->format, formats)) return true;
+    if (streq(s->type, "number") || is_one_of(s->format, formats) || is_unordered(s)) return true;
     if (s->items && s->items->differs_in_cel) return true;
     if (s->additional && s->additional->differs_in_cel) return true;
     for (size_t i = 0; i < s->properties_len; i++) {
@@ -150,7 +152,8 @@ static cel_value_t value_of(arena_t *arena, const openapi_t *s, const node_t *v)
         }
         names[len - 1] = openapi_name_in_cel(arena, c->key);
     }
-    return v->type == NODE_LIST ? cel_list(arena, values, len) : cel_map(arena, names, values, len);
+    if (v->type == NODE_MAP) return cel_map(arena, names, values, len);
+    return is_unordered(s) ? cel_set(arena, values, len) : cel_list(arena, values, len);
 }
 
 // ---- running ------------------------------------------------------------------------------------

@@ -244,8 +244,10 @@ static err_t set_word(parser_t *p, node_t *n, const char *text, size_t len) {
         for (size_t i = 0; i < len; i++)
             if (text[i] != '_') out[kept++] = text[i];
         out[kept] = 0;
-        if (!isfinite(strtod(out, NULL))) return refuse(p, ERR_MALFORMED, "a number out of range");
-        set_float(p, n, out);
+        if (isfinite(strtod(out, NULL)))
+            set_float(p, n, out);
+        else // as in Kubernetes; it is usually a commit, such as 1234e567
+            set_text(p, n, NODE_STRING, text, len);
         break;
     }
     case WORD_NOT_FINITE: return refuse(p, ERR_MALFORMED, "infinity and NaN have no form in JSON");

@@ -1,5 +1,6 @@
 // Expressions and their values, as cel-go and Kubernetes' libraries have them.
 #include "runtime/api/cel/cel.h"
+#include "runtime/api/cel/cel_check.h"
 #include "runtime/api/cel/cel_parts.h"
 #include "runtime/api/codec/codec.h"
 #include "support/leaks.h"
@@ -103,6 +104,58 @@ Test(cel, optional_values)
           {"optional.of(2).optMap(v, v * 2).value()", "4"},
           {"optional.none().value()", "error: optional.none() dereference"},
           {"cel.bind(a, 2, a * a)", "4"});
+}
+
+// The values are those of Kubernetes 1.36.
+Test(cel, a_default_is_evaluated_only_for_an_empty_optional)
+{
+    CASES({"object.spec.replicas.orValue(1)", "3"},
+          {"object.spec.replicas.or(optional.of(1))", "3"},
+          {"object.?spec.replicas.orValue(object.nothing)", "3"},
+          {"object.?spec.replicas.or(object.nothing).value()", "3"},
+          {"object.?nothing.or(optional.of(2)).value()", "2"},
+          {"object.?nothing.orValue(object.other)", "error: no such key: other"});
+}
+
+Test(cel, what_is_no_map_has_no_field)
+{
+    CASES({"has(object.spec.empty.a)", "false"}, {"has(object.metadata.name.a)", "false"},
+          {"has(object.spec.ports.a)", "error: no such overload"});
+}
+
+Test(cel, a_type_error_ends_the_check_of_a_call)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    const cel_t *cel;
+    cel_checked_t checked;
+    why_t why;
+    cr_assert_eq(cel_compile(&arena, "(1 + 'a').split(',', 2)", (const char *[]){NULL}, &cel, &why),
+                 ERR_OK);
+    cr_expect_eq(cel_check(&arena, cel, NULL, &(size_t){0}, &checked, &why), ERR_INVALID);
+}
+
+Test(cel, rare_forms_of_calls)
+{
+    CASES({"[7, 8][1.0]", "8"}, {"[7, 8][0.5]", "error: no such overload"},
+          {"'abab'.lastIndexOf('ab', 1)", "0"}, {"'abab'.lastIndexOf('a', 4)", "-1"},
+          {"'abab'.indexOf('a', -1)", "error: index out of range: -1"},
+          {"format.uuid().validate('123e4567e89b-12d3a456426614174000').hasValue()", "false"},
+          {"sign(quantity('-1'))", "-1"}, {"int(duration('1us'))", "1000"},
+          {"timestamp(0).getHours('02:00')", "2"},
+          {"ip('255.255.255.255').isGlobalUnicast()", "false"},
+          {"[1, 2].transformMapEntry(i, v, v == 1 ? {} : {'a': v, 'b': i})", "{a: 2, b: 1}"},
+          {"[1, 2].transformMapEntry(i, v, {'a': v})", "error: insert failed: key already exists"});
+}
+
+Test(cel, urls_are_read_as_in_go)
+{
+    CASES({"url('HTTPS://h/a b/{c}').getScheme()", "https"},
+          {"url('https://h/a b/{c}').getEscapedPath()", "/a%20b/%7Bc%7D"},
+          {"url('http://[::1]:80/#f').getHostname()", "::1"}, {"url('//h:1/p').getPort()", "1"},
+          {"url('http://h?a=%zz&b=1;c&&d=e+f').getQuery()", "{d: [e f]}"},
+          {"['mailto:a@b', '/p', 'file:///a'].all(u, isURL(u))", "true"},
+          {"['http://h:x/', 'http://h/%zz', 'http://a b/', 'git@h:a', ''].exists(u, isURL(u))",
+           "false"});
 }
 
 Test(cel, strings)

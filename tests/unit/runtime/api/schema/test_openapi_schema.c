@@ -377,6 +377,27 @@ Test(openapi_schema, a_reserved_word_has_both_names_in_rules)
     arena_done(&a);
 }
 
+Test(openapi_schema, rules_compare_sets_in_any_order)
+{
+    static const struct {
+        const char *type, *now;
+        size_t errors;
+    } rows[] = {{"set", "[3,1,2]", 0}, {"set", "[3,1,4]", 1}, {"atomic", "[3,1,2]", 1}};
+    CLEANUP(arena_done) arena_t a = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        field_errors_t errors = {.arena = &a};
+        const char *schema =
+            arena_printf(&a,
+                         "{'properties':{'l':{'type':'array','items':{'type':'integer'},"
+                         "'x-kubernetes-list-type':'%s','x-kubernetes-validations':[{'rule':'self "
+                         "== oldSelf'}]}}}",
+                         rows[i].type);
+        validate(schema_of(&a, schema), tree_of(&a, arena_printf(&a, "{'l':%s}", rows[i].now)),
+                 tree_of(&a, "{'l':[1,2,3]}"), &errors);
+        cr_expect_eq(errors.len, rows[i].errors, "%s %s", rows[i].type, rows[i].now);
+    }
+}
+
 #define ROOT_OF(schema) "{'type':'object','properties':{'v':" schema "}}"
 #define PRESERVES       "'x-kubernetes-preserve-unknown-fields':true"
 #define WITH_A          "'type':'object','properties':{'a':{'type':'object'}}"
