@@ -135,7 +135,7 @@ Test(cluster_status, a_member_with_a_machine_object_leaves_by_that)
 Test(cluster_status, a_member_outside_the_cluster_says_so)
 {
     static const char *const rows[][2] = {{"removed", "store:   this master was removed"},
-                                          {"joining", "store:   this master waits"}};
+                                          {"joining", "store:   this master has no data"}};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         status_scene_t s;
         scene_open(&s);

@@ -127,11 +127,13 @@ Test(cel, a_type_error_ends_the_check_of_a_call)
 {
     CLEANUP(arena_done) arena_t arena = {0};
     const cel_t *cel;
+    const cel_decl_t *decl = cel_decl(CEL_DECL_DYN);
     cel_checked_t checked;
     why_t why;
-    cr_assert_eq(cel_compile(&arena, "(1 + 'a').split(',', 2)", (const char *[]){NULL}, &cel, &why),
+    cr_assert_eq(cel_compile(&arena, "(1 + 'a').split(',', 2)", (const char *[]){"x", NULL}, &cel,
+                             &why),
                  ERR_OK);
-    cr_expect_eq(cel_check(&arena, cel, NULL, &(size_t){0}, &checked, &why), ERR_INVALID);
+    cr_expect_eq(cel_check(&arena, cel, &decl, &(size_t){0}, &checked, &why), ERR_INVALID);
 }
 
 Test(cel, rare_forms_of_calls)
