@@ -157,6 +157,10 @@ void store_on_disk_entries(actor_t *me, const message_t *msg, const void *body) 
         store_on_peer_entries(me, msg, read);
         return;
     }
+    if (msg->tag == TAG_OWN_SUMS || msg->tag == TAG_PEER_SUMS) {
+        store_on_checked_entries(me, msg, read);
+        return;
+    }
     if (s->phase != STORE_LOADING || msg->in_reply_to != s->disk_ask) return;
     s->disk_ask = 0;
     for (size_t i = 0; i < read->n_entries; i++) {
@@ -307,7 +311,9 @@ void store_step(actor_t *me, const raft_event_t *event, const Raftpb__Message *s
     store_t *s = actor_state(me);
     raft_allow_pause(s->raft,
                      s->args->election_timeout_ms ? 0 : actor_timeouts(me)->leader_pause_ms);
+    raft_index_t last = raft_trail(s->raft)->last;
     raft_step(s->raft, event, &s->out);
+    store_note_kept_entries(me, last);
     perform(me, source);
 }
 

@@ -269,6 +269,7 @@ static void settle(actor_t *me) {
     store_begin_reads(me);
     store_apply(me);
     if (s->stopping) return;
+    store_check_log(me);
     store_serve_reads(me);
     store_flush_watches(me);
     if (s->stopping) return;
@@ -384,6 +385,8 @@ static const handler_t handlers[] = {
     {&raftpb__snapshot_chunk__descriptor, store_on_snapshot_chunk, "store", .bears_reorder = true},
     {&raftpb__snapshot_ack__descriptor, store_on_snapshot_ack, "store", .bears_reorder = true},
     {&raftpb__not_member__descriptor, store_on_not_member, "store"},
+    {&raftpb__log_check__descriptor, store_on_log_check, "store"},
+    {&raftpb__log_differs__descriptor, store_on_log_differs, "store"},
     {&raftpb__disk_state__descriptor, store_on_disk_state, "disk"},
     {&raftpb__disk_entries__descriptor, store_on_disk_entries, "disk"},
     {&raftpb__disk_synced__descriptor, store_on_disk_synced, "disk"},

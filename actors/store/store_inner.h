@@ -17,6 +17,15 @@ typedef enum {
     STORE_RUNNING,
 } store_phase_t;
 
+enum { LOG_CHECK_ENTRIES = 8 };
+// Checksums of a follower's entries, while the leader reads its own.
+typedef struct {
+    uint64_t ask; // 0: none
+    raft_index_t first;
+    uint32_t crcs[LOG_CHECK_ENTRIES];
+    size_t len;
+} log_sums_t;
+
 // Another member, by the name that some configuration gave it. Kept also when it is removed.
 typedef struct {
     raft_id_t id;
@@ -36,6 +45,7 @@ typedef struct {
     bool disk_full;                // as of its last answer …
     uint64_t log_room;             // … and what its log takes all the same, in bytes
     bool is_sound;                 // it has reported no damage since verify.c asked last
+    log_sums_t sums;
 } member_t;
 
 // A snapshot that is coming in.
@@ -116,7 +126,17 @@ enum {
     TIMER_VERIFY,
     TIMER_DAMAGE,
 };
-enum { TAG_RECOVER = 1, TAG_READ, TAG_PEER, TAG_FORWARD, TAG_REJOIN, TAG_DAMAGE, TAG_SOUND };
+enum {
+    TAG_RECOVER = 1,
+    TAG_READ,
+    TAG_PEER,
+    TAG_FORWARD,
+    TAG_REJOIN,
+    TAG_DAMAGE,
+    TAG_SOUND,
+    TAG_OWN_SUMS,
+    TAG_PEER_SUMS
+};
 
 typedef struct {
     const store_args_t *args;
@@ -151,6 +171,11 @@ typedef struct {
     bool has_none_aside; // no damaged store lies beside it; none is added while it runs
     bool had_log;        // its folder has had a segment; the disk actor may have another folder
     bool has_lost;       // entries that it had synced: it must vote for nobody
+    struct {
+        raft_term_t term;   // of its present leader; 0: none
+        raft_index_t kept;  // the last entry from before that; 0: it is being checked, or was
+        raft_index_t asked; // the same, while it is read from the disk
+    } log_check;
 
     VEC(entry_t) proposals; // of this round
     uint64_t proposal_bytes;
@@ -302,6 +327,13 @@ void store_on_peer_status(actor_t *me, const Store__StatusReply *reply);
 const char *store_damage_alarm(actor_t *me); // needs `damage`
 // Returns an alarm if a file that the member has open was deleted, else NULL.
 const char *store_deletion_alarm(actor_t *me);
+
+// ---- log_check.c --------------------------------------------------------------------------------
+void store_note_kept_entries(actor_t *me, raft_index_t last_before); // after each step of the core
+void store_check_log(actor_t *me);                                   // after entries were applied
+void store_on_checked_entries(actor_t *me, const message_t *msg, const Raftpb__DiskEntries *read);
+void store_on_log_check(actor_t *me, const message_t *msg, const void *body);
+void store_on_log_differs(actor_t *me, const message_t *msg, const void *body);
 
 // ---- successor.c --------------------------------------------------------------------------------
 void store_follow_successor(actor_t *me); // may end the actor
