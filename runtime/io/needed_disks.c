@@ -148,3 +148,19 @@ err_t needed_disks_check_mark(const char *mark, dev_t *ret_device, why_t *why) {
     *ret_device = is_known ? makedev(st.stx_dev_major, st.stx_dev_minor) : 0;
     return needed_disks_check(text_str(&record), "", mark, why);
 }
+
+err_t needed_disks_check_data(const char *run_dir, const char *data_dir, why_t *why) {
+    CLEANUP(free_charp) char *path = str_printf("%s/" NEEDED_DISKS_PLACE, run_dir);
+    char text[MARK_MAX_BYTES], *rest = text;
+    if (!fs_read_start(path, text, sizeof text)) return ERR_OK;
+    const char *identity = NULL;
+    for (int line = 0; line < 3; line++) identity = strsep(&rest, "\n");
+    if (!rest || !*identity || !streq(rest, data_dir)) return ERR_OK;
+    struct stat st = {0};
+    (void)stat(data_dir, &st);
+    CLEANUP(free_charp)
+    char *now =
+        str_printf("%llx %llx", (unsigned long long)st.st_dev, (unsigned long long)st.st_ino);
+    if (streq(now, identity)) return ERR_OK;
+    return why_set(why, ERR_IO, "the data folder %s has lost its disk, or was moved", data_dir);
+}

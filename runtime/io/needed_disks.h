@@ -14,6 +14,9 @@
 
 #define NEEDED_DISKS_WORD   "disk "
 #define NEEDED_DISKS_RECORD "in-use" // the record's copy in the data folder
+// In the run folder. Its third line has device and inode of the data folder at the start, and the
+// fourth its path (data_place.h).
+#define NEEDED_DISKS_PLACE  "data-place"
 
 // Compares a recorded folder with the present one.
 typedef struct {
@@ -41,3 +44,6 @@ uint64_t needed_disks_device(const char *folder);
 err_t needed_disks_guard(const char *folder, const char *mark, why_t *why) MUST_USE;
 // Fails if the disk in such a record is missing. Returns its device, or 0 without a record.
 err_t needed_disks_check_mark(const char *mark, dev_t *ret_device, why_t *why) MUST_USE;
+// Fails if the data folder is missing, or is another one than at the start of Troupe. A node must
+// create nothing there: the files would lie below the mount point of its disk.
+err_t needed_disks_check_data(const char *run_dir, const char *data_dir, why_t *why) MUST_USE;

@@ -36,6 +36,7 @@
 #include "runtime/base/log.h"
 #include "runtime/base/map.h"
 #include "runtime/io/disk_reserve.h"
+#include "runtime/io/needed_disks.h"
 #include "runtime/io/path_probe.h"
 #include "runtime/linux/bridge_check.h"
 #include "runtime/linux/host_check.h"
@@ -132,7 +133,8 @@ static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
                                      : user_paths_prepare_key(actor_arena(me), msg->from, body);
     user_paths_divide(actor_arena(me), body, self->args.data_dir, &own, &of_user);
     Node__HostPrepareReply reply = {.base.descriptor = &node__host_prepare_reply__descriptor};
-    err_t err = pod_logs_prepare(actor_arena(me), self->args.pod_log_dir, &own, &why);
+    err_t err = needed_disks_check_data(self->args.run_dir, self->args.data_dir, &why);
+    if (!err) err = pod_logs_prepare(actor_arena(me), self->args.pod_log_dir, &own, &why);
     if (!err) err = host_prepare(&own, mounts_of(self), &why);
     if (!err && !is_empty(own.user_range_of))
         err = user_range_take(own.user_range_of, &reply.first_user, &why);
@@ -316,6 +318,12 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
     host_facts_t facts;
     host_facts_read(&needs, actor_arena(me), &facts);
     if (!needs.resolv_conf) needs.resolv_conf = self->args.resolv_conf; // reported as unreadable
+    why_t why;
+    if (needed_disks_check_data(self->args.run_dir, self->args.data_dir, &why))
+        host_findings_add(findings, (host_finding_t){"DataMissing", HOST_ERROR,
+                                                     arena_strdup(actor_arena(me), why.text),
+                                                     "mount the disk, or put the folder back. If "
+                                                     "that does not help, reboot the machine"});
     host_check(&needs, &facts, actor_arena(me), findings);
     bridge_check_run(&self->bridge_check, &needs, &facts, self->args.run_dir, findings);
     if (!network || !needs.with_firewall) return;

@@ -9,6 +9,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/io/config_tree.h"
+#include "runtime/io/needed_disks.h"
 #include "runtime/linux/netlink.h"
 #include "runtime/linux/own_process.h"
 #include "runtime/linux/spawn.h"
@@ -192,6 +193,7 @@ err_t containerd_prepare(const kubelet_args_t *a, why_t *why) {
     static const char *const below_data[] = {"",     "/containerd",        "/opt",
                                              "/cni", "/registry/_default", "/pods"};
     static const char *const below_run[] = {"", "/containerd", "/ipam"};
+    if (needed_disks_check_data(a->run_dir, a->data_dir, why)) return ERR_IO;
     for (size_t i = 0; i < LENGTH_OF(below_data); i++) {
         char *dir CLEANUP(free_charp) = str_printf("%s%s", a->data_dir, below_data[i]);
         if (fs_make_dirs(dir, 0755, why)) return ERR_IO;

@@ -5,6 +5,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/io/needed_disks.h"
 #include <signal.h>
 #include <sys/pidfd.h>
 
@@ -58,7 +59,9 @@ void cri_health_repair_leases(actor_t *me) {
 
 static void repair_lost_files(actor_t *me) {
     runtime_t *self = actor_state(me);
-    if (self->pidfd < 0 || self->repair.is_damaged) return;
+    if (self->pidfd < 0 || self->repair.is_damaged ||
+        needed_disks_check_data(self->args->run_dir, self->args->data_dir, NULL))
+        return;
     if (containerd_has_lost_files(self->args) ||
         containerd_repair_find_lost_layers(&self->repair, me))
         return cri_daemon_restart(me, LOST_FILES);

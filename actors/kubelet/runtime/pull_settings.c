@@ -2,6 +2,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/io/config_tree.h"
+#include "runtime/io/needed_disks.h"
 #include "runtime/io/path_probe.h"
 #include "runtime/io/typed_file.h"
 #include <dirent.h>
@@ -113,6 +114,8 @@ err_t pull_settings_apply(arena_t *arena, const kubelet_args_t *args, uint16_t l
     if (!err) err = check_not_emptied(arena, args, why);
     const char *top = arena_printf(arena, "%s/registry", args->data_dir);
     const char **names = registries_names(arena, &r);
+    *ret = settings_of(arena, &r);
+    if (needed_disks_check_data(args->run_dir, args->data_dir, why)) return ERR_IO;
     int lock CLEANUP(close_fdp) = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (hides_folder && flock(lock, LOCK_EX | LOCK_NB)) hides_folder = false;
     for (const char **name = names; *name; name++) {
@@ -125,7 +128,6 @@ err_t pull_settings_apply(arena_t *arena, const kubelet_args_t *args, uint16_t l
         if (!err) err = failed;
     }
     remove_other_hosts(arena, top, names);
-    *ret = settings_of(arena, &r);
     return err;
 }
 

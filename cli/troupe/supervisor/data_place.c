@@ -4,6 +4,7 @@
 #include "actors/kubelet/runtime/shims.h"
 #include "cli/troupe/topology/last_start.h"
 #include "runtime/base/fs.h"
+#include "runtime/io/needed_disks.h"
 #include "runtime/io/path_probe.h"
 #include <limits.h>
 #include <sys/stat.h>
@@ -19,7 +20,7 @@ typedef struct {
 } data_place_t;
 
 static const char *file_of(arena_t *arena, const topology_vars_t *vars) {
-    return arena_printf(arena, "%s/data-place", vars->run);
+    return arena_printf(arena, "%s/" NEEDED_DISKS_PLACE, vars->run);
 }
 
 static const char *identity_of(arena_t *arena, const char *folder) {

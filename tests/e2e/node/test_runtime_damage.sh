@@ -58,6 +58,15 @@ await 60 ctl wait --for=condition=Ready pod/new
 check_text "the addresses of running pods stay reserved" "^$(addresses | xargs)\$" "$(find "$WORK/w1/run/ipam" -name '[0-9]*' -printf '%f\n' | sort | xargs)"
 ctl delete pod new --now > /dev/null
 
+# ---- the data folder goes away while Troupe runs
+on w1 mv "$WORK/w1/data" "$WORK/w1/away"
+ctl run new --image=busybox --command -- sleep 3600 > /dev/null
+check "the node is NotReady without its data folder" until_true 60 says '^False .*has lost its disk, or was moved'
+check "and creates nothing in its place" test ! -e "$WORK/w1/data"
+on w1 mv -T "$WORK/w1/away" "$WORK/w1/data"
+check "it goes on when the folder is back" ctl wait --for=condition=Ready pod/new --timeout=120s
+ctl delete pod new --now > /dev/null
+
 # ---- pid files are deleted
 rm "$WORK"/w1/run/{troupe,containerd}.pid
 pid=$(w1 up -d 2>&1 | sed -n 's/.*sudo kill \([0-9]*\).*/\1/p')
