@@ -135,6 +135,7 @@ typedef struct controllers {
     size_t all_len;
     size_t turn;   // the controller with which the next settle begins
     imap_t writes; // ask id -> write_t
+    size_t reads;  // those of them that wait for a server of metrics
     size_t creating_bytes; // the size of the objects that they create
     api_outcomes_t outcomes;
     recorder_t recorder;
@@ -328,6 +329,7 @@ void controller_read(controller_t *c, const char *ns, const char *group, const c
     read.share = arena_printf(controller_arena(c), "system:controllers:%s", ns);
     uint64_t id = actor_ask(c->shell->me, "gateway", &read.base, READ_TIMEOUT_MS, TAG_WRITE);
     remember(c, id, &apiservice_kind, ns, path, WRITE_READ);
+    c->shell->reads++;
 }
 
 void controller_ask_members(controller_t *c, const char *member, const ProtobufCMessage *wish) {
@@ -378,6 +380,7 @@ static void settle_write(write_t *w, const ProtobufCMessage *obj, const api_fail
     under_way_t *key = map_get(&c->under_way, w->key);
     assert(key && key->writes > 0);
     c->shell->creating_bytes -= w->bytes;
+    c->shell->reads -= w->verb == WRITE_READ;
     if (failure && w->verb != WRITE_LIST && w->verb != WRITE_READ) key->failed = true;
     if (c->def->outcome) c->def->outcome(c, w, obj, failure);
     if (--key->writes == 0) {
@@ -559,8 +562,8 @@ static void settle(actor_t *me) {
         any = false;
         for (size_t k = 0; k < self->all_len && budget; k++) {
             size_t i = (first + k) % self->all_len;
-            bool is_full =
-                imap_len(&self->writes) >= writes_max || self->creating_bytes >= CREATING_MAX_BYTES;
+            bool is_full = imap_len(&self->writes) - self->reads >= writes_max ||
+                           self->creating_bytes >= CREATING_MAX_BYTES;
             if (is_full || budget_left.steps < steps_end) {
                 self->turn = i;
                 if (!is_full) actor_settle_again(me); // else the next outcome settles again

@@ -20,7 +20,7 @@
 #include "troupe/apply.pb-c.h"
 #include "troupe/store.pb-c.h"
 
-enum { REQUEST_ATTEMPTS_MAX = 5 + 8 }; // lost races, and generated names that were taken
+enum { REQUEST_ATTEMPTS_MAX = 5 + 8 }; // generated names that were taken
 
 typedef enum { VERB_GET, VERB_CREATE, VERB_UPDATE, VERB_PATCH, VERB_APPLY, VERB_DELETE } verb_t;
 

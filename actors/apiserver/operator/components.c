@@ -11,7 +11,7 @@ static bool is_led(actor_t *me, const char *role) {
         const election_t *one = &elections->all.at[i];
         if (streq(one->role, role))
             return !is_empty(one->leader) && !one->is_gone &&
-                   actor_now_ms(me) - one->heard_ms < LEADER_SILENCE_MAX_MS;
+                   (one->rests || actor_now_ms(me) - one->heard_ms < LEADER_SILENCE_MAX_MS);
     }
     return false;
 }

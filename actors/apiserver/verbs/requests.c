@@ -509,12 +509,9 @@ static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *answer) {
         return;
     }
     learn(me, job, answer);
-    if (!job->only_reads && ++job->attempt >= REQUEST_ATTEMPTS_MAX) {
-        job_fail(me, job, ERR_CONFLICT,
-                 "the object has been modified; please apply your changes to the latest "
-                 "version and try again");
-        return;
-    }
+    // One of all writers of an object wins each round. The others try again until their deadline,
+    // because a client does not expect a conflict for a patch.
+    job->attempt += !job->only_reads;
     // Whatever else the decision looks at is then as new as the object.
     job_wait_cache(me, job, work->rests_on_cache ? answer->revision : 0);
 }

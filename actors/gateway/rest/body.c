@@ -69,8 +69,10 @@ static Meta__Status *check_kind(arena_t *arena, const kind_t *k, const char *api
                                 const char *kind, bytes_t body) {
     // Older clients evict with the first version, which has the same fields.
     bool is_old = k == &eviction_kind && streq(or_empty(api_version), "policy/v1beta1");
+    // A client that joins group and version sends "/v1".
     bool same_version =
-        is_old || is_empty(api_version) || streq(api_version, kind_api_version(arena, k));
+        is_old || is_empty(api_version) ||
+        streq(api_version + (*api_version == '/' && !*k->group), kind_api_version(arena, k));
     if (same_version && (is_empty(kind) || streq(kind, k->name))) return NULL;
     return refuse_kind(arena, k, or_empty(api_version), or_empty(kind), body);
 }

@@ -77,7 +77,11 @@ static bool read_entries(const Meta__ObjectMeta *meta, const managed_change_t *c
             one.set = field_set_parse(arena, (char *)fields->raw.data, fields->raw.len, &valid);
         if (!valid) ret->len = 0;
         if (!valid) return false;
-        if (one.set || one.untouched) managers_add(ret, one);
+        manager_t *earlier = change ? NULL : managers_find(ret, &one);
+        if (earlier && one.set) // a client has renamed a manager; the last entry counts
+            *earlier = one;
+        else if (one.set || one.untouched)
+            managers_add(ret, one);
     }
     return true;
 }

@@ -282,6 +282,22 @@ as admin GET /api/v1/namespaces/default/pods/https:guests:8443/proxy/release > /
 await 20 ctl wait --for=condition=AbleToScale hpa/pool
 check_text "a target that is scaled to 0 during the read of a metric stays there" '^0$' "$(ctl get pool pool -o 'jsonpath={.spec.replicas}')"
 ctl delete hpa/pool crd/pools.scaled.test hpa/worker replicaset/worker apiservice/v1beta1.external.metrics.k8s.io > /dev/null
+ctl create configmap contested > /dev/null
+check_text "100 patches of one object at once all succeed" '^ *100 200$' "$(on m1 python3 - "$IP" "$WORK" << 'PYTHON' | sort | uniq -c
+import http.client, ssl, sys
+address, work = sys.argv[1:]
+context = ssl.create_default_context(cafile=f"{work}/ca.crt")
+context.load_cert_chain(f"{work}/admin.crt", f"{work}/admin.key")
+clients = [http.client.HTTPSConnection(address, 6443, context=context, timeout=60) for _ in range(100)]
+for client in clients:
+    client.connect()
+for i, client in enumerate(clients):
+    client.request("PATCH", "/api/v1/namespaces/default/configmaps/contested", f'{{"data": {{"k{i}": ""}}}}',
+                   {"Content-Type": "application/merge-patch+json"})
+for client in clients:
+    print(client.getresponse().status)
+PYTHON
+)"
 page=/api/v1/namespaces/default/pods/https:guests:8443/proxy
 check_text "links of a page lead through the proxy" "^<a href=\"$page/rewriteme\">test</a>$" "$(as admin GET $page/page)"
 moved=$(as admin GET $page/moved -i | tr -d '\r')
@@ -427,3 +443,5 @@ check_text "a strict patch may set a field that was defined a moment ago" '"teet
     "$(in_a_row "$(gear_versions '' '"teeth":{"type":"integer"}')" 'a?fieldValidation=Strict' '{"teeth":7}')"
 check_text "a patch may use a subresource that was defined a moment ago" '"status":\{\}' \
     "$(in_a_row "$(gear_versions '"subresources":{"status":{}},' '"status":{"type":"object"}')" a/status '{"status":{}}')"
+sleep 6 # leaders without a rival are silent
+check "idle leaders are healthy" prints_no_line 'no leader' as admin GET /api/v1/componentstatuses
