@@ -30,7 +30,10 @@ static err_t check_machine(const successor_t *s, const last_start_t *last, why_t
     if (!access(arena_printf(arena, "%s/" DISK_REJOIN_MARK, s->anew.dir), F_OK))
         return why_set(why, ERR_CONFLICT,
                        "this master is being rebuilt, and lacks data. Type the command on another "
-                       "master; if none is left: troupe restore FILE");
+                       "master. If all are in this state: troupe down, put the newest "
+                       "%s.before-TIME in the place of the store, and type it again. Without one: "
+                       "troupe restore FILE",
+                       s->anew.dir);
     if (has_leader(o, arena))
         return why_set(why, ERR_CONFLICT,
                        "the cluster has a leader, so it needs no recovery; see `troupe status`");

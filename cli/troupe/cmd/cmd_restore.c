@@ -15,6 +15,7 @@
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/setup/successor_start.h"
@@ -59,6 +60,7 @@ typedef struct {
     successor_t successor;
 } restore_job_t;
 
+#define OLD_MANIFESTS MANIFEST_FOLDER ".from-backup"
 #define RETIRED_KEYS                                                                               \
     "Keys were rotated after this backup, and this machine has lost some of the new ones.\n"       \
     "Retired certificates and tokens may become valid again, newer ones may be refused, and new\n" \
@@ -265,15 +267,38 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     return err;
 }
 
+// Old manifests would set objects back and delete newer ones, so they get another folder.
+static Store__SnapshotChunk with_manifests_aside(arena_t *arena, const Store__SnapshotChunk *backup,
+                                                 bool *ret_has_any) {
+    static const char folder[] = "config/" MANIFEST_FOLDER "/";
+    Store__SnapshotChunk copy = *backup;
+    copy.files = ARENA_ARRAY(arena, Store__SnapshotFile *, copy.n_files);
+    for (size_t i = 0; i < copy.n_files; i++) {
+        Store__SnapshotFile *file = copy.files[i] = ARENA_ARRAY(arena, Store__SnapshotFile, 1);
+        *file = *backup->files[i];
+        if (!has_prefix(file->name, folder)) continue;
+        file->name =
+            arena_printf(arena, "config/" OLD_MANIFESTS "/%s", file->name + strlen(folder));
+        *ret_has_any = true;
+    }
+    return copy;
+}
+
 // A master that has lost its whole configuration folder needs more than its keys to start.
 static err_t restore_lost_config(const restore_job_t *job, why_t *why) {
     const Store__SnapshotChunk *files = &job->content.machine;
     const char *topology = backup_file_path(job->arena, &job->ops->vars, files->origin->topology);
     if (!topology || !fs_is_missing(topology)) return ERR_OK;
-    err_t err = backup_files_restore(job->arena, files, &job->ops->vars, "config/", why);
-    if (!err)
-        puts("The missing files of the configuration are put back, as they were at the backup.");
-    return err;
+    bool has_manifests = false;
+    const Store__SnapshotChunk renamed = with_manifests_aside(job->arena, files, &has_manifests);
+    err_t err = backup_files_restore(job->arena, &renamed, &job->ops->vars, "config/", why);
+    if (err) return err;
+    puts("The missing files of the configuration are put back, as they were at the backup.");
+    if (has_manifests)
+        printf("Its manifests are in %s/" OLD_MANIFESTS ", and are not applied. Bring them up to "
+               "date, then rename the folder to " MANIFEST_FOLDER ".\n",
+               job->ops->vars.config);
+    return ERR_OK;
 }
 
 static err_t restore_keys(const restore_job_t *job, why_t *why) {

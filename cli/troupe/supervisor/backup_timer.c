@@ -8,7 +8,7 @@
 #include <sys/wait.h>
 
 enum {
-    PAUSE_MS = 10 * 60 * 1000, // after the start, and after an attempt
+    PAUSE_MS = 10 * 60 * 1000, // after the start, after an attempt, and between looks
     PAUSE_MIN_MS = 1000,
     DEADLINE_MS = 3600 * 1000,
     REAP_MS = 1000,
@@ -21,10 +21,13 @@ static backup_config_t config_of(arena_t *arena, const topology_vars_t *vars) {
     return config;
 }
 
+// A file that is missing, empty or invalid may be back soon, so its last interval still counts.
 static void pause_for(backup_timer_t *t, int64_t wait_ms) {
     CLEANUP(arena_done) arena_t arena = {0};
-    int64_t interval_ms = config_of(&arena, t->vars).interval_ms;
-    if (interval_ms && interval_ms < wait_ms) wait_ms = interval_ms;
+    const backup_config_t config = config_of(&arena, t->vars);
+    if (config.has_file) t->interval_ms = config.interval_ms;
+    if (wait_ms > PAUSE_MS) wait_ms = PAUSE_MS;
+    if (t->interval_ms && t->interval_ms < wait_ms) wait_ms = t->interval_ms;
     t->due_ms = clock_monotonic_ms() + (wait_ms > PAUSE_MIN_MS ? wait_ms : PAUSE_MIN_MS);
 }
 

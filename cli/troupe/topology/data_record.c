@@ -384,8 +384,19 @@ static err_t check_same_stores(const record_file_t *r, record_stores_t stores, w
     return ERR_OK;
 }
 
+// The record may be behind a link to a disk that is not mounted.
+static err_t check_links_to_record(const record_file_t *r, why_t *why) {
+    char *path = arena_printf(r->arena, "%s/" DATA_RECORD_FOLDER, r->vars->config);
+    for (char *slash; fs_is_missing(path) && (slash = strrchr(path, '/'));) *slash = '\0';
+    if (!*path || !access(path, F_OK) || errno != ENOENT) return ERR_OK;
+    return why_set(why, ERR_NOT_FOUND,
+                   "%s is a link that leads nowhere. Is its disk mounted? To go on without that "
+                   "configuration: rm %s",
+                   path, path);
+}
+
 static err_t check_files(const record_file_t *r, const topology_t *t, why_t *why) {
-    if (!r->exists) return ERR_OK;
+    if (!r->exists) return check_links_to_record(r, why);
     err_t err = check_disks(r, why);
     const record_stores_t stores = stores_of(r->arena, t);
     if (!err) err = check_all(r, stores, why);

@@ -56,11 +56,19 @@ check "all of them" diff -r "$DATA/pki" "$WORK/pki"
 check "and it starts" t m1 up -d
 
 is_back() { ctl exec shop -- true; }
-down m1; rm -r "$WORK/m1/config"
+manifest() { echo "{apiVersion: v1, kind: ConfigMap, metadata: {name: listed}, data: {age: $1}}" > "$WORK/m1/config/manifests/a.yaml"; }
+listed_is() { [ "$(ctl get cm listed -o 'jsonpath={.data.age}')" = "$1" ]; }
+mkdir -p "$WORK/m1/config/manifests"; manifest old; t m1 backup "$WORK/listed.backup" > /dev/null; manifest new; await 60 listed_is new
+down m1; rm -r "$WORK/m1/config"; ln -s "$WORK/unmounted/etc" "$WORK/m1/config"
+check_text "a link to a missing configuration founds nothing" 'config is a link that leads nowhere' \
+    "$(troupe m1 up -d --data "$WORK/unmounted" --run-dir "$WORK/booted" --config-dir "$WORK/m1/config" 2>&1)"
+rm -rf "$WORK/m1/config" "$WORK/unmounted"
 check_text "init makes no new key for a master that has lost its configuration" 'has lost .*m1.cert_secret.*restore FILE --keys' "$(cluster m1 init 2>&1)"
-check "the backup has that, too" t m1 restore "$backup" --keys
+check_text "the backup has that, too" 'manifests.from-backup, and are not applied' "$(t m1 restore "$WORK/listed.backup" --keys)"
 check "it starts" t m1 up -d
 check "and the worker is back" until_true 60 is_back
+check "the old manifest is kept" grep old "$WORK/m1/config/manifests.from-backup/a.yaml"
+check "and has not set its object back" listed_is new
 down m1; cp -a "$WORK/m1/config/keys" "$WORK/keys"; troupe m1 keys m1 --force --dir "$WORK/m1/config/keys" > /dev/null
 line=$(cluster m1 init | join_line)
 # shellcheck disable=SC2086

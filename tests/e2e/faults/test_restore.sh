@@ -41,6 +41,8 @@ check "backups are made by themselves, and the hook gets each" until_true 60 hoo
 check "status shows their age" until_true 30 says "^backup: +[0-9]+s old, $backups/troupe-m1-" m1 status
 check_text "so do the metrics" '^troupe_backup_timestamp_seconds\{node="m1"\} [0-9]{10}$' \
     "$(troupe m1 metrics --data "$WORK/m1/data" --run-dir "$WORK/m1/run")"
+mv "$WORK/m1/config/backup.yaml" "$WORK"; sleep 4; mv "$WORK/backup.yaml" "$WORK/m1/config"
+check "they go on after backup.yaml was away for a moment" until_true 30 hook_has_run $(($(wc -l < "$WORK/hooked") + 2))
 touch "$WORK/refuse"
 check "a hook that fails is reported" until_true 30 says 'last backup failed: .* is written, but the hook .* status 1' m1 status
 settings 'interval: 0s, keep: 2'
