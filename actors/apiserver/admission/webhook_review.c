@@ -156,7 +156,7 @@ err_t webhook_review_read(arena_t *arena, bytes_t json, const review_question_t 
     *ret = (review_answer_t){.message = "", .reason = ""};
     err_t err =
         node_parse_json(arena, (const char *)json.at, json.len, CODEC_NODES_MAX, &root, why);
-    if (err) return why_set(why, ERR_MALFORMED, "its answer is no JSON: %s", why->text);
+    if (err) return why_wrap(why, ERR_MALFORMED, "its answer is no JSON");
     const node_t *response = node_get(root, "response");
     if (!response || response->type != NODE_MAP)
         return why_set(why, ERR_MALFORMED, "webhook response was absent");

@@ -116,9 +116,14 @@ static void send_status(remote_t *r, const Meta__Status *status) {
     text_done(&json);
 }
 
-// A command's exit code stands in the Status' causes.
+// A command's exit code stands in the Status' causes. Clients print no message of such a Status,
+// so the reason for a failed start is sent as output.
 static void send_exit(remote_t *r, const Api__ExecOutput *output) {
     arena_t *arena = actor_arena(r->me);
+    if (!is_empty(output->message) && !(r->is_terminal ? r->drops_stdout : r->drops_stderr))
+        channels_send(r->channels, r->is_terminal ? CHANNEL_STDOUT : CHANNEL_STDERR,
+                      bytes_of_str(arena_printf(arena, "%s%s\n", output->message,
+                                                r->is_terminal ? "\r" : "")));
     Meta__Status *status = status_new(arena, 0, "", "");
     status->status = "Success";
     if (output->exit_code) {
@@ -158,7 +163,7 @@ void remote_drop_output(remote_t *r, bool drops_stdout, bool drops_stderr) {
 }
 
 void remote_log(remote_t *r, bytes_t lines) {
-    channels_send(r->channels, CHANNEL_STDOUT, lines);
+    if (lines.len) channels_send(r->channels, CHANNEL_STDOUT, lines);
     remote_run(r);
 }
 

@@ -258,6 +258,14 @@ static void pump_log(actor_t *me, stream_t *s) {
     }
 }
 
+// A client that follows a quiet log gets its HTTP headers with the empty chunk.
+static void begin_log(actor_t *me, stream_t *s) {
+    const Api__LogChunk empty = API__LOG_CHUNK__INIT;
+    if (s->offset == 0 && s->tail >= 0) s->offset = logs_tail_offset(s->file, s->tail);
+    if (s->follow) (void)actor_stream_send(me, s->handle, &empty.base);
+    pump_log(me, s);
+}
+
 static void open_log(actor_t *me, stream_t *s) {
     s->file = logs_open(s->path, O_RDONLY);
     if (s->file < 0) {
@@ -266,7 +274,6 @@ static void open_log(actor_t *me, stream_t *s) {
                    s->ended ? NULL : "the log is not there");
         return;
     }
-    if (s->offset == 0 && s->tail >= 0) s->offset = logs_tail_offset(s->file, s->tail);
     if (s->follow) {
         s->inotify = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
         if (s->inotify >= 0 && watch_log(s) >= 0)
@@ -275,7 +282,7 @@ static void open_log(actor_t *me, stream_t *s) {
             actor_timer(me, stream_tag(s, STEP_POLL),
                         FOLLOW_POLL_MS); // no watches left on this machine
     }
-    pump_log(me, s);
+    begin_log(me, s);
 }
 
 // A simulated container has no file: its log is written from its status, into memory.
@@ -293,8 +300,7 @@ static void open_simulated_log(actor_t *me, stream_t *s, const Cri__ContainerSta
     sim_log_print(&lines, status);
     add_to_simulated_log(s, &lines);
     s->ended |= status->finished_at != 0;
-    if (s->offset == 0 && s->tail >= 0) s->offset = logs_tail_offset(s->file, s->tail);
-    pump_log(me, s);
+    begin_log(me, s);
 }
 
 // `c` is NULL if the container has been removed, as in a restart of all containers.

@@ -38,6 +38,7 @@ static void print_lines(source_t *s, const char *data, size_t len) {
 }
 
 static void print_chunk(source_t *s, const Api__LogChunk *log) {
+    if (!log->data.len) return;
     if (s->by_line)
         print_lines(s, (const char *)log->data.data, log->data.len);
     else

@@ -421,6 +421,10 @@ check_text "kubectl runs a command" '^nginx$' "$(k exec deployment/web -- cat /p
 check_text "its input arrives" '^words$' "$(echo words | k exec -i deployment/web -- cat 2>&1)"
 k exec deployment/web -- sh -c 'exit 7' > /dev/null 2>&1
 check_text "its exit code comes back" '^7$' "$?"
+check_text "and the reason if it does not start" 'executable file not found' "$(k exec deployment/web -- nosuch 2>&1)"
+web=$(k get pods -l app=web -o 'jsonpath={.items[0].metadata.name}')
+check_text "a log without new lines has its headers" '^200$' \
+    "$(as admin GET "/api/v1/namespaces/default/pods/$web/log?follow=true&tailLines=0" --max-time 3 2> /dev/null)"
 check_text "a megabyte comes whole" '^1000000$' "$(k exec deployment/web -- head -c 1000000 /dev/zero 2> /dev/null | wc -c)"
 check_text "kubectl deletes and waits" 'deployment.apps "web" deleted' "$(k delete deployment web 2>&1)"
 
