@@ -121,11 +121,12 @@ err_t process_connect(process_t *p, const connect_options_t *o, why_t *why) {
         .is_hub = o->is_hub,
         .has_heartbeats = o->has_heartbeats,
     };
-    return spawn_link(p, o->dispatcher, "connect", o->endpoint, &link_connect_actor, args, why);
+    return spawn_link(p, o->dispatcher, "connect", o->label ? o->label : o->endpoint,
+                      &link_connect_actor, args, why);
 }
 
-void process_disconnect(process_t *p, const char *endpoint) {
-    CLEANUP(free_charp) char *name = name_of_link("connect", endpoint);
+void process_disconnect(process_t *p, const char *label) {
+    CLEANUP(free_charp) char *name = name_of_link("connect", label);
     CLEANUP(free_charp) char *address = str_printf("link/%s", name);
     process_retire(p, address, "its machine was removed or changed");
 }

@@ -16,6 +16,14 @@ static bool is_wanted(const machine_links_options_t *o, const machine_entry_t *m
     abort();
 }
 
+// A restored master may have the address of a lost one. Only their keys show which one is there.
+static void label_link(arena_t *arena, const connect_options_t *first, connect_options_t *link) {
+    link->label = link->endpoint;
+    for (const connect_options_t *other = first; other < link; other++)
+        if (streq(other->endpoint, link->endpoint))
+            link->label = arena_printf(arena, "%s+%s", link->endpoint, link->peer);
+}
+
 size_t machine_links_plan(arena_t *arena, const machine_links_options_t *o,
                           const machine_entry_t *machines, size_t len,
                           connect_options_t **ret_links) {
@@ -33,6 +41,7 @@ size_t machine_links_plan(arena_t *arena, const machine_links_options_t *o,
             .server_key = m->public_key,
             .dispatcher = o->dispatcher,
         };
+        label_link(arena, links, &links[links_len - 1]);
     }
     *ret_links = links;
     return links_len;
@@ -40,7 +49,7 @@ size_t machine_links_plan(arena_t *arena, const machine_links_options_t *o,
 
 // ---- the links that are open --------------------------------------------------------------------
 typedef struct {
-    char *peer, *endpoint, *server_key; // owned
+    char *peer, *label, *server_key; // owned
 } open_link_t;
 
 struct machine_links {
@@ -53,13 +62,13 @@ struct machine_links {
 };
 
 static bool is_link_to(const open_link_t *open, const connect_options_t *o) {
-    return streq(open->peer, o->peer) && streq(open->endpoint, o->endpoint) &&
+    return streq(open->peer, o->peer) && streq(open->label, o->label) &&
            streq(open->server_key, o->server_key);
 }
 
 static void free_link(open_link_t *open) {
     free(open->peer);
-    free(open->endpoint);
+    free(open->label);
     free(open->server_key);
 }
 
@@ -70,8 +79,8 @@ static void close_others(machine_links_t *l, const connect_options_t *wanted, si
         for (size_t k = 0; k < len && !stays; k++) stays = is_link_to(open, &wanted[k]);
         if (stays) continue;
         log_info("machines", "%s (%s) was removed or changed: its link is closed", open->peer,
-                 open->endpoint);
-        process_disconnect(l->process, open->endpoint);
+                 open->label);
+        process_disconnect(l->process, open->label);
         free_link(open);
         vec_remove(&l->open, i);
     }
@@ -83,7 +92,7 @@ static err_t open_link(machine_links_t *l, const connect_options_t *o, why_t *wh
     err_t e = process_connect(l->process, o, why);
     if (e) return why_wrap(why, e, "link to %s (%s)", o->peer, o->endpoint);
     vec_push(&l->open,
-             ((open_link_t){str_dup(o->peer), str_dup(o->endpoint), str_dup(o->server_key)}));
+             ((open_link_t){str_dup(o->peer), str_dup(o->label), str_dup(o->server_key)}));
     return ERR_OK;
 }
 

@@ -85,9 +85,10 @@ typedef struct {
     const char *dispatcher;      // as of listen_options_t
     bool has_heartbeats;         // the same
     bool is_hub;                 // ipc: this process is a part of the peer (link.h)
+    const char *label;           // tells links to one endpoint apart; NULL: the endpoint
 } connect_options_t;
 err_t process_connect(process_t *p, const connect_options_t *options, why_t *why) MUST_USE;
-void process_disconnect(process_t *p, const char *endpoint); // for good
+void process_disconnect(process_t *p, const char *label); // for good
 
 // Changes the setting, and lets each actor settle. TCP links whose timeout changes connect anew.
 void process_set_timeouts(process_t *p, const timeouts_t *timeouts);

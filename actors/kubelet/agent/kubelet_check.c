@@ -8,6 +8,7 @@
 // The runtime gets the node's pod range only after a check: the bridge must not take the address of
 // the machine's router.
 #include "actors/kubelet/agent/kubelet_state.h"
+#include "runtime/actor/actor.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
@@ -19,6 +20,7 @@ enum {
     CHECK_PERIOD_MS = 10 * 1000, // or leaseInterval, if that is shorter
     CHECK_RETRY_MS = 100,        // host/NODE starts at the same time as the kubelet
     CHECK_TIMEOUT_MS = 60 * 1000,
+    GATEWAY_START_MS = 3000,
 };
 
 enum { TAG_DNS, TAG_PROXY, TAG_HOST };
@@ -26,10 +28,11 @@ enum { TAG_DNS, TAG_PROXY, TAG_HOST };
 typedef struct {
     char *checked_range; // the node's pod range that the last check covers
     bool is_checking;
-    bool is_fresh;         // the next check is not due yet
-    bool is_check_paused;  // after a failure, until the timer
-    bool has_new_findings; // their events are due
-    bool is_range_refused; // checked_range overlaps a network of the machine
+    bool is_fresh;          // the next check is not due yet
+    bool is_check_paused;   // after a failure, until the timer
+    bool has_new_findings;  // their events are due
+    bool is_range_refused;  // checked_range overlaps a network of the machine
+    int64_t gateway_due_ms; // when the gateway should have begun to listen; 0: it listens
 } kubelet_check_t;
 
 const Node__HostCheckReply *kubelet_last_check(actor_t *me) {
@@ -83,9 +86,29 @@ static Node__HostFinding *report_finding(actor_t *me, const char *file, const ch
     return finding;
 }
 
+// A gateway is ready once it listens.
+static Node__HostFinding *gateway_finding(actor_t *me) {
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
+    place_t place;
+    bool is_late = false;
+    if (directory_find(actor_directory(me), address_beside(me, "gateway"), &place)) {
+        is_late = !place.ready;
+        place_done(&place);
+    }
+    if (!is_late || !k->gateway_due_ms)
+        k->gateway_due_ms = is_late ? actor_now_ms(me) + GATEWAY_START_MS : 0;
+    if (!is_late || actor_now_ms(me) < k->gateway_due_ms) return NULL;
+    const host_finding_t finding = {"ApiNotServed", HOST_WARNING,
+                                    "this master does not serve the HTTPS API",
+                                    "`sudo grep 'not served' troupe.log` in its data folder "
+                                    "names the port or the file that it needs"};
+    return host_finding_pack(actor_arena(me), &finding);
+}
+
 static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
     Node__HostFinding *own[] = {
         kubelet_port_finding(me),
+        gateway_finding(me),
         kubelet_unclaimed_finding(me),
         kubelet_damage_finding(me),
         kubelet_sweep_finding(me),

@@ -91,9 +91,11 @@ static err_t add_named(backup_collector_t *c, const topology_t *t, Store__Snapsh
     const gateway_args_t *gateway = role_first_args("gateway", t, c->arena);
     if (!api) return why_set(why, ERR_INVALID, "apiserver.yaml cannot be read; see `troupe check`");
     if (!gateway) gateway = &gateway_args_default;
-    const char *const named[] = {api->encryption_keys, gateway->token_file, gateway->audit_policy,
-                                 gateway->authentication_config,
-                                 *origin->topology == '/' ? origin->topology : NULL};
+    const char *const named[] = {
+        api->encryption_keys,    gateway->token_file,
+        gateway->audit_policy,   gateway->authentication_config,
+        gateway->client_ca_file, gateway->cert_file,
+        gateway->key_file,       *origin->topology == '/' ? origin->topology : NULL};
     err_t err = ERR_OK;
     for (size_t i = 0; !err && i < LENGTH_OF(named); i++)
         if (named[i] && *named[i] == '/') err = add_file(c, named[i], named[i], why);

@@ -137,7 +137,13 @@ check_text "status gives that reason, too" 'apiserver.yaml had the option encryp
 : > "$WORK/m1/config/apiserver.yaml"
 check_text "nor does an empty one" 'apiserver.yaml had the option encryptionKeys' "$(t m1 up -d)"
 echo 'kind: ApiServer' > "$WORK/m1/config/apiserver.yaml"
+echo "{kind: Gateway, clientCAFile: $WORK/clients.crt}" > "$WORK/m1/config/gateway.yaml"
 mv "$WORK/pki/keyring" "$DATA/pki"; t m1 up -d > /dev/null
+check "status names a master that does not serve HTTPS" until_true 60 status_says m1 'does not serve the HTTPS API'
+cp "$DATA/pki/ca.crt" "$WORK/clients.crt"
+check "until it has its file" until_true 60 prints_no_line 'HTTPS API' t m1 status
+t m1 backup "$WORK/clients.backup" > /dev/null; rm "$WORK/m1/config/gateway.yaml"
+check "a backup has that file" test "$(grep -ac "$WORK/clients.crt" "$WORK/clients.backup")" -ge 2
 
 # ---- the only master loses its store
 mv "$DATA/store" "$WORK/store.lost"

@@ -174,6 +174,9 @@ CTL_HOST=spare
 check_text "Secrets can be read" '^swordfish$' "$(password)"
 check_text "its Machine and admin.conf have the new address" "^${IP_OF[spare]} .*https://${IP_OF[spare]}:6443" \
     "$(ctl get machine m1 -o 'jsonpath={.spec.address}') $(grep server: "$WORK/spare/config/admin.conf")"
+# It also knows a lost master that had this address, and whose name comes first.
+sed "s/\"m2\"/\"a0\"/; s/${IP_OF[m2]}/${IP_OF[spare]}/; s/public-key = .*/public-key = \"$(printf '%040d' 2)\"/; /^#/d" \
+    "$WORK/w1/config/machines/m2.cert" > "$WORK/w1/config/machines/a0.cert"
 # shellcheck disable=SC2046
 check "the worker joins with the printed line" cluster w1 join $(join_line <<< "$said")
 check "its pod is reached" until_true 60 ctl exec steady -- true
