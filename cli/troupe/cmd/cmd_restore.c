@@ -301,6 +301,15 @@ static err_t restore_lost_config(const restore_job_t *job, why_t *why) {
     return ERR_OK;
 }
 
+// A master that runs without its store may hold the last copy of the objects.
+static const char *step_after_keys(const restore_job_t *job) {
+    if (!service_runs(&job->ops->vars)) return "Start the master: sudo troupe up -d";
+    return fs_is_missing(store_dir(job->arena, job->ops, NULL))
+               ? "Its store is missing, too. Before you stop it, type `sudo troupe backup`, and "
+                 "follow its message."
+               : "Restart the master: sudo troupe down; sudo troupe up -d";
+}
+
 static err_t restore_keys(const restore_job_t *job, why_t *why) {
     const Store__SnapshotChunk *files = &job->content.machine;
     const topology_vars_t *vars = &job->ops->vars;
@@ -325,8 +334,7 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
     if (err) return err;
     printf("Missing and damaged keys are put back. Sound ones stay, unless the backup has newer "
            "ones.\n%s\n",
-           service_runs(vars) ? "Restart the master: sudo troupe down; sudo troupe up -d"
-                              : "Start the master: sudo troupe up -d");
+           step_after_keys(job));
     print_key_advice(job);
     return ERR_OK;
 }

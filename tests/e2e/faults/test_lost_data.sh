@@ -148,6 +148,11 @@ check "a backup has that file" test "$(grep -ac "$WORK/clients.crt" "$WORK/clien
 # ---- the only master loses its store
 mv "$DATA/store" "$WORK/store.lost"
 check_text "while it serves, status advises a backup before any restore" 'sudo troupe backup.*would not start again: .*store had' "$(t m1 status)"
+check_text "restored keys do not advise a restart then" 'Before you stop it' "$(t m1 restore "$WORK/clients.backup" --keys)"
+mv "$DATA/last-start.yaml" "$WORK"
+check_text "without the whole folder, a backup advises a snapshot" 'troupe snapshot save' "$(t m1 backup "$WORK/last.backup")"
+check "which works" t m1 snapshot save "$WORK/last.snapshot"
+mv "$WORK/last-start.yaml" "$DATA"
 on m1 kill -9 "$(pid_of m1)"
 check "a process that is restarted without its store founds nothing" until_true 30 logs m1 'store had this cluster.s data, and is missing'
 down m1
