@@ -45,7 +45,7 @@ typedef struct {
     uint64_t stream_seq;    // a chunk's number, from 1; 0: not a chunk
     uint32_t stream_window; // an opening ask: > 0
     const char *principal;  // who the other process proved to be; NULL: this process
-    blob_t *body;           // packed; blob_ref it to keep it
+    blob_t *body;           // packed, also if empty; blob_ref it to keep it
 } message_t;
 
 // One row per message the actor takes. `from` names the roles that may send it, separated by

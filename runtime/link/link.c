@@ -768,7 +768,7 @@ static void deliver(conn_t *c, const wire_t *w, bytes_t body) {
     env->from = name_cached(&c->from, w->from);
     env->type_name = name_cached(&c->type, w->type);
     env->principal = name_ref(c->principal);
-    env->body = body.len ? blob_from(body.at, body.len) : NULL;
+    env->body = blob_from(body.at, body.len);
     env->to_incarnation = w->to_incarnation;
     env->from_incarnation = w->from_incarnation;
     env->id = w->id;

@@ -236,6 +236,7 @@ typedef struct {
 } echo_t;
 
 static void echo_on_chunk(actor_t *me, const message_t *msg, const void *body) {
+    assert(msg->body);
     const Api__LogChunk *chunk = body;
     if (msg->deadline_ms == 0) return; // a tell
     Api__LogChunk answer = {PROTOBUF_C_MESSAGE_INIT(&api__log_chunk__descriptor)};

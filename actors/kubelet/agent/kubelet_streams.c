@@ -258,11 +258,11 @@ static void pump_log(actor_t *me, stream_t *s) {
     }
 }
 
-// A client that follows a quiet log gets its HTTP headers with the empty chunk.
+// A client that follows a quiet log gets its HTTP headers with the first chunk.
 static void begin_log(actor_t *me, stream_t *s) {
-    const Api__LogChunk empty = API__LOG_CHUNK__INIT;
+    const Api__LogChunk start = {.base.descriptor = &api__log_chunk__descriptor, .is_start = true};
     if (s->offset == 0 && s->tail >= 0) s->offset = logs_tail_offset(s->file, s->tail);
-    if (s->follow) (void)actor_stream_send(me, s->handle, &empty.base);
+    if (s->follow) (void)actor_stream_send(me, s->handle, &start.base);
     pump_log(me, s);
 }
 

@@ -118,6 +118,8 @@ Test(link, over_ipc_each_side_asks_the_other)
     cr_assert_eq(hb.heard[0].number, 7);
     cr_assert_eq(hb.heard[0].tag, 1);
     cr_assert_str_eq(hb.heard[0].principal, "part");
+    hand_ask(&hb, "echo", "", 0, 3); // a message without bytes has a body, too
+    ASSERT_HEARD(&hb, 1, "LogChunk", " by of-a for part");
     // What is spawned later is told, and the listening side may ask as well.
     spawn_echo(b, "of-b");
     cr_assert(hand_reaches(&ha, "echo/of-b"));
