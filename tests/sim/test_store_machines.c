@@ -123,11 +123,14 @@ Test(machines_sim, a_master_joins_the_store_and_leaves_it_under_faults)
         cr_expect_str_eq(members(rig), "m1 voter");
         // The last voter stays, whatever is deleted.
         rig_delete(rig, MACHINES, "Machine", "", "m1");
+        cr_expect_eq(rig->err, ERR_FORBIDDEN, "it is the only master");
+        cr_assert_str_eq(rig_create(rig, MACHINE("m3", "master", KEY_3, "10.0.0.3")), "CREATED");
+        rig_delete(rig, MACHINES, "Machine", "", "m1");
         rig_run(rig, 5000);
         cr_expect_str_eq(state_of(rig, "m1"), "Voter");
         cr_expect_neq(strstr(rig_field(rig, "status.conditions[0].message"), "last voter"), NULL,
                       "%s", rig_field(rig, "status.conditions[0].message"));
-        cr_expect_str_eq(members(rig), "m1 voter");
+        cr_expect_str_eq(members(rig), "m1 voter, m3 learner");
         rig_destroy(&rig);
         member_done(&m2);
     }

@@ -78,7 +78,8 @@ static bool read_entries(const Meta__ObjectMeta *meta, const managed_change_t *c
         if (!valid) ret->len = 0;
         if (!valid) return false;
         manager_t *earlier = change ? NULL : managers_find(ret, &one);
-        if (earlier && one.set) // a client has renamed a manager; the last entry counts
+        // A client has renamed a manager. Entries of two versions are from an earlier release.
+        if (earlier && one.set && streq(earlier->api_version, one.api_version))
             *earlier = one;
         else if (one.set || one.untouched)
             managers_add(ret, one);

@@ -394,6 +394,15 @@ Test(managed, joins_the_entries_that_earlier_releases_kept_for_each_version)
         {"a", true, "{'data':{'z':'1'}}", "a Apply {'f:data':{'f:z':{}}}", "'data':{'z':'1'}"},
     };
     TELL(&configmap_kind, steps);
+    static const managed_step_t renamed[] = {
+        {"", false,
+         "{'data':{'x':'1','y':'1'},'metadata':{'managedFields':[" ENTRY("v1", "x") "," ENTRY(
+             "v1", "y") "]}}",
+         "a Apply {'f:data':{'f:x':{}}}; a Apply {'f:data':{'f:y':{}}}"},
+        {"a", true, "{'data':{'z':'1'}}", "a Apply {'f:data':{'f:z':{}}}",
+         "'data':{'x':'1','z':'1'}"},
+    };
+    TELL(&configmap_kind, renamed); // of equal entries the last one counts
 #undef ENTRY
 }
 
