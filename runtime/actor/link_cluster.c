@@ -143,6 +143,13 @@ void link_cluster_note_foreign(link_cluster_t *c, const char *process, uint64_t 
     pthread_mutex_unlock(&c->lock);
 }
 
+void link_cluster_note_linked(link_cluster_t *c, const char *process) {
+    pthread_mutex_lock(&c->lock);
+    for (foreign_t *f = c->foreign; f < c->foreign + FOREIGN_MAX; f++)
+        if (f->id != LINK_FOREIGN_WORKER && streq(f->process, process)) *f = (foreign_t){0};
+    pthread_mutex_unlock(&c->lock);
+}
+
 size_t link_cluster_foreign(link_cluster_t *c, int64_t now_ms, arena_t *arena,
                             link_foreign_t **ret_foreign) {
     link_foreign_t *found = ARENA_ARRAY(arena, link_foreign_t, FOREIGN_MAX);

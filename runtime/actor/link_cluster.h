@@ -57,6 +57,8 @@ enum { LINK_FOREIGN_MS = 10 * 1000 }; // a refused peer tries again several time
 // In the place of an id: the link is up, but the API server refuses the worker for its UID.
 #define LINK_FOREIGN_WORKER UINT64_MAX
 void link_cluster_note_foreign(link_cluster_t *c, const char *process, uint64_t id, int64_t now_ms);
+// Forgets the refusal of a process that is linked now.
+void link_cluster_note_linked(link_cluster_t *c, const char *process);
 typedef struct {
     const char *process; // the arena's
     uint64_t id;

@@ -654,6 +654,7 @@ static void first_hello(conn_t *c, const Actor__Hello *hello, bytes_t packed) {
     }
     c->peer->lanes[kind] = c;
     c->greeted = true;
+    if (claim.id) link_cluster_note_linked(cluster, hello->process);
     if (is_server) greet_back(c->peer);
     if (kind == LANE_CONTROL && link_cluster_join(cluster, claim, link_is_local(c->principal)))
         c->peer->cluster = claim;

@@ -109,8 +109,10 @@ static bool add_empty_member(status_page_t *page) {
         text_addf(&page->next,
                   "%s gets its data only from a majority without it. Start all other masters. If "
                   "too few have their data, as with two masters: `sudo troupe down` on %s, then "
-                  "`sudo troupe recover` here.\n",
-                  name, name);
+                  "`sudo troupe recover` %s.\n",
+                  name, name,
+                  streq(or_empty(page->status->store->role), "witness") ? "on a master with data"
+                                                                        : "here");
         return true;
     }
     return false;

@@ -72,6 +72,8 @@ Test(link_cluster, refused_peers_are_listed_while_they_try)
     cr_assert_eq(link_cluster_foreign(c, 102 + LINK_FOREIGN_MS, &arena, &foreign), 1);
     cr_assert_str_eq(foreign[0].process, "m3");
     cr_assert_eq(foreign[0].id, OLD);
+    link_cluster_note_linked(c, "m2");
+    cr_expect_eq(link_cluster_foreign(c, 5000, &arena, &foreign), 1, "m2 is accepted now");
     link_cluster_own(c, OLD);
     cr_expect_eq(link_cluster_foreign(c, 5000, &arena, &foreign), 0, "it has joined that cluster");
     arena_done(&arena);
