@@ -73,11 +73,12 @@ static err_t write_file(backup_job_t *job, const char *part, why_t *why) {
     Store__SnapshotChunk machine;
     err_t err = last_start_load(job->arena, vars->data, &last, why);
     if (!err && !last.topology)
-        err = why_set(why, ERR_NOT_FOUND,
-                      "%s is missing; name the master's data folder with --data. If that is lost, "
-                      "do not stop the master before `sudo troupe snapshot save SNAPSHOT`. Then "
-                      "restore an earlier backup, and then SNAPSHOT",
-                      last_start_file(job->arena, vars->data));
+        err = why_set(
+            why, ERR_NOT_FOUND,
+            "%s is missing; name the master's data folder with --data. If that is lost, do not "
+            "stop the master before `sudo troupe snapshot save SNAPSHOT` and `troupectl get "
+            "secrets -A -o yaml > secrets.yaml`. Then restore an earlier backup, and then SNAPSHOT",
+            last_start_file(job->arena, vars->data));
     if (!err) err = backup_files_collect(job->arena, &last, job->config.dir, &machine, why);
     (void)unlink(plain);
     if (!err) err = snapshot_save(job->ops, plain, &machine, &job->content, why);

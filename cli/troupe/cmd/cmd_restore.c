@@ -13,6 +13,7 @@
 #include "cli/troupe/backup/backup_files.h"
 #include "cli/troupe/backup/backup_keys.h"
 #include "cli/troupe/backup/backup_origin.h"
+#include "cli/troupe/backup/backup_secrets.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/manifests/manifest_folder.h"
@@ -165,6 +166,16 @@ static err_t check_others(const restore_job_t *job, why_t *why) {
                    other->name, other->address);
 }
 
+// A snapshot brings no keys, and the API does not serve with a Secret that it cannot read.
+static err_t check_secrets(const restore_job_t *job, why_t *why) {
+    const last_start_t last = {job->topology, job->ops->vars};
+    Store__SnapshotChunk own;
+    if (job->content.machine.origin || backup_files_collect(job->arena, &last, "", &own, NULL))
+        return ERR_OK;
+    err_t err = backup_secrets_check(job->arena, job->path, &own, why);
+    return err ? why_wrap(why, err, "nothing was changed") : err;
+}
+
 static err_t confirm(const restore_job_t *job, bool has_old_keys, why_t *why) {
     if (job->successor.is_in_place)
         return store_confirm(job->ops,
@@ -255,6 +266,7 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     err_t err = s->is_in_place ? ERR_OK : check_others(job, why);
     bool goes_back = false;
     if (!err) err = check_keys(job, KEY_OCCASION_RESTORE, &goes_back, why);
+    if (!err) err = check_secrets(job, why);
     if (!err) err = confirm(job, goes_back, why);
     if (!err && !s->is_new_machine)
         err = backup_files_merge_keys(job->arena, &job->content.machine, job->topology, vars, why);

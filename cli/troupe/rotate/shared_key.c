@@ -83,7 +83,7 @@ static err_t conclude(rotation_t *r, arena_t *arena, const rotation_view_t *view
             puts("All Secrets are stored in plain text.");
         else
             printf("All Secrets are encrypted with the new key %s, which all masters have.\n"
-                   "Each backup has the key, too: the Secrets cannot be read without it.\n",
+                   "They cannot be read without it, so make a backup now: sudo troupe backup\n",
                    active->id);
         return ERR_OK;
     }

@@ -118,11 +118,13 @@ rm "$DATA"/pki/{keyring,front-proxy/ca.key}
 check "a restore without a keyring works" t m1 restore "$WORK/rotated.backup" --yes
 check "and keeps the newer keys" diff <(sort "$WORK/newest.keys") <(sort "$DATA/pki/secrets.keys")
 check "its Secrets can be read" ctl get secret word
+t m1 snapshot save "$WORK/word.snapshot" > /dev/null
 down m1; mv "$DATA"/pki/{keyring,secrets.keys} "$WORK/pki"
 check_text "without any key of Secrets it does not start" 'secrets.keys is missing.*restore FILE --keys' "$(t m1 up -d)"
 mv "$WORK/pki/secrets.keys" "$DATA/pki"; sed -i '/^keyring /d; /^key secrets/d' "$DATA/in-use" "$WORK"/m1/config/data-folders/*
 t m1 up -d --wait 1 > /dev/null
 check "a copy that no record names is not used, and nothing is served without it" until_true 60 logs m1 'word is encrypted with key'
+check_text "a snapshot is refused without the key of its Secrets" 'nothing was changed.*do not decrypt' "$(t m1 restore "$WORK/word.snapshot" --yes)"
 status_says() { t "$1" status | grep -E "$2"; } # HOST REGEX
 said=$(t m1 status)
 check_text "status names that file" 'secrets.keys is not in use.*name it as .encryptionKeys' "$said"
