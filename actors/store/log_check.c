@@ -6,8 +6,9 @@
 //
 //     follower: applied ─► DiskRead ─► LogCheck ─► leader: DiskRead ─► LogDiffers ─► damage
 //
-// Both read only committed entries, which are equal in a sound cluster. A message that is lost is
-// not repeated, and a leader of an earlier release ignores it.
+// The core also reports an entry whose term is above that of the leader's next one.
+// Both sides read only committed entries, which are equal in a sound cluster. A message that is
+// lost is not repeated, and a leader of an earlier release ignores it.
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
 #include "runtime/base/hash.h"
@@ -27,8 +28,16 @@ static uint64_t read_entries(actor_t *me, raft_index_t first, uint64_t tag) {
 }
 
 // ---- the follower -------------------------------------------------------------------------------
+static void note_difference(actor_t *me, raft_index_t index) {
+    store_note_damage(me, arena_printf(actor_arena(me),
+                                       "its entry %llu is not that of the leader, so the disk of a "
+                                       "master was set back to an earlier state",
+                                       (unsigned long long)index));
+}
+
 void store_note_kept_entries(actor_t *me, raft_index_t last_before) {
     store_t *s = actor_state(me);
+    if (s->out.differs_at && !s->damage) note_difference(me, s->out.differs_at);
     raft_term_t term = raft_leader(s->raft) ? raft_term(s->raft) : 0;
     if (term && term != s->log_check.term && !s->log_check.kept) s->log_check.kept = last_before;
     s->log_check.term = term;
@@ -71,10 +80,7 @@ void store_on_log_differs(actor_t *me, const message_t *msg, const void *body) {
     if (s->phase != STORE_RUNNING || s->stopping || !s->log_check.asked ||
         differs->cluster_id != mvcc_meta(s->mvcc)->cluster_id)
         return;
-    store_note_damage(me, arena_printf(actor_arena(me),
-                                       "its entry %llu is not that of the leader, so the disk of a "
-                                       "master was set back to an earlier state",
-                                       (unsigned long long)differs->index));
+    note_difference(me, differs->index);
 }
 
 // ---- the leader ---------------------------------------------------------------------------------

@@ -145,9 +145,11 @@ void raft_count_votes(raft_t *r) {
     if (asked && refused && r->role != RAFT_CANDIDATE) ask_again_soon(r);
 }
 
-// §3.6.1: the voter refuses whose log is behind its own.
+// §3.6.1: the voter refuses whose log is behind its own. A log with a later term has all that is
+// committed here, unless this member's disk was set back and that of the candidate was not.
 static bool is_up_to_date(const raft_t *r, const raft_message_t *m) {
     raft_term_t last_term = trail_last_term(&r->trail);
+    if (m->last_index < r->commit) return false;
     if (m->last_term != last_term) return m->last_term > last_term;
     return m->last_index >= r->trail.last;
 }

@@ -64,6 +64,10 @@ void raft_recv_append(raft_t *r, const raft_message_t *m) {
         raft_term_t term = m->entries[index - m->prev_index - 1].term;
         if (index <= r->commit) continue;
         if (index <= r->trail.last && trail_term(&r->trail, index) == term) continue;
+        if (term < trail_term(&r->trail, index - 1)) {
+            r->out->differs_at = index - 1;
+            return;
+        }
         take_over(r, m, index, last);
         break;
     }

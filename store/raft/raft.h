@@ -192,6 +192,7 @@ typedef struct {
     const char *why;          // … and this is why; static
     VEC(raft_id_t) silent;    // … for that these voters are not heard, of a change of members
     VEC(raft_id_t) snapshots; // these peers need entries that are cut away: stream to each
+    raft_index_t differs_at;  // this committed entry is not the leader's; 0: none
     bool role_changed;        // role, term or leader differ from before the step
     bool config_changed;      // another configuration is in force than before the step
 } raft_out_t;

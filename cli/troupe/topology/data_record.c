@@ -388,7 +388,7 @@ static err_t check_same_stores(const record_file_t *r, record_stores_t stores, w
 static err_t check_links_to_record(const record_file_t *r, why_t *why) {
     char *path = arena_printf(r->arena, "%s/" DATA_RECORD_FOLDER, r->vars->config);
     for (char *slash; fs_is_missing(path) && (slash = strrchr(path, '/'));) *slash = '\0';
-    if (!*path || !access(path, F_OK) || errno != ENOENT) return ERR_OK;
+    if (fs_is_missing(path) || !access(path, F_OK) || errno != ENOENT) return ERR_OK;
     return why_set(why, ERR_NOT_FOUND,
                    "%s is a link that leads nowhere. Is its disk mounted? To go on without that "
                    "configuration: rm %s",

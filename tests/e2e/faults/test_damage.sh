@@ -94,11 +94,12 @@ snapshot_of() { echo "$WORK/$1.snapshot"; }
 stop_all() { for h in m1 m2 m3; do down $h; done; }
 start() { for h; do t "$h" up -d --wait 1 > /dev/null; done; }
 stop_all; for h in m2 m3; do cp -a "$WORK/$h/data/store/." "$(snapshot_of $h)"; done
-start m1 m2 m3; await 60 ctl create configmap lost-history; await 60 is_whole; stop_all
+start m1 m2 m3; await 60 ctl create configmap lost-history; await 60 is_whole
+for h in m2 m3 m2 m1; do await 30 t m1 member transfer $h; done; stop_all # a later term, and a shorter log
 for h in m2 m3; do rm -r "${WORK:?}/$h"/data/store/*; cp -a "$(snapshot_of $h)/." "$WORK/$h/data/store"; done
 start m2 m3; await 60 ctl_on m2 create configmap new-history
-for i in $(seq 40); do ctl_on m2 label configmap new-history --overwrite "n=$i" > /dev/null; done
-start m1
+for i in $(seq 150); do ctl_on m2 label configmap new-history --overwrite "n=$i" > /dev/null; done
+rm -r "$WORK"/m1/*/store.before-*; start m1
 check "it is found and rebuilt" until_true 90 is_repaired m1
 await 30 t m1 member transfer m1
 check "it has the history of the others" until_true 30 ctl get configmap new-history

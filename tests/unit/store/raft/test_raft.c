@@ -135,6 +135,35 @@ Test(raft, a_voter_alone_reads_whatever_its_learner_does)
     ASSERT_NO_LEAKS();
 }
 
+static bool grants_pre_vote(raft_index_t last_index) {
+    trail_t trail;
+    trail_init(&trail, 10, 2);
+    const raft_options_t options = {.id = 1,
+                                    .hard = {.term = 2},
+                                    .trail = &trail,
+                                    .config = {.members = {{1}, {2}, {3}}, .len = 3},
+                                    .applied = 10};
+    raft_t *raft = raft_new(&options, 1, 7);
+    raft_out_t out = {0};
+    raft_message_t ask = {.type = RAFT_PRE_VOTE, .from = 2, .to = 1, .term = 6};
+    ask.last_term = 5;
+    ask.last_index = last_index;
+    const raft_event_t event = {.type = RAFT_EVENT_MESSAGE, .now_ms = 60000, .message = &ask};
+    raft_step(raft, &event, &out);
+    cr_assert_eq(out.messages.len, 1);
+    bool grants = out.messages.at[0].ok;
+    raft_out_done(&out);
+    raft_destroy(&raft);
+    return grants;
+}
+
+Test(raft, a_later_term_without_the_committed_entries_gets_no_vote)
+{
+    cr_expect(grants_pre_vote(11));
+    cr_expect_not(grants_pre_vote(9));
+    ASSERT_NO_LEAKS();
+}
+
 // How long a follower waits after its leader's connection broke.
 static int64_t wait_ms(const raft_config_t *config, raft_id_t id, raft_id_t gone, uint64_t dice) {
     trail_t trail;
