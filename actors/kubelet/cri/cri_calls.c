@@ -1,6 +1,6 @@
 // cri_calls - passes the calls of the kubelet and the pods on to containerd, a few at a time.
+#include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/images/image_check.h"
-#include "actors/kubelet/runtime/cri_state.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_snapshots.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
@@ -31,7 +31,7 @@ typedef struct {
     const char *path;
     call_class_t class;
     const char *operation; // its label in metrics; NULL: it is not counted
-} route_t;
+} cri_route_t;
 #define CRI(service, name, request, class)                                             \
     {                                                                                  \
         &cri__##request##_request__descriptor, &cri__##request##_response__descriptor, \
@@ -42,7 +42,7 @@ typedef struct {
         &containerd__##request##_request__descriptor, &response##__descriptor, \
             "/containerd.services.tasks.v1.Tasks/" name, CALL_LIGHT            \
     }
-static const route_t routes[] = {
+static const cri_route_t routes[] = {
     CRI("RuntimeService", "Version", version, CALL_LIGHT),
     CRI("RuntimeService", "Status", status, CALL_LIGHT),
     CRI("RuntimeService", "RunPodSandbox", run_pod_sandbox, CALL_HEAVY),
@@ -87,20 +87,20 @@ static const size_t class_max[CALL_CLASSES] = {[CALL_LIGHT] = GRPC_CALLS_MAX,
                                                [CALL_PULL] = PULLS_MAX,
                                                [CALL_STOP] = STOPS_MAX};
 
-static const route_t *route_of(const char *type) {
+static const cri_route_t *route_of(const char *type) {
     for (size_t i = 0; i < LENGTH_OF(routes); i++)
         if (streq(routes[i].request->name, type)) return &routes[i];
     return NULL;
 }
 
-static bool is_removal(const route_t *route) {
+static bool is_removal(const cri_route_t *route) {
     return route->request == &cri__remove_container_request__descriptor ||
            route->request == &cri__remove_pod_sandbox_request__descriptor;
 }
 
 typedef struct {
     actor_t *me;
-    const route_t *route;
+    const cri_route_t *route;
     caller_t *caller;
     char *namespace_name;
     blob_t *request; // until it is sent; that of a pod for an image's status, until its answer
@@ -110,12 +110,12 @@ typedef struct {
     uint64_t source_mark;
     image_check_t check;
     bool counts; // towards the limit of its class
-} call_t;
+} cri_call_t;
 
-static void begin(actor_t *me, call_t *call);
+static void begin(actor_t *me, cri_call_t *call);
 
-static void call_done(call_t **call_p) {
-    call_t *call = *call_p;
+static void call_done(cri_call_t **call_p) {
+    cri_call_t *call = *call_p;
     if (call->caller) caller_drop(&call->caller);
     blob_unref(&call->request);
     image_check_done(&call->check);
@@ -125,12 +125,12 @@ static void call_done(call_t **call_p) {
 }
 
 static void on_looked_up(void *arg, bool is_found) {
-    call_t *call = arg;
+    cri_call_t *call = arg;
     call->source = is_found ? PULL_SOURCE_FOLDER : PULL_SOURCE_REGISTRY;
     cri_calls_begin_next(call->me, CALL_PULL);
 }
 
-static void find_source(actor_t *me, call_t *call) {
+static void find_source(actor_t *me, cri_call_t *call) {
     runtime_t *self = actor_state(me);
     void *unpacked;
     const Cri__ImageSpec *spec = msg_unpack(actor_arena(me), call->route->request,
@@ -146,12 +146,12 @@ static void find_source(actor_t *me, call_t *call) {
         call->source = PULL_SOURCE_REGISTRY;
 }
 
-static bool is_sandbox_start(const call_t *call) {
+static bool is_sandbox_start(const cri_call_t *call) {
     return call->route->request == &cri__run_pod_sandbox_request__descriptor;
 }
 
 // A pull must not go on after an error: it might fetch another image of the same name.
-static err_t begin_source(actor_t *me, call_t *call, why_t *why) {
+static err_t begin_source(actor_t *me, cri_call_t *call, why_t *why) {
     runtime_t *self = actor_state(me);
     pull_settings_t pulls;
     if (self->registry && is_sandbox_start(call) && !self->has_sandbox_image)
@@ -162,7 +162,7 @@ static err_t begin_source(actor_t *me, call_t *call, why_t *why) {
 }
 
 // Returns whether the images folder may have hidden the error of a registry.
-static bool end_source(actor_t *me, const call_t *call, const grpc_result_t *result) {
+static bool end_source(actor_t *me, const cri_call_t *call, const grpc_result_t *result) {
     runtime_t *self = actor_state(me);
     bool was_hidden = pull_source_hides_folder(&self->sources);
     bool was_mixed = pull_source_end(&self->sources, call->source, call->source_mark);
@@ -183,11 +183,11 @@ void cri_calls_begin_next(actor_t *me, call_class_t class) {
     if ((class == CALL_PULL || class == CALL_HEAVY) && self->layers.is_checking) return;
     call_queue_t *queue = &self->queue[class];
     for (size_t i = 0; class == CALL_PULL && i < queue->waiting.len; i++) {
-        call_t *call = queue->waiting.at[i].call;
+        cri_call_t *call = queue->waiting.at[i].call;
         if (call->source == PULL_SOURCE_UNKNOWN) find_source(me, call);
     }
     for (const waiting_call_t *next; (next = call_queue_next(queue, &self->call_shares));) {
-        call_t *call = next->call;
+        cri_call_t *call = next->call;
         if (!pull_source_can_begin(&self->sources, call->source)) return;
         call_queue_begin(queue, next, &self->call_shares);
         begin(me, call);
@@ -203,7 +203,7 @@ void cri_calls_on_layers_checked(actor_t *me, const char *error) {
 }
 
 // The call no longer counts: the next one of its class may begin.
-static void make_room(actor_t *me, call_t *call) {
+static void make_room(actor_t *me, cri_call_t *call) {
     runtime_t *self = actor_state(me);
     call_class_t class = call->route->class;
     if (!call->counts) return;
@@ -221,7 +221,7 @@ static void on_task_call_ended(void *arg, const grpc_result_t *result) {
         log_debug(actor_address(arg), "delete a leftover task: %s", result->message);
 }
 
-static void delete_leftover_task(actor_t *me, const route_t *route, const char *error) {
+static void delete_leftover_task(actor_t *me, const cri_route_t *route, const char *error) {
     static const char before_id[] = "cannot delete running task ";
     const runtime_t *self = actor_state(me);
     const char *found = is_removal(route) ? strstr(error, before_id) : NULL;
@@ -244,13 +244,13 @@ static void delete_leftover_task(actor_t *me, const route_t *route, const char *
                     CALL_TIMEOUT_MS, on_task_call_ended, me);
 }
 
-static bool is_image_of_pod(const call_t *call) {
+static bool is_image_of_pod(const cri_call_t *call) {
     return call->route->request == &cri__image_status_request__descriptor &&
            has_prefix(caller_address(call->caller), "pod/");
 }
 
 // Cuts the output of a probe or hook, so that its exit code fits into a message.
-static void reply_to_exec(actor_t *me, call_t *call, bytes_t body) {
+static void reply_to_exec(actor_t *me, cri_call_t *call, bytes_t body) {
     void *unpacked;
     why_t why;
     err_t err = msg_unpack(actor_arena(me), call->route->response, body, &unpacked, &why);
@@ -261,7 +261,7 @@ static void reply_to_exec(actor_t *me, call_t *call, bytes_t body) {
     caller_reply(me, &call->caller, &reply->base);
 }
 
-static void record_leases(actor_t *me, const route_t *route, bytes_t body) {
+static void record_leases(actor_t *me, const cri_route_t *route, bytes_t body) {
     runtime_t *self = actor_state(me);
     void *reply;
     if (route->request == &cri__pod_sandbox_status_request__descriptor &&
@@ -271,7 +271,7 @@ static void record_leases(actor_t *me, const route_t *route, bytes_t body) {
 }
 
 static void on_answer(void *arg, const grpc_result_t *result) {
-    call_t *call = arg;
+    cri_call_t *call = arg;
     actor_t *me = call->me;
     runtime_t *self = actor_state(me);
     imap_remove(&self->calls, call->number);
@@ -313,7 +313,7 @@ static void on_answer(void *arg, const grpc_result_t *result) {
 }
 
 // The second reading end of a container's output lives from before its start until it is removed.
-static void mind_outputs(actor_t *me, const route_t *route, bytes_t request) {
+static void mind_outputs(actor_t *me, const cri_route_t *route, bytes_t request) {
     runtime_t *self = actor_state(me);
     arena_t *arena = actor_arena(me);
     void *unpacked;
@@ -329,7 +329,7 @@ static void mind_outputs(actor_t *me, const route_t *route, bytes_t request) {
                       ((const Cri__RemoveContainerRequest *)unpacked)->container_id);
 }
 
-static bool waits_for_grace(actor_t *me, const call_t *call) {
+static bool waits_for_grace(actor_t *me, const cri_call_t *call) {
     void *stop;
     return call->route->class == CALL_STOP &&
            !msg_unpack(actor_arena(me), call->route->request, blob_bytes(call->request), &stop,
@@ -337,7 +337,7 @@ static bool waits_for_grace(actor_t *me, const call_t *call) {
            ((const Cri__StopContainerRequest *)stop)->timeout > 0;
 }
 
-static void send_call(call_t *call) {
+static void send_call(cri_call_t *call) {
     actor_t *me = call->me;
     const runtime_t *self = actor_state(me);
     int64_t deadline_ms = caller_deadline_ms(call->caller);
@@ -360,7 +360,7 @@ static void on_pull_ready(void *call, const grpc_result_t *result) {
         send_call(call);
 }
 
-static void begin(actor_t *me, call_t *call) {
+static void begin(actor_t *me, cri_call_t *call) {
     runtime_t *self = actor_state(me);
     call->counts = true;
     call->number = ++self->call_next;
@@ -385,7 +385,7 @@ static void begin(actor_t *me, call_t *call) {
 
 void cri_calls_on_request(actor_t *me, const message_t *msg, const void *body) {
     runtime_t *self = actor_state(me);
-    const route_t *route = route_of(msg->type);
+    const cri_route_t *route = route_of(msg->type);
     assert(route);
     why_t why;
     err_t err = route->class == CALL_PULL ? cri_daemon_update_pulls(me, &why) : ERR_OK;
@@ -393,12 +393,12 @@ void cri_calls_on_request(actor_t *me, const message_t *msg, const void *body) {
         actor_fail(me, msg, err, why.text);
         return;
     }
-    call_t *call = NEW(call_t);
-    *call = (call_t){.me = me,
-                     .route = route,
-                     .caller = actor_keep_caller(me, msg),
-                     .namespace_name = pod_address_namespace(msg->from),
-                     .request = blob_ref(msg->body)};
+    cri_call_t *call = NEW(cri_call_t);
+    *call = (cri_call_t){.me = me,
+                         .route = route,
+                         .caller = actor_keep_caller(me, msg),
+                         .namespace_name = pod_address_namespace(msg->from),
+                         .request = blob_ref(msg->body)};
     if (!call_queue_add(&self->queue[route->class], call, call->namespace_name)) {
         caller_fail(me, &call->caller, ERR_OVERLOADED,
                     "too many calls of the container runtime are waiting");
@@ -413,7 +413,7 @@ void cri_calls_on_request(actor_t *me, const message_t *msg, const void *body) {
 
 void cri_calls_on_timer(actor_t *me, uint64_t number) {
     const runtime_t *self = actor_state(me);
-    call_t *call = imap_get(&self->calls, number);
+    cri_call_t *call = imap_get(&self->calls, number);
     if (call) make_room(me, call);
 }
 
@@ -438,13 +438,13 @@ void cri_calls_done(actor_t *me) {
     uint64_t key;
     void *value;
     while (imap_next(&self->calls, &at, &key, &value)) {
-        call_t *call = value;
+        cri_call_t *call = value;
         call_done(&call);
     }
     imap_done(&self->calls);
     for (int class = 0; class < CALL_CLASSES; class ++) {
         for (size_t i = 0; i < self->queue[class].waiting.len; i++) {
-            call_t *call = self->queue[class].waiting.at[i].call;
+            cri_call_t *call = self->queue[class].waiting.at[i].call;
             call_done(&call);
         }
         call_queue_done(&self->queue[class]);

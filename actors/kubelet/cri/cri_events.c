@@ -1,6 +1,6 @@
 // cri_events - sends containerd's events to the kubelet, with the last output of deleted
 // containers.
-#include "actors/kubelet/runtime/cri_state.h"
+#include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/runtime/logs.h"
 #include "cri/containerd_events.pb-c.h"
 #include "cri/containerd_subscribe.pb-c.h"

@@ -75,7 +75,7 @@ typedef struct {
     bool has_refused;   // this containerd has refused a request that a sound one answers
     call_queue_t queue[CALL_CLASSES];
     shares_t call_shares, probe_shares; // by namespace
-    imap_t calls;                       // call_t by number: under way
+    imap_t calls;                       // cri_call_t by number: under way
     uint64_t call_next;
     imap_t probes; // probing_t by fd
     uint64_t probe_next;

@@ -1,7 +1,7 @@
 // runtime_cri - the actor runtime/NODE on a real machine: its messages, timers and descriptors.
 // cri_state.h names the files that handle them.
+#include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
-#include "actors/kubelet/runtime/cri_state.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_snapshots.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"

@@ -1,6 +1,6 @@
 // cri_health - polls the state of containerd, and has it repaired or replaced when it is not sound.
+#include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
-#include "actors/kubelet/runtime/cri_state.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"

@@ -1,6 +1,6 @@
 // cri_daemon - starts or adopts the process of containerd, and starts it again when it exits.
+#include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/runtime/cni_cache.h"
-#include "actors/kubelet/runtime/cri_state.h"
 #include "runtime/base/log.h"
 #include <signal.h>
 #include <sys/epoll.h>

@@ -1,5 +1,5 @@
 // cri_probes - runs the network probes of all pods, with a share for each namespace.
-#include "actors/kubelet/runtime/cri_state.h"
+#include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/runtime/probe.h"
 
 enum { PROBES_MAX = 2048, PROBES_RESERVE = 128 };
