@@ -172,7 +172,7 @@ typedef struct {
     bool had_log;        // its folder has had a segment; the disk actor may have another folder
     bool has_lost;       // entries that it had synced: it must vote for nobody
     struct {
-        raft_term_t term;   // of its present leader; 0: none
+        raft_term_t term;   // the present leader's term; 0: none
         raft_index_t kept;  // the last entry from before that; 0: it is being checked, or was
         raft_index_t asked; // the same, while it is read from the disk
     } log_check;

@@ -52,7 +52,7 @@ typedef enum { CALL_LIGHT, CALL_HEAVY, CALL_PULL, CALL_STOP, CALL_CLASSES } call
 
 typedef struct {
     const kubelet_args_t *args;
-    char *kubelet; // who is told
+    char *kubelet; // the address for events
     containerd_probe_t machine;
     pid_t pid; // containerd's; 0: none, or not ours to look after
     int pidfd; // -1: none

@@ -9,7 +9,7 @@ typedef struct {
     const topology_vars_t *vars;
     int64_t due_ms;      // the next look at the folder, or the deadline of `pid`
     pid_t pid;           // 0: no backup is being written
-    int64_t interval_ms; // of the last valid backup.yaml; 0: none
+    int64_t interval_ms; // as in the last valid backup.yaml; 0: none
 } backup_timer_t;
 
 // `topology` is borrowed.

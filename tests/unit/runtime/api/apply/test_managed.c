@@ -402,7 +402,7 @@ Test(managed, joins_the_entries_that_earlier_releases_kept_for_each_version)
         {"a", true, "{'data':{'z':'1'}}", "a Apply {'f:data':{'f:z':{}}}",
          "'data':{'x':'1','z':'1'}"},
     };
-    TELL(&configmap_kind, renamed); // of equal entries the last one counts
+    TELL(&configmap_kind, renamed); // the last of equal entries counts
 #undef ENTRY
 }
 
