@@ -11,6 +11,10 @@ enum {
     WRITE_PART_BYTES = 4 << 20, // of one DiskWrite; MESSAGE_MAX_BYTES is the limit
 };
 
+static uint64_t log_step_bytes(const store_t *s) {
+    return s->args->log_cut_bytes ? (uint64_t)s->args->log_cut_bytes : STORE_LOG_CUT_BYTES;
+}
+
 // ---- starting -----------------------------------------------------------------------------------
 void store_ask_disk(actor_t *me) {
     store_t *s = actor_state(me);
@@ -127,6 +131,9 @@ void store_on_disk_state(actor_t *me, const message_t *msg, const void *body) {
         return;
     }
     s->log_bytes = state->log_bytes;
+    // A start is no reason to cut: if this member then leads, a peer that lacks one entry would
+    // need a snapshot.
+    if (s->log_bytes < STORE_LOG_STEPS_MAX * log_step_bytes(s)) s->flush_asked = s->log_bytes;
     s->phase = STORE_LOADING;
     load_more(me);
 }
@@ -455,8 +462,7 @@ static raft_index_t cut_for_peers(actor_t *me, raft_index_t flushed) {
 
 void store_keep_log_short(actor_t *me) {
     store_t *s = actor_state(me);
-    uint64_t step_bytes =
-        s->args->log_cut_bytes ? (uint64_t)s->args->log_cut_bytes : STORE_LOG_CUT_BYTES;
+    uint64_t step_bytes = log_step_bytes(s);
     if (s->log_bytes < s->flush_asked) s->flush_asked = s->log_bytes; // it was cut
     // A witness at its limit takes nothing: its log does not grow, and must be cut all the same.
     bool must = raft_is_full(s->raft) && raft_cut_limit(s->raft) > s->cut_to;

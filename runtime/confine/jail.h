@@ -10,6 +10,7 @@
 #include "runtime/base/why.h"
 #include "runtime/confine/keeper.h"
 #include <sys/types.h>
+#include <sys/vfs.h>
 
 typedef enum {
     JAIL_SOCKETS, // stays root's; the process connects to the sockets in it
@@ -41,6 +42,9 @@ typedef struct {
 // Returns the user of the confined process with this small number. It needs no account. Where the
 // machine has all ids, it is above those that a pod can choose.
 uid_t jail_uid(unsigned number);
+
+// Returns whether only root can still write a few MiB to this file system.
+bool jail_disk_is_for_root(const struct statfs *disk);
 
 // Makes missing folders, and gives them to the user. It follows no link below a folder.
 // ERR_UNSUPPORTED: a folder has a link that would not work in the jail, or another user owns it.

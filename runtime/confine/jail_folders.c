@@ -5,9 +5,9 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/magic.h>
 #include <stdio.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum { STORE_DEPTH = 2, ROOM_BYTES = 2 << 20 };
@@ -61,11 +61,19 @@ static err_t give_below(int folder, const char *path, uid_t uid, jail_folder_kin
     return err;
 }
 
+// ext4 also counts blocks as free that not even root can use: 2 % of all, at most 4096.
+bool jail_disk_is_for_root(const struct statfs *disk) {
+    enum { OWN_BLOCKS_MAX = 4096, OWN_SHARE = 50 };
+    uint64_t room = ROOM_BYTES / (uint64_t)disk->f_frsize, own = disk->f_blocks / OWN_SHARE;
+    if (own > OWN_BLOCKS_MAX) own = OWN_BLOCKS_MAX;
+    return (disk->f_type == EXT4_SUPER_MAGIC || disk->f_type == F2FS_SUPER_MAGIC) &&
+           disk->f_bavail < room && disk->f_bfree >= disk->f_bavail + own + room;
+}
+
 static bool has_only_reserved_blocks(const jail_folder_t *folder) {
-    struct statvfs disk;
-    return folder->kind == JAIL_STORE && !statvfs(folder->path, &disk) &&
-           disk.f_bavail * disk.f_frsize < ROOM_BYTES &&
-           (disk.f_bfree - disk.f_bavail) * disk.f_frsize >= ROOM_BYTES;
+    struct statfs disk;
+    return folder->kind == JAIL_STORE && !statfs(folder->path, &disk) && disk.f_frsize &&
+           jail_disk_is_for_root(&disk);
 }
 
 static err_t adopt(jail_folder_t *folder, uid_t uid, why_t *why) {
@@ -118,8 +126,7 @@ static void report_replaced(jail_t *jail, const jail_folder_t *folder) {
     jail->has_reported = !fs_replace_unsynced(jail->report_file, line, strlen(line), 0644, NULL);
 }
 
-// A missing folder is no reason: the process goes on with the one that it has. ext4 also counts
-// blocks as free that not even root can use, so the keeper tries them.
+// A missing folder is no reason: the process goes on with the one that it has.
 void jail_op_check(void *arg, const keeper_request_t *request, keeper_reply_t *reply) {
     jail_t *jail = arg;
     snprintf(reply->why.text, sizeof reply->why.text, "%llx",

@@ -138,8 +138,8 @@ static err_t retire_first(journal_t *j, why_t *why) {
     CLEANUP(free_charp) char *path = path_of(j, s.header.sequence);
     CLEANUP(free_charp) char *spare = spare_path(j, j->spare_next);
     err_t err = keep ? files_rename(j->files, path, spare, why) : files_remove(j->files, path, why);
-    if (err != ERR_OK) return err;
-    if (keep) vec_push(&j->spares, j->spare_next++);
+    if (err != ERR_OK && err != ERR_NOT_FOUND) return err; // a deleted file is no longer needed
+    if (keep && err == ERR_OK) vec_push(&j->spares, j->spare_next++);
     file_close(&s.file);
     vec_remove(&j->segments, 0);
     return ERR_OK;

@@ -1270,3 +1270,28 @@ Test(store_cluster, canary_a_vote_told_before_it_is_durable_is_caught)
     while (seed <= VOTE_SEEDS && !has_two_leaders_in_a_term(seed)) seed++;
     cr_assert_leq(seed, VOTE_SEEDS);
 }
+
+Test(store_cluster, a_member_that_is_a_little_behind_gets_no_snapshot_after_a_restart)
+{
+    world_t w;
+    log_set_level(LOG_LEVEL_ERROR);
+    world_open(&w, 5, 3, false);
+    for (size_t i = 0; i < w.members; i++) // equal, as by default
+        w.hosts[i].store.log_cut_bytes = w.hosts[i].disk.segment_bytes = 4 << 20;
+    world_fill(&w);
+    sim_run_for(w.sim, 1000);
+    size_t behind = (world_leader(&w) + 1) % 3;
+    sim_crash_process(w.sim, world_processes[behind]);
+    sim_run_for(w.sim, 200);
+    for (size_t i = 0; i < w.members; i++) {
+        if (i == behind) continue;
+        cr_assert_eq(kv_flush(w.hosts[i].kv, NULL), ERR_OK);
+        sim_crash_process(w.sim, world_processes[i]);
+    }
+    for (size_t i = 0; i < w.members; i++) sim_restart_process(w.sim, world_processes[i]);
+    sim_run_for(w.sim, 3000);
+    cr_assert_lt(world_leader(&w), w.members);
+    cr_assert_not(world_got_a_snapshot(&w.hosts[behind]));
+    close_sound(&w);
+    ASSERT_NO_LEAKS();
+}

@@ -663,6 +663,21 @@ Test(journal, it_begins_anew_after_a_snapshot_or_is_as_it_was)
     ASSERT_NO_LEAKS();
 }
 
+Test(journal, it_begins_anew_also_if_its_segment_was_deleted)
+{
+    files_t *files = files_fake_new(1);
+    journal_t *j = opened(files);
+    append(j, 1, 1, "one");
+    cr_assert_eq(files_remove(files, "/log/0000000000000001.seg", NULL), ERR_OK);
+    cr_assert_eq(journal_restart(j, 9, 1, NULL), ERR_OK);
+    append(j, 10, 1, "ten");
+    sync_it(j);
+    reopen(files, &j);
+    expect(j, 10, "ten");
+    journal_close(&j);
+    files_fake_destroy(&files);
+}
+
 Test(journal, a_reader_changes_nothing)
 {
     files_t *files = files_fake_new(1);
