@@ -194,7 +194,8 @@ static void run_sandbox(actor_t *me) {
     ask(me, STEP_RUN, &request.base);
 }
 
-// In a sandbox's own pull, the images folder hides the error of a registry (pull_source.h).
+// A sandbox's own pull has no credentials, and the images folder hides the error of a registry
+// (pull_source.h).
 static void pull_image(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     Cri__ImageSpec image = {.base.descriptor = &cri__image_spec__descriptor,
@@ -267,8 +268,7 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
         k->error = str_printf("%s: %s", actions[k->step],
                               failure->err == ERR_TIMEOUT ? "timed out" : failure->why);
     }
-    if (k->step == STEP_RUN && strstr(failure->why, "sandbox image") &&
-        strstr(failure->why, "not found"))
+    if (k->step == STEP_RUN && strstr(failure->why, "sandbox image"))
         pull_image(me);
     else if (k->step == STEP_PREPARE || k->step == STEP_RUN || k->step == STEP_PULL)
         list_sandboxes(me);

@@ -103,7 +103,8 @@ typedef struct {
     const cri_route_t *route;
     caller_t *caller;
     char *namespace_name;
-    blob_t *request; // until it is sent; that of a pod for an image's status, until its answer
+    blob_t *request; // until it is sent; that of a pull, or of a pod for an image's status, stays
+    size_t logins;   // credentials of registries.yaml that this pull has tried
     uint64_t number;
     int64_t began_us;
     pull_source_t source;
@@ -113,6 +114,7 @@ typedef struct {
 } cri_call_t;
 
 static void begin(actor_t *me, cri_call_t *call);
+static void send_call(cri_call_t *call);
 
 static void call_done(cri_call_t **call_p) {
     cri_call_t *call = *call_p;
@@ -270,6 +272,27 @@ static void record_leases(actor_t *me, const cri_route_t *route, bytes_t body) {
         address_leases_add(&self->leases, ((const Cri__PodSandboxStatusResponse *)reply)->status);
 }
 
+// Returns the pull's request with the node's next credential. It is empty if there is none, or if
+// the pod has given its own. A request holds only one, so a pull that fails is repeated with the
+// next.
+static bytes_t with_next_login(const cri_call_t *call) {
+    const runtime_t *self = actor_state(call->me);
+    arena_t *arena = actor_arena(call->me);
+    registries_t file;
+    void *unpacked;
+    why_t why;
+    if (call->route->class != CALL_PULL || !self->registry ||
+        pull_settings_read(arena, self->args->registries_file, &file, &why) ||
+        msg_unpack(arena, call->route->request, blob_bytes(call->request), &unpacked, NULL))
+        return (bytes_t){0};
+    Cri__PullImageRequest *pull = unpacked;
+    if (pull->auth || !pull->image) return (bytes_t){0};
+    char *registry CLEANUP(free_charp) = image_access_repository(or_empty(pull->image->image));
+    registry[strcspn(registry, "/")] = 0;
+    pull->auth = registries_login(arena, &file, registry, call->logins);
+    return pull->auth ? msg_pack(arena, &pull->base) : (bytes_t){0};
+}
+
 static void on_answer(void *arg, const grpc_result_t *result) {
     cri_call_t *call = arg;
     actor_t *me = call->me;
@@ -337,6 +360,16 @@ static bool waits_for_grace(actor_t *me, const cri_call_t *call) {
            ((const Cri__StopContainerRequest *)stop)->timeout > 0;
 }
 
+static void on_pulled(void *arg, const grpc_result_t *result) {
+    cri_call_t *call = arg;
+    bool has_time = result->err != ERR_TIMEOUT;
+    const runtime_t *self = actor_state(call->me);
+    if (result->err && has_time && grpc_is_connected(self->grpc) && with_next_login(call).len)
+        send_call(call);
+    else
+        image_check_on_pulled(&call->check, result);
+}
+
 static void send_call(cri_call_t *call) {
     actor_t *me = call->me;
     const runtime_t *self = actor_state(me);
@@ -346,11 +379,12 @@ static void send_call(cri_call_t *call) {
     if (is_sandbox_start(call)) cri_health_repair_leases(me);
     bool is_pull = call->route->class == CALL_PULL;
     call->check = (image_check_t){.grpc = self->grpc, .on_checked = on_answer, .arg = call};
-    (void)grpc_send(self->grpc, call->route->path, blob_bytes(call->request),
-                    timeout_ms < 1 ? 1 : timeout_ms, NULL,
-                    is_pull ? image_check_on_pulled : on_answer,
-                    is_pull ? (void *)&call->check : call);
-    if (!is_image_of_pod(call)) blob_unref(&call->request);
+    bytes_t with_login = with_next_login(call);
+    call->logins++;
+    (void)grpc_send(self->grpc, call->route->path,
+                    with_login.len ? with_login : blob_bytes(call->request),
+                    timeout_ms < 1 ? 1 : timeout_ms, NULL, is_pull ? on_pulled : on_answer, call);
+    if (!is_pull && !is_image_of_pod(call)) blob_unref(&call->request);
 }
 
 static void on_pull_ready(void *call, const grpc_result_t *result) {

@@ -1,7 +1,8 @@
 // The pod actor's hands: each action of the plan becomes a question to the runtime.
+#include "actors/kubelet/plan/pod_annotations.h"
+#include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/plan/pod_mount_options.h"
 #include "actors/kubelet/plan/pod_resolver.h"
-#include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/utf8.h"
@@ -249,6 +250,11 @@ static void run_sandbox(actor_t *me, uint32_t attempt) {
         pod_fail_op(me, op, why.text);
         return;
     }
+    const char *ignored = pod_annotations_bad_bandwidth(self->pod);
+    if (ignored)
+        pod_event(me, NULL, "Warning", "InvalidBandwidth",
+                  "Annotation %s is ignored: give bits a second from 1k to 1P, such as 10M",
+                  ignored);
     Cri__RunPodSandboxRequest request = {.base.descriptor =
                                              &cri__run_pod_sandbox_request__descriptor,
                                          .runtime_handler = handler,

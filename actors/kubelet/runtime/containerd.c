@@ -1,4 +1,5 @@
 #include "actors/kubelet/runtime/containerd.h"
+#include "actors/kubelet/cri/containerd_extra.h"
 #include "actors/kubelet/plan/apparmor.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
@@ -7,6 +8,7 @@
 #include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
+#include "runtime/base/log.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/io/config_tree.h"
 #include "runtime/io/needed_disks.h"
@@ -123,6 +125,8 @@ static void add_runtimes(const kubelet_args_t *a, text_t *out) {
     }
 }
 
+// Version 2 of the format is the only one that containerd 1.6, 1.7 and 2 all read. containerd 2
+// converts it at its start, `bin_dir` included, and reports no deprecated key.
 void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, text_t *out) {
     const char *oci = containerd_oci_runtime(a, p);
     text_addf(out,
@@ -152,6 +156,7 @@ void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, tex
     text_addf(out, "  netns_mounts_under_state_dir = true\n  max_container_log_line_size = %d\n",
               LOG_LINE_MAX);
     text_add(out, "  enable_cdi = true\n"); // off by default in 1.7; unknown to 1.6
+    text_add(out, "  enable_unprivileged_ports = true\n  enable_unprivileged_icmp = true\n");
     text_add(
         out,
         "  [plugins.\"io.containerd.grpc.v1.cri\".containerd]\n    snapshotter = \"overlayfs\"\n");
@@ -169,7 +174,8 @@ void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, tex
         a->data_dir);
 }
 
-void cni_config(const kubelet_args_t *a, const char *pod_range, int mtu, text_t *out) {
+void cni_config(const kubelet_args_t *a, const char *pod_range, int mtu, bool has_bandwidth,
+                text_t *out) {
     json_addf(out, "{'cniVersion': '0.4.0', 'name': 'troupe', 'plugins': [\n");
     json_addf(out,
               "  {'type': 'bridge', 'bridge': '%s', 'isGateway': true, 'ipMasq': "
@@ -185,6 +191,8 @@ void cni_config(const kubelet_args_t *a, const char *pod_range, int mtu, text_t 
     json_addf(out, "], 'routes': [{'dst': '%s'}", strchr(first, ':') ? "::/0" : "0.0.0.0/0");
     if (second) json_addf(out, ", {'dst': '::/0'}");
     json_addf(out, "]}},\n");
+    if (has_bandwidth)
+        json_addf(out, "  {'type': 'bandwidth', 'capabilities': {'bandwidth': true}},\n");
     json_addf(out, "  {'type': 'portmap', 'capabilities': {'portMappings': true}}\n]}\n");
 }
 
@@ -243,7 +251,11 @@ char *cni_range(const kubelet_args_t *a) {
 
 err_t cni_write(const kubelet_args_t *a, const char *pod_range, why_t *why) {
     text_t config = TEXT_HEAP;
-    cni_config(a, pod_range, default_mtu(a->node_ip), &config);
+    char *bandwidth CLEANUP(free_charp) = str_printf("%s/bandwidth", a->cni_bin_dir);
+    bool has_bandwidth = access(bandwidth, X_OK) == 0;
+    if (!has_bandwidth)
+        log_warn("cni", "%s is missing: the bandwidth of pods is not limited", bandwidth);
+    cni_config(a, pod_range, default_mtu(a->node_ip), has_bandwidth, &config);
     char *path CLEANUP(free_charp) = cni_path(a);
     err_t err = fs_replace_unsynced(path, config.at, config.len, 0644, why);
     text_done(&config);
@@ -368,22 +380,25 @@ static void kill_unrecorded(const char *config) {
     if (proc) closedir(proc);
 }
 
-static uint64_t fingerprint_of(const kubelet_args_t *a, const containerd_probe_t *p,
-                               const pull_settings_t *pulls) {
-    text_t toml CLEANUP(text_done) = TEXT_HEAP;
-    containerd_config(a, p, &toml);
-    return hash_fnv64a_more(pulls->fingerprint, toml.at, toml.len);
+static uint64_t fingerprint_of(const text_t *toml, const pull_settings_t *pulls) {
+    return hash_fnv64a_more(pulls->fingerprint, toml->at, toml->len);
 }
 
 bool containerd_is_outdated(const kubelet_args_t *a, const containerd_probe_t *p,
                             const pull_settings_t *pulls) {
+    text_t toml CLEANUP(text_done) = TEXT_HEAP;
+    why_t why;
+    containerd_config(a, p, &toml);
+    if (containerd_extra_apply(a, &toml, &why)) {
+        log_error("containerd", "%s; containerd keeps its present settings", why.text);
+        return false;
+    }
     char *path CLEANUP(free_charp) = pidfile_of(a);
     char text[64];
     unsigned long long used;
     if (!fs_read_start(path, text, sizeof text)) return false;
     // Earlier releases have written no fingerprint.
-    if (sscanf(text, "%*d %*u %llx", &used) != 1) return !pulls->is_default;
-    return used != fingerprint_of(a, p, pulls);
+    return sscanf(text, "%*d %*u %llx", &used) != 1 || used != fingerprint_of(&toml, pulls);
 }
 
 err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p,
@@ -395,7 +410,8 @@ err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p,
     if (err) return err;
     text_t toml CLEANUP(text_done) = TEXT_HEAP;
     containerd_config(a, p, &toml);
-    text_add(&toml, pulls->logins);
+    err = containerd_extra_apply(a, &toml, why);
+    if (err) return err;
     // Usually nothing is written, so containerd also starts on a full disk.
     text_t old CLEANUP(text_done) = TEXT_HEAP;
     bool is_same = !fs_read(config, toml.len, &old, NULL) && streq(text_str(&old), toml.at);
@@ -439,7 +455,7 @@ err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p,
     if (code) return why_errno(why, code, "start containerd");
     char text[64];
     int len = snprintf(text, sizeof text, "%d %llu %llx\n", (int)pid, start_time_of(pid),
-                       (unsigned long long)fingerprint_of(a, p, pulls));
+                       (unsigned long long)fingerprint_of(&toml, pulls));
     char *path CLEANUP(free_charp) = pidfile_of(a);
     *ret_pid = pid;
     return fs_replace_unsynced(path, text, (size_t)len, 0644, why);

@@ -28,7 +28,8 @@ bool containerd_root_is_shared(void);
 const char *containerd_oci_runtime(const kubelet_args_t *args, const containerd_probe_t *probe);
 // Texts of the files; pure.
 void containerd_config(const kubelet_args_t *args, const containerd_probe_t *probe, text_t *out);
-void cni_config(const kubelet_args_t *args, const char *pod_range, int mtu, text_t *out);
+void cni_config(const kubelet_args_t *args, const char *pod_range, int mtu, bool has_bandwidth,
+                text_t *out);
 
 // Makes its folders. Repeated without harm.
 err_t containerd_prepare(const kubelet_args_t *args, why_t *why) MUST_USE;
@@ -44,7 +45,8 @@ pid_t containerd_shim_with_own_mounts(const kubelet_args_t *args);
 bool containerd_has_containers(const kubelet_args_t *args);
 // Returns whether files were deleted that a running containerd does not make again.
 bool containerd_has_lost_files(const kubelet_args_t *args);
-// Returns whether it was started with other settings.
+// Returns whether it was started with other settings. While the file of containerd_extra.h has a
+// mistake, it logs that and returns false.
 bool containerd_is_outdated(const kubelet_args_t *args, const containerd_probe_t *probe,
                             const pull_settings_t *pulls);
 // Writes containerd.toml, starts one and writes the pidfile. ERR_CONFLICT: it would not find the

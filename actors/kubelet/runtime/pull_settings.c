@@ -70,18 +70,15 @@ static void remove_other_hosts(arena_t *arena, const char *top, const char *cons
 }
 
 static pull_settings_t settings_of(arena_t *arena, const registries_t *r) {
-    text_t logins = {.arena = arena}, all = {.arena = arena};
+    text_t all = {.arena = arena};
     const char **environment = registries_environment(arena, r, (const char *const *)environ);
     struct stat cas = {0};
-    registries_logins(r, &logins);
-    text_add(&all, text_str(&logins));
     for (const char **entry = environment; *entry; entry++)
         if (registries_is_proxy_variable(*entry)) text_addf(&all, "%s\n", *entry);
-    bool is_default = !all.len;
     (void)stat(SYSTEM_CAS, &cas);
     text_addf(&all, "%lld %lld", (long long)cas.st_size, (long long)cas.st_mtime);
-    return (pull_settings_t){text_str(&logins), environment, hash_fnv64a(all.at, all.len),
-                             is_default};
+    return (pull_settings_t){.environment = environment,
+                             .fingerprint = hash_fnv64a(all.at, all.len)};
 }
 
 static const text_t *hosts_text(arena_t *arena, const registries_t *r, const char *name,

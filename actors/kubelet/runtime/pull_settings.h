@@ -1,16 +1,14 @@
 // pull_settings - reads registries.yaml from the disk, and keeps containerd's files up to date.
 //
-// containerd reads hosts.toml at each pull. It takes credentials, the proxy and the system's CAs
+// containerd reads hosts.toml at each pull. It takes the proxy and the system's CAs
 // only at its start, so a fingerprint of these shows when it must be restarted.
 #pragma once
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/runtime/registries.h"
 
 typedef struct {
-    const char *logins;             // for containerd.toml
     const char *const *environment; // containerd's; ends with NULL
     uint64_t fingerprint;
-    bool is_default; // there are no credentials and no proxy
 } pull_settings_t;
 
 // Checks the file, and that the files which it names can be read. A missing file is an empty one.

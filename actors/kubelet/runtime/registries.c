@@ -30,6 +30,15 @@ static endpoint_t endpoint_of(arena_t *arena, const char *url) {
                         arena_strndup(arena, host + host_len, path_len)};
 }
 
+static const char *server_of(const char *name) {
+    return streq(name, "docker.io") ? DOCKER_HUB : name;
+}
+
+static const node_t *mirror_of(const registries_t *r, const char *name) {
+    const node_t *mirror = node_get(r->mirrors, name);
+    return mirror ? mirror : node_get(r->mirrors, "*");
+}
+
 static bool is_host(const char *text) {
     return *text && *text != '.' && !text[strspn(text, HOST_CHARACTERS)];
 }
@@ -183,9 +192,8 @@ const char **registries_names(arena_t *arena, const registries_t *r) {
 // There is no `server` line: containerd asks the registry itself last.
 void registries_hosts(const registries_t *r, const char *name, uint16_t local_port, text_t *out) {
     arena_t arena CLEANUP(arena_done) = {0};
-    const node_t *mirror = node_get(r->mirrors, name);
-    if (!mirror) mirror = node_get(r->mirrors, "*");
-    add_tls(r, streq(name, "docker.io") ? DOCKER_HUB : name, out);
+    const node_t *mirror = mirror_of(r, name);
+    add_tls(r, server_of(name), out);
     if (local_port)
         text_addf(out, "[host.\"http://127.0.0.1:%u\"]\ncapabilities = [\"pull\", \"resolve\"]\n",
                   local_port);
@@ -195,19 +203,31 @@ void registries_hosts(const registries_t *r, const char *name, uint16_t local_po
         add_endpoint(&arena, r, mirror, n->text, out);
 }
 
-void registries_logins(const registries_t *r, text_t *out) {
-    for (const node_t *n = first_in(r->configs); n; n = n->next) {
-        const node_t *auth = node_get(n, "auth");
-        bool is_hub = streq(n->key, "docker.io");
-        if (!first_in(auth) || (is_hub && node_get(node_get(r->configs, DOCKER_HUB), "auth")))
-            continue;
-        text_addf(out, "[plugins.\"io.containerd.grpc.v1.cri\".registry.configs.\"%s\".auth]\n",
-                  is_hub ? DOCKER_HUB : n->key);
-        add_value(out, "username", text_at(auth, "username"));
-        add_value(out, "password", text_at(auth, "password"));
-        add_value(out, "auth", text_at(auth, "auth"));
-        add_value(out, "identitytoken", text_at(auth, "identity_token"));
+// ---- credentials --------------------------------------------------------------------------------
+static Cri__AuthConfig *login_of(arena_t *arena, const registries_t *r, const char *host) {
+    const node_t *auth = node_get(node_get(r->configs, host), "auth");
+    if (!auth && streq(host, DOCKER_HUB))
+        auth = node_get(node_get(r->configs, "docker.io"), "auth");
+    if (!first_in(auth)) return NULL;
+    const Cri__AuthConfig login = {.base.descriptor = &cri__auth_config__descriptor,
+                                   .server_address = arena_printf(arena, "https://%s", host),
+                                   .username = text_at(auth, "username"),
+                                   .password = text_at(auth, "password"),
+                                   .auth = text_at(auth, "auth"),
+                                   .identity_token = text_at(auth, "identity_token")};
+    return arena_dup(arena, &login, sizeof login);
+}
+
+Cri__AuthConfig *registries_login(arena_t *arena, const registries_t *r, const char *name,
+                                  size_t n) {
+    const char *own = server_of(name);
+    for (const node_t *e = first_in(node_get(mirror_of(r, name), "endpoint")); e; e = e->next) {
+        const char *host = endpoint_of(arena, e->text).host;
+        Cri__AuthConfig *login = login_of(arena, r, host);
+        if (login && !n--) return login;
+        if (own && streq(host, own)) own = NULL;
     }
+    return n || !own ? NULL : login_of(arena, r, own);
 }
 
 // ---- the proxy ----------------------------------------------------------------------------------

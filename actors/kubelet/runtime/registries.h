@@ -2,6 +2,7 @@
 //
 // The format is that of k3s, and also has `proxy`. docs/images.md describes it.
 #pragma once
+#include "cri/cri.pb-c.h"
 #include "runtime/api/tree/node.h"
 
 typedef struct {
@@ -18,8 +19,10 @@ const char **registries_names(arena_t *arena, const registries_t *r);
 // Writes the hosts.toml of one of them. The images folder on `local_port` is asked first;
 // 0: it is left out.
 void registries_hosts(const registries_t *r, const char *name, uint16_t local_port, text_t *out);
-// Writes the credentials, as tables for containerd.toml.
-void registries_logins(const registries_t *r, text_t *out);
+// Returns the n-th credential for the hosts that serve the registry `name`: its mirrors, then the
+// registry itself. containerd sends each credential only to its host. NULL: there are not so many.
+Cri__AuthConfig *registries_login(arena_t *arena, const registries_t *r, const char *name,
+                                  size_t n);
 // Returns containerd's environment. With `proxy` in the file, that replaces the proxy of `ours`.
 const char **registries_environment(arena_t *arena, const registries_t *r, const char *const *ours);
 bool registries_is_proxy_variable(const char *entry); // "NAME=value"

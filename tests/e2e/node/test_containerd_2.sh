@@ -22,7 +22,10 @@ logs=${LOG_DIR:-$here/build/log/labs/test_containerd_2}
 (
     LOG_DIR=$logs/version
     . "$here/tests/e2e/lab.sh"
-    lab_m1_up
+    lab_m1
+    echo 'configs: {lab.test: {auth: {username: a, password: b}}}' > "$WORK/m1/config/registries.yaml"
+    await 60 m1_up && await 60 m1_ready || exit
+    check_text "its configuration has no deprecated key" '^(null|\[\])$' "$(on m1 ctr -a "$WORK/m1/run/containerd.sock" deprecations list --format json 2>&1)"
     check_text "the node runs containerd 2" '^containerd://2\.' "$(ctl get node m1 -o 'jsonpath={.status.nodeInfo.containerRuntimeVersion}')"
 ) || exit
 code=0

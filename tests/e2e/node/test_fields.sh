@@ -2,7 +2,17 @@
 # The fields of a pod that no other lab looks at: each has its effect in a container, or is refused with a reason.
 # tests/data/pod_fields names the test of every field.
 . "$(dirname "$0")/../lab.sh"
-lab_m1_up
+lab_m1
+EXTRA=$WORK/m1/config/containerd-extra.toml
+cat > "$EXTRA" << 'T'
+[plugins.'io.containerd.grpc.v1.cri'.containerd.runtimes.own]
+runtime_type = "io.containerd.runc.v2"
+pod_annotations = [
+  "lab.test/*", # they reach the OCI runtime
+]
+T
+check "troupe up starts a cluster" m1_up
+await 60 m1_ready || exit
 await 60 ctl get serviceaccount default
 mkdir "$WORK/host"; mkfifo "$WORK/host/pipe"
 ctl create -f - > /dev/null << Y
@@ -11,9 +21,11 @@ ctl create -f - > /dev/null << Y
 {apiVersion: v1, kind: ConfigMap, metadata: {name: words}, data: {WORD: hello}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {ports: [{port: 1}]}}
+---
+{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: own}, handler: own}
 Y
 pod() { # NAME SPEC CONTAINER SCRIPT
-    ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1, labels: {io.kubernetes.pod.uid: other}}, spec: {restartPolicy: Never,
+    ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1, annotations: {${NOTES:-}}, labels: {io.kubernetes.pod.uid: other}}, spec: {restartPolicy: Never,
         terminationGracePeriodSeconds: 0, $2 containers: [{name: c, image: busybox, $3 command: [sh, -c], args: [\"$4\"]}]}}"
 }
 has() { ctl get pod "$1" -o "jsonpath={.status.$2}" | grep -E -- "$3"; } # POD FIELD REGEX
@@ -38,6 +50,9 @@ pod files 'serviceAccountName: robot, volumes: [{name: d, downwardAPI: {defaultM
     {name: v, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}}],' \
     'env: [{name: PART, value: left}], volumeMounts: [{name: d, mountPath: /d}, {name: p, mountPath: /p}, {name: v, mountPath: /v}, {name: v, mountPath: /part, subPathExpr: $(PART)}],' \
     "cat /d/name /p/WORD; echo; stat -Lc %a /d/name; touch /part/f; ls /v/left; cut -d. -f2 $TOKEN | base64 -d 2> /dev/null"
+pod user 'securityContext: {runAsUser: 1000},' '' 'httpd -p 80 && echo listens; cat /proc/sys/net/ipv4/ping_group_range'
+NOTES='lab.test/word: hello, kubernetes.io/egress-bandwidth: 3M, kubernetes.io/ingress-bandwidth: 5M' pod slow 'runtimeClassName: own,' '' 'sleep 3600'
+NOTES='kubernetes.io/egress-bandwidth: fast' pod fast '' '' 'echo runs'
 pod late 'activeDeadlineSeconds: 1,' '' 'sleep 3600'
 pod windows 'os: {name: windows},' '' true
 pod long "subdomain: $(printf 'a%.0s' {1..50}), setHostnameAsFQDN: true," '' true
@@ -58,6 +73,12 @@ says host "hostPID and hostIPC" "^$(on m1 readlink /proc/self/ns/{pid,ipc} | tr 
 says host "mountPropagation" ' /v .* master:[0-9]+ '
 says host "service links, and the older field for the account" 'link=tcp://.*"name":"robot"'
 says files "downwardAPI with mode 0, projected, ephemeral, subPathExpr and the account" '^fileshello 0 f .*"name":"robot"'
+says user "a user other than root may listen on port 80, and may ping" '^listens 0.2147483647$'
+check "a handler of containerd-extra.toml runs a pod" until_true 60 has slow phase Running
+check "and gets its annotations" on m1 sh -c "grep -q 'lab.test/word.:.hello' $WORK/m1/run/containerd/*.task/k8s.io/*/config.json"
+check_text "the bandwidth is limited in both directions" '^rate 3Mbit rate 5Mbit$' "$(on m1 tc qdisc | grep -oE 'rate [0-9]+Mbit' | sort | xargs)"
+says fast "a pod with an invalid bandwidth runs" '^runs$'
+check "and has an event" until_true 60 has_event fast 'InvalidBandwidth.*egress-bandwidth'
 check "activeDeadlineSeconds" until_true 60 has late reason DeadlineExceeded
 
 check "another operating system is refused" until_true 60 has windows reason PodOSNotSupported
@@ -70,3 +91,10 @@ check "a folder as a block device" until_true 60 has_event device 'FailedMount.*
 ctl delete pods --all > /dev/null
 sandboxes_are_gone() { ! on m1 pgrep -x pause && [ -z "$(on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io containers list -q)" ]; }
 check "a label with the name of the runtime's own leaves no sandbox behind" until_true 60 sandboxes_are_gone
+
+echo 'root = "/elsewhere"' > "$EXTRA"
+on m1 kill "$(cut -d' ' -f1 "$WORK/m1/run/containerd.pid")"
+names_mistake() { ctl get node m1 -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}' | grep 'extra.toml:1: root is refused'; }
+check "the node names a mistake in containerd-extra.toml" until_true 60 names_mistake
+rm "$EXTRA"
+check "and is ready when it is corrected" until_true 60 m1_ready

@@ -79,11 +79,11 @@ login="configs: {'$SAFE': {tls: {ca_file: $WORK/tls.crt}, auth: {username: team,
 echo "$login" > "$FILE"
 check "with both the image is pulled" is_pulled direct "$SAFE/team/app:1"
 await 60 ctl wait --for=condition=Ready pod/direct --timeout=60s
-check_text "only root reads the password" '^600$' "$(stat -c %a "$WORK/m1/data/containerd.toml")"
+check "containerd's configuration has no password" test "$(grep -c password "$WORK/m1/data/containerd.toml")" = 0
 
 # ---- mirrors
 cat > "$FILE" << Y
-$login
+${login%\}}, '$NET.1:5999': {auth: {username: first, password: other}}}
 mirrors:
   docker.io: {endpoint: ["https://$NET.1:5999", "https://$SAFE"]}
   prefixed.test:
@@ -91,7 +91,7 @@ mirrors:
     rewrite: {"(.*)": "cache/\$1"}
   "*": {endpoint: ["http://$PLAIN"]}
 Y
-check "the second mirror serves when the first is down" is_pulled mirrored team/app:1
+check "the second mirror gets its own password, and serves when the first is down" is_pulled mirrored team/app:1
 check "a mirror with a prefix serves" is_pulled prefixed prefixed.test/team/other:1
 check "plain HTTP serves all other registries" is_pulled plain other.test/team/app:1
 check "the images folder still comes first" is_pulled local nginx

@@ -1,5 +1,6 @@
 // What the container runtime is asked for: resolver, hosts, users, seccomp, AppArmor.
 #include "actors/kubelet/plan/apparmor.h"
+#include "actors/kubelet/plan/pod_annotations.h"
 #include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/pod_env.h"
@@ -535,6 +536,30 @@ Test(pod_config, a_relative_mount_path_begins_at_the_root)
     stage_t s;
     stage_open(&s, NULL, "volumes: [{name: v, emptyDir: {}}], " MOUNTS_V);
     cr_expect_str_eq(first_mount(&s)->container_path, "/v");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(pod_config, a_sandbox_gets_the_annotations_that_fit_and_only_valid_bandwidths)
+{
+    stage_t s;
+    stage_open(&s, NULL, BOX);
+    Meta__ObjectMeta__AnnotationsEntry notes[] = {
+        {.key = "a", .value = arena_printf(&s.arena, "%0*d", POD_ANNOTATIONS_MAX_BYTES - 100, 0)},
+        {.key = ANNOTATION_DATA_GRACE, .value = "9"},
+        {.key = "b", .value = arena_printf(&s.arena, "%098d", 0)},
+        {.key = "c", .value = ""},
+        {.key = "kubernetes.io/egress-bandwidth", .value = "1M"},
+        {.key = "kubernetes.io/ingress-bandwidth", .value = "999"}};
+    Meta__ObjectMeta__AnnotationsEntry *list[LENGTH_OF(notes)];
+    for (size_t i = 0; i < LENGTH_OF(notes); i++) list[i] = &notes[i];
+    s.scene.pod->metadata->annotations = list;
+    s.scene.pod->metadata->n_annotations = LENGTH_OF(list);
+    const Cri__PodSandboxConfig *config = pod_sandbox_config(&s.scene, 0, &s.arena);
+    cr_assert_eq(config->n_annotations, 3);
+    cr_expect_str_eq(config->annotations[1]->key, "b");
+    cr_expect_str_eq(config->annotations[2]->value, "1M");
+    cr_expect_str_eq(pod_annotations_bad_bandwidth(s.scene.pod), notes[5].key);
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }

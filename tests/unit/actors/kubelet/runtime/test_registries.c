@@ -41,15 +41,16 @@ Test(registries, a_file_of_k3s_becomes_the_configuration_of_containerd)
                                "configs:\n"
                                "  docker.io: {auth: {username: me, password: 0123}}\n"
                                "  m.test: {tls: {cert_file: /c, key_file: /k}}\n"
+                               "  n.test: {auth: {identity_token: t}}\n"
                                "  '*': {tls: {insecure_skip_verify: true}}\n"
                                "proxy: {https: 'http://p:3128'}\n";
     arena_t arena = {0};
     registries_t r;
     why_t why;
-    text_t hub = {.arena = &arena}, others = hub, logins = hub;
+    text_t hub = {.arena = &arena}, others = hub;
     cr_assert_eq(registries_parse(&arena, "r.yaml", file, &r, &why), ERR_OK, "%s", why.text);
     const char **names = registries_names(&arena, &r);
-    cr_expect(streq(names[1], "docker.io") && streq(names[3], "m.test") && !names[4]);
+    cr_expect(streq(names[1], "docker.io") && streq(names[3], "m.test") && !names[5]);
     registries_hosts(&r, "docker.io", 7, &hub);
     cr_expect_str_eq(hub.at,
                      "skip_verify = true\n" LOCAL "[host.\"https://m.test/v2\"]\n" MIRROR
@@ -59,10 +60,14 @@ Test(registries, a_file_of_k3s_becomes_the_configuration_of_containerd)
     text_reset(&others);
     registries_hosts(&r, names[0], 0, &others);
     cr_expect_str_eq(others.at, "skip_verify = true\n[host]\n");
-    registries_logins(&r, &logins);
-    cr_expect(has_suffix(logins.at, ".\"registry-1.docker.io\".auth]\nusername = \"me\"\n"
-                                    "password = \"0123\"\n"),
-              "%s", logins.at);
+    const Cri__AuthConfig *mirror = registries_login(&arena, &r, "docker.io", 0);
+    const Cri__AuthConfig *own = registries_login(&arena, &r, "docker.io", 1);
+    cr_expect(streq(mirror->server_address, "https://n.test") &&
+              streq(mirror->identity_token, "t"));
+    cr_expect_str_eq(own->server_address, "https://registry-1.docker.io");
+    cr_expect(streq(own->username, "me") && streq(own->password, "0123"));
+    cr_expect_null(registries_login(&arena, &r, "docker.io", 2));
+    cr_expect_null(registries_login(&arena, &r, "quay.io", 0));
     const char **all =
         registries_environment(&arena, &r, (const char *[]){"no_proxy=a", "A=b", NULL});
     cr_expect(streq(all[0], "A=b") && streq(all[1], "HTTPS_PROXY=http://p:3128") && !all[2]);
