@@ -57,6 +57,9 @@ struct registry {
 // ---- names ------------------------------------------------------------------------------------
 char *image_whole_name(const char *ref) {
     if (is_empty(ref) || strpbrk(ref, " \t\n") || ref[0] == '/' || ref[0] == ':') return NULL;
+    if (has_prefix(ref, "index.docker.io/")) ref += strlen("index.");
+    if (has_prefix(ref, "docker.io/") && !strchr(ref + strlen("docker.io/"), '/'))
+        ref += strlen("docker.io/");
     const char *slash = strchr(ref, '/');
     // The first part is a host when it has a dot, a colon, or is localhost.
     size_t first = slash ? (size_t)(slash - ref) : 0;
@@ -185,14 +188,29 @@ static void add_layout(registry_t *r, const char *dir) {
     free(blobs);
 }
 
-static int64_t octal(const char *digits, size_t len) {
+// Returns the size in a header, or -1. From 8 GiB on, GNU tar writes it in base 256 after 0x80.
+static int64_t header_size(const char *head) {
+    const uint8_t *digits = (const uint8_t *)head + TAR_SIZE_AT;
+    bool is_binary = digits[0] == 0x80;
     int64_t n = 0;
-    for (size_t i = 0; i < len && digits[i]; i++) {
-        if (digits[i] == ' ') continue;
-        if (digits[i] < '0' || digits[i] > '7' || n > INT64_MAX >> 4) return -1;
-        n = n * 8 + (digits[i] - '0');
+    for (size_t i = is_binary; i < TAR_SIZE_LEN && (is_binary || digits[i]); i++) {
+        if (!is_binary && digits[i] == ' ') continue;
+        if ((!is_binary && (digits[i] < '0' || digits[i] > '7')) || n > INT64_MAX >> 8) return -1;
+        n = is_binary ? n << 8 | digits[i] : n * 8 + (digits[i] - '0');
     }
     return n;
+}
+
+// Returns the size that a pax header gives the next entry, or -1. Docker and other programs write
+// sizes from 8 GiB on there. Each record is "LENGTH KEY=VALUE\n".
+static int64_t pax_size(int fd, int64_t offset, int64_t size) {
+    char *records CLEANUP(free_charp) = read_part(fd, offset, size), *key;
+    for (int64_t at = 0, len; records && at < size; at += len) {
+        len = strtoll(records + at, &key, 10);
+        if (len <= 0 || len > size) break;
+        if (has_prefix(key, " size=")) return strtoll(key + strlen(" size="), NULL, 10);
+    }
+    return -1;
 }
 
 typedef struct {
@@ -223,14 +241,15 @@ static void add_tar(registry_t *r, const char *path) {
     struct stat st;
     if (fd < 0 || fstat(fd, &st)) return;
     char head[TAR_BLOCK + 1] = "", *index CLEANUP(free_charp) = NULL;
-    int64_t index_size = 0;
+    int64_t index_size = 0, next_size = -1;
     arena_t arena CLEANUP(arena_done) = {0};
     map_t entries CLEANUP(map_done) = {0};
     for (int64_t at = 0; at + TAR_BLOCK <= st.st_size;) {
         if (pread(fd, head, TAR_BLOCK, at) != TAR_BLOCK) return;
         if (!head[0]) break;
-        int64_t size = octal(head + TAR_SIZE_AT, TAR_SIZE_LEN);
+        int64_t size = next_size >= 0 ? next_size : header_size(head);
         if (size < 0 || size > st.st_size - at - TAR_BLOCK) return; // cut off, or no tar at all
+        next_size = head[TAR_TYPE_AT] == 'x' ? pax_size(fd, at + TAR_BLOCK, size) : -1;
         char name[101] = "";
         memcpy(name, head, 100);
         const char *plain = has_prefix(name, "./") ? name + 2 : name;

@@ -230,6 +230,40 @@ Test(registry, an_archive_is_known_once_it_is_copied_whole)
     close_bench(&b);
 }
 
+// Writes an entry of a tar file at `at`. `size` has the 12 bytes of the header's field.
+static void put_entry(int fd, off_t at, const char *name, char type, const char *size,
+                      const char *content) {
+    char blocks[1024] = "";
+    snprintf(blocks, 100, "%s", name);
+    memcpy(blocks + 124, size, 12);
+    blocks[156] = type;
+    snprintf(blocks + 512, 512, "%s", content);
+    cr_assert_eq(pwrite(fd, blocks, sizeof blocks, at), (ssize_t)sizeof blocks);
+}
+
+Test(registry, an_entry_of_8_gib_is_read_in_the_formats_of_gnu_and_pax)
+{
+    for (int is_pax = 0; is_pax < 2; is_pax++) {
+        bench_t b;
+        open_bench(&b);
+        CLEANUP(free_charp) char *path = str_printf("%s/large.tar", b.dir);
+        CLEANUP(close_fdp) int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+        char size[12];
+        off_t at = is_pax ? 1024 : 0;
+        if (is_pax) put_entry(fd, 0, "x", 'x', "00000000036", "11 mtime=0\n19 size=8589934592\n");
+        put_entry(fd, at, "blobs/sha256/" OWN, '0',
+                  is_pax ? "00000000000" : "\x80\0\0\0\0\0\0\x02\0\0\0\0", "");
+        const char *index = "{\"manifests\":[{\"digest\":\"sha256:" OWN
+                            "\",\"annotations\":{\"io.containerd.image.name\":\"large:1\"}}]}";
+        snprintf(size, sizeof size, "%011o", (unsigned)strlen(index));
+        put_entry(fd, at + 512 + ((off_t)8 << 30), "index.json", '0', size, index); // after a hole
+        cr_expect(registry_has(b.r, "docker.io/large:1"));
+        expect(b.r, "HEAD", "/v2/library/large/blobs/sha256:" OWN, "200 OK", ": 8589934592\r");
+        gone(b.dir, "large.tar");
+        close_bench(&b);
+    }
+}
+
 Test(registry, broken_files_are_passed_over)
 {
     bench_t b;
@@ -252,6 +286,10 @@ Test(registry, names_become_whole)
     } table[] = {
         {"nginx", "docker.io/library/nginx:latest"},
         {"nginx:1.2", "docker.io/library/nginx:1.2"},
+        {"docker.io/app:1", "docker.io/library/app:1"},
+        {"index.docker.io/app", "docker.io/library/app:latest"},
+        {"index.docker.io/me/app", "docker.io/me/app:latest"},
+        {"docker.io/a.b/c", "docker.io/a.b/c:latest"},
         {"me/app", "docker.io/me/app:latest"},
         {"quay.io/a/b", "quay.io/a/b:latest"},
         {"localhost/a", "localhost/a:latest"},
