@@ -9,8 +9,8 @@
 #include "runtime/io/typed_file.h"
 
 enum {
-    FETCH_TIMEOUT_MS = 5 * 1000,
-    FETCH_PAUSE_MS = 2 * 1000, // anyone can ask for a fetch, with an unknown key
+    STEP_TIMEOUT_MS = 10 * 1000, // for each lookup, each address and each answer of a fetch
+    FETCH_PAUSE_MS = 2 * 1000,   // anyone can ask for a fetch, with an unknown key
     RETRY_MAX_MS = 30 * 1000,
     REFRESH_MS = 10 * 60 * 1000, // ends the tokens of keys that the issuer has withdrawn
     LOG_PAUSE_MS = 1000,
@@ -130,7 +130,7 @@ static void on_timer(actor_t *me, uint64_t issuer) {
     else if (oidc_fetch_new(me, &s->config.issuers[issuer], &k->fetch, &why))
         end_fetch(me, issuer, NULL, why.text);
     else
-        actor_timer(me, gateway_tag(&oidc_module, issuer), FETCH_TIMEOUT_MS);
+        actor_timer(me, gateway_tag(&oidc_module, issuer), STEP_TIMEOUT_MS);
 }
 
 static void on_fd(actor_t *me, int fd) {
@@ -139,8 +139,11 @@ static void on_fd(actor_t *me, int fd) {
         if (!s->keys[i].fetch || s->keys[i].fetch->fd != fd) continue;
         jwks_t *keys;
         why_t why;
+        size_t step = s->keys[i].fetch->step;
         if (oidc_fetch_on_fd(me, s->keys[i].fetch, &keys, &why) || keys)
             end_fetch(me, i, keys, why.text);
+        else if (s->keys[i].fetch->step != step)
+            actor_timer(me, gateway_tag(&oidc_module, i), STEP_TIMEOUT_MS);
         return;
     }
 }

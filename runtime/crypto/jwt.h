@@ -12,7 +12,7 @@
 // The audience of the API, and the issuer of the cluster's tokens unless another one is configured.
 #define JWT_ISSUER "https://kubernetes.default.svc"
 
-enum { JWT_MAX_BYTES = 16 * 1024 };
+enum { JWT_MAX_BYTES = 64 * 1024 }; // as all headers of a request; a token may list many groups
 
 // Decodes base64url without padding. A NUL follows the bytes. `at` NULL: the text is not that.
 bytes_t jwt_decode(arena_t *arena, const char *text, size_t len);

@@ -17,7 +17,9 @@ static bool await(int fd, short events, int64_t deadline_ms) {
     return left_ms > 0 && poll(&one, 1, (int)left_ms) > 0;
 }
 
+// An address that does not answer leaves half of the time to the next ones.
 static int connect_to(const struct addrinfo *at, int64_t deadline_ms) {
+    if (at->ai_next) deadline_ms -= (deadline_ms - clock_monotonic_ms()) / 2;
     int fd = http_socket_connect(at->ai_addr, at->ai_addrlen);
     int code = fd < 0 ? errno : await(fd, POLLOUT, deadline_ms) ? http_socket_error(fd) : ETIMEDOUT;
     if (code) close_fdp(&fd);

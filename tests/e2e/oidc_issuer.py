@@ -5,6 +5,7 @@
     oidc_issuer.py sign KEY-FILE ALGORITHM JSON  prints a token with these claims
 
 The server's certificate and key are FOLDER/tls.crt and FOLDER/tls.key. Below /silent it never answers.
+Below /slow it is another issuer, which takes 3 s for each answer.
 """
 import base64
 import http.server
@@ -15,6 +16,7 @@ import ssl
 import subprocess
 import sys
 import threading
+import time
 
 CURVE_BYTES = {"256": 32, "384": 48, "512": 66}
 
@@ -58,8 +60,11 @@ def serve(folder: pathlib.Path, port: int) -> None:
             url = f"https://127.0.0.1:{port}"
             if self.path.startswith("/silent"):
                 threading.Event().wait()
+            if self.path.startswith("/slow"):
+                url += "/slow"
+                time.sleep(3)
             answer: object = {"issuer": url, "jwks_uri": url + "/keys"}
-            if self.path == "/keys":
+            if self.path.endswith("/keys"):
                 answer = {"keys": [public_key(path) for path in sorted(folder.glob("keys/*.pem"))]}
             body = json.dumps(answer).encode()
             self.send_response(200)

@@ -27,6 +27,11 @@ static void close_fd(actor_t *me, oidc_fetch_t *f) {
     f->fd = -1;
 }
 
+static void begin_step(oidc_fetch_t *f, oidc_fetch_phase_t phase) {
+    f->phase = phase;
+    f->step++;
+}
+
 static err_t begin_get(actor_t *me, oidc_fetch_t *f, const char *text, why_t *why) {
     url_t url;
     tls_client_t *tls = NULL;
@@ -48,7 +53,7 @@ static err_t begin_get(actor_t *me, oidc_fetch_t *f, const char *text, why_t *wh
     http_head_add(&request, "Connection", "close");
     http_head_end(&request, (bytes_t){0});
     http_client_start(&f->http, &tls, &request);
-    f->phase = OIDC_FETCH_LOOKUP;
+    begin_step(f, OIDC_FETCH_LOOKUP);
     f->fd = host_lookup_begin(url.host, url.port);
     if (f->fd < 0) return why_errno(why, errno, "lookup");
     actor_watch_fd(me, f->fd, EPOLLIN);
@@ -63,7 +68,7 @@ err_t oidc_fetch_new(actor_t *me, const oidc_issuer_t *issuer, oidc_fetch_t **re
 
 static err_t connect_to_next(actor_t *me, oidc_fetch_t *f, why_t *why) {
     close_fd(me, f);
-    f->phase = OIDC_FETCH_CONNECT;
+    begin_step(f, OIDC_FETCH_CONNECT);
     f->fd = host_lookup_connect(&f->found);
     if (f->fd < 0) return why_errno(why, errno, "connect");
     actor_watch_fd(me, f->fd, EPOLLOUT);
@@ -93,7 +98,7 @@ err_t oidc_fetch_on_fd(actor_t *me, oidc_fetch_t *f, jwks_t **ret_keys, why_t *w
     int code = f->phase == OIDC_FETCH_CONNECT ? http_socket_error(f->fd) : 0;
     if (code && host_lookup_has_more(&f->found)) return connect_to_next(me, f, why);
     if (code) return why_errno(why, code, "connect");
-    f->phase = OIDC_FETCH_HTTP;
+    if (f->phase == OIDC_FETCH_CONNECT) begin_step(f, OIDC_FETCH_HTTP);
     err_t err = http_client_on_socket(&f->http, f->fd, &f->body, why);
     if (err) return err;
     if (f->body.len > OIDC_ANSWER_MAX_BYTES)

@@ -9,12 +9,15 @@
 
 enum { OIDC_ANSWER_MAX_BYTES = 1 << 20 };
 
+typedef enum { OIDC_FETCH_LOOKUP, OIDC_FETCH_CONNECT, OIDC_FETCH_HTTP } oidc_fetch_phase_t;
+
 typedef struct {
     int fd;          // that the actor watches
     const char *url; // that is being read
+    size_t step;     // grows when a lookup, a connection or a request begins
     // Private.
     const oidc_issuer_t *issuer;
-    enum { OIDC_FETCH_LOOKUP, OIDC_FETCH_CONNECT, OIDC_FETCH_HTTP } phase;
+    oidc_fetch_phase_t phase;
     host_lookup_t found;
     http_client_t http;
     text_t body;

@@ -10,7 +10,6 @@ enum {
     UNREAD_MAX_BYTES = 32 << 20, // answers that wait for their clients
     PAGES_MAX = 64,              // the kubelet's other streams are for logs and exec
     PAGE_WINDOW = 4,
-    TOKEN_MAX_BYTES = 16 << 10,
     AUTHORIZE_TIMEOUT_MS = 30 * 1000,
 };
 
@@ -48,7 +47,7 @@ static const char *token_of(const http_exchange_t *x) {
     token += strspn(token, " ");
     for (const unsigned char *c = (const unsigned char *)token; *c; c++)
         if (*c <= ' ' || *c > '~') return "";
-    return strlen(token) <= TOKEN_MAX_BYTES ? token : "";
+    return token;
 }
 
 static void on_request(void *arg, http_exchange_t *x) {

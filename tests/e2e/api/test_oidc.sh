@@ -28,6 +28,7 @@ END
     printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: AuthenticationConfiguration\n'
     printf 'anonymous: {enabled: true, conditions: [{path: /readyz}]}\njwt:\n'
     issuer_entry $ISSUER yes; issuer_entry $ISSUER/silent yes; issuer_entry $ISSUER/foreign yes; issuer_entry $ISSUER/untrusted no
+    issuer_entry $ISSUER/slow yes
 } > "$WORK/authentication.yaml"
 echo 't-admin,admin,1,"system:masters"' > "$WORK/tokens"
 printf 'kind: Gateway\ntokenFile: %s\nauthenticationConfig: %s\n' "$WORK/tokens" "$WORK/authentication.yaml" > "$WORK/m1/config/gateway.yaml"
@@ -38,7 +39,7 @@ api() { # TOKEN PATH [CURL OPTIONS…]: prints the code and the body in one line
 answers() { local code=$1; shift; api "$@" | grep -q "^HTTP/2$code"; } # CODE TOKEN PATH…
 token() { # KEY ALGORITHM [USER] [ISSUER]
     python3 "$PROGRAM" sign "$DIR/$1.pem" "$2" \
-        "{\"iss\":\"${4:-$ISSUER}\",\"aud\":\"troupe\",\"exp\":$((EPOCHSECONDS + 3600)),\"sub\":\"${3:-anna}\",\"teams\":[\"devs\"]}"
+        "{\"iss\":\"${4:-$ISSUER}\",\"aud\":\"troupe\",\"exp\":$((EPOCHSECONDS + 3600)),\"sub\":\"${3:-anna}\",\"teams\":[${TEAMS:-}\"devs\"]}"
 }
 logged() { grep -rqE "$1" --include='*.log' "$WORK/m1"; }
 PODS=/api/v1/namespaces/default/pods
@@ -65,6 +66,9 @@ check "the user cannot act as another one" answers 403 "$anna" $PODS -H 'Imperso
 for pair in rsa:RS512 rsa:PS256 ec:ES256 large:ES512; do
     check "${pair#*:} is accepted" answers 200 "$(token "keys/${pair%:*}" "${pair#*:}")" $PODS
 done
+large=$(TEAMS=$(seq -f '"%036.0f",' 800 | tr -d '\n') token keys/ec ES256)
+check "a token with 800 groups and 40 KiB is accepted" answers 200 "$large" $PODS
+check_text "also with HTTP/1.1" '^HTTP/1.1200' "$(api "$large" $PODS --http1.1)"
 check "another key with the same name is not" answers 401 "$(token other/ec ES256)" $PODS
 check "nor a token without a signature" answers 401 "$(token keys/rsa none)" $PODS
 mallory=$(token keys/rsa RS256 mallory)
@@ -92,6 +96,7 @@ for pair in 'silent:timed out' 'foreign:the document is that of' 'untrusted:cert
     check "issuer ${pair%:*} is in the log" await 60 logged "keys of issuer $url cannot be fetched: .*${pair#*:}"
     check "and its tokens get 401" answers 401 "$(token keys/ec ES256 anna "$url")" $PODS
 done
+check "a slow issuer works" await 60 answers 200 "$(token keys/ec ES256 anna $ISSUER/slow)" $PODS
 check "other users are served meanwhile" answers 200 "$(token keys/ec ES256)" $PODS
 
 # ---- the cluster's own issuer
