@@ -1,4 +1,5 @@
 #include "runtime/linux/thread_pool.h"
+#include "runtime/linux/cpu_limit.h"
 #include <pthread.h>
 #include <sched.h>
 #include <stdatomic.h>
@@ -40,7 +41,8 @@ static atomic_size_t planned_processors = 1;
 size_t thread_pool_count_processors(void) {
     cpu_set_t set;
     // The call fails on a machine with more processors than the set can hold.
-    return sched_getaffinity(0, sizeof set, &set) ? CPU_SETSIZE : (size_t)CPU_COUNT(&set);
+    size_t count = sched_getaffinity(0, sizeof set, &set) ? CPU_SETSIZE : (size_t)CPU_COUNT(&set);
+    return count < cpu_limit_own() ? count : cpu_limit_own();
 }
 
 void thread_pool_set_processors(size_t processors) {

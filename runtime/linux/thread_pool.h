@@ -26,7 +26,7 @@ void thread_pool_run(thread_pool_t *pool, int64_t *item_ns, thread_pool_item_fn 
 // Returns the CPU time that the caller itself has spent on items since the last call.
 int64_t thread_pool_take_own_us(thread_pool_t *pool);
 
-// Returns how many processors this process may run on.
+// Returns how many processors this process may run on, or the quota of its cgroup if that is less.
 size_t thread_pool_count_processors(void);
 // Sets the processors that pools with 0 threads plan for. The simulator leaves it at 1.
 void thread_pool_set_processors(size_t processors);

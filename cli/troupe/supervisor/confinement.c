@@ -4,6 +4,7 @@
 #include "runtime/base/log.h"
 #include "runtime/confine/keeper_ops.h"
 #include "runtime/confine/restrict.h"
+#include "runtime/linux/cpu_limit.h"
 #include <unistd.h>
 
 #ifdef __SANITIZE_ADDRESS__
@@ -72,6 +73,7 @@ err_t confinement_enter(arena_t *arena, const topology_t *t, const topology_proc
     err = keeper_start(plan.grants, plan.grants_len, title, why);
     if (err) return err;
     has_folders_to_check = of->user == TOPOLOGY_USER_CONTROL;
+    (void)cpu_limit_own(); // the jail has no /sys
     err = HAS_JAIL ? jail_enter(plan.jail, why) : ERR_OK;
     if (err) return err == ERR_UNSUPPORTED ? keep_root(of->name, mark, why) : err;
     keeper_serve_files();
