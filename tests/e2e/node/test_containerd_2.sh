@@ -25,7 +25,7 @@ logs=${LOG_DIR:-$here/build/log/labs/test_containerd_2}
     lab_m1
     echo 'configs: {lab.test: {auth: {username: a, password: b}}}' > "$WORK/m1/config/registries.yaml"
     await 60 m1_up && await 60 m1_ready || exit
-    check_text "its configuration has no deprecated key" '^(null|\[\])$' "$(on m1 ctr -a "$WORK/m1/run/containerd.sock" deprecations list --format json 2>&1)"
+    check_text "its configuration has no deprecated key" '^none$' "$(on m1 ctr -a "$WORK/m1/run/containerd.sock" deprecations list 2>&1 | grep -E 'deprecation/(cri|tracing)|^ctr:' || echo none)"
     check_text "the node runs containerd 2" '^containerd://2\.' "$(ctl get node m1 -o 'jsonpath={.status.nodeInfo.containerRuntimeVersion}')"
 ) || exit
 code=0

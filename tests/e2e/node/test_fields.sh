@@ -53,6 +53,9 @@ pod files 'serviceAccountName: robot, volumes: [{name: d, downwardAPI: {defaultM
 pod user 'securityContext: {runAsUser: 1000},' '' 'httpd -p 80 && echo listens; cat /proc/sys/net/ipv4/ping_group_range'
 NOTES='lab.test/word: hello, kubernetes.io/egress-bandwidth: 3M, kubernetes.io/ingress-bandwidth: 5M' pod slow 'runtimeClassName: own,' '' 'sleep 3600'
 NOTES='kubernetes.io/egress-bandwidth: fast' pod fast '' '' 'echo runs'
+cp "$here/scripts/image/wget" "$WORK/host"
+pod wget "volumes: [{name: v, hostPath: {path: $WORK/host}}]," "$(mounted)" \
+    'httpd -h /etc; /v/wget -qT 600 -O- 127.0.0.1/hostname; killall -STOP httpd; /v/wget --timeout=1 -qO- 127.0.0.1 2>&1'
 pod late 'activeDeadlineSeconds: 1,' '' 'sleep 3600'
 pod windows 'os: {name: windows},' '' true
 pod long "subdomain: $(printf 'a%.0s' {1..50}), setHostnameAsFQDN: true," '' true
@@ -74,6 +77,7 @@ says host "mountPropagation" ' /v .* master:[0-9]+ '
 says host "service links, and the older field for the account" 'link=tcp://.*"name":"robot"'
 says files "downwardAPI with mode 0, projected, ephemeral, subPathExpr and the account" '^fileshello 0 f .*"name":"robot"'
 says user "a user other than root may listen on port 80, and may ping" '^listens 0.2147483647$'
+says wget "the wget of the stand-ins accepts a timeout, and keeps it" '^wget .*download timed out'
 check "a handler of containerd-extra.toml runs a pod" until_true 60 has slow phase Running
 check "and gets its annotations" on m1 sh -c "grep -q 'lab.test/word.:.hello' $WORK/m1/run/containerd/*.task/k8s.io/*/config.json"
 check_text "the bandwidth is limited in both directions" '^rate 3Mbit rate 5Mbit$' "$(on m1 tc qdisc | grep -oE 'rate [0-9]+Mbit' | sort | xargs)"
