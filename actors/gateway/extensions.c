@@ -9,15 +9,16 @@
 #include "actors/gateway/proxy/pod_http.h"
 #include "actors/gateway/tables.h"
 #include "k8s/apiregistration_v1.pb-c.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 
 enum {
     TIMEOUT_MS = 5 * 1000,
     REFRESH_MS = 60 * 1000,
-    RETRY_FIRST_MS = 1000,
     WAIT_MS = 1000, // of requests for servers that were added or changed
     BODY_MAX_BYTES = 4 << 20,
 };
+static const backoff_t retry_backoff = {.first_ms = 1000, .max_ms = REFRESH_MS};
 
 typedef enum {
     QUESTION_NONE,
@@ -152,8 +153,7 @@ static void fail(actor_t *me, extension_t *e, const char *why) {
     set_reason(e, why);
     e->is_current = false;
     text_reset(&e->resources);
-    e->retry_ms = e->retry_ms ? e->retry_ms * 2 : RETRY_FIRST_MS;
-    if (e->retry_ms > REFRESH_MS) e->retry_ms = REFRESH_MS;
+    e->retry_ms = backoff_next_ms(retry_backoff, e->retry_ms);
     rest(me, e, e->retry_ms);
 }
 

@@ -5,17 +5,18 @@
 #include "actors/gateway/auth/oidc_claims.h"
 #include "actors/gateway/auth/oidc_fetch.h"
 #include "actors/gateway/tables.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 #include "runtime/io/typed_file.h"
 
 enum {
     STEP_TIMEOUT_MS = 10 * 1000, // for each lookup, each address and each answer of a fetch
     FETCH_PAUSE_MS = 2 * 1000,   // anyone can ask for a fetch, with an unknown key
-    RETRY_MAX_MS = 30 * 1000,
     REFRESH_MS = 10 * 60 * 1000, // ends the tokens of keys that the issuer has withdrawn
     LOG_PAUSE_MS = 1000,
     WAITING_MAX = 256,
 };
+static const backoff_t retry_backoff = {.first_ms = FETCH_PAUSE_MS, .max_ms = 30 * 1000};
 
 typedef struct {
     jwks_t *keys;          // NULL: none yet
@@ -105,8 +106,7 @@ static void end_fetch(actor_t *me, size_t issuer, jwks_t *keys, const char *why)
         k->keys = keys;
         k->retry_ms = 0;
     } else {
-        k->retry_ms = k->retry_ms ? 2 * k->retry_ms : FETCH_PAUSE_MS;
-        if (k->retry_ms > RETRY_MAX_MS) k->retry_ms = RETRY_MAX_MS;
+        k->retry_ms = backoff_next_ms(retry_backoff, k->retry_ms);
         log_warn("gateway", "the keys of issuer %s cannot be fetched: %s: %s; %s", url,
                  k->fetch->url, why, k->keys ? "the known keys stay in use" : "its tokens get 401");
     }

@@ -1,4 +1,5 @@
 #include "actors/proxy/balancer_node.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"
@@ -9,8 +10,9 @@
 #include <netinet/in.h>
 
 // A new address is announced often, because its former node may still answer for it.
-enum { PAUSE_FIRST_MS = 100, PAUSE_MAX_MS = 10 * 1000 };
+enum { PAUSE_FIRST_MS = 100 };
 enum { SERVICE_ADDRESSES_MAX = 2 };
+static const backoff_t announce_backoff = {.first_ms = PAUSE_FIRST_MS, .max_ms = 10 * 1000};
 
 #define WARN(self, me, service, reason, ...)                                                    \
     recorder_event(&(self)->recorder, me, &service_kind, &(service)->base, NULL, EVENT_WARNING, \
@@ -200,7 +202,7 @@ bool balancer_node_on_timer(balancer_node_t *self, actor_t *me, uint64_t tag) {
     if (!self->timer_tag) return false;
     if (tag != self->timer_tag) return recorder_timer(&self->recorder, me, tag);
     self->is_due = true;
-    self->pause_ms = self->pause_ms * 2 < PAUSE_MAX_MS ? self->pause_ms * 2 : PAUSE_MAX_MS;
+    self->pause_ms = backoff_next_ms(announce_backoff, self->pause_ms);
     return true;
 }
 

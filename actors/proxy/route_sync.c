@@ -1,6 +1,7 @@
 #include "actors/proxy/route_sync.h"
 #include "actors/proxy/overlay/tunnel_device.h"
 #include "actors/proxy/overlay/tunnel_findings.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/netlink_watch.h"
 #include <net/if.h>
@@ -12,12 +13,12 @@ enum {
     HOST_PAUSE_MS = 500,   // at least between two readings of the routes
     FAILURES_REPORTED = 3, // in a row
     RETRY_FIRST_MS = 200,
-    RETRY_MAX_MS = 30 * 1000,
     // A peer needs time to publish its offer. WireGuard repeats a handshake after 5 s.
     OFFER_MS = 3000,
     HANDSHAKE_MS = 12 * 1000,
     MTU_DEFAULT = 1500,
 };
+static const backoff_t retry_backoff = {.first_ms = RETRY_FIRST_MS, .max_ms = 30 * 1000};
 
 // One comparison of the kernel's state with the plans.
 typedef struct {
@@ -146,7 +147,7 @@ static const host_finding_t *judge(route_sync_t *self, actor_t *me, const route_
     self->failures = pass->failed.len ? self->failures + 1 : 0;
     if (pass->failed.len) {
         actor_timer(me, self->first_tag + TAG_RETRY, self->retry_ms);
-        self->retry_ms = self->retry_ms * 2 < RETRY_MAX_MS ? self->retry_ms * 2 : RETRY_MAX_MS;
+        self->retry_ms = backoff_next_ms(retry_backoff, self->retry_ms);
     } else {
         self->retry_ms = RETRY_FIRST_MS;
         if (pass->unreachable.len && (left_ms > 0 || self->programs.unconnected))

@@ -1,4 +1,5 @@
 #include "actors/proxy/rule_program.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/program.h"
 
@@ -8,8 +9,8 @@ enum {
     FAILURES_REPORTED = 3, // in a row
     ERROR_BYTES_MAX = 200,
     RETRY_FIRST_MS = 200,
-    RETRY_MAX_MS = 30 * 1000,
 };
+static const backoff_t retry_backoff = {.first_ms = RETRY_FIRST_MS, .max_ms = 30 * 1000};
 
 void rule_program_init(rule_program_t *self, uint64_t first_tag, const char *package) {
     *self = (rule_program_t){.retry_tag = first_tag,
@@ -69,7 +70,7 @@ void rule_program_fail(rule_program_t *self, actor_t *me, const char *what, bool
     if (self->child.timed_out && self->timeout_ms < TIMEOUT_MAX_MS) self->timeout_ms *= 2;
     actor_count(me, "proxy_sync_failures_total", 1);
     actor_timer(me, self->retry_tag, self->retry_ms);
-    self->retry_ms = self->retry_ms * 2 < RETRY_MAX_MS ? self->retry_ms * 2 : RETRY_MAX_MS;
+    self->retry_ms = backoff_next_ms(retry_backoff, self->retry_ms);
 }
 
 void rule_program_succeed(rule_program_t *self) {

@@ -1,9 +1,12 @@
 #include "actors/scheduler/device_jobs.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/base/backoff.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/json_writer.h"
 
 enum { RETRY_MS = 50, UNSURE_RETRY_MS = 500 };
+static const backoff_t retry_backoff = {.first_ms = SCHED_BACKOFF_FIRST_MS,
+                                        .max_ms = SCHED_BACKOFF_MAX_MS};
 
 // ---- planned allocations ------------------------------------------------------------------------
 typedef struct {
@@ -122,11 +125,9 @@ bool device_job_release(device_gate_t *g, device_job_t *job) {
 }
 
 static void rest(device_gate_t *g, device_job_t *job) {
-    int64_t delay_ms = (int64_t)SCHED_BACKOFF_FIRST_MS << (job->failures < 4 ? job->failures : 4);
     job->failures++;
     job->state = JOB_RESTING;
-    job->not_before_ms =
-        actor_now_ms(g->me) + (delay_ms < SCHED_BACKOFF_MAX_MS ? delay_ms : SCHED_BACKOFF_MAX_MS);
+    job->not_before_ms = actor_now_ms(g->me) + backoff_after_ms(retry_backoff, job->failures);
 }
 
 // ---- writes -------------------------------------------------------------------------------------

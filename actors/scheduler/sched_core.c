@@ -1,9 +1,10 @@
 #include "actors/scheduler/sched_state.h"
 #include "actors/scheduler/sched_turns.h"
-#include "runtime/api/kinds.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/kinds.h"
 #include "runtime/api/suspect.h"
 #include "runtime/api/values/quantity.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/hash.h"
 #include "runtime/client/api_client.h"
@@ -14,6 +15,8 @@ enum {
     CHANGE_LOG_MIN = 4096,
     SLIM_NODE_BYTES = 1536, // most nodes take no more
 };
+static const backoff_t bind_backoff = {.first_ms = SCHED_BACKOFF_FIRST_MS,
+                                       .max_ms = SCHED_BACKOFF_MAX_MS};
 #define DEFAULT_SCHEDULER "default-scheduler"
 
 // ---- life --------------------------------------------------------------------------------------
@@ -522,9 +525,7 @@ void sched_unbound(sched_t *s, const char *ns, const char *name, int64_t now_ms)
     sched_pod_t *entry = map_get(&s->pods, key_of(s, ns, name));
     if (!entry || entry->state != POD_ASSUMED) return;
     sched_unplace(s, entry);
-    int64_t delay_ms = SCHED_BACKOFF_FIRST_MS;
-    for (int i = 0; i < entry->failures && delay_ms < SCHED_BACKOFF_MAX_MS; i++) delay_ms *= 2;
-    if (delay_ms > SCHED_BACKOFF_MAX_MS) delay_ms = SCHED_BACKOFF_MAX_MS;
+    int64_t delay_ms = backoff_after_ms(bind_backoff, entry->failures + 1);
     if (entry->failures < UINT8_MAX) entry->failures++;
     entry->state = POD_BACKOFF;
     entry->not_before_ms = now_ms + delay_ms;

@@ -5,8 +5,8 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/utf8.h"
+#include "runtime/base/wait.h"
 #include <stdarg.h>
-#include <time.h>
 
 enum {
     LIST_PAGE = 500,
@@ -139,11 +139,6 @@ err_t ctl_read_file(ctl_t *ctl, const char *path, bytes_t *ret, why_t *why) {
                : err;
 }
 
-void ctl_pause(int64_t ms) {
-    struct timespec pause = {.tv_sec = ms / 1000, .tv_nsec = ms % 1000 * 1000 * 1000};
-    nanosleep(&pause, NULL);
-}
-
 // Kubernetes' warnings: a deprecated version, a name that will not work as a host name.
 static void print_warnings(ctl_t *ctl, const Api__Reply *reply) {
     for (size_t i = 0; i < reply->n_warnings; i++) {
@@ -167,9 +162,9 @@ err_t ctl_ask(ctl_t *ctl, const ProtobufCMessage *request,
                                 ret_reply, ret_failure);
         if (!err && reply_type == &api__reply__descriptor) print_warnings(ctl, *ret_reply);
         if (err) utf8_print_for_terminal(stderr, ret_failure->warnings);
-        if (err != ERR_UNAVAILABLE || !can_repeat(request) || clock_monotonic_ms() > deadline_ms)
+        if (err != ERR_UNAVAILABLE || !can_repeat(request) ||
+            !wait_until(deadline_ms, ASK_AGAIN_MS))
             return err;
-        ctl_pause(ASK_AGAIN_MS);
     }
 }
 
@@ -417,6 +412,6 @@ err_t ctl_watch(ctl_t *ctl, const kind_t *k, const char *ns, const char *label_s
         if (!resumable || fruitless > RESUMES_MAX) return err;
         resumed_at = revision;
         if (err == ERR_EXPIRED) revision = 0;
-        ctl_pause(ASK_AGAIN_MS);
+        wait_for(ASK_AGAIN_MS);
     }
 }

@@ -64,7 +64,6 @@ err_t ctl_read_file(ctl_t *ctl, const char *path, bytes_t *ret, why_t *why) MUST
 void resource_fill(Api__Resource *ret_resource, const kind_t *k, const char *ns, const char *name);
 
 const char *ctl_manager(ctl_t *ctl); // who owns the fields that this command changes
-void ctl_pause(int64_t ms);          // before a request is made again
 // Each returns ERR_OK or fills ret_failure; objects are unpacked into ctl->arena.
 err_t ctl_ask(ctl_t *ctl, const ProtobufCMessage *request,
               const ProtobufCMessageDescriptor *reply_type, void **ret_reply,

@@ -9,6 +9,7 @@
 // desk, incarnation) is dropped with it. Children end before their parent and never outlive it: a
 // parent that is started again spawns them again.
 #include "runtime/actor/stage_inner.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 #include <unistd.h>
 
@@ -293,9 +294,8 @@ void stage_stop_all(stage_t *s, const char *reason) {
 
 static int64_t backoff_ms(const actor_t *a) {
     if (a->streak <= 1) return a->policy.backoff_first_ms;
-    int64_t wait = BACKOFF_STEP_MS;
-    for (uint32_t i = 2; i < a->streak && wait < a->policy.backoff_max_ms; i++) wait *= 2;
-    return wait < a->policy.backoff_max_ms ? wait : a->policy.backoff_max_ms;
+    const backoff_t backoff = {.first_ms = BACKOFF_STEP_MS, .max_ms = a->policy.backoff_max_ms};
+    return backoff_after_ms(backoff, a->streak - 1);
 }
 
 // Counts one crash against the budget; false: the budget is used up.

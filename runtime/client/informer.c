@@ -4,6 +4,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/api/suspect.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"
@@ -14,12 +15,12 @@ enum {
     WINDOW = STREAM_WINDOW_DEFAULT,
     DEFINITIONS_WINDOW = 4, // definitions seldom change, and fill each message of the first list
     RETRY_FIRST_MS = 20,    // a killed API server is back within tens of milliseconds
-    RETRY_MAX_MS = 5 * 1000,
     RETRY_BUSY_MS = 1000,  // as Retry-After says; the API server may only wait for its store
     RETRY_NOBODY_MS = 400, // behind a pulled cable: a look that leaves the process costs nobody
     ROLE_MAX = 32,
     KEY_MAX = 640,         // namespace (63) + name (253, files allow more) + '/'
 };
+static const backoff_t retry_backoff = {.first_ms = RETRY_FIRST_MS, .max_ms = 5 * 1000};
 
 // ---- lists of entries, and the indexes made of them ----------------------------------------------
 
@@ -440,9 +441,7 @@ static void lost(informer_t *inf, actor_t *me, err_t err, const char *why) {
     bool is_ahead = err == ERR_TIMEOUT && strstr(or_empty(why), "Too large resource version");
     if (err == ERR_EXPIRED || err == ERR_COMPACTED || is_ahead || inf->listing) inf->revision = 0;
     if (may_miss_rollback(inf, me)) inf->revision = 0;
-    int64_t delay_ms = RETRY_FIRST_MS;
-    for (unsigned i = 0; i < inf->failures && delay_ms < RETRY_MAX_MS; i++) delay_ms *= 2;
-    if (delay_ms > RETRY_MAX_MS) delay_ms = RETRY_MAX_MS;
+    int64_t delay_ms = backoff_after_ms(retry_backoff, (int64_t)inf->failures + 1);
     if (actor_is_known(me, whom(inf)))
         inf->failures++;
     else if (delay_ms > RETRY_NOBODY_MS)

@@ -1,4 +1,5 @@
 #include "runtime/client/workqueue.h"
+#include "runtime/base/backoff.h"
 
 typedef enum { ITEM_IDLE, ITEM_WAITING, ITEM_QUEUED, ITEM_PROCESSING } item_state_t;
 
@@ -207,9 +208,8 @@ void workqueue_add_after(workqueue_t *q, const char *key, int64_t now_ms, int64_
 
 void workqueue_add_limited(workqueue_t *q, const char *key, int64_t now_ms) {
     workitem_t *item = item_of(q, key);
-    int64_t delay_ms = q->backoff_first_ms;
-    for (unsigned i = 0; i < item->failures && delay_ms < q->backoff_max_ms; i++) delay_ms *= 2;
-    if (delay_ms > q->backoff_max_ms) delay_ms = q->backoff_max_ms;
+    const backoff_t backoff = {.first_ms = q->backoff_first_ms, .max_ms = q->backoff_max_ms};
+    int64_t delay_ms = backoff_after_ms(backoff, (int64_t)item->failures + 1);
     // A key that changes often fails many times in a short outage. It waits no longer than that
     // outage has lasted.
     if (!item->failures) item->failing_since_ms = now_ms;

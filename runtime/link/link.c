@@ -1,4 +1,5 @@
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
@@ -19,9 +20,8 @@ bool link_default_may_speak_as(void *arg, const char *principal, const char *add
 }
 
 int64_t link_retry_delay_ms(unsigned attempts) {
-    int64_t delay_ms = LINK_RETRY_FIRST_MS;
-    for (unsigned i = 1; i < attempts && delay_ms < LINK_RETRY_MAX_MS; i++) delay_ms *= 2;
-    return attempts == 0 ? 0 : delay_ms < LINK_RETRY_MAX_MS ? delay_ms : LINK_RETRY_MAX_MS;
+    const backoff_t backoff = {.first_ms = LINK_RETRY_FIRST_MS, .max_ms = LINK_RETRY_MAX_MS};
+    return backoff_after_ms(backoff, attempts);
 }
 
 static const char *who(const link_t *l) { return actor_address(l->me); }

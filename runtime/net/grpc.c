@@ -1,4 +1,5 @@
 #include "runtime/net/grpc.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/map.h"
 #include "runtime/base/utf8.h"
 #include "runtime/base/vec.h"
@@ -21,6 +22,8 @@ enum {
     GRPC_MESSAGE_TEXT_MAX = 4096, // of grpc-message; longer text is cut
     CODE_NONE = -1,
 };
+static const backoff_t connect_backoff = {.first_ms = GRPC_BACKOFF_FIRST_MS,
+                                          .max_ms = GRPC_BACKOFF_MAX_MS};
 
 typedef struct {
     uint64_t id;
@@ -320,8 +323,7 @@ static void use_socket(grpc_t *g, int fd) {
     }
     if (g->fd < 0) {
         g->connect_at_ms = now_ms(g) + g->backoff_ms;
-        g->backoff_ms =
-            g->backoff_ms * 2 > GRPC_BACKOFF_MAX_MS ? GRPC_BACKOFF_MAX_MS : g->backoff_ms * 2;
+        g->backoff_ms = backoff_next_ms(connect_backoff, g->backoff_ms);
         return;
     }
     submit_waiting(g);

@@ -16,6 +16,7 @@
 #include "actors/apiserver/feed/definitions.h"
 #include "actors/apiserver/startup/startup.h"
 #include "actors/apiserver/verbs/verbs.h"
+#include "runtime/base/backoff.h"
 
 enum { FEED_KEY_RETRY_MS = 5 * 1000 };
 enum { FEED_STALE_MS = 3 * 1000 }; // longer than an election
@@ -27,6 +28,7 @@ enum { FEED_WINDOW = 16 };         // while the watch catches up, each message h
 
 enum { ASK_PAGE, ASK_WATCH };
 enum { TIMER_RETRY, TIMER_STALE };
+static const backoff_t retry_backoff = {.first_ms = 20, .max_ms = FEED_RETRY_MAX_MS};
 
 typedef struct {
     enum { FEED_STARTS, FEED_DEFINES, FEED_LOADS, FEED_WATCHES } phase;
@@ -43,8 +45,7 @@ static ProtobufCBinaryData binary(const char *text) {
 
 static void retry_later(actor_t *me) {
     feed_state_t *feed = module_state(me, MODULE_FEED);
-    feed->backoff_ms = feed->backoff_ms ? feed->backoff_ms * 2 : 20;
-    if (feed->backoff_ms > FEED_RETRY_MAX_MS) feed->backoff_ms = FEED_RETRY_MAX_MS;
+    feed->backoff_ms = backoff_next_ms(retry_backoff, feed->backoff_ms);
     actor_timer(me, module_tag(MODULE_FEED, TIMER_RETRY), feed->backoff_ms);
 }
 

@@ -1,16 +1,14 @@
 #include "actors/controllers/common/owned.h"
 #include "actors/controllers/controller.h"
 #include "actors/controllers/jobs/job_inner.h"
+#include "runtime/base/backoff.h"
 
-enum { BACKOFF_FIRST_MS = 10000, BACKOFF_MAX_MS = 10 * 60 * 1000 };
+static const backoff_t pod_backoff = {.first_ms = 10000, .max_ms = 10 * 60 * 1000};
 
 // ---- back-off -----------------------------------------------------------------------------------
 // How long the next pod has to wait after so many failures.
 static int64_t wait_ms(const job_planning_t *p, int32_t failures, int64_t last_wall_ms) {
-    int64_t backoff_ms = BACKOFF_FIRST_MS;
-    for (int32_t i = 1; i < failures && backoff_ms < BACKOFF_MAX_MS; i++) backoff_ms *= 2;
-    if (backoff_ms > BACKOFF_MAX_MS) backoff_ms = BACKOFF_MAX_MS;
-    int64_t left_ms = last_wall_ms + backoff_ms - p->view->now_wall_ms;
+    int64_t left_ms = last_wall_ms + backoff_after_ms(pod_backoff, failures) - p->view->now_wall_ms;
     return failures && left_ms > 0 ? left_ms : 0;
 }
 

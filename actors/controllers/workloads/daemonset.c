@@ -6,6 +6,7 @@
 #include "actors/controllers/workloads/history.h"
 #include "actors/controllers/workloads/set_pods.h"
 #include "runtime/api/message/repeated.h"
+#include "runtime/base/backoff.h"
 
 enum { SETS, PODS, REVISIONS, NODES };
 static const follow_t follows[] = {
@@ -17,7 +18,8 @@ static const follow_t follows[] = {
 };
 
 // Failed pods of a node are replaced after a back-off, as Kubernetes does it.
-enum { REST_MIN_MS = 1000, REST_MAX_MS = 15 * 60 * 1000 };
+enum { REST_MAX_MS = 15 * 60 * 1000 };
+static const backoff_t pod_backoff = {.first_ms = 1000, .max_ms = REST_MAX_MS};
 typedef struct {
     char *node;
     int64_t since_ms, rest_ms; // wall
@@ -88,8 +90,7 @@ static void lengthen_rest(daemonset_memory_t *m, const char *node, int64_t now_m
     if (i == m->rests.len) vec_push(&m->rests, ((rest_t){.node = str_dup(node)}));
     rest_t *rest = &m->rests.at[i];
     bool is_forgotten = now_ms - rest->since_ms > 2 * REST_MAX_MS;
-    rest->rest_ms = is_forgotten || !rest->rest_ms ? REST_MIN_MS : rest->rest_ms * 2;
-    if (rest->rest_ms > REST_MAX_MS) rest->rest_ms = REST_MAX_MS;
+    rest->rest_ms = backoff_next_ms(pod_backoff, is_forgotten ? 0 : rest->rest_ms);
     rest->since_ms = now_ms;
 }
 

@@ -6,6 +6,7 @@
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/client/own_lease.h"
@@ -22,6 +23,8 @@ enum {
     TAG_LEASE_GET,
     TAG_RENEWAL
 };
+static const backoff_t register_backoff = {.first_ms = KUBELET_REGISTER_MS,
+                                           .max_ms = KUBELET_RETRY_MS};
 
 typedef struct {
     int64_t register_delay_ms;
@@ -89,8 +92,8 @@ static void register_later(actor_t *me) {
         actor_timer(me, tag_of(TAG_GET), QUICK_MS);
         return;
     }
-    int64_t delay_ms = k->register_delay_ms ? k->register_delay_ms : KUBELET_REGISTER_MS;
-    k->register_delay_ms = delay_ms * 2 < KUBELET_RETRY_MS ? delay_ms * 2 : KUBELET_RETRY_MS;
+    int64_t delay_ms = backoff_next_ms(register_backoff, k->register_delay_ms);
+    k->register_delay_ms = delay_ms;
     // Without a link no message is sent, so a short delay costs the masters nothing.
     if (!actor_is_known(me, API_SERVER) && delay_ms > UNLINKED_MS) delay_ms = UNLINKED_MS;
     actor_timer(me, tag_of(TAG_GET), delay_ms);

@@ -12,19 +12,19 @@
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/agent/sandbox_test.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 
 #define FINDING "SandboxFails"
 
 enum {
     CALL_TIMEOUT_MS = 30 * 1000,
-    RUN_TIMEOUT_MS = 120 * 1000, // as for pods, whose starts may be queued before it
-    DELAY_FIRST_MS = 250,
-    DELAY_MAX_MS = 30 * 1000,
+    RUN_TIMEOUT_MS = 120 * 1000,   // as for pods, whose starts may be queued before it
     GRACE_MS = 3 * 1000,           // failures are reported when they have lasted so long
     RESERVED_GRACE_MS = 30 * 1000, // containerd is still ending the start of a killed kubelet
     GAP_MS = 60 * 1000,            // pods that fail cause at most one test in this time
 };
+static const backoff_t retry_backoff = {.first_ms = 250, .max_ms = 30 * 1000};
 
 typedef enum {
     STEP_NONE,
@@ -128,8 +128,7 @@ static void report(actor_t *me) {
 static void fail(actor_t *me) {
     kubelet_sandbox_test_t *k = state_of(me);
     if (!k->delay_ms) k->failing_since_ms = k->began_ms;
-    k->delay_ms = k->delay_ms ? 2 * k->delay_ms : DELAY_FIRST_MS;
-    if (k->delay_ms > DELAY_MAX_MS) k->delay_ms = DELAY_MAX_MS;
+    k->delay_ms = backoff_next_ms(retry_backoff, k->delay_ms);
     actor_timer(me, tag_of(), k->delay_ms);
     log_debug(actor_address(me), "test sandbox: %s", k->error);
     int64_t grace_ms = strstr(k->error, "is reserved") ? RESERVED_GRACE_MS : GRACE_MS;

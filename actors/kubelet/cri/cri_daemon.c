@@ -1,6 +1,7 @@
 // cri_daemon - starts or adopts the process of containerd, and starts it again when it exits.
 #include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/runtime/cni_cache.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 #include <signal.h>
 #include <sys/epoll.h>
@@ -9,6 +10,8 @@
 #include <unistd.h>
 
 enum { START_DELAY_MAX_MS = 5000, EXPIRY_AGAIN_MS = 60 * 1000 };
+static const backoff_t start_backoff = {.first_ms = START_DELAY_FIRST_MS,
+                                        .max_ms = START_DELAY_MAX_MS};
 
 void cri_daemon_restart(actor_t *me, const char *reason) {
     runtime_t *self = actor_state(me);
@@ -82,9 +85,7 @@ void cri_daemon_start(actor_t *me) {
         if (!streq(or_empty(self->message), why.text)) log_error(actor_address(me), "%s", why.text);
         containerd_repair_done(&self->repair); // its reason is that of an earlier run
         cri_report_state(me, false, false, why.text);
-        self->start_delay_ms = self->start_delay_ms * 2 < START_DELAY_MAX_MS
-                                   ? self->start_delay_ms * 2
-                                   : START_DELAY_MAX_MS;
+        self->start_delay_ms = backoff_next_ms(start_backoff, self->start_delay_ms);
         actor_timer(me, TAG_START, self->start_delay_ms);
         return;
     }
@@ -110,6 +111,5 @@ void cri_daemon_on_exit(actor_t *me) {
     (void)containerd_repair_is_due(&self->repair, me);
     cri_report_state(me, false, false, "container runtime is down");
     actor_timer(me, TAG_START, self->start_delay_ms);
-    self->start_delay_ms = self->start_delay_ms * 2 < START_DELAY_MAX_MS ? self->start_delay_ms * 2
-                                                                         : START_DELAY_MAX_MS;
+    self->start_delay_ms = backoff_next_ms(start_backoff, self->start_delay_ms);
 }

@@ -3,6 +3,7 @@
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/needed_disks.h"
@@ -10,11 +11,11 @@
 #include <sys/pidfd.h>
 
 enum {
-    STATUS_SOON_MAX_MS = 2000,
     STATUS_LATER_MS = 30 * 1000,
     HUNG_CALLS = 4, // so many calls for its state in a row have timed out
     REPAIR_AGAIN_MS = 5000,
 };
+static const backoff_t status_backoff = {.first_ms = STATUS_SOON_MS, .max_ms = 2000};
 #define HANGS "containerd hangs: it has not answered for 10 s"
 
 // Containers do not depend on containerd, so one that hangs is replaced.
@@ -99,9 +100,7 @@ static void on_status(void *arg, const grpc_result_t *result) {
     ready &= !self->repair.is_damaged;
     if (!ready || !self->layers.is_checking) // else cri_calls_on_layers_checked asks again
         cri_report_state(me, ready, network && !self->is_restarting, or_empty(message));
-    self->status_delay_ms = self->status_delay_ms * 2 < STATUS_SOON_MAX_MS
-                                ? self->status_delay_ms * 2
-                                : STATUS_SOON_MAX_MS;
+    self->status_delay_ms = backoff_next_ms(status_backoff, self->status_delay_ms);
     actor_timer(me, TAG_STATUS, ready && network ? STATUS_LATER_MS : self->status_delay_ms);
 }
 

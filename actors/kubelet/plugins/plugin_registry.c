@@ -1,5 +1,6 @@
 #include "actors/kubelet/plugins/plugin_registry.h"
 #include "plugins/registration.pb-c.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/beneath.h"
@@ -14,9 +15,8 @@ enum {
     SOCKETS_MAX = 256,
     FOLDER_DEPTH_MAX = 4,
     CALL_TIMEOUT_MS = 10 * 1000,
-    RETRY_FIRST_MS = 500,
-    RETRY_MAX_MS = 120 * 1000,
 };
+static const backoff_t retry_backoff = {.first_ms = 500, .max_ms = 120 * 1000};
 #define SERVICE "/pluginregistration.Registration/"
 
 typedef enum {
@@ -188,8 +188,7 @@ static void retry_later(plugin_socket_t *s) {
     arena_done(&s->arena);
     s->error = NULL;
     s->stage = SOCKET_WAITS;
-    s->backoff_ms = s->backoff_ms ? 2 * s->backoff_ms : RETRY_FIRST_MS;
-    if (s->backoff_ms > RETRY_MAX_MS) s->backoff_ms = RETRY_MAX_MS;
+    s->backoff_ms = backoff_next_ms(retry_backoff, s->backoff_ms);
     s->retry_at_ms = actor_now_ms(me) + s->backoff_ms;
 }
 

@@ -5,9 +5,12 @@
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
 #include <stdarg.h>
+
+static const backoff_t retry_backoff = {.first_ms = POD_RETRY_FIRST_MS, .max_ms = POD_RETRY_MAX_MS};
 
 // ---- questions under way ----------------------------------------------------------------------
 op_t *pod_op(pod_t *self, op_kind_t kind, const char *id, const char *member) {
@@ -168,9 +171,7 @@ void pod_prepare(actor_t *me) {
         // What is missing may appear: everything is fetched again.
         for (size_t i = 0; i < self->objects.len; i++) self->objects.at[i].known = false;
         self->objects_listed = true;
-        self->sandbox_delay_ms =
-            self->sandbox_delay_ms ? self->sandbox_delay_ms * 2 : POD_RETRY_FIRST_MS;
-        if (self->sandbox_delay_ms > POD_RETRY_MAX_MS) self->sandbox_delay_ms = POD_RETRY_MAX_MS;
+        self->sandbox_delay_ms = backoff_next_ms(retry_backoff, self->sandbox_delay_ms);
         self->prepare_retry_ms = actor_wall_ms(me) + self->sandbox_delay_ms;
         return;
     }

@@ -1,8 +1,9 @@
 // pod_grants - asks the kubelet for the pod's devices, before a sandbox or a container is created.
 #include "actors/kubelet/plan/pod_devices.h"
 #include "actors/kubelet/pod/pod_state.h"
+#include "runtime/base/backoff.h"
 
-enum { DEVICES_RETRY_MAX_MS = 10 * 1000 };
+static const backoff_t retry_backoff = {.first_ms = POD_RETRY_FIRST_MS, .max_ms = 10 * 1000};
 
 static op_t *ask(actor_t *me, const char *sandbox_id, const char *container) {
     pod_t *self = actor_state(me);
@@ -59,9 +60,8 @@ void pod_grants_answered(actor_t *me, const op_t *op, const void *body) {
 
 void pod_grants_refused(actor_t *me, const char *why) {
     pod_t *self = actor_state(me);
-    int64_t delay_ms = self->sandbox_delay_ms ? 2 * self->sandbox_delay_ms : POD_RETRY_FIRST_MS;
     self->sandbox_busy = false;
-    self->sandbox_delay_ms = delay_ms < DEVICES_RETRY_MAX_MS ? delay_ms : DEVICES_RETRY_MAX_MS;
+    self->sandbox_delay_ms = backoff_next_ms(retry_backoff, self->sandbox_delay_ms);
     self->sandbox_retry_ms = actor_wall_ms(me) + self->sandbox_delay_ms;
     pod_set_text((const char **)&self->sandbox_error, why);
 }

@@ -4,6 +4,7 @@
 #include "actors/kubelet/runtime/logs.h"
 #include "runtime/api/kinds/podspec/restart_rules.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
@@ -11,16 +12,17 @@
 #include "runtime/format/ip.h"
 #include "troupe/api.pb-c.h"
 
+static const backoff_t crash_backoff = {.first_ms = CRASH_DELAY_FIRST_MS,
+                                        .max_ms = CRASH_DELAY_MAX_MS};
+static const backoff_t retry_backoff = {.first_ms = POD_RETRY_FIRST_MS, .max_ms = POD_RETRY_MAX_MS};
+static const backoff_t relist_backoff = {.first_ms = POD_END_LOOK_MS, .max_ms = POD_HOLD_MS};
+
 static int64_t ms_of(int64_t ns) { return ns / 1000000; }
 
 static void hold(actor_t *me, int64_t ms) {
     pod_t *self = actor_state(me);
     self->hold_until_ms = actor_wall_ms(me) + ms;
     actor_timer(me, POD_TAG_WAKE, ms);
-}
-
-static int64_t doubled(int64_t delay_ms, int64_t first_ms, int64_t max_ms) {
-    return delay_ms == 0 ? first_ms : delay_ms * 2 > max_ms ? max_ms : delay_ms * 2;
 }
 
 static void tell_owned(actor_t *me, const char *id) {
@@ -85,7 +87,7 @@ static void seek_end(actor_t *me, size_t at) {
     container_more_t *more = &self->containers_more.at[at];
     if (!more->end_look_ms) return;
     actor_timer(me, POD_TAG_END, more->end_look_ms);
-    more->end_look_ms = doubled(more->end_look_ms, POD_END_LOOK_MS, POD_HOLD_MS);
+    more->end_look_ms = backoff_next_ms(relist_backoff, more->end_look_ms);
 }
 
 void pod_seek_ends(actor_t *me) {
@@ -254,7 +256,7 @@ static void sandbox_failed(actor_t *me, err_t err, const char *why) {
         pod_look(me);
         return;
     }
-    self->sandbox_delay_ms = doubled(self->sandbox_delay_ms, POD_RETRY_FIRST_MS, POD_RETRY_MAX_MS);
+    self->sandbox_delay_ms = backoff_next_ms(retry_backoff, self->sandbox_delay_ms);
     self->sandbox_retry_ms = actor_wall_ms(me) + self->sandbox_delay_ms;
     pod_event(me, NULL, "Warning", "FailedCreatePodSandBox", "Failed to create pod sandbox: %s",
               why);
@@ -271,7 +273,7 @@ static void retry_member(actor_t *me, size_t at, const char *reason, const char 
     pod_member_t *m = &self->members.at[at];
     member_more_t *more = &self->more.at[at];
     m->busy = false;
-    more->retry_delay_ms = doubled(more->retry_delay_ms, POD_RETRY_FIRST_MS, POD_RETRY_MAX_MS);
+    more->retry_delay_ms = backoff_next_ms(retry_backoff, more->retry_delay_ms);
     m->retry_ms = actor_wall_ms(me) + more->retry_delay_ms;
     pod_set_waiting(self, at, reason, why);
     pod_event(me, more->name, "Warning", "Failed", "Error: %s", why);
@@ -288,13 +290,13 @@ static void heard_create(actor_t *me, const op_t *op, const Cri__CreateContainer
     if (before && before->replaced)
         m->crash_delay_ms = 0;
     else if (before && before->state == CONTAINER_EXITED && !m->is_init)
-        m->crash_delay_ms = doubled(m->crash_delay_ms, CRASH_DELAY_FIRST_MS, CRASH_DELAY_MAX_MS);
+        m->crash_delay_ms = backoff_next_ms(crash_backoff, m->crash_delay_ms);
     else if (before && before->state == CONTAINER_EXITED && before->exit_code != 0)
-        m->crash_delay_ms = doubled(m->crash_delay_ms, CRASH_DELAY_FIRST_MS, CRASH_DELAY_MAX_MS);
+        m->crash_delay_ms = backoff_next_ms(crash_backoff, m->crash_delay_ms);
     else if (!before && m->last_end &&
              restart_action_of(self->pod->spec, m->spec, m->last_end->exitcode) ==
                  RESTART_ALL_CONTAINERS)
-        m->crash_delay_ms = doubled(m->crash_delay_ms, CRASH_DELAY_FIRST_MS, CRASH_DELAY_MAX_MS);
+        m->crash_delay_ms = backoff_next_ms(crash_backoff, m->crash_delay_ms);
     pod_env_files_forget(&self->more.at[at]);
     pod_container_t *c =
         pod_add_container(self, body->container_id, op->id, op->member, op->attempt);

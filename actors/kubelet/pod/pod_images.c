@@ -12,9 +12,12 @@
 #include "actors/kubelet/pod/pull_secrets.h"
 #include "actors/kubelet/runtime/registry.h"
 #include "actors/kubelet/simulated/sim_script.h"
+#include "runtime/base/backoff.h"
 #include "runtime/format/duration.h"
 
 enum { MINUTE_MS = 60 * 1000, PULL_DOUBLINGS_MAX = 6 };
+static const backoff_t pull_backoff = {.first_ms = POD_PULL_DELAY_FIRST_MS,
+                                       .max_ms = POD_PULL_DELAY_MAX_MS};
 
 // containerd 1.6 never ends a download that hangs, so there is a limit. It doubles each time that
 // it is reached, so that a large image also arrives over a slow line.
@@ -53,8 +56,7 @@ static void image_failed(actor_t *me, size_t at, const char *reason, const char 
     pod_t *self = actor_state(me);
     member_more_t *more = &self->more.at[at];
     pod_member_t *m = &self->members.at[at];
-    int64_t delay_ms = more->pull_delay_ms ? 2 * more->pull_delay_ms : POD_PULL_DELAY_FIRST_MS;
-    more->pull_delay_ms = delay_ms < POD_PULL_DELAY_MAX_MS ? delay_ms : POD_PULL_DELAY_MAX_MS;
+    more->pull_delay_ms = backoff_next_ms(pull_backoff, more->pull_delay_ms);
     m->image = IMAGE_FAILED;
     m->image_retry_ms = actor_wall_ms(me) + more->pull_delay_ms;
     more->pull_failed_ms = actor_wall_ms(me);

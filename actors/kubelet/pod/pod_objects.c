@@ -6,6 +6,7 @@
 #include "actors/kubelet/pod/object_copies.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/client/api_client.h"
 
 enum {
@@ -14,6 +15,7 @@ enum {
     FIRST_PAUSE_MS = 10,          // after a failure; doubles up to POD_HOLD_MS
     REFRESH_WAIT_MS = 3000,       // containers must restart without an API server, too
 };
+static const backoff_t fetch_backoff = {.first_ms = FIRST_PAUSE_MS, .max_ms = POD_HOLD_MS};
 
 // ---- asking -------------------------------------------------------------------------------------
 static void ask_object(actor_t *me, size_t at) {
@@ -201,8 +203,7 @@ void pod_object_failed(actor_t *me, const op_t *op, err_t err) {
     self->objects_asked--;
     self->refresh_until_ms = 0;
     if (self->is_fetch_paused) return;
-    self->fetch_pause_ms = self->fetch_pause_ms ? 2 * self->fetch_pause_ms : FIRST_PAUSE_MS;
-    if (self->fetch_pause_ms > POD_HOLD_MS) self->fetch_pause_ms = POD_HOLD_MS;
+    self->fetch_pause_ms = backoff_next_ms(fetch_backoff, self->fetch_pause_ms);
     pause_fetching(me, kind == OBJECT_DNS ? POD_DNS_WAIT_MS : self->fetch_pause_ms);
 }
 

@@ -9,6 +9,7 @@
 #include "actors/kubelet/plan/pod_storage.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/helpers/network_settings.h"
+#include "runtime/base/backoff.h"
 #include "runtime/client/api_client.h"
 #include "troupe/netpol.pb-c.h"
 
@@ -18,6 +19,7 @@ enum {
     FIRST_PAUSE_MS = 10,      // after a failure; doubles up to POD_HOLD_MS
     REPORTED_AFTER_MS = 2000, // policy/NODE may be starting
 };
+static const backoff_t retry_backoff = {.first_ms = FIRST_PAUSE_MS, .max_ms = POD_HOLD_MS};
 
 static bool is_exempt(const pod_t *self) {
     return self->args->kubelet->simulated || self->pod->spec->hostnetwork;
@@ -139,7 +141,6 @@ void pod_policies_failed(actor_t *me, const op_t *op, err_t err, const char *why
     }
     if (pod_view_of(self, me).awaits_policies) report_failure(me, p, why);
     p->is_known = false; // the last policy may be gone by the next attempt
-    p->pause_ms = !p->pause_ms ? FIRST_PAUSE_MS : 2 * p->pause_ms;
-    if (p->pause_ms > POD_HOLD_MS) p->pause_ms = POD_HOLD_MS;
+    p->pause_ms = backoff_next_ms(retry_backoff, p->pause_ms);
     actor_timer(me, POD_TAG_POLICIES, p->pause_ms);
 }

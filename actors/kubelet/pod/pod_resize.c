@@ -12,6 +12,9 @@
 #include "runtime/api/helpers/pod_sizes.h"
 #include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
+
+static const backoff_t retry_backoff = {.first_ms = POD_RETRY_FIRST_MS, .max_ms = POD_RETRY_MAX_MS};
 
 // ---- what a container was created with ----------------------------------------------------------
 static const char *annotation(const Cri__ContainerStatus *s, const char *key) {
@@ -73,8 +76,7 @@ static void fail(actor_t *me, const char *why) {
     free(r->error);
     r->error = error;
     r->is_busy = false;
-    r->delay_ms = r->delay_ms ? r->delay_ms * 2 : POD_RETRY_FIRST_MS;
-    if (r->delay_ms > POD_RETRY_MAX_MS) r->delay_ms = POD_RETRY_MAX_MS;
+    r->delay_ms = backoff_next_ms(retry_backoff, r->delay_ms);
     r->retry_ms = actor_wall_ms(me) + r->delay_ms;
     if (is_new)
         pod_event(me, NULL, "Warning", "ResizeError", "%s",

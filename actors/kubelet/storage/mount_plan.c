@@ -1,8 +1,11 @@
 #include "actors/kubelet/storage/mount_plan.h"
+#include "runtime/base/backoff.h"
+
+static const backoff_t retry_backoff = {.first_ms = MOUNT_RETRY_FIRST_MS,
+                                        .max_ms = MOUNT_RETRY_MAX_MS};
 
 void mount_retry_later(mount_retry_t *retry, int64_t now_ms) {
-    retry->pause_ms = retry->pause_ms ? 2 * retry->pause_ms : MOUNT_RETRY_FIRST_MS;
-    if (retry->pause_ms > MOUNT_RETRY_MAX_MS) retry->pause_ms = MOUNT_RETRY_MAX_MS;
+    retry->pause_ms = backoff_next_ms(retry_backoff, retry->pause_ms);
     retry->at_ms = now_ms + retry->pause_ms;
 }
 

@@ -3,6 +3,7 @@
 #include "actors/proxy/policy/policy_refused.h"
 #include "actors/proxy/policy/policy_waiters.h"
 #include "actors/proxy/share_events.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/netlink_watch.h"
@@ -22,7 +23,6 @@ enum {
 enum {
     NFT_TIMEOUT_MS = 120 * 1000,
     RETRY_FIRST_MS = 100,
-    RETRY_MAX_MS = 10 * 1000,
     REPAIR_PAUSE_MS = 200, // another program may remove the rules again and again
     PODS_PER_PAUSE_MS =
         400, // rendering takes longer with more pods, and must leave time for others
@@ -31,6 +31,7 @@ enum {
     CLOSED_NAMED_MAX = 5,
     ERROR_MAX_BYTES = 200,
 };
+static const backoff_t retry_backoff = {.first_ms = RETRY_FIRST_MS, .max_ms = 10 * 1000};
 
 typedef struct {
     const proxy_args_t *args;
@@ -76,7 +77,7 @@ static void fail(actor_t *me, policy_actor_t *self, const char *cause, const cha
     actor_count(me, "policy_sync_failures_total", 1);
     self->is_dirty = self->is_backing_off = true;
     actor_timer(me, TAG_RETRY, self->retry_ms);
-    self->retry_ms = 2 * self->retry_ms < RETRY_MAX_MS ? 2 * self->retry_ms : RETRY_MAX_MS;
+    self->retry_ms = backoff_next_ms(retry_backoff, self->retry_ms);
 }
 
 static void succeed(actor_t *me, policy_actor_t *self) {

@@ -1,7 +1,7 @@
 #include "cli/troupe/check/check_traffic.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "runtime/base/clock.h"
-#include <poll.h>
+#include "runtime/base/wait.h"
 #include <signal.h>
 
 enum { POLL_MS = 200, POD_START_MS = 180 * 1000, REMOVE_MS = 120 * 1000 };
@@ -40,10 +40,7 @@ static err_t remove_namespace(client_t *client, arena_t *arena, why_t *why) {
     err_t err = find_namespace(client, why);
     if (!err) err = admin_delete(client, arena, &namespace_kind, "", CHECK_NAMESPACE, why);
     if (err == ERR_CONFLICT) err = find_namespace(client, why); // it is being deleted already
-    while (!err && clock_monotonic_ms() < deadline_ms) {
-        poll(NULL, 0, POLL_MS);
-        err = find_namespace(client, why);
-    }
+    while (!err && wait_until(deadline_ms, POLL_MS)) err = find_namespace(client, why);
     if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
     return why_set(why, ERR_TIMEOUT,
                    "the namespace " CHECK_NAMESPACE " is still being deleted; `troupectl get pods "
@@ -124,8 +121,7 @@ static err_t run_step(check_step_t *step, why_t *why) {
         arena_clear(&step->arena);
         err = admin_list(step->client, &step->arena, &pod_kind, CHECK_NAMESPACE, "", &step->pods,
                          why);
-        if (err || is_settled(step) || clock_monotonic_ms() >= deadline_ms) break;
-        poll(NULL, 0, POLL_MS);
+        if (err || is_settled(step) || !wait_until(deadline_ms, POLL_MS)) break;
     }
     return is_interrupted ? why_set(why, ERR_CANCELLED, "interrupted") : err;
 }

@@ -7,10 +7,10 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/base/wait.h"
 #include "runtime/io/needed_disks.h"
 #include <errno.h>
 #include <fcntl.h>
-#include <poll.h>
 #include <sys/file.h>
 #include <unistd.h>
 
@@ -95,10 +95,8 @@ static bool await_quiet(const char *dir, uint64_t fingerprint) {
     log_info("manifests", "objects have left %s; they are pruned if it stays unchanged for %d s",
              dir, QUIET_MS / 1000);
     int64_t deadline_ms = clock_monotonic_ms() + QUIET_MS;
-    while (manifest_folder_fingerprint(dir) == fingerprint) {
-        if (clock_monotonic_ms() >= deadline_ms) return true;
-        (void)poll(NULL, 0, POLL_MS);
-    }
+    while (manifest_folder_fingerprint(dir) == fingerprint)
+        if (!wait_until(deadline_ms, POLL_MS)) return true;
     return false;
 }
 

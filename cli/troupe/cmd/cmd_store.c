@@ -1,16 +1,16 @@
 // store: how the store fares, and what can be done to a member's data folder.
 #include "actors/store/disk_actor.h"
+#include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/last_start.h"
-#include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/topology/store_damage.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/wait.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
 #include "troupe/store.pb-c.h"
-#include <poll.h>
 
 enum {
     LOCK_TRIES = 100,
@@ -161,7 +161,7 @@ static err_t recover(const store_ops_t *o, const char *dir, arena_t *arena, why_
 static err_t rebuild_folder(const char *dir, char **ret_kept, why_t *why) {
     err_t err = ERR_EXISTS;
     for (int tries = 0; err == ERR_EXISTS && tries < LOCK_TRIES; tries++) {
-        if (tries) poll(NULL, 0, LOOK_MS / 5);
+        if (tries) wait_for(LOOK_MS / 5);
         err = offline_rebuild(dir, DISK_REJOIN_MARK, ret_kept, why);
     }
     return err;
@@ -187,20 +187,15 @@ static err_t wait_until_back(const store_ops_t *o, const char *member, why_t *wh
     CLEANUP(free_charp) char *address = str_printf("store/%s", member);
     client_t *client = NULL;
     int64_t start_ms = clock_monotonic_ms();
-    err_t err = ERR_UNAVAILABLE;
-    while (err != ERR_OK && clock_monotonic_ms() - start_ms < RUNS_MS) { // it may be in back-off
+    err_t err = store_connect_to(o, address, &client, why);
+    while (err && wait_until(start_ms + RUNS_MS, LOOK_MS)) // it may be in back-off
         err = store_connect_to(o, address, &client, why);
-        if (err != ERR_OK) poll(NULL, 0, LOOK_MS);
-    }
     if (err != ERR_OK) {
         printf("%s does not run here. Start it: it gets everything by itself.\n", member);
         return ERR_OK;
     }
-    bool back = false;
-    while (!back && clock_monotonic_ms() - start_ms < CATCH_UP_MS) {
-        back = is_back(client, member);
-        if (!back) poll(NULL, 0, LOOK_MS);
-    }
+    bool back = is_back(client, member);
+    while (!back && wait_until(start_ms + CATCH_UP_MS, LOOK_MS)) back = is_back(client, member);
     store_progress_end();
     client_destroy(&client);
     if (!back)

@@ -10,7 +10,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/vec.h"
-#include <poll.h>
+#include "runtime/base/wait.h"
 #include <sys/ioctl.h>
 #include <unistd.h>
 
@@ -108,7 +108,7 @@ static err_t show(client_t *client, const top_t *top, why_t *why) {
     size_t turn = 0;
     err_t err = take(client, &samples[turn], why);
     while (!err) {
-        poll(NULL, 0, (int)(top->interval_s * 1000));
+        wait_for((int64_t)(top->interval_s * 1000));
         err = take(client, &samples[!turn], why);
         if (!err) draw(&samples[!turn], &samples[turn], is_screen);
         turn = !turn;

@@ -2,17 +2,17 @@
 #include "actors/kubelet/kubelet.h"
 #include "cli/client/client_page.h"
 #include "cli/troupe/compare/name_facts.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/version.h"
-#include <poll.h>
+#include "runtime/base/wait.h"
 
 enum {
-    PAUSE_FIRST_MS = 200,
-    PAUSE_MAX_MS = 2000,
     READINGS_MIN = 2,
     NAMES_MAX_BYTES = 3800, // in the path of one request
     DIFFERENCES_SHOWN_MAX = 50,
 };
+static const backoff_t read_backoff = {.first_ms = 200, .max_ms = 2000};
 
 typedef struct {
     const char *name;
@@ -177,7 +177,6 @@ err_t compare_nodes(client_t *client, const char *const *names, size_t len, int6
                     check_report_t *report, why_t *why) {
     compared_node_t *nodes = mem_new((len + 1) * sizeof *nodes);
     int64_t deadline_ms = clock_monotonic_ms() + wait_ms;
-    int pause_ms = PAUSE_FIRST_MS;
     err_t err = ERR_OK;
     size_t open;
     for (size_t i = 0; i < len; i++) nodes[i].name = names[i];
@@ -185,8 +184,7 @@ err_t compare_nodes(client_t *client, const char *const *names, size_t len, int6
         bool is_last = readings >= READINGS_MIN && clock_monotonic_ms() >= deadline_ms;
         err = compare_once(client, nodes, len, readings == 1, &open, why);
         if (err || !open || is_last) break;
-        poll(NULL, 0, pause_ms);
-        pause_ms = 2 * pause_ms < PAUSE_MAX_MS ? 2 * pause_ms : PAUSE_MAX_MS;
+        wait_for(backoff_after_ms(read_backoff, (int64_t)readings));
     }
     for (size_t i = 0; i < len; i++) {
         if (!err) report_node(&nodes[i], wait_ms, report);

@@ -9,6 +9,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/base/wait.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -238,8 +239,7 @@ static void remove_folder(dev_cluster_t *c) {
     int64_t deadline_ms = clock_monotonic_ms() + CHILDREN_GONE_MS;
     pid_t holder;
     close_fdp(&c->lock_fd);
-    while (!lock_holder(lock, &holder, NULL) && clock_monotonic_ms() < deadline_ms)
-        poll(NULL, 0, 1);
+    while (!lock_holder(lock, &holder, NULL) && wait_until(deadline_ms, 1)) continue;
     dev_folder_remove(c->folder);
 }
 

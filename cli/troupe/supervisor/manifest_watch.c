@@ -1,6 +1,7 @@
 #include "cli/troupe/supervisor/manifest_watch.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/topology/role.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -12,8 +13,9 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
-enum { LOOK_MS = 2000, REAP_MS = 200, RETRY_FIRST_MS = 1000, RETRY_MAX_MS = 5 * 60 * 1000 };
+enum { LOOK_MS = 2000, REAP_MS = 200 };
 enum { READ_WAIT_MS = 100, HANG_MS = 5000 };
+static const backoff_t retry_backoff = {.first_ms = 1000, .max_ms = 5 * 60 * 1000};
 
 manifest_watch_t manifest_watch_init(const topology_t *topology) {
     bool applies = role_is_in(topology, "apiserver") && !manifest_folder_is_static(topology);
@@ -76,9 +78,8 @@ static bool look_at_folder(manifest_watch_t *w, int64_t now_ms) {
 }
 
 static void run_ended(manifest_watch_t *w, bool has_failed, int64_t now_ms) {
-    int64_t delay_ms = w->delay_ms ? 2 * w->delay_ms : RETRY_FIRST_MS;
     w->pid = 0;
-    w->delay_ms = !has_failed ? 0 : delay_ms < RETRY_MAX_MS ? delay_ms : RETRY_MAX_MS;
+    w->delay_ms = has_failed ? backoff_next_ms(retry_backoff, w->delay_ms) : 0;
     w->retry_ms = has_failed ? now_ms + w->delay_ms : 0;
 }
 

@@ -3,8 +3,8 @@
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/wait.h"
 #include <errno.h>
-#include <poll.h>
 #include <unistd.h>
 
 enum { LOOK_MS = 100 };
@@ -25,7 +25,7 @@ err_t shutdown_pods(arena_t *arena, const topology_vars_t *vars, why_t *why) {
     if (!err)
         err = fs_replace_unsynced(run_path(arena, vars, KUBELET_SHUTDOWN_WANTED), "", 0, 0644, why);
     while (!err && access(done, F_OK)) {
-        (void)poll(NULL, 0, LOOK_MS);
+        wait_for(LOOK_MS);
         if (lock_holder(pid_file, &pid, NULL))
             err = why_set(why, ERR_UNAVAILABLE, "Troupe has stopped before the containers");
     }

@@ -1,7 +1,7 @@
 #include "cli/troupe/view/master_keys.h"
 #include "runtime/base/text.h"
+#include "runtime/base/wait.h"
 #include "runtime/crypto/keyring.h"
-#include <poll.h>
 
 enum { ASKS_MAX = 10, ASK_AGAIN_MS = 20 };
 
@@ -12,7 +12,7 @@ const Keys__MasterStates *master_keys_ask(client_t *client, arena_t *arena, cons
     const Keys__MasterStates *states = NULL;
     for (size_t i = 0; i < ASKS_MAX; i++) {
         void *reply = NULL;
-        if (i) (void)poll(NULL, 0, ASK_AGAIN_MS);
+        if (i) wait_for(ASK_AGAIN_MS);
         failure_t failure;
         err_t err = client_call(client, arena, to, &step.base, &keys__master_states__descriptor,
                                 &reply, &failure);

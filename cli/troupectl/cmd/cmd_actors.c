@@ -1,7 +1,7 @@
 // An actor goes to another process while the rest runs.
 #include "cli/troupectl/ctl.h"
 #include "runtime/base/clock.h"
-#include <poll.h>
+#include "runtime/base/wait.h"
 
 enum { ARRIVAL_MAX_MS = 15 * 1000, LOOK_MS = 50 };
 
@@ -23,10 +23,9 @@ static const Actor__ActorInfo *find(const Actor__ActorInfos *infos, const char *
 // Until its next life shows, here or there. NULL: it did not, in time.
 static const Actor__ActorInfo *await_arrival(ctl_t *ctl, const char *address, uint64_t before) {
     int64_t deadline_ms = clock_monotonic_ms() + ARRIVAL_MAX_MS;
-    while (clock_monotonic_ms() < deadline_ms) {
+    while (wait_until(deadline_ms, LOOK_MS)) {
         Actor__ActorInfos *infos;
         failure_t failure;
-        poll(NULL, 0, LOOK_MS);
         // It may be the API server that is on its way.
         if (ask_actors(ctl, &infos, &failure)) continue;
         const Actor__ActorInfo *a = find(infos, address);

@@ -1,9 +1,9 @@
 #include "cli/troupectl/ctl.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/base/map.h"
+#include "runtime/base/wait.h"
 #include "runtime/format/number.h"
 #include "troupe/actors.pb-c.h"
-#include <time.h>
 
 static void say_nothing_found(const ctl_t *ctl, const targets_t *targets) {
     bool any_namespaced = false;
@@ -69,7 +69,7 @@ static int watch_actors(ctl_t *ctl, const target_t *target) {
         ctl->arena = (arena_t){0};
         err = print_changed_actors(&watching, target, &states, is_first, &failure);
         arena_done(&ctl->arena);
-        if (!err) nanosleep(&(struct timespec){.tv_sec = LOOK_EVERY_S}, NULL);
+        if (!err) wait_for(LOOK_EVERY_S * 1000);
     }
     ctl->arena = kept;
     size_t at = 0;

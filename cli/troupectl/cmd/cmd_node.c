@@ -5,6 +5,7 @@
 #include "cli/troupectl/objects/taints.h"
 #include "k8s/policy_v1.pb-c.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/wait.h"
 #include "runtime/format/number.h"
 
 enum { EVICT_AGAIN_S = 5 }; // a disruption budget may allow it later
@@ -100,7 +101,7 @@ static int evict_all(ctl_t *ctl, const node_drain_t *drain, const objects_t *pod
             if (evict_one(ctl, drain, (const Core__Pod *)waiting[i], &worst))
                 waiting[again++] = waiting[i];
         left = again;
-        if (left) ctl_pause(EVICT_AGAIN_S * 1000);
+        if (left) wait_for(EVICT_AGAIN_S * 1000);
     }
     return worst;
 }

@@ -3,9 +3,9 @@
 #include "cli/troupectl/view/trace_drawing.h"
 #include "cli/troupectl/view/trace_summary.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/wait.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/json_writer.h"
-#include <time.h>
 
 enum { SETTLE_MS = 300 }; // what a command set off goes on a little after its answer
 
@@ -68,8 +68,7 @@ int cmd_trace(ctl_t *ctl) {
     bool own = !streq(ctl->verb, "trace"); // --trace of another verb
     if (own) {
         query.trace_id = client_trace_id(ctl->client);
-        struct timespec pause = {.tv_nsec = SETTLE_MS * 1000L * 1000L};
-        nanosleep(&pause, NULL);
+        wait_for(SETTLE_MS);
     } else if (ctl->o.last)
         query.last = true;
     else if (ctl->words.len == 1) {
