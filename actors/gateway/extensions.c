@@ -9,8 +9,8 @@
 #include "actors/gateway/proxy/pod_http.h"
 #include "actors/gateway/tables.h"
 #include "k8s/apiregistration_v1.pb-c.h"
-#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
+#include "runtime/retry/backoff.h"
 
 enum {
     TIMEOUT_MS = 5 * 1000,

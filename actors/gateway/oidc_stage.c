@@ -5,9 +5,9 @@
 #include "actors/gateway/auth/oidc_claims.h"
 #include "actors/gateway/auth/oidc_fetch.h"
 #include "actors/gateway/tables.h"
-#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 #include "runtime/io/typed_file.h"
+#include "runtime/retry/backoff.h"
 
 enum {
     STEP_TIMEOUT_MS = 10 * 1000, // for each lookup, each address and each answer of a fetch

@@ -1,11 +1,11 @@
 #include "actors/proxy/balancer_node.h"
-#include "runtime/base/backoff.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"
 #include "runtime/client/load_balancer.h"
 #include "runtime/format/ip.h"
 #include "runtime/linux/neighbours.h"
+#include "runtime/retry/backoff.h"
 #include <errno.h>
 #include <netinet/in.h>
 

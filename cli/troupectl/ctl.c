@@ -5,7 +5,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/utf8.h"
-#include "runtime/base/wait.h"
+#include "runtime/retry/wait.h"
 #include <stdarg.h>
 
 enum {

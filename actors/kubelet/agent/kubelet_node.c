@@ -6,11 +6,11 @@
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/backoff.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/client/own_lease.h"
 #include "runtime/format/json_writer.h"
+#include "runtime/retry/backoff.h"
 
 // Asks, and their timers.
 enum {

@@ -12,8 +12,8 @@
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/agent/sandbox_test.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
+#include "runtime/retry/backoff.h"
 
 #define FINDING "SandboxFails"
 

@@ -3,10 +3,10 @@
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/backoff.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/needed_disks.h"
+#include "runtime/retry/backoff.h"
 #include <signal.h>
 #include <sys/pidfd.h>
 

@@ -1,6 +1,5 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/apparmor.h"
-#include "actors/kubelet/plan/pod_annotations.h"
 #include "actors/kubelet/plan/pod_driver_volumes.h"
 #include "actors/kubelet/plan/pod_env.h"
 #include "actors/kubelet/plan/pod_mount_options.h"
@@ -308,7 +307,6 @@ Cri__PodSandboxConfig *pod_sandbox_config(const pod_scene_t *s, uint32_t attempt
         ADD_ENTRY(arena, c, annotations, Cri__PodSandboxConfig__AnnotationsEntry,
                   cri__pod_sandbox_config__annotations_entry__descriptor, ANNOTATION_DATA_GRACE,
                   str_number(arena, pod_grace_s(s->pod->spec)));
-    pod_annotations_add(s->pod, c, arena);
     c->linux = sandbox_linux(s, arena);
     return c;
 }

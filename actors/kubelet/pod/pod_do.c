@@ -1,13 +1,13 @@
 // The pod actor's hands: each action of the plan becomes a question to the runtime.
-#include "actors/kubelet/plan/pod_annotations.h"
 #include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/plan/pod_mount_options.h"
 #include "actors/kubelet/plan/pod_resolver.h"
+#include "actors/kubelet/pod/pod_annotations.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/backoff.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
+#include "runtime/retry/backoff.h"
 #include <stdarg.h>
 
 static const backoff_t retry_backoff = {.first_ms = POD_RETRY_FIRST_MS, .max_ms = POD_RETRY_MAX_MS};
@@ -233,6 +233,13 @@ void pod_read_node_files(actor_t *me) {
     self->preparing = asked;
 }
 
+static Cri__PodSandboxConfig *sandbox_config(const pod_scene_t *scene, uint32_t attempt,
+                                             arena_t *arena) {
+    Cri__PodSandboxConfig *config = pod_sandbox_config(scene, attempt, arena);
+    pod_annotations_add(scene->pod, config, arena);
+    return config;
+}
+
 // ---- actions ----------------------------------------------------------------------------------
 static void run_sandbox(actor_t *me, uint32_t attempt) {
     pod_t *self = actor_state(me);
@@ -260,7 +267,7 @@ static void run_sandbox(actor_t *me, uint32_t attempt) {
                                              &cri__run_pod_sandbox_request__descriptor,
                                          .runtime_handler = handler,
                                          .config =
-                                             pod_sandbox_config(&scene, attempt, actor_arena(me))};
+                                             sandbox_config(&scene, attempt, actor_arena(me))};
     pod_ask_runtime(me, op, &request.base, POD_START_TIMEOUT_MS);
 }
 
@@ -343,7 +350,7 @@ void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sa
                                            .pod_sandbox_id = op->id,
                                            .config = build.config,
                                            .sandbox_config =
-                                               pod_sandbox_config(&scene, sandbox_attempt, arena)};
+                                               sandbox_config(&scene, sandbox_attempt, arena)};
     pod_ask_runtime(me, op, &request.base, POD_START_TIMEOUT_MS);
 }
 

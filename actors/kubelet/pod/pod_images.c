@@ -12,8 +12,8 @@
 #include "actors/kubelet/pod/pull_secrets.h"
 #include "actors/kubelet/runtime/registry.h"
 #include "actors/kubelet/simulated/sim_script.h"
-#include "runtime/base/backoff.h"
 #include "runtime/format/duration.h"
+#include "runtime/retry/backoff.h"
 
 enum { MINUTE_MS = 60 * 1000, PULL_DOUBLINGS_MAX = 6 };
 static const backoff_t pull_backoff = {.first_ms = POD_PULL_DELAY_FIRST_MS,

@@ -6,8 +6,8 @@
 #include "actors/kubelet/pod/object_copies.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/backoff.h"
 #include "runtime/client/api_client.h"
+#include "runtime/retry/backoff.h"
 
 enum {
     OBJECTS_AT_ONCE = 8,

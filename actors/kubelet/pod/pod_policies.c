@@ -9,8 +9,8 @@
 #include "actors/kubelet/plan/pod_storage.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/helpers/network_settings.h"
-#include "runtime/base/backoff.h"
 #include "runtime/client/api_client.h"
+#include "runtime/retry/backoff.h"
 #include "troupe/netpol.pb-c.h"
 
 enum {

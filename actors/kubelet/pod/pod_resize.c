@@ -12,7 +12,7 @@
 #include "runtime/api/helpers/pod_sizes.h"
 #include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/backoff.h"
+#include "runtime/retry/backoff.h"
 
 static const backoff_t retry_backoff = {.first_ms = POD_RETRY_FIRST_MS, .max_ms = POD_RETRY_MAX_MS};
 

@@ -3,8 +3,8 @@
 // containerd reads hosts.toml at each pull. It takes the proxy and the system's CAs
 // only at its start, so a fingerprint of these shows when it must be restarted.
 #pragma once
+#include "actors/kubelet/images/registries.h"
 #include "actors/kubelet/kubelet.h"
-#include "actors/kubelet/runtime/registries.h"
 
 typedef struct {
     const char *const *environment; // containerd's; ends with NULL

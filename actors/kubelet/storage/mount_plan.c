@@ -1,5 +1,5 @@
 #include "actors/kubelet/storage/mount_plan.h"
-#include "runtime/base/backoff.h"
+#include "runtime/retry/backoff.h"
 
 static const backoff_t retry_backoff = {.first_ms = MOUNT_RETRY_FIRST_MS,
                                         .max_ms = MOUNT_RETRY_MAX_MS};

@@ -3,11 +3,11 @@
 #include "actors/proxy/policy/policy_refused.h"
 #include "actors/proxy/policy/policy_waiters.h"
 #include "actors/proxy/share_events.h"
-#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/netlink_watch.h"
 #include "runtime/linux/nftables.h"
+#include "runtime/retry/backoff.h"
 #include <sys/epoll.h>
 
 enum {

@@ -7,8 +7,8 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
-#include "runtime/base/wait.h"
 #include "runtime/io/needed_disks.h"
+#include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/file.h>

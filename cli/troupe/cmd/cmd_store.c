@@ -7,7 +7,7 @@
 #include "cli/troupe/topology/store_damage.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
-#include "runtime/base/wait.h"
+#include "runtime/retry/wait.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
 #include "troupe/store.pb-c.h"

@@ -10,7 +10,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/vec.h"
-#include "runtime/base/wait.h"
+#include "runtime/retry/wait.h"
 #include <sys/ioctl.h>
 #include <unistd.h>
 

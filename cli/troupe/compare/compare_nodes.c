@@ -2,10 +2,10 @@
 #include "actors/kubelet/kubelet.h"
 #include "cli/client/client_page.h"
 #include "cli/troupe/compare/name_facts.h"
-#include "runtime/base/backoff.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/version.h"
-#include "runtime/base/wait.h"
+#include "runtime/retry/backoff.h"
+#include "runtime/retry/wait.h"
 
 enum {
     READINGS_MIN = 2,

@@ -9,7 +9,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
-#include "runtime/base/wait.h"
+#include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>

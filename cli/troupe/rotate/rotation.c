@@ -1,6 +1,6 @@
 #include "cli/troupe/rotate/rotation.h"
 #include "runtime/base/clock.h"
-#include "runtime/base/wait.h"
+#include "runtime/retry/wait.h"
 
 enum { POLL_MS = 50 };
 

@@ -1,11 +1,11 @@
 #include "cli/troupe/supervisor/manifest_watch.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/topology/role.h"
-#include "runtime/base/backoff.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/spawn.h"
+#include "runtime/retry/backoff.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>

@@ -3,7 +3,7 @@
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
-#include "runtime/base/wait.h"
+#include "runtime/retry/wait.h"
 #include <errno.h>
 #include <unistd.h>
 

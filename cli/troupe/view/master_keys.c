@@ -1,7 +1,7 @@
 #include "cli/troupe/view/master_keys.h"
 #include "runtime/base/text.h"
-#include "runtime/base/wait.h"
 #include "runtime/crypto/keyring.h"
+#include "runtime/retry/wait.h"
 
 enum { ASKS_MAX = 10, ASK_AGAIN_MS = 20 };
 

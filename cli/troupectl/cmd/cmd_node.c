@@ -5,8 +5,8 @@
 #include "cli/troupectl/objects/taints.h"
 #include "k8s/policy_v1.pb-c.h"
 #include "runtime/base/clock.h"
-#include "runtime/base/wait.h"
 #include "runtime/format/number.h"
+#include "runtime/retry/wait.h"
 
 enum { EVICT_AGAIN_S = 5 }; // a disruption budget may allow it later
 

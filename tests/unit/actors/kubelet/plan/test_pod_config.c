@@ -1,11 +1,11 @@
 // What the container runtime is asked for: resolver, hosts, users, seccomp, AppArmor.
 #include "actors/kubelet/plan/apparmor.h"
-#include "actors/kubelet/plan/pod_annotations.h"
 #include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/pod_env.h"
 #include "actors/kubelet/plan/pod_mount_options.h"
 #include "actors/kubelet/plan/pod_resolver.h"
+#include "actors/kubelet/pod/pod_annotations.h"
 #include "k8s/authentication_v1.pb-c.h"
 #include "support/leaks.h"
 #include "tests/support/valid.h"
@@ -555,7 +555,8 @@ Test(pod_config, a_sandbox_gets_the_annotations_that_fit_and_only_valid_bandwidt
     for (size_t i = 0; i < LENGTH_OF(notes); i++) list[i] = &notes[i];
     s.scene.pod->metadata->annotations = list;
     s.scene.pod->metadata->n_annotations = LENGTH_OF(list);
-    const Cri__PodSandboxConfig *config = pod_sandbox_config(&s.scene, 0, &s.arena);
+    Cri__PodSandboxConfig *config = pod_sandbox_config(&s.scene, 0, &s.arena);
+    pod_annotations_add(s.scene.pod, config, &s.arena);
     cr_assert_eq(config->n_annotations, 3);
     cr_expect_str_eq(config->annotations[1]->key, "b");
     cr_expect_str_eq(config->annotations[2]->value, "1M");

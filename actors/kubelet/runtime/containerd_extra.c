@@ -1,4 +1,4 @@
-#include "actors/kubelet/cri/containerd_extra.h"
+#include "actors/kubelet/runtime/containerd_extra.h"
 #include "runtime/format/toml.h"
 #include "runtime/io/path_probe.h"
 #include "runtime/io/typed_file.h"

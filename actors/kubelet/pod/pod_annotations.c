@@ -1,4 +1,4 @@
-#include "actors/kubelet/plan/pod_annotations.h"
+#include "actors/kubelet/pod/pod_annotations.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"

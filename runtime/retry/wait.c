@@ -1,4 +1,4 @@
-#include "runtime/base/wait.h"
+#include "runtime/retry/wait.h"
 #include "runtime/base/clock.h"
 #include <time.h>
 

@@ -1,7 +1,7 @@
 // The waits of a back-off, and the end of a command's wait.
-#include "runtime/base/backoff.h"
 #include "runtime/base/clock.h"
-#include "runtime/base/wait.h"
+#include "runtime/retry/backoff.h"
+#include "runtime/retry/wait.h"
 #include "support/leaks.h"
 
 Test(backoff, the_wait_doubles_up_to_its_limit)

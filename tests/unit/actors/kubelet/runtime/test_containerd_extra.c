@@ -1,5 +1,5 @@
 // How containerd-extra.toml is merged into Troupe's configuration, and which mistakes are reported.
-#include "actors/kubelet/cri/containerd_extra.h"
+#include "actors/kubelet/runtime/containerd_extra.h"
 #include "support/leaks.h"
 
 #define CRI  "plugins.\"io.containerd.grpc.v1.cri\""

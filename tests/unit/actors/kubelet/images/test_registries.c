@@ -1,5 +1,5 @@
 // The mistakes in registries.yaml that are reported, and what containerd gets from a valid file.
-#include "actors/kubelet/runtime/registries.h"
+#include "actors/kubelet/images/registries.h"
 #include "support/leaks.h"
 
 Test(registries, a_mistake_is_reported_with_its_line)

@@ -1,4 +1,4 @@
-#include "actors/kubelet/runtime/registries.h"
+#include "actors/kubelet/images/registries.h"
 #include "runtime/api/kinds.h"
 #include "runtime/io/config_tree.h"
 #include <strings.h>
