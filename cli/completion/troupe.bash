@@ -3,7 +3,8 @@ _troupe() {
     local cur=${COMP_WORDS[COMP_CWORD]} verb=${COMP_WORDS[1]} words
     if [ "$COMP_CWORD" -eq 1 ]; then words=$(troupe --help | awk '/^  [a-z]/ {print $1}')
     elif [[ $cur == -* ]]; then words=$(troupe "$verb" --help 2> /dev/null | grep -oE -- '--[a-z][a-z-]*')
-    elif [ "$verb" = config ]; then words=$(troupe config | awk '{print $1}')
+    elif [ "$verb" = config ] && [ "$COMP_CWORD" -eq 2 ]; then words="show set explain schema"
+    elif [ "$verb" = config ]; then words=$(troupe config explain | awk '/^  / {print $1}')
     elif [ "$verb" = dev ] && [ "$COMP_CWORD" -eq 2 ]; then words="reset save restore assets"
     elif [ "$verb" = node ]; then words="ps rm"
     elif [ "$verb" = token ]; then words="create list delete"; fi

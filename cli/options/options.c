@@ -29,23 +29,36 @@ typedef struct {
     why_t *why;
 } reading_t;
 
-static const option_t *find(const reading_t *r, const char *name, size_t len, char letter) {
+// Returns the flags that a row stands for, one after the other.
+static bool flag_at(const option_t *row, size_t index, option_t *ret) {
+    *ret = *row;
+    if (row->type != OPTION_FAMILY) return index == 0;
+    if (!row->family(index, ret)) return false;
+    ret->type = row->type;
+    ret->offset = row->offset;
+    return true;
+}
+
+static bool find(const reading_t *r, const char *name, size_t len, char letter, option_t *ret) {
     for (size_t i = 0; i < r->sets_len; i++) {
-        const option_t *o;
-        for (size_t at = 0; (o = options_next(r->sets[i], &at));)
-            if (letter ? o->letter == letter
-                       : strlen(o->name) == len && memcmp(o->name, name, len) == 0)
-                return o;
+        const option_t *row;
+        for (size_t at = 0; (row = options_next(r->sets[i], &at));)
+            for (size_t index = 0; flag_at(row, index, ret); index++)
+                if (letter ? ret->letter == letter
+                           : strlen(ret->name) == len && memcmp(ret->name, name, len) == 0)
+                    return true;
     }
-    return NULL;
+    return false;
 }
 
 static err_t unknown(const reading_t *r, const char *name, size_t len) {
     words_t known = {0};
     for (size_t i = 0; i < r->sets_len; i++) {
         const option_t *o;
+        option_t flag;
         for (size_t at = 0; (o = options_next(r->sets[i], &at));)
-            if (o->help) vec_push(&known, o->name);
+            for (size_t index = 0; o->help && flag_at(o, index, &flag); index++)
+                vec_push(&known, flag.name);
     }
     char *typed CLEANUP(free_charp) = str_dup_n(name, len);
     const char *near = config_nearest(typed, known.at, known.len);
@@ -61,6 +74,16 @@ static err_t invalid(const reading_t *r, const option_t *o, const char *value, c
                    o->name, want);
 }
 
+static err_t add_value(const reading_t *r, const option_t *o, const char *value,
+                       option_values_t *values) {
+    if (values->len == OPTION_VALUES_MAX)
+        return why_set(r->why, ERR_USAGE, "--%s: more than %d such flags", o->name,
+                       OPTION_VALUES_MAX);
+    values->at[values->len].name = o->name;
+    values->at[values->len++].value = value;
+    return ERR_OK;
+}
+
 // value NULL: a flag given without one.
 static err_t set_value(const reading_t *r, const option_t *o, const char *value) {
     void *at = (char *)r->into + o->offset;
@@ -72,6 +95,7 @@ static err_t set_value(const reading_t *r, const option_t *o, const char *value)
         return ERR_OK;
     case OPTION_STRING: *(const char **)at = value; return ERR_OK;
     case OPTION_STRINGS: vec_push((words_t *)at, value); return ERR_OK;
+    case OPTION_FAMILY: return add_value(r, o, value, at);
     case OPTION_COUNT:
         return number_parse(value, 0, INT64_MAX, at) ? ERR_OK
                                                      : invalid(r, o, value, "a whole number");
@@ -82,8 +106,9 @@ static err_t set_value(const reading_t *r, const option_t *o, const char *value)
 static err_t read_letters(const reading_t *r, int argc, const char *const *argv, int *at) {
     const char *word = argv[*at];
     for (const char *p = word + 1; *p; p++) {
-        const option_t *o = find(r, NULL, 0, *p);
-        if (!o) return why_set(r->why, ERR_USAGE, "unknown shorthand flag: '%c' in %s", *p, word);
+        option_t found, *o = &found;
+        if (!find(r, NULL, 0, *p, o))
+            return why_set(r->why, ERR_USAGE, "unknown shorthand flag: '%c' in %s", *p, word);
         if (o->type == OPTION_FLAG && p[1] != '=') {
             (void)set_value(r, o, NULL);
             continue;
@@ -102,8 +127,8 @@ static err_t read_letters(const reading_t *r, int argc, const char *const *argv,
 static err_t read_name(const reading_t *r, int argc, const char *const *argv, int *at) {
     const char *name = argv[*at] + 2, *equals = strchr(name, '=');
     size_t len = equals ? (size_t)(equals - name) : strlen(name);
-    const option_t *o = find(r, name, len, 0);
-    if (!o) return unknown(r, name, len);
+    option_t found, *o = &found;
+    if (!find(r, name, len, 0, o)) return unknown(r, name, len);
     if (equals || o->type == OPTION_FLAG || o->default_)
         return set_value(r, o, equals ? equals + 1 : o->default_);
     if (*at + 1 >= argc) return why_set(r->why, ERR_USAGE, "flag needs an argument: --%s", o->name);
@@ -149,19 +174,28 @@ err_t options_parse(const option_t *table, int argc, char **argv, void *ret_stru
 
 // ---- help --------------------------------------------------------------------------------------
 
+static void print_flag(text_t *out, const option_t *o) {
+    if (!o->help) return;
+    size_t line = out->len;
+    if (o->letter)
+        text_addf(out, "  -%c, --%s", o->letter, o->name);
+    else
+        text_addf(out, "      --%s", o->name);
+    if (o->value) text_addf(out, o->default_ ? "[=%s]" : "=%s", o->value);
+    text_addc(out, ' ');
+    text_pad(out, HELP_COLUMN, line);
+    text_addf(out, "%s\n", o->help);
+}
+
 void options_help_set(text_t *out, option_set_t set) {
     const option_t *o;
+    option_t flag;
+    for (size_t at = 0; (o = options_next(set, &at));)
+        if (o->type != OPTION_FAMILY) print_flag(out, o);
     for (size_t at = 0; (o = options_next(set, &at));) {
-        if (!o->help) continue;
-        size_t line = out->len;
-        if (o->letter)
-            text_addf(out, "  -%c, --%s", o->letter, o->name);
-        else
-            text_addf(out, "      --%s", o->name);
-        if (o->value) text_addf(out, o->default_ ? "[=%s]" : "=%s", o->value);
-        text_addc(out, ' ');
-        text_pad(out, HELP_COLUMN, line);
-        text_addf(out, "%s\n", o->help);
+        if (o->type != OPTION_FAMILY) continue;
+        text_addf(out, "\n%s\n\n", o->help);
+        for (size_t index = 0; flag_at(o, index, &flag); index++) print_flag(out, &flag);
     }
 }
 

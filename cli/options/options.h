@@ -15,9 +15,18 @@ typedef enum {
     OPTION_FLAG,    // bool
     OPTION_COUNT,   // int64_t, >= 0
     OPTION_STRINGS, // words_t: may be repeated; the caller frees it
+    OPTION_FAMILY,  // option_values_t: the row stands for the flags that `family` lists
 } option_type_t;
 
+enum { OPTION_VALUES_MAX = 64 };
 typedef struct {
+    struct {
+        const char *name, *value;
+    } at[OPTION_VALUES_MAX]; // in the order of the command line
+    size_t len;
+} option_values_t;
+
+typedef struct option {
     const char *name; // without the dashes; NULL ends a table
     char letter;      // 0: none
     option_type_t type;
@@ -25,6 +34,9 @@ typedef struct {
     const char *value;    // shown in help: "DIR"
     const char *help;     // NULL: internal, not shown
     const char *default_; // value when given without one ("--wait"); NULL: the value is required
+    // Fills name, value, help and default_ of a flag; false past the last one. --help shows these
+    // flags last, with the row's help as their heading.
+    bool (*family)(size_t index, struct option *ret_option);
 } option_t;
 
 // One table may serve many verbs: `names` has the rows that count, separated by spaces; NULL: all.

@@ -27,20 +27,6 @@ static err_t unknown_key(arena_t *arena, const node_t *n, const char *file, cons
                         "%s: unknown key of %s; allowed are %s", n->key, kind, text_str(&all));
 }
 
-static err_t check_kind(const node_t *root, const char *file, const char *kind, why_t *why) {
-    const node_t *n = node_get(root, "kind");
-    if (!n)
-        return config_error(why, ERR_INVALID, file, root->line,
-                            "kind: missing; this file needs \"kind: %s\"", kind);
-    const char *found;
-    err_t e = config_as_string(n, file, &found, why);
-    if (e) return e;
-    if (!streq(found, kind))
-        return config_error(why, ERR_INVALID, file, n->line, "kind: must be %s, but is %.80s", kind,
-                            found);
-    return ERR_OK;
-}
-
 static err_t check_range(const node_t *n, const char *file, const config_field_t *f, int64_t value,
                          why_t *why) {
     if ((f->min == 0 && f->max == 0) || (value >= f->min && value <= f->max)) return ERR_OK;
@@ -116,7 +102,7 @@ err_t config_read(arena_t *arena, const char *file, const char *text, size_t len
                   const config_field_t *fields, void *ret_struct, why_t *why) {
     node_t *root;
     err_t e = config_tree_parse(arena, file, text, len, &root, why);
-    if (!e && root->type == NODE_MAP) e = check_kind(root, file, kind, why);
+    if (!e && root->type == NODE_MAP) e = config_tree_check_kind(root, file, kind, why);
     if (!e) e = config_read_map(arena, file, root, kind, fields, ret_struct, why);
     return e;
 }

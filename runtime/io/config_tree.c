@@ -21,6 +21,7 @@ err_t config_error(why_t *why, err_t e, const char *file, size_t line, const cha
     va_start(args, fmt);
     vsnprintf(inner.text, sizeof inner.text, fmt, args);
     va_end(args);
+    if (!line) return why_set(why, e, "%s: %s", file, inner.text);
     return why_set(why, e, "%s:%zu: %s", file, line, inner.text);
 }
 
@@ -201,6 +202,34 @@ err_t config_tree_parse(arena_t *arena, const char *file, const char *text, size
     err_t e = read_stream(&r, ret_root);
     yaml_parser_delete(&r.yaml);
     return e;
+}
+
+err_t config_tree_load_map(arena_t *arena, const char *path, node_t **ret_map, why_t *why) {
+    CLEANUP(free_charp) char *text = NULL;
+    size_t len = 0;
+    node_t *root = NULL;
+    err_t e = config_load_file(path, &text, &len, why);
+    if (!e) e = config_tree_parse(arena, path, text, len, &root, why);
+    if (e) return e;
+    if (root->type != NODE_MAP)
+        return config_error(why, ERR_INVALID, path, root->line,
+                            "must be keys and values, but is %s", config_type_text(root));
+    *ret_map = root;
+    return ERR_OK;
+}
+
+err_t config_tree_check_kind(const node_t *root, const char *file, const char *kind, why_t *why) {
+    const node_t *n = node_get(root, "kind");
+    if (!n)
+        return config_error(why, ERR_INVALID, file, root->line,
+                            "kind: missing; this file needs \"kind: %s\"", kind);
+    const char *found = "";
+    err_t e = config_as_string(n, file, &found, why);
+    if (e) return e;
+    if (!streq(found, kind))
+        return config_error(why, ERR_INVALID, file, n->line, "kind: must be %s, but is %.80s", kind,
+                            found);
+    return ERR_OK;
 }
 
 // ---- variables ---
@@ -412,3 +441,5 @@ err_t config_load_file(const char *path, char **ret_text, size_t *ret_len, why_t
     *ret_text = text_steal(&text);
     return ERR_OK;
 }
+
+bool config_file_is_absent(const char *path) { return fs_find(path) && errno != EIO; }

@@ -18,6 +18,11 @@ enum {
 // An empty text is an empty map. Errors: ERR_MALFORMED (not this YAML), ERR_TOO_LARGE.
 err_t config_tree_parse(arena_t *arena, const char *file, const char *text, size_t len,
                         node_t **ret_root, why_t *why) MUST_USE;
+// The same for a file, which must hold a map.
+err_t config_tree_load_map(arena_t *arena, const char *path, node_t **ret_map, why_t *why) MUST_USE;
+// Returns ERR_INVALID unless the map has the key `kind` with this value.
+err_t config_tree_check_kind(const node_t *root, const char *file, const char *kind,
+                             why_t *why) MUST_USE;
 
 // Replaces every ${name} in the scalars below `root` by what `value_of` says; NULL from it is an
 // error. A text that was replaced is a string, whatever it looks like.
@@ -30,7 +35,7 @@ static inline bool config_is_scalar(const node_t *n) {
 }
 const char *config_type_text(const node_t *n); // "a list", "a number", …; static
 
-// "FILE:LINE: <fmt>" of the node's value, returned as `e`.
+// "FILE:LINE: <fmt>" of the node's value, returned as `e`. The line 0 is left out.
 err_t config_error(why_t *why, err_t e, const char *file, size_t line, const char *fmt, ...)
     PRINTF_LIKE(5, 6);
 // The scalar as what it should be; on failure `why` says "FILE:LINE: KEY: …".
@@ -45,3 +50,6 @@ const char *config_nearest(const char *wrong, const char *const *known, size_t k
 // A whole file, *returned* and NUL-terminated; ERR_NOT_FOUND, ERR_PERMISSION, ERR_TOO_LARGE,
 // ERR_IO.
 err_t config_load_file(const char *path, char **ret_text, size_t *ret_len, why_t *why) MUST_USE;
+// Returns true if the defaults apply in the place of this file. They do not for a link whose target
+// is missing, or after an error of the disk.
+bool config_file_is_absent(const char *path);

@@ -33,7 +33,7 @@ BANNED = {
 }
 PATTERN = re.compile(r"\b(" + "|".join(BANNED) + r")\b", re.IGNORECASE)
 # Names that others have given: C's types and functions, options of programs, the user nobody.
-ALLOWED = re.compile(r"bears_reorder|nodeUnheardAfter|nobody:|nobody@|\"nobody\"")
+ALLOWED = re.compile(r"bears_reorder|nodeUnheardAfter|node-unheard-after|nobody:|nobody@|\"nobody\"")
 TYPE = re.compile(r"^\} (\w+_t);|^typedef (?!struct \w+ \w+_t;|union \w+ \w+_t;)[^;{}]*?(\w+_t);", re.MULTILINE)
 STRING = re.compile(r'"((?:[^"\\\n]|\\.)*)"')
 COMMENT = re.compile(r"/\*.*?\*/|//[^\n]*|#include[^\n]*", re.DOTALL)

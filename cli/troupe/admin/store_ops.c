@@ -27,7 +27,7 @@ enum { CONNECT_MS = 1500, TIMEOUT_S = 30 };
     }
 
 const option_t store_online_options[] = {
-    VARS_OPTIONS(store_ops_t, vars),
+    VARS_FOLDER_OPTIONS(store_ops_t, vars),
     {"socket", 0, OPTION_STRING, offsetof(store_ops_t, socket), "PATH",
      "command socket of a process with a store member [those in the run folder]"},
     {"timeout", 0, OPTION_COUNT, offsetof(store_ops_t, timeout_s), "SECONDS", "of each call [30]"},
@@ -37,7 +37,7 @@ const option_t store_online_options[] = {
 };
 
 const option_t store_offline_options[] = {
-    VARS_OPTIONS(store_ops_t, vars),
+    VARS_ROWS(store_ops_t, vars, VARS_NODE_HELP, NULL),
     {"revision-gap", 0, OPTION_COUNT, offsetof(store_ops_t, gap), "N",
      "added to the revision where that is ahead of the clock [1000000000]"},
     ASKED,

@@ -1,66 +1,86 @@
 #include "cli/troupe/backup/backup_config.h"
 #include "runtime/io/config_tree.h"
 
-enum { INTERVAL_MS = 12 * 3600 * 1000, KEEP = 5, KEEP_MAX = 10000 };
-
-static const backup_config_t defaults = {.interval_ms = INTERVAL_MS, .keep = KEEP};
-
-#define AT(member) offsetof(backup_config_t, member)
-static const config_field_t fields[] = {
-    {"interval", CONFIG_DURATION_MS, AT(interval_ms), 0, 0,
-     "between two backups; 0s: none is made"},
-    {"keep", CONFIG_INT, AT(keep), 1, KEEP_MAX, "so many of this master's backups stay in dir"},
-    {"dir", CONFIG_STRING, AT(dir), 0, 0, "the folder of backups; default DATA/" BACKUP_FOLDER},
-    {"recipients", CONFIG_STRINGS, AT(recipients), 0, 0,
-     "public keys of age or SSH; each can decrypt a backup. None: it is not encrypted"},
-    {"hook", CONFIG_STRING, AT(hook), 0, 0, "a program that gets the path of each new backup"},
-    {NULL},
-};
-
 const role_t backup_role = {.role = "backup",
-                            .args_size = sizeof defaults,
-                            .defaults = &defaults,
+                            .args_size = sizeof(backup_config_t),
+                            .defaults = &backup_options_default,
                             .config_kind = "Backup",
-                            .config = fields};
+                            .config = backup_options};
 
-static const node_t *key_of(arena_t *arena, const char *path, const char *text, const char *key) {
-    node_t *root = NULL;
-    (void)!config_tree_parse(arena, path, text, strlen(text), &root, NULL);
-    return node_get(root, key);
+const role_t *role_or_backup(const char *name) {
+    if (!name) return NULL;
+    return streq(name, backup_role.role) ? &backup_role : role_find(name);
 }
 
-static err_t refuse(arena_t *arena, const char *path, const char *text, const char *key,
-                    const char *rule, why_t *why) {
-    const node_t *at = key_of(arena, path, text, key);
-    return config_error(why, ERR_INVALID, path, at ? at->line : 1, "%s: must be %s", key, rule);
+static err_t refuse(const role_sources_t *sources, const char *option, const char *rule,
+                    why_t *why) {
+    const config_place_t at = role_place(sources, option);
+    return config_error(why, ERR_INVALID, at.file, at.node->line, "%s: must be %s", at.node->key,
+                        rule);
 }
 
-static err_t read_file(arena_t *arena, const char *path, backup_config_t *c, why_t *why) {
-    CLEANUP(free_charp) char *text = NULL;
-    size_t len = 0;
-    err_t err = config_load_file(path, &text, &len, why);
-    if (!err) err = config_read(arena, path, text, len, backup_role.config_kind, fields, c, why);
+static bool is_given(const role_sources_t *sources, const char *option) {
+    return sources->in_file || role_place(sources, option).node;
+}
+
+static err_t read_sources(arena_t *arena, const topology_vars_t *vars, backup_config_t *c,
+                          why_t *why) {
+    role_sources_t sources;
+    err_t err = role_read(&backup_role, vars, arena, c, &sources, why);
     if (err) return err;
-    c->has_file = len > 0;
-    const node_t *recipients = key_of(arena, path, text, "recipients");
+    const node_t *recipients = role_place(&sources, "recipients").node;
+    c->has_interval = is_given(&sources, "interval");
+    c->has_keep = is_given(&sources, "keep");
+    c->has_place = is_given(&sources, "dir") || is_given(&sources, "hook");
+    c->has_encryption = is_given(&sources, "recipients");
     c->is_cut = recipients && recipients->type == NODE_NULL;
     if (!is_empty(c->dir) && *c->dir != '/')
-        return refuse(arena, path, text, "dir", "a path that begins with /", why);
+        return refuse(&sources, "dir", "a path that begins with /", why);
     if (!is_empty(c->hook) && *c->hook != '/')
-        return refuse(arena, path, text, "hook", "a path that begins with /", why);
+        return refuse(&sources, "hook", "a path that begins with /", why);
     for (size_t i = 0; i < c->recipients.len; i++)
         if (!has_prefix(c->recipients.at[i], "age1") && !has_prefix(c->recipients.at[i], "ssh-"))
-            return refuse(arena, path, text, "recipients",
-                          "public keys that begin with age1 or ssh-", why);
+            return refuse(&sources, "recipients", "public keys that begin with age1 or ssh-", why);
     return ERR_OK;
 }
 
 err_t backup_config_read(arena_t *arena, const topology_vars_t *vars, backup_config_t *ret,
                          why_t *why) {
-    const char *path = arena_printf(arena, "%s/backup.yaml", vars->config);
-    *ret = defaults;
-    err_t err = role_file_is_absent(path) ? ERR_OK : read_file(arena, path, ret, why);
-    if (err) *ret = defaults;
+    *ret = backup_options_default;
+    err_t err = read_sources(arena, vars, ret, why);
+    if (err) *ret = backup_options_default;
     if (is_empty(ret->dir)) ret->dir = arena_printf(arena, "%s/" BACKUP_FOLDER, vars->data);
     return err;
+}
+
+// ---- public keys --------------------------------------------------------------------------------
+static uint32_t bech32_step(uint32_t sum, uint32_t value) {
+    static const uint32_t generator[] = {0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd,
+                                         0x2a1462b3};
+    uint32_t next = (sum & 0x1ffffff) << 5 ^ value;
+    for (size_t i = 0; i < LENGTH_OF(generator); i++)
+        if (sum >> (25 + i) & 1) next ^= generator[i];
+    return next;
+}
+
+// Keys of age are written in Bech32 (BIP 173): a name, "1", and data that end with a checksum.
+static bool is_bech32(const char *text) {
+    static const char digits[] = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
+    const char *separator = strrchr(text, '1');
+    if (!separator || separator[1 + strspn(separator + 1, digits)]) return false;
+    uint32_t sum = 1;
+    for (const char *at = text; at < separator; at++) sum = bech32_step(sum, (uint8_t)*at >> 5);
+    sum = bech32_step(sum, 0);
+    for (const char *at = text; at < separator; at++) sum = bech32_step(sum, (uint8_t)*at & 31);
+    for (const char *at = separator + 1; *at; at++)
+        sum = bech32_step(sum, (uint32_t)(strchr(digits, *at) - digits));
+    return sum == 1;
+}
+
+bool backup_config_is_whole_key(const char *recipient) {
+    enum { SSH_KEY_LEN_MIN = 68 }; // of ssh-ed25519, in base64
+    if (!has_prefix(recipient, "ssh-")) return is_bech32(recipient);
+    const char *key = recipient + strcspn(recipient, " ");
+    size_t len = strcspn(key + strspn(key, " "), " ");
+    return len >= SSH_KEY_LEN_MIN && len % 4 == 0;
 }

@@ -127,6 +127,8 @@ err_t backup_files_collect(arena_t *arena, const last_start_t *last, const char 
     if (!err) err = check_keys(arena, &topology, why);
     if (!err) err = add_named(&c, &topology, origin, why);
     if (!err) err = add_folder(&c, "config", last->vars.config, why);
+    const char *flags = settings_flags_file(arena, vars_settings(&last->vars));
+    if (!err && !config_file_is_absent(flags)) err = add_file(&c, BACKUP_FLAGS_FILE, flags, why);
     *ret = (Store__SnapshotChunk){.origin = origin, .n_files = c.files.len};
     if (c.files.len) ret->files = arena_dup(arena, c.files.at, c.files.len * sizeof(void *));
     vec_done(&c.files);
@@ -144,6 +146,7 @@ const char *backup_file_path(arena_t *arena, const topology_vars_t *vars, const 
     if (*name == '/') return name;
     if (strstr(name, "/../")) return NULL;
     if (has_prefix(name, "pki/")) return arena_printf(arena, "%s/%s", vars->data, name);
+    if (streq(name, BACKUP_FLAGS_FILE)) return settings_flags_file(arena, vars_settings(vars));
     if (!has_prefix(name, "config/")) return NULL;
     return arena_printf(arena, "%s%s", vars->config, strchr(name, '/'));
 }

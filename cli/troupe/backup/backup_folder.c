@@ -82,7 +82,7 @@ void backup_retain(backup_list_t all, const lineage_t *own, const backup_config_
         if (id && (id == own->cluster || lineage_replaces(own, id))) vec_push(&paths, b->path);
     }
     size_t keep = (size_t)config->keep;
-    if (!config->has_file && paths.len > keep) keep = paths.len - 1;
+    if (!config->has_keep && paths.len > keep) keep = paths.len - 1;
     for (size_t i = keep; i < paths.len; i++) {
         CLEANUP(free_charp) char *label = label_path(paths.at[i]);
         if (!streq(paths.at[i], newest) && !unlink(paths.at[i])) (void)unlink(label);

@@ -11,6 +11,7 @@
 #include "actors/store/store_actor.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/check/check_host.h"
+#include "cli/troupe/check/config_notes.h"
 #include "cli/troupe/check/config_values.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
@@ -29,8 +30,7 @@ enum { NODE_RANGES_BITS_MAX = 16 }; // as the controllers: at most 65,536 parts 
 typedef struct {
     const role_t *role;
     const void *args;
-    const char *file;
-    const node_t *in_file, *in_topology; // maps; NULL: there is none
+    role_sources_t sources;
 } checked_actor_t;
 
 typedef struct {
@@ -39,12 +39,6 @@ typedef struct {
     checked_actor_t *first; // the first actor of each role, in the order of `roles`
     config_findings_t found;
 } config_checker_t;
-
-// The place that sets an option. `node` is NULL if the option has its default.
-typedef struct {
-    const char *file;
-    const node_t *node;
-} config_place_t;
 
 // ---- findings -----------------------------------------------------------------------------------
 // Many actors may read the same file.
@@ -57,7 +51,7 @@ PRINTF_LIKE(3, 4) static void report(text_t *out, config_place_t at, const char 
     text_t line = {.arena = out->arena};
     va_list args;
     va_start(args, fmt);
-    text_addf(&line, "%s:%u: %s: ", at.file, at.node->line, at.node->key);
+    text_addf(&line, "%s: %s: ", settings_place_text(out->arena, at), at.node->key);
     text_addv(&line, fmt, args);
     va_end(args);
     text_addc(&line, '\n');
@@ -66,9 +60,7 @@ PRINTF_LIKE(3, 4) static void report(text_t *out, config_place_t at, const char 
 
 static config_place_t place_of(const config_checker_t *c, const checked_actor_t *a,
                                const char *key) {
-    const node_t *set = a->in_topology ? node_get(a->in_topology, key) : NULL;
-    if (set) return (config_place_t){c->topology->file, set};
-    return (config_place_t){a->file, a->in_file ? node_get(a->in_file, key) : NULL};
+    return a->role ? role_place(&a->sources, key) : (config_place_t){0};
 }
 
 static config_place_t either(config_place_t a, config_place_t b) { return a.node ? a : b; }
@@ -131,19 +123,6 @@ static void check_readable(config_checker_t *c, config_place_t at) {
         report(&c->found.warnings, at, "%s: %s", at.node->text, strerror(errno));
 }
 
-// A file such as kubelet.yml is not read, and nothing else would show that.
-static void check_file_name(config_checker_t *c, const checked_actor_t *a) {
-    static const char *const endings[] = {"yml", "yaml.txt", "YAML"};
-    for (size_t i = 0; i < LENGTH_OF(endings) && !a->in_file; i++) {
-        const char *other =
-            arena_printf(c->arena, "%s/%s.%s", c->topology->vars.config, a->role->role, endings[i]);
-        if (access(other, F_OK) == 0)
-            add_once(&c->found.warnings,
-                     arena_printf(c->arena, "%s:1: this file is not read; rename it to %s\n", other,
-                                  a->file));
-    }
-}
-
 // ---- options of one role ------------------------------------------------------------------------
 static void check_apiserver(config_checker_t *c, const checked_actor_t *a) {
     check_named_file(c, place_of(c, a, "encryptionKeys"), sealed_keys_check);
@@ -185,6 +164,16 @@ static void check_registries(config_checker_t *c, const checked_actor_t *a) {
                               args->registries_file));
 }
 
+// A folder without Troupe's plugins is right if a CNI plugin of the user connects the pods.
+static void check_plugins(config_checker_t *c, const checked_actor_t *a) {
+    const char *folder = ((const kubelet_args_t *)a->args)->cni_bin_dir;
+    const config_place_t at = place_of(c, a, "cniBinDir");
+    check_readable(c, at);
+    if (!is_empty(folder) && !access(folder, X_OK) &&
+        access(arena_printf(c->arena, "%s/bridge", folder), X_OK))
+        report(&c->found.notes, at, "%s lacks the CNI plugin bridge", folder);
+}
+
 static void check_kubelet(config_checker_t *c, const checked_actor_t *a) {
     const kubelet_args_t *args = a->args;
     check_registries(c, a);
@@ -193,7 +182,7 @@ static void check_kubelet(config_checker_t *c, const checked_actor_t *a) {
         report(&c->found.warnings, place_of(c, a, "imageGCLowThresholdPercent"),
                "must be less than imageGCHighThresholdPercent");
     check_readable(c, place_of(c, a, "resolvConf"));
-    check_readable(c, place_of(c, a, "cniBinDir"));
+    check_plugins(c, a);
     if (args->cpu_milli < 0)
         report(&c->found.warnings, place_of(c, a, "cpuMilli"), "must not be negative");
     if (args->memory_bytes && args->reserved_memory_bytes >= args->memory_bytes)
@@ -216,21 +205,14 @@ static const struct {
 };
 
 static void check_actor(config_checker_t *c, const topology_actor_t *actor) {
-    checked_actor_t a = {.role = role_find(actor->role), .in_topology = actor->set};
+    checked_actor_t a = {.role = role_find(actor->role)};
     why_t why = {0};
     if (!a.role || !a.role->config) return; // role_check_topology reports mistakes of these
-    if (role_args(a.role, c->topology, actor, c->arena, &a.args, &why)) {
+    if (role_args(a.role, c->topology, actor, c->arena, &a.args, &why) ||
+        role_sources(a.role, c->topology, actor, c->arena, &a.sources, &why)) {
         add_once(&c->found.errors, arena_printf(c->arena, "%s\n", why.text));
         return;
     }
-    CLEANUP(free_charp) char *text = NULL;
-    node_t *root = NULL;
-    size_t len = 0;
-    a.file = role_file(c->arena, c->topology, actor);
-    if (!config_load_file(a.file, &text, &len, NULL) &&
-        !config_tree_parse(c->arena, a.file, text, len, &root, NULL))
-        a.in_file = root;
-    if (!actor->config) check_file_name(c, &a);
     for (const config_rule_t *rule = config_rules; rule->role; rule++)
         if (streq(rule->role, actor->role)) check_rule(c, rule, place_of(c, &a, rule->key));
     for (size_t i = 0; i < LENGTH_OF(role_checks); i++)
@@ -294,15 +276,14 @@ static void check_ranges(config_checker_t *c) {
     if (!proxy) return;
     bool has_own_pods = !streq(proxy->cluster_cidr, CLUSTER_POD_RANGE);
     if (controllers && controllers->allocate_node_ranges && has_own_pods && !own_part.node)
-        check_inside(c, own_pods, controllers->pod_range, proxy->cluster_cidr,
-                     "set only podRange in controllers.yaml");
+        check_inside(c, own_pods, controllers->pod_range, proxy->cluster_cidr, "set only podRange");
     if (server && !streq(proxy->service_cidr, CLUSTER_SERVICE_RANGE))
         check_inside(c, own_services, server->service_range, proxy->service_cidr,
-                     "set only serviceRange in apiserver.yaml");
+                     "set only serviceRange");
     if (own_part.node && (controllers || has_own_pods))
         check_inside(c, own_part, own_part.node->text,
                      has_own_pods ? proxy->cluster_cidr : controllers->pod_range,
-                     "it must be a part of podRange in controllers.yaml");
+                     "it must be a part of podRange");
 }
 
 static void check_domain(config_checker_t *c) {
@@ -313,7 +294,7 @@ static void check_domain(config_checker_t *c) {
                                                            : kubelet->cluster_domain;
     if (!streq(domain, ((const dns_args_t *)dns->args)->cluster_domain))
         report(&c->found.warnings, place_of(c, dns, "clusterDomain"),
-               "pods use %s; set only clusterDomain in kubelet.yaml", domain);
+               "pods use %s; set only clusterDomain in config.yaml", domain);
 }
 
 // A mistake stops only the backups, so it does not keep a master from starting.
@@ -325,13 +306,32 @@ static void check_backups(config_checker_t *c) {
         add_once(&c->found.warnings, arena_printf(c->arena, "%s\n", why.text));
 }
 
+// One config.yaml may serve masters and workers, but a flag is meant for this machine.
+static void check_flags(config_checker_t *c) {
+    settings_t settings;
+    if (settings_load(c->arena, vars_settings(&c->topology->vars), &settings, NULL)) return;
+    for (const setting_t *s = setting_table; s->key; s++) {
+        const config_place_t at = settings_in_flags(&settings, s);
+        if (!s->role || !at.node || at.node->line) continue;
+        const char *role = role_or_backup(s->role) == &backup_role ? "apiserver" : s->role;
+        backup_config_t config;
+        why_t why;
+        if (!role_is_in(c->topology, role))
+            report(&c->found.errors, at, "has no effect, because this machine runs no %s", role);
+        else if (role_or_backup(s->role) == &backup_role &&
+                 backup_config_read(c->arena, &c->topology->vars, &config, &why))
+            add_once(&c->found.errors, arena_printf(c->arena, "%s\n", why.text));
+    }
+}
+
 config_findings_t config_check(arena_t *arena, const topology_t *t) {
     size_t roles_len = 0;
     while (roles[roles_len].role) roles_len++;
-    config_checker_t c = {.arena = arena,
-                          .topology = t,
-                          .first = ARENA_ARRAY(arena, checked_actor_t, roles_len),
-                          .found = {{.arena = arena}, {.arena = arena}}};
+    config_checker_t c = {
+        .arena = arena,
+        .topology = t,
+        .first = ARENA_ARRAY(arena, checked_actor_t, roles_len),
+        .found = {.errors.arena = arena, .warnings.arena = arena, .notes.arena = arena}};
     for (size_t p = 0; p < t->processes_len; p++)
         for (size_t d = 0; d < t->processes[p].dispatchers_len; d++)
             for (size_t a = 0; a < t->processes[p].dispatchers[d].actors_len; a++)
@@ -339,6 +339,8 @@ config_findings_t config_check(arena_t *arena, const topology_t *t) {
     check_ranges(&c);
     check_domain(&c);
     check_backups(&c);
+    check_flags(&c);
+    config_notes(&c.found.notes, t);
     return c.found;
 }
 
@@ -348,12 +350,20 @@ bool config_check_is_new(arena_t *arena, const char *data) {
            access(arena_printf(arena, "%s/store", data), F_OK) < 0;
 }
 
+bool config_check_has_own_cni(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    kubelet_args_t args = {0};
+    return !role_read(role_find("kubelet"), vars, &arena, &args, NULL, NULL) &&
+           !is_empty(args.cni_bin_dir);
+}
+
 static err_t judge(arena_t *arena, const topology_t *t, unsigned flags, why_t *why) {
     config_findings_t found = config_check(arena, t);
     bool is_new = config_check_is_new(arena, t->vars.data);
-    if (found.errors.len || is_new) text_add(&found.errors, text_str(&found.warnings));
+    if (found.errors.len || is_new) add_once(&found.errors, text_str(&found.warnings));
     if (found.errors.len)
         return why_set(why, ERR_INVALID, "%.*s", (int)found.errors.len - 1, found.errors.at);
+    text_add(&found.warnings, text_str(&found.notes));
     for (char *rest = found.warnings.at; flags & CONFIG_CHECK_LOGS && !is_empty(rest);)
         log_warn("troupe", "%s", strsep(&rest, "\n"));
     return is_new && flags & CONFIG_CHECK_ROUTES ? check_host_ranges(arena, t, why) : ERR_OK;

@@ -1,19 +1,20 @@
-// config_check - checks the values of component files, and the files that they name, before
+// config_check - checks the settings and component files, and the files that they name, before
 // anything starts.
 //
 // config.h checks keys, types and numbers. This module checks what a string must look like and
-// whether options agree with each other. It finds two classes of mistakes:
+// whether options agree with each other. It finds three classes of mistakes:
 //
 //     error      Troupe cannot start or run with this value. It is always refused.
 //     warning    Troupe runs, but not as the file intends. Earlier releases accepted such values,
 //                so they are refused only where the data folder is new.
+//     note       A file, key or value has no effect. It is never refused (config_notes.h).
 #pragma once
 #include "cli/troupe/topology/topology.h"
 #include "runtime/base/text.h"
 
 // Each has one line for a mistake: "FILE:LINE: KEY: what is allowed".
 typedef struct {
-    text_t errors, warnings;
+    text_t errors, warnings, notes;
 } config_findings_t;
 
 // Returns all mistakes in the configuration of the topology's actors. In the arena.
@@ -22,9 +23,11 @@ config_findings_t config_check(arena_t *arena, const topology_t *t);
 bool config_check_is_new(arena_t *arena, const char *data);
 
 enum {
-    CONFIG_CHECK_LOGS = 1,   // log the warnings that are not refused
+    CONFIG_CHECK_LOGS = 1,   // log the warnings and notes that are not refused
     CONFIG_CHECK_ROUTES = 2, // refuse a new cluster whose ranges overlap a network of this machine
 };
 // Refuses a start of the topology (a file or "@name") as described above.
 err_t config_check_start(const char *topology, const topology_vars_t *vars, unsigned flags,
                          why_t *why) MUST_USE;
+// Returns true if cniBinDir is set, so that the machine needs no package of CNI plugins.
+bool config_check_has_own_cni(const topology_vars_t *vars);

@@ -140,6 +140,12 @@ static const char *want_threshold(const char *value) {
                  "and an amount, such as memory.available<200Mi or nodefs.available<10%";
 }
 
+// Kubernetes reads 500m as half a byte.
+static const char *want_whole_amount(const char *value) {
+    return has_suffix(value, "m") ? "an amount in bytes, such as 500Mi (m means thousandths)"
+                                  : NULL;
+}
+
 static const char *want_reclaim(const char *value) {
     return pressure_reclaim_is_valid(value)
                ? NULL
@@ -199,6 +205,9 @@ const config_rule_t config_rules[] = {
     {"kubelet", "evictionHard", want_threshold, .is_required = true, .is_error = true},
     {"kubelet", "evictionSoft", want_threshold, .is_required = true, .is_error = true},
     {"kubelet", "evictionMinimumReclaim", want_reclaim, .is_required = true, .is_error = true},
+    {"kubelet", "evictionHard", want_whole_amount},
+    {"kubelet", "evictionSoft", want_whole_amount},
+    {"kubelet", "evictionMinimumReclaim", want_whole_amount},
     {"kubelet", "sandboxImage", want_image},
     {"kubelet", "cniBinDir", want_absolute},
     {"kubelet", "bridge", want_device},

@@ -42,7 +42,7 @@ typedef struct {
 } child_options_t;
 
 static const option_t options[] = {
-    VARS_OPTIONS(child_options_t, vars),
+    VARS_NODE_OPTIONS(child_options_t, vars),
     {"topology", 0, OPTION_STRING, offsetof(child_options_t, topology), "FILE", NULL},
     {"process", 0, OPTION_STRING, offsetof(child_options_t, process), "NAME", NULL},
     {"parent", 0, OPTION_COUNT, offsetof(child_options_t, parent), "PID", NULL},

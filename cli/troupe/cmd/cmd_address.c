@@ -15,7 +15,7 @@ typedef struct {
 } address_args_t;
 
 static const option_t options[] = {
-    VARS_OPTIONS(address_args_t, vars),
+    VARS_FOLDER_OPTIONS(address_args_t, vars),
     {"help", 'h', OPTION_FLAG, offsetof(address_args_t, help), NULL, "this text"},
     {NULL},
 };

@@ -26,7 +26,7 @@ typedef struct {
 } backup_flags_t;
 
 static const option_t options[] = {
-    VARS_OPTIONS(backup_flags_t, ops.vars),
+    VARS_FOLDER_OPTIONS(backup_flags_t, ops.vars),
     {"scheduled", 0, OPTION_FLAG, offsetof(backup_flags_t, is_scheduled), NULL, NULL},
     {"repeat-hook", 0, OPTION_FLAG, offsetof(backup_flags_t, repeats_hook), NULL, NULL},
     {"help", 'h', OPTION_FLAG, offsetof(backup_flags_t, ops.help), NULL, "this text"},
@@ -182,7 +182,7 @@ static err_t check_destination(const backup_job_t *job, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
     const char *mark = arena_printf(job->arena, "%s/backup-elsewhere", vars->data);
     bool is_marked = !access(mark, F_OK);
-    if (is_marked && !c->has_file)
+    if (is_marked && !c->has_place)
         return why_set(why, ERR_NOT_FOUND,
                        "%s is written, but `dir` and `hook` are lost: %s/backup.yaml is missing or "
                        "empty. Put it back, or type: echo 'kind: Backup' | sudo tee %s/backup.yaml",
@@ -225,7 +225,7 @@ static err_t check_encryption(const backup_job_t *job, why_t *why) {
                        "the last backup was encrypted, and `recipients` in %s/backup.yaml has no "
                        "value. Put the keys back. For backups in plain text, delete that line",
                        vars->config);
-    if (job->config.has_file || !was_encrypted) return ERR_OK;
+    if (job->config.has_encryption || !was_encrypted) return ERR_OK;
     return why_set(why, ERR_NOT_FOUND,
                    "the last backup was encrypted, and %s/backup.yaml is missing or empty. Put it "
                    "back. For backups in plain text: echo 'kind: Backup' | sudo tee %s/backup.yaml",

@@ -44,7 +44,7 @@ static const option_t options[] = {
      "how long a difference may last, and a test pod retries a request [30]"},
     {"no-traffic", 0, OPTION_FLAG, offsetof(check_args_t, no_traffic), NULL,
      "start no test pods; the check then changes nothing"},
-    VARS_OPTIONS(check_args_t, vars),
+    VARS_FOLDER_OPTIONS(check_args_t, vars),
     {"help", 'h', OPTION_FLAG, offsetof(check_args_t, help), NULL, "this text"},
     {NULL},
 };
@@ -80,7 +80,8 @@ static void report_files(check_report_t *report, arena_t *arena, const topology_
     check_report_add(report,
                      config_check_is_new(arena, t->vars.data) ? CHECK_FAILED : CHECK_WARNING,
                      "configuration", text_str(&found.warnings));
-    if (!report->failures && !found.warnings.len)
+    check_report_add(report, CHECK_WARNING, "configuration", text_str(&found.notes));
+    if (!report->failures && !found.warnings.len && !found.notes.len)
         check_report_add(report, CHECK_OK, "configuration", "no mistakes");
 }
 
@@ -97,7 +98,8 @@ static void report_requirements(check_report_t *report, arena_t *arena, const to
     const gateway_args_t *gateway = role_first_args("gateway", t, arena);
     text_t missing = {.arena = arena};
     unsigned role = needs_of(t);
-    requirements_missing_here(&missing, role);
+    unsigned waived = config_check_has_own_cni(&t->vars) ? REQUIREMENTS_OWN_CNI : 0;
+    requirements_missing_here(&missing, role | waived);
     if (gateway && gateway->port && role != NEEDED_BY_MASTER)
         requirements_port_here(&missing, arena_printf(arena, "%d", (int)gateway->port));
     check_report_add(report, CHECK_FAILED, "machine", text_str(&missing));

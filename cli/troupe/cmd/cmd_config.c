@@ -1,148 +1,172 @@
-// config - prints a role's component file with every field, its meaning and default: the answer to
-// "what can I set?".
+// cmd_config - shows, sets and explains the settings of the cluster and of this machine.
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/topology/role.h"
-#include "runtime/actor/timeouts.h"
+#include "cli/troupe/config/option_text.h"
+#include "cli/troupe/config/setting_docs.h"
+#include "cli/troupe/config/setting_show.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/vars.h"
+#include <errno.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { WORDS_MAX = 32 };
 
 typedef struct {
-    bool help;
+    topology_vars_t vars;
+    bool is_external, help;
+    const char *const *words; // those after show, set or explain
+    size_t len;
 } config_options_t;
+
 static const option_t options[] = {
+    {"external", 0, OPTION_FLAG, offsetof(config_options_t, is_external), NULL,
+     "set apiAddress: a load balancer has the address; the masters do not hold it"},
+    VARS_FOLDER_OPTIONS(config_options_t, vars),
     {"help", 'h', OPTION_FLAG, offsetof(config_options_t, help), NULL, "this text"},
     {NULL},
 };
 
-static void print_duration(text_t *out, int64_t ms) {
-    static const struct {
-        const char *unit;
-        int64_t ms;
-    } units[] = {{"h", 3600000}, {"m", 60000}, {"s", 1000}, {"ms", 1}};
-    if (ms == 0) text_add(out, "0s");
-    for (size_t i = 0; i < LENGTH_OF(units); i++) {
-        if (ms / units[i].ms)
-            text_addf(out, "%lld%s", (long long)(ms / units[i].ms), units[i].unit);
-        ms %= units[i].ms;
+// ---- show ---------------------------------------------------------------------------------------
+// Loads the topology of the last start, else the one that `troupe up` would start.
+static err_t load_topology(arena_t *arena, const topology_vars_t *vars, topology_t *ret,
+                           why_t *why) {
+    const char *prepared = arena_printf(arena, "%s/topology.yaml", vars->config);
+    const char *file = access(prepared, R_OK) ? "@all-in-one" : prepared;
+    last_start_t last;
+    if (!last_start_load(arena, vars->data, &last, NULL) && last.topology) file = last.topology;
+    return topology_load(arena, file, vars, ret, why);
+}
+
+static bool is_newer(const char *path, const char *other) {
+    struct stat a, b;
+    if (stat(path, &a) || stat(other, &b)) return false;
+    return a.st_mtim.tv_sec != b.st_mtim.tv_sec ? a.st_mtim.tv_sec > b.st_mtim.tv_sec
+                                                : a.st_mtim.tv_nsec > b.st_mtim.tv_nsec;
+}
+
+// The table has the values of the files, and Troupe reads most of them only at its start.
+static void warn_of_files(arena_t *arena, const topology_t *t) {
+    const char *pid_file = vars_pid_file(arena, &t->vars);
+    const char *changed = settings_file(arena, vars_settings(&t->vars));
+    for (const role_t *role = roles; role->role && !is_newer(changed, pid_file); role++)
+        changed = role_file(arena, t, &(topology_actor_t){.role = role->role});
+    if (is_newer(changed, pid_file))
+        fprintf(stderr, "warning: %s was changed after the start; restart Troupe to apply it\n",
+                changed);
+    if (access(t->vars.data, X_OK) && errno == EACCES)
+        fprintf(stderr, "warning: the flags in %s are not shown; try sudo\n", t->vars.data);
+}
+
+static err_t read_cluster(arena_t *arena, topology_vars_t *vars, setting_view_t *view, why_t *why) {
+    cluster_values_t *values = ARENA_NEW(arena, cluster_values_t);
+    client_t *client = NULL;
+    void *kubernetes = NULL;
+    err_t err = cluster_ops_connect(arena, vars, &client, why);
+    if (!err) err = cluster_ops_read(client, arena, values, why);
+    if (!err) view->cluster = values;
+    if (!err &&
+        !admin_get(client, arena, &service_kind, "default", "kubernetes", &kubernetes, NULL))
+        view->kubernetes = kubernetes;
+    client_destroy(&client);
+    return err;
+}
+
+static err_t show(arena_t *arena, config_options_t *o, text_t *out, why_t *why) {
+    topology_t topology;
+    setting_view_t view = {.topology = &topology, .keys = o->words, .keys_len = o->len};
+    bool needs_cluster = false;
+    for (size_t i = 0; i < o->len; i++) {
+        if (cluster_keys_check_any(o->words[i], why)) return ERR_NOT_FOUND;
+        needs_cluster |= cluster_key_find(o->words[i]) != NULL;
     }
+    topology_vars_t vars = o->vars;
+    err_t err = read_cluster(arena, &vars, &view, why);
+    if (err && needs_cluster) return err;
+    if (err && !o->len)
+        fputs("The settings of the cluster are shown only on a running master.\n", stderr);
+    vars_follow_socket(arena, &o->vars);
+    err = admin_vars_complete(arena, &o->vars, why);
+    if (!err) err = load_topology(arena, &o->vars, &topology, why);
+    if (!err) warn_of_files(arena, &topology);
+    return err ? err : setting_show(out, &view, why);
 }
 
-static void print_bytes(text_t *out, int64_t bytes) {
-    static const struct {
-        const char *unit;
-        int64_t bytes;
-    } units[] = {{"Gi", 1 << 30}, {"Mi", 1 << 20}, {"Ki", 1 << 10}};
-    for (size_t i = 0; i < LENGTH_OF(units); i++)
-        if (bytes && bytes % units[i].bytes == 0) {
-            text_addf(out, "%lld%s", (long long)(bytes / units[i].bytes), units[i].unit);
-            return;
-        }
-    text_addf(out, "%lld", (long long)bytes);
+// ---- the other words ----------------------------------------------------------------------------
+static err_t set(arena_t *arena, config_options_t *o, why_t *why) {
+    cluster_change_t change;
+    cluster_values_t old, now;
+    if (!o->len) return why_set(why, ERR_USAGE, "set: want KEY=VALUE, such as policies=on");
+    err_t err = cluster_change_parse(arena, o->words, o->len, &change, why);
+    if (err) return err;
+    if (o->is_external && is_empty(change.address))
+        return why_set(why, ERR_USAGE, "--external needs " CLUSTER_KEY_ADDRESS "=ADDRESS");
+    change.is_external = o->is_external;
+    err = cluster_ops_change(arena, &o->vars, &change, &old, &now, why);
+    if (err) return err;
+    for (size_t i = 0; i < o->len; i++)
+        if (!has_prefix(o->words[i], CLUSTER_KEY_TIMEOUTS "=") &&
+            !has_prefix(o->words[i], CLUSTER_KEY_ADDRESS "="))
+            puts(o->words[i]);
+    if (change.timeouts) cluster_values_print_timeouts(arena, &old, &now);
+    if (change.address) cluster_values_print_address(arena, &o->vars, &now, true);
+    return ERR_OK;
 }
 
-static void print_number(text_t *out, config_type_t type, int64_t value) {
-    if (type == CONFIG_DURATION_MS)
-        print_duration(out, value);
-    else if (type == CONFIG_BYTES)
-        print_bytes(out, value);
+// `name` NULL: lists the roles that have a component file.
+static err_t print_role(text_t *out, const char *name, why_t *why) {
+    if (!name) {
+        for (const role_t *r = roles; r->role; r++)
+            if (r->config) text_addf(out, "%-12s kind: %s\n", r->role, r->config_kind);
+        text_addf(out, "%-12s kind: %s\n", backup_role.role, backup_role.config_kind);
+        return ERR_OK;
+    }
+    const role_t *role = role_or_backup(name);
+    if (!role || !role->config)
+        return why_set(why, ERR_NOT_FOUND,
+                       "no role %s has a configuration file; say show, set, explain or schema",
+                       name);
+    option_text_file(out, role);
+    return ERR_OK;
+}
+
+static err_t run(arena_t *arena, config_options_t *o, const char *word, text_t *out, why_t *why) {
+    if (word && streq(word, "set")) return set(arena, o, why);
+    if (o->is_external) return why_set(why, ERR_USAGE, "--external is an option of `set`");
+    if (!word) return print_role(out, NULL, why);
+    if (streq(word, "show")) return show(arena, o, out, why);
+    if (streq(word, "explain") && o->len <= 1)
+        return setting_docs_explain(out, o->len ? o->words[0] : NULL, why);
+    if (o->len) return why_set(why, ERR_USAGE, "%s: unexpected argument", o->words[o->len - 1]);
+    if (streq(word, "schema"))
+        setting_docs_schema(out);
+    else if (streq(word, "reference"))
+        setting_docs_reference(out);
     else
-        text_addf(out, "%lld", (long long)value);
-}
-
-static void print_value(text_t *out, const config_field_t *f, const void *at) {
-    const config_strings_t *strings = at;
-    switch (f->type) {
-    case CONFIG_STRING: text_addf(out, "\"%s\"", or_empty(*(const char *const *)at)); return;
-    case CONFIG_BOOL: text_add(out, *(const bool *)at ? "true" : "false"); return;
-    case CONFIG_STRINGS:
-        text_addc(out, '[');
-        for (size_t i = 0; i < strings->len; i++)
-            text_addf(out, "%s\"%s\"", i ? ", " : "", strings->at[i]);
-        text_addc(out, ']');
-        return;
-    case CONFIG_INT:
-    case CONFIG_DURATION_MS:
-    case CONFIG_BYTES: print_number(out, f->type, *(const int64_t *)at); return;
-    }
-    abort();
-}
-
-static const char *type_text(config_type_t type) {
-    static const char *const texts[] = {
-        [CONFIG_STRING] = "STRING",   [CONFIG_INT] = "NUMBER",
-        [CONFIG_BOOL] = "true|false", [CONFIG_DURATION_MS] = "DURATION",
-        [CONFIG_BYTES] = "SIZE",      [CONFIG_STRINGS] = "[STRING, ...]"};
-    return texts[type];
-}
-
-// Options that follow the cluster's timeouts are shown with the standard ones.
-static const void *default_of(const role_t *role, const config_field_t *f) {
-    static const struct {
-        const char *key;
-        const int64_t *value;
-    } timeouts[] = {{"defaultTolerationSeconds", &timeouts_standard.toleration_s},
-                    {"nodeSilentAfter", &timeouts_standard.node_silent_ms},
-                    {"nodeUnheardAfter", &timeouts_standard.node_unheard_ms},
-                    {"nodeRestartWait", &timeouts_standard.node_restart_ms}};
-    for (size_t i = 0; i < LENGTH_OF(timeouts); i++)
-        if (streq(timeouts[i].key, f->key)) return timeouts[i].value;
-    return (const char *)role->defaults + f->offset;
-}
-
-static void print_field(text_t *out, const role_t *role, const config_field_t *f) {
-    text_addf(out, "\n# %s", or_empty(f->help));
-    if (f->max && f->max < INT32_MAX) {
-        text_add(out, " (");
-        print_number(out, f->type, f->min);
-        text_add(out, " to ");
-        print_number(out, f->type, f->max);
-        text_add(out, ")");
-    }
-    text_addf(out, "\n#%s: ", f->key);
-    if (role->defaults)
-        print_value(out, f, default_of(role, f));
-    else
-        text_add(out, type_text(f->type)); // the actor itself knows its default
-    text_addc(out, '\n');
-}
-
-void role_print_config(text_t *out, const role_t *role) {
-    text_addf(out,
-              "# Configuration file of the role %s. It is read from %s.yaml in the config folder "
-              "(/etc/troupe);\n",
-              role->role, role->role);
-    text_addf(out, "# what is not set keeps its default. A wrong key, type or range is refused at "
-                   "the start.\n");
-    text_addf(out, "kind: %s\n", role->config_kind);
-    for (const config_field_t *f = role->config; f->key; f++) print_field(out, role, f);
-}
-
-static err_t list_roles(void) {
-    for (const role_t *r = roles; r->role; r++)
-        if (r->config) printf("%-12s kind: %s\n", r->role, r->config_kind);
-    printf("%-12s kind: %s\n", backup_role.role, backup_role.config_kind);
+        return print_role(out, word, why);
     return ERR_OK;
 }
 
 err_t cmd_config(int argc, char **argv, why_t *why) {
-    config_options_t o = {0};
-    const char *name = NULL;
-    size_t positional_len;
-    err_t e = options_parse(options, argc - 1, argv + 1, &o, &name, 1, &positional_len, why);
-    if (e) return e;
+    const char *words[WORDS_MAX] = {NULL};
+    config_options_t o = {.words = words + 1};
+    size_t len = 0;
+    err_t err = options_parse(options, argc - 1, argv + 1, &o, words, WORDS_MAX, &len, why);
+    if (err) return err;
     if (o.help)
-        return cmd_help("troupe config [ROLE]",
-                        "Prints the configuration file of a role: every key, what it means, its "
-                        "default. Without a role:\n"
-                        "which roles have one.\n\n"
-                        "    troupe config kubelet > /etc/troupe/kubelet.yaml",
-                        options);
-    if (!name) return list_roles();
-    const role_t *role = streq(name, backup_role.role) ? &backup_role : role_find(name);
-    if (!role || !role->config)
-        return why_set(why, ERR_NOT_FOUND, "no role %s has a configuration file", name);
-    text_t out = TEXT_HEAP;
-    role_print_config(&out, role);
-    fputs(text_str(&out), stdout);
-    text_done(&out);
-    return ERR_OK;
+        return cmd_help(
+            "troupe config show [KEY...] | set KEY=VALUE... | explain [KEY] | schema | ROLE",
+            "show     prints each setting of the cluster and of this machine, and its source\n"
+            "set      changes settings of the cluster; all machines follow without a restart\n"
+            "explain  describes one setting, or lists all\n"
+            "schema   prints the JSON schema of config.yaml, for editors\n"
+            "ROLE     prints the component file of a role, such as kubelet, with every option\n\n"
+            "The settings of a machine are in /etc/troupe/config.yaml.",
+            options);
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t out = {.arena = &arena};
+    o.len = len ? len - 1 : 0;
+    err = run(&arena, &o, words[0], &out, why);
+    if (!err) fputs(text_str(&out), stdout);
+    return err;
 }

@@ -11,11 +11,11 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/lock.h"
+#include "cli/troupe/topology/role.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/fs.h"
-#include "runtime/io/config_tree.h"
 #include <unistd.h>
 
 enum { ID_SHOWN = 13, WORDS_MAX = 256, UNPACK_TIMEOUT_MS = 60 * 60 * 1000 };
@@ -27,7 +27,7 @@ typedef struct {
 } image_flags_t;
 
 static const option_t options[] = {
-    VARS_OPTIONS(image_flags_t, vars),
+    VARS_FOLDER_OPTIONS(image_flags_t, vars),
     {"socket", 0, OPTION_STRING, offsetof(image_flags_t, socket), "PATH",
      "containerd's [RUN/containerd.sock]"},
     {"unused", 0, OPTION_FLAG, offsetof(image_flags_t, unused), NULL,
@@ -159,11 +159,7 @@ static err_t read_node(node_images_t *node, const char *const *names, size_t len
 static kubelet_args_t kubelet_args_of(const image_flags_t *flags, arena_t *arena) {
     // Simulated, so that no address is looked up.
     kubelet_args_t args = {.simulated = true, .data_dir = flags->vars.data};
-    const char *file = arena_printf(arena, "%s/kubelet.yaml", flags->vars.config);
-    CLEANUP(free_charp) char *text = NULL;
-    size_t len;
-    if (!config_load_file(file, &text, &len, NULL))
-        (void)!config_read(arena, file, text, len, "Kubelet", kubelet_config, &args, NULL);
+    (void)!role_read(role_find("kubelet"), &flags->vars, arena, &args, NULL, NULL);
     return kubelet_args_filled(arena, &args, "");
 }
 

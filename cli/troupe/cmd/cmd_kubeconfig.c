@@ -19,7 +19,7 @@ static const option_t options[] = {
      "group of the user [without --user: system:masters, which may do everything; else none]"},
     {"pki-dir", 0, OPTION_STRING, offsetof(kubeconfig_args_t, pki), "DIR",
      "folder of the cluster's CA [DATA/pki]"},
-    VARS_OPTIONS(kubeconfig_args_t, vars),
+    VARS_FOLDER_OPTIONS(kubeconfig_args_t, vars),
     {"help", 'h', OPTION_FLAG, offsetof(kubeconfig_args_t, help), NULL, "this text"},
     {NULL},
 };

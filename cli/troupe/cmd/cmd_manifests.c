@@ -22,7 +22,7 @@ typedef struct {
 } manifests_flags_t;
 
 static const option_t options[] = {
-    VARS_OPTIONS(manifests_flags_t, vars),
+    VARS_FOLDER_OPTIONS(manifests_flags_t, vars),
     {"scheduled", 0, OPTION_FLAG, offsetof(manifests_flags_t, is_scheduled), NULL, NULL},
     {"first", 0, OPTION_FLAG, offsetof(manifests_flags_t, is_first), NULL, NULL},
     {"help", 'h', OPTION_FLAG, offsetof(manifests_flags_t, help), NULL, "this text"},

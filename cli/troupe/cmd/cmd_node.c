@@ -24,7 +24,7 @@ typedef struct {
 } node_options_t;
 
 static const option_t options[] = {
-    VARS_OPTIONS(node_options_t, vars),
+    VARS_FOLDER_OPTIONS(node_options_t, vars),
     {"socket", 0, OPTION_STRING, offsetof(node_options_t, socket), "PATH",
      "containerd's [RUN/containerd.sock]"},
     {"all", 'a', OPTION_FLAG, offsetof(node_options_t, all), NULL,

@@ -44,7 +44,7 @@ static const option_t options[] = {
      "the private key for an encrypted backup"},
     {"keys", 0, OPTION_FLAG, offsetof(restore_flags_t, only_keys), NULL,
      "only put this master's missing or damaged keys back; the objects stay as they are"},
-    VARS_OPTIONS(restore_flags_t, ops.vars),
+    VARS_NODE_OPTIONS(restore_flags_t, ops.vars),
     {"yes", 'y', OPTION_FLAG, offsetof(restore_flags_t, ops.yes), NULL, "do not ask"},
     {"dry-run", 0, OPTION_FLAG, offsetof(restore_flags_t, ops.dry_run), NULL,
      "verify the file and say what would be done"},
@@ -253,6 +253,7 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
     if (!err) err = write_store(job, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "config/", why);
+    if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_FLAGS_FILE, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "/", why);
     if (!err) err = backup_files_merge_keys(job->arena, files, job->topology, vars, why);
     if (!err) err = follow_address(job, why);

@@ -16,7 +16,7 @@ static const option_t options[] = {
      "machine: all machines, one after the other"},
     {"timeout", 0, OPTION_COUNT, offsetof(rotation_t, ops.timeout_s), "SECONDS",
      "how long to wait for a machine [30]"},
-    VARS_OPTIONS(rotation_t, ops.vars),
+    VARS_FOLDER_OPTIONS(rotation_t, ops.vars),
     {"help", 'h', OPTION_FLAG, offsetof(rotation_t, ops.help), NULL, "this text"},
     {NULL},
 };

@@ -8,7 +8,7 @@ typedef struct {
 } status_flags_t;
 
 static const option_t options[] = {
-    VARS_OPTIONS(status_flags_t, ops.vars),
+    VARS_FOLDER_OPTIONS(status_flags_t, ops.vars),
     {"help", 'h', OPTION_FLAG, offsetof(status_flags_t, ops.help), NULL, "this text"},
     {NULL},
 };
@@ -27,7 +27,7 @@ err_t cmd_status(int argc, char **argv, why_t *why) {
     arena_t arena = {0};
     cluster_status_t now = {0};
     topology_vars_t *vars = &status.ops.vars;
-    if (!vars->run && !vars->data) vars->run = vars_socket_folder(&arena);
+    vars_follow_socket(&arena, vars);
     bool is_dev = vars->run && !vars->data && dev_folder_is(vars->run);
     if (is_dev) vars->data = vars->run;
     err = store_vars_complete(&arena, &status.ops.vars, why);

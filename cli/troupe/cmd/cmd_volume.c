@@ -19,7 +19,7 @@ typedef struct {
 } volume_args_t;
 
 static const option_t options[] = {
-    VARS_OPTIONS(volume_args_t, vars),
+    VARS_FOLDER_OPTIONS(volume_args_t, vars),
     {"namespace-uid", 0, OPTION_STRING, offsetof(volume_args_t, namespace_uid), "UID",
      "restore: the UID of NAMESPACE, if the command asks for it"},
     {"help", 'h', OPTION_FLAG, offsetof(volume_args_t, help), NULL, "this text"},

@@ -31,6 +31,7 @@ static const char *const own_names[] = {
     "containerd.*",
     "devices.state",
     "disks",
+    "flags.yaml",
     "former-master",
     "had-registries",
     "images-unpacked",

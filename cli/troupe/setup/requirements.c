@@ -39,8 +39,10 @@ static void say_missing(text_t *out, const host_requirement_t *r, text_t *packag
 
 void requirements_missing(text_t *out, unsigned role, requirement_has_fn *has, void *arg) {
     text_t packages = TEXT_HEAP;
-    for (const host_requirement_t *r = requirements; r->name; r++)
+    for (const host_requirement_t *r = requirements; r->name; r++) {
+        if (r->type == REQUIREMENT_FILE && role & REQUIREMENTS_OWN_CNI) continue;
         if ((r->roles & role) && !has(arg, r->type, r->name)) say_missing(out, r, &packages);
+    }
     if (packages.len) text_addf(out, "packages are missing: apt install%s\n", text_str(&packages));
     text_done(&packages);
 }

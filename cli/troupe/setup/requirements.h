@@ -18,6 +18,7 @@ typedef struct {
 } host_requirement_t;
 
 enum { NEEDED_BY_MASTER = 1, NEEDED_BY_WORKER = 2, NEEDED_BY_WITNESS = 4 };
+enum { REQUIREMENTS_OWN_CNI = 256 }; // added to a role: the CNI plugins are in a folder of the user
 extern const host_requirement_t requirements[]; // ends with an empty row
 
 // Is it there? Of a port: is it free?

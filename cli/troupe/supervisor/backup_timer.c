@@ -25,7 +25,7 @@ static backup_config_t config_of(arena_t *arena, const topology_vars_t *vars) {
 static void pause_for(backup_timer_t *t, int64_t wait_ms) {
     CLEANUP(arena_done) arena_t arena = {0};
     const backup_config_t config = config_of(&arena, t->vars);
-    if (config.has_file) t->interval_ms = config.interval_ms;
+    if (config.has_interval) t->interval_ms = config.interval_ms;
     if (wait_ms > PAUSE_MS) wait_ms = PAUSE_MS;
     if (t->interval_ms && t->interval_ms < wait_ms) wait_ms = t->interval_ms;
     t->due_ms = clock_monotonic_ms() + (wait_ms > PAUSE_MIN_MS ? wait_ms : PAUSE_MIN_MS);

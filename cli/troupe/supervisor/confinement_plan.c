@@ -214,6 +214,8 @@ err_t confinement_plan(arena_t *arena, const topology_t *t, const topology_proce
     placement_each(t, add_actor, &n);
     add_links(&n, of);
     if (of->user == TOPOLOGY_USER_CONTROL) add_control(&n, of);
+    need_file(&n, settings_file(arena, vars_settings(&t->vars)));
+    need_file(&n, settings_flags_file(arena, vars_settings(&t->vars)));
     need_file(&n, placement_file(arena, &t->vars));
     grant(&n, keeper_op_append, log_copy_path(), KEEPER_EXACT, NULL);
     grant(&n, jail_op_check, JAIL_SUBJECT, KEEPER_EXACT, jail);

@@ -1,6 +1,7 @@
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/settings/settings.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/unit.h"
@@ -34,7 +35,10 @@ bool service_is_by_unit(const cluster_options_t *o) {
 }
 
 err_t service_up(arena_t *arena, const cluster_options_t *o, why_t *why) {
-    err_t err = start_unit(arena, o, why);
+    // The unit has a command line of its own, and finds the flags in the data folder.
+    err_t err = o->vars.flags.len ? fs_make_dirs(o->vars.data, 0700, why) : ERR_OK;
+    if (!err) err = settings_save_flags(vars_settings(&o->vars), why);
+    if (!err) err = start_unit(arena, o, why);
     const char *path = own_kubeconfig_path(arena, &o->vars), *user = getenv("SUDO_UID");
     if (err || access(path, F_OK) < 0) return err;
     // The unit has written the file, and has no calling user.
@@ -62,7 +66,8 @@ static err_t start_in_background(const topology_vars_t *vars, const char *topolo
                           vars->data, "--run-dir", vars->run,   "--config-dir", vars->config,
                           "--node",   vars->node,  "--node-ip", vars->node_ip,  NULL};
     if (has_prefix(topology, "@all-in-one")) argv[1] = "up"; // which also writes RUN/kubeconfig
-    if (vars->node_ip_is_detected) argv[LENGTH_OF(argv) - 3] = NULL; // without --node-ip
+    if (vars->node_ip_is_detected || vars->node_ip_is_of_file)
+        argv[LENGTH_OF(argv) - 3] = NULL; // without --node-ip
     cluster_options_t options = {.vars = *vars, .topology = topology, .background = true};
     options.wait_s = SETUP_WAIT_S;
     return cluster_start(&options, (char **)(void *)argv, why);

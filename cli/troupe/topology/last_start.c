@@ -1,5 +1,6 @@
 #include "cli/troupe/topology/last_start.h"
 #include "actors/store/store_actor.h"
+#include "cli/troupe/settings/settings.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/text.h"
@@ -8,6 +9,7 @@
 
 #define DETECTED "# nodeIP was detected, and follows the machine.\n"
 #define GIVEN    "# nodeIP was given by --node-ip.\n"
+#define OF_FILE  "# The flag stands for nodeIP in config.yaml.\n"
 #define RECORDED "# The file in-use records which cluster this folder belongs to.\n"
 
 static const config_field_t fields[] = {
@@ -42,6 +44,7 @@ err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t
                  "-d` with the options of the first start",
                  file);
     ret->vars.node_ip_is_detected = !e && was_detected(arena, text, ret->vars.node_ip);
+    ret->vars.node_ip_is_of_file = strstr(text, OF_FILE);
     ret->lacks_origin = !strstr(text, GIVEN) && !strstr(text, DETECTED);
     ret->is_of_earlier_release = !strstr(text, RECORDED);
     return e;
@@ -71,9 +74,11 @@ err_t last_start_save(const last_start_t *start, why_t *why) {
         add_quoted(&text, value_of(start, f));
     }
     text_add(&text, start->vars.node_ip_is_detected ? DETECTED : GIVEN);
+    if (start->vars.node_ip_is_of_file) text_add(&text, OF_FILE);
     text_add(&text, RECORDED);
     const char *file = last_start_file(&arena, start->vars.data);
-    err_t e = fs_replace(file, text.at, text.len, 0600, why);
+    err_t e = settings_save_flags(vars_settings(&start->vars), why);
+    if (!e) e = fs_replace(file, text.at, text.len, 0600, why);
     text_done(&text);
     arena_done(&arena);
     return e;
@@ -83,7 +88,9 @@ bool last_start_eq(const last_start_t *a, const last_start_t *b) {
     for (const config_field_t *f = fields; f->key; f++)
         if (!streq(value_of(a, f), value_of(b, f))) return false;
     return a->vars.node_ip_is_detected == b->vars.node_ip_is_detected &&
-           a->lacks_origin == b->lacks_origin &&
+           a->vars.node_ip_is_of_file == b->vars.node_ip_is_of_file &&
+           !settings_has_new_flags(vars_settings(&a->vars)) &&
+           !settings_has_new_flags(vars_settings(&b->vars)) && a->lacks_origin == b->lacks_origin &&
            a->is_of_earlier_release == b->is_of_earlier_release;
 }
 
@@ -91,6 +98,7 @@ void last_start_keep_node_ip(const last_start_t *last, topology_vars_t *vars) {
     if (vars->node_ip) return;
     vars->node_ip = last->vars.node_ip;
     vars->node_ip_is_detected = last->vars.node_ip_is_detected;
+    vars->node_ip_is_of_file = last->vars.node_ip_is_of_file;
 }
 
 // These start anew with what the command line says; all others belong to a larger cluster.

@@ -20,7 +20,9 @@ typedef struct {
 const char *last_start_file(arena_t *arena, const char *data);
 // A missing file is no error: ret->topology is NULL then. All in the arena.
 err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t *why) MUST_USE;
-err_t last_start_save(const last_start_t *start, why_t *why) MUST_USE; // in start->vars.data
+// Writes into start->vars.data, also the flags of settings.h.
+err_t last_start_save(const last_start_t *start, why_t *why) MUST_USE;
+// Returns false also if one of them has flags that are not stored yet.
 bool last_start_eq(const last_start_t *a, const last_start_t *b);
 
 // Takes the address of the last start, and whether it was detected, unless vars has one.

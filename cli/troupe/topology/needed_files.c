@@ -5,11 +5,11 @@
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/fs.h"
 
-enum { NEEDED_FILES = 3, CONFIG_MAX_BYTES = 1 << 20 };
+enum { NEEDED_FILES = 5, CONFIG_MAX_BYTES = 1 << 20 };
 
 typedef struct {
     const char *path;
-    const char *option, *kind;
+    const char *option, *least; // `least`: the text of the file without options
     bool is_in_use;
     bool is_blank; // missing, empty, or only comments
 } needed_file_t;
@@ -31,9 +31,20 @@ static needed_file_t config_file(arena_t *arena, const topology_t *t, const char
     const char *path = arena_printf(arena, "%s/%s.yaml", t->vars.config, role);
     return (needed_file_t){.path = path,
                            .option = option,
-                           .kind = kind,
+                           .least = arena_printf(arena, "kind: %s", kind),
                            .is_in_use = !is_empty(value),
                            .is_blank = is_blank(arena, path)};
+}
+
+// `map` is the content of config.yaml or of the file of flags.
+static needed_file_t settings_map(arena_t *arena, const char *path, const node_t *map) {
+    needed_file_t file = {.path = path,
+                          .option = "auditPolicy, encryptionKeys or another one that protects",
+                          .least = "{}",
+                          .is_blank = is_blank(arena, path)};
+    for (const setting_t *s = setting_table; s->key; s++)
+        file.is_in_use |= s->traits & SETTING_PROTECTS && node_get(map, s->key);
+    return file;
 }
 
 static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NEEDED_FILES]) {
@@ -56,6 +67,11 @@ static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NE
     ret[2].is_in_use |= kubelet && (kubelet->volume_trash_ms > KUBELET_TRASH_DEFAULT_MS ||
                                     streq(or_empty(kubelet->node_log_dir), "none") ||
                                     !is_empty(kubelet->address) || !is_empty(kubelet->socket));
+    settings_t settings;
+    (void)!settings_load(arena, vars_settings(&t->vars), &settings,
+                         NULL); // config_check reports mistakes
+    ret[3] = settings_map(arena, settings.file, settings.in_file);
+    ret[4] = settings_map(arena, settings.flags_file, settings.in_flags);
 }
 
 // The file may have been in another folder: --config-dir can be mistyped.
@@ -82,7 +98,7 @@ err_t needed_files_check(const topology_t *t, const char *record, why_t *why) {
         if (is_missed(&arena, f, record))
             return why_set(why, ERR_NOT_FOUND,
                            "%s had the option %s, and is missing or empty. Put it back. To start "
-                           "without that option: echo 'kind: %s' | sudo tee %s",
-                           f->path, f->option, f->kind, f->path);
+                           "without that option: echo '%s' | sudo tee %s",
+                           f->path, f->option, f->least, f->path);
     return ERR_OK;
 }

@@ -1,29 +1,14 @@
 #include "cli/troupe/topology/role.h"
 #include "actors/kubelet/kubelet.h"
-#include "runtime/base/fs.h"
+#include "cli/troupe/settings/value_forms.h"
 #include "runtime/base/vec.h"
 #include "runtime/format/ip.h"
-#include <errno.h>
 #include <unistd.h>
 
 const role_t *role_find(const char *role) {
     for (const role_t *r = roles; r->role; r++)
         if (streq(r->role, role)) return r;
     return NULL;
-}
-
-bool role_file_is_absent(const char *path) {
-    return fs_find(path) && errno != EIO;
-}
-
-static err_t read_file(const role_t *role, const char *path, bool must_exist, arena_t *arena,
-                       void *args, why_t *why) {
-    if (!must_exist && role_file_is_absent(path)) return ERR_OK;
-    CLEANUP(free_charp) char *text = NULL;
-    size_t len;
-    err_t e = config_load_file(path, &text, &len, why);
-    if (!e) e = config_read(arena, path, text, len, role->config_kind, role->config, args, why);
-    return e;
 }
 
 // `name` NULL: any.
@@ -80,6 +65,88 @@ const char *role_file(arena_t *arena, const topology_t *t, const topology_actor_
                          : arena_printf(arena, "%s/%s.yaml", t->vars.config, actor->role);
 }
 
+err_t role_sources(const role_t *role, const topology_t *t, const topology_actor_t *actor,
+                   arena_t *arena, role_sources_t *ret, why_t *why) {
+    *ret = (role_sources_t){.role = role,
+                            .file = role_file(arena, t, actor),
+                            .topology_file = t->file,
+                            .in_topology = node_dup(arena, actor->set)};
+    err_t e = settings_load(arena, vars_settings(&t->vars), &ret->settings, why);
+    if (!e && (actor->config || !config_file_is_absent(ret->file)))
+        e = config_tree_load_map(arena, ret->file, &ret->in_file, why);
+    if (!e && ret->in_file)
+        e = config_tree_check_kind(ret->in_file, ret->file, role->config_kind, why);
+    if (!e) e = value_forms_of_eviction(arena, ret->file, ret->in_file, why);
+    return e ? e : value_forms_of_eviction(arena, t->file, ret->in_topology, why);
+}
+
+config_place_t role_place(const role_sources_t *sources, const char *option) {
+    const setting_t *setting = setting_of_option(sources->role->role, option);
+    config_place_t flag = {0}, in_settings = {0};
+    if (setting) {
+        flag = settings_in_flags(&sources->settings, setting);
+        in_settings = settings_in_file(&sources->settings, setting);
+    }
+    const node_t *set = node_get(sources->in_topology, option);
+    const node_t *in_file = node_get(sources->in_file, option);
+    if (flag.node) return flag;
+    if (set && in_settings.node && setting->traits & SETTING_ADDS) return in_settings;
+    if (set) return (config_place_t){sources->topology_file, set};
+    return in_file ? (config_place_t){sources->file, in_file} : in_settings;
+}
+
+static config_strings_t joined(arena_t *arena, config_strings_t first, config_strings_t second) {
+    const char **all = ARENA_ARRAY(arena, const char *, first.len + second.len + 1);
+    for (size_t i = 0; i < first.len; i++) all[i] = first.at[i];
+    for (size_t i = 0; i < second.len; i++) all[first.len + i] = second.at[i];
+    return (config_strings_t){all, first.len + second.len};
+}
+
+static err_t apply_setting(const role_sources_t *sources, const setting_t *setting, void *args,
+                           why_t *why) {
+    const char *option = setting_option(setting);
+    const config_place_t at = role_place(sources, option);
+    if (!at.node || at.file == sources->file || at.file == sources->topology_file) return ERR_OK;
+    config_field_t fields[2] = {*setting_field(setting)};
+    fields[0].key = setting->key; // messages have the key that the user wrote
+    node_t value = *at.node, map = {.type = NODE_MAP, .first = &value};
+    value.next = NULL;
+    bool adds = setting->traits & SETTING_ADDS && node_get(sources->in_topology, option);
+    config_strings_t *list = adds ? (void *)((char *)args + fields[0].offset) : NULL;
+    const config_strings_t before = list ? *list : (config_strings_t){0};
+    err_t e = config_read_map(sources->settings.arena, at.file, &map, "", fields, args, why);
+    if (!e && list) *list = joined(sources->settings.arena, before, *list);
+    return e;
+}
+
+err_t role_apply(const role_sources_t *sources, void *args, why_t *why) {
+    const role_t *role = sources->role;
+    arena_t *arena = sources->settings.arena;
+    err_t e = ERR_OK;
+    if (sources->in_file)
+        e = config_read_map(arena, sources->file, sources->in_file, role->config_kind, role->config,
+                            args, why);
+    if (!e && sources->in_topology)
+        e = config_read_map(arena, sources->topology_file, sources->in_topology, role->config_kind,
+                            role->config, args, why);
+    for (const setting_t *s = setting_table; !e && s->key; s++)
+        if (s->role && streq(s->role, role->role)) e = apply_setting(sources, s, args, why);
+    return e;
+}
+
+err_t role_read(const role_t *role, const topology_vars_t *vars, arena_t *arena, void *args,
+                role_sources_t *ret_sources, why_t *why) {
+    role_sources_t sources;
+    err_t e = role_sources(role, &(topology_t){.vars = *vars},
+                           &(topology_actor_t){.role = role->role}, arena, &sources, why);
+    if (ret_sources) *ret_sources = sources;
+    return e ? e : role_apply(&sources, args, why);
+}
+
+const topology_actor_t *role_first_actor(const topology_t *t, const char *role) {
+    return find_actor(t, role, NULL);
+}
+
 err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t *actor,
                 arena_t *arena, const void **ret_args, why_t *why) {
     void *args = arena_alloc(arena, role->args_size + 1);
@@ -98,12 +165,10 @@ err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t 
         return config_error(why, ERR_INVALID, t->file, actor->line,
                             "%s/%s: this role takes no configuration", role->role, actor->name);
     }
+    role_sources_t sources;
     err_t e = inherit(role, t, actor->name, arena, args, why);
-    if (!e)
-        e = read_file(role, role_file(arena, t, actor), actor->config != NULL, arena, args, why);
-    if (!e && actor->set)
-        e = config_read_map(arena, t->file, actor->set, role->config_kind, role->config, args, why);
-    return e;
+    if (!e) e = role_sources(role, t, actor, arena, &sources, why);
+    return e ? e : role_apply(&sources, args, why);
 }
 
 bool role_is_simulated(const role_t *role, const void *args) {

@@ -1,5 +1,6 @@
 // role - what a topology may put into a process: the actor behind a role, and its configuration.
 #pragma once
+#include "cli/troupe/settings/settings.h"
 #include "cli/troupe/topology/topology.h"
 #include "runtime/actor/kit.h"
 #include "runtime/base/text.h"
@@ -36,8 +37,30 @@ extern const role_t roles[]; // roles.c
 const role_t *role_find(const char *role); // NULL: no such role
 // Returns the path of the actor's component file, which need not exist. In the arena.
 const char *role_file(arena_t *arena, const topology_t *t, const topology_actor_t *actor);
-// The actor's args: defaults, then its component file, then the topology's `set:`. In the arena,
-// which must outlive the actor.
+
+// The sources of an actor's options. The first one that sets an option wins:
+//
+//     flags, the topology's `set:`, the component file, config.yaml, the role's defaults
+typedef struct {
+    const role_t *role;
+    settings_t settings;
+    const char *file, *topology_file;
+    node_t *in_file, *in_topology; // maps; NULL: there is none
+} role_sources_t;
+
+// Reads the files of a role that has a component file. In the arena.
+err_t role_sources(const role_t *role, const topology_t *t, const topology_actor_t *actor,
+                   arena_t *arena, role_sources_t *ret, why_t *why) MUST_USE;
+// Returns the place that wins for an option of the component file.
+config_place_t role_place(const role_sources_t *sources, const char *option);
+// Sets the members of `args` that have a source. The others stay as they are.
+err_t role_apply(const role_sources_t *sources, void *args, why_t *why) MUST_USE;
+// The same for a verb that has no topology. `ret_sources` may be NULL.
+err_t role_read(const role_t *role, const topology_vars_t *vars, arena_t *arena, void *args,
+                role_sources_t *ret_sources, why_t *why) MUST_USE;
+// Returns the topology's first actor of this role, or NULL.
+const topology_actor_t *role_first_actor(const topology_t *t, const char *role);
+// The actor's args, from its defaults and its sources. In the arena, which must outlive the actor.
 err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t *actor,
                 arena_t *arena, const void **ret_args, why_t *why) MUST_USE;
 // Returns true for the kubelet of a simulated node, which needs no companion.
@@ -53,8 +76,3 @@ const void **role_all_args(const char *role, const topology_t *t, arena_t *arena
 // Every role known, every component file right, root where it is needed: what can be said before
 // anything is started.
 err_t role_check_topology(const topology_t *t, why_t *why) MUST_USE;
-// Its component file with every field as a comment: meaning, range, default. The role has one.
-void role_print_config(text_t *out, const role_t *role);
-// Returns true if the defaults apply in the place of this file. They do not for a link whose target
-// is missing, or after an error of the disk.
-bool role_file_is_absent(const char *path);

@@ -21,6 +21,7 @@
 // The whole format is in docs/dev/processes.md. Every mistake is an error with file and line.
 // Nothing is started here.
 #pragma once
+#include "cli/troupe/settings/settings.h"
 #include "runtime/format/ip.h"
 #include "runtime/io/config.h"
 #include "runtime/io/config_tree.h"
@@ -32,7 +33,13 @@ typedef struct {
     const char *data, *run, *config, *node, *node_ip;
     bool node_ip_is_detected; // not given by --node-ip: it follows the machine (node_address.h)
     ip_family_t family;       // in which it is detected; IP_NONE: that of the last start, or any
+    bool node_ip_is_of_file;  // given by config.yaml: it follows that file
+    option_values_t flags;    // settings on the command line (settings.h)
 } topology_vars_t;
+
+static inline settings_input_t vars_settings(const topology_vars_t *vars) {
+    return (settings_input_t){.config = vars->config, .data = vars->data, .flags = &vars->flags};
+}
 
 typedef struct {
     const char *role, *name;

@@ -1,4 +1,5 @@
 #include "cli/troupe/topology/vars.h"
+#include "cli/troupe/settings/settings.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/node_address.h"
 #include "runtime/format/ip.h"
@@ -58,7 +59,6 @@ static const char *detect_node_ip(arena_t *arena, const char *last, ip_family_t 
 }
 
 static err_t complete_node_ip(arena_t *arena, topology_vars_t *vars, why_t *why) {
-    if (vars->node_ip && streq(vars->node_ip, "auto")) vars->node_ip = NULL;
     if (!vars->node_ip) vars->node_ip_is_detected = true;
     if (vars->node_ip_is_detected) {
         if (!vars->family) vars->family = choose_family(arena, vars->data);
@@ -67,9 +67,25 @@ static err_t complete_node_ip(arena_t *arena, topology_vars_t *vars, why_t *why)
     if (!*vars->node_ip) vars->node_ip = NODE_ADDRESS_NONE;
     ip_t ip = ip_parse(vars->node_ip);
     if (!ip.family)
-        return why_set(why, ERR_INVALID, "--node-ip \"%s\": not an IP address", vars->node_ip);
+        return why_set(why, ERR_INVALID, "%s \"%s\": not an IP address",
+                       vars->node_ip_is_of_file ? SETTINGS_FILE ": nodeIP" : "--node-ip",
+                       vars->node_ip);
     if (ip.family == IP_V6) vars->node_ip = ip_print(arena, ip);
     return ERR_OK;
+}
+
+// A file that cannot be read changes nothing here: it stops a start, but must not stop `down`.
+static void apply_settings_file(arena_t *arena, topology_vars_t *vars) {
+    settings_t settings;
+    if (vars->node_ip && streq(vars->node_ip, "auto")) vars->node_ip = NULL;
+    if (settings_load(arena, vars_settings(vars), &settings, NULL)) return;
+    const node_t *name = node_get(settings.in_file, "node");
+    if (!vars->node && name) (void)!config_as_string(name, settings.file, &vars->node, NULL);
+    if (vars->node_ip && !vars->node_ip_is_detected && !vars->node_ip_is_of_file) return;
+    const char *ip = node_get_str(settings.in_file, "nodeIP");
+    vars->node_ip_is_of_file = !is_empty(ip) && !streq(ip, "auto");
+    vars->node_ip_is_detected = !vars->node_ip_is_of_file;
+    if (vars->node_ip_is_of_file) vars->node_ip = ip;
 }
 
 const char *vars_socket(arena_t *arena, const char *socket, const char *run) {
@@ -83,6 +99,10 @@ const char *vars_socket_folder(arena_t *arena) {
     if (is_empty(socket)) return NULL;
     socket = vars_absolute(arena, socket);
     return arena_strndup(arena, socket, (size_t)(strrchr(socket, '/') - socket));
+}
+
+void vars_follow_socket(arena_t *arena, topology_vars_t *vars) {
+    if (!vars->run && !vars->data) vars->run = vars_socket_folder(arena);
 }
 
 const char *vars_data(arena_t *arena, const topology_vars_t *vars) {
@@ -106,6 +126,7 @@ err_t vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) {
         if (!vars->node) vars->node = last.vars.node;
         if (last.vars.node_ip_is_detected) last_start_keep_node_ip(&last, vars);
     }
+    apply_settings_file(arena, vars);
     err_t e = complete_node(arena, vars, why);
     return e ? e : complete_node_ip(arena, vars, why);
 }

@@ -75,7 +75,7 @@ Test(backup_folder, retention_spares_files_of_other_clusters_and_of_unknown_ones
     backup_config_t config = {.keep = 2};
     backup_retain(backup_list(&arena, dir, "m1", NOON_MS), &own, &config, paths[0]);
     cr_expect(!access(paths[4], F_OK) && access(paths[5], F_OK), "without a file only one goes");
-    config.has_file = true;
+    config.has_keep = true;
     backup_retain(backup_list(&arena, dir, "m1", NOON_MS), &own, &config, paths[0]);
     for (size_t i = 0; i < LENGTH_OF(paths); i++)
         cr_expect_eq(access(paths[i], F_OK) == 0, newest_first[i].stays, "file %zu", i);

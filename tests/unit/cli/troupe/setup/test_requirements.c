@@ -23,6 +23,9 @@ Test(requirements, are_named_with_the_next_step)
                      "TCP port 6443 is in use: `ss -ltnp 'sport = :6443'` shows the program\n");
     cr_expect_str_eq(missing(&out, NEEDED_BY_WORKER, "6443"), "");
     cr_expect_str_eq(missing(&out, NEEDED_BY_WITNESS, "containerd"), "");
+    cr_expect_str_eq(missing(&out, NEEDED_BY_WORKER | REQUIREMENTS_OWN_CNI,
+                             "/usr/lib/cni/bridge /opt/cni/bin/bridge"),
+                     "");
     text_done(&out);
     ASSERT_NO_LEAKS();
 }

@@ -1,4 +1,5 @@
 // Topology files: what is read, and what each mistake is called.
+#include "cli/troupe/config/option_text.h"
 #include "cli/troupe/supervisor/parent.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/topology.h"
@@ -176,7 +177,7 @@ Test(role, what_config_prints_is_read_back_as_the_defaults)
         arena_t a = {0};
         why_t why = {0};
         text_t printed = TEXT_HEAP;
-        role_print_config(&printed, role);
+        option_text_file(&printed, role);
         void *args = arena_alloc(&a, role->args_size);
         cr_expect_eq(config_read(&a, role->role, printed.at, printed.len, role->config_kind,
                                  role->config, args, &why),
@@ -189,7 +190,7 @@ Test(role, what_config_prints_is_read_back_as_the_defaults)
                                      role->config, args, &why),
                          ERR_OK, "%s", why.text);
             filled.defaults = args;
-            role_print_config(&again, &filled);
+            option_text_file(&again, &filled);
             cr_expect_str_eq(again.at, printed.at);
             text_done(&again);
             with_defaults++;

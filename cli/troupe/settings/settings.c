@@ -1,0 +1,108 @@
+#include "cli/troupe/settings/settings.h"
+#include "cli/troupe/settings/value_forms.h"
+#include "runtime/base/fs.h"
+#include "runtime/format/json_writer.h"
+
+const char *settings_file(arena_t *arena, settings_input_t input) {
+    return arena_printf(arena, "%s/" SETTINGS_FILE, input.config);
+}
+
+const char *settings_flags_file(arena_t *arena, settings_input_t input) {
+    return arena_printf(arena, "%s/" SETTINGS_FLAGS_FILE, input.data);
+}
+
+static err_t read_map(arena_t *arena, const char *path, node_t **ret_map, why_t *why) {
+    *ret_map = node_new(arena, NODE_MAP);
+    return config_file_is_absent(path) ? ERR_OK : config_tree_load_map(arena, path, ret_map, why);
+}
+
+// ---- flags --------------------------------------------------------------------------------------
+// Returns NULL if the flag is not on the command line. A flag for a list may be repeated.
+static const char *typed_value(arena_t *arena, const option_values_t *typed, const setting_t *s) {
+    const char *value = NULL;
+    for (size_t i = 0; i < typed->len; i++) {
+        if (!streq(typed->at[i].name, s->flag)) continue;
+        bool extends = !is_empty(value) && setting_field(s)->type == CONFIG_STRINGS;
+        value =
+            extends ? arena_printf(arena, "%s,%s", value, typed->at[i].value) : typed->at[i].value;
+    }
+    return value;
+}
+
+static err_t read_flags(arena_t *arena, settings_input_t input, node_t **ret_map, bool *ret_is_new,
+                        why_t *why) {
+    *ret_is_new = false;
+    err_t err = read_map(arena, settings_flags_file(arena, input), ret_map, why);
+    for (const setting_t *s = setting_table; !err && s->key; s++) {
+        const char *value = typed_value(arena, input.flags, s);
+        if (!value) continue;
+        *ret_is_new |= !streq(or_empty(node_get_str(*ret_map, s->key)), value);
+        node_remove(*ret_map, s->key);
+        if (*value) node_put(arena, *ret_map, s->key, node_str(arena, value));
+    }
+    return err;
+}
+
+bool settings_has_new_flags(settings_input_t input) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    node_t *flags;
+    bool is_new;
+    return input.flags->len && !read_flags(&arena, input, &flags, &is_new, NULL) && is_new;
+}
+
+err_t settings_save_flags(settings_input_t input, why_t *why) {
+    if (!input.flags->len) return ERR_OK;
+    CLEANUP(arena_done) arena_t arena = {0};
+    node_t *flags;
+    bool is_new;
+    err_t err = read_flags(&arena, input, &flags, &is_new, why);
+    if (err || !is_new) return err;
+    text_t text = {.arena = &arena};
+    text_add(&text, "# Written by troupe: flags of earlier starts. They win over config.yaml.\n");
+    // Without keys it must still differ from a lost file (needed_files.h).
+    if (!flags->first) text_add(&text, "{}\n");
+    for (const node_t *n = flags->first; n; n = n->next)
+        if (config_is_scalar(n))
+            text_addf(&text, "%s: %s\n", n->key, json_printf(&arena, "'%s'", n->text));
+    return fs_replace(settings_flags_file(&arena, input), text.at, text.len, 0600, why);
+}
+
+// ---- both files ---------------------------------------------------------------------------------
+static err_t rewrite_forms(arena_t *arena, const char *file, node_t *map, why_t *why) {
+    err_t err = value_forms_of_eviction(arena, file, map, why);
+    for (node_t *n = map->first; n; n = n->next) {
+        const setting_t *s = setting_find(n->key);
+        if (s && n->type == NODE_STRING && setting_field(s)->type == CONFIG_STRINGS)
+            value_forms_split(arena, n);
+    }
+    return err;
+}
+
+err_t settings_load(arena_t *arena, settings_input_t input, settings_t *ret, why_t *why) {
+    bool is_new;
+    *ret = (settings_t){.arena = arena,
+                        .file = settings_file(arena, input),
+                        .flags_file = settings_flags_file(arena, input)};
+    err_t err = read_map(arena, ret->file, &ret->in_file, why);
+    if (!err) err = read_flags(arena, input, &ret->in_flags, &is_new, why);
+    if (err) return err;
+    // Earlier releases did not read this name, so a topology or a component file may have it.
+    ret->kind = node_get(ret->in_file, "kind");
+    if (ret->kind) ret->in_file = node_new(arena, NODE_MAP);
+    err = rewrite_forms(arena, ret->file, ret->in_file, why);
+    return err ? err : rewrite_forms(arena, "flags", ret->in_flags, why);
+}
+
+config_place_t settings_in_file(const settings_t *settings, const setting_t *setting) {
+    return (config_place_t){settings->file, node_get(settings->in_file, setting->key)};
+}
+
+config_place_t settings_in_flags(const settings_t *settings, const setting_t *setting) {
+    const node_t *node = node_get(settings->in_flags, setting->key);
+    if (!node || node->line) return (config_place_t){settings->flags_file, node};
+    return (config_place_t){arena_printf(settings->arena, "--%s", setting->flag), node};
+}
+
+const char *settings_place_text(arena_t *arena, config_place_t at) {
+    return at.node->line ? arena_printf(arena, "%s:%u", at.file, at.node->line) : at.file;
+}
