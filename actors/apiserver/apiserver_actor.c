@@ -41,7 +41,7 @@ const config_field_t apiserver_config[] = {
           "node ports of services, FIRST-LAST"),
     FIELD("defaultTolerationSeconds", CONFIG_INT, default_toleration_seconds, 0, INT32_MAX,
           "seconds until pods of a lost node are replaced, unless a pod has its own tolerations; "
-          "`troupe timeouts` changes the default"),
+          "the cluster's timeouts change the default"),
     FIELD("eventTTL", CONFIG_DURATION_MS, event_ttl_ms, 1000, INT64_MAX,
           "how long events are kept"),
     FIELD("bookmarkInterval", CONFIG_DURATION_MS, bookmark_interval_ms, 0, INT64_MAX,

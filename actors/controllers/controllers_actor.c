@@ -59,13 +59,13 @@ const config_field_t controllers_config[] = {
      "create the storage classes \"local-path\" and \"local-sized\" if they do not exist"},
     {"nodeSilentAfter", CONFIG_DURATION_MS, FIELD(node_silent_after_ms), 100, 600000,
      "a node that has sent nothing for this long is NotReady; "
-     "`troupe timeouts` changes the default"},
+     "the cluster's timeouts change the default"},
     {"nodeUnheardAfter", CONFIG_DURATION_MS, FIELD(node_unheard_after_ms), 1000, INT32_MAX,
      "a node that has never reported to an API server is NotReady after this time; "
-     "`troupe timeouts` changes the default"},
+     "the cluster's timeouts change the default"},
     {"nodeRestartWait", CONFIG_DURATION_MS, FIELD(node_restart_wait_ms), 1, 3600 * 1000,
      "a node on which Troupe was stopped cleanly stays Ready for this long; "
-     "`troupe timeouts` changes the default"},
+     "the cluster's timeouts change the default"},
     {"evictionsPerThousandSeconds", CONFIG_INT, FIELD(eviction_rate_milli), 1, 1000000,
      "lost nodes of a zone whose pods are replaced, per 1000 s"},
     {"evictionsPerThousandSecondsDisrupted", CONFIG_INT, FIELD(eviction_rate_disrupted_milli), 1,

@@ -79,7 +79,7 @@ static err_t find_device(const balancer_node_t *self, arena_t *arena, const char
     *ret_device = neighbours_device_for(arena, node_ip, ip);
     if (!*ret_device)
         return why_set(why, ERR_INVALID,
-                       "it is not in the subnet of %s; choose another range with `troupe network`, "
+                       "it is not in the subnet of %s; choose another range with `troupe config`, "
                        "or route it to the nodes",
                        *node_ip ? node_ip : "an address of the node");
     if (ip_is_v4(ip) && (ignores_arp(arena, "all") || ignores_arp(arena, *ret_device)))

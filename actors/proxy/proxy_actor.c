@@ -520,8 +520,8 @@ static const host_finding_t *find_slow_write(actor_t *me, const proxy_t *self) {
         .name = "RulesNotWritten",
         .severity = HOST_WARNING,
         .message = "the rules of services are out of date: iptables is still writing a change",
-        .cure =
-            "`sudo apt install nftables` on each node, then `sudo troupe network services=auto`"};
+        .cure = "`sudo apt install nftables` on each node, then `sudo troupe config set "
+                "services=auto`"};
     bool is_slow = self->stage == STAGE_IPTABLES && !self->uses_nftables &&
                    actor_now_ms(me) - self->write_begun_ms > SLOW_WRITE_MS;
     return is_slow ? &slow : NULL;

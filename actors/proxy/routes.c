@@ -161,7 +161,7 @@ void routes_report_segments(const routes_view_t *v, const route_t *refused, size
                                        node_at(v, first->via), more, first->via);
     const char *cure =
         arena_printf(arena,
-                     "a tunnel needs `troupe network podNetwork=auto`, and this "
+                     "a tunnel needs `troupe config set podNetwork=auto`, and this "
                      "release running on both nodes; or let your routers forward "
                      "each node's pod range, and type `sudo ip route add %s via %s`",
                      cidr_print(arena, pod_range_for(v, first)), way ? way->via : "ROUTER");

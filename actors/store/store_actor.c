@@ -415,7 +415,7 @@ const config_field_t store_config[] = {
     {"electionTimeout", CONFIG_DURATION_MS, offsetof(store_args_t, election_timeout_ms), 10,
      60 * 1000,
      "an election starts when the leader has sent nothing for this long; default 250ms, "
-     "or as `troupe timeouts` says"},
+     "or as the cluster's timeouts say"},
     {"heartbeat", CONFIG_DURATION_MS, offsetof(store_args_t, heartbeat_ms), 1, 10 * 1000,
      "interval of the leader's heartbeats; default 50ms"},
     {"startsFirstElection", CONFIG_BOOL, offsetof(store_args_t, starts_first_election), 0, 0,

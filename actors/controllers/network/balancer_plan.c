@@ -155,14 +155,14 @@ static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Servic
             "AddressNotAvailable",
             arena_printf(p->arena,
                          "loadBalancerIP %.50s is not the address of a node; set a range that has "
-                         "it with `troupe network loadBalancer=RANGE`",
+                         "it with `troupe config set loadBalancer=RANGE`",
                          wish)};
     const char *conflict = take_ports(p, s, "", !load_balancer_keeps_ports(p->arena, s));
     if (conflict)
         return (balancer_result_t){
             "PortInUse", arena_printf(p->arena,
                                       "%s; choose another port, or give each service an address "
-                                      "with `troupe network loadBalancer=RANGE`",
+                                      "with `troupe config set loadBalancer=RANGE`",
                                       conflict)};
     balancer_result_t result = {LOAD_BALANCER_ON_NODES, load_balancer_ports_message(p->arena, s),
                                 ARENA_ARRAY(p->arena, const char *,
@@ -261,7 +261,7 @@ static const char *choose_announcer(const balancer_view_t *view, const Core__Ser
 static const balancer_result_t range_full = {
     .reason = "RangeFull",
     .message =
-        "all addresses are in use; add a range with `troupe network loadBalancer=RANGE,RANGE`"};
+        "all addresses are in use; add a range with `troupe config set loadBalancer=RANGE,RANGE`"};
 
 // Takes an address of the family. The result has no reason, or says why there is none. `*ret_first`
 // is set if another service has the address.
@@ -305,7 +305,7 @@ static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service
             "AddressNotAvailable",
             arena_printf(p->arena,
                          "loadBalancerIP %.50s is not a free address of the range that `troupe "
-                         "network` shows",
+                         "config show` has",
                          wish)};
     balancer_result_t result = {LOAD_BALANCER_ANNOUNCED,
                                 .ips = ARENA_ARRAY(p->arena, const char *, 2)};
@@ -321,7 +321,7 @@ static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service
     if (!result.ips_len)
         return (balancer_result_t){"AddressNotAvailable",
                                    "the range of load balancers lacks the service's family; add a "
-                                   "range with `troupe network loadBalancer=RANGE,RANGE`"};
+                                   "range with `troupe config set loadBalancer=RANGE,RANGE`"};
     // Services that share an address must choose the same node.
     const char *node = choose_announcer(p->view, leader, *wish ? named : ip_parse(result.ips[0]));
     result.message = *node ? arena_printf(p->arena, LOAD_BALANCER_ANNOUNCED_BY "%s", node)
@@ -502,10 +502,11 @@ static balancer_result_t plan_left_out(const balancer_planner_t *p, const Core__
         return range_full;
     return (balancer_result_t){
         .reason = SHARE_EVENT_REASON,
-        .message = arena_printf(p->arena,
-                                "namespace %s exceeds its share of the addresses, and all are in "
-                                "use; add a range with `troupe network loadBalancer=RANGE,RANGE`",
-                                s->metadata->namespace_)};
+        .message =
+            arena_printf(p->arena,
+                         "namespace %s exceeds its share of the addresses, and all are in "
+                         "use; add a range with `troupe config set loadBalancer=RANGE,RANGE`",
+                         s->metadata->namespace_)};
 }
 
 // ---- the plan -----------------------------------------------------------------------------------

@@ -250,7 +250,7 @@ static void add_port_warnings(controller_t *c, ingress_plan_t *plan) {
         arena_printf(controller_arena(c),
                      "no Ingress is served while service %s has port 80 or 443 of the nodes; "
                      "change its port, or give "
-                     "each service an address with `troupe network loadBalancer=RANGE`",
+                     "each service an address with `troupe config set loadBalancer=RANGE`",
                      owner->key);
     for (size_t i = 0; i < plan->served.len; i++)
         vec_push(&plan->warnings, ((ingress_warning_t){plan->served.at[i], "PortTaken", message}));

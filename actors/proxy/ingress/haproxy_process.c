@@ -103,7 +103,7 @@ err_t haproxy_process_check_ports(why_t *why) {
     for (size_t i = 0; i < LENGTH_OF(ports); i++)
         if (try_port("0.0.0.0", ports[i]) == EADDRINUSE || try_port("::", ports[i]) == EADDRINUSE)
             return why_set(why, ERR_CONFLICT,
-                           "another program listens on port %d; stop it, or run `troupe network "
+                           "another program listens on port %d; stop it, or run `troupe config set "
                            "ingress=off`",
                            ports[i]);
     return ERR_OK;

@@ -26,8 +26,8 @@ err_t api_address_choose(arena_t *arena, const topology_vars_t *vars, const char
                     : neighbours_probe(device, host, why);
     if (err != ERR_INVALID && err != ERR_EXISTS) return err;
     return why_wrap(why, err,
-                    "choose a free address, or for a load balancer use `troupe api-address "
-                    "--external`");
+                    "choose a free address, or for a load balancer use `troupe config set "
+                    "apiAddress=ADDRESS --external`");
 }
 
 err_t api_address_get(client_t *client, arena_t *arena, api_address_t *ret, why_t *why) {

@@ -28,7 +28,7 @@ const char *timeouts_describe(arena_t *arena, const char *name) {
     const timeouts_t *t = NULL;
     why_t why;
     if (timeouts_find(name, &t, &why))
-        return arena_printf(arena, "%s with `troupe timeouts`", why.text);
+        return arena_printf(arena, "%s with `troupe config set timeouts=NAME`", why.text);
     return arena_printf(arena,
                         "%s timeouts: a node is NotReady after %g s, its pods are replaced %lld s "
                         "later",

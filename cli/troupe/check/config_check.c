@@ -252,7 +252,8 @@ static void check_families(config_checker_t *c, config_place_t at, const char *p
     if (of_pods && of_services && of_pods != of_services && !streq(pods, CLUSTER_POD_RANGE) &&
         !streq(pods, CLUSTER_POD_RANGE_IPV6))
         report(&c->found.errors, at,
-               "%s is not of the family of serviceRange %s; for dual stack see `troupe network`",
+               "%s is not of the family of serviceRange %s; for dual stack see `troupe config "
+               "explain podRangeIPv6`",
                pods, services);
 }
 

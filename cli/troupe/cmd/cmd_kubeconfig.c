@@ -12,7 +12,7 @@ typedef struct {
 
 static const option_t options[] = {
     {"server", 0, OPTION_STRING, offsetof(kubeconfig_args_t, server), "URL",
-     "address of the API [that of `troupe api-address`, else https://NODE-IP:6443]"},
+     "address of the API [the setting apiAddress, else https://NODE-IP:6443]"},
     {"user", 0, OPTION_STRING, offsetof(kubeconfig_args_t, user), "NAME",
      "name of the user [admin]"},
     {"group", 0, OPTION_STRING, offsetof(kubeconfig_args_t, group), "NAME",

@@ -83,7 +83,8 @@ static err_t follow_api_address(client_t *client, const successor_t *s, why_t *w
         vars.node_ip = address.host;
     else if (*address.host)
         printf("The API's address %s is not in this machine's subnet. Give it another one with "
-               "`troupe api-address ADDRESS`, or type `troupe api-address --remove`.\n",
+               "`troupe config set apiAddress=ADDRESS`, or type `troupe config set "
+               "apiAddress=none`.\n",
                address.host);
     const char *named = own_kubeconfig_host(s->arena, &vars);
     bool is_lost = streq(named, address.host) ||

@@ -20,7 +20,7 @@ enum { POLICY_REFUSED_KEPT_S = 600 };
 enum { POLICY_RULES_MAX = 50000, POLICY_RANGES_MAX = 100000 };
 #define NETWORK_POLICIES_OFF                                                                   \
     "Troupe does not enforce network policies in this cluster; unless a network plugin does, " \
-    "turn them on with `troupe network policies=on`"
+    "turn them on with `troupe config set policies=on`"
 
 // ---- pods ---------------------------------------------------------------------------------------
 // False for pods on the host's network and for pods that have ended. No selector matches them.

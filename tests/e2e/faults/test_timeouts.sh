@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The settings of `troupe timeouts`, on three masters and two workers that are made by `init` and `join`.
+# The values of the setting `timeouts`, on three masters and two workers that are made by `init` and `join`.
 . "$(dirname "$0")/../lab.sh"
 lab_new
 for i in 1 2 3; do host_add "m$i" "1$i"; done

@@ -246,10 +246,10 @@ check "with nft the pod starts" ctl -n shop wait --for=condition=Ready pod/held 
 network policies=off
 check "policies=off removes the table" until_true 10 lacks_table w1
 allowed "and opens the pods" near db 5432
-check_text "a new policy gets a warning" "Warning: .*troupe network policies=on" "$(policy ops/none 'podSelector: {}' 2>&1)"
+check_text "a new policy gets a warning" "Warning: .*troupe config set policies=on" "$(policy ops/none 'podSelector: {}' 2>&1)"
 network policies=on
 denied "policies=on closes them" near db 5432
-check_text "the settings cannot be deleted" 'troupe network KEY=VALUE' "$(ctl -n kube-system delete configmap troupe-network 2>&1)"
+check_text "the settings cannot be deleted" 'troupe config set KEY=VALUE' "$(ctl -n kube-system delete configmap troupe-network 2>&1)"
 check_text "a missing key keeps its value" 'Warning: data.policies. is missing' \
     "$(ctl -n kube-system patch configmap troupe-network -p '{"data": null, "immutable": true}' 2>&1)"
 handle=$(table_handle)

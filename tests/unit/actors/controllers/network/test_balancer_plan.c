@@ -194,7 +194,7 @@ Test(balancer_plan, a_range_leaves_out_nodes_the_api_and_named_addresses)
     add("late", "");
     EXPECT_PLAN("wish: 10.0.0.4 (announced by node n1)\n"
                 "outside: (loadBalancerIP 10.0.0.9 is not a free address of the range that "
-                "`troupe network` shows)\n"
+                "`troupe config show` has)\n"
                 "any: 10.0.0.5 (announced by node n1)\n"
                 "late: (all addresses are in use)\n");
     world.services[3]->spec->loadbalancerip = "10.0.0.5";
