@@ -47,9 +47,10 @@ check "the log is in troupe.log, with the lines of the child processes" inside g
 check_text "and in the journal" ' kubelet/m1: ' "$(inside journalctl -u troupe --no-pager -o cat)"
 check "troupe down" inside troupe down
 check_text "stops the unit" '^inactive$' "$(state)"
-check "troupe up -d" inside env SUDO_UID=1234 troupe up -d
+check "troupe up -d" inside env SUDO_UID=1234 troupe up -d --max-pods 77
 check_text "starts the unit, and returns when it serves" '^active serving$' "$(state) $(inside systemctl show --value -p StatusText troupe)"
 check_text "the kubeconfig belongs to the user who called sudo" '^1234$' "$(inside stat -c %u /run/troupe/kubeconfig)"
+check "the unit has the flag" ctl wait node/m1 --for='jsonpath={.status.capacity.pods}=77' --timeout="$(limit_s 30)s"
 victim=$(main_pid)
 check_text "a second start is refused" 'already running' "$(inside troupe up -d 2>&1)"
 check_text "and changes nothing" "^$victim$" "$(main_pid)"
