@@ -88,7 +88,7 @@ void metrics_add_process(metrics_sink_t *sink) {
     enum { USER_TICKS = 14, SYSTEM_TICKS, START_TICKS = 22, VIRTUAL_BYTES, RESIDENT_PAGES };
     metrics_add_gauge(sink, "kubernetes_build_info",
                       "major=\"1\",minor=\"" KUBERNETES_MINOR "\",git_version=\"" KUBERNETES_VERSION
-                      "+troupe." TROUPE_VERSION "\",platform=\"linux/" TROUPE_ARCH "\"",
+                      "+troupe-" TROUPE_VERSION "\",platform=\"linux/" TROUPE_ARCH "\"",
                       1);
     char stat[1024];
     if (!fs_read_start("/proc/self/stat", stat, sizeof stat)) return;

@@ -99,7 +99,7 @@ static void add_version(text_t *out) {
               "  'emulationMinor': '" KUBERNETES_MINOR "',\n"
               "  'minCompatibilityMajor': '1',\n"
               "  'minCompatibilityMinor': '" KUBERNETES_MINOR_BEFORE "',\n"
-              "  'gitVersion': '" KUBERNETES_VERSION "+troupe." TROUPE_VERSION "',\n"
+              "  'gitVersion': '" KUBERNETES_VERSION "+troupe-" TROUPE_VERSION "',\n"
               "  'gitCommit': '%s',\n"
               "  'gitTreeState': '%s',\n"
               "  'buildDate': '1970-01-01T00:00:00Z',\n"

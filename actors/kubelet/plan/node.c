@@ -276,7 +276,7 @@ static Core__NodeSystemInfo *system_info(const node_facts_t *f, const node_state
         is_empty(st->runtime_name)
             ? ""
             : arena_printf(arena, "%s://%s", st->runtime_name, st->runtime_version);
-    // /version has "+troupe.", but released masters recognize their own nodes by "+troupe-".
+    // Masters recognize their own nodes by "+troupe-".
     i->kubeletversion =
         arena_printf(arena, KUBERNETES_VERSION "+troupe-%s", f->build ? f->build : TROUPE_VERSION);
     i->kubeproxyversion = "";

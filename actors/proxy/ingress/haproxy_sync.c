@@ -1,6 +1,7 @@
 #include "actors/proxy/ingress/haproxy_sync.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
+#include "runtime/retry/backoff.h"
 #include <signal.h>
 #include <sys/epoll.h>
 #include <sys/syscall.h>
@@ -47,9 +48,8 @@ static void pause_for(haproxy_sync_t *s, actor_t *me, int64_t delay_ms) {
 
 // While no reload is allowed, servers are still updated.
 static void fail(haproxy_sync_t *s, actor_t *me, const char *reason) {
-    int64_t delay_ms = RETRY_FIRST_MS
-                       << (s->failures < RETRY_DOUBLINGS_MAX ? s->failures : RETRY_DOUBLINGS_MAX);
-    s->failures++;
+    const backoff_t backoff = {RETRY_FIRST_MS, RETRY_FIRST_MS << RETRY_DOUBLINGS_MAX};
+    int64_t delay_ms = backoff_after_ms(backoff, (int64_t)++s->failures);
     s->problem_reason = reason;
     s->reload_allowed_ms = actor_now_ms(me) + delay_ms;
     actor_timer(me, s->tag + TAG_AGAIN, delay_ms);

@@ -123,7 +123,7 @@ int cmd_api_versions(ctl_t *ctl) {
     return 0;
 }
 
-// What a Kubernetes version.Info says of "v1.33.0+troupe.0.1.0".
+// What a Kubernetes version.Info says of "v1.33.0+troupe-0.1.0".
 static node_t *version_info(arena_t *arena, const char *version) {
     node_t *info = node_new(arena, NODE_MAP);
     const char *major = version + (*version == 'v'), *dot = strchr(major, '.');
@@ -141,7 +141,7 @@ static void print_versions(ctl_t *ctl, const Api__VersionReply *server) {
     node_put(arena, versions, "clientVersion", version_info(arena, "v" TROUPE_VERSION));
     if (server)
         node_put(arena, versions, "serverVersion",
-                 version_info(arena, arena_printf(arena, "%s+troupe.%s", server->kubernetes_version,
+                 version_info(arena, arena_printf(arena, "%s+troupe-%s", server->kubernetes_version,
                                                   server->version)));
     text_t out = {.arena = arena};
     if (streq(ctl->o.output, "yaml"))
