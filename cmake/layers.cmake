@@ -82,6 +82,18 @@ endfunction()
 troupe_program(troupe cli_options cli_client troupe_actors)
 troupe_program(troupectl cli_options cli_client troupe_runtime)
 
+# The start of the single file. It is static, so it takes only the few files of the runtime that it needs.
+troupe_layer(cli_launcher ${CMAKE_SOURCE_DIR}/cli/launcher/archive.c ${CMAKE_SOURCE_DIR}/cli/launcher/unpack.c)
+target_link_libraries(cli_launcher PUBLIC $<TARGET_FILE:troupe_runtime> zstd)
+add_dependencies(cli_launcher troupe_runtime)
+add_executable(launcher ${CMAKE_SOURCE_DIR}/cli/launcher/main.c)
+target_link_libraries(launcher PRIVATE troupe_flags cli_launcher)
+if(NOT TROUPE_SANITIZE)
+    get_target_property(options launcher LINK_OPTIONS)
+    list(REMOVE_ITEM options -pie)
+    set_target_properties(launcher PROPERTIES LINK_OPTIONS "${options};-static-pie;-s" LINKER_LANGUAGE CXX)
+endif()
+
 # The source copies these files into the program with .incbin, which ccache does not see. So their
 # hash is part of its command line.
 function(troupe_embed source definition)

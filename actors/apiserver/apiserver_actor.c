@@ -17,6 +17,7 @@
 #include "runtime/base/version.h"
 #include "runtime/linux/thread_pool.h"
 #include "troupe/chaos.pb-c.h"
+#include "troupe/upgrade.pb-c.h"
 #include "troupe/usage.pb-c.h"
 #include "troupe/webhook.pb-c.h"
 
@@ -261,6 +262,7 @@ static const handler_t handlers[] = {
     {&api__kinds__descriptor, on_new_kinds, .from = "apiserver test"},
     {&api__pod_logs__descriptor, relay_open},
     {&api__pod_exec__descriptor, relay_open},
+    {&upgrade__upgrade_step__descriptor, relay_open, .from = "cli"},
     {&api__exec_input__descriptor, relay_on_push},
     {&api__log_chunk__descriptor, modules_on_reply, .from = "kubelet test"},
     {&api__exec_output__descriptor, modules_on_reply, .from = "kubelet test"},

@@ -28,6 +28,7 @@
 // of Services behind the slash, the page has their addresses instead.
 #define KUBELET_STATE_PAGE "/real-state/"
 #define KUBELET_STATE_VERB "node-state"
+#define KUBELET_UPGRADE_VERB    "upgrade-step"
 enum { KUBELET_STATE_SIMULATED = 501 }; // the HTTP status of that page on a simulated node
 
 #define KUBELET_ROOT_DIR "/var/lib/kubelet" // the charts of drivers assume it

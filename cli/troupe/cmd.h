@@ -3,7 +3,7 @@
 #include "cli/options/options.h"
 
 typedef struct {
-    const char *verb;
+    const char *verb;                                // NULL: the row is a heading
     const char *summary;                             // NULL: internal, not listed
     err_t (*run)(int argc, char **argv, why_t *why); // argv[0] is the verb; argv[-1] the program
 } cmd_t;
@@ -40,6 +40,9 @@ err_t cmd_rotate(int argc, char **argv, why_t *why);
 err_t cmd_timeouts(int argc, char **argv, why_t *why);
 err_t cmd_network(int argc, char **argv, why_t *why);
 err_t cmd_upgrade(int argc, char **argv, why_t *why);
+err_t cmd_upgrade_step(int argc, char **argv, why_t *why);
+err_t cmd_install(int argc, char **argv, why_t *why);
+err_t cmd_uninstall(int argc, char **argv, why_t *why);
 err_t cmd_user(int argc, char **argv, why_t *why);
 err_t cmd_kubeconfig(int argc, char **argv, why_t *why);
 err_t cmd_version(int argc, char **argv, why_t *why);

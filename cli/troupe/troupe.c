@@ -1,67 +1,90 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/proxy/nftables/nft_load.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/install/handover.h"
 #include "runtime/base/canary.h"
+#include "runtime/bundle/bundle.h"
 #include "runtime/io/config_tree.h"
 
+// A row without a verb is a heading. --help shows the rows before MORE, and --help-all all but the
+// last group. Those are for Troupe itself, or were released and have another name now.
+#define MORE "Clusters of several machines"
 static const cmd_t commands[] = {
-    {"init", "make this machine the first master of a cluster", cmd_init},
-    {"join", "make this machine a part of a cluster", cmd_join},
-    {"token", "tokens by which new machines join: create, list, delete", cmd_token},
-    {"address", "show or change where this machine connects to the masters", cmd_address},
-    {"api-address", "show or set one address for kubectl that outlives each master",
-     cmd_api_address},
-    {"rotate", "replace a key while the cluster runs: ca, service-accounts, secrets, machine",
-     cmd_rotate},
-    {"timeouts", "show or set how soon a machine counts as failed", cmd_timeouts},
-    {"network", "show or set load balancers, ingress, policies and the pod network", cmd_network},
+    {NULL, "Start and stop"},
+    {"install", "install this file on the machine", cmd_install},
     {"up", "start a cluster on this machine", cmd_up},
+    {"down", "stop Troupe here; containers continue", cmd_down},
     {"dev", "start a cluster for tests, with simulated nodes and without root", cmd_dev},
-    {"run", "start the processes of a topology file", cmd_run},
-    {"down", "stop what `up` or `run` started; containers continue", cmd_down},
-    {"reset", "remove containers, mounts and network rules of a stopped node", cmd_reset},
-    {"node", "list or kill containers of this node, without the API", cmd_node},
-    {"image", "import, list or delete images of this node", cmd_image},
-    {"volume", "list the volumes and the trash of this node, or restore one", cmd_volume},
-    {"member", "members of the store: list, add, promote, remove, transfer the lead", cmd_member},
-    {"manifests", "apply this master's folder of manifests now", cmd_manifests},
-    {"backup", "write the cluster's data, keys and configuration into one file", cmd_backup},
-    {"restore", "bring the cluster back from a backup, also on an empty machine", cmd_restore},
-    {"recover", "bring the cluster back from its last master", cmd_recover},
-    {"snapshot", "save, verify or restore only the data of the store", cmd_snapshot},
-    {"store", "store: status, check files, rebuild a member, recover from a lost quorum",
-     cmd_store},
-    {"config", "print the configuration file of a role, with all options", cmd_config},
-    {"simulate", "simulate a cluster under random faults", cmd_simulate},
+    {"uninstall", "remove the programs; the data stay", cmd_uninstall},
+    {NULL, "Add machines"},
+    {"token", "print the line by which a new machine joins; list or delete tokens", cmd_token},
+    {"join", "make this machine a part of a cluster", cmd_join},
+    {NULL, "Inspect and configure"},
     {"status", "who leads, what is missing, how much may still fail, the next step", cmd_status},
     {"check", "check this machine before a start, or the nodes of a running cluster", cmd_check},
-    {"upgrade", "with --check: may this machine be restarted with this version?", cmd_upgrade},
+    {"config", "show, set and explain the settings of this machine and of the cluster", cmd_config},
+    {NULL, "Maintain"},
+    {"backup", "write the cluster's data, keys and configuration into one file", cmd_backup},
+    {"restore", "bring the cluster back from a backup, also on an empty machine", cmd_restore},
+    {"upgrade", "upgrade all machines, one after the other", cmd_upgrade},
+
+    {NULL, MORE},
+    {"init", "make this machine the first master of a cluster", cmd_init},
+    {"address", "show or change where this machine connects to the masters", cmd_address},
+    {"member", "members of the store: list, add, promote, remove, transfer the lead", cmd_member},
+    {"run", "start the processes of a topology file", cmd_run},
+    {NULL, "This node"},
+    {"image", "import, list or delete images of this node", cmd_image},
+    {"volume", "list the volumes and the trash of this node, or restore one", cmd_volume},
+    {"node", "list or kill containers of this node, without the API", cmd_node},
+    {"manifests", "apply this master's folder of manifests now", cmd_manifests},
+    {"reset", "remove containers, mounts and network rules of a stopped node", cmd_reset},
+    {NULL, "Users and keys"},
+    {"kubeconfig", "print a configuration for kubectl and client libraries", cmd_kubeconfig},
+    {"user", "add a user of troupectl on another computer", cmd_user},
+    {"rotate", "replace a key while the cluster runs: ca, service-accounts, secrets, machine",
+     cmd_rotate},
+    {"keys", "create keys for connections between machines", cmd_keys},
+    {NULL, "Repair"},
+    {"recover", "bring the cluster back from its last master", cmd_recover},
+    {"store", "store: status, check files, rebuild a member, recover from a lost quorum",
+     cmd_store},
+    {"snapshot", "save, verify or restore only the data of the store", cmd_snapshot},
+    {NULL, "Watch and experiment"},
     {"top", "show faults, links, actors and pods live", cmd_top},
     {"draw", "draw the processes, actors and links of a cluster as SVG", cmd_draw},
     {"metrics", "print metrics in Prometheus' text format", cmd_metrics},
-    {"keys", "create keys for connections between machines", cmd_keys},
-    {"user", "add a user of troupectl on another computer", cmd_user},
-    {"kubeconfig", "print a configuration for kubectl and client libraries", cmd_kubeconfig},
+    {"simulate", "simulate a cluster under random faults", cmd_simulate},
     {"version", "print the version", cmd_version},
+
+    {"api-address", NULL, cmd_api_address},
+    {"network", NULL, cmd_network},
+    {"timeouts", NULL, cmd_timeouts},
     {"actor-process", NULL, cmd_actor_process},
     {NFT_LOAD_VERB, NULL, cmd_load_services},
     {KUBELET_STATE_VERB, NULL, cmd_node_state},
+    {KUBELET_UPGRADE_VERB, NULL, cmd_upgrade_step},
 };
 
 static const cmd_t *find(const char *verb) {
     for (size_t i = 0; i < LENGTH_OF(commands); i++)
-        if (streq(commands[i].verb, verb)) return &commands[i];
+        if (commands[i].verb && streq(commands[i].verb, verb)) return &commands[i];
     return NULL;
 }
 
-static void print_overview(FILE *to) {
+static void print_overview(FILE *to, bool has_all) {
     fputs("Troupe is a small Kubernetes-compatible cluster manager.\n\nusage: troupe VERB "
-          "[OPTIONS]\n\n",
+          "[OPTIONS]\n",
           to);
-    for (size_t i = 0; i < LENGTH_OF(commands); i++)
-        if (commands[i].summary) fprintf(to, "  %-11s %s\n", commands[i].verb, commands[i].summary);
-    fputs("\n`troupe VERB --help` shows the options. Use `troupectl` to work with the cluster.\n",
-          to);
+    for (const cmd_t *c = commands; c->summary && (has_all || !streq(c->summary, MORE)); c++)
+        if (c->verb)
+            fprintf(to, "  %-11s %s\n", c->verb, c->summary);
+        else
+            fprintf(to, "\n%s:\n", c->summary);
+    fprintf(to,
+            "\n`troupe VERB --help` shows the options%s.\n"
+            "Use `troupectl` or kubectl to work with the cluster.\n",
+            has_all ? "" : ", and `troupe --help-all` the other verbs");
 }
 
 err_t cmd_help(const char *usage, const char *text, const option_t *options) {
@@ -75,8 +98,10 @@ err_t cmd_help(const char *usage, const char *text, const option_t *options) {
 
 static int unknown_verb(const char *verb) {
     const char *known[LENGTH_OF(commands)];
-    for (size_t i = 0; i < LENGTH_OF(commands); i++) known[i] = commands[i].verb;
-    const char *near = config_nearest(verb, known, LENGTH_OF(commands));
+    size_t len = 0;
+    for (const cmd_t *c = commands; c->summary; c++)
+        if (c->verb) known[len++] = c->verb;
+    const char *near = config_nearest(verb, known, len);
     fprintf(stderr, "troupe: no verb is called \"%s\"; ", verb);
     if (near)
         fprintf(stderr, "did you mean %s?\n", near);
@@ -86,23 +111,26 @@ static int unknown_verb(const char *verb) {
 }
 
 int troupe_main(int argc, char **argv) {
+    bundle_activate();
     if (argc > 0 && envtest_is_program(argv[0])) return envtest_main(argc, argv);
     if (argc < 2) {
-        print_overview(stderr);
+        print_overview(stderr, false);
         return err_exit_code(ERR_USAGE);
     }
 #ifdef CANARY_EXISTS
     if (getenv("TROUPE_CANARY") && !canary_plant_named(getenv("TROUPE_CANARY"))) abort();
 #endif
     const char *verb = argv[1];
-    if (streq(verb, "--help") || streq(verb, "-h") || streq(verb, "help")) {
-        print_overview(stdout);
+    bool wants_all = streq(verb, "--help-all");
+    if (wants_all || streq(verb, "--help") || streq(verb, "-h") || streq(verb, "help")) {
+        print_overview(stdout, wants_all);
         return 0;
     }
     const cmd_t *cmd = find(streq(verb, "--version") ? "version" : verb);
     if (!cmd) return unknown_verb(verb);
     why_t why = {0};
     err_t e = cmd->run(argc - 1, argv + 1, &why);
+    if (!e) e = handover_finish(&why);
     if (e) fprintf(stderr, "troupe %s: %s\n", verb, *why.text ? why.text : err_text(e));
     if (e == ERR_USAGE) fprintf(stderr, "see troupe %s --help\n", verb);
     fflush(stdout);

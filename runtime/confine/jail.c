@@ -70,7 +70,8 @@ static err_t show_settings(const jail_t *jail, why_t *why) {
 }
 
 static err_t show_for_client(why_t *why) {
-    static const char *const folders[] = {"/lib", "/lib64", "/usr/lib", "/usr/lib64", "/usr/share"};
+    static const char *const folders[] = {"/lib",       "/lib64",     "/usr/lib",
+                                          "/usr/lib64", "/usr/share", "/var/lib/ca-certificates"};
     err_t err = ERR_OK;
     for (size_t i = 0; !err && i < LENGTH_OF(folders); i++)
         err = show_if_there(folders[i], false, why);

@@ -10,7 +10,8 @@
 #include <unistd.h>
 
 // sudo and services may leave the two sbin folders out of PATH.
-static char *program_path(const char *name) {
+char *program_find(const char *name) {
+    if (*name == '/') return access(name, X_OK) ? NULL : str_dup(name);
     CLEANUP(free_charp) char *path = str_printf("%s:/usr/sbin:/sbin", or_empty(getenv("PATH")));
     for (char *rest = path, *dir; (dir = strsep(&rest, ":"));) {
         CLEANUP(free_charp) char *file = str_printf("%s/%s", dir, name);
@@ -42,7 +43,7 @@ int program_run(const char *const *argv, const text_t *input, text_t *output, te
 
 int program_run_within(int timeout_ms, const char *const *argv, const text_t *input, text_t *output,
                        text_t *errors) {
-    CLEANUP(free_charp) char *path = program_path(argv[0]);
+    CLEANUP(free_charp) char *path = program_find(argv[0]);
     if (!path) return PROGRAM_NOT_FOUND;
     CLEANUP(close_fdp) int in = memfd_create("input", MFD_CLOEXEC);
     CLEANUP(close_fdp) int out = memfd_create("output", MFD_CLOEXEC);

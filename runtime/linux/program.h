@@ -11,8 +11,12 @@ enum {
     PROGRAM_FAILED = -2, // it could not be started, was killed, timed out or printed too much
 };
 
-// Searches argv[0] in PATH, /usr/sbin and /sbin; argv ends with NULL. Returns the exit code, or one
-// of the negative values above. Each of the texts may be NULL.
+// Searches PATH, /usr/sbin and /sbin, unless the name is a whole path. Returns the path,
+// *returned*; NULL: it is not there.
+char *program_find(const char *name);
+
+// Searches argv[0] as program_find does; argv ends with NULL. Returns the exit code, or one of the
+// negative values above. Each of the texts may be NULL.
 int program_run(const char *const *argv, const text_t *input, text_t *output, text_t *errors);
 // The same with another limit than PROGRAM_TIMEOUT_MS.
 int program_run_within(int timeout_ms, const char *const *argv, const text_t *input, text_t *output,

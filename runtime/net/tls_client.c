@@ -1,5 +1,6 @@
 #include "runtime/net/tls_client.h"
 #include "runtime/crypto/foreign_keys.h"
+#include "runtime/crypto/system_cas.h"
 #include "runtime/format/ip.h"
 #include <errno.h>
 #include <gnutls/gnutls.h>
@@ -41,7 +42,9 @@ static err_t add_authorities(const tls_client_t *c, bytes_t pem, why_t *why) {
     err_t err = pem.len ? foreign_bundle_read(pem, &certs, why) : ERR_OK;
     if (err) return err == ERR_NOT_FOUND ? why_set(why, err, "there is none in the bundle") : err;
     int code = pem.len ? gnutls_certificate_set_x509_trust(c->credentials, certs.at, (int)certs.len)
-                       : gnutls_certificate_set_x509_system_trust(c->credentials);
+                       : gnutls_certificate_set_x509_trust_file(c->credentials,
+                                                                or_empty(system_cas_file()),
+                                                                GNUTLS_X509_FMT_PEM);
     return code < 0 ? why_set(why, ERR_MALFORMED, "%s", gnutls_strerror(code)) : ERR_OK;
 }
 

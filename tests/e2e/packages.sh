@@ -15,7 +15,7 @@ packages_needed() {
 packages_make() { # DIR FLAGS…
     local dir=$1; shift
     if [ -n "${TROUPE_TEST_PACKAGES:-}" ]; then cp "$TROUPE_TEST_PACKAGES"/*.deb "$dir"
-    else check "scripts/package builds what lintian accepts" "$here/scripts/package" "$@" --images "$images" --out "$dir"; fi
+    else check "scripts/package builds what lintian accepts" "$here/scripts/package" --only debs "$@" --images "$images" --out "$dir"; fi
 }
 # Changes go to memory. Images cannot lie on an overlay, so /var/lib has only what Debian's tools need.
 boot_with_packages() { # ROOT DIR

@@ -14,14 +14,17 @@
 VM_IP=$NET.11 VM_DIR=$WORK/vm VM_PID=''
 VM_LIMIT_S=900 # of the wall clock, for a boot or one command
 
-vm_new() { # RELEASE ARCH [PACKAGE…]
-    VM_RELEASE=$1 VM_ARCH=$2; shift 2
+vm_begin() { # RELEASE ARCH
+    VM_RELEASE=$1 VM_ARCH=$2
     lab_new
     trap 'code=$?; vm_done $code; (exit $code); lab_done' EXIT
+}
+vm_new() { # RELEASE ARCH [PACKAGE…]
+    vm_begin "$1" "$2"; shift 2
     local files=$VM_DIR/files
     mkdir -p "$files/debs" "$files/images"
     vm_needs "scripts/package makes packages for $VM_RELEASE on $VM_ARCH" \
-        "$here/scripts/package" --release "$VM_RELEASE" --arch "$VM_ARCH" --out "$files/debs"
+        "$here/scripts/package" --only debs --release "$VM_RELEASE" --arch "$VM_ARCH" --out "$files/debs"
     local images=$here/build/images
     [ "$VM_ARCH" = "$(dpkg --print-architecture)" ] || images+=-$VM_ARCH
     vm_needs "an image of nginx" "$here/scripts/images" --arch "$VM_ARCH" "$images" nginx
@@ -29,7 +32,10 @@ vm_new() { # RELEASE ARCH [PACKAGE…]
     # What the packages depend on is installed already, since the machine has no access to Debian's archive.
     local depends
     mapfile -t depends < <(for deb in "$files"/debs/*.deb; do dpkg-deb -f "$deb" Depends; done | tr , '\n' | awk '$1 != "troupectl" {print $1}' | sort -u)
-    vm_needs "a disk with Debian $VM_RELEASE" "$here/tests/vm/make_disk" "$VM_RELEASE" "$VM_ARCH" "$files" "$VM_DIR" "${depends[@]}" "$@"
+    vm_make_disk "${depends[@]}" "$@"
+}
+vm_make_disk() { # [PACKAGE…]; it also gets what is in $VM_DIR/files
+    vm_needs "a disk with Debian $VM_RELEASE" "$here/tests/vm/make_disk" "$VM_RELEASE" "$VM_ARCH" "$VM_DIR/files" "$VM_DIR" "$@"
     ip -n "$LAB-lan" tuntap add tap0 mode tap
     ip -n "$LAB-lan" link set tap0 master br0 up
 }

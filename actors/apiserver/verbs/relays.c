@@ -1,5 +1,5 @@
-// relays - logs, exec, attach and port-forward: a stream to the client on one side, one to the
-// kubelet of the pod's node on the other.
+// relays - logs, exec, attach, port-forward and steps of an upgrade: a stream to the client on one
+// side, one to the node's kubelet on the other.
 //
 //     client ◄── chunks ── relay ◄── chunks ── kubelet/NODE
 //            ── pushes ──►       ── pushes ──►
@@ -12,6 +12,7 @@
 #include "actors/apiserver/verbs/proxy_target.h"
 #include "actors/apiserver/verbs/verbs.h"
 #include "runtime/net/shares.h"
+#include "troupe/upgrade.pb-c.h"
 
 enum {
     RELAY_PUSH_WINDOW = 64,
@@ -290,6 +291,14 @@ static target_t target_of(const ProtobufCMessage *body) {
                           "",
                           ""};
     }
+    if (body->descriptor == &upgrade__upgrade_step__descriptor)
+        return (target_t){.ns = "",
+                          .pod = "",
+                          .container = "",
+                          .sub = "upgrade",
+                          .verb = "create",
+                          .service = "",
+                          .node = or_empty(((const Upgrade__UpgradeStep *)body)->node)};
     const Api__PodExec *exec = (const Api__PodExec *)body;
     bool is_proxy = !is_empty(exec->proxy_verb);
     return (target_t){or_empty(exec->namespace_),
@@ -399,6 +408,8 @@ static const Meta__Status *find_kubelet(actor_t *me, ProtobufCMessage **body,
 static void drop_identity(ProtobufCMessage *body) {
     if (body->descriptor == &api__pod_logs__descriptor)
         ((Api__PodLogs *)body)->as = NULL;
+    else if (body->descriptor == &upgrade__upgrade_step__descriptor)
+        ((Upgrade__UpgradeStep *)body)->as = NULL;
     else
         ((Api__PodExec *)body)->as = NULL;
 }
@@ -469,6 +480,10 @@ static const Meta__Status *authorize(actor_t *me, const message_t *msg,
                                              : to.pod};
     const Meta__Status *status =
         request_authenticate(arena, &s->rights, msg->from, msg->principal, body, ret_who);
+    // A step runs a program as root, so no role can grant it.
+    if (!status && body->descriptor == &upgrade__upgrade_step__descriptor &&
+        !identity_is_in(ret_who, GROUP_MASTERS))
+        return status_from_err(arena, ERR_FORBIDDEN, "only an administrator may upgrade a machine");
     return status ? status : rights_check(arena, &s->rights, ret_who, &access);
 }
 
@@ -497,7 +512,7 @@ static void open_relay(actor_t *me, const message_t *msg, const ProtobufCMessage
     job->wants_revision = true;
     job->stream =
         actor_stream_accept(me, msg,
-                            body->descriptor == &api__pod_exec__descriptor ? RELAY_PUSH_WINDOW : 0);
+                            body->descriptor == &api__pod_logs__descriptor ? 0 : RELAY_PUSH_WINDOW);
     relay_t *relay = NEW(relay_t);
     *relay = wanted;
     relay->id = ++relays->last_id;

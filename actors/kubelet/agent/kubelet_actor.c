@@ -14,11 +14,12 @@
 #include "cri/containerd_snapshots.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "cri/google.pb-c.h"
-#include "troupe/keys.pb-c.h"
 #include "troupe/devices.pb-c.h"
+#include "troupe/keys.pb-c.h"
 #include "troupe/mounts.pb-c.h"
 #include "troupe/netpol.pb-c.h"
 #include "troupe/port.pb-c.h"
+#include "troupe/upgrade.pb-c.h"
 #include "troupe/usage.pb-c.h"
 
 // ---- the module of the informers and the recorder -----------------------------------------------
@@ -122,6 +123,7 @@ static const handler_t handlers[] = {
     {&api__pod_logs__descriptor, kubelet_on_logs, "apiserver test"},
     {&api__pod_exec__descriptor, kubelet_on_exec, "apiserver test"},
     {&api__exec_input__descriptor, kubelet_on_exec_input, "apiserver test"},
+    {&upgrade__upgrade_step__descriptor, kubelet_on_upgrade_step, "apiserver"},
     {&port__refresh__descriptor, kubelet_on_port_refresh, "port"},
     {&port__idle__descriptor, kubelet_on_port_idle, "port"},
     {&port__authorize__descriptor, kubelet_on_port_authorize, "port"},

@@ -143,9 +143,9 @@ kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, c
     a.oci_runtime = or_default(a.oci_runtime, "auto");
     a.sandbox_image = or_default(a.sandbox_image, "registry.k8s.io/pause:3.9");
     a.plugin_bin_dir = or_default(a.plugin_bin_dir, or_default(a.cni_bin_dir, CNI_PLUGIN_BIN_DIR));
-    bool has_debian_programs = access(CNI_DEBIAN_BIN_DIR "/bridge", X_OK) == 0;
-    a.cni_bin_dir =
-        or_default(a.cni_bin_dir, has_debian_programs ? CNI_DEBIAN_BIN_DIR : CNI_PLUGIN_BIN_DIR);
+    const char *usual = cni_plugin_usual_dir(arena);
+    bool has_usual = access(arena_printf(arena, "%s/bridge", usual), X_OK) == 0;
+    a.cni_bin_dir = or_default(a.cni_bin_dir, has_usual ? usual : CNI_PLUGIN_BIN_DIR);
     a.bridge = or_default(a.bridge, "cni0");
     a.cgroup_root = or_default(a.cgroup_root, "");
     a.pod_log_dir = or_default(a.pod_log_dir, "/var/log/pods");

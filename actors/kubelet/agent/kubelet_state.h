@@ -339,5 +339,6 @@ void kubelet_on_read_image(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_measure(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_logs(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_exec(actor_t *me, const message_t *msg, const void *body);
+void kubelet_on_upgrade_step(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_exec_input(actor_t *me, const message_t *msg, const void *body);
 void kubelet_stream_container_ended(actor_t *me, const Node__ContainerChange *deleted);

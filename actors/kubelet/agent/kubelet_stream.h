@@ -80,6 +80,7 @@ struct stream {
     bool is_over; // the session with the runtime; what may still come is `unread`
     text_t unread[OUTPUTS];
     uint16_t port;
+    pid_t child;              // upgrade/kubelet_upgrade.c
     struct page_stream *page; // pages/page_stream.c
 };
 

@@ -1,13 +1,14 @@
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/containerd.h"
 #include "runtime/base/fs.h"
+#include "runtime/bundle/bundle.h"
 #include "runtime/linux/netlink.h"
 #include <errno.h>
 #include <limits.h>
 #include <unistd.h>
 
 // The "." distinguishes Troupe's links from those of an administrator.
-#define LINK_TARGET_DIR CNI_DEBIAN_BIN_DIR "/./"
+#define OWN_LINK_MARK "/./"
 
 static const char *const programs[] = {"bandwidth", "bridge",  "firewall", "host-local",
                                        "loopback",  "portmap", "ptp",      "tuning"};
@@ -19,6 +20,18 @@ bool cni_plugin_is_chosen(const char *data_dir) {
     return access(path, F_OK) == 0;
 }
 
+const char *cni_plugin_usual_dir(arena_t *arena) {
+    return bundle_folder() ? arena_printf(arena, "%s/cni", bundle_folder()) : CNI_DEBIAN_BIN_DIR;
+}
+
+// Removes Troupe's link, unless it leads to `kept`.
+static void unlink_own(const char *link, const char *kept) {
+    char target[PATH_MAX] = {0};
+    if (readlink(link, target, sizeof target - 1) > 0 && strstr(target, "/cni" OWN_LINK_MARK) &&
+        !streq(target, kept))
+        unlink(link);
+}
+
 // A link that cannot be made shows in the error of the first pod that needs the program.
 void cni_plugin_link_programs(const kubelet_args_t *args) {
     why_t why;
@@ -26,8 +39,11 @@ void cni_plugin_link_programs(const kubelet_args_t *args) {
         fs_make_dirs(CNI_PLUGIN_BIN_DIR, 0755, &why))
         return;
     for (size_t i = 0; i < LENGTH_OF(programs); i++) {
-        CLEANUP(free_charp) char *target = str_printf(LINK_TARGET_DIR "%s", programs[i]);
-        CLEANUP(free_charp) char *link = str_printf(CNI_PLUGIN_BIN_DIR "/%s", programs[i]);
+        CLEANUP(arena_done) arena_t arena = {0};
+        const char *target = arena_printf(&arena, "%s" OWN_LINK_MARK "%s",
+                                          cni_plugin_usual_dir(&arena), programs[i]);
+        const char *link = arena_printf(&arena, CNI_PLUGIN_BIN_DIR "/%s", programs[i]);
+        unlink_own(link, target); // it may lead to the folder of another version
         if (access(target, X_OK) == 0) (void)!symlink(target, link);
     }
 }
@@ -35,9 +51,7 @@ void cni_plugin_link_programs(const kubelet_args_t *args) {
 void cni_plugin_unlink_programs(void) {
     for (size_t i = 0; i < LENGTH_OF(programs); i++) {
         CLEANUP(free_charp) char *link = str_printf(CNI_PLUGIN_BIN_DIR "/%s", programs[i]);
-        char target[PATH_MAX] = {0};
-        if (readlink(link, target, sizeof target - 1) > 0 && has_prefix(target, LINK_TARGET_DIR))
-            unlink(link);
+        unlink_own(link, "");
     }
 }
 

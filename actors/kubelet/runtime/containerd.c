@@ -9,6 +9,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
+#include "runtime/bundle/bundle.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/io/config_tree.h"
 #include "runtime/io/needed_disks.h"
@@ -66,7 +67,8 @@ static bool is_program(const char *name) {
         snprintf(path, sizeof path, "%s/%s", folders[i], name);
         if (access(path, X_OK) == 0) return true;
     }
-    return false;
+    CLEANUP(free_charp) char *bundled = str_printf("%s/tools/%s", or_empty(bundle_folder()), name);
+    return bundle_folder() && access(bundled, X_OK) == 0;
 }
 
 void containerd_probe(containerd_probe_t *p) {
@@ -380,8 +382,11 @@ static void kill_unrecorded(const char *config) {
     if (proc) closedir(proc);
 }
 
+// Each version of the single file has a containerd of its own.
 static uint64_t fingerprint_of(const text_t *toml, const pull_settings_t *pulls) {
-    return hash_fnv64a_more(pulls->fingerprint, toml->at, toml->len);
+    const char *folder = or_empty(bundle_folder());
+    uint64_t hash = hash_fnv64a_more(pulls->fingerprint, folder, strlen(folder));
+    return hash_fnv64a_more(hash, toml->at, toml->len);
 }
 
 bool containerd_is_outdated(const kubelet_args_t *a, const containerd_probe_t *p,

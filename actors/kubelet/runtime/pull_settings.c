@@ -1,6 +1,7 @@
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
+#include "runtime/crypto/system_cas.h"
 #include "runtime/io/config_tree.h"
 #include "runtime/io/needed_disks.h"
 #include "runtime/io/path_probe.h"
@@ -13,7 +14,6 @@
 #include <unistd.h>
 
 #define FIRST_LINE   "# Made by Troupe from registries.yaml; changes are lost.\n"
-#define SYSTEM_CAS   "/etc/ssl/certs/ca-certificates.crt"
 #define HOSTS        "hosts.toml"
 #define WITH_FOLDER  "with-folder.toml" // the same, and always has the images folder
 #define HAD_SETTINGS "had-registries"   // in the data folder: registries.yaml was not empty
@@ -75,7 +75,7 @@ static pull_settings_t settings_of(arena_t *arena, const registries_t *r) {
     struct stat cas = {0};
     for (const char **entry = environment; *entry; entry++)
         if (registries_is_proxy_variable(*entry)) text_addf(&all, "%s\n", *entry);
-    (void)stat(SYSTEM_CAS, &cas);
+    (void)stat(or_empty(system_cas_file()), &cas);
     text_addf(&all, "%lld %lld", (long long)cas.st_size, (long long)cas.st_mtime);
     return (pull_settings_t){.environment = environment,
                              .fingerprint = hash_fnv64a(all.at, all.len)};

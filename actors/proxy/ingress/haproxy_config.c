@@ -149,10 +149,12 @@ static const char *render_certificates(arena_t *arena, const haproxy_host_t *hos
 
 // ---- the configuration --------------------------------------------------------------------------
 
+#define OWN_ID "65523" // Debian and systemd give it to no user
+
 static void add_global(text_t *out, const haproxy_host_t *host) {
+    text_add(out, host->lacks_account ? "  uid " OWN_ID "\n  gid " OWN_ID "\n"
+                                      : "  user haproxy\n  group haproxy\n");
     text_addf(out,
-              "  user haproxy\n"
-              "  group haproxy\n"
               "  chroot %s/" HAPROXY_ROOT "\n"
               "  stats socket %s/" HAPROXY_SOCKET " mode 600 level admin expose-fd listeners\n"
               "  nbthread %d\n"
@@ -189,8 +191,8 @@ static void add_listeners(text_t *out, const haproxy_host_t *host) {
                   "  bind %s:80%s\n"
                   "  bind %s:443%s ssl crt-list %s/" HAPROXY_CERTIFICATE_LIST " alpn h2,http/1.1\n",
                   addresses[i][0], addresses[i][1], addresses[i][0], addresses[i][1], host->folder);
-    text_addf(out, "  bind unix@%s/" HAPROXY_ROOT "/next.sock id 100 mode 600 user haproxy\n",
-              host->folder);
+    text_addf(out, "  bind unix@%s/" HAPROXY_ROOT "/next.sock id 100 mode 600 %s\n", host->folder,
+              host->lacks_account ? "uid " OWN_ID : "user haproxy");
     text_add(
         out,
         "  acl passed_on so_id 100\n"

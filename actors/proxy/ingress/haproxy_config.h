@@ -21,6 +21,7 @@ typedef struct {
     bool has_ipv6;
     const char *(*certificate_id)(void *arg, const char *secret_key);
     void *arg;
+    bool lacks_account; // the machine has no user and group "haproxy"
 } haproxy_host_t;
 
 typedef struct {

@@ -7,7 +7,9 @@
 #include "runtime/client/ingress_follow.h"
 #include "runtime/client/recorder.h"
 #include "runtime/client/records.h"
-#include <sched.h>
+#include "runtime/linux/thread_pool.h"
+#include <grp.h>
+#include <pwd.h>
 #include <unistd.h>
 
 enum {
@@ -315,8 +317,7 @@ static informer_t *follow(ingress_t *self, informer_spec_t spec, informer_change
 }
 
 static int count_threads(void) {
-    cpu_set_t cpus;
-    int count = sched_getaffinity(0, sizeof cpus, &cpus) == 0 ? CPU_COUNT(&cpus) : 1;
+    int count = (int)thread_pool_count_processors();
     return count < THREADS_MAX ? count : THREADS_MAX;
 }
 
@@ -327,8 +328,12 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     ingress_t *self = actor_state(me);
     self->node = is_empty(proxy->node) ? actor_name(me) : proxy->node;
     self->folder = folder_of(proxy->run_dir);
-    self->host = (haproxy_host_t){self->folder, count_threads(), haproxy_process_has_ipv6(),
-                                  certificate_id, self};
+    self->host = (haproxy_host_t){self->folder,
+                                  count_threads(),
+                                  haproxy_process_has_ipv6(),
+                                  certificate_id,
+                                  self,
+                                  !getpwnam("haproxy") || !getgrnam("haproxy")};
     self->is_dirty = self->is_list_dirty = true;
     recorder_init(&self->recorder, "ingress", self->node, TAG_EVENTS);
     share_events_init(&self->shares, self->node, &service_kind,

@@ -2,7 +2,10 @@
 #include "actors/apiserver/apiserver_actor.h"
 #include "actors/controllers/controllers_actor.h"
 #include "actors/kubelet/kubelet.h"
+#include "cli/troupe/check/host_system.h"
 #include "cli/troupe/topology/role.h"
+#include "runtime/base/fs.h"
+#include <sys/utsname.h>
 
 // Collects the TCP ports on which other machines connect.
 static void add_ports(arena_t *arena, const topology_t *t, host_needs_t *needs) {
@@ -44,6 +47,14 @@ static void run_checks(arena_t *arena, const topology_t *t, bool with_firewall,
 
 void check_host(arena_t *arena, const topology_t *t, host_findings_t *findings) {
     run_checks(arena, t, true, findings);
+    struct utsname system = {0};
+    (void)uname(&system);
+    char mode[2];
+    const host_system_t own = {.kernel = system.release,
+                               .enforces_selinux =
+                                   fs_read_start("/sys/fs/selinux/enforce", mode, sizeof mode) &&
+                                   *mode == '1'};
+    host_system_check(&own, arena, findings);
 }
 
 err_t check_host_ranges(arena_t *arena, const topology_t *t, why_t *why) {

@@ -1,4 +1,6 @@
 #include "cli/troupe/setup/requirements.h"
+#include "runtime/bundle/bundle.h"
+#include "runtime/linux/program.h"
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
@@ -49,13 +51,8 @@ void requirements_missing(text_t *out, unsigned role, requirement_has_fn *has, v
 
 // ---- this machine -------------------------------------------------------------------------------
 static bool is_in_path(const char *program) {
-    // sudo and services may leave out the last two.
-    CLEANUP(free_charp) char *path = str_printf("%s:/usr/sbin:/sbin", or_empty(getenv("PATH")));
-    for (char *rest = path, *dir; (dir = strsep(&rest, ":"));) {
-        CLEANUP(free_charp) char *file = str_printf("%s/%s", dir, program);
-        if (access(file, X_OK) == 0) return true;
-    }
-    return false;
+    CLEANUP(free_charp) char *path = program_find(program);
+    return path;
 }
 
 static bool is_any_file(const char *files) {
@@ -78,8 +75,8 @@ static bool is_free(const char *port) {
 static bool has_here(void *arg, requirement_type_t type, const char *name) {
     switch (type) {
     case REQUIREMENT_ROOT: return geteuid() == 0;
-    case REQUIREMENT_PROGRAM: return is_in_path(name);
-    case REQUIREMENT_FILE: return is_any_file(name);
+    case REQUIREMENT_PROGRAM: return bundle_folder() || is_in_path(name);
+    case REQUIREMENT_FILE: return bundle_folder() || is_any_file(name);
     case REQUIREMENT_PORT: return is_free(name);
     }
     return true;

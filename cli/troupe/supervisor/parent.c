@@ -1,4 +1,5 @@
 #include "cli/troupe/supervisor/parent.h"
+#include "cli/troupe/install/handover.h"
 #include "cli/troupe/supervisor/backup_timer.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/crash_loop.h"
@@ -13,6 +14,7 @@
 #include "runtime/io/logfile.h"
 #include "runtime/linux/spawn.h"
 #include "runtime/process/crash_report.h"
+#include "runtime/retry/backoff.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -86,10 +88,7 @@ typedef struct {
 } parent_t;
 
 int64_t parent_restart_delay_ms(unsigned deaths) {
-    if (deaths <= 1) return 0;
-    int64_t delay_ms = RESTART_FIRST_MS;
-    for (unsigned i = 2; i < deaths && delay_ms < RESTART_MAX_MS; i++) delay_ms *= 2;
-    return delay_ms < RESTART_MAX_MS ? delay_ms : RESTART_MAX_MS;
+    return backoff_after_ms((backoff_t){RESTART_FIRST_MS, RESTART_MAX_MS}, (int64_t)deaths - 1);
 }
 
 unsigned parent_deaths_in_row(unsigned before, bool was_ready, int64_t lived_ms) {
@@ -518,6 +517,12 @@ static bool stop_next(parent_t *p) {
 static void on_signal(parent_t *p) {
     struct signalfd_siginfo info;
     if (read(p->signal_fd, &info, sizeof info) != (ssize_t)sizeof info) return;
+    const char *run = p->options->topology->vars.run;
+    if (info.ssi_signo == HANDOVER_SIGNAL) {
+        p->stopping = p->stopping || handover_accept(run);
+        return;
+    }
+    handover_cancel(run);
     if (p->stopping || p->options->kills_at_stop) { // asked twice: no more patience
         p->stopping = true;
         for (size_t i = 0; i < p->len; i++)
@@ -566,6 +571,8 @@ err_t parent_run(const parent_options_t *options, why_t *why) {
     sigset_t watched;
     sigemptyset(&watched);
     sigaddset(&watched, SIGINT), sigaddset(&watched, SIGTERM), sigaddset(&watched, SIGHUP);
+    sigaddset(&watched, HANDOVER_SIGNAL);
+    sigprocmask(SIG_BLOCK, &watched, NULL);
     const topology_t *t = options->topology;
     crash_loop_report(t->vars.run, false);
     parent_t p = {.options = options};

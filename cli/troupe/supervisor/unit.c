@@ -3,16 +3,17 @@
 #include "cli/troupe/topology/builtin.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/bundle/bundle.h"
 #include "runtime/linux/program.h"
+#include "runtime/retry/wait.h"
 #include <errno.h>
-#include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #define UNIT      "/etc/systemd/system/troupe.service"
 #define UNIT_MARK "# Written by troupe.\n"
 #define PROGRAM   "=troupe "
-enum { PATH_MAX_BYTES = 4096, POLL_MS = 100 };
+enum { POLL_MS = 100 };
 
 // ---- systemctl ----------------------------------------------------------------------------------
 bool unit_has_systemd(void) { return access("/run/systemd/system", F_OK) == 0; }
@@ -46,12 +47,18 @@ static bool property_is(const char *name, const char *wanted) {
 }
 
 // ---- the file -----------------------------------------------------------------------------------
-// systemd looks for a program without a path in few folders: name the one that runs now.
+// systemd looks for a program without a path in few folders, so the unit names the installed
+// version, else the program that runs now.
+static char *unit_program(void) {
+    CLEANUP(free_charp)
+    char *installed = str_printf("%s/" BUNDLE_CURRENT "/bin/troupe", or_empty(bundle_base()));
+    return bundle_base() && !access(installed, X_OK) ? x_steal(&installed)
+                                                     : realpath("/proc/self/exe", NULL);
+}
+
 static err_t write_unit(why_t *why) {
-    char self[PATH_MAX_BYTES];
-    ssize_t len = readlink("/proc/self/exe", self, sizeof self - 1);
-    if (len < 0) return why_errno(why, errno, "/proc/self/exe");
-    self[len] = 0;
+    CLEANUP(free_charp) char *self = unit_program();
+    if (!self) return why_errno(why, errno, "/proc/self/exe");
     CLEANUP(free_charp) char *unit = str_dup(builtin_service());
     CLEANUP(text_done) text_t text = TEXT_HEAP;
     text_add(&text, UNIT_MARK);
@@ -94,6 +101,16 @@ bool unit_machine_is_stopping(void) {
 
 bool unit_is_enabled(void) { return property_is("UnitFileState", "enabled"); }
 
+err_t unit_install(why_t *why) {
+    if (!access(UNIT, F_OK) && !is_own_unit()) {
+        printf("%s was not written by Troupe, and stays. Check that it names the new program.\n",
+               UNIT);
+        return ERR_OK;
+    }
+    err_t err = write_unit(why);
+    return err ? err : systemctl("daemon-reload", NULL, NULL, why);
+}
+
 err_t unit_enable(why_t *why) {
     err_t err = is_installed() ? ERR_OK : write_unit(why);
     if (!err) err = systemctl("daemon-reload", NULL, NULL, why);
@@ -111,7 +128,7 @@ err_t unit_start(why_t *why) {
     (void)!systemctl("reset-failed", "troupe", NULL, NULL); // else the start limit may refuse it
     err_t err = systemctl("restart", "troupe", NULL, why);
     // systemctl was ended at its time limit; the unit has a longer one for reading a large store.
-    while (err && property_is("SubState", "start")) poll(NULL, 0, POLL_MS);
+    while (err && property_is("SubState", "start")) wait_for(POLL_MS);
     if (!err || (geteuid() == 0 && property_is("ActiveState", "active"))) return ERR_OK;
     CLEANUP(free_charp) char *status = property("StatusText");
     if (geteuid() != 0) return err;
@@ -125,10 +142,8 @@ err_t unit_start(why_t *why) {
 // have started, too.
 bool unit_await_serving(int64_t wait_s) {
     int64_t deadline_ms = clock_monotonic_ms() + wait_s * 1000;
-    while (!property_is("StatusText", NOTIFY_SERVING)) {
-        if (clock_monotonic_ms() >= deadline_ms) return false;
-        poll(NULL, 0, POLL_MS);
-    }
+    while (!property_is("StatusText", NOTIFY_SERVING))
+        if (!wait_until(deadline_ms, POLL_MS)) return false;
     return true;
 }
 

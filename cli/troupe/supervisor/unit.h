@@ -7,6 +7,8 @@
 // Does systemd run this machine, and are these the default folders?
 bool unit_applies(const topology_vars_t *vars);
 bool unit_is_enabled(void);
+// Writes the unit anew, unless a person has written it. It stays enabled or disabled.
+err_t unit_install(why_t *why) MUST_USE;
 // Writes the unit if no package has installed it, and makes it start with the machine.
 err_t unit_enable(why_t *why) MUST_USE;
 // Stops and disables it. Removes the unit if unit_enable has written it.

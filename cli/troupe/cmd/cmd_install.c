@@ -1,0 +1,89 @@
+// install - makes the version that the single file has unpacked the one of this machine.
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/install/commands.h"
+#include "cli/troupe/install/versions.h"
+#include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/supervisor/unit.h"
+#include "cli/troupe/topology/vars.h"
+#include "runtime/bundle/bundle.h"
+#include "runtime/linux/program.h"
+#include <grp.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+typedef struct {
+    bool help;
+} install_flags_t;
+
+static const option_t options[] = {
+    {"help", 'h', OPTION_FLAG, offsetof(install_flags_t, help), NULL, "this text"},
+    {NULL},
+};
+
+static err_t check_machine(why_t *why) {
+    if (!bundle_folder())
+        return why_set(why, ERR_UNSUPPORTED,
+                       "this program is not from the single file, which scripts/package builds");
+    if (geteuid()) return why_set(why, ERR_PERMISSION, "root access is missing: type sudo first");
+    if (!access("/var/lib/dpkg/info/troupe.prerm", F_OK))
+        return why_set(why, ERR_CONFLICT,
+                       "Debian's package of Troupe is installed. Upgrade that, or first type `sudo "
+                       "apt remove troupe`, which ends the containers and keeps the data");
+    return ERR_OK;
+}
+
+// Members of this group may use troupectl. Troupe also works without it.
+static void add_group(void) {
+    if (!getgrnam("troupe"))
+        (void)program_run((const char *const[]){"groupadd", "--system", "troupe", NULL}, NULL, NULL,
+                          NULL);
+}
+
+static void print_next_step(arena_t *arena, const char *commands, bool is_new) {
+    const topology_vars_t usual = {.run = vars_run(arena, &(topology_vars_t){0})};
+    if (service_runs(&usual)) {
+        if (is_new)
+            puts("Troupe still runs the version before. Restart it; containers go on:\n\n"
+                 "    sudo troupe down; sudo troupe up -d");
+        return;
+    }
+    printf("Nothing runs yet. To start a cluster:\n\n    sudo %s\n\n"
+           "To join one, type the line that `troupe token create` prints on its master.\n",
+           unit_has_systemd() ? "systemctl enable --now troupe" : "troupe up -d");
+    if (!unit_has_systemd())
+        printf(
+            "This machine has no systemd. Let its init system run `%s/troupe up` at each boot.\n",
+            commands);
+}
+
+static err_t install(arena_t *arena, why_t *why) {
+    const char *commands = NULL;
+    bool is_new = !streq(versions_current(arena, bundle_base()), versions_own());
+    umask(022);
+    err_t err = versions_switch(bundle_base(), versions_own(), why);
+    if (!err) err = commands_link(bundle_base(), &commands, why);
+    if (!err && unit_has_systemd()) err = unit_install(why);
+    if (err) return err;
+    add_group();
+    printf("Troupe %s is in %s, and its commands are in %s.\n", versions_own(), bundle_base(),
+           commands);
+    print_next_step(arena, commands, is_new);
+    return ERR_OK;
+}
+
+err_t cmd_install(int argc, char **argv, why_t *why) {
+    install_flags_t flags = {0};
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &flags, NULL, 0, &len, why);
+    if (err) return err;
+    if (flags.help)
+        return cmd_help(
+            "troupe install",
+            "Installs this single file: its programs in " BUNDLE_BASE ", the commands "
+            "troupe and troupectl\nin /usr/local/bin, and a unit for systemd. It starts "
+            "nothing. `troupe uninstall` undoes it.",
+            options);
+    CLEANUP(arena_done) arena_t arena = {0};
+    err = check_machine(why);
+    return err ? err : install(&arena, why);
+}

@@ -1,0 +1,102 @@
+// uninstall - ends Troupe and its containers, and removes what `troupe install` has made. It
+// deletes no data.
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/backup/backup_config.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/install/commands.h"
+#include "cli/troupe/install/versions.h"
+#include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/supervisor/unit.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/vars.h"
+#include "runtime/base/fs.h"
+#include "runtime/bundle/bundle.h"
+#include <unistd.h>
+
+typedef struct {
+    topology_vars_t vars;
+    bool yes, help;
+} uninstall_flags_t;
+
+static const option_t options[] = {
+    {"yes", 'y', OPTION_FLAG, offsetof(uninstall_flags_t, yes), NULL, "do not ask"},
+    VARS_FOLDER_OPTIONS(uninstall_flags_t, vars),
+    {"help", 'h', OPTION_FLAG, offsetof(uninstall_flags_t, help), NULL, "this text"},
+    {NULL},
+};
+
+static bool is_confirmed(void) {
+    char answer[16];
+    printf("This stops Troupe, ends every container of this node, and removes the programs. The "
+           "data stay.\nGo on? [y/N] ");
+    fflush(stdout);
+    return fgets(answer, sizeof answer, stdin) && (*answer == 'y' || *answer == 'Y');
+}
+
+// Without the programs nothing could end the containers, or remove their mounts and rules. A
+// machine on which Troupe never ran may run another Kubernetes, so it stays as it is.
+static err_t end_containers(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    const char *argv[] = {"troupe",       "reset",      "--yes",     "--keep-data",
+                          "--data",       vars->data,   "--run-dir", vars->run,
+                          "--config-dir", vars->config, NULL};
+    last_start_t last;
+    bool has_run =
+        service_runs(vars) || last_start_load(arena, vars->data, &last, NULL) || last.topology;
+    err_t err = service_runs(vars) ? service_stop(vars, why) : ERR_OK;
+    if (err || !has_run) return err;
+    return cmd_reset(LENGTH_OF(argv) - 2, (char **)(void *)(argv + 1), why);
+}
+
+static void print_kept(arena_t *arena, const topology_vars_t *vars) {
+    backup_config_t backups = {0};
+    bool has_own_folder =
+        !backup_config_read(arena, vars, &backups, NULL) && !is_empty(backups.dir);
+    const char *const kept[][2] = {
+        {"volumes", arena_printf(arena, "%s/volumes", vars->data)},
+        {"store", arena_printf(arena, "%s/store", vars->data)},
+        {"keys", arena_printf(arena, "%s/pki", vars->data)},
+        {"images", arena_printf(arena, "%s/containerd", vars->data)},
+        {"settings", vars->config},
+        {"backups",
+         has_own_folder ? backups.dir : arena_printf(arena, "%s/" BACKUP_FOLDER, vars->data)}};
+    const char *heading = "These stay, and a later installation goes on with them:\n";
+    puts("Troupe is removed.");
+    for (size_t i = 0; i < LENGTH_OF(kept); i++) {
+        if (!fs_has_content(kept[i][1])) continue;
+        printf("%s  %-9s %s\n", heading, kept[i][0], kept[i][1]);
+        heading = "";
+    }
+}
+
+static err_t uninstall(arena_t *arena, uninstall_flags_t *flags, why_t *why) {
+    if (!bundle_folder())
+        return why_set(why, ERR_UNSUPPORTED,
+                       "this program is not from the single file. Type `sudo apt remove troupe` "
+                       "for a package, or `sudo scripts/down` in the folder of the source");
+    if (geteuid()) return why_set(why, ERR_PERMISSION, "root access is missing: type sudo first");
+    err_t err = admin_vars_complete(arena, &flags->vars, why);
+    if (err) return err;
+    if (!flags->yes && !is_confirmed()) return why_set(why, ERR_CANCELLED, "nothing was changed");
+    if (unit_has_systemd()) err = unit_remove(why);
+    if (!err) err = end_containers(arena, &flags->vars, why);
+    if (!err) err = versions_check_unused(bundle_base(), why);
+    if (err) return err;
+    commands_unlink(bundle_base());
+    err = versions_remove_all(bundle_base(), why);
+    if (!err) print_kept(arena, &flags->vars);
+    return err;
+}
+
+err_t cmd_uninstall(int argc, char **argv, why_t *why) {
+    uninstall_flags_t flags = {0};
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &flags, NULL, 0, &len, why);
+    if (err) return err;
+    if (flags.help)
+        return cmd_help("troupe uninstall [OPTIONS]",
+                        "Stops Troupe, ends the containers of this node, and removes the programs "
+                        "and the unit.\nVolumes, store, keys, settings and backups stay.",
+                        options);
+    CLEANUP(arena_done) arena_t arena = {0};
+    return uninstall(&arena, &flags, why);
+}

@@ -1,0 +1,38 @@
+#include "cli/troupe/install/commands.h"
+#include "cli/troupe/install/versions.h"
+#include "runtime/base/fs.h"
+#include "runtime/bundle/bundle.h"
+#include <limits.h>
+#include <unistd.h>
+
+static const char *const folders[] = {"/usr/local/bin", "/opt/bin"};
+static const char *const names[] = {"troupe", "troupectl"};
+
+static char *target_of(const char *base, const char *name) {
+    return str_printf("%s/" BUNDLE_CURRENT "/bin/%s", base, name);
+}
+
+static err_t link_in(const char *base, const char *folder, why_t *why) {
+    err_t err = fs_make_dirs(folder, 0755, why);
+    for (size_t i = 0; !err && i < LENGTH_OF(names); i++) {
+        CLEANUP(free_charp) char *target = target_of(base, names[i]);
+        CLEANUP(free_charp) char *path = str_printf("%s/%s", folder, names[i]);
+        err = versions_link(target, path, why);
+    }
+    return err;
+}
+
+err_t commands_link(const char *base, const char **ret_folder, why_t *why) {
+    err_t err = link_in(base, *ret_folder = folders[0], why);
+    return err && !link_in(base, *ret_folder = folders[1], NULL) ? ERR_OK : err;
+}
+
+void commands_unlink(const char *base) {
+    for (size_t f = 0; f < LENGTH_OF(folders); f++)
+        for (size_t i = 0; i < LENGTH_OF(names); i++) {
+            CLEANUP(free_charp) char *own = target_of(base, names[i]);
+            CLEANUP(free_charp) char *path = str_printf("%s/%s", folders[f], names[i]);
+            char target[PATH_MAX] = {0};
+            if (readlink(path, target, sizeof target - 1) > 0 && streq(target, own)) unlink(path);
+        }
+}

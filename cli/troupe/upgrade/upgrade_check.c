@@ -1,0 +1,100 @@
+#include "cli/troupe/upgrade/upgrade_check.h"
+#include "actors/machines/machine_files.h"
+#include "cli/troupe/admin/token_ops.h"
+#include "cli/troupe/check/config_check.h"
+#include "cli/troupe/topology/data_record.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/topology_machines.h"
+#include "cli/troupe/view/status_query.h"
+#include "runtime/base/version.h"
+#include "runtime/net/https_client.h"
+
+static err_t check_member(const store_ops_t *o, arena_t *arena, why_t *why) {
+    cluster_status_t status;
+    text_t versions = {.arena = arena};
+    err_t err = status_query(o, arena, &status, why);
+    if (err) return err;
+    if (status.nodes_len) (void)status_versions(arena, &status, &versions);
+    printf("%s", text_str(&versions));
+    if (status.backup) printf("Last backup: %s.\n", status.backup);
+    const char *why_not = status_why_not_stop(arena, &status);
+    if (why_not)
+        return why_set(why, ERR_UNAVAILABLE, "do not restart this machine now: %s", why_not);
+    puts(status_may_fail(status.store)
+             ? "This machine may be restarted now. The other masters serve meanwhile."
+             : "This machine may be restarted now. The API pauses meanwhile; containers go on.");
+    return ERR_OK;
+}
+
+// Returns the version of the master at `address`; NULL: it does not answer. A worker has no CA, and
+// needs none for this advice.
+static const char *ask_version(arena_t *arena, const char *address) {
+    enum { TIMEOUT_MS = 3000 };
+    const https_client_t client = {.address = token_address(arena, NULL, address),
+                                   .timeout_ms = TIMEOUT_MS};
+    https_answer_t answer;
+    if (https_call(&client, "/version", NULL, &answer, NULL)) return NULL;
+    const char *found = strstr(text_str(&answer.body), "+troupe-"), *version = NULL;
+    if (!found) found = strstr(text_str(&answer.body), "+troupe."); // before 0.3.0
+    if (found) found += strlen("+troupe-");
+    if (found) version = arena_strndup(arena, found, strspn(found, "0123456789."));
+    https_answer_done(&answer);
+    return version;
+}
+
+static err_t check_worker(const topology_t *t, arena_t *arena, why_t *why) {
+    known_machine_t *files = NULL;
+    size_t len = 0;
+    bool knows_all = t->machines && !machine_files_read(arena, t->machines, &files, &len, NULL);
+    for (size_t i = 0; i < len; i++) {
+        if (!streq(or_empty(files[i].role), "master")) continue;
+        const char *version = ask_version(arena, files[i].address);
+        knows_all &= version != NULL;
+        if (!version) printf("The master %s does not report its version.\n", files[i].name);
+        if (version && strverscmp(version, TROUPE_VERSION) < 0)
+            return why_set(why, ERR_UNAVAILABLE,
+                           "do not restart this machine now: upgrade the master %s first, which "
+                           "runs %s",
+                           files[i].name, version);
+    }
+    printf("This worker may be restarted %s. Its containers go on.\n",
+           knows_all ? "now" : "after all masters are upgraded");
+    return ERR_OK;
+}
+
+static err_t check_start(arena_t *arena, const topology_vars_t *vars, topology_t *ret_topology,
+                         text_t *warnings, why_t *why) {
+    last_start_t last;
+    err_t err = last_start_load(arena, vars->data, &last, why);
+    if (!err && !last.topology)
+        return why_set(why, ERR_NOT_FOUND, "Troupe has not been started on %s", vars->data);
+    if (!err) err = topology_load(arena, last.topology, vars, ret_topology, why);
+    if (err) return err;
+    config_findings_t found = config_check(arena, ret_topology);
+    if (found.errors.len)
+        return why_set(why, ERR_INVALID, "it would not start with this configuration:\n%.*s",
+                       (int)found.errors.len - 1, found.errors.at);
+    text_add(warnings, text_str(&found.warnings));
+    err = data_record_check(ret_topology, why);
+    if (!err && ret_topology->machines) err = topology_check_machines(ret_topology, why);
+    return err ? why_wrap(why, err, "it would not start") : ERR_OK;
+}
+
+err_t upgrade_check_start(arena_t *arena, const topology_vars_t *vars, text_t *warnings,
+                          why_t *why) {
+    topology_t topology;
+    return check_start(arena, vars, &topology, warnings, why);
+}
+
+err_t upgrade_check_machine(const store_ops_t *o, arena_t *arena, why_t *why) {
+    topology_t topology = {0};
+    text_t warnings = {.arena = arena};
+    printf("This program has the version %s.\n", version_build());
+    err_t err = check_start(arena, &o->vars, &topology, &warnings, why);
+    if (err) return err;
+    printf("It accepts the configuration%s\n%s", warnings.len ? ", with warnings:" : ".",
+           text_str(&warnings));
+    return role_is_in(&topology, "store") ? check_member(o, arena, why)
+                                          : check_worker(&topology, arena, why);
+}

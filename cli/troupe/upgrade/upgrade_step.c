@@ -1,0 +1,132 @@
+// upgrade_step - does one step of `troupe upgrade` on this machine. The kubelet starts it as
+//
+//     troupe upgrade-step DATA UNTESTED -- STEP ARGUMENT…
+//
+// Its output is "ok" and lines, or "error" and the reason. One version calls the steps of another,
+// so these may only be added to.
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/install/versions.h"
+#include "cli/troupe/upgrade/file_sum.h"
+#include "cli/troupe/upgrade/upgrade_check.h"
+#include "cli/troupe/upgrade/upgrade_plan.h"
+#include "cli/troupe/upgrade/upgrade_trial.h"
+#include "runtime/base/fs.h"
+#include "runtime/bundle/bundle.h"
+#include "runtime/linux/program.h"
+#include <unistd.h>
+
+enum { FILE_BYTES_MAX = 256 << 20, UNPACK_MS = 5 * 60 * 1000, STEP_AT = 4 };
+
+typedef struct {
+    arena_t *arena;
+    topology_vars_t vars;
+    const char *verb, *untested;
+    char *const *arguments;
+    text_t out;
+} machine_step_t;
+
+static err_t step_state(machine_step_t *s, why_t *why) {
+    const upgrade_state_t state = {.running = versions_own(),
+                                   .installed = bundle_base()
+                                                    ? versions_current(s->arena, bundle_base())
+                                                    : "",
+                                   .trial = upgrade_trial_is_open(&s->vars) ? "yes" : "",
+                                   .failure = upgrade_trial_failure(s->arena, &s->vars),
+                                   .untested = s->untested,
+                                   .process = arena_printf(s->arena, "%d", (int)getppid())};
+    upgrade_state_print(&state, &s->out);
+    return ERR_OK;
+}
+
+static err_t step_check(machine_step_t *s, why_t *why) {
+    return upgrade_check_start(s->arena, &s->vars, &s->out, why);
+}
+
+static err_t unpack(machine_step_t *s, const text_t *content, why_t *why) {
+    const char *path = arena_printf(s->arena, "%s/incoming-%d", bundle_base(), (int)getpid());
+    const char *const argv[] = {path, BUNDLE_UNPACK, NULL};
+    text_t errors = {.arena = s->arena};
+    err_t err = fs_replace_unsynced(path, content->at, content->len, 0700, why);
+    setenv(BUNDLE_VARIABLE, bundle_base(), true);
+    if (!err && program_run_within(UNPACK_MS, argv, NULL, NULL, &errors))
+        err = why_set(why, ERR_IO, "the file cannot be unpacked: %s", text_str(&errors));
+    (void)unlink(path);
+    return err;
+}
+
+static const char *program_of(const machine_step_t *s, const char *name) {
+    return arena_printf(s->arena, "%s/%s/bin/troupe", bundle_base(), name);
+}
+
+// NAME SUM. The new program checks the machine's configuration and data.
+static err_t step_receive(machine_step_t *s, why_t *why) {
+    CLEANUP(text_done) text_t content = TEXT_HEAP;
+    err_t err = fs_read_fd(STDIN_FILENO, "the file", FILE_BYTES_MAX, &content, why);
+    if (err) return err;
+    if (!streq(file_sum(s->arena, (bytes_t){(const uint8_t *)content.at, content.len}),
+               s->arguments[1]))
+        return why_set(why, ERR_CORRUPT, "the file has arrived with another checksum");
+    err = unpack(s, &content, why);
+    if (err) return err;
+    const char *const argv[] = {
+        program_of(s, s->arguments[0]), s->verb, s->vars.data, "", "--", "check", NULL};
+    text_t answer = {.arena = s->arena}, errors = {.arena = s->arena};
+    const char *said;
+    (void)program_run(argv, NULL, &answer, &errors);
+    err = upgrade_answer_parse(text_str(&answer), &said);
+    if (err == ERR_MALFORMED)
+        return why_set(why, err, "the new program does not run here. %s", text_str(&errors));
+    if (!err) text_add(&s->out, said);
+    return err ? why_set(why, err, "%s", said) : ERR_OK;
+}
+
+// NAME TIMEOUT-MS
+static err_t step_try(machine_step_t *s, why_t *why) {
+    const char *const watcher[] = {"troupe", s->verb,         s->vars.data,    "",  "--",
+                                   "watch",  s->arguments[0], s->arguments[1], NULL};
+    if (access(program_of(s, s->arguments[0]), X_OK))
+        return why_set(why, ERR_NOT_FOUND, "%s is missing", program_of(s, s->arguments[0]));
+    return upgrade_trial_begin(&s->vars, s->arguments[0], watcher, why);
+}
+
+// NAME TIMEOUT-MS
+static err_t step_watch(machine_step_t *s, why_t *why) {
+    return upgrade_trial_watch(&s->vars, s->arguments[0], strtoll(s->arguments[1], NULL, 10), why);
+}
+
+// NAME
+static err_t step_confirm(machine_step_t *s, why_t *why) {
+    return upgrade_trial_confirm(&s->vars, s->arguments[0], why);
+}
+
+static err_t run_step(machine_step_t *s, const char *name, int arguments_len, why_t *why) {
+    static const struct {
+        const char *name;
+        int arguments_len; // the first one names a version
+        err_t (*run)(machine_step_t *s, why_t *why);
+    } steps[] = {{"state", 0, step_state}, {"check", 0, step_check}, {"receive", 2, step_receive},
+                 {"try", 2, step_try},     {"watch", 2, step_watch}, {"confirm", 1, step_confirm}};
+    for (size_t i = 0; i < LENGTH_OF(steps); i++) {
+        if (!streq(steps[i].name, name) || steps[i].arguments_len != arguments_len) continue;
+        if (arguments_len && (!bundle_base() || !single_file_is_name(s->arguments[0]))) break;
+        err_t err = admin_vars_complete(s->arena, &s->vars, why);
+        return err ? err : steps[i].run(s, why);
+    }
+    return why_set(why, ERR_UNSUPPORTED, "this machine cannot do the step \"%s\"", name);
+}
+
+err_t cmd_upgrade_step(int argc, char **argv, why_t *why) {
+    if (argc <= STEP_AT) return why_set(why, ERR_USAGE, "internal: started by troupe upgrade");
+    CLEANUP(arena_done) arena_t arena = {0};
+    machine_step_t step = {.arena = &arena,
+                           .vars = {.data = argv[1]},
+                           .verb = argv[0],
+                           .untested = argv[2],
+                           .arguments = argv + STEP_AT + 1,
+                           .out = {.arena = &arena}};
+    err_t err = run_step(&step, argv[STEP_AT], argc - STEP_AT - 1, why);
+    if (streq(argv[STEP_AT], "watch")) return err; // its output is the log
+    printf("%s%s", err ? UPGRADE_ERROR : UPGRADE_OK, err ? why->text : text_str(&step.out));
+    return ERR_OK;
+}

@@ -1,0 +1,12 @@
+// upgrade_survey - asks the cluster which machines it has, and whether they are healthy.
+#pragma once
+#include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/upgrade/upgrade_plan.h"
+
+// Returns all nodes and members of the store. It fails if no master may be stopped now.
+err_t upgrade_survey(const store_ops_t *o, arena_t *arena, upgrade_machine_t **ret_machines,
+                     size_t *ret_len, why_t *why) MUST_USE;
+err_t upgrade_survey_state(const topology_vars_t *vars, arena_t *arena, const char *node,
+                           upgrade_state_t *ret_state, why_t *why) MUST_USE;
+// ERR_OK: all masters are sound and serve, and the node is Ready.
+err_t upgrade_survey_check(const store_ops_t *o, const char *node, why_t *why) MUST_USE;

@@ -1,0 +1,33 @@
+// bundle - finds the programs that came with the single file (docs/dev/packaging.md).
+//
+//     BASE/                        /opt/troupe
+//       current -> 0.3.0-1a2b3c4d  made by `troupe install`
+//       0.3.0-1a2b3c4d/            a version's folder
+//         bin/                     troupe, troupectl
+//         tools/                   used before the machine's programs: containerd, crun, haproxy
+//         iptables/                used if the machine has no iptables
+//         fallback/                used if the machine lacks them: nft, sh, modprobe
+//         cni/ lib/ share/
+//         unpacked                 written last; the folder's path and its files
+//
+// A program that was installed in another way has no such folder, and nothing here has an effect.
+#pragma once
+#include "runtime/base/text.h"
+
+#define BUNDLE_BASE     "/opt/troupe"
+#define BUNDLE_VARIABLE "TROUPE_PROGRAMS" // names another BASE
+#define BUNDLE_MARK     "unpacked"
+#define BUNDLE_CURRENT  "current"
+// The single file with this one argument unpacks itself, prints its folder, and runs nothing.
+#define BUNDLE_UNPACK   "--unpack"
+
+// Sets the environment so that this process and its children find the bundled programs. Call it
+// before threads are started.
+void bundle_activate(void);
+
+// Return the folder of this program's version, and BASE. NULL: it is not from the single file.
+const char *bundle_folder(void);
+const char *bundle_base(void);
+
+// Prints `path`, a value of PATH, without the folders of any version below `base`.
+void bundle_print_machine_path(text_t *out, const char *base, const char *path);

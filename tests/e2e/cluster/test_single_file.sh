@@ -1,0 +1,68 @@
+#!/usr/bin/env bash
+# The single file on a root that has only busybox: from the file to a pod behind an Ingress, and away again.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/bare.sh
+. "$here/tests/e2e/bare.sh"
+bare_new
+bare_add m1 11
+export CTL_HOST=m1
+ROOT=$WORK/m1/root
+m1() { bare m1 "$@" 2>&1; }
+as_user() { nsenter -t "${INIT_PID[m1]}" -m -u -i -n -p -S 1000 -G 1000 /bin/env -i PATH=/bin "$@" 2>&1; }
+
+# ---- an ordinary user -------------------------------------------------------------------------------------------
+ln -s troupe "$WORK/files/troupectl"
+check_text "troupe dev runs without root and without a home" '^default +Active' "$(as_user "$FILE" dev -- troupectl get namespace default)"
+check_text "under the name troupectl the file is the client" 'Client Version' "$(as_user /files/troupectl version --client)"
+check_text "it lists its parts" '^containerd	2\.[^	]+	Apache-2.0	containerd ' "$(as_user "$FILE" version --parts)"
+rm "$ROOT"/tmp/troupe-programs-1000/*/lib/libzmq*
+check_text "a file that was cleaned away is unpacked again" '^troupe [0-9]' "$(as_user "$FILE" version)"
+chmod 777 "$ROOT/tmp/troupe-programs-1000"
+check_text "a folder that others can write to is not used" 'not a private folder' "$(as_user "$FILE" version)"
+
+# ---- damaged files ------------------------------------------------------------------------------------------------
+head -c 9000000 "$WORK/files/troupe" > "$WORK/files/short"
+cp "$WORK/files/troupe" "$WORK/files/flipped"
+printf damage | dd of="$WORK/files/flipped" bs=1 seek=9000000 conv=notrunc status=none
+chmod +x "$WORK/files/short"
+check_text "an incomplete file says so" 'this file is incomplete' "$(m1 /files/short install)"
+check_text "so does a damaged one" 'this file is damaged' "$(m1 /files/flipped install)"
+check "neither has installed anything" test ! -L "$ROOT/opt/troupe/current"
+
+# ---- from the file to an answer -------------------------------------------------------------------------------------
+start=$(now_ms)
+check_text "install says what to start without systemd" 'run ./usr/local/bin/troupe up. at each boot' "$(m1 "$FILE" install)"
+check "troupe up starts a cluster" m1 troupe up -d
+bare_objects | ctl create -f - > /dev/null
+check "a pod answers through an Ingress" until_true 60 bare_answers m1
+check_time "from the file to that answer" $(($(now_ms) - start)) 5000
+check_text "HAProxy runs without root, although the machine has no account for it" '^Uid:	65523' \
+    "$(m1 sh -c 'cat /proc/$(pidof haproxy | cut -d " " -f 1)/status')"
+check "an ordinary user runs the installed client" as_user /usr/local/bin/troupectl version --client
+check "a CronJob may have a time zone" ctl create -f - << 'Y'
+{kind: CronJob, apiVersion: batch/v1, metadata: {name: night}, spec: {schedule: "0 3 29 2 *", timeZone: Asia/Tokyo,
+ jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: busybox}]}}}}}}
+Y
+ctl create -f - > /dev/null << 'Y'
+{kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: data}, spec: {storageClassName: local-sized, accessModes: [ReadWriteOnce],
+ resources: {requests: {storage: 16Mi}}}}
+---
+{kind: Pod, apiVersion: v1, metadata: {name: db}, spec: {terminationGracePeriodSeconds: 0, volumes: [{name: v, persistentVolumeClaim: {claimName: data}}],
+ containers: [{name: c, image: busybox, command: [sleep, "10000"], ports: [{containerPort: 1, hostPort: 8001}], volumeMounts: [{name: v, mountPath: /v}]}]}}
+---
+{kind: NetworkPolicy, apiVersion: networking.k8s.io/v1, metadata: {name: closed}, spec: {podSelector: {matchLabels: {app: other}}}}
+Y
+check "a pod with a host port writes to a sized volume" until_true 60 ctl exec db -- sh -c 'echo kept > /v/file'
+check "and reaches a Service by its name" until_true 60 ctl exec db -- timeout 3 wget -q -O - http://web:8080/
+check "troupe check finds no fault" m1 troupe check
+
+# ---- away, and back -------------------------------------------------------------------------------------------------
+check_text "uninstall asks first" 'nothing was changed' "$(m1 troupe uninstall < /dev/null)"
+mkdir "$ROOT/opt/troupe/mine"
+check_text "it says where the volumes stay" '^  volumes +/var/lib/troupe/volumes$' "$(m1 troupe uninstall --yes)"
+check_text "only another program's folder is left" '^mine$' "$(find "$ROOT"/{opt/troupe,usr/local/bin} -mindepth 1 -printf '%f')"
+check "no process is left" until_true 30 m1 sh -c '! pidof troupe containerd haproxy httpd pause'
+check "it is installed again" m1 "$FILE" install
+check "and starts" m1 troupe up -d
+check "with the data of before" until_true 60 ctl exec db -- grep kept /v/file

@@ -1,0 +1,99 @@
+#!/usr/bin/env bash
+# `troupe upgrade FILE` on three masters and two workers under traffic: with files that fail, with a power cut at each
+# step, and with a good file. UPGRADE_QUICK=1 has one master and one worker, and fewer faults.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/bare.sh
+. "$here/tests/e2e/bare.sh"
+QUICK=${UPGRADE_QUICK:-} MASTERS=(m1 m2 m3) WORKERS=(w1 w2)
+[ -z "$QUICK" ] || MASTERS=(m1) WORKERS=(w1)
+bare_new
+export CTL_HOST=m1
+t() { bare "$1" troupe "${@:2}" 2>&1; } # HOST VERB…
+number=10
+for h in "${MASTERS[@]}" "${WORKERS[@]}"; do bare_add "$h" $((number += 1)); bare "$h" "$FILE" install > /dev/null; done
+read -ra line < <(t m1 init --workload | join_line)
+for h in "${MASTERS[@]:1}"; do check "$h joins as a master" t "$h" join "${line[@]}" --master; done
+for h in "${WORKERS[@]}"; do check "$h joins" t "$h" join "${line[@]}"; done
+bare_objects | ctl create -f - > /dev/null
+all_run() { ctl get daemonset web -o 'jsonpath={.status.numberReady}' | grep -x ${#HOSTS[@]}; }
+await 90 all_run || exit 1
+for h in "${HOSTS[@]}"; do await 60 bare_answers "$h" || exit 1; done
+
+# ---- files of other versions --------------------------------------------------------------------------------------------
+read -r _ _ FIRST ARCH _ < <(tail -c 128 "$WORK/files/troupe")
+RELEASE=${FIRST%-*}
+bare_spoil "$WORK/files" alien 'exit 1' riscv64
+bare_spoil "$WORK/files" refusing 'printf "#!/bin/sh\nexit 1" > bin/troupe'
+bare_spoil "$WORK/files" crashing "$BARE_CRASHES"
+bare_spoil "$WORK/files" hanging 'printf "#!/bin/sh\n[ \$1 = upgrade-step ] || exec sleep 1000; echo ok" > bin/troupe'
+bare_spoil "$WORK/files" podless 'printf "#!/bin/sh\nexit 1" > cni/bridge'
+for name in second third fourth; do bare_rename "$WORK/files" $name; done
+
+# The name of the folder from which the parent process runs, and that of the installed one.
+version_on() { bare "$1" sh -c 'readlink /proc/$(cat /run/troupe/troupe.pid)/exe | cut -d / -f 4; readlink /opt/troupe/current' | uniq; }
+all_have() { [ "$(for h in "${HOSTS[@]}"; do version_on "$h"; done | uniq)" = "$1" ]; } # NAME
+containers() { ctl get pods -o jsonpath='{range .items[*]}{.status.containerStatuses[0].containerID} {.status.containerStatuses[0].restartCount}{"\n"}{end}'; }
+before=$(containers)
+lab_tool load
+for h in "${HOSTS[@]}"; do
+    ip netns exec "$LAB-lan" "$WORK/load" "${IP_OF[$h]}" 80 1 "$WORK/$h/counts" "$WORK/$h/load.log" & JOBS+=($!)
+done
+
+# ---- refusals -----------------------------------------------------------------------------------------------------------
+check_text "another file is refused" 'nothing was changed: /bin/busybox is not Troupe.s single file' "$(t m1 upgrade /bin/busybox)"
+check_text "so is one for another processor" "m1 needs a file for $ARCH" "$(t m1 upgrade /files/alien)"
+check_text "a worker cannot begin an upgrade" 'on a master' "$(t w1 upgrade /files/second)"
+check_text "a program that does not run restarts nothing" 'no machine was restarted. m1: the new program does not run' "$(t m1 upgrade /files/refusing)"
+echo 'maxPods: many' >> "$WORK/w1/root/etc/troupe/kubelet.yaml"
+check_text "nor does a mistake in the configuration of a worker" 'no machine was restarted. w1: it would not start' "$(t m1 upgrade /files/second)"
+sed -i '$d' "$WORK/w1/root/etc/troupe/kubelet.yaml"
+
+# ---- versions that fail -------------------------------------------------------------------------------------------------
+STOPPED='stopped after 0 of . machines. m1: it runs its old version again. The new one has failed'
+check_text "a version that cannot start goes back" "$STOPPED: it has exited" "$(t m1 upgrade /files/crashing)"
+if [ -z "$QUICK" ]; then
+    await 60 t m1 upgrade --check
+    check_text "so does one that hangs" "$STOPPED: it was not healthy in time" "$(t m1 upgrade /files/hanging --timeout 10s)"
+    await 60 t m1 upgrade --check
+    check_text "and one that cannot start pods" "$STOPPED: it was not healthy in time; .*sandbox" "$(t m1 upgrade /files/podless --timeout 20s)"
+fi
+check "all machines have the first version" all_have "$FIRST"
+
+# ---- a good version -----------------------------------------------------------------------------------------------------
+await 60 t m1 upgrade --check
+said=$(t m1 upgrade /files/second)
+check_text "the masters go first" "^${HOSTS[*]} All\$" "$(sed -n 's/: runs .*//p; s/^All machines run.*/All/p' <<< "$said" | xargs)"
+check_text "after a backup" '^/var/lib/troupe/backups/.*verified$' "$said"
+check "all machines have the new version" all_have "$RELEASE-second"
+check_text "a second command restarts nothing" '^All machines run the new version.$' "$(t m1 upgrade /files/second | xargs)"
+check "no container was restarted" test "$before" = "$(containers)"
+check_text "no request has failed" '^[1-9][0-9]* requests, 0 failed$' "$(cat "$WORK"/*/counts | awk '{all += $1; failed += $2} END {print all " requests, " failed " failed"}')"
+check_text "the folders of failed versions are gone" "^$FIRST $RELEASE-second\$" "$(cd "$WORK/m1/root/opt/troupe" && echo "$RELEASE"-*)"
+[ -z "$QUICK" ] || exit 0
+check "another upgrade" t m2 upgrade /files/third
+check "keeps the folder from which shims run" test -x "$WORK/w1/root/opt/troupe/$FIRST/tools/crun"
+
+# ---- a power cut at each step -------------------------------------------------------------------------------------------
+kill "${JOBS[@]}"; JOBS=()
+cut_when() { # HOST WHEN CONDITION…
+    t m1 upgrade /files/fourth > "$WORK/upgrade.out" &
+    local command=$!
+    until "${@:3}" || ! kill -0 $command 2> /dev/null; do wait_s 0.01; done
+    power_cut "$1"; host_power_on "$1"; bare_enter "$1"
+    check "$1 starts after a power cut $2" t "$1" up -d
+    wait $command
+    await 90 all_run; await 60 t m1 upgrade --check
+}
+runs_fourth() { version_on "$1" | grep -q fourth; }
+cut_when w1 "while it unpacks" test -e "$WORK/w1/root/opt/troupe/$RELEASE-fourth/lib"
+check "no machine was changed" all_have "$RELEASE-third"
+cut_when m1 "during the backup" grep -q 'making a backup' "$WORK/upgrade.out"
+check "no machine was changed" all_have "$RELEASE-third"
+cut_when m2 "during its trial" runs_fourth m2
+check_text "the command says so" 'stopped after 1 of 5 machines. m2: it runs its old version again' "$(< "$WORK/upgrade.out")"
+cut_when m1 "while it watches the trial of another machine" runs_fourth m2
+check "the command is typed again" t m1 upgrade /files/fourth
+power_cut w2; host_power_on w2; bare_enter w2
+check "a machine starts after a power cut at the end" t w2 up -d
+check "all machines have the new version" all_have "$RELEASE-fourth"
