@@ -24,9 +24,9 @@ typedef struct {
     const char *name, *role, *address, *public_key; // address "": none
     bool is_kept;                                   // a file: see above
     bool is_accepted;       // an object: the cluster accepts its key (machine_is_accepted)
+    bool is_linked;         // a file: it is that of a master whose API server is reachable
     const char *moved_from; // a file: see above; "" or NULL: it has not moved
     const char *second_key; // during a rotation of its key; "" or NULL: none
-    bool is_linked;         // a file: it is that of a master whose API server is reachable
 } known_machine_t;
 
 typedef struct {

@@ -2,6 +2,7 @@
 #include "actors/gateway/gateway.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
+#include "runtime/api/helpers/machines.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/json_writer.h"
@@ -52,6 +53,27 @@ err_t token_set_machine_key(client_t *client, arena_t *arena, const char *name,
         json_printf(arena, "{'spec':{'publicKey':'%s','secondPublicKey':null}}", public_key);
     err_t err = admin_patch(client, arena, &machine_kind, name, first, why);
     return err ? err : admin_patch(client, arena, &machine_kind, name, then, why);
+}
+
+err_t token_register_master(client_t *client, arena_t *arena, const machine_entry_t *self,
+                            bool *ret_has_new_key, why_t *why) {
+    admin_list_t found;
+    err_t err = admin_list(client, arena, &machine_kind, "",
+                           arena_printf(arena, "metadata.name=%s", self->name), &found, why);
+    const Machines__Machine *was =
+        !err && found.len ? (const Machines__Machine *)found.at[0] : NULL;
+    bool has_new_key = was && !streq(was->spec->publickey, self->public_key);
+    if (has_new_key) err = token_set_machine_key(client, arena, self->name, self->public_key, why);
+    if (ret_has_new_key) *ret_has_new_key = has_new_key && !err;
+    return err ? err
+               : token_add_master(client, arena, self->name, self->address, self->public_key, why);
+}
+
+err_t token_label_master(client_t *client, arena_t *arena, const char *name, why_t *why) {
+    const char *json =
+        json_printf(arena, "{'metadata':{'labels':{'node-role.kubernetes.io/control-plane':''}}}");
+    err_t err = admin_patch(client, arena, &node_kind, name, json, why);
+    return err == ERR_NOT_FOUND ? ERR_OK : err;
 }
 
 err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars,

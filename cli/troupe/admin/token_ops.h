@@ -2,6 +2,7 @@
 #pragma once
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/join_token.h"
+#include "runtime/io/machine_file.h"
 
 // Returns "HOST:PORT" of a master. An address without a port gets that of this machine's gateway,
 // or the default if `vars` is NULL or the machine has none.
@@ -14,6 +15,14 @@ err_t token_add_master(client_t *client, arena_t *arena, const char *name, const
 // Replaces the key of an existing Machine.
 err_t token_set_machine_key(client_t *client, arena_t *arena, const char *name,
                             const char *public_key, why_t *why) MUST_USE;
+
+// Makes the Machine of a master equal to `self`, also if it has another key. `ret_has_new_key` may
+// be NULL.
+err_t token_register_master(client_t *client, arena_t *arena, const machine_entry_t *self,
+                            bool *ret_has_new_key, why_t *why) MUST_USE;
+
+// Gives a Node the label of a master. A Node that does not exist yet registers with that label.
+err_t token_label_master(client_t *client, arena_t *arena, const char *name, why_t *why) MUST_USE;
 
 // Creates the objects that the token needs. *ret_line: the command for the new machine, in the
 // arena. `address` NULL: that of this machine. DATA/pki has the cluster's CA.

@@ -2,6 +2,7 @@
 // witness. It works on the folder of machines alone, so it needs no running cluster.
 #include "actors/machines/machine_files.h"
 #include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/helpers/machines.h"
@@ -93,7 +94,7 @@ err_t cmd_address(int argc, char **argv, why_t *why) {
                         options);
     arena_t arena = {0};
     err = admin_vars_complete(&arena, &args.vars, why);
-    const char *dir = err ? NULL : arena_printf(&arena, "%s/machines", args.vars.config);
+    const char *dir = err ? NULL : closed_master_choose_machines(&arena, &args.vars);
     if (!err) err = change_addresses(&arena, dir, words, len, why);
     if (!err) err = print_addresses(&arena, dir, why);
     arena_done(&arena);

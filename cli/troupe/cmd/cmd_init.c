@@ -1,6 +1,6 @@
 // init - makes this machine the first master of a cluster. Data of a single-machine cluster stay.
-#include "actors/machines/key_files.h"
 #include "cli/troupe/admin/api_address_ops.h"
+#include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/timeouts_ops.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
@@ -16,7 +16,6 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
-#include "troupe/machines.pb-c.h"
 #include <unistd.h>
 
 enum { TOKEN_MS = 24 * 3600 * 1000, READY_MS = 30 * 1000 };
@@ -89,9 +88,7 @@ static err_t make_ca(arena_t *arena, const topology_vars_t *vars, why_t *why) {
 static err_t set_up(arena_t *arena, const init_args_t *a, machine_entry_t *self, bool *ret_is_new,
                     why_t *why) {
     err_t err = make_ca(arena, &a->vars, why);
-    if (!err)
-        err = key_files_open(arena_printf(arena, "%s/keys", a->vars.config), self->name,
-                             self->public_key, why);
+    if (!err) err = closed_master_hand_over(&a->vars, self->public_key, why);
     const machine_setup_t setup = {.vars = &a->vars,
                                    .role = MACHINE_MASTER,
                                    .takes_workload = a->workload,
@@ -101,32 +98,12 @@ static err_t set_up(arena_t *arena, const init_args_t *a, machine_entry_t *self,
 }
 
 // ---- objects ------------------------------------------------------------------------------------
-// Gives the Machine the key that the user has made in the place of a lost one.
-static err_t replace_key(client_t *client, arena_t *arena, const machine_entry_t *self,
-                         why_t *why) {
-    admin_list_t found;
-    err_t err = admin_list(client, arena, &machine_kind, "",
-                           arena_printf(arena, "metadata.name=%s", self->name), &found, why);
-    const Machines__Machine *was =
-        !err && found.len ? (const Machines__Machine *)found.at[0] : NULL;
-    if (!was || streq(was->spec->publickey, self->public_key)) return err;
-    err = token_set_machine_key(client, arena, self->name, self->public_key, why);
-    if (!err)
-        puts("This master has a new key. Type the line below on all machines of the cluster.");
-    return err;
-}
-
 static err_t add_self(client_t *client, arena_t *arena, const machine_entry_t *self, why_t *why) {
-    err_t err = replace_key(client, arena, self, why);
-    if (!err)
-        err = token_add_master(client, arena, self->name, self->address, self->public_key, why);
-    // A new node registers with this label. That of a cluster of one machine is there already.
-    if (!err)
-        err = admin_patch(client, arena, &node_kind, self->name,
-                          "{\"metadata\":{\"labels\":{\"node-role.kubernetes.io/control-plane\":"
-                          "\"\"}}}",
-                          why);
-    return err == ERR_NOT_FOUND ? ERR_OK : err;
+    bool has_new_key = false;
+    err_t err = token_register_master(client, arena, self, &has_new_key, why);
+    if (has_new_key)
+        puts("This master has a new key. Type the line below on all machines of the cluster.");
+    return err ? err : token_label_master(client, arena, self->name, why);
 }
 
 static err_t make_token(arena_t *arena, const init_args_t *a, const machine_entry_t *self,
@@ -162,6 +139,7 @@ static err_t init(arena_t *arena, const init_args_t *a, why_t *why) {
     if (!err) err = set_up(arena, a, &self, &is_new, why);
     if (!err) err = own_kubeconfig_admin(arena, &a->vars, *api.host ? api.host : self.address, why);
     if (!err && (is_new || !service_has_started(&a->vars))) err = service_start(&a->vars, why);
+    if (!err) closed_master_remove(&a->vars);
     if (!err) err = make_token(arena, a, &self, api, &line, why);
     if (err) return err;
     printf("%s is the first master of the cluster.\n\n"

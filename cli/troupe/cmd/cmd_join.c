@@ -7,6 +7,7 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/machines/key_files.h"
 #include "cli/troupe/admin/api_address_ops.h"
+#include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
@@ -135,7 +136,8 @@ static err_t check_former_cluster(arena_t *arena, const join_args_t *a, const ch
     if (is_set_up)
         return why_set(why, ERR_CONFLICT,
                        "this machine is a master of a cluster with another CA. To delete its part "
-                       "of that cluster: `sudo troupe down`, then `sudo troupe reset`");
+                       "of that cluster: `sudo troupe down`, then `sudo troupe reset%s`",
+                       closed_master_opened_data(arena, &a->vars) ? " --delete-data" : "");
     return why_set(
         why, ERR_CONFLICT,
         "%s has the store and the keys of another cluster. Type `sudo troupe reset`, and "

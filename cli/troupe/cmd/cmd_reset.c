@@ -2,8 +2,8 @@
 // cgroups, rules, routes), not on what a running kubelet remembers: it must also clean up after a
 // crash. In the order in which things hold each other: processes, mounts, cgroups, network.
 #include "actors/dns/dns_actor.h"
-#include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/devices/device_sockets.h"
+#include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/host/mount_records.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
@@ -14,6 +14,7 @@
 #include "actors/proxy/overlay/tunnel_device.h"
 #include "actors/proxy/policy/policy_table.h"
 #include "actors/proxy/saved.h"
+#include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/data_remove.h"
@@ -56,7 +57,8 @@ static const option_t options[] = {
     {"bridge", 0, OPTION_STRING, offsetof(reset_t, bridge), "NAME", "the pods' bridge [cni0]"},
     {"keep-data", 0, OPTION_FLAG, offsetof(reset_t, keep_data), NULL,
      "the machine stays in its cluster: delete no data and no configuration"},
-    {"delete-data", 0, OPTION_FLAG, offsetof(reset_t, delete_data), NULL, NULL}, // scripts/down
+    {"delete-data", 0, OPTION_FLAG, offsetof(reset_t, delete_data), NULL,
+     "also delete a cluster that `troupe up` has made"},
     {"delete-volumes", 0, OPTION_FLAG, offsetof(reset_t, delete_volumes), NULL,
      "also delete the data of local-path volumes"},
     {"yes", 'y', OPTION_FLAG, offsetof(reset_t, yes), NULL, "do not ask"},
@@ -247,8 +249,14 @@ static err_t clean_network(arena_t *arena, const reset_t *r, why_t *why) {
 
 // ---- the verb ----------------------------------------------------------------------------------
 
+static bool has_grown_from_up(const reset_t *r) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    return closed_master_opened_data(&arena, &r->vars);
+}
+
 static bool leaves_cluster(const reset_t *r) {
-    return !r->keep_data && machine_setup_is_done(&r->vars);
+    return !r->keep_data && machine_setup_is_done(&r->vars) &&
+           (r->delete_data || !has_grown_from_up(r));
 }
 
 static bool deletes_data(const reset_t *r) {
@@ -364,6 +372,8 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     if (in_trash)
         printf("deleted volumes stay in the trash: %zu; --delete-volumes deletes them\n", in_trash);
     if (!err && !r->keep_data) err = data_record_remove(&r->vars, why);
+    if (!err && !r->keep_data && !r->delete_data && has_grown_from_up(r))
+        puts("The cluster's data and keys stay; --delete-data deletes them.");
     if (err || !deletes_data(r)) return err;
     err = leaves_cluster(r) ? leave_cluster(r, why) : remove_data(r, why);
     text_t others = {.arena = arena};
@@ -405,8 +415,8 @@ err_t cmd_reset(int argc, char **argv, why_t *why) {
                         "rules, routes and the pods' bridge. Stop the cluster first.\n"
                         "On a machine that `troupe init` or `troupe join` has set up, it also "
                         "deletes what these have\n"
-                        "written and the cluster's data. Elsewhere the files in the data folder "
-                        "stay.\n"
+                        "written and the cluster's data. Elsewhere the data stay, except with "
+                        "--delete-data.\n"
                         "Only after a reset does a machine that has lost its data found a new "
                         "cluster.\n"
                         "The data of local-path volumes stay, except with --delete-volumes.",

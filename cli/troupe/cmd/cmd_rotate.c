@@ -1,4 +1,5 @@
 // cmd_rotate - replaces a key of the cluster while the cluster serves.
+#include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/rotate/rotation.h"
 #include <unistd.h>
@@ -73,6 +74,7 @@ err_t cmd_rotate(int argc, char **argv, why_t *why) {
                         options);
     err = check_words(&r, words, len, &purpose, why);
     if (!err) err = connect_on_master(&r, &arena, why);
+    if (!err && !purpose) err = closed_master_register(r.client, &arena, &r.ops.vars, why);
     if (!err)
         err = purpose ? rotation_of_shared_key(&r, *purpose, why)
                       : rotation_of_machines(&r, words + 1, len - 1, why);

@@ -1,6 +1,7 @@
 // token - tokens by which new machines join the cluster.
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/machine_ports.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/format/duration.h"
@@ -38,16 +39,17 @@ static err_t read_ttl(const char *text, int64_t *ret_ms, why_t *why) {
 }
 
 // ---- verbs --------------------------------------------------------------------------------------
-static err_t create(client_t *client, arena_t *arena, const token_args_t *args, why_t *why) {
+static err_t create(client_t **client, arena_t *arena, const token_args_t *args, why_t *why) {
     join_token_t token;
     int64_t ttl_ms = 0;
     const char *line;
     err_t err = read_ttl(args->ttl, &ttl_ms, why);
     if (!err) err = join_token_new(&token, why);
+    if (!err) err = machine_ports_open(client, arena, &args->vars, why);
     if (err) return err;
     if (ttl_ms) token.ends_wall_ms = clock_wall_ms() + ttl_ms;
     token.is_for_workers = args->worker_only;
-    err = token_create(client, arena, &args->vars, args->address, &token, &line, why);
+    err = token_create(*client, arena, &args->vars, args->address, &token, &line, why);
     if (!err) printf("%s\n", line);
     return err;
 }
@@ -90,12 +92,14 @@ err_t cmd_token(int argc, char **argv, why_t *why) {
     err_t err = options_parse(options, argc - 1, argv + 1, &args, words, WORDS_MAX, &len, why);
     if (err) return err;
     if (args.help)
-        return cmd_help("troupe token create | list | delete TOKEN… [OPTIONS]",
-                        "create  makes a token and prints the line to type on a new machine\n"
-                        "list    shows the tokens and when they expire\n"
-                        "delete  makes tokens invalid. A token may be named by its first six "
-                        "characters",
-                        options);
+        return cmd_help(
+            "troupe token create | list | delete TOKEN… [OPTIONS]",
+            "create  makes a token and prints the line to type on a new machine. On a\n"
+            "        cluster of `troupe up`, the first one opens the ports 6440 and 6441\n"
+            "list    shows the tokens and when they expire\n"
+            "delete  makes tokens invalid. A token may be named by its first six "
+            "characters",
+            options);
     bool is_create = len == 1 && streq(words[0], "create");
     bool is_list = len == 1 && streq(words[0], "list");
     bool is_delete = len > 1 && streq(words[0], "delete");
@@ -106,7 +110,7 @@ err_t cmd_token(int argc, char **argv, why_t *why) {
     err = admin_vars_complete(&arena, &args.vars, why);
     if (!err) err = admin_connect(&args.vars, CONNECT_WAIT_MS, &client, why);
     if (!err)
-        err = is_create ? create(client, &arena, &args, why)
+        err = is_create ? create(&client, &arena, &args, why)
               : is_list ? list(client, &arena, why)
                         : delete (client, &arena, words + 1, len - 1, why);
     client_destroy(&client);

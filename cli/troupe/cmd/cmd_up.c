@@ -8,7 +8,7 @@ typedef struct {
 
 static const option_t options[] = {
     {"file", 'f', OPTION_STRING, offsetof(up_t, cluster.topology), "FILE",
-     "the topology [that of the last start, else CONFIG-DIR/topology.yaml, else @all-in-one]"},
+     "the topology [that of the last start, else CONFIG-DIR/topology.yaml, else a new cluster]"},
     {"processes", 0, OPTION_FLAG, offsetof(up_t, processes), NULL,
      "run every actor in a separate process"},
     CLUSTER_OPTIONS(up_t, cluster),
@@ -27,6 +27,8 @@ err_t cmd_up(int argc, char **argv, why_t *why) {
                         "that runs pods. It runs until `troupe down`, SIGTERM or Ctrl-C. "
                         "Containers continue to run\n"
                         "after that, and the next start takes them over.\n"
+                        "`troupe token create` lets other machines join. Until then their ports "
+                        "are closed.\n"
                         "If the data folder was last used with another topology, that is started "
                         "again.\n"
                         "On a new data folder it is topology.yaml of the configuration folder, if "

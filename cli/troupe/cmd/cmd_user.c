@@ -3,6 +3,7 @@
 #include "cli/client/client_file.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/machine_ports.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/io/machine_file.h"
@@ -23,14 +24,16 @@ static const option_t options[] = {
     {NULL},
 };
 
-static err_t check_name(const admin_list_t *machines, const char *name, why_t *why) {
-    for (size_t i = 0; i < machines->len; i++)
-        if (streq(object_meta_read(machines->at[i])->name, name))
+static err_t check_name(client_t *client, arena_t *arena, const char *name, why_t *why) {
+    admin_list_t machines;
+    err_t err = admin_list(client, arena, &machine_kind, NULL, "", &machines, why);
+    for (size_t i = 0; !err && i < machines.len; i++)
+        if (streq(object_meta_read(machines.at[i])->name, name))
             return why_set(why, ERR_EXISTS,
                            "%s exists already. To replace the lost or leaked file of a user, first "
                            "type: troupectl delete machine %s",
                            name, name);
-    return ERR_OK;
+    return err;
 }
 
 static err_t add_user(client_t *client, arena_t *arena, const char *name, const char *public_key,
@@ -47,13 +50,8 @@ static err_t make_user(client_t *client, arena_t *arena, const char *name, why_t
     char public_key[MACHINE_KEY_SIZE], secret_key[MACHINE_KEY_SIZE];
     admin_list_t machines;
     err_t err = admin_list(client, arena, &machine_kind, NULL, "", &machines, why);
-    if (!err) err = check_name(&machines, name, why);
     if (err) return err;
     const client_masters_t masters = client_masters_of(arena, machines.at, machines.len);
-    if (!masters.len)
-        return why_set(why, ERR_NOT_FOUND,
-                       "this cluster has no Machine objects, so it has no place for users. `troupe "
-                       "init` on its machine adds them");
     if (zmq_curve_keypair(public_key, secret_key) < 0)
         return why_errno(why, errno, "make a key pair");
     err = add_user(client, arena, name, public_key, why);
@@ -78,13 +76,16 @@ err_t cmd_user(int argc, char **argv, why_t *why) {
                         "computer, as an\nadministrator:\n\n"
                         "    sudo troupe user anna > anna.cluster\n"
                         "    troupectl --config anna.cluster get nodes\n\n"
-                        "`troupectl delete machine NAME` makes the file useless.",
+                        "`troupectl delete machine NAME` makes the file useless.\n"
+                        "On a cluster of `troupe up`, this opens the ports 6440 and 6441.",
                         options);
     if (!name) return why_set(why, ERR_USAGE, "give a NAME");
     arena_t arena = {0};
     client_t *client = NULL;
     err = admin_vars_complete(&arena, &args.vars, why);
     if (!err) err = admin_connect(&args.vars, CONNECT_WAIT_MS, &client, why);
+    if (!err) err = check_name(client, &arena, name, why);
+    if (!err) err = machine_ports_open(&client, &arena, &args.vars, why);
     if (!err) err = make_user(client, &arena, name, why);
     client_destroy(&client);
     arena_done(&arena);

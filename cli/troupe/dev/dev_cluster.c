@@ -139,7 +139,7 @@ static _Noreturn void be_parent(dev_cluster_t *c, const dev_options_t *o, pid_t 
                                              .log = log,
                                              .lock_fd = c->lock_fd,
                                              .status_fd = status_fd,
-                                             .watch = machine_watch_new(&topology, file, false),
+                                             .watch = machine_watch_new(&topology, &file, false),
                                              .kills_at_stop = true},
                          &why);
     if (err) child_status_send(status_fd, "failed", why.text);

@@ -170,8 +170,9 @@ err_t rotation_of_machines(rotation_t *r, const char *const *names, size_t len, 
     err_t err = admin_list(r->client, &arena, &machine_kind, NULL, "", &all, why);
     if (!err && !all.len)
         return why_set(why, ERR_NOT_FOUND,
-                       "this cluster was not made by `troupe init`, so it has no Machine objects; "
-                       "make new keys with `troupe keys NAME --force`");
+                       "this cluster has no Machine objects. On a single machine, `sudo troupe "
+                       "init --workload` adds them. Otherwise make new keys with `troupe keys NAME "
+                       "--force`");
     for (size_t i = 0; !err && i < len; i++) err = find(&all, names[i], &machine, why);
     for (size_t i = 0; !err && i < len; i++) err = rotate(r, names[i], why);
     for (size_t i = 0; !err && r->is_for_all && i < all.len; i++)

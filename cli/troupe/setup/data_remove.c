@@ -25,6 +25,7 @@ static const char *const own_names[] = {
     "backup-encrypted",
     "backup-failed",
     "backup.new",
+    "closed-master",
     "cluster-uid",
     "cni",
     "containerd",

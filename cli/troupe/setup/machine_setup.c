@@ -1,6 +1,7 @@
 #include "cli/troupe/setup/machine_setup.h"
 #include "actors/machines/machine_files.h"
 #include "actors/machines/timeouts_file.h"
+#include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/setup/config_lines.h"
 #include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/last_start.h"
@@ -43,6 +44,7 @@ static void print_topology(text_t *out, const machine_setup_t *s) {
     bytes_t builtin = builtin_topology(topology_name(s->role));
     const char *text = (const char *)builtin.at, *end = text + builtin.len;
     text_add(out, HEADING);
+    if (s->is_of_up) text_addf(out, CLOSED_MASTER_OPENED "%s\n", s->vars->data);
     while (text < end) {
         size_t len = strcspn(text, "\n") + 1;
         const char *key = text + strspn(text, " ");

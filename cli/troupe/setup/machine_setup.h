@@ -19,6 +19,7 @@ typedef struct {
     const topology_vars_t *vars;
     machine_role_t role;
     bool takes_workload; // a master without its taint
+    bool is_of_up;       // `troupe up` has made the cluster
     const char *cluster; // of a member that joins the store, 16 hex digits; NULL: it begins one
     const machine_entry_t *machines;
     size_t machines_len;

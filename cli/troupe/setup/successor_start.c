@@ -1,6 +1,7 @@
 #include "cli/troupe/setup/successor_start.h"
 #include "actors/machines/machine_files.h"
 #include "cli/troupe/admin/api_address_ops.h"
+#include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
@@ -173,6 +174,15 @@ static err_t make_join_line(const successor_t *s, successor_machines_t *known,
     return err;
 }
 
+// The Machine of a backup may have an earlier key.
+static err_t register_closed_master(const successor_t *s, why_t *why) {
+    client_t *client = NULL;
+    err_t err = admin_connect(&s->ops->vars, READY_MS, &client, why);
+    if (!err) err = closed_master_register(client, s->arena, &s->ops->vars, why);
+    client_destroy(&client);
+    return err;
+}
+
 static void print_next_steps(const successor_t *s, const char *join_line) {
     const char *node = s->ops->vars.node;
     if (!access(s->anew.kept, F_OK)) printf("the old data are in %s\n", s->anew.kept);
@@ -194,11 +204,14 @@ err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
     const topology_vars_t *vars = &s->ops->vars;
     const char *folder = arena_printf(s->arena, "%s/machines", vars->config), *line = NULL;
     successor_machines_t known = {.unlisted = {.arena = s->arena}};
-    bool has_machines = !machine_files_read_one(s->arena, folder, vars->node, &known.self, NULL) &&
+    bool is_closed = closed_master_is_last(vars);
+    bool has_machines = !is_closed &&
+                        !machine_files_read_one(s->arena, folder, vars->node, &known.self, NULL) &&
                         !machine_files_read(s->arena, folder, &known.all, &known.len, NULL);
     if (has_machines) drop_older_files(s, folder, &known);
     fflush(stdout);
     err_t err = service_start_topology(vars, topology, s->is_new_machine, why);
+    if (!err && is_closed) err = register_closed_master(s, why);
     if (!err && has_machines) err = make_join_line(s, &known, &line, why);
     if (err)
         return why_wrap(why, err,

@@ -1,5 +1,6 @@
 #include "cli/troupe/supervisor/cluster.h"
 #include "cli/client/client.h"
+#include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/supervisor/child_status.h"
@@ -12,6 +13,7 @@
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/supervisor/shutdown.h"
 #include "cli/troupe/supervisor/unit.h"
+#include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
@@ -27,6 +29,7 @@
 #include "runtime/crypto/pki.h"
 #include "runtime/io/disk_reserve.h"
 #include "runtime/linux/spawn.h"
+#include "store/offline.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -151,6 +154,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     e = take_locks(arena, &o->vars, &data_fd, &pid_fd, why);
     if (!e) e = data_place_check(&o->vars, why);
     if (!e) e = data_record_prepare(&topology, why);
+    if (!e && streq(o->topology, BUILTIN_CLOSED_MASTER)) e = closed_master_prepare(&o->vars, why);
     if (e) return e;
     protect_data(o->vars.data);
     store_damage_forget(&topology);
@@ -159,7 +163,13 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     data_record_count_run(&o->vars, RUN_COUNT_START);
     mark_master(arena, &o->vars, role_is_in(&topology, "apiserver"));
     if (role_is_in(&topology, "kubelet")) protect_from_oom_killer();
-    machine_watch_t *watch = machine_watch_new(&topology, o->topology, o->writes_kubeconfig);
+    parent_options_t parent = {.topology = &topology,
+                               .topology_file = o->topology,
+                               .lock_fd = data_fd,
+                               .on_ready = data_record_write,
+                               .log = has_log_file(o) ? cluster_log(arena, o) : NULL,
+                               .status_fd = o->status_fd ? (int)o->status_fd : -1};
+    parent.watch = machine_watch_new(&topology, &parent.topology_file, o->writes_kubeconfig);
     if (!o->status_fd) print_kubeconfig(o, arena);
     sigset_t blocked;
     sigemptyset(&blocked);
@@ -168,18 +178,11 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     signal(SIGPIPE, SIG_IGN);
     raise_file_limit();
     notify_send("STATUS=starting");
-    e = parent_run(&(parent_options_t){.topology = &topology,
-                                       .topology_file = o->topology,
-                                       .lock_fd = data_fd,
-                                       .watch = watch,
-                                       .on_ready = data_record_write,
-                                       .log = has_log_file(o) ? cluster_log(arena, o) : NULL,
-                                       .status_fd = o->status_fd ? (int)o->status_fd : -1},
-                   why);
+    e = parent_run(&parent, why);
     if (e) (void)store_is_damaged(&o->vars, why);
     data_place_update(&o->vars);
     data_record_count_run(&o->vars, RUN_COUNT_STOP);
-    machine_watch_destroy(&watch);
+    machine_watch_destroy(&parent.watch);
     mark_master(arena, &o->vars, false);
     unlink(vars_pid_file(arena, &o->vars)); // still under its lock
     return e;
@@ -291,6 +294,15 @@ static err_t run_behind(cluster_options_t *o, char **argv, arena_t *arena, why_t
     return e;
 }
 
+// A reset keeps topology.yaml together with the data of a cluster that `troupe up` has made. If the
+// user has then deleted the data, the file describes nothing.
+static bool is_topology_left_over(arena_t *arena, const topology_vars_t *folders) {
+    const char *record;
+    return closed_master_opened_data(arena, folders) && !data_record_exists(folders) &&
+           !data_record_find_other(arena, folders, &record) &&
+           !offline_has_log(arena_printf(arena, "%s/store", folders->data));
+}
+
 // A machine that was prepared for a larger cluster, with a new data folder: to start a cluster of
 // its own there would be a mistake. So would a second start of that file, if --data was forgotten.
 // Without such a file o->topology stays NULL.
@@ -304,7 +316,8 @@ static err_t use_prepared_topology(cluster_options_t *o, arena_t *arena, const c
                        "%s is missing, and %s has served a worker. Type its `troupe join` line "
                        "again. To found a new cluster instead: `troupe reset`",
                        file, data);
-    bool is_prepared = !o->wants_builtin && !access(file, R_OK);
+    bool is_prepared =
+        !o->wants_builtin && !access(file, R_OK) && !is_topology_left_over(arena, &folders);
     err_t e = data_choice_check(&folders, is_prepared, why);
     if (e || !is_prepared) return e;
     o->topology = file;
@@ -329,12 +342,23 @@ static err_t keep_config_folder(cluster_options_t *o, arena_t *arena, why_t *why
     return ERR_OK;
 }
 
+// A restore names the closed master's topology, and an upgrade repeats that command line. The ports
+// may have been opened in between.
+static bool has_opened_since(const cluster_options_t *o, arena_t *arena,
+                             const topology_vars_t *folders) {
+    last_start_t last;
+    return streq(or_empty(o->topology), BUILTIN_CLOSED_MASTER) &&
+           closed_master_opened_data(arena, folders) &&
+           !last_start_load(arena, folders->data, &last, NULL) && *or_empty(last.topology) == '/';
+}
+
 static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
     if (keep_config_folder(o, arena, why)) return ERR_NOT_FOUND;
     const char *data = vars_data(arena, &o->vars);
     last_start_t last;
     const topology_vars_t folders = {
         .data = data, .run = o->vars.run, .config = vars_config(arena, &o->vars)};
+    if (has_opened_since(o, arena, &folders)) o->topology = NULL;
     if (o->topology) return o->vars.data ? ERR_OK : data_choice_check_default(&folders, why);
     err_t e = o->vars.data ? ERR_OK : data_choice_check_outdated(&folders, why);
     if (!e) e = last_start_load(arena, data, &last, why);
@@ -381,6 +405,8 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     arena_t arena = {0};
     err_t e = choose_topology(o, &arena, why);
     if (!e) e = vars_complete(&arena, &o->vars, why);
+    if (!e && o->topology == o->builtin && !o->wants_builtin && closed_master_is_wanted(&o->vars))
+        o->topology = BUILTIN_CLOSED_MASTER;
     bool is_unit = !e && !o->background && unit_logs_to_journal();
     if (is_unit) log_copy_to(cluster_log(&arena, o));
     if (!e) e = data_choice_check_copy(&o->vars, why);

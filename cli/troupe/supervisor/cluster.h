@@ -6,7 +6,7 @@
 typedef struct {
     topology_vars_t vars;
     const char *topology;   // a file, or "@name"; NULL: that of the data folder's last start
-    const char *builtin;    // started where topology is NULL and there was no last start
+    const char *builtin;    // the default for one machine, unless it is a closed master
     bool wants_builtin;     // the last start must not have been another topology
     bool writes_kubeconfig; // see own_kubeconfig.h
     bool background;

@@ -11,6 +11,7 @@
 #include "cli/troupe/supervisor/announcement.h"
 #include "cli/troupe/supervisor/confinement.h"
 #include "cli/troupe/supervisor/former_master.h"
+#include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/placement.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/topology_machines.h"
@@ -183,6 +184,7 @@ static void add_control(confinement_needs_t *n, const topology_process_t *of) {
         grant(n, keeper_op_read, jail_name_files[i], KEEPER_EXACT, NULL);
     if (!t->machines) return;
     need_folder(n, t->machines, JAIL_KEYS);
+    if (streq(t->file, BUILTIN_CLOSED_MASTER)) return;
     need_folder(n, arena_printf(n->arena, "%s/machines", t->vars.config), JAIL_KEYS);
     need_file(n, topology_machine_links(n->arena, t, of).key_file);
     need_mark(n, ANNOUNCEMENT_MARK);

@@ -1,7 +1,10 @@
 #include "cli/troupe/supervisor/machine_watch.h"
 #include "actors/machines/machine_files.h"
+#include "cli/troupe/admin/closed_master.h"
+#include "cli/troupe/supervisor/confinement.h"
 #include "cli/troupe/supervisor/data_place.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
+#include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/node_address.h"
@@ -30,7 +33,7 @@ enum {
 struct machine_watch {
     uint64_t volumes_device; // at the last look
     topology_t *topology;
-    const char *topology_file;
+    const char **topology_file;
     bool writes_kubeconfig;
     int fd; // polls the next two; -1: neither is open
     int netlink_fd, keys_fd;
@@ -43,6 +46,8 @@ struct machine_watch {
     int64_t place_ms;               // when the place of the volumes is recorded again
     int64_t clock_offset_ms;        // wall clock minus monotonic clock, at the last look
     int64_t keyring_changed_ns;     // of its file; 0: there is none
+    int64_t last_start_changed_ns;  // the same
+    arena_t arena;                  // of the topology that has replaced that of a closed master
 };
 
 // ---- files --------------------------------------------------------------------------------------
@@ -57,7 +62,7 @@ static err_t move_own_entry(arena_t *arena, const topology_t *t, const char *old
 // The topology is read again, since its values have the address in them.
 static err_t write_kubeconfig(arena_t *arena, const machine_watch_t *w, why_t *why) {
     topology_t topology;
-    err_t err = topology_load(arena, w->topology_file, &w->topology->vars, &topology, why);
+    err_t err = topology_load(arena, *w->topology_file, &w->topology->vars, &topology, why);
     return err ? err : own_kubeconfig_write(arena, &topology, why);
 }
 
@@ -67,7 +72,7 @@ static void update_files(const machine_watch_t *w) {
     const topology_t *t = w->topology;
     arena_t arena = {0};
     why_t why;
-    last_start_t last, now = {w->topology_file, t->vars};
+    last_start_t last, now = {*w->topology_file, t->vars};
     if (now.topology[0] != '@') now.topology = vars_absolute(&arena, now.topology);
     if (last_start_load(&arena, t->vars.data, &last, NULL)) last = (last_start_t){0};
     const char *old_ip = is_empty(last.vars.node_ip) ? t->vars.node_ip : last.vars.node_ip;
@@ -128,13 +133,53 @@ static void check_certificates(machine_watch_t *w, int64_t now_ms) {
     if (own_kubeconfig_renew(&arena, vars, &why)) log_warn("troupe", "%s", why.text);
 }
 
+static bool has_file_changed(const char *path, int64_t *changed_ns) {
+    struct stat st;
+    int64_t before_ns = *changed_ns;
+    if (stat(path, &st)) return false;
+    *changed_ns = st.st_mtim.tv_sec * 1000000000LL + st.st_mtim.tv_nsec;
+    return *changed_ns != before_ns;
+}
+
 static bool has_new_keyring(machine_watch_t *w) {
     CLEANUP(free_charp) char *path = str_printf("%s/pki/" KEYRING_FILE, w->topology->vars.data);
-    struct stat st;
-    int64_t before_ns = w->keyring_changed_ns;
-    if (stat(path, &st)) return false;
-    w->keyring_changed_ns = st.st_mtim.tv_sec * 1000000000LL + st.st_mtim.tv_nsec;
-    return w->keyring_changed_ns != before_ns;
+    return has_file_changed(path, &w->keyring_changed_ns);
+}
+
+static bool is_closed(const machine_watch_t *w) {
+    return streq(*w->topology_file, BUILTIN_CLOSED_MASTER);
+}
+
+// The parent has pointers to the processes, so the new ones must take their places.
+static err_t replace_topology(machine_watch_t *w, const char *file, why_t *why) {
+    topology_t next, *t = w->topology;
+    err_t err = topology_load(&w->arena, file, &t->vars, &next, why);
+    if (err) return err;
+    confinement_separate(&w->arena, &next);
+    if (next.processes_len != t->processes_len)
+        return why_set(why, ERR_UNSUPPORTED, "%s has another number of processes", file);
+    next.processes = memcpy(t->processes, next.processes, t->processes_len * sizeof *t->processes);
+    *t = next;
+    *w->topology_file = t->file;
+    return ERR_OK;
+}
+
+// Replaces the topology of a closed master, if last-start.yaml names another one by now.
+static bool follow_last_start(machine_watch_t *w) {
+    if (!is_closed(w)) return false;
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *data = w->topology->vars.data;
+    last_start_t last;
+    why_t why;
+    if (!has_file_changed(last_start_file(&arena, data), &w->last_start_changed_ns) ||
+        last_start_load(&arena, data, &last, NULL) || *or_empty(last.topology) != '/')
+        return false;
+    if (replace_topology(w, last.topology, &why)) {
+        log_warn("troupe", "the ports for machines stay closed until the next start: %s", why.text);
+        return false;
+    }
+    log_info("troupe", "opening the ports for machines: the topology is now %s", last.topology);
+    return true;
 }
 
 static void add_to_poll(machine_watch_t *w, int fd) {
@@ -152,6 +197,10 @@ static void watch_keys(machine_watch_t *w) {
         if (w->keys_fd < 0) return;
         add_to_poll(w, w->keys_fd);
     }
+    // A command deletes this folder after it has changed last-start.yaml.
+    CLEANUP(free_charp)
+    char *closed = str_printf("%s/" CLOSED_MASTER_FOLDER, w->topology->vars.data);
+    if (is_closed(w)) (void)inotify_add_watch(w->keys_fd, closed, IN_DELETE);
     w->watches_keys = inotify_add_watch(w->keys_fd, pki, IN_MOVED_TO | IN_CREATE) >= 0 &&
                       inotify_add_watch(w->keys_fd, front, IN_MOVED_TO) >= 0;
     w->has_new_keys |= w->watches_keys;
@@ -171,7 +220,8 @@ static bool has_new_disk(machine_watch_t *w) {
 bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
     int64_t now_ms = clock_monotonic_ms();
     bool has_jumped = has_clock_jumped(w, now_ms);
-    bool has_changed = has_new_address(w, now_ms) || has_jumped;
+    bool has_opened = follow_last_start(w);
+    bool has_changed = has_new_address(w, now_ms) || has_jumped || has_opened;
     bool has_rotated = has_new_keyring(w);
     watch_keys(w);
     if (has_new_disk(w) || has_rotated || w->has_new_keys) data_record_write_keys(w->topology);
@@ -218,7 +268,7 @@ static void watch_addresses(machine_watch_t *w) {
     w->due_ms = 0; // the address may have changed since it was detected
 }
 
-machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_file,
+machine_watch_t *machine_watch_new(topology_t *topology, const char **topology_file,
                                    bool writes_kubeconfig) {
     machine_watch_t *w = NEW(machine_watch_t);
     *w = (machine_watch_t){.topology = topology,
@@ -235,6 +285,8 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_fi
     (void)has_new_keyring(w);
     (void)has_new_disk(w);
     update_files(w);
+    CLEANUP(arena_done) arena_t arena = {0};
+    (void)has_file_changed(last_start_file(&arena, topology->vars.data), &w->last_start_changed_ns);
     return w;
 }
 
@@ -245,5 +297,6 @@ void machine_watch_destroy(machine_watch_t **watch) {
     close_fdp(&w->fd);
     close_fdp(&w->netlink_fd);
     close_fdp(&w->keys_fd);
+    arena_done(&w->arena);
     free(w);
 }

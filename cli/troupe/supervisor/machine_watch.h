@@ -8,14 +8,16 @@
 //     DATA/last-start.yaml           the address, for the next start
 //     CONFIG/machines/NODE.cert      a master's or witness's own entry, if it had the old address
 //     RUN/kubeconfig, CONFIG/admin.conf   these also follow a rotation of the CA, without a restart
+//
+// The children also restart when a closed master has got its topology.yaml (machine_ports.h).
 #pragma once
 #include "cli/troupe/topology/topology.h"
 
 typedef struct machine_watch machine_watch_t;
 
-// Updates the files for this start. `topology` is borrowed, and its vars.node_ip is changed by
-// machine_watch_look. `topology_file` is a path or "@name".
-machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_file,
+// Updates the files for this start. `*topology_file` is a path or "@name". Both are borrowed, and
+// machine_watch_look changes them; the array of processes stays in its place.
+machine_watch_t *machine_watch_new(topology_t *topology, const char **topology_file,
                                    bool writes_kubeconfig) MUST_USE;
 void machine_watch_destroy(machine_watch_t **watch);
 

@@ -8,6 +8,7 @@
     extern const uint8_t symbol##_start[], symbol##_end[]
 
 EMBED(builtin_all_in_one, CONFIGS_DIR "/all-in-one.yaml");
+EMBED(builtin_closed_master, CONFIGS_DIR "/all-in-one-master.yaml");
 EMBED(builtin_processes, CONFIGS_DIR "/all-in-one-processes.yaml");
 EMBED(builtin_master, CONFIGS_DIR "/cluster-master.yaml");
 EMBED(builtin_worker, CONFIGS_DIR "/cluster-worker.yaml");
@@ -23,6 +24,7 @@ bytes_t builtin_topology(const char *name) {
         const uint8_t *start, *end;
     } topologies[] = {
         {"all-in-one", builtin_all_in_one_start, builtin_all_in_one_end},
+        {"all-in-one-master", builtin_closed_master_start, builtin_closed_master_end},
         {"all-in-one-processes", builtin_processes_start, builtin_processes_end},
         {"cluster-master", builtin_master_start, builtin_master_end},
         {"cluster-worker", builtin_worker_start, builtin_worker_end},

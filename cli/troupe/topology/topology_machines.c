@@ -1,4 +1,5 @@
 #include "cli/troupe/topology/topology_machines.h"
+#include "cli/troupe/topology/builtin.h"
 #include "runtime/link/link.h"
 #include <zmq.h>
 
@@ -27,6 +28,11 @@ machine_links_options_t topology_machine_links(arena_t *arena, const topology_t 
 }
 
 // ---- before the start ---------------------------------------------------------------------------
+// A closed master gets its key and its folder of machines at each start.
+static bool needs_files(const topology_t *t) {
+    return t->machines && !streq(t->file, BUILTIN_CLOSED_MASTER);
+}
+
 static err_t check_folder(const topology_t *t, machine_folder_t **ret_folder, why_t *why) {
     err_t e = machine_folder_open(t->machines, ret_folder, why);
     if (e != ERR_NOT_FOUND) return e;
@@ -59,7 +65,7 @@ static err_t read_own_key(const char *file, char ret_key[static LINK_KEY_TEXT], 
 err_t topology_check_own_key(const topology_t *t, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     char key[LINK_KEY_TEXT];
-    return t->machines ? read_own_key(key_file(&arena, t), key, why) : ERR_OK;
+    return needs_files(t) ? read_own_key(key_file(&arena, t), key, why) : ERR_OK;
 }
 
 static err_t check_own_key(const topology_t *t, const machine_entry_t *machines, size_t len,
@@ -92,6 +98,7 @@ static err_t check_masters(const topology_t *t, const machine_entry_t *machines,
 }
 
 err_t topology_check_machines(const topology_t *t, why_t *why) {
+    if (!needs_files(t)) return ERR_OK;
     machine_folder_t *folder = NULL;
     err_t e = check_folder(t, &folder, why);
     if (e) return e;

@@ -133,6 +133,7 @@ Test(topology, the_files_in_configs_are_right)
 {
     arena_t a = {0};
     static const char *const files[] = {"@all-in-one",
+                                        "@all-in-one-master",
                                         "@all-in-one-processes",
                                         "@cluster-master",
                                         "@cluster-worker",
