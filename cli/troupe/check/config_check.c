@@ -6,6 +6,8 @@
 #include "actors/gateway/auth/oidc_config.h"
 #include "actors/gateway/auth/token_file.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/runtime/containerd.h"
+#include "actors/kubelet/runtime/containerd_extra.h"
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "actors/proxy/proxy_actor.h"
 #include "actors/store/store_actor.h"
@@ -164,6 +166,15 @@ static void check_registries(config_checker_t *c, const checked_actor_t *a) {
                               args->registries_file));
 }
 
+static void check_containerd_extra(config_checker_t *c, const checked_actor_t *a) {
+    const kubelet_args_t args = kubelet_args_filled(c->arena, a->args, "node");
+    CLEANUP(text_done) text_t toml = TEXT_HEAP;
+    why_t why;
+    containerd_config(&args, &(containerd_probe_t){0}, &toml);
+    if (containerd_extra_apply(&args, &toml, &why) && is_empty(args.socket))
+        add_once(&c->found.warnings, arena_printf(c->arena, "%s\n", why.text));
+}
+
 // A folder without Troupe's plugins is right if a CNI plugin of the user connects the pods.
 static void check_plugins(config_checker_t *c, const checked_actor_t *a) {
     const char *folder = ((const kubelet_args_t *)a->args)->cni_bin_dir;
@@ -177,6 +188,7 @@ static void check_plugins(config_checker_t *c, const checked_actor_t *a) {
 static void check_kubelet(config_checker_t *c, const checked_actor_t *a) {
     const kubelet_args_t *args = a->args;
     check_registries(c, a);
+    if (!args->simulated) check_containerd_extra(c, a);
     if (args->image_gc_low_percent >=
         (args->image_gc_high_percent ? args->image_gc_high_percent : 85))
         report(&c->found.warnings, place_of(c, a, "imageGCLowThresholdPercent"),

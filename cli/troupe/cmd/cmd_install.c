@@ -20,18 +20,6 @@ static const option_t options[] = {
     {NULL},
 };
 
-static err_t check_machine(why_t *why) {
-    if (!bundle_folder())
-        return why_set(why, ERR_UNSUPPORTED,
-                       "this program is not from the single file, which scripts/package builds");
-    if (geteuid()) return why_set(why, ERR_PERMISSION, "root access is missing: type sudo first");
-    if (!access("/var/lib/dpkg/info/troupe.prerm", F_OK))
-        return why_set(why, ERR_CONFLICT,
-                       "Debian's package of Troupe is installed. Upgrade that, or first type `sudo "
-                       "apt remove troupe`, which ends the containers and keeps the data");
-    return ERR_OK;
-}
-
 // Members of this group may use troupectl. Troupe also works without it.
 static void add_group(void) {
     if (!getgrnam("troupe"))
@@ -84,6 +72,6 @@ err_t cmd_install(int argc, char **argv, why_t *why) {
             "nothing. `troupe uninstall` undoes it.",
             options);
     CLEANUP(arena_done) arena_t arena = {0};
-    err = check_machine(why);
+    err = commands_check_machine(why);
     return err ? err : install(&arena, why);
 }

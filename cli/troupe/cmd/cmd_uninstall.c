@@ -69,12 +69,8 @@ static void print_kept(arena_t *arena, const topology_vars_t *vars) {
 }
 
 static err_t uninstall(arena_t *arena, uninstall_flags_t *flags, why_t *why) {
-    if (!bundle_folder())
-        return why_set(why, ERR_UNSUPPORTED,
-                       "this program is not from the single file. Type `sudo apt remove troupe` "
-                       "for a package, or `sudo scripts/down` in the folder of the source");
-    if (geteuid()) return why_set(why, ERR_PERMISSION, "root access is missing: type sudo first");
-    err_t err = admin_vars_complete(arena, &flags->vars, why);
+    err_t err = commands_check_machine(why);
+    if (!err) err = admin_vars_complete(arena, &flags->vars, why);
     if (err) return err;
     if (!flags->yes && !is_confirmed()) return why_set(why, ERR_CANCELLED, "nothing was changed");
     if (unit_has_systemd()) err = unit_remove(why);

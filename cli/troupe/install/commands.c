@@ -8,6 +8,19 @@
 static const char *const folders[] = {"/usr/local/bin", "/opt/bin"};
 static const char *const names[] = {"troupe", "troupectl"};
 
+err_t commands_check_machine(why_t *why) {
+    if (!access("/var/lib/dpkg/info/troupe.prerm", F_OK))
+        return why_set(why, ERR_CONFLICT,
+                       "Debian's package of Troupe is installed here. `sudo apt remove troupe` "
+                       "removes it; that ends the containers and keeps the data");
+    if (!bundle_folder())
+        return why_set(why, ERR_UNSUPPORTED,
+                       "this program is not from the single file, which scripts/package builds. "
+                       "scripts/up and scripts/down manage an installation from the source");
+    if (geteuid()) return why_set(why, ERR_PERMISSION, "root access is missing: type sudo first");
+    return ERR_OK;
+}
+
 static char *target_of(const char *base, const char *name) {
     return str_printf("%s/" BUNDLE_CURRENT "/bin/%s", base, name);
 }

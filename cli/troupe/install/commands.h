@@ -2,6 +2,10 @@
 #pragma once
 #include "runtime/base/why.h"
 
+// ERR_OK: this program is from the single file, runs as root, and Debian's package of Troupe is
+// not installed.
+err_t commands_check_machine(why_t *why) MUST_USE;
+
 // Makes them in /usr/local/bin, or in /opt/bin where /usr is read-only.
 err_t commands_link(const char *base, const char **ret_folder, why_t *why) MUST_USE;
 // Removes only links that lead into `base`.

@@ -2,11 +2,13 @@
 #include "actors/machines/machine_files.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
+#include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/view/status_query.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/version.h"
 #include "runtime/net/https_client.h"
 
@@ -63,6 +65,28 @@ static err_t check_worker(const topology_t *t, arena_t *arena, why_t *why) {
     return ERR_OK;
 }
 
+static bool has_only_comments(char *rest) {
+    for (const char *line; (line = strsep(&rest, "\n"));) {
+        line += strspn(line, " \t\r-");
+        if (*line && *line != '#') return false;
+    }
+    return true;
+}
+
+// Before 0.3.0 an empty manifest removed its objects. Now it is an error, and stops all pruning.
+static void note_empty_manifests(arena_t *arena, const topology_t *t, text_t *warnings) {
+    enum { MANIFEST_BYTES_MAX = 1 << 20 };
+    const char *dir = arena_printf(arena, "%s/" MANIFEST_FOLDER, t->vars.config);
+    manifest_folder_t folder;
+    if (!role_is_in(t, "apiserver") || manifest_folder_read(arena, dir, &folder, NULL)) return;
+    for (size_t i = 0; i < folder.len; i++) {
+        const char *path = arena_printf(arena, "%s/%s", dir, folder.names[i]);
+        CLEANUP(text_done) text_t text = TEXT_HEAP;
+        if (!fs_read(path, MANIFEST_BYTES_MAX, &text, NULL) && has_only_comments(text.at))
+            text_addf(warnings, "%s has no object, so nothing is pruned; delete it\n", path);
+    }
+}
+
 static err_t check_start(arena_t *arena, const topology_vars_t *vars, topology_t *ret_topology,
                          text_t *warnings, why_t *why) {
     last_start_t last;
@@ -76,6 +100,7 @@ static err_t check_start(arena_t *arena, const topology_vars_t *vars, topology_t
         return why_set(why, ERR_INVALID, "it would not start with this configuration:\n%.*s",
                        (int)found.errors.len - 1, found.errors.at);
     text_add(warnings, text_str(&found.warnings));
+    note_empty_manifests(arena, ret_topology, warnings);
     err = data_record_check(ret_topology, why);
     if (!err && ret_topology->machines) err = topology_check_machines(ret_topology, why);
     return err ? why_wrap(why, err, "it would not start") : ERR_OK;

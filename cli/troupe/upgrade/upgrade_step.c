@@ -14,6 +14,9 @@
 #include "runtime/base/fs.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/linux/program.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { FILE_BYTES_MAX = 256 << 20, UNPACK_MS = 5 * 60 * 1000, STEP_AT = 4 };
@@ -43,16 +46,29 @@ static err_t step_check(machine_step_t *s, why_t *why) {
     return upgrade_check_start(s->arena, &s->vars, &s->out, why);
 }
 
+// The file has no name, so a step that is interrupted leaves nothing on the disk. The kernel
+// executes no file that is open for writing.
+static err_t write_nameless(machine_step_t *s, const text_t *content, int *ret_fd, why_t *why) {
+    char *name = arena_printf(s->arena, "%s/incoming-XXXXXX", bundle_base());
+    CLEANUP(close_fdp) int fd = mkostemp(name, O_CLOEXEC);
+    if (fd < 0 || unlink(name) || fchmod(fd, 0700)) return why_errno(why, errno, "%s", name);
+    const char *path = arena_printf(s->arena, "/proc/self/fd/%d", fd);
+    err_t err = fs_write(path, content->at, content->len, why);
+    if (err) return why_wrap(why, err, "write the file to %s", bundle_base());
+    *ret_fd = open(path, O_RDONLY | O_CLOEXEC);
+    return *ret_fd < 0 ? why_errno(why, errno, "%s", path) : ERR_OK;
+}
+
 static err_t unpack(machine_step_t *s, const text_t *content, why_t *why) {
-    const char *path = arena_printf(s->arena, "%s/incoming-%d", bundle_base(), (int)getpid());
-    const char *const argv[] = {path, BUNDLE_UNPACK, NULL};
+    CLEANUP(close_fdp) int fd = -1;
+    err_t err = write_nameless(s, content, &fd, why);
+    if (err) return err;
+    const char *const argv[] = {arena_printf(s->arena, "/proc/%d/fd/%d", (int)getpid(), fd),
+                                BUNDLE_UNPACK, NULL};
     text_t errors = {.arena = s->arena};
-    err_t err = fs_replace_unsynced(path, content->at, content->len, 0700, why);
     setenv(BUNDLE_VARIABLE, bundle_base(), true);
-    if (!err && program_run_within(UNPACK_MS, argv, NULL, NULL, &errors))
-        err = why_set(why, ERR_IO, "the file cannot be unpacked: %s", text_str(&errors));
-    (void)unlink(path);
-    return err;
+    if (!program_run_within(UNPACK_MS, argv, NULL, NULL, &errors)) return ERR_OK;
+    return why_set(why, ERR_IO, "the file cannot be unpacked: %s", text_str(&errors));
 }
 
 static const char *program_of(const machine_step_t *s, const char *name) {

@@ -62,7 +62,10 @@ check "all machines have the first version" all_have "$FIRST"
 
 # ---- a good version -----------------------------------------------------------------------------------------------------
 await 60 t m1 upgrade --check
+install -D /dev/null "$WORK/m1/root/etc/troupe/manifests/old.yaml"
 said=$(t m1 upgrade /files/second)
+rm -r "$WORK/m1/root/etc/troupe/manifests"
+check_text "it names what the release notes warn of" 'old.yaml has no object' "$said"
 check_text "the masters go first" "^${HOSTS[*]} All\$" "$(sed -n 's/: runs .*//p; s/^All machines run.*/All/p' <<< "$said" | xargs)"
 check_text "after a backup" '^/var/lib/troupe/backups/.*verified$' "$said"
 check "all machines have the new version" all_have "$RELEASE-second"

@@ -100,5 +100,6 @@ echo 'root = "/elsewhere"' > "$EXTRA"
 on m1 kill "$(cut -d' ' -f1 "$WORK/m1/run/containerd.pid")"
 names_mistake() { ctl get node m1 -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}' | grep 'extra.toml:1: root is refused'; }
 check "the node names a mistake in containerd-extra.toml" until_true 60 names_mistake
+check_text "so does the check of the configuration" 'extra.toml:1: root is refused' "$(cluster m1 upgrade --check 2>&1)"
 rm "$EXTRA"
 check "and is ready when it is corrected" until_true 60 m1_ready

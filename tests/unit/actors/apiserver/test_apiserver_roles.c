@@ -1,12 +1,13 @@
 // What the API server does for the other parts: elections and fences, rights, who hears the nodes,
 // streams to kubelets.
 #include "runtime/actor/faults.h"
-#include "runtime/process/system_actor.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/election.h"
+#include "runtime/process/system_actor.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/leaks.h"
 #include "troupe/chaos.pb-c.h"
+#include "troupe/upgrade.pb-c.h"
 
 #define POD(name)                                        \
     "{kind: Pod, apiVersion: v1, metadata: {name: " name \
@@ -440,6 +441,7 @@ static void chatty_on_input(actor_t *me, const message_t *msg, const void *body)
 static void ignore(actor_t *me, const message_t *msg, const void *body) {}
 static const handler_t chatty_rows[] = {{&api__pod_logs__descriptor, chatty_on_logs},
                                         {&api__pod_exec__descriptor, chatty_on_exec},
+                                        {&upgrade__upgrade_step__descriptor, chatty_on_exec},
                                         {&api__exec_input__descriptor, chatty_on_input},
                                         {&actor__stream_gone__descriptor, ignore},
                                         {NULL}};
@@ -551,6 +553,40 @@ Test(apiserver_roles, what_is_typed_reaches_the_container_and_its_answer_comes_b
     cr_expect_str_eq(text_str(&story), "said line0\nsaid line1\nsaid line2\nEND OK \n");
     rig_destroy(&rig);
     text_done(&story);
+    ASSERT_NO_LEAKS();
+}
+
+Test(apiserver_roles, only_an_administrator_sends_a_step_of_an_upgrade)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, "{kind: Node, apiVersion: v1, metadata: {name: n1}}");
+    rig_create(rig,
+               "{kind: ClusterRoleBinding, apiVersion: rbac.authorization.k8s.io/v1, metadata: "
+               "{name: ann}, subjects: [{kind: User, name: ann}], roleRef: {kind: ClusterRole, "
+               "name: cluster-admin, apiGroup: rbac.authorization.k8s.io}}");
+    spawn(rig, "n1", &chatty_kubelet, "n1", NULL);
+    Api__Identity ann = {.base.descriptor = &api__identity__descriptor, .user = "ann"};
+    const struct {
+        const char *role;
+        Api__Identity *as;
+        bool is_allowed;
+    } rows[] = {{"cli", NULL, true}, {"cli", &ann, false}, {"gateway"}, {"controllers"}};
+    actor_def_t readers[LENGTH_OF(rows)];
+    reader_args_t args[LENGTH_OF(rows)];
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        text_t *story = arena_dup(&rig->arena, &(text_t){.arena = &rig->arena}, sizeof(text_t));
+        const Upgrade__UpgradeStep step = {.base.descriptor = &upgrade__upgrade_step__descriptor,
+                                           .node = "n1",
+                                           .as = rows[i].as};
+        readers[i] = reader_actor;
+        readers[i].role = rows[i].role;
+        args[i] = (reader_args_t){story, &step.base};
+        spawn(rig, "reader", &readers[i], arena_printf(&rig->arena, "r%zu", i), &args[i]);
+        rig_run(rig, 500);
+        cr_expect_eq(has_prefix(text_str(story), "said "), rows[i].is_allowed, "row %zu: %s", i,
+                     text_str(story));
+    }
+    rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
 
