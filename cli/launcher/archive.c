@@ -18,6 +18,11 @@ struct archive_reader {
     VEC(uint8_t) content;
 };
 
+uint64_t archive_bytes(bytes_t packed) {
+    unsigned long long bytes = ZSTD_getFrameContentSize(packed.at, packed.len);
+    return bytes >= ZSTD_CONTENTSIZE_ERROR ? 0 : bytes;
+}
+
 archive_reader_t *archive_reader_new(bytes_t packed) {
     archive_reader_t *r = NEW(archive_reader_t);
     r->stream = ZSTD_createDStream();

@@ -17,6 +17,9 @@ typedef struct {
 
 typedef struct archive_reader archive_reader_t;
 
+// Returns the size after decompression; 0: it is not known.
+uint64_t archive_bytes(bytes_t packed);
+
 // `packed` is borrowed for the reader's life.
 archive_reader_t *archive_reader_new(bytes_t packed) MUST_USE;
 // ERR_CORRUPT. The checksum is verified before the call returns ARCHIVE_END.

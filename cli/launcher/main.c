@@ -79,7 +79,8 @@ static err_t prepare(arena_t *arena, const char **ret_folder, why_t *why) {
     const char *reason = arena_strdup(arena, why->text);
     if (err == ERR_CORRUPT)
         return why_set(why, err, "this file is damaged (%s); get it again", reason);
-    return why_set(why, err, "cannot unpack the programs: %s; " ADVICE, reason);
+    return why_set(why, err, "cannot unpack the programs: %s%s", reason,
+                   getenv(BUNDLE_VARIABLE) ? "" : "; or " ADVICE);
 }
 
 int main(int argc, char **argv) {

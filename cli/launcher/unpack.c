@@ -2,14 +2,16 @@
 #include "cli/launcher/archive.h"
 #include "runtime/base/fs.h"
 #include "runtime/bundle/bundle.h"
+#include "runtime/io/tree_remove.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 // The mark has the folder's path, and then a line "SIZE NAME" for each file and link.
-enum { MARK_BYTES_MAX = 1 << 20 };
+enum { MARK_BYTES_MAX = 1 << 20, SPARE_BYTES = 100 << 20 };
 
 bool unpack_is_whole(const char *folder) {
     CLEANUP(free_charp) char *path = str_printf("%s/" BUNDLE_MARK, folder);
@@ -79,17 +81,33 @@ static err_t write_entries(const char *folder, bytes_t packed, text_t *mark, why
     }
 }
 
-err_t unpack_into(const char *folder, bytes_t packed, why_t *why) {
-    CLEANUP(free_charp) char *mark_path = str_printf("%s/" BUNDLE_MARK, folder);
+// The store may be on the same disk.
+static err_t check_room(const char *folder, bytes_t packed, why_t *why) {
+    uint64_t wanted = archive_bytes(packed) + SPARE_BYTES;
+    struct statvfs disk;
+    if (statvfs(folder, &disk) || !disk.f_blocks || disk.f_bavail * disk.f_frsize >= wanted)
+        return ERR_OK;
+    return why_set(why, ERR_DISK_FULL, "the disk of %s needs %llu MiB of free space", folder,
+                   (unsigned long long)(wanted >> 20));
+}
+
+static err_t write_all(const char *folder, const char *mark_path, bytes_t packed, why_t *why) {
     CLEANUP(text_done) text_t mark = TEXT_HEAP;
     text_addf(&mark, "%s\n", folder);
-    err_t err = access(mark_path, F_OK) ? ERR_OK : verify(packed, why);
-    if (!err) err = fs_make_dirs(folder, 0755, why);
     // An empty mark shows that the folder is Troupe's, and that it is not whole.
-    if (!err) err = fs_replace(mark_path, "", 0, 0644, why);
+    err_t err = fs_replace(mark_path, "", 0, 0644, why);
     if (!err) err = write_entries(folder, packed, &mark, why);
     if (err) return err;
     CLEANUP(close_fdp) int dir = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (dir < 0 || syncfs(dir)) return why_errno(why, errno, "%s", folder);
     return fs_replace(mark_path, mark.at, mark.len, 0644, why);
+}
+
+err_t unpack_into(const char *folder, bytes_t packed, why_t *why) {
+    CLEANUP(free_charp) char *mark_path = str_printf("%s/" BUNDLE_MARK, folder);
+    bool is_new = !fs_has_content(folder);
+    err_t err = is_new ? check_room(folder, packed, why) : verify(packed, why);
+    if (!err) err = write_all(folder, mark_path, packed, why);
+    if (err && is_new) (void)!tree_remove(folder, TREE_MOUNTS_STAY, NULL);
+    return err;
 }

@@ -14,7 +14,8 @@ enum { UNPACK_FOLDER_MAX = 240 };
 bool unpack_is_whole(const char *folder);
 
 // Writes each file anew, also while programs run from the folder. After a crash or a power cut the
-// folder is either whole, or known not to be. ERR_CORRUPT: the archive is damaged.
+// folder is either whole, or known not to be. The folder must exist; an empty one is removed after
+// an error. ERR_CORRUPT: the archive is damaged.
 err_t unpack_into(const char *folder, bytes_t packed, why_t *why) MUST_USE;
 
 // Replaces the placeholder in each C string of the program. The rest of the string moves up.

@@ -323,6 +323,7 @@ haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host
     add_backends(&filled, plan, servers);
     uint64_t hash = hash_more(hash_more(HASH_FNV64_START, files.routes), files.certificate_list);
     hash = hash_more(hash_more(hash, text_str(&start)), text_str(&empty));
+    if (host->bundle) hash = hash_more(hash, host->bundle);
     files.version = arena_printf(arena, "%016llx", (unsigned long long)hash);
     files.config = arena_printf(arena, "global\n  description %s\n%s%s", files.version,
                                 text_str(&start), text_str(&filled));

@@ -22,6 +22,7 @@ typedef struct {
     const char *(*certificate_id)(void *arg, const char *secret_key);
     void *arg;
     bool lacks_account; // the machine has no user and group "haproxy"
+    const char *bundle; // the single file's folder, so that an upgrade reloads; NULL: none
 } haproxy_host_t;
 
 typedef struct {

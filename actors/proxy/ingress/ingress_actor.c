@@ -4,6 +4,7 @@
 #include "actors/proxy/share_events.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
+#include "runtime/bundle/bundle.h"
 #include "runtime/client/ingress_follow.h"
 #include "runtime/client/recorder.h"
 #include "runtime/client/records.h"
@@ -328,12 +329,13 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     ingress_t *self = actor_state(me);
     self->node = is_empty(proxy->node) ? actor_name(me) : proxy->node;
     self->folder = folder_of(proxy->run_dir);
-    self->host = (haproxy_host_t){self->folder,
-                                  count_threads(),
-                                  haproxy_process_has_ipv6(),
-                                  certificate_id,
-                                  self,
-                                  !getpwnam("haproxy") || !getgrnam("haproxy")};
+    self->host = (haproxy_host_t){.folder = self->folder,
+                                  .threads = count_threads(),
+                                  .has_ipv6 = haproxy_process_has_ipv6(),
+                                  .certificate_id = certificate_id,
+                                  .arg = self,
+                                  .lacks_account = !getpwnam("haproxy") || !getgrnam("haproxy"),
+                                  .bundle = bundle_folder()};
     self->is_dirty = self->is_list_dirty = true;
     recorder_init(&self->recorder, "ingress", self->node, TAG_EVENTS);
     share_events_init(&self->shares, self->node, &service_kind,

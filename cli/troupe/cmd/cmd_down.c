@@ -1,6 +1,7 @@
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/topology/lock.h"
+#include "cli/troupe/install/handover.h"
 #include "cli/troupe/supervisor/unit.h"
+#include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
 #include <errno.h>
 #include <poll.h>
@@ -53,6 +54,7 @@ err_t cmd_down(int argc, char **argv, why_t *why) {
     down.vars.node = "down", down.vars.node_ip = "127.0.0.1"; // not asked here
     e = vars_complete(&arena, &down.vars, why);
     pid_t pid = 0;
+    if (!e) (void)handover_withdraw(down.vars.run); // else an upgrade would start Troupe again
     if (!e) e = lock_holder(vars_pid_file(&arena, &down.vars), &pid, why);
     // systemd would restart a unit that has failed or whose process is killed.
     bool by_unit = (!e || e == ERR_NOT_FOUND) && streq(down.vars.run, "/run/troupe") &&

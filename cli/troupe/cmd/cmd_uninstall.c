@@ -42,8 +42,9 @@ static err_t end_containers(arena_t *arena, const topology_vars_t *vars, why_t *
     last_start_t last;
     bool has_run =
         service_runs(vars) || last_start_load(arena, vars->data, &last, NULL) || last.topology;
-    err_t err = service_runs(vars) ? service_stop(vars, why) : ERR_OK;
-    if (err || !has_run) return err;
+    if (!has_run) return ERR_OK;
+    err_t err = service_stop(vars, why);
+    if (err) return err;
     return cmd_reset(LENGTH_OF(argv) - 2, (char **)(void *)(argv + 1), why);
 }
 

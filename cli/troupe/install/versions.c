@@ -77,6 +77,13 @@ err_t versions_switch(const char *base, const char *name, why_t *why) {
     return ERR_OK;
 }
 
+bool versions_tool_is_outdated(const char *base, const char *tool) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(map_done) map_t used = {0};
+    return find_used(&arena, base, arena_printf(&arena, "/tools/%s", tool), &used) &&
+           map_len(&used) && !map_get(&used, versions_own());
+}
+
 err_t versions_check_unused(const char *base, why_t *why) {
     enum { EXIT_MS = 3000, TRY_AGAIN_MS = 100 }; // processes that were just killed take a moment
     int64_t deadline_ms = clock_monotonic_ms() + EXIT_MS;

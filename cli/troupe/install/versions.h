@@ -12,6 +12,8 @@ const char *versions_own(void);
 // Makes `name` the installed version, also across a power cut. Then deletes the folders of other
 // versions, except that of the version before and those from which a process runs.
 err_t versions_switch(const char *base, const char *name, why_t *why) MUST_USE;
+// Returns whether a program of tools/ runs, but only from the folders of other versions.
+bool versions_tool_is_outdated(const char *base, const char *tool);
 // ERR_CONFLICT: containerd, a shim or HAProxy of a version still runs.
 err_t versions_check_unused(const char *base, why_t *why) MUST_USE;
 // Deletes the link and all folders of versions. Other files stay, and `base` with them.

@@ -77,9 +77,22 @@ static err_t back_up(const topology_vars_t *vars, why_t *why) {
 }
 
 // ---- one machine --------------------------------------------------------------------------------
+// Another command may have restarted another master a moment ago.
+static err_t check_turn(const cluster_upgrade_t *u, const upgrade_machine_t *m, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (const upgrade_machine_t *o = u->machines; o < u->machines + u->len && o->is_master; o++) {
+        upgrade_state_t state;
+        if (o == m || o->action == UPGRADE_BY_HAND) continue;
+        err_t err = upgrade_survey_state(&u->ops->vars, &arena, o->name, &state, why);
+        if (err) return why_wrap(why, err, "%s", o->name);
+        if (*state.trial) return why_set(why, ERR_CONFLICT, "%s is being upgraded", o->name);
+    }
+    return upgrade_survey_check(u->ops, m->name, why);
+}
+
 static err_t await_cluster(const cluster_upgrade_t *u, const upgrade_machine_t *m, why_t *why) {
     int64_t deadline_ms = clock_monotonic_ms() + u->order->trial_ms;
-    while (upgrade_survey_check(u->ops, m->name, why))
+    while (check_turn(u, m, why))
         if (!wait_until(deadline_ms, LOOK_MS))
             return why_wrap(why, ERR_UNAVAILABLE, "it was not restarted");
     return ERR_OK;
@@ -103,7 +116,8 @@ static err_t look_at_trial(const cluster_upgrade_t *u, const upgrade_machine_t *
     if (!is_new && !*state.trial)
         return why_set(why, ERR_INVALID,
                        "it runs its old version again. The new one has failed: %s%s%s",
-                       *state.failure ? state.failure : "the machine or Troupe was restarted",
+                       *state.failure ? state.failure
+                                      : "a reboot, `troupe down` or another upgrade has ended it",
                        *v->unhealthy.text ? "; " : "", v->unhealthy.text);
     if (!is_new) return why_set(why, ERR_UNAVAILABLE, "it still runs its old version");
     if (*state.untested) return why_set(&v->unhealthy, ERR_UNAVAILABLE, "%s", state.untested);

@@ -30,6 +30,8 @@ typedef struct {
 } machine_step_t;
 
 static err_t step_state(machine_step_t *s, why_t *why) {
+    if (!*s->untested && bundle_base() && versions_tool_is_outdated(bundle_base(), "haproxy"))
+        s->untested = "HAProxy of the new version has not started";
     const upgrade_state_t state = {.running = versions_own(),
                                    .installed = bundle_base()
                                                     ? versions_current(s->arena, bundle_base())

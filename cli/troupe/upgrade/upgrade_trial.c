@@ -123,6 +123,9 @@ err_t upgrade_trial_watch(const topology_vars_t *vars, const char *name, int64_t
         return ERR_OK;
     }
     const char *failure = await_end(vars, parent, timeout_ms);
+    // `troupe down` cannot find a program that hangs before it has written its pid.
+    if (!failure && !service_runs(vars) && !has_exited(parent, LOCK_WAIT_MS))
+        (void)pidfd_send_signal(parent, SIGKILL, NULL, 0);
     if (!failure) return ERR_OK;
     log_error("upgrade", "the version %s has failed: %s; going back to %s", name, failure,
               versions_own());

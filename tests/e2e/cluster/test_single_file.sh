@@ -28,7 +28,9 @@ printf damage | dd of="$WORK/files/flipped" bs=1 seek=9000000 conv=notrunc statu
 chmod +x "$WORK/files/short"
 check_text "an incomplete file says so" 'this file is incomplete' "$(m1 /files/short install)"
 check_text "so does a damaged one" 'this file is damaged' "$(m1 /files/flipped install)"
-check "neither has installed anything" test ! -L "$ROOT/opt/troupe/current"
+m1 mount -t tmpfs -o size=200m small /old
+check_text "a disk that would be nearly full is not used" 'needs [0-9]+ MiB of free space' "$(m1 env TROUPE_PROGRAMS=/old "$FILE" install)"
+check_empty "none of them has left anything" bare m1 find /opt/troupe /old -mindepth 1
 
 # ---- from the file to an answer -------------------------------------------------------------------------------------
 start=$(now_ms)

@@ -28,10 +28,11 @@ bare_spoil "$WORK/files" refusing 'printf "#!/bin/sh\nexit 1" > bin/troupe'
 bare_spoil "$WORK/files" crashing "$BARE_CRASHES"
 bare_spoil "$WORK/files" hanging 'printf "#!/bin/sh\n[ \$1 = upgrade-step ] || exec sleep 1000; echo ok" > bin/troupe'
 bare_spoil "$WORK/files" podless 'printf "#!/bin/sh\nexit 1" > cni/bridge'
+bare_spoil "$WORK/files" doorless 'printf "#!/bin/sh\nexit 1" > tools/haproxy'
 for name in second third fourth; do bare_rename "$WORK/files" $name; done
 
 # The name of the folder from which the parent process runs, and that of the installed one.
-version_on() { bare "$1" sh -c 'readlink /proc/$(cat /run/troupe/troupe.pid)/exe | cut -d / -f 4; readlink /opt/troupe/current' | uniq; }
+version_on() { bare "$1" sh -c 'readlink /proc/$(cat /run/troupe/troupe.pid 2> /dev/null)/exe | cut -d / -f 4; readlink /opt/troupe/current' | uniq; }
 all_have() { [ "$(for h in "${HOSTS[@]}"; do version_on "$h"; done | uniq)" = "$1" ]; } # NAME
 containers() { ctl get pods -o jsonpath='{range .items[*]}{.status.containerStatuses[0].containerID} {.status.containerStatuses[0].restartCount}{"\n"}{end}'; }
 before=$(containers)
@@ -57,6 +58,16 @@ if [ -z "$QUICK" ]; then
     check_text "so does one that hangs" "$STOPPED: it was not healthy in time" "$(t m1 upgrade /files/hanging --timeout 10s)"
     await 60 t m1 upgrade --check
     check_text "and one that cannot start pods" "$STOPPED: it was not healthy in time; .*sandbox" "$(t m1 upgrade /files/podless --timeout 20s)"
+    await 60 t m1 upgrade --check
+    check_text "or HAProxy" "$STOPPED: it was not healthy in time; HAProxy" "$(t m1 upgrade /files/doorless --timeout 20s)"
+
+    await 60 t m1 upgrade --check
+    t m1 upgrade /files/hanging > /dev/null &
+    await 60 bare m1 pidof sleep
+    bare m1 sh -c 'kill $(ps | awk "/troupe [u]pgrade .files/ {print \$1}")'
+    t m1 down > /dev/null
+    check "troupe down ends a trial" until_true 30 bare m1 sh -c '! pidof sleep && ! pidof troupe'
+    check "and Troupe can be started again" t m1 up -d
 fi
 check "all machines have the first version" all_have "$FIRST"
 
@@ -70,6 +81,7 @@ check_text "the masters go first" "^${HOSTS[*]} All\$" "$(sed -n 's/: runs .*//p
 check_text "after a backup" '^/var/lib/troupe/backups/.*verified$' "$said"
 check "all machines have the new version" all_have "$RELEASE-second"
 check_text "a second command restarts nothing" '^All machines run the new version.$' "$(t m1 upgrade /files/second | xargs)"
+check "HAProxy is that of the new version" bare w1 sh -c 'for p in $(pidof haproxy); do readlink /proc/$p/exe; done | grep second'
 check "no container was restarted" test "$before" = "$(containers)"
 check_text "no request has failed" '^[1-9][0-9]* requests, 0 failed$' "$(cat "$WORK"/*/counts | awk '{all += $1; failed += $2} END {print all " requests, " failed " failed"}')"
 check_text "the folders of failed versions are gone" "^$FIRST $RELEASE-second\$" "$(cd "$WORK/m1/root/opt/troupe" && echo "$RELEASE"-*)"
