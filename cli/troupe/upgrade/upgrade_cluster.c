@@ -1,13 +1,16 @@
 #include "cli/troupe/upgrade/upgrade_cluster.h"
+#include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/upgrade/file_sum.h"
 #include "cli/troupe/upgrade/upgrade_call.h"
 #include "cli/troupe/upgrade/upgrade_survey.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/mman.h>
+#include <unistd.h>
 
 enum {
     LOOK_MS = 300,
@@ -68,11 +71,27 @@ static err_t send_file(const cluster_upgrade_t *u, const upgrade_machine_t *m, w
     return err ? why_wrap(why, err, "no machine was restarted. %s", m->name) : ERR_OK;
 }
 
-static err_t back_up(const topology_vars_t *vars, why_t *why) {
-    const char *argv[] = {"troupe",  "backup",       "--data",     vars->data, "--run-dir",
-                          vars->run, "--config-dir", vars->config, NULL};
+static size_t count(const cluster_upgrade_t *u, upgrade_action_t action) {
+    size_t found = 0;
+    for (size_t i = 0; i < u->len; i++) found += u->machines[i].action == action;
+    return found;
+}
+
+// The schedule does not delete a backup with this name. An upgrade that goes on keeps the one from
+// before its first restart.
+static err_t back_up(const cluster_upgrade_t *u, why_t *why) {
+    const topology_vars_t *vars = &u->ops->vars;
+    const char *folder = arena_printf(u->arena, "%s/" BACKUP_FOLDER, vars->data);
+    const char *path = arena_printf(u->arena, "%s/before-%s.backup", folder, u->files[0].name);
+    const char *argv[] = {"troupe",    "backup",  path,           "--data",     vars->data,
+                          "--run-dir", vars->run, "--config-dir", vars->config, NULL};
+    if (count(u, UPGRADE_NOTHING) && !access(path, F_OK)) {
+        say("keeping the backup %s\n", path);
+        return ERR_OK;
+    }
     say("making a backup\n");
-    err_t err = cmd_backup(LENGTH_OF(argv) - 2, (char **)(void *)(argv + 1), why);
+    err_t err = fs_make_dirs(folder, 0700, why);
+    if (!err) err = cmd_backup(LENGTH_OF(argv) - 2, (char **)(void *)(argv + 1), why);
     return err ? why_wrap(why, err, "no machine was restarted, because the backup failed") : ERR_OK;
 }
 
@@ -150,12 +169,6 @@ static err_t upgrade_machine(const cluster_upgrade_t *u, const upgrade_machine_t
 }
 
 // ---- all ----------------------------------------------------------------------------------------
-static size_t count(const cluster_upgrade_t *u, upgrade_action_t action) {
-    size_t found = 0;
-    for (size_t i = 0; i < u->len; i++) found += u->machines[i].action == action;
-    return found;
-}
-
 static err_t restart_all(const cluster_upgrade_t *u, why_t *why) {
     size_t done = 0, all = count(u, UPGRADE_BY_FILE);
     for (const upgrade_machine_t *m = u->machines; m < u->machines + u->len; m++) {
@@ -183,8 +196,15 @@ static err_t print_rest(const cluster_upgrade_t *u, why_t *why) {
             "    sudo apt install ./troupe_*.deb ./troupectl_*.deb          # with Debian's "
             "packages\n"
             "    sudo ./FILE install; sudo troupe down; sudo troupe up -d   # otherwise\n");
-    else if (!u->order->only_checks)
+    else if (!u->order->only_checks && !count(u, UPGRADE_AWAY))
         say("All machines run the new version.\n");
+    for (const upgrade_machine_t *m = u->machines; m < u->machines + u->len; m++)
+        if (m->action == UPGRADE_AWAY) say("%s was left out: %s\n", m->name, m->problem);
+    if (count(u, UPGRADE_AWAY))
+        return why_set(
+            why, ERR_UNAVAILABLE,
+            "workers that were left out: %zu. Type this command again when they are back",
+            count(u, UPGRADE_AWAY));
     if (!count(u, UPGRADE_LATER)) return ERR_OK;
     return why_set(why, ERR_UNAVAILABLE,
                    "no worker was upgraded, because none may be newer than a master. Type this "
@@ -201,6 +221,6 @@ err_t upgrade_cluster(const store_ops_t *o, const upgrade_order_t *order, why_t 
     if (!err && order->only_checks)
         say("Machines that are ready for the upgrade: %zu.\n", count(&u, UPGRADE_BY_FILE));
     else if (!err && count(&u, UPGRADE_BY_FILE))
-        err = back_up(&o->vars, why) ? ERR_IO : restart_all(&u, why);
+        err = back_up(&u, why) ? ERR_IO : restart_all(&u, why);
     return err ? err : print_rest(&u, why);
 }

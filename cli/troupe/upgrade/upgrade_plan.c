@@ -64,9 +64,9 @@ static err_t check_files(const single_file_t *files, size_t len, const char *rel
 
 static err_t choose(upgrade_machine_t *m, const single_file_t *files, size_t files_len,
                     const char *release, why_t *why) {
-    if (m->problem)
-        return why_set(why, ERR_UNAVAILABLE, "%s: %s. Repair it first, or delete it", m->name,
-                       m->problem);
+    m->action = UPGRADE_AWAY;
+    if (m->problem && !m->is_master) return ERR_OK;
+    if (m->problem) return why_set(why, ERR_UNAVAILABLE, "%s: %s", m->name, m->problem);
     if (strverscmp(m->release, release) > 0)
         return why_set(why, ERR_CONFLICT,
                        "%s runs %s, which is newer than %s. To go back, type `sudo ./FILE install` "

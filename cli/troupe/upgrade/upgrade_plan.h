@@ -28,6 +28,7 @@ typedef enum {
     UPGRADE_BY_FILE,
     UPGRADE_BY_HAND, // a package, a witness, or a release that lacks this command
     UPGRADE_LATER,   // a worker, while a master must be upgraded by hand
+    UPGRADE_AWAY,    // a worker with a problem; it may stay older than the masters
 } upgrade_action_t;
 
 typedef struct {

@@ -67,23 +67,35 @@ static upgrade_machine_t machine_of(const store_ops_t *o, arena_t *arena, const 
     return m;
 }
 
+static upgrade_machine_t *find_or_add(upgrade_machine_t *all, size_t *len, upgrade_machine_t m) {
+    for (size_t i = 0; i < *len; i++)
+        if (streq(all[i].name, m.name)) return &all[i];
+    m.release = "";
+    all[*len] = m;
+    return &all[(*len)++];
+}
+
 err_t upgrade_survey(const store_ops_t *o, arena_t *arena, upgrade_machine_t **ret_machines,
                      size_t *ret_len, why_t *why) {
     cluster_status_t status;
     err_t err = read_status(o, arena, &status, why);
     if (err) return err;
-    size_t len = 0;
-    upgrade_machine_t *all =
-        ARENA_ARRAY(arena, upgrade_machine_t, status.nodes_len + status.store->n_peers + 1);
+    size_t len = 0, max = status.nodes_len + status.store->n_peers + status.machines_len;
+    upgrade_machine_t *all = ARENA_ARRAY(arena, upgrade_machine_t, max + 1);
     for (; len < status.nodes_len; len++)
         all[len] = machine_of(o, arena, (const Core__Node *)status.nodes[len]);
     for (size_t i = 0; i < status.store->n_peers; i++) {
         const Store__PeerStatus *member = status.store->peers[i];
-        size_t at = 0;
-        while (at < len && !streq(all[at].name, member->member)) at++;
-        if (at == len) all[len++] = (upgrade_machine_t){.name = member->member, .release = ""};
-        all[at].is_witness = streq(member->role, "witness");
-        all[at].is_master = !all[at].is_witness;
+        upgrade_machine_t *m = find_or_add(all, &len, (upgrade_machine_t){.name = member->member});
+        m->is_witness = streq(member->role, "witness");
+        m->is_master = !m->is_witness;
+    }
+    for (size_t i = 0; i < status.machines_len; i++) {
+        const Machines__Machine *m = (const Machines__Machine *)status.machines[i];
+        if (streq(or_empty(m->spec->role), "worker"))
+            (void)find_or_add(all, &len,
+                              (upgrade_machine_t){.name = m->metadata->name,
+                                                  .problem = "it has no node"});
     }
     *ret_machines = all;
     *ret_len = len;

@@ -3,7 +3,7 @@
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/upgrade/upgrade_plan.h"
 
-// Returns all nodes and members of the store. It fails if no master may be stopped now.
+// Returns all nodes, members of the store and workers. It fails if no master may be stopped now.
 err_t upgrade_survey(const store_ops_t *o, arena_t *arena, upgrade_machine_t **ret_machines,
                      size_t *ret_len, why_t *why) MUST_USE;
 err_t upgrade_survey_state(const topology_vars_t *vars, arena_t *arena, const char *node,

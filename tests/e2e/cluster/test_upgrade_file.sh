@@ -78,7 +78,7 @@ said=$(t m1 upgrade /files/second)
 rm -r "$WORK/m1/root/etc/troupe/manifests"
 check_text "it names what the release notes warn of" 'old.yaml has no object' "$said"
 check_text "the masters go first" "^${HOSTS[*]} All\$" "$(sed -n 's/: runs .*//p; s/^All machines run.*/All/p' <<< "$said" | xargs)"
-check_text "after a backup" '^/var/lib/troupe/backups/.*verified$' "$said"
+check_text "after a backup" '^/var/lib/troupe/backups/before-.*-second.backup: .*verified$' "$said"
 check "all machines have the new version" all_have "$RELEASE-second"
 check_text "a second command restarts nothing" '^All machines run the new version.$' "$(t m1 upgrade /files/second | xargs)"
 check "HAProxy is that of the new version" bare w1 sh -c 'for p in $(pidof haproxy); do readlink /proc/$p/exe; done | grep second'
@@ -86,8 +86,13 @@ check "no container was restarted" test "$before" = "$(containers)"
 check_text "no request has failed" '^[1-9][0-9]* requests, 0 failed$' "$(cat "$WORK"/*/counts | awk '{all += $1; failed += $2} END {print all " requests, " failed " failed"}')"
 check_text "the folders of failed versions are gone" "^$FIRST $RELEASE-second\$" "$(cd "$WORK/m1/root/opt/troupe" && echo "$RELEASE"-*)"
 [ -z "$QUICK" ] || exit 0
-check "another upgrade" t m2 upgrade /files/third
-check "keeps the folder from which shims run" test -x "$WORK/w1/root/opt/troupe/$FIRST/tools/crun"
+t w2 down > /dev/null
+ctl delete node w2 > /dev/null
+check_text "a worker that is away is named" '^w2 was left out' "$(t m2 upgrade /files/third)"
+t w2 up -d > /dev/null
+await 60 ctl wait --for=condition=Ready node/w2 --timeout=5s
+check_text "the command for it keeps the first backup" '^keeping the backup' "$(t m2 upgrade /files/third)"
+check "an upgrade keeps the folder from which shims run" test -x "$WORK/w1/root/opt/troupe/$FIRST/tools/crun"
 
 # ---- a power cut at each step -------------------------------------------------------------------------------------------
 kill "${JOBS[@]}"; JOBS=()

@@ -43,7 +43,7 @@ Test(upgrade_plan, a_file_that_was_never_installed_has_no_way_back_after_a_reboo
     cr_assert_eq(one.action, UPGRADE_BY_HAND);
 }
 
-Test(upgrade_plan, wrong_files_and_lost_machines_refuse_the_whole_upgrade)
+Test(upgrade_plan, wrong_files_and_lost_masters_refuse_the_whole_upgrade)
 {
     upgrade_machine_t one = machine("m1", OLD, OLD);
     const single_file_t twice[] = {files[0], files[0]};
@@ -55,6 +55,9 @@ Test(upgrade_plan, wrong_files_and_lost_machines_refuse_the_whole_upgrade)
     cr_assert_eq(upgrade_plan(&one, 1, files, 1, NULL), ERR_CONFLICT);
     one.problem = "its node is not Ready";
     cr_assert_eq(upgrade_plan(&one, 1, files, 1, NULL), ERR_UNAVAILABLE);
+    one.is_master = false;
+    cr_assert_eq(upgrade_plan(&one, 1, files, 1, NULL), ERR_OK);
+    cr_assert_eq(one.action, UPGRADE_AWAY);
 }
 
 Test(upgrade_plan, a_reason_with_several_lines_sets_no_other_field)
