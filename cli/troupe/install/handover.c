@@ -1,4 +1,5 @@
 #include "cli/troupe/install/handover.h"
+#include "cli/troupe/install/versions.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/bundle/bundle.h"
@@ -7,8 +8,10 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#define REQUEST_FILE "%s/upgrade"
-enum { WORDS_BYTES_MAX = 4 << 20 };
+#define REQUEST_FILE "%s/upgrade" // the name of a version, and then a line for each note
+#define SERVES_NOTE  "\nserves"
+#define FAULT_NOTE   "\nfault "
+enum { WORDS_BYTES_MAX = 4 << 20, NOTES_BYTES = 1024 };
 
 static char accepted[SINGLE_FILE_WORD_MAX];
 
@@ -19,7 +22,9 @@ err_t handover_request(const char *run, const char *name, why_t *why) {
 
 static bool read_request(const char *run, char name[static SINGLE_FILE_WORD_MAX]) {
     CLEANUP(free_charp) char *path = str_printf(REQUEST_FILE, run);
-    return fs_read_start(path, name, SINGLE_FILE_WORD_MAX) && single_file_is_name(name);
+    (void)fs_read_start(path, name, SINGLE_FILE_WORD_MAX);
+    name[strcspn(name, "\n")] = 0;
+    return single_file_is_name(name);
 }
 
 bool handover_is_requested(const char *run, const char *name) {
@@ -30,6 +35,30 @@ bool handover_is_requested(const char *run, const char *name) {
 bool handover_withdraw(const char *run) {
     CLEANUP(free_charp) char *path = str_printf(REQUEST_FILE, run);
     return !unlink(path);
+}
+
+handover_notes_t handover_read_notes(arena_t *arena, const char *run) {
+    char notes[NOTES_BYTES];
+    (void)fs_read_start(arena_printf(arena, REQUEST_FILE, run), notes, sizeof notes);
+    const char *fault = strstr(notes, FAULT_NOTE);
+    if (fault) fault += strlen(FAULT_NOTE);
+    return (handover_notes_t){.serves = strstr(notes, SERVES_NOTE) != NULL,
+                              .fault =
+                                  fault ? arena_strndup(arena, fault, strcspn(fault, "\n")) : NULL};
+}
+
+static void add_note(const char *run, const char *note) {
+    if (!handover_is_requested(run, versions_own())) return;
+    CLEANUP(free_charp) char *path = str_printf(REQUEST_FILE, run);
+    CLEANUP(close_fdp) int fd = open(path, O_WRONLY | O_APPEND | O_CLOEXEC);
+    if (fd >= 0) (void)!write(fd, note, strlen(note));
+}
+
+void handover_note_serving(const char *run) { add_note(run, SERVES_NOTE); }
+
+void handover_note_fault(const char *run, const char *process, const char *how) {
+    CLEANUP(free_charp) char *note = str_printf(FAULT_NOTE "process %s: %s", process, how);
+    add_note(run, note);
 }
 
 bool handover_accept(const char *run) {

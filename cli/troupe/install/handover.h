@@ -17,9 +17,18 @@ bool handover_is_requested(const char *run, const char *name); // NULL: for any 
 // Returns false if there was no request.
 bool handover_withdraw(const char *run);
 
+typedef struct {
+    bool serves;       // all children of the new parent have started
+    const char *fault; // how one of them has ended; NULL: none has
+} handover_notes_t;
+handover_notes_t handover_read_notes(arena_t *arena, const char *run);
+
 // ---- in the parent ------------------------------------------------------------------------------
 // Returns whether there is a request. The parent must then stop its children, and return.
 bool handover_accept(const char *run);
+// These add a line to the request, if this version is on trial.
+void handover_note_serving(const char *run);
+void handover_note_fault(const char *run, const char *process, const char *how);
 // A signal to stop ends a handover and a trial.
 void handover_cancel(const char *run);
 // After an accepted request it starts the other version, and returns only with an error.

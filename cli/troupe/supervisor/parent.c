@@ -185,6 +185,7 @@ static void all_serve(parent_t *p) {
         if (!p->children[i].serves && !p->children[i].unwanted) return;
     if (p->has_served || !p->was_ready) return;
     p->has_served = true;
+    handover_note_serving(p->options->topology->vars.run);
     notify_send("STATUS=" NOTIFY_SERVING);
     child_status_send(p->options->status_fd, "serves", NULL);
 }
@@ -362,6 +363,7 @@ static void died(parent_t *p, child_t *c, const char *how) {
     }
     c->deaths = parent_deaths_in_row(c->deaths, c->ready, now_ms - c->started_ms);
     c->restarts++;
+    handover_note_fault(p->options->topology->vars.run, c->process->name, how);
     if (c->suspect) count_strike(c);
     free_charp(&c->last_reason);
     c->last_reason =

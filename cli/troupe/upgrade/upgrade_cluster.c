@@ -14,7 +14,7 @@
 
 enum {
     LOOK_MS = 300,
-    STEADY_MS = 3000,       // a machine is healthy for so long before its trial is confirmed
+    STEADY_MS = 10 * 1000,  // a machine is healthy for so long before its trial is confirmed
     WAY_BACK_MS = 60 * 1000 // after the trial's time
 };
 
@@ -143,7 +143,8 @@ static err_t look_at_trial(const cluster_upgrade_t *u, const upgrade_machine_t *
     if (upgrade_survey_check(u->ops, m->name, &v->unhealthy)) return ERR_UNAVAILABLE;
     v->healthy_ms = since_ms && streq(v->process, state.process) ? since_ms : clock_monotonic_ms();
     snprintf(v->process, sizeof v->process, "%s", state.process);
-    return clock_monotonic_ms() - v->healthy_ms >= STEADY_MS ? ERR_OK : ERR_UNAVAILABLE;
+    int64_t steady_ms = u->order->trial_ms / 4 < STEADY_MS ? u->order->trial_ms / 4 : STEADY_MS;
+    return clock_monotonic_ms() - v->healthy_ms >= steady_ms ? ERR_OK : ERR_UNAVAILABLE;
 }
 
 static err_t upgrade_machine(const cluster_upgrade_t *u, const upgrade_machine_t *m, why_t *why) {

@@ -16,7 +16,7 @@ typedef struct {
     const char *installed; // "": none
     const char *trial;     // "yes" from the start of a trial until its end
     const char *failure;   // why the last trial has failed
-    const char *untested;  // why this version has not started a test sandbox, or HAProxy
+    const char *untested;  // what this version has not started: a process, a sandbox, HAProxy
     const char *process;   // changes when the node's process restarts
 } upgrade_state_t;
 

@@ -6,6 +6,7 @@
 // so these may only be added to.
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/install/handover.h"
 #include "cli/troupe/install/versions.h"
 #include "cli/troupe/upgrade/file_sum.h"
 #include "cli/troupe/upgrade/upgrade_check.h"
@@ -30,6 +31,9 @@ typedef struct {
 } machine_step_t;
 
 static err_t step_state(machine_step_t *s, why_t *why) {
+    if (handover_is_requested(s->vars.run, NULL) &&
+        !handover_read_notes(s->arena, s->vars.run).serves)
+        s->untested = "not all of its processes have started";
     if (!*s->untested && bundle_base() && versions_tool_is_outdated(bundle_base(), "haproxy"))
         s->untested = "HAProxy of the new version has not started";
     const upgrade_state_t state = {.running = versions_own(),

@@ -69,6 +69,8 @@ err_t upgrade_trial_confirm(const topology_vars_t *vars, const char *name, why_t
     CLEANUP(arena_done) arena_t arena = {0};
     if (!streq(versions_own(), name))
         return why_set(why, ERR_CONFLICT, "it runs %s, not %s", versions_own(), name);
+    const char *fault = handover_read_notes(&arena, vars->run).fault;
+    if (fault) return why_set(why, ERR_UNAVAILABLE, "%s", fault);
     if (!handover_withdraw(vars->run) && !streq(versions_current(&arena, bundle_base()), name))
         return why_set(why, ERR_TIMEOUT, "the trial has ended already");
     return versions_switch(bundle_base(), name, why);
@@ -80,12 +82,13 @@ static bool has_exited(int process, int wait_ms) {
 }
 
 // Returns why the trial has failed; NULL: another process has ended it.
-static const char *await_end(const topology_vars_t *vars, int parent, int64_t timeout_ms) {
+static const char *await_end(arena_t *arena, const topology_vars_t *vars, int parent,
+                             int64_t timeout_ms) {
     int64_t deadline_ms = clock_monotonic_ms() + timeout_ms;
     while (handover_is_requested(vars->run, NULL)) {
-        const char *failure = has_exited(parent, LOOK_MS)           ? "it has exited"
-                              : clock_monotonic_ms() >= deadline_ms ? "it was not healthy in time"
-                                                                    : NULL;
+        const char *failure = handover_read_notes(arena, vars->run).fault;
+        if (!failure && has_exited(parent, LOOK_MS)) failure = "it has exited";
+        if (!failure && clock_monotonic_ms() >= deadline_ms) failure = "it was not healthy in time";
         if (failure) return handover_withdraw(vars->run) ? failure : NULL;
     }
     return NULL;
@@ -122,7 +125,7 @@ err_t upgrade_trial_watch(const topology_vars_t *vars, const char *name, int64_t
         dprintf(TRIAL_FD, "Troupe's process was not found by %s", vars_pid_file(&arena, vars));
         return ERR_OK;
     }
-    const char *failure = await_end(vars, parent, timeout_ms);
+    const char *failure = await_end(&arena, vars, parent, timeout_ms);
     // `troupe down` cannot find a program that hangs before it has written its pid.
     if (!failure && !service_runs(vars) && !has_exited(parent, LOCK_WAIT_MS))
         (void)pidfd_send_signal(parent, SIGKILL, NULL, 0);

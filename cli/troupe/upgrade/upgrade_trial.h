@@ -2,7 +2,7 @@
 // back unless the trial is confirmed in time.
 //
 //     begin ─► handover ─┬─► confirm: the other version is installed
-//                        ├─► it exits, or the time is over: the installed version starts again
+//                        ├─► a process exits, or time is up: the installed version starts again
 //                        ├─► power cut: the installed version starts at the boot
 //                        └─► `troupe down`: nothing starts
 //
