@@ -111,7 +111,7 @@ static int unknown_verb(const char *verb) {
 }
 
 int troupe_main(int argc, char **argv) {
-    bundle_activate();
+    bundle_activate(argc < 2 || !streq(argv[1], "dev")); // it runs the user's own tests
     if (argc > 0 && envtest_is_program(argv[0])) return envtest_main(argc, argv);
     if (argc < 2) {
         print_overview(stderr, false);

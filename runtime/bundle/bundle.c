@@ -60,7 +60,16 @@ static void unset_if_ours(const char *variable) {
     if (has_prefix(or_empty(getenv(variable)), own_base)) unsetenv(variable);
 }
 
-void bundle_activate(void) {
+// Two versions of iptables may not read each other's rules, so the machine's has precedence.
+static void add_tools(text_t *path) {
+    CLEANUP(free_charp) char *iptables = program_find("iptables-nft-save");
+    text_addf(path, "%s/tools:", own_folder);
+    if (iptables) return;
+    text_addf(path, "%s/iptables:", own_folder);
+    set_below("XTABLES_LIBDIR", "lib/xtables");
+}
+
+void bundle_activate(bool has_tools) {
     if (!find_folder()) return;
     CLEANUP(text_done) text_t machine = TEXT_HEAP;
     const char *given = getenv("PATH");
@@ -69,13 +78,11 @@ void bundle_activate(void) {
     unset_if_ours("XTABLES_LIBDIR");
     unset_if_ours("ZONEINFO");
 
-    // Two versions of iptables may not read each other's rules, so the machine's has precedence.
-    CLEANUP(free_charp) char *iptables = program_find("iptables-nft-save");
     CLEANUP(text_done) text_t path = TEXT_HEAP;
-    text_addf(&path, "%s/bin:%s/tools:", own_folder, own_folder);
-    if (!iptables) text_addf(&path, "%s/iptables:", own_folder);
-    if (!iptables) set_below("XTABLES_LIBDIR", "lib/xtables");
-    text_addf(&path, "%s:%s/fallback", text_str(&machine), own_folder);
+    text_addf(&path, "%s/bin:", own_folder);
+    if (has_tools) add_tools(&path);
+    text_add(&path, text_str(&machine));
+    if (has_tools) text_addf(&path, ":%s/fallback", own_folder);
     setenv("PATH", text_str(&path), true);
     if (!getenv("ZONEINFO") && access("/usr/share/zoneinfo/Europe", F_OK))
         set_below("ZONEINFO", "share/zoneinfo");

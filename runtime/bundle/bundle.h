@@ -22,8 +22,8 @@
 #define BUNDLE_UNPACK   "--unpack"
 
 // Sets the environment so that this process and its children find the bundled programs. Call it
-// before threads are started.
-void bundle_activate(void);
+// before threads are started. Without `has_tools` they find only troupe and troupectl.
+void bundle_activate(bool has_tools);
 
 // Return the folder of this program's version, and BASE. NULL: it is not from the single file.
 const char *bundle_folder(void);

@@ -103,6 +103,12 @@ static int64_t threshold_of(const kubelet_args_t *args, pressure_signal_t signal
     return threshold;
 }
 
+int64_t pressure_disk_threshold(const kubelet_args_t *args, int64_t capacity) {
+    int64_t hard = threshold_of(args, SIGNAL_DISK, &signals[SIGNAL_DISK], capacity);
+    int64_t soft = largest_in(&args->eviction_soft, '<', &signals[SIGNAL_DISK], capacity);
+    return hard > soft ? hard : soft;
+}
+
 // ---- conditions ---------------------------------------------------------------------------------
 // The limit of all pods has only a hard threshold.
 static pressure_level_t next_level(const pressure_level_t *was, const kubelet_args_t *args,

@@ -57,6 +57,8 @@ bool pressure_is_of_images(const pressure_t *p, pressure_signal_t signal);
 bool pressure_threshold_is_valid(const char *text);
 // The same for evictionMinimumReclaim: "memory.available=100Mi".
 bool pressure_reclaim_is_valid(const char *text);
+// Returns the free bytes of the data disk below which pods are evicted, at once or after a while.
+int64_t pressure_disk_threshold(const kubelet_args_t *args, int64_t capacity);
 // Takes a new measurement. `args` are filled.
 void pressure_observe(pressure_t *p, const kubelet_args_t *args, const Node__HostSupplyReply *reply,
                       int64_t now_ms);

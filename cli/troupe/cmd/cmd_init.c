@@ -33,9 +33,9 @@ static const option_t options[] = {
     {"address", 0, OPTION_STRING, offsetof(init_args_t, address), "HOST",
      "where other machines reach this one [the node's address]"},
     {"api-address", 0, OPTION_STRING, offsetof(init_args_t, api_address), "HOST",
-     "one address for kubectl: a free one of this subnet, or a name; see `troupe api-address`"},
+     "one address for kubectl: a free one of this subnet, or a name; the setting apiAddress"},
     {"timeouts", 0, OPTION_STRING, offsetof(init_args_t, timeouts_name), "NAME",
-     "fast, standard or patient; see `troupe timeouts` [standard]"},
+     "fast, standard or patient; see `troupe config explain timeouts` [standard]"},
     VARS_OPTIONS(init_args_t, vars),
     {"help", 'h', OPTION_FLAG, offsetof(init_args_t, help), NULL, "this text"},
     {NULL},
@@ -70,7 +70,9 @@ static err_t check_machine(const init_args_t *a, why_t *why) {
                        "this machine belongs to a cluster already, and is no master of it. To make "
                        "it the first master of a new one: troupe down, then troupe reset");
     text_t missing = TEXT_HEAP;
-    if (!err && !service_runs(&a->vars)) requirements_missing_here(&missing, NEEDED_BY_MASTER);
+    unsigned waived = config_check_has_own_cni(&a->vars) ? REQUIREMENTS_OWN_CNI : 0;
+    if (!err && !service_runs(&a->vars))
+        requirements_missing_here(&missing, NEEDED_BY_MASTER | waived);
     if (missing.len) err = why_set(why, ERR_UNAVAILABLE, "%s", text_str(&missing));
     text_done(&missing);
     return err;

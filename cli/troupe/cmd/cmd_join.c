@@ -84,7 +84,8 @@ static err_t check_machine(const join_args_t *a, why_t *why) {
                        "a cluster runs on this machine. To give it up: troupe down, then troupe "
                        "reset");
     text_t missing = TEXT_HEAP;
-    if (!service_runs(&a->vars)) requirements_missing_here(&missing, needs[role_of(a)]);
+    unsigned waived = config_check_has_own_cni(&a->vars) ? REQUIREMENTS_OWN_CNI : 0;
+    if (!service_runs(&a->vars)) requirements_missing_here(&missing, needs[role_of(a)] | waived);
     if (missing.len) err = why_set(why, ERR_UNAVAILABLE, "%s", text_str(&missing));
     text_done(&missing);
     return err;

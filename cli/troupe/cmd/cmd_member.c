@@ -1,9 +1,9 @@
 // member: who keeps the store, and changes of it, one at a time, through the leader.
-#include "cli/troupe/cmd.h"
 #include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/cmd.h"
 #include "runtime/base/clock.h"
+#include "runtime/retry/wait.h"
 #include "troupe/store.pb-c.h"
-#include <poll.h>
 
 enum { CATCH_UP_MS = 30 * 60 * 1000, LOOK_MS = 500, HAND_OVER_MS = 5 * 1000, LED_LOOK_MS = 50 };
 
@@ -88,7 +88,7 @@ static err_t await_removed(client_t *client, const char *member, why_t *why) {
     while (err == ERR_TIMEOUT && clock_monotonic_ms() < until_ms) {
         arena_t arena = {0};
         Store__MemberReply *reply = NULL;
-        poll(NULL, 0, LED_LOOK_MS);
+        wait_for(LED_LOOK_MS);
         if (ask_list(client, &arena, &reply, NULL) == ERR_OK && !is_empty(reply->leader) &&
             !has_member(reply, member)) {
             printf("%s was removed. %s leads now.\n", member, reply->leader);
@@ -162,7 +162,7 @@ static err_t wait_promoted(client_t *client, const char *member, why_t *why) {
         arena_t arena = {0};
         done = is_promoted(client, &arena, member);
         arena_done(&arena);
-        if (!done) poll(NULL, 0, LOOK_MS);
+        if (!done) wait_for(LOOK_MS);
     }
     store_progress_end();
     if (done) return ERR_OK;
@@ -214,7 +214,7 @@ static err_t wait_led(client_t *client, const char *member, const char *before, 
                     *leader ? leader : "no member");
         arena_done(&arena);
         if (late) return ERR_TIMEOUT;
-        if (!done) poll(NULL, 0, LED_LOOK_MS);
+        if (!done) wait_for(LED_LOOK_MS);
     }
     return ERR_OK;
 }

@@ -25,6 +25,7 @@
 #include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/lock.h"
+#include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/run_reports.h"
@@ -32,6 +33,7 @@
 #include "runtime/linux/nftables.h"
 #include "runtime/linux/own_process.h"
 #include "runtime/linux/program.h"
+#include "runtime/retry/wait.h"
 #include "store/lineage.h"
 #include <dirent.h>
 #include <errno.h>
@@ -39,7 +41,6 @@
 #include <ftw.h>
 #include <signal.h>
 #include <sys/pidfd.h>
-#include <time.h>
 #include <unistd.h>
 
 enum { TRIES = 500, TRY_AGAIN_MS = 20, OUTPUT_MAX_BYTES = 64 << 20 };
@@ -51,9 +52,9 @@ typedef struct {
 } reset_t;
 
 static const option_t options[] = {
-    VARS_OPTIONS(reset_t, vars),
+    VARS_FOLDER_OPTIONS(reset_t, vars),
     {"cgroup-root", 0, OPTION_STRING, offsetof(reset_t, cgroup_root), "PATH",
-     "the kubelet's cgroupRoot [that of kubelet.yaml]"},
+     "the kubelet's cgroupRoot [as configured]"},
     {"bridge", 0, OPTION_STRING, offsetof(reset_t, bridge), "NAME", "the pods' bridge [cni0]"},
     {"keep-data", 0, OPTION_FLAG, offsetof(reset_t, keep_data), NULL,
      "the machine stays in its cluster: delete no data and no configuration"},
@@ -65,11 +66,6 @@ static const option_t options[] = {
     {"help", 'h', OPTION_FLAG, offsetof(reset_t, help), NULL, "this text"},
     {NULL},
 };
-
-static void pause_ms(int ms) {
-    struct timespec t = {.tv_nsec = ms * 1000000L};
-    nanosleep(&t, NULL);
-}
 
 // ---- processes ---------------------------------------------------------------------------------
 
@@ -166,7 +162,7 @@ static bool empty_cgroups(const reset_t *r) {
         cgroup_alive = 0;
         each_hierarchy(r, kill_members);
         if (!cgroup_alive) return true;
-        pause_ms(TRY_AGAIN_MS);
+        wait_for(TRY_AGAIN_MS);
     }
     return false;
 }
@@ -176,7 +172,7 @@ static bool remove_cgroups(const reset_t *r) {
         cgroup_left = 0;
         each_hierarchy(r, remove_folder);
         if (!cgroup_left) return true;
-        pause_ms(TRY_AGAIN_MS); // the kernel empties a cgroup a moment after its last process
+        wait_for(TRY_AGAIN_MS); // the kernel empties a cgroup a moment after its last process
     }
     return false;
 }
@@ -387,15 +383,10 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
 
 // Where the kubelet was configured to have the pods' cgroups and logs.
 static err_t find_pods(arena_t *arena, reset_t *r, why_t *why) {
-    const char *file = arena_printf(arena, "%s/kubelet.yaml", r->vars.config);
-    CLEANUP(free_charp) char *text = NULL;
-    size_t len;
     kubelet_args_t kubelet = {0};
     r->pod_logs = "/var/log/pods";
     r->root_dir = KUBELET_ROOT_DIR;
-    err_t err = config_load_file(file, &text, &len, why);
-    if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
-    err = config_read(arena, file, text, len, "Kubelet", kubelet_config, &kubelet, why);
+    err_t err = role_read(role_find("kubelet"), &r->vars, arena, &kubelet, NULL, why);
     if (!r->cgroup_root) r->cgroup_root = kubelet.cgroup_root;
     if (kubelet.pod_log_dir) r->pod_logs = kubelet.pod_log_dir;
     r->log_links = kubelet.log_link_dir;

@@ -21,7 +21,7 @@ static const option_t options[] = {
      "create: it cannot make masters and witnesses"},
     {"address", 0, OPTION_STRING, offsetof(token_args_t, address), "HOST[:PORT]",
      "create: where new machines reach this master [NODE-IP:6443]"},
-    VARS_OPTIONS(token_args_t, vars),
+    VARS_FOLDER_OPTIONS(token_args_t, vars),
     {"help", 'h', OPTION_FLAG, offsetof(token_args_t, help), NULL, "this text"},
     {NULL},
 };

@@ -80,6 +80,7 @@ static err_t uninstall(arena_t *arena, uninstall_flags_t *flags, why_t *why) {
     if (err) return err;
     commands_unlink(bundle_base());
     err = versions_remove_all(bundle_base(), why);
+    if (!err && unit_has_systemd()) err = unit_remove(why); // now its file, too
     if (!err) print_kept(arena, &flags->vars);
     return err;
 }

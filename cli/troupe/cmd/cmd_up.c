@@ -34,7 +34,7 @@ err_t cmd_up(int argc, char **argv, why_t *why) {
                         "On a new data folder it is topology.yaml of the configuration folder, if "
                         "that exists;\n"
                         "`-f @all-in-one` starts a cluster of one machine instead.\n"
-                        "Configuration files (kubelet.yaml, …) are read from the configuration "
+                        "config.yaml and component files are read from the configuration "
                         "folder if they exist.\n"
                         "With -d it starts systemd's unit troupe.service, if that is enabled.\n"
                         "RUN-DIR/kubeconfig is written for kubectl; it belongs to the user who "

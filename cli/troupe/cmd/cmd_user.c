@@ -19,7 +19,7 @@ typedef struct {
 } user_args_t;
 
 static const option_t options[] = {
-    VARS_OPTIONS(user_args_t, vars),
+    VARS_FOLDER_OPTIONS(user_args_t, vars),
     {"help", 'h', OPTION_FLAG, offsetof(user_args_t, help), NULL, "this text"},
     {NULL},
 };

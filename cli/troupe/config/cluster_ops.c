@@ -42,10 +42,11 @@ static err_t check_timeouts(client_t *client, arena_t *arena, const timeouts_t *
     admin_list_t machines;
     err_t err = admin_list(client, arena, &machine_kind, NULL, "", &machines, why);
     if (err || machines.len) return err;
-    return why_set(why, ERR_CONFLICT,
-                   "this cluster was not made by `troupe init`. On a single machine type `troupe "
-                   "init --timeouts NAME`; its data stay. Otherwise set nodeSilentAfter and "
-                   "similar keys in config.yaml");
+    return why_set(
+        why, ERR_CONFLICT,
+        "this cluster has no Machine objects. On a single machine type `troupe "
+        "init --workload --timeouts NAME`; its data stay. Otherwise set nodeSilentAfter and "
+        "similar keys in config.yaml");
 }
 
 static err_t set_network(client_t *client, arena_t *arena, const char *data, why_t *why) {

@@ -3,10 +3,31 @@
 #include "runtime/base/fs.h"
 #include "runtime/bundle/bundle.h"
 #include <limits.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static const char *const folders[] = {"/usr/local/bin", "/opt/bin"};
 static const char *const names[] = {"troupe", "troupectl"};
+
+// A second installation would leave the first one behind.
+static err_t check_base(const char *base, why_t *why) {
+    static const char ending[] = "/" BUNDLE_CURRENT "/bin/troupe";
+    for (size_t f = 0; f < LENGTH_OF(folders); f++) {
+        CLEANUP(free_charp) char *path = str_printf("%s/troupe", folders[f]);
+        char other[PATH_MAX] = {0};
+        if (readlink(path, other, sizeof other - 1) < 0 || !has_suffix(other, ending) ||
+            access(other, X_OK))
+            continue;
+        other[strlen(other) - strlen(ending)] = 0;
+        if (!streq(other, base))
+            return why_set(why, ERR_CONFLICT,
+                           "Troupe is installed in %s. Set " BUNDLE_VARIABLE " to that folder",
+                           other);
+    }
+    struct stat st;
+    if (!stat(base, &st) && !st.st_uid && !(st.st_mode & (S_IWGRP | S_IWOTH))) return ERR_OK;
+    return why_set(why, ERR_PERMISSION, "only root may be able to write to %s", base);
+}
 
 err_t commands_check_machine(why_t *why) {
     if (!access("/var/lib/dpkg/info/troupe.prerm", F_OK))
@@ -18,7 +39,7 @@ err_t commands_check_machine(why_t *why) {
                        "this program is not from the single file, which scripts/package builds. "
                        "scripts/up and scripts/down manage an installation from the source");
     if (geteuid()) return why_set(why, ERR_PERMISSION, "root access is missing: type sudo first");
-    return ERR_OK;
+    return check_base(bundle_base(), why);
 }
 
 static char *target_of(const char *base, const char *name) {

@@ -2,8 +2,8 @@
 #pragma once
 #include "runtime/base/why.h"
 
-// ERR_OK: this program is from the single file, runs as root, and Debian's package of Troupe is
-// not installed.
+// ERR_OK: this program is from the single file, runs as root, and Troupe is not installed in
+// another way or another folder.
 err_t commands_check_machine(why_t *why) MUST_USE;
 
 // Makes them in /usr/local/bin, or in /opt/bin where /usr is read-only.

@@ -12,7 +12,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/own_address.h"
-#include <poll.h>
+#include "runtime/retry/wait.h"
 
 enum { RESTART_MS = 180 * 1000, POLL_MS = 20 }; // a slow board reads a large store for a minute
 
@@ -104,7 +104,7 @@ static err_t await_restart(client_t **client, const topology_vars_t *vars, why_t
         if (clock_monotonic_ms() > deadline_ms)
             return why_set(why, ERR_TIMEOUT, "the port %d does not open; see %s/troupe.log",
                            MASTERS_PORT, vars->data);
-        poll(NULL, 0, POLL_MS);
+        wait_for(POLL_MS);
     }
     return admin_connect(vars, RESTART_MS, client, why);
 }

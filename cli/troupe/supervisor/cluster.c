@@ -29,6 +29,7 @@
 #include "runtime/crypto/pki.h"
 #include "runtime/io/disk_reserve.h"
 #include "runtime/linux/spawn.h"
+#include "runtime/retry/wait.h"
 #include "store/offline.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -133,7 +134,7 @@ static err_t await_clock(const cluster_options_t *o, const topology_t *t, why_t 
     if (o->status_fd) return ERR_UNAVAILABLE;
     log_warn("troupe", "waiting: %s", why->text);
     notify_send("STATUS=waiting for the clock to be set");
-    while (pki_check_clock(NULL)) poll(NULL, 0, CLOCK_CHECK_MS);
+    while (pki_check_clock(NULL)) wait_for(CLOCK_CHECK_MS);
     return ERR_OK;
 }
 

@@ -47,17 +47,17 @@ static bool property_is(const char *name, const char *wanted) {
 }
 
 // ---- the file -----------------------------------------------------------------------------------
-// systemd looks for a program without a path in few folders, so the unit names the installed
-// version, else the program that runs now.
-static char *unit_program(void) {
+// Returns the program that `troupe install` has installed, *returned*; NULL: there is none.
+static char *installed_program(void) {
     CLEANUP(free_charp)
-    char *installed = str_printf("%s/" BUNDLE_CURRENT "/bin/troupe", or_empty(bundle_base()));
-    return bundle_base() && !access(installed, X_OK) ? x_steal(&installed)
-                                                     : realpath("/proc/self/exe", NULL);
+    char *path = str_printf("%s/" BUNDLE_CURRENT "/bin/troupe", or_empty(bundle_base()));
+    return bundle_base() && !access(path, X_OK) ? x_steal(&path) : NULL;
 }
 
+// systemd looks for a program without a path in few folders, so the unit has the whole path.
 static err_t write_unit(why_t *why) {
-    CLEANUP(free_charp) char *self = unit_program();
+    CLEANUP(free_charp) char *self = installed_program();
+    if (!self) self = realpath("/proc/self/exe", NULL);
     if (!self) return why_errno(why, errno, "/proc/self/exe");
     CLEANUP(free_charp) char *unit = str_dup(builtin_service());
     CLEANUP(text_done) text_t text = TEXT_HEAP;
@@ -119,7 +119,8 @@ err_t unit_enable(why_t *why) {
 
 err_t unit_remove(why_t *why) {
     err_t err = is_installed() ? systemctl("disable", "--now", "troupe", why) : ERR_OK;
-    if (!err && is_own_unit()) unlink(UNIT);
+    CLEANUP(free_charp) char *installed = installed_program();
+    if (!err && !installed && is_own_unit()) unlink(UNIT);
     return err;
 }
 

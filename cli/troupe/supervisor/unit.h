@@ -11,7 +11,7 @@ bool unit_is_enabled(void);
 err_t unit_install(why_t *why) MUST_USE;
 // Writes the unit if no package has installed it, and makes it start with the machine.
 err_t unit_enable(why_t *why) MUST_USE;
-// Stops and disables it. Removes the unit if unit_enable has written it.
+// Stops and disables it. Removes the unit if Troupe has written it, and no version is installed.
 err_t unit_remove(why_t *why) MUST_USE;
 
 // Returns when the processes run. A failure has the reason that Troupe gave.

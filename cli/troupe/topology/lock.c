@@ -2,6 +2,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/own_process.h"
+#include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -41,7 +42,7 @@ err_t lock_take(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) {
         pid_t pid = read_pid(fd);
         if (lives(pid) || clock_monotonic_ms() >= deadline_ms)
             return why_set(why, ERR_EXISTS, "%s is held by process %d", path, (int)pid);
-        poll(NULL, 0, WAIT_STEP_MS);
+        wait_for(WAIT_STEP_MS);
     }
     err_t e = write_pid(fd, path, why);
     if (e) return e;

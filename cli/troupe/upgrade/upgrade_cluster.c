@@ -14,6 +14,9 @@
 
 enum {
     LOOK_MS = 300,
+    SURVEY_MS = 2000,
+    MASTER_WAIT_MS = 60 * 1000,
+    WORKER_WAIT_MS = 15 * 1000,
     STEADY_MS = 10 * 1000,  // a machine is healthy for so long before its trial is confirmed
     WAY_BACK_MS = 60 * 1000 // after the trial's time
 };
@@ -49,6 +52,24 @@ static err_t open_file(const char *path, single_file_t *ret_file, bytes_t *ret_c
     return ret_content->at == MAP_FAILED ? why_errno(why, errno, "%s", path) : ERR_OK;
 }
 
+static size_t count(const cluster_upgrade_t *u, upgrade_action_t action) {
+    size_t found = 0;
+    for (size_t i = 0; i < u->len; i++) found += u->machines[i].action == action;
+    return found;
+}
+
+// A node that has just been restarted is not Ready for some seconds.
+static err_t plan_when_ready(cluster_upgrade_t *u, why_t *why) {
+    int64_t start_ms = clock_monotonic_ms();
+    for (;;) {
+        err_t err = upgrade_survey(u->ops, u->arena, &u->machines, &u->len, why);
+        if (err) return err;
+        err = upgrade_plan(u->machines, u->len, u->files, u->order->paths_len, why);
+        if (err ? err != ERR_UNAVAILABLE : !count(u, UPGRADE_AWAY)) return err;
+        if (!wait_until(start_ms + (err ? MASTER_WAIT_MS : WORKER_WAIT_MS), SURVEY_MS)) return err;
+    }
+}
+
 static err_t prepare(cluster_upgrade_t *u, why_t *why) {
     size_t len = u->order->paths_len;
     u->files = ARENA_ARRAY(u->arena, single_file_t, len);
@@ -56,8 +77,7 @@ static err_t prepare(cluster_upgrade_t *u, why_t *why) {
     err_t err = ERR_OK;
     for (size_t i = 0; !err && i < len; i++)
         err = open_file(u->order->paths[i], &u->files[i], &u->contents[i], why);
-    if (!err) err = upgrade_survey(u->ops, u->arena, &u->machines, &u->len, why);
-    return err ? err : upgrade_plan(u->machines, u->len, u->files, len, why);
+    return err ? err : plan_when_ready(u, why);
 }
 
 static err_t send_file(const cluster_upgrade_t *u, const upgrade_machine_t *m, why_t *why) {
@@ -69,12 +89,6 @@ static err_t send_file(const cluster_upgrade_t *u, const upgrade_machine_t *m, w
     if (!err && *warnings)
         say("%s: it accepts the configuration, with warnings:\n%s", m->name, warnings);
     return err ? why_wrap(why, err, "no machine was restarted. %s", m->name) : ERR_OK;
-}
-
-static size_t count(const cluster_upgrade_t *u, upgrade_action_t action) {
-    size_t found = 0;
-    for (size_t i = 0; i < u->len; i++) found += u->machines[i].action == action;
-    return found;
 }
 
 // The schedule does not delete a backup with this name. An upgrade that goes on keeps the one from
@@ -166,7 +180,7 @@ static err_t upgrade_machine(const cluster_upgrade_t *u, const upgrade_machine_t
         if (!err && !upgrade_call(vars, u->arena, m->name, confirm, (bytes_t){0}, &answer, why))
             return ERR_OK;
     }
-    return err == ERR_INVALID ? err : why_wrap(why, ERR_TIMEOUT, "it has not come back");
+    return err == ERR_INVALID ? err : why_wrap(why, ERR_TIMEOUT, "its time is over");
 }
 
 // ---- all ----------------------------------------------------------------------------------------

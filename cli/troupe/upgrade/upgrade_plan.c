@@ -62,6 +62,12 @@ static err_t check_files(const single_file_t *files, size_t len, const char *rel
     return ERR_OK;
 }
 
+static bool skips_a_release(const char *from, const char *to) {
+    char *from_rest, *to_rest;
+    return strtol(from, &from_rest, 10) == strtol(to, &to_rest, 10) && *from_rest && *to_rest &&
+           strtol(to_rest + 1, NULL, 10) - 1 > strtol(from_rest + 1, NULL, 10);
+}
+
 static err_t choose(upgrade_machine_t *m, const single_file_t *files, size_t files_len,
                     const char *release, why_t *why) {
     m->action = UPGRADE_AWAY;
@@ -94,6 +100,11 @@ err_t upgrade_plan(upgrade_machine_t *machines, size_t len, const single_file_t 
     qsort(machines, len, sizeof *machines, by_turn);
     for (upgrade_machine_t *m = machines; !err && m < machines + len; m++) {
         err = choose(m, files, files_len, release, why);
+        if (!err && len > 1 && skips_a_release(m->release, release))
+            err = why_set(why, ERR_CONFLICT,
+                          "%s runs %s. A cluster may run only one release and the next, so upgrade "
+                          "to the releases between first",
+                          m->name, m->release);
         if (m->is_master && m->action == UPGRADE_BY_HAND)
             has_older_master |= !streq(m->release, release);
         if (!m->is_master && m->action == UPGRADE_BY_FILE && has_older_master)

@@ -6,10 +6,10 @@
 // so these may only be added to.
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/install/handover.h"
 #include "cli/troupe/install/versions.h"
 #include "cli/troupe/upgrade/file_sum.h"
 #include "cli/troupe/upgrade/upgrade_check.h"
+#include "cli/troupe/upgrade/upgrade_health.h"
 #include "cli/troupe/upgrade/upgrade_plan.h"
 #include "cli/troupe/upgrade/upgrade_trial.h"
 #include "runtime/base/fs.h"
@@ -31,19 +31,13 @@ typedef struct {
 } machine_step_t;
 
 static err_t step_state(machine_step_t *s, why_t *why) {
-    if (handover_is_requested(s->vars.run, NULL) &&
-        !handover_read_notes(s->arena, s->vars.run).serves)
-        s->untested = "not all of its processes have started";
-    if (!*s->untested && bundle_base() && versions_tool_is_outdated(bundle_base(), "haproxy"))
-        s->untested = "HAProxy of the new version has not started";
-    const upgrade_state_t state = {.running = versions_own(),
-                                   .installed = bundle_base()
-                                                    ? versions_current(s->arena, bundle_base())
-                                                    : "",
-                                   .trial = upgrade_trial_is_open(&s->vars) ? "yes" : "",
-                                   .failure = upgrade_trial_failure(s->arena, &s->vars),
-                                   .untested = s->untested,
-                                   .process = arena_printf(s->arena, "%d", (int)getppid())};
+    const upgrade_state_t state = {
+        .running = versions_own(),
+        .installed = bundle_base() ? versions_current(s->arena, bundle_base()) : "",
+        .trial = upgrade_trial_is_open(&s->vars) ? "yes" : "",
+        .failure = upgrade_trial_failure(s->arena, &s->vars),
+        .untested = *s->untested ? s->untested : upgrade_health_missing(s->arena, &s->vars),
+        .process = arena_printf(s->arena, "%d", (int)getppid())};
     upgrade_state_print(&state, &s->out);
     return ERR_OK;
 }
@@ -89,7 +83,8 @@ static err_t step_receive(machine_step_t *s, why_t *why) {
     if (!streq(file_sum(s->arena, (bytes_t){(const uint8_t *)content.at, content.len}),
                s->arguments[1]))
         return why_set(why, ERR_CORRUPT, "the file has arrived with another checksum");
-    err = unpack(s, &content, why);
+    err = upgrade_health_check_room(s->arena, &s->vars, (int64_t)content.len, why);
+    if (!err) err = unpack(s, &content, why);
     if (err) return err;
     const char *const argv[] = {
         program_of(s, s->arguments[0]), s->verb, s->vars.data, "", "--", "check", NULL};

@@ -71,7 +71,7 @@ err_t upgrade_trial_confirm(const topology_vars_t *vars, const char *name, why_t
         return why_set(why, ERR_CONFLICT, "it runs %s, not %s", versions_own(), name);
     const char *fault = handover_read_notes(&arena, vars->run).fault;
     if (fault) return why_set(why, ERR_UNAVAILABLE, "%s", fault);
-    if (!handover_withdraw(vars->run) && !streq(versions_current(&arena, bundle_base()), name))
+    if (!handover_withdraw(vars->run) && upgrade_trial_is_open(vars))
         return why_set(why, ERR_TIMEOUT, "the trial has ended already");
     return versions_switch(bundle_base(), name, why);
 }

@@ -11,7 +11,7 @@ node_has() { ctl get node m1 -o "jsonpath={$1}" | grep -qx -- "$2"; } # PATH VAL
 has_name() { on m1 sh -c 'openssl s_client -connect 127.0.0.1:7443 < /dev/null | openssl x509 -noout -text' | grep -q api.example.org; }
 eventually() { local what=$1; shift; if until_true 60 "$@" > /dev/null; then ok "$what"; else not_ok "$what"; fi; }
 
-for verb in status config backup check image kubeconfig manifests member node rotate volume; do
+for verb in status config backup check image kubeconfig manifests member node rotate volume token user reset upgrade; do
     check "$verb --help offers no flag of a start" prints_no_line '--node-ip|--max-pods' "$BIN/troupe" "$verb" --help
 done
 check_text "up --help has the settings" '--max-pods=N' "$("$BIN/troupe" up --help)"

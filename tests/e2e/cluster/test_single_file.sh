@@ -14,6 +14,7 @@ as_user() { nsenter -t "${INIT_PID[m1]}" -m -u -i -n -p -S 1000 -G 1000 /bin/env
 # ---- an ordinary user -------------------------------------------------------------------------------------------
 ln -s troupe "$WORK/files/troupectl"
 check_text "troupe dev runs without root and without a home" '^default +Active' "$(as_user "$FILE" dev -- troupectl get namespace default)"
+check "its command gets no tools of a node" as_user "$FILE" dev -- sh -c '! which containerd'
 check_text "under the name troupectl the file is the client" 'Client Version' "$(as_user /files/troupectl version --client)"
 check_text "it lists its parts" '^containerd	2\.[^	]+	Apache-2.0	containerd ' "$(as_user "$FILE" version --parts)"
 rm "$ROOT"/tmp/troupe-programs-1000/*/lib/libzmq*
@@ -60,6 +61,7 @@ check "and reaches a Service by its name" until_true 60 ctl exec db -- timeout 3
 check "troupe check finds no fault" m1 troupe check
 
 # ---- away, and back -------------------------------------------------------------------------------------------------
+check_text "a file in another folder does not uninstall it" 'installed in /opt/troupe' "$(m1 env TROUPE_PROGRAMS=/tmp/other "$FILE" uninstall --yes)"
 check_text "uninstall asks first" 'nothing was changed' "$(m1 troupe uninstall < /dev/null)"
 mkdir "$ROOT/opt/troupe/mine"
 check_text "it says where the volumes stay" '^  volumes +/var/lib/troupe/volumes$' "$(m1 troupe uninstall --yes)"

@@ -49,6 +49,9 @@ check_text "a program that does not run restarts nothing" 'no machine was restar
 echo 'maxPods: many' >> "$WORK/w1/root/etc/troupe/kubelet.yaml"
 check_text "nor does a mistake in the configuration of a worker" 'no machine was restarted. w1: it would not start' "$(t m1 upgrade /files/second)"
 sed -i '$d' "$WORK/w1/root/etc/troupe/kubelet.yaml"
+echo 'evictionSoft: ["nodefs.available<100%"]' >> "$WORK/m1/root/etc/troupe/kubelet.yaml"
+check_text "nor a disk without room above the threshold of eviction" 'm1: the disk of /opt/troupe needs' "$(t m1 upgrade /files/second)"
+sed -i '$d' "$WORK/m1/root/etc/troupe/kubelet.yaml"
 
 # ---- versions that fail -------------------------------------------------------------------------------------------------
 STOPPED='stopped after 0 of . machines. m1: it runs its old version again. The new one has failed'
@@ -60,6 +63,18 @@ if [ -z "$QUICK" ]; then
     check_text "and one that cannot start pods" "$STOPPED: it was not healthy in time; .*sandbox" "$(t m1 upgrade /files/podless --timeout 20s)"
     await 60 t m1 upgrade --check
     check_text "or HAProxy" "$STOPPED: it was not healthy in time; HAProxy" "$(t m1 upgrade /files/doorless --timeout 20s)"
+
+    await 60 t m1 upgrade --check
+    t m1 upgrade /files/second > "$WORK/upgrade.out" &
+    command=$!
+    await 60 bare m1 sh -c 'grep -q serves /run/troupe/upgrade && kill -ABRT $(ps | awk "/[-]-process m1.edge/ {print \$1}")'
+    wait $command
+    check_text "one process that crashes is enough" "$STOPPED: process m1/edge: killed by signal 6" "$(< "$WORK/upgrade.out")"
+    await 60 t m1 upgrade --check
+    echo "apiBindAddress: $NET.99" > "$WORK/m1/root/etc/troupe/config.yaml" # the host lacks it
+    check_text "so is a master without HTTPS" "$STOPPED: .*HTTPS API" "$(t m1 upgrade /files/second --timeout 30s)"
+    rm "$WORK/m1/root/etc/troupe/config.yaml"
+    t m1 down > /dev/null; t m1 up -d > /dev/null
 
     await 60 t m1 upgrade --check
     t m1 upgrade /files/hanging > /dev/null &

@@ -34,6 +34,8 @@ Test(upgrade_plan, workers_wait_for_a_master_with_packages)
     all[0].release = "0.4.0";
     cr_assert_eq(upgrade_plan(all, 2, files, 1, NULL), ERR_OK);
     cr_assert_eq(all[1].action, UPGRADE_BY_FILE);
+    all[0].release = "0.2.0";
+    cr_assert_eq(upgrade_plan(all, 2, files, 1, NULL), ERR_CONFLICT, "0.3.0 is missing");
 }
 
 Test(upgrade_plan, a_file_that_was_never_installed_has_no_way_back_after_a_reboot)
