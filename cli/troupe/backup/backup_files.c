@@ -106,10 +106,11 @@ static err_t add_named(backup_collector_t *c, const topology_t *t, Store__Snapsh
     return err || is_empty(api->pki_dir) ? err : add_folder(c, "pki", api->pki_dir, why);
 }
 
-// Backups without the keys would replace the good ones, one by one.
+// Backups without the keys or the protecting options would replace the good ones, one by one.
 static err_t check_keys(arena_t *arena, const topology_t *t, why_t *why) {
     key_folder_t keys;
     err_t err = topology_check_own_key(t, why);
+    if (!err) err = data_record_check_settings(t, why);
     if (!err) err = data_record_read_keys(arena, &t->vars, &keys, why);
     return err ? err : key_folder_check_running(&keys, why);
 }

@@ -36,7 +36,7 @@ enum { PREPARE_STOP_MS = 500 }; // the parent may kill this process 1 s after SI
 typedef struct {
     topology_vars_t vars;
     const char *topology, *process;
-    int64_t parent, restarts, separates;
+    int64_t parent, restarts, separates, is_renewed;
     const char *last_reason, *set_aside;
     char *verb; // the word of the command line
 } child_options_t;
@@ -48,6 +48,7 @@ static const option_t options[] = {
     {"parent", 0, OPTION_COUNT, offsetof(child_options_t, parent), "PID", NULL},
     {"restarts", 0, OPTION_COUNT, offsetof(child_options_t, restarts), "N", NULL},
     {"separate", 0, OPTION_COUNT, offsetof(child_options_t, separates), "N", NULL},
+    {"renewed", 0, OPTION_COUNT, offsetof(child_options_t, is_renewed), "N", NULL},
     {"last-reason", 0, OPTION_STRING, offsetof(child_options_t, last_reason), "TEXT", NULL},
     {"set-aside", 0, OPTION_STRING, offsetof(child_options_t, set_aside), "LINES", NULL},
     {NULL},
@@ -355,8 +356,9 @@ static err_t prepare(const child_options_t *o, arena_t *arena, topology_t *t,
     if (!e) e = find_process(t, o->process, arena, ret_of, why);
     if (!e && ret_of->user == TOPOLOGY_USER_EDGE) t->machines = NULL;
     // The parent prepares a first start.
-    if (!e && o->restarts) e = data_place_check_restart(&t->vars, why);
-    if (!e && o->restarts && ret_of->user != TOPOLOGY_USER_EDGE)
+    bool is_later = o->restarts || o->is_renewed;
+    if (!e && is_later) e = data_place_check_restart(&t->vars, why);
+    if (!e && is_later && ret_of->user != TOPOLOGY_USER_EDGE)
         e = data_record_prepare_restart(t, why);
     if (!e) e = open_signals(ret_signal_fd, why);
     if (!e && t->machines && access(t->machines, F_OK)) e = why_errno(why, errno, "%s", t->machines);

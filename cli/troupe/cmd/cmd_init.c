@@ -94,6 +94,7 @@ static err_t set_up(arena_t *arena, const init_args_t *a, machine_entry_t *self,
     const machine_setup_t setup = {.vars = &a->vars,
                                    .role = MACHINE_MASTER,
                                    .takes_workload = a->workload,
+                                   .is_of_up = closed_master_opened_data(arena, &a->vars),
                                    .machines = self,
                                    .machines_len = 1};
     return err ? err : machine_setup(&setup, ret_is_new, why);

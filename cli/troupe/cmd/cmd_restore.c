@@ -8,6 +8,7 @@
 #include "actors/machines/machine_files.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/snapshot_ops.h"
 #include "cli/troupe/backup/backup_age.h"
 #include "cli/troupe/backup/backup_files.h"
@@ -25,6 +26,7 @@
 #include "cli/troupe/supervisor/former_master.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
 #include "runtime/api/print/table.h"
@@ -114,6 +116,9 @@ static err_t take_place_of_origin(restore_job_t *job, const char *typed_node, wh
     job->topology = *origin->topology == '@' ? origin->topology
                                              : backup_file_path(job->arena, vars, origin->topology);
     if (!job->topology) return why_set(why, ERR_CORRUPT, "the backup names no topology");
+    // The cluster has taken other machines since the backup.
+    if (streq(job->topology, BUILTIN_CLOSED_MASTER) && closed_master_opened_data(job->arena, vars))
+        job->topology = arena_printf(job->arena, "%s/topology.yaml", vars->config);
     text_t missing = {.arena = job->arena};
     if (!service_runs(vars)) requirements_missing_here(&missing, NEEDED_BY_MASTER);
     return missing.len ? why_set(why, ERR_UNAVAILABLE, "%s", missing.at) : ERR_OK;
@@ -151,7 +156,9 @@ static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *wh
             "the same: troupe down, rename %s to store.old, troupe snapshot restore FILE",
             job->successor.anew.dir);
     job->topology = last.topology;
-    bool is_set_up = has_ca && !job->successor.is_new_machine && last.topology &&
+    // Only the backup has the key that the other machines know.
+    bool was_opened = origin && *origin->topology != '@' && closed_master_is_last(vars);
+    bool is_set_up = has_ca && !job->successor.is_new_machine && last.topology && !was_opened &&
                      (*last.topology == '@' || !access(last.topology, F_OK));
     return is_set_up ? ERR_OK : take_place_of_origin(job, typed_node, why);
 }

@@ -7,6 +7,7 @@
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/topology/builtin.h"
+#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/base/clock.h"
@@ -116,7 +117,10 @@ err_t machine_ports_open(client_t **client, arena_t *arena, const topology_vars_
     if (!streq(or_empty(last.topology), BUILTIN_CLOSED_MASTER))
         return check_open(*client, arena, &last, why);
     const topology_vars_t *running = &last.vars;
-    err_t err = check_config_folder(arena, running, why);
+    topology_t topology;
+    err_t err = topology_load(arena, last.topology, running, &topology, why);
+    if (!err) err = data_record_check_files(&topology, why);
+    if (!err) err = check_config_folder(arena, running, why);
     if (!err) err = check_ports(arena, running, why);
     if (!err) err = config_check_start("@cluster-master", running, 0, why);
     if (!err) err = set_up(*client, arena, running, why);

@@ -57,6 +57,7 @@ typedef struct {
     int64_t renew_ms;            // it got SIGTERM to start again, and is killed then; 0: no
     bool serves;                 // has reached an API server, once
     unsigned deaths;             // in a row
+    bool was_renewed;            // it has been restarted on purpose
     uint32_t restarts;           // in all
     char *last_reason;           // how it ended the last time; owned
     int64_t heard_ms;            // its last word: the watchdog's
@@ -110,13 +111,34 @@ static int spawn(const parent_options_t *o, child_t *c, int status_write_fd) {
     snprintf(restarts, sizeof restarts, "%u", c->restarts);
     CLEANUP(text_done) text_t set_aside = TEXT_HEAP;
     strikes_print(&c->strikes, &set_aside);
-    const char *argv[] = {"troupe",        "actor-process",  "--topology", o->topology_file,
-                          "--process",     c->process->name, "--parent",   parent_pid,
-                          "--data",        v->data,          "--run-dir",  v->run,
-                          "--config-dir",  v->config,        "--node",     v->node,
-                          "--node-ip",     v->node_ip,       "--restarts", restarts,
-                          "--separate",    o->topology->is_separated ? "1" : "0",
-                          "--last-reason", c->last_reason,   "--set-aside", set_aside.at,
+    const char *argv[] = {"troupe",
+                          "actor-process",
+                          "--topology",
+                          o->topology_file,
+                          "--process",
+                          c->process->name,
+                          "--parent",
+                          parent_pid,
+                          "--data",
+                          v->data,
+                          "--run-dir",
+                          v->run,
+                          "--config-dir",
+                          v->config,
+                          "--node",
+                          v->node,
+                          "--node-ip",
+                          v->node_ip,
+                          "--restarts",
+                          restarts,
+                          "--separate",
+                          o->topology->is_separated ? "1" : "0",
+                          "--renewed",
+                          c->was_renewed ? "1" : "0",
+                          "--last-reason",
+                          c->last_reason,
+                          "--set-aside",
+                          set_aside.at,
                           NULL};
     if (!set_aside.len) argv[LENGTH_OF(argv) - 3] = NULL;
     if (!c->last_reason) argv[LENGTH_OF(argv) - 5] = NULL;
@@ -470,6 +492,7 @@ static int64_t watch_machine(parent_t *p) {
     log_info("troupe", "restarting all processes; containers keep running");
     for (size_t i = 0; i < p->len; i++) {
         child_t *c = &p->children[i];
+        c->was_renewed = true;
         if (!c->pid && !c->unwanted) c->due_ms = 0;
         if (!c->pid || c->unwanted || c->renew_ms) continue;
         c->renew_ms = clock_monotonic_ms() + RENEW_CHILD_MS;

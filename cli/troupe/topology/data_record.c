@@ -414,6 +414,11 @@ static err_t check_topology(const topology_t *t, bool mends, why_t *why) {
 
 err_t data_record_check(const topology_t *t, why_t *why) { return check_topology(t, false, why); }
 
+err_t data_record_check_settings(const topology_t *t, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    return needed_files_check(t, record_load(&arena, &t->vars).text, why);
+}
+
 err_t data_record_check_files(const topology_t *t, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     if (access(t->vars.data, X_OK) && errno == EACCES) return ERR_OK;

@@ -45,6 +45,8 @@ err_t data_record_check(const topology_t *t, why_t *why) MUST_USE;
 // The same without the keys. It needs neither a sound configuration nor the right node name, so
 // its reason comes before theirs. It finds nothing if the user may not enter the data folder.
 err_t data_record_check_files(const topology_t *t, why_t *why) MUST_USE;
+// Checks only that no file with a protecting option is missing or empty (needed_files.h).
+err_t data_record_check_settings(const topology_t *t, why_t *why) MUST_USE;
 // Checks only that the disks are mounted (needed_disks.h).
 err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks the data folder and its stores, for a machine on which Troupe does not run.

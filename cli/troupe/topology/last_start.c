@@ -1,6 +1,7 @@
 #include "cli/troupe/topology/last_start.h"
 #include "actors/store/store_actor.h"
 #include "cli/troupe/settings/settings.h"
+#include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/text.h"
@@ -107,6 +108,7 @@ static bool is_one_machine(const char *topology) { return has_prefix(topology, "
 bool last_start_apply(const last_start_t *last, const char *builtin, const char **ret_topology,
                       topology_vars_t *vars) {
     *ret_topology = builtin;
+    if (streq(or_empty(last->topology), BUILTIN_CLOSED_MASTER)) last_start_keep_node_ip(last, vars);
     if (!last->topology || is_one_machine(last->topology)) return false;
     *ret_topology = last->topology;
     if (!vars->node) vars->node = last->vars.node;

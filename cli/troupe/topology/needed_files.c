@@ -11,7 +11,8 @@ typedef struct {
     const char *path;
     const char *option, *least; // `least`: the text of the file without options
     bool is_in_use;
-    bool is_blank; // missing, empty, or only comments
+    bool is_in_topology; // the topology has the option, or names another file
+    bool is_blank;       // missing, empty, or only comments
 } needed_file_t;
 
 static bool is_blank(arena_t *arena, const char *path) {
@@ -36,15 +37,22 @@ static needed_file_t config_file(arena_t *arena, const topology_t *t, const char
                            .is_blank = is_blank(arena, path)};
 }
 
+// `role` NULL: of any role.
+static bool has_protection(const node_t *map, const char *role) {
+    for (const setting_t *s = setting_table; s->key; s++)
+        if (s->traits & SETTING_PROTECTS && node_get(map, s->key) &&
+            (!role || streq(or_empty(s->role), role)))
+            return true;
+    return false;
+}
+
 // `map` is the content of config.yaml or of the file of flags.
 static needed_file_t settings_map(arena_t *arena, const char *path, const node_t *map) {
-    needed_file_t file = {.path = path,
-                          .option = "auditPolicy, encryptionKeys or another one that protects",
-                          .least = "{}",
-                          .is_blank = is_blank(arena, path)};
-    for (const setting_t *s = setting_table; s->key; s++)
-        file.is_in_use |= s->traits & SETTING_PROTECTS && node_get(map, s->key);
-    return file;
+    return (needed_file_t){.path = path,
+                           .option = "auditPolicy, encryptionKeys or another one that protects",
+                           .least = "{}",
+                           .is_blank = is_blank(arena, path),
+                           .is_in_use = has_protection(map, NULL)};
 }
 
 static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NEEDED_FILES]) {
@@ -70,13 +78,17 @@ static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NE
     settings_t settings;
     (void)!settings_load(arena, vars_settings(&t->vars), &settings,
                          NULL); // config_check reports mistakes
+    static const char *const of_role[] = {"gateway", "apiserver", "kubelet"};
+    for (size_t i = 0; i < LENGTH_OF(of_role); i++)
+        ret[i].is_in_topology = ret[i].is_in_use && !has_protection(settings.in_file, of_role[i]) &&
+                                !has_protection(settings.in_flags, of_role[i]);
     ret[3] = settings_map(arena, settings.file, settings.in_file);
     ret[4] = settings_map(arena, settings.flags_file, settings.in_flags);
 }
 
 // The file may have been in another folder: --config-dir can be mistyped.
 static bool is_missed(arena_t *arena, const needed_file_t *file, const char *record) {
-    return file->is_blank && !file->is_in_use &&
+    return file->is_blank && !file->is_in_topology &&
            strstr(record, arena_printf(arena, "%s\n", strrchr(file->path, '/')));
 }
 

@@ -49,7 +49,7 @@ check_text "a program that does not run restarts nothing" 'no machine was restar
 echo 'maxPods: many' >> "$WORK/w1/root/etc/troupe/kubelet.yaml"
 check_text "nor does a mistake in the configuration of a worker" 'no machine was restarted. w1: it would not start' "$(t m1 upgrade /files/second)"
 sed -i '$d' "$WORK/w1/root/etc/troupe/kubelet.yaml"
-echo 'evictionSoft: ["nodefs.available<100%"]' >> "$WORK/m1/root/etc/troupe/kubelet.yaml"
+echo 'evictionSoft: ["nodefs.available<99%"]' >> "$WORK/m1/root/etc/troupe/kubelet.yaml"
 check_text "nor a disk without room above the threshold of eviction" 'm1: the disk of /opt/troupe needs' "$(t m1 upgrade /files/second)"
 sed -i '$d' "$WORK/m1/root/etc/troupe/kubelet.yaml"
 

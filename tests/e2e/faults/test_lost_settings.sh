@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# A lost file of settings turns no protection off, and a restore does not close a master that has workers.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+lab_m1
+host_add w1 12; lab_kubelet w1
+DATA=$WORK/m1/data CONFIG=$WORK/m1/config LOST='had the option.*is missing or empty'
+t() { troupe m1 "$@" --data "$DATA" --run-dir "$WORK/m1/run" --config-dir "$CONFIG" 2>&1; }
+down() { troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; }
+printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: None}]\n' > "$WORK/policy.yaml"
+printf 'kind: Gateway\nauditPolicy: %s\nauditLog: %s\n' "$WORK/policy.yaml" "$WORK/audit.log" > "$CONFIG/gateway.yaml"
+printf 'kind: Config\napiBindAddress: %s\n' "$IP" > "$CONFIG/config.yaml"
+check "troupe up starts a cluster" m1_up --node-log-dir none
+check "a line with kind does not hide the settings" until_true 30 on m1 sh -c "ss -ltn | grep -F $IP:6443"
+
+# ---- while it runs --------------------------------------------------------------------------------------------------
+check "a backup before the first token" t backup "$WORK/closed.backup"
+mv "$CONFIG/config.yaml" "$WORK"
+check_text "no backup is made without config.yaml" "config.yaml $LOST" "$(t backup "$WORK/bad.backup")"
+check_text "nor a token, which restarts the processes" "config.yaml $LOST" "$(t token create)"
+restart_is_refused() { rm -f "$WORK/m1/run/agent/hub"; grep "config.yaml $LOST" "$DATA/troupe.log"; }
+check "a restart that Troupe decides on is refused, too" until_true 90 restart_is_refused
+mv "$WORK/config.yaml" "$CONFIG"
+check "until the file is back" until_true 60 m1_ready
+
+# ---- at a start -----------------------------------------------------------------------------------------------------
+down; mv "$CONFIG/gateway.yaml" "$WORK"
+check_text "a lost component file is noticed beside config.yaml" "gateway.yaml $LOST" "$(t up -d)"
+mv "$WORK/gateway.yaml" "$CONFIG"; mv "$DATA/flags.yaml" "$WORK"
+check_text "lost flags are noticed beside one that is typed" "flags.yaml $LOST" "$(t up -d --api-bind-address "$IP")"
+mv "$WORK/flags.yaml" "$DATA"
+on m1 ip address add "$NET.77/24" dev eth0
+t up -d --node-ip "$NET.77" > /dev/null; down; t up -d > /dev/null
+check "--node-ip holds for the next start" grep "$NET.77" "$DATA/last-start.yaml"
+down; m1_up > /dev/null
+
+# ---- backups from before and after the first token ------------------------------------------------------------------------
+read -ra line < <(t token create | join_line)
+check "a worker joins" cluster w1 join "${line[@]}"
+check "a backup with the worker" t backup "$WORK/open.backup"
+t init --workload > /dev/null
+check "init keeps the mark by which reset keeps the data" grep "$DATA" "$CONFIG/topology.yaml"
+is_open() { on m1 ss -ltn | grep ":6440 "; }
+lose_data() { down; mv "$DATA"/{store,pki,last-start.yaml} "$(mktemp -d -p "$WORK")"; }
+lose_data
+check "the earlier backup is restored" t restore "$WORK/closed.backup" --yes
+check "the ports stay open" is_open
+lose_data; rm -rf "$CONFIG"/{topology.yaml,keys,machines,admin.conf}
+check "so it is on a master that has also lost its keys" t restore "$WORK/closed.backup" --yes
+check "and then the later one" t restore "$WORK/open.backup" --yes
+check "the worker is back" until_true 60 ctl get actor kubelet/w1
