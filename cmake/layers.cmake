@@ -88,10 +88,11 @@ target_link_libraries(cli_launcher PUBLIC $<TARGET_FILE:troupe_runtime> zstd)
 add_dependencies(cli_launcher troupe_runtime)
 add_executable(launcher ${CMAKE_SOURCE_DIR}/cli/launcher/main.c)
 target_link_libraries(launcher PRIVATE troupe_flags cli_launcher)
+set_target_properties(launcher PROPERTIES LINKER_LANGUAGE CXX) # the runtime unwinds by exceptions
 if(NOT TROUPE_SANITIZE)
     get_target_property(options launcher LINK_OPTIONS)
     list(REMOVE_ITEM options -pie)
-    set_target_properties(launcher PROPERTIES LINK_OPTIONS "${options};-static-pie;-s" LINKER_LANGUAGE CXX)
+    set_target_properties(launcher PROPERTIES LINK_OPTIONS "${options};-static-pie;-s")
 endif()
 
 # The source copies these files into the program with .incbin, which ccache does not see. So their

@@ -73,7 +73,7 @@ if [ -z "$QUICK" ]; then
     await 60 t m1 upgrade --check
     echo "apiBindAddress: $NET.99" > "$WORK/m1/root/etc/troupe/config.yaml" # the host lacks it
     check_text "so is a master without HTTPS" "$STOPPED: .*HTTPS API" "$(t m1 upgrade /files/second --timeout 30s)"
-    rm "$WORK/m1/root/etc/troupe/config.yaml"
+    echo '{}' > "$WORK/m1/root/etc/troupe/config.yaml"
     t m1 down > /dev/null; t m1 up -d > /dev/null
 
     await 60 t m1 upgrade --check
