@@ -41,8 +41,16 @@ prepare_wireguard() {
     mkdir -p /run/wireguard # for its control sockets
     for h in "${HOSTS[@]}"; do on "$h" mount -t tmpfs none /run/wireguard; done
 }
+# The node runs `wg` as soon as the device exists. If wireguard-go has bound its socket but does not listen yet, `wg`
+# deletes the socket as stale, and wireguard-go exits.
+run_wireguard_go() { # HOST
+    for _ in 1 2 3; do
+        on "$1" wireguard-go -f troupe-wg > "$WORK/$1/wireguard.log" 2>&1
+        grep -qs 'Failed to listen on uapi socket' "$WORK/$1/wireguard.log" || return 0
+    done
+}
 provide_device() { # HOST
-    [ -n "$HAS_WIREGUARD" ] || { on "$1" wireguard-go -f troupe-wg >> "$WORK/$1/wireguard.log" 2>&1 & disown $!; }
+    [ -n "$HAS_WIREGUARD" ] || { run_wireguard_go "$1" > /dev/null 2>&1 & disown $!; }
 }
 
 # ---- pods ------------------------------------------------------------------------------------------------------------
