@@ -2,6 +2,7 @@
 #include "cli/troupe/install/versions.h"
 #include "runtime/base/fs.h"
 #include "runtime/bundle/bundle.h"
+#include "runtime/linux/program.h"
 #include <limits.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -29,8 +30,15 @@ static err_t check_base(const char *base, why_t *why) {
     return why_set(why, ERR_PERMISSION, "only root may be able to write to %s", base);
 }
 
+static bool has_debian_package(void) {
+    const char *const argv[] = {"dpkg-query", "--show", "--showformat=${db:Status-Status}",
+                                "troupe", NULL};
+    CLEANUP(text_done) text_t status = TEXT_HEAP;
+    return !program_run(argv, NULL, &status, NULL) && streq(text_str(&status), "installed");
+}
+
 err_t commands_check_machine(why_t *why) {
-    if (!access("/var/lib/dpkg/info/troupe.prerm", F_OK))
+    if (has_debian_package())
         return why_set(why, ERR_CONFLICT,
                        "Debian's package of Troupe is installed here. `sudo apt remove troupe` "
                        "removes it; that ends the containers and keeps the data");
