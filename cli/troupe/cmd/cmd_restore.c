@@ -33,6 +33,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
+#include "runtime/linux/own_address.h"
 #include <unistd.h>
 
 typedef struct {
@@ -220,6 +221,8 @@ static err_t follow_address(const restore_job_t *job, why_t *why) {
     const char *folder = arena_printf(job->arena, "%s/machines", vars->config);
     known_machine_t own;
     err_t err = own_kubeconfig_follow(job->arena, vars, old_ip, why);
+    if (!err && !own_address_is_local(old_ip))
+        err = settings_follow_address(vars_settings(vars), old_ip, vars->node_ip, why);
     if (err || machine_files_read_one(job->arena, folder, vars->node, &own, NULL)) return err;
     if (streq(old_ip, vars->node_ip)) return ERR_OK;
     const char *mark = arena_printf(job->arena, "%s/" ANNOUNCEMENT_MARK, vars->data);

@@ -11,6 +11,8 @@ enum {
     SETTING_ADDS = 2,     // a list that extends that of the topology's `set:`
     SETTING_PROTECTS = 4, // Troupe does not start if its file is lost (needed_files.h)
     SETTING_MAP = 8,      // it may be written as a map (value_forms.h)
+    SETTING_PATH = 16,    // its flag is stored as an absolute path
+    SETTING_ADDRESS = 32, // an address of this machine
 };
 
 typedef struct {

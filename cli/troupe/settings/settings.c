@@ -2,6 +2,7 @@
 #include "cli/troupe/settings/value_forms.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/json_writer.h"
+#include <unistd.h>
 
 const char *settings_file(arena_t *arena, settings_input_t input) {
     return arena_printf(arena, "%s/" SETTINGS_FILE, input.config);
@@ -26,7 +27,10 @@ static const char *typed_value(arena_t *arena, const option_values_t *typed, con
         value =
             extends ? arena_printf(arena, "%s,%s", value, typed->at[i].value) : typed->at[i].value;
     }
-    return value;
+    // Later starts have another working directory. config_values.c refuses ~ and variables.
+    if (!(s->traits & SETTING_PATH) || is_empty(value) || strchr("/~$", *value)) return value;
+    CLEANUP(free_charp) char *here = getcwd(NULL, 0);
+    return here ? arena_printf(arena, "%s/%s", here, value) : value;
 }
 
 static err_t read_flags(arena_t *arena, settings_input_t input, node_t **ret_map, bool *ret_is_new,
@@ -113,4 +117,38 @@ config_place_t settings_in_flags(const settings_t *settings, const setting_t *se
 
 const char *settings_place_text(arena_t *arena, config_place_t at) {
     return at.node->line ? arena_printf(arena, "%s:%u", at.file, at.node->line) : at.file;
+}
+
+// ---- another address ----------------------------------------------------------------------------
+// Changes only that line, so comments and the order of keys stay.
+static err_t replace_value(arena_t *arena, config_place_t at, const char *value, why_t *why) {
+    enum { FILE_MAX_BYTES = 1 << 20 };
+    text_t old = {.arena = arena}, new = {.arena = arena};
+    err_t err = fs_read(at.file, FILE_MAX_BYTES, &old, why);
+    if (err) return err;
+    const char *line = text_str(&old);
+    for (unsigned n = 1; n < at.node->line && strchr(line, '\n'); n++)
+        line = strchr(line, '\n') + 1;
+    const char *key = strstr(line, at.node->key), *found = key ? strstr(key, at.node->text) : NULL;
+    if (!found)
+        return why_set(why, ERR_INVALID, "set %s in %s to %s", at.node->key, at.file, value);
+    text_addf(&new, "%.*s%s%s", (int)(found - old.at), old.at, value,
+              found + strlen(at.node->text));
+    return fs_replace(at.file, new.at, new.len, FS_KEEP_MODE, why);
+}
+
+err_t settings_follow_address(settings_input_t input, const char *old_ip, const char *new_ip,
+                              why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    settings_t settings;
+    err_t err = settings_load(&arena, input, &settings, why);
+    for (const setting_t *s = setting_table; !err && s->key; s++) {
+        const config_place_t places[] = {settings_in_file(&settings, s),
+                                         settings_in_flags(&settings, s)};
+        for (size_t i = 0; !err && s->traits & SETTING_ADDRESS && i < LENGTH_OF(places); i++)
+            if (places[i].node && places[i].node->line &&
+                streq(or_empty(places[i].node->text), old_ip))
+                err = replace_value(&arena, places[i], new_ip, why);
+    }
+    return err;
 }

@@ -41,3 +41,6 @@ const char *settings_flags_file(arena_t *arena, settings_input_t input);
 bool settings_has_new_flags(settings_input_t input);
 // Stores the flags in `input` for later starts. The data folder must exist.
 err_t settings_save_flags(settings_input_t input, why_t *why) MUST_USE;
+// Replaces `old_ip` in both files, wherever it is the value of a SETTING_ADDRESS.
+err_t settings_follow_address(settings_input_t input, const char *old_ip, const char *new_ip,
+                              why_t *why) MUST_USE;

@@ -126,6 +126,29 @@ Test(settings, a_flag_holds_until_it_is_given_empty)
     cr_expect_eq(kubelet("")->pods_max, 11);
 }
 
+Test(settings, a_relative_path_in_a_flag_is_stored_as_an_absolute_one)
+{
+    const topology_t t = start("@cluster-master", "--static-pod-path=pods --hostname=pods");
+    remember(&t);
+    cr_expect_str_eq(kubelet("")->manifest_dir, arena_printf(&arena, "%s/pods", folder));
+    cr_expect_str_eq(kubelet("")->hostname, "pods");
+}
+
+Test(settings, only_addresses_of_the_machine_follow_it)
+{
+    put("config.yaml", "# was 10.0.0.1\ncertSANs: 10.0.0.1\nnodeIP: '10.0.0.1' # fixed\n"
+                       "kubeletBindAddress: 10.0.0.11\n");
+    const topology_t t = start("@cluster-master", "--api-bind-address=10.0.0.1");
+    remember(&t);
+    cr_assert_eq(settings_follow_address(vars_settings(&t.vars), "10.0.0.1", "10.0.0.22", NULL),
+                 ERR_OK);
+    char text[200];
+    cr_assert(fs_read_start("etc/config.yaml", text, sizeof text));
+    cr_expect_str_eq(text, "# was 10.0.0.1\ncertSANs: 10.0.0.1\nnodeIP: '10.0.0.22' # fixed\n"
+                           "kubeletBindAddress: 10.0.0.11\n");
+    cr_expect_str_eq(((const gateway_args_t *)args_of("gateway", ""))->address, "10.0.0.22");
+}
+
 Test(settings, labels_are_added_to_those_of_the_topology)
 {
     const char *own = joined(kubelet("")->labels);
