@@ -23,6 +23,7 @@
 #include "runtime/format/ip.h"
 #include "runtime/io/path_probe.h"
 #include "runtime/io/typed_file.h"
+#include "runtime/linux/own_address.h"
 #include <errno.h>
 #include <unistd.h>
 
@@ -125,6 +126,13 @@ static void check_readable(config_checker_t *c, config_place_t at) {
         report(&c->found.warnings, at, "%s: %s", at.node->text, strerror(errno));
 }
 
+// It is no error, because an address may appear later.
+static void check_own_address(config_checker_t *c, config_place_t at) {
+    if (at.node && ip_parse(or_empty(at.node->text)).family && !own_address_is_local(at.node->text))
+        report(&c->found.notes, at, "this machine does not have %s, so nothing listens there",
+               at.node->text);
+}
+
 // ---- options of one role ------------------------------------------------------------------------
 static void check_apiserver(config_checker_t *c, const checked_actor_t *a) {
     check_named_file(c, place_of(c, a, "encryptionKeys"), sealed_keys_check);
@@ -147,6 +155,7 @@ static void check_dns(config_checker_t *c, const checked_actor_t *a) {
 }
 
 static void check_gateway(config_checker_t *c, const checked_actor_t *a) {
+    check_own_address(c, place_of(c, a, "address"));
     check_named_file(c, place_of(c, a, "tokenFile"), check_tokens);
     check_named_file(c, place_of(c, a, "authenticationConfig"), check_authentication);
     check_named_file(c, place_of(c, a, "auditPolicy"), check_audit_policy);
@@ -188,6 +197,7 @@ static void check_plugins(config_checker_t *c, const checked_actor_t *a) {
 static void check_kubelet(config_checker_t *c, const checked_actor_t *a) {
     const kubelet_args_t *args = a->args;
     check_registries(c, a);
+    check_own_address(c, place_of(c, a, "address"));
     if (!args->simulated) check_containerd_extra(c, a);
     if (args->image_gc_low_percent >=
         (args->image_gc_high_percent ? args->image_gc_high_percent : 85))

@@ -248,6 +248,21 @@ static const char *idle_api_server(const cluster_status_t *status) {
     return NULL;
 }
 
+// A gateway is ready as soon as it listens.
+static void add_idle_gateways(status_page_t *page) {
+    const Actor__ActorInfos *all = page->status->actors;
+    for (size_t i = 0; all && i < all->n_actors; i++) {
+        const Actor__ActorInfo *a = all->actors[i];
+        if (has_prefix(a->address, "gateway/") && streq(a->state, "running") &&
+            page->status->now_wall_ms - a->started_wall_ms > STATUS_LOST_MS)
+            text_addf(&page->next,
+                      "%s does not serve HTTPS, so kubectl and pods cannot reach the API there. "
+                      "`sudo troupe check` there finds a wrong apiBindAddress; other causes are in "
+                      "its log.\n",
+                      strchr(a->address, '/') + 1);
+    }
+}
+
 // ---- upgrades -----------------------------------------------------------------------------------
 const char *status_why_not_stop(arena_t *arena, const cluster_status_t *status) {
     const Store__StatusReply *store = status->store;
@@ -315,6 +330,7 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
         add_faults(&page);
         add_set_aside(&page);
         add_versions(&page);
+        add_idle_gateways(&page);
         if (idle_api_server(status))
             text_addf(&page.next,
                       "The API server of %s does not serve. If that lasts, its log says why.\n",

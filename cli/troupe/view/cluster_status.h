@@ -15,6 +15,7 @@ enum { STATUS_LOST_MS = 3 * 1000, STATUS_BEHIND_ENTRIES = 1000 };
     "the gateway's old CA. Replace it: sudo troupe rotate ca"
 
 typedef struct {
+    int64_t now_wall_ms;
     const Store__StatusReply *store;      // of the leader, or of the member here if none leads
     const ProtobufCMessage *const *nodes; // Core__Node
     size_t nodes_len;

@@ -104,7 +104,7 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
         err = admin_ask(client, arena, &faults.base, &actor__faults__descriptor, &reply, &why);
     Actor__ListActors list = ACTOR__LIST_ACTORS__INIT;
     void *actors = NULL;
-    if (!err && status->store->n_peers > 1 &&
+    if (!err &&
         !admin_ask(client, arena, &list.base, &actor__actor_infos__descriptor, &actors, NULL))
         status->actors = actors;
     const char *timeouts;
@@ -292,7 +292,7 @@ static err_t explain_refusal(arena_t *arena, const topology_vars_t *vars, err_t 
 }
 
 err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, why_t *why) {
-    *ret = (cluster_status_t){0};
+    *ret = (cluster_status_t){.now_wall_ms = clock_wall_ms()};
     err_t err = ask_store(o, arena, ret, why);
     if (err) return explain_refusal(arena, &o->vars, err, why);
     ask_about_nodes(o, arena, ret);
