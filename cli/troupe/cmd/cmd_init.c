@@ -87,6 +87,15 @@ static err_t make_ca(arena_t *arena, const topology_vars_t *vars, why_t *why) {
     return err;
 }
 
+// A lost topology.yaml may have had the mark by which `troupe reset` keeps the data.
+static bool may_be_of_up(arena_t *arena, const topology_vars_t *vars) {
+    last_start_t last;
+    if (closed_master_opened_data(arena, vars)) return true;
+    return !last_start_load(arena, vars->data, &last, NULL) &&
+           streq(or_empty(last.topology), arena_printf(arena, "%s/topology.yaml", vars->config)) &&
+           fs_is_missing(last.topology);
+}
+
 static err_t set_up(arena_t *arena, const init_args_t *a, machine_entry_t *self, bool *ret_is_new,
                     why_t *why) {
     err_t err = make_ca(arena, &a->vars, why);
@@ -94,7 +103,7 @@ static err_t set_up(arena_t *arena, const init_args_t *a, machine_entry_t *self,
     const machine_setup_t setup = {.vars = &a->vars,
                                    .role = MACHINE_MASTER,
                                    .takes_workload = a->workload,
-                                   .is_of_up = closed_master_opened_data(arena, &a->vars),
+                                   .is_of_up = may_be_of_up(arena, &a->vars),
                                    .machines = self,
                                    .machines_len = 1};
     return err ? err : machine_setup(&setup, ret_is_new, why);

@@ -45,6 +45,7 @@ static err_t create(client_t **client, arena_t *arena, const token_args_t *args,
     const char *line;
     err_t err = read_ttl(args->ttl, &ttl_ms, why);
     if (!err) err = join_token_new(&token, why);
+    if (!err) err = machine_ports_check_join(arena, &args->vars, why);
     if (!err) err = machine_ports_open(client, arena, &args->vars, why);
     if (err) return err;
     if (ttl_ms) token.ends_wall_ms = clock_wall_ms() + ttl_ms;

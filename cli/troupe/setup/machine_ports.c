@@ -1,4 +1,5 @@
 #include "cli/troupe/setup/machine_ports.h"
+#include "actors/gateway/gateway_actor.h"
 #include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/token_ops.h"
@@ -9,6 +10,7 @@
 #include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/role.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -130,4 +132,19 @@ err_t machine_ports_open(client_t **client, arena_t *arena, const topology_vars_
     client_destroy(client);
     closed_master_remove(running);
     return await_restart(client, running, why);
+}
+
+err_t machine_ports_check_join(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    last_start_t last;
+    topology_t topology;
+    if (!closed_master_is_last(vars) || last_start_load(arena, vars->data, &last, NULL) ||
+        topology_load(arena, last.topology, &last.vars, &topology, NULL))
+        return ERR_OK;
+    const gateway_args_t *gateway = role_first_args("gateway", &topology, arena);
+    const char *address = gateway ? or_empty(gateway->address) : "";
+    if (!has_prefix(address, "127.") && !streq(address, "::1")) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "the ports for machines stay closed: the API listens only on %s, so no machine "
+                   "could join. Change apiBindAddress, and restart Troupe",
+                   address);
 }

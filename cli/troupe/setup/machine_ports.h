@@ -13,3 +13,5 @@
 // `troupe init`.
 err_t machine_ports_open(client_t **client, arena_t *arena, const topology_vars_t *vars,
                          why_t *why) MUST_USE;
+// Refuses to open a closed master whose HTTPS API other machines cannot reach.
+err_t machine_ports_check_join(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;

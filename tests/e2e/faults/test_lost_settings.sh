@@ -32,7 +32,13 @@ mv "$WORK/flags.yaml" "$DATA"
 on m1 ip address add "$NET.77/24" dev eth0
 t up -d --node-ip "$NET.77" > /dev/null; down; t up -d > /dev/null
 check "--node-ip holds for the next start" grep "$NET.77" "$DATA/last-start.yaml"
-down; m1_up > /dev/null
+down; m1_up --api-bind-address "$NET.78" > /dev/null
+names_lost_api() { t status | grep "m1 does not serve HTTPS"; }
+check "status names an API that cannot listen" until_true 30 names_lost_api
+check_text "and check its cause" "does not have $NET.78" "$(t check)"
+down; m1_up --api-bind-address 127.0.0.1 > /dev/null
+check_text "no ports are opened for an API on loopback" "stay closed: the API listens only on" "$(t token create)"
+down; m1_up --api-bind-address= > /dev/null
 
 # ---- backups from before and after the first token ------------------------------------------------------------------------
 read -ra line < <(t token create | join_line)
@@ -40,6 +46,8 @@ check "a worker joins" cluster w1 join "${line[@]}"
 check "a backup with the worker" t backup "$WORK/open.backup"
 t init --workload > /dev/null
 check "init keeps the mark by which reset keeps the data" grep "$DATA" "$CONFIG/topology.yaml"
+rm "$CONFIG/topology.yaml"; t init --workload > /dev/null
+check "also if it replaces a lost topology" grep "$DATA" "$CONFIG/topology.yaml"
 is_open() { on m1 ss -ltn | grep ":6440 "; }
 lose_data() { down; mv "$DATA"/{store,pki,last-start.yaml} "$(mktemp -d -p "$WORK")"; }
 lose_data
@@ -49,3 +57,11 @@ lose_data; rm -rf "$CONFIG"/{topology.yaml,keys,machines,admin.conf}
 check "so it is on a master that has also lost its keys" t restore "$WORK/closed.backup" --yes
 check "and then the later one" t restore "$WORK/open.backup" --yes
 check "the worker is back" until_true 60 ctl get actor kubelet/w1
+
+# ---- a restore at another address ---------------------------------------------------------------------------------------
+check_agreement
+down; host_add m2 13; lab_kubelet m2
+check "an empty machine takes the master's place" troupe m2 restore "$WORK/open.backup" --yes \
+    --data "$WORK/m2/data" --run-dir "$WORK/m2/run" --config-dir "$WORK/m2/config" --node-ip "$NET.13"
+check "the API listens at that machine's address" until_true 30 on m2 sh -c "ss -ltn | grep -F $NET.13:6443"
+troupe m2 down --run-dir "$WORK/m2/run" > /dev/null; troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
