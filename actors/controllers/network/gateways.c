@@ -38,7 +38,7 @@ static void start(controller_t *c) {
 typedef struct {
     const char *ips[GATEWAYS_MAX];
     size_t len;
-    int32_t port; // of the first; gateways of one cluster have the same
+    int32_t port; // of the first; a slice has one port, so gateways with another are left out
 } gateways_t;
 
 static bool is_alive(const record_t *lease, int64_t now_ms) {
@@ -62,8 +62,9 @@ static gateways_t gateways_of(controller_t *c) {
         const char *ip = arena_strndup(controller_arena(c), spec->holderidentity,
                                        (size_t)(colon - spec->holderidentity));
         if (streq(ip, "::1") || (found.len && ip_is_v6(ip) != ip_is_v6(found.ips[0]))) continue;
-        found.ips[found.len++] = ip;
-        if (!found.port) found.port = (int32_t)strtol(colon + 1, NULL, 10);
+        int32_t port = (int32_t)strtol(colon + 1, NULL, 10);
+        if (!found.len) found.port = port;
+        if (port == found.port) found.ips[found.len++] = ip;
     }
     str_list_sort(found.ips, found.len);
     return found;

@@ -263,6 +263,24 @@ static void add_idle_gateways(status_page_t *page) {
     }
 }
 
+static void add_api_ports(status_page_t *page) {
+    const cluster_status_t *s = page->status;
+    text_t all = {.arena = page->arena};
+    const char *first = NULL;
+    bool differ = false;
+    for (size_t i = 0; s->api_ports && i < s->store->n_peers; i++) {
+        if (!s->api_ports[i]) continue;
+        text_addf(&all, "%s%s %s", first ? ", " : "", s->store->peers[i]->member, s->api_ports[i]);
+        if (!first) first = s->api_ports[i];
+        differ |= !streq(first, s->api_ports[i]);
+    }
+    if (differ)
+        text_addf(&page->next,
+                  "The masters serve the API at different ports: %s. Pods and apiAddress need one "
+                  "port. Set the same apiPort in config.yaml on each master, and restart it.\n",
+                  text_str(&all));
+}
+
 // ---- upgrades -----------------------------------------------------------------------------------
 const char *status_why_not_stop(arena_t *arena, const cluster_status_t *status) {
     const Store__StatusReply *store = status->store;
@@ -331,6 +349,7 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
         add_set_aside(&page);
         add_versions(&page);
         add_idle_gateways(&page);
+        add_api_ports(&page);
         if (idle_api_server(status))
             text_addf(&page.next,
                       "The API server of %s does not serve. If that lasts, its log says why.\n",

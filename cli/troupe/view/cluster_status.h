@@ -21,6 +21,7 @@ typedef struct {
     size_t nodes_len;
     const ProtobufCMessage *const *machines; // Machines__Machine; none where keys are made by hand
     size_t machines_len;
+    const char *const *api_ports; // for each of store->peers, or NULL; an element NULL: not known
     const Actor__Faults *faults;
     const Actor__ActorInfos *actors; // NULL: not known
     const char *api_problem;         // why nodes and faults are not known; NULL: they are

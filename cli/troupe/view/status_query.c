@@ -14,6 +14,8 @@
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/view/master_keys.h"
+#include "k8s/coordination_v1.pb-c.h"
+#include "runtime/api/helpers/api_address.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -82,6 +84,22 @@ static void ask_about_keys(const store_ops_t *o, arena_t *arena, cluster_status_
     if (status->api_problem && own->keyring && *own->problem) status->api_problem = own->problem;
 }
 
+// The holder of a gateway's Lease is "ADDRESS:PORT".
+static const char **ask_api_ports(client_t *client, arena_t *arena,
+                                  const Store__StatusReply *store) {
+    const char **ports = ARENA_ARRAY(arena, const char *, store->n_peers + 1);
+    for (size_t i = 0; i < store->n_peers; i++) {
+        const char *name = arena_printf(arena, GATEWAY_LEASE_PREFIX "%s", store->peers[i]->member);
+        void *found;
+        ports[i] = NULL;
+        if (admin_get(client, arena, &lease_kind, "kube-system", name, &found, NULL)) continue;
+        const Coordination__LeaseSpec *spec = ((const Coordination__Lease *)found)->spec;
+        const char *colon = spec ? strrchr(or_empty(spec->holderidentity), ':') : NULL;
+        if (colon) ports[i] = colon + 1;
+    }
+    return ports;
+}
+
 // Without a majority the API server cannot answer: the status says so, and goes on.
 static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status_t *status) {
     if (is_empty(status->store->leader)) {
@@ -107,6 +125,7 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
     if (!err &&
         !admin_ask(client, arena, &list.base, &actor__actor_infos__descriptor, &actors, NULL))
         status->actors = actors;
+    if (!err) status->api_ports = ask_api_ports(client, arena, status->store);
     const char *timeouts;
     if (!err && machines.len && !timeouts_get(client, arena, &timeouts, NULL))
         status->timeouts = timeouts_describe(arena, timeouts);

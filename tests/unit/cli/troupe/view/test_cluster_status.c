@@ -216,3 +216,17 @@ Test(cluster_status, an_api_server_that_serves_nothing_is_named_and_holds_an_upg
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(cluster_status, masters_with_different_api_ports_are_named)
+{
+    status_scene_t s;
+    scene_open(&s);
+    const char *ports[MEMBERS] = {"7443", NULL, "7443"};
+    s.status.api_ports = ports;
+    cluster_status(&s.status, &s.out);
+    cr_expect_null(strstr(text_str(&s.out), "apiPort"));
+    ports[1] = "6443";
+    cluster_status(&s.status, &s.out);
+    cr_expect(strstr(text_str(&s.out), "different ports: m1 7443, m2 6443, m3 7443."));
+    text_done(&s.out);
+}
