@@ -5,6 +5,7 @@
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/base/log.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/json_writer.h"
 
@@ -19,10 +20,11 @@ static const follow_t follows[] = {
 #define KEY "nodes"
 
 typedef struct {
-    map_t told;    // names of the nodes that wait, and were told so; the value means nothing
-    map_t offered; // node without a range -> the range last written to it, perhaps without a reply
-    cidr_t adopted;   // from another master; kept in case the Service is deleted and created again
+    map_t told;     // names of the nodes that wait, and were told so; the value means nothing
+    map_t offered;  // node without a range -> the range last written to it, perhaps without a reply
+    cidr_t adopted; // from another master; kept in case the Service is deleted and created again
     int adopted_bits; // 0: none
+    bool has_warned;  // of a podRange that is ignored
 } state_t;
 
 static const char *range_of(const record_t *r) {
@@ -78,6 +80,29 @@ static bool has_node_outside(const nodeipam_view_t *view) {
         if (cidr_parse(view->nodes[i].range, &part) && !cidr_overlaps(view->range, part))
             return true;
     return false;
+}
+
+// Keeps the proxies' range if all parts are in it, and none is in podRange. Pods of a node with a
+// part of podRange would not be masqueraded, and so reach nothing outside of the cluster.
+static void keep_former_range(controller_t *c, const record_t *service, nodeipam_view_t *view) {
+    state_t *state = controller_state(c);
+    const char *text =
+        cluster_pod_range(CLUSTER_POD_RANGE, service ? RECORD_AS(Core__Service, service) : NULL);
+    cidr_t former, part;
+    int bits = 0;
+    if (!cidr_parse(text, &former)) return;
+    for (size_t i = 0; i < view->nodes_len; i++) {
+        if (!cidr_parse(view->nodes[i].range, &part)) continue;
+        if (cidr_overlaps(view->range, part) || !cidr_overlaps(former, part)) return;
+        if (!bits) bits = cluster_node_bits(former, part.bits);
+    }
+    if (!bits) return;
+    if (!state->has_warned)
+        log_warn("controllers", "podRange %s is ignored, because the nodes have parts of %s",
+                 cidr_print(controller_arena(c), view->range), text);
+    state->has_warned = true;
+    view->range = cidr_masked(former);
+    view->node_bits = bits;
 }
 
 static void publish_range(controller_t *c, const record_t *service, const nodeipam_view_t *view) {
@@ -164,6 +189,7 @@ static void sync(controller_t *c, const char *key) {
     if (state->adopted_bits) view.range = state->adopted, view.node_bits = state->adopted_bits;
     if (service) publish_range(c, service, &view);
     if (!controller_args(c)->allocate_node_ranges) return;
+    keep_former_range(c, service, &view);
     nodeipam_plan_t plan;
     nodeipam_plan(&view, arena, &plan);
     for (size_t i = 0; i < plan.actions_len; i++) perform(c, &view, &plan.actions[i]);

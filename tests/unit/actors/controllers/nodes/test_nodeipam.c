@@ -61,3 +61,27 @@ Test(nodeipam, a_range_whose_write_timed_out_is_given_to_no_other_node)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+// Proxies keep the range of the existing nodes, and masquerade no pod outside of it.
+Test(nodeipam, a_changed_pod_range_is_ignored_while_nodes_have_parts_of_the_former_one)
+{
+    api_rig_t *rig = rig_new(1);
+    controllers_args_t args = controllers_args_default;
+    args.node_silent_after_ms = args.node_unheard_after_ms = INT32_MAX;
+    args.pod_range = "10.42.0.0/16";
+    cr_expect_str_eq(rig_create(rig, "{kind: Node, apiVersion: v1, metadata: {name: old}, "
+                                     "spec: {podCIDR: 10.244.0.0/25}}"),
+                     "CREATED");
+    cr_assert_eq(sim_spawn(rig->sim, "m1", "controllers", &controllers_actor, "m1", &args, NULL),
+                 ERR_OK);
+    cr_expect_str_eq(rig_create(rig, NODE("n1")), "CREATED");
+    rig_run(rig, 2000);
+    cr_expect_str_eq(range_of(rig, "n1"), "10.244.0.128/25");
+    (void)rig_delete(rig, "v1", "Node", "", "old");
+    (void)rig_delete(rig, "v1", "Node", "", "n1");
+    cr_expect_str_eq(rig_create(rig, NODE("n2")), "CREATED");
+    rig_run(rig, 2000);
+    cr_expect_str_eq(range_of(rig, "n2"), "10.42.0.0/24");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
