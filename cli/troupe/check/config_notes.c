@@ -88,6 +88,25 @@ static void note_overridden(text_t *out, const topology_t *t, const settings_t *
         add_note(out, ip, "the flag --node-ip wins; to remove that, start with --node-ip auto");
 }
 
+// A start at boot has another working directory than a start by hand.
+static void note_relative_paths(text_t *out, const topology_t *t, const settings_t *settings) {
+    for (const setting_t *s = setting_table; s->key; s++) {
+        const config_place_t at = settings_in_file(settings, s);
+        if (s->traits & SETTING_PATH && at.node && !is_empty(at.node->text) &&
+            !strchr("/~$", *at.node->text))
+            add_note(
+                out, at,
+                "this path is relative to the working directory of each start; begin it with /");
+    }
+    role_sources_t gateway;
+    if (!role_is_in(t, "gateway") || !read_sources(out->arena, t, role_find("gateway"), &gateway))
+        return;
+    const config_place_t policy = role_place(&gateway, "auditPolicy");
+    if (policy.node && !is_empty(policy.node->text) && !role_place(&gateway, "auditLog").node)
+        add_note(out, policy,
+                 "the log is written into the working directory of each start; set auditLog");
+}
+
 // ---- files --------------------------------------------------------------------------------------
 static bool is_same_file(const char *path, const char *other) {
     struct stat a, b;
@@ -180,6 +199,7 @@ void config_notes(text_t *out, const topology_t *t) {
     note_unknown_keys(out, settings.file, settings.in_file);
     note_unknown_keys(out, settings.flags_file, settings.in_flags);
     note_overridden(out, t, &settings);
+    note_relative_paths(out, t, &settings);
     note_files(out, t);
     note_backups(out, t);
 }

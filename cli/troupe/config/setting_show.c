@@ -75,6 +75,16 @@ static const char *described_default(arena_t *arena, const config_field_t *field
     return arena_printf(arena, "(%s)", text + strspn(text, ": "));
 }
 
+// The controllers publish podRange only if no node has a part of another range.
+static const char *note_kept_range(arena_t *arena, const setting_view_t *view, const char *own) {
+    const char *kept = cluster_pod_range(CLUSTER_POD_RANGE, view->kubernetes);
+    cidr_t range;
+    if (!view->kubernetes || !cidr_parse(own, &range) ||
+        streq(cidr_print(arena, cidr_masked(range)), kept))
+        return "";
+    return arena_printf(arena, "; not in force: the cluster keeps %s", kept);
+}
+
 // ---- roles --------------------------------------------------------------------------------------
 static void add_setting(text_t *out, const setting_view_t *view, const role_sources_t *sources,
                         const setting_t *s, const void *args) {
@@ -88,8 +98,12 @@ static void add_setting(text_t *out, const setting_view_t *view, const role_sour
         text_add(&value, described_default(arena, field));
     else
         option_text_value(&value, field, of_cluster ? of_cluster : at);
-    add_row(out, view, s->key, text_str(&value),
-            of_cluster && view->cluster ? "cluster" : source_of(&sources->settings, s, place));
+    const char *source =
+        of_cluster && view->cluster ? "cluster" : source_of(&sources->settings, s, place);
+    if (place.node && streq(s->key, "podRange"))
+        source = arena_printf(arena, "%s%s", source,
+                              note_kept_range(arena, view, *(const char *const *)at));
+    add_row(out, view, s->key, text_str(&value), source);
 }
 
 // Leaves *ret_args NULL if this machine does not run the role.

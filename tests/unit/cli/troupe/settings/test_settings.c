@@ -291,3 +291,23 @@ Test(settings, the_schema_is_json_with_every_key)
     for (const setting_t *s = setting_table; s->key; s++)
         cr_expect(node_get(node_get(node_get(root, "properties"), s->key), "type"), "%s", s->key);
 }
+
+Test(settings, a_path_that_follows_the_working_directory_gets_a_warning)
+{
+    put("config.yaml", "staticPodPath: pods\nauditPolicy: /policy.yaml");
+    expect_has(check("").notes, "config.yaml:1: staticPodPath: this path is relative");
+    expect_has(check("").notes, "config.yaml:2: auditPolicy: the log is written into the working");
+    put("config.yaml", "staticPodPath: /pods\nauditPolicy: /policy.yaml");
+    cr_expect_eq(check("--audit-log=log").notes.len, 0);
+}
+
+Test(settings, show_has_the_pod_range_that_the_cluster_keeps)
+{
+    put("config.yaml", "podRange: 10.42.0.0/16");
+    const topology_t t = start("@cluster-master", "");
+    const Core__Service kubernetes = {PROTOBUF_C_MESSAGE_INIT(&core__service__descriptor)};
+    const setting_view_t view = {.topology = &t, .kubernetes = &kubernetes};
+    text_t shown = {.arena = &arena};
+    cr_assert_eq(setting_show(&shown, &view, NULL), ERR_OK);
+    expect_has(shown, "config.yaml:1; not in force: the cluster keeps 10.244.0.0/16\n");
+}
