@@ -1,5 +1,6 @@
 // uninstall - ends Troupe and its containers, and removes what `troupe install` has made. It
 // deletes no data.
+#include "actors/kubelet/kubelet.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
@@ -8,6 +9,7 @@
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
 #include "runtime/bundle/bundle.h"
@@ -33,19 +35,28 @@ static bool is_confirmed(void) {
     return fgets(answer, sizeof answer, stdin) && (*answer == 'y' || *answer == 'Y');
 }
 
+static bool has_run(arena_t *arena, const topology_vars_t *vars) {
+    last_start_t last;
+    return service_runs(vars) || last_start_load(arena, vars->data, &last, NULL) || last.topology;
+}
+
 // Without the programs nothing could end the containers, or remove their mounts and rules. A
 // machine on which Troupe never ran may run another Kubernetes, so it stays as it is.
 static err_t end_containers(arena_t *arena, const topology_vars_t *vars, why_t *why) {
     const char *argv[] = {"troupe",       "reset",      "--yes",     "--keep-data",
                           "--data",       vars->data,   "--run-dir", vars->run,
                           "--config-dir", vars->config, NULL};
-    last_start_t last;
-    bool has_run =
-        service_runs(vars) || last_start_load(arena, vars->data, &last, NULL) || last.topology;
-    if (!has_run) return ERR_OK;
+    if (!has_run(arena, vars)) return ERR_OK;
     err_t err = service_stop(vars, why);
     if (err) return err;
     return cmd_reset(LENGTH_OF(argv) - 2, (char **)(void *)(argv + 1), why);
+}
+
+// The reset needs the kubelet's settings, and runs only after Troupe was stopped.
+static err_t check_settings(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    kubelet_args_t kubelet = {0};
+    err_t err = role_read(role_find("kubelet"), vars, arena, &kubelet, NULL, why);
+    return err ? why_wrap(why, err, "nothing was changed") : ERR_OK;
 }
 
 static void print_kept(arena_t *arena, const topology_vars_t *vars) {
@@ -72,6 +83,7 @@ static void print_kept(arena_t *arena, const topology_vars_t *vars) {
 static err_t uninstall(arena_t *arena, uninstall_flags_t *flags, why_t *why) {
     err_t err = commands_check_machine(why);
     if (!err) err = admin_vars_complete(arena, &flags->vars, why);
+    if (!err && has_run(arena, &flags->vars)) err = check_settings(arena, &flags->vars, why);
     if (err) return err;
     if (!flags->yes && !is_confirmed()) return why_set(why, ERR_CANCELLED, "nothing was changed");
     if (unit_has_systemd()) err = unit_remove(why);

@@ -10,17 +10,23 @@
 static const char *const folders[] = {"/usr/local/bin", "/opt/bin"};
 static const char *const names[] = {"troupe", "troupectl"};
 
+// Returns the folder of the versions that the link `name` in `folder` leads to, *returned*; NULL:
+// it is not such a link. Links in its path are resolved, since the user may have moved the folder.
+static char *base_of_command(const char *folder, const char *name) {
+    CLEANUP(free_charp) char *ending = str_printf("/" BUNDLE_CURRENT "/bin/%s", name);
+    CLEANUP(free_charp) char *path = str_printf("%s/%s", folder, name);
+    char target[PATH_MAX] = {0};
+    if (readlink(path, target, sizeof target - 1) < 0 || !has_suffix(target, ending)) return NULL;
+    target[strlen(target) - strlen(ending)] = 0;
+    return realpath(target, NULL);
+}
+
 // A second installation would leave the first one behind.
 static err_t check_base(const char *base, why_t *why) {
-    static const char ending[] = "/" BUNDLE_CURRENT "/bin/troupe";
     for (size_t f = 0; f < LENGTH_OF(folders); f++) {
         CLEANUP(free_charp) char *path = str_printf("%s/troupe", folders[f]);
-        char other[PATH_MAX] = {0};
-        if (readlink(path, other, sizeof other - 1) < 0 || !has_suffix(other, ending) ||
-            access(other, X_OK))
-            continue;
-        other[strlen(other) - strlen(ending)] = 0;
-        if (!streq(other, base))
+        CLEANUP(free_charp) char *other = base_of_command(folders[f], "troupe");
+        if (other && !access(path, X_OK) && !streq(other, base))
             return why_set(why, ERR_CONFLICT,
                            "Troupe is installed in %s. Set " BUNDLE_VARIABLE " to that folder",
                            other);
@@ -72,9 +78,8 @@ err_t commands_link(const char *base, const char **ret_folder, why_t *why) {
 void commands_unlink(const char *base) {
     for (size_t f = 0; f < LENGTH_OF(folders); f++)
         for (size_t i = 0; i < LENGTH_OF(names); i++) {
-            CLEANUP(free_charp) char *own = target_of(base, names[i]);
+            CLEANUP(free_charp) char *found = base_of_command(folders[f], names[i]);
             CLEANUP(free_charp) char *path = str_printf("%s/%s", folders[f], names[i]);
-            char target[PATH_MAX] = {0};
-            if (readlink(path, target, sizeof target - 1) > 0 && streq(target, own)) unlink(path);
+            if (found && streq(found, base)) unlink(path);
         }
 }

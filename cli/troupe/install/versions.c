@@ -102,6 +102,7 @@ err_t versions_remove_all(const char *base, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     (void)unlink(arena_printf(&arena, "%s/" BUNDLE_CURRENT, base));
     err_t err = remove_others(&arena, base, &(map_t){0}, why);
-    (void)rmdir(base);
+    // A link to another disk must still lead to a folder at the next installation.
+    if (!*read_link(&arena, BUNDLE_BASE)) (void)rmdir(base);
     return err;
 }

@@ -63,6 +63,9 @@ check "troupe check finds no fault" m1 troupe check
 # ---- away, and back -------------------------------------------------------------------------------------------------
 check_text "a file in another folder does not uninstall it" 'installed in /opt/troupe' "$(m1 env TROUPE_PROGRAMS=/tmp/other "$FILE" uninstall --yes)"
 check_text "uninstall asks first" 'nothing was changed' "$(m1 troupe uninstall < /dev/null)"
+echo 'maxPods: many' > "$ROOT/etc/troupe/config.yaml"
+check_text "with a mistake in the settings it stops nothing" '^troupe uninstall: nothing was changed: .*maxPods' "$(m1 troupe uninstall --yes)"
+rm "$ROOT/etc/troupe/config.yaml"
 mkdir "$ROOT/opt/troupe/mine"
 check_text "it says where the volumes stay" '^  volumes +/var/lib/troupe/volumes$' "$(m1 troupe uninstall --yes)"
 check_text "only another program's folder is left" '^mine$' "$(find "$ROOT"/{opt/troupe,usr/local/bin} -mindepth 1 -printf '%f')"
@@ -70,3 +73,9 @@ check "no process is left" until_true 30 m1 sh -c '! pidof troupe containerd hap
 check "it is installed again" m1 "$FILE" install
 check "and starts" m1 troupe up -d
 check "with the data of before" until_true 60 ctl exec db -- grep kept /v/file
+
+# ---- on another disk --------------------------------------------------------------------------------------------------
+m1 sh -c 'troupe down; rmdir /opt/troupe/mine; mv /opt/troupe /var/programs; ln -s /var/programs /opt/troupe' > /dev/null
+check "programs that were moved behind a link are uninstalled" m1 troupe uninstall --yes
+check_empty "with their commands" find "$ROOT"/{var/programs,usr/local/bin} -mindepth 1
+check "and the link serves the next installation" m1 "$FILE" install
