@@ -38,6 +38,7 @@ bool pod_node_check_features(deciding_t *d); // NodeDeclaredFeatureValidator
 bool pod_node_check_room(deciding_t *d);     // PodResizeValidator
 bool owner_rights_validate(deciding_t *d);   // OwnerReferencesPermissionEnforcement
 bool external_ips_validate(deciding_t *d);   // ExternalIPs
+bool event_share_validate(deciding_t *d);    // EventShare
 bool older_masters_validate(deciding_t *d);
 bool last_master_validate(deciding_t *d);
 bool cluster_settings_mutate(deciding_t *d); // ClusterSettings

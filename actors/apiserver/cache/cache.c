@@ -324,7 +324,21 @@ cached_t *cache_get(const cache_t *c, const kind_t *stored, const char *path) {
     return cache_at(c, stored, bytes_of_str(path));
 }
 
+static void count_bytes(kind_cache_t *kc, const cached_t *r, bool is_added) {
+    enum { OVERHEAD_BYTES = 256 };
+    if (!(kc->kind->strategy & STRATEGY_EXPIRES)) return;
+    CLEANUP(free_charp) char *ns = str_dup_n(r->path, strcspn(r->path, "/"));
+    size_t bytes = OVERHEAD_BYTES + r->path_len + r->blob->len;
+    size_t *own = map_get(&kc->namespace_bytes, ns);
+    if (!own) map_put(&kc->namespace_bytes, ns, own = NEW(size_t));
+    assert(is_added || *own >= bytes);
+    *own = is_added ? *own + bytes : *own - bytes;
+    kc->all_bytes = is_added ? kc->all_bytes + bytes : kc->all_bytes - bytes;
+    if (!*own) free(map_remove(&kc->namespace_bytes, ns));
+}
+
 static void index_add(kind_cache_t *kc, cached_t *r) {
+    count_bytes(kc, r, true);
     if (is_empty(r->indexed)) return;
     cached_list_t *there = map_get(&kc->by_index, r->indexed);
     if (!there) {
@@ -335,6 +349,7 @@ static void index_add(kind_cache_t *kc, cached_t *r) {
 }
 
 static void index_remove(kind_cache_t *kc, const cached_t *r) {
+    count_bytes(kc, r, false);
     if (is_empty(r->indexed)) return;
     cached_list_t *there = map_get(&kc->by_index, r->indexed);
     assert(there);
@@ -490,12 +505,13 @@ static void kind_cache_clear(cache_t *c, kind_cache_t *kc) {
     }
     order_done(&kc->by_path);
     while (kc->window_len > 0) window_drop_oldest(c, kc);
-    assert(kc->window_bytes == 0 && map_len(&kc->by_index) == 0);
+    assert(kc->window_bytes == 0 && map_len(&kc->by_index) == 0 && kc->all_bytes == 0);
 }
 
 static void kind_cache_done(cache_t *c, kind_cache_t *kc) {
     kind_cache_clear(c, kc);
     map_done(&kc->by_index);
+    map_done(&kc->namespace_bytes);
     free(kc->window);
 }
 

@@ -63,6 +63,9 @@ typedef struct {
     change_t **window;                 // a ring
     size_t window_at, window_len, window_cap, window_bytes;
     int64_t window_after; // every change after this revision is in the window
+    // The memory of the objects, only for Events.
+    size_t all_bytes;
+    map_t namespace_bytes; // namespace -> size_t *, owned
 } kind_cache_t;
 
 typedef struct {

@@ -107,6 +107,9 @@ typedef struct {
     alloc_ranges_t ranges;
     int64_t not_ready_toleration_s, unreachable_toleration_s;
     int64_t event_ttl_ms;
+    struct {
+        size_t all_bytes, namespace_bytes;
+    } events;                          // in the cache; set only for a request about an Event
     const scheme_t *scheme;            // NULL: the compiled kinds
     const admission_plugin_t *plugins; // admission.h; NULL: none
     uint64_t switched_plugins;         // by index of `plugins`: its default is reversed

@@ -137,7 +137,12 @@ world_t request_world(actor_t *me, const request_t *r) {
         .rights = &s->rights,
         .tokens = accounts_tokens(me),
     };
-    if (r->stored->strategy & STRATEGY_EXPIRES)
+    if (r->stored->strategy & STRATEGY_EXPIRES) {
+        const kind_cache_t *events = cache_of(&s->cache, r->stored);
+        const size_t *own = map_get(&events->namespace_bytes, or_empty(r->ns));
+        world.events.all_bytes = events->all_bytes;
+        world.events.namespace_bytes = own ? *own : 0;
         world.answers = event_lease_answer(me, &world.answers_len);
+    }
     return world;
 }

@@ -367,3 +367,52 @@ Test(admission_limits, a_range_does_not_count_the_overhead)
     cr_expect_str_eq(rig_create(rig, pod), "CREATED");
     rig_destroy(&rig);
 }
+
+// Returns the number of events of 1 MB that the namespace may still create, at most `wanted`.
+static int fill_with_events(api_rig_t *rig, const char *ns, int wanted) {
+    enum { MESSAGE_BYTES = 1000 * 1000 };
+    CLEANUP(free_charp) char *message = mem_new(MESSAGE_BYTES + 1);
+    memset(message, 'x', MESSAGE_BYTES);
+    Meta__ObjectMeta meta = META__OBJECT_META__INIT;
+    Core__ObjectReference about = CORE__OBJECT_REFERENCE__INIT;
+    Core__Event event = CORE__EVENT__INIT;
+    meta.generatename = "e";
+    about.namespace_ = ns;
+    event.metadata = &meta;
+    event.involvedobject = &about;
+    event.message = message;
+    CLEANUP(blob_unref) blob_t *packed = msg_blob(&event.base);
+    int made = 0;
+    for (; made < wanted; made++) {
+        Api__Resource resource = rig_resource(rig, "v1", "Event", ns, "");
+        Api__Create create = API__CREATE__INIT;
+        create.resource = &resource;
+        create.object = (ProtobufCBinaryData){packed->len, (uint8_t *)blob_bytes(packed).at};
+        if (!streq(rig_ask(rig, &create.base), "CREATED")) break;
+        rig_run(rig, 50);
+    }
+    return made;
+}
+
+Test(admission_limits, the_events_of_a_namespace_have_a_share)
+{
+    static const char small[] = "{apiVersion: v1, kind: Event, metadata: {name: small}, "
+                                "involvedObject: {namespace: default}}";
+    apiserver_args_t args = apiserver_args_default;
+    args.event_ttl_ms = 60 * 1000;
+    api_rig_t *rig = rig_new_with(1, &args);
+    cr_expect_str_eq(rig_create(rig, small), "CREATED");
+    cr_assert_eq(fill_with_events(rig, "default", 70), 68);
+    cr_expect_str_eq(rig_patch(rig, "v1", "Event", "default", "small", "", API__PATCH__TYPE__MERGE,
+                               "{\"message\": \"more\"}"),
+                     "events \"small\" is forbidden: namespace default exceeds its share of the "
+                     "128 MiB for events; delete some, or wait until they expire");
+    cr_expect_str_eq(rig_delete(rig, "v1", "Event", "default", "small"), "DELETED");
+    // kube-system has no share, and leaves nothing free.
+    cr_expect_eq(fill_with_events(rig, "kube-system", 70), 70);
+    cr_expect_eq(fill_with_events(rig, "kube-public", 70), 2);
+    rig_run(rig, 70 * 1000);
+    cr_expect_str_eq(rig_create(rig, small), "CREATED");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
