@@ -15,11 +15,25 @@ static int64_t amount_of(const quantities_t *amounts, const char *name) {
     return one ? amount_in(name, one->q) : 0;
 }
 
+static int64_t count_mounts(const Core__PodSpec *spec) {
+    size_t containers = spec->n_containers + spec->n_initcontainers, subpaths = 0;
+    for (size_t i = 0; i < containers; i++) {
+        const Core__Container *c = i < spec->n_containers
+                                       ? spec->containers[i]
+                                       : spec->initcontainers[i - spec->n_containers];
+        for (size_t k = 0; k < c->n_volumemounts; k++)
+            subpaths += !is_empty(c->volumemounts[k]->subpath) ||
+                        !is_empty(c->volumemounts[k]->subpathexpr);
+    }
+    return (int64_t)(containers + spec->n_volumes + subpaths);
+}
+
 pod_use_t pod_use(arena_t *arena, const Core__PodSpec *spec) {
     quantities_t requests = pod_requests(arena, spec);
     return (pod_use_t){.cpu_milli = amount_of(&requests, "cpu"),
                        .memory = amount_of(&requests, "memory"),
-                       .storage = amount_of(&requests, "ephemeral-storage")};
+                       .storage = amount_of(&requests, "ephemeral-storage"),
+                       .mounts = count_mounts(spec)};
 }
 
 // ---- resources ----------------------------------------------------------------------------------
@@ -77,6 +91,16 @@ static pod_refusal_t check_extended(const pod_admit_view_t *v, const quantities_
         if (!fits(&fit)) return lacks(arena, &fit);
     }
     return (pod_refusal_t){0};
+}
+
+static pod_refusal_t check_mounts(const pod_admit_view_t *v, arena_t *arena) {
+    if (v->pod.use.mounts <= POD_MOUNTS_USUAL) return (pod_refusal_t){0};
+    fit_t fit = {.name = "mounts",
+                 .requested = v->pod.use.mounts,
+                 .capacity = NODE_LARGE_PODS_MOUNTS_MAX};
+    for (size_t i = 0; i < v->others_len; i++)
+        if (v->others[i].use.mounts > POD_MOUNTS_USUAL) fit.used += v->others[i].use.mounts;
+    return fits(&fit) ? (pod_refusal_t){0} : lacks(arena, &fit);
 }
 
 // ---- ports --------------------------------------------------------------------------------------
@@ -214,6 +238,8 @@ pod_refusal_t pod_admit(const pod_admit_view_t *v, arena_t *arena) {
     const Core__PodSpec *spec = v->pod.spec;
     const char *excess = too_many(spec, arena);
     if (excess) return (pod_refusal_t){"UnexpectedAdmissionError", excess};
+    pod_refusal_t mounts = check_mounts(v, arena);
+    if (mounts.reason) return mounts;
     if (v->lacks_apparmor)
         return (pod_refusal_t){"AppArmor",
                                "Cannot enforce AppArmor: AppArmor is not enabled on the host"};

@@ -9,10 +9,14 @@
 
 enum { POD_SYSTEM_PRIORITY_MIN = 2000000000 }; // system-cluster-critical
 enum { POD_CONTAINERS_MAX = 1000, POD_VOLUMES_MAX = 2000, POD_HOST_PORTS_MAX = 12000 };
+// Linux allows 100,000 mounts, and each start of a container copies all of them. So the pods with
+// more than the usual number share a limit.
+enum { POD_MOUNTS_USUAL = 256, NODE_LARGE_PODS_MOUNTS_MAX = 5000 };
 
 // What a pod requests, except for extended resources.
 typedef struct {
     int64_t cpu_milli, memory, storage;
+    int64_t mounts; // that it may add to the node: its containers, volumes and sub-paths
 } pod_use_t;
 pod_use_t pod_use(arena_t *arena, const Core__PodSpec *spec);
 

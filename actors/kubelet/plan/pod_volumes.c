@@ -14,6 +14,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/values/quantity.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/base/nul.h"
@@ -698,17 +699,48 @@ static void add_subpath(steps_t *s, const Core__VolumeMount *mount, env_t *env,
     }
 }
 
-// Returns the rest of a path below a folder, or NULL. Slashes may be repeated or trailing.
-static const char *path_below(const char *path, const char *folder) {
-    for (;;) {
-        path += strspn(path, "/");
-        folder += strspn(folder, "/");
-        if (!*folder) return *path ? path : NULL;
-        size_t len = strcspn(folder, "/");
-        if (strcspn(path, "/") != len || strncmp(path, folder, len) != 0) return NULL;
-        path += len;
-        folder += len;
+typedef struct mount_place {
+    const char *path;                 // "a/b/" for "//a/b"
+    size_t mount;                     // its index in the container
+    const struct mount_place *around; // the innermost other mount that it lies in; NULL: none
+} mount_place_t;
+
+static int mount_place_order(const void *left, const void *right) {
+    const mount_place_t *a = *(mount_place_t *const *)left, *b = *(mount_place_t *const *)right;
+    int order = strcmp(a->path, b->path);
+    return order ? order : (a->mount > b->mount) - (a->mount < b->mount);
+}
+
+static const char *mount_place_path(arena_t *arena, const char *path) {
+    char *out = ARENA_ARRAY(arena, char, strlen(path) + 2), *to = out;
+    for (; *path; path++) {
+        if (*path == '/') continue;
+        *to++ = *path;
+        if (!path[1] || path[1] == '/') *to++ = '/';
     }
+    return out;
+}
+
+// Returns one place for each mount. In sorted order, the paths below a folder follow it directly,
+// so the time does not grow with the square of the mounts.
+static const mount_place_t *find_mount_places(arena_t *arena, const Core__Container *c) {
+    size_t len = c->n_volumemounts;
+    mount_place_t *all = ARENA_ARRAY(arena, mount_place_t, len + 1);
+    mount_place_t **sorted = ARENA_ARRAY(arena, mount_place_t *, len + 1);
+    for (size_t i = 0; i < len; i++) {
+        all[i] = (mount_place_t){
+            .path = mount_place_path(arena, or_empty(c->volumemounts[i]->mountpath)), .mount = i};
+        sorted[i] = &all[i];
+    }
+    budget_sort(sorted, len, sizeof(void *), mount_place_order);
+    for (size_t i = 1; i < len; i++) {
+        const char *path = sorted[i]->path;
+        const mount_place_t *around = sorted[i - 1];
+        while (around && (!has_prefix(path, around->path) || streq(path, around->path)))
+            around = around->around;
+        sorted[i]->around = around;
+    }
+    return all;
 }
 
 // Returns the path on the host that a mount shows, or NULL.
@@ -728,21 +760,16 @@ static const char *source_of(const steps_t *s, const Core__VolumeMount *mount, e
 }
 
 // Adds the mount point of a mount that lies in a volume of configuration files.
-static void add_mount_point(steps_t *s, const Core__Container *c, size_t at, env_t *env) {
-    const Core__VolumeMount *mount = c->volumemounts[at];
-    const Core__VolumeMount *around = NULL;
-    const char *rest = NULL;
-    for (size_t i = 0; i < c->n_volumemounts; i++) {
-        const char *below =
-            path_below(or_empty(mount->mountpath), or_empty(c->volumemounts[i]->mountpath));
-        if (!below || (rest && below < rest)) continue; // the innermost one counts
-        around = c->volumemounts[i];
-        rest = below;
-    }
+static void add_mount_point(steps_t *s, const Core__Container *c, const mount_place_t *place,
+                            env_t *env) {
+    if (!place->around) return;
+    const Core__VolumeMount *mount = c->volumemounts[place->mount];
     bool is_made = false;
-    const char *folder = around ? source_of(s, around, env, &is_made) : NULL;
+    const char *folder = source_of(s, c->volumemounts[place->around->mount], env, &is_made);
+    const char *below = place->path + strlen(place->around->path);
+    const char *rest = arena_strndup(s->arena, below, strlen(below) - 1);
     if (!folder || !is_made || !path_stays_below(rest)) return;
-    const char *subpath = pod_subpath_mount(s->scene, c->name, at, s->arena);
+    const char *subpath = pod_subpath_mount(s->scene, c->name, place->mount, s->arena);
     const char *source = source_of(s, mount, env, &is_made);
     // By name, a link of the pod could lead to any file of the node.
     for (size_t i = 0; i < s->out->n_steps; i++)
@@ -817,7 +844,9 @@ Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_membe
     for (size_t i = 0; i < m->spec->n_volumemounts; i++)
         add_subpath(&s, m->spec->volumemounts[i], &env,
                     pod_subpath_mount(scene, m->spec->name, i, arena));
-    for (size_t i = 0; i < m->spec->n_volumemounts; i++) add_mount_point(&s, m->spec, i, &env);
+    const mount_place_t *places = find_mount_places(arena, m->spec);
+    for (size_t i = 0; i < m->spec->n_volumemounts; i++)
+        add_mount_point(&s, m->spec, &places[i], &env);
     return s.out;
 }
 

@@ -123,3 +123,26 @@ Test(pod_admit, refuses_more_containers_than_it_can_manage)
         "UnexpectedAdmissionError: the pod has 1001 containers; a node takes at most 1000"};
     check_rows(&row, 1, false);
 }
+
+static const char *with_subpaths(text_t *script, int count) {
+    for (int i = 0; i < count; i++)
+        text_addf(script, "containers[0].volumeMounts[%d].subPath=s;", i);
+    return text_str(script);
+}
+
+Test(pod_admit, large_pods_share_a_limit_of_mounts)
+{
+    text_t texts[4] = {TEXT_HEAP, TEXT_HEAP, TEXT_HEAP, TEXT_HEAP};
+    const char *usual = with_subpaths(&texts[0], 255), *large = with_subpaths(&texts[1], 256);
+    const char *most = with_subpaths(&texts[2], 4742), *all = with_subpaths(&texts[3], 4999);
+    const admit_row_t mounts[] = {
+        {"a large pod that fits", "", large, most, ""},
+        {"one that does not", "", large, all,
+         "OutOfmounts: Node didn't have enough resource: mounts, requested: 257, used: 5000, "
+         "capacity: 5000"},
+        {"a usual pod is always taken", "", usual, all, ""},
+        {"and does not count", "", all, usual, ""},
+    };
+    check_rows(mounts, LENGTH_OF(mounts), false);
+    for (size_t i = 0; i < LENGTH_OF(texts); i++) text_done(&texts[i]);
+}

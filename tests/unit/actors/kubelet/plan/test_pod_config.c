@@ -719,6 +719,54 @@ Test(pod_config, a_mount_point_takes_its_type_from_the_mounted_sub_path)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_config, a_mount_point_is_made_in_the_innermost_volume_around_it)
+{
+    stage_t s;
+    stage_open(&s, NULL,
+               "volumes: [{name: v, emptyDir: {}}, {name: d, downwardAPI: {}}], containers: "
+               "[{name: c, image: i, volumeMounts: [{name: v, mountPath: /d/x/y}, {name: v, "
+               "mountPath: /d-x}, {name: v, mountPath: /d//x}, {name: d, mountPath: //d/}, "
+               "{name: v, mountPath: /d/x-y/z}, {name: v, mountPath: /d}, {name: d, mountPath: d}, "
+               "{name: v, mountPath: /dx}]}]");
+    const pod_member_t member = {.spec = s.scene.pod->spec->containers[0]};
+    const Node__HostPrepare *steps = pod_container_steps(&s.scene, &member, 0, &s.arena);
+    const char *volume = pod_volume_path(&s.scene, s.scene.pod->spec->volumes[1], &s.arena);
+    text_t points = {.arena = &s.arena};
+    for (size_t i = 0; i < steps->n_steps; i++)
+        if (steps->steps[i]->kind == NODE__HOST_STEP__KIND__MOUNT_POINT)
+            text_addf(&points, "%s ", steps->steps[i]->path + strlen(volume));
+    cr_expect_str_eq(text_str(&points), "/x /x-y/z ");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
+// A comparison of each mount with each other one takes many minutes.
+Test(pod_config, many_mounts_with_long_paths_take_little_time, .timeout = 60)
+{
+    enum { MOUNTS = 10000, PARTS = 200 };
+    stage_t s;
+    stage_open(&s, NULL,
+               "volumes: [{name: v, emptyDir: {}}], containers: [{name: c, image: i, "
+               "volumeMounts: [{name: v, mountPath: /v}]}]");
+    Core__Container *c = s.scene.pod->spec->containers[0];
+    Core__VolumeMount **mounts = ARENA_ARRAY(&s.arena, Core__VolumeMount *, MOUNTS);
+    text_t folder = {.arena = &s.arena};
+    for (int i = 0; i < PARTS; i++) text_add(&folder, "/a");
+    for (int i = 0; i < MOUNTS; i++) {
+        mounts[i] = arena_dup(&s.arena, c->volumemounts[0], sizeof **mounts);
+        mounts[i]->mountpath = arena_printf(&s.arena, "%s/%d", text_str(&folder), i);
+    }
+    c->volumemounts = mounts;
+    c->n_volumemounts = MOUNTS;
+    pod_build_t build = {.part = POD_PART_CONTAINER_STEPS,
+                         .scene = &s.scene,
+                         .member = &(pod_member_t){.spec = c}};
+    why_t why;
+    cr_expect_eq(pod_build(&build, &s.arena, &why), ERR_OK, "%s", why.text);
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_config, a_container_restarts_only_if_its_host_directory_exists)
 {
     stage_t s;
