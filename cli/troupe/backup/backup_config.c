@@ -19,8 +19,9 @@ static err_t refuse(const role_sources_t *sources, const char *option, const cha
                         rule);
 }
 
-static bool is_given(const role_sources_t *sources, const char *option) {
-    return sources->in_file || role_place(sources, option).node;
+static const char *file_of(const role_sources_t *sources, const char *option) {
+    const config_place_t at = role_place(sources, option);
+    return at.node ? at.file : NULL;
 }
 
 static err_t read_sources(arena_t *arena, const topology_vars_t *vars, backup_config_t *c,
@@ -29,10 +30,12 @@ static err_t read_sources(arena_t *arena, const topology_vars_t *vars, backup_co
     err_t err = role_read(&backup_role, vars, arena, c, &sources, why);
     if (err) return err;
     const node_t *recipients = role_place(&sources, "recipients").node;
-    c->has_interval = is_given(&sources, "interval");
-    c->has_keep = is_given(&sources, "keep");
-    c->has_place = is_given(&sources, "dir") || is_given(&sources, "hook");
-    c->has_encryption = is_given(&sources, "recipients");
+    c->has_own_file = sources.in_file;
+    c->has_interval = c->has_own_file || file_of(&sources, "interval");
+    c->has_keep = file_of(&sources, "keep");
+    c->dir_file = file_of(&sources, "dir");
+    c->hook_file = file_of(&sources, "hook");
+    c->recipients_file = file_of(&sources, "recipients");
     c->is_cut = recipients && recipients->type == NODE_NULL;
     if (!is_empty(c->dir) && *c->dir != '/')
         return refuse(&sources, "dir", "a path that begins with /", why);

@@ -3,12 +3,14 @@
 //     config/PATH    the configuration folder
 //     pki/PATH       DATA/pki
 //     flags.yaml     the flags of earlier starts (settings.h)
+//     backup-disk    the disk that has the folder of backups (needed_disks.h)
 //     /PATH          a file that an option names, such as that of encryptionKeys
 #pragma once
 #include "cli/troupe/topology/last_start.h"
 #include "troupe/store.pb-c.h"
 
 #define BACKUP_FLAGS_FILE "flags.yaml"
+#define BACKUP_DISK_FILE  "backup-disk" // in the data folder
 
 enum { BACKUP_FILE_MAX_BYTES = 8 << 20, BACKUP_FILES_MAX_BYTES = 64 << 20 };
 

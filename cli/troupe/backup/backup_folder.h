@@ -29,7 +29,7 @@ backup_list_t backup_list(arena_t *arena, const char *dir, const char *node, int
 err_t backup_label(const char *path, uint64_t cluster_id, why_t *why) MUST_USE;
 // Deletes all but the first `keep` backups of the cluster `own` and of those that it replaces.
 // `newest` stays in any case. So does a backup of another cluster, or of one that is not known.
-// Without backup.yaml only the oldest one goes: the lost file may have had a higher `keep`.
+// Without `keep` only the oldest one goes: a lost file may have had a higher number.
 void backup_retain(backup_list_t all, const lineage_t *own, const backup_config_t *config,
                    const char *newest);
 

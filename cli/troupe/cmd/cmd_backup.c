@@ -20,6 +20,8 @@
 
 #define FREE_BYTES_MAX (2ULL << 30) // a tenth of the disk stays free, but no more than this
 
+enum { MARK_MAX_BYTES = 3 * PATH_MAX };
+
 typedef struct {
     store_ops_t ops;
     bool is_scheduled, repeats_hook;
@@ -42,6 +44,49 @@ typedef struct {
     snapshot_content_t content;
 } backup_job_t;
 
+// ---- options that are lost ----------------------------------------------------------------------
+// A mark in the data folder has a line "KEY FILE" for each option that the last backup has used.
+static const char *mark_line(const backup_job_t *job, const char *key, const char *file) {
+    return arena_printf(job->arena, "%s %s\n", key, file);
+}
+
+// Returns NULL if there is no mark. That of an earlier release is empty.
+static const char *read_mark(const backup_job_t *job, const char *mark) {
+    text_t text = {.arena = job->arena};
+    return fs_read(mark, MARK_MAX_BYTES, &text, NULL) && access(mark, F_OK) ? NULL
+                                                                            : text_str(&text);
+}
+
+// Deletes the mark if `text` is empty.
+static err_t write_mark(const backup_job_t *job, const char *mark, const char *text, why_t *why) {
+    if (!*text) (void)unlink(mark);
+    if (streq(or_empty(read_mark(job, mark)), text)) return ERR_OK;
+    return fs_replace(mark, text, strlen(text), 0600, why);
+}
+
+static const char *own_file(const backup_job_t *job) {
+    return arena_printf(job->arena, "%s/backup.yaml", job->ops->vars.config);
+}
+
+// Returns the file from which a marked option is gone, or NULL. `file` gives the option now.
+// A backup.yaml that has lost only the line ends the option. Other files need an empty value.
+static const char *lost_from(const backup_job_t *job, const char *marked, const char *key,
+                             const char *file) {
+    const char *line = strstr(marked, arena_printf(job->arena, "%s ", key));
+    if (!line || file) return NULL;
+    line += strlen(key) + 1;
+    const char *was = arena_strndup(job->arena, line, strcspn(line, "\n"));
+    return has_suffix(was, "/backup.yaml") && job->config.has_own_file ? NULL : was;
+}
+
+static const char *advise_lost(const backup_job_t *job, const char *key, const char *file,
+                               const char *empty_value) {
+    return arena_printf(job->arena,
+                        "%s is gone from %s, or that file is missing or empty. Put it back. To go "
+                        "on without it, write `%s: %s` into %s/" SETTINGS_FILE,
+                        key, file, key, empty_value, job->ops->vars.config);
+}
+
 // ---- one file -----------------------------------------------------------------------------------
 static err_t rename_synced(arena_t *arena, const char *from, const char *to, why_t *why) {
     const char *dir = arena_strndup(arena, to, (size_t)(strrchr(to, '/') - to) + 1);
@@ -55,11 +100,11 @@ static const char *encryption_mark(const backup_job_t *job) {
 }
 
 static err_t record_encryption(const backup_job_t *job, why_t *why) {
-    const char *mark = encryption_mark(job);
-    if (job->config.recipients.len)
-        return access(mark, F_OK) ? fs_replace(mark, "", 0, 0600, why) : ERR_OK;
-    (void)unlink(mark);
-    return ERR_OK;
+    const backup_config_t *c = &job->config;
+    return write_mark(job, encryption_mark(job),
+                      c->recipients.len ? mark_line(job, "backupRecipients", c->recipients_file)
+                                        : "",
+                      why);
 }
 
 // The file gets its name only after it has been read again. What is to be encrypted lies in the
@@ -100,7 +145,7 @@ static err_t check_old_file(const backup_job_t *job, why_t *why) {
         if (!has_suffix(path, ".backup") && !has_suffix(path, ".backup.age"))
             what = "is encrypted, and its name does not end in .backup or .backup.age";
         else if (!job->config.recipients.len)
-            what = "is encrypted, but backup.yaml has no recipients";
+            what = "is encrypted, but backupRecipients is not set";
     } else if (snapshot_may_create(files_real(), path, NULL)) {
         what = "is no backup";
     } else if (!snapshot_verify(job->arena, path, &old, NULL) &&
@@ -169,29 +214,37 @@ static lineage_t own_lineage(const backup_job_t *job) {
 // start of Troupe checks the disk of the data folder.
 static err_t prepare_folder(const backup_job_t *job, why_t *why) {
     const char *dir = job->config.dir, *data = job->ops->vars.data;
-    const char *mark = arena_printf(job->arena, "%s/backup-disk", data);
+    const char *mark = arena_printf(job->arena, "%s/" BACKUP_DISK_FILE, data);
     err_t err = access(mark, F_OK) ? ERR_OK : needed_disks_guard(dir, mark, why);
     if (!err) err = fs_make_dirs(dir, 0700, why);
     if (err || needed_disks_device(dir) == needed_disks_device(data)) return err;
     return needed_disks_guard(dir, mark, why); // it records only a folder that exists
 }
 
-// The mark exists while backup.yaml sends backups elsewhere, so that the file's loss is noticed.
+// The mark exists while options send backups elsewhere, so that their loss is noticed.
 static err_t check_destination(const backup_job_t *job, why_t *why) {
     const backup_config_t *c = &job->config;
-    const topology_vars_t *vars = &job->ops->vars;
-    const char *mark = arena_printf(job->arena, "%s/backup-elsewhere", vars->data);
-    bool is_marked = !access(mark, F_OK);
-    if (is_marked && !c->has_place)
-        return why_set(why, ERR_NOT_FOUND,
-                       "%s is written, but `dir` and `hook` are lost: %s/backup.yaml is missing or "
-                       "empty. Put it back, or type: echo 'kind: Backup' | sudo tee %s/backup.yaml",
-                       job->path, vars->config, vars->config);
-    if (!is_empty(c->hook) ||
-        !streq(c->dir, arena_printf(job->arena, "%s/" BACKUP_FOLDER, vars->data)))
-        return is_marked ? ERR_OK : fs_replace(mark, "", 0, 0600, why);
-    (void)unlink(mark);
-    return ERR_OK;
+    const char *data = job->ops->vars.data;
+    const char *mark = arena_printf(job->arena, "%s/backup-elsewhere", data);
+    const struct {
+        const char *key, *file;
+        bool is_used;
+    } places[] = {
+        {"backupDir", c->dir_file,
+         !streq(c->dir, arena_printf(job->arena, "%s/" BACKUP_FOLDER, data))},
+        {"backupHook", c->hook_file, !is_empty(c->hook)},
+    };
+    const char *marked = read_mark(job, mark);
+    if (marked && !*marked && !c->hook_file) marked = mark_line(job, "backupDir", own_file(job));
+    text_t lines = {.arena = job->arena};
+    for (size_t i = 0; i < LENGTH_OF(places); i++) {
+        const char *file = lost_from(job, or_empty(marked), places[i].key, places[i].file);
+        if (file)
+            return why_set(why, ERR_NOT_FOUND, "%s is written, but %s", job->path,
+                           advise_lost(job, places[i].key, file, "\"\""));
+        if (places[i].is_used) text_add(&lines, mark_line(job, places[i].key, places[i].file));
+    }
+    return write_mark(job, mark, text_str(&lines), why);
 }
 
 static err_t write_into_folder(backup_job_t *job, why_t *why) {
@@ -218,18 +271,19 @@ static err_t write_into_folder(backup_job_t *job, why_t *why) {
 // ---- the verb -----------------------------------------------------------------------------------
 static err_t check_encryption(const backup_job_t *job, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
-    bool was_encrypted = !access(encryption_mark(job), F_OK) ||
-                         has_suffix(or_empty(backup_last(job->arena, vars).path), ".age");
-    if (was_encrypted && job->config.is_cut)
+    const backup_config_t *c = &job->config;
+    const char *marked = read_mark(job, encryption_mark(job));
+    if (!marked && !has_suffix(or_empty(backup_last(job->arena, vars).path), ".age")) return ERR_OK;
+    if (c->is_cut)
         return why_set(why, ERR_INVALID,
-                       "the last backup was encrypted, and `recipients` in %s/backup.yaml has no "
-                       "value. Put the keys back. For backups in plain text, delete that line",
-                       vars->config);
-    if (job->config.has_encryption || !was_encrypted) return ERR_OK;
-    return why_set(why, ERR_NOT_FOUND,
-                   "the last backup was encrypted, and %s/backup.yaml is missing or empty. Put it "
-                   "back. For backups in plain text: echo 'kind: Backup' | sudo tee %s/backup.yaml",
-                   vars->config, vars->config);
+                       "the last backup was encrypted, and the list of recipients in %s has no "
+                       "value. Put the keys back. For backups in plain text, give it the value []",
+                       c->recipients_file);
+    if (is_empty(marked)) marked = mark_line(job, "backupRecipients", own_file(job));
+    const char *file = lost_from(job, marked, "backupRecipients", c->recipients_file);
+    if (!file) return ERR_OK;
+    return why_set(why, ERR_NOT_FOUND, "the last backup was encrypted, but %s",
+                   advise_lost(job, "backupRecipients", file, "[]"));
 }
 
 static err_t back_up(backup_job_t *job, const char *named, why_t *why) {

@@ -264,6 +264,7 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     if (!err) err = write_store(job, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "config/", why);
     if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_FLAGS_FILE, why);
+    if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_DISK_FILE, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "/", why);
     if (!err) err = backup_files_merge_keys(job->arena, files, job->topology, vars, why);
     if (!err) err = follow_address(job, why);

@@ -9,11 +9,11 @@ typedef struct {
     int64_t keep;
     const char *dir, *hook;
     config_strings_t recipients;
-    // backup.yaml exists, or a setting gives the option. Otherwise its file may be lost.
-    bool has_interval, has_keep;
-    bool has_place;      // `dir` or `hook`
-    bool has_encryption; // `recipients`
-    bool is_cut;         // a file has `recipients:` without a value, as a half-written file can
+    bool has_own_file; // backup.yaml exists
+    bool has_interval; // backup.yaml exists, or a setting gives the option
+    bool has_keep;     // a file gives the option. Otherwise that file may be lost
+    bool is_cut;       // a file has `recipients:` without a value, as a half-written file can
+    const char *dir_file, *hook_file, *recipients_file; // the file that gives the option, or NULL
 } backup_config_t;
 
 extern const backup_config_t backup_options_default;

@@ -89,7 +89,7 @@ for i in once again; do check "an encrypted one, $i" t m1 backup "$WORK/sealed.b
 mv "$WORK/m1/config/backup.yaml" "$WORK"
 check_text "after a named one, a lost backup.yaml does not end the encryption" 'last backup was encrypted' "$(t m1 backup "$WORK/new.backup")"
 settings 'interval: 0s'
-check_text "a plain backup does not replace an encrypted one" 'is encrypted, but backup.yaml has no recipients' "$(t m1 backup "$WORK/sealed.backup")"
+check_text "a plain backup does not replace an encrypted one" 'is encrypted, but backupRecipients is not set' "$(t m1 backup "$WORK/sealed.backup")"
 mv "$WORK/backup.yaml" "$WORK/m1/config"; mv "$WORK/sealed.backup" "$WORK/sealed"
 await 30 t m1 backup; mv "$WORK/m1/config/backup.yaml" "$WORK"
 check_text "a lost backup.yaml does not end the encryption" 'last backup was encrypted.*missing or empty' "$(t m1 backup)"
@@ -97,7 +97,16 @@ mv "$WORK/backup.yaml" "$WORK/m1/config"
 mv "$WORK/m1/config/backup.yaml" "$WORK"; printf 'kind: Backup\nrecipients:\n' > "$WORK/m1/config/backup.yaml"
 check_text "nor does one that is cut short" 'last backup was encrypted.*has no value' "$(t m1 backup)"
 settings 'interval: 0s, hook: /bin/true'; await 30 t m1 backup; rm "$WORK/m1/config/backup.yaml"
-check_text "the loss of a hook is reported" 'is written, but .dir. and .hook. are lost' "$(t m1 backup 2>&1)"
+check_text "the loss of a hook is reported" 'is written, but backupHook is gone from .*/backup.yaml' "$(t m1 backup 2>&1)"
+settings 'interval: 0s'
+echo "{backupHook: /bin/true, backupRecipients: $(age-keygen -y "$WORK/age.key")}" > "$WORK/m1/config/config.yaml"
+await 30 t m1 backup; : > "$WORK/m1/config/config.yaml"
+check_text "backup.yaml does not hide the loss of config.yaml" 'was encrypted, but backupRecipients is gone from .*/config.yaml' "$(t m1 backup)"
+echo 'backupRecipients: []' > "$WORK/m1/config/config.yaml"
+check_text "nor that of its hook" 'is written, but backupHook is gone from .*/config.yaml' "$(t m1 backup)"
+echo 'backupHook: ""' >> "$WORK/m1/config/config.yaml"
+check "the advice ends both" t m1 backup
+rm "$WORK/m1/config/config.yaml"
 mv "$WORK/backup.yaml" "$WORK/m1/config"; await 30 t m1 backup
 check_text "it shows no key" '^1 0$' "$(grep -c -m1 'PRIVATE KEY' "$WORK/plain") $(grep -c 'PRIVATE KEY' "$WORK/sealed")"
 check_text "another file is not replaced" 'is there already' "$(t m1 backup "$WORK/hook")"
@@ -174,6 +183,8 @@ CTL_HOST=spare
 check_text "Secrets can be read" '^swordfish$' "$(password)"
 check_text "its Machine and admin.conf have the new address" "^${IP_OF[spare]} .*https://${IP_OF[spare]}:6443" \
     "$(ctl get machine m1 -o 'jsonpath={.spec.address}') $(grep server: "$WORK/spare/config/admin.conf")"
+echo "{kind: Backup, interval: 0s, dir: $WORK/nas/troupe}" > "$WORK/spare/config/backup.yaml"
+check_text "it writes no backup below the share of the lost master" 'nas, which is not mounted' "$(t spare backup)"
 # It also knows a lost master that had this address, and whose name comes first.
 sed "s/\"m2\"/\"a0\"/; s/${IP_OF[m2]}/${IP_OF[spare]}/; s/public-key = .*/public-key = \"$(printf '%040d' 2)\"/; /^#/d" \
     "$WORK/w1/config/machines/m2.cert" > "$WORK/w1/config/machines/a0.cert"

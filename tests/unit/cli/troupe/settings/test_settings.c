@@ -235,7 +235,10 @@ Test(settings, backups_are_checked_before_they_fail)
     const topology_t t = start("@cluster-master", "");
     backup_config_t config;
     cr_assert_eq(backup_config_read(&arena, &t.vars, &config, NULL), ERR_OK);
-    cr_expect(config.recipients.len == 1 && config.has_encryption && !config.has_keep);
+    cr_expect(config.recipients.len == 1 && !config.has_keep);
+    put("backup.yaml", "kind: Backup");
+    cr_assert_eq(backup_config_read(&arena, &t.vars, &config, NULL), ERR_OK);
+    cr_expect_not(config.has_keep, "a lost config.yaml may have had a higher backupKeep");
     put("config.yaml", arena_printf(&arena, "backupRecipients: %.55s\nbackupHook: /no/such", key));
     expect_has(check("").notes, "is cut off");
     expect_has(check("").notes, "config.yaml:2: backupHook: /no/such cannot be run");
