@@ -1,6 +1,8 @@
 #include "cli/troupe/view/cluster_status.h"
 #include "actors/store/repair_actor.h"
+#include "runtime/api/helpers/machines.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/print/table.h"
 #include "runtime/linux/host_check.h"
 
@@ -71,11 +73,16 @@ static bool has_machine(const cluster_status_t *s, const char *name) {
 
 static void advise_member(status_page_t *page, const Store__PeerStatus *p) {
     if (is_damaged(page->status, p->member)) return; // its alarm has the next step
+    // A restored or recovered master adds the others as learners.
+    const char *start = votes(p) || p->last_heard_ms >= 0
+                            ? "Start"
+                            : "After a restore or a recovery, type there: `sudo troupe down; sudo "
+                              "troupe store rebuild; sudo troupe up -d`. Otherwise start";
     if (!is_up(page->status->store, p))
         text_addf(&page->next,
-                  "%s does not answer. Start it there with `sudo troupe up -d`. If the machine is "
+                  "%s does not answer. %s it there with `sudo troupe up -d`. If the machine is "
                   "lost for good: `%s %s`.\n",
-                  p->member,
+                  p->member, start,
                   has_machine(page->status, p->member) ? "troupectl delete machine"
                                                        : "sudo troupe member remove",
                   p->member);
@@ -163,6 +170,31 @@ static void add_members(status_page_t *page) {
     text_add(page->out, "\n");
     table_print_cells(cells, store->n_peers + 1, MEMBER_COLUMNS, NULL, page->out);
     text_add(page->out, "\n");
+}
+
+// Names the changes of members that the store has refused. The controller repeats them.
+static void add_waiting_machines(status_page_t *page) {
+    const cluster_status_t *s = page->status;
+    for (size_t i = 0; i < s->machines_len; i++) {
+        const Machines__Machine *m = (const Machines__Machine *)s->machines[i];
+        const Meta__Condition *member = CONDITION_OF(m->status, MACHINE_CONDITION_MEMBER);
+        const char *name = m->metadata->name;
+        if (!member || is_empty(member->message)) continue;
+        bool is_outside = streq(or_empty(member->reason), "NotMember");
+        if (m->metadata->deletiontimestamp)
+            text_addf(
+                &page->next,
+                "Machine %s is deleted, and will leave the cluster. %s. To use it again after "
+                "that: `troupe down`, `troupe reset`, and join again.\n",
+                name, member->message);
+        else if (is_outside && streq(machine_role(m), MACHINE_ROLE_WITNESS) &&
+                 count_voters(s->store, false) < 2)
+            text_addf(&page->next, "The witness %s is added to the store when two masters vote.\n",
+                      name);
+        else if (is_outside)
+            text_addf(&page->next, "Machine %s is no member of the store. %s.\n", name,
+                      member->message);
+    }
 }
 
 // ---- nodes and faults ---------------------------------------------------------------------------
@@ -344,6 +376,7 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
     if (status->api_problem) {
         add_line(&page, "nodes:", arena_printf(&arena, "not known: %s", status->api_problem));
     } else {
+        add_waiting_machines(&page);
         add_nodes(&page);
         add_faults(&page);
         add_set_aside(&page);

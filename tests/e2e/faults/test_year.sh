@@ -75,7 +75,7 @@ turn_green() { # one round of status on each master
         if [[ $said =~ Node\ (..)\ is\ not\ Ready[^$'\n']*troupe\ down\;\ sudo\ troupe\ up\ -d ]]; then
             h=${BASH_REMATCH[1]}; down "$h"; start "$h"; return 1
         fi
-        [[ $said = *' does not answer. Start it there'* || $said = *'Start the missing ones'* ]] || obey "$h" "$said"
+        [[ $said = *' does not answer. '*[Ss]'tart it there'* || $said = *'Start the missing ones'* ]] || obey "$h" "$said"
     done
     if is_removed w1; then join_anew w1; result=1; fi # a cluster without its worker is green
     return $result

@@ -230,3 +230,56 @@ Test(cluster_status, masters_with_different_api_ports_are_named)
     cr_expect(strstr(text_str(&s.out), "different ports: m1 7443, m2 6443, m3 7443."));
     text_done(&s.out);
 }
+
+static void expect_advice(status_scene_t *s, const char *advice) {
+    cluster_status(&s->status, &s->out);
+    cr_expect(strstr(text_str(&s->out), advice), "%s", text_str(&s->out));
+    text_done(&s->out);
+    s->out = TEXT_HEAP;
+}
+
+Test(cluster_status, a_master_that_is_missing_since_a_restore_needs_a_rebuild)
+{
+    status_scene_t s;
+    scene_open(&s);
+    s.peers[2].role = "learner";
+    s.peers[2].last_heard_ms = -1;
+    expect_advice(&s, "m3 does not answer. After a restore or a recovery, type there: `sudo troupe "
+                      "down; sudo troupe store rebuild; sudo troupe up -d`. Otherwise start it");
+    ASSERT_NO_LEAKS();
+}
+
+Test(cluster_status, a_change_of_members_that_waits_is_named)
+{
+    status_scene_t s;
+    Meta__Time deleted = {PROTOBUF_C_MESSAGE_INIT(&meta__time__descriptor)};
+    Meta__ObjectMeta meta = {PROTOBUF_C_MESSAGE_INIT(&meta__object_meta__descriptor)};
+    Meta__Condition member = {PROTOBUF_C_MESSAGE_INIT(&meta__condition__descriptor)};
+    Machines__MachineSpec spec = {PROTOBUF_C_MESSAGE_INIT(&machines__machine_spec__descriptor)};
+    Machines__MachineStatus status = {
+        PROTOBUF_C_MESSAGE_INIT(&machines__machine_status__descriptor)};
+    Machines__Machine machine = {PROTOBUF_C_MESSAGE_INIT(&machines__machine__descriptor)};
+    const ProtobufCMessage *machines[] = {&machine.base};
+    scene_open(&s);
+    member.type = "StoreMember";
+    member.reason = "Voter";
+    member.message = "m3 is not reachable";
+    status.conditions = (Meta__Condition *[]){&member};
+    status.n_conditions = 1;
+    meta.name = "m2";
+    meta.deletiontimestamp = &deleted;
+    spec.role = "master";
+    machine.metadata = &meta;
+    machine.spec = &spec;
+    machine.status = &status;
+    s.status.machines = machines;
+    s.status.machines_len = LENGTH_OF(machines);
+    expect_advice(&s, "Machine m2 is deleted, and will leave the cluster. m3 is not reachable.");
+    meta.deletiontimestamp = NULL;
+    member.reason = "NotMember";
+    expect_advice(&s, "Machine m2 is no member of the store. m3 is not reachable.");
+    spec.role = "witness";
+    s.store.n_peers = 1;
+    expect_advice(&s, "The witness m2 is added to the store when two masters vote.");
+    ASSERT_NO_LEAKS();
+}
