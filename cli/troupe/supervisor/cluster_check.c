@@ -81,10 +81,11 @@ err_t cluster_check_node_ip(const topology_t *t, why_t *why) {
     char *endpoint =
         str_printf(ip_is_v6(t->vars.node_ip) ? "tcp://[%s]:" : "tcp://%s:", t->vars.node_ip);
     CLEANUP(free_charp)
-    char *text =
-        str_printf("this machine does not have the address %s, which --node-ip gave: start "
-                   "it with --node-ip NEW-ADDRESS, or with --node-ip auto",
-                   t->vars.node_ip);
+    char *text = str_printf(
+        "this machine does not have the address %s, which %s", t->vars.node_ip,
+        t->vars.node_ip_is_of_file
+            ? "nodeIP in " SETTINGS_FILE " gives: correct or delete that line"
+            : "--node-ip gave: start it with --node-ip NEW-ADDRESS, or with --node-ip auto");
     for (size_t p = 0; p < t->processes_len; p++)
         for (size_t i = 0; i < t->processes[p].listens_len; i++)
             if (has_prefix(t->processes[p].listens[i].endpoint, endpoint))
