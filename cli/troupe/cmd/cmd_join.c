@@ -17,12 +17,14 @@
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
+#include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/format/json_writer.h"
+#include "runtime/linux/own_address.h"
 #include "runtime/net/https_client.h"
 #include "store/offline.h"
 #include <unistd.h>
@@ -224,6 +226,19 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     return err;
 }
 
+// A restore prints the line without the flags of this machine's first join, so they are kept.
+static err_t complete_args(arena_t *arena, join_args_t *a, why_t *why) {
+    last_start_t last;
+    if (!last_start_load(arena, vars_data(arena, &a->vars), &last, NULL) &&
+        *or_empty(last.topology) == '/' && own_address_is_local(or_empty(last.vars.node_ip)))
+        last_start_keep_node_ip(&last, &a->vars);
+    err_t err = vars_complete(arena, &a->vars, why);
+    if (err) return err;
+    if (!a->address) a->address = machine_setup_given_address(arena, &a->vars);
+    a->workload |= a->master && machine_setup_takes_workload(&a->vars);
+    return ERR_OK;
+}
+
 err_t cmd_join(int argc, char **argv, why_t *why) {
     join_args_t args = {0};
     const char *master = NULL;
@@ -242,7 +257,7 @@ err_t cmd_join(int argc, char **argv, why_t *why) {
     err = check_args(&args, master, why);
     if (!err && *token_address(&arena, NULL, master) == '[') args.vars.family = IP_V6;
     data_choice_follow(&arena, &args.vars);
-    if (!err) err = vars_complete(&arena, &args.vars, why);
+    if (!err) err = complete_args(&arena, &args, why);
     if (!err) err = join(&arena, &args, master, why);
     arena_done(&arena);
     return err;

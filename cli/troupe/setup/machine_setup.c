@@ -9,6 +9,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/io/typed_file.h"
+#include "store/offline.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -62,6 +63,23 @@ bool machine_setup_is_done(const topology_vars_t *vars) {
     return is_ours;
 }
 
+bool machine_setup_takes_workload(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *text = read_file(&arena, config_file(&arena, vars, "topology.yaml"));
+    return has_prefix(text, HEADING) && strstr(text, "role: apiserver") &&
+           !strstr(text, " registerWithTaints:");
+}
+
+const char *machine_setup_given_address(arena_t *arena, const topology_vars_t *vars) {
+    known_machine_t own;
+    last_start_t last;
+    if (machine_files_read_one(arena, config_file(arena, vars, "machines"), vars->node, &own,
+                               NULL) ||
+        last_start_load(arena, vars->data, &last, NULL) || !last.vars.node_ip)
+        return NULL;
+    return is_empty(own.address) || streq(own.address, last.vars.node_ip) ? NULL : own.address;
+}
+
 err_t machine_setup_check(const topology_vars_t *vars, why_t *why) {
     CLEANUP(free_charp) char *path = str_printf("%s/topology.yaml", vars->config);
     struct stat st;
@@ -83,7 +101,13 @@ static err_t set_key(arena_t *arena, const machine_setup_t *s, const char *name,
 }
 
 static err_t write_store(arena_t *arena, const machine_setup_t *s, why_t *why) {
-    err_t err = set_key(arena, s, "disk.yaml", "Disk", "cluster", s->cluster, why);
+    // A log was begun with the id in that file. After a restore, the member takes the new one from
+    // the other members.
+    bool keeps_id =
+        offline_has_log(arena_printf(arena, "%s/store", s->vars->data)) &&
+        strstr(read_file(arena, config_file(arena, s->vars, "disk.yaml")), "\ncluster:");
+    err_t err =
+        keeps_id ? ERR_OK : set_key(arena, s, "disk.yaml", "Disk", "cluster", s->cluster, why);
     if (!err) err = set_key(arena, s, "store.yaml", "Store", "join", "true", why);
     if (!err && s->role == MACHINE_WITNESS)
         err = set_key(arena, s, "store.yaml", "Store", "witness", s->vars->node, why);

@@ -32,6 +32,10 @@ err_t machine_setup(const machine_setup_t *setup, bool *ret_is_new, why_t *why) 
 
 // CONFIG/topology.yaml was written here: this machine belongs to a cluster.
 bool machine_setup_is_done(const topology_vars_t *vars);
+// Returns whether that file is of a master with --workload.
+bool machine_setup_takes_workload(const topology_vars_t *vars);
+// Returns the --address of this master or witness, or NULL if it has none.
+const char *machine_setup_given_address(arena_t *arena, const topology_vars_t *vars);
 // ERR_CONFLICT: there is a topology that a person wrote.
 err_t machine_setup_check(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Removes the files in CONFIG; those that a person wrote stay.

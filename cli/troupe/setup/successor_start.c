@@ -97,21 +97,26 @@ static err_t follow_api_address(client_t *client, const successor_t *s, why_t *w
 typedef struct {
     known_machine_t self, *all; // the folder of machines before the start
     size_t len;
-    text_t unlisted; // the names of those without a Machine
+    const char *names; // of all files, also the older ones: ",NAME," for each
+    text_t unlisted;   // the names of those without a Machine
+    text_t returned;   // the names of Machines without a file
 } successor_machines_t;
 
 // A master that was switched off may have older files than the backup. Its own file always counts.
 static void drop_older_files(const successor_t *s, const char *folder,
                              successor_machines_t *known) {
     size_t len = 0;
+    text_t names = {.arena = s->arena};
     for (const known_machine_t *m = known->all; m < known->all + known->len; m++) {
         struct stat st;
+        text_addf(&names, ",%s,", m->name);
         if (streq(m->name, known->self.name) ||
             (!stat(arena_printf(s->arena, "%s/%s.cert", folder, m->name), &st) &&
              st.st_mtim.tv_sec * 1000LL + st.st_mtim.tv_nsec / 1000000 > s->backup_ms))
             known->all[len++] = *m;
     }
     known->len = len;
+    known->names = text_str(&names);
 }
 
 static void find_unlisted(successor_machines_t *known, admin_list_t objects) {
@@ -121,6 +126,16 @@ static void find_unlisted(successor_machines_t *known, admin_list_t objects) {
             is_listed |= streq(f->name, object_meta_read(objects.at[i])->name);
         if (!is_listed && (machine_role_is_node(f->role) || machine_role_stores(f->role)))
             text_addf(&known->unlisted, "%s%s", known->unlisted.len ? ", " : "", f->name);
+        if (!is_listed && machine_role_stores(f->role))
+            text_addf(&known->unlisted, " (add --%s)", f->role);
+    }
+}
+
+static void find_returned(arena_t *arena, successor_machines_t *known, admin_list_t objects) {
+    for (size_t i = 0; i < objects.len; i++) {
+        const char *name = object_meta_read(objects.at[i])->name;
+        if (!strstr(known->names, arena_printf(arena, ",%s,", name)))
+            text_addf(&known->returned, "%s%s", known->returned.len ? ", " : "", name);
     }
 }
 
@@ -164,6 +179,7 @@ static err_t make_join_line(const successor_t *s, successor_machines_t *known,
     admin_list_t objects = {0};
     if (!err) err = admin_list(client, s->arena, &machine_kind, NULL, "", &objects, why);
     if (!err) find_unlisted(known, objects);
+    if (!err) find_returned(s->arena, known, objects);
     if (!err) err = keep_newer_keys(client, s->arena, known, objects, why);
     if (!err)
         err = token_add_master(client, s->arena, self->name, self->address, self->public_key, why);
@@ -203,7 +219,7 @@ static void print_next_steps(const successor_t *s, const char *join_line) {
 err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
     const topology_vars_t *vars = &s->ops->vars;
     const char *folder = arena_printf(s->arena, "%s/machines", vars->config), *line = NULL;
-    successor_machines_t known = {.unlisted = {.arena = s->arena}};
+    successor_machines_t known = {.unlisted = {.arena = s->arena}, .returned = {.arena = s->arena}};
     bool is_closed = closed_master_is_last(vars);
     bool has_machines = !is_closed &&
                         !machine_files_read_one(s->arena, folder, vars->node, &known.self, NULL) &&
@@ -222,6 +238,10 @@ err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
         printf("\nThese machines joined after the backup, and are not listed until you type that "
                "line there: %s.\n",
                text_str(&known.unlisted));
+    if (s->backup_ms && known.returned.len)
+        printf("\nThese machines and users are in the backup, and have access again: %s.\n"
+               "For each one that you had deleted: troupectl delete machine NAME\n",
+               text_str(&known.returned));
     fflush(stdout);
     (void)unlink(unfinished_path(s));
     return ERR_OK;

@@ -212,3 +212,22 @@ ctl delete machine m2 > /dev/null
 down m2; t m2 up -d > /dev/null
 check "its status advises no recovery" until_true 60 says 'cluster serves at m1, without this master' m2 status
 check_text "and it refuses one" 'the master m1 at .* still runs' "$(t m2 recover --yes)"
+
+# ---- a master that joined after the backup types the printed lines
+down m2; cluster m2 reset --yes > /dev/null
+t spare user anna > /dev/null; t spare backup "$WORK/early" > /dev/null; ctl delete machine anna > /dev/null
+for last in 112 113; do on m2 ip address add "$NET.$last/24" dev eth0; done
+on m2 iptables -t nat -A PREROUTING -d "$NET.113" -j DNAT --to-destination "$NET.112"
+# shellcheck disable=SC2046
+await 1 t m2 join $(join_line <<< "$said") --master --workload --node-ip "$NET.112" --address "$NET.113"
+await 60 voters_are spare 2; down m2
+said=$(restore spare early)
+check_text "it is named with its flag" 'joined after the backup.*: m2 \(add --master\)\.$' "$said"
+check_text "so is a deleted user who has access again" 'have access again: anna\.' "$said"
+t m2 store rebuild --yes > /dev/null; t m2 up -d > /dev/null
+# shellcheck disable=SC2046
+check "it joins after its rebuild" t m2 join $(join_line <<< "$said") --master
+await 60 voters_are spare 2 && await 60 ctl wait --for=condition=Ready node/m2 --timeout=30s
+check_text "with its --address and --node-ip" "^$NET.113 $NET.112\$" \
+    "$(ctl get machine m2 -o 'jsonpath={.spec.address}') $(ctl get node m2 -o 'jsonpath={.status.addresses[0].address}')"
+check "and its --workload" prints_no_line control-plane ctl get node m2 -o 'jsonpath={.spec.taints}'
