@@ -1,5 +1,6 @@
 #include "runtime/io/config_tree.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/map.h"
 #include "runtime/io/typed_file.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -13,6 +14,7 @@ typedef struct {
     const char *file, *text;
     yaml_parser_t yaml;
     why_t *why;
+    map_t *anchors; // name -> node_t; NULL: they are refused
 } reader_t;
 
 err_t config_error(why_t *why, err_t e, const char *file, size_t line, const char *fmt, ...) {
@@ -69,12 +71,30 @@ static err_t read_list(reader_t *r, node_t *list, int depth) {
     }
 }
 
+// The map's own keys win, then those of the first merged map.
+static void merge_maps(reader_t *r, node_t *map) {
+    const node_t *merged = r->anchors ? node_get(map, "<<") : NULL;
+    if (!merged || config_is_scalar(merged)) return;
+    node_remove(map, "<<");
+    bool is_list = merged->type == NODE_LIST;
+    for (const node_t *from = is_list ? merged->first : merged; from;
+         from = is_list ? from->next : NULL)
+        for (const node_t *n = from->type == NODE_MAP ? from->first : NULL; n; n = n->next) {
+            node_t copy = *n;
+            copy.next = NULL;
+            if (!node_get(map, n->key)) node_add(map, arena_dup(r->arena, &copy, sizeof copy));
+        }
+}
+
 static err_t read_map(reader_t *r, node_t *map, int depth) {
     for (;;) {
         CLEANUP(yaml_event_delete) yaml_event_t key = {0};
         err_t e = next_event(r, &key);
         if (e) return e;
-        if (key.type == YAML_MAPPING_END_EVENT) return ERR_OK;
+        if (key.type == YAML_MAPPING_END_EVENT) {
+            merge_maps(r, map);
+            return ERR_OK;
+        }
         size_t key_line = line_of(&key.start_mark);
         if (key.type != YAML_SCALAR_EVENT)
             return config_error(r->why, ERR_MALFORMED, r->file, key_line,
@@ -123,6 +143,16 @@ static err_t read_scalar(reader_t *r, const yaml_event_t *event, node_t *n) {
     return ERR_OK;
 }
 
+static err_t read_alias(reader_t *r, const char *name, node_t *n) {
+    const node_t *named = r->anchors ? map_get(r->anchors, name) : NULL;
+    if (!named)
+        return config_error(r->why, ERR_MALFORMED, r->file, n->line, "*%s: %s", name,
+                            r->anchors ? "no anchor has this name"
+                                       : "aliases are not allowed here");
+    node_assign(n, named);
+    return ERR_OK;
+}
+
 static err_t read_node(reader_t *r, const yaml_event_t *event, int depth, node_t **ret) {
     size_t line = line_of(&event->start_mark);
     if (depth > CONFIG_DEPTH_MAX)
@@ -140,21 +170,23 @@ static err_t read_node(reader_t *r, const yaml_event_t *event, int depth, node_t
     case YAML_MAPPING_START_EVENT:
         anchor = event->data.mapping_start.anchor, tag = event->data.mapping_start.tag;
         break;
-    case YAML_ALIAS_EVENT:
-        return config_error(r->why, ERR_MALFORMED, r->file, line,
-                            "*%s: aliases are not allowed here",
-                            (const char *)event->data.alias.anchor);
+    case YAML_ALIAS_EVENT: return read_alias(r, (const char *)event->data.alias.anchor, n);
     default: return config_error(r->why, ERR_MALFORMED, r->file, line, "a value is missing");
     }
-    if (anchor)
+    if (anchor && !r->anchors)
         return config_error(r->why, ERR_MALFORMED, r->file, line,
                             "&%s: anchors are not allowed here", (const char *)anchor);
     if (tag)
         return config_error(r->why, ERR_MALFORMED, r->file, line, "%s: tags are not allowed here",
                             (const char *)tag);
-    if (event->type == YAML_SCALAR_EVENT) return read_scalar(r, event, n);
-    n->type = event->type == YAML_MAPPING_START_EVENT ? NODE_MAP : NODE_LIST;
-    return n->type == NODE_MAP ? read_map(r, n, depth) : read_list(r, n, depth);
+    if (event->type != YAML_SCALAR_EVENT)
+        n->type = event->type == YAML_MAPPING_START_EVENT ? NODE_MAP : NODE_LIST;
+    err_t err = n->type == NODE_MAP    ? read_map(r, n, depth)
+                : n->type == NODE_LIST ? read_list(r, n, depth)
+                                       : read_scalar(r, event, n);
+    if (!err && anchor)
+        map_put(r->anchors, (const char *)anchor, n); // now, so no node contains itself
+    return err;
 }
 
 // stream start · (document start · node · document end)* · stream end
@@ -189,19 +221,31 @@ static err_t read_stream(reader_t *r, node_t **ret_root) {
     }
 }
 
-err_t config_tree_parse(arena_t *arena, const char *file, const char *text, size_t len,
-                        node_t **ret_root, why_t *why) {
+static err_t parse(arena_t *arena, const char *file, const char *text, size_t len, map_t *anchors,
+                   node_t **ret_root, why_t *why) {
     assert(arena && file && ret_root);
     if (len > CONFIG_TEXT_MAX_BYTES)
         return why_set(why, ERR_TOO_LARGE, "%s: %zu bytes; at most %d are read", file, len,
                        CONFIG_TEXT_MAX_BYTES);
     const text_t typed = typed_text(arena, text, len);
-    reader_t r = {.arena = arena, .file = file, .text = text_str(&typed), .why = why};
+    reader_t r = {
+        .arena = arena, .file = file, .text = text_str(&typed), .why = why, .anchors = anchors};
     if (!yaml_parser_initialize(&r.yaml)) abort(); // out of memory
     yaml_parser_set_input_string(&r.yaml, (const unsigned char *)r.text, typed.len);
     err_t e = read_stream(&r, ret_root);
     yaml_parser_delete(&r.yaml);
     return e;
+}
+
+err_t config_tree_parse(arena_t *arena, const char *file, const char *text, size_t len,
+                        node_t **ret_root, why_t *why) {
+    return parse(arena, file, text, len, NULL, ret_root, why);
+}
+
+err_t config_tree_parse_shared(arena_t *arena, const char *file, const char *text, size_t len,
+                               node_t **ret_root, why_t *why) {
+    CLEANUP(map_done) map_t anchors = {0};
+    return parse(arena, file, text, len, &anchors, ret_root, why);
 }
 
 err_t config_tree_load_map(arena_t *arena, const char *path, node_t **ret_map, why_t *why) {

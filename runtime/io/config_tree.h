@@ -18,7 +18,11 @@ enum {
 // An empty text is an empty map. Errors: ERR_MALFORMED (not this YAML), ERR_TOO_LARGE.
 err_t config_tree_parse(arena_t *arena, const char *file, const char *text, size_t len,
                         node_t **ret_root, why_t *why) MUST_USE;
-// The same for a file, which must hold a map.
+// The same with anchors, aliases and merge keys, for a file in another program's format. The tree
+// shares nodes, so it must not be changed.
+err_t config_tree_parse_shared(arena_t *arena, const char *file, const char *text, size_t len,
+                               node_t **ret_root, why_t *why) MUST_USE;
+// config_tree_parse for a file, which must hold a map.
 err_t config_tree_load_map(arena_t *arena, const char *path, node_t **ret_map, why_t *why) MUST_USE;
 // Returns ERR_INVALID unless the map has the key `kind` with this value.
 err_t config_tree_check_kind(const node_t *root, const char *file, const char *kind,

@@ -30,6 +30,12 @@ static endpoint_t endpoint_of(arena_t *arena, const char *url) {
                         arena_strndup(arena, host + host_len, path_len)};
 }
 
+static bool is_loopback(const char *host) {
+    return streq(host, "localhost") || has_prefix(host, "localhost:") ||
+           has_prefix(host, "[::1]") ||
+           (has_prefix(host, "127.") && !host[strspn(host, "0123456789.:")]);
+}
+
 static const char *server_of(const char *name) {
     return streq(name, "docker.io") ? DOCKER_HUB : name;
 }
@@ -43,13 +49,22 @@ static bool is_host(const char *text) {
     return *text && *text != '.' && !text[strspn(text, HOST_CHARACTERS)];
 }
 
-// Returns what a rule of `rewrite` puts before all names, without its "/". NULL: it does more.
-static const char *prefix_of(arena_t *arena, const node_t *rule) {
-    const char *to = config_is_scalar(rule) ? rule->text : "";
-    bool takes_all = kind_has_word("(.*) ^(.*) (.*)$ ^(.*)$ (.+) ^(.+) ^(.+)$", rule->key);
-    if (!takes_all || rule->next || !has_suffix(to, "/$1")) return NULL;
-    const char *prefix = arena_strndup(arena, to, strlen(to) - strlen("/$1"));
-    return strchr(prefix, '$') ? NULL : prefix;
+static bool takes_all(arena_t *arena, const char *pattern) {
+    text_t core = {.arena = arena};
+    for (const char *c = pattern; *c; c++)
+        if (*c != '^' && *c != '$') text_addc(&core, *c);
+    return streq(text_str(&core), "(.*)") || streq(text_str(&core), "(.+)");
+}
+
+// Returns what the rules of `rewrite` put before all names, without its "/". NULL: there are none,
+// or they do more, which containerd cannot.
+static const char *prefix_of(arena_t *arena, const node_t *rules) {
+    const node_t *rule = rules && rules->type == NODE_MAP ? rules->first : NULL;
+    if (!rule || rule->next || !config_is_scalar(rule) || !takes_all(arena, rule->key)) return NULL;
+    const char *group = strchr(rule->text, '$');
+    if (!group || group - rule->text < 2 || !(streq(group - 1, "/$1") || streq(group - 1, "/${1}")))
+        return NULL;
+    return arena_strndup(arena, rule->text, (size_t)(group - 1 - rule->text));
 }
 
 // ---- checking -----------------------------------------------------------------------------------
@@ -59,7 +74,12 @@ typedef struct {
     const char *file;
     why_t *why;
     err_t err;
+    text_t notes;
 } registries_checker_t;
+
+static void note(registries_checker_t *c, const node_t *at, const char *text) {
+    text_addf(&c->notes, "%s:%u: %s: %s\n", c->file, at->key_line, at->key, text);
+}
 
 static void fail(registries_checker_t *c, const node_t *at, const char *text) {
     if (!c->err)
@@ -77,7 +97,7 @@ static const node_t *check_map(registries_checker_t *c, const node_t *map, const
     for (const node_t *n = map->first; n; n = n->next) {
         bool is_lower = !strpbrk(n->key, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
         if (keys && (!is_lower || !kind_has_word(keys, n->key)))
-            fail(c, n, arena_printf(c->arena, "unknown key; allowed are %s", keys));
+            note(c, n, arena_printf(c->arena, "this key has no effect; known are %s", keys));
         if (!keys && !streq(n->key, "*") && !is_host(n->key))
             fail(c, n, "must be a host such as registry.example.com:5000, or \"*\"");
     }
@@ -86,7 +106,7 @@ static const node_t *check_map(registries_checker_t *c, const node_t *map, const
 
 static void check_texts(registries_checker_t *c, const node_t *map, const char *keys) {
     for (const node_t *n = first_in(check_map(c, map, keys)); n; n = n->next)
-        if (!config_is_scalar(n)) fail(c, n, "must be one value");
+        if (!config_is_scalar(n) && kind_has_word(keys, n->key)) fail(c, n, "must be one value");
 }
 
 static void check_mirror(registries_checker_t *c, const node_t *mirror) {
@@ -100,8 +120,12 @@ static void check_mirror(registries_checker_t *c, const node_t *mirror) {
             fail(c, n, "an endpoint must be a URL such as https://mirror.example.com:5000");
     }
     if (!rules || rules->type == NODE_NULL) return;
-    if (rules->type != NODE_MAP || (rules->first && !prefix_of(c->arena, rules->first)))
-        fail(c, rules, "only a prefix can be added, by the one rule \"(.*)\": \"PREFIX/$1\"");
+    if (rules->type != NODE_MAP)
+        fail(c, rules, "must be a map");
+    else if (rules->first && !prefix_of(c->arena, rules))
+        note(c, rules,
+             "these rules have no effect, so the mirror is asked for the unchanged names. Only a "
+             "prefix can be added, by the one rule \"(.*)\": \"PREFIX/$1\"");
 }
 
 static void check_config(registries_checker_t *c, const node_t *config) {
@@ -116,24 +140,28 @@ static void check_config(registries_checker_t *c, const node_t *config) {
     if (tls && !*text_at(tls, "cert_file") != !*text_at(tls, "key_file"))
         fail(c, tls, "cert_file and key_file are needed together");
     for (const node_t *n = first_in(tls); n && !c->err; n = n->next)
-        if (n != skip && *text_at(tls, n->key) && *n->text != '/')
+        if (has_suffix(n->key, "_file") && *text_at(tls, n->key) && *n->text != '/')
             fail(c, n, "must be an absolute path");
 }
 
 err_t registries_parse(arena_t *arena, const char *file, const char *text, registries_t *ret,
                        why_t *why) {
-    registries_checker_t c = {arena, file, why, ERR_OK};
+    registries_checker_t c = {arena, file, why, ERR_OK, {.arena = arena}};
     node_t *root;
     *ret = (registries_t){0};
-    err_t err = config_tree_parse(arena, file, text, strlen(text), &root, why);
+    err_t err = config_tree_parse_shared(arena, file, text, strlen(text), &root, why);
     if (err) return err;
-    check_map(&c, root, "mirrors configs proxy");
-    const registries_t r = {check_map(&c, node_get(root, "mirrors"), NULL),
-                            check_map(&c, node_get(root, "configs"), NULL),
-                            check_map(&c, node_get(root, "proxy"), "http https no_proxy")};
+    check_map(&c, root, "mirrors configs proxy auths");
+    if (first_in(node_get(root, "auths")))
+        note(&c, node_get(root, "auths"),
+             "this key has no effect, as in k3s; use configs.HOST.auth");
+    registries_t r = {check_map(&c, node_get(root, "mirrors"), NULL),
+                      check_map(&c, node_get(root, "configs"), NULL),
+                      check_map(&c, node_get(root, "proxy"), "http https no_proxy")};
     for (const node_t *n = first_in(r.mirrors); n; n = n->next) check_mirror(&c, n);
     for (const node_t *n = first_in(r.configs); n; n = n->next) check_config(&c, n);
     check_texts(&c, r.proxy, "http https no_proxy");
+    r.notes = c.notes.at;
     if (!c.err) *ret = r;
     return c.err;
 }
@@ -163,15 +191,14 @@ static void add_tls(const registries_t *r, const char *host, text_t *out) {
         text_add(out, "skip_verify = true\n");
 }
 
-static void add_endpoint(arena_t *arena, const registries_t *r, const node_t *mirror,
-                         const char *url, text_t *out) {
-    const node_t *rule = first_in(node_get(mirror, "rewrite"));
-    endpoint_t e = endpoint_of(arena, url);
+static void add_endpoint(arena_t *arena, const registries_t *r, const node_t *mirror, endpoint_t e,
+                         text_t *out) {
+    const char *prefix = prefix_of(arena, node_get(mirror, "rewrite"));
     text_t table = {.arena = arena};
     text_add(&table, "[host.");
     json_addf(&table, "'%s'",
               arena_printf(arena, "%s://%s%s%s%s", e.scheme, e.host, *e.path ? e.path : "/v2",
-                           rule ? "/" : "", rule ? prefix_of(arena, rule) : ""));
+                           prefix ? "/" : "", or_empty(prefix)));
     text_add(&table, "]\n");
     if (strstr(text_str(out), text_str(&table))) return; // TOML refuses a table twice
     text_addf(out, "%scapabilities = [\"pull\", \"resolve\"]\noverride_path = true\n", table.at);
@@ -199,8 +226,12 @@ void registries_hosts(const registries_t *r, const char *name, uint16_t local_po
                   local_port);
     else if (!first_in(node_get(mirror, "endpoint")))
         text_add(out, "[host]\n"); // containerd 1 ignores a file without this table
-    for (const node_t *n = first_in(node_get(mirror, "endpoint")); n; n = n->next)
-        add_endpoint(&arena, r, mirror, n->text, out);
+    for (const node_t *n = first_in(node_get(mirror, "endpoint")); n; n = n->next) {
+        endpoint_t e = endpoint_of(&arena, n->text);
+        add_endpoint(&arena, r, mirror, e, out);
+        e.scheme = "http"; // k3s means that on loopback, and earlier releases meant https
+        if (!strstr(n->text, "://") && is_loopback(e.host)) add_endpoint(&arena, r, mirror, e, out);
+    }
 }
 
 // ---- credentials --------------------------------------------------------------------------------

@@ -7,6 +7,7 @@
 
 typedef struct {
     const node_t *mirrors, *configs, *proxy; // maps; NULL: the file has none
+    const char *notes; // a line for each part of the file that has no effect; may be NULL
 } registries_t;
 
 // Checks everything but the files that it names. Errors name the file and the line.

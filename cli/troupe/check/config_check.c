@@ -173,6 +173,7 @@ static void check_registries(config_checker_t *c, const checked_actor_t *a) {
         add_once(&c->found.warnings,
                  arena_printf(c->arena, "%s:1: this file has no effect with containerdSocket\n",
                               args->registries_file));
+    add_once(&c->found.notes, or_empty(r.notes));
 }
 
 static void check_containerd_extra(config_checker_t *c, const checked_actor_t *a) {

@@ -5,14 +5,11 @@
 Test(registries, a_mistake_is_reported_with_its_line)
 {
     static const char *const rows[][2] = {
-        {"mirror: {}", "r.yaml:1: mirror: unknown key; allowed are mirrors configs proxy"},
         {"mirrors: [a]", "r.yaml:1: mirrors: must be a map"},
         {"mirrors:\n  https://a.test: {}", "r.yaml:2: https://a.test: must be a host"},
         {"mirrors: {..: {}}", "r.yaml:1: ..: must be a host"},
         {"mirrors: {a: {endpoint: b}}", "r.yaml:1: endpoint: must be a list"},
         {"mirrors:\n  a:\n    endpoint:\n    - ftp://b", "r.yaml:4: an endpoint must be a URL"},
-        {"mirrors: {a: {rewrite: {'^x/(.*)': y/$1}}}", "r.yaml:1: rewrite: only a prefix"},
-        {"configs: {a: {auth: {user: b}}}", "r.yaml:1: user: unknown key"},
         {"configs: {a: {auth: {password: [b]}}}", "r.yaml:1: password: must be one value"},
         {"configs: {'*': {auth: {password: b}}}", "r.yaml:1: auth: credentials need a host"},
         {"configs: {a: {tls: {ca_file: ca.crt}}}", "r.yaml:1: ca_file: must be an absolute path"},
@@ -73,4 +70,41 @@ Test(registries, a_file_of_k3s_becomes_the_configuration_of_containerd)
     cr_expect(streq(all[0], "A=b") && streq(all[1], "HTTPS_PROXY=http://p:3128") && !all[2]);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
+}
+
+Test(registries, parts_without_an_effect_give_notes)
+{
+    static const char *const rows[][2] = {
+        {"mirror: {}", "r.yaml:1: mirror: this key has no effect"},
+        {"auths: {a: {username: b}}", "r.yaml:1: auths: this key has no effect"},
+        {"configs:\n  a: {auth: {email: b}}", "r.yaml:2: email: this key has no effect"},
+        {"mirrors: {a: {rewrite: {'^x/(.*)': y/$1}}}", "r.yaml:1: rewrite: these rules have no"},
+        {"configs: {}\nauths: {}", ""},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        arena_t arena CLEANUP(arena_done) = {0};
+        registries_t r;
+        cr_assert_eq(registries_parse(&arena, "r.yaml", rows[i][0], &r, NULL), ERR_OK, "%zu", i);
+        cr_expect(*rows[i][1] ? has_prefix(or_empty(r.notes), rows[i][1]) : !r.notes, "%zu", i);
+    }
+}
+
+Test(registries, anchors_other_patterns_and_loopback_are_read_as_in_k3s)
+{
+    arena_t arena CLEANUP(arena_done) = {0};
+    text_t hosts = {.arena = &arena};
+    registries_t r;
+    cr_assert_eq(
+        registries_parse(&arena, "r.yaml",
+                         "mirrors:\n  a: &m {endpoint: ['localhost:5000', 127.0.0.1.test]}\n"
+                         "  b: {<<: *m, rewrite: {'(^.+$)': 'hub/${1}'}}\n  c: *m",
+                         &r, NULL),
+        ERR_OK);
+    registries_hosts(&r, "b", 0, &hosts);
+    const char *secure = strstr(hosts.at, "https://localhost:5000/v2/hub");
+    cr_expect(secure && strstr(secure, "http://localhost:5000/v2/hub"), "%s", hosts.at);
+    cr_expect_null(strstr(hosts.at, "http://127"), "%s", hosts.at);
+    registries_hosts(&r, "c", 0, &hosts);
+    cr_expect(strstr(hosts.at, "https://localhost:5000/v2\""), "%s", hosts.at);
+    cr_expect_neq(registries_parse(&arena, "r.yaml", "mirrors: &m {a: *m}", &r, NULL), ERR_OK);
 }
