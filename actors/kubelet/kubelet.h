@@ -41,6 +41,7 @@ enum { KUBELET_TRASH_DEFAULT_MS = 24 * 60 * 60 * 1000 };
 typedef struct {
     const char *node_ip;    // default: the address of the default route's interface
     const char *node_ipv6;  // with dual stack; default: an address of the device that has node_ip
+    const char *external_ip; // where clients outside reach the node; default: none
     const char *hostname;   // default: the node's name
     const char *data_dir;   // default /var/lib/troupe
     const char *run_dir;    // default /run/troupe

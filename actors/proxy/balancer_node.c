@@ -5,6 +5,7 @@
 #include "runtime/client/load_balancer.h"
 #include "runtime/format/ip.h"
 #include "runtime/linux/neighbours.h"
+#include "runtime/linux/own_address.h"
 #include "runtime/retry/backoff.h"
 #include <errno.h>
 #include <netinet/in.h>
@@ -39,19 +40,60 @@ static bool has_family(const Core__ServiceSpec *spec, ip_family_t family) {
 }
 
 static void find_taken_ports(balancer_node_t *self, actor_t *me, const Core__Service *service,
-                             ip_family_t family, map_t *taken) {
-    const char *node_ip = self->node_ips[family];
-    if (!*node_ip || !has_family(service->spec, family)) return;
+                             const char *ip, map_t taken[static IP_V6 + 1]) {
+    ip_family_t family = ip_parse(ip).family;
+    if (!family || !has_family(service->spec, family)) return;
     for (size_t i = 0; i < service->spec->n_ports; i++) {
         const Core__ServicePort *port = service->spec->ports[i];
-        if (!is_port_taken(node_ip, port)) continue;
+        if (!is_port_taken(ip, port)) continue;
         const char *name = load_balancer_port_name(actor_arena(me), port->port, port->protocol);
-        map_put(taken, name, self);
-        if (!map_get(&self->taken_ports[family], name))
+        const char *key =
+            ip == self->node_ips[family] ? name : arena_printf(actor_arena(me), "%s %s", ip, name);
+        map_put(&taken[family], key, self);
+        if (!map_get(&self->taken_ports[family], key))
             WARN(self, me, service, "PortInUse",
                  "node %s does not serve port %s on %s: a program of that machine listens on it",
-                 self->recorder.host, name, node_ip);
+                 self->recorder.host, name, ip);
     }
+}
+
+balancer_other_ips_t balancer_node_find_other_ips(arena_t *arena, const char *node_ipv4,
+                                                  const char *node_ipv6) {
+    balancer_other_ips_t found = {0};
+    size_t held_len;
+    const char **held = netlink_locals_of(arena, BALANCER_ADDRESS_LABEL, &held_len);
+    for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
+        const own_addresses_t all = own_addresses(arena, family);
+        for (size_t i = 0, max = found.len + BALANCER_OTHER_IPS_MAX; i < all.len && found.len < max;
+             i++) {
+            const char *ip = all.at[i].ip;
+            if (all.at[i].is_usable && !streq(ip, node_ipv4) && !streq(ip, node_ipv6) &&
+                !str_list_has(held, held_len, ip))
+                found.at[found.len++] = ip;
+        }
+    }
+    return found;
+}
+
+// Returns true if they have changed.
+static bool refresh_other_ips(balancer_node_t *self, bool is_wanted) {
+    arena_t next = {0};
+    balancer_other_ips_t found = {0};
+    if (is_wanted)
+        found = balancer_node_find_other_ips(&next, self->node_ips[IP_V4], self->node_ips[IP_V6]);
+    bool has_changed = found.len != self->other_ips.len;
+    for (size_t i = 0; i < found.len && !has_changed; i++)
+        has_changed = !streq(found.at[i], self->other_ips.at[i]);
+    arena_done(&self->other_ips_arena);
+    self->other_ips_arena = next;
+    self->other_ips = found;
+    return has_changed;
+}
+
+static bool has_service_on_nodes(records_t services) {
+    for (size_t i = 0; i < services.len; i++)
+        if (load_balancer_is_on_nodes(RECORD_AS(Core__Service, services.at[i]))) return true;
+    return false;
 }
 
 // Takes `taken`. Returns true if it differs from the ports before.
@@ -180,19 +222,22 @@ bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services
     map_t taken[IP_V6 + 1] = {0};
     int64_t pause_ms = self->pause_ms;
     bool is_in_use = settle_addresses(self, me, services);
+    bool has_changed =
+        refresh_other_ips(self, self->serves_all_addresses && has_service_on_nodes(services));
     for (size_t i = 0; i < services.len; i++) {
         const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
         if (!load_balancer_is_on_nodes(service)) continue;
         is_in_use = true;
         for (ip_family_t family = IP_V4; family <= IP_V6; family++)
-            find_taken_ports(self, me, service, family, &taken[family]);
+            find_taken_ports(self, me, service, self->node_ips[family], taken);
+        for (size_t k = 0; k < self->other_ips.len; k++)
+            find_taken_ports(self, me, service, self->other_ips.at[k], taken);
     }
     if (!is_in_use) self->pause_ms = 0;
     if (is_in_use && !self->pause_ms) self->pause_ms = PAUSE_FIRST_MS;
     if (is_in_use && (self->is_due || self->pause_ms != pause_ms))
         actor_timer(me, self->timer_tag, self->pause_ms);
     self->is_dirty = self->is_due = false;
-    bool has_changed = false;
     for (ip_family_t family = IP_V4; family <= IP_V6; family++)
         has_changed |= replace_taken_ports(&self->taken_ports[family], &taken[family]);
     return has_changed;
@@ -214,6 +259,7 @@ void balancer_node_start(balancer_node_t *self, const char *node, uint64_t first
 void balancer_node_stop(balancer_node_t *self) {
     map_done(&self->closing);
     map_done(&self->closed);
+    arena_done(&self->other_ips_arena);
     if (!self->timer_tag) return;
     recorder_done(&self->recorder);
     netlink_destroy(&self->netlink);

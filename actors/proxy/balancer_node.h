@@ -12,13 +12,26 @@
 #define BALANCER_ADDRESS_LABEL "lo:lb"
 enum { BALANCER_NODE_TAGS = 2 };
 
+enum { BALANCER_OTHER_IPS_MAX = 4 }; // of each family; each multiplies the rules of a port
+typedef struct {
+    const char *at[2 * BALANCER_OTHER_IPS_MAX];
+    size_t len;
+} balancer_other_ips_t;
+// Returns the machine's addresses for the setting loadBalancerAddresses=all, beside those of its
+// Node object. In the arena.
+balancer_other_ips_t balancer_node_find_other_ips(arena_t *arena, const char *node_ipv4,
+                                                  const char *node_ipv6);
+
 typedef struct {
     uint64_t timer_tag; // 0: not started
     recorder_t recorder;
     netlink_t *netlink; // NULL until an address is first changed
     int arp_fd;
     const char *node_ips[IP_V6 + 1]; // by family; borrowed during balancer_node_settle
-    map_t taken_ports[IP_V6 + 1];    // by family: "80/TCP"
+    map_t taken_ports[IP_V6 + 1];    // by family, as in proxy_objects_t
+    bool serves_all_addresses;       // the proxy sets it
+    balancer_other_ips_t other_ips;  // in `other_ips_arena`
+    arena_t other_ips_arena;
     bool is_dirty; // the proxy sets it when such a service or the node's address changes
     bool is_due;   // the timer has rung
     int64_t pause_ms;
@@ -31,8 +44,8 @@ typedef struct {
 void balancer_node_start(balancer_node_t *self, const char *node, uint64_t first_tag);
 void balancer_node_stop(balancer_node_t *self); // also without a start
 bool balancer_node_on_timer(balancer_node_t *self, actor_t *me, uint64_t tag);
-// `services` are those of load_balancer_index. Returns true if `taken_ports` has changed.
-// An address is "" if the node has none.
+// `services` are those of load_balancer_index. Returns true if `taken_ports` or
+// `other_ips` have changed. An address is "" if the node has none.
 bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services,
                           const char *node_ipv4, const char *node_ipv6);
 

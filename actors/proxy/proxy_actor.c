@@ -127,7 +127,7 @@ static void routes_changed(void *arg, const record_t *was, const record_t *is) {
 
 static void settings_changed(void *arg, const record_t *was, const record_t *is) {
     proxy_t *self = arg;
-    self->routes.is_dirty = self->rules_dirty = true;
+    self->routes.is_dirty = self->rules_dirty = self->balancer.is_dirty = true;
 }
 
 // ---- the node and its cluster ------------------------------------------------------------------
@@ -192,7 +192,9 @@ static size_t families_of(const proxy_t *self, proxy_objects_t ret_families[PROX
                                   ip_parse(self->dns_ip).family == family ? self->dns_ip : NULL,
                               .is_ipv6 = i,
                               .zone = own_zone(self),
-                              .taken_ports = &self->balancer.taken_ports[family]};
+                              .taken_ports = &self->balancer.taken_ports[family],
+                              .other_ips = self->balancer.other_ips.at,
+                              .other_ips_len = self->balancer.other_ips.len};
     }
     return self->iptables[1].phase == IPTABLES_UNUSED ? 1 : PROXY_FAMILIES;
 }
@@ -345,6 +347,7 @@ static void write_iptables(actor_t *me, proxy_t *self) {
         views[i].is_in_nftables = self->uses_nftables && self->nft.has_table;
         views[i].announced_ips = announced;
         views[i].announced_ips_len = announced_len;
+        views[i].ingress_ip = ip_print(arena, self->held.settings.ingress.address);
         iptables_sync_write(&self->iptables[i], me, &views[i]);
     }
     flow_sweep_prepare(&self->flows, views, len);
@@ -400,6 +403,7 @@ static void read_addresses(actor_t *me, proxy_t *self) {
     if (self->addresses_fd >= 0) (void)netlink_watch_read(self->addresses_fd);
     const ip_t *ips = netlink_own_addresses(actor_arena(me), &len);
     if (!ips) return;
+    self->balancer.is_dirty |= self->balancer.serves_all_addresses;
     vec_reset(&self->flows.own_ips);
     for (size_t i = 0; i < len; i++) vec_push(&self->flows.own_ips, ips[i]);
     free(self->dns_ip);
@@ -449,6 +453,7 @@ static void settle(actor_t *me) {
                                                 both_ranges(self, arena, service_range),
                                                 self->nodes, &settings});
     compare_surroundings(self, arena, uses_nftables);
+    self->balancer.serves_all_addresses = settings.balances_all_addresses;
     if (balancer_node_settle(&self->balancer, me,
                              informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY),
                              own_ip(self, IP_V4), own_ip(self, IP_V6)))

@@ -424,6 +424,11 @@ static void close_announced_ips(build_t *b) {
         if (ip_is_v6(v->announced_ips[i]) != v->is_ipv6) continue;
         of[i].chain = chain_name(b->arena, "KUBE-FW-", v->announced_ips[i]);
         map_put(&by_ip, v->announced_ips[i], &of[i]);
+        if (streq(v->announced_ips[i], or_empty(v->ingress_ip)))
+            text_addf(&of[i].open_ports,
+                      "-A %s -p tcp -m conntrack --ctorigdstport 80 -j RETURN\n"
+                      "-A %s -p tcp -m conntrack --ctorigdstport 443 -j RETURN\n",
+                      of[i].chain, of[i].chain);
     }
     for (size_t i = 0; map_len(&by_ip) && i < v->ports_len; i++)
         for (size_t k = 0; k < v->ports[i].external_ips_len; k++)

@@ -64,6 +64,7 @@ typedef struct {
     // Addresses of the load balancers' range, of both families, sorted. A node may hold them.
     const char *const *announced_ips;
     size_t announced_ips_len;
+    const char *ingress_ip; // the one of them that has the ports 80 and 443; may be NULL
 } proxy_view_t;
 enum { PROXY_FAMILIES = 2 }; // IPv4, then IPv6
 

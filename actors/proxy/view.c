@@ -175,20 +175,25 @@ static const char *cluster_ip_of(const proxy_objects_t *o, const Core__Service *
     return ip || s->spec->n_clusterips < 2 ? ip : address_of(o, s->spec->clusterips[1], arena);
 }
 
-static bool is_on_this_node(const proxy_objects_t *o, const Core__Service *s,
-                            const Core__ServicePort *p, bool keeps_ports, arena_t *arena) {
-    if (!load_balancer_is_on_nodes(s)) return false;
+// Returns the name of the port if the nodes serve it on their addresses, else NULL.
+static const char *port_on_nodes(const Core__Service *s, const Core__ServicePort *p,
+                                 bool keeps_ports, arena_t *arena) {
+    if (!load_balancer_is_on_nodes(s)) return NULL;
     const char *name = load_balancer_port_name(arena, p->port, p->protocol);
-    return (keeps_ports || load_balancer_lists_port(s, name)) &&
-           !(o->taken_ports && map_get(o->taken_ports, name));
+    return keeps_ports || load_balancer_lists_port(s, name) ? name : NULL;
+}
+
+static bool is_taken(const proxy_objects_t *o, const char *key) {
+    return o->taken_ports && map_get(o->taken_ports, key);
 }
 
 // A load balancer with the mode Proxy must see the traffic itself.
 static void fill_external_ips(const proxy_objects_t *o, const Core__Service *s,
-                              bool is_on_node, arena_t *arena, proxy_port_t *port) {
+                              const char *port_name, arena_t *arena, proxy_port_t *port) {
     const Core__LoadBalancerStatus *balancer = s->status ? s->status->loadbalancer : NULL;
     size_t ingress_len = balancer ? balancer->n_ingress : 0, len = 0;
-    const char **ips = ARENA_ARRAY(arena, const char *, s->spec->n_externalips + ingress_len + 1);
+    const char **ips = ARENA_ARRAY(arena, const char *,
+                                   s->spec->n_externalips + ingress_len + o->other_ips_len + 1);
     for (size_t i = 0; i < s->spec->n_externalips; i++)
         if ((ips[len] = address_of(o, s->spec->externalips[i], arena))) len++;
     size_t own_len = len;
@@ -196,7 +201,12 @@ static void fill_external_ips(const proxy_objects_t *o, const Core__Service *s,
         if (!streq(or_empty(balancer->ingress[i]->ipmode), "Proxy") &&
             (ips[len] = address_of(o, balancer->ingress[i]->ip, arena)))
             len++;
-    if (is_on_node && (ips[len] = address_of(o, o->node_ip, arena))) len++;
+    if (port_name && !is_taken(o, port_name) && (ips[len] = address_of(o, o->node_ip, arena)))
+        len++;
+    for (size_t i = 0; port_name && i < o->other_ips_len; i++)
+        if (!is_taken(o, arena_printf(arena, "%s %s", o->other_ips[i], port_name)) &&
+            (ips[len] = address_of(o, o->other_ips[i], arena)))
+            len++;
     port->external_ips = ips;
     port->external_ips_len = len;
     port->balancer_ips_len = len - own_len;
@@ -253,7 +263,7 @@ static proxy_port_t view_port(const proxy_objects_t *o, const Core__Service *s,
     port.protocol = lower(arena, is_empty(p->protocol) ? "TCP" : p->protocol);
     port.port = (uint16_t)p->port;
     port.node_port = p->nodeport > 0 && p->nodeport <= UINT16_MAX ? (uint16_t)p->nodeport : 0;
-    fill_external_ips(o, s, is_on_this_node(o, s, p, keeps_ports, arena), arena, &port);
+    fill_external_ips(o, s, port_on_nodes(s, p, keeps_ports, arena), arena, &port);
     port.endpoints_len = collect(o, slices, p, USE_READY, arena, &port.endpoints);
     if (!port.endpoints_len)
         port.endpoints_len = collect(o, slices, p, USE_TERMINATING, arena, &port.endpoints);

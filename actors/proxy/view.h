@@ -17,6 +17,10 @@ typedef struct {
     bool is_ipv6;       // the family of the view, and of the address and the ranges above
     const char *zone;   // of this node; NULL or "": none
     const map_t *taken_ports; // "80/TCP" that programs of the machine listen on; may be NULL
+    // Further addresses of the node at which load balancers serve, of any family. The keys of their
+    // taken ports are "ADDRESS 80/TCP".
+    const char *const *other_ips;
+    size_t other_ips_len;
 } proxy_objects_t;
 
 // An endpoint gets traffic when it is ready; when none of a port is, those that still serve while

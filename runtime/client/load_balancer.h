@@ -12,6 +12,9 @@
 #define LOAD_BALANCER_ON_NODES     "NodeAddresses"
 #define LOAD_BALANCER_ANNOUNCED    "Announced"
 #define LOAD_BALANCER_ANNOUNCED_BY "announced by node "
+// The Service that has the setting ingressAddress.
+#define LOAD_BALANCER_OF_INGRESS_NAME "troupe-ingress"
+#define LOAD_BALANCER_OF_INGRESS      "kube-system/" LOAD_BALANCER_OF_INGRESS_NAME
 
 const Meta__Condition *load_balancer_condition(const Core__Service *service); // or NULL
 // Returns true if each node serves the service's ports on its own address.

@@ -41,6 +41,8 @@ static balancer_candidate_t node_of(const record_t *record) {
         ip_t ip = ip_parse(node->status->addresses[i]->address);
         if (ip.family && streq(or_empty(node->status->addresses[i]->type), "InternalIP"))
             *(ip.family == IP_V4 ? &found.ip : &found.ipv6) = ip;
+        if (ip.family && streq(or_empty(node->status->addresses[i]->type), "ExternalIP"))
+            found.external = ip;
     }
     return found;
 }
@@ -62,7 +64,8 @@ static void on_service(void *arg, const record_t *was, const record_t *is) {
 static void on_node(void *arg, const record_t *was, const record_t *is) {
     if (!was || !is || node_of(was).is_eligible != node_of(is).is_eligible ||
         ip_compare(node_of(was).ip, node_of(is).ip) ||
-        ip_compare(node_of(was).ipv6, node_of(is).ipv6))
+        ip_compare(node_of(was).ipv6, node_of(is).ipv6) ||
+        ip_compare(node_of(was).external, node_of(is).external))
         controller_touch(arg, KEY);
 }
 
@@ -163,6 +166,13 @@ static void sync(controller_t *c, const char *key) {
             controller_event(c, controller_kind(c, SERVICES), service,
                              streq(condition->status, "True") ? EVENT_NORMAL : EVENT_WARNING,
                              condition->reason, "%s", condition->message);
+        if (plan.at[i].unmet_wish)
+            controller_event(c, controller_kind(c, SERVICES), service, EVENT_WARNING,
+                             "AddressNotAvailable",
+                             "an annotation asks for %.100s, but the service has got another "
+                             "address; it must be free, and in the range of `troupe config set "
+                             "loadBalancer=RANGE`",
+                             plan.at[i].unmet_wish);
     }
 }
 

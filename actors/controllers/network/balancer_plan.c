@@ -1,4 +1,5 @@
 #include "actors/controllers/network/balancer_plan.h"
+#include "actors/controllers/network/balancer_wishes.h"
 #include "actors/controllers/network/endpoints_plan.h"
 #include "runtime/api/shares.h"
 #include "runtime/base/hash.h"
@@ -10,6 +11,7 @@ typedef struct {
     map_t port_owners;    // "80/TCP" or "ADDRESS 80/TCP" -> "service ns/name"
     map_t address_owners; // address -> the first Core__Service that has it
     map_t kept_addresses; // a service that gains a family must not take one of them
+    map_t shared;         // "FAMILY KEY" -> the first address of Services with that sharing key
     map_t host_ports;     // "80/TCP" -> host_port_user_t
     struct {
         size_t range;
@@ -53,7 +55,8 @@ static bool can_serve(const balancer_view_t *view, const Core__Service *s,
 
 static const balancer_candidate_t *node_with(const balancer_view_t *view, ip_t ip) {
     for (size_t i = 0; ip.family != IP_NONE && i < view->nodes_len; i++)
-        if (!ip_compare(view->nodes[i].ip, ip) || !ip_compare(view->nodes[i].ipv6, ip))
+        if (!ip_compare(view->nodes[i].ip, ip) || !ip_compare(view->nodes[i].ipv6, ip) ||
+            !ip_compare(view->nodes[i].external, ip))
             return &view->nodes[i];
     return NULL;
 }
@@ -170,10 +173,14 @@ static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Servic
     for (size_t i = 0; i < view->nodes_len && result.ips_len < BALANCER_NODE_ADDRESSES_MAX; i++) {
         const balancer_candidate_t *node = &view->nodes[i];
         if (only ? only != node : !can_serve(view, s, node)) continue;
-        if (has_family(s, "IPv4") && node->ip.family)
-            result.ips[result.ips_len++] = ip_print(p->arena, node->ip);
-        if (has_family(s, "IPv6") && node->ipv6.family)
-            result.ips[result.ips_len++] = ip_print(p->arena, node->ipv6);
+        const ip_t own[] = {node->ip, node->ipv6};
+        for (size_t k = 0; k < LENGTH_OF(own); k++) {
+            if (!own[k].family || !has_family(s, ip_family_name(own[k].family))) continue;
+            const char *ip =
+                ip_print(p->arena,
+                         node->external.family == own[k].family ? node->external : own[k]);
+            if (!str_list_has(result.ips, result.ips_len, ip)) result.ips[result.ips_len++] = ip;
+        }
     }
     return result;
 }
@@ -182,7 +189,8 @@ static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Servic
 
 static bool is_assignable(const balancer_view_t *view, ip_t ip) {
     return address_pool_contains(&view->settings.pool, ip) && !node_with(view, ip) &&
-           ip_compare(ip, ip_parse(view->api_address));
+           ip_compare(ip, ip_parse(view->api_address)) &&
+           ip_compare(ip, view->settings.ingress.address);
 }
 
 // Returns the address of a family that the service has and may keep, or IP_NONE.
@@ -225,13 +233,6 @@ static ip_t next_free_address(balancer_planner_t *p, ip_family_t family) {
     return (ip_t){0};
 }
 
-// Services of one namespace share an address if each names it, as for TCP and UDP. With the policy
-// Local they could need different nodes.
-static bool may_share(const Core__Service *a, const Core__Service *b) {
-    return !is_empty(a->spec->loadbalancerip) && !is_empty(b->spec->loadbalancerip) &&
-           streq(a->metadata->namespace_, b->metadata->namespace_) && !is_local(a) && !is_local(b);
-}
-
 static int common_bits(ip_t a, ip_t b) {
     int bits = 0;
     while (bits < 8 * (int)ip_len(a) && !((a.at[bits / 8] ^ b.at[bits / 8]) & 0x80 >> bits % 8))
@@ -263,21 +264,47 @@ static const balancer_result_t range_full = {
     .message =
         "all addresses are in use; add a range with `troupe config set loadBalancer=RANGE,RANGE`"};
 
+static bool has_free_ports(balancer_planner_t *p, const Core__Service *s, const char *address) {
+    for (size_t i = 0; i < s->spec->n_ports; i++)
+        if (map_get(&p->port_owners, arena_printf(p->arena, "%s %s", address,
+                                                  port_name(p->arena, s->spec->ports[i]))))
+            return false;
+    return true;
+}
+
+static bool is_open_to(balancer_planner_t *p, const Core__Service *s, ip_t ip, bool is_kept) {
+    const char *address = ip_print(p->arena, ip);
+    const Core__Service *other = map_get(&p->address_owners, address);
+    if (!other && !is_kept) other = map_get(&p->kept_addresses, address);
+    return ip.family && is_assignable(p->view, ip) &&
+           (!other || other == s ||
+            (balancer_wishes_may_share(other, s) && has_free_ports(p, s, address)));
+}
+
+static const char *sharing_key(balancer_planner_t *p, const Core__Service *s, ip_family_t family) {
+    return arena_printf(p->arena, "%d %s", family, balancer_wishes_sharing_key(s));
+}
+
+// Earlier releases ignored annotations. So a Service whose wish cannot be met gets another address.
+static ip_t choose_address(balancer_planner_t *p, const Core__Service *s, ip_family_t family) {
+    ip_t wish = balancer_wishes_address(s, family), kept = kept_address(p->view, s, family);
+    ip_t shared = ip_parse(map_get(&p->shared, sharing_key(p, s, family)));
+    if (is_open_to(p, s, wish, !ip_compare(wish, kept))) return wish;
+    if (is_open_to(p, s, kept, true)) return kept;
+    return is_open_to(p, s, shared, false) ? shared : next_free_address(p, family);
+}
+
 // Takes an address of the family. The result has no reason, or says why there is none. `*ret_first`
 // is set if another service has the address.
 static balancer_result_t take_address(balancer_planner_t *p, const Core__Service *s,
                                       ip_family_t family, const char **ret_address,
                                       const Core__Service **ret_first) {
     ip_t ip = ip_parse(s->spec->loadbalancerip);
-    if (ip.family != family) {
-        ip = kept_address(p->view, s, family);
-        if (!ip.family || map_get(&p->address_owners, ip_print(p->arena, ip)))
-            ip = next_free_address(p, family);
-    }
+    if (ip.family != family) ip = choose_address(p, s, family);
     if (ip.family == IP_NONE) return range_full;
     const char *address = *ret_address = ip_print(p->arena, ip);
     const Core__Service *first = map_get(&p->address_owners, address);
-    if (first && !may_share(first, s))
+    if (first && !balancer_wishes_may_share(first, s))
         return (balancer_result_t){"AddressNotAvailable",
                                    arena_printf(p->arena, "loadBalancerIP %s is used by %s",
                                                 address, service_label(p->arena, first))};
@@ -287,6 +314,8 @@ static balancer_result_t take_address(balancer_planner_t *p, const Core__Service
         *ret_first = first;
     else
         map_put(&p->address_owners, address, (void *)s);
+    if (*balancer_wishes_sharing_key(s) && !map_get(&p->shared, sharing_key(p, s, family)))
+        map_put(&p->shared, sharing_key(p, s, family), (void *)address);
     return (balancer_result_t){0};
 }
 
@@ -295,6 +324,12 @@ static bool can_have_named(const balancer_view_t *view, const Core__Service *s) 
     ip_t named = ip_parse(s->spec->loadbalancerip);
     return is_empty(s->spec->loadbalancerip) ||
            (is_assignable(view, named) && has_family(s, ip_family_name(named.family)));
+}
+
+static const char *announcement(const balancer_planner_t *p, const Core__Service *s, ip_t ip) {
+    const char *node = choose_announcer(p->view, s, ip);
+    return *node ? arena_printf(p->arena, LOAD_BALANCER_ANNOUNCED_BY "%s", node)
+                 : "no node has a ready endpoint yet";
 }
 
 static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service *s) {
@@ -323,10 +358,30 @@ static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service
                                    "the range of load balancers lacks the service's family; add a "
                                    "range with `troupe config set loadBalancer=RANGE,RANGE`"};
     // Services that share an address must choose the same node.
-    const char *node = choose_announcer(p->view, leader, *wish ? named : ip_parse(result.ips[0]));
-    result.message = *node ? arena_printf(p->arena, LOAD_BALANCER_ANNOUNCED_BY "%s", node)
-                           : "no node has a ready endpoint yet";
+    result.message = announcement(p, leader, *wish ? named : ip_parse(result.ips[0]));
     return result;
+}
+
+static bool is_of_ingress(const Core__Service *s) {
+    return streq(s->metadata->namespace_, "kube-system") &&
+           streq(s->metadata->name, LOAD_BALANCER_OF_INGRESS_NAME) &&
+           streq(or_empty(s->spec->loadbalancerclass), LOAD_BALANCER_CLASS);
+}
+
+// This address needs no range, and no other Service gets it.
+static balancer_result_t plan_ingress(const balancer_planner_t *p, const Core__Service *s) {
+    ip_t ip = p->view->settings.ingress.address;
+    if (!ip.family || ip_compare(ip, ip_parse(s->spec->loadbalancerip)))
+        return (balancer_result_t){0};
+    if (node_with(p->view, ip) || !ip_compare(ip, ip_parse(p->view->api_address)))
+        return (balancer_result_t){.reason = "AddressNotAvailable",
+                                   .message = "ingressAddress belongs to a node or to the API; "
+                                              "choose a free address"};
+    const char *address = ip_print(p->arena, ip);
+    return (balancer_result_t){.reason = LOAD_BALANCER_ANNOUNCED,
+                               .message = announcement(p, s, ip),
+                               .ips = arena_dup(p->arena, &address, sizeof address),
+                               .ips_len = 1};
 }
 
 // ---- the status ---------------------------------------------------------------------------------
@@ -367,6 +422,19 @@ static bool has_addresses(const Core__Service *s, const Core__LoadBalancerStatus
                : !ingress_len(s);
 }
 
+static const char *unmet_wish(arena_t *arena, const Core__Service *s,
+                              const balancer_result_t *result) {
+    size_t met = 0;
+    if (!is_served(result) || !*balancer_wishes_text(s)) return NULL;
+    for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
+        ip_t wish = balancer_wishes_address(s, family);
+        if (wish.family && !str_list_has(result->ips, result->ips_len, ip_print(arena, wish)))
+            return balancer_wishes_text(s);
+        met += wish.family != IP_NONE;
+    }
+    return met ? NULL : balancer_wishes_text(s);
+}
+
 static void add_action(const balancer_planner_t *p, const Core__Service *s,
                        const balancer_result_t *result, balancer_plan_t *plan) {
     const Meta__Condition *old = load_balancer_condition(s);
@@ -383,7 +451,8 @@ static void add_action(const balancer_planner_t *p, const Core__Service *s,
             status->conditions[status->n_conditions++] = s->status->conditions[i];
     Meta__Condition *condition = result->reason ? condition_of(p, old, result) : NULL;
     if (condition) status->conditions[status->n_conditions++] = condition;
-    plan->at[plan->len++] = (balancer_action_t){s, status, is_same ? NULL : condition};
+    plan->at[plan->len++] =
+        (balancer_action_t){s, status, is_same ? NULL : condition, unmet_wish(p->arena, s, result)};
 }
 
 // ---- all services -------------------------------------------------------------------------------
@@ -420,6 +489,11 @@ static bool reserve_addresses(balancer_planner_t *p, const Core__Service *s) {
         map_put(&p->kept_addresses, ip_print(p->arena, ip), (void *)s);
         keeps = true;
     }
+    for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
+        ip_t wish = balancer_wishes_address(s, family);
+        keeps &=
+            !is_assignable(p->view, wish) || !ip_compare(wish, kept_address(p->view, s, family));
+    }
     ip_family_t named = ip_parse(s->spec->loadbalancerip).family;
     return keeps && (!named || kept_address(p->view, s, named).family);
 }
@@ -428,7 +502,8 @@ static int rank_of(balancer_planner_t *p, const Core__Service *s) {
     bool has_pool = p->view->settings.pool.len;
     if (has_pool ? reserve_addresses(p, s) : load_balancer_keeps_ports(p->arena, s)) return 0;
     // A service whose ports have changed comes before those that wait for one of them.
-    return (has_pool ? !is_empty(s->spec->loadbalancerip) : load_balancer_is_on_nodes(s)) ? 1 : 2;
+    bool names = !is_empty(s->spec->loadbalancerip) || *balancer_wishes_text(s);
+    return (has_pool ? names : load_balancer_is_on_nodes(s)) ? 1 : 2;
 }
 
 // ---- shares of a full pool ----------------------------------------------------------------------
@@ -458,8 +533,10 @@ static const share_item_t *charge(const balancer_planner_t *p, const Core__Servi
             !pool_has_family(&p->view->settings.pool, family))
             continue;
         ip_t ip = named.family == family ? named : kept_address(p->view, s, family);
+        if (!ip.family && *balancer_wishes_sharing_key(s)) ip = balancer_wishes_address(s, family);
         const share_item_t *first = ip.family ? map_get(payers, ip_print(p->arena, ip)) : NULL;
-        if (first && named.family == family) {
+        if (first && (named.family == family || *balancer_wishes_text(s) ||
+                      *balancer_wishes_sharing_key(s))) {
             payer = first;
             continue;
         }
@@ -519,6 +596,11 @@ void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t 
     for (size_t i = 0; i < view->services_len; i++) {
         const Core__Service *s = view->services[i];
         if (!s->spec) continue;
+        if (is_of_ingress(s)) {
+            const balancer_result_t result = plan_ingress(&p, s);
+            if (result.reason || load_balancer_condition(s)) add_action(&p, s, &result, ret_plan);
+            continue;
+        }
         if (is_ours(view, s)) {
             claims[len++] = (balancer_claim_t){s, rank_of(&p, s),
                                                time_wall_ms(s->metadata->creationtimestamp), i};
@@ -539,5 +621,6 @@ void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t 
     map_done(&p.port_owners);
     map_done(&p.address_owners);
     map_done(&p.kept_addresses);
+    map_done(&p.shared);
     map_done(&p.host_ports);
 }

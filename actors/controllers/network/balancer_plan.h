@@ -15,6 +15,7 @@ typedef struct {
     ip_t ip;          // IPv4; IP_NONE: it has none
     bool is_eligible; // ready, and not excluded from load balancers by its label
     ip_t ipv6;        // IP_NONE: it has none
+    ip_t external;    // listed in place of the node's own address of that family; IP_NONE: none
 } balancer_candidate_t;
 
 typedef struct {
@@ -37,6 +38,7 @@ typedef struct {
     const Core__Service *service;
     Core__ServiceStatus *status;
     const Meta__Condition *new_condition; // NULL: it stays as it is, or is removed
+    const char *unmet_wish;               // the addresses of an annotation that it lacks; or NULL
 } balancer_action_t;
 typedef struct {
     balancer_action_t *at; // only for services whose status changes

@@ -5,6 +5,7 @@
 // that a refused write delays no other.
 #include "actors/controllers/network/ingress_status.h"
 #include "actors/controllers/rows.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/ingress/ingress_plan.h"
 #include "runtime/api/message/repeated.h"
@@ -13,6 +14,7 @@
 #include "runtime/client/ingress_follow.h"
 #include "runtime/client/records.h"
 #include "runtime/crypto/server_pair.h"
+#include "runtime/format/json_writer.h"
 
 #define ALL "all"
 enum {
@@ -70,6 +72,7 @@ static void on_named(void *arg, const record_t *was, const record_t *is) {
 
 static void on_service(void *arg, const record_t *was, const record_t *is) {
     on_named(arg, was, is);
+    if (streq((is ? is : was)->key, LOAD_BALANCER_OF_INGRESS)) touch_all(arg);
     if (ingress_follow_is_port_owner(was) != ingress_follow_is_port_owner(is)) touch_all(arg);
 }
 
@@ -98,11 +101,13 @@ static void start(controller_t *c) {
 
 // ---- the view -----------------------------------------------------------------------------------
 
-static bool is_on(controller_t *c) {
+static network_settings_t settings_of(controller_t *c) {
     const record_t *r = informer_get(controller_cache(c, CONFIGMAPS), NETWORK_SETTINGS_NAMESPACE,
                                      NETWORK_SETTINGS_NAME);
-    return network_settings_of(r ? RECORD_AS(Core__ConfigMap, r) : NULL).has_ingress;
+    return network_settings_of(r ? RECORD_AS(Core__ConfigMap, r) : NULL);
 }
+
+static bool is_on(controller_t *c) { return settings_of(c).has_ingress; }
 
 static const Core__Service *find_service(void *arg, const char *key) {
     const record_t *r = informer_get_key(controller_cache(arg, SERVICES), key);
@@ -181,11 +186,14 @@ static const record_t *port_owner(controller_t *c) {
 static Networking__IngressStatus *wanted_status(controller_t *c) {
     arena_t *arena = controller_arena(c);
     if (port_owner(c)) return ingress_status_of(arena, NULL, 0);
+    const Core__Service *holder = find_service(c, LOAD_BALANCER_OF_INGRESS);
+    if (holder && *load_balancer_announcer(holder))
+        return ingress_status_at(arena, or_empty(holder->spec->loadbalancerip));
     records_t all = informer_all(controller_cache(c, NODES));
     return ingress_status_of(arena, records_objects(arena, all), all.len);
 }
 
-// ---- the class and the list of certificates -----------------------------------------------------
+// ---- the class, the address and the list of certificates ----------------------------------------
 
 static void sync_class(controller_t *c) {
     arena_t *arena = controller_arena(c);
@@ -201,6 +209,33 @@ static void sync_class(controller_t *c) {
         MSG_NEW(arena, Networking__IngressClassSpec, networking__ingress_class_spec__descriptor);
     class->spec->controller = INGRESS_CONTROLLER;
     controller_create(c, &ingressclass_kind, &class->base);
+}
+
+// The load balancer moves the address between the nodes. The label keeps the proxies from writing
+// rules for the Service, so the packets reach HAProxy.
+static void sync_address(controller_t *c) {
+    arena_t *arena = controller_arena(c);
+    const ip_t ip = settings_of(c).ingress.address;
+    const char *address = is_on(c) ? ip_print(arena, ip) : "";
+    const Core__Service *now = find_service(c, LOAD_BALANCER_OF_INGRESS);
+    if (now && !streq(or_empty(now->spec->loadbalancerip), address) &&
+        streq(or_empty(now->spec->loadbalancerclass), LOAD_BALANCER_CLASS))
+        controller_delete(c, &service_kind, now->metadata->namespace_, now->metadata->name, NULL);
+    if (now || !*address) return;
+    const char *json =
+        json_printf(arena,
+                    "{'metadata':{'namespace':'kube-system','name':'" LOAD_BALANCER_OF_INGRESS_NAME
+                    "',"
+                    "'labels':{'service.kubernetes.io/service-proxy-name':'troupe-ingress'}},"
+                    "'spec':{'type':'LoadBalancer','loadBalancerClass':'" LOAD_BALANCER_CLASS "',"
+                    "'loadBalancerIP':'%s','allocateLoadBalancerNodePorts':false,"
+                    "'ports':[{'name':'http','port':80},{'name':'https','port':443}]}}",
+                    address);
+    void *service;
+    why_t why;
+    err_t err = json_read_msg(arena, service_kind.type, json, strlen(json), true, &service, &why);
+    assert(!err);
+    controller_create(c, &service_kind, service);
 }
 
 static Core__ConfigMap *wanted_list(controller_t *c, const ingress_plan_t *plan) {
@@ -256,6 +291,21 @@ static void add_port_warnings(controller_t *c, ingress_plan_t *plan) {
         vec_push(&plan->warnings, ((ingress_warning_t){plan->served.at[i], "PortTaken", message}));
 }
 
+// A controller may serve a class without an IngressClass. It then writes the status.
+static void add_class_warnings(const ingress_view_t *view, arena_t *arena, ingress_plan_t *plan) {
+    for (size_t i = 0; i < view->ingresses_len; i++) {
+        const Networking__Ingress *ingress = view->ingresses[i];
+        if (!ingress_class_is_missing(view->classes, ingress) ||
+            ingress_status_hash(ingress->status) != ingress_status_hash(NULL))
+            continue;
+        const char *message = arena_printf(arena,
+                                           "no IngressClass is called %.100s; install its "
+                                           "controller, or set ingressClassName: " INGRESS_CLASS,
+                                           ingress_class_name(ingress));
+        vec_push(&plan->warnings, ((ingress_warning_t){ingress, "NotServed", message}));
+    }
+}
+
 static void report_warnings(controller_t *c, const ingress_plan_t *plan) {
     ingress_controller_t *self = controller_state(c);
     int64_t now_ms = actor_now_ms(controller_actor(c));
@@ -293,8 +343,10 @@ static void sync_all(controller_t *c) {
     map_done(&self->listed);
     forget_unnamed_secrets(self);
     sync_class(c);
+    sync_address(c);
     sync_list(c, &plan);
     add_port_warnings(c, &plan);
+    add_class_warnings(&view, controller_arena(c), &plan);
     report_warnings(c, &plan);
     records_t all = informer_all(controller_cache(c, INGRESSES));
     for (size_t i = 0; self->are_statuses_stale && i < all.len; i++)

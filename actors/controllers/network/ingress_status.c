@@ -11,6 +11,15 @@ static bool is_listed(const Core__Node *node) {
            !object_label(&node->base, "node.kubernetes.io/exclude-from-external-load-balancers");
 }
 
+static void add_address(arena_t *arena, Networking__IngressLoadBalancerStatus *list,
+                        const char *ip) {
+    Networking__IngressLoadBalancerIngress *entry =
+        MSG_NEW(arena, Networking__IngressLoadBalancerIngress,
+                networking__ingress_load_balancer_ingress__descriptor);
+    entry->ip = ip;
+    list->ingress[list->n_ingress++] = entry;
+}
+
 // Returns false if the node has no address of this type.
 static bool add_addresses(arena_t *arena, Networking__IngressLoadBalancerStatus *list,
                           const Core__Node *node, const char *type) {
@@ -18,12 +27,8 @@ static bool add_addresses(arena_t *arena, Networking__IngressLoadBalancerStatus 
     for (size_t i = 0; i < node->status->n_addresses && list->n_ingress < INGRESS_ADDRESSES_MAX;
          i++) {
         const Core__NodeAddress *address = node->status->addresses[i];
-        if (!streq(or_empty(address->type), type) || !ip_parse(address->address).family) continue;
-        Networking__IngressLoadBalancerIngress *entry =
-            MSG_NEW(arena, Networking__IngressLoadBalancerIngress,
-                    networking__ingress_load_balancer_ingress__descriptor);
-        entry->ip = address->address;
-        list->ingress[list->n_ingress++] = entry;
+        if (streq(or_empty(address->type), type) && ip_parse(address->address).family)
+            add_address(arena, list, address->address);
     }
     return list->n_ingress > before;
 }
@@ -40,6 +45,12 @@ Networking__IngressStatus *ingress_status_of(arena_t *arena, const Core__Node *c
     for (size_t i = 0; i < len && list->n_ingress < INGRESS_ADDRESSES_MAX; i++)
         if (is_listed(nodes[i]) && !add_addresses(arena, list, nodes[i], "ExternalIP"))
             add_addresses(arena, list, nodes[i], "InternalIP");
+    return status;
+}
+
+Networking__IngressStatus *ingress_status_at(arena_t *arena, const char *ip) {
+    Networking__IngressStatus *status = ingress_status_of(arena, NULL, 0);
+    add_address(arena, status->loadbalancer, ip);
     return status;
 }
 

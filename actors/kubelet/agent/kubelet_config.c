@@ -13,6 +13,8 @@ const config_field_t kubelet_config[] = {
           "address of this node; default: the default route's interface"),
     FIELD("nodeIPv6", CONFIG_STRING, node_ipv6, 0, 0,
           "second address of this node with dual stack; default: one of the interface of nodeIP"),
+    FIELD("nodeExternalIP", CONFIG_STRING, external_ip, 0, 0,
+          "public address of this node, which load balancers and Ingresses list"),
     FIELD("hostname", CONFIG_STRING, hostname, 0, 0,
           "host name in the Node object; default: the node's name"),
     FIELD("dataDir", CONFIG_STRING, data_dir, 0, 0, "data folder; default /var/lib/troupe"),

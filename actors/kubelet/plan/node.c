@@ -292,11 +292,13 @@ Core__NodeStatus *node_status(const kubelet_args_t *a, const char *node, const n
     add_conditions(st, old, s, arena);
     if (old)
         s->volumesattached = old->volumesattached, s->n_volumesattached = old->n_volumesattached;
-    s->addresses = ARENA_ARRAY(arena, Core__NodeAddress *, 3);
+    s->addresses = ARENA_ARRAY(arena, Core__NodeAddress *, 4);
     if (!is_empty(a->node_ip))
         s->addresses[s->n_addresses++] = address(arena, "InternalIP", a->node_ip);
     if (!is_empty(st->ipv6))
         s->addresses[s->n_addresses++] = address(arena, "InternalIP", st->ipv6);
+    if (!is_empty(a->external_ip))
+        s->addresses[s->n_addresses++] = address(arena, "ExternalIP", a->external_ip);
     s->addresses[s->n_addresses++] = address(arena, "Hostname", a->hostname);
     s->nodeinfo = system_info(f, st, arena);
     node_offers(st, old, s, arena);

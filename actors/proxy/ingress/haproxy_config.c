@@ -12,6 +12,10 @@ enum {
     FDS_UNSHARED = FDS_MAX / 10 * 9,   // up to here no share applies
     FDS_FOR_REQUESTS = FDS_MAX - 1000, // the rest is for new clients
     CONNECTIONS_PER_ADDRESS = 16,      // beyond FDS_UNSHARED
+    HEADER_DEFAULT_BYTES = 32 << 10,
+    BUFFER_EXTRA_BYTES = 2 << 10, // for added headers, and for HAProxy's index of them
+    TIMEOUT_DEFAULT_MS = 10 * 60 * 1000,
+    TUNNEL_TIMEOUT_MIN_MS = 60 * 60 * 1000,
 };
 
 // ---- routes -------------------------------------------------------------------------------------
@@ -25,16 +29,18 @@ enum {
 //
 // A fence has the key ~HOST|START in lower case, and the length of START as its value. While there
 // are fences, each route has the length of its PATH/ after its backend. The longer one wins.
+// If the plan has schemes, HOST begins with "http@" or "https@".
 
-static void add_key(text_t *line, const char *host, const char *path) {
+static void add_key(text_t *line, const char *scheme, const char *host, const char *path) {
     bool is_wildcard = has_prefix(host, "*.");
+    if (scheme) text_addf(line, "%s@", scheme);
     text_addf(line, "%s%c", host + (is_wildcard ? 2 : 0), is_wildcard ? '!' : '|');
     for (const char *c = path; *c; c++) text_addf(line, "%02X", (unsigned char)*c);
 }
 
 static const char *route_line(arena_t *arena, const ingress_route_t *route, bool has_fences) {
     text_t line = {.arena = arena};
-    add_key(&line, route->host, route->path);
+    add_key(&line, route->scheme, route->host, route->path);
     if (route->match != INGRESS_DEFAULT)
         text_add(&line, route->match == INGRESS_EXACT ? "2F." : "2F");
     text_addf(&line, " %s", route->backend ? route->backend : "refused");
@@ -49,7 +55,7 @@ static const char *fence_line(arena_t *arena, const ingress_fence_t *fence) {
     char *start = arena_strdup(arena, fence->start);
     for (char *c = start; *c; c++) *c = (char)tolower((unsigned char)*c);
     text_addc(&line, '~');
-    add_key(&line, fence->host, start);
+    add_key(&line, fence->scheme, fence->host, start);
     text_addf(&line, " %zu\n", strlen(start));
     return text_str(&line);
 }
@@ -149,35 +155,87 @@ static const char *render_certificates(arena_t *arena, const haproxy_host_t *hos
 
 // ---- the configuration --------------------------------------------------------------------------
 
-#define OWN_ID "65523" // Debian and systemd give it to no user
-
 static void add_global(text_t *out, const haproxy_host_t *host) {
-    text_add(out, host->lacks_account ? "  uid " OWN_ID "\n  gid " OWN_ID "\n"
-                                      : "  user haproxy\n  group haproxy\n");
+    if (host->lacks_account)
+        text_addf(out, "  uid %d\n  gid %d\n", HAPROXY_OWN_ID, HAPROXY_OWN_ID);
+    else
+        text_add(out, "  user haproxy\n  group haproxy\n");
     text_addf(out,
               "  chroot %s/" HAPROXY_ROOT "\n"
               "  stats socket %s/" HAPROXY_SOCKET " mode 600 level admin expose-fd listeners\n"
               "  nbthread %d\n"
               "  fd-hard-limit %d\n",
               host->folder, host->folder, host->threads, FDS_MAX);
+    const ingress_settings_t *s = &host->settings;
+    long long header_bytes = s->header_bytes ? s->header_bytes : HEADER_DEFAULT_BYTES;
+    text_addf(out, "  tune.bufsize %lld\n", header_bytes + BUFFER_EXTRA_BYTES);
     text_add(out, "  noreuseport\n" // a second server on these ports must fail
                   "  hard-stop-after 1h\n"
                   "  tune.pattern.cache-size 0\n"
                   "  tune.ssl.cachesize 1000\n"
                   "  ssl-load-extra-files none\n"
                   "  ssl-default-bind-options ssl-min-ver TLSv1.2\n"
-                  "  ssl-default-bind-ciphers ECDHE+AESGCM:ECDHE+CHACHA20\n"
-                  "defaults\n"
-                  "  mode http\n"
-                  "  balance roundrobin\n"
-                  "  option idle-close-on-response\n"
-                  "  option redispatch 1\n"
-                  "  timeout connect 3s\n"
-                  "  timeout http-request 30s\n"
-                  "  timeout http-keep-alive 65s\n"
-                  "  timeout client 10m\n"
-                  "  timeout server 10m\n"
-                  "  timeout tunnel 1h\n");
+                  "  ssl-default-bind-ciphers ECDHE+AESGCM:ECDHE+CHACHA20\n");
+}
+
+static void add_defaults(text_t *out, const ingress_settings_t *settings) {
+    long long timeout_ms = settings->timeout_ms ? settings->timeout_ms : TIMEOUT_DEFAULT_MS;
+    text_addf(out,
+              "defaults\n"
+              "  mode http\n"
+              "  balance roundrobin\n"
+              "  option idle-close-on-response\n"
+              "  option redispatch 1\n"
+              "  timeout connect 3s\n"
+              "  timeout http-request 30s\n"
+              "  timeout http-keep-alive 65s\n"
+              "  timeout client %lld\n"
+              "  timeout server %lld\n"
+              "  timeout tunnel %lld\n",
+              timeout_ms, timeout_ms,
+              timeout_ms > TUNNEL_TIMEOUT_MIN_MS ? timeout_ms : TUNNEL_TIMEOUT_MIN_MS);
+}
+
+// A line has no query and no header but the host: those may hold passwords.
+static void add_log(text_t *out, ingress_log_t log) {
+    if (log == INGRESS_LOG_OFF) return;
+    text_add(out, "  log unix@/" HAPROXY_LOG_SOCKET " len 1000 format raw local0\n"
+                  "  log-format \"%trg client=%ci status=%ST backend=%b pod=%s bytes=%B ms=%Ta"
+                  " end=%ts from=%[var(txn.client)] host=%[var(txn.host)] method=%HM path=%HPO\"\n"
+                  "  option dontlognull\n");
+    if (log == INGRESS_LOG_ERRORS) text_add(out, "  option dontlog-normal\n");
+}
+
+// The headers of a trusted proxy stay, and so do those that the old process has set.
+static void add_forwarded(text_t *out, const ingress_settings_t *settings) {
+    text_add(out, settings->trusted_len ? "  acl trusted src" : "  acl trusted always_false");
+    for (size_t i = 0; i < settings->trusted_len; i++)
+        text_addf(out, " %s", cidr_print(out->arena, settings->trusted[i]));
+    text_add(
+        out,
+        "\n"
+        "  acl has_for req.hdr_ip(x-forwarded-for,-1) -m found\n"
+        "  acl is_https req.hdr(x-forwarded-proto) -m str https\n"
+        "  http-request set-var(req.scheme) ssl_fc,iif(https,http)\n"
+        "  http-request set-var(req.scheme) str(https) if passed_on is_https"
+        " !{ req.hdr(x-troupe-port-80) -m found }\n"
+        "  http-request del-header X-Troupe-Port-80\n"
+        "  http-request del-header Forwarded if !passed_on !trusted\n"
+        "  http-request set-header X-Real-IP %[src] if !passed_on\n"
+        "  http-request set-header X-Real-IP %[req.hdr_ip(x-forwarded-for,-1)]"
+        " if trusted has_for\n"
+        "  http-request set-header X-Forwarded-For \"%[req.fhdr(x-forwarded-for)], %[src]\""
+        " if trusted has_for\n"
+        "  http-request set-header X-Forwarded-For %[src] unless passed_on || trusted has_for\n"
+        "  http-request set-header X-Forwarded-Host %[req.fhdr(host)]"
+        " unless passed_on || trusted { req.hdr(x-forwarded-host) -m found }\n"
+        "  http-request set-header X-Forwarded-Proto %[var(req.scheme)]"
+        " unless passed_on || trusted { req.hdr(x-forwarded-proto) -m found }\n"
+        "  acl keeps_port req.hdr(x-forwarded-port) -m found\n"
+        "  http-request del-header X-Forwarded-Port if !passed_on !trusted\n"
+        "  http-request set-header X-Forwarded-Port 443 if !keeps_port is_https\n"
+        "  http-request set-header X-Forwarded-Port 80 if !keeps_port\n"
+        "  http-request set-var(txn.client) req.hdr_ip(x-real-ip)\n");
 }
 
 // After a reload the old process still holds idle connections, but its servers are no longer
@@ -192,16 +250,13 @@ static void add_listeners(text_t *out, const haproxy_host_t *host) {
                   "  bind %s:443%s ssl crt-list %s/" HAPROXY_CERTIFICATE_LIST " alpn h2,http/1.1\n",
                   addresses[i][0], addresses[i][1], addresses[i][0], addresses[i][1], host->folder);
     text_addf(out, "  bind unix@%s/" HAPROXY_ROOT "/next.sock id 100 mode 600 %s\n", host->folder,
-              host->lacks_account ? "uid " OWN_ID : "user haproxy");
+              host->lacks_account ? arena_printf(out->arena, "uid %d", HAPROXY_OWN_ID)
+                                  : "user haproxy");
+    add_log(out, host->settings.log);
+    text_add(out, "  acl passed_on so_id 100\n");
+    add_forwarded(out, &host->settings);
     text_add(
         out,
-        "  acl passed_on so_id 100\n"
-        "  http-request del-header Forwarded\n"
-        "  http-request set-header X-Forwarded-For %[src] if !passed_on\n"
-        "  http-request set-header X-Real-IP %[src] if !passed_on\n"
-        "  http-request set-header X-Forwarded-Host %[req.fhdr(host)]\n"
-        "  http-request set-header X-Forwarded-Port %[ssl_fc,iif(443,80)] if !passed_on\n"
-        "  http-request set-header X-Forwarded-Proto %[ssl_fc,iif(https,http)] if !passed_on\n"
         "  http-response set-header Server troupe unless { res.hdr(server) -m found }\n"
         "  http-request set-var(req.route) str(successor) if { stopping } { fc_http_major 1 }\n");
 }
@@ -209,14 +264,15 @@ static void add_listeners(text_t *out, const haproxy_host_t *host) {
 // Each client connection and each request in progress needs a file descriptor. One table counts the
 // connections of each address, the requests of each namespace, and all requests under the key "*".
 static void add_shares(text_t *out) {
-    text_addf(out,
-              "  stick-table type string len 64 size %d expire 1s store conn_cur\n"
-              "  tcp-request connection track-sc0 src\n"
-              "  tcp-request connection set-var(sess.requests) str(*),table_conn_cur\n"
-              "  tcp-request connection reject if { sc0_conn_cur gt %d } { fe_conn gt %d } ||"
-              " { sc0_conn_cur gt %d } { fe_conn,add(sess.requests) gt %d }\n",
-              2 * FDS_MAX, CONNECTIONS_PER_ADDRESS, FDS_UNSHARED / 2, CONNECTIONS_PER_ADDRESS,
-              FDS_UNSHARED);
+    text_addf(
+        out,
+        "  stick-table type string len 64 size %d expire 1s store conn_cur\n"
+        "  tcp-request connection track-sc0 src\n"
+        "  tcp-request connection set-var(sess.requests) str(*),table_conn_cur\n"
+        "  tcp-request connection reject if { sc0_conn_cur gt %d } { fe_conn gt %d } !trusted ||"
+        " !trusted { sc0_conn_cur gt %d } { fe_conn,add(sess.requests) gt %d }\n",
+        2 * FDS_MAX, CONNECTIONS_PER_ADDRESS, FDS_UNSHARED / 2, CONNECTIONS_PER_ADDRESS,
+        FDS_UNSHARED);
     // A backend's name begins with its namespace. That gets more while it holds less than is free.
     text_addf(out,
               "  http-request track-sc1 str(*)\n"
@@ -228,9 +284,12 @@ static void add_shares(text_t *out) {
               FDS_UNSHARED, FDS_FOR_REQUESTS);
 }
 
-static void add_lookups(text_t *out, const haproxy_host_t *host, bool has_fences) {
+static void add_lookups(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan) {
     static const char *const hosts[] = {"var(req.host),concat(|",
                                         "var(req.host),field(2,.,0),concat(!", "str(|),concat("};
+    bool has_fences = plan->fences.len > 0;
+    text_add(out, plan->has_schemes ? "  http-request set-var(req.at) var(req.scheme),concat(@)\n"
+                                    : "  http-request set-var(req.at) str()\n");
     if (has_fences)
         text_addf(out,
                   "  http-request set-var(req.lower) var(req.path),bytes(0,%d),lower,hex\n"
@@ -240,12 +299,13 @@ static void add_lookups(text_t *out, const haproxy_host_t *host, bool has_fences
         if (has_fences)
             text_addf(out,
                       "  http-request set-var(req.fence_key) %s,req.lower)\n"
-                      "  http-request set-var(req.fence) str(~),concat(,req.fence_key),"
-                      "map_beg(%s/" HAPROXY_ROUTES ") if !routed\n",
+                      "  http-request set-var(req.fence) str(~),concat(,req.at),"
+                      "concat(,req.fence_key),map_beg(%s/" HAPROXY_ROUTES ") if !routed\n",
                       hosts[i], host->folder);
         text_addf(out,
-                  "  http-request set-var(req.route) %s,req.key),map_beg(%s/" HAPROXY_ROUTES
-                  ") if !routed\n",
+                  "  http-request set-var(req.route_key) %s,req.key) if !routed\n"
+                  "  http-request set-var(req.route) var(req.at),concat(,req.route_key),"
+                  "map_beg(%s/" HAPROXY_ROUTES ") if !routed\n",
                   hosts[i], host->folder);
         if (has_fences)
             text_add(out, "  http-request deny if fenced !routed || fenced"
@@ -254,28 +314,31 @@ static void add_lookups(text_t *out, const haproxy_host_t *host, bool has_fences
 }
 
 // A request is refused if the backend could read its host or path in another way than the map.
-static void add_routing(text_t *out, const haproxy_host_t *host, bool has_fences) {
+static void add_routing(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan) {
     text_addf(out,
               "  http-request set-var(req.host) req.fhdr(host),field(1,:),lower,rtrim(.)\n"
               "  http-request set-var(req.path) path,url_dec,regsub(//+,/,g),concat(/)\n"
               "  http-request deny deny_status 400 if { var(req.host) -m reg [^[a-z0-9._-] }"
               " || !{ var(req.path) -m found } || { path -m sub %%00 }"
               " || { var(req.path) -m sub /./ /../ }\n"
+              "  http-request set-var(txn.host) var(req.host)\n"
               "  http-request set-var(req.key) var(req.path),bytes(0,%d),hex,concat(.)\n"
               "  acl routed var(req.route) -m found\n",
               INGRESS_PATH_MAX_BYTES + 2);
-    add_lookups(out, host, has_fences);
+    add_lookups(out, host, plan);
     text_add(out,
              "  http-request deny deny_status 404 if !routed\n"
              "  http-request redirect scheme https code 308 if { var(req.route) -m end +https }"
              " { req.hdr(x-forwarded-proto) -m str http }\n");
     add_shares(out);
-    text_add(out, "  use_backend %[var(req.route),field(1,+)]\n"
-                  "backend refused\n"
-                  "  http-request deny\n"
-                  "backend successor\n"
-                  "  option http-server-close\n"
-                  "  server next unix@/next.sock\n");
+    text_add(out,
+             "  use_backend %[var(req.route),field(1,+)]\n"
+             "backend refused\n"
+             "  http-request deny\n"
+             "backend successor\n"
+             "  option http-server-close\n"
+             "  http-request set-header X-Troupe-Port-80 1 if { var(req.scheme) -m str http }\n"
+             "  server next unix@/next.sock\n");
 }
 
 // `servers` NULL: they are left out.
@@ -317,8 +380,9 @@ haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host
                              .old_processes_max = count_old_processes(plan, servers)};
     text_t start = {.arena = arena}, empty = {.arena = arena}, filled = {.arena = arena};
     add_global(&start, host);
+    add_defaults(&start, &host->settings);
     add_listeners(&start, host);
-    add_routing(&start, host, plan->fences.len > 0);
+    add_routing(&start, host, plan);
     add_backends(&empty, plan, NULL);
     add_backends(&filled, plan, servers);
     uint64_t hash = hash_more(hash_more(HASH_FNV64_START, files.routes), files.certificate_list);

@@ -4,6 +4,7 @@
 // names. No other text of a user is in these files.
 #pragma once
 #include "actors/proxy/ingress/haproxy_servers.h"
+#include "runtime/api/helpers/network_settings.h"
 
 // Files in the ingress' folder.
 #define HAPROXY_CONFIG           "haproxy.cfg"
@@ -14,6 +15,9 @@
 #define HAPROXY_SELF_SIGNED      "self-signed.pem"
 #define HAPROXY_SOCKET           "admin.sock"
 #define HAPROXY_ROOT             "root" // the folder that HAProxy sees as /
+#define HAPROXY_LOG_SOCKET       "log.sock" // in HAPROXY_ROOT
+
+enum { HAPROXY_OWN_ID = 65523 }; // Debian and systemd give it to no user
 
 typedef struct {
     const char *folder;
@@ -23,6 +27,7 @@ typedef struct {
     void *arg;
     bool lacks_account; // the machine has no user and group "haproxy"
     const char *bundle; // the single file's folder, so that an upgrade reloads; NULL: none
+    ingress_settings_t settings;
 } haproxy_host_t;
 
 typedef struct {

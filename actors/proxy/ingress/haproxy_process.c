@@ -7,7 +7,9 @@
 #include "runtime/linux/own_process.h"
 #include <dirent.h>
 #include <errno.h>
+#include <grp.h>
 #include <netinet/in.h>
+#include <pwd.h>
 #include <signal.h>
 #include <sys/pidfd.h>
 #include <sys/stat.h>
@@ -80,6 +82,15 @@ const char *const *haproxy_process_command(arena_t *arena, const char *folder, p
                           NULL};
     if (!running) argv[4] = NULL;
     return arena_dup(arena, argv, sizeof argv);
+}
+
+unsigned haproxy_process_find_uid(void) {
+    char buffer[4096];
+    struct passwd user, *has_user = NULL;
+    struct group group, *has_group = NULL;
+    (void)getgrnam_r("haproxy", &group, buffer, sizeof buffer, &has_group);
+    (void)getpwnam_r("haproxy", &user, buffer, sizeof buffer, &has_user);
+    return has_user && has_group ? user.pw_uid : HAPROXY_OWN_ID;
 }
 
 // ---- ports --------------------------------------------------------------------------------------

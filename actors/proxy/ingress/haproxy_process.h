@@ -34,3 +34,5 @@ const char *const *haproxy_process_prepare_trial(arena_t *arena, const char *fol
 // Returns the command that starts HAProxy; it exits when HAProxy listens. A reload takes the
 // sockets over from the running process, which then stops accepting.
 const char *const *haproxy_process_command(arena_t *arena, const char *folder, pid_t running);
+// Returns the id of the account "haproxy", or HAPROXY_OWN_ID if the machine lacks it.
+unsigned haproxy_process_find_uid(void);

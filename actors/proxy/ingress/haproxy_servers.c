@@ -5,6 +5,7 @@
 #include "runtime/format/ip.h"
 #include "runtime/format/number.h"
 
+enum { HTTPS_PORT = 443 };
 enum { SERVER_ID_MAX = (1 << 20) - 1 }; // HAProxy multiplies an id by 4096
 
 // HAProxy needs 4 KiB for a server.
@@ -17,12 +18,10 @@ typedef struct {
     const char *suffix, *arguments;
 } haproxy_protocol_t;
 
-static haproxy_protocol_t protocol_of(const Core__ServicePort *port) {
-    const char *app = or_empty(port->appprotocol);
-    if (streq(app, "kubernetes.io/h2c") || streq(app, "h2c") || streq(app, "grpc"))
-        return (haproxy_protocol_t){"-h2c", " proto h2"};
-    if (strcasecmp(*app ? app : or_empty(port->name), "https") == 0 ||
-        streq(app, "kubernetes.io/wss"))
+static haproxy_protocol_t protocol_of(const ingress_upstream_t *backend, int pod_port) {
+    if (backend->protocol == INGRESS_PROTOCOL_H2C) return (haproxy_protocol_t){"-h2c", " proto h2"};
+    if (backend->protocol == INGRESS_PROTOCOL_TLS ||
+        (backend->protocol == INGRESS_PROTOCOL_BY_PORT && pod_port % 1000 == HTTPS_PORT))
         return (haproxy_protocol_t){"-tls", " ssl verify none alpn h2,http/1.1"};
     return (haproxy_protocol_t){"", ""};
 }
@@ -51,8 +50,8 @@ static bool gets_traffic(const Discovery__EndpointConditions *c, bool wants_term
 
 static void add_slice(arena_t *arena, haproxy_servers_t *servers, const ingress_upstream_t *backend,
                       const Discovery__EndpointSlice *slice, bool wants_terminating) {
-    haproxy_protocol_t protocol = protocol_of(backend->port);
     int port = target_port(backend, slice);
+    haproxy_protocol_t protocol = protocol_of(backend, port);
     for (size_t i = 0; port && i < slice->n_endpoints; i++) {
         const Discovery__Endpoint *endpoint = slice->endpoints[i];
         ip_t ip = ip_parse(endpoint->n_addresses ? endpoint->addresses[0] : NULL);
@@ -106,7 +105,7 @@ void haproxy_servers_add(arena_t *arena, haproxy_servers_t *servers,
 // Endpoints that are not ready count, too. HAProxy makes a TLS context for each server with TLS.
 static share_item_t costs_of(const ingress_upstream_t *backend, haproxy_slices_t slices) {
     enum { TLS_SERVERS = 5 };
-    size_t each = streq(protocol_of(backend->port).suffix, "-tls") ? TLS_SERVERS : 1;
+    size_t each = streq(protocol_of(backend, HTTPS_PORT).suffix, "-tls") ? TLS_SERVERS : 1;
     share_item_t item = shares_item_of_service(object_meta_read(&backend->service->base));
     for (size_t i = 0; i < slices.len; i++)
         if (is_used(backend, slices.at[i])) item.costs[0] += each * slices.at[i]->n_endpoints;

@@ -1,6 +1,8 @@
 #include "actors/proxy/ingress/ingress_actor.h"
+#include "actors/proxy/ingress/access_log.h"
 #include "actors/proxy/ingress/certificate_files.h"
 #include "actors/proxy/ingress/haproxy_sync.h"
+#include "actors/proxy/ingress/request_counts.h"
 #include "actors/proxy/share_events.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
@@ -9,8 +11,6 @@
 #include "runtime/client/recorder.h"
 #include "runtime/client/records.h"
 #include "runtime/linux/thread_pool.h"
-#include <grp.h>
-#include <pwd.h>
 #include <unistd.h>
 
 enum {
@@ -20,6 +20,7 @@ enum {
     TAG_SERVICES,
     TAG_SLICES,
     TAG_LIST,
+    TAG_COUNTS,
     TAG_SECRET,
     TAG_EVENTS = TAG_SECRET + CERTIFICATE_FILES_TAGS,
     TAG_SHARES,
@@ -45,6 +46,8 @@ typedef struct {
     certificate_files_t certificates;
     haproxy_sync_t haproxy;
     haproxy_host_t host;
+    access_log_t log;
+    request_counts_t counts;
     map_t used_services; // by key
     bool is_dirty;       // it stays set while HAProxy is not wanted
     bool follows_backends, is_removed, is_list_dirty;
@@ -107,7 +110,9 @@ static void on_timer(actor_t *me, uint64_t tag) {
     ingress_t *self = actor_state(me);
     if (informers_timer(&self->informers, me, tag) || recorder_timer(&self->recorder, me, tag))
         return;
-    if (tag == TAG_SECRET || certificate_files_on_timer(&self->certificates, me, tag))
+    if (tag == TAG_COUNTS)
+        request_counts_on_timer(&self->counts, me);
+    else if (tag == TAG_SECRET || certificate_files_on_timer(&self->certificates, me, tag))
         self->is_list_dirty = true;
     else if (share_events_on_timer(&self->shares, me, tag))
         self->is_dirty = true;
@@ -117,7 +122,11 @@ static void on_timer(actor_t *me, uint64_t tag) {
 
 static void on_fd(actor_t *me, int fd, uint32_t events) {
     ingress_t *self = actor_state(me);
-    if (certificate_files_on_fd(&self->certificates, me, fd))
+    if (fd == self->log.fd)
+        access_log_read(&self->log);
+    else if (fd == self->counts.socket.fd)
+        request_counts_on_fd(&self->counts, me);
+    else if (certificate_files_on_fd(&self->certificates, me, fd))
         self->is_list_dirty = true;
     else
         haproxy_sync_on_fd(&self->haproxy, me, fd);
@@ -243,6 +252,8 @@ static void remove_haproxy(actor_t *me, ingress_t *self) {
     self->is_removed = self->is_list_dirty = true;
     haproxy_sync_done(&self->haproxy, me);
     certificate_files_done(&self->certificates, me);
+    access_log_close(&self->log, me);
+    request_counts_stop(&self->counts, me);
     haproxy_process_remove(self->folder);
     self->config_hash = self->reported_hash = 0;
     self->first_start_ms = 0;
@@ -269,6 +280,10 @@ static void sync_haproxy(actor_t *me, ingress_t *self) {
     arena_t *arena = actor_arena(me);
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
     haproxy_servers_t servers = find_servers(me, self, &plan);
+    self->host.settings = self->held.settings.ingress;
+    self->host.settings.log == INGRESS_LOG_OFF ? access_log_close(&self->log, me)
+                                               : access_log_open(&self->log, me);
+    request_counts_start(&self->counts, me);
     haproxy_files_t files = haproxy_config_render(arena, &self->host, &plan, &servers);
     uint64_t hash = hash_words(files.config, strlen(files.config));
     self->haproxy.is_due |= hash != self->config_hash;
@@ -322,6 +337,10 @@ static int count_threads(void) {
     return count < THREADS_MAX ? count : THREADS_MAX;
 }
 
+static void collect_metrics(actor_t *me, metrics_sink_t *sink) {
+    request_counts_collect(((const ingress_t *)actor_state(me))->counts.table, sink);
+}
+
 static char *folder_of(const char *run_dir) { return str_printf("%s/" INGRESS_FOLDER, run_dir); }
 
 static err_t start(actor_t *me, const void *args, why_t *why) {
@@ -334,9 +353,12 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                                   .has_ipv6 = haproxy_process_has_ipv6(),
                                   .certificate_id = certificate_id,
                                   .arg = self,
-                                  .lacks_account = !getpwnam("haproxy") || !getgrnam("haproxy"),
+                                  .lacks_account = haproxy_process_find_uid() == HAPROXY_OWN_ID,
                                   .bundle = bundle_folder()};
     self->is_dirty = self->is_list_dirty = true;
+    self->log = (access_log_t){.folder = self->folder, .fd = -1};
+    self->counts = (request_counts_t){.folder = self->folder, .tag = TAG_COUNTS, .socket.fd = -1};
+    metrics_set_collector(me, collect_metrics);
     recorder_init(&self->recorder, "ingress", self->node, TAG_EVENTS);
     share_events_init(&self->shares, self->node, &service_kind,
                       "sends no requests of Ingresses to this Service", TAG_SHARES);
@@ -369,6 +391,8 @@ static void stop(actor_t *me) {
     ingress_t *self = actor_state(me);
     haproxy_sync_done(&self->haproxy, me);
     certificate_files_done(&self->certificates, me);
+    access_log_close(&self->log, me);
+    request_counts_stop(&self->counts, me);
     recorder_done(&self->recorder);
     share_events_done(&self->shares);
     informers_done(&self->informers);

@@ -1,4 +1,5 @@
 #include "actors/proxy/policy/policy_actor.h"
+#include "actors/proxy/ingress/haproxy_process.h"
 #include "actors/proxy/policy/policy_kernel.h"
 #include "actors/proxy/policy/policy_refused.h"
 #include "actors/proxy/policy/policy_waiters.h"
@@ -35,6 +36,7 @@ static const backoff_t retry_backoff = {.first_ms = RETRY_FIRST_MS, .max_ms = 10
 
 typedef struct {
     const proxy_args_t *args;
+    unsigned ingress_uid;
     policy_view_t view;
     policy_waiters_t waiters;
     policy_refused_t refused;
@@ -196,6 +198,7 @@ static void remove_table(actor_t *me, policy_actor_t *self) {
 static void write_table(actor_t *me, policy_actor_t *self) {
     policy_world_t world = policy_view_world(&self->view, actor_arena(me));
     const char *range = policy_view_own_range(&self->view);
+    world.ingress_uid = self->ingress_uid;
     world.bridge = policy_kernel_find_bridge(actor_arena(me), range);
     self->lacks_bridge_filter = range && !policy_kernel_filter_bridges();
     policy_rendered_t rendered;
@@ -284,6 +287,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
 static err_t start(actor_t *me, const void *args, why_t *why) {
     policy_actor_t *self = actor_state(me);
     self->args = args;
+    self->ingress_uid = haproxy_process_find_uid();
     self->commits_fd = -1;
     self->retry_ms = RETRY_FIRST_MS;
     self->waiters.timer_tag = TAG_WAITERS;

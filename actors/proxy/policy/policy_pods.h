@@ -15,6 +15,9 @@ typedef struct {
     size_t pods_len;
     const Core__Namespace *const *namespaces;
     size_t namespaces_len;
+    const Core__Node *const *nodes;
+    size_t nodes_len;
+    unsigned ingress_uid; // of HAProxy on this node; 0: its connections are not marked
 } policy_world_t;
 
 typedef struct {

@@ -11,11 +11,12 @@
 typedef struct {
     ip_family_t family;
     char digit;
-    const char *word, *type, *client, *server;
+    const char *word, *type, *client, *server, *hops;
 } family_words_t;
-static const family_words_t families[] = {
-    {IP_V4, '4', "ip", "ipv4_addr", "ct original ip saddr", "ct reply ip saddr"},
-    {IP_V6, '6', "ip6", "ipv6_addr", "ct original ip6 saddr", "ct reply ip6 saddr"}};
+static const family_words_t families[] = {{IP_V4, '4', "ip", "ipv4_addr", "ct original ip saddr",
+                                           "ct reply ip saddr", "ip ttl"},
+                                          {IP_V6, '6', "ip6", "ipv6_addr", "ct original ip6 saddr",
+                                           "ct reply ip6 saddr", "ip6 hoplimit"}};
 #define EACH_FAMILY(f) for (const family_words_t *f = families; f < families + 2; f++) // NOLINT
 
 static const char *const direction_words[] = {
@@ -45,7 +46,7 @@ typedef struct {
     policy_table_t *table;
     arena_t *scratch;
     policy_pods_t pods;
-    policy_end_t dns;
+    policy_end_t dns, ingress;
     const char *only_namespace; // NULL: all
     const map_t *closed;        // names of namespaces; may be NULL
     bool is_trial;              // it stops at the first limit, and leaves the table incomplete
@@ -244,6 +245,59 @@ static const policy_object_t *blocks_set(renderer_t *r, const policy_rule_t *rul
     return set;
 }
 
+// ---- the built-in ingress -----------------------------------------------------------------------
+// HAProxy connects from its node's address. So do clients of node ports, whose address the node has
+// replaced. Only HAProxy's first packet leaves with 255 hops: a forwarded one has fewer (RFC 5082).
+static void add_ingress_mark(renderer_t *r) {
+    text_t rules = {.arena = r->scratch};
+    EACH_FAMILY(f) {
+        text_addf(&rules, "meta skuid %u ct state new %s set 255\n", r->world->ingress_uid,
+                  f->hops);
+    }
+    policy_object_t *chain = policy_table_add(r->table, POLICY_OBJECT_CHAIN, "from_ingress");
+    chain->declaration = HOOK("output");
+    chain->rules = arena_strdup(&r->table->arena, r->world->ingress_uid ? text_str(&rules) : "");
+}
+
+// A node's packets into a tunnel have the first address of its range.
+static void add_node(const Core__Node *node, ip_family_t family, map_t *ips, arena_t *arena) {
+    cidr_t range;
+    for (size_t i = 0; node->status && i < node->status->n_addresses; i++) {
+        ip_t ip = ip_parse(node->status->addresses[i]->address);
+        if (ip.family == family && streq(or_empty(node->status->addresses[i]->type), "InternalIP"))
+            map_put(ips, ip_print(arena, ip), ips);
+    }
+    for (size_t i = 0; node->spec && i < node->spec->n_podcidrs; i++)
+        if (cidr_parse(node->spec->podcidrs[i], &range) && range.ip.family == family)
+            map_put(ips, ip_print(arena, range.ip), ips);
+}
+
+static const policy_object_t *nodes_set(renderer_t *r, const family_words_t *f) {
+    bool is_new;
+    policy_object_t *set = object_for(r, POLICY_OBJECT_SET, "nodes", f->word, &is_new);
+    if (!is_new) return set;
+    CLEANUP(map_done) map_t ips = {0};
+    text_t lines = {.arena = r->scratch};
+    const char *ip;
+    for (size_t i = 0; i < r->world->nodes_len; i++)
+        add_node(r->world->nodes[i], f->family, &ips, r->scratch);
+    for (size_t at = 0; map_next(&ips, &at, &ip, NULL);) text_addf(&lines, "%s\n", ip);
+    set->declaration = arena_printf(&r->table->arena, "type %s;", f->type);
+    set_elements(r, set, &lines);
+    r->costs[COST_STEPS] += r->world->nodes_len;
+    return set;
+}
+
+// This node's own HAProxy always reaches the pod. The forward hook sees one hop less.
+static void add_ingress_rules(renderer_t *r, const char *verdict, text_t *rules) {
+    EACH_FAMILY(f) {
+        if (r->world->nodes_len < 2 || !r->pods.has_family[f->family]) continue;
+        const char *nodes = nodes_set(r, f)->name;
+        text_addf(rules, "%s @%s ct state established %s\n", f->client, nodes, verdict);
+        text_addf(rules, "%s @%s %s 254 %s\n", f->client, nodes, f->hops, verdict);
+    }
+}
+
 // ---- policies -----------------------------------------------------------------------------------
 static uint64_t count_items(const policy_rule_t *rule) {
     uint64_t items = 1 + rule->ports_len + rule->peers_len;
@@ -252,8 +306,9 @@ static uint64_t count_items(const policy_rule_t *rule) {
     return items;
 }
 
-static void add_rule(renderer_t *r, const char *namespace_name, policy_direction_t direction,
+static void add_rule(renderer_t *r, const network_policy_t *policy, policy_direction_t direction,
                      const policy_rule_t *rule, text_t *rules) {
+    const char *namespace_name = or_empty(object_meta_read(&policy->base)->namespace_);
     r->costs[COST_STEPS] += ITEM_STEPS * count_items(rule);
     const char *verdict = ports_verdict(r, direction, rule);
     if (!rule->peers_len) return text_addf(rules, "%s\n", verdict);
@@ -265,6 +320,8 @@ static void add_rule(renderer_t *r, const char *namespace_name, policy_direction
                 text_addf(rules, "%s @%s %s\n", direction == POLICY_INGRESS ? f->client : f->server,
                           sets[i]->name, verdict);
     }
+    if (direction == POLICY_INGRESS && policy_rule_names(r->scratch, policy, rule, &r->ingress))
+        add_ingress_rules(r, verdict, rules);
 }
 
 // The node's DNS server is no pod and has another port, so no ordinary rule matches it.
@@ -291,7 +348,7 @@ static const char *policy_chain(renderer_t *r, const network_policy_t *policy,
     size_t len = policy_rules_len(policy, direction);
     for (size_t i = 0; i < len && !has_stopped(r); i++) {
         policy_rule_t rule = policy_rule(policy, direction, i);
-        add_rule(r, namespace_name, direction, &rule, &rules);
+        add_rule(r, policy, direction, &rule, &rules);
     }
     if (direction == POLICY_EGRESS && !has_stopped(r)) add_dns_rules(r, policy, &rules);
     const char *key =
@@ -436,9 +493,11 @@ static void add_refuse_chain(renderer_t *r) {
     set_rules(r, policy_table_add(r->table, POLICY_OBJECT_CHAIN, "refuse"), &rules);
 }
 
-static policy_end_t dns_end(const renderer_t *r) {
-    const Core__Namespace *const *system = map_get(&r->pods.namespaces, "kube-system");
-    return (policy_end_t){.pod = policy_dns_pod(r->scratch), .namespace_ = system ? *system : NULL};
+static void find_stand_ins(renderer_t *r) {
+    const Core__Namespace *const *found = map_get(&r->pods.namespaces, "kube-system");
+    const Core__Namespace *system = found ? *found : NULL;
+    r->dns = (policy_end_t){.pod = policy_dns_pod(r->scratch), .namespace_ = system};
+    r->ingress = (policy_end_t){.pod = policy_ingress_pod(r->scratch), .namespace_ = system};
 }
 
 static policy_local_t *list_locals(renderer_t *r) {
@@ -460,7 +519,7 @@ static void render_table(renderer_t *r, policy_rendered_t *ret_rendered) {
     r->table = &ret_rendered->table;
     r->scratch = &scratch;
     policy_pods_init(&r->pods, r->world, &r->table->arena, &scratch);
-    r->dns = dns_end(r);
+    find_stand_ins(r);
     ret_rendered->locals = list_locals(r);
     ret_rendered->locals_len = r->pods.local.len;
     EACH_FAMILY(f) add_address_sets(r, f);
@@ -470,6 +529,7 @@ static void render_table(renderer_t *r, policy_rendered_t *ret_rendered) {
     add_base_chain(r, "egress", HOOK("forward"), POLICY_EGRESS);
     add_base_chain(r, POLICY_INGRESS_CHAIN, HOOK("forward"), POLICY_INGRESS);
     add_base_chain(r, "to_node", HOOK("input"), POLICY_EGRESS);
+    if (r->world->nodes_len > 1) add_ingress_mark(r);
     ret_rendered->steps = r->costs[COST_STEPS];
     policy_pods_done(&r->pods);
     arena_done(&scratch);
@@ -489,7 +549,7 @@ static share_item_t measure_namespace(const policy_pods_t *pods, const char *nam
                     .only_namespace = namespace_name,
                     .is_trial = true};
     r.pods.scratch = &scratch;
-    r.dns = dns_end(&r);
+    find_stand_ins(&r);
     policy_local_t *locals = list_locals(&r);
     add_isolated(&r, POLICY_INGRESS, locals);
     add_isolated(&r, POLICY_EGRESS, locals);

@@ -1,4 +1,5 @@
 #include "actors/proxy/policy/policy_view.h"
+#include "runtime/api/message/repeated.h"
 
 enum { TAG_SETTINGS, TAG_POLICIES, TAG_PODS, TAG_NAMESPACES, TAG_NODES, TAG_DNS };
 
@@ -39,10 +40,18 @@ static const char *range_of(const record_t *node) {
     return spec ? or_empty(spec->podcidr) : "";
 }
 
+static size_t count_ranges(const record_t *node) {
+    const Core__NodeSpec *spec = node ? RECORD_AS(Core__Node, node)->spec : NULL;
+    return spec ? spec->n_podcidrs : 0;
+}
+
 static void on_node_change(void *arg, const record_t *was, const record_t *is) {
+    const Core__NodeStatus *before = was ? RECORD_AS(Core__Node, was)->status : NULL;
+    const Core__NodeStatus *now = is ? RECORD_AS(Core__Node, is)->status : NULL;
     policy_view_t *view = arg;
-    view->has_changed |=
-        streq((is ? is : was)->name, view->node) && !streq(range_of(was), range_of(is));
+    view->has_changed |= !before || !now || !REPEATED_EQUAL(before, now, addresses) ||
+                         !streq(range_of(was), range_of(is)) ||
+                         count_ranges(was) != count_ranges(is);
 }
 
 // ---- informers ----------------------------------------------------------------------------------
@@ -152,6 +161,7 @@ policy_world_t policy_view_world(policy_view_t *view, arena_t *arena) {
     world.policies = objects_of(view->policies, arena, &world.policies_len);
     world.pods = objects_of(view->pods, arena, &world.pods_len);
     world.namespaces = objects_of(view->namespaces, arena, &world.namespaces_len);
+    world.nodes = objects_of(view->nodes, arena, &world.nodes_len);
     const record_t *dns = informer_get(view->dns, "kube-system", "kube-dns");
     const Core__ServiceSpec *spec = dns ? RECORD_AS(Core__Service, dns)->spec : NULL;
     for (size_t i = 0; spec && i < spec->n_clusterips && i < LENGTH_OF(world.dns_ips); i++)

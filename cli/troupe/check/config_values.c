@@ -193,6 +193,7 @@ const config_rule_t config_rules[] = {
     {"gateway", "auditLog", want_path},
     {"kubelet", "nodeIP", want_ip},
     {"kubelet", "nodeIPv6", want_ipv6},
+    {"kubelet", "nodeExternalIP", want_ip, .is_error = true},
     {"kubelet", "hostname", want_label_value},
     {"kubelet", "dataDir", want_absolute},
     {"kubelet", "runDir", want_absolute},

@@ -15,9 +15,11 @@ static void read_lines(const char *text, ingress_line_fn *read_line, state_facts
 static const char *route_key(arena_t *arena, const char *key) {
     text_t text = {.arena = arena};
     bool is_fence = *key == '~';
-    const char *host = key + is_fence, *end = host + strcspn(host, "|!");
-    text_addf(&text, "%s %s%.*s", is_fence ? "protected paths" : "route", *end == '!' ? "*." : "",
-              (int)(end - host), host);
+    const char *host = key + is_fence, *end = host + strcspn(host, "|!"), *at = strchr(host, '@');
+    text_add(&text, is_fence ? "protected paths " : "route ");
+    if (at) text_addf(&text, "%.*s://", (int)(at - host), host);
+    if (at) host = at + 1;
+    text_addf(&text, "%s%.*s", *end == '!' ? "*." : "", (int)(end - host), host);
     for (end += *end != 0; end[0] && end[1]; end += 2)
         text_addc(&text, (char)strtoul((char[]){end[0], end[1], 0}, NULL, 16));
     if (!*end) text_add(&text, "*");

@@ -139,6 +139,9 @@ static void read_ingress(const char *run_dir, state_facts_t *facts) {
 static void read_proxy(const proxy_args_t *proxy, const char *node_ip, state_facts_t *facts) {
     if (!is_empty(proxy->node_ip)) node_ip = proxy->node_ip;
     state_facts_add(facts, FACTS_GIVEN, GIVEN_NODE_IP, node_ip);
+    const balancer_other_ips_t others = balancer_node_find_other_ips(facts->arena, node_ip, "");
+    for (size_t i = 0; i < others.len; i++)
+        state_facts_add(facts, FACTS_GIVEN, GIVEN_OTHER_IP, others.at[i]);
     state_facts_add(facts, FACTS_GIVEN, GIVEN_POD_RANGE, proxy->cluster_cidr);
     state_facts_add(facts, FACTS_GIVEN, GIVEN_SERVICE_RANGE, proxy->service_cidr);
     read_services(false, facts);

@@ -74,7 +74,8 @@ static void name_port(const node_wanted_t *w, const proxy_port_t *port, const ch
     if (port->node_port) (void)name_entrance(w, port, NULL, port->node_port);
     for (size_t i = 0; i < port->external_ips_len; i++) {
         const char *key = name_entrance(w, port, port->external_ips[i], port->port);
-        if (streq(port->external_ips[i], node_ip) &&
+        if ((streq(port->external_ips[i], node_ip) ||
+             state_facts_has(w->real, FACTS_GIVEN, GIVEN_OTHER_IP, port->external_ips[i])) &&
             state_facts_has(w->real, FACTS_GIVEN, GIVEN_LISTENER, listener) &&
             !state_facts_items(w->real, FACTS_SERVICES, key).len)
             state_facts_accept(w->wanted, w->real, FACTS_SERVICES, key);
@@ -90,6 +91,15 @@ static void want_announced(const node_wanted_t *w, const Core__Service *service)
     }
 }
 
+static void find_other_ips(const node_wanted_t *w, proxy_objects_t *objects) {
+    const facts_items_t all = state_facts_items(w->real, FACTS_GIVEN, GIVEN_OTHER_IP);
+    const char **ips = ARENA_ARRAY(w->wanted->arena, const char *, all.len + 1);
+    for (size_t i = 0; w->world->settings.balances_all_addresses && i < all.len; i++)
+        if (!streq(all.at[i], node_wanted_ip(w, ip_parse(all.at[i]).family)))
+            ips[objects->other_ips_len++] = all.at[i];
+    objects->other_ips = ips;
+}
+
 void service_facts_want(const node_wanted_t *w) {
     const char *dns_ip = node_wanted_dns_ip(w);
     proxy_objects_t objects = {.node = w->node->metadata->name,
@@ -97,6 +107,7 @@ void service_facts_want(const node_wanted_t *w) {
                                .slices = (const void *)w->world->slices.at,
                                .slices_len = w->world->slices.len};
     find_served(w, &objects);
+    find_other_ips(w, &objects);
     for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
         proxy_view_t view;
         objects.is_ipv6 = family == IP_V6;

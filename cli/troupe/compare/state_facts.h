@@ -32,6 +32,7 @@ extern const char *const facts_subject_names[FACTS_SUBJECTS];
 #define GIVEN_POD_RANGE     "pod range" // as the proxy is configured; missing: there is no proxy
 #define GIVEN_SERVICE_RANGE "service range"
 #define GIVEN_NODE_IP       "node address"
+#define GIVEN_OTHER_IP      "other address" // for loadBalancerAddresses=all
 #define GIVEN_DEVICE        "device" // with the node's address; missing: the proxy has noRoutes
 #define GIVEN_OTHER_ROUTE   "other route" // of other programs: "DESTINATION GATEWAY DEVICE"
 #define GIVEN_LISTENER      "listener"    // "80/tcp"

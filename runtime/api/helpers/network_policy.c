@@ -56,17 +56,28 @@ int policy_pod_port(const Core__Pod *pod, const char *name, const char *protocol
     return port;
 }
 
+static const Core__Pod *pod_of_json(arena_t *arena, const char *json) {
+    void *pod;
+    why_t why;
+    err_t err = json_read_msg(arena, pod_kind.type, json, strlen(json), true, &pod, &why);
+    assert(!err);
+    return pod;
+}
+
+const Core__Pod *policy_ingress_pod(arena_t *arena) {
+    return pod_of_json(arena,
+                       "{\"metadata\":{\"namespace\":\"kube-system\",\"labels\":{"
+                       "\"app.kubernetes.io/name\":\"traefik\","
+                       "\"app.kubernetes.io/instance\":\"traefik-kube-system\"}},\"spec\":{}}");
+}
+
 const Core__Pod *policy_dns_pod(arena_t *arena) {
     static const char json[] =
         "{\"metadata\":{\"namespace\":\"kube-system\",\"labels\":{\"k8s-app\":\"kube-dns\"}},"
         "\"spec\":{\"containers\":[{\"ports\":["
         "{\"name\":\"dns\",\"protocol\":\"UDP\",\"containerPort\":53},"
         "{\"name\":\"dns-tcp\",\"protocol\":\"TCP\",\"containerPort\":53}]}]}}";
-    void *pod;
-    why_t why;
-    err_t err = json_read_msg(arena, pod_kind.type, json, strlen(json), true, &pod, &why);
-    assert(!err);
-    return pod;
+    return pod_of_json(arena, json);
 }
 
 // ---- parts of a policy --------------------------------------------------------------------------
@@ -147,17 +158,23 @@ static bool port_matches(policy_port_range_t range, const policy_flow_t *flow) {
            policy_pod_port(flow->to.pod, range.name, range.protocol) == flow->port;
 }
 
+bool policy_rule_names(arena_t *arena, const network_policy_t *policy, const policy_rule_t *rule,
+                       const policy_end_t *end) {
+    for (size_t i = 0; i < rule->peers_len; i++)
+        if (peer_matches(arena, policy, rule->peers[i], end)) return true;
+    return false;
+}
+
 int policy_matching_rule(arena_t *arena, const network_policy_t *policy,
                          policy_direction_t direction, const policy_flow_t *flow) {
     const policy_end_t *peer = direction == POLICY_INGRESS ? &flow->from : &flow->to;
     for (size_t at = 0; at < policy_rules_len(policy, direction); at++) {
         policy_rule_t rule = policy_rule(policy, direction, at);
-        bool has_port = !rule.ports_len, has_peer = !rule.peers_len;
+        bool has_port = !rule.ports_len;
         for (size_t i = 0; !has_port && i < rule.ports_len; i++)
             has_port = port_matches(policy_port_range(rule.ports[i]), flow);
-        for (size_t i = 0; has_port && !has_peer && i < rule.peers_len; i++)
-            has_peer = peer_matches(arena, policy, rule.peers[i], peer);
-        if (has_port && has_peer) return (int)at;
+        if (has_port && (!rule.peers_len || policy_rule_names(arena, policy, &rule, peer)))
+            return (int)at;
     }
     return -1;
 }

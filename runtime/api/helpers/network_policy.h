@@ -35,6 +35,9 @@ int policy_pod_port(const Core__Pod *pod, const char *name, const char *protocol
 // Returns a pod that stands for the DNS server of the nodes. It has the namespace, label and port
 // names that policies use for CoreDNS.
 const Core__Pod *policy_dns_pod(arena_t *arena);
+// Returns a pod that stands for the built-in ingress. It has the namespace and the labels of the
+// Traefik of k3s.
+const Core__Pod *policy_ingress_pod(arena_t *arena);
 
 // ---- parts of a policy --------------------------------------------------------------------------
 typedef struct {
@@ -76,3 +79,6 @@ bool policy_selects(arena_t *arena, const network_policy_t *policy, policy_direc
 // Returns the index of the first rule that matches the flow, or -1. It ignores spec.podSelector.
 int policy_matching_rule(arena_t *arena, const network_policy_t *policy,
                          policy_direction_t direction, const policy_flow_t *flow);
+// Returns true if one of the rule's peers matches. It ignores the ports.
+bool policy_rule_names(arena_t *arena, const network_policy_t *policy, const policy_rule_t *rule,
+                       const policy_end_t *end);

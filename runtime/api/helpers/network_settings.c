@@ -1,6 +1,8 @@
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/api/values/quantity.h"
+#include "runtime/format/duration.h"
 
 enum {
     LOAD_BALANCER,
@@ -10,7 +12,14 @@ enum {
     SERVICES,
     POD_RANGE,
     SERVICE_RANGE,
-    KUBELET_PORT
+    KUBELET_PORT,
+    NODE_ADDRESSES,
+    INGRESS_ADDRESS,
+    INGRESS_TRUSTED,
+    INGRESS_HEADERS,
+    INGRESS_TIMEOUT,
+    INGRESS_LOG,
+    HELM_IMAGE
 };
 const network_option_t network_options[] = {
     [LOAD_BALANCER] = {"loadBalancer", "off nodes RANGE", "nodes",
@@ -25,6 +34,20 @@ const network_option_t network_options[] = {
     [SERVICE_RANGE] = {"serviceRangeIPv6", "none CIDR", "none",
                        "dual stack: the IPv6 addresses of services"},
     [KUBELET_PORT] = {"kubeletPort", "off on", "on", "nodes serve metrics and logs at port 10250"},
+    [NODE_ADDRESSES] = {"loadBalancerAddresses", "first all", "all",
+                        "with loadBalancer=nodes: the addresses of a node that serve"},
+    [INGRESS_ADDRESS] = {"ingressAddress", "none ADDRESS", "none",
+                         "one address of the Ingresses, which outlives each node"},
+    [INGRESS_TRUSTED] = {"ingressTrustedProxies", "none CIDRS", "none",
+                         "clients whose X-Forwarded headers reach the pods"},
+    [INGRESS_HEADERS] = {"ingressHeaderSize", "32Ki SIZE", "32Ki",
+                         "the most for all headers of a request or a response"},
+    [INGRESS_TIMEOUT] = {"ingressTimeout", "10m DURATION", "10m",
+                         "how long a request may be without traffic"},
+    [INGRESS_LOG] = {"ingressLog", "errors off all", "errors",
+                     "the requests that each node writes to its access log"},
+    [HELM_IMAGE] = {HELM_IMAGE_KEY, "none IMAGE", "none",
+                    "an image with `helm`; turns on HelmChart and HelmChartConfig"},
     {NULL},
 };
 
@@ -92,6 +115,57 @@ bool address_pool_contains(const address_pool_t *pool, ip_t ip) {
     return false;
 }
 
+// ---- the ingress --------------------------------------------------------------------------------
+
+static err_t set_ingress_address(ingress_settings_t *ingress, const char *value, why_t *why) {
+    ip_t ip = ip_parse(value);
+    if (!streq(value, "none") && !(ip.family && is_usable((address_range_t){ip, ip})))
+        return why_set(why, ERR_INVALID,
+                       "ingressAddress \"%.60s\": choose none, or a free address of the nodes' "
+                       "network",
+                       value);
+    ingress->address = ip;
+    return ERR_OK;
+}
+
+static err_t set_trusted_proxies(ingress_settings_t *ingress, const char *value, why_t *why) {
+    char *copy CLEANUP(free_charp) = str_dup(value);
+    ingress_settings_t next = *ingress;
+    next.trusted_len = 0;
+    for (char *rest = copy, *item; !streq(value, "none") && (item = strsep(&rest, ","));) {
+        cidr_t range = {.ip = ip_parse(item), .bits = 8 * (int)ip_len(ip_parse(item))};
+        if (next.trusted_len == INGRESS_TRUSTED_MAX ||
+            !(range.ip.family || cidr_parse(item, &range)))
+            return why_set(why, ERR_INVALID,
+                           "ingressTrustedProxies \"%.80s\": choose none, or up to %d addresses "
+                           "and networks, such as 192.168.1.2,10.244.0.0/16",
+                           value, INGRESS_TRUSTED_MAX);
+        next.trusted[next.trusted_len++] = cidr_masked(range);
+    }
+    *ingress = next;
+    return ERR_OK;
+}
+
+static err_t set_header_size(ingress_settings_t *ingress, const char *value, why_t *why) {
+    enum { BYTES_MIN = 15 << 10, BYTES_MAX = 256 << 10 };
+    quantity_t size;
+    int64_t bytes = quantity_parse(value, &size) ? 0 : quantity_value(size);
+    if (bytes < BYTES_MIN || bytes > BYTES_MAX)
+        return why_set(why, ERR_INVALID, "ingressHeaderSize \"%.40s\": choose 15Ki to 256Ki",
+                       value);
+    ingress->header_bytes = bytes;
+    return ERR_OK;
+}
+
+static err_t set_timeout(ingress_settings_t *ingress, const char *value, why_t *why) {
+    enum { MS_MIN = 1000, MS_MAX = 7 * 24 * 3600 * 1000, NANOS_PER_MS = 1000 * 1000 };
+    int64_t nanos, ms = duration_parse(value, strlen(value), &nanos) ? 0 : nanos / NANOS_PER_MS;
+    if (ms < MS_MIN || ms > MS_MAX)
+        return why_set(why, ERR_INVALID, "ingressTimeout \"%.40s\": choose 1s to 168h", value);
+    ingress->timeout_ms = ms;
+    return ERR_OK;
+}
+
 // ---- the settings -------------------------------------------------------------------------------
 
 // Returns the position of `word` among `words`, or -1.
@@ -134,6 +208,15 @@ static err_t set_ipv6_range(network_settings_t *settings, size_t row, const char
     return ERR_OK;
 }
 
+static err_t set_helm_image(network_settings_t *settings, const char *value, why_t *why) {
+    if (!*value || strpbrk(value, " \t\r\n") || strstr(value, "://"))
+        return why_set(why, ERR_INVALID,
+                       HELM_IMAGE_KEY " \"%.80s\": choose none, or an image such as alpine/helm",
+                       value);
+    settings->has_helm = !streq(value, "none");
+    return ERR_OK;
+}
+
 static bool has_changed(cidr_t range, cidr_t before) {
     return before.bits && (range.bits != before.bits || ip_compare(range.ip, before.ip));
 }
@@ -159,11 +242,14 @@ err_t network_settings_set(network_settings_t *settings, const char *key, const 
     while (network_options[row].key && !streq(network_options[row].key, key)) row++;
     if (!network_options[row].key)
         return why_set(why, ERR_INVALID,
-                       "unknown setting \"%.40s\": choose loadBalancer, ingress, policies, "
-                       "podNetwork, services, podRangeIPv6, serviceRangeIPv6 or kubeletPort",
-                       key);
+                       "unknown setting \"%.40s\": `troupe config explain` lists all", key);
     if (row == LOAD_BALANCER) return set_load_balancer(settings, value, why);
     if (row == POD_RANGE || row == SERVICE_RANGE) return set_ipv6_range(settings, row, value, why);
+    if (row == HELM_IMAGE) return set_helm_image(settings, value, why);
+    if (row == INGRESS_ADDRESS) return set_ingress_address(&settings->ingress, value, why);
+    if (row == INGRESS_TRUSTED) return set_trusted_proxies(&settings->ingress, value, why);
+    if (row == INGRESS_HEADERS) return set_header_size(&settings->ingress, value, why);
+    if (row == INGRESS_TIMEOUT) return set_timeout(&settings->ingress, value, why);
     int position = position_of(value, network_options[row].values);
     if (position < 0)
         return why_set(why, ERR_INVALID, "%s \"%.40s\": choose one of: %s", key, value,
@@ -171,6 +257,8 @@ err_t network_settings_set(network_settings_t *settings, const char *key, const 
     if (row == INGRESS) settings->has_ingress = position;
     if (row == POLICIES) settings->has_policies = position;
     if (row == KUBELET_PORT) settings->has_kubelet_port = position;
+    if (row == NODE_ADDRESSES) settings->balances_all_addresses = position;
+    if (row == INGRESS_LOG) settings->ingress.log = (ingress_log_t)position;
     if (row == POD_NETWORK) settings->pod_network = (pod_network_t)position;
     if (row == SERVICES) settings->service_mode = (service_mode_t)position;
     return ERR_OK;

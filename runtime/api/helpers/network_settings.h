@@ -13,6 +13,9 @@
 // The annotation of a ConfigMap that the API server has written for a cluster from 0.1.0.
 #define NETWORK_SETTINGS_UPGRADED  "troupe.io/upgraded"
 
+#define HELM_IMAGE_KEY             "helmImage"
+#define HELM_GROUP                 "helm.cattle.io" // of HelmChart and HelmChartConfig
+
 typedef enum {
     POD_NETWORK_ROUTES, // between segments, the user's routers forward the pods' packets
     POD_NETWORK_AUTO,   // routes within a segment, VXLAN between segments
@@ -36,11 +39,24 @@ typedef struct {
     size_t len;
 } address_pool_t;
 
+typedef enum { INGRESS_LOG_ERRORS, INGRESS_LOG_OFF, INGRESS_LOG_ALL } ingress_log_t;
+enum { INGRESS_TRUSTED_MAX = 32 };
+typedef struct {
+    ip_t address; // one node holds it; IP_NONE: none
+    cidr_t trusted[INGRESS_TRUSTED_MAX];
+    size_t trusted_len;
+    int64_t header_bytes, timeout_ms; // 0: the default
+    ingress_log_t log;
+} ingress_settings_t;
+
 // All zero: the settings of a cluster without the ConfigMap.
 typedef struct {
     bool has_load_balancer, has_ingress, has_policies, has_kubelet_port;
     bool has_proxy_pages; // false in a cluster from 0.1.0, until one of its settings is changed
     address_pool_t pool;  // of load balancers; empty: they get the addresses of the nodes
+    bool balances_all_addresses; // of a node, not only that of its Node object
+    bool has_helm;
+    ingress_settings_t ingress;
     pod_network_t pod_network;
     service_mode_t service_mode;
     cidr_t pod_range_ipv6, service_range_ipv6; // masked; `bits` is 0 without dual stack

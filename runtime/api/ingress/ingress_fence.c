@@ -33,7 +33,7 @@ const char *ingress_fence_start(arena_t *arena, const char *path) {
 // ---- routes behind fences -----------------------------------------------------------------------
 
 typedef struct {
-    const char *key;        // "NAMESPACE HOST PATH"
+    const char *key;        // "SCHEME NAMESPACE HOST PATH"
     ingress_route_t *route; // NULL: a fence
     size_t pattern_len;
 } ingress_fence_entry_t;
@@ -45,10 +45,10 @@ static int entry_order(const void *left, const void *right) {
     return order ? order : (a->route != NULL) - (b->route != NULL);
 }
 
-static const char *entry_key(arena_t *arena, const Networking__Ingress *ingress, const char *host,
-                             const char *path, const char *end) {
-    return arena_printf(arena, "%s %s %s%s", or_empty(object_meta_read(&ingress->base)->namespace_),
-                        host, path, end);
+static const char *entry_key(arena_t *arena, const char *scheme, const Networking__Ingress *ingress,
+                             const char *host, const char *path, const char *end) {
+    return arena_printf(arena, "%s %s %s %s%s", or_empty(scheme),
+                        or_empty(object_meta_read(&ingress->base)->namespace_), host, path, end);
 }
 
 static bool is_behind(const ingress_fence_entry_t *entry, const ingress_fence_entry_t *fence) {
@@ -62,13 +62,15 @@ void ingress_fence_mark_routes(arena_t *arena, ingress_plan_t *plan) {
         ARENA_ARRAY(arena, ingress_fence_entry_t, plan->fences.len + plan->routes.len);
     for (size_t i = 0; i < plan->fences.len; i++) {
         const ingress_fence_t *fence = &plan->fences.at[i];
-        const char *key = entry_key(arena, fence->ingress, fence->host, fence->start, "");
+        const char *key =
+            entry_key(arena, fence->scheme, fence->ingress, fence->host, fence->start, "");
         entries[len++] = (ingress_fence_entry_t){.key = key, .pattern_len = fence->pattern_len};
     }
     for (size_t i = 0; i < plan->routes.len; i++) {
         ingress_route_t *route = &plan->routes.at[i];
         if (!route->backend || route->match == INGRESS_DEFAULT) continue;
-        const char *key = entry_key(arena, route->ingress, route->host, route->path, "/");
+        const char *key =
+            entry_key(arena, route->scheme, route->ingress, route->host, route->path, "/");
         entries[len++] = (ingress_fence_entry_t){.key = key, .route = route};
     }
     qsort(entries, len, sizeof *entries, entry_order);

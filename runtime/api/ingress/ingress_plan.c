@@ -10,11 +10,14 @@
 #include "runtime/format/percent.h"
 
 enum { INGRESS_WARNINGS_MAX = 10 }; // of one Ingress
+enum { HTTPS_PORT = 443 };
 
 // The first Ingress that asks for a route or a certificate gets it.
 typedef struct {
     const Networking__Ingress *owner;
     const char *target; // the backend or the Secret
+    size_t route;       // its place in the plan
+    ingress_entry_t entry;
 } ingress_claim_t;
 
 typedef struct {
@@ -23,6 +26,7 @@ typedef struct {
     ingress_plan_t plan;
     map_t claims, backends;
     map_t found;            // name -> ingress_upstream_t: a Service may have thousands of ports
+    map_t services;         // key -> ingress_annotations_t
     map_t left_out_secrets; // key -> share_limit_t
     map_t share_events;     // namespace -> size_t: the warnings about such Secrets
     // The Ingress that is being read:
@@ -54,9 +58,15 @@ static void warn(ingress_planner_t *p, const char *reason, const char *format, .
     vec_push(&p->plan.warnings, ((ingress_warning_t){p->ingress, reason, text_str(&message)}));
 }
 
-// Returns true if `what` was free. `what` also names it in the warning.
-static bool claim(ingress_planner_t *p, const char *what, const char *target) {
-    const ingress_claim_t *first = map_get(&p->claims, what);
+static const char *claim_key(ingress_planner_t *p, const char *what, const char *scheme) {
+    return scheme ? arena_printf(p->arena, "%s %s", scheme, what) : what;
+}
+
+// Returns true if `what` was free. `what` also names it in the warning. A route for both schemes
+// counts once.
+static bool claim(ingress_planner_t *p, const char *what, const char *scheme, const char *target) {
+    const char *key = claim_key(p, what, scheme);
+    const ingress_claim_t *first = map_get(&p->claims, key);
     if (first) {
         if (!streq(first->target, target))
             warn(p, "Conflict", "%.300s is taken by Ingress %s/%s", what,
@@ -64,15 +74,28 @@ static bool claim(ingress_planner_t *p, const char *what, const char *target) {
                  or_empty(meta_of(first->owner)->name));
         return false;
     }
-    if (++p->claims_len > INGRESS_CLAIMS_MAX) {
+    p->claims_len += !streq(or_empty(scheme), "https");
+    if (p->claims_len > INGRESS_CLAIMS_MAX) {
         warn(p, "TooLarge", "only the first %d paths and hosts are served; split the Ingress",
              INGRESS_CLAIMS_MAX);
         return false;
     }
-    map_put(&p->claims, what,
-            arena_dup(p->arena, &(ingress_claim_t){p->ingress, target}, sizeof *first));
+    const ingress_claim_t taken = {.owner = p->ingress,
+                                   .target = target,
+                                   .route = p->plan.routes.len,
+                                   .entry = p->annotations.entry};
+    map_put(&p->claims, key, arena_dup(p->arena, &taken, sizeof taken));
     return true;
 }
+
+// Returns the schemes of the present Ingress's routes, ended by "".
+static const char *const *schemes_of(const ingress_planner_t *p) {
+    static const char *const any[] = {NULL, ""}, *const both[] = {"http", "https", ""},
+                             *const plain[] = {"http", ""};
+    if (!p->plan.has_schemes) return any;
+    return p->annotations.entry == INGRESS_ENTRY_WEB && !p->annotations.redirects ? plain : both;
+}
+#define EACH_SCHEME(p, s) for (const char *const *s = schemes_of(p); !*s || **s; s++) // NOLINT
 
 // The API server validates hosts, too. They become part of a configuration, so nothing relies on
 // it.
@@ -112,6 +135,55 @@ static bool is_service(const ingress_planner_t *p, const Networking__IngressServ
            (is_empty(to->port->name) || rule_holds(rule_dns_label, to->port->name));
 }
 
+static const ingress_annotations_t *service_annotations(ingress_planner_t *p,
+                                                        ingress_upstream_t backend) {
+    ingress_annotations_t *found = map_get(&p->services, backend.service_key);
+    if (found) return found;
+    map_put(&p->services, backend.service_key, found = ARENA_NEW(p->arena, ingress_annotations_t));
+    *found = ingress_annotations_of_service(p->arena, backend.service);
+    return found;
+}
+
+// Traefik uses TLS for the port 443 and for names that begin with "https". Earlier releases used
+// HTTP there, so the pod's port decides for Ingresses that were not written for Traefik.
+static ingress_protocol_t protocol_of_port(const Core__ServicePort *port, bool is_of_traefik) {
+    const char *app = or_empty(port->appprotocol), *name = or_empty(port->name);
+    if (streq(app, "kubernetes.io/h2c") || streq(app, "h2c") || streq(app, "grpc"))
+        return INGRESS_PROTOCOL_H2C;
+    if (strcasecmp(*app ? app : name, "https") == 0 || streq(app, "kubernetes.io/wss"))
+        return INGRESS_PROTOCOL_TLS;
+    if (*app || (port->port != HTTPS_PORT && !has_prefix(name, "https")))
+        return INGRESS_PROTOCOL_HTTP;
+    return is_of_traefik ? INGRESS_PROTOCOL_TLS : INGRESS_PROTOCOL_BY_PORT;
+}
+
+// A protocol that depends on the Ingress is part of the name: another Ingress may want another one.
+static ingress_upstream_t choose_protocol(ingress_planner_t *p, ingress_upstream_t backend) {
+    static const char *const suffixes[] = {[INGRESS_PROTOCOL_HTTP] = "http",
+                                           [INGRESS_PROTOCOL_TLS] = "tls",
+                                           [INGRESS_PROTOCOL_H2C] = "h2c"};
+    const ingress_annotations_t *own = service_annotations(p, backend);
+    if (*own->ignored)
+        warn(p, "IgnoredAnnotation", "these annotations of Service %s have no effect: %s",
+             backend.service_key, own->ignored);
+    if (*own->protecting) {
+        warn(p, "UnsupportedProtection",
+             "requests for Service %s are refused, because Troupe does not implement its "
+             "annotations %s",
+             backend.service_key, own->protecting);
+        return (ingress_upstream_t){0};
+    }
+    ingress_protocol_t usual =
+        own->protocol ? own->protocol : protocol_of_port(backend.port, false);
+    backend.protocol = p->annotations.protocol ? p->annotations.protocol : own->protocol;
+    if (!backend.protocol)
+        backend.protocol = protocol_of_port(backend.port, streq(ingress_class_name(p->ingress),
+                                                                INGRESS_CLASS_K3S));
+    if (backend.protocol != usual)
+        backend.name = arena_printf(p->arena, "%s_%s", backend.name, suffixes[backend.protocol]);
+    return backend;
+}
+
 // The name is NULL if requests for this backend are refused.
 static ingress_upstream_t find_backend(ingress_planner_t *p,
                                        const Networking__IngressBackend *wanted) {
@@ -135,7 +207,7 @@ static ingress_upstream_t find_backend(ingress_planner_t *p,
              backend.service_key);
     else if (!(backend.port = find_port_once(p, backend, to->port)))
         warn(p, "InvalidBackend", "Service %s has no TCP port %s", backend.service_key, port);
-    return backend;
+    return backend.port ? choose_protocol(p, backend) : backend;
 }
 
 // ---- routes -------------------------------------------------------------------------------------
@@ -151,17 +223,45 @@ static const char *route_name(arena_t *arena, const ingress_route_t *route) {
     return text_str(&name);
 }
 
+// For Traefik, a namespace may have one Ingress for each entry point with the same path. Port 80
+// belongs to that for "web". If Troupe must refuse it, the other one's redirect is better: the
+// middleware of such an Ingress usually is a redirect.
+static ingress_route_t *find_twin(ingress_planner_t *p, const char *what, const char *scheme) {
+    const ingress_claim_t *first = map_get(&p->claims, claim_key(p, what, scheme));
+    if (!first || !streq(or_empty(scheme), "http") || !first->entry || !p->annotations.entry ||
+        first->entry == p->annotations.entry ||
+        !streq(or_empty(meta_of(first->owner)->namespace_),
+               or_empty(meta_of(p->ingress)->namespace_)))
+        return NULL;
+    return &p->plan.routes.at[first->route];
+}
+
+static bool place_route(ingress_planner_t *p, ingress_route_t route) {
+    const char *what = route_name(p->arena, &route);
+    ingress_route_t *twin = find_twin(p, what, route.scheme);
+    if (twin) {
+        bool wins =
+            p->annotations.entry == INGRESS_ENTRY_WEB ? route.backend != NULL : !twin->backend;
+        if (wins) *twin = route;
+        return wins;
+    }
+    const char *target = arena_printf(p->arena, "%s %d", or_empty(route.backend), route.redirects);
+    if (!claim(p, what, route.scheme, target)) return false;
+    vec_push(&p->plan.routes, route);
+    return true;
+}
+
 static void add_route(ingress_planner_t *p, ingress_route_t route,
                       const Networking__IngressBackend *wanted) {
     ingress_upstream_t backend = find_backend(p, wanted);
     route.ingress = p->ingress;
     route.backend = backend.name;
     route.redirects = p->annotations.redirects;
-    const char *target = arena_printf(p->arena, "%s %d", or_empty(backend.name), route.redirects);
-    if (!claim(p, route_name(p->arena, &route), target)) return;
-    vec_push(&p->plan.routes, route);
-    if (backend.name && !map_put(&p->backends, backend.name, p))
-        vec_push(&p->plan.backends, backend);
+    EACH_SCHEME(p, scheme) {
+        route.scheme = *scheme;
+        if (place_route(p, route) && backend.name && !map_put(&p->backends, backend.name, p))
+            vec_push(&p->plan.backends, backend);
+    }
 }
 
 // Requests are compared after the same steps: escapes are decoded and repeated slashes merged.
@@ -179,12 +279,14 @@ static const char *normal_path(arena_t *arena, const char *path, ingress_match_t
 static void add_fence(ingress_planner_t *p, const char *host, const char *start,
                       size_t pattern_len) {
     start = normal_path(p->arena, start, INGRESS_EXACT);
-    vec_push(&p->plan.fences,
-             ((ingress_fence_t){.host = host,
-                                .start =
-                                    arena_printf(p->arena, "%.*s", INGRESS_PATH_MAX_BYTES, start),
-                                .pattern_len = pattern_len,
-                                .ingress = p->ingress}));
+    ingress_fence_t fence = {.host = host,
+                             .start = arena_printf(p->arena, "%.*s", INGRESS_PATH_MAX_BYTES, start),
+                             .pattern_len = pattern_len,
+                             .ingress = p->ingress};
+    EACH_SCHEME(p, scheme) {
+        fence.scheme = *scheme;
+        vec_push(&p->plan.fences, fence);
+    }
 }
 
 static void add_path(ingress_planner_t *p, const char *host,
@@ -229,7 +331,7 @@ static void add_rules(ingress_planner_t *p) {
 static void add_certificate(ingress_planner_t *p, const char *host, const char *secret_key) {
     const char *what =
         *host ? arena_printf(p->arena, "the certificate of %s", host) : "the default certificate";
-    if (is_valid_host(p, host) && claim(p, what, secret_key))
+    if (is_valid_host(p, host) && claim(p, what, NULL, secret_key))
         vec_push(&p->plan.certificates, ((ingress_certificate_t){host, secret_key}));
 }
 
@@ -283,6 +385,9 @@ static void add_ingress(ingress_planner_t *p, const Networking__Ingress *ingress
     SUSPECT_MARK(suspect_of("ingress", &ingress_kind, &ingress->base));
     begin(p, ingress);
     if (p->annotations.is_set_aside) return add_set_aside(p);
+    if (p->annotations.is_canary)
+        return warn(p, "NotServed",
+                    "Troupe does not divide requests between Ingresses, so this canary gets none");
     if (*p->annotations.protecting)
         warn(p, "UnsupportedProtection",
              "all requests are refused, because these annotations may restrict access and Troupe "
@@ -298,11 +403,12 @@ static void add_ingress(ingress_planner_t *p, const Networking__Ingress *ingress
 // An Ingress with hosts also gives its default backend to all other hosts, unless they have one.
 static void add_last_default(ingress_planner_t *p) {
     const char *what = route_name(p->arena, &(ingress_route_t){"", "", INGRESS_DEFAULT});
+    const char *last = claim_key(p, what, p->plan.has_schemes ? "https" : NULL);
     size_t warnings_len = p->plan.warnings.len;
-    for (size_t i = 0; i < p->plan.served.len && !map_get(&p->claims, what); i++) {
+    for (size_t i = 0; i < p->plan.served.len && !map_get(&p->claims, last); i++) {
         if (!p->plan.served.at[i]->spec->defaultbackend) continue;
         begin(p, p->plan.served.at[i]);
-        if (!*p->annotations.protecting) add_default(p, "");
+        if (!*p->annotations.protecting && !p->annotations.is_canary) add_default(p, "");
     }
     p->plan.warnings.len = warnings_len; // the backend's warnings were given before
 }
@@ -324,8 +430,11 @@ static void refuse_fenced_routes(ingress_planner_t *p) {
     }
 }
 
-static void note_patterns(ingress_planner_t *p, const Networking__Ingress *ingress) {
-    if (!ingress_annotations_read(p->arena, ingress).has_patterns) return;
+// Notes the annotations that change how other Ingresses are read.
+static void survey(ingress_planner_t *p, const Networking__Ingress *ingress) {
+    const ingress_annotations_t found = ingress_annotations_read(p->arena, ingress);
+    p->plan.has_schemes |= found.entry == INGRESS_ENTRY_WEB;
+    if (!found.has_patterns) return;
     for (size_t i = 0; i < ingress->spec->n_rules; i++)
         map_put(&p->hosts_with_patterns, or_empty(ingress->spec->rules[i]->host), p);
 }
@@ -348,7 +457,7 @@ ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
     ingress_shares_divide(arena, &p.plan);
     if (view->secret_bytes)
         ingress_shares_divide_secrets(arena, view, &p.plan, &p.left_out_secrets);
-    for (size_t i = 0; i < p.plan.served.len; i++) note_patterns(&p, p.plan.served.at[i]);
+    for (size_t i = 0; i < p.plan.served.len; i++) survey(&p, p.plan.served.at[i]);
     for (size_t i = 0; i < p.plan.served.len; i++) add_ingress(&p, p.plan.served.at[i]);
     add_last_default(&p);
     refuse_fenced_routes(&p);
@@ -356,6 +465,7 @@ ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
     map_done(&p.claims);
     map_done(&p.backends);
     map_done(&p.found);
+    map_done(&p.services);
     map_done(&p.left_out_secrets);
     map_done(&p.share_events);
     return p.plan;

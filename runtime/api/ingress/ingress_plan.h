@@ -4,6 +4,7 @@
 // plan, so they agree on which Ingress wins a conflict: the older one.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/api/ingress/ingress_annotations.h"
 #include "runtime/api/ingress/ingress_class.h"
 #include "runtime/base/arena.h"
 #include "runtime/base/vec.h"
@@ -20,10 +21,11 @@ typedef struct {
     const char *host; // a valid name, perhaps with "*."; "": any
     const char *path; // any bytes; decoded; a prefix has no slash at its end
     ingress_match_t match;
-    const char *backend; // "NAMESPACE_SERVICE_PORT"; NULL: its requests are refused
+    const char *backend; // "NAMESPACE_SERVICE_PORT[_PROTOCOL]"; NULL: its requests are refused
     bool redirects;      // from HTTP to HTTPS
     bool is_fenced;      // its requests are refused, because a protected pattern may match them
     const Networking__Ingress *ingress;
+    const char *scheme; // "http" or "https" if the plan has schemes, else NULL
 } ingress_route_t;
 
 // Refuses the requests that begin with `start`, in upper or lower case, unless a route with at
@@ -32,12 +34,14 @@ typedef struct {
     const char *host, *start; // as in a route
     size_t pattern_len;       // 0: the path is no pattern
     const Networking__Ingress *ingress;
+    const char *scheme; // as in a route
 } ingress_fence_t;
 
 typedef struct {
     const char *name, *service_key;
     const Core__Service *service;  // NULL: there is none
     const Core__ServicePort *port; // NULL: the backend gets no traffic
+    ingress_protocol_t protocol;
 } ingress_upstream_t;
 
 typedef struct {
@@ -70,6 +74,7 @@ typedef struct {
     VEC(ingress_upstream_t) backends;
     VEC(ingress_certificate_t) certificates;
     VEC(ingress_warning_t) warnings;
+    bool has_schemes; // an Ingress is only for port 80, so each port has its own routes and fences
 } ingress_plan_t;
 
 // Texts are in the arena or borrowed from the view.

@@ -313,8 +313,9 @@ on w1 kill -9 "$(newest)"
 soon "a killed HAProxy is restarted" is ' 200$' fetch --cacert "$WORK/renewed.crt" https://secure.test/
 
 # ---- the ends ---------------------------------------------------------------------------------------
-ctl apply -f - > /dev/null <<< '{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: other}, spec: {controller: example.com/other}}'
-soon "with another controller, Ingresses without a class are left to it" has_none w1
+ctl apply -f - > /dev/null <<< '{apiVersion: networking.k8s.io/v1, kind: IngressClass, spec: {controller: example.com/other},
+    metadata: {name: other, annotations: {ingressclass.kubernetes.io/is-default-class: "true"}}}'
+soon "with another default class, Ingresses without a class are left to it" has_none w1
 soon "their status is removed" is '^..$' addresses_of main
 soon "and an event says why" is 'NotServed' events_of main
 ctl delete ingress foreign wrong guarded fallback > /dev/null

@@ -33,6 +33,15 @@ check "a port of a machine's own program gives an event" until_true 10 has_event
 check "other nodes serve the port" until_true 10 who_says lan "$W2:2222" '[ab] .*'
 check "the program keeps it" until_true 10 who_says lan "$W1:2222" machine
 
+OUTER=198.51.100.12
+on w1 ip address add $OUTER/24 dev eth0; from_lan ip address add 198.51.100.1/24 dev br0
+check "a node's second address serves, too" until_true 10 who_says lan "$OUTER:80" '[ab] .*'
+check "except for the port of a program" until_true 10 who_says lan "$OUTER:2222" machine
+check_agreement
+network loadBalancerAddresses=first > /dev/null
+is_refused() { ! from_lan timeout 2 bash -c ": < /dev/tcp/$OUTER/80"; }
+check "a setting ends that" until_true 10 is_refused
+
 who_service local 81 "type: LoadBalancer, externalTrafficPolicy: Local"
 check "with Local only nodes with a pod are named" until_true 10 addresses_are local "$W1 $W2"
 check "and the pod sees the client" until_true 10 who_says lan "$W2:81" "b $CLIENT"

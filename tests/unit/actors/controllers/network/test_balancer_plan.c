@@ -1,5 +1,6 @@
 // balancer_plan: services and nodes go in, addresses and conditions come out as text.
 #include "actors/controllers/network/balancer_plan.h"
+#include "runtime/api/kinds.h"
 #include "runtime/base/text.h"
 #include "tests/support/build.h"
 #include "tests/support/leaks.h"
@@ -326,4 +327,52 @@ Test(balancer_plan, an_older_service_with_two_families_cannot_name_the_address_o
     EXPECT_PLAN("old: 10.0.0.52 2001:db8::1\n");
     old->spec->loadbalancerip = "10.0.0.51";
     EXPECT_PLAN("old: (loadBalancerIP 10.0.0.51 is used by service e/young)\n");
+}
+
+#define WISH(ip)   "metadata.annotations[metallb.io/loadBalancerIPs]=" ip ";"
+#define SHARE(key) "metadata.annotations[metallb.io/allow-shared-ip]=" key ";"
+
+static const char *address_of(size_t service) {
+    return world.services[service]->status->loadbalancer->ingress[0]->ip;
+}
+
+Test(balancer_plan, an_annotation_chooses_a_free_address_or_gives_a_warning)
+{
+    balancer_plan_t plan;
+    set("10.0.0.240-10.0.0.250");
+    add("any", "");
+    add("first", WISH("10.0.0.240"));
+    add("second", WISH("10.0.0.240") "metadata.namespace=e; spec.ports[0].port=81");
+    add("outside", WISH("10.7.7.7"));
+    balancer_plan(&world.view, &world.arena, &plan);
+    for (size_t i = 0; i < plan.len; i++)
+        cr_expect_eq(plan.at[i].unmet_wish != NULL, plan.at[i].service == world.services[2] ||
+                                                        plan.at[i].service == world.services[3]);
+    apply();
+    cr_expect_str_eq(address_of(1), "10.0.0.240");
+    cr_expect_str_eq(address_of(2), "10.0.0.241");
+    object_set_annotation(&world.arena, &world.services[0]->base, "kube-vip.io/loadbalancerIPs",
+                          "10.0.0.249");
+    EXPECT_PLAN("any: 10.0.0.249\n");
+}
+
+Test(balancer_plan, services_share_an_address_by_their_key)
+{
+    set("10.0.0.240-10.0.0.250");
+    add("tcp", SHARE("dns"));
+    add("udp", SHARE("dns") "metadata.namespace=e; spec.ports[0].protocol=UDP");
+    add("same-port", SHARE("dns"));
+    add("other-key", SHARE("web") "spec.ports[0].port=81");
+    add("local", SHARE("dns") "spec.ports[0].port=82; spec.externalTrafficPolicy=Local");
+    apply();
+    cr_expect_str_eq(address_of(1), address_of(0));
+    for (size_t i = 2; i < world.view.services_len; i++)
+        cr_expect_str_neq(address_of(i), address_of(0), "%zu", i);
+}
+
+Test(balancer_plan, an_external_address_is_listed_once_in_place_of_the_internal_ones)
+{
+    world.nodes[0].external = world.nodes[1].external = ip_parse("203.0.113.7");
+    add("web", "");
+    EXPECT_PLAN("web: 203.0.113.7 10.9.0.3 (each node serves 80/TCP)\n");
 }

@@ -9,7 +9,8 @@
     "endpoints[" #i "].conditions.terminating=true;"
 
 // The slice is given twice, as while endpoints move.
-static void expect_names(const char *service_text, const char *slice_text, const char *wanted) {
+static void expect_servers(ingress_protocol_t protocol, const char *service_text,
+                           const char *slice_text, const char *wanted) {
     arena_t arena = {0};
     const Core__Service *service =
         build(&arena, &core__service__descriptor,
@@ -19,7 +20,7 @@ static void expect_names(const char *service_text, const char *slice_text, const
               arena_printf(&arena, "ports[0].port=8;%s", slice_text));
     haproxy_servers_t servers = {0};
     haproxy_servers_add(&arena, &servers,
-                        &(ingress_upstream_t){"b", "", service, service->spec->ports[0]},
+                        &(ingress_upstream_t){"b", "", service, service->spec->ports[0], protocol},
                         (const Discovery__EndpointSlice *[]){slice, slice}, 2);
     text_t names = {.arena = &arena};
     for (size_t i = 0; i < servers.len; i++) text_addf(&names, "%s ", servers.at[i].name);
@@ -28,6 +29,8 @@ static void expect_names(const char *service_text, const char *slice_text, const
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+#define expect_names(...) expect_servers(INGRESS_PROTOCOL_HTTP, __VA_ARGS__)
 
 Test(haproxy_servers, terminating_endpoints_serve_only_when_none_is_ready)
 {
@@ -49,10 +52,11 @@ Test(haproxy_servers, only_addresses_of_the_port_and_the_first_family_count)
 
 Test(haproxy_servers, another_protocol_is_another_server)
 {
-    expect_names("spec.ports[0].appProtocol=kubernetes.io/h2c", AT(0, "10.0.0.1"),
-                 "10.0.0.1:8-h2c ");
-    expect_names("spec.ports[0].name=https", "ports[0].name=https;" AT(0, "10.0.0.1"),
-                 "10.0.0.1:8-tls ");
+    expect_servers(INGRESS_PROTOCOL_H2C, "", AT(0, "10.0.0.1"), "10.0.0.1:8-h2c ");
+    expect_servers(INGRESS_PROTOCOL_TLS, "", AT(0, "10.0.0.1"), "10.0.0.1:8-tls ");
+    expect_servers(INGRESS_PROTOCOL_BY_PORT, "", AT(0, "10.0.0.1"), "10.0.0.1:8 ");
+    expect_servers(INGRESS_PROTOCOL_BY_PORT, "", "ports[0].port=9443;" AT(0, "10.0.0.1"),
+                   "10.0.0.1:9443-tls ");
 }
 
 #define HEAD                                                                                      \

@@ -23,6 +23,10 @@
 static const Core__Service *find_service(void *arena, const char *key) {
     if (streq(key, "d/alias"))
         return build(arena, &core__service__descriptor, "spec.type=ExternalName");
+    if (streq(key, "d/guarded"))
+        return build(arena, &core__service__descriptor,
+                     "spec.ports[0].port=80;"
+                     "metadata.annotations[traefik.ingress.kubernetes.io/service.middlewares]=x");
     if (!streq(key, "d/web")) return NULL;
     return build(arena, &core__service__descriptor,
                  "spec.ports[0].port=80; spec.ports[1].port=81; spec.ports[1].name=admin;"
@@ -38,8 +42,9 @@ static const char *print(arena_t *arena, const ingress_plan_t *plan) {
     text_t out = {.arena = arena};
     for (const ingress_route_t *r = plan->routes.at; r && r < plan->routes.at + plan->routes.len;
          r++)
-        text_addf(&out, "%s %s%s %s%s\n", matches[r->match], r->host, r->path,
-                  r->backend ? r->backend : "refused", r->redirects ? " https" : "");
+        text_addf(&out, "%s %s%s%s%s %s%s\n", matches[r->match], or_empty(r->scheme),
+                  r->scheme ? "://" : "", r->host, r->path, r->backend ? r->backend : "refused",
+                  r->redirects ? " https" : "");
     for (size_t i = 0; i < plan->fences.len; i++)
         text_addf(&out, "fence %s%s\n", plan->fences.at[i].host, plan->fences.at[i].start);
     for (size_t i = 0; i < plan->certificates.len; i++)
@@ -92,8 +97,11 @@ Test(ingress_plan, without_another_controller_no_class_is_needed)
 
 Test(ingress_plan, another_controller_is_not_disturbed)
 {
-    expect(OF_EACH_CLASS CLASS("nginx", "", "k8s.io/nginx"), "prefix troupe d_web_80\n");
-    expect(OF_EACH_CLASS CLASS("troupe", "", "k8s.io/nginx"), "");
+    expect(OF_EACH_CLASS CLASS("nginx", "ingressclass.kubernetes.io/is-default-class: 'true'",
+                               "k8s.io/nginx"),
+           "prefix troupe d_web_80\nprefix traefik d_web_80\n");
+    expect(OF_EACH_CLASS CLASS("troupe", "", "k8s.io/nginx"),
+           "prefix none d_web_80\nprefix traefik d_web_80\n");
     expect(OF_EACH_CLASS CLASS("traefik", "", "traefik.io/x")
                CLASS("nginx", "ingressclass.kubernetes.io/is-default-class: 'true'",
                      INGRESS_CONTROLLER),
@@ -188,6 +196,12 @@ Test(ingress_plan, annotations_never_lose_protection)
          "refused\nfence h/\na UnsupportedProtection\n"},
         {"nginx.ingress.kubernetes.io/denylist-source-range: '0.0.0.0/0,::/0'",
          "refused\nfence h/\na UnsupportedProtection\n"},
+        {"nginx.ingress.kubernetes.io/ssl-passthrough: 'false'", "d_web_80\na IgnoredAnnotation\n"},
+        {"nginx.ingress.kubernetes.io/ssl-passthrough: 'true'",
+         "refused\nfence h/\na UnsupportedProtection\n"},
+        {"troupe.io/ssl-redirekt: 'true'", "d_web_80\na IgnoredAnnotation\n"},
+        {"nginx.ingress.kubernetes.io/backend-protocol: GRPC", "d_web_80_h2c\n"},
+        {"nginx.ingress.kubernetes.io/backend-protocol: FCGI", "d_web_80\na IgnoredAnnotation\n"},
         {"haproxy.org/allow-list: x", "refused\nfence h/\na UnsupportedProtection\n"},
     };
     arena_t arena = {0};
@@ -195,6 +209,31 @@ Test(ingress_plan, annotations_never_lose_protection)
         expect(arena_printf(&arena, INGRESS("a", 1, "%s", ROOT_OF("h")), rows[i][0]),
                arena_printf(&arena, "prefix h %s", rows[i][1]));
     arena_done(&arena);
+}
+
+Test(ingress_plan, a_canary_and_a_protected_service_get_no_requests)
+{
+    expect(INGRESS("a", 1, "nginx.ingress.kubernetes.io/canary: 'true'",
+                   "defaultBackend: " WEB ", " ROOT_OF("h"))
+               INGRESS("b", 2, "", "rules: [" RULE("h", PATH("Prefix", "/", TO("number: 81"))) "]"),
+           "prefix h d_web_81\na NotServed\n");
+    expect(INGRESS("a", 1, "", "defaultBackend: {service: {name: guarded, port: {number: 80}}}"),
+           "default  refused\na UnsupportedProtection\n");
+}
+
+#define ENTRY(name) "traefik.ingress.kubernetes.io/router.entrypoints: " name
+#define MIDDLEWARE  ", traefik.ingress.kubernetes.io/router.middlewares: x"
+
+Test(ingress_plan, a_protection_holds_for_its_entry_points)
+{
+    expect(INGRESS("a", 1, ENTRY("web"), ROOT_OF("h"))
+               INGRESS("b", 2, ENTRY("websecure") MIDDLEWARE, ROOT_OF("h")),
+           "prefix http://h d_web_80\nprefix https://h refused https\nfence h/\nfence h/\n"
+           "b UnsupportedProtection\n");
+    expect(INGRESS("a", 2, ENTRY("web") MIDDLEWARE, ROOT_OF("h"))
+               INGRESS("b", 1, ENTRY("websecure"), ROOT_OF("h")),
+           "prefix http://h d_web_80 https\nprefix https://h d_web_80 https\nfence h/\n"
+           "a UnsupportedProtection\n");
 }
 
 #define PASSWORD "nginx.ingress.kubernetes.io/auth-type: basic"

@@ -1,0 +1,12 @@
+// balancer_wishes - reads which addresses a Service asks for by the annotations of MetalLB,
+// kube-vip and Cilium, and with which Services it may share one. Pure.
+#pragma once
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/format/ip.h"
+
+// Returns the annotation's value; "" if there is none, or if spec.loadBalancerIP is set.
+const char *balancer_wishes_text(const Core__Service *service);
+ip_t balancer_wishes_address(const Core__Service *service, ip_family_t family); // or IP_NONE
+const char *balancer_wishes_sharing_key(const Core__Service *service);          // or ""
+// Returns true if both may have one address. Their ports must differ, too.
+bool balancer_wishes_may_share(const Core__Service *a, const Core__Service *b);
