@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""image_user.py FROM.tar TO.tar NAME USER [GROUPS]: copies an image of scripts/images under another name.
+"""image_user.py FROM.tar TO.tar NAME USER [GROUPS [PROGRAM…]]: copies an image of scripts/images under another name.
 
-The copy runs as USER. GROUPS becomes the text of its /etc/group.
+The copy runs as USER. GROUPS becomes the text of its /etc/group. It has each PROGRAM in /bin.
 """
 
 import hashlib
@@ -9,6 +9,7 @@ import io
 import json
 import sys
 import tarfile
+from pathlib import Path
 from typing import Any
 
 
@@ -18,11 +19,12 @@ def tar_of(files: dict[str, bytes]) -> bytes:
         for path, data in files.items():
             member = tarfile.TarInfo(path)
             member.size = len(data)
+            member.mode = 0o755 if path.startswith("bin/") else 0o644
             tar.addfile(member, io.BytesIO(data))
     return out.getvalue()
 
 
-def main(source: str, target: str, name: str, user: str, groups: str = "") -> None:
+def main(source: str, target: str, name: str, user: str, groups: str = "", *programs: str) -> None:
     with tarfile.open(source) as tar:
         files: dict[str, bytes] = {
             member.name.removeprefix("./"): tar.extractfile(member).read()  # type: ignore[union-attr]
@@ -43,8 +45,11 @@ def main(source: str, target: str, name: str, user: str, groups: str = "") -> No
     manifest = json.loads(files[blob(index["manifests"][0])])
     config = json.loads(files[blob(manifest["config"])])
     config["config"]["User"] = user
+    added = {"bin/" + Path(program).name: Path(program).read_bytes() for program in programs}
     if groups:
-        data = tar_of({"etc/group": groups.encode() + b"\n"})
+        added["etc/group"] = groups.encode() + b"\n"
+    if added:
+        data = tar_of(added)
         layer = dict(manifest["layers"][0], digest="sha256:" + hashlib.sha256(data).hexdigest(), size=len(data))
         files[blob(layer)] = data
         manifest["layers"].append(layer)

@@ -1,0 +1,332 @@
+// helm - runs a Job for each HelmChart that is new, changed or deleted, while the setting helmImage
+// names an image.
+//
+// The caches have only the metadata of custom objects. So a sync first lists the chart, its
+// HelmChartConfig and their definition, and the next one acts on the answers.
+#include "actors/controllers/helm/helm_job.h"
+#include "actors/controllers/helm/helm_kinds.h"
+#include "actors/controllers/jobs/job_pods.h"
+#include "actors/controllers/rows.h"
+#include "runtime/api/helpers/network_settings.h"
+#include "runtime/api/message/fill.h"
+#include "runtime/api/message/repeated.h"
+#include "runtime/base/str_list.h"
+#include "troupe/custom.pb-c.h"
+
+#define SETUP "setup" // the key for the definitions
+
+enum { JOBS, SECRETS, CONFIGMAPS };
+static const follow_t follows[] = {
+    [JOBS] = {"batch", "v1", "Job"},
+    [SECRETS] = {"", "v1", "Secret"},
+    [CONFIGMAPS] = {"", "v1", "ConfigMap"},
+    {0},
+};
+
+enum { DEFINITION = HELM_KINDS, ANSWERS };
+typedef struct {
+    blob_t *answers[ANSWERS]; // Api__ListReply
+    bool has_failed;
+} helm_memory_t;
+
+static const kind_t *helm_kind_of(controller_t *c, helm_kind_t kind) {
+    return scheme_by_plural(controller_scheme(c), HELM_GROUP, "v1", helm_plurals[kind]);
+}
+
+// Returns NULL while the setting is off.
+static const char *image_of(controller_t *c) {
+    const record_t *r = informer_get(controller_cache(c, CONFIGMAPS), NETWORK_SETTINGS_NAMESPACE,
+                                     NETWORK_SETTINGS_NAME);
+    const Core__ConfigMap *map = r ? RECORD_AS(Core__ConfigMap, r) : NULL;
+    return network_settings_of(map).has_helm
+               ? str_entry_find(map->data, map->n_data, HELM_IMAGE_KEY)
+               : NULL;
+}
+
+// ---- changes ------------------------------------------------------------------------------------
+// `ns` NULL: all.
+static void touch_charts(controller_t *c, const char *ns) {
+    const kind_t *kind = helm_kind_of(c, HELM_CHARTS);
+    informer_t *cache = kind ? controller_informer_of(c, kind) : NULL;
+    records_t all = cache ? informer_all(cache) : (records_t){0};
+    for (size_t i = 0; i < all.len; i++)
+        if (!ns || streq(all.at[i]->namespace_, ns)) controller_touch_record(c, all.at[i]);
+}
+
+static void on_kinds(controller_t *c) { controller_touch(c, SETUP); }
+
+static void on_any(void *arg, const kind_t *kind, const record_t *was, const record_t *is) {
+    const record_t *r = is ? is : was;
+    const char *chart = kind == &job_kind && streq(r->namespace_, HELM_NAMESPACE)
+                            ? object_annotation(r->object, HELM_CHART_KEY)
+                            : NULL;
+    if (chart && strchr(chart, '/')) controller_touch(arg, chart);
+    if (kind_is_custom(kind) && streq(kind->group, HELM_GROUP)) controller_touch_record(arg, r);
+    if (kind == &configmap_kind && streq(r->name, NETWORK_SETTINGS_NAME)) on_kinds(arg);
+    if (kind == &configmap_kind || kind == &secret_kind) touch_charts(arg, r->namespace_);
+}
+
+static void start(controller_t *c) { controller_follow_all(c, on_any, c); }
+
+// ---- writes -------------------------------------------------------------------------------------
+// Returns false if the JSON has fields that the kind lacks.
+static bool create(controller_t *c, const kind_t *kind, const char *json, why_t *why) {
+    void *object;
+    if (json_read_msg(controller_arena(c), kind->type, json, strlen(json), true, &object, why))
+        return false;
+    controller_create(c, kind, object);
+    return true;
+}
+
+static void create_missing(controller_t *c, const kind_t *kind, const char *ns, const char *name,
+                           const char *json) {
+    informer_t *cache = controller_informer_of(c, kind);
+    why_t why;
+    bool is_there = cache && informer_get(cache, ns, name);
+    bool is_valid = is_there || create(c, kind, json, &why);
+    assert(is_valid);
+}
+
+static void sync_setup(controller_t *c) {
+    arena_t *arena = controller_arena(c);
+    touch_charts(c, NULL);
+    if (!image_of(c)) return;
+    for (helm_kind_t kind = 0; kind < HELM_KINDS; kind++)
+        create_missing(c, &customresourcedefinition_kind, "",
+                       arena_printf(arena, "%s." HELM_GROUP, helm_plurals[kind]),
+                       helm_kinds_definition(arena, kind));
+}
+
+static void create_account(controller_t *c) {
+    const char *names = json_printf(controller_arena(c),
+                                    "'namespace':'" HELM_NAMESPACE "','name':'" HELM_ACCOUNT "'");
+    create_missing(c, &serviceaccount_kind, HELM_NAMESPACE, HELM_ACCOUNT,
+                   json_printf(controller_arena(c), "{'metadata':{%s}}", names));
+    create_missing(c, &clusterrolebinding_kind, "", HELM_ACCOUNT,
+                   json_printf(controller_arena(c),
+                               "{'metadata':{'name':'" HELM_ACCOUNT "'},'roleRef':{'apiGroup':"
+                               "'rbac.authorization.k8s.io','kind':'ClusterRole','name':"
+                               "'cluster-admin'},'subjects':[{'kind':'ServiceAccount',%s}]}",
+                               names));
+}
+
+// Returns true if one of them was there.
+static bool delete_job(controller_t *c, const char *key) {
+    const char *name = helm_job_name(controller_arena(c), key);
+    bool was_there = false;
+    for (size_t what = JOBS; what <= SECRETS; what++) {
+        const record_t *r = informer_get(controller_cache(c, what), HELM_NAMESPACE, name);
+        if (r)
+            controller_delete(c, controller_kind(c, what), HELM_NAMESPACE, name,
+                              &(api_delete_options_t){.uid = r->uid, .propagation = "Background"});
+        was_there |= r != NULL;
+    }
+    return was_there;
+}
+
+static void patch_metadata(controller_t *c, const Meta__ObjectMeta *meta, const char *members) {
+    controller_patch(c, helm_kind_of(c, HELM_CHARTS), meta->namespace_, meta->name, "",
+                     json_printf(controller_arena(c), "{'metadata':{'resourceVersion':'%s',%s}}",
+                                 meta->resourceversion, members),
+                     0);
+}
+
+static void set_finalizer(controller_t *c, const Meta__ObjectMeta *meta, bool is_wanted) {
+    if (str_list_has(meta->finalizers, meta->n_finalizers, HELM_FINALIZER) == is_wanted) return;
+    text_t list = {.arena = controller_arena(c)};
+    json_addf(&list, "'finalizers':[");
+    for (size_t i = 0; i < meta->n_finalizers; i++)
+        if (!streq(meta->finalizers[i], HELM_FINALIZER))
+            json_addf(&list, ",'%s'", meta->finalizers[i]);
+    if (is_wanted) json_addf(&list, ",'" HELM_FINALIZER "'");
+    json_addf(&list, "]");
+    patch_metadata(c, meta, list.at);
+}
+
+static void set_hash(controller_t *c, const Meta__ObjectMeta *meta, const char *hash) {
+    patch_metadata(c, meta,
+                   json_printf(controller_arena(c), "'annotations':{'" HELM_HASH_KEY "':'%s'}",
+                               hash));
+}
+
+// ---- one chart ----------------------------------------------------------------------------------
+typedef struct {
+    controller_t *c;
+    const char *ns;
+} helm_lookup_t;
+
+static bytes_t find_value(void *arg, bool is_secret, const char *name, const char *key) {
+    const helm_lookup_t *in = arg;
+    const record_t *r =
+        informer_get(controller_cache(in->c, is_secret ? SECRETS : CONFIGMAPS), in->ns, name);
+    if (!r) return (bytes_t){0};
+    const Core__Secret *secret = is_secret ? RECORD_AS(Core__Secret, r) : NULL;
+    for (size_t i = 0; secret && i < secret->n_data; i++)
+        if (streq(or_empty(secret->data[i]->key), key))
+            return (bytes_t){.at = (const uint8_t *)or_empty((char *)secret->data[i]->value.data),
+                             .len = secret->data[i]->value.len};
+    if (secret) return (bytes_t){0};
+    const Core__ConfigMap *map = RECORD_AS(Core__ConfigMap, r);
+    text_t all = {.arena = controller_arena(in->c)};
+    for (size_t i = 0; i < map->n_data; i++) text_addf(&all, "%s\n", or_empty(map->data[i]->value));
+    return (bytes_t){.at = (const uint8_t *)all.at, .len = all.len};
+}
+
+static const node_t *spec_of(arena_t *arena, const Custom__Object *object) {
+    const char *json = object ? or_empty(object->content) : "";
+    node_t *root;
+    return node_parse_json(arena, json, strlen(json), CODEC_NODES_MAX, &root, NULL)
+               ? NULL
+               : node_get(root, "spec");
+}
+
+static bool is_same_job(const Batch__Job *job, const helm_job_t *wanted, const char *image) {
+    const Core__PodSpec *pod = job->spec->template_->spec;
+    return streq(or_empty(object_annotation(&job->base, HELM_HASH_KEY)), wanted->hash) &&
+           (job_has_condition(job, "Complete") ||
+            streq(or_empty(pod->containers[0]->image), image));
+}
+
+// A Helm that runs is not interrupted: its release would stay pending.
+static void run_job(controller_t *c, const char *key, const Custom__Object *chart,
+                    const helm_job_t *wanted, const char *image) {
+    const kind_t *kind = helm_kind_of(c, HELM_CHARTS);
+    const char *name = helm_job_name(controller_arena(c), key);
+    const record_t *r = informer_get(controller_cache(c, JOBS), HELM_NAMESPACE, name);
+    const Batch__Job *job = r ? RECORD_AS(Batch__Job, r) : NULL;
+    why_t why;
+    if (job && is_same_job(job, wanted, image)) {
+        if (job_has_condition(job, "Failed"))
+            controller_event(c, kind, &chart->base, EVENT_WARNING, "HelmFailed",
+                             "the release stays as it is; delete job " HELM_NAMESPACE
+                             "/%s to try again",
+                             name);
+        if (!job_has_condition(job, "Complete")) return;
+        if (chart->metadata->deletiontimestamp) return set_finalizer(c, chart->metadata, false);
+        controller_event(c, kind, &chart->base, EVENT_NORMAL, "HelmDone", "Helm has succeeded");
+        return set_hash(c, chart->metadata, wanted->hash);
+    }
+    if ((job && job->status && job->status->ready) || delete_job(c, key)) return;
+    create_account(c);
+    if (!create(c, &job_kind, wanted->job, &why) || !create(c, &secret_kind, wanted->secret, &why))
+        return controller_event(c, kind, &chart->base, EVENT_WARNING, "InvalidChart", "%s",
+                                why.text);
+    controller_event(c, kind, &chart->base, EVENT_NORMAL, "HelmStarted",
+                     "see `kubectl -n " HELM_NAMESPACE " logs job/%s`", name);
+}
+
+// A chart that goes because its definition or the setting goes is not uninstalled.
+static void sync_chart(controller_t *c, const char *key, const Custom__Object *chart,
+                       const Custom__Object *config, bool is_defined) {
+    arena_t *arena = controller_arena(c);
+    const Meta__ObjectMeta *meta = chart->metadata;
+    const kind_t *kind = helm_kind_of(c, HELM_CHARTS);
+    bool is_held = str_list_has(meta->finalizers, meta->n_finalizers, HELM_FINALIZER);
+    if (!image_of(c) || !is_defined) return set_finalizer(c, meta, false);
+    if (!is_held) return set_finalizer(c, meta, !meta->deletiontimestamp);
+    const helm_chart_t input = {.namespace_name = meta->namespace_,
+                                .name = meta->name,
+                                .uid = meta->uid,
+                                .spec = spec_of(arena, chart),
+                                .config = spec_of(arena, config),
+                                .is_deleted = meta->deletiontimestamp,
+                                .image = image_of(c),
+                                .find = find_value,
+                                .arg = &(helm_lookup_t){.c = c, .ns = meta->namespace_}};
+    const helm_job_t wanted = helm_job_render(arena, &input);
+    const char *done = or_empty(object_annotation(&chart->base, HELM_HASH_KEY));
+    const char *own_image = node_get_str(input.spec, "jobImage");
+    const record_t *job =
+        informer_get(controller_cache(c, JOBS), HELM_NAMESPACE, helm_job_name(arena, key));
+    // A Job for other values may have changed the release, even if it has failed.
+    bool is_last = !job || streq(or_empty(object_annotation(job->object, HELM_HASH_KEY)), done);
+    if (wanted.problem)
+        controller_event(c, kind, &chart->base, EVENT_WARNING, "InvalidChart", "%s",
+                         wanted.problem);
+    else if (streq(done, HELM_IMPORTED) && !input.is_deleted)
+        set_hash(c, meta, wanted.hash);
+    else if (!is_last && *done)
+        set_hash(c, meta, "");
+    else if (!streq(done, wanted.hash))
+        run_job(c, key, chart, &wanted, is_empty(own_image) ? input.image : own_image);
+}
+
+static const void *take_answer(arena_t *arena, const kind_t *kind, blob_t **answer) {
+    const Api__ListReply *list =
+        msg_unpack_own(arena, &api__list_reply__descriptor, blob_bytes(*answer));
+    blob_unref(answer);
+    if (!list->n_items) return NULL;
+    const bytes_t packed = {.at = list->items[0].data, .len = list->items[0].len};
+    const void *object = msg_unpack_own(arena, kind->type, packed);
+    assert(object);
+    return object;
+}
+
+static void forget(void *memory) {
+    helm_memory_t *m = memory;
+    for (size_t i = 0; i < ANSWERS; i++) blob_unref(&m->answers[i]);
+    m->has_failed = false;
+}
+
+static void sync(controller_t *c, const char *key) {
+    if (streq(key, SETUP)) return sync_setup(c);
+    arena_t *arena = controller_arena(c);
+    helm_memory_t *m = controller_memory(c, key);
+    if (m->has_failed || !helm_kind_of(c, HELM_CHARTS) || !helm_kind_of(c, HELM_CONFIGS)) {
+        if (m->has_failed) controller_retry(c);
+        return controller_forget(c, key);
+    }
+    const char *name = strchr(key, '/') + 1, *ns = arena_strndup(arena, key, strcspn(key, "/"));
+    if (!m->answers[HELM_CHARTS]) {
+        for (helm_kind_t kind = 0; kind < HELM_KINDS; kind++)
+            controller_list(c, helm_kind_of(c, kind), ns, NULL,
+                            arena_printf(arena, "metadata.name=%s", name));
+        return;
+    }
+    // It is asked for after the chart, so it is at least as new.
+    if (!m->answers[DEFINITION])
+        return controller_list(c, &customresourcedefinition_kind, "", NULL,
+                               "metadata.name=helmcharts." HELM_GROUP);
+    const Custom__Object *chart =
+        take_answer(arena, helm_kind_of(c, HELM_CHARTS), &m->answers[HELM_CHARTS]);
+    const Custom__Object *config =
+        take_answer(arena, helm_kind_of(c, HELM_CONFIGS), &m->answers[HELM_CONFIGS]);
+    const ProtobufCMessage *definition =
+        take_answer(arena, &customresourcedefinition_kind, &m->answers[DEFINITION]);
+    informer_t *cache = controller_informer_of(c, helm_kind_of(c, HELM_CHARTS));
+    const record_t *now = cache ? informer_get_key(cache, key) : NULL;
+    controller_forget(c, key);
+    if (now && (!chart || now->revision > object_revision(&chart->base)))
+        controller_touch(c, key);
+    else if (chart)
+        sync_chart(c, key, chart, config,
+                   definition && !object_meta_read(definition)->deletiontimestamp);
+    else
+        (void)delete_job(c, key);
+}
+
+static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
+                    const api_failure_t *failure) {
+    if (w->verb != WRITE_LIST) return;
+    helm_memory_t *m = controller_memory(c, w->key);
+    bool is_config = streq(w->kind->plural, helm_plurals[HELM_CONFIGS]);
+    blob_t **answer = &m->answers[!kind_is_custom(w->kind) ? DEFINITION
+                                  : is_config              ? HELM_CONFIGS
+                                                           : HELM_CHARTS];
+    blob_unref(answer);
+    m->has_failed |= failure != NULL;
+    if (!failure) *answer = msg_blob(obj);
+    controller_touch(c, w->key);
+}
+
+const controller_def_t helm_controller = {
+    .name = "helm-controller",
+    .rest_ms = CONTROLLER_REST_MS,
+    .memory_size = sizeof(helm_memory_t),
+    .forget = forget,
+    .follows = follows,
+    .start = start,
+    .sync = sync,
+    .outcome = outcome,
+    .on_kinds = on_kinds,
+};

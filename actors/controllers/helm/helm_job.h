@@ -1,0 +1,36 @@
+// helm_job - renders the Job that runs Helm for a HelmChart, and the Secret with its files. Pure.
+//
+// Both are in kube-system, whatever the chart's namespace: the Job's account has all rights. The
+// Job runs `helm upgrade --install` or `helm uninstall`, without a shell.
+#pragma once
+#include "runtime/api/tree/node.h"
+#include "runtime/base/bytes.h"
+
+#define HELM_NAMESPACE "kube-system"
+#define HELM_ACCOUNT   "troupe-helm"          // the name of its ClusterRoleBinding, too
+#define HELM_CHART_KEY "troupe.io/helm-chart" // annotation of the Job: "NAMESPACE/NAME"
+// On the Job: a hash of what it does. On the HelmChart: that of the last Job that has succeeded, or
+// HELM_IMPORTED if the release is already as the HelmChart says.
+#define HELM_HASH_KEY  "troupe.io/helm-hash"
+#define HELM_IMPORTED  "imported"
+#define HELM_FINALIZER "troupe.io/helm-uninstall"
+
+typedef struct {
+    const char *namespace_name, *name, *uid;
+    const node_t *spec, *config; // of the HelmChart and its HelmChartConfig; may be NULL
+    bool is_deleted;
+    const char *image;
+    // Returns a value of a Secret or ConfigMap beside the chart. Its `at` is NULL if there is none.
+    // The key "" stands for all values of a ConfigMap.
+    bytes_t (*find)(void *arg, bool is_secret, const char *name, const char *key);
+    void *arg;
+} helm_chart_t;
+
+typedef struct {
+    const char *problem; // why no Job can be made; NULL: none
+    const char *hash;
+    const char *job, *secret; // JSON
+} helm_job_t;
+
+const char *helm_job_name(arena_t *arena, const char *chart_key); // of the Secret, too
+helm_job_t helm_job_render(arena_t *arena, const helm_chart_t *chart);

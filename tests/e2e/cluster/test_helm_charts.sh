@@ -1,0 +1,69 @@
+#!/usr/bin/env bash
+# HelmChart and HelmChartConfig with an unmodified Helm: install, change, fail, prune and delete.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+tools=$("$here/tests/fetch_kubectl" 33) || { skip "HelmCharts" "Helm cannot be downloaded"; exit 0; }
+lab_m1
+python3 "$here/tests/e2e/image_user.py" "$WORK/m1/data/images/"{busybox,helm}.tar helm 0 '' "$tools/helm"
+FOLDER=$WORK/m1/config/manifests
+mkdir -p "$WORK/shop/templates" "$WORK/repo" "$FOLDER"
+printf 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' > "$WORK/shop/Chart.yaml"
+echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: {{ .Release.Name }}}, data: {all: {{ toJson .Values | quote }}}}
+{{ if .Values.broken }}{{ fail "broken values" }}{{ end }}' > "$WORK/shop/templates/map.yaml"
+"$tools/helm" package "$WORK/shop" -d "$WORK/repo" > /dev/null && "$tools/helm" repo index "$WORK/repo"
+echo '/:anna:secret' > "$WORK/httpd.conf"
+ip netns exec "$LAB-lan" busybox httpd -f -p 8080 -h "$WORK/repo" -c "$WORK/httpd.conf" &
+JOBS+=($!)
+chart() { echo "{apiVersion: helm.cattle.io/v1, kind: ${3:-HelmChart}, metadata: {name: $1}, spec: {$2}}"; } # NAME SPEC [KIND]
+has_values() { [ "$(ctl get configmap "$1" -n "${3:-default}" -o 'jsonpath={.data.all}')" = "$2" ] || { ctl get configmap "$1" -n "${3:-default}" -o yaml; false; }; }
+lacks() { [[ $(ctl get "$@" 2>&1) = *'not found'* ]]; }
+has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep -E "$2"; }
+status_says() { { cluster m1 status 2>&1 || true; } | grep -E -- "$1"; }
+
+chart inline "chartContent: $(base64 -w0 "$WORK/repo/shop-1.0.0.tgz"), targetNamespace: shop, createNamespace: true,
+    valuesContent: '{a: 1, b: 1}', set: {c: 'x,\$(HOME)', d: 2}" > "$FOLDER/chart.yaml"
+check "troupe up starts a cluster" m1_up
+check "without the setting, status points to it" until_true 60 status_says 'explain helmImage'
+cluster m1 network helmImage=helm > /dev/null
+await 30 ctl get helmcharts
+cluster m1 manifests > /dev/null
+# shellcheck disable=SC2016
+check "a chart of the folder is installed" until_true 90 has_values inline '{"a":1,"b":1,"c":"x,$(HOME)","d":2}' shop
+check "and gets an event" until_true 60 has_event inline HelmDone
+
+ctl create secret generic values --from-literal=v='{e: 1}' > /dev/null
+chart inline 'values: {b: 2}, valuesSecrets: [{name: values, keys: [v]}]' HelmChartConfig | ctl apply -f - > /dev/null
+# shellcheck disable=SC2016
+check "a HelmChartConfig changes it" until_true 90 has_values inline '{"a":1,"b":2,"c":"x,$(HOME)","d":2,"e":1}' shop
+ctl delete secret values > /dev/null
+check "a missing Secret starts no Job" until_true 30 has_event inline 'InvalidChart.*Secret values has no key v'
+chart inline 'values: {broken: true}, failurePolicy: abort' HelmChartConfig | ctl apply -f - > /dev/null
+check "a failure gives an event" until_true 90 has_event inline HelmFailed
+check "and uninstalls nothing" ctl get configmap inline -n shop
+rm "$FOLDER/chart.yaml"
+check_text "nor does pruning" 'HelmChart inline stays' "$(cluster m1 manifests 2>&1)"
+ctl delete helmchart inline --wait=false > /dev/null
+check "deleting the HelmChart does" until_true 90 lacks configmap inline -n shop
+check "and then it is gone" until_true 60 lacks helmchart inline
+no_leftovers() { prints_no_line helm-inline ctl get jobs,secrets -n kube-system; }
+check "with its Job and Secret" until_true 60 no_leftovers
+
+ctl create secret generic login --from-literal=username=anna --from-literal=password=secret > /dev/null
+chart remote "repo: 'http://$NET.1:8080', chart: shop, version: 1.0.0, authSecret: {name: login}" | ctl apply -f - > /dev/null
+check "a chart comes from a repository with a password" until_true 90 has_values remote '{}'
+check "which the Job does not show" prints_no_line anna ctl get jobs -n kube-system -o yaml
+
+ctl apply -f - > /dev/null << 'Y'
+{apiVersion: v1, kind: List, items: [
+  {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: all}, rules: [{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]},
+  {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: all},
+   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: all}, subjects: [{kind: User, name: tenant}]}]}
+Y
+as_tenant() { on m1 "$tools/kubectl" --kubeconfig "$WORK/m1/run/kubeconfig" --as tenant "$@" 2>&1; }
+check_text "the owner of a namespace may not write a HelmChart" 'only a user with the role cluster-admin' "$(chart own 'chart: x' | as_tenant create -f -)"
+check_text "nor a HelmChartConfig" 'only a user with' "$(chart remote '' HelmChartConfig | as_tenant create -f -)"
+check_text "nor delete one" 'only a user with' "$(as_tenant delete helmchart remote)"
+
+await 60 has_event remote HelmDone
+ctl delete crd helmcharts.helm.cattle.io --timeout="$(limit_s 30)s" > /dev/null
+check "deleting the definition uninstalls nothing" has_values remote '{}'

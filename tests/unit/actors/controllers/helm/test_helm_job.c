@@ -1,0 +1,57 @@
+// The Job for a HelmChart: Helm's arguments, and which changes start a new Job.
+#include "actors/controllers/helm/helm_job.h"
+#include "runtime/io/config_tree.h"
+#include "support/leaks.h"
+
+// `arg` is the value of each key of each Secret.
+static bytes_t find(void *arg, bool is_secret, const char *name, const char *key) {
+    return arg ? bytes_of_str(arg) : (bytes_t){0};
+}
+
+static helm_job_t render(arena_t *arena, const char *yaml, const char *secret) {
+    node_t *spec;
+    cr_assert_eq(config_tree_parse(arena, "spec", yaml, strlen(yaml), &spec, NULL), ERR_OK);
+    return helm_job_render(arena, &(helm_chart_t){.namespace_name = "a",
+                                                  .name = "b",
+                                                  .uid = "u",
+                                                  .spec = spec,
+                                                  .image = "helm",
+                                                  .find = find,
+                                                  .arg = (void *)secret});
+}
+
+Test(helm_job, text_of_the_chart_is_no_option_and_no_variable)
+{
+    arena_t arena = {0};
+    const char *job = render(&arena, "{chart: --dry-run, set: {a: '$(HOME),b=1', c: 2}}", NULL).job;
+    cr_expect(strstr(job, "\"--set-string=a=$$(HOME)\\\\,b=1\",\"--set=c=2\",\"--\",\"b\","
+                          "\"--dry-run\"]"),
+              "%s", job);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(helm_job, values_start_a_new_job_and_a_password_does_not)
+{
+    static const char values[] = "{chart: c, valuesSecrets: [{name: s, keys: [k]}]}";
+    static const char password[] = "{chart: c, authSecret: {name: s}}";
+    arena_t arena = {0};
+    cr_expect_str_neq(render(&arena, values, "1").hash, render(&arena, values, "2").hash);
+    cr_expect_str_eq(render(&arena, password, "1").hash, render(&arena, password, "2").hash);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(helm_job, a_chart_with_a_missing_part_gets_no_job)
+{
+    static const char *const rows[][2] = {
+        {"{version: '1'}", "neither chart nor chartContent"},
+        {"{chartContent: '*'}", "not base64"},
+        {"{chart: 'https://%{KUBERNETES_API}%/a.tgz'}", "serves no charts"},
+        {"{chart: c, valuesSecrets: [{name: s, keys: [k]}]}", "Secret s has no key k"}};
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        cr_expect(strstr(or_empty(render(&arena, rows[i][0], NULL).problem), rows[i][1]), "%zu", i);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
