@@ -1,6 +1,7 @@
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "actors/kubelet/kubelet.h"
 #include "cli/troupe/topology/role.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
@@ -9,6 +10,8 @@
 #include <fts.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#define SKIP_MARK ".skip"
 
 // Returns the path without links, if it exists, and with a "/" at its end.
 static const char *resolved(arena_t *arena, const char *path) {
@@ -30,7 +33,12 @@ static int by_name(const FTSENT **a, const FTSENT **b) {
 }
 
 static bool is_manifest(const char *name) {
-    return has_suffix(name, ".yaml") || has_suffix(name, ".yml") || has_suffix(name, ".json");
+    const char *end = or_empty(strrchr(name, '.'));
+    return !strcasecmp(end, ".yaml") || !strcasecmp(end, ".yml") || !strcasecmp(end, ".json");
+}
+
+bool manifest_folder_skips(arena_t *arena, const char *dir, const char *file) {
+    return !fs_is_missing(arena_printf(arena, "%s/%s" SKIP_MARK, dir, file));
 }
 
 static uint64_t with_file(uint64_t hash, const FTSENT *e) {
@@ -47,6 +55,7 @@ err_t manifest_folder_read(arena_t *arena, const char *dir, manifest_folder_t *r
     FTS *walk = fts_open(roots, FTS_LOGICAL | FTS_NOCHDIR, by_name);
     if (!walk) return why_errno(why, errno, "%s", dir);
     VEC(const char *) names = {0};
+    const char *broken_link = NULL;
     uint64_t hash = 0;
     err_t err = ERR_OK;
     for (FTSENT *e; !err && (e = fts_read(walk));) {
@@ -55,14 +64,18 @@ err_t manifest_folder_read(arena_t *arena, const char *dir, manifest_folder_t *r
         } else if (e->fts_info == FTS_DNR || e->fts_info == FTS_ERR || e->fts_info == FTS_NS) {
             err = why_set(why, ERR_IO, "%s: %s", e->fts_path, strerror(e->fts_errno));
         } else if (e->fts_info == FTS_SLNONE) {
-            err = why_set(why, ERR_IO, "%s is a link to nothing", e->fts_path);
+            broken_link = arena_strdup(arena, e->fts_path);
+            hash = with_file(hash, e);
+        } else if (e->fts_info == FTS_F && has_suffix(e->fts_name, SKIP_MARK)) {
+            hash = with_file(hash, e);
         } else if (e->fts_info == FTS_F && e->fts_level && is_manifest(e->fts_name)) {
             vec_push(&names, arena_strdup(arena, e->fts_path + strlen(dir) + 1));
             hash = with_file(hash, e);
         }
     }
     fts_close(walk);
-    *ret = (manifest_folder_t){.len = names.len, .fingerprint = hash | 1};
+    *ret =
+        (manifest_folder_t){.len = names.len, .broken_link = broken_link, .fingerprint = hash | 1};
     if (names.len) ret->names = arena_dup(arena, names.at, names.len * sizeof(void *));
     vec_done(&names);
     return err;

@@ -55,7 +55,7 @@ void inventory_done(inventory_t *inventory) {
 bool inventory_holds_data(const inventory_item_t *item) {
     if (*item->group)
         return streq(item->group, "apiextensions.k8s.io") ||
-               streq(item->group, "cluster.troupe.io");
+               streq(item->group, "cluster.troupe.io") || streq(item->group, "helm.cattle.io");
     return streq(item->plural, "namespaces") || has_prefix(item->plural, "persistentvolume") ||
            streq(item->plural, "nodes");
 }

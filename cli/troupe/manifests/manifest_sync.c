@@ -3,6 +3,7 @@
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/manifests/manifest_inventory.h"
 #include "cli/troupe/manifests/manifest_owners.h"
+#include "k8s/batch_v1.pb-c.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/fill.h"
@@ -36,6 +37,8 @@ typedef struct {
     VEC(sync_object_t) objects; // of the files, in their order
     inventory_t before, wanted, own;
     const char *stored; // the inventory's text in the cluster; NULL: there is no ConfigMap
+    const char *ran_before; // the stored lines of `ran`
+    text_t ran;             // a hash of each applied Job that deletes itself
     bool has_broken_file, has_refused_object;
     map_t data_owners; // see manifest_owners_find
 } manifest_sync_t;
@@ -83,17 +86,22 @@ static err_t load_inventory(manifest_sync_t *s, why_t *why) {
                           (void **)&map, why);
     if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
     s->stored = or_empty(str_entry_find(map->data, map->n_data, "objects"));
+    s->ran_before = str_entry_find(map->data, map->n_data, "jobs");
     inventory_parse(&s->before, s->stored);
     return ERR_OK;
 }
 
-static err_t store_inventory(manifest_sync_t *s, const inventory_t *inventory, why_t *why) {
+static err_t store_inventory(manifest_sync_t *s, const inventory_t *inventory, const char *ran,
+                             why_t *why) {
     const char *text = inventory_print(inventory);
-    if (streq(text, or_empty(s->stored))) return ERR_OK;
-    const char *json = json_printf(
-        s->arena,
-        "{'apiVersion':'v1','kind':'ConfigMap','metadata':{'name':'%s'},'data':{'objects':'%s'}}",
-        s->inventory_name, text);
+    if (streq(text, or_empty(s->stored)) && streq(ran, or_empty(s->ran_before))) return ERR_OK;
+    const char *json =
+        json_printf(s->arena,
+                    *ran ? "{'apiVersion':'v1','kind':'ConfigMap','metadata':{'name':'%s'},"
+                           "'data':{'objects':'%s','jobs':'%s'}}"
+                         : "{'apiVersion':'v1','kind':'ConfigMap','metadata':{'name':'%s'},"
+                           "'data':{'objects':'%s'}}",
+                    s->inventory_name, text, ran);
     Api__Reply *reply;
     s->stored = text;
     return apply(s, api_resource(&configmap_kind, NAMESPACE, s->inventory_name, ""), json, &reply,
@@ -142,7 +150,10 @@ static void read_file(manifest_sync_t *s, const char *dir, const char *file) {
         manifests_read(s->arena, s->scheme, file, text_str(&text), text.len, true, &found, &why) ||
         check_written(s, file, &text, &found, &why)) {
         s->has_broken_file = true;
-        add_problem(s, arena_strdup(s->arena, why.text));
+        bool needs_helm = strstr(why.text, "HelmChart") &&
+                          !scheme_by_plural(s->scheme, HELM_GROUP, "", "helmcharts");
+        add_problem(s, arena_printf(s->arena, "%s%s", why.text,
+                                    needs_helm ? "; see `troupe config explain helmImage`" : ""));
     }
     for (size_t i = 0; i < found.len; i++) add_object(s, file, &found.at[i]);
 }
@@ -193,12 +204,25 @@ static err_t create_or_adopt(const manifest_sync_t *s, const sync_object_t *o,
     return err || count_masters(object) > 1 ? err : apply_annotated(s, o, true, ret_reply, why);
 }
 
+// Returns "" unless the object is a Job that is deleted after its end.
+static const char *job_line(arena_t *arena, const manifest_t *m) {
+    const Batch__JobSpec *spec = m->kind == &job_kind ? ((const Batch__Job *)m->obj)->spec : NULL;
+    if (!spec || !spec->has_ttlsecondsafterfinished) return "";
+    return arena_printf(arena, "%016llx\n",
+                        (unsigned long long)hash_fnv64a(m->json.at, m->json.len));
+}
+
+// Such a Job runs again only if it has changed, or for a person's command.
 static void apply_object(manifest_sync_t *s, const sync_object_t *o) {
     const manifest_t *m = &o->manifest;
+    const char *job = job_line(s->arena, m);
+    if (*job && s->run->needs_quiet && strstr(or_empty(s->ran_before), job))
+        return text_add(&s->ran, job);
     Api__Reply *reply = NULL;
     why_t why;
     err_t err = create_or_adopt(s, o, &reply, &why);
     s->has_refused_object |= err != ERR_OK;
+    if (!err) text_add(&s->ran, job);
     if (err)
         add_problem(s, arena_printf(s->arena, "%s:%d: %s", o->item.file, m->line, why.text));
     else if (reply->outcome != API__OUTCOME__UNCHANGED)
@@ -359,12 +383,21 @@ static err_t sync_folder(manifest_sync_t *s, const char *dir, why_t *why) {
     if (!err) err = load_inventory(s, why);
     if (!err) err = client_scheme(s->client, s->arena, &s->scheme, why);
     if (err) return err;
-    for (size_t i = 0; i < folder.len; i++) read_file(s, dir, folder.names[i]);
+    s->has_broken_file = folder.broken_link;
+    if (folder.broken_link)
+        add_problem(s, arena_printf(s->arena, "%s is a link to nothing, so nothing is pruned",
+                                    folder.broken_link));
+    for (size_t i = 0; i < folder.len; i++)
+        if (!manifest_folder_skips(s->arena, dir, folder.names[i]))
+            read_file(s, dir, folder.names[i]);
+    for (size_t i = 0; i < s->before.items.len; i++)
+        if (manifest_folder_skips(s->arena, dir, s->before.items.at[i].file))
+            inventory_add(&s->wanted, s->before.items.at[i]);
     CLEANUP(inventory_done) inventory_t all = {s->arena};
     for (size_t i = 0; i < s->wanted.items.len; i++) inventory_add(&all, s->wanted.items.at[i]);
     size_t wanted_len = all.items.len;
     for (size_t i = 0; i < s->before.items.len; i++) inventory_add(&all, s->before.items.at[i]);
-    err = store_inventory(s, &all, why);
+    err = store_inventory(s, &all, or_empty(s->ran_before), why);
     if (err) return err;
     apply_all(s);
     bool prunes = wanted_len < all.items.len && begin_pruning(s, dir, &folder);
@@ -372,7 +405,7 @@ static err_t sync_folder(manifest_sync_t *s, const char *dir, why_t *why) {
         if (is_in_empty_folder(s, dir, &folder, all.items.at[i].file) ||
             is_of_earlier_folder(s, &all.items.at[i]) || !prunes || !prune(s, &all.items.at[i]))
             inventory_add(&s->wanted, all.items.at[i]);
-    err = store_inventory(s, &s->wanted, why);
+    err = store_inventory(s, &s->wanted, text_str(&s->ran), why);
     return err ? err : store_own_list(s, wanted_len, why);
 }
 
@@ -388,6 +421,7 @@ err_t manifest_sync(client_t *client, arena_t *arena, const char *dir, const cha
                          .annotation = arena_printf(arena, ANNOTATION "%s", name),
                          .inventory_name = arena_printf(arena, "manifests-%s", name),
                          .run = run,
+                         .ran = {.arena = arena},
                          .before = {arena},
                          .wanted = {arena},
                          .own = {arena}};

@@ -34,6 +34,23 @@ check "files are applied at the start" until_true 60 has first 1
 check "an object follows its definition and namespace" until_true 60 ctl get shelf top -n shop
 check "hidden files and copies of editors are not" lacks configmap ignored
 
+# ---- as in k3s
+job() { echo "{apiVersion: batch/v1, kind: Job, metadata: {name: once}, spec: {suspend: true, ttlSecondsAfterFinished: 0,
+    template: {spec: {restartPolicy: Never, containers: [{name: c, image: $1}]}}}}"; }
+job one > "$one/job.yaml"; map upper 1 > "$one/A.YAML"; touch "$one/skipped.yaml.skip"; map skipped 1 > "$one/skipped.yaml"
+check "a name in upper case counts" until_true 60 has upper 1
+await 60 ctl get job once
+check "a file with a .skip beside it does not" lacks configmap skipped
+ctl delete job once > /dev/null; ln -s /nowhere "$one/lost"; map upper 2 > "$one/A.YAML"
+check "a link to nothing stops no other file" until_true 60 has upper 2
+check "status names it" until_true 60 status_says 'lost is a link to nothing, so nothing is pruned'
+check "a Job that has deleted itself does not run again" lacks job once
+rm "$one/lost"; job two > "$one/job.yaml"
+check "unless it has changed" until_true 60 ctl get job once
+touch "$one/A.YAML.skip"; prune > /dev/null
+check "the objects of a skipped file stay" has upper 2
+rm "$one"/{job.yaml,A.YAML*,skipped.yaml*}; prune > /dev/null
+
 # ---- changes
 ctl patch configmap first -p '{"data": {"v": "by hand", "more": "kept"}}' > /dev/null
 ctl delete configmap taken > /dev/null; ctl create configmap taken --from-literal=v=own > /dev/null
