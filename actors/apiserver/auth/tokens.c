@@ -3,6 +3,7 @@
 #include "runtime/api/check.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/base/str_list.h"
 
 #define CREDENTIAL_ID "authentication.kubernetes.io/credential-id"
 #define POD_NAME      "authentication.kubernetes.io/pod-name"
@@ -18,7 +19,14 @@ enum {
     YEAR_S = 365 * 24 * 3600
 };
 static const int64_t SECONDS_MAX = 1ll << 32;
-static const char *const api_audience[] = {TOKEN_ISSUER};
+
+config_strings_t tokens_api_audiences(arena_t *arena, const tokens_t *tokens) {
+    size_t len = tokens ? tokens->audiences.len : 0;
+    const char **all = ARENA_ARRAY(arena, const char *, len + 1);
+    for (size_t i = 0; i < len; i++) all[i] = tokens->audiences.at[i];
+    if (!str_list_has(all, len, TOKEN_ISSUER)) all[len++] = TOKEN_ISSUER;
+    return (config_strings_t){.at = all, .len = len};
+}
 
 // ---- claims as JSON -----------------------------------------------------------------------------
 static void add_string(text_t *out, const char *name, const char *value) {
@@ -73,11 +81,23 @@ static int64_t read_number(const node_t *in, const char *name) {
     return number && node_is_int(number, &value) ? value : 0;
 }
 
+// Kubernetes writes this older form into Secrets. It names no audience.
+static bool read_legacy(const node_t *tree, token_claims_t *ret) {
+#define LEGACY(claim) node_get_str(tree, "kubernetes.io/serviceaccount/" claim)
+    *ret =
+        (token_claims_t){.ns = LEGACY("namespace"),
+                         .account = {LEGACY("service-account.name"), LEGACY("service-account.uid")},
+                         .secret.name = LEGACY("secret.name"),
+                         .is_legacy = true};
+    return ret->ns && ret->account.name && ret->account.uid && ret->secret.name;
+}
+
 bool token_parse(arena_t *arena, const char *json, token_claims_t *ret) {
     node_t *tree;
     why_t why;
     if (node_parse_json(arena, json, strlen(json), NODES_MAX, &tree, &why)) return false;
     const node_t *own = node_get(tree, "kubernetes.io"), *audiences = node_get(tree, "aud");
+    if (!own) return read_legacy(tree, ret);
     *ret = (token_claims_t){.ns = node_get_str(own, "namespace"),
                             .account = read_ref(own, "serviceaccount"),
                             .pod = read_ref(own, "pod"),
@@ -179,10 +199,9 @@ token_check_t tokens_check(arena_t *arena, const tokens_t *tokens, const char *t
     if (ret->issued_s > now_s + SKEW_S || (ret->expires_s && ret->expires_s < now_s))
         return TOKEN_INVALID;
     if (!has_its_objects(tokens, ret, token)) return TOKEN_INVALID;
-    if (!len) {
-        audiences = api_audience;
-        len = LENGTH_OF(api_audience);
-    }
+    const config_strings_t api = tokens_api_audiences(arena, tokens);
+    if (ret->is_legacy) ret->audiences = api.at, ret->audiences_len = api.len;
+    if (!len) audiences = api.at, len = api.len;
     names_t own = names_of(arena, ret->audiences, ret->audiences_len, NAMES_ARE_ITEMS);
     for (size_t i = 0; i < len; i++)
         if (names_has(&own, audiences[i])) return TOKEN_OK;
@@ -268,15 +287,24 @@ Meta__Status *tokens_prepare(arena_t *arena, const token_request_t *of,
     meta->namespace_ = of->ns;
     Authentication__TokenRequestSpec *spec = request->spec;
     if (!spec->n_audiences) {
-        spec->audiences = arena_dup(arena, api_audience, sizeof api_audience);
-        spec->n_audiences = LENGTH_OF(api_audience);
+        spec->audiences = arena_dup(arena, &(const char *){TOKEN_ISSUER}, sizeof(char *));
+        spec->n_audiences = 1;
     }
     return check_seconds(arena, spec);
 }
 
+static bool is_for_api(const token_claims_t *c) {
+    return c->audiences_len == 1 && streq(c->audiences[0], TOKEN_ISSUER);
+}
+
+static void set_api_audiences(arena_t *arena, const tokens_t *tokens, token_claims_t *c) {
+    const config_strings_t api = tokens_api_audiences(arena, tokens);
+    c->audiences = api.at;
+    c->audiences_len = api.len;
+}
+
 static bool is_of_token_volume(const token_claims_t *c) {
-    return c->pod.name && c->expires_s - c->issued_s == TOKEN_POD_SECONDS &&
-           c->audiences_len == 1 && streq(c->audiences[0], TOKEN_ISSUER);
+    return c->pod.name && c->expires_s - c->issued_s == TOKEN_POD_SECONDS && is_for_api(c);
 }
 
 Meta__Status *tokens_request(arena_t *arena, const tokens_t *tokens, const token_request_t *of,
@@ -300,6 +328,7 @@ Meta__Status *tokens_request(arena_t *arena, const tokens_t *tokens, const token
         claims.warn_after_s = renewed_by_s;
         claims.expires_s = now_s + YEAR_S;
     }
+    if (is_for_api(&claims)) set_api_audiences(arena, tokens, &claims);
     const char *token = jwt_sign(arena, tokens->key, token_print(arena, &claims));
     if (!token) return no_key(arena);
     object_meta(arena, &request->base)->creationtimestamp = time_new(arena, tokens->now_wall_ms);
@@ -314,8 +343,7 @@ const char *tokens_for_secret(arena_t *arena, const tokens_t *tokens,
                               const token_claims_t *claims) {
     token_claims_t all = *claims;
     all.issuer = tokens->issuer;
-    all.audiences = api_audience;
-    all.audiences_len = LENGTH_OF(api_audience);
+    set_api_audiences(arena, tokens, &all);
     all.issued_s = tokens->now_wall_ms / 1000;
     return tokens->key ? jwt_sign(arena, tokens->key, token_print(arena, &all)) : NULL;
 }

@@ -10,6 +10,7 @@
 #include "runtime/api/kinds.h"
 #include "runtime/base/map.h"
 #include "runtime/crypto/jwt.h"
+#include "runtime/io/config.h"
 
 #define TOKEN_ISSUER JWT_ISSUER
 
@@ -29,6 +30,7 @@ typedef struct {
     int64_t warn_after_s;        // the holder should have renewed it by then; 0: not set
     const char *id;
     const char *issuer; // NULL, "": TOKEN_ISSUER. Not read back: the signature proves the origin
+    bool is_legacy;     // of an imported Secret; it has the audiences of the API
 } token_claims_t;
 
 const char *token_print(arena_t *arena, const token_claims_t *claims); // JSON
@@ -46,7 +48,11 @@ typedef struct {
     void *arg;
     int64_t now_wall_ms;
     const char *issuer; // new tokens name it, as in token_claims_t
+    config_strings_t audiences; // of the API, beside TOKEN_ISSUER
 } tokens_t;
+
+// Returns all audiences of the API. `tokens` may be NULL.
+config_strings_t tokens_api_audiences(arena_t *arena, const tokens_t *tokens);
 
 void tokens_forget(map_t *verified);
 

@@ -53,6 +53,7 @@ const tokens_t *accounts_tokens(actor_t *me) {
                          .ca = accounts->ca,
                          .verified = &accounts->verified,
                          .issuer = ((const server_t *)actor_state(me))->args.token_issuer,
+                         .audiences = ((const server_t *)actor_state(me))->args.audiences,
                          .arg = me,
                          .now_wall_ms = actor_wall_ms(me)};
     return tokens;

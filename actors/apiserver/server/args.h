@@ -15,6 +15,7 @@ typedef struct {
     int64_t watchers_max;
     const char *pki_dir;         // of the key for tokens; NULL, "": no tokens of service accounts
     const char *token_issuer;    // NULL, "": JWT_ISSUER
+    config_strings_t audiences;  // of the API, beside JWT_ISSUER
     const char *encryption_keys; // file of keys for stored Secrets; NULL, "": not encrypted
     const scheme_t *scheme;      // kinds at start; NULL: the compiled ones
     bool without_first_objects;  // do not make the namespaces and the kubernetes service

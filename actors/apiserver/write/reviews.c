@@ -6,6 +6,7 @@
 #include "k8s/authorization_v1.pb-c.h"
 #include "runtime/api/check.h"
 #include "runtime/base/budget.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
 
 #define AUTHORIZATION "authorization.k8s.io"
@@ -225,12 +226,12 @@ static bool review_user(deciding_t *d, ProtobufCMessage *obj) {
 
 // The audiences that both the token and the question name.
 static void set_audiences(arena_t *arena, Authentication__TokenReviewStatus *status,
-                          const Authentication__TokenReviewSpec *spec,
-                          const token_claims_t *claims) {
+                          const Authentication__TokenReviewSpec *spec, const token_claims_t *claims,
+                          config_strings_t api) {
     status->audiences = ARENA_ARRAY(arena, const char *, claims->audiences_len + 1);
     names_t asked = names_of(arena, spec->audiences, spec->n_audiences, NAMES_ARE_ITEMS);
     for (size_t i = 0; i < claims->audiences_len; i++) {
-        bool is_asked = !spec->n_audiences && streq(claims->audiences[i], TOKEN_ISSUER);
+        bool is_asked = !spec->n_audiences && str_list_has(api.at, api.len, claims->audiences[i]);
         is_asked |= names_has(&asked, claims->audiences[i]);
         if (is_asked) status->audiences[status->n_audiences++] = claims->audiences[i];
     }
@@ -307,7 +308,8 @@ static bool review_token(deciding_t *d, ProtobufCMessage *obj) {
     if (check == TOKEN_OK) {
         status->has_authenticated = status->authenticated = true;
         status->user = user_info(d->arena, &who);
-        set_audiences(d->arena, status, spec, &claims);
+        set_audiences(d->arena, status, spec, &claims,
+                      tokens_api_audiences(d->arena, d->world->tokens));
     } else {
         status->error = check == TOKEN_INVALID ? "invalid bearer token"
                                                : other_audience(d->arena, spec, &claims);
