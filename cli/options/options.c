@@ -52,16 +52,19 @@ static bool find(const reading_t *r, const char *name, size_t len, char letter, 
 }
 
 static err_t unknown(const reading_t *r, const char *name, size_t len) {
+    char *typed CLEANUP(free_charp) = str_dup_n(name, len);
+    const char *near = NULL;
     words_t known = {0};
     for (size_t i = 0; i < r->sets_len; i++) {
         const option_t *o;
         option_t flag;
         for (size_t at = 0; (o = options_next(r->sets[i], &at));)
-            for (size_t index = 0; o->help && flag_at(o, index, &flag); index++)
+            for (size_t index = 0; o->help && flag_at(o, index, &flag); index++) {
                 vec_push(&known, flag.name);
+                if (streq(or_empty(flag.elsewhere), typed)) near = flag.name;
+            }
     }
-    char *typed CLEANUP(free_charp) = str_dup_n(name, len);
-    const char *near = config_nearest(typed, known.at, known.len);
+    if (!near) near = config_nearest(typed, known.at, known.len);
     vec_done(&known);
     return near ? why_set(r->why, ERR_USAGE, "unknown flag: --%s; did you mean --%s?", typed, near)
                 : why_set(r->why, ERR_USAGE, "unknown flag: --%s", typed);

@@ -37,6 +37,7 @@ typedef struct option {
     // Fills name, value, help and default_ of a flag; false past the last one. --help shows these
     // flags last, with the row's help as their heading.
     bool (*family)(size_t index, struct option *ret_option);
+    const char *elsewhere; // another program's name for the flag, which gets a pointer; or NULL
 } option_t;
 
 // One table may serve many verbs: `names` has the rows that count, separated by spaces; NULL: all.

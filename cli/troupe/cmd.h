@@ -32,6 +32,7 @@ err_t cmd_top(int argc, char **argv, why_t *why);
 err_t cmd_draw(int argc, char **argv, why_t *why);
 err_t cmd_keys(int argc, char **argv, why_t *why);
 err_t cmd_init(int argc, char **argv, why_t *why);
+err_t cmd_import(int argc, char **argv, why_t *why);
 err_t cmd_join(int argc, char **argv, why_t *why);
 err_t cmd_token(int argc, char **argv, why_t *why);
 err_t cmd_address(int argc, char **argv, why_t *why);

@@ -13,6 +13,7 @@ static const cmd_t commands[] = {
     {NULL, "Start and stop"},
     {"install", "install this file on the machine", cmd_install},
     {"up", "start a cluster on this machine", cmd_up},
+    {"import", "move a cluster of k3s to Troupe, or the objects of any other", cmd_import},
     {"down", "stop Troupe here; containers continue", cmd_down},
     {"dev", "start a cluster for tests, with simulated nodes and without root", cmd_dev},
     {"uninstall", "remove the programs; the data stay", cmd_uninstall},
@@ -103,7 +104,12 @@ static int unknown_verb(const char *verb) {
         if (c->verb) known[len++] = c->verb;
     const char *near = config_nearest(verb, known, len);
     fprintf(stderr, "troupe: no verb is called \"%s\"; ", verb);
-    if (near)
+    if (streq(verb, "server"))
+        fputs("in place of `k3s server`, type `troupe up`, or `troupe import` to move a cluster\n",
+              stderr);
+    else if (streq(verb, "agent"))
+        fputs("in place of `k3s agent`, type the line that `troupe token create` prints\n", stderr);
+    else if (near)
         fprintf(stderr, "did you mean %s?\n", near);
     else
         fputs("see troupe --help\n", stderr);

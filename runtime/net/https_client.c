@@ -55,7 +55,7 @@ static err_t open_connection(const char *address, int64_t deadline_ms, int *ret_
 // ---- request and answer -------------------------------------------------------------------------
 static void print_request(text_t *out, const https_client_t *c, const char *path,
                           const char *body) {
-    http_head_begin(out, body ? "POST" : "GET", path, SERVER_NAME);
+    http_head_begin(out, body ? "POST" : "GET", path, c->server_name ? c->address : SERVER_NAME);
     http_head_add(out, "Accept", "application/json");
     http_head_add(out, "User-Agent", "troupe");
     http_head_add(out, "Connection", "close");
@@ -95,9 +95,12 @@ err_t https_call(const https_client_t *client, const char *path, const char *bod
     *ret = (https_answer_t){0};
     err_t err = open_connection(client->address, deadline_ms, &fd, why);
     if (err) return err;
-    const tls_trust_t trust = {SERVER_NAME, bytes_of_str(or_empty(client->ca))};
+    const tls_trust_t trust = {client->server_name ? client->server_name : SERVER_NAME,
+                               bytes_of_str(or_empty(client->ca))};
     tls_client_t *tls = NULL;
     err = tls_client_new(client->ca ? &trust : NULL, &tls, why);
+    if (!err && client->cert) err = tls_client_set_certificate(tls, client->cert, client->key, why);
+    if (err) tls_client_destroy(&tls);
     if (!err) {
         arena_t arena = {0};
         text_t request = {.arena = &arena};

@@ -11,6 +11,9 @@ typedef struct {
     const char *ca;      // PEM; NULL: any server will do
     const char *token;   // NULL: none
     int64_t timeout_ms;
+    // For a server that is no master. With a name, an empty `ca` means the machine's CAs.
+    const char *server_name;
+    const char *cert, *key; // PEM, of the client; NULL: none
 } https_client_t;
 
 typedef struct {

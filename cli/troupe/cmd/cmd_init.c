@@ -159,6 +159,10 @@ static err_t init(arena_t *arena, const init_args_t *a, why_t *why) {
            "The token is valid for 24 hours; `troupe token create` makes another one.\n"
            "For kubectl: export KUBECONFIG=%s/admin.conf\n",
            self.name, line, a->vars.config);
+    if (!a->workload)
+        printf("Without --workload, a new master takes no ordinary pods. To change that:\n"
+               "troupectl taint node %s node-role.kubernetes.io/control-plane-\n",
+               self.name);
     return ERR_OK;
 }
 

@@ -16,6 +16,7 @@ const setting_t setting_table[] = {
     {"nodeIP", "node-ip", NULL, SETTING_ADDRESS, .k3s = "node-ip"},
 
     {"nodeIPv6", "node-ipv6", "kubelet"},
+    {"nodeExternalIP", "node-external-ip", "kubelet", .k3s = "node-external-ip"},
     {"nodeLabels", "node-labels", "kubelet", SETTING_COMMON | SETTING_ADDS, .k3s = "node-label"},
     {"registerWithTaints", "register-with-taints", "kubelet", SETTING_COMMON | SETTING_ADDS, .k3s = "node-taint"},
     {"hostname", "hostname", "kubelet"},
@@ -74,6 +75,7 @@ const setting_t setting_table[] = {
     {"encryptionKeys", "encryption-keys", "apiserver", SETTING_PROTECTS | SETTING_PATH, .k3s = "secrets-encryption"},
     {"enabledAdmissionPlugins", "enabled-admission-plugins", "apiserver", SETTING_PROTECTS},
     {"serviceAccountIssuer", "service-account-issuer", "apiserver"},
+    {"apiAudiences", "api-audiences", "apiserver"},
     {"defaultTolerationSeconds", "default-toleration-seconds", "apiserver"},
     {"eventTTL", "event-ttl", "apiserver"},
     {"bookmarkInterval", "bookmark-interval", "apiserver"},
@@ -211,6 +213,7 @@ bool setting_flag_at(size_t index, option_t *ret_option) {
     *ret_option = (option_t){.name = s->flag,
                              .value = values[f->type],
                              .help = s->traits & SETTING_COMMON ? f->help : NULL,
-                             .default_ = f->type == CONFIG_BOOL ? "true" : NULL};
+                             .default_ = f->type == CONFIG_BOOL ? "true" : NULL,
+                             .elsewhere = s->k3s};
     return true;
 }

@@ -36,6 +36,7 @@ static const char *const own_names[] = {
     "former-master",
     "had-registries",
     "images-unpacked",
+    "import",
     "in-use",
     "last-backup*",
     "last-run",

@@ -3,6 +3,7 @@
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/check/config_check.h"
+#include "cli/troupe/setup/former_k3s.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/confinement.h"
@@ -147,6 +148,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     if (!e) confinement_separate(arena, &topology);
     if (!e) e = cluster_check_links(&topology, why);
     if (!e) e = cluster_check_node_ip(&topology, why);
+    if (!e) e = former_k3s_check_start(&o->vars, why);
     notify_init();
     if (!e) e = await_clock(o, &topology, why);
     if (e) return e;

@@ -1,4 +1,5 @@
-// upgrade_step - does one step of `troupe upgrade` on this machine. The kubelet starts it as
+// upgrade_step - does one step of `troupe upgrade` or of `troupe import --finish` on this machine.
+// The kubelet starts it as
 //
 //     troupe upgrade-step DATA UNTESTED -- STEP ARGUMENT…
 //
@@ -6,6 +7,7 @@
 // so these may only be added to.
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/import/import_finish.h"
 #include "cli/troupe/install/versions.h"
 #include "cli/troupe/upgrade/file_sum.h"
 #include "cli/troupe/upgrade/upgrade_check.h"
@@ -117,13 +119,26 @@ static err_t step_confirm(machine_step_t *s, why_t *why) {
     return upgrade_trial_confirm(&s->vars, s->arguments[0], why);
 }
 
+static err_t step_finish_import(machine_step_t *s, why_t *why) {
+    text_t volumes = {.arena = s->arena};
+    err_t err = fs_read_fd(STDIN_FILENO, "the list of volumes", FILE_BYTES_MAX, &volumes, why);
+    if (!err && !has_suffix(text_str(&volumes), "\n\n") && !streq(text_str(&volumes), "\n"))
+        return why_set(why, ERR_MALFORMED, "the list of volumes is cut short");
+    return err ? err : import_finish_node(s->arena, &s->vars, volumes.at, why);
+}
+
 static err_t run_step(machine_step_t *s, const char *name, int arguments_len, why_t *why) {
     static const struct {
         const char *name;
         int arguments_len; // the first one names a version
         err_t (*run)(machine_step_t *s, why_t *why);
-    } steps[] = {{"state", 0, step_state}, {"check", 0, step_check}, {"receive", 2, step_receive},
-                 {"try", 2, step_try},     {"watch", 2, step_watch}, {"confirm", 1, step_confirm}};
+    } steps[] = {{"state", 0, step_state},
+                 {"check", 0, step_check},
+                 {"receive", 2, step_receive},
+                 {"try", 2, step_try},
+                 {"watch", 2, step_watch},
+                 {"confirm", 1, step_confirm},
+                 {IMPORT_FINISH_STEP, 0, step_finish_import}};
     for (size_t i = 0; i < LENGTH_OF(steps); i++) {
         if (!streq(steps[i].name, name) || steps[i].arguments_len != arguments_len) continue;
         if (arguments_len && (!bundle_base() || !single_file_is_name(s->arguments[0]))) break;

@@ -395,6 +395,10 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
     if (status->manifest_problems)
         text_addf(&page.next, "The folder of manifests is not applied in full:\n%s",
                   status->manifest_problems);
+    if (status->is_importing)
+        text_add(&page.next,
+                 "The import is not finished: uninstalling k3s would delete the volumes. "
+                 "When all works: sudo troupe import --finish\n");
     if (status->file_problem) text_addf(&page.next, "%s\n", status->file_problem);
     if (status->key_problem) text_addf(&page.next, "%s\n", status->key_problem);
     if (status->confinement) text_add(&page.next, status->confinement);

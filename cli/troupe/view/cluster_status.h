@@ -36,6 +36,7 @@ typedef struct {
     const char *file_problem;      // a lost file or disk of this machine; NULL: none
     const char *key_problem;       // lost key files, and masters that differ; NULL: none
     const char *open_rotations;    // lines; NULL: none
+    bool is_importing;             // `troupe import --finish` is still due
 } cluster_status_t;
 
 // How many voters may fail before the store accepts no more changes; those that are missing now

@@ -6,6 +6,7 @@
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/other_masters.h"
+#include "cli/troupe/import/import_store.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/supervisor/confinement.h"
 #include "cli/troupe/supervisor/data_place.h"
@@ -126,6 +127,9 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
         !admin_ask(client, arena, &list.base, &actor__actor_infos__descriptor, &actors, NULL))
         status->actors = actors;
     if (!err) status->api_ports = ask_api_ports(client, arena, status->store);
+    void *mark;
+    status->is_importing = !err && !admin_get(client, arena, &configmap_kind, "kube-system",
+                                              IMPORT_UNFINISHED_NAME, &mark, NULL);
     const char *timeouts;
     if (!err && machines.len && !timeouts_get(client, arena, &timeouts, NULL))
         status->timeouts = timeouts_describe(arena, timeouts);

@@ -24,6 +24,8 @@
 #define ANNOTATION_NAMESPACE_UID "troupe.io/namespace-uid"
 // On a Node: ",NAMESPACE/CLAIM,…," for the claims whose earlier data wait there.
 #define ANNOTATION_AWAITED       "troupe.io/awaited-claims"
+// On a volume of k3s' provisioner: its node. `troupe import --finish` makes it a built-in volume.
+#define ANNOTATION_IMPORTED      "troupe.io/imported-on"
 #define LABEL_HOSTNAME           "kubernetes.io/hostname"
 
 // The class that is asked for; "": none; NULL: the default one, which is not known yet.

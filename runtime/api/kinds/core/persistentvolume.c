@@ -1,4 +1,5 @@
 // persistentvolume - PersistentVolume.
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/kinds/podspec/foreign_sources.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/kinds/podspec/volume.h"
@@ -132,7 +133,10 @@ static void volume_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
         check_rule(strict(e), PATH(path, "volumeAttributesClassName"),
                    spec->volumeattributesclassname, rule_dns_subdomain);
     if (!spec || !before) return;
-    if (!same_source(e->arena, before->persistentvolumesource, spec->persistentvolumesource))
+    bool is_adopted = object_annotation(old, ANNOTATION_IMPORTED) &&
+                      volume_local_folder((const volume_object_t *)obj);
+    if (!is_adopted &&
+        !same_source(e->arena, before->persistentvolumesource, spec->persistentvolumesource))
         tell_forbidden(e, PATH(path, "persistentvolumesource"),
                        "spec.persistentvolumesource is immutable after creation");
     // Kubernetes leaves out "spec" here.
@@ -173,12 +177,12 @@ static const Core__PersistentVolumeSpec *spec_of(const volume_object_t *volume) 
     return volume->spec ? volume->spec : &empty;
 }
 
-static const char *volume_class(const volume_object_t *volume) {
+static const char *class_of(const volume_object_t *volume) {
     const char *annotation = object_annotation(&volume->base, CLASS_ANNOTATION);
     return annotation ? annotation : or_empty(spec_of(volume)->storageclassname);
 }
 
-static const char *volume_size(const volume_object_t *volume) {
+static const char *size_of(const volume_object_t *volume) {
     const Core__PersistentVolumeSpec *spec = spec_of(volume);
     const char *text = quantity_entry_find(spec->capacity, spec->n_capacity, "storage");
     return is_empty(text) ? "0" : text;
@@ -196,14 +200,14 @@ static const char *modes_text(arena_t *a, const volume_object_t *volume) {
 
 static const char *or_unset(const char *text) { return text ? text : "<unset>"; }
 
-CELL(volume_capacity, volume_object_t) { return volume_size(o); }
+CELL(volume_capacity, volume_object_t) { return size_of(o); }
 CELL(volume_modes_cell, volume_object_t) { return modes_text(a, o); }
 CELL(volume_policy, volume_object_t) { return spec_of(o)->persistentvolumereclaimpolicy; }
 CELL(volume_status, volume_object_t) {
     return cell_phase(&o->base, o->status ? o->status->phase : NULL);
 }
 CELL(volume_claim, volume_object_t) { return claim_name(a, o); }
-CELL(volume_storage_class, volume_object_t) { return volume_class(o); }
+CELL(volume_storage_class, volume_object_t) { return class_of(o); }
 CELL(volume_attributes, volume_object_t) { return or_unset(spec_of(o)->volumeattributesclassname); }
 CELL(volume_reason, volume_object_t) { return o->status ? o->status->reason : NULL; }
 CELL(volume_mode, volume_object_t) { return or_unset(spec_of(o)->volumemode); }
@@ -289,13 +293,13 @@ static void describe_volume(page_t *page, const ProtobufCMessage *obj) {
     const Core__PersistentVolumeSpec *spec = spec_of(volume);
     page_meta(page, obj);
     page_finalizers(page, obj);
-    page_add(page, 0, "StorageClass:\t%s\n", volume_class(volume));
+    page_add(page, 0, "StorageClass:\t%s\n", class_of(volume));
     page_phase(page, obj, volume->status ? volume->status->phase : NULL);
     page_add(page, 0, "Claim:\t%s\n", claim_name(page->arena, volume));
     page_add(page, 0, "Reclaim Policy:\t%s\n", or_empty(spec->persistentvolumereclaimpolicy));
     page_add(page, 0, "Access Modes:\t%s\n", modes_text(page->arena, volume));
     if (spec->volumemode) page_add(page, 0, "VolumeMode:\t%s\n", spec->volumemode);
-    page_add(page, 0, "Capacity:\t%s\n", volume_size(volume));
+    page_add(page, 0, "Capacity:\t%s\n", size_of(volume));
     add_affinity(page, spec->nodeaffinity);
     page_add(page, 0, "Message:\t%s\n", volume->status ? or_empty(volume->status->message) : "");
     add_source(page, spec);

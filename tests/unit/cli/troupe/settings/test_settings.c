@@ -138,8 +138,9 @@ Test(settings, only_addresses_of_the_machine_follow_it)
 {
     put("config.yaml", "# was 10.0.0.1\ncertSANs: 10.0.0.1\nnodeIP: '10.0.0.1' # fixed\n"
                        "kubeletBindAddress: 10.0.0.11\n");
-    const topology_t t = start("@cluster-master", "--api-bind-address=10.0.0.1");
+    topology_t t = start("@cluster-master", "--api-bind-address=10.0.0.1");
     remember(&t);
+    t = start("@cluster-master", "");
     cr_assert_eq(settings_follow_address(vars_settings(&t.vars), "10.0.0.1", "10.0.0.22", NULL),
                  ERR_OK);
     char text[200];
@@ -184,7 +185,7 @@ Test(settings, a_wrong_value_names_its_source)
     expect_has(check("").errors, "etc/config.yaml:1: proxyBackend: must be auto");
     put("config.yaml", "podRange: 10.50.0.0/16");
     expect_has(check("--max-pods=x").errors, "--max-pods: maxPods: must be a whole number");
-    expect_has(check("--backup-dir=here").errors, "--backup-dir: backupDir: must be a path");
+    expect_has(check("--backup-dir=~/here").errors, "--backup-dir: backupDir: must be a path");
     topology_t worker = start("@cluster-worker", "");
     cr_expect_eq(config_check(&arena, &worker).errors.len, 0);
     worker = start("@cluster-worker", "--pod-range=10.50.0.0/16");

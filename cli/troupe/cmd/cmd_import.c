@@ -1,0 +1,357 @@
+// cmd_import - makes this machine the first master of a cluster with the objects of another one.
+//
+//     read ─► report ─► copy files ─► read again until the source has stopped ─► store ─► init
+//
+// DATA/import has the last complete export, and then the id of the store. So the command can be
+// typed again after each step.
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/check/config_check.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/import/import_finish.h"
+#include "cli/troupe/import/import_plan.h"
+#include "cli/troupe/import/import_settings.h"
+#include "cli/troupe/import/import_store.h"
+#include "cli/troupe/import/source_api.h"
+#include "cli/troupe/setup/former_k3s.h"
+#include "cli/troupe/setup/machine_setup.h"
+#include "cli/troupe/topology/data_choice.h"
+#include "cli/troupe/topology/data_record.h"
+#include "runtime/api/print/table.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/crypto/pki.h"
+#include "runtime/format/ip.h"
+#include "runtime/retry/wait.h"
+#include <unistd.h>
+
+#define STORE_ID  IMPORT_FOLDER "/store-id"
+#define SNAPSHOT  IMPORT_FOLDER "/objects.snap"
+#define NEXT_TEXT IMPORT_FOLDER "/next.txt"
+enum {
+    POLL_MS = 500,
+    READ_AGAIN_MS = 2000, // at least; and four times as long as a read takes
+    EXPORT_FRESH_MS = 5 * 60 * 1000,
+    EXPORT_MAX_BYTES = 1 << 30,
+    KUBELET_PROBE_MS = 1000,
+};
+
+typedef struct {
+    store_ops_t ops;
+    const char *kubeconfig, *k3s_data;
+    bool prepares, finishes;
+} import_args_t;
+
+static const option_t options[] = {
+    {"dry-run", 0, OPTION_FLAG, offsetof(import_args_t, ops.dry_run), NULL,
+     "change nothing, and say what becomes of each object"},
+    {"kubeconfig", 0, OPTION_STRING, offsetof(import_args_t, kubeconfig), "FILE",
+     "of the cluster that is read [" K3S_KUBECONFIG "]"},
+    {"prepare", 0, OPTION_FLAG, offsetof(import_args_t, prepares), NULL,
+     "on each other machine of k3s: only copy its images and registries.yaml"},
+    {"k3s-data", 0, OPTION_STRING, offsetof(import_args_t, k3s_data), "DIR",
+     "with --prepare: the data folder of k3s [" IMPORT_K3S_DATA "]"},
+    {"finish", 0, OPTION_FLAG, offsetof(import_args_t, finishes), NULL,
+     "move the volumes of all nodes into Troupe's folder; this ends the way back"},
+    VARS_FOLDER_OPTIONS(import_args_t, ops.vars),
+    {"yes", 'y', OPTION_FLAG, offsetof(import_args_t, ops.yes), NULL, "do not ask"},
+    {"help", 'h', OPTION_FLAG, offsetof(import_args_t, ops.help), NULL, "this text"},
+    {NULL},
+};
+
+static const char *data_path(arena_t *arena, const import_args_t *a, const char *name) {
+    return arena_printf(arena, "%s/%s", a->ops.vars.data, name);
+}
+
+static void say(const char *text) {
+    puts(text);
+    fflush(stdout);
+}
+
+// ---- the export ---------------------------------------------------------------------------------
+static err_t make_folder(arena_t *arena, const import_args_t *a, why_t *why) {
+    err_t err = data_choice_check(&a->ops.vars, false, why);
+    if (!err) err = fs_make_dirs(a->ops.vars.data, 0700, why);
+    return err ? err : fs_make_dirs(data_path(arena, a, IMPORT_FOLDER), 0700, why);
+}
+
+static err_t save_export(arena_t *arena, const import_args_t *a, const node_t *export, why_t *why) {
+    CLEANUP(text_done) text_t json = TEXT_HEAP;
+    node_write_json(export, &json);
+    return fs_replace(data_path(arena, a, IMPORT_EXPORT), json.at, json.len, 0600, why);
+}
+
+static err_t load_export(arena_t *arena, const import_args_t *a, node_t **ret_export, why_t *why) {
+    text_t json = {.arena = arena};
+    const char *path = data_path(arena, a, IMPORT_EXPORT);
+    err_t err = fs_read(path, EXPORT_MAX_BYTES, &json, why);
+    if (!err) err = node_parse_json(arena, text_str(&json), json.len, SIZE_MAX, ret_export, why);
+    if (!err && !import_first_at(*ret_export, "objects"))
+        err = why_set(why, ERR_CORRUPT, "no objects");
+    return err ? why_wrap(why, err, "read %s", path) : ERR_OK;
+}
+
+// ---- before the source stops --------------------------------------------------------------------
+static void print_report(const import_plan_t *plan, import_verdict_t least) {
+    text_t report = {.arena = plan->all.arena};
+    import_report(&plan->all, least, &report);
+    say(report.at);
+}
+
+static err_t check_plan(const import_plan_t *plan, why_t *why) {
+    const import_object_t *node = plan->all.own_node;
+    if (plan->k3s.data && !import_node_is_master(node))
+        return why_set(why, ERR_USAGE,
+                       "%s is an agent. Type this on a server, and `troupe import --prepare` here",
+                       node->name);
+    return ERR_OK;
+}
+
+static err_t check_start(arena_t *arena, const import_args_t *a, const import_plan_t *plan,
+                         why_t *why) {
+    topology_vars_t vars = {.data = a->ops.vars.data,
+                            .run = a->ops.vars.run,
+                            .config = a->ops.vars.config};
+    pki_ca_t *ca = NULL;
+    err_t err = vars_complete(arena, &vars, why);
+    if (!err) err = machine_setup_check(&vars, why);
+    if (!err) err = config_check_start("@cluster-master", &vars, 0, why);
+    if (!err && plan->k3s.data) err = pki_open(data_path(arena, a, "pki"), &ca, why);
+    pki_close(&ca);
+    return err ? why_wrap(why, err, "Troupe would not start, so leave the cluster running")
+               : ERR_OK;
+}
+
+// The export is written first: it keeps `troupe up` from founding a cluster with these keys.
+static err_t prepare(arena_t *arena, const import_args_t *a, const import_plan_t *plan,
+                     const node_t *export, why_t *why) {
+    err_t err = make_folder(arena, a, why);
+    if (!err) err = save_export(arena, a, export, why);
+    if (!err) err = import_plan_write_settings(plan, why);
+    if (!err && plan->k3s.data) err = k3s_files_copy_server(&plan->k3s, why);
+    if (!err && plan->k3s.data) err = k3s_files_copy_node(&plan->k3s, why);
+    return err ? err : check_start(arena, a, plan, why);
+}
+
+static void print_stop(const import_plan_t *plan) {
+    if (plan->other_addresses.len && plan->k3s.data)
+        say("On each other machine, install Troupe and type: sudo troupe import --prepare");
+    say(plan->k3s.data ? "Now stop k3s on all machines, this one last:\n\n    " K3S_STOP "\n"
+                       : "Now stop the old cluster: its pods on all machines, and then its API.\n");
+    say("This command follows all changes until then, and goes on by itself. You may also end it, "
+        "and "
+        "type it again afterwards.");
+}
+
+// ---- waiting ------------------------------------------------------------------------------------
+// Returns true while the source answers. A read that fails leaves the last export in place.
+static bool refresh_export(const import_args_t *a, const source_api_t *api, int64_t *next_read_ms) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    https_answer_t answer;
+    node_t *export;
+    why_t why;
+    int64_t start_ms = clock_monotonic_ms();
+    err_t err = https_call(&api->client, "/version", NULL, &answer, NULL);
+    https_answer_done(&answer);
+    if (err || start_ms < *next_read_ms) return err != ERR_UNAVAILABLE;
+    if (!source_api_read(&arena, api, &export, &why) && save_export(&arena, a, export, &why))
+        say(why.text);
+    *next_read_ms = clock_monotonic_ms() + READ_AGAIN_MS + 4 * (clock_monotonic_ms() - start_ms);
+    return true;
+}
+
+// A kubelet that still runs has pods, which may write to a volume on the network.
+static const char *find_activity(arena_t *arena, const import_plan_t *plan) {
+    const char *activity = plan->all.own_node ? former_k3s_activity(arena, true) : NULL;
+    for (size_t i = 0; !activity && i < plan->other_addresses.len; i++) {
+        const https_client_t kubelet = {.address =
+                                            ip_with_port(arena, plan->other_addresses.at[i], 10250),
+                                        .timeout_ms = KUBELET_PROBE_MS};
+        https_answer_t answer;
+        if (https_call(&kubelet, "/healthz", NULL, &answer, NULL) != ERR_UNAVAILABLE)
+            activity = arena_printf(arena, "a kubelet still runs at %s", kubelet.address);
+        https_answer_done(&answer);
+    }
+    return activity;
+}
+
+static void await_stop(const import_args_t *a, const source_api_t *api, const import_plan_t *plan) {
+    CLEANUP(free_charp) char *told = NULL;
+    for (int64_t next_read_ms = clock_monotonic_ms() + READ_AGAIN_MS;; wait_for(POLL_MS)) {
+        CLEANUP(arena_done) arena_t arena = {0};
+        if (refresh_export(a, api, &next_read_ms)) continue;
+        const char *activity = find_activity(&arena, plan);
+        if (!activity) return;
+        if (!streq(activity, or_empty(told))) say(arena_printf(&arena, "Waiting: %s.", activity));
+        free(told);
+        told = str_dup(activity);
+    }
+}
+
+// ---- the new cluster ----------------------------------------------------------------------------
+static const char *next_steps(arena_t *arena, const import_plan_t *plan) {
+    text_t text = {.arena = arena};
+    if (plan->others.len)
+        text_addf(&text, "\nAdd to the line of `troupe join` on each machine:\n\n%s",
+                  plan->others.at);
+    if (plan->k3s.data)
+        text_add(&text,
+                 "\nDo not uninstall k3s yet: that would delete your volumes.\n"
+                 "When all works:  sudo troupe import --finish\n"
+                 "To go back:      sudo troupe node stop; sudo troupe down; sudo troupe reset\n"
+                 "                 on each machine, and then enable k3s again\n");
+    return text_str(&text);
+}
+
+static err_t write_store(arena_t *arena, const import_args_t *a, const import_plan_t *plan,
+                         why_t *why) {
+    store_ops_t ops = {
+        .gap = OFFLINE_REVISION_GAP,
+        .vars = {.data = a->ops.vars.data, .run = a->ops.vars.run, .config = a->ops.vars.config}};
+    const char *snapshot = data_path(arena, a, SNAPSHOT), *next = next_steps(arena, plan);
+    offline_made_t made = {0};
+    err_t err = vars_complete(arena, &ops.vars, why);
+    if (err) return err;
+    offline_anew_t anew = store_anew(&ops, store_dir(arena, &ops, NULL));
+    anew.cluster_id = anew.cluster_id >> 1 | 1; // the file has it as a signed number
+    anew.progress = NULL;
+    const char *id = arena_printf(arena, "id %llu\n", (unsigned long long)anew.cluster_id);
+    err = import_store_write(&plan->all, plan->cluster, plan->revision > 0 ? plan->revision : 1,
+                             snapshot, why);
+    if (!err) err = fs_replace(data_path(arena, a, NEXT_TEXT), next, strlen(next), 0600, why);
+    if (!err) err = fs_replace(data_path(arena, a, STORE_ID), id, strlen(id), 0600, why);
+    if (!err) err = offline_restore(&anew, snapshot, &made, why);
+    free(made.kept);
+    return err;
+}
+
+static bool has_imported_store(arena_t *arena, const import_args_t *a) {
+    uint64_t id = (uint64_t)fs_number_after(data_path(arena, a, STORE_ID), "id ");
+    return id && id == offline_cluster_id(data_path(arena, a, "store"));
+}
+
+static err_t start(arena_t *arena, const import_args_t *a, why_t *why) {
+    const topology_vars_t *vars = &a->ops.vars;
+    const char *words[] = {"troupe",    "init",    "--workload",   "--data",     vars->data,
+                           "--run-dir", vars->run, "--config-dir", vars->config, NULL};
+    text_t next = {.arena = arena};
+    (void)unlink(data_path(arena, a, SNAPSHOT));
+    (void)unlink(data_path(arena, a, IMPORT_EXPORT));
+    err_t err = cmd_init((int)LENGTH_OF(words) - 2, (char **)words + 1, why);
+    if (err) return why_wrap(why, err, "the objects are imported; type the command again");
+    if (!fs_read(data_path(arena, a, NEXT_TEXT), EXPORT_MAX_BYTES, &next, NULL))
+        fputs(text_str(&next), stdout);
+    return ERR_OK;
+}
+
+// The last export may differ from the one that the user has seen.
+static err_t load(const import_args_t *a, size_t lost_before, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    import_plan_t plan;
+    node_t *export;
+    err_t err = load_export(&arena, a, &export, why);
+    if (err) return err;
+    import_plan_init(&plan, &arena, &a->ops.vars, export);
+    int64_t age_ms = clock_wall_ms() - plan.read_wall_ms;
+    bool loses_more = import_count_notes(&plan.all, IMPORT_LOST) > lost_before;
+    if (loses_more) print_report(&plan, IMPORT_LOST);
+    if (loses_more || age_ms > EXPORT_FRESH_MS)
+        err = store_confirm(&a->ops,
+                            arena_printf(&arena,
+                                         "The objects were read %s ago. Later changes are lost, "
+                                         "unless you start the old cluster and type this again.",
+                                         human_duration(&arena, age_ms)),
+                            why);
+    if (!err) err = write_store(&arena, a, &plan, why);
+    import_plan_done(&plan);
+    return err;
+}
+
+// ---- the verb -----------------------------------------------------------------------------------
+static err_t check_empty(arena_t *arena, const import_args_t *a, why_t *why) {
+    const topology_vars_t *vars = &a->ops.vars;
+    bool has_keys = !fs_is_missing(data_path(arena, a, "pki/ca.key")) &&
+                    fs_is_missing(data_path(arena, a, IMPORT_FOLDER));
+    if (has_keys || machine_setup_is_done(vars) || !config_check_is_new(arena, vars->data))
+        return why_set(
+            why, ERR_CONFLICT,
+            "this machine belongs to a cluster of Troupe, and an import founds a new one. "
+            "To delete the present one: troupe down, then troupe reset --delete-data");
+    return data_record_check_stopped(vars, why);
+}
+
+static err_t move_in(arena_t *arena, const import_args_t *a, why_t *why) {
+    source_api_t api;
+    import_plan_t plan;
+    node_t *export = NULL;
+    err_t err = a->ops.dry_run ? ERR_OK : check_empty(arena, a, why);
+    if (!err) err = source_api_open(arena, a->kubeconfig, &api, why);
+    if (!err) err = source_api_read(arena, &api, &export, why);
+    bool is_stopped = err == ERR_UNAVAILABLE && !fs_is_missing(data_path(arena, a, IMPORT_EXPORT));
+    if (is_stopped) err = load_export(arena, a, &export, why);
+    if (err) return err;
+    import_plan_init(&plan, arena, &a->ops.vars, node_dup(arena, export));
+    size_t lost = import_count_notes(&plan.all, IMPORT_LOST);
+    print_report(&plan, a->ops.dry_run ? IMPORT_WORKS : IMPORT_CHANGES);
+    err = check_plan(&plan, why);
+    if (!err && (lost || a->ops.dry_run))
+        err = store_confirm(&a->ops, "The old cluster's files and objects stay as they are.", why);
+    if (!err) err = prepare(arena, a, &plan, export, why);
+    if (!err && !is_stopped) print_stop(&plan);
+    if (!err) await_stop(a, &api, &plan);
+    import_plan_done(&plan);
+    return err ? err : load(a, lost, why);
+}
+
+static err_t prepare_other(arena_t *arena, const import_args_t *a, why_t *why) {
+    const k3s_files_t k3s = {.arena = arena,
+                             .vars = &a->ops.vars,
+                             .data = a->k3s_data ? a->k3s_data : IMPORT_K3S_DATA,
+                             .registries = K3S_REGISTRIES};
+    if (!fs_has_content(k3s.data))
+        return why_set(why, ERR_NOT_FOUND, "%s is missing; name k3s' folder with --k3s-data",
+                       k3s.data);
+    err_t err = make_folder(arena, a, why);
+    if (!err) err = k3s_files_copy_node(&k3s, why);
+    if (!err) say("This machine is prepared. When the server says so, type here:\n\n    " K3S_STOP);
+    return err;
+}
+
+static err_t finish(arena_t *arena, const import_args_t *a, why_t *why) {
+    err_t err = store_confirm(
+        &a->ops, "The volumes move out of k3s' folder. After that, k3s must not be started again.",
+        why);
+    if (!err) err = import_finish(arena, &a->ops.vars, why);
+    if (!err)
+        say("The import is finished. k3s' uninstall script also ends the network of Troupe's pods, "
+            "so "
+            "type on each machine:\n\n    sudo troupe node stop; sudo troupe down\n"
+            "    sudo k3s-uninstall.sh || sudo k3s-agent-uninstall.sh\n    sudo troupe up -d");
+    return err;
+}
+
+static err_t run(arena_t *arena, const import_args_t *a, why_t *why) {
+    if (a->finishes) return finish(arena, a, why);
+    if (a->prepares) return prepare_other(arena, a, why);
+    err_t err = has_imported_store(arena, a) && !a->ops.dry_run ? ERR_OK : move_in(arena, a, why);
+    return err ? err : start(arena, a, why);
+}
+
+err_t cmd_import(int argc, char **argv, why_t *why) {
+    import_args_t args = {.kubeconfig = K3S_KUBECONFIG};
+    CLEANUP(arena_done) arena_t arena = {0};
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &args, NULL, 0, &len, why);
+    if (err) return err;
+    if (args.ops.help)
+        return cmd_help(
+            "troupe import [OPTIONS]",
+            "Moves a running cluster to Troupe. Type it on a server of k3s: objects, keys, "
+            "settings, images\nand volumes stay. It says when to stop k3s, and how to go "
+            "back. After an interruption type it again.",
+            options);
+    if (args.prepares && (args.finishes || args.ops.dry_run))
+        return why_set(why, ERR_USAGE, "--prepare goes with neither --finish nor --dry-run");
+    err = admin_vars_complete(&arena, &args.ops.vars, why);
+    return err ? err : store_result(&args.ops, run(&arena, &args, why), why);
+}

@@ -1,0 +1,214 @@
+#include "cli/troupe/import/import_edit.h"
+#include "actors/controllers/helm/helm_job.h"
+#include "cli/troupe/import/import_omit.h"
+#include "runtime/api/helpers/volumes.h"
+
+#define OLD_VOLUME_KINDS                                                                     \
+    "awsElasticBlockStore azureDisk azureFile cephfs cinder fc flexVolume flocker "          \
+    "gcePersistentDisk gitRepo glusterfs iscsi photonPersistentDisk portworxVolume quobyte " \
+    "rbd scaleIO storageos vsphereVolume"
+#define K3S_CHARTS "/static/charts/"
+
+typedef struct {
+    import_objects_t *all;
+    const import_edit_input_t *input;
+    import_object_t *o;
+} import_editor_t;
+
+#define NOTE(e, ...) import_note((e)->all, (e)->o, __VA_ARGS__)
+
+static void put(const import_editor_t *e, const char *path, const char *key, const char *value) {
+    import_put(e->all->arena, e->o->tree, path, key, value);
+}
+
+// Removes the items of a list that are one of the names, or whose `key` is. In a map it is the key.
+static void remove_named(const import_editor_t *e, const char *path, const char *names) {
+    node_t *parent = import_node_at(e->o->tree, path);
+    for (node_t *n = import_first_at(e->o->tree, path), *next; n; n = next) {
+        const char *name = parent->type == NODE_MAP ? n->key
+                           : n->type == NODE_STRING ? n->text
+                                                    : import_text_at(n, "key");
+        next = n->next;
+        if (import_name_is(name, names)) node_unlink(parent, n);
+    }
+}
+
+// ---- pods ---------------------------------------------------------------------------------------
+static void check_volume(const import_editor_t *e, const node_t *volume) {
+    const char *path = import_text_at(volume, "hostPath.path"), *k3s = e->input->k3s_data;
+    for (const node_t *n = volume->type == NODE_MAP ? volume->first : NULL; n; n = n->next)
+        if (import_name_is(n->key, OLD_VOLUME_KINDS))
+            NOTE(e, IMPORT_LOST, "Troupe cannot mount volumes of the kind %s; use its CSI driver",
+                 n->key);
+    if (k3s &&
+        (has_prefix(path, k3s) || import_name_is(path, "/run/k3s* /var/run/k3s* /etc/rancher*")))
+        NOTE(e, IMPORT_CHANGES,
+             "the hostPath %s belongs to k3s, which deletes it when you uninstall; change the path",
+             path);
+    if (*path && !e->all->own_node)
+        NOTE(e, IMPORT_CHANGES, "the hostPath %s stays on the old machines; copy it", path);
+}
+
+static void check_pod_spec(const import_editor_t *e, const node_t *spec) {
+    const char *runtime = import_text_at(spec, "runtimeClassName");
+    for (const node_t *n = import_first_at(spec, "volumes"); n; n = n->next) check_volume(e, n);
+    for (const node_t *c = import_first_at(spec, "containers"); c; c = c->next)
+        for (const node_t *n = import_first_at(c, "resources.limits"); n; n = n->next)
+            if (has_prefix(n->key, "hugepages-"))
+                NOTE(e, IMPORT_LOST, "nodes offer no %s, so its pods do not start", n->key);
+    if (*runtime)
+        NOTE(e, IMPORT_CHANGES,
+             "its pods wait until runtimeHandlers in config.yaml has the handler of the "
+             "RuntimeClass %s",
+             runtime);
+}
+
+// A pod keeps its node, so it starts only where the old one has been stopped.
+static void edit_pod(const import_editor_t *e) {
+    if (import_name_is(import_text_at(e->o->tree, "status.phase"), "Succeeded Failed")) return;
+    const char *class = import_text_at(e->o->tree, "status.qosClass");
+    put(e, "", "status", NULL);
+    put(e, "status", "phase", "Pending");
+    if (*class) put(e, "status", "qosClass", class);
+    if (!e->all->own_node) put(e, "spec", "nodeName", NULL);
+    bool is_once = !import_name_is(import_text_at(e->o->tree, "spec.restartPolicy"), "Always");
+    if (is_once) NOTE(e, IMPORT_CHANGES, "it has not ended yet, and starts from the beginning");
+}
+
+// ---- volumes ------------------------------------------------------------------------------------
+// Returns the only node that the volume's affinity names, or "".
+static const char *node_of_volume(const node_t *volume) {
+    const node_t *term = import_first_at(volume, "spec.nodeAffinity.required.nodeSelectorTerms");
+    const node_t *rule = import_first_at(term, "matchExpressions");
+    const node_t *value = import_first_at(rule, "values");
+    bool is_one = value && !value->next && !term->next && value->type == NODE_STRING &&
+                  streq(import_text_at(rule, "key"), LABEL_HOSTNAME);
+    return is_one ? value->text : "";
+}
+
+// The data stay where they are, and no provisioner deletes them. A missing folder must not be made.
+static void edit_volume(const import_editor_t *e) {
+    const node_t *tree = e->o->tree;
+    const char *host_path = import_text_at(tree, "spec.hostPath.path"), *k3s = e->input->k3s_data;
+    const char *path = *host_path ? host_path : import_text_at(tree, "spec.local.path");
+    bool is_of_k3s =
+        k3s && streq(import_annotation(e->o, ANNOTATION_PROVISIONER), IMPORT_LOCAL_PATH);
+    if (*host_path && (is_of_k3s || !e->all->own_node))
+        put(e, "spec.hostPath", "type", "Directory");
+    if (*path && !e->all->own_node)
+        return NOTE(e, IMPORT_LOST,
+                    "its data stay in %s of the old machine, and its pods wait. Copy the folder to "
+                    "the same path of a node with the same name",
+                    path);
+    if (!is_of_k3s || !has_prefix(path, k3s) || !*node_of_volume(tree)) {
+        check_volume(e, node_get(tree, "spec"));
+        if (is_of_k3s)
+            NOTE(e, IMPORT_CHANGES, "%s stays in use, and is not deleted with its claim", path);
+        return;
+    }
+    put(e, "metadata.annotations", ANNOTATION_IMPORTED, node_of_volume(tree));
+    NOTE(e, IMPORT_WORKS, "claim %s/%s keeps its data in %s until --finish",
+         import_text_at(tree, "spec.claimRef.namespace"),
+         import_text_at(tree, "spec.claimRef.name"), path);
+}
+
+static void edit_class(const import_editor_t *e) {
+    if (!e->input->k3s_data ||
+        !streq(import_text_at(e->o->tree, "provisioner"), IMPORT_LOCAL_PATH) ||
+        import_objects_find(e->all, "Deployment", "local-path-storage", "local-path-provisioner"))
+        return;
+    put(e, "", "provisioner", LOCAL_PATH);
+    put(e, "", "parameters", NULL);
+    NOTE(e, IMPORT_CHANGES,
+         "Troupe makes its new volumes, in the folder volumes of its data folder");
+}
+
+static void edit_claim(const import_editor_t *e) {
+    static const char *const keys[] = {"volume.kubernetes.io/storage-provisioner",
+                                       "volume.beta.kubernetes.io/storage-provisioner"};
+    if (*import_text_at(e->o->tree, "spec.volumeName")) return;
+    for (size_t i = 0; i < LENGTH_OF(keys); i++)
+        if (streq(import_annotation(e->o, keys[i]), IMPORT_LOCAL_PATH))
+            put(e, "metadata.annotations", keys[i], NULL);
+    if (!e->all->own_node) put(e, "metadata.annotations", ANNOTATION_SELECTED_NODE, NULL);
+}
+
+// ---- other kinds --------------------------------------------------------------------------------
+static void edit_node(const import_editor_t *e) {
+    put(e, "", "status", NULL);
+    remove_named(e, "metadata.finalizers", "wrangler.cattle.io/*");
+    remove_named(e, "metadata.annotations",
+                 "k3s.io/* etcd.k3s.cattle.io/* flannel.alpha.coreos.com/* troupe.io/* "
+                 "csi.volume.kubernetes.io/nodeid");
+    remove_named(e, "spec.taints", "node.cloudprovider.kubernetes.io/*");
+}
+
+static void edit_service(const import_editor_t *e) {
+    if (!e->input->balances || *import_text_at(e->o->tree, "spec.loadBalancerClass") ||
+        !streq(import_text_at(e->o->tree, "spec.type"), "LoadBalancer"))
+        return;
+    put(e, "", "status", NULL);
+    remove_named(e, "metadata.finalizers", "service.kubernetes.io/load-balancer-cleanup");
+    if (*import_label(e->o, "svccontroller.k3s.cattle.io/lbpool"))
+        NOTE(e, IMPORT_CHANGES,
+             "all nodes serve it, not only those of its lbpool; set loadBalancerSourceRanges");
+}
+
+// The release is installed already, so no Job runs until the chart changes.
+static void edit_chart(const import_editor_t *e) {
+    const char *chart = import_text_at(e->o->tree, "spec.chart"), *own = strstr(chart, K3S_CHARTS);
+    remove_named(e, "metadata.finalizers", "wrangler.cattle.io/*");
+    put(e, "metadata.annotations", HELM_HASH_KEY, HELM_IMPORTED);
+    if (!own || !strstr(chart, "%{KUBERNETES_API}%")) return;
+    const char *name = own + strlen(K3S_CHARTS);
+    const char *content = strchr(name, '/') ? NULL : e->input->find_chart(e->input->arg, name);
+    if (!content)
+        return NOTE(e, IMPORT_CHANGES,
+                    "the release stays, but %s is not on this machine; before a change, put it "
+                    "into chartContent",
+                    name);
+    put(e, "spec", "chartContent", content);
+    NOTE(e, IMPORT_CHANGES, "it gets a copy of k3s' chart %s, and you upgrade it yourself", name);
+}
+
+static void check_api_service(const import_editor_t *e) {
+    if (!strstr(e->o->name, "metrics.k8s.io"))
+        NOTE(e, IMPORT_CHANGES, "objects that its own server stores are not read");
+}
+
+static void check_workload(const import_editor_t *e) {
+    static const char *const paths[] = {"spec.template.spec",
+                                        "spec.jobTemplate.spec.template.spec"};
+    for (size_t i = 0; i < LENGTH_OF(paths); i++)
+        check_pod_spec(e, import_node_at(e->o->tree, paths[i]));
+    if (import_object_is(e->o, "Pod")) check_pod_spec(e, node_get(e->o->tree, "spec"));
+}
+
+// An object of an operator is checked, too: the report has no other line with its pods.
+static bool has_checked_owner(const import_object_t *o) {
+    const char *kind = import_text_at(import_first_at(o->tree, "metadata.ownerReferences"), "kind");
+    return import_name_is(kind, "Deployment ReplicaSet StatefulSet DaemonSet Job CronJob");
+}
+
+void import_edit(import_objects_t *all, const import_edit_input_t *input) {
+    static const struct {
+        const char *kinds;
+        void (*edit)(const import_editor_t *e);
+    } rows[] = {{"Pod", edit_pod},
+                {"PersistentVolume", edit_volume},
+                {"PersistentVolumeClaim", edit_claim},
+                {"StorageClass", edit_class},
+                {"Node", edit_node},
+                {"Service", edit_service},
+                {"HelmChart.helm.cattle.io", edit_chart},
+                {"APIService", check_api_service}};
+    for (import_object_t *o = all->at; o < all->at + all->len; o++) {
+        const import_editor_t e = {.all = all, .input = input, .o = o};
+        if (o->is_left_out) continue;
+        for (size_t i = 0; i < LENGTH_OF(rows); i++)
+            if (import_object_is(o, rows[i].kinds)) rows[i].edit(&e);
+        if (!has_checked_owner(o) &&
+            import_object_is(o, "Pod Deployment ReplicaSet StatefulSet DaemonSet Job CronJob"))
+            check_workload(&e);
+    }
+}

@@ -1,0 +1,62 @@
+// import_objects - the objects of the cluster that is imported, each with what becomes of it. Pure.
+#pragma once
+#include "runtime/api/kinds.h"
+#include "runtime/api/tree/node.h"
+#include "runtime/base/vec.h"
+
+// In the order of the report.
+typedef enum { IMPORT_WORKS, IMPORT_BUILT_IN, IMPORT_CHANGES, IMPORT_LOST } import_verdict_t;
+
+typedef struct {
+    node_t *tree;                               // as the source has served it, then as it is stored
+    const char *group, *kind, *ns, *name, *uid; // never NULL
+    bool is_left_out;
+    bool
+        is_quiet; // Kubernetes or a controller has made it, so the report lists it only with a note
+    // Set by import_store_decode.
+    const kind_t *row;
+    ProtobufCMessage *message;
+} import_object_t;
+
+typedef struct {
+    import_verdict_t verdict;
+    const import_object_t *object; // NULL: the note is about a file or a setting
+    const char *subject, *text;
+} import_note_t;
+
+typedef struct {
+    arena_t *arena;
+    import_object_t *at;
+    size_t len;
+    VEC(import_note_t) notes;
+    const import_object_t *own_node; // that of this machine; NULL: the cluster runs elsewhere
+} import_objects_t;
+
+// `list` has the objects as JSON maps, each with kind and apiVersion.
+import_objects_t import_objects_of(arena_t *arena, node_t *list);
+void import_objects_done(import_objects_t *all);
+
+// Kinds and patterns are separated by spaces, and may end with "*". A kind is "Kind" or
+// "Kind.group".
+bool import_object_is(const import_object_t *o, const char *kinds);
+bool import_name_is(const char *name, const char *patterns);
+// Returns NULL if there is none, or if it is left out.
+import_object_t *import_objects_find(const import_objects_t *all, const char *kind, const char *ns,
+                                     const char *name);
+
+// A path is like "spec.claimRef.name". These return NULL or "" if a part is missing.
+node_t *import_node_at(const node_t *tree, const char *path);
+node_t *import_first_at(const node_t *tree, const char *path); // of a list or a map
+const char *import_text_at(const node_t *tree, const char *path);
+const char *import_annotation(const import_object_t *o, const char *key);
+const char *import_label(const import_object_t *o, const char *key);
+// Makes the maps on the way. A NULL value removes the key.
+void import_put(arena_t *arena, node_t *tree, const char *path, const char *key, const char *value);
+
+void import_note(import_objects_t *all, const import_object_t *o, import_verdict_t verdict,
+                 const char *format, ...) PRINTF_LIKE(4, 5);
+void import_note_about(import_objects_t *all, const char *subject, import_verdict_t verdict,
+                       const char *format, ...) PRINTF_LIKE(4, 5);
+size_t import_count_notes(const import_objects_t *all, import_verdict_t verdict);
+// Prints a line for each object and note with at least this verdict, and then the sums.
+void import_report(const import_objects_t *all, import_verdict_t least, text_t *out);

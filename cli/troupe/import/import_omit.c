@@ -1,0 +1,167 @@
+#include "cli/troupe/import/import_omit.h"
+#include "runtime/base/map.h"
+
+// k3s marks each object that it makes with its owner.
+#define OWNER_KIND "objectset.rio.cattle.io/owner-gvk"
+#define OWNER_NAME "objectset.rio.cattle.io/owner-name"
+
+#define METRICS_PARTS                                                          \
+    "aggregated-metrics-reader auth-delegator auth-reader metrics-apiservice " \
+    "metrics-server-deployment metrics-server-service resource-reader"
+
+bool import_omit_is_packaged(const char *file) {
+    return import_name_is(file, "ccm.yaml coredns.yaml gateway-api-crd.yaml local-storage.yaml "
+                                "metrics-server/* rolebindings.yaml runtimes.yaml traefik.yaml");
+}
+
+static bool is_of_addon(const import_object_t *o, const char *names) {
+    return has_suffix(import_annotation(o, OWNER_KIND), "Kind=Addon") &&
+           import_name_is(import_annotation(o, OWNER_NAME), names);
+}
+
+static bool is_system(const import_object_t *o, const char *kinds, const char *names) {
+    return streq(o->ns, "kube-system") && import_name_is(o->name, names) &&
+           import_object_is(o, kinds);
+}
+
+// ---- DNS ----------------------------------------------------------------------------------------
+// Returns true for a Corefile as k3s or kubeadm write it.
+static bool is_plain_corefile(arena_t *arena, const char *text) {
+    size_t servers = 0;
+    for (char *rest = arena_strdup(arena, text), *line; (line = strsep(&rest, "\n"));) {
+        line += strspn(line, " \t");
+        servers += has_prefix(line, ".:53");
+        if (has_prefix(line, "forward . /etc/resolv.conf") ||
+            has_prefix(line, "hosts /etc/coredns/NodeHosts") ||
+            has_prefix(line, "import /etc/coredns/custom/"))
+            continue;
+        line[strcspn(line, " \t\r")] = 0;
+        if (*line && !import_name_is(line, "#* } .:53 errors health lameduck ready kubernetes pods "
+                                           "fallthrough ttl reload prometheus max_concurrent cache "
+                                           "disable loop loadbalance log"))
+            return false;
+    }
+    return servers == 1;
+}
+
+// Troupe's DNS server has no plugins. So a CoreDNS with additions stays, as an ordinary workload.
+static bool keeps_coredns(import_objects_t *all) {
+    const import_object_t *own = import_objects_find(all, "ConfigMap", "kube-system", "coredns");
+    const import_object_t *more =
+        import_objects_find(all, "ConfigMap", "kube-system", "coredns-custom");
+    if (!own) return true;
+    if (is_plain_corefile(all->arena, import_text_at(own->tree, "data.Corefile")) &&
+        !(more && import_first_at(more->tree, "data"))) {
+        if (*import_text_at(own->tree, "data.NodeHosts"))
+            import_note(
+                all, own, IMPORT_CHANGES,
+                "pods no longer find nodes by their names, unless your DNS server has them");
+        return false;
+    }
+    import_note(all, more ? more : own, IMPORT_CHANGES,
+                "CoreDNS stays as an ordinary Deployment, for these additions. You upgrade it "
+                "yourself, and add new nodes to its NodeHosts");
+    return true;
+}
+
+// ---- single objects -----------------------------------------------------------------------------
+// Returns what Troupe has in the object's place, or NULL.
+static const char *find_built_in(const import_object_t *o, bool has_own_dns) {
+    if (!has_own_dns &&
+        (is_of_addon(o, "coredns") ||
+         is_system(o, "Deployment Service ConfigMap ServiceAccount", "coredns kube-dns")))
+        return "each node has a DNS server";
+    if (is_of_addon(o, "local-storage") && !import_object_is(o, "StorageClass"))
+        return "Troupe makes local-path volumes";
+    if (is_of_addon(o, METRICS_PARTS)) return "Troupe serves metrics.k8s.io";
+    if (is_system(o, "DaemonSet ServiceAccount", "svclb*")) return "Troupe has load balancers";
+    if (is_system(o, "DaemonSet ConfigMap", "kube-proxy")) return "each node routes Services";
+    return NULL;
+}
+
+static bool is_of_k3s(const import_object_t *o) {
+    return is_of_addon(o, "ccm rolebindings") || streq(o->group, "k3s.cattle.io") ||
+           (import_object_is(o, "CustomResourceDefinition") &&
+            has_suffix(o->name, ".k3s.cattle.io")) ||
+           has_suffix(import_annotation(o, OWNER_KIND), "Kind=HelmChart") ||
+           is_system(o, "Secret", "k3s-serving") ||
+           (is_system(o, "Secret", "*") && has_suffix(o->name, ".node-password.k3s")) ||
+           is_system(o, "ConfigMap", "cluster-dns k3s-etcd-snapshots");
+}
+
+static bool is_made_again(const import_objects_t *all, const import_object_t *o) {
+    if (import_object_is(o, "Endpoints")) {
+        const import_object_t *service = import_objects_find(all, "Service", o->ns, o->name);
+        return !service || import_first_at(service->tree, "spec.selector");
+    }
+    if (import_object_is(o, "EndpointSlice"))
+        return has_suffix(import_label(o, "endpointslice.kubernetes.io/managed-by"),
+                          "-controller.k8s.io") ||
+               (streq(o->ns, "default") && streq(o->name, "kubernetes"));
+    if (import_object_is(o, "Pod"))
+        return *import_annotation(o, "kubernetes.io/config.mirror") ||
+               *import_text_at(o->tree, "metadata.deletionTimestamp");
+    return import_object_is(o, "Lease CSINode IPAddress ResourceSlice CertificateSigningRequest "
+                               "Machine.cluster.troupe.io") ||
+           (import_object_is(o, "APIService") && !*import_text_at(o->tree, "spec.service.name")) ||
+           (import_object_is(o, "ServiceCIDR") && streq(o->name, "kubernetes")) ||
+           (import_object_is(o, "Service") && streq(o->ns, "default") &&
+            streq(o->name, "kubernetes")) ||
+           (import_object_is(o, "ConfigMap") && streq(o->name, "kube-root-ca.crt")) ||
+           streq(import_annotation(o, "apf.kubernetes.io/autoupdate-spec"), "true") ||
+           streq(import_text_at(o->tree, "type"), "bootstrap.kubernetes.io/token") ||
+           is_system(
+               o, "ConfigMap",
+               "extension-apiserver-authentication kube-apiserver-legacy-* troupe-* manifests-*");
+}
+
+// On other machines, controllers make their pods anew.
+static bool is_of_old_machines(const import_object_t *o) {
+    const char *owner =
+        import_text_at(import_first_at(o->tree, "metadata.ownerReferences"), "kind");
+    return import_object_is(o, "Node VolumeAttachment") ||
+           (import_object_is(o, "Pod") &&
+            import_name_is(owner, "ReplicaSet StatefulSet DaemonSet ReplicationController"));
+}
+
+// ---- all objects --------------------------------------------------------------------------------
+static bool has_only_owners_in(const import_object_t *o, const map_t *uids) {
+    const node_t *owner = import_first_at(o->tree, "metadata.ownerReferences");
+    for (const node_t *n = owner; n; n = n->next)
+        if (!map_get(uids, import_text_at(n, "uid"))) return false;
+    return owner;
+}
+
+// The garbage collector would delete these. Claims and volumes stay, and lose their owners.
+static void omit_dependents(import_objects_t *all) {
+    CLEANUP(map_done) map_t gone = {0};
+    for (bool has_more = true; has_more;) {
+        has_more = false;
+        for (import_object_t *o = all->at; o < all->at + all->len; o++) {
+            if (!o->is_left_out && has_only_owners_in(o, &gone)) {
+                o->is_left_out = !import_object_is(o, "PersistentVolume*");
+                import_put(all->arena, o->tree, "metadata", "ownerReferences", NULL);
+            }
+            if (o->is_left_out && *o->uid) has_more |= !map_put(&gone, o->uid, o);
+        }
+    }
+}
+
+void import_omit(import_objects_t *all) {
+    bool has_own_dns = keeps_coredns(all);
+    for (import_object_t *o = all->at; o < all->at + all->len; o++) {
+        const char *built_in = find_built_in(o, has_own_dns);
+        if (built_in && import_object_is(o, "Deployment DaemonSet"))
+            import_note(all, o, IMPORT_BUILT_IN, "%s", built_in);
+        o->is_left_out = built_in || is_of_k3s(o) || (!all->own_node && is_of_old_machines(o));
+        o->is_quiet |= *import_label(o, "kubernetes.io/bootstrapping") ||
+                       is_of_addon(o, "runtimes") || has_prefix(o->name, "system-") ||
+                       (import_object_is(o, "ServiceAccount") &&
+                        (streq(o->name, "default") || has_suffix(o->name, "-controller")));
+    }
+    // The Services come first, because Endpoints follow them.
+    for (int pass = 0; pass < 2; pass++)
+        for (import_object_t *o = all->at; o < all->at + all->len; o++)
+            if (import_object_is(o, "Service") == !pass) o->is_left_out |= is_made_again(all, o);
+    omit_dependents(all);
+}

@@ -1,0 +1,11 @@
+// import_omit - chooses the objects that do not move, because Troupe makes or has them itself.
+// Pure.
+#pragma once
+#include "cli/troupe/import/import_objects.h"
+
+#define IMPORT_LOCAL_PATH "rancher.io/local-path" // k3s' provisioner
+
+// Sets `is_left_out`, also for all objects that those own.
+void import_omit(import_objects_t *all);
+// Returns true if k3s puts a file or folder of this name into its folder of manifests.
+bool import_omit_is_packaged(const char *file);

@@ -1,0 +1,124 @@
+#include "cli/troupe/import/import_plan.h"
+#include "cli/troupe/import/import_edit.h"
+#include "cli/troupe/import/import_omit.h"
+#include "cli/troupe/import/import_settings.h"
+#include "cli/troupe/import/import_store.h"
+#include "cli/troupe/topology/vars.h"
+#include "runtime/base/fs.h"
+#include "runtime/format/ip.h"
+#include "runtime/linux/own_address.h"
+
+static const import_object_t *find_own_node(const import_objects_t *all) {
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++)
+        if (import_object_is(o, "Node") && ip_parse(import_node_address(o)).family &&
+            own_address_is_local(import_node_address(o)))
+            return o;
+    return NULL;
+}
+
+static void find_k3s(import_plan_t *plan) {
+    arena_t *arena = plan->all.arena;
+    const import_object_t *node = plan->all.own_node;
+    if (!import_node_is_of_k3s(node)) return;
+    const char *data = import_k3s_argument(arena, node, "data-dir");
+    const char *registries = import_k3s_argument(arena, node, "private-registry");
+    if (!data) data = import_k3s_argument(arena, node, "d");
+    plan->k3s.data = data ? data : IMPORT_K3S_DATA;
+    plan->k3s.registries = registries ? registries : K3S_REGISTRIES;
+}
+
+static node_t *settings_of(import_plan_t *plan, const import_object_t *node, const char *issuer) {
+    arena_t *arena = plan->all.arena;
+    node_t *settings = import_machine_settings(&plan->all, node, issuer);
+    if (node) import_put(arena, settings, "", "node", node->name);
+    if (plan->k3s.data && node && import_node_is_master(node))
+        import_put(arena, settings, "", "clientCAFile",
+                   arena_printf(arena, "%s/" IMPORT_CLIENT_CA, plan->k3s.vars->config));
+    return settings;
+}
+
+static void add_shell_word(text_t *out, const char *word) {
+    static const char plain[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.,:/_-";
+    if (!word[strspn(word, plain)]) return text_add(out, word);
+    text_addc(out, '\'');
+    for (const char *c = word; *c; c++)
+        text_addf(out, *c == '\'' ? "'\\%c'" : "%c", (unsigned char)*c < ' ' ? ' ' : *c);
+    text_addc(out, '\'');
+}
+
+static void add_other_machine(import_plan_t *plan, const import_object_t *node,
+                              const char *issuer) {
+    text_addf(&plan->others, "    on %s:%s", node->name,
+              import_node_is_master(node) ? " --master --workload" : "");
+    for (const node_t *n = settings_of(plan, node, issuer)->first; n; n = n->next) {
+        text_addf(&plan->others, " --%s=", setting_find(n->key)->flag);
+        add_shell_word(&plan->others, n->text);
+    }
+    text_addc(&plan->others, '\n');
+    vec_push(&plan->other_addresses, import_node_address(node));
+}
+
+static void note_settings(import_objects_t *all, const char *subject, const node_t *settings) {
+    for (const node_t *n = settings->first; n; n = n->next)
+        if (n->type == NODE_STRING)
+            import_note_about(all, subject, IMPORT_WORKS, "%s=%s", n->key, n->text);
+}
+
+void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t *vars,
+                      node_t *export) {
+    const char *issuer = import_text_at(export, "issuer");
+    *plan = (import_plan_t){.all = import_objects_of(arena, node_get(export, "objects")),
+                            .k3s = {.arena = arena, .vars = vars},
+                            .others.arena = arena,
+                            .revision = strtoll(import_text_at(export, "revision"), NULL, 10),
+                            .read_wall_ms = strtoll(import_text_at(export, "readMs"), NULL, 10)};
+    import_objects_t *all = &plan->all;
+    all->own_node = find_own_node(all);
+    find_k3s(plan);
+    plan->own = settings_of(plan, all->own_node, issuer);
+    plan->cluster = import_cluster_settings(all);
+    for (const import_object_t *o = all->at; all->own_node && o < all->at + all->len; o++)
+        if (import_object_is(o, "Node") && o != all->own_node) add_other_machine(plan, o, issuer);
+    note_settings(all, "this machine", plan->own);
+    note_settings(all, "the cluster", plan->cluster);
+    if (plan->k3s.data)
+        k3s_files_check(&plan->k3s, all);
+    else
+        import_note_about(
+            all, "the cluster", IMPORT_CHANGES,
+            "it gets a new CA and a new key for tokens, so kubeconfigs and tokens must "
+            "be made anew. Options of its programs do not move");
+    import_omit(all);
+    import_edit(all, &(import_edit_input_t){
+                         .balances = !streq(import_text_at(plan->cluster, "loadBalancer"), "off"),
+                         .k3s_data = plan->k3s.data,
+                         .find_chart = k3s_files_find_chart,
+                         .arg = &plan->k3s});
+    import_store_decode(all, &plan->scheme);
+}
+
+void import_plan_done(import_plan_t *plan) {
+    import_objects_done(&plan->all);
+    vec_done(&plan->other_addresses);
+    scheme_unref(&plan->scheme);
+}
+
+err_t import_plan_write_settings(const import_plan_t *plan, why_t *why) {
+    enum { FILE_MAX_BYTES = 1 << 20 };
+    arena_t *arena = plan->all.arena;
+    text_t text = {.arena = arena};
+    settings_t now;
+    err_t err = settings_load(arena, vars_settings(plan->k3s.vars), &now, why);
+    if (!err && !fs_is_missing(now.file)) err = fs_read(now.file, FILE_MAX_BYTES, &text, why);
+    if (err) return err;
+    if (text.len && text.at[text.len - 1] != '\n') text_addc(&text, '\n');
+    for (const node_t *n = plan->own->first; n; n = n->next)
+        if (!node_get(now.in_file, n->key))
+            text_addf(&text, "%s: %s # by troupe import\n", n->key,
+                      json_printf(arena, "'%s'", n->text));
+    err = fs_make_dirs(plan->k3s.vars->config, 0755, why);
+    return err ? err
+               : fs_replace(now.file, text.at, text.len,
+                            fs_is_missing(now.file) ? 0644 : FS_KEEP_MODE, why);
+}

@@ -1,0 +1,22 @@
+// import_plan - decides what an export becomes: objects, settings, and the lines for other
+// machines. It reads k3s' files, and changes nothing.
+#pragma once
+#include "cli/troupe/import/k3s_files.h"
+#include "runtime/api/scheme.h"
+
+typedef struct {
+    import_objects_t all;
+    const scheme_t *scheme;
+    k3s_files_t k3s;       // `data` is NULL unless this machine is a node of k3s
+    node_t *own, *cluster; // settings
+    text_t others;         // for each other machine a line with its flags
+    VEC(const char *) other_addresses;
+    int64_t revision, read_wall_ms;
+} import_plan_t;
+
+// It changes `export`. The plan must not be moved.
+void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t *vars,
+                      node_t *export);
+void import_plan_done(import_plan_t *plan);
+// Adds the settings that config.yaml lacks to that file.
+err_t import_plan_write_settings(const import_plan_t *plan, why_t *why) MUST_USE;

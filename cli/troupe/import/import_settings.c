@@ -1,0 +1,301 @@
+#include "cli/troupe/import/import_settings.h"
+#include "cli/troupe/settings/setting_table.h"
+#include "runtime/api/helpers/network_settings.h"
+#include "runtime/format/ip.h"
+
+#define DEFAULT_HELM_IMAGE "alpine/helm:3.19.0"
+
+// ---- the arguments of k3s -----------------------------------------------------------------------
+typedef struct {
+    const node_t *next;
+    const char *name, *value;
+} k3s_argument_t;
+
+static k3s_argument_t arguments_of(arena_t *arena, const import_object_t *node) {
+    const char *json = node ? import_annotation(node, "k3s.io/node-args") : "";
+    node_t *list;
+    bool is_list = !node_parse_json(arena, json, strlen(json), SIZE_MAX, &list, NULL) &&
+                   list->type == NODE_LIST;
+    return (k3s_argument_t){.next = is_list ? list->first : NULL};
+}
+
+static bool is_flag(const node_t *word) { return word->type == NODE_STRING && *word->text == '-'; }
+
+// A flag without a value is "true". The value of "kubelet-arg" may begin with dashes.
+static bool next_argument(k3s_argument_t *a) {
+    while (a->next && !is_flag(a->next)) a->next = a->next->next;
+    if (!a->next) return false;
+    a->name = a->next->text + strspn(a->next->text, "-");
+    a->next = a->next->next;
+    bool has_value = a->next && a->next->type == NODE_STRING &&
+                     (!is_flag(a->next) || has_suffix(a->name, "-arg"));
+    a->value = has_value ? a->next->text : "true";
+    if (has_value) a->next = a->next->next;
+    return true;
+}
+
+const char *import_k3s_argument(arena_t *arena, const import_object_t *node, const char *name) {
+    const char *value = NULL;
+    for (k3s_argument_t a = arguments_of(arena, node); next_argument(&a);)
+        if (streq(a.name, name)) value = a.value;
+    return value;
+}
+
+bool import_node_is_of_k3s(const import_object_t *node) {
+    return node && *import_annotation(node, "k3s.io/node-args");
+}
+
+bool import_node_is_master(const import_object_t *node) {
+    return node_get(import_node_at(node->tree, "metadata.labels"),
+                    "node-role.kubernetes.io/control-plane");
+}
+
+const char *import_node_address(const import_object_t *node) {
+    for (const node_t *n = import_first_at(node->tree, "status.addresses"); n; n = n->next)
+        if (streq(import_text_at(n, "type"), "InternalIP")) return import_text_at(n, "address");
+    return "";
+}
+
+// The arguments for the whole cluster are those of this machine, or else of any server.
+static const char *cluster_argument(const import_objects_t *all, const char *name) {
+    const import_object_t *server = all->own_node;
+    for (size_t i = 0; i < all->len && !import_node_is_of_k3s(server); i++)
+        if (import_object_is(&all->at[i], "Node") && import_node_is_master(&all->at[i]))
+            server = &all->at[i];
+    return or_empty(import_k3s_argument(all->arena, server, name));
+}
+
+// ---- ranges and the domain ----------------------------------------------------------------------
+// Returns the item of a list with commas, or "".
+static const char *item_at(arena_t *arena, const char *list, size_t index) {
+    char *rest = arena_strdup(arena, list);
+    while (index--) strsep(&rest, ",");
+    return or_empty(strsep(&rest, ","));
+}
+
+// Returns the word behind the first `mark`, or "".
+static const char *word_after(arena_t *arena, const char *text, const char *mark) {
+    const char *at = strstr(text, mark);
+    at = at ? at + strlen(mark) : "";
+    return arena_strndup(arena, at, strcspn(at, " \r\n"));
+}
+
+static const char *system_text(const import_objects_t *all, const char *map, const char *path) {
+    const import_object_t *o = import_objects_find(all, "ConfigMap", "kube-system", map);
+    return o ? import_text_at(o->tree, path) : "";
+}
+
+static const char *range_around(arena_t *arena, ip_t ip, int bits) {
+    return ip.family == IP_V4 ? cidr_print(arena, cidr_masked((cidr_t){.ip = ip, .bits = bits}))
+                              : "";
+}
+
+static const char *find_service_ranges(const import_objects_t *all) {
+    arena_t *arena = all->arena;
+    const import_object_t *ranges = import_objects_find(all, "ServiceCIDR", "", "kubernetes");
+    const import_object_t *api = import_objects_find(all, "Service", "default", "kubernetes");
+    const node_t *first = ranges ? import_first_at(ranges->tree, "spec.cidrs") : NULL;
+    if (first && first->type == NODE_STRING)
+        return arena_printf(arena, "%s,%s", first->text, first->next ? first->next->text : "");
+    const char *found = cluster_argument(all, "service-cidr");
+    if (!*found)
+        found = word_after(arena, system_text(all, "kubeadm-config", "data.ClusterConfiguration"),
+                           "serviceSubnet: ");
+    return *found || !api
+               ? found
+               : range_around(arena, ip_parse(import_text_at(api->tree, "spec.clusterIP")), 16);
+}
+
+static const char *find_pod_ranges(const import_objects_t *all) {
+    const char *found = cluster_argument(all, "cluster-cidr");
+    cidr_t part;
+    if (!*found)
+        found =
+            word_after(all->arena, system_text(all, "kubeadm-config", "data.ClusterConfiguration"),
+                       "podSubnet: ");
+    for (size_t i = 0; i < all->len && !*found; i++)
+        if (import_object_is(&all->at[i], "Node") &&
+            cidr_parse(import_text_at(all->at[i].tree, "spec.podCIDR"), &part))
+            found = range_around(all->arena, part.ip, 16);
+    return found;
+}
+
+static const char *find_domain(const import_objects_t *all) {
+    const char *found = cluster_argument(all, "cluster-domain");
+    if (!*found)
+        found =
+            word_after(all->arena, system_text(all, "coredns", "data.Corefile"), " kubernetes ");
+    return *found ? found : "cluster.local";
+}
+
+// ---- a machine ----------------------------------------------------------------------------------
+// These have no meaning in Troupe, or are in the objects, or in the settings of the cluster.
+#define WITHOUT_NOTE                                                                              \
+    "agent-token* c config cluster-cidr cluster-domain cluster-init d data-dir debug disable "    \
+    "disable-cloud-controller disable-helm-controller disable-kube-proxy disable-network-policy " \
+    "embedded-registry etcd-expose-metrics flannel-backend kube-controller-manager-arg "          \
+    "kube-proxy-arg kube-scheduler-arg node-ip node-label node-name node-taint private-registry " \
+    "protect-kernel-defaults s server service-cidr t token* v with-node-id write-kubeconfig*"
+
+typedef struct {
+    import_objects_t *all;
+    const char *subject;
+    node_t *settings;
+} settings_builder_t;
+
+static void set(const settings_builder_t *b, const char *key, const char *value) {
+    const char *before = node_get_str(b->settings, key);
+    if (before && setting_field(setting_find(key))->type == CONFIG_STRINGS)
+        value = arena_printf(b->all->arena, "%s,%s", before, value);
+    if (*value) import_put(b->all->arena, b->settings, "", key, value);
+}
+
+// Returns the key that has the meaning of a flag of Kubernetes' own programs, or NULL.
+static const char *key_of_flag(const char *flag) {
+    static const char *const renamed[][2] = {
+        {"audit-policy-file", "auditPolicy"},
+        {"audit-log-path", "auditLog"},
+        {"service-node-port-range", "nodePortRange"},
+        {"token-auth-file", "tokenFile"},
+        {"pod-manifest-path", "staticPodPath"},
+        {"pod-max-pids", "podPidsLimit"},
+        {"image-gc-high-threshold", "imageGCHighThresholdPercent"},
+        {"image-gc-low-threshold", "imageGCLowThresholdPercent"}};
+    for (size_t i = 0; i < LENGTH_OF(renamed); i++)
+        if (streq(flag, renamed[i][0])) return renamed[i][1];
+    if (!import_name_is(flag, "allowed-unsafe-sysctls api-audiences authentication-config "
+                              "container-log-max-* event-ttl eviction-* max-pods resolv-conf "
+                              "service-account-jwks-uri shutdown-grace-period*"))
+        return NULL;
+    for (const setting_t *s = setting_table; s->key; s++)
+        if (streq(s->flag, flag)) return s->key;
+    return NULL;
+}
+
+static void add_component_flag(const settings_builder_t *b, const char *name, const char *text) {
+    char *value = arena_strdup(b->all->arena, text + strspn(text, "-"));
+    const char *flag = strsep(&value, "="), *key = key_of_flag(flag);
+    if (key && value)
+        set(b, key, value);
+    else if (has_prefix(flag, "oidc-"))
+        import_note_about(b->all, b->subject, IMPORT_LOST,
+                          "%s: these users cannot log in until you set authenticationConfig", flag);
+    else if (import_name_is(flag, "admission-control-config-file enable-admission-plugins "
+                                  "anonymous-auth authorization-* encryption-provider-config"))
+        import_note_about(b->all, b->subject, IMPORT_LOST,
+                          "%s %s has no effect, and may have protected the cluster. For Pod "
+                          "Security, label the namespaces",
+                          name, flag);
+    else if (!streq(flag, "service-account-issuer"))
+        import_note_about(b->all, b->subject, IMPORT_CHANGES, "%s %s has no effect", name, flag);
+}
+
+static void add_argument(const settings_builder_t *b, const char *name, const char *value) {
+    const setting_t *same = setting_table;
+    while (same->key && !streq(or_empty(same->k3s), name)) same++;
+    if (import_name_is(name, WITHOUT_NOTE) || streq(value, "false")) return;
+    if (import_name_is(name, "kubelet-arg kube-apiserver-arg"))
+        add_component_flag(b, name, value);
+    else if (streq(name, "secrets-encryption"))
+        import_note_about(b->all, b->subject, IMPORT_LOST,
+                          "Secrets are stored unencrypted until you type `troupe rotate secrets`");
+    else if (has_prefix(name, "etcd-s"))
+        import_note_about(b->all, b->subject, IMPORT_CHANGES,
+                          "%s has no effect; see `troupe config explain backupInterval`", name);
+    else if (streq(name, "node-external-ip"))
+        set(b, same->key, item_at(b->all->arena, value, 0));
+    else if (same->key)
+        set(b, same->key, value + (has_prefix(value, "unix://") ? strlen("unix://") : 0));
+    else
+        import_note_about(b->all, b->subject, IMPORT_CHANGES, "%s has no effect", name);
+}
+
+node_t *import_machine_settings(import_objects_t *all, const import_object_t *node,
+                                const char *issuer) {
+    arena_t *arena = all->arena;
+    const settings_builder_t b = {.all = all,
+                                  .subject =
+                                      arena_printf(arena, "k3s on %s", node ? node->name : ""),
+                                  .settings = node_new(arena, NODE_MAP)};
+    for (k3s_argument_t a = arguments_of(arena, node); next_argument(&a);)
+        add_argument(&b, a.name, a.value);
+    if (import_k3s_argument(arena, node, "node-ip") ||
+        import_k3s_argument(arena, node, "flannel-iface"))
+        set(&b, "nodeIP", import_node_address(node));
+    if (!streq(find_domain(all), "cluster.local")) set(&b, "clusterDomain", find_domain(all));
+    if (node && node != all->own_node && !import_node_is_master(node)) return b.settings;
+    set(&b, "serviceRange", item_at(arena, find_service_ranges(all), 0));
+    set(&b, "podRange", item_at(arena, find_pod_ranges(all), 0));
+    if (!import_node_is_of_k3s(node)) return b.settings;
+    set(&b, "serviceAccountIssuer", issuer);
+    if (!node_get(b.settings, "apiAudiences"))
+        set(&b, "apiAudiences",
+            arena_printf(arena, "https://kubernetes.default.svc.%s,k3s", find_domain(all)));
+    return b.settings;
+}
+
+// ---- the cluster --------------------------------------------------------------------------------
+static bool installs_cni_plugin(const import_object_t *o) {
+    if (!import_object_is(o, "DaemonSet")) return false;
+    for (const node_t *n = import_first_at(o->tree, "spec.template.spec.volumes"); n; n = n->next)
+        if (has_prefix(import_text_at(n, "hostPath.path"), "/etc/cni")) return true;
+    return false;
+}
+
+// k3s' own load balancer makes a DaemonSet for each Service.
+static bool has_other_balancer(const import_objects_t *all) {
+    bool has_address = false;
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++) {
+        if (import_object_is(o, "DaemonSet") && has_prefix(o->name, "svclb-")) return false;
+        has_address |= streq(o->name, "ipaddresspools.metallb.io") ||
+                       (import_object_is(o, "Service") &&
+                        import_first_at(o->tree, "status.loadBalancer.ingress"));
+    }
+    return has_address;
+}
+
+// The image of k3s' own Jobs is on the machine already.
+static const char *find_helm_image(const import_objects_t *all) {
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++) {
+        const char *image =
+            import_text_at(import_first_at(o->tree, "spec.template.spec.containers"), "image");
+        if (import_object_is(o, "Job") && has_prefix(o->name, "helm-install-") &&
+            strstr(image, "klipper-helm"))
+            return image;
+    }
+    return DEFAULT_HELM_IMAGE;
+}
+
+static const char *find_pod_network(const import_objects_t *all) {
+    const char *flannel = cluster_argument(all, "flannel-backend");
+    for (size_t i = 0; i < all->len && !*flannel; i++)
+        if (installs_cni_plugin(&all->at[i]) && !strstr(all->at[i].name, "multus")) return "none";
+    if (has_prefix(flannel, "wireguard") || streq(flannel, "ipsec")) return "wireguard";
+    return streq(flannel, "none") ? "none" : streq(flannel, "host-gw") ? "routes" : "auto";
+}
+
+// The built-in ingress is off: it would serve Ingresses that no controller has served so far.
+node_t *import_cluster_settings(import_objects_t *all) {
+    arena_t *arena = all->arena;
+    node_t *map = node_new(arena, NODE_MAP);
+    const import_object_t *own =
+        import_objects_find(all, "ConfigMap", NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME);
+    if (own && import_first_at(own->tree, "data")) return node_get(own->tree, "data");
+    const char *network = find_pod_network(all), *pods = item_at(arena, find_pod_ranges(all), 1);
+    const char *services = item_at(arena, find_service_ranges(all), 1);
+    bool lacks_policies =
+        streq(network, "none") || streq(cluster_argument(all, "disable-network-policy"), "true");
+    import_put(arena, map, "", "ingress", "off");
+    import_put(arena, map, "", "loadBalancer", has_other_balancer(all) ? "off" : "nodes");
+    import_put(arena, map, "", "podNetwork", network);
+    import_put(arena, map, "", "policies", lacks_policies ? "off" : "on");
+    if (*pods && *services) {
+        import_put(arena, map, "", "podRangeIPv6", pods);
+        import_put(arena, map, "", "serviceRangeIPv6", services);
+    }
+    if (import_objects_find(all, "CustomResourceDefinition", "", "helmcharts." HELM_GROUP) &&
+        import_node_is_of_k3s(all->own_node) &&
+        !streq(cluster_argument(all, "disable-helm-controller"), "true"))
+        import_put(arena, map, "", HELM_IMAGE_KEY, find_helm_image(all));
+    return map;
+}

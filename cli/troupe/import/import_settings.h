@@ -1,0 +1,21 @@
+// import_settings - finds the settings that make Troupe behave like the imported cluster. Pure.
+//
+// k3s writes its arguments into an annotation of each Node, from its config.yaml, its further files
+// and its command line alike. Ranges and domain of other clusters follow from their objects.
+#pragma once
+#include "cli/troupe/import/import_objects.h"
+
+#define IMPORT_K3S_DATA "/var/lib/rancher/k3s"
+
+// Returns the last value of an argument of k3s on this Node, such as "data-dir"; NULL: none.
+const char *import_k3s_argument(arena_t *arena, const import_object_t *node, const char *name);
+bool import_node_is_of_k3s(const import_object_t *node); // NULL is not
+bool import_node_is_master(const import_object_t *node);
+const char *import_node_address(const import_object_t *node); // or ""
+
+// Returns a map from keys of config.yaml to strings; commas separate the items of a list. `node`
+// may be NULL. `issuer` is that of the source's tokens. Call these two before import_omit.
+node_t *import_machine_settings(import_objects_t *all, const import_object_t *node,
+                                const char *issuer);
+// Returns a map with values for the ConfigMap of network_settings.h.
+node_t *import_cluster_settings(import_objects_t *all);

@@ -1,0 +1,17 @@
+// import_store - turns the imported objects into the keys of a new store.
+//
+// They do not pass the API server. So they keep their UIDs and their status, no webhook is asked
+// before its pod runs, and no controller sees a part of them.
+#pragma once
+#include "cli/troupe/import/import_objects.h"
+#include "runtime/api/scheme.h"
+
+// While this ConfigMap of kube-system exists, the volumes are in k3s' folder.
+#define IMPORT_UNFINISHED_NAME "troupe-import"
+
+// Reads each object that moves as its kind, and notes those that Troupe lacks or would refuse.
+// `*ret_scheme` is *returned*, and must outlive the objects. Pure.
+void import_store_decode(import_objects_t *all, const scheme_t **ret_scheme);
+// Writes a snapshot with the objects, the addresses of Services, and the cluster's `settings`.
+err_t import_store_write(const import_objects_t *all, const node_t *settings, int64_t revision,
+                         const char *path, why_t *why) MUST_USE;

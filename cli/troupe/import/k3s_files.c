@@ -1,0 +1,192 @@
+#include "cli/troupe/import/k3s_files.h"
+#include "actors/kubelet/runtime/pull_settings.h"
+#include "cli/troupe/import/import_omit.h"
+#include "cli/troupe/manifests/manifest_folder.h"
+#include "cli/troupe/setup/former_k3s.h"
+#include "runtime/base/fs.h"
+#include "runtime/format/base64.h"
+#include "runtime/linux/program.h"
+#include <errno.h>
+#include <unistd.h>
+
+enum { FILE_MAX_BYTES = 64 << 20, CHART_MAX_BYTES = 700 * 1000, EXPORT_MS = 6 * 3600 * 1000 };
+
+static const char *own_path(const k3s_files_t *k3s, const char *name) {
+    return arena_printf(k3s->arena, "%s/%s", k3s->data, name);
+}
+
+const char *k3s_files_find_chart(void *arg, const char *name) {
+    const k3s_files_t *k3s = arg;
+    text_t chart = {.arena = k3s->arena};
+    const char *path = own_path(k3s, arena_printf(k3s->arena, "server/static/charts/%s", name));
+    return fs_read(path, CHART_MAX_BYTES, &chart, NULL)
+               ? NULL
+               : base64_encode(k3s->arena, chart.at, chart.len);
+}
+
+// ---- notes --------------------------------------------------------------------------------------
+static void check_registries(const k3s_files_t *k3s, import_objects_t *all) {
+    registries_t r;
+    why_t why;
+    if (pull_settings_read(k3s->arena, k3s->registries, &r, &why))
+        return import_note_about(all, "registries.yaml", IMPORT_LOST,
+                                 "no image is pulled until you correct the copy: %s", why.text);
+    for (char *rest = arena_strdup(k3s->arena, or_empty(r.notes)); !is_empty(rest);)
+        import_note_about(all, "registries.yaml", IMPORT_CHANGES, "%s", strsep(&rest, "\n"));
+    for (const node_t *host = r.configs ? r.configs->first : NULL; host; host = host->next)
+        for (const node_t *n = import_first_at(host, "tls"); n; n = n->next)
+            if (n->type == NODE_STRING && has_prefix(n->text, "/etc/rancher/"))
+                import_note_about(all, "registries.yaml", IMPORT_CHANGES,
+                                  "k3s deletes %s when you uninstall; move it, and change the copy",
+                                  n->text);
+}
+
+void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {
+    static const char *const templates[] = {"agent/etc/containerd/config.toml.tmpl",
+                                            "agent/etc/containerd/config-v3.toml.tmpl"};
+    manifest_folder_t folder = {0};
+    const char *dir = own_path(k3s, "server/manifests");
+    check_registries(k3s, all);
+    for (size_t i = 0; i < LENGTH_OF(templates); i++)
+        if (!fs_is_missing(own_path(k3s, templates[i])))
+            import_note_about(all, own_path(k3s, templates[i]), IMPORT_CHANGES,
+                              "it has no effect; put its additions into containerd-extra.toml");
+    if (fs_has_content(own_path(k3s, "agent/pod-manifests")))
+        import_note_about(all, own_path(k3s, "agent/pod-manifests"), IMPORT_LOST,
+                          "these static pods do not start; copy them, and set staticPodPath");
+    if (manifest_folder_read(k3s->arena, dir, &folder, NULL)) folder.len = 0;
+    for (size_t i = 0; i < folder.len; i++)
+        if (!import_omit_is_packaged(folder.names[i]))
+            import_note_about(all, arena_printf(k3s->arena, "manifest %s", folder.names[i]),
+                              IMPORT_WORKS, "it is copied to %s/" MANIFEST_FOLDER,
+                              k3s->vars->config);
+}
+
+// ---- copies -------------------------------------------------------------------------------------
+static err_t write_new(arena_t *arena, const char *path, const text_t *content, mode_t mode,
+                       why_t *why) {
+    if (!fs_is_missing(path)) return ERR_OK;
+    err_t err =
+        fs_make_dirs(arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path)), 0755, why);
+    return err ? err : fs_replace(path, content->at, content->len, mode, why);
+}
+
+static err_t copy_to_config(const k3s_files_t *k3s, const char *from, const char *name, mode_t mode,
+                            why_t *why) {
+    CLEANUP(text_done) text_t content = TEXT_HEAP;
+    if (fs_is_missing(from)) return ERR_OK;
+    err_t err = fs_read(from, FILE_MAX_BYTES, &content, why);
+    const char *to = arena_printf(k3s->arena, "%s/%s", k3s->vars->config, name);
+    return err ? err : write_new(k3s->arena, to, &content, mode, why);
+}
+
+// A file of k3s may have a chain behind the certificate, or earlier keys behind the present one.
+static err_t copy_first_block(const k3s_files_t *k3s, const char *from, const char *name,
+                              mode_t mode, why_t *why) {
+    text_t pem = {.arena = k3s->arena};
+    err_t err = fs_read(own_path(k3s, from), FILE_MAX_BYTES, &pem, why);
+    if (err) return err;
+    const char *begin = strstr(text_str(&pem), "-----END EC PARAMETERS-----\n");
+    begin = begin ? strchr(begin, '\n') + 1 : text_str(&pem);
+    const char *end = strstr(begin, "-----END ");
+    if (!end) return why_set(why, ERR_INVALID, "%s has no PEM data", own_path(k3s, from));
+    const char *block =
+        arena_printf(k3s->arena, "%.*s\n", (int)(end - begin + (long)strcspn(end, "\n")), begin);
+    return fs_replace(arena_printf(k3s->arena, "%s/pki/%s", k3s->vars->data, name), block,
+                      strlen(block), mode, why);
+}
+
+static err_t copy_manifests(const k3s_files_t *k3s, why_t *why) {
+    manifest_folder_t folder = {0};
+    const char *dir = own_path(k3s, "server/manifests");
+    err_t err = fs_is_missing(dir) ? ERR_OK : manifest_folder_read(k3s->arena, dir, &folder, why);
+    for (size_t i = 0; !err && i < folder.len; i++) {
+        const char *from = arena_printf(k3s->arena, "%s/%s", dir, folder.names[i]);
+        const char *to = arena_printf(k3s->arena, MANIFEST_FOLDER "/%s", folder.names[i]);
+        if (import_omit_is_packaged(folder.names[i])) continue;
+        err = copy_to_config(k3s, arena_printf(k3s->arena, "%s.skip", from),
+                             arena_printf(k3s->arena, "%s.skip", to), 0600, why);
+        if (!err) err = copy_to_config(k3s, from, to, 0600, why);
+    }
+    return err;
+}
+
+err_t k3s_files_copy_server(const k3s_files_t *k3s, why_t *why) {
+    const char *current = "server/tls/service.current.key";
+    if (fs_is_missing(own_path(k3s, current))) current = "server/tls/service.key";
+    err_t err = fs_make_dirs(arena_printf(k3s->arena, "%s/pki", k3s->vars->data), 0700, why);
+    if (!err) err = copy_first_block(k3s, current, "sa.key", 0600, why);
+    if (!err) err = copy_first_block(k3s, "server/tls/server-ca.key", "ca.key", 0600, why);
+    if (!err) err = copy_first_block(k3s, "server/tls/server-ca.crt", "ca.crt", 0644, why);
+    return err ? err : copy_manifests(k3s, why);
+}
+
+// ---- images -------------------------------------------------------------------------------------
+typedef VEC(const char *) ctr_words_t;
+
+// Returns the exit code. k3s has a `ctr` of its own version.
+static int run_ctr(ctr_words_t *words, text_t *output, text_t *errors) {
+    CLEANUP(free_charp) char *k3s = program_find("k3s");
+    const char *const start[] = {
+        k3s ? k3s : "/usr/local/bin/k3s", "ctr", "-a", K3S_SOCKET, "-n", "k8s.io", "images"};
+    ctr_words_t argv = {0};
+    for (size_t i = access(start[0], X_OK) ? 1 : 0; i < LENGTH_OF(start); i++)
+        vec_push(&argv, start[i]);
+    for (size_t i = 0; i < words->len; i++) vec_push(&argv, words->at[i]);
+    vec_push(&argv, NULL);
+    int code = program_run_within(EXPORT_MS, argv.at, NULL, output, errors);
+    vec_done(&argv);
+    vec_done(words);
+    return code;
+}
+
+// Images that lack a layer cannot be exported. `check` lists the others.
+static err_t list_images(const k3s_files_t *k3s, ctr_words_t *names, why_t *why) {
+    text_t output = {.arena = k3s->arena}, errors = output;
+    ctr_words_t words = {0};
+    vec_push(&words, "check");
+    if (run_ctr(&words, &output, &errors))
+        return why_set(why, ERR_IO, "ctr images check: %.300s", text_str(&errors));
+    for (char *rest = output.at, *line; (line = strsep(&rest, "\n"));) {
+        bool is_complete = strstr(line, " complete (");
+        line[strcspn(line, " ")] = 0;
+        if (is_complete && !has_prefix(line, "sha256:")) vec_push(names, line);
+    }
+    return ERR_OK;
+}
+
+static err_t export_images(const k3s_files_t *k3s, const char *path, why_t *why) {
+    const char *part =
+        arena_printf(k3s->arena, "%s/" IMPORT_FOLDER "/images.part", k3s->vars->data);
+    text_t errors = {.arena = k3s->arena};
+    ctr_words_t words = {0};
+    vec_push(&words, "export");
+    vec_push(&words, part);
+    err_t err = fs_make_dirs(arena_printf(k3s->arena, "%s/images", k3s->vars->data), 0755, why);
+    if (!err) err = list_images(k3s, &words, why);
+    if (err || words.len == 2) {
+        vec_done(&words);
+        return err;
+    }
+    printf("Copying %zu images to %s.\n", words.len - 2, path);
+    fflush(stdout);
+    if (run_ctr(&words, NULL, &errors))
+        err = why_set(why, ERR_IO, "ctr images export: %.300s", text_str(&errors));
+    sync();
+    if (!err && rename(part, path)) err = why_errno(why, errno, "%s", path);
+    (void)unlink(part);
+    return err;
+}
+
+err_t k3s_files_copy_node(const k3s_files_t *k3s, why_t *why) {
+    const char *images = arena_printf(k3s->arena, "%s/" IMPORT_IMAGES_FILE, k3s->vars->data);
+    why_t failure;
+    err_t err = copy_to_config(k3s, k3s->registries, "registries.yaml", 0600, why);
+    if (!err)
+        err = copy_to_config(k3s, own_path(k3s, "server/tls/client-ca.crt"), IMPORT_CLIENT_CA, 0644,
+                             why);
+    if (!err && fs_is_missing(images) && export_images(k3s, images, &failure))
+        printf("The images are not copied, so this machine will pull them again: %s\n",
+               failure.text);
+    return err;
+}

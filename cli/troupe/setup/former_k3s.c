@@ -1,0 +1,75 @@
+#include "cli/troupe/setup/former_k3s.h"
+#include "runtime/base/fs.h"
+#include "runtime/crypto/pki.h"
+#include <glob.h>
+
+enum { TEXT_MAX_BYTES = 8192 };
+
+// Returns the first path that matches and has the text, or NULL. "" is in every file.
+static const char *find_file(arena_t *arena, const char *pattern, const char *text) {
+    glob_t found = {0};
+    const char *path = NULL;
+    (void)glob(pattern, GLOB_NOSORT, NULL, &found);
+    for (size_t i = 0; i < found.gl_pathc && !path; i++) {
+        char start[TEXT_MAX_BYTES] = {0};
+        if (*text) (void)fs_read_start(found.gl_pathv[i], start, sizeof start);
+        if (memmem(start, sizeof start, text, strlen(text)))
+            path = arena_strdup(arena, found.gl_pathv[i]);
+    }
+    globfree(&found);
+    return path;
+}
+
+// A pod of Troupe may name the socket, too.
+static const char *find_shim(arena_t *arena) {
+    glob_t found = {0};
+    const char *path = NULL;
+    (void)glob("/proc/[0-9]*/cgroup", GLOB_NOSORT, NULL, &found);
+    for (size_t i = 0; i < found.gl_pathc && !path; i++) {
+        const char *cgroups = found.gl_pathv[i];
+        const char *words =
+            arena_printf(arena, "%.*scmdline", (int)(strlen(cgroups) - strlen("cgroup")), cgroups);
+        if (find_file(arena, words, K3S_SOCKET) && find_file(arena, words, "containerd-shim") &&
+            !find_file(arena, cgroups, "kubepods"))
+            path = words;
+    }
+    globfree(&found);
+    return path;
+}
+
+const char *former_k3s_activity(arena_t *arena, bool has_no_pods) {
+    const char *link = find_file(arena, "/etc/systemd/system/*.wants/k3s*.service", "");
+    if (!link) link = find_file(arena, "/etc/runlevels/*/k3s*", "");
+    if (link) return arena_printf(arena, "k3s is enabled at boot (%s)", link);
+    const char *file = has_no_pods ? find_file(arena, "/proc/[0-9]*/cgroup", "kubepods") : NULL;
+    if (!file) file = find_shim(arena);
+    return file ? arena_printf(arena, "old pods still run (process %ld)",
+                               strtol(file + strlen("/proc/"), NULL, 10))
+                : NULL;
+}
+
+err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    if (fs_is_missing(arena_printf(&arena, "%s/" IMPORT_FOLDER, vars->data))) return ERR_OK;
+    const char *activity = former_k3s_activity(&arena, false);
+    if (activity)
+        return why_set(why, ERR_CONFLICT,
+                       "%s, and two pods must not use one volume. First type: " K3S_STOP, activity);
+    const char *export = arena_printf(&arena, "%s/" IMPORT_EXPORT, vars->data);
+    if (fs_is_missing(export)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "an import has begun here; type `sudo troupe import` again. To give it up, "
+                   "delete %s",
+                   export);
+}
+
+err_t former_k3s_check_join(const topology_vars_t *vars, const char *ca_hash, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    char ca[TEXT_MAX_BYTES], hash[PKI_HASH_MAX];
+    bool was_member = fs_read_start("/var/lib/rancher/k3s/agent/server-ca.crt", ca, sizeof ca) &&
+                      !pki_key_hash(ca, strlen(ca), hash, NULL) && streq(hash, ca_hash);
+    err_t err = was_member ? fs_make_dirs(vars->data, 0700, why) : ERR_OK;
+    if (!err && was_member)
+        err = fs_make_dirs(arena_printf(&arena, "%s/" IMPORT_FOLDER, vars->data), 0700, why);
+    return err ? err : former_k3s_check_start(vars, why);
+}

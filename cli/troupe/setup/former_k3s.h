@@ -1,0 +1,18 @@
+// former_k3s - keeps Troupe from starting pods on a machine on which k3s may still run them.
+//
+// Both would write to the same volumes. The guard holds on machines with the folder DATA/import.
+#pragma once
+#include "cli/troupe/topology/topology.h"
+
+#define IMPORT_FOLDER "import"                      // in the data folder
+#define IMPORT_EXPORT IMPORT_FOLDER "/objects.json" // exists until the store has the objects
+#define K3S_SOCKET    "/run/k3s/containerd/containerd.sock"
+#define K3S_STOP \
+    "sudo systemctl disable k3s || sudo systemctl disable k3s-agent; sudo k3s-killall.sh"
+
+// Returns what of k3s is still active, or NULL. With `has_no_pods`, Troupe has no containers here,
+// so any pod counts.
+const char *former_k3s_activity(arena_t *arena, bool has_no_pods);
+err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Makes DATA/import and checks, if k3s has been a node here of the cluster with this CA.
+err_t former_k3s_check_join(const topology_vars_t *vars, const char *ca_hash, why_t *why) MUST_USE;

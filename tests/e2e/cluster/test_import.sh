@@ -1,0 +1,155 @@
+#!/usr/bin/env bash
+# `troupe import` moves a server and an agent that are like k3s (k3s.sh), goes back, moves again, and finishes.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/k3s.sh
+. "$here/tests/e2e/k3s.sh"
+k3s_new
+k3s_image traefik "$TOOLS/bin/traefik"; k3s_image klipper-helm "$CLIENTS/helm"
+k3s_add s1 11; k3s_add a1 12
+SERVER=$WORK/s1/lib/rancher/k3s/server CTL_HOST=s1
+ctl_on() { on "$1" troupectl "${@:2}"; }
+helm() { on s1 helm --kubeconfig "$WORK/old.kubeconfig" "$@"; }
+k3s_kubeconfig "$NET.11" > "$WORK/old.kubeconfig"; chmod 600 "$WORK/old.kubeconfig"
+
+# ---- the old cluster ----------------------------------------------------------------------------------------------
+install_traefik() {
+    local kind chart=$WORK/traefik
+    mkdir -p "$chart"/{templates,crds}
+    printf 'apiVersion: v2\nname: traefik\nversion: 1.0.0\n' > "$chart/Chart.yaml"
+    for kind in IngressRoute{,TCP,UDP} Middleware{,TCP} ServersTransport{,TCP} TLS{Option,Store} TraefikService; do
+        k3s_definition traefik.io "$kind" "${kind,,}s" v1alpha1
+    done > "$chart/crds/all.yaml"
+    cp "$here/tests/data/import/traefik.yaml" "$chart/templates"
+    helm package "$chart" -d "$SERVER/static/charts" && helm install -n kube-system traefik "$chart" || return
+    echo "{apiVersion: helm.cattle.io/v1, kind: HelmChart, metadata: {name: traefik, namespace: kube-system, annotations: {$(k3s_addon traefik)},
+        finalizers: [wrangler.cattle.io/on-helm-chart-remove]}, spec: {chart: 'https://%{KUBERNETES_API}%/static/charts/traefik-1.0.0.tgz'}}" |
+        tee "$SERVER/manifests/traefik.yaml" | kube create -f -
+    kube create -n kube-system -f - << END
+{apiVersion: v1, kind: List, items: [
+ {apiVersion: batch/v1, kind: Job, metadata: {name: helm-install-traefik, annotations: {$(k3s_owner 'helm.cattle.io/v1, Kind=HelmChart' traefik)}},
+  spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: klipper-helm, imagePullPolicy: Never, command: ['true']}]}}}},
+ {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: svclb-traefik-1a2b3c4d}, spec: $(k3s_sleeper svclb 'ports: [{containerPort: 80, hostPort: 80}]')}]}
+END
+    kube patch service traefik -n kube-system --subresource=status -p "{\"status\": {\"loadBalancer\": {\"ingress\": [{\"ip\": \"$NET.11\"}]}}}"
+}
+install_shop() {
+    mkdir -p "$WORK/shop/templates"
+    printf 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' > "$WORK/shop/Chart.yaml"
+    cp "$here/tests/data/import/shop.yaml" "$WORK/shop/templates"
+    helm install -n shop --create-namespace shop "$WORK/shop" --set "tools=$TOOLS,users=anna:$(openssl passwd -apr1 secret)"
+    echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: from-folder, namespace: shop}, data: {a: b}}' |
+        tee "$SERVER/manifests/own.yaml" | kube create -f -
+}
+site() { from_lan curl -sS --max-time 1 -H 'Host: shop.example' "$@" "http://$NET.11/cgi-bin/orders"; }
+site_shows() { [ "$(site -u anna:secret | xargs)" = "$1" ] || { site -u anna:secret; false; }; }
+order() { kube exec -n shop db-0 -- "$TOOLS/bin/psql" -h 127.0.0.1 -U shop postgres -c "create table if not exists orders (what text); insert into orders values ('$1')"; }
+identities() {
+    kube get -n shop deployment,rs,sts,cronjob,pvc,svc,secret,ingressroute,middleware,netpol,pv -o json |
+        jq -c '.items[] | [.kind, .metadata.name, .metadata.uid, .metadata.ownerReferences[0].uid, .spec.clusterIP, .spec.ports[0].nodePort]' | sort
+}
+
+printf 'mirrors:\n  registry.example:\n    endpoint: ["https://mirror.example"]\n' > "$WORK/s1/etc/rancher/k3s/registries.yaml"
+k3s_start s1 server --tls-san api.example --kubelet-arg max-pods=77 --selinux --token '********'
+k3s_start a1 agent --node-external-ip 203.0.113.7
+k3s_own_objects
+check "Traefik is installed" install_traefik
+check "and a shop" install_shop
+FOLDER=$(k3s_provision a1 shop data)
+await 180 order before || exit 1
+await 120 site_shows before || exit 1
+identities > "$WORK/identities"
+TOKEN=$(kube create token -n shop reader --duration 2h)
+LEGACY=$(kube get secret -n shop reader -o 'jsonpath={.data.token}' | base64 -d)
+
+# ---- the dry run --------------------------------------------------------------------------------------------------
+troupe_files() { find "$WORK"/s1/{lib,etc}/troupe -type f | sort; }
+troupe_files > "$WORK/files"
+REPORT=$(on s1 troupe import --dry-run 2>&1); echo "$REPORT" > "$WORK/report.out"
+check_text "the dry run says what works" '^works +IngressRoute shop/shop' "$REPORT"
+check_text "where the data stay" "^works +PersistentVolume .*shop/data.*$FOLDER" "$REPORT"
+check_text "what is built in" '^built in +Deployment kube-system/coredns' "$REPORT"
+check_text "which options have no effect" '^changes +k3s on s1: selinux' "$REPORT"
+check_text "and that nothing is lost" 'Lost: 0' "$REPORT"
+check "it changes nothing" diff "$WORK/files" <(troupe_files)
+
+# ---- the move -----------------------------------------------------------------------------------------------------
+import_says() { grep -E -- "$1" "$WORK/import.out" || { tail "$WORK/import.out"; false; }; }
+begin_import() {
+    on s1 troupe import > "$WORK/import.out" 2>&1 &
+    IMPORT=$!; JOBS+=("$IMPORT")
+    await 120 import_says 'Now stop k3s' || exit 1
+}
+join_agent() {
+    # shellcheck disable=SC2046
+    on a1 troupe join $(join_line < "$WORK/import.out" | grep -- --token | head -n 1) $(sed -n 's/^ *on a1://p' "$WORK/import.out")
+}
+begin_import
+check "the agent is prepared" on a1 troupe import --prepare
+check_text "Troupe does not start beside k3s" 'k3s is enabled at boot' "$(on s1 troupe up -d 2>&1)"
+kube create configmap -n shop late > /dev/null
+await 60 grep -q '"late"' "$WORK/s1/lib/troupe/import/objects.json"
+on s1 k3s-killall.sh
+check "the import waits while k3s is enabled" until_true 30 import_says 'Waiting: k3s is enabled'
+k3s_disable s1
+check "and while the agent runs" until_true 30 import_says "Waiting: a kubelet still runs at $NET.12"
+on s1 pkill -KILL -f '^troupe import'; wait "$IMPORT" 2> /dev/null
+on a1 k3s-killall.sh
+old_files() { (cd "$WORK" && find {s1,a1}/{lib,etc}/rancher -type f ! -path '*/storage/*' -printf '%p %s %T@\n' | sort); }
+old_files > "$WORK/old-files"
+import_again() { on s1 troupe import > "$WORK/import.out" 2>&1 || { cat "$WORK/import.out"; false; }; }
+check "after an interruption it is typed again" import_again
+check_text "the agent does not join while its k3s is enabled" 'k3s is enabled at boot' "$(join_agent 2>&1)"
+k3s_disable a1
+check "and then it does" join_agent
+check "the site shows the order" until_true 120 site_shows before
+check_text "and asks for its password" '401' "$(site)"
+check "UIDs, owners, addresses and ports are the same" diff "$WORK/identities" <(identities)
+check "a change after the first read has moved" kube get configmap -n shop late
+as() { from_lan curl -fsS --cacert "$WORK/tls/server-ca.crt" -H "Authorization: Bearer $1" "https://$NET.11:6443/api/v1/namespaces/shop/pods"; }
+check "a token of the old cluster works" as "$TOKEN"
+check "and one from a Secret" as "$LEGACY"
+check "the old kubeconfig reaches the pods" order troupe
+check "the CronJob runs" until_true 150 kube exec -n shop deployment/web -- test -e /tmp/ticked
+reaches_db() { kube exec -n "$1" "$2" -- nc -w 2 db.shop.svc.cluster.local 5432 -e true; }
+check "the policy lets the site reach the database by name" reaches_db shop deployment/web
+check_text "and no other pod" 'timed out' "$(reaches_db kube-system deployment/traefik 2>&1)"
+check "Helm upgrades its release" helm upgrade -n shop shop "$WORK/shop" --reuse-values
+check_text "k3s' arguments have become settings" '^77$' "$(kube get node s1 -o 'jsonpath={.status.capacity.pods}')"
+check_text "also on the agent" '203.0.113.7' "$(kube get node a1 -o 'jsonpath={.status.addresses}')"
+check "the name of --tls-san is in the certificate" kube --tls-server-name api.example get nodes
+check "registries.yaml is copied" cmp "$WORK"/s1/etc/{rancher/k3s,troupe}/registries.yaml
+check_text "and only the user's manifests" '^own.yaml$' "$(ls "$WORK/s1/etc/troupe/manifests" | xargs)"
+check "what is built in is left out" prints_no_line 'coredns|svclb|local-path|helm-install' kube get pods -A
+check_text "status warns of the uninstall script" 'import is not finished' "$(on s1 troupe status 2>&1)"
+check "k3s' files are unchanged" diff "$WORK/old-files" <(old_files)
+
+# ---- the way back -------------------------------------------------------------------------------------------------
+leave() { on "$1" sh -ec 'troupe node stop; troupe down; troupe reset --yes'; }
+check "the agent leaves Troupe" leave a1
+check "and the server" leave s1
+k3s_start s1; k3s_start a1
+check "k3s serves the site again, with the newer order" until_true 180 site_shows 'before troupe'
+
+# ---- the move without a pause ---------------------------------------------------------------------------------------
+begin_import
+check "the agent is prepared again" on a1 troupe import --prepare
+began=$(now_ms)
+for h in a1 s1; do k3s_disable $h; on $h k3s-killall.sh; done
+check_text "the import goes on by itself" '^0$' "$(await 120 import_says 'To go back'; echo $?)"
+check "the agent joins" join_agent
+await 120 site_shows 'before troupe'
+check_time "the site was down briefly" $(($(now_ms) - began)) 30000
+echo '{apiVersion: helm.cattle.io/v1, kind: HelmChartConfig, metadata: {name: traefik, namespace: kube-system}, spec: {valuesContent: "mark: new"}}' |
+    kube create -f - > /dev/null
+is_marked() { [ "$(kube get service -n kube-system traefik -o 'jsonpath={.metadata.labels.mark}')" = new ]; }
+check "a HelmChartConfig changes Traefik, from the copy of k3s' chart" until_true 120 is_marked
+
+# ---- the end --------------------------------------------------------------------------------------------------------
+check "the import is finished" on s1 troupe import --finish --yes
+check "while the database runs" order finished
+check "status no longer warns" prints_no_line 'import' on s1 troupe status
+for h in a1 s1; do check "k3s is uninstalled on $h" on $h sh -ec 'troupe node stop; troupe down; k3s-uninstall.sh; troupe up -d'; done
+check "the site has all orders" until_true 180 site_shows 'before troupe finished'
+check_text "and the volume is a built-in one" 'shop/data' "$(on a1 troupe volume list 2>&1)"
+check "the nodes agree with the API" on s1 troupe check --no-traffic --wait "$(limit_s 30)"
