@@ -136,7 +136,7 @@ Test(haproxy_servers, the_namespace_beyond_its_share_loses_backends)
     cr_assert_eq(servers.len, haproxy_servers_limit.max);
     cr_expect_str_eq(servers.at[servers.len - 1].backend, "500");
     cr_expect(map_len(&losers) == 1 && map_get(&losers, "499"));
-    for (int i = 0; i < BACKENDS; i++) all[i].service->spec->ports[0]->appprotocol = "https";
+    for (int i = 0; i < BACKENDS; i++) all[i].protocol = INGRESS_PROTOCOL_TLS;
     vec_done(&servers);
     servers = haproxy_servers_of(&arena, &(ingress_plan_t){.backends = {all, BACKENDS}}, same_slice,
                                  &slice, NULL);
