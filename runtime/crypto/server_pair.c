@@ -1,6 +1,7 @@
 #include "runtime/crypto/server_pair.h"
 #include "runtime/crypto/foreign_keys.h"
 #include "runtime/crypto/pki_inner.h"
+#include <ctype.h>
 #include <gnutls/crypto.h>
 
 enum { RSA_BITS_MIN = 2048, SHA256_BYTES = 32, KEY_ID_BYTES = 20 };
@@ -91,4 +92,20 @@ err_t server_pair_self_signed(const char *common_name, text_t *pem, why_t *why) 
     if (code < 0) return why_set(why, ERR_IO, "sign a certificate: %s", gnutls_strerror(code));
     text_addf(pem, "%s%s", pair.cert, pair.key);
     return ERR_OK;
+}
+
+void server_pair_names(bytes_t pem, text_t *names) {
+    enum { NAMES_MAX = 100, NAME_MAX_BYTES = 256 };
+    CLEANUP(foreign_certs_done) foreign_certs_t certs = {0};
+    if (foreign_cert_parse(pem, &certs, NULL)) return;
+    for (unsigned i = 0; i < NAMES_MAX; i++) {
+        char name[NAME_MAX_BYTES];
+        size_t len = sizeof name;
+        int type = gnutls_x509_crt_get_subject_alt_name(certs.at[0], i, name, &len, NULL);
+        if (type < 0) return;
+        if (type != GNUTLS_SAN_DNSNAME) continue;
+        for (size_t at = 0; at < len; at++)
+            text_addc(names, (char)tolower((unsigned char)name[at]));
+        text_addc(names, ' ');
+    }
 }

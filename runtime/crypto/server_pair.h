@@ -1,6 +1,7 @@
 // server_pair - checks a user's certificate chain and key, and writes them for a TLS server.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/base/bytes.h"
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
@@ -14,3 +15,5 @@ void server_pair_id(const Core__Secret *secret, char ret_id[static SERVER_PAIR_I
 err_t server_pair_from_secret(const Core__Secret *secret, text_t *pem, why_t *why) MUST_USE;
 // Adds a new self-signed certificate and its key.
 err_t server_pair_self_signed(const char *common_name, text_t *pem, why_t *why) MUST_USE;
+// Adds the first 100 DNS names of the first certificate in lower case, each followed by a space.
+void server_pair_names(bytes_t pem, text_t *names);

@@ -14,6 +14,7 @@ typedef struct {
     char tried_id[SERVER_PAIR_ID_BYTES];  // of the file that awaits its trial; "": there is none
     uint64_t ask_id;                      // 0: no fetch is open
     bool is_rejected;
+    text_t names; // in the certificate of `id`, once they have been read
 } secret_file_t;
 
 static char *path_of(const certificate_files_t *files, const char *id) {
@@ -36,6 +37,7 @@ static void replace(certificate_files_t *files, secret_file_t *file, const char 
     map_remove(&files->replaced, id);
     snprintf(file->id, sizeof file->id, "%.*s", SERVER_PAIR_ID_BYTES - 1, id);
     file->is_rejected = false;
+    text_done(&file->names);
     files->has_changed = true;
 }
 
@@ -70,7 +72,10 @@ void certificate_files_init(certificate_files_t *files, const char *folder, uint
 
 void certificate_files_done(certificate_files_t *files, actor_t *me) {
     void *file;
-    for (size_t at = 0; map_next(&files->secrets, &at, NULL, &file);) free(file);
+    for (size_t at = 0; map_next(&files->secrets, &at, NULL, &file);) {
+        text_done(&((secret_file_t *)file)->names);
+        free(file);
+    }
     map_done(&files->secrets);
     map_done(&files->rejected);
     map_done(&files->replaced);
@@ -232,6 +237,22 @@ bool certificate_files_is_busy(const certificate_files_t *files) {
 const char *certificate_files_id(const certificate_files_t *files, const char *key) {
     const secret_file_t *file = map_get(&files->secrets, key);
     return file && *file->id && !file->is_rejected ? file->id : NULL;
+}
+
+void certificate_files_read_names(const char *path, text_t *names) {
+    text_t pem CLEANUP(text_done) = TEXT_HEAP;
+    if (!fs_read(path, (size_t)2 * SERVER_PAIR_MAX_BYTES, &pem, NULL))
+        server_pair_names(bytes_of_str(text_str(&pem)), names);
+    text_addc(names, ' ');
+}
+
+const char *certificate_files_names(certificate_files_t *files, const char *key) {
+    secret_file_t *file = map_get(&files->secrets, key);
+    if (file && !file->names.len) {
+        char *path CLEANUP(free_charp) = path_of(files, file->id);
+        certificate_files_read_names(path, &file->names);
+    }
+    return file ? file->names.at : "";
 }
 
 bool certificate_files_reject(certificate_files_t *files, const char *errors) {

@@ -45,5 +45,8 @@ bool certificate_files_on_timer(certificate_files_t *files, actor_t *me, uint64_
 bool certificate_files_is_busy(const certificate_files_t *files);
 
 const char *certificate_files_id(const certificate_files_t *files, const char *key); // NULL: none
+// Returns the DNS names in the certificate, each followed by a space.
+const char *certificate_files_names(certificate_files_t *files, const char *key);
+void certificate_files_read_names(const char *path, text_t *names); // the same, for an ID.pem
 // Sets aside the certificates that HAProxy's error text names. Returns false if it names none.
 bool certificate_files_reject(certificate_files_t *files, const char *errors);

@@ -168,7 +168,8 @@ static void add_global(text_t *out, const haproxy_host_t *host) {
               host->folder, host->folder, host->threads, FDS_MAX);
     const ingress_settings_t *s = &host->settings;
     long long header_bytes = s->header_bytes ? s->header_bytes : HEADER_DEFAULT_BYTES;
-    text_addf(out, "  tune.bufsize %lld\n", header_bytes + BUFFER_EXTRA_BYTES);
+    text_addf(out, "  tune.bufsize %lld\n  tune.http.maxhdr 1000\n",
+              header_bytes + BUFFER_EXTRA_BYTES);
     text_add(out, "  noreuseport\n" // a second server on these ports must fail
                   "  hard-stop-after 1h\n"
                   "  tune.pattern.cache-size 0\n"

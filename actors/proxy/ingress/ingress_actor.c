@@ -1,6 +1,7 @@
 #include "actors/proxy/ingress/ingress_actor.h"
 #include "actors/proxy/ingress/access_log.h"
 #include "actors/proxy/ingress/certificate_files.h"
+#include "actors/proxy/ingress/certificate_names.h"
 #include "actors/proxy/ingress/haproxy_sync.h"
 #include "actors/proxy/ingress/request_counts.h"
 #include "actors/proxy/share_events.h"
@@ -137,6 +138,10 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
 static const Core__Service *find_service(void *arg, const char *key) {
     const record_t *r = informer_get_key(((ingress_t *)arg)->services, key);
     return r ? RECORD_AS(Core__Service, r) : NULL;
+}
+
+static const char *certificate_names(void *arg, const char *key) {
+    return certificate_files_names(&((ingress_t *)arg)->certificates, key);
 }
 
 static const char *certificate_id(void *arg, const char *key) {
@@ -280,6 +285,7 @@ static void sync_haproxy(actor_t *me, ingress_t *self) {
     arena_t *arena = actor_arena(me);
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
     haproxy_servers_t servers = find_servers(me, self, &plan);
+    certificate_names_apply(arena, &plan, certificate_names, self);
     self->host.settings = self->held.settings.ingress;
     self->host.settings.log == INGRESS_LOG_OFF ? access_log_close(&self->log, me)
                                                : access_log_open(&self->log, me);

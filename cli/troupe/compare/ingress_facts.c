@@ -1,4 +1,5 @@
 #include "cli/troupe/compare/ingress_facts.h"
+#include "actors/proxy/ingress/certificate_names.h"
 #include "actors/proxy/ingress/haproxy_config.h"
 #include "cli/troupe/compare/nft_listing.h"
 #include "runtime/client/load_balancer.h"
@@ -70,6 +71,7 @@ void ingress_facts_read_certificates(const char *answer, state_facts_t *facts) {
 // ---- what the API wants -------------------------------------------------------------------------
 typedef struct {
     const wanted_world_t *world;
+    const state_facts_t *real;
     map_t certificate_ids; // by the key of their Secret
 } ingress_wanted_t;
 
@@ -79,6 +81,13 @@ static const Core__Service *find_service(void *arg, const char *key) {
 
 static const char *certificate_id(void *arg, const char *key) {
     return map_get(&((ingress_wanted_t *)arg)->certificate_ids, key);
+}
+
+// The node reports them under the name of the file.
+static const char *certificate_names(void *arg, const char *key) {
+    const state_facts_t *real = ((ingress_wanted_t *)arg)->real;
+    return or_empty(
+        state_facts_given(real, arena_printf(real->arena, "%s.pem", certificate_id(arg, key))));
 }
 
 static const char *secret_problem(void *arg, const char *key) {
@@ -112,7 +121,7 @@ void ingress_facts_want(const node_wanted_t *w) {
     const wanted_world_t *world = w->world;
     if (!world->settings.has_ingress || has_web_port_owner(world)) return;
     const Core__ConfigMap *list = wanted_world_system_map(world, INGRESS_CERTIFICATES_NAME);
-    ingress_wanted_t found = {.world = world};
+    ingress_wanted_t found = {.world = world, .real = w->real};
     for (size_t i = 0; list && i < list->n_data; i++)
         map_put(&found.certificate_ids, or_empty(list->data[i]->value),
                 arena_strdup(w->wanted->arena, or_empty(list->data[i]->key)));
@@ -124,6 +133,7 @@ void ingress_facts_want(const node_wanted_t *w) {
                                  .secret_problem = secret_problem,
                                  .arg = &found};
     CLEANUP(ingress_plan_done) ingress_plan_t plan = ingress_plan(w->wanted->arena, &view);
+    certificate_names_apply(w->wanted->arena, &plan, certificate_names, &found);
     if (plan.served.len) want_plan(w, &plan, &found);
     map_done(&found.certificate_ids);
 }

@@ -2,6 +2,7 @@
 #include "actors/dns/dns_actor.h"
 #include "actors/dns/wire.h"
 #include "actors/proxy/balancer_node.h"
+#include "actors/proxy/ingress/certificate_files.h"
 #include "actors/proxy/ingress/haproxy_process.h"
 #include "actors/proxy/nftables/nft_table.h"
 #include "actors/proxy/policy/policy_table.h"
@@ -19,6 +20,7 @@
 #include "runtime/linux/nftables.h"
 #include "runtime/linux/program.h"
 #include <errno.h>
+#include <glob.h>
 #include <sys/un.h>
 
 enum { SOCKET_WAIT_S = 3, TEXT_MAX_BYTES = 64 << 20 };
@@ -133,6 +135,15 @@ static void read_ingress(const char *run_dir, state_facts_t *facts) {
     ingress_facts_read_servers(ask_haproxy(folder, "show servers state", NULL, facts), facts);
     ingress_facts_read_certificates(
         ask_haproxy(folder, "show ssl crt-list", HAPROXY_CERTIFICATE_LIST, facts), facts);
+    glob_t files = {0};
+    (void)glob(arena_printf(facts->arena, "%s/" HAPROXY_CERTIFICATES "/*.pem", folder), 0, NULL,
+               &files);
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        text_t names = {.arena = facts->arena};
+        certificate_files_read_names(files.gl_pathv[i], &names);
+        state_facts_add(facts, FACTS_GIVEN, strrchr(files.gl_pathv[i], '/') + 1, names.at);
+    }
+    globfree(&files);
 }
 
 // ---- the node -----------------------------------------------------------------------------------
