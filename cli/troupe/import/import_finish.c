@@ -1,52 +1,13 @@
 #include "cli/troupe/import/import_finish.h"
 #include "cli/troupe/admin/admin_api.h"
-#include "cli/troupe/import/import_store.h"
-#include "cli/troupe/import/k3s_files.h"
+#include "cli/troupe/setup/former_k3s.h"
+#include "cli/troupe/setup/k3s_volumes.h"
 #include "cli/troupe/upgrade/upgrade_call.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
-#include "runtime/base/fs.h"
-#include <errno.h>
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 enum { CONNECT_MS = 10 * 1000 };
 
-// ---- on a node ----------------------------------------------------------------------------------
-// The link serves containers that restart before their pod knows the new place.
-static err_t move_folder(const char *from, const char *to, why_t *why) {
-    struct stat old, new;
-    bool has_old = !lstat(from, &old) && !S_ISLNK(old.st_mode), has_new = !lstat(to, &new);
-    if (!has_old && !has_new)
-        return why_set(why, ERR_NOT_FOUND, "%s is no folder. Put the volume's data there", from);
-    if (has_old && renameat2(AT_FDCWD, from, AT_FDCWD, to, RENAME_NOREPLACE))
-        return why_set(why, ERR_IO,
-                       "%s cannot be moved to %s: %s. Stop its pods, copy it there with `cp -a`, "
-                       "and rename the old folder",
-                       from, to, strerror(errno));
-    if (symlink(to, from) && errno != EEXIST && errno != ENOENT)
-        return why_errno(why, errno, "%s", from);
-    return ERR_OK;
-}
-
-// From now on, a pod with `imagePullPolicy: Always` must get its image from the registry.
-err_t import_finish_node(arena_t *arena, const topology_vars_t *vars, char *volumes, why_t *why) {
-    const char *root = arena_printf(arena, "%s/volumes", vars->data);
-    err_t err = ERR_OK;
-    for (char *line; !err && !is_empty(line = strsep(&volumes, "\n"));) {
-        const char *name = strsep(&line, " ");
-        if (!line || strchr(name, '/') || *name == '.')
-            return why_set(why, ERR_MALFORMED, "want NAME PATH");
-        err = fs_make_dirs(root, 0755, why);
-        if (!err) err = move_folder(line, arena_printf(arena, "%s/%s", root, name), why);
-    }
-    sync();
-    if (!err) (void)unlink(arena_printf(arena, "%s/" IMPORT_IMAGES_FILE, vars->data));
-    return err;
-}
-
-// ---- on a master --------------------------------------------------------------------------------
 static const char *path_of(const Core__PersistentVolume *volume) {
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
     return source->local ? source->local->path : source->hostpath ? source->hostpath->path : NULL;

@@ -7,9 +7,4 @@
 #pragma once
 #include "cli/troupe/topology/topology.h"
 
-#define IMPORT_FINISH_STEP "finish-import" // of upgrade_step.c
-
 err_t import_finish(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;
-// Does a node's part. Each line of `volumes` is "NAME PATH".
-err_t import_finish_node(arena_t *arena, const topology_vars_t *vars, char *volumes,
-                         why_t *why) MUST_USE;

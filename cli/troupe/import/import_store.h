@@ -6,9 +6,6 @@
 #include "cli/troupe/import/import_objects.h"
 #include "runtime/api/scheme.h"
 
-// While this ConfigMap of kube-system exists, the volumes are in k3s' folder.
-#define IMPORT_UNFINISHED_NAME "troupe-import"
-
 // Reads each object that moves as its kind, and notes those that Troupe lacks or would refuse.
 // `*ret_scheme` is *returned*, and must outlive the objects. Pure.
 void import_store_decode(import_objects_t *all, const scheme_t **ret_scheme);

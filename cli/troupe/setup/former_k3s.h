@@ -6,9 +6,13 @@
 
 #define IMPORT_FOLDER "import"                      // in the data folder
 #define IMPORT_EXPORT IMPORT_FOLDER "/objects.json" // exists until the store has the objects
+#define IMPORT_IMAGES_FILE "images/from-k3s.tar"
 #define K3S_SOCKET    "/run/k3s/containerd/containerd.sock"
 #define K3S_STOP \
     "sudo systemctl disable k3s || sudo systemctl disable k3s-agent; sudo k3s-killall.sh"
+
+// While this ConfigMap of kube-system exists, the volumes are in k3s' folder.
+#define IMPORT_UNFINISHED_NAME "troupe-import"
 
 // Returns what of k3s is still active, or NULL. With `has_no_pods`, Troupe has no containers here,
 // so any pod counts.

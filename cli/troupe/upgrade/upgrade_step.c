@@ -7,8 +7,8 @@
 // so these may only be added to.
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/import/import_finish.h"
 #include "cli/troupe/install/versions.h"
+#include "cli/troupe/setup/k3s_volumes.h"
 #include "cli/troupe/upgrade/file_sum.h"
 #include "cli/troupe/upgrade/upgrade_check.h"
 #include "cli/troupe/upgrade/upgrade_health.h"
@@ -124,7 +124,7 @@ static err_t step_finish_import(machine_step_t *s, why_t *why) {
     err_t err = fs_read_fd(STDIN_FILENO, "the list of volumes", FILE_BYTES_MAX, &volumes, why);
     if (!err && !has_suffix(text_str(&volumes), "\n\n") && !streq(text_str(&volumes), "\n"))
         return why_set(why, ERR_MALFORMED, "the list of volumes is cut short");
-    return err ? err : import_finish_node(s->arena, &s->vars, volumes.at, why);
+    return err ? err : k3s_volumes_move(s->arena, &s->vars, volumes.at, why);
 }
 
 static err_t run_step(machine_step_t *s, const char *name, int arguments_len, why_t *why) {

@@ -1,0 +1,10 @@
+// k3s_volumes - does a node's part of `troupe import --finish`: moves its volumes out of k3s'
+// folder.
+#pragma once
+#include "cli/troupe/topology/topology.h"
+
+#define IMPORT_FINISH_STEP "finish-import" // of upgrade_step.c
+
+// Each line of `volumes` is "NAME PATH". It may be repeated.
+err_t k3s_volumes_move(arena_t *arena, const topology_vars_t *vars, char *volumes,
+                       why_t *why) MUST_USE;
