@@ -1,7 +1,7 @@
 #include "cli/troupe/import/import_finish.h"
 #include "cli/troupe/admin/admin_api.h"
-#include "cli/troupe/setup/former_k3s.h"
 #include "cli/troupe/setup/k3s_volumes.h"
+#include "cli/troupe/topology/former_k3s.h"
 #include "cli/troupe/upgrade/upgrade_call.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"

@@ -2,7 +2,7 @@
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "cli/troupe/import/import_omit.h"
 #include "cli/troupe/manifests/manifest_folder.h"
-#include "cli/troupe/setup/former_k3s.h"
+#include "cli/troupe/topology/former_k3s.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/base64.h"
 #include "runtime/linux/program.h"

@@ -4,10 +4,10 @@
 #pragma once
 #include "cli/troupe/topology/topology.h"
 
-#define IMPORT_FOLDER "import"                      // in the data folder
-#define IMPORT_EXPORT IMPORT_FOLDER "/objects.json" // exists until the store has the objects
+#define IMPORT_FOLDER      "import"                      // in the data folder
+#define IMPORT_EXPORT      IMPORT_FOLDER "/objects.json" // exists until the store has the objects
 #define IMPORT_IMAGES_FILE "images/from-k3s.tar"
-#define K3S_SOCKET    "/run/k3s/containerd/containerd.sock"
+#define K3S_SOCKET         "/run/k3s/containerd/containerd.sock"
 #define K3S_STOP \
     "sudo systemctl disable k3s || sudo systemctl disable k3s-agent; sudo k3s-killall.sh"
 
