@@ -7,7 +7,9 @@
 k3s_new
 k3s_image traefik "$TOOLS/bin/traefik"; k3s_image klipper-helm "$CLIENTS/helm"
 k3s_add s1 11; k3s_add a1 12
-SERVER=$WORK/s1/lib/rancher/k3s/server CTL_HOST=s1
+SERVER=$WORK/s1/lib/rancher/k3s/server
+# shellcheck disable=SC2034
+CTL_HOST=s1
 ctl_on() { on "$1" troupectl "${@:2}"; }
 helm() { on s1 helm --kubeconfig "$WORK/old.kubeconfig" "$@"; }
 k3s_kubeconfig "$NET.11" > "$WORK/old.kubeconfig"; chmod 600 "$WORK/old.kubeconfig"
@@ -119,7 +121,7 @@ check_text "k3s' arguments have become settings" '^77$' "$(kube get node s1 -o '
 check_text "also on the agent" '203.0.113.7' "$(kube get node a1 -o 'jsonpath={.status.addresses}')"
 check "the name of --tls-san is in the certificate" kube --tls-server-name api.example get nodes
 check "registries.yaml is copied" cmp "$WORK"/s1/etc/{rancher/k3s,troupe}/registries.yaml
-check_text "and only the user's manifests" '^own.yaml$' "$(ls "$WORK/s1/etc/troupe/manifests" | xargs)"
+check_text "and only the user's manifests" '^own.yaml$' "$(cd "$WORK/s1/etc/troupe/manifests" && echo *)"
 check "what is built in is left out" prints_no_line 'coredns|svclb|local-path|helm-install' kube get pods -A
 check_text "status warns of the uninstall script" 'import is not finished' "$(on s1 troupe status 2>&1)"
 check "k3s' files are unchanged" diff "$WORK/old-files" <(old_files)
