@@ -1,4 +1,5 @@
 // What actors do with messages: asks with deadlines, answers, callers, timers, counters.
+#include "runtime/actor/busy.h"
 #include "runtime/actor/stage_inner.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
@@ -229,6 +230,15 @@ void actor_tell(actor_t *me, const char *to, const ProtobufCMessage *body) {
     blob_t *blob = msg_blob(body);
     actor_tell_blob(me, to, body->descriptor, blob);
     blob_unref(&blob);
+}
+
+void actor_tell_if_busy(actor_t *me, const char *to, const ProtobufCMessage *body,
+                        int64_t period_ms) {
+    const stage_host_t *host = &me->stage->options.host;
+    if (!host->send_if_busy) return;
+    envelope_t *e = envelope_from(me, body->descriptor, msg_blob(body));
+    e->to = name_cut(to);
+    host->send_if_busy(host->arg, &e, period_ms);
 }
 
 // An ask is lost with somebody's death, which is heard, or by a fault of the bus, unheard. So who

@@ -43,6 +43,7 @@ typedef struct {
                 int64_t ended_us);
     // An actor under the root used up its restarts.
     void (*exhausted)(void *arg, const char *reason);
+    void (*send_if_busy)(void *arg, envelope_t **env, int64_t period_ms); // busy.h; may be NULL
 } stage_host_t;
 
 typedef struct {

@@ -13,6 +13,7 @@
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include "runtime/process/crash_report.h"
+#include "runtime/process/late_sender.h"
 #include <errno.h>
 #include <pthread.h>
 #include <sys/epoll.h>
@@ -40,6 +41,7 @@ struct dispatcher {
     stage_t *stage;
     pthread_t thread;
     crash_thread_t crash;
+    late_sender_t *late_sender; // NULL: no actor has needed one
     int epoll;
     imap_t watches; // fd -> watch_t
     uint32_t last_serial;
@@ -115,6 +117,13 @@ static void host_hop(void *arg, const actor_t *actor, envelope_t *env, uint64_t 
 static void host_exhausted(void *arg, const char *reason) {
     const dispatcher_t *d = arg;
     d->options.exhausted(d->options.exhausted_arg, reason);
+}
+
+static void host_send_if_busy(void *arg, envelope_t **env, int64_t period_ms) {
+    dispatcher_t *d = arg;
+    if (!d->late_sender) d->late_sender = late_sender_new(d->options.bus, d->stage);
+    if (d->late_sender) late_sender_set(d->late_sender, env, period_ms);
+    envelope_destroy(env);
 }
 
 // ---- the loop ----------------------------------------------------------------------------------
@@ -196,6 +205,7 @@ static void *run(void *arg) {
             len = epoll_wait(d->epoll, events, EVENTS_MAX, busy ? 0 : sleep_ms(d));
         round_of(d, events, len > 0 ? len : 0);
     }
+    late_sender_destroy(&d->late_sender);
     stage_destroy(&d->stage);
     bus_flush(d->port);
     crash_report_leave_thread(&d->crash);
@@ -263,19 +273,19 @@ static err_t open_all(dispatcher_t *d, why_t *why) {
     struct epoll_event event = {.events = EPOLLIN | EPOLLET, .data.u64 = EPOLL_INBOX};
     if (epoll_ctl(d->epoll, EPOLL_CTL_ADD, bus_port_fd(d->port), &event) < 0)
         return why_errno(why, errno, "inbox of dispatcher %s", d->name);
-    d->stage =
-        stage_new(&(stage_options_t){.host = {d, host_clocks, host_tick, host_boottime, host_send,
-                                              host_watch_fd, host_hop, host_exhausted},
-                                     .directory = d->options.directory,
-                                     .faults = d->options.faults,
-                                     .port = dispatcher_port(d),
-                                     .process = d->options.process,
-                                     .host_name = d->options.host,
-                                     .dispatcher = d->name,
-                                     .restarts = d->options.restarts,
-                                     .last_reason = d->options.last_reason,
-                                     .dead_letters = d->options.dead_letters,
-                                     .seed = rng_seed_from_kernel()});
+    d->stage = stage_new(
+        &(stage_options_t){.host = {d, host_clocks, host_tick, host_boottime, host_send,
+                                    host_watch_fd, host_hop, host_exhausted, host_send_if_busy},
+                           .directory = d->options.directory,
+                           .faults = d->options.faults,
+                           .port = dispatcher_port(d),
+                           .process = d->options.process,
+                           .host_name = d->options.host,
+                           .dispatcher = d->name,
+                           .restarts = d->options.restarts,
+                           .last_reason = d->options.last_reason,
+                           .dead_letters = d->options.dead_letters,
+                           .seed = rng_seed_from_kernel()});
     return thread_start(d, why);
 }
 

@@ -3,6 +3,7 @@
 #include "actors/kubelet/runtime/containerd.h"
 #include "cri/cri.pb-c.h"
 #include "k8s/coordination_v1.pb-c.h"
+#include "runtime/actor/busy.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
@@ -504,6 +505,15 @@ static int64_t alive_interval_ms(actor_t *me) {
     return servers == 1 ? LOCAL_MS : DEFAULT_MS;
 }
 
+// The pods and Services of one namespace can keep this thread busy for seconds. The node must not
+// become NotReady by that, since all its pods would leave their Services.
+static void report_if_busy(actor_t *me) {
+    const Api__NodeAlive alive = {.base.descriptor = &api__node_alive__descriptor,
+                                  .node = actor_name(me),
+                                  .incarnation = actor_incarnation(me)};
+    actor_tell_if_busy(me, API_SERVER, &alive.base, alive_interval_ms(me));
+}
+
 static void on_timer(actor_t *me, uint64_t id) {
     kubelet_t *self = actor_state(me);
     kubelet_node_t *k = module_state(me, MODULE_NODE);
@@ -515,6 +525,7 @@ static void on_timer(actor_t *me, uint64_t id) {
     default: // TAG_ALIVE
         if (self->registered) {
             api_tell_alive(me, &k->alive_turn);
+            if (!self->args.simulated) report_if_busy(me);
             note_gap(me, actor_now_ms(me));
         }
         actor_beat(me, tag_of(TAG_ALIVE), alive_interval_ms(me));

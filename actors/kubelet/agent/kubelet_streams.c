@@ -255,6 +255,8 @@ static void pump_log(actor_t *me, stream_t *s) {
             stream_end(me, s, ERR_OK, NULL);
             return;
         }
+        // Lines that are left out use no credit, so the rest of the file waits for the next round.
+        if (!out.len) return actor_timer(me, stream_tag(s, STEP_POLL), 0);
     }
 }
 

@@ -3,12 +3,17 @@
 #include "actors/kubelet/runtime/probe.h"
 
 enum { PROBES_MAX = 2048, PROBES_RESERVE = 128 };
+// A timeout runs in parts. A part that ends late does not count, because the thread was busy with
+// other pods and could not serve the probe.
+enum { PROBE_PARTS = 4, PROBE_LATE_MS = 100 };
 
 typedef struct {
     probe_t probe;
     caller_t *caller;
     char *namespace_name;
     uint64_t id;
+    int64_t part_ms;
+    int parts_ended;
 } probing_t;
 
 static void probing_end(actor_t *me, probing_t *probing, int fd, bool ok, const char *output) {
@@ -45,8 +50,8 @@ void cri_probes_on_request(actor_t *me, const message_t *msg, const void *body) 
     }
     imap_put(&self->probes, (uint64_t)probing->probe.fd, probing);
     actor_watch_fd(me, probing->probe.fd, probe_events(&probing->probe));
-    actor_timer(me, TAG_PROBE + probing->id,
-                what->timeout_ms > 0 ? what->timeout_ms : CALL_TIMEOUT_MS);
+    probing->part_ms = (what->timeout_ms > 0 ? what->timeout_ms : CALL_TIMEOUT_MS) / PROBE_PARTS;
+    actor_timer(me, TAG_PROBE + probing->id, probing->part_ms);
 }
 
 void cri_probes_on_timer(actor_t *me, uint64_t id) {
@@ -57,6 +62,9 @@ void cri_probes_on_timer(actor_t *me, uint64_t id) {
     while (imap_next(&self->probes, &at, &fd, &value)) {
         probing_t *probing = value;
         if (probing->id != id) continue;
+        probing->parts_ended += actor_late_ms(me) < PROBE_LATE_MS;
+        if (probing->parts_ended < PROBE_PARTS)
+            return actor_timer(me, TAG_PROBE + id, probing->part_ms);
         actor_unwatch_fd(me, (int)fd);
         probe_time_out(&probing->probe);
         probing_end(me, probing, (int)fd, false, probing->probe.output);

@@ -1,8 +1,9 @@
 #include "actors/kubelet/plan/pod_env.h"
+#include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/values/quantity.h"
+#include "runtime/base/hash.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
 #include "troupe/api.pb-c.h"
@@ -29,10 +30,21 @@ static err_t spend(env_t *env, size_t bytes, why_t *why) {
     return why_set(why, ERR_INVALID, "environment variables and arguments are too large together");
 }
 
+// Returns the place of the name in the hash table, or the free place for it.
+static Cri__KeyValue **place_of(const env_t *env, const char *name) {
+    for (size_t i = hash_fnv32a(name, strlen(name));; i++) {
+        Cri__KeyValue **place = &env->by_name[i % (2 * env->cap)];
+        if (!*place || streq((*place)->key, name)) return place;
+    }
+}
+
+static Cri__KeyValue *find_variable(const env_t *env, const char *name) {
+    return env->len ? *place_of(env, name) : NULL;
+}
+
 static const char *get(const env_t *env, const char *name) {
-    for (size_t i = 0; i < env->len; i++)
-        if (streq(env->at[i]->key, name)) return env->at[i]->value;
-    return NULL;
+    const Cri__KeyValue *found = find_variable(env, name);
+    return found ? found->value : NULL;
 }
 
 static err_t add(env_t *env, const char *name, const char *value, why_t *why) {
@@ -47,23 +59,23 @@ static err_t add(env_t *env, const char *name, const char *value, why_t *why) {
         if (env->len) memcpy(grown, env->at, env->len * sizeof *grown);
         env->at = grown;
         env->cap = cap;
+        env->by_name = ARENA_ARRAY(env->arena, Cri__KeyValue *, 2 * cap);
+        for (size_t i = 0; i < env->len; i++) *place_of(env, env->at[i]->key) = env->at[i];
     }
     Cri__KeyValue *kv = MSG_NEW(env->arena, Cri__KeyValue, cri__key_value__descriptor);
     kv->key = name;
     kv->value = value;
-    env->at[env->len++] = kv;
+    env->at[env->len++] = *place_of(env, name) = kv;
     return ERR_OK;
 }
 
 static err_t put(env_t *env, const char *name, const char *value, why_t *why) {
     err_t err = spend(env, LOOKUP_BYTES + strlen(name) + strlen(value), why);
     if (err) return err;
-    for (size_t i = 0; i < env->len; i++) {
-        if (!streq(env->at[i]->key, name)) continue;
-        env->at[i]->value = value;
-        return ERR_OK;
-    }
-    return add(env, name, value, why);
+    Cri__KeyValue *found = find_variable(env, name);
+    if (!found) return add(env, name, value, why);
+    found->value = value;
+    return ERR_OK;
 }
 
 // ---- $(NAME) ----------------------------------------------------------------------------------

@@ -7,6 +7,7 @@
 typedef struct {
     arena_t *arena;
     Cri__KeyValue **at;
+    Cri__KeyValue **by_name; // a hash table with 2 × cap places
     size_t len, cap;
     size_t spent_bytes; // on values and expansions so far; past a limit all functions fail
 } env_t;

@@ -1,11 +1,12 @@
 // Actors on real threads: dispatchers, bus, directory, supervision, the system actor.
+#include "runtime/actor/busy.h"
 #include "runtime/actor/dead_letters.h"
 #include "runtime/actor/kit.h"
 #include "runtime/actor/metrics.h"
-#include "runtime/process/moves.h"
-#include "runtime/process/process.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
+#include "runtime/process/moves.h"
+#include "runtime/process/process.h"
 #include "support/leaks.h"
 #include <poll.h>
 #include <pthread.h>
@@ -169,6 +170,37 @@ Test(process, actors_of_two_dispatchers_answer_each_other)
     cr_assert_eq(d.good, 20000);
     d = drive(p, "a", (drive_t){"echo", 20000, 100, 10000});
     cr_assert_eq(d.good, 20000);
+    end(&p);
+}
+
+// It stays in one call until the listener has received three messages in its name.
+static void busy_settle(actor_t *me) {
+    bell_t *bells = *(bell_t **)actor_state(me);
+    Actor__TraceQuery q = number(1);
+    actor_tell_if_busy(me, "listener", &q.base, 20);
+    for (int i = 0; i < 3; i++) bell_wait(&bells[0]);
+    sem_post(&bells[1].sem);
+}
+static err_t keep_bells(actor_t *me, const void *args, why_t *why) {
+    *(const void **)actor_state(me) = args;
+    return ERR_OK;
+}
+static void listener_number(actor_t *me, const message_t *msg, const void *body) {
+    sem_post(&(*(bell_t **)actor_state(me))->sem);
+}
+
+Test(process, an_actor_reports_while_its_thread_is_busy)
+{
+    static const handler_t rows[] = {{&actor__trace_query__descriptor, listener_number, "busy"},
+                                     {0}};
+    static const actor_def_t listener = {"listener", sizeof(void *), keep_bells, rows};
+    static const actor_def_t busy = {"busy", sizeof(void *), keep_bells, rows, busy_settle};
+    bell_t bells[2];
+    for (size_t i = 0; i < LENGTH_OF(bells); i++) bell_init(&bells[i]);
+    process_t *p = two_dispatchers();
+    spawn(p, "a", &listener, "l", bells);
+    spawn(p, "b", &busy, "b", bells);
+    bell_wait(&bells[1]);
     end(&p);
 }
 

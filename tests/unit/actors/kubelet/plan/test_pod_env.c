@@ -1,6 +1,7 @@
 // A container's environment: what a pod and the services of its namespace make of it.
 #include "actors/kubelet/plan/pod_env.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/budget.h"
 #include "support/leaks.h"
 #include "tests/support/valid.h"
 #include "troupe/api.pb-c.h"
@@ -80,6 +81,20 @@ Test(pod_env, the_largest_limit_is_divided_without_overflow)
                "{containers: [{name: c, image: i, resources: {limits: {memory: 8Ei}}, env: [{name: "
                "A, valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: 1Ei}}}]}]}");
     cr_expect(strstr(env_text(&w), "A=8\n"), "%s", env_text(&w));
+    arena_done(&w.arena);
+}
+
+Test(pod_env, thousands_of_variables_take_little_work)
+{
+    CLEANUP(text_done) text_t spec = TEXT_HEAP;
+    text_add(&spec, "{containers: [{name: c, image: i, env: [");
+    for (int i = 0; i < 4000; i++) text_addf(&spec, "{name: V%d, value: '%d'}, ", i, i);
+    text_add(&spec, "{name: V7, value: $(V3999)}]}]}");
+    world_t w;
+    world_open(&w, "default", text_str(&spec));
+    int64_t steps = budget_left.steps;
+    cr_expect(strstr(env_text(&w), "\nV6=6\nV7=3999\nV8=8\n"));
+    cr_expect_lt(steps - budget_left.steps, 1000 * 1000);
     arena_done(&w.arena);
 }
 
