@@ -182,6 +182,7 @@ typedef struct {
     void (*finish)(actor_t *me, gateway_request_t *r, void *arg);
 } gateway_step_t;
 // Runs both functions at the end of this round, unless the request is answered or gone by then.
+// They run later if the user has a pause (user_pauses.h), so `arg` must live as long as `r`.
 void gateway_add_step(actor_t *me, gateway_request_t *r, const gateway_step_t *step, void *arg);
 
 // ---- what modules do for others -----------------------------------------------------------------

@@ -137,7 +137,7 @@ static bool read_body(actor_t *me, gateway_request_t *r) {
         translate_request(r, &wall_ms);
         return true;
     }
-    gateway_add_step(me, r, &step, arena_dup(actor_arena(me), &wall_ms, sizeof wall_ms));
+    gateway_add_step(me, r, &step, arena_dup(&r->arena, &wall_ms, sizeof wall_ms));
     return false;
 }
 

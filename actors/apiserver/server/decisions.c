@@ -15,10 +15,12 @@ typedef struct {
     decided_fn *on_decided;
     bool is_decided;
     decision_t decision;
+    int64_t took_ms;
 } queued_decision_t;
 
 typedef struct {
     VEC(queued_decision_t *) queue; // in the round's arena
+    const actor_t *me;
     thread_pool_t *pool;
     int64_t item_ns;
     arena_t *own_arena;              // thread 0, the dispatcher, uses the round's arena
@@ -42,7 +44,9 @@ static decision_t decide(arena_t *arena, decision_input_t *input) {
 
 void decisions_add(actor_t *me, job_t *job, decision_input_t *input, decided_fn *on_decided) {
     if (needs_dispatcher(&input->request)) {
+        int64_t began_ms = actor_boottime_ms(me);
         decision_t decision = decide(actor_arena(me), input);
+        job_charge(me, &input->request.who, actor_boottime_ms(me) - began_ms);
         on_decided(me, job, input, &decision);
         return;
     }
@@ -61,7 +65,9 @@ static void decide_item(void *arg, size_t item, size_t thread) {
     arena_t *arena = thread ? &all->arenas[thread] : all->own_arena;
     int64_t steps = budget_left.steps;
     size_t bytes = arena->used;
+    int64_t began_ms = actor_boottime_ms(all->me);
     one->decision = decide(arena, &one->input);
+    one->took_ms = actor_boottime_ms(all->me) - began_ms;
     one->is_decided = true;
     all->spent[thread].steps += steps - budget_left.steps;
     all->spent[thread].bytes += arena->used - bytes;
@@ -83,6 +89,7 @@ static void deliver(actor_t *me, decisions_t *all) {
     for (size_t i = 0; i < all->queue.len; i++) {
         queued_decision_t *one = all->queue.at[i];
         job_t *job = job_of(s, one->job);
+        if (job) job_charge(me, &one->input.request.who, one->took_ms);
         if (!job) {
             blob_unref(&one->decision.value);
         } else if (one->is_decided && !postponed) {
@@ -118,6 +125,7 @@ static void settle(actor_t *me) {
 static void start(actor_t *me) {
     const server_t *s = actor_state(me);
     decisions_t *all = module_state(me, MODULE_DECISIONS);
+    all->me = me;
     all->pool = thread_pool_new("api-pool", (size_t)s->args.threads);
 }
 

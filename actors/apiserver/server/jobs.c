@@ -2,6 +2,8 @@
 #include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/server/server.h"
 #include "runtime/base/budget.h"
+#include "runtime/net/shares.h"
+#include "runtime/net/user_pauses.h"
 
 // The id of a transaction is that of its job, which is never 0.
 enum { ASK_REVISION };
@@ -99,6 +101,7 @@ static void jobs_stop(actor_t *me) {
         job_destroy(me, &job);
     }
     imap_done(&s->jobs);
+    user_pauses_done(module_state(me, MODULE_JOBS));
     vec_done(&s->runnable);
     vec_done(&s->wait_revision);
     vec_done(&s->reading);
@@ -280,6 +283,23 @@ void job_retry(actor_t *me, job_t *job) {
     s->retry_is_set = true;
 }
 
+bool job_wait_pause(actor_t *me, job_t *job, const identity_t *who) {
+    int64_t left_ms = user_pauses_left_ms(module_state(me, MODULE_JOBS), or_empty(who->user),
+                                          actor_boottime_ms(me));
+    if (!left_ms) return false;
+    job_retry(me, job);
+    job->retry_at_ms = actor_now_ms(me) + left_ms;
+    return true;
+}
+
+void job_charge(actor_t *me, const identity_t *who, int64_t took_ms) {
+    if (took_ms < USER_PAUSE_MIN_MS || !who->is_client) return;
+    for (size_t i = 0; i < who->groups_len; i++)
+        if (shares_rank_of_group(who->groups[i]) != SHARES_USER) return;
+    user_pauses_add(module_state(me, MODULE_JOBS), or_empty(who->user), took_ms,
+                    actor_boottime_ms(me));
+}
+
 // ---- deadlines ----------------------------------------------------------------------------------
 static bool is_waiting(const job_t *job) {
     return job->state != JOB_WAITS_STORE && job->state != JOB_RUNNABLE;
@@ -457,7 +477,8 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
         jobs_on_txn_failed(me, id, failure->err, failure->why);
 }
 
-const module_t jobs_module = {.stop = jobs_stop,
+const module_t jobs_module = {.state_size = sizeof(user_pauses_t),
+                              .stop = jobs_stop,
                               .settle = settle,
                               .on_timer = on_timer,
                               .on_failure = on_failure,

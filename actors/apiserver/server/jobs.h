@@ -116,6 +116,9 @@ void job_refuse_deposed(actor_t *me, job_t *job, const char *why); // it leads n
 void job_set_runnable(server_t *s, job_t *job);
 void job_wait_cache(actor_t *me, job_t *job, int64_t revision);
 void job_retry(actor_t *me, job_t *job); // soon
+// Makes the job wait if its user has a pause (user_pauses.h), and returns whether it does.
+bool job_wait_pause(actor_t *me, job_t *job, const identity_t *who);
+void job_charge(actor_t *me, const identity_t *who, int64_t took_ms); // may begin such a pause
 void job_send(actor_t *me, job_t *job, const identity_t *who, Store__TxnRequest *txn);
 
 // ---- all of them --------------------------------------------------------------------------------

@@ -209,7 +209,7 @@ static void write_txn(actor_t *me, job_t *job, const request_t *r, decision_t *d
 }
 
 // ---- reading the message ------------------------------------------------------------------------
-// False: refused, the job is gone.
+// Returns false if the job waits, or is refused and gone.
 static bool read_request(actor_t *me, job_t *job, request_t *r) {
     enum { LARGE_BYTES = 64 * 1024 };
     size_t used_before = actor_arena(me)->used;
@@ -219,6 +219,7 @@ static bool read_request(actor_t *me, job_t *job, request_t *r) {
     assert(body); // it was unpacked when it came
     identity_t who;
     const Meta__Status *status = job_authenticate(me, job, body, &who);
+    if (!status && job->state == JOB_RUNNABLE && job_wait_pause(me, job, &who)) return false;
     const rights_t *rights = job->type == &swept_job ? NULL : &s->rights;
     if (!status) status = request_read(actor_arena(me), job_scheme(me, job), rights, &who, body, r);
     if (!status) {
@@ -418,6 +419,7 @@ static void run(actor_t *me, job_t *job) {
     const request_work_t *work = job->work;
     request_t r;
     actor_set_trace(me, job->trace_id);
+    int64_t began_ms = actor_boottime_ms(me);
     if (!read_request(me, job, &r)) return;
     if (is_marked(work))
         return job_send(me, job, &r.who, request_removal(actor_arena(me), &r, work->wrote));
@@ -434,6 +436,7 @@ static void run(actor_t *me, job_t *job) {
         if (!read_request(me, job, &r)) return;
         present = present_of(me, job, &r);
     }
+    job_charge(me, &r.who, actor_boottime_ms(me) - began_ms);
     if (present.exists && !present.obj) {
         job_fail(me, job, ERR_CORRUPT, "the stored object is unreadable");
         return;

@@ -13,7 +13,7 @@ static void send_done(gateway_request_t *r) {
 }
 
 typedef struct {
-    const Api__Object *object;
+    Api__Object object;
     int code;
     err_t err;
     pieces_t out;
@@ -22,7 +22,7 @@ typedef struct {
 static void encode_object(gateway_request_t *r, void *arg) {
     object_answer_t *answer = arg;
     arena_t scratch CLEANUP(arena_done) = {0};
-    answer->err = answer_object(&scratch, &r->form, answer->object, &answer->out);
+    answer->err = answer_object(&scratch, &r->form, &answer->object, &answer->out);
 }
 
 static void send_object(actor_t *me, gateway_request_t *r, void *arg) {
@@ -36,9 +36,16 @@ static void send_object(actor_t *me, gateway_request_t *r, void *arg) {
 static void send_written(actor_t *me, gateway_request_t *r, const Api__Object *object, int code) {
     static const gateway_step_t step = {encode_object, send_object};
     const gateway_state_t *g = actor_state(me);
-    object_answer_t *answer = ARENA_NEW(actor_arena(me), object_answer_t);
-    *answer = (object_answer_t){object, code};
-    r->reply = blob_ref(g->received); // the object's bytes are a part of it
+    object_answer_t *answer = ARENA_NEW(&r->arena, object_answer_t);
+    *answer = (object_answer_t){.object = API__OBJECT__INIT, .code = code};
+    answer->object.api_version = arena_strdup(&r->arena, or_empty(object->api_version));
+    answer->object.kind = arena_strdup(&r->arena, or_empty(object->kind));
+    answer->object.raw = object->raw;
+    // The bytes are a part of the reply, unless that came from another process.
+    if ((uintptr_t)object->raw.data - (uintptr_t)blob_bytes(g->received).at < g->received->len)
+        r->reply = blob_ref(g->received);
+    else
+        answer->object.raw.data = arena_dup(&r->arena, object->raw.data, object->raw.len);
     r->form.watched = &g->written;
     gateway_add_step(me, r, &step, answer);
 }
@@ -61,6 +68,7 @@ static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag, const void
     if (r->audit) audit_set_reply(actor_arena(me), r->audit, r->form.scheme, reply->object);
     bool is_made =
         r->translated.answer == ANSWER_CREATED || reply->outcome == API__OUTCOME__CREATED;
+    if (r->form.media.type == MEDIA_YAML) r->form.written = NULL; // it is slow, and never cached
     if (reply->object && !r->form.written) {
         send_written(me, r, reply->object, is_made ? 201 : 200);
         return;
