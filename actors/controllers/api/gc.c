@@ -60,7 +60,7 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
                                                          or_empty(ref->kind));
         if (!is_meant) continue;
         if (!streq(found, or_empty(ref->uid)))
-            gc_graph_set_absent(&state->graph, or_empty(ref->uid));
+            gc_graph_set_absent(&state->graph, n->record->namespace_, ref);
     }
     // Found after all: the cache is behind, and its event will settle it.
     if (failure || !*found)

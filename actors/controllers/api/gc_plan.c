@@ -18,6 +18,7 @@ static const Meta__ObjectMeta *meta_of(const gc_node_t *n) {
 static void node_free(gc_node_t *n) {
     record_unref(&n->record);
     vec_done(&n->dependents);
+    map_done(&n->absent_at);
     free(n->uid);
     free(n);
 }
@@ -163,7 +164,8 @@ void gc_graph_change(gc_graph_t *g, const kind_t *kind, const record_t *was, con
         return;
     }
     n->kind = kind;
-    n->is_gone = false; // a restore can bring it back
+    map_done(&n->absent_at); // a restore can bring it back
+    n->absent_at = (map_t){0};
     n->record = record_ref(is);
     link_owners(g, n);
     const Meta__ObjectMeta *meta = meta_of(n);
@@ -172,9 +174,15 @@ void gc_graph_change(gc_graph_t *g, const kind_t *kind, const record_t *was, con
     if (waits_for_dependents(n)) touch_dependents(n, &t);
 }
 
-void gc_graph_set_absent(gc_graph_t *g, const char *uid) {
-    gc_node_t *n = map_get(&g->nodes, uid);
-    if (n) n->is_gone = true;
+static char *place_of(const char *ns, const Meta__OwnerReference *ref) {
+    return str_printf("%s %s %s %s", ns, or_empty(ref->apiversion), or_empty(ref->kind),
+                      or_empty(ref->name));
+}
+
+void gc_graph_set_absent(gc_graph_t *g, const char *ns, const Meta__OwnerReference *ref) {
+    gc_node_t *n = map_get(&g->nodes, or_empty(ref->uid));
+    CLEANUP(free_charp) char *place = place_of(ns, ref);
+    if (n) map_put(&n->absent_at, place, n);
 }
 
 // ---- the plan ----------------------------------------------------------------------------------
@@ -214,7 +222,8 @@ static owner_state_t state_of(const planning_t *p, const gc_node_t *n,
     if (is_here && CANARY(GC_TAKES_LIVING) && owner->record->revision > n->record->revision)
         return OWNER_GONE;
     if (is_here) return waits_for_dependents(owner) ? OWNER_WAITING : OWNER_SOLID;
-    return owner && owner->is_gone ? OWNER_GONE : OWNER_UNSURE;
+    CLEANUP(free_charp) char *place = place_of(n->record->namespace_, ref);
+    return owner && map_get(&owner->absent_at, place) ? OWNER_GONE : OWNER_UNSURE;
 }
 
 // The list of owners without those that are gone or waiting (or, `drop` given, without that one).

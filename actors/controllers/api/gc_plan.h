@@ -20,7 +20,7 @@ struct gc_node {
     char *uid;
     const kind_t *kind; // NULL: absent, known only as somebody's owner
     record_t *record;   // one reference; NULL: absent
-    bool is_gone;       // a live look did not find it
+    map_t absent_at;    // the places where a live look did not find it
     VEC(gc_node_t *) dependents;
 };
 typedef struct {
@@ -37,7 +37,9 @@ void gc_graph_change(gc_graph_t *g, const kind_t *kind, const record_t *was, con
 // Touches each object with an owner of a custom kind.
 void gc_graph_touch_custom(const gc_graph_t *g, void (*touch)(void *arg, const char *uid),
                            void *arg);
-void gc_graph_set_absent(gc_graph_t *g, const char *uid); // a live look said so
+// Notes that a live look did not find this owner of an object in namespace `ns`. That says nothing
+// about references with the same uid and another namespace, kind or name.
+void gc_graph_set_absent(gc_graph_t *g, const char *ns, const Meta__OwnerReference *ref);
 
 typedef enum {
     GC_NOTHING,

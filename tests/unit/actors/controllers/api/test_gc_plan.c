@@ -44,6 +44,12 @@ static void gone(world_t *w, const char *name) {
     record_unref(&was);
 }
 
+// Reports that the first owner of this object was not found.
+static void set_absent(world_t *w, const char *name) {
+    const record_t *r = map_get(&w->records, name);
+    gc_graph_set_absent(&w->g, r->namespace_, object_meta_read(r->object)->ownerreferences[0]);
+}
+
 static const char *plan(world_t *w, const char *uid) {
     gc_plan_t out;
     gc_plan(&w->g, uid, &w->arena, &out);
@@ -92,7 +98,7 @@ Test(gc_plan, a_missing_owner_is_looked_for_before_anything_is_collected)
     world_t w = {0};
     put(&w, "p1", OWNED_BY(0, "rs1"));
     EXPECT(&w, "p1", "look for ReplicaSet rs1\n");
-    gc_graph_set_absent(&w.g, "rs1");
+    set_absent(&w, "p1");
     EXPECT(&w, "p1", "delete p1 Background\n");
     end_world(&w);
     ASSERT_NO_LEAKS();
@@ -114,7 +120,7 @@ Test(gc_plan, many_missing_owners_are_looked_for_in_turns_and_none_twice)
         gc_plan(&w.g, "p1", &w.arena, &turn);
         cr_assert(turn.actions_len && turn.actions_len <= GC_LOOKS_MAX);
         for (size_t i = 0; i < turn.actions_len; i++, looked++)
-            gc_graph_set_absent(&w.g, turn.actions[i].owner->uid);
+            gc_graph_set_absent(&w.g, "default", turn.actions[i].owner);
     }
     EXPECT(&w, "p1", "delete p1 Background\n");
     end_world(&w);
@@ -139,7 +145,7 @@ Test(gc_plan, one_owner_left_is_enough_and_the_dead_reference_goes)
     world_t w = {0};
     put(&w, "rs2", "");
     put(&w, "p1", OWNED_BY(0, "rs1") OWNED_BY(1, "rs2"));
-    gc_graph_set_absent(&w.g, "rs1");
+    set_absent(&w, "p1");
     EXPECT(
         &w, "p1",
         "patch p1 "
@@ -154,6 +160,20 @@ Test(gc_plan, an_owner_in_another_namespace_is_no_owner)
     world_t w = {0};
     put(&w, "rs1", "metadata.namespace=elsewhere");
     put(&w, "p1", OWNED_BY(0, "rs1"));
+    EXPECT(&w, "p1", "look for ReplicaSet rs1\n");
+    end_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(gc_plan, an_owner_that_is_absent_in_one_place_may_exist_in_another)
+{
+    world_t w = {0};
+    put(&w, "p1", OWNED_BY(0, "rs1"));
+    put(&w, "copy", OWNED_BY(0, "rs1") "metadata.namespace=elsewhere");
+    put(&w, "typo", OWNED_BY(0, "rs1") "metadata.ownerReferences[0].name=other");
+    set_absent(&w, "copy");
+    set_absent(&w, "typo");
+    EXPECT(&w, "copy", "delete copy Background\n");
     EXPECT(&w, "p1", "look for ReplicaSet rs1\n");
     end_world(&w);
     ASSERT_NO_LEAKS();
@@ -294,7 +314,7 @@ Test(gc_plan, obeying_converges)
                 gc_plan(&w.g, copies[i], &w.arena, &out);
                 for (size_t j = 0; j < out.actions_len; j++) {
                     if (out.actions[j].verb == GC_LOOK)
-                        gc_graph_set_absent(&w.g, out.actions[j].owner->uid);
+                        gc_graph_set_absent(&w.g, "default", out.actions[j].owner);
                     if (out.actions[j].verb == GC_DELETE) gone(&w, copies[i]);
                 }
             }
