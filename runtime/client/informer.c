@@ -451,7 +451,10 @@ static void lost(informer_t *inf, actor_t *me, err_t err, const char *why) {
                       err == ERR_UNHANDLED || err == ERR_BAD_REQUEST;
     // A custom kind may have been removed: there is nothing to wait for.
     bool is_gone = err == ERR_NOT_FOUND && kind_is_custom(inf->spec.kind);
-    inf->is_refused = is_refused && (is_gone || !inf->synced);
+    // Its conversion webhook may be down until the actor that waits has made a pod for it.
+    bool lacks_webhook = err_http(err) == 500 && kind_is_custom(inf->spec.kind);
+    is_refused |= lacks_webhook;
+    inf->is_refused = is_refused && (is_gone || lacks_webhook || !inf->synced);
     // A server that will never let us watch is somebody's mistake, and whoever waits for this cache
     // waits for ever: said at failure 1, 2, 4, 8 … Everything else passes.
     bool warns = is_refused && !is_gone && !(inf->failures & (inf->failures - 1));
