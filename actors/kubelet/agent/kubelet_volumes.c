@@ -8,7 +8,7 @@
 // Data go to the trash only if the reclaim policy is Delete. Nothing happens while a claim is
 // bound.
 //
-// Volumes are followed from the first pod on that uses a claim: most nodes of a simulation never
+// A simulated node follows volumes from the first pod on that uses a claim, since most never
 // need to. One sweep runs at a time. `troupe volume` asks for one by writing to RUN/volumes.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/pod_config.h"
@@ -18,10 +18,8 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/format/json_writer.h"
-#include <fcntl.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 enum {
@@ -142,11 +140,7 @@ static void follow(actor_t *me) {
 }
 
 static void start(actor_t *me) {
-    kubelet_t *self = actor_state(me);
-    const char *folder = arena_printf(actor_arena(me), "%s/" VOLUMES_FOLDER, self->args.data_dir);
-    if (self->args.simulated) return;
-    struct statx st; // cached, and not of a link's target: the folder's disk may hang
-    if (!statx(AT_FDCWD, folder, AT_SYMLINK_NOFOLLOW | AT_STATX_DONT_SYNC, 0, &st)) follow(me);
+    if (!((const kubelet_t *)actor_state(me))->args.simulated) follow(me);
 }
 
 void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod) {
