@@ -2,31 +2,32 @@
 // for the process to give up.
 #include "actors/machines/timeouts_file.h"
 #include "actors/store/repair_actor.h"
+#include "cli/troupe/cmd.h"
 #include "cli/troupe/supervisor/announcement.h"
-#include "cli/troupe/supervisor/former_master.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/confinement.h"
 #include "cli/troupe/supervisor/data_place.h"
+#include "cli/troupe/supervisor/former_master.h"
 #include "cli/troupe/supervisor/unit.h"
-#include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/placement.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/store_damage.h"
 #include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/topology/vars.h"
-#include "runtime/process/crash_report.h"
-#include "runtime/process/trim.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/io/disk_reserve.h"
+#include "runtime/process/crash_report.h"
+#include "runtime/process/trim.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/prctl.h>
 #include <sys/signalfd.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { REPORTS_PER_HANG = 4, SERVES_LOOK_MS = 100 };
@@ -351,6 +352,7 @@ static err_t open_signals(int *ret_fd, why_t *why) {
 // Does all that needs root.
 static err_t prepare(const child_options_t *o, arena_t *arena, topology_t *t,
                      topology_process_t *ret_of, int *ret_signal_fd, why_t *why) {
+    umask(022); // with a stricter one, containerd unpacks images that only root can read
     err_t e = topology_load(arena, o->topology, &o->vars, t, why);
     if (!e && o->separates) confinement_separate(arena, t);
     if (!e) e = find_process(t, o->process, arena, ret_of, why);
