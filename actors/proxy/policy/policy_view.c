@@ -1,5 +1,6 @@
 #include "actors/proxy/policy/policy_view.h"
 #include "runtime/api/message/repeated.h"
+#include "runtime/api/suspect.h"
 
 enum { TAG_SETTINGS, TAG_POLICIES, TAG_PODS, TAG_NAMESPACES, TAG_NODES, TAG_DNS };
 
@@ -90,6 +91,13 @@ static void forget_cluster(policy_view_t *view, actor_t *me) {
     for (size_t i = 0; i < view->in_force.all.len; i++) informer_stop(view->in_force.all.at[i], me);
     informers_done(&view->in_force);
     view->pods = view->namespaces = view->nodes = view->dns = NULL;
+    // No cache would report the change or deletion of such an object any more.
+    size_t len;
+    suspect_entry_t *aside = suspect_list(&len);
+    for (size_t i = 0; i < len; i++)
+        if (streq(aside[i].suspect.by, "policy") && !streq(aside[i].suspect.kind, "ConfigMap") &&
+            !streq(aside[i].suspect.kind, "NetworkPolicy"))
+            aside[i].is_active = false;
 }
 
 void policy_view_stop(policy_view_t *view) {

@@ -170,10 +170,22 @@ static err_t report_nodes(check_report_t *report, arena_t *arena, client_t *clie
     return err || a->no_traffic ? err : report_traffic(report, arena, client, a, names, ready, why);
 }
 
+static void report_set_aside(check_report_t *report, arena_t *arena, client_t *client) {
+    Actor__ListFaults list = ACTOR__LIST_FAULTS__INIT;
+    void *reply;
+    if (admin_ask(client, arena, &list.base, &actor__faults__descriptor, &reply, NULL)) return;
+    const Actor__Faults *faults = reply;
+    for (size_t i = 0; i < faults->n_set_aside; i++)
+        check_report_add(report, CHECK_WARNING, "cluster",
+                         arena_printf(arena, "%s is set aside; see `troupe status`",
+                                      faults->set_aside[i]->object));
+}
+
 static err_t report_cluster(check_report_t *report, arena_t *arena, const check_args_t *a,
                             why_t *why) {
     client_t *client = NULL;
     err_t err = admin_connect(&a->vars, CONNECT_MS, &client, why);
+    if (!err) report_set_aside(report, arena, client);
     if (!err) err = report_nodes(report, arena, client, a, why);
     client_destroy(&client);
     return err;

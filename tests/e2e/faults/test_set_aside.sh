@@ -40,6 +40,7 @@ strike crash proxy/w1 service/default/bad
 eventually "one crash sets nothing aside" names_nothing
 strike crash proxy/w1 service/default/bad
 eventually "after the second, status names the Service" names 'Service default/bad' proxy
+check_text "and so does check" 'Service default/bad is set aside' "$(cluster m1 check --no-traffic --wait=1 2>&1)"
 eventually "and so does an event" has_event bad proxy
 eventually "it is closed, and another one is served" serves_only_good
 check "its status can be written" ctl patch service bad --subresource=status --type=merge \
@@ -73,6 +74,10 @@ eventually "a policy is set aside" names 'NetworkPolicy default/bad' policy
 eventually "the pods of its namespace are isolated" isolates 2
 ctl delete networkpolicy bad > /dev/null
 eventually "until it is deleted" isolates 0
+for _ in 1 2; do strike crash policy/w1 pod/default/kept; done
+eventually "the policies set a pod aside" names 'Pod default/kept' policy
+ctl delete networkpolicy good > /dev/null
+eventually "which ends with the last policy" names_nothing
 
 # ---- a pod
 id=$(ctl get pod kept -o 'jsonpath={.status.containerStatuses[0].containerID}'); id=${id##*/}
