@@ -433,6 +433,7 @@ void rig_watcher_free(rig_watcher_t **w) {
 void rig_delete_first_configmap(api_rig_t *rig) {
     rig_patch(rig, "v1", "ConfigMap", "kube-system", "troupe-network", "", API__PATCH__TYPE__MERGE,
               "{\"data\":{\"loadBalancer\":\"off\",\"ingress\":\"off\",\"services\":\"iptables\","
+              "\"loadBalancerAddresses\":\"first\","
               "\"policies\":\"off\",\"podNetwork\":\"routes\",\"kubeletPort\":\"off\"}}");
     rig_delete(rig, "v1", "ConfigMap", "kube-system", "troupe-network");
     rig->args.without_first_objects = true; // or a restarted API server creates it again
