@@ -18,6 +18,7 @@
 #include "runtime/linux/spawn.h"
 #include <arpa/inet.h>
 #include <dirent.h>
+#include <errno.h>
 #include <net/if.h>
 #include <signal.h>
 #include <sys/ioctl.h>
@@ -78,6 +79,7 @@ void containerd_probe(containerd_probe_t *p) {
         .root_is_shared = containerd_root_is_shared(),
         .cgroup_v2 = statfs(CGROUPS, &fs) == 0 && fs.f_type == CGROUP2_MAGIC,
         .cgroup_hybrid = statfs(CGROUPS "/unified", &fs) == 0 && fs.f_type == CGROUP2_MAGIC,
+        .cgroups_read_only = access(CGROUPS, W_OK) && errno == EROFS,
         .has_runc = is_program("runc"),
         .has_crun = is_program("crun"),
         .has_apparmor = apparmor_can_load(),
@@ -89,8 +91,9 @@ const char *containerd_oci_runtime(const kubelet_args_t *args, const containerd_
     if (streq(args->oci_runtime, "runc") || streq(args->oci_runtime, "crun"))
         return args->oci_runtime;
     // In a mount namespace of containerd's own the unified hierarchy can be put out of crun's
-    // sight.
-    bool layout_fits = !probe->cgroup_hybrid || !probe->root_is_shared;
+    // sight. crun then creates folders in its mount point.
+    bool layout_fits =
+        !probe->cgroup_hybrid || (!probe->root_is_shared && !probe->cgroups_read_only);
     bool works = probe->crun_fits && layout_fits;
     return probe->has_crun && (works || !probe->has_runc) ? "crun" : "runc";
 }

@@ -17,6 +17,7 @@ typedef struct {
     bool root_is_shared;     // mounts below / propagate
     bool cgroup_v2;          // the unified layout
     bool cgroup_hybrid;      // v1 with a unified hierarchy beside it: crun 1.8 refuses that
+    bool cgroups_read_only;  // the folder that holds the hierarchies, as systemd mounts it
     bool has_runc, has_crun, has_apparmor;
     bool crun_fits;      // see crun_version.h
     bool has_cni_plugin; // see cni_plugin.h; the caller of containerd_probe sets it

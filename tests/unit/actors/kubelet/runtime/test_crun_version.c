@@ -32,6 +32,11 @@ Test(crun_version, a_crun_that_does_not_fit_is_used_only_if_it_is_named_or_alone
     containerd_probe_t machine = {.has_runc = true, .has_crun = true, .crun_fits = true};
     const kubelet_args_t automatic = {.oci_runtime = "auto"}, named = {.oci_runtime = "crun"};
     cr_expect_str_eq(containerd_oci_runtime(&automatic, &machine), "crun");
+    containerd_probe_t hybrid = machine;
+    hybrid.cgroup_hybrid = true;
+    cr_expect_str_eq(containerd_oci_runtime(&automatic, &hybrid), "crun");
+    hybrid.cgroups_read_only = true;
+    cr_expect_str_eq(containerd_oci_runtime(&automatic, &hybrid), "runc");
     machine.crun_fits = false;
     cr_expect_str_eq(containerd_oci_runtime(&automatic, &machine), "runc");
     cr_expect_str_eq(containerd_oci_runtime(&named, &machine), "crun");
