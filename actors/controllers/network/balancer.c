@@ -20,7 +20,7 @@ static size_t index_by_host_port(const ProtobufCMessage *object,
     return 0;
 }
 
-enum { SERVICES, NODES, SLICES, PODS, CONFIGMAPS, INGRESSES, CLASSES };
+enum { SERVICES, NODES, SLICES, PODS, CONFIGMAPS, INGRESSES, CLASSES, MACHINES };
 static const follow_t follows[] = {
     [SERVICES] = {"", "v1", "Service", {load_balancer_index}},
     [NODES] = {"", "v1", "Node"},
@@ -29,6 +29,7 @@ static const follow_t follows[] = {
     [CONFIGMAPS] = {"", "v1", "ConfigMap"},
     [INGRESSES] = {"networking.k8s.io", "v1", "Ingress"},
     [CLASSES] = {"networking.k8s.io", "v1", "IngressClass"},
+    [MACHINES] = {"cluster.troupe.io", "v1", "Machine"},
     {0},
 };
 
@@ -89,7 +90,7 @@ static void on_configmap(void *arg, const record_t *was, const record_t *is) {
         controller_touch(arg, KEY);
 }
 
-static void on_ingress(void *arg, const record_t *was, const record_t *is) {
+static void on_any(void *arg, const record_t *was, const record_t *is) {
     controller_touch(arg, KEY);
 }
 
@@ -99,8 +100,9 @@ static void start(controller_t *c) {
     informer_subscribe(controller_cache(c, SLICES), on_slice, c);
     informer_subscribe(controller_cache(c, PODS), on_pod, c);
     informer_subscribe(controller_cache(c, CONFIGMAPS), on_configmap, c);
-    informer_subscribe(controller_cache(c, INGRESSES), on_ingress, c);
-    informer_subscribe(controller_cache(c, CLASSES), on_ingress, c);
+    informer_subscribe(controller_cache(c, INGRESSES), on_any, c);
+    informer_subscribe(controller_cache(c, CLASSES), on_any, c);
+    informer_subscribe(controller_cache(c, MACHINES), on_any, c);
 }
 
 // ---- the sync -----------------------------------------------------------------------------------
@@ -131,6 +133,7 @@ static balancer_view_t view_of(controller_t *c) {
     arena_t *arena = controller_arena(c);
     records_t services = informer_all(controller_cache(c, SERVICES));
     records_t nodes = informer_all(controller_cache(c, NODES));
+    records_t machines = informer_all(controller_cache(c, MACHINES));
     records_t pods = controller_by(c, PODS, index_by_host_port, KEY);
     balancer_candidate_t *all_nodes = ARENA_ARRAY(arena, balancer_candidate_t, nodes.len + 1);
     for (size_t i = 0; i < nodes.len; i++) all_nodes[i] = node_of(nodes.at[i]);
@@ -150,6 +153,8 @@ static balancer_view_t view_of(controller_t *c) {
         .has_endpoint = has_endpoint,
         .has_endpoint_arg = c,
         .api_address = api_address_of(configmap(c, API_ADDRESS_NAMESPACE, API_ADDRESS_NAME)).host,
+        .machines = records_objects(arena, machines),
+        .machines_len = machines.len,
         .now_wall_ms = actor_wall_ms(controller_actor(c))};
 }
 

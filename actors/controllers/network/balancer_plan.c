@@ -187,9 +187,14 @@ static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Servic
 
 // ---- addresses of the pool ----------------------------------------------------------------------
 
+static bool is_of_cluster(const balancer_view_t *view, ip_t ip) {
+    for (size_t i = 0; i < view->machines_len; i++)
+        if (!ip_compare(ip, ip_parse(view->machines[i]->spec->address))) return true;
+    return node_with(view, ip) || !ip_compare(ip, ip_parse(view->api_address));
+}
+
 static bool is_assignable(const balancer_view_t *view, ip_t ip) {
-    return address_pool_contains(&view->settings.pool, ip) && !node_with(view, ip) &&
-           ip_compare(ip, ip_parse(view->api_address)) &&
+    return address_pool_contains(&view->settings.pool, ip) && !is_of_cluster(view, ip) &&
            ip_compare(ip, view->settings.ingress.address);
 }
 
@@ -373,7 +378,7 @@ static balancer_result_t plan_ingress(const balancer_planner_t *p, const Core__S
     ip_t ip = p->view->settings.ingress.address;
     if (!ip.family || ip_compare(ip, ip_parse(s->spec->loadbalancerip)))
         return (balancer_result_t){0};
-    if (node_with(p->view, ip) || !ip_compare(ip, ip_parse(p->view->api_address)))
+    if (is_of_cluster(p->view, ip))
         return (balancer_result_t){.reason = "AddressNotAvailable",
                                    .message = "ingressAddress belongs to a node or to the API; "
                                               "choose a free address"};

@@ -5,6 +5,7 @@
 // ports and addresses go to the oldest service that asks for them. Only a full pool is divided
 // among the namespaces (shares.h).
 #pragma once
+#include "runtime/api/helpers/machines.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/client/load_balancer.h"
 
@@ -31,6 +32,8 @@ typedef struct {
     bool (*has_endpoint)(void *arg, const Core__Service *service, const char *node);
     void *has_endpoint_arg;
     const char *api_address; // the masters' virtual address; may be ""
+    const Machines__Machine *const *machines; // a witness has an address, but no node
+    size_t machines_len;
     int64_t now_wall_ms;
 } balancer_view_t;
 

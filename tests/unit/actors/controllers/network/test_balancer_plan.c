@@ -202,6 +202,17 @@ Test(balancer_plan, a_range_leaves_out_nodes_the_api_and_named_addresses)
     EXPECT_PLAN("late: (loadBalancerIP 10.0.0.5 is used by service d/any)\n");
 }
 
+Test(balancer_plan, a_range_leaves_out_a_witness)
+{
+    Machines__MachineSpec spec = {.address = "10.0.0.3"};
+    const Machines__Machine witness = {.spec = &spec}, *machines[] = {&witness};
+    world.view.machines = machines;
+    world.view.machines_len = 1;
+    set("10.0.0.3-10.0.0.4");
+    add("any", "");
+    EXPECT_PLAN("any: 10.0.0.4 (announced by node n2)\n");
+}
+
 Test(balancer_plan, services_of_one_namespace_share_an_address_that_both_name)
 {
     set("10.0.0.8/29");
