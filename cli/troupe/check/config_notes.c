@@ -2,6 +2,7 @@
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/settings/cluster_keys.h"
 #include "runtime/base/str_list.h"
+#include "runtime/linux/program.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fnmatch.h>
@@ -182,6 +183,10 @@ static void note_backups(text_t *out, const topology_t *t) {
         const char *cause = strerror(errno);
         add_note(out, role_place(&sources, "hook"), "%s cannot be run: %s", config.hook, cause);
     }
+    CLEANUP(free_charp) char *age = program_find("age");
+    if (config.recipients.len && !age)
+        add_note(out, role_place(&sources, "recipients"),
+                 "the program age is missing, so backups will fail; install it");
     for (size_t i = 0; i < config.recipients.len; i++)
         if (!backup_config_is_whole_key(config.recipients.at[i]))
             add_note(out, role_place(&sources, "recipients"),

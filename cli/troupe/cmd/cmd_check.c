@@ -10,6 +10,7 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/compare/compare_nodes.h"
 #include "cli/troupe/setup/requirements.h"
+#include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
@@ -74,6 +75,8 @@ static void report_files(check_report_t *report, arena_t *arena, const topology_
     // A role that is not set up yet has no folder of machines. Only root can read the key.
     err_t err = t->machines && is_set_up ? topology_check_machines(t, &why) : ERR_OK;
     if (err && err != ERR_PERMISSION)
+        check_report_add(report, CHECK_FAILED, "configuration", why.text);
+    if (cluster_check_node_ip(t, &why))
         check_report_add(report, CHECK_FAILED, "configuration", why.text);
     const config_findings_t found = config_check(arena, t);
     check_report_add(report, CHECK_FAILED, "configuration", text_str(&found.errors));

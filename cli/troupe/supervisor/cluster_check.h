@@ -7,8 +7,8 @@
 // read. Without this check the links would retry for ever.
 err_t cluster_check_links(const topology_t *t, why_t *why) MUST_USE;
 
-// An address given by --node-ip that the machine lacks: an error if the topology listens on it,
-// else a warning in the log.
+// An address given by --node-ip or nodeIP that the machine lacks: an error if the topology listens
+// on it, else a warning in the log.
 err_t cluster_check_node_ip(const topology_t *t, why_t *why) MUST_USE;
 // Will this start create the cluster's certificate authority?
 bool cluster_makes_ca(const topology_t *t);

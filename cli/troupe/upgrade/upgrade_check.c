@@ -3,6 +3,7 @@
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/manifests/manifest_folder.h"
+#include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
@@ -103,6 +104,7 @@ static err_t check_start(arena_t *arena, const topology_vars_t *vars, topology_t
     note_empty_manifests(arena, ret_topology, warnings);
     err = data_record_check(ret_topology, why);
     if (!err && ret_topology->machines) err = topology_check_machines(ret_topology, why);
+    if (!err) err = cluster_check_node_ip(ret_topology, why);
     return err ? why_wrap(why, err, "it would not start") : ERR_OK;
 }
 
