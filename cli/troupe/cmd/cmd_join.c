@@ -85,7 +85,8 @@ static err_t check_machine(const join_args_t *a, why_t *why) {
     if (service_runs(&a->vars) && !machine_setup_is_done(&a->vars))
         return why_set(why, ERR_CONFLICT,
                        "a cluster runs on this machine. To give it up: troupe down, then troupe "
-                       "reset");
+                       "reset%s",
+                       a->master || a->witness ? " --delete-data" : "");
     text_t missing = TEXT_HEAP;
     unsigned waived = config_check_has_own_cni(&a->vars) ? REQUIREMENTS_OWN_CNI : 0;
     if (!service_runs(&a->vars)) requirements_missing_here(&missing, needs[role_of(a)] | waived);
@@ -144,8 +145,9 @@ static err_t check_former_cluster(arena_t *arena, const join_args_t *a, const ch
                        closed_master_opened_data(arena, &a->vars) ? " --delete-data" : "");
     return why_set(
         why, ERR_CONFLICT,
-        "%s has the store and the keys of another cluster. Type `sudo troupe reset`, and "
-        "move the folders `store` and `pki` out of it",
+        "%s has the store and the keys of another cluster. `sudo troupe reset --delete-data` "
+        "deletes them. To keep them, type `sudo troupe reset`, and move the folders `store` and "
+        "`pki` out of it",
         data);
 }
 
