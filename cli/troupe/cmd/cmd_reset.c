@@ -360,13 +360,12 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     if (!err && mounts_err) err = why_set(why, mounts_err, "%s", mounts_why.text);
     if (!err && r->delete_volumes) err = data_remove_volumes(r->vars.data, why);
     size_t volumes = err ? 0 : data_count_volumes(r->vars.data);
+    const char *advice = r->keep_data ? "" : "; --delete-volumes deletes them";
     if (volumes)
-        printf("local-path volumes stay: %zu in %s/" DATA_VOLUMES
-               "; --delete-volumes deletes them\n",
-               volumes, r->vars.data);
+        printf("local-path volumes stay: %zu in %s/" DATA_VOLUMES "%s\n", volumes, r->vars.data,
+               advice);
     size_t in_trash = err ? 0 : data_count_trash(r->vars.data);
-    if (in_trash)
-        printf("deleted volumes stay in the trash: %zu; --delete-volumes deletes them\n", in_trash);
+    if (in_trash) printf("deleted volumes stay in the trash: %zu%s\n", in_trash, advice);
     if (!err && !r->keep_data) err = data_record_remove(&r->vars, why);
     if (!err && !r->keep_data && !r->delete_data && has_grown_from_up(r))
         puts("The cluster's data and keys stay; --delete-data deletes them.");

@@ -1,12 +1,14 @@
 // uninstall - ends Troupe and its containers, and removes what `troupe install` has made. It
 // deletes no data.
 #include "actors/kubelet/kubelet.h"
+#include "actors/machines/machine_files.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/install/commands.h"
 #include "cli/troupe/install/versions.h"
 #include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/supervisor/shutdown.h"
 #include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
@@ -33,6 +35,28 @@ static bool is_confirmed(void) {
            "data stay.\nGo on? [y/N] ");
     fflush(stdout);
     return fgets(answer, sizeof answer, stdin) && (*answer == 'y' || *answer == 'Y');
+}
+
+static void warn_of_cluster(arena_t *arena, const topology_vars_t *vars) {
+    const char *folder = arena_printf(arena, "%s/machines", vars->config);
+    known_machine_t *files;
+    size_t len, machines = 0;
+    if (machine_files_read(arena, folder, &files, &len, NULL)) return;
+    for (size_t i = 0; i < len; i++)
+        machines += !streq(or_empty(files[i].role), machine_role_text(MACHINE_CLIENT));
+    if (machines < 2) return;
+    printf("A machine that is only uninstalled counts as failed, and the API needs more than half "
+           "of the\nmasters. To take this one out of its cluster, first type on a master:\n\n"
+           "    troupectl delete machine %s\n\n",
+           vars->node);
+}
+
+// The reset kills the containers that this leaves.
+static void end_pods_in_order(arena_t *arena, const topology_vars_t *vars) {
+    if (!service_runs(vars)) return;
+    puts("Ending the pods in order. To kill them instead, type `troupe down` first.");
+    fflush(stdout);
+    (void)!shutdown_pods(arena, vars, NULL);
 }
 
 static bool has_run(arena_t *arena, const topology_vars_t *vars) {
@@ -85,7 +109,9 @@ static err_t uninstall(arena_t *arena, uninstall_flags_t *flags, why_t *why) {
     if (!err) err = admin_vars_complete(arena, &flags->vars, why);
     if (!err && has_run(arena, &flags->vars)) err = check_settings(arena, &flags->vars, why);
     if (err) return err;
+    warn_of_cluster(arena, &flags->vars);
     if (!flags->yes && !is_confirmed()) return why_set(why, ERR_CANCELLED, "nothing was changed");
+    end_pods_in_order(arena, &flags->vars);
     if (unit_has_systemd()) err = unit_remove(why);
     if (!err) err = end_containers(arena, &flags->vars, why);
     if (!err) err = versions_check_unused(bundle_base(), why);

@@ -33,6 +33,13 @@ m1 mount -t tmpfs -o size=200m small /old
 check_text "a disk that would be nearly full is not used" 'needs [0-9]+ MiB of free space' "$(m1 env TROUPE_PROGRAMS=/old "$FILE" install)"
 check_empty "none of them has left anything" bare m1 find /opt/troupe /old -mindepth 1
 
+# ---- settings that this machine cannot follow -----------------------------------------------------------------------
+printf 'nodeIP: %s\nbackupRecipients: [age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p]\n' "$NET.99" > "$ROOT/etc/troupe/config.yaml"
+said=$(m1 env TROUPE_PROGRAMS=/tmp/other "$FILE" check --master)
+check_text "check finds an address that the machine lacks" "^FAILED .*address $NET.99.* nodeIP in config.yaml" "$said"
+check_text "and that backups need age" '^warning .*backupRecipients: the program age is missing' "$said"
+rm "$ROOT/etc/troupe/config.yaml"
+
 # ---- from the file to an answer -------------------------------------------------------------------------------------
 start=$(now_ms)
 check_text "install says what to start without systemd" 'run ./usr/local/bin/troupe up. at each boot' "$(m1 "$FILE" install)"
@@ -40,6 +47,8 @@ check "troupe up starts a cluster" m1 troupe up -d
 bare_objects | ctl create -f - > /dev/null
 check "a pod answers through an Ingress" until_true 60 bare_answers m1
 check_time "from the file to that answer" $(($(now_ms) - start)) 5000
+check_text "a join as a master says how to give this cluster up" 'reset --delete-data' \
+    "$(m1 troupe join 127.0.0.1 --token abcdef.0123456789abcdef --ca-hash sha256:0 --master)"
 check_text "HAProxy runs without root, although the machine has no account for it" '^Uid:	65523' \
     "$(m1 sh -c 'cat /proc/$(pidof haproxy | cut -d " " -f 1)/status')"
 check "an ordinary user runs the installed client" as_user /usr/local/bin/troupectl version --client
@@ -51,8 +60,9 @@ ctl create -f - > /dev/null << 'Y'
 {kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: data}, spec: {storageClassName: local-sized, accessModes: [ReadWriteOnce],
  resources: {requests: {storage: 16Mi}}}}
 ---
-{kind: Pod, apiVersion: v1, metadata: {name: db}, spec: {terminationGracePeriodSeconds: 0, volumes: [{name: v, persistentVolumeClaim: {claimName: data}}],
- containers: [{name: c, image: busybox, command: [sleep, "10000"], ports: [{containerPort: 1, hostPort: 8001}], volumeMounts: [{name: v, mountPath: /v}]}]}}
+{kind: Pod, apiVersion: v1, metadata: {name: db}, spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: data}}],
+ containers: [{name: c, image: busybox, command: [sh, -c, 'trap "echo closed >> /v/file; exit" TERM; sleep 10000 & wait'],
+  ports: [{containerPort: 1, hostPort: 8001}], volumeMounts: [{name: v, mountPath: /v}]}]}}
 ---
 {kind: NetworkPolicy, apiVersion: networking.k8s.io/v1, metadata: {name: closed}, spec: {podSelector: {matchLabels: {app: other}}}}
 Y
@@ -67,12 +77,15 @@ echo 'maxPods: many' > "$ROOT/etc/troupe/config.yaml"
 check_text "with a mistake in the settings it stops nothing" '^troupe uninstall: nothing was changed: .*maxPods' "$(m1 troupe uninstall --yes)"
 rm "$ROOT/etc/troupe/config.yaml"
 mkdir "$ROOT/opt/troupe/mine"
-check_text "it says where the volumes stay" '^  volumes +/var/lib/troupe/volumes$' "$(m1 troupe uninstall --yes)"
+said=$(m1 troupe uninstall --yes)
+check_text "it says where the volumes stay" '^  volumes +/var/lib/troupe/volumes$' "$said"
+check "and names no option that it lacks" prints_no_line --delete-volumes echo "$said"
 check_text "only another program's folder is left" '^mine$' "$(find "$ROOT"/{opt/troupe,usr/local/bin} -mindepth 1 -printf '%f')"
 check "no process is left" until_true 30 m1 sh -c '! pidof troupe containerd haproxy httpd pause'
 check "it is installed again" m1 "$FILE" install
 check "and starts" m1 troupe up -d
 check "with the data of before" until_true 60 ctl exec db -- grep kept /v/file
+check "which the pod had closed in order" ctl exec db -- grep closed /v/file
 
 # ---- on another disk --------------------------------------------------------------------------------------------------
 m1 sh -c 'troupe down; rmdir /opt/troupe/mine; mv /opt/troupe /var/programs; ln -s /var/programs /opt/troupe' > /dev/null
