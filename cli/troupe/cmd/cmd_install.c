@@ -2,8 +2,8 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/install/commands.h"
 #include "cli/troupe/install/versions.h"
-#include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/supervisor/unit.h"
+#include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/linux/program.h"
@@ -27,12 +27,15 @@ static void add_group(void) {
                           NULL);
 }
 
-static void print_next_step(arena_t *arena, const char *commands, bool is_new) {
+static void print_next_step(arena_t *arena, const char *commands) {
     const topology_vars_t usual = {.run = vars_run(arena, &(topology_vars_t){0})};
-    if (service_runs(&usual)) {
-        if (is_new)
-            puts("Troupe still runs the version before. Restart it; containers go on:\n\n"
-                 "    sudo troupe down; sudo troupe up -d");
+    pid_t pid;
+    if (!lock_holder(vars_pid_file(arena, &usual), &pid, NULL)) {
+        CLEANUP(free_charp) char *runs = realpath(arena_printf(arena, "/proc/%d/exe", pid), NULL);
+        puts(has_prefix(or_empty(runs), arena_printf(arena, "%s/", bundle_folder()))
+                 ? "This version runs already."
+                 : "Troupe still runs the version before. Restart it; containers go on:\n\n"
+                   "    sudo troupe down; sudo troupe up -d");
         return;
     }
     printf("Nothing runs yet. To start a cluster:\n\n    sudo %s\n\n"
@@ -46,7 +49,6 @@ static void print_next_step(arena_t *arena, const char *commands, bool is_new) {
 
 static err_t install(arena_t *arena, why_t *why) {
     const char *commands = NULL;
-    bool is_new = !streq(versions_current(arena, bundle_base()), versions_own());
     umask(022);
     err_t err = versions_switch(bundle_base(), versions_own(), why);
     if (!err) err = commands_link(bundle_base(), &commands, why);
@@ -55,7 +57,7 @@ static err_t install(arena_t *arena, why_t *why) {
     add_group();
     printf("Troupe %s is in %s, and its commands are in %s.\n", versions_own(), bundle_base(),
            commands);
-    print_next_step(arena, commands, is_new);
+    print_next_step(arena, commands);
     return ERR_OK;
 }
 

@@ -199,18 +199,28 @@ static err_t restart_all(const cluster_upgrade_t *u, why_t *why) {
     return ERR_OK;
 }
 
-static err_t print_rest(const cluster_upgrade_t *u, why_t *why) {
+// A witness has no kubelet, which would run the steps and report the version.
+static void print_by_hand(const cluster_upgrade_t *u) {
+    const char *path = u->order->paths[0], *slash = strrchr(path, '/');
+    const char *file = u->order->paths_len > 1 ? "FILE" : slash ? slash + 1 : path;
     for (const upgrade_machine_t *m = u->machines; m < u->machines + u->len; m++)
-        if (m->action == UPGRADE_BY_HAND)
-            say("%s must be upgraded by hand: it %s.\n", m->name,
-                m->is_witness ? "is a witness"
-                              : arena_printf(u->arena, "runs %s, not installed by the single file",
-                                             m->release));
+        if (m->is_witness)
+            say("%s is a witness: this command cannot upgrade it, and does not see its version.\n",
+                m->name);
+        else if (m->action == UPGRADE_BY_HAND)
+            say("%s must be upgraded by hand: it runs %s, not installed by the single file.\n",
+                m->name, m->release);
+    say("Copy %s to each of these. Type there, one machine after the other and masters first:\n\n"
+        "    sudo ./%s upgrade --check && sudo ./%s install && sudo troupe down && sudo troupe up "
+        "-d\n\n"
+        "On a machine with Debian's packages, type this instead:\n\n"
+        "    sudo apt install ./troupe_*.deb ./troupectl_*.deb\n",
+        u->order->paths_len > 1 ? "the FILE for its processor" : path, file, file);
+}
+
+static err_t print_rest(const cluster_upgrade_t *u, why_t *why) {
     if (count(u, UPGRADE_BY_HAND))
-        say("Type on each of these, one after the other and masters first:\n\n"
-            "    sudo apt install ./troupe_*.deb ./troupectl_*.deb          # with Debian's "
-            "packages\n"
-            "    sudo ./FILE install; sudo troupe down; sudo troupe up -d   # otherwise\n");
+        print_by_hand(u);
     else if (!u->order->only_checks && !count(u, UPGRADE_AWAY))
         say("All machines run the new version.\n");
     for (const upgrade_machine_t *m = u->machines; m < u->machines + u->len; m++)
