@@ -12,6 +12,7 @@
 # TROUPE_TEST_PATIENCE_S=N (scripts/test sets it): no limit on the wall clock is shorter than N seconds, and
 # nodes of the standard labs do not time out sooner. Without it the limits hold as the scripts write them.
 # LAB_CRUN=1: the hosts have crun, and a cgroup layout in which Troupe chooses it.
+# LAB_FILE=1: the hosts run the programs of the single file, with its containerd, CNI plugins and HAProxy.
 # LAB_SWITCHES=link,power,hang,source: harder machines, see switches.sh.
 # A failure leaves the logs of all hosts in LOG_DIR [build/log/labs/SCRIPT].
 set -uo pipefail
@@ -94,7 +95,13 @@ lab_new() {
 int main(void) { signal(SIGTERM, SIG_IGN); for (;;) if (waitpid(-1, 0, 0) < 0 && errno == ECHILD) usleep(20000); }
 C
     cc -O1 -static -o "$WORK/init" "$WORK/init.c"
+    [ -z "${LAB_FILE:-}" ] || lab_unpack_file
     switches_on_new_lab
+}
+lab_unpack_file() {
+    local built
+    built=$("$here/tests/build_single_file" "$BIN" 2> "$WORK/build.log") && BIN=$(TROUPE_PROGRAMS=$WORK/programs "$built" --unpack)/bin ||
+        { not_ok "the single file is built and unpacked"; exit 1; }
 }
 host_add() { # NAME LAST-BYTE
     local h=$1 ip=$NET.$2 ns=$LAB-$1 c

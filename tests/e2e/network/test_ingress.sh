@@ -241,7 +241,7 @@ ctl delete ingress quiet > /dev/null; ctl delete namespace loud > /dev/null
 client load secure.test; client idle secure.test; client socket socket
 certificate odd DNS:odd.test -pkeyopt ec_paramgen_curve:P-192
 secret mismatch site wild; secret odd odd odd
-starts=$(wc -l < "$WORK/starts.w1")
+[ -n "${LAB_FILE:-}" ] || starts=$(wc -l < "$WORK/starts.w1")
 for i in {1..20}; do
     printf -- '---\n{apiVersion: v1, kind: Secret, metadata: {name: %s}, type: kubernetes.io/tls, data: {tls.crt: %s, tls.key: %s}}\n' \
         "odd$i" "$(base64 -w0 "$WORK/odd.crt")" "$(base64 -w0 "$WORK/odd.key")"
@@ -250,7 +250,8 @@ ingress odd "rules: [$(rule odd)], tls: [$(for i in {1..20}; do echo -n "{hosts:
 soon "certificates that HAProxy refuses give an event" is 'InvalidCertificate node w1: HAProxy refuses' events_of odd
 ingress after-odd "rules: [$(rule after-odd)]"
 soon "and the next Ingress is served" is '^8001 ' fetch http://after-odd/
-check "without a start of HAProxy for each of them" test "$(wc -l < "$WORK/starts.w1")" -le $((starts + 8))
+if [ -n "${LAB_FILE:-}" ]; then skip "without a start of HAProxy for each of them" "the single file does not run the script that counts"
+else check "without a start of HAProxy for each of them" test "$(wc -l < "$WORK/starts.w1")" -le $((starts + 8)); fi
 ctl delete ingress odd after-odd > /dev/null
 ingress redirect "rules: [$(rule redirect)]" "troupe.io/ssl-redirect: 'true'"
 ingress wrong "tls: [{hosts: [a.test], secretName: mismatch}, {hosts: [b.test], secretName: absent}, {hosts: [odd.test], secretName: odd}], rules: [

@@ -234,6 +234,7 @@ allowed "without the large policies the pod is open again" watch lan 80
 # ---- a node without nft -----------------------------------------------------------------------------
 nft=$(realpath "$(command -v nft)")
 condition() { ctl get node w2 -o jsonpath='{.status.conditions[?(@.type=="PoliciesNotEnforced")].message}' | grep -F "apt install nftables"; }
+[ -z "${LAB_FILE:-}" ] || rm "$BIN/../fallback/nft" # the single file has one of its own
 on w2 mount --bind /dev/null "$nft"
 pod shop/held w2 web | ctl apply -f - > /dev/null
 check "without nft, a selected pod waits and says why" until_true 20 is_held shop/held "apt install nftables"
