@@ -222,7 +222,8 @@ static void sync_chart(controller_t *c, const char *key, const Custom__Object *c
     const Meta__ObjectMeta *meta = chart->metadata;
     const kind_t *kind = helm_kind_of(c, HELM_CHARTS);
     bool is_held = str_list_has(meta->finalizers, meta->n_finalizers, HELM_FINALIZER);
-    if (!image_of(c) || !is_defined) return set_finalizer(c, meta, false);
+    bool is_unmanaged = object_annotation(&chart->base, "helmcharts.helm.cattle.io/unmanaged");
+    if (!image_of(c) || !is_defined || is_unmanaged) return set_finalizer(c, meta, false);
     if (!is_held) return set_finalizer(c, meta, !meta->deletiontimestamp);
     const helm_chart_t input = {.namespace_name = meta->namespace_,
                                 .name = meta->name,

@@ -183,6 +183,7 @@ static void add_upgrade(helm_renderer_t *r) {
                                               {"forceConflicts", "--force-conflicts"}};
     const helm_chart_t *chart = r->chart;
     add_word(r, "--install");
+    add_word(r, "--reset-values"); // without any values, Helm would keep the former ones
     for (size_t i = 0; i < LENGTH_OF(switches); i++)
         if (is_on(spec_with(chart, switches[i][0]), switches[i][0])) add_word(r, switches[i][1]);
     add_flag(r, "--server-side", text_of(spec_with(chart, "serverSide"), "serverSide"));

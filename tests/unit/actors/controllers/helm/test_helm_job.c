@@ -55,3 +55,11 @@ Test(helm_job, a_chart_with_a_missing_part_gets_no_job)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(helm_job, values_that_are_removed_leave_the_release)
+{
+    arena_t arena = {0};
+    cr_expect(strstr(render(&arena, "{chart: c}", NULL).job, "\"--reset-values\""));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
