@@ -72,7 +72,11 @@ err_t token_register_master(client_t *client, arena_t *arena, const machine_entr
 err_t token_label_master(client_t *client, arena_t *arena, const char *name, why_t *why) {
     const char *json =
         json_printf(arena, "{'metadata':{'labels':{'node-role.kubernetes.io/control-plane':''}}}");
-    err_t err = admin_patch(client, arena, &node_kind, name, json, why);
+    void *node;
+    err_t err = admin_get(client, arena, &node_kind, "", name, &node, why);
+    // Pods of an imported cluster select the value "true", and its webhooks may refuse a change.
+    if (!err && !object_label(node, "node-role.kubernetes.io/control-plane"))
+        err = admin_patch(client, arena, &node_kind, name, json, why);
     return err == ERR_NOT_FOUND ? ERR_OK : err;
 }
 
