@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 enum { BLOCK_BYTES = 1 << 20, PROGRESS_MS = 200, NAME_SHOWN = 100, MIB_SHIFT = 20 };
+enum { UNPACK_TIMEOUT_MS = 60 * 60 * 1000 };
 
 typedef struct {
     const char *name;
@@ -149,4 +150,13 @@ err_t image_import(arena_t *arena, const char *source, const char *folder, image
         rename(part, ret->path))
         return why_errno(why, errno, "%s", ret->path);
     return ERR_OK;
+}
+
+err_t image_import_unpack(runtime_client_t *client, const char *name, why_t *why) {
+    Cri__ImageSpec spec = {.base.descriptor = &cri__image_spec__descriptor, .image = name};
+    Cri__PullImageRequest request = {.base.descriptor = &cri__pull_image_request__descriptor,
+                                     .image = &spec};
+    client->timeout_ms = UNPACK_TIMEOUT_MS;
+    return runtime_client_call(client, "ImageService/PullImage", &request.base,
+                               &cri__pull_image_response__descriptor, NULL, why);
 }

@@ -18,7 +18,7 @@
 #include "runtime/base/fs.h"
 #include <unistd.h>
 
-enum { ID_SHOWN = 13, WORDS_MAX = 256, UNPACK_TIMEOUT_MS = 60 * 60 * 1000 };
+enum { ID_SHOWN = 13, WORDS_MAX = 256 };
 
 typedef struct {
     topology_vars_t vars;
@@ -184,18 +184,6 @@ static err_t list_or_remove(const image_flags_t *flags, arena_t *arena, const ch
     return err;
 }
 
-// The pull replaces an older image of that name, which pods would go on using.
-static err_t unpack(runtime_client_t *client, const char *name, why_t *why) {
-    Cri__ImageSpec spec = {.base.descriptor = &cri__image_spec__descriptor, .image = name};
-    Cri__PullImageRequest request = {.base.descriptor = &cri__pull_image_request__descriptor,
-                                     .image = &spec};
-    client->timeout_ms = UNPACK_TIMEOUT_MS;
-    err_t err = runtime_client_call(client, "ImageService/PullImage", &request.base,
-                                    &cri__pull_image_response__descriptor, NULL, why);
-    if (!err) printf("unpacked %s\n", name);
-    return err;
-}
-
 // containerd reaches the images folder only while Troupe runs.
 static err_t import(const image_flags_t *flags, arena_t *arena, const char *source, why_t *why) {
     kubelet_args_t args = kubelet_args_of(flags, arena);
@@ -217,7 +205,10 @@ static err_t import(const image_flags_t *flags, arena_t *arena, const char *sour
     if (err) return err;
     runtime_client_t client;
     err = runtime_client_open(&client, arena, flags->socket, flags->vars.run, why);
-    for (const char **name = copy.names; !err && *name; name++) err = unpack(&client, *name, why);
+    for (const char **name = copy.names; !err && *name; name++) {
+        err = image_import_unpack(&client, *name, why);
+        if (!err) printf("unpacked %s\n", *name);
+    }
     runtime_client_close(&client);
     if (!err && access(arena_printf(arena, "%s/" CLIENT_MASTER_MARK, flags->vars.run), F_OK))
         printf("This serves only this node. An import on a master serves all nodes.\n");

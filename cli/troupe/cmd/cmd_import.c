@@ -30,7 +30,7 @@
 #define NEXT_TEXT IMPORT_FOLDER "/next.txt"
 enum {
     POLL_MS = 500,
-    READ_AGAIN_MS = 2000, // at least; and four times as long as a read takes
+    READ_AGAIN_MS = 2000, // at least; and as long as a read takes
     EXPORT_FRESH_MS = 5 * 60 * 1000,
     EXPORT_MAX_BYTES = 1 << 30,
     KUBELET_PROBE_MS = 1000,
@@ -70,7 +70,8 @@ static void say(const char *text) {
 
 // ---- the export ---------------------------------------------------------------------------------
 static err_t make_folder(arena_t *arena, const import_args_t *a, why_t *why) {
-    err_t err = data_choice_check(&a->ops.vars, false, why);
+    err_t err = former_k3s_check_data(a->ops.vars.data, why);
+    if (!err) err = data_choice_check(&a->ops.vars, false, why);
     if (!err) err = fs_make_dirs(a->ops.vars.data, 0700, why);
     return err ? err : fs_make_dirs(data_path(arena, a, IMPORT_FOLDER), 0700, why);
 }
@@ -138,9 +139,9 @@ static void print_stop(const import_plan_t *plan) {
         say("On each other machine, install Troupe and type: sudo troupe import --prepare");
     say(plan->k3s.data ? "Now stop k3s on all machines, this one last:\n\n    " K3S_STOP "\n"
                        : "Now stop the old cluster: its pods on all machines, and then its API.\n");
-    say("This command follows all changes until then, and goes on by itself. You may also end it, "
-        "and "
-        "type it again afterwards.");
+    say("This command reads the objects again and again until then, so only the last seconds of "
+        "changes are lost. It goes on by itself. You may also end it, and type it again "
+        "afterwards.");
 }
 
 // ---- waiting ------------------------------------------------------------------------------------
@@ -156,7 +157,7 @@ static bool refresh_export(const import_args_t *a, const source_api_t *api, int6
     if (err || start_ms < *next_read_ms) return err != ERR_UNAVAILABLE;
     if (!source_api_read(&arena, api, &export, &why) && save_export(&arena, a, export, &why))
         say(why.text);
-    *next_read_ms = clock_monotonic_ms() + READ_AGAIN_MS + 4 * (clock_monotonic_ms() - start_ms);
+    *next_read_ms = clock_monotonic_ms() + READ_AGAIN_MS + (clock_monotonic_ms() - start_ms);
     return true;
 }
 
@@ -238,6 +239,9 @@ static err_t start(arena_t *arena, const import_args_t *a, why_t *why) {
     (void)unlink(data_path(arena, a, SNAPSHOT));
     (void)unlink(data_path(arena, a, IMPORT_EXPORT));
     err_t err = cmd_init((int)LENGTH_OF(words) - 2, (char **)words + 1, why);
+    if (err && strstr(why->text, "calling webhook"))
+        say("Set this webhook's failurePolicy to Ignore, with `troupectl edit`, until all machines "
+            "have joined.");
     if (err) return why_wrap(why, err, "the objects are imported; type the command again");
     if (!fs_read(data_path(arena, a, NEXT_TEXT), EXPORT_MAX_BYTES, &next, NULL))
         fputs(text_str(&next), stdout);
@@ -262,6 +266,9 @@ static err_t load(const import_args_t *a, size_t lost_before, why_t *why) {
                                          "unless you start the old cluster and type this again.",
                                          human_duration(&arena, age_ms)),
                             why);
+    else
+        say(arena_printf(&arena, "The objects were read %s ago. Later changes do not move.",
+                         human_duration(&arena, age_ms)));
     if (!err) err = write_store(&arena, a, &plan, why);
     import_plan_done(&plan);
     return err;
@@ -285,6 +292,9 @@ static err_t move_in(arena_t *arena, const import_args_t *a, why_t *why) {
     import_plan_t plan;
     node_t *export = NULL;
     err_t err = a->ops.dry_run ? ERR_OK : check_empty(arena, a, why);
+    if (!err && fs_is_missing(a->kubeconfig) && fs_has_content(IMPORT_K3S_DATA "/agent"))
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s is missing. On an agent, type `troupe import --prepare`", a->kubeconfig);
     if (!err) err = source_api_open(arena, a->kubeconfig, &api, why);
     if (!err) err = source_api_read(arena, &api, &export, why);
     bool is_stopped = err == ERR_UNAVAILABLE && !fs_is_missing(data_path(arena, a, IMPORT_EXPORT));

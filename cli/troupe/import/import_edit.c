@@ -1,13 +1,16 @@
 #include "cli/troupe/import/import_edit.h"
 #include "actors/controllers/helm/helm_job.h"
 #include "cli/troupe/import/import_omit.h"
+#include "cli/troupe/import/import_settings.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/client/load_balancer.h"
 
 #define OLD_VOLUME_KINDS                                                                     \
     "awsElasticBlockStore azureDisk azureFile cephfs cinder fc flexVolume flocker "          \
     "gcePersistentDisk gitRepo glusterfs iscsi photonPersistentDisk portworxVolume quobyte " \
     "rbd scaleIO storageos vsphereVolume"
 #define K3S_CHARTS "/static/charts/"
+#define K3S_SERVES_LABEL "svccontroller.k3s.cattle.io/enablelb"
 
 typedef struct {
     import_objects_t *all;
@@ -40,8 +43,7 @@ static void check_volume(const import_editor_t *e, const node_t *volume) {
         if (import_name_is(n->key, OLD_VOLUME_KINDS))
             NOTE(e, IMPORT_LOST, "Troupe cannot mount volumes of the kind %s; use its CSI driver",
                  n->key);
-    if (k3s &&
-        (has_prefix(path, k3s) || import_name_is(path, "/run/k3s* /var/run/k3s* /etc/rancher*")))
+    if (k3s && import_path_is_of_k3s(path, k3s))
         NOTE(e, IMPORT_CHANGES,
              "the hostPath %s belongs to k3s, which deletes it when you uninstall; change the path",
              path);
@@ -63,6 +65,23 @@ static void check_pod_spec(const import_editor_t *e, const node_t *spec) {
              runtime);
 }
 
+// Kubernetes applies no fsGroup to a hostPath, as older versions of k3s have made their volumes.
+static void check_group(const import_editor_t *e, const node_t *volume) {
+    const char *name = import_text_at(volume, "persistentVolumeClaim.claimName");
+    if (!*name || !e->input->k3s_data ||
+        !import_node_at(e->o->tree, "spec.securityContext.fsGroup"))
+        return;
+    const import_object_t *o = import_objects_find(e->all, "PersistentVolumeClaim", e->o->ns, name);
+    if (o)
+        o = import_objects_find(e->all, "PersistentVolume", "",
+                                import_text_at(o->tree, "spec.volumeName"));
+    if (o && has_prefix(import_text_at(o->tree, "spec.hostPath.path"), e->input->k3s_data))
+        NOTE(e, IMPORT_CHANGES,
+             "after --finish, its fsGroup may write all files of claim %s. Programs refuse such "
+             "keys and acme.json; remove the fsGroup then",
+             name);
+}
+
 // A pod keeps its node, so it starts only where the old one has been stopped.
 static void edit_pod(const import_editor_t *e) {
     if (import_name_is(import_text_at(e->o->tree, "status.phase"), "Succeeded Failed")) return;
@@ -71,6 +90,8 @@ static void edit_pod(const import_editor_t *e) {
     put(e, "status", "phase", "Pending");
     if (*class) put(e, "status", "qosClass", class);
     if (!e->all->own_node) put(e, "spec", "nodeName", NULL);
+    for (const node_t *n = import_first_at(e->o->tree, "spec.volumes"); n; n = n->next)
+        check_group(e, n);
     bool is_once = !import_name_is(import_text_at(e->o->tree, "spec.restartPolicy"), "Always");
     if (is_once) NOTE(e, IMPORT_CHANGES, "it has not ended yet, and starts from the beginning");
 }
@@ -101,6 +122,11 @@ static void edit_volume(const import_editor_t *e) {
                     "the same path of a node with the same name",
                     path);
     if (!is_of_k3s || !has_prefix(path, k3s) || !*node_of_volume(tree)) {
+        if (k3s && import_path_is_of_k3s(path, k3s))
+            return NOTE(e, IMPORT_LOST,
+                        "k3s deletes %s when you uninstall, and --finish does not move it. Move "
+                        "the data, and make the volume anew",
+                        path);
         check_volume(e, node_get(tree, "spec"));
         if (is_of_k3s)
             NOTE(e, IMPORT_CHANGES, "%s stays in use, and is not deleted with its claim", path);
@@ -134,8 +160,28 @@ static void edit_claim(const import_editor_t *e) {
 }
 
 // ---- other kinds --------------------------------------------------------------------------------
+static bool is_chosen_to_serve(const import_object_t *o) {
+    return streq(import_label(o, K3S_SERVES_LABEL), "true") && import_object_is(o, "Node");
+}
+
+static void check_serving(const import_editor_t *e) {
+    if (!e->input->balances || is_chosen_to_serve(e->o)) return;
+    for (const import_object_t *o = e->all->at; o < e->all->at + e->all->len; o++)
+        if (is_chosen_to_serve(o))
+            return NOTE(e, IMPORT_LOST,
+                        "it lacks the label enablelb, and will serve load balancers all the same; "
+                        "set their loadBalancerSourceRanges");
+}
+
+// A kubelet admits its pods before it has reported, and would fail them for lack of room.
 static void edit_node(const import_editor_t *e) {
+    const node_t *room = import_first_at(e->o->tree, "status.allocatable");
+    check_serving(e);
     put(e, "", "status", NULL);
+    for (; room; room = room->next)
+        if (room->type == NODE_STRING &&
+            import_name_is(room->key, "cpu memory pods ephemeral-storage"))
+            put(e, "status.allocatable", room->key, room->text);
     remove_named(e, "metadata.finalizers", "wrangler.cattle.io/*");
     remove_named(e, "metadata.annotations",
                  "k3s.io/* etcd.k3s.cattle.io/* flannel.alpha.coreos.com/* troupe.io/* "
@@ -143,22 +189,69 @@ static void edit_node(const import_editor_t *e) {
     remove_named(e, "spec.taints", "node.cloudprovider.kubernetes.io/*");
 }
 
+// Of two Services that want one port, the one with this condition gets it.
+static void mark_as_served(const import_editor_t *e) {
+    arena_t *arena = e->all->arena;
+    node_t *condition = node_new(arena, NODE_MAP), *list = node_new(arena, NODE_LIST);
+    import_put(arena, condition, "", "type", LOAD_BALANCER_CONDITION);
+    import_put(arena, condition, "", "status", "Unknown");
+    import_put(arena, condition, "", "reason", LOAD_BALANCER_ON_NODES);
+    node_add(list, condition);
+    node_put(arena, e->o->tree, "status", node_new(arena, NODE_MAP));
+    node_put(arena, node_get(e->o->tree, "status"), "conditions", list);
+}
+
+// k3s' load balancer ignores loadBalancerIP, and takes a port away from a program of the node.
+static void check_k3s_service(const import_editor_t *e, const node_t *addresses) {
+    const char *wish = import_text_at(e->o->tree, "spec.loadBalancerIP");
+    int64_t port;
+    for (const node_t *n = import_first_at(e->o->tree, "spec.ports"); n; n = n->next)
+        if (node_get(n, "port") && node_is_int(node_get(n, "port"), &port) && port == 22)
+            NOTE(e, IMPORT_CHANGES, "a node on which sshd has port 22 does not serve that port");
+    if (!*wish || !addresses) return;
+    for (const node_t *n = addresses; n; n = n->next)
+        if (streq(import_text_at(n, "ip"), wish))
+            return NOTE(e, IMPORT_CHANGES, "it lists only its loadBalancerIP %s", wish);
+    put(e, "spec", "loadBalancerIP", NULL);
+    NOTE(e, IMPORT_LOST,
+         "its loadBalancerIP %s is removed, because k3s has ignored it. Remove it from your "
+         "manifest too, or the Service loses its addresses",
+         wish);
+}
+
 static void edit_service(const import_editor_t *e) {
     if (!e->input->balances || *import_text_at(e->o->tree, "spec.loadBalancerClass") ||
         !streq(import_text_at(e->o->tree, "spec.type"), "LoadBalancer"))
         return;
+    const node_t *addresses = import_first_at(e->o->tree, "status.loadBalancer.ingress");
     put(e, "", "status", NULL);
+    if (e->input->k3s_data) check_k3s_service(e, addresses);
+    if (addresses)
+        mark_as_served(e);
+    else
+        NOTE(e, IMPORT_CHANGES,
+             "it has no address now; all nodes will serve it if its ports are free");
     remove_named(e, "metadata.finalizers", "service.kubernetes.io/load-balancer-cleanup");
     if (*import_label(e->o, "svccontroller.k3s.cattle.io/lbpool"))
-        NOTE(e, IMPORT_CHANGES,
+        NOTE(e, IMPORT_LOST,
              "all nodes serve it, not only those of its lbpool; set loadBalancerSourceRanges");
 }
 
-// The release is installed already, so no Job runs until the chart changes.
+static bool has_release(const import_editor_t *e) {
+    const char *ns = import_text_at(e->o->tree, "spec.targetNamespace");
+    for (const import_object_t *o = e->all->at; o < e->all->at + e->all->len; o++)
+        if (streq(o->ns, *ns ? ns : e->o->ns) && streq(import_label(o, "owner"), "helm") &&
+            streq(import_label(o, "name"), e->o->name) &&
+            streq(import_label(o, "status"), "deployed"))
+            return true;
+    return false;
+}
+
+// For a release that is installed already, no Job runs until the chart changes.
 static void edit_chart(const import_editor_t *e) {
     const char *chart = import_text_at(e->o->tree, "spec.chart"), *own = strstr(chart, K3S_CHARTS);
     remove_named(e, "metadata.finalizers", "wrangler.cattle.io/*");
-    put(e, "metadata.annotations", HELM_HASH_KEY, HELM_IMPORTED);
+    if (has_release(e)) put(e, "metadata.annotations", HELM_HASH_KEY, HELM_IMPORTED);
     if (!own || !strstr(chart, "%{KUBERNETES_API}%")) return;
     const char *name = own + strlen(K3S_CHARTS);
     const char *content = strchr(name, '/') ? NULL : e->input->find_chart(e->input->arg, name);
@@ -168,7 +261,40 @@ static void edit_chart(const import_editor_t *e) {
                     "into chartContent",
                     name);
     put(e, "spec", "chartContent", content);
-    NOTE(e, IMPORT_CHANGES, "it gets a copy of k3s' chart %s, and you upgrade it yourself", name);
+    NOTE(e, IMPORT_CHANGES,
+         "it gets a copy of k3s' chart %s. To upgrade, remove chartContent, and set repo, chart "
+         "and version",
+         name);
+}
+
+static bool has_item(const node_t *map, const char *key, const char *names) {
+    for (const node_t *n = import_first_at(map, key); n; n = n->next)
+        if (n->type == NODE_STRING && (*n->text == '*' || import_name_is(n->text, names)))
+            return true;
+    return false;
+}
+
+static bool guards_join_objects(const node_t *rule) {
+    bool has_group = has_item(rule, "apiGroups", "rbac.authorization.k8s.io");
+    for (const node_t *n = import_first_at(rule, "apiGroups"); n; n = n->next)
+        has_group |= n->type == NODE_STRING && !*n->text;
+    return has_group && has_item(rule, "operations", "CREATE") &&
+           has_item(rule, "resources", "secrets configmaps roles rolebindings clusterrole*");
+}
+
+// The webhook's pods may be on machines that need the token first.
+static void check_webhooks(const import_editor_t *e) {
+    for (const node_t *hook = import_first_at(e->o->tree, "webhooks"); hook; hook = hook->next) {
+        if (streq(import_text_at(hook, "failurePolicy"), "Ignore") ||
+            !import_node_at(hook, "clientConfig.service") ||
+            import_first_at(hook, "objectSelector"))
+            continue;
+        for (const node_t *rule = import_first_at(hook, "rules"); rule; rule = rule->next)
+            if (guards_join_objects(rule))
+                return NOTE(e, IMPORT_LOST,
+                            "while its pods are down, it can refuse the token that other machines "
+                            "join with. Set its failurePolicy to Ignore until they have joined");
+    }
 }
 
 static void check_api_service(const import_editor_t *e) {
@@ -201,6 +327,7 @@ void import_edit(import_objects_t *all, const import_edit_input_t *input) {
                 {"Node", edit_node},
                 {"Service", edit_service},
                 {"HelmChart.helm.cattle.io", edit_chart},
+                {"MutatingWebhookConfiguration ValidatingWebhookConfiguration", check_webhooks},
                 {"APIService", check_api_service}};
     for (import_object_t *o = all->at; o < all->at + all->len; o++) {
         const import_editor_t e = {.all = all, .input = input, .o = o};

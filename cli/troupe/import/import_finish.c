@@ -55,6 +55,8 @@ static err_t finish_on(client_t *client, arena_t *arena, const topology_vars_t *
         count++;
     }
     if (!err) printf("%s: %zu volumes are moved\n", name, count);
+    for (char *rest = err ? NULL : arena_strdup(arena, answer); !is_empty(rest);)
+        printf("WARNING on %s: %s\n", name, strsep(&rest, "\n"));
     return err ? why_wrap(why, err, "%s", name) : ERR_OK;
 }
 

@@ -1,5 +1,6 @@
 #include "cli/troupe/import/import_omit.h"
 #include "runtime/base/map.h"
+#include "runtime/format/ip.h"
 
 // k3s marks each object that it makes with its owner.
 #define OWNER_KIND "objectset.rio.cattle.io/owner-gvk"
@@ -44,6 +45,13 @@ static bool is_plain_corefile(arena_t *arena, const char *text) {
     return servers == 1;
 }
 
+static bool names_only_nodes(const import_objects_t *all, const char *hosts) {
+    for (char *rest = arena_strdup(all->arena, hosts), *word; (word = strsep(&rest, " \t\r\n"));)
+        if (*word && !ip_parse(word).family && !import_objects_find(all, "Node", "", word))
+            return false;
+    return true;
+}
+
 // Troupe's DNS server has no plugins. So a CoreDNS with additions stays, as an ordinary workload.
 static bool keeps_coredns(import_objects_t *all) {
     const import_object_t *own = import_objects_find(all, "ConfigMap", "kube-system", "coredns");
@@ -51,6 +59,7 @@ static bool keeps_coredns(import_objects_t *all) {
         import_objects_find(all, "ConfigMap", "kube-system", "coredns-custom");
     if (!own) return true;
     if (is_plain_corefile(all->arena, import_text_at(own->tree, "data.Corefile")) &&
+        names_only_nodes(all, import_text_at(own->tree, "data.NodeHosts")) &&
         !(more && import_first_at(more->tree, "data"))) {
         if (*import_text_at(own->tree, "data.NodeHosts"))
             import_note(

@@ -4,9 +4,12 @@
 #include "cli/troupe/import/import_settings.h"
 #include "cli/troupe/import/import_store.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/ip.h"
 #include "runtime/linux/own_address.h"
+
+#define SETTING_MARK " # by troupe import"
 
 static const import_object_t *find_own_node(const import_objects_t *all) {
     for (const import_object_t *o = all->at; o < all->at + all->len; o++)
@@ -65,14 +68,37 @@ static void note_settings(import_objects_t *all, const char *subject, const node
             import_note_about(all, subject, IMPORT_WORKS, "%s=%s", n->key, n->text);
 }
 
+// Troupe would make this class as a default one, and the newest default gets the new claims.
+static node_t *with_local_class(arena_t *arena, node_t *objects) {
+    static const char json[] =
+        "{\"apiVersion\":\"storage.k8s.io/v1\",\"kind\":\"StorageClass\",\"metadata\":{\"name\":"
+        "\"local-path\",\"uid\":\"6c6f6361-6c2d-4061-8468-696d706f7274\"},\"provisioner\":"
+        "\"" LOCAL_PATH
+        "\",\"volumeBindingMode\":\"WaitForFirstConsumer\",\"allowVolumeExpansion\":true}";
+    const node_t *other = NULL;
+    node_t *class;
+    for (const node_t *n = objects->first; n; n = n->next) {
+        if (!streq(import_text_at(n, "kind"), "StorageClass")) continue;
+        if (streq(import_text_at(n, "metadata.name"), "local-path")) return objects;
+        other = n;
+    }
+    if (!other || node_parse_json(arena, json, strlen(json), SIZE_MAX, &class, NULL))
+        return objects;
+    const char *created = import_text_at(other, "metadata.creationTimestamp");
+    if (*created) import_put(arena, class, "metadata", "creationTimestamp", created);
+    node_add(objects, class);
+    return objects;
+}
+
 void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t *vars,
                       node_t *export) {
     const char *issuer = import_text_at(export, "issuer");
-    *plan = (import_plan_t){.all = import_objects_of(arena, node_get(export, "objects")),
-                            .k3s = {.arena = arena, .vars = vars},
-                            .others.arena = arena,
-                            .revision = strtoll(import_text_at(export, "revision"), NULL, 10),
-                            .read_wall_ms = strtoll(import_text_at(export, "readMs"), NULL, 10)};
+    *plan = (import_plan_t){
+        .all = import_objects_of(arena, with_local_class(arena, node_get(export, "objects"))),
+        .k3s = {.arena = arena, .vars = vars},
+        .others.arena = arena,
+        .revision = strtoll(import_text_at(export, "revision"), NULL, 10),
+        .read_wall_ms = strtoll(import_text_at(export, "readMs"), NULL, 10)};
     import_objects_t *all = &plan->all;
     all->own_node = find_own_node(all);
     find_k3s(plan);
@@ -107,15 +133,21 @@ void import_plan_done(import_plan_t *plan) {
 err_t import_plan_write_settings(const import_plan_t *plan, why_t *why) {
     enum { FILE_MAX_BYTES = 1 << 20 };
     arena_t *arena = plan->all.arena;
-    text_t text = {.arena = arena};
+    text_t old = {.arena = arena}, text = old;
     settings_t now;
     err_t err = settings_load(arena, vars_settings(plan->k3s.vars), &now, why);
-    if (!err && !fs_is_missing(now.file)) err = fs_read(now.file, FILE_MAX_BYTES, &text, why);
+    if (!err && !fs_is_missing(now.file)) err = fs_read(now.file, FILE_MAX_BYTES, &old, why);
     if (err) return err;
-    if (text.len && text.at[text.len - 1] != '\n') text_addc(&text, '\n');
+    for (char *rest = old.at; !is_empty(rest);) {
+        char *line = strsep(&rest, "\n");
+        if (has_suffix(line, SETTING_MARK) && now.in_file)
+            node_remove((node_t *)now.in_file, strsep(&line, ":"));
+        else
+            text_addf(&text, "%s\n", line);
+    }
     for (const node_t *n = plan->own->first; n; n = n->next)
         if (!node_get(now.in_file, n->key))
-            text_addf(&text, "%s: %s # by troupe import\n", n->key,
+            text_addf(&text, "%s: %s" SETTING_MARK "\n", n->key,
                       json_printf(arena, "'%s'", n->text));
     err = fs_make_dirs(plan->k3s.vars->config, 0755, why);
     return err ? err

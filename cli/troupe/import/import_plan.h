@@ -18,5 +18,5 @@ typedef struct {
 void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t *vars,
                       node_t *export);
 void import_plan_done(import_plan_t *plan);
-// Adds the settings that config.yaml lacks to that file.
+// Adds the settings that config.yaml lacks to that file, in place of those of an earlier import.
 err_t import_plan_write_settings(const import_plan_t *plan, why_t *why) MUST_USE;

@@ -2,6 +2,7 @@
 #include "cli/troupe/settings/setting_table.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/format/ip.h"
+#include <fnmatch.h>
 
 #define DEFAULT_HELM_IMAGE "alpine/helm:3.19.0"
 
@@ -39,6 +40,25 @@ const char *import_k3s_argument(arena_t *arena, const import_object_t *node, con
     for (k3s_argument_t a = arguments_of(arena, node); next_argument(&a);)
         if (streq(a.name, name)) value = a.value;
     return value;
+}
+
+static bool is_disabled(arena_t *arena, const import_object_t *node, const char *part) {
+    for (k3s_argument_t a = arguments_of(arena, node); next_argument(&a);)
+        if (streq(a.name, "disable") && strstr(a.value, part)) return true;
+    return false;
+}
+
+// Returns a variable of k3s' environment, or "".
+static const char *variable_of(arena_t *arena, const import_object_t *node, const char *name) {
+    const char *json = node ? import_annotation(node, "k3s.io/node-env") : "";
+    node_t *map;
+    return node_parse_json(arena, json, strlen(json), SIZE_MAX, &map, NULL)
+               ? ""
+               : import_text_at(map, name);
+}
+
+bool import_path_is_of_k3s(const char *path, const char *data) {
+    return has_prefix(path, data) || import_name_is(path, "/run/k3s* /var/run/k3s* /etc/rancher*");
 }
 
 bool import_node_is_of_k3s(const import_object_t *node) {
@@ -133,8 +153,8 @@ static const char *find_domain(const import_objects_t *all) {
 #define WITHOUT_NOTE                                                                              \
     "agent-token* c config cluster-cidr cluster-domain cluster-init d data-dir debug disable "    \
     "disable-cloud-controller disable-helm-controller disable-kube-proxy disable-network-policy " \
-    "embedded-registry etcd-expose-metrics flannel-backend kube-controller-manager-arg "          \
-    "kube-proxy-arg kube-scheduler-arg node-ip node-label node-name node-taint private-registry " \
+    "embedded-registry etcd-expose-metrics flannel-backend "                                      \
+    "node-ip node-label node-name node-taint private-registry "                                   \
     "protect-kernel-defaults s server service-cidr t token* v with-node-id write-kubeconfig*"
 
 typedef struct {
@@ -180,6 +200,9 @@ static void add_component_flag(const settings_builder_t *b, const char *name, co
     else if (has_prefix(flag, "oidc-"))
         import_note_about(b->all, b->subject, IMPORT_LOST,
                           "%s: these users cannot log in until you set authenticationConfig", flag);
+    else if (streq(flag, "nodeport-addresses"))
+        import_note_about(b->all, b->subject, IMPORT_LOST,
+                          "%s %s has no effect, so node ports open on all addresses", name, flag);
     else if (import_name_is(flag, "admission-control-config-file enable-admission-plugins "
                                   "anonymous-auth authorization-* encryption-provider-config"))
         import_note_about(b->all, b->subject, IMPORT_LOST,
@@ -194,7 +217,7 @@ static void add_argument(const settings_builder_t *b, const char *name, const ch
     const setting_t *same = setting_table;
     while (same->key && !streq(or_empty(same->k3s), name)) same++;
     if (import_name_is(name, WITHOUT_NOTE) || streq(value, "false")) return;
-    if (import_name_is(name, "kubelet-arg kube-apiserver-arg"))
+    if (has_prefix(name, "kube") && has_suffix(name, "-arg"))
         add_component_flag(b, name, value);
     else if (streq(name, "secrets-encryption"))
         import_note_about(b->all, b->subject, IMPORT_LOST,
@@ -217,8 +240,16 @@ node_t *import_machine_settings(import_objects_t *all, const import_object_t *no
                                   .subject =
                                       arena_printf(arena, "k3s on %s", node ? node->name : ""),
                                   .settings = node_new(arena, NODE_MAP)};
+    const char *data = import_k3s_argument(arena, node, "data-dir");
+    set(&b, "resolvConf", variable_of(arena, node, "K3S_RESOLV_CONF"));
     for (k3s_argument_t a = arguments_of(arena, node); next_argument(&a);)
         add_argument(&b, a.name, a.value);
+    for (const node_t *n = b.settings->first; n; n = n->next)
+        if (import_path_is_of_k3s(n->text, data ? data : IMPORT_K3S_DATA))
+            import_note_about(all, b.subject, IMPORT_LOST,
+                              "k3s deletes %s when you uninstall, and Troupe then may not start. "
+                              "Move it before, and change %s",
+                              n->text, n->key);
     if (import_k3s_argument(arena, node, "node-ip") ||
         import_k3s_argument(arena, node, "flannel-iface"))
         set(&b, "nodeIP", import_node_address(node));
@@ -244,7 +275,7 @@ static bool installs_cni_plugin(const import_object_t *o) {
 
 // k3s' own load balancer makes a DaemonSet for each Service.
 static bool has_other_balancer(const import_objects_t *all) {
-    bool has_address = false;
+    bool has_address = is_disabled(all->arena, all->own_node, "servicelb");
     for (const import_object_t *o = all->at; o < all->at + all->len; o++) {
         if (import_object_is(o, "DaemonSet") && has_prefix(o->name, "svclb-")) return false;
         has_address |= streq(o->name, "ipaddresspools.metallb.io") ||
@@ -254,13 +285,13 @@ static bool has_other_balancer(const import_objects_t *all) {
     return has_address;
 }
 
-// The image of k3s' own Jobs is on the machine already.
+// The image of k3s' own Jobs is on the machine already. Before v0.9 it has no program `helm`.
 static const char *find_helm_image(const import_objects_t *all) {
     for (const import_object_t *o = all->at; o < all->at + all->len; o++) {
         const char *image =
             import_text_at(import_first_at(o->tree, "spec.template.spec.containers"), "image");
         if (import_object_is(o, "Job") && has_prefix(o->name, "helm-install-") &&
-            strstr(image, "klipper-helm"))
+            strstr(image, "klipper-helm") && fnmatch("*:v0.[0-8].*", image, 0))
             return image;
     }
     return DEFAULT_HELM_IMAGE;

@@ -4,11 +4,12 @@
 // and its command line alike. Ranges and domain of other clusters follow from their objects.
 #pragma once
 #include "cli/troupe/import/import_objects.h"
-
-#define IMPORT_K3S_DATA "/var/lib/rancher/k3s"
+#include "cli/troupe/topology/former_k3s.h"
 
 // Returns the last value of an argument of k3s on this Node, such as "data-dir"; NULL: none.
 const char *import_k3s_argument(arena_t *arena, const import_object_t *node, const char *name);
+// Returns true if the uninstall script deletes the path. `data` is the data folder of k3s.
+bool import_path_is_of_k3s(const char *path, const char *data);
 bool import_node_is_of_k3s(const import_object_t *node); // NULL is not
 bool import_node_is_master(const import_object_t *node);
 const char *import_node_address(const import_object_t *node); // or ""

@@ -7,6 +7,9 @@
 #include "runtime/format/base64.h"
 #include "runtime/linux/program.h"
 #include <errno.h>
+#include <glob.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum { FILE_MAX_BYTES = 64 << 20, CHART_MAX_BYTES = 700 * 1000, EXPORT_MS = 6 * 3600 * 1000 };
@@ -41,12 +44,25 @@ static void check_registries(const k3s_files_t *k3s, import_objects_t *all) {
                                   n->text);
 }
 
+// An earlier import may have copied a file that the user has deleted in k3s since.
+static void check_own_manifests(const k3s_files_t *k3s, import_objects_t *all) {
+    manifest_folder_t folder = {0};
+    const char *dir = arena_printf(k3s->arena, "%s/" MANIFEST_FOLDER, k3s->vars->config);
+    if (manifest_folder_read(k3s->arena, dir, &folder, NULL)) return;
+    for (size_t i = 0; i < folder.len; i++)
+        if (fs_is_missing(
+                own_path(k3s, arena_printf(k3s->arena, "server/manifests/%s", folder.names[i]))))
+            import_note_about(all, arena_printf(k3s->arena, "%s/%s", dir, folder.names[i]),
+                              IMPORT_CHANGES, "k3s does not have this file, and Troupe applies it");
+}
+
 void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {
     static const char *const templates[] = {"agent/etc/containerd/config.toml.tmpl",
                                             "agent/etc/containerd/config-v3.toml.tmpl"};
     manifest_folder_t folder = {0};
     const char *dir = own_path(k3s, "server/manifests");
     check_registries(k3s, all);
+    check_own_manifests(k3s, all);
     for (size_t i = 0; i < LENGTH_OF(templates); i++)
         if (!fs_is_missing(own_path(k3s, templates[i])))
             import_note_about(all, own_path(k3s, templates[i]), IMPORT_CHANGES,
@@ -63,9 +79,13 @@ void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {
 }
 
 // ---- copies -------------------------------------------------------------------------------------
-static err_t write_new(arena_t *arena, const char *path, const text_t *content, mode_t mode,
-                       why_t *why) {
-    if (!fs_is_missing(path)) return ERR_OK;
+static bool is_copy_current(const char *from, const char *to) {
+    struct stat source, copy;
+    return !stat(from, &source) && !stat(to, &copy) && copy.st_mtime > source.st_ctime;
+}
+
+static err_t write_copy(arena_t *arena, const char *path, const text_t *content, mode_t mode,
+                        why_t *why) {
     err_t err =
         fs_make_dirs(arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path)), 0755, why);
     return err ? err : fs_replace(path, content->at, content->len, mode, why);
@@ -74,10 +94,10 @@ static err_t write_new(arena_t *arena, const char *path, const text_t *content, 
 static err_t copy_to_config(const k3s_files_t *k3s, const char *from, const char *name, mode_t mode,
                             why_t *why) {
     CLEANUP(text_done) text_t content = TEXT_HEAP;
-    if (fs_is_missing(from)) return ERR_OK;
-    err_t err = fs_read(from, FILE_MAX_BYTES, &content, why);
     const char *to = arena_printf(k3s->arena, "%s/%s", k3s->vars->config, name);
-    return err ? err : write_new(k3s->arena, to, &content, mode, why);
+    if (fs_is_missing(from) || is_copy_current(from, to)) return ERR_OK;
+    err_t err = fs_read(from, FILE_MAX_BYTES, &content, why);
+    return err ? err : write_copy(k3s->arena, to, &content, mode, why);
 }
 
 // A file of k3s may have a chain behind the certificate, or earlier keys behind the present one.
@@ -155,15 +175,42 @@ static err_t list_images(const k3s_files_t *k3s, ctr_words_t *names, why_t *why)
     return ERR_OK;
 }
 
+static uint64_t count_image_bytes(const k3s_files_t *k3s) {
+    glob_t found = {0};
+    struct stat blob;
+    uint64_t bytes = 0;
+    (void)glob(own_path(k3s, "agent/containerd/io.containerd.content.v1.content/blobs/*/*"),
+               GLOB_NOSORT, NULL, &found);
+    for (size_t i = 0; i < found.gl_pathc; i++)
+        if (!stat(found.gl_pathv[i], &blob)) bytes += (uint64_t)blob.st_size;
+    globfree(&found);
+    return bytes;
+}
+
+// k3s still runs, and evicts its pods when less than 5 % of the disk are free.
+static err_t check_room(const k3s_files_t *k3s, uint64_t bytes, why_t *why) {
+    struct statvfs disk;
+    if (statvfs(k3s->vars->data, &disk)) return why_errno(why, errno, "%s", k3s->vars->data);
+    uint64_t needed = bytes + (uint64_t)disk.f_blocks * disk.f_frsize / 20;
+    if ((uint64_t)disk.f_bavail * disk.f_frsize >= needed) return ERR_OK;
+    return why_set(why, ERR_IO, "%s needs %llu MiB of free space. Free it, and type this again",
+                   k3s->vars->data, (unsigned long long)(needed >> 20));
+}
+
+// It replaces the archive of an earlier import, unless k3s has stopped.
 static err_t export_images(const k3s_files_t *k3s, const char *path, why_t *why) {
     const char *part =
         arena_printf(k3s->arena, "%s/" IMPORT_FOLDER "/images.part", k3s->vars->data);
     text_t errors = {.arena = k3s->arena};
+    uint64_t bytes = count_image_bytes(k3s);
+    if (!bytes) return why_set(why, ERR_NOT_FOUND, "%s has none", k3s->data);
     ctr_words_t words = {0};
     vec_push(&words, "export");
     vec_push(&words, part);
     err_t err = fs_make_dirs(arena_printf(k3s->arena, "%s/images", k3s->vars->data), 0755, why);
     if (!err) err = list_images(k3s, &words, why);
+    if (!err) (void)unlink(path);
+    if (!err) err = check_room(k3s, bytes, why);
     if (err || words.len == 2) {
         vec_done(&words);
         return err;
@@ -185,7 +232,7 @@ err_t k3s_files_copy_node(const k3s_files_t *k3s, why_t *why) {
     if (!err)
         err = copy_to_config(k3s, own_path(k3s, "server/tls/client-ca.crt"), IMPORT_CLIENT_CA, 0644,
                              why);
-    if (!err && fs_is_missing(images) && export_images(k3s, images, &failure))
+    if (!err && export_images(k3s, images, &failure) && fs_is_missing(images))
         printf("The images are not copied, so this machine will pull them again: %s\n",
                failure.text);
     return err;

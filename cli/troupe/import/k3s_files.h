@@ -1,5 +1,5 @@
 // k3s_files - copies what Troupe needs of the files of k3s on this machine. It changes none of
-// them, and replaces no file of Troupe's configuration.
+// them, and replaces a file of Troupe's configuration only by a newer one.
 #pragma once
 #include "cli/troupe/import/import_objects.h"
 #include "cli/troupe/topology/topology.h"

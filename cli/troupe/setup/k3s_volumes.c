@@ -3,6 +3,7 @@
 #include "runtime/base/fs.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -22,7 +23,17 @@ static err_t move_folder(const char *from, const char *to, why_t *why) {
     return ERR_OK;
 }
 
-// From now on, a pod with `imagePullPolicy: Always` must get its image from the registry.
+void k3s_volumes_list_leftovers(text_t *out) {
+    glob_t found = {0};
+    struct stat entry;
+    (void)glob(IMPORT_K3S_DATA "/storage/*", 0, NULL, &found);
+    for (size_t i = 0; i < found.gl_pathc; i++)
+        if (!lstat(found.gl_pathv[i], &entry) && !S_ISLNK(entry.st_mode))
+            text_addf(out, "%s is not moved. Save it, or the uninstall deletes it\n",
+                      found.gl_pathv[i]);
+    globfree(&found);
+}
+
 err_t k3s_volumes_move(arena_t *arena, const topology_vars_t *vars, char *volumes, why_t *why) {
     const char *root = arena_printf(arena, "%s/volumes", vars->data);
     err_t err = ERR_OK;
@@ -34,6 +45,5 @@ err_t k3s_volumes_move(arena_t *arena, const topology_vars_t *vars, char *volume
         if (!err) err = move_folder(line, arena_printf(arena, "%s/%s", root, name), why);
     }
     sync();
-    if (!err) (void)unlink(arena_printf(arena, "%s/" IMPORT_IMAGES_FILE, vars->data));
     return err;
 }

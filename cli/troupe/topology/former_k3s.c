@@ -48,6 +48,12 @@ const char *former_k3s_activity(arena_t *arena, bool has_no_pods) {
                 : NULL;
 }
 
+err_t former_k3s_check_data(const char *data, why_t *why) {
+    if (!has_prefix(data, IMPORT_K3S_DATA "/")) return ERR_OK;
+    return why_set(why, ERR_USAGE, "k3s deletes %s when you uninstall; choose another --data",
+                   data);
+}
+
 err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     if (fs_is_missing(arena_printf(&arena, "%s/" IMPORT_FOLDER, vars->data))) return ERR_OK;
@@ -68,7 +74,8 @@ err_t former_k3s_check_join(const topology_vars_t *vars, const char *ca_hash, wh
     char ca[TEXT_MAX_BYTES], hash[PKI_HASH_MAX];
     bool was_member = fs_read_start("/var/lib/rancher/k3s/agent/server-ca.crt", ca, sizeof ca) &&
                       !pki_key_hash(ca, strlen(ca), hash, NULL) && streq(hash, ca_hash);
-    err_t err = was_member ? fs_make_dirs(vars->data, 0700, why) : ERR_OK;
+    err_t err = was_member ? former_k3s_check_data(vars->data, why) : ERR_OK;
+    if (!err && was_member) err = fs_make_dirs(vars->data, 0700, why);
     if (!err && was_member)
         err = fs_make_dirs(arena_printf(&arena, "%s/" IMPORT_FOLDER, vars->data), 0700, why);
     return err ? err : former_k3s_check_start(vars, why);

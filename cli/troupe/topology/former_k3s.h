@@ -7,6 +7,7 @@
 #define IMPORT_FOLDER      "import"                      // in the data folder
 #define IMPORT_EXPORT      IMPORT_FOLDER "/objects.json" // exists until the store has the objects
 #define IMPORT_IMAGES_FILE "images/from-k3s.tar"
+#define IMPORT_K3S_DATA    "/var/lib/rancher/k3s"
 #define K3S_SOCKET         "/run/k3s/containerd/containerd.sock"
 #define K3S_STOP \
     "sudo systemctl disable k3s || sudo systemctl disable k3s-agent; sudo k3s-killall.sh"
@@ -17,6 +18,8 @@
 // Returns what of k3s is still active, or NULL. With `has_no_pods`, Troupe has no containers here,
 // so any pod counts.
 const char *former_k3s_activity(arena_t *arena, bool has_no_pods);
+// Refuses a data folder that the uninstall script of k3s would delete.
+err_t former_k3s_check_data(const char *data, why_t *why) MUST_USE;
 err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Makes DATA/import and checks, if k3s has been a node here of the cluster with this CA.
 err_t former_k3s_check_join(const topology_vars_t *vars, const char *ca_hash, why_t *why) MUST_USE;

@@ -5,10 +5,14 @@
 //
 // Its output is "ok" and lines, or "error" and the reason. One version calls the steps of another,
 // so these may only be added to.
+#include "actors/kubelet/runtime/pull_settings.h"
+#include "actors/kubelet/runtime/registry.h"
 #include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/image_import.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/install/versions.h"
 #include "cli/troupe/setup/k3s_volumes.h"
+#include "cli/troupe/topology/former_k3s.h"
 #include "cli/troupe/upgrade/file_sum.h"
 #include "cli/troupe/upgrade/upgrade_check.h"
 #include "cli/troupe/upgrade/upgrade_health.h"
@@ -119,12 +123,36 @@ static err_t step_confirm(machine_step_t *s, why_t *why) {
     return upgrade_trial_confirm(&s->vars, s->arguments[0], why);
 }
 
+// The archive must go, or pods with `imagePullPolicy: Always` would never ask their registry. It
+// may have the only copy of an image that no pod has used yet.
+static err_t unpack_k3s_images(machine_step_t *s, const char *archive, why_t *why) {
+    const char **names = registry_archive_names(s->arena, archive);
+    CLEANUP(close_fdp) int hold = -1;
+    runtime_client_t client;
+    if (!names || !*names) return why_set(why, ERR_CORRUPT, "it names no image");
+    err_t err = pull_settings_hold_folder(s->arena, s->vars.data, &hold, why);
+    if (err) return err;
+    err = runtime_client_open(&client, s->arena, NULL, s->vars.run, why);
+    for (; !err && *names; names++) err = image_import_unpack(&client, *names, why);
+    runtime_client_close(&client);
+    if (!err) (void)unlink(archive);
+    return err;
+}
+
+// Each line of its output is a warning.
 static err_t step_finish_import(machine_step_t *s, why_t *why) {
     text_t volumes = {.arena = s->arena};
     err_t err = fs_read_fd(STDIN_FILENO, "the list of volumes", FILE_BYTES_MAX, &volumes, why);
     if (!err && !has_suffix(text_str(&volumes), "\n\n") && !streq(text_str(&volumes), "\n"))
         return why_set(why, ERR_MALFORMED, "the list of volumes is cut short");
-    return err ? err : k3s_volumes_move(s->arena, &s->vars, volumes.at, why);
+    if (!err) err = k3s_volumes_move(s->arena, &s->vars, volumes.at, why);
+    if (err) return err;
+    const char *archive = arena_printf(s->arena, "%s/" IMPORT_IMAGES_FILE, s->vars.data);
+    if (!fs_is_missing(archive) && unpack_k3s_images(s, archive, why))
+        text_addf(&s->out, "%s stays, and its images are not updated until you delete it: %s\n",
+                  archive, why->text);
+    k3s_volumes_list_leftovers(&s->out);
+    return ERR_OK;
 }
 
 static err_t run_step(machine_step_t *s, const char *name, int arguments_len, why_t *why) {

@@ -5,7 +5,7 @@
 # shellcheck source=tests/e2e/k3s.sh
 . "$here/tests/e2e/k3s.sh"
 k3s_new
-k3s_image traefik "$TOOLS/bin/traefik"; k3s_image klipper-helm "$CLIENTS/helm"
+k3s_image traefik "$TOOLS/bin/traefik"; k3s_image klipper-helm "$CLIENTS/helm"; k3s_image unused
 k3s_add s1 11; k3s_add a1 12
 SERVER=$WORK/s1/lib/rancher/k3s/server
 # shellcheck disable=SC2034
@@ -55,9 +55,13 @@ printf 'mirrors:\n  registry.example:\n    endpoint: ["https://mirror.example"]\
 k3s_start s1 server --tls-san api.example --kubelet-arg max-pods=77 --selinux --token '********'
 k3s_start a1 agent --node-external-ip 203.0.113.7
 k3s_own_objects
+kube create service loadbalancer pending --tcp 80 > /dev/null # it is older than the Service that has the port
 check "Traefik is installed" install_traefik
 check "and a shop" install_shop
 FOLDER=$(k3s_provision a1 shop data)
+on a1 mkdir "$K3S/storage/unclaimed"
+echo '{apiVersion: helm.cattle.io/v1, kind: HelmChart, metadata: {name: shop, namespace: shop,
+    annotations: {helmcharts.helm.cattle.io/unmanaged: ""}}, spec: {chart: shop}}' | kube create -f - > /dev/null
 await 180 order before || exit 1
 await 120 site_shows before || exit 1
 identities > "$WORK/identities"
@@ -73,6 +77,10 @@ check_text "where the data stay" "^works +PersistentVolume .*shop/data.*$FOLDER"
 check_text "what is built in" '^built in +Deployment kube-system/coredns' "$REPORT"
 check_text "which options have no effect" '^changes +k3s on s1: selinux' "$REPORT"
 check_text "and that nothing is lost" 'Lost: 0' "$REPORT"
+check_text "a data folder in k3s' own is refused" 'choose another' "$(on a1 troupe import --prepare --data "$K3S/storage/troupe" 2>&1)"
+check_text "an agent names its command" 'import --prepare' "$(on a1 troupe import 2>&1)"
+on a1 sh -c 'mkdir /run/small && mount -t tmpfs -o size=1m small /run/small'
+check_text "images do not fill a disk" 'MiB of free space' "$(on a1 troupe import --prepare --data /run/small 2>&1)"
 check "it changes nothing" diff "$WORK/files" <(troupe_files)
 
 # ---- the move -----------------------------------------------------------------------------------------------------
@@ -116,6 +124,9 @@ check "the CronJob runs" until_true 150 kube exec -n shop deployment/web -- test
 reaches_db() { kube exec -n "$1" "$2" -- nc -w 2 db.shop.svc.cluster.local 5432 -e true; }
 check "the policy lets the site reach the database by name" reaches_db shop deployment/web
 check_text "and no other pod" 'timed out' "$(reaches_db kube-system deployment/traefik 2>&1)"
+check "no pod has failed" prints_no_line OutOf kube get pods -A
+check_text "the server keeps the value of its role" s1 "$(kube get nodes -l node-role.kubernetes.io/control-plane=true)"
+check "an unmanaged HelmChart is deleted" kube delete helmchart -n shop shop --timeout=30s
 check "Helm upgrades its release" helm upgrade -n shop shop "$WORK/shop" --reuse-values
 check_text "k3s' arguments have become settings" '^77$' "$(kube get node s1 -o 'jsonpath={.status.capacity.pods}')"
 check_text "also on the agent" '203.0.113.7' "$(kube get node a1 -o 'jsonpath={.status.addresses}')"
@@ -148,7 +159,11 @@ is_marked() { [ "$(kube get service -n kube-system traefik -o 'jsonpath={.metada
 check "a HelmChartConfig changes Traefik, from the copy of k3s' chart" until_true 120 is_marked
 
 # ---- the end --------------------------------------------------------------------------------------------------------
-check "the import is finished" on s1 troupe import --finish --yes
+FINISH=$(on s1 troupe import --finish --yes 2>&1)
+check_text "the import is finished" 'import is finished' "$FINISH"
+check_text "and names the data that stay behind" 'WARNING on a1: .*/unclaimed' "$FINISH"
+check "the archive of images is deleted" test ! -e "$WORK/a1/lib/troupe/images/from-k3s.tar"
+check_text "an image that no pod has used is kept" unused "$(on a1 troupe image list)"
 check "while the database runs" order finished
 check "status no longer warns" prints_no_line 'import' on s1 troupe status
 for h in a1 s1; do check "k3s is uninstalled on $h" on $h sh -ec 'troupe node stop; troupe down; k3s-uninstall.sh; troupe up -d'; done

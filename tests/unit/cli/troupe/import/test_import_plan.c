@@ -1,7 +1,9 @@
 // What the import says about objects and options of another cluster, and what it makes of them.
 #include "cli/troupe/import/import_plan.h"
+#include "runtime/base/fs.h"
 #include "runtime/io/config_tree.h"
 #include "support/leaks.h"
+#include <sys/time.h>
 
 #define SERVER(arguments)                                                               \
     "{apiVersion: v1, kind: Node, metadata: {name: s1, labels: "                        \
@@ -107,4 +109,153 @@ Test(import_plan, an_unknown_kind_is_lost_and_its_name_steers_no_terminal)
     EXPECT("{apiVersion: x.k8s.io/v1alpha1, kind: Odd, metadata: {name: \"a\\eb\"}}",
            "LOST      Odd a b: Troupe does not have this kind", "Lost: 1");
     ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_node_has_room_for_its_pods_before_its_kubelet_reports)
+{
+    EXPECT(SERVER("") "{apiVersion: v1, kind: Node, metadata: {name: a1}, status: {allocatable: "
+                      "{pods: '110', a.test/gpu: '1'}, phase: Running}}",
+           "\"status\":{\"allocatable\":{\"pods\":\"110\"}}");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_load_balancer_keeps_its_port_or_is_named)
+{
+#define BALANCER(spec, address)                                                                  \
+    SERVER("")                                                                                   \
+    "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: svclb-a, namespace: kube-system}}," \
+    "{apiVersion: v1, kind: Service, metadata: {name: b, namespace: a}, spec: {type: "           \
+    "LoadBalancer, " spec "}, status: {loadBalancer: {ingress: [" address "]}}},"
+    EXPECT(BALANCER("", "{ip: 10.0.0.1}"), "\"reason\":\"NodeAddresses\"", "!10.0.0.1", "Lost: 0");
+    EXPECT(BALANCER("", ""), "!NodeAddresses", "a/b: it has no address now");
+    EXPECT(BALANCER("loadBalancerIP: 10.0.0.9", "{ip: 10.0.0.1}"), "!\"loadBalancerIP\"",
+           "LOST      Service a/b");
+    EXPECT(BALANCER("loadBalancerIP: 10.0.0.1", "{ip: 10.0.0.1}"), "\"loadBalancerIP\"", "Lost: 0");
+    EXPECT(BALANCER("ports: [{port: 22}]", "{ip: 10.0.0.1}"), "sshd");
+    EXPECT(BALANCER("", "") "{apiVersion: v1, kind: Node, metadata: {name: a1, labels: "
+                            "{svccontroller.k3s.cattle.io/enablelb: 'true'}}}",
+           "LOST      Node s1", "!LOST      Node a1");
+    EXPECT(SERVER(", \"--disable\", \"traefik,servicelb\", \"--disable\", \"x\""),
+           "loadBalancer=off");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, all_that_the_uninstall_deletes_is_named)
+{
+    EXPECT(SERVER("") "{apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: "
+                      "{local: {path: /missing/k3s/storage/v}}}",
+           "LOST      PersistentVolume v: k3s deletes /missing/k3s/storage/v");
+    EXPECT(SERVER(", \"--kube-apiserver-arg\", \"audit-policy-file=/missing/k3s/audit.yaml\""),
+           "LOST      k3s on s1: k3s deletes /missing/k3s/audit.yaml");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_group_that_will_change_the_modes_of_files_is_named)
+{
+    EXPECT(SERVER("")
+               VOLUME("/missing/k3s/storage/v") "{apiVersion: v1, kind: PersistentVolumeClaim, "
+                                                "metadata: {name: c, namespace: a}, spec: "
+                                                "{volumeName: v}}, {apiVersion: v1, kind: Pod, "
+                                                "metadata: {name: p, namespace: a}, spec: "
+                                                "{securityContext: {fsGroup: 9}, volumes: "
+                                                "[{persistentVolumeClaim: {claimName: c}}]}}",
+           "Pod a/p: after --finish, its fsGroup");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_webhook_that_can_refuse_the_join_token_is_named)
+{
+#define WEBHOOK(policy, group, resource)                                                        \
+    SERVER("")                                                                                  \
+    "{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, "        \
+    "metadata: {name: w}, webhooks: [{failurePolicy: " policy ", clientConfig: {service: {}}, " \
+    "rules: [{operations: [CREATE], apiGroups: ['" group "'], resources: ['" resource "']}]}]}"
+    EXPECT(WEBHOOK("Fail", "", "secrets"), "LOST      MutatingWebhookConfiguration w");
+    EXPECT(WEBHOOK("Fail", "*", "*"), "Lost: 1");
+    EXPECT(WEBHOOK("Ignore", "", "secrets"), "Lost: 0");
+    EXPECT(WEBHOOK("Fail", "cert-manager.io", "*/*"), "Lost: 0");
+    EXPECT(WEBHOOK("Fail", "", "pods"), "Lost: 0");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, another_default_class_stays_the_only_one)
+{
+    EXPECT(SERVER("") "{apiVersion: storage.k8s.io/v1, kind: StorageClass, provisioner: a.test/b, "
+                      "metadata: {name: longhorn}}",
+           "\"name\":\"local-path\"", "!is-default-class", "Lost: 0");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, options_of_all_programs_and_of_the_environment_count)
+{
+    EXPECT(
+        SERVER(
+            ", \"--kube-proxy-arg\", \"nodeport-addresses=10.0.0.0/8\", "
+            "\"--kube-scheduler-arg\", \"config=/a\"") "{apiVersion: v1, kind: Node, metadata: "
+                                                       "{name: a1, annotations: {k3s.io/node-env: "
+                                                       "'{\"K3S_RESOLV_CONF\": \"/r\"}'}}}",
+        "LOST      k3s on s1: kube-proxy-arg nodeport-addresses",
+        "kube-scheduler-arg config has no effect", "on a1: --resolv-conf=/r");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, own_names_among_the_hosts_of_coredns_are_an_addition)
+{
+#define HOSTS(lines) \
+    SERVER("") SYSTEM_MAP("coredns", "{Corefile: '.:53', NodeHosts: \"" lines "\"}")
+    EXPECT(HOSTS("10.0.0.1 s1\\n"), "!CoreDNS stays");
+    EXPECT(HOSTS("10.0.0.1 s1\\n10.0.0.2 nas\\n"), "CoreDNS stays");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_chart_without_a_release_gets_a_job_with_a_usable_image)
+{
+#define CHART                                                                                     \
+    SERVER("")                                                                                    \
+    "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: "            \
+    "{name: helmcharts.helm.cattle.io}, spec: {group: helm.cattle.io, scope: Namespaced, names: " \
+    "{kind: HelmChart, plural: helmcharts}, versions: [{name: v1, served: true, storage: true, "  \
+    "schema: {openAPIV3Schema: {type: object}}}]}, status: {acceptedNames: {kind: HelmChart, "    \
+    "plural: helmcharts}, conditions: "                                                           \
+    "[{type: Established, status: 'True'}]}}, {apiVersion: helm.cattle.io/v1, kind: "             \
+    "HelmChart, metadata: {name: c, namespace: a}},"
+    EXPECT(CHART "{apiVersion: batch/v1, kind: Job, metadata: {name: helm-install-c}, spec: "
+                 "{template: {spec: {containers: [{image: 'rancher/klipper-helm:v0.8.4'}]}}}}",
+           "!\"imported\"", "helmImage=alpine/helm");
+    EXPECT(CHART "{apiVersion: v1, kind: Secret, metadata: {name: r, namespace: a, labels: "
+                 "{owner: helm, name: c, status: deployed}}}",
+           "\"imported\"");
+    ASSERT_NO_LEAKS();
+}
+
+static const char *text_of_file(arena_t *arena, const char *folder, const char *name) {
+    text_t text = {.arena = arena};
+    (void)fs_read(arena_printf(arena, "%s/%s", folder, name), 4096, &text, NULL);
+    return text_str(&text);
+}
+
+Test(import_plan, a_second_import_replaces_its_own_earlier_files)
+{
+    static const char settings[] = "maxPods: 5 # by troupe import\neventTTL: 1h\n";
+    CLEANUP(arena_done) arena_t arena = {0};
+    char dir[] = "/tmp/troupe-import-XXXXXX";
+    cr_assert(mkdtemp(dir));
+    const topology_vars_t vars = {.data = dir, .config = dir};
+    const char *from = arena_printf(&arena, "%s/k3s.yaml", dir);
+    const char *copy = arena_printf(&arena, "%s/registries.yaml", dir);
+    const char *config = arena_printf(&arena, "%s/config.yaml", dir);
+    import_plan_t plan = {.all.arena = &arena,
+                          .k3s = {.arena = &arena, .vars = &vars, .data = dir, .registries = from},
+                          .own = node_new(&arena, NODE_MAP)};
+    import_put(&arena, plan.own, "", "maxPods", "7");
+    cr_assert(!fs_replace(config, settings, strlen(settings), 0600, NULL));
+    cr_assert(!fs_replace(copy, "old", 3, 0600, NULL) && !fs_replace(from, "new", 3, 0600, NULL));
+    cr_assert(!utimes(copy, (struct timeval[2]){0}));
+    setenv("PATH", dir, 1);
+    cr_expect(!import_plan_write_settings(&plan, NULL) && !k3s_files_copy_node(&plan.k3s, NULL));
+    cr_expect_str_eq(text_of_file(&arena, dir, "config.yaml"),
+                     "eventTTL: 1h\nmaxPods: \"7\" # by troupe import\n");
+    cr_expect_str_eq(text_of_file(&arena, dir, "registries.yaml"), "new");
+    const char *const made[] = {from, copy, config, arena_printf(&arena, "%s/images", dir), dir};
+    for (size_t i = 0; i < LENGTH_OF(made); i++) remove(made[i]);
 }
