@@ -7,6 +7,7 @@
 #include "runtime/format/base64.h"
 #include "runtime/linux/program.h"
 #include <errno.h>
+#include <fcntl.h>
 #include <glob.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -219,7 +220,8 @@ static err_t export_images(const k3s_files_t *k3s, const char *path, why_t *why)
     fflush(stdout);
     if (run_ctr(&words, NULL, &errors))
         err = why_set(why, ERR_IO, "ctr images export: %.300s", text_str(&errors));
-    sync();
+    CLEANUP(close_fdp) int fd = err ? -1 : open(part, O_RDONLY | O_CLOEXEC);
+    if (!err && fsync(fd)) err = why_errno(why, errno, "%s", part);
     if (!err && rename(part, path)) err = why_errno(why, errno, "%s", path);
     (void)unlink(part);
     return err;
