@@ -46,6 +46,12 @@ static err_t add_file(backup_collector_t *c, const char *name, const char *path,
     return ERR_OK;
 }
 
+static bool is_at(const FTSENT *folder, const char *path) {
+    struct stat st;
+    return !stat(path, &st) && st.st_dev == folder->fts_statp->st_dev &&
+           st.st_ino == folder->fts_statp->st_ino;
+}
+
 // The data folder may lie in the configuration folder, or be the same.
 static bool is_left_out(const backup_collector_t *c, const FTSENT *folder) {
     if (!folder->fts_level) return false;
@@ -54,8 +60,8 @@ static bool is_left_out(const backup_collector_t *c, const FTSENT *folder) {
         streq(c->vars->config, c->vars->data))
         return !streq(folder->fts_name, "keys") && !streq(folder->fts_name, "machines") &&
                !streq(folder->fts_name, "front-proxy");
-    return streq(folder->fts_path, c->vars->data) || streq(folder->fts_path, c->vars->run) ||
-           streq(folder->fts_path, c->backups) || streq(folder->fts_name, ".git");
+    return is_at(folder, c->vars->data) || is_at(folder, c->vars->run) ||
+ is_at(folder, c->backups) || streq(folder->fts_name, ".git");
 }
 
 static err_t add_folder(backup_collector_t *c, const char *prefix, const char *dir, why_t *why) {

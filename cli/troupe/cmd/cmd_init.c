@@ -182,6 +182,8 @@ err_t cmd_init(int argc, char **argv, why_t *why) {
     arena_t arena = {0};
     if (args.timeouts_name) err = timeouts_find(args.timeouts_name, &args.timeouts, why);
     if (!err) err = admin_vars_complete(&arena, &args.vars, why);
+    if (!err && !args.address) args.address = machine_setup_given_address(&arena, &args.vars);
+    if (!err) args.workload |= machine_setup_takes_workload(&args.vars);
     if (!err) err = init(&arena, &args, why);
     arena_done(&arena);
     return err;

@@ -129,7 +129,7 @@ static err_t refuse_machine(const restore_job_t *job, const char *what, why_t *w
     return why_set(why, ERR_CONFLICT,
                    "this machine is %s. Restore on a master of the backup's cluster, or on an "
                    "empty machine. To empty this one: troupe down, troupe reset, then move %s and "
-                   "%s away",
+                   "%s away. Do not delete them: they have this machine's volumes",
                    what, job->ops->vars.data, job->ops->vars.config);
 }
 

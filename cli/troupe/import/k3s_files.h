@@ -4,9 +4,9 @@
 #include "cli/troupe/import/import_objects.h"
 #include "cli/troupe/topology/topology.h"
 
-#define K3S_KUBECONFIG     "/etc/rancher/k3s/k3s.yaml"
-#define K3S_REGISTRIES     "/etc/rancher/k3s/registries.yaml"
-#define IMPORT_CLIENT_CA   "k3s-client-ca.crt" // in the configuration folder
+#define K3S_KUBECONFIG   "/etc/rancher/k3s/k3s.yaml"
+#define K3S_REGISTRIES   "/etc/rancher/k3s/registries.yaml"
+#define IMPORT_CLIENT_CA "k3s-client-ca.crt" // in the configuration folder
 
 typedef struct {
     arena_t *arena;

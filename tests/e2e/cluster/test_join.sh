@@ -29,7 +29,7 @@ check_text "init prints the line that others join with" '^m1.lab:6443 --token [a
 [ -n "$line" ] || { note "$out"; tail -n 20 "$WORK/m1/data/troupe.log"; exit 1; }
 until_true 10 is_ready m1 > /dev/null && ok "the master is Ready" || not_ok "the master is Ready"
 check "it keeps its data" ctl get configmap kept
-check "init may be repeated" cluster m1 init --address m1.lab
+check_text "init may be repeated, and keeps its --address" "join m1.lab:6443" "$(cluster m1 init 2>&1)"
 check_text "secrets are for root alone" '^600 600 600 700$' "$(stat -c %a "$WORK"/m1/config/{keys/m1.cert_secret,admin.conf} "$WORK"/m1/data/{pki/ca.key,store} | xargs)"
 
 # ---- what is refused, and the next step -----------------------------------------------------------------
