@@ -9,7 +9,7 @@ typedef enum {
     VOLUME_STEP_FREE,       // its claim took another one: forget the reservation
     VOLUME_STEP_DELETE,
     VOLUME_STEP_UNPROTECT, // a deleted volume that no claim has may go
-} volume_step_t;
+} volume_plan_step_t;
 
 typedef struct {
     const Core__PersistentVolume *volume;
@@ -17,7 +17,7 @@ typedef struct {
 } volume_view_t;
 
 typedef struct {
-    volume_step_t step;
+    volume_plan_step_t step;
     const char *phase, *message; // message "": none
     const char *reason;          // of a warning; NULL: nothing to say
 } volume_plan_t;

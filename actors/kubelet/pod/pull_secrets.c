@@ -87,20 +87,20 @@ typedef struct {
     const char *parts[PARTS_MAX]; // of the host name, between dots
     size_t parts_len;
     const char *port, *path;
-} location_t;
+} image_pattern_t;
 
-static location_t location_of(arena_t *arena, const char *text) {
+static image_pattern_t location_of(arena_t *arena, const char *text) {
     size_t host_len = strcspn(text, "/");
     char *host = arena_strndup(arena, text, host_len), *colon = strrchr(host, ':');
-    location_t l = {.port = colon ? colon + 1 : "", .path = text + host_len};
+    image_pattern_t l = {.port = colon ? colon + 1 : "", .path = text + host_len};
     if (colon) *colon = 0;
     for (char *rest = host, *part; (part = strsep(&rest, ".")) && l.parts_len < PARTS_MAX;)
         l.parts[l.parts_len++] = part;
     return l;
 }
 
-static bool fits(arena_t *arena, const char *registry, const location_t *image) {
-    location_t wanted = location_of(arena, registry);
+static bool fits(arena_t *arena, const char *registry, const image_pattern_t *image) {
+    image_pattern_t wanted = location_of(arena, registry);
     if (wanted.parts_len != image->parts_len || !streq(wanted.port, image->port) ||
         !has_prefix(image->path, wanted.path))
         return false;
@@ -118,7 +118,7 @@ static int by_registry(const void *a, const void *b) {
 }
 
 static size_t take(keyring_t *k, const char *image, bool of_hub, pull_credential_t *out) {
-    const location_t location = location_of(k->arena, image);
+    const image_pattern_t location = location_of(k->arena, image);
     size_t len = 0;
     for (size_t i = 0; i < k->all.len && len < PULL_CREDENTIALS_MAX; i++) {
         const pull_secret_entry_t *e = &k->all.at[i];
