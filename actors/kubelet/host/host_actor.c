@@ -30,6 +30,7 @@
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "actors/kubelet/volumes/disk_queue.h"
 #include "actors/kubelet/volumes/mounts.h"
+#include "actors/kubelet/volumes/pod_freeze.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -413,6 +414,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     removal_init(&self->removal, arena_printf(&self->arena, "%s/" HOST_TRASH, self->args.data_dir));
     // An earlier process may have left something.
     if (!self->args.simulated) actor_timer(me, TIMER_REMOVE, PAUSE_MS);
+    if (!self->args.simulated) pod_freeze_thaw_abandoned(self->args.run_dir);
     return ERR_OK;
 }
 

@@ -7,6 +7,7 @@
 // A container with a startup probe gets no other probe until that one has succeeded.
 #include "actors/kubelet/pod/pod_state.h"
 #include "actors/kubelet/simulated/sim_script.h"
+#include "actors/kubelet/volumes/pod_freeze.h"
 #include "runtime/actor/metrics.h"
 #include "runtime/base/utf8.h"
 #include <strings.h>
@@ -256,12 +257,21 @@ static probe_state_t *answered(pod_t *self, const op_t *op, size_t *ret_member) 
     return spec_of(&self->members.at[member], (probe_kind_t)op->probe) ? state : NULL;
 }
 
+// A pod that a backup has frozen cannot answer.
+static bool was_frozen(actor_t *me, const op_t *op) {
+    const pod_t *self = actor_state(me);
+    const kubelet_args_t *args = self->args->kubelet;
+    return !args->simulated &&
+           pod_freeze_was_recent(args->run_dir, or_empty(self->pod->metadata->uid),
+                                 actor_now_ms(me) - op->began_ms);
+}
+
 void pod_probe_heard(actor_t *me, const op_t *op, bool ok, const char *output) {
     pod_t *self = actor_state(me);
     size_t member;
     probe_kind_t kind = (probe_kind_t)op->probe;
     probe_state_t *state = answered(self, op, &member);
-    if (!state) return;
+    if (!state || (!ok && was_frozen(me, op))) return;
     const Core__Probe *probe = spec_of(&self->members.at[member], kind);
     state->tries = 0;
     state->has_hung = false;
@@ -309,7 +319,7 @@ void pod_probe_failed(actor_t *me, const op_t *op, err_t err, const char *why) {
     size_t member;
     probe_kind_t kind = (probe_kind_t)op->probe;
     probe_state_t *state = answered(self, op, &member);
-    if (!state) return;
+    if (!state || was_frozen(me, op)) return;
     const Core__Probe *probe = spec_of(&self->members.at[member], kind);
     if (op->kind == OP_PROBE && err == ERR_TIMEOUT && probe->handler->exec) {
         bool is_reported = actor_now_ms(me) - op->began_ms < timeout_ms_of(probe) + SLACK_MS / 2;

@@ -1,6 +1,7 @@
 // kubelet_upgrade - runs a step of `troupe upgrade` as a child process, and connects its input and
 // output to the administrator's stream. The bytes pass as those of a forwarded port do.
 #include "actors/kubelet/agent/kubelet_stream.h"
+#include "actors/kubelet/volumes/pod_freeze.h"
 #include "runtime/linux/spawn.h"
 #include "troupe/upgrade.pb-c.h"
 #include <errno.h>
@@ -20,6 +21,7 @@ static void on_done(actor_t *me, stream_t *s) {
     if (!s->child) return;
     (void)kill(s->child, SIGKILL);
     (void)spawn_wait(s->child);
+    pod_freeze_thaw_abandoned(((const kubelet_t *)actor_state(me))->args.run_dir);
 }
 
 static const stream_kind_t stream_upgrade = {

@@ -35,12 +35,16 @@ static err_t read_sources(arena_t *arena, const topology_vars_t *vars, backup_co
     c->has_keep = file_of(&sources, "keep");
     c->dir_file = file_of(&sources, "dir");
     c->hook_file = file_of(&sources, "hook");
+    c->location_file = file_of(&sources, "location");
     c->recipients_file = file_of(&sources, "recipients");
     c->is_cut = recipients && recipients->type == NODE_NULL;
     if (!is_empty(c->dir) && *c->dir != '/')
         return refuse(&sources, "dir", "a path that begins with /", why);
     if (!is_empty(c->hook) && *c->hook != '/')
         return refuse(&sources, "hook", "a path that begins with /", why);
+    if (!is_empty(c->location) && *c->location != '/' && !strchr(c->location, ':'))
+        return refuse(&sources, "location",
+                      "a path that begins with /, or such as s3:https://HOST/BUCKET", why);
     for (size_t i = 0; i < c->recipients.len; i++)
         if (!has_prefix(c->recipients.at[i], "age1") && !has_prefix(c->recipients.at[i], "ssh-"))
             return refuse(&sources, "recipients", "public keys that begin with age1 or ssh-", why);

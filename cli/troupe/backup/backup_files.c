@@ -61,7 +61,7 @@ static bool is_left_out(const backup_collector_t *c, const FTSENT *folder) {
         return !streq(folder->fts_name, "keys") && !streq(folder->fts_name, "machines") &&
                !streq(folder->fts_name, "front-proxy");
     return is_at(folder, c->vars->data) || is_at(folder, c->vars->run) ||
- is_at(folder, c->backups) || streq(folder->fts_name, ".git");
+           is_at(folder, c->backups) || streq(folder->fts_name, ".git");
 }
 
 static err_t add_folder(backup_collector_t *c, const char *prefix, const char *dir, why_t *why) {

@@ -8,7 +8,7 @@
 #include "runtime/io/run_reports.h"
 #include "store/lineage.h"
 
-// This file of the data folder exists until the hook has succeeded for the last backup.
+// This file of the data folder exists until the hook and the location have the last backup.
 #define BACKUP_HOOK_DUE "last-backup.hook-due"
 
 typedef struct {

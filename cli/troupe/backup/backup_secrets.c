@@ -5,8 +5,7 @@
 #include "runtime/crypto/sealed.h"
 #include "store/snapshot.h"
 
-// Returns NULL if there are none. A file that cannot be parsed has no keys.
-static sealed_keys_t *keys_in(arena_t *arena, const Store__SnapshotChunk *machine) {
+sealed_keys_t *backup_secrets_keys(arena_t *arena, const Store__SnapshotChunk *machine) {
     const Store__SnapshotFile *own = backup_file(machine, machine->origin->encryption_keys);
     const Store__SnapshotFile *packed = backup_file(machine, "pki/" KEYRING_FILE);
     Keys__Keyring *ring = NULL;
@@ -35,7 +34,7 @@ static err_t check_value(arena_t *arena, const sealed_keys_t *keys, const Store_
 err_t backup_secrets_check(arena_t *arena, const char *path, const Store__SnapshotChunk *machine,
                            why_t *why) {
     snapshot_reader_t *reader = NULL;
-    sealed_keys_t *keys = keys_in(arena, machine);
+    sealed_keys_t *keys = backup_secrets_keys(arena, machine);
     err_t err = snapshot_open(files_real(), path, &reader, why);
     for (bool has_more = !err; has_more;) {
         CLEANUP(arena_done) arena_t page = {0};

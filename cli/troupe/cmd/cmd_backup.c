@@ -7,6 +7,8 @@
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/backup_secrets.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/location/location_backup.h"
+#include "cli/troupe/location/location_files.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -38,7 +40,7 @@ static const option_t options[] = {
 typedef struct {
     arena_t *arena;
     const store_ops_t *ops;
-    bool repeats_hook;
+    bool is_scheduled, repeats_hook;
     backup_config_t config;
     const char *path;
     snapshot_content_t content;
@@ -183,21 +185,56 @@ static const char *hook_mark(const backup_job_t *job) {
 static err_t run_hook(const backup_job_t *job, why_t *why) {
     const char *const argv[] = {job->config.hook, job->path, NULL};
     pid_t pid;
-    (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
     int code = spawn_start(&(spawn_t){argv}, &pid);
     if (code) return why_errno(why, code, "%s is written, but the hook %s", job->path, argv[0]);
     code = spawn_wait(pid);
     if (code)
         return why_set(why, ERR_IO, "%s is written, but the hook %s ended with status %d",
                        job->path, argv[0], code);
-    (void)unlink(hook_mark(job));
     return ERR_OK;
+}
+
+static err_t open_location(const backup_job_t *job, location_t *ret, why_t *why) {
+    err_t err = location_open(job->arena, &job->ops->vars, job->config.location, ret, why);
+    ret->shows_progress = !job->is_scheduled;
+    return err;
+}
+
+static err_t store_in_location(const backup_job_t *job, why_t *why) {
+    const restic_retention_t keep = {.count = job->config.keep,
+                                     .is_default = !job->config.has_keep};
+    location_t location;
+    err_t err = open_location(job, &location, why);
+    if (!err) err = location_files_put(&location, job->path, keep, why);
+    return err ? why_wrap(why, err, "%s is written, but is not in backupLocation", job->path)
+               : ERR_OK;
+}
+
+// Volumes go only to a location that has accepted the file. Those that fail wait for the next
+// backup, so that their pods are not frozen again and again.
+static err_t send_away(const backup_job_t *job, why_t *why) {
+    const backup_config_t *c = &job->config;
+    why_t later;
+    if (is_empty(c->hook) && is_empty(c->location)) return ERR_OK;
+    (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
+    err_t stored = is_empty(c->location) ? ERR_OK : store_in_location(job, why);
+    err_t hooked = is_empty(c->hook) ? ERR_OK : run_hook(job, stored ? &later : why);
+    if (!stored && !hooked) (void)unlink(hook_mark(job));
+    if (stored || is_empty(c->location) || (hooked && job->repeats_hook))
+        return stored ? stored : hooked;
+    location_t location;
+    err_t err = open_location(job, &location, hooked ? &later : why);
+    if (!err)
+        err = location_backup_volumes(&location, c, job->is_scheduled ? c->interval_ms / 2 : 0,
+                                      hooked ? &later : why);
+    return hooked ? hooked : err;
 }
 
 // A new backup at each attempt would push the older ones out of the folder.
 static err_t repeat_hook(backup_job_t *job, why_t *why) {
     job->path = backup_last(job->arena, &job->ops->vars).path;
-    if (job->path && !is_empty(job->config.hook)) return run_hook(job, why);
+    if (job->path && !(is_empty(job->config.hook) && is_empty(job->config.location)))
+        return send_away(job, why);
     return why_set(why, ERR_NOT_FOUND, "there is no hook to repeat; type `sudo troupe backup`");
 }
 
@@ -233,6 +270,7 @@ static err_t check_destination(const backup_job_t *job, why_t *why) {
         {"backupDir", c->dir_file,
          !streq(c->dir, arena_printf(job->arena, "%s/" BACKUP_FOLDER, data))},
         {"backupHook", c->hook_file, !is_empty(c->hook)},
+        {"backupLocation", c->location_file, !is_empty(c->location)},
     };
     const char *marked = read_mark(job, mark);
     if (marked && !*marked && !c->hook_file) marked = mark_line(job, "backupDir", own_file(job));
@@ -262,7 +300,7 @@ static err_t write_into_folder(backup_job_t *job, why_t *why) {
     if (err) return err;
     const lineage_t own = own_lineage(job);
     backup_retain(backup_list(job->arena, c->dir, node, now_ms), &own, c, job->path);
-    err = is_empty(c->hook) ? ERR_OK : run_hook(job, why);
+    err = send_away(job, why);
     why_t ignored;
     err_t lost = check_destination(job, err ? &ignored : why);
     return err ? err : lost;
@@ -325,10 +363,14 @@ err_t cmd_backup(int argc, char **argv, why_t *why) {
                         "Writes the cluster's objects with this master's keys and configuration "
                         "into one file, and\nverifies it. Without FILE it does what the schedule "
                         "does: it writes into the folder of\nbackups, deletes old ones and runs "
-                        "the hook. `troupe config backup` shows the options.",
+                        "the hook. With backupLocation it stores the file and all\nlocal volumes "
+                        "there. `troupe config backup` shows the options.",
                         options);
     CLEANUP(arena_done) arena_t arena = {0};
-    backup_job_t job = {.arena = &arena, .ops = &flags.ops, .repeats_hook = flags.repeats_hook};
+    backup_job_t job = {.arena = &arena,
+                        .ops = &flags.ops,
+                        .is_scheduled = flags.is_scheduled,
+                        .repeats_hook = flags.repeats_hook};
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (err) return err;
     err = back_up(&job, named, why);

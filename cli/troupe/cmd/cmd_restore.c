@@ -11,12 +11,15 @@
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/snapshot_ops.h"
 #include "cli/troupe/backup/backup_age.h"
+#include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/backup/backup_files.h"
 #include "cli/troupe/backup/backup_keys.h"
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/backup_secrets.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/location/location_files.h"
+#include "cli/troupe/location/location_restore.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/setup/requirements.h"
@@ -38,8 +41,9 @@
 
 typedef struct {
     store_ops_t ops;
-    const char *identity;
-    bool only_keys;
+    const char *identity, *location, *before;
+    bool only_keys, only_volumes;
+    location_order_t order;
 } restore_flags_t;
 
 static const option_t options[] = {
@@ -47,6 +51,18 @@ static const option_t options[] = {
      "the private key for an encrypted backup"},
     {"keys", 0, OPTION_FLAG, offsetof(restore_flags_t, only_keys), NULL,
      "only put this master's missing or damaged keys back; the objects stay as they are"},
+    {"location", 0, OPTION_STRING, offsetof(restore_flags_t, location), "URL",
+     "instead of FILE: the newest backup in this backupLocation, with the volumes"},
+    {"volumes", 0, OPTION_FLAG, offsetof(restore_flags_t, only_volumes), NULL,
+     "only fetch the volumes that are missing on their nodes"},
+    {"only", 0, OPTION_STRING, offsetof(restore_flags_t, order.part), "NAMESPACE[/CLAIM]",
+     "only bring this back from the location, while the cluster runs"},
+    {"as", 0, OPTION_STRING, offsetof(restore_flags_t, order.as), "NAME",
+     "with --only: its new name"},
+    {"to", 0, OPTION_STRING, offsetof(restore_flags_t, order.node), "NODE",
+     "with --only: the node for its volumes"},
+    {"before", 0, OPTION_STRING, offsetof(restore_flags_t, before), "TIME",
+     "use no copy in the location that is later than this, such as 2026-12-24T18:00:00Z"},
     VARS_NODE_OPTIONS(restore_flags_t, ops.vars),
     {"yes", 'y', OPTION_FLAG, offsetof(restore_flags_t, ops.yes), NULL, "do not ask"},
     {"dry-run", 0, OPTION_FLAG, offsetof(restore_flags_t, ops.dry_run), NULL,
@@ -363,6 +379,53 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
     return ERR_OK;
 }
 
+// ---- from the location --------------------------------------------------------------------------
+static err_t read_order(restore_flags_t *flags, const char *path, why_t *why) {
+    location_order_t *order = &flags->order;
+    bool is_partial = order->part || flags->only_volumes;
+    int64_t seconds = INT64_MAX / 1000 - 1;
+    int32_t nanos;
+    if (!path && !is_partial && !flags->location)
+        return why_set(why, ERR_USAGE, "name the file of a backup, or --location");
+    if (path && (is_partial || flags->location || flags->before))
+        return why_set(why, ERR_USAGE, "--location, --volumes, --only and --before take no FILE");
+    if (!order->part && (order->as || order->node))
+        return why_set(why, ERR_USAGE, "--as and --to need --only");
+    if (!!order->part + flags->only_volumes + flags->only_keys > 1)
+        return why_set(why, ERR_USAGE, "choose one of --only, --volumes and --keys");
+    if (flags->before && rfc3339_parse(flags->before, strlen(flags->before), &seconds, &nanos))
+        return why_set(why, ERR_USAGE, "--before: want a time such as 2026-12-24T18:00:00Z");
+    order->before_ms = seconds * 1000 + 999;
+    order->identity = flags->identity;
+    order->ops = &flags->ops;
+    return ERR_OK;
+}
+
+static err_t restore_in_cluster(arena_t *arena, const restore_flags_t *flags, why_t *why) {
+    backup_config_t config = {.location = flags->location};
+    location_t location;
+    err_t err =
+        flags->location ? ERR_OK : backup_config_read(arena, &flags->ops.vars, &config, why);
+    if (!err && is_empty(config.location))
+        err =
+            why_set(why, ERR_USAGE, "this machine has no backupLocation; name one with --location");
+    if (!err) err = location_open(arena, &flags->ops.vars, config.location, &location, why);
+    if (err) return err;
+    return flags->order.part ? location_restore_part(&location, &flags->order, why)
+                             : location_restore_volumes(&location, &flags->order, why);
+}
+
+static err_t fetch_backup(restore_job_t *job, const restore_flags_t *flags, int *ret_fd,
+                          why_t *why) {
+    location_t location;
+    restic_snapshots_t files;
+    err_t err = location_open(job->arena, &flags->ops.vars, flags->location, &location, why);
+    if (!err) err = location_files_list(&location, flags->order.before_ms, &files, why);
+    if (!err) err = location_files_get(&location, files.at->id, ret_fd, why);
+    job->path = arena_printf(job->arena, "/proc/self/fd/%d", *ret_fd);
+    return err;
+}
+
 err_t cmd_restore(int argc, char **argv, why_t *why) {
     restore_flags_t flags = {.ops.gap = OFFLINE_REVISION_GAP};
     CLEANUP(arena_done) arena_t arena = {0};
@@ -372,22 +435,27 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     if (err) return err;
     if (flags.ops.help)
         return cmd_help(
-            "troupe restore FILE [OPTIONS]",
+            "troupe restore FILE | --location URL | --volumes | --only NAMESPACE[/CLAIM] [OPTIONS]",
             "Brings the cluster back from a backup, and starts it. Type it on one of its "
             "masters, or on an\nempty machine. It says what will be lost and asks. "
             "After an interruption type it again.",
             options);
-    if (!job.path) return why_set(why, ERR_USAGE, "name the file of a backup");
     const char *typed_node = flags.ops.vars.node;
-    CLEANUP(close_fdp) int plain = -1;
-    err = admin_vars_complete(&arena, &flags.ops.vars, why);
+    CLEANUP(close_fdp) int fetched = -1, plain = -1;
+    err = read_order(&flags, job.path, why);
+    if (!err) err = admin_vars_complete(&arena, &flags.ops.vars, why);
+    if (!err && (flags.order.part || flags.only_volumes))
+        return store_result(job.ops, restore_in_cluster(&arena, &flags, why), why);
     if (!err) err = data_choice_check(&flags.ops.vars, false, why);
     if (!err) err = data_record_check_disks(&flags.ops.vars, why);
+    if (!err && flags.location) err = fetch_backup(&job, &flags, &fetched, why);
     if (!err) err = open_backup(&job, flags.identity, &plain, why);
     if (err) return err;
     if (flags.only_keys) return store_result(job.ops, restore_keys(&job, why), why);
     if (data_place_check(&flags.ops.vars, why)) return ERR_CONFLICT;
     job.successor = successor_load(&arena, job.ops, job.content.header.made_ms);
     err = check_machine(&job, typed_node, why);
-    return err ? err : store_result(job.ops, restore(&job, why), why);
+    if (!err) err = restore(&job, why);
+    if (!err && flags.location) err = restore_in_cluster(&arena, &flags, why);
+    return store_result(job.ops, err, why);
 }

@@ -7,13 +7,15 @@
 typedef struct {
     int64_t interval_ms; // 0: no scheduled backups
     int64_t keep;
-    const char *dir, *hook;
+    const char *dir, *hook, *location;
+    int64_t freeze_ms;
     config_strings_t recipients;
     bool has_own_file; // backup.yaml exists
     bool has_interval; // backup.yaml exists, or a setting gives the option
     bool has_keep;     // a file gives the option. Otherwise that file may be lost
     bool is_cut;       // a file has `recipients:` without a value, as a half-written file can
-    const char *dir_file, *hook_file, *recipients_file; // the file that gives the option, or NULL
+    // The file that gives the option, or NULL.
+    const char *dir_file, *hook_file, *location_file, *recipients_file;
 } backup_config_t;
 
 extern const backup_config_t backup_options_default;

@@ -138,6 +138,8 @@ const setting_t setting_table[] = {
     {"backupDir", "backup-dir", "backup", SETTING_PATH, .option = "dir", .k3s = "etcd-snapshot-dir"},
     {"backupRecipients", "backup-recipients", "backup", .option = "recipients"},
     {"backupHook", "backup-hook", "backup", .option = "hook"},
+    {"backupLocation", "backup-location", "backup", .option = "location"},
+    {"backupFreezeTime", "backup-freeze-time", "backup", .option = "freezeTime"},
     {NULL},
 };
 // clang-format on

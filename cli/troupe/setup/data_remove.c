@@ -40,6 +40,7 @@ static const char *const own_names[] = {
     "in-use",
     "last-backup*",
     "last-run",
+    "restic-cache",
     "last-start.yaml",
     "manifests-applied",
     "manifests-disk",

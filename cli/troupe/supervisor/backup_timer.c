@@ -11,6 +11,7 @@ enum {
     PAUSE_MS = 10 * 60 * 1000, // after the start, after an attempt, and between looks
     PAUSE_MIN_MS = 1000,
     DEADLINE_MS = 3600 * 1000,
+    LOCATION_DEADLINE_MS = 24 * DEADLINE_MS, // restic is killed earlier if it makes no progress
     REAP_MS = 1000,
 };
 
@@ -49,11 +50,12 @@ backup_timer_t backup_timer_init(const topology_t *topology) {
 }
 
 // `option` may be NULL.
-static void start(backup_timer_t *t, const char *option) {
+static void start(backup_timer_t *t, const backup_config_t *config, const char *option) {
     const char *const argv[] = {"troupe",      "backup", "--scheduled", "--data",
                                 t->vars->data, option,   NULL};
     int code = spawn_start(&(spawn_t){argv, "/proc/self/exe", SPAWN_OWN_GROUP}, &t->pid);
-    t->due_ms = clock_monotonic_ms() + DEADLINE_MS;
+    t->due_ms =
+        clock_monotonic_ms() + (is_empty(config->location) ? DEADLINE_MS : LOCATION_DEADLINE_MS);
     if (!code) return;
     log_error("backup", "troupe backup cannot be started: %s", strerror(code));
     t->pid = 0;
@@ -72,9 +74,9 @@ static void start_if_due(backup_timer_t *t) {
         backup_due_in_ms(backup_last(&arena, t->vars).made_wall_ms, config.interval_ms, now_ms);
     const char *hook_mark = arena_printf(&arena, "%s/" BACKUP_HOOK_DUE, t->vars->data);
     if (!left_ms)
-        start(t, NULL);
-    else if (!is_empty(config.hook) && !fs_is_missing(hook_mark))
-        start(t, "--repeat-hook");
+        start(t, &config, NULL);
+    else if (!(is_empty(config.hook) && is_empty(config.location)) && !fs_is_missing(hook_mark))
+        start(t, &config, "--repeat-hook");
     else
         pause_for(t, left_ms);
 }
@@ -86,7 +88,8 @@ int64_t backup_timer_look(backup_timer_t *t) {
         t->pid = 0;
         pause_for(t, PAUSE_MS);
     } else if (t->pid && now_ms >= t->due_ms) {
-        static const char text[] = "the backup or its hook took more than an hour, and was killed";
+        static const char text[] = "the backup or its hook took more than an hour, or a day with "
+                                   "backupLocation, and was killed";
         CLEANUP(free_charp) char *path = str_printf("%s/" BACKUP_FAILURE_FILE, t->vars->run);
         log_error("backup", "%s", text);
         (void)!fs_replace_unsynced(path, text, strlen(text), 0644, NULL);

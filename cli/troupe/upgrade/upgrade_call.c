@@ -1,5 +1,6 @@
 #include "cli/troupe/upgrade/upgrade_call.h"
 #include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/restic/restic.h"
 #include "cli/troupe/upgrade/upgrade_plan.h"
 #include "troupe/upgrade.pb-c.h"
 
@@ -22,7 +23,21 @@ static err_t push_all(client_stream_t *stream, bytes_t input) {
     return err;
 }
 
-static err_t exchange(client_stream_t *stream, bytes_t input, text_t *answer, why_t *why) {
+// Removes the whole lines of progress from the start of the answer.
+static void take_progress(text_t *answer, bool shows_progress) {
+    for (char *end;
+         has_prefix(text_str(answer), RESTIC_PROGRESS) && (end = strchr(answer->at, '\n'));) {
+        for (char *c = answer->at; c < end; c++)
+            if ((unsigned char)*c < ' ') *c = ' ';
+        if (shows_progress) printf("%.*s\n", (int)(end - answer->at), answer->at);
+        fflush(stdout);
+        answer->len -= (size_t)(end + 1 - answer->at);
+        memmove(answer->at, end + 1, answer->len + 1);
+    }
+}
+
+static err_t exchange(client_stream_t *stream, bytes_t input, bool shows_progress, text_t *answer,
+                      why_t *why) {
     failure_t failure = {0};
     void *chunk;
     // If the stream has been refused, its end says why.
@@ -32,13 +47,15 @@ static err_t exchange(client_stream_t *stream, bytes_t input, text_t *answer, wh
                           input.len ? UNPACK_MS : ANSWER_MS, &chunk, &failure);
         const Api__ExecOutput *out = chunk;
         if (!err) text_addn(answer, out->data.data, out->data.len);
+        take_progress(answer, shows_progress);
     }
     if (!err || err == ERR_CANCELLED) return ERR_OK;
     return why_set(why, err, "%s", *failure.message ? failure.message : "it does not answer");
 }
 
-err_t upgrade_call(const topology_vars_t *vars, arena_t *arena, const char *node,
-                   const char *const *words, bytes_t input, const char **ret_answer, why_t *why) {
+static err_t call(const topology_vars_t *vars, arena_t *arena, const char *node,
+                  const char *const *words, bytes_t input, bool shows_progress,
+                  const char **ret_answer, why_t *why) {
     Upgrade__UpgradeStep step = {.base.descriptor = &upgrade__upgrade_step__descriptor,
                                  .node = node,
                                  .words = (const char **)words};
@@ -48,9 +65,21 @@ err_t upgrade_call(const topology_vars_t *vars, arena_t *arena, const char *node
     if (err) return err;
     CLEANUP(client_close) client_stream_t *stream = client_open(client, "apiserver", &step.base);
     text_t answer = {.arena = arena};
-    err = exchange(stream, input, &answer, why);
+    err = exchange(stream, input, shows_progress, &answer, why);
     if (err) return err;
     err = upgrade_answer_parse(text_str(&answer), ret_answer);
     if (err == ERR_MALFORMED) return why_set(why, err, "it has ended without an answer");
     return err ? why_set(why, err, "%s", *ret_answer) : ERR_OK;
+}
+
+err_t upgrade_call(const topology_vars_t *vars, arena_t *arena, const char *node,
+                   const char *const *words, bytes_t input, const char **ret_answer, why_t *why) {
+    return call(vars, arena, node, words, input, false, ret_answer, why);
+}
+
+err_t upgrade_call_long(const topology_vars_t *vars, arena_t *arena, const char *node,
+                        const char *step, bytes_t input, bool shows_progress,
+                        const char **ret_answer, why_t *why) {
+    return call(vars, arena, node, (const char *const[]){step, NULL}, input, shows_progress,
+                ret_answer, why);
 }

@@ -8,3 +8,7 @@
 err_t upgrade_call(const topology_vars_t *vars, arena_t *arena, const char *node,
                    const char *const *words, bytes_t input, const char **ret_answer,
                    why_t *why) MUST_USE;
+// The same for a step without arguments, which prints lines of progress before its answer.
+err_t upgrade_call_long(const topology_vars_t *vars, arena_t *arena, const char *node,
+                        const char *step, bytes_t input, bool shows_progress,
+                        const char **ret_answer, why_t *why) MUST_USE;

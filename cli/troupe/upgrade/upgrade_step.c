@@ -1,4 +1,4 @@
-// upgrade_step - does one step of `troupe upgrade` or of `troupe import --finish` on this machine.
+// upgrade_step - does one step of an upgrade, an import or a backup on this machine.
 // The kubelet starts it as
 //
 //     troupe upgrade-step DATA UNTESTED -- STEP ARGUMENT…
@@ -11,6 +11,7 @@
 #include "cli/troupe/admin/image_import.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/install/versions.h"
+#include "cli/troupe/restic/volume_steps.h"
 #include "cli/troupe/setup/k3s_volumes.h"
 #include "cli/troupe/topology/former_k3s.h"
 #include "cli/troupe/upgrade/file_sum.h"
@@ -155,6 +156,14 @@ static err_t step_finish_import(machine_step_t *s, why_t *why) {
     return ERR_OK;
 }
 
+static err_t step_volumes(machine_step_t *s, why_t *why) {
+    const volume_step_t step = {.arena = s->arena, .vars = &s->vars, .answer = &s->out};
+    return volume_step_run(step,
+                           streq(s->arguments[-1], VOLUME_COPY_STEP) ? volume_step_copy
+                                                                     : volume_step_fetch,
+                           why);
+}
+
 static err_t run_step(machine_step_t *s, const char *name, int arguments_len, why_t *why) {
     static const struct {
         const char *name;
@@ -166,7 +175,9 @@ static err_t run_step(machine_step_t *s, const char *name, int arguments_len, wh
                  {"try", 2, step_try},
                  {"watch", 2, step_watch},
                  {"confirm", 1, step_confirm},
-                 {IMPORT_FINISH_STEP, 0, step_finish_import}};
+                 {IMPORT_FINISH_STEP, 0, step_finish_import},
+                 {VOLUME_COPY_STEP, 0, step_volumes},
+                 {VOLUME_FETCH_STEP, 0, step_volumes}};
     for (size_t i = 0; i < LENGTH_OF(steps); i++) {
         if (!streq(steps[i].name, name) || steps[i].arguments_len != arguments_len) continue;
         if (arguments_len && (!bundle_base() || !single_file_is_name(s->arguments[0]))) break;

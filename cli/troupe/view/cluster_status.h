@@ -29,6 +29,8 @@ typedef struct {
     const char *serving_master;    // another one that has a leader while this one has none; or NULL
     const char *timeouts;          // the cluster's setting in words; NULL: it has none
     const char *backup;            // this master's last backup in words; NULL: it makes none
+    const char *volumes;           // which of them are in a backup; NULL: there are none
+    const char *volume_failures;   // lines
     const char *backup_failure;    // why the last attempt failed; NULL: it did not
     const char *confinement;       // lines; NULL: none
     const char *manifest_problems; // lines; NULL: none

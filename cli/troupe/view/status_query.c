@@ -6,6 +6,7 @@
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/other_masters.h"
+#include "cli/troupe/backup/volume_coverage.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/supervisor/confinement.h"
 #include "cli/troupe/supervisor/data_place.h"
@@ -127,6 +128,11 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
         !admin_ask(client, arena, &list.base, &actor__actor_infos__descriptor, &actors, NULL))
         status->actors = actors;
     if (!err) status->api_ports = ask_api_ports(client, arena, status->store);
+    covered_volumes_t volumes;
+    text_t failures = {.arena = arena};
+    if (!err && !volume_coverage_list(client, arena, &volumes, NULL))
+        status->volumes = volume_coverage_describe(volumes, clock_wall_ms(), &failures);
+    status->volume_failures = failures.at;
     void *mark;
     status->is_importing = !err && !admin_get(client, arena, &configmap_kind, "kube-system",
                                               IMPORT_UNFINISHED_NAME, &mark, NULL);

@@ -1,0 +1,75 @@
+#include "cli/troupe/backup/volume_coverage.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/api/print/table.h"
+#include "runtime/base/map.h"
+#include "runtime/format/rfc3339.h"
+
+enum { NAMED_MAX = 3 };
+
+bool volume_coverage_wants(const Core__PersistentVolume *volume,
+                           const Core__PersistentVolumeClaim *claim) {
+    const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
+    if (!volume->spec->claimref || !source || volume->metadata->deletiontimestamp ||
+        (claim && streq(or_empty(object_annotation(&claim->base, BACKUP_OPT_OUT_KEY)), "false")))
+        return false;
+    return volume_local_folder(volume)
+               ? object_annotation(&volume->base, ANNOTATION_FOLDER_USED) != NULL
+               : source->local || source->hostpath;
+}
+
+err_t volume_coverage_list(client_t *client, arena_t *arena, covered_volumes_t *ret, why_t *why) {
+    CLEANUP(map_done) map_t by_uid = {0};
+    admin_list_t volumes = {0}, claims = {0};
+    err_t err = admin_list(client, arena, &persistentvolume_kind, NULL, "", &volumes, why);
+    if (!err && volumes.len)
+        err = admin_list(client, arena, &persistentvolumeclaim_kind, NULL, "", &claims, why);
+    for (size_t i = 0; i < claims.len; i++)
+        map_put(&by_uid, object_meta_read(claims.at[i])->uid, claims.at[i]);
+    *ret = (covered_volumes_t){ARENA_ARRAY(arena, covered_volume_t, volumes.len + 1)};
+    for (size_t i = 0; !err && i < volumes.len; i++) {
+        const Core__PersistentVolume *volume = (const Core__PersistentVolume *)volumes.at[i];
+        const Core__ObjectReference *ref = volume->spec->claimref;
+        const Core__PersistentVolumeClaim *claim =
+            ref ? map_get(&by_uid, or_empty(ref->uid)) : NULL;
+        if (ref && volume_coverage_wants(volume, NULL))
+            ret->at[ret->len++] =
+                (covered_volume_t){.volume = volume,
+                                   .claim = arena_printf(arena, "%s/%s", or_empty(ref->namespace_),
+                                                         or_empty(ref->name)),
+                                   .has_claim = claim,
+                                   .is_wanted = volume_coverage_wants(volume, claim)};
+    }
+    return err;
+}
+
+int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume) {
+    const char *time = or_empty(object_annotation(&volume->base, BACKUP_TIME_KEY));
+    int64_t seconds;
+    int32_t nanos;
+    return rfc3339_parse(time, strlen(time), &seconds, &nanos) ? 0 : seconds * 1000;
+}
+
+const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms, text_t *failures) {
+    text_t line = {.arena = failures->arena}, names = line;
+    size_t copied = 0, missing = 0, near = 0, failed = 0;
+    int64_t oldest_ms = now_wall_ms;
+    for (const covered_volume_t *v = all.at; v < all.at + all.len; v++) {
+        if (!v->is_wanted) continue;
+        const char *failure = object_annotation(&v->volume->base, BACKUP_FAILURE_KEY);
+        int64_t time_ms = volume_coverage_time_ms(v->volume);
+        if (failure && failed++ < NAMED_MAX)
+            text_addf(failures, "The last copy of %s failed: %.400s\n", v->claim, failure);
+        if (!time_ms && missing++ <= NAMED_MAX)
+            text_addf(&names, "%s %s", missing > 1 ? "," : "",
+                      missing > NAMED_MAX ? "…" : v->claim);
+        if (time_ms && time_ms < oldest_ms) oldest_ms = time_ms;
+        copied += time_ms != 0;
+        near += time_ms && object_annotation(&v->volume->base, BACKUP_IS_NEAR_KEY);
+    }
+    if (copied)
+        text_addf(&line, "%zu in a backup, at most %s old", copied,
+                  human_duration(line.arena, now_wall_ms - oldest_ms));
+    if (near) text_addf(&line, "; the backup of %zu is on the same machine", near);
+    if (missing) text_addf(&line, "%s%zu in no backup:%s", line.len ? "; " : "", missing, names.at);
+    return line.at;
+}

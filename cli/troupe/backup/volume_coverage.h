@@ -1,0 +1,32 @@
+// volume_coverage - finds the volumes whose data lie on one node, and says which are in a backup.
+#pragma once
+#include "cli/troupe/admin/admin_api.h"
+#include "k8s/core_v1.pb-c.h"
+
+#define BACKUP_OPT_OUT_KEY "troupe.io/backup" // "false" on a claim
+// On a PersistentVolume:
+#define BACKUP_TIME_KEY    "troupe.io/backup-time"
+#define BACKUP_FAILURE_KEY "troupe.io/backup-failure"
+#define BACKUP_IS_NEAR_KEY "troupe.io/backup-on-own-machine"
+
+typedef struct {
+    const Core__PersistentVolume *volume;
+    const char *claim; // "NAMESPACE/NAME", also of a retained volume
+    bool has_claim, is_wanted;
+} covered_volume_t;
+
+typedef struct {
+    covered_volume_t *at;
+    size_t len;
+} covered_volumes_t;
+
+// Leaves out volumes that no pod has used.
+err_t volume_coverage_list(client_t *client, arena_t *arena, covered_volumes_t *ret,
+                           why_t *why) MUST_USE;
+// Returns false if the volume has no data yet, or is not wanted in backups. `claim` may be NULL.
+bool volume_coverage_wants(const Core__PersistentVolume *volume,
+                           const Core__PersistentVolumeClaim *claim);
+int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume); // of its last copy; 0: none
+// Returns a line for `troupe status`, or NULL without volumes. Adds a line to `failures` for each
+// of the first failed copies. Pure.
+const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms, text_t *failures);

@@ -1,0 +1,164 @@
+#include "cli/troupe/location/location_backup.h"
+#include "cli/troupe/backup/volume_coverage.h"
+#include "cli/troupe/location/pod_commands.h"
+#include "cli/troupe/restic/volume_steps.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/map.h"
+#include "runtime/format/rfc3339.h"
+
+typedef struct grouped_volume {
+    covered_volume_t covered;
+    struct grouped_volume *joined; // another one of its group; NULL: it stands for the group
+} grouped_volume_t;
+
+typedef struct {
+    const location_t *location;
+    const backup_config_t *config;
+    client_t *client;
+    admin_list_t pods, nodes;
+    grouped_volume_t *at;
+    size_t len;
+    grouped_volume_t **of_pods; // one of each pod's volumes, or NULL
+} volume_backup_t;
+
+// ---- groups -------------------------------------------------------------------------------------
+static grouped_volume_t *group_of(grouped_volume_t *v) {
+    while (v && v->joined) v = v->joined;
+    return v;
+}
+
+static void join_groups(volume_backup_t *b) {
+    arena_t *arena = b->location->arena;
+    CLEANUP(map_done) map_t by_claim = {0};
+    for (size_t i = 0; i < b->len; i++)
+        if (b->at[i].covered.has_claim) map_put(&by_claim, b->at[i].covered.claim, &b->at[i]);
+    b->of_pods = ARENA_ARRAY(arena, grouped_volume_t *, b->pods.len + 1);
+    for (size_t i = 0; i < b->pods.len; i++) {
+        const Core__Pod *pod = (const Core__Pod *)b->pods.at[i];
+        for (size_t j = 0;
+             !pod_has_ended(pod) && !is_empty(pod->spec->nodename) && j < pod->spec->n_volumes;
+             j++) {
+            const char *claim = or_empty(pod_claim_name(arena, pod, pod->spec->volumes[j]));
+            grouped_volume_t *group = group_of(
+                map_get(&by_claim, arena_printf(arena, "%s/%s", pod->metadata->namespace_, claim)));
+            if (!b->of_pods[i]) b->of_pods[i] = group;
+            if (group && group != b->of_pods[i]) group->joined = b->of_pods[i];
+        }
+    }
+}
+
+static err_t find_volumes(volume_backup_t *b, why_t *why) {
+    arena_t *arena = b->location->arena;
+    covered_volumes_t all = {0};
+    err_t err = volume_coverage_list(b->client, arena, &all, why);
+    if (!err && all.len) err = admin_list(b->client, arena, &pod_kind, NULL, "", &b->pods, why);
+    if (!err) err = admin_list(b->client, arena, &node_kind, NULL, "", &b->nodes, why);
+    b->at = ARENA_ARRAY(arena, grouped_volume_t, all.len + 1);
+    for (size_t i = 0; !err && i < all.len; i++)
+        if (all.at[i].is_wanted && volume_local_folder(all.at[i].volume))
+            b->at[b->len++].covered = all.at[i];
+    if (!err) join_groups(b);
+    return err;
+}
+
+// ---- one group ----------------------------------------------------------------------------------
+static node_t *request_for(const volume_backup_t *b, const grouped_volume_t *group,
+                           const char *unfrozen) {
+    const location_t *l = b->location;
+    node_t *request = location_request(l), *volumes = node_new(l->arena, NODE_LIST);
+    for (grouped_volume_t *v = b->at; v < b->at + b->len; v++)
+        if (group_of(v) == group)
+            node_add(volumes, location_volume(l, v->covered.volume, v->covered.claim));
+    node_put(l->arena, request, "volumes", volumes);
+    node_put(l->arena, request, "unfrozen", node_str(l->arena, unfrozen));
+    location_put_number(l, request, "keep", b->config->keep);
+    location_put_number(l, request, "keepIsDefault", !b->config->has_keep);
+    location_put_number(l, request, "freezeMs", b->config->freeze_ms);
+    return request;
+}
+
+// A pod's second command runs whenever its first one has been started.
+static err_t copy_group(const volume_backup_t *b, const grouped_volume_t *group,
+                        const char **ret_answer, why_t *why) {
+    const Core__Node *node = location_node_of(group->covered.volume, &b->nodes);
+    text_t unfrozen = {.arena = b->location->arena};
+    if (!node || !node_is_ready(node->status))
+        return why_set(why, ERR_UNAVAILABLE, "its node is not Ready");
+    err_t err = ERR_OK;
+    size_t begun = 0;
+    for (; !err && begun < b->pods.len; begun++) {
+        const Core__Pod *pod = (const Core__Pod *)b->pods.at[begun];
+        if (group_of(b->of_pods[begun]) != group || !pod_commands_apply(pod)) continue;
+        text_addf(&unfrozen, "%s ", pod->metadata->uid);
+        err = pod_commands_run(b->client, pod, POD_COMMAND_BEFORE, why);
+    }
+    if (!err)
+        err = location_call(b->location, node->metadata->name, VOLUME_COPY_STEP,
+                            request_for(b, group, text_str(&unfrozen)), ret_answer, why);
+    for (size_t i = 0; i < begun; i++) {
+        const Core__Pod *pod = (const Core__Pod *)b->pods.at[i];
+        why_t later;
+        if (group_of(b->of_pods[i]) != group || !pod_commands_apply(pod)) continue;
+        err_t after = pod_commands_run(b->client, pod, POD_COMMAND_AFTER, err ? &later : why);
+        if (!err) err = after;
+    }
+    return err;
+}
+
+static void record(const volume_backup_t *b, const covered_volume_t *v, const char *answer,
+                   const char *failure) {
+    arena_t *arena = b->location->arena;
+    char now[TIME_TEXT_MAX];
+    const char *changes =
+        failure ? json_printf(arena, "'" BACKUP_FAILURE_KEY "':'%s'", failure)
+                : json_printf(arena,
+                              "'" BACKUP_FAILURE_KEY "':null,'" BACKUP_TIME_KEY
+                              "':'%s','" BACKUP_IS_NEAR_KEY "':%s",
+                              rfc3339_of_ms(clock_wall_ms(), now),
+                              has_prefix(answer, VOLUME_ON_OWN_MACHINE) ? "\"true\"" : "null");
+    why_t why;
+    if (admin_patch(b->client, arena, &persistentvolume_kind, v->volume->metadata->name,
+                    json_printf(arena, "{'metadata':{'annotations':{%s}}}", changes), &why))
+        printf("%s: the outcome is not recorded: %s\n", v->claim, why.text);
+    if (failure || b->location->shows_progress)
+        printf("%s: %s%s\n", v->claim, failure ? "FAILED: " : "copied, ",
+               failure ? failure : or_empty(strstr(answer, "frozen")));
+    fflush(stdout);
+}
+
+// Another master may have copied it since the list was read.
+static bool is_fresh(const volume_backup_t *b, const grouped_volume_t *group, int64_t fresh_ms) {
+    for (grouped_volume_t *v = b->at; fresh_ms && v < b->at + b->len; v++) {
+        void *now;
+        if (group_of(v) != group) continue;
+        if (admin_get(b->client, b->location->arena, &persistentvolume_kind, "",
+                      v->covered.volume->metadata->name, &now, NULL))
+            return false;
+        int64_t age_ms = clock_wall_ms() - volume_coverage_time_ms(now);
+        if (age_ms < 0 || age_ms > fresh_ms) return false;
+    }
+    return fresh_ms;
+}
+
+err_t location_backup_volumes(const location_t *l, const backup_config_t *config, int64_t fresh_ms,
+                              why_t *why) {
+    CLEANUP(client_destroy) client_t *client = NULL;
+    err_t err = admin_connect(l->vars, 0, &client, why);
+    volume_backup_t b = {.location = l, .config = config, .client = client};
+    size_t failed = 0;
+    if (!err) err = find_volumes(&b, why);
+    for (const grouped_volume_t *group = b.at; !err && group < b.at + b.len; group++) {
+        const char *answer = "";
+        why_t cause;
+        if (group->joined || is_fresh(&b, group, fresh_ms)) continue;
+        const char *failure = copy_group(&b, group, &answer, &cause) ? cause.text : NULL;
+        for (grouped_volume_t *v = b.at; v < b.at + b.len; v++) {
+            if (group_of(v) != group) continue;
+            record(&b, &v->covered, answer, failure);
+            if (failure && !failed++) why_set(why, ERR_IO, "%s: %s", v->covered.claim, failure);
+        }
+    }
+    return failed ? why_wrap(why, ERR_IO, "%zu of %zu volumes are not copied", failed, b.len) : err;
+}

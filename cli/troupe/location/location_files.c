@@ -1,0 +1,67 @@
+#include "cli/troupe/location/location_files.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/mman.h>
+
+#define FILE_NAME "troupe.backup"
+
+// The UID of kube-system outlasts restores and rotations.
+static err_t ask_cluster_uid(const location_t *l, const char **ret_uid, why_t *why) {
+    CLEANUP(client_destroy) client_t *client = NULL;
+    void *system;
+    err_t err = admin_connect(l->vars, 0, &client, why);
+    if (!err) err = admin_get(client, l->arena, &namespace_kind, "", "kube-system", &system, why);
+    if (!err) *ret_uid = object_meta_read(system)->uid;
+    return err;
+}
+
+// The label of a snapshot is "CLUSTER/FILE".
+err_t location_files_put(const location_t *l, const char *path, restic_retention_t keep,
+                         why_t *why) {
+    restic_t restic;
+    restic_snapshots_t all = {0};
+    const char *uid = "", *id;
+    err_t err = location_cluster(l, &restic, why);
+    if (!err) err = ask_cluster_uid(l, &uid, why);
+    if (!err) err = restic_snapshots_open(&restic, &all, why);
+    if (err) return err;
+    const char *label = arena_printf(l->arena, "%s%s", uid, strrchr(path, '/'));
+    for (size_t i = 0; i < all.len; i++) {
+        if (!has_prefix(all.at[i].label, uid))
+            return why_set(why, ERR_CONFLICT,
+                           "%s has the backups of another cluster. Restore that one, or choose "
+                           "another backupLocation",
+                           l->url);
+        if (all.at[i].is_whole && streq(all.at[i].label, label)) return ERR_OK;
+    }
+    CLEANUP(close_fdp) int file = open(path, O_RDONLY | O_CLOEXEC);
+    if (file < 0) return why_errno(why, errno, "%s", path);
+    restic_t reading = restic;
+    reading.input_fd = file;
+    err =
+        restic_snapshots_add(&reading, l->vars->node,
+                             RESTIC_WORDS("--stdin", "--stdin-filename", FILE_NAME, "--tag", label),
+                             &id, why);
+    return err ? err : restic_snapshots_keep(&restic, l->vars->node, id, keep, why);
+}
+
+err_t location_files_list(const location_t *l, int64_t before_ms, restic_snapshots_t *ret,
+                          why_t *why) {
+    restic_t restic;
+    restic_snapshots_t all = {0};
+    err_t err = location_cluster(l, &restic, why);
+    if (!err) err = restic_snapshots_list(&restic, &all, why);
+    *ret = (restic_snapshots_t){.at = all.at};
+    for (size_t i = 0; !err && i < all.len; i++)
+        if (all.at[i].is_whole && all.at[i].wall_ms <= before_ms) ret->at[ret->len++] = all.at[i];
+    return err || ret->len ? err : why_set(why, ERR_NOT_FOUND, "%s has no such backup", l->url);
+}
+
+err_t location_files_get(const location_t *l, const char *id, int *ret_fd, why_t *why) {
+    restic_t restic;
+    err_t err = location_cluster(l, &restic, why);
+    if (err) return err;
+    *ret_fd = restic.output_fd = memfd_create(FILE_NAME, 0); // age reads it by its path
+    if (*ret_fd < 0) return why_errno(why, errno, "make a file in memory");
+    return restic_run(&restic, RESTIC_WORDS("dump", "--no-lock", id, "/" FILE_NAME), NULL, why);
+}

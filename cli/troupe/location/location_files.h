@@ -1,0 +1,13 @@
+// location_files - stores the files of `troupe backup` in the location, and reads them back.
+#pragma once
+#include "cli/troupe/location/location.h"
+#include "cli/troupe/restic/restic_snapshots.h"
+
+// It refuses a location that has the backups of another cluster. A file is stored only once.
+err_t location_files_put(const location_t *l, const char *path, restic_retention_t keep,
+                         why_t *why) MUST_USE;
+// Returns the whole ones that are not after `before_ms`. It fails if there is none.
+err_t location_files_list(const location_t *l, int64_t before_ms, restic_snapshots_t *ret,
+                          why_t *why) MUST_USE;
+// Reads one into memory. *ret_fd is returned.
+err_t location_files_get(const location_t *l, const char *id, int *ret_fd, why_t *why) MUST_USE;

@@ -1,0 +1,87 @@
+// restore_volumes - fetches the volumes that are missing on their nodes, as after the loss of a
+// disk.
+#include "cli/troupe/backup/volume_coverage.h"
+#include "cli/troupe/location/location_restore.h"
+#include "cli/troupe/restic/volume_steps.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/retry/wait.h"
+
+enum { POLL_MS = 1000, CONNECT_MS = 60 * 1000 };
+
+// ERR_UNAVAILABLE: its node cannot be reached yet.
+static err_t fetch(const location_t *l, const location_order_t *order, const covered_volume_t *v,
+                   const Core__Node *node, why_t *why) {
+    node_t *request = location_request(l);
+    const char *answer;
+    if (!node || !node_is_ready(node->status)) return ERR_UNAVAILABLE;
+    node_put(l->arena, request, "volume", location_volume(l, v->volume, v->claim));
+    location_put_number(l, request, "isEmpty", !v->is_wanted);
+    location_put_number(l, request, "beforeMs", order->before_ms);
+    err_t err = location_call(l, node->metadata->name, VOLUME_FETCH_STEP, request, &answer, why);
+    if (err) return err == ERR_INVALID ? err : ERR_UNAVAILABLE;
+    if (streq(answer, VOLUME_PRESENT))
+        printf("%s: %s has its folder, which stays\n", v->claim, node->metadata->name);
+    else if (!v->is_wanted)
+        printf("%s: starts empty, since it has opted out of backups\n", v->claim);
+    else
+        printf("%s: restored on %s, as of %s\n", v->claim, node->metadata->name, answer);
+    return ERR_OK;
+}
+
+// Leaves the volumes in `left` whose node must be waited for.
+static size_t fetch_all(const location_t *l, const location_order_t *order,
+                        const admin_list_t *nodes, covered_volumes_t *left) {
+    size_t failed = 0, len = left->len;
+    left->len = 0;
+    for (const covered_volume_t *v = left->at; v < left->at + len; v++) {
+        const Core__Node *node = location_node_of(v->volume, nodes);
+        why_t why;
+        if (!volume_local_folder(v->volume)) continue;
+        err_t err = fetch(l, order, v, node, &why);
+        if (err == ERR_UNAVAILABLE) left->at[left->len++] = *v;
+        if (!err || err == ERR_UNAVAILABLE) continue;
+        printf("%s: FAILED: %s\n", v->claim, why.text);
+        failed++;
+    }
+    return failed;
+}
+
+static void print_wait(const covered_volume_t *v, const admin_list_t *nodes) {
+    const Core__Node *node = location_node_of(v->volume, nodes);
+    if (node)
+        printf("\nWaiting for node %1$s, which has %2$s. If that machine is lost, type `troupectl "
+               "delete "
+               "machine %1$s`,\nand let an empty one join with --node %1$s.\n",
+               node->metadata->name, v->claim);
+    else
+        printf("\nWaiting for the deleted node of %s; `troupectl describe pv %s` has its name.\n",
+               v->claim, v->volume->metadata->name);
+    puts("You may end this, and later type: sudo troupe restore --volumes");
+}
+
+err_t location_restore_volumes(const location_t *l, const location_order_t *order, why_t *why) {
+    CLEANUP(client_destroy) client_t *client = NULL;
+    covered_volumes_t left = {0};
+    size_t failed = 0, told = 0;
+    err_t err = admin_connect(l->vars, CONNECT_MS, &client, why);
+    if (!err) err = volume_coverage_list(client, l->arena, &left, why);
+    if (!err && order->ops->dry_run)
+        return store_confirm(order->ops,
+                             "Volumes that are missing on their nodes would be fetched.", why);
+    while (!err && left.len) {
+        CLEANUP(arena_done) arena_t round = {0};
+        admin_list_t nodes;
+        err = admin_list(client, &round, &node_kind, NULL, "", &nodes, why);
+        if (!err) failed += fetch_all(l, order, &nodes, &left);
+        if (!err && left.len && left.len != told) print_wait(left.at, &nodes);
+        told = left.len;
+        fflush(stdout);
+        if (left.len) wait_for(POLL_MS);
+    }
+    if (err || !failed) return err;
+    return why_set(why, ERR_IO,
+                   "volumes that are not restored: %zu. Remove the cause, and type: sudo troupe "
+                   "restore --volumes",
+                   failed);
+}

@@ -1,0 +1,173 @@
+#include "cli/troupe/restic/restic.h"
+#include "cli/troupe/admin/store_ops.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/map.h"
+#include "runtime/base/vec.h"
+#include "runtime/linux/program.h"
+#include "runtime/linux/spawn.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+enum {
+    STALL_MS = 5 * 60 * 1000,
+    STALL_BYTES = 64 << 10, // retries of a request read less
+    PROGRESS_MS = 5 * 1000,
+    POLL_MS = 200,
+    ERRORS_MAX_BYTES = 64 << 10,
+    NICENESS = 10,
+    IO_PRIORITY_LOW = 2 << 13 | 7, // the last level of the class "best effort"
+    EXIT_INCOMPLETE = 3,
+};
+
+typedef VEC(const char *) restic_strings_t;
+
+// Of two equal names the first one stays.
+static void drop_repeated(arena_t *arena, restic_strings_t *all) {
+    CLEANUP(map_done) map_t names = {0};
+    size_t len = all->len;
+    all->len = 0;
+    for (size_t i = 0; i < len; i++)
+        if (!map_put(&names, arena_strndup(arena, all->at[i], strcspn(all->at[i], "=")), all))
+            all->at[all->len++] = all->at[i];
+}
+
+static restic_strings_t environment_of(const restic_t *r) {
+    static const char *const own[] = {"RESTIC_PASSWORD_FILE=", "RESTIC_PASSWORD_COMMAND=",
+                                      "RESTIC_REPOSITORY_FILE=", "RESTIC_PROGRESS_FPS=0.2"};
+    static const char *const defaults[] = {"GOMEMLIMIT=256MiB", "GOGC=50", "GOMAXPROCS=2"};
+    restic_strings_t all = {0};
+    vec_push(&all, arena_printf(r->arena, "RESTIC_REPOSITORY=%s", r->repository));
+    vec_push(&all, arena_printf(r->arena, "RESTIC_PASSWORD=%s", r->password));
+    vec_push(&all, arena_printf(r->arena, "RESTIC_CACHE_DIR=%s/" RESTIC_CACHE, r->data_dir));
+    vec_push(&all, arena_printf(r->arena, "TMPDIR=%s/" RESTIC_CACHE, r->data_dir));
+    for (size_t i = 0; i < LENGTH_OF(own); i++) vec_push(&all, own[i]);
+    for (const node_t *n = r->variables ? r->variables->first : NULL; n; n = n->next)
+        vec_push(&all, arena_printf(r->arena, "%s=%s", n->key, n->text));
+    for (char **at = environ; *at; at++) vec_push(&all, *at);
+    for (size_t i = 0; i < LENGTH_OF(defaults); i++) vec_push(&all, defaults[i]);
+    drop_repeated(r->arena, &all);
+    vec_push(&all, NULL);
+    return all;
+}
+
+// The kernel kills restic before any pod when memory is short.
+static void become_restic(const restic_t *r, const char *const *argv,
+                          const char *const *environment, const int outputs[static 2]) {
+    int score = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
+    (void)!write(score, "1000", strlen("1000"));
+    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (!r->deadline_ms) (void)setpriority(PRIO_PROCESS, 0, NICENESS);
+    if (!r->deadline_ms) (void)syscall(SYS_ioprio_set, 1, 0, IO_PRIORITY_LOW);
+    (void)dup2(r->input_fd ? r->input_fd : open("/dev/null", O_RDONLY), STDIN_FILENO);
+    (void)dup2(r->output_fd ? r->output_fd : outputs[0], STDOUT_FILENO);
+    (void)dup2(outputs[1], STDERR_FILENO);
+    execve(*argv, (char *const *)argv, (char *const *)environment);
+    _exit(1);
+}
+
+typedef struct {
+    pid_t pid;
+    struct pollfd pipes[2];
+    text_t texts[2]; // its output and its errors
+    int64_t read_bytes, read_ms, reported_ms;
+} restic_child_t;
+
+static void report_progress(const restic_t *r, const restic_child_t *child, int64_t read_bytes) {
+    static const char mark[] = "\"percent_done\":";
+    const char *last = NULL;
+    for (const char *at = text_str(&child->texts[0]); (at = strstr(at, mark)); at++) last = at;
+    printf(RESTIC_PROGRESS "%s: %s read", r->subject, human_bytes(r->arena, (uint64_t)read_bytes));
+    if (last) printf(", %.0f %%", 100 * strtod(last + strlen(mark), NULL));
+    puts("");
+    fflush(stdout);
+}
+
+// Returns why it must be killed, or NULL.
+static const char *check_child(const restic_t *r, restic_child_t *child) {
+    int64_t now_ms = clock_monotonic_ms();
+    if (r->deadline_ms && now_ms >= r->deadline_ms) return "its time is over";
+    if (now_ms < child->reported_ms + PROGRESS_MS) return NULL;
+    int64_t bytes =
+        fs_number_after(arena_printf(r->arena, "/proc/%d/io", (int)child->pid), "rchar:");
+    if (!bytes || bytes > child->read_bytes + STALL_BYTES) {
+        child->read_bytes = bytes;
+        child->read_ms = now_ms;
+    }
+    child->reported_ms = now_ms;
+    if (r->subject) report_progress(r, child, bytes);
+    return now_ms > child->read_ms + STALL_MS ? "it has made no progress for five minutes" : NULL;
+}
+
+static const char *follow_child(const restic_t *r, restic_child_t *child) {
+    const char *problem = NULL;
+    child->read_ms = child->reported_ms = clock_monotonic_ms();
+    while ((child->pipes[0].fd >= 0 || child->pipes[1].fd >= 0) &&
+           !(problem = check_child(r, child))) {
+        if (poll(child->pipes, LENGTH_OF(child->pipes), POLL_MS) <= 0) continue;
+        for (size_t i = 0; i < LENGTH_OF(child->pipes); i++) {
+            char part[4096];
+            if (!child->pipes[i].revents) continue;
+            ssize_t len = read(child->pipes[i].fd, part, sizeof part);
+            if (len <= 0) close_fdp(&child->pipes[i].fd);
+            if (len > 0 && (!i || child->texts[i].len < ERRORS_MAX_BYTES))
+                text_addn(&child->texts[i], part, (size_t)len);
+        }
+    }
+    close_fdp(&child->pipes[0].fd);
+    close_fdp(&child->pipes[1].fd);
+    return problem;
+}
+
+static err_t start_child(const restic_t *r, const char *const *words, restic_child_t *child,
+                         why_t *why) {
+    CLEANUP(free_charp) char *program = program_find("restic");
+    int output[2], errors[2];
+    if (!program)
+        return why_set(why, ERR_UNAVAILABLE, "restic is not installed: apt install restic");
+    err_t err = fs_make_dirs(arena_printf(r->arena, "%s/" RESTIC_CACHE, r->data_dir), 0700, why);
+    if (err) return err;
+    if (pipe2(output, O_CLOEXEC) || pipe2(errors, O_CLOEXEC)) return why_errno(why, errno, "pipe");
+    restic_strings_t argv = {0}, environment = environment_of(r);
+    vec_push(&argv, program);
+    vec_push(&argv, "--cleanup-cache");
+    do vec_push(&argv, *words);
+    while (*words++);
+    child->pid = fork();
+    if (!child->pid) become_restic(r, argv.at, environment.at, (int[]){output[1], errors[1]});
+    err = child->pid < 0 ? why_errno(why, errno, "start restic") : ERR_OK;
+    vec_done(&argv);
+    vec_done(&environment);
+    close(output[1]);
+    close(errors[1]);
+    child->pipes[0] = (struct pollfd){.fd = output[0], .events = POLLIN};
+    child->pipes[1] = (struct pollfd){.fd = errors[0], .events = POLLIN};
+    return err;
+}
+
+// The cause comes last if restic has given up, and first otherwise.
+static const char *cause_of(arena_t *arena, const text_t *errors) {
+    const char *fatal = strstr(text_str(errors), "Fatal: ");
+    const char *line = fatal ? fatal + strlen("Fatal: ") : text_str(errors);
+    return arena_strndup(arena, line, strcspn(line, "\n"));
+}
+
+err_t restic_run(const restic_t *r, const char *const *words, const char **ret_output, why_t *why) {
+    restic_child_t child = {.texts = {{.arena = r->arena}, {.arena = r->arena}}};
+    err_t err = start_child(r, words, &child, why);
+    if (err) return err;
+    const char *problem = follow_child(r, &child), *cause = cause_of(r->arena, &child.texts[1]);
+    if (problem) (void)kill(child.pid, SIGKILL);
+    int code = spawn_wait(child.pid);
+    if (ret_output) *ret_output = text_str(&child.texts[0]);
+    if (problem) return why_set(why, ERR_TIMEOUT, "restic %s: %s. %.300s", *words, problem, cause);
+    if (!code) return ERR_OK;
+    return why_set(why, code == EXIT_INCOMPLETE ? ERR_NOT_FOUND : ERR_IO, "restic %s: %.300s",
+                   *words, code < 0 ? "it was killed; the machine may lack memory" : cause);
+}

@@ -1,0 +1,24 @@
+// restic - runs restic on one repository, with low priority and a limit on its memory.
+//
+// It ends with this process. It is killed at its deadline, and when it has read nothing for five
+// minutes. Long work prints its progress.
+#pragma once
+#include "runtime/api/tree/node.h"
+
+#define RESTIC_CACHE    "restic-cache" // in the data folder
+#define RESTIC_PROGRESS "# "           // begins a line of progress
+
+typedef struct {
+    arena_t *arena;
+    const char *repository, *password;
+    const node_t *variables; // a map with the credentials of the location; may be NULL
+    const char *data_dir;
+    const char *subject;     // of lines of progress; NULL: none are printed
+    int64_t deadline_ms;     // monotonic; 0: none. With one, restic has the normal priority
+    int input_fd, output_fd; // 0: none, and the output is returned
+} restic_t;
+
+// `words` end with NULL. ERR_TIMEOUT: it was killed. ERR_NOT_FOUND: a backup lacks some files.
+err_t restic_run(const restic_t *r, const char *const *words, const char **ret_output,
+                 why_t *why) MUST_USE;
+#define RESTIC_WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})

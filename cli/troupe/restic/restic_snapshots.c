@@ -1,0 +1,111 @@
+#include "cli/troupe/restic/restic_snapshots.h"
+#include "runtime/format/rfc3339.h"
+
+#define WHOLE "whole"
+#define DRAFT "draft"
+
+static int newest_first(const void *left, const void *right) {
+    int64_t a = ((const restic_snapshot_t *)left)->wall_ms,
+            b = ((const restic_snapshot_t *)right)->wall_ms;
+    return (a < b) - (a > b);
+}
+
+// Returns false for a snapshot of the user.
+static bool read_snapshot(const node_t *n, restic_snapshot_t *ret) {
+    const node_t *tags = node_get(n, "tags");
+    const char *time = or_empty(node_get_str(n, "time"));
+    int64_t seconds = 0;
+    int32_t nanos = 0;
+    bool is_own = false;
+    (void)!rfc3339_parse(time, strlen(time), &seconds, &nanos);
+    *ret = (restic_snapshot_t){.id = or_empty(node_get_str(n, "id")),
+                               .host = or_empty(node_get_str(n, "hostname")),
+                               .label = "",
+                               .wall_ms = seconds * 1000 + nanos / (1000 * 1000)};
+    for (const node_t *tag = tags && tags->type == NODE_LIST ? tags->first : NULL; tag;
+         tag = tag->next) {
+        if (tag->type != NODE_STRING) continue;
+        ret->is_whole |= streq(tag->text, WHOLE);
+        if (streq(tag->text, WHOLE) || streq(tag->text, DRAFT))
+            is_own = true;
+        else
+            ret->label = tag->text;
+    }
+    return is_own;
+}
+
+err_t restic_snapshots_list(const restic_t *r, restic_snapshots_t *ret, why_t *why) {
+    const char *json;
+    node_t *list;
+    err_t err = restic_run(r, RESTIC_WORDS("snapshots", "--json", "--no-lock"), &json, why);
+    if (!err) err = node_parse_json(r->arena, json, strlen(json), SIZE_MAX, &list, why);
+    if (err) return err;
+    const node_t *first = list->type == NODE_LIST ? list->first : NULL;
+    *ret =
+        (restic_snapshots_t){ARENA_ARRAY(r->arena, restic_snapshot_t, first ? node_len(list) : 1)};
+    for (const node_t *n = first; n; n = n->next) ret->len += read_snapshot(n, &ret->at[ret->len]);
+    qsort(ret->at, ret->len, sizeof *ret->at, newest_first);
+    return ERR_OK;
+}
+
+// `restic init` refuses a repository that exists. The first error then has the cause.
+err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *why) {
+    err_t err = restic_snapshots_list(r, ret, why);
+    if (!err) return restic_run(r, RESTIC_WORDS("unlock"), NULL, why);
+    why_t second;
+    *ret = (restic_snapshots_t){0};
+    if (err != ERR_IO || strstr(why->text, "wrong password")) return err;
+    if (!restic_run(r, RESTIC_WORDS("init"), NULL, &second)) return ERR_OK;
+    if (!strstr(second.text, "already")) *why = second;
+    return err;
+}
+
+err_t restic_snapshots_add(const restic_t *r, const char *host, const char *const *words,
+                           const char **ret_id, why_t *why) {
+    static const char mark[] = "\"snapshot_id\":\"";
+    const char *const start[] = {"backup", "--json", "--tag", DRAFT, "--host", host}, *output = "";
+    VEC(const char *) all = {0};
+    for (size_t i = 0; i < LENGTH_OF(start); i++) vec_push(&all, start[i]);
+    do vec_push(&all, *words);
+    while (*words++);
+    err_t err = restic_run(r, all.at, &output, why);
+    vec_done(&all);
+    const char *id = strstr(output, mark);
+    id = id ? id + strlen(mark) : "";
+    *ret_id = arena_strndup(r->arena, id, strspn(id, "0123456789abcdef"));
+    return err || **ret_id ? err : why_set(why, ERR_IO, "restic backup has made no snapshot");
+}
+
+const char **restic_snapshots_expired(arena_t *arena, restic_snapshots_t before, const char *host,
+                                      restic_retention_t keep) {
+    const char **ids = ARENA_ARRAY(arena, const char *, before.len + 1), *oldest = NULL;
+    size_t len = 0;
+    int64_t whole = 1;
+    for (const restic_snapshot_t *s = before.at; s < before.at + before.len; s++) {
+        if (!streq(s->host, host) || (s->is_whole && ++whole <= keep.count)) continue;
+        if (s->is_whole && keep.is_default)
+            oldest = s->id;
+        else
+            ids[len++] = s->id;
+    }
+    ids[len] = oldest;
+    return ids;
+}
+
+// The tag gives the snapshot a new id, so the list is read before.
+err_t restic_snapshots_keep(const restic_t *r, const char *host, const char *id,
+                            restic_retention_t keep, why_t *why) {
+    restic_snapshots_t before;
+    err_t err = restic_snapshots_list(r, &before, why);
+    if (!err) err = restic_run(r, RESTIC_WORDS("tag", "--add", WHOLE, id), NULL, why);
+    if (err) return err;
+    VEC(const char *) words = {0};
+    vec_push(&words, "forget");
+    vec_push(&words, "--prune");
+    for (const char **at = restic_snapshots_expired(r->arena, before, host, keep); *at; at++)
+        if (!has_prefix(*at, id)) vec_push(&words, *at);
+    vec_push(&words, NULL);
+    if (words.at[2]) err = restic_run(r, words.at, NULL, why);
+    vec_done(&words);
+    return err ? why_wrap(why, err, "the copy is made, but old ones stay") : ERR_OK;
+}

@@ -1,0 +1,38 @@
+// restic_snapshots - lists, makes and forgets the snapshots of a repository.
+//
+// A snapshot is a draft until it has the tag "whole". Only whole ones are restored, and count for
+// the retention. Snapshots without either tag belong to the user, and stay.
+#pragma once
+#include "cli/troupe/restic/restic.h"
+#include "runtime/base/vec.h"
+
+typedef struct {
+    const char *id, *host;
+    const char *label; // its other tag, or ""
+    int64_t wall_ms;
+    bool is_whole;
+} restic_snapshot_t;
+
+typedef struct {
+    restic_snapshot_t *at; // the newest first
+    size_t len;
+} restic_snapshots_t;
+
+typedef struct {
+    int64_t count;
+    bool is_default; // the file with a higher number may be lost, so at most one snapshot goes
+} restic_retention_t;
+
+err_t restic_snapshots_list(const restic_t *r, restic_snapshots_t *ret, why_t *why) MUST_USE;
+// The same for a writer. It makes a missing repository, and removes locks of ended processes.
+err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *why) MUST_USE;
+// Runs `restic backup` with these further words, and returns the id of the draft.
+err_t restic_snapshots_add(const restic_t *r, const char *host, const char *const *words,
+                           const char **ret_id, why_t *why) MUST_USE;
+// Makes the draft whole. Then it forgets the host's other drafts, and its snapshots beyond `keep`.
+err_t restic_snapshots_keep(const restic_t *r, const char *host, const char *id,
+                            restic_retention_t keep, why_t *why) MUST_USE;
+
+// Returns the ids to forget of those that existed before a new whole one. Pure.
+const char **restic_snapshots_expired(arena_t *arena, restic_snapshots_t before, const char *host,
+                                      restic_retention_t keep);

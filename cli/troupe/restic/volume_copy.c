@@ -1,0 +1,240 @@
+// volume_copy - copies volumes of this node to their repositories, as they were at one moment.
+//
+//     with reflinks:  freeze ─► clone the folders ─► thaw ─► restic
+//     without:        restic ─► freeze ─► restic again, for the differences ─► thaw
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/pod_freeze.h"
+#include "cli/troupe/restic/restic_snapshots.h"
+#include "cli/troupe/restic/volume_stage.h"
+#include "cli/troupe/restic/volume_steps.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/role.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/str_list.h"
+#include "runtime/io/needed_disks.h"
+#include "runtime/io/tree_remove.h"
+#include "runtime/linux/program.h"
+#include <fcntl.h>
+#include <glob.h>
+#include <linux/magic.h>
+#include <sys/statfs.h>
+#include <unistd.h>
+
+typedef struct {
+    restic_t restic;
+    const char *name, *files, *clone;
+    const char *id; // of the snapshot
+} copied_volume_t;
+
+typedef struct {
+    const volume_step_t *step;
+    arena_t *arena;
+    copied_volume_t *at;
+    size_t len;
+    const char *pods_cgroup, *copies;
+    int64_t start_wall_ms, deadline_ms, frozen_ms;
+} volume_copier_t;
+
+#define EACH_VOLUME(c, v) \
+    for (copied_volume_t *v = (c)->at; !err && v < (c)->at + (c)->len; v++) // NOLINT
+
+// ---- preparing ----------------------------------------------------------------------------------
+static err_t find_cgroup(volume_copier_t *c, why_t *why) {
+    last_start_t last;
+    topology_t topology;
+    err_t err = last_start_load(c->arena, c->step->vars->data, &last, why);
+    if (!err && last.topology)
+        err = topology_load(c->arena, last.topology, &last.vars, &topology, why);
+    const kubelet_args_t *args =
+        err || !last.topology ? NULL : role_first_args("kubelet", &topology, c->arena);
+    if (!args)
+        return err ? err
+                   : why_set(why, ERR_INVALID, "its settings cannot be read; see `troupe check`");
+    c->pods_cgroup =
+        all_pods_cgroup(&(kubelet_args_t){.cgroup_root = or_empty(args->cgroup_root)}, c->arena);
+    return ERR_OK;
+}
+
+// A folder that is missing may be on a disk that is not mounted.
+static err_t check_location(const volume_copier_t *c, why_t *why) {
+    static const unsigned long remote[] = {NFS_SUPER_MAGIC, CIFS_SUPER_MAGIC, SMB2_SUPER_MAGIC,
+                                           CEPH_SUPER_MAGIC, FUSE_SUPER_MAGIC};
+    const char *folder = or_empty(node_get_str(c->step->request, "location"));
+    struct statfs disk;
+    if (*folder != '/') return ERR_OK;
+    if (statfs(folder, &disk))
+        return why_set(why, ERR_NOT_FOUND, "the folder %s is missing there; mount or make it",
+                       folder);
+    for (size_t i = 0; i < LENGTH_OF(remote); i++)
+        if ((unsigned long)(uint32_t)disk.f_type == remote[i]) return ERR_OK;
+    text_add(c->step->answer, VOLUME_ON_OWN_MACHINE " ");
+    return ERR_OK;
+}
+
+static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
+    copied_volume_t *v = &c->at[c->len++];
+    const char *name = or_empty(node_get_str(request, "folder"));
+    restic_snapshots_t earlier;
+    *v = (copied_volume_t){.restic = volume_step_restic(c->step, request),
+                           .name = name,
+                           .files = volume_step_folder(c->step, request),
+                           .clone = arena_printf(c->arena, "%s/%s", c->copies, name)};
+    if (fs_is_missing(v->files))
+        return why_set(why, ERR_NOT_FOUND, "%s is missing; `troupe restore --volumes` fetches it",
+                       v->files);
+    err_t err = volume_step_number(request, "bytes")
+                    ? volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why)
+                    : ERR_OK;
+    return err ? err : restic_snapshots_open(&v->restic, &earlier, why);
+}
+
+// ---- the freeze ---------------------------------------------------------------------------------
+typedef VEC(const char *) pod_uids_t;
+
+// Adds the pods that use one of the volumes, and have no commands instead of the freeze.
+static void add_pods(const volume_copier_t *c, pod_uids_t *uids) {
+    const char *pods = arena_printf(c->arena, "%s/pods/", c->step->vars->data);
+    const char *unfrozen = or_empty(node_get_str(c->step->request, "unfrozen"));
+    glob_t marks = {0};
+    for (size_t i = 0; i < c->len; i++)
+        (void)glob(arena_printf(c->arena, "%s*/" POD_CLAIMS_FOLDER "/%s", pods, c->at[i].name),
+                   i ? GLOB_APPEND : 0, NULL, &marks);
+    for (size_t i = 0; i < marks.gl_pathc; i++) {
+        const char *rest = marks.gl_pathv[i] + strlen(pods);
+        const char *uid = arena_strndup(c->arena, rest, strcspn(rest, "/"));
+        if (!strstr(unfrozen, uid) && !str_list_has(uids->at, uids->len, uid)) vec_push(uids, uid);
+    }
+    globfree(&marks);
+}
+
+static err_t while_frozen(volume_copier_t *c, err_t (*work)(volume_copier_t *, why_t *),
+                          why_t *why) {
+    int64_t start_ms = clock_monotonic_ms(),
+            limit_ms = volume_step_number(c->step->request, "freezeMs");
+    pod_freeze_t freeze = {.arena = c->arena,
+                           .run_dir = c->step->vars->run,
+                           .parent = c->pods_cgroup,
+                           .deadline_ms = start_ms + limit_ms};
+    pod_uids_t uids = {0};
+    add_pods(c, &uids);
+    size_t len = uids.len;
+    err_t err = pod_freeze_begin(&freeze, uids.at, len, why);
+    bool has_pods = freeze.pods.len;
+    c->deadline_ms = has_pods ? freeze.deadline_ms : 0;
+    if (!err) err = work(c, why);
+    add_pods(c, &uids);
+    bool has_held = pod_freeze_end(&freeze) || !has_pods, has_new_pod = uids.len > len;
+    vec_done(&uids);
+    c->frozen_ms = has_pods ? clock_monotonic_ms() - start_ms : 0;
+    c->deadline_ms = 0;
+    if (c->frozen_ms >= limit_ms)
+        return why_set(
+            why, ERR_TIMEOUT,
+            "the copy took longer than its pods may be frozen. Raise backupFreezeTime, or "
+            "give the pods the annotation troupe.io/before-backup");
+    if (err || (has_held && !has_new_pod)) return err;
+    return why_set(why, ERR_CONFLICT, "a pod has started or ended during the copy; try again");
+}
+
+// ---- the two ways -------------------------------------------------------------------------------
+static err_t run_restic(const volume_copier_t *c, copied_volume_t *v, const char *folder,
+                        const char *option, why_t *why) {
+    restic_t restic = v->restic;
+    restic.deadline_ms = c->deadline_ms;
+    err_t err = volume_stage_show(folder, why);
+    return err ? err
+               : restic_snapshots_add(&restic, VOLUME_HOST, RESTIC_WORDS(VOLUME_STAGE, option),
+                                      &v->id, why);
+}
+
+static err_t clone_tree(const volume_copier_t *c, const char *from, const char *to, why_t *why) {
+    int64_t left_ms = c->deadline_ms ? c->deadline_ms - clock_monotonic_ms() : INT32_MAX;
+    const char *const argv[] = {"cp", "-ax", "--reflink=always", "--preserve=xattr", "--", from,
+                                to,   NULL};
+    text_t errors = {.arena = c->arena};
+    if (!program_run_within((int)(left_ms > 1 ? left_ms : 1), argv, NULL, NULL, &errors))
+        return ERR_OK;
+    return why_set(why, ERR_UNSUPPORTED, "%.200s", text_str(&errors));
+}
+
+// Pods that are not frozen could put a link into the way of `cp`.
+static bool can_clone(const volume_copier_t *c) {
+    const char *probe = arena_printf(c->arena, "%s/probe", c->copies);
+    bool can = is_empty(node_get_str(c->step->request, "unfrozen"));
+    for (size_t i = 0; can && i < c->len; i++)
+        can = needed_disks_device(c->at[i].files) == needed_disks_device(c->copies);
+    return can && !fs_write(probe, "x", 1, NULL) &&
+           !clone_tree(c, probe, arena_printf(c->arena, "%s.clone", probe), NULL);
+}
+
+// Less is left to write during the freeze, and pages of mapped files become clean.
+static void flush(const volume_copier_t *c) {
+    for (size_t i = 0; i < c->len; i++) {
+        CLEANUP(close_fdp) int fd = open(c->at[i].files, O_RDONLY | O_CLOEXEC);
+        (void)syncfs(fd);
+    }
+}
+
+static err_t clone_all(volume_copier_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v) err = clone_tree(c, v->files, v->clone, why);
+    return err;
+}
+
+static err_t copy_clones(volume_copier_t *c, why_t *why) {
+    err_t err = while_frozen(c, clone_all, why);
+    EACH_VOLUME(c, v) err = run_restic(c, v, v->clone, "--ignore-inode", why);
+    return err;
+}
+
+static err_t copy_differences(volume_copier_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v) {
+        err = volume_stage_show(v->files, why);
+        if (!err && c->deadline_ms) err = volume_stage_mark_changed(c->start_wall_ms, why);
+        if (!err) err = run_restic(c, v, v->files, NULL, why);
+    }
+    return err;
+}
+
+static err_t copy_twice(volume_copier_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v) {
+        err = run_restic(c, v, v->files, NULL, why);
+        if (err == ERR_NOT_FOUND && !is_empty(v->id)) err = ERR_OK; // files were deleted meanwhile
+    }
+    return err ? err : while_frozen(c, copy_differences, why);
+}
+
+// ---- the step -----------------------------------------------------------------------------------
+static err_t copy_all(volume_copier_t *c, why_t *why) {
+    const restic_retention_t keep = {.count = volume_step_number(c->step->request, "keep"),
+                                     .is_default =
+                                         volume_step_number(c->step->request, "keepIsDefault")};
+    c->start_wall_ms = clock_wall_ms();
+    flush(c);
+    err_t err = can_clone(c) ? copy_clones(c, why) : ERR_UNSUPPORTED;
+    if (err == ERR_UNSUPPORTED) err = copy_twice(c, why);
+    EACH_VOLUME(c, v) err = restic_snapshots_keep(&v->restic, VOLUME_HOST, v->id, keep, why);
+    text_addf(c->step->answer, "frozen for %lld ms", (long long)c->frozen_ms);
+    return err;
+}
+
+err_t volume_step_copy(const volume_step_t *step, why_t *why) {
+    const node_t *volumes = node_get(step->request, "volumes");
+    if (!volumes || volumes->type != NODE_LIST) return why_set(why, ERR_MALFORMED, "no volumes");
+    volume_copier_t c = {.step = step,
+                         .arena = step->arena,
+                         .at = ARENA_ARRAY(step->arena, copied_volume_t, node_len(volumes) + 1),
+                         .copies = arena_printf(step->arena, "%s" VOLUME_COPIES, step->vars->data)};
+    err_t err = check_location(&c, why);
+    if (!err) err = find_cgroup(&c, why);
+    if (!err) err = volume_stage_lock(c.arena, step->vars, why);
+    if (err) return err;
+    for (const node_t *n = volumes->first; !err && n; n = n->next) err = add_volume(&c, n, why);
+    if (!err) err = volume_stage_enter(c.arena, step->vars, why);
+    if (!err) err = copy_all(&c, why);
+    (void)!tree_remove(c.copies, TREE_MOUNTS_STAY, NULL);
+    return err;
+}

@@ -1,0 +1,111 @@
+// volume_fetch - brings the copy of a volume from its repository to this node.
+//
+// The data are written and verified in a hidden folder, which one rename then puts in place.
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/volume_restore.h"
+#include "cli/troupe/restic/restic_snapshots.h"
+#include "cli/troupe/restic/volume_stage.h"
+#include "cli/troupe/restic/volume_steps.h"
+#include "runtime/base/fs.h"
+#include "runtime/format/rfc3339.h"
+#include "runtime/io/tree_remove.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+static err_t choose_snapshot(const restic_t *restic, int64_t before_ms, restic_snapshot_t *ret,
+                             why_t *why) {
+    restic_snapshots_t all;
+    err_t err = restic_snapshots_list(restic, &all, why);
+    for (size_t i = 0; !err && i < all.len; i++) {
+        *ret = all.at[i];
+        if (ret->is_whole && ret->wall_ms <= before_ms) return ERR_OK;
+    }
+    return err ? err : why_set(why, ERR_NOT_FOUND, "%s has no such copy", restic->repository);
+}
+
+// Without `id` the volume stays empty.
+static err_t download(const volume_step_t *step, const node_t *volume, const char *id,
+                      const char *folder, why_t *why) {
+    const restic_t restic = volume_step_restic(step, volume);
+    int64_t bytes = volume_step_number(volume, "bytes");
+    const char *files = folder;
+    err_t err = volume_stage_enter(step->arena, step->vars, why);
+    if (!err) err = fs_make_dirs(folder, 0755, why);
+    if (!err && bytes) err = volume_stage_mount_sized(step->arena, folder, bytes, &files, why);
+    if (!err) err = volume_stage_show(files, why);
+    if (!err && id)
+        err = restic_run(&restic,
+                         RESTIC_WORDS("restore", id, "--no-lock", "--verify", "--target", ".",
+                                      "--include", "/" VOLUME_STAGE),
+                         NULL, why);
+    if (!err && !id && chmod(VOLUME_STAGE, 0777)) err = why_errno(why, errno, "%s", files);
+    if (!err) volume_stage_dig_holes();
+    sync();
+    (void)!volume_stage_show(NULL, NULL);
+    const char *image_mount = arena_printf(step->arena, "%s/" SIZED_VOLUME_MOUNT, folder);
+    if (bytes && umount(image_mount) && !err)
+        err = why_errno(why, errno, "unmount %s", image_mount);
+    return err;
+}
+
+static err_t put_in_place(const char *from, const char *to, why_t *why) {
+    if (renameat2(AT_FDCWD, from, AT_FDCWD, to, RENAME_NOREPLACE))
+        return why_errno(why, errno, "%s", to);
+    sync();
+    return ERR_OK;
+}
+
+static err_t give_to_claim(const volume_step_t *step, const node_t *volume, const char *from,
+                           why_t *why) {
+    const char *root = arena_printf(step->arena, "%s/" VOLUMES_FOLDER, step->vars->data);
+    char *claim = arena_strdup(step->arena, or_empty(node_get_str(volume, "claim")));
+    volume_target_t target = {.namespace_ = strsep(&claim, "/"),
+                              .namespace_uid = node_get_str(step->request, "namespaceUid"),
+                              .is_typed = true};
+    target.claim = or_empty(claim);
+    volume_folders_t all;
+    volume_restored_t done;
+    err_t err = volume_folders_init(&all, root, why);
+    const char *name =
+        err ? "" : arena_strdup(step->arena, volume_folders_free_name(&all, "from-backup", false));
+    if (!err) err = put_in_place(from, arena_printf(step->arena, "%s/%s", root, name), why);
+    volume_folders_done(&all);
+    if (err) return err;
+    err = volume_folders_init(&all, root, why);
+    volume_folder_t *folder = err ? NULL : volume_folders_find(&all, name, false);
+    if (!err) err = folder ? volume_restore(&all, folder, target, &done, why) : ERR_NOT_FOUND;
+    volume_folders_done(&all);
+    return err ? why_wrap(why, err, "`troupe volume list` shows the data as %s", name) : ERR_OK;
+}
+
+err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
+    const node_t *volume = node_get(step->request, "volume");
+    const restic_t restic = volume_step_restic(step, volume);
+    const char *place = volume_step_folder(step, volume);
+    const char *hidden = arena_printf(step->arena, "%s" VOLUME_COPIES "/fetched", step->vars->data);
+    bool is_for_claim = node_get(step->request, "namespaceUid");
+    if (!is_for_claim && !fs_is_missing(place)) {
+        text_add(step->answer, VOLUME_PRESENT);
+        return ERR_OK;
+    }
+    restic_snapshot_t snapshot = {0};
+    char time[TIME_TEXT_MAX];
+    err_t err = volume_step_number(step->request, "isEmpty")
+                    ? ERR_OK
+                    : choose_snapshot(&restic, volume_step_number(step->request, "beforeMs"),
+                                      &snapshot, why);
+    if (!err) err = volume_stage_lock(step->arena, step->vars, why);
+    if (err) return err;
+    err = download(step, volume, snapshot.id, hidden, why);
+    if (!err)
+        err = is_for_claim ? give_to_claim(step, volume, hidden, why)
+                           : put_in_place(hidden, place, why);
+    (void)!tree_remove(hidden, TREE_MOUNTS_STAY, NULL);
+    (void)!fs_write(arena_printf(step->arena, "%s/" VOLUMES_FOLDER "/changed", step->vars->run), "",
+                    0, NULL);
+    text_add(step->answer, rfc3339_of_ms(snapshot.wall_ms, time));
+    return err;
+}

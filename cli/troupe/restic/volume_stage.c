@@ -1,0 +1,105 @@
+#include "cli/troupe/restic/volume_stage.h"
+#include "actors/kubelet/host/sized_volume.h"
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/volume_folders.h"
+#include "actors/kubelet/volumes/volume_use.h"
+#include "cli/troupe/topology/lock.h"
+#include "runtime/base/fs.h"
+#include "runtime/io/tree_remove.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <fts.h>
+#include <sched.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+enum { NO_LINKS_FLAG = 0x2000, HOLE_MIN_BYTES = 64 << 10 }; // the first is ST_NOSYMFOLLOW
+
+err_t volume_stage_lock(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    const char *root = arena_printf(arena, "%s/" VOLUMES_FOLDER, vars->data);
+    const char *copies = arena_printf(arena, "%s" VOLUME_COPIES, vars->data);
+    int lock;
+    err_t err = lock_take(arena_printf(arena, "%s/volume-copy.lock", vars->run), 0, &lock, why);
+    if (err == ERR_EXISTS) return why_set(why, err, "it copies another volume; try again later");
+    if (!err) err = volume_folders_check_disk(root, why);
+    if (!err) err = tree_remove(copies, TREE_MOUNTS_STAY, why);
+    return err ? err : fs_make_dirs(copies, 0700, why);
+}
+
+err_t volume_stage_enter(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    const char *folder = arena_printf(arena, "%s/volume-copy", vars->run);
+    err_t err = fs_make_dirs(folder, 0700, why);
+    if (err) return err;
+    if (unshare(CLONE_NEWNS) || mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL) || chdir(folder))
+        return why_errno(why, errno, "make a mount namespace");
+    return fs_make_dirs(VOLUME_STAGE, 0700, why);
+}
+
+err_t volume_stage_show(const char *folder, why_t *why) {
+    const unsigned long flags =
+        MS_REMOUNT | MS_BIND | MS_NOSYMFOLLOW | MS_NODEV | MS_NOSUID | MS_NOATIME;
+    struct statvfs shown;
+    (void)umount2(VOLUME_STAGE, MNT_DETACH);
+    if (!folder) return ERR_OK;
+    if (mount(folder, VOLUME_STAGE, NULL, MS_BIND, NULL) ||
+        mount(NULL, VOLUME_STAGE, NULL, MS_PRIVATE, NULL) ||
+        mount(NULL, VOLUME_STAGE, NULL, flags, NULL) || statvfs(VOLUME_STAGE, &shown))
+        return why_errno(why, errno, "%s", folder);
+    if (shown.f_flag & NO_LINKS_FLAG) return ERR_OK;
+    return why_set(why, ERR_UNSUPPORTED, "copies of volumes need Linux 5.10");
+}
+
+err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes,
+                               const char **ret_files, why_t *why) {
+    const Node__HostStep step = {.path = folder, .size_limit = bytes, .must_exist = !bytes};
+    *ret_files = arena_printf(arena, "%s/" SIZED_VOLUME_MOUNT "/data", folder);
+    if (volume_loop_of(arena, folder) && !fs_is_missing(*ret_files)) return ERR_OK;
+    err_t err = sized_volume_put(&step, 0, why);
+    return err || !bytes ? err : fs_make_dirs(*ret_files, 0700, why);
+}
+
+// ---- walks --------------------------------------------------------------------------------------
+// Calls `visit` for each regular file, until it returns an errno.
+static err_t walk_files(int (*visit)(const FTSENT *file, int64_t arg), int64_t arg, why_t *why) {
+    char top[] = VOLUME_STAGE;
+    FTS *walk = fts_open((char *const[]){top, NULL}, FTS_PHYSICAL | FTS_XDEV, NULL);
+    err_t err = walk ? ERR_OK : why_errno(why, errno, "read the volume");
+    for (const FTSENT *e; !err && (e = fts_read(walk));) {
+        int code = e->fts_info == FTS_F ? visit(e, arg) : 0;
+        if (code) err = why_errno(why, code, "%s", e->fts_path);
+    }
+    if (walk) fts_close(walk);
+    return err;
+}
+
+// Setting the same mtime changes the ctime. The write-back makes the pages clean, so that the next
+// backup sees later writes.
+static int mark_file(const FTSENT *file, int64_t since_s) {
+    const struct timespec times[] = {{.tv_nsec = UTIME_OMIT}, file->fts_statp->st_mtim};
+    if (file->fts_statp->st_ctime < since_s) return 0;
+    CLEANUP(close_fdp) int fd = open(file->fts_accpath, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    if (fd < 0) return errno == ENOENT ? 0 : errno;
+    (void)sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE);
+    return futimens(fd, times) && errno != EPERM ? errno : 0; // EPERM: it is immutable
+}
+
+err_t volume_stage_mark_changed(int64_t since_wall_ms, why_t *why) {
+    return walk_files(mark_file, since_wall_ms / 1000 - 1, why);
+}
+
+static int dig_file(const FTSENT *file, int64_t unused) {
+    static const char zeros[HOLE_MIN_BYTES];
+    static char block[HOLE_MIN_BYTES];
+    const struct stat *st = file->fts_statp;
+    if (st->st_size < HOLE_MIN_BYTES) return 0;
+    CLEANUP(close_fdp) int fd = open(file->fts_accpath, O_RDWR | O_CLOEXEC);
+    for (off_t at = 0; pread(fd, block, sizeof block, at) == sizeof block; at += HOLE_MIN_BYTES)
+        if (!memcmp(block, zeros, sizeof block))
+            (void)fallocate(fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, at, sizeof block);
+    (void)futimens(fd, (struct timespec[]){st->st_atim, st->st_mtim});
+    return 0;
+}
+
+void volume_stage_dig_holes(void) { (void)!walk_files(dig_file, 0, NULL); }

@@ -1,0 +1,26 @@
+// volume_stage - shows the files of a volume to restic, at "data" in the working folder.
+//
+// That mount follows no link and has no other mounts. So neither a pod nor a forged snapshot can
+// lead restic out of the volume. Only this process and its children see it.
+#pragma once
+#include "cli/troupe/topology/topology.h"
+
+#define VOLUME_STAGE  "data"
+#define VOLUME_COPIES "/volumes/.copies" // below the data folder, for unfinished work
+
+// Takes the node's lock, and empties VOLUME_COPIES. The lock ends with the process.
+err_t volume_stage_lock(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;
+// Later mounts of this process stay private.
+err_t volume_stage_enter(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;
+// Replaces what is shown. NULL: nothing.
+err_t volume_stage_show(const char *folder, why_t *why) MUST_USE;
+// Mounts the file system of a sized volume, and returns the folder of its files. With `bytes`, a
+// missing one is made.
+err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes,
+                               const char **ret_files, why_t *why) MUST_USE;
+
+// Makes restic read the files again that have changed since then. A write through mmap changes a
+// file's times only if its page was clean. Call it while the pods are frozen.
+err_t volume_stage_mark_changed(int64_t since_wall_ms, why_t *why) MUST_USE;
+// Turns long runs of zeros into holes, which restic 0.14 does not restore.
+void volume_stage_dig_holes(void);

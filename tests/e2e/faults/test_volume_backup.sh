@@ -1,0 +1,129 @@
+#!/usr/bin/env bash
+# Backups of volumes in a folder: one freeze for two claims, its ends, and restores of a claim, a namespace and all.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# While $WORK/hang exists, restic hangs in a freeze.
+mkdir "$WORK/bin" "$WORK/nas"
+cat > "$WORK/bin/restic" << END
+#!/bin/sh
+for mark in $WORK/w1/run/frozen/*; do [ -e $WORK/hang ] && [ -e \$mark ] && ! flock -n \$mark true && touch $WORK/hangs && exec sleep 600; done
+exec $(command -v restic) "\$@"
+END
+chmod +x "$WORK/bin/restic"; PATH=$WORK/bin:$PATH
+lab_cluster 2
+t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST WORD…
+settings() { echo "{backupInterval: 0s, backupKeep: 9, backupLocation: $WORK/nas, ${1:-}}" > "$WORK/m1/config/config.yaml"; }
+in_pod() { ctl exec -n "${NS:-shop}" deployment/ledger -- sh -ec "$1"; }
+claim() { echo "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1, annotations: {${3:-}}},
+    spec: {storageClassName: $2, accessModes: [ReadWriteOnce], resources: {requests: {storage: 32Mi}}}}"$'\n---'; } # NAME CLASS [ANNOTATIONS]
+
+ctl create namespace shop > /dev/null
+ctl create secret generic -n shop login --from-literal=password=sesame > /dev/null
+# The pod writes each line to /a and then to /b. It notes at its start by how many lines they differ.
+{ claim a local-path; claim b local-sized; claim cache local-path 'troupe.io/backup: "false"'; cat << 'Y'; } | ctl apply -n shop -f - > /dev/null
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ledger}
+spec:
+  strategy: {type: Recreate}
+  selector: {matchLabels: {app: ledger}}
+  template:
+    metadata: {labels: {app: ledger}}
+    spec:
+      terminationGracePeriodSeconds: 0
+      affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference:
+        {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w1]}]}}]}}
+      containers:
+      - name: c
+        image: busybox
+        command:
+        - sh
+        - -c
+        - |
+          touch /a/lines /b/lines; echo $(($(wc -l < /a/lines) - $(wc -l < /b/lines))) > /tmp/gap; cp /a/lines /b/lines
+          while :; do echo >> /a/lines; echo >> /b/lines; usleep 20000; done
+        livenessProbe: {exec: {command: ["true"]}, periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 2}
+        env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: login, key: password}}}]
+        volumeMounts: [{name: a, mountPath: /a}, {name: b, mountPath: /b}, {name: cache, mountPath: /cache}]
+      volumes:
+      - {name: a, persistentVolumeClaim: {claimName: a}}
+      - {name: b, persistentVolumeClaim: {claimName: b}}
+      - {name: cache, persistentVolumeClaim: {claimName: cache}}
+Y
+echo outside > "$WORK/outside"
+await 90 in_pod "echo first > /a/word; echo x > /cache/x; ln -s $WORK/outside /a/link; mkdir -m 2750 /a/dir; chown 7:8 /a/dir
+    echo x > /a/dir/file; chmod 4604 /a/dir/file; ln /a/dir/file /a/twin; truncate -s 20M /a/sparse; mkfifo /a/pipe; chmod 751 /a"
+volume_of() { ctl get pvc -n "${NS:-shop}" "$1" -o 'jsonpath={.spec.volumeName}'; }
+VOLUME=$(volume_of a)
+python3 -c 'import os, sys; os.setxattr(sys.argv[1], "user.colour", b"blue")' "$WORK/w1/data/volumes/$VOLUME/word"
+facts() { in_pod 'cd /a; stat -c "%N %a %u:%g %h %F" . dir dir/file link pipe; stat -c "%s %b" sparse'; }
+facts > "$WORK/facts"
+is_whole() { in_pod "grep -x '[01]' /tmp/gap; grep -x $1 /a/word; [ \$(wc -l < /b/lines) -gt 9 -a \$PASSWORD = sesame ]"; } # WORD
+
+# ---- backups ------------------------------------------------------------------------------------------------------
+check_text "status names the volumes without a backup" 'volumes: +2 in no backup: shop/[ab], shop/[ab]$' "$(t m1 status)"
+settings
+check_text "the location needs a password" 'needs a password.*backup.env' "$(t m1 backup)"
+echo "export RESTIC_PASSWORD='open sesame'" > "$WORK/m1/config/backup.env"
+check_text "both claims of the pod are copied" 'shop/[ab]: copied, frozen for.*shop/[ab]: copied.*verified' "$(t m1 backup | tee "$WORK/backup.out" | xargs)"
+check_text "status says how old and how near the copies are" '2 in a backup, at most .* old; the backup of 2 is on the same machine$' "$(t m1 status)"
+snapshots() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" snapshots --json "$@"; }
+RESTIC_PASSWORD=$(printf %s "volumes/$VOLUME" | openssl dgst -sha256 -hmac 'open sesame' -r | cut -d ' ' -f 1); export RESTIC_PASSWORD
+check "the derived password opens the volume's repository" snapshots
+check_text "but not that of the cluster" 'wrong password' "$(restic --no-cache -r "$WORK/nas/cluster" snapshots 2>&1)"
+BETWEEN=$(date -u +%FT%TZ); wait_s 1
+
+# ---- a freeze always ends -------------------------------------------------------------------------------------------
+writes() { in_pod 'n=$(wc -l < /a/lines); sleep 0.2; [ $(wc -l < /a/lines) -gt $n ]'; }
+touch "$WORK/hang"
+settings 'backupFreezeTime: 9s'
+check_text "past the time limit the copy fails" 'longer than its pods may be frozen' "$(t m1 backup)"
+check "and the pod runs on" writes
+check_text "status shows the failure" 'last copy of shop/. failed' "$(t m1 status)"
+settings
+hang() { rm -f "$WORK/hangs"; t m1 backup > /dev/null & JOBS+=($!); await 60 test -e "$WORK/hangs"; }
+lines() { wc -l < "$WORK/w1/data/volumes/$VOLUME/lines"; }
+has_thawed() { [ "$(lines)" -gt "$frozen_at" ]; }
+hang; frozen_at=$(lines); on w1 pkill -KILL -x 'troupe.*|exe'
+check "the pod thaws when Troupe is killed" until_true 10 has_thawed
+await 30 t w1 up -d; await 60 writes
+hang; frozen_at=$(lines); on w1 pkill -KILL -f 'upgrade-step'
+check "and when its guard is killed, too" until_true 10 has_thawed
+rm "$WORK/hang"
+check_text "no probe has killed it" '^0$' "$(ctl get pods -n shop -o 'jsonpath={.items[*].status.containerStatuses[*].restartCount}')"
+
+POD=$(ctl get pods -n shop -o name)
+ctl annotate -n shop "$POD" 'troupe.io/before-backup=echo second > /a/word' 'troupe.io/after-backup=echo later > /a/word' > /dev/null
+check_text "a pod with commands is not frozen" 'copied, frozen for 0 ms' "$(t m1 backup)"
+check "and its second command runs" in_pod 'grep -x later /a/word'
+check_text "only whole copies are left" '^2 2$' "$(snapshots | jq length) $(snapshots --tag whole | jq length)"
+
+# ---- restores in the running cluster ----------------------------------------------------------------------------------
+check_text "a claim in use is not overwritten" 'uses the claim' "$(t m1 restore --only shop/a --yes)"
+check "a namespace comes back under another name, on another node" t m1 restore --only shop --as copy --to w2 --before "$BETWEEN" --yes
+NS=copy check "both claims are of one moment" until_true 90 is_whole first
+NS=copy check "owners, modes, links and holes are the same" diff "$WORK/facts" <(NS=copy facts)
+check_text "and extended attributes" blue "$(python3 -c 'import os, sys; print(os.getxattr(sys.argv[1], "user.colour"))' "$WORK/w2/data/volumes/$(NS=copy volume_of a)/word")"
+NS=copy check "a claim that has opted out is empty" in_pod 'test ! -e /cache/x'
+ctl scale -n copy deployment/ledger --replicas=0 > /dev/null
+await 60 prints_no_line ledger ctl get pods -n copy
+check_text "replacing data is asked for" 'REPLACED.*nothing was changed' "$(t m1 restore --only shop/a --as copy/a < /dev/null | xargs)"
+check "a claim gets the newest copy" until_true 30 t m1 restore --only shop/a --as copy/a --yes
+check "which has what the first command wrote" grep -x second "$WORK/w2/data/volumes/$(NS=copy volume_of a)/word"
+ctl delete namespace copy --wait=false > /dev/null
+
+# ---- all machines are lost --------------------------------------------------------------------------------------------
+for h in m1 w1 w2; do end_host $h; done
+host_add new 21; host_add w3 22; images; lab_kubelet w3; lab_kubelet new
+export RESTIC_PASSWORD='open sesame'
+t new restore --location "$WORK/nas" --before "$BETWEEN" --node-ip "${IP_OF[new]}" --yes > "$WORK/restore.out" &
+restore=$!; JOBS+=("$restore")
+await 90 grep 'Waiting for node w1' "$WORK/restore.out"
+# shellcheck disable=SC2034
+CTL_HOST=new
+ctl delete machine w1 --timeout=60s > /dev/null
+# shellcheck disable=SC2046
+check "an empty worker joins under the old name" t w3 join $(join_line < "$WORK/restore.out" | head -n 1) --node w1 --node-ip "${IP_OF[w3]}"
+check "the restore fetches its volumes" until_true 90 grep -c 'shop/b: restored on w1' "$WORK/restore.out"
+check "the pod goes on with them" until_true 120 is_whole first
+check_text "a second fetch overwrites nothing" 'shop/a: w1 has its folder' "$(t new restore --volumes)"

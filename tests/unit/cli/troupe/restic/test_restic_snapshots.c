@@ -1,0 +1,30 @@
+// Which snapshots are forgotten when a new one has become whole.
+#include "cli/troupe/restic/restic_snapshots.h"
+#include "support/leaks.h"
+
+static void expect_expired(restic_retention_t keep, const char *wanted) {
+    restic_snapshot_t all[] = {{.id = "draft", .host = "a"},
+                               {.id = "3", .host = "a", .is_whole = true},
+                               {.id = "other", .host = "b", .is_whole = true},
+                               {.id = "other-draft", .host = "b"},
+                               {.id = "2", .host = "a", .is_whole = true},
+                               {.id = "1", .host = "a", .is_whole = true}};
+    arena_t arena = {0};
+    text_t ids = {.arena = &arena};
+    const restic_snapshots_t before = {.at = all, .len = LENGTH_OF(all)};
+    for (const char **at = restic_snapshots_expired(&arena, before, "a", keep); *at; at++)
+        text_addf(&ids, "%s ", *at);
+    cr_expect_str_eq(text_str(&ids), wanted);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(restic_snapshots, drafts_and_the_oldest_of_the_same_host_go)
+{
+    expect_expired((restic_retention_t){.count = 4}, "draft ");
+    expect_expired((restic_retention_t){.count = 2}, "draft 2 1 ");
+    expect_expired((restic_retention_t){.count = 1}, "draft 3 2 1 ");
+}
+
+Test(restic_snapshots, without_a_setting_only_one_goes)
+{ expect_expired((restic_retention_t){.count = 2, .is_default = true}, "draft 1 "); }
