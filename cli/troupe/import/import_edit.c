@@ -9,7 +9,7 @@
     "awsElasticBlockStore azureDisk azureFile cephfs cinder fc flexVolume flocker "          \
     "gcePersistentDisk gitRepo glusterfs iscsi photonPersistentDisk portworxVolume quobyte " \
     "rbd scaleIO storageos vsphereVolume"
-#define K3S_CHARTS "/static/charts/"
+#define K3S_CHARTS       "/static/charts/"
 #define K3S_SERVES_LABEL "svccontroller.k3s.cattle.io/enablelb"
 
 typedef struct {
