@@ -38,7 +38,7 @@ static const char *image_of(controller_t *c) {
     const record_t *r = informer_get(controller_cache(c, CONFIGMAPS), NETWORK_SETTINGS_NAMESPACE,
                                      NETWORK_SETTINGS_NAME);
     const Core__ConfigMap *map = r ? RECORD_AS(Core__ConfigMap, r) : NULL;
-    return network_settings_of(map).has_helm
+    return map && network_settings_of(map).has_helm
                ? str_entry_find(map->data, map->n_data, HELM_IMAGE_KEY)
                : NULL;
 }

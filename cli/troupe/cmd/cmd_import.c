@@ -149,7 +149,7 @@ static void print_stop(const import_plan_t *plan) {
 static bool refresh_export(const import_args_t *a, const source_api_t *api, int64_t *next_read_ms) {
     CLEANUP(arena_done) arena_t arena = {0};
     https_answer_t answer;
-    node_t *export;
+    node_t *export = NULL;
     why_t why;
     int64_t start_ms = clock_monotonic_ms();
     err_t err = https_call(&api->client, "/version", NULL, &answer, NULL);
@@ -252,7 +252,7 @@ static err_t start(arena_t *arena, const import_args_t *a, why_t *why) {
 static err_t load(const import_args_t *a, size_t lost_before, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     import_plan_t plan;
-    node_t *export;
+    node_t *export = NULL;
     err_t err = load_export(&arena, a, &export, why);
     if (err) return err;
     import_plan_init(&plan, &arena, &a->ops.vars, export);

@@ -66,8 +66,8 @@ bool import_node_is_of_k3s(const import_object_t *node) {
 }
 
 bool import_node_is_master(const import_object_t *node) {
-    return node_get(import_node_at(node->tree, "metadata.labels"),
-                    "node-role.kubernetes.io/control-plane");
+    return node && node_get(import_node_at(node->tree, "metadata.labels"),
+                            "node-role.kubernetes.io/control-plane");
 }
 
 const char *import_node_address(const import_object_t *node) {

@@ -129,7 +129,7 @@ static err_t list(source_reader_t *r, const char *version, const char *plural, c
         arena_printf(r->arena, "/%s/%s/%s", strchr(version, '/') ? "apis" : "api", version, plural);
     const char *next = "";
     for (int limit = PAGE_LEN;;) {
-        node_t *page;
+        node_t *page = NULL;
         err_t err =
             get(r, arena_printf(r->arena, "%s%s", path, page_query(r, limit, next)), &page, why);
         if (err == ERR_TOO_LARGE && limit == PAGE_LEN) {
@@ -177,7 +177,7 @@ static bool is_stored(const node_t *resource) {
 }
 
 static err_t list_version(source_reader_t *r, const char *group, const char *version, why_t *why) {
-    node_t *found;
+    node_t *found = NULL;
     err_t err =
         get(r, arena_printf(r->arena, "/%s/%s", *group ? "apis" : "api", version), &found, why);
     for (const node_t *n = err ? NULL : import_first_at(found, "resources"); n && !err;
@@ -191,7 +191,7 @@ static err_t list_version(source_reader_t *r, const char *group, const char *ver
 
 // A group lists its preferred version first.
 static err_t list_groups(source_reader_t *r, why_t *why) {
-    node_t *found;
+    node_t *found = NULL;
     err_t err = list_version(r, "", "v1", why);
     if (!err) err = get(r, "/apis", &found, why);
     for (const node_t *g = err ? NULL : import_first_at(found, "groups"); g && !err; g = g->next) {

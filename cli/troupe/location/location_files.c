@@ -63,5 +63,5 @@ err_t location_files_get(const location_t *l, const char *id, int *ret_fd, why_t
     if (err) return err;
     *ret_fd = restic.output_fd = memfd_create(FILE_NAME, 0); // age reads it by its path
     if (*ret_fd < 0) return why_errno(why, errno, "make a file in memory");
-    return restic_run(&restic, RESTIC_WORDS("dump", "--no-lock", id, "/" FILE_NAME), NULL, why);
+    return restic_run(&restic, RESTIC_WORDS("dump", "--no-lock", id, FILE_NAME), NULL, why);
 }

@@ -31,7 +31,7 @@ static err_t download(const volume_step_t *step, const node_t *volume, const cha
                       const char *folder, why_t *why) {
     const restic_t restic = volume_step_restic(step, volume);
     int64_t bytes = volume_step_number(volume, "bytes");
-    const char *files = folder;
+    const char *files = folder, *only = "/" VOLUME_STAGE;
     err_t err = volume_stage_enter(step->arena, step->vars, why);
     if (!err) err = fs_make_dirs(folder, 0755, why);
     if (!err && bytes) err = volume_stage_mount_sized(step->arena, folder, bytes, &files, why);
@@ -39,7 +39,7 @@ static err_t download(const volume_step_t *step, const node_t *volume, const cha
     if (!err && id)
         err = restic_run(&restic,
                          RESTIC_WORDS("restore", id, "--no-lock", "--verify", "--target", ".",
-                                      "--include", "/" VOLUME_STAGE),
+                                      "--include", only),
                          NULL, why);
     if (!err && !id && chmod(VOLUME_STAGE, 0777)) err = why_errno(why, errno, "%s", files);
     if (!err) volume_stage_dig_holes();

@@ -14,8 +14,11 @@ lab_cluster 2
 t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST WORD…
 settings() { echo "{backupInterval: 0s, backupKeep: 9, backupLocation: $WORK/nas, ${1:-}}" > "$WORK/m1/config/config.yaml"; }
 in_pod() { ctl exec -n "${NS:-shop}" deployment/ledger -- sh -ec "$1"; }
-claim() { echo "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1, annotations: {${3:-}}},
-    spec: {storageClassName: $2, accessModes: [ReadWriteOnce], resources: {requests: {storage: 32Mi}}}}"$'\n---'; } # NAME CLASS [ANNOTATIONS]
+claim() { # NAME CLASS [ANNOTATIONS]
+    echo "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1, annotations: {${3:-}}},
+        spec: {storageClassName: $2, accessModes: [ReadWriteOnce], resources: {requests: {storage: 32Mi}}}}"
+    echo ---
+}
 
 ctl create namespace shop > /dev/null
 ctl create secret generic -n shop login --from-literal=password=sesame > /dev/null
