@@ -269,15 +269,18 @@ keep_logs() {
 . "$here/tests/e2e/agreement.sh"
 cgroups_of_lab() { find /sys/fs/cgroup -depth -type d -path "*/$LAB-*" 2> /dev/null; }
 lab_done() {
-    local code=$? h
+    local code=$? h job shell=$BASHPID
     [ "$FAILURES$code" != 00 ] || check_agreement
     trap '' PIPE INT TERM # the clean-up ends also without a reader of its output
-    [ ${#JOBS[@]} -gt 0 ] && kill "${JOBS[@]}" 2> /dev/null
+    # The number of a job or a host that has ended may belong to another process by now.
+    for job in "${JOBS[@]}"; do grep -qsx "PPid:.$shell" "/proc/$job/status" && kill "$job" 2> /dev/null; done
     [ ! -e "$WORK/fatal" ] || not_ok "$(head -n 1 "$WORK/fatal")"
     switches_end
     [ "$FAILURES$code" = 00 ] || keep_logs
     if [ -n "$KEEP" ]; then note "kept: $WORK, namespaces $LAB-*"; exit "$code"; fi
-    for h in "${HOSTS[@]}"; do [ -n "${INIT_PID[$h]:-}" ] && kill -9 "${INIT_PID[$h]}" 2> /dev/null; done
+    for h in "${HOSTS[@]}"; do
+        if [ "/proc/${INIT_PID[$h]:-0}/ns/net" -ef "/run/netns/$LAB-$h" ]; then kill -9 "${INIT_PID[$h]}"; else INIT_PID[$h]=; fi
+    done
     for h in "${HOSTS[@]}"; do [ -z "${INIT_PID[$h]:-}" ] || await_power_off "$h"; done
     grep -o "$WORK[^ ]*" /proc/self/mounts | sort -r | while read -r m; do umount -l "$m" 2> /dev/null; done
     for h in 1 2 3; do cgroups_of_lab | xargs -r -d '\n' rmdir 2> /dev/null; done
