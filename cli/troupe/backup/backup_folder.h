@@ -9,7 +9,11 @@
 #include "store/lineage.h"
 
 // This file of the data folder exists until the hook and the location have the last backup.
-#define BACKUP_HOOK_DUE "last-backup.hook-due"
+#define BACKUP_HOOK_DUE        "last-backup.hook-due"
+// This one exists from a restore on an empty machine until a backup is typed. That cluster may be a
+// trial, whose scheduled backups would replace those of the real one in the location.
+#define BACKUP_LOCATION_HELD   "last-backup.location-held"
+#define BACKUP_LOCATION_ADVICE "Unless this cluster is a trial, type: sudo troupe backup"
 
 typedef struct {
     const char *path;

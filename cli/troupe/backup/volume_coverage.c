@@ -9,7 +9,9 @@ enum { NAMED_MAX = 3 };
 bool volume_coverage_wants(const Core__PersistentVolume *volume,
                            const Core__PersistentVolumeClaim *claim) {
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
-    if (!volume->spec->claimref || !source || volume->metadata->deletiontimestamp ||
+    // A deleted volume stays in use as long as it has its claim.
+    bool is_bound = volume->status && streq(or_empty(volume->status->phase), "Bound");
+    if (!volume->spec->claimref || !source || (volume->metadata->deletiontimestamp && !is_bound) ||
         (claim && streq(or_empty(object_annotation(&claim->base, BACKUP_OPT_OUT_KEY)), "false")))
         return false;
     return volume_local_folder(volume)

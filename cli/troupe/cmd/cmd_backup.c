@@ -43,6 +43,7 @@ typedef struct {
     bool is_scheduled, repeats_hook;
     backup_config_t config;
     const char *path;
+    bool is_last; // `troupe status` shows this file as the last backup
     snapshot_content_t content;
 } backup_job_t;
 
@@ -200,11 +201,18 @@ static err_t open_location(const backup_job_t *job, location_t *ret, why_t *why)
     return err;
 }
 
+static const char *held_mark(const backup_job_t *job) {
+    return arena_printf(job->arena, "%s/" BACKUP_LOCATION_HELD, job->ops->vars.data);
+}
+
 static err_t store_in_location(const backup_job_t *job, why_t *why) {
     const restic_retention_t keep = {.count = job->config.keep,
                                      .is_default = !job->config.has_keep};
     location_t location;
-    err_t err = open_location(job, &location, why);
+    err_t err = fs_is_missing(held_mark(job))
+                    ? open_location(job, &location, why)
+                    : why_set(why, ERR_CONFLICT,
+                              "this machine was restored. " BACKUP_LOCATION_ADVICE);
     if (!err) err = location_files_put(&location, job->path, keep, why);
     return err ? why_wrap(why, err, "%s is written, but is not in backupLocation", job->path)
                : ERR_OK;
@@ -298,6 +306,8 @@ static err_t write_into_folder(backup_job_t *job, why_t *why) {
         err = backup_label(job->path, job->content.header.cluster_id, why);
     if (!err) err = backup_set_last(&job->ops->vars, job->path, why);
     if (err) return err;
+    job->is_last = true;
+    if (!job->is_scheduled) (void)unlink(held_mark(job));
     const lineage_t own = own_lineage(job);
     backup_retain(backup_list(job->arena, c->dir, node, now_ms), &own, c, job->path);
     err = send_away(job, why);
@@ -374,7 +384,7 @@ err_t cmd_backup(int argc, char **argv, why_t *why) {
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (err) return err;
     err = back_up(&job, named, why);
-    if (flags.is_scheduled || (!err && !named)) record_outcome(&job, err, why);
+    if (flags.is_scheduled || job.is_last) record_outcome(&job, err, why);
     if (err || flags.repeats_hook) return err;
     const char *result =
         arena_printf(&arena, "%s: %llu keys and %zu files, %s, verified", job.path,

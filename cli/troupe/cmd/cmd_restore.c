@@ -13,6 +13,7 @@
 #include "cli/troupe/backup/backup_age.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/backup/backup_files.h"
+#include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/backup_keys.h"
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/backup_secrets.h"
@@ -276,7 +277,9 @@ static err_t write_store(const restore_job_t *job, why_t *why) {
 static err_t write_machine(const restore_job_t *job, why_t *why) {
     const Store__SnapshotChunk *files = &job->content.machine;
     const topology_vars_t *vars = &job->ops->vars;
+    const char *held = arena_printf(job->arena, "%s/" BACKUP_LOCATION_HELD, vars->data);
     err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
+    if (!err && !job->successor.is_own_backup) err = fs_replace(held, "", 0, 0600, why);
     if (!err) err = write_store(job, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "config/", why);
     if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_FLAGS_FILE, why);
@@ -285,6 +288,14 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     if (!err) err = backup_files_merge_keys(job->arena, files, job->topology, vars, why);
     if (!err) err = follow_address(job, why);
     return err ? err : last_start_save(&(last_start_t){job->topology, *vars}, why);
+}
+
+static void print_location_advice(const restore_job_t *job) {
+    const topology_vars_t *vars = &job->ops->vars;
+    backup_config_t config;
+    if (!fs_is_missing(arena_printf(job->arena, "%s/" BACKUP_LOCATION_HELD, vars->data)) &&
+        !backup_config_read(job->arena, vars, &config, NULL) && !is_empty(config.location))
+        puts("\nNo backup goes to backupLocation yet. " BACKUP_LOCATION_ADVICE);
 }
 
 static err_t restore(const restore_job_t *job, why_t *why) {
@@ -304,6 +315,7 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     close_fdp(&lock);
     if (!err) err = successor_start(s, job->topology, why);
     if (!err) print_key_advice(job);
+    if (!err) print_location_advice(job);
     return err;
 }
 
@@ -380,7 +392,7 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
 }
 
 // ---- from the location --------------------------------------------------------------------------
-static err_t read_order(restore_flags_t *flags, const char *path, why_t *why) {
+static err_t read_order(arena_t *arena, restore_flags_t *flags, const char *path, why_t *why) {
     location_order_t *order = &flags->order;
     bool is_partial = order->part || flags->only_volumes;
     int64_t seconds = INT64_MAX / 1000 - 1;
@@ -398,6 +410,9 @@ static err_t read_order(restore_flags_t *flags, const char *path, why_t *why) {
     order->before_ms = seconds * 1000 + 999;
     order->identity = flags->identity;
     order->ops = &flags->ops;
+    order->repeat = arena_printf(arena, "%s%s%s%s", flags->location ? " --location " : "",
+                                 or_empty(flags->location), flags->before ? " --before " : "",
+                                 or_empty(flags->before));
     return ERR_OK;
 }
 
@@ -442,7 +457,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
             options);
     const char *typed_node = flags.ops.vars.node;
     CLEANUP(close_fdp) int fetched = -1, plain = -1;
-    err = read_order(&flags, job.path, why);
+    err = read_order(&arena, &flags, job.path, why);
     if (!err) err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (!err && (flags.order.part || flags.only_volumes))
         return store_result(job.ops, restore_in_cluster(&arena, &flags, why), why);

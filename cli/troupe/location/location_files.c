@@ -42,7 +42,8 @@ err_t location_files_put(const location_t *l, const char *path, restic_retention
         restic_snapshots_add(&reading, l->vars->node,
                              RESTIC_WORDS("--stdin", "--stdin-filename", FILE_NAME, "--tag", label),
                              &id, why);
-    return err ? err : restic_snapshots_keep(&restic, l->vars->node, id, keep, why);
+    if (!err) err = restic_snapshots_finish(&restic, id, &all, why);
+    return err ? err : restic_snapshots_prune(&restic, l->vars->node, all, keep, why);
 }
 
 err_t location_files_list(const location_t *l, int64_t before_ms, restic_snapshots_t *ret,

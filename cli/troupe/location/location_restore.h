@@ -10,6 +10,7 @@ typedef struct {
     const char *identity;  // for encrypted files; may be NULL
     const char *part;      // "NAMESPACE" or "NAMESPACE/CLAIM"
     const char *as, *node; // may be NULL
+    const char *repeat;    // the options that --volumes needs to fetch the same copies
 } location_order_t;
 
 // Fetches each volume whose folder is missing on its node. It waits for nodes that are not Ready.

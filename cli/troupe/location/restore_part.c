@@ -13,8 +13,12 @@
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/clock.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/rfc3339.h"
+#include "runtime/retry/wait.h"
+
+enum { POLL_MS = 100, BIND_MS = 60 * 1000 };
 
 typedef struct {
     backup_object_t object;
@@ -174,7 +178,11 @@ static err_t confirm(const part_restore_t *p, why_t *why) {
                p->old.unreadable.at);
     return store_confirm(
         p->order->ops,
-        arena_printf(p->arena, "The backup is of %s.", rfc3339_of_ms(p->made_ms, time)), why);
+        arena_printf(
+            p->arena,
+            "The objects are of %s. The data of a claim are older if its copy failed then.",
+            rfc3339_of_ms(p->made_ms, time)),
+        why);
 }
 
 // ---- acting -------------------------------------------------------------------------------------
@@ -204,11 +212,35 @@ static err_t make_namespace(const part_restore_t *p, const char **ret_uid, why_t
                    p->new_ns);
 }
 
+// Backups leave out a volume that no pod has used, but this one has data.
+static err_t mark_used(const part_restore_t *p, const char *name, const char *node, why_t *why) {
+    const kind_t *claims = &persistentvolumeclaim_kind;
+    err_t err = admin_patch_in(
+        p->client, p->arena, claims, p->new_ns, name,
+        json_printf(p->arena, "{'metadata':{'annotations':{'" ANNOTATION_SELECTED_NODE "':'%s'}}}",
+                    node),
+        why);
+    for (int64_t end_ms = clock_monotonic_ms() + BIND_MS; !err && wait_until(end_ms, POLL_MS);) {
+        void *claim;
+        err = admin_get(p->client, p->arena, claims, p->new_ns, name, &claim, why);
+        const char *volume = err ? NULL : ((Core__PersistentVolumeClaim *)claim)->spec->volumename;
+        if (!is_empty(volume))
+            return admin_patch(p->client, p->arena, &persistentvolume_kind, volume,
+                               json_printf(p->arena,
+                                           "{'metadata':{'annotations':{'" ANNOTATION_FOLDER_USED
+                                           "':'yes'}}}"),
+                               why);
+    }
+    return err ? err
+               : why_set(why, ERR_TIMEOUT, "claim %s gets no volume; see `troupectl events -n %s`",
+                         name, p->new_ns);
+}
+
 static err_t fetch(const part_restore_t *p, const revived_object_t *r, const char *namespace_uid,
                    why_t *why) {
     const location_t *l = p->location;
-    const char *claim =
-        arena_printf(p->arena, "%s/%s", p->new_ns, object_meta_read(r->object.message)->name);
+    const char *name = object_meta_read(r->object.message)->name;
+    const char *claim = arena_printf(p->arena, "%s/%s", p->new_ns, name);
     node_t *request = location_request(l);
     const char *time;
     node_put(p->arena, request, "volume", location_volume(l, r->copied, claim));
@@ -217,7 +249,8 @@ static err_t fetch(const part_restore_t *p, const revived_object_t *r, const cha
     err_t err = location_call(l, r->node, VOLUME_FETCH_STEP, request, &time, why);
     if (err) return why_wrap(why, err, "%s", claim);
     printf("%s: restored on %s, as of %s\n", claim, r->node, time);
-    return r->exists ? ERR_OK : create(p, &r->object, why);
+    if (!r->exists) err = create(p, &r->object, why);
+    return err ? err : mark_used(p, name, r->node, why);
 }
 
 // No workload starts while something that it may need, such as a policy, is missing.

@@ -47,7 +47,8 @@ static size_t fetch_all(const location_t *l, const location_order_t *order,
     return failed;
 }
 
-static void print_wait(const covered_volume_t *v, const admin_list_t *nodes) {
+static void print_wait(const location_order_t *order, const covered_volume_t *v,
+                       const admin_list_t *nodes) {
     const Core__Node *node = location_node_of(v->volume, nodes);
     if (node)
         printf("\nWaiting for node %1$s, which has %2$s. If that machine is lost, type `troupectl "
@@ -57,7 +58,7 @@ static void print_wait(const covered_volume_t *v, const admin_list_t *nodes) {
     else
         printf("\nWaiting for the deleted node of %s; `troupectl describe pv %s` has its name.\n",
                v->claim, v->volume->metadata->name);
-    puts("You may end this, and later type: sudo troupe restore --volumes");
+    printf("You may end this, and later type: sudo troupe restore --volumes%s\n", order->repeat);
 }
 
 err_t location_restore_volumes(const location_t *l, const location_order_t *order, why_t *why) {
@@ -74,7 +75,7 @@ err_t location_restore_volumes(const location_t *l, const location_order_t *orde
         admin_list_t nodes;
         err = admin_list(client, &round, &node_kind, NULL, "", &nodes, why);
         if (!err) failed += fetch_all(l, order, &nodes, &left);
-        if (!err && left.len && left.len != told) print_wait(left.at, &nodes);
+        if (!err && left.len && left.len != told) print_wait(order, left.at, &nodes);
         told = left.len;
         fflush(stdout);
         if (left.len) wait_for(POLL_MS);
@@ -82,6 +83,6 @@ err_t location_restore_volumes(const location_t *l, const location_order_t *orde
     if (err || !failed) return err;
     return why_set(why, ERR_IO,
                    "volumes that are not restored: %zu. Remove the cause, and type: sudo troupe "
-                   "restore --volumes",
-                   failed);
+                   "restore --volumes%s",
+                   failed, order->repeat);
 }

@@ -20,7 +20,7 @@ enum {
     STALL_BYTES = 64 << 10, // retries of a request read less
     PROGRESS_MS = 5 * 1000,
     POLL_MS = 200,
-    ERRORS_MAX_BYTES = 64 << 10,
+    ERRORS_MAX_BYTES = 4 << 20,
     NICENESS = 10,
     IO_PRIORITY_LOW = 2 << 13 | 7, // the last level of the class "best effort"
     EXIT_INCOMPLETE = 3,
@@ -40,7 +40,8 @@ static void drop_repeated(arena_t *arena, restic_strings_t *all) {
 
 static restic_strings_t environment_of(const restic_t *r) {
     static const char *const own[] = {"RESTIC_PASSWORD_FILE=", "RESTIC_PASSWORD_COMMAND=",
-                                      "RESTIC_REPOSITORY_FILE=", "RESTIC_PROGRESS_FPS=0.2"};
+                                      "RESTIC_REPOSITORY_FILE=", "RESTIC_PROGRESS_FPS=0.2",
+                                      "TZ=UTC"};
     static const char *const defaults[] = {"GOMEMLIMIT=256MiB", "GOGC=50", "GOMAXPROCS=2"};
     restic_strings_t all = {0};
     vec_push(&all, arena_printf(r->arena, "RESTIC_REPOSITORY=%s", r->repository));
@@ -151,11 +152,27 @@ static err_t start_child(const restic_t *r, const char *const *words, restic_chi
     return err;
 }
 
-// The cause comes last if restic has given up, and first otherwise.
+// The cause comes last if restic has given up, and first if it has only counted the errors.
 static const char *cause_of(arena_t *arena, const text_t *errors) {
     const char *fatal = strstr(text_str(errors), "Fatal: ");
+    if (fatal && has_prefix(fatal, "Fatal: There were ")) fatal = NULL;
     const char *line = fatal ? fatal + strlen("Fatal: ") : text_str(errors);
     return arena_strndup(arena, line, strcspn(line, "\n"));
+}
+
+// Restic 0.14 prints some errors without their cause, so the file itself is checked.
+static bool lacks_only_deleted_files(arena_t *arena, const text_t *errors) {
+    size_t deleted = 0;
+    char *rest = arena_strdup(arena, text_str(errors));
+    for (const char *line; (line = strsep(&rest, "\n"));) {
+        node_t *error;
+        if (*line != '{' || node_parse_json(arena, line, strlen(line), SIZE_MAX, &error, NULL))
+            continue;
+        const char *item = node_get_str(error, "item");
+        if (item && !strstr(line, "\"Err\":2}") && !fs_is_missing(item)) return false;
+        deleted += item != NULL;
+    }
+    return deleted && errors->len < ERRORS_MAX_BYTES;
 }
 
 err_t restic_run(const restic_t *r, const char *const *words, const char **ret_output, why_t *why) {
@@ -168,6 +185,7 @@ err_t restic_run(const restic_t *r, const char *const *words, const char **ret_o
     if (ret_output) *ret_output = text_str(&child.texts[0]);
     if (problem) return why_set(why, ERR_TIMEOUT, "restic %s: %s. %.300s", *words, problem, cause);
     if (!code) return ERR_OK;
-    return why_set(why, code == EXIT_INCOMPLETE ? ERR_NOT_FOUND : ERR_IO, "restic %s: %.300s",
-                   *words, code < 0 ? "it was killed; the machine may lack memory" : cause);
+    bool is_usable = code == EXIT_INCOMPLETE && lacks_only_deleted_files(r->arena, &child.texts[1]);
+    return why_set(why, is_usable ? ERR_NOT_FOUND : ERR_IO, "restic %s: %.300s", *words,
+                   code < 0 ? "it was killed; the machine may lack memory" : cause);
 }

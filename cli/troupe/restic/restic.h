@@ -18,7 +18,8 @@ typedef struct {
     int input_fd, output_fd; // 0: none, and the output is returned
 } restic_t;
 
-// `words` end with NULL. ERR_TIMEOUT: it was killed. ERR_NOT_FOUND: a backup lacks some files.
+// `words` end with NULL. ERR_TIMEOUT: it was killed. ERR_NOT_FOUND: a backup lacks only
+// files that were deleted meanwhile.
 err_t restic_run(const restic_t *r, const char *const *words, const char **ret_output,
                  why_t *why) MUST_USE;
 #define RESTIC_WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})

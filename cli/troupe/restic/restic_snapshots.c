@@ -93,19 +93,26 @@ const char **restic_snapshots_expired(arena_t *arena, restic_snapshots_t before,
 }
 
 // The tag gives the snapshot a new id, so the list is read before.
-err_t restic_snapshots_keep(const restic_t *r, const char *host, const char *id,
-                            restic_retention_t keep, why_t *why) {
-    restic_snapshots_t before;
-    err_t err = restic_snapshots_list(r, &before, why);
-    if (!err) err = restic_run(r, RESTIC_WORDS("tag", "--add", WHOLE, id), NULL, why);
-    if (err) return err;
+err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshots_t *ret_others,
+                              why_t *why) {
+    restic_snapshots_t all = {0};
+    err_t err = restic_snapshots_list(r, &all, why);
+    *ret_others = (restic_snapshots_t){.at = all.at};
+    for (size_t i = 0; i < all.len; i++)
+        if (!has_prefix(all.at[i].id, id)) ret_others->at[ret_others->len++] = all.at[i];
+    return err ? err : restic_run(r, RESTIC_WORDS("tag", "--add", WHOLE, id), NULL, why);
+}
+
+err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,
+                             restic_retention_t keep, why_t *why) {
     VEC(const char *) words = {0};
     vec_push(&words, "forget");
     vec_push(&words, "--prune");
-    for (const char **at = restic_snapshots_expired(r->arena, before, host, keep); *at; at++)
-        if (!has_prefix(*at, id)) vec_push(&words, *at);
+    for (const char **at = restic_snapshots_expired(r->arena, others, host, keep); *at; at++)
+        vec_push(&words, *at);
     vec_push(&words, NULL);
-    if (words.at[2]) err = restic_run(r, words.at, NULL, why);
+    err_t err = words.at[2] ? restic_run(r, words.at, NULL, why) : ERR_OK;
     vec_done(&words);
-    return err ? why_wrap(why, err, "the copy is made, but old ones stay") : ERR_OK;
+    return err ? why_wrap(why, err, "the repository may be damaged; examine it with `restic check`")
+               : ERR_OK;
 }

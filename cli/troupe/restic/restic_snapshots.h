@@ -29,9 +29,12 @@ err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *w
 // Runs `restic backup` with these further words, and returns the id of the draft.
 err_t restic_snapshots_add(const restic_t *r, const char *host, const char *const *words,
                            const char **ret_id, why_t *why) MUST_USE;
-// Makes the draft whole. Then it forgets the host's other drafts, and its snapshots beyond `keep`.
-err_t restic_snapshots_keep(const restic_t *r, const char *host, const char *id,
-                            restic_retention_t keep, why_t *why) MUST_USE;
+// Makes the draft whole, and returns the other snapshots.
+err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshots_t *ret_others,
+                              why_t *why) MUST_USE;
+// Forgets the host's drafts among `others`, and its snapshots beyond `keep`.
+err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,
+                             restic_retention_t keep, why_t *why) MUST_USE;
 
 // Returns the ids to forget of those that existed before a new whole one. Pure.
 const char **restic_snapshots_expired(arena_t *arena, restic_snapshots_t before, const char *host,

@@ -12,6 +12,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/str_list.h"
+#include "runtime/format/rfc3339.h"
 #include "runtime/io/needed_disks.h"
 #include "runtime/io/tree_remove.h"
 #include "runtime/linux/program.h"
@@ -25,6 +26,7 @@ typedef struct {
     restic_t restic;
     const char *name, *files, *clone;
     const char *id; // of the snapshot
+    restic_snapshots_t others;
 } copied_volume_t;
 
 typedef struct {
@@ -34,6 +36,7 @@ typedef struct {
     size_t len;
     const char *pods_cgroup, *copies;
     int64_t start_wall_ms, deadline_ms, frozen_ms;
+    int64_t moment_wall_ms; // the time of all snapshots, so that `--before` does not part them
 } volume_copier_t;
 
 #define EACH_VOLUME(c, v) \
@@ -120,6 +123,7 @@ static err_t while_frozen(volume_copier_t *c, err_t (*work)(volume_copier_t *, w
     add_pods(c, &uids);
     size_t len = uids.len;
     err_t err = pod_freeze_begin(&freeze, uids.at, len, why);
+    c->moment_wall_ms = clock_wall_ms();
     bool has_pods = freeze.pods.len;
     c->deadline_ms = has_pods ? freeze.deadline_ms : 0;
     if (!err) err = work(c, why);
@@ -141,11 +145,15 @@ static err_t while_frozen(volume_copier_t *c, err_t (*work)(volume_copier_t *, w
 static err_t run_restic(const volume_copier_t *c, copied_volume_t *v, const char *folder,
                         const char *option, why_t *why) {
     restic_t restic = v->restic;
+    char utc[TIME_TEXT_MAX];
+    rfc3339_of_ms(c->moment_wall_ms, utc);
+    const char *time = arena_printf(c->arena, "--time=%.10s %.8s.%03d", utc, strchr(utc, 'T') + 1,
+                                    (int)(c->moment_wall_ms % 1000));
     restic.deadline_ms = c->deadline_ms;
     err_t err = volume_stage_show(folder, why);
     return err ? err
-               : restic_snapshots_add(&restic, VOLUME_HOST, RESTIC_WORDS(VOLUME_STAGE, option),
-                                      &v->id, why);
+               : restic_snapshots_add(&restic, VOLUME_HOST,
+                                      RESTIC_WORDS(VOLUME_STAGE, time, option), &v->id, why);
 }
 
 static err_t clone_tree(const volume_copier_t *c, const char *from, const char *to, why_t *why) {
@@ -158,10 +166,14 @@ static err_t clone_tree(const volume_copier_t *c, const char *from, const char *
     return why_set(why, ERR_UNSUPPORTED, "%.200s", text_str(&errors));
 }
 
+static bool has_unfrozen_pods(const volume_copier_t *c) {
+    return !is_empty(node_get_str(c->step->request, "unfrozen"));
+}
+
 // Pods that are not frozen could put a link into the way of `cp`.
 static bool can_clone(const volume_copier_t *c) {
     const char *probe = arena_printf(c->arena, "%s/probe", c->copies);
-    bool can = is_empty(node_get_str(c->step->request, "unfrozen"));
+    bool can = !has_unfrozen_pods(c);
     for (size_t i = 0; can && i < c->len; i++)
         can = needed_disks_device(c->at[i].files) == needed_disks_device(c->copies);
     return can && !fs_write(probe, "x", 1, NULL) &&
@@ -191,9 +203,11 @@ static err_t copy_clones(volume_copier_t *c, why_t *why) {
 static err_t copy_differences(volume_copier_t *c, why_t *why) {
     err_t err = ERR_OK;
     EACH_VOLUME(c, v) {
+        v->id = NULL;
         err = volume_stage_show(v->files, why);
         if (!err && c->deadline_ms) err = volume_stage_mark_changed(c->start_wall_ms, why);
         if (!err) err = run_restic(c, v, v->files, NULL, why);
+        if (err == ERR_NOT_FOUND && has_unfrozen_pods(c) && !is_empty(v->id)) err = ERR_OK;
     }
     return err;
 }
@@ -202,7 +216,7 @@ static err_t copy_twice(volume_copier_t *c, why_t *why) {
     err_t err = ERR_OK;
     EACH_VOLUME(c, v) {
         err = run_restic(c, v, v->files, NULL, why);
-        if (err == ERR_NOT_FOUND && !is_empty(v->id)) err = ERR_OK; // files were deleted meanwhile
+        if (!is_empty(v->id)) err = ERR_OK; // the second pass reads the files that are missing
     }
     return err ? err : while_frozen(c, copy_differences, why);
 }
@@ -212,11 +226,13 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
     const restic_retention_t keep = {.count = volume_step_number(c->step->request, "keep"),
                                      .is_default =
                                          volume_step_number(c->step->request, "keepIsDefault")};
-    c->start_wall_ms = clock_wall_ms();
+    c->moment_wall_ms = c->start_wall_ms = clock_wall_ms();
     flush(c);
     err_t err = can_clone(c) ? copy_clones(c, why) : ERR_UNSUPPORTED;
     if (err == ERR_UNSUPPORTED) err = copy_twice(c, why);
-    EACH_VOLUME(c, v) err = restic_snapshots_keep(&v->restic, VOLUME_HOST, v->id, keep, why);
+    // All copies become whole first. Otherwise a failed prune would let a restore mix two backups.
+    EACH_VOLUME(c, v) err = restic_snapshots_finish(&v->restic, v->id, &v->others, why);
+    EACH_VOLUME(c, v) err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, keep, why);
     text_addf(c->step->answer, "frozen for %lld ms", (long long)c->frozen_ms);
     return err;
 }

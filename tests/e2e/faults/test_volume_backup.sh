@@ -67,6 +67,8 @@ is_whole() { in_pod "grep -x '[01]' /tmp/gap; grep -x $1 /a/word; [ \$(wc -l < /
 check_text "status names the volumes without a backup" 'volumes: +2 in no backup: shop/[ab], shop/[ab]$' "$(t m1 status)"
 settings
 check_text "the location needs a password" 'needs a password.*backup.env' "$(t m1 backup)"
+check_text "and status shows that failure" 'last backup failed: .*needs a password' "$(t m1 status)"
+ctl delete pv "$VOLUME" --wait=false > /dev/null # it stays in use
 echo "export RESTIC_PASSWORD='open sesame'" > "$WORK/m1/config/backup.env"
 check_text "both claims of the pod are copied" 'shop/[ab]: copied, frozen for.*shop/[ab]: copied.*verified' "$(t m1 backup | tee "$WORK/backup.out" | xargs)"
 check_text "status says how old and how near the copies are" '2 in a backup, at most .* old; the backup of 2 is on the same machine$' "$(t m1 status)"
@@ -100,10 +102,17 @@ ctl annotate -n shop "$POD" 'troupe.io/before-backup=echo second > /a/word' 'tro
 check_text "a pod with commands is not frozen" 'copied, frozen for 0 ms' "$(t m1 backup)"
 check "and its second command runs" in_pod 'grep -x later /a/word'
 check_text "only whole copies are left" '^2 2$' "$(snapshots | jq length) $(snapshots --tag whole | jq length)"
+ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=touch /tmp/locked; sleep 5' 'troupe.io/after-backup=rm /tmp/locked' > /dev/null
+on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe backup --data $WORK/m1/data" > /dev/null 2>&1 & JOBS+=($!)
+await 60 in_pod 'test -e /tmp/locked'; on m1 kill "$(< "$WORK/pid")"
+check "the second command also runs after an interruption" until_true 10 in_pod 'test ! -e /tmp/locked'
 
 # ---- restores in the running cluster ----------------------------------------------------------------------------------
 check_text "a claim in use is not overwritten" 'uses the claim' "$(t m1 restore --only shop/a --yes)"
-check "a namespace comes back under another name, on another node" t m1 restore --only shop --as copy --to w2 --before "$BETWEEN" --yes
+check "a claim comes back beside it" t m1 restore --only shop/b --as spare --yes
+check_text "and counts for backups although no pod has used it" 'in no backup: shop/spare' "$(t m1 status)"
+check_text "a namespace comes back under another name, on another node" 'a: restored on w2, as of ([^ ]+) copy/b: restored on w2, as of \1$' \
+    "$(t m1 restore --only shop --as copy --to w2 --before "$BETWEEN" --yes | grep -v '^# ' | xargs)"
 NS=copy check "both claims are of one moment" until_true 90 is_whole first
 NS=copy check "owners, modes, links and holes are the same" diff "$WORK/facts" <(NS=copy facts)
 check_text "and extended attributes" blue "$(python3 -c 'import os, sys; print(os.getxattr(sys.argv[1], "user.colour"))' "$WORK/w2/data/volumes/$(NS=copy volume_of a)/word")"
@@ -122,6 +131,7 @@ export RESTIC_PASSWORD='open sesame'
 t new restore --location "$WORK/nas" --before "$BETWEEN" --node-ip "${IP_OF[new]}" --yes > "$WORK/restore.out" &
 restore=$!; JOBS+=("$restore")
 await 90 grep 'Waiting for node w1' "$WORK/restore.out"
+check "the advice keeps the time" until_true 10 grep -e "restore --volumes .*--before $BETWEEN" "$WORK/restore.out"
 # shellcheck disable=SC2034
 CTL_HOST=new
 ctl delete machine w1 --timeout=60s > /dev/null
@@ -130,3 +140,6 @@ check "an empty worker joins under the old name" t w3 join $(join_line < "$WORK/
 check "the restore fetches its volumes" until_true 90 grep -c 'shop/b: restored on w1' "$WORK/restore.out"
 check "the pod goes on with them" until_true 120 is_whole first
 check_text "a second fetch overwrites nothing" 'shop/a: w1 has its folder' "$(t new restore --volumes)"
+check_text "a restored cluster sends no scheduled backup to the location" 'not in backupLocation.*trial' "$(t new backup --scheduled)"
+echo "RESTIC_PASSWORD=$RESTIC_PASSWORD" > "$WORK/new/config/backup.env"
+check_text "until one is typed" 'shop/a: copied' "$(t new backup)"
