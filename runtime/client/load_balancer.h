@@ -6,12 +6,12 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/client/informer.h"
 
-#define LOAD_BALANCER_CLASS        "troupe.io/load-balancer"
-#define LOAD_BALANCER_CONDITION    "troupe.io/LoadBalancer"
+#define LOAD_BALANCER_CLASS           "troupe.io/load-balancer"
+#define LOAD_BALANCER_CONDITION       "troupe.io/LoadBalancer"
 // Reasons with status True. The message of the second is the prefix and a node's name.
-#define LOAD_BALANCER_ON_NODES     "NodeAddresses"
-#define LOAD_BALANCER_ANNOUNCED    "Announced"
-#define LOAD_BALANCER_ANNOUNCED_BY "announced by node "
+#define LOAD_BALANCER_ON_NODES        "NodeAddresses"
+#define LOAD_BALANCER_ANNOUNCED       "Announced"
+#define LOAD_BALANCER_ANNOUNCED_BY    "announced by node "
 // The Service that has the setting ingressAddress.
 #define LOAD_BALANCER_OF_INGRESS_NAME "troupe-ingress"
 #define LOAD_BALANCER_OF_INGRESS      "kube-system/" LOAD_BALANCER_OF_INGRESS_NAME

@@ -47,7 +47,7 @@ typedef struct {
     map_t *verified; // the cache of jwt_verify_cached; NULL: none
     void *arg;
     int64_t now_wall_ms;
-    const char *issuer; // new tokens name it, as in token_claims_t
+    const char *issuer;         // new tokens name it, as in token_claims_t
     config_strings_t audiences; // of the API, beside TOKEN_ISSUER
 } tokens_t;
 

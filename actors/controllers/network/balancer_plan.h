@@ -31,7 +31,7 @@ typedef struct {
     // Returns true if the node has a ready endpoint of the service.
     bool (*has_endpoint)(void *arg, const Core__Service *service, const char *node);
     void *has_endpoint_arg;
-    const char *api_address; // the masters' virtual address; may be ""
+    const char *api_address;                  // the masters' virtual address; may be ""
     const Machines__Machine *const *machines; // a witness has an address, but no node
     size_t machines_len;
     int64_t now_wall_ms;

@@ -14,7 +14,7 @@
 #define HAPROXY_CERTIFICATES     "certificates" // a folder of ID.pem
 #define HAPROXY_SELF_SIGNED      "self-signed.pem"
 #define HAPROXY_SOCKET           "admin.sock"
-#define HAPROXY_ROOT             "root" // the folder that HAProxy sees as /
+#define HAPROXY_ROOT             "root"     // the folder that HAProxy sees as /
 #define HAPROXY_LOG_SOCKET       "log.sock" // in HAPROXY_ROOT
 
 enum { HAPROXY_OWN_ID = 65523 }; // Debian and systemd give it to no user

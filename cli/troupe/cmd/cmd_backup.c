@@ -209,10 +209,10 @@ static err_t store_in_location(const backup_job_t *job, why_t *why) {
     const restic_retention_t keep = {.count = job->config.keep,
                                      .is_default = !job->config.has_keep};
     location_t location;
-    err_t err = fs_is_missing(held_mark(job))
-                    ? open_location(job, &location, why)
-                    : why_set(why, ERR_CONFLICT,
-                              "this machine was restored. " BACKUP_LOCATION_ADVICE);
+    err_t err =
+        fs_is_missing(held_mark(job))
+            ? open_location(job, &location, why)
+            : why_set(why, ERR_CONFLICT, "this machine was restored. " BACKUP_LOCATION_ADVICE);
     if (!err) err = location_files_put(&location, job->path, keep, why);
     return err ? why_wrap(why, err, "%s is written, but is not in backupLocation", job->path)
                : ERR_OK;

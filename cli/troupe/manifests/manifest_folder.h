@@ -9,7 +9,7 @@ typedef struct {
     const char **names; // relative to the folder, sorted
     size_t len;
     const char *broken_link; // the path of a link to nothing; NULL: there is none
-    uint64_t fingerprint; // changes when a file comes, goes or is written; never 0
+    uint64_t fingerprint;    // changes when a file comes, goes or is written; never 0
 } manifest_folder_t;
 
 // Returns true if the kubelet reads static pods from that folder, so that it must not be applied.

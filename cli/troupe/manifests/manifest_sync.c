@@ -36,7 +36,7 @@ typedef struct {
     manifest_run_t *run;
     VEC(sync_object_t) objects; // of the files, in their order
     inventory_t before, wanted, own;
-    const char *stored; // the inventory's text in the cluster; NULL: there is no ConfigMap
+    const char *stored;     // the inventory's text in the cluster; NULL: there is no ConfigMap
     const char *ran_before; // the stored lines of `ran`
     text_t ran;             // a hash of each applied Job that deletes itself
     bool has_broken_file, has_refused_object;
