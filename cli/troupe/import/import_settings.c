@@ -71,7 +71,8 @@ bool import_node_is_master(const import_object_t *node) {
 }
 
 const char *import_node_address(const import_object_t *node) {
-    for (const node_t *n = import_first_at(node->tree, "status.addresses"); n; n = n->next)
+    for (const node_t *n = import_first_at(node ? node->tree : NULL, "status.addresses"); n;
+         n = n->next)
         if (streq(import_text_at(n, "type"), "InternalIP")) return import_text_at(n, "address");
     return "";
 }

@@ -168,5 +168,7 @@ check "which repairs the list" image list
 
 # ---- a mistake
 printf 'mirrors:\n  far.test:\n    endpoints: ["http://far.test"]\n' > "$FILE"
-check "a mistake stops pulls, and the event has its line" is_refused wrong far.test/team/app:1 'registries.yaml:3: endpoints: unknown key'
-check_text "troupe check shows it" 'registries.yaml:3: endpoints: unknown key' "$(cluster m1 check 2>&1)"
+check_text "troupe check warns of an unknown key" 'registries.yaml:3: endpoints: this key has no effect' "$(cluster m1 check 2>&1)"
+printf 'mirrors:\n  far.test:\n    endpoint: http://far.test\n' > "$FILE"
+check "a mistake stops pulls, and the event has its line" is_refused wrong far.test/team/app:1 'registries.yaml:3: endpoint: must be a list'
+check_text "troupe check shows it" 'registries.yaml:3: endpoint: must be a list' "$(cluster m1 check 2>&1)"
