@@ -1,7 +1,7 @@
 // steps - runs the pure steps of all requests of a round together, on several threads if there are
 // any: the decoding of bodies and the encoding of answers.
 #include "actors/gateway/tables.h"
-#include "runtime/retry/user_pauses.h"
+#include "runtime/net/user_pauses.h"
 #include <stdatomic.h>
 
 typedef struct {

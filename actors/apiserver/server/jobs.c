@@ -3,7 +3,7 @@
 #include "actors/apiserver/server/server.h"
 #include "runtime/base/budget.h"
 #include "runtime/net/shares.h"
-#include "runtime/retry/user_pauses.h"
+#include "runtime/net/user_pauses.h"
 
 // The id of a transaction is that of its job, which is never 0.
 enum { ASK_REVISION };

@@ -1,8 +1,8 @@
 #include "actors/apiserver/webhooks/webhooks_actor.h"
 #include "runtime/base/map.h"
 #include "runtime/client/stream_http.h"
+#include "runtime/format/url.h"
 #include "runtime/net/host_lookup.h"
-#include "runtime/net/url.h"
 #include "troupe/api.pb-c.h"
 #include "troupe/webhook.pb-c.h"
 #include <errno.h>

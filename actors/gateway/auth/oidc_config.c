@@ -3,9 +3,9 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/values/names.h"
 #include "runtime/crypto/jwt.h"
+#include "runtime/format/url.h"
 #include "runtime/io/config_tree.h"
 #include "runtime/net/tls_client.h"
-#include "runtime/net/url.h"
 
 enum { NODES_MAX = 100 * 1000 };
 

@@ -1,5 +1,5 @@
 #include "actors/gateway/auth/oidc_fetch.h"
-#include "runtime/net/url.h"
+#include "runtime/format/url.h"
 #include <errno.h>
 #include <netdb.h>
 #include <sys/epoll.h>

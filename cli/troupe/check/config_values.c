@@ -5,7 +5,7 @@
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/values/names.h"
 #include "runtime/format/ip.h"
-#include "runtime/net/url.h"
+#include "runtime/format/url.h"
 #include <net/if.h>
 
 // ---- addresses ----------------------------------------------------------------------------------

@@ -6,7 +6,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/format/base64.h"
 #include "runtime/format/ip.h"
-#include "runtime/net/url.h"
+#include "runtime/format/url.h"
 #include <errno.h>
 #include <unistd.h>
 

@@ -2,7 +2,7 @@
 // that answers is an actor in the place of the one that connects to real ones.
 #include "runtime/api/scheme.h"
 #include "runtime/format/base64.h"
-#include "runtime/net/url.h"
+#include "runtime/format/url.h"
 #include "support/api_rig.h"
 #include "support/leaks.h"
 #include "troupe/webhook.pb-c.h"

@@ -1,4 +1,4 @@
-#include "runtime/retry/user_pauses.h"
+#include "runtime/net/user_pauses.h"
 #include "runtime/net/shares.h"
 
 // A machine that was suspended must not stop a user for as long again.

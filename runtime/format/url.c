@@ -1,4 +1,4 @@
-#include "runtime/net/url.h"
+#include "runtime/format/url.h"
 #include <string.h>
 
 #define SCHEME "https://"
