@@ -107,6 +107,7 @@ typedef struct {
     alloc_ranges_t ranges;
     int64_t not_ready_toleration_s, unreachable_toleration_s;
     int64_t event_ttl_ms;
+    bool keeps_deleted; // a deletion writes a copy (deleted.h)
     struct {
         size_t all_bytes, namespace_bytes;
     } events;                          // in the cache; set only for a request about an Event
@@ -145,6 +146,7 @@ typedef struct {
     Api__Outcome outcome;
     Store__TxnRequest *txn; // fence not yet filled in
     blob_t *value;          // *owned*: obj in stored form; the txn borrows its bytes
+    Store__Op *copy;        // WRITE: keeps the deleted object; not in the txn yet; NULL: none
     bool changes_others;    // WRITE: changes other objects, too, as a quota that is charged
     bool removes_next;      // WRITE: the txn only marks the object; request_removal follows
     bool conforms;          // WRITE: as in present_t

@@ -1,4 +1,5 @@
 // transaction - a decision as a transaction of the store, and as text.
+#include "actors/apiserver/cache/deleted.h"
 #include "actors/apiserver/decision/addresses.h"
 
 static ProtobufCBinaryData binary(const char *text) {
@@ -180,6 +181,25 @@ static size_t size_limit(const deciding_t *d, size_t wanted_bytes) {
     return stored->len > limit && stored->len <= OBJECT_MAX_BYTES ? stored->len : limit;
 }
 
+// Returns NULL unless this is the first step of a deletion, and the object is worth keeping.
+static Store__Op *copy_of_deleted(const deciding_t *d) {
+    enum { SEAL_MAX_BYTES = 1024 };
+    const kind_t *k = d->r->stored;
+    const ProtobufCMessage *old = d->present->obj;
+    if (d->change != CHANGE_DELETE || !d->world->keeps_deleted ||
+        object_meta_read(old)->deletiontimestamp || !deleted_is_kept(k, old))
+        return NULL;
+    blob_t *value CLEANUP(blob_unref) = object_encode_stored(k, old);
+    if (value->len > OBJECT_MAX_BYTES - SEAL_MAX_BYTES) return NULL;
+    txn_builder_t b;
+    txn_begin(d->arena, 1, &b);
+    txn_put(&b,
+            deleted_key(d->arena, k, old, or_empty(d->r->who.user), d->world->now_wall_ms,
+                        value->len),
+            (bytes_t){arena_dup(d->arena, value->at, value->len), value->len}, 0);
+    return b.then[0];
+}
+
 void decide_put(deciding_t *d, Api__Outcome outcome, const alloc_plan_t *allocs) {
     if (d->r->dry_run) {
         decide_reply(d, d->obj, outcome);
@@ -207,6 +227,7 @@ void decide_put(deciding_t *d, Api__Outcome outcome, const alloc_plan_t *allocs)
                            .outcome = outcome,
                            .txn = b.txn,
                            .value = x_steal(&value),
+                           .copy = copy_of_deleted(d),
                            .changes_others = d->also_len > 0,
                            .conforms = conforms};
 }
@@ -231,6 +252,7 @@ void decide_remove(deciding_t *d) {
                            .revision = d->present->revision,
                            .txn = b.txn,
                            .value = stored_form(d),
+                           .copy = copy_of_deleted(d),
                            .changes_others = d->also_len > 0};
 }
 

@@ -8,6 +8,7 @@ typedef struct {
     const char *node_port_range;        // "FIRST-LAST"
     int64_t default_toleration_seconds; // TIMEOUT_UNSET: toleration_s of timeouts_t
     int64_t event_ttl_ms;               // how long events are kept
+    int64_t undelete_period_ms;         // how long copies of deleted objects are kept; 0: none
     int64_t bookmark_interval_ms;       // idle watches are told how far they have come
     int64_t
         history_revisions; // at start, read so many revisions back: watches resume over a restart

@@ -1,3 +1,4 @@
+#include "actors/apiserver/cache/deleted.h"
 #include "actors/apiserver/server/server.h"
 
 static bool is_secret(ProtobufCBinaryData key) {
@@ -16,6 +17,7 @@ static void join_keys(encryption_t *x) {
 err_t encryption_start(encryption_t *x, const char *path, why_t *why) {
     err_t err = is_empty(path) ? ERR_OK : sealed_keys_read(path, &x->of_file, why);
     join_keys(x);
+    x->changes++;
     return err;
 }
 
@@ -25,6 +27,7 @@ void encryption_read_again(encryption_t *x, const char *path) {
     if (is_empty(path) || sealed_keys_read(path, &keys, &why)) return;
     sealed_keys_destroy(&x->of_file);
     x->of_file = keys;
+    x->changes++;
     join_keys(x);
 }
 
@@ -40,6 +43,7 @@ void encryption_set_keyring(actor_t *me, const Keys__Keyring *ring) {
     encryption_t *x = &s->encryption;
     bool has_new_key = !streq(active_id(x->ring), active_id(ring));
     x->ring = ring;
+    x->changes += has_new_key;
     join_keys(x);
     cached_list_t all = {0};
     if (!has_new_key || cache_snapshot(&s->cache, &secret_kind, "", NULL, 0, 0, &all)) return;
@@ -62,11 +66,19 @@ void encryption_stop(encryption_t *x) {
 }
 
 // ---- values -------------------------------------------------------------------------------------
+static bool is_sealed_at(actor_t *me, ProtobufCBinaryData key) {
+    deleted_copy_t copy;
+    return is_secret(key) ||
+           (key.len > strlen(DELETED_KEYS) &&
+            !memcmp(key.data, DELETED_KEYS, strlen(DELETED_KEYS)) &&
+            deleted_parse(actor_arena(me), bytes_in(key), &copy) && deleted_is_secret(&copy));
+}
+
 void encryption_encrypt(actor_t *me, Store__TxnRequest *txn) {
     const server_t *s = actor_state(me);
     for (size_t i = 0; s->encryption.keys && i < txn->n_then; i++) {
         Store__PutOp *put = txn->then[i]->op_case == STORE__OP__OP_PUT ? txn->then[i]->put : NULL;
-        if (!put || !is_secret(put->key)) continue;
+        if (!put || !is_sealed_at(me, put->key)) continue;
         bytes_t value = sealed_close(actor_arena(me), s->encryption.keys, bytes_in(put->key),
                                      bytes_in(put->value));
         put->value = (ProtobufCBinaryData){value.len, (uint8_t *)value.at};
@@ -75,9 +87,8 @@ void encryption_encrypt(actor_t *me, Store__TxnRequest *txn) {
 
 bytes_t encryption_decrypt(actor_t *me, const Store__KeyValue *kv) {
     const server_t *s = actor_state(me);
-    return is_secret(kv->key) ? sealed_open(actor_arena(me), s->encryption.keys, bytes_in(kv->key),
-                                            bytes_in(kv->value))
-                              : bytes_in(kv->value);
+    if (!is_sealed_at(me, kv->key)) return bytes_in(kv->value);
+    return sealed_open(actor_arena(me), s->encryption.keys, bytes_in(kv->key), bytes_in(kv->value));
 }
 
 const char *encryption_problem(actor_t *me, const Store__KeyValue *kv) {

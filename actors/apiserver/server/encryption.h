@@ -18,6 +18,7 @@ typedef struct {
     sealed_keys_t *of_file;    // NULL: there is no file
     const Keys__Keyring *ring; // borrowed; NULL: there is none
     map_t old;                 // paths of Secrets that are to be written again -> themselves
+    uint64_t changes;          // counts the times that the first key may have changed
 } encryption_t;
 
 err_t encryption_start(encryption_t *x, const char *path,

@@ -420,6 +420,11 @@ static void jobs_on_txn_failed(actor_t *me, uint64_t id, err_t err, const char *
         job_refuse_deposed(me, job, why);
         return;
     }
+    if (err == ERR_DISK_FULL && job->has_copy && !job->lacks_room) {
+        job->lacks_room = true;
+        job_set_runnable(s, job);
+        return;
+    }
     if (!err_is_retryable(err) || err == ERR_DISK_FULL) {
         job_fail(me, job, err, why);
         return;

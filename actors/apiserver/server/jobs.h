@@ -84,6 +84,8 @@ struct job {
     bool wants_revision; // must see what the store holds when it came
     bool has_renewals;   // a read of Leases: it has waited for them (cluster/leases.h)
     bool only_reads;     // the transaction under way
+    bool has_copy;       // the transaction under way keeps a deleted object (deleted.h)
+    bool lacks_room;     // the store has refused such a one, because its disk is full
     bool is_unknown;     // a transaction may have been carried out, but its reply was lost
 };
 

@@ -12,6 +12,7 @@
     ROW(CA_MAP, ca_map_module)                     \
     ROW(NETWORK_MAP, network_map_module)           \
     ROW(KEY_ROTATION, key_rotation_module)         \
+    ROW(DELETED_UPKEEP, deleted_upkeep_module)     \
     ROW(SHARED_KEYS, shared_keys_module)           \
     ROW(LEASES, leases_module)                     \
     ROW(JOBS, jobs_module)                         \

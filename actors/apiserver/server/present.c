@@ -126,6 +126,7 @@ world_t request_world(actor_t *me, const request_t *r) {
         .not_ready_toleration_s = toleration_s,
         .unreachable_toleration_s = toleration_s,
         .event_ttl_ms = s->args.event_ttl_ms,
+        .keeps_deleted = s->args.undelete_period_ms > 0,
         .find = find_object,
         .list = list_objects,
         .served = find_served,

@@ -40,6 +40,7 @@ struct server {
     rbac_index_t rbac; // the objects behind them
     node_uses_t nodes; // what kubelets may read
     encryption_t encryption;
+    size_t copied_bytes; // of deleted objects, since deleted_upkeep.c has last listed them
     revision_ages_t ages;
     cache_t cache;
     allocs_t allocs;

@@ -112,7 +112,7 @@ static Keys__MasterState *own_state(actor_t *me) {
     else
         state->keyring = keyring_without_secrets(arena, ring);
     state->is_applied = s->feed.is_ready && ca_map_is_current(me) && !is_gateway_behind(me);
-    state->secrets_left = map_len(&s->encryption.old);
+    state->secrets_left = map_len(&s->encryption.old) + deleted_upkeep_must_seal(me);
     return state;
 }
 

@@ -26,3 +26,7 @@ void shared_keys_on_report(actor_t *me, const message_t *msg, const void *body);
 
 // ---- local_services.c ---------------------------------------------------------------------------
 void local_services(actor_t *me); // after a change of kinds or of APIServices
+
+// ---- deleted_upkeep.c ---------------------------------------------------------------------------
+// Returns true while a deleted Secret may be stored under another key than the first one.
+bool deleted_upkeep_must_seal(actor_t *me);

@@ -10,6 +10,7 @@
 // object now holds exactly the bytes that were to be written, it was ours; if it has the uid that
 // was to be created, too, even if it has been changed since. Else the changes since then tell
 // (fate.h).
+#include "actors/apiserver/cache/deleted.h"
 #include "actors/apiserver/cache/fate.h"
 #include "actors/apiserver/cluster/leases.h"
 #include "actors/apiserver/operator/unstored.h"
@@ -18,6 +19,7 @@
 #include "actors/apiserver/write/stages.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/message/packed.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/canary.h"
 
 #define WRITE_MAY_BE_DONE "the store's answer was lost: the write may have been done"
@@ -180,6 +182,17 @@ static void read_state(actor_t *me, job_t *job, const request_t *r, Store__TxnRe
     job_send(me, job, &r->who, txn);
 }
 
+// A full disk refuses the transaction then, and the job deletes without a copy.
+static void add_copy(actor_t *me, job_t *job, const decision_t *decision) {
+    Store__TxnRequest *txn = decision->txn;
+    job->has_copy = decision->copy && !job->lacks_room;
+    if (!job->has_copy) return;
+    REPEATED_ADD(actor_arena(me), txn, then, decision->copy);
+    txn->frees_space = false;
+    ((server_t *)actor_state(me))->copied_bytes +=
+        decision->copy->put->value.len + DELETED_MIN_BYTES;
+}
+
 static void write_txn(actor_t *me, job_t *job, const request_t *r, decision_t *decision) {
     request_work_t *work = job->work;
     if (decision->changes_others && !work->turn) work->turn = str_dup(r->ns);
@@ -205,6 +218,7 @@ static void write_txn(actor_t *me, job_t *job, const request_t *r, decision_t *d
     work->value = x_steal(&decision->value);
     work->conforms_to = decision->conforms ? ((const custom_kind_t *)r->stored)->id : 0;
     if (!job->is_unknown) work->sent_after = ((server_t *)actor_state(me))->cache.revision;
+    add_copy(me, job, decision);
     job_send(me, job, &r->who, decision->txn);
 }
 

@@ -81,7 +81,7 @@ typedef struct {
     uint64_t probe_next;
     outputs_t outputs;
     char *state_dir;          // containerd's
-    imap_t deleted;           // deleted_t by address
+    imap_t deleted;           // deleted_copy_t by address
     Node__RuntimeState state; // as last told; strings owned
     char *name, *version, *message, *range;
     uint64_t session;

@@ -4,6 +4,7 @@
 //     DATA/volumes/.claims/NAME          the record (volume_record.h)
 //     DATA/volumes/.claims/.NAME.unsound e2fsck has failed on this sized volume
 //     DATA/volumes/.claims/.NAME.disk    its folder is a mount point (needed_disks.h)
+//     DATA/volumes/.claims/.NAME.fence   it moves to another node, so no pod may start on it
 //     DATA/volumes/.trash/NAME           the data of a deleted volume
 //     DATA/volumes/.trash/.claims/NAME
 //
@@ -19,6 +20,7 @@
 #define VOLUME_TRASH   ".trash"
 #define VOLUME_UNSOUND "%s/" VOLUME_RECORDS "/.%s.unsound" // takes the root and a name
 #define VOLUME_DISK    "%s/" VOLUME_RECORDS "/.%s.disk"    // the same
+#define VOLUME_FENCE   "%s/" VOLUME_RECORDS "/.%s.fence"   // the same
 
 typedef struct {
     const char *name; // NULL: it has been deleted since the listing

@@ -83,6 +83,12 @@ err_t volume_sweep_prepare(const char *path, const Node__LocalVolume *volume, wh
     struct stat st;
     char *root CLEANUP(free_charp) = str_dup_n(path, (size_t)(strrchr(path, '/') - path));
     if (volume_folders_check_disk(root, why)) return ERR_IO;
+    CLEANUP(free_charp) char *fence = str_printf(VOLUME_FENCE, root, volume->folder);
+    if (!fs_is_missing(fence))
+        return why_set(why, ERR_UNAVAILABLE,
+                       "claim %s/%s moves to another node. If `troupe volume move` has ended, type "
+                       "it again, or with this node to give the move up",
+                       volume->namespace_, volume->claim);
     if (lstat(path, &st) == 0) return check_own_disk(root, path, volume->folder, why);
     if (fs_make_dirs(root, 0755, why)) return ERR_IO;
     volume_folders_t all CLEANUP(volume_folders_done);
@@ -168,10 +174,11 @@ static void report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume
         !access(folder, F_OK) || errno != ENOENT)
         return;
     why_t why;
-    why_set(&why, ERR_NOT_FOUND,
-            "the folder %s of claim %s/%s is missing. Put it back. To go on without its data, type "
-            "on that node: sudo mkdir -m 777 -p %s",
-            folder, volume->namespace_, volume->claim, folder);
+    why_set(
+        &why, ERR_NOT_FOUND,
+        "the folder %s of claim %s/%s is missing. Put it back, or fetch its backup with `troupe "
+        "restore --volumes`. To go on without its data, type on that node: sudo mkdir -m 777 -p %s",
+        folder, volume->namespace_, volume->claim, folder);
     note_failure(s, &why);
 }
 

@@ -64,6 +64,10 @@ static bool give_up(volume_folders_t *all, volume_folder_t *folder, pid_t mounts
     return true;
 }
 
+bool volume_trash_give_up(volume_folders_t *all, volume_folder_t *folder) {
+    return can_give_up(all, folder) && give_up(all, folder, 0, "an administrator has erased it");
+}
+
 // Returns the time until this is due again.
 static int64_t save_age(volume_folders_t *all, volume_folder_t *folder, int64_t age_ms) {
     const volume_record_t *old = &folder->record;

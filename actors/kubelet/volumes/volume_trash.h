@@ -12,6 +12,8 @@ err_t volume_trash_put(volume_folders_t *all, volume_folder_t *folder, pid_t mou
                        why_t *why) MUST_USE;
 // Gives up what is older than `keep_ms`. Returns the time until it must be called again; 0: never.
 int64_t volume_trash_expire(volume_folders_t *all, int64_t keep_ms, pid_t mounts_of);
+// Gives up this folder of the trash now. Returns false if it stays.
+bool volume_trash_give_up(volume_folders_t *all, volume_folder_t *folder);
 // A folder is worth deleting if it has more than one of these; INT64_MAX: that is not short.
 typedef struct {
     int64_t bytes, files;

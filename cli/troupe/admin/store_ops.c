@@ -55,9 +55,13 @@ err_t store_vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) {
 
 // ---- asking a store that runs -------------------------------------------------------------------
 static const ProtobufCMessageDescriptor *const replies[] = {
-    &store__status_reply__descriptor,  &store__member_reply__descriptor,
-    &store__range_reply__descriptor,   &store__lease_reply__descriptor,
-    &store__compact_reply__descriptor, NULL,
+    &store__status_reply__descriptor,
+    &store__member_reply__descriptor,
+    &store__range_reply__descriptor,
+    &store__lease_reply__descriptor,
+    &store__compact_reply__descriptor,
+    &store__txn_reply__descriptor,
+    NULL,
 };
 
 static err_t connect_to(const store_ops_t *o, const char *socket, const char *peer,

@@ -1,7 +1,7 @@
 #include "cli/troupe/backup/revival.h"
+#include "actors/apiserver/cache/deleted.h"
 #include "k8s/core_v1.pb-c.h"
 #include "k8s/rbac_v1.pb-c.h"
-#include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/fill.h"
 
@@ -9,25 +9,14 @@ static bool is_kind(const backup_object_t *o, const char *names) {
     return !kind_is_custom(o->kind) && kind_has_word(names, o->kind->name);
 }
 
-// An operator's Secret may have the password of the data, so an owner does not exclude it.
-int revival_turn(const backup_object_t *o) {
-    const Meta__ObjectMeta *meta = object_meta_read(o->message);
-    if (!o->kind->namespaced || is_kind(o, "Event Lease Job ResourceClaim") ||
-        (is_kind(o, "ConfigMap") && streq(meta->name, "kube-root-ca.crt")) ||
-        (is_kind(o, "Secret") &&
-         object_annotation(o->message, "kubernetes.io/service-account.uid")) ||
-        (is_kind(o, "Endpoints") &&
-         object_label(o->message, "endpoints.kubernetes.io/managed-by")) ||
-        (is_kind(o, "Pod") && pod_has_ended((const Core__Pod *)o->message)))
-        return REVIVAL_NEVER;
-    if (is_kind(o, "Secret ConfigMap PersistentVolumeClaim")) return 0;
-    for (size_t i = 0; i < meta->n_ownerreferences; i++)
-        if (meta->ownerreferences[i]->controller) return REVIVAL_NEVER;
-    return is_kind(o,
-                   "NetworkPolicy ServiceAccount Role RoleBinding LimitRange ResourceQuota Service")
-               ? 0
-           : kind_is_custom(o->kind) ? 1
-                                     : 2;
+revival_turn_t revival_turn(const backup_object_t *o) {
+    if (!deleted_is_kept(o->kind, o->message)) return REVIVAL_NEVER;
+    if (kind_is_custom(o->kind)) return REVIVAL_CUSTOM;
+    if (!o->kind->namespaced) return REVIVAL_CLUSTER;
+    return is_kind(o, "Secret ConfigMap PersistentVolumeClaim NetworkPolicy ServiceAccount Role "
+                      "RoleBinding LimitRange ResourceQuota Service")
+               ? REVIVAL_NEEDS
+               : REVIVAL_WORKLOADS;
 }
 
 static void move_subjects(Rbac__RoleBinding *binding, const char *from, const char *to) {
@@ -45,7 +34,8 @@ void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns) {
         spec->nodename = NULL;
         spec->n_ephemeralcontainers = 0;
     }
-    *(o->kind->namespaced ? &meta->namespace_ : &meta->name) = ns;
+    if (o->kind->namespaced) meta->namespace_ = ns;
+    if (o->kind == &namespace_kind) meta->name = ns;
     meta->uid = meta->resourceversion = NULL;
     meta->creationtimestamp = meta->deletiontimestamp = NULL;
     meta->has_deletiongraceperiodseconds = false;

@@ -1,13 +1,20 @@
-// revival - turns objects of a backup into new ones for the running cluster. Pure.
+// revival - turns objects of a backup, or deleted ones, into new ones for the running cluster.
+// Pure.
 #pragma once
 #include "cli/troupe/backup/backup_objects.h"
 
-enum { REVIVAL_NEVER = -1, REVIVAL_TURNS = 3 };
+// Objects are created in this order.
+typedef enum {
+    REVIVAL_NEVER = -1, // as for deleted_is_kept
+    REVIVAL_CLUSTER,    // the Namespace, and other objects of the cluster
+    REVIVAL_NEEDS,      // what pods need, or what protects them
+    REVIVAL_CUSTOM,
+    REVIVAL_WORKLOADS,
+} revival_turn_t;
 
-// Returns when the object is created: what pods need comes before them. REVIVAL_NEVER: a controller
-// makes it again, or it would repeat finished work.
-int revival_turn(const backup_object_t *o);
-// Removes what ties the object to its former life, and moves it into the namespace `ns`.
+revival_turn_t revival_turn(const backup_object_t *o);
+// Removes what ties the object to its former life, and moves it into the namespace `ns`. A
+// Namespace gets that name.
 void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns);
 // Removes the addresses and node ports of a Service, which another one may have by now. Returns
 // false for other kinds.

@@ -51,11 +51,22 @@ int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume) {
     return rfc3339_parse(time, strlen(time), &seconds, &nanos) ? 0 : seconds * 1000;
 }
 
+static void add_move(const covered_volume_t *v, text_t *failures) {
+    const char *mark = object_annotation(&v->volume->base, ANNOTATION_MOVING);
+    const char *to = mark && v->has_claim ? strchr(mark, ' ') : NULL;
+    if (to)
+        text_addf(failures,
+                  "Claim %s moves to another node. If that command has ended, type it again: sudo "
+                  "troupe volume move %s %.*s\n",
+                  v->claim, v->claim, (int)strcspn(to + 1, " "), to + 1);
+}
+
 const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms, text_t *failures) {
     text_t line = {.arena = failures->arena}, names = line;
     size_t copied = 0, missing = 0, near = 0, failed = 0;
     int64_t oldest_ms = now_wall_ms;
     for (const covered_volume_t *v = all.at; v < all.at + all.len; v++) {
+        add_move(v, failures);
         if (!v->is_wanted) continue;
         const char *failure = object_annotation(&v->volume->base, BACKUP_FAILURE_KEY);
         int64_t time_ms = volume_coverage_time_ms(v->volume);

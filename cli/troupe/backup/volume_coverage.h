@@ -28,5 +28,5 @@ bool volume_coverage_wants(const Core__PersistentVolume *volume,
                            const Core__PersistentVolumeClaim *claim);
 int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume); // of its last copy; 0: none
 // Returns a line for `troupe status`, or NULL without volumes. Adds a line to `failures` for each
-// of the first failed copies. Pure.
+// of the first failed copies, and for each unfinished move. Pure.
 const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms, text_t *failures);

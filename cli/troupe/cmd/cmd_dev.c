@@ -1,6 +1,7 @@
 // dev: a cluster for tests on loopback, with simulated nodes; its state; the folder for envtest.
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/dev/dev_folder.h"
+#include "cli/troupe/dev/dev_rehearsal.h"
 #include "cli/troupe/dev/dev_session.h"
 #include "cli/troupe/dev/dev_state.h"
 #include "cli/troupe/dev/envtest.h"
@@ -8,7 +9,8 @@
 
 typedef struct {
     dev_options_t cluster;
-    const char *from;
+    const char *from, *identity;
+    dev_rehearsal_t rehearsal;
     bool has_ui, help;
 } dev_flags_t;
 
@@ -19,7 +21,9 @@ static const option_t options[] = {
     OPTION("nodes", OPTION_COUNT, cluster.shape.nodes, "N", "simulated nodes [3]"),
     OPTION("controllers", OPTION_FLAG, cluster.shape.has_controllers, NULL,
            "=false: only the API, without nodes [true; for assets false]"),
-    OPTION("from", OPTION_STRING, from, "FILE", "begin with the objects of a saved state"),
+    OPTION("from", OPTION_STRING, from, "FILE",
+           "begin with a saved state, or simulate the cluster of a backup"),
+    OPTION("identity", OPTION_STRING, identity, "FILE", "the private key for an encrypted backup"),
     OPTION("port", OPTION_COUNT, cluster.port, "PORT", "of the API on 127.0.0.1 [a free one]"),
     OPTION("ui", OPTION_FLAG, has_ui, NULL, "also serve the live page of `troupectl ui`"),
     OPTION("verbose", OPTION_FLAG, cluster.logs_to_stderr, NULL, "print the cluster's log"),
@@ -46,17 +50,34 @@ static err_t print_help(void) {
 static err_t start(dev_cluster_t *c, const dev_flags_t *f, why_t *why) {
     err_t err = dev_cluster_start(c, &f->cluster, why);
     if (!err) err = dev_cluster_await(c, &f->cluster.shape, why);
-    if (!err && f->from) err = dev_state_restore(c->folder, f->from, why);
+    const state_keys_t keys = {.at = f->rehearsal.keys.at, .len = f->rehearsal.keys.len};
+    if (!err && f->from)
+        err = f->rehearsal.is_backup ? dev_state_put(c->folder, keys, why)
+                                     : dev_state_restore(c->folder, f->from, why);
     if (!err && f->from) err = dev_cluster_await(c, &f->cluster.shape, why);
     if (err) return err;
     return dev_state_save(c->folder, arena_printf(&c->arena, "%s/" DEV_FIRST_STATE, c->folder),
                           why);
 }
 
+static err_t read_backup(dev_flags_t *f, arena_t *arena, why_t *why) {
+    dev_shape_t *shape = &f->cluster.shape;
+    err_t err = dev_rehearsal_init(&f->rehearsal, arena, f->from, f->identity, why);
+    if (err || !f->rehearsal.is_backup) return err;
+    f->cluster.has_no_network = true;
+    (void)fputs(text_str(&f->rehearsal.notes), stderr);
+    if (shape->nodes != DEV_UNSET || !shape->has_controllers) return ERR_OK;
+    shape->nodes = (int64_t)f->rehearsal.nodes.len;
+    shape->real_nodes = f->rehearsal.nodes.at;
+    return ERR_OK;
+}
+
 static err_t run_cluster(dev_flags_t *f, words_t *command, int *ret_exit_code, why_t *why) {
     if (f->cluster.port > UINT16_MAX)
         return why_set(why, ERR_USAGE, "--port must be at most 65535");
-    err_t err = dev_shape_complete(&f->cluster.shape, why);
+    CLEANUP(arena_done) arena_t arena = {0};
+    err_t err = f->from ? read_backup(f, &arena, why) : ERR_OK;
+    if (!err) err = dev_shape_complete(&f->cluster.shape, why);
     if (err) return err;
     // Without controllers no namespace gets the default account that this plugin asks for.
     if (!f->cluster.shape.has_controllers)
@@ -119,6 +140,7 @@ err_t cmd_dev(int argc, char **argv, why_t *why) {
     else if (!err)
         err = why_set(why, ERR_USAGE, "\"%s\" is not an option; a command goes after --",
                       words.at[0]);
+    dev_rehearsal_done(&f.rehearsal);
     vec_done(&words);
     vec_done(&command);
     if (!err && exit_code) exit(exit_code);

@@ -1,8 +1,10 @@
-// volume - lists the volumes and the trash of this node, and gives data back to a claim.
+// volume - lists the volumes and the trash of this node, gives data back to a claim, and moves a
+// claim.
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/move/volume_move.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/fs.h"
@@ -13,16 +15,18 @@
 enum { WORDS_MAX = 3, COLUMNS = 4 };
 
 typedef struct {
-    topology_vars_t vars;
+    store_ops_t ops;
     const char *namespace_uid;
-    bool help;
 } volume_args_t;
 
 static const option_t options[] = {
-    VARS_FOLDER_OPTIONS(volume_args_t, vars),
+    VARS_FOLDER_OPTIONS(volume_args_t, ops.vars),
     {"namespace-uid", 0, OPTION_STRING, offsetof(volume_args_t, namespace_uid), "UID",
      "restore: the UID of NAMESPACE, if the command asks for it"},
-    {"help", 'h', OPTION_FLAG, offsetof(volume_args_t, help), NULL, "this text"},
+    {"yes", 'y', OPTION_FLAG, offsetof(volume_args_t, ops.yes), NULL, "move: do not ask"},
+    {"dry-run", 0, OPTION_FLAG, offsetof(volume_args_t, ops.dry_run), NULL,
+     "move: only say what would be done"},
+    {"help", 'h', OPTION_FLAG, offsetof(volume_args_t, ops.help), NULL, "this text"},
     {NULL},
 };
 
@@ -134,30 +138,38 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
     size_t len;
     err_t err = options_parse(options, argc - 1, argv + 1, &args, words, WORDS_MAX, &len, why);
     if (err) return err;
-    if (args.help)
-        return cmd_help("troupe volume list | restore NAME [NAMESPACE/CLAIM] [OPTIONS]",
+    if (args.ops.help)
+        return cmd_help("troupe volume list | restore NAME [NAMESPACE/CLAIM] [OPTIONS]\n"
+                        "       troupe volume move NAMESPACE/CLAIM NODE [OPTIONS]",
                         "list     shows this node's volumes of the classes local-path and "
                         "local-sized, its trash,\n         and folders without a claim\n"
                         "restore  gives such data to a claim; default: the one that had them. The "
-                        "claim's present\n         data go to the trash",
+                        "claim's present\n         data go to the trash\n"
+                        "move     takes a claim to another node, with a short stop of its pods. "
+                        "Type it on a master",
                         options);
     bool is_list = len == 1 && streq(words[0], "list");
-    if (!is_list && (len < 2 || !streq(words[0], "restore")))
-        return why_set(why, ERR_USAGE, "say `list`, or `restore` and a name from that list");
+    bool is_move = len == WORDS_MAX && streq(words[0], "move");
+    if (!is_list && !is_move && (len < 2 || !streq(words[0], "restore")))
+        return why_set(
+            why, ERR_USAGE,
+            "say `list`, `restore` and a name from that list, or `move NAMESPACE/CLAIM NODE`");
+    if (args.ops.dry_run && !is_move) return why_set(why, ERR_USAGE, "only `move` has --dry-run");
     arena_t arena CLEANUP(arena_done) = {0};
-    err = admin_vars_complete(&arena, &args.vars, why);
+    err = admin_vars_complete(&arena, &args.ops.vars, why);
     if (err) return err;
+    if (is_move) return volume_move(&args.ops, words[1], words[2], why);
     if (words[2] && !args.namespace_uid)
-        args.namespace_uid = ask_namespace_uid(&arena, &args.vars, words[2]);
+        args.namespace_uid = ask_namespace_uid(&arena, &args.ops.vars, words[2]);
     volume_folders_t all CLEANUP(volume_folders_done);
-    err =
-        volume_folders_init(&all, arena_printf(&arena, "%s/" VOLUMES_FOLDER, args.vars.data), why);
+    err = volume_folders_init(&all, arena_printf(&arena, "%s/" VOLUMES_FOLDER, args.ops.vars.data),
+                              why);
     if (err && err != ERR_NOT_FOUND) return err;
     if (is_list) {
         list(&all);
         return ERR_OK;
     }
     err = restore(&all, words[1], words[2], args.namespace_uid, why);
-    notify_kubelet(&arena, &args.vars);
+    notify_kubelet(&arena, &args.ops.vars);
     return err;
 }

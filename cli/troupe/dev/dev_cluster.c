@@ -2,6 +2,7 @@
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/kubeconfig.h"
 #include "cli/troupe/dev/dev_folder.h"
+#include "cli/troupe/dev/dev_rehearsal.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/parent.h"
 #include "cli/troupe/topology/lock.h"
@@ -133,6 +134,7 @@ static _Noreturn void be_parent(dev_cluster_t *c, const dev_options_t *o, pid_t 
     prctl(PR_SET_PDEATHSIG, SIGTERM);
     if (getppid() != starter) raise(SIGTERM);
     err_t err = topology_load(&c->arena, file, &vars, &topology, &why);
+    if (!err && o->has_no_network) err = dev_rehearsal_close_network(&why);
     if (!err)
         err = parent_run(&(parent_options_t){.topology = &topology,
                                              .topology_file = file,

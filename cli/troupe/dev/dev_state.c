@@ -1,7 +1,6 @@
 #include "cli/troupe/dev/dev_state.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/snapshot_ops.h"
-#include "cli/troupe/dev/state_plan.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
@@ -134,12 +133,17 @@ static err_t restore(const char *folder, arena_t *arena, state_keys_t saved, why
     return err ? err : resumed;
 }
 
+err_t dev_state_put(const char *folder, state_keys_t keys, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    if (!getenv("TROUPE_LOG")) log_set_level(LOG_LEVEL_ERROR);
+    return restore(folder, &arena, keys, why);
+}
+
 err_t dev_state_restore(const char *folder, const char *file, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     key_values_t saved = {0};
-    if (!getenv("TROUPE_LOG")) log_set_level(LOG_LEVEL_ERROR);
     err_t err = read_saved(&arena, file, &saved, why);
-    if (!err) err = restore(folder, &arena, (state_keys_t){saved.at, saved.len}, why);
+    if (!err) err = dev_state_put(folder, (state_keys_t){saved.at, saved.len}, why);
     vec_done(&saved);
     return err;
 }

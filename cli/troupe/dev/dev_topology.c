@@ -1,4 +1,5 @@
 #include "cli/troupe/dev/dev_topology.h"
+#include "runtime/format/json_writer.h"
 
 enum {
     NODES_DEFAULT = 3,
@@ -62,7 +63,7 @@ static void print_master(text_t *out, int number, const dev_shape_t *shape, int 
     text_addf(out,
               "  - name: api\n    actors:\n"
               "    - {role: apiserver, name: %s, set: {pkiDir: \"${data}/pki\",\n"
-              "       restartsWhenCutOff: %s}}\n",
+              "       undeletePeriod: 0s, restartsWhenCutOff: %s}}\n",
               name, shape->masters > 1 ? "true" : "false");
     print_control(out, name, shape);
     text_addf(out,
@@ -81,17 +82,28 @@ static void print_master(text_t *out, int number, const dev_shape_t *shape, int 
 }
 
 // The addresses are of 198.18.0.0/15, which is reserved for tests (RFC 2544).
-static void print_nodes(text_t *out, int nodes, int masters) {
+static void print_node(text_t *out, int index, const dev_node_t *real) {
+    text_add(out, "    - {role: kubelet, name: ");
+    if (real)
+        json_addf(out, "'%s'", real->name);
+    else
+        text_addf(out, "node-%d", index + 1);
+    text_addf(out, ", set: {nodeIP: 198.18.%d.%d, simulated: true, simulatedTask: 200ms",
+              index / HOSTS_PER_SUBNET, 1 + index % HOSTS_PER_SUBNET);
+    if (real && real->cpu_milli > 0) text_addf(out, ", cpuMilli: %lld", (long long)real->cpu_milli);
+    if (real && real->memory_bytes > 0)
+        text_addf(out, ", memory: %lld", (long long)real->memory_bytes);
+    if (real && real->pods > 0) text_addf(out, ", maxPods: %lld", (long long)real->pods);
+    text_add(out, "}}\n");
+}
+
+static void print_nodes(text_t *out, int nodes, const dev_node_t *real, int masters) {
     int threads = 1 + (nodes - 1) / NODES_PER_THREAD;
     if (threads > NODE_THREADS_MAX) threads = NODE_THREADS_MAX;
     text_add(out, "- name: nodes\n  host: nodes\n  dispatchers:\n");
     for (int thread = 0; thread < threads; thread++) {
         text_addf(out, "  - name: nodes-%d\n    actors:\n", thread + 1);
-        for (int i = thread; i < nodes; i += threads)
-            text_addf(out,
-                      "    - {role: kubelet, name: node-%d, set: {nodeIP: 198.18.%d.%d, "
-                      "simulated: true, simulatedTask: 200ms}}\n",
-                      i + 1, i / HOSTS_PER_SUBNET, 1 + i % HOSTS_PER_SUBNET);
+        for (int i = thread; i < nodes; i += threads) print_node(out, i, real ? &real[i] : NULL);
     }
     text_add(out, "  connect:\n");
     print_links(out, masters);
@@ -100,5 +112,5 @@ static void print_nodes(text_t *out, int nodes, int masters) {
 void dev_topology_print(text_t *out, const dev_shape_t *shape, int listener_fd) {
     text_add(out, "kind: Topology\nprocesses:\n");
     for (int m = 1; m <= shape->masters; m++) print_master(out, m, shape, listener_fd);
-    if (shape->nodes) print_nodes(out, (int)shape->nodes, (int)shape->masters);
+    if (shape->nodes) print_nodes(out, (int)shape->nodes, shape->real_nodes, (int)shape->masters);
 }

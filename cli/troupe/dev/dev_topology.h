@@ -8,9 +8,16 @@
 
 enum { DEV_MASTERS_MAX = 7, DEV_NODES_MAX = 5000, DEV_UNSET = -1 };
 
+// A node of a real cluster. 0: the default.
+typedef struct {
+    const char *name;
+    int64_t cpu_milli, memory_bytes, pods;
+} dev_node_t;
+
 typedef struct {
     int64_t masters, nodes;
-    bool has_controllers; // and a scheduler
+    bool has_controllers;         // and a scheduler
+    const dev_node_t *real_nodes; // `nodes` of them; NULL: they are node-1, node-2, …
 } dev_shape_t;
 
 // Gives `nodes` its default if it is DEV_UNSET. ERR_USAGE: no such cluster can be started.

@@ -1,4 +1,5 @@
 #include "cli/troupe/location/location_files.h"
+#include "runtime/format/rfc3339.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -52,10 +53,15 @@ err_t location_files_list(const location_t *l, int64_t before_ms, restic_snapsho
     restic_snapshots_t all = {0};
     err_t err = location_cluster(l, &restic, why);
     if (!err) err = restic_snapshots_list(&restic, &all, why);
+    char oldest[TIME_TEXT_MAX] = "";
     *ret = (restic_snapshots_t){.at = all.at};
-    for (size_t i = 0; !err && i < all.len; i++)
+    for (size_t i = 0; !err && i < all.len; i++) {
+        if (all.at[i].is_whole) (void)rfc3339_of_ms(all.at[i].wall_ms, oldest);
         if (all.at[i].is_whole && all.at[i].wall_ms <= before_ms) ret->at[ret->len++] = all.at[i];
-    return err || ret->len ? err : why_set(why, ERR_NOT_FOUND, "%s has no such backup", l->url);
+    }
+    if (err || ret->len) return err;
+    return why_set(why, ERR_NOT_FOUND, "%s has no such backup%s%s", l->url,
+                   *oldest ? "; the oldest was sent at " : "", oldest);
 }
 
 err_t location_files_get(const location_t *l, const char *id, int *ret_fd, why_t *why) {

@@ -14,7 +14,8 @@ static err_t fetch(const location_t *l, const location_order_t *order, const cov
                    const Core__Node *node, why_t *why) {
     node_t *request = location_request(l);
     const char *answer;
-    if (!node || !node_is_ready(node->status)) return ERR_UNAVAILABLE;
+    if (!node || !node_is_ready(node->status))
+        return why_set(why, ERR_UNAVAILABLE, "it is not Ready");
     node_put(l->arena, request, "volume", location_volume(l, v->volume, v->claim));
     location_put_number(l, request, "isEmpty", !v->is_wanted);
     location_put_number(l, request, "beforeMs", order->before_ms);
@@ -29,9 +30,9 @@ static err_t fetch(const location_t *l, const location_order_t *order, const cov
     return ERR_OK;
 }
 
-// Leaves the volumes in `left` whose node must be waited for.
+// Leaves the volumes in `left` whose node must be waited for. `ret_cause` is that of the first.
 static size_t fetch_all(const location_t *l, const location_order_t *order,
-                        const admin_list_t *nodes, covered_volumes_t *left) {
+                        const admin_list_t *nodes, covered_volumes_t *left, why_t *ret_cause) {
     size_t failed = 0, len = left->len;
     left->len = 0;
     for (const covered_volume_t *v = left->at; v < left->at + len; v++) {
@@ -39,6 +40,7 @@ static size_t fetch_all(const location_t *l, const location_order_t *order,
         why_t why;
         if (!volume_local_folder(v->volume)) continue;
         err_t err = fetch(l, order, v, node, &why);
+        if (err == ERR_UNAVAILABLE && !left->len) *ret_cause = why;
         if (err == ERR_UNAVAILABLE) left->at[left->len++] = *v;
         if (!err || err == ERR_UNAVAILABLE) continue;
         printf("%s: FAILED: %s\n", v->claim, why.text);
@@ -48,13 +50,14 @@ static size_t fetch_all(const location_t *l, const location_order_t *order,
 }
 
 static void print_wait(const location_order_t *order, const covered_volume_t *v,
-                       const admin_list_t *nodes) {
+                       const admin_list_t *nodes, const char *cause) {
     const Core__Node *node = location_node_of(v->volume, nodes);
     if (node)
-        printf("\nWaiting for node %1$s, which has %2$s. If that machine is lost, type `troupectl "
+        printf("\nWaiting for node %1$s, which has %2$s (%3$s). If that machine is lost, type "
+               "`troupectl "
                "delete "
                "machine %1$s`,\nand let an empty one join with --node %1$s.\n",
-               node->metadata->name, v->claim);
+               node->metadata->name, v->claim, cause);
     else
         printf("\nWaiting for the deleted node of %s; `troupectl describe pv %s` has its name.\n",
                v->claim, v->volume->metadata->name);
@@ -73,9 +76,10 @@ err_t location_restore_volumes(const location_t *l, const location_order_t *orde
     while (!err && left.len) {
         CLEANUP(arena_done) arena_t round = {0};
         admin_list_t nodes;
+        why_t cause = {0};
         err = admin_list(client, &round, &node_kind, NULL, "", &nodes, why);
-        if (!err) failed += fetch_all(l, order, &nodes, &left);
-        if (!err && left.len && left.len != told) print_wait(order, left.at, &nodes);
+        if (!err) failed += fetch_all(l, order, &nodes, &left, &cause);
+        if (!err && left.len && left.len != told) print_wait(order, left.at, &nodes, cause.text);
         told = left.len;
         fflush(stdout);
         if (left.len) wait_for(POLL_MS);

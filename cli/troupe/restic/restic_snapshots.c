@@ -1,4 +1,5 @@
 #include "cli/troupe/restic/restic_snapshots.h"
+#include "runtime/base/clock.h"
 #include "runtime/format/rfc3339.h"
 
 #define WHOLE "whole"
@@ -105,6 +106,14 @@ err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshot
 
 err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,
                              restic_retention_t keep, why_t *why) {
+    enum { CLOCK_SKEW_MS = 60 * 60 * 1000 };
+    char time[TIME_TEXT_MAX];
+    for (const restic_snapshot_t *s = others.at; s < others.at + others.len; s++)
+        if (s->is_whole && s->wall_ms > clock_wall_ms() + CLOCK_SKEW_MS)
+            return why_set(why, ERR_CONFLICT,
+                           "a restore would prefer the copy of %s, which is in the future. Correct "
+                           "the clock, or delete that copy with `restic forget %.8s`",
+                           rfc3339_of_ms(s->wall_ms, time), s->id);
     VEC(const char *) words = {0};
     vec_push(&words, "forget");
     vec_push(&words, "--prune");

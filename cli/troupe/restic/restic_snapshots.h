@@ -32,7 +32,8 @@ err_t restic_snapshots_add(const restic_t *r, const char *host, const char *cons
 // Makes the draft whole, and returns the other snapshots.
 err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshots_t *ret_others,
                               why_t *why) MUST_USE;
-// Forgets the host's drafts among `others`, and its snapshots beyond `keep`.
+// Forgets the host's drafts among `others`, and its snapshots beyond `keep`. Fails if one is
+// dated in the future.
 err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,
                              restic_retention_t keep, why_t *why) MUST_USE;
 

@@ -1,6 +1,5 @@
 #include "cli/troupe/restic/volume_steps.h"
 #include "actors/kubelet/plan/pod_config.h"
-#include "runtime/base/fs.h"
 #include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <signal.h>
@@ -9,13 +8,23 @@
 
 enum { REQUEST_MAX_BYTES = 16 << 20 };
 
+// Reads no byte beyond the line, since the rest may be for another program.
+static err_t read_line(text_t *line, why_t *why) {
+    for (char c; line->len < REQUEST_MAX_BYTES; text_addc(line, c)) {
+        ssize_t len = read(STDIN_FILENO, &c, 1);
+        if (len < 0) return why_errno(why, errno, "read the request");
+        if (!len || c == '\n') return ERR_OK;
+    }
+    return why_set(why, ERR_TOO_LARGE, "the request is too large");
+}
+
 // The kubelet waits for a child that it has killed, and a disk that hangs can delay the end of a
 // process for good.
 err_t volume_step_run(volume_step_t step, err_t (*run)(const volume_step_t *, why_t *),
                       why_t *why) {
     text_t json = {.arena = step.arena};
     node_t *request;
-    err_t err = fs_read_fd(STDIN_FILENO, "the request", REQUEST_MAX_BYTES, &json, why);
+    err_t err = read_line(&json, why);
     if (!err) err = node_parse_json(step.arena, text_str(&json), json.len, SIZE_MAX, &request, why);
     if (err) return err;
     pid_t worker = fork();

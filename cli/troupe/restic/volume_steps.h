@@ -29,7 +29,7 @@ err_t volume_step_copy(const volume_step_t *step, why_t *why) MUST_USE;
 // With `isEmpty` that folder is made without data.
 err_t volume_step_fetch(const volume_step_t *step, why_t *why) MUST_USE;
 
-// Reads the request from the standard input, and runs a step in a second process.
+// Reads the request from the first line of the standard input, and runs a step in a second process.
 err_t volume_step_run(volume_step_t step, err_t (*run)(const volume_step_t *, why_t *),
                       why_t *why) MUST_USE;
 restic_t volume_step_restic(const volume_step_t *step, const node_t *volume);

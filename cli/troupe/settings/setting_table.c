@@ -78,6 +78,7 @@ const setting_t setting_table[] = {
     {"apiAudiences", "api-audiences", "apiserver"},
     {"defaultTolerationSeconds", "default-toleration-seconds", "apiserver"},
     {"eventTTL", "event-ttl", "apiserver"},
+    {"undeletePeriod", "undelete-period", "apiserver", SETTING_PROTECTS},
     {"bookmarkInterval", "bookmark-interval", "apiserver"},
     {"historyRevisions", "history-revisions", "apiserver"},
     {"apiserverRequestsMax", "apiserver-requests-max", "apiserver", .option = "requestsMax"},

@@ -63,10 +63,12 @@ static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NE
                     gateway ? gateway->audit_policy : NULL);
     ret[0].is_in_use |=
         gateway && (!is_empty(gateway->authentication_config) || !gateway_listens_on_all(gateway));
-    ret[1] =
-        config_file(arena, t, "apiserver", "ApiServer", "encryptionKeys or enabledAdmissionPlugins",
-                    api ? api->encryption_keys : NULL);
-    ret[1].is_in_use |= api && api->enabled_plugins.len;
+    ret[1] = config_file(arena, t, "apiserver", "ApiServer",
+                         "undeletePeriod, encryptionKeys or enabledAdmissionPlugins",
+                         api ? api->encryption_keys : NULL);
+    ret[1].is_in_use |=
+        api && (api->enabled_plugins.len ||
+                api->undelete_period_ms > apiserver_args_default.undelete_period_ms);
     const kubelet_args_t *kubelet = role_first_args("kubelet", t, arena);
     ret[2] =
         config_file(arena, t, "kubelet", "Kubelet",

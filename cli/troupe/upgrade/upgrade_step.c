@@ -19,6 +19,7 @@
 #include "cli/troupe/upgrade/upgrade_health.h"
 #include "cli/troupe/upgrade/upgrade_plan.h"
 #include "cli/troupe/upgrade/upgrade_trial.h"
+#include "cli/troupe/volume/volume_action.h"
 #include "runtime/base/fs.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/linux/program.h"
@@ -164,6 +165,11 @@ static err_t step_volumes(machine_step_t *s, why_t *why) {
                            why);
 }
 
+static err_t step_volume_action(machine_step_t *s, why_t *why) {
+    const volume_step_t step = {.arena = s->arena, .vars = &s->vars, .answer = &s->out};
+    return volume_step_run(step, volume_action_run, why);
+}
+
 static err_t run_step(machine_step_t *s, const char *name, int arguments_len, why_t *why) {
     static const struct {
         const char *name;
@@ -177,7 +183,8 @@ static err_t run_step(machine_step_t *s, const char *name, int arguments_len, wh
                  {"confirm", 1, step_confirm},
                  {IMPORT_FINISH_STEP, 0, step_finish_import},
                  {VOLUME_COPY_STEP, 0, step_volumes},
-                 {VOLUME_FETCH_STEP, 0, step_volumes}};
+                 {VOLUME_FETCH_STEP, 0, step_volumes},
+                 {VOLUME_ACTION_STEP, 0, step_volume_action}};
     for (size_t i = 0; i < LENGTH_OF(steps); i++) {
         if (!streq(steps[i].name, name) || steps[i].arguments_len != arguments_len) continue;
         if (arguments_len && (!bundle_base() || !single_file_is_name(s->arguments[0]))) break;

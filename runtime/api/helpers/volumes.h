@@ -26,6 +26,8 @@
 #define ANNOTATION_AWAITED       "troupe.io/awaited-claims"
 // On a volume of k3s' provisioner: its node. `troupe import --finish` makes it a built-in volume.
 #define ANNOTATION_IMPORTED      "troupe.io/imported-on"
+// On a built-in volume during `troupe volume move`: "FROM TO RUN". Its node affinity may change.
+#define ANNOTATION_MOVING        "troupe.io/moving"
 #define LABEL_HOSTNAME           "kubernetes.io/hostname"
 
 // The class that is asked for; "": none; NULL: the default one, which is not known yet.

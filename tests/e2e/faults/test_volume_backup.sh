@@ -102,6 +102,10 @@ ctl annotate -n shop "$POD" 'troupe.io/before-backup=echo second > /a/word' 'tro
 check_text "a pod with commands is not frozen" 'copied, frozen for 0 ms' "$(t m1 backup)"
 check "and its second command runs" in_pod 'grep -x later /a/word'
 check_text "only whole copies are left" '^2 2$' "$(snapshots | jq length) $(snapshots --tag whole | jq length)"
+future() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" "$@" > /dev/null; }
+future backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/outside"
+check_text "a copy from a wrong clock is named" 'copy of 209[89]-.* in the future' "$(t m1 backup)"
+future forget latest
 ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=touch /tmp/locked; sleep 5' 'troupe.io/after-backup=rm /tmp/locked' > /dev/null
 on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe backup --data $WORK/m1/data" > /dev/null 2>&1 & JOBS+=($!)
 await 60 in_pod 'test -e /tmp/locked'; on m1 kill "$(< "$WORK/pid")"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# PostgreSQL under pgbench is backed up to an S3 server, with and without reflinks. Then all machines are lost.
+# PostgreSQL under pgbench is backed up to an S3 server, with and without reflinks. Then all machines are lost, and at last it moves.
 # It prints the figures of docs/dev/storage.md. BIG_MIB [1024] is the size of a file, and FILES [0] a number of small ones.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
@@ -64,8 +64,10 @@ if [ "${FILES:-0}" -gt 0 ]; then
     for n in "${NODES[@]}"; do
         run "big-$n" "cd /data; rm big; for d in \$(seq $((FILES / 1000))); do mkdir \$d; for f in \$(seq 1000); do echo \$d \$f > \$d/\$f; done; done"
     done
+    (while :; do for p in $(pgrep -x restic); do grep -s VmHWM "/proc/$p/status"; done; wait_s 1; done > "$WORK/memory") & JOBS+=($!)
     for turn in first second; do
         began=$(now_ms); check "$FILES files are copied" backup
+        note "restic has used at most $(awk '$2 > most {most = $2} END {print int(most / 1024)}' "$WORK/memory") MiB"
         figures "$FILES files, $turn backup of both in $((($(now_ms) - began) / 1000)) s" big
     done
 fi
@@ -87,3 +89,20 @@ for n in "${NODES[@]}"; do
     check "the accounts of db-$n are balanced" until_true 180 run "db-$n" "psql -Atc '$BALANCED' | grep -x t"
     check "and its tables and indexes are sound" run "db-$n" 'pg_amcheck --install-missing --heapallindexed'
 done
+
+# ---- a move under load ------------------------------------------------------------------------------------------------
+ctl patch statefulset db-w1 --type=json -p '[{"op": "remove", "path": "/spec/template/spec/nodeSelector"}]' > /dev/null
+await 120 ctl rollout status statefulset/db-w1 --timeout=60s
+await 120 run db-w1 'psql -c "create table confirmed (n bigint)"'
+run db-w1 'pgbench -n -c 2 -R 50 -T 900 > /dev/null 2>&1 &'
+(while :; do n=$(now_ms); run db-w1 "psql -c 'insert into confirmed values ($n)'" && echo "$n" >> "$WORK/confirmed"; done) > /dev/null 2>&1 &
+writer=$!; JOBS+=("$writer")
+await 60 test -s "$WORK/confirmed"
+check "the database moves to another node" t m2 volume move default/db-w1 m1 --yes
+moved=$(now_ms)
+has_later_row() { [ "$(tail -n 1 "$WORK/confirmed")" -gt "$moved" ]; }
+check "and takes writes there" until_true 120 has_later_row
+kill "$writer"; cp "$WORK/confirmed" "$WORK/wanted"
+check_empty "it has every confirmed row" comm -23 "$WORK/wanted" <(run db-w1 "psql -Atc 'select n from confirmed order by n'")
+check "and is sound" run db-w1 "psql -Atc '$BALANCED' | grep -x t; pg_amcheck --heapallindexed"
+note "longest time without a write: $(awk 'NR > 1 && $1 - last > gap {gap = $1 - last} {last = $1} END {print gap}' "$WORK/wanted") ms"

@@ -63,7 +63,7 @@ start() { local said; said=$(t "$1" up -d) || obey "$1" "$said" after-start; }
 other_than() { [ "$1" = m1 ] && echo m2 || echo m1; }
 is_green() { # TEXT of status: it has no paragraph of advice
     grep -q '1 of 3 members may fail' <<< "$1" && grep -q '4 of 4 are Ready' <<< "$1" &&
-        ! grep -vE '^((store|nodes|timing|backup): |MEMBER |m[123] +voter |$)' <<< "$1"
+        ! grep -vE '^((store|nodes|timing|backup|volumes): |MEMBER |m[123] +voter |$)' <<< "$1"
 }
 turn_green() { # one round of status on each master
     local h said result=0
@@ -210,8 +210,29 @@ step_restore() {
     alone; t "$PICK" restore "$WORK/last.backup" --yes && ENTRIES=("${SAVED[@]}")
 }
 step_recover() { alone; until_true 30 t "$PICK" recover --yes; }
+# These three are killed after a moment, and typed again.
+killed() { on "$1" timeout -s KILL "$((DRAW % 2)).$((DRAW % 10))1" "$BIN/troupe" "${@:2}" --data "$WORK/$1/data"; } # HOST WORD…
+must() { until_true 60 t "$@" || echo "troupe ${*:2} fails" > "$WORK/wrong"; }                                      # HOST WORD…
+without_pods() { pick "${MASTERS[@]}"; echo "$PICK"; ctl delete pod db shop; }
+step_undelete() {
+    without_pods; ctl delete pvc/ledger configmap/entry-0
+    killed "$PICK" undelete pvc/ledger --yes || until_true 60 t "$PICK" undelete pvc/ledger --yes
+    must "$PICK" undelete configmap/entry-0 --yes
+}
+step_move() {
+    without_pods
+    killed "$PICK" volume move default/ledger "$PICK" --yes
+    must "$PICK" volume move default/ledger w1 --yes
+}
+step_lose_volume() {
+    without_pods; mkdir -p "$WORK/nas"
+    echo RESTIC_PASSWORD=year > "$WORK/$PICK/config/backup.env"; echo "backupLocation: $WORK/nas" > "$WORK/$PICK/config/config.yaml"
+    killed "$PICK" backup; must "$PICK" backup
+    local volume; volume=$(ctl get pvc ledger -o 'jsonpath={.spec.volumeName}'); rm -r "$WORK/w1/data/volumes/${volume:?}"
+    killed "$PICK" restore --volumes; must "$PICK" restore --volumes
+}
 mapfile -t STEPS < <(printf '%s\n' backup command command command command delete delete stop power power reset_worker replace damage damage damage \
-    rot short_log unmount restore recover | grep -E "${YEAR_ONLY:-.}")
+    rot short_log unmount restore recover undelete move lose_volume | grep -E "${YEAR_ONLY:-.}")
 
 # ---- the year ----------------------------------------------------------------------------------------------------
 read -ra line < <(cluster m1 init | join_line)

@@ -145,7 +145,10 @@ static void volume_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
     if (before->volumeattributesclassname && !spec->volumeattributesclassname)
         tell_forbidden(e, PATH(path, "volumeAttributesClassName"),
                        "update from non-nil value to nil is forbidden");
-    if (before->nodeaffinity && !same_affinity(e->arena, before->nodeaffinity, spec->nodeaffinity))
+    bool moves = volume_local_folder((const volume_object_t *)old) && spec->nodeaffinity &&
+                 object_annotation(old, ANNOTATION_MOVING);
+    if (before->nodeaffinity && !moves &&
+        !same_affinity(e->arena, before->nodeaffinity, spec->nodeaffinity))
         tell_invalid_raw(e, PATH(path, "nodeAffinity"), "{}",
                          "field is immutable, except for updating from beta label to GA");
 }

@@ -1,0 +1,193 @@
+#include "cli/troupe/backup/revival_batch.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/map.h"
+#include "runtime/client/api_client.h"
+#include "runtime/retry/wait.h"
+
+enum { POLL_MS = 100, BIND_MS = 60 * 1000 };
+
+static const Meta__ObjectMeta *meta_of(const revived_object_t *r) {
+    return object_meta_read(r->object.message);
+}
+
+static err_t get(const revival_batch_t *p, const revived_object_t *r, void **ret, why_t *why) {
+    return admin_get(p->client, p->arena, r->object.kind, or_empty(meta_of(r)->namespace_),
+                     meta_of(r)->name, ret, why);
+}
+
+// ---- the plan -----------------------------------------------------------------------------------
+// A controller gives each new namespace this account. The former one may have pull secrets.
+static bool is_fresh_account(const kind_t *kind, const void *object) {
+    const Core__ServiceAccount *account = object;
+    return kind == &serviceaccount_kind && streq(account->metadata->name, "default") &&
+           !account->metadata->n_annotations && !account->n_imagepullsecrets &&
+           !account->has_automountserviceaccounttoken;
+}
+
+err_t revival_batch_add(revival_batch_t *p, const backup_object_t *o, const char *ns,
+                        revived_object_t **ret, why_t *why) {
+    revived_object_t *r = *ret = ARENA_NEW(p->arena, revived_object_t);
+    void *present = NULL;
+    *r = (revived_object_t){.object = *o,
+                            .turn = revival_turn(o),
+                            .former = *object_meta_read(o->message)};
+    revival_prepare(p->arena, o, ns);
+    // A claim that is marked as bound would be lost for good, since its volume names another one.
+    if (o->kind == &persistentvolumeclaim_kind)
+        object_set_annotation(p->arena, o->message, ANNOTATION_BIND_DONE, NULL);
+    vec_push(&p->all, r);
+    err_t err = get(p, r, &present, why);
+    if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    if (is_fresh_account(o->kind, present) && !is_fresh_account(o->kind, o->message)) return ERR_OK;
+    r->present = present;
+    if (!object_meta_read(present)->deletiontimestamp) return ERR_OK;
+    return why_set(why, ERR_CONFLICT, "%s is still being deleted; try again when it is gone%s",
+                   revival_batch_name(p->arena, r),
+                   o->kind == &persistentvolumeclaim_kind ? ". It stays while a pod uses it" : "");
+}
+
+const char *revival_batch_name(arena_t *arena, const revived_object_t *r) {
+    const char *ns = or_empty(meta_of(r)->namespace_);
+    return arena_printf(arena, "%s %s%s%s", r->object.kind->name, ns, *ns ? "/" : "",
+                        meta_of(r)->name);
+}
+
+const char *revival_batch_describe(arena_t *arena, const revived_object_t *r) {
+    if (r->note) return r->note;
+    if (!r->data) return r->present ? "exists, and stays" : "is created";
+    return arena_printf(arena,
+                        r->present ? "its data on %s are REPLACED, and go to the trash"
+                                   : "is created, with its data on %s",
+                        r->node);
+}
+
+void revival_batch_print(const revival_batch_t *p) {
+    for (size_t i = 0; i < p->all.len; i++)
+        printf("%s: %s\n", revival_batch_name(p->arena, p->all.at[i]),
+               revival_batch_describe(p->arena, p->all.at[i]));
+}
+
+void revival_batch_done(revival_batch_t *p) { vec_done(&p->all); }
+
+// ---- objects ------------------------------------------------------------------------------------
+static err_t create(const revival_batch_t *p, const revived_object_t *r, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const bytes_t packed = msg_pack(&arena, r->object.message);
+    Api__Resource resource = api_resource(r->object.kind, or_empty(meta_of(r)->namespace_), "", "");
+    Api__Create request = API__CREATE__INIT;
+    void *reply;
+    request.resource = &resource;
+    request.object = (ProtobufCBinaryData){.len = packed.len, .data = (uint8_t *)packed.at};
+    err_t err = admin_ask(p->client, &arena, &request.base, &api__reply__descriptor, &reply, why);
+    if (err != ERR_EXISTS) return err;
+    if (r->object.kind != &serviceaccount_kind) return ERR_OK;
+    Api__Update update = API__UPDATE__INIT;
+    resource.name = meta_of(r)->name;
+    update.resource = &resource;
+    update.object = request.object;
+    return admin_ask(p->client, &arena, &update.base, &api__reply__descriptor, &reply, why);
+}
+
+static err_t create_turn(const revival_batch_t *p, revival_turn_t turn, why_t *why) {
+    size_t failed = 0;
+    for (size_t i = 0; i < p->all.len; i++) {
+        const revived_object_t *r = p->all.at[i];
+        if (r->turn != turn || r->present || r->data || !create(p, r, why)) continue;
+        if (revival_free_addresses(&r->object) && !create(p, r, why)) {
+            printf("%s: has new addresses and node ports, since others have its former ones\n",
+                   revival_batch_name(p->arena, r));
+            continue;
+        }
+        printf("%s: FAILED: %s\n", revival_batch_name(p->arena, r), why->text);
+        failed++;
+    }
+    if (!failed) return ERR_OK;
+    return why_set(why, ERR_INVALID,
+                   "%zu objects are refused. Remove the cause, or create them yourself, and type "
+                   "the command again",
+                   failed);
+}
+
+// `planned` has the objects by their former UIDs.
+static err_t give_owners(const revival_batch_t *p, const revived_object_t *r, const map_t *planned,
+                         why_t *why) {
+    text_t owners = {.arena = p->arena};
+    for (size_t i = 0; i < r->former.n_ownerreferences; i++) {
+        const Meta__OwnerReference *ref = r->former.ownerreferences[i];
+        const revived_object_t *owner = map_get(planned, or_empty(ref->uid));
+        void *now;
+        if (!owner) continue;
+        err_t err = get(p, owner, &now, why);
+        if (err) return err;
+        if (owners.len) text_addc(&owners, ',');
+        text_add(&owners, json_printf(p->arena,
+                                      "{'apiVersion':'%s','kind':'%s','name':'%s','uid':'%s',"
+                                      "'controller':%s,'blockOwnerDeletion':%s}",
+                                      ref->apiversion, ref->kind, object_meta_read(now)->name,
+                                      object_meta_read(now)->uid, json_bool(ref->controller),
+                                      json_bool(ref->blockownerdeletion)));
+    }
+    if (!owners.len) return ERR_OK;
+    return admin_patch_in(
+        p->client, p->arena, r->object.kind, or_empty(meta_of(r)->namespace_), meta_of(r)->name,
+        arena_printf(p->arena, "{\"metadata\":{\"ownerReferences\":[%s]}}", owners.at), why);
+}
+
+static void give_all_owners(const revival_batch_t *p) {
+    CLEANUP(map_done) map_t planned = {0};
+    why_t why;
+    for (size_t i = 0; i < p->all.len; i++)
+        map_put(&planned, or_empty(p->all.at[i]->former.uid), p->all.at[i]);
+    for (size_t i = 0; i < p->all.len; i++)
+        if (!p->all.at[i]->present && give_owners(p, p->all.at[i], &planned, &why))
+            printf("%s: stays without its owner: %s\n", revival_batch_name(p->arena, p->all.at[i]),
+                   why.text);
+}
+
+// ---- claims with data ---------------------------------------------------------------------------
+// Backups leave out a volume that no pod has used, but this one has data.
+static err_t mark_used(const revival_batch_t *p, const revived_object_t *r, why_t *why) {
+    const char *ns = meta_of(r)->namespace_, *name = meta_of(r)->name;
+    err_t err = admin_patch_in(
+        p->client, p->arena, r->object.kind, ns, name,
+        json_printf(p->arena, "{'metadata':{'annotations':{'" ANNOTATION_SELECTED_NODE "':'%s'}}}",
+                    r->node),
+        why);
+    for (int64_t end_ms = clock_monotonic_ms() + BIND_MS; !err && wait_until(end_ms, POLL_MS);) {
+        void *claim;
+        err = get(p, r, &claim, why);
+        const char *volume = err ? NULL : ((Core__PersistentVolumeClaim *)claim)->spec->volumename;
+        if (!is_empty(volume))
+            return admin_patch(p->client, p->arena, &persistentvolume_kind, volume,
+                               json_printf(p->arena,
+                                           "{'metadata':{'annotations':{'" ANNOTATION_FOLDER_USED
+                                           "':'yes'}}}"),
+                               why);
+    }
+    return err ? err
+               : why_set(why, ERR_TIMEOUT, "claim %s gets no volume; see `troupectl events -n %s`",
+                         name, ns);
+}
+
+static err_t revive_claim(const revival_batch_t *p, const revived_object_t *r,
+                          revival_bring_fn bring, void *arg, why_t *why) {
+    void *ns;
+    err_t err =
+        admin_get(p->client, p->arena, &namespace_kind, "", meta_of(r)->namespace_, &ns, why);
+    if (!err) err = bring(arg, r, object_meta_read(ns)->uid, why);
+    if (!err && !r->present) err = create(p, r, why);
+    return err ? err : mark_used(p, r, why);
+}
+
+// No workload starts while something that it may need, such as a policy, is missing.
+err_t revival_batch_run(const revival_batch_t *p, revival_bring_fn bring, void *arg, why_t *why) {
+    err_t err = create_turn(p, REVIVAL_CLUSTER, why);
+    for (size_t i = 0; !err && i < p->all.len; i++)
+        if (p->all.at[i]->data) err = revive_claim(p, p->all.at[i], bring, arg, why);
+    for (revival_turn_t turn = REVIVAL_NEEDS; !err && turn <= REVIVAL_WORKLOADS; turn++)
+        err = create_turn(p, turn, why);
+    if (!err) give_all_owners(p);
+    return err;
+}

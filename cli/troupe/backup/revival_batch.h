@@ -1,0 +1,41 @@
+// revival_batch - creates objects of a backup, or deleted ones, while the cluster runs.
+//
+//     the Namespace ─► the data, which wait on a node ─► claims, Secrets, policies ─► workloads
+//
+// Objects that exist stay, so a command that was interrupted can be typed again.
+#pragma once
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/backup/revival.h"
+
+typedef struct {
+    backup_object_t object; // as it will be created
+    revival_turn_t turn;
+    Meta__ObjectMeta former; // with its UID and its owners
+    const void *present;     // the object that has its name now; NULL: none
+    // The caller sets these.
+    const void *data; // of a claim: its data are brought to `node`; NULL: they are not
+    const char *node;
+    const char *note; // replaces the usual text of the plan; may be NULL
+} revived_object_t;
+
+typedef struct {
+    arena_t *arena;
+    client_t *client;
+    VEC(revived_object_t *) all;
+} revival_batch_t;
+
+// Lets the data of `r` wait on its node for a claim of that name and namespace.
+typedef err_t (*revival_bring_fn)(void *arg, const revived_object_t *r, const char *namespace_uid,
+                                  why_t *why);
+
+// Adds the object, for the namespace `ns`. Fails while one of its name is being deleted.
+err_t revival_batch_add(revival_batch_t *p, const backup_object_t *o, const char *ns,
+                        revived_object_t **ret, why_t *why) MUST_USE;
+const char *revival_batch_name(arena_t *arena, const revived_object_t *r); // "Secret shop/login"
+// Returns what happens to the object, such as "is created".
+const char *revival_batch_describe(arena_t *arena, const revived_object_t *r);
+void revival_batch_print(const revival_batch_t *p);
+// At the end, objects get those of their owners back that are in the plan.
+err_t revival_batch_run(const revival_batch_t *p, revival_bring_fn bring, void *arg,
+                        why_t *why) MUST_USE;
+void revival_batch_done(revival_batch_t *p);

@@ -1,0 +1,113 @@
+#include "cli/troupe/move/move_plan.h"
+#include "cli/troupe/location/location.h"
+#include "runtime/api/helpers/placement.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/volumes.h"
+
+static const void *find(const admin_list_t *list, const char *name) {
+    for (size_t i = 0; i < list->len; i++)
+        if (streq(object_meta_read(list->at[i])->name, or_empty(name))) return list->at[i];
+    return NULL;
+}
+
+static bool has_claim(const move_plan_t *plan, const char *claim) {
+    for (size_t i = 0; i < plan->items.len; i++)
+        if (streq(plan->items.at[i].claim, claim)) return true;
+    return false;
+}
+
+bool move_plan_has_pod(const move_plan_t *plan, arena_t *arena, const Core__Pod *pod) {
+    for (size_t i = 0; !pod_has_ended(pod) && i < pod->spec->n_volumes; i++)
+        if (has_claim(plan, or_empty(pod_claim_name(arena, pod, pod->spec->volumes[i]))))
+            return true;
+    return false;
+}
+
+const char *move_plan_pod_problem(const move_plan_t *plan, const Core__Pod *pod) {
+    const Core__NodeSpec *node = plan->to->spec;
+    if (pod->metadata->deletiontimestamp) return NULL;
+    if (!object_controller(&pod->base))
+        return "has no controller that would create it again. Delete it first";
+    if (!pod_selects_node(pod->spec, plan->to))
+        return "cannot run there, because of its nodeSelector or its node affinity. Change that, "
+               "or stop the pod first";
+    for (size_t i = 0; node && i < node->n_taints; i++)
+        if (!streq(or_empty(node->taints[i]->effect), "PreferNoSchedule") &&
+            !pod_tolerates(pod->spec, node->taints[i]))
+            return "does not tolerate a taint of that node, or the node is cordoned";
+    return NULL;
+}
+
+// A claim that is not named may have a volume of another kind, if the new node reaches it.
+static err_t add_claim(move_plan_t *plan, const move_view_t *view, const char *name, why_t *why) {
+    const Core__PersistentVolumeClaim *claim = find(&view->claims, name);
+    const Core__PersistentVolume *volume =
+        claim ? find(&view->volumes, claim->spec->volumename) : NULL;
+    bool is_named = !plan->items.len;
+    if (is_named && !claim) return why_set(why, ERR_NOT_FOUND, "there is no claim %s", name);
+    if (!volume || !volume_is_for(volume, claim))
+        return is_named ? why_set(why, ERR_INVALID, "claim %s has no volume yet", name) : ERR_OK;
+    if (!volume_local_folder(volume))
+        return !is_named &&
+                       (!volume_nodes(volume) || node_is_selected(volume_nodes(volume), plan->to))
+                   ? ERR_OK
+                   : why_set(
+                         why, ERR_UNSUPPORTED,
+                         "claim %s cannot move: only volumes of Troupe's classes local-path and "
+                         "local-sized can",
+                         name);
+    if (object_controller(&claim->base) && streq(object_controller(&claim->base)->kind, "Pod"))
+        return is_named ? why_set(why, ERR_UNSUPPORTED, "claim %s ends with its pod", name)
+                        : ERR_OK;
+    const Core__Node *node = location_node_of(volume, &view->nodes);
+    if (!node || !node_is_ready(node->status))
+        return why_set(
+            why, ERR_UNAVAILABLE,
+            "the node of claim %s is not Ready. If it is lost, use `troupe restore --only`", name);
+    vec_push(&plan->items,
+             ((move_item_t){.claim = name, .volume = volume, .node = node->metadata->name}));
+    return ERR_OK;
+}
+
+// Repeats until no pod adds a claim.
+static err_t add_shared_claims(move_plan_t *plan, arena_t *arena, const move_view_t *view,
+                               why_t *why) {
+    err_t err = ERR_OK;
+    for (size_t known = 0; !err && known < plan->items.len;) {
+        known = plan->items.len;
+        vec_reset(&plan->pods);
+        for (size_t i = 0; !err && i < view->pods.len; i++) {
+            const Core__Pod *pod = (const Core__Pod *)view->pods.at[i];
+            if (!move_plan_has_pod(plan, arena, pod)) continue;
+            vec_push(&plan->pods, pod);
+            for (size_t k = 0; !err && k < pod->spec->n_volumes; k++) {
+                const char *claim = pod_claim_name(arena, pod, pod->spec->volumes[k]);
+                if (claim && !has_claim(plan, claim)) err = add_claim(plan, view, claim, why);
+            }
+        }
+    }
+    return err;
+}
+
+err_t move_plan_init(move_plan_t *plan, arena_t *arena, const move_view_t *view, const char *claim,
+                     const char *to, why_t *why) {
+    *plan = (move_plan_t){.to = find(&view->nodes, to)};
+    if (!plan->to || !node_is_ready(plan->to->status))
+        return why_set(why, ERR_UNAVAILABLE, "there is no node %s that is Ready", to);
+    err_t err = add_claim(plan, view, claim, why);
+    if (!err) err = add_shared_claims(plan, arena, view, why);
+    bool moves = false;
+    for (size_t i = 0; i < plan->items.len; i++) moves |= !streq(plan->items.at[i].node, to);
+    for (size_t i = 0; !err && moves && i < plan->pods.len; i++) {
+        const char *problem = move_plan_pod_problem(plan, plan->pods.at[i]);
+        if (problem)
+            err =
+                why_set(why, ERR_CONFLICT, "pod %s %s", plan->pods.at[i]->metadata->name, problem);
+    }
+    return err;
+}
+
+void move_plan_done(move_plan_t *plan) {
+    vec_done(&plan->items);
+    vec_done(&plan->pods);
+}

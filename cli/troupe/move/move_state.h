@@ -1,0 +1,41 @@
+// move_state - what the files of volume_move.h share. Private.
+#pragma once
+#include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/move/move_plan.h"
+#include <stdatomic.h>
+
+typedef struct {
+    move_item_t item;
+    const char *from, *to; // of the move that this run ends or makes
+    int64_t run;           // 0: this run has not marked the volume
+    int64_t bytes;
+    bool moves, is_copied; // not copied: the new node has its folder already
+} moved_volume_t;
+
+typedef struct {
+    arena_t *arena;
+    const store_ops_t *ops;
+    client_t *client;
+    const char *ns, *to;
+    move_plan_t plan;
+    moved_volume_t *at;
+    size_t len;
+    const atomic_bool *is_interrupted;
+} volume_mover_t;
+
+// ---- move_mark.c --------------------------------------------------------------------------------
+const char *move_mark_in(const Core__PersistentVolume *volume);             // "": it has none
+const char *move_mark_of(const volume_mover_t *m, const moved_volume_t *v); // that of this run
+// Replaces the mark `seen` by one with a new number. The volume counts as used from now on, so no
+// node gives it an empty folder.
+err_t move_mark_take(const volume_mover_t *m, moved_volume_t *v, const char *seen,
+                     why_t *why) MUST_USE;
+// These two fail if the volume has another mark than that of this run.
+err_t move_mark_switch(const volume_mover_t *m, moved_volume_t *v, why_t *why) MUST_USE;
+err_t move_mark_remove(const volume_mover_t *m, moved_volume_t *v, why_t *why) MUST_USE;
+
+// ---- move_pods.c --------------------------------------------------------------------------------
+// Deletes the pods of the claims, and waits for their end. Later ones wait at the fence.
+err_t move_pods_stop(const volume_mover_t *m, why_t *why) MUST_USE;
+// Deletes the pods that have waited at the fence, so that their controllers create them anew.
+err_t move_pods_delete_strays(const volume_mover_t *m, why_t *why) MUST_USE;

@@ -1,0 +1,13 @@
+// volume_move - takes claims to another node.
+//
+//     mark ─► copy ─► fence ─► stop the pods ─► copy ─► compare ─► place ─► switch ─► clean up
+//
+// The switch changes the node affinity of the volume. Before it the old node has the data, and
+// after it the new one. So after any failure the cleanup reads that field, and frees the other
+// node. The mark is ANNOTATION_MOVING. A run takes it over before it acts, and its switch fails if
+// another run has done so since. The fence is a file on the old node, so it needs no current cache.
+#pragma once
+#include "cli/troupe/admin/store_ops.h"
+
+// `claim` is "NAMESPACE/NAME". With the node that has the claim, it only ends an unfinished move.
+err_t volume_move(const store_ops_t *ops, const char *claim, const char *to, why_t *why) MUST_USE;

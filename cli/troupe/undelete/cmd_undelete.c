@@ -1,0 +1,303 @@
+// undelete - lists what was deleted, brings it back, or erases it.
+#include "cli/client/client_scheme.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/undelete/undelete_choice.h"
+#include "cli/troupe/undelete/undelete_claim.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/api/print/table.h"
+#include "runtime/base/clock.h"
+#include "runtime/format/duration.h"
+#include "runtime/retry/wait.h"
+
+enum { COLUMNS = 4, POLL_MS = 100, DEFINITION_MS = 30 * 1000 };
+
+typedef struct {
+    store_ops_t ops;
+    const char *ns, *since;
+    bool erases;
+} undelete_flags_t;
+
+static const option_t options[] = {
+    {"namespace", 'n', OPTION_STRING, offsetof(undelete_flags_t, ns), "NAME",
+     "of the object [default]; without one: list only this namespace"},
+    {"since", 0, OPTION_STRING, offsetof(undelete_flags_t, since), "DURATION",
+     "all that was deleted in this time, such as 10m, as it was at its first deletion"},
+    {"erase", 0, OPTION_FLAG, offsetof(undelete_flags_t, erases), NULL,
+     "delete the copies and the data of volumes for good"},
+    VARS_FOLDER_OPTIONS(undelete_flags_t, ops.vars),
+    {"yes", 'y', OPTION_FLAG, offsetof(undelete_flags_t, ops.yes), NULL, "do not ask"},
+    {"dry-run", 0, OPTION_FLAG, offsetof(undelete_flags_t, ops.dry_run), NULL,
+     "only say what would be done"},
+    {"help", 'h', OPTION_FLAG, offsetof(undelete_flags_t, ops.help), NULL, "this text"},
+    {NULL},
+};
+
+typedef struct {
+    arena_t *arena;
+    const undelete_flags_t *flags;
+    const scheme_t *scheme;
+    undelete_target_t target;
+    deleted_store_t copies;
+    revival_batch_t plan;
+    undelete_claims_t claims;
+    VEC(const deleted_copy_t *) used; // the copies that the plan brings back
+    text_t lines;                     // of the plan
+    size_t left_out;                  // copies whose kind is not known
+} undelete_job_t;
+
+// ---- texts --------------------------------------------------------------------------------------
+// Names of users and of roles may have control characters.
+static const char *printable(arena_t *arena, const char *text) {
+    char *copy = arena_strdup(arena, text);
+    for (char *c = copy; *c; c++)
+        if ((unsigned char)*c < ' ') *c = '?';
+    return copy;
+}
+
+static const char *age_of(arena_t *arena, const deleted_copy_t *copy) {
+    return human_duration(arena, clock_wall_ms() - copy->wall_ms);
+}
+
+// Returns "deployment.apps/web", as it can be typed.
+static const char *name_of(const undelete_job_t *u, const deleted_copy_t *copy) {
+    const kind_t *kind = deleted_store_kind(u->arena, u->scheme, copy);
+    return printable(u->arena,
+                     !kind ? copy->place
+                           : arena_printf(u->arena, "%s%s", kind_qualified_singular(u->arena, kind),
+                                          strrchr(copy->place, '/')));
+}
+
+static void print_table(const undelete_job_t *u, undelete_copies_t copies) {
+    static const char *const heads[COLUMNS] = {"NAMESPACE", "NAME", "DELETED", "BY"};
+    const char **cells = ARENA_ARRAY(u->arena, const char *, (copies.len + 1) * COLUMNS);
+    text_t out = {.arena = u->arena};
+    memcpy(cells, heads, sizeof heads);
+    for (size_t i = 0; i < copies.len; i++) {
+        const deleted_copy_t *copy = copies.at[i];
+        const char *row[COLUMNS] = {printable(u->arena, copy->ns), name_of(u, copy),
+                                    arena_printf(u->arena, "%s ago", age_of(u->arena, copy)),
+                                    printable(u->arena, copy->user)};
+        memcpy(&cells[(i + 1) * COLUMNS], row, sizeof row);
+    }
+    table_print_cells(cells, copies.len + 1, COLUMNS, NULL, &out);
+    (void)fputs(copies.len ? text_str(&out) : "No deleted object is kept.\n", stdout);
+}
+
+static void list(const undelete_job_t *u) {
+    undelete_copies_t shown = {
+        .at = ARENA_ARRAY(u->arena, const deleted_copy_t *, u->copies.all.len + 1)};
+    for (const deleted_copy_t *c = u->copies.all.at; c < u->copies.all.at + u->copies.all.len; c++)
+        if (c->wall_ms >= u->target.since_wall_ms && (!u->flags->ns || streq(c->ns, u->flags->ns)))
+            shown.at[shown.len++] = c;
+    print_table(u, shown);
+}
+
+static err_t refuse_unknown(const undelete_job_t *u, why_t *why) {
+    const undelete_target_t *t = &u->target;
+    return why_set(why, ERR_NOT_FOUND,
+                   "no deleted %s %s%s%s is kept; `troupe undelete` lists what is%s",
+                   t->kind->singular, t->ns, *t->ns ? "/" : "", t->name,
+                   undelete_has_contents(t) && !t->since_wall_ms && !u->flags->erases
+                       ? ". For objects that were deleted without it, add --since 10m"
+                       : "");
+}
+
+// ---- bringing back ------------------------------------------------------------------------------
+static bool is_owned_by_plan(const undelete_job_t *u, const ProtobufCMessage *object) {
+    const Meta__ObjectMeta *meta = object_meta_read(object);
+    for (size_t i = 0; i < meta->n_ownerreferences; i++)
+        for (size_t k = 0; k < u->plan.all.len; k++)
+            if (streq(or_empty(meta->ownerreferences[i]->uid), u->plan.all.at[k]->former.uid))
+                return true;
+    return false;
+}
+
+static err_t prepare_volume(ProtobufCMessage *object, why_t *why) {
+    Core__PersistentVolume *volume = (Core__PersistentVolume *)object;
+    Core__ObjectReference *claim = volume->spec->claimref;
+    if (claim && (volume_local_folder(volume) ||
+                  streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Delete")))
+        return why_set(why, ERR_USAGE, "name the volume's claim instead: pvc/%s -n %s",
+                       or_empty(claim->name), or_empty(claim->namespace_));
+    if (claim) claim->uid = claim->resourceversion = NULL;
+    return ERR_OK;
+}
+
+// A volume comes back with its claim.
+static err_t plan_copy(undelete_job_t *u, const deleted_copy_t *copy, bool is_named, why_t *why) {
+    const kind_t *kind = deleted_store_kind(u->arena, u->scheme, copy);
+    bool belongs = is_named || undelete_has_contents(&u->target);
+    backup_object_t o;
+    revived_object_t *r;
+    if (!kind && belongs) {
+        u->left_out++;
+        text_addf(&u->lines, "%s: is left out, until its CustomResourceDefinition is back\n",
+                  name_of(u, copy));
+    }
+    if (!kind || (kind == &persistentvolume_kind && !is_named)) return ERR_OK;
+    err_t err = deleted_store_read(&u->copies, copy, kind, &o, why);
+    if (err || (!belongs && !is_owned_by_plan(u, o.message))) return belongs ? err : ERR_OK;
+    if (kind == &persistentvolume_kind) err = prepare_volume(o.message, why);
+    if (!err) err = revival_batch_add(&u->plan, &o, copy->ns, &r, why);
+    if (!err && kind == &persistentvolumeclaim_kind)
+        err = undelete_claim_plan(&u->claims, r, is_named, why);
+    if (!err && (!r->present || r->data)) vec_push(&u->used, copy);
+    if (!err)
+        text_addf(&u->lines, "%s, deleted %s ago by %s: %s\n",
+                  printable(u->arena, revival_batch_name(u->arena, r)), age_of(u->arena, copy),
+                  printable(u->arena, copy->user), revival_batch_describe(u->arena, r));
+    return err;
+}
+
+static err_t check_namespace(const undelete_job_t *u, bool is_in_plan, why_t *why) {
+    const char *ns = u->target.kind == &namespace_kind ? u->target.name : u->target.ns;
+    void *found;
+    if (!*ns || (is_in_plan && u->target.kind == &namespace_kind)) return ERR_OK;
+    err_t err = admin_get(u->plan.client, u->arena, &namespace_kind, "", ns, &found, why);
+    if (err != ERR_NOT_FOUND) return err;
+    return why_set(why, err, "the namespace %s is missing. Create it, or undelete namespace/%s", ns,
+                   ns);
+}
+
+static err_t bring_back(undelete_job_t *u, why_t *why) {
+    const undelete_choice_t choice =
+        undelete_choose(u->arena, u->copies.all.at, u->copies.all.len, &u->target);
+    if (!choice.own && !(undelete_has_contents(&u->target) && choice.others.len))
+        return refuse_unknown(u, why);
+    revival_batch_done(&u->plan);
+    u->lines = (text_t){.arena = u->arena};
+    u->left_out = 0;
+    err_t err = check_namespace(u, choice.own, why);
+    if (!err && choice.own) err = plan_copy(u, choice.own, true, why);
+    for (size_t i = 0; !err && i < choice.others.len; i++)
+        err = plan_copy(u, choice.others.at[i], false, why);
+    if (err) return err;
+    (void)fputs(text_str(&u->lines), stdout);
+    err = store_confirm(&u->flags->ops, "They get new UIDs, and workloads start.", why);
+    return err ? err : undelete_claims_run(&u->claims, why);
+}
+
+// The objects of a definition can be read only when the API has their kind again.
+static err_t await_kind(undelete_job_t *u, why_t *why) {
+    err_t err = ERR_OK;
+    for (int64_t end_ms = clock_monotonic_ms() + DEFINITION_MS;
+         !err && wait_until(end_ms, POLL_MS);) {
+        scheme_unref(&u->scheme);
+        err = client_scheme(u->plan.client, u->arena, &u->scheme, why);
+        if (!err && scheme_by_typed_name(u->scheme, u->target.name)) return ERR_OK;
+    }
+    return err ? err : why_set(why, ERR_TIMEOUT, "the API does not serve %s yet", u->target.name);
+}
+
+static err_t undelete(undelete_job_t *u, why_t *why) {
+    err_t err = bring_back(u, why);
+    if (!err && u->left_out && u->target.kind == &customresourcedefinition_kind) {
+        err = await_kind(u, why);
+        if (!err) err = bring_back(u, why);
+    }
+    // A copy that stayed would hide the object's next deletion from --since.
+    for (size_t i = u->used.len; !err && !u->left_out && i--;)
+        err = deleted_store_erase(&u->copies, u->used.at[i], why);
+    if (err || !u->left_out) return err;
+    return why_set(why, ERR_NOT_FOUND,
+                   "%zu objects are left out. Bring their definitions back, and type the command "
+                   "again",
+                   u->left_out);
+}
+
+// ---- erasing ------------------------------------------------------------------------------------
+// The copies of a claim and its volume say where the data are, so these go first.
+static err_t erase(undelete_job_t *u, why_t *why) {
+    const undelete_copies_t all =
+        undelete_choose_all(u->arena, u->copies.all.at, u->copies.all.len, &u->target);
+    const kind_t *claims = &persistentvolumeclaim_kind;
+    if (!all.len) return refuse_unknown(u, why);
+    print_table(u, all);
+    err_t err = store_confirm(&u->flags->ops,
+                              "These are ERASED for good, claims with their data. Backups that "
+                              "have them stay.",
+                              why);
+    for (size_t i = 0; !err && i < all.len; i++) {
+        backup_object_t o;
+        if (deleted_store_kind(u->arena, u->scheme, all.at[i]) != claims) continue;
+        err = deleted_store_read(&u->copies, all.at[i], claims, &o, why);
+        if (!err)
+            err = undelete_claim_erase(&u->claims, (Core__PersistentVolumeClaim *)o.message, why);
+    }
+    for (size_t i = 0; !err && i < all.len; i++)
+        err = deleted_store_erase(&u->copies, all.at[i], why);
+    return err;
+}
+
+// ---- the command --------------------------------------------------------------------------------
+static err_t read_since(undelete_job_t *u, why_t *why) {
+    const char *since = u->flags->since;
+    int64_t nanos = 0;
+    if (!since) return ERR_OK;
+    if (duration_parse(since, strlen(since), &nanos) || nanos <= 0)
+        return why_set(why, ERR_USAGE, "--since needs a duration such as 10m or 2h");
+    int64_t since_ms = clock_wall_ms() - nanos / 1000 / 1000;
+    u->target.since_wall_ms = since_ms > 0 ? since_ms : 1;
+    return ERR_OK;
+}
+
+static err_t read_target(undelete_job_t *u, const char *const words[static 2], why_t *why) {
+    char *name = arena_strdup(u->arena, words[0]);
+    const char *typed = strsep(&name, "/");
+    const kind_t *kind = scheme_by_typed_name(u->scheme, typed);
+    u->target.name = name ? name : words[1];
+    if (is_empty(u->target.name) || (name && words[1]) || strchr(u->target.name, '/'))
+        return why_set(why, ERR_USAGE, "name one object as KIND/NAME, such as namespace/shop");
+    if (!kind)
+        return why_set(why, ERR_NOT_FOUND,
+                       "the cluster has no kind \"%s\". If its definition was deleted, undelete "
+                       "crd/NAME",
+                       typed);
+    u->target.kind = kind_stored(kind);
+    u->target.ns = !kind->namespaced ? "" : u->flags->ns ? u->flags->ns : "default";
+    return ERR_OK;
+}
+
+static err_t run(undelete_job_t *u, const char *const words[static 2], why_t *why) {
+    const store_ops_t *ops = &u->flags->ops;
+    err_t err = read_since(u, why);
+    if (!err && u->flags->erases && (!words[0] || u->flags->since))
+        err = why_set(why, ERR_USAGE,
+                      "--erase needs an object, such as secret/login, and has no --since");
+    if (!err) err = admin_connect(&ops->vars, 0, &u->plan.client, why);
+    if (!err) err = client_scheme(u->plan.client, u->arena, &u->scheme, why);
+    if (!err) err = deleted_store_init(&u->copies, u->arena, ops, why);
+    if (!err && !words[0]) list(u);
+    if (err || !words[0]) return err;
+    err = read_target(u, words, why);
+    if (!err) err = u->flags->erases ? erase(u, why) : undelete(u, why);
+    if (!err) puts("Done.");
+    return err;
+}
+
+err_t cmd_undelete(int argc, char **argv, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    undelete_flags_t flags = {0};
+    const char *words[2] = {0};
+    size_t len;
+    err_t err =
+        options_parse(options, argc - 1, argv + 1, &flags, words, LENGTH_OF(words), &len, why);
+    if (!err && flags.ops.help)
+        return cmd_help("troupe undelete [KIND/NAME] [OPTIONS]",
+                        "Brings back an object that was deleted in the last 24 hours. A namespace "
+                        "comes with its\nobjects, and a claim with its data. It shows them first, "
+                        "and asks. Without KIND/NAME it\nlists what is kept. Type it on a master.",
+                        options);
+    if (!err) err = store_vars_complete(&arena, &flags.ops.vars, why);
+    if (err) return err;
+    undelete_job_t u = {.arena = &arena, .flags = &flags, .plan.arena = &arena};
+    u.claims = (undelete_claims_t){.vars = &flags.ops.vars, .copies = &u.copies, .plan = &u.plan};
+    err = run(&u, words, why);
+    (void)fflush(stdout);
+    revival_batch_done(&u.plan);
+    vec_done(&u.used);
+    deleted_store_done(&u.copies);
+    scheme_unref(&u.scheme);
+    client_destroy(&u.plan.client);
+    return store_result(&flags.ops, err, why);
+}

@@ -1,0 +1,38 @@
+// undelete_choice - chooses the copies of deleted objects that one command brings back. Pure.
+#pragma once
+#include "actors/apiserver/cache/deleted.h"
+
+// `kubectl delete -f` may delete a namespace's objects just before the namespace.
+enum { UNDELETE_SLACK_MS = 60 * 1000 };
+
+typedef struct {
+    const kind_t *kind; // the stored one
+    const char *ns;     // "": the kind has none
+    const char *name;
+    int64_t since_wall_ms; // 0: its last deletion counts
+} undelete_target_t;
+
+typedef struct {
+    const deleted_copy_t **at;
+    size_t len;
+} undelete_copies_t;
+
+typedef struct {
+    const deleted_copy_t *own; // the first copy of the target since then; NULL: there is none
+    // One copy of each other object that may have gone with it: the first since then, or else the
+    // last within the slack. For a Namespace and a CustomResourceDefinition these are their
+    // objects. Else the caller must check their owners.
+    undelete_copies_t others;
+} undelete_choice_t;
+// `all` is sorted, the oldest first.
+undelete_choice_t undelete_choose(arena_t *arena, const deleted_copy_t *all, size_t len,
+                                  const undelete_target_t *target);
+
+// Returns whether the others of a choice all belong to the target.
+bool undelete_has_contents(const undelete_target_t *target);
+// Returns every copy of the target, and of its contents.
+undelete_copies_t undelete_choose_all(arena_t *arena, const deleted_copy_t *all, size_t len,
+                                      const undelete_target_t *target);
+// Returns the newest copy of this object, or NULL.
+const deleted_copy_t *undelete_find(arena_t *arena, const deleted_copy_t *all, size_t len,
+                                    const kind_t *kind, const char *ns, const char *name);

@@ -1,0 +1,200 @@
+#include "cli/troupe/undelete/undelete_claim.h"
+#include "cli/troupe/location/location.h"
+#include "cli/troupe/undelete/undelete_choice.h"
+#include "cli/troupe/upgrade/upgrade_call.h"
+#include "cli/troupe/volume/volume_action.h"
+#include "runtime/api/helpers/volumes.h"
+
+// ---- volumes and nodes --------------------------------------------------------------------------
+// These two return NULL if there is no such volume.
+static err_t get_volume(const undelete_claims_t *c, const char *name, Core__PersistentVolume **ret,
+                        why_t *why) {
+    void *found = NULL;
+    err_t err = is_empty(name) ? ERR_NOT_FOUND
+                               : admin_get(c->plan->client, c->plan->arena, &persistentvolume_kind,
+                                           "", name, &found, why);
+    *ret = err ? NULL : found;
+    return err == ERR_NOT_FOUND ? ERR_OK : err;
+}
+
+static err_t get_deleted_volume(const undelete_claims_t *c, const char *name,
+                                Core__PersistentVolume **ret, why_t *why) {
+    const deleted_copy_t *copy =
+        undelete_find(c->plan->arena, c->copies->all.at, c->copies->all.len, &persistentvolume_kind,
+                      "", or_empty(name));
+    backup_object_t o = {0};
+    err_t err =
+        copy ? deleted_store_read(c->copies, copy, &persistentvolume_kind, &o, why) : ERR_OK;
+    *ret = (Core__PersistentVolume *)o.message;
+    return err;
+}
+
+// Returns NULL for a volume that is not built in, or whose node is deleted.
+static err_t find_node(const undelete_claims_t *c, const Core__PersistentVolume *volume,
+                       const char **ret_node, why_t *why) {
+    admin_list_t nodes = {0};
+    *ret_node = NULL;
+    if (!volume || !volume_local_folder(volume)) return ERR_OK;
+    err_t err = admin_list(c->plan->client, c->plan->arena, &node_kind, NULL, "", &nodes, why);
+    const Core__Node *node = err ? NULL : location_node_of(volume, &nodes);
+    if (node) *ret_node = node->metadata->name;
+    return err;
+}
+
+static err_t call(const undelete_claims_t *c, const char *node, const char *action,
+                  const Meta__ObjectMeta *claim, const char *namespace_uid, const char **ret_answer,
+                  why_t *why) {
+    const char *request = json_printf(
+        c->plan->arena,
+        "{'action':'%s','namespace':'%s','claim':'%s','claimUid':'%s','namespaceUid':'%s'}", action,
+        claim->namespace_, claim->name, claim->uid, namespace_uid);
+    err_t err = upgrade_call_long(c->vars, c->plan->arena, node, VOLUME_ACTION_STEP,
+                                  bytes_of_str(request), false, ret_answer, why);
+    return err ? why_wrap(why, err, "the data of claim %s/%s are on node %s", claim->namespace_,
+                          claim->name, node)
+               : ERR_OK;
+}
+
+// ---- the plan -----------------------------------------------------------------------------------
+static bool keeps_data(const Core__PersistentVolume *volume) {
+    return streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Retain");
+}
+
+// The UID is missing if an earlier run has reserved the volume.
+static bool is_for(const Core__PersistentVolume *volume, const Meta__ObjectMeta *claim) {
+    const Core__ObjectReference *ref = volume ? volume->spec->claimref : NULL;
+    return ref && streq(or_empty(ref->namespace_), claim->namespace_) &&
+           streq(or_empty(ref->name), claim->name) &&
+           (is_empty(ref->uid) || streq(ref->uid, claim->uid));
+}
+
+static err_t refuse_early(const Meta__ObjectMeta *claim, const char *volume, why_t *why) {
+    return why_set(
+        why, ERR_CONFLICT,
+        "the volume of claim %s is still being deleted; try again when `troupectl get pv "
+        "%s` shows that it is gone",
+        claim->name, volume);
+}
+
+// Returns the node whose trash has the data, or NULL.
+static err_t find_data(const undelete_claims_t *c, const Meta__ObjectMeta *claim,
+                       const Core__PersistentVolume *deleted, const char **ret_node, why_t *why) {
+    const char *answer = "";
+    err_t err = find_node(c, deleted, ret_node, why);
+    if (!err && *ret_node) err = call(c, *ret_node, VOLUME_FIND, claim, "", &answer, why);
+    if (!streq(answer, VOLUME_PRESENT)) *ret_node = NULL;
+    return err;
+}
+
+static err_t plan_existing(const undelete_claims_t *c, revived_object_t *r, bool is_named,
+                           why_t *why) {
+    const Core__PersistentVolumeClaim *present = r->present;
+    Core__PersistentVolume *volume = NULL;
+    const char *node = r->node;
+    err_t err = get_volume(c, present->spec->volumename, &volume, why);
+    if (!err && volume) err = find_node(c, volume, &node, why);
+    if (err || (is_named && streq(or_empty(node), r->node))) return err;
+    r->note = arena_printf(c->plan->arena,
+                           "exists, and stays. Its earlier data are in the trash of %s: %s `troupe "
+                           "undelete pvc/%s -n %s`, with --since if it was deleted twice",
+                           r->node,
+                           streq(or_empty(node), r->node) ? "stop its pods, and type"
+                                                          : "delete the claim, and type",
+                           r->former.name, r->former.namespace_);
+    r->data = NULL;
+    return ERR_OK;
+}
+
+// A volume of the user, such as a folder or a share, has kept its data.
+static err_t plan_deleted_volume(const undelete_claims_t *c, revived_object_t *r,
+                                 Core__PersistentVolume *deleted, why_t *why) {
+    const backup_object_t o = {.kind = &persistentvolume_kind, .message = &deleted->base};
+    revived_object_t *added;
+    deleted->spec->claimref->uid = deleted->spec->claimref->resourceversion = NULL;
+    r->note =
+        arena_printf(c->plan->arena, "is created, with its volume %s", deleted->metadata->name);
+    return revival_batch_add(c->plan, &o, "", &added, why);
+}
+
+err_t undelete_claim_plan(const undelete_claims_t *c, revived_object_t *r, bool is_named,
+                          why_t *why) {
+    arena_t *arena = c->plan->arena;
+    const char *name = ((Core__PersistentVolumeClaim *)r->object.message)->spec->volumename;
+    Core__PersistentVolume *volume = NULL, *deleted = NULL;
+    if (is_empty(name)) return ERR_OK;
+    err_t err = get_volume(c, name, &volume, why);
+    if (!err && !volume) err = get_deleted_volume(c, name, &deleted, why);
+    if (err) return err;
+    if (is_for(volume, &r->former)) {
+        if (volume->metadata->deletiontimestamp || !keeps_data(volume))
+            return refuse_early(&r->former, name, why);
+        r->note = arena_printf(arena,
+                               r->present ? "exists, and stays. Its earlier data are in %s"
+                                          : "is created, with its retained volume %s",
+                               name);
+        return ERR_OK;
+    }
+    if (!r->present && is_for(deleted, &r->former) && !volume_local_folder(deleted) &&
+        keeps_data(deleted))
+        return plan_deleted_volume(c, r, deleted, why);
+    err = find_data(c, &r->former, deleted, &r->node, why);
+    r->data = r->node;
+    revival_unbind(arena, r->object.message, r->node);
+    if (!r->data && !r->present) r->note = "is created EMPTY: its data are gone";
+    return err || !r->data || !r->present ? err : plan_existing(c, r, is_named, why);
+}
+
+// ---- acting -------------------------------------------------------------------------------------
+static err_t reserve_volume(const undelete_claims_t *c, const revived_object_t *r, why_t *why) {
+    Core__PersistentVolume *volume = NULL;
+    if (r->object.kind != &persistentvolumeclaim_kind || r->present) return ERR_OK;
+    const char *name = ((Core__PersistentVolumeClaim *)r->object.message)->spec->volumename;
+    err_t err = get_volume(c, name, &volume, why);
+    if (err || !is_for(volume, &r->former)) return err;
+    return admin_patch(c->plan->client, c->plan->arena, &persistentvolume_kind, name,
+                       json_printf(c->plan->arena,
+                                   "{'metadata':{'resourceVersion':'%s'},"
+                                   "'spec':{'claimRef':{'uid':null,'resourceVersion':null}}}",
+                                   volume->metadata->resourceversion),
+                       why);
+}
+
+static err_t take_from_trash(void *arg, const revived_object_t *r, const char *namespace_uid,
+                             why_t *why) {
+    const char *answer;
+    return call(arg, r->node, VOLUME_UNDELETE, &r->former, namespace_uid, &answer, why);
+}
+
+err_t undelete_claims_run(undelete_claims_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < c->plan->all.len; i++)
+        err = reserve_volume(c, c->plan->all.at[i], why);
+    return err ? err : revival_batch_run(c->plan, take_from_trash, c, why);
+}
+
+// Another node may have the copy from before a move.
+err_t undelete_claim_erase(const undelete_claims_t *c, const Core__PersistentVolumeClaim *claim,
+                           why_t *why) {
+    Core__PersistentVolume *volume = NULL;
+    admin_list_t nodes = {0};
+    const char *name = claim->spec->volumename, *own = NULL, *answer;
+    err_t err = get_volume(c, name, &volume, why);
+    bool stays = !err && is_for(volume, claim->metadata);
+    if (stays && (volume->metadata->deletiontimestamp || !keeps_data(volume)))
+        return refuse_early(claim->metadata, name, why);
+    if (stays)
+        printf("The retained volume %s keeps the data of claim %s.\n", name, claim->metadata->name);
+    if (err || stays) return err;
+    err = get_deleted_volume(c, name, &volume, why);
+    if (!err) err = find_node(c, volume, &own, why);
+    if (!err && own)
+        err = admin_list(c->plan->client, c->plan->arena, &node_kind, NULL, "", &nodes, why);
+    for (size_t i = 0; !err && i < nodes.len; i++) {
+        const char *node = object_meta_read(nodes.at[i])->name;
+        err = call(c, node, VOLUME_ERASE, claim->metadata, "", &answer, why);
+        if (!err || streq(node, own)) continue;
+        printf("The trash of %s is not examined; `troupe volume list` shows it there.\n", node);
+        err = ERR_OK;
+    }
+    return err;
+}

@@ -1,0 +1,220 @@
+#include "cli/troupe/volume/volume_action.h"
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/volume_restore.h"
+#include "actors/kubelet/volumes/volume_trash.h"
+#include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/volume/volume_sync.h"
+#include "runtime/base/fs.h"
+#include "runtime/io/tree_remove.h"
+#include <errno.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+enum { MEASURE_SLICE_US = 5 * 1000 * 1000, FREE_PERCENT = 10 };
+#define FREE_MAX_BYTES (INT64_C(2) << 30)
+
+typedef struct {
+    const volume_step_t *step;
+    arena_t *arena;
+    const char *root, *name; // of all volumes; of this one's folder
+    volume_folders_t all;    // for actions that take the lock
+} volume_action_t;
+
+static const char *text_of(const volume_action_t *a, const char *key) {
+    return or_empty(node_get_str(a->step->request, key));
+}
+
+static const char *path_of(const volume_action_t *a, const char *suffix) {
+    return arena_printf(a->arena, "%s/%s%s", a->root, a->name, suffix);
+}
+
+// Without its claim's UID, the folder does not return from the trash by itself.
+static err_t put_in_trash(volume_action_t *a, volume_folder_t *folder, why_t *why) {
+    folder->record.claim_uid = NULL;
+    return volume_trash_put(&a->all, folder, 0, why);
+}
+
+// ---- deleted claims -----------------------------------------------------------------------------
+// After an interruption the data already wait for the claim.
+static volume_folder_t *find_deleted(const volume_action_t *a) {
+    volume_folder_t *waiting = NULL;
+    for (volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++) {
+        if (!volume_record_names(&f->record, text_of(a, "namespace"), text_of(a, "claim")))
+            continue;
+        if (streq(or_empty(f->record.claim_uid), text_of(a, "claimUid"))) return f;
+        if (f->record.state == VOLUME_STATE_RESTORED) waiting = f;
+    }
+    return waiting;
+}
+
+static err_t act_find(volume_action_t *a, why_t *why) {
+    if (find_deleted(a)) text_add(a->step->answer, VOLUME_PRESENT);
+    return ERR_OK;
+}
+
+static err_t act_undelete(volume_action_t *a, why_t *why) {
+    const volume_target_t target = {.namespace_ = text_of(a, "namespace"),
+                                    .claim = text_of(a, "claim"),
+                                    .namespace_uid = text_of(a, "namespaceUid"),
+                                    .is_typed = true};
+    volume_folder_t *folder = find_deleted(a);
+    volume_restored_t done;
+    if (!folder) return why_set(why, ERR_NOT_FOUND, "they have just left the trash");
+    return volume_restore(&a->all, folder, target, &done, why);
+}
+
+// The trash may also have data of the claim that a restore or a move has replaced.
+static err_t act_erase(volume_action_t *a, why_t *why) {
+    volume_folder_t *own = find_deleted(a);
+    err_t err = own && !own->is_in_trash && own->record.state != VOLUME_STATE_RESTORED
+                    ? volume_trash_put(&a->all, own, 0, why)
+                    : ERR_OK;
+    for (volume_folder_t *f = a->all.at; !err && f < a->all.at + a->all.len; f++)
+        if (f->is_in_trash &&
+            volume_record_names(&f->record, text_of(a, "namespace"), text_of(a, "claim")) &&
+            !volume_trash_give_up(&a->all, f))
+            err = why_set(why, ERR_CONFLICT, "%s is in use", volume_folder_path(&a->all, f));
+    return err;
+}
+
+// ---- the node that a volume leaves --------------------------------------------------------------
+static int64_t measure(const char *path) {
+    disk_use_t use;
+    disk_use_begin(&use, path);
+    while (disk_use_step(&use, MEASURE_SLICE_US)) {
+        printf(RESTIC_PROGRESS "%lld files counted\n", (long long)use.files);
+        fflush(stdout);
+    }
+    int64_t bytes = use.bytes;
+    disk_use_done(&use);
+    return bytes;
+}
+
+static err_t act_measure(volume_action_t *a, why_t *why) {
+    err_t err = volume_sync_check_program(why);
+    if (!err) err = volume_folders_check_disk(a->root, why);
+    if (!err && !fs_is_missing(path_of(a, "")))
+        text_addf(a->step->answer, "%lld", (long long)measure(path_of(a, "")));
+    return err;
+}
+
+static const char *fence_of(const volume_action_t *a) {
+    return arena_printf(a->arena, VOLUME_FENCE, a->root, a->name);
+}
+
+static err_t check_run(const volume_action_t *a, why_t *why) {
+    if (fs_number_after(fence_of(a), "run:") <= volume_step_number(a->step->request, "run"))
+        return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "a later `troupe volume move` has the volume. If none runs, delete %s",
+                   fence_of(a));
+}
+
+static err_t act_close(volume_action_t *a, why_t *why) {
+    const char *text = arena_printf(a->arena, "run: %s\n", text_of(a, "run"));
+    err_t err = check_run(a, why);
+    return err ? err : fs_replace(fence_of(a), text, strlen(text), 0600, why);
+}
+
+static err_t act_send(volume_action_t *a, why_t *why) {
+    return volume_sync_send(a->step, path_of(a, ""), fence_of(a), why);
+}
+
+// The folder goes first, so no pod can start on its outdated data.
+static err_t act_release(volume_action_t *a, why_t *why) {
+    volume_folder_t *folder = volume_folders_find(&a->all, a->name, false);
+    if (fs_is_missing(fence_of(a))) return ERR_OK;
+    err_t err = check_run(a, why);
+    if (!err && folder && volume_step_number(a->step->request, "hasMoved"))
+        err = put_in_trash(a, folder, why);
+    if (err == ERR_UNSUPPORTED) text_addf(a->step->answer, "%s", why->text);
+    if (err && err != ERR_UNSUPPORTED) return err;
+    return unlink(fence_of(a)) ? why_errno(why, errno, "%s", fence_of(a)) : ERR_OK;
+}
+
+// ---- the node that gets it ----------------------------------------------------------------------
+static err_t act_admit(volume_action_t *a, why_t *why) {
+    struct statvfs disk;
+    err_t err = volume_sync_check_program(why);
+    if (!err) err = volume_folders_check_disk(a->root, why);
+    if (!err) err = fs_make_dirs(a->root, 0755, why);
+    if (err) return err;
+    if (statvfs(a->root, &disk)) return why_errno(why, errno, "%s", a->root);
+    int64_t needed = volume_step_number(a->step->request, "needed");
+    int64_t kept = (int64_t)(disk.f_blocks * disk.f_frsize) / 100 * FREE_PERCENT;
+    int64_t room = (int64_t)(disk.f_bavail * disk.f_frsize) + measure(path_of(a, VOLUME_PARTIAL)) -
+                   (kept < FREE_MAX_BYTES ? kept : FREE_MAX_BYTES);
+    if (needed && needed > room)
+        return why_set(why, ERR_DISK_FULL, "it needs %s, and the disk has room for %s",
+                       human_bytes(a->arena, (uint64_t)needed),
+                       human_bytes(a->arena, room > 0 ? (uint64_t)room : 0));
+    if (!fs_is_missing(path_of(a, ""))) text_add(a->step->answer, VOLUME_PRESENT);
+    return ERR_OK;
+}
+
+static err_t act_receive(volume_action_t *a, why_t *why) {
+    return volume_sync_receive(a->step, path_of(a, VOLUME_PARTIAL), why);
+}
+
+static err_t act_place(volume_action_t *a, why_t *why) {
+    volume_folder_t *earlier = volume_folders_find(&a->all, a->name, false);
+    volume_folder_t *partial =
+        volume_folders_find(&a->all, arena_printf(a->arena, "%s" VOLUME_PARTIAL, a->name), false);
+    const volume_folder_t to = {.name = a->name};
+    if (!partial) return why_set(why, ERR_NOT_FOUND, "%s is missing", path_of(a, VOLUME_PARTIAL));
+    if (earlier && earlier->record.state == VOLUME_STATE_BOUND)
+        return why_set(why, ERR_CONFLICT, "%s is the volume of a claim", path_of(a, ""));
+    err_t err = earlier ? put_in_trash(a, earlier, why) : ERR_OK;
+    (void)unlink(fence_of(a)); // of a move away from here that did not end
+    return err ? err : volume_folder_move(&a->all, partial, &to, why);
+}
+
+static err_t act_drop(volume_action_t *a, why_t *why) {
+    return tree_remove(path_of(a, VOLUME_PARTIAL), TREE_MOUNTS_STAY, why);
+}
+
+// ---- the step -----------------------------------------------------------------------------------
+static err_t run_locked(volume_action_t *a, err_t (*run)(volume_action_t *, why_t *), why_t *why) {
+    err_t err = fs_make_dirs(a->root, 0755, why);
+    if (err) return err;
+    err = volume_folders_init(&a->all, a->root, why);
+    if (!err) err = fs_make_dirs(arena_printf(a->arena, "%s/" VOLUME_RECORDS, a->root), 0700, why);
+    if (!err) err = run(a, why);
+    volume_folders_done(&a->all);
+    return err;
+}
+
+err_t volume_action_run(const volume_step_t *step, why_t *why) {
+    static const struct {
+        const char *name;
+        err_t (*run)(volume_action_t *a, why_t *why);
+        bool has_folder, locks;
+    } actions[] = {{VOLUME_FIND, act_find, .locks = true},
+                   {VOLUME_UNDELETE, act_undelete, .locks = true},
+                   {VOLUME_ERASE, act_erase, .locks = true},
+                   {VOLUME_MEASURE, act_measure, .has_folder = true},
+                   {VOLUME_CLOSE, act_close, .has_folder = true, .locks = true},
+                   {VOLUME_SEND, act_send, .has_folder = true},
+                   {VOLUME_RELEASE, act_release, .has_folder = true, .locks = true},
+                   {VOLUME_ADMIT, act_admit, .has_folder = true},
+                   {VOLUME_RECEIVE, act_receive, .has_folder = true},
+                   {VOLUME_PLACE, act_place, .has_folder = true, .locks = true},
+                   {VOLUME_DROP, act_drop, .has_folder = true}};
+    volume_action_t a = {.step = step,
+                         .arena = step->arena,
+                         .root = arena_printf(step->arena, "%s/" VOLUMES_FOLDER, step->vars->data),
+                         .name = or_empty(node_get_str(step->request, "folder"))};
+    bool is_name = *a.name && *a.name != '.' && !strchr(a.name, '/');
+    for (size_t i = 0; i < LENGTH_OF(actions); i++) {
+        if (!streq(actions[i].name, text_of(&a, "action")) || actions[i].has_folder != is_name)
+            continue;
+        err_t err =
+            actions[i].locks ? run_locked(&a, actions[i].run, why) : actions[i].run(&a, why);
+        (void)!fs_write(arena_printf(a.arena, "%s/" VOLUMES_FOLDER "/changed", step->vars->run), "",
+                        0, NULL);
+        (void)fputs(text_of(&a, "separator"), stdout);
+        return err;
+    }
+    return why_set(why, ERR_UNSUPPORTED, "this machine cannot do \"%s\"", text_of(&a, "action"));
+}

@@ -1,0 +1,28 @@
+// volume_action - what a node does with a volume's folder for `troupe undelete` and `troupe volume
+// move`. Each action can be repeated.
+//
+// A request is as in volume_steps.h, with an `action`.
+#pragma once
+#include "cli/troupe/restic/volume_steps.h"
+
+#define VOLUME_ACTION_STEP "volume-action"
+
+// These have `namespace`, `claim` and `claimUid` of a deleted claim.
+#define VOLUME_FIND        "find"     // answers VOLUME_PRESENT if this node has its data
+#define VOLUME_UNDELETE    "undelete" // gives them to the claim of that name in `namespaceUid`
+#define VOLUME_ERASE       "erase"
+
+// These have a `folder`, and `bytes` if the volume is sized. A move that begins later has a higher
+// `run`. The node that has the volume does the first four.
+#define VOLUME_MEASURE     "measure" // answers the bytes that it needs; nothing if it is missing
+#define VOLUME_CLOSE       "close"   // sets the fence: no further pod starts on the volume
+#define VOLUME_SEND        "send"    // see volume_sync.h
+#define VOLUME_RELEASE     "release" // ends the fence. With `hasMoved`, the folder goes to the trash
+#define VOLUME_ADMIT       "admit" // checks the room for `needed`; VOLUME_PRESENT: it has such a folder
+#define VOLUME_RECEIVE     "receive" // into the folder NAME.partial
+#define VOLUME_PLACE       "place"   // gives that folder its name
+#define VOLUME_DROP        "drop"    // deletes it
+
+#define VOLUME_PARTIAL     ".partial"
+
+err_t volume_action_run(const volume_step_t *step, why_t *why) MUST_USE;

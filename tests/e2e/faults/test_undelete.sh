@@ -1,0 +1,126 @@
+#!/usr/bin/env bash
+# `troupe undelete`: objects, namespaces and their volumes, kills, keys, erasing and limits. Then `troupe dev --from` a backup.
+# UNDELETE_STEP_MS [150] is the distance between two kills.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/ledger.sh
+. "$here/tests/e2e/ledger.sh"
+lab_cluster 1
+ledger_up
+undelete() { t m1 undelete "$@" | tr '\n' ' '; }
+field() { ctl get -n shop "$1" -o "jsonpath={$2}"; } # OBJECT PATH
+delete_namespace() { ctl delete namespace shop --timeout=90s > /dev/null; await 60 prints_no_line '^pvc-' ctl get pv; }
+mkdir "$WORK/share"
+ctl apply -f - > /dev/null << END
+{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: tills.example.com}, spec: {group: example.com,
+ scope: Namespaced, names: {kind: Till, plural: tills}, versions: [{name: v1, served: true, storage: true,
+ schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop}, spec: {type: NodePort, ports: [{port: 80}]}}
+---
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: share}, spec: {storageClassName: own, accessModes: [ReadWriteOnce],
+ capacity: {storage: 1Gi}, hostPath: {path: $WORK/share}}}
+---
+$(ledger_claim share own)
+END
+till() { ctl apply -n shop -f - <<< '{apiVersion: example.com/v1, kind: Till, metadata: {name: one}, spec: {cash: 7}}'; }
+await 30 till
+ctl create -n shop -f - > /dev/null <<< "{apiVersion: v1, kind: Secret, metadata: {name: pin, ownerReferences:
+    [{apiVersion: example.com/v1, kind: Till, name: one, uid: $(field till/one .metadata.uid), controller: true}]}}"
+ADDRESS=$(field service/web '.spec.clusterIP} {.spec.ports[0].nodePort')
+
+# ---- objects ------------------------------------------------------------------------------------------------------
+ctl delete -n shop secret/login pod/ledger-0 till/one > /dev/null
+await 30 prints_no_line pin ctl get secrets -n shop
+check_text "the list says who deleted what" 'shop +secret/login +[0-9ms]+ ago +kubernetes-admin.*secret/pin.*controller-manager' "$(undelete)"
+check "and lacks what a controller makes again" prints_no_line 'pod/|event' t m1 undelete -n shop
+check_text "the command shows its plan, and asks" 'Secret shop/login, deleted .* by kubernetes-admin: is created.*nothing was changed' \
+    "$(undelete secret/login -n shop < /dev/null)"
+check_text "another namespace has no such object" 'no deleted secret default/login' "$(undelete secret/login --yes)"
+check "a Secret comes back" t m1 undelete secret login -n shop --yes
+check "and its pod starts" until_true 60 ledger_is_whole
+ctl create configmap twice --from-literal=a=1 > /dev/null; ctl delete configmap twice > /dev/null; ctl create configmap twice > /dev/null
+check_text "an object that exists stays" 'exists, and stays' "$(undelete configmap/twice --yes)"
+check "an owner comes back" t m1 undelete till/one -n shop --yes
+check_text "and owns its Secret again" "^$(field till/one .metadata.uid)$" "$(field secret/pin '.metadata.ownerReferences[0].uid')"
+ctl delete crd tills.example.com > /dev/null
+check "a definition comes back" t m1 undelete crd/tills.example.com --yes
+check_text "with its objects" '^7$' "$(field till/one .spec.cash)"
+
+# ---- namespaces and volumes ---------------------------------------------------------------------------------------
+ctl patch -n shop serviceaccount/default -p '{"automountServiceAccountToken": false}' > /dev/null
+delete_namespace
+check_text "an object needs its namespace" 'undelete namespace/shop' "$(undelete secret/login -n shop --yes)"
+check_text "a namespace comes back with its volumes" 'shop/a, deleted [^ ]* ago by [^ ]* is created, with its data on w1.*Done' "$(undelete namespace/shop --yes)"
+check_text "the default account has its settings" '^false$' "$(field serviceaccount/default .automountServiceAccountToken)"
+check "the pod has all its rows" until_true 60 ledger_is_whole
+check_text "the Service has its address and port" "^$ADDRESS$" "$(field service/web '.spec.clusterIP} {.spec.ports[0].nodePort')"
+check "the retained volume is bound again" ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound --timeout=30s
+
+await 30 ledger_write; delete_namespace; ctl delete pv share > /dev/null
+kills=0 ms=20
+until t_for KILL "$((ms / 1000)).$(printf %03d $((ms % 1000)))" undelete namespace/shop --yes > "$WORK/undelete.out"; do
+    kills=$((kills + 1)) ms=$((ms + ${UNDELETE_STEP_MS:-150} + ms / 16))
+    [ "$ms" -lt "$(limit_ms 30000)" ] || { cat "$WORK/undelete.out"; break; }
+done
+check "after $kills kills the namespace has every row" until_true 60 ledger_is_whole
+check "and its deleted volume of another kind" ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound --timeout=30s
+
+# A tool such as Flux creates the claim again, and the pod starts on an empty volume.
+scale() { ctl scale -n shop statefulset/ledger --replicas="$1" > /dev/null; }
+scale 0; old=$(volume_of a); ctl delete -n shop pvc/a > /dev/null; await 60 prints_no_line "$old" ctl get pv
+ledger_claim a local-path | ctl apply -f - > /dev/null; scale 1; await 60 in_pod 'test ! -e /a/rows'
+check_text "data in use are not replaced" 'stop the pods of claim shop/a' "$(undelete pvc/a -n shop --yes)"
+scale 0; await 60 prints_no_line ledger ctl get pods -n shop
+check "a claim that was created again gets its data" until_true 30 t m1 undelete pvc/a -n shop --yes
+scale 1
+check "with every row" until_true 60 ledger_is_whole
+
+# ---- keys ---------------------------------------------------------------------------------------------------------
+ctl create secret generic -n shop old --from-literal=word=abracadabra > /dev/null; ctl delete -n shop secret/old > /dev/null
+in_store() { t m1 snapshot save "$WORK/now.snap" > /dev/null && grep -c "$1" "$WORK/now.snap"; }
+check "a deleted Secret is in the store" in_store abracadabra
+check "the key of Secrets is rotated" t m1 rotate secrets
+check_text "which encrypts the deleted one" '^0$' "$(in_store abracadabra)"
+check "and rotated again" t m1 rotate secrets
+check "the Secret still comes back" t m1 undelete secret/old -n shop --yes
+check_text "with its value" abracadabra "$(field secret/old .data.word | base64 -d)"
+ctl delete -n shop secret/old > /dev/null
+check_text "a new copy is encrypted, too" '^0$' "$(in_store abracadabra)"
+
+# ---- a rehearsal --------------------------------------------------------------------------------------------------
+ctl apply -f - > /dev/null << END
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: guard}, webhooks: [{name: a.example.com,
+ clientConfig: {url: 'https://${IP_OF[w1]}:9'}, sideEffects: None, admissionReviewVersions: [v1],
+ rules: [{apiGroups: [batch], apiVersions: [v1], operations: [CREATE], resources: [jobs]}]}]}
+END
+t m1 backup "$WORK/real.backup" > /dev/null
+rehearse() { on m1 env PATH="$BIN:$PATH" troupe dev --from "$WORK/real.backup" -- sh -ec "$1" 2>&1 | tr '\n' ' '; }
+check_text "a rehearsal has the real nodes, pods and Secrets" "guard is left out.*m1 +Ready.*w1 +Ready.* $(ctl get node w1 -o 'jsonpath={.status.capacity.memory}') c2VzYW1l.*condition met" \
+    "$(rehearse 'troupectl get nodes; troupectl get node w1 -o "jsonpath={.status.capacity.memory} "
+        troupectl get secret -n shop login -o "jsonpath={.data.password} "; troupectl wait -n shop pod/ledger-0 --for=condition=Ready')"
+check_text "it takes new work, and the loss of a node" 'job.batch/j condition met.*node/w1 condition met' \
+    "$(rehearse 'troupectl create job j --image=x; troupectl wait job/j --for=condition=Complete
+        troupectl chaos pause node/w1 --for=1m; troupectl wait node/w1 --for=condition=Ready=Unknown --timeout=100s')"
+check_text "it opens no connection" 'not permitted' "$(rehearse "troupectl apply -f - << END
+$(ctl get validatingwebhookconfiguration guard -o json | jq -c 'del(.metadata.uid, .metadata.resourceVersion)')
+END
+    for i in \$(seq 50); do troupectl create job j\$i --image=x; sleep 0.1; done")"
+
+# ---- erasing; limits ----------------------------------------------------------------------------------------------
+ctl create secret generic -n shop old > /dev/null; ctl delete -n shop secret/old > /dev/null
+check_text "erasing shows each copy" 'secret/old.*secret/old.*ERASED.*Done' "$(undelete --erase secret/old -n shop --yes)"
+check_text "an erased Secret is gone" 'no deleted secret shop/old' "$(undelete secret/old -n shop --yes)"
+a=$(volume_of a); delete_namespace
+check "a namespace is erased" t m1 undelete --erase namespace/shop --yes
+check "with the data of its claims" until_true 30 prints_no_line "$a.*/rows" find "$WORK/w1/data/volumes"
+check_text "and nothing is kept of it" 'No deleted object' "$(undelete -n shop)"
+
+ctl create configmap small > /dev/null; ctl delete configmap small > /dev/null
+ctl create namespace loud > /dev/null; head -c 1000000 /dev/zero > "$WORK/large"
+for i in $(seq 84); do ctl create configmap -n loud "c$i" --from-file="$WORK/large" && ctl delete configmap -n loud "c$i"; done > /dev/null
+check "a namespace that deletes much loses its oldest copies" until_true 30 prints_no_line 'configmap/c1 ' t m1 undelete -n loud
+check_text "and others keep theirs" 'configmap/small.*configmap/c84' "$(undelete)"
+echo 'undeletePeriod: 3s' >> "$WORK/m1/config/config.yaml"
+troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; await 60 t m1 up -d
+check "copies expire" until_true 30 prints_no_line ago t m1 undelete

@@ -1,0 +1,89 @@
+#!/usr/bin/env bash
+# `troupe volume move` under writes: what it keeps and refuses, its failures, and a kill at each step.
+# MOVE_STEP_MS [700] is the distance between two kills.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/ledger.sh
+. "$here/tests/e2e/ledger.sh"
+# The commands in $WORK/before-check run before each comparison.
+mkdir "$WORK/bin"
+cat > "$WORK/bin/rsync" << END
+#!/bin/sh
+case "\$*" in *--checksum*) [ ! -e $WORK/before-check ] || . $WORK/before-check ;; esac
+exec $(command -v rsync) "\$@"
+END
+chmod +x "$WORK/bin/rsync"; PATH=$WORK/bin:$PATH
+lab_cluster 2
+ledger_up
+echo outside > "$WORK/outside"
+in_pod "ln -s $WORK/outside /a/link; mkdir -m 2750 /a/dir; chown 7:8 /a/dir; echo x > /a/dir/file; chmod 4604 /a/dir/file
+    ln /a/dir/file /a/twin; truncate -s 20M /a/sparse; mkfifo /a/pipe; chmod 751 /a; echo good > /a/word; head -c 9000000 /dev/urandom > /a/big"
+VOLUME=$(volume_of a)
+python3 -c 'import os, sys; os.setxattr(sys.argv[1], "user.colour", b"blue")' "$WORK/w1/data/volumes/$VOLUME/word"
+facts() { in_pod 'cd /a; stat -c "%N %a %u:%g %h %F" . dir dir/file link pipe; stat -c "%s %b" sparse; md5sum big'; }
+facts > "$WORK/facts"
+runs_on() { ctl get pod -n shop ledger-0 -o 'jsonpath={.spec.nodeName}' | grep -x "$1" && ledger_is_whole; } # NODE
+is_tidy() { prints_no_line 'moves to|have no volume' t m1 status && ! compgen -G "$WORK/w?/data/volumes/*.partial"; }
+(while :; do ledger_write; wait_s 0.2; done) > /dev/null 2>&1 &
+writer=$!; JOBS+=("$writer")
+
+# ---- refusals -----------------------------------------------------------------------------------------------------
+check_text "a node that does not exist" 'no node w9' "$(t m1 volume move shop/a w9 --yes)"
+check_text "a claim that does not exist" 'no claim z' "$(t m1 volume move shop/z w2 --yes)"
+check_text "without an answer nothing moves" 'shop/a: .* move from w1 to w2.*shop/b: .*ledger-0 is deleted.*nothing was changed' \
+    "$(t m1 volume move shop/a w2 < /dev/null | tr '\n' ' ')"
+ctl cordon w2 > /dev/null
+check_text "a node that the pod cannot use" 'ledger-0 does not tolerate' "$(t m1 volume move shop/a w2 --yes)"
+ctl uncordon w2 > /dev/null
+check_text "only a move changes the node of a volume" immutable "$(ctl patch pv "$VOLUME" --type=json -p \
+    '[{"op": "replace", "path": "/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0", "value": "w2"}]' 2>&1)"
+
+# ---- failures -----------------------------------------------------------------------------------------------------
+echo "echo \$\$ > data/word" > "$WORK/before-check"
+check_text "a copy that keeps differing is not used" 'shop/a: stays on w1.*keeps differing' "$(t m1 volume move shop/a w2 --yes | tr '\n' ' ')"
+check "and the pod goes on where it was" until_true 60 runs_on w1
+echo "touch $WORK/hangs; exec sleep 600" > "$WORK/before-check"
+on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe volume move shop/a w2 --yes --data $WORK/m1/data" > "$WORK/move.out" 2>&1 & mover=$!
+JOBS+=("$mover")
+await 60 test -e "$WORK/hangs"
+check "a new pod waits during the last copy" until_true 30 sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock events -n shop | grep 'moves to another node'"
+check_text "status names the move" 'troupe volume move shop/a w2' "$(t m1 status)"
+on m1 kill "$(< "$WORK/pid")"; wait "$mover"
+check_text "a signal gives the move up" 'shop/a: stays on w1' "$(< "$WORK/move.out")"
+check "and the pod goes on again" until_true 60 runs_on w1
+check "nothing is left of both" until_true 30 is_tidy
+
+# ---- a move -------------------------------------------------------------------------------------------------------
+# As after a write through mmap, the file changes but keeps its size and time.
+echo "rm $WORK/before-check; cp -p data/word $WORK/word; tr 0-9 x < $WORK/word > data/word; touch -r $WORK/word data/word" > "$WORK/before-check"
+check_text "both claims of the pod move" 'shop/a: is on w2, verified shop/b: is on w2, verified' "$(t m1 volume move shop/a w2 --yes | tr '\n' ' ')"
+check "the pod follows, with every confirmed row" until_true 60 runs_on w2
+check "owners, modes, links and holes are the same" diff "$WORK/facts" <(facts)
+check_text "and extended attributes" blue "$(python3 -c 'import os, sys; print(os.getxattr(sys.argv[1], "user.colour"))' "$WORK/w2/data/volumes/$VOLUME/word")"
+check "the comparison has found the hidden change" in_pod 'grep -x "x*" /a/word'
+check_text "the old copy is in the trash" "trash/$VOLUME +shop/a" "$(t w1 volume list)"
+
+# ---- kills --------------------------------------------------------------------------------------------------------
+# Each run is killed later than the one before. Every other time, the move is given up before the next run.
+kills=0 ms=100
+until t_for KILL "$((ms / 1000)).$(printf %03d $((ms % 1000)))" volume move shop/a w1 --yes > "$WORK/move.out"; do
+    kills=$((kills + 1)) ms=$((ms + ${MOVE_STEP_MS:-700} + ms / 16))
+    [ "$ms" -lt "$(limit_ms 30000)" ] || { cat "$WORK/move.out"; break; }
+    [ $((kills % 2)) = 0 ] || continue
+    until_true 30 t m1 volume move shop/a w2 --yes > /dev/null && until_true 60 runs_on w2 > /dev/null || not_ok "after a kill at $ms ms"
+done
+check "after $kills kills the move ends with every confirmed row" until_true 60 runs_on w1
+check "and leaves nothing" until_true 30 is_tidy
+
+# ---- a full disk; a restore ---------------------------------------------------------------------------------------
+ctl taint node m1 node-role.kubernetes.io/control-plane- > /dev/null
+on m1 sh -c "mkdir -p $WORK/m1/data/volumes; mount -t tmpfs -o size=8m none $WORK/m1/data/volumes"
+check_text "a node without room is refused" 'node m1: it needs .* MiB, and the disk has room for' "$(t m1 volume move shop/a m1 --yes)"
+on m1 umount "$WORK/m1/data/volumes"; sed -i '/^disk /d' "$WORK"/m1/{config/data-folders/*,data/in-use}
+t m1 backup "$WORK/before.backup" > /dev/null
+check "the claims move once more" t m1 volume move shop/a w2 --yes
+await 60 runs_on w2; await 30 ledger_write; kill "$writer"
+check "the cluster goes back to before that move" t m1 restore "$WORK/before.backup" --yes
+check_text "the claims then take their newest data" 'takes the one that w2 has.*shop/a: is on w2' \
+    "$(until_true 60 t m1 volume move shop/a w2 --dry-run > /dev/null; t m1 volume move shop/a w2 --yes | tr '\n' ' ')"
+check "with every confirmed row" until_true 90 runs_on w2

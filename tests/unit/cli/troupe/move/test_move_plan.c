@@ -1,0 +1,77 @@
+// Which claims move together, and which moves are refused.
+#include "cli/troupe/move/move_plan.h"
+#include "runtime/api/helpers/volumes.h"
+#include "support/build.h"
+#include "support/leaks.h"
+
+#define OWNED "metadata.ownerReferences[0].controller=true; "
+#define USES(index, claim) \
+    "spec.volumes[" #index "].volumeSource.persistentVolumeClaim.claimName=" claim "; "
+
+static void add(arena_t *arena, admin_list_t *list, void *object) {
+    if (!list->at) list->at = ARENA_ARRAY(arena, ProtobufCMessage *, 4);
+    list->at[list->len++] = object;
+}
+
+// The claims a, b and c have volumes on n1. Returns the claims that move with a to n2, or the
+// error.
+static void expect(const char *const pods[static 2], const char *n2, const char *wanted) {
+    static const char *const claims[] = {"a", "b", "c"};
+    arena_t arena = {0};
+    move_view_t view = {0};
+    for (int i = 1; i <= 2; i++)
+        add(&arena, &view.nodes,
+            build(&arena, node_kind.type,
+                  arena_printf(
+                      &arena,
+                      "metadata.name=n%d; metadata.labels[" LABEL_HOSTNAME "]=n%d; "
+                      "status.conditions[0].type=Ready; status.conditions[0].status=True; %s",
+                      i, i, i == 2 ? n2 : "")));
+    for (size_t i = 0; i < LENGTH_OF(claims); i++) {
+        Core__PersistentVolumeClaim *claim =
+            build(&arena, persistentvolumeclaim_kind.type,
+                  arena_printf(&arena,
+                               "metadata.namespace=x; metadata.name=%1$s; metadata.uid=%1$s; "
+                               "spec.volumeName=pvc-%1$s; spec.resources.requests[storage]=1",
+                               claims[i]));
+        add(&arena, &view.claims, claim);
+        add(&arena, &view.volumes,
+            volume_new_local(&arena, claim,
+                             build(&arena, storageclass_kind.type, "provisioner=" LOCAL_PATH),
+                             (const Core__Node *)view.nodes.at[0]));
+    }
+    for (size_t i = 0; i < 2 && pods[i]; i++)
+        add(&arena, &view.pods,
+            build(&arena, pod_kind.type, arena_printf(&arena, "%smetadata.name=p", pods[i])));
+    move_plan_t plan;
+    text_t got = {.arena = &arena};
+    why_t why;
+    err_t err = move_plan_init(&plan, &arena, &view, "a", "n2", &why);
+    for (size_t i = 0; !err && i < plan.items.len; i++) text_add(&got, plan.items.at[i].claim);
+    cr_expect(err ? strstr(why.text, wanted) != NULL && strchr(wanted, ' ') : streq(got.at, wanted),
+              "wanted %s: %s", wanted, err ? why.text : got.at);
+    move_plan_done(&plan);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+#define PODS(...) ((const char *const[2]){__VA_ARGS__})
+
+Test(move_plan, claims_that_share_a_pod_move_together)
+{
+    expect(PODS(OWNED USES(0, "a"), OWNED USES(0, "b")), "", "a");
+    expect(PODS(OWNED USES(0, "c") USES(1, "b"), OWNED USES(0, "a") USES(1, "b")), "", "abc");
+    expect(PODS(USES(0, "a") USES(1, "b") "status.phase=Succeeded; "), "", "a");
+}
+
+Test(move_plan, a_pod_that_could_not_follow_stops_the_move)
+{
+    expect(PODS(USES(0, "a")), "", "no controller");
+    expect(PODS(OWNED USES(0, "a") "spec.nodeSelector[" LABEL_HOSTNAME "]=n1; "), "",
+           "its nodeSelector");
+    expect(PODS(OWNED USES(0, "a")), "spec.taints[0].key=k; spec.taints[0].effect=NoSchedule",
+           "a taint");
+    expect(PODS(OWNED USES(0, "a")), "spec.taints[0].key=k; spec.taints[0].effect=PreferNoSchedule",
+           "a");
+    expect(PODS(NULL), "status.conditions[0].status=Unknown", "is Ready");
+}
