@@ -207,6 +207,11 @@ static void add_log(text_t *out, ingress_log_t log) {
     if (log == INGRESS_LOG_ERRORS) text_add(out, "  option dontlog-normal\n");
 }
 
+// Traefik deletes the same X- headers. Some servers read "_" in a name as "-".
+#define FORWARDED_HEADERS                             \
+    "'^(forwarded|x[-_]real[-_]ip|x[-_]forwarded[-_]" \
+    "(for|host|method|port|prefix|proto|server|uri|tls[-_]client[-_]cert.*))$'"
+
 // The headers of a trusted proxy stay, and so do those that the old process has set.
 static void add_forwarded(text_t *out, const ingress_settings_t *settings) {
     text_add(out, settings->trusted_len ? "  acl trusted src" : "  acl trusted always_false");
@@ -221,7 +226,7 @@ static void add_forwarded(text_t *out, const ingress_settings_t *settings) {
         "  http-request set-var(req.scheme) str(https) if passed_on is_https"
         " !{ req.hdr(x-troupe-port-80) -m found }\n"
         "  http-request del-header X-Troupe-Port-80\n"
-        "  http-request del-header Forwarded if !passed_on !trusted\n"
+        "  http-request del-header " FORWARDED_HEADERS " -m reg if !passed_on !trusted\n"
         "  http-request set-header X-Real-IP %[src] if !passed_on\n"
         "  http-request set-header X-Real-IP %[req.hdr_ip(x-forwarded-for,-1)]"
         " if trusted has_for\n"
@@ -233,7 +238,6 @@ static void add_forwarded(text_t *out, const ingress_settings_t *settings) {
         "  http-request set-header X-Forwarded-Proto %[var(req.scheme)]"
         " unless passed_on || trusted { req.hdr(x-forwarded-proto) -m found }\n"
         "  acl keeps_port req.hdr(x-forwarded-port) -m found\n"
-        "  http-request del-header X-Forwarded-Port if !passed_on !trusted\n"
         "  http-request set-header X-Forwarded-Port 443 if !keeps_port is_https\n"
         "  http-request set-header X-Forwarded-Port 80 if !keeps_port\n"
         "  http-request set-var(txn.client) req.hdr_ip(x-real-ip)\n");

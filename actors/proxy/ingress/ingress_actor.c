@@ -66,9 +66,17 @@ static void on_change(void *arg, const record_t *was, const record_t *is) {
     ((ingress_t *)arg)->is_dirty = true;
 }
 
+// Such a Service is no backend, so it is not among the used ones.
+static bool is_protected(const record_t *service) {
+    CLEANUP(arena_done) arena_t scratch = {0};
+    return service &&
+           *ingress_annotations_of_service(&scratch, RECORD_AS(Core__Service, service)).protecting;
+}
+
 static void on_service(void *arg, const record_t *was, const record_t *is) {
     ingress_t *self = arg;
     self->is_dirty |= map_get(&self->used_services, (is ? is : was)->key) != NULL ||
+                      is_protected(was) ||
                       ingress_follow_is_port_owner(was) != ingress_follow_is_port_owner(is);
 }
 

@@ -29,13 +29,18 @@ static bool read_redirect(const char *value, ingress_annotations_t *found) {
     return true;
 }
 
+static bool read_tls_only(const char *value, ingress_annotations_t *found) {
+    found->is_tls_only |= strcasecmp(value, "true") == 0;
+    return true;
+}
+
 static bool read_entry_points(const char *value, ingress_annotations_t *found) {
     static const char *const both[] = {"web,websecure", "web, websecure", "websecure,web",
                                        "websecure, web", NULL};
     if (streq(value, "web")) found->entry = INGRESS_ENTRY_WEB;
     if (streq(value, "websecure")) found->entry = INGRESS_ENTRY_WEBSECURE;
     found->redirects |= found->entry == INGRESS_ENTRY_WEBSECURE;
-    return found->entry || str_list_ended_has(both, value);
+    return found->entry || !*value || str_list_ended_has(both, value);
 }
 
 static bool read_protocol(const char *value, ingress_annotations_t *found) {
@@ -68,6 +73,8 @@ static bool read_all_clients(const char *value, ingress_annotations_t *found) {
     return streq(value, "0.0.0.0/0,::/0");
 }
 
+static bool read_empty(const char *value, ingress_annotations_t *found) { return !*value; }
+
 static bool read_true(const char *value, ingress_annotations_t *found) {
     return strcasecmp(value, "true") == 0;
 }
@@ -78,7 +85,8 @@ static const struct {
 } honoured[] = {
     {"ssl-redirect", read_redirect},
     {"force-ssl-redirect", read_redirect},
-    {"router.tls", read_redirect},
+    {"router.tls", read_tls_only},
+    {"router.middlewares", read_empty},
     {"router.entrypoints", read_entry_points},
     {"backend-protocol", read_protocol},
     {"protocol", read_protocol},
@@ -138,8 +146,12 @@ static ingress_annotations_t read_all(arena_t *arena, const Meta__ObjectMeta *me
                                 (streq(name, "router.pathmatcher") && streq(value, "PathRegexp"));
         found.has_patterns |= streq(name, "rewrite-target") ||
                               (streq(name, "use-regex") && strcasecmp(value, "false") != 0);
+        found.is_tls_only |= has_prefix(name, "router.tls.");
+        if (streq(name, "router.priority")) found.priority = strtoll(value, NULL, 10);
         add_key(is_protection(name, value) ? &protecting : &ignored, key);
     }
+    found.redirects |= found.is_tls_only;
+    if (found.is_tls_only && !found.entry) found.entry = INGRESS_ENTRY_WEBSECURE;
     found.protecting = text_str(&protecting);
     found.ignored = text_str(&ignored);
     found.protects_hosts &= protecting.len > 0;

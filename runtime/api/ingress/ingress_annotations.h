@@ -24,7 +24,9 @@ typedef struct {
     bool redirects; // from HTTP to HTTPS
     ingress_entry_t entry;
     ingress_protocol_t protocol;
-    bool is_canary; // it is meant to get a part of another Ingress's requests
+    bool is_tls_only; // Traefik does not serve it as plain HTTP
+    int64_t priority; // of Traefik's router; 0: the default
+    bool is_canary;   // it is meant to get a part of another Ingress's requests
     // Keys without an effect here, separated by commas; "" if there is none.
     const char *protecting; // they may restrict access, so the Ingress must not be served
     const char *ignored;    // the others

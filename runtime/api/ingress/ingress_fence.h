@@ -14,6 +14,7 @@ const char *ingress_fence_start(arena_t *arena, const char *path);
 bool ingress_fence_is_pattern(const char *path);
 
 // Sets `is_fenced` for each route that lies behind a fence of its own namespace, and whose path is
-// not longer than the fence's text or pattern. Other controllers try the longer text first. A route
-// of another namespace never leads to the protected pods, and stays.
+// not longer than the fence's text or pattern. Other controllers try the longer text first. The
+// same holds for a route with a lower priority in Traefik. A route of another namespace never leads
+// to the protected pods, and stays.
 void ingress_fence_mark_routes(arena_t *arena, ingress_plan_t *plan);

@@ -257,6 +257,7 @@ static void add_route(ingress_planner_t *p, ingress_route_t route,
     route.ingress = p->ingress;
     route.backend = backend.name;
     route.redirects = p->annotations.redirects;
+    route.priority = p->annotations.priority;
     EACH_SCHEME(p, scheme) {
         route.scheme = *scheme;
         if (place_route(p, route) && backend.name && !map_put(&p->backends, backend.name, p))
@@ -282,11 +283,20 @@ static void add_fence(ingress_planner_t *p, const char *host, const char *start,
     ingress_fence_t fence = {.host = host,
                              .start = arena_printf(p->arena, "%.*s", INGRESS_PATH_MAX_BYTES, start),
                              .pattern_len = pattern_len,
-                             .ingress = p->ingress};
+                             .ingress = p->ingress,
+                             .priority = p->annotations.priority};
     EACH_SCHEME(p, scheme) {
         fence.scheme = *scheme;
         vec_push(&p->plan.fences, fence);
     }
+}
+
+static bool is_protected(ingress_planner_t *p, const Networking__IngressBackend *wanted) {
+    if (*p->annotations.protecting) return true;
+    if (!wanted || !is_service(p, wanted->service)) return false;
+    ingress_upstream_t backend = {.service_key = key_beside(p, wanted->service->name)};
+    backend.service = p->view->find_service(p->view->arg, backend.service_key);
+    return backend.service && *service_annotations(p, backend)->protecting;
 }
 
 static void add_path(ingress_planner_t *p, const char *host,
@@ -295,7 +305,7 @@ static void add_path(ingress_planner_t *p, const char *host,
     bool is_pattern = ingress_fence_is_pattern(text);
     bool is_left_out = strlen(text) > INGRESS_PATH_MAX_BYTES || p->claims_len >= INGRESS_CLAIMS_MAX;
     bool is_exact = streq(type, "Exact") && !is_pattern && !map_get(&p->hosts_with_patterns, host);
-    if (*p->annotations.protecting && (is_left_out || !is_exact))
+    if ((is_left_out || !is_exact) && is_protected(p, path->backend))
         add_fence(p, host, ingress_fence_start(p->arena, text), is_pattern ? strlen(text) : 0);
     if (strlen(text) > INGRESS_PATH_MAX_BYTES) {
         warn(p, "InvalidRule", "a path is longer than %d bytes", INGRESS_PATH_MAX_BYTES);

@@ -26,6 +26,7 @@ typedef struct {
     bool is_fenced;      // its requests are refused, because a protected pattern may match them
     const Networking__Ingress *ingress;
     const char *scheme; // "http" or "https" if the plan has schemes, else NULL
+    int64_t priority;   // as in ingress_annotations_t
 } ingress_route_t;
 
 // Refuses the requests that begin with `start`, in upper or lower case, unless a route with at
@@ -35,6 +36,7 @@ typedef struct {
     size_t pattern_len;       // 0: the path is no pattern
     const Networking__Ingress *ingress;
     const char *scheme; // as in a route
+    int64_t priority;
 } ingress_fence_t;
 
 typedef struct {

@@ -32,6 +32,7 @@ data:
       listen 8001; listen 8002; listen 8443 ssl; listen 8005 ssl;
       ssl_certificate /tls/tls.crt; ssl_certificate_key /tls/tls.key;
       location /login { add_header one $http_one; add_header two $http_one; add_header three $http_one; return 200; }
+      location /more { return 200 'prefix=$http_x_forwarded_prefix cert=$http_x_forwarded_tls_client_cert user=$http_x_forwarded_user'; }
       location / { return 200 '$server_port for=$http_x_forwarded_for real=$http_x_real_ip $http_x_forwarded_proto:$http_x_forwarded_port'; }
     }
 ---
@@ -67,6 +68,11 @@ check "Traefik's pair for a redirect serves HTTPS" is '^8001 .* 200$' fetch http
 check "and redirects HTTP" is ' 308$' fetch http://pair/
 check "each entry point has its own backend" is '^8001 .*8002 ' fetch http://two/ https://two/
 check "a middleware without a twin still refuses" is ' 403$' fetch http://guarded/
+service locked '{port: 80, targetPort: 8001}' 'traefik.ingress.kubernetes.io/service.middlewares: password@file'
+ingress locked locked 80 '' locked
+soon "so does one of a Service" ' 403$' fetch http://locked/
+ctl annotate service locked traefik.ingress.kubernetes.io/service.middlewares- > /dev/null
+soon "until it is removed" '^8001 .* 200$' fetch http://locked/
 soon "a class without a controller gives an event" 'NotServed no IngressClass is called nginx' events_of nginx
 
 # ---- headers, the log and metrics -----------------------------------------------------------------------
@@ -79,9 +85,12 @@ soon "the log has the refused request" "client=$NET.1 status=400 " access_log
 check "and no other" prints_no_line status=200 access_log
 forged=(-H 'X-Forwarded-For: 192.0.2.9, 192.0.2.1' -H 'X-Forwarded-Proto: https' -H 'X-Troupe-Port-80: 1')
 check "the headers of a stranger are replaced" is "for=$NET.1 real=$NET.1 http:80 200$" fetch "${forged[@]}" http://inside/
+more=(-H 'X-Forwarded-Prefix: /a' -H 'X-Forwarded-Tls-Client-Cert: b' -H 'X-Forwarded-User: c' http://inside/more)
+check "or deleted, if Traefik deletes them" is '^prefix= cert= user=c 200$' fetch "${more[@]}"
 configure ingressHeaderSize=64Ki ingressLog=all "ingressTrustedProxies=10.9.9.9,$NET.0/28" ingressTimeout=2h
 soon "a setting allows larger headers" ' 200$' fetch -H "a: $huge" http://inside/
 soon "those of a trusted proxy stay" "for=192.0.2.9, 192.0.2.1, $NET.1 real=192.0.2.1 https:443 200$" fetch "${forged[@]}" http://inside/
+check "all of them" is '^prefix=/a cert=b user=c 200$' fetch "${more[@]}"
 check "so it is not redirected" is '^8001 .* 200$' fetch "${forged[@]}" http://pair/
 check "without them it is" is ' 308$' fetch http://pair/
 fetch 'http://inside/a/b?password=secret' > /dev/null

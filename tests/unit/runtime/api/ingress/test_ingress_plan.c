@@ -202,6 +202,10 @@ Test(ingress_plan, annotations_never_lose_protection)
         {"troupe.io/ssl-redirekt: 'true'", "d_web_80\na IgnoredAnnotation\n"},
         {"nginx.ingress.kubernetes.io/backend-protocol: GRPC", "d_web_80_h2c\n"},
         {"nginx.ingress.kubernetes.io/backend-protocol: FCGI", "d_web_80\na IgnoredAnnotation\n"},
+        {"traefik.ingress.kubernetes.io/router.middlewares: ''", "d_web_80\n"},
+        {"traefik.ingress.kubernetes.io/router.entrypoints: ''", "d_web_80\n"},
+        {"traefik.ingress.kubernetes.io/router.tls.certresolver: x",
+         "d_web_80 https\na IgnoredAnnotation\n"},
         {"haproxy.org/allow-list: x", "refused\nfence h/\na UnsupportedProtection\n"},
     };
     arena_t arena = {0};
@@ -234,6 +238,17 @@ Test(ingress_plan, a_protection_holds_for_its_entry_points)
                INGRESS("b", 1, ENTRY("websecure"), ROOT_OF("h")),
            "prefix http://h d_web_80 https\nprefix https://h d_web_80 https\nfence h/\n"
            "a UnsupportedProtection\n");
+}
+
+Test(ingress_plan, an_ingress_for_tls_is_the_twin_of_one_for_port_80)
+{
+#define TLS_ONLY "traefik.ingress.kubernetes.io/router.tls: 'true'"
+    expect(INGRESS("a", 1, ENTRY("web") MIDDLEWARE, ROOT_OF("h"))
+               INGRESS("b", 2, TLS_ONLY, ROOT_OF("h")),
+           "prefix http://h d_web_80 https\nprefix https://h d_web_80 https\nfence h/\n"
+           "a UnsupportedProtection\n");
+    expect(INGRESS("a", 1, TLS_ONLY, ROOT_OF("h")) INGRESS("b", 2, ENTRY("web"), ROOT_OF("h")),
+           "prefix http://h d_web_80\nprefix https://h d_web_80 https\n");
 }
 
 #define PASSWORD "nginx.ingress.kubernetes.io/auth-type: basic"
@@ -290,6 +305,37 @@ Test(ingress_plan, a_protected_pattern_wins_over_shorter_paths_of_its_namespace)
            "prefix h/api/v1/documents d_web_80\nprefix h/app d_web_80\nprefix i/api/v1 d_web_80\n"
            "prefix h/api/.*/admin refused\nprefix h/api/v refused\nfence h/api/\nfence h/api/v\n"
            "other InvalidBackend\nadmin UnsupportedProtection\npublic Conflict\n");
+}
+
+Test(ingress_plan, a_protection_with_a_higher_priority_wins)
+{
+#define PRIORITY(number) "traefik.ingress.kubernetes.io/router.priority: '" #number "'"
+#define PUBLIC(name, annotations, path) \
+    INGRESS(name, 1, annotations, "rules: [" RULE("h", PREFIX(path)) "]")
+    static const char *const rows[][2] = {
+        {PUBLIC("a", "", "/") INGRESS("b", 2, PRIORITY(100) MIDDLEWARE, ROOT_OF("h")),
+         "prefix h refused\n"},
+        {PUBLIC("a", "", "/app") INGRESS("b", 2, PRIORITY(100) MIDDLEWARE, ROOT_OF("h")),
+         "prefix h/app refused\n"},
+        {PUBLIC("a", PRIORITY(1), "/app") INGRESS("b", 2, PASSWORD, ROOT_OF("h")),
+         "prefix h/app refused\n"},
+        {PUBLIC("a", "", "/app") INGRESS("b", 2, PRIORITY(10) MIDDLEWARE, ROOT_OF("h")),
+         "prefix h/app d_web_80\n"},
+        {PUBLIC("a", PRIORITY(200), "/app") INGRESS("b", 2, PRIORITY(100) MIDDLEWARE, ROOT_OF("h")),
+         "prefix h/app d_web_80\n"},
+    };
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        cr_expect(has_prefix(plan_of(&arena, rows[i][0]), rows[i][1]), "%zu", i);
+}
+
+Test(ingress_plan, the_path_of_a_protected_service_gets_a_fence)
+{
+    expect(INGRESS("a", 1, "",
+                   "rules: [" RULE("h", PREFIX("/") PATH(
+                                            "Prefix", "/admin",
+                                            "{service: {name: guarded, port: {number: 80}}}")) "]"),
+           "prefix h d_web_80\nprefix h/admin refused\nfence h/admin\na UnsupportedProtection\n");
 }
 
 Test(ingress_plan, a_public_prefix_does_not_take_the_place_of_a_protected_folder)
