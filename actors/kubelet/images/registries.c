@@ -99,7 +99,9 @@ static const node_t *check_map(registries_checker_t *c, const node_t *map, const
         if (keys && (!is_lower || !kind_has_word(keys, n->key)))
             note(c, n, arena_printf(c->arena, "this key has no effect; known are %s", keys));
         if (!keys && !streq(n->key, "*") && !is_host(n->key))
-            fail(c, n, "must be a host such as registry.example.com:5000, or \"*\"");
+            note(c, n,
+                 "this key has no effect; it must be a host such as registry.example.com:5000, or "
+                 "\"*\"");
     }
     return map;
 }
@@ -136,7 +138,8 @@ static void check_config(registries_checker_t *c, const node_t *config) {
     check_texts(c, tls, "ca_file cert_file key_file insecure_skip_verify");
     if (first_in(auth) && streq(config->key, "*"))
         fail(c, auth, "credentials need a host; \"*\" would send them to every registry");
-    if (skip && !c->err) c->err = config_as_bool(skip, c->file, &(bool){false}, c->why);
+    if (skip && skip->type != NODE_NULL && !c->err)
+        c->err = config_as_bool(skip, c->file, &(bool){false}, c->why);
     if (tls && !*text_at(tls, "cert_file") != !*text_at(tls, "key_file"))
         fail(c, tls, "cert_file and key_file are needed together");
     for (const node_t *n = first_in(tls); n && !c->err; n = n->next)
@@ -210,9 +213,9 @@ const char **registries_names(arena_t *arena, const registries_t *r) {
     const char **names = ARENA_ARRAY(arena, const char *, most + 2), **end = names;
     *end++ = REGISTRIES_OTHERS;
     for (const node_t *n = first_in(r->mirrors); n; n = n->next)
-        if (!streq(n->key, "*")) *end++ = n->key;
+        if (is_host(n->key)) *end++ = n->key;
     for (const node_t *n = first_in(r->configs); n; n = n->next)
-        if (!streq(n->key, "*") && !node_get(r->mirrors, n->key)) *end++ = n->key;
+        if (is_host(n->key) && !node_get(r->mirrors, n->key)) *end++ = n->key;
     return names;
 }
 

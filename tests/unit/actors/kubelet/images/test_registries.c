@@ -6,8 +6,6 @@ Test(registries, a_mistake_is_reported_with_its_line)
 {
     static const char *const rows[][2] = {
         {"mirrors: [a]", "r.yaml:1: mirrors: must be a map"},
-        {"mirrors:\n  https://a.test: {}", "r.yaml:2: https://a.test: must be a host"},
-        {"mirrors: {..: {}}", "r.yaml:1: ..: must be a host"},
         {"mirrors: {a: {endpoint: b}}", "r.yaml:1: endpoint: must be a list"},
         {"mirrors:\n  a:\n    endpoint:\n    - ftp://b", "r.yaml:4: an endpoint must be a URL"},
         {"configs: {a: {auth: {password: [b]}}}", "r.yaml:1: password: must be one value"},
@@ -79,7 +77,9 @@ Test(registries, parts_without_an_effect_give_notes)
         {"auths: {a: {username: b}}", "r.yaml:1: auths: this key has no effect"},
         {"configs:\n  a: {auth: {email: b}}", "r.yaml:2: email: this key has no effect"},
         {"mirrors: {a: {rewrite: {'^x/(.*)': y/$1}}}", "r.yaml:1: rewrite: these rules have no"},
+        {"mirrors:\n  https://a.test: {}", "r.yaml:2: https://a.test: this key has no effect"},
         {"configs: {}\nauths: {}", ""},
+        {"configs: {a: {tls: {insecure_skip_verify: null}}}", ""},
     };
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         arena_t arena CLEANUP(arena_done) = {0};
@@ -87,6 +87,17 @@ Test(registries, parts_without_an_effect_give_notes)
         cr_assert_eq(registries_parse(&arena, "r.yaml", rows[i][0], &r, NULL), ERR_OK, "%zu", i);
         cr_expect(*rows[i][1] ? has_prefix(or_empty(r.notes), rows[i][1]) : !r.notes, "%zu", i);
     }
+}
+
+Test(registries, only_a_host_becomes_the_name_of_a_folder)
+{
+    arena_t arena CLEANUP(arena_done) = {0};
+    registries_t r;
+    cr_assert_eq(registries_parse(&arena, "r.yaml",
+                                  "mirrors: {..: {}, a/b: {}}\nconfigs: {'https://c/': {}}", &r,
+                                  NULL),
+                 ERR_OK);
+    cr_expect_null(registries_names(&arena, &r)[1]);
 }
 
 Test(registries, anchors_other_patterns_and_loopback_are_read_as_in_k3s)
