@@ -4,6 +4,7 @@
 #include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/rows.h"
 #include "runtime/api/helpers/api_address.h"
+#include "runtime/base/hash.h"
 #include "runtime/client/ingress_follow.h"
 #include "runtime/client/records.h"
 
@@ -158,6 +159,23 @@ static balancer_view_t view_of(controller_t *c) {
         .now_wall_ms = actor_wall_ms(controller_actor(c))};
 }
 
+// The state has the hashes of the last plan's warnings, so that each gives one event.
+static void report_warnings(controller_t *c, const balancer_plan_t *plan) {
+    imap_t *before = controller_state(c), now = {0};
+    for (size_t i = 0; i < plan->warnings_len; i++) {
+        const balancer_warning_t *w = &plan->warnings[i];
+        const char *uid = or_empty(w->service->metadata->uid);
+        uint64_t hash =
+            hash_fnv64a_more(hash_fnv64a(uid, strlen(uid)), w->message, strlen(w->message));
+        imap_put(&now, hash, c);
+        if (!imap_get(before, hash))
+            controller_event(c, controller_kind(c, SERVICES), &w->service->base, EVENT_WARNING,
+                             w->reason, "%s", w->message);
+    }
+    imap_done(before);
+    *before = now;
+}
+
 static void sync(controller_t *c, const char *key) {
     if (!controller_by(c, SERVICES, load_balancer_index, LOAD_BALANCER_INDEX_KEY).len) return;
     balancer_view_t view = view_of(c);
@@ -171,20 +189,18 @@ static void sync(controller_t *c, const char *key) {
             controller_event(c, controller_kind(c, SERVICES), service,
                              streq(condition->status, "True") ? EVENT_NORMAL : EVENT_WARNING,
                              condition->reason, "%s", condition->message);
-        if (plan.at[i].unmet_wish)
-            controller_event(c, controller_kind(c, SERVICES), service, EVENT_WARNING,
-                             "AddressNotAvailable",
-                             "an annotation asks for %.100s, but the service has got another "
-                             "address; it must be free, and in the range of `troupe config set "
-                             "loadBalancer=RANGE`",
-                             plan.at[i].unmet_wish);
     }
+    report_warnings(c, &plan);
 }
+
+static void stop(controller_t *c) { imap_done(controller_state(c)); }
 
 const controller_def_t balancer_controller = {
     .name = "service-controller",
     .rest_ms = CONTROLLER_REST_MS,
+    .state_size = sizeof(imap_t),
     .follows = follows,
     .start = start,
     .sync = sync,
+    .stop = stop,
 };

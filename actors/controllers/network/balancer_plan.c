@@ -8,11 +8,12 @@
 typedef struct {
     const balancer_view_t *view;
     arena_t *arena;
-    map_t port_owners;    // "80/TCP" or "ADDRESS 80/TCP" -> "service ns/name"
-    map_t address_owners; // address -> the first Core__Service that has it
-    map_t kept_addresses; // a service that gains a family must not take one of them
-    map_t shared;         // "FAMILY KEY" -> the first address of Services with that sharing key
-    map_t host_ports;     // "80/TCP" -> host_port_user_t
+    map_t port_owners;     // "80/TCP" or "ADDRESS 80/TCP" -> "service ns/name"
+    map_t address_owners;  // address -> the first Core__Service that has it
+    map_t kept_addresses;  // a service that gains a family must not take one of them
+    map_t named_addresses; // that services ask for; no other service draws them
+    map_t shared;          // "FAMILY KEY" -> the first address of Services with that sharing key
+    map_t host_ports;      // "80/TCP" -> host_port_user_t
     struct {
         size_t range;
         ip_t ip;
@@ -231,7 +232,8 @@ static ip_t next_free_address(balancer_planner_t *p, ip_family_t family) {
         for (; ip_compare(*ip, pool->at[*at].last) <= 0; *ip = ip_add(*ip, 1)) {
             const char *address = ip_print(p->arena, *ip);
             if (is_drawn(*ip) && is_assignable(p->view, *ip) &&
-                !map_get(&p->address_owners, address) && !map_get(&p->kept_addresses, address))
+                !map_get(&p->address_owners, address) && !map_get(&p->kept_addresses, address) &&
+                !map_get(&p->named_addresses, address))
                 return *ip;
         }
     }
@@ -440,6 +442,30 @@ static const char *unmet_wish(arena_t *arena, const Core__Service *s,
     return met ? NULL : balancer_wishes_text(s);
 }
 
+static void add_warning(arena_t *arena, const Core__Service *s, const balancer_result_t *result,
+                        balancer_plan_t *plan) {
+    const char *wish = unmet_wish(arena, s, result), *pool = balancer_wishes_pool(s);
+    if (wish)
+        plan->warnings[plan->warnings_len++] = (balancer_warning_t){
+            .service = s,
+            .reason = "AddressNotAvailable",
+            .message =
+                arena_printf(arena,
+                             "an annotation asks for %.100s, but the service has got another "
+                             "address; it must be free, and in the range of `troupe config set "
+                             "loadBalancer=RANGE`",
+                             wish)};
+    else if (*pool && is_served(result) && !balancer_wishes_names_address(s))
+        plan->warnings[plan->warnings_len++] = (balancer_warning_t){
+            .service = s,
+            .reason = "IgnoredAnnotation",
+            .message = arena_printf(
+                arena,
+                "an annotation asks for the pool %.100s, but Troupe has no named pools; "
+                "choose an address with metallb.io/loadBalancerIPs",
+                pool)};
+}
+
 static void add_action(const balancer_planner_t *p, const Core__Service *s,
                        const balancer_result_t *result, balancer_plan_t *plan) {
     const Meta__Condition *old = load_balancer_condition(s);
@@ -456,8 +482,7 @@ static void add_action(const balancer_planner_t *p, const Core__Service *s,
             status->conditions[status->n_conditions++] = s->status->conditions[i];
     Meta__Condition *condition = result->reason ? condition_of(p, old, result) : NULL;
     if (condition) status->conditions[status->n_conditions++] = condition;
-    plan->at[plan->len++] =
-        (balancer_action_t){s, status, is_same ? NULL : condition, unmet_wish(p->arena, s, result)};
+    plan->at[plan->len++] = (balancer_action_t){s, status, is_same ? NULL : condition};
 }
 
 // ---- all services -------------------------------------------------------------------------------
@@ -507,8 +532,16 @@ static int rank_of(balancer_planner_t *p, const Core__Service *s) {
     bool has_pool = p->view->settings.pool.len;
     if (has_pool ? reserve_addresses(p, s) : load_balancer_keeps_ports(p->arena, s)) return 0;
     // A service whose ports have changed comes before those that wait for one of them.
-    bool names = !is_empty(s->spec->loadbalancerip) || *balancer_wishes_text(s);
-    return (has_pool ? names : load_balancer_is_on_nodes(s)) ? 1 : 2;
+    return (has_pool ? balancer_wishes_names_address(s) : load_balancer_is_on_nodes(s)) ? 1 : 2;
+}
+
+static void reserve_named_addresses(balancer_planner_t *p, const Core__Service *s) {
+    ip_t named = ip_parse(s->spec->loadbalancerip);
+    for (ip_family_t family = IP_V4; can_have_named(p->view, s) && family <= IP_V6; family++) {
+        ip_t ip = named.family == family ? named : balancer_wishes_address(s, family);
+        if (ip.family && has_family(s, ip_family_name(family)))
+            map_put(&p->named_addresses, ip_print(p->arena, ip), (void *)s);
+    }
 }
 
 // ---- shares of a full pool ----------------------------------------------------------------------
@@ -525,30 +558,72 @@ static uint64_t count_pool(const balancer_planner_t *of, ip_family_t family, uin
     return map_len(&seen);
 }
 
-// Sets one cost for each family. An address that several services name is charged to the first;
-// returns the item of that one, or else `item`. `payers` has these items by address.
-static const share_item_t *charge(const balancer_planner_t *p, const Core__Service *s,
-                                  share_item_t *item, map_t *payers) {
-    const share_item_t *payer = item;
-    ip_t named = ip_parse(s->spec->loadbalancerip);
+// The first service on an address. Before it has drawn one, its label stands for the address.
+typedef struct {
+    const share_item_t *item;
+    const Core__Service *service;
+    const char *address;
+} balancer_payer_t;
+
+// Returns the payer of the address that a service without one will share, or NULL.
+static const balancer_payer_t *find_partner(balancer_planner_t *p, const Core__Service *s,
+                                            ip_family_t family, const map_t *payers) {
+    const char *const keys[] = {ip_print(p->arena, balancer_wishes_address(s, family)),
+                                sharing_key(p, s, family)};
+    for (size_t i = 0; i < LENGTH_OF(keys); i++) {
+        const balancer_payer_t *payer = map_get(payers, keys[i]);
+        if (payer && balancer_wishes_may_share(payer->service, s) &&
+            has_free_ports(p, s, payer->address))
+            return payer;
+    }
+    return NULL;
+}
+
+// Returns the address that the service names, keeps or can ask for; IP_NONE if it will draw one.
+static ip_t expected_address(const balancer_planner_t *p, const Core__Service *s,
+                             ip_family_t family, const map_t *payers) {
+    ip_t named = ip_parse(s->spec->loadbalancerip), kept = kept_address(p->view, s, family);
+    if (named.family == family) return named;
+    if (kept.family) return kept;
+    ip_t wish = balancer_wishes_address(s, family);
+    const char *address = ip_print(p->arena, wish);
+    bool is_free = !map_get(payers, address) && !map_get(&p->kept_addresses, address);
+    return is_free && is_assignable(p->view, wish) ? wish : (ip_t){0};
+}
+
+// Sets one cost for each family. An address that several services share is charged to the first;
+// returns the item of that one, or else `item`. `payers` has them by address and by sharing key.
+// The service takes its ports.
+static const share_item_t *charge(balancer_planner_t *p, const Core__Service *s, share_item_t *item,
+                                  map_t *payers) {
+    const share_item_t *charged = item;
+    bool has_key = *balancer_wishes_sharing_key(s);
     *item = shares_item_of_service(s->metadata);
     if (!can_have_named(p->view, s)) return item;
     for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
         if (!has_family(s, ip_family_name(family)) ||
             !pool_has_family(&p->view->settings.pool, family))
             continue;
-        ip_t ip = named.family == family ? named : kept_address(p->view, s, family);
-        if (!ip.family && *balancer_wishes_sharing_key(s)) ip = balancer_wishes_address(s, family);
-        const share_item_t *first = ip.family ? map_get(payers, ip_print(p->arena, ip)) : NULL;
-        if (first && (named.family == family || *balancer_wishes_text(s) ||
-                      *balancer_wishes_sharing_key(s))) {
-            payer = first;
-            continue;
+        ip_t ip = expected_address(p, s, family, payers);
+        const char *address =
+            ip.family ? ip_print(p->arena, ip)
+                      : arena_printf(p->arena, "%s %d", service_label(p->arena, s), family);
+        const balancer_payer_t *payer =
+            ip.family ? map_get(payers, address) : find_partner(p, s, family, payers);
+        if (payer && (has_key || balancer_wishes_names_address(s)))
+            charged = payer->item;
+        else
+            item->costs[family == IP_V6] = !ip.family || is_drawn(ip);
+        if (!payer) {
+            const balancer_payer_t own = {.item = item, .service = s, .address = address};
+            payer = arena_dup(p->arena, &own, sizeof own);
+            map_put(payers, address, (void *)payer);
         }
-        if (ip.family && !first) map_put(payers, ip_print(p->arena, ip), item);
-        item->costs[family == IP_V6] = !ip.family || is_drawn(ip);
+        if (has_key && !map_get(payers, sharing_key(p, s, family)))
+            map_put(payers, sharing_key(p, s, family), (void *)payer);
+        take_ports(p, s, payer->address, false);
     }
-    return payer;
+    return charged;
 }
 
 // `claims` are sorted. Services of kube-system are served first, and the others share the rest.
@@ -566,6 +641,7 @@ static void divide_pool(balancer_planner_t *p, balancer_claim_t *claims, size_t 
             items[i].costs[k] = 0;
         }
     }
+    map_done(&p->port_owners);
     shares_divide(items, len, limits, LENGTH_OF(limits));
     for (size_t i = 0; i < len; i++) {
         const Core__Service *s = claims[i].service;
@@ -597,7 +673,10 @@ void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t 
     balancer_planner_t p = {.view = view, .arena = arena};
     balancer_claim_t *claims = ARENA_ARRAY(arena, balancer_claim_t, view->services_len + 1);
     size_t len = 0;
-    *ret_plan = (balancer_plan_t){ARENA_ARRAY(arena, balancer_action_t, view->services_len + 1)};
+    *ret_plan =
+        (balancer_plan_t){.at = ARENA_ARRAY(arena, balancer_action_t, view->services_len + 1),
+                          .warnings =
+                              ARENA_ARRAY(arena, balancer_warning_t, view->services_len + 1)};
     for (size_t i = 0; i < view->services_len; i++) {
         const Core__Service *s = view->services[i];
         if (!s->spec) continue;
@@ -616,13 +695,17 @@ void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t 
     qsort(claims, len, sizeof *claims, claim_order);
     if (len && !view->settings.pool.len) reserve_ports(&p);
     if (len && view->settings.pool.len) divide_pool(&p, claims, len);
+    for (size_t i = 0; view->settings.pool.len && i < len; i++)
+        if (!claims[i].is_left_out) reserve_named_addresses(&p, claims[i].service);
     for (size_t i = 0; i < len; i++) {
         const Core__Service *s = claims[i].service;
         balancer_result_t result = claims[i].is_left_out     ? plan_left_out(&p, s)
                                    : view->settings.pool.len ? plan_in_pool(&p, s)
                                                              : plan_on_nodes(&p, s);
         add_action(&p, s, &result, ret_plan);
+        add_warning(arena, s, &result, ret_plan);
     }
+    map_done(&p.named_addresses);
     map_done(&p.port_owners);
     map_done(&p.address_owners);
     map_done(&p.kept_addresses);

@@ -41,11 +41,17 @@ typedef struct {
     const Core__Service *service;
     Core__ServiceStatus *status;
     const Meta__Condition *new_condition; // NULL: it stays as it is, or is removed
-    const char *unmet_wish;               // the addresses of an annotation that it lacks; or NULL
 } balancer_action_t;
+// The service is served, but not as an annotation asks.
+typedef struct {
+    const Core__Service *service;
+    const char *reason, *message;
+} balancer_warning_t;
 typedef struct {
     balancer_action_t *at; // only for services whose status changes
     size_t len;
+    balancer_warning_t *warnings; // also for the others
+    size_t warnings_len;
 } balancer_plan_t;
 
 void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t *ret_plan);

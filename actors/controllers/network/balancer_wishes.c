@@ -32,6 +32,12 @@ const char *balancer_wishes_sharing_key(const Core__Service *service) {
     return first_annotation(service, keys);
 }
 
+const char *balancer_wishes_pool(const Core__Service *service) {
+    static const char *const keys[] = {"metallb.io/address-pool",
+                                       "metallb.universe.tf/address-pool", NULL};
+    return first_annotation(service, keys);
+}
+
 static bool is_local(const Core__Service *service) {
     return streq(or_empty(service->spec->externaltrafficpolicy), "Local");
 }
@@ -49,7 +55,7 @@ static bool have_same_pods(const Core__Service *a, const Core__Service *b) {
     return true;
 }
 
-static bool names_address(const Core__Service *service) {
+bool balancer_wishes_names_address(const Core__Service *service) {
     return !is_empty(service->spec->loadbalancerip) || *balancer_wishes_text(service);
 }
 
@@ -57,7 +63,7 @@ static bool names_address(const Core__Service *service) {
 bool balancer_wishes_may_share(const Core__Service *a, const Core__Service *b) {
     const char *key = balancer_wishes_sharing_key(a);
     bool agree = (*key && streq(key, balancer_wishes_sharing_key(b))) ||
-                 (names_address(a) && names_address(b) &&
+                 (balancer_wishes_names_address(a) && balancer_wishes_names_address(b) &&
                   streq(a->metadata->namespace_, b->metadata->namespace_));
     return agree && is_local(a) == is_local(b) && (!is_local(a) || have_same_pods(a, b));
 }

@@ -8,5 +8,7 @@
 const char *balancer_wishes_text(const Core__Service *service);
 ip_t balancer_wishes_address(const Core__Service *service, ip_family_t family); // or IP_NONE
 const char *balancer_wishes_sharing_key(const Core__Service *service);          // or ""
+const char *balancer_wishes_pool(const Core__Service *service);   // MetalLB's name, or ""
+bool balancer_wishes_names_address(const Core__Service *service); // by the field or an annotation
 // Returns true if both may have one address. Their ports must differ, too.
 bool balancer_wishes_may_share(const Core__Service *a, const Core__Service *b);

@@ -356,15 +356,62 @@ Test(balancer_plan, an_annotation_chooses_a_free_address_or_gives_a_warning)
     add("second", WISH("10.0.0.240") "metadata.namespace=e; spec.ports[0].port=81");
     add("outside", WISH("10.7.7.7"));
     balancer_plan(&world.view, &world.arena, &plan);
-    for (size_t i = 0; i < plan.len; i++)
-        cr_expect_eq(plan.at[i].unmet_wish != NULL, plan.at[i].service == world.services[2] ||
-                                                        plan.at[i].service == world.services[3]);
+    cr_assert_eq(plan.warnings_len, 2);
+    for (size_t i = 0; i < plan.warnings_len; i++)
+        cr_expect_eq(plan.warnings[i].service, world.services[2 + i]);
     apply();
     cr_expect_str_eq(address_of(1), "10.0.0.240");
     cr_expect_str_eq(address_of(2), "10.0.0.241");
     object_set_annotation(&world.arena, &world.services[0]->base, "kube-vip.io/loadbalancerIPs",
                           "10.0.0.249");
     EXPECT_PLAN("any: 10.0.0.249\n");
+}
+
+Test(balancer_plan, an_annotation_without_an_effect_gives_a_warning_also_if_the_status_stays)
+{
+    balancer_plan_t plan;
+    set("10.0.0.240-10.0.0.250");
+    add("pool", "metadata.annotations[metallb.universe.tf/address-pool]=inside");
+    Core__Service *late = add("late", "");
+    apply();
+    build_into(&world.arena, late, WISH("10.7.7.7"));
+    balancer_plan(&world.view, &world.arena, &plan);
+    cr_assert(plan.len == 0 && plan.warnings_len == 2);
+    cr_expect_str_eq(plan.warnings[0].reason, "IgnoredAnnotation");
+    cr_expect_str_eq(plan.warnings[1].reason, "AddressNotAvailable");
+}
+
+Test(balancer_plan, a_substitute_is_no_address_that_another_service_asks_for)
+{
+    set("10.0.0.240-10.0.0.250");
+    world.view.nodes_len = 1;
+    add("outside", WISH("10.7.7.7"));
+    add("dns", WISH("10.0.0.240"));
+    add("named", "spec.loadBalancerIP=10.0.0.241");
+    EXPECT_PLAN("outside: " AT("10.0.0.242") "dns: " AT("10.0.0.240") "named: " AT("10.0.0.241"));
+}
+
+Test(balancer_plan, a_service_that_can_share_needs_no_free_address)
+{
+    set("10.0.0.10-10.0.0.11");
+    world.view.nodes_len = 1;
+    add("tcp", SHARE("dns"));
+    add("udp", SHARE("dns") "spec.ports[0].protocol=UDP");
+    add("web", WISH("10.0.0.11"));
+    EXPECT_PLAN("web: " AT("10.0.0.11") "tcp: " AT("10.0.0.10") "udp: " AT("10.0.0.10"));
+    add("ssh", WISH("10.0.0.11") "spec.ports[0].port=22");
+    add("guest", SHARE("dns") "metadata.namespace=e; spec.ports[0].port=81");
+    EXPECT_PLAN("ssh: " AT("10.0.0.11") "guest: " AT("10.0.0.10"));
+}
+
+Test(balancer_plan, a_sharing_key_does_not_enlarge_the_share_of_a_namespace)
+{
+    set("10.0.0.10-10.0.0.11");
+    world.view.nodes_len = 1;
+    for (int i = 0; i < 3; i++) add("same-port", SHARE("dns"));
+    add("quiet", "metadata.namespace=e");
+    apply();
+    cr_expect_str_eq(address_of(3), "10.0.0.11");
 }
 
 Test(balancer_plan, services_share_an_address_by_their_key)
