@@ -106,6 +106,34 @@ static bool replace_taken_ports(map_t *before, map_t *taken) {
     return has_changed;
 }
 
+// The rules for an announced address would close the machine's programs there, such as sshd.
+static void find_taken_addresses(balancer_node_t *self, actor_t *me, records_t services,
+                                 map_t taken[static IP_V6 + 1]) {
+    arena_t *arena = actor_arena(me);
+    size_t own_len = 0, held_len = 0;
+    const char **held = netlink_locals_of(arena, BALANCER_ADDRESS_LABEL, &held_len);
+    const ip_t *own = netlink_own_addresses(arena, &own_len);
+    CLEANUP(map_done) map_t of_machine = {0};
+    for (size_t i = 0; own && i < own_len; i++) map_put(&of_machine, ip_print(arena, own[i]), self);
+    for (size_t i = 0; i < held_len; i++) map_remove(&of_machine, held[i]);
+    for (size_t i = 0; i < services.len; i++) {
+        const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
+        if (!*load_balancer_announcer(service)) continue;
+        const Core__LoadBalancerStatus *status = service->status->loadbalancer;
+        for (size_t k = 0; status && k < status->n_ingress && k < SERVICE_ADDRESSES_MAX; k++) {
+            ip_t ip = ip_parse(status->ingress[k]->ip);
+            const char *address = ip_print(arena, ip);
+            if (!map_get(&of_machine, address)) continue;
+            map_put(&taken[ip.family], address, self);
+            if (!map_get(&self->taken_ports[ip.family], address))
+                WARN(self, me, service, "AddressInUse",
+                     "%s is an address of the machine of node %s; choose a free one with `troupe "
+                     "config set`",
+                     address, self->recorder.host);
+        }
+    }
+}
+
 // ---- addresses ----------------------------------------------------------------------------------
 
 static bool ignores_arp(arena_t *arena, const char *device) {
@@ -163,6 +191,7 @@ const char *const *balancer_node_begin_rules(balancer_node_t *self, arena_t *are
         const Core__LoadBalancerStatus *status = service->status->loadbalancer;
         for (size_t k = 0; status && k < status->n_ingress && k < SERVICE_ADDRESSES_MAX; k++) {
             ip = ip_print(arena, ip_parse(status->ingress[k]->ip));
+            if (map_get(&self->taken_ports[ip_parse(ip).family], ip)) continue;
             if (*ip && !map_put(&self->closing, ip, self)) ips[(*ret_len)++] = ip;
         }
     }
@@ -221,6 +250,7 @@ bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services
     self->node_ips[IP_V6] = node_ipv6;
     map_t taken[IP_V6 + 1] = {0};
     int64_t pause_ms = self->pause_ms;
+    if (services.len) find_taken_addresses(self, me, services, taken);
     bool is_in_use = settle_addresses(self, me, services);
     bool has_changed =
         refresh_other_ips(self, self->serves_all_addresses && has_service_on_nodes(services));

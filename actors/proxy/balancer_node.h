@@ -1,7 +1,8 @@
 // balancer_node - does this node's share for Services of type LoadBalancer. A part of the proxy
 // actor.
 //
-// It finds the ports that a program of the machine listens on, which no service may take over. And
+// It finds the ports that a program of the machine listens on, which no service may take over.
+// Announced addresses that the machine has itself count among these, and are left alone. And
 // it holds the addresses that this node announces. The kernel answers for them, also while
 // Troupe is down. Those of IPv4 are on the loopback device; IPv6 needs them on that of the LAN.
 #pragma once

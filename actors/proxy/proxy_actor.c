@@ -76,8 +76,8 @@ typedef struct {
     uint32_t rule_changes;      // by other programs
     bool is_check_due, is_check_soon;
     int64_t check_begun_ms, check_allowed_ms;
-    uint16_t api_port;      // 0: this node does not serve the API
-    blob_t *policy_finding; // the last HostFinding of policy/NODE; NULL: no problem
+    uint16_t api_port;   // 0: this node does not serve the API
+    blob_t *findings[2]; // the last HostFinding of policy/NODE and ingress/NODE; NULL: none
 } proxy_t;
 
 // ---- changes of objects ------------------------------------------------------------------------
@@ -403,7 +403,7 @@ static void read_addresses(actor_t *me, proxy_t *self) {
     if (self->addresses_fd >= 0) (void)netlink_watch_read(self->addresses_fd);
     const ip_t *ips = netlink_own_addresses(actor_arena(me), &len);
     if (!ips) return;
-    self->balancer.is_dirty |= self->balancer.serves_all_addresses;
+    self->balancer.is_dirty = true;
     vec_reset(&self->flows.own_ips);
     for (size_t i = 0; i < len; i++) vec_push(&self->flows.own_ips, ips[i]);
     free(self->dns_ip);
@@ -514,10 +514,11 @@ static void on_port_down(actor_t *me, const message_t *msg, const void *body) {}
 
 // ---- what the kubelet reports ------------------------------------------------------------------
 
-static void on_policy_finding(actor_t *me, const message_t *msg, const void *body) {
+static void on_finding(actor_t *me, const message_t *msg, const void *body) {
     proxy_t *self = actor_state(me);
-    blob_unref(&self->policy_finding);
-    if (*((const Node__HostFinding *)body)->name) self->policy_finding = blob_ref(msg->body);
+    blob_t **finding = &self->findings[has_prefix(msg->from, "ingress/")];
+    blob_unref(finding);
+    if (*((const Node__HostFinding *)body)->name) *finding = blob_ref(msg->body);
 }
 
 static const host_finding_t *find_slow_write(actor_t *me, const proxy_t *self) {
@@ -544,7 +545,8 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
     Node__NetworkCheckReply reply = {
         .base.descriptor = &node__network_check_reply__descriptor,
         .findings =
-            ARENA_ARRAY(arena, Node__HostFinding *, request->n_findings + LENGTH_OF(problems) + 1),
+            ARENA_ARRAY(arena, Node__HostFinding *,
+                        request->n_findings + LENGTH_OF(problems) + LENGTH_OF(self->findings)),
         .pod_range = knows_ranges ? pod_range(self, first_family(self)) : "",
         .service_range = knows_ranges ? service_range(self, first_family(self)) : "",
         .rule_changes = self->rule_changes,
@@ -553,9 +555,11 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
         reply.findings[reply.n_findings++] = request->findings[i];
     for (size_t i = 0; i < LENGTH_OF(problems); i++)
         if (problems[i]) reply.findings[reply.n_findings++] = host_finding_pack(arena, problems[i]);
-    if (self->policy_finding)
-        reply.findings[reply.n_findings++] = msg_unpack_own(arena, &node__host_finding__descriptor,
-                                                            blob_bytes(self->policy_finding));
+    for (size_t i = 0; i < LENGTH_OF(self->findings); i++)
+        if (self->findings[i])
+            reply.findings[reply.n_findings++] =
+                msg_unpack_own(arena, &node__host_finding__descriptor,
+                               blob_bytes(self->findings[i]));
     route_sync_describe(&self->routes, &reply);
     actor_reply(me, msg, &reply.base);
     route_sync_probe(&self->routes, me);
@@ -630,7 +634,7 @@ static void stop(actor_t *me) {
     informers_done(&self->informers);
     informers_done(&self->parts.triggers);
     health_sync_stop(&self->health, me);
-    blob_unref(&self->policy_finding);
+    for (size_t i = 0; i < LENGTH_OF(self->findings); i++) blob_unref(&self->findings[i]);
     free(self->made_with);
     free(self->dns_ip);
     record_unref(&self->api_service);
@@ -667,7 +671,7 @@ static const handler_t handlers[] = {
     {&actor__up__descriptor, on_port_up},
     {&actor__down__descriptor, on_port_down},
     {&node__network_check__descriptor, on_check, "kubelet test", false},
-    {&node__host_finding__descriptor, on_policy_finding, "policy", false},
+    {&node__host_finding__descriptor, on_finding, "policy ingress", false},
     {NULL},
 };
 

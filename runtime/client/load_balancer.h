@@ -15,6 +15,8 @@
 // The Service that has the setting ingressAddress.
 #define LOAD_BALANCER_OF_INGRESS_NAME "troupe-ingress"
 #define LOAD_BALANCER_OF_INGRESS      "kube-system/" LOAD_BALANCER_OF_INGRESS_NAME
+// A node with this condition does not get that address.
+#define LOAD_BALANCER_NO_INGRESS      "IngressNotServed"
 
 const Meta__Condition *load_balancer_condition(const Core__Service *service); // or NULL
 // Returns true if each node serves the service's ports on its own address.

@@ -4,6 +4,7 @@
 #include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/rows.h"
 #include "runtime/api/helpers/api_address.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/base/hash.h"
 #include "runtime/client/ingress_follow.h"
 #include "runtime/client/records.h"
@@ -36,9 +37,10 @@ static const follow_t follows[] = {
 
 static balancer_candidate_t node_of(const record_t *record) {
     const Core__Node *node = RECORD_AS(Core__Node, record);
-    balancer_candidate_t found = {.name = record->name,
-                                  .is_eligible = nodelife_is_ready(node) &&
-                                                 !object_label(record->object, EXCLUDE_LABEL)};
+    balancer_candidate_t found = {
+        .name = record->name,
+        .is_eligible = nodelife_is_ready(node) && !object_label(record->object, EXCLUDE_LABEL),
+        .lacks_ingress = node->status && CONDITION_IS_TRUE(node->status, LOAD_BALANCER_NO_INGRESS)};
     for (size_t i = node->status ? node->status->n_addresses : 0; i-- > 0;) { // the first counts
         ip_t ip = ip_parse(node->status->addresses[i]->address);
         if (ip.family && streq(or_empty(node->status->addresses[i]->type), "InternalIP"))
@@ -65,6 +67,7 @@ static void on_service(void *arg, const record_t *was, const record_t *is) {
 
 static void on_node(void *arg, const record_t *was, const record_t *is) {
     if (!was || !is || node_of(was).is_eligible != node_of(is).is_eligible ||
+        node_of(was).lacks_ingress != node_of(is).lacks_ingress ||
         ip_compare(node_of(was).ip, node_of(is).ip) ||
         ip_compare(node_of(was).ipv6, node_of(is).ipv6) ||
         ip_compare(node_of(was).external, node_of(is).external))

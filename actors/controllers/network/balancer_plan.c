@@ -48,9 +48,16 @@ static size_t ingress_len(const Core__Service *s) {
     return s->status && s->status->loadbalancer ? s->status->loadbalancer->n_ingress : 0;
 }
 
+static bool is_of_ingress(const Core__Service *s) {
+    return streq(s->metadata->namespace_, "kube-system") &&
+           streq(s->metadata->name, LOAD_BALANCER_OF_INGRESS_NAME) &&
+           streq(or_empty(s->spec->loadbalancerclass), LOAD_BALANCER_CLASS);
+}
+
 static bool can_serve(const balancer_view_t *view, const Core__Service *s,
                       const balancer_candidate_t *node) {
     return node->is_eligible && (node->ip.family || node->ipv6.family) &&
+           !(node->lacks_ingress && is_of_ingress(s)) &&
            (!is_local(s) || view->has_endpoint(view->has_endpoint_arg, s, node->name));
 }
 
@@ -367,12 +374,6 @@ static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service
     // Services that share an address must choose the same node.
     result.message = announcement(p, leader, *wish ? named : ip_parse(result.ips[0]));
     return result;
-}
-
-static bool is_of_ingress(const Core__Service *s) {
-    return streq(s->metadata->namespace_, "kube-system") &&
-           streq(s->metadata->name, LOAD_BALANCER_OF_INGRESS_NAME) &&
-           streq(or_empty(s->spec->loadbalancerclass), LOAD_BALANCER_CLASS);
 }
 
 // This address needs no range, and no other Service gets it.

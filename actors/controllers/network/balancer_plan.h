@@ -13,10 +13,11 @@ enum { BALANCER_NODE_ADDRESSES_MAX = 64 }; // in the status of a service
 
 typedef struct {
     const char *name;
-    ip_t ip;          // IPv4; IP_NONE: it has none
-    bool is_eligible; // ready, and not excluded from load balancers by its label
-    ip_t ipv6;        // IP_NONE: it has none
-    ip_t external;    // listed in place of the node's own address of that family; IP_NONE: none
+    ip_t ip;            // IPv4; IP_NONE: it has none
+    bool is_eligible;   // ready, and not excluded from load balancers by its label
+    ip_t ipv6;          // IP_NONE: it has none
+    ip_t external;      // listed in place of the node's own address of that family; IP_NONE: none
+    bool lacks_ingress; // its HAProxy cannot start
 } balancer_candidate_t;
 
 typedef struct {

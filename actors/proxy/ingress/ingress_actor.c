@@ -11,6 +11,7 @@
 #include "runtime/client/ingress_follow.h"
 #include "runtime/client/recorder.h"
 #include "runtime/client/records.h"
+#include "runtime/linux/host_check.h"
 #include "runtime/linux/thread_pool.h"
 #include <unistd.h>
 
@@ -57,6 +58,7 @@ typedef struct {
     int64_t told_revision;  // of the EndpointSlices; 0: the API servers wait for no report
     bool is_untold;         // an API server went away, and the next one has no report
     uint64_t reported_hash;
+    uint64_t finding_hash; // of the text that the proxy has; 0: none was sent
     int64_t reported_ms;
 } ingress_t;
 
@@ -210,6 +212,19 @@ static void warn(actor_t *me, ingress_t *self, const Networking__Ingress *ingres
                    "node %s: %s", self->node, self->haproxy.problem.text);
 }
 
+// The proxy passes the finding on for the node's conditions. `cause` NULL: there is no problem.
+static void tell_finding(actor_t *me, ingress_t *self, const char *cause) {
+    arena_t *arena = actor_arena(me);
+    Node__HostFinding finding = {
+        .base.descriptor = &node__host_finding__descriptor,
+        .name = cause ? LOAD_BALANCER_NO_INGRESS : "",
+        .text = cause ? arena_printf(arena, "this node serves no Ingress: %s", cause) : ""};
+    uint64_t hash = hash_fnv64a(finding.text, strlen(finding.text));
+    if (hash != self->finding_hash)
+        actor_tell(me, arena_printf(arena, "proxy/%s", actor_name(me)), &finding.base);
+    self->finding_hash = hash;
+}
+
 static void report_rejected(actor_t *me, ingress_t *self) {
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
     for (size_t i = 0; i < plan.served.len; i++) {
@@ -238,6 +253,7 @@ static void report_problem(actor_t *me, ingress_t *self) {
         actor_settle_again(me);
         return;
     }
+    if (!self->haproxy.pid) tell_finding(me, self, text);
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
     uint64_t hash = hash_words(text, strlen(text)) + plan.served.len;
     if (hash == self->reported_hash && actor_now_ms(me) - self->reported_ms < REPORT_AGAIN_MS)
@@ -268,6 +284,7 @@ static void remove_haproxy(actor_t *me, ingress_t *self) {
     access_log_close(&self->log, me);
     request_counts_stop(&self->counts, me);
     haproxy_process_remove(self->folder);
+    tell_finding(me, self, NULL);
     self->config_hash = self->reported_hash = 0;
     self->first_start_ms = 0;
     share_events_report(&self->shares, me, NULL, 0);
@@ -333,6 +350,7 @@ static void settle(actor_t *me) {
         return;
     if (self->is_dirty || haproxy_sync_has_work(&self->haproxy)) sync_haproxy(me, self);
     if (self->haproxy.problem_reason) report_problem(me, self);
+    if (self->haproxy.pid) tell_finding(me, self, NULL);
     if (haproxy_sync_has_servers(&self->haproxy))
         tell_synced(me, self, informer_revision(self->slices));
 }

@@ -125,7 +125,21 @@ ctl label node "$first" node.kubernetes.io/exclude-from-external-load-balancers=
 soon "it moves to another node" "^$second$" holder
 AT=$FLOATING WAIT=2 soon "which serves" '^8001 .* 200$' fetch https://pair/
 check_agreement
+ctl label node "$first" node.kubernetes.io/exclude-from-external-load-balancers- > /dev/null
+configure ingress=off
+await 15 is '^$' holder
+await 15 is '^0$' on "$first" pgrep -cx haproxy
+ip netns exec "$LAB-$first" python3 -m http.server 80 > /dev/null 2>&1 &
+squatter=$!; JOBS+=($!)
+await 15 is ':80 ' on "$first" ss -ltn
+ctl label node "$second" node.kubernetes.io/exclude-from-external-load-balancers= > /dev/null
+configure ingress=on
+ctl label node "$second" node.kubernetes.io/exclude-from-external-load-balancers- > /dev/null
+condition() { ctl get node "$first" -o jsonpath='{.status.conditions[?(@.type=="IngressNotServed")].message}'; }
+check "a node whose port is taken gets a condition" until_true 30 is 'listens on port 80' condition
+soon "and does not keep the address" "^$second$" holder
+kill "$squatter"
+check "the condition ends with its cause" until_true 40 is '^$' condition
 configure ingressAddress=none
 soon "without the setting no node has it" '^$' holder
-ctl label node "$first" node.kubernetes.io/exclude-from-external-load-balancers- > /dev/null
 soon "and the status has the nodes again" "^$IP $W1$" ctl get ingress inside -o jsonpath='{.status.loadBalancer.ingress[*].ip}'

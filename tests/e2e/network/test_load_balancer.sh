@@ -53,6 +53,11 @@ ctl delete service second ssh local named foreign > /dev/null
 
 # ---- addresses of their own -------------------------------------------------------------------------
 check_text "a wrong range is refused" 'choose off, nodes, or' "$(network "loadBalancer=$NET.202-$NET.200" 2>&1)"
+who_service web 80 "type: LoadBalancer"
+network "loadBalancer=$OUTER" > /dev/null
+check "a machine's second address as the range gives an event" until_true 10 has_event web AddressInUse
+check "the service answers there" until_true 10 who_says lan "$OUTER:80" '[ab] .*'
+check "and the machine's programs still do" who_says lan "$OUTER:2222" machine
 check "a range is set" network "loadBalancer=$NET.200-$NET.202"
 FIRST=$NET.200 SECOND=$NET.201 THIRD=$NET.202
 who_service wish 80 "type: LoadBalancer, loadBalancerIP: $SECOND"

@@ -434,3 +434,18 @@ Test(balancer_plan, an_external_address_is_listed_once_in_place_of_the_internal_
     add("web", "");
     EXPECT_PLAN("web: 203.0.113.7 10.9.0.3 (each node serves 80/TCP)\n");
 }
+
+Test(balancer_plan, the_address_of_the_ingress_leaves_a_node_that_cannot_serve_it)
+{
+    world.view.nodes_len = 2;
+    world.view.settings.ingress.address = ip_parse("10.0.0.200");
+    add(LOAD_BALANCER_OF_INGRESS_NAME,
+        "metadata.namespace=kube-system; spec.loadBalancerIP=10.0.0.200;"
+        "spec.loadBalancerClass=" LOAD_BALANCER_CLASS);
+    world.nodes[1].lacks_ingress = true;
+    EXPECT_PLAN("troupe-ingress: " AT("10.0.0.200"));
+    world.nodes[0].lacks_ingress = true;
+    EXPECT_PLAN("");
+    world.nodes[1].lacks_ingress = false;
+    EXPECT_PLAN("troupe-ingress: 10.0.0.200 (announced by node n2)\n");
+}
