@@ -161,7 +161,8 @@ static ingress_protocol_t protocol_of_port(const Core__ServicePort *port, bool i
 static ingress_upstream_t choose_protocol(ingress_planner_t *p, ingress_upstream_t backend) {
     static const char *const suffixes[] = {[INGRESS_PROTOCOL_HTTP] = "http",
                                            [INGRESS_PROTOCOL_TLS] = "tls",
-                                           [INGRESS_PROTOCOL_H2C] = "h2c"};
+                                           [INGRESS_PROTOCOL_H2C] = "h2c",
+                                           [INGRESS_PROTOCOL_BY_PORT] = "auto"};
     const ingress_annotations_t *own = service_annotations(p, backend);
     if (*own->ignored)
         warn(p, "IgnoredAnnotation", "these annotations of Service %s have no effect: %s",

@@ -64,7 +64,9 @@ who_service wish 80 "type: LoadBalancer, loadBalancerIP: $SECOND"
 who_service web 80 "type: LoadBalancer"
 check "a service gets the address that it names" until_true 10 addresses_are wish "$SECOND"
 check "another gets a free one" until_true 10 addresses_are web "$FIRST"
-check "the network reaches it" until_true 10 who_are lan "$FIRST:80" 'a b'
+ctl annotate service web metallb.io/loadBalancerIPs=192.0.2.7 > /dev/null
+check "a later wish that cannot be met gives an event" until_true 10 has_event web 'AddressNotAvailable.*192.0.2.7'
+check "the network reaches the address" until_true 10 who_are lan "$FIRST:80" 'a b'
 check "so does a pod" until_true 10 who_says pod/b "$FIRST:80" '[ab] .*'
 for h in m1 w2; do on $h busybox httpd -p 2222 -h "$WORK"; done
 await 10 who_says lan "$W2:2222" machine
