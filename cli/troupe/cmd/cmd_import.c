@@ -313,6 +313,18 @@ static err_t move_in(arena_t *arena, const import_args_t *a, why_t *why) {
     return err ? err : load(a, lost, why);
 }
 
+// The dry run on a server cannot read the files of this machine.
+static err_t confirm_other(const import_args_t *a, const k3s_files_t *k3s, why_t *why) {
+    CLEANUP(import_objects_done) import_objects_t notes = {.arena = k3s->arena};
+    text_t report = {.arena = k3s->arena};
+    k3s_files_check_node(k3s, &notes);
+    import_report_notes(&notes, IMPORT_CHANGES, &report);
+    fputs(text_str(&report), stdout);
+    return import_count_notes(&notes, IMPORT_LOST)
+               ? store_confirm(&a->ops, "The files of k3s stay as they are.", why)
+               : ERR_OK;
+}
+
 static err_t prepare_other(arena_t *arena, const import_args_t *a, why_t *why) {
     const k3s_files_t k3s = {.arena = arena,
                              .vars = &a->ops.vars,
@@ -321,7 +333,8 @@ static err_t prepare_other(arena_t *arena, const import_args_t *a, why_t *why) {
     if (!fs_has_content(k3s.data))
         return why_set(why, ERR_NOT_FOUND, "%s is missing; name k3s' folder with --k3s-data",
                        k3s.data);
-    err_t err = make_folder(arena, a, why);
+    err_t err = confirm_other(a, &k3s, why);
+    if (!err) err = make_folder(arena, a, why);
     if (!err) err = k3s_files_copy_node(&k3s, why);
     if (!err) say("This machine is prepared. When the server says so, type here:\n\n    " K3S_STOP);
     return err;
@@ -332,6 +345,7 @@ static err_t finish(arena_t *arena, const import_args_t *a, why_t *why) {
         &a->ops, "The volumes move out of k3s' folder. After that, k3s must not be started again.",
         why);
     if (!err) err = import_finish(arena, &a->ops.vars, why);
+    if (!err) (void)unlink(data_path(arena, a, NEXT_TEXT)); // it has the way back
     if (!err)
         say("The import is finished. k3s' uninstall script also ends the network of Troupe's pods, "
             "so "

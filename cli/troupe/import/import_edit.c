@@ -9,8 +9,9 @@
     "awsElasticBlockStore azureDisk azureFile cephfs cinder fc flexVolume flocker "          \
     "gcePersistentDisk gitRepo glusterfs iscsi photonPersistentDisk portworxVolume quobyte " \
     "rbd scaleIO storageos vsphereVolume"
-#define K3S_CHARTS       "/static/charts/"
-#define K3S_SERVES_LABEL "svccontroller.k3s.cattle.io/enablelb"
+#define API_PORT_VARIABLE "KUBERNETES_SERVICE_PORT"
+#define K3S_CHARTS        "/static/charts/"
+#define K3S_SERVES_LABEL  "svccontroller.k3s.cattle.io/enablelb"
 
 typedef struct {
     import_objects_t *all;
@@ -51,6 +52,27 @@ static void check_volume(const import_editor_t *e, const node_t *volume) {
         NOTE(e, IMPORT_CHANGES, "the hostPath %s stays on the old machines; copy it", path);
 }
 
+// Each node of k3s forwards this port of 127.0.0.1 to the API. CNI plugins use it before Services
+// work.
+static void check_api_port(const import_editor_t *e, const char *port) {
+    if (e->input->k3s_data && streq(port, "6444"))
+        NOTE(e, IMPORT_LOST,
+             "Troupe has no API at 127.0.0.1:6444, so these pods fail. Before the move, name a "
+             "server's address and port 6443; for Cilium in k8sServiceHost and k8sServicePort");
+}
+
+static void check_config_map(const import_editor_t *e) {
+    check_api_port(e, import_text_at(e->o->tree, "data." API_PORT_VARIABLE));
+}
+
+static const char *find_api_port(const node_t *spec) {
+    for (const node_t *c = import_first_at(spec, "containers"); c; c = c->next)
+        for (const node_t *n = import_first_at(c, "env"); n; n = n->next)
+            if (streq(import_text_at(n, "name"), API_PORT_VARIABLE))
+                return import_text_at(n, "value");
+    return "";
+}
+
 static void check_pod_spec(const import_editor_t *e, const node_t *spec) {
     const char *runtime = import_text_at(spec, "runtimeClassName");
     for (const node_t *n = import_first_at(spec, "volumes"); n; n = n->next) check_volume(e, n);
@@ -58,6 +80,7 @@ static void check_pod_spec(const import_editor_t *e, const node_t *spec) {
         for (const node_t *n = import_first_at(c, "resources.limits"); n; n = n->next)
             if (has_prefix(n->key, "hugepages-"))
                 NOTE(e, IMPORT_LOST, "nodes offer no %s, so its pods do not start", n->key);
+    check_api_port(e, find_api_port(spec));
     if (*runtime)
         NOTE(e, IMPORT_CHANGES,
              "its pods wait until runtimeHandlers in config.yaml has the handler of the "
@@ -146,7 +169,9 @@ static void edit_class(const import_editor_t *e) {
     put(e, "", "provisioner", LOCAL_PATH);
     put(e, "", "parameters", NULL);
     NOTE(e, IMPORT_CHANGES,
-         "Troupe makes its new volumes, in the folder volumes of its data folder");
+         "Troupe makes its new volumes, in the folder volumes of its data folder. If a manifest or "
+         "chart of yours has this class, it is refused until it says `provisioner: " LOCAL_PATH
+         "`");
 }
 
 static void edit_claim(const import_editor_t *e) {
@@ -208,6 +233,10 @@ static void check_k3s_service(const import_editor_t *e, const node_t *addresses)
     for (const node_t *n = import_first_at(e->o->tree, "spec.ports"); n; n = n->next)
         if (node_get(n, "port") && node_is_int(node_get(n, "port"), &port) && port == 22)
             NOTE(e, IMPORT_CHANGES, "a node on which sshd has port 22 does not serve that port");
+    if (addresses)
+        NOTE(e, IMPORT_CHANGES,
+             "it no longer answers at localhost. Give programs of a node, such as cloudflared or "
+             "a reverse proxy, the node's address");
     if (!*wish || !addresses) return;
     for (const node_t *n = addresses; n; n = n->next)
         if (streq(import_text_at(n, "ip"), wish))
@@ -297,6 +326,29 @@ static void check_webhooks(const import_editor_t *e) {
     }
 }
 
+// Troupe accepts requests without credentials, so these subjects would begin to have an effect.
+static void edit_binding(const import_editor_t *e) {
+    if (!e->input->refuses_anonymous || *import_label(e->o, "kubernetes.io/bootstrapping")) return;
+    for (node_t *n = import_first_at(e->o->tree, "subjects"), *next; n; n = next) {
+        const char *name = import_text_at(n, "name");
+        next = n->next;
+        if (!import_name_is(name, "system:anonymous system:unauthenticated")) continue;
+        node_unlink(node_get(e->o->tree, "subjects"), n);
+        NOTE(e, IMPORT_LOST,
+             "its subject %s is removed, because k3s refuses such clients and Troupe does not. "
+             "Remove it from your manifest too, or everyone gets this role",
+             name);
+    }
+}
+
+static void edit_upgrade_plan(const import_editor_t *e) {
+    if (!strstr(import_text_at(e->o->tree, "spec.upgrade.image"), "k3s-upgrade")) return;
+    e->o->is_left_out = true;
+    NOTE(e, IMPORT_LOST,
+         "it would cordon or drain the nodes to upgrade k3s. Remove it from your manifests too, "
+         "and use `troupe upgrade`");
+}
+
 static void check_api_service(const import_editor_t *e) {
     if (!strstr(e->o->name, "metrics.k8s.io"))
         NOTE(e, IMPORT_CHANGES, "objects that its own server stores are not read");
@@ -326,6 +378,9 @@ void import_edit(import_objects_t *all, const import_edit_input_t *input) {
                 {"StorageClass", edit_class},
                 {"Node", edit_node},
                 {"Service", edit_service},
+                {"ConfigMap", check_config_map},
+                {"RoleBinding ClusterRoleBinding", edit_binding},
+                {"Plan.upgrade.cattle.io", edit_upgrade_plan},
                 {"HelmChart.helm.cattle.io", edit_chart},
                 {"MutatingWebhookConfiguration ValidatingWebhookConfiguration", check_webhooks},
                 {"APIService", check_api_service}};

@@ -141,6 +141,13 @@ static void add_line(text_t *out, import_verdict_t verdict, const char *subject,
     text_addc(out, '\n');
 }
 
+void import_report_notes(const import_objects_t *all, import_verdict_t least, text_t *out) {
+    for (import_verdict_t verdict = least; verdict <= IMPORT_LOST; verdict++)
+        for (size_t i = 0; i < all->notes.len; i++)
+            if (all->notes.at[i].verdict == verdict)
+                add_line(out, verdict, all->notes.at[i].subject, all->notes.at[i].text);
+}
+
 void import_report(const import_objects_t *all, import_verdict_t least, text_t *out) {
     CLEANUP(imap_done) imap_t noted = {0};
     size_t kept = 0;
@@ -152,10 +159,7 @@ void import_report(const import_objects_t *all, import_verdict_t least, text_t *
             !imap_get(&noted, (uintptr_t)o))
             add_line(out, IMPORT_WORKS, subject_of(all->arena, o), "");
     }
-    for (import_verdict_t verdict = least; verdict <= IMPORT_LOST; verdict++)
-        for (size_t i = 0; i < all->notes.len; i++)
-            if (all->notes.at[i].verdict == verdict)
-                add_line(out, verdict, all->notes.at[i].subject, all->notes.at[i].text);
+    import_report_notes(all, least, out);
     text_addf(out, "\n%zu objects move. Changes: %zu. Lost: %zu.\n", kept,
               import_count_notes(all, IMPORT_CHANGES), import_count_notes(all, IMPORT_LOST));
 }

@@ -58,5 +58,7 @@ void import_note(import_objects_t *all, const import_object_t *o, import_verdict
 void import_note_about(import_objects_t *all, const char *subject, import_verdict_t verdict,
                        const char *format, ...) PRINTF_LIKE(4, 5);
 size_t import_count_notes(const import_objects_t *all, import_verdict_t verdict);
+// Prints a line for each note with at least this verdict.
+void import_report_notes(const import_objects_t *all, import_verdict_t least, text_t *out);
 // Prints a line for each object and note with at least this verdict, and then the sums.
 void import_report(const import_objects_t *all, import_verdict_t least, text_t *out);

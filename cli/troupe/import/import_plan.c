@@ -106,6 +106,10 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
     plan->cluster = import_cluster_settings(all);
     for (const import_object_t *o = all->at; all->own_node && o < all->at + all->len; o++)
         if (import_object_is(o, "Node") && o != all->own_node) add_other_machine(plan, o, issuer);
+    if (plan->other_addresses.len)
+        import_note_about(all, "firewalls", IMPORT_CHANGES,
+                          "other machines also need the TCP ports 6440 and 6441 of the servers. "
+                          "Open them before you stop the old cluster, or no machine can join");
     note_settings(all, "this machine", plan->own);
     note_settings(all, "the cluster", plan->cluster);
     if (plan->k3s.data)
@@ -118,6 +122,7 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
     import_omit(all);
     import_edit(all, &(import_edit_input_t){
                          .balances = !streq(import_text_at(plan->cluster, "loadBalancer"), "off"),
+                         .refuses_anonymous = import_k3s_refuses_anonymous(all->own_node),
                          .k3s_data = plan->k3s.data,
                          .find_chart = k3s_files_find_chart,
                          .arg = &plan->k3s});

@@ -1,4 +1,5 @@
 #include "cli/troupe/import/import_settings.h"
+#include "cli/troupe/import/k3s_files.h"
 #include "cli/troupe/settings/setting_table.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/format/ip.h"
@@ -63,6 +64,11 @@ bool import_path_is_of_k3s(const char *path, const char *data) {
 
 bool import_node_is_of_k3s(const import_object_t *node) {
     return node && *import_annotation(node, "k3s.io/node-args");
+}
+
+bool import_k3s_refuses_anonymous(const import_object_t *node) {
+    return import_node_is_of_k3s(node) &&
+           !strstr(import_annotation(node, "k3s.io/node-args"), "anonymous-auth=true");
 }
 
 bool import_node_is_master(const import_object_t *node) {
@@ -245,6 +251,10 @@ node_t *import_machine_settings(import_objects_t *all, const import_object_t *no
     set(&b, "resolvConf", variable_of(arena, node, "K3S_RESOLV_CONF"));
     for (k3s_argument_t a = arguments_of(arena, node); next_argument(&a);)
         add_argument(&b, a.name, a.value);
+    // Only this machine gets a copy of a file at another path.
+    const char *registries = import_k3s_argument(arena, node, "private-registry");
+    if (registries && node != all->own_node && !streq(registries, K3S_REGISTRIES))
+        set(&b, "registriesFile", registries);
     for (const node_t *n = b.settings->first; n; n = n->next)
         if (import_path_is_of_k3s(n->text, data ? data : IMPORT_K3S_DATA))
             import_note_about(all, b.subject, IMPORT_LOST,
@@ -259,6 +269,10 @@ node_t *import_machine_settings(import_objects_t *all, const import_object_t *no
     set(&b, "serviceRange", item_at(arena, find_service_ranges(all), 0));
     set(&b, "podRange", item_at(arena, find_pod_ranges(all), 0));
     if (!import_node_is_of_k3s(node)) return b.settings;
+    // k3s has these addresses in its certificate, so kubeconfigs may name them.
+    for (k3s_argument_t a = arguments_of(arena, node); next_argument(&a);)
+        if (import_name_is(a.name, "node-external-ip advertise-address"))
+            set(&b, "certSANs", a.value);
     set(&b, "serviceAccountIssuer", issuer);
     if (!node_get(b.settings, "apiAudiences"))
         set(&b, "apiAudiences",
@@ -298,12 +312,16 @@ static const char *find_helm_image(const import_objects_t *all) {
     return DEFAULT_HELM_IMAGE;
 }
 
+// With Flannel's VXLAN, a pod sees another node at an address of the pod range. Allow-lists and
+// policies rely on that, and direct routes would change it.
 static const char *find_pod_network(const import_objects_t *all) {
     const char *flannel = cluster_argument(all, "flannel-backend");
     for (size_t i = 0; i < all->len && !*flannel; i++)
         if (installs_cni_plugin(&all->at[i]) && !strstr(all->at[i].name, "multus")) return "none";
     if (has_prefix(flannel, "wireguard") || streq(flannel, "ipsec")) return "wireguard";
-    return streq(flannel, "none") ? "none" : streq(flannel, "host-gw") ? "routes" : "auto";
+    if (streq(flannel, "none")) return "none";
+    if (streq(flannel, "host-gw")) return "routes";
+    return import_node_is_of_k3s(all->own_node) ? "vxlan" : "auto";
 }
 
 // The built-in ingress is off: it would serve Ingresses that no controller has served so far.

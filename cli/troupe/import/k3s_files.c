@@ -57,13 +57,75 @@ static void check_own_manifests(const k3s_files_t *k3s, import_objects_t *all) {
                               IMPORT_CHANGES, "k3s does not have this file, and Troupe applies it");
 }
 
-void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {
+static uint64_t count_image_bytes(const k3s_files_t *k3s) {
+    glob_t found = {0};
+    struct stat blob;
+    uint64_t bytes = 0;
+    (void)glob(own_path(k3s, "agent/containerd/io.containerd.content.v1.content/blobs/*/*"),
+               GLOB_NOSORT, NULL, &found);
+    for (size_t i = 0; i < found.gl_pathc; i++)
+        if (!stat(found.gl_pathv[i], &blob)) bytes += (uint64_t)blob.st_size;
+    globfree(&found);
+    return bytes;
+}
+
+// Troupe stores an image in the archive, in containerd, and unpacked at about twice that size.
+static void check_image_room(const k3s_files_t *k3s, import_objects_t *all) {
+    enum { COPIES = 4 };
+    char *folder = arena_strdup(k3s->arena, k3s->vars->data);
+    uint64_t needed = COPIES * count_image_bytes(k3s);
+    struct statvfs disk;
+    struct stat archive;
+    while (statvfs(*folder ? folder : "/", &disk)) {
+        char *slash = strrchr(folder, '/');
+        if (!slash) return;
+        *slash = 0;
+    }
+    uint64_t room = (uint64_t)disk.f_bavail * disk.f_frsize;
+    if (!stat(arena_printf(k3s->arena, "%s/" IMPORT_IMAGES_FILE, k3s->vars->data), &archive))
+        room += (uint64_t)archive.st_size;
+    if (room < needed)
+        import_note_about(all, "images", IMPORT_LOST,
+                          "%s needs about %llu MiB of free space and has %llu, so pods may not "
+                          "start. `k3s crictl rmi --prune` deletes unused images; or name another "
+                          "disk with --data",
+                          k3s->vars->data, (unsigned long long)(needed >> 20),
+                          (unsigned long long)(room >> 20));
+}
+
+static void check_kubelet_files(const k3s_files_t *k3s, import_objects_t *all) {
+    glob_t found = {0};
+    (void)glob(own_path(k3s, "agent/etc/kubelet.conf.d/*.conf"), 0, NULL, &found);
+    for (size_t i = 0; i < found.gl_pathc; i++)
+        if (!has_suffix(found.gl_pathv[i], "/00-k3s-defaults.conf"))
+            import_note_about(all, arena_strdup(k3s->arena, found.gl_pathv[i]), IMPORT_CHANGES,
+                              "it has no effect; put its keys, such as maxPods, into config.yaml");
+    globfree(&found);
+}
+
+// k3s' install script saves the variables for a proxy in this file.
+static void check_proxy(const k3s_files_t *k3s, import_objects_t *all) {
+    glob_t found = {0};
+    (void)glob("/etc/systemd/system/k3s*.service.env", 0, NULL, &found);
+    for (size_t i = 0; i < found.gl_pathc; i++) {
+        text_t text = {.arena = k3s->arena};
+        if (!fs_read(found.gl_pathv[i], FILE_MAX_BYTES, &text, NULL) &&
+            strcasestr(text_str(&text), "_proxy="))
+            import_note_about(all, arena_strdup(k3s->arena, found.gl_pathv[i]), IMPORT_CHANGES,
+                              "its proxy has no effect. For images, add the key proxy to "
+                              "%s/registries.yaml; the Jobs of HelmCharts use none",
+                              k3s->vars->config);
+    }
+    globfree(&found);
+}
+
+void k3s_files_check_node(const k3s_files_t *k3s, import_objects_t *all) {
     static const char *const templates[] = {"agent/etc/containerd/config.toml.tmpl",
                                             "agent/etc/containerd/config-v3.toml.tmpl"};
-    manifest_folder_t folder = {0};
-    const char *dir = own_path(k3s, "server/manifests");
     check_registries(k3s, all);
-    check_own_manifests(k3s, all);
+    check_image_room(k3s, all);
+    check_kubelet_files(k3s, all);
+    check_proxy(k3s, all);
     for (size_t i = 0; i < LENGTH_OF(templates); i++)
         if (!fs_is_missing(own_path(k3s, templates[i])))
             import_note_about(all, own_path(k3s, templates[i]), IMPORT_CHANGES,
@@ -71,6 +133,13 @@ void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {
     if (fs_has_content(own_path(k3s, "agent/pod-manifests")))
         import_note_about(all, own_path(k3s, "agent/pod-manifests"), IMPORT_LOST,
                           "these static pods do not start; copy them, and set staticPodPath");
+}
+
+void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {
+    manifest_folder_t folder = {0};
+    const char *dir = own_path(k3s, "server/manifests");
+    k3s_files_check_node(k3s, all);
+    check_own_manifests(k3s, all);
     if (manifest_folder_read(k3s->arena, dir, &folder, NULL)) folder.len = 0;
     for (size_t i = 0; i < folder.len; i++)
         if (!import_omit_is_packaged(folder.names[i]))
@@ -174,18 +243,6 @@ static err_t list_images(const k3s_files_t *k3s, ctr_words_t *names, why_t *why)
         if (is_complete && !has_prefix(line, "sha256:")) vec_push(names, line);
     }
     return ERR_OK;
-}
-
-static uint64_t count_image_bytes(const k3s_files_t *k3s) {
-    glob_t found = {0};
-    struct stat blob;
-    uint64_t bytes = 0;
-    (void)glob(own_path(k3s, "agent/containerd/io.containerd.content.v1.content/blobs/*/*"),
-               GLOB_NOSORT, NULL, &found);
-    for (size_t i = 0; i < found.gl_pathc; i++)
-        if (!stat(found.gl_pathv[i], &blob)) bytes += (uint64_t)blob.st_size;
-    globfree(&found);
-    return bytes;
 }
 
 // k3s still runs, and evicts its pods when less than 5 % of the disk are free.

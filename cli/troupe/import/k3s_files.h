@@ -16,6 +16,8 @@ typedef struct {
 
 // Notes what will be different, and which files are missing.
 void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all);
+// Notes only what concerns each machine: room for the images, and options outside the Node.
+void k3s_files_check_node(const k3s_files_t *k3s, import_objects_t *all);
 // Copies registries.yaml and the CA of clients, and exports the images while k3s runs.
 err_t k3s_files_copy_node(const k3s_files_t *k3s, why_t *why) MUST_USE;
 // Copies the user's manifests, the CA of the API, and the key of tokens.

@@ -52,6 +52,8 @@ identities() {
 }
 
 printf 'mirrors:\n  registry.example:\n    endpoint: ["https://mirror.example"]\n' > "$WORK/s1/etc/rancher/k3s/registries.yaml"
+on s1 sh -c "echo HTTPS_PROXY=http://proxy.example > /etc/systemd/system/k3s.service.env
+    mkdir -p $K3S/agent/etc/kubelet.conf.d; echo 'maxPods: 250' > $K3S/agent/etc/kubelet.conf.d/10-own.conf"
 k3s_start s1 server --tls-san api.example --kubelet-arg max-pods=77 --selinux --token '********'
 k3s_start a1 agent --node-external-ip 203.0.113.7
 k3s_own_objects
@@ -79,8 +81,13 @@ check_text "which options have no effect" '^changes +k3s on s1: selinux' "$REPOR
 check_text "and that nothing is lost" 'Lost: 0' "$REPORT"
 check_text "a data folder in k3s' own is refused" 'choose another' "$(on a1 troupe import --prepare --data "$K3S/storage/troupe" 2>&1)"
 check_text "an agent names its command" 'import --prepare' "$(on a1 troupe import 2>&1)"
+check_text "which proxy is lost" '^changes .*k3s.service.env: its proxy' "$REPORT"
+check_text "and which options of the kubelet" '^changes .*kubelet.conf.d/10-own.conf' "$REPORT"
 on a1 sh -c 'mkdir /run/small && mount -t tmpfs -o size=1m small /run/small'
-check_text "images do not fill a disk" 'MiB of free space' "$(on a1 troupe import --prepare --data /run/small 2>&1)"
+check_text "images do not fill a disk" 'not copied.*MiB of free space' "$(on a1 troupe import --prepare --data /run/small --yes 2>&1)"
+on a1 mount -o "remount,size=$((2 * $(du -sk "$WORK/images" | cut -f1)))k" /run/small
+check_text "room for only their archive is a loss" '^LOST +images: ' "$(on a1 troupe import --prepare --data /run/small/new 2>&1 < /dev/null)"
+check "which is not accepted without a question" on a1 test ! -e /run/small/new
 check "it changes nothing" diff "$WORK/files" <(troupe_files)
 
 # ---- the move -----------------------------------------------------------------------------------------------------

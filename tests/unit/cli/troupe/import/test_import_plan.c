@@ -228,6 +228,70 @@ Test(import_plan, a_chart_without_a_release_gets_a_job_with_a_usable_image)
     ASSERT_NO_LEAKS();
 }
 
+Test(import_plan, what_relies_on_the_network_of_k3s_is_kept_or_named)
+{
+#define AGENT(port)                                                                         \
+    SERVER("")                                                                              \
+    "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: cilium, namespace: a}, spec: " \
+    "{template: {spec: {containers: [{env: [{name: KUBERNETES_SERVICE_PORT, value: '" port  \
+    "'}]}]}}}}"
+    EXPECT(AGENT("6444"), "LOST      DaemonSet a/cilium: Troupe has no API at 127.0.0.1:6444");
+    EXPECT(AGENT("6443"), "Lost: 0", "podNetwork=vxlan", "!firewalls");
+    EXPECT(SERVER("") SYSTEM_MAP("calico", "{KUBERNETES_SERVICE_PORT: '6444'}"), "Lost: 1");
+    EXPECT(BALANCER("", "{ip: 10.0.0.1}"), "a/b: it no longer answers at localhost");
+    EXPECT(SERVER("") "{apiVersion: v1, kind: Node, metadata: {name: a1}}",
+           "firewalls: other machines also need the TCP ports 6440 and 6441");
+    EXPECT(SERVER(", \"--tls-san\", \"a.test\", \"--node-external-ip\", \"203.0.113.5\""),
+           "certSANs=a.test,203.0.113.5");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, clients_without_credentials_get_no_role_that_k3s_has_denied)
+{
+#define BINDING(labels)                                                                         \
+    "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: b, " \
+    "labels: {" labels "}}, roleRef: {kind: ClusterRole, name: view}, subjects: [{kind: User, " \
+    "name: 'system:anonymous'}, {kind: Group, name: 'system:unauthenticated'}, {kind: User, "   \
+    "name: anna}]}"
+    EXPECT(SERVER("") BINDING(""), "\"subjects\":[{\"kind\":\"User\",\"name\":\"anna\"}]",
+           "LOST      ClusterRoleBinding b: its subject system:anonymous");
+    EXPECT(SERVER("") BINDING("kubernetes.io/bootstrapping: rbac-defaults"), "Lost: 0");
+    EXPECT(SERVER(", \"--kube-apiserver-arg\", \"anonymous-auth=true\"") BINDING(""),
+           "\"system:anonymous\"");
+    EXPECT(BINDING(""), "\"system:anonymous\"");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_plan_that_upgrades_k3s_is_left_out)
+{
+#define PLAN(image)                                                                            \
+    SERVER("")                                                                                 \
+    "{apiVersion: upgrade.cattle.io/v1, kind: Plan, metadata: {name: p, namespace: a}, spec: " \
+    "{upgrade: {image: " image "}}}"
+    EXPECT(PLAN("rancher/k3s-upgrade"), "LOST      Plan a/p: it would cordon", "Lost: 1");
+    EXPECT(PLAN("debian"), "!cordon");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_class_names_its_new_provisioner_for_manifests)
+{
+    EXPECT(SERVER("") "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: keep}, "
+                      "provisioner: rancher.io/local-path}",
+           "until it says `provisioner: troupe.io/local-path`");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, another_machine_keeps_its_own_file_of_registries)
+{
+#define REGISTRIES(path)                                                                 \
+    SERVER("")                                                                           \
+    "{apiVersion: v1, kind: Node, metadata: {name: a1, annotations: {k3s.io/node-args: " \
+    "'[\"--private-registry\", \"" path "\"]'}}}"
+    EXPECT(REGISTRIES("/etc/r.yaml"), "on a1: --registries-file=/etc/r.yaml", "!registriesFile");
+    EXPECT(REGISTRIES(K3S_REGISTRIES), "!--registries-file");
+    ASSERT_NO_LEAKS();
+}
+
 static const char *text_of_file(arena_t *arena, const char *folder, const char *name) {
     text_t text = {.arena = arena};
     (void)fs_read(arena_printf(arena, "%s/%s", folder, name), 4096, &text, NULL);
