@@ -145,10 +145,10 @@ static err_t read_scalar(reader_t *r, const yaml_event_t *event, node_t *n) {
 
 static err_t read_alias(reader_t *r, const char *name, node_t *n) {
     const node_t *named = r->anchors ? map_get(r->anchors, name) : NULL;
-    if (!named)
-        return config_error(r->why, ERR_MALFORMED, r->file, n->line, "*%s: %s", name,
-                            r->anchors ? "no anchor has this name"
-                                       : "aliases are not allowed here");
+    if (!named) // the name is not printed, since it may be a password
+        return config_error(r->why, ERR_MALFORMED, r->file, n->line,
+                            "%s; quote a value that begins with *",
+                            r->anchors ? "an alias has no anchor" : "aliases are not allowed here");
     node_assign(n, named);
     return ERR_OK;
 }
