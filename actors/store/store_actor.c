@@ -88,9 +88,33 @@ static blob_t *txn_entry(const message_t *msg, const Store__TxnRequest *txn, siz
     return msg_blob(&limited.base);
 }
 
+// API servers look for the leader themselves; people ask whom they reach.
+static bool admit_or_pass(actor_t *me, const message_t *msg, const void *body) {
+    store_t *s = actor_state(me);
+    bool passes = s->phase == STORE_RUNNING && !s->stopping && !s->led;
+    if (!passes || !has_prefix(msg->from, "admin/")) return admit(me, msg);
+    store_pass_to_leader(me, msg, body);
+    return false;
+}
+
+// Returns whether it only removes one copy of a deleted object, as `troupe undelete` does.
+static bool is_erasure(const Store__TxnRequest *txn) {
+    static const char prefix[] = "/deleted/";
+    if (txn->n_compares || txn->n_then != 1 || txn->then[0]->op_case != STORE__OP__OP_DELETE)
+        return false;
+    const Store__DeleteOp *op = txn->then[0]->delete_;
+    return !op->range_end.len && op->key.len >= sizeof prefix &&
+           !memcmp(op->key.data, prefix, strlen(prefix));
+}
+
+// Another member may be a witness, so it cannot pass on any other write.
 static void on_txn(actor_t *me, const message_t *msg, const void *body) {
     const Store__TxnRequest *txn = body;
-    if (!admit(me, msg)) return;
+    if ((streq(msg->from, "store") || has_prefix(msg->from, "store/")) && !is_erasure(txn)) {
+        actor_fail(me, msg, ERR_PERMISSION, "a member cannot write this");
+        return;
+    }
+    if (!(is_erasure(txn) ? admit_or_pass(me, msg, body) : admit(me, msg))) return;
     why_t why;
     size_t reply_bytes = 0;
     err_t err = mvcc_check_txn(txn, &reply_bytes, &why);
@@ -106,17 +130,8 @@ static void on_txn(actor_t *me, const message_t *msg, const void *body) {
                       actor_keep_caller(me, msg));
 }
 
-// API servers look for the leader themselves; people ask whom they reach.
-static bool admit_read(actor_t *me, const message_t *msg, const void *body) {
-    store_t *s = actor_state(me);
-    bool passes = s->phase == STORE_RUNNING && !s->stopping && !s->led;
-    if (!passes || !has_prefix(msg->from, "admin/")) return admit(me, msg);
-    store_pass_to_leader(me, msg, body);
-    return false;
-}
-
 static void on_range(actor_t *me, const message_t *msg, const void *body) {
-    if (!admit_read(me, msg, body)) return;
+    if (!admit_or_pass(me, msg, body)) return;
     why_t why;
     err_t err = mvcc_check_range(body, &why);
     if (err != ERR_OK)
@@ -159,7 +174,7 @@ static void on_lease_keep_alive(actor_t *me, const message_t *msg, const void *b
 }
 
 static void on_lease_query(actor_t *me, const message_t *msg, const void *body) {
-    if (admit_read(me, msg, body)) take_read(me, msg, &store__lease_query__descriptor);
+    if (admit_or_pass(me, msg, body)) take_read(me, msg, &store__lease_query__descriptor);
 }
 
 static int by_size(const void *a, const void *b) {
@@ -359,7 +374,7 @@ static void stop(actor_t *me) {
 #define ADMINS  "admin cli store"   // "store": another member passes on what it was asked
 #define MEMBERS ADMINS " apiserver" // passes on what the controllers ask
 static const handler_t handlers[] = {
-    {&store__txn_request__descriptor, on_txn, CLIENTS},
+    {&store__txn_request__descriptor, on_txn, CLIENTS " store"},
     {&store__range_request__descriptor, on_range, CLIENTS " store"},
     {&store__watch_request__descriptor, store_on_watch, CLIENTS},
     {&store__watch_progress__descriptor, store_on_watch_progress, CLIENTS},
@@ -378,6 +393,7 @@ static const handler_t handlers[] = {
     {&store__member_reply__descriptor, store_on_forward_reply, "store"},
     {&store__range_reply__descriptor, store_on_forward_reply, "store"},
     {&store__lease_reply__descriptor, store_on_forward_reply, "store"},
+    {&store__txn_reply__descriptor, store_on_forward_reply, "store"},
     {&store__status_reply__descriptor, store_on_forward_reply, "store"},
     {&raftpb__message__descriptor, store_on_message, "store", .control = true,
      .bears_reorder = true},
