@@ -3,7 +3,7 @@
 #include "runtime/api/helpers/pod.h"
 #include "runtime/base/text.h"
 
-enum { USER_MAX_BYTES = 200, DECIMAL = 10 };
+enum { USER_MAX_BYTES = 200, DECIMAL = 10, LATE_END_S = 60 };
 
 // ---- which objects ------------------------------------------------------------------------------
 static bool is_kind(const kind_t *k, const char *names) {
@@ -20,12 +20,26 @@ static bool is_made_by_cluster(const kind_t *k, const ProtobufCMessage *object) 
                       "VolumeAttachment CSIStorageCapacity CertificateSigningRequest Experiment");
 }
 
+// The claim of a StatefulSet that is scaled down has the name TEMPLATE-POD. That of an ephemeral
+// volume is POD-VOLUME.
+static bool is_scaled_away(const kind_t *k, const ProtobufCMessage *object, const char *pod) {
+    return k == &persistentvolumeclaim_kind && *pod &&
+           has_suffix(or_empty(object_meta_read(object)->name), pod);
+}
+
 // An operator cannot make the password of a database again, nor its data.
 bool deleted_is_kept(const kind_t *stored, const ProtobufCMessage *object) {
     const Meta__OwnerReference *owner = object_controller(object);
     if (is_made_by_cluster(stored, object)) return false;
     return !owner || (is_kind(stored, "Secret ConfigMap PersistentVolumeClaim") &&
-                      !streq(or_empty(owner->kind), "Pod"));
+                      (!streq(or_empty(owner->kind), "Pod") ||
+                       is_scaled_away(stored, object, or_empty(owner->name))));
+}
+
+bool deleted_ends_late(const kind_t *stored, const ProtobufCMessage *object, int64_t now_wall_ms) {
+    const Meta__Time *began = object_meta_read(object)->deletiontimestamp;
+    return stored == &persistentvolumeclaim_kind && began &&
+           began->seconds < now_wall_ms / 1000 - LATE_END_S;
 }
 
 // ---- keys ---------------------------------------------------------------------------------------

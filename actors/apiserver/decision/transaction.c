@@ -181,14 +181,15 @@ static size_t size_limit(const deciding_t *d, size_t wanted_bytes) {
     return stored->len > limit && stored->len <= OBJECT_MAX_BYTES ? stored->len : limit;
 }
 
-// Returns NULL unless this is the first step of a deletion, and the object is worth keeping.
-static Store__Op *copy_of_deleted(const deciding_t *d) {
+// Returns NULL unless the object is worth keeping, and this is the first step of its deletion or a
+// late last one.
+static Store__Op *copy_of_deleted(const deciding_t *d, bool is_removal) {
     enum { SEAL_MAX_BYTES = 1024 };
     const kind_t *k = d->r->stored;
     const ProtobufCMessage *old = d->present->obj;
-    if (d->change != CHANGE_DELETE || !d->world->keeps_deleted ||
-        object_meta_read(old)->deletiontimestamp || !deleted_is_kept(k, old))
-        return NULL;
+    bool is_due = (d->change == CHANGE_DELETE && !object_meta_read(old)->deletiontimestamp) ||
+                  (is_removal && deleted_ends_late(k, old, d->world->now_wall_ms));
+    if (!is_due || !d->world->keeps_deleted || !deleted_is_kept(k, old)) return NULL;
     blob_t *value CLEANUP(blob_unref) = object_encode_stored(k, old);
     if (value->len > OBJECT_MAX_BYTES - SEAL_MAX_BYTES) return NULL;
     txn_builder_t b;
@@ -227,7 +228,7 @@ void decide_put(deciding_t *d, Api__Outcome outcome, const alloc_plan_t *allocs)
                            .outcome = outcome,
                            .txn = b.txn,
                            .value = x_steal(&value),
-                           .copy = copy_of_deleted(d),
+                           .copy = copy_of_deleted(d, false),
                            .changes_others = d->also_len > 0,
                            .conforms = conforms};
 }
@@ -252,7 +253,7 @@ void decide_remove(deciding_t *d) {
                            .revision = d->present->revision,
                            .txn = b.txn,
                            .value = stored_form(d),
-                           .copy = copy_of_deleted(d),
+                           .copy = copy_of_deleted(d, true),
                            .changes_others = d->also_len > 0};
 }
 

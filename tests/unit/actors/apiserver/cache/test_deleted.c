@@ -6,6 +6,20 @@
 
 #define OWNED(kind) \
     "metadata.ownerReferences[0].controller=true; metadata.ownerReferences[0].kind=" kind
+#define OF_POD OWNED("Pod") "; metadata.ownerReferences[0].name=db-1; metadata.name="
+
+Test(deleted, a_claim_that_stayed_in_use_is_copied_again_at_its_end)
+{
+    arena_t arena = {0};
+    const kind_t *claims = &persistentvolumeclaim_kind;
+    ProtobufCMessage *claim = build(&arena, claims->type, "metadata.name=a");
+    cr_expect_not(deleted_ends_late(claims, claim, 2000000));
+    object_meta(&arena, claim)->deletiontimestamp = &(Meta__Time){.seconds = 1000};
+    cr_expect_not(deleted_ends_late(claims, claim, 1005000));
+    cr_expect(deleted_ends_late(claims, claim, 2000000));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
 
 Test(deleted, only_what_no_controller_makes_again_is_kept)
 {
@@ -23,6 +37,8 @@ Test(deleted, only_what_no_controller_makes_again_is_kept)
                 {&configmap_kind, "metadata.name=kube-root-ca.crt", false},
                 {&persistentvolumeclaim_kind, OWNED("StatefulSet"), true},
                 {&persistentvolumeclaim_kind, OWNED("Pod"), false},
+                {&persistentvolumeclaim_kind, OF_POD "db-1-scratch", false},
+                {&persistentvolumeclaim_kind, OF_POD "data-db-1", true},
                 {&job_kind, "metadata.name=a", false},
                 {&lease_kind, "metadata.name=a", false},
                 {&machine_kind, "metadata.name=a", false},
