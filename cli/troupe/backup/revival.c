@@ -25,13 +25,24 @@ static void move_subjects(Rbac__RoleBinding *binding, const char *from, const ch
             binding->subjects[i]->namespace_ = to;
 }
 
+// A host path has other data on another node. A claim selects the node by itself.
+static bool is_tied_to_node(const Core__PodSpec *spec) {
+    bool has_host_path = false;
+    for (size_t i = 0; i < spec->n_volumes; i++) {
+        const Core__VolumeSource *source = spec->volumes[i]->volumesource;
+        if (source && source->persistentvolumeclaim) return false;
+        has_host_path |= source && source->hostpath;
+    }
+    return has_host_path;
+}
+
 void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns) {
     Meta__ObjectMeta *meta = object_meta(arena, o->message);
     if (is_kind(o, "RoleBinding"))
         move_subjects((Rbac__RoleBinding *)o->message, meta->namespace_, ns);
     if (is_kind(o, "Pod")) {
         Core__PodSpec *spec = ((Core__Pod *)o->message)->spec;
-        spec->nodename = NULL;
+        if (!is_tied_to_node(spec)) spec->nodename = NULL;
         spec->n_ephemeralcontainers = 0;
     }
     if (o->kind->namespaced) meta->namespace_ = ns;

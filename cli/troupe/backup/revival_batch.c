@@ -6,7 +6,7 @@
 #include "runtime/client/api_client.h"
 #include "runtime/retry/wait.h"
 
-enum { POLL_MS = 100, BIND_MS = 60 * 1000 };
+enum { POLL_MS = 100, BIND_MS = 60 * 1000, WEBHOOK_POLL_MS = 1000, WEBHOOK_MS = 120 * 1000 };
 
 static const Meta__ObjectMeta *meta_of(const revived_object_t *r) {
     return object_meta_read(r->object.message);
@@ -90,11 +90,25 @@ static err_t create(const revival_batch_t *p, const revived_object_t *r, why_t *
     return admin_ask(p->client, &arena, &update.base, &api__reply__descriptor, &reply, why);
 }
 
+// Returns whether the error is that of a webhook whose Service is in the plan.
+static bool is_of_own_webhook(const revival_batch_t *p, const why_t *why) {
+    for (size_t i = 0; i < p->all.len; i++) {
+        if (p->all.at[i]->object.kind != &service_kind) continue;
+        const Meta__ObjectMeta *meta = meta_of(p->all.at[i]);
+        CLEANUP(free_charp)
+        char *url = str_printf("https://%s.%s.svc", meta->name, meta->namespace_);
+        if (strstr(why->text, url)) return true;
+    }
+    return false;
+}
+
 static err_t create_turn(const revival_batch_t *p, revival_turn_t turn, why_t *why) {
     size_t failed = 0;
     for (size_t i = 0; i < p->all.len; i++) {
-        const revived_object_t *r = p->all.at[i];
+        revived_object_t *r = p->all.at[i];
         if (r->turn != turn || r->present || r->data || !create(p, r, why)) continue;
+        r->awaits_webhook = turn >= REVIVAL_CUSTOM && is_of_own_webhook(p, why);
+        if (r->awaits_webhook) continue;
         if (revival_free_addresses(&r->object) && !create(p, r, why)) {
             printf("%s: has new addresses and node ports, since others have its former ones\n",
                    revival_batch_name(p->arena, r));
@@ -108,6 +122,24 @@ static err_t create_turn(const revival_batch_t *p, revival_turn_t turn, why_t *w
                    "%zu objects are refused. Remove the cause, or create them yourself, and type "
                    "the command again",
                    failed);
+}
+
+// An operator often checks its objects by a webhook in the same namespace.
+static err_t create_after_webhooks(const revival_batch_t *p, why_t *why) {
+    int64_t end_ms = clock_monotonic_ms() + WEBHOOK_MS;
+    for (size_t i = 0; i < p->all.len; i++) {
+        const revived_object_t *r = p->all.at[i];
+        err_t err;
+        if (!r->awaits_webhook) continue;
+        printf("%s: waits for its webhook\n", revival_batch_name(p->arena, r));
+        fflush(stdout);
+        do err = create(p, r, why);
+        while (err && is_of_own_webhook(p, why) && wait_until(end_ms, WEBHOOK_POLL_MS));
+        if (err)
+            return why_wrap(why, err, "%s is refused. Type the command again when its webhook runs",
+                            revival_batch_name(p->arena, r));
+    }
+    return ERR_OK;
 }
 
 // `planned` has the objects by their former UIDs.
@@ -188,6 +220,7 @@ err_t revival_batch_run(const revival_batch_t *p, revival_bring_fn bring, void *
         if (p->all.at[i]->data) err = revive_claim(p, p->all.at[i], bring, arg, why);
     for (revival_turn_t turn = REVIVAL_NEEDS; !err && turn <= REVIVAL_WORKLOADS; turn++)
         err = create_turn(p, turn, why);
+    if (!err) err = create_after_webhooks(p, why);
     if (!err) give_all_owners(p);
     return err;
 }

@@ -12,6 +12,7 @@ typedef struct {
     revival_turn_t turn;
     Meta__ObjectMeta former; // with its UID and its owners
     const void *present;     // the object that has its name now; NULL: none
+    bool awaits_webhook;     // whose server is a workload of the plan
     // The caller sets these.
     const void *data; // of a claim: its data are brought to `node`; NULL: they are not
     const char *node;

@@ -123,10 +123,25 @@ static err_t prepare_volume(ProtobufCMessage *object, why_t *why) {
     return ERR_OK;
 }
 
+// A claim that stayed in use after its deletion has two copies.
+static void mark_used(undelete_job_t *u, const deleted_copy_t *copy, const revived_object_t *r) {
+    vec_push(&u->used, copy);
+    if (r->object.kind != &persistentvolumeclaim_kind) return;
+    for (const deleted_copy_t *c = u->copies.all.at; c < u->copies.all.at + u->copies.all.len;
+         c++) {
+        backup_object_t o;
+        why_t ignored;
+        if (c != copy && streq(c->place, copy->place) &&
+            !deleted_store_read(&u->copies, c, r->object.kind, &o, &ignored) &&
+            streq(or_empty(object_meta_read(o.message)->uid), r->former.uid))
+            vec_push(&u->used, c);
+    }
+}
+
 // A volume comes back with its claim.
 static err_t plan_copy(undelete_job_t *u, const deleted_copy_t *copy, bool is_named, why_t *why) {
     const kind_t *kind = deleted_store_kind(u->arena, u->scheme, copy);
-    bool belongs = is_named || undelete_has_contents(&u->target);
+    bool belongs = is_named || undelete_is_content(&u->target, copy);
     backup_object_t o;
     revived_object_t *r;
     if (!kind && belongs) {
@@ -141,7 +156,7 @@ static err_t plan_copy(undelete_job_t *u, const deleted_copy_t *copy, bool is_na
     if (!err) err = revival_batch_add(&u->plan, &o, copy->ns, &r, why);
     if (!err && kind == &persistentvolumeclaim_kind)
         err = undelete_claim_plan(&u->claims, r, is_named, why);
-    if (!err && (!r->present || r->data)) vec_push(&u->used, copy);
+    if (!err && (!r->present || r->data)) mark_used(u, copy, r);
     if (!err)
         text_addf(&u->lines, "%s, deleted %s ago by %s: %s\n",
                   printable(u->arena, revival_batch_name(u->arena, r)), age_of(u->arena, copy),
@@ -159,19 +174,40 @@ static err_t check_namespace(const undelete_job_t *u, bool is_in_plan, why_t *wh
                    ns);
 }
 
+// Helm marks a release as uninstalled before it deletes the release's Secrets.
+static void advise_helm(undelete_job_t *u) {
+    for (size_t i = 0; i < u->plan.all.len; i++) {
+        const revived_object_t *r = u->plan.all.at[i];
+        const ProtobufCMessage *object = r->object.message;
+        const char *name = object_label(object, "name"), *version = object_label(object, "version");
+        if (r->object.kind == &secret_kind && !r->present && name && version &&
+            has_prefix(r->former.name, "sh.helm.release.") &&
+            has_prefix(or_empty(object_label(object, "status")), "uninstall"))
+            text_addf(&u->lines,
+                      "Helm counts %1$s as uninstalled, and its objects outside the namespace stay "
+                      "deleted. Afterwards, type: helm rollback %1$s %2$s -n %3$s\n",
+                      name, version, r->former.namespace_);
+    }
+}
+
 static err_t bring_back(undelete_job_t *u, why_t *why) {
     const undelete_choice_t choice =
         undelete_choose(u->arena, u->copies.all.at, u->copies.all.len, &u->target);
-    if (!choice.own && !(undelete_has_contents(&u->target) && choice.others.len))
-        return refuse_unknown(u, why);
+    bool is_kept = choice.own;
+    for (size_t i = 0; i < choice.others.len; i++)
+        is_kept |= undelete_is_content(&u->target, choice.others.at[i]);
+    if (!is_kept) return refuse_unknown(u, why);
     revival_batch_done(&u->plan);
     u->lines = (text_t){.arena = u->arena};
     u->left_out = 0;
     err_t err = check_namespace(u, choice.own, why);
     if (!err && choice.own) err = plan_copy(u, choice.own, true, why);
-    for (size_t i = 0; !err && i < choice.others.len; i++)
-        err = plan_copy(u, choice.others.at[i], false, why);
+    for (int is_content = 1; is_content >= 0; is_content--) // the contents may own the others
+        for (size_t i = 0; !err && i < choice.others.len; i++)
+            if (undelete_is_content(&u->target, choice.others.at[i]) == is_content)
+                err = plan_copy(u, choice.others.at[i], false, why);
     if (err) return err;
+    advise_helm(u);
     (void)fputs(text_str(&u->lines), stdout);
     err = store_confirm(&u->flags->ops, "They get new UIDs, and workloads start.", why);
     return err ? err : undelete_claims_run(&u->claims, why);

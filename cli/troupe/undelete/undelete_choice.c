@@ -20,7 +20,7 @@ bool undelete_has_contents(const undelete_target_t *target) {
 }
 
 // The objects of the definition PLURAL.GROUP lie below GROUP/PLURAL.
-static bool is_content(const undelete_target_t *target, const deleted_copy_t *copy) {
+bool undelete_is_content(const undelete_target_t *target, const deleted_copy_t *copy) {
     if (target->kind == &namespace_kind) return streq(copy->ns, target->name);
     if (target->kind != &customresourcedefinition_kind) return false;
     size_t plural_len = strcspn(target->name, ".");
@@ -43,8 +43,8 @@ undelete_choice_t undelete_choose(arena_t *arena, const deleted_copy_t *all, siz
     if (!since_ms) since_ms = choice.own->wall_ms;
     CLEANUP(map_done) map_t slots = {.borrows_keys = true};
     for (const deleted_copy_t *copy = all; copy < all + len; copy++) {
-        bool may_belong = undelete_has_contents(target)
-                              ? is_content(target, copy)
+        bool may_belong = target->kind == &namespace_kind
+                              ? undelete_is_content(target, copy)
                               : !target->kind->namespaced || streq(copy->ns, target->ns);
         if (!may_belong || copy->wall_ms < earliest_ms || streq(copy->place, place)) continue;
         const deleted_copy_t **slot = map_get(&slots, copy->place);
@@ -59,6 +59,7 @@ undelete_copies_t undelete_choose_all(arena_t *arena, const deleted_copy_t *all,
     const char *place = place_of(arena, target->kind, target->ns, target->name);
     undelete_copies_t chosen = {.at = ARENA_ARRAY(arena, const deleted_copy_t *, len + 1)};
     for (const deleted_copy_t *copy = all; copy < all + len; copy++)
-        if (streq(copy->place, place) || is_content(target, copy)) chosen.at[chosen.len++] = copy;
+        if (streq(copy->place, place) || undelete_is_content(target, copy))
+            chosen.at[chosen.len++] = copy;
     return chosen;
 }

@@ -20,16 +20,16 @@ typedef struct {
 typedef struct {
     const deleted_copy_t *own; // the first copy of the target since then; NULL: there is none
     // One copy of each other object that may have gone with it: the first since then, or else the
-    // last within the slack. For a Namespace and a CustomResourceDefinition these are their
-    // objects. Else the caller must check their owners.
+    // last within the slack. The caller must check the owners of those that are no content.
     undelete_copies_t others;
 } undelete_choice_t;
 // `all` is sorted, the oldest first.
 undelete_choice_t undelete_choose(arena_t *arena, const deleted_copy_t *all, size_t len,
                                   const undelete_target_t *target);
 
-// Returns whether the others of a choice all belong to the target.
+// The contents of a Namespace and of a CustomResourceDefinition are their objects.
 bool undelete_has_contents(const undelete_target_t *target);
+bool undelete_is_content(const undelete_target_t *target, const deleted_copy_t *copy);
 // Returns every copy of the target, and of its contents.
 undelete_copies_t undelete_choose_all(arena_t *arena, const deleted_copy_t *all, size_t len,
                                       const undelete_target_t *target);

@@ -3,6 +3,7 @@
 #include "cli/troupe/undelete/undelete_choice.h"
 #include "cli/troupe/upgrade/upgrade_call.h"
 #include "cli/troupe/volume/volume_action.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 
 // ---- volumes and nodes --------------------------------------------------------------------------
@@ -76,6 +77,22 @@ static err_t refuse_early(const Meta__ObjectMeta *claim, const char *volume, why
         claim->name, volume);
 }
 
+// The copy of a volume may have expired, or may be from before a move.
+static err_t search_nodes(const undelete_claims_t *c, const Meta__ObjectMeta *claim,
+                          const char **ret_node, why_t *why) {
+    admin_list_t nodes = {0};
+    err_t err = admin_list(c->plan->client, c->plan->arena, &node_kind, NULL, "", &nodes, why);
+    for (size_t i = 0; !err && !*ret_node && i < nodes.len; i++) {
+        const Core__Node *node = (const Core__Node *)nodes.at[i];
+        const char *answer;
+        if (node_is_ready(node->status) &&
+            !call(c, node->metadata->name, VOLUME_FIND, claim, "", &answer, why) &&
+            streq(answer, VOLUME_PRESENT))
+            *ret_node = node->metadata->name;
+    }
+    return err;
+}
+
 // Returns the node whose trash has the data, or NULL.
 static err_t find_data(const undelete_claims_t *c, const Meta__ObjectMeta *claim,
                        const Core__PersistentVolume *deleted, const char **ret_node, why_t *why) {
@@ -83,7 +100,8 @@ static err_t find_data(const undelete_claims_t *c, const Meta__ObjectMeta *claim
     err_t err = find_node(c, deleted, ret_node, why);
     if (!err && *ret_node) err = call(c, *ret_node, VOLUME_FIND, claim, "", &answer, why);
     if (!streq(answer, VOLUME_PRESENT)) *ret_node = NULL;
-    return err;
+    if (err || *ret_node || (deleted && !volume_local_folder(deleted))) return err;
+    return search_nodes(c, claim, ret_node, why);
 }
 
 static err_t plan_existing(const undelete_claims_t *c, revived_object_t *r, bool is_named,
@@ -96,7 +114,8 @@ static err_t plan_existing(const undelete_claims_t *c, revived_object_t *r, bool
     if (err || (is_named && streq(or_empty(node), r->node))) return err;
     r->note = arena_printf(c->plan->arena,
                            "exists, and stays. Its earlier data are in the trash of %s: %s `troupe "
-                           "undelete pvc/%s -n %s`, with --since if it was deleted twice",
+                           "undelete pvc/%s -n %s --since DURATION`. The time must reach back to "
+                           "this deletion",
                            r->node,
                            streq(or_empty(node), r->node) ? "stop its pods, and type"
                                                           : "delete the claim, and type",
@@ -125,8 +144,9 @@ err_t undelete_claim_plan(const undelete_claims_t *c, revived_object_t *r, bool 
     err_t err = get_volume(c, name, &volume, why);
     if (!err && !volume) err = get_deleted_volume(c, name, &deleted, why);
     if (err) return err;
-    if (is_for(volume, &r->former)) {
-        if (volume->metadata->deletiontimestamp || !keeps_data(volume))
+    bool is_free = volume && !volume->spec->claimref && !volume->metadata->deletiontimestamp;
+    if (is_free || is_for(volume, &r->former)) {
+        if (!is_free && (volume->metadata->deletiontimestamp || !keeps_data(volume)))
             return refuse_early(&r->former, name, why);
         r->note = arena_printf(arena,
                                r->present ? "exists, and stays. Its earlier data are in %s"
@@ -137,10 +157,12 @@ err_t undelete_claim_plan(const undelete_claims_t *c, revived_object_t *r, bool 
     if (!r->present && is_for(deleted, &r->former) && !volume_local_folder(deleted) &&
         keeps_data(deleted))
         return plan_deleted_volume(c, r, deleted, why);
-    err = find_data(c, &r->former, deleted, &r->node, why);
+    if (!volume) err = find_data(c, &r->former, deleted, &r->node, why);
     r->data = r->node;
     revival_unbind(arena, r->object.message, r->node);
-    if (!r->data && !r->present) r->note = "is created EMPTY: its data are gone";
+    if (!r->data && !r->present)
+        r->note = volume ? arena_printf(arena, "is created EMPTY: another claim has %s", name)
+                         : "is created EMPTY: its data are gone, unless a backup has them";
     return err || !r->data || !r->present ? err : plan_existing(c, r, is_named, why);
 }
 

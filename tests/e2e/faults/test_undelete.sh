@@ -43,9 +43,31 @@ ctl create configmap twice --from-literal=a=1 > /dev/null; ctl delete configmap 
 check_text "an object that exists stays" 'exists, and stays' "$(undelete configmap/twice --yes)"
 check "an owner comes back" t m1 undelete till/one -n shop --yes
 check_text "and owns its Secret again" "^$(field till/one .metadata.uid)$" "$(field secret/pin '.metadata.ownerReferences[0].uid')"
-ctl delete crd tills.example.com > /dev/null
+ctl delete crd tills.example.com > /dev/null; await 30 prints_no_line pin ctl get secrets -n shop
 check "a definition comes back" t m1 undelete crd/tills.example.com --yes
 check_text "with its objects" '^7$' "$(field till/one .spec.cash)"
+check "and with what they owned" field secret/pin .metadata.name
+ctl create secret generic sh.helm.release.v1.app.v2 > /dev/null
+ctl label secret sh.helm.release.v1.app.v2 name=app version=2 status=uninstalling > /dev/null; ctl delete secret sh.helm.release.v1.app.v2 > /dev/null
+check_text "a release of Helm needs a rollback" 'helm rollback app 2 -n default' "$(undelete namespace/default --since 10m --dry-run)"
+
+# The webhook never answers, so the test removes it when its Deployment is back.
+ctl create namespace operator > /dev/null; ctl create deployment -n operator hook --image=nginx --replicas=0 > /dev/null
+ctl apply -n operator -f - > /dev/null << END
+{apiVersion: v1, kind: Service, metadata: {name: hook}, spec: {ports: [{port: 443}]}}
+---
+{apiVersion: example.com/v1, kind: Till, metadata: {name: two}}
+END
+ctl apply -f - > /dev/null << END
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: hook}, webhooks: [{name: a.example.com,
+ clientConfig: {service: {namespace: operator, name: hook}}, sideEffects: None, admissionReviewVersions: [v1],
+ rules: [{apiGroups: [example.com], apiVersions: [v1], operations: [CREATE], resources: [tills]}]}]}
+END
+ctl delete namespace operator --timeout=90s > /dev/null
+undelete namespace/operator --yes > "$WORK/undelete.out" & JOBS+=($!)
+check "the server of a webhook comes back before the objects that need it" until_true 30 ctl get -n operator deployment/hook
+ctl delete validatingwebhookconfiguration hook > /dev/null; wait "${JOBS[-1]}"
+check_text "and they follow" 'Till operator/two: waits for its webhook Done' "$(< "$WORK/undelete.out")"
 
 # ---- namespaces and volumes ---------------------------------------------------------------------------------------
 ctl patch -n shop serviceaccount/default -p '{"automountServiceAccountToken": false}' > /dev/null
@@ -56,6 +78,11 @@ check_text "the default account has its settings" '^false$' "$(field serviceacco
 check "the pod has all its rows" until_true 60 ledger_is_whole
 check_text "the Service has its address and port" "^$ADDRESS$" "$(field service/web '.spec.clusterIP} {.spec.ports[0].nodePort')"
 check "the retained volume is bound again" ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound --timeout=30s
+
+ctl delete -n shop pvc/share > /dev/null; await 30 prints_no_line Bound ctl get pv share
+ctl patch pv share -p '{"spec": {"claimRef": null}}' > /dev/null
+check_text "a volume that was made available is bound again, too" 'with its retained volume share' "$(undelete pvc/share -n shop --yes)"
+await 30 ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound
 
 await 30 ledger_write; delete_namespace; ctl delete pv share > /dev/null
 kills=0 ms=20
@@ -69,6 +96,7 @@ check "and its deleted volume of another kind" ctl wait -n shop pvc/share --for=
 # A tool such as Flux creates the claim again, and the pod starts on an empty volume.
 scale() { ctl scale -n shop statefulset/ledger --replicas="$1" > /dev/null; }
 scale 0; old=$(volume_of a); ctl delete -n shop pvc/a > /dev/null; await 60 prints_no_line "$old" ctl get pv
+t m1 undelete --erase "pv/$old" --yes > /dev/null # as if that copy had expired
 ledger_claim a local-path | ctl apply -f - > /dev/null; scale 1; await 60 in_pod 'test ! -e /a/rows'
 check_text "data in use are not replaced" 'stop the pods of claim shop/a' "$(undelete pvc/a -n shop --yes)"
 scale 0; await 60 prints_no_line ledger ctl get pods -n shop
@@ -121,6 +149,11 @@ ctl create namespace loud > /dev/null; head -c 1000000 /dev/zero > "$WORK/large"
 for i in $(seq 84); do ctl create configmap -n loud "c$i" --from-file="$WORK/large" && ctl delete configmap -n loud "c$i"; done > /dev/null
 check "a namespace that deletes much loses its oldest copies" until_true 30 prints_no_line 'configmap/c1 ' t m1 undelete -n loud
 check_text "and others keep theirs" 'configmap/small.*configmap/c84' "$(undelete)"
+host_add m2 13; images; lab_kubelet m2
+# shellcheck disable=SC2046
+check "a second master joins" cluster m2 join $(t m1 token create | join_line) --master
+check "each master can erase" t m1 undelete --erase configmap/c84 -n loud --yes
+check "and bring back, also as a follower" t m2 undelete configmap/small --yes
 echo 'undeletePeriod: 3s' >> "$WORK/m1/config/config.yaml"
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; await 60 t m1 up -d
 check "copies expire" until_true 30 prints_no_line ago t m1 undelete

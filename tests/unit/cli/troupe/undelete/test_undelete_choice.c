@@ -51,8 +51,14 @@ Test(undelete_choice, with_a_time_the_first_deletion_since_then_counts)
 Test(undelete_choice, a_namespace_that_was_not_deleted_needs_a_time)
 { expect(&namespace_kind, "shop2", 0, "0:"); }
 
-Test(undelete_choice, a_definition_has_only_its_own_objects)
-{ expect(&customresourcedefinition_kind, "tills.example.com", 1, "0: 1002 1003"); }
+Test(undelete_choice, a_definition_has_its_own_objects_and_may_have_what_they_owned)
+{
+    const undelete_target_t target = {.kind = &customresourcedefinition_kind,
+                                      .name = "tills.example.com"};
+    for (size_t i = 0; i < LENGTH_OF(all); i++)
+        cr_expect_eq(undelete_is_content(&target, &all[i]), !!strstr(all[i].place, "/tills/"));
+    expect(target.kind, target.name, 1001, "0: 1001 1002 1003 1004");
+}
 
 Test(undelete_choice, erasing_takes_every_copy)
 {

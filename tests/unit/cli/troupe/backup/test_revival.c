@@ -1,0 +1,23 @@
+// What an object keeps when it is created again.
+#include "cli/troupe/backup/revival.h"
+#include "k8s/core_v1.pb-c.h"
+#include "support/build.h"
+#include "support/leaks.h"
+
+#define HOST_PATH "spec.nodeName=n1; spec.volumes[0].volumeSource.hostPath.path=/data"
+
+Test(revival, only_a_pod_with_data_on_its_node_keeps_that_node)
+{
+    static const char *const rows[][2] = {
+        {"spec.nodeName=n1", ""},
+        {HOST_PATH, "n1"},
+        {HOST_PATH "; spec.volumes[1].volumeSource.persistentVolumeClaim.claimName=a", ""}};
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        Core__Pod *pod = build(&arena, pod_kind.type, rows[i][0]);
+        revival_prepare(&arena, &(backup_object_t){.kind = &pod_kind, .message = &pod->base}, "x");
+        cr_expect_str_eq(or_empty(pod->spec->nodename), rows[i][1]);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
