@@ -177,7 +177,8 @@ static void report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume
     why_set(
         &why, ERR_NOT_FOUND,
         "the folder %s of claim %s/%s is missing. Put it back, or fetch its backup with `troupe "
-        "restore --volumes`. To go on without its data, type on that node: sudo mkdir -m 777 -p %s",
+        "restore --volumes`. If a restore has undone its `troupe volume move`, repeat that move "
+        "instead. To go on without its data, type on that node: sudo mkdir -m 777 -p %s",
         folder, volume->namespace_, volume->claim, folder);
     note_failure(s, &why);
 }

@@ -3,6 +3,7 @@
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/api/selector.h"
 
 static const void *find(const admin_list_t *list, const char *name) {
     for (size_t i = 0; i < list->len; i++)
@@ -28,6 +29,10 @@ const char *move_plan_pod_problem(const move_plan_t *plan, const Core__Pod *pod)
     if (pod->metadata->deletiontimestamp) return NULL;
     if (!object_controller(&pod->base))
         return "has no controller that would create it again. Delete it first";
+    if (streq(or_empty(object_controller(&pod->base)->kind), "Job") &&
+        !is_empty(pod->spec->nodename))
+        return "belongs to a Job, which would count its deletion as a failure. Wait for its end, "
+               "or suspend the Job";
     if (!pod_selects_node(pod->spec, plan->to))
         return "cannot run there, because of its nodeSelector or its node affinity. Change that, "
                "or stop the pod first";
@@ -36,6 +41,43 @@ const char *move_plan_pod_problem(const move_plan_t *plan, const Core__Pod *pod)
             !pod_tolerates(pod->spec, node->taints[i]))
             return "does not tolerate a taint of that node, or the node is cordoned";
     return NULL;
+}
+
+// Returns whether the anti-affinity of `pod` forbids `other`, of its namespace, on these nodes.
+static bool is_repelling(arena_t *arena, const Core__Pod *pod, const Core__Pod *other,
+                         const Core__Node *const nodes[static 2]) {
+    const Core__PodAntiAffinity *anti =
+        pod->spec->affinity ? pod->spec->affinity->podantiaffinity : NULL;
+    for (size_t i = 0; anti && i < anti->n_requiredduringschedulingignoredduringexecution; i++) {
+        const Core__PodAffinityTerm *term = anti->requiredduringschedulingignoredduringexecution[i];
+        const char *here = object_label(&nodes[0]->base, or_empty(term->topologykey));
+        const char *there = object_label(&nodes[1]->base, or_empty(term->topologykey));
+        bool has_namespace = !term->n_namespaces && !term->namespaceselector;
+        const selector_t *selector;
+        for (size_t k = 0; k < term->n_namespaces; k++)
+            has_namespace |= streq(term->namespaces[k], or_empty(pod->metadata->namespace_));
+        if (has_namespace && here && there && streq(here, there) &&
+            !selector_from_message(arena, term->labelselector, &selector, &(why_t){0}) &&
+            selector_matches(selector, &other->base))
+            return true;
+    }
+    return false;
+}
+
+static err_t check_neighbours(const move_plan_t *plan, arena_t *arena, const move_view_t *view,
+                              const Core__Pod *pod, why_t *why) {
+    for (size_t i = 0; i < view->pods.len; i++) {
+        const Core__Pod *other = (const Core__Pod *)view->pods.at[i];
+        const Core__Node *const nodes[] = {plan->to, find(&view->nodes, other->spec->nodename)};
+        if (!nodes[1] || pod_has_ended(other) || other->metadata->deletiontimestamp ||
+            move_plan_has_pod(plan, arena, other))
+            continue;
+        if (is_repelling(arena, pod, other, nodes) || is_repelling(arena, other, pod, nodes))
+            return why_set(why, ERR_CONFLICT,
+                           "pod %s cannot run there beside pod %s, because of an anti-affinity",
+                           pod->metadata->name, other->metadata->name);
+    }
+    return ERR_OK;
 }
 
 // A claim that is not named may have a volume of another kind, if the new node reaches it.
@@ -100,9 +142,9 @@ err_t move_plan_init(move_plan_t *plan, arena_t *arena, const move_view_t *view,
     for (size_t i = 0; i < plan->items.len; i++) moves |= !streq(plan->items.at[i].node, to);
     for (size_t i = 0; !err && moves && i < plan->pods.len; i++) {
         const char *problem = move_plan_pod_problem(plan, plan->pods.at[i]);
-        if (problem)
-            err =
-                why_set(why, ERR_CONFLICT, "pod %s %s", plan->pods.at[i]->metadata->name, problem);
+        err = problem ? why_set(why, ERR_CONFLICT, "pod %s %s", plan->pods.at[i]->metadata->name,
+                                problem)
+                      : check_neighbours(plan, arena, view, plan->pods.at[i], why);
     }
     return err;
 }

@@ -11,6 +11,7 @@ enum {
     STOP_MARGIN_MS = 60 * 1000, // beyond the grace period of a pod
     SCHEDULER_MS = 1000,        // its cache may still show the old node
     STRAYS_MS = 20 * 1000,
+    PLACED_MS = 5 * 1000,
 };
 
 static err_t delete_pod(const volume_mover_t *m, const Core__Pod *pod, why_t *why) {
@@ -86,4 +87,26 @@ err_t move_pods_delete_strays(const volume_mover_t *m, why_t *why) {
     if (quiet_ms > end_ms)
         puts("Pods keep coming to the old node. Remove nodeName from their template.");
     return err;
+}
+
+// Returns a pod of the claims that has no node, or NULL.
+static const Core__Pod *find_unplaced(const volume_mover_t *m) {
+    admin_list_t all;
+    if (admin_list(m->client, m->arena, &pod_kind, m->ns, "spec.nodeName=", &all, &(why_t){0}))
+        return NULL;
+    for (size_t i = 0; i < all.len; i++)
+        if (move_plan_has_pod(&m->plan, m->arena, (const Core__Pod *)all.at[i]))
+            return (const Core__Pod *)all.at[i];
+    return NULL;
+}
+
+void move_pods_report_unplaced(const volume_mover_t *m) {
+    int64_t end_ms = clock_monotonic_ms() + PLACED_MS;
+    const Core__Pod *pod;
+    while ((pod = find_unplaced(m)) && wait_until(end_ms, SCHEDULER_MS)) continue;
+    if (pod)
+        printf(
+            "Pod %1$s CANNOT START on %2$s; `troupectl describe pod -n %3$s %1$s` says why. To go "
+            "back: sudo troupe volume move %3$s/%4$s %5$s\n",
+            pod->metadata->name, m->to, m->ns, m->at->item.claim, m->at->from);
 }

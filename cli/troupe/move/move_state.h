@@ -39,3 +39,5 @@ err_t move_mark_remove(const volume_mover_t *m, moved_volume_t *v, why_t *why) M
 err_t move_pods_stop(const volume_mover_t *m, why_t *why) MUST_USE;
 // Deletes the pods that have waited at the fence, so that their controllers create them anew.
 err_t move_pods_delete_strays(const volume_mover_t *m, why_t *why) MUST_USE;
+// Prints a warning if the scheduler finds no place for a pod on the new node.
+void move_pods_report_unplaced(const volume_mover_t *m);

@@ -205,6 +205,7 @@ static err_t move_and_end(const volume_mover_t *m, why_t *why) {
                     : arena_printf(m->arena, "stays on %s", v->from));
         }
     }
+    if (!failure && !err) move_pods_report_unplaced(m);
     return failure || !err ? failure
                            : why_set(why, err, "remove the cause, and type the command again");
 }

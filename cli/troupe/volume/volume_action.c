@@ -8,6 +8,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/io/tree_remove.h"
 #include <errno.h>
+#include <mntent.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -91,9 +92,27 @@ static int64_t measure(const char *path) {
     return bytes;
 }
 
+// A pod sees the files of a mount inside its volume, but the copy does not.
+static err_t check_no_mount(const volume_action_t *a, why_t *why) {
+    bool is_sized = volume_step_number(a->step->request, "bytes");
+    CLEANUP(free_charp) char *folder = realpath(path_of(a, ""), NULL);
+    FILE *mounts = folder ? setmntent("/proc/self/mounts", "re") : NULL;
+    if (!mounts) return ERR_OK;
+    const char *below =
+        arena_printf(a->arena, "%s/%s", folder, is_sized ? SIZED_VOLUME_MOUNT "/" : "");
+    err_t err = ERR_OK;
+    for (const struct mntent *m; !err && (m = getmntent(mounts));)
+        if (has_prefix(m->mnt_dir, below))
+            err = why_set(why, ERR_UNSUPPORTED,
+                          "the files of the mount %s would not move. Unmount it first", m->mnt_dir);
+    endmntent(mounts);
+    return err;
+}
+
 static err_t act_measure(volume_action_t *a, why_t *why) {
     err_t err = volume_sync_check_program(why);
     if (!err) err = volume_folders_check_disk(a->root, why);
+    if (!err) err = check_no_mount(a, why);
     if (!err && !fs_is_missing(path_of(a, "")))
         text_addf(a->step->answer, "%lld", (long long)measure(path_of(a, "")));
     return err;

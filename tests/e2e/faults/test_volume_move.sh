@@ -35,6 +35,9 @@ check_text "without an answer nothing moves" 'shop/a: .* move from w1 to w2.*sho
 ctl cordon w2 > /dev/null
 check_text "a node that the pod cannot use" 'ledger-0 does not tolerate' "$(t m1 volume move shop/a w2 --yes)"
 ctl uncordon w2 > /dev/null
+on w1 sh -c 'mkdir "$0"; mount -t tmpfs none "$0"' "$WORK/w1/data/volumes/$VOLUME/disk"
+check_text "a mount inside the volume" 'disk would not move' "$(t m1 volume move shop/a w2 --yes)"
+on w1 sh -c 'umount "$0"; rmdir "$0"' "$WORK/w1/data/volumes/$VOLUME/disk"
 check_text "only a move changes the node of a volume" immutable "$(ctl patch pv "$VOLUME" --type=json -p \
     '[{"op": "replace", "path": "/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0", "value": "w2"}]' 2>&1)"
 

@@ -64,6 +64,24 @@ Test(move_plan, claims_that_share_a_pod_move_together)
     expect(PODS(USES(0, "a") USES(1, "b") "status.phase=Succeeded; "), "", "a");
 }
 
+#define TERM   "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]."
+#define REPELS TERM "topologyKey=" LABEL_HOSTNAME "; " TERM "labelSelector.matchLabels[app]=db; "
+#define DB     "metadata.labels[app]=db; "
+
+Test(move_plan, a_pod_does_not_move_beside_one_that_it_must_avoid)
+{
+    expect(PODS(OWNED USES(0, "a") REPELS, DB "spec.nodeName=n2; "), "", "an anti-affinity");
+    expect(PODS(OWNED USES(0, "a") DB, REPELS "spec.nodeName=n2; "), "", "an anti-affinity");
+    expect(PODS(OWNED USES(0, "a") REPELS, DB "spec.nodeName=n1; "), "", "a");
+    expect(PODS(OWNED USES(0, "a") REPELS, "spec.nodeName=n2; "), "", "a");
+}
+
+Test(move_plan, a_running_job_stops_the_move)
+{
+    expect(PODS(OWNED USES(0, "a") "metadata.ownerReferences[0].kind=Job; spec.nodeName=n1; "), "",
+           "a Job");
+}
+
 Test(move_plan, a_pod_that_could_not_follow_stops_the_move)
 {
     expect(PODS(USES(0, "a")), "", "no controller");
