@@ -1,5 +1,6 @@
 #include "cli/troupe/location/location_backup.h"
 #include "cli/troupe/backup/volume_coverage.h"
+#include "cli/troupe/location/location_turn.h"
 #include "cli/troupe/location/pod_commands.h"
 #include "cli/troupe/restic/volume_steps.h"
 #include "runtime/api/helpers/pod.h"
@@ -181,6 +182,8 @@ static bool is_fresh(const volume_backup_t *b, const grouped_volume_t *group, in
 
 err_t location_backup_volumes(const location_t *l, const backup_config_t *config, int64_t fresh_ms,
                               why_t *why) {
+    CLEANUP(location_turn_done) location_turn_t turn;
+    location_turn_init(&turn, l);
     CLEANUP(client_destroy) client_t *client = NULL;
     err_t err = admin_connect(l->vars, 0, &client, why);
     volume_backup_t b = {.location = l, .config = config, .client = client};

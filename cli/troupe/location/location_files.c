@@ -1,4 +1,5 @@
 #include "cli/troupe/location/location_files.h"
+#include "cli/troupe/location/location_turn.h"
 #include "runtime/format/rfc3339.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -22,6 +23,8 @@ err_t location_files_put(const location_t *l, const char *path, restic_retention
     restic_t restic;
     restic_snapshots_t all = {0};
     const char *uid = "", *id;
+    CLEANUP(location_turn_done) location_turn_t turn;
+    location_turn_init(&turn, l);
     err_t err = location_cluster(l, &restic, why);
     if (!err) err = ask_cluster_uid(l, &uid, why);
     if (!err) err = restic_snapshots_open(&restic, &all, why);

@@ -70,7 +70,14 @@ check_text "the location needs a password" 'needs a password.*backup.env' "$(t m
 check_text "and status shows that failure" 'last backup failed: .*needs a password' "$(t m1 status)"
 ctl delete pv "$VOLUME" --wait=false > /dev/null # it stays in use
 echo "export RESTIC_PASSWORD='open sesame'" > "$WORK/m1/config/backup.env"
-check_text "both claims of the pod are copied" 'shop/[ab]: copied, frozen for.*shop/[ab]: copied.*verified' "$(t m1 backup | tee "$WORK/backup.out" | xargs)"
+turn() { ctl apply -n kube-system -f - <<< "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: troupe-backup}, spec: {holderIdentity: $1}}"; } # MASTER
+turn m9 > /dev/null
+t m1 backup > "$WORK/backup.out" & JOBS+=($!)
+check "a backup waits for that of another master" until_true 30 grep 'Waiting for the backup of m9' "$WORK/backup.out"
+check_empty "and writes nothing meanwhile" ls "$WORK/nas"
+turn m1 > /dev/null; wait "${JOBS[-1]}"
+check_text "both claims of the pod are copied" 'shop/[ab]: copied, frozen for.*shop/[ab]: copied.*verified' "$(xargs < "$WORK/backup.out")"
+check_empty "and the next master need not wait" ctl get lease -n kube-system troupe-backup -o 'jsonpath={.spec.holderIdentity}'
 check_text "status says how old and how near the copies are" '2 in a backup, at most .* old; the backup of 2 is on the same machine$' "$(t m1 status)"
 snapshots() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" snapshots --json "$@"; }
 RESTIC_PASSWORD=$(printf %s "volumes/$VOLUME" | openssl dgst -sha256 -hmac 'open sesame' -r | cut -d ' ' -f 1); export RESTIC_PASSWORD

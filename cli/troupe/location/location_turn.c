@@ -1,0 +1,104 @@
+#include "cli/troupe/location/location_turn.h"
+#include "k8s/coordination_v1.pb-c.h"
+#include "runtime/base/clock.h"
+#include "runtime/linux/spawn.h"
+#include "runtime/retry/wait.h"
+#include <signal.h>
+#include <sys/prctl.h>
+#include <unistd.h>
+
+#define LEASE_NAMESPACE "kube-system"
+#define LEASE_NAME      "troupe-backup"
+
+enum { POLL_MS = 1000, RENEW_MS = 5 * 1000, EXPIRY_MS = 30 * 1000 };
+
+typedef struct {
+    const char *holder, *version;
+} turn_lease_t;
+
+static err_t read_lease(client_t *client, arena_t *arena, turn_lease_t *ret) {
+    void *found;
+    err_t err =
+        admin_get(client, arena, &lease_kind, LEASE_NAMESPACE, LEASE_NAME, &found, &(why_t){0});
+    if (err) return err;
+    const Coordination__Lease *lease = found;
+    *ret = (turn_lease_t){.holder = or_empty(lease->spec ? lease->spec->holderidentity : NULL),
+                          .version = lease->metadata->resourceversion};
+    return ERR_OK;
+}
+
+// ERR_CONFLICT: it has changed since `seen`. The annotation makes each write a change.
+static err_t write_lease(client_t *client, arena_t *arena, turn_lease_t seen, const char *holder) {
+    return admin_patch_in(
+        client, arena, &lease_kind, LEASE_NAMESPACE, LEASE_NAME,
+        json_printf(arena,
+                    "{'metadata':{'resourceVersion':'%s','annotations':"
+                    "{'troupe.io/previous':'%s'}},'spec':{'holderIdentity':'%s'}}",
+                    seen.version, seen.version, holder),
+        &(why_t){0});
+}
+
+// Does nothing if another master has the Lease by now.
+static void replace_own(const topology_vars_t *vars, const char *holder) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(client_destroy) client_t *client = NULL;
+    turn_lease_t now;
+    if (!admin_connect(vars, 0, &client, &(why_t){0}) && !read_lease(client, &arena, &now) &&
+        streq(now.holder, vars->node))
+        (void)write_lease(client, &arena, now, holder);
+}
+
+static err_t acquire(const location_t *l, client_t *client) {
+    CLEANUP(free_charp) char *version = NULL;
+    int64_t changed_ms = 0;
+    for (;; wait_for(POLL_MS)) {
+        CLEANUP(arena_done) arena_t arena = {0};
+        turn_lease_t now;
+        err_t err = read_lease(client, &arena, &now);
+        if (err == ERR_NOT_FOUND) {
+            (void)!admin_apply(client, &arena,
+                               "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: "
+                               "{namespace: " LEASE_NAMESPACE ", name: " LEASE_NAME "}}",
+                               &(why_t){0});
+            err = read_lease(client, &arena, &now);
+        }
+        if (err) return err;
+        bool is_taken = *now.holder && !streq(now.holder, l->vars->node);
+        if (is_taken && !version && l->shows_progress) {
+            printf("Waiting for the backup of %s.\n", now.holder);
+            fflush(stdout);
+        }
+        if (!streq(now.version, or_empty(version))) changed_ms = clock_monotonic_ms();
+        free(version);
+        version = str_dup(now.version);
+        if (is_taken && clock_monotonic_ms() < changed_ms + EXPIRY_MS) continue;
+        err = write_lease(client, &arena, now, l->vars->node);
+        if (err != ERR_CONFLICT) return err;
+    }
+}
+
+static _Noreturn void renew(const topology_vars_t *vars, pid_t parent) {
+    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+    while (getppid() == parent) {
+        wait_for(RENEW_MS);
+        replace_own(vars, vars->node);
+    }
+    _exit(0);
+}
+
+void location_turn_init(location_turn_t *turn, const location_t *l) {
+    client_t *client = NULL;
+    bool is_held = !admin_connect(l->vars, 0, &client, &(why_t){0}) && !acquire(l, client);
+    client_destroy(&client);
+    pid_t parent = getpid(), renewer = is_held ? fork() : -1;
+    if (!renewer) renew(l->vars, parent);
+    *turn = (location_turn_t){.location = l, .renewer = renewer > 0 ? renewer : 0};
+}
+
+void location_turn_done(location_turn_t *turn) {
+    if (!turn->renewer) return;
+    (void)kill(turn->renewer, SIGKILL);
+    (void)spawn_wait(turn->renewer);
+    turn->renewer = 0;
+    replace_own(turn->location->vars, "");
+}
