@@ -121,6 +121,7 @@ static err_t check_closed(const volume_step_t *step, const char *folder, const c
 
 // Without --inplace, a sized volume would need room for a second copy of its largest file.
 static err_t run_sender(const volume_step_t *step, const char *pass, why_t *why) {
+    static const char contents[] = VOLUME_STAGE "/";
     bool is_check = streq(pass, VOLUME_PASS_CHECK);
     const char *const argv[] = {"rsync",
                                 "--archive",
@@ -133,7 +134,7 @@ static err_t run_sender(const volume_step_t *step, const char *pass, why_t *why)
                                 "--delete",
                                 is_check ? "--checksum" : "--modify-window=-1",
                                 is_check ? "--out-format=%i" : "--quiet",
-                                VOLUME_STAGE "/",
+                                contents,
                                 "rsync://127.0.0.1/volume/",
                                 NULL};
     CLEANUP(close_fdp) int listener = -1, changes = memfd_create("changes", MFD_CLOEXEC);
