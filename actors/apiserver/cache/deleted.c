@@ -30,6 +30,7 @@ static bool is_scaled_away(const kind_t *k, const ProtobufCMessage *object, cons
 // An operator cannot make the password of a database again, nor its data.
 bool deleted_is_kept(const kind_t *stored, const ProtobufCMessage *object) {
     const Meta__OwnerReference *owner = object_controller(object);
+    if (stored == &namespace_kind) return true; // its objects need it
     if (is_made_by_cluster(stored, object)) return false;
     return !owner || (is_kind(stored, "Secret ConfigMap PersistentVolumeClaim") &&
                       (!streq(or_empty(owner->kind), "Pod") ||

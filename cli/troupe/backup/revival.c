@@ -65,6 +65,16 @@ bool revival_free_addresses(const backup_object_t *o) {
     return true;
 }
 
+bool revival_make_copy(const backup_object_t *o) {
+    if (revival_free_addresses(o)) {
+        Core__ServiceSpec *spec = ((Core__Service *)o->message)->spec;
+        spec->n_externalips = 0;
+        if (streq(or_empty(spec->type), "ClusterIP")) spec->externaltrafficpolicy = NULL;
+    }
+    return !is_kind(o, "Secret") ||
+           !has_prefix(object_meta_read(o->message)->name, "sh.helm.release.");
+}
+
 void revival_unbind(arena_t *arena, ProtobufCMessage *claim, const char *node) {
     Core__PersistentVolumeClaimSpec *spec = ((Core__PersistentVolumeClaim *)claim)->spec;
     spec->volumename = NULL;

@@ -19,5 +19,8 @@ void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns);
 // Removes the addresses and node ports of a Service, which another one may have by now. Returns
 // false for other kinds.
 bool revival_free_addresses(const backup_object_t *o);
+// Removes what would let a copy in another namespace act on the original. Returns false if the
+// object cannot be such a copy: it is a release of Helm.
+bool revival_make_copy(const backup_object_t *o);
 // Lets the claim get a new built-in volume on this node, or on any if it is NULL.
 void revival_unbind(arena_t *arena, ProtobufCMessage *claim, const char *node);

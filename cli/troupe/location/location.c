@@ -113,10 +113,18 @@ err_t location_call(const location_t *l, const char *node, const char *step, con
     return err ? why_wrap(why, err, "node %s", node) : ERR_OK;
 }
 
+// A node can give itself the host name of another one, but not its name.
 const Core__Node *location_node_of(const Core__PersistentVolume *volume,
                                    const admin_list_t *nodes) {
-    for (size_t i = 0; volume_nodes(volume) && i < nodes->len; i++)
-        if (node_is_selected(volume_nodes(volume), (const Core__Node *)nodes->at[i]))
-            return (const Core__Node *)nodes->at[i];
-    return NULL;
+    const Core__Node *found = NULL;
+    size_t selected = 0;
+    for (size_t i = 0; volume_nodes(volume) && i < nodes->len; i++) {
+        const Core__Node *node = (const Core__Node *)nodes->at[i];
+        if (!node_is_selected(volume_nodes(volume), node)) continue;
+        if (streq(or_empty(object_label(&node->base, LABEL_HOSTNAME)), node->metadata->name))
+            return node;
+        found = node;
+        selected++;
+    }
+    return selected == 1 ? found : NULL;
 }

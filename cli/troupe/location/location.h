@@ -33,5 +33,5 @@ void location_put_number(const location_t *l, node_t *map, const char *key, int6
 err_t location_call(const location_t *l, const char *node, const char *step, const node_t *request,
                     const char **ret_answer, why_t *why) MUST_USE;
 
-// Returns the node that has the volume, or NULL.
+// Returns the node that has the volume. NULL: there is none, or it is not clear which.
 const Core__Node *location_node_of(const Core__PersistentVolume *volume, const admin_list_t *nodes);

@@ -98,6 +98,24 @@ static err_t plan_replacement(const part_restore_t *p, revived_object_t *r,
                    "first, or restore beside it with --as NAME");
 }
 
+// The backup has no data of this volume. A copy of its claim must not take it from the original.
+static err_t plan_foreign_volume(const part_restore_t *p, revived_object_t *r, why_t *why) {
+    const char *name = ((Core__PersistentVolumeClaim *)r->object.message)->spec->volumename;
+    void *live;
+    err_t err = admin_get(p->client, p->arena, &persistentvolume_kind, "", name, &live, why);
+    if (err && err != ERR_NOT_FOUND) return err;
+    const Core__PersistentVolumeStatus *status =
+        err ? NULL : ((Core__PersistentVolume *)live)->status;
+    bool is_taken = status && streq(or_empty(status->phase), "Bound");
+    if (is_taken) revival_unbind(p->arena, r->object.message, NULL);
+    r->note = arena_printf(p->arena,
+                           is_taken ? "is created EMPTY: another claim has its volume %s"
+                           : err    ? "is created, and waits until you create its volume %s again"
+                                    : "is created, and waits until you remove claimRef from %s",
+                           name);
+    return ERR_OK;
+}
+
 static err_t plan_claim(const part_restore_t *p, revived_object_t *r, why_t *why) {
     Core__PersistentVolumeClaim *claim = (Core__PersistentVolumeClaim *)r->object.message;
     const Core__PersistentVolume *volume =
@@ -110,11 +128,9 @@ static err_t plan_claim(const part_restore_t *p, revived_object_t *r, why_t *why
     err_t err = !r->data     ? ERR_OK
                 : r->present ? plan_replacement(p, r, r->present, why)
                              : choose_node(p, r, claim->metadata->name, why);
-    if (is_built_in || !volume) revival_unbind(p->arena, &claim->base, r->node);
-    if (!r->data && !r->present)
-        r->note = is_built_in || !volume
-                      ? "is created EMPTY: the backup has no data of it"
-                      : "is created, and waits until you remove claimRef from its volume";
+    if (!err && volume && !is_built_in && !r->present) return plan_foreign_volume(p, r, why);
+    revival_unbind(p->arena, &claim->base, r->node);
+    if (!r->data && !r->present) r->note = "is created EMPTY: the backup has no data of it";
     return err;
 }
 
@@ -126,7 +142,11 @@ static err_t plan_object(part_restore_t *p, const backup_object_t *o, why_t *why
         (p->claim && o->kind != &namespace_kind && !(is_claim && streq(meta->name, p->claim))))
         return ERR_OK;
     if (p->claim && is_claim) meta->name = p->new_claim;
-    if (!streq(p->ns, p->new_ns)) (void)revival_free_addresses(o);
+    if (!streq(p->ns, p->new_ns) && !revival_make_copy(o)) {
+        printf("Secret %s: is left out, since Helm would change the objects of %s\n", meta->name,
+               p->ns);
+        return ERR_OK;
+    }
     err_t err = revival_batch_add(&p->plan, o, p->new_ns, &r, why);
     return err || !is_claim ? err : plan_claim(p, r, why);
 }
@@ -154,10 +174,17 @@ static err_t fetch(void *arg, const revived_object_t *r, const char *namespace_u
     const char *claim = arena_printf(p->arena, "%s/%s", p->new_ns, name);
     node_t *request = location_request(l);
     const char *time;
-    node_put(p->arena, request, "volume", location_volume(l, r->data, claim));
+    node_t *volume = location_volume(l, r->data, claim);
+    if (r->present && volume_is_sized(r->data) &&
+        quantity_cmp(claim_size(r->present), volume_size(r->data)) > 0)
+        location_put_number(l, volume, "bytes", quantity_value(claim_size(r->present)));
+    node_put(p->arena, request, "volume", volume);
     node_put(p->arena, request, "namespaceUid", node_str(p->arena, namespace_uid));
     location_put_number(l, request, "beforeMs", p->order->before_ms);
     err_t err = location_call(l, r->node, VOLUME_FETCH_STEP, request, &time, why);
+    if (err && !p->claim)
+        printf("To go on without the data of %s, create that claim, and type the command again.\n",
+               claim);
     if (err) return why_wrap(why, err, "%s", claim);
     printf("%s: restored on %s, as of %s\n", claim, r->node, time);
     return ERR_OK;

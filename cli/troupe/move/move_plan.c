@@ -101,6 +101,11 @@ static err_t add_claim(move_plan_t *plan, const move_view_t *view, const char *n
     if (object_controller(&claim->base) && streq(object_controller(&claim->base)->kind, "Pod"))
         return is_named ? why_set(why, ERR_UNSUPPORTED, "claim %s ends with its pod", name)
                         : ERR_OK;
+    if (claim->metadata->deletiontimestamp)
+        return why_set(
+            why, ERR_CONFLICT,
+            "claim %s is deleted, and ends with its pod. `troupe undelete` brings it back then",
+            name);
     const Core__Node *node = location_node_of(volume, &view->nodes);
     if (!node || !node_is_ready(node->status))
         return why_set(

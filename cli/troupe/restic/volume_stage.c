@@ -13,6 +13,7 @@
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 enum { NO_LINKS_FLAG = 0x2000, HOLE_MIN_BYTES = 64 << 10 }; // the first is ST_NOSYMFOLLOW
@@ -95,6 +96,7 @@ static int dig_file(const FTSENT *file, int64_t unused) {
     const struct stat *st = file->fts_statp;
     if (st->st_size < HOLE_MIN_BYTES) return 0;
     CLEANUP(close_fdp) int fd = open(file->fts_accpath, O_RDWR | O_CLOEXEC);
+    if (fgetxattr(fd, "security.capability", NULL, 0) >= 0) return 0; // a hole would remove it
     for (off_t at = 0; pread(fd, block, sizeof block, at) == sizeof block; at += HOLE_MIN_BYTES)
         if (!memcmp(block, zeros, sizeof block))
             (void)fallocate(fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, at, sizeof block);

@@ -22,6 +22,14 @@ claim() { # NAME CLASS [ANNOTATIONS]
 
 ctl create namespace shop > /dev/null
 ctl create secret generic -n shop login --from-literal=password=sesame > /dev/null
+ctl create secret generic -n shop sh.helm.release.v1.a.v1 > /dev/null
+ctl apply -n shop -f - > /dev/null << 'Y'
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {externalIPs: [192.0.2.7], ports: [{port: 80}]}}
+---
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: share}, spec: {storageClassName: own, accessModes: [ReadWriteOnce],
+ capacity: {storage: 1Gi}, nfs: {server: 192.0.2.8, path: /share}}}
+Y
+claim share own | ctl apply -n shop -f - > /dev/null
 # The pod writes each line to /a and then to /b. It notes at its start by how many lines they differ.
 { claim a local-path; claim b local-sized; claim cache local-path 'troupe.io/backup: "false"'; cat << 'Y'; } | ctl apply -n shop -f - > /dev/null
 apiVersion: apps/v1
@@ -122,11 +130,15 @@ check "the second command also runs after an interruption" until_true 10 in_pod 
 check_text "a claim in use is not overwritten" 'uses the claim' "$(t m1 restore --only shop/a --yes)"
 check "a claim comes back beside it" t m1 restore --only shop/b --as spare --yes
 check_text "and counts for backups although no pod has used it" 'in no backup: shop/spare' "$(t m1 status)"
+plan() { t m1 restore --only shop --as copy --dry-run | tr '\n' ' '; }
+check_text "a copy does not take a volume of the original" 'copy/share: is created EMPTY: another claim' "$(plan)"
+check_text "nor its release of Helm" 'sh.helm.release.v1.a.v1: is left out' "$(plan)"
 check_text "a namespace comes back under another name, on another node" 'a: restored on w2, as of ([^ ]+) copy/b: restored on w2, as of \1$' \
     "$(t m1 restore --only shop --as copy --to w2 --before "$BETWEEN" --yes | grep -v '^# ' | xargs)"
 NS=copy check "both claims are of one moment" until_true 90 is_whole first
 NS=copy check "owners, modes, links and holes are the same" diff "$WORK/facts" <(NS=copy facts)
 check_text "and extended attributes" blue "$(python3 -c 'import os, sys; print(os.getxattr(sys.argv[1], "user.colour"))' "$WORK/w2/data/volumes/$(NS=copy volume_of a)/word")"
+check_text "the copy of a Service has no externalIPs" '^web$' "$(ctl get service -n copy web -o 'jsonpath={.metadata.name}{.spec.externalIPs}')"
 NS=copy check "a claim that has opted out is empty" in_pod 'test ! -e /cache/x'
 ctl scale -n copy deployment/ledger --replicas=0 > /dev/null
 await 60 prints_no_line ledger ctl get pods -n copy

@@ -90,3 +90,5 @@ check "the cluster goes back to before that move" t m1 restore "$WORK/before.bac
 check_text "the claims then take their newest data" 'takes the one that w2 has.*shop/a: is on w2' \
     "$(until_true 60 t m1 volume move shop/a w2 --dry-run > /dev/null; t m1 volume move shop/a w2 --yes | tr '\n' ' ')"
 check "with every confirmed row" until_true 90 runs_on w2
+ctl delete -n shop pvc/b --wait=false > /dev/null
+check_text "a claim that would end with its pod is refused" 'claim b is deleted' "$(t m1 volume move shop/a w1 --yes)"

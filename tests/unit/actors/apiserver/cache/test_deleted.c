@@ -42,7 +42,7 @@ Test(deleted, only_what_no_controller_makes_again_is_kept)
                 {&job_kind, "metadata.name=a", false},
                 {&lease_kind, "metadata.name=a", false},
                 {&machine_kind, "metadata.name=a", false},
-                {&namespace_kind, "metadata.name=a", true}};
+                {&namespace_kind, OWNED("Tenant"), true}};
     arena_t arena = {0};
     for (size_t i = 0; i < LENGTH_OF(rows); i++)
         cr_expect_eq(deleted_is_kept(rows[i].kind,

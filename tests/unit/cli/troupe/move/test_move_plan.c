@@ -1,4 +1,5 @@
 // Which claims move together, and which moves are refused.
+#include "cli/troupe/location/location.h"
 #include "cli/troupe/move/move_plan.h"
 #include "runtime/api/helpers/volumes.h"
 #include "support/build.h"
@@ -92,4 +93,23 @@ Test(move_plan, a_pod_that_could_not_follow_stops_the_move)
     expect(PODS(OWNED USES(0, "a")), "spec.taints[0].key=k; spec.taints[0].effect=PreferNoSchedule",
            "a");
     expect(PODS(NULL), "status.conditions[0].status=Unknown", "is Ready");
+}
+
+Test(move_plan, a_node_gets_no_volume_by_taking_the_host_name_of_another)
+{
+    arena_t arena = {0};
+    admin_list_t nodes = {0};
+    add(&arena, &nodes,
+        build(&arena, node_kind.type, "metadata.name=a; metadata.labels[" LABEL_HOSTNAME "]=b"));
+    add(&arena, &nodes,
+        build(&arena, node_kind.type, "metadata.name=b; metadata.labels[" LABEL_HOSTNAME "]=b"));
+    const Core__Node *owner = (const Core__Node *)nodes.at[1];
+    const Core__PersistentVolume *volume =
+        volume_new_local(&arena,
+                         build(&arena, persistentvolumeclaim_kind.type,
+                               "metadata.uid=u; spec.resources.requests[storage]=1"),
+                         build(&arena, storageclass_kind.type, "provisioner=" LOCAL_PATH), owner);
+    cr_expect_eq(location_node_of(volume, &nodes), owner);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
 }
