@@ -73,6 +73,18 @@ static const char *find_api_port(const node_t *spec) {
     return "";
 }
 
+static void check_seccomp(const import_editor_t *e, const node_t *spec) {
+    static const char path[] = "securityContext.seccompProfile.localhostProfile";
+    const char *profile = import_text_at(spec, path);
+    for (const node_t *c = import_first_at(spec, "containers"); c && !*profile; c = c->next)
+        profile = import_text_at(c, path);
+    if (*profile && e->input->k3s_data)
+        NOTE(e, IMPORT_CHANGES,
+             "k3s deletes /var/lib/kubelet/seccomp/%s when you uninstall. Save it on each node, "
+             "and put it back",
+             profile);
+}
+
 static void check_pod_spec(const import_editor_t *e, const node_t *spec) {
     const char *runtime = import_text_at(spec, "runtimeClassName");
     for (const node_t *n = import_first_at(spec, "volumes"); n; n = n->next) check_volume(e, n);
@@ -81,6 +93,7 @@ static void check_pod_spec(const import_editor_t *e, const node_t *spec) {
             if (has_prefix(n->key, "hugepages-"))
                 NOTE(e, IMPORT_LOST, "nodes offer no %s, so its pods do not start", n->key);
     check_api_port(e, find_api_port(spec));
+    check_seccomp(e, spec);
     if (*runtime)
         NOTE(e, IMPORT_CHANGES,
              "its pods wait until runtimeHandlers in config.yaml has the handler of the "
@@ -105,13 +118,18 @@ static void check_group(const import_editor_t *e, const node_t *volume) {
              name);
 }
 
+static bool has_ended(const import_object_t *pod) {
+    return import_name_is(import_text_at(pod->tree, "status.phase"), "Succeeded Failed");
+}
+
 // A pod keeps its node, so it starts only where the old one has been stopped.
 static void edit_pod(const import_editor_t *e) {
-    if (import_name_is(import_text_at(e->o->tree, "status.phase"), "Succeeded Failed")) return;
+    if (has_ended(e->o)) return;
     const char *class = import_text_at(e->o->tree, "status.qosClass");
     put(e, "", "status", NULL);
     put(e, "status", "phase", "Pending");
     if (*class) put(e, "status", "qosClass", class);
+    put(e, "spec", "ephemeralContainers", NULL); // without their status they would run again
     if (!e->all->own_node) put(e, "spec", "nodeName", NULL);
     for (const node_t *n = import_first_at(e->o->tree, "spec.volumes"); n; n = n->next)
         check_group(e, n);
@@ -226,13 +244,64 @@ static void mark_as_served(const import_editor_t *e) {
     node_put(arena, node_get(e->o->tree, "status"), "conditions", list);
 }
 
+static int64_t number_at(const node_t *map, const char *key) {
+    int64_t number;
+    return node_get(map, key) && node_is_int(node_get(map, key), &number) ? number : 0;
+}
+
+static bool has_host_port(const import_object_t *pod, const node_t *port) {
+    for (const node_t *c = import_first_at(pod->tree, "spec.containers"); c; c = c->next)
+        for (const node_t *n = import_first_at(c, "ports"); n; n = n->next)
+            if (number_at(n, "hostPort") == number_at(port, "port") &&
+                streq(import_text_at(n, "protocol"), import_text_at(port, "protocol")))
+                return true;
+    return false;
+}
+
+static bool is_selected(const import_object_t *pod, const import_object_t *service) {
+    const node_t *selector = import_first_at(service->tree, "spec.selector");
+    for (const node_t *n = selector; n; n = n->next)
+        if (n->type != NODE_STRING || !streq(import_label(pod, n->key), n->text)) return false;
+    return selector && streq(pod->ns, service->ns);
+}
+
+// In k3s, a pod's hostPort keeps a load balancer only from that pod's node.
+static void check_served_port(const import_editor_t *e, const node_t *port) {
+    long long number = number_at(port, "port");
+    if (number == 6440 || number == 6441)
+        NOTE(e, IMPORT_LOST, "no node serves it, because the masters use port %lld; change it",
+             number);
+    for (const import_object_t *o = e->all->at; o < e->all->at + e->all->len; o++)
+        if (!o->is_left_out && streq(o->kind, "Pod") && !has_ended(o) && has_host_port(o, port) &&
+            !is_selected(o, e->o))
+            return NOTE(e, IMPORT_LOST,
+                        "no node serves it while pod %s/%s has the hostPort %lld. Change one of "
+                        "the ports, or set loadBalancer to a range of addresses",
+                        o->ns, o->name, number);
+}
+
+static bool is_address_of_node(const import_objects_t *all, const char *address) {
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++)
+        for (const node_t *n = import_first_at(o->tree, "status.addresses"); n; n = n->next)
+            if (streq(import_text_at(n, "address"), address) && import_object_is(o, "Node"))
+                return true;
+    return false;
+}
+
+// MetalLB may run beside k3s' own load balancer.
+static bool is_of_metallb(const import_editor_t *e, const node_t *addresses) {
+    return addresses && !is_address_of_node(e->all, import_text_at(addresses, "ip")) &&
+           import_objects_find(e->all, "CustomResourceDefinition", "", "ipaddresspools.metallb.io");
+}
+
 // k3s' load balancer ignores loadBalancerIP, and takes a port away from a program of the node.
 static void check_k3s_service(const import_editor_t *e, const node_t *addresses) {
     const char *wish = import_text_at(e->o->tree, "spec.loadBalancerIP");
-    int64_t port;
-    for (const node_t *n = import_first_at(e->o->tree, "spec.ports"); n; n = n->next)
-        if (node_get(n, "port") && node_is_int(node_get(n, "port"), &port) && port == 22)
+    for (const node_t *n = import_first_at(e->o->tree, "spec.ports"); n; n = n->next) {
+        if (number_at(n, "port") == 22)
             NOTE(e, IMPORT_CHANGES, "a node on which sshd has port 22 does not serve that port");
+        if (addresses) check_served_port(e, n);
+    }
     if (addresses)
         NOTE(e, IMPORT_CHANGES,
              "it no longer answers at localhost. Give programs of a node, such as cloudflared or "
@@ -253,6 +322,11 @@ static void edit_service(const import_editor_t *e) {
         !streq(import_text_at(e->o->tree, "spec.type"), "LoadBalancer"))
         return;
     const node_t *addresses = import_first_at(e->o->tree, "status.loadBalancer.ingress");
+    remove_named(e, "metadata.finalizers", "service.kubernetes.io/load-balancer-cleanup");
+    if (is_of_metallb(e, addresses))
+        return NOTE(e, IMPORT_CHANGES,
+                    "it keeps %s of MetalLB, and no longer answers at the nodes' addresses",
+                    import_text_at(addresses, "ip"));
     put(e, "", "status", NULL);
     if (e->input->k3s_data) check_k3s_service(e, addresses);
     if (addresses)
@@ -260,7 +334,6 @@ static void edit_service(const import_editor_t *e) {
     else
         NOTE(e, IMPORT_CHANGES,
              "it has no address now; all nodes will serve it if its ports are free");
-    remove_named(e, "metadata.finalizers", "service.kubernetes.io/load-balancer-cleanup");
     if (*import_label(e->o, "svccontroller.k3s.cattle.io/lbpool"))
         NOTE(e, IMPORT_LOST,
              "all nodes serve it, not only those of its lbpool; set loadBalancerSourceRanges");
@@ -376,7 +449,6 @@ void import_edit(import_objects_t *all, const import_edit_input_t *input) {
                 {"PersistentVolume", edit_volume},
                 {"PersistentVolumeClaim", edit_claim},
                 {"StorageClass", edit_class},
-                {"Node", edit_node},
                 {"Service", edit_service},
                 {"ConfigMap", check_config_map},
                 {"RoleBinding ClusterRoleBinding", edit_binding},
@@ -393,4 +465,8 @@ void import_edit(import_objects_t *all, const import_edit_input_t *input) {
             import_object_is(o, "Pod Deployment ReplicaSet StatefulSet DaemonSet Job CronJob"))
             check_workload(&e);
     }
+    // Nodes come last, because Services are compared with their addresses.
+    for (import_object_t *o = all->at; o < all->at + all->len; o++)
+        if (!o->is_left_out && import_object_is(o, "Node"))
+            edit_node(&(import_editor_t){.all = all, .input = input, .o = o});
 }

@@ -23,7 +23,8 @@ static err_t adopt(client_t *client, arena_t *arena, const Core__PersistentVolum
                    why_t *why) {
     const Meta__ObjectMeta *meta = volume->metadata;
     text_t finalizers = {.arena = arena};
-    json_addf(&finalizers, "'" LOCAL_PATH "'");
+    // The API refuses a new finalizer for a volume that is being deleted. Its folder then stays.
+    if (!meta->deletiontimestamp) json_addf(&finalizers, "'" LOCAL_PATH "'");
     for (size_t i = 0; i < meta->n_finalizers; i++)
         if (!has_prefix(meta->finalizers[i], "external-provisioner."))
             json_addf(&finalizers, ",'%s'", meta->finalizers[i]);
@@ -33,7 +34,7 @@ static err_t adopt(client_t *client, arena_t *arena, const Core__PersistentVolum
         "'" ANNOTATION_PROVISIONER "':'" LOCAL_PATH "','" ANNOTATION_FOLDER_USED "':'true'}},"
         "'spec':{'local':null,'hostPath':null,"
         "'csi':{'driver':'" LOCAL_PATH_DRIVER "','volumeHandle':'%s'}}}",
-        meta->uid, finalizers.at, meta->name);
+        meta->uid, text_str(&finalizers), meta->name);
     return admin_patch(client, arena, &persistentvolume_kind, meta->name, json, why);
 }
 

@@ -84,12 +84,24 @@ const char *import_node_address(const import_object_t *node) {
 }
 
 // The arguments for the whole cluster are those of this machine, or else of any server.
-static const char *cluster_argument(const import_objects_t *all, const char *name) {
+static const import_object_t *find_server(const import_objects_t *all) {
     const import_object_t *server = all->own_node;
     for (size_t i = 0; i < all->len && !import_node_is_of_k3s(server); i++)
         if (import_object_is(&all->at[i], "Node") && import_node_is_master(&all->at[i]))
             server = &all->at[i];
-    return or_empty(import_k3s_argument(all->arena, server, name));
+    return server;
+}
+
+static const char *cluster_argument(const import_objects_t *all, const char *name) {
+    return or_empty(import_k3s_argument(all->arena, find_server(all), name));
+}
+
+// Returns all values with commas between them. A list in k3s' config.yaml repeats its flag.
+static const char *cluster_list(const import_objects_t *all, const char *name) {
+    text_t list = {.arena = all->arena};
+    for (k3s_argument_t a = arguments_of(all->arena, find_server(all)); next_argument(&a);)
+        if (streq(a.name, name)) text_addf(&list, "%s%s", list.len ? "," : "", a.value);
+    return text_str(&list);
 }
 
 // ---- ranges and the domain ----------------------------------------------------------------------
@@ -124,7 +136,7 @@ static const char *find_service_ranges(const import_objects_t *all) {
     const node_t *first = ranges ? import_first_at(ranges->tree, "spec.cidrs") : NULL;
     if (first && first->type == NODE_STRING)
         return arena_printf(arena, "%s,%s", first->text, first->next ? first->next->text : "");
-    const char *found = cluster_argument(all, "service-cidr");
+    const char *found = cluster_list(all, "service-cidr");
     if (!*found)
         found = word_after(arena, system_text(all, "kubeadm-config", "data.ClusterConfiguration"),
                            "serviceSubnet: ");
@@ -134,7 +146,7 @@ static const char *find_service_ranges(const import_objects_t *all) {
 }
 
 static const char *find_pod_ranges(const import_objects_t *all) {
-    const char *found = cluster_argument(all, "cluster-cidr");
+    const char *found = cluster_list(all, "cluster-cidr");
     cidr_t part;
     if (!*found)
         found =
@@ -229,13 +241,26 @@ static void add_argument(const settings_builder_t *b, const char *name, const ch
     else if (streq(name, "secrets-encryption"))
         import_note_about(b->all, b->subject, IMPORT_LOST,
                           "Secrets are stored unencrypted until you type `troupe rotate secrets`");
+    else if (import_name_is(name, "docker container-runtime-endpoint"))
+        import_note_about(
+            b->all, b->subject, IMPORT_LOST,
+            "%s: k3s-killall.sh leaves these containers running, so two pods could "
+            "write to one volume. Disable k3s and reboot the machine before Troupe "
+            "starts there. Troupe runs its own containerd, and pulls the images again",
+            name);
+    else if (streq(name, "flannel-external-ip"))
+        import_note_about(b->all, b->subject, IMPORT_LOST,
+                          "%s: pods reach other nodes only at their internal addresses. Otherwise "
+                          "set podNetwork=wireguard, and annotate each Node with its "
+                          "troupe.io/wireguard-address",
+                          name);
     else if (has_prefix(name, "etcd-s"))
         import_note_about(b->all, b->subject, IMPORT_CHANGES,
                           "%s has no effect; see `troupe config explain backupInterval`", name);
     else if (streq(name, "node-external-ip"))
-        set(b, same->key, item_at(b->all->arena, value, 0));
+        set(b, same->key, node_get(b->settings, same->key) ? "" : item_at(b->all->arena, value, 0));
     else if (same->key)
-        set(b, same->key, value + (has_prefix(value, "unix://") ? strlen("unix://") : 0));
+        set(b, same->key, value);
     else
         import_note_about(b->all, b->subject, IMPORT_CHANGES, "%s has no effect", name);
 }
@@ -262,7 +287,9 @@ node_t *import_machine_settings(import_objects_t *all, const import_object_t *no
                               "Move it before, and change %s",
                               n->text, n->key);
     if (import_k3s_argument(arena, node, "node-ip") ||
-        import_k3s_argument(arena, node, "flannel-iface"))
+        import_k3s_argument(arena, node, "flannel-iface") ||
+        import_k3s_argument(arena, node, "vpn-auth") ||
+        import_k3s_argument(arena, node, "vpn-auth-file"))
         set(&b, "nodeIP", import_node_address(node));
     if (!streq(find_domain(all), "cluster.local")) set(&b, "clusterDomain", find_domain(all));
     if (node && node != all->own_node && !import_node_is_master(node)) return b.settings;
@@ -284,8 +311,17 @@ node_t *import_machine_settings(import_objects_t *all, const import_object_t *no
 static bool installs_cni_plugin(const import_object_t *o) {
     if (!import_object_is(o, "DaemonSet")) return false;
     for (const node_t *n = import_first_at(o->tree, "spec.template.spec.volumes"); n; n = n->next)
-        if (has_prefix(import_text_at(n, "hostPath.path"), "/etc/cni")) return true;
+        if (strstr(import_text_at(n, "hostPath.path"), "/etc/cni")) return true;
     return false;
+}
+
+static void note_cni_plugins(import_objects_t *all) {
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++)
+        if (installs_cni_plugin(o))
+            import_note(all, o, IMPORT_LOST,
+                        "Troupe's pod network calls no other CNI plugin, so pods start without "
+                        "what this one adds, such as the networks of Multus. To keep it, set "
+                        "podNetwork=none and install Flannel yourself");
 }
 
 // k3s' own load balancer makes a DaemonSet for each Service.
@@ -316,7 +352,8 @@ static const char *find_helm_image(const import_objects_t *all) {
 // policies rely on that, and direct routes would change it.
 static const char *find_pod_network(const import_objects_t *all) {
     const char *flannel = cluster_argument(all, "flannel-backend");
-    for (size_t i = 0; i < all->len && !*flannel; i++)
+    bool is_k3s = import_node_is_of_k3s(find_server(all));
+    for (size_t i = 0; i < all->len && !is_k3s; i++)
         if (installs_cni_plugin(&all->at[i]) && !strstr(all->at[i].name, "multus")) return "none";
     if (has_prefix(flannel, "wireguard") || streq(flannel, "ipsec")) return "wireguard";
     if (streq(flannel, "none")) return "none";
@@ -333,8 +370,15 @@ node_t *import_cluster_settings(import_objects_t *all) {
     if (own && import_first_at(own->tree, "data")) return node_get(own->tree, "data");
     const char *network = find_pod_network(all), *pods = item_at(arena, find_pod_ranges(all), 1);
     const char *services = item_at(arena, find_service_ranges(all), 1);
-    bool lacks_policies =
-        streq(network, "none") || streq(cluster_argument(all, "disable-network-policy"), "true");
+    // k3s enforces policies with any CNI plugin.
+    bool lacks_policies = import_node_is_of_k3s(find_server(all))
+                              ? streq(cluster_argument(all, "disable-network-policy"), "true")
+                              : streq(network, "none");
+    if (!streq(network, "none")) note_cni_plugins(all);
+    if (*pods && !strchr(pods, ':'))
+        import_note_about(all, "the cluster", IMPORT_LOST,
+                          "Troupe has dual stack only with IPv4 as the first family. Make a new "
+                          "cluster, and apply your manifests there");
     import_put(arena, map, "", "ingress", "off");
     import_put(arena, map, "", "loadBalancer", has_other_balancer(all) ? "off" : "nodes");
     import_put(arena, map, "", "podNetwork", network);

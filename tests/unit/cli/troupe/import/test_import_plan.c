@@ -292,6 +292,85 @@ Test(import_plan, another_machine_keeps_its_own_file_of_registries)
     ASSERT_NO_LEAKS();
 }
 
+Test(import_plan, the_options_of_k3s_decide_on_pod_network_and_policies)
+{
+#define PLUGIN(path)                                                                              \
+    "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: w, namespace: a}, spec: {template: " \
+    "{spec: {volumes: [{hostPath: {path: " path "}}]}}}}"
+#define NO_FLANNEL ", \"--flannel-backend\", \"none\""
+    EXPECT(SERVER("") PLUGIN("/etc/cni/net.d"), "podNetwork=vxlan", "policies=on",
+           "LOST      DaemonSet a/w: Troupe's pod network calls no other CNI plugin");
+    EXPECT(SERVER("") PLUGIN("/var/lib/rancher/k3s/agent/etc/cni/net.d"), "Lost: 1");
+    EXPECT(SERVER(NO_FLANNEL) PLUGIN("/etc/cni"), "podNetwork=none", "policies=on", "Lost: 0");
+    EXPECT(SERVER(NO_FLANNEL ", \"--disable-network-policy\""), "policies=off");
+    EXPECT(PLUGIN("/etc/cni"), "podNetwork=none", "policies=off", "Lost: 0");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, containers_that_outlive_k3s_are_named)
+{
+    EXPECT(SERVER(", \"--docker\""), "LOST      k3s on s1: docker: k3s-killall.sh leaves");
+    EXPECT(SERVER(", \"--container-runtime-endpoint\", \"unix:///run/crio/crio.sock\""), "Lost: 1",
+           "!containerdSocket");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, addresses_of_nodes_and_both_families_are_kept_or_named)
+{
+    EXPECT(SERVER(", \"--cluster-cidr\", \"10.9.0.0/16\", \"--cluster-cidr\", \"fd00:1::/56\", "
+                  "\"--service-cidr\", \"10.8.0.0/16\", \"--service-cidr\", \"fd00:2::/112\", "
+                  "\"--node-external-ip\", \"203.0.113.5\", \"--node-external-ip\", \"fd00::5\""),
+           "podRange=10.9.0.0/16", "podRangeIPv6=fd00:1::/56", "serviceRange=10.8.0.0/16",
+           "nodeExternalIP=203.0.113.5", "Lost: 0");
+    EXPECT(SERVER(", \"--cluster-cidr\", \"fd00:1::/56,10.9.0.0/16\""), "Lost: 1");
+    EXPECT(SERVER(", \"--vpn-auth-file\", \"/a\""), "nodeIP=127.0.0.1");
+    EXPECT(SERVER(", \"--flannel-external-ip\""), "LOST      k3s on s1: flannel-external-ip");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_debug_container_does_not_run_again)
+{
+    EXPECT(SERVER("") "{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: a}, spec: "
+                      "{ephemeralContainers: [{name: d}]}, status: {phase: Running}}",
+           "\"kind\":\"Pod\"", "!ephemeralContainers");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_seccomp_profile_that_the_uninstall_deletes_is_named)
+{
+    EXPECT(SERVER("") "{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: a}, spec: "
+                      "{containers: [{securityContext: {seccompProfile: {localhostProfile: f}}}]}}",
+           "Pod a/p: k3s deletes /var/lib/kubelet/seccomp/f");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_load_balancer_that_would_stay_pending_is_named)
+{
+#define HOST_PORT(app, protocol, phase)                                                       \
+    BALANCER("selector: {app: own}, ports: [{port: 80, protocol: TCP}]", "{ip: 127.0.0.1}")   \
+    "{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: a, labels: {app: " app "}}, " \
+    "spec: {containers: [{ports: [{hostPort: 80, protocol: " protocol                         \
+    "}]}]}, status: {phase: " phase "}}"
+    EXPECT(HOST_PORT("other", "TCP", "Running"),
+           "LOST      Service a/b: no node serves it while pod a/p has the hostPort 80");
+    EXPECT(HOST_PORT("own", "TCP", "Running"), "Lost: 0");
+    EXPECT(HOST_PORT("other", "UDP", "Running"), "Lost: 0");
+    EXPECT(HOST_PORT("other", "TCP", "Failed"), "Lost: 0");
+    EXPECT(BALANCER("ports: [{port: 6441}]", "{ip: 127.0.0.1}"), "the masters use port 6441");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, an_address_of_metallb_stays_beside_the_load_balancer_of_k3s)
+{
+#define POOLS                                                                          \
+    "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: " \
+    "{name: ipaddresspools.metallb.io}, spec: {group: metallb.io, scope: Namespaced, " \
+    "names: {kind: IPAddressPool, plural: ipaddresspools}}}"
+    EXPECT(BALANCER("", "{ip: 10.0.0.9}") POOLS, "\"ip\":\"10.0.0.9\"", "!NodeAddresses");
+    EXPECT(BALANCER("", "{ip: 127.0.0.1}") POOLS, "!of MetalLB", "NodeAddresses");
+    ASSERT_NO_LEAKS();
+}
+
 static const char *text_of_file(arena_t *arena, const char *folder, const char *name) {
     text_t text = {.arena = arena};
     (void)fs_read(arena_printf(arena, "%s/%s", folder, name), 4096, &text, NULL);
