@@ -64,7 +64,7 @@ static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NE
     ret[0].is_in_use |=
         gateway && (!is_empty(gateway->authentication_config) || !gateway_listens_on_all(gateway));
     ret[1] = config_file(arena, t, "apiserver", "ApiServer",
-                         "undeletePeriod, encryptionKeys or enabledAdmissionPlugins",
+                         "encryptionKeys, undeletePeriod or enabledAdmissionPlugins",
                          api ? api->encryption_keys : NULL);
     ret[1].is_in_use |=
         api && (api->enabled_plugins.len ||

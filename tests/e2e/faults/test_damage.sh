@@ -10,9 +10,13 @@ export CTL_HOST=m1
 t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST VERB…
 says() { { t "${@:2}" || true; } | grep -E -- "$1"; } # REGEX HOST VERB…
 down() { troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null; }
+# The object before it keeps keys that change, such as a Lease, away from its block. A write that reads damage ends the store.
 fill() { # NAME: an object that takes most of a table
-    head -c 150000 /dev/urandom | base64 > "$WORK/value"
-    ctl create configmap "$1" --from-file=v="$WORK/value" > /dev/null
+    ctl create -f - > /dev/null << END
+{apiVersion: v1, kind: ConfigMap, metadata: {name: before-$1}, data: {v: "$(head -c 15000 /dev/urandom | base64 -w 0)"}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: $1}, data: {v: "$(head -c 150000 /dev/urandom | base64 -w 0)"}}
+END
 }
 flip() { printf 'damage' | dd of="$1" bs=1 seek="$2" conv=notrunc status=none; } # FILE OFFSET
 damage() { # HOST FORM

@@ -152,6 +152,7 @@ check_text "and others keep theirs" 'configmap/small.*configmap/c84' "$(undelete
 host_add m2 13; images; lab_kubelet m2
 # shellcheck disable=SC2046
 check "a second master joins" cluster m2 join $(t m1 token create | join_line) --master
+await 60 ctl_on m2 get namespace default
 check "each master can erase" t m1 undelete --erase configmap/c84 -n loud --yes
 check "and bring back, also as a follower" t m2 undelete configmap/small --yes
 echo 'undeletePeriod: 3s' >> "$WORK/m1/config/config.yaml"
