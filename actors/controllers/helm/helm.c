@@ -15,11 +15,12 @@
 
 #define SETUP "setup" // the key for the definitions
 
-enum { JOBS, SECRETS, CONFIGMAPS };
+enum { JOBS, SECRETS, CONFIGMAPS, PODS };
 static const follow_t follows[] = {
     [JOBS] = {"batch", "v1", "Job"},
     [SECRETS] = {"", "v1", "Secret"},
     [CONFIGMAPS] = {"", "v1", "ConfigMap"},
+    [PODS] = {"", "v1", "Pod", {index_by_controller_uid}},
     {0},
 };
 
@@ -55,11 +56,23 @@ static void touch_charts(controller_t *c, const char *ns) {
 
 static void on_kinds(controller_t *c) { controller_touch(c, SETUP); }
 
+// Returns the Job of a pod whose Helm has started again, or NULL.
+static const record_t *restarted_job(controller_t *c, const record_t *was, const record_t *is) {
+    const Meta__OwnerReference *owner = was && is ? object_controller(is->object) : NULL;
+    if (!owner ||
+        job_pod_restarts(RECORD_AS(Core__Pod, was)) == job_pod_restarts(RECORD_AS(Core__Pod, is)))
+        return NULL;
+    return informer_get(controller_cache(c, JOBS), HELM_NAMESPACE, or_empty(owner->name));
+}
+
 static void on_any(void *arg, const kind_t *kind, const record_t *was, const record_t *is) {
-    const record_t *r = is ? is : was;
-    const char *chart = kind == &job_kind && streq(r->namespace_, HELM_NAMESPACE)
-                            ? object_annotation(r->object, HELM_CHART_KEY)
-                            : NULL;
+    const record_t *r = is ? is : was, *job = NULL;
+    if (kind == &job_kind && streq(r->namespace_, HELM_NAMESPACE)) job = r;
+    if (kind == &pod_kind && streq(r->namespace_, HELM_NAMESPACE))
+        job = restarted_job(arg, was, is);
+    const char *chart = job ? object_annotation(job->object, HELM_CHART_KEY) : NULL;
+    if (kind == &customresourcedefinition_kind && !is && has_suffix(r->name, "." HELM_GROUP))
+        on_kinds(arg);
     if (chart && strchr(chart, '/')) controller_touch(arg, chart);
     if (kind_is_custom(kind) && streq(kind->group, HELM_GROUP)) controller_touch_record(arg, r);
     if (kind == &configmap_kind && streq(r->name, NETWORK_SETTINGS_NAME)) on_kinds(arg);
@@ -187,6 +200,13 @@ static bool is_same_job(const Batch__Job *job, const helm_job_t *wanted, const c
             streq(or_empty(pod->containers[0]->image), image));
 }
 
+static bool has_restarted(controller_t *c, const record_t *job) {
+    const records_t pods = controller_by(c, PODS, index_by_controller_uid, job->uid);
+    for (size_t i = 0; i < pods.len; i++)
+        if (job_pod_restarts(RECORD_AS(Core__Pod, pods.at[i]))) return true;
+    return false;
+}
+
 // A Helm that runs is not interrupted: its release would stay pending.
 static void run_job(controller_t *c, const char *key, const Custom__Object *chart,
                     const helm_job_t *wanted, const char *image) {
@@ -200,6 +220,10 @@ static void run_job(controller_t *c, const char *key, const Custom__Object *char
             controller_event(c, kind, &chart->base, EVENT_WARNING, "HelmFailed",
                              "the release stays as it is; delete job " HELM_NAMESPACE
                              "/%s to try again",
+                             name);
+        if (!job_is_finished(job) && has_restarted(c, r))
+            controller_event(c, kind, &chart->base, EVENT_WARNING, "HelmFailed",
+                             "the Job tries again; see `kubectl -n " HELM_NAMESPACE " logs job/%s`",
                              name);
         if (!job_has_condition(job, "Complete")) return;
         if (chart->metadata->deletiontimestamp) return set_finalizer(c, chart->metadata, false);

@@ -67,3 +67,6 @@ check_text "nor delete one" 'only a user with' "$(as_tenant delete helmchart rem
 await 60 has_event remote HelmDone
 ctl delete crd helmcharts.helm.cattle.io --timeout="$(limit_s 30)s" > /dev/null
 check "deleting the definition uninstalls nothing" has_values remote '{}'
+check "and it comes back" until_true 30 ctl get helmcharts
+chart absent "repo: 'http://$NET.1:8080', chart: absent" | ctl apply -f - > /dev/null
+check "a Job that tries again gives an event" until_true 90 has_event absent 'HelmFailed.*tries again'
