@@ -23,6 +23,7 @@
 #include "runtime/crypto/pki.h"
 #include "runtime/format/ip.h"
 #include "runtime/retry/wait.h"
+#include <errno.h>
 #include <unistd.h>
 
 #define STORE_ID  IMPORT_FOLDER "/store-id"
@@ -101,6 +102,9 @@ static void print_report(const import_plan_t *plan, import_verdict_t least) {
 
 static err_t check_plan(const import_plan_t *plan, why_t *why) {
     const import_object_t *node = plan->all.own_node;
+    const char *tls = arena_printf(plan->all.arena, "%s/server/tls", or_empty(plan->k3s.data));
+    if (plan->k3s.data && access(tls, R_OK) && errno == EACCES)
+        return why_set(why, ERR_USAGE, "%s cannot be read; type the command with sudo", tls);
     if (plan->k3s.data && !import_node_is_master(node))
         return why_set(why, ERR_USAGE,
                        "%s is an agent. Type this on a server, and `troupe import --prepare` here",

@@ -210,7 +210,8 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     const char *topology = arena_printf(arena, "@cluster-%s", machine_role_text(self.role));
     if (!err) err = config_check_start(topology, &a->vars, 0, why);
     if (!err) err = fetch_ca(arena, master, a->ca_hash, &ca, why);
-    if (!err) err = former_k3s_check_join(&a->vars, a->ca_hash, why);
+    if (!err)
+        err = former_k3s_check_join(&a->vars, a->ca_hash, !machine_setup_is_done(&a->vars), why);
     if (!err) err = check_former_cluster(arena, a, ca, why);
     if (!err)
         err = key_files_open(arena_printf(arena, "%s/keys", a->vars.config), self.name,

@@ -441,6 +441,17 @@ static bool has_checked_owner(const import_object_t *o) {
     return import_name_is(kind, "Deployment ReplicaSet StatefulSet DaemonSet Job CronJob");
 }
 
+// The finalizers of k3s are removed, so nothing would complete the deletion.
+static void omit_deleted(const import_editor_t *e) {
+    if (!*import_text_at(e->o->tree, "metadata.deletionTimestamp") ||
+        import_first_at(e->o->tree, "metadata.finalizers"))
+        return;
+    e->o->is_left_out = true;
+    if (streq(e->o->kind, "HelmChart"))
+        NOTE(e, IMPORT_CHANGES,
+             "it is being deleted, and is left out; remove its release with `helm uninstall`");
+}
+
 void import_edit(import_objects_t *all, const import_edit_input_t *input) {
     static const struct {
         const char *kinds;
@@ -454,6 +465,7 @@ void import_edit(import_objects_t *all, const import_edit_input_t *input) {
                 {"RoleBinding ClusterRoleBinding", edit_binding},
                 {"Plan.upgrade.cattle.io", edit_upgrade_plan},
                 {"HelmChart.helm.cattle.io", edit_chart},
+                {"Service HelmChart.helm.cattle.io", omit_deleted},
                 {"MutatingWebhookConfiguration ValidatingWebhookConfiguration", check_webhooks},
                 {"APIService", check_api_service}};
     for (import_object_t *o = all->at; o < all->at + all->len; o++) {

@@ -69,7 +69,8 @@ err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) {
                    export);
 }
 
-err_t former_k3s_check_join(const topology_vars_t *vars, const char *ca_hash, why_t *why) {
+err_t former_k3s_check_join(const topology_vars_t *vars, const char *ca_hash, bool is_new,
+                            why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     char ca[TEXT_MAX_BYTES], hash[PKI_HASH_MAX];
     bool was_member = fs_read_start("/var/lib/rancher/k3s/agent/server-ca.crt", ca, sizeof ca) &&
@@ -78,5 +79,10 @@ err_t former_k3s_check_join(const topology_vars_t *vars, const char *ca_hash, wh
     if (!err && was_member) err = fs_make_dirs(vars->data, 0700, why);
     if (!err && was_member)
         err = fs_make_dirs(arena_printf(&arena, "%s/" IMPORT_FOLDER, vars->data), 0700, why);
-    return err ? err : former_k3s_check_start(vars, why);
+    if (!err) err = former_k3s_check_start(vars, why);
+    // k3s-killall.sh does not end the containers of Docker or of another runtime.
+    const char *activity = !err && was_member && is_new ? former_k3s_activity(&arena, true) : NULL;
+    if (!activity) return err;
+    return why_set(why, ERR_CONFLICT,
+                   "%s, and two pods must not use one volume. Reboot this machine first", activity);
 }

@@ -88,6 +88,9 @@ check_text "images do not fill a disk" 'not copied.*MiB of free space' "$(on a1 
 on a1 mount -o "remount,size=$((2 * $(du -sk "$WORK/images" | cut -f1)))k" /run/small
 check_text "room for only their archive is a loss" '^LOST +images: ' "$(on a1 troupe import --prepare --data /run/small/new 2>&1 < /dev/null)"
 check "which is not accepted without a question" on a1 test ! -e /run/small/new
+install -m 644 "$WORK/old.kubeconfig" "$WORK/s1/etc/rancher/open.kubeconfig"; chmod 700 "$SERVER"
+check_text "a dry run that cannot read k3s' files gives no verdict" 'with sudo' \
+    "$(on s1 setpriv --bounding-set=-dac_override,-dac_read_search --reuid=1 troupe import --dry-run --kubeconfig /etc/rancher/open.kubeconfig 2>&1)"
 check "it changes nothing" diff "$WORK/files" <(troupe_files)
 
 # ---- the move -----------------------------------------------------------------------------------------------------
@@ -118,6 +121,11 @@ import_again() { on s1 troupe import > "$WORK/import.out" 2>&1 || { cat "$WORK/i
 check "after an interruption it is typed again" import_again
 check_text "the agent does not join while its k3s is enabled" 'k3s is enabled at boot' "$(join_agent 2>&1)"
 k3s_disable a1
+cgroups=(/sys/fs/cgroup/*/"$LAB-a1")
+on a1 sh -c 'mkdir -p "$0"; echo $$ > "$0/cgroup.procs"; exec sleep 601' "${cgroups[-1]}/kubepods/docker" & JOBS+=($!)
+await 10 on a1 pgrep -fx 'sleep 601'
+check_text "nor beside a pod of another runtime" 'old pods still run.*Reboot' "$(join_agent 2>&1)"
+on a1 pkill -fx 'sleep 601'
 check "and then it does" join_agent
 check "the site shows the order" until_true 120 site_shows before
 check_text "and asks for its password" '401' "$(site)"

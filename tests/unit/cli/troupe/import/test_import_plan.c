@@ -104,6 +104,18 @@ Test(import_plan, a_claim_outlives_an_owner_that_is_left_out)
     ASSERT_NO_LEAKS();
 }
 
+Test(import_plan, a_service_whose_deletion_waits_only_for_k3s_is_left_out)
+{
+#define DELETED_SERVICE(finalizer)                                                                \
+    SERVER("")                                                                                    \
+    "{apiVersion: v1, kind: Service, metadata: {name: old, namespace: a, finalizers: [" finalizer \
+    "], deletionTimestamp: '2026-01-01T00:00:00Z'}, spec: {type: LoadBalancer, ports: [{port: "   \
+    "1}]}}"
+    EXPECT(DELETED_SERVICE("service.kubernetes.io/load-balancer-cleanup"), "!\"Service\"");
+    EXPECT(DELETED_SERVICE("example.com/own"), "\"Service\"");
+    ASSERT_NO_LEAKS();
+}
+
 Test(import_plan, an_unknown_kind_is_lost_and_its_name_steers_no_terminal)
 {
     EXPECT("{apiVersion: x.k8s.io/v1alpha1, kind: Odd, metadata: {name: \"a\\eb\"}}",
