@@ -416,13 +416,13 @@ static err_t connect_to_socket(client_t *c, const char *path, bool has_others, w
         return why_set(why, ERR_UNAVAILABLE, "%s",
                        client_why_no_socket(run_dir,
                                             "this machine is a worker, without an API server: type "
-                                            "the command on a master, or name one with --server"));
+                                            "the command on a master" CLIENT_SERVER_ADVICE
+                                            "one with --server"));
     if (access(path, R_OK | W_OK) != 0)
         return why_set(why, errno == ENOENT ? ERR_UNAVAILABLE : err_from_errno(errno),
                        errno == ENOENT
                            ? "no cluster on this machine: %s is not there; start one with `sudo "
-                             "troupe up`, or name "
-                             "another with --socket or --server"
+                             "troupe up`" CLIENT_SERVER_ADVICE "another with --socket or --server"
                            : "permission denied: %s. Use sudo, or join the group that owns it",
                        path);
     CLEANUP(free_charp) char *endpoint = str_printf("ipc://%s", path);

@@ -58,6 +58,8 @@ void client_close(client_stream_t **s);
 struct process *client_process(const client_t *c); // to run further actors on its links
 uint64_t client_trace_id(const client_t *c); // all calls of one client belong to one trace
 
+// Ends the error of client_new for a machine without the socket.
+#define CLIENT_SERVER_ADVICE ", or name "
 // While Troupe runs on a master, its run folder has a file of this name.
 #define CLIENT_MASTER_MARK "master"
 // Returns why a running Troupe has no socket in this folder: `of_worker`, unless it is a master.

@@ -4,6 +4,7 @@
 // troupectl. Troupe's own actors name none: what they write most, such as pods, their status and
 // leases, carries no managers, and costs neither memory nor time for them. The first apply of such
 // an object gives its fields to "before-first-apply", as Kubernetes does.
+// `troupe undelete` and `troupe restore` name none either, and their objects keep their managers.
 #include "actors/apiserver/decision/decide.h"
 
 static const char *manager_of(const request_t *r) {
@@ -39,7 +40,10 @@ void own_update(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
     field_writer_t writer = own_writer(d, k);
     static const Meta__ObjectMeta no_owner;
     if (*writer.manager) managed_update(d->arena, &writer, old, asked);
-    d->owners = *writer.manager ? object_meta_read(asked) : old ? object_meta_read(old) : &no_owner;
+    if (*writer.manager || (!old && identity_is_role(&d->r->who, "cli")))
+        d->owners = object_meta_read(asked);
+    else
+        d->owners = old ? object_meta_read(old) : &no_owner;
 }
 
 static void own_status_change(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,

@@ -17,6 +17,7 @@
 #include "runtime/base/why.h"
 
 #define VOLUME_RECORDS ".claims"
+#define VOLUME_PARTIAL ".partial" // ends the name of a copy that `troupe volume move` writes
 #define VOLUME_TRASH   ".trash"
 #define VOLUME_UNSOUND "%s/" VOLUME_RECORDS "/.%s.unsound" // takes the root and a name
 #define VOLUME_DISK    "%s/" VOLUME_RECORDS "/.%s.disk"    // the same

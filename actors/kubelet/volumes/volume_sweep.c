@@ -307,7 +307,13 @@ static void report_unclaimed(volume_sweep_t *s) {
         const char *claim = volume_record_claim(arena, record);
         if (record->state == VOLUME_STATE_AWAITED || record->state == VOLUME_STATE_RESTORED)
             REPEATED_ADD(arena, s->reply, awaited, claim);
-        const char *text = reply_text(s, arena_printf(arena, "%s (claim %s)", folder->name, claim));
+        const char *text = reply_text(
+            s, has_suffix(folder->name, VOLUME_PARTIAL)
+                   ? arena_printf(arena,
+                                  "%s (an unfinished copy of `troupe volume move`; delete it "
+                                  "if that has ended)",
+                                  folder->name)
+                   : arena_printf(arena, "%s (claim %s)", folder->name, claim));
         REPEATED_ADD(arena, s->reply, unclaimed, text);
     }
 }

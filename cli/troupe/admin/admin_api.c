@@ -30,6 +30,8 @@ err_t admin_connect(const topology_vars_t *vars, int64_t wait_ms, client_t **ret
     err_t err;
     do err = client_new(&options, ret, why);
     while (err && clock_monotonic_ms() < until_ms);
+    char *advice = err && why ? strstr(why->text, CLIENT_SERVER_ADVICE) : NULL;
+    if (advice) *advice = 0; // the commands of `troupe` lack these options
     if (!err) client_set_timeout(*ret, CALL_MS);
     return err;
 }

@@ -1,6 +1,5 @@
 #include "cli/troupe/backup/revival.h"
 #include "actors/apiserver/cache/deleted.h"
-#include "k8s/core_v1.pb-c.h"
 #include "k8s/rbac_v1.pb-c.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/fill.h"
@@ -36,6 +35,14 @@ static bool is_tied_to_node(const Core__PodSpec *spec) {
     return has_host_path;
 }
 
+static void drop_status_managers(Meta__ObjectMeta *meta) {
+    size_t len = meta->n_managedfields;
+    meta->n_managedfields = 0;
+    for (size_t i = 0; i < len; i++)
+        if (!streq(or_empty(meta->managedfields[i]->subresource), "status"))
+            meta->managedfields[meta->n_managedfields++] = meta->managedfields[i];
+}
+
 void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns) {
     Meta__ObjectMeta *meta = object_meta(arena, o->message);
     if (is_kind(o, "RoleBinding"))
@@ -51,6 +58,7 @@ void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns) {
     meta->creationtimestamp = meta->deletiontimestamp = NULL;
     meta->has_deletiongraceperiodseconds = false;
     meta->n_ownerreferences = meta->n_finalizers = 0;
+    drop_status_managers(meta);
 }
 
 bool revival_free_addresses(const backup_object_t *o) {
@@ -73,6 +81,10 @@ bool revival_make_copy(const backup_object_t *o) {
     }
     return !is_kind(o, "Secret") ||
            !has_prefix(object_meta_read(o->message)->name, "sh.helm.release.");
+}
+
+bool revival_is_retained(const Core__PersistentVolume *volume) {
+    return streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Retain");
 }
 
 void revival_unbind(arena_t *arena, ProtobufCMessage *claim, const char *node) {

@@ -2,6 +2,7 @@
 // Pure.
 #pragma once
 #include "cli/troupe/backup/backup_objects.h"
+#include "k8s/core_v1.pb-c.h"
 
 // Objects are created in this order.
 typedef enum {
@@ -22,5 +23,6 @@ bool revival_free_addresses(const backup_object_t *o);
 // Removes what would let a copy in another namespace act on the original. Returns false if the
 // object cannot be such a copy: it is a release of Helm.
 bool revival_make_copy(const backup_object_t *o);
+bool revival_is_retained(const Core__PersistentVolume *volume); // by its reclaim policy
 // Lets the claim get a new built-in volume on this node, or on any if it is NULL.
 void revival_unbind(arena_t *arena, ProtobufCMessage *claim, const char *node);

@@ -182,6 +182,8 @@ static void give_all_owners(const revival_batch_t *p) {
 // Backups leave out a volume that no pod has used, but this one has data.
 static err_t mark_used(const revival_batch_t *p, const revived_object_t *r, why_t *why) {
     const char *ns = meta_of(r)->namespace_, *name = meta_of(r)->name;
+    const char *policy =
+        r->is_retained ? ",\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}" : "";
     err_t err = admin_patch_in(
         p->client, p->arena, r->object.kind, ns, name,
         json_printf(p->arena, "{'metadata':{'annotations':{'" ANNOTATION_SELECTED_NODE "':'%s'}}}",
@@ -192,11 +194,13 @@ static err_t mark_used(const revival_batch_t *p, const revived_object_t *r, why_
         err = get(p, r, &claim, why);
         const char *volume = err ? NULL : ((Core__PersistentVolumeClaim *)claim)->spec->volumename;
         if (!is_empty(volume))
-            return admin_patch(p->client, p->arena, &persistentvolume_kind, volume,
-                               json_printf(p->arena,
-                                           "{'metadata':{'annotations':{'" ANNOTATION_FOLDER_USED
-                                           "':'yes'}}}"),
-                               why);
+            return admin_patch(
+                p->client, p->arena, &persistentvolume_kind, volume,
+                arena_printf(p->arena,
+                             "{\"metadata\":{\"annotations\":{\"" ANNOTATION_FOLDER_USED
+                             "\":\"yes\"}}%s}",
+                             policy),
+                why);
     }
     return err ? err
                : why_set(why, ERR_TIMEOUT, "claim %s gets no volume; see `troupectl events -n %s`",

@@ -16,6 +16,7 @@ typedef struct {
     // The caller sets these.
     const void *data; // of a claim: its data are brought to `node`; NULL: they are not
     const char *node;
+    bool is_retained; // the new volume of the data gets the policy Retain
     const char *note; // replaces the usual text of the plan; may be NULL
 } revived_object_t;
 

@@ -408,6 +408,7 @@ static err_t read_order(arena_t *arena, restore_flags_t *flags, const char *path
     if (flags->before && rfc3339_parse(flags->before, strlen(flags->before), &seconds, &nanos))
         return why_set(why, ERR_USAGE, "--before: want a time such as 2026-12-24T18:00:00Z");
     order->before_ms = seconds * 1000 + 999;
+    order->has_time = flags->before;
     order->identity = flags->identity;
     order->ops = &flags->ops;
     order->repeat = arena_printf(arena, "%s%s%s%s", flags->location ? " --location " : "",

@@ -7,6 +7,7 @@
 typedef struct {
     const store_ops_t *ops;
     int64_t before_ms;     // no later copy is used
+    bool has_time;         // the user has chosen `before_ms`
     const char *identity;  // for encrypted files; may be NULL
     const char *part;      // "NAMESPACE" or "NAMESPACE/CLAIM"
     const char *as, *node; // may be NULL

@@ -12,22 +12,31 @@
 #include "runtime/format/rfc3339.h"
 
 typedef struct {
+    backup_objects_t objects;
+    int64_t made_ms; // 0: the file is not read yet
+} part_file_t;
+
+typedef struct {
     const location_t *location;
     const location_order_t *order;
     arena_t *arena;
     client_t *client;
     const char *ns, *claim, *new_ns, *new_claim; // the claims are NULL for a whole namespace
-    backup_objects_t old;
-    int64_t made_ms;
+    const scheme_t *scheme;
+    restic_snapshots_t files; // the newest first
+    part_file_t *read;        // one for each of them
+    const part_file_t *old;   // the one whose objects come back
     admin_list_t nodes;
     revival_batch_t plan; // the `data` of a claim are its volume in the backup
 } part_restore_t;
 
 // ---- reading ------------------------------------------------------------------------------------
-static err_t read_file(part_restore_t *p, const scheme_t *scheme, const char *id, why_t *why) {
+static err_t read_file(const part_restore_t *p, size_t index, why_t *why) {
     CLEANUP(close_fdp) int fd = -1, plain = -1;
     snapshot_content_t content;
-    err_t err = location_files_get(p->location, id, &fd, why);
+    part_file_t *file = &p->read[index];
+    if (file->made_ms) return ERR_OK;
+    err_t err = location_files_get(p->location, p->files.at[index].id, &fd, why);
     const char *path = arena_printf(p->arena, "/proc/self/fd/%d", fd);
     if (!err && backup_is_encrypted(path)) {
         if (!p->order->identity)
@@ -37,24 +46,55 @@ static err_t read_file(part_restore_t *p, const scheme_t *scheme, const char *id
     }
     if (!err) err = snapshot_verify(p->arena, path, &content, why);
     if (err) return err;
-    p->made_ms = content.header.made_ms;
-    vec_done(&p->old.all);
-    return backup_objects_read(p->arena, path, &content.machine, scheme, p->ns, &p->old, why);
+    file->made_ms = content.header.made_ms;
+    return backup_objects_read(p->arena, path, &content.machine, p->scheme, p->ns, &file->objects,
+                               why);
 }
 
-static err_t find_backup(part_restore_t *p, const scheme_t *scheme, why_t *why) {
-    restic_snapshots_t files;
-    err_t err = location_files_list(p->location, p->order->before_ms, &files, why);
-    for (size_t i = 0; !err && i < files.len; i++) {
-        err = read_file(p, scheme, files.at[i].id, why);
-        const void *found =
-            p->claim ? backup_objects_find(&p->old, &persistentvolumeclaim_kind, p->claim)
-                     : backup_objects_find(&p->old, &namespace_kind, p->ns);
-        if (!err && found && !object_meta_read(found)->deletiontimestamp) return ERR_OK;
+// A namespace that is being deleted has lost objects. A claim in that state has all its data.
+static bool has_part(const part_restore_t *p, const backup_objects_t *objects) {
+    if (p->claim) return backup_objects_find(objects, &persistentvolumeclaim_kind, p->claim);
+    const void *found = backup_objects_find(objects, &namespace_kind, p->ns);
+    return found && !object_meta_read(found)->deletiontimestamp;
+}
+
+static err_t find_backup(part_restore_t *p, why_t *why) {
+    err_t err = location_files_list(p->location, p->order->before_ms, &p->files, why);
+    p->read = ARENA_ARRAY(p->arena, part_file_t, p->files.len + 1);
+    for (size_t i = 0; !err && i < p->files.len; i++) {
+        err = read_file(p, i, why);
+        p->old = &p->read[i];
+        if (!err && has_part(p, &p->old->objects)) return ERR_OK;
     }
     return err ? err
                : why_set(why, ERR_NOT_FOUND, "no backup in %s has %s", p->location->url,
                          p->order->part);
+}
+
+static const Core__PersistentVolume *volume_of(const part_file_t *file,
+                                               const Core__PersistentVolumeClaim *claim) {
+    return claim ? backup_objects_find(&file->objects, &persistentvolume_kind,
+                                       or_empty(claim->spec->volumename))
+                 : NULL;
+}
+
+// A claim that was created again has a new volume. Until that is copied, only the volume of an
+// older file has data.
+static err_t find_earlier_data(const part_restore_t *p, revived_object_t *r, why_t *why) {
+    const char *name = p->claim ? p->claim : r->former.name;
+    for (size_t i = (size_t)(p->old - p->read) + 1; i < p->files.len; i++) {
+        err_t err = read_file(p, i, why);
+        if (err) return why_wrap(why, err, "search older backups for claim %s", name);
+        const Core__PersistentVolume *volume =
+            volume_of(&p->read[i],
+                      backup_objects_find(&p->read[i].objects, &persistentvolumeclaim_kind, name));
+        if (!volume || !volume_local_folder(volume) || !volume_coverage_time_ms(volume)) continue;
+        printf("Claim %s had no copy at the last backup. It gets that of its earlier volume %s.\n",
+               name, volume->metadata->name);
+        r->data = volume;
+        break;
+    }
+    return ERR_OK;
 }
 
 // ---- the plan -----------------------------------------------------------------------------------
@@ -74,6 +114,22 @@ static err_t choose_node(const part_restore_t *p, revived_object_t *r, const cha
                    wanted ? wanted : "its node");
 }
 
+// The data wait in the form of their former class, which another class may not read.
+static err_t plan_unbound(const part_restore_t *p, revived_object_t *r,
+                          const Core__PersistentVolumeClaim *present, why_t *why) {
+    const char *class = or_empty(present->spec->storageclassname);
+    void *found;
+    err_t err = admin_get(p->client, p->arena, &storageclass_kind, "", class, &found, why);
+    if (err) return why_wrap(why, err, "the class of claim %s", present->metadata->name);
+    const char *needed = volume_is_sized(r->data) ? LOCAL_SIZED : LOCAL_PATH;
+    if (streq(or_empty(((const Storage__StorageClass *)found)->provisioner), needed))
+        return choose_node(p, r, present->metadata->name, why);
+    return why_set(why, ERR_CONFLICT,
+                   "claim %s has the class %s, and the data need the provisioner %s. Delete the "
+                   "claim first, or restore beside it with --as NAME",
+                   present->metadata->name, class, needed);
+}
+
 // The data of a claim that exists can be replaced only where they are.
 static err_t plan_replacement(const part_restore_t *p, revived_object_t *r,
                               const Core__PersistentVolumeClaim *present, why_t *why) {
@@ -87,7 +143,8 @@ static err_t plan_replacement(const part_restore_t *p, revived_object_t *r,
                 why, ERR_CONFLICT,
                 "pod %s uses the claim. Stop it first, or restore beside it with --as NAME",
                 object_meta_read(pods.at[i])->name);
-    if (err || is_empty(present->spec->volumename)) return err ? err : choose_node(p, r, name, why);
+    if (err) return err;
+    if (is_empty(present->spec->volumename)) return plan_unbound(p, r, present, why);
     err = admin_get(p->client, p->arena, &persistentvolume_kind, "", present->spec->volumename,
                     &volume, why);
     r->node = !err && volume_local_folder(volume) ? ready_name(location_node_of(volume, &p->nodes))
@@ -116,19 +173,28 @@ static err_t plan_foreign_volume(const part_restore_t *p, revived_object_t *r, w
     return ERR_OK;
 }
 
+static err_t find_data(const part_restore_t *p, revived_object_t *r,
+                       const Core__PersistentVolume *volume, why_t *why) {
+    const Core__PersistentVolumeClaim *claim = (Core__PersistentVolumeClaim *)r->object.message;
+    bool is_built_in = volume && volume_local_folder(volume);
+    if (r->present && !p->claim) return ERR_OK;
+    if (is_built_in && volume_coverage_wants(volume, claim)) r->data = volume;
+    bool lacks_copy = r->data ? !volume_coverage_time_ms(volume) : p->claim != NULL;
+    err_t err = lacks_copy ? find_earlier_data(p, r, why) : ERR_OK;
+    r->is_retained = r->data && revival_is_retained(r->data);
+    if (err || r->data || !p->claim) return err;
+    return why_set(why, ERR_NOT_FOUND, "the backup has no data of %s", p->order->part);
+}
+
 static err_t plan_claim(const part_restore_t *p, revived_object_t *r, why_t *why) {
     Core__PersistentVolumeClaim *claim = (Core__PersistentVolumeClaim *)r->object.message;
-    const Core__PersistentVolume *volume =
-        backup_objects_find(&p->old, &persistentvolume_kind, or_empty(claim->spec->volumename));
-    bool is_built_in = volume && volume_local_folder(volume);
-    if (is_built_in && volume_coverage_wants(volume, claim) && (!r->present || p->claim))
-        r->data = volume;
-    if (p->claim && !r->data)
-        return why_set(why, ERR_NOT_FOUND, "the backup has no data of %s", p->order->part);
-    err_t err = !r->data     ? ERR_OK
-                : r->present ? plan_replacement(p, r, r->present, why)
-                             : choose_node(p, r, claim->metadata->name, why);
-    if (!err && volume && !is_built_in && !r->present) return plan_foreign_volume(p, r, why);
+    const Core__PersistentVolume *volume = volume_of(p->old, claim);
+    err_t err = find_data(p, r, volume, why);
+    if (!err && r->data)
+        err = r->present ? plan_replacement(p, r, r->present, why)
+                         : choose_node(p, r, claim->metadata->name, why);
+    if (!err && !r->data && !r->present && volume && !volume_local_folder(volume))
+        return plan_foreign_volume(p, r, why);
     revival_unbind(p->arena, &claim->base, r->node);
     if (!r->data && !r->present) r->note = "is created EMPTY: the backup has no data of it";
     return err;
@@ -154,15 +220,15 @@ static err_t plan_object(part_restore_t *p, const backup_object_t *o, why_t *why
 static err_t confirm(const part_restore_t *p, why_t *why) {
     char time[TIME_TEXT_MAX];
     revival_batch_print(&p->plan);
-    if (p->old.unreadable.len && !p->claim)
+    if (p->old->objects.unreadable.len && !p->claim)
         printf("These are left out. Install their CustomResourceDefinitions first:\n%s",
-               p->old.unreadable.at);
+               p->old->objects.unreadable.at);
     return store_confirm(
         p->order->ops,
         arena_printf(
             p->arena,
             "The objects are of %s. The data of a claim are older if its copy failed then.",
-            rfc3339_of_ms(p->made_ms, time)),
+            rfc3339_of_ms(p->old->made_ms, time)),
         why);
 }
 
@@ -190,12 +256,12 @@ static err_t fetch(void *arg, const revived_object_t *r, const char *namespace_u
     return ERR_OK;
 }
 
-static err_t restore(part_restore_t *p, const scheme_t *scheme, why_t *why) {
+static err_t restore(part_restore_t *p, why_t *why) {
     p->plan = (revival_batch_t){.arena = p->arena, .client = p->client};
-    err_t err = find_backup(p, scheme, why);
+    err_t err = find_backup(p, why);
     if (!err) err = admin_list(p->client, p->arena, &node_kind, NULL, "", &p->nodes, why);
-    for (size_t i = 0; !err && i < p->old.all.len; i++)
-        err = plan_object(p, &p->old.all.at[i], why);
+    for (size_t i = 0; !err && i < p->old->objects.all.len; i++)
+        err = plan_object(p, &p->old->objects.all.at[i], why);
     if (!err) err = confirm(p, why);
     return err ? err : revival_batch_run(&p->plan, fetch, p, why);
 }
@@ -218,14 +284,13 @@ static err_t read_names(part_restore_t *p, why_t *why) {
 
 err_t location_restore_part(const location_t *l, const location_order_t *order, why_t *why) {
     part_restore_t p = {.location = l, .order = order, .arena = l->arena};
-    const scheme_t *scheme = NULL;
     err_t err = read_names(&p, why);
     if (!err) err = admin_connect(l->vars, 0, &p.client, why);
-    if (!err) err = client_scheme(p.client, l->arena, &scheme, why);
-    if (!err) err = restore(&p, scheme, why);
+    if (!err) err = client_scheme(p.client, l->arena, &p.scheme, why);
+    if (!err) err = restore(&p, why);
     revival_batch_done(&p.plan);
-    vec_done(&p.old.all);
-    scheme_unref(&scheme);
+    for (size_t i = 0; i < p.files.len; i++) vec_done(&p.read[i].objects.all);
+    scheme_unref(&p.scheme);
     client_destroy(&p.client);
     return err;
 }

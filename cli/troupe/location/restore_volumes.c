@@ -3,11 +3,44 @@
 #include "cli/troupe/backup/volume_coverage.h"
 #include "cli/troupe/location/location_restore.h"
 #include "cli/troupe/restic/volume_steps.h"
+#include "cli/troupe/volume/volume_action.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/map.h"
+#include "runtime/format/rfc3339.h"
 #include "runtime/retry/wait.h"
 
 enum { POLL_MS = 1000, CONNECT_MS = 60 * 1000 };
+
+// Returns the answer to VOLUME_LIST, or "" if the node gives none. `known` has those by node.
+static const char *folders_on(const location_t *l, map_t *known, const Core__Node *node) {
+    const char *name = node->metadata->name, *answer = map_get(known, name);
+    if (answer || !node_is_ready(node->status)) return or_empty(answer);
+    node_t *request = node_new(l->arena, NODE_MAP);
+    why_t why;
+    node_put(l->arena, request, "action", node_str(l->arena, VOLUME_LIST));
+    if (location_call(l, name, VOLUME_ACTION_STEP, request, &answer, &why)) answer = "";
+    map_put(known, name, (void *)answer);
+    return answer;
+}
+
+// A volume that has moved after the backup has newer data on another node than in its copy.
+static err_t check_not_moved(const location_t *l, const covered_volume_t *v, const Core__Node *own,
+                             const admin_list_t *nodes, map_t *known, why_t *why) {
+    const char *folder = arena_printf(l->arena, "/%s/", volume_local_folder(v->volume));
+    char now[TIME_TEXT_MAX];
+    if (strstr(folders_on(l, known, own), folder)) return ERR_OK;
+    for (size_t i = 0; i < nodes->len; i++) {
+        const Core__Node *node = (const Core__Node *)nodes->at[i];
+        if (!strstr(folders_on(l, known, node), folder)) continue;
+        return why_set(why, ERR_CONFLICT,
+                       "%1$s has its folder, which may be newer than its copy. To use it, type "
+                       "`sudo troupe volume move %2$s %1$s`. To fetch the copy, add --before %3$s",
+                       node->metadata->name, v->claim, rfc3339_of_ms(clock_wall_ms(), now));
+    }
+    return ERR_OK;
+}
 
 // ERR_UNAVAILABLE: its node cannot be reached yet.
 static err_t fetch(const location_t *l, const location_order_t *order, const covered_volume_t *v,
@@ -33,13 +66,18 @@ static err_t fetch(const location_t *l, const location_order_t *order, const cov
 // Leaves the volumes in `left` whose node must be waited for. `ret_cause` is that of the first.
 static size_t fetch_all(const location_t *l, const location_order_t *order,
                         const admin_list_t *nodes, covered_volumes_t *left, why_t *ret_cause) {
+    CLEANUP(map_done) map_t folders = {0};
     size_t failed = 0, len = left->len;
     left->len = 0;
     for (const covered_volume_t *v = left->at; v < left->at + len; v++) {
         const Core__Node *node = location_node_of(v->volume, nodes);
         why_t why;
         if (!volume_local_folder(v->volume)) continue;
-        err_t err = fetch(l, order, v, node, &why);
+        bool may_fetch = node && node_is_ready(node->status);
+        err_t err = may_fetch && !order->has_time
+                        ? check_not_moved(l, v, node, nodes, &folders, &why)
+                        : ERR_OK;
+        if (!err) err = fetch(l, order, v, node, &why);
         if (err == ERR_UNAVAILABLE && !left->len) *ret_cause = why;
         if (err == ERR_UNAVAILABLE) left->at[left->len++] = *v;
         if (!err || err == ERR_UNAVAILABLE) continue;

@@ -9,7 +9,7 @@
 #include <sys/random.h>
 
 enum {
-    CHECKS_MAX = 3,
+    CHECKS_MAX = 4,
     SILENCE_MS = 5 * 60 * 1000, // and the time to read the volume
     SLOW_DISK_BYTES_PER_MS = 10000,
     DECIMAL = 10,
@@ -158,7 +158,9 @@ static err_t complete_copy(const volume_mover_t *m, const moved_volume_t *v, why
     const char *answer = "";
     err_t err = copy(m, v, VOLUME_PASS_LAST, &answer, why);
     for (int i = 0; !err && i < CHECKS_MAX; i++) {
-        err = copy(m, v, VOLUME_PASS_CHECK, &answer, why);
+        // rsync never separates two names that were one file in an earlier pass.
+        if (i == CHECKS_MAX / 2) err = copy(m, v, VOLUME_PASS_LINKS, &answer, why);
+        if (!err) err = copy(m, v, VOLUME_PASS_CHECK, &answer, why);
         if (!err && streq(answer, VOLUME_IS_EQUAL)) return ERR_OK;
     }
     return err ? err

@@ -105,3 +105,11 @@ static int dig_file(const FTSENT *file, int64_t unused) {
 }
 
 void volume_stage_dig_holes(void) { (void)!walk_files(dig_file, 0, NULL); }
+
+static int delete_linked(const FTSENT *file, int64_t unused) {
+    struct stat now; // the walk has read the links of a whole folder in advance
+    if (lstat(file->fts_accpath, &now)) return errno;
+    return now.st_nlink > 1 && unlink(file->fts_accpath) ? errno : 0;
+}
+
+err_t volume_stage_delete_linked(why_t *why) { return walk_files(delete_linked, 0, why); }

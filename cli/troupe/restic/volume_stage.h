@@ -24,3 +24,5 @@ err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes
 err_t volume_stage_mark_changed(int64_t since_wall_ms, why_t *why) MUST_USE;
 // Turns long runs of zeros into holes, which restic 0.14 does not restore.
 void volume_stage_dig_holes(void);
+// Deletes names until each file has only one.
+err_t volume_stage_delete_linked(why_t *why) MUST_USE;

@@ -57,11 +57,14 @@ static err_t call(const undelete_claims_t *c, const char *node, const char *acti
 }
 
 // ---- the plan -----------------------------------------------------------------------------------
+// A static volume with another policy fails, since no program deletes it. Without the claim's UID,
+// an earlier run has reserved the volume.
 static bool keeps_data(const Core__PersistentVolume *volume) {
-    return streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Retain");
+    bool has_failed = volume->status && streq(or_empty(volume->status->phase), "Failed");
+    return revival_is_retained(volume) ||
+           (!volume_local_folder(volume) && (has_failed || is_empty(volume->spec->claimref->uid)));
 }
 
-// The UID is missing if an earlier run has reserved the volume.
 static bool is_for(const Core__PersistentVolume *volume, const Meta__ObjectMeta *claim) {
     const Core__ObjectReference *ref = volume ? volume->spec->claimref : NULL;
     return ref && streq(or_empty(ref->namespace_), claim->namespace_) &&
@@ -73,7 +76,7 @@ static err_t refuse_early(const Meta__ObjectMeta *claim, const char *volume, why
     return why_set(
         why, ERR_CONFLICT,
         "the volume of claim %s is still being deleted; try again when `troupectl get pv "
-        "%s` shows that it is gone",
+        "%s` shows that it is gone or Failed",
         claim->name, volume);
 }
 
@@ -159,6 +162,7 @@ err_t undelete_claim_plan(const undelete_claims_t *c, revived_object_t *r, bool 
         return plan_deleted_volume(c, r, deleted, why);
     if (!volume) err = find_data(c, &r->former, deleted, &r->node, why);
     r->data = r->node;
+    r->is_retained = deleted && revival_is_retained(deleted);
     revival_unbind(arena, r->object.message, r->node);
     if (!r->data && !r->present)
         r->note = volume ? arena_printf(arena, "is created EMPTY: another claim has %s", name)

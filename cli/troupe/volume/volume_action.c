@@ -36,6 +36,12 @@ static err_t put_in_trash(volume_action_t *a, volume_folder_t *folder, why_t *wh
     return volume_trash_put(&a->all, folder, 0, why);
 }
 
+static err_t act_list(volume_action_t *a, why_t *why) {
+    for (const volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++)
+        if (!f->is_in_trash) text_addf(a->step->answer, "/%s/", f->name);
+    return ERR_OK;
+}
+
 // ---- deleted claims -----------------------------------------------------------------------------
 // After an interruption the data already wait for the claim.
 static volume_folder_t *find_deleted(const volume_action_t *a) {
@@ -209,7 +215,8 @@ err_t volume_action_run(const volume_step_t *step, why_t *why) {
         const char *name;
         err_t (*run)(volume_action_t *a, why_t *why);
         bool has_folder, locks;
-    } actions[] = {{VOLUME_FIND, act_find, .locks = true},
+    } actions[] = {{VOLUME_LIST, act_list, .locks = true},
+                   {VOLUME_FIND, act_find, .locks = true},
                    {VOLUME_UNDELETE, act_undelete, .locks = true},
                    {VOLUME_ERASE, act_erase, .locks = true},
                    {VOLUME_MEASURE, act_measure, .has_folder = true},

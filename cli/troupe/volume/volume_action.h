@@ -1,11 +1,13 @@
-// volume_action - what a node does with a volume's folder for `troupe undelete` and `troupe volume
-// move`. Each action can be repeated.
+// volume_action - what a node does with a volume's folder for `troupe undelete`, `troupe restore`
+// and `troupe volume move`. Each action can be repeated.
 //
 // A request is as in volume_steps.h, with an `action`.
 #pragma once
 #include "cli/troupe/restic/volume_steps.h"
 
 #define VOLUME_ACTION_STEP "volume-action"
+
+#define VOLUME_LIST        "list" // answers the names of its folders, each between two slashes
 
 // These have `namespace`, `claim` and `claimUid` of a deleted claim.
 #define VOLUME_FIND        "find"     // answers VOLUME_PRESENT if this node has its data
@@ -22,7 +24,5 @@
 #define VOLUME_RECEIVE     "receive" // into the folder NAME.partial
 #define VOLUME_PLACE       "place"   // gives that folder its name
 #define VOLUME_DROP        "drop"    // deletes it
-
-#define VOLUME_PARTIAL     ".partial"
 
 err_t volume_action_run(const volume_step_t *step, why_t *why) MUST_USE;

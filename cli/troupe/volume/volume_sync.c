@@ -186,7 +186,9 @@ err_t volume_sync_receive(const volume_step_t *step, const char *folder, why_t *
     err_t err = fs_make_dirs(folder, 0755, why);
     if (!err) err = show_volume(step, folder, bytes, why);
     if (err) return err;
-    err = run_receiver(step, why);
+    if (streq(or_empty(node_get_str(step->request, "pass")), VOLUME_PASS_LINKS))
+        err = volume_stage_delete_linked(why);
+    if (!err) err = run_receiver(step, why);
     (void)!volume_stage_show(NULL, NULL);
     if (bytes && umount(image_mount) && !err)
         err = why_errno(why, errno, "unmount %s", image_mount);

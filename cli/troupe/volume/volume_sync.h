@@ -8,9 +8,11 @@
 #pragma once
 #include "cli/troupe/restic/volume_steps.h"
 
-// The `pass` of a request. The last two need the fence of their `run`, and a volume without users.
+// The `pass` of a request. All but the first need the fence of their `run`, and a volume without
+// users.
 #define VOLUME_PASS_LIVE  "live"  // while pods write
 #define VOLUME_PASS_LAST  "last"  // the files whose size or time differs
+#define VOLUME_PASS_LINKS "links" // the same, after the receiver has undone its hard links
 #define VOLUME_PASS_CHECK "check" // compares all files by checksums, and sends what differs
 #define VOLUME_IS_EQUAL   "equal" // the answer of a check that has found no difference
 

@@ -41,6 +41,11 @@ check "a Secret comes back" t m1 undelete secret login -n shop --yes
 check "and its pod starts" until_true 60 ledger_is_whole
 ctl create configmap twice --from-literal=a=1 > /dev/null; ctl delete configmap twice > /dev/null; ctl create configmap twice > /dev/null
 check_text "an object that exists stays" 'exists, and stays' "$(undelete configmap/twice --yes)"
+apply_as_helm() { ctl apply --server-side --field-manager=helm -f - <<< "{apiVersion: v1, kind: ConfigMap, metadata: {name: applied}, data: $1}"; }
+apply_as_helm '{a: one, b: one}' > /dev/null; ctl delete configmap applied > /dev/null; undelete configmap/applied --yes > /dev/null
+check "an object keeps the managers of its fields" apply_as_helm '{a: two}'
+check_text "so a field that the manifest lacks is removed" '^."a":"two".$' "$(ctl get configmap applied -o 'jsonpath={.data}')"
+check_text "a worker names no option that the command lacks" 'command on a master$' "$(t w1 undelete)"
 check "an owner comes back" t m1 undelete till/one -n shop --yes
 check_text "and owns its Secret again" "^$(field till/one .metadata.uid)$" "$(field secret/pin '.metadata.ownerReferences[0].uid')"
 ctl delete crd tills.example.com > /dev/null; await 30 prints_no_line pin ctl get secrets -n shop
@@ -83,6 +88,12 @@ ctl delete -n shop pvc/share > /dev/null; await 30 prints_no_line Bound ctl get 
 ctl patch pv share -p '{"spec": {"claimRef": null}}' > /dev/null
 check_text "a volume that was made available is bound again, too" 'with its retained volume share' "$(undelete pvc/share -n shop --yes)"
 await 30 ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound
+
+ctl patch pv share -p '{"spec": {"persistentVolumeReclaimPolicy": "Delete"}}' > /dev/null
+ctl delete -n shop pvc/share > /dev/null; await 30 ctl wait pv/share --for=jsonpath='{.status.phase}'=Failed
+check_text "and one that no program deletes" 'with its retained volume share' "$(undelete pvc/share -n shop --yes)"
+await 30 ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound
+ctl patch pv share -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}' > /dev/null
 
 await 30 ledger_write; delete_namespace; ctl delete pv share > /dev/null
 kills=0 ms=20
@@ -158,3 +169,7 @@ check "and bring back, also as a follower" t m2 undelete configmap/small --yes
 echo 'undeletePeriod: 3s' >> "$WORK/m1/config/config.yaml"
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; await 60 t m1 up -d
 check "copies expire" until_true 30 prints_no_line ago t m1 undelete
+ctl create configmap last > /dev/null
+sed -i 's/^undeletePeriod: .*/undeletePeriod: 0s/' "$WORK/m1/config/config.yaml"
+troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; await 60 t m1 up -d; await 60 ctl delete configmap last
+check "a period of 0s keeps nothing" prints_no_line configmap/last t m1 undelete

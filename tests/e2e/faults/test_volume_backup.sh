@@ -146,6 +146,8 @@ check_text "replacing data is asked for" 'REPLACED.*nothing was changed' "$(t m1
 check "a claim gets the newest copy" until_true 30 t m1 restore --only shop/a --as copy/a --yes
 check "which has what the first command wrote" grep -x second "$WORK/w2/data/volumes/$(NS=copy volume_of a)/word"
 ctl delete namespace copy --wait=false > /dev/null
+claim lazy local-path | ctl apply -n shop -f - > /dev/null
+check_text "sized data do not go to a claim of another class" 'lazy has the class local-path' "$(t m1 restore --only shop/b --as lazy --yes)"
 
 # ---- all machines are lost --------------------------------------------------------------------------------------------
 for h in m1 w1 w2; do end_host $h; done
@@ -166,3 +168,12 @@ check_text "a second fetch overwrites nothing" 'shop/a: w1 has its folder' "$(t 
 check_text "a restored cluster sends no scheduled backup to the location" 'not in backupLocation.*trial' "$(t new backup --scheduled)"
 echo "RESTIC_PASSWORD=$RESTIC_PASSWORD" > "$WORK/new/config/backup.env"
 check_text "until one is typed" 'shop/a: copied' "$(t new backup)"
+
+# ---- a claim that is being deleted; one that was created again ----------------------------------------------------------
+ctl patch pv "$(volume_of b)" -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}' > /dev/null
+ctl delete -n shop pvc/b --wait=false > /dev/null; t new backup > /dev/null
+check "the copy of a claim that only its pod keeps is found" t new restore --only shop/b --as kept --yes
+check_text "and keeps the policy Retain" Retain "$(ctl get pv "$(volume_of kept)" -o 'jsonpath={.spec.persistentVolumeReclaimPolicy}')"
+ctl scale -n shop deployment/ledger --replicas=0 > /dev/null; await 60 prints_no_line '^b ' ctl get pvc -n shop
+claim b local-sized | ctl apply -n shop -f - > /dev/null; t new backup > /dev/null
+check_text "a claim without a copy gets that of its earlier volume" 'b had no copy.*shop/b: restored on w1' "$(t new restore --only shop/b --yes | tr '\n' ' ')"

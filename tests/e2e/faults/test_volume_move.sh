@@ -51,19 +51,22 @@ JOBS+=("$mover")
 await 60 test -e "$WORK/hangs"
 check "a new pod waits during the last copy" until_true 30 sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock events -n shop | grep 'moves to another node'"
 check_text "status names the move" 'troupe volume move shop/a w2' "$(t m1 status)"
+check "and takes its unfinished copy for no lost volume" prints_no_line 'partial .claim' t m1 status
 on m1 kill "$(< "$WORK/pid")"; wait "$mover"
 check_text "a signal gives the move up" 'shop/a: stays on w1' "$(< "$WORK/move.out")"
 check "and the pod goes on again" until_true 60 runs_on w1
 check "nothing is left of both" until_true 30 is_tidy
 
 # ---- a move -------------------------------------------------------------------------------------------------------
-# As after a write through mmap, the file changes but keeps its size and time.
-echo "rm $WORK/before-check; cp -p data/word $WORK/word; tr 0-9 x < $WORK/word > data/word; touch -r $WORK/word data/word" > "$WORK/before-check"
+# As after a write through mmap, one file changes but keeps its size and time. Two names of another one become two files.
+in_pod 'echo old > /a/state; ln /a/state /a/state.bak'
+echo "rm $WORK/before-check data/state; echo new > data/state; cp -p data/word $WORK/word; tr 0-9 x < $WORK/word > data/word; touch -r $WORK/word data/word" > "$WORK/before-check"
 check_text "both claims of the pod move" 'shop/a: is on w2, verified shop/b: is on w2, verified' "$(t m1 volume move shop/a w2 --yes | tr '\n' ' ')"
 check "the pod follows, with every confirmed row" until_true 60 runs_on w2
 check "owners, modes, links and holes are the same" diff "$WORK/facts" <(facts)
 check_text "and extended attributes" blue "$(python3 -c 'import os, sys; print(os.getxattr(sys.argv[1], "user.colour"))' "$WORK/w2/data/volumes/$VOLUME/word")"
 check "the comparison has found the hidden change" in_pod 'grep -x "x*" /a/word'
+check_text "and the link that has ended" '^new old$' "$(in_pod 'cat /a/state /a/state.bak' | xargs)"
 check_text "the old copy is in the trash" "trash/$VOLUME +shop/a" "$(t w1 volume list)"
 
 # ---- kills --------------------------------------------------------------------------------------------------------
@@ -87,6 +90,9 @@ t m1 backup "$WORK/before.backup" > /dev/null
 check "the claims move once more" t m1 volume move shop/a w2 --yes
 await 60 runs_on w2; await 30 ledger_write; kill "$writer"
 check "the cluster goes back to before that move" t m1 restore "$WORK/before.backup" --yes
+mkdir "$WORK/nas"
+fetch() { RESTIC_PASSWORD=x t m1 restore --volumes --location "$WORK/nas" | grep "$1"; }
+check "no older copy is fetched for them" until_true 60 fetch 'shop/a: FAILED: w2 has its folder.*volume move shop/a w2'
 check_text "the claims then take their newest data" 'takes the one that w2 has.*shop/a: is on w2' \
     "$(until_true 60 t m1 volume move shop/a w2 --dry-run > /dev/null; t m1 volume move shop/a w2 --yes | tr '\n' ' ')"
 check "with every confirmed row" until_true 90 runs_on w2
