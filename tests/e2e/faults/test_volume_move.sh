@@ -91,7 +91,7 @@ check "the claims move once more" t m1 volume move shop/a w2 --yes
 await 60 runs_on w2; await 30 ledger_write; kill "$writer"
 check "the cluster goes back to before that move" t m1 restore "$WORK/before.backup" --yes
 mkdir "$WORK/nas"
-fetch() { RESTIC_PASSWORD=x t m1 restore --volumes --location "$WORK/nas" | grep "$1"; }
+fetch() { grep "$1" <(RESTIC_PASSWORD=x t m1 restore --volumes --location "$WORK/nas"); }
 check "no older copy is fetched for them" until_true 60 fetch 'shop/a: FAILED: w2 has its folder.*volume move shop/a w2'
 check_text "the claims then take their newest data" 'takes the one that w2 has.*shop/a: is on w2' \
     "$(until_true 60 t m1 volume move shop/a w2 --dry-run > /dev/null; t m1 volume move shop/a w2 --yes | tr '\n' ' ')"
