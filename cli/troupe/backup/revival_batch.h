@@ -14,7 +14,7 @@ typedef struct {
     const void *present;     // the object that has its name now; NULL: none
     bool awaits_webhook;     // whose server is a workload of the plan
     // The caller sets these.
-    const void *data; // of a claim: its data are brought to `node`; NULL: they are not
+    const void *data; // the claim's data, which go to `node`; NULL: it gets none
     const char *node;
     bool is_retained; // the new volume of the data gets the policy Retain
     const char *note; // replaces the usual text of the plan; may be NULL

@@ -26,7 +26,8 @@ err_t volume_coverage_list(client_t *client, arena_t *arena, covered_volumes_t *
 // Returns false if the volume has no data yet, or is not wanted in backups. `claim` may be NULL.
 bool volume_coverage_wants(const Core__PersistentVolume *volume,
                            const Core__PersistentVolumeClaim *claim);
-int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume); // of its last copy; 0: none
+// Returns the time of the volume's last copy, or 0.
+int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume);
 // Returns a line for `troupe status`, or NULL without volumes. Adds a line to `failures` for each
 // of the first failed copies, and for each unfinished move. Pure.
 const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms, text_t *failures);

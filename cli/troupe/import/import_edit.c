@@ -232,7 +232,7 @@ static void edit_node(const import_editor_t *e) {
     remove_named(e, "spec.taints", "node.cloudprovider.kubernetes.io/*");
 }
 
-// Of two Services that want one port, the one with this condition gets it.
+// If two Services want one port, the one with this condition gets it.
 static void mark_as_served(const import_editor_t *e) {
     arena_t *arena = e->all->arena;
     node_t *condition = node_new(arena, NODE_MAP), *list = node_new(arena, NODE_LIST);

@@ -46,7 +46,7 @@ import_object_t *import_objects_find(const import_objects_t *all, const char *ki
 
 // A path is like "spec.claimRef.name". These return NULL or "" if a part is missing.
 node_t *import_node_at(const node_t *tree, const char *path);
-node_t *import_first_at(const node_t *tree, const char *path); // of a list or a map
+node_t *import_first_at(const node_t *tree, const char *path); // in a list or a map
 const char *import_text_at(const node_t *tree, const char *path);
 const char *import_annotation(const import_object_t *o, const char *key);
 const char *import_label(const import_object_t *o, const char *key);

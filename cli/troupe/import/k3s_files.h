@@ -11,7 +11,7 @@
 typedef struct {
     arena_t *arena;
     const topology_vars_t *vars;
-    const char *data, *registries; // of k3s
+    const char *data, *registries; // k3s' folder and its registries.yaml
 } k3s_files_t;
 
 // Notes what will be different, and which files are missing.

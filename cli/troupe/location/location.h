@@ -15,7 +15,7 @@ typedef struct {
     arena_t *arena;
     const topology_vars_t *vars;
     const char *url, *password;
-    node_t *variables; // of the file, without the password
+    node_t *variables; // from the file, without the password
     bool shows_progress;
 } location_t;
 

@@ -8,7 +8,7 @@ typedef struct {
     const char *nodes[2];    // the sender and the receiver
     const char *requests[2]; // JSON, with `separator`
     const char *separator;   // no file may have it
-    const char *subject;     // of lines of progress
+    const char *subject;     // begins each line of progress
     int64_t silence_ms;      // it fails if no byte passes for so long
     const atomic_bool *is_interrupted;
 } move_pass_t;

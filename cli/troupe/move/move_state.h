@@ -6,7 +6,7 @@
 
 typedef struct {
     move_item_t item;
-    const char *from, *to; // of the move that this run ends or makes
+    const char *from, *to; // the nodes of the move that this run ends or makes
     int64_t run;           // 0: this run has not marked the volume
     int64_t bytes;
     bool moves, is_copied; // not copied: the new node has its folder already

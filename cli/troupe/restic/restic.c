@@ -28,7 +28,7 @@ enum {
 
 typedef VEC(const char *) restic_strings_t;
 
-// Of two equal names the first one stays.
+// If two names are equal, the first one stays.
 static void drop_repeated(arena_t *arena, restic_strings_t *all) {
     CLEANUP(map_done) map_t names = {0};
     size_t len = all->len;

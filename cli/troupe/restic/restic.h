@@ -13,7 +13,7 @@ typedef struct {
     const char *repository, *password;
     const node_t *variables; // a map with the credentials of the location; may be NULL
     const char *data_dir;
-    const char *subject;     // of lines of progress; NULL: none are printed
+    const char *subject;     // begins each line of progress; NULL: none are printed
     int64_t deadline_ms;     // monotonic; 0: none. With one, restic has the normal priority
     int input_fd, output_fd; // 0: none, and the output is returned
 } restic_t;

@@ -25,7 +25,7 @@
 typedef struct {
     restic_t restic;
     const char *name, *files, *clone;
-    const char *id; // of the snapshot
+    const char *id; // the snapshot's
     restic_snapshots_t others;
 } copied_volume_t;
 

@@ -9,7 +9,7 @@
 
 #define VOLUME_COPY_STEP      "copy-volumes"
 #define VOLUME_FETCH_STEP     "fetch-volume"
-#define VOLUME_HOST           "troupe"      // of a volume's snapshots, whatever its node
+#define VOLUME_HOST           "troupe"      // in a volume's snapshots, whatever its node
 #define VOLUME_ON_OWN_MACHINE "own machine" // the answer of a copy whose location is a local disk
 #define VOLUME_PRESENT        "present"     // the answer of a fetch that was not needed
 

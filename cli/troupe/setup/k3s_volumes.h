@@ -3,7 +3,7 @@
 #pragma once
 #include "cli/troupe/topology/topology.h"
 
-#define IMPORT_FINISH_STEP "finish-import" // of upgrade_step.c
+#define IMPORT_FINISH_STEP "finish-import" // see upgrade_step.c
 
 // Each line of `volumes` is "NAME PATH". It may be repeated.
 err_t k3s_volumes_move(arena_t *arena, const topology_vars_t *vars, char *volumes,

@@ -41,7 +41,7 @@ typedef struct {
     revival_batch_t plan;
     undelete_claims_t claims;
     VEC(const deleted_copy_t *) used; // the copies that the plan brings back
-    text_t lines;                     // of the plan
+    text_t lines;                     // they describe the plan
     size_t left_out;                  // copies whose kind is not known
 } undelete_job_t;
 

@@ -18,7 +18,7 @@ enum { MEASURE_SLICE_US = 5 * 1000 * 1000, FREE_PERCENT = 10 };
 typedef struct {
     const volume_step_t *step;
     arena_t *arena;
-    const char *root, *name; // of all volumes; of this one's folder
+    const char *root, *name; // the folder of all volumes; this volume's folder in it
     volume_folders_t all;    // for actions that take the lock
 } volume_action_t;
 
@@ -191,7 +191,7 @@ static err_t act_place(volume_action_t *a, why_t *why) {
     if (earlier && earlier->record.state == VOLUME_STATE_BOUND)
         return why_set(why, ERR_CONFLICT, "%s is the volume of a claim", path_of(a, ""));
     err_t err = earlier ? put_in_trash(a, earlier, why) : ERR_OK;
-    (void)unlink(fence_of(a)); // of a move away from here that did not end
+    (void)unlink(fence_of(a)); // a move away from here may have left it
     return err ? err : volume_folder_move(&a->all, partial, &to, why);
 }
 
