@@ -6,17 +6,25 @@
 
 enum { NAMED_MAX = 3 };
 
-bool volume_coverage_wants(const Core__PersistentVolume *volume,
-                           const Core__PersistentVolumeClaim *claim) {
+bool volume_coverage_opts_out(const ProtobufCMessage *claim_or_volume) {
+    return streq(or_empty(object_annotation(claim_or_volume, BACKUP_OPT_OUT_KEY)), "false");
+}
+
+static bool has_local_data(const Core__PersistentVolume *volume) {
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
     // A deleted volume stays in use as long as it has its claim.
     bool is_bound = volume->status && streq(or_empty(volume->status->phase), "Bound");
-    if (!volume->spec->claimref || !source || (volume->metadata->deletiontimestamp && !is_bound) ||
-        (claim && streq(or_empty(object_annotation(&claim->base, BACKUP_OPT_OUT_KEY)), "false")))
+    if (!volume->spec->claimref || !source || (volume->metadata->deletiontimestamp && !is_bound))
         return false;
     return volume_local_folder(volume)
                ? object_annotation(&volume->base, ANNOTATION_FOLDER_USED) != NULL
                : source->local || source->hostpath;
+}
+
+bool volume_coverage_wants(const Core__PersistentVolume *volume,
+                           const Core__PersistentVolumeClaim *claim) {
+    return has_local_data(volume) &&
+           !volume_coverage_opts_out(claim ? &claim->base : &volume->base);
 }
 
 err_t volume_coverage_list(client_t *client, arena_t *arena, covered_volumes_t *ret, why_t *why) {
@@ -33,7 +41,7 @@ err_t volume_coverage_list(client_t *client, arena_t *arena, covered_volumes_t *
         const Core__ObjectReference *ref = volume->spec->claimref;
         const Core__PersistentVolumeClaim *claim =
             ref ? map_get(&by_uid, or_empty(ref->uid)) : NULL;
-        if (ref && volume_coverage_wants(volume, NULL))
+        if (ref && has_local_data(volume))
             ret->at[ret->len++] =
                 (covered_volume_t){.volume = volume,
                                    .claim = arena_printf(arena, "%s/%s", or_empty(ref->namespace_),

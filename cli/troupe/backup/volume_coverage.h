@@ -3,9 +3,10 @@
 #include "cli/troupe/admin/admin_api.h"
 #include "k8s/core_v1.pb-c.h"
 
-#define BACKUP_OPT_OUT_KEY "troupe.io/backup" // "false" on a claim
+#define BACKUP_OPT_OUT_KEY "troupe.io/backup" // "false" on a claim, or on a volume without one
 // On a PersistentVolume:
 #define BACKUP_TIME_KEY    "troupe.io/backup-time"
+#define BACKUP_PLACE_KEY   "troupe.io/backup-location" // a hash, since it may have a password
 #define BACKUP_FAILURE_KEY "troupe.io/backup-failure"
 #define BACKUP_IS_NEAR_KEY "troupe.io/backup-on-own-machine"
 
@@ -26,6 +27,7 @@ err_t volume_coverage_list(client_t *client, arena_t *arena, covered_volumes_t *
 // Returns false if the volume has no data yet, or is not wanted in backups. `claim` may be NULL.
 bool volume_coverage_wants(const Core__PersistentVolume *volume,
                            const Core__PersistentVolumeClaim *claim);
+bool volume_coverage_opts_out(const ProtobufCMessage *claim_or_volume);
 // Returns the time of the volume's last copy, or 0.
 int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume);
 // Returns a line for `troupe status`, or NULL without volumes. Adds a line to `failures` for each

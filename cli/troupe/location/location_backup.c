@@ -55,6 +55,17 @@ static void join_groups(volume_backup_t *b) {
     }
 }
 
+// The volume keeps the choice of its claim, which it may outlast.
+static err_t record_choice(const volume_backup_t *b, const covered_volume_t *v, why_t *why) {
+    arena_t *arena = b->location->arena;
+    if (volume_coverage_opts_out(&v->volume->base) != v->is_wanted) return ERR_OK;
+    return admin_patch(b->client, arena, &persistentvolume_kind, v->volume->metadata->name,
+                       json_printf(arena,
+                                   "{'metadata':{'annotations':{'" BACKUP_OPT_OUT_KEY "':%s}}}",
+                                   v->is_wanted ? "null" : "\"false\""),
+                       why);
+}
+
 static err_t find_volumes(volume_backup_t *b, why_t *why) {
     arena_t *arena = b->location->arena;
     covered_volumes_t all = {0};
@@ -62,9 +73,14 @@ static err_t find_volumes(volume_backup_t *b, why_t *why) {
     if (!err && all.len) err = admin_list(b->client, arena, &pod_kind, NULL, "", &b->pods, why);
     if (!err) err = admin_list(b->client, arena, &node_kind, NULL, "", &b->nodes, why);
     b->at = ARENA_ARRAY(arena, grouped_volume_t, all.len + 1);
-    for (size_t i = 0; !err && i < all.len; i++)
-        if (all.at[i].is_wanted && volume_local_folder(all.at[i].volume))
-            b->at[b->len++].covered = all.at[i];
+    for (const covered_volume_t *v = all.at; !err && v < all.at + all.len; v++) {
+        why_t cause;
+        if (!volume_local_folder(v->volume)) continue;
+        if (record_choice(b, v, &cause))
+            printf("%s: its annotation " BACKUP_OPT_OUT_KEY " is not recorded: %s\n", v->claim,
+                   cause.text);
+        if (v->is_wanted) b->at[b->len++].covered = *v;
+    }
     if (!err) join_groups(b);
     return err;
 }
@@ -85,9 +101,10 @@ static node_t *request_for(const volume_backup_t *b, const grouped_volume_t *gro
     return request;
 }
 
-static bool has_commands(const volume_backup_t *b, const grouped_volume_t *group, size_t pod) {
-    return group_of(b->of_pods[pod]) == group &&
-           pod_commands_apply((const Core__Pod *)b->pods.at[pod]);
+static bool is_running_in(const volume_backup_t *b, const grouped_volume_t *group, size_t index) {
+    const Core__PodStatus *status = ((const Core__Pod *)b->pods.at[index])->status;
+    return group_of(b->of_pods[index]) == group && status &&
+           streq(or_empty(status->phase), "Running");
 }
 
 // Runs the second command of the first `len` pods. Returns `err`, or else the first failure.
@@ -95,7 +112,7 @@ static err_t end_commands(const volume_backup_t *b, const grouped_volume_t *grou
                           err_t err, why_t *why) {
     for (size_t i = 0; i < len; i++) {
         why_t later;
-        if (!has_commands(b, group, i)) continue;
+        if (!is_running_in(b, group, i)) continue;
         err_t after = pod_commands_run(b->client, (const Core__Pod *)b->pods.at[i],
                                        POD_COMMAND_AFTER, err ? &later : why);
         if (!err) err = after;
@@ -132,7 +149,8 @@ static err_t copy_group(const volume_backup_t *b, const grouped_volume_t *group,
     size_t begun = 0;
     for (; !err && begun < b->pods.len; begun++) {
         const Core__Pod *pod = (const Core__Pod *)b->pods.at[begun];
-        if (!has_commands(b, group, begun)) continue;
+        if (!is_running_in(b, group, begun) || !object_annotation(&pod->base, POD_COMMAND_BEFORE))
+            continue;
         text_addf(&unfrozen, "%s ", pod->metadata->uid);
         err = pod_commands_run(b->client, pod, POD_COMMAND_BEFORE, why);
     }
@@ -150,12 +168,13 @@ static void record(const volume_backup_t *b, const covered_volume_t *v, const ch
     arena_t *arena = b->location->arena;
     char now[TIME_TEXT_MAX];
     const char *changes =
-        failure ? json_printf(arena, "'" BACKUP_FAILURE_KEY "':'%s'", failure)
-                : json_printf(arena,
-                              "'" BACKUP_FAILURE_KEY "':null,'" BACKUP_TIME_KEY
-                              "':'%s','" BACKUP_IS_NEAR_KEY "':%s",
-                              rfc3339_of_ms(clock_wall_ms(), now),
-                              has_prefix(answer, VOLUME_ON_OWN_MACHINE) ? "\"true\"" : "null");
+        failure
+            ? json_printf(arena, "'" BACKUP_FAILURE_KEY "':'%s'", failure)
+            : json_printf(arena,
+                          "'" BACKUP_FAILURE_KEY "':null,'" BACKUP_TIME_KEY
+                          "':'%s','" BACKUP_PLACE_KEY "':'%s','" BACKUP_IS_NEAR_KEY "':%s",
+                          rfc3339_of_ms(clock_wall_ms(), now), csi_hash(arena, b->location->url),
+                          has_prefix(answer, VOLUME_ON_OWN_MACHINE) ? "\"true\"" : "null");
     why_t why;
     if (admin_patch(b->client, arena, &persistentvolume_kind, v->volume->metadata->name,
                     json_printf(arena, "{'metadata':{'annotations':{%s}}}", changes), &why))
@@ -175,7 +194,10 @@ static bool is_fresh(const volume_backup_t *b, const grouped_volume_t *group, in
                       v->covered.volume->metadata->name, &now, NULL))
             return false;
         int64_t age_ms = clock_wall_ms() - volume_coverage_time_ms(now);
-        if (age_ms < 0 || age_ms > fresh_ms) return false;
+        if (age_ms < 0 || age_ms > fresh_ms ||
+            !streq(or_empty(object_annotation(now, BACKUP_PLACE_KEY)),
+                   csi_hash(b->location->arena, b->location->url)))
+            return false;
     }
     return fresh_ms;
 }

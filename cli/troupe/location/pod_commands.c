@@ -4,11 +4,6 @@
 
 enum { TIMEOUT_MS = 10 * 60 * 1000 };
 
-bool pod_commands_apply(const Core__Pod *pod) {
-    return object_annotation(&pod->base, POD_COMMAND_BEFORE) && pod->status &&
-           streq(or_empty(pod->status->phase), "Running");
-}
-
 // The output is dropped: it may have passwords, and the status is shown to others.
 static err_t await_exit(client_stream_t *stream, why_t *why) {
     failure_t failure = {0};

@@ -7,8 +7,6 @@
 #define POD_COMMAND_AFTER     "troupe.io/after-backup"
 #define POD_COMMAND_CONTAINER "troupe.io/backup-container"
 
-// Returns true if the pod runs, and names a first command. It is then not frozen.
-bool pod_commands_apply(const Core__Pod *pod);
 // Runs the annotation `key` by /bin/sh, if the pod has it. It fails after ten minutes.
 err_t pod_commands_run(client_t *client, const Core__Pod *pod, const char *key,
                        why_t *why) MUST_USE;

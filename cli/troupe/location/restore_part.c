@@ -78,23 +78,24 @@ static const Core__PersistentVolume *volume_of(const part_file_t *file,
                  : NULL;
 }
 
-// A claim that was created again has a new volume. Until that is copied, only the volume of an
-// older file has data.
-static err_t find_earlier_data(const part_restore_t *p, revived_object_t *r, why_t *why) {
-    const char *name = p->claim ? p->claim : r->former.name;
-    for (size_t i = (size_t)(p->old - p->read) + 1; i < p->files.len; i++) {
-        err_t err = read_file(p, i, why);
-        if (err) return why_wrap(why, err, "search older backups for claim %s", name);
+// A claim that was created again has a new volume, which may have no copy yet. The earlier claim
+// may have been that of another user, so its data are only offered.
+static void offer_earlier_data(const part_restore_t *p, const char *name,
+                               const Core__PersistentVolume *own) {
+    char time[TIME_TEXT_MAX];
+    why_t why;
+    for (size_t i = (size_t)(p->old - p->read) + 1; i < p->files.len && !read_file(p, i, &why);
+         i++) {
         const Core__PersistentVolume *volume =
             volume_of(&p->read[i],
                       backup_objects_find(&p->read[i].objects, &persistentvolumeclaim_kind, name));
-        if (!volume || !volume_local_folder(volume) || !volume_coverage_time_ms(volume)) continue;
-        printf("Claim %s had no copy at the last backup. It gets that of its earlier volume %s.\n",
-               name, volume->metadata->name);
-        r->data = volume;
-        break;
+        if (!volume || !volume_local_folder(volume) || !volume_coverage_wants(volume, NULL) ||
+            (own && streq(own->metadata->name, volume->metadata->name)))
+            continue;
+        printf("An earlier claim %s/%s had another volume. For its data, add --before %s\n", p->ns,
+               name, rfc3339_of_ms(p->files.at[i].wall_ms, time));
+        return;
     }
-    return ERR_OK;
 }
 
 // ---- the plan -----------------------------------------------------------------------------------
@@ -179,10 +180,9 @@ static err_t find_data(const part_restore_t *p, revived_object_t *r,
     bool is_built_in = volume && volume_local_folder(volume);
     if (r->present && !p->claim) return ERR_OK;
     if (is_built_in && volume_coverage_wants(volume, claim)) r->data = volume;
-    bool lacks_copy = r->data ? !volume_coverage_time_ms(volume) : p->claim != NULL;
-    err_t err = lacks_copy ? find_earlier_data(p, r, why) : ERR_OK;
-    r->is_retained = r->data && revival_is_retained(r->data);
-    if (err || r->data || !p->claim) return err;
+    r->is_retained = r->data && revival_is_retained(volume);
+    if (r->data || !p->claim) return ERR_OK;
+    offer_earlier_data(p, p->claim, volume);
     return why_set(why, ERR_NOT_FOUND, "the backup has no data of %s", p->order->part);
 }
 
@@ -219,7 +219,12 @@ static err_t plan_object(part_restore_t *p, const backup_object_t *o, why_t *why
 
 static err_t confirm(const part_restore_t *p, why_t *why) {
     char time[TIME_TEXT_MAX];
+    bool has_lost_claim = false;
     revival_batch_print(&p->plan);
+    for (size_t i = 0; i < p->plan.all.len; i++)
+        has_lost_claim |= p->plan.all.at[i]->data && !p->plan.all.at[i]->present;
+    if (has_lost_claim && !p->order->as)
+        puts("If the claims were deleted recently, `troupe undelete` has their newest data.");
     if (p->old->objects.unreadable.len && !p->claim)
         printf("These are left out. Install their CustomResourceDefinitions first:\n%s",
                p->old->objects.unreadable.at);
@@ -248,6 +253,7 @@ static err_t fetch(void *arg, const revived_object_t *r, const char *namespace_u
     node_put(p->arena, request, "namespaceUid", node_str(p->arena, namespace_uid));
     location_put_number(l, request, "beforeMs", p->order->before_ms);
     err_t err = location_call(l, r->node, VOLUME_FETCH_STEP, request, &time, why);
+    if (err) offer_earlier_data(p, p->claim ? p->claim : name, r->data);
     if (err && !p->claim)
         printf("To go on without the data of %s, create that claim, and type the command again.\n",
                claim);
@@ -288,6 +294,7 @@ err_t location_restore_part(const location_t *l, const location_order_t *order, 
     if (!err) err = admin_connect(l->vars, 0, &p.client, why);
     if (!err) err = client_scheme(p.client, l->arena, &p.scheme, why);
     if (!err) err = restore(&p, why);
+    (void)fflush(stdout); // before the error
     revival_batch_done(&p.plan);
     for (size_t i = 0; i < p.files.len; i++) vec_done(&p.read[i].objects.all);
     scheme_unref(&p.scheme);

@@ -2,88 +2,78 @@
 // disk.
 #include "cli/troupe/backup/volume_coverage.h"
 #include "cli/troupe/location/location_restore.h"
+#include "cli/troupe/location/newer_data.h"
 #include "cli/troupe/restic/volume_steps.h"
-#include "cli/troupe/volume/volume_action.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/clock.h"
-#include "runtime/base/map.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/retry/wait.h"
 
 enum { POLL_MS = 1000, CONNECT_MS = 60 * 1000 };
 
-// Returns the answer to VOLUME_LIST, or "" if the node gives none. `known` has those by node.
-static const char *folders_on(const location_t *l, map_t *known, const Core__Node *node) {
-    const char *name = node->metadata->name, *answer = map_get(known, name);
-    if (answer || !node_is_ready(node->status)) return or_empty(answer);
-    node_t *request = node_new(l->arena, NODE_MAP);
-    why_t why;
-    node_put(l->arena, request, "action", node_str(l->arena, VOLUME_LIST));
-    if (location_call(l, name, VOLUME_ACTION_STEP, request, &answer, &why)) answer = "";
-    map_put(known, name, (void *)answer);
-    return answer;
-}
-
-// A volume that has moved after the backup has newer data on another node than in its copy.
-static err_t check_not_moved(const location_t *l, const covered_volume_t *v, const Core__Node *own,
-                             const admin_list_t *nodes, map_t *known, why_t *why) {
-    const char *folder = arena_printf(l->arena, "/%s/", volume_local_folder(v->volume));
-    char now[TIME_TEXT_MAX];
-    if (strstr(folders_on(l, known, own), folder)) return ERR_OK;
-    for (size_t i = 0; i < nodes->len; i++) {
-        const Core__Node *node = (const Core__Node *)nodes->at[i];
-        if (!strstr(folders_on(l, known, node), folder)) continue;
-        return why_set(why, ERR_CONFLICT,
-                       "%1$s has its folder, which may be newer than its copy. To use it, type "
-                       "`sudo troupe volume move %2$s %1$s`. To fetch the copy, add --before %3$s",
-                       node->metadata->name, v->claim, rfc3339_of_ms(clock_wall_ms(), now));
-    }
-    return ERR_OK;
-}
+typedef struct {
+    const location_t *location;
+    const location_order_t *order;
+    covered_volumes_t all;
+    newer_data_t newer; // it is empty if the user has chosen a time
+} volumes_restore_t;
 
 // ERR_UNAVAILABLE: its node cannot be reached yet.
-static err_t fetch(const location_t *l, const location_order_t *order, const covered_volume_t *v,
-                   const Core__Node *node, why_t *why) {
+static err_t fetch(const volumes_restore_t *r, const covered_volume_t *v, const Core__Node *node,
+                   why_t *why) {
+    const location_t *l = r->location;
     node_t *request = location_request(l);
     const char *answer;
+    char now[TIME_TEXT_MAX];
     if (!node || !node_is_ready(node->status))
         return why_set(why, ERR_UNAVAILABLE, "it is not Ready");
+    const char *advice = newer_data_advise(&r->newer, l->arena, v, node->metadata->name, r->all);
+    if (advice)
+        return why_set(why, ERR_CONFLICT, "%s. To fetch the copy, add --before %s", advice,
+                       rfc3339_of_ms(clock_wall_ms(), now));
     node_put(l->arena, request, "volume", location_volume(l, v->volume, v->claim));
     location_put_number(l, request, "isEmpty", !v->is_wanted);
-    location_put_number(l, request, "beforeMs", order->before_ms);
+    location_put_number(l, request, "beforeMs", r->order->before_ms);
     err_t err = location_call(l, node->metadata->name, VOLUME_FETCH_STEP, request, &answer, why);
     if (err) return err == ERR_INVALID ? err : ERR_UNAVAILABLE;
-    if (streq(answer, VOLUME_PRESENT))
-        printf("%s: %s has its folder, which stays\n", v->claim, node->metadata->name);
-    else if (!v->is_wanted)
+    if (streq(answer, VOLUME_PRESENT)) {
+        printf("%1$s: %2$s has its folder, which stays; `--only %1$s` replaces it\n", v->claim,
+               node->metadata->name);
+        return ERR_OK;
+    }
+    if (!v->is_wanted)
         printf("%s: starts empty, since it has opted out of backups\n", v->claim);
     else
         printf("%s: restored on %s, as of %s\n", v->claim, node->metadata->name, answer);
+    if (r->newer.silent.len)
+        printf("%s: if it has moved since, a node that does not answer has newer data:%s\n",
+               v->claim, r->newer.silent.at);
     return ERR_OK;
 }
 
 // Leaves the volumes in `left` whose node must be waited for. `ret_cause` is that of the first.
-static size_t fetch_all(const location_t *l, const location_order_t *order,
-                        const admin_list_t *nodes, covered_volumes_t *left, why_t *ret_cause) {
-    CLEANUP(map_done) map_t folders = {0};
+static size_t fetch_all(volumes_restore_t *r, const admin_list_t *nodes, covered_volumes_t *left,
+                        why_t *ret_cause) {
     size_t failed = 0, len = left->len;
+    bool must_ask = !r->order->has_time;
     left->len = 0;
     for (const covered_volume_t *v = left->at; v < left->at + len; v++) {
         const Core__Node *node = location_node_of(v->volume, nodes);
         why_t why;
         if (!volume_local_folder(v->volume)) continue;
-        bool may_fetch = node && node_is_ready(node->status);
-        err_t err = may_fetch && !order->has_time
-                        ? check_not_moved(l, v, node, nodes, &folders, &why)
-                        : ERR_OK;
-        if (!err) err = fetch(l, order, v, node, &why);
+        if (must_ask && node && node_is_ready(node->status)) {
+            newer_data_init(&r->newer, r->location, nodes);
+            must_ask = false;
+        }
+        err_t err = fetch(r, v, node, &why);
         if (err == ERR_UNAVAILABLE && !left->len) *ret_cause = why;
         if (err == ERR_UNAVAILABLE) left->at[left->len++] = *v;
         if (!err || err == ERR_UNAVAILABLE) continue;
         printf("%s: FAILED: %s\n", v->claim, why.text);
         failed++;
     }
+    newer_data_done(&r->newer);
     return failed;
 }
 
@@ -108,6 +98,8 @@ err_t location_restore_volumes(const location_t *l, const location_order_t *orde
     size_t failed = 0, told = 0;
     err_t err = admin_connect(l->vars, CONNECT_MS, &client, why);
     if (!err) err = volume_coverage_list(client, l->arena, &left, why);
+    volumes_restore_t r = {.location = l, .order = order, .all = left};
+    if (left.len) left.at = arena_dup(l->arena, left.at, left.len * sizeof *left.at);
     if (!err && order->ops->dry_run)
         return store_confirm(order->ops,
                              "Volumes that are missing on their nodes would be fetched.", why);
@@ -116,7 +108,7 @@ err_t location_restore_volumes(const location_t *l, const location_order_t *orde
         admin_list_t nodes;
         why_t cause = {0};
         err = admin_list(client, &round, &node_kind, NULL, "", &nodes, why);
-        if (!err) failed += fetch_all(l, order, &nodes, &left, &cause);
+        if (!err) failed += fetch_all(&r, &nodes, &left, &cause);
         if (!err && left.len && left.len != told) print_wait(order, left.at, &nodes, cause.text);
         told = left.len;
         fflush(stdout);

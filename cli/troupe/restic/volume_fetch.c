@@ -3,6 +3,7 @@
 // The data are written and verified in a hidden folder, which one rename then puts in place.
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/volume_restore.h"
+#include "actors/kubelet/volumes/volume_use.h"
 #include "cli/troupe/restic/restic_snapshots.h"
 #include "cli/troupe/restic/volume_stage.h"
 #include "cli/troupe/restic/volume_steps.h"
@@ -91,6 +92,12 @@ err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
         text_add(step->answer, VOLUME_PRESENT);
         return ERR_OK;
     }
+    pid_t user = is_for_claim ? 0 : volume_user(place);
+    if (user)
+        return why_set(why, ERR_CONFLICT,
+                       "process %d of a pod still uses the deleted folder, and would not see the "
+                       "copy. Save the data that it has open, and delete the pod",
+                       user);
     restic_snapshot_t snapshot = {0};
     char time[TIME_TEXT_MAX];
     err_t err = volume_step_number(step->request, "isEmpty")

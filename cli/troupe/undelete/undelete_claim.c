@@ -127,6 +127,20 @@ static err_t plan_existing(const undelete_claims_t *c, revived_object_t *r, bool
     return ERR_OK;
 }
 
+static err_t plan_retained(const undelete_claims_t *c, revived_object_t *r, const char *volume,
+                           bool is_named, why_t *why) {
+    const Core__PersistentVolumeClaim *present = r->present;
+    if (!present)
+        r->note = arena_printf(c->plan->arena, "is created, with its retained volume %s", volume);
+    if (!present || streq(or_empty(present->spec->volumename), volume)) return ERR_OK;
+    r->note = arena_printf(c->plan->arena,
+                           "exists, and stays. Its earlier data are in the volume %s: delete the "
+                           "claim, and type `troupe undelete pvc/%s -n %s --since DURATION`. The "
+                           "time must reach back to this deletion",
+                           volume, r->former.name, r->former.namespace_);
+    return is_named ? why_set(why, ERR_CONFLICT, "claim %s %s", r->former.name, r->note) : ERR_OK;
+}
+
 // A volume of the user, such as a folder or a share, has kept its data.
 static err_t plan_deleted_volume(const undelete_claims_t *c, revived_object_t *r,
                                  Core__PersistentVolume *deleted, why_t *why) {
@@ -151,11 +165,7 @@ err_t undelete_claim_plan(const undelete_claims_t *c, revived_object_t *r, bool 
     if (is_free || is_for(volume, &r->former)) {
         if (!is_free && (volume->metadata->deletiontimestamp || !keeps_data(volume)))
             return refuse_early(&r->former, name, why);
-        r->note = arena_printf(arena,
-                               r->present ? "exists, and stays. Its earlier data are in %s"
-                                          : "is created, with its retained volume %s",
-                               name);
-        return ERR_OK;
+        return plan_retained(c, r, name, is_named, why);
     }
     if (!r->present && is_for(deleted, &r->former) && !volume_local_folder(deleted) &&
         keeps_data(deleted))

@@ -38,7 +38,9 @@ static err_t put_in_trash(volume_action_t *a, volume_folder_t *folder, why_t *wh
 
 static err_t act_list(volume_action_t *a, why_t *why) {
     for (const volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++)
-        if (!f->is_in_trash) text_addf(a->step->answer, "/%s/", f->name);
+        if (!f->is_in_trash && !strpbrk(f->name, " \n") && !has_suffix(f->name, VOLUME_PARTIAL))
+            text_addf(a->step->answer, "%s %s\n", f->name,
+                      volume_record_claim(a->arena, &f->record));
     return ERR_OK;
 }
 

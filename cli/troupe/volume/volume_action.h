@@ -7,7 +7,7 @@
 
 #define VOLUME_ACTION_STEP "volume-action"
 
-#define VOLUME_LIST        "list" // answers the names of its folders, each between two slashes
+#define VOLUME_LIST        "list" // answers a line "FOLDER NAMESPACE/CLAIM" for each folder
 
 // These have `namespace`, `claim` and `claimUid` of a deleted claim.
 #define VOLUME_FIND        "find"     // answers VOLUME_PRESENT if this node has its data

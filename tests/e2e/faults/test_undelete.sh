@@ -85,8 +85,11 @@ check_text "the Service has its address and port" "^$ADDRESS$" "$(field service/
 check "the retained volume is bound again" ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound --timeout=30s
 
 ctl delete -n shop pvc/share > /dev/null; await 30 prints_no_line Bound ctl get pv share
+ledger_claim share local-path | ctl apply -f - > /dev/null
+check_text "a claim with another volume is not called undeleted" 'in the volume share: delete the claim.*--since.*deletion $' "$(undelete pvc/share -n shop --yes)"
+ctl delete -n shop pvc/share > /dev/null
 ctl patch pv share -p '{"spec": {"claimRef": null}}' > /dev/null
-check_text "a volume that was made available is bound again, too" 'with its retained volume share' "$(undelete pvc/share -n shop --yes)"
+check_text "a volume that was made available is bound again, too" 'with its retained volume share' "$(undelete pvc/share -n shop --since 1h --yes)"
 await 30 ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound
 
 ctl patch pv share -p '{"spec": {"persistentVolumeReclaimPolicy": "Delete"}}' > /dev/null

@@ -176,4 +176,26 @@ check "the copy of a claim that only its pod keeps is found" t new restore --onl
 check_text "and keeps the policy Retain" Retain "$(ctl get pv "$(volume_of kept)" -o 'jsonpath={.spec.persistentVolumeReclaimPolicy}')"
 ctl scale -n shop deployment/ledger --replicas=0 > /dev/null; await 60 prints_no_line '^b ' ctl get pvc -n shop
 claim b local-sized | ctl apply -n shop -f - > /dev/null; t new backup > /dev/null
-check_text "a claim without a copy gets that of its earlier volume" 'b had no copy.*shop/b: restored on w1' "$(t new restore --only shop/b --yes | tr '\n' ' ')"
+refusal=$(t new restore --only shop/b --yes)
+check_text "a claim without a copy gets no other data by itself" 'earlier claim shop/b.*--before.*has no data' "$(xargs <<< "$refusal")"
+check "but with the advice" t new restore --only shop/b --yes --before "$(sed -n 's/.*add --before //p' <<< "$refusal")"
+
+# ---- a folder that is lost or renamed; a retained volume -------------------------------------------------------------------
+scale() { ctl scale -n shop deployment/ledger --replicas="$1" > /dev/null; }
+ctl patch -n shop deployment/ledger -p '{"spec": {"template": {"metadata": {"annotations": {"troupe.io/after-backup": "touch /tmp/copied"}}}}}' > /dev/null
+scale 1; await 90 in_pod 'echo third > /a/word; echo newest > /b/word'; t new backup > /dev/null
+check "a second command runs without a first one" in_pod 'test -e /tmp/copied'
+t new restore --only shop/b --as newest --yes > /dev/null
+check "the first copy of a new volume is used" on w3 grep -qa newest "$WORK/w3/data/volumes/$(volume_of newest)/disk.img"
+volumes=$WORK/w3/data/volumes
+until_true 30 rm -r "$volumes/$VOLUME" > /dev/null
+check_text "no copy is fetched under a running pod" 'shop/a: FAILED: .*still uses the deleted folder' "$(t new restore --volumes)"
+scale 0; await 60 prints_no_line ledger ctl get pods -n shop
+mkdir "$volumes/renamed"; cp "$volumes/.claims/$VOLUME" "$volumes/.claims/renamed"
+check_text "nor beside another folder of the claim" 'shop/a: FAILED: .*volume restore renamed shop/a' "$(t new restore --volumes)"
+cache=$(volume_of cache)
+ctl patch pv "$cache" -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}' > /dev/null; ctl delete -n shop pvc/cache > /dev/null
+t new backup > /dev/null
+check "a volume stays out of backups after its claim" test ! -e "$WORK/nas/volumes/$cache"
+mkdir "$WORK/nas2"; echo "backupLocation: $WORK/nas2" > "$WORK/new/config/config.yaml"; t new backup --scheduled > /dev/null
+check "a new location gets the volumes that the old one has just got" test -e "$WORK/nas2/volumes/$(volume_of newest)"

@@ -1,0 +1,58 @@
+#include "cli/troupe/location/newer_data.h"
+#include "cli/troupe/volume/volume_action.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/volumes.h"
+
+void newer_data_init(newer_data_t *d, const location_t *l, const admin_list_t *nodes) {
+    node_t *request = node_new(l->arena, NODE_MAP);
+    node_put(l->arena, request, "action", node_str(l->arena, VOLUME_LIST));
+    *d = (newer_data_t){.silent.arena = l->arena};
+    for (size_t i = 0; i < nodes->len; i++) {
+        const Core__Node *node = (const Core__Node *)nodes->at[i];
+        const char *name = arena_strdup(l->arena, node->metadata->name), *answer;
+        why_t why;
+        if (!node_is_ready(node->status) ||
+            location_call(l, name, VOLUME_ACTION_STEP, request, &answer, &why)) {
+            text_addf(&d->silent, " %s", name);
+            continue;
+        }
+        for (char *rest = arena_strdup(l->arena, answer), *line; (line = strsep(&rest, "\n"));) {
+            const char *folder = strsep(&line, " ");
+            if (line)
+                vec_push(&d->folders,
+                         ((node_folder_t){.node = name, .name = folder, .claim = line}));
+        }
+    }
+}
+
+void newer_data_done(newer_data_t *d) { vec_done(&d->folders); }
+
+static bool is_folder_of(const node_folder_t *folder, const covered_volume_t *v) {
+    return streq(folder->name, or_empty(volume_local_folder(v->volume)));
+}
+
+static bool has_volume(const node_folder_t *folder, covered_volumes_t all) {
+    for (size_t i = 0; i < all.len; i++)
+        if (is_folder_of(folder, &all.at[i])) return true;
+    return false;
+}
+
+const char *newer_data_advise(const newer_data_t *d, arena_t *arena, const covered_volume_t *v,
+                              const char *node, covered_volumes_t all) {
+    const char *advice = NULL;
+    for (size_t i = 0; i < d->folders.len; i++) {
+        const node_folder_t *f = &d->folders.at[i];
+        if (is_folder_of(f, v) && streq(f->node, node)) return NULL;
+        if (is_folder_of(f, v))
+            advice = arena_printf(arena,
+                                  "%1$s has its folder, which may be newer than the copy. To use "
+                                  "it, type `sudo troupe volume move %2$s %1$s`",
+                                  f->node, v->claim);
+        else if (!advice && v->has_claim && streq(f->claim, v->claim) && !has_volume(f, all))
+            advice = arena_printf(arena,
+                                  "%s has a folder of this claim, which may be newer than the "
+                                  "copy. To use it, type there `sudo troupe volume restore %s %s`",
+                                  f->node, f->name, v->claim);
+    }
+    return advice;
+}

@@ -1,0 +1,25 @@
+// newer_data - finds folders on the nodes that may have newer data of a volume than its copy.
+//
+// A restored cluster expects a volume where it was at the backup. Since then, `troupe volume move`
+// may have taken the folder to another node, or `troupe undelete` may have given it another name.
+#pragma once
+#include "cli/troupe/backup/volume_coverage.h"
+#include "cli/troupe/location/location.h"
+#include "runtime/base/vec.h"
+
+typedef struct {
+    const char *node, *name, *claim;
+} node_folder_t;
+
+typedef struct {
+    VEC(node_folder_t) folders;
+    text_t silent; // the nodes that have not answered, each after a space
+} newer_data_t;
+
+// Asks all nodes for their folders.
+void newer_data_init(newer_data_t *d, const location_t *l, const admin_list_t *nodes);
+void newer_data_done(newer_data_t *d);
+// Returns the advice if `node` lacks the folder of `v`, and another folder may have its data.
+// Otherwise it returns NULL. `all` has the volumes of the cluster. Pure.
+const char *newer_data_advise(const newer_data_t *d, arena_t *arena, const covered_volume_t *v,
+                              const char *node, covered_volumes_t all);
