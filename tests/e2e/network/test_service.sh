@@ -217,6 +217,7 @@ took=$(until_true 5 refused_fast) && ok "a service without endpoints refuses at 
 check_agreement
 check "troupe down" troupe m1 down --run-dir "$WORK/m1/run"
 check "troupe reset" troupe m1 reset --yes --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --cgroup-root "/$LAB-m1" --node m1
-left=$(on m1 sh -c "(iptables-nft-save; iptables-legacy-save; ip route show proto 84; ip link show cni0; ip -o addr show lo | grep lo:dns; grep $WORK /proc/self/mountinfo) 2>/dev/null | grep -E 'KUBE-|cni0|proto|lo:dns|$WORK/m1/(data|run)'")
+# data/nas is the share of the switch `hang`, which stays.
+left=$(on m1 sh -c "(iptables-nft-save; iptables-legacy-save; ip route show proto 84; ip link show cni0; ip -o addr show lo | grep lo:dns; grep $WORK /proc/self/mountinfo | grep -vF ' $WORK/m1/data/nas ') 2>/dev/null | grep -E 'KUBE-|cni0|proto|lo:dns|$WORK/m1/(data|run)'")
 [ -z "$left" ] && ok "no rule, route, bridge or mount is left" || { not_ok "something is left"; sed 's/^/#   /' <<< "$left" | head; }
 [ -z "$(on m1 pgrep -f "containerd" 2> /dev/null)" ] && ok "no runtime process is left" || not_ok "no runtime process is left"
