@@ -1,4 +1,5 @@
 #include "actors/kubelet/volumes/volume_folders.h"
+#include "actors/kubelet/volumes/disk_use.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/needed_disks.h"
@@ -61,6 +62,14 @@ err_t volume_folders_check_disk(const char *root, why_t *why) {
     const char *path = arena_printf(arena, "%.*s/" NEEDED_DISKS_RECORD, (int)(name - root), root);
     if (fs_read(path, SIZE_MAX, &record, NULL)) return ERR_OK;
     return needed_disks_check(text_str(&record), name, NULL, why) ? ERR_IO : ERR_OK;
+}
+
+err_t volume_folders_check_own_disk(const char *path, why_t *why) {
+    const char *slash = strrchr(path, '/');
+    CLEANUP(free_charp) char *root = str_dup_n(path, (size_t)(slash - path));
+    CLEANUP(free_charp) char *mark = str_printf(VOLUME_DISK, root, slash + 1);
+    bool is_plain = disk_use_is_shared(root, path) && access(mark, F_OK);
+    return is_plain ? ERR_OK : needed_disks_guard(path, mark, why);
 }
 
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) {

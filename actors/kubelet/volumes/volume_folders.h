@@ -41,6 +41,8 @@ typedef struct {
 // Returns ERR_IO if the disk of `root` has gone while Troupe runs. Data below its mount point are
 // outdated, and would be hidden later.
 err_t volume_folders_check_disk(const char *root, why_t *why) MUST_USE;
+// Refuses a volume's folder that had a disk of its own at the last check, and has it no more.
+err_t volume_folders_check_own_disk(const char *path, why_t *why) MUST_USE;
 // Waits for the lock, and lists. ERR_NOT_FOUND: there is no `root`. ERR_IO: its disk is
 // not mounted. Call volume_folders_done also after an error.
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) MUST_USE;

@@ -10,7 +10,6 @@
 #include "runtime/base/log.h"
 #include "runtime/base/utf8.h"
 #include "runtime/io/disk_health.h"
-#include "runtime/io/needed_disks.h"
 #include "runtime/io/tree_remove.h"
 #include <errno.h>
 #include <sys/stat.h>
@@ -72,13 +71,6 @@ static err_t check_earlier_volumes(const volume_folders_t *all, const Node__Loca
     return ERR_OK;
 }
 
-// Refuses a folder that had a disk of its own at the last start of a pod, and has it no more.
-static err_t check_own_disk(const char *root, const char *path, const char *name, why_t *why) {
-    CLEANUP(free_charp) char *mark = str_printf(VOLUME_DISK, root, name);
-    bool is_plain = disk_use_is_shared(root, path) && access(mark, F_OK);
-    return is_plain ? ERR_OK : needed_disks_guard(path, mark, why);
-}
-
 err_t volume_sweep_prepare(const char *path, const Node__LocalVolume *volume, why_t *why) {
     struct stat st;
     char *root CLEANUP(free_charp) = str_dup_n(path, (size_t)(strrchr(path, '/') - path));
@@ -89,7 +81,7 @@ err_t volume_sweep_prepare(const char *path, const Node__LocalVolume *volume, wh
                        "claim %s/%s moves to another node. If `troupe volume move` has ended, type "
                        "it again, or with this node to give the move up",
                        volume->namespace_, volume->claim);
-    if (lstat(path, &st) == 0) return check_own_disk(root, path, volume->folder, why);
+    if (lstat(path, &st) == 0) return volume_folders_check_own_disk(path, why);
     if (fs_make_dirs(root, 0755, why)) return ERR_IO;
     volume_folders_t all CLEANUP(volume_folders_done);
     err_t err = volume_folders_init(&all, root, why);

@@ -92,8 +92,11 @@ static void offer_earlier_data(const part_restore_t *p, const char *name,
         if (!volume || !volume_local_folder(volume) || !volume_coverage_wants(volume, NULL) ||
             (own && streq(own->metadata->name, volume->metadata->name)))
             continue;
+        // The volumes are copied after their file, and before the next one.
+        int64_t before_ms = p->files.at[i - 1].wall_ms - 1000;
+        if (before_ms < p->files.at[i].wall_ms) before_ms = p->files.at[i].wall_ms;
         printf("An earlier claim %s/%s had another volume. For its data, add --before %s\n", p->ns,
-               name, rfc3339_of_ms(p->files.at[i].wall_ms, time));
+               name, rfc3339_of_ms(before_ms, time));
         return;
     }
 }

@@ -4,6 +4,7 @@
 //     without:        restic ─► freeze ─► restic again, for the differences ─► thaw
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
+#include "actors/kubelet/volumes/volume_folders.h"
 #include "cli/troupe/restic/restic_snapshots.h"
 #include "cli/troupe/restic/volume_stage.h"
 #include "cli/troupe/restic/volume_steps.h"
@@ -86,9 +87,9 @@ static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
     if (fs_is_missing(v->files))
         return why_set(why, ERR_NOT_FOUND, "%s is missing; `troupe restore --volumes` fetches it",
                        v->files);
-    err_t err = volume_step_number(request, "bytes")
-                    ? volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why)
-                    : ERR_OK;
+    err_t err = volume_folders_check_own_disk(v->files, why);
+    if (!err && volume_step_number(request, "bytes"))
+        err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
     return err ? err : restic_snapshots_open(&v->restic, &earlier, why);
 }
 

@@ -90,7 +90,7 @@ err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
     bool is_for_claim = node_get(step->request, "namespaceUid");
     if (!is_for_claim && !fs_is_missing(place)) {
         text_add(step->answer, VOLUME_PRESENT);
-        return ERR_OK;
+        return volume_folders_check_own_disk(place, why);
     }
     pid_t user = is_for_claim ? 0 : volume_user(place);
     if (user)

@@ -223,12 +223,12 @@ err_t undelete_claim_erase(const undelete_claims_t *c, const Core__PersistentVol
     if (err || stays) return err;
     err = get_deleted_volume(c, name, &volume, why);
     if (!err) err = find_node(c, volume, &own, why);
-    if (!err && own)
+    if (!err && (own || (!volume && !is_empty(name)))) // the volume's copy may be erased already
         err = admin_list(c->plan->client, c->plan->arena, &node_kind, NULL, "", &nodes, why);
     for (size_t i = 0; !err && i < nodes.len; i++) {
         const char *node = object_meta_read(nodes.at[i])->name;
         err = call(c, node, VOLUME_ERASE, claim->metadata, "", &answer, why);
-        if (!err || streq(node, own)) continue;
+        if (!err || streq(node, or_empty(own))) continue;
         printf("The trash of %s is not examined; `troupe volume list` shows it there.\n", node);
         err = ERR_OK;
     }

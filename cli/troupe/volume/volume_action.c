@@ -121,8 +121,9 @@ static err_t act_measure(volume_action_t *a, why_t *why) {
     err_t err = volume_sync_check_program(why);
     if (!err) err = volume_folders_check_disk(a->root, why);
     if (!err) err = check_no_mount(a, why);
-    if (!err && !fs_is_missing(path_of(a, "")))
-        text_addf(a->step->answer, "%lld", (long long)measure(path_of(a, "")));
+    if (err || fs_is_missing(path_of(a, ""))) return err;
+    err = volume_folders_check_own_disk(path_of(a, ""), why);
+    if (!err) text_addf(a->step->answer, "%lld", (long long)measure(path_of(a, "")));
     return err;
 }
 
@@ -145,7 +146,8 @@ static err_t act_close(volume_action_t *a, why_t *why) {
 }
 
 static err_t act_send(volume_action_t *a, why_t *why) {
-    return volume_sync_send(a->step, path_of(a, ""), fence_of(a), why);
+    err_t err = volume_folders_check_own_disk(path_of(a, ""), why);
+    return err ? err : volume_sync_send(a->step, path_of(a, ""), fence_of(a), why);
 }
 
 // The folder goes first, so no pod can start on its outdated data.

@@ -153,7 +153,7 @@ END
 ctl create secret generic -n shop old > /dev/null; ctl delete -n shop secret/old > /dev/null
 check_text "erasing shows each copy" 'secret/old.*secret/old.*ERASED.*Done' "$(undelete --erase secret/old -n shop --yes)"
 check_text "an erased Secret is gone" 'no deleted secret shop/old' "$(undelete secret/old -n shop --yes)"
-a=$(volume_of a); delete_namespace
+a=$(volume_of a); delete_namespace; t m1 undelete --erase "pv/$a" --yes > /dev/null
 check "a namespace is erased" t m1 undelete --erase namespace/shop --yes
 check "with the data of its claims" until_true 30 prints_no_line "$a.*/rows" find "$WORK/w1/data/volumes"
 check_text "and nothing is kept of it" 'No deleted object' "$(undelete -n shop)"

@@ -171,7 +171,7 @@ check_text "until one is typed" 'shop/a: copied' "$(t new backup)"
 
 # ---- a claim that is being deleted; one that was created again ----------------------------------------------------------
 ctl patch pv "$(volume_of b)" -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}' > /dev/null
-ctl delete -n shop pvc/b --wait=false > /dev/null; t new backup > /dev/null
+in_pod 'echo last-of-b > /b/word'; ctl delete -n shop pvc/b --wait=false > /dev/null; t new backup > /dev/null; wait_s 2
 check "the copy of a claim that only its pod keeps is found" t new restore --only shop/b --as kept --yes
 check_text "and keeps the policy Retain" Retain "$(ctl get pv "$(volume_of kept)" -o 'jsonpath={.spec.persistentVolumeReclaimPolicy}')"
 ctl scale -n shop deployment/ledger --replicas=0 > /dev/null; await 60 prints_no_line '^b ' ctl get pvc -n shop
@@ -179,6 +179,7 @@ claim b local-sized | ctl apply -n shop -f - > /dev/null; t new backup > /dev/nu
 refusal=$(t new restore --only shop/b --yes)
 check_text "a claim without a copy gets no other data by itself" 'earlier claim shop/b.*--before.*has no data' "$(xargs <<< "$refusal")"
 check "but with the advice" t new restore --only shop/b --yes --before "$(sed -n 's/.*add --before //p' <<< "$refusal")"
+check "which names its last copy" on w3 grep -qa last-of-b "$WORK/w3/data/volumes/$(volume_of b)/disk.img"
 
 # ---- a folder that is lost or renamed; a retained volume -------------------------------------------------------------------
 scale() { ctl scale -n shop deployment/ledger --replicas="$1" > /dev/null; }
@@ -191,6 +192,9 @@ volumes=$WORK/w3/data/volumes
 until_true 30 rm -r "$volumes/$VOLUME" > /dev/null
 check_text "no copy is fetched under a running pod" 'shop/a: FAILED: .*still uses the deleted folder' "$(t new restore --volumes)"
 scale 0; await 60 prints_no_line ledger ctl get pods -n shop
+mkdir "$volumes/$VOLUME"; on w3 mount -t tmpfs none "$volumes/$VOLUME"; t new backup > /dev/null; on w3 umount "$volumes/$VOLUME"
+check_text "a volume whose own disk is not mounted is not copied" 'shop/a: FAILED: .*mount' "$(t new backup)"
+rmdir "$volumes/$VOLUME"; rm "$volumes/.claims/.$VOLUME.disk"
 mkdir "$volumes/renamed"; cp "$volumes/.claims/$VOLUME" "$volumes/.claims/renamed"
 check_text "nor beside another folder of the claim" 'shop/a: FAILED: .*volume restore renamed shop/a' "$(t new restore --volumes)"
 cache=$(volume_of cache)

@@ -38,6 +38,10 @@ ctl uncordon w2 > /dev/null
 on w1 sh -c 'mkdir "$0"; mount -t tmpfs none "$0"' "$WORK/w1/data/volumes/$VOLUME/disk"
 check_text "a mount inside the volume" 'disk would not move' "$(t m1 volume move shop/a w2 --yes)"
 on w1 sh -c 'umount "$0"; rmdir "$0"' "$WORK/w1/data/volumes/$VOLUME/disk"
+on w1 mount -t tmpfs none "$WORK/w1/data/volumes/$VOLUME"; t m1 volume move shop/a w2 --dry-run > /dev/null
+on w1 umount "$WORK/w1/data/volumes/$VOLUME"
+check_text "a volume whose own disk is not mounted" 'claim a: .*mount' "$(t m1 volume move shop/a w2 --yes)"
+rm "$WORK/w1/data/volumes/.claims/.$VOLUME.disk"
 check_text "only a move changes the node of a volume" immutable "$(ctl patch pv "$VOLUME" --type=json -p \
     '[{"op": "replace", "path": "/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0", "value": "w2"}]' 2>&1)"
 
