@@ -1,6 +1,7 @@
 // kubelet_statuses - writes the statuses and events that pod actors report, and deletes a pod from
 // the API when its actor is done.
 #include "actors/kubelet/agent/kubelet_state.h"
+#include "actors/kubelet/plan/pod_status.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
@@ -22,10 +23,15 @@ void kubelet_write_status(actor_t *me, entry_t *e) {
         msg_unpack_own(arena, &core__pod_status__descriptor, blob_bytes(e->status));
     if (!kubelet_devices_pass_status(me, e, status)) return;
     Core__Pod *pod = msg_dup(arena, e->record->object);
+    // The report may have older conditions of others. Writing them back would give the pod's actor
+    // another report, without end. A shortened status stays as it is.
+    if (status->n_containerstatuses) pod_status_take_foreign(arena, status, pod->status);
     pod->status = status;
     // The kubelet owns the status, so a stale version is no conflict. The UID identifies the pod.
-    // But a restore may have taken a deletion back, and then the pod must not end.
-    if (!pod->metadata->deletiontimestamp) object_meta(arena, &pod->base)->resourceversion = NULL;
+    // But a restore may have taken a deletion back, and then the pod must not end. And no
+    // write may erase a readiness gate that has just opened.
+    if (!pod->metadata->deletiontimestamp && !pod->spec->n_readinessgates)
+        object_meta(arena, &pod->base)->resourceversion = NULL;
     blob_unref(&e->sent);
     e->sent = x_steal(&e->status);
     e->writing = true;

@@ -372,14 +372,44 @@ static Core__PodCondition *restarting_condition(reporter_t *r, const char *over)
                      "container exited with restart policy rule");
 }
 
+static const char *const ours[] = {
+    "PodReadyToStartContainers", "Initialized",     "Ready",
+    "ContainersReady",           "PodScheduled",    POD_RESIZE_PENDING,
+    POD_RESIZE_IN_PROGRESS,      POD_ALL_RESTARTING};
+
+static bool is_own_condition(const Core__PodCondition *c) {
+    for (size_t i = 0; i < LENGTH_OF(ours); i++)
+        if (streq(or_empty(c->type), ours[i])) return true;
+    return false;
+}
+
+static bool is_own_disruption(const Core__PodCondition *c) {
+    return streq(or_empty(c->type), "DisruptionTarget") &&
+           streq(or_empty(c->reason), "TerminationByKubelet");
+}
+
+void pod_status_take_foreign(arena_t *arena, Core__PodStatus *status,
+                             const Core__PodStatus *stored) {
+    size_t len = 0, stored_len = stored ? stored->n_conditions : 0;
+    Core__PodCondition **all =
+        ARENA_ARRAY(arena, Core__PodCondition *, status->n_conditions + stored_len + 1);
+    bool is_disrupted = false;
+    for (size_t i = 0; i < status->n_conditions; i++) {
+        Core__PodCondition *c = status->conditions[i];
+        is_disrupted |= is_own_disruption(c);
+        if (is_own_condition(c) || is_own_disruption(c)) all[len++] = c;
+    }
+    for (size_t i = 0; i < stored_len; i++) {
+        Core__PodCondition *c = stored->conditions[i];
+        if (!is_own_condition(c) && !(is_disrupted && streq(or_empty(c->type), "DisruptionTarget")))
+            all[len++] = c;
+    }
+    status->conditions = all;
+    status->n_conditions = len;
+}
+
 static void add_conditions(reporter_t *r, Core__PodStatus *status) {
-    static const char *const ours[] = {
-        "PodReadyToStartContainers", "Initialized",     "Ready",
-        "ContainersReady",           "PodScheduled",    POD_RESIZE_PENDING,
-        POD_RESIZE_IN_PROGRESS,      POD_ALL_RESTARTING};
-    const Core__PodStatus *stored = r->facts->stored;
-    status->conditions = ARENA_ARRAY(r->arena, Core__PodCondition *,
-                                     LENGTH_OF(ours) + 1 + (stored ? stored->n_conditions : 0));
+    status->conditions = ARENA_ARRAY(r->arena, Core__PodCondition *, LENGTH_OF(ours) + 1);
     bool is_done = streq(status->phase, "Succeeded"), has_failed = streq(status->phase, "Failed");
     const char *over = is_done ? "PodCompleted" : has_failed ? "PodFailed" : NULL;
     const char *unready = names_without(r, false, "containers with unready status");
@@ -407,16 +437,10 @@ static void add_conditions(reporter_t *r, Core__PodStatus *status) {
     if (restart_all_is_possible(r->v->pod->spec))
         status->conditions[status->n_conditions++] = restarting_condition(r, over);
     // A Job's podFailurePolicy reads this: the pod has not failed by its own fault.
-    bool is_disrupted = r->v->must_clear && r->v->is_evicted;
-    if (is_disrupted)
+    if (r->v->must_clear && r->v->is_evicted)
         status->conditions[status->n_conditions++] =
             condition(r, "DisruptionTarget", true, "TerminationByKubelet", r->facts->message);
-    for (size_t i = 0; stored && i < stored->n_conditions; i++) {
-        bool is_ours = is_disrupted && streq(or_empty(stored->conditions[i]->type), "DisruptionTarget");
-        for (size_t k = 0; k < LENGTH_OF(ours); k++)
-            is_ours |= streq(or_empty(stored->conditions[i]->type), ours[k]);
-        if (!is_ours) status->conditions[status->n_conditions++] = stored->conditions[i];
-    }
+    pod_status_take_foreign(r->arena, status, r->facts->stored);
 }
 
 const char *pod_waiting_text(const Core__Pod *pod, const char *container, arena_t *arena) {

@@ -24,3 +24,6 @@ typedef struct {
 const char *pod_waiting_text(const Core__Pod *pod, const char *container, arena_t *arena);
 // In the arena; shares parts with the view and `old`.
 Core__PodStatus *pod_status(const pod_view_t *view, const pod_facts_t *facts, arena_t *arena);
+// Replaces the conditions that other parts of the cluster own by those of `stored` (may be NULL).
+void pod_status_take_foreign(arena_t *arena, Core__PodStatus *status,
+                             const Core__PodStatus *stored);
