@@ -37,6 +37,15 @@ static bool has_volume(const node_folder_t *folder, covered_volumes_t all) {
     return false;
 }
 
+// The volume's own node takes a folder from its trash by itself.
+static bool may_have_data(const node_folder_t *folder, const covered_volume_t *v, const char *node,
+                          covered_volumes_t all) {
+    if (!v->has_claim || !streq(folder->claim, v->claim)) return false;
+    if (!has_prefix(folder->name, VOLUME_IN_TRASH)) return !has_volume(folder, all);
+    return !streq(folder->node, node) &&
+           has_prefix(folder->name + strlen(VOLUME_IN_TRASH), volume_local_folder(v->volume));
+}
+
 const char *newer_data_advise(const newer_data_t *d, arena_t *arena, const covered_volume_t *v,
                               const char *node, covered_volumes_t all) {
     const char *advice = NULL;
@@ -48,7 +57,7 @@ const char *newer_data_advise(const newer_data_t *d, arena_t *arena, const cover
                                   "%1$s has its folder, which may be newer than the copy. To use "
                                   "it, type `sudo troupe volume move %2$s %1$s`",
                                   f->node, v->claim);
-        else if (!advice && v->has_claim && streq(f->claim, v->claim) && !has_volume(f, all))
+        else if (!advice && may_have_data(f, v, node, all))
             advice = arena_printf(arena,
                                   "%s has a folder of this claim, which may be newer than the "
                                   "copy. To use it, type there `sudo troupe volume restore %s %s`",

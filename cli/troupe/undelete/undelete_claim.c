@@ -124,7 +124,7 @@ static err_t plan_existing(const undelete_claims_t *c, revived_object_t *r, bool
                                                           : "delete the claim, and type",
                            r->former.name, r->former.namespace_);
     r->data = NULL;
-    return ERR_OK;
+    return is_named ? why_set(why, ERR_CONFLICT, "claim %s %s", r->former.name, r->note) : ERR_OK;
 }
 
 static err_t plan_retained(const undelete_claims_t *c, revived_object_t *r, const char *volume,

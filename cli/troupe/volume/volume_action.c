@@ -38,8 +38,9 @@ static err_t put_in_trash(volume_action_t *a, volume_folder_t *folder, why_t *wh
 
 static err_t act_list(volume_action_t *a, why_t *why) {
     for (const volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++)
-        if (!f->is_in_trash && !strpbrk(f->name, " \n") && !has_suffix(f->name, VOLUME_PARTIAL))
-            text_addf(a->step->answer, "%s %s\n", f->name,
+        if ((!f->is_in_trash || !is_empty(f->record.claim_uid)) && !strpbrk(f->name, " \n") &&
+            !has_suffix(f->name, VOLUME_PARTIAL))
+            text_addf(a->step->answer, "%s%s %s\n", f->is_in_trash ? VOLUME_IN_TRASH : "", f->name,
                       volume_record_claim(a->arena, &f->record));
     return ERR_OK;
 }

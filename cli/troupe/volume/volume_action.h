@@ -7,7 +7,9 @@
 
 #define VOLUME_ACTION_STEP "volume-action"
 
-#define VOLUME_LIST        "list" // answers a line "FOLDER NAMESPACE/CLAIM" for each folder
+// Answers a line "FOLDER NAMESPACE/CLAIM" for each folder, and for each deleted claim in the trash.
+#define VOLUME_LIST        "list"
+#define VOLUME_IN_TRASH    "trash/" // begins such a FOLDER
 
 // These have `namespace`, `claim` and `claimUid` of a deleted claim.
 #define VOLUME_FIND        "find"     // answers VOLUME_PRESENT if this node has its data

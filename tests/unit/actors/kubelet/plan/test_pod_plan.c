@@ -1074,3 +1074,18 @@ Test(pod_plan, a_container_that_cannot_be_removed_does_not_block_the_next)
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(pod_plan, a_status_gets_the_stored_conditions_of_others_in_place_of_older_ones)
+{
+    arena_t arena = {0};
+    Core__PodStatus *status = build(&arena, &core__pod_status__descriptor,
+                                    "conditions[0].type=Ready; conditions[1].type=erased");
+    const Core__PodStatus *stored =
+        build(&arena, &core__pod_status__descriptor,
+              "conditions[0].type=added; conditions[1].type=Initialized");
+    pod_status_take_foreign(&arena, status, stored);
+    cr_assert_eq(status->n_conditions, 2);
+    cr_expect_str_eq(status->conditions[0]->type, "Ready");
+    cr_expect_str_eq(status->conditions[1]->type, "added");
+    arena_done(&arena);
+}

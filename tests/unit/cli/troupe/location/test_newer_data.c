@@ -1,0 +1,42 @@
+// Which folders of the nodes keep a restore from fetching the copy of a volume.
+#include "cli/troupe/location/newer_data.h"
+#include "runtime/api/helpers/volumes.h"
+#include "support/build.h"
+#include "support/leaks.h"
+
+#define VOLUME(folder)                                               \
+    "spec.persistentVolumeSource.csi.driver=" LOCAL_PATH_DRIVER "; " \
+    "spec.persistentVolumeSource.csi.volumeHandle=" folder
+
+Test(newer_data, only_a_folder_that_can_be_newer_gives_advice)
+{
+    static const struct {
+        node_folder_t folder;
+        const char *advice;
+    } rows[] = {{{"own", "v", "a/db"}, NULL},
+                {{"other", "v", "a/db"}, "volume move a/db other"},
+                {{"own", "renamed", "a/db"}, "volume restore renamed a/db"},
+                {{"own", "renamed", "b/db"}, NULL},
+                {{"own", "retained", "a/db"}, NULL},
+                {{"own", "trash/v", "a/db"}, NULL},
+                {{"other", "trash/v", "a/db"}, "volume restore trash/v a/db"},
+                {{"other", "trash/earlier", "a/db"}, NULL}};
+    arena_t arena = {0};
+    covered_volume_t volumes[] = {
+        {.volume = build(&arena, persistentvolume_kind.type, VOLUME("v")),
+         .claim = "a/db",
+         .has_claim = true},
+        {.volume = build(&arena, persistentvolume_kind.type, VOLUME("retained")), .claim = "a/db"}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        newer_data_t data = {0};
+        vec_push(&data.folders, rows[i].folder);
+        const char *advice =
+            newer_data_advise(&data, &arena, volumes, "own",
+                              (covered_volumes_t){.at = volumes, .len = LENGTH_OF(volumes)});
+        cr_expect(rows[i].advice ? strstr(or_empty(advice), rows[i].advice) != NULL : !advice,
+                  "row %zu: %s", i, or_empty(advice));
+        newer_data_done(&data);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
