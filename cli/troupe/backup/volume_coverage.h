@@ -6,7 +6,7 @@
 #define BACKUP_OPT_OUT_KEY "troupe.io/backup" // "false" on a claim, or on a volume without one
 // On a PersistentVolume:
 #define BACKUP_TIME_KEY    "troupe.io/backup-time"
-#define BACKUP_PLACE_KEY   "troupe.io/backup-location" // a hash, since it may have a password
+#define BACKUP_PLACE_KEY   "troupe.io/backup-location" // a hash of backupLocation
 #define BACKUP_FAILURE_KEY "troupe.io/backup-failure"
 #define BACKUP_IS_NEAR_KEY "troupe.io/backup-on-own-machine"
 

@@ -163,18 +163,23 @@ static err_t copy_group(const volume_backup_t *b, const grouped_volume_t *group,
     return err;
 }
 
+// A URL may have a password before its host, and others can read the annotation.
+static const char *place_of(const location_t *l) {
+    const char *host = strrchr(l->url, '@');
+    return csi_hash(l->arena, host ? host : l->url);
+}
+
 static void record(const volume_backup_t *b, const covered_volume_t *v, const char *answer,
                    const char *failure) {
     arena_t *arena = b->location->arena;
     char now[TIME_TEXT_MAX];
     const char *changes =
-        failure
-            ? json_printf(arena, "'" BACKUP_FAILURE_KEY "':'%s'", failure)
-            : json_printf(arena,
-                          "'" BACKUP_FAILURE_KEY "':null,'" BACKUP_TIME_KEY
-                          "':'%s','" BACKUP_PLACE_KEY "':'%s','" BACKUP_IS_NEAR_KEY "':%s",
-                          rfc3339_of_ms(clock_wall_ms(), now), csi_hash(arena, b->location->url),
-                          has_prefix(answer, VOLUME_ON_OWN_MACHINE) ? "\"true\"" : "null");
+        failure ? json_printf(arena, "'" BACKUP_FAILURE_KEY "':'%s'", failure)
+                : json_printf(arena,
+                              "'" BACKUP_FAILURE_KEY "':null,'" BACKUP_TIME_KEY
+                              "':'%s','" BACKUP_PLACE_KEY "':'%s','" BACKUP_IS_NEAR_KEY "':%s",
+                              rfc3339_of_ms(clock_wall_ms(), now), place_of(b->location),
+                              has_prefix(answer, VOLUME_ON_OWN_MACHINE) ? "\"true\"" : "null");
     why_t why;
     if (admin_patch(b->client, arena, &persistentvolume_kind, v->volume->metadata->name,
                     json_printf(arena, "{'metadata':{'annotations':{%s}}}", changes), &why))
@@ -195,8 +200,7 @@ static bool is_fresh(const volume_backup_t *b, const grouped_volume_t *group, in
             return false;
         int64_t age_ms = clock_wall_ms() - volume_coverage_time_ms(now);
         if (age_ms < 0 || age_ms > fresh_ms ||
-            !streq(or_empty(object_annotation(now, BACKUP_PLACE_KEY)),
-                   csi_hash(b->location->arena, b->location->url)))
+            !streq(or_empty(object_annotation(now, BACKUP_PLACE_KEY)), place_of(b->location)))
             return false;
     }
     return fresh_ms;
