@@ -120,6 +120,8 @@ configure "ingressAddress=$FLOATING"
 AT=$FLOATING WAIT=2 soon "Ingresses are served at their own address" '^8001 .* 200$' fetch http://inside/
 soon "their status has it" "^$FLOATING$" ctl get ingress inside -o jsonpath='{.status.loadBalancer.ingress[*].ip}'
 WAIT=2 AT=$FLOATING check "node ports are closed there" is ' 000$' fetch http://inside:30081/
+ctl patch -n kube-system service/troupe-ingress -p '{"spec": {"loadBalancerSourceRanges": ["192.0.2.0/24"]}}' > /dev/null
+soon "source ranges on its Service give a warning" IgnoredSourceRanges ctl get events -n kube-system
 first=$(holder) second=$([ "$first" = m1 ] && echo w1 || echo m1)
 ctl label node "$first" node.kubernetes.io/exclude-from-external-load-balancers= > /dev/null
 soon "it moves to another node" "^$second$" holder
