@@ -117,9 +117,22 @@ static err_t check_current(const char *path, why_t *why) {
     return has_tables ? why_set(why, ERR_CORRUPT, "%s is missing", current) : ERR_OK;
 }
 
+// A compaction that reads the damage makes RocksDB refuse all writes. Closing a view starts one.
+static void stop_compactions(const base_t *base) {
+    static const char *const keys[] = {"disable_auto_compactions"}, *const values[] = {"true"};
+    for (int i = 0; base->db && i < FAMILIES; i++) {
+        char *error = NULL;
+        rocksdb_set_options_cf(base->db, base->families[i], 1, keys, values, &error);
+        rocksdb_free(error);
+    }
+}
+
 // As rocks_error, of a database that serves.
 static err_t serving_error(const rocks_t *rocks, char *text, const char *what, why_t *why) {
-    if (text && has_prefix(text, "Corruption") && rocks->mark_path) leave_mark(rocks, text);
+    if (text && has_prefix(text, "Corruption") && rocks->mark_path) {
+        leave_mark(rocks, text);
+        stop_compactions(&rocks->base);
+    }
     return rocks_error(text, what, why);
 }
 

@@ -10,7 +10,7 @@ export CTL_HOST=m1
 t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST VERB…
 says() { { t "${@:2}" || true; } | grep -E -- "$1"; } # REGEX HOST VERB…
 down() { troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null; }
-# The object before it keeps keys that change, such as a Lease, away from its block. A write that reads damage ends the store.
+# The object before it keeps keys that change, such as a Lease, away from its block.
 fill() { # NAME: an object that takes most of a table
     ctl create -f - > /dev/null << END
 {apiVersion: v1, kind: ConfigMap, metadata: {name: before-$1}, data: {v: "$(head -c 15000 /dev/urandom | base64 -w 0)"}}
@@ -76,6 +76,8 @@ down m1; t m1 up -d > /dev/null; process=$(pid_of m1)
 damage m1 table-block
 check "a damaged table is found while it runs" until_true 60 says 'The store of m1 is damaged: .*troupectl get' m1 status
 check_text "a backup that reads the damaged block fails" 'Corruption' "$(t m1 backup "$WORK/partial.backup")"
+write_for_a_while() { for i in 1 2 3 4 5; do ctl create configmap "later-$i" || return; wait_s 0.3; done; }
+check "the store still takes writes" write_for_a_while
 check "the objects can still be saved" ctl get configmap first second -o yaml
 check "because the process has survived that read" test "$process" = "$(pid_of m1)"
 check "an older backup is restored" t m1 restore "$WORK/rescue.backup" --yes
