@@ -115,7 +115,7 @@ WAIT=2 soon "nor does a tunnel close it" ' 200$' fetch http://by-port/
 ctl delete networkpolicy only > /dev/null
 
 # ---- the address that moves -------------------------------------------------------------------------------
-holder() { local h; for h in m1 w1; do on $h ip -o address | grep -q " $FLOATING/" && echo -n "$h"; done; }
+holder() { local h; for h in m1 w1; do on $h ip -o address | grep " $FLOATING/" > /dev/null && echo -n "$h"; done; }
 configure "ingressAddress=$FLOATING"
 AT=$FLOATING WAIT=2 soon "Ingresses are served at their own address" '^8001 .* 200$' fetch http://inside/
 soon "their status has it" "^$FLOATING$" ctl get ingress inside -o jsonpath='{.status.loadBalancer.ingress[*].ip}'

@@ -101,7 +101,7 @@ s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM); s.settimeout(5); s.connect
 s.send(b'\\0\\7\\1\\0\\0\\1\\0\\0\\0\\0\\0\\0\\x05myweb\\7default\\3svc\\7cluster\\5local\\0\\0\\1\\0\\1'); assert s.recv(512)[-4:] == socket.inet_aton('$cluster_ip')"
 check "its actor is killed" ctl chaos kill dns
 check_text "the next one answers at once" "$cluster_ip" "$(names myweb.$zone)"
-node_answers() { on m1 ip -o addr show lo | grep -q lo:dns; }
+node_answers() { on m1 ip -o addr show lo | grep lo:dns > /dev/null; }
 left_to_pods() { ! node_answers; }
 ctl patch service kube-dns -n kube-system -p '{"spec":{"selector":{"app":"other"}}}' > /dev/null
 until_true 10 left_to_pods > /dev/null && ok "an administrator's pods take the DNS service over" || not_ok "an administrator's pods take the DNS service over"
