@@ -6,11 +6,10 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/move/volume_move.h"
 #include "cli/troupe/topology/vars.h"
+#include "cli/troupe/volume/volume_action.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/fs.h"
 #include <unistd.h>
-
-#define IN_TRASH "trash/" // before the name of a folder in the trash
 
 enum { WORDS_MAX = 3, COLUMNS = 4 };
 
@@ -52,10 +51,12 @@ static void list(volume_folders_t *all) {
     for (size_t i = 0; i < all->len; i++) {
         const volume_folder_t *folder = &all->at[i];
         const char *class = folder->record.is_sized ? "local-sized" : "local-path";
-        const char *row[COLUMNS] = {
-            arena_printf(&all->arena, "%s%s", folder->is_in_trash ? IN_TRASH : "", folder->name),
-            volume_record_claim(&all->arena, &folder->record),
-            is_empty(folder->record.claim) ? "unknown" : class, state_of(all, folder)};
+        const char *row[COLUMNS] = {arena_printf(&all->arena, "%s%s",
+                                                 folder->is_in_trash ? VOLUME_IN_TRASH : "",
+                                                 folder->name),
+                                    volume_record_claim(&all->arena, &folder->record),
+                                    is_empty(folder->record.claim) ? "unknown" : class,
+                                    state_of(all, folder)};
         for (size_t k = 0; k < COLUMNS; k++) cells[(i + 1) * COLUMNS + k] = row[k];
     }
     text_t out = {.arena = &all->arena};
@@ -89,9 +90,9 @@ static const char *ask_namespace_uid(arena_t *arena, const topology_vars_t *vars
 // to.
 static err_t restore(volume_folders_t *all, const char *name, const char *target, const char *uid,
                      why_t *why) {
-    bool in_trash = has_prefix(name, IN_TRASH);
+    bool in_trash = has_prefix(name, VOLUME_IN_TRASH);
     volume_folder_t *folder =
-        volume_folders_find(all, name + (in_trash ? strlen(IN_TRASH) : 0), in_trash);
+        volume_folders_find(all, name + (in_trash ? strlen(VOLUME_IN_TRASH) : 0), in_trash);
     if (!folder)
         return why_set(why, ERR_NOT_FOUND, "this node has no \"%s\"; see `troupe volume list`",
                        name);
@@ -110,7 +111,7 @@ static err_t restore(volume_folders_t *all, const char *name, const char *target
     err_t err = volume_restore(all, folder, to, &done, why);
     if (err) return err;
     if (done.is_in_place)
-        printf("Claim %s/%s has the data now. Its former data are in " IN_TRASH
+        printf("Claim %s/%s has the data now. Its former data are in " VOLUME_IN_TRASH
                "%s.\nThey are deleted after volumeTrashPeriod (default: 24 hours), also if the "
                "volume has the policy Retain. To keep them, restore them to another claim.\n",
                namespace_, claim, done.replaced);

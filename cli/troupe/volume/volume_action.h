@@ -9,7 +9,7 @@
 
 // Answers a line "FOLDER NAMESPACE/CLAIM" for each folder, and for each deleted claim in the trash.
 #define VOLUME_LIST        "list"
-#define VOLUME_IN_TRASH    "trash/" // begins such a FOLDER
+#define VOLUME_IN_TRASH    "trash/" // before the name of a folder in the trash
 
 // These have `namespace`, `claim` and `claimUid` of a deleted claim.
 #define VOLUME_FIND        "find"     // answers VOLUME_PRESENT if this node has its data
