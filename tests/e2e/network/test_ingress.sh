@@ -308,8 +308,13 @@ check "no request was lost" lost_nothing load
 note "$(tail -n 1 "$WORK/load.out")"
 check "a connection that was idle all the time reaches the new pods" lost_nothing idle
 check "the WebSocket stayed open" lost_nothing socket
-count_haproxies() { haproxies | wc -l; }
-soon "the old processes exit" is '^1$' count_haproxies
+has_one_haproxy() { # if not, it prints what the processes hold
+    [ "$(haproxies | wc -l)" != 1 ] || return 0
+    on w1 ss -Htxanop | grep haproxy | grep -v LISTEN | head -n 8
+    on w1 ps -o pid,etime,stat,args -C haproxy
+    return 1
+}
+soon "the old processes exit" has_one_haproxy
 on w1 kill -9 "$(newest)"
 soon "a killed HAProxy is restarted" is ' 200$' fetch --cacert "$WORK/renewed.crt" https://secure.test/
 
