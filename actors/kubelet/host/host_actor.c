@@ -361,7 +361,8 @@ static void on_supply(actor_t *me, const message_t *msg, const void *body) {
     if (request->container_has_ended) disk_reserve_give_part(self->args.data_dir);
     actor_reply(me, msg, &host_supply(&self->args, actor_arena(me))->base);
     host_throttle_pods(&self->args, actor_arena(me));
-    disk_reserve_fill(self->args.data_dir);
+    if (!needed_disks_check_data(self->args.run_dir, self->args.data_dir, NULL))
+        disk_reserve_fill(self->args.data_dir);
 }
 
 static void on_measure(actor_t *me, const message_t *msg, const void *body) {

@@ -59,11 +59,21 @@ check_text "the addresses of running pods stay reserved" "^$(addresses | xargs)\
 ctl delete pod new --now > /dev/null
 
 # ---- the data folder goes away while Troupe runs
-on w1 mv "$WORK/w1/data" "$WORK/w1/away"
+if has_switch power; then # it is a mount, which cannot be renamed; its empty mount point stays
+    take_away() { on w1 sh -c 'mount --make-rslave / && mount --make-rshared /' && on w1 umount -l "$WORK/w1/data/"; }
+    is_away() { diff <(on w1 find "$WORK/w1/data/" 2>&1) - <<< "$beneath"; }
+    put_back() { on w1 mount "$(findmnt -no SOURCE "$WORK/w1/data/")" "$WORK/w1/data/"; }
+    beneath=$(unshare -m sh -c 'umount -l "$0" && find "$0"' "$WORK/w1/data/")
+else
+    take_away() { on w1 mv "$WORK/w1/data" "$WORK/w1/away"; }
+    is_away() { test ! -e "$WORK/w1/data"; }
+    put_back() { on w1 mv -T "$WORK/w1/away" "$WORK/w1/data"; }
+fi
+check "the data folder is taken away" take_away
 ctl run new --image=busybox --command -- sleep 3600 > /dev/null
 check "the node is NotReady without its data folder" until_true 60 says '^False .*has lost its disk, or was moved'
-check "and creates nothing in its place" test ! -e "$WORK/w1/data"
-on w1 mv -T "$WORK/w1/away" "$WORK/w1/data"
+check "and creates nothing in its place" is_away
+put_back
 check "it goes on when the folder is back" ctl wait --for=condition=Ready pod/new --timeout=120s
 ctl delete pod new --now > /dev/null
 
