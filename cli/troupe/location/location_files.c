@@ -40,6 +40,7 @@ err_t location_files_put(const location_t *l, const char *path, restic_retention
     }
     CLEANUP(close_fdp) int file = open(path, O_RDONLY | O_CLOEXEC);
     if (file < 0) return why_errno(why, errno, "%s", path);
+    restic_snapshots_tidy(&restic, l->vars->node, all, keep);
     restic_t reading = restic;
     reading.input_fd = file;
     err =

@@ -93,6 +93,19 @@ const char **restic_snapshots_expired(arena_t *arena, restic_snapshots_t before,
     return ids;
 }
 
+const char **restic_snapshots_surplus(arena_t *arena, restic_snapshots_t all, const char *host,
+                                      restic_retention_t keep) {
+    const char **ids = ARENA_ARRAY(arena, const char *, all.len + 1);
+    size_t len = 0;
+    int64_t whole = 0, drafts = 0;
+    for (const restic_snapshot_t *s = all.at; s < all.at + all.len; s++) {
+        if (!streq(s->host, host)) continue;
+        if (s->is_whole ? ++whole > keep.count && !keep.is_default : ++drafts > 1)
+            ids[len++] = s->id;
+    }
+    return ids;
+}
+
 // The tag gives the snapshot a new id, so the list is read before.
 err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshots_t *ret_others,
                               why_t *why) {
@@ -104,11 +117,11 @@ err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshot
     return err ? err : restic_run(r, RESTIC_WORDS("tag", "--add", WHOLE, id), NULL, why);
 }
 
-err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,
-                             restic_retention_t keep, why_t *why) {
+// A copy from a wrong clock counts as the newest, and would push out a true one.
+static err_t forget(const restic_t *r, restic_snapshots_t all, const char **ids, why_t *why) {
     enum { CLOCK_SKEW_MS = 60 * 60 * 1000 };
     char time[TIME_TEXT_MAX];
-    for (const restic_snapshot_t *s = others.at; s < others.at + others.len; s++)
+    for (const restic_snapshot_t *s = all.at; s < all.at + all.len; s++)
         if (s->is_whole && s->wall_ms > clock_wall_ms() + CLOCK_SKEW_MS)
             return why_set(why, ERR_CONFLICT,
                            "a restore would prefer the copy of %s, which is in the future. Correct "
@@ -117,11 +130,21 @@ err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapsho
     VEC(const char *) words = {0};
     vec_push(&words, "forget");
     vec_push(&words, "--prune");
-    for (const char **at = restic_snapshots_expired(r->arena, others, host, keep); *at; at++)
-        vec_push(&words, *at);
+    for (const char **at = ids; *at; at++) vec_push(&words, *at);
     vec_push(&words, NULL);
-    err_t err = words.at[2] ? restic_run(r, words.at, NULL, why) : ERR_OK;
+    err_t err = *ids ? restic_run(r, words.at, NULL, why) : ERR_OK;
     vec_done(&words);
     return err ? why_wrap(why, err, "the repository may be damaged; examine it with `restic check`")
                : ERR_OK;
+}
+
+err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,
+                             restic_retention_t keep, why_t *why) {
+    return forget(r, others, restic_snapshots_expired(r->arena, others, host, keep), why);
+}
+
+void restic_snapshots_tidy(const restic_t *r, const char *host, restic_snapshots_t all,
+                           restic_retention_t keep) {
+    why_t ignored;
+    (void)!forget(r, all, restic_snapshots_surplus(r->arena, all, host, keep), &ignored);
 }

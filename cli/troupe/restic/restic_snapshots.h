@@ -36,7 +36,15 @@ err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshot
 // dated in the future.
 err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,
                              restic_retention_t keep, why_t *why) MUST_USE;
+// Makes room for a new snapshot: forgets what failed attempts have left, and the snapshots beyond a
+// `keep` that was lowered. Errors are left to the next step.
+void restic_snapshots_tidy(const restic_t *r, const char *host, restic_snapshots_t all,
+                           restic_retention_t keep);
 
+// Returns the ids to forget before a new snapshot. The newest draft stays, since the next attempt
+// reads only what has changed since. Pure.
+const char **restic_snapshots_surplus(arena_t *arena, restic_snapshots_t all, const char *host,
+                                      restic_retention_t keep);
 // Returns the ids to forget of those that existed before a new whole one. Pure.
 const char **restic_snapshots_expired(arena_t *arena, restic_snapshots_t before, const char *host,
                                       restic_retention_t keep);

@@ -79,7 +79,6 @@ static err_t check_location(const volume_copier_t *c, why_t *why) {
 static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
     copied_volume_t *v = &c->at[c->len++];
     const char *name = or_empty(node_get_str(request, "folder"));
-    restic_snapshots_t earlier;
     *v = (copied_volume_t){.restic = volume_step_restic(c->step, request),
                            .name = name,
                            .files = volume_step_folder(c->step, request),
@@ -90,7 +89,7 @@ static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
     err_t err = volume_folders_check_own_disk(v->files, why);
     if (!err && volume_step_number(request, "bytes"))
         err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
-    return err ? err : restic_snapshots_open(&v->restic, &earlier, why);
+    return err ? err : restic_snapshots_open(&v->restic, &v->others, why);
 }
 
 // ---- the freeze ---------------------------------------------------------------------------------
@@ -227,6 +226,8 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
     const restic_retention_t keep = {.count = volume_step_number(c->step->request, "keep"),
                                      .is_default =
                                          volume_step_number(c->step->request, "keepIsDefault")};
+    for (size_t i = 0; i < c->len; i++)
+        restic_snapshots_tidy(&c->at[i].restic, VOLUME_HOST, c->at[i].others, keep);
     c->moment_wall_ms = c->start_wall_ms = clock_wall_ms();
     flush(c);
     err_t err = can_clone(c) ? copy_clones(c, why) : ERR_UNSUPPORTED;

@@ -33,6 +33,11 @@ on w1 sh -c "mount -t tmpfs -o size=12m none $repository && cp -a $WORK/reposito
 in_pod 'head -c 9000000 /dev/urandom > /a/big'
 check_text "a full location fails the copy" 'shop/a: FAILED: .*no space' "$(t m1 backup | tr '\n' ' ')"
 check "and the pod writes on" in_pod 'echo >> /a/noise'
+in_pod 'rm /a/big'
+check "less data fit" t m1 backup
+in_pod 'head -c 9000000 /dev/urandom > /a/big'
+sed -i 's/backupKeep: 2/backupKeep: 1/' "$WORK/m1/config/config.yaml"
+check "a lower backupKeep makes room before the copy" t m1 backup
 on w1 umount "$repository"
 mkdir -p "$WORK/m1/data/volumes"; on m1 mount -t tmpfs -o size=4m none "$WORK/m1/data/volumes"
 check_text "a full node fails the restore" 'no space' "$(t m1 restore --only shop/a --as spare --to m1 --yes | tr '\n' ' ')"
