@@ -59,6 +59,12 @@ int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume) {
     return rfc3339_parse(time, strlen(time), &seconds, &nanos) ? 0 : seconds * 1000;
 }
 
+bool volume_coverage_has_copies(covered_volumes_t all) {
+    for (const covered_volume_t *v = all.at; v < all.at + all.len; v++)
+        if (v->is_wanted && volume_coverage_time_ms(v->volume)) return true;
+    return false;
+}
+
 static void add_move(const covered_volume_t *v, text_t *failures) {
     const char *mark = object_annotation(&v->volume->base, ANNOTATION_MOVING);
     const char *to = mark && v->has_claim ? strchr(mark, ' ') : NULL;

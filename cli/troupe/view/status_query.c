@@ -102,6 +102,27 @@ static const char **ask_api_ports(client_t *client, arena_t *arena,
     return ports;
 }
 
+// A witness has no keys, and makes no backups.
+static bool makes_backups(arena_t *arena, const topology_vars_t *vars) {
+    return !access(arena_printf(arena, "%s/pki", vars->data), F_OK);
+}
+
+static void ask_about_volumes(client_t *client, arena_t *arena, const topology_vars_t *vars,
+                              cluster_status_t *status) {
+    covered_volumes_t volumes;
+    backup_config_t config;
+    text_t failures = {.arena = arena};
+    why_t why;
+    if (volume_coverage_list(client, arena, &volumes, NULL)) return;
+    status->volumes = volume_coverage_describe(volumes, clock_wall_ms(), &failures);
+    if (volume_coverage_has_copies(volumes) && makes_backups(arena, vars) &&
+        !backup_config_read(arena, vars, &config, &why) && !config.location_file)
+        text_add(&failures,
+                 "Volumes have copies, but this master has no backupLocation. Copy backup.env and "
+                 "the settings of backups to it, or set backupLocation: \"\"\n");
+    status->volume_failures = failures.at;
+}
+
 // Without a majority the API server cannot answer: the status says so, and goes on.
 static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status_t *status) {
     if (is_empty(status->store->leader)) {
@@ -128,11 +149,7 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
         !admin_ask(client, arena, &list.base, &actor__actor_infos__descriptor, &actors, NULL))
         status->actors = actors;
     if (!err) status->api_ports = ask_api_ports(client, arena, status->store);
-    covered_volumes_t volumes;
-    text_t failures = {.arena = arena};
-    if (!err && !volume_coverage_list(client, arena, &volumes, NULL))
-        status->volumes = volume_coverage_describe(volumes, clock_wall_ms(), &failures);
-    status->volume_failures = failures.at;
+    if (!err) ask_about_volumes(client, arena, &o->vars, status);
     void *mark;
     status->is_importing = !err && !admin_get(client, arena, &configmap_kind, "kube-system",
                                               IMPORT_UNFINISHED_NAME, &mark, NULL);
@@ -168,7 +185,7 @@ static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster
             arena_printf(arena, "%s old, %s%s", human_duration(arena, age_ms > 0 ? age_ms : 0),
                          last.path,
                          !hangs && access(last.path, F_OK) ? " (the file is missing)" : "");
-    else if (!access(arena_printf(arena, "%s/pki", vars->data), F_OK))
+    else if (makes_backups(arena, vars))
         status->backup = "none yet";
     status->backup_failure =
         hangs ? arena_strdup(arena, hang.text) : run_file(vars, arena, BACKUP_FAILURE_FILE);

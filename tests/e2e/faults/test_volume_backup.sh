@@ -87,6 +87,11 @@ turn m1 > /dev/null; wait "${JOBS[-1]}"
 check_text "both claims of the pod are copied" 'shop/[ab]: copied, frozen for.*shop/[ab]: copied.*verified' "$(xargs < "$WORK/backup.out")"
 check_empty "and the next master need not wait" ctl get lease -n kube-system troupe-backup -o 'jsonpath={.spec.holderIdentity}'
 check_text "status says how old and how near the copies are" '2 in a backup, at most .* old; the backup of 2 is on the same machine$' "$(t m1 status)"
+echo 'backupKeep: 9' > "$WORK/m1/config/config.yaml"
+check_text "status warns on a master without the location" 'this master has no backupLocation' "$(t m1 status)"
+echo 'backupLocation: ""' > "$WORK/m1/config/config.yaml"
+check "unless that is intended" prints_no_line 'no backupLocation' t m1 status
+settings
 snapshots() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" snapshots --json "$@"; }
 RESTIC_PASSWORD=$(printf %s "volumes/$VOLUME" | openssl dgst -sha256 -hmac 'open sesame' -r | cut -d ' ' -f 1); export RESTIC_PASSWORD
 check "the derived password opens the volume's repository" snapshots
