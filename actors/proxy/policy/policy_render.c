@@ -47,6 +47,7 @@ typedef struct {
     arena_t *scratch;
     policy_pods_t pods;
     policy_end_t dns, ingress;
+    const Core__Node *own_node; // NULL: not known
     const char *only_namespace; // NULL: all
     const map_t *closed;        // names of namespaces; may be NULL
     bool is_trial;              // it stops at the first limit, and leaves the table incomplete
@@ -330,6 +331,7 @@ static void add_dns_rules(renderer_t *r, const network_policy_t *policy, text_t 
     for (size_t i = 0; i < LENGTH_OF(r->world->dns_ips); i++) {
         policy_flow_t flow = {.to = r->dns, .port = NODE_DNS_ASKED_PORT};
         flow.to.ip = r->world->dns_ips[i];
+        flow.to.pod_ip = policy_dns_pod_ip(r->own_node, flow.to.ip.family);
         for (size_t k = 0; k < LENGTH_OF(protocols) && flow.to.ip.family != IP_NONE; k++) {
             flow.protocol = protocols[k];
             if (policy_matching_rule(r->scratch, policy, POLICY_EGRESS, &flow) < 0) continue;
@@ -498,6 +500,9 @@ static void find_stand_ins(renderer_t *r) {
     const Core__Namespace *system = found ? *found : NULL;
     r->dns = (policy_end_t){.pod = policy_dns_pod(r->scratch), .namespace_ = system};
     r->ingress = (policy_end_t){.pod = policy_ingress_pod(r->scratch), .namespace_ = system};
+    for (size_t i = 0; i < r->world->nodes_len; i++)
+        if (streq(or_empty(object_meta_read(&r->world->nodes[i]->base)->name), r->world->node))
+            r->own_node = r->world->nodes[i];
 }
 
 static policy_local_t *list_locals(renderer_t *r) {

@@ -76,12 +76,24 @@ static int choose_family(traffic_end_t *from, traffic_end_t *to) {
     return refuse("FROM and TO have no address family in common");
 }
 
+// Returns NULL if there is no pod or no node, or if the node cannot be read.
+static const Core__Node *node_of(ctl_t *ctl, const Core__Pod *pod) {
+    ProtobufCMessage *node;
+    failure_t failure;
+    if (!pod || is_empty(pod->spec->nodename) ||
+        ctl_get(ctl, &node_kind, "", pod->spec->nodename, &node, &failure))
+        return NULL;
+    return (const Core__Node *)node;
+}
+
 // Policies see a connection after the translation, so a service's address has no verdict.
 static int check_service(traffic_t *traffic, policy_flow_t *flow) {
     const Core__Service *service = flow->to.pod ? NULL : traffic_service_at(traffic, flow->to.ip);
     if (!service) return 0;
     if (traffic_is_node_dns(service)) {
         flow->to.pod = policy_dns_pod(&traffic->ctl->arena);
+        flow->to.pod_ip =
+            policy_dns_pod_ip(node_of(traffic->ctl, flow->from.pod), flow->to.ip.family);
         return 0;
     }
     return refuse("%s is the address of service %s/%s; policies apply to its endpoints, so name "
@@ -122,13 +134,9 @@ static int read_flow(traffic_t *traffic, policy_flow_t *flow) {
 
 // ---- the answer ---------------------------------------------------------------------------------
 static void warn_of_node(ctl_t *ctl, const Core__Pod *pod) {
-    ProtobufCMessage *node;
-    failure_t failure;
-    if (!pod || is_empty(pod->spec->nodename) ||
-        ctl_get(ctl, &node_kind, "", pod->spec->nodename, &node, &failure))
-        return;
+    const Core__Node *node = node_of(ctl, pod);
     const Core__NodeCondition *condition =
-        node_condition(((Core__Node *)node)->status, POLICY_FINDING);
+        node ? node_condition(node->status, POLICY_FINDING) : NULL;
     if (condition)
         fprintf(stderr, "Warning: node %s: %s\n", pod->spec->nodename,
                 or_empty(condition->message));

@@ -80,6 +80,14 @@ const Core__Pod *policy_dns_pod(arena_t *arena) {
     return pod_of_json(arena, json);
 }
 
+ip_t policy_dns_pod_ip(const Core__Node *node, ip_family_t family) {
+    cidr_t range;
+    for (size_t i = 0; node && node->spec && i < node->spec->n_podcidrs; i++)
+        if (cidr_parse(node->spec->podcidrs[i], &range) && range.ip.family == family)
+            return range.ip;
+    return (ip_t){0};
+}
+
 // ---- parts of a policy --------------------------------------------------------------------------
 bool policy_has_type(const network_policy_t *policy, policy_direction_t direction) {
     const char *type = direction == POLICY_INGRESS ? "Ingress" : "Egress";
@@ -136,13 +144,17 @@ static bool is_in(const char *range, ip_t ip) {
     return cidr_parse_sloppy(range, &cidr) && cidr_contains(cidr, ip);
 }
 
+static bool is_in_block(const Networking__IPBlock *block, ip_t ip) {
+    for (size_t i = 0; i < block->n_except; i++)
+        if (is_in(block->except[i], ip)) return false;
+    return is_in(block->cidr, ip);
+}
+
 static bool peer_matches(arena_t *arena, const network_policy_t *policy,
                          const Networking__NetworkPolicyPeer *peer, const policy_end_t *end) {
-    if (peer->ipblock) {
-        for (size_t i = 0; i < peer->ipblock->n_except; i++)
-            if (is_in(peer->ipblock->except[i], end->ip)) return false;
-        return is_in(peer->ipblock->cidr, end->ip);
-    }
+    if (peer->ipblock)
+        return is_in_block(peer->ipblock, end->ip) ||
+               (end->pod_ip.family != IP_NONE && is_in_block(peer->ipblock, end->pod_ip));
     if (!end->pod || !selector_matches(policy_selector(arena, peer->podselector), &end->pod->base))
         return false;
     if (!peer->namespaceselector)

@@ -35,6 +35,9 @@ int policy_pod_port(const Core__Pod *pod, const char *name, const char *protocol
 // Returns a pod that stands for the DNS server of the nodes. It has the namespace, label and port
 // names that policies use for CoreDNS.
 const Core__Pod *policy_dns_pod(arena_t *arena);
+// Returns the address that an ipBlock takes for that pod's: the first one of the node's pod range.
+// Its family is IP_NONE if there is none. `node` may be NULL.
+ip_t policy_dns_pod_ip(const Core__Node *node, ip_family_t family);
 // Returns a pod that stands for the built-in ingress. It has the namespace and the labels of the
 // Traefik of k3s.
 const Core__Pod *policy_ingress_pod(arena_t *arena);
@@ -65,6 +68,7 @@ typedef struct {
     ip_t ip;
     const Core__Pod *pod;              // one that policies cover; NULL: another address
     const Core__Namespace *namespace_; // of the pod; NULL: no namespace selector matches
+    ip_t pod_ip; // of the pod that stands for the DNS server, where `ip` is that of its Service
 } policy_end_t;
 
 typedef struct {

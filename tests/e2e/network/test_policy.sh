@@ -135,6 +135,11 @@ allowed "egress to an ipBlock" web lan 80
 denied "not to its exception, which is the pod's own node" web w1 80
 allowed "the pod still answers" watch far 80
 check "the DNS server is closed" is_closed web dns 53
+policy shop/web "podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [{to: [{ipBlock: {cidr: 10.244.0.0/16}}]}]" > /dev/null
+check "a block with the pod range opens it" until_true 10 ctl -n shop exec web -- nslookup db.shop.svc.cluster.local
+check "and explain-traffic agrees" ctl explain-traffic shop/web "${ADDRESS[dns]}:53/udp"
+policy shop/web "podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [$to_db]" > /dev/null
+await 10 is_closed web dns 53
 policy shop/web "podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [$to_db, $to_dns]" > /dev/null
 check "the usual rule for CoreDNS opens it" until_true 10 ctl -n shop exec web -- nslookup db.shop.svc.cluster.local
 

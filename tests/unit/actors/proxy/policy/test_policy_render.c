@@ -31,9 +31,11 @@ static const char *change_to(const char *policy_text, const char *const *pod_tex
         build(&arena, &networking__network_policy__descriptor, policy_text);
     const Core__Namespace *system =
         build(&arena, &core__namespace__descriptor, "metadata.name=kube-system");
+    const Core__Node *node =
+        build(&arena, &core__node__descriptor, "metadata.name=here; spec.podCIDRs[0]=10.0.0.0/24");
     const Core__Pod *pods[4];
-    policy_world_t world = {"here",  "br0", {ip_parse("10.96.0.10")}, &policy, 1, pods, 0,
-                            &system, 1};
+    policy_world_t world = {
+        "here", "br0", {ip_parse("10.96.0.10")}, &policy, 1, pods, 0, &system, 1, &node, 1};
     for (; *pod_texts; pod_texts++)
         pods[world.pods_len++] = build(&arena, &core__pod__descriptor, *pod_texts);
     policy_table_t applied = rendered.table;
@@ -101,6 +103,19 @@ Test(policy_render, a_rule_for_coredns_opens_the_dns_server_of_the_node)
     cr_expect(strstr(input, "10.96.0.10 meta l4proto udp ct reply proto-src 6453 accept"), "%s",
               input);
     cr_expect(!strstr(input, "l4proto tcp"), "%s", input);
+}
+
+Test(policy_render, a_block_with_the_pod_range_opens_the_dns_server_too)
+{
+#define TO_BLOCK \
+    "metadata.namespace=shop; spec.policyTypes[0]=Egress; spec.egress[0].to[0].ipBlock.cidr="
+    static const char rule[] = "10.96.0.10 meta l4proto udp";
+    const char *pod = POD("db", "here", "10.0.0.2");
+    cr_expect(!strstr(CHANGE(TO_BLOCK "10.0.0.2/32", pod), rule));
+    cr_expect(!strstr(
+        CHANGE(TO_BLOCK "0.0.0.0/0; spec.egress[0].to[0].ipBlock.except[0]=10.0.0.0/8", pod),
+        rule));
+    cr_expect(strstr(CHANGE(TO_BLOCK "10.0.0.0/16", pod), rule));
 }
 
 Test(policy_render, blocks_become_ranges_that_neither_overlap_nor_touch)
