@@ -98,11 +98,17 @@ static bool is_of_k3s(const import_object_t *o) {
            is_system(o, "ConfigMap", "cluster-dns k3s-etcd-snapshots");
 }
 
+// Endpoints without a Service stay: programs such as Patroni keep their state in them.
+static bool follows_service(const import_objects_t *all, const import_object_t *endpoints) {
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++)
+        if (streq(o->name, endpoints->name) && streq(o->ns, endpoints->ns) &&
+            import_object_is(o, "Service"))
+            return o->is_left_out || import_first_at(o->tree, "spec.selector");
+    return false;
+}
+
 static bool is_made_again(const import_objects_t *all, const import_object_t *o) {
-    if (import_object_is(o, "Endpoints")) {
-        const import_object_t *service = import_objects_find(all, "Service", o->ns, o->name);
-        return !service || import_first_at(service->tree, "spec.selector");
-    }
+    if (import_object_is(o, "Endpoints")) return follows_service(all, o);
     if (import_object_is(o, "EndpointSlice"))
         return has_suffix(import_label(o, "endpointslice.kubernetes.io/managed-by"),
                           "-controller.k8s.io") ||

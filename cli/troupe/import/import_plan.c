@@ -1,5 +1,6 @@
 #include "cli/troupe/import/import_plan.h"
 #include "cli/troupe/import/import_edit.h"
+#include "cli/troupe/import/import_manifests.h"
 #include "cli/troupe/import/import_omit.h"
 #include "cli/troupe/import/import_settings.h"
 #include "cli/troupe/import/import_store.h"
@@ -127,6 +128,7 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
                          .find_chart = k3s_files_find_chart,
                          .arg = &plan->k3s});
     import_store_decode(all, &plan->scheme);
+    if (plan->k3s.data) import_manifests_check(&plan->k3s, plan->scheme, all);
 }
 
 void import_plan_done(import_plan_t *plan) {

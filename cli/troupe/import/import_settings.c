@@ -276,6 +276,10 @@ node_t *import_machine_settings(import_objects_t *all, const import_object_t *no
     set(&b, "resolvConf", variable_of(arena, node, "K3S_RESOLV_CONF"));
     for (k3s_argument_t a = arguments_of(arena, node); next_argument(&a);)
         add_argument(&b, a.name, a.value);
+    // k3s allows these to all pods, because its load balancer needs them.
+    if (import_node_is_of_k3s(node) && !is_disabled(arena, node, "servicelb") &&
+        !node_get(b.settings, "allowedUnsafeSysctls"))
+        set(&b, "allowedUnsafeSysctls", "net.ipv4.ip_forward,net.ipv6.conf.all.forwarding");
     // Only this machine gets a copy of a file at another path.
     const char *registries = import_k3s_argument(arena, node, "private-registry");
     if (registries && node != all->own_node && !streq(registries, K3S_REGISTRIES))

@@ -136,16 +136,8 @@ void k3s_files_check_node(const k3s_files_t *k3s, import_objects_t *all) {
 }
 
 void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {
-    manifest_folder_t folder = {0};
-    const char *dir = own_path(k3s, "server/manifests");
     k3s_files_check_node(k3s, all);
     check_own_manifests(k3s, all);
-    if (manifest_folder_read(k3s->arena, dir, &folder, NULL)) folder.len = 0;
-    for (size_t i = 0; i < folder.len; i++)
-        if (!import_omit_is_packaged(folder.names[i]))
-            import_note_about(all, arena_printf(k3s->arena, "manifest %s", folder.names[i]),
-                              IMPORT_WORKS, "it is copied to %s/" MANIFEST_FOLDER,
-                              k3s->vars->config);
 }
 
 // ---- copies -------------------------------------------------------------------------------------

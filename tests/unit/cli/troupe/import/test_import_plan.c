@@ -2,6 +2,7 @@
 #include "cli/troupe/import/import_plan.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/config_tree.h"
+#include "runtime/io/tree_remove.h"
 #include "support/leaks.h"
 #include <sys/time.h>
 
@@ -67,8 +68,55 @@ Test(import_plan, an_option_of_another_machine_stays_one_word_of_the_shell)
 {
     EXPECT(SERVER("") "{apiVersion: v1, kind: Node, metadata: {name: a1, annotations: "
                       "{k3s.io/node-args: '[\"--resolv-conf\", \"/a; b''c\"]'}}}",
-           "on a1: --resolv-conf='/a; b'\\''c' --node=a1\n");
+           "on a1: --resolv-conf='/a; b'\\''c' --");
     ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, pods_keep_the_sysctls_that_k3s_allows)
+{
+    EXPECT(SERVER("") "{apiVersion: v1, kind: Node, metadata: {name: a1, annotations: "
+                      "{k3s.io/node-args: '[\"agent\"]'}}}",
+           "allowedUnsafeSysctls=net.ipv4.ip_forward,net.ipv6.conf.all.forwarding\n",
+           "on a1: --allowed-unsafe-sysctls=net.ipv4.ip_forward,");
+    EXPECT(SERVER(", \"--kubelet-arg\", \"allowed-unsafe-sysctls=net.core.*\""),
+           "allowedUnsafeSysctls=net.core.*\n");
+    EXPECT(SERVER(", \"--disable\", \"servicelb\""), "!allowedUnsafeSysctls");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, endpoints_move_unless_a_controller_makes_them)
+{
+#define ENDPOINTS SERVER("") "{apiVersion: v1, kind: Endpoints, metadata: {name: e, namespace: a}},"
+#define SERVICE_OF_ENDPOINTS(selector)                                                     \
+    "{apiVersion: v1, kind: Service, metadata: {name: e, namespace: a}, spec: {selector: " \
+    "{" selector "}, ports: [{port: 1}]}}"
+    EXPECT(ENDPOINTS, "\"Endpoints\"");
+    EXPECT(ENDPOINTS SERVICE_OF_ENDPOINTS(""), "\"Endpoints\"");
+    EXPECT(ENDPOINTS SERVICE_OF_ENDPOINTS("a: b"), "!\"Endpoints\"");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_manifest_that_will_have_another_effect_is_named)
+{
+#define MAP_WITH(rest) "{apiVersion: v1, kind: ConfigMap, metadata: {name: m}, " rest "}"
+    static const char *const files[][2] = {
+        {"a.yaml", MAP_WITH("data: {k: first}")},   {"b.yaml", MAP_WITH("data: {k: first}")},
+        {"c.yaml", MAP_WITH("data: {k: last}")},    {"d.yaml", MAP_WITH("dta: {}")},
+        {"e.yaml", MAP_WITH("data: {k: skipped}")}, {"e.yaml.skip", ""}};
+    CLEANUP(arena_done) arena_t arena = {0};
+    char dir[] = "/tmp/troupe-import-XXXXXX";
+    cr_assert(mkdtemp(dir));
+    const char *folder = arena_printf(&arena, "%s/server/manifests", dir);
+    cr_assert(!fs_make_dirs(folder, 0700, NULL));
+    for (size_t i = 0; i < LENGTH_OF(files); i++)
+        cr_expect(!fs_write(arena_printf(&arena, "%s/%s", folder, files[i][0]), files[i][1],
+                            strlen(files[i][1]), NULL));
+    EXPECT(arena_printf(&arena, SERVER(", \"--data-dir\", \"%s\""), dir),
+           "works     manifest a.yaml", "changes   manifest b.yaml: ConfigMap m is also in a.yaml",
+           "LOST      manifest c.yaml: its ConfigMap m is replaced by the one in a.yaml",
+           "changes   manifest d.yaml: its objects stay", "dta", "works     manifest e.yaml",
+           "Lost: 1");
+    cr_expect(!tree_remove(dir, TREE_MOUNTS_STAY, NULL));
 }
 
 Test(import_plan, a_volume_never_starts_empty)
@@ -299,7 +347,7 @@ Test(import_plan, another_machine_keeps_its_own_file_of_registries)
     SERVER("")                                                                           \
     "{apiVersion: v1, kind: Node, metadata: {name: a1, annotations: {k3s.io/node-args: " \
     "'[\"--private-registry\", \"" path "\"]'}}}"
-    EXPECT(REGISTRIES("/etc/r.yaml"), "on a1: --registries-file=/etc/r.yaml", "!registriesFile");
+    EXPECT(REGISTRIES("/etc/r.yaml"), " --registries-file=/etc/r.yaml", "!registriesFile");
     EXPECT(REGISTRIES(K3S_REGISTRIES), "!--registries-file");
     ASSERT_NO_LEAKS();
 }
