@@ -46,10 +46,17 @@ findings() { cat "$WORK/m1/data/troupe.log" "$WORK/observed.log" | grep -m1 -A15
 has_no_finding() { local found; found=$(findings); echo "$found"; [ -z "$found" ]; }
 processes() { on m1 pgrep -f '/troupe up |^troupe actor-process' | xargs; }
 started=$(processes)
+# The controllers restart on purpose when a definition changes its names, scope or scale.
+has_no_other_restart() {
+    local restarts
+    restarts=$(ctl get actors -o 'jsonpath={.items[*].status.restarts}') || return
+    grep -a ': ended: ' "$WORK/m1/data/troupe.log"
+    [ $((0 ${restarts:+ + ${restarts// / + }})) = "$(grep -ac 'controllers/m1: ended: restart for the changed definition' "$WORK/m1/data/troupe.log")" ]
+}
 is_unharmed() { # AFTER WHAT; ends the lab if not, since a stored object would end the process again and again
     check "$1: no sanitizer has a finding" has_no_finding
     check "$1: no process has ended" test "$(processes)" = "$started"
-    check "$1: no actor was restarted" prints_no_line '[1-9]' ctl get actors -o 'jsonpath={.items[*].status.restarts}'
+    check "$1: no actor was restarted" has_no_other_restart
     [ "$FAILURES" = 0 ] || exit 1
 }
 
