@@ -48,7 +48,7 @@ bool policy_is_exempt(const deciding_t *d) {
     const kind_t *k = d->r->stored;
     return k == &validatingadmissionpolicy_kind || k == &validatingadmissionpolicybinding_kind ||
            k == &mutatingadmissionpolicy_kind || k == &mutatingadmissionpolicybinding_kind ||
-           change_is_internal(d);
+           change_is_internal(d) || d->r->is_first;
 }
 
 // ---- parameters ---------------------------------------------------------------------------------

@@ -48,6 +48,7 @@ typedef struct {
     // Of an update or apply that may make what is missing: why this user may not; NULL: it may.
     Meta__Status *no_creation;
     bool dry_run;
+    bool is_first;     // the server writes one of its first objects
     size_t read_bytes; // that the unpacked request takes; they count in its budget
     bool is_large;    // so large that reading the store costs less than deciding twice
     bool via_bindings; // a create of pods/binding that came as one of the resource "bindings"

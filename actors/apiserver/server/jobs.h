@@ -81,6 +81,7 @@ struct job {
     size_t weight; // decisions that it takes to run it; 0: one
     int64_t deadline_ms, retry_at_ms;
     int64_t need_revision, cache_wait_until_ms;
+    bool is_first;       // it writes one of the first objects, which the server needs to get ready
     bool wants_revision; // must see what the store holds when it came
     bool has_renewals;   // a read of Leases: it has waited for them (cluster/leases.h)
     bool only_reads;     // the transaction under way

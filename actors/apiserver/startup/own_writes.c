@@ -31,7 +31,9 @@ Api__Resource first_resource(const kind_t *k, const char *name) {
 void first_request(actor_t *me, const ProtobufCMessage *request) {
     server_t *s = actor_state(me);
     s->first_objects_pending++;
-    job_start(me, job_own(me, actor_address(me), request, &request_job, on_told, 0));
+    job_t *job = job_own(me, actor_address(me), request, &request_job, on_told, 0);
+    job->is_first = true;
+    job_start(me, job);
 }
 
 void first_object(actor_t *me, const kind_t *k, ProtobufCMessage *obj) {

@@ -239,6 +239,7 @@ static bool read_request(actor_t *me, job_t *job, request_t *r) {
     if (!status) {
         r->seed = job->seed;
         r->attempt = job->attempt;
+        r->is_first = job->is_first;
         r->is_large = job->body->len > LARGE_BYTES;
         status = request_name(actor_arena(me), r);
         const request_work_t *work = job->work;

@@ -57,6 +57,31 @@ Test(policies, a_validation_that_does_not_hold_refuses_with_its_message)
     done(&rig);
 }
 
+Test(policies, no_policy_or_webhook_keeps_the_server_from_its_first_objects)
+{
+#define ON_SERVICES \
+    "[{apiGroups: [''], apiVersions: [v1], resources: [services], operations: [CREATE]}]"
+    static const char *const guards[] = {
+        "{kind: ValidatingAdmissionPolicy, " META ", spec: {validations: [{expression: 'false'}], "
+        "matchConstraints: {resourceRules: " ON_SERVICES "}}}",
+        "{kind: ValidatingWebhookConfiguration, " META ", webhooks: [{name: a.b.test, sideEffects: "
+        "None, admissionReviewVersions: [v1], clientConfig: {service: {namespace: default, name: "
+        "absent}}, rules: " ON_SERVICES "}]}"};
+    for (size_t i = 0; i < LENGTH_OF(guards); i++) {
+        api_rig_t *rig = rig_new(1);
+        cr_assert_str_eq(rig_create(rig, guards[i]), "CREATED");
+        bind(rig, "validationActions: [Deny]");
+        cr_expect_str_neq(rig_create(rig, "{kind: Service, apiVersion: v1, metadata: {name: a}, "
+                                          "spec: {ports: [{port: 1}]}}"),
+                          "CREATED");
+        cr_expect_str_eq(rig_delete(rig, "v1", "Service", "default", "kubernetes"), "DELETED");
+        rig_run(rig, 200);
+        rig_get(rig, "v1", "Service", "default", "kubernetes");
+        cr_expect_str_eq(rig_field(rig, "spec.clusterIP"), "10.96.0.1");
+        done(&rig);
+    }
+}
+
 Test(policies, parameters_are_objects_of_the_cluster)
 {
     api_rig_t *rig = rig_new(1);
