@@ -140,7 +140,8 @@ static err_t prepare(arena_t *arena, const import_args_t *a, const import_plan_t
 
 static void print_stop(const import_plan_t *plan) {
     if (plan->other_addresses.len && plan->k3s.data)
-        say("On each other machine, install Troupe and type: sudo troupe import --prepare");
+        say("On each other machine, install Troupe and type: sudo troupe import --prepare\n"
+            "If that machine will join with --data, add the same option.");
     say(plan->k3s.data ? "Now stop k3s on all machines, this one last:\n\n    " K3S_STOP "\n"
                        : "Now stop the old cluster: its pods on all machines, and then its API.\n");
     say("This command reads the objects again and again until then, so only the last seconds of "

@@ -48,6 +48,12 @@ static void check_volume(const import_editor_t *e, const node_t *volume) {
         NOTE(e, IMPORT_CHANGES,
              "the hostPath %s belongs to k3s, which deletes it when you uninstall; change the path",
              path);
+    // Velero's node agent has this volume. CSI drivers have the same path, and find their own
+    // there.
+    if (streq(import_text_at(volume, "name"), "host-pods") && has_suffix(path, "/kubelet/pods"))
+        NOTE(e, IMPORT_LOST,
+             "it finds no local volumes in %s, so it cannot back them up; set backupLocation",
+             path);
     if (*path && !e->all->own_node)
         NOTE(e, IMPORT_CHANGES, "the hostPath %s stays on the old machines; copy it", path);
 }
@@ -207,7 +213,25 @@ static bool is_chosen_to_serve(const import_object_t *o) {
     return streq(import_label(o, K3S_SERVES_LABEL), "true") && import_object_is(o, "Node");
 }
 
+// Returns the key of a taint that keeps the pods of k3s' load balancer away, or NULL.
+static const char *find_repelling_taint(const import_object_t *node) {
+    for (const node_t *n = import_first_at(node->tree, "spec.taints"); n; n = n->next)
+        if (has_prefix(import_text_at(n, "effect"), "No") &&
+            !import_name_is(import_text_at(n, "key"),
+                            "CriticalAddonsOnly node-role.kubernetes.io/control-plane "
+                            "node-role.kubernetes.io/master node.kubernetes.io/* "
+                            "node.cloudprovider.kubernetes.io/*"))
+            return import_text_at(n, "key");
+    return NULL;
+}
+
 static void check_serving(const import_editor_t *e) {
+    const char *taint = find_repelling_taint(e->o);
+    if (e->input->balances && e->input->k3s_data && taint)
+        return NOTE(e, IMPORT_LOST,
+                    "it will serve load balancers in spite of its taint %s; set their "
+                    "loadBalancerSourceRanges",
+                    taint);
     if (!e->input->balances || is_chosen_to_serve(e->o)) return;
     for (const import_object_t *o = e->all->at; o < e->all->at + e->all->len; o++)
         if (is_chosen_to_serve(o))

@@ -1,9 +1,11 @@
 #include "cli/troupe/import/import_plan.h"
+#include "actors/kubelet/kubelet.h"
 #include "cli/troupe/import/import_edit.h"
 #include "cli/troupe/import/import_manifests.h"
 #include "cli/troupe/import/import_omit.h"
 #include "cli/troupe/import/import_settings.h"
 #include "cli/troupe/import/import_store.h"
+#include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/fs.h"
@@ -51,11 +53,27 @@ static void add_shell_word(text_t *out, const char *word) {
     text_addc(out, '\'');
 }
 
+// The line of `join` is typed while the sites are down, so its flags are tried before.
+static void check_flags(import_plan_t *plan, const import_object_t *node, const node_t *settings) {
+    topology_vars_t vars = {.data = "/nonexistent", .config = "/nonexistent"};
+    for (const node_t *n = settings->first; n && vars.flags.len < OPTION_VALUES_MAX; n = n->next) {
+        vars.flags.at[vars.flags.len].name = setting_find(n->key)->flag;
+        vars.flags.at[vars.flags.len++].value = n->text;
+    }
+    kubelet_args_t args = {0};
+    why_t why;
+    if (role_read(role_find("kubelet"), &vars, plan->all.arena, &args, NULL, &why))
+        import_note(&plan->all, node, IMPORT_LOST,
+                    "`troupe join` refuses its line until you correct it: %s", why.text);
+}
+
 static void add_other_machine(import_plan_t *plan, const import_object_t *node,
                               const char *issuer) {
     text_addf(&plan->others, "    on %s:%s", node->name,
               import_node_is_master(node) ? " --master --workload" : "");
-    for (const node_t *n = settings_of(plan, node, issuer)->first; n; n = n->next) {
+    const node_t *settings = settings_of(plan, node, issuer);
+    check_flags(plan, node, settings);
+    for (const node_t *n = settings->first; n; n = n->next) {
         text_addf(&plan->others, " --%s=", setting_find(n->key)->flag);
         add_shell_word(&plan->others, n->text);
     }

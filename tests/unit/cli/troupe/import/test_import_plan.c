@@ -119,6 +119,42 @@ Test(import_plan, a_manifest_that_will_have_another_effect_is_named)
     cr_expect(!tree_remove(dir, TREE_MOUNTS_STAY, NULL));
 }
 
+Test(import_plan, an_option_that_join_would_refuse_is_named_before)
+{
+#define AGENT_WITH(argument)                                                             \
+    SERVER("")                                                                           \
+    "{apiVersion: v1, kind: Node, metadata: {name: a1, annotations: {k3s.io/node-args: " \
+    "'[\"--kubelet-arg\", \"" argument "\"]'}}}"
+    EXPECT(AGENT_WITH("eviction-soft-grace-period=memory.available=1m,nodefs.available=2m"),
+           "LOST      Node a1: `troupe join` refuses", "make them equal");
+    EXPECT(AGENT_WITH("max-pods=many"), "LOST      Node a1: `troupe join` refuses");
+    EXPECT(AGENT_WITH("max-pods=200"), "Lost: 0");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_tainted_node_that_begins_to_serve_load_balancers_is_named)
+{
+#define TAINTED(key, effect)                                                        \
+    SERVER("")                                                                      \
+    "{apiVersion: v1, kind: Node, metadata: {name: a1}, spec: {taints: [{key: " key \
+    ", effect: " effect "}]}}"
+    EXPECT(TAINTED("edge", "NoSchedule"), "LOST      Node a1: it will serve load balancers");
+    EXPECT(TAINTED("edge", "PreferNoSchedule"), "Lost: 0");
+    EXPECT(TAINTED("CriticalAddonsOnly", "NoExecute"), "Lost: 0");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_backup_agent_that_would_find_no_volumes_is_named)
+{
+#define AGENT_OF(volume)                                                              \
+    SERVER("")                                                                        \
+    "{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: a}, spec: {volumes: " \
+    "[{name: " volume ", hostPath: {path: /var/lib/kubelet/pods}}]}}"
+    EXPECT(AGENT_OF("host-pods"), "LOST      Pod a/p: it finds no local volumes");
+    EXPECT(AGENT_OF("mountpoint-dir"), "Lost: 0");
+    ASSERT_NO_LEAKS();
+}
+
 Test(import_plan, a_volume_never_starts_empty)
 {
     EXPECT(SERVER("") VOLUME("/missing/k3s/storage/v"), "\"type\":\"Directory\"",
