@@ -98,10 +98,10 @@ const char **restic_snapshots_surplus(arena_t *arena, restic_snapshots_t all, co
     const char **ids = ARENA_ARRAY(arena, const char *, all.len + 1);
     size_t len = 0;
     int64_t whole = 0, drafts = 0;
+    bool keeps_all = keep.is_default || keep.count < 1;
     for (const restic_snapshot_t *s = all.at; s < all.at + all.len; s++) {
         if (!streq(s->host, host)) continue;
-        if (s->is_whole ? ++whole > keep.count && !keep.is_default : ++drafts > 1)
-            ids[len++] = s->id;
+        if (s->is_whole ? ++whole > keep.count && !keeps_all : ++drafts > 1) ids[len++] = s->id;
     }
     return ids;
 }

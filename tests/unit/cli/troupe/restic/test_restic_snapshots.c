@@ -47,6 +47,7 @@ Test(restic_snapshots, before_a_copy_the_last_draft_and_all_that_are_wanted_stay
 {
     expect_surplus((restic_retention_t){.count = 2}, "draft ");
     expect_surplus((restic_retention_t){.count = 1}, "draft 1 ");
+    expect_surplus((restic_retention_t){0}, "draft ");
     expect_surplus((restic_retention_t){.count = 1, .is_default = true}, "draft ");
 }
 
