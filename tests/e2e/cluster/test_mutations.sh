@@ -51,7 +51,7 @@ has_no_other_restart() {
     local restarts
     restarts=$(ctl get actors -o 'jsonpath={.items[*].status.restarts}') || return
     grep -a ': ended: ' "$WORK/m1/data/troupe.log"
-    [ $((0 ${restarts:+ + ${restarts// / + }})) = "$(grep -ac 'controllers/m1: ended: restart for the changed definition' "$WORK/m1/data/troupe.log")" ]
+    [ "$(xargs -n1 <<< "$restarts" | awk '{ sum += $1 } END { print sum }')" = "$(grep -ac 'controllers/m1: ended: restart for the changed definition' "$WORK/m1/data/troupe.log")" ]
 }
 is_unharmed() { # AFTER WHAT; ends the lab if not, since a stored object would end the process again and again
     check "$1: no sanitizer has a finding" has_no_finding
