@@ -48,8 +48,7 @@ static void check_volume(const import_editor_t *e, const node_t *volume) {
         NOTE(e, IMPORT_CHANGES,
              "the hostPath %s belongs to k3s, which deletes it when you uninstall; change the path",
              path);
-    // Velero's node agent has this volume. CSI drivers have the same path, and find their own
-    // there.
+    // The name is that of Velero's node agent. CSI drivers have the same path, and work.
     if (streq(import_text_at(volume, "name"), "host-pods") && has_suffix(path, "/kubelet/pods"))
         NOTE(e, IMPORT_LOST,
              "it finds no local volumes in %s, so it cannot back them up; set backupLocation",
