@@ -1,4 +1,5 @@
 #include "cli/troupe/simulate/simulate_store.h"
+#include "runtime/base/canary.h"
 #include "store/lineage.h"
 #include "store/offline_fill.h"
 
@@ -20,7 +21,8 @@ static files_t *new_files(uint64_t seed) {
 static void empty_database(simulate_member_t *m) {
     kv_destroy(&m->store.kv);
     m->store.kv = kv_map_new();
-    kv_map_flush_every(m->store.kv, FLUSH_EVERY);
+    // A disk that does not sync also loses the database's writes. Else the store would notice.
+    kv_map_flush_every(m->store.kv, CANARY(DISK_ACKS_UNSYNCED) ? 0 : FLUSH_EVERY);
 }
 
 void simulate_store_init(simulate_store_t *self, simulate_member_t *members,
