@@ -23,7 +23,7 @@ typedef struct {
                       streq(or_empty((policy)->spec->failurepolicy), "Ignore")})
 
 // Returns true for changes of policies and bindings: else a policy could prevent its own removal.
-// So it does for the server's first objects: without them nobody could remove the policy.
+// So it does for the first objects, which the server needs before it accepts that removal.
 bool policy_is_exempt(const deciding_t *d);
 
 typedef struct {
