@@ -1224,7 +1224,9 @@ Test(kubelet, a_resize_waits_for_room)
     // Admission checks only the Node object, which may be outdated.
     rig_patch(b.rig, "v1", "Node", "", "n1", "status", API__PATCH__TYPE__MERGE,
               "{\"status\":{\"allocatable\":{\"cpu\":\"2\"}}}");
-    resize(&b, "a", SIZE("2", "64Mi"));
+    cr_assert_str_eq(resize(&b, "a", SIZE("2", "64Mi")), "CONFIGURED");
+    rig_patch(b.rig, "v1", "Node", "", "n1", "status", API__PATCH__TYPE__MERGE,
+              "{\"status\":{\"allocatable\":{\"cpu\":\"1\"}}}"); // the kubelet's next report
     wait_for_reason(&b, "a", "PodResizePending", "Infeasible");
     resize(&b, "a", SIZE("800m", "64Mi"));
     wait_for_reason(&b, "a", "PodResizePending", "Deferred");
