@@ -68,7 +68,7 @@ typedef struct {
     ip_t ip;
     const Core__Pod *pod;              // one that policies cover; NULL: another address
     const Core__Namespace *namespace_; // of the pod; NULL: no namespace selector matches
-    ip_t pod_ip; // of the pod that stands for the DNS server, where `ip` is that of its Service
+    ip_t pod_ip; // set only for the DNS server: an ipBlock also matches this address
 } policy_end_t;
 
 typedef struct {
