@@ -59,11 +59,12 @@ typedef struct {
         const char *flow;
         bool is_awaited;
     } seat;
-    size_t charged_bytes;          // see gateway_charge
-    struct gateway_upload *upload; // receives a large body; NULL: there is none (uploads.c)
-    blob_t *reply;                 // one reference, while a step needs the bytes of the reply
-    bool lacks_kinds;              // no API server has sent the custom kinds
-    bool is_allowed;               // the user is authorized
+    size_t charged_bytes;              // see gateway_charge
+    struct gateway_upload *upload;     // receives a large body; NULL: there is none (uploads.c)
+    blob_t *reply;                     // one reference, while a step needs the bytes of the reply
+    bool lacks_kinds;                  // no API server has sent the custom kinds
+    struct gateway_explored *explored; // NULL: faults_stage.c does not follow it
+    bool is_allowed;                   // the user is authorized
 
     // stages.c and requests.c keep these.
     uint8_t stage;   // the next one
@@ -159,6 +160,9 @@ void gateway_hold_if_full(actor_t *me, gateway_request_t *r); // pauses it for a
 void gateway_abort(actor_t *me, gateway_request_t *r);
 // Sets a timer of the handler, which is cancelled with the request. `timer` < GATEWAY_TIMERS.
 void gateway_timer(actor_t *me, gateway_request_t *r, unsigned timer, int64_t delay_ms);
+// Gives a reply or a chunk to the handler.
+void gateway_pass_reply(actor_t *me, gateway_request_t *r, uint64_t tag,
+                        const ProtobufCMessage *body);
 // Returns the Status of a Failure, and keeps its warnings for the answer.
 const Meta__Status *gateway_failure(gateway_request_t *r, const Actor__Failure *failure);
 
@@ -172,6 +176,7 @@ gateway_stage_fn gateway_authenticate, gateway_admit, gateway_take_seat, gateway
     gateway_authorize_upload, gateway_receive_body, gateway_authorize;
 // These find the user of the token in a TokenReview, if only the gateway can know it.
 gateway_stage_fn gateway_review_token_file, gateway_review_oidc;
+gateway_stage_fn gateway_disturb;                              // faults of `troupe dev explore`
 void gateway_continue(actor_t *me, gateway_request_t *r);      // runs the remaining stages
 const char *gateway_query(const void *http, const char *name); // http_query, for pure functions
 
@@ -211,6 +216,9 @@ void gateway_end_upload(actor_t *me, gateway_request_t *r, bool frees_arena);
 void gateway_open_audit(actor_t *me, gateway_request_t *r);
 void gateway_close_audit(actor_t *me, gateway_request_t *r);
 void gateway_on_command(actor_t *me, const message_t *msg, const void *body);
+void gateway_on_explore(actor_t *me, const message_t *msg, const void *body); // faults_stage.c
+// Returns true if the handler of a request with r->explored is not to get this message now.
+bool gateway_takes_reply(actor_t *me, gateway_request_t *r, const ProtobufCMessage *body);
 // Count a request that has ended, and add all counts to a page (routes/request_metrics.c).
 void gateway_count_request(actor_t *me, const gateway_request_t *r);
 void gateway_collect_requests(actor_t *me, metrics_sink_t *sink);

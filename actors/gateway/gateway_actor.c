@@ -9,6 +9,7 @@
 #include "runtime/base/log.h"
 #include "runtime/format/ip.h"
 #include "troupe/audit.pb-c.h"
+#include "troupe/explore.pb-c.h"
 #include "troupe/keys.pb-c.h"
 #include "troupe/store.pb-c.h"
 #include "troupe/webhook.pb-c.h"
@@ -273,6 +274,7 @@ static const handler_t handlers[] = {
     {&audit__command__descriptor, gateway_on_command, .from = "apiserver test"},
     {&keys__reload__descriptor, gateway_on_reload, .from = "apiserver test"},
     {&webhook__read__descriptor, extension_reads_on_read, .from = "controllers test"},
+    {&explore__order__descriptor, gateway_on_explore, .from = "admin test"},
     {&actor__metrics__descriptor, on_message, .from = "apiserver test"},
     {&api__watch_events__descriptor, on_message, .from = "apiserver informers test"},
     {&api__log_chunk__descriptor, on_message, .from = "apiserver test"},

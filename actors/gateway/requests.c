@@ -59,8 +59,8 @@ static void on_end(actor_t *me, gateway_request_t *r, uint64_t tag, const Meta__
         gateway_send_status(r, failure);
 }
 
-static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag,
-                     const ProtobufCMessage *body) {
+void gateway_pass_reply(actor_t *me, gateway_request_t *r, uint64_t tag,
+                        const ProtobufCMessage *body) {
     const gateway_handler_t *handler = r->handler;
     if (!r->is_stream) r->ask = 0;
     for (size_t i = 0; i < LENGTH_OF(handler->replies); i++) {
@@ -77,13 +77,13 @@ static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag,
 
 static void on_message(actor_t *me, uint64_t tag, const ProtobufCMessage *body) {
     gateway_request_t *r = gateway_find(me, tag);
-    if (!r || !r->is_started) return;
+    if (!r || !r->is_started || (r->explored && gateway_takes_reply(me, r, body))) return;
     if (body->descriptor == &actor__failure__descriptor)
         on_end(me, r, tag, gateway_failure(r, (const Actor__Failure *)body));
     else if (body->descriptor == &actor__stream_end__descriptor)
         on_end(me, r, tag, failure_of_end(r, (const Actor__StreamEnd *)body));
     else if (body->descriptor != &actor__stream_credit__descriptor)
-        on_reply(me, r, tag, body);
+        gateway_pass_reply(me, r, tag, body);
     else if (r->handler->on_ready)
         r->handler->on_ready(r);
     gateway_limit_output(me);

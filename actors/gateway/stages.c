@@ -170,6 +170,7 @@ static gateway_stage_fn *const stages[] = {
     send_refusal,
     gateway_review_token_file,
     gateway_review_oidc,
+    gateway_disturb,
 };
 
 void gateway_continue(actor_t *me, gateway_request_t *r) {

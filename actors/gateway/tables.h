@@ -33,6 +33,7 @@
     ROW(extension_reads_module) \
     ROW(presence_module)        \
     ROW(lists_module)           \
+    ROW(faults_module)          \
     ROW(steps_module)           \
     ROW(kinds_module)           \
     ROW(request_metrics_module) \

@@ -10,6 +10,7 @@ typedef struct {
 
 err_t cmd_up(int argc, char **argv, why_t *why);
 err_t cmd_dev(int argc, char **argv, why_t *why);
+err_t cmd_dev_explore(int argc, char **argv, why_t *why);
 err_t cmd_run(int argc, char **argv, why_t *why);
 err_t cmd_down(int argc, char **argv, why_t *why);
 err_t cmd_reset(int argc, char **argv, why_t *why);

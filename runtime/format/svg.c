@@ -1,5 +1,6 @@
 #include "runtime/format/svg.h"
 #include "runtime/base/utf8.h"
+#include "runtime/format/xml.h"
 
 enum {
     SVG_RADIUS = 6,
@@ -47,26 +48,13 @@ static const char svg_style[] =
     "}\n"
     "</style>\n";
 
-// XML has no character for most control codes, not even an escaped one.
-static void add_escaped(text_t *out, const char *text) {
-    for (size_t left = strlen(text), step; left > 0; text += step, left -= step) {
-        uint32_t c = utf8_at(text, left, &step);
-        char bytes[4];
-        if (c < ' ' || c == 0xFFFE || c == 0xFFFF) c = 0xFFFD;
-        if (c == '&' || c == '<' || c == '>' || c == '"')
-            text_addf(out, "&#%u;", c);
-        else
-            text_addn(out, bytes, utf8_put(c, bytes));
-    }
-}
-
 static void add_tip_and_close(text_t *out, const char *element, const char *tip) {
     if (!tip) {
         text_add(out, "/>\n");
         return;
     }
     text_add(out, "><title>");
-    add_escaped(out, tip);
+    xml_add_text(out, tip);
     text_addf(out, "</title></%s>\n", element);
 }
 
@@ -75,7 +63,7 @@ void svg_begin(text_t *out, int width, int height, const char *title) {
               "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" "
               "viewBox=\"0 0 %d %d\" role=\"img\">\n<title>",
               width, height, width, height);
-    add_escaped(out, title);
+    xml_add_text(out, title);
     text_add(out, "</title>\n");
     text_add(out, svg_style);
     text_add(out, "<defs><marker id=\"head\" viewBox=\"0 0 8 8\" refX=\"8\" refY=\"4\" "
@@ -97,7 +85,7 @@ void svg_text(text_t *out, int x, int y, const char *classes, const char *text) 
     text_addf(out, "<text x=\"%d\" y=\"%d\"", x, y);
     if (*classes) text_addf(out, " class=\"%s\"", classes);
     text_add(out, ">");
-    add_escaped(out, text);
+    xml_add_text(out, text);
     text_add(out, "</text>\n");
 }
 

@@ -79,9 +79,7 @@ static err_t run_cluster(dev_flags_t *f, words_t *command, int *ret_exit_code, w
     err_t err = f->from ? read_backup(f, &arena, why) : ERR_OK;
     if (!err) err = dev_shape_complete(&f->cluster.shape, why);
     if (err) return err;
-    // Without controllers no namespace gets the default account that this plugin asks for.
-    if (!f->cluster.shape.has_controllers)
-        f->cluster.apiserver_lines = "disabledAdmissionPlugins: [ServiceAccount]\n";
+    f->cluster.apiserver_lines = dev_shape_apiserver_lines(&f->cluster.shape);
     if (command->len) vec_push(command, NULL);
     dev_cluster_t cluster;
     err = start(&cluster, f, why);
@@ -123,6 +121,7 @@ static err_t run_verb(dev_flags_t *f, const words_t *words, why_t *why) {
 
 err_t cmd_dev(int argc, char **argv, why_t *why) {
     const char *verb = argc > 1 && *argv[1] != '-' ? argv[1] : NULL;
+    if (verb && streq(verb, "explore")) return cmd_dev_explore(argc - 1, argv + 1, why);
     const option_set_t set = {options, !verb                   ? NULL
                                        : streq(verb, "assets") ? "controllers nodes help"
                                                                : "help"};

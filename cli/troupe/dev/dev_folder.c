@@ -1,4 +1,5 @@
 #include "cli/troupe/dev/dev_folder.h"
+#include "actors/gateway/write_faults.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
@@ -12,7 +13,6 @@
 #include <unistd.h>
 
 #define PREFIX "troupe-dev-"
-#define MARK   "dev-cluster" // written when the folder is locked
 
 enum {
     MEMORY_FREE_MIN_BYTES = 1 << 30, // in a container /dev/shm usually has 64 MiB
@@ -31,7 +31,7 @@ static const char *choose_base(arena_t *arena) {
 }
 
 bool dev_folder_is(const char *path) {
-    CLEANUP(free_charp) char *mark = str_printf("%s/" MARK, path);
+    CLEANUP(free_charp) char *mark = str_printf("%s/" DEV_MARK, path);
     return access(mark, F_OK) == 0;
 }
 
@@ -62,7 +62,7 @@ err_t dev_folder_make(arena_t *arena, const char **ret_path, int *ret_lock_fd, w
     if (!mkdtemp(path))
         return why_errno(why, errno, "make a folder in %s (TMPDIR names another place)", base);
     err_t err = lock_take(arena_printf(arena, "%s/troupe.lock", path), 0, ret_lock_fd, why);
-    if (!err) err = fs_write(arena_printf(arena, "%s/" MARK, path), "", 0, why);
+    if (!err) err = fs_write(arena_printf(arena, "%s/" DEV_MARK, path), "", 0, why);
     if (err) dev_folder_remove(path);
     if (!err) *ret_path = path;
     return err;

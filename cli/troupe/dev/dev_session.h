@@ -2,10 +2,10 @@
 #pragma once
 #include "cli/troupe/dev/dev_cluster.h"
 
-// Runs `command` (it ends with NULL) until it exits, and passes signals on to it. Without one
+// Runs `argv` (it ends with NULL) until it exits, and passes signals on to it. Without one
 // (NULL) it prints the variables that reach the cluster, and waits for a signal. *ret_exit_code is
 // that of the command, as a shell gives it, or 0. An error: the cluster or the page ended first.
-err_t dev_session_run(dev_cluster_t *c, const char *const *command, bool has_ui, int *ret_exit_code,
+err_t dev_session_run(dev_cluster_t *c, const char *const *argv, bool has_ui, int *ret_exit_code,
                       why_t *why) MUST_USE;
-// Returns the path of this program; NULL: /proc is not mounted.
-const char *dev_own_program(arena_t *arena);
+// Sets the variables that reach the cluster of this folder, and may print them for a shell.
+void dev_session_set_variables(const char *folder, bool prints);

@@ -37,7 +37,8 @@ static err_t read_saved(arena_t *arena, const char *file, key_values_t *all, why
     return err;
 }
 
-static err_t read_present(client_t *store, arena_t *arena, key_values_t *all, why_t *why) {
+static err_t read_pages(client_t *store, arena_t *arena, key_values_t *all, int64_t *ret_revision,
+                        why_t *why) {
     Store__RangeRequest range = STORE__RANGE_REQUEST__INIT;
     range.key = range.range_end = (ProtobufCBinaryData){1, (uint8_t *)""};
     for (;;) {
@@ -46,12 +47,22 @@ static err_t read_present(client_t *store, arena_t *arena, key_values_t *all, wh
                               (void **)&page, why);
         if (err) return err;
         for (size_t i = 0; i < page->n_kvs; i++) vec_push(all, page->kvs[i]);
+        if (!range.revision) *ret_revision = range.revision = page->revision;
         if (!page->more || !page->n_kvs) return ERR_OK;
         const ProtobufCBinaryData *last = &page->kvs[page->n_kvs - 1]->key;
         char *next = arena_strndup(arena, (const char *)last->data, last->len);
         range.key = (ProtobufCBinaryData){last->len + 1, (uint8_t *)next};
-        if (!range.revision) range.revision = page->revision;
     }
+}
+
+err_t dev_state_read(client_t *store, arena_t *arena, state_keys_t *ret_keys, int64_t *ret_revision,
+                     why_t *why) {
+    key_values_t all = {0};
+    const err_t err = read_pages(store, arena, &all, ret_revision, why);
+    *ret_keys = (state_keys_t){ARENA_ARRAY(arena, Store__KeyValue *, all.len + 1), all.len};
+    for (size_t i = 0; i < all.len; i++) ret_keys->at[i] = all.at[i];
+    vec_done(&all);
+    return err;
 }
 
 // ---- writing ------------------------------------------------------------------------------------
@@ -73,12 +84,12 @@ static err_t write_ops(client_t *store, arena_t *arena, Store__Op **ops, size_t 
 }
 
 static err_t write_difference(client_t *store, arena_t *arena, state_keys_t saved, why_t *why) {
-    key_values_t present = {0};
-    err_t err = read_present(store, arena, &present, why);
-    state_plan_t plan = state_plan(arena, (state_keys_t){present.at, present.len}, saved);
+    state_keys_t present;
+    int64_t revision;
+    err_t err = dev_state_read(store, arena, &present, &revision, why);
+    state_plan_t plan = state_plan(arena, present, saved);
     for (size_t i = 0; i < STATE_STEPS && !err; i++)
         err = write_ops(store, arena, plan.steps[i].at, plan.steps[i].len, why);
-    vec_done(&present);
     return err;
 }
 

@@ -21,6 +21,11 @@ err_t dev_shape_complete(dev_shape_t *shape, why_t *why) {
     return ERR_OK;
 }
 
+// Without controllers no namespace gets the default account that this plugin asks for.
+const char *dev_shape_apiserver_lines(const dev_shape_t *shape) {
+    return shape->has_controllers ? NULL : "disabledAdmissionPlugins: [ServiceAccount]\n";
+}
+
 // Adds a link to each master.
 static void print_links(text_t *out, int masters) {
     for (int m = 1; m <= masters; m++)

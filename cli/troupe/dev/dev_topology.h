@@ -22,5 +22,7 @@ typedef struct {
 
 // Gives `nodes` its default if it is DEV_UNSET. ERR_USAGE: no such cluster can be started.
 err_t dev_shape_complete(dev_shape_t *shape, why_t *why) MUST_USE;
+// Returns the settings that the API servers of such a cluster need; NULL: none.
+const char *dev_shape_apiserver_lines(const dev_shape_t *shape);
 // The gateways use the inherited socket `listener_fd`.
 void dev_topology_print(text_t *out, const dev_shape_t *shape, int listener_fd);

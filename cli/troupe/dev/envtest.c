@@ -1,6 +1,6 @@
 #include "cli/troupe/dev/envtest.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/dev/dev_session.h"
+#include "cli/troupe/dev/dev_program.h"
 #include "cli/troupe/dev/envtest_etcd.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/json_writer.h"

@@ -1,0 +1,25 @@
+#include "actors/gateway/write_faults.h"
+
+bool write_fault_matches(const Explore__Fault *fault, const Explore__Write *write) {
+    return streq(fault->verb, write->verb) && streq(fault->resource, write->resource) &&
+           (is_empty(fault->name) || (write->is_named && streq(fault->name, write->name)));
+}
+
+uint32_t write_faults_before(write_faults_t *faults, const Explore__Write *write) {
+    uint32_t bits = 0;
+    for (write_fault_t *f = faults->at; f < faults->at + faults->len; f++) {
+        if (f->has_begun || f->changes + 1 != f->fault->nth) continue;
+        if (!write_fault_matches(f->fault, write)) continue;
+        f->has_begun = true;
+        bits |= 1U << f->fault->kind;
+    }
+    return bits & (FAULT_BIT(LATE) | FAULT_BIT(EXPIRED) | FAULT_BIT(CONFLICT));
+}
+
+uint32_t write_faults_after(write_faults_t *faults, const Explore__Write *write) {
+    uint32_t bits = 0;
+    for (write_fault_t *f = faults->at; write->is_change && f < faults->at + faults->len; f++)
+        if (write_fault_matches(f->fault, write) && ++f->changes == f->fault->nth)
+            bits |= 1U << f->fault->kind;
+    return bits & ~FAULT_BIT(CONFLICT);
+}

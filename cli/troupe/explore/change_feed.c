@@ -1,0 +1,77 @@
+#include "cli/troupe/explore/change_feed.h"
+#include "actors/apiserver/cache/keys.h"
+#include "cli/client/client_scheme.h"
+#include "cli/troupe/dev/dev_state.h"
+#include "runtime/api/codec/codec.h"
+
+enum { CHUNKS_AT_ONCE = 256 }; // a program that writes without end must not keep the caller here
+
+static bytes_t bytes_of(ProtobufCBinaryData data) { return (bytes_t){data.data, data.len}; }
+
+// The program may have defined a kind since the last call.
+static err_t find_kind(change_feed_t *feed, arena_t *arena, bytes_t key, const kind_t **ret_kind,
+                       why_t *why) {
+    bytes_t path;
+    *ret_kind = feed->scheme ? keys_kind(feed->scheme, key, &path) : NULL;
+    if (*ret_kind) return ERR_OK;
+    scheme_unref(&feed->scheme);
+    const err_t err = client_scheme(feed->client, arena, &feed->scheme, why);
+    if (!err) *ret_kind = keys_kind(feed->scheme, key, &path);
+    return err;
+}
+
+static err_t add_change(change_feed_t *feed, const Store__KeyValue *kv, bool is_deleted,
+                        why_t *why) {
+    CLEANUP(arena_done) arena_t scratch = {0};
+    const char *key = arena_strndup(&scratch, (const char *)kv->key.data, kv->key.len);
+    const kind_t *kind = NULL;
+    if (!has_prefix(key, KEYS_REGISTRY)) return ERR_OK;
+    const err_t err = find_kind(feed, &scratch, bytes_of(kv->key), &kind, why);
+    if (err || (kind ? object_facts_ignore(feed->ignores, kind->plural) : !is_deleted)) return err;
+    run_change_t change = {.key = arena_strdup(&feed->run->arena, key)};
+    if (!is_deleted) {
+        const ProtobufCMessage *object = object_decode_stored(&scratch, kind, bytes_of(kv->value));
+        if (!object) return why_set(why, ERR_CORRUPT, "%s cannot be read", key);
+        change.object = object_facts_of(&feed->run->arena, kind->plural,
+                                        object_tree(&scratch, kind, object), feed->ignores);
+    }
+    vec_push(&feed->run->changes, change);
+    return ERR_OK;
+}
+
+err_t change_feed_open(change_feed_t *feed, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    Store__WatchRequest watch = STORE__WATCH_REQUEST__INIT;
+    state_keys_t keys;
+    err_t err = dev_state_read(feed->client, &arena, &keys, &watch.from_revision, why);
+    for (size_t i = 0; !err && i < keys.len; i++) err = add_change(feed, keys.at[i], false, why);
+    if (err) return err;
+    feed->run->first_change = feed->run->changes.len;
+    watch.from_revision++;
+    watch.key = (ProtobufCBinaryData){strlen(KEYS_REGISTRY), (uint8_t *)KEYS_REGISTRY};
+    watch.range_end =
+        (ProtobufCBinaryData){strlen(KEYS_REGISTRY_END), (uint8_t *)KEYS_REGISTRY_END};
+    feed->stream = client_open(feed->client, "store", &watch.base);
+    return ERR_OK;
+}
+
+err_t change_feed_read(change_feed_t *feed, int64_t wait_ms, why_t *why) {
+    for (size_t chunks = 0; chunks < CHUNKS_AT_ONCE; chunks++) {
+        CLEANUP(arena_done) arena_t arena = {0};
+        Store__WatchEvents *events;
+        failure_t failure;
+        err_t err = client_next(feed->stream, &arena, &store__watch_events__descriptor,
+                                chunks ? 0 : wait_ms, (void **)&events, &failure);
+        if (err == ERR_TIMEOUT) break;
+        if (err) return why_set(why, ERR_UNAVAILABLE, "watch the store: %s", failure.message);
+        for (size_t i = 0; !err && i < events->n_events; i++)
+            err = add_change(feed, events->events[i]->kv, events->events[i]->deleted, why);
+        if (err) return err;
+    }
+    return ERR_OK;
+}
+
+void change_feed_close(change_feed_t *feed) {
+    client_close(&feed->stream);
+    scheme_unref(&feed->scheme);
+}

@@ -1,0 +1,397 @@
+#include "cli/troupe/explore/explore_run.h"
+#include "actors/gateway/write_faults.h"
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/dev/dev_folder.h"
+#include "cli/troupe/dev/dev_program.h"
+#include "cli/troupe/dev/dev_state.h"
+#include "cli/troupe/explore/change_feed.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/utf8.h"
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <unistd.h>
+
+#define KIND(name)  EXPLORE__FAULT__KIND__##name
+#define PROGRAM_LOG "program.log"
+#define COMMAND_LOG "command.log"
+
+enum { POLL_MS = 10, CALL_MS = 30 * 1000, TAIL_BYTES = 700, EXITS_MAX = 10 };
+
+typedef struct {
+    const explore_scenario_t *scenario;
+    const run_reference_t *reference;
+    const fault_set_t *faults;
+    explore_outcome_t *outcome;
+    run_record_t *record;
+    change_feed_t feed;
+    dev_program_t program, command;
+    VEC(const Explore__Lease *) leases; // that the program has written
+    size_t step, exits, faults_reached;
+    int64_t behind_revision;
+    int command_code;
+    // When these last happened; see rest_view_t.
+    int64_t step_at_ms, waited_at_ms, change_at_ms, request_at_ms, fault_at_ms;
+    uint64_t requests, watches_opened;
+    size_t watches, compared_changes;
+    bool may_retry;
+} run_state_t;
+
+static const char *path_of(const run_state_t *s, const char *name) {
+    return arena_printf(&s->record->arena, "%s/%s", s->scenario->cluster->folder, name);
+}
+
+static const char *end_of_log(const run_state_t *s, const char *name) {
+    char bytes[TAIL_BYTES];
+    text_t tail = {.arena = &s->record->arena};
+    CLEANUP(close_fdp) int fd = open(path_of(s, name), O_RDONLY | O_CLOEXEC);
+    (void)lseek(fd, -(off_t)sizeof bytes, SEEK_END);
+    ssize_t len = read(fd, bytes, sizeof bytes);
+    while (len > 0 && bytes[len - 1] == '\n') len--;
+    if (len <= 0) return "";
+    text_add(&tail, ":\n");
+    utf8_add_for_terminal(&tail, bytes, (size_t)len);
+    return text_str(&tail);
+}
+
+static void add_line(run_state_t *s, bool is_fault, const char *text) {
+    vec_push(&s->record->story,
+             ((run_line_t){.step = s->step, .text = text, .is_fault = is_fault}));
+}
+
+static void add_symptom(run_state_t *s, symptom_kind_t kind, const char *text) {
+    vec_push(&s->outcome->symptoms, ((symptom_t){kind, "", "", text}));
+}
+
+static void wait_anew(run_state_t *s) {
+    s->waited_at_ms = s->change_at_ms = s->request_at_ms = clock_monotonic_ms();
+}
+
+// ---- the gateway --------------------------------------------------------------------------------
+static void note_write(run_state_t *s, const Explore__Write *write) {
+    const run_line_t line = {.step = s->step, .write = msg_dup(&s->record->arena, &write->base)};
+    vec_push(&s->record->story, line);
+    s->request_at_ms = clock_monotonic_ms();
+    s->may_retry = write->code || write->faults & FAULT_BIT(LOST);
+    if (write->faults & FAULT_BIT(BEHIND)) s->behind_revision = write->revision - 1;
+    for (size_t i = 0; i < s->faults->len; i++) {
+        const Explore__Fault *fault = s->faults->at[i];
+        if (write->faults & 1U << fault->kind && write_fault_matches(fault, write))
+            s->faults_reached |= 1U << i;
+    }
+}
+
+static void note_lease(run_state_t *s, const Explore__Lease *lease) {
+    for (size_t i = 0; i < s->leases.len; i++)
+        if (msg_equal(&s->leases.at[i]->base, &lease->base)) return;
+    vec_push(&s->leases, msg_dup(&s->record->arena, &lease->base));
+}
+
+static void note_watched(run_record_t *record, const char *resource) {
+    for (size_t i = 0; i < record->watched.len; i++)
+        if (streq(record->watched.at[i], resource)) return;
+    vec_push(&record->watched, arena_strdup(&record->arena, resource));
+}
+
+static err_t send_order(run_state_t *s, Explore__Order order, bool *ret_awaits_kill, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    Explore__Journal *journal;
+    order.base.descriptor = &explore__order__descriptor;
+    order.user = or_empty(order.user);
+    const err_t err = store_ask(s->scenario->client, &arena, "gateway", &order.base,
+                                &explore__journal__descriptor, (void **)&journal, why);
+    if (err) return err;
+    const int64_t now_ms = clock_monotonic_ms();
+    for (size_t i = 0; i < journal->n_writes; i++) note_write(s, journal->writes[i]);
+    for (size_t i = 0; i < journal->n_leases; i++) note_lease(s, journal->leases[i]);
+    for (size_t i = 0; i < journal->n_watched; i++) note_watched(s->record, journal->watched[i]);
+    if (journal->requests && !s->requests) wait_anew(s);
+    if (journal->watches_opened > s->watches_opened) s->change_at_ms = s->request_at_ms = now_ms;
+    if (journal->holds && !s->fault_at_ms) s->fault_at_ms = now_ms;
+    s->requests = journal->requests;
+    s->watches_opened = journal->watches_opened;
+    s->watches = journal->n_watched;
+    s->record->lists_any_version |= journal->lists_any_version;
+    if (ret_awaits_kill) *ret_awaits_kill = journal->awaits_kill;
+    return ERR_OK;
+}
+
+// ---- the program --------------------------------------------------------------------------------
+// The new process would only wait until the Leases of the old one have expired.
+static err_t start_program(run_state_t *s, int64_t behind_revision, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    dev_program_kill_group(&s->program);
+    s->fault_at_ms = 0;
+    const Explore__Order order = {.user = EXPLORE_USER, .behind_revision = behind_revision};
+    const err_t err = send_order(s, order, NULL, why);
+    if (err) return err;
+    for (size_t i = 0; i < s->leases.len; i++)
+        (void)!admin_delete(s->scenario->client, &arena, &lease_kind, s->leases.at[i]->namespace_,
+                            s->leases.at[i]->name, NULL);
+    s->may_retry = false;
+    wait_anew(s);
+    const dev_launch_t launch = {.argv = s->scenario->program,
+                                 .has_own_group = true,
+                                 .log = s->scenario->shows_output ? NULL : path_of(s, PROGRAM_LOG),
+                                 .kubeconfig = path_of(s, EXPLORE_KUBECONFIG)};
+    return dev_program_start(&s->program, &launch, why);
+}
+
+// A program may exit after an error, because a cluster starts it again.
+static err_t on_exit_of_program(run_state_t *s, why_t *why) {
+    kill(-s->program.pid, SIGKILL);
+    const int code = dev_program_reap(&s->program);
+    const char *text = arena_printf(&s->record->arena, "the program exits with code %d", code);
+    if (!s->faults_reached)
+        return why_set(why, ERR_UNAVAILABLE, "without a fault, %s%s", text,
+                       end_of_log(s, PROGRAM_LOG));
+    if (++s->exits < EXITS_MAX) {
+        add_line(s, false, arena_printf(&s->record->arena, "%s, and starts again", text));
+        return start_program(s, 0, why);
+    }
+    add_symptom(s, SYMPTOM_RESTLESS,
+                arena_printf(&s->record->arena, "%s again and again%s", text,
+                             end_of_log(s, PROGRAM_LOG)));
+    return ERR_OK;
+}
+
+// ---- waiting ------------------------------------------------------------------------------------
+static err_t read_changes(run_state_t *s, why_t *why) {
+    const size_t changes = s->record->changes.len;
+    if (poll(&(struct pollfd){s->scenario->cluster->signal_fd, POLLIN, 0}, 1, 0) > 0)
+        return why_set(why, ERR_CANCELLED, "interrupted");
+    const err_t err = change_feed_read(&s->feed, POLL_MS, why);
+    if (s->record->changes.len > changes) s->change_at_ms = s->request_at_ms = clock_monotonic_ms();
+    if (s->command.pid && dev_program_has_exited(&s->command)) {
+        s->command_code = dev_program_reap(&s->command);
+        wait_anew(s);
+    }
+    return err;
+}
+
+static err_t observe(run_state_t *s, why_t *why) {
+    bool awaits_kill = false;
+    err_t err = read_changes(s, why);
+    if (!err) err = send_order(s, (Explore__Order){0}, &awaits_kill, why);
+    if (!err && awaits_kill) return start_program(s, 0, why);
+    if (!err && s->program.pid && dev_program_has_exited(&s->program))
+        return on_exit_of_program(s, why);
+    s->record->steps.at[s->step] = (run_step_t){s->record->changes.len, s->watches};
+    return err;
+}
+
+static rest_view_t view_of(const run_state_t *s) {
+    const int64_t now_ms = clock_monotonic_ms();
+    const bool is_down = !s->program.pid;
+    // While a fault lasts, the program may not have reached the watches of this step.
+    const size_t step = s->fault_at_ms ? 0 : s->step;
+    return (rest_view_t){.step_ms = now_ms - s->step_at_ms,
+                         .waited_ms = now_ms - s->waited_at_ms,
+                         .change_ms = now_ms - s->change_at_ms,
+                         .request_ms = now_ms - s->request_at_ms,
+                         .fault_ms = s->fault_at_ms ? now_ms - s->fault_at_ms : -1,
+                         .has_reference = s->reference,
+                         .has_command = s->command.pid,
+                         .has_requested = is_down || s->requests,
+                         .has_watches = is_down || !s->reference ||
+                                        s->watches >= run_reference_watches(s->reference, step),
+                         .may_retry = s->may_retry,
+                         .is_different = s->compared_changes == s->record->changes.len};
+}
+
+static err_t end_fault(run_state_t *s, why_t *why) {
+    add_line(s, true, s->program.pid ? "the watches go on" : "the program starts again");
+    if (!s->program.pid) return start_program(s, 0, why);
+    s->fault_at_ms = 0;
+    wait_anew(s);
+    return send_order(s, (Explore__Order){.releases = true}, NULL, why);
+}
+
+static void report_restless(run_state_t *s) {
+    const run_change_t *last = &s->record->changes.at[s->record->changes.len - 1];
+    add_symptom(s, SYMPTOM_RESTLESS,
+                arena_printf(&s->record->arena, "it does not come to rest; the last change: %s",
+                             strchr(last->key + 1, '/') + 1));
+}
+
+static err_t await_rest(run_state_t *s, why_t *why) {
+    s->compared_changes = 0;
+    for (;;) {
+        err_t err = observe(s, why);
+        if (err || s->outcome->symptoms.len) return err;
+        const rest_view_t view = view_of(s);
+        switch (rest_plan(&s->scenario->times, &view)) {
+        case REST_WAIT: break;
+        case REST_END_FAULT: err = end_fault(s, why); break;
+        case REST_COMPARE:
+            if (s->command_code || run_has_arrived(s->reference, s->record, s->step)) return ERR_OK;
+            s->compared_changes = s->record->changes.len;
+            break;
+        case REST_REACHED: return ERR_OK;
+        case REST_NEVER: report_restless(s); return ERR_OK;
+        case REST_NO_REQUEST:
+            return why_set(why, ERR_TIMEOUT,
+                           "the program has sent no request; it must use $KUBECONFIG%s",
+                           end_of_log(s, PROGRAM_LOG));
+        case REST_COMMAND_HANGS:
+            add_symptom(s, SYMPTOM_COMMAND, "the command of the step does not end");
+            return ERR_OK;
+        }
+        if (err) return err;
+    }
+}
+
+// ---- steps --------------------------------------------------------------------------------------
+static err_t start_command(run_state_t *s, const explore_step_t *step, why_t *why) {
+    const dev_launch_t launch = {.argv = step->argv,
+                                 .has_own_group = true,
+                                 .log = path_of(s, COMMAND_LOG)};
+    s->command_code = 0;
+    return dev_program_start(&s->command, &launch, why);
+}
+
+static const char *failure_of(const run_state_t *s, const explore_step_t *step) {
+    return arena_printf(&s->record->arena, "%s: exit code %d%s", step->text, s->command_code,
+                        end_of_log(s, COMMAND_LOG));
+}
+
+// A command may fail during a fault, for example at the program's webhook. A user types it again.
+static err_t run_command(run_state_t *s, const explore_step_t *step, why_t *why) {
+    const int64_t last_try_ms = clock_monotonic_ms() + s->scenario->times.timeout_ms;
+    for (;;) {
+        const bool is_last = !s->faults_reached || clock_monotonic_ms() >= last_try_ms;
+        err_t err = start_command(s, step, why);
+        if (!err) err = await_rest(s, why);
+        if (err || !s->command_code || s->outcome->symptoms.len) return err;
+        if (!is_last) continue;
+        add_symptom(s, SYMPTOM_COMMAND, failure_of(s, step));
+        return ERR_OK;
+    }
+}
+
+static err_t arm_faults(run_state_t *s, why_t *why) {
+    Explore__Fault *at_writes[FAULT_SET_MAX];
+    Explore__Order order = {.arms = true, .faults = at_writes};
+    for (size_t i = 0; i < s->faults->len; i++) {
+        Explore__Fault *fault = s->faults->at[i];
+        if (fault->step != s->step) continue;
+        if (*fault->verb) {
+            at_writes[order.n_faults++] = fault;
+            continue;
+        }
+        s->faults_reached |= 1U << i;
+        s->fault_at_ms = clock_monotonic_ms();
+        order.expires_all = fault->kind == KIND(EXPIRED);
+        if (!order.expires_all) dev_program_kill_group(&s->program);
+        add_line(s, true,
+                 order.expires_all ? "from here on all watches are late, and then expire"
+                                   : "the program is killed");
+    }
+    return send_order(s, order, NULL, why);
+}
+
+static err_t end_scenario(run_state_t *s, why_t *why) {
+    const explore_step_t *check = s->scenario->check;
+    err_t err = ERR_OK;
+    if (s->behind_revision > 0) {
+        add_line(s, true, "the program restarts, and lists from a server that is behind");
+        err = start_program(s, s->behind_revision, why);
+        if (!err) err = await_rest(s, why);
+    }
+    return err || !check || s->outcome->symptoms.len ? err : run_command(s, check, why);
+}
+
+static err_t take_step(run_state_t *s, why_t *why) {
+    const explore_scenario_t *scenario = s->scenario;
+    vec_push(&s->record->steps, ((run_step_t){s->record->changes.len, s->watches}));
+    s->step_at_ms = clock_monotonic_ms();
+    wait_anew(s);
+    err_t err = arm_faults(s, why);
+    if (err) return err;
+    if (s->step > scenario->steps_len) return end_scenario(s, why);
+    if (!s->step) {
+        err = start_program(s, 0, why);
+        return err ? err : await_rest(s, why);
+    }
+    const explore_step_t *step = &scenario->steps[s->step - 1];
+    add_line(s, false, arena_printf(&s->record->arena, "step %zu: %s", s->step, step->text));
+    return run_command(s, step, why);
+}
+
+// ---- runs ---------------------------------------------------------------------------------------
+static run_state_t state_for(const explore_scenario_t *scenario, explore_outcome_t *outcome) {
+    *outcome = (explore_outcome_t){0};
+    return (run_state_t){
+        .scenario = scenario,
+        .outcome = outcome,
+        .record = &outcome->record,
+        .feed = {.client = scenario->client, .ignores = scenario->ignores, .run = &outcome->record},
+        .program = DEV_PROGRAM_NONE,
+        .command = DEV_PROGRAM_NONE};
+}
+
+static void run_state_done(run_state_t *s) {
+    dev_program_kill_group(&s->program);
+    dev_program_kill_group(&s->command);
+    change_feed_close(&s->feed);
+    vec_done(&s->leases);
+}
+
+err_t explore_run(const explore_scenario_t *scenario, const run_reference_t *reference,
+                  const fault_set_t *faults, explore_outcome_t *ret_outcome, why_t *why) {
+    CLEANUP(run_state_done) run_state_t s = state_for(scenario, ret_outcome);
+    s.reference = reference;
+    s.faults = faults;
+    err_t err = dev_state_restore(scenario->cluster->folder, path_of(&s, DEV_FIRST_STATE), why);
+    if (!err) err = change_feed_open(&s.feed, why);
+    for (; !err && !ret_outcome->symptoms.len && s.step <= scenario->steps_len + 1; s.step++) {
+        ret_outcome->step = s.step;
+        err = take_step(&s, why);
+        if (!err && reference)
+            run_verdict(&s.record->arena, reference, s.record, s.step, &ret_outcome->symptoms);
+    }
+    ret_outcome->has_all_faults = s.faults_reached + 1 == 1U << faults->len;
+    dev_program_kill_group(&s.program);
+    // This takes the last writes out of the journal.
+    return err ? err : send_order(&s, (Explore__Order){.user = EXPLORE_USER}, NULL, why);
+}
+
+void explore_outcome_done(explore_outcome_t *outcome) {
+    vec_done(&outcome->symptoms);
+    run_record_done(&outcome->record);
+}
+
+static err_t prepare_step(run_state_t *s, const explore_step_t *step, why_t *why) {
+    err_t err = start_command(s, step, why);
+    while (!err && s->command.pid) err = read_changes(s, why);
+    if (!err && s->command_code) return why_set(why, ERR_INVALID, "%s", failure_of(s, step));
+    const rest_times_t *times = &s->scenario->times;
+    while (!err && clock_monotonic_ms() - s->change_at_ms < 2 * times->short_ms &&
+           clock_monotonic_ms() - s->waited_at_ms < times->timeout_ms)
+        err = read_changes(s, why);
+    return err;
+}
+
+err_t explore_prepare(const explore_scenario_t *scenario, const explore_step_t *steps, size_t len,
+                      why_t *why) {
+    CLEANUP(explore_outcome_done) explore_outcome_t outcome;
+    CLEANUP(run_state_done) run_state_t s = state_for(scenario, &outcome);
+    err_t err = change_feed_open(&s.feed, why);
+    for (size_t i = 0; !err && i < len; i++) err = prepare_step(&s, &steps[i], why);
+    return err ? err : dev_state_save(scenario->cluster->folder, path_of(&s, DEV_FIRST_STATE), why);
+}
+
+err_t explore_connect(const dev_cluster_t *cluster, client_t **ret_client, why_t *why) {
+    static const ProtobufCMessageDescriptor *const replies[] = {
+        &store__range_reply__descriptor, &store__watch_events__descriptor,
+        &explore__journal__descriptor,   &api__kinds__descriptor,
+        &api__reply__descriptor,         NULL};
+    const client_options_t to = {.socket = cluster->socket,
+                                 .timeout_ms = CALL_MS,
+                                 .peer = "gateway",
+                                 .role = "admin",
+                                 .replies = replies};
+    return client_new(&to, ret_client, why);
+}

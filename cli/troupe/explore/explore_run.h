@@ -1,0 +1,45 @@
+// explore_run - runs a scenario once: puts the cluster back, starts the program, and takes the
+// steps. It gives the faults to the gateway, kills the program for them, and ends them.
+#pragma once
+#include "cli/client/client.h"
+#include "cli/troupe/dev/dev_cluster.h"
+#include "cli/troupe/explore/fault_plan.h"
+#include "cli/troupe/explore/rest_plan.h"
+
+#define EXPLORE_USER       "troupe:explored"
+#define EXPLORE_KUBECONFIG "explored.kubeconfig" // in the cluster's folder
+
+typedef struct {
+    const char *text; // "apply widget.yaml"
+    const char *const *argv;
+} explore_step_t;
+
+typedef struct {
+    const dev_cluster_t *cluster;
+    client_t *client;
+    const char *const *program;
+    const explore_step_t *steps;
+    size_t steps_len;
+    const explore_step_t *check; // NULL: none
+    object_ignores_t ignores;
+    rest_times_t times;
+    bool shows_output; // of the program
+} explore_scenario_t;
+
+typedef struct {
+    run_record_t record;
+    symptoms_t symptoms; // of the first step that has any; the run ends there
+    size_t step;         // that one
+    bool has_all_faults; // each was reached
+} explore_outcome_t;
+
+// Connects with all that a run needs.
+err_t explore_connect(const dev_cluster_t *cluster, client_t **ret_client, why_t *why) MUST_USE;
+// Takes these steps without the program, and saves the state from which each run starts.
+err_t explore_prepare(const explore_scenario_t *scenario, const explore_step_t *steps, size_t len,
+                      why_t *why) MUST_USE;
+// Without a reference it is a plain run. An error: the run could not be made; ERR_CANCELLED: a
+// signal has come. Call explore_outcome_done in any case.
+err_t explore_run(const explore_scenario_t *scenario, const run_reference_t *reference,
+                  const fault_set_t *faults, explore_outcome_t *ret_outcome, why_t *why) MUST_USE;
+void explore_outcome_done(explore_outcome_t *outcome);

@@ -1,0 +1,256 @@
+#include "cli/troupe/explore/explorer.h"
+#include "cli/troupe/explore/run_report.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/utf8.h"
+#include "runtime/format/shell_word.h"
+#include <unistd.h>
+
+enum {
+    PLAIN_RUNS_FIRST = 2,
+    PLAIN_RUNS_MAX = 6,
+    PAIRS_DEFAULT = 30,
+    CAREFUL_FACTOR = 3, // a run that is to repeat a finding waits longer
+    PROGRESS_LINE_MS = 30 * 1000,
+};
+
+typedef struct {
+    const explorer_options_t *options;
+    explore_scenario_t careful;
+    arena_t arena;
+    run_record_t plain[PLAIN_RUNS_MAX];
+    size_t plain_len;
+    run_reference_t reference;
+    map_t findings; // symptom -> the text of its finding
+    VEC(run_result_t) results;
+    size_t planned, unreached;
+    int64_t began_ms, progress_ms;
+} explorer_t;
+
+static const fault_set_t no_faults;
+
+// ---- output -------------------------------------------------------------------------------------
+static void clear_progress(void) {
+    if (isatty(STDERR_FILENO)) (void)fputs("\r\033[K", stderr);
+}
+
+static void show_progress(explorer_t *e, const char *what) {
+    const bool is_terminal = isatty(STDERR_FILENO);
+    if (!is_terminal && clock_monotonic_ms() - e->progress_ms < PROGRESS_LINE_MS) return;
+    e->progress_ms = clock_monotonic_ms();
+    clear_progress();
+    (void)fprintf(stderr, "%.78s%s", what, is_terminal ? "" : "\n");
+}
+
+static void print(const char *text) {
+    clear_progress();
+    utf8_print_for_terminal(stdout, text);
+    (void)fflush(stdout);
+}
+
+static const char *name_of(arena_t *arena, const fault_set_t *faults) {
+    text_t name = {.arena = arena};
+    for (size_t i = 0; i < faults->len; i++)
+        text_addf(&name, "%s%s", i ? " + " : "", fault_print(arena, faults->at[i]));
+    return faults->len ? text_str(&name) : "no fault";
+}
+
+static const char *key_of(arena_t *arena, const explore_outcome_t *outcome) {
+    const symptom_t *first = outcome->symptoms.at;
+    return arena_printf(arena, "%d %s %s", first->kind, first->resource, first->path);
+}
+
+static void add_repeat_line(explorer_t *e, const fault_set_t *faults, text_t *out) {
+    text_addf(out, "  To repeat it:\n    %s", e->options->command);
+    for (size_t i = 0; i < faults->len; i++) {
+        text_add(out, " --fault=");
+        shell_word_add(out, fault_print(&e->arena, faults->at[i]));
+    }
+    text_addf(out, " --%s\n", e->options->program);
+}
+
+static const char *add_finding(explorer_t *e, const fault_set_t *faults,
+                               const explore_outcome_t *outcome, bool has_repeated) {
+    text_t out = {.arena = &e->arena};
+    text_addf(&out, "\nFinding %zu, with %s%s\n", map_len(&e->findings) + 1,
+              name_of(&e->arena, faults), has_repeated ? "" : " (a second run did not show it)");
+    run_report_symptoms(&out, &outcome->symptoms);
+    text_add(&out, "  What happened:\n");
+    run_report_story(&out, &outcome->record, outcome->symptoms.at);
+    add_repeat_line(e, faults, &out);
+    map_put(&e->findings, key_of(&e->arena, outcome), out.at);
+    print(out.at);
+    return out.at;
+}
+
+// ---- plain runs ---------------------------------------------------------------------------------
+// A plain run with a symptom is a finding. Nothing can be compared with it.
+static err_t add_plain_run(explorer_t *e, bool *ret_is_sound, why_t *why) {
+    CLEANUP(explore_outcome_done) explore_outcome_t outcome;
+    const int64_t began_ms = clock_monotonic_ms();
+    show_progress(e, "a run without faults");
+    const err_t err = explore_run(&e->options->scenario, NULL, &no_faults, &outcome, why);
+    if (err) return err;
+    run_result_t result = {.name = arena_printf(&e->arena, "no fault, run %zu", e->plain_len + 1),
+                           .duration_ms = clock_monotonic_ms() - began_ms};
+    *ret_is_sound = !outcome.symptoms.len;
+    if (!*ret_is_sound) {
+        result.failure = arena_strdup(&e->arena, outcome.symptoms.at->text);
+        result.details = add_finding(e, &no_faults, &outcome, true);
+    }
+    vec_push(&e->results, result);
+    if (!*ret_is_sound) return ERR_OK;
+    e->plain[e->plain_len++] = outcome.record;
+    outcome.record = (run_record_t){0};
+    run_reference_done(&e->reference);
+    run_reference_init(&e->reference, e->plain, e->plain_len);
+    return ERR_OK;
+}
+
+// One more plain run may show that a difference needs no fault.
+static err_t judge_again(explorer_t *e, explore_outcome_t *outcome, why_t *why) {
+    bool is_sound;
+    if (outcome->symptoms.at->kind <= SYMPTOM_COMMAND || e->plain_len == PLAIN_RUNS_MAX)
+        return ERR_OK;
+    const err_t err = add_plain_run(e, &is_sound, why);
+    if (err) return err;
+    vec_reset(&outcome->symptoms);
+    run_verdict(&outcome->record.arena, &e->reference, &outcome->record, outcome->step,
+                &outcome->symptoms);
+    return ERR_OK;
+}
+
+// ---- runs with faults ---------------------------------------------------------------------------
+// Replaces `outcome` if a run with these faults has the same symptom.
+static err_t try_again(explorer_t *e, const fault_set_t *faults, explore_outcome_t *outcome,
+                       bool *ret_is_same, why_t *why) {
+    explore_outcome_t other;
+    const err_t err = explore_run(&e->careful, &e->reference, faults, &other, why);
+    *ret_is_same =
+        !err && other.symptoms.len && streq(key_of(&e->arena, &other), key_of(&e->arena, outcome));
+    explore_outcome_done(*ret_is_same ? outcome : &other);
+    if (*ret_is_same) *outcome = other;
+    return err;
+}
+
+static err_t shrink_and_report(explorer_t *e, fault_set_t faults, explore_outcome_t *outcome,
+                               run_result_t *result, why_t *why) {
+    bool has_repeated = false;
+    for (size_t i = faults.len; faults.len > 1 && i-- > 0;) {
+        fault_set_t fewer = faults;
+        vec_remove(&fewer, i);
+        bool is_same;
+        const err_t err = try_again(e, &fewer, outcome, &is_same, why);
+        if (err) return err;
+        if (is_same) faults = fewer;
+        has_repeated |= is_same;
+    }
+    const err_t err = has_repeated ? ERR_OK : try_again(e, &faults, outcome, &has_repeated, why);
+    if (!err) result->details = add_finding(e, &faults, outcome, has_repeated);
+    return err;
+}
+
+static bool is_new(explorer_t *e, const explore_outcome_t *outcome) {
+    return outcome->symptoms.len && !map_get(&e->findings, key_of(&e->arena, outcome));
+}
+
+static err_t try_faults(explorer_t *e, const fault_set_t *faults, size_t number, why_t *why) {
+    const bool is_given = e->options->only.len;
+    const int64_t began_ms = clock_monotonic_ms();
+    run_result_t result = {.name = name_of(&e->arena, faults)};
+    CLEANUP(explore_outcome_done) explore_outcome_t outcome;
+    show_progress(e,
+                  arena_printf(&e->arena, "run %zu of %zu: %s", number, e->planned, result.name));
+    err_t err = explore_run(is_given ? &e->careful : &e->options->scenario, &e->reference, faults,
+                            &outcome, why);
+    if (!err && !is_given && is_new(e, &outcome)) err = judge_again(e, &outcome, why);
+    if (err) return err;
+    if (outcome.symptoms.len) result.failure = arena_strdup(&e->arena, outcome.symptoms.at->text);
+    if (is_new(e, &outcome) && is_given) {
+        result.details = add_finding(e, faults, &outcome, true);
+    } else if (is_new(e, &outcome)) {
+        err = shrink_and_report(e, *faults, &outcome, &result, why);
+    } else if (outcome.symptoms.len) {
+        result.details = map_get(&e->findings, key_of(&e->arena, &outcome));
+        print(arena_printf(&e->arena, "\nAs in %.*s, with %s\n",
+                           (int)strcspn(result.details + 1, ","), result.details + 1, result.name));
+    }
+    if (err) return err;
+    result.is_skipped = !result.failure && !outcome.has_all_faults;
+    result.duration_ms = clock_monotonic_ms() - began_ms;
+    e->unreached += result.is_skipped;
+    vec_push(&e->results, result);
+    return ERR_OK;
+}
+
+static void make_plan(explorer_t *e, fault_plan_t *plan) {
+    const int64_t runs_max = e->options->runs_max;
+    fault_plan(&e->arena, &e->reference, runs_max < 0 ? PAIRS_DEFAULT : (size_t)runs_max, plan);
+    if (runs_max >= 0 && plan->runs.len > (size_t)runs_max) plan->runs.len = (size_t)runs_max;
+    size_t writes = 0;
+    for (const run_line_t *l = e->plain->story.at; l < e->plain->story.at + e->plain->story.len;
+         l++)
+        writes += l->write && l->write->is_change;
+    print(arena_printf(&e->arena,
+                       "Without faults the program makes %zu writes. %zu runs follow; %zu would "
+                       "cover each write.\n",
+                       writes, plan->runs.len, plan->basic_len));
+}
+
+static err_t run_all(explorer_t *e, why_t *why) {
+    bool is_sound = true;
+    err_t err = ERR_OK;
+    while (!err && is_sound && e->plain_len < PLAIN_RUNS_FIRST)
+        err = add_plain_run(e, &is_sound, why);
+    if (err || !is_sound) return err;
+    fault_plan_t plan = {0};
+    if (e->options->only.len)
+        vec_push(&plan.runs, e->options->only);
+    else
+        make_plan(e, &plan);
+    e->planned = plan.runs.len;
+    for (size_t i = 0; !err && i < plan.runs.len; i++)
+        err = try_faults(e, &plan.runs.at[i], i + 1, why);
+    vec_done(&plan.runs);
+    return err;
+}
+
+static err_t conclude(explorer_t *e, why_t *why) {
+    const size_t found = map_len(&e->findings);
+    text_t out = {.arena = &e->arena};
+    text_addf(&out, "%s%zu finding%s in %zu runs and %lld s.", found ? "\n" : "", found,
+              found == 1 ? "" : "s", e->results.len,
+              (long long)(clock_monotonic_ms() - e->began_ms) / 1000);
+    if (e->unreached)
+        text_addf(&out, " In %zu of them the program did not make the write of a fault.",
+                  e->unreached);
+    text_addc(&out, '\n');
+    if (e->plain_len || found) print(out.at);
+    if (!e->options->junit) return ERR_OK;
+    text_reset(&out);
+    run_report_junit(&out, e->results.at, e->results.len);
+    return fs_write(e->options->junit, out.at, out.len, why);
+}
+
+err_t explorer_run(const explorer_options_t *options, size_t *ret_findings, why_t *why) {
+    explorer_t e = {.options = options,
+                    .careful = options->scenario,
+                    .began_ms = clock_monotonic_ms(),
+                    .progress_ms = clock_monotonic_ms()};
+    e.careful.times.short_ms *= CAREFUL_FACTOR;
+    const err_t err = run_all(&e, why);
+    clear_progress();
+    if (err) {
+        const char *text = arena_strdup(&e.arena, why->text);
+        vec_push(&e.results,
+                 ((run_result_t){.name = "all runs", .failure = text, .details = text}));
+    }
+    const err_t written = conclude(&e, err ? NULL : why);
+    *ret_findings = map_len(&e.findings);
+    run_reference_done(&e.reference);
+    for (size_t i = 0; i < e.plain_len; i++) run_record_done(&e.plain[i]);
+    map_done(&e.findings);
+    vec_done(&e.results);
+    arena_done(&e.arena);
+    return err ? err : written;
+}

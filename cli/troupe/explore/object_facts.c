@@ -1,0 +1,140 @@
+#include "cli/troupe/explore/object_facts.h"
+#include "actors/gateway/write_faults.h"
+#include "runtime/base/vec.h"
+#include "runtime/format/ip.h"
+#include "runtime/format/number.h"
+#include "runtime/format/rfc3339.h"
+
+enum { UID_LEN = 36 };
+
+// Troupe writes these, or they only report.
+static const char *const ignored_resources[] = {"events", "leases"};
+
+static const char *const ignored_paths[] = {
+    "*:apiVersion",
+    "*:kind",
+    "*:metadata.name",
+    "*:metadata.namespace",
+    "*:metadata.managedFields",
+    "*:metadata.deletionGracePeriodSeconds",
+    "*:metadata.annotations.kubectl.kubernetes.io/last-applied-configuration",
+    "customresourcedefinitions:spec.versions",
+    "endpoints:metadata.annotations",
+    "endpointslices:metadata.annotations",
+    "pods:status.containerStatuses",
+    "pods:status.initContainerStatuses",
+};
+
+static const char *const ignored_keys[] = {
+    "resourceVersion", "generation",          "observedGeneration",
+    "nodePort",        "healthCheckNodePort", EXPLORE_ANNOTATION,
+};
+
+typedef struct {
+    arena_t *arena;
+    const char *resource;
+    object_ignores_t ignores;
+    text_t path;
+    VEC(object_fact_t) facts;
+} facts_walk_t;
+
+static bool is_among(const char *const *words, size_t len, const char *word) {
+    for (size_t i = 0; i < len; i++)
+        if (streq(words[i], word)) return true;
+    return false;
+}
+
+bool object_facts_ignore(object_ignores_t ignores, const char *resource) {
+    return is_among(ignored_resources, LENGTH_OF(ignored_resources), resource) ||
+           is_among(ignores.at, ignores.len, resource);
+}
+
+static bool names_path(const facts_walk_t *w, const char *const *rules, size_t len) {
+    for (size_t i = 0; i < len; i++) {
+        const char *colon = strchr(rules[i], ':');
+        if (!colon || !streq(colon + 1, text_str(&w->path))) continue;
+        const size_t resource_len = (size_t)(colon - rules[i]);
+        if (has_prefix(rules[i], "*:") ||
+            (strlen(w->resource) == resource_len && has_prefix(rules[i], w->resource)))
+            return true;
+    }
+    return false;
+}
+
+static bool is_uid(const char *text) {
+    return strlen(text) == UID_LEN && strspn(text, "0123456789abcdef-") == UID_LEN &&
+           text[8] == '-';
+}
+
+static const char *general_value(const char *text) {
+    int64_t number;
+    int32_t nanos;
+    if (is_uid(text)) return "UID";
+    if (ip_parse(text).family != IP_NONE) return "ADDRESS";
+    if (has_prefix(text, "node-") && number_parse(text + strlen("node-"), 1, INT32_MAX, &number))
+        return "NODE";
+    return rfc3339_parse(text, strlen(text), &number, &nanos) ? text : "TIME";
+}
+
+static void add_fact(facts_walk_t *w, const node_t *n) {
+    const char *text = node_scalar_text(w->arena, n);
+    if (!text) return;
+    const object_fact_t fact = {arena_strdup(w->arena, text_str(&w->path)),
+                                arena_strdup(w->arena, general_value(text))};
+    vec_push(&w->facts, fact);
+}
+
+static bool is_condition(const node_t *n) {
+    return node_get_str(n, "type") && node_get_str(n, "status");
+}
+
+// The parser has limited the depth.
+static void walk(facts_walk_t *w, const node_t *n) {
+    if (names_path(w, ignored_paths, LENGTH_OF(ignored_paths)) ||
+        names_path(w, w->ignores.at, w->ignores.len))
+        return;
+    if (n->type != NODE_MAP && n->type != NODE_LIST) {
+        add_fact(w, n);
+        return;
+    }
+    const size_t len = w->path.len;
+    const bool has_message = is_condition(n);
+    for (const node_t *child = n->first; child; child = child->next) {
+        if (n->type == NODE_LIST)
+            text_addf(&w->path, "[%s]", is_condition(child) ? node_get_str(child, "type") : "");
+        else if (is_among(ignored_keys, LENGTH_OF(ignored_keys), child->key) ||
+                 (has_message && streq(child->key, "message")))
+            continue;
+        else
+            text_addf(&w->path, "%s%s", len ? "." : "", child->key);
+        walk(w, child);
+        w->path.at[w->path.len = len] = 0;
+    }
+}
+
+static int compare_facts(const void *left, const void *right) {
+    const object_fact_t *a = left, *b = right;
+    const int order = strcmp(a->path, b->path);
+    return order ? order : strcmp(a->value, b->value);
+}
+
+const object_facts_t *object_facts_of(arena_t *arena, const char *resource, const node_t *object,
+                                      object_ignores_t ignores) {
+    const node_t *metadata = node_get(object, "metadata");
+    facts_walk_t w = {.arena = arena, .resource = resource, .ignores = ignores};
+    walk(&w, object);
+    if (w.facts.len) qsort(w.facts.at, w.facts.len, sizeof *w.facts.at, compare_facts);
+    object_facts_t *facts = ARENA_NEW(arena, object_facts_t);
+    *facts = (object_facts_t){
+        .resource = arena_strdup(arena, resource),
+        .ns = arena_strdup(arena, or_empty(node_get_str(metadata, "namespace"))),
+        .name = arena_strdup(arena, or_empty(node_get_str(metadata, "name"))),
+        .generate_name = arena_strdup(arena, or_empty(node_get_str(metadata, "generateName"))),
+        .is_deleting = node_get_str(metadata, "deletionTimestamp") != NULL,
+        .facts =
+            w.facts.len ? arena_dup(arena, w.facts.at, w.facts.len * sizeof *w.facts.at) : NULL,
+        .facts_len = w.facts.len};
+    vec_done(&w.facts);
+    text_done(&w.path);
+    return facts;
+}

@@ -1,0 +1,34 @@
+// object_facts - turns an object into a list of paths and values that two runs can compare. Pure.
+//
+//     spec.containers[].image            nginx
+//     status.conditions[Ready].status    True
+//     status.podIP                       ADDRESS
+//
+// What differs between two correct runs is left out or replaced: versions, times, UIDs, addresses,
+// the choice of a node, the order of lists, and the messages of conditions.
+#pragma once
+#include "runtime/api/tree/node.h"
+
+typedef struct {
+    const char *path, *value;
+} object_fact_t;
+
+typedef struct {
+    const char *resource; // "pods"
+    const char *ns, *name, *generate_name;
+    bool is_deleting;
+    const object_fact_t *facts; // sorted by path and value
+    size_t facts_len;
+} object_facts_t;
+
+// The values of --ignore: "RESOURCE" or "RESOURCE:PATH". A path also stands for those below it.
+typedef struct {
+    const char *const *at;
+    size_t len;
+} object_ignores_t;
+
+// Returns true for a resource whose objects are not compared at all.
+bool object_facts_ignore(object_ignores_t ignores, const char *resource);
+// The result is in the arena, and shares nothing with the tree.
+const object_facts_t *object_facts_of(arena_t *arena, const char *resource, const node_t *object,
+                                      object_ignores_t ignores);

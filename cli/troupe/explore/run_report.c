@@ -1,0 +1,124 @@
+#include "cli/troupe/explore/run_report.h"
+#include "actors/gateway/write_faults.h"
+#include "runtime/format/xml.h"
+
+enum { LINES_BEFORE_FAULT = 2, LINES_AFTER_FAULT = 5, CONCERNED_MAX = 6, SYMPTOMS_SHOWN = 6 };
+
+// ---- the story ----------------------------------------------------------------------------------
+static const struct {
+    uint32_t bit;
+    const char *text;
+} fault_texts[] = {
+    {FAULT_BIT(CONFLICT), "another client has changed the object just before"},
+    {FAULT_BIT(LOST), "the write is stored, but the program gets 504"},
+    {FAULT_BIT(LATE), "from here on the watches of this resource are late"},
+    {FAULT_BIT(EXPIRED), "from here on the watches of this resource are late, and then expire"},
+    {FAULT_BIT(KILL), "the write is stored, and the program is killed before the answer"},
+    {FAULT_BIT(BEHIND), "the server that is behind has not seen this write"},
+};
+
+static bool is_fault(const run_line_t *line) {
+    return line->write ? line->write->faults != 0 : line->is_fault;
+}
+
+static bool is_near_fault(const run_record_t *run, size_t at) {
+    const size_t first = at > LINES_AFTER_FAULT ? at - LINES_AFTER_FAULT : 0;
+    for (size_t i = first; i <= at + LINES_BEFORE_FAULT && i < run->story.len; i++)
+        if (is_fault(&run->story.at[i]) && run->story.at[i].step == run->story.at[at].step)
+            return true;
+    return false;
+}
+
+static bool is_repeated(const run_line_t *line, const run_line_t *next) {
+    const Explore__Write *a = line->write, *b = next->write;
+    return b && !a->faults && !b->faults && a->code == b->code && a->is_change == b->is_change &&
+           streq(a->verb, b->verb) && streq(a->resource, b->resource) &&
+           streq(a->namespace_, b->namespace_) && streq(a->name, b->name);
+}
+
+static void print_write(text_t *out, const Explore__Write *w, size_t times) {
+    text_addf(out, "        %s %s %s%s%s", w->verb, w->resource, w->namespace_,
+              *w->namespace_ && *w->name ? "/" : "", w->name);
+    if (w->code) text_addf(out, ": %d", w->code);
+    if (!w->code && !w->is_change) text_add(out, ": no change");
+    if (times > 1) text_addf(out, " (%zu times)", times);
+    text_addc(out, '\n');
+    for (size_t i = 0; i < LENGTH_OF(fault_texts); i++)
+        if (w->faults & fault_texts[i].bit) text_addf(out, "      ! %s\n", fault_texts[i].text);
+}
+
+static void print_skipped(text_t *out, size_t *skipped) {
+    if (*skipped) text_addf(out, "        … %zu more write%s\n", *skipped, *skipped > 1 ? "s" : "");
+    *skipped = 0;
+}
+
+// Returns the first of the last few writes that have changed the symptom's resource.
+static size_t first_concerned(const run_record_t *run, const symptom_t *symptom) {
+    size_t at = run->story.len;
+    for (size_t found = 0; at > 0 && found < CONCERNED_MAX;) {
+        const Explore__Write *write = run->story.at[--at].write;
+        found += write && write->is_change && has_prefix(write->resource, symptom->resource);
+    }
+    return at;
+}
+
+void run_report_story(text_t *out, const run_record_t *run, const symptom_t *first) {
+    const size_t concerned = first_concerned(run, first);
+    size_t skipped = 0;
+    for (size_t i = 0, times; i < run->story.len; i += times) {
+        const run_line_t *line = &run->story.at[i];
+        const Explore__Write *write = line->write;
+        times = 1;
+        while (write && i + times < run->story.len && is_repeated(line, line + times)) times++;
+        if (write && !is_near_fault(run, i) &&
+            (i + times <= concerned || !write->is_change ||
+             !has_prefix(write->resource, first->resource))) {
+            skipped += times;
+            continue;
+        }
+        print_skipped(out, &skipped);
+        if (write)
+            print_write(out, write, times);
+        else
+            text_addf(out, "%s%s\n", line->is_fault ? "      ! " : "    ", line->text);
+    }
+    print_skipped(out, &skipped);
+}
+
+void run_report_symptoms(text_t *out, const symptoms_t *symptoms) {
+    for (size_t i = 0; i < symptoms->len && i < SYMPTOMS_SHOWN; i++)
+        text_addf(out, "    %s\n", symptoms->at[i].text);
+    if (symptoms->len > SYMPTOMS_SHOWN)
+        text_addf(out, "    … %zu more\n", symptoms->len - SYMPTOMS_SHOWN);
+}
+
+// ---- JUnit --------------------------------------------------------------------------------------
+static void print_case(text_t *out, const run_result_t *result) {
+    text_add(out, "  <testcase classname=\"explore\" name=\"");
+    xml_add_text(out, result->name);
+    text_addf(out, "\" time=\"%.3f\">", (double)result->duration_ms / 1000);
+    if (result->failure) {
+        text_add(out, "<failure message=\"");
+        xml_add_text(out, result->failure);
+        text_add(out, "\">");
+        xml_add_lines(out, result->details);
+        text_add(out, "</failure>");
+    } else if (result->is_skipped) {
+        text_add(out, "<skipped message=\"the program did not make this write\"/>");
+    }
+    text_add(out, "</testcase>\n");
+}
+
+void run_report_junit(text_t *out, const run_result_t *results, size_t len) {
+    size_t failures = 0, skipped = 0;
+    for (size_t i = 0; i < len; i++) {
+        failures += results[i].failure != NULL;
+        skipped += !results[i].failure && results[i].is_skipped;
+    }
+    text_addf(out,
+              "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"troupe dev explore\" "
+              "tests=\"%zu\" failures=\"%zu\" skipped=\"%zu\">\n",
+              len, failures, skipped);
+    for (size_t i = 0; i < len; i++) print_case(out, &results[i]);
+    text_add(out, "</testsuite>\n");
+}

@@ -1,0 +1,187 @@
+#include "cli/troupe/explore/run_verdict.h"
+#include "runtime/base/utf8.h"
+
+enum { VALUE_SHOWN_BYTES = 60 };
+
+void run_reference_init(run_reference_t *reference, const run_record_t *plain, size_t plain_len) {
+    assert(plain_len);
+    const size_t steps_len = plain->steps.len;
+    *reference =
+        (run_reference_t){.runs = plain,
+                          .runs_len = plain_len,
+                          .steps_len = steps_len,
+                          .summaries = mem_new(steps_len * plain_len * sizeof(run_summary_t))};
+    run_names_init(&reference->names, plain, plain_len);
+    for (size_t i = 0; i < steps_len * plain_len; i++)
+        run_summary_init(&reference->summaries[i], &reference->names, &plain[i % plain_len],
+                         i / plain_len);
+}
+
+void run_reference_done(run_reference_t *reference) {
+    for (size_t i = 0; i < reference->steps_len * reference->runs_len; i++)
+        run_summary_done(&reference->summaries[i]);
+    free(reference->summaries);
+    run_names_done(&reference->names);
+    *reference = (run_reference_t){0};
+}
+
+size_t run_reference_watches(const run_reference_t *reference, size_t step) {
+    size_t fewest = SIZE_MAX;
+    for (size_t i = 0; i < reference->runs_len; i++)
+        if (reference->runs[i].steps.at[step].watches < fewest)
+            fewest = reference->runs[i].steps.at[step].watches;
+    return fewest;
+}
+
+// ---- one label ----------------------------------------------------------------------------------
+typedef struct {
+    arena_t *arena;
+    symptoms_t *symptoms;
+    const run_group_t *is;
+    const run_group_t **plain; // the same label in each plain run
+    size_t plain_len;
+} group_verdict_t;
+
+static void report(const group_verdict_t *v, symptom_kind_t kind, const char *path,
+                   const char *text) {
+    const symptom_t symptom = {kind, arena_strdup(v->arena, v->is->resource),
+                               arena_strdup(v->arena, path),
+                               arena_printf(v->arena, "%s: %s", v->is->label, text)};
+    vec_push(v->symptoms, symptom);
+}
+
+static const char *shown(arena_t *arena, const char *value) {
+    if (!value) return "not set";
+    const size_t len =
+        strlen(value) > VALUE_SHOWN_BYTES ? utf8_cut(value, VALUE_SHOWN_BYTES) : strlen(value);
+    return arena_printf(arena, "\"%.*s%s\"", (int)len, value, value[len] ? "…" : "");
+}
+
+static bool are_equal(const char *a, const char *b) { return a && b ? streq(a, b) : a == b; }
+
+static bool varies(const group_verdict_t *v, const char *path) {
+    for (size_t i = 1; i < v->plain_len; i++)
+        if (!are_equal(map_get(&v->plain[0]->values, path), map_get(&v->plain[i]->values, path)))
+            return true;
+    return false;
+}
+
+static size_t parent_len(const char *path) {
+    const char *dot = strrchr(path, '.');
+    return dot ? (size_t)(dot + 1 - path) : 0;
+}
+
+// Returns true if the path is in a map whose keys differ between the plain runs.
+static bool has_random_key(const group_verdict_t *v, const char *path) {
+    const char *other;
+    for (size_t at = 0; map_next(&v->plain[0]->values, &at, &other, NULL);) {
+        if (!parent_len(other) || strncmp(other, path, parent_len(other)) != 0) continue;
+        for (size_t i = 1; i < v->plain_len; i++)
+            if (!map_get(&v->plain[i]->values, other)) return true;
+    }
+    return false;
+}
+
+static void compare_value(const group_verdict_t *v, const char *path) {
+    const char *is = map_get(&v->is->values, path), *wanted = map_get(&v->plain[0]->values, path);
+    if (are_equal(is, wanted) || varies(v, path) || (!wanted && has_random_key(v, path))) return;
+    report(v, SYMPTOM_DIFFERENT, path,
+           arena_printf(v->arena, "%s is %s; without faults %s", path, shown(v->arena, is),
+                        shown(v->arena, wanted)));
+}
+
+static void compare_values(const group_verdict_t *v) {
+    const char *path;
+    for (size_t at = 0; map_next(&v->plain[0]->values, &at, &path, NULL);) compare_value(v, path);
+    for (size_t at = 0; map_next(&v->is->values, &at, &path, NULL);)
+        if (!map_get(&v->plain[0]->values, path)) compare_value(v, path);
+}
+
+// An object that the step creates or deletes may pass through other values.
+static void compare_updates(const group_verdict_t *v) {
+    const char *path;
+    for (size_t at = 0; map_next(&v->is->changed, &at, &path, NULL);) {
+        bool is_expected = !map_get(&v->plain[0]->values, path) || varies(v, path);
+        for (size_t i = 0; i < v->plain_len; i++)
+            is_expected |= map_get(&v->plain[i]->changed, path) != NULL;
+        if (!is_expected && !v->is->creations && !v->is->deletions)
+            report(v, SYMPTOM_CHANGED_FOR_A_TIME, path,
+                   arena_printf(v->arena, "%s was changed for a time; without faults it stays %s",
+                                path, shown(v->arena, map_get(&v->plain[0]->values, path))));
+    }
+}
+
+static void report_number(const group_verdict_t *v, symptom_kind_t kind, const char *what,
+                          int64_t is, int64_t wanted) {
+    report(v, kind, "",
+           arena_printf(v->arena, "%lld %s; without faults %lld", (long long)is, what,
+                        (long long)wanted));
+}
+
+static void judge_group(const group_verdict_t *v) {
+    const run_group_t *is = v->is;
+    run_group_t most = {0};
+    int64_t fewest = INT64_MAX;
+    for (size_t i = 0; i < v->plain_len; i++) {
+        const run_group_t *plain = v->plain[i];
+        if (plain->count < fewest) fewest = plain->count;
+        if (plain->count > most.count) most.count = plain->count;
+        if (plain->peak > most.peak) most.peak = plain->peak;
+        if (plain->deletions > most.deletions) most.deletions = plain->deletions;
+    }
+    if (is->count > most.count) report_number(v, SYMPTOM_SURPLUS, "at rest", is->count, most.count);
+    if (is->count < fewest) report_number(v, SYMPTOM_MISSING, "at rest", is->count, fewest);
+    if (is->count > most.count || is->count < fewest) return;
+    if (fewest == most.count) compare_values(v);
+    if (is->peak > most.peak)
+        report_number(v, SYMPTOM_SURPLUS_FOR_A_TIME, "for a time", is->peak, most.peak);
+    else if (is->deletions > most.deletions)
+        report_number(v, SYMPTOM_DELETED, "deleted", is->deletions, most.deletions);
+    compare_updates(v);
+}
+
+// ---- a step -------------------------------------------------------------------------------------
+static void judge_label(group_verdict_t *v, const run_summary_t *plain, const run_group_t *is) {
+    static const run_group_t none;
+    for (size_t i = 0; i < v->plain_len; i++) {
+        const run_group_t *group = map_get(&plain[i].groups, is->label);
+        v->plain[i] = group ? group : &none;
+    }
+    v->is = is;
+    judge_group(v);
+}
+
+static int compare_symptoms(const void *left, const void *right) {
+    const symptom_t *a = left, *b = right;
+    return a->kind != b->kind ? (int)a->kind - (int)b->kind : strcmp(a->text, b->text);
+}
+
+void run_verdict(arena_t *arena, const run_reference_t *reference, const run_record_t *run,
+                 size_t step, symptoms_t *symptoms) {
+    assert(step < reference->steps_len);
+    const run_summary_t *plain = &reference->summaries[step * reference->runs_len];
+    CLEANUP(run_summary_done) run_summary_t summary;
+    run_summary_init(&summary, &reference->names, run, step);
+    group_verdict_t v = {.arena = arena,
+                         .symptoms = symptoms,
+                         .plain = ARENA_ARRAY(arena, const run_group_t *, reference->runs_len),
+                         .plain_len = reference->runs_len};
+    void *value;
+    for (size_t at = 0; map_next(&summary.groups, &at, NULL, &value);)
+        judge_label(&v, plain, value);
+    for (size_t at = 0; map_next(&plain->groups, &at, NULL, &value);) {
+        const run_group_t *wanted = value;
+        const run_group_t absent = {.label = wanted->label, .resource = wanted->resource};
+        if (!map_get(&summary.groups, wanted->label)) judge_label(&v, plain, &absent);
+    }
+    if (symptoms->len) qsort(symptoms->at, symptoms->len, sizeof *symptoms->at, compare_symptoms);
+}
+
+bool run_has_arrived(const run_reference_t *reference, const run_record_t *run, size_t step) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    symptoms_t symptoms = {0};
+    run_verdict(&arena, reference, run, step, &symptoms);
+    const bool has_arrived = !symptoms.len || symptoms.at[0].kind > SYMPTOM_DIFFERENT;
+    vec_done(&symptoms);
+    return has_arrived;
+}
