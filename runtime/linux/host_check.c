@@ -96,6 +96,7 @@ static void check_switch(const host_checking_t *c, host_switch_id_t id) {
     const host_switch_t *wanted = &host_switches[id];
     const host_switch_state_t *state = &c->facts->switches[id];
     if (state->value < 0 || state->value >= wanted->least) return;
+    if (c->facts->is_dev_machine && id == HOST_SWITCH_CONNTRACK_MAX) return;
     if (!c->needs->is_running && !state->is_read_only) return;
     const char *command =
         arena_printf(c->arena, "sudo sysctl -w %s=%lld", wanted->name, (long long)wanted->least);
@@ -379,7 +380,7 @@ void host_check(const host_needs_t *needs, const host_facts_t *facts, arena_t *a
     for (host_module_id_t id = 0; id < HOST_MODULE_COUNT; id++) check_module(&c, id);
     for (host_switch_id_t id = 0; id < host_switches_end(!is_empty(needs->node_range_ipv6)); id++)
         check_switch(&c, id);
-    check_cgroups(&c);
+    if (!facts->is_dev_machine) check_cgroups(&c);
     check_ranges(&c);
     host_firewall_check(needs, facts, arena, findings);
     check_family(&c);

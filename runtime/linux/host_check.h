@@ -115,6 +115,7 @@ typedef struct {
 typedef struct {
     host_module_state_t modules[HOST_MODULE_COUNT];
     host_switch_state_t switches[HOST_SWITCH_COUNT];
+    bool is_dev_machine; // it cannot change what belongs to the whole computer (dev_machine.h)
     bool has_cgroup_v2;
     const char *controllers; // cgroup controllers, separated by spaces
     const route_t *routes;   // the main table, without Troupe's own routes

@@ -2,6 +2,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/disk_health.h"
+#include "runtime/linux/dev_machine.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/nftables.h"
 #include "runtime/linux/own_address.h"
@@ -190,6 +191,7 @@ void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *re
         if (state->value < host_switches[id].least)
             state->is_read_only = is_read_only(host_switches[id].name);
     }
+    facts.is_dev_machine = dev_machine_is();
     read_cgroups(arena, &facts);
     read_routes(arena, &facts);
     facts.lacks_node_ip = !is_empty(needs->node_ip) && !own_address_is_local(needs->node_ip);

@@ -3,6 +3,7 @@
 #include "runtime/linux/netlink_request.h"
 #include <arpa/inet.h>
 #include <errno.h>
+#include <linux/veth.h>
 #include <net/if.h>
 
 // ---- devices ------------------------------------------------------------------------------------
@@ -52,18 +53,48 @@ err_t netlink_raise_device(netlink_t *nl, const char *name, uint32_t mtu, const 
     return ERR_OK;
 }
 
+err_t netlink_attach_device(netlink_t *nl, const char *name, const char *bridge, why_t *why) {
+    char buf[NETLINK_REQUEST_BYTES] = {0};
+    struct ifinfomsg link = {.ifi_flags = IFF_UP, .ifi_change = IFF_UP};
+    struct nlmsghdr *request = begin_link(nl, buf, RTM_SETLINK, 0, link);
+    mnl_attr_put_strz(request, IFLA_IFNAME, name);
+    mnl_attr_put_u32(request, IFLA_MASTER, *bridge ? if_nametoindex(bridge) : 0);
+    if (netlink_ask(nl, request, NULL, NULL) < 0)
+        return why_errno(why, errno, "connect network device %s", name);
+    return ERR_OK;
+}
+
 err_t netlink_add_address(netlink_t *nl, const char *name, ip_t ip, why_t *why) {
+    return netlink_add_network(nl, name, (cidr_t){ip, (int)(8 * ip_len(ip))}, why);
+}
+
+err_t netlink_add_network(netlink_t *nl, const char *name, cidr_t address, why_t *why) {
+    const ip_t ip = address.ip;
     char buf[NETLINK_REQUEST_BYTES] = {0};
     struct nlmsghdr *request =
         netlink_begin(nl, buf, RTM_NEWADDR, NLM_F_ACK | NLM_F_CREATE | NLM_F_EXCL);
     struct ifaddrmsg *about = mnl_nlmsg_put_extra_header(request, sizeof *about);
     about->ifa_family = netlink_family(ip);
-    about->ifa_prefixlen = (uint8_t)(8 * ip_len(ip));
+    about->ifa_prefixlen = (uint8_t)address.bits;
     about->ifa_index = if_nametoindex(name);
     netlink_put_ip(request, IFA_LOCAL, ip);
     if (ip.family == IP_V6) mnl_attr_put_u32(request, IFA_FLAGS, IFA_F_NODAD | IFA_F_NOPREFIXROUTE);
     if (netlink_ask(nl, request, NULL, NULL) < 0 && errno != EEXIST)
         return why_errno(why, errno, "add an address to network device %s", name);
+    return ERR_OK;
+}
+
+err_t netlink_add_default_route(netlink_t *nl, ip_t gateway, why_t *why) {
+    char buf[NETLINK_REQUEST_BYTES] = {0};
+    struct nlmsghdr *request = netlink_begin(nl, buf, RTM_NEWROUTE, NLM_F_ACK | NLM_F_CREATE);
+    *(struct rtmsg *)mnl_nlmsg_put_extra_header(request, sizeof(struct rtmsg)) =
+        (struct rtmsg){.rtm_family = netlink_family(gateway),
+                       .rtm_table = RT_TABLE_MAIN,
+                       .rtm_protocol = RTPROT_BOOT,
+                       .rtm_type = RTN_UNICAST};
+    netlink_put_ip(request, RTA_GATEWAY, gateway);
+    if (netlink_ask(nl, request, NULL, NULL) < 0)
+        return why_errno(why, errno, "add the default route");
     return ERR_OK;
 }
 
@@ -99,6 +130,32 @@ err_t netlink_create_vxlan(netlink_t *nl, const char *name, const netlink_vxlan_
 
 err_t netlink_create_wireguard(netlink_t *nl, const char *name, why_t *why) {
     return create(nl, name, "wireguard", NULL, why);
+}
+
+err_t netlink_create_bridge(netlink_t *nl, const char *name, why_t *why) {
+    return create(nl, name, "bridge", NULL, why);
+}
+
+err_t netlink_create_veth(netlink_t *nl, const char *name, const char *peer, netlink_mac_t mac,
+                          pid_t pid, why_t *why) {
+    char buf[NETLINK_REQUEST_BYTES] = {0};
+    struct nlmsghdr *request =
+        begin_link(nl, buf, RTM_NEWLINK, NLM_F_CREATE | NLM_F_EXCL, (struct ifinfomsg){0});
+    mnl_attr_put_strz(request, IFLA_IFNAME, name);
+    struct nlattr *info = mnl_attr_nest_start(request, IFLA_LINKINFO);
+    mnl_attr_put_strz(request, IFLA_INFO_KIND, "veth");
+    struct nlattr *data = mnl_attr_nest_start(request, IFLA_INFO_DATA);
+    struct nlattr *other = mnl_attr_nest_start(request, VETH_INFO_PEER);
+    mnl_nlmsg_put_extra_header(request, sizeof(struct ifinfomsg));
+    mnl_attr_put_strz(request, IFLA_IFNAME, peer);
+    mnl_attr_put(request, IFLA_ADDRESS, sizeof mac.at, mac.at);
+    mnl_attr_put_u32(request, IFLA_NET_NS_PID, (uint32_t)pid);
+    mnl_attr_nest_end(request, other);
+    mnl_attr_nest_end(request, data);
+    mnl_attr_nest_end(request, info);
+    if (netlink_ask(nl, request, NULL, NULL) < 0)
+        return why_errno(why, errno, "create network device %s", name);
+    return ERR_OK;
 }
 
 // ---- neighbours ---------------------------------------------------------------------------------

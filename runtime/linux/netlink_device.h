@@ -1,4 +1,5 @@
-// netlink_device - creates tunnel devices, and sets their addresses and neighbours.
+// netlink_device - creates tunnels, bridges and veth pairs, and sets their addresses and
+// neighbours.
 #pragma once
 #include "runtime/format/ip.h"
 #include "runtime/linux/netlink.h"
@@ -22,6 +23,19 @@ err_t netlink_raise_device(netlink_t *nl, const char *name, uint32_t mtu, const 
                            why_t *why) MUST_USE;
 // Adds a single address without a route. One that is there already is no error.
 err_t netlink_add_address(netlink_t *nl, const char *name, ip_t ip, why_t *why) MUST_USE;
+// Adds an address and the route to its network.
+err_t netlink_add_network(netlink_t *nl, const char *name, cidr_t address, why_t *why) MUST_USE;
+
+// Unlike the routes of netlink.h it has no mark, so no actor takes it for its own.
+err_t netlink_add_default_route(netlink_t *nl, ip_t gateway, why_t *why) MUST_USE;
+
+err_t netlink_create_bridge(netlink_t *nl, const char *name, why_t *why) MUST_USE;
+// Creates a pair. The end `peer` has this MAC address, and is in the network of the process `pid`.
+err_t netlink_create_veth(netlink_t *nl, const char *name, const char *peer, netlink_mac_t mac,
+                          pid_t pid, why_t *why) MUST_USE;
+// Brings a device up as a port of the bridge. With "" it leaves its bridge, and keeps its carrier.
+err_t netlink_attach_device(netlink_t *nl, const char *name, const char *bridge,
+                            why_t *why) MUST_USE;
 
 typedef struct {
     uint32_t id;

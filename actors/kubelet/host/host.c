@@ -7,6 +7,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/beneath.h"
+#include "runtime/linux/dev_machine.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -164,6 +165,7 @@ static err_t cgroup_v2(const Node__HostStep *s, why_t *why) {
 }
 
 static err_t put_cgroup(const Node__HostStep *s, why_t *why) {
+    if (dev_machine_lacks_cgroups()) return ERR_OK;
     err_t err = host_has_cgroup_v2() ? cgroup_v2(s, why) : cgroup_v1(s, why);
     if (err && s->memory_limit && !host_has_memory_cgroup())
         return why_set(why, ERR_UNSUPPORTED,

@@ -13,6 +13,7 @@
 #include "runtime/format/json_writer.h"
 #include "runtime/io/config_tree.h"
 #include "runtime/io/needed_disks.h"
+#include "runtime/linux/dev_machine.h"
 #include "runtime/linux/netlink.h"
 #include "runtime/linux/own_process.h"
 #include "runtime/linux/spawn.h"
@@ -75,7 +76,7 @@ static bool is_program(const char *name) {
 void containerd_probe(containerd_probe_t *p) {
     struct statfs fs;
     *p = (containerd_probe_t){
-        .lacks_sys_resource = lacks_sys_resource(),
+        .lacks_sys_resource = lacks_sys_resource() || dev_machine_is(),
         .root_is_shared = containerd_root_is_shared(),
         .cgroup_v2 = statfs(CGROUPS, &fs) == 0 && fs.f_type == CGROUP2_MAGIC,
         .cgroup_hybrid = statfs(CGROUPS "/unified", &fs) == 0 && fs.f_type == CGROUP2_MAGIC,

@@ -1,24 +1,35 @@
-// dev: a cluster for tests on loopback, with simulated nodes; its state; the folder for envtest.
+// dev: a cluster for tests, with simulated nodes or with containers; the verbs that act on one.
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/dev/dev_containers.h"
 #include "cli/troupe/dev/dev_folder.h"
+#include "cli/troupe/dev/dev_names.h"
 #include "cli/troupe/dev/dev_rehearsal.h"
 #include "cli/troupe/dev/dev_session.h"
 #include "cli/troupe/dev/dev_state.h"
 #include "cli/troupe/dev/envtest.h"
+#include "cli/troupe/rootless/site_commands.h"
 #include "cli/troupe/topology/vars.h"
 
 typedef struct {
     dev_options_t cluster;
-    const char *from, *identity;
+    const char *from, *identity, *name;
     dev_rehearsal_t rehearsal;
     bool has_ui, help;
+    words_t words, command;
+    int exit_code;
+    arena_t arena;
 } dev_flags_t;
 
 #define OPTION(name, type, member, value, help) \
     { name, 0, type, offsetof(dev_flags_t, member), value, help }
 static const option_t options[] = {
-    OPTION("masters", OPTION_COUNT, cluster.shape.masters, "N", "each in a process of its own [1]"),
-    OPTION("nodes", OPTION_COUNT, cluster.shape.nodes, "N", "simulated nodes [3]"),
+    OPTION("containers", OPTION_FLAG, cluster.shape.has_containers, NULL,
+           "nodes that run real containers"),
+    OPTION("masters", OPTION_COUNT, cluster.shape.masters, "N", "members of the store [1]"),
+    OPTION("nodes", OPTION_COUNT, cluster.shape.nodes, "N",
+           "with --containers the masters are among them [3]"),
+    OPTION("name", OPTION_STRING, name, "NAME",
+           "run in the background; for a verb, that cluster [$TROUPE_SOCKET]"),
     OPTION("controllers", OPTION_FLAG, cluster.shape.has_controllers, NULL,
            "=false: only the API, without nodes [true; for assets false]"),
     OPTION("from", OPTION_STRING, from, "FILE",
@@ -34,15 +45,24 @@ static const option_t options[] = {
 static err_t print_help(void) {
     return cmd_help(
         "troupe dev [OPTIONS] [-- COMMAND…]\n"
-        "       troupe dev reset | save FILE | restore FILE\n"
-        "       troupe dev assets DIR [--controllers] [--nodes N]",
-        "Starts a cluster with simulated nodes on loopback. It needs no root and leaves nothing.\n"
-        "COMMAND runs against it, and its exit code is passed on. Without one it runs until "
-        "Ctrl-C.\n\n"
-        "reset    puts back the objects of the start, in the cluster of $TROUPE_SOCKET\n"
-        "save     writes the objects of that cluster into FILE\n"
-        "restore  puts them back\n"
-        "assets   makes DIR for KUBEBUILDER_ASSETS, so that Go's envtest starts Troupe",
+        "       troupe dev VERB …",
+        "Starts a cluster for tests. It needs no root and leaves nothing. Its nodes are "
+        "simulated,\n"
+        "or run containers. COMMAND runs against it, and its exit code is passed on. Without one\n"
+        "it runs until Ctrl-C.\n\n"
+        "list                     shows the named clusters\n"
+        "env NAME                 prints the variables that reach one\n"
+        "delete NAME              ends one, and deletes its data\n"
+        "load FILE                gives the images of an archive to all nodes; - is standard "
+        "input\n"
+        "ports                    shows where Ingresses, load balancers and node ports are "
+        "reached\n"
+        "shell NODE [-- COMMAND]  runs a shell or a command on a node with containers\n"
+        "reset                    puts back the objects of the start, with simulated nodes\n"
+        "save FILE                writes the objects into FILE\n"
+        "restore FILE             puts them back\n"
+        "assets DIR               makes DIR for KUBEBUILDER_ASSETS, so that envtest starts Troupe\n"
+        "explore …                tests an operator against faults; it has its own --help",
         options);
 }
 
@@ -50,6 +70,7 @@ static err_t print_help(void) {
 static err_t start(dev_cluster_t *c, const dev_flags_t *f, why_t *why) {
     err_t err = dev_cluster_start(c, &f->cluster, why);
     if (!err) err = dev_cluster_await(c, &f->cluster.shape, why);
+    if (!err && f->cluster.shape.has_containers) return dev_containers_complete(c, why);
     const state_keys_t keys = {.at = f->rehearsal.keys.at, .len = f->rehearsal.keys.len};
     if (!err && f->from)
         err = f->rehearsal.is_backup ? dev_state_put(c->folder, keys, why)
@@ -60,9 +81,9 @@ static err_t start(dev_cluster_t *c, const dev_flags_t *f, why_t *why) {
                           why);
 }
 
-static err_t read_backup(dev_flags_t *f, arena_t *arena, why_t *why) {
+static err_t read_backup(dev_flags_t *f, why_t *why) {
     dev_shape_t *shape = &f->cluster.shape;
-    err_t err = dev_rehearsal_init(&f->rehearsal, arena, f->from, f->identity, why);
+    err_t err = dev_rehearsal_init(&f->rehearsal, &f->arena, f->from, f->identity, why);
     if (err || !f->rehearsal.is_backup) return err;
     f->cluster.has_no_network = true;
     (void)fputs(text_str(&f->rehearsal.notes), stderr);
@@ -72,76 +93,144 @@ static err_t read_backup(dev_flags_t *f, arena_t *arena, why_t *why) {
     return ERR_OK;
 }
 
-static err_t run_cluster(dev_flags_t *f, words_t *command, int *ret_exit_code, why_t *why) {
+static err_t complete_flags(dev_flags_t *f, why_t *why) {
     if (f->cluster.port > UINT16_MAX)
         return why_set(why, ERR_USAGE, "--port must be at most 65535");
-    CLEANUP(arena_done) arena_t arena = {0};
-    err_t err = f->from ? read_backup(f, &arena, why) : ERR_OK;
+    if (f->from && f->cluster.shape.has_containers)
+        return why_set(why, ERR_USAGE, "--from needs simulated nodes: a state has no volumes");
+    if (f->name && (f->command.len || f->has_ui || f->cluster.logs_to_stderr))
+        return why_set(why, ERR_USAGE,
+                       "--name runs in the background, without a command, --ui or --verbose");
+    err_t err = f->from ? read_backup(f, why) : ERR_OK;
     if (!err) err = dev_shape_complete(&f->cluster.shape, why);
-    if (err) return err;
     f->cluster.apiserver_lines = dev_shape_apiserver_lines(&f->cluster.shape);
-    if (command->len) vec_push(command, NULL);
+    return err;
+}
+
+static err_t run_cluster(dev_flags_t *f, why_t *why) {
+    CLEANUP(dev_name_done) dev_name_t name = {.lock_fd = -1};
+    err_t err = complete_flags(f, why);
+    if (!err && f->name) err = dev_name_take(&f->arena, f->name, &name, why);
+    if (err) return err;
     dev_cluster_t cluster;
     err = start(&cluster, f, why);
-    if (!err) err = dev_session_run(&cluster, command->at, f->has_ui, ret_exit_code, why);
+    if (!err && f->name) err = dev_name_publish(&name, cluster.folder, why);
+    if (!err) err = dev_session_run(&cluster, f->command.at, f->has_ui, &f->exit_code, why);
     dev_cluster_stop(&cluster);
     return err;
 }
 
-// ---- the other verbs ----------------------------------------------------------------------------
-static err_t run_on_state(arena_t *arena, const char *verb, const char *file, why_t *why) {
-    const char *folder = vars_socket_folder(arena);
-    if (!folder || !dev_folder_is(folder))
-        return why_set(why, ERR_NOT_FOUND,
-                       "TROUPE_SOCKET names no running cluster of `troupe dev`; set the variables "
-                       "that it has printed");
-    if (streq(verb, "save")) return dev_state_save(folder, file, why);
-    return dev_state_restore(folder,
-                             file ? file : arena_printf(arena, "%s/" DEV_FIRST_STATE, folder), why);
+// ---- the verbs ----------------------------------------------------------------------------------
+// `folder` is that of the running cluster, if the verb needs one. `word` follows the verb.
+typedef err_t dev_verb_fn(dev_flags_t *f, const char *folder, const char *word, why_t *why);
+
+static err_t run_list(dev_flags_t *f, const char *folder, const char *word, why_t *why) {
+    return dev_names_list(why);
 }
 
-static err_t make_assets(arena_t *arena, dev_shape_t *shape, const char *folder, why_t *why) {
-    err_t err = dev_shape_complete(shape, why);
-    if (!err) err = envtest_make_assets(folder, shape, why);
-    if (!err) puts(vars_absolute(arena, folder));
+static err_t run_env(dev_flags_t *f, const char *folder, const char *name, why_t *why) {
+    const err_t err = dev_names_find(&f->arena, name, &folder, why);
+    if (!err) dev_session_set_variables(folder, true);
     return err;
 }
 
-static err_t run_verb(dev_flags_t *f, const words_t *words, why_t *why) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    const char *verb = words->at[0], *path = words->len == 2 ? words->at[1] : NULL;
-    if (streq(verb, "assets") && path) return make_assets(&arena, &f->cluster.shape, path, why);
-    if (streq(verb, "reset") ? words->len == 1
-                             : path && (streq(verb, "save") || streq(verb, "restore")))
-        return run_on_state(&arena, verb, path, why);
-    return why_set(why, ERR_USAGE,
-                   "say `reset`, `save FILE`, `restore FILE` or `assets DIR`; a command goes "
-                   "after --");
+static err_t run_delete(dev_flags_t *f, const char *folder, const char *name, why_t *why) {
+    return dev_names_delete(name, why);
+}
+
+static err_t run_load(dev_flags_t *f, const char *folder, const char *file, why_t *why) {
+    return site_load(folder, file, why);
+}
+
+static err_t run_ports(dev_flags_t *f, const char *folder, const char *word, why_t *why) {
+    return site_print_ports(folder, why);
+}
+
+static err_t run_shell(dev_flags_t *f, const char *folder, const char *node, why_t *why) {
+    const char *const shell[] = {is_empty(getenv("SHELL")) ? "sh" : getenv("SHELL"), NULL};
+    return site_enter(folder, node, f->command.len ? f->command.at : shell, &f->exit_code, why);
+}
+
+static err_t run_save(dev_flags_t *f, const char *folder, const char *file, why_t *why) {
+    return dev_state_save(folder, file, why);
+}
+
+static err_t run_restore(dev_flags_t *f, const char *folder, const char *file, why_t *why) {
+    if (!file) file = arena_printf(&f->arena, "%s/" DEV_FIRST_STATE, folder);
+    return dev_state_restore(folder, file, why);
+}
+
+static err_t run_assets(dev_flags_t *f, const char *folder, const char *path, why_t *why) {
+    err_t err = dev_shape_complete(&f->cluster.shape, why);
+    if (!err) err = envtest_make_assets(path, &f->cluster.shape, why);
+    if (!err) puts(vars_absolute(&f->arena, path));
+    return err;
+}
+
+typedef struct {
+    const char *name, *word; // word NULL: it takes none
+    enum { NEEDS_NO_CLUSTER, NEEDS_SIMULATED, NEEDS_CONTAINERS } needs;
+    const char *options;
+    dev_verb_fn *run;
+} dev_verb_t;
+
+static const dev_verb_t verbs[] = {
+    {"list", NULL, NEEDS_NO_CLUSTER, "help", run_list},
+    {"env", "NAME", NEEDS_NO_CLUSTER, "help", run_env},
+    {"delete", "NAME", NEEDS_NO_CLUSTER, "help", run_delete},
+    {"load", "FILE", NEEDS_CONTAINERS, "name help", run_load},
+    {"ports", NULL, NEEDS_CONTAINERS, "name help", run_ports},
+    {"shell", "NODE", NEEDS_CONTAINERS, "name help", run_shell},
+    {"reset", NULL, NEEDS_SIMULATED, "name help", run_restore},
+    {"save", "FILE", NEEDS_SIMULATED, "name help", run_save},
+    {"restore", "FILE", NEEDS_SIMULATED, "name help", run_restore},
+    {"assets", "DIR", NEEDS_NO_CLUSTER, "controllers nodes help", run_assets},
+};
+
+static err_t find_cluster(dev_flags_t *f, const dev_verb_t *verb, const char **ret_folder,
+                          why_t *why) {
+    *ret_folder = vars_socket_folder(&f->arena);
+    if (f->name && dev_names_find(&f->arena, f->name, ret_folder, why)) return ERR_NOT_FOUND;
+    if (!*ret_folder || !dev_folder_is(*ret_folder))
+        return why_set(why, ERR_NOT_FOUND,
+                       "TROUPE_SOCKET names no running cluster of `troupe dev`; set the variables "
+                       "that it has printed");
+    if (dev_folder_has_containers(*ret_folder) == (verb->needs == NEEDS_CONTAINERS)) return ERR_OK;
+    return why_set(why, ERR_UNSUPPORTED, "`%s` needs a cluster %s --containers", verb->name,
+                   verb->needs == NEEDS_CONTAINERS ? "with" : "without");
+}
+
+static err_t run_verb(dev_flags_t *f, const dev_verb_t *verb, why_t *why) {
+    const char *folder = NULL;
+    if (f->words.len != (verb->word ? 2U : 1U) || (f->command.len && verb->run != run_shell))
+        return why_set(why, ERR_USAGE, "say `troupe dev %s%s%s`", verb->name, verb->word ? " " : "",
+                       or_empty(verb->word));
+    const err_t err = verb->needs ? find_cluster(f, verb, &folder, why) : ERR_OK;
+    return err ? err : verb->run(f, folder, verb->word ? f->words.at[1] : NULL, why);
 }
 
 err_t cmd_dev(int argc, char **argv, why_t *why) {
-    const char *verb = argc > 1 && *argv[1] != '-' ? argv[1] : NULL;
-    if (verb && streq(verb, "explore")) return cmd_dev_explore(argc - 1, argv + 1, why);
-    const option_set_t set = {options, !verb                   ? NULL
-                                       : streq(verb, "assets") ? "controllers nodes help"
-                                                               : "help"};
+    const dev_verb_t *verb = NULL;
+    if (argc > 1 && streq(argv[1], "explore")) return cmd_dev_explore(argc - 1, argv + 1, why);
+    for (size_t i = 0; argc > 1 && i < LENGTH_OF(verbs); i++)
+        if (streq(argv[1], verbs[i].name)) verb = &verbs[i];
     dev_flags_t f = {.cluster.shape = {1, DEV_UNSET, .has_controllers = !verb}};
-    words_t words = {0}, command = {0};
-    int exit_code = 0;
-    err_t err =
-        options_read(&set, 1, argc - 1, (const char *const *)argv + 1, &f, &words, &command, why);
+    err_t err = options_read(&(option_set_t){options, verb ? verb->options : NULL}, 1, argc - 1,
+                             (const char *const *)argv + 1, &f, &f.words, &f.command, why);
+    if (f.command.len) vec_push(&f.command, NULL);
     if (!err && f.help)
         err = print_help();
-    else if (!err && !words.len)
-        err = run_cluster(&f, &command, &exit_code, why);
-    else if (!err && verb && !command.len)
-        err = run_verb(&f, &words, why);
+    else if (!err && verb)
+        err = run_verb(&f, verb, why);
+    else if (!err && f.words.len)
+        err = why_set(why, ERR_USAGE, "\"%s\" is no verb and no option; a command goes after --",
+                      f.words.at[0]);
     else if (!err)
-        err = why_set(why, ERR_USAGE, "\"%s\" is not an option; a command goes after --",
-                      words.at[0]);
+        err = run_cluster(&f, why);
     dev_rehearsal_done(&f.rehearsal);
-    vec_done(&words);
-    vec_done(&command);
-    if (!err && exit_code) exit(exit_code);
+    vec_done(&f.words);
+    vec_done(&f.command);
+    arena_done(&f.arena);
+    if (!err && f.exit_code) exit(f.exit_code);
     return err;
 }

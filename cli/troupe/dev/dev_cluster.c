@@ -1,8 +1,10 @@
 #include "cli/troupe/dev/dev_cluster.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/kubeconfig.h"
+#include "cli/troupe/dev/dev_containers.h"
 #include "cli/troupe/dev/dev_folder.h"
 #include "cli/troupe/dev/dev_rehearsal.h"
+#include "cli/troupe/rootless/site_layout.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/parent.h"
 #include "cli/troupe/topology/lock.h"
@@ -65,8 +67,8 @@ static err_t open_listener(dev_cluster_t *c, const dev_options_t *o, int *ret_fd
         (*ret_fd = fcntl(fd, F_DUPFD, LISTENER_FD_MIN)) < 0)
         return why_errno(why, errno, "listen on %s",
                          ip_with_port(&c->arena, address, (int)o->port));
-    c->server = arena_printf(&c->arena, "https://%s",
-                             ip_with_port(&c->arena, address, ip_port_of_sockaddr(&at)));
+    c->port = ip_port_of_sockaddr(&at);
+    c->server = arena_printf(&c->arena, "https://%s", ip_with_port(&c->arena, address, c->port));
     return ERR_OK;
 }
 
@@ -93,18 +95,20 @@ static err_t write_configuration(dev_cluster_t *c, const dev_options_t *o, int l
     return err;
 }
 
+static err_t write_kubeconfig(dev_cluster_t *c, const char *pki, why_t *why) {
+    const kubeconfig_t config = {.server = c->server, .user = "admin"};
+    return kubeconfig_save(path_of(c, DEV_KUBECONFIG), pki, &config, "system:masters", why);
+}
+
 // All masters share the folder of keys, so it must be complete before they start.
 static err_t write_keys(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
-    const kubeconfig_t config = {.server = c->server, .user = "admin"};
     text_t key = {.arena = &c->arena};
     pki_ca_t *ca = NULL;
     err_t err = pki_open_or_create(path_of(c, "pki"), &ca, why);
     pki_close(&ca);
     if (!err && o->signing_key) err = fs_read(o->signing_key, KEY_MAX_BYTES, &key, why);
     if (!err && o->signing_key) err = write_file(c, "pki/sa.key", text_str(&key), why);
-    if (err) return err;
-    return kubeconfig_save(path_of(c, DEV_KUBECONFIG), path_of(c, "pki"), &config, "system:masters",
-                           why);
+    return err ? err : write_kubeconfig(c, path_of(c, "pki"), why);
 }
 
 // ---- the parent ---------------------------------------------------------------------------------
@@ -123,27 +127,33 @@ static void detach(const char *log) {
     if (log_fd >= 0) dup2(log_fd, STDERR_FILENO);
 }
 
-static _Noreturn void be_parent(dev_cluster_t *c, const dev_options_t *o, pid_t starter,
-                                int status_fd) {
+static err_t run_processes(dev_cluster_t *c, const dev_options_t *o, const char *log, int status_fd,
+                           why_t *why) {
     const char *file = path_of(c, "topology.yaml");
-    const char *log = o->logs_to_stderr ? NULL : path_of(c, DEV_LOG);
     const topology_vars_t vars = {c->folder, c->folder, c->folder, "master-1", "127.0.0.1"};
     topology_t topology;
+    err_t err = topology_load(&c->arena, file, &vars, &topology, why);
+    if (!err && o->has_no_network) err = dev_rehearsal_close_network(why);
+    if (err) return err;
+    return parent_run(&(parent_options_t){.topology = &topology,
+                                          .topology_file = file,
+                                          .log = log,
+                                          .lock_fd = c->lock_fd,
+                                          .status_fd = status_fd,
+                                          .watch = machine_watch_new(&topology, &file, false),
+                                          .kills_at_stop = true},
+                      why);
+}
+
+static _Noreturn void be_parent(dev_cluster_t *c, const dev_options_t *o, pid_t starter,
+                                int status_fd) {
+    const char *log = o->logs_to_stderr ? NULL : path_of(c, DEV_LOG);
     why_t why;
     detach(log);
     prctl(PR_SET_PDEATHSIG, SIGTERM);
     if (getppid() != starter) raise(SIGTERM);
-    err_t err = topology_load(&c->arena, file, &vars, &topology, &why);
-    if (!err && o->has_no_network) err = dev_rehearsal_close_network(&why);
-    if (!err)
-        err = parent_run(&(parent_options_t){.topology = &topology,
-                                             .topology_file = file,
-                                             .log = log,
-                                             .lock_fd = c->lock_fd,
-                                             .status_fd = status_fd,
-                                             .watch = machine_watch_new(&topology, &file, false),
-                                             .kills_at_stop = true},
-                         &why);
+    const err_t err = o->shape.has_containers ? dev_containers_run(c, &o->shape, status_fd, &why)
+                                              : run_processes(c, o, log, status_fd, &why);
     if (err) child_status_send(status_fd, "failed", why.text);
     dev_folder_remove(c->folder);
     _exit(err_exit_code(err));
@@ -175,14 +185,27 @@ static err_t await_processes(dev_cluster_t *c, why_t *why) {
     return streq(word, "ready") ? ERR_OK : why_set(why, ERR_UNAVAILABLE, "%s", sentence);
 }
 
+static err_t start_machines(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
+    err_t err = start_parent(c, o, why);
+    if (!err) err = await_processes(c, why);
+    if (err) return err;
+    return write_kubeconfig(c, site_machine_path(&c->arena, c->folder, 0, "lib/troupe/pki"), why);
+}
+
 err_t dev_cluster_start(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
     *c = (dev_cluster_t){.lock_fd = -1, .signal_fd = -1, .parent_fd = -1, .status_fd = -1};
+    const bool has_containers = o->shape.has_containers;
     CLEANUP(close_fdp) int listener_fd = -1;
     err_t err = open_signals(c, why);
+    if (!err && has_containers) err = dev_containers_prepare(c, why);
     if (!err) err = open_listener(c, o, &listener_fd, why);
-    if (!err) err = dev_folder_make(&c->arena, &c->folder, &c->lock_fd, why);
+    if (!err) err = dev_folder_make(&c->arena, has_containers, &c->folder, &c->lock_fd, why);
     if (err) return err;
     c->socket = path_of(c, "troupe.sock");
+    if (has_containers) {
+        close_fdp(&listener_fd); // slirp4netns opens the port itself
+        return start_machines(c, o, why);
+    }
     err = write_configuration(c, o, listener_fd, why);
     if (!err) err = write_keys(c, o, why);
     if (!err) err = start_parent(c, o, why);

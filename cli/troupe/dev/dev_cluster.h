@@ -2,6 +2,7 @@
 //
 //     this process ──fork──► parent (parent.h) ──► masters, nodes
 //
+// With containers, a site (site.h) is in the place of the parent.
 // Each of the two removes the folder when the other one is killed.
 #pragma once
 #include "cli/troupe/dev/dev_topology.h"
@@ -23,6 +24,8 @@ typedef struct {
     const char *folder; // NULL: there is none yet
     const char *socket; // for troupectl
     const char *server; // the URL of the HTTPS API
+    const char *cgroup; // that is delegated to its machines; NULL: none
+    int port;           // of the HTTPS API
     int lock_fd;
     int signal_fd; // has SIGINT, SIGTERM, SIGHUP and SIGQUIT, which stay blocked
     int parent_fd; // a pidfd: readable when the cluster has ended

@@ -1,5 +1,7 @@
 #include "cli/troupe/dev/dev_folder.h"
 #include "actors/gateway/write_faults.h"
+#include "cli/troupe/rootless/site_layout.h"
+#include "cli/troupe/rootless/user_namespace.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
@@ -30,14 +32,40 @@ static const char *choose_base(arena_t *arena) {
     return has_room ? "/dev/shm" : "/tmp";
 }
 
+const char *dev_folder_cache(arena_t *arena) {
+    const char *cache = or_empty(getenv("XDG_CACHE_HOME")), *home = or_empty(getenv("HOME"));
+    if (*cache == '/') return arena_printf(arena, "%s/troupe", cache);
+    return *home == '/' ? arena_printf(arena, "%s/.cache/troupe", home) : NULL;
+}
+
+// Hard links to the cached layers need the same file system.
+static err_t choose_disk(arena_t *arena, const char **ret_base, why_t *why) {
+    *ret_base = dev_folder_cache(arena);
+    if (!*ret_base || strlen(*ret_base) > BASE_LEN_MAX)
+        return why_set(why, ERR_INVALID,
+                       "set XDG_CACHE_HOME to a folder whose path has at most %zu bytes",
+                       BASE_LEN_MAX - strlen("/troupe"));
+    return fs_make_dirs(*ret_base, 0700, why);
+}
+
 bool dev_folder_is(const char *path) {
     CLEANUP(free_charp) char *mark = str_printf("%s/" DEV_MARK, path);
     return access(mark, F_OK) == 0;
 }
 
-void dev_folder_remove(const char *path) { (void)!tree_remove(path, TREE_MOUNTS_STAY, NULL); }
+bool dev_folder_has_containers(const char *path) {
+    CLEANUP(free_charp) char *machines = str_printf("%s/" SITE_MACHINES, path);
+    return !fs_is_missing(machines);
+}
 
-static void remove_if_abandoned(const char *path) {
+// The mark stays until the files of other ids are gone, so a later start can try again.
+void dev_folder_remove(const char *path) {
+    CLEANUP(free_charp) char *machines = str_printf("%s/" SITE_MACHINES, path);
+    if (dev_folder_has_containers(path)) user_namespace_remove(machines);
+    if (!dev_folder_has_containers(path)) (void)!tree_remove(path, TREE_MOUNTS_STAY, NULL);
+}
+
+void dev_folder_remove_if_abandoned(const char *path) {
     struct stat st;
     if (lstat(path, &st) < 0 || !S_ISDIR(st.st_mode) || st.st_uid != geteuid() ||
         (st.st_mode & (S_IRWXG | S_IRWXO)) || !dev_folder_is(path))
@@ -51,16 +79,19 @@ static void remove_abandoned(arena_t *arena, const char *base) {
     DIR *dir = opendir(base);
     for (const struct dirent *f; dir && (f = readdir(dir));)
         if (has_prefix(f->d_name, PREFIX))
-            remove_if_abandoned(arena_printf(arena, "%s/%s", base, f->d_name));
+            dev_folder_remove_if_abandoned(arena_printf(arena, "%s/%s", base, f->d_name));
     if (dir) closedir(dir);
 }
 
-err_t dev_folder_make(arena_t *arena, const char **ret_path, int *ret_lock_fd, why_t *why) {
+err_t dev_folder_make(arena_t *arena, bool has_containers, const char **ret_path, int *ret_lock_fd,
+                      why_t *why) {
     const char *base = choose_base(arena);
+    if (has_containers && choose_disk(arena, &base, why)) return ERR_INVALID;
     remove_abandoned(arena, base);
     char *path = arena_printf(arena, "%s/" PREFIX "XXXXXX", base);
     if (!mkdtemp(path))
-        return why_errno(why, errno, "make a folder in %s (TMPDIR names another place)", base);
+        return why_errno(why, errno, "make a folder in %s (%s names another place)", base,
+                         has_containers ? "XDG_CACHE_HOME" : "TMPDIR");
     err_t err = lock_take(arena_printf(arena, "%s/troupe.lock", path), 0, ret_lock_fd, why);
     if (!err) err = fs_write(arena_printf(arena, "%s/" DEV_MARK, path), "", 0, why);
     if (err) dev_folder_remove(path);

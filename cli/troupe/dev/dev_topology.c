@@ -1,4 +1,5 @@
 #include "cli/troupe/dev/dev_topology.h"
+#include "cli/troupe/rootless/site_layout.h"
 #include "runtime/format/json_writer.h"
 
 enum {
@@ -9,7 +10,21 @@ enum {
     HOSTS_PER_SUBNET = 250,
 };
 
+static err_t complete_machines(dev_shape_t *shape, why_t *why) {
+    if (shape->nodes == DEV_UNSET)
+        shape->nodes = shape->masters > NODES_DEFAULT ? shape->masters : NODES_DEFAULT;
+    if (!shape->has_controllers)
+        return why_set(why, ERR_USAGE, "--containers needs the controllers");
+    if (shape->nodes > SITE_MACHINES_MAX || shape->masters < 1 || shape->masters > shape->nodes)
+        return why_set(why, ERR_USAGE,
+                       "with --containers there are 1 to %d nodes, and at least one of them is a "
+                       "master",
+                       SITE_MACHINES_MAX);
+    return ERR_OK;
+}
+
 err_t dev_shape_complete(dev_shape_t *shape, why_t *why) {
+    if (shape->has_containers && complete_machines(shape, why)) return ERR_USAGE;
     if (shape->nodes == DEV_UNSET) shape->nodes = shape->has_controllers ? NODES_DEFAULT : 0;
     if (shape->masters < 1 || shape->masters > DEV_MASTERS_MAX)
         return why_set(why, ERR_USAGE, "--masters must be 1 to %d", DEV_MASTERS_MAX);

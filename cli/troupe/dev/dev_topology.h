@@ -17,6 +17,7 @@ typedef struct {
 typedef struct {
     int64_t masters, nodes;
     bool has_controllers;         // and a scheduler
+    bool has_containers;          // the masters are then the first of the nodes
     const dev_node_t *real_nodes; // `nodes` of them; NULL: they are node-1, node-2, …
 } dev_shape_t;
 

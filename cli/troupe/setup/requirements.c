@@ -86,6 +86,12 @@ void requirements_missing_here(text_t *out, unsigned role) {
     requirements_missing(out, role, has_here, NULL);
 }
 
+void requirements_packages_here(text_t *out, unsigned role) {
+    for (const host_requirement_t *r = requirements; r->name; r++)
+        if (r->package && r->roles & role && !has_here(NULL, r->type, r->name))
+            text_addf(out, " %s", r->package);
+}
+
 void requirements_port_here(text_t *out, const char *port) {
     if (!is_free(port)) say_missing(out, &(host_requirement_t){port, NULL, REQUIREMENT_PORT}, NULL);
 }

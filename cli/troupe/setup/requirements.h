@@ -30,3 +30,5 @@ void requirements_missing(text_t *out, unsigned role, requirement_has_fn *has, v
 void requirements_missing_here(text_t *out, unsigned role);
 // Adds such a line if this TCP port of this machine is in use.
 void requirements_port_here(text_t *out, const char *port);
+// Adds a space and the name of each package that is missing.
+void requirements_packages_here(text_t *out, unsigned role);

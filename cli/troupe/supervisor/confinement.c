@@ -5,6 +5,7 @@
 #include "runtime/confine/keeper_ops.h"
 #include "runtime/confine/restrict.h"
 #include "runtime/linux/cpu_limit.h"
+#include "runtime/linux/dev_machine.h"
 #include <unistd.h>
 
 #ifdef __SANITIZE_ADDRESS__
@@ -19,7 +20,7 @@ static bool has_folders_to_check, copies_names;
 static why_t names_stamp; // of the last copy
 
 void confinement_separate(arena_t *arena, topology_t *t) {
-    if (geteuid() == 0 && separation_is_possible(t))
+    if (geteuid() == 0 && !dev_machine_is() && separation_is_possible(t))
         separation_apply(arena, t, jail_uid(TOPOLOGY_USER_CONTROL), jail_uid(TOPOLOGY_USER_EDGE));
 }
 

@@ -1,0 +1,56 @@
+#include "cli/troupe/dev/dev_containers.h"
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/dev/dev_folder.h"
+#include "cli/troupe/dev/dev_program.h"
+#include "cli/troupe/rootless/site.h"
+#include "cli/troupe/rootless/site_cgroup.h"
+#include "cli/troupe/rootless/site_needs.h"
+#include "runtime/api/helpers/volumes.h"
+
+enum { CALL_MS = 30 * 1000 };
+
+err_t dev_containers_prepare(dev_cluster_t *c, why_t *why) {
+    const char *own = or_empty(dev_own_program(&c->arena));
+    if (has_prefix(own, "/var/lib/") || has_prefix(own, "/run/"))
+        return why_set(why, ERR_UNSUPPORTED,
+                       "each node has its own /var/lib and /run; put %s into another folder", own);
+    const err_t err = site_needs_check(why);
+    if (err) return err;
+    c->cgroup = site_cgroup_take(&c->arena);
+    if (!c->cgroup)
+        (void)fputs(
+            "warning: no cgroup is delegated, so limits of pods do not hold and their usage "
+            "is not measured.\nWith cgroup v2: systemd-run --user --scope -p Delegate=yes "
+            "troupe dev --containers\n",
+            stderr);
+    return ERR_OK;
+}
+
+static const char *registries_file(arena_t *arena) {
+    const char *config = or_empty(getenv("XDG_CONFIG_HOME"));
+    if (*config != '/') config = arena_printf(arena, "%s/.config", or_empty(getenv("HOME")));
+    return arena_printf(arena, "%s/troupe/registries.yaml", config);
+}
+
+err_t dev_containers_run(dev_cluster_t *c, const dev_shape_t *shape, int status_fd, why_t *why) {
+    const site_options_t site = {.folder = c->folder,
+                                 .cache = dev_folder_cache(&c->arena),
+                                 .registries = registries_file(&c->arena),
+                                 .cgroup = c->cgroup,
+                                 .program = dev_own_program(&c->arena),
+                                 .machines = (size_t)shape->nodes,
+                                 .masters = (size_t)shape->masters,
+                                 .api_port = c->port,
+                                 .status_fd = status_fd};
+    return site_run(&site, why);
+}
+
+err_t dev_containers_complete(dev_cluster_t *c, why_t *why) {
+    static const char standard[] =
+        "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: "
+        "{name: standard}, provisioner: " LOCAL_PATH ", volumeBindingMode: WaitForFirstConsumer}";
+    CLEANUP(client_destroy) client_t *client = NULL;
+    const err_t err =
+        client_new(&(client_options_t){.socket = c->socket, .timeout_ms = CALL_MS}, &client, why);
+    return err ? err : admin_apply(client, &c->arena, standard, why);
+}

@@ -1,0 +1,142 @@
+#include "cli/troupe/dev/dev_names.h"
+#include "cli/troupe/dev/dev_folder.h"
+#include "cli/troupe/dev/dev_session.h"
+#include "cli/troupe/topology/lock.h"
+#include "runtime/api/print/table.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/vec.h"
+#include "runtime/linux/spawn.h"
+#include "runtime/retry/wait.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
+#include <signal.h>
+#include <sys/pidfd.h>
+#include <sys/prctl.h>
+#include <unistd.h>
+
+enum { NAME_MAX_BYTES = 20, LEFTOVER_WAIT_MS = 5000, DELETE_WAIT_MS = 300 * 1000, POLL_MS = 5 };
+
+static err_t link_of(arena_t *arena, const char *name, const char **ret_link, why_t *why) {
+    const char *cache = dev_folder_cache(arena);
+    if (!cache) return why_set(why, ERR_INVALID, "a named cluster needs HOME or XDG_CACHE_HOME");
+    if (!*name || *name == '-' || strlen(name) > NAME_MAX_BYTES ||
+        name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-")])
+        return why_set(why, ERR_USAGE, "\"%s\": a name has up to %d small letters, digits and -",
+                       name, NAME_MAX_BYTES);
+    *ret_link = arena_printf(arena, "%s/clusters/%s", cache, name);
+    return ERR_OK;
+}
+
+// Returns the process that keeps the cluster; 0: it does not run.
+static pid_t keeper_of(const char *link) {
+    CLEANUP(free_charp) char *lock = str_printf("%s.lock", link);
+    pid_t pid;
+    return lock_holder(lock, &pid, NULL) ? 0 : pid;
+}
+
+// A reboot or a kill of all its processes leaves a cluster's files.
+static void remove_leftovers(const char *link) {
+    CLEANUP(free_charp) char *folder = realpath(link, NULL);
+    if (folder) dev_folder_remove_if_abandoned(folder);
+    (void)unlink(link);
+}
+
+// ---- starting -----------------------------------------------------------------------------------
+static _Noreturn void await_child(pid_t pid, int ready_fd) {
+    char ready;
+    if (read(ready_fd, &ready, 1) == 1) _exit(0);
+    const int code = spawn_wait(pid);
+    _exit(code > 0 ? code : EXIT_FAILURE);
+}
+
+err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_t *why) {
+    int fds[2];
+    *ret_name = (dev_name_t){.lock_fd = -1, .ready_fd = -1};
+    const char *link = "";
+    err_t err = link_of(arena, name, &link, why);
+    if (!err)
+        err = fs_make_dirs(arena_printf(arena, "%s/clusters", dev_folder_cache(arena)), 0700, why);
+    if (err) return err;
+    const pid_t pid = pipe2(fds, O_CLOEXEC) ? -1 : fork();
+    if (pid < 0) return why_errno(why, errno, "fork");
+    close(fds[pid ? 1 : 0]);
+    if (pid) await_child(pid, fds[0]);
+    prctl(PR_SET_PDEATHSIG, SIGTERM);
+    setsid();
+    ret_name->ready_fd = fds[1];
+    err =
+        lock_take(arena_printf(arena, "%s.lock", link), LEFTOVER_WAIT_MS, &ret_name->lock_fd, why);
+    if (err == ERR_EXISTS)
+        return why_set(why, err, "the cluster %s runs already; `troupe dev delete %s` ends it",
+                       name, name);
+    if (!err) remove_leftovers(ret_name->link = link);
+    return err;
+}
+
+err_t dev_name_publish(dev_name_t *name, const char *folder, why_t *why) {
+    CLEANUP(close_fdp) int null_fd = open("/dev/null", O_RDWR | O_CLOEXEC);
+    if (symlink(folder, name->link)) return why_errno(why, errno, "%s", name->link);
+    dev_session_set_variables(name->link, true);
+    prctl(PR_SET_PDEATHSIG, 0);
+    for (int fd = 0; fd <= STDERR_FILENO; fd++) dup2(null_fd, fd);
+    (void)!chdir("/");
+    return write(name->ready_fd, "", 1) == 1 ? ERR_OK : why_errno(why, errno, "report the start");
+}
+
+void dev_name_done(dev_name_t *name) {
+    if (name->link) (void)unlink(name->link);
+    close_fdp(&name->lock_fd);
+}
+
+// ---- the other commands -------------------------------------------------------------------------
+static err_t not_found(const char *name, why_t *why) {
+    return why_set(why, ERR_NOT_FOUND, "no cluster %s runs; see `troupe dev list`", name);
+}
+
+err_t dev_names_find(arena_t *arena, const char *name, const char **ret_link, why_t *why) {
+    const err_t err = link_of(arena, name, ret_link, why);
+    return err || (keeper_of(*ret_link) && dev_folder_is(*ret_link)) ? err : not_found(name, why);
+}
+
+err_t dev_names_list(why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *clusters = arena_printf(&arena, "%s/clusters", or_empty(dev_folder_cache(&arena)));
+    VEC(const char *) cells = {0};
+    const char *const header[] = {"NAME", "NODES", "KUBECONFIG"};
+    for (size_t i = 0; i < LENGTH_OF(header); i++) vec_push(&cells, header[i]);
+    CLEANUP(globfree) glob_t locks = {0};
+    if (!chdir(clusters)) (void)glob("*.lock", 0, NULL, &locks);
+    for (size_t i = 0; i < locks.gl_pathc; i++) {
+        const char *name =
+            arena_strndup(&arena, locks.gl_pathv[i], strcspn(locks.gl_pathv[i], "."));
+        if (!keeper_of(name) || !dev_folder_is(name)) continue;
+        vec_push(&cells, name);
+        vec_push(&cells, dev_folder_has_containers(name) ? "containers" : "simulated");
+        vec_push(&cells, arena_printf(&arena, "%s/%s/" DEV_KUBECONFIG, clusters, name));
+    }
+    text_t out = {.arena = &arena};
+    table_print_cells(cells.at, cells.len / LENGTH_OF(header), LENGTH_OF(header), NULL, &out);
+    (void)fputs(text_str(&out), stdout);
+    vec_done(&cells);
+    return ERR_OK;
+}
+
+err_t dev_names_delete(const char *name, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *link = "";
+    const err_t err = link_of(&arena, name, &link, why);
+    if (err) return err;
+    const pid_t pid = keeper_of(link);
+    if (!pid && fs_is_missing(link)) return not_found(name, why);
+    CLEANUP(close_fdp) int keeper = pid ? pidfd_open(pid, 0) : -1;
+    if (keeper_of(link) == pid) pidfd_send_signal(keeper, SIGTERM, NULL, 0);
+    const int64_t deadline_ms = clock_monotonic_ms() + DELETE_WAIT_MS;
+    while (keeper_of(link))
+        if (!wait_until(deadline_ms, POLL_MS))
+            return why_set(why, ERR_TIMEOUT, "process %d of the cluster %s does not end", pid,
+                           name);
+    remove_leftovers(link);
+    return ERR_OK;
+}

@@ -1,0 +1,25 @@
+// dev_names - runs a development cluster in the background under a name, and finds it again.
+//
+//     ~/.cache/troupe/clusters/NAME        a link to the cluster's folder
+//     ~/.cache/troupe/clusters/NAME.lock   locked by the process that keeps it, whose pid it has
+#pragma once
+#include "runtime/base/arena.h"
+#include "runtime/base/why.h"
+
+typedef struct {
+    const char *link;
+    int lock_fd, ready_fd;
+} dev_name_t;
+
+// Forks, and returns only in the child. The caller's process exits when the child has called
+// dev_name_publish, or with its exit code. Call it before this process has threads.
+err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_t *why) MUST_USE;
+// Links the name to the folder, prints the variables, and leaves the terminal.
+err_t dev_name_publish(dev_name_t *name, const char *folder, why_t *why) MUST_USE;
+void dev_name_done(dev_name_t *name);
+
+// Returns the link of a cluster that runs.
+err_t dev_names_find(arena_t *arena, const char *name, const char **ret_link, why_t *why) MUST_USE;
+err_t dev_names_list(why_t *why) MUST_USE;
+// Returns when the cluster and its files are gone.
+err_t dev_names_delete(const char *name, why_t *why) MUST_USE;

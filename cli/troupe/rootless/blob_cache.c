@@ -1,0 +1,54 @@
+#include "cli/troupe/rootless/blob_cache.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/vec.h"
+#include <dirent.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define CONTAINERD_BLOBS "containerd/io.containerd.content.v1.content/blobs/sha256"
+
+void blob_cache_link_all(const char *from, const char *to) {
+    if (fs_make_dirs(to, 0700, NULL)) return;
+    CLEANUP(close_fdp) int target = open(to, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    DIR *source = opendir(from);
+    for (const struct dirent *e; source && (e = readdir(source));)
+        if (*e->d_name != '.' && faccessat(target, e->d_name, F_OK, AT_SYMLINK_NOFOLLOW))
+            (void)!linkat(dirfd(source), e->d_name, target, e->d_name, 0);
+    if (source) closedir(source);
+}
+
+void blob_cache_share(const char *cache, const char *data) {
+    CLEANUP(free_charp) char *blobs = str_printf("%s/" CONTAINERD_BLOBS, data);
+    blob_cache_link_all(blobs, cache);
+    blob_cache_link_all(cache, blobs);
+}
+
+typedef struct {
+    const char *name;
+    int64_t bytes, made_s;
+} cached_blob_t;
+
+static int compare_ages(const void *left, const void *right) {
+    const cached_blob_t *a = left, *b = right;
+    return (a->made_s < b->made_s) - (a->made_s > b->made_s);
+}
+
+void blob_cache_trim(const char *cache, int64_t max_bytes) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    VEC(cached_blob_t) blobs = {0};
+    DIR *dir = opendir(cache);
+    if (!dir) return;
+    struct stat st;
+    for (const struct dirent *e; (e = readdir(dir));)
+        if (!fstatat(dirfd(dir), e->d_name, &st, AT_SYMLINK_NOFOLLOW) && S_ISREG(st.st_mode))
+            vec_push(&blobs,
+                     ((cached_blob_t){arena_strdup(&arena, e->d_name), st.st_size, st.st_mtime}));
+    if (blobs.len) qsort(blobs.at, blobs.len, sizeof *blobs.at, compare_ages);
+    for (size_t i = 0; i < blobs.len; i++) {
+        max_bytes -= blobs.at[i].bytes;
+        if (max_bytes < 0) (void)unlinkat(dirfd(dir), blobs.at[i].name, 0);
+    }
+    closedir(dir);
+    vec_done(&blobs);
+}

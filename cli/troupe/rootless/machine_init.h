@@ -1,0 +1,16 @@
+// machine_init - is the first process of a machine of `troupe dev --containers`. It makes the
+// machine's mounts and network, starts Troupe, and reaps orphans. Its end is a power cut.
+#pragma once
+#include "runtime/base/why.h"
+
+typedef struct {
+    const char *folder; // of the cluster
+    size_t index;
+    const char *const *boot; // the command that starts Troupe in the background
+    bool has_cgroup;
+    // It begins when a byte comes, and then sends a why_t. That is empty if Troupe has started.
+    int socket_fd;
+} machine_init_t;
+
+// Call it as process 1 of new namespaces. SIGTERM stops the pods and Troupe, and then ends it.
+_Noreturn void machine_init_run(const machine_init_t *init);

@@ -1,0 +1,125 @@
+#include "cli/troupe/rootless/port_forwards.h"
+#include "cli/troupe/rootless/port_plan.h"
+#include "cli/troupe/rootless/site_layout.h"
+#include "cli/troupe/rootless/slirp.h"
+#include "runtime/api/print/table.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/map.h"
+
+enum { CALL_MS = 2000, COLUMNS = 3 };
+
+typedef struct {
+    int64_t number; // 0: no port of the computer is free
+    int host_port;
+    char *address; // owned
+} open_forward_t;
+
+struct port_forwards {
+    const char *folder, *host_address;
+    client_t *client;
+    int64_t revision;
+    map_t open; // the key of a port_wanted_t -> open_forward_t, owned
+};
+
+port_forwards_t *port_forwards_new(const char *folder, const char *host_address) {
+    port_forwards_t *forwards = NEW(port_forwards_t);
+    *forwards = (port_forwards_t){.folder = folder, .host_address = host_address};
+    return forwards;
+}
+
+static void close_forward(const port_forwards_t *self, open_forward_t *forward) {
+    if (forward->number) slirp_remove(self->folder, forward->number);
+    forward->number = 0;
+    free_charp(&forward->address);
+}
+
+static void close_unwanted(port_forwards_t *self, const map_t *wanted) {
+    const char *key;
+    void *forward;
+    for (size_t at = 0; map_next(&self->open, &at, &key, &forward);) {
+        if (map_get(wanted, key)) continue;
+        close_forward(self, forward);
+        free(map_remove(&self->open, key));
+    }
+}
+
+void port_forwards_destroy(port_forwards_t **forwards) {
+    port_forwards_t *self = x_steal(forwards);
+    if (!self) return;
+    close_unwanted(self, &(map_t){0});
+    map_done(&self->open);
+    client_destroy(&self->client);
+    free(self);
+}
+
+// A forward keeps its port when its address changes.
+static const open_forward_t *open_forward(port_forwards_t *self, const port_wanted_t *wanted) {
+    open_forward_t *forward = map_get(&self->open, wanted->key);
+    if (!forward) map_put(&self->open, wanted->key, forward = NEW(open_forward_t));
+    if (forward->number && streq(forward->address, wanted->address)) return forward;
+    close_forward(self, forward);
+    forward->address = str_dup(wanted->address);
+    slirp_forward_t request = {.is_udp = wanted->is_udp,
+                               .host_address = self->host_address,
+                               .host_port = forward->host_port,
+                               .address = wanted->address,
+                               .port = wanted->port};
+    if (request.host_port) forward->number = slirp_add(self->folder, &request);
+    for (int attempt = 0; !forward->number; attempt++) {
+        forward->host_port = request.host_port = port_plan_host_port(wanted->port, attempt);
+        if (!request.host_port) break;
+        forward->number = slirp_add(self->folder, &request);
+    }
+    return forward;
+}
+
+static void apply(port_forwards_t *self, arena_t *arena, const ports_wanted_t *wanted) {
+    CLEANUP(map_done) map_t keys = {0};
+    for (size_t i = 0; i < wanted->len; i++) map_put(&keys, wanted->at[i].key, &keys);
+    close_unwanted(self, &keys);
+    const char **cells = ARENA_ARRAY(arena, const char *, COLUMNS *(wanted->len + 1));
+    const char **row =
+        memcpy(cells, (const char *[]){"ADDRESS", "PORT", "OF"}, COLUMNS * sizeof *cells);
+    for (const port_wanted_t *port = wanted->at; port < wanted->at + wanted->len; port++) {
+        const open_forward_t *forward = open_forward(self, port);
+        row += COLUMNS;
+        row[0] = forward->number
+                     ? arena_printf(arena, "%s:%d", self->host_address, forward->host_port)
+                     : "<in use>";
+        row[1] = arena_printf(arena, "%d/%s", port->port, port->is_udp ? "UDP" : "TCP");
+        row[2] = port->what;
+    }
+    text_t table = {.arena = arena};
+    table_print_cells(cells, wanted->len + 1, COLUMNS, NULL, &table);
+    (void)!fs_replace_unsynced(arena_printf(arena, "%s/" SITE_PORTS, self->folder), table.at,
+                               table.len, 0600, NULL);
+}
+
+static err_t read_view(client_t *client, arena_t *arena, port_view_t *view) {
+    err_t err = admin_list(client, arena, &node_kind, "", "", &view->nodes, NULL);
+    if (!err) err = admin_list(client, arena, &service_kind, "", "", &view->services, NULL);
+    if (!err) err = admin_list(client, arena, &endpointslice_kind, "", "", &view->slices, NULL);
+    return err ? err : admin_list(client, arena, &ingress_kind, "", "", &view->ingresses, NULL);
+}
+
+void port_forwards_update(port_forwards_t *self) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const client_options_t to = {.socket = arena_printf(&arena, "%s/troupe.sock", self->folder),
+                                 .timeout_ms = CALL_MS};
+    const Api__CurrentRevision ask = API__CURRENT_REVISION__INIT;
+    Api__CurrentRevisionReply *current;
+    port_view_t view;
+    why_t why;
+    if (!self->client && client_new(&to, &self->client, &why)) return;
+    if (admin_ask(self->client, &arena, &ask.base, &api__current_revision_reply__descriptor,
+                  (void **)&current, &why)) {
+        client_destroy(&self->client); // a master may have come that it has no link to
+        return;
+    }
+    if (current->revision == self->revision || read_view(self->client, &arena, &view)) return;
+    self->revision = current->revision;
+    ports_wanted_t wanted = {0};
+    port_plan(&arena, &view, &wanted);
+    apply(self, &arena, &wanted);
+    vec_done(&wanted);
+}

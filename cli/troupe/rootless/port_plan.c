@@ -1,0 +1,96 @@
+#include "cli/troupe/rootless/port_plan.h"
+#include "cli/troupe/rootless/site_layout.h"
+#include "k8s/discovery_v1.pb-c.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/message/msg.h"
+
+enum { FIRST_OFFSET = 8000, OFFSET_STEP = 1000, ATTEMPTS_MAX = 12, HTTP = 80, HTTPS = 443 };
+
+int port_plan_host_port(int port, int attempt) {
+    const int other = attempt ? port + FIRST_OFFSET + (attempt - 1) * OFFSET_STEP : port;
+    return attempt < ATTEMPTS_MAX && other <= UINT16_MAX ? other : 0;
+}
+
+static const char *text_at(arena_t *arena, const void *object, const char *path) {
+    return or_empty(msg_text_at(arena, object, path));
+}
+
+// ---- addresses ----------------------------------------------------------------------------------
+static bool has_ready_endpoint(arena_t *arena, const port_view_t *view,
+                               const Core__Service *service, const char *node) {
+    for (size_t i = 0; i < view->slices.len; i++) {
+        const Discovery__EndpointSlice *slice = (const void *)view->slices.at[i];
+        if (!streq(slice->metadata->namespace_, service->metadata->namespace_) ||
+            !streq(text_at(arena, slice, "metadata.labels.kubernetes.io/service-name"),
+                   service->metadata->name))
+            continue;
+        for (size_t k = 0; k < slice->n_endpoints; k++)
+            if (streq(or_empty(slice->endpoints[k]->nodename), node) &&
+                !streq(text_at(arena, slice->endpoints[k], "conditions.ready"), "false"))
+                return true;
+    }
+    return false;
+}
+
+// Returns the address of the first node that serves the Service, or any with NULL. "": none.
+static const char *node_for(arena_t *arena, const port_view_t *view, const Core__Service *service) {
+    const bool is_local = service && streq(or_empty(service->spec->externaltrafficpolicy), "Local");
+    for (size_t i = 0; i < view->nodes.len; i++) {
+        const Core__Node *node = (const void *)view->nodes.at[i];
+        if (!node_is_ready(node->status) ||
+            (is_local && !has_ready_endpoint(arena, view, service, node->metadata->name)))
+            continue;
+        for (size_t k = 0; k < node->status->n_addresses; k++)
+            if (has_prefix(or_empty(node->status->addresses[k]->address), SITE_PREFIX))
+                return node->status->addresses[k]->address;
+    }
+    return "";
+}
+
+// A status that lists the nodes may still have one that is down.
+static const char *address_of(arena_t *arena, const port_view_t *view, const void *object,
+                              const Core__Service *service) {
+    const char *listed = text_at(arena, object, "status.loadBalancer.ingress[0].ip");
+    for (size_t i = 0; i < SITE_MACHINES_MAX; i++)
+        if (streq(listed, site_machine_address(arena, i))) return node_for(arena, view, service);
+    return has_prefix(listed, SITE_PREFIX) ? listed : "";
+}
+
+// ---- ports --------------------------------------------------------------------------------------
+static void add_port(arena_t *arena, ports_wanted_t *wanted, port_wanted_t port) {
+    port.key = arena_printf(arena, "%s %d %d", port.what, port.port, port.is_udp);
+    if (port.port && *port.address) vec_push(wanted, port);
+}
+
+static void add_service(arena_t *arena, const port_view_t *view, const Core__Service *service,
+                        ports_wanted_t *wanted) {
+    const Meta__ObjectMeta *meta = service->metadata;
+    const char *name = arena_printf(arena, "service %s/%s", meta->namespace_, meta->name);
+    const char *balancer = address_of(arena, view, service, service);
+    for (size_t i = 0; i < service->spec->n_ports; i++) {
+        const Core__ServicePort *port = service->spec->ports[i];
+        const bool is_udp = streq(or_empty(port->protocol), "UDP");
+        if (streq(or_empty(port->protocol), "SCTP")) continue;
+        add_port(arena, wanted,
+                 (port_wanted_t){.what = arena_printf(arena, "%s, load balancer", name),
+                                 .is_udp = is_udp,
+                                 .port = port->port,
+                                 .address = balancer});
+        if (port->nodeport)
+            add_port(arena, wanted,
+                     (port_wanted_t){.what = arena_printf(arena, "%s, node port", name),
+                                     .is_udp = is_udp,
+                                     .port = port->nodeport,
+                                     .address = node_for(arena, view, service)});
+    }
+}
+
+void port_plan(arena_t *arena, const port_view_t *view, ports_wanted_t *wanted) {
+    const char *ingress = "";
+    for (size_t i = 0; i < view->ingresses.len && !*ingress; i++)
+        ingress = address_of(arena, view, view->ingresses.at[i], NULL);
+    add_port(arena, wanted, (port_wanted_t){.what = "ingress", .port = HTTP, .address = ingress});
+    add_port(arena, wanted, (port_wanted_t){.what = "ingress", .port = HTTPS, .address = ingress});
+    for (size_t i = 0; i < view->services.len; i++)
+        add_service(arena, view, (const void *)view->services.at[i], wanted);
+}

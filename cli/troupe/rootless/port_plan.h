@@ -1,0 +1,24 @@
+// port_plan - decides which ports of a site the user's computer forwards, and to which address.
+// Pure.
+#pragma once
+#include "cli/troupe/admin/admin_api.h"
+
+typedef struct {
+    admin_list_t nodes, services, slices, ingresses;
+} port_view_t;
+
+typedef struct {
+    const char *key;  // of the port and its owner; it stays when the address changes
+    const char *what; // "service default/web, node port"
+    bool is_udp;
+    int port;
+    const char *address;
+} port_wanted_t;
+
+typedef VEC(port_wanted_t) ports_wanted_t;
+
+// Adds the ports of Ingresses, of load balancers, and node ports. Texts are in the arena.
+void port_plan(arena_t *arena, const port_view_t *view, ports_wanted_t *wanted);
+// Returns the port that the user's computer tries at this attempt, from 0; 0: there is no other.
+// An ordinary user cannot listen on 80, and gets 8080.
+int port_plan_host_port(int port, int attempt);

@@ -1,0 +1,260 @@
+#include "cli/troupe/rootless/site.h"
+#include "actors/kubelet/runtime/crun_version.h"
+#include "cli/troupe/rootless/blob_cache.h"
+#include "cli/troupe/rootless/port_forwards.h"
+#include "cli/troupe/rootless/site_files.h"
+#include "cli/troupe/rootless/site_machines.h"
+#include "cli/troupe/rootless/slirp.h"
+#include "cli/troupe/rootless/user_namespace.h"
+#include "cli/troupe/supervisor/child_status.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+#include "runtime/bundle/bundle.h"
+#include "runtime/io/tree_remove.h"
+#include "runtime/linux/netlink_device.h"
+#include "runtime/linux/spawn.h"
+#include "runtime/retry/wait.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <poll.h>
+#include <sched.h>
+#include <signal.h>
+#include <sys/prctl.h>
+#include <sys/signalfd.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#define CACHE_MAX_BYTES (10LL << 30)
+
+enum {
+    TEXT_MAX_BYTES = 1 << 20,
+    HOST_ADDRESSES = 254,
+    PORTS_POLL_MS = 200,
+    SHARE_EVERY = 10, // polls
+    JOIN_WORDS = 5,   // ADDRESS --token TOKEN --ca-hash HASH
+};
+
+typedef struct {
+    const site_options_t *o;
+    arena_t arena;
+    site_machines_t machines;
+    slirp_t slirp;
+    const char *host_address;
+    pid_t ports_pid;
+    int signal_fd, orders_fd, claim_fd;
+} site_t;
+
+static const char *path_of(site_t *s, const char *name) {
+    return arena_printf(&s->arena, "%s/%s", s->o->folder, name);
+}
+
+static void share_blobs(const site_options_t *o) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < o->machines; i++)
+        blob_cache_share(arena_printf(&arena, "%s/blobs", o->cache),
+                         site_machine_path(&arena, o->folder, i, "lib/troupe"));
+}
+
+// ---- before the machines ------------------------------------------------------------------------
+// These would lead a machine's commands to the user's clusters, files and service manager.
+static void set_environment(site_t *s) {
+    static const char *const unwanted[] = {"KUBECONFIG",      "TROUPE_SOCKET",   "TROUPE_CONFIG",
+                                           "XDG_CONFIG_HOME", "SUDO_UID",        "SUDO_GID",
+                                           "SUDO_USER",       "XDG_RUNTIME_DIR", "TMPDIR",
+                                           "JOURNAL_STREAM",  "NOTIFY_SOCKET",   "INVOCATION_ID"};
+    for (size_t i = 0; i < LENGTH_OF(unwanted); i++) unsetenv(unwanted[i]);
+    setenv("HOME", SITE_CONFIG, true);
+    setenv("PATH", arena_printf(&s->arena, "%s:/usr/sbin:/sbin", or_empty(getenv("PATH"))), true);
+    bundle_activate(true);
+    umask(022);
+}
+
+// Each site of a computer has an address of its own, so all of them can have the same ports.
+static void claim_host_address(site_t *s) {
+    s->claim_fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    for (int host = 1; host <= HOST_ADDRESSES; host++) {
+        struct sockaddr_un name = {.sun_family = AF_UNIX}; // an abstract one
+        s->host_address = arena_printf(&s->arena, "127.0.0.%d", host);
+        (void)snprintf(name.sun_path + 1, sizeof name.sun_path - 1, "troupe-%s", s->host_address);
+        if (!bind(s->claim_fd, (struct sockaddr *)&name, sizeof name)) return;
+    }
+}
+
+static err_t make_network(site_t *s, why_t *why) {
+    const slirp_forward_t api = {.host_address = "127.0.0.1",
+                                 .host_port = s->o->api_port,
+                                 .address = s->o->masters > 1 ? SITE_API_ADDRESS
+                                                              : site_machine_address(&s->arena, 0),
+                                 .port = SITE_API_PORT};
+    claim_host_address(s);
+    err_t err = slirp_prepare(&s->slirp, s->o->folder, why);
+    if (!err) err = user_namespace_enter(CLONE_NEWNET, why);
+    if (!err) err = slirp_start(&s->slirp, why);
+    if (!err) err = netlink_new(&s->machines.netlink, why);
+    if (!err) err = netlink_create_bridge(s->machines.netlink, SITE_BRIDGE, why);
+    if (!err) err = netlink_attach_device(s->machines.netlink, SITE_BRIDGE, "", why);
+    if (!err) err = netlink_attach_device(s->machines.netlink, SLIRP_DEVICE, SITE_BRIDGE, why);
+    if (!err && !slirp_add(s->o->folder, &api))
+        return why_set(why, ERR_EXISTS, "port %d of 127.0.0.1 is in use", api.host_port);
+    return err;
+}
+
+static err_t link_socket(site_t *s, size_t master, why_t *why) {
+    const char *name =
+        master ? arena_printf(&s->arena, "troupe-node-%zu.sock", master + 1) : "troupe.sock";
+    if (symlink(site_machine_path(&s->arena, ".", master, "run/troupe.sock"), path_of(s, name)))
+        return why_errno(why, errno, "%s", path_of(s, name));
+    return ERR_OK;
+}
+
+static err_t make_files(site_t *s, why_t *why) {
+    const site_options_t *o = s->o;
+    text_t registries = {.arena = &s->arena};
+    err_t err = fs_is_missing(o->registries)
+                    ? ERR_OK
+                    : fs_read(o->registries, TEXT_MAX_BYTES, &registries, why);
+    const site_files_t files = {.folder = o->folder,
+                                .has_cgroup = o->cgroup,
+                                .has_crun = crun_version_check(),
+                                .registries = registries.at};
+    for (size_t i = 0; !err && i < o->machines; i++) err = site_files_write(&files, i, why);
+    for (size_t i = 0; !err && i < o->masters; i++) err = link_socket(s, i, why);
+    if (err) return err;
+    blob_cache_link_all(arena_printf(&s->arena, "%s/images", o->cache), path_of(s, SITE_IMAGES));
+    blob_cache_trim(arena_printf(&s->arena, "%s/blobs", o->cache), CACHE_MAX_BYTES);
+    if (!mkfifo(path_of(s, SITE_ORDERS), 0600))
+        s->orders_fd = open(path_of(s, SITE_ORDERS), O_RDWR | O_NONBLOCK | O_CLOEXEC);
+    return s->orders_fd < 0 ? why_errno(why, errno, "%s", path_of(s, SITE_ORDERS)) : ERR_OK;
+}
+
+// ---- the first boot -----------------------------------------------------------------------------
+static err_t await_boot(site_t *s, size_t index, why_t *why) {
+    struct pollfd fds[] = {{s->signal_fd, POLLIN, 0}, {s->machines.at[index].socket_fd, POLLIN, 0}};
+    while (poll(fds, LENGTH_OF(fds), -1) <= 0) continue;
+    if (fds[0].revents) return why_set(why, ERR_CANCELLED, "interrupted");
+    return site_machines_end_boot(&s->machines, index, why);
+}
+
+// Fills the words that follow "join".
+static err_t read_join_line(site_t *s, const char **ret_words, why_t *why) {
+    static const char mark[] = "troupe join ";
+    const char *log = site_machine_path(&s->arena, s->o->folder, 0, "log/boot.log");
+    text_t said = {.arena = &s->arena};
+    const err_t err = fs_read(log, TEXT_MAX_BYTES, &said, why);
+    char *rest = err || !said.at ? NULL : strstr(said.at, mark);
+    if (!rest) return err ? err : why_set(why, ERR_INTERNAL, "%s has no line to join with", log);
+    rest += strlen(mark);
+    for (size_t i = 0; i < JOIN_WORDS; i++) ret_words[i] = or_empty(strsep(&rest, " \n"));
+    return ERR_OK;
+}
+
+static err_t boot_all(site_t *s, why_t *why) {
+    const char *const init[] = {"init", "--workload",
+                                s->o->masters > 1 ? "--api-address=" SITE_API_ADDRESS : NULL, NULL};
+    const char *join[1 + JOIN_WORDS + 3] = {"join", [1 + JOIN_WORDS + 1] = "--workload"};
+    err_t err = site_machines_boot(&s->machines, 0, init, why);
+    if (!err) err = await_boot(s, 0, why);
+    if (!err) err = read_join_line(s, join + 1, why);
+    for (size_t i = 1; !err && i < s->o->machines; i++) {
+        join[1 + JOIN_WORDS] = i < s->o->masters ? "--master" : NULL;
+        err = site_machines_boot(&s->machines, i, join, why);
+    }
+    for (size_t i = 1; !err && i < s->o->machines; i++) err = await_boot(s, i, why);
+    return err;
+}
+
+// A client has threads and may wait. The site must have none, and must not wait.
+static _Noreturn void keep_ports(const site_t *s, pid_t site) {
+    prctl(PR_SET_NAME, "troupe:ports");
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    for (size_t i = 0; i < s->machines.len; i++) close(s->machines.at[i].lock_fd);
+    log_set_level(LOG_LEVEL_ERROR);
+    port_forwards_t *forwards = port_forwards_new(s->o->folder, s->host_address);
+    for (size_t polls = 1; getppid() == site; polls++) {
+        port_forwards_update(forwards);
+        if (polls % SHARE_EVERY == 0) share_blobs(s->o);
+        wait_for(PORTS_POLL_MS);
+    }
+    _exit(0);
+}
+
+static err_t start_ports(site_t *s, why_t *why) {
+    const pid_t site = getpid();
+    s->ports_pid = fork();
+    if (!s->ports_pid) keep_ports(s, site);
+    return s->ports_pid < 0 ? why_errno(why, errno, "fork") : ERR_OK;
+}
+
+// ---- running ------------------------------------------------------------------------------------
+// Each line is one write, so the FIFO never has a part of one.
+static void read_orders(site_t *s) {
+    CLEANUP(text_done) text_t lines = TEXT_HEAP;
+    char bytes[PIPE_BUF];
+    for (ssize_t got;
+         lines.len < TEXT_MAX_BYTES && (got = read(s->orders_fd, bytes, sizeof bytes)) > 0;)
+        text_addn(&lines, bytes, (size_t)got);
+    for (char *rest = lines.at, *line; (line = strsep(&rest, "\n"));)
+        site_machines_obey(&s->machines, line);
+}
+
+static err_t serve(site_t *s, why_t *why) {
+    enum { SIGNALS, SLIRP, ORDERS, MACHINES };
+    for (;;) {
+        struct pollfd fds[MACHINES + 2 * SITE_MACHINES_MAX] = {[SIGNALS] = {s->signal_fd, POLLIN},
+                                                               [SLIRP] = {s->slirp.socket_fd,
+                                                                          POLLIN},
+                                                               [ORDERS] = {s->orders_fd, POLLIN}};
+        const int64_t wait_ms = site_machines_end_faults(&s->machines) - clock_monotonic_ms();
+        for (size_t i = 0; i < s->machines.len; i++) {
+            fds[MACHINES + 2 * i] = (struct pollfd){s->machines.at[i].socket_fd, POLLIN, 0};
+            fds[MACHINES + 2 * i + 1] = (struct pollfd){s->machines.at[i].pidfd, POLLIN, 0};
+        }
+        poll(fds, MACHINES + 2 * s->machines.len,
+             wait_ms > INT32_MAX ? -1
+             : wait_ms > 0       ? (int)wait_ms
+                                 : 0);
+        if (fds[SIGNALS].revents) return ERR_OK;
+        if (fds[SLIRP].revents) return why_set(why, ERR_UNAVAILABLE, "slirp4netns has exited");
+        for (size_t i = 0; i < s->machines.len; i++) {
+            if (fds[MACHINES + 2 * i].revents && site_machines_end_boot(&s->machines, i, why))
+                log_error("site", "%s", why->text);
+            if (fds[MACHINES + 2 * i + 1].revents) site_machines_reap(&s->machines, i);
+        }
+        if (fds[ORDERS].revents) read_orders(s);
+    }
+}
+
+static void end_child(pid_t pid) {
+    if (pid > 0 && !kill(pid, SIGKILL)) spawn_wait(pid);
+}
+
+err_t site_run(const site_options_t *o, why_t *why) {
+    site_t s = {.o = o,
+                .machines = {o->folder, o->cgroup, o->program, .len = o->machines},
+                .orders_fd = -1};
+    sigset_t term;
+    sigemptyset(&term);
+    sigaddset(&term, SIGTERM);
+    s.signal_fd = signalfd(-1, &term, SFD_CLOEXEC);
+    for (size_t i = 0; i < o->machines; i++) s.machines.at[i] = (site_machine_t){-1, -1, -1};
+    set_environment(&s);
+    err_t err = make_network(&s, why);
+    if (!err) err = make_files(&s, why);
+    if (!err) err = boot_all(&s, why);
+    if (!err) share_blobs(o); // a first start wants a data folder without containerd's files
+    if (!err) err = start_ports(&s, why);
+    if (!err) child_status_send(o->status_fd, "ready", NULL);
+    if (!err) err = serve(&s, why);
+    end_child(s.ports_pid);
+    site_machines_cut_all(&s.machines);
+    end_child(s.slirp.pid);
+    if (s.ports_pid) share_blobs(o);
+    (void)!tree_remove(path_of(&s, SITE_MACHINES), TREE_MOUNTS_STAY, NULL);
+    netlink_destroy(&s.machines.netlink);
+    arena_done(&s.arena);
+    return err;
+}

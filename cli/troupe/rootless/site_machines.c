@@ -1,0 +1,179 @@
+#include "cli/troupe/rootless/site_machines.h"
+#include "cli/troupe/rootless/machine_init.h"
+#include "cli/troupe/rootless/site_cgroup.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+#include "runtime/format/number.h"
+#include "runtime/io/tree_remove.h"
+#include "runtime/linux/netlink_device.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <sched.h>
+#include <signal.h>
+#include <sys/file.h>
+#include <sys/pidfd.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum {
+    NAMESPACES = CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWUTS | CLONE_NEWIPC,
+    WORDS_MAX = 24,
+    RETRY_MS = 1000,
+};
+
+// ---- booting ------------------------------------------------------------------------------------
+static const char *const *boot_command(arena_t *arena, const site_machines_t *all,
+                                       const char *const *words) {
+    const char **argv = ARENA_ARRAY(arena, const char *, WORDS_MAX), **at = argv;
+    *at++ = all->program;
+    for (; *words && at < argv + WORDS_MAX - 2; words++) *at++ = *words;
+    *at = "--config-dir=" SITE_CONFIG;
+    return argv;
+}
+
+static err_t empty_run_folder(arena_t *arena, const site_machines_t *all, size_t index,
+                              why_t *why) {
+    const char *run = site_machine_path(arena, all->folder, index, "run");
+    const err_t err = tree_remove(run, TREE_MOUNTS_STAY, why);
+    return err ? err : fs_make_dirs(run, 0755, why);
+}
+
+// The kernel deletes the pair of the last boot only later. The MAC address stays, as on a real
+// machine, so the caches of the others stay right.
+static err_t plug_in(const site_machines_t *all, const char *name, size_t index, pid_t pid,
+                     why_t *why) {
+    const netlink_mac_t mac = {{2, 0, 0, 0, 0, (uint8_t)(SITE_FIRST_HOST + index)}};
+    err_t err = netlink_delete_link(all->netlink, name, why);
+    if (!err) err = netlink_create_veth(all->netlink, name, "eth0", mac, pid, why);
+    return err ? err : netlink_attach_device(all->netlink, name, SITE_BRIDGE, why);
+}
+
+static err_t publish_pid(site_machine_t *machine, const char *path, pid_t pid, why_t *why) {
+    machine->lock_fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    if (machine->lock_fd < 0 || dprintf(machine->lock_fd, "%d\n", pid) < 0 ||
+        flock(machine->lock_fd, LOCK_EX))
+        return why_errno(why, errno, "%s", path);
+    return ERR_OK;
+}
+
+// fork(2) cannot make a process the first one of a PID namespace.
+static pid_t fork_machine(const site_machines_t *all, machine_init_t *init, int other_end) {
+    const pid_t pid = (pid_t)syscall(SYS_clone, NAMESPACES | SIGCHLD, NULL, NULL, NULL, NULL);
+    if (pid) return pid;
+    close(other_end);
+    for (size_t i = 0; i < all->len; i++)
+        if (all->at[i].lock_fd >= 0) close(all->at[i].lock_fd);
+    machine_init_run(init);
+}
+
+err_t site_machines_boot(site_machines_t *all, size_t index, const char *const *words, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    site_machine_t *machine = &all->at[index];
+    const char *name = site_machine_name(&arena, index);
+    int fds[2];
+    assert(machine->pidfd < 0);
+    err_t err = empty_run_folder(&arena, all, index, why);
+    if (err) return err;
+    if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, fds))
+        return why_errno(why, errno, "socketpair");
+    machine_init_t init = {.folder = all->folder,
+                           .index = index,
+                           .boot = boot_command(&arena, all, words),
+                           .has_cgroup = all->cgroup,
+                           .socket_fd = fds[1]};
+    const pid_t pid = fork_machine(all, &init, fds[0]);
+    *machine = (site_machine_t){.pidfd = pid < 0 ? -1 : pidfd_open(pid, 0),
+                                .socket_fd = fds[0],
+                                .lock_fd = -1};
+    err = machine->pidfd < 0 ? why_errno(why, errno, "make the namespaces") : ERR_OK;
+    close(fds[1]);
+    if (!err) err = plug_in(all, name, index, pid, why);
+    if (!err && all->cgroup) err = site_cgroup_add(all->cgroup, name, pid, why);
+    if (!err)
+        err = publish_pid(machine, site_machine_path(&arena, all->folder, index, "init"), pid, why);
+    if (!err && write(machine->socket_fd, "", 1) < 0) err = why_errno(why, errno, "start");
+    if (err) close_fdp(&machine->socket_fd); // its process exits
+    return err ? why_wrap(why, err, "%s", name) : ERR_OK;
+}
+
+err_t site_machines_end_boot(site_machines_t *all, size_t index, why_t *why) {
+    why_t result = {"it has lost its power"};
+    (void)!read(all->at[index].socket_fd, &result, sizeof result);
+    close_fdp(&all->at[index].socket_fd);
+    return *result.text ? why_set(why, ERR_UNAVAILABLE, "node-%zu: %s", index + 1, result.text)
+                        : ERR_OK;
+}
+
+// ---- ending -------------------------------------------------------------------------------------
+void site_machines_reap(site_machines_t *all, size_t index) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    site_machine_t *machine = &all->at[index];
+    siginfo_t info;
+    waitid(P_PIDFD, (id_t)machine->pidfd, &info, WEXITED);
+    close_fdp(&machine->pidfd);
+    close_fdp(&machine->socket_fd);
+    close_fdp(&machine->lock_fd);
+    if (all->cgroup) site_cgroup_remove(all->cgroup, site_machine_name(&arena, index));
+    if (!machine->fault_until_ms) machine->fault_until_ms = clock_monotonic_ms() + RETRY_MS;
+}
+
+void site_machines_cut_all(site_machines_t *all) {
+    for (size_t i = 0; i < all->len; i++) pidfd_send_signal(all->at[i].pidfd, SIGKILL, NULL, 0);
+    for (size_t i = 0; i < all->len; i++)
+        if (all->at[i].pidfd >= 0) site_machines_reap(all, i);
+}
+
+// ---- faults -------------------------------------------------------------------------------------
+static void begin_fault(site_machines_t *all, const char *name, site_machine_t *machine,
+                        const char *fault, int64_t for_ms) {
+    why_t why;
+    if (streq(fault, "start") && !machine->fault_until_ms) return;
+    log_info("site", "%s: %s", name, fault);
+    machine->fault_until_ms = clock_monotonic_ms() + for_ms;
+    if (streq(fault, "unplug") && machine->pidfd >= 0) {
+        if (netlink_attach_device(all->netlink, name, "", &why)) log_warn("site", "%s", why.text);
+    } else if (streq(fault, "stop") || streq(fault, "power-off")) {
+        machine->is_stopping = true;
+        pidfd_send_signal(machine->pidfd, streq(fault, "stop") ? SIGTERM : SIGKILL, NULL, 0);
+    }
+}
+
+void site_machines_obey(site_machines_t *all, char *line) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *fault = strsep(&line, " "), *target = strsep(&line, " ");
+    int64_t for_ms;
+    if (!number_parse(line, 0, INT32_MAX, &for_ms)) return;
+    for (size_t i = 0; i < all->len; i++) {
+        const char *name = site_machine_name(&arena, i);
+        if (streq(target, name) || streq(target, "*"))
+            begin_fault(all, name, &all->at[i], fault, for_ms);
+    }
+}
+
+static err_t end_fault(site_machines_t *all, size_t index, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    site_machine_t *machine = &all->at[index];
+    machine->fault_until_ms = 0;
+    if (machine->pidfd < 0)
+        return site_machines_boot(all, index, (const char *const[]){"up", "-d", NULL}, why);
+    return netlink_attach_device(all->netlink, site_machine_name(&arena, index), SITE_BRIDGE, why);
+}
+
+int64_t site_machines_end_faults(site_machines_t *all) {
+    int64_t next_ms = INT64_MAX;
+    for (size_t i = 0; i < all->len; i++) {
+        site_machine_t *machine = &all->at[i];
+        why_t why;
+        if (!machine->fault_until_ms || (machine->is_stopping && machine->pidfd >= 0)) continue;
+        if (machine->fault_until_ms <= clock_monotonic_ms() && end_fault(all, i, &why)) {
+            log_error("site", "%s", why.text);
+            machine->fault_until_ms = clock_monotonic_ms() + RETRY_MS;
+        }
+        if (machine->fault_until_ms && machine->fault_until_ms < next_ms)
+            next_ms = machine->fault_until_ms;
+    }
+    return next_ms;
+}

@@ -1,0 +1,37 @@
+// site_machines - boots the machines of a site, and carries out their faults.
+#pragma once
+#include "cli/troupe/rootless/site_layout.h"
+#include "runtime/linux/netlink.h"
+#include <sys/types.h>
+
+#define SITE_BRIDGE "lan"
+
+typedef struct {
+    int pidfd;     // of its first process; -1: it is off
+    int socket_fd; // see machine_init_t; -1: its boot has ended
+    int lock_fd;   // of the file with its pid
+    bool is_stopping;
+    int64_t fault_until_ms; // 0: it has no fault
+} site_machine_t;
+
+typedef struct {
+    const char *folder, *cgroup; // cgroup NULL: none is delegated
+    const char *program;         // troupe
+    netlink_t *netlink;
+    site_machine_t at[SITE_MACHINES_MAX];
+    size_t len;
+} site_machines_t;
+
+// Starts a machine that is off. It runs `troupe` with these words, which end with NULL.
+err_t site_machines_boot(site_machines_t *all, size_t index, const char *const *words,
+                         why_t *why) MUST_USE;
+// Reads the result of that, when socket_fd is readable.
+err_t site_machines_end_boot(site_machines_t *all, size_t index, why_t *why) MUST_USE;
+// Waits for the machine's first process. Call it when pidfd is readable.
+void site_machines_reap(site_machines_t *all, size_t index);
+void site_machines_cut_all(site_machines_t *all);
+
+// Carries out a line of dev_machine_order. The machine "*" is every one.
+void site_machines_obey(site_machines_t *all, char *line);
+// Ends the faults whose time is over. Returns when the next one ends; INT64_MAX: none does.
+int64_t site_machines_end_faults(site_machines_t *all);

@@ -1,0 +1,88 @@
+#include "cli/troupe/rootless/slirp.h"
+#include "cli/troupe/rootless/site_layout.h"
+#include "runtime/api/tree/node.h"
+#include "runtime/base/fs.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+enum { ANSWER_MAX_BYTES = 4096, ANSWER_MAX_NODES = 64, ANSWER_TIMEOUT_S = 5 };
+
+// Pods must not reach what the user runs on loopback.
+static _Noreturn void become_slirp(const char *folder, pid_t site, int socket_fd) {
+    arena_t arena = {0};
+    char go;
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (read(socket_fd, &go, 1) != 1) _exit(1);
+    const char *const argv[] = {"slirp4netns",
+                                "--cidr=" SITE_NETWORK,
+                                "--disable-host-loopback",
+                                "--enable-seccomp",
+                                arena_printf(&arena, "--api-socket=%s/" SITE_SLIRP, folder),
+                                arena_printf(&arena, "--ready-fd=%d", dup(socket_fd)),
+                                arena_printf(&arena, "--exit-fd=%d", dup(socket_fd)),
+                                arena_printf(&arena, "%d", site),
+                                SLIRP_DEVICE,
+                                NULL};
+    execvp(argv[0], (char *const *)(const void *)argv);
+    _exit(1);
+}
+
+err_t slirp_prepare(slirp_t *slirp, const char *folder, why_t *why) {
+    int fds[2];
+    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds))
+        return why_errno(why, errno, "socketpair");
+    const pid_t site = getpid();
+    *slirp = (slirp_t){fork(), fds[0]};
+    if (!slirp->pid) close(fds[0]);
+    if (!slirp->pid) become_slirp(folder, site, fds[1]);
+    close(fds[1]);
+    return slirp->pid < 0 ? why_errno(why, errno, "fork") : ERR_OK;
+}
+
+err_t slirp_start(const slirp_t *slirp, why_t *why) {
+    char ready;
+    if (write(slirp->socket_fd, "", 1) == 1 && read(slirp->socket_fd, &ready, 1) == 1)
+        return ERR_OK;
+    return why_set(why, ERR_UNAVAILABLE, "slirp4netns has exited; --verbose shows its message");
+}
+
+// Returns the member "return" of the answer; NULL: the request has failed.
+static const node_t *call(arena_t *arena, const char *folder, const char *request) {
+    const struct timeval timeout = {.tv_sec = ANSWER_TIMEOUT_S};
+    struct sockaddr_un to = {.sun_family = AF_UNIX};
+    (void)snprintf(to.sun_path, sizeof to.sun_path, "%s/" SITE_SLIRP, folder);
+    CLEANUP(close_fdp) int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    text_t answer = {.arena = arena};
+    node_t *tree;
+    if (fd < 0 || setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout) ||
+        connect(fd, (struct sockaddr *)&to, sizeof to) ||
+        send(fd, request, strlen(request), MSG_NOSIGNAL) < 0 || shutdown(fd, SHUT_WR) ||
+        fs_read_fd(fd, SITE_SLIRP, ANSWER_MAX_BYTES, &answer, NULL) ||
+        node_parse_json(arena, text_str(&answer), answer.len, ANSWER_MAX_NODES, &tree, NULL))
+        return NULL;
+    return node_get(tree, "return");
+}
+
+int64_t slirp_add(const char *folder, const slirp_forward_t *f) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *request =
+        json_printf(&arena,
+                    "{'execute':'add_hostfwd','arguments':{'proto':'%s','host_addr':'%s',"
+                    "'host_port':%d,'guest_addr':'%s','guest_port':%d}}",
+                    f->is_udp ? "udp" : "tcp", f->host_address, f->host_port, f->address, f->port);
+    const node_t *id = node_get(call(&arena, folder, request), "id");
+    int64_t number;
+    return id && node_is_int(id, &number) ? number : 0;
+}
+
+void slirp_remove(const char *folder, int64_t number) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    (void)call(&arena, folder,
+               json_printf(&arena, "{'execute':'remove_hostfwd','arguments':{'id':%lld}}",
+                           (long long)number));
+}

@@ -1,0 +1,30 @@
+#include "runtime/linux/dev_machine.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <pthread.h>
+#include <unistd.h>
+
+static pthread_once_t once = PTHREAD_ONCE_INIT;
+static bool is_dev_machine, lacks_cgroups;
+
+static void read_marks(void) {
+    is_dev_machine = !access(DEV_MACHINE_ORDERS, F_OK);
+    lacks_cgroups = is_dev_machine && !access(DEV_MACHINE_NO_CGROUPS, F_OK);
+}
+
+bool dev_machine_is(void) {
+    pthread_once(&once, read_marks);
+    return is_dev_machine;
+}
+
+bool dev_machine_lacks_cgroups(void) { return dev_machine_is() && lacks_cgroups; }
+
+err_t dev_machine_order(const char *fault, const char *machine, int64_t for_ms, why_t *why) {
+    if (!dev_machine_is())
+        return why_set(why, ERR_UNSUPPORTED, "only machines of `troupe dev --containers` have %s",
+                       fault);
+    CLEANUP(close_fdp) int fd = open(DEV_MACHINE_ORDERS, O_WRONLY | O_NONBLOCK | O_CLOEXEC);
+    if (fd < 0 || dprintf(fd, "%s %s %lld\n", fault, machine, (long long)for_ms) < 0)
+        return why_errno(why, errno, DEV_MACHINE_ORDERS);
+    return ERR_OK;
+}

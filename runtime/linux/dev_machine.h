@@ -1,0 +1,17 @@
+// dev_machine - recognises a machine of `troupe dev --containers`.
+//
+// Such a machine is a set of namespaces, and its root is an ordinary user of the computer. Its
+// first process makes these files before Troupe starts. Only root can make them on a real machine.
+#pragma once
+#include "runtime/base/why.h"
+
+#define DEV_MACHINE_FOLDER     "/run/troupe-dev"
+#define DEV_MACHINE_NO_CGROUPS DEV_MACHINE_FOLDER "/no-cgroups" // none is delegated to the user
+#define DEV_MACHINE_ORDERS     DEV_MACHINE_FOLDER "/orders"     // a FIFO; see site.h
+
+// Both read the files once.
+bool dev_machine_is(void);
+bool dev_machine_lacks_cgroups(void);
+// Asks for a fault of a whole machine, by a line "FAULT MACHINE MILLISECONDS". It does not block.
+err_t dev_machine_order(const char *fault, const char *machine, int64_t for_ms,
+                        why_t *why) MUST_USE;
