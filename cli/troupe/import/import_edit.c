@@ -239,11 +239,28 @@ static void check_serving(const import_editor_t *e) {
                         "set their loadBalancerSourceRanges");
 }
 
+// A resource of a device plugin must wait for that plugin, or its pods start without devices.
+static bool is_written_by_user(const import_editor_t *e, const char *resource) {
+    const char *field = arena_printf(e->all->arena, "f:%s", resource);
+    for (const node_t *n = import_first_at(e->o->tree, "metadata.managedFields"); n; n = n->next)
+        if (strchr(resource, '/') &&
+            !import_name_is(import_text_at(n, "manager"), "kubelet k3s*") &&
+            node_get(import_node_at(n, "fieldsV1.f:status.f:capacity"), field))
+            return true;
+    return false;
+}
+
 // A kubelet admits its pods before it has reported, and would fail them for lack of room.
 static void edit_node(const import_editor_t *e) {
     const node_t *room = import_first_at(e->o->tree, "status.allocatable");
+    const node_t *capacity = import_first_at(e->o->tree, "status.capacity");
     check_serving(e);
     put(e, "", "status", NULL);
+    for (; capacity; capacity = capacity->next) {
+        if (capacity->type != NODE_STRING || !is_written_by_user(e, capacity->key)) continue;
+        put(e, "status.capacity", capacity->key, capacity->text);
+        put(e, "status.allocatable", capacity->key, capacity->text);
+    }
     for (; room; room = room->next)
         if (room->type == NODE_STRING &&
             import_name_is(room->key, "cpu memory pods ephemeral-storage"))
@@ -282,10 +299,8 @@ static bool has_host_port(const import_object_t *pod, const node_t *port) {
 }
 
 static bool is_selected(const import_object_t *pod, const import_object_t *service) {
-    const node_t *selector = import_first_at(service->tree, "spec.selector");
-    for (const node_t *n = selector; n; n = n->next)
-        if (n->type != NODE_STRING || !streq(import_label(pod, n->key), n->text)) return false;
-    return selector && streq(pod->ns, service->ns);
+    return streq(pod->ns, service->ns) &&
+           import_service_selects(service, import_node_at(pod->tree, "metadata.labels"));
 }
 
 // In k3s, a pod's hostPort keeps a load balancer only from that pod's node.

@@ -1,4 +1,5 @@
-// import_manifests - notes what becomes of the user's files in k3s' folder of manifests.
+// import_manifests - notes what becomes of the user's files in k3s' folder of manifests, and gives
+// their objects to Troupe's folder.
 #pragma once
 #include "cli/troupe/import/k3s_files.h"
 

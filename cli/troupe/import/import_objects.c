@@ -79,6 +79,14 @@ const char *import_label(const import_object_t *o, const char *key) {
     return or_empty(node_get_str(import_node_at(o->tree, "metadata.labels"), key));
 }
 
+bool import_service_selects(const import_object_t *service, const node_t *labels) {
+    const node_t *selector = import_first_at(service->tree, "spec.selector");
+    for (const node_t *n = selector; n; n = n->next)
+        if (n->type != NODE_STRING || !streq(or_empty(node_get_str(labels, n->key)), n->text))
+            return false;
+    return selector;
+}
+
 void import_put(arena_t *arena, node_t *tree, const char *path, const char *key,
                 const char *value) {
     for (char *rest = arena_strdup(arena, path), *part; *path && (part = strsep(&rest, "."));) {

@@ -20,6 +20,8 @@ static bool is_of_addon(const import_object_t *o, const char *names) {
            import_name_is(import_annotation(o, OWNER_NAME), names);
 }
 
+bool import_omit_is_of_manifest(const import_object_t *o) { return is_of_addon(o, "*"); }
+
 static bool is_system(const import_object_t *o, const char *kinds, const char *names) {
     return streq(o->ns, "kube-system") && import_name_is(o->name, names) &&
            import_object_is(o, kinds);
@@ -52,12 +54,36 @@ static bool names_only_nodes(const import_objects_t *all, const char *hosts) {
     return true;
 }
 
+static const import_object_t *find_other_service(const import_objects_t *all,
+                                                 const import_object_t *deployment) {
+    const node_t *labels = import_node_at(deployment->tree, "spec.template.metadata.labels");
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++)
+        if (import_object_is(o, "Service") && streq(o->ns, deployment->ns) &&
+            !is_system(o, "Service", "coredns kube-dns") && import_service_selects(o, labels))
+            return o;
+    return NULL;
+}
+
+// A file of the user would make the Deployment again, without what k3s has added to it.
+static bool needs_coredns_pods(import_objects_t *all) {
+    const import_object_t *pods = import_objects_find(all, "Deployment", "kube-system", "coredns");
+    const import_object_t *service = pods ? find_other_service(all, pods) : NULL;
+    if (!service && !(pods && is_of_addon(pods, "*") && !is_of_addon(pods, "coredns")))
+        return false;
+    import_note(all, pods, IMPORT_CHANGES,
+                "CoreDNS stays as an ordinary Deployment, for your %s %s. You upgrade it yourself, "
+                "and add new nodes to its NodeHosts",
+                service ? "Service" : "manifest",
+                service ? service->name : import_annotation(pods, OWNER_NAME));
+    return true;
+}
+
 // Troupe's DNS server has no plugins. So a CoreDNS with additions stays, as an ordinary workload.
 static bool keeps_coredns(import_objects_t *all) {
     const import_object_t *own = import_objects_find(all, "ConfigMap", "kube-system", "coredns");
     const import_object_t *more =
         import_objects_find(all, "ConfigMap", "kube-system", "coredns-custom");
-    if (!own) return true;
+    if (!own || needs_coredns_pods(all)) return true;
     if (is_plain_corefile(all->arena, import_text_at(own->tree, "data.Corefile")) &&
         names_only_nodes(all, import_text_at(own->tree, "data.NodeHosts")) &&
         !(more && import_first_at(more->tree, "data"))) {

@@ -9,3 +9,5 @@
 void import_omit(import_objects_t *all);
 // Returns true if k3s puts a file or folder of this name into its folder of manifests.
 bool import_omit_is_packaged(const char *file);
+// Returns true if k3s has applied the object from its folder of manifests.
+bool import_omit_is_of_manifest(const import_object_t *o);

@@ -135,7 +135,20 @@ void k3s_files_check_node(const k3s_files_t *k3s, import_objects_t *all) {
                           "these static pods do not start; copy them, and set staticPodPath");
 }
 
+static void check_token_keys(const k3s_files_t *k3s, import_objects_t *all) {
+    const char *path = own_path(k3s, "server/tls/service.key");
+    text_t keys = {.arena = k3s->arena};
+    const char *first =
+        fs_read(path, FILE_MAX_BYTES, &keys, NULL) ? NULL : strstr(text_str(&keys), "-----END ");
+    if (first && strstr(first, "-----BEGIN "))
+        import_note_about(
+            all, path, IMPORT_LOST,
+            "only its present key moves, so tokens from before its last rotation "
+            "end. Create their Secrets again, and give the new tokens to their users");
+}
+
 void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {
+    check_token_keys(k3s, all);
     k3s_files_check_node(k3s, all);
     check_own_manifests(k3s, all);
 }

@@ -409,17 +409,26 @@ static err_t sync_folder(manifest_sync_t *s, const char *dir, why_t *why) {
     return err ? err : store_own_list(s, wanted_len, why);
 }
 
+static const char *short_name(arena_t *arena, const char *node) {
+    if (strlen(node) <= ANNOTATION_NAME_MAX) return node;
+    return arena_printf(arena, "%016llx", (unsigned long long)hash_fnv64a(node, strlen(node)));
+}
+
+const char *manifest_sync_annotation(arena_t *arena, const char *node) {
+    return arena_printf(arena, ANNOTATION "%s", short_name(arena, node));
+}
+
+const char *manifest_sync_manager(arena_t *arena, const char *node) {
+    return arena_printf(arena, "manifests-%s", short_name(arena, node));
+}
+
 err_t manifest_sync(client_t *client, arena_t *arena, const char *dir, const char *node,
                     manifest_run_t *run, why_t *why) {
-    const char *name =
-        strlen(node) <= ANNOTATION_NAME_MAX
-            ? node
-            : arena_printf(arena, "%016llx", (unsigned long long)hash_fnv64a(node, strlen(node)));
     manifest_sync_t s = {.client = client,
                          .arena = arena,
                          .node = node,
-                         .annotation = arena_printf(arena, ANNOTATION "%s", name),
-                         .inventory_name = arena_printf(arena, "manifests-%s", name),
+                         .annotation = manifest_sync_annotation(arena, node),
+                         .inventory_name = manifest_sync_manager(arena, node),
                          .run = run,
                          .ran = {.arena = arena},
                          .before = {arena},

@@ -20,6 +20,10 @@ typedef struct {
     uint64_t pending_fingerprint; // of the folder, if pruning waits until it is quiet; else 0
 } manifest_run_t;
 
+// Return the annotation and the field manager of the objects that this master's folder has made.
+const char *manifest_sync_annotation(arena_t *arena, const char *node);
+const char *manifest_sync_manager(arena_t *arena, const char *node);
+
 // Problems also become events. An error means that the run could not go on at all.
 err_t manifest_sync(client_t *client, arena_t *arena, const char *dir, const char *node,
                     manifest_run_t *run, why_t *why) MUST_USE;

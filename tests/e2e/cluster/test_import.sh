@@ -40,8 +40,8 @@ install_shop() {
     printf 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' > "$WORK/shop/Chart.yaml"
     cp "$here/tests/data/import/shop.yaml" "$WORK/shop/templates"
     helm install -n shop --create-namespace shop "$WORK/shop" --set "tools=$TOOLS,users=anna:$(openssl passwd -apr1 secret)"
-    echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: from-folder, namespace: shop}, data: {a: b}}' |
-        tee "$SERVER/manifests/own.yaml" | kube create -f -
+    printf -- '---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, namespace: shop}, data: {a: b, c: d}}\n' from-folder second |
+        tee "$SERVER/manifests/own.yaml" | sed "s|shop}|shop, annotations: {$(k3s_addon own)}}|" | kube create --field-manager=deploy@s1 -f -
 }
 site() { from_lan curl -sS --max-time 1 -H 'Host: shop.example' "$@" "http://$NET.11/cgi-bin/orders"; }
 site_shows() { [ "$(site -u anna:secret | xargs)" = "$1" ] || { site -u anna:secret; false; }; }

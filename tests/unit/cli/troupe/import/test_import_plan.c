@@ -498,3 +498,81 @@ Test(import_plan, a_second_import_replaces_its_own_earlier_files)
     const char *const made[] = {from, copy, config, arena_printf(&arena, "%s/images", dir), dir};
     for (size_t i = 0; i < LENGTH_OF(made); i++) remove(made[i]);
 }
+
+#define OF_ADDON(name)                                        \
+    "annotations: {objectset.rio.cattle.io/owner-name: " name \
+    ", objectset.rio.cattle.io/owner-gvk: 'k3s.cattle.io/v1, Kind=Addon'}"
+#define COREDNS(addon)                                                              \
+    SYSTEM_MAP("coredns", "{Corefile: \".:53 {\\n}\"}")                             \
+    "{apiVersion: apps/v1, kind: Deployment, metadata: {name: coredns, namespace: " \
+    "kube-system, " OF_ADDON(                                                       \
+        addon) "}, spec: {template: {metadata: {labels: {k8s-app: kube-dns}}}}},"
+#define SELECTING(name, label)                                                             \
+    "{apiVersion: v1, kind: Service, metadata: {name: " name ", namespace: kube-system}, " \
+    "spec: {selector: {k8s-app: " label "}, ports: [{port: 53}]}},"
+
+Test(import_plan, coredns_stays_for_a_manifest_or_a_service_of_the_user)
+{
+    EXPECT(SERVER("") COREDNS("coredns") SELECTING("kube-dns", "kube-dns") SELECTING("web", "web"),
+           "built in  Deployment kube-system/coredns", "!CoreDNS stays");
+    EXPECT(SERVER("") COREDNS("coredns-ha"), "for your manifest coredns-ha", "\"Corefile\"");
+    EXPECT(SERVER("") COREDNS("coredns") SELECTING("dns-lan", "kube-dns"),
+           "for your Service dns-lan", "\"Corefile\"");
+}
+
+Test(import_plan, a_node_keeps_only_the_extended_resources_that_a_user_has_written)
+{
+    EXPECT(SERVER("") "{apiVersion: v1, kind: Node, metadata: {name: a1, managedFields: ["
+                      "{manager: k3s, fieldsV1: {'f:status': {'f:capacity': {'f:a.io/gpu': {}}}}},"
+                      "{manager: curl, fieldsV1: {'f:status': {'f:capacity': {'f:a.io/usb': {}}}}}"
+                      "]}, status: {capacity: {a.io/gpu: '1', a.io/usb: '2'}}}",
+           "\"capacity\":{\"a.io/usb\":\"2\"}", "\"allocatable\":{\"a.io/usb\":\"2\"}");
+}
+
+// Returns the objects behind those of a server whose data folder has this one file.
+static const char *with_file(arena_t *arena, char *dir, const char *name, const char *text,
+                             const char *objects) {
+    cr_assert(mkdtemp(dir));
+    const char *path = arena_printf(arena, "%s/%s", dir, name);
+    cr_assert(
+        !fs_make_dirs(arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path)), 0700, NULL));
+    cr_assert(!fs_write(path, text, strlen(text), NULL));
+    return arena_printf(arena, SERVER(", \"--data-dir\", \"%s\"") "%s", dir, objects);
+}
+
+Test(import_plan, the_objects_of_a_copied_manifest_go_to_the_folder)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    char dir[] = "/tmp/troupe-import-XXXXXX";
+    EXPECT(
+        with_file(
+            &arena, dir, "server/manifests/a.yaml",
+            "{apiVersion: v1, kind: ConfigMap, metadata: {name: m}}\n---\n"
+            "{apiVersion: v1, kind: ServiceAccount, metadata: {name: svclb, namespace: "
+            "kube-system}}",
+            "{apiVersion: v1, kind: ConfigMap, metadata: {name: m, namespace: default, " OF_ADDON(
+                "a") ", managedFields: ["
+                     "{manager: deploy@s1, operation: Update, fieldsV1: {'f:data': {'f:a': {}}}},"
+                     "{manager: kubectl, operation: Update, fieldsV1: {'f:data': {'f:b': {}}}},"
+                     "{manager: deploy@s2, operation: Update, fieldsV1: {'f:data': {'f:c': "
+                     "{}}}}]}},"
+                     "{apiVersion: v1, kind: ServiceAccount, metadata: {name: svclb, namespace: "
+                     "kube-system}}"),
+        "\"manifests.troupe.io/s1\":\"a.yaml\"", "!deploy@", "\"manager\":\"kubectl\"",
+        "{\"manager\":\"manifests-s1\",\"operation\":\"Apply\",\"fieldsV1\":{\"f:data\":"
+        "{\"f:a\":{},\"f:c\":{}}}}",
+        "changes   manifest a.yaml: its ServiceAccount svclb does not move");
+    cr_expect(!tree_remove(dir, TREE_MOUNTS_STAY, NULL));
+}
+
+Test(import_plan, earlier_keys_of_tokens_are_named_as_lost)
+{
+#define PEM "-----BEGIN KEY-----\nAA==\n-----END KEY-----\n"
+    CLEANUP(arena_done) arena_t arena = {0};
+    char one[] = "/tmp/troupe-import-XXXXXX", two[] = "/tmp/troupe-import-XXXXXX";
+    EXPECT(with_file(&arena, one, "server/tls/service.key", PEM, ""), "Lost: 0");
+    EXPECT(with_file(&arena, two, "server/tls/service.key", PEM PEM, ""), "Lost: 1",
+           "tokens from before its last rotation");
+    cr_expect(!tree_remove(one, TREE_MOUNTS_STAY, NULL) &&
+              !tree_remove(two, TREE_MOUNTS_STAY, NULL));
+}
