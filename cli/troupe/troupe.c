@@ -1,7 +1,9 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/proxy/nftables/nft_load.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/dev/dev_folder.h"
 #include "cli/troupe/install/handover.h"
+#include "cli/troupe/topology/vars.h"
 #include "runtime/base/canary.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/io/config_tree.h"
@@ -117,6 +119,24 @@ static int unknown_verb(const char *verb) {
     return err_exit_code(ERR_USAGE);
 }
 
+// In the shell of a rehearsal the nodes and pods have the real names, so the mistake would not show.
+static err_t check_not_in_dev(int argc, char **argv, why_t *why) {
+    static const char verbs[] = " backup down member node recover reset restore rotate snapshot "
+                                "store undelete upgrade volume ";
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *folder = vars_socket_folder(&arena);
+    if (!folder || !dev_folder_is(folder) || !strstr(verbs, arena_printf(&arena, " %s ", argv[1])))
+        return ERR_OK;
+    for (int i = 2; i < argc; i++)
+        if (has_prefix(argv[i], "--data") || has_prefix(argv[i], "--run-dir") ||
+            has_prefix(argv[i], "--socket") || streq(argv[i], "--help") || streq(argv[i], "-h") ||
+            streq(argv[i], "verify"))
+            return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "TROUPE_SOCKET names a cluster of `troupe dev`, but this verb would act on the "
+                   "real cluster of this machine. To do that, unset the variable");
+}
+
 int troupe_main(int argc, char **argv) {
     bundle_activate(argc < 2 || !streq(argv[1], "dev")); // it runs the user's own tests
     if (argc > 0 && envtest_is_program(argv[0])) return envtest_main(argc, argv);
@@ -136,7 +156,8 @@ int troupe_main(int argc, char **argv) {
     const cmd_t *cmd = find(streq(verb, "--version") ? "version" : verb);
     if (!cmd) return unknown_verb(verb);
     why_t why = {0};
-    err_t e = cmd->run(argc - 1, argv + 1, &why);
+    err_t e = check_not_in_dev(argc, argv, &why);
+    if (!e) e = cmd->run(argc - 1, argv + 1, &why);
     if (!e) e = handover_finish(&why);
     if (e) fprintf(stderr, "troupe %s: %s\n", verb, *why.text ? why.text : err_text(e));
     if (e == ERR_USAGE) fprintf(stderr, "see troupe %s --help\n", verb);

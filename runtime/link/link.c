@@ -566,7 +566,7 @@ static peer_t *peer_for(conn_t *c, const Actor__Hello *hello, const char **ret_w
     const char *machine = p->boot_id == hello->boot_id ? NULL : other_machine(p, c);
     if (machine) {
         *ret_why = arena_printf(actor_arena(l->me),
-                                "%s is linked already, from %s: do two machines have its key?",
+                                "%s is linked already, from %s: " LINK_TWIN_TEXT,
                                 p->process, machine);
         return NULL;
     }
@@ -809,6 +809,15 @@ static void on_credit(conn_t *c, bytes_t packed) {
         conn_refuse(c, "a credit that cannot be");
 }
 
+// A copy of a machine would take the node at the next break of the other's link, with old volumes.
+static void end_if_twin(link_t *l, const char *reason) {
+    enum { TWIN_MS = 25 * 1000, GAP_MS = 5000 }; // a dead link ends within 10 s
+    const int64_t now_ms = actor_now_ms(l->me);
+    if (!l->twin_last_ms || now_ms - l->twin_last_ms > GAP_MS) l->twin_first_ms = now_ms;
+    l->twin_last_ms = now_ms;
+    if (now_ms - l->twin_first_ms >= TWIN_MS) actor_exit_process(l->me, reason);
+}
+
 // The other side does not want us and says why: the last thing it says.
 static void on_refusal(conn_t *c, bytes_t packed) {
     void *body;
@@ -820,6 +829,7 @@ static void on_refusal(conn_t *c, bytes_t packed) {
         err = (err_t)((Actor__Failure *)body)->err;
     }
     log_refusal(c->link, err, "refused by the other side", reason);
+    if (c->link->own[LANE_BULK] && strstr(reason, LINK_TWIN_TEXT)) end_if_twin(c->link, reason);
     conn_lose(c, reason);
 }
 

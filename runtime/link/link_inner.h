@@ -89,6 +89,7 @@ struct link {
         int64_t logged_ms;
     } refusals[LINK_REFUSALS]; // the last ones logged, so that a retry does not log the same again
     size_t refusals_at;
+    int64_t twin_first_ms, twin_last_ms; // of a row of refusals with LINK_TWIN_TEXT
     // A connection must end: the listening side stops hearing it, the connecting side starts anew.
     void (*lose)(link_t *l, conn_t *c);
 };

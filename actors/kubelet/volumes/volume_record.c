@@ -23,7 +23,7 @@ volume_record_t volume_record_parse(arena_t *arena, const char *text) {
     why_t why;
     if (node_parse_json(arena, text, strlen(text), RECORD_NODES_MAX, &map, &why))
         return (volume_record_t){0};
-    const node_t *sized = node_get(map, "sized");
+    const node_t *sized = node_get(map, "sized"), *spare = node_get(map, "spare");
     volume_record_t record = {.namespace_ = node_get_str(map, "namespace"),
                               .namespace_uid = node_get_str(map, "namespaceUID"),
                               .claim = node_get_str(map, "claim"),
@@ -33,7 +33,8 @@ volume_record_t volume_record_parse(arena_t *arena, const char *text) {
                               .revision = number_at(map, "revision"),
                               .age_ms = number_at(map, "ageMs"),
                               .uptime_ms = number_at(map, "uptimeMs"),
-                              .boot_id = node_get_str(map, "bootID")};
+                              .boot_id = node_get_str(map, "bootID"),
+                              .is_spare = spare && spare->is_true};
     for (size_t i = 0; i < LENGTH_OF(state_names); i++)
         if (streq(state_names[i], or_empty(node_get_str(map, "state"))))
             record.state = (volume_state_t)i;
@@ -50,6 +51,7 @@ const char *volume_record_print(arena_t *arena, const volume_record_t *r) {
     if (r->state == VOLUME_STATE_DELETED)
         json_addf(&out, ",'ageMs':%lld,'uptimeMs':%lld,'bootID':'%s'", (long long)r->age_ms,
                   (long long)r->uptime_ms, r->boot_id);
+    if (r->state == VOLUME_STATE_DELETED && r->is_spare) json_addf(&out, ",'spare':true");
     text_add(&out, "}\n");
     return text_str(&out);
 }

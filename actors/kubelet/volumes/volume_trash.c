@@ -125,7 +125,7 @@ static bool is_worth(volume_folders_t *all, const volume_folder_t *folder, volum
 // `troupe volume restore` has promised their time to the data that it replaced.
 static bool can_go_early(volume_folders_t *all, const volume_folder_t *folder) {
     bool was_replaced = !is_empty(folder->record.claim) && is_empty(folder->record.claim_uid);
-    return !was_replaced && can_give_up(all, folder);
+    return (!was_replaced || folder->record.is_spare) && can_give_up(all, folder);
 }
 
 static volume_folder_t *oldest(volume_folders_t *all, volume_worth_t worth) {

@@ -1,4 +1,5 @@
 #include "cli/troupe/backup/volume_coverage.h"
+#include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/map.h"
@@ -73,6 +74,27 @@ static void add_move(const covered_volume_t *v, text_t *failures) {
                   "Claim %s moves to another node. If that command has ended, type it again: sudo "
                   "troupe volume move %s %.*s\n",
                   v->claim, v->claim, (int)strcspn(to + 1, " "), to + 1);
+}
+
+static bool has_node(const Core__PersistentVolume *volume, const ProtobufCMessage *const *nodes,
+                     size_t len) {
+    for (size_t i = 0; volume_nodes(volume) && i < len; i++)
+        if (node_is_selected(volume_nodes(volume), (const Core__Node *)nodes[i])) return true;
+    return !volume_nodes(volume);
+}
+
+void volume_coverage_add_stranded(covered_volumes_t all, const ProtobufCMessage *const *nodes,
+                                  size_t nodes_len, text_t *out) {
+    size_t found = 0;
+    for (const covered_volume_t *v = all.at; v < all.at + all.len && found <= NAMED_MAX; v++)
+        if (v->has_claim && !has_node(v->volume, nodes, nodes_len)) {
+            text_add(out, found ? ", " : "The node of these claims has left the cluster: ");
+            text_add(out, ++found > NAMED_MAX ? "…" : v->claim);
+        }
+    if (found)
+        text_add(out,
+                 ". Let it join under its name, or fetch their copies: sudo troupe restore "
+                 "--only NAMESPACE/CLAIM --to NODE. Delete a claim that you no longer need.\n");
 }
 
 const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms, text_t *failures) {

@@ -33,5 +33,8 @@ int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume);
 // Returns a line for `troupe status`, or NULL without volumes. Adds a line to `failures` for each
 // of the first failed copies, and for each unfinished move. Pure.
 const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms, text_t *failures);
+// Adds a line that names the claims whose node is not among these. Pure.
+void volume_coverage_add_stranded(covered_volumes_t all, const ProtobufCMessage *const *nodes,
+                                  size_t nodes_len, text_t *out);
 // Returns true if a master has copied a volume that is still wanted in backups.
 bool volume_coverage_has_copies(covered_volumes_t all);

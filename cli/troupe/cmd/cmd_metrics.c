@@ -6,7 +6,9 @@
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/actor/metrics.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/io/run_reports.h"
 
 enum { TIMEOUT_MS = 5000 };
 
@@ -49,6 +51,8 @@ static void print_backup(arena_t *arena, const char *data) {
         printf("# TYPE troupe_backup_timestamp_seconds gauge\n"
                "troupe_backup_timestamp_seconds{node=\"%s\"} %lld\n",
                last.vars.node, (long long)(backup.made_wall_ms / 1000));
+    printf("# TYPE troupe_backup_failed gauge\ntroupe_backup_failed{node=\"%s\"} %d\n", last.vars.node,
+           !fs_is_missing(arena_printf(arena, "%s/" BACKUP_FAILURE_FILE, last.vars.run)));
 }
 
 err_t cmd_metrics(int argc, char **argv, why_t *why) {

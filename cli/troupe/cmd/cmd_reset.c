@@ -14,6 +14,7 @@
 #include "actors/proxy/overlay/tunnel_device.h"
 #include "actors/proxy/policy/policy_table.h"
 #include "actors/proxy/saved.h"
+#include "actors/kubelet/volumes/volume_folders.h"
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
@@ -322,6 +323,15 @@ static err_t check_other_cluster(arena_t *arena, const reset_t *r, why_t *why) {
                    other.data, (int)pid, r->vars.data);
 }
 
+// Without the record, pods would later start on the outdated volumes below the mount point.
+static err_t check_volume_disk(arena_t *arena, const reset_t *r, why_t *why) {
+    const char *root = arena_printf(arena, "%s/" DATA_VOLUMES, r->vars.data);
+    if (r->keep_data || r->delete_volumes || !volume_folders_check_disk(root, NULL) ||
+        !data_count_volumes(r->vars.data))
+        return ERR_OK;
+    return data_record_check_disks(&r->vars, why);
+}
+
 static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     pid_t pid;
     if (lock_holder(vars_pid_file(arena, &r->vars), &pid, NULL) == ERR_OK)
@@ -335,6 +345,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
                        "this machine has its data in %s, not in %s. Add `--data %s`", other,
                        r->vars.data, other);
     if (leaves_cluster(r) && data_choice_check_outdated(&r->vars, why)) return ERR_CONFLICT;
+    if (check_volume_disk(arena, r, why)) return ERR_CONFLICT;
     if (!is_confirmed(r)) return why_set(why, ERR_CANCELLED, "nothing was changed");
     text_t outside = {.arena = arena};
     data_list_outside(r->vars.data, &outside);

@@ -10,13 +10,14 @@
 #include "runtime/format/rfc3339.h"
 #include "runtime/retry/wait.h"
 
-enum { POLL_MS = 1000, CONNECT_MS = 60 * 1000 };
+enum { POLL_MS = 1000, CONNECT_MS = 60 * 1000, RECONNECT_MS = 20 * 1000 };
 
 typedef struct {
     const location_t *location;
     const location_order_t *order;
     covered_volumes_t all;
     newer_data_t newer; // it is empty if the user has chosen a time
+    int64_t patience_end_ms;
 } volumes_restore_t;
 
 // ERR_UNAVAILABLE: its node cannot be reached yet.
@@ -52,20 +53,35 @@ static err_t fetch(const volumes_restore_t *r, const covered_volume_t *v, const 
     return ERR_OK;
 }
 
+static bool can_fetch_any(covered_volumes_t left, const admin_list_t *nodes) {
+    for (const covered_volume_t *v = left.at; v < left.at + left.len; v++) {
+        const Core__Node *node = location_node_of(v->volume, nodes);
+        if (volume_local_folder(v->volume) && node && node_is_ready(node->status)) return true;
+    }
+    return false;
+}
+
+// Nodes that run connect within seconds after the restart of their master, but not all at once.
+static void ask_nodes(volumes_restore_t *r, client_t *client, arena_t *arena, admin_list_t *nodes) {
+    for (;;) {
+        newer_data_init(&r->newer, r->location, nodes);
+        if (!r->newer.silent.len || !wait_until(r->patience_end_ms, POLL_MS)) return;
+        admin_list_t now;
+        if (admin_list(client, arena, &node_kind, NULL, "", &now, NULL)) return;
+        *nodes = now;
+        newer_data_done(&r->newer);
+    }
+}
+
 // Leaves the volumes in `left` whose node must be waited for. `ret_cause` is that of the first.
 static size_t fetch_all(volumes_restore_t *r, const admin_list_t *nodes, covered_volumes_t *left,
                         why_t *ret_cause) {
     size_t failed = 0, len = left->len;
-    bool must_ask = !r->order->has_time;
     left->len = 0;
     for (const covered_volume_t *v = left->at; v < left->at + len; v++) {
         const Core__Node *node = location_node_of(v->volume, nodes);
         why_t why;
         if (!volume_local_folder(v->volume)) continue;
-        if (must_ask && node && node_is_ready(node->status)) {
-            newer_data_init(&r->newer, r->location, nodes);
-            must_ask = false;
-        }
         err_t err = fetch(r, v, node, &why);
         if (err == ERR_UNAVAILABLE && !left->len) *ret_cause = why;
         if (err == ERR_UNAVAILABLE) left->at[left->len++] = *v;
@@ -98,7 +114,10 @@ err_t location_restore_volumes(const location_t *l, const location_order_t *orde
     size_t failed = 0, told = 0;
     err_t err = admin_connect(l->vars, CONNECT_MS, &client, why);
     if (!err) err = volume_coverage_list(client, l->arena, &left, why);
-    volumes_restore_t r = {.location = l, .order = order, .all = left};
+    volumes_restore_t r = {.location = l,
+                           .order = order,
+                           .all = left,
+                           .patience_end_ms = clock_monotonic_ms() + RECONNECT_MS};
     if (left.len) left.at = arena_dup(l->arena, left.at, left.len * sizeof *left.at);
     if (!err && order->ops->dry_run)
         return store_confirm(order->ops,
@@ -108,6 +127,8 @@ err_t location_restore_volumes(const location_t *l, const location_order_t *orde
         admin_list_t nodes;
         why_t cause = {0};
         err = admin_list(client, &round, &node_kind, NULL, "", &nodes, why);
+        if (!err && !order->has_time && can_fetch_any(left, &nodes))
+            ask_nodes(&r, client, &round, &nodes);
         if (!err) failed += fetch_all(&r, &nodes, &left, &cause);
         if (!err && left.len && left.len != told) print_wait(order, left.at, &nodes, cause.text);
         told = left.len;
@@ -115,8 +136,10 @@ err_t location_restore_volumes(const location_t *l, const location_order_t *orde
         if (left.len) wait_for(POLL_MS);
     }
     if (err || !failed) return err;
-    return why_set(why, ERR_IO,
-                   "volumes that are not restored: %zu. Remove the cause, and type: sudo troupe "
-                   "restore --volumes%s",
-                   failed, order->repeat);
+    return why_set(
+        why, ERR_IO,
+        "volumes that are not restored: %zu. Remove the cause, and type: sudo troupe "
+        "restore --volumes%s\nFor a claim that was undeleted since its last copy: sudo troupe "
+        "restore --only NAMESPACE/CLAIM",
+        failed, order->repeat);
 }

@@ -135,11 +135,24 @@ static err_t examine(const volume_mover_t *m, moved_volume_t *v, int64_t *needed
         !v->is_copied
             ? arena_printf(m->arena, "has no folder on %s, and takes the one that %s has",
                            v->item.node, m->to)
-            : arena_printf(m->arena, "%s move from %s to %s%s",
-                           human_bytes(m->arena, (uint64_t)v->bytes), v->item.node, m->to,
-                           *answer ? ", whose earlier folder of this volume goes to its trash"
-                                   : ""));
+            : arena_printf(
+                  m->arena, "%s move from %s to %s%s", human_bytes(m->arena, (uint64_t)v->bytes),
+                  v->item.node, m->to,
+                  *answer ? ", whose own folder of this volume goes to its trash. After a restore, "
+                            "that one may be NEWER"
+                          : ""));
     return ERR_OK;
+}
+
+static void describe_pod(const volume_mover_t *m, const Core__Pod *pod, text_t *out) {
+    text_addf(out, "Pod %s is deleted for the last differences, and starts again on %s.\n",
+              pod->metadata->name, m->to);
+    for (size_t i = 0; i < pod->spec->n_volumes; i++) {
+        const Core__VolumeSource *source = pod->spec->volumes[i]->volumesource;
+        if (source && source->hostpath)
+            text_addf(out, "Its hostPath %s does NOT move: it gets that path of %s.\n",
+                      or_empty(source->hostpath->path), m->to);
+    }
 }
 
 static err_t confirm(const volume_mover_t *m, why_t *why) {
@@ -147,9 +160,7 @@ static err_t confirm(const volume_mover_t *m, why_t *why) {
     int64_t needed_bytes = 0;
     err_t err = ERR_OK;
     EACH_VOLUME(m, v) if (v->moves) err = examine(m, v, &needed_bytes, why);
-    for (size_t i = 0; i < m->plan.pods.len; i++)
-        text_addf(&text, "Pod %s is deleted for the last differences, and starts again on %s.\n",
-                  m->plan.pods.at[i]->metadata->name, m->to);
+    for (size_t i = 0; i < m->plan.pods.len; i++) describe_pod(m, m->plan.pods.at[i], &text);
     text_add(&text, "The old copy goes to the trash of its node.");
     return err ? err : store_confirm(m->ops, text.at, why);
 }

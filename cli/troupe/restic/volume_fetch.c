@@ -4,6 +4,7 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_use.h"
+#include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/restic/restic_snapshots.h"
 #include "cli/troupe/restic/volume_stage.h"
 #include "cli/troupe/restic/volume_steps.h"
@@ -14,7 +15,10 @@
 #include <fcntl.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
+
+#define SIZE_KEY "\"total_size\":"
 
 static err_t choose_snapshot(const restic_t *restic, int64_t before_ms, restic_snapshot_t *ret,
                              why_t *why) {
@@ -25,6 +29,28 @@ static err_t choose_snapshot(const restic_t *restic, int64_t before_ms, restic_s
         if (ret->is_whole && ret->wall_ms <= before_ms) return ERR_OK;
     }
     return err ? err : why_set(why, ERR_NOT_FOUND, "%s has no such copy", restic->repository);
+}
+
+// A restore that cannot fit would fill the disk, and so empty the trash, before it fails. restic
+// writes the holes of files, too.
+static err_t check_room(const volume_step_t *step, const node_t *volume, const char *id,
+                        why_t *why) {
+    const restic_t restic = volume_step_restic(step, volume);
+    int64_t needed = volume_step_number(volume, "bytes");
+    const char *stats, *size = NULL;
+    struct statvfs disk;
+    if (!needed && id &&
+        !restic_run(&restic, RESTIC_WORDS("stats", id, "--no-lock", "--json"), &stats, why))
+        size = strstr(stats, SIZE_KEY);
+    if (size) needed = strtoll(size + strlen(SIZE_KEY), NULL, 10);
+    if (statvfs(arena_printf(step->arena, "%s" VOLUME_COPIES, step->vars->data), &disk) ||
+        (uint64_t)needed <= (uint64_t)disk.f_bavail * disk.f_frsize)
+        return ERR_OK;
+    return why_set(why, ERR_DISK_FULL,
+                   "the copy needs %s, and the disk has room for %s. `troupe volume list` there "
+                   "shows what the trash holds",
+                   human_bytes(step->arena, (uint64_t)needed),
+                   human_bytes(step->arena, (uint64_t)disk.f_bavail * disk.f_frsize));
 }
 
 // Without `id` the volume stays empty.
@@ -105,6 +131,7 @@ err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
                     : choose_snapshot(&restic, volume_step_number(step->request, "beforeMs"),
                                       &snapshot, why);
     if (!err) err = volume_stage_lock(step->arena, step->vars, why);
+    if (!err) err = check_room(step, volume, snapshot.id, why);
     if (err) return err;
     err = download(step, volume, snapshot.id, hidden, why);
     if (!err)

@@ -57,6 +57,7 @@ static const char *const own_names[] = {
     "store.old",
     "troupe.lock",
     "troupe.log*",
+    "twin",
     "unfinished",
 };
 

@@ -12,6 +12,7 @@
 #include "cli/troupe/supervisor/parent.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/supervisor/shutdown.h"
+#include "cli/troupe/supervisor/twin_mark.h"
 #include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/data_choice.h"
@@ -413,6 +414,7 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     bool is_unit = !e && !o->background && unit_logs_to_journal();
     if (is_unit) log_copy_to(cluster_log(&arena, o));
     if (!e) e = data_choice_check_copy(&o->vars, why);
+    if (!e) e = twin_mark_check(o->vars.data, why);
     if (!e) e = check_record(o, &arena, why);
     if (!e) e = check_files(o, &arena, why);
     const char *notice = e || o->status_fd ? NULL : data_choice_notice(&arena, &o->vars);

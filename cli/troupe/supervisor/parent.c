@@ -6,6 +6,7 @@
 #include "cli/troupe/supervisor/manifest_watch.h"
 #include "cli/troupe/supervisor/notify.h"
 #include "cli/troupe/supervisor/strikes.h"
+#include "cli/troupe/supervisor/twin_mark.h"
 #include "cli/troupe/topology/placement.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -372,6 +373,12 @@ static void died(parent_t *p, child_t *c, const char *how) {
     close_fdp(&c->status_fd);
     if (p->stopping || c->unwanted) {
         log_debug("troupe", "process %s: %s", c->process->name, how);
+        return;
+    }
+    if (twin_mark_set(p->options->topology->vars.data, c->last_words, &p->why)) {
+        log_error("troupe", "%s", p->why.text);
+        p->failed = ERR_CONFLICT;
+        p->stopping = true;
         return;
     }
     if (c->renew_ms) {

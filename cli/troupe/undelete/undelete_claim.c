@@ -107,6 +107,13 @@ static err_t find_data(const undelete_claims_t *c, const Meta__ObjectMeta *claim
     return search_nodes(c, claim, ret_node, why);
 }
 
+// The data of one class may have a form that another class cannot use.
+static bool has_same_class(const revived_object_t *r) {
+    const Core__PersistentVolumeClaim *present = r->present, *deleted = (void *)r->object.message;
+    return streq(or_empty(present->spec->storageclassname),
+                 or_empty(deleted->spec->storageclassname));
+}
+
 static err_t plan_existing(const undelete_claims_t *c, revived_object_t *r, bool is_named,
                            why_t *why) {
     const Core__PersistentVolumeClaim *present = r->present;
@@ -114,14 +121,14 @@ static err_t plan_existing(const undelete_claims_t *c, revived_object_t *r, bool
     const char *node = r->node;
     err_t err = get_volume(c, present->spec->volumename, &volume, why);
     if (!err && volume) err = find_node(c, volume, &node, why);
-    if (err || (is_named && streq(or_empty(node), r->node))) return err;
+    const bool can_take_data = streq(or_empty(node), r->node) && has_same_class(r);
+    if (err || (is_named && can_take_data)) return err;
     r->note = arena_printf(c->plan->arena,
                            "exists, and stays. Its earlier data are in the trash of %s: %s `troupe "
                            "undelete pvc/%s -n %s --since DURATION`. The time must reach back to "
                            "this deletion",
                            r->node,
-                           streq(or_empty(node), r->node) ? "stop its pods, and type"
-                                                          : "delete the claim, and type",
+                           can_take_data ? "stop its pods, and type" : "delete the claim, and type",
                            r->former.name, r->former.namespace_);
     r->data = NULL;
     return is_named ? why_set(why, ERR_CONFLICT, "claim %s %s", r->former.name, r->note) : ERR_OK;

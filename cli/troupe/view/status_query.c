@@ -115,6 +115,8 @@ static void ask_about_volumes(client_t *client, arena_t *arena, const topology_v
     why_t why;
     if (volume_coverage_list(client, arena, &volumes, NULL)) return;
     status->volumes = volume_coverage_describe(volumes, clock_wall_ms(), &failures);
+    if (!status->api_problem)
+        volume_coverage_add_stranded(volumes, status->nodes, status->nodes_len, &failures);
     if (volume_coverage_has_copies(volumes) && makes_backups(arena, vars) &&
         !backup_config_read(arena, vars, &config, &why) && !config.location_file)
         text_add(&failures,

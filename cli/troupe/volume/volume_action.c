@@ -31,8 +31,9 @@ static const char *path_of(const volume_action_t *a, const char *suffix) {
 }
 
 // Without its claim's UID, the folder does not return from the trash by itself.
-static err_t put_in_trash(volume_action_t *a, volume_folder_t *folder, why_t *why) {
+static err_t put_in_trash(volume_action_t *a, volume_folder_t *folder, bool is_spare, why_t *why) {
     folder->record.claim_uid = NULL;
+    folder->record.is_spare = is_spare;
     return volume_trash_put(&a->all, folder, 0, why);
 }
 
@@ -157,7 +158,7 @@ static err_t act_release(volume_action_t *a, why_t *why) {
     if (fs_is_missing(fence_of(a))) return ERR_OK;
     err_t err = check_run(a, why);
     if (!err && folder && volume_step_number(a->step->request, "hasMoved"))
-        err = put_in_trash(a, folder, why);
+        err = put_in_trash(a, folder, true, why);
     if (err == ERR_UNSUPPORTED) text_addf(a->step->answer, "%s", why->text);
     if (err && err != ERR_UNSUPPORTED) return err;
     return unlink(fence_of(a)) ? why_errno(why, errno, "%s", fence_of(a)) : ERR_OK;
@@ -195,7 +196,7 @@ static err_t act_place(volume_action_t *a, why_t *why) {
     if (!partial) return why_set(why, ERR_NOT_FOUND, "%s is missing", path_of(a, VOLUME_PARTIAL));
     if (earlier && earlier->record.state == VOLUME_STATE_BOUND)
         return why_set(why, ERR_CONFLICT, "%s is the volume of a claim", path_of(a, ""));
-    err_t err = earlier ? put_in_trash(a, earlier, why) : ERR_OK;
+    err_t err = earlier ? put_in_trash(a, earlier, false, why) : ERR_OK;
     (void)unlink(fence_of(a)); // a move away from here may have left it
     return err ? err : volume_folder_move(&a->all, partial, &to, why);
 }

@@ -25,6 +25,7 @@ check_text "also that of a signal" "^137$" "$(user troupe dev -- sh -c 'kill -9 
 check_text "and of a missing program" "^127$" "$(user troupe dev -- no-such-program 2> /dev/null; echo $?)"
 check "another cluster of the environment is not used" user env TROUPE_CONFIG=/none troupe dev -- troupectl get nodes
 check "status, draw and metrics need no option" user troupe dev -- sh -c 'troupe status && troupe draw && troupe metrics'
+check_text "a verb that would reach the real cluster is refused" 'real cluster of this machine' "$(user troupe dev -- troupe undelete 2>&1)"
 check_text "300 nodes all get a pod range" "^300$" "$(user troupe dev --nodes=300 -- troupectl get nodes -o jsonpath='{.items[*].spec.podCIDR}' | wc -w)"
 check_text "without controllers a pod is stored, and nothing else happens" "^pod/p$" "$(user troupe dev --controllers=false -- sh -c '
     troupectl create deployment d --image=x && troupectl run p --image=x && troupe dev save off.state &&

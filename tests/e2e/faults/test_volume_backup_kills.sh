@@ -32,6 +32,7 @@ cp -a "$repository" "$WORK/repository"
 on w1 sh -c "mount -t tmpfs -o size=12m none $repository && cp -a $WORK/repository/. $repository"
 in_pod 'head -c 9000000 /dev/urandom > /a/big'
 check_text "a full location fails the copy" 'shop/a: FAILED: .*no space' "$(t m1 backup | tr '\n' ' ')"
+check_text "and a metric says so" '^troupe_backup_failed.node="m1". 1$' "$(troupe m1 metrics --data "$WORK/m1/data" --run-dir "$WORK/m1/run")"
 check "and the pod writes on" in_pod 'echo >> /a/noise'
 in_pod 'rm /a/big'
 check "less data fit" t m1 backup
@@ -40,7 +41,7 @@ sed -i 's/backupKeep: 2/backupKeep: 1/' "$WORK/m1/config/config.yaml"
 check "a lower backupKeep makes room before the copy" t m1 backup
 on w1 umount "$repository"
 mkdir -p "$WORK/m1/data/volumes"; on m1 mount -t tmpfs -o size=4m none "$WORK/m1/data/volumes"
-check_text "a full node fails the restore" 'no space' "$(t m1 restore --only shop/a --as spare --to m1 --yes | tr '\n' ' ')"
+check_text "a node without room refuses the restore" 'the copy needs .* and the disk has room for' "$(t m1 restore --only shop/a --as spare --to m1 --yes | tr '\n' ' ')"
 check "which creates no claim" prints_no_line spare ctl get pvc -n shop
 delete_namespace
 check "the earlier copy still comes back" t m1 restore --only shop --yes

@@ -32,6 +32,12 @@ check_text "a node that does not exist" 'no node w9' "$(t m1 volume move shop/a 
 check_text "a claim that does not exist" 'no claim z' "$(t m1 volume move shop/z w2 --yes)"
 check_text "without an answer nothing moves" 'shop/a: .* move from w1 to w2.*shop/b: .*ledger-0 is deleted.*nothing was changed' \
     "$(t m1 volume move shop/a w2 < /dev/null | tr '\n' ' ')"
+ctl create -n shop -f - > /dev/null <<< '{apiVersion: apps/v1, kind: Deployment, metadata: {name: media}, spec: {selector: {matchLabels: {app: media}},
+    template: {metadata: {labels: {app: media}}, spec: {schedulerName: none, containers: [{name: c, image: busybox}],
+    volumes: [{name: a, persistentVolumeClaim: {claimName: a}}, {name: films, hostPath: {path: /films}}]}}}}'
+await 30 sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get pods -n shop | grep media"
+check_text "the question names a hostPath that stays" 'hostPath /films does NOT move' "$(t m1 volume move shop/a w2 --dry-run)"
+ctl delete -n shop deployment media --cascade=foreground > /dev/null
 ctl cordon w2 > /dev/null
 check_text "a node that the pod cannot use" 'ledger-0 does not tolerate' "$(t m1 volume move shop/a w2 --yes)"
 ctl uncordon w2 > /dev/null

@@ -2,6 +2,7 @@
 // go to the wrong claim.
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
+#include "actors/kubelet/volumes/volume_trash.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/tree_remove.h"
@@ -300,6 +301,23 @@ Test(volume_sweep, pressure_does_not_take_the_data_that_a_restore_has_replaced)
     request.free_bytes = INT64_MAX;
     cr_expect_not(sweep(volume("b", BOUND))->can_give_room);
     cr_expect(exists("b/a") && exists(".trash/b/b"));
+}
+
+Test(volume_sweep, pressure_takes_the_old_copy_of_a_moved_volume)
+{
+    use("b");
+    enlarge("b/b");
+    volume_folders_t all;
+    cr_assert_eq(volume_folders_init(&all, TEXT("%s/volumes", data), NULL), ERR_OK);
+    volume_folder_t *folder = volume_folders_find(&all, "b", false);
+    folder->record.claim_uid = NULL;
+    folder->record.is_spare = true;
+    cr_assert_eq(volume_trash_put(&all, folder, 0, NULL), ERR_OK);
+    volume_folders_done(&all);
+    cr_expect(exists(".trash/b/b"));
+    request.free_bytes = INT64_MAX;
+    sweep(NULL);
+    cr_expect_not(exists(".trash/b/b"));
 }
 
 static const char *error_of_sweep(Node__LocalVolume *only) {

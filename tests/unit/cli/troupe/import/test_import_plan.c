@@ -502,7 +502,7 @@ Test(import_plan, a_second_import_replaces_its_own_earlier_files)
 #define OF_ADDON(name)                                        \
     "annotations: {objectset.rio.cattle.io/owner-name: " name \
     ", objectset.rio.cattle.io/owner-gvk: 'k3s.cattle.io/v1, Kind=Addon'}"
-#define COREDNS(addon)                                                              \
+#define DNS_OF(addon)                                                               \
     SYSTEM_MAP("coredns", "{Corefile: \".:53 {\\n}\"}")                             \
     "{apiVersion: apps/v1, kind: Deployment, metadata: {name: coredns, namespace: " \
     "kube-system, " OF_ADDON(                                                       \
@@ -513,10 +513,10 @@ Test(import_plan, a_second_import_replaces_its_own_earlier_files)
 
 Test(import_plan, coredns_stays_for_a_manifest_or_a_service_of_the_user)
 {
-    EXPECT(SERVER("") COREDNS("coredns") SELECTING("kube-dns", "kube-dns") SELECTING("web", "web"),
+    EXPECT(SERVER("") DNS_OF("coredns") SELECTING("kube-dns", "kube-dns") SELECTING("web", "web"),
            "built in  Deployment kube-system/coredns", "!CoreDNS stays");
-    EXPECT(SERVER("") COREDNS("coredns-ha"), "for your manifest coredns-ha", "\"Corefile\"");
-    EXPECT(SERVER("") COREDNS("coredns") SELECTING("dns-lan", "kube-dns"),
+    EXPECT(SERVER("") DNS_OF("coredns-ha"), "for your manifest coredns-ha", "\"Corefile\"");
+    EXPECT(SERVER("") DNS_OF("coredns") SELECTING("dns-lan", "kube-dns"),
            "for your Service dns-lan", "\"Corefile\"");
 }
 
