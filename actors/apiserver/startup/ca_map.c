@@ -6,6 +6,7 @@
 
 typedef struct {
     bool is_writing;
+    cached_t *last; // the ConfigMap as it was last seen; NULL: it was missing
 } ca_map_t;
 
 static void on_told(actor_t *me, uint64_t arg, err_t err, const char *why, int64_t revision) {
@@ -66,18 +67,27 @@ static void set_data(actor_t *me, Core__ConfigMap *map, const char *ca) {
     }
 }
 
+// Returns true once after the ConfigMap was deleted or has lost its certificate.
+static bool notes_loss(actor_t *me, ca_map_t *state, cached_t *cached) {
+    if (cached == state->last) return false;
+    cached_unref(&state->last);
+    if (!cached) return true;
+    state->last = cached_ref(cached);
+    return !*value_of(cached_object(actor_arena(me), cached), "client-ca-file");
+}
+
 // The map has the keys that Kubernetes writes. A controller copies the first one to each namespace.
 static void settle(actor_t *me) {
     server_t *s = actor_state(me);
     ca_map_t *state = module_state(me, MODULE_CA_MAP);
-    if (!s->first_objects_done || s->ca_map_done || state->is_writing || is_empty(s->args.pki_dir))
-        return;
+    if (!s->first_objects_done || is_empty(s->args.pki_dir)) return;
+    cached_t *cached = cache_get(&s->cache, &configmap_kind, "kube-system/" CA_MAP);
+    if (notes_loss(me, state, cached)) s->ca_map_done = false;
+    if (s->ca_map_done || state->is_writing) return;
     const char *ca = accounts_ca(me);
     if (!ca) return;
     s->ca_map_done = true;
     arena_t *arena = actor_arena(me);
-    const char *path = keys_path(arena, &configmap_kind, "kube-system", CA_MAP);
-    const cached_t *cached = cache_get(&s->cache, &configmap_kind, path);
     Core__ConfigMap *map = cached ? cached_object(arena, cached)
                                   : MSG_NEW(arena, Core__ConfigMap, core__config_map__descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, &map->base);
@@ -93,4 +103,9 @@ bool ca_map_is_current(actor_t *me) {
     return ((const server_t *)actor_state(me))->ca_map_done && !state->is_writing;
 }
 
-const module_t ca_map_module = {.state_size = sizeof(ca_map_t), .settle = settle};
+static void stop(actor_t *me) {
+    ca_map_t *state = module_state(me, MODULE_CA_MAP);
+    cached_unref(&state->last);
+}
+
+const module_t ca_map_module = {.state_size = sizeof(ca_map_t), .settle = settle, .stop = stop};

@@ -218,6 +218,8 @@ check_text "the key of a kubeconfig has the form that Java reads" '^-----BEGIN E
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=guests \
     -addext 'subjectAltName=DNS:guests.default.svc' -keyout "$WORK/guests.key" -out "$WORK/guests.crt" 2> /dev/null
 cp "$here/tests/e2e/api_server.py" "$WORK/"
+ctl -n kube-system delete configmap extension-apiserver-authentication > /dev/null
+check "the ConfigMap with the CAs comes back" until_true 30 ctl -n kube-system get configmap extension-apiserver-authentication
 ctl -n kube-system get configmap extension-apiserver-authentication \
     -o 'jsonpath={.data.requestheader-client-ca-file}' > "$WORK/front-proxy.crt"
 discovered() { # REGEX: in aggregated discovery, which kubectl reads first
