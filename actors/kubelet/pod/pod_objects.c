@@ -188,15 +188,25 @@ static bool goes_without(const pod_t *self, object_kind_t kind) {
     return object_is_of_services(kind) && pod_is_static(self->pod);
 }
 
-// In a new cluster the first pod may start before the DNS server has created its service.
-static bool is_awaited(pod_t *self, object_kind_t kind) {
-    return kind == OBJECT_DNS && self->dns_tries++ < POD_DNS_TRIES;
+// The DNS server creates its Service in a new cluster, and a minute after a deletion. The wait has
+// an end, because a webhook in this very pod may have to admit that Service.
+static bool is_awaited(actor_t *me, object_kind_t kind) {
+    pod_t *self = actor_state(me);
+    if (kind != OBJECT_DNS) return false;
+    if (++self->dns_tries == POD_DNS_QUICK_TRIES)
+        pod_event(me, NULL, "Warning", "MissingClusterDNS",
+                  "waits for the Service kube-system/" DNS_SERVICE);
+    if (self->dns_tries == POD_DNS_TRIES)
+        pod_event(me, NULL, "Warning", "MissingClusterDNS",
+                  "there is no Service kube-system/" DNS_SERVICE ", so a pod that starts now finds "
+                  "no Service by its name. Delete the pod when that Service is back");
+    return self->dns_tries < POD_DNS_TRIES;
 }
 
 void pod_object_failed(actor_t *me, const op_t *op, err_t err) {
     pod_t *self = actor_state(me);
     object_kind_t kind = self->objects.at[op->object].kind;
-    if ((err == ERR_NOT_FOUND && !is_awaited(self, kind)) || goes_without(self, kind)) {
+    if (goes_without(self, kind) || (err == ERR_NOT_FOUND && !is_awaited(me, kind))) {
         pod_object_received(me, op, NULL);
         return;
     }
@@ -204,7 +214,8 @@ void pod_object_failed(actor_t *me, const op_t *op, err_t err) {
     self->refresh_until_ms = 0;
     if (self->is_fetch_paused) return;
     self->fetch_pause_ms = backoff_next_ms(fetch_backoff, self->fetch_pause_ms);
-    pause_fetching(me, kind == OBJECT_DNS ? POD_DNS_WAIT_MS : self->fetch_pause_ms);
+    const int64_t dns_ms = self->dns_tries < POD_DNS_QUICK_TRIES ? POD_DNS_QUICK_MS : POD_DNS_MS;
+    pause_fetching(me, kind == OBJECT_DNS ? dns_ms : self->fetch_pause_ms);
 }
 
 void pod_refresh_objects(actor_t *me) {

@@ -39,8 +39,10 @@ enum {
     POD_END_LOOK_MS = 8,    // an end that was told and does not show yet; doubling to POD_HOLD_MS
     POD_RETRY_FIRST_MS = 1000,
     POD_RETRY_MAX_MS = 60 * 1000,
-    POD_DNS_TRIES = 20,
-    POD_DNS_WAIT_MS = 100,
+    POD_DNS_QUICK_TRIES = 20,
+    POD_DNS_QUICK_MS = 100,
+    POD_DNS_TRIES = 140,
+    POD_DNS_MS = 1000,
     POD_RESERVED_TRIES = 8, // POD_EXIT_LOOK_MS apart
     POD_PULL_DELAY_FIRST_MS = 10 * 1000,
     POD_PULL_DELAY_MAX_MS = 300 * 1000,
