@@ -28,6 +28,7 @@ enum { DEFINITION = HELM_KINDS, ANSWERS };
 typedef struct {
     blob_t *answers[ANSWERS]; // Api__ListReply
     bool has_failed;
+    bool is_stale; // the chart or its HelmChartConfig has changed since the lists were asked for
 } helm_memory_t;
 
 static const kind_t *helm_kind_of(controller_t *c, helm_kind_t kind) {
@@ -74,7 +75,10 @@ static void on_any(void *arg, const kind_t *kind, const record_t *was, const rec
     if (kind == &customresourcedefinition_kind && !is && has_suffix(r->name, "." HELM_GROUP))
         on_kinds(arg);
     if (chart && strchr(chart, '/')) controller_touch(arg, chart);
-    if (kind_is_custom(kind) && streq(kind->group, HELM_GROUP)) controller_touch_record(arg, r);
+    if (kind_is_custom(kind) && streq(kind->group, HELM_GROUP)) {
+        ((helm_memory_t *)controller_memory(arg, r->key))->is_stale = true;
+        controller_touch_record(arg, r);
+    }
     if (kind == &configmap_kind && streq(r->name, NETWORK_SETTINGS_NAME)) on_kinds(arg);
     if (kind == &configmap_kind || kind == &secret_kind) touch_charts(arg, r->namespace_);
 }
@@ -290,7 +294,7 @@ static const void *take_answer(arena_t *arena, const kind_t *kind, blob_t **answ
 static void forget(void *memory) {
     helm_memory_t *m = memory;
     for (size_t i = 0; i < ANSWERS; i++) blob_unref(&m->answers[i]);
-    m->has_failed = false;
+    m->has_failed = m->is_stale = false;
 }
 
 static void sync(controller_t *c, const char *key) {
@@ -303,6 +307,7 @@ static void sync(controller_t *c, const char *key) {
     }
     const char *name = strchr(key, '/') + 1, *ns = arena_strndup(arena, key, strcspn(key, "/"));
     if (!m->answers[HELM_CHARTS]) {
+        m->is_stale = false;
         for (helm_kind_t kind = 0; kind < HELM_KINDS; kind++)
             controller_list(c, helm_kind_of(c, kind), ns, NULL,
                             arena_printf(arena, "metadata.name=%s", name));
@@ -318,10 +323,9 @@ static void sync(controller_t *c, const char *key) {
         take_answer(arena, helm_kind_of(c, HELM_CONFIGS), &m->answers[HELM_CONFIGS]);
     const ProtobufCMessage *definition =
         take_answer(arena, &customresourcedefinition_kind, &m->answers[DEFINITION]);
-    informer_t *cache = controller_informer_of(c, helm_kind_of(c, HELM_CHARTS));
-    const record_t *now = cache ? informer_get_key(cache, key) : NULL;
+    const bool is_stale = m->is_stale;
     controller_forget(c, key);
-    if (now && (!chart || now->revision > object_revision(&chart->base)))
+    if (is_stale)
         controller_touch(c, key);
     else if (chart)
         sync_chart(c, key, chart, config,

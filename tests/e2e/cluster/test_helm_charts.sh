@@ -35,6 +35,11 @@ ctl create secret generic values --from-literal=v='{e: 1}' > /dev/null
 chart inline 'values: {b: 2}, valuesSecrets: [{name: values, keys: [v]}]' HelmChartConfig | ctl apply -f - > /dev/null
 # shellcheck disable=SC2016
 check "a HelmChartConfig changes it" until_true 90 has_values inline '{"a":1,"b":2,"c":"x,$(HOME)","d":2,"e":1}' shop
+for b in 3 4 5; do
+    { echo "{apiVersion: v1, kind: Secret, metadata: {name: other$b}}"; echo ---
+        chart inline "values: {b: $b}, valuesSecrets: [{name: values, keys: [v]}]" HelmChartConfig; } | ctl apply -f - > /dev/null
+    check "also directly after a change of a Secret" until_true 90 has_values inline "{\"a\":1,\"b\":$b,\"c\":\"x,\$(HOME)\",\"d\":2,\"e\":1}" shop
+done
 ctl delete secret values > /dev/null
 check "a missing Secret starts no Job" until_true 30 has_event inline 'InvalidChart.*Secret values has no key v'
 chart inline 'values: {broken: true}, failurePolicy: abort' HelmChartConfig | ctl apply -f - > /dev/null
