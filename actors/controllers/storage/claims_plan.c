@@ -136,13 +136,22 @@ static claim_plan_t plan_made(arena_t *arena, const claim_view_t *v) {
     return plan;
 }
 
+static const Core__PersistentVolume *find_made(const claim_view_t *v) {
+    for (size_t i = 0; i < v->volumes_len; i++)
+        if (volume_is_for(v->volumes[i], v->claim) && !is_empty(v->volumes[i]->spec->claimref->uid))
+            return v->volumes[i];
+    return NULL;
+}
+
 static claim_plan_t plan_unbound(arena_t *arena, const claim_view_t *v) {
     if (!is_empty(v->claim->spec->volumename)) return plan_named(arena, v);
     if (!claim_class(v->claim) && v->default_class)
         return (claim_plan_t){.step = CLAIM_STEP_SET_CLASS, .class = v->default_class};
     bool waits = waits_for_pod(v);
     const Core__PersistentVolume *volume =
-        volume_for(arena, v->claim, v->volumes, v->volumes_len, v->node, waits);
+        object_annotation(&v->claim->base, ANNOTATION_NEEDS_NEW)
+            ? find_made(v)
+            : volume_for(arena, v->claim, v->volumes, v->volumes_len, v->node, waits);
     if (volume) return take(v, volume);
     bool is_static = v->class && streq(or_empty(v->class->provisioner), NO_PROVISIONER);
     if (is_static && object_annotation(&v->claim->base, ANNOTATION_SELECTED_NODE))

@@ -82,6 +82,11 @@ static err_t create(const revival_batch_t *p, const revived_object_t *r, why_t *
     request.object = (ProtobufCBinaryData){.len = packed.len, .data = (uint8_t *)packed.at};
     err_t err = admin_ask(p->client, &arena, &request.base, &api__reply__descriptor, &reply, why);
     if (err != ERR_EXISTS) return err;
+    if (r->data)
+        return why_set(why, ERR_CONFLICT,
+                       "%s was created meanwhile, and does not have its data. Stop its pods, and "
+                       "type the command again",
+                       revival_batch_name(p->arena, r));
     if (r->object.kind != &serviceaccount_kind) return ERR_OK;
     Api__Update update = API__UPDATE__INIT;
     resource.name = meta_of(r)->name;
@@ -179,42 +184,56 @@ static void give_all_owners(const revival_batch_t *p) {
 }
 
 // ---- claims with data ---------------------------------------------------------------------------
+// `value` is JSON.
+static err_t annotate_claim(const revival_batch_t *p, const revived_object_t *r, const char *value,
+                            why_t *why) {
+    return admin_patch_in(p->client, p->arena, r->object.kind, meta_of(r)->namespace_,
+                          meta_of(r)->name,
+                          json_printf(p->arena,
+                                      "{'metadata':{'annotations':{'" ANNOTATION_SELECTED_NODE
+                                      "':'%s','" ANNOTATION_NEEDS_NEW "':%s}}}",
+                                      r->node, value),
+                          why);
+}
+
+static err_t await_volume(const revival_batch_t *p, const revived_object_t *r,
+                          const char **ret_volume, why_t *why) {
+    for (int64_t end_ms = clock_monotonic_ms() + BIND_MS; wait_until(end_ms, POLL_MS);) {
+        void *claim;
+        const err_t err = get(p, r, &claim, why);
+        if (err) return err;
+        *ret_volume = ((Core__PersistentVolumeClaim *)claim)->spec->volumename;
+        if (!is_empty(*ret_volume)) return ERR_OK;
+    }
+    return why_set(why, ERR_TIMEOUT, "claim %s gets no volume; see `troupectl events -n %s`",
+                   meta_of(r)->name, meta_of(r)->namespace_);
+}
+
 // Backups leave out a volume that no pod has used, but this one has data.
-static err_t mark_used(const revival_batch_t *p, const revived_object_t *r, why_t *why) {
-    const char *ns = meta_of(r)->namespace_, *name = meta_of(r)->name;
+static err_t mark_used(const revival_batch_t *p, const revived_object_t *r, const char *volume,
+                       why_t *why) {
     const char *policy =
         r->is_retained ? ",\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}" : "";
-    err_t err = admin_patch_in(
-        p->client, p->arena, r->object.kind, ns, name,
-        json_printf(p->arena, "{'metadata':{'annotations':{'" ANNOTATION_SELECTED_NODE "':'%s'}}}",
-                    r->node),
-        why);
-    for (int64_t end_ms = clock_monotonic_ms() + BIND_MS; !err && wait_until(end_ms, POLL_MS);) {
-        void *claim;
-        err = get(p, r, &claim, why);
-        const char *volume = err ? NULL : ((Core__PersistentVolumeClaim *)claim)->spec->volumename;
-        if (!is_empty(volume))
-            return admin_patch(
-                p->client, p->arena, &persistentvolume_kind, volume,
-                arena_printf(p->arena,
-                             "{\"metadata\":{\"annotations\":{\"" ANNOTATION_FOLDER_USED
-                             "\":\"yes\"}}%s}",
-                             policy),
-                why);
-    }
-    return err ? err
-               : why_set(why, ERR_TIMEOUT, "claim %s gets no volume; see `troupectl events -n %s`",
-                         name, ns);
+    return admin_patch(p->client, p->arena, &persistentvolume_kind, volume,
+                       arena_printf(p->arena,
+                                    "{\"metadata\":{\"annotations\":{\"" ANNOTATION_FOLDER_USED
+                                    "\":\"yes\"}}%s}",
+                                    policy),
+                       why);
 }
 
 static err_t revive_claim(const revival_batch_t *p, const revived_object_t *r,
                           revival_bring_fn bring, void *arg, why_t *why) {
     void *ns;
+    const char *volume = NULL;
     err_t err =
         admin_get(p->client, p->arena, &namespace_kind, "", meta_of(r)->namespace_, &ns, why);
     if (!err) err = bring(arg, r, object_meta_read(ns)->uid, why);
-    if (!err && !r->present) err = create(p, r, why);
-    return err ? err : mark_used(p, r, why);
+    object_set_annotation(p->arena, r->object.message, ANNOTATION_NEEDS_NEW, "yes");
+    if (!err) err = r->present ? annotate_claim(p, r, "\"yes\"", why) : create(p, r, why);
+    if (!err) err = await_volume(p, r, &volume, why);
+    if (!err) err = mark_used(p, r, volume, why);
+    return err ? err : annotate_claim(p, r, "null", why);
 }
 
 // No workload starts while something that it may need, such as a policy, is missing.

@@ -68,6 +68,8 @@ static err_t download(const volume_step_t *step, const node_t *volume, const cha
                          RESTIC_WORDS("restore", id, "--no-lock", "--verify", "--target", ".",
                                       "--include", only),
                          NULL, why);
+    if (err && bytes && strstr(why->text, "no space left"))
+        err = why_wrap(why, err, "the files may need a larger claim than they had");
     if (!err && !id && chmod(VOLUME_STAGE, 0777)) err = why_errno(why, errno, "%s", files);
     if (!err) volume_stage_dig_holes();
     sync();

@@ -138,6 +138,17 @@ static void mark_used(undelete_job_t *u, const deleted_copy_t *copy, const reviv
     }
 }
 
+// A workload between an operator's object and its claims has no copy, so the chain of owners ends.
+static void name_owned_claim(undelete_job_t *u, const deleted_copy_t *copy,
+                             const Meta__ObjectMeta *claim) {
+    if (claim->n_ownerreferences)
+        text_addf(&u->lines,
+                  "%s stays deleted. Its owner was %s %s. If it belongs "
+                  "here, FIRST type `troupe undelete pvc/%s -n %s`\n",
+                  name_of(u, copy), printable(u->arena, claim->ownerreferences[0]->kind),
+                  printable(u->arena, claim->ownerreferences[0]->name), claim->name, copy->ns);
+}
+
 // A volume comes back with its claim.
 static err_t plan_copy(undelete_job_t *u, const deleted_copy_t *copy, bool is_named, why_t *why) {
     const kind_t *kind = deleted_store_kind(u->arena, u->scheme, copy);
@@ -151,7 +162,12 @@ static err_t plan_copy(undelete_job_t *u, const deleted_copy_t *copy, bool is_na
     }
     if (!kind || (kind == &persistentvolume_kind && !is_named)) return ERR_OK;
     err_t err = deleted_store_read(&u->copies, copy, kind, &o, why);
-    if (err || (!belongs && !is_owned_by_plan(u, o.message))) return belongs ? err : ERR_OK;
+    if (err) return belongs ? err : ERR_OK;
+    if (!belongs && !is_owned_by_plan(u, o.message)) {
+        if (kind == &persistentvolumeclaim_kind && !u->left_out)
+            name_owned_claim(u, copy, object_meta_read(o.message));
+        return ERR_OK;
+    }
     if (kind == &persistentvolume_kind) err = prepare_volume(o.message, why);
     if (!err) err = revival_batch_add(&u->plan, &o, copy->ns, &r, why);
     if (!err && kind == &persistentvolumeclaim_kind)

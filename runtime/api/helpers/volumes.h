@@ -28,6 +28,8 @@
 #define ANNOTATION_IMPORTED      "troupe.io/imported-on"
 // On a built-in volume during `troupe volume move`: "FROM TO RUN". Its node affinity may change.
 #define ANNOTATION_MOVING        "troupe.io/moving"
+// On a claim whose data wait on its node: it takes only the volume that is made for it.
+#define ANNOTATION_NEEDS_NEW     "troupe.io/needs-new-volume"
 #define LABEL_HOSTNAME           "kubernetes.io/hostname"
 
 // The class that is asked for; "": none; NULL: the default one, which is not known yet.

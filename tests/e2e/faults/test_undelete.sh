@@ -77,10 +77,14 @@ check_text "and they follow" 'Till operator/two: waits for its webhook Done' "$(
 # ---- namespaces and volumes ---------------------------------------------------------------------------------------
 ctl patch -n shop serviceaccount/default -p '{"automountServiceAccountToken": false}' > /dev/null
 delete_namespace
+ctl apply -f - > /dev/null <<< "{apiVersion: v1, kind: PersistentVolume, metadata: {name: free}, spec: {storageClassName: local-path,
+    accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: $WORK/share}}}"
 check_text "an object needs its namespace" 'undelete namespace/shop' "$(undelete secret/login -n shop --yes)"
 check_text "a namespace comes back with its volumes" 'shop/a, deleted [^ ]* ago by [^ ]* is created, with its data on w1.*Done' "$(undelete namespace/shop --yes)"
 check_text "the default account has its settings" '^false$' "$(field serviceaccount/default .automountServiceAccountToken)"
 check "the pod has all its rows" until_true 60 ledger_is_whole
+check_text "no claim has taken a free volume of its class" Available "$(ctl get pv free)"
+ctl delete pv free > /dev/null
 check_text "the Service has its address and port" "^$ADDRESS$" "$(field service/web '.spec.clusterIP} {.spec.ports[0].nodePort')"
 check "the retained volume is bound again" ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound --timeout=30s
 

@@ -15,8 +15,9 @@
 #define VOLUME                                                                   \
     "metadata.name=v;spec.accessModes[0]=ReadWriteOnce;spec.storageClassName=s;" \
     "spec.capacity[storage]=1Gi;status.phase=Available;"
-#define TAKEN "spec.claimRef.name=c;spec.claimRef.namespace=d;spec.claimRef.uid=1;"
-#define LATER "volumeBindingMode=WaitForFirstConsumer;"
+#define TAKEN     "spec.claimRef.name=c;spec.claimRef.namespace=d;spec.claimRef.uid=1;"
+#define NEEDS_NEW "metadata.annotations[troupe.io/needs-new-volume]=yes;"
+#define LATER     "volumeBindingMode=WaitForFirstConsumer;"
 
 static const struct {
     const char *name, *claim, *volume, *class;
@@ -39,6 +40,10 @@ static const struct {
      "nothing to do; WaitForFirstConsumer: waiting for first consumer to be created before "
      "binding"},
     {"until it has a node", CLAIM, VOLUME, LATER, true, false, "reserve v"},
+    {"a claim whose data wait takes no other volume", CLAIM NEEDS_NEW "status.phase=Pending",
+     VOLUME TAKEN "spec.claimRef.uid=", LATER "provisioner=troupe.io/local-path", true, false,
+     "make a volume"},
+    {"but its own", CLAIM NEEDS_NEW, VOLUME TAKEN, LATER, true, false, "name v"},
     {"where a volume is made", CLAIM "status.phase=Pending", NULL,
      LATER "provisioner=troupe.io/local-path", true, false, "make a volume"},
     {"but no empty one in place of a clone", CLAIM "status.phase=Pending;spec.dataSource.name=a",
