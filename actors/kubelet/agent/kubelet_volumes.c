@@ -279,7 +279,8 @@ static void keep_unclaimed(actor_t *me, const Node__HostSweepReply *reply) {
         text_add(&finding,
                  ". On that node, `sudo troupe volume list` shows them, and `sudo troupe "
                  "volume restore NAME` gives one to its claim. If a restore has undone its "
-                 "move to that node, repeat `troupe volume move` instead");
+                 "move to that node, repeat `troupe volume move` instead; after an import, "
+                 "`troupe import --finish`");
     k->is_complete = true;
     k->is_dirty |= replace_text(&k->awaited, text_str(&awaited)); // more volumes concern it now
     if (replace_text(&k->unclaimed, text_str(&finding))) kubelet_check_again(me);

@@ -1,4 +1,5 @@
 #include "cli/troupe/import/import_omit.h"
+#include "cli/troupe/import/import_settings.h"
 #include "runtime/base/map.h"
 #include "runtime/format/ip.h"
 
@@ -83,7 +84,13 @@ static bool keeps_coredns(import_objects_t *all) {
     const import_object_t *own = import_objects_find(all, "ConfigMap", "kube-system", "coredns");
     const import_object_t *more =
         import_objects_find(all, "ConfigMap", "kube-system", "coredns-custom");
-    if (!own || needs_coredns_pods(all)) return true;
+    const import_object_t *service = import_own_dns_service(all);
+    if (service)
+        import_note(all, service, IMPORT_CHANGES,
+                    "pods go on asking it for names. Give a machine that you add later "
+                    "`--cluster-dns %s`",
+                    import_text_at(service->tree, "spec.clusterIP"));
+    if (!own || service || needs_coredns_pods(all)) return true;
     if (is_plain_corefile(all->arena, import_text_at(own->tree, "data.Corefile")) &&
         names_only_nodes(all, import_text_at(own->tree, "data.NodeHosts")) &&
         !(more && import_first_at(more->tree, "data"))) {

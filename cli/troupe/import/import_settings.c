@@ -167,13 +167,36 @@ static const char *find_domain(const import_objects_t *all) {
     return *found ? found : "cluster.local";
 }
 
+static bool serves_dns(arena_t *arena, const import_object_t *service) {
+    for (const node_t *port = import_first_at(service->tree, "spec.ports"); port; port = port->next)
+        if (node_get(port, "port") &&
+            streq(or_empty(node_scalar_text(arena, node_get(port, "port"))), "53"))
+            return true;
+    return false;
+}
+
+// By default pods ask the tenth address of the range.
+const import_object_t *import_own_dns_service(const import_objects_t *all) {
+    const char *named = item_at(all->arena, cluster_list(all, "cluster-dns"), 0);
+    const char *range = item_at(all->arena, find_service_ranges(all), 0),
+               *last = strrchr(range, '.');
+    const char *asked =
+        *named || !last ? named : arena_printf(all->arena, "%.*s.10", (int)(last - range), range);
+    for (const import_object_t *o = all->at; *asked && o < all->at + all->len; o++)
+        if (import_object_is(o, "Service") && serves_dns(all->arena, o) &&
+            streq(import_text_at(o->tree, "spec.clusterIP"), asked))
+            return streq(o->ns, "kube-system") && streq(o->name, "kube-dns") ? NULL : o;
+    return NULL;
+}
+
 // ---- a machine ----------------------------------------------------------------------------------
 // These have no meaning in Troupe, or are in the objects, or in the settings of the cluster.
-#define WITHOUT_NOTE                                                                              \
-    "agent-token* c config cluster-cidr cluster-domain cluster-init d data-dir debug disable "    \
-    "disable-cloud-controller disable-helm-controller disable-kube-proxy disable-network-policy " \
-    "embedded-registry etcd-expose-metrics flannel-backend "                                      \
-    "node-ip node-label node-name node-taint private-registry "                                   \
+#define WITHOUT_NOTE                                                                         \
+    "agent-token* c config cluster-cidr cluster-dns cluster-domain cluster-init d data-dir " \
+    "debug disable disable-cloud-controller disable-helm-controller disable-kube-proxy "     \
+    "disable-network-policy "                                                                \
+    "embedded-registry etcd-expose-metrics flannel-backend "                                 \
+    "node-ip node-label node-name node-taint private-registry "                              \
     "protect-kernel-defaults s server service-cidr t token* v with-node-id write-kubeconfig*"
 
 typedef struct {
@@ -295,6 +318,8 @@ node_t *import_machine_settings(import_objects_t *all, const import_object_t *no
         import_k3s_argument(arena, node, "vpn-auth") ||
         import_k3s_argument(arena, node, "vpn-auth-file"))
         set(&b, "nodeIP", import_node_address(node));
+    const import_object_t *dns = import_own_dns_service(all);
+    if (dns) set(&b, "clusterDNS", import_text_at(dns->tree, "spec.clusterIP"));
     if (!streq(find_domain(all), "cluster.local")) set(&b, "clusterDomain", find_domain(all));
     if (node && node != all->own_node && !import_node_is_master(node)) return b.settings;
     set(&b, "serviceRange", item_at(arena, find_service_ranges(all), 0));

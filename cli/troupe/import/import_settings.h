@@ -14,6 +14,8 @@ bool import_node_is_of_k3s(const import_object_t *node); // NULL is not
 bool import_k3s_refuses_anonymous(const import_object_t *node);
 bool import_node_is_master(const import_object_t *node);
 const char *import_node_address(const import_object_t *node); // or ""
+// Returns the Service that pods ask for names, unless that is kube-system/kube-dns.
+const import_object_t *import_own_dns_service(const import_objects_t *all);
 
 // Returns a map from keys of config.yaml to strings; commas separate the items of a list. `node`
 // may be NULL. `issuer` is that of the source's tokens. Call these two before import_omit.

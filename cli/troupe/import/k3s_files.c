@@ -1,4 +1,5 @@
 #include "cli/troupe/import/k3s_files.h"
+#include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "cli/troupe/import/import_omit.h"
 #include "cli/troupe/manifests/manifest_folder.h"
@@ -119,6 +120,24 @@ static void check_proxy(const k3s_files_t *k3s, import_objects_t *all) {
     globfree(&found);
 }
 
+static bool names_reachable_server(arena_t *arena, const char *path) {
+    text_t text = {.arena = arena};
+    return !fs_read(path, FILE_MAX_BYTES, &text, NULL) &&
+           pod_can_reach_servers(text_str(&text), arena);
+}
+
+// k3s writes a file with a public server if the machine has only a local resolver.
+static void check_resolver(const k3s_files_t *k3s, import_objects_t *all) {
+    const char *path = own_path(k3s, "agent/etc/resolv.conf");
+    if (!fs_is_missing(path) && !names_reachable_server(k3s->arena, NODE_RESOLV_CONF) &&
+        !names_reachable_server(k3s->arena, "/run/systemd/resolve/resolv.conf"))
+        import_note_about(all, path, IMPORT_LOST,
+                          "pods with dnsPolicy Default, such as a CoreDNS that stays, cannot reach "
+                          "this machine's own resolver. Copy the file to %s, and name the copy as "
+                          "resolvConf in config.yaml",
+                          k3s->vars->config);
+}
+
 void k3s_files_check_node(const k3s_files_t *k3s, import_objects_t *all) {
     static const char *const templates[] = {"agent/etc/containerd/config.toml.tmpl",
                                             "agent/etc/containerd/config-v3.toml.tmpl"};
@@ -126,6 +145,7 @@ void k3s_files_check_node(const k3s_files_t *k3s, import_objects_t *all) {
     check_image_room(k3s, all);
     check_kubelet_files(k3s, all);
     check_proxy(k3s, all);
+    check_resolver(k3s, all);
     for (size_t i = 0; i < LENGTH_OF(templates); i++)
         if (!fs_is_missing(own_path(k3s, templates[i])))
             import_note_about(all, own_path(k3s, templates[i]), IMPORT_CHANGES,

@@ -520,6 +520,20 @@ Test(import_plan, coredns_stays_for_a_manifest_or_a_service_of_the_user)
            "for your Service dns-lan", "\"Corefile\"");
 }
 
+Test(import_plan, pods_go_on_asking_a_dns_service_of_another_name)
+{
+#define ASKED(name)                                                            \
+    SERVER("")                                                                 \
+    DNS_OF("coredns")                                                          \
+    "{apiVersion: v1, kind: Service, metadata: {name: kubernetes, namespace: " \
+    "default}, spec: "                                                         \
+    "{clusterIP: 10.43.0.1}}, {apiVersion: v1, kind: Service, metadata: "      \
+    "{name: " name ", namespace: kube-system}, spec: {clusterIP: 10.43.0.10, " \
+    "ports: [{port: 53}]}}"
+    EXPECT(ASKED("coredns"), "clusterDNS=10.43.0.10", "\"Corefile\"");
+    EXPECT(ASKED("kube-dns"), "!clusterDNS", "!\"Corefile\"");
+}
+
 Test(import_plan, a_node_keeps_only_the_extended_resources_that_a_user_has_written)
 {
     EXPECT(SERVER("") "{apiVersion: v1, kind: Node, metadata: {name: a1, managedFields: ["
