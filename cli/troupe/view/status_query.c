@@ -115,8 +115,7 @@ static void ask_about_volumes(client_t *client, arena_t *arena, const topology_v
     why_t why;
     if (volume_coverage_list(client, arena, &volumes, NULL)) return;
     status->volumes = volume_coverage_describe(volumes, clock_wall_ms(), &failures);
-    if (!status->api_problem)
-        volume_coverage_add_stranded(volumes, status->nodes, status->nodes_len, &failures);
+    volume_coverage_add_stranded(volumes, status->nodes, status->nodes_len, &failures);
     if (volume_coverage_has_copies(volumes) && makes_backups(arena, vars) &&
         !backup_config_read(arena, vars, &config, &why) && !config.location_file)
         text_add(&failures,
@@ -150,6 +149,8 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
     if (!err &&
         !admin_ask(client, arena, &list.base, &actor__actor_infos__descriptor, &actors, NULL))
         status->actors = actors;
+    status->nodes = (const ProtobufCMessage *const *)nodes.at;
+    status->nodes_len = err ? 0 : nodes.len;
     if (!err) status->api_ports = ask_api_ports(client, arena, status->store);
     if (!err) ask_about_volumes(client, arena, &o->vars, status);
     void *mark;
@@ -163,8 +164,6 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
         status->api_problem = arena_strdup(arena, why.text);
         return;
     }
-    status->nodes = (const ProtobufCMessage *const *)nodes.at;
-    status->nodes_len = nodes.len;
     status->machines = (const ProtobufCMessage *const *)machines.at;
     status->machines_len = machines.len;
     status->faults = reply;

@@ -52,9 +52,9 @@ refusal=$(run_once)
 check_text "so is that of the volumes" 'volumes is an outdated copy' "$refusal"
 on m1 sh -c "$(sed -n 's/.*: sudo //p' <<< "$refusal")"
 check "until the advice is typed" run_once
-on m1 sh -c "umount $M/new/volumes; mkdir $M/new/volumes/pvc-old"
+on m1 sh -c "umount $M/new/volumes $M/new/volumes; mkdir $M/new/volumes/pvc-old"
 check_text "a reset does not forget a disk that hides old volumes" 'volumes was on a disk' "$(on_data new reset --yes)"
-rmdir "$M/new/volumes/pvc-old"
+on m1 sh -c "cd $M/new; rmdir volumes/pvc-old; mount --bind volumes volumes"
 
 # ---- a configuration folder that has become read-only
 on_data new up -d > /dev/null; on m1 mount --bind -o ro "$M/config" "$M/config"
