@@ -3,6 +3,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/format/json_writer.h"
+#include "runtime/linux/dev_machine.h"
 
 enum { UNTIL_STEP_MS = 100 }; // a fault's end is rounded, so that its row rarely changes
 
@@ -168,10 +169,11 @@ static void print_node(text_t *out, const ProtobufCMessage *obj) {
     const Core__Node *node = (const Core__Node *)obj;
     const Core__NodeCondition *ready = node->status ? node_condition(node->status, "Ready") : NULL;
     bool is_ready = node_is_ready(node->status);
-    json_addf(out, "{'ready':%s,'why':'%s','cordoned':%s,'simulated':%s}", json_bool(is_ready),
-              ready && !is_ready ? ready->message : "",
+    json_addf(out, "{'ready':%s,'why':'%s','cordoned':%s,'simulated':%s,'isDevMachine':%s}",
+              json_bool(is_ready), ready && !is_ready ? ready->message : "",
               json_bool(node->spec && node->spec->unschedulable),
-              json_bool(page_node_is_simulated(node)));
+              json_bool(page_node_is_simulated(node)),
+              json_bool(object_label(obj, DEV_MACHINE_LABEL)));
 }
 
 static void print_deployment(text_t *out, const ProtobufCMessage *obj) {

@@ -176,7 +176,7 @@ static const verb_t verbs[] = {
     {"chaos",
      "FAULT TARGET… | resume TARGET… | list | clear [ID…] | report NAME\n"
      "  FAULT: kill pause partition delay drop duplicate reorder skew disk-slow disk-full cpu\n"
-     "         crash hang\n"
+     "         crash hang; with `troupe dev --containers`: stop power-off unplug\n"
      "  TARGET: scheduler  scheduler/m1  'kubelet/*'  process/main  node/n1  A:B (a link)",
      "cause faults on purpose, for a limited time",
      "for probability delay jitter offset message object one-way force output", cmd_chaos,

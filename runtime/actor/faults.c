@@ -40,6 +40,14 @@ bool fault_is_of_the_bus(Actor__FaultRule__Kind kind) {
     return kind <= ACTOR__FAULT_RULE__KIND__PARTITION;
 }
 
+bool fault_is_of_a_machine(Actor__FaultRule__Kind kind) {
+    return kind >= ACTOR__FAULT_RULE__KIND__STOP;
+}
+
+bool fault_lasts(Actor__FaultRule__Kind kind) {
+    return kind < ACTOR__FAULT_RULE__KIND__KILL || fault_is_of_a_machine(kind);
+}
+
 // ---- the list ----------------------------------------------------------------------------------
 
 faults_t *faults_new(void) {

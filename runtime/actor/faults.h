@@ -23,6 +23,8 @@ typedef struct faults faults_t;
 faults_t *faults_new(void) MUST_USE;
 void faults_destroy(faults_t **faults);
 bool fault_is_of_the_bus(Actor__FaultRule__Kind kind);
+bool fault_is_of_a_machine(Actor__FaultRule__Kind kind); // runtime/linux/dev_machine.h
+bool fault_lasts(Actor__FaultRule__Kind kind);           // false: it is done at once
 
 // A rule of the same name is replaced. Any thread. False: there are FAULT_RULES_MAX already.
 bool faults_set(faults_t *f, const Actor__FaultRule *rule, int64_t now_us);

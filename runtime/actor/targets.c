@@ -18,6 +18,9 @@ static const char *const kind_names[] = {
     [ACTOR__FAULT_RULE__KIND__KILL] = "kill",
     [ACTOR__FAULT_RULE__KIND__CRASH] = "crash",
     [ACTOR__FAULT_RULE__KIND__HANG] = "hang",
+    [ACTOR__FAULT_RULE__KIND__STOP] = "stop",
+    [ACTOR__FAULT_RULE__KIND__POWER_OFF] = "power-off",
+    [ACTOR__FAULT_RULE__KIND__UNPLUG] = "unplug",
 };
 
 const char *fault_kind_name(Actor__FaultRule__Kind kind) {
@@ -291,6 +294,39 @@ static err_t on_actors(resolver_t *r, const char *target) {
     return r->rules > before ? ERR_OK : nobody(r, target);
 }
 
+static bool is_host_hit(const resolver_t *r, const char *host) {
+    for (size_t i = 0; i < r->actors->n_actors; i++)
+        for (size_t k = 0; streq(r->actors->actors[i]->host, host) && k < r->wish->targets_len; k++)
+            if (target_matches(r->wish->targets[k], r->actors->actors[i])) return true;
+    return false;
+}
+
+// An API server that stays keeps the fault of a machine, so that it is listed and can be ended.
+// Without one the machine's own process gives the order.
+static const char *keeper_for(const resolver_t *r, const Actor__ActorInfo *hit) {
+    for (size_t i = 0; i < r->actors->n_actors; i++) {
+        const Actor__ActorInfo *a = r->actors->actors[i];
+        if (streq(a->role, "apiserver") && !actor_info_is_silent(a) && !is_host_hit(r, a->host))
+            return a->process;
+    }
+    return hit->process;
+}
+
+static err_t on_machines(resolver_t *r, const char *target) {
+    words_t hosts = {0};
+    for (size_t i = 0; i < r->actors->n_actors; i++) {
+        const Actor__ActorInfo *a = r->actors->actors[i];
+        if (has_prefix(a->process, "cli-") || !target_matches(target, a) ||
+            has_word(&hosts, a->host))
+            continue;
+        vec_push(&hosts, a->host);
+        order_once(r, keeper_for(r, a), arena_printf(r->arena, "node/%s", a->host));
+    }
+    const err_t err = hosts.len ? ERR_OK : nobody(r, target);
+    vec_done(&hosts);
+    return err;
+}
+
 static err_t resolve(resolver_t *r, const char *target) {
     Actor__FaultRule__Kind kind = r->wish->rule->kind;
     if (fault_is_of_the_bus(kind)) return on_the_bus(r, target);
@@ -298,6 +334,7 @@ static err_t resolve(resolver_t *r, const char *target) {
         return why_set(r->why, ERR_BAD_REQUEST,
                        "\"%s\" is a link: %s needs an actor, process or node", target,
                        fault_kind_name(kind));
+    if (fault_is_of_a_machine(kind)) return on_machines(r, as_guest_node(r, target));
     bool of_process =
         kind == ACTOR__FAULT_RULE__KIND__SKEW || kind == ACTOR__FAULT_RULE__KIND__DISK_SLOW ||
         kind == ACTOR__FAULT_RULE__KIND__DISK_FULL || kind == ACTOR__FAULT_RULE__KIND__CPU;

@@ -8,6 +8,7 @@
 #define DEV_MACHINE_FOLDER     "/run/troupe-dev"
 #define DEV_MACHINE_NO_CGROUPS DEV_MACHINE_FOLDER "/no-cgroups" // none is delegated to the user
 #define DEV_MACHINE_ORDERS     DEV_MACHINE_FOLDER "/orders"     // a FIFO; see site.h
+#define DEV_MACHINE_LABEL      "troupe.io/dev-machine"          // of its Node
 
 // Both read the files once.
 bool dev_machine_is(void);

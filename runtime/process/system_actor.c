@@ -1,11 +1,13 @@
 #include "runtime/process/system_actor.h"
 #include "runtime/actor/metrics.h"
+#include "runtime/actor/targets.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/files.h"
+#include "runtime/linux/dev_machine.h"
 #include "runtime/process/burner.h"
 #include "runtime/process/moves.h"
 #include "runtime/process/object_trap.h"
@@ -240,9 +242,19 @@ static const char *sleeper(const Actor__FaultRule *rule) {
     return rule->kind == ACTOR__FAULT_RULE__KIND__PAUSE ? process_meant(rule) : NULL;
 }
 
+static err_t order_machine(const Actor__FaultRule *rule, const char *fault, uint32_t for_ms,
+                           why_t *why) {
+    if (!has_prefix(or_empty(rule->target), "node/") || !rule->for_ms)
+        return why_set(why, ERR_BAD_REQUEST, "%s needs a node and a duration", fault);
+    return dev_machine_order(fault, rule->target + strlen("node/"), for_ms, why);
+}
+
 static void undone(void *arg, const Actor__FaultRule *rule) {
     const process_options_t *o = ((const system_t *)actor_state(arg))->args->options;
-    if (sleeper(rule))
+    why_t why;
+    if (fault_is_of_a_machine(rule->kind)) {
+        if (order_machine(rule, "start", 0, &why)) log_warn("system", "%s", why.text);
+    } else if (sleeper(rule))
         o->tell_parent(o->tell_parent_arg, "pause",
                        arena_printf(actor_arena(arg), "%s 0", sleeper(rule)));
     else if (rule->kind == ACTOR__FAULT_RULE__KIND__PAUSE)
@@ -344,10 +356,14 @@ static err_t begin_fault(actor_t *me, const Actor__FaultRule *r, why_t *why) {
     system_t *self = actor_state(me);
     if (process_meant(r) && !self->args->options->tell_parent)
         return why_set(why, ERR_BAD_REQUEST, "this process has no parent that could do that");
-    if (r->kind >= ACTOR__FAULT_RULE__KIND__KILL) {
+    if (!fault_lasts(r->kind)) {
         strike(me, r);
         return ERR_OK;
     }
+    const err_t err = fault_is_of_a_machine(r->kind)
+                          ? order_machine(r, or_empty(fault_kind_name(r->kind)), r->for_ms, why)
+                          : ERR_OK;
+    if (err) return err;
     if (r->kind == ACTOR__FAULT_RULE__KIND__PAUSE && is_empty(r->target))
         return why_set(why, ERR_BAD_REQUEST, "a pause needs the name of an actor or process");
     if (sleeper(r) && !r->for_ms)

@@ -5,6 +5,7 @@
 #include "actors/proxy/policy/policy_waiters.h"
 #include "actors/proxy/share_events.h"
 #include "runtime/base/log.h"
+#include "runtime/linux/dev_machine.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/netlink_watch.h"
 #include "runtime/linux/nftables.h"
@@ -198,7 +199,8 @@ static void remove_table(actor_t *me, policy_actor_t *self) {
 static void write_table(actor_t *me, policy_actor_t *self) {
     policy_world_t world = policy_view_world(&self->view, actor_arena(me));
     const char *range = policy_view_own_range(&self->view);
-    world.ingress_uid = self->ingress_uid;
+    world.lacks_marks = dev_machine_is(); // Linux lets no user namespace change a packet
+    world.ingress_uid = world.lacks_marks ? 0 : self->ingress_uid;
     world.bridge = policy_kernel_find_bridge(actor_arena(me), range);
     self->lacks_bridge_filter = range && !policy_kernel_filter_bridges();
     policy_rendered_t rendered;

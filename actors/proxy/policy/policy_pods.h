@@ -18,6 +18,7 @@ typedef struct {
     const Core__Node *const *nodes;
     size_t nodes_len;
     unsigned ingress_uid; // of HAProxy on this node; 0: its connections are not marked
+    bool lacks_marks;     // no node can mark them, so each connection of a node counts as HAProxy's
 } policy_world_t;
 
 typedef struct {

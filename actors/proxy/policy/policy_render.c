@@ -294,8 +294,10 @@ static void add_ingress_rules(renderer_t *r, const char *verdict, text_t *rules)
     EACH_FAMILY(f) {
         if (r->world->nodes_len < 2 || !r->pods.has_family[f->family]) continue;
         const char *nodes = nodes_set(r, f)->name;
+        const char *mark =
+            r->world->lacks_marks ? "" : arena_printf(r->scratch, "%s 254 ", f->hops);
         text_addf(rules, "%s @%s ct state established %s\n", f->client, nodes, verdict);
-        text_addf(rules, "%s @%s %s 254 %s\n", f->client, nodes, f->hops, verdict);
+        text_addf(rules, "%s @%s %s%s\n", f->client, nodes, mark, verdict);
     }
 }
 

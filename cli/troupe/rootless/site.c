@@ -34,6 +34,7 @@ enum {
     TEXT_MAX_BYTES = 1 << 20,
     HOST_ADDRESSES = 254,
     PORTS_POLL_MS = 200,
+    ANSWER_MS = 100,  // a machine that orders its own fault answers the user first
     SHARE_EVERY = 10, // polls
     JOIN_WORDS = 5,   // ADDRESS --token TOKEN --ca-hash HASH
 };
@@ -167,7 +168,7 @@ static err_t boot_all(site_t *s, why_t *why) {
     return err;
 }
 
-// A client has threads and may wait. The site must have none, and must not wait.
+// A client has threads and may wait. The site must have none, and must not wait long.
 static _Noreturn void keep_ports(const site_t *s, pid_t site) {
     prctl(PR_SET_NAME, "troupe:ports");
     prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -194,6 +195,7 @@ static err_t start_ports(site_t *s, why_t *why) {
 static void read_orders(site_t *s) {
     CLEANUP(text_done) text_t lines = TEXT_HEAP;
     char bytes[PIPE_BUF];
+    wait_for(ANSWER_MS);
     for (ssize_t got;
          lines.len < TEXT_MAX_BYTES && (got = read(s->orders_fd, bytes, sizeof bytes)) > 0;)
         text_addn(&lines, bytes, (size_t)got);

@@ -2,11 +2,13 @@
 #include "actors/kubelet/runtime/containerd_extra.h"
 #include "cli/troupe/rootless/site_layout.h"
 #include "runtime/base/fs.h"
+#include "runtime/linux/dev_machine.h"
 
 // The computer's disk may be almost full for other reasons. That is no reason to evict pods.
 #define KUBELET_LINES                                                                         \
     "kind: Kubelet\nevictionHard: [\"nodefs.available<100Mi\", \"nodefs.inodesFree<1000\"]\n" \
-    "imageGCHighThresholdPercent: 100\nshutdownGracePeriod: 40s\n"
+    "imageGCHighThresholdPercent: 100\nshutdownGracePeriod: 40s\n"                            \
+    "nodeLabels: [" DEV_MACHINE_LABEL "=true]\n"
 
 // Each runtime has its own way to do without cgroups.
 #define CRUN_LINES  "ociRuntime: crun\nruntimeHandlers: [crun=" SITE_CONFIG "/crun]\n"

@@ -148,8 +148,7 @@ void site_machines_obey(site_machines_t *all, char *line) {
     if (!number_parse(line, 0, INT32_MAX, &for_ms)) return;
     for (size_t i = 0; i < all->len; i++) {
         const char *name = site_machine_name(&arena, i);
-        if (streq(target, name) || streq(target, "*"))
-            begin_fault(all, name, &all->at[i], fault, for_ms);
+        if (streq(target, name)) begin_fault(all, name, &all->at[i], fault, for_ms);
     }
 }
 

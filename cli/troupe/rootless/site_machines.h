@@ -31,7 +31,7 @@ err_t site_machines_end_boot(site_machines_t *all, size_t index, why_t *why) MUS
 void site_machines_reap(site_machines_t *all, size_t index);
 void site_machines_cut_all(site_machines_t *all);
 
-// Carries out a line of dev_machine_order. The machine "*" is every one.
+// Carries out a line of dev_machine_order.
 void site_machines_obey(site_machines_t *all, char *line);
 // Ends the faults whose time is over. Returns when the next one ends; INT64_MAX: none does.
 int64_t site_machines_end_faults(site_machines_t *all);

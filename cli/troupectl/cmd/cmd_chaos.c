@@ -28,7 +28,7 @@ static bool duration(const char *flag, const char *text, int64_t low_ms, int64_t
 static bool read_rule(const ctl_t *ctl, Actor__FaultRule__Kind kind, Actor__FaultRule *rule) {
     *rule = (Actor__FaultRule){PROTOBUF_C_MESSAGE_INIT(&actor__fault_rule__descriptor)};
     int64_t for_ms = FOR_DEFAULT_MS, delay_ms = DELAY_DEFAULT_MS, jitter_ms = 0,
-            offset_ms = OFFSET_DEFAULT_MS, at_once = kind >= ACTOR__FAULT_RULE__KIND__KILL;
+            offset_ms = OFFSET_DEFAULT_MS, at_once = !fault_lasts(kind);
     if (at_once && ctl->o.for_) {
         refuse("%s is done at once: it takes no --for", fault_kind_name(kind));
         return false;
@@ -48,7 +48,7 @@ static bool read_rule(const ctl_t *ctl, Actor__FaultRule__Kind kind, Actor__Faul
             return false;
         }
     }
-    if (ctl->o.object && kind <= ACTOR__FAULT_RULE__KIND__KILL) {
+    if (ctl->o.object && (!at_once || kind == ACTOR__FAULT_RULE__KIND__KILL)) {
         refuse("--object is for the faults crash and hang");
         return false;
     }
@@ -304,7 +304,8 @@ static int resume(ctl_t *ctl) {
     size_t len = 0;
     for (size_t i = 0; i < faults->n_rules; i++) {
         const Actor__FaultRule *r = faults->rules[i];
-        if (r->kind == ACTOR__FAULT_RULE__KIND__PAUSE && is_meant(&ctl->words, r))
+        if ((r->kind == ACTOR__FAULT_RULE__KIND__PAUSE || fault_is_of_a_machine(r->kind)) &&
+            is_meant(&ctl->words, r))
             names[len++] = r->name;
     }
     if (!len) return refuse("nothing of that name is paused: see chaos list");

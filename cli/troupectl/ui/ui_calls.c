@@ -1,6 +1,7 @@
 // Carries out the calls of the page: faults, logs, request traces, and the objects of experiments.
 // Each call is one or two requests to an API server, the same that troupectl's verbs send.
 #include "cli/troupectl/ui/ui.h"
+#include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/scheme.h"
@@ -73,8 +74,7 @@ static void begin_fault(actor_t *me, ui_work_t *w) {
         return fail(me, w, BAD_REQUEST, "kind: no such fault");
     bool delays =
         r->kind == ACTOR__FAULT_RULE__KIND__DELAY || r->kind == ACTOR__FAULT_RULE__KIND__DISK_SLOW;
-    if (r->kind < ACTOR__FAULT_RULE__KIND__KILL &&
-        !read_ms(w, "forMs", FAULT_FOR_MAX_MS, &r->for_ms))
+    if (fault_lasts(r->kind) && !read_ms(w, "forMs", FAULT_FOR_MAX_MS, &r->for_ms))
         return fail(me, w, BAD_REQUEST, "forMs: want 1 ms to 1 h");
     if (delays && !read_ms(w, "delayMs", DELAY_MAX_MS, &r->delay_ms))
         return fail(me, w, BAD_REQUEST, "delayMs: want 1 ms to 1 min");

@@ -14,6 +14,9 @@ const FAULTS = [
     { kind: 'delay', label: 'Delay' },
     { kind: 'partition', label: 'Cut off' },
     { kind: 'disk-slow', label: 'Slow disk' },
+    { kind: 'stop', label: 'Shut down' },
+    { kind: 'power-off', label: 'Power off' },
+    { kind: 'unplug', label: 'Unplug' },
 ];
 
 /** @param {Scene} scene @param {string} kind @param {string} target */
@@ -56,7 +59,8 @@ function partCard(scene, part, links) {
     const hasDisk = part.isMaster || part.name === 'disk';
     const groups = scene.tables.process.get(part.kind === 'process' ? part.name : '')?.groups ?? [];
     return h('section.card.chosen', { key: 'selected' }, heading(scene, actor ? part.id : `${part.kind} ${part.name}`),
-        breakIt(scene, part.id, ['kill', 'pause', 'delay', 'partition', hasDisk ? 'disk-slow' : '']),
+        breakIt(scene, part.id, ['kill', 'pause', 'delay', 'partition', hasDisk ? 'disk-slow' : '',
+            ...node?.isDevMachine ? ['stop', 'power-off', 'unplug'] : []]),
         facts([
             ['State', troubleAround(part) || lookOf(scene, part).words || 'ready'],
             ['Reason', node?.why],

@@ -32,7 +32,7 @@
  * @property {{name: string, kind: string, heardMs: number}[]} peers
  * @property {Transition[]} transitions
  *
- * @typedef {{ready: boolean, why: string, cordoned: boolean, simulated: boolean}} NodeRow
+ * @typedef {{ready: boolean, why: string, cordoned: boolean, simulated: boolean, isDevMachine: boolean}} NodeRow
  * @typedef {{node: string, deployment: string, status: string, ready: boolean, restarts: number,
  *            why: string, containers: string[], labels: string[]}} PodRow
  * @typedef {{wanted: number, ready: number, updated: number}} DeploymentRow

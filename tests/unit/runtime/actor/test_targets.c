@@ -63,6 +63,9 @@ Test(targets, become_rules_for_processes)
         {KIND(PAUSE),
          {"process/sched", "node/m1"},
          "sched: f/1 pause process/sched\nmain: f/2 pause process/main\n"},
+        // An API server that stays keeps the fault of a machine.
+        {KIND(POWER_OFF), {"node/n1", "proxy"}, "main: f/1 power-off node/n1\n"},
+        {KIND(STOP), {"node/*"}, "main: f/1 stop node/m1\nn1: f/2 stop node/n1\n"},
         {KIND(DISK_SLOW), {"store", "apiserver"}, "main: f/1 disk-slow\n"},
         {KIND(DELAY),
          {"scheduler"},
@@ -257,12 +260,12 @@ Test(targets, mean_actors_where_they_run_and_either_end_of_a_link)
 Test(targets, every_kind_of_fault_has_a_name_that_is_read_back)
 {
     Actor__FaultRule__Kind kind;
-    for (int i = 0; i <= KIND(HANG); i++) {
+    for (int i = 0; i <= KIND(UNPLUG); i++) {
         cr_assert(fault_kind_parse(fault_kind_name(i), &kind));
         cr_assert_eq(kind, i);
     }
     cr_assert_not(fault_kind_parse("rain", &kind));
-    cr_assert_null(fault_kind_name(KIND(HANG) + 1));
+    cr_assert_null(fault_kind_name(KIND(UNPLUG) + 1));
     ASSERT_NO_LEAKS();
 }
 

@@ -1,0 +1,117 @@
+#!/usr/bin/env bash
+# `troupe dev --containers` as an ordinary user: what it needs, workloads, ports, images, faults of machines, and the end.
+# shellcheck disable=SC2016
+. "$(dirname "$0")/../lab.sh"
+. "$here/tests/e2e/dev.sh"
+. "$here/tests/e2e/rootless.sh"
+
+at() { user sh -c 'eval "$(troupe dev env "$0")" && exec "$@"' "$cluster" "$@"; } # COMMAND…
+ctl() { at troupectl "$@"; }
+soon() { local what=$1; shift; check "$what" until_true 90 "$@"; }
+shows() { local wanted=$1; shift; "$@" 2>&1 | tee /dev/stderr | grep -cE -- "$wanted"; } # REGEX COMMAND…
+address_of() { at troupe dev ports | awk -v of="$1" '$0 ~ of { print $1; exit }' | grep :; } # REGEX
+answers() { local address; address=$(address_of "$1") && on h1 curl -fsS --max-time 3 "${@:2}" "http://$address/"; } # REGEX CURL-OPTION…
+reaches_web() { ctl exec p -- wget -qO- -T 2 http://web; }
+is_refused() { ! reaches_web && ctl exec p -- true; }
+runs_on() { at troupe dev shell "$1" -- true; } # NODE
+is_off() { ! runs_on "$1"; }                    # NODE
+https() { # PATH: with what the kubeconfig has
+    local key config; config=$(at printenv KUBECONFIG)
+    for key in certificate-authority client-certificate client-key; do sed -n "s/.* $key-data: //p" "$config" | base64 -d > "$key"; done
+    on h1 curl -fsS --max-time 5 --cacert certificate-authority --cert client-certificate --key client-key "$(sed -n 's/.* server: //p' "$config")$1"
+}
+has_no_process() { ! on h1 ps -eo uid=,stat=,args= | awk '$1 && $2 !~ /Z/' | grep .; }
+
+# ---- what it needs ------------------------------------------------------------------------------------------------
+said=$(user troupe dev --containers -- true 2>&1)
+check_text "missing ids have their command" 'sudo tee -a /etc/subuid /etc/subgid' "$said"
+check_text "so has a closed device" 'sudo chmod 666 /dev/net/tun' "$said"
+on h1 sh -c "$(sed -n 's/^    \(.*\)sudo /\1/p' <<< "$said")" > /dev/null
+give_images pause busybox
+check "these commands cure it" user troupe dev --containers --nodes=1 -- troupectl get node node-1
+check_text "eleven machines are refused" '^troupe dev: ' "$(user troupe dev --containers --nodes=11 -- true 2>&1)"
+check_text "simulated nodes have no power" 'only machines of' "$(user troupe dev -- troupectl chaos power-off node/master-1 2>&1)"
+check_empty "nothing is left" leftovers
+
+# ---- a named cluster ----------------------------------------------------------------------------------------------
+ip netns exec "$LAB-lan" python3 "$here/tests/e2e/image_server.py" "$NET.1" 5000 "$here/build/images/busybox.tar" 64 2> "$WORK/registry.log" & JOBS+=($!)
+await 30 from_lan curl -fsI "http://$NET.1:5000/v2/app/manifests/1" || exit
+user mkdir -p .config/troupe
+echo "mirrors: {lab.test: {endpoint: ['http://$NET.1:5000']}}" > .config/troupe/registries.yaml
+cluster=one
+check_text "it says that limits do not hold" 'no cgroup is delegated' "$(user troupe dev --containers --name one 2>&1)"
+check_text "it is listed" '^one +containers' "$(user troupe dev list)"
+check_text "its name is taken" '^troupe dev: ' "$(user troupe dev --containers --name one 2>&1)"
+check_text "the kubeconfig reaches it" 'node-3' "$(https /api/v1/nodes)"
+check_text "an archive is loaded through a pipe" '^loaded .*nginx' "$(at troupe dev load - < "$here/build/images/nginx.tar")"
+ctl apply -f - > /dev/null << 'END'
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}}, template: {
+  metadata: {labels: {app: web}}, spec: {nodeSelector: {kubernetes.io/hostname: node-2}, containers: [{name: web, image: nginx, imagePullPolicy: Never}]}}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: public}, spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 7000, targetPort: 80}]}}
+---
+{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web}, spec: {rules: [{host: web.test, http: {paths: [
+  {path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: standard, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {nodeSelector: {kubernetes.io/hostname: node-3}, terminationGracePeriodSeconds: 1,
+  securityContext: {runAsUser: 1000}, volumes: [{name: data, persistentVolumeClaim: {claimName: data}}],
+  containers: [{name: main, image: lab.test/app:1, command: [sleep, "9999"], volumeMounts: [{name: data, mountPath: /v}]}]}}
+END
+soon "a pod with a pulled image writes into a claim of the class standard" ctl exec p -- sh -c 'echo kept > /v/file'
+soon "it reaches a Service on another node by its name" reaches_web
+soon "the computer reaches a load balancer" answers 'public, load balancer'
+soon "a node port" answers 'public, node port'
+soon "and an Ingress" answers '80/TCP +ingress' -H 'Host: web.test'
+background forward sh -c 'eval "$(troupe dev env one)"; exec troupectl port-forward service/web 7100:80'
+soon "port-forward works" on h1 curl -fsS --max-time 3 http://127.0.0.1:7100/
+signal TERM forward
+ctl apply -f - > /dev/null <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed}, spec: {podSelector: {matchLabels: {app: web}}}}'
+soon "a policy holds" is_refused
+ctl delete networkpolicy closed > /dev/null
+check "status has no complaint" prints_no_line 'Warning|has left' at troupe status
+check "troupe check passes on a machine" at troupe dev shell node-1 -- troupe check
+
+# ---- faults -------------------------------------------------------------------------------------------------------
+soon "the Service is open again" reaches_web
+ctl chaos unplug node/node-2 --for=5m > /dev/null
+soon "an unplugged machine is not reached" is_refused
+check "but it runs" runs_on node-2
+check "resume plugs it in" ctl chaos resume node/node-2
+soon "and it is reached" reaches_web
+for fault in power-off stop; do
+    ctl chaos $fault node/node-3 --for=5m > /dev/null
+    soon "$fault ends a machine" is_off node-3
+    check_text "it is listed" "$fault .*node/node-3" "$(ctl chaos list)"
+    ctl chaos resume node/node-3 > /dev/null
+    soon "it boots again, with its volume" shows kept ctl exec p -- cat /v/file
+done
+check "the only master can lose its power" ctl chaos power-off node/node-1 --for=3s
+soon "and does" is_off node-1
+soon "it boots again by itself" reaches_web
+
+# ---- a second cluster, with three masters -------------------------------------------------------------------------
+pulls() { grep -c 'GET .*/blobs/' "$WORK/registry.log"; }
+before=$(pulls)
+cluster=two
+check "another one starts beside it" user troupe dev --containers --masters=3 --name two
+ctl run p --image=lab.test/app:1 -- sleep 9999 > /dev/null
+soon "its pod runs" ctl exec p -- true
+check "the image was kept" test "$before" -gt 0 -a "$(pulls)" = "$before"
+ctl chaos power-off node/node-1 --for=5m > /dev/null
+await 30 is_off node-1
+soon "the kubeconfig works without the first master" https /api/v1/nodes
+soon "so does troupectl" ctl create configmap written
+check "delete ends a cluster" user troupe dev delete two
+check "and another" user troupe dev delete one
+check_empty "nothing is left" leftovers
+
+# ---- kill -9 ------------------------------------------------------------------------------------------------------
+background killed troupe dev --containers -- sh -c 'troupectl run p --image=busybox -- sleep 9999; troupectl wait pod/p --for=condition=Ready; exec sleep 9999'
+await 90 grep -q 'condition met' killed.out
+signal KILL killed
+soon "kill -9 leaves no file" is_clean
+soon "and no process of any user" has_no_process

@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# `troupe dev explore` as an ordinary user: it finds the bugs of operators/widgets.py, repeats them, and has no false alarm.
+# With EXPLORE_QUICK=1 it only repeats two of them.
+. "$(dirname "$0")/../lab.sh"
+. "$here/tests/e2e/dev.sh"
+install -m 644 "$here"/tests/e2e/operators/*.{py,yaml} .
+
+declare -A steps=([intermediate]='--apply widget.yaml' [duplicate]='--apply widget.yaml' [restless]='--apply widget.yaml'
+    [stale]='--apply widget.yaml --delete widget.yaml --apply widget.yaml' [unobserved]='--apply widget.yaml --apply paused.yaml')
+declare -A fault=([intermediate]=kill:1:create:configmaps:1:demo [duplicate]=late:1:create:configmaps:1 [restless]=lost:1:create:configmaps:1
+    [stale]=behind:2:patch:widgets:1:demo [unobserved]=expired:2:delete:configmaps:1:demo)
+declare -A symptom=([intermediate]='persistentvolumeclaims default/demo: 0 at rest' [duplicate]='configmaps default/demo-\*: 2 at rest'
+    [restless]='rest' [stale]='persistentvolumeclaims default/demo: 1 deleted' [unobserved]='persistentvolumeclaims default/demo: 1 at rest')
+explore() { # BUG OPTION…
+    user troupe dev explore --setup definition.yaml --quiet 1s --timeout 3s "${@:2}" -- python3 widgets.py "$1" 2>&1
+    echo "exit $?"
+}
+
+check_text "a wrong fault is refused" 'is no fault of this scenario' "$(explore none --apply widget.yaml --fault rain:1)"
+check_text "so is a missing file" 'missing.yaml' "$(explore none --apply missing.yaml)"
+check_text "a check that fails is a finding" '^exit 2$' "$(explore none --apply widget.yaml --check false)"
+
+# shellcheck disable=SC2086
+if [ -n "${EXPLORE_QUICK:-}" ]; then
+    for bug in intermediate stale; do
+        check_text "$bug: its fault shows it" "${symptom[$bug]}" "$(explore $bug ${steps[$bug]} --fault "${fault[$bug]}")"
+    done
+    check_text "the right operator has no finding" '^exit 0$' "$(explore none --apply widget.yaml --runs 4)"
+else
+    for bug in "${!steps[@]}"; do
+        said=$(explore "$bug" ${steps[$bug]} --runs 45 --junit "$bug.xml")
+        check_text "$bug: it is found" "${symptom[$bug]}" "$said"
+        check_text "the exit code says so" '^exit 2$' "$said"
+        check "so does JUnit" python3 -c 'import sys, xml.dom.minidom as x; assert x.parse(sys.argv[1]).getElementsByTagName("failure")' "$bug.xml"
+        line=$(awk -v wanted="${symptom[$bug]//\\\*/.}" '$0 ~ wanted { found = 1 } found && /--fault=/ { print; exit }' <<< "$said")
+        check_text "its line repeats it ten times of ten" '^10$' "$(for _ in {1..10}; do user sh -c "$line" 2>&1 | grep -m 1 -E "${symptom[$bug]}"; done | wc -l)"
+    done
+    began=$(now_ms)
+    check_text "the right operator has no finding" '^0 findings in 102 runs' "$(explore none ${steps[stale]} --apply paused.yaml --runs 100)"
+    note "100 runs: $((($(now_ms) - began) / 1000)) s"
+fi
+check_empty "nothing is left" leftovers

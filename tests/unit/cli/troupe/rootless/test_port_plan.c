@@ -1,0 +1,52 @@
+// Which ports and which ids a cluster of `troupe dev --containers` gets.
+#include "cli/troupe/rootless/port_plan.h"
+#include "cli/troupe/rootless/site_layout.h"
+#include "cli/troupe/rootless/user_namespace.h"
+#include "support/build.h"
+#include "support/leaks.h"
+
+static ProtobufCMessage *machine_of(arena_t *arena, size_t index, const char *ready) {
+    return build(arena, node_kind.type,
+                 arena_printf(arena,
+                              "metadata.name=%s; status.addresses[0].address=%s; "
+                              "status.conditions[0].type=Ready; status.conditions[0].status=%s",
+                              site_machine_name(arena, index), site_machine_address(arena, index),
+                              ready));
+}
+
+Test(port_plan, ports_lead_to_a_machine_that_is_ready)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    ProtobufCMessage *nodes[] = {machine_of(&arena, 0, "Unknown"), machine_of(&arena, 1, "True")};
+    ProtobufCMessage *service =
+        build(&arena, service_kind.type,
+              arena_printf(&arena,
+                           "metadata.name=web; metadata.namespace=a; spec.ports[0].port=80; "
+                           "spec.ports[0].nodePort=30080; status.loadBalancer.ingress[0].ip=%s",
+                           site_machine_address(&arena, 0)));
+    ports_wanted_t wanted = {0};
+    port_plan(&arena, &(port_view_t){.nodes = {nodes, 2}, .services = {&service, 1}}, &wanted);
+    cr_assert_eq(wanted.len, 2);
+    cr_expect(wanted.at[0].port == 80 && wanted.at[1].port == 30080);
+    for (size_t i = 0; i < wanted.len; i++)
+        cr_expect_str_eq(wanted.at[i].address, site_machine_address(&arena, 1));
+    vec_done(&wanted);
+}
+
+Test(port_plan, a_port_that_is_taken_has_others)
+{
+    cr_expect_eq(port_plan_host_port(80, 0), 80);
+    cr_expect_eq(port_plan_host_port(80, 1), 8080);
+    cr_expect_eq(port_plan_host_port(80, 2), 9080);
+    cr_expect_eq(port_plan_host_port(65000, 1), 0);
+}
+
+Test(id_range, a_user_is_found_by_name_or_number)
+{
+    static const char file[] = "small:100000:10\nbroken\nann:200000:65536\n1001:300000:65536";
+    cr_expect_eq(id_range_find(file, "ann", 1000).first, 200000);
+    cr_expect_eq(id_range_find(file, "bob", 1001).first, 300000);
+    cr_expect_eq(id_range_find(file, "small", 7).count, 0);
+    cr_expect_eq(id_range_find(file, "an", 7).count, 0);
+    cr_expect_geq(id_range_find(file, "an", 7).first_free, 365536);
+}
