@@ -22,6 +22,7 @@
 #define KUBELET_SHUTDOWN_WANTED KUBELET_SHUTDOWN_DIR "/wanted"
 #define KUBELET_SHUTDOWN_DONE   KUBELET_SHUTDOWN_DIR "/done"
 
+#define KUBELET_DNS_FILE     "dns-address" // in the data folder; see pod_dns.c
 #define KUBELET_CLUSTER_FILE "cluster-uid" // in the data folder of a worker; see kubelet_cluster.c
 
 // The page with the node's real state, and the internal verb of `troupe` that prints it. With names

@@ -38,6 +38,7 @@ typedef struct {
     const char *pod_ip, *host_ip;    // "" while unknown
     const char *second_pod_ip, *second_host_ip; // with dual stack; else NULL
     const char *resolv_conf, *hosts; // the node's files, where pod_resolver.h needs them
+    const char *last_dns_ip;         // counts without OBJECT_DNS; may be NULL
     bool has_other_resolv_conf;      // it is not the text of /etc/resolv.conf
     uint32_t first_user;           // the first id in its user namespace; 0: none, or not known yet
     const cgroup_limits_t *limits; // the limits of the pod's cgroup; NULL: those of the spec

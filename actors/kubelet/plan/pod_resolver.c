@@ -99,7 +99,8 @@ static pod_resolver_names_t cluster_servers(const pod_scene_t *s, arena_t *arena
     const Core__Service *service = pod_needs_dns_service(s->args, s->pod)
                                        ? s->find(s->find_arg, OBJECT_DNS, DNS_SERVICE)
                                        : NULL;
-    const char *ip = service && service->spec ? or_empty(service->spec->clusterip) : "";
+    const char *ip =
+        service && service->spec ? or_empty(service->spec->clusterip) : or_empty(s->last_dns_ip);
     if (*ip && !streq(ip, "None")) add_name(&servers, arena_strdup(arena, ip));
     return servers;
 }

@@ -178,6 +178,7 @@ void pod_object_received(actor_t *me, const op_t *op, const void *body) {
     o->was_fetched = true;
     if (!o->known) refuse(me, o);
     if (o->kind == OBJECT_TOKEN) pod_tokens_heard(me);
+    if (body && o->kind == OBJECT_DNS) pod_dns_record(me);
     if (body && o->kind == OBJECT_CLAIM) add_volume(me, op->id);
     if (knows_all(self)) self->refresh_until_ms = 0;
     if (!self->objects_asked) pod_files_sync(me);
@@ -188,25 +189,11 @@ static bool goes_without(const pod_t *self, object_kind_t kind) {
     return object_is_of_services(kind) && pod_is_static(self->pod);
 }
 
-// The DNS server creates its Service in a new cluster, and a minute after a deletion. The wait has
-// an end, because a webhook in this very pod may have to admit that Service.
-static bool is_awaited(actor_t *me, object_kind_t kind) {
-    pod_t *self = actor_state(me);
-    if (kind != OBJECT_DNS) return false;
-    if (++self->dns_tries == POD_DNS_QUICK_TRIES)
-        pod_event(me, NULL, "Warning", "MissingClusterDNS",
-                  "waits for the Service kube-system/" DNS_SERVICE);
-    if (self->dns_tries == POD_DNS_TRIES)
-        pod_event(me, NULL, "Warning", "MissingClusterDNS",
-                  "there is no Service kube-system/" DNS_SERVICE ", so a pod that starts now finds "
-                  "no Service by its name. Delete the pod when that Service is back");
-    return self->dns_tries < POD_DNS_TRIES;
-}
-
 void pod_object_failed(actor_t *me, const op_t *op, err_t err) {
     pod_t *self = actor_state(me);
     object_kind_t kind = self->objects.at[op->object].kind;
-    if (goes_without(self, kind) || (err == ERR_NOT_FOUND && !is_awaited(me, kind))) {
+    const bool is_missing = goes_without(self, kind) || err == ERR_NOT_FOUND;
+    if (is_missing && !(kind == OBJECT_DNS && pod_dns_waits(me))) {
         pod_object_received(me, op, NULL);
         return;
     }

@@ -447,6 +447,7 @@ pod_scene_t pod_scene_of(pod_t *self, actor_t *me) {
         .resolv_conf = self->resolv_conf,
         .has_other_resolv_conf = self->has_other_resolv_conf,
         .hosts = self->hosts,
+        .last_dns_ip = self->last_dns_ip,
         .first_user = self->first_user,
         .claims_in_use = self->claims_in_use,
         .claims_are_held = self->claims_are_held,

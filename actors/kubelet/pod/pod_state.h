@@ -8,6 +8,7 @@
 #include "runtime/base/vec.h"
 #include "runtime/client/informer.h"
 #include "troupe/node.pb-c.h"
+#include <netinet/in.h>
 
 enum {
     POD_TAG_WAKE = 1,       // timer: the plan may have changed by time
@@ -259,6 +260,7 @@ typedef struct {
     uint64_t token_key; // see PodWish
     int64_t kill_at_ms, sandbox_retry_ms, sandbox_delay_ms;
     int sandbox_reserved_tries, dns_tries, pull_timeouts;
+    char last_dns_ip[INET6_ADDRSTRLEN]; // see pod_dns.c; "": none is recorded
     int64_t prepare_retry_ms;       // wall; 0: preparing the pod has never failed
     int64_t hold_until_ms;          // wall
     cgroup_limits_t limits, cgroup; // as in the view
@@ -336,6 +338,10 @@ void pod_change_group(actor_t *me); // the step after that; pod_read_node_files 
 void pod_read_node_files(actor_t *me); // those that the pod needs; then it is prepared
 void pod_event(actor_t *me, const char *member, const char *type, const char *reason,
                const char *fmt, ...) PRINTF_LIKE(5, 6);
+
+// ---- the DNS server (pod_dns.c) -----------------------------------------------------------------
+void pod_dns_record(actor_t *me); // its Service was read
+bool pod_dns_waits(actor_t *me);  // it was not; returns true if the pod is to ask again
 
 // ---- objects that the pod names (pod_objects.c) -------------------------------------------------
 void pod_fetch_objects(actor_t *me); // asks for the next few that are not known

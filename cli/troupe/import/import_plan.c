@@ -26,10 +26,8 @@ static void find_k3s(import_plan_t *plan) {
     arena_t *arena = plan->all.arena;
     const import_object_t *node = plan->all.own_node;
     if (!import_node_is_of_k3s(node)) return;
-    const char *data = import_k3s_argument(arena, node, "data-dir");
     const char *registries = import_k3s_argument(arena, node, "private-registry");
-    if (!data) data = import_k3s_argument(arena, node, "d");
-    plan->k3s.data = data ? data : IMPORT_K3S_DATA;
+    plan->k3s.data = import_k3s_data(arena, node);
     plan->k3s.registries = registries ? registries : K3S_REGISTRIES;
 }
 

@@ -58,8 +58,17 @@ static const char *variable_of(arena_t *arena, const import_object_t *node, cons
                : import_text_at(map, name);
 }
 
+const char *import_k3s_data(arena_t *arena, const import_object_t *node) {
+    const char *data = import_k3s_argument(arena, node, "data-dir");
+    if (!data) data = import_k3s_argument(arena, node, "d");
+    if (!data) data = variable_of(arena, node, "K3S_DATA_DIR");
+    return *data ? data : IMPORT_K3S_DATA;
+}
+
 bool import_path_is_of_k3s(const char *path, const char *data) {
-    return has_prefix(path, data) || import_name_is(path, "/run/k3s* /var/run/k3s* /etc/rancher*");
+    const bool is_below =
+        has_prefix(path, data) && (has_suffix(data, "/") || strchr("/", path[strlen(data)]));
+    return is_below || import_name_is(path, "/run/k3s* /var/run/k3s* /etc/rancher*");
 }
 
 bool import_node_is_of_k3s(const import_object_t *node) {
@@ -295,7 +304,6 @@ node_t *import_machine_settings(import_objects_t *all, const import_object_t *no
                                   .subject =
                                       arena_printf(arena, "k3s on %s", node ? node->name : ""),
                                   .settings = node_new(arena, NODE_MAP)};
-    const char *data = import_k3s_argument(arena, node, "data-dir");
     set(&b, "resolvConf", variable_of(arena, node, "K3S_RESOLV_CONF"));
     for (k3s_argument_t a = arguments_of(arena, node); next_argument(&a);)
         add_argument(&b, a.name, a.value);
@@ -308,7 +316,7 @@ node_t *import_machine_settings(import_objects_t *all, const import_object_t *no
     if (registries && node != all->own_node && !streq(registries, K3S_REGISTRIES))
         set(&b, "registriesFile", registries);
     for (const node_t *n = b.settings->first; n; n = n->next)
-        if (import_path_is_of_k3s(n->text, data ? data : IMPORT_K3S_DATA))
+        if (import_path_is_of_k3s(n->text, import_k3s_data(arena, node)))
             import_note_about(all, b.subject, IMPORT_LOST,
                               "k3s deletes %s when you uninstall, and Troupe then may not start. "
                               "Move it before, and change %s",

@@ -8,6 +8,7 @@
 
 // Returns the last value of an argument of k3s on this Node, such as "data-dir"; NULL: none.
 const char *import_k3s_argument(arena_t *arena, const import_object_t *node, const char *name);
+const char *import_k3s_data(arena_t *arena, const import_object_t *node); // its data folder
 // Returns true if the uninstall script deletes the path. `data` is the data folder of k3s.
 bool import_path_is_of_k3s(const char *path, const char *data);
 bool import_node_is_of_k3s(const import_object_t *node); // NULL is not

@@ -149,7 +149,8 @@ static err_t copy_group(const volume_backup_t *b, const grouped_volume_t *group,
     size_t begun = 0;
     for (; !err && begun < b->pods.len; begun++) {
         const Core__Pod *pod = (const Core__Pod *)b->pods.at[begun];
-        if (!is_running_in(b, group, begun) || !object_annotation(&pod->base, POD_COMMAND_BEFORE))
+        if (!is_running_in(b, group, begun) ||
+            is_empty(object_annotation(&pod->base, POD_COMMAND_BEFORE)))
             continue;
         text_addf(&unfrozen, "%s ", pod->metadata->uid);
         err = pod_commands_run(b->client, pod, POD_COMMAND_BEFORE, why);

@@ -32,6 +32,7 @@ static const char *const own_names[] = {
     "containerd.*",
     "devices.state",
     "disks",
+    "dns-address",
     "flags.yaml",
     "former-master",
     "had-registries",

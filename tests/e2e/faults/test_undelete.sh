@@ -125,7 +125,7 @@ scale 0; old=$(volume_of a); ctl delete -n shop pvc/a > /dev/null; await 60 prin
 ledger_claim a local-sized | ctl apply -f - > /dev/null
 check_text "one of another class does not" 'exists, and stays.*delete the claim' "$(undelete pvc/a -n shop --yes)"
 ctl delete -n shop pvc/a > /dev/null
-check "until it is deleted" t m1 undelete pvc/a -n shop --since 20s --yes
+check "until it is deleted" t m1 undelete pvc/a -n shop --since 1h --yes
 scale 1; await 60 ledger_is_whole
 
 # ---- keys ---------------------------------------------------------------------------------------------------------

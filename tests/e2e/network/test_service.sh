@@ -109,10 +109,7 @@ ctl delete service kube-dns -n kube-system > /dev/null
 until_true 10 node_answers > /dev/null && ok "without them the node answers again" || not_ok "without them the node answers again"
 check_text "also while the service is missing" "$cluster_ip" "$(names myweb.$zone)"
 ctl run early --image=busybox -- sleep 999 > /dev/null
-says_that_it_waits() { ctl get events | grep 'MissingClusterDNS.*pod/early'; }
-check "a new pod waits for the service" until_true 30 says_that_it_waits
-ctl chaos kill dns > /dev/null # the next one creates it at once
-check "and then finds names" until_true 90 ctl exec early -- grep "^search default.svc" /etc/resolv.conf
+check "a new pod gets its last address" until_true 30 ctl exec early -- grep "^nameserver 10.96.0.10" /etc/resolv.conf
 ctl delete pod db early --grace-period=0 --force > /dev/null 2>&1
 ctl delete service db away > /dev/null
 
