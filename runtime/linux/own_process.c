@@ -44,23 +44,23 @@ static err_t read_file(int process, const char *name, text_t *out) {
     return fd < 0 ? ERR_NOT_FOUND : fs_read_fd(fd, name, FILE_MAX_BYTES, out, NULL);
 }
 
-// The parent of a container's first process is its shim, which has the id as an argument.
+// The parent of a container's first process is its shim, which has the sandbox's id as an argument.
 static bool is_child_of_shim(int process, const char *id) {
     CLEANUP(text_done) text_t status = TEXT_HEAP;
     CLEANUP(text_done) text_t arguments = TEXT_HEAP;
     const char *line = read_file(process, "status", &status) ? NULL : strstr(status.at, "\nPPid:");
-    if (!line) return false;
+    if (!line || !*id) return false;
     CLEANUP(close_fdp)
     int shim = own_process_open((pid_t)strtol(line + strlen("\nPPid:"), NULL, 10), NULL);
     return shim >= 0 && !own_process_arguments(shim, &arguments) &&
            memmem(text_str(&arguments), arguments.len, id, strlen(id));
 }
 
-int own_process_open_container(pid_t pid, const char *id) {
+int own_process_open_container(pid_t pid, const char *id, const char *sandbox_id) {
     CLEANUP(close_fdp) int process = open_process(pid);
     CLEANUP(text_done) text_t cgroups = TEXT_HEAP;
     if (process < 0 || !*id || read_file(process, "cgroup", &cgroups)) return -1;
-    const bool is_inside = dev_machine_lacks_cgroups() ? is_child_of_shim(process, id)
+    const bool is_inside = dev_machine_lacks_cgroups() ? is_child_of_shim(process, sandbox_id)
                                                        : strstr(text_str(&cgroups), id) != NULL;
     return is_inside ? x_steal_fd(&process) : -1;
 }

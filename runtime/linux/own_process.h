@@ -13,7 +13,7 @@
 int own_process_open(pid_t pid, const char *chroot) MUST_USE;
 // Returns such a descriptor if the process is in the cgroup of the container or sandbox `id`, else
 // -1. A runtime reports a pid also after its process has exited, when another one may have it.
-int own_process_open_container(pid_t pid, const char *id) MUST_USE;
+int own_process_open_container(pid_t pid, const char *id, const char *sandbox_id) MUST_USE;
 // Returns a descriptor of a namespace, such as "net", or -1. `process` may be -1.
 int own_process_namespace(int process, const char *kind) MUST_USE;
 // Returns whether the caller's user has started the process.

@@ -30,7 +30,8 @@ static void forward_found(actor_t *me, stream_t *s, const Cri__Container *c) {
 
 // A socket stays in the network it was made in; this thread goes there for its making only.
 static err_t connect_inside(actor_t *me, stream_t *s, uint32_t pid, why_t *why) {
-    int process CLEANUP(close_fdp) = own_process_open_container((pid_t)pid, s->sandbox_id);
+    int process CLEANUP(close_fdp) =
+        own_process_open_container((pid_t)pid, s->sandbox_id, s->sandbox_id);
     if (process < 0) return why_set(why, ERR_UNAVAILABLE, "its sandbox has no process");
     int home CLEANUP(close_fdp) = open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC);
     int inside CLEANUP(close_fdp) = own_process_namespace(process, "net");

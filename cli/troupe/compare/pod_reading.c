@@ -128,7 +128,8 @@ static err_t read_sandbox(pod_reader_t *r, const Cri__PodSandbox *sandbox, why_t
         return ERR_OK;
     }
     long pid = pid_in(r->arena, VALUE_OF(reply, info, "info"));
-    CLEANUP(close_fdp) int process = own_process_open_container((pid_t)pid, sandbox->id);
+    CLEANUP(close_fdp)
+    int process = own_process_open_container((pid_t)pid, sandbox->id, sandbox->id);
     return read_addresses(r, process, key, why);
 }
 
@@ -229,7 +230,8 @@ static err_t read_container(pod_reader_t *r, const Cri__Container *c, why_t *why
                             &cri__container_status_response__descriptor, (void **)&reply, why);
     if (err || !reply->status) return err == ERR_NOT_FOUND ? ERR_OK : err;
     long pid = pid_in(r->arena, VALUE_OF(reply, info, "info"));
-    CLEANUP(close_fdp) int process = own_process_open_container((pid_t)pid, c->id);
+    CLEANUP(close_fdp)
+    int process = own_process_open_container((pid_t)pid, c->id, c->pod_sandbox_id);
     CLEANUP(close_fdp) int root = read_container_mounts(r, process, &table);
     if (root < 0) return ERR_OK;
     const char *pod = arena_printf(r->arena, "%s/%s", VALUE_OF(c, labels, LABEL_POD_NAMESPACE),
