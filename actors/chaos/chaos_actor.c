@@ -15,6 +15,7 @@
 #include "k8s/apps_v1.pb-c.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
+#include "runtime/api/helpers/experiment.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/base/log.h"
@@ -191,33 +192,64 @@ static void announce(chaos_t *self, const fault_wish_t *wish, const Chaos__Injec
     for (; first->for_ms && hit < r->hits.len; hit++) hit_find_signs(&r->hits.at[hit], actors);
 }
 
+static err_t announce_actors(chaos_t *self, const Experiments__ExperimentFault *f,
+                             const Actor__FaultRule *rule, why_t *why) {
+    run_t *r = self->run;
+    const Actor__ActorInfos *actors = known_actors(self);
+    fault_wish_t wish = {rule, NULL, f->n_targets};
+    Chaos__Inject order;
+    if (!actors) return why_set(why, ERR_BAD_REQUEST, "cannot be set");
+    err_t err = targets_find_leaders(actor_arena(self->me), actors, (const char *const *)f->targets,
+                                     f->n_targets, &wish.targets, why);
+    if (!err) err = targets_resolve(actor_arena(self->me), actors, &wish, &order, why);
+    if (err) return err;
+    size_t first = r->hits.len;
+    announce(self, &wish, &order, actors);
+    r->hits.at[first].order = msg_blob(&order.base);
+    return ERR_OK;
+}
+
+static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
+                           const Actor__FaultRule *rule, why_t *why) {
+    run_t *r = self->run;
+    arena_t *arena = actor_arena(self->me);
+    const record_t **pods = ARENA_ARRAY(arena, const record_t *, f->n_targets);
+    const uint64_t draw = (uint64_t)r->spec->spec->seed * STRIKES_MAX + r->next;
+    for (size_t i = 0; i < f->n_targets; i++) {
+        pods[i] = strike_pod(informer_all(self->pods), f->targets[i], draw);
+        if (!pods[i])
+            return why_set(why, ERR_NOT_FOUND, "no running pod matches \"%s\"", f->targets[i]);
+    }
+    for (size_t i = 0; i < f->n_targets; i++)
+        run_announce(r, rule, arena_printf(arena, EXPERIMENT_PODS "%s", pods[i]->key),
+                     actor_now_ms(self->me))
+            ->order = blob_from(pods[i]->uid, strlen(pods[i]->uid) + 1);
+    return ERR_OK;
+}
+
 // False: its targets are away just now; once more at the next tick.
 static bool strike(chaos_t *self, const strike_t *s, int64_t late_ms) {
     run_t *r = self->run;
     const Experiments__ExperimentFault *f = r->spec->spec->faults[s->fault];
-    const Actor__ActorInfos *actors = known_actors(self);
     Actor__FaultRule rule;
-    why_t why = {0};
-    if (!actors && late_ms < STRIKE_WITHIN_MS) return false;
-    bool is_fault =
-        strike_rule(actor_arena(self->me), r->spec->metadata->name, f, r->next + 1, &rule);
-    fault_wish_t wish = {&rule, NULL, f->n_targets};
-    Chaos__Inject order;
-    err_t err = is_fault && actors ? ERR_OK : why_set(&why, ERR_BAD_REQUEST, "cannot be set");
-    if (!err)
-        err = targets_find_leaders(actor_arena(self->me), actors, (const char *const *)f->targets,
-                                   f->n_targets, &wish.targets, &why);
-    if (!err) err = targets_resolve(actor_arena(self->me), actors, &wish, &order, &why);
-    if (err && late_ms < STRIKE_WITHIN_MS) return false;
-    if (err) {
-        run_announce(r, NULL, f->targets[0], actor_now_ms(self->me))->message = str_dup(why.text);
-        run_fail(r, arena_printf(&r->arena, "fault %s: %s", f->name, why.text));
+    why_t why = {"cannot be set"};
+    if (strike_rule(actor_arena(self->me), r->spec->metadata->name, f, r->next + 1, &rule) &&
+        !(has_prefix(f->targets[0], EXPERIMENT_PODS) ? announce_pods(self, f, &rule, &why)
+                                                     : announce_actors(self, f, &rule, &why)))
         return true;
-    }
-    size_t first = r->hits.len;
-    announce(self, &wish, &order, actors);
-    r->hits.at[first].order = msg_blob(&order.base);
+    if (late_ms < STRIKE_WITHIN_MS) return false;
+    run_announce(r, NULL, f->targets[0], actor_now_ms(self->me))->message = str_dup(why.text);
+    run_fail(r, arena_printf(&r->arena, "fault %s: %s", f->name, why.text));
     return true;
+}
+
+static void kill_pod(chaos_t *self, const hit_t *hit, uint64_t tag) {
+    char *name = arena_strdup(actor_arena(self->me), hit->target + strlen(EXPERIMENT_PODS));
+    const char *ns = strsep(&name, "/");
+    const api_delete_options_t options = {.uid = (const char *)blob_bytes(hit->order).at,
+                                          .has_grace = true,
+                                          .grace_seconds = RUN_POD_GRACE_S};
+    api_delete(self->me, &pod_kind, ns, name, &options, tag);
 }
 
 // Makes the strikes that are announced.
@@ -231,8 +263,12 @@ static void give_orders(chaos_t *self) {
         run_set(r, hit, now_ms);
         if (hit->watched) actor_monitor(self->me, hit->watched);
         if (!hit->order) continue;
-        actor_ask_blob(self->me, API_SERVER, &chaos__inject__descriptor, hit->order, ASK_MS,
-                       tag_of_run(self, TAG_INJECT + r->given));
+        const uint64_t tag = tag_of_run(self, TAG_INJECT + r->given);
+        if (has_prefix(hit->target, EXPERIMENT_PODS))
+            kill_pod(self, hit, tag);
+        else
+            actor_ask_blob(self->me, API_SERVER, &chaos__inject__descriptor, hit->order, ASK_MS,
+                           tag);
         blob_unref(&hit->order);
     }
 }
@@ -508,6 +544,8 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
         self->announced = self->status_hits;
         give_orders(self);
     }
+    if (tag_in_run(self, msg) >= TAG_INJECT) // a pod is deleted
+        run_answered(self->run, tag_in_run(self, msg) - TAG_INJECT, NULL);
     if (self->run && witness_has(&self->witness, msg->tag))
         witness_on_reply(&self->witness, me, msg->tag, body);
 }

@@ -1,6 +1,8 @@
 #include "actors/chaos/experiment_plan.h"
 #include "k8s/apps_v1.pb-c.h"
+#include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
+#include "runtime/api/helpers/experiment.h"
 #include "runtime/api/values/quantity.h"
 #include "runtime/base/hash.h"
 #include "runtime/format/duration.h"
@@ -51,7 +53,7 @@ bool strike_rule(arena_t *arena, const char *experiment, const Experiments__Expe
     if (!fault_kind_parse(or_empty(fault->action), &ret_rule->kind)) return false;
     int64_t for_ms = duration_ms(fault->for_), delay_ms = duration_ms(fault->delay);
     int64_t offset_ms = duration_ms(fault->offset);
-    bool at_once = ret_rule->kind >= ACTOR__FAULT_RULE__KIND__KILL;
+    bool at_once = !fault_lasts(ret_rule->kind);
     ret_rule->name = arena_printf(arena, "x-%s-%zu", experiment, serial);
     ret_rule->for_ms = at_once ? 0 : (uint32_t)(for_ms ? for_ms : FOR_DEFAULT_MS);
     ret_rule->delay_ms = (uint32_t)(delay_ms ? delay_ms : DELAY_DEFAULT_MS);
@@ -62,6 +64,26 @@ bool strike_rule(arena_t *arena, const char *experiment, const Experiments__Expe
     ret_rule->type = or_empty(fault->message);
     ret_rule->from = ret_rule->to = ret_rule->target = "";
     return true;
+}
+
+static bool is_running(const Core__Pod *pod) {
+    return !pod->metadata->deletiontimestamp && pod->status &&
+           streq(or_empty(pod->status->phase), "Running");
+}
+
+// The highest hash wins, so the order of the cache does not count.
+const record_t *strike_pod(records_t pods, const char *target, uint64_t draw) {
+    const record_t *chosen = NULL;
+    uint64_t highest = 0;
+    for (size_t i = 0; i < pods.len; i++) {
+        const record_t *pod = pods.at[i];
+        if (!pattern_matches(target + strlen(EXPERIMENT_PODS), pod->key) ||
+            !is_running(RECORD_AS(Core__Pod, pod)))
+            continue;
+        const uint64_t hash = hash_number(hash_fnv64a(pod->key, strlen(pod->key)) ^ draw);
+        if (!chosen || hash > highest) chosen = pod, highest = hash;
+    }
+    return chosen;
 }
 
 // ---- judged -------------------------------------------------------------------------------------

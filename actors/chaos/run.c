@@ -1,5 +1,7 @@
 #include "actors/chaos/run.h"
+#include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
+#include "runtime/api/helpers/experiment.h"
 #include "runtime/api/message/msg.h"
 
 run_t *run_new(const Experiments__Experiment *experiment) {
@@ -62,9 +64,10 @@ static hit_t *add_hit(run_t *r, size_t number, const char *target, int64_t at_ms
 // Who dies, and a process that is paused, is not heard.
 static void hit_rule(hit_t *hit, const Actor__FaultRule *rule) {
     const char *process = has_prefix(hit->target, PROCESS) ? hit->target + strlen(PROCESS) : NULL;
-    hit->for_ms = rule->for_ms;
-    if (rule->kind < ACTOR__FAULT_RULE__KIND__KILL &&
-        !(rule->kind == ACTOR__FAULT_RULE__KIND__PAUSE && process))
+    const bool is_of_pod = has_prefix(hit->target, EXPERIMENT_PODS);
+    hit->for_ms = is_of_pod ? (int64_t)RUN_POD_GRACE_S * 1000 : rule->for_ms;
+    if (is_of_pod ||
+        (fault_lasts(rule->kind) && !(rule->kind == ACTOR__FAULT_RULE__KIND__PAUSE && process)))
         return;
     hit->watched = process ? str_printf("system/%s", process) : str_dup(hit->target);
 }

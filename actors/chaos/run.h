@@ -4,7 +4,10 @@
 #include "actors/chaos/http_look.h"
 #include "runtime/client/api_client.h"
 
-enum { RUN_ERRORS_MAX = 16 };
+enum {
+    RUN_ERRORS_MAX = 16,
+    RUN_POD_GRACE_S = 1, // with 0 a successor could start while the pod still writes to its volume
+};
 // What a strike's record says until its order is answered; if that never is, a successor finds it.
 #define HIT_OPEN "its outcome is unknown"
 
@@ -17,7 +20,8 @@ typedef struct {
     char *process;                // owned; that was given the order; NULL: all were
     char *watched;                // owned; the address whose death and return tell; NULL: none
     char *message;                // owned; what went wrong setting it; NULL: nothing
-    blob_t *order;                // owned; its strike's Inject, until sent; NULL: another has it
+    blob_t *order;                // owned; its strike's Inject, until sent; NULL: another has it.
+                                  // Of a pod it is the UID, with its NUL
     int64_t at_ms, for_ms;        // after the start; how long it lasts
     int64_t set_ms, end_ms;       // on the actor's clock
     int64_t detected_ms, recovered_ms; // after it was set (lasting: ended); -1: not yet

@@ -31,6 +31,7 @@ RULES(chaos_rules) = {
     RULE(MAY(READ), GROUP("*"), ON("*")),
     RULE(MAY(WRITE), GROUP("chaos.troupe.io"), ON("experiments/status")),
     RULE(MAY(WRITE, "delete"), GROUP(""), ON("configmaps")), // its witness
+    RULE(MAY("delete"), GROUP(""), ON("pods")),
 };
 RULES(scheduler_rules) = {
     RULE(MAY(READ), GROUP("*"), ON("*")),

@@ -195,5 +195,13 @@ Y
 soon "a killed node is NotReady for a while" shows NotReady ctl get node node-2
 soon "an experiment passes" shows "Completed, Passed" ctl chaos report x
 soon "all nodes are back" prints_no_line NotReady ctl get nodes
+ctl create deployment victim --image=x --replicas=3 > /dev/null; ctl rollout status deployment/victim > /dev/null
+before=$(ctl get pods -l app=victim -o name)
+experiment() { ctl apply -f - 2>&1 <<< "{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: pods}, spec: {duration: 1s, faults: [$1]}}"; } # FAULT
+check_text "a pod has no other fault than kill" 'the only action for pods is kill' "$(experiment '{action: delay, targets: [pods/default/a]}')"
+experiment '{action: kill, targets: [pods/default/victim-*]}' > /dev/null
+soon "an experiment kills a pod" shows "Completed, Passed" ctl chaos report pods
+two_are_left() { [ "$(ctl get pods -l app=victim -o name | grep -cxF "$before")" = 2 ]; }
+soon "only one of them" two_are_left
 signal INT a; exit_code a > /dev/null
 check_empty "nothing is left" leftovers

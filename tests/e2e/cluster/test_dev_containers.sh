@@ -89,6 +89,10 @@ for fault in power-off stop; do
     ctl chaos resume node/node-3 > /dev/null
     soon "it boots again, with its volume" shows kept ctl exec p -- cat /v/file
 done
+ctl apply -f - > /dev/null <<< '{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: x}, spec: {duration: 3s, recoveryTimeout: 90s,
+    faults: [{action: power-off, targets: [node/node-2], for: 3s}]}}'
+soon "an experiment cuts the power" is_off node-2
+soon "and passes" shows 'Completed, Passed' ctl chaos report x
 check "the only master can lose its power" ctl chaos power-off node/node-1 --for=3s
 soon "and does" is_off node-1
 soon "it boots again by itself" reaches_web

@@ -1,4 +1,5 @@
 // experiment - Experiment: faults set on the cluster on a schedule.
+#include "runtime/api/helpers/experiment.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/format/duration.h"
 #include "troupe/experiments.pb-c.h"
@@ -39,15 +40,30 @@ static void check_duration(field_errors_t *e, const path_t *path, const char *te
                               : "must not be negative, and at most 24h");
 }
 
+static void check_pod_targets(field_errors_t *e, const path_t *path,
+                              const Experiments__ExperimentFault *f) {
+    for (size_t i = 0; i < f->n_targets; i++) {
+        const char *target = f->targets[i];
+        const bool is_of_pods = has_prefix(target, EXPERIMENT_PODS);
+        if (is_of_pods != has_prefix(f->targets[0], EXPERIMENT_PODS))
+            tell_invalid(e, PATH_AT(path, i), target, "pods need a fault of their own");
+        else if (is_of_pods && !strchr(target + strlen(EXPERIMENT_PODS), '/'))
+            tell_invalid(e, PATH_AT(path, i), target, "must be pods/NAMESPACE/PATTERN");
+        else if (is_of_pods && !streq(or_empty(f->action), "kill"))
+            tell_invalid(e, PATH_AT(path, i), target, "the only action for pods is kill");
+    }
+}
+
 static void check_fault(field_errors_t *e, const path_t *path,
                         const Experiments__ExperimentFault *f) {
     static const char *const actions[] = {"cpu",   "crash",     "delay", "disk-full", "disk-slow",
                                           "drop",  "duplicate", "hang",  "kill",      "partition",
-                                          "pause", "reorder",   "skew",  NULL};
+                                          "pause", "power-off", "reorder", "skew", "stop", "unplug", NULL};
     check_enum(e, PATH(path, "action"), f->action, actions);
     if (!f->n_targets) tell_required(e, PATH(path, "targets"), "");
     if (f->n_targets > EXPERIMENT_TARGETS_MAX)
         tell_too_many(e, PATH(path, "targets"), f->n_targets, EXPERIMENT_TARGETS_MAX);
+    check_pod_targets(e, PATH(path, "targets"), f);
     check_duration(e, PATH(path, "at"), f->at, false);
     check_duration(e, PATH(path, "every"), f->every, true);
     check_duration(e, PATH(path, "for"), f->for_, true);
