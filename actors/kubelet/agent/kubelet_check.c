@@ -120,6 +120,9 @@ static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
                        "its last backup has failed" ASK_MASTER),
         report_finding(me, MANIFEST_PROBLEMS_FILE, "ManifestsFailed",
                        "its folder of manifests is not applied in full" ASK_MASTER),
+        report_finding(me, NO_RESTART_FILE, "WouldNotStart",
+                       "it has lost a disk or a file, and would not start again; "
+                       "`sudo grep 'would not start' troupe.log` in its data folder says which"),
         report_finding(me, CRASH_LOOP_FILE, "ProcessFailing",
                        "one of its processes crashes or hangs again and again; "
                        "`sudo grep error troupe.log` in its data folder says how")};

@@ -15,6 +15,7 @@
 #include "runtime/crypto/pki.h"
 #include "runtime/io/needed_disks.h"
 #include "runtime/io/path_probe.h"
+#include "runtime/io/run_reports.h"
 #include "runtime/linux/netlink_watch.h"
 #include <errno.h>
 #include <limits.h>
@@ -28,6 +29,7 @@ enum {
     CLOCK_JUMP_MS = 240 * 1000, // certificates allow for a difference of five minutes
     DAY_MS = 24 * 3600 * 1000,
     CLOCK_CHECK_MS = 60 * 1000, // if nothing else wakes the parent
+    CURE_CHECK_MS = 2000,
 };
 
 struct machine_watch {
@@ -44,10 +46,12 @@ struct machine_watch {
     int64_t due_ms;                 // when the addresses are read again
     int64_t certificates_ms;        // when their dates are checked again
     int64_t place_ms;               // when the place of the volumes is recorded again
-    int64_t clock_offset_ms;        // wall clock minus monotonic clock, at the last look
-    int64_t keyring_changed_ns;     // of its file; 0: there is none
-    int64_t last_start_changed_ns;  // the same
-    arena_t arena;                  // of the topology that has replaced that of a closed master
+    int64_t start_check_ms;         // when the files that a start needs are checked again
+    bool would_not_start;
+    int64_t clock_offset_ms;       // wall clock minus monotonic clock, at the last look
+    int64_t keyring_changed_ns;    // of its file; 0: there is none
+    int64_t last_start_changed_ns; // the same
+    arena_t arena;                 // of the topology that has replaced that of a closed master
 };
 
 // ---- files --------------------------------------------------------------------------------------
@@ -217,6 +221,22 @@ static bool has_new_disk(machine_watch_t *w) {
            w->volumes_device != needed_disks_device(data);
 }
 
+// Other masters show the report. It is to end soon after the cure.
+static void check_next_start(machine_watch_t *w, int64_t now_ms) {
+    const topology_vars_t *vars = &w->topology->vars;
+    if (now_ms < w->start_check_ms) return;
+    CLEANUP(free_charp) char *volumes = str_printf("%s/volumes", vars->data);
+    why_t why;
+    const bool is_refused =
+        !path_probe(volumes, NULL) &&
+        (data_record_check_files(w->topology, &why) || data_place_check(vars, &why));
+    if (is_refused && !w->would_not_start)
+        log_warn("troupe", "this machine would not start again: %s", why.text);
+    if (is_refused != w->would_not_start) run_reports_set(vars->run, NO_RESTART_FILE, is_refused);
+    w->would_not_start = is_refused;
+    w->start_check_ms = now_ms + (is_refused ? CURE_CHECK_MS : CLOCK_CHECK_MS);
+}
+
 bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
     int64_t now_ms = clock_monotonic_ms();
     bool has_jumped = has_clock_jumped(w, now_ms);
@@ -232,7 +252,8 @@ bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
         data_place_update(&w->topology->vars);
         w->place_ms = now_ms + CLOCK_CHECK_MS;
     }
-    *ret_due_ms = w->due_ms < now_ms + CLOCK_CHECK_MS ? w->due_ms : now_ms + CLOCK_CHECK_MS;
+    check_next_start(w, now_ms);
+    *ret_due_ms = w->due_ms < w->start_check_ms ? w->due_ms : w->start_check_ms;
     return has_changed;
 }
 
@@ -279,11 +300,13 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char **topology_f
                            .keys_fd = -1,
                            .due_ms = INT64_MAX,
                            .place_ms = clock_monotonic_ms() + CLOCK_CHECK_MS,
+                           .start_check_ms = clock_monotonic_ms() + CLOCK_CHECK_MS,
                            .certificates_ms = clock_monotonic_ms() + CLOCK_CHECK_MS,
                            .clock_offset_ms = clock_wall_ms() - clock_monotonic_ms()};
     if (topology->vars.node_ip_is_detected) watch_addresses(w);
     (void)has_new_keyring(w);
     (void)has_new_disk(w);
+    run_reports_set(topology->vars.run, NO_RESTART_FILE, false);
     update_files(w);
     CLEANUP(arena_done) arena_t arena = {0};
     (void)has_file_changed(last_start_file(&arena, topology->vars.data), &w->last_start_changed_ns);

@@ -6,7 +6,7 @@ lab_cluster 1
 mkdir "$WORK/static" "$WORK/out"
 ctl run first --image=busybox --dry-run=client -o yaml -- sleep 999 | sed 's/^spec:/&\n  nodeName: w1/' | ctl apply -f - > /dev/null
 await 60 ctl exec first -- true
-cluster m1 down > /dev/null; troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
+troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
 echo "staticPodPath: $WORK/static" >> "$WORK/w1/config/kubelet.yaml"
 echo "{apiVersion: v1, kind: Pod, metadata: {name: alone}, spec: {volumes: [{name: out, hostPath: {path: $WORK/out}}], containers: [
     {name: c, image: busybox, command: [sh, -c, 'cp /etc/resolv.conf /out; sleep 999'], volumeMounts: [{name: out, mountPath: /out}]}]}}" > "$WORK/static/alone.yaml"
