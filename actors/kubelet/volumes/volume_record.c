@@ -115,7 +115,10 @@ bool volume_record_is_for(const volume_record_t *record, const Node__LocalVolume
     case VOLUME_STATE_RESTORED:
         return is_empty(record->namespace_uid) ||
                streq(record->namespace_uid, volume->namespace_uid);
-    case VOLUME_STATE_AWAITED: return is_known_as(record->namespace_uid, volume->namespace_uid);
+    // A used volume has data of its own. It is that of an earlier claim, which the restore has
+    // brought back.
+    case VOLUME_STATE_AWAITED:
+        return !volume->is_used && is_known_as(record->namespace_uid, volume->namespace_uid);
     // A restore has brought back the very claim that was deleted.
     case VOLUME_STATE_DELETED: return is_known_as(record->claim_uid, volume->claim_uid);
     default: return false;

@@ -300,12 +300,16 @@ static void report_unclaimed(volume_sweep_t *s) {
         if (record->state == VOLUME_STATE_AWAITED || record->state == VOLUME_STATE_RESTORED)
             REPEATED_ADD(arena, s->reply, awaited, claim);
         const char *text = reply_text(
-            s, has_suffix(folder->name, VOLUME_PARTIAL)
-                   ? arena_printf(arena,
-                                  "%s (an unfinished copy of `troupe volume move`; delete it "
-                                  "if that has ended)",
-                                  folder->name)
-                   : arena_printf(arena, "%s (claim %s)", folder->name, claim));
+            s,
+            has_suffix(folder->name, VOLUME_PARTIAL)
+                ? arena_printf(arena,
+                               "%s (an unfinished copy of `troupe volume move`; delete it "
+                               "if that has ended)",
+                               folder->name)
+                : arena_printf(arena, "%s (claim %s%s)", folder->name, claim,
+                               record->state == VOLUME_STATE_UNCLAIMED && has_other_data(s, record)
+                                   ? ", which has another volume now; this one would REPLACE it"
+                                   : ""));
         REPEATED_ADD(arena, s->reply, unclaimed, text);
     }
 }

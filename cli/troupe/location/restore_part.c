@@ -181,7 +181,14 @@ static err_t find_data(const part_restore_t *p, revived_object_t *r,
                        const Core__PersistentVolume *volume, why_t *why) {
     const Core__PersistentVolumeClaim *claim = (Core__PersistentVolumeClaim *)r->object.message;
     bool is_built_in = volume && volume_local_folder(volume);
-    if (r->present && !p->claim) return ERR_OK;
+    if (r->present && !p->claim) {
+        if (is_built_in && volume_coverage_wants(volume, claim))
+            r->note =
+                arena_printf(p->arena,
+                             "exists, and its data are NOT restored; `--only %s/%s` does that",
+                             p->ns, claim->metadata->name);
+        return ERR_OK;
+    }
     if (is_built_in && volume_coverage_wants(volume, claim)) r->data = volume;
     r->is_retained = r->data && revival_is_retained(volume);
     if (r->data || !p->claim) return ERR_OK;

@@ -5,7 +5,7 @@
 lab_cluster 1
 status() { cluster m1 status 2>&1 || true; }
 names_it() { status | grep 'Warning on node w1: .*would not start again'; }
-mkdir -p "$WORK/w1/data/volumes/.claims"
+mkdir -p "$WORK/w1/data/volumes/kept"
 troupe w1 down --run-dir "$WORK/w1/run" > /dev/null; cluster w1 up -d > /dev/null
 on w1 sh -ec "cp -ax $WORK/w1/data/volumes $WORK/copy; mount --bind $WORK/copy $WORK/w1/data/volumes"
 check "a copy that hides its volumes is named" until_true 120 names_it

@@ -216,12 +216,13 @@ Test(volume_sweep, after_a_restore_only_the_same_namespace_gets_the_data)
     cr_expect_eq(prepare(volume("b", BOUND)), ERR_UNAVAILABLE);
     cr_expect_eq(sweep(NULL)->n_awaited, 1);
     Node__LocalVolume *others[] = {volume("b", BOUND), volume("b", BOUND), volume("b", BOUND),
-                                   volume("b", BOUND), volume("b", BOUND)};
+                                   volume("b", BOUND), volume("b", BOUND), volume("b", BOUND)};
     others[0]->namespace_ = "other";
     others[1]->namespace_uid = "shop-2";
     others[2]->namespace_uid = "";
     others[3]->claim = "other";
     others[4]->is_sized = true;
+    others[5]->is_used = true; // an earlier claim of that name
     for (size_t i = 0; i < LENGTH_OF(others); i++) {
         cr_expect_eq(prepare(others[i]), ERR_OK);
         cr_assert_not(exists("b"), "row %zu", i);
