@@ -143,15 +143,22 @@ static const Core__PersistentVolume *find_made(const claim_view_t *v) {
     return NULL;
 }
 
+// Data that wait on a node go only into a new volume. A reservation by the user comes first, unless
+// a command has just brought the data.
+static const Core__PersistentVolume *find_volume(arena_t *arena, const claim_view_t *v,
+                                                 bool waits) {
+    if (object_annotation(&v->claim->base, ANNOTATION_NEEDS_NEW)) return find_made(v);
+    const bool has_data = v->node && v->class && class_is_local(v->class) &&
+                          node_awaits_claim(arena, v->node, v->claim);
+    return volume_for(arena, v->claim, v->volumes, v->volumes_len, v->node, waits || has_data);
+}
+
 static claim_plan_t plan_unbound(arena_t *arena, const claim_view_t *v) {
     if (!is_empty(v->claim->spec->volumename)) return plan_named(arena, v);
     if (!claim_class(v->claim) && v->default_class)
         return (claim_plan_t){.step = CLAIM_STEP_SET_CLASS, .class = v->default_class};
     bool waits = waits_for_pod(v);
-    const Core__PersistentVolume *volume =
-        object_annotation(&v->claim->base, ANNOTATION_NEEDS_NEW)
-            ? find_made(v)
-            : volume_for(arena, v->claim, v->volumes, v->volumes_len, v->node, waits);
+    const Core__PersistentVolume *volume = find_volume(arena, v, waits);
     if (volume) return take(v, volume);
     bool is_static = v->class && streq(or_empty(v->class->provisioner), NO_PROVISIONER);
     if (is_static && object_annotation(&v->claim->base, ANNOTATION_SELECTED_NODE))

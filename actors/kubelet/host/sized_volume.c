@@ -220,9 +220,32 @@ static bool has_other_file(const sized_volume_t *v, arena_t *arena) {
     return loop >= 0 && !ioctl(loop, LOOP_GET_STATUS64, &info) && info.lo_inode != st.st_ino;
 }
 
+err_t sized_volume_check_file(const char *folder, const volume_loops_t *loops, why_t *why) {
+    arena_t arena CLEANUP(arena_done) = {0};
+    const sized_volume_t v = volume_of(&(Node__HostStep){.path = folder}, &arena);
+    const bool is_replaced =
+        has_other_file(&v, &arena) || volume_loops_have_deleted(loops, strrchr(folder, '/') + 1);
+    if (!is_replaced || fs_is_missing(v.image)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "%s was replaced while it was mounted, so what its pods write is lost when they "
+                   "end. Copy the newer data out of a pod, and then start its pods anew",
+                   v.image);
+}
+
 static bool needs_repair(const sized_volume_t *v, arena_t *arena) {
     const volume_loop_t *loop = volume_loop_of(arena, v->folder);
     return loop && loop->has_errors && !volume_user(v->folder);
+}
+
+// A repair may move all files to lost+found, which no pod sees and no backup has.
+static err_t check_not_orphaned(const sized_volume_t *v, arena_t *arena, why_t *why) {
+    const char *data = arena_printf(arena, "%s/data", v->mount);
+    const char *found = arena_printf(arena, "%s/lost+found", v->mount);
+    if (!fs_is_missing(data) || !fs_has_content(found)) return ERR_OK;
+    return why_set(why, ERR_NOT_FOUND,
+                   "a repair has left the volume's files in %s. On the node, make the folder %s "
+                   "with mode 777, and move them there. Or type `troupe restore --only`",
+                   found, data);
 }
 
 err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) {
@@ -249,7 +272,8 @@ err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) 
         mounts_remove(mounts_of, v.mount);
         if (mounts_of) mounts_remove(0, v.mount);
     }
-    return err ? err : mounts_share(mounts_of, v.mount, mount_image, &v, why);
+    if (!err) err = mounts_share(mounts_of, v.mount, mount_image, &v, why);
+    return err ? err : check_not_orphaned(&v, &arena, why);
 }
 
 // ---- growth -------------------------------------------------------------------------------------

@@ -1,4 +1,5 @@
 #include "actors/kubelet/volumes/volume_sweep.h"
+#include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/disk_use.h"
 #include "actors/kubelet/volumes/user_disk.h"
@@ -176,7 +177,8 @@ static void report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume
 }
 
 // Returns whether the volume is a sized one with a claim.
-static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume) {
+static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume,
+                              const volume_loops_t *loops) {
     if (!volume->is_sized) return false;
     const char *mark = arena_printf(s->arena, VOLUME_UNSOUND, s->all.root, volume->folder);
     if (volume->state == NODE__LOCAL_VOLUME__STATE__DELETED) (void)unlink(mark);
@@ -184,14 +186,18 @@ static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume
     why_t why;
     if (lacks_image(s, volume)) {
         why_set(&why, ERR_NOT_FOUND,
-                "the file %s/%s/" VOLUME_IMAGE " of claim %s/%s is missing or empty. Put it back, "
-                "or copy the data out of a pod that still runs: they end with its mount. To go on "
+                "the file %s/%s/" VOLUME_IMAGE " of claim %s/%s is missing or empty. Copy the data "
+                "out of a pod that still runs: they end with its mount. Or put the file back, and "
+                "start its pods anew. To go on "
                 "without them, delete its pods, and type on that node: sudo touch "
                 "%s/%s/" VOLUME_START_EMPTY,
                 s->all.root, volume->folder, volume->namespace_, volume->claim, s->all.root,
                 volume->folder);
         note_failure(s, &why);
     }
+    if (sized_volume_check_file(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder), loops,
+                                &why))
+        note_failure(s, &why);
     if (access(mark, F_OK)) return true;
     why_set(&why, ERR_IO,
             "the file system of claim %s/%s could not be repaired; `troupectl events -n %s` has "
@@ -235,7 +241,8 @@ static void report_damage(volume_sweep_t *s) {
     bool polls = report_own_disk(s) || loops.len;
     for (size_t i = 0; i < s->request->n_volumes; i++) {
         report_if_missing(s, s->request->volumes[i]);
-        polls |= report_if_unsound(s, s->request->volumes[i]) || s->request->volumes[i]->is_used;
+        polls |=
+            report_if_unsound(s, s->request->volumes[i], &loops) || s->request->volumes[i]->is_used;
     }
     if (polls) poll_again(s);
     for (size_t i = 0; i < loops.len; i++)

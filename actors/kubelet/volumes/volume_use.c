@@ -1,6 +1,7 @@
 #include "actors/kubelet/volumes/volume_use.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/str_list.h"
 #include <dirent.h>
 
 enum { DECIMAL = 10 };
@@ -21,9 +22,12 @@ volume_loops_t volume_loops(arena_t *arena, const char *root) {
     int len = real ? scandir("/sys/block", &entries, is_loop, alphasort) : -1;
     if (len < 0) return (volume_loops_t){0};
     volume_loops_t loops = {.at = ARENA_ARRAY(arena, volume_loop_t, (size_t)len + 1)};
+    loops.deleted = ARENA_ARRAY(arena, const char *, (size_t)len + 1);
     for (int i = 0; i < len; i++) {
         const char *name = entries[i]->d_name;
         char *file = first_line(arena, name, "loop/backing_file");
+        if (has_prefix(file, real) && has_suffix(file, "/" VOLUME_IMAGE " (deleted)"))
+            loops.deleted[loops.deleted_len++] = file + strlen(real);
         if (has_prefix(file, real) && file[strlen(real)] == '/' &&
             has_suffix(file, "/" VOLUME_IMAGE)) {
             file[strlen(file) - strlen("/" VOLUME_IMAGE)] = 0;
@@ -36,6 +40,11 @@ volume_loops_t volume_loops(arena_t *arena, const char *root) {
     }
     free(entries);
     return loops;
+}
+
+bool volume_loops_have_deleted(const volume_loops_t *loops, const char *name) {
+    CLEANUP(free_charp) char *file = str_printf("/%s/" VOLUME_IMAGE " (deleted)", name);
+    return str_list_has(loops->deleted, loops->deleted_len, file);
 }
 
 const volume_loop_t *volume_loop_of(arena_t *arena, const char *folder) {

@@ -18,10 +18,14 @@ typedef struct {
 typedef struct {
     volume_loop_t *at;
     size_t len;
+    const char **deleted; // files below the root that a device has, and no folder
+    size_t deleted_len;
 } volume_loops_t;
 
 // Returns those of the folders in `root` and in its trash.
 volume_loops_t volume_loops(arena_t *arena, const char *root);
+// Returns true if a device has a deleted file of the volume with this folder name.
+bool volume_loops_have_deleted(const volume_loops_t *loops, const char *name);
 // `folder` is a path that ends in "/volumes/NAME" or "/volumes/.trash/NAME". NULL: it has none.
 const volume_loop_t *volume_loop_of(arena_t *arena, const char *folder);
 // Returns a process that has the folder's data mounted, such as that of a container; 0: none.

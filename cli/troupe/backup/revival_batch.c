@@ -1,4 +1,5 @@
 #include "cli/troupe/backup/revival_batch.h"
+#include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
@@ -209,6 +210,19 @@ static err_t await_volume(const revival_batch_t *p, const revived_object_t *r,
                    meta_of(r)->name, meta_of(r)->namespace_);
 }
 
+static err_t check_place(const revival_batch_t *p, const revived_object_t *r, const char *name,
+                         why_t *why) {
+    void *volume, *node;
+    err_t err = admin_get(p->client, p->arena, &persistentvolume_kind, "", name, &volume, why);
+    if (!err) err = admin_get(p->client, p->arena, &node_kind, "", r->node, &node, why);
+    if (err || (volume_local_folder(volume) && node_is_selected(volume_nodes(volume), node)))
+        return err;
+    return why_set(why, ERR_CONFLICT,
+                   "%s has got the volume %s meanwhile, which does not have its data. Stop its "
+                   "pods, delete the claim, and type the command again",
+                   revival_batch_name(p->arena, r), name);
+}
+
 // Backups leave out a volume that no pod has used, but this one has data.
 static err_t mark_used(const revival_batch_t *p, const revived_object_t *r, const char *volume,
                        why_t *why) {
@@ -228,10 +242,13 @@ static err_t revive_claim(const revival_batch_t *p, const revived_object_t *r,
     const char *volume = NULL;
     err_t err =
         admin_get(p->client, p->arena, &namespace_kind, "", meta_of(r)->namespace_, &ns, why);
+    // Otherwise a pod could bind the claim on another node while the data are on their way.
+    if (!err && r->present) err = annotate_claim(p, r, "\"yes\"", why);
     if (!err) err = bring(arg, r, object_meta_read(ns)->uid, why);
     object_set_annotation(p->arena, r->object.message, ANNOTATION_NEEDS_NEW, "yes");
-    if (!err) err = r->present ? annotate_claim(p, r, "\"yes\"", why) : create(p, r, why);
+    if (!err && !r->present) err = create(p, r, why);
     if (!err) err = await_volume(p, r, &volume, why);
+    if (!err) err = check_place(p, r, volume, why);
     if (!err) err = mark_used(p, r, volume, why);
     return err ? err : annotate_claim(p, r, "null", why);
 }

@@ -93,8 +93,8 @@ void volume_coverage_add_stranded(covered_volumes_t all, const ProtobufCMessage 
         }
     if (found)
         text_add(out,
-                 ". Let it join under its name, or fetch their copies: sudo troupe restore "
-                 "--only NAMESPACE/CLAIM --to NODE. Delete a claim that you no longer need.\n");
+                 ". Let it join under its name. Otherwise stop their pods, delete the claims, and "
+                 "fetch their copies: sudo troupe restore --only NAMESPACE/CLAIM --to NODE\n");
 }
 
 const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms, text_t *failures) {

@@ -97,6 +97,11 @@ node_t *location_volume(const location_t *l, const Core__PersistentVolume *volum
     node_t *map = node_new(l->arena, NODE_MAP);
     put_text(l, map, "folder", volume_local_folder(volume));
     put_text(l, map, "claim", claim);
+    const Core__ObjectReference *owner = volume->spec->claimref;
+    if (owner)
+        put_text(l, map, "owner",
+                 arena_printf(l->arena, "%s/%s", or_empty(owner->namespace_),
+                              or_empty(owner->name)));
     put_text(l, map, "repository", arena_printf(l->arena, "%s/%s", l->url, name));
     put_text(l, map, "password", derive_password(l, name));
     if (volume_is_sized(volume))

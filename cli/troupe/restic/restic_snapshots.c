@@ -77,6 +77,15 @@ err_t restic_snapshots_add(const restic_t *r, const char *host, const char *cons
     return err || **ret_id ? err : why_set(why, ERR_IO, "restic backup has made no snapshot");
 }
 
+const restic_snapshot_t *restic_snapshots_find(restic_snapshots_t all, const char *claim,
+                                               int64_t before_ms) {
+    for (const restic_snapshot_t *s = all.at; s < all.at + all.len; s++) {
+        const bool is_of_other = *claim && strchr(s->label, '/') && !streq(s->label, claim);
+        if (s->is_whole && s->wall_ms <= before_ms && !is_of_other) return s;
+    }
+    return NULL;
+}
+
 const char **restic_snapshots_expired(arena_t *arena, restic_snapshots_t before, const char *host,
                                       restic_retention_t keep) {
     const char **ids = ARENA_ARRAY(arena, const char *, before.len + 1), *oldest = NULL;

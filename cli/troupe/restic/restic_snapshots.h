@@ -41,6 +41,10 @@ err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapsho
 void restic_snapshots_tidy(const restic_t *r, const char *host, restic_snapshots_t all,
                            restic_retention_t keep);
 
+// Returns the newest whole snapshot up to that time, or NULL. A retained volume may have gone to
+// another claim, so the label must name this one, or none. `claim` "" is any. Pure.
+const restic_snapshot_t *restic_snapshots_find(restic_snapshots_t all, const char *claim,
+                                               int64_t before_ms);
 // Returns the ids to forget before a new snapshot. The newest draft stays, since the next attempt
 // reads only what has changed since. Pure.
 const char **restic_snapshots_surplus(arena_t *arena, restic_snapshots_t all, const char *host,

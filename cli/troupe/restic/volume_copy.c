@@ -2,6 +2,7 @@
 //
 //     with reflinks:  freeze ─► clone the folders ─► thaw ─► restic
 //     without:        restic ─► freeze ─► restic again, for the differences ─► thaw
+#include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
 #include "actors/kubelet/volumes/volume_folders.h"
@@ -26,7 +27,8 @@
 typedef struct {
     restic_t restic;
     const char *name, *files, *clone;
-    const char *id; // the snapshot's
+    const char *owner; // "NAMESPACE/CLAIM"
+    const char *id;    // the snapshot's
     restic_snapshots_t others;
 } copied_volume_t;
 
@@ -36,6 +38,7 @@ typedef struct {
     copied_volume_t *at;
     size_t len;
     const char *pods_cgroup, *copies;
+    volume_loops_t loops;
     int64_t start_wall_ms, deadline_ms, frozen_ms;
     int64_t moment_wall_ms; // the time of all snapshots, so that `--before` does not part them
 } volume_copier_t;
@@ -81,14 +84,16 @@ static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
     const char *name = or_empty(node_get_str(request, "folder"));
     *v = (copied_volume_t){.restic = volume_step_restic(c->step, request),
                            .name = name,
+                           .owner = or_empty(node_get_str(request, "owner")),
                            .files = volume_step_folder(c->step, request),
                            .clone = arena_printf(c->arena, "%s/%s", c->copies, name)};
     if (fs_is_missing(v->files))
         return why_set(why, ERR_NOT_FOUND, "%s is missing; `troupe restore --volumes` fetches it",
                        v->files);
     err_t err = volume_folders_check_own_disk(v->files, why);
-    if (!err && volume_step_number(request, "bytes"))
-        err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
+    const bool is_sized = volume_step_number(request, "bytes");
+    if (!err && is_sized) err = sized_volume_check_file(v->files, &c->loops, why);
+    if (!err && is_sized) err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
     return err ? err : restic_snapshots_open(&v->restic, &v->others, why);
 }
 
@@ -149,16 +154,17 @@ static err_t run_restic(const volume_copier_t *c, copied_volume_t *v, const char
     rfc3339_of_ms(c->moment_wall_ms, utc);
     const char *time = arena_printf(c->arena, "--time=%.10s %.8s.%03d", utc, strchr(utc, 'T') + 1,
                                     (int)(c->moment_wall_ms % 1000));
+    const char *tag = *v->owner ? arena_printf(c->arena, "--tag=%s", v->owner) : time;
     restic.deadline_ms = c->deadline_ms;
     err_t err = volume_stage_show(folder, why);
     return err ? err
                : restic_snapshots_add(&restic, VOLUME_HOST,
-                                      RESTIC_WORDS(VOLUME_STAGE, time, option), &v->id, why);
+                                      RESTIC_WORDS(VOLUME_STAGE, time, tag, option), &v->id, why);
 }
 
 static err_t clone_tree(const volume_copier_t *c, const char *from, const char *to, why_t *why) {
     int64_t left_ms = c->deadline_ms ? c->deadline_ms - clock_monotonic_ms() : INT32_MAX;
-    const char *const argv[] = {"cp", "-ax", "--reflink=always", "--preserve=xattr", "--", from,
+    const char *const argv[] = {"cp", "-a", "--reflink=always", "--preserve=xattr", "--", from,
                                 to,   NULL};
     text_t errors = {.arena = c->arena};
     if (!program_run_within((int)(left_ms > 1 ? left_ms : 1), argv, NULL, NULL, &errors))
@@ -188,9 +194,10 @@ static void flush(const volume_copier_t *c) {
     }
 }
 
+// The folder may be a link. A subvolume of btrfs in it has another device, and is cloned, too.
 static err_t clone_all(volume_copier_t *c, why_t *why) {
     err_t err = ERR_OK;
-    EACH_VOLUME(c, v) err = clone_tree(c, v->files, v->clone, why);
+    EACH_VOLUME(c, v) err = clone_tree(c, arena_printf(c->arena, "%s/.", v->files), v->clone, why);
     return err;
 }
 
@@ -250,6 +257,7 @@ err_t volume_step_copy(const volume_step_t *step, why_t *why) {
     if (!err) err = find_cgroup(&c, why);
     if (!err) err = volume_stage_lock(c.arena, step->vars, why);
     if (err) return err;
+    c.loops = volume_loops(c.arena, arena_printf(c.arena, "%s/" VOLUMES_FOLDER, step->vars->data));
     for (const node_t *n = volumes->first; !err && n; n = n->next) err = add_volume(&c, n, why);
     if (!err) err = volume_stage_enter(c.arena, step->vars, why);
     if (!err) err = copy_all(&c, why);

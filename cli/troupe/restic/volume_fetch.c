@@ -20,15 +20,21 @@
 
 #define SIZE_KEY "\"total_size\":"
 
-static err_t choose_snapshot(const restic_t *restic, int64_t before_ms, restic_snapshot_t *ret,
-                             why_t *why) {
+static err_t choose_snapshot(const restic_t *restic, const node_t *volume, int64_t before_ms,
+                             restic_snapshot_t *ret, why_t *why) {
     restic_snapshots_t all;
-    err_t err = restic_snapshots_list(restic, &all, why);
-    for (size_t i = 0; !err && i < all.len; i++) {
-        *ret = all.at[i];
-        if (ret->is_whole && ret->wall_ms <= before_ms) return ERR_OK;
-    }
-    return err ? err : why_set(why, ERR_NOT_FOUND, "%s has no such copy", restic->repository);
+    const err_t err = restic_snapshots_list(restic, &all, why);
+    if (err) return err;
+    const restic_snapshot_t *own =
+        restic_snapshots_find(all, or_empty(node_get_str(volume, "owner")), before_ms);
+    const restic_snapshot_t *other = restic_snapshots_find(all, "", before_ms);
+    if (own) *ret = *own;
+    if (own) return ERR_OK;
+    if (!other) return why_set(why, ERR_NOT_FOUND, "%s has no such copy", restic->repository);
+    return why_set(why, ERR_NOT_FOUND,
+                   "the copies of its volume are of the claim %1$s. If those are the right data, "
+                   "restore `--only %1$s`",
+                   other->label);
 }
 
 // A restore that cannot fit would fill the disk, and so empty the trash, before it fails. restic
@@ -128,10 +134,11 @@ err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
                        user);
     restic_snapshot_t snapshot = {0};
     char time[TIME_TEXT_MAX];
-    err_t err = volume_step_number(step->request, "isEmpty")
-                    ? ERR_OK
-                    : choose_snapshot(&restic, volume_step_number(step->request, "beforeMs"),
-                                      &snapshot, why);
+    err_t err =
+        volume_step_number(step->request, "isEmpty")
+            ? ERR_OK
+            : choose_snapshot(&restic, volume, volume_step_number(step->request, "beforeMs"),
+                              &snapshot, why);
     if (!err) err = volume_stage_lock(step->arena, step->vars, why);
     if (!err) err = check_room(step, volume, snapshot.id, why);
     if (err) return err;

@@ -62,10 +62,10 @@ err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes
 }
 
 // ---- walks --------------------------------------------------------------------------------------
-// Calls `visit` for each regular file, until it returns an errno.
+// Calls `visit` for each regular file, until it returns an errno. The stage has no mounts.
 static err_t walk_files(int (*visit)(const FTSENT *file, int64_t arg), int64_t arg, why_t *why) {
     char top[] = VOLUME_STAGE;
-    FTS *walk = fts_open((char *const[]){top, NULL}, FTS_PHYSICAL | FTS_XDEV, NULL);
+    FTS *walk = fts_open((char *const[]){top, NULL}, FTS_PHYSICAL, NULL);
     err_t err = walk ? ERR_OK : why_errno(why, errno, "read the volume");
     for (const FTSENT *e; !err && (e = fts_read(walk));) {
         int code = e->fts_info == FTS_F ? visit(e, arg) : 0;

@@ -66,10 +66,7 @@ static void start_if_due(backup_timer_t *t) {
     CLEANUP(arena_done) arena_t arena = {0};
     backup_config_t config = config_of(&arena, t->vars);
     int64_t now_ms = clock_wall_ms();
-    if (!config.interval_ms) {
-        t->due_ms = INT64_MAX;
-        return;
-    }
+    if (!config.interval_ms) return pause_for(t, PAUSE_MS); // the user may turn them on again
     int64_t left_ms =
         backup_due_in_ms(backup_last(&arena, t->vars).made_wall_ms, config.interval_ms, now_ms);
     const char *hook_mark = arena_printf(&arena, "%s/" BACKUP_HOOK_DUE, t->vars->data);

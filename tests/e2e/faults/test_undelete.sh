@@ -121,11 +121,11 @@ scale 0; await 60 prints_no_line ledger ctl get pods -n shop
 check "a claim that was created again gets its data" until_true 30 t m1 undelete pvc/a -n shop --yes
 scale 1
 check "with every row" until_true 60 ledger_is_whole
-scale 0; old=$(volume_of a); ctl delete -n shop pvc/a > /dev/null; await 60 prints_no_line "$old" ctl get pv
+scale 0; began=$(now_ms); old=$(volume_of a); ctl delete -n shop pvc/a > /dev/null; await 60 prints_no_line "$old" ctl get pv
 ledger_claim a local-sized | ctl apply -f - > /dev/null
 check_text "one of another class does not" 'exists, and stays.*delete the claim' "$(undelete pvc/a -n shop --yes)"
 ctl delete -n shop pvc/a > /dev/null
-check "until it is deleted" t m1 undelete pvc/a -n shop --since 1h --yes
+check "until it is deleted" t m1 undelete pvc/a -n shop --since "$((($(now_ms) - began) / 1000 + 3))s" --yes
 scale 1; await 60 ledger_is_whole
 
 # ---- keys ---------------------------------------------------------------------------------------------------------

@@ -90,7 +90,15 @@ eval "$(status_says start-empty | sed 's/.* sudo //')"
 check "the advised command gives a new volume" is_ready four
 check "and holds only once" test ! -e "${image%/*}/start-empty"
 check_empty "which is mounted in place of the old one" ctl exec four -- ls /v
-ctl delete pod four > /dev/null; ctl delete pvc data > /dev/null
+cp "$image" "$image.copy"; mv "$image.copy" "$image"
+check "a file that is replaced under a pod is named" until_true 60 status_says 'disk.img was replaced while it was mounted'
+ctl delete pod four > /dev/null; user_of four data
+await 60 is_ready four
+check "until the pod has started anew" until_true 60 prints_no_line 'was replaced' status_says .
+ctl delete pod four > /dev/null
+on w1 mv "${image%/*}/mount/data" "${image%/*}/mount/lost+found/#12"; user_of five data
+check "files that a repair has moved away are named" until_true 60 has_event five 'FailedMount.*lost\+found'
+ctl delete pod five > /dev/null; ctl delete pvc data > /dev/null
 is_gone() { [ -z "$(ls "$VOLUMES")$(ctl get pv -o name)" ] && [ "$(loops)" = 0 ]; }
 check "deleting the claim removes the folder and the loop device" until_true 60 is_gone
 

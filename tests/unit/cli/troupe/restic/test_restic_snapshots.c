@@ -53,3 +53,14 @@ Test(restic_snapshots, before_a_copy_the_last_draft_and_all_that_are_wanted_stay
 
 Test(restic_snapshots, without_a_setting_only_one_goes)
 { expect_expired((restic_retention_t){.count = 2, .is_default = true}, "draft 1 "); }
+
+Test(restic_snapshots, a_claim_gets_no_copy_of_another_claim)
+{
+    restic_snapshot_t at[] = {{.label = "blog/db", .wall_ms = 3, .is_whole = true},
+                              {.label = "shop/db", .wall_ms = 2, .is_whole = true},
+                              {.label = "", .wall_ms = 1, .is_whole = true}};
+    cr_expect_eq(restic_snapshots_find((restic_snapshots_t){at, 3}, "shop/db", 9), &at[1]);
+    cr_expect_eq(restic_snapshots_find((restic_snapshots_t){at, 3}, "shop/db", 1), &at[2]);
+    cr_expect_eq(restic_snapshots_find((restic_snapshots_t){at, 3}, "", 9), &at[0]);
+    cr_expect_null(restic_snapshots_find((restic_snapshots_t){at, 2}, "new/db", 9));
+}
