@@ -9,16 +9,16 @@
 
 enum { FIELD_METADATA = 1, FIELD_NAME = 1 };
 
-typedef struct held_events {
+typedef struct late_events {
     const ProtobufCMessage *events;
-    struct held_events *next;
-} held_events_t;
+    struct late_events *next;
+} late_events_t;
 
 // Lives in the arena of its request.
 struct gateway_explored {
     uint64_t process;
     Explore__Write *write; // NULL: it is a watch
-    held_events_t *first, *last;
+    late_events_t *first, *last;
 };
 
 typedef struct {
@@ -55,7 +55,7 @@ static void hold_watches(faults_state_t *s, const gateway_request_t *r, uint32_t
 
 static void keep_events(gateway_request_t *r, const ProtobufCMessage *events) {
     struct gateway_explored *watch = r->explored;
-    held_events_t *held = ARENA_NEW(&r->arena, held_events_t);
+    late_events_t *held = ARENA_NEW(&r->arena, late_events_t);
     held->events = msg_dup(&r->arena, events);
     *(watch->last ? &watch->last->next : &watch->first) = held;
     watch->last = held;
@@ -69,7 +69,7 @@ static void expire(actor_t *me, gateway_request_t *r) {
 }
 
 static void release_watch(actor_t *me, gateway_request_t *r) {
-    const held_events_t *held = x_steal(&r->explored->first);
+    const late_events_t *held = x_steal(&r->explored->first);
     r->explored->last = NULL;
     if (held && expires(state_of(me), r)) expire(me, r);
     for (; held && r->ask; held = held->next) gateway_pass_reply(me, r, r->id, held->events);
@@ -137,7 +137,7 @@ static Explore__Write *describe_write(gateway_request_t *r) {
     write->name = route->name;
     if (!*route->name && message->descriptor == &api__create__descriptor)
         write->name = name_in(&r->arena, ((const Api__Create *)message)->object);
-    write->is_named = *write->name;
+    write->is_named = !is_empty(write->name);
     write->has_precondition = has_precondition(r);
     return write;
 }

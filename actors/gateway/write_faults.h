@@ -1,10 +1,9 @@
 // write_faults - decides which faults of `troupe dev explore` hit a write. Pure.
 #pragma once
 #include "runtime/base/arena.h"
+#include "runtime/linux/dev_machine.h"
 #include "troupe/explore.pb-c.h"
 
-// Only a gateway whose folder of keys lies beside this file takes orders for faults.
-#define DEV_MARK           "dev-cluster"
 // The change that causes a conflict.
 #define EXPLORE_ANNOTATION "troupe.io/explore-conflict"
 #define FAULT_BIT(kind)    (1U << EXPLORE__FAULT__KIND__##kind)

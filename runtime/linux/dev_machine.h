@@ -5,6 +5,10 @@
 #pragma once
 #include "runtime/base/why.h"
 
+// A file in the folder of any cluster of `troupe dev`. Only a gateway whose folder of keys lies
+// beside it takes orders for faults.
+#define DEV_MARK               "dev-cluster"
+
 #define DEV_MACHINE_FOLDER     "/run/troupe-dev"
 #define DEV_MACHINE_NO_CGROUPS DEV_MACHINE_FOLDER "/no-cgroups" // none is delegated to the user
 #define DEV_MACHINE_ORDERS     DEV_MACHINE_FOLDER "/orders"     // a FIFO; see site.h

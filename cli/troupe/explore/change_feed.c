@@ -35,7 +35,11 @@ static err_t add_change(change_feed_t *feed, const Store__KeyValue *kv, bool is_
         change.object = object_facts_of(&feed->run->arena, kind->plural,
                                         object_tree(&scratch, kind, object), feed->ignores);
     }
-    vec_push(&feed->run->changes, change);
+    const object_facts_t *last = change.object
+                                     ? map_put(&feed->last, change.key, (void *)change.object)
+                                     : map_remove(&feed->last, change.key);
+    if (!last || !change.object || !object_facts_eq(last, change.object))
+        vec_push(&feed->run->changes, change);
     return ERR_OK;
 }
 
@@ -72,6 +76,7 @@ err_t change_feed_read(change_feed_t *feed, int64_t wait_ms, why_t *why) {
 }
 
 void change_feed_close(change_feed_t *feed) {
+    map_done(&feed->last);
     client_close(&feed->stream);
     scheme_unref(&feed->scheme);
 }

@@ -3,12 +3,14 @@
 #include "cli/client/client.h"
 #include "cli/troupe/explore/run_record.h"
 #include "runtime/api/scheme.h"
+#include "runtime/base/map.h"
 
 typedef struct {
     client_t *client;
     object_ignores_t ignores;
     run_record_t *run;
     // Private.
+    map_t last; // key -> object_facts_t: a write that leaves these equal is no change
     client_stream_t *stream;
     const scheme_t *scheme;
 } change_feed_t;

@@ -93,8 +93,12 @@ static err_t read_scenario(arena_t *arena, explore_flags_t *f, explore_scenario_
     if (!dev_troupectl(arena)) return why_set(why, ERR_NOT_FOUND, "/proc is not mounted");
     vec_push(&f->program, NULL);
     explore_step_t *steps = ARENA_ARRAY(arena, explore_step_t, f->steps.len + 1);
-    for (size_t i = 0; i < f->steps.len; i++)
-        steps[i] = step_of(arena, f->steps.at[i].name, f->steps.at[i].value);
+    for (size_t i = 0; i < f->steps.len; i++) {
+        const char *verb = f->steps.at[i].name, *value = f->steps.at[i].value;
+        if (!streq(verb, "run") && !strstr(value, "://") && fs_is_missing(value))
+            return why_set(why, ERR_NOT_FOUND, "--%s: %s is missing", verb, value);
+        steps[i] = step_of(arena, verb, value);
+    }
     if (f->check) steps[f->steps.len] = step_of(arena, "check", f->check);
     *ret = (explore_scenario_t){.program = f->program.at,
                                 .steps = steps,

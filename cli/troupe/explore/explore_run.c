@@ -29,14 +29,15 @@ typedef struct {
     change_feed_t feed;
     dev_program_t program, command;
     VEC(const Explore__Lease *) leases; // that the program has written
-    size_t step, exits, faults_reached;
+    size_t step, exits;
+    size_t faults_reached, faults_before; // a bit for each: by now, and before this step
     int64_t behind_revision;
     int command_code;
     // When these last happened; see rest_view_t.
     int64_t step_at_ms, waited_at_ms, change_at_ms, request_at_ms, fault_at_ms;
     uint64_t requests, watches_opened;
     size_t watches, compared_changes;
-    bool may_retry;
+    bool may_retry, is_behind;
 } run_state_t;
 
 static const char *path_of(const run_state_t *s, const char *name) {
@@ -75,6 +76,7 @@ static void note_write(run_state_t *s, const Explore__Write *write) {
     vec_push(&s->record->story, line);
     s->request_at_ms = clock_monotonic_ms();
     s->may_retry = write->code || write->faults & FAULT_BIT(LOST);
+    if (write->faults) s->change_at_ms = s->request_at_ms;
     if (write->faults & FAULT_BIT(BEHIND)) s->behind_revision = write->revision - 1;
     for (size_t i = 0; i < s->faults->len; i++) {
         const Explore__Fault *fault = s->faults->at[i];
@@ -193,6 +195,7 @@ static rest_view_t view_of(const run_state_t *s) {
                          .request_ms = now_ms - s->request_at_ms,
                          .fault_ms = s->fault_at_ms ? now_ms - s->fault_at_ms : -1,
                          .has_reference = s->reference,
+                         .had_fault = s->faults_reached != s->faults_before || s->is_behind,
                          .has_command = s->command.pid,
                          .has_requested = is_down || s->requests,
                          .has_watches = is_down || !s->reference ||
@@ -297,8 +300,10 @@ static err_t end_scenario(run_state_t *s, why_t *why) {
     err_t err = ERR_OK;
     if (s->behind_revision > 0) {
         add_line(s, true, "the program restarts, and lists from a server that is behind");
+        s->is_behind = true;
         err = start_program(s, s->behind_revision, why);
         if (!err) err = await_rest(s, why);
+        s->is_behind = false;
     }
     return err || !check || s->outcome->symptoms.len ? err : run_command(s, check, why);
 }
@@ -307,6 +312,7 @@ static err_t take_step(run_state_t *s, why_t *why) {
     const explore_scenario_t *scenario = s->scenario;
     vec_push(&s->record->steps, ((run_step_t){s->record->changes.len, s->watches}));
     s->step_at_ms = clock_monotonic_ms();
+    s->faults_before = s->faults_reached;
     wait_anew(s);
     err_t err = arm_faults(s, why);
     if (err) return err;

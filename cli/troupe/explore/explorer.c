@@ -146,8 +146,15 @@ static err_t shrink_and_report(explorer_t *e, fault_set_t faults, explore_outcom
         has_repeated |= is_same;
     }
     const err_t err = has_repeated ? ERR_OK : try_again(e, &faults, outcome, &has_repeated, why);
-    if (!err) result->details = add_finding(e, &faults, outcome, has_repeated);
-    return err;
+    if (err) return err;
+    // The right end was reached, and the way to it may depend on a race that needs no fault.
+    if (!has_repeated && outcome->symptoms.at->kind >= SYMPTOM_DELETED) {
+        print(arena_printf(&e->arena, "\nSeen once, and not counted, with %s: %s\n", result->name,
+                           x_steal(&result->failure)));
+        return ERR_OK;
+    }
+    result->details = add_finding(e, &faults, outcome, has_repeated);
+    return ERR_OK;
 }
 
 static bool is_new(explorer_t *e, const explore_outcome_t *outcome) {
@@ -183,7 +190,7 @@ static err_t try_faults(explorer_t *e, const fault_set_t *faults, size_t number,
     return ERR_OK;
 }
 
-static void make_plan(explorer_t *e, fault_plan_t *plan) {
+static err_t make_plan(explorer_t *e, planned_runs_t *plan, why_t *why) {
     const int64_t runs_max = e->options->runs_max;
     fault_plan(&e->arena, &e->reference, runs_max < 0 ? PAIRS_DEFAULT : (size_t)runs_max, plan);
     if (runs_max >= 0 && plan->runs.len > (size_t)runs_max) plan->runs.len = (size_t)runs_max;
@@ -191,10 +198,14 @@ static void make_plan(explorer_t *e, fault_plan_t *plan) {
     for (const run_line_t *l = e->plain->story.at; l < e->plain->story.at + e->plain->story.len;
          l++)
         writes += l->write && l->write->is_change;
+    if (!writes)
+        return why_set(why, ERR_INVALID,
+                       "the program has changed nothing, so there is nothing to test. If it starts "
+                       "slowly, raise --quiet");
     print(arena_printf(&e->arena,
-                       "Without faults the program makes %zu writes. %zu runs follow; %zu would "
-                       "cover each write.\n",
+                       "Writes without faults: %zu. Runs that follow: %zu; %zu cover each write.\n",
                        writes, plan->runs.len, plan->basic_len));
+    return ERR_OK;
 }
 
 static err_t run_all(explorer_t *e, why_t *why) {
@@ -203,15 +214,17 @@ static err_t run_all(explorer_t *e, why_t *why) {
     while (!err && is_sound && e->plain_len < PLAIN_RUNS_FIRST)
         err = add_plain_run(e, &is_sound, why);
     if (err || !is_sound) return err;
-    fault_plan_t plan = {0};
+    planned_runs_t plan = {0};
     if (e->options->only.len)
         vec_push(&plan.runs, e->options->only);
     else
-        make_plan(e, &plan);
+        err = make_plan(e, &plan, why);
     e->planned = plan.runs.len;
     for (size_t i = 0; !err && i < plan.runs.len; i++)
         err = try_faults(e, &plan.runs.at[i], i + 1, why);
     vec_done(&plan.runs);
+    if (!err && e->options->only.len && e->unreached)
+        return why_set(why, ERR_NOT_FOUND, "the program did not make the write of that fault");
     return err;
 }
 

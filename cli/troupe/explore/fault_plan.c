@@ -82,7 +82,7 @@ static bool is_watched(const run_record_t *run, const char *resource) {
 
 // ---- runs ---------------------------------------------------------------------------------------
 // `kinds` has a bit for each fault of the run.
-static void add_run(arena_t *arena, fault_plan_t *plan, Explore__Fault place, uint32_t kinds) {
+static void add_run(arena_t *arena, planned_runs_t *plan, Explore__Fault place, uint32_t kinds) {
     fault_set_t set = {0};
     for (size_t kind = 0; kind < LENGTH_OF(kind_names); kind++) {
         place.kind = (Explore__Fault__Kind)kind;
@@ -91,7 +91,7 @@ static void add_run(arena_t *arena, fault_plan_t *plan, Explore__Fault place, ui
     vec_push(&plan->runs, set);
 }
 
-static void add_write(arena_t *arena, fault_plan_t *plan, const run_record_t *run,
+static void add_write(arena_t *arena, planned_runs_t *plan, const run_record_t *run,
                       const Explore__Write *write, Explore__Fault place) {
     add_run(arena, plan, place, FAULT_BIT(LOST));
     add_run(arena, plan, place, FAULT_BIT(KILL));
@@ -112,7 +112,7 @@ static size_t rank_of(const run_record_t *run, const run_line_t *line) {
     return rank;
 }
 
-static void add_writes(arena_t *arena, const run_reference_t *reference, fault_plan_t *plan) {
+static void add_writes(arena_t *arena, const run_reference_t *reference, planned_runs_t *plan) {
     const run_record_t *run = reference->runs;
     size_t *ranks = ARENA_ARRAY(arena, size_t, run->story.len + 1), highest = 0;
     for (size_t i = 0; i < run->story.len; i++) {
@@ -132,7 +132,7 @@ static bool is_same_place(const Explore__Fault *a, const Explore__Fault *b) {
            streq(a->resource, b->resource) && streq(a->name, b->name);
 }
 
-static bool is_new_pair(const fault_plan_t *plan, const fault_set_t *pair) {
+static bool is_new_pair(const planned_runs_t *plan, const fault_set_t *pair) {
     if (is_same_place(pair->at[0], pair->at[1]) ||
         (pair->at[0]->kind == KIND(BEHIND) && pair->at[1]->kind == KIND(BEHIND)))
         return false;
@@ -143,7 +143,7 @@ static bool is_new_pair(const fault_plan_t *plan, const fault_set_t *pair) {
 }
 
 // Faults of one step are more likely to act together.
-static void add_pairs(fault_plan_t *plan, size_t pairs) {
+static void add_pairs(planned_runs_t *plan, size_t pairs) {
     rng_t rng;
     rng_init(&rng, PAIR_SEED);
     for (size_t draws = 0; plan->basic_len && draws < pairs * DRAWS_PER_PAIR; draws++) {
@@ -158,7 +158,7 @@ static void add_pairs(fault_plan_t *plan, size_t pairs) {
 }
 
 void fault_plan(arena_t *arena, const run_reference_t *reference, size_t pairs,
-                fault_plan_t *plan) {
+                planned_runs_t *plan) {
     Explore__Fault place = EXPLORE__FAULT__INIT;
     for (place.step = 1; place.step + 1 < reference->steps_len; place.step++) {
         add_run(arena, plan, place, FAULT_BIT(KILL));

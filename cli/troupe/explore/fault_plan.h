@@ -16,11 +16,12 @@ typedef struct {
 typedef struct {
     VEC(fault_set_t) runs;
     size_t basic_len; // the first runs: one fault, or two at the same write
-} fault_plan_t;
+} planned_runs_t;
 
 // Adds all basic runs, and then `pairs` runs with faults at two places, drawn by a fixed seed.
 // Early writes of each sort come first, so a short plan covers all sorts. Faults are in the arena.
-void fault_plan(arena_t *arena, const run_reference_t *reference, size_t pairs, fault_plan_t *plan);
+void fault_plan(arena_t *arena, const run_reference_t *reference, size_t pairs,
+                planned_runs_t *plan);
 
 const char *fault_print(arena_t *arena, const Explore__Fault *fault);
 // `steps` is the number of the user's steps. ERR_USAGE.

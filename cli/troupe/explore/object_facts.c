@@ -118,11 +118,38 @@ static int compare_facts(const void *left, const void *right) {
     return order ? order : strcmp(a->value, b->value);
 }
 
+// The number depends on the faults, but a status must not lag behind for good.
+static void add_generation(facts_walk_t *w, const node_t *object) {
+    const node_t *observed = node_get(node_get(object, "status"), "observedGeneration");
+    const node_t *present = node_get(node_get(object, "metadata"), "generation");
+    text_add(&w->path, "status");
+    if (!observed || !present || names_path(w, w->ignores.at, w->ignores.len)) return;
+    text_add(&w->path, ".observedGeneration");
+    if (names_path(w, w->ignores.at, w->ignores.len)) return;
+    const bool is_current = streq(or_empty(node_scalar_text(w->arena, observed)),
+                                  or_empty(node_scalar_text(w->arena, present)));
+    vec_push(&w->facts,
+             ((object_fact_t){"status.observedGeneration", is_current ? "CURRENT" : "OLD"}));
+}
+
+bool object_facts_eq(const object_facts_t *a, const object_facts_t *b) {
+    bool is_equal = a->facts_len == b->facts_len && streq(a->uid, b->uid);
+    for (size_t i = 0; is_equal && i < a->facts_len; i++)
+        is_equal = !compare_facts(&a->facts[i], &b->facts[i]);
+    return is_equal;
+}
+
+static const char *first_owner(const node_t *metadata) {
+    const node_t *owners = node_get(metadata, "ownerReferences");
+    return owners && owners->type == NODE_LIST ? or_empty(node_get_str(owners->first, "uid")) : "";
+}
+
 const object_facts_t *object_facts_of(arena_t *arena, const char *resource, const node_t *object,
                                       object_ignores_t ignores) {
     const node_t *metadata = node_get(object, "metadata");
     facts_walk_t w = {.arena = arena, .resource = resource, .ignores = ignores};
     walk(&w, object);
+    add_generation(&w, object);
     if (w.facts.len) qsort(w.facts.at, w.facts.len, sizeof *w.facts.at, compare_facts);
     object_facts_t *facts = ARENA_NEW(arena, object_facts_t);
     *facts = (object_facts_t){
@@ -130,6 +157,8 @@ const object_facts_t *object_facts_of(arena_t *arena, const char *resource, cons
         .ns = arena_strdup(arena, or_empty(node_get_str(metadata, "namespace"))),
         .name = arena_strdup(arena, or_empty(node_get_str(metadata, "name"))),
         .generate_name = arena_strdup(arena, or_empty(node_get_str(metadata, "generateName"))),
+        .uid = arena_strdup(arena, or_empty(node_get_str(metadata, "uid"))),
+        .owner_uid = arena_strdup(arena, first_owner(metadata)),
         .is_deleting = node_get_str(metadata, "deletionTimestamp") != NULL,
         .facts =
             w.facts.len ? arena_dup(arena, w.facts.at, w.facts.len * sizeof *w.facts.at) : NULL,

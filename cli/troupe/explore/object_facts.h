@@ -16,6 +16,7 @@ typedef struct {
 typedef struct {
     const char *resource; // "pods"
     const char *ns, *name, *generate_name;
+    const char *uid, *owner_uid; // "": it has no owner
     bool is_deleting;
     const object_fact_t *facts; // sorted by path and value
     size_t facts_len;
@@ -32,3 +33,4 @@ bool object_facts_ignore(object_ignores_t ignores, const char *resource);
 // The result is in the arena, and shares nothing with the tree.
 const object_facts_t *object_facts_of(arena_t *arena, const char *resource, const node_t *object,
                                       object_ignores_t ignores);
+bool object_facts_eq(const object_facts_t *a, const object_facts_t *b);

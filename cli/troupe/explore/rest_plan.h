@@ -1,7 +1,7 @@
 // rest_plan - decides when a fault ends, and when a step of a run has come to rest. Pure.
 //
-// A plain run is at rest after a long time without a change. A run with faults is at rest after a
-// short one, as soon as its objects are those of the plain runs. So only a finding takes long.
+// A step is at rest after a long time without a change. In a run with faults, a step without one is
+// at rest after a short time, as soon as its objects are those of the plain runs.
 #pragma once
 #include "runtime/base/check.h"
 
@@ -19,6 +19,7 @@ typedef struct {
     int64_t request_ms; // that, or the program has sent a write
     int64_t fault_ms;   // the lasting fault has begun; -1: there is none
     bool has_reference;
+    bool had_fault;     // in this step; the program may act on it after a back-off
     bool has_command;   // it still runs
     bool has_requested; // the present process of the program
     bool has_watches;   // as many as in the plain runs

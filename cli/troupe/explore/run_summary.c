@@ -86,7 +86,8 @@ static void note_update(run_group_t *group, const object_facts_t *old, const obj
         int order = !was ? 1 : !is ? -1 : strcmp(was->path, is->path);
         if (!order) order = strcmp(was->value, is->value);
         const object_fact_t *changed = order < 0 ? was : is;
-        if (order && is_setting(changed->path) && !map_get(&group->changed, changed->path))
+        if (order && changed && is_setting(changed->path) &&
+            !map_get(&group->changed, changed->path))
             map_put(&group->changed, changed->path, (void *)changed->path);
         i += order <= 0;
         k += order >= 0;
@@ -95,9 +96,20 @@ static void note_update(run_group_t *group, const object_facts_t *old, const obj
 
 static bool is_live(const object_facts_t *o) { return o && !o->is_deleting; }
 
+// A program with a cache may create the child of an owner that has just gone, and the garbage
+// collector deletes it. `doomed` gets such children, and all objects that have gone.
+static bool is_orphan(map_t *doomed, const object_facts_t *old, const object_facts_t *new) {
+    const object_facts_t *o = new ? new : old;
+    const bool is_new_orphan = !old && map_get(doomed, o->owner_uid);
+    const bool was_orphan = map_get(doomed, o->uid) == doomed;
+    if (is_new_orphan) map_put(doomed, o->uid, doomed);
+    if (!is_new_orphan && !was_orphan && !is_live(new) && *o->uid)
+        map_put(doomed, o->uid, (void *)o);
+    return is_new_orphan || was_orphan;
+}
+
 static void count_change(run_group_t *group, const object_facts_t *old, const object_facts_t *new,
                          bool is_of_step) {
-    group->count += (new != NULL) - (old != NULL);
     group->live += is_live(new) - is_live(old);
     if (!is_of_step || group->live > group->peak) group->peak = group->live;
     if (!is_of_step) return;
@@ -153,14 +165,17 @@ void run_summary_init(run_summary_t *summary, const run_names_t *names, const ru
     assert(step < run->steps.len);
     const size_t first = step ? run->steps.at[step - 1].changes_end : run->first_change;
     map_t objects = {.borrows_keys = true};
+    CLEANUP(map_done) map_t doomed = {.borrows_keys = true};
     *summary = (run_summary_t){.groups.borrows_keys = true};
     for (size_t i = 0; i < run->steps.at[step].changes_end; i++) {
         const run_change_t *change = &run->changes.at[i];
         const object_facts_t *new = change->object;
         const object_facts_t *old =
             new ? map_put(&objects, change->key, (void *)new) : map_remove(&objects, change->key);
-        if (old || new)
-            count_change(group_of(summary, names, old ? old : new), old, new, i >= first);
+        if (!old && !new) continue;
+        run_group_t *group = group_of(summary, names, old ? old : new);
+        group->count += (new != NULL) - (old != NULL);
+        if (!is_orphan(&doomed, old, new)) count_change(group, old, new, i >= first);
     }
     collect_values(summary, names, &objects);
     map_done(&objects);

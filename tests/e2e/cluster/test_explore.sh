@@ -17,7 +17,8 @@ explore() { # BUG OPTION…
 }
 
 check_text "a wrong fault is refused" 'is no fault of this scenario' "$(explore none --apply widget.yaml --fault rain:1)"
-check_text "so is a missing file" 'missing.yaml' "$(explore none --apply missing.yaml)"
+check_text "so is a missing file" 'missing.yaml is missing' "$(explore none --apply missing.yaml)"
+check_text "a program that writes nothing does not pass" '^exit 1$' "$(explore none --run true)"
 check_text "a check that fails is a finding" '^exit 2$' "$(explore none --apply widget.yaml --check false)"
 
 # shellcheck disable=SC2086

@@ -41,7 +41,7 @@ PORT, TLS = read_kubeconfig()
 def send(method: str, path: str, body: Optional[Object] = None) -> http.client.HTTPResponse:
     connection = http.client.HTTPSConnection("127.0.0.1", PORT, context=TLS)
     kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
-    connection.request(method, path, body and json.dumps(body), {"Content-Type": kind})
+    connection.request(method, path, json.dumps(body) if body else None, {"Content-Type": kind})
     return connection.getresponse()
 
 

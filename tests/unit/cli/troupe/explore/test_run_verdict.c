@@ -8,7 +8,7 @@
 enum { CHANGES_MAX = 4, PLAIN_RUNS = 2, NODES_MAX = 1000 };
 
 // A change is "NAME FIELDS" with the fields in JSON, or "NAME" for a deletion. A name with a dash
-// is a generated one. All changes are in step 1.
+// is a generated one, and "a" owns "child". All changes are in step 1.
 static run_record_t run_of(const char *const *changes) {
     static const char *const ignored[] = {"widgets:status.attempts"};
     run_record_t run = {0};
@@ -17,10 +17,11 @@ static run_record_t run_of(const char *const *changes) {
         const char *fields = strchr(changes[i], ' ');
         run_change_t change = {arena_strndup(&run.arena, changes[i], strcspn(changes[i], " "))};
         if (fields) {
-            const char *json =
-                arena_printf(&run.arena,
-                             "{\"metadata\":{\"name\":\"%s\",\"generateName\":\"%s\"},%s}",
-                             change.key, strchr(change.key, '-') ? "w-" : "", fields);
+            const char *json = arena_printf(
+                &run.arena,
+                "{'metadata':{'name':'%s','generation':2,'uid':'%c','generateName':'%s'%s},%s}",
+                change.key, *change.key, strchr(change.key, '-') ? "w-" : "",
+                streq(change.key, "child") ? ",'ownerReferences':[{'uid':'a'}]" : "", fields);
             for (char *quote; (quote = strchr(json, '\''));) *quote = '"';
             node_t *object;
             cr_assert_eq(node_parse_json(&run.arena, json, strlen(json), NODES_MAX, &object, NULL),
@@ -36,6 +37,7 @@ static run_record_t run_of(const char *const *changes) {
 
 Test(run_verdict, only_what_no_plain_run_has_is_a_symptom)
 {
+#define OBSERVED(generation) "'status':{'observedGeneration':" #generation "}"
     enum { NONE = -1 };
     static const struct {
         const char *plain[PLAIN_RUNS][CHANGES_MAX], *run[CHANGES_MAX];
@@ -53,6 +55,12 @@ Test(run_verdict, only_what_no_plain_run_has_is_a_symptom)
         {{{"w-1 'x':1"}, {"w-2 'x':1"}},
          {"w-3 'x':1", "w-4 'x':1", "w-3"},
          SYMPTOM_SURPLUS_FOR_A_TIME},
+        {{{"a 'x':1", "a"}, {"a 'x':1", "a"}}, {"a 'x':1", "a", "child 'x':1", "child"}, NONE},
+        {{{"a 'x':1", "a"}, {"a 'x':1", "a"}}, {"a 'x':1", "a", "child 'x':1"}, SYMPTOM_SURPLUS},
+        {{{"a 'x':1", "a"}, {"a 'x':1", "a"}},
+         {"a 'x':1", "child 'x':1", "a", "child"},
+         SYMPTOM_SURPLUS_FOR_A_TIME},
+        {{{"a " OBSERVED(2)}, {"a " OBSERVED(2)}}, {"a " OBSERVED(1)}, SYMPTOM_DIFFERENT},
         {{{"a 'x':[1,2]"}, {"a 'x':[1,2]"}}, {"a 'x':[2,1]"}, NONE},
         {{{"a 'x':'10.0.0.1'"}, {"a 'x':'10.0.0.1'"}}, {"a 'x':'10.0.0.2'"}, NONE},
         {{{"a 'x':'2026-01-01T00:00:00Z'"}, {"a 'x':'2026-01-01T00:00:00Z'"}},
@@ -99,7 +107,7 @@ Test(fault_plan, each_write_gets_the_faults_that_can_hit_it)
         add_write(&plain[i], "secrets", i ? "random-1" : "random-2", true);
     }
     run_reference_t reference;
-    fault_plan_t plan = {0};
+    planned_runs_t plan = {0};
     text_t names = {.arena = &arena};
     run_reference_init(&reference, plain, PLAIN_RUNS);
     fault_plan(&arena, &reference, 2, &plan);
@@ -150,6 +158,7 @@ Test(rest_plan, a_step_ends_early_only_with_the_right_objects)
         {{RUNS, .change_ms = 2000}, REST_REACHED},
         {{RUNS, .change_ms = 2000, .has_command = true}, REST_WAIT},
         {{RUNS, .change_ms = 100, .has_reference = true}, REST_COMPARE},
+        {{RUNS, .change_ms = 1999, .has_reference = true, .had_fault = true}, REST_WAIT},
         {{RUNS, .change_ms = 9000, .waited_ms = 9000, .has_reference = true, .is_different = true},
          REST_WAIT},
         {{RUNS, .change_ms = 9000, .waited_ms = 15000, .has_reference = true, .is_different = true},
