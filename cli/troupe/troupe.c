@@ -1,12 +1,13 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/proxy/nftables/nft_load.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/dev/dev_folder.h"
 #include "cli/troupe/install/handover.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/canary.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/io/config_tree.h"
+#include "runtime/linux/dev_machine.h"
+#include <unistd.h>
 
 // A row without a verb is a heading. --help shows the rows before MORE, and --help-all all but the
 // last group. Those are for Troupe itself, or were released and have another name now.
@@ -125,7 +126,8 @@ static err_t check_not_in_dev(int argc, char **argv, why_t *why) {
                                 "store undelete upgrade volume ";
     CLEANUP(arena_done) arena_t arena = {0};
     const char *folder = vars_socket_folder(&arena);
-    if (!folder || !dev_folder_is(folder) || !strstr(verbs, arena_printf(&arena, " %s ", argv[1])))
+    if (!folder || access(arena_printf(&arena, "%s/" DEV_MARK, folder), F_OK) ||
+        !strstr(verbs, arena_printf(&arena, " %s ", argv[1])))
         return ERR_OK;
     for (int i = 2; i < argc; i++)
         if (has_prefix(argv[i], "--data") || has_prefix(argv[i], "--run-dir") ||

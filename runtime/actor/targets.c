@@ -313,6 +313,9 @@ static const char *keeper_for(const resolver_t *r, const Actor__ActorInfo *hit) 
 }
 
 static err_t on_machines(resolver_t *r, const char *target) {
+    if (!has_prefix(target, "node/"))
+        return why_set(r->why, ERR_BAD_REQUEST, "%s needs node/NAME of `troupe dev --containers`",
+                       fault_kind_name(r->wish->rule->kind));
     words_t hosts = {0};
     for (size_t i = 0; i < r->actors->n_actors; i++) {
         const Actor__ActorInfo *a = r->actors->actors[i];

@@ -7,6 +7,7 @@
 #include "cli/troupe/dev/dev_session.h"
 #include "cli/troupe/dev/dev_state.h"
 #include "cli/troupe/dev/envtest.h"
+#include "cli/troupe/rootless/site_cgroup.h"
 #include "cli/troupe/rootless/site_commands.h"
 #include "cli/troupe/topology/vars.h"
 
@@ -110,6 +111,8 @@ static err_t complete_flags(dev_flags_t *f, why_t *why) {
 static err_t run_cluster(dev_flags_t *f, why_t *why) {
     CLEANUP(dev_name_done) dev_name_t name = {.lock_fd = -1};
     err_t err = complete_flags(f, why);
+    if (!err && f->cluster.shape.has_containers) // while this is the only process
+        f->cluster.cgroup = site_cgroup_take(&f->arena);
     if (!err && f->name) err = dev_name_take(&f->arena, f->name, &name, why);
     if (err) return err;
     dev_cluster_t cluster;

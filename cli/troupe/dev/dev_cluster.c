@@ -197,6 +197,7 @@ err_t dev_cluster_start(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
     const bool has_containers = o->shape.has_containers;
     CLEANUP(close_fdp) int listener_fd = -1;
     err_t err = open_signals(c, why);
+    c->cgroup = o->cgroup;
     if (!err && has_containers) err = dev_containers_prepare(c, why);
     if (!err) err = open_listener(c, o, &listener_fd, why);
     if (!err) err = dev_folder_make(&c->arena, has_containers, &c->folder, &c->lock_fd, why);
@@ -232,10 +233,17 @@ static err_t check_ready(client_t *client, const dev_shape_t *shape, why_t *why)
     if (!err) err = admin_list(client, &arena, &node_kind, "", "", &nodes, why);
     if (err) return err;
     int64_t ready = 0;
-    for (size_t i = 0; i < nodes.len; i++) ready += takes_pods((const Core__Node *)nodes.at[i]);
+    const char *reason = "";
+    for (size_t i = 0; i < nodes.len; i++) {
+        const Core__Node *node = (const Core__Node *)nodes.at[i];
+        const Core__NodeCondition *state =
+            node->status ? node_condition(node->status, "Ready") : NULL;
+        ready += takes_pods(node);
+        if (state && !takes_pods(node)) reason = or_empty(state->message);
+    }
     if (ready >= shape->nodes) return ERR_OK;
-    return why_set(why, ERR_UNAVAILABLE, "%lld of %lld nodes are ready", (long long)ready,
-                   (long long)shape->nodes);
+    return why_set(why, ERR_UNAVAILABLE, "%lld of %lld nodes are ready%s%s", (long long)ready,
+                   (long long)shape->nodes, *reason ? ": " : "", reason);
 }
 
 err_t dev_cluster_await(dev_cluster_t *c, const dev_shape_t *shape, why_t *why) {

@@ -15,6 +15,7 @@ typedef struct {
     const char *apiserver_lines, *gateway_lines, *disk_lines;
     const char *store_dir;   // an existing folder for the first master's data; NULL: its own
     const char *signing_key; // a file with the key of service account tokens; NULL: a new key
+    const char *cgroup;      // see site_cgroup_take
     bool logs_to_stderr;     // else into DEV_LOG
     bool has_no_network;     // but for the socket of the API
 } dev_options_t;

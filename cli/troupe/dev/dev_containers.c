@@ -3,7 +3,6 @@
 #include "cli/troupe/dev/dev_folder.h"
 #include "cli/troupe/dev/dev_program.h"
 #include "cli/troupe/rootless/site.h"
-#include "cli/troupe/rootless/site_cgroup.h"
 #include "cli/troupe/rootless/site_needs.h"
 #include "runtime/api/helpers/volumes.h"
 
@@ -16,7 +15,6 @@ err_t dev_containers_prepare(dev_cluster_t *c, why_t *why) {
                        "each node has its own /var/lib and /run; put %s into another folder", own);
     const err_t err = site_needs_check(why);
     if (err) return err;
-    c->cgroup = site_cgroup_take(&c->arena);
     if (!c->cgroup)
         (void)fputs(
             "warning: no cgroup is delegated, so limits of pods do not hold and their usage "

@@ -51,6 +51,13 @@ static _Noreturn void await_child(pid_t pid, int ready_fd) {
     _exit(code > 0 ? code : EXIT_FAILURE);
 }
 
+// The caller may wait for the end of a pipe, or for a lock. Our own descriptors close on exec.
+static void close_inherited(void) {
+    enum { SHELL_FDS = 1024 };
+    for (int fd = STDERR_FILENO + 1; fd < SHELL_FDS; fd++)
+        if (!fcntl(fd, F_GETFD)) close(fd);
+}
+
 err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_t *why) {
     int fds[2];
     *ret_name = (dev_name_t){.lock_fd = -1, .ready_fd = -1};
@@ -65,6 +72,7 @@ err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_
     if (pid) await_child(pid, fds[0]);
     prctl(PR_SET_PDEATHSIG, SIGTERM);
     setsid();
+    close_inherited();
     ret_name->ready_fd = fds[1];
     err =
         lock_take(arena_printf(arena, "%s.lock", link), LEFTOVER_WAIT_MS, &ret_name->lock_fd, why);

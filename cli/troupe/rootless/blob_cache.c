@@ -14,7 +14,7 @@ void blob_cache_link_all(const char *from, const char *to) {
     DIR *source = opendir(from);
     for (const struct dirent *e; source && (e = readdir(source));)
         if (*e->d_name != '.' && faccessat(target, e->d_name, F_OK, AT_SYMLINK_NOFOLLOW))
-            (void)!linkat(dirfd(source), e->d_name, target, e->d_name, 0);
+            (void)!linkat(dirfd(source), e->d_name, target, e->d_name, AT_SYMLINK_FOLLOW);
     if (source) closedir(source);
 }
 

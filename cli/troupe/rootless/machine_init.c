@@ -1,4 +1,5 @@
 #include "cli/troupe/rootless/machine_init.h"
+#include "cli/troupe/rootless/machine_root.h"
 #include "cli/troupe/rootless/site_cgroup.h"
 #include "cli/troupe/rootless/site_layout.h"
 #include "cli/troupe/supervisor/shutdown.h"
@@ -37,11 +38,11 @@ static err_t write_text(const char *path, const char *text, why_t *why) {
     return fs_replace_unsynced(path, text, strlen(text), 0644, why);
 }
 
-// `file` is where the link /etc/resolv.conf has led before /run was replaced.
+// `file` is where the link /etc/resolv.conf leads on the computer.
 static err_t mount_resolver(arena_t *arena, const char *file, why_t *why) {
     static const char own[] = DEV_MACHINE_FOLDER "/resolv.conf";
     err_t err = write_text(own, "nameserver " SITE_RESOLVER "\n", why);
-    if (!err && has_prefix(file, "/run/")) {
+    if (!err && fs_is_missing(file)) {
         err = fs_make_dirs(arena_strndup(arena, file, (size_t)(strrchr(file, '/') - file)), 0755,
                            why);
         if (!err) err = write_text(file, "", why);
@@ -49,9 +50,8 @@ static err_t mount_resolver(arena_t *arena, const char *file, why_t *why) {
     return err ? err : mount_bind(own, file, why);
 }
 
-// The sources are relative to the current folder: the cluster's folder may lie below a target.
+// The sources are relative to the current folder, which is that of the cluster.
 static err_t mount_folders(arena_t *arena, size_t index, why_t *why) {
-    CLEANUP(free_charp) char *resolver = realpath(RESOLV_CONF, NULL);
     const char *const binds[][2] = {{site_machine_path(arena, ".", index, "log"), "/var/log"},
                                     {site_machine_path(arena, ".", index, "lib"), "/var/lib"},
                                     {site_machine_path(arena, ".", index, "run"), RUN},
@@ -63,8 +63,7 @@ static err_t mount_folders(arena_t *arena, size_t index, why_t *why) {
     }
     if (!err) err = fs_make_dirs(DEV_MACHINE_FOLDER, 0755, why);
     if (!err) err = write_text(DEV_MACHINE_ORDERS, "", why);
-    if (!err) err = mount_bind(SITE_ORDERS, DEV_MACHINE_ORDERS, why);
-    return err ? err : mount_resolver(arena, resolver ? resolver : RESOLV_CONF, why);
+    return err ? err : mount_bind(SITE_ORDERS, DEV_MACHINE_ORDERS, why);
 }
 
 // The OCI runtimes want a mount of cgroups also if they cannot use it.
@@ -83,9 +82,14 @@ static err_t mount_kernel(bool has_cgroup, why_t *why) {
 static err_t mount_all(arena_t *arena, const machine_init_t *init, why_t *why) {
     if (chdir(init->folder) || mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL))
         return why_errno(why, errno, "prepare the mounts");
-    err_t err = mount_folders(arena, init->index, why);
+    CLEANUP(free_charp) char *resolver = realpath(RESOLV_CONF, NULL);
+    err_t err =
+        machine_root_enter(site_machine_path(arena, ".", init->index, "root"), init->shared, why);
+    if (!err) err = mount_folders(arena, init->index, why);
+    if (!err) err = mount_resolver(arena, resolver ? resolver : RESOLV_CONF, why);
     if (!err) err = mount_kernel(init->has_cgroup, why);
-    if (!err && (chdir("/") || mount(NULL, "/", NULL, MS_REC | MS_SHARED, NULL)))
+    if (!err) err = machine_root_finish(why);
+    if (!err && mount(NULL, "/", NULL, MS_REC | MS_SHARED, NULL))
         return why_errno(why, errno, "share the mounts");
     return err;
 }

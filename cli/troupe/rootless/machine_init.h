@@ -5,6 +5,7 @@
 
 typedef struct {
     const char *folder; // of the cluster
+    const char *shared; // see machine_root_enter
     size_t index;
     const char *const *boot; // the command that starts Troupe in the background
     bool has_cgroup;

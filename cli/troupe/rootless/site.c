@@ -74,6 +74,16 @@ static void set_environment(site_t *s) {
     umask(022);
 }
 
+static const char *folder_of(site_t *s, const char *file) {
+    return arena_strndup(&s->arena, file, (size_t)(strrchr(file, '/') - file));
+}
+
+static const char *shared_folders(site_t *s) {
+    return arena_printf(&s->arena, "/opt/cni/bin:%s:%s:%s:%s", or_empty(getenv("PATH")),
+                        folder_of(s, s->o->registries), folder_of(s, s->o->program),
+                        or_empty(bundle_folder()));
+}
+
 // Each site of a computer has an address of its own, so all of them can have the same ports.
 static void claim_host_address(site_t *s) {
     s->claim_fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -244,6 +254,7 @@ err_t site_run(const site_options_t *o, why_t *why) {
     s.signal_fd = signalfd(-1, &term, SFD_CLOEXEC);
     for (size_t i = 0; i < o->machines; i++) s.machines.at[i] = (site_machine_t){-1, -1, -1};
     set_environment(&s);
+    s.machines.shared = shared_folders(&s);
     err_t err = make_network(&s, why);
     if (!err) err = make_files(&s, why);
     if (!err) err = boot_all(&s, why);

@@ -1,6 +1,7 @@
 // site_layout - names the files and the addresses of a cluster of `troupe dev --containers`.
 //
 //     FOLDER/images/                  archives that all nodes have
+//     FOLDER/machines/node-1/root/    its /
 //     FOLDER/machines/node-1/lib/     its /var/lib
 //     FOLDER/machines/node-1/log/     its /var/log
 //     FOLDER/machines/node-1/run/     its /run/troupe; emptied at each boot

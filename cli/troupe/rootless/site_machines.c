@@ -80,6 +80,7 @@ err_t site_machines_boot(site_machines_t *all, size_t index, const char *const *
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, fds))
         return why_errno(why, errno, "socketpair");
     machine_init_t init = {.folder = all->folder,
+                           .shared = all->shared,
                            .index = index,
                            .boot = boot_command(&arena, all, words),
                            .has_cgroup = all->cgroup,

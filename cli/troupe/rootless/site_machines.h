@@ -17,6 +17,7 @@ typedef struct {
 typedef struct {
     const char *folder, *cgroup; // cgroup NULL: none is delegated
     const char *program;         // troupe
+    const char *shared;          // see machine_root_enter
     netlink_t *netlink;
     site_machine_t at[SITE_MACHINES_MAX];
     size_t len;

@@ -38,6 +38,7 @@ static void check_kernel(text_t *out) {
     CLEANUP(text_done) text_t modules = TEXT_HEAP;
     const bool has_tun = !access("/dev/net/tun", F_OK);
     if (!host_module_is_loaded(HOST_MODULE_BR_NETFILTER)) text_add(&modules, " br_netfilter");
+    if (!host_module_is_loaded(HOST_MODULE_OVERLAY)) text_add(&modules, " overlay");
     if (!has_tun) text_add(&modules, " tun");
     if (modules.len)
         text_addf(out, "\nKernel modules are not loaded:\n    sudo modprobe -a%s", modules.at);

@@ -19,7 +19,7 @@ static _Noreturn void become_slirp(const char *folder, pid_t site, int socket_fd
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (read(socket_fd, &go, 1) != 1) _exit(1);
     const char *const argv[] = {"slirp4netns",
-                                "--cidr=" SITE_NETWORK,
+                                ("--cidr=" SITE_NETWORK),
                                 "--disable-host-loopback",
                                 "--enable-seccomp",
                                 arena_printf(&arena, "--api-socket=%s/" SITE_SLIRP, folder),

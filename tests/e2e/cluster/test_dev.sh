@@ -34,6 +34,7 @@ for wrong in --masters=0 --nodes=5001 "--controllers=false --nodes=1" --port=700
     # shellcheck disable=SC2086
     check_text "$wrong is refused" "^troupe dev: " "$(user troupe dev $wrong -- true 2>&1)"
 done
+check "a named cluster keeps no pipe of its caller" user timeout 60 sh -c '(troupe dev --name x 3>&1 > /dev/null 2>&1) | cat; troupe dev delete x'
 check_text "reset needs a development cluster" "names no running cluster" "$(user env TROUPE_SOCKET="$PWD/troupe.sock" troupe dev reset 2>&1)"
 check_empty "nothing is left" leftovers
 

@@ -62,7 +62,10 @@ ctl apply -f - > /dev/null << 'END'
   containers: [{name: main, image: lab.test/app:1, command: [sleep, "9999"], volumeMounts: [{name: data, mountPath: /v}]}]}}
 END
 soon "a pod with a pulled image writes into a claim of the class standard" ctl exec p -- sh -c 'echo kept > /v/file'
-soon "it reaches a Service on another node by its name" reaches_web
+at troupe dev shell node-1 -- sh -c "mkdir -p /data $PWD; touch /data/file $PWD/of-node-1"
+check "a machine's folders are not the computer's" test ! -e of-node-1
+check "nor those of another machine" at troupe dev shell node-2 -- test ! -e /data/file
+soon "the pod reaches a Service on another node by its name" reaches_web
 soon "the computer reaches a load balancer" answers 'public, load balancer'
 soon "a node port" answers 'public, node port'
 soon "and an Ingress" answers '80/TCP +ingress' -H 'Host: web.test'

@@ -64,7 +64,7 @@ Test(targets, become_rules_for_processes)
          {"process/sched", "node/m1"},
          "sched: f/1 pause process/sched\nmain: f/2 pause process/main\n"},
         // An API server that stays keeps the fault of a machine.
-        {KIND(POWER_OFF), {"node/n1", "proxy"}, "main: f/1 power-off node/n1\n"},
+        {KIND(POWER_OFF), {"node/n1", "node/n*"}, "main: f/1 power-off node/n1\n"},
         {KIND(STOP), {"node/*"}, "main: f/1 stop node/m1\nn1: f/2 stop node/n1\n"},
         {KIND(DISK_SLOW), {"store", "apiserver"}, "main: f/1 disk-slow\n"},
         {KIND(DELAY),

@@ -573,8 +573,8 @@ Test(import_plan, the_objects_of_a_copied_manifest_go_to_the_folder)
                      "{apiVersion: v1, kind: ServiceAccount, metadata: {name: svclb, namespace: "
                      "kube-system}}"),
         "\"manifests.troupe.io/s1\":\"a.yaml\"", "!deploy@", "\"manager\":\"kubectl\"",
-        "{\"manager\":\"manifests-s1\",\"operation\":\"Apply\",\"fieldsV1\":{\"f:data\":"
-        "{\"f:a\":{},\"f:c\":{}}}}",
+        ("{\"manager\":\"manifests-s1\",\"operation\":\"Apply\",\"fieldsV1\":{\"f:data\":"
+         "{\"f:a\":{},\"f:c\":{}}}}"),
         "changes   manifest a.yaml: its ServiceAccount svclb does not move");
     cr_expect(!tree_remove(dir, TREE_MOUNTS_STAY, NULL));
 }

@@ -1,0 +1,80 @@
+#include "cli/troupe/rootless/machine_root.h"
+#include "runtime/base/fs.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#define OLD_ROOT "/.computer"
+
+static const char *const system_folders[] = {"/bin", "/dev",  "/etc",  "/gnu", "/lib", "/lib64",
+                                             "/nix", "/proc", "/sbin", "/sys", "/usr"};
+
+static err_t show_folder(const char *path, const char *target, why_t *why) {
+    const err_t err = fs_make_dirs(target, 0755, why);
+    if (!err && mount(path, target, NULL, MS_BIND | MS_REC, NULL))
+        return why_errno(why, errno, "show %s to the machine", path);
+    return err;
+}
+
+static err_t show_system(const char *root, const char *path, why_t *why) {
+    CLEANUP(free_charp) char *target = str_printf("%s%s", root, path);
+    char link[PATH_MAX] = "";
+    if (readlink(path, link, sizeof link - 1) < 0)
+        return fs_is_missing(path) ? ERR_OK : show_folder(path, target, why);
+    return symlink(link, target) && errno != EEXIST ? why_errno(why, errno, "%s", target) : ERR_OK;
+}
+
+// A folder of the system is there already.
+static bool needs_mount(const char *path) {
+    struct stat st;
+    for (size_t i = 0; i < LENGTH_OF(system_folders); i++)
+        if (has_prefix(path, system_folders[i]) && strchr("/", path[strlen(system_folders[i])]))
+            return false;
+    return *path == '/' && path[1] && !stat(path, &st) && S_ISDIR(st.st_mode);
+}
+
+static err_t show_shared(const char *root, const char *path, why_t *why) {
+    if (!needs_mount(path)) return ERR_OK;
+    CLEANUP(free_charp) char *target = str_printf("%s%s", root, path);
+    struct mount_attr read_only = {.attr_set = MOUNT_ATTR_RDONLY};
+    const err_t err = show_folder(path, target, why);
+    if (!err) (void)mount_setattr(AT_FDCWD, target, AT_RECURSIVE, &read_only, sizeof read_only);
+    return err;
+}
+
+static err_t make_own_folders(const char *root, why_t *why) {
+    static const char *const public[] = {"/tmp", "/var/tmp"};
+    CLEANUP(free_charp) char *run = str_printf("%s/run", root);
+    CLEANUP(free_charp) char *link = str_printf("%s/var/run", root);
+    err_t err = fs_make_dirs(run, 0755, why);
+    for (size_t i = 0; !err && i < LENGTH_OF(public); i++) {
+        CLEANUP(free_charp) char *path = str_printf("%s%s", root, public[i]);
+        err = fs_make_dirs(path, 0755, why);
+        (void)chmod(path, S_ISVTX | ACCESSPERMS);
+    }
+    if (!err) (void)!symlink("/run", link);
+    return err;
+}
+
+err_t machine_root_enter(const char *root, const char *shared, why_t *why) {
+    CLEANUP(free_charp) char *old = str_printf("%s" OLD_ROOT, root);
+    CLEANUP(free_charp) char *list = str_dup(shared);
+    err_t err = fs_make_dirs(old, 0755, why);
+    if (!err) err = show_folder(root, root, why);
+    if (!err) err = make_own_folders(root, why);
+    for (size_t i = 0; !err && i < LENGTH_OF(system_folders); i++)
+        err = show_system(root, system_folders[i], why);
+    for (char *rest = list; !err && rest;) err = show_shared(root, strsep(&rest, ":"), why);
+    if (!err && syscall(SYS_pivot_root, root, old)) return why_errno(why, errno, "change the root");
+    return err;
+}
+
+err_t machine_root_finish(why_t *why) {
+    if (chdir("/") || umount2(OLD_ROOT, MNT_DETACH) || rmdir(OLD_ROOT))
+        return why_errno(why, errno, "leave the computer's root");
+    return ERR_OK;
+}
