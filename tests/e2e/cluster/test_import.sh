@@ -148,7 +148,7 @@ check_text "also on the agent" '203.0.113.7' "$(kube get node a1 -o 'jsonpath={.
 check "the name of --tls-san is in the certificate" kube --tls-server-name api.example get nodes
 check "registries.yaml is copied" cmp "$WORK"/s1/etc/{rancher/k3s,troupe}/registries.yaml
 check_text "and only the user's manifests" '^own.yaml$' "$(cd "$WORK/s1/etc/troupe/manifests" && echo *)"
-on s1 troupe manifests > /dev/null; sed -i '/second/d; s/, c: d//' "$WORK/s1/etc/troupe/manifests/own.yaml"; on s1 troupe manifests > /dev/null
+on s1 troupe manifests > /dev/null; on s1 sed -i '/second/d; s/, c: d//' /etc/troupe/manifests/own.yaml; on s1 troupe manifests > /dev/null
 check_text "what leaves such a file leaves the cluster" '^."a":"b".$' "$(kube get configmap -n shop from-folder second --ignore-not-found -o 'jsonpath={..data}')"
 check "what is built in is left out" prints_no_line 'coredns|svclb|local-path|helm-install' kube get pods -A
 check_text "status warns of the uninstall script" 'import is not finished' "$(on s1 troupe status 2>&1)"
