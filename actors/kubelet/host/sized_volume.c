@@ -2,6 +2,7 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/volumes/volume_folders.h"
+#include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/fs.h"
@@ -15,7 +16,6 @@
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
-#include <sys/sysmacros.h>
 #include <unistd.h>
 
 enum { MIB = 1 << 20, IMAGE_MIN_MIB = 16, SPARE_MAX_MIB = 2048, SPARE_PART = 10, STAT_BLOCK = 512 };
@@ -201,37 +201,6 @@ static err_t mount_image(void *arg, why_t *why) {
     return err ? err : run(argv, why);
 }
 
-// Returns the path of the block device of a mount, or "".
-static const char *device_of(const char *mount, arena_t *arena) {
-    struct stat st;
-    if (stat(mount, &st)) return "";
-    char *real CLEANUP(free_charp) =
-        realpath(arena_printf(arena, "/sys/dev/block/%u:%u", major(st.st_dev), minor(st.st_dev)),
-                 NULL);
-    return real ? arena_printf(arena, "/dev%s", strrchr(real, '/')) : "";
-}
-
-// What pods write to a file that has been deleted or replaced would be lost at the next boot.
-static bool has_other_file(const sized_volume_t *v, arena_t *arena) {
-    struct loop_info64 info;
-    struct stat st;
-    if (!mounts_has(v->mount) || stat(v->image, &st)) return false;
-    int loop CLEANUP(close_fdp) = open(device_of(v->mount, arena), O_RDONLY | O_CLOEXEC);
-    return loop >= 0 && !ioctl(loop, LOOP_GET_STATUS64, &info) && info.lo_inode != st.st_ino;
-}
-
-err_t sized_volume_check_file(const char *folder, const volume_loops_t *loops, why_t *why) {
-    arena_t arena CLEANUP(arena_done) = {0};
-    const sized_volume_t v = volume_of(&(Node__HostStep){.path = folder}, &arena);
-    const bool is_replaced =
-        has_other_file(&v, &arena) || volume_loops_have_deleted(loops, strrchr(folder, '/') + 1);
-    if (!is_replaced || fs_is_missing(v.image)) return ERR_OK;
-    return why_set(why, ERR_CONFLICT,
-                   "%s was replaced while it was mounted, so what its pods write is lost when they "
-                   "end. Copy the newer data out of a pod, and then start its pods anew",
-                   v.image);
-}
-
 static bool needs_repair(const sized_volume_t *v, arena_t *arena) {
     const volume_loop_t *loop = volume_loop_of(arena, v->folder);
     return loop && loop->has_errors && !volume_user(v->folder);
@@ -268,7 +237,7 @@ err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) 
     if (!err && lacks_data) err = create_once(&v, why);
     if (!err) (void)unlink(order); // it holds for one loss
     if (!err) fill_holes(&v);
-    if (!err && (has_other_file(&v, &arena) || needs_repair(&v, &arena))) {
+    if (!err && (volume_image_is_other(v.folder) || needs_repair(&v, &arena))) {
         mounts_remove(mounts_of, v.mount);
         if (mounts_of) mounts_remove(0, v.mount);
     }
@@ -296,7 +265,7 @@ err_t sized_volume_grow(const Node__HostStep *step, why_t *why) {
     err_t err = lock_folder(v.folder, &lock, why);
     if (!err) err = enlarge_file(&v, why);
     if (err) return err;
-    const char *argv[] = {"resize2fs", device_of(v.mount, &arena), NULL};
+    const char *argv[] = {"resize2fs", volume_image_device(&arena, v.mount), NULL};
     int loop CLEANUP(close_fdp) = open(argv[1], O_RDONLY | O_CLOEXEC);
     if (loop < 0 || ioctl(loop, LOOP_SET_CAPACITY, 0))
         return why_set(why, ERR_IO, "enlarge the loop device of %s: %s", v.mount, strerror(errno));

@@ -8,14 +8,11 @@
 // e2fsck checks it before each mount. After an error it is mounted anew for the first pod that
 // finds it unused.
 #pragma once
-#include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/why.h"
 #include "troupe/node.pb-c.h"
 #include <sys/types.h>
 
 // Creates the file if there is none, and mounts it. `mounts_of` is as in host.h.
 err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) MUST_USE;
-// ERR_CONFLICT: the file in `folder` is not the one that is mounted.
-err_t sized_volume_check_file(const char *folder, const volume_loops_t *loops, why_t *why) MUST_USE;
 // Enlarges it while it is mounted. ERR_NOT_FOUND: it is not mounted.
 err_t sized_volume_grow(const Node__HostStep *step, why_t *why) MUST_USE;

@@ -1,8 +1,8 @@
 #include "actors/kubelet/volumes/volume_sweep.h"
-#include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/disk_use.h"
 #include "actors/kubelet/volumes/user_disk.h"
+#include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/api/message/msg.h"
@@ -195,8 +195,8 @@ static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume
                 volume->folder);
         note_failure(s, &why);
     }
-    if (sized_volume_check_file(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder), loops,
-                                &why))
+    if (volume_image_check(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder), loops,
+                           &why))
         note_failure(s, &why);
     if (access(mark, F_OK)) return true;
     why_set(&why, ERR_IO,

@@ -2,10 +2,10 @@
 //
 //     with reflinks:  freeze ─► clone the folders ─► thaw ─► restic
 //     without:        restic ─► freeze ─► restic again, for the differences ─► thaw
-#include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
 #include "actors/kubelet/volumes/volume_folders.h"
+#include "actors/kubelet/volumes/volume_image.h"
 #include "cli/troupe/restic/restic_snapshots.h"
 #include "cli/troupe/restic/volume_stage.h"
 #include "cli/troupe/restic/volume_steps.h"
@@ -92,7 +92,7 @@ static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
                        v->files);
     err_t err = volume_folders_check_own_disk(v->files, why);
     const bool is_sized = volume_step_number(request, "bytes");
-    if (!err && is_sized) err = sized_volume_check_file(v->files, &c->loops, why);
+    if (!err && is_sized) err = volume_image_check(v->files, &c->loops, why);
     if (!err && is_sized) err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
     return err ? err : restic_snapshots_open(&v->restic, &v->others, why);
 }

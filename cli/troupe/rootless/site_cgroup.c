@@ -1,13 +1,13 @@
 #include "cli/troupe/rootless/site_cgroup.h"
+#include "actors/kubelet/host/cgroup_removal.h"
 #include "runtime/base/fs.h"
 #include <errno.h>
-#include <ftw.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #define CGROUPS "/sys/fs/cgroup"
 
-enum { TEXT_BYTES = 4096, OPEN_FOLDERS_MAX = 16 };
+enum { TEXT_BYTES = 4096 };
 
 static err_t put(const char *cgroup, const char *file, const char *text, why_t *why) {
     CLEANUP(free_charp) char *path = str_printf("%s/%s", cgroup, file);
@@ -54,12 +54,7 @@ err_t site_cgroup_leave_root(why_t *why) {
     return err;
 }
 
-static int remove_folder(const char *path, const struct stat *st, int type, struct FTW *place) {
-    if (type == FTW_DP) (void)rmdir(path);
-    return 0;
-}
-
 void site_cgroup_remove(const char *own, const char *machine) {
     CLEANUP(free_charp) char *cgroup = str_printf("%s/%s", own, machine);
-    (void)nftw(cgroup, remove_folder, OPEN_FOLDERS_MAX, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
+    (void)cgroup_remove(cgroup + strlen(CGROUPS));
 }

@@ -154,7 +154,7 @@ Test(object_validate, experiments)
          "spec.faults[0].action: Unsupported value: \"rain\": supported values: \"cpu\", "
          "\"crash\", "
          "\"delay\", \"disk-full\", \"disk-slow\", \"drop\", \"duplicate\", \"hang\", \"kill\", "
-         "\"partition\", \"pause\", \"reorder\", \"skew\""},
+         "\"partition\", \"pause\", \"power-off\", \"reorder\", \"skew\", \"stop\", \"unplug\""},
         {"{\"spec\":{\"faults\":[{\"action\":\"kill\"}]}}",
          "spec.faults[0].targets: Required value"},
         {"{\"spec\":{\"faults\":[{\"action\":\"drop\",\"targets\":[\"a\"],\"probability\":2}]}}",
