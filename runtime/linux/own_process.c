@@ -60,7 +60,7 @@ int own_process_open_container(pid_t pid, const char *id, const char *sandbox_id
     CLEANUP(close_fdp) int process = open_process(pid);
     CLEANUP(text_done) text_t cgroups = TEXT_HEAP;
     if (process < 0 || !*id || read_file(process, "cgroup", &cgroups)) return -1;
-    // Without root a runtime may leave a container in its own cgroup.
+    // A machine of `troupe dev` may have no cgroups.
     const bool is_inside = strstr(text_str(&cgroups), id) ||
                            (dev_machine_is() && is_child_of_shim(process, sandbox_id));
     return is_inside ? x_steal_fd(&process) : -1;
