@@ -21,7 +21,7 @@ typedef struct {
     char *watched;                // owned; the address whose death and return tell; NULL: none
     char *message;                // owned; what went wrong setting it; NULL: nothing
     blob_t *order;                // owned; its strike's Inject, until sent; NULL: another has it.
-                                  // Of a pod it is the UID, with its NUL
+                                  // For a pod it holds the pod's UID and a NUL.
     int64_t at_ms, for_ms;        // after the start; how long it lasts
     int64_t set_ms, end_ms;       // on the actor's clock
     int64_t detected_ms, recovered_ms; // after it was set (lasting: ended); -1: not yet

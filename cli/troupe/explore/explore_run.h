@@ -23,13 +23,13 @@ typedef struct {
     const explore_step_t *check; // NULL: none
     object_ignores_t ignores;
     rest_times_t times;
-    bool shows_output; // of the program
+    bool shows_output; // print the program's output
 } explore_scenario_t;
 
 typedef struct {
     run_record_t record;
-    symptoms_t symptoms; // of the first step that has any; the run ends there
-    size_t step;         // that one
+    symptoms_t symptoms; // the run ends at the first step that has symptoms
+    size_t step;         // that step's number
     bool has_all_faults; // each was reached
 } explore_outcome_t;
 

@@ -21,7 +21,7 @@ typedef struct {
     size_t step;
     const Explore__Write *write; // NULL: the line has a text
     const char *text;
-    bool is_fault; // of a text
+    bool is_fault; // the text describes a fault
 } run_line_t;
 
 typedef struct {

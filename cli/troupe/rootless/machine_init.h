@@ -4,7 +4,7 @@
 #include "runtime/base/why.h"
 
 typedef struct {
-    const char *folder; // of the cluster
+    const char *folder; // the cluster's folder
     const char *shared; // see machine_root_enter
     size_t index;
     const char *const *boot; // the command that starts Troupe in the background

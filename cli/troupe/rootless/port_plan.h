@@ -8,7 +8,7 @@ typedef struct {
 } port_view_t;
 
 typedef struct {
-    const char *key;  // of the port and its owner; it stays when the address changes
+    const char *key;  // names the port and its owner; stays when the address changes
     const char *what; // "service default/web, node port"
     bool is_udp;
     int port;

@@ -10,7 +10,7 @@
 #include "runtime/base/why.h"
 
 typedef struct {
-    const char *folder;     // of the cluster
+    const char *folder;     // the cluster's folder
     const char *cache;      // the user's folder for what clusters share
     const char *registries; // a registries.yaml, which need not exist
     const char *cgroup;     // see site_cgroup_take; NULL: none
