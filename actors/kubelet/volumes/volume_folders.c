@@ -1,5 +1,6 @@
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/needed_disks.h"
@@ -70,6 +71,24 @@ err_t volume_folders_check_own_disk(const char *path, why_t *why) {
     CLEANUP(free_charp) char *mark = str_printf(VOLUME_DISK, root, slash + 1);
     bool is_plain = disk_use_is_shared(root, path) && access(mark, F_OK);
     return is_plain ? ERR_OK : needed_disks_guard(path, mark, why);
+}
+
+err_t volume_folders_check_replaced(const char *path, why_t *why) {
+    const char *slash = strrchr(path, '/');
+    CLEANUP(free_charp) char *root = str_dup_n(path, (size_t)(slash - path));
+    CLEANUP(free_charp) char *mark = str_printf(VOLUME_INODE, root, slash + 1);
+    const ino_t was = (ino_t)fs_number_after(mark, "");
+    struct stat st;
+    if (stat(path, &st) || st.st_ino == was) return ERR_OK;
+    const pid_t user = was ? volume_user_of_inode(path, was) : 0;
+    if (user)
+        return why_set(why, ERR_CONFLICT,
+                       "%s was replaced, and process %d of a pod still writes to the earlier "
+                       "folder. Copy the newer data out of the pod, and then start it anew",
+                       path, user);
+    CLEANUP(free_charp) char *text = str_printf("%llu\n", (unsigned long long)st.st_ino);
+    (void)!fs_replace_unsynced(mark, text, strlen(text), 0600, NULL);
+    return ERR_OK;
 }
 
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) {

@@ -5,6 +5,7 @@
 //     DATA/volumes/.claims/.NAME.unsound e2fsck has failed on this sized volume
 //     DATA/volumes/.claims/.NAME.disk    its folder is a mount point (needed_disks.h)
 //     DATA/volumes/.claims/.NAME.fence   it moves to another node, so no pod may start on it
+//     DATA/volumes/.claims/.NAME.inode   the inode of the folder that its pods have mounted
 //     DATA/volumes/.trash/NAME           the data of a deleted volume
 //     DATA/volumes/.trash/.claims/NAME
 //
@@ -22,6 +23,7 @@
 #define VOLUME_UNSOUND "%s/" VOLUME_RECORDS "/.%s.unsound" // takes the root and a name
 #define VOLUME_DISK    "%s/" VOLUME_RECORDS "/.%s.disk"    // the same
 #define VOLUME_FENCE   "%s/" VOLUME_RECORDS "/.%s.fence"   // the same
+#define VOLUME_INODE   "%s/" VOLUME_RECORDS "/.%s.inode"   // the same
 
 typedef struct {
     const char *name; // NULL: it has been deleted since the listing
@@ -43,6 +45,8 @@ typedef struct {
 err_t volume_folders_check_disk(const char *root, why_t *why) MUST_USE;
 // Refuses a volume's folder that had a disk of its own at the last check, and has it no more.
 err_t volume_folders_check_own_disk(const char *path, why_t *why) MUST_USE;
+// Refuses a volume's folder that has taken the place of one that a pod still has mounted.
+err_t volume_folders_check_replaced(const char *path, why_t *why) MUST_USE;
 // Waits for the lock, and lists. ERR_NOT_FOUND: there is no `root`. ERR_IO: its disk is
 // not mounted. Call volume_folders_done also after an error.
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) MUST_USE;

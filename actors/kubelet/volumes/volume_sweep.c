@@ -112,6 +112,7 @@ static err_t delete_volume(volume_sweep_t *s, volume_folder_t *folder,
     // The record says "released" until the data have moved, so no later claim gets them.
     err_t written = volume_folder_write(&s->all, folder, record, why);
     (void)unlink(arena_printf(s->arena, VOLUME_DISK, s->all.root, folder->name));
+    (void)unlink(arena_printf(s->arena, VOLUME_INODE, s->all.root, folder->name));
     err_t err = volume_trash_put(&s->all, folder, s->mounts_of, why);
     if (err == ERR_UNSUPPORTED) {
         log_warn("host", "%s to the trash; its data stay there", why->text);
@@ -174,6 +175,14 @@ static void report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume
         "instead. To go on without its data, type on that node: sudo mkdir -m 777 -p %s",
         folder, volume->namespace_, volume->claim, folder);
     note_failure(s, &why);
+}
+
+static void report_if_replaced(volume_sweep_t *s, const Node__LocalVolume *volume) {
+    why_t why;
+    if (volume->state == NODE__LOCAL_VOLUME__STATE__BOUND && !volume->is_sized &&
+        volume_folders_check_replaced(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder),
+                                      &why))
+        note_failure(s, &why);
 }
 
 // Returns whether the volume is a sized one with a claim.
@@ -241,6 +250,7 @@ static void report_damage(volume_sweep_t *s) {
     bool polls = report_own_disk(s) || loops.len;
     for (size_t i = 0; i < s->request->n_volumes; i++) {
         report_if_missing(s, s->request->volumes[i]);
+        report_if_replaced(s, s->request->volumes[i]);
         polls |=
             report_if_unsound(s, s->request->volumes[i], &loops) || s->request->volumes[i]->is_used;
     }

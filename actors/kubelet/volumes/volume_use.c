@@ -3,6 +3,11 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/str_list.h"
 #include <dirent.h>
+#include <fcntl.h>
+#include <linux/openat2.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
 
 enum { DECIMAL = 10 };
 
@@ -107,34 +112,75 @@ static bool shows_folder(const volume_place_t *mount, const volume_place_t *fold
            mounts_is_at_or_below(mount->source, folder->source);
 }
 
-// The node's own mount of a sized volume has the source "/". Pods get folders below it.
-static bool has_mount(const char *table, const volume_place_t *folder, const volume_loop_t *loop) {
+typedef bool volume_mount_test_t(pid_t pid, const volume_place_t *mount, const char *point,
+                                 const void *context);
+
+static bool has_mount(pid_t pid, volume_mount_test_t *test, const void *context) {
+    CLEANUP(free_charp) char *table = str_printf("/proc/%d/mountinfo", pid);
+    CLEANUP(free_charp) char *line = NULL;
     FILE *file = fopen(table, "re");
     if (!file) return false;
-    char *line CLEANUP(free_charp) = NULL;
     size_t size = 0;
     bool is_found = false;
     volume_place_t mount;
     for (const char *point; !is_found && getline(&line, &size, file) > 0;)
-        is_found = parse_mount(line, &mount, &point) &&
-                   (shows_folder(&mount, folder) ||
-                    (loop && streq(mount.device, loop->device) && !streq(mount.source, "/")));
+        is_found = parse_mount(line, &mount, &point) && test(pid, &mount, point, context);
     (void)fclose(file);
     return is_found;
 }
 
-pid_t volume_user(const char *folder) {
-    arena_t arena CLEANUP(arena_done) = {0};
-    const volume_loop_t *loop = volume_loop_of(&arena, folder);
-    volume_place_t place = place_of(&arena, folder);
-    if (!place.device) place.source = strrchr(folder, '/');
+static pid_t find_user(volume_mount_test_t *test, const void *context) {
     DIR *processes = opendir("/proc");
     pid_t user = 0;
     for (const struct dirent *entry; processes && !user && (entry = readdir(processes));) {
         pid_t pid = (pid_t)strtol(entry->d_name, NULL, DECIMAL);
-        if (pid && has_mount(arena_printf(&arena, "/proc/%d/mountinfo", pid), &place, loop))
-            user = pid;
+        if (pid && has_mount(pid, test, context)) user = pid;
     }
     if (processes) closedir(processes);
     return user;
+}
+
+typedef struct {
+    volume_place_t folder;
+    const volume_loop_t *loop;
+} volume_data_t;
+
+// The node's own mount of a sized volume has the source "/". Pods get folders below it.
+static bool shows_data(pid_t pid, const volume_place_t *mount, const char *point,
+                       const void *context) {
+    const volume_data_t *data = context;
+    return shows_folder(mount, &data->folder) ||
+           (data->loop && streq(mount->device, data->loop->device) && !streq(mount->source, "/"));
+}
+
+pid_t volume_user(const char *folder) {
+    arena_t arena CLEANUP(arena_done) = {0};
+    volume_data_t data = {place_of(&arena, folder), volume_loop_of(&arena, folder)};
+    if (!data.folder.device) data.folder.source = strrchr(folder, '/');
+    return find_user(shows_data, &data);
+}
+
+typedef struct {
+    const char *device;
+    ino_t inode;
+} volume_inode_t;
+
+// A pod can change the way to its mount point, so no link is followed.
+static bool shows_inode(pid_t pid, const volume_place_t *mount, const char *point,
+                        const void *context) {
+    const volume_inode_t *wanted = context;
+    if (!streq(mount->device, wanted->device)) return false;
+    const struct open_how how = {.flags = O_PATH | O_CLOEXEC,
+                                 .resolve = RESOLVE_IN_ROOT | RESOLVE_NO_SYMLINKS};
+    CLEANUP(free_charp) char *path = str_printf("/proc/%d/root", pid);
+    CLEANUP(close_fdp) int root = open(path, O_PATH | O_CLOEXEC);
+    CLEANUP(close_fdp) int mounted = (int)syscall(SYS_openat2, root, point, &how, sizeof how);
+    struct stat st;
+    return !fstat(mounted, &st) && st.st_ino == wanted->inode;
+}
+
+pid_t volume_user_of_inode(const char *folder, ino_t inode) {
+    arena_t arena CLEANUP(arena_done) = {0};
+    const volume_inode_t wanted = {place_of(&arena, folder).device, inode};
+    return wanted.device ? find_user(shows_inode, &wanted) : 0;
 }

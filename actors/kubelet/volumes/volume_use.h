@@ -30,3 +30,6 @@ bool volume_loops_have_deleted(const volume_loops_t *loops, const char *name);
 const volume_loop_t *volume_loop_of(arena_t *arena, const char *folder);
 // Returns a process that has the folder's data mounted, such as that of a container; 0: none.
 pid_t volume_user(const char *folder);
+// Returns a process that has mounted an earlier folder of this path, which had `inode`; 0: none.
+// Unlike the functions above, it waits for the folder's disk.
+pid_t volume_user_of_inode(const char *folder, ino_t inode);

@@ -121,3 +121,8 @@ int64_t backup_due_in_ms(int64_t last_wall_ms, int64_t interval_ms, int64_t now_
     int64_t age_ms = now_wall_ms - last_wall_ms;
     return last_wall_ms && age_ms >= 0 && age_ms < interval_ms ? interval_ms - age_ms : 0;
 }
+
+bool backup_is_overdue(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms) {
+    enum { GRACE_MS = 3600 * 1000 };
+    return last_wall_ms && interval_ms && now_wall_ms - last_wall_ms > interval_ms + GRACE_MS;
+}

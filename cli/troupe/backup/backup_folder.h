@@ -45,3 +45,5 @@ err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why)
 bool backup_is_cut(const topology_vars_t *vars, const char *last);
 // Returns the time until the next backup; 0: it is due.
 int64_t backup_due_in_ms(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms);
+// Returns whether a backup that was due has not come for an hour.
+bool backup_is_overdue(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms);

@@ -346,10 +346,7 @@ static err_t prepare_other(arena_t *arena, const import_args_t *a, why_t *why) {
 }
 
 static err_t finish(arena_t *arena, const import_args_t *a, why_t *why) {
-    err_t err = store_confirm(
-        &a->ops, "The volumes move out of k3s' folder. After that, k3s must not be started again.",
-        why);
-    if (!err) err = import_finish(arena, &a->ops.vars, why);
+    const err_t err = import_finish(arena, &a->ops, why);
     if (!err) (void)unlink(data_path(arena, a, NEXT_TEXT)); // it has the way back
     if (!err)
         say("The import is finished. k3s' uninstall script also ends the network of Troupe's pods, "

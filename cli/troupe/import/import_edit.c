@@ -116,7 +116,8 @@ static void check_group(const import_editor_t *e, const node_t *volume) {
     if (o)
         o = import_objects_find(e->all, "PersistentVolume", "",
                                 import_text_at(o->tree, "spec.volumeName"));
-    if (o && has_prefix(import_text_at(o->tree, "spec.hostPath.path"), e->input->k3s_data))
+    if (o &&
+        import_path_is_below(import_text_at(o->tree, "spec.hostPath.path"), e->input->k3s_data))
         NOTE(e, IMPORT_CHANGES,
              "after --finish, its fsGroup may write all files of claim %s. Programs refuse such "
              "keys and acme.json; remove the fsGroup then",
@@ -167,7 +168,7 @@ static void edit_volume(const import_editor_t *e) {
                     "its data stay in %s of the old machine, and its pods wait. Copy the folder to "
                     "the same path of a node with the same name",
                     path);
-    if (!is_of_k3s || !has_prefix(path, k3s) || !*node_of_volume(tree)) {
+    if (!is_of_k3s || !import_path_is_below(path, k3s) || !*node_of_volume(tree)) {
         if (k3s && import_path_is_of_k3s(path, k3s))
             return NOTE(e, IMPORT_LOST,
                         "k3s deletes %s when you uninstall, and --finish does not move it. Move "

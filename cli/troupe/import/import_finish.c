@@ -38,60 +38,84 @@ static err_t adopt(client_t *client, arena_t *arena, const Core__PersistentVolum
     return admin_patch(client, arena, &persistentvolume_kind, meta->name, json, why);
 }
 
-static err_t finish_on(client_t *client, arena_t *arena, const topology_vars_t *vars,
-                       const ProtobufCMessage *node, const admin_list_t *volumes, why_t *why) {
-    const char *name = object_meta_read(node)->name, *answer;
-    text_t lines = {.arena = arena};
-    size_t count = 0;
-    for (size_t i = 0; i < volumes->len; i++)
-        if (is_on(volumes->at[i], node))
-            text_addf(&lines, "%s %s\n", object_meta_read(volumes->at[i])->name,
-                      path_of((const Core__PersistentVolume *)volumes->at[i]));
+typedef struct {
+    client_t *client;
+    arena_t *arena;
+    const topology_vars_t *vars;
+    admin_list_t nodes, volumes;
+} import_finisher_t;
+
+static err_t call_node(const import_finisher_t *f, const ProtobufCMessage *node, const char *step,
+                       const char **ret_answer, why_t *why) {
+    const char *name = object_meta_read(node)->name;
+    text_t lines = {.arena = f->arena};
+    for (size_t i = 0; i < f->volumes.len; i++)
+        if (is_on(f->volumes.at[i], node))
+            text_addf(&lines, "%s %s\n", object_meta_read(f->volumes.at[i])->name,
+                      path_of((const Core__PersistentVolume *)f->volumes.at[i]));
     text_addc(&lines, '\n');
-    err_t err = upgrade_call(vars, arena, name, (const char *const[]){IMPORT_FINISH_STEP, NULL},
-                             bytes_of_str(lines.at), &answer, why);
-    for (size_t i = 0; !err && i < volumes->len; i++) {
-        if (!is_on(volumes->at[i], node)) continue;
-        err = adopt(client, arena, (const Core__PersistentVolume *)volumes->at[i], why);
-        count++;
-    }
-    if (!err) printf("%s: %zu volumes are moved\n", name, count);
-    for (char *rest = err ? NULL : arena_strdup(arena, answer); !is_empty(rest);)
-        printf("WARNING on %s: %s\n", name, strsep(&rest, "\n"));
+    const err_t err = upgrade_call(f->vars, f->arena, name, (const char *const[]){step, NULL},
+                                   bytes_of_str(lines.at), ret_answer, why);
     return err ? why_wrap(why, err, "%s", name) : ERR_OK;
 }
 
-static err_t check_all_moved(client_t *client, arena_t *arena, why_t *why) {
-    admin_list_t volumes;
-    err_t err = admin_list(client, arena, &persistentvolume_kind, NULL, "", &volumes, why);
-    for (size_t i = 0; !err && i < volumes.len; i++)
-        if (object_annotation(volumes.at[i], ANNOTATION_IMPORTED))
-            err = why_set(why, ERR_CONFLICT,
-                          "volume %s is on %s, which is no node. Let it join, or delete the volume",
-                          object_meta_read(volumes.at[i])->name,
-                          object_annotation(volumes.at[i], ANNOTATION_IMPORTED));
+static err_t finish_on(const import_finisher_t *f, const ProtobufCMessage *node, why_t *why) {
+    const char *name = object_meta_read(node)->name, *answer;
+    size_t count = 0;
+    err_t err = call_node(f, node, IMPORT_FINISH_STEP, &answer, why);
+    for (size_t i = 0; !err && i < f->volumes.len; i++) {
+        if (!is_on(f->volumes.at[i], node)) continue;
+        err = adopt(f->client, f->arena, (const Core__PersistentVolume *)f->volumes.at[i], why);
+        count++;
+    }
+    if (!err) printf("%s: %zu volumes are moved\n", name, count);
+    for (char *rest = err ? NULL : arena_strdup(f->arena, answer); !is_empty(rest);)
+        printf("WARNING on %s: %s\n", name, strsep(&rest, "\n"));
     return err;
 }
 
-err_t import_finish(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+static err_t check_has_node(const import_finisher_t *f, const ProtobufCMessage *volume,
+                            why_t *why) {
+    const char *hostname = object_annotation(volume, ANNOTATION_IMPORTED);
+    bool has_node = false;
+    for (size_t i = 0; i < f->nodes.len; i++) has_node |= is_on(volume, f->nodes.at[i]);
+    if (!hostname || has_node) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "volume %s is on %s, which is no node. Let it join, or delete the volume",
+                   object_meta_read(volume)->name, hostname);
+}
+
+// The first volume that moves ends the way back, so all nodes are checked before.
+static err_t check_all(const import_finisher_t *f, why_t *why) {
+    const char *answer;
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < f->volumes.len; i++)
+        err = check_has_node(f, f->volumes.at[i], why);
+    for (size_t i = 0; !err && i < f->nodes.len; i++)
+        err = node_is_ready(((const Core__Node *)f->nodes.at[i])->status)
+                  ? call_node(f, f->nodes.at[i], IMPORT_CHECK_STEP, &answer, why)
+                  : why_set(why, ERR_UNAVAILABLE, "node %s is not Ready. Let it join, or delete it",
+                            object_meta_read(f->nodes.at[i])->name);
+    return err ? why_wrap(why, err, "nothing was moved") : ERR_OK;
+}
+
+err_t import_finish(arena_t *arena, const store_ops_t *ops, why_t *why) {
     CLEANUP(client_destroy) client_t *client = NULL;
-    admin_list_t nodes = {0}, volumes = {0};
     void *mark;
-    err_t err = admin_connect(vars, CONNECT_MS, &client, why);
+    err_t err = admin_connect(&ops->vars, CONNECT_MS, &client, why);
     if (!err)
         err = admin_get(client, arena, &configmap_kind, "kube-system", IMPORT_UNFINISHED_NAME,
                         &mark, why);
     if (err == ERR_NOT_FOUND) return why_set(why, err, "this cluster has no unfinished import");
-    if (!err) err = admin_list(client, arena, &node_kind, NULL, "", &nodes, why);
-    if (!err) err = admin_list(client, arena, &persistentvolume_kind, NULL, "", &volumes, why);
-    for (size_t i = 0; !err && i < nodes.len; i++)
-        if (!node_is_ready(((const Core__Node *)nodes.at[i])->status))
-            return why_set(why, ERR_UNAVAILABLE,
-                           "node %s is not Ready, so nothing was moved. Let it join, or delete it",
-                           object_meta_read(nodes.at[i])->name);
-    for (size_t i = 0; !err && i < nodes.len; i++)
-        err = finish_on(client, arena, vars, nodes.at[i], &volumes, why);
-    if (!err) err = check_all_moved(client, arena, why);
+    import_finisher_t f = {.client = client, .arena = arena, .vars = &ops->vars};
+    if (!err) err = admin_list(client, arena, &node_kind, NULL, "", &f.nodes, why);
+    if (!err) err = admin_list(client, arena, &persistentvolume_kind, NULL, "", &f.volumes, why);
+    if (!err) err = check_all(&f, why);
+    if (!err)
+        err = store_confirm(
+            ops, "The volumes move out of k3s' folder. After that, k3s must not be started again.",
+            why);
+    for (size_t i = 0; !err && i < f.nodes.len; i++) err = finish_on(&f, f.nodes.at[i], why);
     return err ? err
                : admin_delete(client, arena, &configmap_kind, "kube-system", IMPORT_UNFINISHED_NAME,
                               why);

@@ -5,6 +5,6 @@
 //
 // Each step may be repeated.
 #pragma once
-#include "cli/troupe/topology/topology.h"
+#include "cli/troupe/admin/store_ops.h"
 
-err_t import_finish(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;
+err_t import_finish(arena_t *arena, const store_ops_t *ops, why_t *why) MUST_USE;

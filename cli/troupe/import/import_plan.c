@@ -10,6 +10,7 @@
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/ip.h"
+#include "runtime/format/shell_word.h"
 #include "runtime/linux/own_address.h"
 
 #define SETTING_MARK " # by troupe import"
@@ -41,16 +42,6 @@ static node_t *settings_of(import_plan_t *plan, const import_object_t *node, con
     return settings;
 }
 
-static void add_shell_word(text_t *out, const char *word) {
-    static const char plain[] =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.,:/_-";
-    if (!word[strspn(word, plain)]) return text_add(out, word);
-    text_addc(out, '\'');
-    for (const char *c = word; *c; c++)
-        text_addf(out, *c == '\'' ? "'\\%c'" : "%c", (unsigned char)*c < ' ' ? ' ' : *c);
-    text_addc(out, '\'');
-}
-
 // The line of `join` is typed while the sites are down, so its flags are tried before.
 static void check_flags(import_plan_t *plan, const import_object_t *node, const node_t *settings) {
     topology_vars_t vars = {.data = "/nonexistent", .config = "/nonexistent"};
@@ -73,7 +64,10 @@ static void add_other_machine(import_plan_t *plan, const import_object_t *node,
     check_flags(plan, node, settings);
     for (const node_t *n = settings->first; n; n = n->next) {
         text_addf(&plan->others, " --%s=", setting_find(n->key)->flag);
-        add_shell_word(&plan->others, n->text);
+        char *value = arena_strdup(plan->all.arena, n->text);
+        for (char *c = value; *c; c++)
+            if ((unsigned char)*c < ' ') *c = ' '; // the line goes to a terminal
+        shell_word_add(&plan->others, value);
     }
     text_addc(&plan->others, '\n');
     vec_push(&plan->other_addresses, import_node_address(node));

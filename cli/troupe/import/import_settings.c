@@ -65,10 +65,14 @@ const char *import_k3s_data(arena_t *arena, const import_object_t *node) {
     return *data ? data : IMPORT_K3S_DATA;
 }
 
+bool import_path_is_below(const char *path, const char *folder) {
+    return has_prefix(path, folder) &&
+           (has_suffix(folder, "/") || strchr("/", path[strlen(folder)]));
+}
+
 bool import_path_is_of_k3s(const char *path, const char *data) {
-    const bool is_below =
-        has_prefix(path, data) && (has_suffix(data, "/") || strchr("/", path[strlen(data)]));
-    return is_below || import_name_is(path, "/run/k3s* /var/run/k3s* /etc/rancher*");
+    return import_path_is_below(path, data) ||
+           import_name_is(path, "/run/k3s* /var/run/k3s* /etc/rancher*");
 }
 
 bool import_node_is_of_k3s(const import_object_t *node) {

@@ -11,6 +11,7 @@ const char *import_k3s_argument(arena_t *arena, const import_object_t *node, con
 const char *import_k3s_data(arena_t *arena, const import_object_t *node); // its data folder
 // Returns true if the uninstall script deletes the path. `data` is the data folder of k3s.
 bool import_path_is_of_k3s(const char *path, const char *data);
+bool import_path_is_below(const char *path, const char *folder);
 bool import_node_is_of_k3s(const import_object_t *node); // NULL is not
 bool import_k3s_refuses_anonymous(const import_object_t *node);
 bool import_node_is_master(const import_object_t *node);

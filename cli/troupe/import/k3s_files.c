@@ -167,7 +167,38 @@ static void check_token_keys(const k3s_files_t *k3s, import_objects_t *all) {
             "end. Create their Secrets again, and give the new tokens to their users");
 }
 
+// A file of k3s may have a chain behind the certificate, or earlier keys behind the present one.
+static err_t read_first_block(const k3s_files_t *k3s, const char *from, const char **ret,
+                              why_t *why) {
+    text_t pem = {.arena = k3s->arena};
+    err_t err = fs_read(own_path(k3s, from), FILE_MAX_BYTES, &pem, why);
+    if (err) return err;
+    const char *begin = strstr(text_str(&pem), "-----END EC PARAMETERS-----\n");
+    begin = begin ? strchr(begin, '\n') + 1 : text_str(&pem);
+    const char *end = strstr(begin, "-----END ");
+    if (!end) return why_set(why, ERR_INVALID, "%s has no PEM data", own_path(k3s, from));
+    *ret = arena_printf(k3s->arena, "%.*s\n", (int)(end - begin + (long)strcspn(end, "\n")), begin);
+    return ERR_OK;
+}
+
+typedef struct {
+    const char *of_tokens, *ca_key, *ca;
+} k3s_keys_t;
+
+static err_t read_keys(const k3s_files_t *k3s, k3s_keys_t *ret, why_t *why) {
+    const char *current = "server/tls/service.current.key";
+    if (fs_is_missing(own_path(k3s, current))) current = "server/tls/service.key";
+    err_t err = read_first_block(k3s, current, &ret->of_tokens, why);
+    if (!err) err = read_first_block(k3s, "server/tls/server-ca.key", &ret->ca_key, why);
+    return err ? err : read_first_block(k3s, "server/tls/server-ca.crt", &ret->ca, why);
+}
+
 void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {
+    k3s_keys_t keys;
+    why_t why;
+    if (read_keys(k3s, &keys, &why))
+        import_note_about(all, "keys", IMPORT_LOST, "the import fails until you put this back: %s",
+                          why.text);
     check_token_keys(k3s, all);
     k3s_files_check_node(k3s, all);
     check_own_manifests(k3s, all);
@@ -195,22 +226,6 @@ static err_t copy_to_config(const k3s_files_t *k3s, const char *from, const char
     return err ? err : write_copy(k3s->arena, to, &content, mode, why);
 }
 
-// A file of k3s may have a chain behind the certificate, or earlier keys behind the present one.
-static err_t copy_first_block(const k3s_files_t *k3s, const char *from, const char *name,
-                              mode_t mode, why_t *why) {
-    text_t pem = {.arena = k3s->arena};
-    err_t err = fs_read(own_path(k3s, from), FILE_MAX_BYTES, &pem, why);
-    if (err) return err;
-    const char *begin = strstr(text_str(&pem), "-----END EC PARAMETERS-----\n");
-    begin = begin ? strchr(begin, '\n') + 1 : text_str(&pem);
-    const char *end = strstr(begin, "-----END ");
-    if (!end) return why_set(why, ERR_INVALID, "%s has no PEM data", own_path(k3s, from));
-    const char *block =
-        arena_printf(k3s->arena, "%.*s\n", (int)(end - begin + (long)strcspn(end, "\n")), begin);
-    return fs_replace(arena_printf(k3s->arena, "%s/pki/%s", k3s->vars->data, name), block,
-                      strlen(block), mode, why);
-}
-
 static err_t copy_manifests(const k3s_files_t *k3s, why_t *why) {
     manifest_folder_t folder = {0};
     const char *dir = own_path(k3s, "server/manifests");
@@ -226,13 +241,19 @@ static err_t copy_manifests(const k3s_files_t *k3s, why_t *why) {
     return err;
 }
 
+static err_t write_key(const k3s_files_t *k3s, const char *name, const char *pem, mode_t mode,
+                       why_t *why) {
+    return fs_replace(arena_printf(k3s->arena, "%s/pki/%s", k3s->vars->data, name), pem,
+                      strlen(pem), mode, why);
+}
+
 err_t k3s_files_copy_server(const k3s_files_t *k3s, why_t *why) {
-    const char *current = "server/tls/service.current.key";
-    if (fs_is_missing(own_path(k3s, current))) current = "server/tls/service.key";
-    err_t err = fs_make_dirs(arena_printf(k3s->arena, "%s/pki", k3s->vars->data), 0700, why);
-    if (!err) err = copy_first_block(k3s, current, "sa.key", 0600, why);
-    if (!err) err = copy_first_block(k3s, "server/tls/server-ca.key", "ca.key", 0600, why);
-    if (!err) err = copy_first_block(k3s, "server/tls/server-ca.crt", "ca.crt", 0644, why);
+    k3s_keys_t keys;
+    err_t err = read_keys(k3s, &keys, why);
+    if (!err) err = fs_make_dirs(arena_printf(k3s->arena, "%s/pki", k3s->vars->data), 0700, why);
+    if (!err) err = write_key(k3s, "sa.key", keys.of_tokens, 0600, why);
+    if (!err) err = write_key(k3s, "ca.key", keys.ca_key, 0600, why);
+    if (!err) err = write_key(k3s, "ca.crt", keys.ca, 0644, why);
     return err ? err : copy_manifests(k3s, why);
 }
 

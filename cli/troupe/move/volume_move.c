@@ -39,7 +39,9 @@ static const char *request_of(const volume_mover_t *m, const moved_volume_t *v, 
         json_printf(m->arena, "'action':'%s','folder':'%s','run':'%s','bytes':'%s'", action,
                     volume_local_folder(volume), arena_printf(m->arena, "%lld", (long long)v->run),
                     arena_printf(m->arena, "%lld", (long long)bytes));
-    return arena_printf(m->arena, "{%s%s}", own, more);
+    const char *claim =
+        json_printf(m->arena, "'namespace':'%s','claim':'%s'", m->ns, v->item.claim);
+    return arena_printf(m->arena, "{%s,%s%s}", own, claim, more);
 }
 
 static err_t call(const volume_mover_t *m, const char *node, const char *request,

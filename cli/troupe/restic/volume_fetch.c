@@ -112,8 +112,10 @@ static err_t give_to_claim(const volume_step_t *step, const node_t *volume, cons
     err = volume_folders_init(&all, root, why);
     volume_folder_t *folder = err ? NULL : volume_folders_find(&all, name, false);
     if (!err) err = folder ? volume_restore(&all, folder, target, &done, why) : ERR_NOT_FOUND;
+    if (err && (!folder || streq(folder->name, name)))
+        err = why_wrap(why, err, "`troupe volume list` shows the data as %s", name);
     volume_folders_done(&all);
-    return err ? why_wrap(why, err, "`troupe volume list` shows the data as %s", name) : ERR_OK;
+    return err;
 }
 
 err_t volume_step_fetch(const volume_step_t *step, why_t *why) {

@@ -4,9 +4,10 @@
 #include "cli/troupe/topology/topology.h"
 
 #define IMPORT_FINISH_STEP "finish-import" // see upgrade_step.c
+#define IMPORT_CHECK_STEP  "check-import"  // finds what would make that step fail
 
 // Each line of `volumes` is "NAME PATH". It may be repeated.
-err_t k3s_volumes_move(arena_t *arena, const topology_vars_t *vars, char *volumes,
+err_t k3s_volumes_move(arena_t *arena, const topology_vars_t *vars, char *volumes, bool only_checks,
                        why_t *why) MUST_USE;
 // Adds a line for each folder that is still in k3s' folder of volumes.
 void k3s_volumes_list_leftovers(text_t *out);

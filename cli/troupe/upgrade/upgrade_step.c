@@ -147,8 +147,9 @@ static err_t step_finish_import(machine_step_t *s, why_t *why) {
     err_t err = fs_read_fd(STDIN_FILENO, "the list of volumes", FILE_BYTES_MAX, &volumes, why);
     if (!err && !has_suffix(text_str(&volumes), "\n\n") && !streq(text_str(&volumes), "\n"))
         return why_set(why, ERR_MALFORMED, "the list of volumes is cut short");
-    if (!err) err = k3s_volumes_move(s->arena, &s->vars, volumes.at, why);
-    if (err) return err;
+    const bool only_checks = streq(s->arguments[-1], IMPORT_CHECK_STEP);
+    if (!err) err = k3s_volumes_move(s->arena, &s->vars, volumes.at, only_checks, why);
+    if (err || only_checks) return err;
     const char *archive = arena_printf(s->arena, "%s/" IMPORT_IMAGES_FILE, s->vars.data);
     if (!fs_is_missing(archive) && unpack_k3s_images(s, archive, why))
         text_addf(&s->out, "%s stays, and its images are not updated until you delete it: %s\n",
@@ -181,6 +182,7 @@ static err_t run_step(machine_step_t *s, const char *name, int arguments_len, wh
                  {"try", 2, step_try},
                  {"watch", 2, step_watch},
                  {"confirm", 1, step_confirm},
+                 {IMPORT_CHECK_STEP, 0, step_finish_import},
                  {IMPORT_FINISH_STEP, 0, step_finish_import},
                  {VOLUME_COPY_STEP, 0, step_volumes},
                  {VOLUME_FETCH_STEP, 0, step_volumes},

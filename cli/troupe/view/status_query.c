@@ -192,9 +192,13 @@ static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster
         hangs ? arena_strdup(arena, hang.text) : run_file(vars, arena, BACKUP_FAILURE_FILE);
     backup_config_t config;
     why_t mistake;
-    if (!status->backup_failure &&
-        backup_config_read(arena, vars, &config, &mistake) == ERR_INVALID)
+    const err_t err = backup_config_read(arena, vars, &config, &mistake);
+    if (!status->backup_failure && err == ERR_INVALID)
         status->backup_failure = arena_strdup(arena, mistake.text);
+    if (!err && last.path &&
+        backup_is_overdue(last.made_wall_ms, config.interval_ms, clock_wall_ms()))
+        status->backup =
+            arena_printf(arena, "%s (overdue; type: sudo troupe backup)", status->backup);
     if (!status->backup_failure && last.path && backup_is_cut(vars, last.path))
         status->backup_failure = "its file has been cut short. Make a new one: sudo troupe backup";
 }

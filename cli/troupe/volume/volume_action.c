@@ -125,6 +125,7 @@ static err_t act_measure(volume_action_t *a, why_t *why) {
     if (!err) err = check_no_mount(a, why);
     if (err || fs_is_missing(path_of(a, ""))) return err;
     err = volume_folders_check_own_disk(path_of(a, ""), why);
+    if (!err) err = volume_folders_check_replaced(path_of(a, ""), why);
     if (!err) text_addf(a->step->answer, "%lld", (long long)measure(path_of(a, "")));
     return err;
 }
@@ -192,7 +193,12 @@ static err_t act_place(volume_action_t *a, why_t *why) {
     volume_folder_t *earlier = volume_folders_find(&a->all, a->name, false);
     volume_folder_t *partial =
         volume_folders_find(&a->all, arena_printf(a->arena, "%s" VOLUME_PARTIAL, a->name), false);
-    const volume_folder_t to = {.name = a->name};
+    const volume_folder_t to = {.name = a->name,
+                                .record = {.state = VOLUME_STATE_UNCLAIMED,
+                                           .namespace_ = text_of(a, "namespace"),
+                                           .claim = text_of(a, "claim"),
+                                           .is_sized =
+                                               volume_step_number(a->step->request, "bytes")}};
     if (!partial) return why_set(why, ERR_NOT_FOUND, "%s is missing", path_of(a, VOLUME_PARTIAL));
     if (earlier && earlier->record.state == VOLUME_STATE_BOUND)
         return why_set(why, ERR_CONFLICT, "%s is the volume of a claim", path_of(a, ""));

@@ -176,6 +176,10 @@ is_marked() { [ "$(kube get service -n kube-system traefik -o 'jsonpath={.metada
 check "a HelmChartConfig changes Traefik, from the copy of k3s' chart" until_true 120 is_marked
 
 # ---- the end --------------------------------------------------------------------------------------------------------
+folder=$(on a1 sh -c "echo $K3S/storage/pvc-*_shop_data")
+on a1 mount --bind "$folder" "$folder"
+check_text "a volume that cannot move is found first" 'nothing was moved: a1: .*cross-device' "$(on s1 troupe import --finish --dry-run 2>&1)"
+on a1 umount "$folder"
 FINISH=$(on s1 troupe import --finish --yes 2>&1)
 check_text "the import is finished" 'import is finished' "$FINISH"
 check_text "and names the data that stay behind" 'WARNING on a1: .*/unclaimed' "$FINISH"

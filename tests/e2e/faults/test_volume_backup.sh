@@ -194,10 +194,18 @@ check "a second command runs without a first one" in_pod 'test -e /tmp/copied'
 t new restore --only shop/b --as newest --yes > /dev/null
 check "the first copy of a new volume is used" on w3 grep -qa newest "$WORK/w3/data/volumes/$(volume_of newest)/disk.img"
 volumes=$WORK/w3/data/volumes
+mv "$volumes/$VOLUME" "$volumes/.earlier"; mkdir "$volumes/$VOLUME"
+check_text "a folder that was replaced under its pod is not copied" 'shop/a: FAILED: .*was replaced' "$(t new backup)"
+status_says() { t new status | grep "$1"; }
+check "and status names it" until_true 60 status_says 'still writes to the earlier folder'
+rmdir "$volumes/$VOLUME"; mv "$volumes/.earlier" "$volumes/$VOLUME"
 until_true 30 rm -r "$volumes/$VOLUME" > /dev/null
 check_text "no copy is fetched under a running pod" 'shop/a: FAILED: .*still uses the deleted folder' "$(t new restore --volumes)"
 scale 0; await 60 prints_no_line ledger ctl get pods -n shop
-mkdir "$volumes/$VOLUME"; on w3 mount -t tmpfs none "$volumes/$VOLUME"; t new backup > /dev/null; on w3 umount "$volumes/$VOLUME"
+mkdir "$volumes/$VOLUME"; on w3 mount -t tmpfs none "$volumes/$VOLUME"; t new backup > /dev/null
+advice=$(t new restore --only shop/a --before "$BETWEEN" --yes | sed -n 's/.*type on its node: sudo //p')
+check "a volume on its own disk is restored by the advice" on w3 sh -ec "${advice//sudo /}; grep -x first $volumes/$VOLUME/word"
+on w3 umount "$volumes/$VOLUME"
 check_text "a volume whose own disk is not mounted is not copied" 'shop/a: FAILED: .*mount' "$(t new backup)"
 rmdir "$volumes/$VOLUME"; rm "$volumes/.claims/.$VOLUME.disk"
 mkdir "$volumes/renamed"; cp "$volumes/.claims/$VOLUME" "$volumes/.claims/renamed"
