@@ -166,6 +166,8 @@ static bool is_in_secret(const tokens_t *tokens, const token_claims_t *c, const 
     const Core__Secret *secret =
         (const Core__Secret *)tokens->find(tokens->arg, &secret_kind, c->ns, c->secret.name);
     if (!secret || object_meta_read(&secret->base)->deletiontimestamp) return false;
+    // The cleaner of a cluster that was imported has set this label.
+    if (object_label(&secret->base, "kubernetes.io/legacy-token-invalid-since")) return false;
     for (size_t i = 0; i < secret->n_data; i++) {
         const ProtobufCBinaryData *value = &secret->data[i]->value;
         if (streq(or_empty(secret->data[i]->key), "token"))

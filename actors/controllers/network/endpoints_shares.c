@@ -2,13 +2,14 @@
 #include "runtime/api/kinds.h"
 
 enum {
-    ENTRY_BYTES = 64, // of a label in memory, without its texts
+    ENTRY_BYTES = 64, // of a label or a port in memory, without its texts
     GROWTH_DIVISOR = 100,
 };
 
 const share_limit_t endpoints_limits[ENDPOINTS_COSTS] = {
     [ENDPOINTS_COST_ENDPOINTS] = {.what = "endpoints of service ports", .max = 500000},
-    [ENDPOINTS_COST_LABEL_BYTES] = {.what = "bytes of labels in EndpointSlices", .max = 32 << 20},
+    [ENDPOINTS_COST_LABEL_BYTES] = {.what = "bytes of labels and ports in EndpointSlices",
+                                    .max = 32 << 20},
 };
 
 typedef struct {
@@ -21,16 +22,19 @@ typedef struct {
 
 static share_item_t costs_of(const endpoints_view_t *view) {
     endpoints_size_t size = endpoints_size_of(view);
-    uint64_t pods = size.pods, label_bytes = 0;
+    uint64_t pods = size.pods, repeated_bytes = 0;
     if (!pods) return (share_item_t){0};
     const Meta__ObjectMeta *meta = object_meta_read(&view->service->base);
     const Core__ServiceSpec *spec = view->service->spec;
     for (size_t i = 0; i < meta->n_labels; i++)
-        label_bytes += ENTRY_BYTES + strlen(or_empty(meta->labels[i]->key)) +
-                       strlen(or_empty(meta->labels[i]->value));
+        repeated_bytes += ENTRY_BYTES + strlen(or_empty(meta->labels[i]->key)) +
+                          strlen(or_empty(meta->labels[i]->value));
+    for (size_t i = 0; i < spec->n_ports; i++)
+        repeated_bytes += ENTRY_BYTES + strlen(or_empty(spec->ports[i]->name)) +
+                          strlen(or_empty(spec->ports[i]->appprotocol));
     share_item_t item = shares_item_of_service(meta);
     item.costs[ENDPOINTS_COST_ENDPOINTS] = pods * (spec->n_ports ? spec->n_ports : 1);
-    item.costs[ENDPOINTS_COST_LABEL_BYTES] = label_bytes * (size.slices - 1);
+    item.costs[ENDPOINTS_COST_LABEL_BYTES] = repeated_bytes * (size.slices - 1);
     return item;
 }
 

@@ -8,6 +8,7 @@
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/pod_storage.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
+#include "actors/kubelet/volumes/held_files.h"
 #include "cri/containerd_snapshots.pb-c.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
@@ -22,6 +23,7 @@ enum {
     PAUSE_MS = 10 * 1000,   // after a measurement of folders that found no pod to evict
     PAUSE_FACTOR = 10,      // and so many times as long as it took
     MEASURE_TIMEOUT_MS = 5 * 60 * 1000,
+    PATHS_OF_POD = 3,
 };
 
 enum { TAG_SUPPLY, TAG_POD_USE };
@@ -104,19 +106,25 @@ static void ask_cgroups(actor_t *me) {
               module_tag(MODULE_PRESSURE, TAG_POD_USE));
 }
 
-// The pod's own folder, and its logs if they are on the same disk. Neither is on containerd's.
+// Measures the pod's own folder, its logs if they are on the same disk, and its deleted files.
+// None of the folders is on containerd's disk.
 static void ask_folders(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     arena_t *arena = actor_arena(me);
     size_t len = k->candidates.len;
     Node__HostMeasure request = {.base.descriptor = &node__host_measure__descriptor,
-                                 .paths = ARENA_ARRAY(arena, const char *, 2 * len + 1)};
+                                 .paths = ARENA_ARRAY(arena, const char *, PATHS_OF_POD *len + 1)};
     for (size_t i = 0; i < len && pressure_is_of_data(k->signal); i++) {
         pod_scene_t scene = scene_of(me, i);
         const Node__HostRemove *folders = pod_traces(&scene, arena);
         request.paths[request.n_paths++] = folders->paths[0];
         request.paths[request.n_paths++] = k->disk_has_logs ? folders->paths[1] : "";
+        request.paths[request.n_paths++] =
+            arena_printf(arena, "%s%s",
+                         pressure_is_of_images(&self->pressure, k->signal) ? HELD_IN_ALL
+                                                                           : HELD_IN_VOLUMES,
+                         pod_cgroup(&scene, arena));
     }
     actor_ask(me, self->host_address, &request.base, MEASURE_TIMEOUT_MS,
               module_tag(MODULE_PRESSURE, TAG_POD_USE));
@@ -284,8 +292,8 @@ static void on_folders(actor_t *me, const message_t *msg, const void *body) {
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     const Node__HostMeasureReply *reply = body;
     const int64_t *used = k->signal == SIGNAL_DISK ? reply->bytes : reply->files;
-    for (size_t i = 0; i < 2 * k->candidates.len && i < reply->n_files; i++)
-        k->candidates.at[i / 2].usage += used[i];
+    for (size_t i = 0; i < PATHS_OF_POD * k->candidates.len && i < reply->n_files; i++)
+        k->candidates.at[i / PATHS_OF_POD].usage += used[i];
     int64_t *due_ms = &k->due_ms[pressure_is_of_data(k->signal)];
     if (!decide(me)) *due_ms = actor_now_ms(me) + PAUSE_MS + reply->busy_ms * PAUSE_FACTOR;
 }

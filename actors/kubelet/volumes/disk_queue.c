@@ -14,11 +14,15 @@ void disk_queue_add(disk_queue_t *queue, void *owner, const char *const *paths, 
 static bool is_done(const disk_job_t *job) { return job->bytes.len == job->paths.len; }
 
 static void walk(disk_job_t *job, int64_t budget_us) {
-    if (!job->is_walking) disk_use_begin(&job->use, job->paths.at[job->bytes.len]);
-    job->is_walking = disk_use_step(&job->use, budget_us);
+    const char *path = job->paths.at[job->bytes.len];
+    if (!job->is_walking) job->is_held = held_files_begin(&job->held, path);
+    if (!job->is_walking && !job->is_held) disk_use_begin(&job->use, path);
+    job->is_walking =
+        job->is_held ? held_files_step(&job->held, budget_us) : disk_use_step(&job->use, budget_us);
     if (job->is_walking) return;
-    vec_push(&job->bytes, job->use.bytes);
-    vec_push(&job->files, job->use.files);
+    vec_push(&job->bytes, job->is_held ? job->held.bytes : job->use.bytes);
+    vec_push(&job->files, job->is_held ? job->held.files : job->use.files);
+    held_files_done(&job->held);
     disk_use_done(&job->use);
 }
 
@@ -46,5 +50,6 @@ void disk_job_destroy(disk_job_t **job) {
     vec_done(&j->bytes);
     vec_done(&j->files);
     disk_use_done(&j->use);
+    held_files_done(&j->held);
     free(j);
 }

@@ -4,6 +4,7 @@
 // keep the limits of other pods from being checked.
 #pragma once
 #include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/held_files.h"
 
 enum { DISK_QUEUE_WAIT_MS = 10 * 60 * 1000 }; // no caller waits longer
 
@@ -14,7 +15,9 @@ typedef struct {
     VEC(int64_t) files;
     int64_t busy_us, deadline_ms;
     disk_use_t use;
-    bool is_walking; // `use` has begun
+    held_files_t held;
+    bool is_walking; // `use` or `held` has begun
+    bool is_held;    // it is `held`
 } disk_job_t;
 
 typedef VEC(disk_job_t *) disk_queue_t;

@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { RECORD_MAX_BYTES = 16 << 10, BOOT_ID_BYTES = 37 };

@@ -1,5 +1,6 @@
 #include "cli/troupe/backup/revival.h"
 #include "actors/apiserver/cache/deleted.h"
+#include "k8s/apps_v1.pb-c.h"
 #include "k8s/rbac_v1.pb-c.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/fill.h"
@@ -93,4 +94,23 @@ void revival_unbind(arena_t *arena, ProtobufCMessage *claim, const char *node) {
     object_set_annotation(arena, claim, ANNOTATION_BIND_DONE, NULL);
     object_set_annotation(arena, claim, ANNOTATION_BOUND_BY_US, NULL);
     object_set_annotation(arena, claim, ANNOTATION_SELECTED_NODE, node);
+}
+
+const char *revival_rollout_warning(const backup_object_t *o) {
+    const Apps__Deployment *deployment = (const void *)o->message;
+    const Apps__StatefulSet *set = (const void *)o->message;
+    const Apps__DaemonSet *daemons = (const void *)o->message;
+    if (is_kind(o, "Deployment") && deployment->spec->paused)
+        return "is created PAUSED, and has no pods until you type `troupectl rollout resume`";
+    const bool is_unfinished =
+        is_kind(o, "Deployment") ? deployment->status && deployment->status->updatedreplicas <
+                                                             deployment->status->replicas
+        : is_kind(o, "StatefulSet")
+            ? set->status && set->status->updatedreplicas < set->status->replicas
+            : is_kind(o, "DaemonSet") && daemons->status &&
+                  daemons->status->updatednumberscheduled < daemons->status->currentnumberscheduled;
+    return is_unfinished
+               ? "is created. Its rollout was UNFINISHED, and ALL its pods get the newest "
+                 "template, also below a partition"
+               : NULL;
 }

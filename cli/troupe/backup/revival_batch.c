@@ -57,7 +57,9 @@ const char *revival_batch_name(arena_t *arena, const revived_object_t *r) {
 
 const char *revival_batch_describe(arena_t *arena, const revived_object_t *r) {
     if (r->note) return r->note;
-    if (!r->data) return r->present ? "exists, and stays" : "is created";
+    if (!r->data && r->present) return "exists, and stays";
+    if (revival_rollout_warning(&r->object)) return revival_rollout_warning(&r->object);
+    if (!r->data) return "is created";
     return arena_printf(arena,
                         r->present ? "its data on %s are REPLACED, and go to the trash"
                                    : "is created, with its data on %s",

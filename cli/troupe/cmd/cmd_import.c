@@ -28,6 +28,7 @@
 
 #define STORE_ID  IMPORT_FOLDER "/store-id"
 #define SNAPSHOT  IMPORT_FOLDER "/objects.snap"
+#define STARTED   IMPORT_FOLDER "/started" // the imported cluster has served
 #define NEXT_TEXT IMPORT_FOLDER "/next.txt"
 enum {
     POLL_MS = 500,
@@ -109,7 +110,7 @@ static err_t check_plan(const import_plan_t *plan, why_t *why) {
         return why_set(why, ERR_USAGE,
                        "%s is an agent. Type this on a server, and `troupe import --prepare` here",
                        node->name);
-    return ERR_OK;
+    return plan->k3s.data ? k3s_files_check_keys(&plan->k3s, why) : ERR_OK;
 }
 
 static err_t check_start(arena_t *arena, const import_args_t *a, const import_plan_t *plan,
@@ -225,6 +226,7 @@ static err_t write_store(arena_t *arena, const import_args_t *a, const import_pl
     err = import_store_write(&plan->all, plan->cluster, plan->revision > 0 ? plan->revision : 1,
                              snapshot, why);
     if (!err) err = fs_replace(data_path(arena, a, NEXT_TEXT), next, strlen(next), 0600, why);
+    (void)unlink(data_path(arena, a, STARTED));
     if (!err) err = fs_replace(data_path(arena, a, STORE_ID), id, strlen(id), 0600, why);
     if (!err) err = offline_restore(&anew, snapshot, &made, why);
     free(made.kept);
@@ -247,14 +249,26 @@ static err_t start(arena_t *arena, const import_args_t *a, why_t *why) {
     if (err && strstr(why->text, "calling webhook"))
         say("Set this webhook's failurePolicy to Ignore, with `troupectl edit`, until all machines "
             "have joined.");
+    if (err && strstr(why->text, "denied"))
+        say("Machines join by this object. Exempt the namespaces kube-public and kube-system from "
+            "the policy or webhook, with `troupectl edit`.");
     if (err) return why_wrap(why, err, "the objects are imported; type the command again");
     if (!fs_read(data_path(arena, a, NEXT_TEXT), EXPORT_MAX_BYTES, &next, NULL))
         fputs(text_str(&next), stdout);
-    return ERR_OK;
+    return fs_replace(data_path(arena, a, STARTED), "", 0, 0600, why);
 }
 
-// The last export may differ from the one that the user has seen.
-static err_t load(const import_args_t *a, size_t lost_before, why_t *why) {
+// One loss may have been cured while another has come, so their number is not enough.
+static bool has_new_loss(const import_plan_t *plan, const char *report_before) {
+    text_t report = {.arena = plan->all.arena};
+    import_report_notes(&plan->all, IMPORT_LOST, &report);
+    for (char *rest = report.at; !is_empty(rest);)
+        if (!strstr(report_before, strsep(&rest, "\n"))) return true;
+    return false;
+}
+
+// The last export and the files of k3s may differ from those that the user has seen.
+static err_t load(const import_args_t *a, const char *report_before, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     import_plan_t plan;
     node_t *export = NULL;
@@ -262,7 +276,7 @@ static err_t load(const import_args_t *a, size_t lost_before, why_t *why) {
     if (err) return err;
     import_plan_init(&plan, &arena, &a->ops.vars, export);
     int64_t age_ms = clock_wall_ms() - plan.read_wall_ms;
-    bool loses_more = import_count_notes(&plan.all, IMPORT_LOST) > lost_before;
+    bool loses_more = has_new_loss(&plan, report_before);
     if (loses_more) print_report(&plan, IMPORT_LOST);
     if (loses_more || age_ms > EXPORT_FRESH_MS)
         err = store_confirm(&a->ops,
@@ -274,6 +288,9 @@ static err_t load(const import_args_t *a, size_t lost_before, why_t *why) {
     else
         say(arena_printf(&arena, "The objects were read %s ago. Later changes do not move.",
                          human_duration(&arena, age_ms)));
+    if (!err) err = import_plan_write_settings(&plan, why);
+    if (!err && plan.k3s.data) err = k3s_files_copy_server(&plan.k3s, why);
+    if (!err && plan.k3s.data) err = k3s_files_copy_settings(&plan.k3s, why);
     if (!err) err = write_store(&arena, a, &plan, why);
     import_plan_done(&plan);
     return err;
@@ -306,16 +323,18 @@ static err_t move_in(arena_t *arena, const import_args_t *a, why_t *why) {
     if (is_stopped) err = load_export(arena, a, &export, why);
     if (err) return err;
     import_plan_init(&plan, arena, &a->ops.vars, node_dup(arena, export));
-    size_t lost = import_count_notes(&plan.all, IMPORT_LOST);
+    text_t lost = {.arena = arena};
+    import_report_notes(&plan.all, IMPORT_LOST, &lost);
     print_report(&plan, a->ops.dry_run ? IMPORT_WORKS : IMPORT_CHANGES);
     err = check_plan(&plan, why);
-    if (!err && (lost || a->ops.dry_run))
+    if (!err && has_imported_store(arena, a)) err = check_empty(arena, a, why);
+    if (!err && (lost.len || a->ops.dry_run))
         err = store_confirm(&a->ops, "The old cluster's files and objects stay as they are.", why);
     if (!err) err = prepare(arena, a, &plan, export, why);
     if (!err && !is_stopped) print_stop(&plan);
     if (!err) await_stop(a, &api, &plan);
     import_plan_done(&plan);
-    return err ? err : load(a, lost, why);
+    return err ? err : load(a, text_str(&lost), why);
 }
 
 // The dry run on a server cannot read the files of this machine.
@@ -356,10 +375,23 @@ static err_t finish(arena_t *arena, const import_args_t *a, why_t *why) {
     return err;
 }
 
+// After the way back, k3s has newer objects than a store that was not reset.
+static err_t check_resumable(arena_t *arena, const import_args_t *a, why_t *why) {
+    const bool has_started = !fs_is_missing(data_path(arena, a, STARTED));
+    const bool is_running = data_record_check_stopped(&a->ops.vars, NULL);
+    if (is_running || (!has_started && !former_k3s_activity(arena, false))) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "this machine has the cluster of an earlier import, without what k3s has got "
+                   "since. To import anew, first type `troupe reset`. To go on with the "
+                   "earlier one, stop k3s and type: %s",
+                   has_started ? "troupe up -d" : "troupe import");
+}
+
 static err_t run(arena_t *arena, const import_args_t *a, why_t *why) {
     if (a->finishes) return finish(arena, a, why);
     if (a->prepares) return prepare_other(arena, a, why);
-    err_t err = has_imported_store(arena, a) && !a->ops.dry_run ? ERR_OK : move_in(arena, a, why);
+    err_t err = has_imported_store(arena, a) && !a->ops.dry_run ? check_resumable(arena, a, why)
+                                                                : move_in(arena, a, why);
     return err ? err : start(arena, a, why);
 }
 

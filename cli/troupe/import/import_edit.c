@@ -304,7 +304,22 @@ static bool is_selected(const import_object_t *pod, const import_object_t *servi
            import_service_selects(service, import_node_at(pod->tree, "metadata.labels"));
 }
 
-// In k3s, a pod's hostPort keeps a load balancer only from that pod's node.
+static bool has_port(const import_object_t *service, const node_t *port) {
+    for (const node_t *n = import_first_at(service->tree, "spec.ports"); n; n = n->next)
+        if (number_at(n, "port") == number_at(port, "port") &&
+            streq(import_text_at(n, "protocol"), import_text_at(port, "protocol")))
+            return true;
+    return false;
+}
+
+// Only the Services before this one have been marked.
+static bool is_marked_as_served(const import_object_t *o) {
+    return streq(import_text_at(import_first_at(o->tree, "status.conditions"), "reason"),
+                 LOAD_BALANCER_ON_NODES) &&
+           import_object_is(o, "Service");
+}
+
+// In k3s, a pod's hostPort or another load balancer has its port only on some nodes.
 static void check_served_port(const import_editor_t *e, const node_t *port) {
     long long number = number_at(port, "port");
     if (number == 6440 || number == 6441)
@@ -316,6 +331,12 @@ static void check_served_port(const import_editor_t *e, const node_t *port) {
             return NOTE(e, IMPORT_LOST,
                         "no node serves it while pod %s/%s has the hostPort %lld. Change one of "
                         "the ports, or set loadBalancer to a range of addresses",
+                        o->ns, o->name, number);
+    for (const import_object_t *o = e->all->at; o < e->o; o++)
+        if (!o->is_left_out && is_marked_as_served(o) && has_port(o, port))
+            return NOTE(e, IMPORT_LOST,
+                        "Service %s/%s has port %lld, too, and all nodes serve only one of them. "
+                        "Change one of the ports, or set loadBalancer to a range of addresses",
                         o->ns, o->name, number);
 }
 
@@ -438,6 +459,15 @@ static void check_webhooks(const import_editor_t *e) {
     }
 }
 
+// A policy is known only by its text, so this finds the usual one.
+static void check_policy(const import_editor_t *e) {
+    for (const node_t *n = import_first_at(e->o->tree, "spec.validations"); n; n = n->next)
+        if (strstr(import_text_at(n, "expression"), "system:anonymous"))
+            return NOTE(e, IMPORT_LOST,
+                        "machines join by a RoleBinding of system:anonymous in kube-public, and "
+                        "the import stops if this policy denies it. Exempt that namespace");
+}
+
 // Troupe accepts requests without credentials, so these subjects would begin to have an effect.
 static void edit_binding(const import_editor_t *e) {
     if (!e->input->refuses_anonymous || *import_label(e->o, "kubernetes.io/bootstrapping")) return;
@@ -506,6 +536,7 @@ void import_edit(import_objects_t *all, const import_edit_input_t *input) {
                 {"HelmChart.helm.cattle.io", edit_chart},
                 {"Service HelmChart.helm.cattle.io", omit_deleted},
                 {"MutatingWebhookConfiguration ValidatingWebhookConfiguration", check_webhooks},
+                {"ValidatingAdmissionPolicy", check_policy},
                 {"APIService", check_api_service}};
     for (import_object_t *o = all->at; o < all->at + all->len; o++) {
         const import_editor_t e = {.all = all, .input = input, .o = o};

@@ -29,6 +29,11 @@ const char *k3s_files_find_chart(void *arg, const char *name) {
                : base64_encode(k3s->arena, chart.at, chart.len);
 }
 
+static bool is_copy_current(const char *from, const char *to) {
+    struct stat source, copy;
+    return !stat(from, &source) && !stat(to, &copy) && copy.st_mtime > source.st_ctime;
+}
+
 // ---- notes --------------------------------------------------------------------------------------
 static void check_registries(const k3s_files_t *k3s, import_objects_t *all) {
     registries_t r;
@@ -46,16 +51,30 @@ static void check_registries(const k3s_files_t *k3s, import_objects_t *all) {
                                   n->text);
 }
 
-// An earlier import may have copied a file that the user has deleted in k3s since.
+static bool has_same_content(arena_t *arena, const char *a, const char *b) {
+    text_t x = {.arena = arena}, y = x;
+    return !fs_read(a, FILE_MAX_BYTES, &x, NULL) && !fs_read(b, FILE_MAX_BYTES, &y, NULL) &&
+           streq(text_str(&x), text_str(&y));
+}
+
+// A copy of an earlier import may have been edited since, or its original deleted.
 static void check_own_manifests(const k3s_files_t *k3s, import_objects_t *all) {
     manifest_folder_t folder = {0};
     const char *dir = arena_printf(k3s->arena, "%s/" MANIFEST_FOLDER, k3s->vars->config);
     if (manifest_folder_read(k3s->arena, dir, &folder, NULL)) return;
-    for (size_t i = 0; i < folder.len; i++)
-        if (fs_is_missing(
-                own_path(k3s, arena_printf(k3s->arena, "server/manifests/%s", folder.names[i]))))
-            import_note_about(all, arena_printf(k3s->arena, "%s/%s", dir, folder.names[i]),
-                              IMPORT_CHANGES, "k3s does not have this file, and Troupe applies it");
+    for (size_t i = 0; i < folder.len; i++) {
+        const char *copy = arena_printf(k3s->arena, "%s/%s", dir, folder.names[i]);
+        const char *original =
+            own_path(k3s, arena_printf(k3s->arena, "server/manifests/%s", folder.names[i]));
+        if (fs_is_missing(original))
+            import_note_about(all, copy, IMPORT_LOST,
+                              "k3s does not have this file, and Troupe applies it. Delete it, "
+                              "unless you want that");
+        else if (is_copy_current(original, copy) && !has_same_content(k3s->arena, original, copy))
+            import_note_about(all, copy, IMPORT_LOST,
+                              "it is newer than k3s' file, so it stays and is applied instead. "
+                              "Delete it, unless you want that");
+    }
 }
 
 static uint64_t count_image_bytes(const k3s_files_t *k3s) {
@@ -193,23 +212,18 @@ static err_t read_keys(const k3s_files_t *k3s, k3s_keys_t *ret, why_t *why) {
     return err ? err : read_first_block(k3s, "server/tls/server-ca.crt", &ret->ca, why);
 }
 
-void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {
+err_t k3s_files_check_keys(const k3s_files_t *k3s, why_t *why) {
     k3s_keys_t keys;
-    why_t why;
-    if (read_keys(k3s, &keys, &why))
-        import_note_about(all, "keys", IMPORT_LOST, "the import fails until you put this back: %s",
-                          why.text);
+    return read_keys(k3s, &keys, why);
+}
+
+void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {
     check_token_keys(k3s, all);
     k3s_files_check_node(k3s, all);
     check_own_manifests(k3s, all);
 }
 
 // ---- copies -------------------------------------------------------------------------------------
-static bool is_copy_current(const char *from, const char *to) {
-    struct stat source, copy;
-    return !stat(from, &source) && !stat(to, &copy) && copy.st_mtime > source.st_ctime;
-}
-
 static err_t write_copy(arena_t *arena, const char *path, const text_t *content, mode_t mode,
                         why_t *why) {
     err_t err =
@@ -330,13 +344,18 @@ static err_t export_images(const k3s_files_t *k3s, const char *path, why_t *why)
     return err;
 }
 
-err_t k3s_files_copy_node(const k3s_files_t *k3s, why_t *why) {
-    const char *images = arena_printf(k3s->arena, "%s/" IMPORT_IMAGES_FILE, k3s->vars->data);
-    why_t failure;
+err_t k3s_files_copy_settings(const k3s_files_t *k3s, why_t *why) {
     err_t err = copy_to_config(k3s, k3s->registries, "registries.yaml", 0600, why);
     if (!err)
         err = copy_to_config(k3s, own_path(k3s, "server/tls/client-ca.crt"), IMPORT_CLIENT_CA, 0644,
                              why);
+    return err;
+}
+
+err_t k3s_files_copy_node(const k3s_files_t *k3s, why_t *why) {
+    const char *images = arena_printf(k3s->arena, "%s/" IMPORT_IMAGES_FILE, k3s->vars->data);
+    why_t failure;
+    const err_t err = k3s_files_copy_settings(k3s, why);
     if (!err && export_images(k3s, images, &failure) && fs_is_missing(images))
         printf("The images are not copied, so this machine will pull them again: %s\n",
                failure.text);

@@ -17,6 +17,9 @@
 typedef struct grouped_volume {
     covered_volume_t covered;
     struct grouped_volume *joined; // another one of its group; NULL: it stands for the group
+    bool is_done;                  // its group has had its turn with all present members
+    bool has_new_copy;             // this backup has tried one
+    const char *failure;           // of that copy, or NULL
 } grouped_volume_t;
 
 typedef struct {
@@ -24,6 +27,7 @@ typedef struct {
     const backup_config_t *config;
     client_t *client;
     admin_list_t pods, nodes;
+    arena_t pods_arena; // has `pods` and `of_pods`
     grouped_volume_t *at;
     size_t len;
     grouped_volume_t **of_pods; // one of each pod's volumes, or NULL
@@ -35,9 +39,13 @@ static grouped_volume_t *group_of(grouped_volume_t *v) {
     return v;
 }
 
-static void join_groups(volume_backup_t *b) {
-    arena_t *arena = b->location->arena;
+// Pods come and go during a backup. Groups only grow, and one that has grown is copied again.
+static err_t join_groups(volume_backup_t *b, why_t *why) {
+    arena_t *arena = &b->pods_arena;
     CLEANUP(map_done) map_t by_claim = {0};
+    arena_done(arena);
+    const err_t err = admin_list(b->client, arena, &pod_kind, NULL, "", &b->pods, why);
+    if (err) return err;
     for (size_t i = 0; i < b->len; i++)
         if (b->at[i].covered.has_claim) map_put(&by_claim, b->at[i].covered.claim, &b->at[i]);
     b->of_pods = ARENA_ARRAY(arena, grouped_volume_t *, b->pods.len + 1);
@@ -50,9 +58,18 @@ static void join_groups(volume_backup_t *b) {
             grouped_volume_t *group = group_of(
                 map_get(&by_claim, arena_printf(arena, "%s/%s", pod->metadata->namespace_, claim)));
             if (!b->of_pods[i]) b->of_pods[i] = group;
-            if (group && group != b->of_pods[i]) group->joined = b->of_pods[i];
+            if (!group || group == b->of_pods[i]) continue;
+            group->joined = b->of_pods[i];
+            b->of_pods[i]->is_done = false;
         }
     }
+    return ERR_OK;
+}
+
+static grouped_volume_t *next_group(const volume_backup_t *b) {
+    for (grouped_volume_t *v = b->at; v < b->at + b->len; v++)
+        if (!v->joined && !v->is_done) return v;
+    return NULL;
 }
 
 // The volume keeps the choice of its claim, which it may outlast.
@@ -70,7 +87,6 @@ static err_t find_volumes(volume_backup_t *b, why_t *why) {
     arena_t *arena = b->location->arena;
     covered_volumes_t all = {0};
     err_t err = volume_coverage_list(b->client, arena, &all, why);
-    if (!err && all.len) err = admin_list(b->client, arena, &pod_kind, NULL, "", &b->pods, why);
     if (!err) err = admin_list(b->client, arena, &node_kind, NULL, "", &b->nodes, why);
     b->at = ARENA_ARRAY(arena, grouped_volume_t, all.len + 1);
     for (const covered_volume_t *v = all.at; !err && v < all.at + all.len; v++) {
@@ -81,8 +97,7 @@ static err_t find_volumes(volume_backup_t *b, why_t *why) {
                    cause.text);
         if (v->is_wanted) b->at[b->len++].covered = *v;
     }
-    if (!err) join_groups(b);
-    return err;
+    return err || !b->len ? err : join_groups(b, why);
 }
 
 // ---- one group ----------------------------------------------------------------------------------
@@ -196,8 +211,8 @@ static bool is_fresh(const volume_backup_t *b, const grouped_volume_t *group, in
     for (grouped_volume_t *v = b->at; fresh_ms && v < b->at + b->len; v++) {
         void *now;
         if (group_of(v) != group) continue;
-        if (admin_get(b->client, b->location->arena, &persistentvolume_kind, "",
-                      v->covered.volume->metadata->name, &now, NULL))
+        if (v->has_new_copy || admin_get(b->client, b->location->arena, &persistentvolume_kind, "",
+                                         v->covered.volume->metadata->name, &now, NULL))
             return false;
         int64_t age_ms = clock_wall_ms() - volume_coverage_time_ms(now);
         if (age_ms < 0 || age_ms > fresh_ms ||
@@ -207,6 +222,27 @@ static bool is_fresh(const volume_backup_t *b, const grouped_volume_t *group, in
     return fresh_ms;
 }
 
+static void copy_and_record(const volume_backup_t *b, const grouped_volume_t *group) {
+    const char *answer = "";
+    why_t cause;
+    const char *failure =
+        copy_group(b, group, &answer, &cause) ? arena_strdup(b->location->arena, cause.text) : NULL;
+    for (grouped_volume_t *v = b->at; v < b->at + b->len; v++) {
+        if (group_of(v) != group) continue;
+        record(b, &v->covered, answer, failure);
+        v->failure = failure;
+        v->has_new_copy = true;
+    }
+}
+
+static err_t report_failures(const volume_backup_t *b, why_t *why) {
+    size_t failed = 0;
+    for (const grouped_volume_t *v = b->at; v < b->at + b->len; v++)
+        if (v->failure && !failed++) why_set(why, ERR_IO, "%s: %s", v->covered.claim, v->failure);
+    return failed ? why_wrap(why, ERR_IO, "%zu of %zu volumes are not copied", failed, b->len)
+                  : ERR_OK;
+}
+
 err_t location_backup_volumes(const location_t *l, const backup_config_t *config, int64_t fresh_ms,
                               why_t *why) {
     CLEANUP(location_turn_done) location_turn_t turn;
@@ -214,18 +250,13 @@ err_t location_backup_volumes(const location_t *l, const backup_config_t *config
     CLEANUP(client_destroy) client_t *client = NULL;
     err_t err = admin_connect(l->vars, 0, &client, why);
     volume_backup_t b = {.location = l, .config = config, .client = client};
-    size_t failed = 0;
     if (!err) err = find_volumes(&b, why);
-    for (const grouped_volume_t *group = b.at; !err && group < b.at + b.len; group++) {
-        const char *answer = "";
-        why_t cause;
-        if (group->joined || is_fresh(&b, group, fresh_ms)) continue;
-        const char *failure = copy_group(&b, group, &answer, &cause) ? cause.text : NULL;
-        for (grouped_volume_t *v = b.at; v < b.at + b.len; v++) {
-            if (group_of(v) != group) continue;
-            record(&b, &v->covered, answer, failure);
-            if (failure && !failed++) why_set(why, ERR_IO, "%s: %s", v->covered.claim, failure);
-        }
+    for (grouped_volume_t *group; !err && (group = next_group(&b));) {
+        group->is_done = true;
+        if (is_fresh(&b, group, fresh_ms)) continue;
+        copy_and_record(&b, group);
+        err = join_groups(&b, why);
     }
-    return failed ? why_wrap(why, ERR_IO, "%zu of %zu volumes are not copied", failed, b.len) : err;
+    arena_done(&b.pods_arena);
+    return err ? err : report_failures(&b, why);
 }

@@ -226,6 +226,7 @@ err_t undelete_claim_erase(const undelete_claims_t *c, const Core__PersistentVol
     bool stays = !err && is_for(volume, claim->metadata);
     if (stays && (volume->metadata->deletiontimestamp || !keeps_data(volume)))
         return refuse_early(claim->metadata, name, why);
+    stays |= !err && volume; // it is free, or another claim has it
     if (stays)
         printf("The retained volume %s keeps the data of claim %s.\n", name, claim->metadata->name);
     if (err || stays) return err;

@@ -157,17 +157,23 @@ check "k3s' files are unchanged" diff "$WORK/old-files" <(old_files)
 # ---- the way back -------------------------------------------------------------------------------------------------
 leave() { on "$1" sh -ec 'troupe node stop; troupe down; troupe reset --yes'; }
 check "the agent leaves Troupe" leave a1
-check "and the server" leave s1
+on s1 sh -ec 'troupe node stop; troupe down' > /dev/null
+check_text "an import does not take the store of an earlier one" 'earlier import' "$(on s1 troupe import 2>&1)"
+check "the server leaves, too" on s1 troupe reset --yes
 k3s_start s1; k3s_start a1
+check_text "a copy that was edited in Troupe is named" 'LOST .*own.yaml: it is newer' "$(on s1 troupe import --dry-run 2>&1)"
+on s1 rm /etc/troupe/manifests/own.yaml
 check "k3s serves the site again, with the newer order" until_true 180 site_shows 'before troupe'
 
 # ---- the move without a pause ---------------------------------------------------------------------------------------
 begin_import
 check "the agent is prepared again" on a1 troupe import --prepare
+echo '# changed while the import waits' >> "$SERVER/manifests/own.yaml"
 began=$(now_ms)
 for h in a1 s1; do k3s_disable $h; on $h k3s-killall.sh; done
 check_text "the import goes on by itself" '^0$' "$(await 120 import_says 'To go back'; echo $?)"
 check "the agent joins" join_agent
+check "a manifest moves as it was at the end" cmp "$SERVER/manifests/own.yaml" "$WORK/s1/etc/troupe/manifests/own.yaml"
 await 120 site_shows 'before troupe'
 check_time "the site was down briefly" $(($(now_ms) - began)) 30000
 echo '{apiVersion: helm.cattle.io/v1, kind: HelmChartConfig, metadata: {name: traefik, namespace: kube-system}, spec: {valuesContent: "mark: new"}}' |

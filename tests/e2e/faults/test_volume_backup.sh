@@ -203,7 +203,7 @@ until_true 30 rm -r "$volumes/$VOLUME" > /dev/null
 check_text "no copy is fetched under a running pod" 'shop/a: FAILED: .*still uses the deleted folder' "$(t new restore --volumes)"
 scale 0; await 60 prints_no_line ledger ctl get pods -n shop
 mkdir "$volumes/$VOLUME"; on w3 mount -t tmpfs none "$volumes/$VOLUME"; t new backup > /dev/null
-advice=$(t new restore --only shop/a --before "$BETWEEN" --yes | sed -n 's/.*type on its node: sudo //p')
+advice=$(t new restore --only shop/a --before "$BETWEEN" --yes | tee /dev/stderr | sed -n 's/.*type on its node: sudo //p')
 check "a volume on its own disk is restored by the advice" on w3 sh -ec "${advice//sudo /}; grep -x first $volumes/$VOLUME/word"
 on w3 umount "$volumes/$VOLUME"
 check_text "a volume whose own disk is not mounted is not copied" 'shop/a: FAILED: .*mount' "$(t new backup)"

@@ -99,6 +99,9 @@ run writer 'while :; do cat /dev/zero >> /file 2> /dev/null; sleep 0.2; done'
 eventually "a pod that fills the disk is evicted" is_evicted writer ephemeral-storage
 eventually "the node had DiskPressure and its taint" had DiskPressure disk-pressure
 eventually "and is healthy again" is_healthy
+run logger 'exec > /log; rm /log; while :; do cat /dev/zero 2> /dev/null; sleep 0.2; done'
+eventually "so is one that fills it with a deleted file" is_evicted logger ephemeral-storage
+await 90 is_healthy
 GRACE_S=60 run saver 'trap "sleep 3; exit 7" TERM; seq 6000 | xargs touch; sleep 10000 & wait'
 eventually "a pod is evicted below a soft threshold" is_evicted saver 'inodes\. Threshold quantity: 15000, available: [0-9]+'
 eventually "and gets its time to stop" has pod/saver '{.status.containerStatuses[0].state.terminated.exitCode}' '^7$'

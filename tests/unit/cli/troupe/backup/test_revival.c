@@ -21,3 +21,24 @@ Test(revival, only_a_pod_with_data_on_its_node_keeps_that_node)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(revival, a_workload_whose_pods_will_differ_is_named)
+{
+    static const char *const rows[][3] = {
+        {"Deployment", "spec.replicas=2; status.replicas=2; status.updatedReplicas=2", NULL},
+        {"Deployment", "spec.replicas=2; status.replicas=3; status.updatedReplicas=1",
+         "UNFINISHED"},
+        {"Deployment", "spec.paused=true", "PAUSED"},
+        {"StatefulSet", "status.replicas=3; status.updatedReplicas=1", "UNFINISHED"},
+        {"DaemonSet", "status.currentNumberScheduled=3", "UNFINISHED"},
+        {"DaemonSet", "metadata.name=new", NULL}};
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const kind_t *kind = kind_find("apps", "v1", rows[i][0]);
+        const char *warning = revival_rollout_warning(
+            &(backup_object_t){.kind = kind, .message = build(&arena, kind->type, rows[i][1])});
+        cr_expect(rows[i][2] ? !!strstr(or_empty(warning), rows[i][2]) : !warning, "row %zu", i);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -453,6 +453,23 @@ Test(import_plan, a_load_balancer_that_would_stay_pending_is_named)
     EXPECT(HOST_PORT("other", "UDP", "Running"), "Lost: 0");
     EXPECT(HOST_PORT("other", "TCP", "Failed"), "Lost: 0");
     EXPECT(BALANCER("ports: [{port: 6441}]", "{ip: 127.0.0.1}"), "the masters use port 6441");
+    EXPECT(BALANCER("ports: [{port: 80}]",
+                    "{ip: 127.0.0.1}") "{apiVersion: v1, kind: Service, metadata: {name: c, "
+                                       "namespace: a}, spec: {type: "
+                                       "LoadBalancer, ports: [{port: 80}]}, status: {loadBalancer: "
+                                       "{ingress: [{ip: 10.0.0.2}]}}}",
+           "LOST      Service a/c: Service a/b has port 80, too");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, a_policy_that_would_deny_the_join_is_named)
+{
+    EXPECT(SERVER(
+               "") "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, "
+                   "metadata: {name: p}, spec: {validations: [{expression: "
+                   "\"object.subjects.all(s, s.name "
+                   "!= 'system:anonymous')\"}]}}",
+           "LOST      ValidatingAdmissionPolicy p: machines join");
     ASSERT_NO_LEAKS();
 }
 
