@@ -5,6 +5,8 @@
 //                     └───────────────────────────┘
 //
 // A container with a startup probe gets no other probe until that one has succeeded.
+// While a new container refuses connections, it gets extra startup and readiness probes. It cannot
+// notice those, and their failures do not count.
 #include "actors/kubelet/pod/pod_state.h"
 #include "actors/kubelet/simulated/sim_script.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
@@ -23,7 +25,12 @@ enum {
     SLACK_MS = 5 * 1000,
     // A command that has succeeded may leave a child for a while. Kubernetes waits as long.
     CHILD_SLACK_MS = 120 * 1000,
-    OUTPUT_MAX = 512
+    OUTPUT_MAX = 512,
+    // The wait for an extra probe is this part of the container's age, within these bounds.
+    EXTRA_AGE_PART = 8,
+    EXTRA_MIN_MS = 20,
+    EXTRA_MAX_MS = 1000,
+    EXTRA_AGE_MAX_MS = 120 * 1000,
 };
 static const char *const probe_names[] = {
     [PROBE_STARTUP] = "Startup", [PROBE_LIVENESS] = "Liveness", [PROBE_READINESS] = "Readiness"};
@@ -36,6 +43,10 @@ static const Core__Probe *spec_of(const pod_member_t *m, probe_kind_t kind) {
 
 static int64_t timeout_ms_of(const Core__Probe *probe) {
     return (int64_t)(probe->timeoutseconds > 0 ? probe->timeoutseconds : TIMEOUT_DEFAULT_S) * 1000;
+}
+
+static int64_t period_ms_of(const Core__Probe *probe) {
+    return (int64_t)(probe->periodseconds > 0 ? probe->periodseconds : PERIOD_DEFAULT_S) * 1000;
 }
 
 static uint64_t tag_of(size_t member, probe_kind_t kind) {
@@ -62,8 +73,8 @@ static void arm(actor_t *me, size_t member, probe_kind_t kind, const pod_contain
     if (state->armed || (kind == PROBE_STARTUP && m->started)) return;
     bool first = !state->container;
     if (first) state->container = str_dup(c->id);
-    int64_t delay_ms =
-        (int64_t)(probe->periodseconds > 0 ? probe->periodseconds : PERIOD_DEFAULT_S) * 1000;
+    int64_t delay_ms = state->wait_ms ? state->wait_ms : period_ms_of(probe);
+    state->wait_ms = 0;
     if (first) {
         int64_t age_ms = actor_wall_ms(me) - c->started_ms; // below 0: the clock was set back
         delay_ms = (int64_t)probe->initialdelayseconds * 1000 - (age_ms > 0 ? age_ms : 0);
@@ -266,6 +277,25 @@ static bool was_frozen(actor_t *me, const op_t *op) {
                                  actor_now_ms(me) - op->began_ms);
 }
 
+// Plans the next probe after a failure. Returns false if the failed one was an extra.
+static bool plan_after_failure(actor_t *me, size_t member, probe_kind_t kind, const char *output) {
+    pod_t *self = actor_state(me);
+    probe_state_t *state = &self->more.at[member].probes[kind];
+    const Core__Probe *probe = spec_of(&self->members.at[member], kind);
+    const pod_container_t *c = running(self, me, member, kind);
+    const int64_t now_ms = actor_now_ms(me), age_ms = c ? actor_wall_ms(me) - c->started_ms : 0;
+    const bool is_regular = now_ms >= state->regular_ms;
+    if (is_regular) state->regular_ms = now_ms + period_ms_of(probe);
+    state->has_listened |= kind == PROBE_LIVENESS || probe->handler->exec ||
+                           age_ms > EXTRA_AGE_MAX_MS || !has_suffix(output, "connection refused");
+    int64_t extra_ms = age_ms / EXTRA_AGE_PART;
+    if (extra_ms < EXTRA_MIN_MS) extra_ms = EXTRA_MIN_MS;
+    if (extra_ms > EXTRA_MAX_MS) extra_ms = EXTRA_MAX_MS;
+    state->wait_ms = state->regular_ms - now_ms;
+    if (!state->has_listened && extra_ms < state->wait_ms) state->wait_ms = extra_ms;
+    return is_regular;
+}
+
 void pod_probe_heard(actor_t *me, const op_t *op, bool ok, const char *output) {
     pod_t *self = actor_state(me);
     size_t member;
@@ -275,6 +305,9 @@ void pod_probe_heard(actor_t *me, const op_t *op, bool ok, const char *output) {
     const Core__Probe *probe = spec_of(&self->members.at[member], kind);
     state->tries = 0;
     state->has_hung = false;
+    state->has_listened |= ok;
+    if (!ok && !plan_after_failure(me, member, kind, output)) return;
+    if (ok) state->regular_ms = 0;
     count_result(me, member, kind, ok ? PROBE_SUCCESSFUL : PROBE_FAILED);
     state->successes = ok ? state->successes + 1 : 0;
     state->failures = ok ? 0 : state->failures + 1;

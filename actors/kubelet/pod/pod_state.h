@@ -133,6 +133,9 @@ typedef struct {
     bool armed, asked;
     bool has_hung;   // the last try got no answer, although the runtime answered afterwards
     char *container; // which these are about; owned
+    bool has_listened;  // a probe had another result than a refused connection
+    int64_t regular_ms; // when the next probe is due by the period; an earlier one is an extra
+    int64_t wait_ms;    // until the next probe; 0: one period
 } probe_state_t;
 
 // How a member's last container ended: kept when that is gone.
