@@ -17,8 +17,8 @@ void flow_sweep_written(flow_sweep_t *self, actor_t *me, bool judges_all) {
     bool was_due = self->udp_moved || self->tcp_moved;
     for (size_t i = 0; i < PROXY_FAMILIES; i++) {
         const flow_roads_t *was = judges_all ? &(flow_roads_t){0} : &self->applied[i];
-        self->udp_moved |= !flow_roads_equal(was, &self->next[i], IPPROTO_UDP);
-        self->tcp_moved |= !flow_roads_equal(was, &self->next[i], IPPROTO_TCP);
+        self->udp_moved |= !flow_roads_keep_flows(was, &self->next[i], IPPROTO_UDP);
+        self->tcp_moved |= !flow_roads_keep_flows(was, &self->next[i], IPPROTO_TCP);
         self->applied[i] = self->next[i];
     }
     arena_t old = self->applied_arena;

@@ -109,10 +109,19 @@ static flow_roads_t of_protocol(const flow_roads_t *roads, uint8_t protocol) {
     return (flow_roads_t){roads->at + from, to - from};
 }
 
-bool flow_roads_equal(const flow_roads_t *a, const flow_roads_t *b, uint8_t protocol) {
-    flow_roads_t x = of_protocol(a, protocol), y = of_protocol(b, protocol);
-    if (x.len != y.len) return false;
-    for (size_t i = 0; i < x.len; i++)
-        if (by_way_in(&x.at[i], &y.at[i])) return false;
-    return true;
+static bool has_same_way_in(const flow_road_t *a, const flow_road_t *b) {
+    return a->port == b->port && !ip_compare(a->ip, b->ip);
+}
+
+bool flow_roads_keep_flows(const flow_roads_t *was, const flow_roads_t *now, uint8_t protocol) {
+    const flow_roads_t old = of_protocol(was, protocol), new = of_protocol(now, protocol);
+    size_t kept = 0;
+    for (const flow_road_t *road = new.at; road < new.at + new.len; road++) {
+        if (kept < old.len && !by_way_in(&old.at[kept], road))
+            kept++;
+        else if (!(kept < old.len && has_same_way_in(&old.at[kept], road)) &&
+                 !(kept && has_same_way_in(&old.at[kept - 1], road)))
+            return false;
+    }
+    return kept == old.len;
 }

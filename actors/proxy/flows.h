@@ -25,5 +25,6 @@ typedef struct {
 
 void flow_roads(const proxy_view_t *view, arena_t *arena, flow_roads_t *ret_roads);
 bool flow_is_stale(const flow_roads_t *roads, const flow_t *flow);
-// Whether the roads of a protocol are the same.
-bool flow_roads_equal(const flow_roads_t *a, const flow_roads_t *b, uint8_t protocol);
+// Returns true if the change can make no flow of the protocol stale: at most, a port that had
+// endpoints has got more.
+bool flow_roads_keep_flows(const flow_roads_t *was, const flow_roads_t *now, uint8_t protocol);

@@ -67,10 +67,23 @@ Test(flows, a_flow_is_stale_when_nobody_of_its_service_answers_it)
     }
     flow_roads_t udp;
     flow_roads(&(proxy_view_t){.ports = ports, .ports_len = 2}, &arena, &udp);
-    cr_expect(flow_roads_equal(&roads, &udp, IPPROTO_UDP));
-    cr_expect_not(flow_roads_equal(&roads, &udp, IPPROTO_TCP));
-    cr_expect_not(flow_roads_equal(&none, &udp, IPPROTO_UDP));
-    cr_expect(flow_roads_equal(&none, &udp, IPPROTO_TCP));
+    cr_expect(flow_roads_keep_flows(&roads, &udp, IPPROTO_UDP));
+    cr_expect_not(flow_roads_keep_flows(&roads, &udp, IPPROTO_TCP));
+    cr_expect_not(flow_roads_keep_flows(&none, &udp, IPPROTO_UDP));
+    cr_expect(flow_roads_keep_flows(&none, &udp, IPPROTO_TCP));
+    for (size_t first = 0; first < 2; first++) {
+        proxy_port_t port = ports[0];
+        flow_roads_t one, empty;
+        port.endpoints += first;
+        port.endpoints_len = 1;
+        flow_roads(&(proxy_view_t){.ports = &port, .ports_len = 1}, &arena, &one);
+        port.endpoints_len = 0;
+        flow_roads(&(proxy_view_t){.ports = &port, .ports_len = 1}, &arena, &empty);
+        flow_roads(&(proxy_view_t){.ports = ports, .ports_len = 1}, &arena, &udp);
+        cr_expect(flow_roads_keep_flows(&one, &udp, IPPROTO_UDP), "a second endpoint");
+        cr_expect_not(flow_roads_keep_flows(&udp, &one, IPPROTO_UDP), "one is removed");
+        cr_expect_not(flow_roads_keep_flows(&empty, &one, IPPROTO_UDP), "the first endpoint");
+    }
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
