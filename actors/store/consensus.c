@@ -117,6 +117,7 @@ void store_on_disk_state(actor_t *me, const message_t *msg, const void *body) {
         .id = s->id,
         .election_timeout_ms = s->args->election_timeout_ms,
         .heartbeat_ms = s->args->heartbeat_ms,
+        .rests_when_idle = !s->args->heartbeat_ms && !s->args->election_timeout_ms,
         .hard = {state->term, state->vote},
         .applied = s->loaded,
         .witness = store_is_witness(s),

@@ -433,7 +433,7 @@ const config_field_t store_config[] = {
      "an election starts when the leader has sent nothing for this long; default 250ms, "
      "or as the cluster's timeouts say"},
     {"heartbeat", CONFIG_DURATION_MS, offsetof(store_args_t, heartbeat_ms), 1, 10 * 1000,
-     "interval of the leader's heartbeats; default 50ms"},
+     "interval of the leader's heartbeats; default 50ms, and 100ms while the store is idle"},
     {"startsFirstElection", CONFIG_BOOL, offsetof(store_args_t, starts_first_election), 0, 0,
      "in a new cluster this member asks for votes at once; default false"},
     {"leaseReads", CONFIG_BOOL, offsetof(store_args_t, lease_reads), 0, 0,

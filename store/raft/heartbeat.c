@@ -1,10 +1,20 @@
 // The leader's side: heartbeats, what their answers tell, and stepping down without a majority.
 #include "store/raft/raft_state.h"
 
+// Heartbeats also repair lost messages, and measure whether a witness must count. So they are rarer
+// only while there is nothing to repair, and no witness.
+static bool is_idle(const raft_t *r) {
+    bool is = r->rests_when_idle && !raft_config_witness(raft_config_now(r)) &&
+              r->commit == r->trail.last && r->now_ms - r->commit_moved_ms > r->election_timeout_ms;
+    for (size_t i = 0; is && i < r->peers.len; i++)
+        is = r->peers.at[i].match == r->commit && r->peers.at[i].round == r->round_last;
+    return is;
+}
+
 void raft_heartbeat(raft_t *r) {
+    r->heartbeat_deadline_ms = r->now_ms + r->heartbeat_ms * (is_idle(r) ? 2 : 1);
     r->round_last++;
     r->round_sent_ms[r->round_last % ROUNDS_KEPT] = r->now_ms;
-    r->heartbeat_deadline_ms = r->now_ms + r->heartbeat_ms;
     raft_learn_everywhere(r);
     for (size_t i = 0; i < r->peers.len; i++) {
         const peer_t *peer = &r->peers.at[i];

@@ -199,6 +199,7 @@ static void take_options(raft_t *r, const raft_options_t *o) {
         o->election_timeout_ms ? o->election_timeout_ms : RAFT_ELECTION_TIMEOUT_DEFAULT_MS;
     r->heartbeat_ms = o->heartbeat_ms ? o->heartbeat_ms : RAFT_HEARTBEAT_DEFAULT_MS;
     assert(r->heartbeat_ms < r->election_timeout_ms);
+    r->rests_when_idle = o->rests_when_idle;
     r->disk_stuck_ms = o->disk_stuck_ms ? o->disk_stuck_ms : RAFT_DISK_STUCK_DEFAULT_MS;
     r->drift_percent = o->drift_percent ? o->drift_percent : RAFT_DRIFT_DEFAULT_PERCENT;
     r->lease_reads = o->lease_reads;

@@ -206,6 +206,7 @@ typedef struct {
     raft_id_t id;
     int64_t election_timeout_ms; // 0: the default; an election starts after 1 to 2 times this
     int64_t heartbeat_ms;        // 0: the default
+    bool rests_when_idle;        // an idle leader leaves out every second heartbeat
     int64_t disk_stuck_ms;       // 0: the default; a leader whose write takes longer hands over
     // Reads without a round of heartbeats, while a majority has promised it. Who promises does not
     // vote for so long after its start: without lease_reads a member promises nothing. Between two

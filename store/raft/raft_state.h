@@ -46,6 +46,7 @@ enum { ROUNDS_KEPT = 64 }; // of heartbeats whose sending time is known
 struct raft {
     raft_id_t id;
     int64_t election_timeout_ms, heartbeat_ms, disk_stuck_ms;
+    bool rests_when_idle;
     int64_t leader_pause_ms; // see raft_allow_pause
     bool lease_reads, starts_first_election;
     int64_t drift_percent;

@@ -135,6 +135,47 @@ Test(raft, a_voter_alone_reads_whatever_its_learner_does)
     ASSERT_NO_LEAKS();
 }
 
+// Lets the time pass, and returns the number of heartbeats. The learner has the leader's log.
+static int count_heartbeats(raft_t *raft, int64_t end_ms, bool answers) {
+    raft_out_t out = {0};
+    int count = 0;
+    for (int64_t now_ms; (now_ms = raft_deadline_ms(raft)) <= end_ms;) {
+        raft_step(raft, &(raft_event_t){.type = RAFT_EVENT_TICK, .now_ms = now_ms}, &out);
+        if (!out.messages.len) continue;
+        raft_message_t reply = {.type = RAFT_HEARTBEAT_REPLY, .from = 2, .to = 1, .term = 1};
+        reply.round = out.messages.at[0].round;
+        reply.match_index = reply.last_index = 1;
+        count++;
+        const raft_event_t event = {.type = RAFT_EVENT_MESSAGE, .now_ms = now_ms, .message = &reply};
+        if (answers) raft_step(raft, &event, &out);
+    }
+    raft_out_done(&out);
+    return count;
+}
+
+Test(raft, an_idle_leader_sends_half_the_heartbeats_while_all_answer)
+{
+    trail_t trail;
+    trail_init(&trail, 0, 0);
+    raft_options_t options = {.id = 1,
+                              .trail = &trail,
+                              .rests_when_idle = true,
+                              .config = {.members = {{1, 0}, {2, RAFT_MEMBER_LEARNER}}, .len = 2}};
+    raft_t *raft = raft_new(&options, 1, 7);
+    raft_out_t out = {0};
+    raft_step(raft, &(raft_event_t){.type = RAFT_EVENT_TICK, .now_ms = 1}, &out);
+    for (int i = 0; i < 2; i++) // its vote, then its first entry
+        raft_step(raft, &(raft_event_t){.type = RAFT_EVENT_SYNCED, .now_ms = 2, .write = out.write},
+                  &out);
+    (void)count_heartbeats(raft, 1000, true);
+    cr_expect_eq(count_heartbeats(raft, 2000, true), 10);
+    (void)count_heartbeats(raft, 3000, false);
+    cr_expect_eq(count_heartbeats(raft, 4000, false), 20);
+    raft_out_done(&out);
+    raft_destroy(&raft);
+    ASSERT_NO_LEAKS();
+}
+
 static bool grants_pre_vote(raft_index_t last_index) {
     trail_t trail;
     trail_init(&trail, 10, 2);
