@@ -48,7 +48,8 @@ bool policy_is_exempt(const deciding_t *d) {
     const kind_t *k = d->r->stored;
     return k == &validatingadmissionpolicy_kind || k == &validatingadmissionpolicybinding_kind ||
            k == &mutatingadmissionpolicy_kind || k == &mutatingadmissionpolicybinding_kind ||
-           change_is_internal(d) || d->r->is_first;
+           change_is_internal(d) || d->r->is_first ||
+           ((k == &service_kind || k == &endpoints_kind) && identity_is_role(&d->r->who, "dns"));
 }
 
 // ---- parameters ---------------------------------------------------------------------------------

@@ -1,8 +1,8 @@
 // dns_restriction - limits what the DNS server of a node may write. It runs without root and reads
 // the packets of pods, so it must not be able to redirect the queries of other nodes.
 //
-// It may create the Service kube-dns, and point its Endpoints at the Service's own address. The
-// check runs before the webhooks, which may add labels.
+// It may create the Service kube-dns, and point its Endpoints at the Service's own address.
+// Webhooks and policies do not see these writes.
 #include "actors/apiserver/admission/plugins.h"
 #include "runtime/api/check.h"
 #include "runtime/base/text.h"

@@ -80,8 +80,16 @@ bool deleted_is_secret(const deleted_copy_t *copy) {
 }
 
 // ---- limits -------------------------------------------------------------------------------------
-static int newest_first_by_namespace(const void *left, const void *right) {
-    return strcmp(((const deleted_copy_t *)right)->key, ((const deleted_copy_t *)left)->key);
+// Without these copies, nothing leads to the data in the trash of a node.
+static bool leads_to_data(const deleted_copy_t *copy) {
+    return has_prefix(copy->place, "namespaces/") || has_prefix(copy->place, "persistentvolume");
+}
+
+static int most_valuable_first_by_namespace(const void *left, const void *right) {
+    const deleted_copy_t *a = left, *b = right;
+    int order = strcmp(b->ns, a->ns);
+    if (!order) order = leads_to_data(b) - leads_to_data(a);
+    return order ? order : strcmp(b->key, a->key);
 }
 
 // Returns the size of the copies that stay if each namespace may hold `share_bytes`. With
@@ -93,6 +101,7 @@ static int64_t apply_share(deleted_copy_t *all, size_t len, int64_t oldest_wall_
     for (size_t i = 0; i < len; i++) {
         const deleted_copy_t copy = all[i];
         int64_t bytes = copy.bytes > DELETED_MIN_BYTES ? copy.bytes : DELETED_MIN_BYTES;
+        if (copy.wall_ms < oldest_wall_ms) bytes = 0;
         held_bytes = (streq(ns, copy.ns) ? held_bytes : 0) + bytes;
         ns = copy.ns;
         if (copy.wall_ms >= oldest_wall_ms && held_bytes <= share_bytes) {
@@ -109,7 +118,7 @@ size_t deleted_choose_surplus(deleted_copy_t *all, size_t len, int64_t oldest_wa
                               int64_t max_bytes) {
     int64_t share_bytes = 0;
     size_t surplus = 0;
-    if (len) qsort(all, len, sizeof *all, newest_first_by_namespace);
+    if (len) qsort(all, len, sizeof *all, most_valuable_first_by_namespace);
     for (int64_t too_much = max_bytes + 1; share_bytes + 1 < too_much;) {
         int64_t middle = (share_bytes + too_much) / 2;
         bool fits = apply_share(all, len, oldest_wall_ms, middle, NULL) <= max_bytes;

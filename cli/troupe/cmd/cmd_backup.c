@@ -234,6 +234,9 @@ static err_t send_away(const backup_job_t *job, why_t *why) {
     err_t err = open_location(job, &location, hooked ? &later : why);
     if (!err)
         err = location_backup_volumes(&location, c, job->is_scheduled ? c->interval_ms / 2 : 0,
+                                      job->repeats_hook
+                                          ? backup_last(job->arena, &job->ops->vars).made_wall_ms
+                                          : INT64_MAX,
                                       hooked ? &later : why);
     return hooked ? hooked : err;
 }

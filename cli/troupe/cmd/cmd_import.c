@@ -206,7 +206,7 @@ static const char *next_steps(arena_t *arena, const import_plan_t *plan) {
                  "\nDo not uninstall k3s yet: that would delete your volumes.\n"
                  "When all works:  sudo troupe import --finish\n"
                  "To go back:      sudo troupe node stop; sudo troupe down; sudo troupe reset\n"
-                 "                 on each machine, and then enable k3s again\n");
+                 "                 on ALL machines, and only then enable k3s again\n");
     return text_str(&text);
 }
 

@@ -424,8 +424,8 @@ static void edit_chart(const import_editor_t *e) {
                     name);
     put(e, "spec", "chartContent", content);
     NOTE(e, IMPORT_CHANGES,
-         "it gets a copy of k3s' chart %s. To upgrade, remove chartContent, and set repo, chart "
-         "and version",
+         "it gets a copy of k3s' chart %s, which wins over a manifest. To upgrade, remove "
+         "chartContent with `troupectl edit`, and set repo, chart and version",
          name);
 }
 

@@ -140,7 +140,12 @@ static bool follows_service(const import_objects_t *all, const import_object_t *
     return false;
 }
 
-static bool is_made_again(const import_objects_t *all, const import_object_t *o) {
+static bool is_ca_map(const import_object_t *o) {
+    return import_object_is(o, "ConfigMap") && streq(o->name, "kube-root-ca.crt");
+}
+
+// A quota or a policy could refuse the ConfigMap of the CA as a new one, and no pod would start.
+static bool is_made_again(const import_objects_t *all, const import_object_t *o, bool is_k3s) {
     if (import_object_is(o, "Endpoints")) return follows_service(all, o);
     if (import_object_is(o, "EndpointSlice"))
         return has_suffix(import_label(o, "endpointslice.kubernetes.io/managed-by"),
@@ -155,12 +160,11 @@ static bool is_made_again(const import_objects_t *all, const import_object_t *o)
            (import_object_is(o, "ServiceCIDR") && streq(o->name, "kubernetes")) ||
            (import_object_is(o, "Service") && streq(o->ns, "default") &&
             streq(o->name, "kubernetes")) ||
-           (import_object_is(o, "ConfigMap") && streq(o->name, "kube-root-ca.crt")) ||
+           (!is_k3s && (is_ca_map(o) || is_system(o, "ConfigMap", "manifests-*"))) ||
            streq(import_annotation(o, "apf.kubernetes.io/autoupdate-spec"), "true") ||
            streq(import_text_at(o->tree, "type"), "bootstrap.kubernetes.io/token") ||
-           is_system(
-               o, "ConfigMap",
-               "extension-apiserver-authentication kube-apiserver-legacy-* troupe-* manifests-*");
+           is_system(o, "ConfigMap",
+                     "extension-apiserver-authentication kube-apiserver-legacy-* troupe-*");
 }
 
 // On other machines, controllers make their pods anew.
@@ -195,14 +199,14 @@ static void omit_dependents(import_objects_t *all) {
     }
 }
 
-void import_omit(import_objects_t *all) {
+void import_omit(import_objects_t *all, bool is_k3s) {
     bool has_own_dns = keeps_coredns(all);
     for (import_object_t *o = all->at; o < all->at + all->len; o++) {
         const char *built_in = find_built_in(o, has_own_dns);
         if (built_in && import_object_is(o, "Deployment DaemonSet"))
             import_note(all, o, IMPORT_BUILT_IN, "%s", built_in);
         o->is_left_out = built_in || is_of_k3s(o) || (!all->own_node && is_of_old_machines(o));
-        o->is_quiet |= *import_label(o, "kubernetes.io/bootstrapping") ||
+        o->is_quiet |= is_ca_map(o) || *import_label(o, "kubernetes.io/bootstrapping") ||
                        is_of_addon(o, "runtimes") || has_prefix(o->name, "system-") ||
                        (import_object_is(o, "ServiceAccount") &&
                         (streq(o->name, "default") || has_suffix(o->name, "-controller")));
@@ -210,6 +214,7 @@ void import_omit(import_objects_t *all) {
     // The Services come first, because Endpoints follow them.
     for (int pass = 0; pass < 2; pass++)
         for (import_object_t *o = all->at; o < all->at + all->len; o++)
-            if (import_object_is(o, "Service") == !pass) o->is_left_out |= is_made_again(all, o);
+            if (import_object_is(o, "Service") == !pass)
+                o->is_left_out |= is_made_again(all, o, is_k3s);
     omit_dependents(all);
 }

@@ -130,7 +130,7 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
             all, "the cluster", IMPORT_CHANGES,
             "it gets a new CA and a new key for tokens, so kubeconfigs and tokens must "
             "be made anew. Options of its programs do not move");
-    import_omit(all);
+    import_omit(all, plan->k3s.data);
     import_edit(all, &(import_edit_input_t){
                          .balances = !streq(import_text_at(plan->cluster, "loadBalancer"), "off"),
                          .refuses_anonymous = import_k3s_refuses_anonymous(all->own_node),

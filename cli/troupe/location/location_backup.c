@@ -83,7 +83,7 @@ static err_t record_choice(const volume_backup_t *b, const covered_volume_t *v, 
                        why);
 }
 
-static err_t find_volumes(volume_backup_t *b, why_t *why) {
+static err_t find_volumes(volume_backup_t *b, int64_t made_wall_ms, why_t *why) {
     arena_t *arena = b->location->arena;
     covered_volumes_t all = {0};
     err_t err = volume_coverage_list(b->client, arena, &all, why);
@@ -95,7 +95,8 @@ static err_t find_volumes(volume_backup_t *b, why_t *why) {
         if (record_choice(b, v, &cause))
             printf("%s: its annotation " BACKUP_OPT_OUT_KEY " is not recorded: %s\n", v->claim,
                    cause.text);
-        if (v->is_wanted) b->at[b->len++].covered = *v;
+        if (v->is_wanted && time_wall_ms(v->volume->metadata->creationtimestamp) <= made_wall_ms)
+            b->at[b->len++].covered = *v;
     }
     return err || !b->len ? err : join_groups(b, why);
 }
@@ -244,13 +245,13 @@ static err_t report_failures(const volume_backup_t *b, why_t *why) {
 }
 
 err_t location_backup_volumes(const location_t *l, const backup_config_t *config, int64_t fresh_ms,
-                              why_t *why) {
+                              int64_t made_wall_ms, why_t *why) {
     CLEANUP(location_turn_done) location_turn_t turn;
     location_turn_init(&turn, l);
     CLEANUP(client_destroy) client_t *client = NULL;
     err_t err = admin_connect(l->vars, 0, &client, why);
     volume_backup_t b = {.location = l, .config = config, .client = client};
-    if (!err) err = find_volumes(&b, why);
+    if (!err) err = find_volumes(&b, made_wall_ms, why);
     for (grouped_volume_t *group; !err && (group = next_group(&b));) {
         group->is_done = true;
         if (is_fresh(&b, group, fresh_ms)) continue;

@@ -1,5 +1,6 @@
 #include "cli/troupe/move/move_plan.h"
 #include "cli/troupe/location/location.h"
+#include "k8s/apps_v1.pb-c.h"
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
@@ -116,13 +117,63 @@ static err_t add_claim(move_plan_t *plan, const move_view_t *view, const char *n
     return ERR_OK;
 }
 
-// Repeats until no pod adds a claim.
+typedef VEC(const char *) move_names_t;
+
+// Adds the claims of a pod that may not exist now, if one of them moves. Frees `names`.
+static err_t add_together(move_plan_t *plan, const move_view_t *view, move_names_t names,
+                          const Core__PodTemplateSpec *template, why_t *why) {
+    err_t err = ERR_OK;
+    bool moves = false;
+    for (size_t i = 0; i < template->spec->n_volumes; i++) {
+        const Core__VolumeSource *source = template->spec->volumes[i]->volumesource;
+        if (source && source->persistentvolumeclaim)
+            vec_push(&names, or_empty(source->persistentvolumeclaim->claimname));
+    }
+    for (size_t i = 0; i < names.len; i++) moves |= has_claim(plan, names.at[i]);
+    for (size_t i = 0; !err && moves && i < names.len; i++)
+        if (!has_claim(plan, names.at[i])) err = add_claim(plan, view, names.at[i], why);
+    vec_done(&names);
+    return err;
+}
+
+// The claims of a StatefulSet's pod have the names TEMPLATE-SET-ORDINAL.
+static err_t add_claims_of_set(move_plan_t *plan, arena_t *arena, const move_view_t *view,
+                               const Apps__StatefulSet *set, why_t *why) {
+    const Apps__StatefulSetSpec *spec = set->spec;
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < plan->items.len; i++) {
+        const char *ordinal = or_empty(strrchr(plan->items.at[i].claim, '-'));
+        move_names_t names = {0};
+        for (size_t k = 0; k < spec->n_volumeclaimtemplates; k++)
+            vec_push(&names,
+                     arena_printf(arena, "%s-%s%s",
+                                  object_meta_read(&spec->volumeclaimtemplates[k]->base)->name,
+                                  set->metadata->name, ordinal));
+        err = add_together(plan, view, names, spec->template_, why);
+    }
+    return err;
+}
+
+static err_t add_claims_of_workloads(move_plan_t *plan, arena_t *arena, const move_view_t *view,
+                                     why_t *why) {
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < view->sets.len; i++)
+        err = add_claims_of_set(plan, arena, view, (const void *)view->sets.at[i], why);
+    for (size_t i = 0; !err && i < view->deployments.len; i++)
+        err =
+            add_together(plan, view, (move_names_t){0},
+                         ((const Apps__Deployment *)view->deployments.at[i])->spec->template_, why);
+    return err;
+}
+
+// Repeats until no pod or workload adds a claim.
 static err_t add_shared_claims(move_plan_t *plan, arena_t *arena, const move_view_t *view,
                                why_t *why) {
     err_t err = ERR_OK;
     for (size_t known = 0; !err && known < plan->items.len;) {
         known = plan->items.len;
         vec_reset(&plan->pods);
+        err = add_claims_of_workloads(plan, arena, view, why);
         for (size_t i = 0; !err && i < view->pods.len; i++) {
             const Core__Pod *pod = (const Core__Pod *)view->pods.at[i];
             if (!move_plan_has_pod(plan, arena, pod)) continue;

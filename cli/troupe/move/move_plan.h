@@ -5,7 +5,7 @@
 #include "runtime/base/vec.h"
 
 typedef struct {
-    admin_list_t pods, claims; // in the claim's namespace
+    admin_list_t pods, claims, deployments, sets; // in the claim's namespace; StatefulSets
     admin_list_t volumes, nodes;
 } move_view_t;
 

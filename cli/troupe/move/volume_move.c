@@ -250,6 +250,9 @@ static err_t make_plan(volume_mover_t *m, const char *claim, why_t *why) {
     if (!err)
         err = admin_list(m->client, m->arena, &persistentvolume_kind, NULL, "", &view.volumes, why);
     if (!err) err = admin_list(m->client, m->arena, &node_kind, NULL, "", &view.nodes, why);
+    if (!err)
+        err = admin_list(m->client, m->arena, &deployment_kind, m->ns, "", &view.deployments, why);
+    if (!err) err = admin_list(m->client, m->arena, &statefulset_kind, m->ns, "", &view.sets, why);
     if (!err) err = move_plan_init(&m->plan, m->arena, &view, claim, m->to, why);
     m->at = ARENA_ARRAY(m->arena, moved_volume_t, m->plan.items.len + 1);
     for (; !err && m->len < m->plan.items.len; m->len++) {

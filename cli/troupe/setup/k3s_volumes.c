@@ -37,7 +37,11 @@ static err_t check_folder(const char *from, const char *to, bool *ret_moves, why
     if (!real && !has_new)
         return why_set(why, ERR_NOT_FOUND, "%s is no folder. Put the volume's data there", from);
     if (!*ret_moves) return ERR_OK;
-    if (has_new) return refuse_move(from, to, EEXIST, why);
+    if (has_new)
+        return why_set(why, ERR_EXISTS,
+                       "both %s and %s exist, and pods use the first. If they have run since the "
+                       "copy, delete the second. Otherwise rename the first",
+                       from, to);
     if (!lstat(from, &old) && S_ISLNK(old.st_mode))
         return why_set(why, ERR_UNSUPPORTED,
                        "%s is a link to %s. If that is outside k3s' folder, type there: sudo ln -s "

@@ -67,6 +67,12 @@ echo '{apiVersion: helm.cattle.io/v1, kind: HelmChart, metadata: {name: shop, na
 await 180 order before || exit 1
 await 120 site_shows before || exit 1
 identities > "$WORK/identities"
+# No pod answers for this webhook, so it would refuse the Service of DNS.
+kube create -f - > /dev/null << 'END'
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: guard}, webhooks: [
+ {name: guard.example.com, sideEffects: None, admissionReviewVersions: [v1], clientConfig: {service: {namespace: shop, name: guard}},
+  objectSelector: {matchLabels: {k8s-app: kube-dns}}, rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [services]}]}]}
+END
 TOKEN=$(kube create token -n shop reader --duration 2h)
 LEGACY=$(kube get secret -n shop reader -o 'jsonpath={.data.token}' | base64 -d)
 
@@ -134,6 +140,9 @@ check "a change after the first read has moved" kube get configmap -n shop late
 as() { from_lan curl -fsS --cacert "$WORK/tls/server-ca.crt" -H "Authorization: Bearer $1" "https://$NET.11:6443/api/v1/namespaces/shop/pods"; }
 check "a token of the old cluster works" as "$TOKEN"
 check "and one from a Secret" as "$LEGACY"
+kube label secret -n shop reader kubernetes.io/legacy-token-invalid-since=2026-01-01 > /dev/null
+is_refused() { grep 401 <(as "$1" 2>&1); }
+check "unless Kubernetes has marked it as invalid" until_true 20 is_refused "$LEGACY"
 check "the old kubeconfig reaches the pods" order troupe
 check "the CronJob runs" until_true 150 kube exec -n shop deployment/web -- test -e /tmp/ticked
 reaches_db() { kube exec -n "$1" "$2" -- nc -w 2 db.shop.svc.cluster.local 5432 -e true; }

@@ -108,3 +108,14 @@ check_text "the claims then take their newest data" 'takes the one that w2 has.*
 check "with every confirmed row" until_true 90 runs_on w2
 ctl delete -n shop pvc/b --wait=false > /dev/null
 check_text "a claim that would end with its pod is refused" 'claim b is deleted' "$(t m1 volume move shop/a w1 --yes)"
+
+# ---- a StatefulSet without pods ---------------------------------------------------------------------------------------
+template() { echo "{metadata: {name: $1}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}"; } # NAME
+ctl apply -n shop -f - > /dev/null << END
+{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {selector: {matchLabels: {app: db}},
+ volumeClaimTemplates: [$(template data), $(template wal)], template: {metadata: {labels: {app: db}}, spec: {terminationGracePeriodSeconds: 0,
+ nodeSelector: {kubernetes.io/hostname: w1}, containers: [{name: c, image: busybox, command: [sleep, "600"]}]}}}}
+END
+await 60 ctl exec -n shop db-0 -- true
+ctl scale -n shop statefulset/db --replicas=0 > /dev/null; await 60 prints_no_line db-0 ctl get pods -n shop
+check_text "the claims of a stopped StatefulSet move together" 'wal-db-0' "$(t m1 volume move shop/data-db-0 w2 --dry-run)"

@@ -96,6 +96,18 @@ static void expect_surplus(const char *copies, int64_t oldest_ms, int64_t max_ki
     ASSERT_NO_LEAKS();
 }
 
+Test(deleted, the_copy_of_a_claim_outlasts_newer_ones)
+{
+    arena_t arena = {0};
+    const char *fields = "metadata.name=c; metadata.namespace=a";
+    deleted_copy_t all[] = {copy_of(&arena, &persistentvolumeclaim_kind, fields, "me", 1, 1024),
+                            copy_of(&arena, &configmap_kind, fields, "me", 2, 1024)};
+    cr_assert_eq(deleted_choose_surplus(all, LENGTH_OF(all), 0, 1024), 1);
+    cr_expect_eq(all[0].wall_ms, 2);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(deleted, old_copies_go_and_then_those_of_the_namespace_that_holds_most)
 {
     expect_surplus("", 0, 1, "");

@@ -462,6 +462,14 @@ Test(import_plan, a_load_balancer_that_would_stay_pending_is_named)
     ASSERT_NO_LEAKS();
 }
 
+Test(import_plan, the_map_of_the_ca_moves_only_with_that_ca)
+{
+    EXPECT(SERVER("") SYSTEM_MAP("kube-root-ca.crt", "{}") SYSTEM_MAP("manifests-mine", "{}"),
+           "\"kube-root-ca.crt\"", "\"manifests-mine\"");
+    EXPECT(SYSTEM_MAP("kube-root-ca.crt", "{}"), "!kube-root-ca.crt");
+    ASSERT_NO_LEAKS();
+}
+
 Test(import_plan, a_policy_that_would_deny_the_join_is_named)
 {
     EXPECT(SERVER(

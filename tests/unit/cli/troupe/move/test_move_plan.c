@@ -41,9 +41,12 @@ static void expect(const char *const pods[static 2], const char *n2, const char 
                              build(&arena, storageclass_kind.type, "provisioner=" LOCAL_PATH),
                              (const Core__Node *)view.nodes.at[0]));
     }
-    for (size_t i = 0; i < 2 && pods[i]; i++)
-        add(&arena, &view.pods,
-            build(&arena, pod_kind.type, arena_printf(&arena, "%smetadata.name=p", pods[i])));
+    for (size_t i = 0; i < 2 && pods[i]; i++) {
+        const bool is_deployment = has_prefix(pods[i], "spec.template");
+        add(&arena, is_deployment ? &view.deployments : &view.pods,
+            build(&arena, is_deployment ? deployment_kind.type : pod_kind.type,
+                  arena_printf(&arena, "%smetadata.name=p", pods[i])));
+    }
     move_plan_t plan;
     text_t got = {.arena = &arena};
     why_t why;
@@ -63,6 +66,8 @@ Test(move_plan, claims_that_share_a_pod_move_together)
     expect(PODS(OWNED USES(0, "a"), OWNED USES(0, "b")), "", "a");
     expect(PODS(OWNED USES(0, "c") USES(1, "b"), OWNED USES(0, "a") USES(1, "b")), "", "abc");
     expect(PODS(USES(0, "a") USES(1, "b") "status.phase=Succeeded; "), "", "a");
+    expect(PODS("spec.template." USES(0, "c") "spec.template." USES(1, "a")), "", "ac");
+    expect(PODS("spec.template." USES(0, "c") "spec.template." USES(1, "b")), "", "a");
 }
 
 #define TERM   "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]."
