@@ -5,10 +5,11 @@
 
 Prints "ROW RATE" and "cpu_ROW MICROSECONDS" for each row. The CPU time is that of the PIDs.
 If Troupe has thread pools, "serial_ROW PERCENT" is the largest share that one thread must do alone.
-The client is curl: one connection with HTTP/2, JSON, and gzip accepted, as in client-go.
+With COUNTER=callgrind the PIDs run under that tool, and thousands of instructions take the place of microseconds.
+The client is curl, and asks as client-go does: one connection with HTTP/2, gzip accepted, protobuf for pods and
+Secrets, and JSON for custom objects and patches.
 Each write changes its object, and a row ends when every watcher has received every change.
 """
-import base64
 import json
 import os
 import random
@@ -31,6 +32,7 @@ WIDGETS = "/apis/bench.example.com/v1/namespaces/default/widgets"
 PODS = "/api/v1/namespaces/default/pods"
 SECRETS = "/api/v1/namespaces/default/secrets"
 DISPATCHERS = {"gateway": "gateway", "api": "apiserver", "store": "store", "disk": "disk"}  # and their roles
+PROTOBUF = "vnd.kubernetes.protobuf"
 COUNTS = {WIDGETS: OBJECTS // 5, PODS: OBJECTS, SECRETS: OBJECTS * 3 // 50}
 
 
@@ -41,6 +43,32 @@ class Request:
     path: str
     body: object = None
     media: str = "json"
+
+
+def message(*fields: tuple[int, bytes | str | int]) -> bytes:
+    """Encodes fields by their numbers, as protobuf does."""
+    def varint(n: int) -> bytes:
+        return bytes([n]) if n < 128 else bytes([n & 127 | 128]) + varint(n >> 7)
+
+    def field(number: int, value: bytes | str | int) -> bytes:
+        if isinstance(value, int):
+            return varint(number << 3) + varint(value)
+        data = value.encode() if isinstance(value, str) else value
+        return varint(number << 3 | 2) + varint(len(data)) + data
+
+    return b"".join(field(*f) for f in fields)
+
+
+def entry(key: str, value: bytes | str) -> bytes:
+    return message((1, key), (2, value))
+
+
+def create(collection: str, kind: str, raw: bytes) -> Request:
+    return Request("POST", collection, b"k8s\0" + message((1, entry("v1", kind)), (2, raw)), PROTOBUF)
+
+
+def accept(path: str) -> str:
+    return "Accept: application/" + (PROTOBUF if path.startswith((PODS, SECRETS)) else "json")
 
 
 def struct(**properties: object) -> dict[str, object]:
@@ -82,12 +110,10 @@ def patch_status(i: int) -> Request:
 
 
 def create_pod(i: int) -> Request:
-    container = {"name": "web", "image": "nginx:1", "ports": [{"containerPort": 80}],
-                 "env": [{"name": "MODE", "value": "bench"}],
-                 "resources": {"requests": {"cpu": "100m", "memory": "64Mi"}}}
-    return Request("POST", PODS, {
-        "kind": "Pod", "apiVersion": "v1", "metadata": {"name": f"p-{i}", "labels": {"app": "bench"}},
-        "spec": {"containers": [container]}})
+    requests = message((2, entry("cpu", message((1, "100m")))), (2, entry("memory", message((1, "64Mi")))))
+    container = message((1, "web"), (2, "nginx:1"), (6, message((3, 80))), (7, entry("MODE", "bench")), (8, requests))
+    metadata = message((1, f"p-{i}"), (11, entry("app", "bench")))
+    return create(PODS, "Pod", message((1, metadata), (2, message((2, container)))))
 
 
 def patch_image(i: int) -> Request:
@@ -100,9 +126,8 @@ def patch_label(i: int) -> Request:
 
 
 def create_secret(i: int) -> Request:
-    data = base64.b64encode(random.Random(i).randbytes(200_000)).decode()
-    return Request("POST", SECRETS, {
-        "kind": "Secret", "apiVersion": "v1", "metadata": {"name": f"s-{i}"}, "data": {"release": data}})
+    data = entry("release", random.Random(i).randbytes(200_000))
+    return create(SECRETS, "Secret", message((1, message((1, f"s-{i}"))), (2, data)))
 
 
 @dataclass
@@ -139,16 +164,20 @@ def wait_until(what: str, holds: Callable[[], bool]) -> None:
 class Watcher(threading.Thread):
     """Counts the events of a watch."""
 
-    def __init__(self, command: list[str]) -> None:
+    def __init__(self, command: list[str], is_json: bool) -> None:
         super().__init__(daemon=True)
+        self.is_json = is_json
         self.curl = subprocess.Popen(command, stdout=subprocess.PIPE)
         self.events = 0
         self.start()
 
     def run(self) -> None:
         assert self.curl.stdout
-        while data := os.read(self.curl.stdout.fileno(), 1 << 20):
+        while self.is_json and (data := os.read(self.curl.stdout.fileno(), 1 << 20)):
             self.events += data.count(b"\n")
+        while length := self.curl.stdout.read(4):  # a frame of protobuf
+            self.curl.stdout.read(int.from_bytes(length, "big"))
+            self.events += 1
 
 
 @dataclass
@@ -166,10 +195,11 @@ class Server:
         for i, r in enumerate(requests):
             lines = [f'url = "{self.url}{r.path}"', f"request = {r.method}", "insecure", "output = /dev/null",
                      f'header = "Authorization: Bearer {self.token}"', 'header = "Accept-Encoding: gzip"',
+                     f'header = "{accept(r.path)}"',
                      r'write-out = "%{http_code}\n"']
             if r.body:
                 body = self.folder / f"body-{i}"
-                body.write_text(json.dumps(r.body, separators=(",", ":")))
+                body.write_bytes(r.body if isinstance(r.body, bytes) else json.dumps(r.body, separators=(",", ":")).encode())
                 lines += [f'header = "Content-Type: application/{r.media}"', f'data-binary = "@{body}"']
             blocks.append("\n".join(lines))
         (self.folder / "requests").write_text("\nnext\n".join(blocks))
@@ -185,7 +215,13 @@ class Server:
         answer = subprocess.run(self.curl(collection + "?limit=1"), check=False, stdout=subprocess.PIPE).stdout
         return str(json.loads(answer)["metadata"]["resourceVersion"]) if answer else ""
 
+    def instructions(self, pid: int) -> int:
+        status = subprocess.run(["vgdb", f"--pid={pid}", "status", "internal"], check=True, capture_output=True, text=True)
+        return sum(int(count) for count in re.findall(r"^events-\d+: (\d+)", status.stdout, re.M))
+
     def cpu_s(self) -> float:
+        if os.environ.get("COUNTER") == "callgrind":
+            return sum(self.instructions(pid) for pid in self.pids) / 1e9
         return sum(time.clock_gettime(~pid << 3 | 2) for pid in self.pids)  # as clock_getcpuclockid(3)
 
     def serial_s(self) -> dict[str, float]:
@@ -204,7 +240,7 @@ class Server:
     @contextmanager
     def watched(self, collection: str, count: int) -> Iterator[list[Watcher]]:
         path = f"{collection}?watch=true&resourceVersion={self.revision(collection)}"
-        watchers = [Watcher(self.curl(path)) for _ in range(count)]
+        watchers = [Watcher([*self.curl(path), "-H", accept(path)], collection == WIDGETS) for _ in range(count)]
         try:
             yield watchers
         finally:
