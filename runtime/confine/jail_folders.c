@@ -22,9 +22,14 @@ uid_t jail_uid(unsigned number) {
     return (has_all ? HIGH_UIDS : LOW_UIDS) + number;
 }
 
+// Root can use a folder with any mode, and its new owner cannot.
 static bool give(int fd, uid_t uid) {
     struct stat st;
-    return !fstat(fd, &st) && (st.st_uid == uid || !fchownat(fd, "", uid, uid, AT_EMPTY_PATH));
+    if (fstat(fd, &st)) return false;
+    if (S_ISDIR(st.st_mode) && (st.st_mode & S_IRWXU) != S_IRWXU &&
+        fchmodat(fd, ".", (st.st_mode & ALLPERMS) | S_IRWXU, 0))
+        return false;
+    return st.st_uid == uid || !fchownat(fd, "", uid, uid, AT_EMPTY_PATH);
 }
 
 // The keeper opens a link to a key file, but no folder. A missing target must not end the jail.

@@ -92,7 +92,7 @@ check "and when one of its folders is replaced" await 30 is_new m1 "$pid"
 check_text "the other processes go on" "^$others\$" "$(pid_of m1/agent) $(pid_of m1/edge)"
 check "and are linked again" await 30 resolves m1
 pid=$(pid_of m1)
-chown -R root:root "$CONFIG" "$DATA/store"
+chown -R root:root "$CONFIG" "$DATA/store"; chmod 600 "$DATA/store/log"
 is_given_back() { [ "$(stat -c %u "$CONFIG/machines" "$DATA/store/log" | sort -u)" = "$CONTROL" ]; }
 check "folders get their owner back" await 30 is_given_back
 cp -a "$DATA/store" "$DATA/copy"
