@@ -78,11 +78,37 @@ static const Core__PersistentVolume *volume_of(const part_file_t *file,
                  : NULL;
 }
 
+// Returns a value of --before that selects this file and its volumes. These are copied after their
+// file, and before the next one.
+static const char *time_of_backup(const part_restore_t *p, size_t index) {
+    char time[TIME_TEXT_MAX];
+    const int64_t own_ms = p->files.at[index].wall_ms,
+                  before_ms = p->files.at[index - 1].wall_ms - 1000;
+    return arena_strdup(p->arena, rfc3339_of_ms(before_ms < own_ms ? own_ms : before_ms, time));
+}
+
+// The newest backup may have only the empty namespace of an interrupted restore.
+static void offer_earlier_namespace(const part_restore_t *p) {
+    const Meta__ObjectMeta *own =
+        object_meta_read(backup_objects_find(&p->old->objects, &namespace_kind, p->ns));
+    why_t why;
+    for (size_t i = (size_t)(p->old - p->read) + 1; i < p->files.len; i++) {
+        if (p->files.at[i].wall_ms > time_wall_ms(own->creationtimestamp) + 1000 ||
+            read_file(p, i, &why) || !has_part(p, &p->read[i].objects))
+            continue;
+        const void *earlier = backup_objects_find(&p->read[i].objects, &namespace_kind, p->ns);
+        if (streq(object_meta_read(earlier)->uid, own->uid)) continue;
+        printf("The namespace %s was created AGAIN before this backup. For the earlier one, add "
+               "--before %s\n",
+               p->ns, time_of_backup(p, i));
+        return;
+    }
+}
+
 // A claim that was created again has a new volume, which may have no copy yet. The earlier claim
 // may have been that of another user, so its data are only offered.
 static void offer_earlier_data(const part_restore_t *p, const char *name,
                                const Core__PersistentVolume *own) {
-    char time[TIME_TEXT_MAX];
     why_t why;
     for (size_t i = (size_t)(p->old - p->read) + 1; i < p->files.len && !read_file(p, i, &why);
          i++) {
@@ -92,11 +118,8 @@ static void offer_earlier_data(const part_restore_t *p, const char *name,
         if (!volume || !volume_local_folder(volume) || !volume_coverage_wants(volume, NULL) ||
             (own && streq(own->metadata->name, volume->metadata->name)))
             continue;
-        // The volumes are copied after their file, and before the next one.
-        int64_t before_ms = p->files.at[i - 1].wall_ms - 1000;
-        if (before_ms < p->files.at[i].wall_ms) before_ms = p->files.at[i].wall_ms;
         printf("An earlier claim %s/%s had another volume. For its data, add --before %s\n", p->ns,
-               name, rfc3339_of_ms(before_ms, time));
+               name, time_of_backup(p, i));
         return;
     }
 }
@@ -227,6 +250,17 @@ static err_t plan_object(part_restore_t *p, const backup_object_t *o, why_t *why
     return err || !is_claim ? err : plan_claim(p, r, why);
 }
 
+static void name_taints(const part_restore_t *p) {
+    for (size_t i = 0; p->order->node && i < p->nodes.len; i++) {
+        const Core__Node *node = (const Core__Node *)p->nodes.at[i];
+        if (!streq(node->metadata->name, p->order->node)) continue;
+        for (size_t k = 0; node->spec && k < node->spec->n_taints; k++)
+            if (has_prefix(or_empty(node->spec->taints[k]->effect), "No"))
+                printf("Pods can use the data on %s only if they tolerate its taint %s.\n",
+                       p->order->node, node->spec->taints[k]->key);
+    }
+}
+
 static err_t confirm(const part_restore_t *p, why_t *why) {
     char time[TIME_TEXT_MAX];
     bool has_lost_claim = false;
@@ -235,6 +269,8 @@ static err_t confirm(const part_restore_t *p, why_t *why) {
         has_lost_claim |= p->plan.all.at[i]->data && !p->plan.all.at[i]->present;
     if (has_lost_claim && !p->order->as)
         puts("If the claims were deleted recently, `troupe undelete` has their newest data.");
+    if (!p->claim) offer_earlier_namespace(p);
+    name_taints(p);
     if (p->old->objects.unreadable.len && !p->claim)
         printf("These are left out. Install their CustomResourceDefinitions first:\n%s",
                p->old->objects.unreadable.at);

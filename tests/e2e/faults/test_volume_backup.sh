@@ -150,6 +150,7 @@ await 60 prints_no_line ledger ctl get pods -n copy
 check_text "replacing data is asked for" 'REPLACED.*nothing was changed' "$(t m1 restore --only shop/a --as copy/a < /dev/null | xargs)"
 check "a claim gets the newest copy" until_true 30 t m1 restore --only shop/a --as copy/a --yes
 check "which has what the first command wrote" grep -x second "$WORK/w2/data/volumes/$(NS=copy volume_of a)/word"
+check_text "a node with a taint is named" 'tolerate its taint' "$(t m1 restore --only shop --as other --to m1 --dry-run)"
 ctl delete namespace copy --wait=false > /dev/null
 claim lazy local-path | ctl apply -n shop -f - > /dev/null
 check_text "sized data do not go to a claim of another class" 'lazy has the class local-path' "$(t m1 restore --only shop/b --as lazy --yes)"
@@ -203,8 +204,9 @@ until_true 30 rm -r "$volumes/$VOLUME" > /dev/null
 check_text "no copy is fetched under a running pod" 'shop/a: FAILED: .*still uses the deleted folder' "$(t new restore --volumes)"
 scale 0; await 60 prints_no_line ledger ctl get pods -n shop
 mkdir "$volumes/$VOLUME"; on w3 mount -t tmpfs none "$volumes/$VOLUME"; t new backup > /dev/null
-advice=$(t new restore --only shop/a --before "$BETWEEN" --yes | tee /dev/stderr | sed -n 's/.*type on its node: sudo //p')
-check "a volume on its own disk is restored by the advice" on w3 sh -ec "${advice//sudo /}; grep -x first $volumes/$VOLUME/word"
+refusal=$(t new restore --only shop/a --before "$BETWEEN" --yes) advice=$(sed -n 's/.*type on its node: //p' <<< "$refusal")
+check_text "a volume on its own disk is not replaced" 'disk of its own, so the data are in' "$refusal"
+check "but the advice restores it" on w3 sh -ec "${advice//sudo /}; grep -x first $volumes/$VOLUME/word"
 on w3 umount "$volumes/$VOLUME"
 check_text "a volume whose own disk is not mounted is not copied" 'shop/a: FAILED: .*mount' "$(t new backup)"
 rmdir "$volumes/$VOLUME"; rm "$volumes/.claims/.$VOLUME.disk"
@@ -216,3 +218,6 @@ t new backup > /dev/null
 check "a volume stays out of backups after its claim" test ! -e "$WORK/nas/volumes/$cache"
 mkdir "$WORK/nas2"; echo "backupLocation: $WORK/nas2" > "$WORK/new/config/config.yaml"; t new backup --scheduled > /dev/null
 check "a new location gets the volumes that the old one has just got" test -e "$WORK/nas2/volumes/$(volume_of newest)"
+ctl create namespace again > /dev/null; t new backup > /dev/null; wait_s 2
+ctl delete namespace again > /dev/null; ctl create namespace again > /dev/null; t new backup > /dev/null
+check_text "a namespace that was created again does not hide the earlier one" 'created AGAIN.*--before' "$(t new restore --only again --dry-run)"
