@@ -95,6 +95,17 @@ if(NOT TROUPE_SANITIZE)
     set_target_properties(launcher PROPERTIES LINK_OPTIONS "${options};-static-pie;-s")
 endif()
 
+# The front of the single file's CNI plugins. It links few libraries, so that it starts fast.
+troupe_layer(cli_cni ${CMAKE_SOURCE_DIR}/cli/cni/call_plan.c ${CMAKE_SOURCE_DIR}/cli/cni/pod_link.c)
+target_link_libraries(cli_cni PUBLIC $<TARGET_FILE:troupe_runtime> mnl)
+add_dependencies(cli_cni troupe_runtime)
+add_executable(troupe-cni ${CMAKE_SOURCE_DIR}/cli/cni/main.c)
+target_link_libraries(troupe-cni PRIVATE troupe_flags cli_cni)
+set_target_properties(troupe-cni PROPERTIES LINKER_LANGUAGE CXX)
+if(NOT TROUPE_SANITIZE)
+    target_link_options(troupe-cni PRIVATE -static-libstdc++ -static-libgcc -s)
+endif()
+
 # The source copies these files into the program with .incbin, which ccache does not see. So their
 # hash is part of its command line.
 function(troupe_embed source definition)

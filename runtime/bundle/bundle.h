@@ -7,7 +7,8 @@
 //         tools/                   used before the machine's programs: containerd, crun, haproxy
 //         iptables/                used if the machine has no iptables
 //         fallback/                used if the machine lacks them: nft, sh, modprobe
-//         cni/ lib/ share/
+//         cni/                     the plugins; troupe-cni stands in front of those in standard/
+//         lib/ share/
 //         unpacked                 written last; the folder's path and its files
 //
 // A program that was installed in another way has no such folder, and nothing here has an effect.

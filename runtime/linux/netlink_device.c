@@ -64,6 +64,18 @@ err_t netlink_attach_device(netlink_t *nl, const char *name, const char *bridge,
     return ERR_OK;
 }
 
+err_t netlink_allow_hairpin(netlink_t *nl, const char *port, why_t *why) {
+    char buf[NETLINK_REQUEST_BYTES] = {0};
+    const struct ifinfomsg link = {.ifi_family = AF_BRIDGE, .ifi_index = (int)if_nametoindex(port)};
+    struct nlmsghdr *request = begin_link(nl, buf, RTM_SETLINK, 0, link);
+    struct nlattr *settings = mnl_attr_nest_start(request, IFLA_PROTINFO);
+    mnl_attr_put_u8(request, IFLA_BRPORT_MODE, 1);
+    mnl_attr_nest_end(request, settings);
+    if (netlink_ask(nl, request, NULL, NULL) < 0)
+        return why_errno(why, errno, "set the hairpin mode of %s", port);
+    return ERR_OK;
+}
+
 err_t netlink_add_address(netlink_t *nl, const char *name, ip_t ip, why_t *why) {
     return netlink_add_network(nl, name, (cidr_t){ip, (int)(8 * ip_len(ip))}, why);
 }
@@ -79,6 +91,8 @@ err_t netlink_add_network(netlink_t *nl, const char *name, cidr_t address, why_t
     about->ifa_index = if_nametoindex(name);
     netlink_put_ip(request, IFA_LOCAL, ip);
     if (ip.family == IP_V6) mnl_attr_put_u32(request, IFA_FLAGS, IFA_F_NODAD | IFA_F_NOPREFIXROUTE);
+    if (ip.family == IP_V4 && address.bits < 31)
+        mnl_attr_put_u32(request, IFA_BROADCAST, htonl(ip_to_v4(ip) | UINT32_MAX >> address.bits));
     if (netlink_ask(nl, request, NULL, NULL) < 0 && errno != EEXIST)
         return why_errno(why, errno, "add an address to network device %s", name);
     return ERR_OK;

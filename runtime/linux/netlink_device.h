@@ -37,6 +37,9 @@ err_t netlink_create_veth(netlink_t *nl, const char *name, const char *peer, net
 err_t netlink_attach_device(netlink_t *nl, const char *name, const char *bridge,
                             why_t *why) MUST_USE;
 
+// Lets a bridge send a frame back through the port by which it came.
+err_t netlink_allow_hairpin(netlink_t *nl, const char *port, why_t *why) MUST_USE;
+
 typedef struct {
     uint32_t id;
     uint16_t port;

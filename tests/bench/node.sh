@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# node - a whole machine with Troupe against one with Kubernetes, one after the other. Both use the same containerd,
-# configuration, CNI plugins and kubectl. Prints the memory and the start of pods of both, and the ratios.
+# node - a whole machine with Troupe against one with Kubernetes, one after the other. Both use the single file's
+# containerd and CNI plugins, and the same kubectl. Prints the memory and the start of pods of both, and the ratios.
 #
 #   sudo KUBE_BIN=DIR tests/bench/node.sh
 #
@@ -11,18 +11,18 @@
 # cut until all pods run, and the Service answers 100 requests in a row. Of several rounds, the median is printed.
 #
 # Variables: MEMORY_PODS ["0 10 100"]  START_PODS ["1 50"]  BOOT_PODS [30]  ROUNDS [3]  REST_S before memory is measured [10]
-#            RUNTIME=crun|runc of both [crun]; with runc, crun must not be installed
+#            RUNTIME=crun|runc of both [crun]
 [ -x "${KUBE_BIN:-}/kubelet" ] || { sed -n '2,14p' "$0" | sed 's/^# \{0,1\}//' >&2; exit 2; }
 PATH=$KUBE_BIN:$PATH SERVICE_IP=10.96.0.80
 for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubectl etcd; do
     command -v $name > /dev/null || { echo "$name is missing: KUBE_BIN, or scripts/packages bench" >&2; exit 1; }
 done
-[ "${RUNTIME:-crun}" = runc ] || export LAB_CRUN=1 PATH=/usr/local/sbin:$PATH
+export LAB_FILE=1
+[ "${RUNTIME:-crun}" = runc ] || export LAB_CRUN=1
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../e2e/lab.sh"
 lab_new
-# A copy, so that its pages are not shared with other clusters of this machine.
-mkdir "$WORK/bin" && cp "$BIN/troupe" "$WORK/bin/" && BIN=$WORK/bin
+PATH=$BIN/../tools:$PATH
 host_add troupe 11; host_add kubernetes 12
 images || exit 1
 K=$WORK/kubernetes
@@ -46,11 +46,11 @@ isolate_kubelet() {
     done
 }
 program() { on kubernetes "$@" > "$K/$1.log" 2>&1 & disown; } # PROGRAM OPTIONS…: it ends with the host
-# containerd gets the files that Troupe has made for its own.
+# containerd gets the files that Troupe has made for its own. A network of another name gets the standard plugins.
 prepare_kubernetes() {
     local file token; token=$(openssl rand -hex 16)
     mkdir -p "$K/data/cni"
-    for file in containerd.toml cni/10-troupe.conflist; do sed "s,$WORK/troupe,$K,g" "$WORK/troupe/data/$file" > "$K/data/$file"; done
+    for file in containerd.toml cni/10-troupe.conflist; do sed "s,$WORK/troupe,$K,g; s/\"troupe\"/\"pods\"/" "$WORK/troupe/data/$file" > "$K/data/$file"; done
     echo "$token,bench,1,\"system:masters\"" > "$K/tokens.csv"
     openssl genrsa -out "$K/sa.key" 2048 2> /dev/null
     cat > "$K/kubeconfig" << END

@@ -174,6 +174,7 @@ void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, tex
               p->has_cni_plugin ? a->plugin_bin_dir : a->cni_bin_dir,
               p->has_cni_plugin ? "" : a->data_dir,
               p->has_cni_plugin ? CNI_PLUGIN_CONF_DIR : "/cni");
+    text_add(out, "    use_internal_loopback = true\n"); // one program less; unknown to 1.6
     text_addf(
         out,
         "  [plugins.\"io.containerd.grpc.v1.cri\".registry]\n    config_path = \"%s/registry\"\n",
