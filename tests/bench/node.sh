@@ -141,7 +141,7 @@ measure() {
         record "MiB with $pods pods, without containerd and shims" "$(pss_mib "$own")"
         record "MiB with $pods pods, with them" "$(pss_mib "$own|containerd.*")"
     done
-    [ "${pods:-0}" = 0 ] || remove_pods
+    [ "${pods:-0}" = 0 ] || { remove_pods; wait_s "${REST_S:-10}"; }
     for pods in ${START_PODS-1 50}; do
         for _ in $(seq "${ROUNDS:-3}"); do
             began=$(now_ms); run_pods "$pods"
