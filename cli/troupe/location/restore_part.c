@@ -88,7 +88,8 @@ static const char *time_of_backup(const part_restore_t *p, size_t index) {
 }
 
 // The newest backup may have only the empty namespace of an interrupted restore.
-static void offer_earlier_namespace(const part_restore_t *p) {
+// Returns a line about an earlier one, or "". Call it before the plan changes the objects.
+static const char *offer_earlier_namespace(const part_restore_t *p) {
     const Meta__ObjectMeta *own =
         object_meta_read(backup_objects_find(&p->old->objects, &namespace_kind, p->ns));
     why_t why;
@@ -98,11 +99,13 @@ static void offer_earlier_namespace(const part_restore_t *p) {
             continue;
         const void *earlier = backup_objects_find(&p->read[i].objects, &namespace_kind, p->ns);
         if (streq(object_meta_read(earlier)->uid, own->uid)) continue;
-        printf("The namespace %s was created AGAIN before this backup. For the earlier one, add "
-               "--before %s\n",
-               p->ns, time_of_backup(p, i));
-        return;
+        return arena_printf(
+            p->arena,
+            "The namespace %s was created AGAIN before this backup. For the earlier one, add "
+            "--before %s\n",
+            p->ns, time_of_backup(p, i));
     }
+    return "";
 }
 
 // A claim that was created again has a new volume, which may have no copy yet. The earlier claim
@@ -261,7 +264,7 @@ static void name_taints(const part_restore_t *p) {
     }
 }
 
-static err_t confirm(const part_restore_t *p, why_t *why) {
+static err_t confirm(const part_restore_t *p, const char *offer, why_t *why) {
     char time[TIME_TEXT_MAX];
     bool has_lost_claim = false;
     revival_batch_print(&p->plan);
@@ -269,7 +272,7 @@ static err_t confirm(const part_restore_t *p, why_t *why) {
         has_lost_claim |= p->plan.all.at[i]->data && !p->plan.all.at[i]->present;
     if (has_lost_claim && !p->order->as)
         puts("If the claims were deleted recently, `troupe undelete` has their newest data.");
-    if (!p->claim) offer_earlier_namespace(p);
+    (void)fputs(offer, stdout);
     name_taints(p);
     if (p->old->objects.unreadable.len && !p->claim)
         printf("These are left out. Install their CustomResourceDefinitions first:\n%s",
@@ -311,10 +314,11 @@ static err_t fetch(void *arg, const revived_object_t *r, const char *namespace_u
 static err_t restore(part_restore_t *p, why_t *why) {
     p->plan = (revival_batch_t){.arena = p->arena, .client = p->client};
     err_t err = find_backup(p, why);
+    const char *offer = err || p->claim ? "" : offer_earlier_namespace(p);
     if (!err) err = admin_list(p->client, p->arena, &node_kind, NULL, "", &p->nodes, why);
     for (size_t i = 0; !err && i < p->old->objects.all.len; i++)
         err = plan_object(p, &p->old->objects.all.at[i], why);
-    if (!err) err = confirm(p, why);
+    if (!err) err = confirm(p, offer, why);
     return err ? err : revival_batch_run(&p->plan, fetch, p, why);
 }
 
