@@ -5,8 +5,8 @@
 //                     └───────────────────────────┘
 //
 // A container with a startup probe gets no other probe until that one has succeeded.
-// While a new container refuses connections, it gets extra startup and readiness probes. It cannot
-// notice those, and their failures do not count.
+// While a new container refuses connections, it gets extra startup and readiness probes. Their
+// failures do not count, and their success does not let the liveness probe begin earlier.
 #include "actors/kubelet/pod/pod_state.h"
 #include "actors/kubelet/simulated/sim_script.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
@@ -78,6 +78,9 @@ static void arm(actor_t *me, size_t member, probe_kind_t kind, const pod_contain
     if (first) {
         int64_t age_ms = actor_wall_ms(me) - c->started_ms; // below 0: the clock was set back
         delay_ms = (int64_t)probe->initialdelayseconds * 1000 - (age_ms > 0 ? age_ms : 0);
+        const probe_state_t *startup = &self->more.at[member].probes[PROBE_STARTUP];
+        const int64_t held_ms = kind == PROBE_LIVENESS ? startup->regular_ms - actor_now_ms(me) : 0;
+        if (delay_ms < held_ms) delay_ms = held_ms;
         if (delay_ms < 0) delay_ms = 0;
     }
     state->armed = true;
@@ -307,7 +310,7 @@ void pod_probe_heard(actor_t *me, const op_t *op, bool ok, const char *output) {
     state->has_hung = false;
     state->has_listened |= ok;
     if (!ok && !plan_after_failure(me, member, kind, output)) return;
-    if (ok) state->regular_ms = 0;
+    if (ok && kind != PROBE_STARTUP) state->regular_ms = 0;
     count_result(me, member, kind, ok ? PROBE_SUCCESSFUL : PROBE_FAILED);
     state->successes = ok ? state->successes + 1 : 0;
     state->failures = ok ? 0 : state->failures + 1;

@@ -40,8 +40,12 @@ void cni_plugin_link_programs(const kubelet_args_t *args) {
         return;
     for (size_t i = 0; i < LENGTH_OF(programs); i++) {
         CLEANUP(arena_done) arena_t arena = {0};
-        const char *target = arena_printf(&arena, "%s" OWN_LINK_MARK "%s",
-                                          cni_plugin_usual_dir(&arena), programs[i]);
+        // The single file's front for these programs serves only Troupe's own network.
+        const char *usual = cni_plugin_usual_dir(&arena);
+        const char *target =
+            arena_printf(&arena, "%s" OWN_LINK_MARK "standard/%s", usual, programs[i]);
+        if (access(target, X_OK))
+            target = arena_printf(&arena, "%s" OWN_LINK_MARK "%s", usual, programs[i]);
         const char *link = arena_printf(&arena, CNI_PLUGIN_BIN_DIR "/%s", programs[i]);
         unlink_own(link, target); // it may lead to the folder of another version
         if (access(target, X_OK) == 0) (void)!symlink(target, link);

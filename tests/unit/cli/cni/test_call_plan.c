@@ -2,8 +2,11 @@
 #include "cli/cni/call_plan.h"
 #include "support/leaks.h"
 
-#define OWN(more)      "{'name':'troupe'" more "}"
-#define BRIDGE(ranges) OWN(",'bridge':'b','mtu':1400,'ipam':{'dataDir':'/d','ranges':[" ranges "]}")
+#define OWN(more) "{'name':'troupe'" more "}"
+#define BRIDGE_WITH(more, ranges)                                                                 \
+    OWN(more ",'bridge':'b','mtu':1400,'isGateway':true,'hairpinMode':true,'ipam':{'type':'host-" \
+             "local','dataDir':'/d','routes':[{'dst':'0.0.0.0/0'}],'ranges':[" ranges "]}")
+#define BRIDGE(ranges) BRIDGE_WITH("", ranges)
 #define V4             "[{'subnet':'10.244.1.0/24'}]"
 #define ASKS(what)     OWN(",'prevResult':{},'runtimeConfig':{" what "}")
 
@@ -17,6 +20,10 @@ Test(call_plan, only_plain_pods_of_troupes_network_avoid_the_standard_plugins)
         {"bridge", "CHECK", BRIDGE(V4), CNI_CALL_STANDARD},
         {"bridge", "ADD", BRIDGE(V4 ",[{'subnet':'fd00::/64'}]"), CNI_CALL_STANDARD},
         {"bridge", "ADD", BRIDGE("[{'subnet':'fd00::/64'}]"), CNI_CALL_STANDARD},
+        {"bridge", "ADD", BRIDGE("[{'subnet':'10.0.0.0/24','rangeEnd':'10.0.0.9'}]"),
+         CNI_CALL_STANDARD},
+        {"bridge", "ADD", BRIDGE_WITH(",'ipMasq':true", V4), CNI_CALL_STANDARD},
+        {"bridge", "ADD", BRIDGE_WITH(",'vlan':7", V4), CNI_CALL_STANDARD},
         {"portmap", "ADD", ASKS("'portMappings':[{}]"), CNI_CALL_STANDARD},
         {"portmap", "DEL", ASKS("'portMappings':[{}]"), CNI_CALL_STANDARD},
         {"portmap", "ADD", ASKS("'portMappings':[]"), CNI_CALL_PASS},
