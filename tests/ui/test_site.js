@@ -7,6 +7,7 @@ const PAGE_OF_WORDS = {
     'high availability': 'high-availability', failover: 'high-availability', 'air gap': 'air-gap', OIDC: 'users',
     'virtual IP': 'several-machines', HPA: 'faq', 'data directory': 'faq', 'Raspberry Pi': 'small-machines',
     uninstall: 'install', 'private registry': 'images', 'disable traefik': 'from-k3s', CrashLoopBackOff: 'troubleshooting',
+    'Getting Real Client IP with k3s': 'faq', 'k3s disk space usage': 'faq', 'migrate from k3s': 'from-k3s',
     'x509: certificate signed by unknown authority': 'troubleshooting',
 };
 

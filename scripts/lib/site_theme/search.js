@@ -2,6 +2,8 @@
 
 /** @typedef {{ location: string, title: string, text: string }} Section */
 const HITS_MAX = 20, SUMMARY_CHARS = 200, TITLE_BOOST = 3;
+// People put the name of their present product into each question. It says little about the topic.
+const PRODUCTS = ['k3s', 'kind', 'kubernetes', 'k8s', 'troupe'], PRODUCT_BOOST = 0.2;
 const lunr = Reflect.get(globalThis, 'lunr');
 
 /** @type {(sections: Section[], words: string) => Section[]} */
@@ -13,7 +15,9 @@ const find = (sections, words) => {
         sections.forEach((section, id) => builder.add({ ...section, id }));
     });
     /** @type {{ ref: string }[]} */
-    const hits = index.query((/** @type {any} */ query) => query.term(lunr.tokenizer(words)));
+    const hits = index.query((/** @type {any} */ query) => {
+        for (const word of lunr.tokenizer(words).filter(lunr.stopWordFilter)) query.term(word, { boost: PRODUCTS.includes(String(word)) ? PRODUCT_BOOST : 1 });
+    });
     return hits.slice(0, HITS_MAX).map(hit => sections[Number(hit.ref)]);
 };
 
