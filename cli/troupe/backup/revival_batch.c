@@ -238,10 +238,25 @@ static err_t mark_used(const revival_batch_t *p, const revived_object_t *r, cons
                        why);
 }
 
+static err_t finish_claim(const revival_batch_t *p, const revived_object_t *r, why_t *why) {
+    const char *volume = NULL;
+    err_t err = await_volume(p, r, &volume, why);
+    if (!err) err = check_place(p, r, volume, why);
+    if (!err) err = mark_used(p, r, volume, why);
+    return err ? err : annotate_claim(p, r, "null", why);
+}
+
+// An earlier run has created the claim, and has stopped before it had its volume.
+static err_t resume_claim(const revival_batch_t *p, revived_object_t *r, why_t *why) {
+    if (!r->present || !object_annotation(r->present, ANNOTATION_NEEDS_NEW)) return ERR_OK;
+    r->node = object_annotation(r->present, ANNOTATION_SELECTED_NODE);
+    return r->node && r->object.kind == &persistentvolumeclaim_kind ? finish_claim(p, r, why)
+                                                                    : ERR_OK;
+}
+
 static err_t revive_claim(const revival_batch_t *p, const revived_object_t *r,
                           revival_bring_fn bring, void *arg, why_t *why) {
     void *ns;
-    const char *volume = NULL;
     err_t err =
         admin_get(p->client, p->arena, &namespace_kind, "", meta_of(r)->namespace_, &ns, why);
     // Otherwise a pod could bind the claim on another node while the data are on their way.
@@ -249,17 +264,15 @@ static err_t revive_claim(const revival_batch_t *p, const revived_object_t *r,
     if (!err) err = bring(arg, r, object_meta_read(ns)->uid, why);
     object_set_annotation(p->arena, r->object.message, ANNOTATION_NEEDS_NEW, "yes");
     if (!err && !r->present) err = create(p, r, why);
-    if (!err) err = await_volume(p, r, &volume, why);
-    if (!err) err = check_place(p, r, volume, why);
-    if (!err) err = mark_used(p, r, volume, why);
-    return err ? err : annotate_claim(p, r, "null", why);
+    return err ? err : finish_claim(p, r, why);
 }
 
 // No workload starts while something that it may need, such as a policy, is missing.
 err_t revival_batch_run(const revival_batch_t *p, revival_bring_fn bring, void *arg, why_t *why) {
     err_t err = create_turn(p, REVIVAL_CLUSTER, why);
     for (size_t i = 0; !err && i < p->all.len; i++)
-        if (p->all.at[i]->data) err = revive_claim(p, p->all.at[i], bring, arg, why);
+        err = p->all.at[i]->data ? revive_claim(p, p->all.at[i], bring, arg, why)
+                                 : resume_claim(p, p->all.at[i], why);
     for (revival_turn_t turn = REVIVAL_NEEDS; !err && turn <= REVIVAL_WORKLOADS; turn++)
         err = create_turn(p, turn, why);
     if (!err) err = create_after_webhooks(p, why);

@@ -470,7 +470,10 @@ static void check_policy(const import_editor_t *e) {
 
 // Troupe accepts requests without credentials, so these subjects would begin to have an effect.
 static void edit_binding(const import_editor_t *e) {
-    if (!e->input->refuses_anonymous || *import_label(e->o, "kubernetes.io/bootstrapping")) return;
+    if (!e->input->refuses_anonymous ||
+        (streq(import_text_at(e->o->tree, "roleRef.kind"), "ClusterRole") &&
+         streq(import_text_at(e->o->tree, "roleRef.name"), "system:public-info-viewer")))
+        return;
     for (node_t *n = import_first_at(e->o->tree, "subjects"), *next; n; n = next) {
         const char *name = import_text_at(n, "name");
         next = n->next;

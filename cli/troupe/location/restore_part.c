@@ -207,16 +207,19 @@ static err_t find_data(const part_restore_t *p, revived_object_t *r,
                        const Core__PersistentVolume *volume, why_t *why) {
     const Core__PersistentVolumeClaim *claim = (Core__PersistentVolumeClaim *)r->object.message;
     bool is_built_in = volume && volume_local_folder(volume);
+    r->is_retained = is_built_in && revival_is_retained(volume);
     if (r->present && !p->claim) {
+        const char *name = claim->metadata->name;
         if (is_built_in && volume_coverage_wants(volume, claim))
-            r->note =
-                arena_printf(p->arena,
-                             "exists, and its data are NOT restored; `--only %s/%s` does that",
-                             p->ns, claim->metadata->name);
+            r->note = arena_printf(
+                p->arena,
+                "exists, and its data are NOT restored now; `--only %s/%s%s%s` replaces them",
+                p->ns, name,
+                p->order->as ? arena_printf(p->arena, " --as %s/%s", p->new_ns, name) : "",
+                p->order->repeat);
         return ERR_OK;
     }
     if (is_built_in && volume_coverage_wants(volume, claim)) r->data = volume;
-    r->is_retained = r->data && revival_is_retained(volume);
     if (r->data || !p->claim) return ERR_OK;
     offer_earlier_data(p, p->claim, volume);
     return why_set(why, ERR_NOT_FOUND, "the backup has no data of %s", p->order->part);

@@ -2,6 +2,7 @@
 // disk.
 #include "cli/troupe/backup/volume_coverage.h"
 #include "cli/troupe/location/location_restore.h"
+#include "cli/troupe/location/lost_node.h"
 #include "cli/troupe/location/newer_data.h"
 #include "cli/troupe/restic/volume_steps.h"
 #include "runtime/api/helpers/pod.h"
@@ -39,8 +40,8 @@ static err_t fetch(const volumes_restore_t *r, const covered_volume_t *v, const 
     err_t err = location_call(l, node->metadata->name, VOLUME_FETCH_STEP, request, &answer, why);
     if (err) return err == ERR_INVALID ? err : ERR_UNAVAILABLE;
     if (streq(answer, VOLUME_PRESENT)) {
-        printf("%1$s: %2$s has its folder, which stays; `--only %1$s` replaces it\n", v->claim,
-               node->metadata->name);
+        printf("%1$s: %2$s has its folder, which stays; `--only %1$s%3$s` replaces it\n", v->claim,
+               node->metadata->name, r->order->repeat);
         return ERR_OK;
     }
     if (!v->is_wanted)
@@ -108,6 +109,18 @@ static void print_wait(const location_order_t *order, const covered_volume_t *v,
     printf("You may end this, and later type: sudo troupe restore --volumes%s\n", order->repeat);
 }
 
+// Right after a restore, lost nodes may still be Ready. So all but this one are named.
+static void advise_on_lost_nodes(client_t *client, arena_t *arena, const admin_list_t *nodes,
+                                 const char *own) {
+    admin_list_t pods = {0};
+    text_t advice = {.arena = arena};
+    (void)!admin_list(client, arena, &pod_kind, NULL, "", &pods, NULL);
+    for (size_t i = 0; i < nodes->len; i++)
+        if (!streq(object_meta_read(nodes->at[i])->name, own))
+            lost_node_advise(&advice, (const Core__Node *)nodes->at[i], &pods);
+    (void)fputs(text_str(&advice), stdout);
+}
+
 err_t location_restore_volumes(const location_t *l, const location_order_t *order, why_t *why) {
     CLEANUP(client_destroy) client_t *client = NULL;
     covered_volumes_t left = {0};
@@ -131,6 +144,8 @@ err_t location_restore_volumes(const location_t *l, const location_order_t *orde
             ask_nodes(&r, client, &round, &nodes);
         if (!err) failed += fetch_all(&r, &nodes, &left, &cause);
         if (!err && left.len && left.len != told) print_wait(order, left.at, &nodes, cause.text);
+        if (!err && left.len && !told)
+            advise_on_lost_nodes(client, &round, &nodes, or_empty(l->vars->node));
         told = left.len;
         fflush(stdout);
         if (left.len) wait_for(POLL_MS);

@@ -71,6 +71,8 @@ facts() { in_pod 'cd /a; stat -c "%N %a %u:%g %h %F" . dir dir/file link pipe; s
 facts > "$WORK/facts"
 is_whole() { in_pod "grep -x '[01]' /tmp/gap; grep -x $1 /a/word; [ \$(wc -l < /b/lines) -gt 9 -a \$PASSWORD = sesame ]"; } # WORD
 
+ctl label node w1 disk=ssd > /dev/null
+
 # ---- backups ------------------------------------------------------------------------------------------------------
 check_text "status names the volumes without a backup" 'volumes: +2 in no backup: shop/[ab], shop/[ab]$' "$(t m1 status)"
 settings
@@ -163,6 +165,7 @@ t new restore --location "$WORK/nas" --before "$BETWEEN" --node-ip "${IP_OF[new]
 restore=$!; JOBS+=("$restore")
 await 90 grep 'Waiting for node w1' "$WORK/restore.out"
 check "the advice keeps the time" until_true 10 grep -e "restore --volumes .*--before $BETWEEN" "$WORK/restore.out"
+check "and names the labels of the lost node" until_true 10 grep 'troupectl label node w1 disk=ssd' "$WORK/restore.out"
 # shellcheck disable=SC2034
 CTL_HOST=new
 ctl delete machine w1 --timeout=60s > /dev/null
@@ -203,10 +206,11 @@ rmdir "$volumes/$VOLUME"; mv "$volumes/.earlier" "$volumes/$VOLUME"
 until_true 30 rm -r "$volumes/$VOLUME" > /dev/null
 check_text "no copy is fetched under a running pod" 'shop/a: FAILED: .*still uses the deleted folder' "$(t new restore --volumes)"
 scale 0; await 60 prints_no_line ledger ctl get pods -n shop
+wait_s 1; with_data=$(date -u +%FT%TZ); wait_s 1
 mkdir "$volumes/$VOLUME"; on w3 mount -t tmpfs none "$volumes/$VOLUME"; t new backup > /dev/null
-refusal=$(t new restore --only shop/a --before "$BETWEEN" --yes) advice=$(sed -n 's/.*type on its node: //p' <<< "$refusal")
+refusal=$(t new restore --only shop/a --before "$with_data" --yes) advice=$(sed -n 's/.*type on its node: //p' <<< "$refusal")
 check_text "a volume on its own disk is not replaced" 'disk of its own, so the data are in' "$refusal"
-check "but the advice restores it" on w3 sh -ec "${advice//sudo /}; grep -x first $volumes/$VOLUME/word"
+check "but the advice restores it" on w3 sh -ec "${advice//sudo /}; grep -x third $volumes/$VOLUME/word"
 on w3 umount "$volumes/$VOLUME"
 check_text "a volume whose own disk is not mounted is not copied" 'shop/a: FAILED: .*mount' "$(t new backup)"
 rmdir "$volumes/$VOLUME"; rm "$volumes/.claims/.$VOLUME.disk"

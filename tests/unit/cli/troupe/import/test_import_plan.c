@@ -351,7 +351,13 @@ Test(import_plan, clients_without_credentials_get_no_role_that_k3s_has_denied)
     "name: anna}]}"
     EXPECT(SERVER("") BINDING(""), "\"subjects\":[{\"kind\":\"User\",\"name\":\"anna\"}]",
            "LOST      ClusterRoleBinding b: its subject system:anonymous");
-    EXPECT(SERVER("") BINDING("kubernetes.io/bootstrapping: rbac-defaults"), "Lost: 0");
+    EXPECT(SERVER("") BINDING("kubernetes.io/bootstrapping: rbac-defaults"), "Lost: 2");
+    EXPECT(SERVER("") "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, "
+                      "metadata: {name: b}, "
+                      "roleRef: {kind: ClusterRole, name: 'system:public-info-viewer'}, subjects: "
+                      "[{kind: Group, "
+                      "name: 'system:unauthenticated'}]}",
+           "Lost: 0");
     EXPECT(SERVER(", \"--kube-apiserver-arg\", \"anonymous-auth=true\"") BINDING(""),
            "\"system:anonymous\"");
     EXPECT(BINDING(""), "\"system:anonymous\"");
