@@ -304,9 +304,9 @@ static bool is_selected(const import_object_t *pod, const import_object_t *servi
            import_service_selects(service, import_node_at(pod->tree, "metadata.labels"));
 }
 
-static bool has_port(const import_object_t *service, const node_t *port) {
+static bool has_port(const import_object_t *service, const char *key, const node_t *port) {
     for (const node_t *n = import_first_at(service->tree, "spec.ports"); n; n = n->next)
-        if (number_at(n, "port") == number_at(port, "port") &&
+        if (number_at(n, key) == number_at(port, "port") &&
             streq(import_text_at(n, "protocol"), import_text_at(port, "protocol")))
             return true;
     return false;
@@ -322,9 +322,14 @@ static bool is_marked_as_served(const import_object_t *o) {
 // In k3s, a pod's hostPort or another load balancer has its port only on some nodes.
 static void check_served_port(const import_editor_t *e, const node_t *port) {
     long long number = number_at(port, "port");
-    if (number == 6440 || number == 6441)
-        NOTE(e, IMPORT_LOST, "no node serves it, because the masters use port %lld; change it",
-             number);
+    if (number == 6440 || number == 6441 || number == 6443 || number == 10250)
+        NOTE(e, IMPORT_LOST, "no node serves it, because Troupe uses port %lld; change it", number);
+    for (const import_object_t *o = e->all->at; o < e->all->at + e->all->len; o++)
+        if (o != e->o && streq(o->kind, "Service") && has_port(o, "nodePort", port))
+            return NOTE(e, IMPORT_LOST,
+                        "no node serves it while Service %s/%s has the node port %lld. Change one "
+                        "of the ports",
+                        o->ns, o->name, number);
     for (const import_object_t *o = e->all->at; o < e->all->at + e->all->len; o++)
         if (!o->is_left_out && streq(o->kind, "Pod") && !has_ended(o) && has_host_port(o, port) &&
             !is_selected(o, e->o))
@@ -333,7 +338,7 @@ static void check_served_port(const import_editor_t *e, const node_t *port) {
                         "the ports, or set loadBalancer to a range of addresses",
                         o->ns, o->name, number);
     for (const import_object_t *o = e->all->at; o < e->o; o++)
-        if (!o->is_left_out && is_marked_as_served(o) && has_port(o, port))
+        if (!o->is_left_out && is_marked_as_served(o) && has_port(o, "port", port))
             return NOTE(e, IMPORT_LOST,
                         "Service %s/%s has port %lld, too, and all nodes serve only one of them. "
                         "Change one of the ports, or set loadBalancer to a range of addresses",
@@ -369,7 +374,12 @@ static void check_k3s_service(const import_editor_t *e, const node_t *addresses)
     if (!*wish || !addresses) return;
     for (const node_t *n = addresses; n; n = n->next)
         if (streq(import_text_at(n, "ip"), wish))
-            return NOTE(e, IMPORT_CHANGES, "it lists only its loadBalancerIP %s", wish);
+            return is_address_of_node(e->all, wish)
+                       ? NOTE(e, IMPORT_CHANGES, "it lists only its loadBalancerIP %s", wish)
+                       : NOTE(e, IMPORT_LOST,
+                              "no node has its loadBalancerIP %s, so it gets no address. Set "
+                              "loadBalancer to a range that has it",
+                              wish);
     put(e, "spec", "loadBalancerIP", NULL);
     NOTE(e, IMPORT_LOST,
          "its loadBalancerIP %s is removed, because k3s has ignored it. Remove it from your "
@@ -459,6 +469,13 @@ static void check_webhooks(const import_editor_t *e) {
     }
 }
 
+static void check_quota(const import_editor_t *e) {
+    if (import_name_is(e->o->ns, "kube-system kube-public"))
+        NOTE(e, IMPORT_CHANGES,
+             "Troupe makes a few Secrets, ConfigMaps and Services in this namespace. The import "
+             "stops if this quota has no room for them");
+}
+
 // A policy is known only by its text, so this finds the usual one.
 static void check_policy(const import_editor_t *e) {
     for (const node_t *n = import_first_at(e->o->tree, "spec.validations"); n; n = n->next)
@@ -540,6 +557,7 @@ void import_edit(import_objects_t *all, const import_edit_input_t *input) {
                 {"Service HelmChart.helm.cattle.io", omit_deleted},
                 {"MutatingWebhookConfiguration ValidatingWebhookConfiguration", check_webhooks},
                 {"ValidatingAdmissionPolicy", check_policy},
+                {"ResourceQuota", check_quota},
                 {"APIService", check_api_service}};
     for (import_object_t *o = all->at; o < all->at + all->len; o++) {
         const import_editor_t e = {.all = all, .input = input, .o = o};

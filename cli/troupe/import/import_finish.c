@@ -1,5 +1,6 @@
 #include "cli/troupe/import/import_finish.h"
 #include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/import/import_settings.h"
 #include "cli/troupe/setup/k3s_volumes.h"
 #include "cli/troupe/topology/former_k3s.h"
 #include "cli/troupe/upgrade/upgrade_call.h"
@@ -10,6 +11,7 @@ enum { CONNECT_MS = 10 * 1000 };
 
 static const char *path_of(const Core__PersistentVolume *volume) {
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
+    if (!source) return NULL;
     return source->local ? source->local->path : source->hostpath ? source->hostpath->path : NULL;
 }
 
@@ -17,6 +19,11 @@ static bool is_on(const ProtobufCMessage *volume, const ProtobufCMessage *node) 
     const char *hostname = object_annotation(volume, ANNOTATION_IMPORTED);
     return hostname && path_of((const Core__PersistentVolume *)volume) &&
            streq(hostname, or_empty(object_label(node, LABEL_HOSTNAME)));
+}
+
+// The provisioner would delete the data of such a volume, which may be in use in another way.
+static bool has_no_claim(const Core__PersistentVolume *volume) {
+    return !volume->status || !streq(or_empty(volume->status->phase), "Bound");
 }
 
 static err_t adopt(client_t *client, arena_t *arena, const Core__PersistentVolume *volume,
@@ -32,9 +39,11 @@ static err_t adopt(client_t *client, arena_t *arena, const Core__PersistentVolum
         arena,
         "{'metadata':{'uid':'%s','finalizers':[%s],'annotations':{'" ANNOTATION_IMPORTED "':null,"
         "'" ANNOTATION_PROVISIONER "':'" LOCAL_PATH "','" ANNOTATION_FOLDER_USED "':'true'}},"
-        "'spec':{'local':null,'hostPath':null,"
+        "'spec':{'persistentVolumeReclaimPolicy':'%s','local':null,'hostPath':null,"
         "'csi':{'driver':'" LOCAL_PATH_DRIVER "','volumeHandle':'%s'}}}",
-        meta->uid, text_str(&finalizers), meta->name);
+        meta->uid, text_str(&finalizers),
+        has_no_claim(volume) ? "Retain" : or_empty(volume->spec->persistentvolumereclaimpolicy),
+        meta->name);
     return admin_patch(client, arena, &persistentvolume_kind, meta->name, json, why);
 }
 
@@ -85,6 +94,35 @@ static err_t check_has_node(const import_finisher_t *f, const ProtobufCMessage *
                    object_meta_read(volume)->name, hostname);
 }
 
+static void warn_of_user(const import_finisher_t *f, const char *path, const char *kind,
+                         const ProtobufCMessage *user) {
+    for (size_t i = 0; !is_empty(path) && i < f->volumes.len; i++) {
+        const Core__PersistentVolume *volume = (const Core__PersistentVolume *)f->volumes.at[i];
+        if (object_annotation(&volume->base, ANNOTATION_IMPORTED) && path_of(volume) &&
+            import_path_is_below(path, path_of(volume)))
+            printf("WARNING: %s %s names %s, which ends when you uninstall k3s. Give it the new "
+                   "place, volumes/%s in the data folder.\n",
+                   kind, object_meta_read(user)->name, path, volume->metadata->name);
+    }
+}
+
+static void warn(const import_finisher_t *f, const admin_list_t *pods) {
+    for (size_t i = 0; i < f->volumes.len; i++) {
+        const Core__PersistentVolume *volume = (const Core__PersistentVolume *)f->volumes.at[i];
+        if (!object_annotation(&volume->base, ANNOTATION_IMPORTED))
+            warn_of_user(f, path_of(volume), "volume", &volume->base);
+        else if (has_no_claim(volume))
+            printf("Volume %s has no claim. It gets the policy Retain, so its data stay.\n",
+                   volume->metadata->name);
+    }
+    for (size_t i = 0; i < pods->len; i++) {
+        const Core__PodSpec *spec = ((const Core__Pod *)pods->at[i])->spec;
+        for (size_t k = 0; k < spec->n_volumes; k++)
+            if (spec->volumes[k]->volumesource && spec->volumes[k]->volumesource->hostpath)
+                warn_of_user(f, spec->volumes[k]->volumesource->hostpath->path, "pod", pods->at[i]);
+    }
+}
+
 // The first volume that moves ends the way back, so all nodes are checked before.
 static err_t check_all(const import_finisher_t *f, why_t *why) {
     const char *answer;
@@ -110,7 +148,10 @@ err_t import_finish(arena_t *arena, const store_ops_t *ops, why_t *why) {
     import_finisher_t f = {.client = client, .arena = arena, .vars = &ops->vars};
     if (!err) err = admin_list(client, arena, &node_kind, NULL, "", &f.nodes, why);
     if (!err) err = admin_list(client, arena, &persistentvolume_kind, NULL, "", &f.volumes, why);
+    admin_list_t pods = {0};
+    if (!err) err = admin_list(client, arena, &pod_kind, NULL, "", &pods, why);
     if (!err) err = check_all(&f, why);
+    if (!err) warn(&f, &pods);
     if (!err)
         err = store_confirm(
             ops, "The volumes move out of k3s' folder. After that, k3s must not be started again.",

@@ -205,6 +205,13 @@ void import_omit(import_objects_t *all, bool is_k3s) {
         const char *built_in = find_built_in(o, has_own_dns);
         if (built_in && import_object_is(o, "Deployment DaemonSet"))
             import_note(all, o, IMPORT_BUILT_IN, "%s", built_in);
+        const char *address = import_text_at(o->tree, "spec.clusterIP");
+        if (built_in && is_system(o, "Service", "kube-dns") && *address &&
+            !has_suffix(address, ".10"))
+            import_note(all, o, IMPORT_LOST,
+                        "DNS moves from %s to the tenth address of the range. Change what names "
+                        "the old one, such as a dnsConfig",
+                        address);
         o->is_left_out = built_in || is_of_k3s(o) || (!all->own_node && is_of_old_machines(o));
         o->is_quiet |= is_ca_map(o) || *import_label(o, "kubernetes.io/bootstrapping") ||
                        is_of_addon(o, "runtimes") || has_prefix(o->name, "system-") ||

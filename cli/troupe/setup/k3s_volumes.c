@@ -35,7 +35,9 @@ static err_t check_folder(const char *from, const char *to, bool *ret_moves, why
     const bool has_new = !lstat(to, &new);
     *ret_moves = real && !is_same_folder(from, to);
     if (!real && !has_new)
-        return why_set(why, ERR_NOT_FOUND, "%s is no folder. Put the volume's data there", from);
+        return why_set(
+            why, ERR_NOT_FOUND,
+            "%s is no folder. Put the volume's data there, or delete its claim and volume", from);
     if (!*ret_moves) return ERR_OK;
     if (has_new)
         return why_set(why, ERR_EXISTS,

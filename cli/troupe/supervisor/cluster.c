@@ -150,6 +150,8 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     if (!e) e = cluster_check_links(&topology, why);
     if (!e) e = cluster_check_node_ip(&topology, why);
     if (!e) e = former_k3s_check_start(&o->vars, why);
+    if (!e && has_prefix(o->topology, "@all-in-one") && config_check_is_new(arena, o->vars.data))
+        e = former_k3s_check_founding(&o->vars, why);
     notify_init();
     if (!e) e = await_clock(o, &topology, why);
     if (e) return e;

@@ -69,6 +69,15 @@ err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) {
                    export);
 }
 
+err_t former_k3s_check_founding(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(free_charp) char *folder = str_printf("%s/" IMPORT_FOLDER, vars->data);
+    if (fs_is_missing(folder)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "this machine is prepared for an import, so type the line of `troupe join` that "
+                   "the server has printed. For a new cluster instead, delete %s",
+                   folder);
+}
+
 err_t former_k3s_check_join(const topology_vars_t *vars, const char *ca_hash, bool is_new,
                             why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};

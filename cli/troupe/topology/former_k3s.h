@@ -21,6 +21,8 @@ const char *former_k3s_activity(arena_t *arena, bool has_no_pods);
 // Refuses a data folder that the uninstall script of k3s would delete.
 err_t former_k3s_check_data(const char *data, why_t *why) MUST_USE;
 err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Refuses to found a cluster on a machine that waits to join an imported one.
+err_t former_k3s_check_founding(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Makes DATA/import and checks, if k3s has been a node here of the cluster with this CA.
 // `is_new`: Troupe has no cluster on this machine, so each pod is an old one.
 err_t former_k3s_check_join(const topology_vars_t *vars, const char *ca_hash, bool is_new,

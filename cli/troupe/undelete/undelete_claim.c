@@ -58,10 +58,10 @@ static err_t call(const undelete_claims_t *c, const char *node, const char *acti
 
 // ---- the plan -----------------------------------------------------------------------------------
 // A static volume with another policy fails, since no program deletes it. Without the claim's UID,
-// an earlier run has reserved the volume.
+// an earlier run has reserved the volume. No program deletes one of an unfinished import either.
 static bool keeps_data(const Core__PersistentVolume *volume) {
     bool has_failed = volume->status && streq(or_empty(volume->status->phase), "Failed");
-    return revival_is_retained(volume) ||
+    return revival_is_retained(volume) || object_annotation(&volume->base, ANNOTATION_IMPORTED) ||
            (!volume_local_folder(volume) && (has_failed || is_empty(volume->spec->claimref->uid)));
 }
 

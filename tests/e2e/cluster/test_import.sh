@@ -127,6 +127,7 @@ import_again() { on s1 troupe import > "$WORK/import.out" 2>&1 || { cat "$WORK/i
 check "after an interruption it is typed again" import_again
 check_text "the agent does not join while its k3s is enabled" 'k3s is enabled at boot' "$(join_agent 2>&1)"
 k3s_disable a1
+check_text "a prepared machine founds no cluster" 'prepared for an import' "$(on a1 troupe up -d 2>&1)"
 cgroups=(/sys/fs/cgroup/*/"$LAB-a1")
 on a1 sh -c 'mkdir -p "$0"; echo $$ > "$0/cgroup.procs"; exec sleep 601' "${cgroups[-1]}/kubepods/docker" & JOBS+=($!)
 await 10 on a1 pgrep -fx 'sleep 601'
@@ -195,6 +196,13 @@ folder=$(on a1 sh -c "echo $K3S/storage/pvc-*_shop_data")
 on a1 mount --bind "$folder" "$folder"
 check_text "a volume that cannot move is found first" 'nothing was moved: a1: .*cross-device' "$(on s1 troupe import --finish --dry-run 2>&1)"
 on a1 umount "$folder"
+on a1 sh -c "mkdir $K3S/storage/released; echo kept > $K3S/storage/released/file"
+kube create -f - > /dev/null << END
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: released, annotations: {troupe.io/imported-on: a1, pv.kubernetes.io/provisioned-by: rancher.io/local-path}},
+ spec: {local: {path: $K3S/storage/released}, capacity: {storage: 1Mi}, accessModes: [ReadWriteOnce], persistentVolumeReclaimPolicy: Delete,
+  claimRef: {namespace: shop, name: gone, uid: 00000000-0000-4000-8000-000000000001},
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [a1]}]}]}}}}
+END
 FINISH=$(on s1 troupe import --finish --yes 2>&1)
 check_text "the import is finished" 'import is finished' "$FINISH"
 check_text "and names the data that stay behind" 'WARNING on a1: .*/unclaimed' "$FINISH"
@@ -204,5 +212,6 @@ check "while the database runs" order finished
 check "status no longer warns" prints_no_line 'import' on s1 troupe status
 for h in a1 s1; do check "k3s is uninstalled on $h" on $h sh -ec 'troupe node stop; troupe down; k3s-uninstall.sh; troupe up -d'; done
 check "the site has all orders" until_true 180 site_shows 'before troupe finished'
+check "a volume without a claim has kept its data" grep kept "$WORK/a1/lib/troupe/volumes/released/file"
 check_text "and the volume is a built-in one" 'shop/data' "$(on a1 troupe volume list 2>&1)"
 check "the nodes agree with the API" on s1 troupe check --no-traffic --wait "$(limit_s 30)"

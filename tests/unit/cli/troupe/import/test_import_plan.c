@@ -226,7 +226,15 @@ Test(import_plan, a_load_balancer_keeps_its_port_or_is_named)
     EXPECT(BALANCER("", ""), "!NodeAddresses", "a/b: it has no address now");
     EXPECT(BALANCER("loadBalancerIP: 10.0.0.9", "{ip: 10.0.0.1}"), "!\"loadBalancerIP\"",
            "LOST      Service a/b");
-    EXPECT(BALANCER("loadBalancerIP: 10.0.0.1", "{ip: 10.0.0.1}"), "\"loadBalancerIP\"", "Lost: 0");
+    EXPECT(BALANCER("loadBalancerIP: 127.0.0.1", "{ip: 127.0.0.1}"), "\"loadBalancerIP\"",
+           "Lost: 0");
+    EXPECT(BALANCER("loadBalancerIP: 10.0.0.1", "{ip: 10.0.0.1}"),
+           "no node has its loadBalancerIP");
+    EXPECT(BALANCER("ports: [{port: 32400}]",
+                    "{ip: 127.0.0.1}") "{apiVersion: v1, kind: Service, metadata: {name: c, "
+                                       "namespace: a}, spec: {type: "
+                                       "NodePort, ports: [{port: 80, nodePort: 32400}]}}",
+           "a/c has the node port 32400");
     EXPECT(BALANCER("ports: [{port: 22}]", "{ip: 10.0.0.1}"), "sshd");
     EXPECT(BALANCER("", "") "{apiVersion: v1, kind: Node, metadata: {name: a1, labels: "
                             "{svccontroller.k3s.cattle.io/enablelb: 'true'}}}",
@@ -458,7 +466,7 @@ Test(import_plan, a_load_balancer_that_would_stay_pending_is_named)
     EXPECT(HOST_PORT("own", "TCP", "Running"), "Lost: 0");
     EXPECT(HOST_PORT("other", "UDP", "Running"), "Lost: 0");
     EXPECT(HOST_PORT("other", "TCP", "Failed"), "Lost: 0");
-    EXPECT(BALANCER("ports: [{port: 6441}]", "{ip: 127.0.0.1}"), "the masters use port 6441");
+    EXPECT(BALANCER("ports: [{port: 6441}]", "{ip: 127.0.0.1}"), "Troupe uses port 6441");
     EXPECT(BALANCER("ports: [{port: 80}]",
                     "{ip: 127.0.0.1}") "{apiVersion: v1, kind: Service, metadata: {name: c, "
                                        "namespace: a}, spec: {type: "
@@ -473,6 +481,19 @@ Test(import_plan, the_map_of_the_ca_moves_only_with_that_ca)
     EXPECT(SERVER("") SYSTEM_MAP("kube-root-ca.crt", "{}") SYSTEM_MAP("manifests-mine", "{}"),
            "\"kube-root-ca.crt\"", "\"manifests-mine\"");
     EXPECT(SYSTEM_MAP("kube-root-ca.crt", "{}"), "!kube-root-ca.crt");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, another_address_of_dns_and_a_quota_of_the_system_are_named)
+{
+    EXPECT(SERVER("")
+               SYSTEM_MAP("coredns",
+                          "{Corefile: '.:53 {'}") "{apiVersion: v1, kind: Service, metadata: "
+                                                  "{name: kube-dns, namespace: kube-system}, "
+                                                  "spec: {clusterIP: 10.43.0.53}}, {apiVersion: "
+                                                  "v1, kind: ResourceQuota, metadata: {name: "
+                                                  "q, namespace: kube-system}}",
+           "DNS moves from 10.43.0.53", "this quota has no room");
     ASSERT_NO_LEAKS();
 }
 
