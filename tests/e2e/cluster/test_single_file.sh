@@ -47,8 +47,6 @@ check "troupe up starts a cluster" m1 troupe up -d
 bare_objects | ctl create -f - > /dev/null
 check "a pod answers through an Ingress" until_true 60 bare_answers m1
 check_time "from the file to that answer" $(($(now_ms) - start)) 5000
-# The standard plugin puts the MAC addresses into its result.
-check "troupe-cni has connected that pod" bare m1 sh -c 'grep -L \"mac\" /var/lib/cni/results/troupe-* | grep .'
 check_text "a join as a master says how to give this cluster up" 'reset --delete-data' \
     "$(m1 troupe join 127.0.0.1 --token abcdef.0123456789abcdef --ca-hash sha256:0 --master)"
 check_text "HAProxy runs without root, although the machine has no account for it" '^Uid:	65523' \
@@ -70,6 +68,8 @@ ctl create -f - > /dev/null << 'Y'
 Y
 check "a pod with a host port writes to a sized volume" until_true 60 ctl exec db -- sh -c 'echo kept > /v/file'
 check "and reaches a Service by its name" until_true 60 ctl exec db -- timeout 3 wget -q -O - http://web:8080/
+# The standard plugin connects the first pod, and puts the MAC addresses into its result.
+check "troupe-cni has connected a later pod" bare m1 sh -c 'grep -L \"mac\" /var/lib/cni/results/troupe-* | grep .'
 check "troupe check finds no fault" m1 troupe check
 
 # ---- away, and back -------------------------------------------------------------------------------------------------
