@@ -105,7 +105,12 @@ static err_t fetch_ca(arena_t *arena, const char *master, const char *hash, cons
     char found[PKI_HASH_MAX];
     err_t err = https_call(&anyone, JOIN_INFO_PATH, NULL, &answer, why);
     if (err) return err;
-    if (answer.code != 200)
+    if (answer.code == 401)
+        err = why_set(why, ERR_PERMISSION,
+                      "%s does not tell its CA without credentials. In its authenticationConfig, "
+                      "`anonymous` must allow the path " JOIN_INFO_PATH,
+                      master);
+    else if (answer.code != 200)
         err = why_set(why, ERR_UNAVAILABLE,
                       "%s does not tell its CA (%d). Is it a master of Troupe? `troupe token "
                       "create` there prints a new line",

@@ -250,6 +250,11 @@ static const char *key_of_flag(const char *flag) {
 static void add_component_flag(const settings_builder_t *b, const char *name, const char *text) {
     char *value = arena_strdup(b->all->arena, text + strspn(text, "-"));
     const char *flag = strsep(&value, "="), *key = key_of_flag(flag);
+    if (streq(flag, "authentication-config"))
+        import_note_about(b->all, b->subject, IMPORT_CHANGES,
+                          "%s: if it limits `anonymous`, machines can only join once it allows the "
+                          "path /api/v1/namespaces/kube-public/configmaps/cluster-info",
+                          flag);
     if (key && value)
         set(b, key, value);
     else if (has_prefix(flag, "oidc-"))

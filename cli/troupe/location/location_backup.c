@@ -8,11 +8,6 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/map.h"
 #include "runtime/format/rfc3339.h"
-#include "runtime/linux/spawn.h"
-#include <errno.h>
-#include <fcntl.h>
-#include <signal.h>
-#include <unistd.h>
 
 typedef struct grouped_volume {
     covered_volume_t covered;
@@ -123,61 +118,31 @@ static bool is_running_in(const volume_backup_t *b, const grouped_volume_t *grou
            streq(or_empty(status->phase), "Running");
 }
 
-// Runs the second command of the first `len` pods. Returns `err`, or else the first failure.
-static err_t end_commands(const volume_backup_t *b, const grouped_volume_t *group, size_t len,
-                          err_t err, why_t *why) {
-    for (size_t i = 0; i < len; i++) {
-        why_t later;
-        if (!is_running_in(b, group, i)) continue;
-        err_t after = pod_commands_run(b->client, (const Core__Pod *)b->pods.at[i],
-                                       POD_COMMAND_AFTER, err ? &later : why);
-        if (!err) err = after;
-    }
-    return err;
-}
-
-// Starts a process that runs the second commands when *ret_fd is closed, as after Ctrl-C.
-static err_t start_guard(volume_backup_t b, const grouped_volume_t *group, pid_t *ret_pid,
-                         int *ret_fd, why_t *why) {
-    int ends[2];
-    if (pipe2(ends, O_CLOEXEC) || (*ret_pid = fork()) < 0)
-        return why_errno(why, errno, "start a process");
-    close(ends[!*ret_pid]);
-    *ret_fd = ends[1];
-    if (*ret_pid) return ERR_OK;
-    (void)setsid();
-    (void)!read(ends[0], &(char){0}, 1);
-    _exit(admin_connect(b.location->vars, 0, &b.client, why) ||
-          end_commands(&b, group, b.pods.len, ERR_OK, why));
-}
-
-// A pod's second command runs whenever its first one has been started.
 static err_t copy_group(const volume_backup_t *b, const grouped_volume_t *group,
                         const char **ret_answer, why_t *why) {
     const Core__Node *node = location_node_of(group->covered.volume, &b->nodes);
     text_t unfrozen = {.arena = b->location->arena};
     if (!node || !node_is_ready(node->status))
         return why_set(why, ERR_UNAVAILABLE, "its node is not Ready");
-    CLEANUP(close_fdp) int guard_fd = -1;
-    pid_t guard = 0;
-    err_t err = start_guard(*b, group, &guard, &guard_fd, why);
-    if (err) return err;
-    size_t begun = 0;
-    for (; !err && begun < b->pods.len; begun++) {
-        const Core__Pod *pod = (const Core__Pod *)b->pods.at[begun];
-        if (!is_running_in(b, group, begun) ||
-            is_empty(object_annotation(&pod->base, POD_COMMAND_BEFORE)))
-            continue;
-        text_addf(&unfrozen, "%s ", pod->metadata->uid);
-        err = pod_commands_run(b->client, pod, POD_COMMAND_BEFORE, why);
+    CLEANUP(arena_done) arena_t arena = {0};
+    const Core__Pod **pods = ARENA_ARRAY(&arena, const Core__Pod *, b->pods.len + 1);
+    size_t len = 0;
+    for (size_t i = 0; i < b->pods.len; i++) {
+        const Core__Pod *pod = (const Core__Pod *)b->pods.at[i];
+        if (!is_running_in(b, group, i)) continue;
+        pods[len++] = pod;
+        if (!is_empty(object_annotation(&pod->base, POD_COMMAND_BEFORE)))
+            text_addf(&unfrozen, "%s ", pod->metadata->uid);
     }
+    pod_commands_t commands;
+    err_t err = pod_commands_begin(&commands, b->location->vars, pods, len, why);
     if (!err)
         err = location_call(b->location, node->metadata->name, VOLUME_COPY_STEP,
                             request_for(b, group, text_str(&unfrozen)), ret_answer, why);
-    err = end_commands(b, group, begun, err, why);
-    (void)kill(guard, SIGKILL);
-    (void)spawn_wait(guard);
-    return err;
+    why_t later;
+    const err_t end = pod_commands_end(&commands, err ? &later : why);
+    if (err && end) return why_wrap(why, err, "%s. Before that", later.text);
+    return err ? err : end;
 }
 
 // A URL may have a password before its host, and others can read the annotation.

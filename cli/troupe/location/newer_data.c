@@ -3,6 +3,8 @@
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 
+enum { DECIMAL = 10 };
+
 void newer_data_init(newer_data_t *d, const location_t *l, const admin_list_t *nodes) {
     node_t *request = node_new(l->arena, NODE_MAP);
     node_put(l->arena, request, "action", node_str(l->arena, VOLUME_LIST));
@@ -17,10 +19,10 @@ void newer_data_init(newer_data_t *d, const location_t *l, const admin_list_t *n
             continue;
         }
         for (char *rest = arena_strdup(l->arena, answer), *line; (line = strsep(&rest, "\n"));) {
-            const char *folder = strsep(&line, " ");
-            if (line)
-                vec_push(&d->folders,
-                         ((node_folder_t){.node = name, .name = folder, .claim = line}));
+            node_folder_t folder = {.node = name, .name = strsep(&line, " ")};
+            folder.claim = strsep(&line, " ");
+            folder.changed_wall_ms = line ? strtoll(line, NULL, DECIMAL) : 0;
+            if (folder.claim) vec_push(&d->folders, folder);
         }
     }
 }
@@ -37,11 +39,18 @@ static bool has_volume(const node_folder_t *folder, covered_volumes_t all) {
     return false;
 }
 
+// Such a folder is that of an earlier claim with the same name.
+static bool is_unused_since_creation(const node_folder_t *folder, const covered_volume_t *v) {
+    return folder->changed_wall_ms &&
+           folder->changed_wall_ms < time_wall_ms(v->volume->metadata->creationtimestamp);
+}
+
 // The volume's own node takes a folder from its trash by itself.
 static bool may_have_data(const node_folder_t *folder, const covered_volume_t *v, const char *node,
                           covered_volumes_t all) {
     if (!v->has_claim || !streq(folder->claim, v->claim)) return false;
-    if (!has_prefix(folder->name, VOLUME_IN_TRASH)) return !has_volume(folder, all);
+    if (!has_prefix(folder->name, VOLUME_IN_TRASH))
+        return !has_volume(folder, all) && !is_unused_since_creation(folder, v);
     return !streq(folder->node, node) &&
            has_prefix(folder->name + strlen(VOLUME_IN_TRASH), volume_local_folder(v->volume));
 }
@@ -53,15 +62,17 @@ const char *newer_data_advise(const newer_data_t *d, arena_t *arena, const cover
         const node_folder_t *f = &d->folders.at[i];
         if (is_folder_of(f, v) && streq(f->node, node)) return NULL;
         if (is_folder_of(f, v))
-            advice = arena_printf(arena,
-                                  "%1$s has its folder, which may be newer than the copy. To use "
-                                  "it, type `sudo troupe volume move %2$s %1$s`",
-                                  f->node, v->claim);
+            advice = arena_printf(
+                arena,
+                "%1$s has its folder, which may be newer or older than the copy. "
+                "Look at its files. To use it, type `sudo troupe volume move %2$s %1$s`",
+                f->node, v->claim);
         else if (!advice && may_have_data(f, v, node, all))
-            advice = arena_printf(arena,
-                                  "%s has a folder of this claim, which may be newer than the "
-                                  "copy. To use it, type there `sudo troupe volume restore %s %s`",
-                                  f->node, f->name, v->claim);
+            advice = arena_printf(
+                arena,
+                "%s has a folder of this claim, which may be newer or older than the "
+                "copy. Look at its files. To use it, type there `sudo troupe volume restore %s %s`",
+                f->node, f->name, v->claim);
     }
     return advice;
 }

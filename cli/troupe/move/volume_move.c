@@ -79,6 +79,17 @@ static err_t get_node(const volume_mover_t *m, const char *name, const Core__Nod
     return err == ERR_NOT_FOUND ? ERR_OK : err;
 }
 
+// A complete copy would grow old, and a later restore would offer it. It stays if it is the only
+// one.
+static err_t drop_copy(const volume_mover_t *m, const moved_volume_t *v, why_t *why) {
+    const char *answer = "";
+    const bool is_left = !streq(v->from, v->to) &&
+                         !call(m, v->from, request_of(m, v, VOLUME_ADMIT, ""), &answer, why) &&
+                         streq(answer, VOLUME_PRESENT);
+    return call(m, v->to, request_of(m, v, VOLUME_DROP, is_left ? ",\"isLeft\":\"1\"" : ""),
+                &answer, why);
+}
+
 // The first write keeps a switch that is still on its way from succeeding later.
 static err_t end_move(const volume_mover_t *m, moved_volume_t *v, bool keeps_partial, why_t *why) {
     const Core__Node *from = NULL, *to = NULL;
@@ -103,8 +114,7 @@ static err_t end_move(const volume_mover_t *m, moved_volume_t *v, bool keeps_par
                    &answer, why);
     if (err) return err;
     if (*answer) say(m, v, answer);
-    if (!has_moved && !keeps_partial &&
-        call(m, v->to, request_of(m, v, VOLUME_DROP, ""), &answer, &cause))
+    if (!has_moved && !keeps_partial && drop_copy(m, v, &cause))
         say(m, v, arena_printf(m->arena, "the unfinished copy stays: %s", cause.text));
     return move_mark_remove(m, v, why);
 }

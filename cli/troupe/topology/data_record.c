@@ -352,7 +352,7 @@ static err_t check_all(const record_file_t *r, record_stores_t stores, why_t *wh
     }
     return why_set(why, ERR_NOT_FOUND,
                    "%s had this machine's data, and is missing or empty. Is its disk mounted? To "
-                   "start without them, and with empty volumes: rm %s%s",
+                   "start without them, and without its volumes: rm %s%s",
                    r->vars->data, record_path(r->arena, r->vars), advise_node(r));
 }
 

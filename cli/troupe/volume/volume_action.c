@@ -9,6 +9,7 @@
 #include "runtime/io/tree_remove.h"
 #include <errno.h>
 #include <mntent.h>
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -37,12 +38,28 @@ static err_t put_in_trash(volume_action_t *a, volume_folder_t *folder, bool is_s
     return volume_trash_put(&a->all, folder, 0, why);
 }
 
+static err_t run_locked(volume_action_t *a, err_t (*run)(volume_action_t *, why_t *), why_t *why) {
+    err_t err = fs_make_dirs(a->root, 0755, why);
+    if (err) return err;
+    err = volume_folders_init(&a->all, a->root, why);
+    if (!err) err = fs_make_dirs(arena_printf(a->arena, "%s/" VOLUME_RECORDS, a->root), 0700, why);
+    if (!err) err = run(a, why);
+    volume_folders_done(&a->all);
+    return err;
+}
+
+static long long record_wall_ms(const volume_action_t *a, const volume_folder_t *folder) {
+    struct stat file;
+    const char *path = arena_printf(a->arena, "%s/" VOLUME_RECORDS "/%s", a->root, folder->name);
+    return folder->is_in_trash || stat(path, &file) ? 0 : file.st_mtime * 1000LL;
+}
+
 static err_t act_list(volume_action_t *a, why_t *why) {
     for (const volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++)
         if ((!f->is_in_trash || !is_empty(f->record.claim_uid)) && !strpbrk(f->name, " \n") &&
             !has_suffix(f->name, VOLUME_PARTIAL))
-            text_addf(a->step->answer, "%s%s %s\n", f->is_in_trash ? VOLUME_IN_TRASH : "", f->name,
-                      volume_record_claim(a->arena, &f->record));
+            text_addf(a->step->answer, "%s%s %s %lld\n", f->is_in_trash ? VOLUME_IN_TRASH : "",
+                      f->name, volume_record_claim(a->arena, &f->record), record_wall_ms(a, f));
     return ERR_OK;
 }
 
@@ -207,21 +224,21 @@ static err_t act_place(volume_action_t *a, why_t *why) {
     return err ? err : volume_folder_move(&a->all, partial, &to, why);
 }
 
+// A folder that has never been a volume here has no UID in its record.
+static err_t discard_placed(volume_action_t *a, why_t *why) {
+    volume_folder_t *folder = volume_folders_find(&a->all, a->name, false);
+    const bool is_placed = folder && folder->record.state == VOLUME_STATE_UNCLAIMED &&
+                           is_empty(folder->record.volume_uid) &&
+                           is_empty(folder->record.claim_uid);
+    return is_placed ? put_in_trash(a, folder, false, why) : ERR_OK;
+}
+
 static err_t act_drop(volume_action_t *a, why_t *why) {
-    return tree_remove(path_of(a, VOLUME_PARTIAL), TREE_MOUNTS_STAY, why);
+    err_t err = tree_remove(path_of(a, VOLUME_PARTIAL), TREE_MOUNTS_STAY, why);
+    return err || !*text_of(a, "isLeft") ? err : run_locked(a, discard_placed, why);
 }
 
 // ---- the step -----------------------------------------------------------------------------------
-static err_t run_locked(volume_action_t *a, err_t (*run)(volume_action_t *, why_t *), why_t *why) {
-    err_t err = fs_make_dirs(a->root, 0755, why);
-    if (err) return err;
-    err = volume_folders_init(&a->all, a->root, why);
-    if (!err) err = fs_make_dirs(arena_printf(a->arena, "%s/" VOLUME_RECORDS, a->root), 0700, why);
-    if (!err) err = run(a, why);
-    volume_folders_done(&a->all);
-    return err;
-}
-
 err_t volume_action_run(const volume_step_t *step, why_t *why) {
     static const struct {
         const char *name;

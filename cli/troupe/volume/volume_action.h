@@ -7,7 +7,8 @@
 
 #define VOLUME_ACTION_STEP "volume-action"
 
-// Answers a line "FOLDER NAMESPACE/CLAIM" for each folder, and for each deleted claim in the trash.
+// Answers a line "FOLDER NAMESPACE/CLAIM MS" for each folder, and for each deleted claim in the
+// trash. MS is the time of the last change of its record, or 0.
 #define VOLUME_LIST        "list"
 #define VOLUME_IN_TRASH    "trash/" // before the name of a folder in the trash
 
@@ -25,6 +26,6 @@
 #define VOLUME_ADMIT       "admit" // checks the room for `needed`; VOLUME_PRESENT: it has such a folder
 #define VOLUME_RECEIVE     "receive" // into the folder NAME.partial
 #define VOLUME_PLACE       "place"   // gives that folder its name
-#define VOLUME_DROP        "drop"    // deletes it
+#define VOLUME_DROP        "drop"    // deletes it. With `isLeft`, a placed one goes to the trash
 
 err_t volume_action_run(const volume_step_t *step, why_t *why) MUST_USE;

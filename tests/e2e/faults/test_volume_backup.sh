@@ -128,10 +128,10 @@ future() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" "$@" > /dev/null; }
 future backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/outside"
 check_text "a copy from a wrong clock is named" 'copy of 209[89]-.* in the future' "$(t m1 backup)"
 future forget latest
-ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=touch /tmp/locked; sleep 5' 'troupe.io/after-backup=rm /tmp/locked' > /dev/null
+ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=touch /tmp/begun; sleep 3; touch /tmp/locked' 'troupe.io/after-backup=rm /tmp/locked && rm /tmp/begun' > /dev/null
 on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe backup --data $WORK/m1/data" > /dev/null 2>&1 & JOBS+=($!)
-await 60 in_pod 'test -e /tmp/locked'; on m1 kill "$(< "$WORK/pid")"
-check "the second command also runs after an interruption" until_true 10 in_pod 'test ! -e /tmp/locked'
+await 60 in_pod 'test -e /tmp/begun'; on m1 kill "$(< "$WORK/pid")"
+check "the second command also runs after an interruption, when the first one has ended" until_true 20 in_pod 'test ! -e /tmp/begun'
 
 # ---- restores in the running cluster ----------------------------------------------------------------------------------
 check_text "a claim in use is not overwritten" 'uses the claim' "$(t m1 restore --only shop/a --yes)"

@@ -66,6 +66,18 @@ on m1 kill "$(< "$WORK/pid")"; wait "$mover"
 check_text "a signal gives the move up" 'shop/a: stays on w1' "$(< "$WORK/move.out")"
 check "and the pod goes on again" until_true 60 runs_on w1
 check "nothing is left of both" until_true 30 is_tidy
+cat > "$WORK/stay.yaml" << 'Y'
+{kind: ValidatingAdmissionPolicy, apiVersion: admissionregistration.k8s.io/v1, metadata: {name: stay}, spec: {
+ matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [persistentvolumes]}]},
+ validations: [{expression: object.spec.nodeAffinity == oldObject.spec.nodeAffinity, message: volumes stay}]}}
+---
+{kind: ValidatingAdmissionPolicyBinding, apiVersion: admissionregistration.k8s.io/v1, metadata: {name: stay},
+ spec: {policyName: stay, validationActions: [Deny]}}
+Y
+rm -f "$WORK/before-check"; ctl create -f "$WORK/stay.yaml" > /dev/null
+check_text "a move fails at its last step" 'volumes stay' "$(t m1 volume move shop/a w2 --yes)"
+check "and leaves no copy that a restore could take for newer data" test ! -e "$WORK/w2/data/volumes/$VOLUME"
+ctl delete -f "$WORK/stay.yaml" > /dev/null; await 60 runs_on w1
 
 # ---- a move -------------------------------------------------------------------------------------------------------
 # As after a write through mmap, one file changes but keeps its size and time. Two names of another one become two files.

@@ -16,6 +16,8 @@ Test(newer_data, only_a_folder_that_can_be_newer_gives_advice)
     } rows[] = {{{"own", "v", "a/db"}, NULL},
                 {{"other", "v", "a/db"}, "volume move a/db other"},
                 {{"own", "renamed", "a/db"}, "volume restore renamed a/db"},
+                {{"own", "renamed", "a/db", 2001000}, "volume restore renamed a/db"},
+                {{"own", "earlier", "a/db", 1999000}, NULL},
                 {{"own", "renamed", "b/db"}, NULL},
                 {{"own", "retained", "a/db"}, NULL},
                 {{"own", "trash/v", "a/db"}, NULL},
@@ -23,7 +25,8 @@ Test(newer_data, only_a_folder_that_can_be_newer_gives_advice)
                 {{"other", "trash/earlier", "a/db"}, NULL}};
     arena_t arena = {0};
     covered_volume_t volumes[] = {
-        {.volume = build(&arena, persistentvolume_kind.type, VOLUME("v")),
+        {.volume = build(&arena, persistentvolume_kind.type,
+                         "metadata.creationTimestamp.seconds=2000; " VOLUME("v")),
          .claim = "a/db",
          .has_claim = true},
         {.volume = build(&arena, persistentvolume_kind.type, VOLUME("retained")), .claim = "a/db"}};
