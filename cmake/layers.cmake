@@ -97,7 +97,8 @@ endif()
 
 # The front of the single file's CNI plugins. It links few libraries, so that it starts fast.
 troupe_layer(cli_cni ${CMAKE_SOURCE_DIR}/cli/cni/call_plan.c ${CMAKE_SOURCE_DIR}/cli/cni/pod_link.c)
-target_link_libraries(cli_cni PUBLIC $<TARGET_FILE:troupe_runtime> mnl PkgConfig::YAML)
+target_link_libraries(cli_cni PUBLIC $<TARGET_FILE:troupe_runtime> mnl
+    $<$<NOT:$<CONFIG:RelWithDebInfo>>:PkgConfig::YAML>) # a release drops the unused code that calls it
 add_dependencies(cli_cni troupe_runtime)
 add_executable(troupe-cni ${CMAKE_SOURCE_DIR}/cli/cni/main.c)
 target_link_libraries(troupe-cni PRIVATE troupe_flags cli_cni)
