@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # node - a whole machine with Troupe against one with Kubernetes, one after the other. Both use the single file's
-# containerd and CNI plugins, and the same kubectl. Prints the memory and the start of pods of both, and the ratios.
+# containerd, and the same kubectl. Kubernetes has the standard CNI plugins. Prints the figures of both, and the ratios.
 #
 #   sudo KUBE_BIN=DIR tests/bench/node.sh
 #
@@ -8,7 +8,7 @@
 # from the package (scripts/packages bench). Kubernetes runs no DNS server here, Troupe does.
 # Memory is the PSS of all processes but the pods' own. A start lasts from `kubectl apply` of a Deployment and its
 # Service until all pods are Ready and the Service answers. A boot lasts from the start of the programs after a power
-# cut until all pods run, and the Service answers 100 requests in a row. Of several rounds, the median is printed.
+# cut until all pods run, and the Service answers 100 requests in a row. The page cache stays warm. Medians are printed.
 #
 # Variables: MEMORY_PODS ["0 10 100"]  START_PODS ["1 50"]  BOOT_PODS [30]  ROUNDS [3]  REST_S before memory is measured [10]
 #            RUNTIME=crun|runc of both [crun]
@@ -46,11 +46,13 @@ isolate_kubelet() {
     done
 }
 program() { on kubernetes "$@" > "$K/$1.log" 2>&1 & disown; } # PROGRAM OPTIONS…: it ends with the host
-# containerd gets the files that Troupe has made for its own. A network of another name gets the standard plugins.
+# containerd gets the files that Troupe has made for its own.
 prepare_kubernetes() {
-    local file token; token=$(openssl rand -hex 16)
+    local file plugins token; token=$(openssl rand -hex 16)
     mkdir -p "$K/data/cni"
-    for file in containerd.toml cni/10-troupe.conflist; do sed "s,$WORK/troupe,$K,g; s/\"troupe\"/\"pods\"/" "$WORK/troupe/data/$file" > "$K/data/$file"; done
+    plugins=$(sed -n 's/.*bin_dir = "\(.*\)"/\1/p' "$WORK/troupe/data/containerd.toml")
+    mkdir "$K/plugins" && ln -s "$plugins"/* "$K/plugins" && ln -sf "$plugins"/standard/* "$K/plugins" || exit 1
+    for file in containerd.toml cni/10-troupe.conflist; do sed "s,$plugins,$K/plugins,; s,$WORK/troupe,$K,g" "$WORK/troupe/data/$file" > "$K/data/$file"; done
     echo "$token,bench,1,\"system:masters\"" > "$K/tokens.csv"
     openssl genrsa -out "$K/sa.key" 2048 2> /dev/null
     cat > "$K/kubeconfig" << END
@@ -112,7 +114,7 @@ remove_pods() { kube delete deployment/web service/web > /dev/null && await 300 
 has_servers() { [ "$(on "$system" pgrep -cf '^nginx: master')" = "$1" ]; } # COUNT
 answers_always() { on "$system" curl -fsS --fail-early --connect-timeout 0.1 -H 'Connection: close' "http://$SERVICE_IP/?[1-100]"; }
 has_dns() { on troupe busybox nslookup -type=a web.default.svc.cluster.local 10.96.0.10; }
-has_ingress() { from_lan curl -s --max-time 1 "http://${IP_OF[troupe]}/"; }
+has_ingress() { from_lan curl -fs --max-time 1 "http://${IP_OF[troupe]}/"; }
 # A boot empties /run, and the kernel's tables and devices.
 reboot() {
     local ns=$LAB-$system device
@@ -124,12 +126,12 @@ reboot() {
 }
 time_of() { await 120 "${@:3}" && record "$2" $(($(now_ms) - $1)); } # BEGAN-MS WHAT COMMAND…
 measure_boot() { # PODS
-    local began waits=()
+    local began job waits=()
     reboot; began=$(now_ms); "start_$system"
     [ "$system" != troupe ] || { time_of "$began" 'ms from a boot until DNS answers' has_dns & waits+=($!)
         time_of "$began" 'ms from a boot until the ingress answers' has_ingress & waits+=($!); }
     await 300 has_servers "$1" && time_of "$began" "ms from a boot until $1 pods answer" answers_always || exit 1
-    [ ${#waits[@]} = 0 ] || wait "${waits[@]}"
+    for job in "${waits[@]}"; do wait "$job" || exit 1; done
     wait_s 5
 }
 measure() {

@@ -630,6 +630,13 @@ err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare
     return ERR_OK;
 }
 
+static bool is_of_kind(const Core__PersistentVolume *volume, const char *kind) {
+    const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
+    return streq(kind, source->hostpath ? "hostPath"
+                       : source->local  ? "local"
+                                        : or_empty(object_annotation(&volume->base, ANNOTATION_FORMER_KIND)));
+}
+
 Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena) {
     const Core__PodSpec *spec = scene->pod->spec;
     if (group_of(spec) < 0) return NULL;
@@ -643,10 +650,10 @@ Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena) {
         const char *claim = pod_claim_name(arena, scene->pod, spec->volumes[i]);
         const Core__PersistentVolume *volume = claim ? claimed(scene, claim, NULL) : NULL;
         const char *path = volume ? path_of_volume(scene, volume, arena) : NULL;
-        if (!path || volume->spec->persistentvolumesource->hostpath) continue;
+        if (!path || is_of_kind(volume, "hostPath")) continue;
         if (streq(or_empty(volume->spec->volumemode), "Block")) continue;
         if (!pod_mounts_volume(spec, spec->volumes[i])) continue;
-        if (volume->spec->persistentvolumesource->local && is_in_use(scene, claim, arena)) continue;
+        if (is_of_kind(volume, "local") && is_in_use(scene, claim, arena)) continue;
         if (!pod_volume_is_read_only(scene, spec->volumes[i], arena))
             walk->paths[walk->n_paths++] = path;
     }

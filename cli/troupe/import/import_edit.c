@@ -106,24 +106,6 @@ static void check_pod_spec(const import_editor_t *e, const node_t *spec) {
              runtime);
 }
 
-// Kubernetes applies no fsGroup to a hostPath, as older versions of k3s have made their volumes.
-static void check_group(const import_editor_t *e, const node_t *volume) {
-    const char *name = import_text_at(volume, "persistentVolumeClaim.claimName");
-    if (!*name || !e->input->k3s_data ||
-        !import_node_at(e->o->tree, "spec.securityContext.fsGroup"))
-        return;
-    const import_object_t *o = import_objects_find(e->all, "PersistentVolumeClaim", e->o->ns, name);
-    if (o)
-        o = import_objects_find(e->all, "PersistentVolume", "",
-                                import_text_at(o->tree, "spec.volumeName"));
-    if (o &&
-        import_path_is_below(import_text_at(o->tree, "spec.hostPath.path"), e->input->k3s_data))
-        NOTE(e, IMPORT_CHANGES,
-             "after --finish, its fsGroup may write all files of claim %s. Programs refuse such "
-             "keys and acme.json; remove the fsGroup then",
-             name);
-}
-
 static bool has_ended(const import_object_t *pod) {
     return import_name_is(import_text_at(pod->tree, "status.phase"), "Succeeded Failed");
 }
@@ -137,8 +119,6 @@ static void edit_pod(const import_editor_t *e) {
     if (*class) put(e, "status", "qosClass", class);
     put(e, "spec", "ephemeralContainers", NULL); // without their status they would run again
     if (!e->all->own_node) put(e, "spec", "nodeName", NULL);
-    for (const node_t *n = import_first_at(e->o->tree, "spec.volumes"); n; n = n->next)
-        check_group(e, n);
     bool is_once = !import_name_is(import_text_at(e->o->tree, "spec.restartPolicy"), "Always");
     if (is_once) NOTE(e, IMPORT_CHANGES, "it has not ended yet, and starts from the beginning");
 }

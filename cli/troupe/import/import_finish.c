@@ -38,10 +38,12 @@ static err_t adopt(client_t *client, arena_t *arena, const Core__PersistentVolum
     const char *json = json_printf(
         arena,
         "{'metadata':{'uid':'%s','finalizers':[%s],'annotations':{'" ANNOTATION_IMPORTED "':null,"
-        "'" ANNOTATION_PROVISIONER "':'" LOCAL_PATH "','" ANNOTATION_FOLDER_USED "':'true'}},"
+        "'" ANNOTATION_PROVISIONER "':'" LOCAL_PATH "','" ANNOTATION_FOLDER_USED "':'true',"
+        "'" ANNOTATION_FORMER_KIND "':'%s'}},"
         "'spec':{'persistentVolumeReclaimPolicy':'%s','local':null,'hostPath':null,"
         "'csi':{'driver':'" LOCAL_PATH_DRIVER "','volumeHandle':'%s'}}}",
         meta->uid, text_str(&finalizers),
+        volume->spec->persistentvolumesource->local ? "local" : "hostPath",
         has_no_claim(volume) ? "Retain" : or_empty(volume->spec->persistentvolumereclaimpolicy),
         meta->name);
     return admin_patch(client, arena, &persistentvolume_kind, meta->name, json, why);

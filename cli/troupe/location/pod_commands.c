@@ -2,6 +2,7 @@
 #include "runtime/api/kinds.h"
 #include "runtime/base/clock.h"
 #include "runtime/linux/spawn.h"
+#include "runtime/retry/wait.h"
 #include <errno.h>
 #include <poll.h>
 #include <sys/socket.h>
@@ -54,8 +55,8 @@ static err_t run_second(client_t *client, const Core__Pod *pod, why_t *why) {
     const int64_t end_ms = clock_monotonic_ms() + REACH_MS;
     err_t err;
     while ((err = run(client, pod, POD_COMMAND_AFTER, why)) == ERR_UNAVAILABLE &&
-           clock_monotonic_ms() < end_ms)
-        (void)poll(NULL, 0, RETRY_MS);
+           wait_until(end_ms, RETRY_MS))
+        continue;
     return err;
 }
 

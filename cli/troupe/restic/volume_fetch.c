@@ -11,13 +11,18 @@
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/io/tree_remove.h"
+#include "runtime/linux/spawn.h"
+#include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <sys/mount.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+enum { MINUTE_MS = 60 * 1000 };
 #define SIZE_KEY "\"total_size\":"
 
 static err_t choose_snapshot(const restic_t *restic, const node_t *volume, int64_t before_ms,
@@ -118,6 +123,19 @@ static err_t give_to_claim(const volume_step_t *step, const node_t *volume, cons
     return err;
 }
 
+// The master gives up on a silent step. Verifying, digging holes and syncing can take hours.
+static pid_t start_signs_of_life(const char *subject) {
+    fflush(stdout);
+    const pid_t parent = getpid(), pid = fork();
+    if (pid) return pid;
+    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+    for (int minutes = 1; getppid() == parent; minutes++) {
+        wait_for(MINUTE_MS);
+        dprintf(STDOUT_FILENO, RESTIC_PROGRESS "%s: at work for %d min\n", subject, minutes);
+    }
+    _exit(0);
+}
+
 err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
     const node_t *volume = node_get(step->request, "volume");
     const restic_t restic = volume_step_restic(step, volume);
@@ -144,11 +162,13 @@ err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
     if (!err) err = volume_stage_lock(step->arena, step->vars, why);
     if (!err) err = check_room(step, volume, snapshot.id, why);
     if (err) return err;
+    const pid_t signs = start_signs_of_life(restic.subject);
     err = download(step, volume, snapshot.id, hidden, why);
     if (!err)
         err = is_for_claim ? give_to_claim(step, volume, hidden, why)
                            : put_in_place(hidden, place, why);
     (void)!tree_remove(hidden, TREE_MOUNTS_STAY, NULL);
+    if (signs > 0 && !kill(signs, SIGKILL)) (void)spawn_wait(signs);
     (void)!fs_write(arena_printf(step->arena, "%s/" VOLUMES_FOLDER "/changed", step->vars->run), "",
                     0, NULL);
     text_add(step->answer, rfc3339_of_ms(snapshot.wall_ms, time));

@@ -3,7 +3,9 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_use.h"
+#include "cli/troupe/restic/restic.h"
 #include "cli/troupe/topology/lock.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/tree_remove.h"
 #include <errno.h>
@@ -16,6 +18,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+enum { PROGRESS_MS = 60 * 1000 };
 enum { NO_LINKS_FLAG = 0x2000, HOLE_MIN_BYTES = 64 << 10 }; // the first is ST_NOSYMFOLLOW
 
 err_t volume_stage_lock(arena_t *arena, const topology_vars_t *vars, why_t *why) {
@@ -67,7 +70,12 @@ static err_t walk_files(int (*visit)(const FTSENT *file, int64_t arg), int64_t a
     char top[] = VOLUME_STAGE;
     FTS *walk = fts_open((char *const[]){top, NULL}, FTS_PHYSICAL, NULL);
     err_t err = walk ? ERR_OK : why_errno(why, errno, "read the volume");
+    int64_t told_ms = clock_monotonic_ms();
     for (const FTSENT *e; !err && (e = fts_read(walk));) {
+        if (clock_monotonic_ms() - told_ms > PROGRESS_MS) { // the master gives up on a silent step
+            dprintf(STDOUT_FILENO, RESTIC_PROGRESS "going through the files\n");
+            told_ms = clock_monotonic_ms();
+        }
         int code = e->fts_info == FTS_F ? visit(e, arg) : 0;
         if (code) err = why_errno(why, code, "%s", e->fts_path);
     }

@@ -26,6 +26,8 @@
 #define ANNOTATION_AWAITED       "troupe.io/awaited-claims"
 // On a volume of k3s' provisioner: its node. `troupe import --finish` makes it a built-in volume.
 #define ANNOTATION_IMPORTED      "troupe.io/imported-on"
+// On such a volume afterwards: "local" or "hostPath". It keeps the rule of that kind for fsGroup.
+#define ANNOTATION_FORMER_KIND   "troupe.io/former-kind"
 // On a built-in volume during `troupe volume move`: "FROM TO RUN". Its node affinity may change.
 #define ANNOTATION_MOVING        "troupe.io/moving"
 // On a claim whose data wait on its node: it takes only the volume that is made for it.

@@ -7,6 +7,7 @@
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/pod/pod_annotations.h"
 #include "k8s/authentication_v1.pb-c.h"
+#include "runtime/api/helpers/volumes.h"
 #include "support/leaks.h"
 #include "tests/support/valid.h"
 
@@ -676,6 +677,35 @@ Test(pod_config, a_local_volume_that_another_pod_uses_keeps_its_group)
     s.scene.claims_in_use = "/a/p-v/";
     cr_expect_null(pod_group_change(&s.scene, &s.arena));
     arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(pod_config, a_volume_from_k3s_keeps_its_rule_for_the_group)
+{
+    static const struct {
+        const char *kind, *in_use;
+        bool changes;
+    } rows[] = {{"", "/p-v/", true},
+                {"local", "/p-v/", false},
+                {"local", "/", true},
+                {"hostPath", "/", false}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        stage_t s;
+        stage_open(&s, NULL, CLAIM_WITH_GROUP);
+        add_claim(&s, "", "");
+        ((stage_claim_t *)s.scene.find_arg)->volume = valid_object(
+            &s.arena,
+            arena_printf(
+                &s.arena,
+                "{apiVersion: v1, kind: PersistentVolume, metadata: {name: d, "
+                "annotations: {" ANNOTATION_FORMER_KIND ": '%s'}}, spec: {accessModes: "
+                "[ReadWriteOnce], capacity: {storage: 1}, claimRef: {name: p-v, namespace: "
+                "ns}, csi: {driver: " LOCAL_PATH_DRIVER ", volumeHandle: d}}}",
+                rows[i].kind));
+        s.scene.claims_in_use = rows[i].in_use;
+        cr_expect_eq(pod_group_change(&s.scene, &s.arena) != NULL, rows[i].changes, "row %zu", i);
+        arena_done(&s.arena);
+    }
     ASSERT_NO_LEAKS();
 }
 

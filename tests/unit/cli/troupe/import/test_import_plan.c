@@ -254,19 +254,6 @@ Test(import_plan, all_that_the_uninstall_deletes_is_named)
     ASSERT_NO_LEAKS();
 }
 
-Test(import_plan, a_group_that_will_change_the_modes_of_files_is_named)
-{
-    EXPECT(SERVER("")
-               VOLUME("/missing/k3s/storage/v") "{apiVersion: v1, kind: PersistentVolumeClaim, "
-                                                "metadata: {name: c, namespace: a}, spec: "
-                                                "{volumeName: v}}, {apiVersion: v1, kind: Pod, "
-                                                "metadata: {name: p, namespace: a}, spec: "
-                                                "{securityContext: {fsGroup: 9}, volumes: "
-                                                "[{persistentVolumeClaim: {claimName: c}}]}}",
-           "Pod a/p: after --finish, its fsGroup");
-    ASSERT_NO_LEAKS();
-}
-
 Test(import_plan, a_webhook_that_can_refuse_the_join_token_is_named)
 {
 #define WEBHOOK(policy, group, resource)                                                        \
