@@ -213,7 +213,7 @@ static err_t read_keys(const k3s_files_t *k3s, k3s_keys_t *ret, why_t *why) {
 }
 
 err_t k3s_files_check_keys(const k3s_files_t *k3s, why_t *why) {
-    k3s_keys_t keys;
+    k3s_keys_t keys = {0};
     return read_keys(k3s, &keys, why);
 }
 
@@ -262,7 +262,7 @@ static err_t write_key(const k3s_files_t *k3s, const char *name, const char *pem
 }
 
 err_t k3s_files_copy_server(const k3s_files_t *k3s, why_t *why) {
-    k3s_keys_t keys;
+    k3s_keys_t keys = {0};
     err_t err = read_keys(k3s, &keys, why);
     if (!err) err = fs_make_dirs(arena_printf(k3s->arena, "%s/pki", k3s->vars->data), 0700, why);
     if (!err) err = write_key(k3s, "sa.key", keys.of_tokens, 0600, why);
