@@ -74,7 +74,7 @@ static err_t enter(int netns, why_t *why) {
     return setns(netns, CLONE_NEWNET) ? why_errno(why, errno, "enter a network namespace") : ERR_OK;
 }
 
-static err_t add_port(pod_link_t *l, why_t *why) {
+static err_t add_port(arena_t *arena, pod_link_t *l, why_t *why) {
     enum { LOCAL_UNICAST = 2 };
     netlink_mac_t mac;
     uint32_t number;
@@ -83,6 +83,8 @@ static err_t add_port(pod_link_t *l, why_t *why) {
     *mac.at = LOCAL_UNICAST;
     (void)snprintf(l->port, sizeof l->port, "veth%08x", number);
     err_t err = netlink_create_veth(l->inside, l->pod->device, l->port, mac, getpid(), why);
+    // A node takes no routes from its pods.
+    (void)write_all(arena_printf(arena, "/proc/sys/net/ipv6/conf/%s/accept_ra", l->port), 0, "0");
     if (!err) err = netlink_raise_device(l->outside, l->port, l->network->mtu, "", why);
     if (!err) err = netlink_attach_device(l->outside, l->port, l->network->bridge, why);
     return err ? err : netlink_allow_hairpin(l->outside, l->port, why);
@@ -106,7 +108,7 @@ static err_t connect_pod(arena_t *arena, pod_link_t *l, why_t *why) {
     if (!err) err = enter(pod, why);
     if (!err) err = netlink_new(&l->inside, why);
     if (!err) err = enter(own, why);
-    if (!err) err = add_port(l, why);
+    if (!err) err = add_port(arena, l, why);
     if (!err) err = enter(pod, why);
     return err ? err : configure_pod(arena, l, why);
 }

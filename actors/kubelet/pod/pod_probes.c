@@ -5,8 +5,8 @@
 //                     └───────────────────────────┘
 //
 // A container with a startup probe gets no other probe until that one has succeeded.
-// While a new container refuses connections, it gets extra startup and readiness probes. Their
-// failures do not count, and their success does not let the liveness probe begin earlier.
+// While a new container refuses connections, it gets extra readiness probes, whose failures do not
+// count. A startup probe has none: an earlier success would let the liveness probe kill earlier.
 #include "actors/kubelet/pod/pod_state.h"
 #include "actors/kubelet/simulated/sim_script.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
@@ -78,9 +78,6 @@ static void arm(actor_t *me, size_t member, probe_kind_t kind, const pod_contain
     if (first) {
         int64_t age_ms = actor_wall_ms(me) - c->started_ms; // below 0: the clock was set back
         delay_ms = (int64_t)probe->initialdelayseconds * 1000 - (age_ms > 0 ? age_ms : 0);
-        const probe_state_t *startup = &self->more.at[member].probes[PROBE_STARTUP];
-        const int64_t held_ms = kind == PROBE_LIVENESS ? startup->regular_ms - actor_now_ms(me) : 0;
-        if (delay_ms < held_ms) delay_ms = held_ms;
         if (delay_ms < 0) delay_ms = 0;
     }
     state->armed = true;
@@ -280,21 +277,22 @@ static bool was_frozen(actor_t *me, const op_t *op) {
                                  actor_now_ms(me) - op->began_ms);
 }
 
-// Plans the next probe after a failure. Returns false if the failed one was an extra.
-static bool plan_after_failure(actor_t *me, size_t member, probe_kind_t kind, const char *output) {
+// Plans the next readiness probe after a failure. Returns false if the failed one was an extra.
+static bool plan_after_failure(actor_t *me, size_t member, const op_t *op, const char *output) {
     pod_t *self = actor_state(me);
+    const probe_kind_t kind = PROBE_READINESS;
     probe_state_t *state = &self->more.at[member].probes[kind];
     const Core__Probe *probe = spec_of(&self->members.at[member], kind);
     const pod_container_t *c = running(self, me, member, kind);
     const int64_t now_ms = actor_now_ms(me), age_ms = c ? actor_wall_ms(me) - c->started_ms : 0;
-    const bool is_regular = now_ms >= state->regular_ms;
+    const bool is_regular = op->began_ms >= state->regular_ms;
     if (is_regular) state->regular_ms = now_ms + period_ms_of(probe);
-    state->has_listened |= kind == PROBE_LIVENESS || probe->handler->exec ||
+    state->has_listened |= probe->handler->exec ||
                            age_ms > EXTRA_AGE_MAX_MS || !has_suffix(output, "connection refused");
     int64_t extra_ms = age_ms / EXTRA_AGE_PART;
     if (extra_ms < EXTRA_MIN_MS) extra_ms = EXTRA_MIN_MS;
     if (extra_ms > EXTRA_MAX_MS) extra_ms = EXTRA_MAX_MS;
-    state->wait_ms = state->regular_ms - now_ms;
+    state->wait_ms = state->regular_ms > now_ms ? state->regular_ms - now_ms : 1;
     if (!state->has_listened && extra_ms < state->wait_ms) state->wait_ms = extra_ms;
     return is_regular;
 }
@@ -309,8 +307,8 @@ void pod_probe_heard(actor_t *me, const op_t *op, bool ok, const char *output) {
     state->tries = 0;
     state->has_hung = false;
     state->has_listened |= ok;
-    if (!ok && !plan_after_failure(me, member, kind, output)) return;
-    if (ok && kind != PROBE_STARTUP) state->regular_ms = 0;
+    if (!ok && kind == PROBE_READINESS && !plan_after_failure(me, member, op, output)) return;
+    if (ok) state->regular_ms = 0;
     count_result(me, member, kind, ok ? PROBE_SUCCESSFUL : PROBE_FAILED);
     state->successes = ok ? state->successes + 1 : 0;
     state->failures = ok ? 0 : state->failures + 1;

@@ -232,6 +232,10 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     }
     if (!err && a->master)
         err = own_kubeconfig_admin(arena, &a->vars, api_address_or_own(arena, &a->vars), why);
+    if (!err && a->master && !a->workload && is_new)
+        printf("%1$s takes no ordinary pods. If it should, type\n"
+               "    troupectl taint node %1$s node-role.kubernetes.io/control-plane-\n",
+               self.name);
     if (!err) printf("%s is a %s of the cluster now\n", self.name, machine_role_text(self.role));
     return err;
 }

@@ -207,13 +207,14 @@ typedef struct {
 static err_t read_keys(const k3s_files_t *k3s, k3s_keys_t *ret, why_t *why) {
     const char *current = "server/tls/service.current.key";
     if (fs_is_missing(own_path(k3s, current))) current = "server/tls/service.key";
+    *ret = (k3s_keys_t){"", "", ""};
     err_t err = read_first_block(k3s, current, &ret->of_tokens, why);
     if (!err) err = read_first_block(k3s, "server/tls/server-ca.key", &ret->ca_key, why);
     return err ? err : read_first_block(k3s, "server/tls/server-ca.crt", &ret->ca, why);
 }
 
 err_t k3s_files_check_keys(const k3s_files_t *k3s, why_t *why) {
-    k3s_keys_t keys = {0};
+    k3s_keys_t keys;
     return read_keys(k3s, &keys, why);
 }
 
@@ -262,7 +263,7 @@ static err_t write_key(const k3s_files_t *k3s, const char *name, const char *pem
 }
 
 err_t k3s_files_copy_server(const k3s_files_t *k3s, why_t *why) {
-    k3s_keys_t keys = {0};
+    k3s_keys_t keys;
     err_t err = read_keys(k3s, &keys, why);
     if (!err) err = fs_make_dirs(arena_printf(k3s->arena, "%s/pki", k3s->vars->data), 0700, why);
     if (!err) err = write_key(k3s, "sa.key", keys.of_tokens, 0600, why);

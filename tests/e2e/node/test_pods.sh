@@ -44,10 +44,11 @@ SLEEP='    command: [sleep, "3600"]'
 '"$SLEEP"
     pod refused '' '    readinessProbe: {httpGet: {port: 81, path: /up}, periodSeconds: 1}
 '"$SLEEP"
-    pod late '' '    startupProbe: {tcpSocket: {port: 81}, periodSeconds: 600, failureThreshold: 2}
-    readinessProbe: {tcpSocket: {port: 82}, periodSeconds: 600}
+    pod late '' '    readinessProbe: {tcpSocket: {port: 82}, periodSeconds: 600}
+    command: [sh, -c, "sleep 4; exec httpd -f -p 82"]'
+    pod starting '' '    startupProbe: {tcpSocket: {port: 81}, periodSeconds: 600, failureThreshold: 2}
     livenessProbe: {tcpSocket: {port: 82}, failureThreshold: 1}
-    command: [sh, -c, "sleep 2; httpd -p 81; sleep 2; exec httpd -f -p 82"]'
+    command: [sh, -c, "sleep 2; exec httpd -f -p 81"]'
     pod hook '' '    lifecycle: {postStart: {exec: {command: [sh, -c, "sleep 4; touch /hooked"]}}}
 '"$SLEEP"
     pod badhook '' '    lifecycle: {postStart: {exec: {command: ["false"]}}}
@@ -142,7 +143,7 @@ check "it runs on as before" limit_is 52428800
 
 # ---- probes -----------------------------------------------------------------------------------------
 check "a container that begins to listen does not wait for the next period" ctl wait --for=condition=Ready pod/late --timeout=60s
-check_text "and its extra probes neither count nor start the liveness probe" '^0$' "$(ctl get pod late -o 'jsonpath={.status.containerStatuses[0].restartCount}')"
+check_text "a startup probe keeps its period, and so holds the liveness probe back" '^false 0$' "$(status starting started) $(status starting restartCount)"
 check_text "a failed probe says why" 'Readiness probe failed: Get "http://[0-9.]+:81/up": dial tcp [0-9.]+:81: connect: connection refused' "$(ctl describe pod refused)"
 check_text "a command that takes too long fails" 'Liveness probe failed: command timed out: "sleep 9" timed out after 1s' "$(ctl describe pod slow)"
 ready probed
