@@ -13,7 +13,7 @@ enum { TIMEOUT_MS = 10 * 60 * 1000, REACH_MS = 2 * 60 * 1000, RETRY_MS = 2000 };
 typedef struct {
     err_t err;
     why_t why;
-} outcome_t;
+} commands_outcome_t;
 
 // The output is dropped: it may have passwords, and the status is shown to others.
 static err_t await_exit(client_stream_t *stream, why_t *why) {
@@ -65,13 +65,13 @@ static bool is_closed(int fd, int wait_ms) {
     return poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, wait_ms) > 0;
 }
 
-static void tell(int fd, const outcome_t *outcome) {
+static void tell(int fd, const commands_outcome_t *outcome) {
     if (send(fd, outcome, sizeof *outcome, MSG_NOSIGNAL) < 0 && outcome->err)
         fprintf(stderr, "troupe: %s\n", outcome->why.text);
 }
 
 static void serve(int fd, const topology_vars_t *vars, const Core__Pod **pods, size_t len) {
-    outcome_t first = {0}, second = {0};
+    commands_outcome_t first = {0}, second = {0};
     client_t *client = NULL;
     size_t begun = 0;
     (void)setsid();
@@ -89,7 +89,7 @@ static void serve(int fd, const topology_vars_t *vars, const Core__Pod **pods, s
 }
 
 static err_t hear(const pod_commands_t *c, why_t *why) {
-    outcome_t outcome;
+    commands_outcome_t outcome;
     if (TEMP_FAILURE_RETRY(recv(c->fd, &outcome, sizeof outcome, MSG_WAITALL)) != sizeof outcome)
         return why_set(why, ERR_IO, "the process that runs the pods' commands has died");
     return outcome.err ? why_set(why, outcome.err, "%s", outcome.why.text) : ERR_OK;
