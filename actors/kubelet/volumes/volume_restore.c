@@ -132,8 +132,8 @@ err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_targ
     err = volume_trash_put(all, present, 0, why);
     if (err == ERR_UNSUPPORTED)
         return why_set(why, err,
-                       "%1$s is a disk of its own, so the data are in %2$s. Empty that disk, and "
-                       "type on its node: sudo cp -a %2$s/. %1$s && sudo rm -r %2$s",
+                       "%1$s is a disk of its own, so the data are in %2$s, until you delete "
+                       "them. Empty that disk, and type on its node: sudo cp -a %2$s/. %1$s",
                        volume_folder_path(all, present), volume_folder_path(all, folder));
     if (!err) err = volume_folder_move(all, folder, &place, why);
     if (err) return why_wrap(why, err, "the data are in %s", volume_folder_path(all, folder));
