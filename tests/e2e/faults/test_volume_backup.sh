@@ -211,7 +211,7 @@ mkdir "$volumes/$VOLUME"; on w3 mount -t tmpfs none "$volumes/$VOLUME"; t new ba
 refusal=$(t new restore --only shop/a --before "$with_data" --yes) advice=$(sed -n 's/.*type on its node: //p' <<< "$refusal")
 check_text "a volume on its own disk is not replaced" 'disk of its own, so the data are in' "$refusal"
 check "but the advice restores it" on w3 sh -ec "${advice//sudo /}; grep -x third $volumes/$VOLUME/word"
-on w3 umount "$volumes/$VOLUME"; rm -r "$volumes/from-backup"
+on w3 umount "$volumes/$VOLUME"; fetched=${advice#sudo cp -a }; rm -r "${fetched%%/. *}"
 check_text "a volume whose own disk is not mounted is not copied" 'shop/a: FAILED: .*mount' "$(t new backup)"
 rmdir "$volumes/$VOLUME"; rm "$volumes/.claims/.$VOLUME.disk"
 mkdir "$volumes/renamed"; cp "$volumes/.claims/$VOLUME" "$volumes/.claims/renamed"
