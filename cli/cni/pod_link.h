@@ -5,7 +5,9 @@
 #include "cli/cni/call_plan.h"
 
 typedef struct {
-    const char *id, *netns, *device; // of the sandbox; a path; the name of its interface
+    const char *id;     // the sandbox's ID
+    const char *netns;  // the path of its network namespace
+    const char *device; // the name of its interface
 } cni_pod_t;
 
 // Returns true if the bridge is up with the gateway's address, and the machine forwards packets.

@@ -144,6 +144,11 @@ err_t fs_write(const char *path, const void *data, size_t len, why_t *why) {
 }
 
 // ---- folders ------------------------------------------------------------------------------------
+err_t fs_sync_disk(const char *path, why_t *why) {
+    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    return fd < 0 || syncfs(fd) ? why_errno(why, errno, "write %s to its disk", path) : ERR_OK;
+}
+
 err_t fs_make_dirs(const char *path, mode_t mode, why_t *why) {
     CLEANUP(free_charp) char *part = str_dup(path);
     for (char *at = part; *at; at++) {

@@ -48,5 +48,9 @@ err_t fs_create(const char *path, const void *data, size_t len, mode_t mode, why
 // Writes in place, as a shell's ">" does. Use it for a path that the user gave: it may be a device.
 err_t fs_write(const char *path, const void *data, size_t len, why_t *why) MUST_USE;
 
+// Waits until the file system of `path` is written to its disk. Unlike sync(2), it reports errors,
+// and does not wait for another mount that hangs.
+err_t fs_sync_disk(const char *path, why_t *why) MUST_USE;
+
 // Makes the folder with `mode`, and missing parents with 0755. It may exist already.
 err_t fs_make_dirs(const char *path, mode_t mode, why_t *why) MUST_USE;

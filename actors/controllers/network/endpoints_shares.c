@@ -2,7 +2,7 @@
 #include "runtime/api/kinds.h"
 
 enum {
-    ENTRY_BYTES = 64, // of a label or a port in memory, without its texts
+    ENTRY_BYTES = 64, // the memory of a label or a port, without its texts
     GROWTH_DIVISOR = 100,
 };
 

@@ -118,7 +118,7 @@ const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms,
     if (copied)
         text_addf(&line, "%zu in a backup, at most %s old", copied,
                   human_duration(line.arena, now_wall_ms - oldest_ms));
-    if (near) text_addf(&line, "; the backup of %zu is on the same machine", near);
+    if (near) text_addf(&line, "; copies on their volume's own machine: %zu", near);
     if (missing) text_addf(&line, "%s%zu in no backup:%s", line.len ? "; " : "", missing, names.at);
     return line.at;
 }

@@ -290,11 +290,10 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     return err ? err : last_start_save(&(last_start_t){job->topology, *vars}, why);
 }
 
-static void print_location_advice(const restore_job_t *job) {
-    const topology_vars_t *vars = &job->ops->vars;
+static void print_location_advice(arena_t *arena, const topology_vars_t *vars) {
     backup_config_t config;
-    if (!fs_is_missing(arena_printf(job->arena, "%s/" BACKUP_LOCATION_HELD, vars->data)) &&
-        !backup_config_read(job->arena, vars, &config, NULL) && !is_empty(config.location))
+    if (!fs_is_missing(arena_printf(arena, "%s/" BACKUP_LOCATION_HELD, vars->data)) &&
+        !backup_config_read(arena, vars, &config, NULL) && !is_empty(config.location))
         puts("\nNo backup goes to backupLocation yet. " BACKUP_LOCATION_ADVICE);
 }
 
@@ -315,7 +314,6 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     close_fdp(&lock);
     if (!err) err = successor_start(s, job->topology, why);
     if (!err) print_key_advice(job);
-    if (!err) print_location_advice(job);
     return err;
 }
 
@@ -427,8 +425,10 @@ static err_t restore_in_cluster(arena_t *arena, const restore_flags_t *flags, wh
             why_set(why, ERR_USAGE, "this machine has no backupLocation; name one with --location");
     if (!err) err = location_open(arena, &flags->ops.vars, config.location, &location, why);
     if (err) return err;
-    return flags->order.part ? location_restore_part(&location, &flags->order, why)
-                             : location_restore_volumes(&location, &flags->order, why);
+    if (flags->order.part) return location_restore_part(&location, &flags->order, why);
+    err = location_restore_volumes(&location, &flags->order, why);
+    if (!err) print_location_advice(arena, &flags->ops.vars);
+    return err;
 }
 
 static err_t fetch_backup(restore_job_t *job, const restore_flags_t *flags, int *ret_fd,
@@ -472,6 +472,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     job.successor = successor_load(&arena, job.ops, job.content.header.made_ms);
     err = check_machine(&job, typed_node, why);
     if (!err) err = restore(&job, why);
+    if (!err && !flags.location) print_location_advice(&arena, &flags.ops.vars);
     if (!err && flags.location) err = restore_in_cluster(&arena, &flags, why);
     return store_result(job.ops, err, why);
 }

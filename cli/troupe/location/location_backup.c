@@ -14,7 +14,7 @@ typedef struct grouped_volume {
     struct grouped_volume *joined; // another one of its group; NULL: it stands for the group
     bool is_done;                  // its group has had its turn with all present members
     bool has_new_copy;             // this backup has tried one
-    const char *failure;           // of that copy, or NULL
+    const char *failure;           // why that copy has failed, or NULL
 } grouped_volume_t;
 
 typedef struct {

@@ -1,11 +1,12 @@
 #include "cli/troupe/location/lost_node.h"
 #include "runtime/api/helpers/pod.h"
 
+#define MASTER_ROLE "node-role.kubernetes.io/control-plane"
+
 // The kubelet or a controller sets such a label or taint again.
 static bool is_automatic(const char *key) {
     return has_prefix(key, "kubernetes.io/") || has_prefix(key, "beta.kubernetes.io/") ||
-           has_prefix(key, "node.kubernetes.io/") ||
-           streq(key, "node-role.kubernetes.io/control-plane");
+           has_prefix(key, "node.kubernetes.io/") || streq(key, MASTER_ROLE);
 }
 
 static void add_taints(text_t *out, const Core__Node *node) {
@@ -50,4 +51,13 @@ void lost_node_advise(text_t *out, const Core__Node *node, const admin_list_t *p
                   "The deletion of %s also ends its labels, taints and pods without a controller. "
                   "For its successor:\n%s",
                   node->metadata->name, steps.at);
+}
+
+const char *lost_node_join_flags(arena_t *arena, const Core__Node *node) {
+    const bool is_master = object_label(&node->base, MASTER_ROLE);
+    bool takes_pods = true;
+    for (size_t i = 0; node->spec && i < node->spec->n_taints; i++)
+        takes_pods &= !streq(or_empty(node->spec->taints[i]->key), MASTER_ROLE);
+    return arena_printf(arena, "--node %s%s%s", node->metadata->name, is_master ? " --master" : "",
+                        is_master && takes_pods ? " --workload" : "");
 }

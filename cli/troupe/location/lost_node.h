@@ -5,3 +5,5 @@
 
 // Adds nothing for a node without labels or taints of the user, and without bare pods.
 void lost_node_advise(text_t *out, const Core__Node *node, const admin_list_t *pods);
+// Returns the flags of `troupe join` that give a machine the name and the role of this node.
+const char *lost_node_join_flags(arena_t *arena, const Core__Node *node);

@@ -9,7 +9,7 @@
 
 typedef struct {
     const char *node, *name, *claim;
-    int64_t changed_wall_ms; // of its record; 0: unknown
+    int64_t changed_wall_ms; // when its record was written; 0: unknown
 } node_folder_t;
 
 typedef struct {

@@ -81,9 +81,10 @@ static void serve(int fd, const topology_vars_t *vars, const Core__Pod **pods, s
     tell(fd, &first);
     while (!is_closed(fd, -1)) {}
     for (size_t i = 0; i < begun; i++) {
-        why_t later;
-        const err_t err = run_second(client, pods[i], second.err ? &later : &second.why);
-        if (!second.err) second.err = err;
+        why_t cause;
+        const err_t err = run_second(client, pods[i], &cause);
+        if (err && second.err) why_wrap(&second.why, err, "%s. Before that", cause.text);
+        if (err && !second.err) second = (commands_outcome_t){err, cause};
     }
     tell(fd, &second);
 }

@@ -8,7 +8,7 @@
 #define POD_COMMAND_CONTAINER "troupe.io/backup-container"
 
 typedef struct {
-    pid_t pid; // of the process that runs them; 0: no pod has a command
+    pid_t pid; // the process that runs them; 0: no pod has a command
     int fd;
 } pod_commands_t;
 

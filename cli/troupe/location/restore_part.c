@@ -145,6 +145,15 @@ static err_t choose_node(const part_restore_t *p, revived_object_t *r, const cha
 }
 
 // The data wait in the form of their former class, which another class may not read.
+static err_t refuse_class(const revived_object_t *r, const Core__PersistentVolumeClaim *present,
+                          why_t *why) {
+    return why_set(why, ERR_CONFLICT,
+                   "claim %s has the class %s, and the data need the provisioner %s. Delete the "
+                   "claim first, or restore beside it with --as NAME",
+                   present->metadata->name, or_empty(present->spec->storageclassname),
+                   volume_is_sized(r->data) ? LOCAL_SIZED : LOCAL_PATH);
+}
+
 static err_t plan_unbound(const part_restore_t *p, revived_object_t *r,
                           const Core__PersistentVolumeClaim *present, why_t *why) {
     const char *class = or_empty(present->spec->storageclassname);
@@ -154,10 +163,7 @@ static err_t plan_unbound(const part_restore_t *p, revived_object_t *r,
     const char *needed = volume_is_sized(r->data) ? LOCAL_SIZED : LOCAL_PATH;
     if (streq(or_empty(((const Storage__StorageClass *)found)->provisioner), needed))
         return choose_node(p, r, present->metadata->name, why);
-    return why_set(why, ERR_CONFLICT,
-                   "claim %s has the class %s, and the data need the provisioner %s. Delete the "
-                   "claim first, or restore beside it with --as NAME",
-                   present->metadata->name, class, needed);
+    return refuse_class(r, present, why);
 }
 
 // The data of a claim that exists can be replaced only where they are.
@@ -179,6 +185,8 @@ static err_t plan_replacement(const part_restore_t *p, revived_object_t *r,
                     &volume, why);
     r->node = !err && volume_local_folder(volume) ? ready_name(location_node_of(volume, &p->nodes))
                                                   : NULL;
+    if (r->node && volume_is_sized(volume) != volume_is_sized(r->data))
+        return refuse_class(r, present, why);
     if (err || (r->node && (!p->order->node || streq(r->node, p->order->node)))) return err;
     return why_set(why, ERR_CONFLICT,
                    "the claim's volume is elsewhere, or its node is not Ready. Delete the claim "
@@ -269,11 +277,13 @@ static void name_taints(const part_restore_t *p) {
 
 static err_t confirm(const part_restore_t *p, const char *offer, why_t *why) {
     char time[TIME_TEXT_MAX];
-    bool has_lost_claim = false;
+    bool may_have_trash = false;
     revival_batch_print(&p->plan);
-    for (size_t i = 0; i < p->plan.all.len; i++)
-        has_lost_claim |= p->plan.all.at[i]->data && !p->plan.all.at[i]->present;
-    if (has_lost_claim && !p->order->as)
+    for (size_t i = 0; i < p->plan.all.len; i++) {
+        const revived_object_t *r = p->plan.all.at[i];
+        may_have_trash |= r->data && !r->present && location_node_of(r->data, &p->nodes);
+    }
+    if (may_have_trash && !p->order->as)
         puts("If the claims were deleted recently, `troupe undelete` has their newest data.");
     (void)fputs(offer, stdout);
     name_taints(p);

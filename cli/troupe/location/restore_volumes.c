@@ -94,19 +94,18 @@ static size_t fetch_all(volumes_restore_t *r, const admin_list_t *nodes, covered
     return failed;
 }
 
-static void print_wait(const location_order_t *order, const covered_volume_t *v,
+static void print_wait(const volumes_restore_t *r, const covered_volume_t *v,
                        const admin_list_t *nodes, const char *cause) {
     const Core__Node *node = location_node_of(v->volume, nodes);
     if (node)
         printf("\nWaiting for node %1$s, which has %2$s (%3$s). If that machine is lost, type "
-               "`troupectl "
-               "delete "
-               "machine %1$s`,\nand let an empty one join with --node %1$s.\n",
-               node->metadata->name, v->claim, cause);
+               "`troupectl delete machine %1$s`,\nand let an empty one join with %4$s.\n",
+               node->metadata->name, v->claim, cause,
+               lost_node_join_flags(r->location->arena, node));
     else
         printf("\nWaiting for the deleted node of %s; `troupectl describe pv %s` has its name.\n",
                v->claim, v->volume->metadata->name);
-    printf("You may end this, and later type: sudo troupe restore --volumes%s\n", order->repeat);
+    printf("You may end this, and later type: sudo troupe restore --volumes%s\n", r->order->repeat);
 }
 
 // Right after a restore, lost nodes may still be Ready. So all but this one are named.
@@ -143,7 +142,7 @@ err_t location_restore_volumes(const location_t *l, const location_order_t *orde
         if (!err && !order->has_time && can_fetch_any(left, &nodes))
             ask_nodes(&r, client, &round, &nodes);
         if (!err) failed += fetch_all(&r, &nodes, &left, &cause);
-        if (!err && left.len && left.len != told) print_wait(order, left.at, &nodes, cause.text);
+        if (!err && left.len && left.len != told) print_wait(&r, left.at, &nodes, cause.text);
         if (!err && left.len && !told)
             advise_on_lost_nodes(client, &round, &nodes, or_empty(l->vars->node));
         told = left.len;

@@ -190,10 +190,7 @@ static bool can_clone(const volume_copier_t *c) {
 
 // Less is left to write during the freeze, and pages of mapped files become clean.
 static void flush(const volume_copier_t *c) {
-    for (size_t i = 0; i < c->len; i++) {
-        CLEANUP(close_fdp) int fd = open(c->at[i].files, O_RDONLY | O_CLOEXEC);
-        (void)syncfs(fd);
-    }
+    for (size_t i = 0; i < c->len; i++) (void)!fs_sync_disk(c->at[i].files, NULL);
 }
 
 // The folder may be a link. A subvolume of btrfs in it has another device, and is cloned, too.

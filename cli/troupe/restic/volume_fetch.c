@@ -11,18 +11,13 @@
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/io/tree_remove.h"
-#include "runtime/linux/spawn.h"
-#include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fcntl.h>
-#include <signal.h>
 #include <sys/mount.h>
-#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-enum { MINUTE_MS = 60 * 1000 };
 #define SIZE_KEY "\"total_size\":"
 
 static err_t choose_snapshot(const restic_t *restic, const node_t *volume, int64_t before_ms,
@@ -83,19 +78,18 @@ static err_t download(const volume_step_t *step, const node_t *volume, const cha
         err = why_wrap(why, err, "the files may need a larger claim than they had");
     if (!err && !id && chmod(VOLUME_STAGE, 0777)) err = why_errno(why, errno, "%s", files);
     if (!err) volume_stage_dig_holes();
-    sync();
+    if (!err) err = fs_sync_disk(files, why);
     (void)!volume_stage_show(NULL, NULL);
     const char *image_mount = arena_printf(step->arena, "%s/" SIZED_VOLUME_MOUNT, folder);
     if (bytes && umount(image_mount) && !err)
         err = why_errno(why, errno, "unmount %s", image_mount);
-    return err;
+    return err ? err : fs_sync_disk(folder, why);
 }
 
 static err_t put_in_place(const char *from, const char *to, why_t *why) {
     if (renameat2(AT_FDCWD, from, AT_FDCWD, to, RENAME_NOREPLACE))
         return why_errno(why, errno, "%s", to);
-    sync();
-    return ERR_OK;
+    return fs_sync_disk(to, why);
 }
 
 static err_t give_to_claim(const volume_step_t *step, const node_t *volume, const char *from,
@@ -121,19 +115,6 @@ static err_t give_to_claim(const volume_step_t *step, const node_t *volume, cons
         err = why_wrap(why, err, "`troupe volume list` shows the data as %s", name);
     volume_folders_done(&all);
     return err;
-}
-
-// The master gives up on a silent step. Verifying, digging holes and syncing can take hours.
-static pid_t start_signs_of_life(const char *subject) {
-    fflush(stdout);
-    const pid_t parent = getpid(), pid = fork();
-    if (pid) return pid;
-    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-    for (int minutes = 1; getppid() == parent; minutes++) {
-        wait_for(MINUTE_MS);
-        dprintf(STDOUT_FILENO, RESTIC_PROGRESS "%s: at work for %d min\n", subject, minutes);
-    }
-    _exit(0);
 }
 
 err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
@@ -162,13 +143,11 @@ err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
     if (!err) err = volume_stage_lock(step->arena, step->vars, why);
     if (!err) err = check_room(step, volume, snapshot.id, why);
     if (err) return err;
-    const pid_t signs = start_signs_of_life(restic.subject);
     err = download(step, volume, snapshot.id, hidden, why);
     if (!err)
         err = is_for_claim ? give_to_claim(step, volume, hidden, why)
                            : put_in_place(hidden, place, why);
     (void)!tree_remove(hidden, TREE_MOUNTS_STAY, NULL);
-    if (signs > 0 && !kill(signs, SIGKILL)) (void)spawn_wait(signs);
     (void)!fs_write(arena_printf(step->arena, "%s/" VOLUMES_FOLDER "/changed", step->vars->run), "",
                     0, NULL);
     text_add(step->answer, rfc3339_of_ms(snapshot.wall_ms, time));

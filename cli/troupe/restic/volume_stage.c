@@ -18,7 +18,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-enum { PROGRESS_MS = 60 * 1000 };
+enum { PROGRESS_MS = 5 * 1000 };
 enum { NO_LINKS_FLAG = 0x2000, HOLE_MIN_BYTES = 64 << 10 }; // the first is ST_NOSYMFOLLOW
 
 err_t volume_stage_lock(arena_t *arena, const topology_vars_t *vars, why_t *why) {
@@ -65,18 +65,31 @@ err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes
 }
 
 // ---- walks --------------------------------------------------------------------------------------
+typedef struct {
+    int64_t since_s; // for mark_file
+    int64_t reported_ms;
+    size_t files;
+} stage_walk_t;
+
+// The master gives up on a step without output. So call this after each piece of work.
+static void report_progress(stage_walk_t *state) {
+    const int64_t now_ms = clock_monotonic_ms();
+    if (now_ms < state->reported_ms + PROGRESS_MS) return;
+    dprintf(STDOUT_FILENO, RESTIC_PROGRESS "checking file %zu\n", state->files);
+    state->reported_ms = now_ms;
+}
+
 // Calls `visit` for each regular file, until it returns an errno. The stage has no mounts.
-static err_t walk_files(int (*visit)(const FTSENT *file, int64_t arg), int64_t arg, why_t *why) {
+static err_t walk_files(int (*visit)(const FTSENT *file, stage_walk_t *state), int64_t since_s,
+                        why_t *why) {
     char top[] = VOLUME_STAGE;
     FTS *walk = fts_open((char *const[]){top, NULL}, FTS_PHYSICAL, NULL);
     err_t err = walk ? ERR_OK : why_errno(why, errno, "read the volume");
-    int64_t told_ms = clock_monotonic_ms();
+    stage_walk_t state = {.since_s = since_s, .reported_ms = clock_monotonic_ms()};
     for (const FTSENT *e; !err && (e = fts_read(walk));) {
-        if (clock_monotonic_ms() - told_ms > PROGRESS_MS) { // the master gives up on a silent step
-            dprintf(STDOUT_FILENO, RESTIC_PROGRESS "going through the files\n");
-            told_ms = clock_monotonic_ms();
-        }
-        int code = e->fts_info == FTS_F ? visit(e, arg) : 0;
+        state.files += e->fts_info == FTS_F;
+        report_progress(&state);
+        int code = e->fts_info == FTS_F ? visit(e, &state) : 0;
         if (code) err = why_errno(why, code, "%s", e->fts_path);
     }
     if (walk) fts_close(walk);
@@ -85,9 +98,9 @@ static err_t walk_files(int (*visit)(const FTSENT *file, int64_t arg), int64_t a
 
 // Setting the same mtime changes the ctime. The write-back makes the pages clean, so that the next
 // backup sees later writes.
-static int mark_file(const FTSENT *file, int64_t since_s) {
+static int mark_file(const FTSENT *file, stage_walk_t *state) {
     const struct timespec times[] = {{.tv_nsec = UTIME_OMIT}, file->fts_statp->st_mtim};
-    if (file->fts_statp->st_ctime < since_s) return 0;
+    if (file->fts_statp->st_ctime < state->since_s) return 0;
     CLEANUP(close_fdp) int fd = open(file->fts_accpath, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     if (fd < 0) return errno == ENOENT ? 0 : errno;
     (void)sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE);
@@ -98,23 +111,25 @@ err_t volume_stage_mark_changed(int64_t since_wall_ms, why_t *why) {
     return walk_files(mark_file, since_wall_ms / 1000 - 1, why);
 }
 
-static int dig_file(const FTSENT *file, int64_t unused) {
+static int dig_file(const FTSENT *file, stage_walk_t *state) {
     static const char zeros[HOLE_MIN_BYTES];
     static char block[HOLE_MIN_BYTES];
     const struct stat *st = file->fts_statp;
     if (st->st_size < HOLE_MIN_BYTES) return 0;
     CLEANUP(close_fdp) int fd = open(file->fts_accpath, O_RDWR | O_CLOEXEC);
     if (fgetxattr(fd, "security.capability", NULL, 0) >= 0) return 0; // a hole would remove it
-    for (off_t at = 0; pread(fd, block, sizeof block, at) == sizeof block; at += HOLE_MIN_BYTES)
+    for (off_t at = 0; pread(fd, block, sizeof block, at) == sizeof block; at += HOLE_MIN_BYTES) {
         if (!memcmp(block, zeros, sizeof block))
             (void)fallocate(fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, at, sizeof block);
+        report_progress(state);
+    }
     (void)futimens(fd, (struct timespec[]){st->st_atim, st->st_mtim});
     return 0;
 }
 
 void volume_stage_dig_holes(void) { (void)!walk_files(dig_file, 0, NULL); }
 
-static int delete_linked(const FTSENT *file, int64_t unused) {
+static int delete_linked(const FTSENT *file, stage_walk_t *unused) {
     struct stat now; // the walk has read the links of a whole folder in advance
     if (lstat(file->fts_accpath, &now)) return errno;
     return now.st_nlink > 1 && unlink(file->fts_accpath) ? errno : 0;

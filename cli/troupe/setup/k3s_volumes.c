@@ -61,7 +61,7 @@ static err_t move_folder(const char *from, const char *to, bool only_checks, why
         return refuse_move(from, to, errno, why);
     if (symlink(to, from) && errno != EEXIST && errno != ENOENT)
         return why_errno(why, errno, "%s", from);
-    return ERR_OK;
+    return moves ? fs_sync_disk(to, why) : ERR_OK;
 }
 
 void k3s_volumes_list_leftovers(text_t *out) {
@@ -87,6 +87,5 @@ err_t k3s_volumes_move(arena_t *arena, const topology_vars_t *vars, char *volume
         if (!err)
             err = move_folder(line, arena_printf(arena, "%s/%s", root, name), only_checks, why);
     }
-    if (!only_checks) sync();
     return err;
 }

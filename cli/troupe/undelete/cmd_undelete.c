@@ -1,5 +1,6 @@
 // undelete - lists what was deleted, brings it back, or erases it.
 #include "cli/client/client_scheme.h"
+#include "cli/troupe/check/check_probes.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/undelete/undelete_choice.h"
 #include "cli/troupe/undelete/undelete_claim.h"
@@ -83,12 +84,16 @@ static void print_table(const undelete_job_t *u, undelete_copies_t copies) {
     (void)fputs(copies.len ? text_str(&out) : "No deleted object is kept.\n", stdout);
 }
 
+static bool is_listed(const undelete_job_t *u, const deleted_copy_t *copy) {
+    if (copy->wall_ms < u->target.since_wall_ms) return false;
+    return u->flags->ns ? streq(copy->ns, u->flags->ns) : !streq(copy->ns, CHECK_NAMESPACE);
+}
+
 static void list(const undelete_job_t *u) {
     undelete_copies_t shown = {
         .at = ARENA_ARRAY(u->arena, const deleted_copy_t *, u->copies.all.len + 1)};
     for (const deleted_copy_t *c = u->copies.all.at; c < u->copies.all.at + u->copies.all.len; c++)
-        if (c->wall_ms >= u->target.since_wall_ms && (!u->flags->ns || streq(c->ns, u->flags->ns)))
-            shown.at[shown.len++] = c;
+        if (is_listed(u, c)) shown.at[shown.len++] = c;
     print_table(u, shown);
 }
 

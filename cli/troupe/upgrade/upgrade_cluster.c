@@ -222,7 +222,9 @@ static err_t print_rest(const cluster_upgrade_t *u, why_t *why) {
     if (count(u, UPGRADE_BY_HAND))
         print_by_hand(u);
     else if (!u->order->only_checks && !count(u, UPGRADE_AWAY))
-        say("All machines run the new version.\n");
+        say("%s\n", count(u, UPGRADE_BY_FILE)
+                        ? "All machines run the new version."
+                        : "Nothing was changed: all machines run this file already.");
     for (const upgrade_machine_t *m = u->machines; m < u->machines + u->len; m++)
         if (m->action == UPGRADE_AWAY) say("%s was left out: %s\n", m->name, m->problem);
     if (count(u, UPGRADE_AWAY))

@@ -99,7 +99,7 @@ check_text "it names what the release notes warn of" 'old.yaml has no object' "$
 check_text "the masters go first" "^${HOSTS[*]} All\$" "$(sed -n 's/: runs .*//p; s/^All machines run.*/All/p' <<< "$said" | xargs)"
 check_text "after a backup" '^/var/lib/troupe/backups/before-.*-second.backup: .*verified$' "$said"
 check "all machines have the new version" all_have "$RELEASE-second"
-check_text "a second command restarts nothing" '^All machines run the new version.$' "$(t m1 upgrade /files/second | xargs)"
+check_text "a second command restarts nothing" '^Nothing was changed: all machines run this file already.$' "$(t m1 upgrade /files/second | xargs)"
 check "HAProxy is that of the new version" bare w1 sh -c 'for p in $(pidof haproxy); do readlink /proc/$p/exe; done | grep second'
 check "no container was restarted" test "$before" = "$(containers)"
 check_text "no request has failed" '^[1-9][0-9]* requests, 0 failed$' "$(cat "$WORK"/*/counts | awk '{all += $1; failed += $2} END {print all " requests, " failed " failed"}')"

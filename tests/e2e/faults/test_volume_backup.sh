@@ -88,7 +88,7 @@ check_empty "and writes nothing meanwhile" ls "$WORK/nas"
 turn m1 > /dev/null; wait "${JOBS[-1]}"
 check_text "both claims of the pod are copied" 'shop/[ab]: copied, frozen for.*shop/[ab]: copied.*verified' "$(xargs < "$WORK/backup.out")"
 check_empty "and the next master need not wait" ctl get lease -n kube-system troupe-backup -o 'jsonpath={.spec.holderIdentity}'
-check_text "status says how old and how near the copies are" '2 in a backup, at most .* old; the backup of 2 is on the same machine$' "$(t m1 status)"
+check_text "status says how old and how near the copies are" '2 in a backup, at most .* old; copies on their volume.s own machine: 2$' "$(t m1 status)"
 echo 'backupKeep: 9' > "$WORK/m1/config/config.yaml"
 check_text "status warns on a master without the location" 'this master has no backupLocation' "$(t m1 status)"
 echo 'backupLocation: ""' > "$WORK/m1/config/config.yaml"
@@ -152,6 +152,7 @@ await 60 prints_no_line ledger ctl get pods -n copy
 check_text "replacing data is asked for" 'REPLACED.*nothing was changed' "$(t m1 restore --only shop/a --as copy/a < /dev/null | xargs)"
 check "a claim gets the newest copy" until_true 30 t m1 restore --only shop/a --as copy/a --yes
 check "which has what the first command wrote" grep -x second "$WORK/w2/data/volumes/$(NS=copy volume_of a)/word"
+check_text "data of another class are refused before the download" 'a has the class local-path' "$(t m1 restore --only shop/b --as copy/a --dry-run)"
 check_text "a node with a taint is named" 'tolerate its taint' "$(t m1 restore --only shop --as other --to m1 --dry-run)"
 ctl delete namespace copy --wait=false > /dev/null
 claim lazy local-path | ctl apply -n shop -f - > /dev/null
@@ -172,6 +173,7 @@ ctl delete machine w1 --timeout=60s > /dev/null
 # shellcheck disable=SC2046
 check "an empty worker joins under the old name" t w3 join $(join_line < "$WORK/restore.out" | head -n 1) --node w1 --node-ip "${IP_OF[w3]}"
 check "the restore fetches its volumes" until_true 90 grep -c 'shop/b: restored on w1' "$WORK/restore.out"
+check "and advises a backup only at its end" until_true 60 sh -c "tail -n 1 $WORK/restore.out | grep 'sudo troupe backup$'"
 check "the pod goes on with them" until_true 120 is_whole first
 check_text "a second fetch overwrites nothing" 'shop/a: w1 has its folder' "$(t new restore --volumes)"
 check_text "a restored cluster sends no scheduled backup to the location" 'not in backupLocation.*trial' "$(t new backup --scheduled)"

@@ -30,3 +30,19 @@ Test(lost_node, labels_taints_and_bare_pods_are_named)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+#define MASTER "metadata.name=m; metadata.labels[node-role.kubernetes.io/control-plane]=x"
+
+Test(lost_node, the_successor_joins_in_the_same_role)
+{
+    static const char *const cases[][2] = {
+        {AUTOMATIC, "--node w"},
+        {MASTER, "--node m --master --workload"},
+        {MASTER "; spec.taints[0].key=node-role.kubernetes.io/control-plane", "--node m --master"}};
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(cases); i++)
+        cr_expect_str_eq(lost_node_join_flags(&arena, build(&arena, node_kind.type, cases[i][0])),
+                         cases[i][1]);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
