@@ -16,6 +16,8 @@ enum {
     HEAVY_MAX = 4,
     BUSY_MAX_MS = 10 * 1000, // a start or stop that takes longer may hang in a volume
     PULLS_MAX = 3,
+    SPARE_PULL_MS =
+        2 * 60 * 1000, // a pull in a spare place may wait for the layer of a stalled one
     // All containers of a pod share a shim, which stops one after the other: 100 stops at once
     // would time out. One that waits for a grace period needs the processor only until its signal
     // is sent, so it counts for this long.
@@ -110,7 +112,9 @@ typedef struct {
     pull_source_t source;
     uint64_t source_mark;
     image_check_t check;
-    bool counts; // towards the limit of its class
+    uint64_t download; // the gRPC call of a pull, while it runs
+    bool counts;       // towards the limit of its class
+    bool is_abandoned; // a pull that its pod no longer needs
 } cri_call_t;
 
 static void begin(actor_t *me, cri_call_t *call);
@@ -362,8 +366,9 @@ static bool waits_for_grace(actor_t *me, const cri_call_t *call) {
 
 static void on_pulled(void *arg, const grpc_result_t *result) {
     cri_call_t *call = arg;
-    bool has_time = result->err != ERR_TIMEOUT;
+    bool has_time = result->err != ERR_TIMEOUT && !call->is_abandoned;
     const runtime_t *self = actor_state(call->me);
+    call->download = 0;
     if (result->err && has_time && grpc_is_connected(self->grpc) && with_next_login(call).len)
         send_call(call);
     else
@@ -381,9 +386,11 @@ static void send_call(cri_call_t *call) {
     call->check = (image_check_t){.grpc = self->grpc, .on_checked = on_answer, .arg = call};
     bytes_t with_login = with_next_login(call);
     call->logins++;
-    (void)grpc_send(self->grpc, call->route->path,
-                    with_login.len ? with_login : blob_bytes(call->request),
-                    timeout_ms < 1 ? 1 : timeout_ms, NULL, is_pull ? on_pulled : on_answer, call);
+    const uint64_t sent = grpc_send(self->grpc, call->route->path,
+                                    with_login.len ? with_login : blob_bytes(call->request),
+                                    timeout_ms < 1 || call->is_abandoned ? 1 : timeout_ms, NULL,
+                                    is_pull ? on_pulled : on_answer, call);
+    if (is_pull) call->download = sent;
     if (!is_pull && !is_image_of_pod(call)) blob_unref(&call->request);
 }
 
@@ -404,6 +411,8 @@ static void begin(actor_t *me, cri_call_t *call) {
         actor_timer(me, TAG_CALL + call->number, STOP_BUSY_MS);
     else if (call->route->class == CALL_HEAVY || call->route->class == CALL_STOP)
         actor_timer(me, TAG_CALL + call->number, BUSY_MAX_MS);
+    else if (call->route->class == CALL_PULL && self->queue[CALL_PULL].used_places > PULLS_MAX)
+        actor_timer(me, TAG_CALL + call->number, SPARE_PULL_MS);
     why_t why;
     if (begin_source(me, call, &why))
         return on_answer(call, &(grpc_result_t){.err = ERR_INVALID, .message = why.text});
@@ -415,6 +424,45 @@ static void begin(actor_t *me, cri_call_t *call) {
         on_answer(call, &(grpc_result_t){.err = ERR_INVALID, .message = why.text});
     else
         image_gate_begin_pull(&self->gate, pull, on_pull_ready, call);
+}
+
+typedef VEC(cri_call_t *) cri_calls_t;
+
+static cri_calls_t list_pulls(const runtime_t *self) {
+    const call_queue_t *queue = &self->queue[CALL_PULL];
+    cri_calls_t pulls = {0};
+    void *call;
+    for (size_t i = 0; i < queue->waiting.len; i++) vec_push(&pulls, queue->waiting.at[i].call);
+    for (size_t at = 0; imap_next(&self->calls, &at, NULL, &call);)
+        if (((cri_call_t *)call)->route->class == CALL_PULL) vec_push(&pulls, call);
+    return pulls;
+}
+
+// A download keeps its place, and holds up each other pull that has one of its layers. An abandoned
+// one goes on while it is alone, since the next pod may need its image.
+static void end_abandoned_pulls(actor_t *me) {
+    const runtime_t *self = actor_state(me);
+    cri_calls_t pulls = list_pulls(self), abandoned = {0};
+    bool is_any_needed = false;
+    for (size_t i = 0; i < pulls.len; i++) {
+        is_any_needed |= !pulls.at[i]->is_abandoned;
+        if (pulls.at[i]->is_abandoned && pulls.at[i]->download) vec_push(&abandoned, pulls.at[i]);
+    }
+    for (size_t i = 0; is_any_needed && i < abandoned.len; i++) {
+        grpc_cancel(self->grpc, abandoned.at[i]->download);
+        on_answer(abandoned.at[i],
+                  &(grpc_result_t){.err = ERR_UNAVAILABLE, .message = "the pull was abandoned"});
+    }
+    vec_done(&abandoned);
+    vec_done(&pulls);
+}
+
+void cri_calls_on_abandon(actor_t *me, const message_t *msg, const void *body) {
+    cri_calls_t pulls = list_pulls(actor_state(me));
+    for (size_t i = 0; i < pulls.len; i++)
+        pulls.at[i]->is_abandoned |= streq(caller_address(pulls.at[i]->caller), msg->from);
+    vec_done(&pulls);
+    end_abandoned_pulls(me);
 }
 
 void cri_calls_on_request(actor_t *me, const message_t *msg, const void *body) {
@@ -442,6 +490,7 @@ void cri_calls_on_request(actor_t *me, const message_t *msg, const void *body) {
         call->source = PULL_SOURCE_UNKNOWN;
         (void)unpacker_run(&self->unpacker, me);
     }
+    if (route->class == CALL_PULL) end_abandoned_pulls(me);
     cri_calls_begin_next(me, route->class);
 }
 

@@ -98,6 +98,7 @@ bool cri_has_own_network(const runtime_t *self);
 void cri_calls_init(actor_t *me);
 void cri_calls_done(actor_t *me);
 void cri_calls_on_request(actor_t *me, const message_t *msg, const void *body);
+void cri_calls_on_abandon(actor_t *me, const message_t *msg, const void *body);
 // Stops counting a slow call towards the limit of its class.
 void cri_calls_on_timer(actor_t *me, uint64_t number);
 void cri_calls_on_layers_checked(actor_t *me, const char *error);

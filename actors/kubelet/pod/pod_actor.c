@@ -388,6 +388,7 @@ static void settle(actor_t *me) {
     fail_if_lost(me);
     if (self->looked && !self->final_ && !self->leaving && !self->gone)
         pod_recall_finished(self, me);
+    pod_abandon_pulls(me);
     forget_old_images(self);
     age_pull_failures(me);
     bool held = now_ms < self->hold_until_ms;

@@ -215,6 +215,28 @@ void pod_get_image(actor_t *me, size_t member) {
         ask_status(me, op_for(me, OP_IMAGE_STATUS, NULL, member), image_of(me, member));
 }
 
+void pod_abandon_pulls(actor_t *me) {
+    pod_t *self = actor_state(me);
+    bool has_useless = false;
+    for (const op_t *op = self->ops.at; op < self->ops.at + self->ops.len; op++) {
+        const size_t at = op->kind == OP_PULL ? pod_member_at(self, op->member) : SIZE_MAX;
+        if (at != SIZE_MAX)
+            has_useless |=
+                self->leaving || self->gone || self->final_ || self->more.at[at].has_new_image;
+    }
+    if (!has_useless || self->args->kubelet->simulated) return;
+    actor_tell(me, self->runtime, msg_new(actor_arena(me), &node__abandon_pulls__descriptor));
+    for (size_t i = self->ops.len; i-- > 0;) {
+        op_t op;
+        if (self->ops.at[i].kind != OP_PULL ||
+            !pod_take_op(self, POD_TAG_OP + self->ops.at[i].number, &op))
+            continue;
+        const size_t at = pod_member_at(self, op.member);
+        if (at != SIZE_MAX) self->members.at[at].image = IMAGE_NEEDED;
+        pod_op_done(&op);
+    }
+}
+
 // ---- without a registry -------------------------------------------------------------------------
 static void pull_stand_in(actor_t *me, size_t at) {
     const pod_t *self = actor_state(me);

@@ -332,7 +332,9 @@ void pod_seek_ends(actor_t *me);                                     // told, an
 void pod_stop_now(actor_t *me, const char *id, int64_t grace_s);
 void pod_create_next(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id);
 void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id);
-void pod_get_image(actor_t *me, size_t member); // pod_images.c, as are the next two
+// Gives up all pulls of the pod if it ends, or if a container that pulls has got another image.
+void pod_abandon_pulls(actor_t *me);            // pod_images.c, as are the next three
+void pod_get_image(actor_t *me, size_t member);
 void pod_image_on_reply(actor_t *me, const op_t *op, const void *body);
 void pod_image_on_failure(actor_t *me, const op_t *op, err_t err, const char *why);
 void pod_prepare(actor_t *me);

@@ -108,7 +108,7 @@ check_text "past the time limit the copy fails" 'longer than its pods may be fro
 check "and the pod runs on" writes
 check_text "status shows the failure" 'last copy of shop/. failed' "$(t m1 status)"
 settings
-hang() { rm -f "$WORK/hangs"; t m1 backup > /dev/null & JOBS+=($!); await 60 test -e "$WORK/hangs"; }
+hang() { rm -f "$WORK/hangs"; t m1 backup > /dev/null & JOBS+=($!); await 180 test -e "$WORK/hangs"; } # restic has a low priority
 lines() { wc -l < "$WORK/w1/data/volumes/$VOLUME/lines"; }
 has_thawed() { [ "$(lines)" -gt "$frozen_at" ]; }
 hang; frozen_at=$(lines); on w1 pkill -KILL -x 'troupe.*|exe'

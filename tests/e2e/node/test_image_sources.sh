@@ -96,3 +96,15 @@ check "so does one that is imported meanwhile" runs imported lab.test/own:2 IfNo
 check_text "with its own files" '^lab.test/own:2$' "$(name_in imported)"
 rm "$WORK/gate/closed"
 check "the download ends" ctl wait --for=condition=Ready pod/slow --timeout="$(limit_s 30)s"
+
+# ---- downloads that stall end with the need for them
+touch "$WORK/gate/closed"
+stall() { rm -f "$WORK/gate/pull"; pod "$1" "lab.test/stalled:$1" Always; await 60 test -e "$WORK/gate/pull"; } # NAME
+for name in first second third; do stall $name; done
+ctl set image pod/first c=lab.test/app:1 > /dev/null
+check "a pod whose download stalls gets another image" ctl wait --for=condition=Ready pod/first --timeout="$(limit_s 30)s"
+stall fourth
+ctl delete pod second > /dev/null
+check "the download of a deleted pod gives its place up" runs next lab.test/app:1 Always
+rm "$WORK/gate/closed"
+check "the other downloads go on" ctl wait --for=condition=Ready pod/third pod/fourth --timeout="$(limit_s 30)s"
