@@ -15,10 +15,38 @@
 
 #define SETTING_MARK " # by troupe import"
 
+static const node_t *ready_condition(const import_object_t *node) {
+    const node_t *n = import_first_at(node->tree, "status.conditions");
+    while (n && !streq(import_text_at(n, "type"), "Ready")) n = n->next;
+    return n;
+}
+
+// A machine that has got another name leaves its earlier Node, with the same address.
+static bool is_more_recent(const import_object_t *node, const import_object_t *other) {
+    const node_t *a = ready_condition(node), *b = ready_condition(other);
+    const bool is_ready = streq(import_text_at(a, "status"), "True");
+    if (is_ready != streq(import_text_at(b, "status"), "True")) return is_ready;
+    return strcmp(import_text_at(a, "lastHeartbeatTime"), import_text_at(b, "lastHeartbeatTime")) >
+           0;
+}
+
 static const import_object_t *find_own_node(const import_objects_t *all) {
+    const import_object_t *own = NULL;
     for (const import_object_t *o = all->at; o < all->at + all->len; o++)
         if (import_object_is(o, "Node") && ip_parse(import_node_address(o)).family &&
-            own_address_is_local(import_node_address(o)))
+            own_address_is_local(import_node_address(o)) && (!own || is_more_recent(o, own)))
+            own = o;
+    return own;
+}
+
+// Returns the Node of the machine that has the address of `node` now, or NULL.
+static const import_object_t *find_successor(const import_objects_t *all,
+                                             const import_object_t *node) {
+    const char *address = import_node_address(node);
+    if (!*address || streq(import_text_at(ready_condition(node), "status"), "True")) return NULL;
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++)
+        if (import_object_is(o, "Node") && streq(import_node_address(o), address) &&
+            is_more_recent(o, node))
             return o;
     return NULL;
 }
@@ -58,6 +86,12 @@ static void check_flags(import_plan_t *plan, const import_object_t *node, const 
 
 static void add_other_machine(import_plan_t *plan, const import_object_t *node,
                               const char *issuer) {
+    const import_object_t *successor = find_successor(&plan->all, node);
+    if (successor)
+        return import_note(&plan->all, node, IMPORT_CHANGES,
+                           "it is not Ready, and %s has its address. Unless it returns, delete it "
+                           "before `troupe import --finish`",
+                           successor->name);
     text_addf(&plan->others, "    on %s:%s", node->name,
               import_node_is_master(node) ? " --master --workload" : "");
     const node_t *settings = settings_of(plan, node, issuer);

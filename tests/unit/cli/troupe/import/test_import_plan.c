@@ -629,3 +629,17 @@ Test(import_plan, earlier_keys_of_tokens_are_named_as_lost)
     cr_expect(!tree_remove(one, TREE_MOUNTS_STAY, NULL) &&
               !tree_remove(two, TREE_MOUNTS_STAY, NULL));
 }
+
+#define NODE(name, address, ready, day)                                                 \
+    "{apiVersion: v1, kind: Node, metadata: {name: " name                               \
+    "}, status: {addresses: [{type: InternalIP, address: " address "}], "               \
+    "conditions: [{type: Ready, status: '" ready "', lastHeartbeatTime: '2026-01-0" day \
+    "T00:00:00Z'}]}},"
+
+Test(import_plan, the_earlier_node_of_a_renamed_machine_is_no_machine)
+{
+    EXPECT(NODE("a", "127.0.0.1", "Unknown", "2") NODE("b", "127.0.0.1", "True", "1")
+               NODE("c", "192.0.2.1", "Unknown", "1") NODE("d", "192.0.2.1", "False", "2"),
+           "node=b", "!node=a", "and b has its address", "and d has its address",
+           "on d:", "!on c:");
+}
