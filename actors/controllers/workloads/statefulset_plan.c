@@ -28,6 +28,7 @@ typedef struct {
     int64_t start, stop; // wanted ordinals: start … stop - 1
     bool ordered;
     size_t actions_cap;
+    size_t step_begin;  // the first action of the present step
     size_t used_before; // of the arena, when the pods were sorted
 } statefulset_planning_t;
 
@@ -74,11 +75,19 @@ static statefulset_action_t *next_action(statefulset_planning_t *p) {
     return &plan->actions[plan->actions_len++];
 }
 
+// All writes of a plan are sent at once, and the API server has a limit for those of all clients.
+// Each step has its own count, so that creations which fail do not hold up deletions.
+static bool cut_if_long(statefulset_planning_t *p) {
+    const bool is_long = p->plan->actions_len - p->step_begin >= STATEFULSET_BURST_MAX;
+    p->plan->cut |= is_long;
+    return is_long;
+}
+
 // Returns true, and cuts the plan, if further objects are left to the next sync.
 static bool cut_if_full(statefulset_planning_t *p) {
     bool is_full = p->plan->actions_len && owned_plan_is_full(p->arena, p->used_before);
     p->plan->cut |= is_full;
-    return is_full;
+    return is_full || cut_if_long(p);
 }
 
 static void add_action(statefulset_planning_t *p, statefulset_action_kind_t kind,
@@ -201,6 +210,7 @@ static bool own_claims(statefulset_planning_t *p, const statefulset_member_t *m,
         const Core__PersistentVolumeClaim *claim = claim_at(p, i, pod);
         const char *json =
             claim ? claim_owner_patch(p->arena, p->set, m->pod, claim, surplus) : NULL;
+        if (json && cut_if_long(p)) return false;
         if (json) add_claim(p, claim, json);
         if (json) all = false;
     }
@@ -220,14 +230,14 @@ static bool own_wanted_claims(statefulset_planning_t *p) {
             is_safe &= !owner || !streq(or_empty(owner->uid), m->pod->metadata->uid);
         }
     }
-    return is_safe;
+    return is_safe && !p->plan->cut;
 }
 
 // ---- the three steps ----------------------------------------------------------------------------
 // What is to be done about one wanted pod that exists. False: an ordered set waits for it.
 static bool keep_up(statefulset_planning_t *p, const statefulset_member_t *m) {
     if (m->ended) {
-        if (!m->leaving) add_action(p, STATEFULSET_DELETE, m->pod, NULL);
+        if (!m->leaving && !cut_if_long(p)) add_action(p, STATEFULSET_DELETE, m->pod, NULL);
         return false;
     }
     if (!m->leaving && !m->ready) (void)have_claims(p, m->ordinal, m->pod);
@@ -243,6 +253,7 @@ static bool keep_up(statefulset_planning_t *p, const statefulset_member_t *m) {
 // From the first up. False: there is something to wait for.
 static bool make_missing(statefulset_planning_t *p) {
     size_t at = p->first, made = 0;
+    p->step_begin = p->plan->actions_len;
     for (int64_t ordinal = p->start; ordinal < p->stop; ordinal++) {
         bool is_there = at < p->end && p->all[at].ordinal == ordinal;
         if (is_there && !keep_up(p, &p->all[at++]) && p->ordered) return false;
@@ -263,6 +274,7 @@ static bool make_missing(statefulset_planning_t *p) {
 static bool delete_surplus(statefulset_planning_t *p) {
     const statefulset_member_t *unhealthy = NULL;
     bool owned = true; // a claim that goes with its pod has to name it first
+    p->step_begin = p->plan->actions_len;
     for (size_t i = 0; i < p->len; i++)
         if (i < p->first || i >= p->end) owned &= own_claims(p, &p->all[i], true);
     if (!owned) return false;
@@ -273,6 +285,7 @@ static bool delete_surplus(statefulset_planning_t *p) {
         const statefulset_member_t *m = &p->all[i];
         if (i >= p->first && i < p->end) continue;
         if (p->ordered && (m->leaving || (!m->available && m != unhealthy))) return false;
+        if (!m->leaving && cut_if_long(p)) return false;
         if (!m->leaving) add_action(p, STATEFULSET_DELETE, m->pod, NULL);
         if (p->ordered) return false;
     }
@@ -339,6 +352,7 @@ void statefulset_plan(const statefulset_view_t *view, arena_t *arena,
     p.all = ARENA_ARRAY(arena, statefulset_member_t, view->pods_len + 1);
     p.start = spec->ordinals ? spec->ordinals->start : 0;
     p.stop = p.start + (spec->replicas > 0 ? spec->replicas : 0);
+    if (p.stop > INT32_MAX) p.stop = INT32_MAX + 1LL; // ordinal_of refuses higher ones
     p.ordered = !streq(or_empty(spec->podmanagementpolicy), "Parallel");
     if (selector_from_message(arena, spec->selector, &selector, NULL)) return;
     claim_pods(&p, selector);

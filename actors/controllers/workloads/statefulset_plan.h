@@ -9,7 +9,7 @@
 #pragma once
 #include "actors/controllers/workloads/history_plan.h"
 
-enum { STATEFULSET_BURST_MAX = 500 }; // creations in one plan; the next goes on
+enum { STATEFULSET_BURST_MAX = 500 }; // writes in each step of a plan; the next plan goes on
 
 typedef struct {
     const Apps__StatefulSet *set;

@@ -383,6 +383,43 @@ Test(statefulset_plan, a_claim_takes_the_place_of_a_volume_of_its_name)
     ASSERT_NO_LEAKS();
 }
 
+// Every claim exists, and has no owner.
+static const Core__PersistentVolumeClaim *find_any_claim(void *arg, const char *name) {
+    return arg;
+}
+
+Test(statefulset_plan, writes_of_claims_are_made_in_parts)
+{
+    statefulset_plan_world_t *w = new_world(PARALLEL "spec.replicas=500;" WHEN("whenDeleted"));
+    text_t more = {.arena = &w->arena};
+    for (int i = 0; i < 2 * STATEFULSET_BURST_MAX; i++)
+        text_addf(&more, "spec.volumeClaimTemplates[%d].metadata.name=v%d;", i, i);
+    build_into(&w->arena, (void *)w->view.set, text_str(&more));
+    statefulset_plan_t out;
+    statefulset_plan(&w->view, &w->arena, &out);
+    cr_expect(out.cut);
+    cr_expect_eq(out.actions_len, STATEFULSET_BURST_MAX);
+    pod(w, "web-0", READY);
+    w->view.claim = find_any_claim;
+    w->view.claim_arg =
+        build(&w->arena, &core__persistent_volume_claim__descriptor, "metadata.name=v");
+    statefulset_plan(&w->view, &w->arena, &out);
+    cr_expect(out.cut);
+    cr_expect_eq(out.actions_len, STATEFULSET_BURST_MAX);
+    cr_expect_eq(out.actions[0].kind, STATEFULSET_OWN);
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(statefulset_plan, no_pod_is_made_beyond_the_highest_ordinal)
+{
+    statefulset_plan_world_t *w =
+        new_world(PARALLEL "spec.replicas=3; spec.ordinals.start=2147483647");
+    cr_expect_str_eq(planned(w, false), "create web-2147483647 of web-new\n");
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(statefulset_plan, replicas_times_claims_times_labels_are_made_in_parts)
 {
     statefulset_plan_world_t *w = new_world(PARALLEL "spec.replicas=500");
