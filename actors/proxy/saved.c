@@ -133,7 +133,22 @@ bool saved_prefers_legacy(const char *nft, const char *legacy, bool is_default_l
     return difference ? difference > 0 : is_default_legacy;
 }
 
+static bool has_any_prefix(const char *name, const char *const *prefixes) {
+    while (*prefixes && !has_prefix(name, *prefixes)) prefixes++;
+    return *prefixes;
+}
+
+static bool jumps_to_any(const char *line, size_t len, const char *const *prefixes) {
+    for (const char *at = line; (at = memmem(at, (size_t)(line + len - at), " -j ", 4)); at++)
+        if (has_any_prefix(at + 4, prefixes)) return true;
+    return false;
+}
+
 void saved_cleanup(arena_t *arena, const char *text, text_t *out) {
+    saved_remove_chains(arena, text, (const char *const[]){"KUBE-", NULL}, out);
+}
+
+void saved_remove_chains(arena_t *arena, const char *text, const char *const *prefixes, text_t *out) {
     text_t chains = {.arena = arena}, rules = {.arena = arena}, deletes = {.arena = arena};
     lines_t lines = {text};
     const char *line, *table = NULL;
@@ -143,12 +158,11 @@ void saved_cleanup(arena_t *arena, const char *text, text_t *out) {
             table = line;
             table_len = len;
             chains.len = rules.len = deletes.len = 0;
-        } else if (len > 6 && memcmp(line, ":KUBE-", 6) == 0) {
+        } else if (line[0] == ':' && has_any_prefix(line + 1, prefixes)) {
             int name_len = (int)strcspn(line + 1, " \n");
             text_addf(&chains, ":%.*s - [0:0]\n", name_len, line + 1);
             text_addf(&deletes, "-X %.*s\n", name_len, line + 1);
-        } else if (len > 4 && memcmp(line, "-A ", 3) == 0 && memcmp(line + 3, "KUBE-", 5) != 0 &&
-                   memmem(line, len, " -j KUBE-", 9)) {
+        } else if (has_prefix(line, "-A ") && !has_any_prefix(line + 3, prefixes) && jumps_to_any(line, len, prefixes)) {
             text_addf(&rules, "-D %.*s\n", (int)len - 3, line + 3);
         } else if (len == 6 && memcmp(line, "COMMIT", 6) == 0 && table && chains.len) {
             text_addf(out, "%.*s\n%.*s%.*s%.*sCOMMIT\n", (int)table_len, table, (int)chains.len,

@@ -106,6 +106,7 @@ grep -oE ' (/run/k3s|/var/lib/kubelet/pods|/run/netns/cni-)[^ ]*' /proc/self/mou
 rm -rf /run/k3s /run/netns/cni-* /run/containerd/runc /var/lib/cni /var/lib/kubelet/pods
 ip link delete cni0
 ip route flush proto 42
+[ -z "$NO_IPTABLES" ] || exit 0
 for ip in ip ip6; do ${ip}tables-save | grep -vE 'KUBE-|CNI-' | ${ip}tables-restore; done
 END
     printf '#!/bin/sh\nrm -rf /etc/rancher/k3s /var/lib/rancher/k3s /var/lib/kubelet /usr/local/bin/k3s*\n' > "$1/k3s-uninstall.sh"

@@ -13,6 +13,7 @@
 #include "cli/troupe/import/import_settings.h"
 #include "cli/troupe/import/import_store.h"
 #include "cli/troupe/import/source_api.h"
+#include "cli/troupe/setup/iptables_clean.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
@@ -71,8 +72,8 @@ static void say(const char *text) {
 }
 
 // ---- the export ---------------------------------------------------------------------------------
-static err_t make_folder(arena_t *arena, const import_args_t *a, why_t *why) {
-    err_t err = former_k3s_check_data(a->ops.vars.data, why);
+static err_t make_folder(arena_t *arena, const import_args_t *a, const char *k3s_data, why_t *why) {
+    err_t err = former_k3s_check_data(a->ops.vars.data, k3s_data, why);
     if (!err) err = data_choice_check(&a->ops.vars, false, why);
     if (!err) err = fs_make_dirs(a->ops.vars.data, 0700, why);
     return err ? err : fs_make_dirs(data_path(arena, a, IMPORT_FOLDER), 0700, why);
@@ -131,7 +132,7 @@ static err_t check_start(arena_t *arena, const import_args_t *a, const import_pl
 // The export is written first: it keeps `troupe up` from founding a cluster with these keys.
 static err_t prepare(arena_t *arena, const import_args_t *a, const import_plan_t *plan,
                      const node_t *export, why_t *why) {
-    err_t err = make_folder(arena, a, why);
+    err_t err = make_folder(arena, a, plan->k3s.data, why);
     if (!err) err = save_export(arena, a, export, why);
     if (!err) err = import_plan_write_settings(plan, why);
     if (!err && plan->k3s.data) err = k3s_files_copy_server(&plan->k3s, why);
@@ -291,6 +292,7 @@ static err_t load(const import_args_t *a, const char *report_before, why_t *why)
     if (!err) err = import_plan_write_settings(&plan, why);
     if (!err && plan.k3s.data) err = k3s_files_copy_server(&plan.k3s, why);
     if (!err && plan.k3s.data) err = k3s_files_copy_settings(&plan.k3s, why);
+    if (!err && plan.k3s.data) err = iptables_clean_former_cluster(&arena, why);
     if (!err) err = write_store(&arena, a, &plan, why);
     import_plan_done(&plan);
     return err;
@@ -358,7 +360,7 @@ static err_t prepare_other(arena_t *arena, const import_args_t *a, why_t *why) {
         return why_set(why, ERR_NOT_FOUND, "%s is missing; name k3s' folder with --k3s-data",
                        k3s.data);
     err_t err = confirm_other(a, &k3s, why);
-    if (!err) err = make_folder(arena, a, why);
+    if (!err) err = make_folder(arena, a, k3s.data, why);
     if (!err) err = k3s_files_copy_node(&k3s, why);
     if (!err) say("This machine is prepared. When the server says so, type here:\n\n    " K3S_STOP);
     return err;

@@ -11,6 +11,7 @@
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/iptables_clean.h"
 #include "cli/troupe/setup/join_answer.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
@@ -218,6 +219,9 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     if (!err)
         err = former_k3s_check_join(&a->vars, a->ca_hash, !machine_setup_is_done(&a->vars), why);
     if (!err) err = check_former_cluster(arena, a, ca, why);
+    if (!err && !machine_setup_is_done(&a->vars) && !service_runs(&a->vars) &&
+        !fs_is_missing(arena_printf(arena, "%s/" IMPORT_FOLDER, a->vars.data)))
+        err = iptables_clean_former_cluster(arena, why);
     if (!err)
         err = key_files_open(arena_printf(arena, "%s/keys", a->vars.config), self.name,
                              self.public_key, why);

@@ -9,16 +9,15 @@
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/proxy/balancer_node.h"
-#include "actors/proxy/host_ports.h"
 #include "actors/proxy/ingress/ingress_actor.h"
 #include "actors/proxy/nftables/nft_table.h"
 #include "actors/proxy/overlay/tunnel_device.h"
 #include "actors/proxy/policy/policy_table.h"
-#include "actors/proxy/saved.h"
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/data_remove.h"
+#include "cli/troupe/setup/iptables_clean.h"
 #include "cli/troupe/setup/leftovers.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/supervisor/data_place.h"
@@ -180,32 +179,6 @@ static bool remove_cgroups(const reset_t *r) {
 
 // ---- network -----------------------------------------------------------------------------------
 
-// `command` is "iptables" or "ip6tables".
-static bool has_legacy_tables(arena_t *arena, const char *command) {
-    char names[2];
-    const char *path = arena_printf(arena, "/proc/self/net/%s_tables_names",
-                                    streq(command, "iptables") ? "ip" : "ip6");
-    return fs_read_start(path, names, sizeof names) && *names;
-}
-
-static bool clean_iptables(arena_t *arena, const char *command, const char *backend) {
-    if (streq(backend, "legacy") && !has_legacy_tables(arena, command)) return true;
-    text_t saved = TEXT_HEAP, input = TEXT_HEAP, errors = {.arena = arena};
-    const char *const save[] = {arena_printf(arena, "%s-%s-save", command, backend), NULL};
-    const char *const restore[] = {arena_printf(arena, "%s-%s-restore", command, backend),
-                                   "--noflush", "--wait", "5", NULL};
-    bool ok = true;
-    if (program_run(save, NULL, &saved, NULL) == 0) {
-        saved_cleanup(arena, text_str(&saved), &input);
-        host_ports_cleanup(text_str(&saved), &input);
-        if (input.len) ok = program_run(restore, &input, NULL, &errors) == 0;
-        fputs(text_str(&errors), stderr);
-    }
-    text_done(&saved);
-    text_done(&input);
-    return ok;
-}
-
 static bool clean_nftables(arena_t *arena) {
     text_t input = {.arena = arena};
     for (int is_ipv6 = 0; is_ipv6 < PROXY_FAMILIES; is_ipv6++)
@@ -217,9 +190,7 @@ static bool clean_nftables(arena_t *arena) {
 }
 
 static err_t clean_network(arena_t *arena, const reset_t *r, why_t *why) {
-    bool ok =
-        clean_iptables(arena, "iptables", "nft") && clean_iptables(arena, "iptables", "legacy") &&
-        clean_iptables(arena, "ip6tables", "nft") && clean_iptables(arena, "ip6tables", "legacy");
+    const err_t of_rules = iptables_clean_own(arena, why);
     netlink_t *nl;
     err_t err = netlink_new(&nl, why);
     if (err) return err;
@@ -237,11 +208,7 @@ static err_t clean_network(arena_t *arena, const reset_t *r, why_t *why) {
     netlink_destroy(&nl);
     if (!err && !clean_nftables(arena))
         err = why_set(why, ERR_IO, "nft refused to delete a table; see `nft list tables`");
-    if (!err && !ok)
-        err = why_set(
-            why, ERR_IO,
-            "iptables-restore refused to take the rules away; see `iptables-save | grep KUBE`");
-    return err;
+    return err ? err : of_rules;
 }
 
 // ---- the verb ----------------------------------------------------------------------------------

@@ -90,6 +90,9 @@ static err_t add_claim(move_plan_t *plan, const move_view_t *view, const char *n
     if (is_named && !claim) return why_set(why, ERR_NOT_FOUND, "there is no claim %s", name);
     if (!volume || !volume_is_for(volume, claim))
         return is_named ? why_set(why, ERR_INVALID, "claim %s has no volume yet", name) : ERR_OK;
+    if (object_annotation(&volume->base, ANNOTATION_IMPORTED))
+        return why_set(why, ERR_UNSUPPORTED,
+                       "claim %s can move only after `troupe import --finish`", name);
     if (!volume_local_folder(volume))
         return !is_named &&
                        (!volume_nodes(volume) || node_is_selected(volume_nodes(volume), plan->to))

@@ -48,8 +48,14 @@ const char *former_k3s_activity(arena_t *arena, bool has_no_pods) {
                 : NULL;
 }
 
-err_t former_k3s_check_data(const char *data, why_t *why) {
-    if (!has_prefix(data, IMPORT_K3S_DATA "/")) return ERR_OK;
+static bool is_below(const char *path, const char *folder) {
+    size_t len = strlen(folder);
+    while (len && folder[len - 1] == '/') len--;
+    return !strncmp(path, folder, len) && (!path[len] || path[len] == '/');
+}
+
+err_t former_k3s_check_data(const char *data, const char *k3s_data, why_t *why) {
+    if (!is_below(data, IMPORT_K3S_DATA) && !(k3s_data && is_below(data, k3s_data))) return ERR_OK;
     return why_set(why, ERR_USAGE, "k3s deletes %s when you uninstall; choose another --data",
                    data);
 }
@@ -84,7 +90,7 @@ err_t former_k3s_check_join(const topology_vars_t *vars, const char *ca_hash, bo
     char ca[TEXT_MAX_BYTES], hash[PKI_HASH_MAX];
     bool was_member = fs_read_start("/var/lib/rancher/k3s/agent/server-ca.crt", ca, sizeof ca) &&
                       !pki_key_hash(ca, strlen(ca), hash, NULL) && streq(hash, ca_hash);
-    err_t err = was_member ? former_k3s_check_data(vars->data, why) : ERR_OK;
+    err_t err = was_member ? former_k3s_check_data(vars->data, NULL, why) : ERR_OK;
     if (!err && was_member) err = fs_make_dirs(vars->data, 0700, why);
     if (!err && was_member)
         err = fs_make_dirs(arena_printf(&arena, "%s/" IMPORT_FOLDER, vars->data), 0700, why);

@@ -18,8 +18,8 @@
 // Returns what of k3s is still active, or NULL. With `has_no_pods`, Troupe has no containers here,
 // so any pod counts.
 const char *former_k3s_activity(arena_t *arena, bool has_no_pods);
-// Refuses a data folder that the uninstall script of k3s would delete.
-err_t former_k3s_check_data(const char *data, why_t *why) MUST_USE;
+// Refuses a data folder that the uninstall script of k3s would delete. `k3s_data` may be NULL.
+err_t former_k3s_check_data(const char *data, const char *k3s_data, why_t *why) MUST_USE;
 err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Refuses to found a cluster on a machine that waits to join an imported one.
 err_t former_k3s_check_founding(const topology_vars_t *vars, why_t *why) MUST_USE;

@@ -228,6 +228,11 @@ static bool advise_node(status_page_t *page, const Core__Node *node) {
     return true;
 }
 
+static bool is_of_former_cluster(const Core__Node *node) {
+    const Core__NodeSystemInfo *info = node->status ? node->status->nodeinfo : NULL;
+    return info && !is_empty(info->kubeletversion) && !strstr(info->kubeletversion, "troupe");
+}
+
 static void add_nodes(status_page_t *page) {
     const cluster_status_t *s = page->status;
     text_t missing = {.arena = page->arena};
@@ -236,7 +241,13 @@ static void add_nodes(status_page_t *page) {
         const Core__Node *node = (const Core__Node *)s->nodes[i];
         bool is_ready = node_is_ready(node->status);
         ready += is_ready;
-        unexplained += !advise_node(page, node) && !is_ready;
+        if (!is_ready && is_of_former_cluster(node))
+            text_addf(&page->next,
+                      "Node %s has not joined since the import. `sudo troupe token create` prints "
+                      "the line to type there.\n",
+                      node->metadata->name);
+        else
+            unexplained += !advise_node(page, node) && !is_ready;
         if (!is_ready) text_addf(&missing, "%s%s", missing.len ? ", " : "", node->metadata->name);
     }
     add_line(page, "nodes:",
@@ -352,6 +363,8 @@ bool status_versions(arena_t *arena, const cluster_status_t *status, text_t *out
 
 static void add_versions(status_page_t *page) {
     text_t table = {.arena = page->arena};
+    for (size_t i = 0; i < page->status->nodes_len; i++)
+        if (is_of_former_cluster((const Core__Node *)page->status->nodes[i])) return;
     if (!status_versions(page->arena, page->status, &table)) return;
     const char *why_not = status_why_not_stop(page->arena, page->status);
     text_addf(&page->next, "%sThe versions differ. %s%s.\n", text_str(&table),

@@ -115,18 +115,21 @@ check "the agent is prepared" on a1 troupe import --prepare
 check_text "Troupe does not start beside k3s" 'k3s is enabled at boot' "$(on s1 troupe up -d 2>&1)"
 kube create configmap -n shop late > /dev/null
 await 60 grep -q '"late"' "$WORK/s1/lib/troupe/import/objects.json"
-on s1 k3s-killall.sh
+on s1 env NO_IPTABLES=1 k3s-killall.sh
+old_rules() { on "$1" sh -c 'iptables -t nat -N CNI-DN-OLD; iptables -t nat -A OUTPUT -j CNI-DN-OLD; iptables -N KUBE-POD-FW-OLD'; } # HOST
+check "a machine without iptables keeps the rules of k3s" old_rules s1
 check "the import waits while k3s is enabled" until_true 30 import_says 'Waiting: k3s is enabled'
 k3s_disable s1
 check "and while the agent runs" until_true 30 import_says "Waiting: a kubelet still runs at $NET.12"
 on s1 pkill -KILL -f '^troupe import'; wait "$IMPORT" 2> /dev/null
-on a1 k3s-killall.sh
+on a1 env NO_IPTABLES=1 k3s-killall.sh; old_rules a1
 old_files() { (cd "$WORK" && find {s1,a1}/{lib,etc}/rancher -type f ! -path '*/storage/*' -printf '%p %s %T@\n' | sort); }
 old_files > "$WORK/old-files"
 import_again() { on s1 troupe import > "$WORK/import.out" 2>&1 || { cat "$WORK/import.out"; false; }; }
 check "after an interruption it is typed again" import_again
 check_text "the agent does not join while its k3s is enabled" 'k3s is enabled at boot' "$(join_agent 2>&1)"
 k3s_disable a1
+check "status says that it has not joined" until_true 60 on s1 sh -c 'troupe status | grep "a1 has not joined"'
 check_text "a prepared machine founds no cluster" 'prepared for an import' "$(on a1 troupe up -d 2>&1)"
 cgroups=(/sys/fs/cgroup/*/"$LAB-a1")
 on a1 sh -c 'mkdir -p "$0"; echo $$ > "$0/cgroup.procs"; exec sleep 601' "${cgroups[-1]}/kubepods/docker" & JOBS+=($!)
@@ -134,6 +137,7 @@ await 10 on a1 pgrep -fx 'sleep 601'
 check_text "nor beside a pod of another runtime" 'old pods still run.*Reboot' "$(join_agent 2>&1)"
 on a1 pkill -fx 'sleep 601'
 check "and then it does" join_agent
+for h in s1 a1; do check "the old rules of $h are removed" prints_no_line -OLD on $h iptables-save; done
 check "the site shows the order" until_true 120 site_shows before
 check_text "and asks for its password" '401' "$(site)"
 check "UIDs, owners, addresses and ports are the same" diff "$WORK/identities" <(identities)

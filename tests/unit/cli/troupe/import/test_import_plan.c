@@ -643,3 +643,17 @@ Test(import_plan, the_earlier_node_of_a_renamed_machine_is_no_machine)
            "node=b", "!node=a", "and b has its address", "and d has its address",
            "on d:", "!on c:");
 }
+
+Test(import_plan, names_that_the_certificate_loses_are_named)
+{
+    EXPECT(
+        SERVER(
+            ", \"--tls-san\", \"a.old.test\"") "{apiVersion: v1, kind: Secret, metadata: {name: "
+                                               "k3s-serving, namespace: kube-system, annotations: {"
+                                               "listener.cattle.io/cn-1: a.old.test, "
+                                               "listener.cattle.io/cn-2: old.test, "
+                                               "listener.cattle.io/cn-3: s1, "
+                                               "listener.cattle.io/cn-4: kubernetes.default.svc, "
+                                               "listener.cattle.io/fingerprint: x}}}",
+        "on each master: old.test\n");
+}
