@@ -148,7 +148,8 @@ void saved_cleanup(arena_t *arena, const char *text, text_t *out) {
     saved_remove_chains(arena, text, (const char *const[]){"KUBE-", NULL}, out);
 }
 
-void saved_remove_chains(arena_t *arena, const char *text, const char *const *prefixes, text_t *out) {
+void saved_remove_chains(arena_t *arena, const char *text, const char *const *prefixes,
+                         text_t *out) {
     text_t chains = {.arena = arena}, rules = {.arena = arena}, deletes = {.arena = arena};
     lines_t lines = {text};
     const char *line, *table = NULL;
@@ -162,7 +163,8 @@ void saved_remove_chains(arena_t *arena, const char *text, const char *const *pr
             int name_len = (int)strcspn(line + 1, " \n");
             text_addf(&chains, ":%.*s - [0:0]\n", name_len, line + 1);
             text_addf(&deletes, "-X %.*s\n", name_len, line + 1);
-        } else if (has_prefix(line, "-A ") && !has_any_prefix(line + 3, prefixes) && jumps_to_any(line, len, prefixes)) {
+        } else if (has_prefix(line, "-A ") && !has_any_prefix(line + 3, prefixes) &&
+                   jumps_to_any(line, len, prefixes)) {
             text_addf(&rules, "-D %.*s\n", (int)len - 3, line + 3);
         } else if (len == 6 && memcmp(line, "COMMIT", 6) == 0 && table && chains.len) {
             text_addf(out, "%.*s\n%.*s%.*s%.*sCOMMIT\n", (int)table_len, table, (int)chains.len,

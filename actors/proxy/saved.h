@@ -22,4 +22,5 @@ bool saved_prefers_legacy(const char *nft, const char *legacy, bool is_default_l
 // empty when there is nothing of ours.
 void saved_cleanup(arena_t *arena, const char *text, text_t *out);
 // The same for the chains whose names begin with one of `prefixes`, which end with NULL.
-void saved_remove_chains(arena_t *arena, const char *text, const char *const *prefixes, text_t *out);
+void saved_remove_chains(arena_t *arena, const char *text, const char *const *prefixes,
+                         text_t *out);

@@ -116,7 +116,8 @@ static err_t rm(runtime_client_t *client, const char *const *ids, size_t len, wh
 static void sync_sized_volumes(arena_t *arena, const char *data) {
     const volume_loops_t loops = volume_loops(arena, arena_printf(arena, "%s/volumes", data));
     for (size_t i = 0; i < loops.len; i++)
-        (void)!fs_sync_disk(arena_printf(arena, "%s/" SIZED_VOLUME_MOUNT, loops.at[i].folder), NULL);
+        (void)!fs_sync_disk(arena_printf(arena, "%s/" SIZED_VOLUME_MOUNT, loops.at[i].folder),
+                            NULL);
 }
 
 // The unit runs it on every machine, also on one without a node or without a network.

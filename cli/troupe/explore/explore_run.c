@@ -355,7 +355,7 @@ err_t explore_run(const explore_scenario_t *scenario, const run_reference_t *ref
     for (; !err && !ret_outcome->symptoms.len && s.step <= scenario->steps_len + 1; s.step++) {
         ret_outcome->step = s.step;
         err = take_step(&s, why);
-        if (!err && reference)
+        if (!err && reference && faults->len)
             run_verdict(&s.record->arena, reference, s.record, s.step, &ret_outcome->symptoms);
     }
     ret_outcome->has_all_faults = s.faults_reached + 1 == 1U << faults->len;

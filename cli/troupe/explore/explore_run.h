@@ -38,7 +38,8 @@ err_t explore_connect(const dev_cluster_t *cluster, client_t **ret_client, why_t
 // Takes these steps without the program, and saves the state from which each run starts.
 err_t explore_prepare(const explore_scenario_t *scenario, const explore_step_t *steps, size_t len,
                       why_t *why) MUST_USE;
-// Without a reference it is a plain run. An error: the run could not be made; ERR_CANCELLED: a
+// A run without faults is not judged; with a reference, it only has the pace of the others.
+// An error: the run could not be made; ERR_CANCELLED: a
 // signal has come. Call explore_outcome_done in any case.
 err_t explore_run(const explore_scenario_t *scenario, const run_reference_t *reference,
                   const fault_set_t *faults, explore_outcome_t *ret_outcome, why_t *why) MUST_USE;

@@ -8,20 +8,29 @@
 
 enum {
     PLAIN_RUNS_FIRST = 2,
-    PLAIN_RUNS_MAX = 6,
+    PLAIN_RUNS_MAX = 12, // in the reference
+    CONTROLS_FIRST = 3,  // further plain runs before a finding is printed
+    CONTROLS_LATER = 10, // and one for each later run that shows it
     PAIRS_DEFAULT = 30,
     CAREFUL_FACTOR = 3, // a run that is to repeat a finding waits longer
     PROGRESS_LINE_MS = 30 * 1000,
 };
 
 typedef struct {
+    const char *key, *text;
+    size_t number, controls;
+    explore_outcome_t outcome; // to judge it again
+    bool is_withdrawn;
+} explore_finding_t;
+
+typedef struct {
     const explorer_options_t *options;
     explore_scenario_t careful;
     arena_t arena;
     run_record_t plain[PLAIN_RUNS_MAX];
-    size_t plain_len;
+    size_t plain_len, plain_count; // in the reference; all
     run_reference_t reference;
-    map_t findings; // symptom -> the text of its finding
+    VEC(explore_finding_t) findings;
     VEC(run_result_t) results;
     size_t planned, unreached;
     int64_t began_ms, progress_ms;
@@ -69,54 +78,112 @@ static void add_repeat_line(explorer_t *e, const fault_set_t *faults, text_t *ou
     text_addf(out, " --%s\n", e->options->program);
 }
 
-static const char *add_finding(explorer_t *e, const fault_set_t *faults,
-                               const explore_outcome_t *outcome, bool has_repeated) {
+// ---- findings -----------------------------------------------------------------------------------
+// Takes the outcome.
+static const char *add_finding(explorer_t *e, const fault_set_t *faults, explore_outcome_t *outcome,
+                               bool has_repeated) {
     text_t out = {.arena = &e->arena};
-    text_addf(&out, "\nFinding %zu, with %s%s\n", map_len(&e->findings) + 1,
-              name_of(&e->arena, faults), has_repeated ? "" : " (a second run did not show it)");
+    const size_t number = e->findings.len + 1;
+    text_addf(&out, "\nFinding %zu, with %s%s\n", number, name_of(&e->arena, faults),
+              has_repeated ? "" : " (a second run did not show it)");
     run_report_symptoms(&out, &outcome->symptoms);
     text_add(&out, "  What happened:\n");
     run_report_story(&out, &outcome->record, outcome->symptoms.at);
     add_repeat_line(e, faults, &out);
-    map_put(&e->findings, key_of(&e->arena, outcome), out.at);
+    const explore_finding_t finding = {key_of(&e->arena, outcome), out.at, number,
+                                       .outcome = *outcome};
+    vec_push(&e->findings, finding);
+    *outcome = (explore_outcome_t){0};
     print(out.at);
     return out.at;
 }
 
+// Returns the finding that has the first symptom of the outcome, or NULL.
+static explore_finding_t *find_finding(explorer_t *e, const explore_outcome_t *outcome) {
+    const char *key = outcome->symptoms.len ? key_of(&e->arena, outcome) : "";
+    for (explore_finding_t *f = e->findings.at; f < e->findings.at + e->findings.len; f++)
+        if (!f->is_withdrawn && streq(f->key, key)) return f;
+    return NULL;
+}
+
+static size_t count_findings(const explorer_t *e) {
+    size_t count = 0;
+    for (size_t i = 0; i < e->findings.len; i++) count += !e->findings.at[i].is_withdrawn;
+    return count;
+}
+
+static bool is_difference(const explore_outcome_t *outcome) {
+    return outcome->symptoms.len && outcome->symptoms.at->kind > SYMPTOM_COMMAND;
+}
+
+static void judge_again(const explorer_t *e, explore_outcome_t *outcome) {
+    if (!is_difference(outcome)) return;
+    vec_reset(&outcome->symptoms);
+    run_verdict(&outcome->record.arena, &e->reference, &outcome->record, outcome->step,
+                &outcome->symptoms);
+}
+
+static void withdraw_explained_findings(explorer_t *e) {
+    for (explore_finding_t *f = e->findings.at; f < e->findings.at + e->findings.len; f++) {
+        judge_again(e, &f->outcome);
+        if (f->is_withdrawn || f->outcome.symptoms.len) continue;
+        f->is_withdrawn = true;
+        print(arena_printf(
+            &e->arena, "\nFinding %zu is withdrawn: it also happens without faults.\n", f->number));
+        for (run_result_t *r = e->results.at; r < e->results.at + e->results.len; r++)
+            if (r->details == f->text) r->failure = r->details = NULL;
+    }
+}
+
 // ---- plain runs ---------------------------------------------------------------------------------
-// A plain run with a symptom is a finding. Nothing can be compared with it.
+static bool differs_from_reference(const explorer_t *e, const run_record_t *run) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    symptoms_t symptoms = {0};
+    for (size_t step = 0; step < run->steps.len; step++)
+        run_verdict(&arena, &e->reference, run, step, &symptoms);
+    const bool differs = symptoms.len;
+    vec_done(&symptoms);
+    return differs;
+}
+
+// A plain run with a symptom is a finding. Nothing can be compared with it. Those after the first
+// ones are controls: they have the pace of the runs with faults, and are kept only if they differ.
 static err_t add_plain_run(explorer_t *e, bool *ret_is_sound, why_t *why) {
     CLEANUP(explore_outcome_done) explore_outcome_t outcome;
     const int64_t began_ms = clock_monotonic_ms();
+    const bool is_control = e->plain_len >= PLAIN_RUNS_FIRST;
     show_progress(e, "a run without faults");
-    const err_t err = explore_run(&e->options->scenario, NULL, &no_faults, &outcome, why);
+    const err_t err = explore_run(&e->options->scenario, is_control ? &e->reference : NULL,
+                                  &no_faults, &outcome, why);
     if (err) return err;
-    run_result_t result = {.name = arena_printf(&e->arena, "no fault, run %zu", e->plain_len + 1),
+    run_result_t result = {.name = arena_printf(&e->arena, "no fault, run %zu", ++e->plain_count),
                            .duration_ms = clock_monotonic_ms() - began_ms};
     *ret_is_sound = !outcome.symptoms.len;
     if (!*ret_is_sound) {
+        const explore_finding_t *known = find_finding(e, &outcome);
         result.failure = arena_strdup(&e->arena, outcome.symptoms.at->text);
-        result.details = add_finding(e, &no_faults, &outcome, true);
+        result.details = known ? known->text : add_finding(e, &no_faults, &outcome, true);
     }
     vec_push(&e->results, result);
-    if (!*ret_is_sound) return ERR_OK;
+    if (!*ret_is_sound || (is_control && !differs_from_reference(e, &outcome.record)))
+        return ERR_OK;
     e->plain[e->plain_len++] = outcome.record;
     outcome.record = (run_record_t){0};
     run_reference_done(&e->reference);
     run_reference_init(&e->reference, e->plain, e->plain_len);
+    withdraw_explained_findings(e);
     return ERR_OK;
 }
 
-// One more plain run may show that a difference needs no fault.
-static err_t judge_again(explorer_t *e, explore_outcome_t *outcome, why_t *why) {
-    bool is_sound;
-    if (outcome->symptoms.at->kind <= SYMPTOM_COMMAND || e->plain_len == PLAIN_RUNS_MAX)
-        return ERR_OK;
-    const err_t err = add_plain_run(e, &is_sound, why);
-    if (err) return err;
-    vec_reset(&outcome->symptoms);
-    run_verdict(&outcome->record.arena, &e->reference, &outcome->record, outcome->step,
-                &outcome->symptoms);
+// The program may have a race of its own, so that a difference needs no fault.
+static err_t run_controls(explorer_t *e, explore_outcome_t *outcome, why_t *why) {
+    explore_finding_t *known = find_finding(e, outcome);
+    size_t left = known ? known->controls++ < CONTROLS_LATER : CONTROLS_FIRST;
+    for (bool is_sound; left && is_difference(outcome) && e->plain_len < PLAIN_RUNS_MAX; left--) {
+        const err_t err = add_plain_run(e, &is_sound, why);
+        if (err) return err;
+        judge_again(e, outcome);
+    }
     return ERR_OK;
 }
 
@@ -157,10 +224,6 @@ static err_t shrink_and_report(explorer_t *e, fault_set_t faults, explore_outcom
     return ERR_OK;
 }
 
-static bool is_new(explorer_t *e, const explore_outcome_t *outcome) {
-    return outcome->symptoms.len && !map_get(&e->findings, key_of(&e->arena, outcome));
-}
-
 static err_t try_faults(explorer_t *e, const fault_set_t *faults, size_t number, why_t *why) {
     const bool is_given = e->options->only.len;
     const int64_t began_ms = clock_monotonic_ms();
@@ -170,20 +233,22 @@ static err_t try_faults(explorer_t *e, const fault_set_t *faults, size_t number,
                   arena_printf(&e->arena, "run %zu of %zu: %s", number, e->planned, result.name));
     err_t err = explore_run(is_given ? &e->careful : &e->options->scenario, &e->reference, faults,
                             &outcome, why);
-    if (!err && !is_given && is_new(e, &outcome)) err = judge_again(e, &outcome, why);
+    if (!err && !is_given) err = run_controls(e, &outcome, why);
     if (err) return err;
+    const explore_finding_t *known = find_finding(e, &outcome);
+    const bool has_all_faults = outcome.has_all_faults;
     if (outcome.symptoms.len) result.failure = arena_strdup(&e->arena, outcome.symptoms.at->text);
-    if (is_new(e, &outcome) && is_given) {
+    if (known) {
+        result.details = known->text;
+        print(
+            arena_printf(&e->arena, "\nAs in Finding %zu, with %s\n", known->number, result.name));
+    } else if (outcome.symptoms.len && is_given) {
         result.details = add_finding(e, faults, &outcome, true);
-    } else if (is_new(e, &outcome)) {
-        err = shrink_and_report(e, *faults, &outcome, &result, why);
     } else if (outcome.symptoms.len) {
-        result.details = map_get(&e->findings, key_of(&e->arena, &outcome));
-        print(arena_printf(&e->arena, "\nAs in %.*s, with %s\n",
-                           (int)strcspn(result.details + 1, ","), result.details + 1, result.name));
+        err = shrink_and_report(e, *faults, &outcome, &result, why);
     }
     if (err) return err;
-    result.is_skipped = !result.failure && !outcome.has_all_faults;
+    result.is_skipped = !result.failure && !has_all_faults;
     result.duration_ms = clock_monotonic_ms() - began_ms;
     e->unreached += result.is_skipped;
     vec_push(&e->results, result);
@@ -229,7 +294,7 @@ static err_t run_all(explorer_t *e, why_t *why) {
 }
 
 static err_t conclude(explorer_t *e, why_t *why) {
-    const size_t found = map_len(&e->findings);
+    const size_t found = count_findings(e);
     text_t out = {.arena = &e->arena};
     text_addf(&out, "%s%zu finding%s in %zu runs and %lld s.", found ? "\n" : "", found,
               found == 1 ? "" : "s", e->results.len,
@@ -259,10 +324,11 @@ err_t explorer_run(const explorer_options_t *options, size_t *ret_findings, why_
                  ((run_result_t){.name = "all runs", .failure = text, .details = text}));
     }
     const err_t written = conclude(&e, err ? NULL : why);
-    *ret_findings = map_len(&e.findings);
+    *ret_findings = count_findings(&e);
     run_reference_done(&e.reference);
     for (size_t i = 0; i < e.plain_len; i++) run_record_done(&e.plain[i]);
-    map_done(&e.findings);
+    for (size_t i = 0; i < e.findings.len; i++) explore_outcome_done(&e.findings.at[i].outcome);
+    vec_done(&e.findings);
     vec_done(&e.results);
     arena_done(&e.arena);
     return err ? err : written;

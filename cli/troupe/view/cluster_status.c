@@ -241,7 +241,7 @@ static void add_nodes(status_page_t *page) {
         const Core__Node *node = (const Core__Node *)s->nodes[i];
         bool is_ready = node_is_ready(node->status);
         ready += is_ready;
-        if (!is_ready && is_of_former_cluster(node))
+        if (s->is_importing && is_of_former_cluster(node))
             text_addf(&page->next,
                       "Node %s has not joined since the import. `sudo troupe token create` prints "
                       "the line to type there.\n",
@@ -363,7 +363,7 @@ bool status_versions(arena_t *arena, const cluster_status_t *status, text_t *out
 
 static void add_versions(status_page_t *page) {
     text_t table = {.arena = page->arena};
-    for (size_t i = 0; i < page->status->nodes_len; i++)
+    for (size_t i = 0; page->status->is_importing && i < page->status->nodes_len; i++)
         if (is_of_former_cluster((const Core__Node *)page->status->nodes[i])) return;
     if (!status_versions(page->arena, page->status, &table)) return;
     const char *why_not = status_why_not_stop(page->arena, page->status);

@@ -36,6 +36,7 @@ else
         line=$(awk -v wanted="${symptom[$bug]//\\\*/.}" '$0 ~ wanted { found = 1 } found && /--fault=/ { print; exit }' <<< "$said")
         check_text "its line repeats it ten times of ten" '^10$' "$(for _ in {1..10}; do user sh -c "$line" 2>&1 | grep -m 1 -E "${symptom[$bug]}"; done | wc -l)"
     done
+    check_text "a race that needs no fault is no finding" 'Finding 1, .*Finding 1 is withdrawn.* 0 findings .* exit 0' "$(explore racy --apply widget.yaml --runs 3 | tr '\n' ' ')"
     began=$(now_ms)
     check_text "the right operator has no finding" '^0 findings in 102 runs' "$(explore none ${steps[stale]} --apply paused.yaml --runs 100)"
     note "100 runs: $((($(now_ms) - began) / 1000)) s"

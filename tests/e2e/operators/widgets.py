@@ -6,6 +6,7 @@ stale         deletes the claim of a Widget that is being deleted by its name, w
 unobserved    deletes the claim of a paused Widget only while it sees the ConfigMap being deleted
 duplicate     gives the ConfigMap a generated name, and trusts its cache
 restless      writes a counter without end after a write has failed
+racy          has no bug, but a label that differs between its starts, as after a race. It counts them in the file `starts`
 """
 import sys
 
@@ -15,6 +16,16 @@ BUG = sys.argv[1]
 FINALIZER = "example.com/claim"
 operator = Operator(WIDGETS, MAPS, CLAIMS)
 failures: list[int] = []
+
+
+def count_start() -> int:
+    with open("starts", "a", encoding="ascii") as file:
+        file.write(".")
+        return file.tell()
+
+
+# The first run with a fault has the starts 3 and 4. The three runs without one that follow it are like the first two.
+WINNER = "second" if BUG == "racy" and count_start() not in (1, 2, 5, 6, 7) else "first"
 
 
 def of_widget(path: str, widget: Object) -> list[Object]:
@@ -37,7 +48,7 @@ def create_parts(widget: Object) -> None:
     has_map = bool(of_widget(MAPS, widget))
     if not has_map:
         named = {"generateName": name + "-"} if BUG == "duplicate" else {"name": name}
-        call("POST", MAPS, {"metadata": {**named, "labels": labels, "ownerReferences": owned_by(widget)}}, accept=409)
+        call("POST", MAPS, {"metadata": {**named, "labels": {**labels, "winner": WINNER}, "ownerReferences": owned_by(widget)}}, accept=409)
     if not of_widget(CLAIMS, widget) and not (BUG == "intermediate" and has_map):
         spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Mi"}}}
         call("POST", CLAIMS, {"metadata": {"name": name, "labels": labels}, "spec": spec}, accept=409)
