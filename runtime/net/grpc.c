@@ -20,7 +20,10 @@ enum {
     STREAM_WINDOW_BYTES = 1 << 20, // lists of some hundred containers without a round trip
     CONNECTION_WINDOW_BYTES = 8 << 20,
     GRPC_MESSAGE_TEXT_MAX = 4096, // of grpc-message; longer text is cut
+    // A server then resets a call with a longer error. nghttp2 would end the whole connection.
+    HEADERS_MAX_BYTES = 48 << 10,
     CODE_NONE = -1,
+    CODE_INTERNAL = 13,
 };
 static const backoff_t connect_backoff = {.first_ms = GRPC_BACKOFF_FIRST_MS,
                                           .max_ms = GRPC_BACKOFF_MAX_MS};
@@ -164,6 +167,10 @@ static int on_header(nghttp2_session *session, const nghttp2_frame *frame, const
 
 static int on_close(nghttp2_session *session, int32_t stream, uint32_t error_code, void *arg) {
     call_t *call = nghttp2_session_get_stream_user_data(session, stream);
+    if (call && !call->closed && call->code == CODE_NONE && error_code == NGHTTP2_INTERNAL_ERROR) {
+        call->code = CODE_INTERNAL;
+        text_add(&call->message, "the server has reset the call; its error may be too long to send");
+    }
     if (call)
         call_close(arg, call, error_code && call->code == CODE_NONE ? ERR_UNAVAILABLE : ERR_OK);
     return 0;
@@ -275,6 +282,7 @@ static err_t open_session(grpc_t *g) {
     if (failed) return ERR_INTERNAL;
     nghttp2_settings_entry settings[] = {{NGHTTP2_SETTINGS_INITIAL_WINDOW_SIZE,
                                           STREAM_WINDOW_BYTES},
+                                         {NGHTTP2_SETTINGS_MAX_HEADER_LIST_SIZE, HEADERS_MAX_BYTES},
                                          {NGHTTP2_SETTINGS_ENABLE_PUSH, 0}};
     failed =
         nghttp2_submit_settings(g->session, NGHTTP2_FLAG_NONE, settings, LENGTH_OF(settings)) ||

@@ -574,6 +574,8 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
     config->n_command = c->n_command;
     config->n_args = c->n_args;
     config->working_dir = or_empty(c->workingdir);
+    if (strlen(config->working_dir) >= PATH_MAX)
+        return why_set(why, ERR_INVALID, "workingDir is longer than %d bytes", PATH_MAX - 1);
     err = expand_all(&env, c->command, c->n_command, &config->command, why);
     if (!err) err = expand_all(&env, c->args, c->n_args, &config->args, why);
     if (!err) err = add_mounts(s, m, attempt, config, &env, why);

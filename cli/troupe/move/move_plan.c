@@ -1,10 +1,13 @@
 #include "cli/troupe/move/move_plan.h"
 #include "cli/troupe/location/location.h"
 #include "k8s/apps_v1.pb-c.h"
+#include "k8s/batch_v1.pb-c.h"
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/selector.h"
+
+enum { DECIMAL = 10 };
 
 static const void *find(const admin_list_t *list, const char *name) {
     for (size_t i = 0; i < list->len; i++)
@@ -42,6 +45,46 @@ const char *move_plan_pod_problem(const move_plan_t *plan, const Core__Pod *pod)
             !pod_tolerates(pod->spec, node->taints[i]))
             return "does not tolerate a taint of that node, or the node is cordoned";
     return NULL;
+}
+
+const char *move_plan_host_path(const move_view_t *view, const Core__Volume *volume) {
+    const Core__VolumeSource *source = volume->volumesource;
+    if (source && source->hostpath) return or_empty(source->hostpath->path);
+    const Core__PersistentVolumeClaim *claim =
+        source && source->persistentvolumeclaim
+            ? find(&view->claims, source->persistentvolumeclaim->claimname)
+            : NULL;
+    const Core__PersistentVolume *bound =
+        claim ? find(&view->volumes, claim->spec->volumename) : NULL;
+    const Core__PersistentVolumeSource *place =
+        bound && !volume_local_folder(bound) ? bound->spec->persistentvolumesource : NULL;
+    return place && place->hostpath ? or_empty(place->hostpath->path) : NULL;
+}
+
+static bool is_ready(const Core__Pod *pod) {
+    const Core__PodCondition *ready = pod ? pod_condition(pod, "Ready") : NULL;
+    return ready && streq(or_empty(ready->status), "True");
+}
+
+// An ordered StatefulSet creates a pod only while those before it are Ready.
+static err_t check_order(arena_t *arena, const move_view_t *view, const Core__Pod *pod,
+                         why_t *why) {
+    const Meta__OwnerReference *owner = object_controller(&pod->base);
+    const Apps__StatefulSet *set = owner && streq(or_empty(owner->kind), "StatefulSet")
+                                       ? find(&view->sets, owner->name)
+                                       : NULL;
+    if (!set || streq(or_empty(set->spec->podmanagementpolicy), "Parallel")) return ERR_OK;
+    const char *dash = strrchr(pod->metadata->name, '-');
+    const long own = dash ? strtol(dash + 1, NULL, DECIMAL) : 0;
+    for (long ordinal = set->spec->ordinals ? set->spec->ordinals->start : 0; ordinal < own;
+         ordinal++) {
+        const char *name = arena_printf(arena, "%s-%ld", set->metadata->name, ordinal);
+        if (!is_ready(find(&view->pods, name)))
+            return why_set(why, ERR_CONFLICT,
+                           "pod %s would not be created again while pod %s is not Ready",
+                           pod->metadata->name, name);
+    }
+    return ERR_OK;
 }
 
 // Returns whether the anti-affinity of `pod` forbids `other`, of its namespace, on these nodes.
@@ -166,6 +209,15 @@ static err_t add_claims_of_workloads(move_plan_t *plan, arena_t *arena, const mo
         err =
             add_together(plan, view, (move_names_t){0},
                          ((const Apps__Deployment *)view->deployments.at[i])->spec->template_, why);
+    for (size_t i = 0; !err && i < view->cronjobs.len; i++)
+        err = add_together(
+            plan, view, (move_names_t){0},
+            ((const Batch__CronJob *)view->cronjobs.at[i])->spec->jobtemplate->spec->template_,
+            why);
+    for (size_t i = 0; !err && i < view->jobs.len; i++) {
+        const Batch__JobSpec *job = ((const Batch__Job *)view->jobs.at[i])->spec;
+        if (job->suspend) err = add_together(plan, view, (move_names_t){0}, job->template_, why);
+    }
     return err;
 }
 
@@ -204,6 +256,7 @@ err_t move_plan_init(move_plan_t *plan, arena_t *arena, const move_view_t *view,
         err = problem ? why_set(why, ERR_CONFLICT, "pod %s %s", plan->pods.at[i]->metadata->name,
                                 problem)
                       : check_neighbours(plan, arena, view, plan->pods.at[i], why);
+        if (!err) err = check_order(arena, view, plan->pods.at[i], why);
     }
     return err;
 }

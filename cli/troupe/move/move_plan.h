@@ -5,7 +5,8 @@
 #include "runtime/base/vec.h"
 
 typedef struct {
-    admin_list_t pods, claims, deployments, sets; // in the claim's namespace; StatefulSets
+    admin_list_t pods, claims, deployments, sets, cronjobs,
+        jobs; // in the claim's namespace; `sets` are StatefulSets
     admin_list_t volumes, nodes;
 } move_view_t;
 
@@ -26,5 +27,7 @@ err_t move_plan_init(move_plan_t *plan, arena_t *arena, const move_view_t *view,
                      const char *to, why_t *why) MUST_USE;
 void move_plan_done(move_plan_t *plan);
 bool move_plan_has_pod(const move_plan_t *plan, arena_t *arena, const Core__Pod *pod);
+// Returns the folder if this volume of the pod is a hostPath, also by its claim. Otherwise NULL.
+const char *move_plan_host_path(const move_view_t *view, const Core__Volume *volume);
 // Returns why the pod must not be stopped for this move, or NULL.
 const char *move_plan_pod_problem(const move_plan_t *plan, const Core__Pod *pod);

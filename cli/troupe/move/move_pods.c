@@ -1,6 +1,7 @@
 // move_pods - stops the pods of claims that move.
 #include "cli/troupe/move/move_state.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/number.h"
@@ -22,6 +23,35 @@ static err_t delete_pod(const volume_mover_t *m, const Core__Pod *pod, why_t *wh
     request.uid = pod->metadata->uid;
     err_t err = admin_ask(m->client, m->arena, &request.base, &api__reply__descriptor, &reply, why);
     return err == ERR_NOT_FOUND || err == ERR_CONFLICT ? ERR_OK : err;
+}
+
+static err_t try_successor(const volume_mover_t *m, const Core__Pod *pod, why_t *why) {
+    Core__Pod *copy = msg_dup(m->arena, &pod->base);
+    Meta__ObjectMeta *meta = copy->metadata;
+    meta->generatename = "moved-";
+    meta->name = meta->uid = meta->resourceversion = copy->spec->nodename = NULL;
+    meta->n_managedfields = copy->spec->n_ephemeralcontainers = 0;
+    const bytes_t packed = msg_pack(m->arena, &copy->base);
+    Api__Resource resource = api_resource(&pod_kind, m->ns, "", "");
+    Api__Create request = API__CREATE__INIT;
+    void *reply;
+    request.resource = &resource;
+    request.object = (ProtobufCBinaryData){.len = packed.len, .data = (uint8_t *)packed.at};
+    request.dry_run = true;
+    return admin_ask(m->client, m->arena, &request.base, &api__reply__descriptor, &reply, why);
+}
+
+// A quota still counts the present pod. Other errors may come from what a webhook has added to it.
+err_t move_pods_check_admission(const volume_mover_t *m, why_t *why) {
+    for (size_t i = 0; i < m->plan.pods.len; i++) {
+        const Core__Pod *pod = m->plan.pods.at[i];
+        if (!pod->metadata->deletiontimestamp && try_successor(m, pod, why) == ERR_PERMISSION &&
+            !strstr(why->text, "exceeded quota"))
+            return why_wrap(why, ERR_CONFLICT,
+                            "pod %s could not be created again. Change that, or stop it first",
+                            pod->metadata->name);
+    }
+    return ERR_OK;
 }
 
 // Returns the pods of the claims that another node than the new one has.
@@ -89,21 +119,34 @@ err_t move_pods_delete_strays(const volume_mover_t *m, why_t *why) {
     return err;
 }
 
-// Returns a pod of the claims that has no node, or NULL.
-static const Core__Pod *find_unplaced(const volume_mover_t *m) {
+// Returns a pod of the claims that has no node, or NULL. `ret_count` is the number of all their
+// pods.
+static const Core__Pod *find_unplaced(const volume_mover_t *m, size_t *ret_count) {
     admin_list_t all;
-    if (admin_list(m->client, m->arena, &pod_kind, m->ns, "spec.nodeName=", &all, &(why_t){0}))
-        return NULL;
-    for (size_t i = 0; i < all.len; i++)
-        if (move_plan_has_pod(&m->plan, m->arena, (const Core__Pod *)all.at[i]))
-            return (const Core__Pod *)all.at[i];
-    return NULL;
+    const Core__Pod *unplaced = NULL;
+    *ret_count = SIZE_MAX;
+    if (admin_list(m->client, m->arena, &pod_kind, m->ns, "", &all, &(why_t){0})) return NULL;
+    *ret_count = 0;
+    for (size_t i = 0; i < all.len; i++) {
+        const Core__Pod *pod = (const Core__Pod *)all.at[i];
+        if (!move_plan_has_pod(&m->plan, m->arena, pod)) continue;
+        ++*ret_count;
+        if (is_empty(pod->spec->nodename)) unplaced = pod;
+    }
+    return unplaced;
 }
 
 void move_pods_report_unplaced(const volume_mover_t *m) {
     int64_t end_ms = clock_monotonic_ms() + PLACED_MS;
     const Core__Pod *pod;
-    while ((pod = find_unplaced(m)) && wait_until(end_ms, SCHEDULER_MS)) continue;
+    size_t count;
+    while (((pod = find_unplaced(m, &count)) || count < m->plan.pods.len) &&
+           wait_until(end_ms, SCHEDULER_MS))
+        continue;
+    if (count < m->plan.pods.len)
+        printf("%zu of %zu pods are NOT created again yet; `troupectl get events -n %s` may say "
+               "why.\n",
+               m->plan.pods.len - count, m->plan.pods.len, m->ns);
     if (pod)
         printf(
             "Pod %1$s CANNOT START on %2$s; `troupectl describe pod -n %3$s %1$s` says why. To go "

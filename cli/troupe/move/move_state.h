@@ -17,6 +17,7 @@ typedef struct {
     const store_ops_t *ops;
     client_t *client;
     const char *ns, *to;
+    move_view_t view;
     move_plan_t plan;
     moved_volume_t *at;
     size_t len;
@@ -35,6 +36,8 @@ err_t move_mark_switch(const volume_mover_t *m, moved_volume_t *v, why_t *why) M
 err_t move_mark_remove(const volume_mover_t *m, moved_volume_t *v, why_t *why) MUST_USE;
 
 // ---- move_pods.c --------------------------------------------------------------------------------
+// Refuses if the API would refuse the successor of a pod, as for a new level of Pod Security.
+err_t move_pods_check_admission(const volume_mover_t *m, why_t *why) MUST_USE;
 // Deletes the pods of the claims, and waits for their end. Later ones wait at the fence.
 err_t move_pods_stop(const volume_mover_t *m, why_t *why) MUST_USE;
 // Deletes the pods that have waited at the fence, so that their controllers create them anew.

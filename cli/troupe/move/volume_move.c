@@ -160,17 +160,17 @@ static void describe_pod(const volume_mover_t *m, const Core__Pod *pod, text_t *
     text_addf(out, "Pod %s is deleted for the last differences, and starts again on %s.\n",
               pod->metadata->name, m->to);
     for (size_t i = 0; i < pod->spec->n_volumes; i++) {
-        const Core__VolumeSource *source = pod->spec->volumes[i]->volumesource;
-        if (source && source->hostpath)
-            text_addf(out, "Its hostPath %s does NOT move: it gets that path of %s.\n",
-                      or_empty(source->hostpath->path), m->to);
+        const char *path = move_plan_host_path(&m->view, pod->spec->volumes[i]);
+        if (path)
+            text_addf(out, "Its hostPath %s does NOT move: it gets that path of %s.\n", path,
+                      m->to);
     }
 }
 
 static err_t confirm(const volume_mover_t *m, why_t *why) {
     text_t text = {.arena = m->arena};
     int64_t needed_bytes = 0;
-    err_t err = ERR_OK;
+    err_t err = move_pods_check_admission(m, why);
     EACH_VOLUME(m, v) if (v->moves) err = examine(m, v, &needed_bytes, why);
     for (size_t i = 0; i < m->plan.pods.len; i++) describe_pod(m, m->plan.pods.at[i], &text);
     text_add(&text, "The old copy goes to the trash of its node.");
@@ -252,18 +252,23 @@ static void catch_signals(void) {
 }
 
 static err_t make_plan(volume_mover_t *m, const char *claim, why_t *why) {
-    move_view_t view;
-    err_t err = admin_list(m->client, m->arena, &pod_kind, m->ns, "", &view.pods, why);
-    if (!err)
-        err = admin_list(m->client, m->arena, &persistentvolumeclaim_kind, m->ns, "", &view.claims,
-                         why);
-    if (!err)
-        err = admin_list(m->client, m->arena, &persistentvolume_kind, NULL, "", &view.volumes, why);
-    if (!err) err = admin_list(m->client, m->arena, &node_kind, NULL, "", &view.nodes, why);
-    if (!err)
-        err = admin_list(m->client, m->arena, &deployment_kind, m->ns, "", &view.deployments, why);
-    if (!err) err = admin_list(m->client, m->arena, &statefulset_kind, m->ns, "", &view.sets, why);
-    if (!err) err = move_plan_init(&m->plan, m->arena, &view, claim, m->to, why);
+    move_view_t *view = &m->view;
+    const struct {
+        const kind_t *kind;
+        admin_list_t *list;
+    } lists[] = {{&pod_kind, &view->pods},
+                 {&persistentvolumeclaim_kind, &view->claims},
+                 {&persistentvolume_kind, &view->volumes},
+                 {&node_kind, &view->nodes},
+                 {&deployment_kind, &view->deployments},
+                 {&statefulset_kind, &view->sets},
+                 {&cronjob_kind, &view->cronjobs},
+                 {&job_kind, &view->jobs}};
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < LENGTH_OF(lists); i++)
+        err = admin_list(m->client, m->arena, lists[i].kind,
+                         lists[i].kind->namespaced ? m->ns : NULL, "", lists[i].list, why);
+    if (!err) err = move_plan_init(&m->plan, m->arena, view, claim, m->to, why);
     m->at = ARENA_ARRAY(m->arena, moved_volume_t, m->plan.items.len + 1);
     for (; !err && m->len < m->plan.items.len; m->len++) {
         const move_item_t item = m->plan.items.at[m->len];

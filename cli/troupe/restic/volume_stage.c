@@ -96,10 +96,10 @@ static err_t walk_files(int (*visit)(const FTSENT *file, stage_walk_t *state), i
     return err;
 }
 
-// Setting the same mtime changes the ctime. The write-back makes the pages clean, so that the next
+// Setting the same atime changes the ctime. The write-back makes the pages clean, so that the next
 // backup sees later writes.
 static int mark_file(const FTSENT *file, stage_walk_t *state) {
-    const struct timespec times[] = {{.tv_nsec = UTIME_OMIT}, file->fts_statp->st_mtim};
+    const struct timespec times[] = {file->fts_statp->st_atim, {.tv_nsec = UTIME_OMIT}};
     if (file->fts_statp->st_ctime < state->since_s) return 0;
     CLEANUP(close_fdp) int fd = open(file->fts_accpath, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     if (fd < 0) return errno == ENOENT ? 0 : errno;

@@ -131,3 +131,13 @@ END
 await 60 ctl exec -n shop db-0 -- true
 ctl scale -n shop statefulset/db --replicas=0 > /dev/null; await 60 prints_no_line db-0 ctl get pods -n shop
 check_text "the claims of a stopped StatefulSet move together" 'wal-db-0' "$(t m1 volume move shop/data-db-0 w2 --dry-run)"
+ctl patch -n shop statefulset/db -p '{"spec": {"replicas": 1, "template": {"spec": {"nodeSelector": null, "volumes": [{"name": "host", "persistentVolumeClaim": {"claimName": "host"}}]}}}}' > /dev/null
+ctl apply -n shop -f - > /dev/null << 'END'
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: host}, spec: {storageClassName: host, accessModes: [ReadWriteOnce], capacity: {storage: 1Mi}, hostPath: {path: /tmp}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: host}, spec: {storageClassName: host, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
+END
+await 60 ctl exec -n shop db-0 -- true
+check_text "a claim with a hostPath is named" 'hostPath /tmp does NOT move' "$(t m1 volume move shop/data-db-0 w2 --dry-run)"
+ctl label namespace shop pod-security.kubernetes.io/enforce=restricted > /dev/null 2>&1
+check_text "a pod that the API would refuse now stays" 'db-0 could not be created again.*PodSecurity' "$(t m1 volume move shop/data-db-0 w2 --yes)"

@@ -79,6 +79,11 @@ static void server_answer(nghttp2_session *s, int32_t stream, exchange_t *x) {
     x->status = "0";
     x->message = "";
     if (streq(x->path, "/t/Silent")) return;
+    if (streq(x->path, "/t/LongError")) {
+        cr_expect_leq(nghttp2_session_get_remote_settings(s, NGHTTP2_SETTINGS_MAX_HEADER_LIST_SIZE), 64 << 10);
+        nghttp2_submit_rst_stream(s, NGHTTP2_FLAG_NONE, stream, NGHTTP2_INTERNAL_ERROR);
+        return;
+    }
     if (streq(x->path, "/t/Fail")) {
         x->status = "5";
         x->message = "no such %22thing%22%0Ahere, 100%";
@@ -301,6 +306,17 @@ Test(grpc, a_refusal_has_its_code_and_its_decoded_text)
     cr_assert_eq(l.err, ERR_NOT_FOUND);
     cr_assert_eq(l.code, 5);
     cr_assert_str_eq(l.message.at, "no such \"thing\"\nhere, 100%");
+    DONE_WITH_SERVER();
+}
+
+Test(grpc, an_error_that_is_too_long_to_send_ends_only_its_call)
+{
+    WITH_SERVER(0);
+    grpc_call(l.grpc, "/t/LongError", &request.base, 5000, on_done, &l);
+    turn_until_done(&l, 1);
+    cr_expect_eq(l.err, ERR_INTERNAL);
+    cr_expect(strstr(l.message.at, "too long"));
+    cr_expect(grpc_is_connected(l.grpc));
     DONE_WITH_SERVER();
 }
 

@@ -580,6 +580,10 @@ Test(pod_config, a_long_path_stays_out_of_the_lists_and_one_too_long_is_refused)
     *path = arena_printf(&s.arena, "/%04095d", 0);
     cr_expect_eq(pod_container_config(&s.scene, &member, 0, "i", &s.arena, &config, NULL),
                  ERR_INVALID);
+    s.scene.pod->spec->containers[0]->workingdir = *path;
+    *path = "/end";
+    cr_expect_eq(pod_container_config(&s.scene, &member, 0, "i", &s.arena, &config, NULL),
+                 ERR_INVALID);
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }

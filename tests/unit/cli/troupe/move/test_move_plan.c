@@ -42,10 +42,15 @@ static void expect(const char *const pods[static 2], const char *n2, const char 
                              (const Core__Node *)view.nodes.at[0]));
     }
     for (size_t i = 0; i < 2 && pods[i]; i++) {
-        const bool is_deployment = has_prefix(pods[i], "spec.template");
-        add(&arena, is_deployment ? &view.deployments : &view.pods,
-            build(&arena, is_deployment ? deployment_kind.type : pod_kind.type,
-                  arena_printf(&arena, "%smetadata.name=p", pods[i])));
+        const char *fields = arena_printf(&arena, "metadata.name=p; %s", pods[i]);
+        if (has_prefix(pods[i], "spec.template"))
+            add(&arena, &view.deployments, build(&arena, deployment_kind.type, fields));
+        else if (has_prefix(pods[i], "spec.jobTemplate"))
+            add(&arena, &view.cronjobs, build(&arena, cronjob_kind.type, fields));
+        else if (has_prefix(pods[i], "spec.podManagementPolicy"))
+            add(&arena, &view.sets, build(&arena, statefulset_kind.type, fields));
+        else
+            add(&arena, &view.pods, build(&arena, pod_kind.type, fields));
     }
     move_plan_t plan;
     text_t got = {.arena = &arena};
@@ -59,6 +64,7 @@ static void expect(const char *const pods[static 2], const char *n2, const char 
     ASSERT_NO_LEAKS();
 }
 
+#define CRON      "spec.jobTemplate.spec.template."
 #define PODS(...) ((const char *const[2]){__VA_ARGS__})
 
 Test(move_plan, claims_that_share_a_pod_move_together)
@@ -68,6 +74,19 @@ Test(move_plan, claims_that_share_a_pod_move_together)
     expect(PODS(USES(0, "a") USES(1, "b") "status.phase=Succeeded; "), "", "a");
     expect(PODS("spec.template." USES(0, "c") "spec.template." USES(1, "a")), "", "ac");
     expect(PODS("spec.template." USES(0, "c") "spec.template." USES(1, "b")), "", "a");
+    expect(PODS(CRON USES(0, "c") CRON USES(1, "a")), "", "ac");
+}
+
+#define MEMBER(name)                                                    \
+    OWNED USES(0, "a") "metadata.ownerReferences[0].kind=StatefulSet; " \
+                       "metadata.ownerReferences[0].name=p; metadata.name=" name
+#define SET(policy) "spec.podManagementPolicy=" policy "; spec.template.spec.hostname=h"
+
+Test(move_plan, a_pod_that_would_wait_for_an_earlier_one_stops_the_move)
+{
+    expect(PODS(MEMBER("p-1"), SET("OrderedReady")), "", "while pod p-0 is not Ready");
+    expect(PODS(MEMBER("p-0"), SET("OrderedReady")), "", "a");
+    expect(PODS(MEMBER("p-1"), SET("Parallel")), "", "a");
 }
 
 #define TERM   "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]."
