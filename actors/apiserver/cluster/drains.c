@@ -94,7 +94,8 @@ static void look_at_slice(actor_t *me, imap_t *read, const cached_t *record, dra
         const Discovery__Endpoint *endpoint = slice->endpoints[e];
         if (!endpoint->targetref || !streq(or_empty(endpoint->targetref->uid), wait->uid)) continue;
         const Discovery__EndpointConditions *c = endpoint->conditions;
-        wait->standing.is_served |= !c || !c->has_ready || c->ready;
+        // With publishNotReadyAddresses it stays ready to its end, so waiting would not help.
+        wait->standing.is_served |= !c || ((!c->has_ready || c->ready) && !c->terminating);
         if (record->revision > wait->standing.revision) wait->standing.revision = record->revision;
     }
 }

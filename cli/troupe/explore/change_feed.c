@@ -20,6 +20,10 @@ static err_t find_kind(change_feed_t *feed, arena_t *arena, bytes_t key, const k
     return err;
 }
 
+static bool is_ending_pod(const object_facts_t *o) {
+    return o && o->is_deleting && streq(o->resource, "pods");
+}
+
 static err_t add_change(change_feed_t *feed, const Store__KeyValue *kv, bool is_deleted,
                         why_t *why) {
     CLEANUP(arena_done) arena_t scratch = {0};
@@ -38,6 +42,7 @@ static err_t add_change(change_feed_t *feed, const Store__KeyValue *kv, bool is_
     const object_facts_t *last = change.object
                                      ? map_put(&feed->last, change.key, (void *)change.object)
                                      : map_remove(&feed->last, change.key);
+    feed->ending_pods += is_ending_pod(change.object) - is_ending_pod(last);
     if (!last || !change.object || !object_facts_eq(last, change.object))
         vec_push(&feed->run->changes, change);
     return ERR_OK;

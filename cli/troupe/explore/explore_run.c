@@ -197,6 +197,7 @@ static rest_view_t view_of(const run_state_t *s) {
                          .has_reference = s->reference,
                          .had_fault = s->faults_reached != s->faults_before || s->is_behind,
                          .has_command = s->command.pid,
+                         .has_ending_pod = s->feed.ending_pods,
                          .has_requested = is_down || s->requests,
                          .has_watches = is_down || !s->reference ||
                                         s->watches >= run_reference_watches(s->reference, step),

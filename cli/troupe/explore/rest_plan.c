@@ -12,7 +12,8 @@ rest_action_t rest_plan(const rest_times_t *times, const rest_view_t *v) {
     if (!v->has_requested) return v->waited_ms < REST_START_MS ? REST_WAIT : REST_NO_REQUEST;
     if (v->fault_ms >= 0) return plan_fault(times, v);
     if (v->has_command) return v->step_ms < REST_COMMAND_MS ? REST_WAIT : REST_COMMAND_HANGS;
-    if (v->change_ms >= times->quiet_ms && (!v->has_reference || v->waited_ms >= times->timeout_ms))
+    const bool may_go_on = v->has_reference || v->has_ending_pod;
+    if (v->change_ms >= times->quiet_ms && (!may_go_on || v->waited_ms >= times->timeout_ms))
         return REST_REACHED;
     const int64_t needed_ms = v->had_fault ? times->quiet_ms : times->short_ms;
     if (v->has_reference && v->has_watches && !v->is_different && v->change_ms >= needed_ms)

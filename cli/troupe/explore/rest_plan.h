@@ -19,12 +19,13 @@ typedef struct {
     int64_t request_ms; // that, or the program has sent a write
     int64_t fault_ms;   // the lasting fault has begun; -1: there is none
     bool has_reference;
-    bool had_fault;     // in this step; the program may act on it after a back-off
-    bool has_command;   // it still runs
-    bool has_requested; // the present process of the program
-    bool has_watches;   // as many as in the plain runs
-    bool may_retry;     // the last write has failed, as far as the program knows
-    bool is_different;  // the present objects were compared already
+    bool had_fault;      // in this step; the program may act on it after a back-off
+    bool has_command;    // it still runs
+    bool has_ending_pod; // it may take its grace period without a change
+    bool has_requested;  // the present process of the program
+    bool has_watches;    // as many as in the plain runs
+    bool may_retry;      // the last write has failed, as far as the program knows
+    bool is_different;   // the present objects were compared already
 } rest_view_t;
 
 typedef enum {

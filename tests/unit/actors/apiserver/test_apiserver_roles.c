@@ -385,11 +385,13 @@ static void say_synced(api_rig_t *rig, const char *proxy, int64_t revision) {
 
 Test(apiserver_roles, a_pod_stops_when_no_proxy_sends_to_it_any_more)
 {
-    enum { KNOWN_TO_NONE, STILL_READY, ONE_BEHIND, ALL_THERE, ONE_SILENT, ONE_JUST_DIED, CASES };
+    enum { KNOWN_TO_NONE, STILL_READY, ONE_BEHIND, ALL_THERE, ONE_SILENT, ONE_JUST_DIED,
+           PUBLISHED, CASES };
     static const char *const wanted[CASES] = {
         [KNOWN_TO_NONE] = "drained after nothing\n", [STILL_READY] = "given up after its time\n",
         [ONE_BEHIND] = "given up after its time\n",  [ALL_THERE] = "drained after the linger\n",
-        [ONE_SILENT] = "given up after its time\n",  [ONE_JUST_DIED] = "drained after a second\n"};
+        [ONE_SILENT] = "given up after its time\n",  [ONE_JUST_DIED] = "drained after a second\n",
+        [PUBLISHED] = "drained after the linger\n"};
     for (int which = 0; which < CASES; which++) {
         api_rig_t *rig = rig_new(1);
         text_t story = TEXT_HEAP;
@@ -398,12 +400,14 @@ Test(apiserver_roles, a_pod_stops_when_no_proxy_sends_to_it_any_more)
         spawn(rig, "n2", &dumb_proxy_actor, "n2", NULL);
         rig_run(rig, 2000); // the server's own first second is over
         if (which != KNOWN_TO_NONE)
-            cr_assert_str_eq(rig_create(rig, which == STILL_READY ? SLICE("true") : SLICE("false")),
+            cr_assert_str_eq(rig_create(rig, which == STILL_READY ? SLICE("true")
+                                             : which == PUBLISHED ? SLICE("true, terminating: true")
+                                                                  : SLICE("false")),
                              "CREATED");
         int64_t revision = rig->revision;
         say_synced(rig, "proxy/n1", revision);
         if (which != ONE_SILENT)
-            say_synced(rig, "proxy/n2", which == ALL_THERE ? revision : revision - 1);
+            say_synced(rig, "proxy/n2", revision - (which != ALL_THERE && which != PUBLISHED));
         if (which == ONE_JUST_DIED) sim_crash_process(rig->sim, "n2");
         spawn(rig, "p", &stopper_actor, "a", &args);
         rig_run(rig, 3000);

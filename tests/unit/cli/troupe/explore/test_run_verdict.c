@@ -156,6 +156,8 @@ Test(rest_plan, a_step_ends_early_only_with_the_right_objects)
         {{.fault_ms = -1, .waited_ms = REST_START_MS}, REST_NO_REQUEST},
         {{RUNS, .change_ms = 1999}, REST_WAIT},
         {{RUNS, .change_ms = 2000}, REST_REACHED},
+        {{RUNS, .change_ms = 2000, .has_ending_pod = true}, REST_WAIT},
+        {{RUNS, .change_ms = 2000, .waited_ms = 15000, .has_ending_pod = true}, REST_REACHED},
         {{RUNS, .change_ms = 2000, .has_command = true}, REST_WAIT},
         {{RUNS, .change_ms = 100, .has_reference = true}, REST_COMPARE},
         {{RUNS, .change_ms = 1999, .has_reference = true, .had_fault = true}, REST_WAIT},
