@@ -122,8 +122,9 @@ static int unknown_verb(const char *verb) {
 
 // In the shell of a rehearsal the nodes and pods have the real names, so the mistake would not show.
 static err_t check_not_in_dev(int argc, char **argv, why_t *why) {
-    static const char verbs[] = " backup down member node recover reset restore rotate snapshot "
-                                "store undelete upgrade volume ";
+    static const char verbs[] = " address backup down image import install member node recover "
+                                "reset restore rotate snapshot store undelete uninstall upgrade "
+                                "volume ";
     CLEANUP(arena_done) arena_t arena = {0};
     const char *folder = vars_socket_folder(&arena);
     if (!folder || access(arena_printf(&arena, "%s/" DEV_MARK, folder), F_OK) ||

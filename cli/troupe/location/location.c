@@ -7,6 +7,13 @@
 
 #define PASSWORD "RESTIC_PASSWORD"
 
+// The user would keep another password than the one that is used.
+static bool has_shell_syntax(const char *value, bool is_quoted) {
+    if (is_quoted && *value == '\'') return false;
+    return *(value + is_quoted) == '$' || strstr(value, "$(") || strstr(value, "${") ||
+           strchr(value, '`') || (!is_quoted && (strstr(value, " #") || strstr(value, "\t#")));
+}
+
 // A line is NAME=VALUE, as systemd and the shell read it.
 static err_t read_variables(arena_t *arena, const char *path, node_t *variables, why_t *why) {
     text_t text;
@@ -22,6 +29,11 @@ static err_t read_variables(arena_t *arena, const char *path, node_t *variables,
         size_t len = strlen(line);
         while (len && strchr(" \t", line[len - 1])) len--;
         size_t quotes = len > 1 && strchr("'\"", *line) && line[len - 1] == *line;
+        if (has_shell_syntax(line, quotes))
+            return why_set(why, ERR_INVALID,
+                           "%s:%d: no shell reads this file. Write the value itself, in single "
+                           "quotes and without a comment",
+                           path, number);
         node_put(arena, variables, name,
                  node_str(arena, arena_strndup(arena, line + quotes, len - 2 * quotes)));
     }

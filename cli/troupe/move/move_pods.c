@@ -45,7 +45,7 @@ static err_t try_successor(const volume_mover_t *m, const Core__Pod *pod, why_t 
 err_t move_pods_check_admission(const volume_mover_t *m, why_t *why) {
     for (size_t i = 0; i < m->plan.pods.len; i++) {
         const Core__Pod *pod = m->plan.pods.at[i];
-        if (!pod->metadata->deletiontimestamp && try_successor(m, pod, why) == ERR_PERMISSION &&
+        if (!pod->metadata->deletiontimestamp && try_successor(m, pod, why) == ERR_FORBIDDEN &&
             !strstr(why->text, "exceeded quota"))
             return why_wrap(why, ERR_CONFLICT,
                             "pod %s could not be created again. Change that, or stop it first",

@@ -211,7 +211,7 @@ static err_t copy_differences(volume_copier_t *c, why_t *why) {
     EACH_VOLUME(c, v) {
         v->id = NULL;
         err = volume_stage_show(v->files, why);
-        if (!err && c->deadline_ms) err = volume_stage_mark_changed(c->start_wall_ms, why);
+        if (!err) err = volume_stage_mark_changed(c->start_wall_ms, why);
         if (!err) err = run_restic(c, v, v->files, NULL, why);
         if (err == ERR_NOT_FOUND && has_unfrozen_pods(c) && !is_empty(v->id)) err = ERR_OK;
         if (!err && has_unfrozen_pods(c)) err = volume_stage_mark_changed(c->start_wall_ms, why);

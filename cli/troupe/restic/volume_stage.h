@@ -20,8 +20,8 @@ err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes
                                const char **ret_files, why_t *why) MUST_USE;
 
 // Makes restic read the files again that have changed since then. A write through mmap changes a
-// file's times only if its page was clean. Call it before restic if the pods are frozen, and
-// after restic if they run on.
+// file's times only if its page was clean. Call it before the last pass, and also after it if
+// the pods run on.
 err_t volume_stage_mark_changed(int64_t since_wall_ms, why_t *why) MUST_USE;
 // Turns long runs of zeros into holes, which restic 0.14 does not restore.
 void volume_stage_dig_holes(void);

@@ -121,7 +121,11 @@ static err_t plan_existing(const undelete_claims_t *c, revived_object_t *r, bool
     const char *node = r->node;
     err_t err = get_volume(c, present->spec->volumename, &volume, why);
     if (!err && volume) err = find_node(c, volume, &node, why);
-    const bool can_take_data = streq(or_empty(node), r->node) && has_same_class(r);
+    // Backups and moves of a sized volume need the size that its claim states.
+    const bool is_too_small =
+        volume && volume_is_sized(volume) &&
+        quantity_cmp(claim_size(present), claim_size((const void *)r->object.message)) < 0;
+    const bool can_take_data = streq(or_empty(node), r->node) && has_same_class(r) && !is_too_small;
     if (err || (is_named && can_take_data)) return err;
     r->note = arena_printf(c->plan->arena,
                            "exists, and stays. Its earlier data are in the trash of %s: %s `troupe "

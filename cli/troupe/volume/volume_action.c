@@ -95,9 +95,12 @@ static err_t act_undelete(volume_action_t *a, why_t *why) {
 // The trash may also have data of the claim that a restore or a move has replaced.
 static err_t act_erase(volume_action_t *a, why_t *why) {
     volume_folder_t *own = find_deleted(a);
-    err_t err = own && !own->is_in_trash && own->record.state != VOLUME_STATE_RESTORED
-                    ? volume_trash_put(&a->all, own, 0, why)
-                    : ERR_OK;
+    if (own && !own->is_in_trash && own->record.state == VOLUME_STATE_RESTORED)
+        return why_set(why, ERR_CONFLICT,
+                       "%s waits for a claim of that name, after an undelete or a restore. Delete "
+                       "that folder first",
+                       volume_folder_path(&a->all, own));
+    err_t err = own && !own->is_in_trash ? volume_trash_put(&a->all, own, 0, why) : ERR_OK;
     for (volume_folder_t *f = a->all.at; !err && f < a->all.at + a->all.len; f++)
         if (f->is_in_trash &&
             volume_record_names(&f->record, text_of(a, "namespace"), text_of(a, "claim")) &&

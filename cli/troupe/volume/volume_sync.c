@@ -128,6 +128,10 @@ static err_t run_sender(const volume_step_t *step, const char *pass, why_t *why)
                                 "--hard-links",
                                 "--acls",
                                 "--xattrs",
+                                "--xattrs", // twice: also those whose names rsync uses itself
+                                "--filter=-x system.*",
+                                "--filter=-x trusted.SGI_ACL_*", // XFS lists each ACL once more
+                                "--filter=-x btrfs.*",
                                 "--sparse",
                                 "--inplace",
                                 "--numeric-ids",

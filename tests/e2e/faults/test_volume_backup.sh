@@ -79,6 +79,9 @@ settings
 check_text "the location needs a password" 'needs a password.*backup.env' "$(t m1 backup)"
 check_text "and status shows that failure" 'last backup failed: .*needs a password' "$(t m1 status)"
 ctl delete pv "$VOLUME" --wait=false > /dev/null # it stays in use
+# shellcheck disable=SC2016
+echo 'RESTIC_PASSWORD="$(cat password)"' > "$WORK/m1/config/backup.env"
+check_text "a command is not taken for the password" 'backup.env:1: no shell reads' "$(t m1 backup)"
 echo "export RESTIC_PASSWORD='open sesame'" > "$WORK/m1/config/backup.env"
 turn() { ctl apply -n kube-system -f - <<< "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: troupe-backup}, spec: {holderIdentity: $1}}"; } # MASTER
 turn m9 > /dev/null
@@ -121,9 +124,22 @@ check_text "no probe has killed it" '^0$' "$(ctl get pods -n shop -o 'jsonpath={
 
 POD=$(ctl get pods -n shop -o name)
 ctl annotate -n shop "$POD" 'troupe.io/before-backup=echo second > /a/word' 'troupe.io/after-backup=echo later > /a/word' > /dev/null
+# The last write to a mapped page that is dirty leaves the file's times as they are.
+python3 - "$WORK/w1/data/volumes/$VOLUME" << 'END' & mapper=$!; JOBS+=("$mapper")
+import mmap, pathlib, sys, time
+folder = pathlib.Path(sys.argv[1])
+(folder / "mapped").write_text("early")
+with open(folder / "mapped", "r+b") as file, mmap.mmap(file.fileno(), 0) as page:
+    while (folder / "word").read_text() != "later\n":
+        page[:] = b"early"
+        time.sleep(0.01)
+    page[:] = b"final"
+END
 check_text "a pod with commands is not frozen" 'copied, frozen for 0 ms' "$(t m1 backup)"
 check "and its second command runs" in_pod 'grep -x later /a/word'
 check_text "only whole copies are left" '^2 2$' "$(snapshots | jq length) $(snapshots --tag whole | jq length)"
+wait "$mapper"; t m1 backup > /dev/null
+check_text "the next backup has the last write to a mapped file" '^final$' "$(restic --no-cache -r "$WORK/nas/volumes/$VOLUME" dump latest /data/mapped)"
 future() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" "$@" > /dev/null; }
 future backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/outside"
 check_text "a copy from a wrong clock is named" 'copy of 209[89]-.* in the future' "$(t m1 backup)"
