@@ -577,6 +577,9 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
     if (strlen(config->working_dir) >= PATH_MAX)
         return why_set(why, ERR_INVALID, "workingDir is longer than %d bytes", PATH_MAX - 1);
     err = expand_all(&env, c->command, c->n_command, &config->command, why);
+    if (!err && c->n_command && strlen(config->command[0]) >= PATH_MAX)
+        err = why_set(why, ERR_INVALID, "the first word of the command is longer than %d bytes",
+                      PATH_MAX - 1);
     if (!err) err = expand_all(&env, c->args, c->n_args, &config->args, why);
     if (!err) err = add_mounts(s, m, attempt, config, &env, why);
     if (!err) err = pod_add_volume_devices(s, c, config, arena, why);

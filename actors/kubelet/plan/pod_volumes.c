@@ -29,7 +29,8 @@ const char *pod_dir(const pod_scene_t *s, arena_t *arena) {
 
 const char *pod_log_dir(const kubelet_args_t *args, const char *ns, const char *name,
                         const char *uid, arena_t *arena) {
-    return arena_printf(arena, "%s/%s_%s_%s", args->pod_log_dir, ns, name, uid);
+    const int name_max = NAME_MAX - (int)(strlen(ns) + strlen(uid) + strlen("__"));
+    return arena_printf(arena, "%s/%s_%.*s_%s", args->pod_log_dir, ns, name_max, name, uid);
 }
 
 const char *pod_message_path(const pod_scene_t *s, const char *container, uint32_t attempt,

@@ -99,5 +99,17 @@ await 60 has paths 'containerStatuses[1].restartCount' '^1$'
 check_text "an emptyDir keeps its mode" '^700$' "$(ctl exec paths -c c -- stat -c %a /scratch)"
 check "nothing has run again in the pod with two sandboxes" file_is stays 'start hook start'
 check "that pod can be deleted" ctl delete pod job --timeout=60s
+
+long=$(printf 'n%.0s' {1..253})
+pod "$long" '' "$(box c '' "echo started; $FOREVER")"
+check "a pod with the longest name runs" until_true 60 is_ready "$long"
+check_text "and has its log" '^started$' "$(ctl logs "$long")"
+ctl exec "$long" -- sh -c 'touch /tmp/begun; until [ -e /tmp/end ]; do sleep 0.1; done' & session=$!; JOBS+=("$session")
+await 60 ctl exec "$long" -- test -e /tmp/begun
+pod wordy '' "{name: c, image: $(head -c 200000 /dev/zero | tr '\0' a)}"
+check "an error of containerd that is too long to send fails its pod" until_true 60 has wordy 'containerStatuses[0].state.waiting.message' 'too long to send'
+ctl exec "$long" -- touch /tmp/end
+wait "$session"; check_text "and does not end a call of another pod" '^0$' $?
+check "both can be deleted" ctl delete pod wordy "$long" --timeout=60s
 check_agreement
 check "critical pods get no more than the whole time of a shutdown" timeout 60 nsenter -t "${INIT_PID[m1]}" -m -n -p "$BIN/troupe" node stop --run-dir "$WORK/m1/run"
