@@ -95,6 +95,17 @@ static err_t load_export(arena_t *arena, const import_args_t *a, node_t **ret_ex
     return err ? why_wrap(why, err, "read %s", path) : ERR_OK;
 }
 
+static err_t read_source(arena_t *arena, const import_args_t *a, const source_api_t *api,
+                         node_t **ret_export, why_t *why) {
+    CLEANUP(arena_done) arena_t scratch = {0};
+    node_t *earlier = NULL;
+    why_t ignored;
+    const err_t err = source_api_read(arena, api, ret_export, why);
+    if (!err && !load_export(&scratch, a, &earlier, &ignored))
+        import_plan_keep_addresses(arena, *ret_export, earlier);
+    return err;
+}
+
 // ---- before the source stops --------------------------------------------------------------------
 static void print_report(const import_plan_t *plan, import_verdict_t least) {
     text_t report = {.arena = plan->all.arena};
@@ -162,7 +173,7 @@ static bool refresh_export(const import_args_t *a, const source_api_t *api, int6
     err_t err = https_call(&api->client, "/version", NULL, &answer, NULL);
     https_answer_done(&answer);
     if (err || start_ms < *next_read_ms) return err != ERR_UNAVAILABLE;
-    if (!source_api_read(&arena, api, &export, &why) && save_export(&arena, a, export, &why))
+    if (!read_source(&arena, a, api, &export, &why) && save_export(&arena, a, export, &why))
         say(why.text);
     *next_read_ms = clock_monotonic_ms() + READ_AGAIN_MS + (clock_monotonic_ms() - start_ms);
     return true;
@@ -320,7 +331,7 @@ static err_t move_in(arena_t *arena, const import_args_t *a, why_t *why) {
         return why_set(why, ERR_NOT_FOUND,
                        "%s is missing. On an agent, type `troupe import --prepare`", a->kubeconfig);
     if (!err) err = source_api_open(arena, a->kubeconfig, &api, why);
-    if (!err) err = source_api_read(arena, &api, &export, why);
+    if (!err) err = read_source(arena, a, &api, &export, why);
     bool is_stopped = err == ERR_UNAVAILABLE && !fs_is_missing(data_path(arena, a, IMPORT_EXPORT));
     if (is_stopped) err = load_export(arena, a, &export, why);
     if (err) return err;

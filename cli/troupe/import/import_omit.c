@@ -80,7 +80,7 @@ static bool needs_coredns_pods(import_objects_t *all) {
 }
 
 // Troupe's DNS server has no plugins. So a CoreDNS with additions stays, as an ordinary workload.
-static bool keeps_coredns(import_objects_t *all) {
+static bool keeps_coredns(import_objects_t *all, bool has_other_plugin) {
     const import_object_t *own = import_objects_find(all, "ConfigMap", "kube-system", "coredns");
     const import_object_t *more =
         import_objects_find(all, "ConfigMap", "kube-system", "coredns-custom");
@@ -91,6 +91,13 @@ static bool keeps_coredns(import_objects_t *all) {
                     "`--cluster-dns %s`",
                     import_text_at(service->tree, "spec.clusterIP"));
     if (!own || service || needs_coredns_pods(all)) return true;
+    if (has_other_plugin) {
+        import_note(
+            all, own, IMPORT_CHANGES,
+            "CoreDNS stays as an ordinary Deployment, because the policies of your network plugin "
+            "may name its pods. You upgrade it yourself, and add new nodes to its NodeHosts");
+        return true;
+    }
     if (is_plain_corefile(all->arena, import_text_at(own->tree, "data.Corefile")) &&
         names_only_nodes(all, import_text_at(own->tree, "data.NodeHosts")) &&
         !(more && import_first_at(more->tree, "data"))) {
@@ -199,8 +206,8 @@ static void omit_dependents(import_objects_t *all) {
     }
 }
 
-void import_omit(import_objects_t *all, bool is_k3s) {
-    bool has_own_dns = keeps_coredns(all);
+void import_omit(import_objects_t *all, bool is_k3s, bool has_other_plugin) {
+    bool has_own_dns = keeps_coredns(all, has_other_plugin);
     for (import_object_t *o = all->at; o < all->at + all->len; o++) {
         const char *built_in = find_built_in(o, has_own_dns);
         if (built_in && import_object_is(o, "Deployment DaemonSet"))

@@ -9,6 +9,7 @@
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/map.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/shell_word.h"
 #include "runtime/linux/own_address.h"
@@ -202,7 +203,9 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
             all, "the cluster", IMPORT_CHANGES,
             "it gets a new CA and a new key for tokens, so kubeconfigs and tokens must "
             "be made anew. Options of its programs do not move");
-    import_omit(all, plan->k3s.data);
+    import_omit(all, plan->k3s.data,
+                streq(import_text_at(plan->cluster, "podNetwork"), "none") ||
+                    streq(import_text_at(plan->cluster, "policies"), "off"));
     import_edit(all, &(import_edit_input_t){
                          .balances = !streq(import_text_at(plan->cluster, "loadBalancer"), "off"),
                          .refuses_anonymous = import_k3s_refuses_anonymous(all->own_node),
@@ -211,6 +214,20 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
                          .arg = &plan->k3s});
     import_store_decode(all, &plan->scheme);
     if (plan->k3s.data) import_manifests_check(&plan->k3s, plan->scheme, all);
+}
+
+void import_plan_keep_addresses(arena_t *arena, node_t *export, const node_t *earlier) {
+    static const char path[] = "status.loadBalancer.ingress";
+    CLEANUP(map_done) map_t by_uid = {0};
+    for (node_t *n = import_first_at(earlier, "objects"); n; n = n->next)
+        if (streq(import_text_at(n, "kind"), "Service") && import_first_at(n, path))
+            map_put(&by_uid, import_text_at(n, "metadata.uid"), n);
+    for (node_t *n = import_first_at(export, "objects"); n; n = n->next) {
+        const node_t *old = map_get(&by_uid, import_text_at(n, "metadata.uid"));
+        if (old && streq(import_text_at(n, "spec.type"), "LoadBalancer") &&
+            !import_first_at(n, path))
+            node_put(arena, n, "status", node_dup(arena, node_get(old, "status")));
+    }
 }
 
 void import_plan_done(import_plan_t *plan) {

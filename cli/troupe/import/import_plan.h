@@ -17,6 +17,9 @@ typedef struct {
 // It changes `export`. The plan must not be moved.
 void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t *vars,
                       node_t *export);
+// A load balancer loses its addresses when the nodes of its pods are stopped. This gives each one
+// in `export` those of an earlier export, so that the plan stays the one that the user has seen.
+void import_plan_keep_addresses(arena_t *arena, node_t *export, const node_t *earlier);
 void import_plan_done(import_plan_t *plan);
 // Adds the settings that config.yaml lacks to that file, in place of those of an earlier import.
 err_t import_plan_write_settings(const import_plan_t *plan, why_t *why) MUST_USE;

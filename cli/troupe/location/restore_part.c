@@ -180,6 +180,11 @@ static err_t plan_replacement(const part_restore_t *p, revived_object_t *r,
                 "pod %s uses the claim. Stop it first, or restore beside it with --as NAME",
                 object_meta_read(pods.at[i])->name);
     if (err) return err;
+    if (volume_is_sized(r->data) && quantity_cmp(claim_size(present), volume_size(r->data)) < 0)
+        return why_set(why, ERR_CONFLICT,
+                       "claim %s is smaller than it was. Enlarge or delete it first, or restore "
+                       "beside it with --as NAME",
+                       name);
     if (is_empty(present->spec->volumename)) return plan_unbound(p, r, present, why);
     err = admin_get(p->client, p->arena, &persistentvolume_kind, "", present->spec->volumename,
                     &volume, why);

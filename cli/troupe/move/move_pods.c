@@ -12,7 +12,7 @@ enum {
     STOP_MARGIN_MS = 60 * 1000, // beyond the grace period of a pod
     SCHEDULER_MS = 1000,        // its cache may still show the old node
     STRAYS_MS = 20 * 1000,
-    PLACED_MS = 5 * 1000,
+    PLACED_MS = 10 * 1000,
 };
 
 static err_t delete_pod(const volume_mover_t *m, const Core__Pod *pod, why_t *why) {
@@ -119,7 +119,7 @@ err_t move_pods_delete_strays(const volume_mover_t *m, why_t *why) {
     return err;
 }
 
-// Returns a pod of the claims that has no node, or NULL. `ret_count` is the number of all their
+// Returns a pod of the claims that has not started, or NULL. `ret_count` is the number of all their
 // pods.
 static const Core__Pod *find_unplaced(const volume_mover_t *m, size_t *ret_count) {
     admin_list_t all;
@@ -131,7 +131,7 @@ static const Core__Pod *find_unplaced(const volume_mover_t *m, size_t *ret_count
         const Core__Pod *pod = (const Core__Pod *)all.at[i];
         if (!move_plan_has_pod(&m->plan, m->arena, pod)) continue;
         ++*ret_count;
-        if (is_empty(pod->spec->nodename)) unplaced = pod;
+        if (!pod->status || !streq(or_empty(pod->status->phase), "Running")) unplaced = pod;
     }
     return unplaced;
 }
@@ -148,8 +148,8 @@ void move_pods_report_unplaced(const volume_mover_t *m) {
                "why.\n",
                m->plan.pods.len - count, m->plan.pods.len, m->ns);
     if (pod)
-        printf(
-            "Pod %1$s CANNOT START on %2$s; `troupectl describe pod -n %3$s %1$s` says why. To go "
-            "back: sudo troupe volume move %3$s/%4$s %5$s\n",
-            pod->metadata->name, m->to, m->ns, m->at->item.claim, m->at->from);
+        printf("Pod %1$s %6$s on %2$s; `troupectl describe pod -n %3$s %1$s` says why. To go "
+               "back: sudo troupe volume move %3$s/%4$s %5$s\n",
+               pod->metadata->name, m->to, m->ns, m->at->item.claim, m->at->from,
+               is_empty(pod->spec->nodename) ? "CANNOT START" : "has NOT STARTED yet");
 }

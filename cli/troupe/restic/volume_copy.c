@@ -24,6 +24,8 @@
 #include <sys/statfs.h>
 #include <unistd.h>
 
+enum { LAST_PASSES_MAX = 3 };
+
 typedef struct {
     restic_t restic;
     const char *name, *files, *clone;
@@ -41,6 +43,7 @@ typedef struct {
     volume_loops_t loops;
     int64_t start_wall_ms, deadline_ms, frozen_ms;
     int64_t moment_wall_ms; // the time of all snapshots, so that `--before` does not part them
+    bool has_changed;       // a file, during the last pass
 } volume_copier_t;
 
 #define EACH_VOLUME(c, v) \
@@ -206,26 +209,47 @@ static err_t copy_clones(volume_copier_t *c, why_t *why) {
     return err;
 }
 
-static err_t copy_differences(volume_copier_t *c, why_t *why) {
+static err_t mark_changed(volume_copier_t *c, why_t *why) {
     err_t err = ERR_OK;
     EACH_VOLUME(c, v) {
-        v->id = NULL;
         err = volume_stage_show(v->files, why);
         if (!err) err = volume_stage_mark_changed(c->start_wall_ms, why);
-        if (!err) err = run_restic(c, v, v->files, NULL, why);
-        if (err == ERR_NOT_FOUND && has_unfrozen_pods(c) && !is_empty(v->id)) err = ERR_OK;
-        if (!err && has_unfrozen_pods(c)) err = volume_stage_mark_changed(c->start_wall_ms, why);
     }
     return err;
 }
 
+// The pod of a Job may start and end within the pass, so that no freeze has covered it.
+static err_t copy_differences(volume_copier_t *c, why_t *why) {
+    err_t err = mark_changed(c, why);
+    const int64_t began_wall_ms = clock_wall_ms();
+    EACH_VOLUME(c, v) {
+        v->id = NULL;
+        err = run_restic(c, v, v->files, NULL, why);
+        if (err == ERR_NOT_FOUND && has_unfrozen_pods(c) && !is_empty(v->id)) err = ERR_OK;
+    }
+    if (has_unfrozen_pods(c)) return err ? err : mark_changed(c, why);
+    EACH_VOLUME(c, v) {
+        err = volume_stage_show(v->files, why);
+        c->has_changed |= !err && volume_stage_has_changed(began_wall_ms);
+    }
+    return err;
+}
+
+// Changes that go on in each pass are from a program that is no pod. Its files are taken as they
+// are.
 static err_t copy_twice(volume_copier_t *c, why_t *why) {
     err_t err = ERR_OK;
     EACH_VOLUME(c, v) {
         err = run_restic(c, v, v->files, NULL, why);
         if (!is_empty(v->id)) err = ERR_OK; // the second pass reads the files that are missing
     }
-    return err ? err : while_frozen(c, copy_differences, why);
+    if (err) return err;
+    for (int pass = 0; pass < LAST_PASSES_MAX; pass++) {
+        c->has_changed = false;
+        err = while_frozen(c, copy_differences, why);
+        if (err ? err != ERR_CONFLICT : !c->has_changed) break;
+    }
+    return err;
 }
 
 // ---- the step -----------------------------------------------------------------------------------
@@ -243,6 +267,8 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
     EACH_VOLUME(c, v) err = restic_snapshots_finish(&v->restic, v->id, &v->others, why);
     EACH_VOLUME(c, v) err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, keep, why);
     text_addf(c->step->answer, "frozen for %lld ms", (long long)c->frozen_ms);
+    if (c->has_changed)
+        text_add(c->step->answer, ", but NOT of one moment: another program kept writing");
     return err;
 }
 

@@ -18,7 +18,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-enum { PROGRESS_MS = 5 * 1000 };
+enum { PROGRESS_MS = 5 * 1000, NANOS_PER_MS = 1000 * 1000 };
 enum { NO_LINKS_FLAG = 0x2000, HOLE_MIN_BYTES = 64 << 10 }; // the first is ST_NOSYMFOLLOW
 
 err_t volume_stage_lock(arena_t *arena, const topology_vars_t *vars, why_t *why) {
@@ -66,7 +66,8 @@ err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes
 
 // ---- walks --------------------------------------------------------------------------------------
 typedef struct {
-    int64_t since_s; // for mark_file
+    int64_t since_wall_ms; // for mark_file and find_change
+    bool has_folders;      // they are visited, too
     int64_t reported_ms;
     size_t files;
 } stage_walk_t;
@@ -80,16 +81,18 @@ static void report_progress(stage_walk_t *state) {
 }
 
 // Calls `visit` for each regular file, until it returns an errno. The stage has no mounts.
-static err_t walk_files(int (*visit)(const FTSENT *file, stage_walk_t *state), int64_t since_s,
+static err_t walk_files(int (*visit)(const FTSENT *file, stage_walk_t *state), stage_walk_t state,
                         why_t *why) {
     char top[] = VOLUME_STAGE;
     FTS *walk = fts_open((char *const[]){top, NULL}, FTS_PHYSICAL, NULL);
     err_t err = walk ? ERR_OK : why_errno(why, errno, "read the volume");
-    stage_walk_t state = {.since_s = since_s, .reported_ms = clock_monotonic_ms()};
+    state.reported_ms = clock_monotonic_ms();
     for (const FTSENT *e; !err && (e = fts_read(walk));) {
         state.files += e->fts_info == FTS_F;
         report_progress(&state);
-        int code = e->fts_info == FTS_F ? visit(e, &state) : 0;
+        int code = e->fts_info == FTS_F || (state.has_folders && e->fts_info == FTS_D)
+                       ? visit(e, &state)
+                       : 0;
         if (code) err = why_errno(why, code, "%s", e->fts_path);
     }
     if (walk) fts_close(walk);
@@ -100,7 +103,7 @@ static err_t walk_files(int (*visit)(const FTSENT *file, stage_walk_t *state), i
 // backup sees later writes.
 static int mark_file(const FTSENT *file, stage_walk_t *state) {
     const struct timespec times[] = {file->fts_statp->st_atim, {.tv_nsec = UTIME_OMIT}};
-    if (file->fts_statp->st_ctime < state->since_s) return 0;
+    if (file->fts_statp->st_ctime < state->since_wall_ms / 1000 - 1) return 0;
     CLEANUP(close_fdp) int fd = open(file->fts_accpath, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     if (fd < 0) return errno == ENOENT ? 0 : errno;
     (void)sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE);
@@ -108,7 +111,18 @@ static int mark_file(const FTSENT *file, stage_walk_t *state) {
 }
 
 err_t volume_stage_mark_changed(int64_t since_wall_ms, why_t *why) {
-    return walk_files(mark_file, since_wall_ms / 1000 - 1, why);
+    return walk_files(mark_file, (stage_walk_t){.since_wall_ms = since_wall_ms}, why);
+}
+
+// A time in the future is from a clock that was wrong.
+static int find_change(const FTSENT *file, stage_walk_t *state) {
+    const struct timespec time = file->fts_statp->st_ctim;
+    const int64_t changed_ms = time.tv_sec * 1000LL + time.tv_nsec / NANOS_PER_MS;
+    return changed_ms > state->since_wall_ms && changed_ms <= clock_wall_ms() ? EBUSY : 0;
+}
+
+bool volume_stage_has_changed(int64_t since_wall_ms) {
+    return walk_files(find_change, (stage_walk_t){since_wall_ms, .has_folders = true}, NULL);
 }
 
 static int dig_file(const FTSENT *file, stage_walk_t *state) {
@@ -127,7 +141,7 @@ static int dig_file(const FTSENT *file, stage_walk_t *state) {
     return 0;
 }
 
-void volume_stage_dig_holes(void) { (void)!walk_files(dig_file, 0, NULL); }
+void volume_stage_dig_holes(void) { (void)!walk_files(dig_file, (stage_walk_t){0}, NULL); }
 
 static int delete_linked(const FTSENT *file, stage_walk_t *unused) {
     struct stat now; // the walk has read the links of a whole folder in advance
@@ -135,4 +149,6 @@ static int delete_linked(const FTSENT *file, stage_walk_t *unused) {
     return now.st_nlink > 1 && unlink(file->fts_accpath) ? errno : 0;
 }
 
-err_t volume_stage_delete_linked(why_t *why) { return walk_files(delete_linked, 0, why); }
+err_t volume_stage_delete_linked(why_t *why) {
+    return walk_files(delete_linked, (stage_walk_t){0}, why);
+}

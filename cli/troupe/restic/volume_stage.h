@@ -23,6 +23,8 @@ err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes
 // file's times only if its page was clean. Call it before the last pass, and also after it if
 // the pods run on.
 err_t volume_stage_mark_changed(int64_t since_wall_ms, why_t *why) MUST_USE;
+// Returns true if a file or folder was changed after that time.
+bool volume_stage_has_changed(int64_t since_wall_ms);
 // Turns long runs of zeros into holes, which restic 0.14 does not restore.
 void volume_stage_dig_holes(void);
 // Deletes names until each file has only one.

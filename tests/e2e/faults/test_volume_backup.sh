@@ -2,11 +2,16 @@
 # Backups of volumes in a folder: one freeze for two claims, its ends, and restores of a claim, a namespace and all.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
-# While $WORK/hang exists, restic hangs in a freeze.
+# While $WORK/hang exists, restic hangs in a freeze. $WORK/visit names a volume that gets a file once, behind restic's back.
 mkdir "$WORK/bin" "$WORK/nas"
 cat > "$WORK/bin/restic" << END
 #!/bin/sh
-for mark in $WORK/w1/run/frozen/*; do [ -e $WORK/hang ] && [ -e \$mark ] && ! flock -n \$mark true && touch $WORK/hangs && exec sleep 600; done
+for mark in $WORK/w1/run/frozen/*; do
+    [ -e \$mark ] && ! flock -n \$mark true || continue
+    [ -e $WORK/hang ] && touch $WORK/hangs && exec sleep 600
+    [ "\$2" = backup ] && grep -qsx "\${RESTIC_REPOSITORY##*/}" $WORK/visit && rm $WORK/visit || continue
+    $(command -v restic) "\$@" && exec touch "$WORK/w1/data/volumes/\${RESTIC_REPOSITORY##*/}/visited"
+done
 exec $(command -v restic) "\$@"
 END
 chmod +x "$WORK/bin/restic"; PATH=$WORK/bin:$PATH
@@ -84,7 +89,7 @@ echo 'RESTIC_PASSWORD="$(cat password)"' > "$WORK/m1/config/backup.env"
 check_text "a command is not taken for the password" 'backup.env:1: no shell reads' "$(t m1 backup)"
 echo "export RESTIC_PASSWORD='open sesame'" > "$WORK/m1/config/backup.env"
 turn() { ctl apply -n kube-system -f - <<< "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: troupe-backup}, spec: {holderIdentity: $1}}"; } # MASTER
-turn m9 > /dev/null
+turn m9 > /dev/null; echo "$VOLUME" > "$WORK/visit"
 t m1 backup > "$WORK/backup.out" & JOBS+=($!)
 check "a backup waits for that of another master" until_true 30 grep 'Waiting for the backup of m9' "$WORK/backup.out"
 check_empty "and writes nothing meanwhile" ls "$WORK/nas"
@@ -101,6 +106,7 @@ snapshots() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" snapshots --json 
 RESTIC_PASSWORD=$(printf %s "volumes/$VOLUME" | openssl dgst -sha256 -hmac 'open sesame' -r | cut -d ' ' -f 1); export RESTIC_PASSWORD
 check "the derived password opens the volume's repository" snapshots
 check_text "but not that of the cluster" 'wrong password' "$(restic --no-cache -r "$WORK/nas/cluster" snapshots 2>&1)"
+check "a file that came during the last pass is in the copy" restic --no-cache -r "$WORK/nas/volumes/$VOLUME" dump latest /data/visited
 BETWEEN=$(date -u +%FT%TZ); wait_s 1
 
 # ---- a freeze always ends -------------------------------------------------------------------------------------------
@@ -169,6 +175,8 @@ check_text "replacing data is asked for" 'REPLACED.*nothing was changed' "$(t m1
 check "a claim gets the newest copy" until_true 30 t m1 restore --only shop/a --as copy/a --yes
 check "which has what the first command wrote" grep -x second "$WORK/w2/data/volumes/$(NS=copy volume_of a)/word"
 check_text "data of another class are refused before the download" 'a has the class local-path' "$(t m1 restore --only shop/b --as copy/a --dry-run)"
+ctl apply -n copy -f - > /dev/null <<< "$(claim small local-sized | sed s/32Mi/16Mi/)"
+check_text "so is a claim that is too small" 'small is smaller than it was' "$(t m1 restore --only shop/b --as copy/small --dry-run)"
 check_text "a node with a taint is named" 'tolerate its taint' "$(t m1 restore --only shop --as other --to m1 --dry-run)"
 ctl delete namespace copy --wait=false > /dev/null
 claim lazy local-path | ctl apply -n shop -f - > /dev/null

@@ -657,3 +657,32 @@ Test(import_plan, names_that_the_certificate_loses_are_named)
                                                "listener.cattle.io/fingerprint: x}}}",
         "on each master: old.test\n");
 }
+
+Test(import_plan, coredns_stays_for_the_policies_of_another_plugin)
+{
+    EXPECT(SERVER(", \"--flannel-backend\", \"none\"") DNS_OF("coredns"), "network plugin",
+           "\"Corefile\"");
+    EXPECT(SERVER(", \"--disable-network-policy\"") DNS_OF("coredns"), "network plugin",
+           "\"Corefile\"");
+}
+
+Test(import_plan, a_load_balancer_keeps_its_address_while_the_cluster_stops)
+{
+#define EXPORT_WITH(status)                                                               \
+    "{objects: [{kind: Service, metadata: {uid: u}, spec: {type: LoadBalancer}, status: " \
+    "{loadBalancer: " status "}}]}"
+    static const char *const texts[] = {EXPORT_WITH("{ingress: [{ip: 192.0.2.1}]}"),
+                                        EXPORT_WITH("{}"),
+                                        EXPORT_WITH("{ingress: [{ip: 192.0.2.2}]}")};
+    CLEANUP(arena_done) arena_t arena = {0};
+    node_t *exports[LENGTH_OF(texts)];
+    for (size_t i = 0; i < LENGTH_OF(texts); i++) {
+        cr_assert_eq(config_tree_parse(&arena, "export", texts[i], strlen(texts[i]), &exports[i],
+                                       NULL),
+                     ERR_OK);
+        if (i) import_plan_keep_addresses(&arena, exports[i], exports[i - 1]);
+        const node_t *address =
+            import_first_at(import_first_at(exports[i], "objects"), "status.loadBalancer.ingress");
+        cr_expect_str_eq(import_text_at(address, "ip"), i < 2 ? "192.0.2.1" : "192.0.2.2");
+    }
+}
