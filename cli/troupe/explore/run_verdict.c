@@ -50,11 +50,18 @@ static void report(const group_verdict_t *v, symptom_kind_t kind, const char *pa
     vec_push(v->symptoms, symptom);
 }
 
-static const char *shown(arena_t *arena, const char *value) {
+// Of a long value, the part is shown in which it begins to differ from `other`, which may be NULL.
+static const char *shown(arena_t *arena, const char *value, const char *other) {
     if (!value) return "not set";
+    size_t same = 0;
+    while (other && value[same] && value[same] == other[same]) same++;
+    const size_t skipped =
+        same < VALUE_SHOWN_BYTES ? 0 : utf8_cut(value, same - VALUE_SHOWN_BYTES / 2);
+    value += skipped;
     const size_t len =
         strlen(value) > VALUE_SHOWN_BYTES ? utf8_cut(value, VALUE_SHOWN_BYTES) : strlen(value);
-    return arena_printf(arena, "\"%.*s%s\"", (int)len, value, value[len] ? "…" : "");
+    return arena_printf(arena, "\"%s%.*s%s\"", skipped ? "…" : "", (int)len, value,
+                        value[len] ? "…" : "");
 }
 
 static bool are_equal(const char *a, const char *b) { return a && b ? streq(a, b) : a == b; }
@@ -86,8 +93,8 @@ static void compare_value(const group_verdict_t *v, const char *path) {
     const char *is = map_get(&v->is->values, path), *wanted = map_get(&v->plain[0]->values, path);
     if (are_equal(is, wanted) || varies(v, path) || (!wanted && has_random_key(v, path))) return;
     report(v, SYMPTOM_DIFFERENT, path,
-           arena_printf(v->arena, "%s is %s; without faults %s", path, shown(v->arena, is),
-                        shown(v->arena, wanted)));
+           arena_printf(v->arena, "%s is %s; without faults %s", path, shown(v->arena, is, wanted),
+                        shown(v->arena, wanted, is)));
 }
 
 static void compare_values(const group_verdict_t *v) {
@@ -107,7 +114,7 @@ static void compare_updates(const group_verdict_t *v) {
         if (!is_expected && !v->is->creations && !v->is->deletions)
             report(v, SYMPTOM_CHANGED_FOR_A_TIME, path,
                    arena_printf(v->arena, "%s was changed for a time; without faults it stays %s",
-                                path, shown(v->arena, map_get(&v->plain[0]->values, path))));
+                                path, shown(v->arena, map_get(&v->plain[0]->values, path), NULL)));
     }
 }
 

@@ -143,6 +143,23 @@ Test(fault_plan, a_printed_fault_is_read_back)
         cr_expect_eq(fault_parse(&arena, wrong[i], 2, &fault, NULL), ERR_USAGE, "%s", wrong[i]);
 }
 
+Test(run_verdict, a_long_value_is_shown_where_it_differs)
+{
+#define LONG(end)          \
+    (const char *const[]){ \
+        "a 'x':'012345678901234567890123456789012345678901234567890123456789" end "'", NULL}
+    run_record_t runs[] = {run_of(LONG("red")), run_of(LONG("red")), run_of(LONG("blue"))};
+    run_reference_t reference;
+    symptoms_t symptoms = {0};
+    run_reference_init(&reference, runs, PLAIN_RUNS);
+    run_verdict(&runs[0].arena, &reference, &runs[PLAIN_RUNS], 1, &symptoms);
+    cr_assert_eq(symptoms.len, 1);
+    cr_expect(strstr(symptoms.at->text, "9blue\"; without faults \"…"), "%s", symptoms.at->text);
+    vec_done(&symptoms);
+    run_reference_done(&reference);
+    for (size_t i = 0; i < LENGTH_OF(runs); i++) run_record_done(&runs[i]);
+}
+
 // ---- rest ---------------------------------------------------------------------------------------
 Test(rest_plan, a_step_ends_early_only_with_the_right_objects)
 {
