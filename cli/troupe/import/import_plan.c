@@ -13,6 +13,7 @@
 #include "runtime/format/ip.h"
 #include "runtime/format/shell_word.h"
 #include "runtime/linux/own_address.h"
+#include "runtime/linux/program.h"
 
 #define SETTING_MARK " # by troupe import"
 
@@ -151,6 +152,22 @@ static void note_certificate_names(import_plan_t *plan) {
                           names.at);
 }
 
+static void note_network_needs(import_plan_t *plan) {
+    CLEANUP(free_charp) char *wg = program_find("wg");
+    if (streq(import_text_at(plan->cluster, "podNetwork"), "wireguard"))
+        import_note_about(&plan->all, "WireGuard", wg ? IMPORT_CHANGES : IMPORT_LOST,
+                          "each machine needs the program wg%s. Install wireguard-tools before you "
+                          "stop the old cluster; the single file has it",
+                          wg ? "" : ", which this one lacks");
+    for (const import_object_t *o = plan->all.at;
+         plan->k3s.data && o < plan->all.at + plan->all.len; o++)
+        if (import_object_is(o, "DaemonSet") && streq(o->name, "cilium"))
+            import_note(&plan->all, o, IMPORT_CHANGES,
+                        "k3s-killall.sh can cut a machine with Cilium off the network. Disable k3s "
+                        "and reboot instead. Before k3s' uninstall, "
+                        "delete the links cilium_host, cilium_net and cilium_vxlan");
+}
+
 // Troupe would make this class as a default one, and the newest default gets the new claims.
 static node_t *with_local_class(arena_t *arena, node_t *objects) {
     static const char json[] =
@@ -196,6 +213,7 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
     note_settings(all, "this machine", plan->own);
     note_settings(all, "the cluster", plan->cluster);
     note_certificate_names(plan);
+    note_network_needs(plan);
     if (plan->k3s.data)
         k3s_files_check(&plan->k3s, all);
     else

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
+#include <libgen.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -59,6 +60,9 @@ static err_t move_folder(const char *from, const char *to, bool only_checks, why
     if (err || only_checks) return err;
     if (moves && renameat2(AT_FDCWD, from, AT_FDCWD, to, RENAME_NOREPLACE))
         return refuse_move(from, to, errno, why);
+    // After a restore, a pod may wait for the old path although k3s is uninstalled.
+    CLEANUP(free_charp) char *parent = str_dup(from);
+    (void)!fs_make_dirs(dirname(parent), 0700, NULL);
     if (symlink(to, from) && errno != EEXIST && errno != ENOENT)
         return why_errno(why, errno, "%s", from);
     return moves ? fs_sync_disk(to, why) : ERR_OK;

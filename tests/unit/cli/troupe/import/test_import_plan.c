@@ -686,3 +686,11 @@ Test(import_plan, a_load_balancer_keeps_its_address_while_the_cluster_stops)
         cr_expect_str_eq(import_text_at(address, "ip"), i < 2 ? "192.0.2.1" : "192.0.2.2");
     }
 }
+
+Test(import_plan, what_the_network_needs_before_the_stop_is_named)
+{
+    EXPECT(SERVER(", \"--flannel-backend\", \"wireguard-native\""), "needs the program wg");
+    EXPECT(SERVER(
+               "") "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: cilium, namespace: a}}",
+           "reboot instead", "!program wg");
+}
