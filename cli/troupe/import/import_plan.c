@@ -1,7 +1,9 @@
 #include "cli/troupe/import/import_plan.h"
 #include "actors/kubelet/kubelet.h"
+#include "cli/troupe/import/import_advice.h"
 #include "cli/troupe/import/import_edit.h"
 #include "cli/troupe/import/import_manifests.h"
+#include "cli/troupe/import/import_nodes.h"
 #include "cli/troupe/import/import_omit.h"
 #include "cli/troupe/import/import_settings.h"
 #include "cli/troupe/import/import_store.h"
@@ -10,48 +12,9 @@
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
-#include "runtime/format/ip.h"
 #include "runtime/format/shell_word.h"
-#include "runtime/linux/own_address.h"
-#include "runtime/linux/program.h"
 
 #define SETTING_MARK " # by troupe import"
-
-static const node_t *ready_condition(const import_object_t *node) {
-    const node_t *n = import_first_at(node->tree, "status.conditions");
-    while (n && !streq(import_text_at(n, "type"), "Ready")) n = n->next;
-    return n;
-}
-
-// A machine that has got another name leaves its earlier Node, with the same address.
-static bool is_more_recent(const import_object_t *node, const import_object_t *other) {
-    const node_t *a = ready_condition(node), *b = ready_condition(other);
-    const bool is_ready = streq(import_text_at(a, "status"), "True");
-    if (is_ready != streq(import_text_at(b, "status"), "True")) return is_ready;
-    return strcmp(import_text_at(a, "lastHeartbeatTime"), import_text_at(b, "lastHeartbeatTime")) >
-           0;
-}
-
-static const import_object_t *find_own_node(const import_objects_t *all) {
-    const import_object_t *own = NULL;
-    for (const import_object_t *o = all->at; o < all->at + all->len; o++)
-        if (import_object_is(o, "Node") && ip_parse(import_node_address(o)).family &&
-            own_address_is_local(import_node_address(o)) && (!own || is_more_recent(o, own)))
-            own = o;
-    return own;
-}
-
-// Returns the Node of the machine that has the address of `node` now, or NULL.
-static const import_object_t *find_successor(const import_objects_t *all,
-                                             const import_object_t *node) {
-    const char *address = import_node_address(node);
-    if (!*address || streq(import_text_at(ready_condition(node), "status"), "True")) return NULL;
-    for (const import_object_t *o = all->at; o < all->at + all->len; o++)
-        if (import_object_is(o, "Node") && streq(import_node_address(o), address) &&
-            is_more_recent(o, node))
-            return o;
-    return NULL;
-}
 
 static void find_k3s(import_plan_t *plan) {
     arena_t *arena = plan->all.arena;
@@ -88,7 +51,7 @@ static void check_flags(import_plan_t *plan, const import_object_t *node, const 
 
 static void add_other_machine(import_plan_t *plan, const import_object_t *node,
                               const char *issuer) {
-    const import_object_t *successor = find_successor(&plan->all, node);
+    const import_object_t *successor = import_nodes_find_successor(&plan->all, node);
     if (successor)
         return import_note(&plan->all, node, IMPORT_CHANGES,
                            "it is not Ready, and %s has its address. Unless it returns, delete it "
@@ -113,59 +76,6 @@ static void note_settings(import_objects_t *all, const char *subject, const node
     for (const node_t *n = settings->first; n; n = n->next)
         if (n->type == NODE_STRING)
             import_note_about(all, subject, IMPORT_WORKS, "%s=%s", n->key, n->text);
-}
-
-static bool is_in_list(const char *list, const char *name) {
-    for (const char *at = list; (at = strstr(at, name)); at++)
-        if ((at == list || at[-1] == ',') && (!at[strlen(name)] || at[strlen(name)] == ','))
-            return true;
-    return false;
-}
-
-// Returns true if the certificate of one of the masters will have this name.
-static bool is_served_name(const import_plan_t *plan, const char *name) {
-    const import_object_t *api =
-        import_objects_find(&plan->all, "Service", "default", "kubernetes");
-    bool is_served =
-        import_name_is(name, "localhost 127.0.0.1 ::1 kubernetes kubernetes.default*") ||
-        is_in_list(import_text_at(plan->own, "certSANs"), name) ||
-        (api && streq(name, import_text_at(api->tree, "spec.clusterIP")));
-    for (const import_object_t *o = plan->all.at; o < plan->all.at + plan->all.len; o++)
-        is_served |= import_object_is(o, "Node") &&
-                     (streq(name, o->name) || streq(name, import_node_address(o)));
-    return is_served;
-}
-
-// k3s keeps each name that its certificate has ever had. Older versions took them from any client.
-static void note_certificate_names(import_plan_t *plan) {
-    const import_object_t *secret =
-        import_objects_find(&plan->all, "Secret", "kube-system", "k3s-serving");
-    text_t names = {.arena = plan->all.arena};
-    for (const node_t *n = secret ? import_first_at(secret->tree, "metadata.annotations") : NULL; n;
-         n = n->next)
-        if (has_prefix(n->key, "listener.cattle.io/cn-") && n->type == NODE_STRING && *n->text &&
-            !is_served_name(plan, n->text))
-            text_addf(&names, " %s", n->text);
-    if (names.len)
-        import_note_about(&plan->all, "the API's certificate", IMPORT_CHANGES,
-                          "if clients use one of these names, add it to certSANs on each master:%s",
-                          names.at);
-}
-
-static void note_network_needs(import_plan_t *plan) {
-    CLEANUP(free_charp) char *wg = program_find("wg");
-    if (streq(import_text_at(plan->cluster, "podNetwork"), "wireguard"))
-        import_note_about(&plan->all, "WireGuard", wg ? IMPORT_CHANGES : IMPORT_LOST,
-                          "each machine needs the program wg%s. Install wireguard-tools before you "
-                          "stop the old cluster; the single file has it",
-                          wg ? "" : ", which this one lacks");
-    for (const import_object_t *o = plan->all.at;
-         plan->k3s.data && o < plan->all.at + plan->all.len; o++)
-        if (import_object_is(o, "DaemonSet") && streq(o->name, "cilium"))
-            import_note(&plan->all, o, IMPORT_CHANGES,
-                        "k3s-killall.sh can cut a machine with Cilium off the network. Disable k3s "
-                        "and reboot instead. Before k3s' uninstall, "
-                        "delete the links cilium_host, cilium_net and cilium_vxlan");
 }
 
 // Troupe would make this class as a default one, and the newest default gets the new claims.
@@ -200,7 +110,7 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
         .revision = strtoll(import_text_at(export, "revision"), NULL, 10),
         .read_wall_ms = strtoll(import_text_at(export, "readMs"), NULL, 10)};
     import_objects_t *all = &plan->all;
-    all->own_node = find_own_node(all);
+    all->own_node = import_nodes_find_own(all);
     find_k3s(plan);
     plan->own = settings_of(plan, all->own_node, issuer);
     plan->cluster = import_cluster_settings(all);
@@ -212,8 +122,7 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
                           "Open them before you stop the old cluster, or no machine can join");
     note_settings(all, "this machine", plan->own);
     note_settings(all, "the cluster", plan->cluster);
-    note_certificate_names(plan);
-    note_network_needs(plan);
+    import_advise(plan);
     if (plan->k3s.data)
         k3s_files_check(&plan->k3s, all);
     else
