@@ -60,6 +60,15 @@ int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume) {
     return rfc3339_parse(time, strlen(time), &seconds, &nanos) ? 0 : seconds * 1000;
 }
 
+// A URL may have a password before its host, and others can read the annotation.
+const char *volume_coverage_place(arena_t *arena, const char *url) {
+    const char *host = strrchr(url, '@');
+    const char *rest = host ? host : url;
+    size_t len = strlen(rest);
+    while (len > 1 && rest[len - 1] == '/') len--;
+    return csi_hash(arena, arena_strndup(arena, rest, len));
+}
+
 bool volume_coverage_has_copies(covered_volumes_t all) {
     for (const covered_volume_t *v = all.at; v < all.at + all.len; v++)
         if (v->is_wanted && volume_coverage_time_ms(v->volume)) return true;
@@ -97,9 +106,10 @@ void volume_coverage_add_stranded(covered_volumes_t all, const ProtobufCMessage 
                  "fetch their copies: sudo troupe restore --only NAMESPACE/CLAIM --to NODE\n");
 }
 
-const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms, text_t *failures) {
+const char *volume_coverage_describe(covered_volumes_t all, const char *place, int64_t now_wall_ms,
+                                     text_t *failures) {
     text_t line = {.arena = failures->arena}, names = line;
-    size_t copied = 0, missing = 0, near = 0, failed = 0;
+    size_t copied = 0, missing = 0, near = 0, elsewhere = 0, failed = 0;
     int64_t oldest_ms = now_wall_ms;
     for (const covered_volume_t *v = all.at; v < all.at + all.len; v++) {
         add_move(v, failures);
@@ -113,12 +123,16 @@ const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms,
                       missing > NAMED_MAX ? "…" : v->claim);
         if (time_ms && time_ms < oldest_ms) oldest_ms = time_ms;
         copied += time_ms != 0;
+        elsewhere += time_ms && place &&
+                     !streq(place, or_empty(object_annotation(&v->volume->base, BACKUP_PLACE_KEY)));
         near += time_ms && object_annotation(&v->volume->base, BACKUP_IS_NEAR_KEY);
     }
     if (copied)
         text_addf(&line, "%zu in a backup, at most %s old", copied,
                   human_duration(line.arena, now_wall_ms - oldest_ms));
     if (near) text_addf(&line, "; copies on their volume's own machine: %zu", near);
+    if (elsewhere)
+        text_addf(&line, "; copies in ANOTHER location than this master's: %zu", elsewhere);
     if (missing) text_addf(&line, "%s%zu in no backup:%s", line.len ? "; " : "", missing, names.at);
     return line.at;
 }

@@ -30,9 +30,12 @@ bool volume_coverage_wants(const Core__PersistentVolume *volume,
 bool volume_coverage_opts_out(const ProtobufCMessage *claim_or_volume);
 // Returns the time of the volume's last copy, or 0.
 int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume);
+// Returns the value of BACKUP_PLACE_KEY for a location.
+const char *volume_coverage_place(arena_t *arena, const char *url);
 // Returns a line for `troupe status`, or NULL without volumes. Adds a line to `failures` for each
-// of the first failed copies, and for each unfinished move. Pure.
-const char *volume_coverage_describe(covered_volumes_t all, int64_t now_wall_ms, text_t *failures);
+// of the first failed copies, and for each unfinished move. `place` may be NULL. Pure.
+const char *volume_coverage_describe(covered_volumes_t all, const char *place, int64_t now_wall_ms,
+                                     text_t *failures);
 // Adds a line that names the claims whose node is not among these. Pure.
 void volume_coverage_add_stranded(covered_volumes_t all, const ProtobufCMessage *const *nodes,
                                   size_t nodes_len, text_t *out);

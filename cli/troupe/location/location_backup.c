@@ -3,11 +3,14 @@
 #include "cli/troupe/location/location_turn.h"
 #include "cli/troupe/location/pod_commands.h"
 #include "cli/troupe/restic/volume_steps.h"
+#include "k8s/batch_v1.pb-c.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/map.h"
 #include "runtime/format/rfc3339.h"
+
+enum { RECENT_MS = 1000 }; // times of objects are whole seconds
 
 typedef struct grouped_volume {
     covered_volume_t covered;
@@ -21,6 +24,8 @@ typedef struct {
     const location_t *location;
     const backup_config_t *config;
     client_t *client;
+    const char *place;    // see volume_coverage_place
+    int64_t made_wall_ms; // when the objects were saved
     admin_list_t pods, nodes;
     arena_t pods_arena; // has `pods` and `of_pods`
     grouped_volume_t *at;
@@ -34,29 +39,54 @@ static grouped_volume_t *group_of(grouped_volume_t *v) {
     return v;
 }
 
+// Returns one of the volumes of the pod, or NULL. An earlier pod may have had claims that are on
+// two nodes now.
+static grouped_volume_t *join_claims(volume_backup_t *b, const map_t *by_claim,
+                                     const Core__Pod *pod) {
+    arena_t *arena = &b->pods_arena;
+    grouped_volume_t *first = NULL;
+    for (size_t i = 0; i < pod->spec->n_volumes; i++) {
+        const char *claim = or_empty(pod_claim_name(arena, pod, pod->spec->volumes[i]));
+        grouped_volume_t *group = group_of(
+            map_get(by_claim, arena_printf(arena, "%s/%s", pod->metadata->namespace_, claim)));
+        if (!first) first = group;
+        if (!group || group == first ||
+            location_node_of(group->covered.volume, &b->nodes) !=
+                location_node_of(first->covered.volume, &b->nodes))
+            continue;
+        group->joined = first;
+        first->is_done = false;
+    }
+    return first;
+}
+
 // Pods come and go during a backup. Groups only grow, and one that has grown is copied again.
+// A short pod may run between two copies, so CronJobs count, and pods that have ended since the
+// start.
 static err_t join_groups(volume_backup_t *b, why_t *why) {
     arena_t *arena = &b->pods_arena;
     CLEANUP(map_done) map_t by_claim = {0};
+    admin_list_t cronjobs = {0};
     arena_done(arena);
-    const err_t err = admin_list(b->client, arena, &pod_kind, NULL, "", &b->pods, why);
+    err_t err = admin_list(b->client, arena, &pod_kind, NULL, "", &b->pods, why);
+    if (!err) err = admin_list(b->client, arena, &cronjob_kind, NULL, "", &cronjobs, why);
     if (err) return err;
     for (size_t i = 0; i < b->len; i++)
         if (b->at[i].covered.has_claim) map_put(&by_claim, b->at[i].covered.claim, &b->at[i]);
+    for (size_t i = 0; i < cronjobs.len; i++) {
+        const Batch__CronJob *job = (const Batch__CronJob *)cronjobs.at[i];
+        (void)join_claims(b, &by_claim,
+                          &(Core__Pod){.base.descriptor = &core__pod__descriptor,
+                                       .metadata = job->metadata,
+                                       .spec = job->spec->jobtemplate->spec->template_->spec});
+    }
     b->of_pods = ARENA_ARRAY(arena, grouped_volume_t *, b->pods.len + 1);
     for (size_t i = 0; i < b->pods.len; i++) {
         const Core__Pod *pod = (const Core__Pod *)b->pods.at[i];
-        for (size_t j = 0;
-             !pod_has_ended(pod) && !is_empty(pod->spec->nodename) && j < pod->spec->n_volumes;
-             j++) {
-            const char *claim = or_empty(pod_claim_name(arena, pod, pod->spec->volumes[j]));
-            grouped_volume_t *group = group_of(
-                map_get(&by_claim, arena_printf(arena, "%s/%s", pod->metadata->namespace_, claim)));
-            if (!b->of_pods[i]) b->of_pods[i] = group;
-            if (!group || group == b->of_pods[i]) continue;
-            group->joined = b->of_pods[i];
-            b->of_pods[i]->is_done = false;
-        }
+        const bool is_recent =
+            time_wall_ms(pod->metadata->creationtimestamp) >= b->made_wall_ms - RECENT_MS;
+        if (!is_empty(pod->spec->nodename) && (is_recent || !pod_has_ended(pod)))
+            b->of_pods[i] = join_claims(b, &by_claim, pod);
     }
     return ERR_OK;
 }
@@ -78,7 +108,7 @@ static err_t record_choice(const volume_backup_t *b, const covered_volume_t *v, 
                        why);
 }
 
-static err_t find_volumes(volume_backup_t *b, int64_t made_wall_ms, why_t *why) {
+static err_t find_volumes(volume_backup_t *b, why_t *why) {
     arena_t *arena = b->location->arena;
     covered_volumes_t all = {0};
     err_t err = volume_coverage_list(b->client, arena, &all, why);
@@ -90,7 +120,7 @@ static err_t find_volumes(volume_backup_t *b, int64_t made_wall_ms, why_t *why) 
         if (record_choice(b, v, &cause))
             printf("%s: its annotation " BACKUP_OPT_OUT_KEY " is not recorded: %s\n", v->claim,
                    cause.text);
-        if (v->is_wanted && time_wall_ms(v->volume->metadata->creationtimestamp) <= made_wall_ms)
+        if (v->is_wanted && time_wall_ms(v->volume->metadata->creationtimestamp) <= b->made_wall_ms)
             b->at[b->len++].covered = *v;
     }
     return err || !b->len ? err : join_groups(b, why);
@@ -145,12 +175,6 @@ static err_t copy_group(const volume_backup_t *b, const grouped_volume_t *group,
     return err ? err : end;
 }
 
-// A URL may have a password before its host, and others can read the annotation.
-static const char *place_of(const location_t *l) {
-    const char *host = strrchr(l->url, '@');
-    return csi_hash(l->arena, host ? host : l->url);
-}
-
 static void record(const volume_backup_t *b, const covered_volume_t *v, const char *answer,
                    const char *failure) {
     arena_t *arena = b->location->arena;
@@ -160,7 +184,7 @@ static void record(const volume_backup_t *b, const covered_volume_t *v, const ch
                 : json_printf(arena,
                               "'" BACKUP_FAILURE_KEY "':null,'" BACKUP_TIME_KEY
                               "':'%s','" BACKUP_PLACE_KEY "':'%s','" BACKUP_IS_NEAR_KEY "':%s",
-                              rfc3339_of_ms(clock_wall_ms(), now), place_of(b->location),
+                              rfc3339_of_ms(clock_wall_ms(), now), b->place,
                               has_prefix(answer, VOLUME_ON_OWN_MACHINE) ? "\"true\"" : "null");
     why_t why;
     if (admin_patch(b->client, arena, &persistentvolume_kind, v->volume->metadata->name,
@@ -182,7 +206,7 @@ static bool is_fresh(const volume_backup_t *b, const grouped_volume_t *group, in
             return false;
         int64_t age_ms = clock_wall_ms() - volume_coverage_time_ms(now);
         if (age_ms < 0 || age_ms > fresh_ms ||
-            !streq(or_empty(object_annotation(now, BACKUP_PLACE_KEY)), place_of(b->location)))
+            !streq(or_empty(object_annotation(now, BACKUP_PLACE_KEY)), b->place))
             return false;
     }
     return fresh_ms;
@@ -215,8 +239,12 @@ err_t location_backup_volumes(const location_t *l, const backup_config_t *config
     location_turn_init(&turn, l);
     CLEANUP(client_destroy) client_t *client = NULL;
     err_t err = admin_connect(l->vars, 0, &client, why);
-    volume_backup_t b = {.location = l, .config = config, .client = client};
-    if (!err) err = find_volumes(&b, made_wall_ms, why);
+    volume_backup_t b = {.location = l,
+                         .config = config,
+                         .client = client,
+                         .place = volume_coverage_place(l->arena, l->url),
+                         .made_wall_ms = made_wall_ms};
+    if (!err) err = find_volumes(&b, why);
     for (grouped_volume_t *group; !err && (group = next_group(&b));) {
         group->is_done = true;
         if (is_fresh(&b, group, fresh_ms)) continue;

@@ -44,6 +44,7 @@ typedef struct {
     int64_t start_wall_ms, deadline_ms, frozen_ms;
     int64_t moment_wall_ms; // the time of all snapshots, so that `--before` does not part them
     bool has_changed;       // a file, during the last pass
+    bool has_frozen;        // a pod, for that pass
 } volume_copier_t;
 
 #define EACH_VOLUME(c, v) \
@@ -134,7 +135,7 @@ static err_t while_frozen(volume_copier_t *c, err_t (*work)(volume_copier_t *, w
     size_t len = uids.len;
     err_t err = pod_freeze_begin(&freeze, uids.at, len, why);
     c->moment_wall_ms = clock_wall_ms();
-    bool has_pods = freeze.pods.len;
+    bool has_pods = c->has_frozen = freeze.pods.len;
     c->deadline_ms = has_pods ? freeze.deadline_ms : 0;
     if (!err) err = work(c, why);
     add_pods(c, &uids);
@@ -203,8 +204,22 @@ static err_t clone_all(volume_copier_t *c, why_t *why) {
     return err;
 }
 
+static err_t find_changes(volume_copier_t *c, int64_t since_wall_ms, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v) {
+        err = volume_stage_show(v->files, why);
+        c->has_changed |= !err && volume_stage_has_changed(since_wall_ms);
+    }
+    return err;
+}
+
 static err_t copy_clones(volume_copier_t *c, why_t *why) {
+    const int64_t began_wall_ms = clock_wall_ms();
     err_t err = while_frozen(c, clone_all, why);
+    // Without a freeze, a short pod may have written meanwhile. The other way repeats its pass
+    // then.
+    if (!err && !c->has_frozen) err = find_changes(c, began_wall_ms, why);
+    if (!err && c->has_changed) return ERR_UNSUPPORTED;
     EACH_VOLUME(c, v) err = run_restic(c, v, v->clone, "--ignore-inode", why);
     return err;
 }
@@ -227,12 +242,8 @@ static err_t copy_differences(volume_copier_t *c, why_t *why) {
         err = run_restic(c, v, v->files, NULL, why);
         if (err == ERR_NOT_FOUND && has_unfrozen_pods(c) && !is_empty(v->id)) err = ERR_OK;
     }
-    if (has_unfrozen_pods(c)) return err ? err : mark_changed(c, why);
-    EACH_VOLUME(c, v) {
-        err = volume_stage_show(v->files, why);
-        c->has_changed |= !err && volume_stage_has_changed(began_wall_ms);
-    }
-    return err;
+    if (err) return err;
+    return has_unfrozen_pods(c) ? mark_changed(c, why) : find_changes(c, began_wall_ms, why);
 }
 
 // Changes that go on in each pass are from a program that is no pod. Its files are taken as they

@@ -114,10 +114,14 @@ static void ask_about_volumes(client_t *client, arena_t *arena, const topology_v
     text_t failures = {.arena = arena};
     why_t why;
     if (volume_coverage_list(client, arena, &volumes, NULL)) return;
-    status->volumes = volume_coverage_describe(volumes, clock_wall_ms(), &failures);
+    const bool has_config = volume_coverage_has_copies(volumes) && makes_backups(arena, vars) &&
+                            !backup_config_read(arena, vars, &config, &why);
+    const char *place = has_config && !is_empty(config.location)
+                            ? volume_coverage_place(arena, config.location)
+                            : NULL;
+    status->volumes = volume_coverage_describe(volumes, place, clock_wall_ms(), &failures);
     volume_coverage_add_stranded(volumes, status->nodes, status->nodes_len, &failures);
-    if (volume_coverage_has_copies(volumes) && makes_backups(arena, vars) &&
-        !backup_config_read(arena, vars, &config, &why) && !config.location_file)
+    if (has_config && !config.location_file)
         text_add(&failures,
                  "Volumes have copies, but this master has no backupLocation. Copy backup.env and "
                  "the settings of backups to it, or set backupLocation: \"\"\n");

@@ -246,7 +246,19 @@ cache=$(volume_of cache)
 ctl patch pv "$cache" -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}' > /dev/null; ctl delete -n shop pvc/cache > /dev/null
 t new backup > /dev/null
 check "a volume stays out of backups after its claim" test ! -e "$WORK/nas/volumes/$cache"
-mkdir "$WORK/nas2"; echo "backupLocation: $WORK/nas2" > "$WORK/new/config/config.yaml"; t new backup --scheduled > /dev/null
+mkdir "$WORK/nas2"; echo "backupLocation: $WORK/nas2" > "$WORK/new/config/config.yaml"
+check_text "status tells the copies of an earlier location apart" 'in ANOTHER location' "$(t new status)"
+ctl apply -n shop -f - > /dev/null << 'Y'
+{apiVersion: batch/v1, kind: CronJob, metadata: {name: both}, spec: {schedule: '@yearly', suspend: true, jobTemplate: {spec: {template: {spec: {restartPolicy: Never,
+ containers: [{name: c, image: busybox}], volumes: [{name: a, persistentVolumeClaim: {claimName: kept}}, {name: b, persistentVolumeClaim: {claimName: newest}}]}}}}}}
+Y
+t new backup --scheduled > /dev/null
+time_of() { # CLAIM
+    local volume; volume=$(volume_of "$1")
+    RESTIC_PASSWORD=$(printf %s "volumes/$volume" | openssl dgst -sha256 -hmac 'open sesame' -r | cut -d ' ' -f 1) \
+        restic --no-cache -r "$WORK/nas2/volumes/$volume" snapshots --json | jq -r '.[-1].time'
+}
+check_text "the claims of a CronJob are of one moment" '^(20[^ ]+) \1$' "$(time_of kept) $(time_of newest)"
 check "a new location gets the volumes that the old one has just got" test -e "$WORK/nas2/volumes/$(volume_of newest)"
 ctl create namespace again > /dev/null; t new backup > /dev/null; wait_s 2
 ctl delete namespace again > /dev/null; ctl create namespace again > /dev/null; t new backup > /dev/null
