@@ -16,8 +16,8 @@ enum {
     HEAVY_MAX = 4,
     BUSY_MAX_MS = 10 * 1000, // a start or stop that takes longer may hang in a volume
     PULLS_MAX = 3,
-    SPARE_PULL_MS =
-        2 * 60 * 1000, // a pull in a spare place may wait for the layer of a stalled one
+    // A pull in a spare place may wait for the layer of a stalled one, so it counts for this long.
+    SPARE_PULL_MS = 2 * 60 * 1000,
     // All containers of a pod share a shim, which stops one after the other: 100 stops at once
     // would time out. One that waits for a grace period needs the processor only until its signal
     // is sent, so it counts for this long.

@@ -18,6 +18,15 @@ static bool is_of_namespace(const object_reader_t *r, const kind_t *kind,
     return spec && spec->claimref && streq(or_empty(spec->claimref->namespace_), r->ns);
 }
 
+backup_object_t backup_object_decode(arena_t *arena, const kind_t *kind, bytes_t value) {
+    if (!kind || !value.at) return (backup_object_t){kind};
+    const bytes_t version = object_stored_version(value);
+    return (backup_object_t){kind, object_decode_stored(arena, kind, value),
+                             version.at
+                                 ? arena_strndup(arena, (const char *)version.at, version.len)
+                                 : NULL};
+}
+
 static void add_value(const object_reader_t *r, arena_t *page, const Store__KeyValue *kv,
                       backup_objects_t *ret) {
     const bytes_t place = {kv->key.data, kv->key.len};
@@ -31,17 +40,13 @@ static void add_value(const object_reader_t *r, arena_t *page, const Store__KeyV
     if (!is_inside && kind != &persistentvolume_kind &&
         !(kind == &namespace_kind && streq(name + 1, r->ns)))
         return;
-    const bytes_t value =
-        sealed_open(page, r->keys, place, (bytes_t){kv->value.data, kv->value.len});
-    ProtobufCMessage *object =
-        kind && value.at
-            ? object_decode_stored(r->arena, kind,
-                                   (bytes_t){arena_dup(r->arena, value.at, value.len), value.len})
-            : NULL;
-    if (!object)
+    bytes_t value = sealed_open(page, r->keys, place, (bytes_t){kv->value.data, kv->value.len});
+    if (value.at) value.at = arena_dup(r->arena, value.at, value.len);
+    const backup_object_t object = backup_object_decode(r->arena, kind, value);
+    if (!object.message)
         text_addf(&ret->unreadable, "    %s\n", key + strlen(KEYS_REGISTRY));
-    else if (is_of_namespace(r, kind, object))
-        vec_push(&ret->all, ((backup_object_t){kind, object}));
+    else if (is_of_namespace(r, kind, object.message))
+        vec_push(&ret->all, object);
 }
 
 err_t backup_objects_read(arena_t *arena, const char *path, const Store__SnapshotChunk *machine,

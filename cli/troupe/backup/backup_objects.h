@@ -7,7 +7,11 @@
 typedef struct {
     const kind_t *kind;
     ProtobufCMessage *message;
+    const char *version; // in which it was stored; may be NULL
 } backup_object_t;
+
+// Returns an object without a message if the value is corrupt. The result borrows from `value`.
+backup_object_t backup_object_decode(arena_t *arena, const kind_t *kind, bytes_t value);
 
 typedef struct {
     VEC(backup_object_t) all; // also the Namespace, and the PersistentVolumes of its claims

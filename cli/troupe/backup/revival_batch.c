@@ -1,4 +1,5 @@
 #include "cli/troupe/backup/revival_batch.h"
+#include "runtime/api/custom.h"
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
@@ -81,9 +82,16 @@ static err_t create(const revival_batch_t *p, const revived_object_t *r, why_t *
     Api__Resource resource = api_resource(r->object.kind, or_empty(meta_of(r)->namespace_), "", "");
     Api__Create request = API__CREATE__INIT;
     void *reply;
+    // The schema of the present version would prune the fields of an earlier one.
+    const bool needs_conversion = custom_conversion(r->object.kind) && r->object.version &&
+                                  !streq(r->object.version, r->object.kind->version);
+    if (needs_conversion) resource.version = r->object.version;
     request.resource = &resource;
     request.object = (ProtobufCBinaryData){.len = packed.len, .data = (uint8_t *)packed.at};
     err_t err = admin_ask(p->client, &arena, &request.base, &api__reply__descriptor, &reply, why);
+    if (err && err != ERR_EXISTS && needs_conversion)
+        return why_wrap(why, err, "it needs the version %s of its kind to be served",
+                        r->object.version);
     if (err != ERR_EXISTS) return err;
     if (r->data)
         return why_set(why, ERR_CONFLICT,

@@ -23,6 +23,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/format/ip.h"
+#include "runtime/format/time_zone.h"
 #include "runtime/retry/wait.h"
 #include <errno.h>
 #include <unistd.h>
@@ -95,12 +96,26 @@ static err_t load_export(arena_t *arena, const import_args_t *a, node_t **ret_ex
     return err ? why_wrap(why, err, "read %s", path) : ERR_OK;
 }
 
+// Returns "" for UTC, and for a zone whose name is not known.
+static const char *own_time_zone(arena_t *arena) {
+    static const char folder[] = "zoneinfo/";
+    char text[PATH_MAX] = "";
+    const time_zone_t *zone;
+    why_t why;
+    if (readlink("/etc/localtime", text, sizeof text - 1) < 0)
+        (void)fs_read_start("/etc/timezone", text, sizeof text);
+    const char *name = strstr(text, folder) ? strstr(text, folder) + strlen(folder) : text;
+    name = arena_strndup(arena, name, strcspn(name, "\n"));
+    return strstr(name, "UTC") || time_zone_load(arena, name, &zone, &why) ? "" : name;
+}
+
 static err_t read_source(arena_t *arena, const import_args_t *a, const source_api_t *api,
                          node_t **ret_export, why_t *why) {
     CLEANUP(arena_done) arena_t scratch = {0};
     node_t *earlier = NULL;
     why_t ignored;
     const err_t err = source_api_read(arena, api, ret_export, why);
+    if (!err) import_put(arena, *ret_export, "", "timeZone", own_time_zone(arena));
     if (!err && !load_export(&scratch, a, &earlier, &ignored))
         import_plan_keep_addresses(arena, *ret_export, earlier);
     return err;

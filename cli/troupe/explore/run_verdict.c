@@ -50,7 +50,7 @@ static void report(const group_verdict_t *v, symptom_kind_t kind, const char *pa
     vec_push(v->symptoms, symptom);
 }
 
-// Of a long value, the part is shown in which it begins to differ from `other`, which may be NULL.
+// Cuts a long value to the part in which it begins to differ from `other`, which may be NULL.
 static const char *shown(arena_t *arena, const char *value, const char *other) {
     if (!value) return "not set";
     size_t same = 0;

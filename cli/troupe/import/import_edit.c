@@ -483,6 +483,18 @@ static void edit_binding(const import_editor_t *e) {
     }
 }
 
+// Kubernetes reads a schedule in the machine's time zone, and Troupe in UTC.
+static void edit_cron_job(const import_editor_t *e) {
+    if (is_empty(e->input->time_zone) || *import_text_at(e->o->tree, "spec.timeZone") ||
+        strstr(import_text_at(e->o->tree, "spec.schedule"), "TZ"))
+        return;
+    put(e, "spec", "timeZone", e->input->time_zone);
+    NOTE(e, IMPORT_CHANGES,
+         "it gets the timeZone %s of this machine. Add that to its manifest, since the default is "
+         "UTC",
+         e->input->time_zone);
+}
+
 static void edit_upgrade_plan(const import_editor_t *e) {
     if (!strstr(import_text_at(e->o->tree, "spec.upgrade.image"), "k3s-upgrade")) return;
     e->o->is_left_out = true;
@@ -532,6 +544,7 @@ void import_edit(import_objects_t *all, const import_edit_input_t *input) {
                 {"Service", edit_service},
                 {"ConfigMap", check_config_map},
                 {"RoleBinding ClusterRoleBinding", edit_binding},
+                {"CronJob.batch", edit_cron_job},
                 {"Plan.upgrade.cattle.io", edit_upgrade_plan},
                 {"HelmChart.helm.cattle.io", edit_chart},
                 {"Service HelmChart.helm.cattle.io", omit_deleted},

@@ -137,6 +137,7 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
                          .balances = !streq(import_text_at(plan->cluster, "loadBalancer"), "off"),
                          .refuses_anonymous = import_k3s_refuses_anonymous(all->own_node),
                          .k3s_data = plan->k3s.data,
+                         .time_zone = all->own_node ? import_text_at(export, "timeZone") : "",
                          .find_chart = k3s_files_find_chart,
                          .arg = &plan->k3s});
     import_store_decode(all, &plan->scheme);

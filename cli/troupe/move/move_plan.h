@@ -5,8 +5,9 @@
 #include "runtime/base/vec.h"
 
 typedef struct {
-    admin_list_t pods, claims, deployments, sets, cronjobs,
-        jobs; // in the claim's namespace; `sets` are StatefulSets
+    // In the claim's namespace; `sets` are StatefulSets.
+    admin_list_t pods, claims, deployments, sets, cronjobs, jobs;
+    // In the whole cluster.
     admin_list_t volumes, nodes;
 } move_view_t;
 

@@ -43,8 +43,8 @@ typedef struct {
     volume_loops_t loops;
     int64_t start_wall_ms, deadline_ms, frozen_ms;
     int64_t moment_wall_ms; // the time of all snapshots, so that `--before` does not part them
-    bool has_changed;       // a file, during the last pass
-    bool has_frozen;        // a pod, for that pass
+    bool has_changed;       // a file has changed during the last pass
+    bool has_frozen;        // a pod was frozen for that pass
 } volume_copier_t;
 
 #define EACH_VOLUME(c, v) \
@@ -216,8 +216,7 @@ static err_t find_changes(volume_copier_t *c, int64_t since_wall_ms, why_t *why)
 static err_t copy_clones(volume_copier_t *c, why_t *why) {
     const int64_t began_wall_ms = clock_wall_ms();
     err_t err = while_frozen(c, clone_all, why);
-    // Without a freeze, a short pod may have written meanwhile. The other way repeats its pass
-    // then.
+    // A short pod may have written meanwhile. Then copy_twice takes over, which repeats its pass.
     if (!err && !c->has_frozen) err = find_changes(c, began_wall_ms, why);
     if (!err && c->has_changed) return ERR_UNSUPPORTED;
     EACH_VOLUME(c, v) err = run_restic(c, v, v->clone, "--ignore-inode", why);

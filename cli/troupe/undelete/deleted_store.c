@@ -66,9 +66,7 @@ err_t deleted_store_read(deleted_store_t *s, const deleted_copy_t *copy, const k
     const bytes_t value =
         sealed_open(s->arena, s->keys, bytes_of_str(copy->key),
                     (bytes_t){reply->kvs[0]->value.data, reply->kvs[0]->value.len});
-    *ret =
-        (backup_object_t){.kind = kind,
-                          .message = value.at ? object_decode_stored(s->arena, kind, value) : NULL};
+    *ret = backup_object_decode(s->arena, kind, value);
     if (ret->message) return ERR_OK;
     return why_set(why, ERR_CORRUPT,
                    "the copy of %s cannot be read, or its key is lost. To go on without it, erase "

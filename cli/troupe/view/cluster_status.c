@@ -230,7 +230,7 @@ static bool advise_node(status_page_t *page, const Core__Node *node) {
 
 static bool is_of_former_cluster(const Core__Node *node) {
     const Core__NodeSystemInfo *info = node->status ? node->status->nodeinfo : NULL;
-    return info && !is_empty(info->kubeletversion) && !strstr(info->kubeletversion, "troupe");
+    return !info || is_empty(info->kubeletversion); // the import has removed it
 }
 
 static void add_nodes(status_page_t *page) {

@@ -51,6 +51,18 @@ check_text "and owns its Secret again" "^$(field till/one .metadata.uid)$" "$(fi
 ctl delete crd tills.example.com > /dev/null; await 30 prints_no_line pin ctl get secrets -n shop
 check "a definition comes back" t m1 undelete crd/tills.example.com --yes
 check_text "with its objects" '^7$' "$(field till/one .spec.cash)"
+store_in() { # VERSION CONVERSION
+    local version list=''
+    for version in v1 v2; do list+="{name: $version, served: true, storage: $([ $version = "$1" ] && echo true || echo false),
+        schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}},"; done
+    ctl patch crd tills.example.com --type=merge -p "{spec: {versions: [$list], conversion: $2}}" > /dev/null
+}
+ctl create -n shop -f - > /dev/null <<< '{apiVersion: example.com/v1, kind: Till, metadata: {name: old}}'; ctl delete -n shop till/old > /dev/null
+store_in v2 "{strategy: Webhook, webhook: {conversionReviewVersions: [v1], clientConfig: {url: 'https://127.0.0.1:9'}}}"
+await 30 prints_no_line '^$' ctl get tills.v2.example.com -n default -o name
+check_text "an object of an earlier version is not stored without its conversion" 'old: FAILED: .*version v1.*conversion webhook' "$(undelete till/old -n shop --yes)"
+store_in v1 '{strategy: None, webhook: null}'
+check "and its copy stays" until_true 30 t m1 undelete till/old -n shop --yes
 check "and with what they owned" field secret/pin .metadata.name
 ctl create secret generic sh.helm.release.v1.app.v2 > /dev/null
 ctl label secret sh.helm.release.v1.app.v2 name=app version=2 status=uninstalling > /dev/null; ctl delete secret sh.helm.release.v1.app.v2 > /dev/null

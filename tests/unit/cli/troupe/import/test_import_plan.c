@@ -25,7 +25,9 @@
 // Returns the report, the lines for other machines, and the objects that move as JSON.
 static const char *outcome_of(arena_t *arena, const char *objects) {
     const topology_vars_t vars = {.data = "/data", .config = "/config"};
-    const char *yaml = arena_printf(arena, "{issuer: 'https://old', objects: [%s]}", objects);
+    const char *yaml =
+        arena_printf(arena, "{issuer: 'https://old', timeZone: Europe/Berlin, objects: [%s]}",
+                     objects);
     text_t out = {.arena = arena};
     import_plan_t plan;
     node_t *export;
@@ -693,4 +695,14 @@ Test(import_plan, what_the_network_needs_before_the_stop_is_named)
     EXPECT(SERVER(
                "") "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: cilium, namespace: a}}",
            "reboot instead", "!program wg");
+}
+
+Test(import_plan, a_cron_job_keeps_the_time_zone_of_the_server)
+{
+#define CRON_JOB(more)                                                                           \
+    SERVER("")                                                                                   \
+    "{apiVersion: batch/v1, kind: CronJob, metadata: {name: c, namespace: a}, spec: {schedule: " \
+    "'0 3 * * *'" more "}}"
+    EXPECT(CRON_JOB(""), "\"timeZone\":\"Europe/Berlin\"", "gets the timeZone");
+    EXPECT(CRON_JOB(", timeZone: Asia/Tokyo"), "!Berlin");
 }
