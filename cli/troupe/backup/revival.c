@@ -80,6 +80,14 @@ bool revival_make_copy(const backup_object_t *o) {
         spec->n_externalips = 0;
         if (streq(or_empty(spec->type), "ClusterIP")) spec->externaltrafficpolicy = NULL;
     }
+    // These install into a namespace that they name, and uninstall there when they are deleted.
+    if (kind_is_custom(o->kind) &&
+        kind_has_word("HelmChart HelmRelease Kustomization Application ApplicationSet",
+                      o->kind->name) &&
+        kind_has_word(
+            "helm.cattle.io helm.toolkit.fluxcd.io kustomize.toolkit.fluxcd.io argoproj.io",
+            o->kind->group))
+        return false;
     return !is_kind(o, "Secret") ||
            !has_prefix(object_meta_read(o->message)->name, "sh.helm.release.");
 }

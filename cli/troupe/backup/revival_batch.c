@@ -1,5 +1,5 @@
 #include "cli/troupe/backup/revival_batch.h"
-#include "runtime/api/custom.h"
+#include "k8s/apiextensions_v1.pb-c.h"
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
@@ -76,19 +76,36 @@ void revival_batch_print(const revival_batch_t *p) {
 void revival_batch_done(revival_batch_t *p) { vec_done(&p->all); }
 
 // ---- objects ------------------------------------------------------------------------------------
+// The schema of the present version would prune the fields of an earlier one.
+static err_t find_conversion(const revival_batch_t *p, const backup_object_t *o,
+                             bool *ret_is_needed, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    void *found;
+    *ret_is_needed = false;
+    if (!kind_is_custom(o->kind) || !o->version || streq(o->version, o->kind->version))
+        return ERR_OK;
+    const err_t err = admin_get(p->client, &arena, &customresourcedefinition_kind, "",
+                                kind_qualified_plural(&arena, o->kind), &found, why);
+    if (err) return err;
+    const Apiextensions__CustomResourceConversion *conversion =
+        ((const Apiextensions__CustomResourceDefinition *)found)->spec->conversion;
+    *ret_is_needed = conversion && streq(or_empty(conversion->strategy), "Webhook");
+    return ERR_OK;
+}
+
 static err_t create(const revival_batch_t *p, const revived_object_t *r, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const bytes_t packed = msg_pack(&arena, r->object.message);
     Api__Resource resource = api_resource(r->object.kind, or_empty(meta_of(r)->namespace_), "", "");
     Api__Create request = API__CREATE__INIT;
     void *reply;
-    // The schema of the present version would prune the fields of an earlier one.
-    const bool needs_conversion = custom_conversion(r->object.kind) && r->object.version &&
-                                  !streq(r->object.version, r->object.kind->version);
+    bool needs_conversion;
+    err_t err = find_conversion(p, &r->object, &needs_conversion, why);
+    if (err) return err;
     if (needs_conversion) resource.version = r->object.version;
     request.resource = &resource;
     request.object = (ProtobufCBinaryData){.len = packed.len, .data = (uint8_t *)packed.at};
-    err_t err = admin_ask(p->client, &arena, &request.base, &api__reply__descriptor, &reply, why);
+    err = admin_ask(p->client, &arena, &request.base, &api__reply__descriptor, &reply, why);
     if (err && err != ERR_EXISTS && needs_conversion)
         return why_wrap(why, err, "it needs the version %s of its kind to be served",
                         r->object.version);

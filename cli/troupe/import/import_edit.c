@@ -44,7 +44,9 @@ static void check_volume(const import_editor_t *e, const node_t *volume) {
         if (import_name_is(n->key, OLD_VOLUME_KINDS))
             NOTE(e, IMPORT_LOST, "Troupe cannot mount volumes of the kind %s; use its CSI driver",
                  n->key);
-    if (k3s && import_path_is_of_k3s(path, k3s))
+    if (k3s && import_name_is(path, "/run/k3s* /var/run/k3s*"))
+        NOTE(e, IMPORT_LOST, "the hostPath %s ends when k3s stops; change the path", path);
+    else if (k3s && import_path_is_of_k3s(path, k3s))
         NOTE(e, IMPORT_CHANGES,
              "the hostPath %s belongs to k3s, which deletes it when you uninstall; change the path",
              path);
@@ -403,7 +405,11 @@ static bool has_release(const import_editor_t *e) {
 static void edit_chart(const import_editor_t *e) {
     const char *chart = import_text_at(e->o->tree, "spec.chart"), *own = strstr(chart, K3S_CHARTS);
     remove_named(e, "metadata.finalizers", "wrangler.cattle.io/*");
-    if (has_release(e)) put(e, "metadata.annotations", HELM_HASH_KEY, HELM_IMPORTED);
+    if (has_release(e))
+        put(e, "metadata.annotations", HELM_HASH_KEY, HELM_IMPORTED);
+    else
+        NOTE(e, IMPORT_CHANGES,
+             "it has no release, so Helm installs it. If you have uninstalled it, delete it first");
     if (!own || !strstr(chart, "%{KUBERNETES_API}%")) return;
     const char *name = own + strlen(K3S_CHARTS);
     const char *content = strchr(name, '/') ? NULL : e->input->find_chart(e->input->arg, name);

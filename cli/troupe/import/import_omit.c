@@ -161,7 +161,11 @@ static bool is_made_again(const import_objects_t *all, const import_object_t *o,
     if (import_object_is(o, "Pod"))
         return *import_annotation(o, "kubernetes.io/config.mirror") ||
                *import_text_at(o->tree, "metadata.deletionTimestamp");
-    return import_object_is(o, "Lease CSINode IPAddress ResourceSlice CertificateSigningRequest "
+    if (import_object_is(o, "Lease"))
+        return streq(o->ns, "kube-node-lease") ||
+               is_system(o, "Lease",
+                         "apiserver-* k3s* kube-controller-manager kube-scheduler troupe-*");
+    return import_object_is(o, "CSINode IPAddress ResourceSlice CertificateSigningRequest "
                                "Machine.cluster.troupe.io") ||
            (import_object_is(o, "APIService") && !*import_text_at(o->tree, "spec.service.name")) ||
            (import_object_is(o, "ServiceCIDR") && streq(o->name, "kubernetes")) ||

@@ -2,6 +2,8 @@
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
 #include <glob.h>
+#include <libgen.h>
+#include <sys/stat.h>
 
 enum { TEXT_MAX_BYTES = 8192 };
 
@@ -48,10 +50,15 @@ const char *former_k3s_activity(arena_t *arena, bool has_no_pods) {
                 : NULL;
 }
 
+// It compares inodes, since a link or a bind mount may lead into the folder. `path` may be missing.
 static bool is_below(const char *path, const char *folder) {
-    size_t len = strlen(folder);
-    while (len && folder[len - 1] == '/') len--;
-    return !strncmp(path, folder, len) && (!path[len] || path[len] == '/');
+    CLEANUP(free_charp) char *copy = str_dup(path), *real = NULL;
+    struct stat top, step;
+    for (char *at = copy; !(real = realpath(at, NULL)) && strlen(at) > 1;) at = dirname(at);
+    if (!real || stat(folder, &top)) return has_prefix(path, folder) && path[strlen(folder)] == '/';
+    for (char *at = real; strlen(at) > 1; at = dirname(at))
+        if (!stat(at, &step) && step.st_dev == top.st_dev && step.st_ino == top.st_ino) return true;
+    return false;
 }
 
 err_t former_k3s_check_data(const char *data, const char *k3s_data, why_t *why) {

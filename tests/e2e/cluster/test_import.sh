@@ -110,6 +110,8 @@ join_agent() {
     # shellcheck disable=SC2046
     on a1 troupe join $(join_line < "$WORK/import.out" | grep -- --token | head -n 1) $(sed -n 's/^ *on a1://p' "$WORK/import.out")
 }
+on a1 ln -s /var/lib/rancher/k3s/agent /var/lib/big
+check_text "a data folder that leads into k3s' folder is refused" 'k3s deletes /var/lib/big/new' "$(on a1 troupe import --prepare --data /var/lib/big/new 2>&1)"
 begin_import
 check "the agent is prepared" on a1 troupe import --prepare
 check_text "Troupe does not start beside k3s" 'k3s is enabled at boot' "$(on s1 troupe up -d 2>&1)"

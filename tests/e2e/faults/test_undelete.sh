@@ -59,7 +59,7 @@ store_in() { # VERSION CONVERSION
 }
 ctl create -n shop -f - > /dev/null <<< '{apiVersion: example.com/v1, kind: Till, metadata: {name: old}}'; ctl delete -n shop till/old > /dev/null
 store_in v2 "{strategy: Webhook, webhook: {conversionReviewVersions: [v1], clientConfig: {url: 'https://127.0.0.1:9'}}}"
-await 30 prints_no_line '^$' ctl get tills.v2.example.com -n default -o name
+await 30 ctl get tills.v2.example.com -n default -o name
 check_text "an object of an earlier version is not stored without its conversion" 'old: FAILED: .*version v1.*conversion webhook' "$(undelete till/old -n shop --yes)"
 store_in v1 '{strategy: None, webhook: null}'
 check "and its copy stays" until_true 30 t m1 undelete till/old -n shop --yes

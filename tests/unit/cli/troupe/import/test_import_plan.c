@@ -706,3 +706,13 @@ Test(import_plan, a_cron_job_keeps_the_time_zone_of_the_server)
     EXPECT(CRON_JOB(""), "\"timeZone\":\"Europe/Berlin\"", "gets the timeZone");
     EXPECT(CRON_JOB(", timeZone: Asia/Tokyo"), "!Berlin");
 }
+
+Test(import_plan, only_the_leases_of_the_old_cluster_itself_are_left_out)
+{
+#define LEASE(ns, name)                                                                           \
+    "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {namespace: " ns ", name: " name \
+    "}},"
+    EXPECT(SERVER("") LEASE("kube-system", "operator") LEASE("kube-system", "kube-scheduler")
+               LEASE("kube-node-lease", "n9"),
+           "\"operator\"", "!\"kube-scheduler\"", "!\"n9\"");
+}
