@@ -1,6 +1,7 @@
 // What an object keeps when it is created again.
 #include "cli/troupe/backup/revival.h"
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/api/custom.h"
 #include "support/build.h"
 #include "support/leaks.h"
 
@@ -41,4 +42,22 @@ Test(revival, a_workload_whose_pods_will_differ_is_named)
     }
     arena_done(&arena);
     ASSERT_NO_LEAKS();
+}
+
+Test(revival, a_copy_lacks_what_installs_into_the_original_namespace)
+{
+    static const char *const groups[] = {"helm.cattle.io", "example.com"};
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(groups); i++) {
+        Api__Kind definition = API__KIND__INIT;
+        custom_kind_t kind = {0};
+        definition.group = groups[i];
+        definition.version = "v1";
+        definition.kind = "HelmChart";
+        definition.plural = "helmcharts";
+        cr_assert_eq(custom_kind(&arena, &definition, &kind, &(why_t){0}), ERR_OK);
+        const backup_object_t o = {&kind.row, build(&arena, kind.row.type, "metadata.name=a")};
+        cr_expect_eq(revival_make_copy(&o), i == 1, "%s", groups[i]);
+        custom_kind_done(&kind);
+    }
 }
