@@ -107,6 +107,8 @@ check "and leaves nothing" until_true 30 is_tidy
 ctl taint node m1 node-role.kubernetes.io/control-plane- > /dev/null
 on m1 sh -c "mkdir -p $WORK/m1/data/volumes; mount -t tmpfs -o size=8m none $WORK/m1/data/volumes"
 check_text "a node without room is refused" 'node m1: it needs .* MiB, and the disk has room for' "$(t m1 volume move shop/a m1 --yes)"
+# The master records the new disk by itself. A record that is written after the unmount would stay.
+for record in "$WORK"/m1/{config/data-folders/*,data/in-use}; do await 90 grep '^disk .*/volumes$' "$record"; done
 on m1 umount "$WORK/m1/data/volumes"; sed -i '/^disk /d' "$WORK"/m1/{config/data-folders/*,data/in-use}
 t m1 backup "$WORK/before.backup" > /dev/null
 check "the claims move once more" t m1 volume move shop/a w2 --yes
