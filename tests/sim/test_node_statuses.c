@@ -142,6 +142,8 @@ Test(node_statuses, a_pod_with_more_elements_than_a_request_runs_and_ends)
     ASSERT_NO_LEAKS();
 }
 
+#define FILLER "lifecycle: {preStop: {exec: {command: ['/%0*d']}}}"
+
 Test(node_statuses, the_largest_pod_gets_a_phase_and_can_be_deleted)
 {
     enum { CONTAINERS = 60, STEP_BYTES = 2000 };
@@ -150,7 +152,7 @@ Test(node_statuses, the_largest_pod_gets_a_phase_and_can_be_deleted)
         CLEANUP(text_done) text_t pod = TEXT_HEAP;
         text_addf(&pod,
                   "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {nodeName: n1, "
-                  "containers: [{name: c, image: nginx, workingDir: '/%0*d'}",
+                  "containers: [{name: c, image: nginx, " FILLER "}",
                   filler, 0);
         for (int i = 0; i < CONTAINERS; i++) text_addf(&pod, ", {name: c%d, image: nginx}", i);
         text_add(&pod, "]}}");
@@ -174,14 +176,14 @@ Test(node_statuses, a_pod_without_room_for_a_larger_status_ends)
 {
     api_rig_t *rig = new_node();
     CLEANUP(arena_done) arena_t arena = {0};
-    rig_create(rig, arena_printf(&arena,
-                                 "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: "
-                                 "{nodeName: n1, activeDeadlineSeconds: 60, "
-                                 "containers: [{name: c, image: nginx, "
-                                 "volumeMounts: [{name: v, mountPath: /%0*d}, "
-                                 "{name: v, mountPath: /a%0*d}], workingDir: "
-                                 "/%0*d}], volumes: [{name: v}]}}",
-                                 4000, 0, 4000, 0, OBJECT_MAX_BYTES - 18000, 0));
+    rig_create(rig,
+               arena_printf(&arena,
+                            "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: "
+                            "{nodeName: n1, activeDeadlineSeconds: 60, "
+                            "containers: [{name: c, image: nginx, "
+                            "volumeMounts: [{name: v, mountPath: /%0*d}, "
+                            "{name: v, mountPath: /a%0*d}], " FILLER "}], volumes: [{name: v}]}}",
+                            4000, 0, 4000, 0, OBJECT_MAX_BYTES - 18000, 0));
     cr_assert_eq(rig->err, ERR_OK);
     wait_for(rig, "Pod", "status.phase", "Running");
     cr_assert(strstr(field(rig, "Pod", "status.message"), "the pod is too large"));
