@@ -7,7 +7,7 @@
 typedef struct {
     const kind_t *kind;
     ProtobufCMessage *message;
-    const char *version; // in which it was stored; may be NULL
+    const char *version; // the API version in which it was stored; may be NULL
 } backup_object_t;
 
 // Returns an object without a message if the value is corrupt. The result borrows from `value`.

@@ -32,8 +32,8 @@ bool volume_coverage_opts_out(const ProtobufCMessage *claim_or_volume);
 int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume);
 // Returns the value of BACKUP_PLACE_KEY for a location.
 const char *volume_coverage_place(arena_t *arena, const char *url);
-// Returns a line for `troupe status`, or NULL without volumes. Adds a line to `failures` for each
-// of the first failed copies, and for each unfinished move. `place` may be NULL. Pure.
+// Returns a line for `troupe status`, or NULL without volumes. Adds the first failed copies and all
+// unfinished moves to `failures`. `place` stands for this master's location, and may be NULL. Pure.
 const char *volume_coverage_describe(covered_volumes_t all, const char *place, int64_t now_wall_ms,
                                      text_t *failures);
 // Adds a line that names the claims whose node is not among these. Pure.
