@@ -17,6 +17,8 @@
 #define LOAD_BALANCER_OF_INGRESS      "kube-system/" LOAD_BALANCER_OF_INGRESS_NAME
 // A node with this condition does not get that address.
 #define LOAD_BALANCER_NO_INGRESS      "IngressNotServed"
+// The annotation with the addresses that a restored Service had.
+#define LOAD_BALANCER_FORMER_KEY      "troupe.io/former-addresses"
 
 const Meta__Condition *load_balancer_condition(const Core__Service *service); // or NULL
 // Returns true if each node serves the service's ports on its own address.

@@ -305,7 +305,9 @@ static ip_t choose_address(balancer_planner_t *p, const Core__Service *s, ip_fam
     ip_t shared = ip_parse(map_get(&p->shared, sharing_key(p, s, family)));
     if (is_open_to(p, s, wish, !ip_compare(wish, kept))) return wish;
     if (is_open_to(p, s, kept, true)) return kept;
-    return is_open_to(p, s, shared, false) ? shared : next_free_address(p, family);
+    if (is_open_to(p, s, shared, false)) return shared;
+    const ip_t former = balancer_wishes_former(s, family);
+    return is_open_to(p, s, former, false) ? former : next_free_address(p, family);
 }
 
 // Takes an address of the family. The result has no reason, or says why there is none. `*ret_first`
@@ -433,7 +435,13 @@ static bool has_addresses(const Core__Service *s, const Core__LoadBalancerStatus
 static const char *unmet_wish(arena_t *arena, const Core__Service *s,
                               const balancer_result_t *result) {
     size_t met = 0;
-    if (!is_served(result) || !*balancer_wishes_text(s)) return NULL;
+    if (!is_served(result)) return NULL;
+    for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
+        const ip_t former = balancer_wishes_former(s, family);
+        if (former.family && !str_list_has(result->ips, result->ips_len, ip_print(arena, former)))
+            return ip_print(arena, former);
+    }
+    if (!*balancer_wishes_text(s)) return NULL;
     for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
         ip_t wish = balancer_wishes_address(s, family);
         if (wish.family && !str_list_has(result->ips, result->ips_len, ip_print(arena, wish)))
@@ -540,6 +548,7 @@ static void reserve_named_addresses(balancer_planner_t *p, const Core__Service *
     ip_t named = ip_parse(s->spec->loadbalancerip);
     for (ip_family_t family = IP_V4; can_have_named(p->view, s) && family <= IP_V6; family++) {
         ip_t ip = named.family == family ? named : balancer_wishes_address(s, family);
+        if (!ip.family) ip = balancer_wishes_former(s, family);
         if (ip.family && has_family(s, ip_family_name(family)))
             map_put(&p->named_addresses, ip_print(p->arena, ip), (void *)s);
     }

@@ -1,6 +1,7 @@
 #include "actors/controllers/network/balancer_wishes.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/client/load_balancer.h"
 
 enum { ADDRESSES_MAX_BYTES = 100 }; // one of each family
 
@@ -18,12 +19,23 @@ const char *balancer_wishes_text(const Core__Service *service) {
     return is_empty(service->spec->loadbalancerip) ? first_annotation(service, keys) : "";
 }
 
-ip_t balancer_wishes_address(const Core__Service *service, ip_family_t family) {
+static ip_t address_in(const char *list, ip_family_t family) {
     char copy[ADDRESSES_MAX_BYTES];
-    snprintf(copy, sizeof copy, "%.*s", ADDRESSES_MAX_BYTES - 1, balancer_wishes_text(service));
+    snprintf(copy, sizeof copy, "%.*s", ADDRESSES_MAX_BYTES - 1, list);
     for (char *rest = copy, *item; (item = strsep(&rest, ", "));)
         if (ip_parse(item).family == family) return ip_parse(item);
     return (ip_t){0};
+}
+
+ip_t balancer_wishes_address(const Core__Service *service, ip_family_t family) {
+    return address_in(balancer_wishes_text(service), family);
+}
+
+ip_t balancer_wishes_former(const Core__Service *service, ip_family_t family) {
+    const Core__LoadBalancerStatus *now = service->status ? service->status->loadbalancer : NULL;
+    if ((now && now->n_ingress) || balancer_wishes_names_address(service)) return (ip_t){0};
+    return address_in(or_empty(object_annotation(&service->base, LOAD_BALANCER_FORMER_KEY)),
+                      family);
 }
 
 const char *balancer_wishes_sharing_key(const Core__Service *service) {

@@ -10,5 +10,7 @@ ip_t balancer_wishes_address(const Core__Service *service, ip_family_t family); 
 const char *balancer_wishes_sharing_key(const Core__Service *service);          // or ""
 const char *balancer_wishes_pool(const Core__Service *service);   // MetalLB's name, or ""
 bool balancer_wishes_names_address(const Core__Service *service); // by the field or an annotation
+// Returns the address that a restored Service had, while it has none and names none; else IP_NONE.
+ip_t balancer_wishes_former(const Core__Service *service, ip_family_t family);
 // Returns true if both may have one address. Their ports must differ, too.
 bool balancer_wishes_may_share(const Core__Service *a, const Core__Service *b);

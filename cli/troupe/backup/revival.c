@@ -4,6 +4,8 @@
 #include "k8s/rbac_v1.pb-c.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/base/text.h"
+#include "runtime/client/load_balancer.h"
 
 static bool is_kind(const backup_object_t *o, const char *names) {
     return !kind_is_custom(o->kind) && kind_has_word(names, o->kind->name);
@@ -44,10 +46,24 @@ static void drop_status_managers(Meta__ObjectMeta *meta) {
             meta->managedfields[meta->n_managedfields++] = meta->managedfields[i];
 }
 
+// The creation drops the status, which has the addresses of a load balancer.
+static void keep_balancer_addresses(arena_t *arena, Core__Service *service, bool is_copy) {
+    const Core__LoadBalancerStatus *had =
+        !is_copy && load_balancer_condition(service) && !load_balancer_is_on_nodes(service)
+            ? service->status->loadbalancer
+            : NULL;
+    text_t list = {.arena = arena};
+    for (size_t i = 0; had && i < had->n_ingress; i++)
+        text_addf(&list, "%s%s", i ? "," : "", or_empty(had->ingress[i]->ip));
+    object_set_annotation(arena, &service->base, LOAD_BALANCER_FORMER_KEY, list.at);
+}
+
 void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns) {
     Meta__ObjectMeta *meta = object_meta(arena, o->message);
     if (is_kind(o, "RoleBinding"))
         move_subjects((Rbac__RoleBinding *)o->message, meta->namespace_, ns);
+    if (is_kind(o, "Service"))
+        keep_balancer_addresses(arena, (Core__Service *)o->message, !streq(meta->namespace_, ns));
     if (is_kind(o, "Pod")) {
         Core__PodSpec *spec = ((Core__Pod *)o->message)->spec;
         if (!is_tied_to_node(spec)) spec->nodename = NULL;

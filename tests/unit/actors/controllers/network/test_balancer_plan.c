@@ -347,6 +347,28 @@ static const char *address_of(size_t service) {
     return world.services[service]->status->loadbalancer->ingress[0]->ip;
 }
 
+#define FORMER(ip) "metadata.annotations[" LOAD_BALANCER_FORMER_KEY "]=" ip ";"
+
+Test(balancer_plan, a_restored_service_gets_its_former_address_if_that_is_free)
+{
+    balancer_plan_t plan;
+    set("10.0.0.240-10.0.0.250");
+    add("holder", "");
+    apply();
+    add("any", "");
+    add("one", FORMER("10.0.0.241"));
+    add("late", FORMER("10.0.0.240") "spec.ports[0].port=81");
+    balancer_plan(&world.view, &world.arena, &plan);
+    cr_assert_eq(plan.warnings_len, 1);
+    cr_expect_eq(plan.warnings[0].service, world.services[3]);
+    apply();
+    cr_expect_str_eq(address_of(2), "10.0.0.241");
+    cr_expect_str_eq(address_of(3), "10.0.0.243");
+    object_set_annotation(&world.arena, &world.services[3]->base, LOAD_BALANCER_FORMER_KEY,
+                          "10.0.0.249");
+    EXPECT_PLAN("");
+}
+
 Test(balancer_plan, an_annotation_chooses_a_free_address_or_gives_a_warning)
 {
     balancer_plan_t plan;

@@ -2,6 +2,7 @@
 #include "cli/troupe/backup/revival.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/custom.h"
+#include "runtime/client/load_balancer.h"
 #include "support/build.h"
 #include "support/leaks.h"
 
@@ -21,6 +22,27 @@ Test(revival, only_a_pod_with_data_on_its_node_keeps_that_node)
     }
     arena_done(&arena);
     ASSERT_NO_LEAKS();
+}
+
+Test(revival, a_load_balancer_asks_for_its_addresses_but_its_copy_does_not)
+{
+    static const char *const rows[][2] = {{"shop", "10.0.0.9,fd00::9"}, {"copy", ""}};
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        ProtobufCMessage *service =
+            build(&arena, service_kind.type,
+                  "metadata.namespace=shop; spec.type=LoadBalancer;"
+                  "status.loadBalancer.ingress[0].ip=10.0.0.9;"
+                  "status.loadBalancer.ingress[1].ip=fd00::9;"
+                  "status.conditions[0].type=" LOAD_BALANCER_CONDITION ";"
+                  "status.conditions[0].status=True;"
+                  "status.conditions[0].reason=" LOAD_BALANCER_ANNOUNCED ";"
+                  "status.conditions[0].message=" LOAD_BALANCER_ANNOUNCED_BY "n1");
+        revival_prepare(&arena, &(backup_object_t){.kind = &service_kind, .message = service},
+                        rows[i][0]);
+        cr_expect_str_eq(or_empty(object_annotation(service, LOAD_BALANCER_FORMER_KEY)),
+                         rows[i][1]);
+    }
 }
 
 Test(revival, a_workload_whose_pods_will_differ_is_named)
