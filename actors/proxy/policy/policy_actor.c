@@ -42,7 +42,8 @@ typedef struct {
     policy_waiters_t waiters;
     policy_refused_t refused;
     share_events_t events;
-    char *closed; // names the closed namespaces of the last rendering; NULL: none
+    char *closed;    // names the closed namespaces of the last rendering; NULL: none
+    char *set_aside; // names a policy that the last rendering has left out; NULL: none
     child_t nft;
     policy_table_t applied; // empty: the kernel's table is not known, or none is wanted
     policy_table_t next;    // while nft runs
@@ -89,13 +90,17 @@ static void succeed(actor_t *me, policy_actor_t *self) {
                     "`sudo modprobe br_netfilter`, and set net.bridge.bridge-nf-call-iptables and "
                     "net.bridge.bridge-nf-call-ip6tables to 1");
     self->retry_ms = RETRY_FIRST_MS;
-    report(me, self, self->closed,
-           "delete or shrink policies there; the event " SHARE_EVENT_REASON " names the limit");
+    if (self->set_aside)
+        report(me, self, self->set_aside, "change or delete that policy");
+    else
+        report(me, self, self->closed,
+               "delete or shrink policies there; the event " SHARE_EVENT_REASON " names the limit");
     policy_waiters_answer(&self->waiters, me, NULL); // a closed pod may start
 }
 
-static void note_closed(actor_t *me, policy_actor_t *self, const policy_closed_t *closed,
-                        size_t len) {
+static void note_closed(actor_t *me, policy_actor_t *self, const policy_rendered_t *rendered) {
+    const policy_closed_t *closed = rendered->closed;
+    const size_t len = rendered->closed_len;
     share_loss_t *losses = ARENA_ARRAY(actor_arena(me), share_loss_t, len + 1);
     text_t names = {.arena = actor_arena(me)};
     for (size_t i = 0; i < len; i++) {
@@ -110,6 +115,11 @@ static void note_closed(actor_t *me, policy_actor_t *self, const policy_closed_t
         len ? str_printf("they allow nothing in these namespaces, which exceed their shares: %s",
                          text_str(&names))
             : NULL;
+    free(self->set_aside);
+    self->set_aside = rendered->set_aside
+                          ? str_printf("%s is set aside, so they allow nothing in its namespace",
+                                       rendered->set_aside)
+                          : NULL;
 }
 
 // ---- other programs -----------------------------------------------------------------------------
@@ -185,7 +195,7 @@ static void run_nft(actor_t *me, policy_actor_t *self, const char *input) {
 static void remove_table(actor_t *me, policy_actor_t *self) {
     bool has_table = self->applied.objects.len || policy_kernel_has_rules();
     policy_waiters_mark_rendered(&self->waiters, NULL);
-    note_closed(me, self, NULL, 0);
+    note_closed(me, self, &(policy_rendered_t){0});
     policy_table_done(&self->applied);
     watch_commits(me, self, false);
     actor_timer_cancel(me, TAG_CHECK);
@@ -208,7 +218,7 @@ static void write_table(actor_t *me, policy_actor_t *self) {
     policy_waiters_mark_rendered(&self->waiters, &rendered);
     watch_commits(me, self, true);
     actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
-    note_closed(me, self, rendered.closed, rendered.closed_len);
+    note_closed(me, self, &rendered);
     uint64_t pause_ms = rendered.steps / STEPS_PER_PAUSE_MS;
     if (pause_ms > PAUSE_MAX_MS) pause_ms = PAUSE_MAX_MS;
     if (pause_ms < world.pods_len / PODS_PER_PAUSE_MS)
@@ -313,6 +323,7 @@ static void stop(actor_t *me) {
     policy_table_done(&self->applied);
     policy_table_done(&self->next);
     share_events_done(&self->events);
+    free(self->set_aside);
     free(self->closed);
     free(self->problem);
 }

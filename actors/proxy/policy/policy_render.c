@@ -54,6 +54,7 @@ typedef struct {
     uint64_t costs[COSTS];
     const network_policy_t *largest;
     uint64_t largest_steps;
+    const char *set_aside;
 } renderer_t;
 
 static bool has_stopped(const renderer_t *r) {
@@ -398,8 +399,10 @@ static void add_jumps(renderer_t *r, const network_policy_t *policy, policy_dire
 }
 
 // A policy that is set aside may select any pod of its namespace, in both directions.
-static void isolate_namespace(const renderer_t *r, const char *namespace_name,
+static void isolate_namespace(renderer_t *r, const suspect_t *policy,
                               policy_isolation_t *isolations) {
+    const char *namespace_name = policy->namespace_;
+    r->set_aside = arena_printf(&r->table->arena, "%s/%s", namespace_name, policy->name);
     if (r->only_namespace && !streq(r->only_namespace, namespace_name)) return;
     for (size_t i = 0; i < r->pods.local.len; i++)
         isolations[i].is_isolated |= streq(r->pods.local.at[i]->namespace_name, namespace_name);
@@ -423,7 +426,7 @@ static void add_isolated(renderer_t *r, policy_direction_t direction, policy_loc
         const network_policy_t *policy = r->world->policies[i];
         SUSPECT_MARK(suspect_of("policy", &networkpolicy_kind, &policy->base));
         if (suspect_leave_out(suspect_mark.suspect))
-            isolate_namespace(r, suspect_mark.suspect.namespace_, isolations);
+            isolate_namespace(r, &suspect_mark.suspect, isolations);
         else if (policy_has_type(policy, direction))
             add_jumps(r, policy, direction, isolations);
     }
@@ -538,6 +541,7 @@ static void render_table(renderer_t *r, policy_rendered_t *ret_rendered) {
     add_base_chain(r, "to_node", HOOK("input"), POLICY_EGRESS);
     if (r->world->nodes_len > 1) add_ingress_mark(r);
     ret_rendered->steps = r->costs[COST_STEPS];
+    ret_rendered->set_aside = r->set_aside;
     policy_pods_done(&r->pods);
     arena_done(&scratch);
     r->scratch = NULL;

@@ -40,7 +40,8 @@ typedef struct {
     size_t locals_len;
     policy_closed_t *closed; // one for each closed namespace; in the table's arena
     size_t closed_len;
-    uint64_t steps; // that the rendering has taken
+    const char *set_aside; // "NAMESPACE/NAME" of a policy that is set aside, or NULL; in that arena
+    uint64_t steps;        // that the rendering has taken
 } policy_rendered_t;
 
 // Objects keep their names from `previous`. The caller ends with policy_table_done.

@@ -72,6 +72,7 @@ await 60 isolates 0
 for _ in 1 2; do strike crash policy/w1 networkpolicy/default/bad; done
 eventually "a policy is set aside" names 'NetworkPolicy default/bad' policy
 eventually "the pods of its namespace are isolated" isolates 2
+eventually "and the node says that policies differ" ctl wait node/w1 --for=condition=PoliciesNotEnforced --timeout=5s
 ctl delete networkpolicy bad > /dev/null
 eventually "until it is deleted" isolates 0
 for _ in 1 2; do strike crash policy/w1 pod/default/kept; done

@@ -164,6 +164,7 @@ Test(policy_render, a_policy_that_is_set_aside_closes_all_pods_of_its_namespace)
                               POD("web", "here", "10.0.0.3"));
     suspect_load_list(NULL);
     cr_expect(rendered.locals[0].is_selected && rendered.locals[1].is_selected);
+    cr_expect_str_eq(or_empty(rendered.set_aside), "shop/secret");
     cr_expect_null(strstr(text, "jump policy"), "%s", text);
     const char *first = strstr(text, "10.0.0.3 : jump");
     cr_expect(first && strstr(first + 1, "10.0.0.3 : jump"), "in both directions");
