@@ -42,7 +42,9 @@ err_t revival_batch_add(revival_batch_t *p, const backup_object_t *o, const char
     vec_push(&p->all, r);
     err_t err = get(p, r, &present, why);
     if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
-    if (is_fresh_account(o->kind, present) && !is_fresh_account(o->kind, o->message)) return ERR_OK;
+    if (is_fresh_account(o->kind, present) && !is_fresh_account(o->kind, o->message) &&
+        !streq(object_meta_read(present)->uid, or_empty(r->former.uid)))
+        return ERR_OK;
     r->present = present;
     if (!object_meta_read(present)->deletiontimestamp) return ERR_OK;
     return why_set(why, ERR_CONFLICT, "%s is still being deleted; try again when it is gone%s",

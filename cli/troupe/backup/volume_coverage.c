@@ -62,6 +62,7 @@ int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume) {
 
 // A URL may have a password before its host, and others can read the annotation.
 const char *volume_coverage_place(arena_t *arena, const char *url) {
+    if (has_prefix(url, "local:")) url += strlen("local:");
     const char *host = strrchr(url, '@');
     const char *rest = host ? host : url;
     size_t len = strlen(rest);
@@ -106,10 +107,16 @@ void volume_coverage_add_stranded(covered_volumes_t all, const ProtobufCMessage 
                  "fetch their copies: sudo troupe restore --only NAMESPACE/CLAIM --to NODE\n");
 }
 
+// `number` counts from 1.
+static void add_name(text_t *names, size_t number, const char *claim) {
+    if (number <= NAMED_MAX + 1)
+        text_addf(names, "%s %s", number > 1 ? "," : "", number > NAMED_MAX ? "…" : claim);
+}
+
 const char *volume_coverage_describe(covered_volumes_t all, const char *place, int64_t now_wall_ms,
                                      text_t *failures) {
-    text_t line = {.arena = failures->arena}, names = line;
-    size_t copied = 0, missing = 0, near = 0, elsewhere = 0, failed = 0;
+    text_t line = {.arena = failures->arena}, names = line, torn = line;
+    size_t copied = 0, missing = 0, near = 0, elsewhere = 0, failed = 0, torn_len = 0;
     int64_t oldest_ms = now_wall_ms;
     for (const covered_volume_t *v = all.at; v < all.at + all.len; v++) {
         add_move(v, failures);
@@ -118,9 +125,9 @@ const char *volume_coverage_describe(covered_volumes_t all, const char *place, i
         int64_t time_ms = volume_coverage_time_ms(v->volume);
         if (failure && failed++ < NAMED_MAX)
             text_addf(failures, "The last copy of %s failed: %.400s\n", v->claim, failure);
-        if (!time_ms && missing++ <= NAMED_MAX)
-            text_addf(&names, "%s %s", missing > 1 ? "," : "",
-                      missing > NAMED_MAX ? "…" : v->claim);
+        if (!time_ms) add_name(&names, ++missing, v->claim);
+        if (time_ms && object_annotation(&v->volume->base, BACKUP_IS_TORN_KEY))
+            add_name(&torn, ++torn_len, v->claim);
         if (time_ms && time_ms < oldest_ms) oldest_ms = time_ms;
         copied += time_ms != 0;
         elsewhere += time_ms && place &&
@@ -131,6 +138,7 @@ const char *volume_coverage_describe(covered_volumes_t all, const char *place, i
         text_addf(&line, "%zu in a backup, at most %s old", copied,
                   human_duration(line.arena, now_wall_ms - oldest_ms));
     if (near) text_addf(&line, "; copies on their volume's own machine: %zu", near);
+    if (torn_len) text_addf(&line, "; copies that are NOT of one moment:%s", torn.at);
     if (elsewhere)
         text_addf(&line, "; copies in ANOTHER location than this master's: %zu", elsewhere);
     if (missing) text_addf(&line, "%s%zu in no backup:%s", line.len ? "; " : "", missing, names.at);

@@ -9,6 +9,7 @@
 #define BACKUP_PLACE_KEY   "troupe.io/backup-location" // a hash of backupLocation
 #define BACKUP_FAILURE_KEY "troupe.io/backup-failure"
 #define BACKUP_IS_NEAR_KEY "troupe.io/backup-on-own-machine"
+#define BACKUP_IS_TORN_KEY "troupe.io/backup-not-of-one-moment"
 
 typedef struct {
     const Core__PersistentVolume *volume;

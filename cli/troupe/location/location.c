@@ -43,6 +43,7 @@ static err_t read_variables(arena_t *arena, const char *path, node_t *variables,
 err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url, location_t *ret,
                     why_t *why) {
     const char *path = arena_printf(arena, "%s/" LOCATION_SECRETS_FILE, vars->config);
+    if (has_prefix(url, "local:")) url += strlen("local:"); // restic's other name for a folder
     size_t len = strlen(url);
     while (len > 1 && url[len - 1] == '/') len--;
     *ret = (location_t){.arena = arena,

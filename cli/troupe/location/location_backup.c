@@ -183,9 +183,11 @@ static void record(const volume_backup_t *b, const covered_volume_t *v, const ch
         failure ? json_printf(arena, "'" BACKUP_FAILURE_KEY "':'%s'", failure)
                 : json_printf(arena,
                               "'" BACKUP_FAILURE_KEY "':null,'" BACKUP_TIME_KEY
-                              "':'%s','" BACKUP_PLACE_KEY "':'%s','" BACKUP_IS_NEAR_KEY "':%s",
+                              "':'%s','" BACKUP_PLACE_KEY "':'%s','" BACKUP_IS_NEAR_KEY
+                              "':%s,'" BACKUP_IS_TORN_KEY "':%s",
                               rfc3339_of_ms(clock_wall_ms(), now), b->place,
-                              has_prefix(answer, VOLUME_ON_OWN_MACHINE) ? "\"true\"" : "null");
+                              has_prefix(answer, VOLUME_ON_OWN_MACHINE) ? "\"true\"" : "null",
+                              strstr(answer, VOLUME_IS_TORN) ? "\"true\"" : "null");
     why_t why;
     if (admin_patch(b->client, arena, &persistentvolume_kind, v->volume->metadata->name,
                     json_printf(arena, "{'metadata':{'annotations':{%s}}}", changes), &why))

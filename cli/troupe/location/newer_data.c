@@ -57,7 +57,7 @@ static bool may_have_data(const node_folder_t *folder, const covered_volume_t *v
 
 const char *newer_data_advise(const newer_data_t *d, arena_t *arena, const covered_volume_t *v,
                               const char *node, covered_volumes_t all) {
-    const char *advice = NULL;
+    const char *advice = NULL, *uid = object_annotation(&v->volume->base, ANNOTATION_NAMESPACE_UID);
     for (size_t i = 0; i < d->folders.len; i++) {
         const node_folder_t *f = &d->folders.at[i];
         if (is_folder_of(f, v) && streq(f->node, node)) return NULL;
@@ -68,11 +68,13 @@ const char *newer_data_advise(const newer_data_t *d, arena_t *arena, const cover
                 "Look at its files. To use it, type `sudo troupe volume move %2$s %1$s`",
                 f->node, v->claim);
         else if (!advice && may_have_data(f, v, node, all))
-            advice = arena_printf(
-                arena,
-                "%s has a folder of this claim, which may be newer or older than the "
-                "copy. Look at its files. To use it, type there `sudo troupe volume restore %s %s`",
-                f->node, f->name, v->claim);
+            advice =
+                arena_printf(arena,
+                             "%s has a folder of this claim, which may be newer or older than the "
+                             "copy. Look at its files. To use it, type there `sudo troupe volume "
+                             "restore %s %s%s%s`",
+                             f->node, f->name, v->claim, uid ? " --namespace-uid " : "",
+                             or_empty(uid));
     }
     return advice;
 }

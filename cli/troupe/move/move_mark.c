@@ -1,4 +1,5 @@
 // move_mark - writes the mark of a move to a PersistentVolume, and switches its node.
+#include "cli/troupe/backup/volume_coverage.h"
 #include "cli/troupe/move/move_state.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
@@ -75,7 +76,9 @@ static err_t patch_if_marked(const volume_mover_t *m, moved_volume_t *v, const c
 
 err_t move_mark_switch(const volume_mover_t *m, moved_volume_t *v, why_t *why) {
     const char *hostname = object_label(&m->plan.to->base, LABEL_HOSTNAME);
-    return patch_if_marked(m, v, "",
+    // Copies on the old node's own disk cannot be read from the new node.
+    const bool is_near = object_annotation(&v->item.volume->base, BACKUP_IS_NEAR_KEY);
+    return patch_if_marked(m, v, is_near ? "\"" BACKUP_TIME_KEY "\":null" : "",
                            json_printf(m->arena,
                                        "'nodeAffinity':{'required':{'nodeSelectorTerms':[{'"
                                        "matchExpressions':[{'key':'" LABEL_HOSTNAME

@@ -278,7 +278,7 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
     EACH_VOLUME(c, v) err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, keep, why);
     text_addf(c->step->answer, "frozen for %lld ms", (long long)c->frozen_ms);
     if (c->has_changed)
-        text_add(c->step->answer, ", but NOT of one moment: another program kept writing");
+        text_add(c->step->answer, ", but " VOLUME_IS_TORN ": another program kept writing");
     return err;
 }
 

@@ -11,7 +11,8 @@
 #define VOLUME_FETCH_STEP     "fetch-volume"
 #define VOLUME_HOST           "troupe"      // in a volume's snapshots, whatever its node
 #define VOLUME_ON_OWN_MACHINE "own machine" // the answer of a copy whose location is a local disk
-#define VOLUME_PRESENT        "present"     // the answer of a fetch that was not needed
+#define VOLUME_IS_TORN        "NOT of one moment" // in the answer of a copy
+#define VOLUME_PRESENT        "present"           // the answer of a fetch that was not needed
 
 typedef struct {
     arena_t *arena;

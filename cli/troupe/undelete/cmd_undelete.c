@@ -211,6 +211,28 @@ static void advise_helm(undelete_job_t *u) {
     }
 }
 
+// Helm creates the claims of a chart again, and they are empty.
+static void name_chart_claims(undelete_job_t *u) {
+    const kind_t *claims = &persistentvolumeclaim_kind;
+    if (!streq(u->target.kind->name, "HelmChart")) return;
+    for (const deleted_copy_t *c = u->copies.all.at; c < u->copies.all.at + u->copies.all.len;
+         c++) {
+        backup_object_t o;
+        why_t ignored;
+        if (deleted_store_kind(u->arena, u->scheme, c) != claims ||
+            deleted_store_read(&u->copies, c, claims, &o, &ignored) ||
+            !streq(or_empty(object_annotation(o.message, "meta.helm.sh/release-name")),
+                   u->target.name))
+            continue;
+        const char *name = object_meta_read(o.message)->name;
+        if (c == undelete_find(u->arena, u->copies.all.at, u->copies.all.len, claims, c->ns, name))
+            text_addf(&u->lines,
+                      "%s stays deleted, and Helm creates it EMPTY. To keep its data, FIRST type "
+                      "`troupe undelete pvc/%s -n %s`\n",
+                      name_of(u, c), name, c->ns);
+    }
+}
+
 static err_t bring_back(undelete_job_t *u, why_t *why) {
     const undelete_choice_t choice =
         undelete_choose(u->arena, u->copies.all.at, u->copies.all.len, &u->target);
@@ -229,6 +251,7 @@ static err_t bring_back(undelete_job_t *u, why_t *why) {
                 err = plan_copy(u, choice.others.at[i], false, why);
     if (err) return err;
     advise_helm(u);
+    name_chart_claims(u);
     (void)fputs(text_str(&u->lines), stdout);
     err = store_confirm(&u->flags->ops, "They get new UIDs, and workloads start.", why);
     return err ? err : undelete_claims_run(&u->claims, why);

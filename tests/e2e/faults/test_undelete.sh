@@ -67,6 +67,15 @@ check "and with what they owned" field secret/pin .metadata.name
 ctl create secret generic sh.helm.release.v1.app.v2 > /dev/null
 ctl label secret sh.helm.release.v1.app.v2 name=app version=2 status=uninstalling > /dev/null; ctl delete secret sh.helm.release.v1.app.v2 > /dev/null
 check_text "a release of Helm needs a rollback" 'helm rollback app 2 -n default' "$(undelete namespace/default --since 10m --dry-run)"
+ctl create -f - > /dev/null << END
+{apiVersion: helm.cattle.io/v1, kind: HelmChart, metadata: {name: app, annotations: {helmcharts.helm.cattle.io/unmanaged: ""}}, spec: {chart: app}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: of-chart, namespace: shop, annotations: {meta.helm.sh/release-name: app}},
+ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
+END
+ctl delete helmchart app > /dev/null; ctl delete -n shop pvc/of-chart > /dev/null
+check_text "a HelmChart names its deleted claims" 'EMPTY.*undelete pvc/of-chart -n shop' "$(undelete helmchart/app --dry-run)"
+t m1 undelete --erase pvc/of-chart -n shop --yes > /dev/null
 
 # The webhook never answers, so the test removes it when its Deployment is back.
 ctl create namespace operator > /dev/null; ctl create deployment -n operator hook --image=nginx --replicas=0 > /dev/null

@@ -1,33 +1,26 @@
-// What `troupe status` says of claims whose node is gone.
+// The line of `troupe status` about the copies of volumes.
 #include "cli/troupe/backup/volume_coverage.h"
 #include "support/build.h"
 #include "support/leaks.h"
 
-#define TERM "spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0]"
+#define WITH(key, value) "metadata.annotations[" key "]=" value ";"
+#define COPIED           WITH(BACKUP_TIME_KEY, "1970-01-01T00:00:01Z")
 
-static covered_volume_t claim_on(arena_t *arena, const char *claim, const char *node) {
-    const char *script = arena_printf(arena,
-                                      TERM ".key=kubernetes.io/hostname; " TERM
-                                           ".operator=In; " TERM ".values[0]=%s",
-                                      node);
-    return (covered_volume_t){.volume = build(arena, persistentvolume_kind.type, script),
-                              .claim = claim,
-                              .has_claim = true};
-}
-
-Test(volume_coverage, only_claims_whose_node_has_left_are_named)
+Test(volume_coverage, volumes_without_a_good_copy_are_named)
 {
+    static const char *const rows[][2] = {{"a/good", COPIED},
+                                          {"a/torn", WITH(BACKUP_IS_TORN_KEY, "true") COPIED},
+                                          {"a/new", WITH(BACKUP_IS_TORN_KEY, "true")}};
     CLEANUP(arena_done) arena_t arena = {0};
-    const ProtobufCMessage *node =
-        build(&arena, node_kind.type,
-              "metadata.name=w1; metadata.labels[kubernetes.io/hostname]=w1");
-    covered_volume_t all[] = {claim_on(&arena, "a/here", "w1"), claim_on(&arena, "a/gone", "w2"),
-                              claim_on(&arena, "a/retained", "w2")};
-    all[2].has_claim = false;
-    text_t out = {.arena = &arena};
-    volume_coverage_add_stranded((covered_volumes_t){all, 1}, &node, 1, &out);
-    cr_expect_str_eq(text_str(&out), "");
-    volume_coverage_add_stranded((covered_volumes_t){all, LENGTH_OF(all)}, &node, 1, &out);
-    cr_expect(has_prefix(text_str(&out), "The node of these claims has left the cluster: a/gone. "),
-              "%s", text_str(&out));
+    covered_volume_t volumes[LENGTH_OF(rows)];
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        volumes[i] =
+            (covered_volume_t){.volume = build(&arena, persistentvolume_kind.type, rows[i][1]),
+                               .claim = rows[i][0],
+                               .is_wanted = true};
+    cr_expect_str_eq(volume_coverage_describe((covered_volumes_t){.at = volumes,
+                                                                  .len = LENGTH_OF(volumes)},
+                                              NULL, 3000, &(text_t){.arena = &arena}),
+                     "2 in a backup, at most 2s old; copies that are NOT of one moment: a/torn; 1 "
+                     "in no backup: a/new");
 }

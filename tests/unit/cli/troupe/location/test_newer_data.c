@@ -21,12 +21,13 @@ Test(newer_data, only_a_folder_that_can_be_newer_gives_advice)
                 {{"own", "renamed", "b/db"}, NULL},
                 {{"own", "retained", "a/db"}, NULL},
                 {{"own", "trash/v", "a/db"}, NULL},
-                {{"other", "trash/v", "a/db"}, "volume restore trash/v a/db"},
+                {{"other", "trash/v", "a/db"}, "volume restore trash/v a/db --namespace-uid u`"},
                 {{"other", "trash/earlier", "a/db"}, NULL}};
     arena_t arena = {0};
     covered_volume_t volumes[] = {
         {.volume = build(&arena, persistentvolume_kind.type,
-                         "metadata.creationTimestamp.seconds=2000; " VOLUME("v")),
+                         "metadata.creationTimestamp.seconds=2000; "
+                         "metadata.annotations[" ANNOTATION_NAMESPACE_UID "]=u; " VOLUME("v")),
          .claim = "a/db",
          .has_claim = true},
         {.volume = build(&arena, persistentvolume_kind.type, VOLUME("retained")), .claim = "a/db"}};
