@@ -105,6 +105,8 @@ struct sim {
     const char *livelocked; // borrowed; a process' name; NULL: none
     bool spawning;          // sim_spawn runs: what starts is known everywhere at once
     sim_hears_fn hears;     // NULL: all hear of all
+    sim_filter_fn filter;   // NULL: none
+    void *filter_arg;
     faults_t *faults;
     VEC(proc_t *) procs;
     VEC(disp_t *) disps; // of all processes, by port
@@ -647,6 +649,15 @@ void sim_on_crash(sim_t *sim, const char *process, void (*crashed)(void *arg), v
 
 // ---- running -----------------------------------------------------------------------------------
 
+static bool passes_filter(sim_t *sim, event_t *e) {
+    const int64_t later_ms = sim->filter ? sim->filter(sim->filter_arg, e->env) : 0;
+    if (later_ms <= 0) return !later_ms;
+    assert(later_ms * 1000 > sim->now_us);
+    event_push(sim, later_ms * 1000, *e);
+    e->env = NULL;
+    return false;
+}
+
 static void happen(sim_t *sim, event_t *e) {
     proc_t *p = e->to;
     disp_t *d = e->at;
@@ -658,6 +669,7 @@ static void happen(sim_t *sim, event_t *e) {
     }
     if (p->down || e->boot != p->boot) return; // lost with the connection
     if (e->kind == EVENT_DELIVER) {
+        if (!passes_filter(sim, e)) return;
         if (e->timeout_us) e->env->deadline_us = local_us(p, sim->now_us) + e->timeout_us;
         e->env->sent_us = local_us(p, sim->now_us);
         envelope_t *env = x_steal(&e->env);
@@ -873,6 +885,11 @@ void sim_set_fault(sim_t *sim, const Actor__FaultRule *rule) {
     bool fits = faults_set(sim->faults, rule, sim->now_us);
     assert(fits);
     note_act(sim, "fault", or_empty(rule->name));
+}
+
+void sim_set_filter(sim_t *sim, sim_filter_fn filter, void *arg) {
+    sim->filter = filter;
+    sim->filter_arg = arg;
 }
 
 void sim_clear_faults(sim_t *sim) {

@@ -4,6 +4,7 @@
 // The same seed gives the same run: sim_trace_hash() covers every delivery (time, from, to, type,
 // body), every crash and every timer.
 #pragma once
+#include "runtime/actor/envelope.h"
 #include "runtime/actor/kit.h"
 #include "troupe/survey.pb-c.h"
 
@@ -21,6 +22,11 @@ void sim_set_latency(sim_t *sim, int64_t low_us, int64_t high_us);
 // Faults by address pattern; same shape as on the live bus.
 void sim_set_fault(sim_t *sim, const Actor__FaultRule *rule);
 void sim_clear_faults(sim_t *sim);
+// A filter sees each message between two dispatchers when it arrives. It returns 0 to deliver it,
+// SIM_DROP, or a later time in ms at which it is asked again. It must not change the simulation.
+enum { SIM_DROP = -1 };
+typedef int64_t (*sim_filter_fn)(void *arg, const envelope_t *env);
+void sim_set_filter(sim_t *sim, sim_filter_fn filter, void *arg);
 
 // Start an actor at `where` on a host: "PROCESS", or "PROCESS/DISPATCHER" ("main" if not said); all
 // are made on first use. args are borrowed for the simulation's life. Started again by sim_restart

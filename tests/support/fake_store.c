@@ -86,6 +86,11 @@ static void change(fake_store_t *s, const char *key, const void *value, size_t l
 }
 
 int64_t fake_store_revision(const fake_store_t *s) { return s->revision; }
+const char *fake_store_change(const fake_store_t *s, size_t number, const blob_t **ret_value) {
+    if (number >= s->log.len) return NULL;
+    *ret_value = s->log.at[number].value;
+    return s->log.at[number].key;
+}
 void fake_store_compact(fake_store_t *s, int64_t revision) { s->compacted = revision; }
 void fake_store_go_back(fake_store_t *s, int64_t revision, int64_t next) {
     fake_store_t *kept = fake_store_new();

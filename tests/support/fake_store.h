@@ -17,6 +17,8 @@ const char *fake_store_value(const fake_store_t *store, const char *key);
 // The same as bytes (with their length).
 const blob_t *fake_store_blob(const fake_store_t *store, const char *key);
 size_t fake_store_count(const fake_store_t *store, const char *prefix);
+// Returns the key of the change with this number, or NULL after the last. A deletion has no value.
+const char *fake_store_change(const fake_store_t *store, size_t number, const blob_t **ret_value);
 // Everything up to `revision` is history no more.
 void fake_store_compact(fake_store_t *store, int64_t revision);
 // Forgets all changes after `revision`, and goes on from `next` without a history, as a restore
