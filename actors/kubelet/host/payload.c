@@ -7,6 +7,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -167,8 +168,10 @@ static err_t link_files(const Node__HostStep *s, why_t *why) {
     return err;
 }
 
-// Of earlier contents, also of a write that was interrupted.
-static void drop_old_folders(const Node__HostStep *s, const char *kept) {
+// Removes the folders that DATA does not lead to: earlier contents, and writes that have failed.
+static void drop_old_folders(const Node__HostStep *s, const char *data) {
+    char kept[NAME_MAX + 1] = "";
+    if (readlink(data, kept, NAME_MAX) < 0 && errno != ENOENT) return;
     DIR *dir = opendir(s->path);
     for (const struct dirent *e; dir && (e = readdir(dir));) {
         if (!has_prefix(e->d_name, "..") || streq(e->d_name, "..") || streq(e->d_name, DATA) ||
@@ -198,8 +201,7 @@ err_t payload_put(const Node__HostStep *s, why_t *why) {
     err_t err = put_files(s, folder, why);
     if (!err) err = put_link(s->path, DATA, name, why);
     if (!err) err = link_files(s, why);
-    if (err) return err;
-    (void)drop_links(s, false, is_first_write);
-    drop_old_folders(s, name);
-    return ERR_OK;
+    if (!err) (void)drop_links(s, false, is_first_write);
+    drop_old_folders(s, data);
+    return err;
 }

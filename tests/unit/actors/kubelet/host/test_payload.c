@@ -11,7 +11,7 @@ enum { FILES_MAX = 4 };
 
 static char root[] = "/tmp/kubelet-payload-XXXXXX";
 
-static void put(const char *const *names_and_texts) {
+static err_t try_put(const char *const *names_and_texts) {
     Node__HostFile files[FILES_MAX], *list[FILES_MAX];
     Node__HostStep step = {.base.descriptor = &node__host_step__descriptor,
                            .path = root,
@@ -24,9 +24,10 @@ static void put(const char *const *names_and_texts) {
         step.n_files++;
     }
     why_t why;
-    cr_assert_eq(payload_put(&step, &why), ERR_OK, "%s", why.text);
+    return payload_put(&step, &why);
 }
-#define PUT(...) put((const char *const[]){__VA_ARGS__, NULL})
+#define TRY_PUT(...) try_put((const char *const[]){__VA_ARGS__, NULL})
+#define PUT(...)     cr_assert_eq(TRY_PUT(__VA_ARGS__), ERR_OK)
 
 static void expect_file(const char *name, const char *want) { // NULL: it is not there
     char *path CLEANUP(free_charp) = str_printf("%s/%s", root, name);
@@ -145,4 +146,14 @@ Test(payload, a_file_stays_readable_for_those_who_could_read_it)
     struct stat st;
     cr_assert_eq(stat(path, &st), 0);
     cr_expect_eq(st.st_mode & 0777, 0644);
+}
+
+Test(payload, a_write_that_fails_leaves_nothing_and_keeps_the_files)
+{
+    cr_expect_neq(TRY_PUT("conf", "1", "conf/extra", "2"), ERR_OK);
+    cr_expect_eq(entries(), 0);
+    PUT("conf", "0");
+    cr_expect_neq(TRY_PUT("conf", "1", "conf/extra", "2"), ERR_OK);
+    cr_expect_eq(entries(), 3);
+    expect_file("conf", "0");
 }
