@@ -69,6 +69,9 @@ typedef struct controller_def {
     void (*start)(controller_t *c); // subscribes to what it follows
     // Bring one key to what is wanted. Runs again whenever the key is touched or a write failed.
     void (*sync)(controller_t *c, const char *key);
+    // Takes the place of `sync` while the key's object is set aside, and closes what would stay
+    // open by an old status. It must not look into the object's spec. May be NULL.
+    void (*close)(controller_t *c, const char *key);
     // The outcome of a write, after the cache has learned it. `obj`: what the answer bore, or NULL;
     // of a list the Api__ListReply. failure NULL: it worked. May be NULL.
     void (*outcome)(controller_t *c, const write_t *w, const ProtobufCMessage *obj,

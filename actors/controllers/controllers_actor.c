@@ -531,7 +531,10 @@ static void sync_key(controller_t *c, const char *key) {
     c->retry = c->has_created = c->has_more = false;
     int64_t steps = budget_left.steps;
     SUSPECT_MARK(key_object_suspect(c, c->def, key));
-    if (!suspect_leave_out(suspect_mark.suspect)) c->def->sync(c, key);
+    if (!suspect_leave_out(suspect_mark.suspect))
+        c->def->sync(c, key);
+    else if (c->def->close)
+        c->def->close(c, key);
     steps -= budget_left.steps;
     if (steps > STEPS_PER_SETTLE) controller_rest(c, steps / STEPS_PER_REST_MS);
     c->key = NULL;

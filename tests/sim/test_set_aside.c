@@ -55,6 +55,43 @@ Test(set_aside, a_controller_syncs_the_object_only_after_a_change)
     finish(rig);
 }
 
+Test(set_aside, a_budget_allows_no_disruption)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, "{kind: PodDisruptionBudget, apiVersion: policy/v1, metadata: {name: a}, spec: "
+                    "{minAvailable: 1, selector: {}}}");
+    rig_patch(rig, "policy/v1", "PodDisruptionBudget", "default", "a", "status",
+              API__PATCH__TYPE__MERGE, "{\"status\": {\"disruptionsAllowed\": 2}}");
+    const suspect_t budget = suspect_of("controllermanager", rig->kind, rig->obj);
+    char line[SUSPECT_LINE_MAX];
+    suspect_print(&budget, line); // with a checksum, which outlasts a new status
+    suspect_load_list(line);
+    start(rig, &controllers_actor, &controllers_args_default);
+    rig_get(rig, "policy/v1", "PodDisruptionBudget", "default", "a");
+    cr_expect_str_neq(rig_field(rig, "status.disruptionsAllowed"), "2");
+    cr_expect(is_active());
+    finish(rig);
+}
+
+Test(set_aside, a_service_loses_its_endpoints)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig,
+               "{kind: EndpointSlice, apiVersion: discovery.k8s.io/v1, metadata: {name: a, labels: "
+               "{kubernetes.io/service-name: a, endpointslice.kubernetes.io/managed-by: "
+               "endpointslice-controller.k8s.io}}, addressType: IPv4, endpoints: [{addresses: "
+               "[10.244.0.9]}]}");
+    cr_assert_eq(rig->err, ERR_OK);
+    rig_create(rig, "{kind: Service, apiVersion: v1, metadata: {name: a}, spec: {selector: {a: b}, "
+                    "ports: [{port: 80}]}}");
+    set_aside(rig, "endpoint-slice-controller");
+    start(rig, &controllers_actor, &controllers_args_default);
+    rig_get(rig, "discovery.k8s.io/v1", "EndpointSlice", "default", "a");
+    cr_expect(is_active() && !rig->err);
+    cr_expect_str_empty(rig_field(rig, "endpoints[0].addresses[0]"));
+    finish(rig);
+}
+
 Test(set_aside, an_owner_that_subscribers_do_not_get_keeps_its_dependents)
 {
     api_rig_t *rig = rig_new(1);

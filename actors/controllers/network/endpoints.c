@@ -167,6 +167,21 @@ static void sync(controller_t *c, const char *key) {
     endpoints_perform(c, &plan);
 }
 
+// Other pods may get the addresses that the Service has had.
+static void close_service(controller_t *c, const char *key) {
+    const record_t *endpoints = informer_get_key(controller_cache(c, ENDPOINTS), key);
+    if (endpoints && is_ours(endpoints) && RECORD_AS(Core__Endpoints, endpoints)->n_subsets)
+        controller_patch(c, &endpoints_kind, endpoints->namespace_, endpoints->name, NULL,
+                         "{\"subsets\":null}", 0);
+    records_t slices = controller_by(c, SLICES, index_by_service_name, key);
+    for (size_t i = 0; i < slices.len; i++) {
+        const record_t *slice = slices.at[i];
+        if (is_managed(slice) && RECORD_AS(Discovery__EndpointSlice, slice)->n_endpoints)
+            controller_patch(c, &endpointslice_kind, slice->namespace_, slice->name, NULL,
+                             "{\"endpoints\":[]}", 0);
+    }
+}
+
 static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
                     const api_failure_t *failure) {
     const record_t *service = informer_get_key(controller_cache(c, SERVICES), w->key);
@@ -195,6 +210,7 @@ const controller_def_t endpoints_controller = {
     .follows = follows,
     .start = start,
     .sync = sync,
+    .close = close_service,
     .outcome = outcome,
     .stop = stop,
 };

@@ -214,6 +214,15 @@ static void sync(controller_t *c, const char *key) {
     if (plan.again_in_ms < INT64_MAX) controller_touch_after(c, key, plan.again_in_ms);
 }
 
+static void close_budget(controller_t *c, const char *key) {
+    const record_t *r = informer_get_key(controller_cache(c, BUDGETS), key);
+    const Policy__PodDisruptionBudgetStatus *status =
+        r ? RECORD_AS(Policy__PodDisruptionBudget, r)->status : NULL;
+    if (status && (status->disruptionsallowed || status->currenthealthy))
+        controller_patch(c, controller_kind(c, BUDGETS), r->namespace_, r->name, "status",
+                         "{\"status\":{\"disruptionsAllowed\":0,\"currentHealthy\":0}}", 0);
+}
+
 const controller_def_t disruption_controller = {
     .name = "controllermanager",
     .rest_ms = CONTROLLER_REST_MS,
@@ -222,5 +231,6 @@ const controller_def_t disruption_controller = {
     .forget = forget,
     .start = start,
     .sync = sync,
+    .close = close_budget,
     .outcome = outcome,
 };
