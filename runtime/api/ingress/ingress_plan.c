@@ -465,7 +465,7 @@ ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
         if (view->ingresses[i]->spec && ingress_class_serves(view->classes, view->ingresses[i]))
             vec_push(&p.plan.served, view->ingresses[i]);
     if (p.plan.served.len) qsort(p.plan.served.at, p.plan.served.len, sizeof(void *), age_order);
-    ingress_shares_divide(arena, &p.plan);
+    ingress_shares_divide(arena, view, &p.plan);
     if (view->secret_bytes)
         ingress_shares_divide_secrets(arena, view, &p.plan, &p.left_out_secrets);
     for (size_t i = 0; i < p.plan.served.len; i++) survey(&p, p.plan.served.at[i]);

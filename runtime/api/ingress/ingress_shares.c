@@ -61,16 +61,44 @@ share_item_t ingress_costs_of(const Networking__Ingress *ingress) {
 
 // ---- Ingresses ----------------------------------------------------------------------------------
 
+// `seen` has the keys of the Services that were looked at, and no protected one.
+static bool has_protected_service(const ingress_view_t *view, map_t *seen, const char *ns,
+                                  const Networking__IngressBackend *backend) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    if (!backend || !backend->service) return false;
+    const char *key = arena_printf(&arena, "%s/%s", ns, or_empty(backend->service->name));
+    const Core__Service *service = map_get(seen, key) ? NULL : view->find_service(view->arg, key);
+    if (service && *ingress_annotations_of_service(&arena, service).protecting) return true;
+    map_put(seen, key, seen);
+    return false;
+}
+
+static bool is_protecting(arena_t *arena, const ingress_view_t *view, map_t *seen,
+                          const Networking__Ingress *ingress) {
+    const Networking__IngressSpec *spec = ingress->spec;
+    const char *ns = or_empty(object_meta_read(&ingress->base)->namespace_);
+    bool is = *ingress_annotations_read(arena, ingress).protecting ||
+              has_protected_service(view, seen, ns, spec->defaultbackend);
+    for (size_t i = 0; !is && i < spec->n_rules; i++) {
+        const Networking__IngressRuleValue *value = spec->rules[i]->ingressrulevalue;
+        for (size_t k = 0; !is && value && value->http && k < value->http->n_paths; k++)
+            is = has_protected_service(view, seen, ns, value->http->paths[k]->backend);
+    }
+    return is;
+}
+
 // Patterns widen the fences of other Ingresses on their hosts.
-static void close_namespaces(arena_t *arena, const ingress_plan_t *plan, share_item_t *items) {
-    CLEANUP(map_done) map_t protecting = {0}, closed = {0};
-    for (size_t i = 0; i < plan->served.len; i++)
-        if (*ingress_annotations_read(arena, plan->served.at[i]).protecting)
-            map_put(&protecting, items[i].namespace_name, &items[i]);
+static void close_namespaces(arena_t *arena, const ingress_view_t *view, const ingress_plan_t *plan,
+                             share_item_t *items) {
+    CLEANUP(map_done) map_t protecting = {0}, closed = {0}, seen = {0};
+    bool *protects = ARENA_ARRAY(arena, bool, plan->served.len);
+    for (size_t i = 0; i < plan->served.len; i++) {
+        protects[i] = is_protecting(arena, view, &seen, plan->served.at[i]);
+        if (protects[i]) map_put(&protecting, items[i].namespace_name, &items[i]);
+    }
     for (size_t i = 0; i < plan->served.len; i++) {
         if (!items[i].exceeded || !map_get(&protecting, items[i].namespace_name)) continue;
-        ingress_annotations_t annotations = ingress_annotations_read(arena, plan->served.at[i]);
-        if (*annotations.protecting || annotations.has_patterns)
+        if (protects[i] || ingress_annotations_read(arena, plan->served.at[i]).has_patterns)
             map_put(&closed, items[i].namespace_name, &items[i]);
     }
     for (size_t i = 0; i < plan->served.len; i++) {
@@ -79,14 +107,14 @@ static void close_namespaces(arena_t *arena, const ingress_plan_t *plan, share_i
     }
 }
 
-void ingress_shares_divide(arena_t *arena, ingress_plan_t *plan) {
+void ingress_shares_divide(arena_t *arena, const ingress_view_t *view, ingress_plan_t *plan) {
     size_t len = plan->served.len, kept = 0;
     share_item_t *items = ARENA_ARRAY(arena, share_item_t, len + 1);
     for (size_t i = 0; i < len; i++) items[i] = ingress_costs_of(plan->served.at[i]);
     shares_divide(items, len, ingress_limits, INGRESS_COSTS);
     while (kept < len && !items[kept].exceeded) kept++;
     if (kept == len) return;
-    close_namespaces(arena, plan, items);
+    close_namespaces(arena, view, plan, items);
     CLEANUP(map_done) map_t events = {0}; // namespace -> size_t
     kept = 0;
     for (size_t i = 0; i < len; i++) {

@@ -18,7 +18,7 @@ share_item_t ingress_costs_of(const Networking__Ingress *ingress);
 // Removes the Ingresses that lose from `plan->served`, and adds warnings for them. Without a
 // protected Ingress, other routes of its namespace could lead to its pods. So if one loses, its
 // whole namespace does.
-void ingress_shares_divide(arena_t *arena, ingress_plan_t *plan);
+void ingress_shares_divide(arena_t *arena, const ingress_view_t *view, ingress_plan_t *plan);
 // Fills a map from the keys of the Secrets that lose to their `const share_limit_t *`.
 void ingress_shares_divide_secrets(arena_t *arena, const ingress_view_t *view,
                                    const ingress_plan_t *plan, map_t *left_out);

@@ -399,7 +399,7 @@ Test(ingress_plan, a_huge_ingress_is_cut_and_harms_no_other)
 }
 
 // Each Ingress has 1,100 paths of about 1,000 bytes, so four exceed the limit.
-static const char *plan_beside_large(arena_t *arena, const char *newest) {
+static const char *plan_beside_large(arena_t *arena, const char *newest, const char *its_service) {
     text_t yaml = {.arena = arena};
     for (int n = 0; n < 4; n++) {
         text_addf(&yaml,
@@ -407,7 +407,10 @@ static const char *plan_beside_large(arena_t *arena, const char *newest) {
                   "name: large%d, annotations: {%s}}, spec: {rules: [",
                   n, n == 3 ? newest : "");
         for (int i = 0; i < 1100; i++)
-            text_addf(&yaml, RULE("h%d", PATH("Exact", "/%0990d", WEB)), n, i);
+            text_addf(&yaml,
+                      RULE("h%d",
+                           PATH("Exact", "/%0990d", "{service: {name: %s, port: {number: 80}}}")),
+                      n, i, n == 3 ? its_service : "web");
         text_add(&yaml, "]}}\n");
     }
     text_add(&yaml, "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: "
@@ -419,14 +422,17 @@ static const char *plan_beside_large(arena_t *arena, const char *newest) {
 Test(ingress_plan, the_namespace_beyond_its_share_loses_its_newest_ingresses)
 {
     arena_t arena = {0};
-    const char *plan = plan_beside_large(&arena, "");
+    const char *plan = plan_beside_large(&arena, "", "web");
     cr_expect(strstr(plan, "exact h2/") && !strstr(plan, "exact h3/"));
     cr_expect(
         has_suffix(plan, "prefix quiet e_web_80\nlarge3 ShareExceeded\nquiet InvalidBackend\n"));
-    cr_expect_str_eq(plan_beside_large(&arena, "nginx.ingress.kubernetes.io/auth-type: basic"),
+    cr_expect_str_eq(plan_beside_large(&arena, "nginx.ingress.kubernetes.io/auth-type: basic",
+                                       "web"),
                      "prefix quiet e_web_80\nlarge0 ShareExceeded\nlarge1 ShareExceeded\n"
                      "large2 ShareExceeded\nlarge3 ShareExceeded\nquiet InvalidBackend\n",
                      "without its protected paths, a namespace is not served");
+    cr_expect_null(strstr(plan_beside_large(&arena, "", "guarded"), "exact h2/"),
+                   "a Service's annotation protects, too");
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
