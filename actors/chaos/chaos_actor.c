@@ -252,6 +252,25 @@ static void kill_pod(chaos_t *self, const hit_t *hit, uint64_t tag) {
     api_delete(self->me, &pod_kind, ns, name, &options, tag);
 }
 
+// The fault cannot be cleared, so it ends with the experiment's duration at the latest.
+static void cut_pod(chaos_t *self, const hit_t *hit, uint64_t tag) {
+    enum { PER_MILLE = 1000 };
+    const run_t *r = self->run;
+    const Experiments__ExperimentFault *f = r->spec->spec->faults[r->schedule.at[hit->number - 1].fault];
+    const int64_t left_ms = r->schedule.duration_ms - hit->at_ms;
+    const bool loses_all = streq(f->action, "partition") || !f->has_probability;
+    char *name = arena_strdup(actor_arena(self->me), hit->target + strlen(EXPERIMENT_PODS));
+    Api__PacketLoss loss = API__PACKET_LOSS__INIT;
+    Api__PodExec order = API__POD_EXEC__INIT;
+    loss.per_mille = loses_all ? PER_MILLE : 1 + (uint32_t)(f->probability * (PER_MILLE - 1));
+    loss.for_ms = (uint32_t)(left_ms < 1 ? 1 : left_ms < hit->for_ms ? left_ms : hit->for_ms);
+    loss.only_incoming = f->oneway;
+    order.namespace_ = strsep(&name, "/");
+    order.pod = name;
+    order.loss = &loss;
+    actor_open(self->me, API_SERVER, &order.base, 1, tag);
+}
+
 // Makes the strikes that are announced.
 static void give_orders(chaos_t *self) {
     run_t *r = self->run;
@@ -265,7 +284,7 @@ static void give_orders(chaos_t *self) {
         if (!hit->order) continue;
         const uint64_t tag = tag_of_run(self, TAG_INJECT + r->given);
         if (has_prefix(hit->target, EXPERIMENT_PODS))
-            kill_pod(self, hit, tag);
+            (hit->for_ms ? cut_pod : kill_pod)(self, hit, tag);
         else
             actor_ask_blob(self->me, API_SERVER, &chaos__inject__descriptor, hit->order, ASK_MS,
                            tag);
@@ -591,7 +610,12 @@ static void on_stream_end(actor_t *me, const message_t *msg, const void *body) {
     if (informers_handle(&self->experiments, me, msg, body) ||
         informers_handle(&self->world, me, msg, body))
         return;
-    witness_on_end(&self->witness, (err_t)((const Actor__StreamEnd *)body)->err);
+    const Actor__StreamEnd *end = body;
+    const uint64_t tag = tag_in_run(self, msg);
+    if (tag >= TAG_INJECT)
+        run_ended_for_pod(self->run, tag - TAG_INJECT, end->err ? or_empty(end->why) : NULL);
+    else
+        witness_on_end(&self->witness, (err_t)end->err);
 }
 
 static void on_elect_reply(actor_t *me, const message_t *msg, const void *body) {

@@ -125,6 +125,11 @@ void run_refused(run_t *r, size_t first, const char *process, const char *why) {
     }
 }
 
+void run_ended_for_pod(run_t *r, size_t hit, const char *failure) {
+    r->hits.at[hit].is_open = false;
+    if (failure && !r->hits.at[hit].message) r->hits.at[hit].message = str_dup(failure);
+}
+
 // ---- what is seen of them -----------------------------------------------------------------------
 
 // Begun milliseconds: none is 0, which an optional field would not show.

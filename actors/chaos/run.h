@@ -71,6 +71,8 @@ void run_drop_announced(run_t *r);
 void run_answered(run_t *r, size_t first, const char *lost);
 // … but this process has not done its part: those hits were none.
 void run_refused(run_t *r, size_t first, const char *process, const char *why);
+// Records the outcome of the order that makes one pod lose packets. `failure` may be NULL.
+void run_ended_for_pod(run_t *r, size_t hit, const char *failure);
 
 // What is seen of those who were hit:
 //

@@ -32,6 +32,7 @@ RULES(chaos_rules) = {
     RULE(MAY(WRITE), GROUP("chaos.troupe.io"), ON("experiments/status")),
     RULE(MAY(WRITE, "delete"), GROUP(""), ON("configmaps")), // its witness
     RULE(MAY("delete"), GROUP(""), ON("pods")),
+    RULE(MAY("create"), GROUP(""), ON("pods/loss")),
 };
 RULES(scheduler_rules) = {
     RULE(MAY(READ), GROUP("*"), ON("*")),

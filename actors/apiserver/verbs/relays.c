@@ -307,6 +307,7 @@ static target_t target_of(const ProtobufCMessage *body) {
                       is_proxy       ? "proxy"
                       : exec->port   ? "portforward"
                       : exec->attach ? "attach"
+                      : exec->loss && !exec->n_command ? "loss"
                                      : "exec",
                       is_proxy ? exec->proxy_verb : "create",
                       or_empty(exec->service),
@@ -338,7 +339,7 @@ static const Meta__Status *check_container(arena_t *arena, const Core__Pod *pod,
     size_t len;
     container_names(arena, pod->spec, &names, &len);
     if (!*to->container &&
-        (pod->spec->n_containers == 1 || streq(to->sub, "portforward") ||
+        (pod->spec->n_containers == 1 || streq(to->sub, "portforward") || streq(to->sub, "loss") ||
          streq(to->sub, "proxy") || // any of the pod will do
          object_annotation(&pod->base, "kubectl.kubernetes.io/default-container")))
         return NULL;

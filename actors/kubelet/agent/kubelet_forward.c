@@ -28,8 +28,8 @@ static void forward_found(actor_t *me, stream_t *s, const Cri__Container *c) {
     stream_ask(me, s, STEP_TASK, &request.base, KUBELET_LOOK_TIMEOUT_MS);
 }
 
-// A socket stays in the network it was made in; this thread goes there for its making only.
-static err_t connect_inside(actor_t *me, stream_t *s, uint32_t pid, why_t *why) {
+err_t stream_work_in_network(actor_t *me, stream_t *s, uint32_t pid,
+                             err_t (*work)(actor_t *me, stream_t *s, why_t *why), why_t *why) {
     int process CLEANUP(close_fdp) =
         own_process_open_container((pid_t)pid, s->sandbox_id, s->sandbox_id);
     if (process < 0) return why_set(why, ERR_UNAVAILABLE, "its sandbox has no process");
@@ -37,9 +37,14 @@ static err_t connect_inside(actor_t *me, stream_t *s, uint32_t pid, why_t *why) 
     int inside CLEANUP(close_fdp) = own_process_namespace(process, "net");
     if (home < 0 || inside < 0 || setns(inside, CLONE_NEWNET) < 0)
         return why_errno(why, errno, "enter the network of process %u", pid);
-    err_t err = connection_begin(me, &s->link, s->port, why);
+    err_t err = work(me, s, why);
     if (setns(home, CLONE_NEWNET) < 0) abort(); // a kubelet in a pod's network must not go on
     return err;
+}
+
+// A socket stays in the network in which it was made.
+static err_t connect_inside(actor_t *me, stream_t *s, why_t *why) {
+    return connection_begin(me, &s->link, s->port, why);
 }
 
 static void forward_heard(actor_t *me, stream_t *s, stream_step_t step, const void *body) {
@@ -48,7 +53,7 @@ static void forward_heard(actor_t *me, stream_t *s, stream_step_t step, const vo
     if (step != STEP_TASK) return;
     if (!task->process || !task->process->pid)
         refused(me, s, "its sandbox has no process");
-    else if (connect_inside(me, s, task->process->pid, &why))
+    else if (stream_work_in_network(me, s, task->process->pid, connect_inside, &why))
         refused(me, s, why.text);
 }
 

@@ -49,8 +49,8 @@ static void check_pod_targets(field_errors_t *e, const path_t *path,
             tell_invalid(e, PATH_AT(path, i), target, "pods need a fault of their own");
         else if (is_of_pods && !strchr(target + strlen(EXPERIMENT_PODS), '/'))
             tell_invalid(e, PATH_AT(path, i), target, "must be pods/NAMESPACE/PATTERN");
-        else if (is_of_pods && !streq(or_empty(f->action), "kill"))
-            tell_invalid(e, PATH_AT(path, i), target, "the only action for pods is kill");
+        else if (is_of_pods && !kind_has_word("kill partition drop", or_empty(f->action)))
+            tell_invalid(e, PATH_AT(path, i), target, "the actions for pods are kill, partition and drop");
     }
 }
 
