@@ -7,6 +7,15 @@
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 static bool is_dev_machine, lacks_cgroups;
 
+const char *const dev_machine_system_folders[] = {"/bin", "/etc",  "/gnu", "/lib", "/lib64",
+                                                  "/nix", "/sbin", "/usr", NULL};
+
+bool dev_machine_shows(const char *path) {
+    for (const char *const *folder = dev_machine_system_folders; *folder; folder++)
+        if (has_prefix(path, *folder) && strchr("/", path[strlen(*folder)])) return true;
+    return false;
+}
+
 static void read_marks(void) {
     is_dev_machine = !access(DEV_MACHINE_ORDERS, F_OK);
     lacks_cgroups = is_dev_machine && !access(DEV_MACHINE_NO_CGROUPS, F_OK);

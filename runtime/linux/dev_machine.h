@@ -14,6 +14,10 @@
 #define DEV_MACHINE_ORDERS     DEV_MACHINE_FOLDER "/orders"     // a FIFO; see site.h
 #define DEV_MACHINE_LABEL      "troupe.io/dev-machine"          // of its Node
 
+// The folders of the computer that a machine has read-only. NULL ends the list.
+extern const char *const dev_machine_system_folders[];
+bool dev_machine_shows(const char *path); // it is in one of them. Pure
+
 // Both read the files once.
 bool dev_machine_is(void);
 bool dev_machine_lacks_cgroups(void);

@@ -17,6 +17,7 @@
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/values/quantity.h"
 #include "runtime/format/number.h"
+#include "runtime/linux/dev_machine.h"
 
 // The runtime's lists have the labels and annotations of all pods, and must fit into one message.
 // Troupe reads none of these two.
@@ -460,7 +461,9 @@ static err_t add_mounts(const pod_scene_t *s, const pod_member_t *m, uint32_t at
         const char *host = pod_volume_path(s, v, arena);
         if (!host)
             return why_set(why, ERR_INVALID, "volume \"%s\" is not there", or_empty(vm->name));
-        bool is_read_only = pod_volume_is_read_only(s, v, arena);
+        // Newer versions of runc would make the mount of a read-only folder writable.
+        bool is_read_only = pod_volume_is_read_only(s, v, arena) ||
+                            (s->is_on_dev_machine && dev_machine_shows(host));
         const char *sub = or_empty(vm->subpath);
         if (!is_empty(vm->subpathexpr) && env_expand(env, vm->subpathexpr, &sub, why))
             return ERR_INVALID;

@@ -40,6 +40,7 @@ typedef struct {
     const char *resolv_conf, *hosts; // the node's files, where pod_resolver.h needs them
     const char *last_dns_ip;         // counts without OBJECT_DNS; may be NULL
     bool has_other_resolv_conf;      // it is not the text of /etc/resolv.conf
+    bool is_on_dev_machine;          // see dev_machine.h
     uint32_t first_user;           // the first id in its user namespace; 0: none, or not known yet
     const cgroup_limits_t *limits; // the limits of the pod's cgroup; NULL: those of the spec
     const char *claims_in_use;     // as in PodWish; NULL: none

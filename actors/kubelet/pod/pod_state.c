@@ -8,6 +8,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/utf8.h"
+#include "runtime/linux/dev_machine.h"
 #include "troupe/api.pb-c.h"
 
 // What the runtime and containers say becomes part of the pod's status, and the API server refuses
@@ -448,6 +449,7 @@ pod_scene_t pod_scene_of(pod_t *self, actor_t *me) {
         .has_other_resolv_conf = self->has_other_resolv_conf,
         .hosts = self->hosts,
         .last_dns_ip = self->last_dns_ip,
+        .is_on_dev_machine = dev_machine_is(),
         .first_user = self->first_user,
         .claims_in_use = self->claims_in_use,
         .claims_are_held = self->claims_are_held,

@@ -2,26 +2,31 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #define CONTAINERD_BLOBS "containerd/io.containerd.content.v1.content/blobs/sha256"
 
-void blob_cache_link_all(const char *from, const char *to) {
-    if (fs_make_dirs(to, 0700, NULL)) return;
+err_t blob_cache_link_all(const char *from, const char *to, why_t *why) {
+    err_t err = fs_make_dirs(to, 0700, why);
+    if (err) return err;
     CLEANUP(close_fdp) int target = open(to, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     DIR *source = opendir(from);
     for (const struct dirent *e; source && (e = readdir(source));)
-        if (*e->d_name != '.' && faccessat(target, e->d_name, F_OK, AT_SYMLINK_NOFOLLOW))
-            (void)!linkat(dirfd(source), e->d_name, target, e->d_name, AT_SYMLINK_FOLLOW);
+        if (*e->d_name != '.' && faccessat(target, e->d_name, F_OK, AT_SYMLINK_NOFOLLOW) &&
+            linkat(dirfd(source), e->d_name, target, e->d_name, AT_SYMLINK_FOLLOW))
+            err = why_errno(why, errno, "%s/%s must be your own file, on that folder's disk", from,
+                            e->d_name);
     if (source) closedir(source);
+    return err;
 }
 
 void blob_cache_share(const char *cache, const char *data) {
     CLEANUP(free_charp) char *blobs = str_printf("%s/" CONTAINERD_BLOBS, data);
-    blob_cache_link_all(blobs, cache);
-    blob_cache_link_all(cache, blobs);
+    (void)!blob_cache_link_all(blobs, cache, NULL);
+    (void)!blob_cache_link_all(cache, blobs, NULL);
 }
 
 typedef struct {

@@ -1,5 +1,6 @@
 #include "cli/troupe/rootless/machine_root.h"
 #include "runtime/base/fs.h"
+#include "runtime/linux/dev_machine.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -8,10 +9,11 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#define OLD_ROOT "/.computer"
+#define OLD_ROOT      "/.computer"
 
-static const char *const system_folders[] = {"/bin", "/dev",  "/etc",  "/gnu", "/lib", "/lib64",
-                                             "/nix", "/proc", "/sbin", "/sys", "/usr"};
+#define SHARED_MEMORY "/dev/shm"
+
+static const char *const kernel_folders[] = {"/dev", "/proc", "/sys"};
 
 static err_t show_folder(const char *path, const char *target, why_t *why) {
     const err_t err = fs_make_dirs(target, 0755, why);
@@ -20,30 +22,46 @@ static err_t show_folder(const char *path, const char *target, why_t *why) {
     return err;
 }
 
+static err_t show_read_only(const char *path, const char *target, why_t *why) {
+    struct mount_attr read_only = {.attr_set = MOUNT_ATTR_RDONLY};
+    const err_t err = show_folder(path, target, why);
+    if (!err && mount_setattr(AT_FDCWD, target, AT_RECURSIVE, &read_only, sizeof read_only))
+        return why_errno(why, errno, "make %s read-only, which needs Linux 5.12", path);
+    return err;
+}
+
+static err_t show_kernel(const char *root, why_t *why) {
+    CLEANUP(free_charp) char *memory = str_printf("%s" SHARED_MEMORY, root);
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < LENGTH_OF(kernel_folders); i++) {
+        CLEANUP(free_charp) char *target = str_printf("%s%s", root, kernel_folders[i]);
+        err = show_folder(kernel_folders[i], target, why);
+    }
+    if (!err && !fs_is_missing(memory) &&
+        mount("tmpfs", memory, "tmpfs", MS_NOSUID | MS_NODEV, NULL))
+        return why_errno(why, errno, "mount " SHARED_MEMORY);
+    return err;
+}
+
 static err_t show_system(const char *root, const char *path, why_t *why) {
     CLEANUP(free_charp) char *target = str_printf("%s%s", root, path);
     char link[PATH_MAX] = "";
     if (readlink(path, link, sizeof link - 1) < 0)
-        return fs_is_missing(path) ? ERR_OK : show_folder(path, target, why);
+        return fs_is_missing(path) ? ERR_OK : show_read_only(path, target, why);
     return symlink(link, target) && errno != EEXIST ? why_errno(why, errno, "%s", target) : ERR_OK;
 }
 
 // A folder of the system is there already.
 static bool needs_mount(const char *path) {
     struct stat st;
-    for (size_t i = 0; i < LENGTH_OF(system_folders); i++)
-        if (has_prefix(path, system_folders[i]) && strchr("/", path[strlen(system_folders[i])]))
-            return false;
-    return *path == '/' && path[1] && !stat(path, &st) && S_ISDIR(st.st_mode);
+    return !dev_machine_shows(path) && *path == '/' && path[1] && !stat(path, &st) &&
+           S_ISDIR(st.st_mode);
 }
 
 static err_t show_shared(const char *root, const char *path, why_t *why) {
     if (!needs_mount(path)) return ERR_OK;
     CLEANUP(free_charp) char *target = str_printf("%s%s", root, path);
-    struct mount_attr read_only = {.attr_set = MOUNT_ATTR_RDONLY};
-    const err_t err = show_folder(path, target, why);
-    if (!err) (void)mount_setattr(AT_FDCWD, target, AT_RECURSIVE, &read_only, sizeof read_only);
-    return err;
+    return show_read_only(path, target, why);
 }
 
 static err_t make_own_folders(const char *root, why_t *why) {
@@ -66,8 +84,9 @@ err_t machine_root_enter(const char *root, const char *shared, why_t *why) {
     err_t err = fs_make_dirs(old, 0755, why);
     if (!err) err = show_folder(root, root, why);
     if (!err) err = make_own_folders(root, why);
-    for (size_t i = 0; !err && i < LENGTH_OF(system_folders); i++)
-        err = show_system(root, system_folders[i], why);
+    if (!err) err = show_kernel(root, why);
+    for (const char *const *folder = dev_machine_system_folders; !err && *folder; folder++)
+        err = show_system(root, *folder, why);
     for (char *rest = list; !err && rest;) err = show_shared(root, strsep(&rest, ":"), why);
     if (!err && syscall(SYS_pivot_root, root, old)) return why_errno(why, errno, "change the root");
     return err;

@@ -2,8 +2,8 @@
 #pragma once
 #include "runtime/base/why.h"
 
-// Makes `root` the root of this mount namespace. It shows the computer's programs, /etc and the
-// kernel's folders, and read-only the folders of `shared`, a list with colons. The current folder
+// Makes `root` the root of this mount namespace. It shows the kernel's folders, and read-only
+// the computer's programs, /etc and the folders of `shared`, a list with colons. The current folder
 // stays usable until machine_root_finish.
 err_t machine_root_enter(const char *root, const char *shared, why_t *why) MUST_USE;
 err_t machine_root_finish(why_t *why) MUST_USE;

@@ -135,7 +135,9 @@ static err_t make_files(site_t *s, why_t *why) {
     for (size_t i = 0; !err && i < o->machines; i++) err = site_files_write(&files, i, why);
     for (size_t i = 0; !err && i < o->masters; i++) err = link_socket(s, i, why);
     if (err) return err;
-    blob_cache_link_all(arena_printf(&s->arena, "%s/images", o->cache), path_of(s, SITE_IMAGES));
+    err = blob_cache_link_all(arena_printf(&s->arena, "%s/images", o->cache),
+                              path_of(s, SITE_IMAGES), why);
+    if (err) return err;
     blob_cache_trim(arena_printf(&s->arena, "%s/blobs", o->cache), CACHE_MAX_BYTES);
     if (!mkfifo(path_of(s, SITE_ORDERS), 0600))
         s->orders_fd = open(path_of(s, SITE_ORDERS), O_RDWR | O_NONBLOCK | O_CLOEXEC);

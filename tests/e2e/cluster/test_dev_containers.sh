@@ -28,6 +28,9 @@ check_text "missing ids have their command" 'sudo tee -a /etc/subuid /etc/subgid
 check_text "so has a closed device" 'sudo chmod 666 /dev/net/tun' "$said"
 on h1 sh -c "$(sed -n 's/^    \(.*\)sudo /\1/p' <<< "$said")" > /dev/null
 give_images pause busybox
+ln -s missing "$CACHE/images/lost.tar"
+check_text "an archive that cannot be used is named" 'images/lost.tar must be your own file' "$(user troupe dev --containers -- true 2>&1)"
+rm "$CACHE/images/lost.tar"
 check "these commands cure it" user troupe dev --containers --nodes=1 -- troupectl get node node-1
 check_text "eleven machines are refused" '^troupe dev: ' "$(user troupe dev --containers --nodes=11 -- true 2>&1)"
 check_text "simulated nodes have no power" 'only machines of' "$(user troupe dev -- troupectl chaos power-off node/master-1 2>&1)"
@@ -65,6 +68,10 @@ soon "a pod with a pulled image writes into a claim of the class standard" ctl e
 at troupe dev shell node-1 -- sh -c "mkdir -p /data $PWD; touch /data/file $PWD/of-node-1"
 check "a machine's folders are not the computer's" test ! -e of-node-1
 check "nor those of another machine" at troupe dev shell node-2 -- test ! -e /data/file
+on h1 install -d -o 65534 /etc/of-user
+check_text "the user's folders in /etc are read-only" 'Read-only' "$(at troupe dev shell node-1 -- touch /etc/of-user/file 2>&1)"
+check "a machine has its own shared memory" at troupe dev shell node-1 -- touch "/dev/shm/$LAB"
+check "which the computer lacks" on h1 test ! -e "/dev/shm/$LAB"
 soon "the pod reaches a Service on another node by its name" reaches_web
 soon "the computer reaches a load balancer" answers 'public, load balancer'
 soon "a node port" answers 'public, node port'
@@ -96,6 +103,15 @@ ctl apply -f - > /dev/null <<< '{apiVersion: chaos.troupe.io/v1, kind: Experimen
     faults: [{action: power-off, targets: [node/node-2], for: 3s}]}}'
 soon "an experiment cuts the power" is_off node-2
 soon "and passes" shows 'Completed, Passed' ctl chaos report x
+ctl create -f - > /dev/null <<< '{apiVersion: v1, kind: Pod, metadata: {name: host}, spec: {hostNetwork: true, containers: [{name: c, image: "lab.test/app:1", command: [sleep, "9999"]}]}}'
+await 90 ctl exec host -- true; await 90 reaches_web
+ctl apply -f - > /dev/null <<< '{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: cut}, spec: {duration: 15s, recoveryTimeout: 90s, faults: [
+    {action: partition, targets: [pods/default/p], for: 1h}, {action: drop, probability: 0.1, targets: [pods/default/web-*]},
+    {action: partition, targets: [pods/default/host]}]}}'
+soon "an experiment cuts a pod off" is_refused
+soon "until its end" reaches_web
+soon "but no pod in the node's network" shows 'pods/default/host.*no network of its own' ctl chaos report cut
+check "the other faults were set" prints_no_line 'nft|unknown' ctl chaos report cut
 check "the only master can lose its power" ctl chaos power-off node/node-1 --for=3s
 soon "and does" is_off node-1
 soon "it boots again by itself" reaches_web
