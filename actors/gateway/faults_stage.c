@@ -19,6 +19,7 @@ struct gateway_explored {
     uint64_t process;
     Explore__Write *write; // NULL: it is a watch
     late_events_t *first, *last;
+    bool awaits_dry_run;
 };
 
 typedef struct {
@@ -163,9 +164,41 @@ static void change_first(actor_t *me, gateway_request_t *r) {
     actor_ask(me, API_SERVER, &patch.base, ANSWER_TIMEOUT_MS, gateway_tag(&faults_module, r->id));
 }
 
-static void on_changed(actor_t *me, uint64_t id, const ProtobufCMessage *body) {
+// Returns false if the write must wait for its conflict.
+static bool begin_faults(actor_t *me, gateway_request_t *r) {
+    faults_state_t *s = state_of(me);
+    Explore__Write *write = r->explored->write;
+    write->faults = write_faults_before(&s->faults, write);
+    hold_watches(s, r, write->faults);
+    if (!(write->faults & FAULT_BIT(CONFLICT))) return true;
+    change_first(me, r);
+    return false;
+}
+
+// Operators send many updates that change nothing, and these must not use up a fault. Returns
+// false for a request that is no update.
+static bool ask_dry_run(actor_t *me, gateway_request_t *r) {
+    if (!streq(r->verb, "update") && !streq(r->verb, "patch")) return false;
+    translated_t trial = r->translated;
+    const ProtobufCMessageDescriptor *type = trial.message->descriptor;
+    const ProtobufCFieldDescriptor *dry_run =
+        protobuf_c_message_descriptor_get_field_by_name(type, "dry_run");
+    trial.message = arena_dup(&r->arena, trial.message, type->sizeof_message);
+    *(protobuf_c_boolean *)((char *)trial.message + dry_run->offset) = true;
+    translate_set_user(&r->arena, r->user, &trial);
+    actor_ask(me, API_SERVER, trial.message, ANSWER_TIMEOUT_MS, gateway_tag(&faults_module, r->id));
+    return r->explored->awaits_dry_run = true;
+}
+
+static void on_answer(actor_t *me, uint64_t id, const ProtobufCMessage *body) {
     gateway_request_t *r = gateway_find(me, id);
-    if (r) gateway_continue(me, r);
+    if (!r) return;
+    const bool will_change = r->explored->awaits_dry_run &&
+                             r->explored->process == state_of(me)->process &&
+                             body->descriptor == &api__reply__descriptor &&
+                             ((const Api__Reply *)body)->outcome != API__OUTCOME__UNCHANGED;
+    r->explored->awaits_dry_run = false;
+    if (!will_change || begin_faults(me, r)) gateway_continue(me, r);
 }
 
 static void read_outcome(gateway_request_t *r, Explore__Write *write,
@@ -213,11 +246,8 @@ static bool begin_write(actor_t *me, gateway_request_t *r) {
     if (r->translated.kind == &lease_kind) note_lease(s, write);
     if (r->translated.kind == &lease_kind || streq(r->route.plural, "events")) return true;
     follow(s, r, write);
-    write->faults = write_faults_before(&s->faults, write);
-    hold_watches(s, r, write->faults);
-    if (!(write->faults & FAULT_BIT(CONFLICT))) return true;
-    change_first(me, r);
-    return false;
+    if (!write_faults_are_due(&s->faults, write)) return true;
+    return !ask_dry_run(me, r) && begin_faults(me, r);
 }
 
 bool gateway_disturb(actor_t *me, gateway_request_t *r) {
@@ -275,11 +305,13 @@ static void send_journal(actor_t *me, const message_t *msg) {
     journal.base.descriptor = &explore__journal__descriptor;
     journal.holds =
         s->expires_all || s->behind_revision || map_len(&s->late) || map_len(&s->expiring);
-    void *r;
-    for (size_t at = 0; imap_next(&g->requests, &at, NULL, &r);)
-        if (is_open_watch(s, r))
-            REPEATED_ADD(actor_arena(me), &journal, watched,
-                         ((const gateway_request_t *)r)->route.plural);
+    void *value;
+    for (size_t at = 0; imap_next(&g->requests, &at, NULL, &value);) {
+        const gateway_request_t *r = value;
+        if (is_open_watch(s, r)) REPEATED_ADD(actor_arena(me), &journal, watched, r->route.plural);
+        journal.has_old_watches |=
+            r->explored && !r->explored->write && r->explored->process != s->process && r->ask;
+    }
     actor_reply(me, msg, &journal.base);
     s->journal.writes = NULL;
     s->journal.leases = NULL;
@@ -310,5 +342,5 @@ static void stop(actor_t *me) {
 }
 
 const gateway_module_t faults_module = {.state_size = sizeof(faults_state_t),
-                                        .on_message = on_changed,
+                                        .on_message = on_answer,
                                         .stop = stop};

@@ -21,8 +21,9 @@ typedef struct {
 
 // Compares the verb, the resource and the name.
 bool write_fault_matches(const Explore__Fault *fault, const Explore__Write *write);
-// Returns the bits of the faults that must begin before this write is passed on. It is not known
-// yet whether it will change something.
+// Returns true if a fault must begin before this write, should it change something.
+bool write_faults_are_due(const write_faults_t *faults, const Explore__Write *write);
+// Begins these faults, and returns their bits.
 uint32_t write_faults_before(write_faults_t *faults, const Explore__Write *write);
 // Counts an answered write, and returns the bits of the faults that hit it.
 uint32_t write_faults_after(write_faults_t *faults, const Explore__Write *write);

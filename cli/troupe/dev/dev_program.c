@@ -1,6 +1,8 @@
 #include "cli/troupe/dev/dev_program.h"
+#include "runtime/base/fs.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/pidfd.h>
@@ -8,7 +10,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#define MARK_VARIABLE "TROUPE_DEV_PROGRAM"
+
 enum {
+    ENVIRONMENT_MAX_BYTES = 4 << 20,
+    KILL_ROUNDS_MAX = 100,
     STOP_MS = 5000, // between SIGTERM and SIGKILL
     EXIT_CANNOT_RUN = 126,
     EXIT_NOT_FOUND = 127,
@@ -42,6 +48,7 @@ static _Noreturn void become(const dev_launch_t *launch, pid_t starter) {
     if (launch->has_own_group) signal(SIGTTOU, SIG_IGN); // it may still write to the terminal
     if (launch->log) redirect(launch->log);
     if (launch->kubeconfig) setenv("KUBECONFIG", launch->kubeconfig, 1);
+    if (launch->mark) setenv(MARK_VARIABLE, launch->mark, 1);
     prctl(PR_SET_PDEATHSIG, SIGTERM);
     signal(SIGPIPE, SIG_DFL);
     sigprocmask(SIG_SETMASK, &none, NULL);
@@ -86,4 +93,28 @@ void dev_program_kill_group(dev_program_t *program) {
     kill(-program->pid, SIGKILL);
     pidfd_send_signal(program->fd, SIGKILL, NULL, 0);
     dev_program_reap(program);
+}
+
+// The pidfd is opened first, so that the signal cannot reach a later process with that number.
+static bool kill_if_marked(const char *path, const char *entry) {
+    CLEANUP(close_fdp)
+    int process = pidfd_open((pid_t)strtol(path + strlen("/proc/"), NULL, 10), 0);
+    CLEANUP(text_done) text_t all = TEXT_HEAP;
+    return process >= 0 && !fs_read(path, ENVIRONMENT_MAX_BYTES, &all, NULL) && all.len &&
+           memmem(all.at, all.len, entry, strlen(entry) + 1) &&
+           !pidfd_send_signal(process, SIGKILL, NULL, 0);
+}
+
+// A process may start another one before it is killed.
+void dev_program_kill_marked(const char *mark) {
+    CLEANUP(free_charp) char *entry = str_printf(MARK_VARIABLE "=%s", mark);
+    bool has_killed = true;
+    for (int round = 0; has_killed && round < KILL_ROUNDS_MAX; round++) {
+        glob_t found = {0};
+        (void)glob("/proc/[0-9]*/environ", GLOB_NOSORT, NULL, &found);
+        has_killed = false;
+        for (size_t i = 0; i < found.gl_pathc; i++)
+            has_killed |= kill_if_marked(found.gl_pathv[i], entry);
+        globfree(&found);
+    }
 }

@@ -9,6 +9,7 @@ typedef struct {
     bool has_own_group;      // Ctrl-C does not reach it
     const char *log;         // a new file for its output; NULL: ours
     const char *kubeconfig;  // NULL: that of our environment
+    const char *mark;        // a value for dev_program_kill_marked; NULL: none
 } dev_launch_t;
 
 typedef struct {
@@ -26,6 +27,8 @@ int dev_program_reap(dev_program_t *program);
 // SIGKILL to the program's own group.
 void dev_program_stop(dev_program_t *program);
 void dev_program_kill_group(dev_program_t *program);
+// Kills the processes that have inherited this mark in their environment, in any process group.
+void dev_program_kill_marked(const char *mark);
 
 // Return the path of this program, and of the troupectl beside it; NULL: /proc is not mounted.
 const char *dev_own_program(arena_t *arena);

@@ -90,6 +90,7 @@ static err_t read_scenario(arena_t *arena, explore_flags_t *f, explore_scenario_
                            why_t *why) {
     if (f->words.len || !f->program.len)
         return why_set(why, ERR_USAGE, "name the program to test after --");
+    if (!f->runs) return why_set(why, ERR_USAGE, "--runs must be at least 1");
     if (!dev_troupectl(arena)) return why_set(why, ERR_NOT_FOUND, "/proc is not mounted");
     vec_push(&f->program, NULL);
     explore_step_t *steps = ARENA_ARRAY(arena, explore_step_t, f->steps.len + 1);
@@ -167,10 +168,11 @@ static err_t explore(arena_t *arena, const explore_flags_t *f, explorer_options_
     err_t err = dev_cluster_start(&cluster, &wanted, why);
     if (!err) err = dev_cluster_await(&cluster, &f->shape, why);
     if (!err) dev_session_set_variables(cluster.folder, false);
-    if (!err) err = explore_connect(&cluster, &o->scenario.client, why);
+    if (!err) err = explore_connect(&o->scenario, why);
     if (!err) err = prepare(arena, f, &o->scenario, why);
     if (!err) err = explorer_run(o, ret_findings, why);
     client_destroy(&o->scenario.client);
+    client_destroy(&o->scenario.api);
     dev_cluster_stop(&cluster);
     o->scenario.cluster = NULL;
     return err;

@@ -6,9 +6,11 @@
 #include "cli/troupe/dev/dev_program.h"
 #include "cli/troupe/dev/dev_state.h"
 #include "cli/troupe/explore/change_feed.h"
+#include "k8s/coordination_v1.pb-c.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/utf8.h"
+#include "runtime/retry/wait.h"
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
@@ -18,7 +20,13 @@
 #define PROGRAM_LOG "program.log"
 #define COMMAND_LOG "command.log"
 
-enum { POLL_MS = 10, CALL_MS = 30 * 1000, TAIL_BYTES = 700, EXITS_MAX = 10 };
+enum {
+    POLL_MS = 10,
+    CALL_MS = 30 * 1000,
+    TAIL_BYTES = 700,
+    EXITS_MAX = 10,
+    ELECTION_LEASE_MAX_S = 300
+};
 
 typedef struct {
     const explore_scenario_t *scenario;
@@ -37,12 +45,14 @@ typedef struct {
     int64_t step_at_ms, waited_at_ms, change_at_ms, request_at_ms, fault_at_ms;
     uint64_t requests, watches_opened;
     size_t watches, compared_changes;
-    bool may_retry, is_behind;
+    bool may_retry, is_behind, has_old_watches;
 } run_state_t;
 
 static const char *path_of(const run_state_t *s, const char *name) {
     return arena_printf(&s->record->arena, "%s/%s", s->scenario->cluster->folder, name);
 }
+
+static const char *mark_of(const run_state_t *s) { return s->scenario->cluster->folder; }
 
 static const char *end_of_log(const run_state_t *s, const char *name) {
     char bytes[TAIL_BYTES];
@@ -115,35 +125,66 @@ static err_t send_order(run_state_t *s, Explore__Order order, bool *ret_awaits_k
     s->requests = journal->requests;
     s->watches_opened = journal->watches_opened;
     s->watches = journal->n_watched;
+    s->has_old_watches = journal->has_old_watches;
     s->record->lists_any_version |= journal->lists_any_version;
     if (ret_awaits_kill) *ret_awaits_kill = journal->awaits_kill;
     return ERR_OK;
 }
 
 // ---- the program --------------------------------------------------------------------------------
-// The new process would only wait until the Leases of the old one have expired.
-static err_t start_program(run_state_t *s, int64_t behind_revision, why_t *why) {
-    CLEANUP(arena_done) arena_t arena = {0};
+static void kill_program(run_state_t *s) {
+    if (!s->program.pid) return;
     dev_program_kill_group(&s->program);
+    dev_program_kill_marked(mark_of(s));
+}
+
+// A new process would only wait until the old one's Lease has expired.
+static err_t end_lease(const run_state_t *s, const Explore__Lease *written, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    client_t *api = s->scenario->api;
+    void *found;
+    err_t err =
+        admin_get(api, &arena, &lease_kind, written->namespace_, written->name, &found, why);
+    const Coordination__LeaseSpec *spec = err ? NULL : ((Coordination__Lease *)found)->spec;
+    if (spec && spec->leasedurationseconds && spec->leasedurationseconds <= ELECTION_LEASE_MAX_S)
+        err = admin_delete(api, &arena, &lease_kind, written->namespace_, written->name, why);
+    return err == ERR_NOT_FOUND ? ERR_OK : err;
+}
+
+// A program that a daemon runs, as for `docker run`, is out of reach.
+static err_t await_old_watches(run_state_t *s, why_t *why) {
+    err_t err = ERR_OK;
+    for (int64_t end_ms = clock_monotonic_ms() + CALL_MS; !err && s->has_old_watches;)
+        err = wait_until(end_ms, POLL_MS)
+                  ? send_order(s, (Explore__Order){0}, NULL, why)
+                  : why_set(why, ERR_CONFLICT,
+                            "the program still watches after it was killed; start it directly, not "
+                            "by a daemon such as Docker");
+    return err;
+}
+
+static err_t start_program(run_state_t *s, int64_t behind_revision, why_t *why) {
+    kill_program(s);
     s->fault_at_ms = 0;
     const Explore__Order order = {.user = EXPLORE_USER, .behind_revision = behind_revision};
-    const err_t err = send_order(s, order, NULL, why);
+    err_t err = send_order(s, order, NULL, why);
+    if (!err) err = await_old_watches(s, why);
+    for (size_t i = 0; !err && i < s->leases.len; i++) err = end_lease(s, s->leases.at[i], why);
     if (err) return err;
-    for (size_t i = 0; i < s->leases.len; i++)
-        (void)!admin_delete(s->scenario->client, &arena, &lease_kind, s->leases.at[i]->namespace_,
-                            s->leases.at[i]->name, NULL);
     s->may_retry = false;
     wait_anew(s);
     const dev_launch_t launch = {.argv = s->scenario->program,
                                  .has_own_group = true,
                                  .log = s->scenario->shows_output ? NULL : path_of(s, PROGRAM_LOG),
-                                 .kubeconfig = path_of(s, EXPLORE_KUBECONFIG)};
+                                 .kubeconfig = path_of(s, EXPLORE_KUBECONFIG),
+                                 .mark = mark_of(s)};
     return dev_program_start(&s->program, &launch, why);
 }
 
 // A program may exit after an error, because a cluster starts it again.
 static err_t on_exit_of_program(run_state_t *s, why_t *why) {
     kill(-s->program.pid, SIGKILL);
+    dev_program_kill_marked(mark_of(s));
     const int code = dev_program_reap(&s->program);
     const char *text = arena_printf(&s->record->arena, "the program exits with code %d", code);
     if (!s->faults_reached)
@@ -288,7 +329,7 @@ static err_t arm_faults(run_state_t *s, why_t *why) {
         s->faults_reached |= 1U << i;
         s->fault_at_ms = clock_monotonic_ms();
         order.expires_all = fault->kind == KIND(EXPIRED);
-        if (!order.expires_all) dev_program_kill_group(&s->program);
+        if (!order.expires_all) kill_program(s);
         add_line(s, true,
                  order.expires_all ? "from here on all watches are late, and then expire"
                                    : "the program is killed");
@@ -296,10 +337,31 @@ static err_t arm_faults(run_state_t *s, why_t *why) {
     return send_order(s, order, NULL, why);
 }
 
+static bool has_written_since(const run_record_t *record, size_t line) {
+    for (; line < record->story.len; line++)
+        if (record->story.at[line].write && record->story.at[line].write->is_change) return true;
+    return false;
+}
+
+// No fault would hit a write that comes after the last step is at rest.
+static err_t check_late_writes(run_state_t *s, why_t *why) {
+    const size_t changes = s->record->changes.len, lines = s->record->story.len;
+    while (clock_monotonic_ms() - s->step_at_ms < s->scenario->late_ms) {
+        const err_t err = observe(s, why);
+        if (err) return err;
+        if (s->record->changes.len > changes && has_written_since(s->record, lines))
+            return why_set(why, ERR_TIMEOUT,
+                           "the program has changed %s after the last step seemed at rest; raise "
+                           "--quiet, or --ignore that field",
+                           strchr(s->record->changes.at[changes].key + 1, '/') + 1);
+    }
+    return ERR_OK;
+}
+
 static err_t end_scenario(run_state_t *s, why_t *why) {
     const explore_step_t *check = s->scenario->check;
-    err_t err = ERR_OK;
-    if (s->behind_revision > 0) {
+    err_t err = check_late_writes(s, why);
+    if (!err && s->behind_revision > 0) {
         add_line(s, true, "the program restarts, and lists from a server that is behind");
         s->is_behind = true;
         err = start_program(s, s->behind_revision, why);
@@ -340,7 +402,7 @@ static run_state_t state_for(const explore_scenario_t *scenario, explore_outcome
 }
 
 static void run_state_done(run_state_t *s) {
-    dev_program_kill_group(&s->program);
+    kill_program(s);
     dev_program_kill_group(&s->command);
     change_feed_close(&s->feed);
     vec_done(&s->leases);
@@ -360,7 +422,7 @@ err_t explore_run(const explore_scenario_t *scenario, const run_reference_t *ref
             run_verdict(&s.record->arena, reference, s.record, s.step, &ret_outcome->symptoms);
     }
     ret_outcome->has_all_faults = s.faults_reached + 1 == 1U << faults->len;
-    dev_program_kill_group(&s.program);
+    kill_program(&s);
     // This takes the last writes out of the journal.
     return err ? err : send_order(&s, (Explore__Order){.user = EXPLORE_USER}, NULL, why);
 }
@@ -390,7 +452,8 @@ err_t explore_prepare(const explore_scenario_t *scenario, const explore_step_t *
     return err ? err : dev_state_save(scenario->cluster->folder, path_of(&s, DEV_FIRST_STATE), why);
 }
 
-err_t explore_connect(const dev_cluster_t *cluster, client_t **ret_client, why_t *why) {
+err_t explore_connect(explore_scenario_t *scenario, why_t *why) {
+    const dev_cluster_t *cluster = scenario->cluster;
     static const ProtobufCMessageDescriptor *const replies[] = {
         &store__range_reply__descriptor, &store__watch_events__descriptor,
         &explore__journal__descriptor,   &api__kinds__descriptor,
@@ -400,5 +463,7 @@ err_t explore_connect(const dev_cluster_t *cluster, client_t **ret_client, why_t
                                  .peer = "gateway",
                                  .role = "admin",
                                  .replies = replies};
-    return client_new(&to, ret_client, why);
+    const client_options_t to_api = {.socket = cluster->socket, .timeout_ms = CALL_MS};
+    const err_t err = client_new(&to, &scenario->client, why);
+    return err ? err : client_new(&to_api, &scenario->api, why);
 }

@@ -16,13 +16,14 @@ typedef struct {
 
 typedef struct {
     const dev_cluster_t *cluster;
-    client_t *client;
+    client_t *client, *api; // the first may ask the store and the gateway, the second the API
     const char *const *program;
     const explore_step_t *steps;
     size_t steps_len;
     const explore_step_t *check; // NULL: none
     object_ignores_t ignores;
     rest_times_t times;
+    int64_t late_ms;   // after the last step, a change by the program in this time is an error
     bool shows_output; // print the program's output
 } explore_scenario_t;
 
@@ -33,8 +34,8 @@ typedef struct {
     bool has_all_faults; // each was reached
 } explore_outcome_t;
 
-// Connects with all that a run needs.
-err_t explore_connect(const dev_cluster_t *cluster, client_t **ret_client, why_t *why) MUST_USE;
+// Makes both clients for the scenario's cluster. The caller destroys them.
+err_t explore_connect(explore_scenario_t *scenario, why_t *why) MUST_USE;
 // Takes these steps without the program, and saves the state from which each run starts.
 err_t explore_prepare(const explore_scenario_t *scenario, const explore_step_t *steps, size_t len,
                       why_t *why) MUST_USE;

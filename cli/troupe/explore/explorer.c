@@ -11,6 +11,8 @@ enum {
     PLAIN_RUNS_MAX = 12, // in the reference
     CONTROLS_FIRST = 3,  // further plain runs before a finding is printed
     CONTROLS_LATER = 10, // and one for each later run that shows it
+    LASTING_RUNS = 5,    // further ones, which show whether a difference stays
+    LATE_FACTOR = 2,     // of --quiet: the first run waits so long for late writes
     PAIRS_DEFAULT = 30,
     CAREFUL_FACTOR = 3, // a run that is to repeat a finding waits longer
     PROGRESS_LINE_MS = 30 * 1000,
@@ -33,6 +35,7 @@ typedef struct {
     VEC(explore_finding_t) findings;
     VEC(run_result_t) results;
     size_t planned, unreached;
+    const char *last_faults; // the name of the last run with faults; NULL: none yet
     int64_t began_ms, progress_ms;
 } explorer_t;
 
@@ -136,14 +139,40 @@ static void withdraw_explained_findings(explorer_t *e) {
 }
 
 // ---- plain runs ---------------------------------------------------------------------------------
-static bool differs_from_reference(const explorer_t *e, const run_record_t *run) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    symptoms_t symptoms = {0};
+// Finds the first difference of the run, or the first that is like `like`, which may be NULL.
+static bool find_difference(explorer_t *e, const run_record_t *run, const symptom_t *like,
+                            symptom_t *ret) {
+    symptoms_t all = {0};
+    bool is_found = false;
     for (size_t step = 0; step < run->steps.len; step++)
-        run_verdict(&arena, &e->reference, run, step, &symptoms);
-    const bool differs = symptoms.len;
-    vec_done(&symptoms);
-    return differs;
+        run_verdict(&e->arena, &e->reference, run, step, &all);
+    for (size_t i = 0; !is_found && i < all.len; i++) {
+        *ret = all.at[i];
+        is_found = !like || (like->kind == ret->kind && streq(like->resource, ret->resource) &&
+                             streq(like->path, ret->path));
+    }
+    vec_done(&all);
+    return is_found;
+}
+
+// Only the cluster is put back between runs. A race comes and goes, but damage outside the cluster
+// stays, and would hide its own finding.
+static err_t check_that_it_passes(explorer_t *e, const symptom_t *difference, why_t *why) {
+    for (int i = 0; i < LASTING_RUNS; i++) {
+        CLEANUP(explore_outcome_done) explore_outcome_t outcome;
+        symptom_t same;
+        const err_t err =
+            explore_run(&e->options->scenario, &e->reference, &no_faults, &outcome, why);
+        if (err ||
+            (!outcome.symptoms.len && !find_difference(e, &outcome.record, difference, &same)))
+            return err;
+    }
+    return why_set(
+        why, ERR_CONFLICT,
+        "since a run with faults, all runs without faults differ: %.200s. The program may "
+        "keep state outside the cluster; reset it with --run as the first step. The last "
+        "faults were %s",
+        difference->text, e->last_faults);
 }
 
 // A plain run with a symptom is a finding. Nothing can be compared with it. Those after the first
@@ -152,9 +181,11 @@ static err_t add_plain_run(explorer_t *e, bool *ret_is_sound, why_t *why) {
     CLEANUP(explore_outcome_done) explore_outcome_t outcome;
     const int64_t began_ms = clock_monotonic_ms();
     const bool is_control = e->plain_len >= PLAIN_RUNS_FIRST;
+    explore_scenario_t scenario = e->options->scenario;
+    if (!e->plain_count) scenario.late_ms = LATE_FACTOR * scenario.times.quiet_ms;
     show_progress(e, "a run without faults");
-    const err_t err = explore_run(&e->options->scenario, is_control ? &e->reference : NULL,
-                                  &no_faults, &outcome, why);
+    err_t err =
+        explore_run(&scenario, is_control ? &e->reference : NULL, &no_faults, &outcome, why);
     if (err) return err;
     run_result_t result = {.name = arena_printf(&e->arena, "no fault, run %zu", ++e->plain_count),
                            .duration_ms = clock_monotonic_ms() - began_ms};
@@ -165,8 +196,15 @@ static err_t add_plain_run(explorer_t *e, bool *ret_is_sound, why_t *why) {
         result.details = known ? known->text : add_finding(e, &no_faults, &outcome, true);
     }
     vec_push(&e->results, result);
-    if (!*ret_is_sound || (is_control && !differs_from_reference(e, &outcome.record)))
+    symptom_t difference;
+    if (!*ret_is_sound || (is_control && !find_difference(e, &outcome.record, NULL, &difference)))
         return ERR_OK;
+    if (is_control && e->last_faults) err = check_that_it_passes(e, &difference, why);
+    if (err) return err;
+    if (is_control)
+        print(arena_printf(&e->arena,
+                           "\nA run without faults differs, too, so this is allowed: %s\n",
+                           difference.text));
     e->plain[e->plain_len++] = outcome.record;
     outcome.record = (run_record_t){0};
     run_reference_done(&e->reference);
@@ -233,6 +271,7 @@ static err_t try_faults(explorer_t *e, const fault_set_t *faults, size_t number,
                   arena_printf(&e->arena, "run %zu of %zu: %s", number, e->planned, result.name));
     err_t err = explore_run(is_given ? &e->careful : &e->options->scenario, &e->reference, faults,
                             &outcome, why);
+    e->last_faults = result.name;
     if (!err && !is_given) err = run_controls(e, &outcome, why);
     if (err) return err;
     const explore_finding_t *known = find_finding(e, &outcome);
@@ -268,7 +307,8 @@ static err_t make_plan(explorer_t *e, planned_runs_t *plan, why_t *why) {
                        "the program has changed nothing, so there is nothing to test. If it starts "
                        "slowly, raise --quiet");
     print(arena_printf(&e->arena,
-                       "Writes without faults: %zu. Runs that follow: %zu; %zu cover each write.\n",
+                       "Writes without faults: %zu. Runs that follow: %zu. A fault of each kind at "
+                       "each write needs %zu.\n",
                        writes, plan->runs.len, plan->basic_len));
     return ERR_OK;
 }
@@ -276,7 +316,8 @@ static err_t make_plan(explorer_t *e, planned_runs_t *plan, why_t *why) {
 static err_t run_all(explorer_t *e, why_t *why) {
     bool is_sound = true;
     err_t err = ERR_OK;
-    while (!err && is_sound && e->plain_len < PLAIN_RUNS_FIRST)
+    // The last of these is a control, so that its pace is not taken for the damage of a fault.
+    while (!err && is_sound && e->plain_count < PLAIN_RUNS_FIRST + !e->options->only.len)
         err = add_plain_run(e, &is_sound, why);
     if (err || !is_sound) return err;
     planned_runs_t plan = {0};

@@ -76,11 +76,15 @@ static const char *general_value(const char *text) {
     return rfc3339_parse(text, strlen(text), &number, &nanos) ? text : "TIME";
 }
 
-static void add_fact(facts_walk_t *w, const node_t *n) {
+// The elements of a list share their paths, so the value of a variable gets its name.
+static void add_fact(facts_walk_t *w, const node_t *parent, const node_t *n) {
     const char *text = node_scalar_text(w->arena, n);
     if (!text) return;
+    const char *name =
+        has_suffix(text_str(&w->path), "[].value") ? or_empty(node_get_str(parent, "name")) : "";
     const object_fact_t fact = {arena_strdup(w->arena, text_str(&w->path)),
-                                arena_strdup(w->arena, general_value(text))};
+                                arena_printf(w->arena, "%s%s%s", name, *name ? "=" : "",
+                                             general_value(text))};
     vec_push(&w->facts, fact);
 }
 
@@ -89,12 +93,12 @@ static bool is_condition(const node_t *n) {
 }
 
 // The parser has limited the depth.
-static void walk(facts_walk_t *w, const node_t *n) {
+static void walk(facts_walk_t *w, const node_t *parent, const node_t *n) {
     if (names_path(w, ignored_paths, LENGTH_OF(ignored_paths)) ||
         names_path(w, w->ignores.at, w->ignores.len))
         return;
     if (n->type != NODE_MAP && n->type != NODE_LIST) {
-        add_fact(w, n);
+        add_fact(w, parent, n);
         return;
     }
     const size_t len = w->path.len;
@@ -107,7 +111,7 @@ static void walk(facts_walk_t *w, const node_t *n) {
             continue;
         else
             text_addf(&w->path, "%s%s", len ? "." : "", child->key);
-        walk(w, child);
+        walk(w, n, child);
         w->path.at[w->path.len = len] = 0;
     }
 }
@@ -148,7 +152,7 @@ const object_facts_t *object_facts_of(arena_t *arena, const char *resource, cons
                                       object_ignores_t ignores) {
     const node_t *metadata = node_get(object, "metadata");
     facts_walk_t w = {.arena = arena, .resource = resource, .ignores = ignores};
-    walk(&w, object);
+    walk(&w, NULL, object);
     add_generation(&w, object);
     if (w.facts.len) qsort(w.facts.at, w.facts.len, sizeof *w.facts.at, compare_facts);
     object_facts_t *facts = ARENA_NEW(arena, object_facts_t);

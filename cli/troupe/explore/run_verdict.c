@@ -89,8 +89,32 @@ static bool has_random_key(const group_verdict_t *v, const char *path) {
     return false;
 }
 
+static bool has_element(arena_t *arena, const char *values, const char *element) {
+    return values &&
+           strstr(arena_printf(arena, ", %s, ", values), arena_printf(arena, ", %s, ", element));
+}
+
+// One random element of a list must not hide those that all plain runs have.
+static void compare_common_elements(const group_verdict_t *v, const char *path) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    char *rest = arena_strdup(&arena, or_empty(map_get(&v->plain[0]->values, path)));
+    for (char *element = rest, *end; element && *element;
+         element = end ? end + strlen(", ") : NULL) {
+        if ((end = strstr(element, ", "))) *end = 0;
+        CLEANUP(arena_done) arena_t scratch = {0};
+        bool is_missing = !has_element(&scratch, map_get(&v->is->values, path), element);
+        for (size_t i = 1; is_missing && i < v->plain_len; i++)
+            is_missing = has_element(&scratch, map_get(&v->plain[i]->values, path), element);
+        if (is_missing)
+            report(v, SYMPTOM_DIFFERENT, path,
+                   arena_printf(v->arena, "%s lacks %s, which it has without faults", path,
+                                shown(v->arena, element, NULL)));
+    }
+}
+
 static void compare_value(const group_verdict_t *v, const char *path) {
     const char *is = map_get(&v->is->values, path), *wanted = map_get(&v->plain[0]->values, path);
+    if (varies(v, path) && strstr(path, "[]")) compare_common_elements(v, path);
     if (are_equal(is, wanted) || varies(v, path) || (!wanted && has_random_key(v, path))) return;
     report(v, SYMPTOM_DIFFERENT, path,
            arena_printf(v->arena, "%s is %s; without faults %s", path, shown(v->arena, is, wanted),

@@ -20,6 +20,12 @@ check_text "a wrong fault is refused" 'is no fault of this scenario' "$(explore 
 check_text "so is a missing file" 'missing.yaml is missing' "$(explore none --apply missing.yaml)"
 check_text "a program that writes nothing does not pass" '^exit 1$' "$(explore none --run true)"
 check_text "a check that fails is a finding" '^exit 2$' "$(explore none --apply widget.yaml --check false)"
+check_text "a write after the last step is an error" 'changed persistentvolumeclaims/default/demo .* raise --quiet' "$(explore slow --apply widget.yaml)"
+check_text "a conflict hits the patch that changes something" 'finalizers.* is not set|0 at rest' \
+    "$(explore careless --apply widget.yaml --fault conflict:1:patch:widgets:1:demo)"
+# `timeout` has a process group of its own.
+check_text "a new process need not wait for the old one's Lease" '^0 findings' "$(user troupe dev explore --setup definition.yaml --quiet 1s --timeout 3s \
+    --apply widget.yaml --fault kill:1 -- sh -c 'timeout 100 python3 widgets.py leader; true' 2>&1)"
 
 # shellcheck disable=SC2086
 if [ -n "${EXPLORE_QUICK:-}" ]; then
@@ -37,8 +43,10 @@ else
         check_text "its line repeats it ten times of ten" '^10$' "$(for _ in {1..10}; do user sh -c "$line" 2>&1 | grep -m 1 -E "${symptom[$bug]}"; done | wc -l)"
     done
     check_text "a race that needs no fault is no finding" 'Finding 1, .*Finding 1 is withdrawn.* 0 findings .* exit 0' "$(explore racy --apply widget.yaml --runs 3 | tr '\n' ' ')"
+    check_text "damage outside the cluster does not pass" 'all runs without faults differ: .*winner.* exit 1' "$(explore leaky --apply widget.yaml --runs 20 | tr '\n' ' ')"
     began=$(now_ms)
-    check_text "the right operator has no finding" '^0 findings in 102 runs' "$(explore none ${steps[stale]} --apply paused.yaml --runs 100)"
+    check_text "the right operator has no finding" '^0 findings in 103 runs' "$(explore none ${steps[stale]} --apply paused.yaml --runs 100)"
     note "100 runs: $((($(now_ms) - began) / 1000)) s"
 fi
 check_empty "nothing is left" leftovers
+check "and no operator" prints_no_line 'widgets.py' on h1 ps -eo args

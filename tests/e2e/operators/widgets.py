@@ -6,9 +6,15 @@ stale         deletes the claim of a Widget that is being deleted by its name, w
 unobserved    deletes the claim of a paused Widget only while it sees the ConfigMap being deleted
 duplicate     gives the ConfigMap a generated name, and trusts its cache
 restless      writes a counter without end after a write has failed
+leader        has no bug, and first takes a Lease that no other process holds
+careless      sends a patch that changes nothing before its real one, and does not repeat that after a conflict
+leaky         keeps the file `taken` while it creates the ConfigMap, and gives it another label if the file was there at its start
+slow          has no bug, but waits 1.5 s before its claim
 racy          has no bug, but a label that differs between its starts, as after a race. It counts them in the file `starts`
 """
+import os
 import sys
+import time
 
 from operator_base import CLAIMS, MAPS, WIDGETS, ApiError, Object, Operator, call, owned_by
 
@@ -24,8 +30,13 @@ def count_start() -> int:
         return file.tell()
 
 
-# The first run with a fault has the starts 3 and 4. The three runs without one that follow it are like the first two.
-WINNER = "second" if BUG == "racy" and count_start() not in (1, 2, 5, 6, 7) else "first"
+# The first run with a fault has the starts 4 and 5. The three runs without one that follow it are like the first three.
+WINNER = "second" if BUG == "racy" and count_start() not in (1, 2, 3, 6, 7, 8, 13) else "first"
+LEASES = "/apis/coordination.k8s.io/v1/namespaces/default/leases"
+while BUG == "leader" and not call("POST", LEASES, {"metadata": {"name": "widgets"}, "spec": {"leaseDurationSeconds": 15}}, accept=409):
+    time.sleep(0.1)
+if BUG == "leaky" and os.path.exists("taken"):
+    WINNER = "another"
 
 
 def of_widget(path: str, widget: Object) -> list[Object]:
@@ -34,6 +45,10 @@ def of_widget(path: str, widget: Object) -> list[Object]:
 
 def set_finalizers(widget: Object, finalizers: list[str]) -> None:
     meta = widget["metadata"]
+    if BUG == "careless" and failures:
+        return
+    if BUG == "careless":
+        meta = call("PATCH", f"{WIDGETS}/{meta['name']}", {"metadata": {"name": meta["name"]}})["metadata"]
     call("PATCH", f"{WIDGETS}/{meta['name']}", {"metadata": {"finalizers": finalizers, "resourceVersion": meta["resourceVersion"]}})
 
 
@@ -46,10 +61,16 @@ def create_parts(widget: Object) -> None:
     name = widget["metadata"]["name"]
     labels = {"widget": name}
     has_map = bool(of_widget(MAPS, widget))
+    takes_name = BUG == "leaky" and WINNER == "first" and not has_map
+    if takes_name:
+        open("taken", "wb").close()
     if not has_map:
         named = {"generateName": name + "-"} if BUG == "duplicate" else {"name": name}
         call("POST", MAPS, {"metadata": {**named, "labels": {**labels, "winner": WINNER}, "ownerReferences": owned_by(widget)}}, accept=409)
+    if takes_name:
+        os.remove("taken")
     if not of_widget(CLAIMS, widget) and not (BUG == "intermediate" and has_map):
+        time.sleep(1.5 if BUG == "slow" else 0)
         spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Mi"}}}
         call("POST", CLAIMS, {"metadata": {"name": name, "labels": labels}, "spec": spec}, accept=409)
 

@@ -38,6 +38,7 @@ static run_record_t run_of(const char *const *changes) {
 Test(run_verdict, only_what_no_plain_run_has_is_a_symptom)
 {
 #define OBSERVED(generation) "'status':{'observedGeneration':" #generation "}"
+#define ENV(a, b)            "'env':[{'name':'A','value':" #a "},{'name':'B','value':" #b "}]"
     enum { NONE = -1 };
     static const struct {
         const char *plain[PLAIN_RUNS][CHANGES_MAX], *run[CHANGES_MAX];
@@ -62,6 +63,9 @@ Test(run_verdict, only_what_no_plain_run_has_is_a_symptom)
          SYMPTOM_SURPLUS_FOR_A_TIME},
         {{{"a " OBSERVED(2)}, {"a " OBSERVED(2)}}, {"a " OBSERVED(1)}, SYMPTOM_DIFFERENT},
         {{{"a 'x':[1,2]"}, {"a 'x':[1,2]"}}, {"a 'x':[2,1]"}, NONE},
+        {{{"a 'x':['on',1]"}, {"a 'x':['on',2]"}}, {"a 'x':['on',3]"}, NONE},
+        {{{"a 'x':['on',1]"}, {"a 'x':['on',2]"}}, {"a 'x':['off',3]"}, SYMPTOM_DIFFERENT},
+        {{{"a " ENV(1, 2)}, {"a " ENV(1, 2)}}, {"a " ENV(2, 1)}, SYMPTOM_DIFFERENT},
         {{{"a 'x':'10.0.0.1'"}, {"a 'x':'10.0.0.1'"}}, {"a 'x':'10.0.0.2'"}, NONE},
         {{{"a 'x':'2026-01-01T00:00:00Z'"}, {"a 'x':'2026-01-01T00:00:00Z'"}},
          {"a 'x':'2026-01-01T00:00:09Z'"},
