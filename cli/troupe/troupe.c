@@ -122,13 +122,14 @@ static int unknown_verb(const char *verb) {
 
 // In the shell of a rehearsal the nodes and pods have the real names, so the mistake would not show.
 static err_t check_not_in_dev(int argc, char **argv, why_t *why) {
-    static const char verbs[] = " address backup down image import install member node recover "
-                                "reset restore rotate snapshot store undelete uninstall upgrade "
-                                "volume ";
+    // These follow TROUPE_SOCKET, start something new, or need no cluster.
+    static const char allowed[] = " --version actor-process api-address config dev draw init join keys "
+                                  "metrics network run simulate status timeouts top up version " NFT_LOAD_VERB
+                                  " " KUBELET_STATE_VERB " " KUBELET_UPGRADE_VERB " ";
     CLEANUP(arena_done) arena_t arena = {0};
     const char *folder = vars_socket_folder(&arena);
     if (!folder || access(arena_printf(&arena, "%s/" DEV_MARK, folder), F_OK) ||
-        !strstr(verbs, arena_printf(&arena, " %s ", argv[1])))
+        strstr(allowed, arena_printf(&arena, " %s ", argv[1])))
         return ERR_OK;
     for (int i = 2; i < argc; i++)
         if (has_prefix(argv[i], "--data") || has_prefix(argv[i], "--run-dir") ||

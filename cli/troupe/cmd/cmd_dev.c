@@ -74,8 +74,8 @@ static err_t start(dev_cluster_t *c, const dev_flags_t *f, why_t *why) {
     if (!err && f->cluster.shape.has_containers) return dev_containers_complete(c, why);
     const state_keys_t keys = {.at = f->rehearsal.keys.at, .len = f->rehearsal.keys.len};
     if (!err && f->from)
-        err = f->rehearsal.is_backup ? dev_state_put(c->folder, keys, why)
-                                     : dev_state_restore(c->folder, f->from, why);
+        err = f->rehearsal.is_real ? dev_state_put(c->folder, keys, why)
+                                   : dev_state_restore(c->folder, f->from, why);
     if (!err && f->from) err = dev_cluster_await(c, &f->cluster.shape, why);
     if (err) return err;
     return dev_state_save(c->folder, arena_printf(&c->arena, "%s/" DEV_FIRST_STATE, c->folder),
@@ -85,7 +85,7 @@ static err_t start(dev_cluster_t *c, const dev_flags_t *f, why_t *why) {
 static err_t read_backup(dev_flags_t *f, why_t *why) {
     dev_shape_t *shape = &f->cluster.shape;
     err_t err = dev_rehearsal_init(&f->rehearsal, &f->arena, f->from, f->identity, why);
-    if (err || !f->rehearsal.is_backup) return err;
+    if (err || !f->rehearsal.is_real) return err;
     f->cluster.has_no_network = true;
     (void)fputs(text_str(&f->rehearsal.notes), stderr);
     if (shape->nodes != DEV_UNSET || !shape->has_controllers) return ERR_OK;
@@ -160,7 +160,15 @@ static err_t run_save(dev_flags_t *f, const char *folder, const char *file, why_
 
 static err_t run_restore(dev_flags_t *f, const char *folder, const char *file, why_t *why) {
     if (!file) file = arena_printf(&f->arena, "%s/" DEV_FIRST_STATE, folder);
-    return dev_state_restore(folder, file, why);
+    const err_t err = dev_rehearsal_init(&f->rehearsal, &f->arena, file, NULL, why);
+    if (err || !f->rehearsal.is_real) return err ? err : dev_state_restore(folder, file, why);
+    (void)fprintf(stderr,
+                  "%sThis is the state of a real cluster. Only `troupe dev --from` closes the "
+                  "network for it.\n",
+                  text_str(&f->rehearsal.notes));
+    return dev_state_put(folder,
+                         (state_keys_t){.at = f->rehearsal.keys.at, .len = f->rehearsal.keys.len},
+                         why);
 }
 
 static err_t run_assets(dev_flags_t *f, const char *folder, const char *path, why_t *why) {

@@ -1,5 +1,6 @@
 #include "cli/troupe/dev/dev_rehearsal.h"
 #include "actors/apiserver/cache/keys.h"
+#include "actors/store/disk_actor.h"
 #include "cli/troupe/admin/snapshot_ops.h"
 #include "cli/troupe/backup/backup_age.h"
 #include "cli/troupe/backup/backup_secrets.h"
@@ -113,8 +114,9 @@ err_t dev_rehearsal_init(dev_rehearsal_t *r, arena_t *arena, const char *file, c
         file = arena_printf(arena, "/proc/self/fd/%d", plain);
     }
     err_t err = snapshot_verify(arena, file, &content, why);
-    r->is_backup = !err && content.machine.origin;
-    return r->is_backup ? read_keys(r, arena, file, &content.machine, why) : err;
+    r->is_real = !err && (content.machine.origin ||
+                          content.header.cluster_id != store_cluster_id(DEV_CLUSTER_WORD));
+    return r->is_real ? read_keys(r, arena, file, &content.machine, why) : err;
 }
 
 void dev_rehearsal_done(dev_rehearsal_t *r) {

@@ -1,4 +1,5 @@
-// dev_rehearsal - turns the backup of a real cluster into the state and the nodes of `troupe dev`.
+// dev_rehearsal - turns a backup or snapshot of a real cluster into the state and the nodes of
+// `troupe dev`.
 //
 // The cluster gets no key of the real one, and cannot open a connection. So what needs a server
 // outside is left out: admission webhooks, conversion webhooks and aggregated APIs.
@@ -8,7 +9,7 @@
 #include "troupe/store.pb-c.h"
 
 typedef struct {
-    bool is_backup;              // false: the file is a saved state, and nothing else is filled
+    bool is_real;                // false: it is a state of `troupe dev`, and nothing else is filled
     VEC(Store__KeyValue *) keys; // sorted, with the Secrets decrypted
     VEC(dev_node_t) nodes;
     text_t notes; // a line for each thing that is left out

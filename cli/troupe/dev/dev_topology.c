@@ -53,7 +53,7 @@ static void print_store(text_t *out, const char *name, int number, int masters) 
     text_addf(out,
               "  - name: disk\n    actors:\n"
               "    - {role: disk, name: %s, set: {dataDir: \"${data}/%s/store\", member: %s,\n"
-              "       cluster: dev, segmentSize: 1Mi, reserve: 1Mi}}\n",
+              "       cluster: " DEV_CLUSTER_WORD ", segmentSize: 1Mi, reserve: 1Mi}}\n",
               name, name, name);
     text_addf(out,
               "  - name: store\n    actors:\n"

@@ -6,6 +6,8 @@
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
+#define DEV_CLUSTER_WORD "dev" // it gives the store of each such cluster its id
+
 enum { DEV_MASTERS_MAX = 7, DEV_NODES_MAX = 5000, DEV_UNSET = -1 };
 
 // A node of a real cluster. 0: the default.

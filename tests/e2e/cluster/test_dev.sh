@@ -25,7 +25,8 @@ check_text "also that of a signal" "^137$" "$(user troupe dev -- sh -c 'kill -9 
 check_text "and of a missing program" "^127$" "$(user troupe dev -- no-such-program 2> /dev/null; echo $?)"
 check "another cluster of the environment is not used" user env TROUPE_CONFIG=/none troupe dev -- troupectl get nodes
 check "status, draw and metrics need no option" user troupe dev -- sh -c 'troupe status && troupe draw && troupe metrics'
-check_text "a verb that would reach the real cluster is refused" 'real cluster of this machine' "$(user troupe dev -- troupe undelete 2>&1)"
+check_text "verbs that would reach the real cluster are refused" '^6$' \
+    "$(user troupe dev -- sh -c 'for verb in undelete manifests token kubeconfig user check; do troupe $verb; done' 2>&1 | grep -c 'real cluster of this machine')"
 check_text "300 nodes all get a pod range" "^300$" "$(user troupe dev --nodes=300 -- troupectl get nodes -o jsonpath='{.items[*].spec.podCIDR}' | wc -w)"
 check_text "without controllers a pod is stored, and nothing else happens" "^pod/p$" "$(user troupe dev --controllers=false -- sh -c '
     troupectl create deployment d --image=x && troupectl run p --image=x && troupe dev save off.state &&
@@ -199,7 +200,7 @@ soon "all nodes are back" prints_no_line NotReady ctl get nodes
 ctl create deployment victim --image=x --replicas=3 > /dev/null; ctl rollout status deployment/victim > /dev/null
 before=$(ctl get pods -l app=victim -o name)
 experiment() { ctl apply -f - 2>&1 <<< "{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: pods}, spec: {duration: 1s, faults: [$1]}}"; } # FAULT
-check_text "a pod has no other fault than kill" 'the only action for pods is kill' "$(experiment '{action: delay, targets: [pods/default/a]}')"
+check_text "a pod cannot be delayed" 'the actions for pods are kill, partition and drop' "$(experiment '{action: delay, targets: [pods/default/a]}')"
 experiment '{action: kill, targets: [pods/default/victim-*]}' > /dev/null
 soon "an experiment kills a pod" shows "Completed, Passed" ctl chaos report pods
 two_are_left() { [ "$(ctl get pods -l app=victim -o name | grep -cxF "$before")" = 2 ]; }
