@@ -1,5 +1,6 @@
 #include "cli/troupe/backup/revival_batch.h"
 #include "k8s/apiextensions_v1.pb-c.h"
+#include "k8s/storage_v1.pb-c.h"
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
@@ -294,9 +295,31 @@ static err_t revive_claim(const revival_batch_t *p, const revived_object_t *r,
     return err ? err : finish_claim(p, r, why);
 }
 
+// The class may have been created again with the other provisioner, which cannot use the data.
+static err_t check_class(const revival_batch_t *p, const revived_object_t *r, why_t *why) {
+    if (!r->data || r->present || !r->former_volume) return ERR_OK;
+    const char *name =
+        or_empty(((Core__PersistentVolumeClaim *)r->object.message)->spec->storageclassname);
+    const char *needed = volume_is_sized(r->former_volume) ? LOCAL_SIZED : LOCAL_PATH;
+    void *class;
+    const err_t err =
+        *name ? admin_get(p->client, p->arena, &storageclass_kind, "", name, &class, why)
+              : ERR_NOT_FOUND;
+    if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    const bool is_sized =
+        streq(or_empty(((Storage__StorageClass *)class)->provisioner), LOCAL_SIZED);
+    if (is_sized == volume_is_sized(r->former_volume)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "the data of %s need the provisioner %s, and the class %s has another one now. "
+                   "Create the class as it was, and type the command again",
+                   revival_batch_name(p->arena, r), needed, name);
+}
+
 // No workload starts while something that it may need, such as a policy, is missing.
 err_t revival_batch_run(const revival_batch_t *p, revival_bring_fn bring, void *arg, why_t *why) {
-    err_t err = create_turn(p, REVIVAL_CLUSTER, why);
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < p->all.len; i++) err = check_class(p, p->all.at[i], why);
+    if (!err) err = create_turn(p, REVIVAL_CLUSTER, why);
     for (size_t i = 0; !err && i < p->all.len; i++)
         err = p->all.at[i]->data ? revive_claim(p, p->all.at[i], bring, arg, why)
                                  : resume_claim(p, p->all.at[i], why);

@@ -6,6 +6,7 @@
 #pragma once
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/backup/revival.h"
+#include "k8s/core_v1.pb-c.h"
 
 typedef struct {
     backup_object_t object; // as it will be created
@@ -16,6 +17,7 @@ typedef struct {
     // The caller sets these.
     const void *data; // the claim's data, which go to `node`; NULL: it gets none
     const char *node;
+    const Core__PersistentVolume *former_volume; // of the data; NULL: not known
     bool is_retained; // the new volume of the data gets the policy Retain
     const char *note; // replaces the usual text of the plan; may be NULL
 } revived_object_t;

@@ -175,10 +175,11 @@ static err_t plan_replacement(const part_restore_t *p, revived_object_t *r,
     err_t err = admin_list(p->client, p->arena, &pod_kind, p->new_ns, "", &pods, why);
     for (size_t i = 0; !err && i < pods.len; i++)
         if (pod_uses_claim(p->arena, (const Core__Pod *)pods.at[i], name))
-            return why_set(
-                why, ERR_CONFLICT,
-                "pod %s uses the claim. Stop it first, or restore beside it with --as NAME",
-                object_meta_read(pods.at[i])->name);
+            return why_set(why, ERR_CONFLICT,
+                           "pod %s uses the claim. Stop it first, or restore beside it with --as "
+                           "NAME. A StatefulSet with `whenScaled: Delete` would lose its claims, "
+                           "so change that before",
+                           object_meta_read(pods.at[i])->name);
     if (err) return err;
     if (volume_is_sized(r->data) && quantity_cmp(claim_size(present), volume_size(r->data)) < 0)
         return why_set(why, ERR_CONFLICT,
@@ -232,7 +233,7 @@ static err_t find_data(const part_restore_t *p, revived_object_t *r,
                 p->order->repeat);
         return ERR_OK;
     }
-    if (is_built_in && volume_coverage_wants(volume, claim)) r->data = volume;
+    if (is_built_in && volume_coverage_wants(volume, claim)) r->data = r->former_volume = volume;
     if (r->data || !p->claim) return ERR_OK;
     offer_earlier_data(p, p->claim, volume);
     return why_set(why, ERR_NOT_FOUND, "the backup has no data of %s", p->order->part);
@@ -256,8 +257,12 @@ static err_t plan_object(part_restore_t *p, const backup_object_t *o, why_t *why
     Meta__ObjectMeta *meta = object_meta(p->arena, o->message);
     bool is_claim = o->kind == &persistentvolumeclaim_kind;
     revived_object_t *r;
-    if (o->kind == &persistentvolume_kind || revival_turn(o) == REVIVAL_NEVER ||
-        (p->claim && o->kind != &namespace_kind && !(is_claim && streq(meta->name, p->claim))))
+    const bool is_named = p->claim && is_claim && streq(meta->name, p->claim);
+    if (is_named && revival_turn(o) == REVIVAL_NEVER && !p->order->as)
+        return why_set(why, ERR_USAGE, "claim %s has belonged to one pod; give it a name with --as",
+                       p->claim);
+    if (!is_named && (o->kind == &persistentvolume_kind || revival_turn(o) == REVIVAL_NEVER ||
+                      (p->claim && o->kind != &namespace_kind)))
         return ERR_OK;
     if (p->claim && is_claim) meta->name = p->new_claim;
     if (!streq(p->ns, p->new_ns) && !revival_make_copy(o)) {

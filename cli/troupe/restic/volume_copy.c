@@ -147,7 +147,8 @@ static err_t while_frozen(volume_copier_t *c, err_t (*work)(volume_copier_t *, w
         return why_set(
             why, ERR_TIMEOUT,
             "the copy took longer than its pods may be frozen. Raise backupFreezeTime, or "
-            "give the pods the annotation troupe.io/before-backup");
+            "give the pods the annotation troupe.io/before-backup. Only that helps if the way to "
+            "the location needs one of them");
     if (err || (has_held && !has_new_pod)) return err;
     return why_set(why, ERR_CONFLICT, "a pod has started or ended during the copy; try again");
 }

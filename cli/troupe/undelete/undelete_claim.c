@@ -183,6 +183,7 @@ err_t undelete_claim_plan(const undelete_claims_t *c, revived_object_t *r, bool 
         return plan_deleted_volume(c, r, deleted, why);
     if (!volume) err = find_data(c, &r->former, deleted, &r->node, why);
     r->data = r->node;
+    r->former_volume = deleted;
     r->is_retained = deleted && revival_is_retained(deleted);
     revival_unbind(arena, r->object.message, r->node);
     if (!r->data && !r->present)

@@ -148,11 +148,22 @@ check_text "one of another class does not" 'exists, and stays.*delete the claim'
 ctl delete -n shop pvc/a > /dev/null
 check "until it is deleted" t m1 undelete pvc/a -n shop --since "$((($(now_ms) - began) / 1000 + 3))s" --yes
 scale 1; await 60 ledger_is_whole
+make_class() { ctl replace --force -f - > /dev/null <<< "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: changed}, provisioner: troupe.io/$1}"; }
+make_class local-path
+ledger_claim c changed | ctl apply -f - > /dev/null; ctl annotate -n shop pvc/c volume.kubernetes.io/selected-node=w1 > /dev/null
+ctl create -n shop -f - > /dev/null <<< '{apiVersion: v1, kind: Pod, metadata: {name: once}, spec: {restartPolicy: Never, volumes: [{name: c, persistentVolumeClaim: {claimName: c}}],
+    containers: [{name: c, image: busybox, command: [touch, /c/file], volumeMounts: [{name: c, mountPath: /c}]}]}}'
+await 60 ctl wait -n shop pod/once --for=jsonpath='{.status.phase}'=Succeeded --timeout=5s
+old=$(volume_of c); ctl delete -n shop pod/once pvc/c > /dev/null; await 60 prints_no_line "$old" ctl get pv
+make_class local-sized
+check_text "nor a class that has got another provisioner" 'need the provisioner troupe.io/local-path' "$(undelete pvc/c -n shop --yes)"
 
 # ---- keys ---------------------------------------------------------------------------------------------------------
+ctl apply -f - > /dev/null <<< "{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: idle}}"
 ctl create secret generic -n shop old --from-literal=word=abracadabra > /dev/null; ctl delete -n shop secret/old > /dev/null
 in_store() { t m1 snapshot save "$WORK/now.snap" > /dev/null && grep -c "$1" "$WORK/now.snap"; }
 check "a deleted Secret is in the store" in_store abracadabra
+check_text "a snapshot is rehearsed like a backup" 'idle is left out' "$(on m1 env PATH="$BIN:$PATH" troupe dev --from "$WORK/now.snap" -- true 2>&1)"
 check "the key of Secrets is rotated" t m1 rotate secrets
 check_text "which encrypts the deleted one" '^0$' "$(in_store abracadabra)"
 check "and rotated again" t m1 rotate secrets
@@ -179,6 +190,8 @@ check_text "it opens no connection" 'not permitted' "$(rehearse "troupectl apply
 $(ctl get validatingwebhookconfiguration guard -o json | jq -c 'del(.metadata.uid, .metadata.resourceVersion)')
 END
     for i in \$(seq 50); do troupectl create job j\$i --image=x; sleep 0.1; done")"
+check_text "a restore of that file leaves the webhook out, too" 'guard is left out.*job.batch/j created' \
+    "$(on m1 env PATH="$BIN:$PATH" troupe dev -- sh -ec "troupe dev restore $WORK/real.backup; troupectl create job j --image=x" 2>&1 | tr '\n' ' ')"
 
 # ---- erasing; limits ----------------------------------------------------------------------------------------------
 ctl create secret generic -n shop old > /dev/null; ctl delete -n shop secret/old > /dev/null
