@@ -284,7 +284,7 @@ static void give_orders(chaos_t *self) {
         if (!hit->order) continue;
         const uint64_t tag = tag_of_run(self, TAG_INJECT + r->given);
         if (has_prefix(hit->target, EXPERIMENT_PODS))
-            (hit->for_ms ? cut_pod : kill_pod)(self, hit, tag);
+            (streq(hit->action, "kill") ? kill_pod : cut_pod)(self, hit, tag);
         else
             actor_ask_blob(self->me, API_SERVER, &chaos__inject__descriptor, hit->order, ASK_MS,
                            tag);

@@ -65,7 +65,7 @@ static hit_t *add_hit(run_t *r, size_t number, const char *target, int64_t at_ms
 static void hit_rule(hit_t *hit, const Actor__FaultRule *rule) {
     const char *process = has_prefix(hit->target, PROCESS) ? hit->target + strlen(PROCESS) : NULL;
     const bool is_of_pod = has_prefix(hit->target, EXPERIMENT_PODS);
-    hit->for_ms = is_of_pod ? (int64_t)RUN_POD_GRACE_S * 1000 : rule->for_ms;
+    hit->for_ms = is_of_pod && !fault_lasts(rule->kind) ? (int64_t)RUN_POD_GRACE_S * 1000 : rule->for_ms;
     if (is_of_pod ||
         (fault_lasts(rule->kind) && !(rule->kind == ACTOR__FAULT_RULE__KIND__PAUSE && process)))
         return;

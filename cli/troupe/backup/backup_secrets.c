@@ -8,6 +8,7 @@
 #include "store/snapshot.h"
 
 sealed_keys_t *backup_secrets_keys(arena_t *arena, const Store__SnapshotChunk *machine) {
+    if (!machine->origin) return NULL; // a snapshot
     const Store__SnapshotFile *own = backup_file(machine, machine->origin->encryption_keys);
     const Store__SnapshotFile *packed = backup_file(machine, "pki/" KEYRING_FILE);
     Keys__Keyring *ring = NULL;

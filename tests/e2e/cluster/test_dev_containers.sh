@@ -109,6 +109,7 @@ ctl apply -f - > /dev/null <<< '{apiVersion: chaos.troupe.io/v1, kind: Experimen
     {action: partition, targets: [pods/default/p], for: 1h}, {action: drop, probability: 0.1, targets: [pods/default/web-*]},
     {action: partition, targets: [pods/default/host]}]}}'
 soon "an experiment cuts a pod off" is_refused
+check "for more than a moment" is_refused
 soon "until its end" reaches_web
 soon "but no pod in the node's network" shows 'pods/default/host.*no network of its own' ctl chaos report cut
 check "the other faults were set" prints_no_line 'nft|unknown' ctl chaos report cut

@@ -67,6 +67,7 @@ check "and with what they owned" field secret/pin .metadata.name
 ctl create secret generic sh.helm.release.v1.app.v2 > /dev/null
 ctl label secret sh.helm.release.v1.app.v2 name=app version=2 status=uninstalling > /dev/null; ctl delete secret sh.helm.release.v1.app.v2 > /dev/null
 check_text "a release of Helm needs a rollback" 'helm rollback app 2 -n default' "$(undelete namespace/default --since 10m --dry-run)"
+t m1 config set helmImage=helm > /dev/null; await 30 ctl get helmcharts -o name
 ctl create -f - > /dev/null << END
 {apiVersion: helm.cattle.io/v1, kind: HelmChart, metadata: {name: app, annotations: {helmcharts.helm.cattle.io/unmanaged: ""}}, spec: {chart: app}}
 ---
