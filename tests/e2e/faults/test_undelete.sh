@@ -149,9 +149,10 @@ check_text "one of another class does not" 'exists, and stays.*delete the claim'
 ctl delete -n shop pvc/a > /dev/null
 check "until it is deleted" t m1 undelete pvc/a -n shop --since "$((($(now_ms) - began) / 1000 + 3))s" --yes
 scale 1; await 60 ledger_is_whole
-make_class() { ctl replace --force -f - > /dev/null <<< "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: changed}, provisioner: troupe.io/$1}"; }
+make_class() { ctl replace --force -f - > /dev/null <<< "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: changed}, provisioner: troupe.io/$1,
+    volumeBindingMode: WaitForFirstConsumer}"; }
 make_class local-path
-ledger_claim c changed | ctl apply -f - > /dev/null; ctl annotate -n shop pvc/c volume.kubernetes.io/selected-node=w1 > /dev/null
+ledger_claim c changed | ctl apply -f - > /dev/null
 ctl create -n shop -f - > /dev/null <<< '{apiVersion: v1, kind: Pod, metadata: {name: once}, spec: {restartPolicy: Never, volumes: [{name: c, persistentVolumeClaim: {claimName: c}}],
     containers: [{name: c, image: busybox, command: [touch, /c/file], volumeMounts: [{name: c, mountPath: /c}]}]}}'
 await 60 ctl wait -n shop pod/once --for=jsonpath='{.status.phase}'=Succeeded --timeout=5s
