@@ -252,6 +252,10 @@ static void kill_pod(chaos_t *self, const hit_t *hit, uint64_t tag) {
     api_delete(self->me, &pod_kind, ns, name, &options, tag);
 }
 
+static bool is_loss(const hit_t *hit) {
+    return has_prefix(hit->target, EXPERIMENT_PODS) && !streq(hit->action, "kill");
+}
+
 // The fault cannot be cleared, so it ends with the experiment's duration at the latest.
 static void cut_pod(chaos_t *self, const hit_t *hit, uint64_t tag) {
     enum { PER_MILLE = 1000 };
@@ -284,7 +288,7 @@ static void give_orders(chaos_t *self) {
         if (!hit->order) continue;
         const uint64_t tag = tag_of_run(self, TAG_INJECT + r->given);
         if (has_prefix(hit->target, EXPERIMENT_PODS))
-            (streq(hit->action, "kill") ? kill_pod : cut_pod)(self, hit, tag);
+            (is_loss(hit) ? cut_pod : kill_pod)(self, hit, tag);
         else
             actor_ask_blob(self->me, API_SERVER, &chaos__inject__descriptor, hit->order, ASK_MS,
                            tag);
@@ -594,7 +598,9 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
         const char *what = witness_on_failure(&self->witness, me, msg->tag, failure.err);
         if (what) run_error(r, what, failure.why);
     }
-    if (tag >= TAG_INJECT) run_answered(r, tag - TAG_INJECT, failure.why);
+    if (tag < TAG_INJECT) return;
+    const hit_t *hit = &r->hits.at[tag - TAG_INJECT];
+    (is_loss(hit) ? run_ended_for_pod : run_answered)(r, tag - TAG_INJECT, failure.why);
 }
 
 static void on_watch_events(actor_t *me, const message_t *msg, const void *body) {

@@ -127,7 +127,9 @@ void run_refused(run_t *r, size_t first, const char *process, const char *why) {
 
 void run_ended_for_pod(run_t *r, size_t hit, const char *failure) {
     r->hits.at[hit].is_open = false;
-    if (failure && !r->hits.at[hit].message) r->hits.at[hit].message = str_dup(failure);
+    if (!failure || r->hits.at[hit].message) return;
+    r->hits.at[hit].message = str_dup(failure);
+    run_fail(r, arena_printf(&r->arena, "%s: %s", r->hits.at[hit].target, failure));
 }
 
 // ---- what is seen of them -----------------------------------------------------------------------

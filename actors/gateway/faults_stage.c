@@ -250,9 +250,15 @@ static bool begin_write(actor_t *me, gateway_request_t *r) {
     return !ask_dry_run(me, r) && begin_faults(me, r);
 }
 
+// Simulated pods send no requests, so a token is one that the program has asked for.
+static bool is_of_program(const faults_state_t *s, const gateway_request_t *r) {
+    const char *name = or_empty(r->sender.name);
+    return s->user && (streq(name, s->user) || has_prefix(name, "system:serviceaccount:"));
+}
+
 bool gateway_disturb(actor_t *me, gateway_request_t *r) {
     faults_state_t *s = state_of(me);
-    if (!s->user || !streq(r->sender.name, s->user)) return true;
+    if (!is_of_program(s, r)) return true;
     if (s->journal.awaits_kill) return false; // the request ends with its connection
     s->journal.requests++;
     if (r->handler != &objects_route) return true;

@@ -48,6 +48,7 @@ static _Noreturn void become(const dev_launch_t *launch, pid_t starter) {
     if (launch->has_own_group) signal(SIGTTOU, SIG_IGN); // it may still write to the terminal
     if (launch->log) redirect(launch->log);
     if (launch->kubeconfig) setenv("KUBECONFIG", launch->kubeconfig, 1);
+    if (launch->kubeconfig) unsetenv("KUBERNETES_SERVICE_HOST"); // some clients prefer it
     if (launch->mark) setenv(MARK_VARIABLE, launch->mark, 1);
     prctl(PR_SET_PDEATHSIG, SIGTERM);
     signal(SIGPIPE, SIG_DFL);

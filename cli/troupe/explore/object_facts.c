@@ -88,6 +88,14 @@ static void add_fact(facts_walk_t *w, const node_t *parent, const node_t *n) {
     vec_push(&w->facts, fact);
 }
 
+// An empty selector or rule has a meaning. In a status or in metadata it only shows who has
+// written.
+static void add_empty_map(facts_walk_t *w) {
+    const char *path = text_str(&w->path);
+    if (!has_prefix(path, "status") && !strstr(path, "metadata"))
+        vec_push(&w->facts, ((object_fact_t){.path = arena_strdup(w->arena, path), .value = "{}"}));
+}
+
 static bool is_condition(const node_t *n) {
     return node_get_str(n, "type") && node_get_str(n, "status");
 }
@@ -101,6 +109,7 @@ static void walk(facts_walk_t *w, const node_t *parent, const node_t *n) {
         add_fact(w, parent, n);
         return;
     }
+    if (n->type == NODE_MAP && !n->first) add_empty_map(w);
     const size_t len = w->path.len;
     const bool has_message = is_condition(n);
     for (const node_t *child = n->first; child; child = child->next) {

@@ -13,6 +13,9 @@ rest_action_t rest_plan(const rest_times_t *times, const rest_view_t *v) {
     if (v->fault_ms >= 0) return plan_fault(times, v);
     if (v->has_command) return v->step_ms < REST_COMMAND_MS ? REST_WAIT : REST_COMMAND_HANGS;
     const bool may_go_on = v->has_reference || v->has_ending_pod;
+    if (v->had_fault && v->may_retry && v->request_ms < REST_RETRY_FACTOR * times->quiet_ms &&
+        v->waited_ms < times->timeout_ms)
+        return REST_WAIT;
     if (v->change_ms >= times->quiet_ms && (!may_go_on || v->waited_ms >= times->timeout_ms))
         return REST_REACHED;
     const int64_t needed_ms = v->had_fault ? times->quiet_ms : times->short_ms;

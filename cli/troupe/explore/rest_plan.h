@@ -5,7 +5,8 @@
 #pragma once
 #include "runtime/base/check.h"
 
-enum { REST_START_MS = 120 * 1000, REST_COMMAND_MS = 600 * 1000 };
+// A program whose last write has failed gets REST_RETRY_FACTOR quiet times to repeat it.
+enum { REST_RETRY_FACTOR = 3, REST_START_MS = 120 * 1000, REST_COMMAND_MS = 600 * 1000 };
 
 typedef struct {
     int64_t quiet_ms, short_ms, timeout_ms;

@@ -78,6 +78,11 @@ static bool is_setting(const char *path) {
            !has_prefix(path, "subsets[") && !has_prefix(path, "endpoints[");
 }
 
+static void note_written(run_group_t *group, const object_fact_t *fact) {
+    CLEANUP(free_charp) char *key = str_printf("%s\n%s", fact->path, fact->value);
+    if (is_setting(fact->path)) map_put(&group->written, key, (void *)fact);
+}
+
 static void note_update(run_group_t *group, const object_facts_t *old, const object_facts_t *new) {
     size_t i = 0, k = 0;
     while (i < old->facts_len || k < new->facts_len) {
@@ -89,6 +94,7 @@ static void note_update(run_group_t *group, const object_facts_t *old, const obj
         if (order && changed && is_setting(changed->path) &&
             !map_get(&group->changed, changed->path))
             map_put(&group->changed, changed->path, (void *)changed->path);
+        if (order > 0 && is) note_written(group, is);
         i += order <= 0;
         k += order >= 0;
     }
@@ -116,6 +122,7 @@ static void count_change(run_group_t *group, const object_facts_t *old, const ob
     group->creations += !old;
     group->deletions += is_live(old) && !is_live(new);
     if (old && new) note_update(group, old, new);
+    for (size_t i = 0; !old && i < new->facts_len; i++) note_written(group, &new->facts[i]);
 }
 
 // ---- values -------------------------------------------------------------------------------------
@@ -187,6 +194,7 @@ void run_summary_done(run_summary_t *summary) {
         run_group_t *group = value;
         map_done(&group->values);
         map_done(&group->changed);
+        map_done(&group->written);
     }
     map_done(&summary->groups);
     arena_done(&summary->arena);

@@ -142,6 +142,37 @@ static void compare_updates(const group_verdict_t *v) {
     }
 }
 
+// Fills `paths` with those where the plain runs write different values.
+static void find_random_paths(const group_verdict_t *v, map_t *paths) {
+    const char *key;
+    void *fact;
+    for (size_t i = 0; i < v->plain_len; i++)
+        for (size_t at = 0; map_next(&v->plain[i]->written, &at, &key, &fact);)
+            for (size_t k = 0; k < v->plain_len; k++)
+                if (!map_get(&v->plain[k]->written, key))
+                    map_put(paths, ((const object_fact_t *)fact)->path, fact);
+}
+
+// The sizes of a Deployment's ReplicaSets depend on how fast their pods start.
+static void compare_written_values(const group_verdict_t *v) {
+    CLEANUP(map_done) map_t random = {0};
+    const char *key;
+    void *value;
+    if (streq(v->is->resource, "replicasets")) return;
+    find_random_paths(v, &random);
+    for (size_t at = 0; map_next(&v->is->written, &at, &key, &value);) {
+        const object_fact_t *fact = value;
+        const char *at_rest = map_get(&v->plain[0]->values, fact->path);
+        if (map_get(&v->plain[0]->written, key) || map_get(&random, fact->path) ||
+            varies(v, fact->path) || (!at_rest && has_random_key(v, fact->path)) ||
+            has_element(v->arena, at_rest, fact->value))
+            continue;
+        report(v, SYMPTOM_CHANGED_FOR_A_TIME, fact->path,
+               arena_printf(v->arena, "%s was %s for a time, which it never is without faults",
+                            fact->path, shown(v->arena, fact->value, at_rest)));
+    }
+}
+
 static void report_number(const group_verdict_t *v, symptom_kind_t kind, const char *what,
                           int64_t is, int64_t wanted) {
     report(v, kind, "",
@@ -163,12 +194,14 @@ static void judge_group(const group_verdict_t *v) {
     if (is->count > most.count) report_number(v, SYMPTOM_SURPLUS, "at rest", is->count, most.count);
     if (is->count < fewest) report_number(v, SYMPTOM_MISSING, "at rest", is->count, fewest);
     if (is->count > most.count || is->count < fewest) return;
+    const size_t earlier = v->symptoms->len;
     if (fewest == most.count) compare_values(v);
     if (is->peak > most.peak)
         report_number(v, SYMPTOM_SURPLUS_FOR_A_TIME, "for a time", is->peak, most.peak);
     else if (is->deletions > most.deletions)
         report_number(v, SYMPTOM_DELETED, "deleted", is->deletions, most.deletions);
-    compare_updates(v);
+    if (v->symptoms->len == earlier) compare_written_values(v);
+    if (v->symptoms->len == earlier) compare_updates(v);
 }
 
 // ---- a step -------------------------------------------------------------------------------------

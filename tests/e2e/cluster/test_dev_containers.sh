@@ -111,7 +111,8 @@ ctl apply -f - > /dev/null <<< '{apiVersion: chaos.troupe.io/v1, kind: Experimen
 soon "an experiment cuts a pod off" is_refused
 check "for more than a moment" is_refused
 soon "until its end" reaches_web
-soon "but no pod in the node's network" shows 'pods/default/host.*no network of its own' ctl chaos report cut
+soon "but no pod in the node's network" shows 'Completed, Failed' ctl chaos report cut
+check "which the report says" shows 'pods/default/host.*no network of its own' ctl chaos report cut
 check "the other faults were set" prints_no_line 'nft|unknown' ctl chaos report cut
 check "the only master can lose its power" ctl chaos power-off node/node-1 --for=3s
 soon "and does" is_off node-1

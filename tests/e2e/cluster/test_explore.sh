@@ -23,6 +23,8 @@ check_text "a check that fails is a finding" '^exit 2$' "$(explore none --apply 
 check_text "a write after the last step is an error" 'changed persistentvolumeclaims/default/demo .* raise --quiet' "$(explore slow --apply widget.yaml)"
 check_text "a conflict hits the patch that changes something" 'finalizers.* is not set|0 at rest' \
     "$(explore careless --apply widget.yaml --fault conflict:1:patch:widgets:1:demo)"
+check "a write with the token of a service account gets its fault" user troupe dev explore --quiet 1s --timeout 1s \
+    --fault lost:0:create:configmaps:1:by-token -- python3 tokens.py
 # `timeout` has a process group of its own.
 check_text "a new process need not wait for the old one's Lease" '^0 findings' "$(user troupe dev explore --setup definition.yaml --quiet 1s --timeout 3s \
     --apply widget.yaml --fault kill:1 -- sh -c 'timeout 100 python3 widgets.py leader; true' 2>&1)"
