@@ -130,7 +130,10 @@ const char *revival_rollout_warning(const backup_object_t *o) {
         is_kind(o, "Deployment") ? deployment->status && deployment->status->updatedreplicas <
                                                              deployment->status->replicas
         : is_kind(o, "StatefulSet")
-            ? set->status && set->status->updatedreplicas < set->status->replicas
+            ? set->status &&
+                  !streq(or_empty(set->status->currentrevision),
+                         or_empty(set->status->updaterevision)) &&
+                  set->status->updatedreplicas < set->status->replicas
             : is_kind(o, "DaemonSet") && daemons->status &&
                   daemons->status->updatednumberscheduled < daemons->status->currentnumberscheduled;
     return is_unfinished

@@ -178,16 +178,33 @@ static err_t create_after_webhooks(const revival_batch_t *p, why_t *why) {
     return ERR_OK;
 }
 
-// `planned` has the objects by their former UIDs.
+// `planned` has the objects by their former UIDs. A copy in another namespace finds no live owner
+// there, and must not share one of the cluster.
+static err_t find_owner(const revival_batch_t *p, const revived_object_t *r, const map_t *planned,
+                        const Meta__OwnerReference *ref, void **ret, why_t *why) {
+    const revived_object_t *owner = map_get(planned, or_empty(ref->uid));
+    if (owner) return get(p, owner, ret, why);
+    const char *ns = or_empty(meta_of(r)->namespace_);
+    const kind_t *kind = scheme_by_api_version(*p->scheme, ref->apiversion, ref->kind);
+    if (!kind || !streq(ns, or_empty(r->former.namespace_)) ||
+        !streq(meta_of(r)->name, r->former.name))
+        return ERR_NOT_FOUND;
+    const err_t err =
+        admin_get(p->client, p->arena, kind, kind->namespaced ? ns : "", ref->name, ret, why);
+    if (err) return err;
+    const Meta__ObjectMeta *live = object_meta_read(*ret);
+    return streq(live->uid, or_empty(ref->uid)) && !live->deletiontimestamp ? ERR_OK
+                                                                            : ERR_NOT_FOUND;
+}
+
 static err_t give_owners(const revival_batch_t *p, const revived_object_t *r, const map_t *planned,
                          why_t *why) {
     text_t owners = {.arena = p->arena};
     for (size_t i = 0; i < r->former.n_ownerreferences; i++) {
         const Meta__OwnerReference *ref = r->former.ownerreferences[i];
-        const revived_object_t *owner = map_get(planned, or_empty(ref->uid));
-        void *now;
-        if (!owner) continue;
-        err_t err = get(p, owner, &now, why);
+        void *now = NULL;
+        const err_t err = find_owner(p, r, planned, ref, &now, why);
+        if (err == ERR_NOT_FOUND) continue;
         if (err) return err;
         if (owners.len) text_addc(&owners, ',');
         text_add(&owners, json_printf(p->arena,
@@ -302,10 +319,11 @@ static err_t check_class(const revival_batch_t *p, const revived_object_t *r, wh
         or_empty(((Core__PersistentVolumeClaim *)r->object.message)->spec->storageclassname);
     const char *needed = volume_is_sized(r->former_volume) ? LOCAL_SIZED : LOCAL_PATH;
     void *class;
-    const err_t err =
-        *name ? admin_get(p->client, p->arena, &storageclass_kind, "", name, &class, why)
-              : ERR_NOT_FOUND;
-    if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    if (!*name) return ERR_OK;
+    const err_t err = admin_get(p->client, p->arena, &storageclass_kind, "", name, &class, why);
+    if (err)
+        return why_wrap(why, err, "%s needs its class; create or undelete that first",
+                        revival_batch_name(p->arena, r));
     const bool is_sized =
         streq(or_empty(((Storage__StorageClass *)class)->provisioner), LOCAL_SIZED);
     if (is_sized == volume_is_sized(r->former_volume)) return ERR_OK;

@@ -7,6 +7,7 @@
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/backup/revival.h"
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/api/scheme.h"
 
 typedef struct {
     backup_object_t object; // as it will be created
@@ -25,6 +26,7 @@ typedef struct {
 typedef struct {
     arena_t *arena;
     client_t *client;
+    const scheme_t *const *scheme; // borrowed; it may be replaced between two plans
     VEC(revived_object_t *) all;
 } revival_batch_t;
 
@@ -39,7 +41,7 @@ const char *revival_batch_name(arena_t *arena, const revived_object_t *r); // "S
 // Returns what happens to the object, such as "is created".
 const char *revival_batch_describe(arena_t *arena, const revived_object_t *r);
 void revival_batch_print(const revival_batch_t *p);
-// At the end, objects get those of their owners back that are in the plan.
+// At the end, objects get those of their owners back that are in the plan, or still exist.
 err_t revival_batch_run(const revival_batch_t *p, revival_bring_fn bring, void *arg,
                         why_t *why) MUST_USE;
 void revival_batch_done(revival_batch_t *p);

@@ -335,7 +335,7 @@ static err_t fetch(void *arg, const revived_object_t *r, const char *namespace_u
 }
 
 static err_t restore(part_restore_t *p, why_t *why) {
-    p->plan = (revival_batch_t){.arena = p->arena, .client = p->client};
+    p->plan = (revival_batch_t){.arena = p->arena, .client = p->client, .scheme = &p->scheme};
     err_t err = find_backup(p, why);
     const char *offer = err || p->claim ? "" : offer_earlier_namespace(p);
     if (!err) err = admin_list(p->client, p->arena, &node_kind, NULL, "", &p->nodes, why);

@@ -146,9 +146,9 @@ static err_t while_frozen(volume_copier_t *c, err_t (*work)(volume_copier_t *, w
     if (c->frozen_ms >= limit_ms)
         return why_set(
             why, ERR_TIMEOUT,
-            "the copy took longer than its pods may be frozen. Raise backupFreezeTime, or "
-            "give the pods the annotation troupe.io/before-backup. Only that helps if the way to "
-            "the location needs one of them");
+            "the copy took longer than its pods may be frozen. Raise backupFreezeTime, or let the "
+            "annotation troupe.io/before-backup lock or dump their data. Only the second helps if "
+            "the way to the location needs one of them");
     if (err || (has_held && !has_new_pod)) return err;
     return why_set(why, ERR_CONFLICT, "a pod has started or ended during the copy; try again");
 }
@@ -242,12 +242,12 @@ static err_t copy_differences(volume_copier_t *c, why_t *why) {
         err = run_restic(c, v, v->files, NULL, why);
         if (err == ERR_NOT_FOUND && has_unfrozen_pods(c) && !is_empty(v->id)) err = ERR_OK;
     }
-    if (err) return err;
-    return has_unfrozen_pods(c) ? mark_changed(c, why) : find_changes(c, began_wall_ms, why);
+    if (!err) err = find_changes(c, began_wall_ms, why);
+    return err || !has_unfrozen_pods(c) ? err : mark_changed(c, why);
 }
 
-// Changes that go on in each pass are from a program that is no pod. Its files are taken as they
-// are.
+// Changes that go on in each pass are from a program that is no pod, or from a pod that is not
+// frozen. Its files are taken as they are.
 static err_t copy_twice(volume_copier_t *c, why_t *why) {
     err_t err = ERR_OK;
     EACH_VOLUME(c, v) {
@@ -258,7 +258,7 @@ static err_t copy_twice(volume_copier_t *c, why_t *why) {
     for (int pass = 0; pass < LAST_PASSES_MAX; pass++) {
         c->has_changed = false;
         err = while_frozen(c, copy_differences, why);
-        if (err ? err != ERR_CONFLICT : !c->has_changed) break;
+        if (err ? err != ERR_CONFLICT : !c->has_changed || has_unfrozen_pods(c)) break;
     }
     return err;
 }
@@ -279,7 +279,7 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
     EACH_VOLUME(c, v) err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, keep, why);
     text_addf(c->step->answer, "frozen for %lld ms", (long long)c->frozen_ms);
     if (c->has_changed)
-        text_add(c->step->answer, ", but " VOLUME_IS_TORN ": another program kept writing");
+        text_add(c->step->answer, ", but " VOLUME_IS_TORN ": a program kept writing");
     return err;
 }
 

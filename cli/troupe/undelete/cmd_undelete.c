@@ -371,6 +371,7 @@ err_t cmd_undelete(int argc, char **argv, why_t *why) {
     if (!err) err = store_vars_complete(&arena, &flags.ops.vars, why);
     if (err) return err;
     undelete_job_t u = {.arena = &arena, .flags = &flags, .plan.arena = &arena};
+    u.plan.scheme = &u.scheme;
     u.claims = (undelete_claims_t){.vars = &flags.ops.vars, .copies = &u.copies, .plan = &u.plan};
     err = run(&u, words, why);
     (void)fflush(stdout);

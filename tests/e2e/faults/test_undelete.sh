@@ -48,6 +48,8 @@ check_text "so a field that the manifest lacks is removed" '^."a":"two".$' "$(ct
 check_text "a worker names no option that the command lacks" 'command on a master$' "$(t w1 undelete)"
 check "an owner comes back" t m1 undelete till/one -n shop --yes
 check_text "and owns its Secret again" "^$(field till/one .metadata.uid)$" "$(field secret/pin '.metadata.ownerReferences[0].uid')"
+ctl delete -n shop secret/pin > /dev/null; undelete secret/pin -n shop --yes > /dev/null
+check_text "an object keeps an owner that still exists" "^$(field till/one .metadata.uid)$" "$(field secret/pin '.metadata.ownerReferences[0].uid')"
 ctl delete crd tills.example.com > /dev/null; await 30 prints_no_line pin ctl get secrets -n shop
 check "a definition comes back" t m1 undelete crd/tills.example.com --yes
 check_text "with its objects" '^7$' "$(field till/one .spec.cash)"

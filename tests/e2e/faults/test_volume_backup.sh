@@ -3,9 +3,11 @@
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 # While $WORK/hang exists, restic hangs in a freeze. $WORK/visit names a volume that gets a file once, behind restic's back.
+# $WORK/scribble names a file that changes in each pass.
 mkdir "$WORK/bin" "$WORK/nas"
 cat > "$WORK/bin/restic" << END
 #!/bin/sh
+[ ! -e $WORK/scribble ] || [ "\$2" != backup ] || { sleep 0.1; date +%N > "\$(cat $WORK/scribble)"; }
 for mark in $WORK/w1/run/frozen/*; do
     [ -e \$mark ] && ! flock -n \$mark true || continue
     [ -e $WORK/hang ] && touch $WORK/hangs && exec sleep 600
@@ -144,7 +146,8 @@ END
 check_text "a pod with commands is not frozen" 'copied, frozen for 0 ms' "$(t m1 backup)"
 check "and its second command runs" in_pod 'grep -x later /a/word'
 check_text "only whole copies are left" '^2 2$' "$(snapshots | jq length) $(snapshots --tag whole | jq length)"
-wait "$mapper"; t m1 backup > /dev/null
+wait "$mapper"; echo "$WORK/w1/data/volumes/$VOLUME/scribbled" > "$WORK/scribble"; t m1 backup > /dev/null; rm "$WORK/scribble"
+check_text "status names a copy whose files have changed meanwhile" 'NOT of one moment: shop/' "$(t m1 status)"
 check_text "the next backup has the last write to a mapped file" '^final$' "$(restic --no-cache -r "$WORK/nas/volumes/$VOLUME" dump latest /data/mapped)"
 future() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" "$@" > /dev/null; }
 future backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/outside"

@@ -52,7 +52,8 @@ Test(revival, a_workload_whose_pods_will_differ_is_named)
         {"Deployment", "spec.replicas=2; status.replicas=3; status.updatedReplicas=1",
          "UNFINISHED"},
         {"Deployment", "spec.paused=true", "PAUSED"},
-        {"StatefulSet", "status.replicas=3; status.updatedReplicas=1", "UNFINISHED"},
+        {"StatefulSet", "status.replicas=3; status.updatedReplicas=1", NULL},
+        {"StatefulSet", "status.replicas=3; status.updateRevision=b", "UNFINISHED"},
         {"DaemonSet", "status.currentNumberScheduled=3", "UNFINISHED"},
         {"DaemonSet", "metadata.name=new", NULL}};
     arena_t arena = {0};
