@@ -1,6 +1,7 @@
 // kubelet_pods - keeps an entry and a pod actor for each pod of the node, and sends the actor the
 // pod as it is wanted.
 #include "actors/kubelet/agent/kubelet_state.h"
+#include "actors/kubelet/plan/pod_storage.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/suspect.h"
@@ -167,11 +168,16 @@ static void drop_removed_pod(actor_t *me, entry_t *e) {
 
 // A pod that was set aside has no actor, but may have containers. It is removed like an orphan.
 static void remove_set_aside_pod(actor_t *me, entry_t *e) {
-    record_t *bare =
-        kubelet_bare_pod(actor_arena(me), e->own->namespace_, e->own->name, e->uid, NULL);
+    arena_t *arena = actor_arena(me);
+    const int64_t grace_s = kubelet_vanished_grace_s(e);
+    const char *grace = pod_has_lasting_data(RECORD_AS(Core__Pod, e->own))
+                            ? arena_printf(arena, "%lld", (long long)grace_s)
+                            : NULL;
+    record_t *bare = kubelet_bare_pod(arena, e->own->namespace_, e->own->name, e->uid, grace);
     suspect_note_change(pod_suspect(e->own), (suspect_t){0});
     record_unref((record_t **)&e->own);
     e->own = bare;
+    e->gone_since_ms = actor_now_ms(me);
     spawn_pod(me, e);
 }
 

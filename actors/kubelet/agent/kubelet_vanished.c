@@ -63,7 +63,8 @@ bool kubelet_waits_for_vanished(actor_t *me, const entry_t *e) {
     if (informer_is_listing(self->pods)) return true; // its end tells which pods have vanished
     size_t at = 0;
     for (const entry_t *other; (other = kubelet_next_entry(self, &at));) {
-        const Core__Pod *gone = other->spawned && !other->done ? last_known(other) : NULL;
+        const bool may_run = (other->spawned || other->was_set_aside) && !other->done;
+        const Core__Pod *gone = may_run ? last_known(other) : NULL;
         if (gone && streq(other->own->namespace_, e->record->namespace_) &&
             (has_unknown_data(gone) ? may_still_run(other, actor_now_ms(me))
                                     : may_use_any(arena, gone, &places)))

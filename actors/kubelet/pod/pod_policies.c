@@ -43,7 +43,7 @@ const char *pod_policies_message(const pod_t *self, const pod_view_t *view) {
 
 void pod_policies_begin_anew(actor_t *me) {
     pod_policies_t *p = &((pod_t *)actor_state(me))->policies;
-    p->has_rules = false;
+    p->has_rules = p->has_asked_for_rules = false;
     p->sandboxes_begun++;
     p->is_known &= actor_now_ms(me) - p->known_at_ms < ANSWER_FRESH_MS;
 }
@@ -75,6 +75,7 @@ void pod_policies_settle(actor_t *me, const pod_view_t *view) {
                                                           or_empty(meta->namespace_), meta->name),
                                       .ip = pod_sandbox(view)->ip,
                                       .revision = p->revision};
+        self->policies.has_asked_for_rules = true;
         ask(me, OP_POLICY_RULES, &request.base);
     }
 }
@@ -105,7 +106,7 @@ void pod_policies_answered(actor_t *me, const op_t *op, const void *body) {
     } else if (!((const Api__ListReply *)body)->n_items) {
         learn(me, p, false);
     } else {
-        p->revision = ((const Api__ListReply *)body)->revision;
+        if (!p->has_asked_for_rules) p->revision = ((const Api__ListReply *)body)->revision;
         Api__Resource resource =
             api_resource(&configmap_kind, NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME, NULL);
         Api__Get get = {.base.descriptor = &api__get__descriptor, .resource = &resource};

@@ -220,6 +220,7 @@ typedef struct {
     bool is_known, was_known; // are_in_force: for this sandbox; ever
     bool are_in_force;
     bool has_rules; // policy/NODE has confirmed them for this sandbox
+    bool has_asked_for_rules; // for this sandbox; `revision` stays then
     uint32_t sandboxes_begun;
     int64_t revision; // at which a policy existed
     int64_t known_at_ms, failing_since_ms, pause_ms;

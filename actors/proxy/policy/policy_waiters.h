@@ -15,7 +15,8 @@ typedef struct {
 void policy_waiters_add(policy_waiters_t *waiters, actor_t *me, const message_t *msg,
                         const Netpol__AwaitRules *request);
 void policy_waiters_done(policy_waiters_t *waiters);
-// Fails the requests that have waited too long. The pods ask again.
+// Fails the requests that have waited too long. The pods ask again, and the same request then has
+// its progress: another namespace can make each run of nft longer than the wait.
 void policy_waiters_expire(policy_waiters_t *waiters, actor_t *me);
 // Returns true if a pod has become due. `view` must be complete.
 bool policy_waiters_find_due(policy_waiters_t *waiters, actor_t *me, policy_view_t *view);

@@ -36,13 +36,20 @@ if [ -n "${EXPLORE_QUICK:-}" ]; then
     done
     check_text "the right operator has no finding" '^exit 0$' "$(explore none --apply widget.yaml --runs 4)"
 else
+    for bug in "${!steps[@]}"; do # they mostly wait, so they run side by side
+        {
+            explore "$bug" ${steps[$bug]} --runs 45 --junit "$bug.xml" > "$bug.said"
+            line=$(awk -v wanted="${symptom[$bug]//\\\*/.}" '$0 ~ wanted { found = 1 } found && /--fault=/ { print; exit }' "$bug.said")
+            for _ in {1..10}; do user sh -c "$line" 2>&1 | grep -m 1 -E "${symptom[$bug]}"; done > "$bug.repeated"
+        } &
+        JOBS+=($!)
+    done
+    wait "${JOBS[@]: -${#steps[@]}}"
     for bug in "${!steps[@]}"; do
-        said=$(explore "$bug" ${steps[$bug]} --runs 45 --junit "$bug.xml")
-        check_text "$bug: it is found" "${symptom[$bug]}" "$said"
-        check_text "the exit code says so" '^exit 2$' "$said"
+        check_text "$bug: it is found" "${symptom[$bug]}" "$(< "$bug.said")"
+        check_text "the exit code says so" '^exit 2$' "$(< "$bug.said")"
         check "so does JUnit" python3 -c 'import sys, xml.dom.minidom as x; assert x.parse(sys.argv[1]).getElementsByTagName("failure")' "$bug.xml"
-        line=$(awk -v wanted="${symptom[$bug]//\\\*/.}" '$0 ~ wanted { found = 1 } found && /--fault=/ { print; exit }' <<< "$said")
-        check_text "its line repeats it ten times of ten" '^10$' "$(for _ in {1..10}; do user sh -c "$line" 2>&1 | grep -m 1 -E "${symptom[$bug]}"; done | wc -l)"
+        check_text "its line repeats it ten times of ten" '^10$' "$(wc -l < "$bug.repeated")"
     done
     check_text "a race that needs no fault is no finding" 'Finding 1, .*Finding 1 is withdrawn.* 0 findings .* exit 0' "$(explore racy --apply widget.yaml --runs 3 | tr '\n' ' ')"
     check_text "damage outside the cluster does not pass" 'all runs without faults differ: .*winner.* exit 1' "$(explore leaky --apply widget.yaml --runs 20 | tr '\n' ' ')"

@@ -31,6 +31,21 @@ for node in m1 w1; do
     check_text "on $node the newer pod has saved before that" '^loaded-old saved-old loaded-new saved-new loaded-old$' "$(log_of $node)"
 done
 
+# ---- the newer pod is set aside
+has_lines() { [ "$(log_of w1 | wc -w)" = "$1" ]; } # NUMBER
+has_strikes() { [ "$(grep -c 'failed at an object' "$WORK/w1/data/troupe.log")" = "$1" ]; }
+kubelet_is_up() { ctl get actors --no-headers | grep -E 'kubelet/w1.* ready '; }
+writer w1 new; await 90 has_lines 7
+for strike in 1 2; do
+    await 60 kubelet_is_up
+    ctl chaos crash kubelet/w1 --object "pod/default/$(ctl get pods -l on-node=w1 -o 'jsonpath={.items[0].metadata.name}')" > /dev/null 2>&1
+    await 60 has_strikes $strike
+done
+is_set_aside() { cluster m1 status | grep 'set aside: kubelet'; }
+await 60 is_set_aside
+t restore "$WORK/old.backup" --yes > /dev/null; await 90 has_lines 9
+check_text "a pod that is set aside saves first, too" 'loaded-new saved-new loaded-old saved-old loaded-new saved-new loaded-old$' "$(log_of w1)"
+
 # ---- a copy of the volumes that is made while the pod writes
 VOLUMES=$WORK/w1/data/volumes
 down() { troupe w1 down --run-dir "$WORK/w1/run" > /dev/null; }

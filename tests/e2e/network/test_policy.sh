@@ -236,6 +236,19 @@ ctl -n ops delete networkpolicy one two > /dev/null
 ctl -n ops label pod watch app=web --overwrite > /dev/null
 allowed "without the large policies the pod is open again" watch lan 80
 
+# ---- a slow nft, and a namespace that changes its policy without a pause -------------------------------
+cp "$(realpath "$(command -v nft)")" "$WORK/nft"
+printf '#!/bin/sh\n[ "$1" != -f ] || sleep 4\nexec %s "$@"\n' "$WORK/nft" > "$WORK/slow-nft"; chmod +x "$WORK/slow-nft"
+if [ -z "${LAB_FILE:-}" ]; then
+    pod default/busy w2 busy | ctl apply -f - > /dev/null; await 30 ctl wait --for=condition=Ready pod/busy --timeout=1s
+    on w2 mount --bind "$WORK/slow-nft" "$(realpath "$(command -v nft)")"
+    for port in {1..200}; do policy default/busy "podSelector: {matchLabels: {app: busy}}, ingress: [{ports: [{port: $port}]}]"; wait_s 0.5; done > /dev/null & JOBS+=($!)
+    pod shop/beside w2 beside | ctl apply -f - > /dev/null
+    check "a pod starts although each run of nft outlasts its request" ctl -n shop wait --for=condition=Ready pod/beside --timeout=60s
+    kill "${JOBS[-1]}"; wait "${JOBS[-1]}"; on w2 umount -l "$(realpath "$(command -v nft)")"
+    await 30 ctl delete networkpolicy/busy pod/busy
+fi
+
 # ---- a node without nft -----------------------------------------------------------------------------
 nft=$(realpath "$(command -v nft)")
 condition() { ctl get node w2 -o jsonpath='{.status.conditions[?(@.type=="PoliciesNotEnforced")].message}' | grep -F "apt install nftables"; }
