@@ -257,7 +257,7 @@ static bool is_loss(const hit_t *hit) {
 }
 
 // The fault cannot be cleared, so it ends with the experiment's duration at the latest.
-static void cut_pod(chaos_t *self, const hit_t *hit, uint64_t tag) {
+static void cut_pod(chaos_t *self, hit_t *hit, uint64_t tag) {
     enum { PER_MILLE = 1000 };
     const run_t *r = self->run;
     const Experiments__ExperimentFault *f = r->spec->spec->faults[r->schedule.at[hit->number - 1].fault];
@@ -267,7 +267,9 @@ static void cut_pod(chaos_t *self, const hit_t *hit, uint64_t tag) {
     Api__PacketLoss loss = API__PACKET_LOSS__INIT;
     Api__PodExec order = API__POD_EXEC__INIT;
     loss.per_mille = loses_all ? PER_MILLE : 1 + (uint32_t)(f->probability * (PER_MILLE - 1));
-    loss.for_ms = (uint32_t)(left_ms < 1 ? 1 : left_ms < hit->for_ms ? left_ms : hit->for_ms);
+    if (left_ms < hit->for_ms) hit->for_ms = left_ms < 1 ? 1 : left_ms;
+    hit->end_ms = hit->set_ms + hit->for_ms;
+    loss.for_ms = (uint32_t)hit->for_ms;
     loss.only_incoming = f->oneway;
     order.namespace_ = strsep(&name, "/");
     order.pod = name;
@@ -287,8 +289,10 @@ static void give_orders(chaos_t *self) {
         if (hit->watched) actor_monitor(self->me, hit->watched);
         if (!hit->order) continue;
         const uint64_t tag = tag_of_run(self, TAG_INJECT + r->given);
-        if (has_prefix(hit->target, EXPERIMENT_PODS))
-            (is_loss(hit) ? cut_pod : kill_pod)(self, hit, tag);
+        if (is_loss(hit))
+            cut_pod(self, hit, tag);
+        else if (has_prefix(hit->target, EXPERIMENT_PODS))
+            kill_pod(self, hit, tag);
         else
             actor_ask_blob(self->me, API_SERVER, &chaos__inject__descriptor, hit->order, ASK_MS,
                            tag);

@@ -43,7 +43,7 @@ static void add_change(own_run_t *run, const char *key, const blob_t *value) {
     const kind_t *kind = has_prefix(key, KEYS_REGISTRY)
                              ? keys_kind(&scheme_compiled, bytes_of_str(key), &path)
                              : NULL;
-    if (!kind || object_facts_ignore((object_ignores_t){0}, kind->plural)) return;
+    if (!kind || object_facts_ignore((object_ignores_t){0}, kind)) return;
     run_change_t change = {.key = arena_strdup(&run->record.arena, key)};
     if (value)
         change.object =

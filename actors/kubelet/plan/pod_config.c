@@ -461,7 +461,7 @@ static err_t add_mounts(const pod_scene_t *s, const pod_member_t *m, uint32_t at
         const char *host = pod_volume_path(s, v, arena);
         if (!host)
             return why_set(why, ERR_INVALID, "volume \"%s\" is not there", or_empty(vm->name));
-        // Newer versions of runc would make the mount of a read-only folder writable.
+        // Newer versions of runc fail if they cannot make such a mount writable.
         bool is_read_only = pod_volume_is_read_only(s, v, arena) ||
                             (s->is_on_dev_machine && dev_machine_shows(host));
         const char *sub = or_empty(vm->subpath);

@@ -183,7 +183,10 @@ static err_t create_after_webhooks(const revival_batch_t *p, why_t *why) {
 static err_t find_owner(const revival_batch_t *p, const revived_object_t *r, const map_t *planned,
                         const Meta__OwnerReference *ref, void **ret, why_t *why) {
     const revived_object_t *owner = map_get(planned, or_empty(ref->uid));
-    if (owner) return get(p, owner, ret, why);
+    if (owner)
+        return get(p, owner, ret, why)
+                   ? why_wrap(why, ERR_UNAVAILABLE, "%s %s", ref->kind, ref->name)
+                   : ERR_OK;
     const char *ns = or_empty(meta_of(r)->namespace_);
     const kind_t *kind = scheme_by_api_version(*p->scheme, ref->apiversion, ref->kind);
     if (!kind || !streq(ns, or_empty(r->former.namespace_)) ||
@@ -225,10 +228,15 @@ static void give_all_owners(const revival_batch_t *p) {
     why_t why;
     for (size_t i = 0; i < p->all.len; i++)
         map_put(&planned, or_empty(p->all.at[i]->former.uid), p->all.at[i]);
-    for (size_t i = 0; i < p->all.len; i++)
-        if (!p->all.at[i]->present && give_owners(p, p->all.at[i], &planned, &why))
-            printf("%s: stays without its owner: %s\n", revival_batch_name(p->arena, p->all.at[i]),
-                   why.text);
+    for (size_t i = 0; i < p->all.len; i++) {
+        const revived_object_t *r = p->all.at[i];
+        void *created;
+        if (r->present || !r->former.n_ownerreferences ||
+            get(p, r, &created, &why) == ERR_NOT_FOUND)
+            continue;
+        if (give_owners(p, r, &planned, &why))
+            printf("%s: stays without its owner: %s\n", revival_batch_name(p->arena, r), why.text);
+    }
 }
 
 // ---- claims with data ---------------------------------------------------------------------------
@@ -344,6 +352,6 @@ err_t revival_batch_run(const revival_batch_t *p, revival_bring_fn bring, void *
     for (revival_turn_t turn = REVIVAL_NEEDS; !err && turn <= REVIVAL_WORKLOADS; turn++)
         err = create_turn(p, turn, why);
     if (!err) err = create_after_webhooks(p, why);
-    if (!err) give_all_owners(p);
+    give_all_owners(p); // also after a failure: the next run leaves these objects alone
     return err;
 }

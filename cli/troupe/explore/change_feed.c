@@ -31,7 +31,7 @@ static err_t add_change(change_feed_t *feed, const Store__KeyValue *kv, bool is_
     const kind_t *kind = NULL;
     if (!has_prefix(key, KEYS_REGISTRY)) return ERR_OK;
     const err_t err = find_kind(feed, &scratch, bytes_of(kv->key), &kind, why);
-    if (err || (kind ? object_facts_ignore(feed->ignores, kind->plural) : !is_deleted)) return err;
+    if (err || (kind ? object_facts_ignore(feed->ignores, kind) : !is_deleted)) return err;
     run_change_t change = {.key = arena_strdup(&feed->run->arena, key)};
     if (!is_deleted) {
         const ProtobufCMessage *object = object_decode_stored(&scratch, kind, bytes_of(kv->value));

@@ -343,25 +343,26 @@ static bool has_written_since(const run_record_t *record, size_t line) {
     return false;
 }
 
-// No fault would hit a write that comes after the last step is at rest.
+// A write that comes after its step is at rest would get no fault, or count for the next step.
 static err_t check_late_writes(run_state_t *s, why_t *why) {
     const size_t changes = s->record->changes.len, lines = s->record->story.len;
-    while (clock_monotonic_ms() - s->step_at_ms < s->scenario->late_ms) {
+    for (const int64_t end_ms = clock_monotonic_ms() + s->scenario->late_ms;
+         clock_monotonic_ms() < end_ms;) {
         const err_t err = observe(s, why);
         if (err) return err;
         if (s->record->changes.len > changes && has_written_since(s->record, lines))
             return why_set(why, ERR_TIMEOUT,
-                           "the program has changed %s after the last step seemed at rest; raise "
+                           "the program has changed %s after step %zu seemed at rest; raise "
                            "--quiet, or --ignore that field",
-                           strchr(s->record->changes.at[changes].key + 1, '/') + 1);
+                           strchr(s->record->changes.at[changes].key + 1, '/') + 1, s->step);
     }
     return ERR_OK;
 }
 
 static err_t end_scenario(run_state_t *s, why_t *why) {
     const explore_step_t *check = s->scenario->check;
-    err_t err = check_late_writes(s, why);
-    if (!err && s->behind_revision > 0) {
+    err_t err = ERR_OK;
+    if (s->behind_revision > 0) {
         add_line(s, true, "the program restarts, and lists from a server that is behind");
         s->is_behind = true;
         err = start_program(s, s->behind_revision, why);
@@ -418,6 +419,8 @@ err_t explore_run(const explore_scenario_t *scenario, const run_reference_t *ref
     for (; !err && !ret_outcome->symptoms.len && s.step <= scenario->steps_len + 1; s.step++) {
         ret_outcome->step = s.step;
         err = take_step(&s, why);
+        if (!err && !ret_outcome->symptoms.len && s.step <= scenario->steps_len)
+            err = check_late_writes(&s, why);
         if (!err && reference && faults->len)
             run_verdict(&s.record->arena, reference, s.record, s.step, &ret_outcome->symptoms);
     }

@@ -23,7 +23,7 @@ typedef struct {
     const explore_step_t *check; // NULL: none
     object_ignores_t ignores;
     rest_times_t times;
-    int64_t late_ms;   // after the last step, a change by the program in this time is an error
+    int64_t late_ms;   // after a step, a change by the program in this time is an error
     bool shows_output; // print the program's output
 } explore_scenario_t;
 

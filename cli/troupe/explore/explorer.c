@@ -226,13 +226,13 @@ static err_t run_controls(explorer_t *e, explore_outcome_t *outcome, why_t *why)
 }
 
 // ---- runs with faults ---------------------------------------------------------------------------
-// Replaces `outcome` if a run with these faults has the same symptom.
-static err_t try_again(explorer_t *e, const fault_set_t *faults, explore_outcome_t *outcome,
-                       bool *ret_is_same, why_t *why) {
+// Replaces `outcome` if a run with these faults has the same symptom, or any with `takes_any`.
+static err_t try_again(explorer_t *e, const fault_set_t *faults, bool takes_any,
+                       explore_outcome_t *outcome, bool *ret_is_same, why_t *why) {
     explore_outcome_t other;
     const err_t err = explore_run(&e->careful, &e->reference, faults, &other, why);
-    *ret_is_same =
-        !err && other.symptoms.len && streq(key_of(&e->arena, &other), key_of(&e->arena, outcome));
+    *ret_is_same = !err && other.symptoms.len &&
+                   (takes_any || streq(key_of(&e->arena, &other), key_of(&e->arena, outcome)));
     explore_outcome_done(*ret_is_same ? outcome : &other);
     if (*ret_is_same) *outcome = other;
     return err;
@@ -245,12 +245,13 @@ static err_t shrink_and_report(explorer_t *e, fault_set_t faults, explore_outcom
         fault_set_t fewer = faults;
         vec_remove(&fewer, i);
         bool is_same;
-        const err_t err = try_again(e, &fewer, outcome, &is_same, why);
+        const err_t err = try_again(e, &fewer, false, outcome, &is_same, why);
         if (err) return err;
         if (is_same) faults = fewer;
         has_repeated |= is_same;
     }
-    const err_t err = has_repeated ? ERR_OK : try_again(e, &faults, outcome, &has_repeated, why);
+    const err_t err =
+        has_repeated ? ERR_OK : try_again(e, &faults, true, outcome, &has_repeated, why);
     if (err) return err;
     // The right end was reached, and the way to it may depend on a race that needs no fault.
     if (!has_repeated && outcome->symptoms.at->kind >= SYMPTOM_DELETED) {
@@ -298,18 +299,27 @@ static err_t make_plan(explorer_t *e, planned_runs_t *plan, why_t *why) {
     const int64_t runs_max = e->options->runs_max;
     fault_plan(&e->arena, &e->reference, runs_max < 0 ? PAIRS_DEFAULT : (size_t)runs_max, plan);
     if (runs_max >= 0 && plan->runs.len > (size_t)runs_max) plan->runs.len = (size_t)runs_max;
-    size_t writes = 0;
+    const size_t steps = e->options->scenario.steps_len;
+    size_t *writes = ARENA_ARRAY(&e->arena, size_t, steps + 2), in_steps = 0, refused = 0;
+    text_t counts = {.arena = &e->arena};
     for (const run_line_t *l = e->plain->story.at; l < e->plain->story.at + e->plain->story.len;
-         l++)
-        writes += l->write && l->write->is_change;
-    if (!writes)
+         l++) {
+        writes[l->step] += l->write && l->write->is_change;
+        refused += l->write && l->write->code;
+    }
+    for (size_t step = 1; step <= steps; step++) {
+        text_addf(&counts, ", %zu in step %zu", writes[step], step);
+        in_steps += writes[step];
+    }
+    if (!(steps ? in_steps : writes[0]))
         return why_set(why, ERR_INVALID,
-                       "the program has changed nothing, so there is nothing to test. If it starts "
-                       "slowly, raise --quiet");
+                       "the program has changed nothing%s, and %zu of its writes were refused. See "
+                       "its output with --verbose. If it starts slowly, raise --quiet",
+                       steps ? " in any step" : "", refused);
     print(arena_printf(&e->arena,
-                       "Writes without faults: %zu. Runs that follow: %zu. A fault of each kind at "
-                       "each write needs %zu.\n",
-                       writes, plan->runs.len, plan->basic_len));
+                       "Writes without faults: %zu at the start%s; %zu refused.\n"
+                       "Runs that follow: %zu. A fault of each kind at each write needs %zu.\n",
+                       writes[0], text_str(&counts), refused, plan->runs.len, plan->basic_len));
     return ERR_OK;
 }
 
@@ -331,6 +341,11 @@ static err_t run_all(explorer_t *e, why_t *why) {
     vec_done(&plan.runs);
     if (!err && e->options->only.len && e->unreached)
         return why_set(why, ERR_NOT_FOUND, "the program did not make the write of that fault");
+    if (!err && e->unreached * 2 > e->planned && !count_findings(e))
+        return why_set(
+            why, ERR_NOT_FOUND,
+            "most faults were not reached, because the program writes something else in "
+            "each run. Reset its state outside the cluster with --run as the first step");
     return err;
 }
 

@@ -57,13 +57,23 @@ static bool has_write(const run_record_t *run, const Explore__Fault *place) {
     return false;
 }
 
+// All runs of one command begin with the same generated names, but the next command has others.
+static bool was_generated_before(const run_record_t *run, const char *name) {
+    for (size_t i = 0; i < run->first_change; i++) {
+        const object_facts_t *o = run->changes.at[i].object;
+        if (o && *o->generate_name && streq(o->name, name)) return true;
+    }
+    return false;
+}
+
 // Writes of different objects change their order. So a place has the name, unless that is random.
 static Explore__Fault place_of(const run_reference_t *reference, const run_line_t *line) {
     Explore__Fault place = EXPLORE__FAULT__INIT;
     place.step = (uint32_t)line->step;
     place.verb = line->write->verb;
     place.resource = line->write->resource;
-    if (line->write->is_named) place.name = line->write->name;
+    if (line->write->is_named && !was_generated_before(reference->runs, line->write->name))
+        place.name = line->write->name;
     for (size_t i = 1; i < reference->runs_len; i++)
         if (!has_write(&reference->runs[i], &place)) place.name = "";
     for (const run_line_t *other = reference->runs->story.at; other <= line; other++)

@@ -44,9 +44,10 @@ static bool is_among(const char *const *words, size_t len, const char *word) {
     return false;
 }
 
-bool object_facts_ignore(object_ignores_t ignores, const char *resource) {
-    return is_among(ignored_resources, LENGTH_OF(ignored_resources), resource) ||
-           is_among(ignores.at, ignores.len, resource);
+bool object_facts_ignore(object_ignores_t ignores, const kind_t *kind) {
+    return (!kind_is_custom(kind) &&
+            is_among(ignored_resources, LENGTH_OF(ignored_resources), kind->plural)) ||
+           is_among(ignores.at, ignores.len, kind->plural);
 }
 
 static bool names_path(const facts_walk_t *w, const char *const *rules, size_t len) {

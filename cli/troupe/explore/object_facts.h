@@ -7,6 +7,7 @@
 // What differs between two correct runs is left out or replaced: versions, times, UIDs, addresses,
 // the choice of a node, the order of lists, and the messages of conditions.
 #pragma once
+#include "runtime/api/kinds.h"
 #include "runtime/api/tree/node.h"
 
 typedef struct {
@@ -29,7 +30,7 @@ typedef struct {
 } object_ignores_t;
 
 // Returns true for a resource whose objects are not compared at all.
-bool object_facts_ignore(object_ignores_t ignores, const char *resource);
+bool object_facts_ignore(object_ignores_t ignores, const kind_t *kind);
 // The result is in the arena, and shares nothing with the tree.
 const object_facts_t *object_facts_of(arena_t *arena, const char *resource, const node_t *object,
                                       object_ignores_t ignores);

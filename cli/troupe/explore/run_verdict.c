@@ -132,13 +132,13 @@ static void compare_values(const group_verdict_t *v) {
 static void compare_updates(const group_verdict_t *v) {
     const char *path;
     for (size_t at = 0; map_next(&v->is->changed, &at, &path, NULL);) {
-        bool is_expected = !map_get(&v->plain[0]->values, path) || varies(v, path);
+        bool is_expected = !map_get(&v->plain[0]->values, path);
         for (size_t i = 0; i < v->plain_len; i++)
             is_expected |= map_get(&v->plain[i]->changed, path) != NULL;
         if (!is_expected && !v->is->creations && !v->is->deletions)
             report(v, SYMPTOM_CHANGED_FOR_A_TIME, path,
-                   arena_printf(v->arena, "%s was changed for a time; without faults it stays %s",
-                                path, shown(v->arena, map_get(&v->plain[0]->values, path), NULL)));
+                   arena_printf(v->arena, "%s was changed; without faults it stays %s", path,
+                                shown(v->arena, map_get(&v->plain[0]->values, path), NULL)));
     }
 }
 

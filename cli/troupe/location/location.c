@@ -51,6 +51,8 @@ err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url
                         .url = arena_strndup(arena, url, len),
                         .variables = node_new(arena, NODE_MAP),
                         .shows_progress = true};
+    const char *host = strrchr(ret->url, '@');
+    ret->name = host && *url != '/' ? host + 1 : ret->url;
     if (*url != '/' && !strchr(url, ':'))
         return why_set(
             why, ERR_INVALID,

@@ -15,6 +15,7 @@ typedef struct {
     arena_t *arena;
     const topology_vars_t *vars;
     const char *url, *password;
+    const char *name;  // the URL for messages, without the password that it may have
     node_t *variables; // from the file, without the password
     bool shows_progress;
 } location_t;

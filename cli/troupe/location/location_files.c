@@ -35,7 +35,7 @@ err_t location_files_put(const location_t *l, const char *path, restic_retention
             return why_set(why, ERR_CONFLICT,
                            "%s has the backups of another cluster. Restore that one, or choose "
                            "another backupLocation",
-                           l->url);
+                           l->name);
         if (all.at[i].is_whole && streq(all.at[i].label, label)) return ERR_OK;
     }
     CLEANUP(close_fdp) int file = open(path, O_RDONLY | O_CLOEXEC);
@@ -64,7 +64,7 @@ err_t location_files_list(const location_t *l, int64_t before_ms, restic_snapsho
         if (all.at[i].is_whole && all.at[i].wall_ms <= before_ms) ret->at[ret->len++] = all.at[i];
     }
     if (err || ret->len) return err;
-    return why_set(why, ERR_NOT_FOUND, "%s has no such backup%s%s", l->url,
+    return why_set(why, ERR_NOT_FOUND, "%s has no such backup%s%s", l->name,
                    *oldest ? "; the oldest was sent at " : "", oldest);
 }
 

@@ -67,7 +67,7 @@ static err_t find_backup(part_restore_t *p, why_t *why) {
         if (!err && has_part(p, &p->old->objects)) return ERR_OK;
     }
     return err ? err
-               : why_set(why, ERR_NOT_FOUND, "no backup in %s has %s", p->location->url,
+               : why_set(why, ERR_NOT_FOUND, "no backup in %s has %s", p->location->name,
                          p->order->part);
 }
 
@@ -121,8 +121,9 @@ static void offer_earlier_data(const part_restore_t *p, const char *name,
         if (!volume || !volume_local_folder(volume) || !volume_coverage_wants(volume, NULL) ||
             (own && streq(own->metadata->name, volume->metadata->name)))
             continue;
-        printf("An earlier claim %s/%s had another volume. For its data, add --before %s\n", p->ns,
-               name, time_of_backup(p, i));
+        printf("An earlier claim %s/%s had another volume, or had not opted out. For its data, add "
+               "--before %s\n",
+               p->ns, name, time_of_backup(p, i));
         return;
     }
 }
@@ -235,7 +236,7 @@ static err_t find_data(const part_restore_t *p, revived_object_t *r,
     }
     if (is_built_in && volume_coverage_wants(volume, claim)) r->data = r->former_volume = volume;
     if (r->data || !p->claim) return ERR_OK;
-    offer_earlier_data(p, p->claim, volume);
+    offer_earlier_data(p, p->claim, NULL);
     return why_set(why, ERR_NOT_FOUND, "the backup has no data of %s", p->order->part);
 }
 

@@ -1,9 +1,12 @@
 #include "cli/troupe/rootless/machine_root.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/dev_machine.h"
+#include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <sched.h>
+#include <signal.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -22,12 +25,30 @@ static err_t show_folder(const char *path, const char *target, why_t *why) {
     return err;
 }
 
+// Root of this user namespace, and so the OCI runtime, could make the mounts writable again. The
+// kernel locks their flags when it copies them into a namespace below. Such a copy replaces them.
+static err_t lock_mounts(const char *target, why_t *why) {
+    CLEANUP(close_fdp) int copy = open("/", O_PATH | O_CLOEXEC); // the child replaces it
+    const long child =
+        syscall(SYS_clone, CLONE_FILES | CLONE_NEWUSER | CLONE_NEWNS | SIGCHLD, 0, 0, 0, 0);
+    if (!child) {
+        const int tree =
+            open_tree(AT_FDCWD, target, OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC | AT_RECURSIVE);
+        _exit(tree < 0 || dup3(tree, copy, O_CLOEXEC) < 0 || close(tree) ? errno : 0);
+    }
+    const int code = child < 0 ? errno : spawn_wait((pid_t)child);
+    if (code || umount2(target, MNT_DETACH) ||
+        move_mount(copy, "", AT_FDCWD, target, MOVE_MOUNT_F_EMPTY_PATH))
+        return why_errno(why, code > 0 ? code : errno, "keep %s read-only", target);
+    return ERR_OK;
+}
+
 static err_t show_read_only(const char *path, const char *target, why_t *why) {
     struct mount_attr read_only = {.attr_set = MOUNT_ATTR_RDONLY};
     const err_t err = show_folder(path, target, why);
     if (!err && mount_setattr(AT_FDCWD, target, AT_RECURSIVE, &read_only, sizeof read_only))
         return why_errno(why, errno, "make %s read-only, which needs Linux 5.12", path);
-    return err;
+    return err ? err : lock_mounts(target, why);
 }
 
 static err_t show_kernel(const char *root, why_t *why) {

@@ -169,7 +169,8 @@ static err_t plan_copy(undelete_job_t *u, const deleted_copy_t *copy, bool is_na
     err_t err = deleted_store_read(&u->copies, copy, kind, &o, why);
     if (err) return belongs ? err : ERR_OK;
     if (!belongs && !is_owned_by_plan(u, o.message)) {
-        if (kind == &persistentvolumeclaim_kind && !u->left_out)
+        if (kind == &persistentvolumeclaim_kind && !u->left_out &&
+            (*u->target.ns || undelete_has_contents(&u->target) || kind_is_custom(u->target.kind)))
             name_owned_claim(u, copy, object_meta_read(o.message));
         return ERR_OK;
     }

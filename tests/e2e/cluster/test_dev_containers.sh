@@ -70,6 +70,8 @@ check "a machine's folders are not the computer's" test ! -e of-node-1
 check "nor those of another machine" at troupe dev shell node-2 -- test ! -e /data/file
 on h1 install -d -o 65534 /etc/of-user
 check_text "the user's folders in /etc are read-only" 'Read-only' "$(at troupe dev shell node-1 -- touch /etc/of-user/file 2>&1)"
+check_text "and so is its PATH, also for a mount that asks to write" 'denied' \
+    "$(at troupe dev shell node-1 -- sh -c "mkdir /rw; mount --bind $WORK/bin /rw && mount -o remount,bind,rw /rw" 2>&1)"
 check "a machine has its own shared memory" at troupe dev shell node-1 -- touch "/dev/shm/$LAB"
 check "which the computer lacks" on h1 test ! -e "/dev/shm/$LAB"
 soon "the pod reaches a Service on another node by its name" reaches_web
@@ -111,9 +113,9 @@ ctl apply -f - > /dev/null <<< '{apiVersion: chaos.troupe.io/v1, kind: Experimen
 soon "an experiment cuts a pod off" is_refused
 check "for more than a moment" is_refused
 soon "until its end" reaches_web
-soon "but no pod in the node's network" shows 'Completed, Failed' ctl chaos report cut
-check "which the report says" shows 'pods/default/host.*no network of its own' ctl chaos report cut
-check "the other faults were set" prints_no_line 'nft|unknown' ctl chaos report cut
+await 90 ctl wait experiment/cut --for=jsonpath='{.status.phase}'=Completed --timeout=5s
+check_text "but no pod in the node's network" 'Completed, Failed.*pods/default/host.*no network of its own' "$(ctl chaos report cut 2>&1 | tr '\n' ' ')"
+check_text "the other faults were set" '^2$' "$(ctl chaos report cut 2>&1 | grep -cE 'pods/default/(p|web-[^ ]*) .* ms +$')"
 check "the only master can lose its power" ctl chaos power-off node/node-1 --for=3s
 soon "and does" is_off node-1
 soon "it boots again by itself" reaches_web

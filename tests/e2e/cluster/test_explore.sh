@@ -20,7 +20,9 @@ check_text "a wrong fault is refused" 'is no fault of this scenario' "$(explore 
 check_text "so is a missing file" 'missing.yaml is missing' "$(explore none --apply missing.yaml)"
 check_text "a program that writes nothing does not pass" '^exit 1$' "$(explore none --run true)"
 check_text "a check that fails is a finding" '^exit 2$' "$(explore none --apply widget.yaml --check false)"
-check_text "a write after the last step is an error" 'changed persistentvolumeclaims/default/demo .* raise --quiet' "$(explore slow --apply widget.yaml)"
+check_text "a write after its step is an error" 'changed persistentvolumeclaims/default/demo after step 1 .* raise --quiet' \
+    "$(explore slow --apply widget.yaml --delete widget.yaml)"
+check_text "so is a program that writes only at its start" 'changed nothing in any step' "$(user troupe dev explore --quiet 500ms --run true -- python3 tokens.py 2>&1)"
 check_text "a conflict hits the patch that changes something" 'finalizers.* is not set|0 at rest' \
     "$(explore careless --apply widget.yaml --fault conflict:1:patch:widgets:1:demo)"
 check "a write with the token of a service account gets its fault" user troupe dev explore --quiet 1s --timeout 1s \

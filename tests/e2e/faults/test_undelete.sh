@@ -79,6 +79,18 @@ END
 ctl delete helmchart app > /dev/null; ctl delete -n shop pvc/of-chart > /dev/null
 check_text "a HelmChart names its deleted claims" 'EMPTY.*undelete pvc/of-chart -n shop' "$(undelete helmchart/app --dry-run)"
 t m1 undelete --erase pvc/of-chart -n shop --yes > /dev/null
+ctl create -f - > /dev/null <<< '{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: high}, value: 9}'
+ctl create namespace part > /dev/null; ctl create configmap -n part parent > /dev/null
+await 30 ctl get -n part serviceaccount/default
+ctl create -n part -f - > /dev/null << END
+{apiVersion: v1, kind: Secret, metadata: {name: child, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: parent,
+ uid: $(ctl get -n part configmap/parent -o 'jsonpath={.metadata.uid}')}]}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {priorityClassName: high, schedulerName: none, containers: [{name: c, image: busybox}]}}
+END
+ctl delete namespace part --timeout=90s > /dev/null; ctl delete priorityclass high > /dev/null
+check_text "an object that is refused is named" 'Pod part/p: FAILED' "$(undelete namespace/part --yes)"
+check_text "and the others get their owners" parent "$(ctl get -n part secret/child -o 'jsonpath={.metadata.ownerReferences[0].name}')"
 
 # The webhook never answers, so the test removes it when its Deployment is back.
 ctl create namespace operator > /dev/null; ctl create deployment -n operator hook --image=nginx --replicas=0 > /dev/null
