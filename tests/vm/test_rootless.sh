@@ -16,6 +16,8 @@ cat > "$VM_DIR/files/pods.yaml" << 'END'
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: client}, spec: {nodeName: node-1, containers: [{name: c, image: busybox, command: [sleep, '9999']}]}}
 END
+echo '{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: cut}, spec: {duration: 30s, recoveryTimeout: 2m, faults: [
+    {action: partition, targets: [pods/default/web], for: 30s}, {action: drop, probability: 0.01, targets: [pods/default/client]}]}}' > "$VM_DIR/files/cut.yaml"
 vm_make_disk uidmap
 vm_boot
 vm 'useradd -m dev; chmod 666 /dev/net/tun' > /dev/null
@@ -37,6 +39,11 @@ check_text "a pod reaches a Service on another node by its name" '^hello$' "$(in
 check_text "a limit holds" "^$((32 << 20))$" "$(in_cluster troupectl exec web -- cat /sys/fs/cgroup/memory.max)"
 check "usage is measured" in_cluster troupectl top pod web
 check "troupe check passes" as_user 'troupe dev shell --name one node-1 -- troupe check'
+check_text "the computer's folders stay read-only" 'denied' "$(as_user 'troupe dev shell --name one node-1 -- mount -o remount,bind,rw /etc')"
+in_cluster troupectl apply -f /cut.yaml > /dev/null
+check "an experiment cuts a pod off" in_cluster '! troupectl exec client -- wget -qO- -T 2 http://web && troupectl exec client -- true'
+check "for its time" in_cluster troupectl exec client -- wget -qO- -T 5 http://web
+check "and passes" in_cluster 'troupectl chaos report cut | grep "Completed, Passed"'
 in_cluster troupectl chaos power-off node/node-2 --for=1s > /dev/null
 check "a pod comes back after a power cut" in_cluster 'troupectl get pod web --no-headers | grep -E " Running +1 "'
 check "the cluster is deleted" as_user 'troupe dev delete one'
