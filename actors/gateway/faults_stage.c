@@ -7,7 +7,7 @@
 #include "runtime/format/json_writer.h"
 #include <unistd.h>
 
-enum { FIELD_METADATA = 1, FIELD_NAME = 1 };
+enum { FIELD_METADATA = 1, FIELD_NAME = 1, LOST_AFTER_MS = 100 };
 
 typedef struct late_events {
     const ProtobufCMessage *events;
@@ -216,8 +216,18 @@ static void read_outcome(gateway_request_t *r, Explore__Write *write,
     }
 }
 
+// The watch event comes first, as before a real timeout. Otherwise the two would race.
+static void on_timeout(actor_t *me, uint64_t id) {
+    gateway_request_t *r = gateway_find(me, id);
+    if (r)
+        gateway_send_status(r, status_new(&r->arena, 504, "Timeout",
+                                          "Timeout: request did not complete within the allotted "
+                                          "timeout"));
+}
+
 // Returns true if the answer is not to be sent.
-static bool end_write(faults_state_t *s, gateway_request_t *r, const ProtobufCMessage *body) {
+static bool end_write(actor_t *me, gateway_request_t *r, const ProtobufCMessage *body) {
+    faults_state_t *s = state_of(me);
     Explore__Write *write = r->explored->write;
     read_outcome(r, write, body);
     const uint32_t faults = write_faults_after(&s->faults, write);
@@ -227,10 +237,7 @@ static bool end_write(faults_state_t *s, gateway_request_t *r, const ProtobufCMe
     s->journal.awaits_kill |= (faults & FAULT_BIT(KILL)) != 0;
     if (!s->journal.awaits_kill && !(faults & FAULT_BIT(LOST))) return false;
     r->ask = 0;
-    if (!s->journal.awaits_kill)
-        gateway_send_status(r, status_new(&r->arena, 504, "Timeout",
-                                          "Timeout: request did not complete within the allotted "
-                                          "timeout"));
+    if (!s->journal.awaits_kill) actor_timer(me, gateway_tag(&faults_module, r->id), LOST_AFTER_MS);
     return true;
 }
 
@@ -273,7 +280,7 @@ bool gateway_disturb(actor_t *me, gateway_request_t *r) {
 bool gateway_takes_reply(actor_t *me, gateway_request_t *r, const ProtobufCMessage *body) {
     faults_state_t *s = state_of(me);
     if (r->explored->process != s->process) return false;
-    if (r->explored->write) return end_write(s, r, body);
+    if (r->explored->write) return end_write(me, r, body);
     if (body->descriptor != &api__watch_events__descriptor || !is_held(s, r)) return false;
     keep_events(r, body);
     return true;
@@ -348,5 +355,6 @@ static void stop(actor_t *me) {
 }
 
 const gateway_module_t faults_module = {.state_size = sizeof(faults_state_t),
+                                        .on_timer = on_timeout,
                                         .on_message = on_answer,
                                         .stop = stop};
