@@ -2,10 +2,9 @@
 
 // The fault lasts until the program has acted on what it knows.
 static rest_action_t plan_fault(const rest_times_t *times, const rest_view_t *v) {
-    const int64_t quiet_ms = v->may_retry || v->has_command ? times->quiet_ms : times->short_ms;
     if (!v->has_watches && v->fault_ms < times->timeout_ms) return REST_WAIT;
     const bool has_lasted = v->fault_ms >= 2 * times->quiet_ms;
-    return has_lasted || v->request_ms >= quiet_ms ? REST_END_FAULT : REST_WAIT;
+    return has_lasted || v->request_ms >= times->quiet_ms ? REST_END_FAULT : REST_WAIT;
 }
 
 rest_action_t rest_plan(const rest_times_t *times, const rest_view_t *v) {

@@ -112,8 +112,17 @@ static void compare_common_elements(const group_verdict_t *v, const char *path) 
     }
 }
 
+static bool is_always_set(const group_verdict_t *v, const char *path) {
+    for (size_t i = 0; i < v->plain_len; i++)
+        if (is_empty(map_get(&v->plain[i]->values, path))) return false;
+    return true;
+}
+
 static void compare_value(const group_verdict_t *v, const char *path) {
     const char *is = map_get(&v->is->values, path), *wanted = map_get(&v->plain[0]->values, path);
+    if (is_empty(is) && varies(v, path) && is_always_set(v, path))
+        return report(v, SYMPTOM_DIFFERENT, path,
+                      arena_printf(v->arena, "%s is not set; without faults it always is", path));
     if (varies(v, path) && strstr(path, "[]")) compare_common_elements(v, path);
     if (are_equal(is, wanted) || varies(v, path) || (!wanted && has_random_key(v, path))) return;
     report(v, SYMPTOM_DIFFERENT, path,

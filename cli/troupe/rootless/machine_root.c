@@ -80,8 +80,9 @@ static bool needs_mount(const char *path) {
 }
 
 static err_t show_shared(const char *root, const char *path, why_t *why) {
-    if (!needs_mount(path)) return ERR_OK;
     CLEANUP(free_charp) char *target = str_printf("%s%s", root, path);
+    struct stat st; // a link comes from a folder that is shown already
+    if (!needs_mount(path) || (!lstat(target, &st) && S_ISLNK(st.st_mode))) return ERR_OK;
     return show_read_only(path, target, why);
 }
 

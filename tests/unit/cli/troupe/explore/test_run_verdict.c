@@ -51,6 +51,7 @@ Test(run_verdict, only_what_no_plain_run_has_is_a_symptom)
         {{{"a 'x':1"}, {"a 'x':1"}}, {"a 'x':1", "b 'x':1"}, SYMPTOM_SURPLUS},
         {{{"a 'x':1"}, {"a 'x':1"}}, {"a 'x':1", "a", "a 'x':1"}, SYMPTOM_DELETED},
         {{{"a 'x':1"}, {"a 'x':2"}}, {"a 'x':3"}, NONE},
+        {{{"a 'x':1,'y':1"}, {"a 'x':2,'y':1"}}, {"a 'y':1"}, SYMPTOM_DIFFERENT},
         {{{"w-1 'x':1"}, {"w-2 'x':1"}}, {"w-3 'x':1"}, NONE},
         {{{"w-1 'x':1"}, {"w-2 'x':1"}}, {"w-3 'x':1", "w-4 'x':1"}, SYMPTOM_SURPLUS},
         {{{"w-1 'x':1"}, {"w-2 'x':1"}},
@@ -194,8 +195,10 @@ Test(rest_plan, a_step_ends_early_only_with_the_right_objects)
         {{RUNS, .change_ms = 9000, .waited_ms = 15000, .has_reference = true, .is_different = true},
          REST_REACHED},
         {{RUNS, .change_ms = 10, .waited_ms = 16000}, REST_NEVER},
-        {{.has_requested = true, .has_watches = true, .request_ms = 100}, REST_END_FAULT},
-        {{.has_requested = true, .has_watches = true, .request_ms = 100, .may_retry = true},
+        {{.has_requested = true, .has_watches = true, .request_ms = 1999}, REST_WAIT},
+        {{.has_requested = true, .has_watches = true, .request_ms = 2000}, REST_END_FAULT},
+        {{RUNS, .change_ms = 5000, .request_ms = 5000, .has_reference = true, .had_fault = true,
+          .may_retry = true},
          REST_WAIT},
     };
     for (size_t i = 0; i < LENGTH_OF(rows); i++)
