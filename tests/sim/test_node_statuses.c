@@ -1,6 +1,7 @@
 // The API and a node agree after a restore, and for a pod beyond the limits of one request.
 #include "actors/kubelet/kubelet.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/suspect.h"
 #include "support/leaks.h"
 #include "tests/support/cluster.h"
 
@@ -198,4 +199,27 @@ Test(node_statuses, a_pod_without_room_for_a_larger_status_ends)
     rig_destroy(&rig);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
+}
+
+Test(node_statuses, a_pod_that_is_set_aside_loses_the_address_that_another_has)
+{
+    api_rig_t *rig = new_node();
+    char line[SUSPECT_LINE_MAX];
+    rig_create(rig, POD);
+    wait_for(rig, "Pod", "status.containerStatuses[0].ready", "true");
+    CLEANUP(free_charp) char *address = str_dup(field(rig, "Pod", "status.podIP"));
+    const suspect_t pod = suspect_of("kubelet", rig->kind, rig->obj);
+    suspect_print(&pod, line);
+    sim_crash_process(rig->sim, "n1");
+    suspect_load_list(line);
+    sim_restart_process(rig->sim, "n1");
+    rig_run(rig, 5000);
+    cr_assert_str_eq(field(rig, "Pod", "status.podIP"), address);
+    rig_create(rig, "{kind: Pod, apiVersion: v1, metadata: {name: b}, spec: {nodeName: n1, "
+                    "containers: [{name: c, image: nginx}]}}");
+    wait_for(rig, "Pod", "status.podIP", "");
+    rig_get(rig, "v1", "Pod", "default", "b");
+    cr_expect_str_eq(rig_field(rig, "status.podIP"), address);
+    rig_destroy(&rig);
+    suspect_load_list(NULL);
 }

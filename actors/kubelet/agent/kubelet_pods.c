@@ -60,6 +60,19 @@ static bool is_undeleted(const record_t *was, const record_t *is) {
            !object_meta_read(is->object)->deletiontimestamp;
 }
 
+static const char *address_of(const record_t *pod) {
+    const Core__Pod *p = pod ? RECORD_AS(Core__Pod, pod) : NULL;
+    return p && p->status && !p->spec->hostnetwork ? or_empty(p->status->podip) : "";
+}
+
+// A pod that is set aside may have lost its address to this one.
+static void sync_set_aside_pods(kubelet_t *self, const record_t *pod) {
+    size_t suspects = 0, at = 0;
+    (void)suspect_list(&suspects);
+    for (entry_t *e; suspects && *address_of(pod) && (e = kubelet_next_entry(self, &at));)
+        e->dirty |= e->was_set_aside && streq(address_of(e->record), address_of(pod));
+}
+
 void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is) {
     actor_t *me = arg;
     kubelet_t *self = actor_state(me);
@@ -88,6 +101,7 @@ void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is) 
     SUSPECT_MARK(pod_suspect(is));
     if (!suspect_leave_out(suspect_mark.suspect))
         kubelet_volumes_of_pod(me, RECORD_AS(Core__Pod, is));
+    sync_set_aside_pods(self, is);
     e->gone = false;
     e->dirty = e->doubted = self->stirred = true;
 }
@@ -181,6 +195,31 @@ static void remove_set_aside_pod(actor_t *me, entry_t *e) {
     spawn_pod(me, e);
 }
 
+// After a reboot, a pod that is set aside has no sandbox, and another pod can get its address.
+// Services and policies would then take the one pod for the other.
+static void drop_lost_address(actor_t *me, entry_t *e) {
+    const char *address = address_of(e->record);
+    const entry_t *other = NULL;
+    for (size_t at = 0; *address && (other = kubelet_next_entry(actor_state(me), &at));)
+        if (other != e && other->spawned && !other->done &&
+            streq(address_of(other->record), address) &&
+            !object_meta_read(other->record->object)->deletiontimestamp &&
+            !pod_has_ended(RECORD_AS(Core__Pod, other->record)))
+            break;
+    if (!other) return;
+    Core__PodCondition ready = CORE__POD_CONDITION__INIT, *conditions = &ready;
+    Core__PodStatus status = CORE__POD_STATUS__INIT;
+    ready.type = "Ready";
+    ready.status = "False";
+    status.phase = RECORD_AS(Core__Pod, e->record)->status->phase;
+    status.message = "the pod is set aside, and another pod has got its address";
+    status.conditions = &conditions;
+    status.n_conditions = 1;
+    blob_unref(&e->status);
+    e->status = msg_blob(&status.base);
+    kubelet_write_status(me, e);
+}
+
 static void sync_pod(actor_t *me, entry_t *e) {
     e->dirty = false;
     if (e->gone && !e->spawned && !e->done && e->was_set_aside) remove_set_aside_pod(me, e);
@@ -192,6 +231,7 @@ static void sync_pod(actor_t *me, entry_t *e) {
     SUSPECT_MARK(pod_suspect(e->gone ? NULL : e->is_static ? e->own : e->record));
     if (suspect_leave_out(suspect_mark.suspect)) {
         e->was_set_aside = true;
+        drop_lost_address(me, e);
         return;
     }
     if (!e->spawned && !kubelet_takes(me, e)) {
