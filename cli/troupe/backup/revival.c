@@ -3,6 +3,7 @@
 #include "k8s/apps_v1.pb-c.h"
 #include "k8s/rbac_v1.pb-c.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/base/text.h"
 #include "runtime/client/load_balancer.h"
@@ -90,7 +91,22 @@ bool revival_free_addresses(const backup_object_t *o) {
     return true;
 }
 
+// A copy would wait for the original's port, and take it when that pod is replaced.
+static void free_host_ports(Core__Container *const *containers, size_t len) {
+    for (size_t i = 0; i < len; i++)
+        for (size_t k = 0; k < containers[i]->n_ports; k++) {
+            containers[i]->ports[k]->hostport = 0;
+            containers[i]->ports[k]->hostip = NULL;
+        }
+}
+
 bool revival_make_copy(const backup_object_t *o) {
+    const Core__PodSpec *pods = is_kind(o, "Pod")       ? ((Core__Pod *)o->message)->spec
+                                : o->kind->pod_template ? template_pod_spec(o->message)
+                                                        : NULL;
+    if (pods && pods->hostnetwork) return false;
+    if (pods) free_host_ports(pods->containers, pods->n_containers);
+    if (pods) free_host_ports(pods->initcontainers, pods->n_initcontainers);
     if (revival_free_addresses(o)) {
         Core__ServiceSpec *spec = ((Core__Service *)o->message)->spec;
         spec->n_externalips = 0;

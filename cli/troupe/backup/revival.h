@@ -21,7 +21,7 @@ void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns);
 // false for other kinds.
 bool revival_free_addresses(const backup_object_t *o);
 // Removes what would let a copy in another namespace act on the original. Returns false if the
-// object cannot be such a copy: it is a release of Helm.
+// object cannot be such a copy, such as a release of Helm.
 bool revival_make_copy(const backup_object_t *o);
 bool revival_is_retained(const Core__PersistentVolume *volume); // by its reclaim policy
 // Lets the claim get a new built-in volume on this node, or on any if it is NULL.

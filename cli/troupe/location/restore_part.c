@@ -267,8 +267,8 @@ static err_t plan_object(part_restore_t *p, const backup_object_t *o, why_t *why
         return ERR_OK;
     if (p->claim && is_claim) meta->name = p->new_claim;
     if (!streq(p->ns, p->new_ns) && !revival_make_copy(o)) {
-        printf("%s %s: is left out, since it could change the objects of %s\n", o->kind->name,
-               meta->name, p->ns);
+        printf("%s %s: is left out, since it could change the objects of %s, or take their ports\n",
+               o->kind->name, meta->name, p->ns);
         return ERR_OK;
     }
     err_t err = revival_batch_add(&p->plan, o, p->new_ns, &r, why);

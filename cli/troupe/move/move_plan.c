@@ -176,6 +176,10 @@ static err_t add_together(move_plan_t *plan, const move_view_t *view, move_names
             vec_push(&names, or_empty(source->persistentvolumeclaim->claimname));
     }
     for (size_t i = 0; i < names.len; i++) moves |= has_claim(plan, names.at[i]);
+    const char *node = or_empty(template->spec->nodename);
+    if (moves && *node && !streq(node, plan->to->metadata->name))
+        err = why_set(why, ERR_CONFLICT,
+                      "a workload of the claim has `nodeName: %s`; remove that first", node);
     for (size_t i = 0; !err && moves && i < names.len; i++)
         if (!has_claim(plan, names.at[i])) err = add_claim(plan, view, names.at[i], why);
     vec_done(&names);

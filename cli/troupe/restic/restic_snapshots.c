@@ -1,5 +1,6 @@
 #include "cli/troupe/restic/restic_snapshots.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
 
 #define WHOLE "whole"
@@ -56,6 +57,10 @@ err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *w
     why_t second;
     *ret = (restic_snapshots_t){0};
     if (err != ERR_IO || strstr(why->text, "wrong password")) return err;
+    // Older versions of restic would add a key for a new repository to the old one.
+    if (*r->repository == '/' &&
+        fs_has_content(arena_printf(r->arena, "%s/snapshots", r->repository)))
+        return err;
     if (!restic_run(r, RESTIC_WORDS("init"), NULL, &second)) return ERR_OK;
     if (!strstr(second.text, "already")) *why = second;
     return err;

@@ -109,6 +109,9 @@ RESTIC_PASSWORD=$(printf %s "volumes/$VOLUME" | openssl dgst -sha256 -hmac 'open
 check "the derived password opens the volume's repository" snapshots
 check_text "but not that of the cluster" 'wrong password' "$(restic --no-cache -r "$WORK/nas/cluster" snapshots 2>&1)"
 check "a file that came during the last pass is in the copy" restic --no-cache -r "$WORK/nas/volumes/$VOLUME" dump latest /data/visited
+mv "$WORK/nas/cluster/config" "$WORK/config.away"; t m1 backup > /dev/null
+check "a repository without its config is not founded again" test ! -e "$WORK/nas/cluster/config"
+mv "$WORK/config.away" "$WORK/nas/cluster/config"
 BETWEEN=$(date -u +%FT%TZ); wait_s 1
 
 # ---- a freeze always ends -------------------------------------------------------------------------------------------

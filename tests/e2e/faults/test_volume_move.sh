@@ -37,6 +37,8 @@ ctl create -n shop -f - > /dev/null <<< '{apiVersion: apps/v1, kind: Deployment,
     volumes: [{name: a, persistentVolumeClaim: {claimName: a}}, {name: films, hostPath: {path: /films}}]}}}}'
 await 30 sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get pods -n shop | grep media"
 check_text "the question names a hostPath that stays" 'hostPath /films does NOT move' "$(t m1 volume move shop/a w2 --dry-run)"
+ctl patch -n shop deployment media -p '{"spec": {"paused": true, "template": {"spec": {"nodeName": "w1"}}}}' > /dev/null
+check_text "a workload that names its node" 'nodeName: w1' "$(t m1 volume move shop/a w2 --dry-run)"
 ctl delete -n shop deployment media --cascade=foreground > /dev/null
 ctl cordon w2 > /dev/null
 check_text "a node that the pod cannot use" 'ledger-0 does not tolerate' "$(t m1 volume move shop/a w2 --yes)"

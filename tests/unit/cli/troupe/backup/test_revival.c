@@ -1,5 +1,6 @@
 // What an object keeps when it is created again.
 #include "cli/troupe/backup/revival.h"
+#include "k8s/apps_v1.pb-c.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/custom.h"
 #include "runtime/client/load_balancer.h"
@@ -83,4 +84,16 @@ Test(revival, a_copy_lacks_what_installs_into_the_original_namespace)
         cr_expect_eq(revival_make_copy(&o), i == 1, "%s", groups[i]);
         custom_kind_done(&kind);
     }
+}
+
+Test(revival, a_copy_takes_no_port_of_a_node)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    Apps__Deployment *d = build(&arena, deployment_kind.type,
+                                "spec.template.spec.containers[0].ports[0].hostPort=80");
+    const backup_object_t o = {.kind = &deployment_kind, .message = &d->base};
+    cr_expect(revival_make_copy(&o));
+    cr_expect_eq(d->spec->template_->spec->containers[0]->ports[0]->hostport, 0);
+    d->spec->template_->spec->hostnetwork = true;
+    cr_expect_not(revival_make_copy(&o));
 }
