@@ -41,7 +41,7 @@ typedef struct {
 } stream_kind_t;
 char *exec_argv(const Api__PodExec *wanted); // the command as a JSON array, *returned*
 extern const stream_kind_t stream_exec, stream_attach, stream_forward;
-void stream_begin_loss(stream_t *s, const Api__PacketLoss *loss); // kubelet_loss.c
+void stream_begin_loss(stream_t *s, const Api__PacketLoss *loss); // chaos/kubelet_loss.c
 // Calls `work` while this thread is in the network of the stream's sandbox, whose process is `pid`.
 err_t stream_work_in_network(actor_t *me, stream_t *s, uint32_t pid,
                              err_t (*work)(actor_t *me, stream_t *s, why_t *why), why_t *why) MUST_USE;
@@ -84,7 +84,7 @@ struct stream {
     bool is_over; // the session with the runtime; what may still come is `unread`
     text_t unread[OUTPUTS];
     uint16_t port;
-    pid_t child;              // upgrade/kubelet_upgrade.c, kubelet_loss.c
+    pid_t child;              // upgrade/kubelet_upgrade.c, chaos/kubelet_loss.c
     struct page_stream *page; // pages/page_stream.c
 };
 
