@@ -13,6 +13,7 @@ enum {
     CONTROLS_LATER = 10, // and one for each later run that shows it
     LASTING_RUNS = 5,    // further ones, which show whether a difference stays
     LATE_FACTOR = 2,     // of --quiet: the first run waits so long for late writes
+    REPEATS_MAX = 3,     // of a run that a race ends early
     PAIRS_DEFAULT = 30,
     CAREFUL_FACTOR = 3, // a run that is to repeat a finding waits longer
     PROGRESS_LINE_MS = 30 * 1000,
@@ -25,6 +26,12 @@ typedef struct {
     bool is_withdrawn;
 } explore_finding_t;
 
+// A run that a difference has ended before its later steps and its check.
+typedef struct {
+    fault_set_t faults;
+    size_t result;
+} cut_run_t;
+
 typedef struct {
     const explorer_options_t *options;
     explore_scenario_t careful;
@@ -34,6 +41,7 @@ typedef struct {
     run_reference_t reference;
     VEC(explore_finding_t) findings;
     VEC(run_result_t) results;
+    VEC(cut_run_t) cut;
     size_t planned, unreached;
     const char *last_faults; // the name of the last run with faults; NULL: none yet
     int64_t began_ms, progress_ms;
@@ -273,6 +281,7 @@ static err_t try_faults(explorer_t *e, const fault_set_t *faults, size_t number,
     err_t err = explore_run(is_given ? &e->careful : &e->options->scenario, &e->reference, faults,
                             &outcome, why);
     e->last_faults = result.name;
+    const bool is_cut = is_difference(&outcome);
     if (!err && !is_given) err = run_controls(e, &outcome, why);
     if (err) return err;
     const explore_finding_t *known = find_finding(e, &outcome);
@@ -291,8 +300,29 @@ static err_t try_faults(explorer_t *e, const fault_set_t *faults, size_t number,
     result.is_skipped = !result.failure && !has_all_faults;
     result.duration_ms = clock_monotonic_ms() - began_ms;
     e->unreached += result.is_skipped;
+    if (is_cut) vec_push(&e->cut, ((cut_run_t){.faults = *faults, .result = e->results.len}));
     vec_push(&e->results, result);
     return ERR_OK;
+}
+
+// The difference that has ended a run may have turned out to need no fault.
+static err_t repeat_cut_runs(explorer_t *e, why_t *why) {
+    const size_t most = e->cut.len * REPEATS_MAX;
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < e->cut.len; i++) {
+        const cut_run_t run = e->cut.at[i];
+        run_result_t *result = &e->results.at[run.result];
+        if (result->failure) continue;
+        if (i < most) {
+            e->planned++;
+            err = try_faults(e, &run.faults, e->planned, why);
+        } else {
+            print(arena_printf(&e->arena, "\nNot tested to its end, because of races: %s\n",
+                               result->name));
+            result->is_skipped = true;
+        }
+    }
+    return err;
 }
 
 static err_t make_plan(explorer_t *e, planned_runs_t *plan, why_t *why) {
@@ -339,6 +369,7 @@ static err_t run_all(explorer_t *e, why_t *why) {
     for (size_t i = 0; !err && i < plan.runs.len; i++)
         err = try_faults(e, &plan.runs.at[i], i + 1, why);
     vec_done(&plan.runs);
+    if (!err) err = repeat_cut_runs(e, why);
     if (!err && e->options->only.len && e->unreached)
         return why_set(why, ERR_NOT_FOUND, "the program did not make the write of that fault");
     if (!err && e->unreached * 2 > e->planned && !count_findings(e))
@@ -386,6 +417,7 @@ err_t explorer_run(const explorer_options_t *options, size_t *ret_findings, why_
     for (size_t i = 0; i < e.findings.len; i++) explore_outcome_done(&e.findings.at[i].outcome);
     vec_done(&e.findings);
     vec_done(&e.results);
+    vec_done(&e.cut);
     arena_done(&e.arena);
     return err ? err : written;
 }
