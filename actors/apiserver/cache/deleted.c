@@ -16,7 +16,7 @@ static bool is_made_by_cluster(const kind_t *k, const ProtobufCMessage *object) 
     if (is_kind(k, "Secret")) return object_annotation(object, "kubernetes.io/service-account.uid");
     if (is_kind(k, "Endpoints")) return object_label(object, "endpoints.kubernetes.io/managed-by");
     if (is_kind(k, "Pod")) return pod_has_ended((const Core__Pod *)object);
-    return is_kind(k, "Event Lease Job ResourceClaim ResourceSlice Node Machine CSINode IPAddress "
+    return is_kind(k, "Event Lease Job ResourceSlice Node Machine CSINode IPAddress "
                       "VolumeAttachment CSIStorageCapacity CertificateSigningRequest Experiment");
 }
 
@@ -39,8 +39,11 @@ bool deleted_is_kept(const kind_t *stored, const ProtobufCMessage *object) {
 
 bool deleted_ends_late(const kind_t *stored, const ProtobufCMessage *object, int64_t now_wall_ms) {
     const Meta__Time *began = object_meta_read(object)->deletiontimestamp;
-    return stored == &persistentvolumeclaim_kind && began &&
-           began->seconds < now_wall_ms / 1000 - LATE_END_S;
+    if (!began || !is_kind(stored, "PersistentVolumeClaim PersistentVolume")) return false;
+    const Core__PersistentVolumeSpec *volume =
+        stored == &persistentvolume_kind ? ((const Core__PersistentVolume *)object)->spec : NULL;
+    return began->seconds < now_wall_ms / 1000 - LATE_END_S ||
+           (volume && streq(or_empty(volume->persistentvolumereclaimpolicy), "Retain"));
 }
 
 // ---- keys ---------------------------------------------------------------------------------------

@@ -28,7 +28,8 @@ typedef struct {
 // Returns false if a controller makes the object again, or if it would repeat finished work.
 bool deleted_is_kept(const kind_t *stored, const ProtobufCMessage *object);
 // Returns whether the object gets a second copy at its removal. A deleted claim stays while a pod
-// uses it, so its first copy may expire before its data reach the trash.
+// uses it, so its first copy may expire before its data reach the trash. A deleted volume stays
+// with its claim, and may get the policy Retain meanwhile.
 bool deleted_ends_late(const kind_t *stored, const ProtobufCMessage *object, int64_t now_wall_ms);
 // Returns the key of a copy with `bytes` bytes.
 const char *deleted_key(arena_t *arena, const kind_t *stored, const ProtobufCMessage *object,

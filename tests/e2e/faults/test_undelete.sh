@@ -138,6 +138,12 @@ check_text "and one that no program deletes" 'with its retained volume share' "$
 await 30 ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound
 ctl patch pv share -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}' > /dev/null
 
+ctl patch pv share -p '{"spec": {"persistentVolumeReclaimPolicy": "Delete"}}' > /dev/null; ctl delete pv share --wait=false > /dev/null
+ctl patch pv share -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}' > /dev/null
+ctl delete -n shop pvc/share > /dev/null; await 30 prints_no_line share ctl get pv
+check_text "and one that got the policy Retain during its deletion" 'with its volume share' "$(undelete pvc/share -n shop --yes)"
+await 30 ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound
+
 await 30 ledger_write; delete_namespace; ctl delete pv share > /dev/null
 kills=0 ms=20
 until t_for KILL "$((ms / 1000)).$(printf %03d $((ms % 1000)))" undelete namespace/shop --yes > "$WORK/undelete.out"; do

@@ -1,5 +1,6 @@
 // Which deleted objects are kept, under which key, and for how long.
 #include "actors/apiserver/cache/deleted.h"
+#include "k8s/core_v1.pb-c.h"
 #include "runtime/base/text.h"
 #include "support/build.h"
 #include "support/leaks.h"
@@ -19,6 +20,27 @@ Test(deleted, a_claim_that_stayed_in_use_is_copied_again_at_its_end)
     cr_expect(deleted_ends_late(claims, claim, 2000000));
     arena_done(&arena);
     ASSERT_NO_LEAKS();
+}
+
+Test(deleted, a_retained_volume_is_copied_again_at_its_end)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    const kind_t *volumes = &persistentvolume_kind;
+    Core__PersistentVolume *volume =
+        build(&arena, volumes->type,
+              "metadata.deletionTimestamp.seconds=1000; spec.persistentVolumeReclaimPolicy=Delete");
+    cr_expect_not(deleted_ends_late(volumes, &volume->base, 1005000));
+    cr_expect(deleted_ends_late(volumes, &volume->base, 2000000));
+    volume->spec->persistentvolumereclaimpolicy = "Retain";
+    cr_expect(deleted_ends_late(volumes, &volume->base, 1005000));
+}
+
+Test(deleted, a_device_claim_is_kept_unless_a_pod_owns_it)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    const kind_t *claims = kind_find("resource.k8s.io", "v1", "ResourceClaim");
+    cr_expect(deleted_is_kept(claims, build(&arena, claims->type, "metadata.name=a")));
+    cr_expect_not(deleted_is_kept(claims, build(&arena, claims->type, OF_POD "a")));
 }
 
 Test(deleted, only_what_no_controller_makes_again_is_kept)
