@@ -65,6 +65,7 @@ is_green() { # TEXT of status: it has no paragraph of advice
     grep -q '1 of 3 members may fail' <<< "$1" && grep -q '4 of 4 are Ready' <<< "$1" &&
         ! grep -vE '^((store|nodes|timing|backup|volumes): |MEMBER |m[123] +voter |$)' <<< "$1"
 }
+give_location() { echo RESTIC_PASSWORD=year > "$WORK/$1/config/backup.env"; echo "backupLocation: $WORK/nas" > "$WORK/$1/config/config.yaml"; } # MASTER
 turn_green() { # one round of status on each master
     local h said result=0
     for h in "${MASTERS[@]}"; do
@@ -72,6 +73,7 @@ turn_green() { # one round of status on each master
         is_green "$said" && continue
         result=1; echo "$h: $said"
         [[ $said =~ not\ Ready:.*w1.*Start\ a\ stopped\ one ]] && start w1
+        [[ $said = *'this master has no backupLocation. Copy'* ]] && give_location "$h"
         if [[ $said =~ Node\ (..)\ is\ not\ Ready[^$'\n']*troupe\ down\;\ sudo\ troupe\ up\ -d ]]; then
             h=${BASH_REMATCH[1]}; down "$h"; start "$h"; return 1
         fi
@@ -226,7 +228,7 @@ step_move() {
 }
 step_lose_volume() {
     without_pods; mkdir -p "$WORK/nas"
-    echo RESTIC_PASSWORD=year > "$WORK/$PICK/config/backup.env"; echo "backupLocation: $WORK/nas" > "$WORK/$PICK/config/config.yaml"
+    give_location "$PICK"
     killed "$PICK" backup; must "$PICK" backup
     local volume; volume=$(ctl get pvc ledger -o 'jsonpath={.spec.volumeName}'); rm -r "$WORK/w1/data/volumes/${volume:?}"
     killed "$PICK" restore --volumes; must "$PICK" restore --volumes
