@@ -118,8 +118,8 @@ static size_t make_run(own_run_t *run, uint64_t seed) {
     }
     const size_t len = symptoms.len;
     for (size_t i = 0; i < len; i++)
-        cr_log_warn("faults %#x at write %zu (%s), step %zu: %s", run->trap.faults, run->trap.nth,
-                    or_empty(run->trap.text), step, symptoms.at[i].text);
+        (void)fprintf(stderr, "faults %#x at write %zu (%s), step %zu: %s\n", run->trap.faults,
+                      run->trap.nth, or_empty(run->trap.text), step, symptoms.at[i].text);
     vec_done(&symptoms);
     map_done(&run->last);
     rig_destroy(&rig);
