@@ -18,7 +18,7 @@ typedef struct {
     // The caller sets these.
     const void *data; // the claim's data, which go to `node`; NULL: it gets none
     const char *node;
-    const Core__PersistentVolume *former_volume; // of the data; NULL: not known
+    const Core__PersistentVolume *former_volume; // the volume that had the data, or NULL
     bool is_retained; // the new volume of the data gets the policy Retain
     const char *note; // replaces the usual text of the plan; may be NULL
 } revived_object_t;

@@ -13,7 +13,7 @@ enum {
     CONTROLS_LATER = 10, // and one for each later run that shows it
     LASTING_RUNS = 5,    // further ones, which show whether a difference stays
     LATE_FACTOR = 2,     // of --quiet: the first run waits so long for late writes
-    REPEATS_MAX = 3,     // of a run that a race ends early
+    REPEATS_MAX = 3,     // repetitions for each run that a race ends early
     PAIRS_DEFAULT = 30,
     CAREFUL_FACTOR = 3, // a run that is to repeat a finding waits longer
     PROGRESS_LINE_MS = 30 * 1000,

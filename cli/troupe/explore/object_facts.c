@@ -89,8 +89,7 @@ static void add_fact(facts_walk_t *w, const node_t *parent, const node_t *n) {
     vec_push(&w->facts, fact);
 }
 
-// An empty selector or rule has a meaning. In a status or in metadata it only shows who has
-// written.
+// An empty selector or rule has a meaning. In a status or in metadata, an empty map has none.
 static void add_empty_map(facts_walk_t *w) {
     const char *path = text_str(&w->path);
     if (!has_prefix(path, "status") && !strstr(path, "metadata"))
