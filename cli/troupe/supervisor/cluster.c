@@ -426,6 +426,7 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
         e = run_here(o, &arena, why);
     else if (!e)
         e = service_is_by_unit(o) ? service_up(&arena, o, why) : run_behind(o, argv, &arena, why);
+    // The locks are free by now, so the next start may follow at once.
     if (e && o->status_fd) child_status_send((int)o->status_fd, "failed", why->text);
     if (e && is_unit) {
         log_error("troupe", "%s", why->text);

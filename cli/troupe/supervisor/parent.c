@@ -652,10 +652,7 @@ err_t parent_run(const parent_options_t *options, why_t *why) {
     arena_done(&p.placed);
     arena_done(&p.owned);
     close(p.signal_fd);
-    if (p.failed) {
-        child_status_send(options->status_fd, "failed", p.why.text);
-        return why_set(why, p.failed, "%s", p.why.text);
-    }
+    if (p.failed) return why_set(why, p.failed, "%s", p.why.text);
     log_info("troupe", "stopped");
     return ERR_OK;
 }

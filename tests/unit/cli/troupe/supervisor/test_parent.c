@@ -331,6 +331,7 @@ Test(parent, a_start_that_fails_is_told_in_words)
     cr_assert_not_null(strstr(said, "the sitter finds no seat"), "%s", said);
     free_charp(&said);
     cr_assert_eq(troupe(&s, "run", true, &said), 1); // from the background as well
+    cr_expect_eq(parent_of(&s), 0, "a second start would be refused");
     cr_assert_not_null(strstr(said, "the sitter finds no seat"), "%s", said);
     stand_done(&s);
     free_charp(&said), free_charp(&component);
