@@ -117,6 +117,8 @@ void controller_touch_each(controller_t *c, size_t what);
 void controller_touch(controller_t *c, const char *key);
 void controller_touch_after(controller_t *c, const char *key, int64_t delay_ms);
 void controller_touch_record(controller_t *c, const record_t *r); // key: the record's own
+// Touches each object of this kind in the namespace. The kind needs index_by_namespace.
+void controller_touch_namespace(controller_t *c, size_t what, const char *ns);
 // Only inside sync: nothing about the key failed, yet it shall come back with back-off.
 void controller_retry(controller_t *c);
 // Only inside sync: not again for so long, which may be longer than the controller's `rest_ms`.

@@ -216,6 +216,11 @@ void controller_rest(controller_t *c, int64_t rest_ms) {
 
 void controller_touch_record(controller_t *c, const record_t *r) { controller_touch(c, r->key); }
 
+void controller_touch_namespace(controller_t *c, size_t what, const char *ns) {
+    const records_t all = controller_by(c, what, index_by_namespace, ns);
+    for (size_t i = 0; i < all.len; i++) controller_touch_record(c, all.at[i]);
+}
+
 static void touch_own_key(void *arg, const record_t *was, const record_t *is) {
     controller_touch_record(arg, is ? is : was);
 }

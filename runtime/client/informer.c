@@ -109,10 +109,12 @@ static void index_drop(map_t *index, const char *key, const entry_t *e) {
 
 // ---- the informer ------------------------------------------------------------------------------
 
+typedef enum { GETS_USUAL, GETS_ALL, GETS_SET_ASIDE } subscription_t;
+
 typedef struct {
     informer_changed_fn changed;
     void *arg;
-    bool gets_all; // also the objects that are set aside
+    subscription_t gets;
 } subscriber_t;
 
 struct informer {
@@ -197,7 +199,12 @@ void informer_subscribe(informer_t *inf, informer_changed_fn changed, void *arg)
 
 void informer_subscribe_to_all(informer_t *inf, informer_changed_fn changed, void *arg) {
     informer_subscribe(inf, changed, arg);
-    inf->subscribers.at[inf->subscribers.len - 1].gets_all = true;
+    inf->subscribers.at[inf->subscribers.len - 1].gets = GETS_ALL;
+}
+
+void informer_subscribe_to_set_aside(informer_t *inf, informer_changed_fn changed, void *arg) {
+    informer_subscribe(inf, changed, arg);
+    inf->subscribers.at[inf->subscribers.len - 1].gets = GETS_SET_ASIDE;
 }
 
 // ---- changes -----------------------------------------------------------------------------------
@@ -250,9 +257,9 @@ static void tell(informer_t *inf, const record_t *was, const record_t *is) {
     if (is_set_aside && told) map_put(&inf->last_told, is->key, record_ref(told));
     for (size_t i = 0; i < inf->subscribers.len; i++) {
         const subscriber_t subscriber = inf->subscribers.at[i];
-        if (subscriber.gets_all) {
+        if (subscriber.gets == GETS_ALL || (subscriber.gets == GETS_SET_ASIDE && is_set_aside)) {
             subscriber.changed(subscriber.arg, was, is);
-        } else if (!is_set_aside) {
+        } else if (subscriber.gets == GETS_USUAL && !is_set_aside) {
             SUSPECT_MARK(suspect_in(inf, is));
             subscriber.changed(subscriber.arg, told, is);
         }

@@ -65,6 +65,9 @@ void informer_subscribe(informer_t *inf, informer_changed_fn changed, void *arg)
 // that would delete or open something if it missed an object, or that counts objects. A crash in it
 // is blamed on no object, unless it sets a mark of its own.
 void informer_subscribe_to_all(informer_t *inf, informer_changed_fn changed, void *arg);
+// Calls back only for the changes that informer_subscribe leaves out. `is` is never NULL, and the
+// callback must not look into its object.
+void informer_subscribe_to_set_aside(informer_t *inf, informer_changed_fn changed, void *arg);
 void informer_start(informer_t *inf, actor_t *me); // opens the watch
 // Watches anew where it is, and hears how far the store is now: for a cache that must reach a
 // revision of which its kind, being idle, hears only by the next mark.

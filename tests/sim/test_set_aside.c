@@ -92,6 +92,45 @@ Test(set_aside, a_service_loses_its_endpoints)
     finish(rig);
 }
 
+static void set_pod_status(api_rig_t *rig, const char *phase, const char *ready) {
+    rig_patch(rig, "v1", "Pod", "default", "a", "status", API__PATCH__TYPE__MERGE,
+              arena_printf(&rig->arena,
+                           "{\"status\": {\"phase\": \"%s\", \"podIP\": \"10.244.0.9\", "
+                           "\"conditions\": [{\"type\": \"Ready\", \"status\": \"%s\"}]}}",
+                           phase, ready));
+    cr_assert_eq(rig->err, ERR_OK);
+}
+
+static void expect_pod_is_counted(api_rig_t *rig, bool is_counted) {
+    rig_get(rig, "v1", "Endpoints", "default", "a");
+    cr_expect_str_eq(rig_field(rig, "subsets[0].addresses[0].ip"), is_counted ? "10.244.0.9" : "");
+    rig_get(rig, "policy/v1", "PodDisruptionBudget", "default", "a");
+    cr_expect_eq(streq(rig_field(rig, "status.currentHealthy"), "1"), is_counted);
+}
+
+Test(set_aside, a_pod_that_ends_leaves_its_service_and_its_budget)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, "{kind: Service, apiVersion: v1, metadata: {name: a}, spec: {selector: {a: b}, "
+                    "ports: [{port: 80}]}}");
+    rig_create(rig, "{kind: PodDisruptionBudget, apiVersion: policy/v1, metadata: {name: a}, spec: "
+                    "{minAvailable: 1, selector: {}}}");
+    rig_create(rig,
+               "{kind: Pod, apiVersion: v1, metadata: {name: a, labels: {a: b}}, spec: " SPEC "}");
+    set_pod_status(rig, "Running", "True");
+    const suspect_t pod = suspect_of("controllers", rig->kind, rig->obj);
+    char line[SUSPECT_LINE_MAX];
+    suspect_print(&pod, line);
+    suspect_load_list(line);
+    start(rig, &controllers_actor, &controllers_args_default);
+    expect_pod_is_counted(rig, true);
+    set_pod_status(rig, "Succeeded", "False");
+    rig_run(rig, 10 * 1000);
+    cr_expect(is_active());
+    expect_pod_is_counted(rig, false);
+    finish(rig);
+}
+
 Test(set_aside, an_owner_that_subscribers_do_not_get_keeps_its_dependents)
 {
     api_rig_t *rig = rig_new(1);

@@ -40,6 +40,11 @@ static void on_pod(void *arg, const record_t *was, const record_t *is) {
     if (is) touch_services(arg, is);
 }
 
+// The pod may have ended, and another one may get its address.
+static void on_set_aside_pod(void *arg, const record_t *was, const record_t *is) {
+    controller_touch_namespace(arg, SERVICES, is->namespace_);
+}
+
 static void on_slice(void *arg, const record_t *was, const record_t *is) {
     const char *keys[INDEX_KEYS_MAX];
     const record_t *r = is ? is : was;
@@ -73,6 +78,7 @@ static void on_node(void *arg, const record_t *was, const record_t *is) {
 static void start(controller_t *c) {
     controller_touch_each(c, SERVICES);
     informer_subscribe(controller_cache(c, PODS), on_pod, c);
+    informer_subscribe_to_set_aside(controller_cache(c, PODS), on_set_aside_pod, c);
     controller_touch_each(c, ENDPOINTS);
     informer_subscribe(controller_cache(c, SLICES), on_slice, c);
     informer_subscribe(controller_cache(c, NODES), on_node, c);

@@ -38,9 +38,15 @@ static void on_pod(void *arg, const record_t *was, const record_t *is) {
     if (is) touch_budgets(arg, is);
 }
 
+// The pod must not count as healthy after it has ended.
+static void on_set_aside_pod(void *arg, const record_t *was, const record_t *is) {
+    controller_touch_namespace(arg, BUDGETS, is->namespace_);
+}
+
 static void start(controller_t *c) {
     controller_touch_each(c, BUDGETS);
     informer_subscribe(controller_cache(c, PODS), on_pod, c);
+    informer_subscribe_to_set_aside(controller_cache(c, PODS), on_set_aside_pod, c);
 }
 
 // ---- custom owners ------------------------------------------------------------------------------
