@@ -21,10 +21,12 @@ static const backoff_t announce_backoff = {.first_ms = PAUSE_FIRST_MS, .max_ms =
 
 // ---- ports --------------------------------------------------------------------------------------
 
-static bool is_port_taken(const char *node_ip, const Core__ServicePort *port) {
+static bool is_port_taken(const own_ports_t *own, const char *node_ip,
+                          const Core__ServicePort *port) {
     const char *protocol = or_empty(port->protocol);
     if (streq(protocol, "SCTP")) return false; // such a socket would load a kernel module
     bool is_udp = streq(protocol, "UDP");
+    if (!is_udp && own_ports_find(own, node_ip, port->port)) return true;
     struct sockaddr_storage address;
     socklen_t len = ip_to_sockaddr(ip_parse(node_ip), (uint16_t)port->port, &address);
     CLEANUP(close_fdp)
@@ -45,7 +47,7 @@ static void find_taken_ports(balancer_node_t *self, actor_t *me, const Core__Ser
     if (!family || !has_family(service->spec, family)) return;
     for (size_t i = 0; i < service->spec->n_ports; i++) {
         const Core__ServicePort *port = service->spec->ports[i];
-        if (!is_port_taken(ip, port)) continue;
+        if (!is_port_taken(self->own_ports, ip, port)) continue;
         const char *name = load_balancer_port_name(actor_arena(me), port->port, port->protocol);
         const char *key =
             ip == self->node_ips[family] ? name : arena_printf(actor_arena(me), "%s %s", ip, name);
@@ -281,8 +283,10 @@ bool balancer_node_on_timer(balancer_node_t *self, actor_t *me, uint64_t tag) {
     return true;
 }
 
-void balancer_node_start(balancer_node_t *self, const char *node, uint64_t first_tag) {
-    *self = (balancer_node_t){.timer_tag = first_tag, .arp_fd = -1, .is_due = true};
+void balancer_node_start(balancer_node_t *self, const char *node, const own_ports_t *own_ports,
+                         uint64_t first_tag) {
+    *self = (balancer_node_t){
+        .timer_tag = first_tag, .own_ports = own_ports, .arp_fd = -1, .is_due = true};
     recorder_init(&self->recorder, "kube-proxy", node, first_tag + 1);
 }
 

@@ -6,6 +6,7 @@
 // it holds the addresses that this node announces. The kernel answers for them, also while
 // Troupe is down. Those of IPv4 are on the loopback device; IPv6 needs them on that of the LAN.
 #pragma once
+#include "actors/proxy/own_ports.h"
 #include "runtime/client/informer.h"
 #include "runtime/client/recorder.h"
 #include "runtime/linux/netlink.h"
@@ -26,7 +27,8 @@ balancer_other_ips_t balancer_node_find_other_ips(arena_t *arena, const char *no
 typedef struct {
     uint64_t timer_tag; // 0: not started
     recorder_t recorder;
-    netlink_t *netlink; // NULL until an address is first changed
+    const own_ports_t *own_ports; // borrowed
+    netlink_t *netlink;           // NULL until an address is first changed
     int arp_fd;
     const char *node_ips[IP_V6 + 1]; // by family; borrowed during balancer_node_settle
     map_t taken_ports[IP_V6 + 1];    // by family, as in proxy_objects_t
@@ -42,7 +44,8 @@ typedef struct {
 } balancer_node_t;
 
 // Uses BALANCER_NODE_TAGS tags from `first_tag`. The caller passes replies to `recorder`.
-void balancer_node_start(balancer_node_t *self, const char *node, uint64_t first_tag);
+void balancer_node_start(balancer_node_t *self, const char *node, const own_ports_t *own_ports,
+                         uint64_t first_tag);
 void balancer_node_stop(balancer_node_t *self); // also without a start
 bool balancer_node_on_timer(balancer_node_t *self, actor_t *me, uint64_t tag);
 // `services` are those of load_balancer_index. Returns true if `taken_ports` or

@@ -8,6 +8,7 @@
 // Asks apiserver: Watch. Tells apiserver: EndpointsSynced after each restore. Answers the kubelet's
 // NetworkCheck with what it cannot repair.
 #pragma once
+#include "actors/proxy/own_ports.h"
 #include "actors/proxy/tables_fake.h"
 #include "runtime/actor/kit.h"
 #include "runtime/io/config.h"
@@ -25,6 +26,7 @@ typedef struct {
     netlink_t *fake_routes;    // the same for routes; with `fake` alone none are made
     bool no_routes;            // another network carries pods between nodes
     bool has_port_actor;       // the topology runs port/NODE (health_sync.h)
+    own_ports_t own_ports;
 } proxy_args_t;
 #define PROXY_ARGS_DEFAULT                                                                  \
     {                                                                                       \

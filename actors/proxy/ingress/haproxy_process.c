@@ -109,14 +109,21 @@ static int try_port(const char *address, uint16_t port) {
 
 bool haproxy_process_has_ipv6(void) { return try_port("::", 0) == 0; }
 
-err_t haproxy_process_check_ports(why_t *why) {
+err_t haproxy_process_check_ports(const own_ports_t *own, why_t *why) {
     static const uint16_t ports[] = {80, 443};
-    for (size_t i = 0; i < LENGTH_OF(ports); i++)
+    for (size_t i = 0; i < LENGTH_OF(ports); i++) {
+        const char *setting = own_ports_find(own, NULL, ports[i]);
+        if (setting)
+            return why_set(why, ERR_CONFLICT,
+                           "port %d is this machine's %s; change that setting, or run `troupe "
+                           "config set ingress=off`",
+                           ports[i], setting);
         if (try_port("0.0.0.0", ports[i]) == EADDRINUSE || try_port("::", ports[i]) == EADDRINUSE)
             return why_set(why, ERR_CONFLICT,
                            "another program listens on port %d; stop it, or run `troupe config set "
                            "ingress=off`",
                            ports[i]);
+    }
     return ERR_OK;
 }
 

@@ -4,6 +4,7 @@
 // file on their command line. After a reload the older ones finish their connections.
 #pragma once
 #include "actors/proxy/ingress/haproxy_config.h"
+#include "actors/proxy/own_ports.h"
 #include "runtime/base/why.h"
 #include <sys/types.h>
 
@@ -22,8 +23,8 @@ void haproxy_process_signal(const char *folder, haproxy_process_t one, int signa
 void haproxy_process_remove(const char *folder);
 
 bool haproxy_process_has_ipv6(void);
-// Fails with the next step if another program listens on port 80 or 443.
-err_t haproxy_process_check_ports(why_t *why) MUST_USE;
+// Fails with the next step if another program listens on port 80 or 443, or will.
+err_t haproxy_process_check_ports(const own_ports_t *own, why_t *why) MUST_USE;
 err_t haproxy_process_make_folder(const char *folder, why_t *why) MUST_USE;
 err_t haproxy_process_write_files(const char *folder, const haproxy_files_t *files,
                                   why_t *why) MUST_USE;

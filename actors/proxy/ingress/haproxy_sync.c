@@ -20,8 +20,9 @@ enum {
     RETRY_DOUBLINGS_MAX = 5,
 };
 
-void haproxy_sync_init(haproxy_sync_t *s, const char *folder, uint64_t first_tag) {
-    *s = (haproxy_sync_t){folder, first_tag, .socket.fd = -1, .pid_fd = -1};
+void haproxy_sync_init(haproxy_sync_t *s, const char *folder, const own_ports_t *own_ports,
+                       uint64_t first_tag) {
+    *s = (haproxy_sync_t){folder, own_ports, first_tag, .socket.fd = -1, .pid_fd = -1};
     child_init(&s->starter, first_tag + TAG_STARTER);
 }
 
@@ -36,7 +37,7 @@ void haproxy_sync_done(haproxy_sync_t *s, actor_t *me) {
     haproxy_socket_close(&s->socket, me);
     child_done(&s->starter, me);
     for (uint64_t tag = 0; tag < HAPROXY_SYNC_TAGS; tag++) actor_timer_cancel(me, s->tag + tag);
-    haproxy_sync_init(s, s->folder, s->tag);
+    haproxy_sync_init(s, s->folder, s->own_ports, s->tag);
 }
 
 // ---- waiting ------------------------------------------------------------------------------------
@@ -89,7 +90,8 @@ static void start_process(haproxy_sync_t *s, actor_t *me, const haproxy_files_t 
     if (now_ms < s->reload_allowed_ms)
         return actor_timer(me, s->tag + TAG_AGAIN, s->reload_allowed_ms - now_ms);
     if (!running) stop_others(s, 0);
-    if (!running && haproxy_process_check_ports(&s->problem)) return fail(s, me, "PortTaken");
+    if (!running && haproxy_process_check_ports(s->own_ports, &s->problem))
+        return fail(s, me, "PortTaken");
     if (haproxy_process_write_files(s->folder, files, &s->problem))
         return fail(s, me, "HAProxyFailed");
     size_t old = limit_old_processes(s, files->old_processes_max);

@@ -20,7 +20,8 @@ typedef struct {
 } haproxy_wanted_t;
 
 typedef struct {
-    const char *folder; // borrowed
+    const char *folder;           // borrowed
+    const own_ports_t *own_ports; // borrowed
     uint64_t tag;
     haproxy_socket_t socket;
     child_t starter;
@@ -35,7 +36,8 @@ typedef struct {
     why_t problem;
 } haproxy_sync_t;
 
-void haproxy_sync_init(haproxy_sync_t *s, const char *folder, uint64_t first_tag);
+void haproxy_sync_init(haproxy_sync_t *s, const char *folder, const own_ports_t *own_ports,
+                       uint64_t first_tag);
 void haproxy_sync_done(haproxy_sync_t *s, actor_t *me); // HAProxy keeps running
 void haproxy_sync_on_fd(haproxy_sync_t *s, actor_t *me, int fd);
 void haproxy_sync_on_timer(haproxy_sync_t *s, actor_t *me, uint64_t tag);

@@ -395,7 +395,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     share_events_init(&self->shares, self->node, &service_kind,
                       "sends no requests of Ingresses to this Service", TAG_SHARES);
     certificate_files_init(&self->certificates, self->folder, TAG_SECRET);
-    haproxy_sync_init(&self->haproxy, self->folder, TAG_HAPROXY);
+    haproxy_sync_init(&self->haproxy, self->folder, &proxy->own_ports, TAG_HAPROXY);
     self->settings = follow(self, network_follow_spec(TAG_SETTINGS), on_change);
     self->ingresses =
         follow(self, (informer_spec_t){&ingress_kind, .tag = TAG_INGRESSES}, on_change);

@@ -159,6 +159,7 @@ err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t 
             arena_printf(arena, "%s/%s", t->vars.config, role->file_name);
     if (role->ipv6_option && ip_is_v6(t->vars.node_ip))
         *(const char **)((char *)args + offset_of(role, role->ipv6_option)) = role->ipv6_default;
+    if (role->complete) role->complete(t, actor->name, arena, args);
     *ret_args = args;
     if (!role->config) {
         if (!actor->config && !actor->set) return ERR_OK;

@@ -30,6 +30,8 @@ typedef struct {
     const char *file_option, *file_name;
     // An option that has another default on a machine whose address is IPv6. NULL: none.
     const char *ipv6_option, *ipv6_default;
+    // Sets the args that follow from those of other actors. May be NULL.
+    void (*complete)(const topology_t *t, const char *name, arena_t *arena, void *args);
 } role_t;
 
 extern const role_t roles[]; // roles.c

@@ -16,6 +16,15 @@
 
 static const proxy_args_t proxy_args_default = PROXY_ARGS_DEFAULT;
 
+// The controller of load balancers keeps the kubelet's default port free, while that is on.
+static void find_own_ports(const topology_t *t, const char *name, arena_t *arena, void *args) {
+    own_ports_t *own = &((proxy_args_t *)args)->own_ports;
+    const gateway_args_t *gateway = role_first_args("gateway", t, arena);
+    const kubelet_args_t *kubelet = role_named_args("kubelet", name, t, arena);
+    if (gateway) own->api = (own_port_t){gateway->address, gateway->port};
+    if (kubelet) own->kubelet = (own_port_t){kubelet->address, kubelet->port};
+}
+
 //  role · actor · args · defaults · component file's kind and fields · needs root ·
 //  whom it speaks with · why it stays · whether it goes to other machines, too
 const role_t roles[] = {
@@ -44,7 +53,8 @@ const role_t roles[] = {
      machines_config, false, "apiserver", "it keeps files of its machine"},
     {"port", &port_actor, 0, NULL, NULL, NULL, false, "kubelet", "clients are connected to it"},
     {"proxy", &proxy_actor, sizeof(proxy_args_t), &proxy_args_default, "Proxy", proxy_config, true,
-     "apiserver", .beside = {{"port", offsetof(proxy_args_t, has_port_actor)}}},
+     "apiserver", .beside = {{"port", offsetof(proxy_args_t, has_port_actor)}},
+     .complete = find_own_ports},
     {"scheduler", &scheduler_actor, sizeof(scheduler_args_t), &scheduler_args_default, "Scheduler",
      scheduler_config, false, "apiserver", NULL, true},
     {"store", &store_actor, sizeof(store_args_t), NULL, "Store", store_config, false,
