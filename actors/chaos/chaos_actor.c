@@ -12,6 +12,7 @@
 #include "actors/chaos/chaos_actor.h"
 #include "actors/chaos/run.h"
 #include "actors/chaos/witness.h"
+#include "actors/chaos/workloads.h"
 #include "k8s/apps_v1.pb-c.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
@@ -30,6 +31,8 @@ enum {
     TAG_NODES,
     TAG_DEPLOYMENTS,
     TAG_SETS,
+    TAG_STATEFUL_SETS,
+    TAG_DAEMON_SETS,
     TAG_WITNESS,
     TAG_STATUS = TAG_WITNESS + WITNESS_TAGS,
     TAG_ACTORS,
@@ -51,7 +54,7 @@ typedef struct {
     election_t election;
     catch_up_t catch_up;            // with what a predecessor wrote
     informers_t experiments, world; // world: while a run is under way
-    informer_t *pods, *nodes, *deployments, *sets;
+    informer_t *pods, *nodes, *deployments, *sets, *stateful_sets, *daemon_sets;
     run_t *run;    // owned
     uint64_t runs; // so many were begun here
     witness_t witness;
@@ -78,25 +81,49 @@ static uint64_t tag_in_run(const chaos_t *self, const message_t *msg) {
 
 // ---- what is steady -----------------------------------------------------------------------------
 
-static bool deployments_are_steady(chaos_t *self, const Experiments__ExperimentCheck *check,
-                                   const char **ret_what) {
+// With a check, only the first workload of its name counts.
+static bool workloads_are_steady(chaos_t *self, const Experiments__ExperimentCheck *check,
+                                 const char **ret_what) {
     arena_t *arena = actor_arena(self->me);
-    if (check) {
-        const char *ns = is_empty(check->namespace_) ? "default" : check->namespace_;
-        const record_t *record = informer_get(self->deployments, ns, check->name);
-        if (record) return deployment_is_steady(arena, record->object, ret_what);
-        *ret_what = arena_printf(arena, "there is no deployment %s/%s", ns, check->name);
-        return false;
+    informer_t *const kinds[] = {self->deployments, self->stateful_sets, self->daemon_sets};
+    const char *ns = !check || is_empty(check->namespace_) ? "default" : check->namespace_;
+    for (size_t k = 0; k < LENGTH_OF(kinds); k++) {
+        const record_t *named = check ? informer_get(kinds[k], ns, check->name) : NULL;
+        if (named) return workload_is_steady(arena, named->object, ret_what);
+        const records_t all = informer_all(kinds[k]);
+        for (size_t i = 0; !check && i < all.len; i++)
+            if (!workload_is_steady(arena, all.at[i]->object, ret_what)) return false;
     }
-    records_t all = informer_all(self->deployments);
-    for (size_t i = 0; i < all.len; i++)
-        if (!deployment_is_steady(arena, all.at[i]->object, ret_what)) return false;
-    return true;
+    if (check)
+        *ret_what = arena_printf(arena, "there is no deployment, statefulset or daemonset %s/%s", ns,
+                                 check->name);
+    return !check;
 }
 
 static bool world_is_synced(const chaos_t *self) {
-    return informer_is_synced(self->pods) && informer_is_synced(self->nodes) &&
-           informer_is_synced(self->deployments) && informer_is_synced(self->sets);
+    for (size_t i = 0; i < self->world.all.len; i++)
+        if (!informer_is_synced(self->world.all.at[i])) return false;
+    return true;
+}
+
+// An owner may have been scaled down or replaced since its pod was hit.
+static bool owner_has_its_pods(chaos_t *self, const hit_t *hit) {
+    informer_t *const kinds[] = {self->sets, self->stateful_sets, self->daemon_sets};
+    const int64_t sound = workload_count_sound_pods(informer_by(self->pods, 0, hit->owner_uid));
+    if (sound >= hit->owner_pods) return true;
+    for (size_t k = 0; hit->owner_key && k < LENGTH_OF(kinds); k++) {
+        const record_t *owner = informer_get_key(kinds[k], hit->owner_key);
+        if (owner && streq(owner->uid, hit->owner_uid))
+            return sound >= workload_wanted_pods(owner->object);
+    }
+    return hit->owner_key;
+}
+
+static void look_at_owners(chaos_t *self) {
+    run_t *r = self->run;
+    for (hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++)
+        if (hit->owner_uid && hit->recovered_ms < 0)
+            hit->is_unready = !owner_has_its_pods(self, hit);
 }
 
 // `ret_as_of_ms`: when the oldest of the answers that say so came.
@@ -110,7 +137,7 @@ static bool is_steady(chaos_t *self, int64_t *ret_as_of_ms, const char **ret_wha
     if (!world_is_synced(self)) return false;
     for (size_t i = 0; i < r->spec->spec->n_steadystate; i++) {
         const Experiments__ExperimentCheck *check = r->spec->spec->steadystate[i];
-        if (streq(check->type, "Replicas") && !deployments_are_steady(self, check, ret_what))
+        if (streq(check->type, "Replicas") && !workloads_are_steady(self, check, ret_what))
             return false;
         if (!streq(check->type, "HTTP")) continue;
         *ret_what = arena_printf(actor_arena(self->me), "%s does not answer", check->address);
@@ -209,6 +236,16 @@ static err_t announce_actors(chaos_t *self, const Experiments__ExperimentFault *
     return ERR_OK;
 }
 
+// A Job may end or be replaced at any time, so it is not followed.
+static void note_owner(chaos_t *self, hit_t *hit, const record_t *pod) {
+    const Meta__OwnerReference *owner = object_controller(pod->object);
+    if (!owner || !owner->uid || streq(or_empty(owner->apiversion), "batch/v1")) return;
+    hit->owner_uid = str_dup(owner->uid);
+    hit->owner_pods = workload_count_sound_pods(informer_by(self->pods, 0, owner->uid));
+    if (streq(or_empty(owner->apiversion), "apps/v1"))
+        hit->owner_key = str_printf("%s/%s", pod->namespace_, or_empty(owner->name));
+}
+
 static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
                            const Actor__FaultRule *rule, why_t *why) {
     run_t *r = self->run;
@@ -220,10 +257,12 @@ static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
         if (!pods[i])
             return why_set(why, ERR_NOT_FOUND, "no running pod matches \"%s\"", f->targets[i]);
     }
-    for (size_t i = 0; i < f->n_targets; i++)
-        run_announce(r, rule, arena_printf(arena, EXPERIMENT_PODS "%s", pods[i]->key),
-                     actor_now_ms(self->me))
-            ->order = blob_from(pods[i]->uid, strlen(pods[i]->uid) + 1);
+    for (size_t i = 0; i < f->n_targets; i++) {
+        hit_t *hit = run_announce(r, rule, arena_printf(arena, EXPERIMENT_PODS "%s", pods[i]->key),
+                                  actor_now_ms(self->me));
+        hit->order = blob_from(pods[i]->uid, strlen(pods[i]->uid) + 1);
+        note_owner(self, hit, pods[i]);
+    }
     return ERR_OK;
 }
 
@@ -377,7 +416,7 @@ static void recover(chaos_t *self, bool steady, const char *what) {
     run_t *r = self->run;
     if (!self->asked_clear) ask_clear(self); // once more
     bool has_read = self->is_cleared && self->witness.reads > self->reads_at_clear;
-    bool done = steady && has_read && deployments_are_steady(self, NULL, &what);
+    bool done = steady && has_read && workloads_are_steady(self, NULL, &what);
     if (done && !run_has_healed(r, &what)) {
         what = arena_printf(actor_arena(self->me), "%s has not come back", what);
         done = false;
@@ -469,6 +508,7 @@ static void advance(chaos_t *self) {
         prepare(self, steady, what);
         return;
     }
+    look_at_owners(self);
     if (steady) run_steady(r, self->steady_ms, actor_now_ms(self->me));
     const char *abort = abort_reason(self, steady ? NULL : what);
     if (abort) {
@@ -491,7 +531,7 @@ static void on_pod(void *arg, const record_t *was, const record_t *is) {
 
 static informer_t *follow(chaos_t *self, const char *group, const char *kind, uint64_t tag) {
     informer_spec_t spec = {.kind = kind_find(group, "v1", kind), .tag = tag, .shared = true};
-    if (tag == TAG_PODS) spec.indexes[0] = index_by_controller_uid; // for the crowd
+    if (tag == TAG_PODS) spec.indexes[0] = index_by_controller_uid;
     return informers_add(&self->world, &spec);
 }
 
@@ -522,6 +562,8 @@ static void begin_run(chaos_t *self, const Experiments__Experiment *x) {
     self->nodes = follow(self, "", "Node", TAG_NODES);
     self->deployments = follow(self, "apps", "Deployment", TAG_DEPLOYMENTS);
     self->sets = follow(self, "apps", "ReplicaSet", TAG_SETS);
+    self->stateful_sets = follow(self, "apps", "StatefulSet", TAG_STATEFUL_SETS);
+    self->daemon_sets = follow(self, "apps", "DaemonSet", TAG_DAEMON_SETS);
     informer_subscribe(self->pods, on_pod, self);
     informer_subscribe(self->nodes, on_node, self);
     informers_start(&self->world, self->me);
@@ -604,7 +646,11 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     }
     if (tag < TAG_INJECT) return;
     const hit_t *hit = &r->hits.at[tag - TAG_INJECT];
-    (is_loss(hit) ? run_ended_for_pod : run_answered)(r, tag - TAG_INJECT, failure.why);
+    const bool is_refused = has_prefix(hit->target, EXPERIMENT_PODS) && failure.status &&
+                            !failure.is_unknown && failure.err != ERR_NOT_FOUND &&
+                            failure.err != ERR_CONFLICT && failure.err != ERR_UNAVAILABLE;
+    (is_loss(hit) || is_refused ? run_ended_for_pod : run_answered)(r, tag - TAG_INJECT,
+                                                                    failure.why);
 }
 
 static void on_watch_events(actor_t *me, const message_t *msg, const void *body) {

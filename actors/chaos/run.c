@@ -24,6 +24,8 @@ static void hit_done(hit_t *hit) {
     free(hit->message);
     free(hit->node);
     free(hit->leader);
+    free(hit->owner_uid);
+    free(hit->owner_key);
     blob_unref(&hit->order);
 }
 
@@ -45,6 +47,7 @@ void run_destroy(run_t **run) {
 }
 
 #define PROCESS "process/"
+#define UNMADE  "not made, as far as is known: no chaos actor was there"
 
 // ---- who was hit --------------------------------------------------------------------------------
 
@@ -242,8 +245,7 @@ void run_resume(run_t *r, const Experiments__ExperimentStatus *was, int64_t now_
         const strike_t *strike = &r->schedule.at[r->next];
         if (strike->at_ms > now_ms - r->began_ms) break;
         const char *target = r->spec->spec->faults[strike->fault]->targets[0];
-        add_hit(r, r->next + 1, target, strike->at_ms)->message =
-            str_dup("not made, as far as is known: no chaos actor was there");
+        add_hit(r, r->next + 1, target, strike->at_ms)->message = str_dup(UNMADE);
     }
     r->given = r->hits.len;
 }
@@ -394,6 +396,12 @@ static void add_components(const run_t *r, arena_t *arena, Experiments__Experime
         if (names[i]) s->components[s->n_components++] = sum_component(r, i, names, arena);
 }
 
+static bool has_made_no_fault(const run_t *r) {
+    for (size_t i = 0; i < r->hits.len; i++)
+        if (!streq(or_empty(r->hits.at[i].message), UNMADE)) return false;
+    return r->hits.len;
+}
+
 Experiments__ExperimentStatus *run_status(const run_t *r, arena_t *arena) {
     static const char *const phases[] = {"Preparing", "Running", "Recovering", "Completed"};
     Experiments__ExperimentStatus *s =
@@ -403,6 +411,7 @@ Experiments__ExperimentStatus *run_status(const run_t *r, arena_t *arena) {
     if (r->started_wall_ms) s->starttime = time_new(arena, r->started_wall_ms);
     if (r->phase == RUN_OVER) {
         if (!s->message) s->message = run_broken(r, arena);
+        if (!s->message && has_made_no_fault(r)) s->message = "none of its faults was made";
         if (!s->message) s->message = ledger_unchecked(&r->ledger, arena);
         s->verdict = s->message ? "Failed" : "Passed";
         s->completiontime = time_new(arena, r->ended_wall_ms);

@@ -26,10 +26,13 @@ typedef struct {
     int64_t set_ms, end_ms;       // on the actor's clock
     int64_t detected_ms, recovered_ms; // after it was set (lasting: ended); -1: not yet
     bool is_open;                      // its order is not answered yet
-    bool is_down, is_unready;          // its watched address; its node
+    bool is_down, is_unready;          // its watched address; its node, or its pod's owner
     char *node;                        // owned; the one node that it is on; NULL: none, or several
     char *leader;                      // owned; an actor that led its role when it was hit; or NULL
     uint64_t epoch;                    // … and with which epoch
+    char *owner_uid;                   // owned; of a pod's controller; NULL: none is followed
+    char *owner_key;                   // owned; NULL: that controller is not of the group apps
+    int64_t owner_pods;                // the sound pods that it had before
 } hit_t;
 
 typedef struct {
@@ -71,7 +74,7 @@ void run_drop_announced(run_t *r);
 void run_answered(run_t *r, size_t first, const char *lost);
 // … but this process has not done its part: those hits were none.
 void run_refused(run_t *r, size_t first, const char *process, const char *why);
-// Records the outcome of the order that makes one pod lose packets. `failure` may be NULL.
+// Records the outcome of the order for one pod. A `failure` fails the run, and may be NULL.
 void run_ended_for_pod(run_t *r, size_t hit, const char *failure);
 
 // What is seen of those who were hit:
@@ -80,6 +83,7 @@ void run_ended_for_pod(run_t *r, size_t hit, const char *failure);
 //     killed               its end is heard        it is heard of again
 //     a process, paused    it is not heard         its time is over, it is there, all is steady
 //     a node or kubelet    its Node is not Ready   the fault is over, it is Ready, all is steady
+//     a pod                (never)                 the fault is over, its owner has its pods again
 //     who leads a role     another leads           the fault is over, all is steady
 //     all others           (never)                 the same
 //

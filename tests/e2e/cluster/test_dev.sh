@@ -205,5 +205,30 @@ experiment '{action: kill, targets: [pods/default/victim-*]}' > /dev/null
 soon "an experiment kills a pod" shows "Completed, Passed" ctl chaos report pods
 two_are_left() { [ "$(ctl get pods -l app=victim -o name | grep -cxF "$before")" = 2 ]; }
 soon "only one of them" two_are_left
+verdict_of() { # FAULT
+    ctl delete experiment pods > /dev/null
+    ctl apply -f - > /dev/null <<< "{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: pods}, spec: {duration: 1s, recoveryTimeout: 4s, faults: [$1]}}"
+    ctl wait --for=jsonpath='{.status.phase}'=Completed experiment/pods --timeout=60s > /dev/null
+    ctl get experiment pods -o jsonpath='{.status.verdict} {.status.message}'
+}
+ctl apply -f - > /dev/null << 'Y'
+{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {selector: {matchLabels: {app: db}}, updateStrategy: {type: OnDelete},
+ template: {metadata: {labels: {app: db}}, spec: {containers: [{name: c, image: x}]}}}}
+Y
+ctl run owned --image=x --restart=Never > /dev/null
+ctl patch pod owned -p "{metadata: {ownerReferences: [{apiVersion: v1, kind: Namespace, name: default, controller: true,
+    uid: '$(ctl get namespace default -o jsonpath='{.metadata.uid}')'}]}}" > /dev/null
+ctl wait --for=condition=Ready pod/db-0 pod/owned --timeout=60s > /dev/null
+check_text "an owner that makes no new pod fails it" '^Failed .*pods/default/owned has not come back' "$(verdict_of '{action: kill, targets: [pods/default/owned]}')"
+ctl patch statefulset db -p '{spec: {template: {spec: {nodeSelector: {no: where}}}}}' > /dev/null
+check_text "so does a StatefulSet whose pod stays away" '^Failed .*statefulset default/db: 0 of 1' "$(verdict_of '{action: kill, targets: [pods/default/db-0]}')"
+ctl delete statefulset db > /dev/null
+ctl apply -f - > /dev/null << 'Y'
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: keep}, spec: {validations: [{expression: 'false'}],
+ matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [DELETE], resources: [pods]}]}}}
+---
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: keep}, spec: {policyName: keep, validationActions: [Deny]}}
+Y
+check_text "and a kill that is refused" '^Failed pods/default/victim-.*denied' "$(verdict_of '{action: kill, targets: [pods/default/victim-*]}')"
 signal INT a; exit_code a > /dev/null
 check_empty "nothing is left" leftovers

@@ -81,7 +81,7 @@ static void check_check(field_errors_t *e, const path_t *path,
     if (streq(or_empty(c->type), "HTTP") && is_empty(c->address))
         tell_required(e, PATH(path, "address"), "the ADDRESS:PORT that must answer");
     if (streq(or_empty(c->type), "Replicas") && is_empty(c->name))
-        tell_required(e, PATH(path, "name"), "the Deployment");
+        tell_required(e, PATH(path, "name"), "the Deployment, StatefulSet or DaemonSet");
 }
 
 static void experiment_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,

@@ -79,6 +79,19 @@ Test(run, what_came_due_while_nobody_was_there_is_said_to_be_unmade)
     ASSERT_NO_LEAKS();
 }
 
+Test(run, it_fails_if_none_of_its_faults_was_made)
+{
+    arena_t arena = {0};
+    run_t *was = begin(&arena), *is = begin(&arena);
+    run_resume(is, run_status(was, &arena), 100 + 5000);
+    is->phase = RUN_OVER;
+    cr_expect_str_eq(run_status(is, &arena)->message, "none of its faults was made");
+    run_destroy(&was);
+    run_destroy(&is);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(run, who_was_dead_already_when_the_order_came_is_not_waited_for)
 {
     arena_t arena = {0};
