@@ -46,6 +46,7 @@ typedef struct {
     uint64_t requests, watches_opened;
     size_t watches, compared_changes;
     bool may_retry, is_behind, has_old_watches;
+    bool checks_once, has_repeated_check;
 } run_state_t;
 
 static const char *path_of(const run_state_t *s, const char *name) {
@@ -53,6 +54,8 @@ static const char *path_of(const run_state_t *s, const char *name) {
 }
 
 static const char *mark_of(const run_state_t *s) { return s->scenario->cluster->folder; }
+
+static const char *mark_of_commands(const run_state_t *s) { return path_of(s, COMMAND_LOG); }
 
 static const char *end_of_log(const run_state_t *s, const char *name) {
     char bytes[TAIL_BYTES];
@@ -191,7 +194,8 @@ static err_t on_exit_of_program(run_state_t *s, why_t *why) {
         return why_set(why, ERR_UNAVAILABLE, "without a fault, %s%s", text,
                        end_of_log(s, PROGRAM_LOG));
     if (++s->exits < EXITS_MAX) {
-        add_line(s, false, arena_printf(&s->record->arena, "%s, and starts again", text));
+        s->outcome->remark = arena_printf(&s->record->arena, "%s, and starts again", text);
+        add_line(s, false, s->outcome->remark);
         return start_program(s, 0, why);
     }
     add_symptom(s, SYMPTOM_RESTLESS,
@@ -292,7 +296,8 @@ static err_t await_rest(run_state_t *s, why_t *why) {
 static err_t start_command(run_state_t *s, const explore_step_t *step, why_t *why) {
     const dev_launch_t launch = {.argv = step->argv,
                                  .has_own_group = true,
-                                 .log = path_of(s, COMMAND_LOG)};
+                                 .log = path_of(s, COMMAND_LOG),
+                                 .mark = mark_of_commands(s)};
     s->command_code = 0;
     return dev_program_start(&s->command, &launch, why);
 }
@@ -306,14 +311,19 @@ static const char *failure_of(const run_state_t *s, const explore_step_t *step) 
 static err_t run_command(run_state_t *s, const explore_step_t *step, why_t *why) {
     const int64_t last_try_ms = clock_monotonic_ms() + s->scenario->times.timeout_ms;
     for (;;) {
-        const bool is_last = !s->faults_reached || clock_monotonic_ms() >= last_try_ms;
+        const bool is_check = step == s->scenario->check;
+        const bool is_last = !s->faults_reached || (is_check && s->checks_once) ||
+                             clock_monotonic_ms() >= last_try_ms;
         err_t err = start_command(s, step, why);
         if (!err) err = await_rest(s, why);
         if (err || !s->command_code || s->outcome->symptoms.len) return err;
-        if (!is_last) continue;
-        add_symptom(s, SYMPTOM_COMMAND, failure_of(s, step));
-        return ERR_OK;
+        if (is_last) break;
+        s->has_repeated_check |= is_check;
+        s->outcome->remark =
+            arena_printf(&s->record->arena, "%s fails, and passes when it is repeated", step->text);
     }
+    add_symptom(s, SYMPTOM_COMMAND, failure_of(s, step));
+    return ERR_OK;
 }
 
 static err_t arm_faults(run_state_t *s, why_t *why) {
@@ -369,6 +379,9 @@ static err_t end_scenario(run_state_t *s, why_t *why) {
         if (!err) err = await_rest(s, why);
         s->is_behind = false;
     }
+    for (const int64_t end_ms = clock_monotonic_ms() + s->scenario->times.timeout_ms;
+         !err && s->checks_once && !s->outcome->symptoms.len && clock_monotonic_ms() < end_ms;)
+        err = observe(s, why);
     return err || !check || s->outcome->symptoms.len ? err : run_command(s, check, why);
 }
 
@@ -391,10 +404,13 @@ static err_t take_step(run_state_t *s, why_t *why) {
 }
 
 // ---- runs ---------------------------------------------------------------------------------------
-static run_state_t state_for(const explore_scenario_t *scenario, explore_outcome_t *outcome) {
+static run_state_t state_for(const explore_scenario_t *scenario, const run_reference_t *reference,
+                             const fault_set_t *faults, explore_outcome_t *outcome) {
     *outcome = (explore_outcome_t){0};
     return (run_state_t){
         .scenario = scenario,
+        .reference = reference,
+        .faults = faults,
         .outcome = outcome,
         .record = &outcome->record,
         .feed = {.client = scenario->client, .ignores = scenario->ignores, .run = &outcome->record},
@@ -405,29 +421,45 @@ static run_state_t state_for(const explore_scenario_t *scenario, explore_outcome
 static void run_state_done(run_state_t *s) {
     kill_program(s);
     dev_program_kill_group(&s->command);
+    dev_program_kill_marked(mark_of_commands(s));
     change_feed_close(&s->feed);
     vec_done(&s->leases);
 }
 
+static err_t take_steps(run_state_t *s, why_t *why) {
+    const explore_scenario_t *scenario = s->scenario;
+    explore_outcome_t *outcome = s->outcome;
+    err_t err = dev_state_restore(scenario->cluster->folder, path_of(s, DEV_FIRST_STATE), why);
+    if (!err) err = change_feed_open(&s->feed, why);
+    for (; !err && !outcome->symptoms.len && s->step <= scenario->steps_len + 1; s->step++) {
+        outcome->step = s->step;
+        err = take_step(s, why);
+        if (!err && !outcome->symptoms.len && s->step <= scenario->steps_len)
+            err = check_late_writes(s, why);
+        if (!err && s->reference && s->faults->len)
+            run_verdict(&s->record->arena, s->reference, s->record, s->step, &outcome->symptoms);
+    }
+    outcome->has_all_faults = s->faults_reached + 1 == 1U << s->faults->len;
+    kill_program(s);
+    // This takes the last writes out of the journal.
+    return err ? err : send_order(s, (Explore__Order){.user = EXPLORE_USER}, NULL, why);
+}
+
+// A check that cleans up would pass its second try. So after a repeated check the run is made
+// again, with a wait and a single try.
 err_t explore_run(const explore_scenario_t *scenario, const run_reference_t *reference,
                   const fault_set_t *faults, explore_outcome_t *ret_outcome, why_t *why) {
-    CLEANUP(run_state_done) run_state_t s = state_for(scenario, ret_outcome);
-    s.reference = reference;
-    s.faults = faults;
-    err_t err = dev_state_restore(scenario->cluster->folder, path_of(&s, DEV_FIRST_STATE), why);
-    if (!err) err = change_feed_open(&s.feed, why);
-    for (; !err && !ret_outcome->symptoms.len && s.step <= scenario->steps_len + 1; s.step++) {
-        ret_outcome->step = s.step;
-        err = take_step(&s, why);
-        if (!err && !ret_outcome->symptoms.len && s.step <= scenario->steps_len)
-            err = check_late_writes(&s, why);
-        if (!err && reference && faults->len)
-            run_verdict(&s.record->arena, reference, s.record, s.step, &ret_outcome->symptoms);
-    }
-    ret_outcome->has_all_faults = s.faults_reached + 1 == 1U << faults->len;
-    kill_program(&s);
-    // This takes the last writes out of the journal.
-    return err ? err : send_order(&s, (Explore__Order){.user = EXPLORE_USER}, NULL, why);
+    run_state_t s = state_for(scenario, reference, faults, ret_outcome);
+    err_t err = take_steps(&s, why);
+    run_state_done(&s);
+    if (err || !s.has_repeated_check || ret_outcome->symptoms.len) return err;
+    explore_outcome_done(ret_outcome);
+    s = state_for(scenario, reference, faults, ret_outcome);
+    s.checks_once = true;
+    ret_outcome->remark = "the check fails at first, and passes after a wait";
+    err = take_steps(&s, why);
+    run_state_done(&s);
+    return err;
 }
 
 void explore_outcome_done(explore_outcome_t *outcome) {
@@ -449,7 +481,7 @@ static err_t prepare_step(run_state_t *s, const explore_step_t *step, why_t *why
 err_t explore_prepare(const explore_scenario_t *scenario, const explore_step_t *steps, size_t len,
                       why_t *why) {
     CLEANUP(explore_outcome_done) explore_outcome_t outcome;
-    CLEANUP(run_state_done) run_state_t s = state_for(scenario, &outcome);
+    CLEANUP(run_state_done) run_state_t s = state_for(scenario, NULL, NULL, &outcome);
     err_t err = change_feed_open(&s.feed, why);
     for (size_t i = 0; !err && i < len; i++) err = prepare_step(&s, &steps[i], why);
     return err ? err : dev_state_save(scenario->cluster->folder, path_of(&s, DEV_FIRST_STATE), why);

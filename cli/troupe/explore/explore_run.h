@@ -32,6 +32,7 @@ typedef struct {
     symptoms_t symptoms; // the run ends at the first step that has symptoms
     size_t step;         // that step's number
     bool has_all_faults; // each was reached
+    const char *remark;  // in the record's arena: what is no finding, but may be a bug; NULL: none
 } explore_outcome_t;
 
 // Makes both clients for the scenario's cluster. The caller destroys them.

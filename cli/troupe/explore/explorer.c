@@ -43,6 +43,8 @@ typedef struct {
     VEC(run_result_t) results;
     VEC(cut_run_t) cut;
     size_t planned, unreached;
+    map_t remarks; // that were printed
+    size_t remarked_runs;
     const char *last_faults; // the name of the last run with faults; NULL: none yet
     int64_t began_ms, progress_ms;
 } explorer_t;
@@ -271,6 +273,12 @@ static err_t shrink_and_report(explorer_t *e, fault_set_t faults, explore_outcom
     return ERR_OK;
 }
 
+static void note_remark(explorer_t *e, const char *faults, const char *remark) {
+    e->remarked_runs++;
+    if (!map_put(&e->remarks, remark, e))
+        print(arena_printf(&e->arena, "\nWarning, with %s: %s\n", faults, remark));
+}
+
 static err_t try_faults(explorer_t *e, const fault_set_t *faults, size_t number, why_t *why) {
     const bool is_given = e->options->only.len;
     const int64_t began_ms = clock_monotonic_ms();
@@ -287,6 +295,7 @@ static err_t try_faults(explorer_t *e, const fault_set_t *faults, size_t number,
     const explore_finding_t *known = find_finding(e, &outcome);
     const bool has_all_faults = outcome.has_all_faults;
     if (outcome.symptoms.len) result.failure = arena_strdup(&e->arena, outcome.symptoms.at->text);
+    if (!result.failure && outcome.remark) note_remark(e, result.name, outcome.remark);
     if (known) {
         result.details = known->text;
         print(
@@ -383,12 +392,13 @@ static err_t run_all(explorer_t *e, why_t *why) {
 static err_t conclude(explorer_t *e, why_t *why) {
     const size_t found = count_findings(e);
     text_t out = {.arena = &e->arena};
-    text_addf(&out, "%s%zu finding%s in %zu runs and %lld s.", found ? "\n" : "", found,
-              found == 1 ? "" : "s", e->results.len,
+    text_addf(&out, "%s%zu finding%s in %zu run%s and %lld s.", found ? "\n" : "", found,
+              found == 1 ? "" : "s", e->results.len, e->results.len == 1 ? "" : "s",
               (long long)(clock_monotonic_ms() - e->began_ms) / 1000);
     if (e->unreached)
         text_addf(&out, " In %zu of them the program did not make the write of a fault.",
                   e->unreached);
+    if (e->remarked_runs) text_addf(&out, " Runs with a warning: %zu.", e->remarked_runs);
     text_addc(&out, '\n');
     if (e->plain_len || found) print(out.at);
     if (!e->options->junit) return ERR_OK;
@@ -418,6 +428,7 @@ err_t explorer_run(const explorer_options_t *options, size_t *ret_findings, why_
     vec_done(&e.findings);
     vec_done(&e.results);
     vec_done(&e.cut);
+    map_done(&e.remarks);
     arena_done(&e.arena);
     return err ? err : written;
 }

@@ -67,10 +67,15 @@ static bool is_uid(const char *text) {
            text[8] == '-';
 }
 
-static const char *general_value(const char *text) {
+// Other values of that form may be the program's own ids.
+static bool is_uid_path(const char *path) {
+    return has_suffix(path, ".uid") || has_suffix(path, "-uid");
+}
+
+static const char *general_value(const char *path, const char *text) {
     int64_t number;
     int32_t nanos;
-    if (is_uid(text)) return "UID";
+    if (is_uid(text) && is_uid_path(path)) return "UID";
     if (ip_parse(text).family != IP_NONE) return "ADDRESS";
     if (has_prefix(text, "node-") && number_parse(text + strlen("node-"), 1, INT32_MAX, &number))
         return "NODE";
@@ -85,7 +90,7 @@ static void add_fact(facts_walk_t *w, const node_t *parent, const node_t *n) {
         has_suffix(text_str(&w->path), "[].value") ? or_empty(node_get_str(parent, "name")) : "";
     const object_fact_t fact = {arena_strdup(w->arena, text_str(&w->path)),
                                 arena_printf(w->arena, "%s%s%s", name, *name ? "=" : "",
-                                             general_value(text))};
+                                             general_value(text_str(&w->path), text))};
     vec_push(&w->facts, fact);
 }
 
@@ -157,6 +162,14 @@ static const char *first_owner(const node_t *metadata) {
     return owners && owners->type == NODE_LIST ? or_empty(node_get_str(owners->first, "uid")) : "";
 }
 
+static bool is_held_by_program(arena_t *arena, const node_t *metadata) {
+    const node_t *finalizers = node_get(metadata, "finalizers");
+    if (!finalizers || finalizers->type != NODE_LIST) return false;
+    for (const node_t *n = finalizers->first; n; n = n->next)
+        if (streq(or_empty(node_scalar_text(arena, n)), "foregroundDeletion")) return false;
+    return finalizers->first;
+}
+
 const object_facts_t *object_facts_of(arena_t *arena, const char *resource, const node_t *object,
                                       object_ignores_t ignores) {
     const node_t *metadata = node_get(object, "metadata");
@@ -173,6 +186,7 @@ const object_facts_t *object_facts_of(arena_t *arena, const char *resource, cons
         .uid = arena_strdup(arena, or_empty(node_get_str(metadata, "uid"))),
         .owner_uid = arena_strdup(arena, first_owner(metadata)),
         .is_deleting = node_get_str(metadata, "deletionTimestamp") != NULL,
+        .is_held = is_held_by_program(arena, metadata),
         .facts =
             w.facts.len ? arena_dup(arena, w.facts.at, w.facts.len * sizeof *w.facts.at) : NULL,
         .facts_len = w.facts.len};

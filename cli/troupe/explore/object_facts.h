@@ -19,6 +19,7 @@ typedef struct {
     const char *ns, *name, *generate_name;
     const char *uid, *owner_uid; // "": it has no owner
     bool is_deleting;
+    bool is_held; // a finalizer keeps it, and the garbage collector leaves its children alone
     const object_fact_t *facts; // sorted by path and value
     size_t facts_len;
 } object_facts_t;

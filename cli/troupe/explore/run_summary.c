@@ -72,15 +72,14 @@ static run_group_t *group_of(run_summary_t *s, const run_names_t *names, const o
     return group;
 }
 
-// The order of the changes of statuses and metadata depends on timing.
-static bool is_setting(const char *path) {
+bool run_path_is_setting(const char *path) {
     return !has_prefix(path, "status") && !has_prefix(path, "metadata.") &&
            !has_prefix(path, "subsets[") && !has_prefix(path, "endpoints[");
 }
 
 static void note_written(run_group_t *group, const object_fact_t *fact) {
     CLEANUP(free_charp) char *key = str_printf("%s\n%s", fact->path, fact->value);
-    if (is_setting(fact->path)) map_put(&group->written, key, (void *)fact);
+    if (run_path_is_setting(fact->path)) map_put(&group->written, key, (void *)fact);
 }
 
 static void note_update(run_group_t *group, const object_facts_t *old, const object_facts_t *new) {
@@ -91,8 +90,7 @@ static void note_update(run_group_t *group, const object_facts_t *old, const obj
         int order = !was ? 1 : !is ? -1 : strcmp(was->path, is->path);
         if (!order) order = strcmp(was->value, is->value);
         const object_fact_t *changed = order < 0 ? was : is;
-        if (order && changed && is_setting(changed->path) &&
-            !map_get(&group->changed, changed->path))
+        if (order && changed && !map_get(&group->changed, changed->path))
             map_put(&group->changed, changed->path, (void *)changed->path);
         if (order > 0 && is) note_written(group, is);
         i += order <= 0;
@@ -109,7 +107,7 @@ static bool is_orphan(map_t *doomed, const object_facts_t *old, const object_fac
     const bool is_new_orphan = !old && map_get(doomed, o->owner_uid);
     const bool was_orphan = map_get(doomed, o->uid) == doomed;
     if (is_new_orphan) map_put(doomed, o->uid, doomed);
-    if (!is_new_orphan && !was_orphan && !is_live(new) && *o->uid)
+    if (!is_new_orphan && !was_orphan && !is_live(new) && !(new &&new->is_held) && *o->uid)
         map_put(doomed, o->uid, (void *)o);
     return is_new_orphan || was_orphan;
 }

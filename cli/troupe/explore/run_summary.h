@@ -22,7 +22,7 @@ typedef struct {
     int64_t live;  // the same at the end
     int64_t creations, deletions;
     map_t values;  // path -> the values at the end, sorted and separated by commas
-    map_t changed; // the paths that an update of the step has changed, but for status and metadata
+    map_t changed; // the paths that an update of the step has changed
     map_t written; // "PATH\nVALUE" -> object_fact_t, for each value that a write of the step has
                    // set there
 } run_group_t;
@@ -35,3 +35,5 @@ typedef struct {
 void run_summary_init(run_summary_t *summary, const run_names_t *names, const run_record_t *run,
                       size_t step);
 void run_summary_done(run_summary_t *summary);
+// Returns false for statuses and metadata: the order of their changes depends on timing.
+bool run_path_is_setting(const char *path);

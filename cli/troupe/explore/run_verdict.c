@@ -137,18 +137,46 @@ static void compare_values(const group_verdict_t *v) {
         if (!map_get(&v->plain[0]->values, path)) compare_value(v, path);
 }
 
-// An object that the step creates or deletes may pass through other values.
-static void compare_updates(const group_verdict_t *v) {
+// The sizes of a Deployment's ReplicaSets depend on how fast their pods start.
+static bool has_timed_sizes(const group_verdict_t *v) {
+    return streq(v->is->resource, "replicasets");
+}
+
+static size_t count_plain_changes(const group_verdict_t *v, const char *path) {
+    size_t count = 0;
+    for (size_t i = 0; i < v->plain_len; i++) count += map_get(&v->plain[i]->changed, path) != NULL;
+    return count;
+}
+
+// In a status or in metadata, only a random value is followed, such as the id of a volume.
+static void find_surplus_updates(const group_verdict_t *v) {
     const char *path;
     for (size_t at = 0; map_next(&v->is->changed, &at, &path, NULL);) {
-        bool is_expected = !map_get(&v->plain[0]->values, path);
-        for (size_t i = 0; i < v->plain_len; i++)
-            is_expected |= map_get(&v->plain[i]->changed, path) != NULL;
-        if (!is_expected && !v->is->creations && !v->is->deletions)
+        const char *at_rest = map_get(&v->plain[0]->values, path);
+        if (at_rest && !count_plain_changes(v, path) &&
+            (run_path_is_setting(path) || (varies(v, path) && is_always_set(v, path))))
             report(v, SYMPTOM_CHANGED_FOR_A_TIME, path,
                    arena_printf(v->arena, "%s was changed; without faults it stays %s", path,
-                                shown(v->arena, map_get(&v->plain[0]->values, path), NULL)));
+                                shown(v->arena, at_rest, NULL)));
     }
+}
+
+// The plain runs change such a value and change it back, or give it a new random one.
+static void find_missing_updates(const group_verdict_t *v) {
+    const char *path;
+    for (size_t at = 0; map_next(&v->plain[0]->changed, &at, &path, NULL);)
+        if (run_path_is_setting(path) && !map_get(&v->is->changed, path) &&
+            count_plain_changes(v, path) == v->plain_len)
+            report(v, SYMPTOM_SKIPPED, path,
+                   arena_printf(v->arena, "%s was never changed; without faults it always is",
+                                path));
+}
+
+// An object that the step creates or deletes may pass through other values.
+static void compare_updates(const group_verdict_t *v) {
+    if (v->is->creations || v->is->deletions) return;
+    find_surplus_updates(v);
+    if (!has_timed_sizes(v)) find_missing_updates(v);
 }
 
 // Fills `paths` with those where the plain runs write different values.
@@ -162,12 +190,11 @@ static void find_random_paths(const group_verdict_t *v, map_t *paths) {
                     map_put(paths, ((const object_fact_t *)fact)->path, fact);
 }
 
-// The sizes of a Deployment's ReplicaSets depend on how fast their pods start.
 static void compare_written_values(const group_verdict_t *v) {
     CLEANUP(map_done) map_t random = {0};
     const char *key;
     void *value;
-    if (streq(v->is->resource, "replicasets")) return;
+    if (has_timed_sizes(v)) return;
     find_random_paths(v, &random);
     for (size_t at = 0; map_next(&v->is->written, &at, &key, &value);) {
         const object_fact_t *fact = value;
@@ -192,10 +219,11 @@ static void report_number(const group_verdict_t *v, symptom_kind_t kind, const c
 static void judge_group(const group_verdict_t *v) {
     const run_group_t *is = v->is;
     run_group_t most = {0};
-    int64_t fewest = INT64_MAX;
+    int64_t fewest = INT64_MAX, fewest_creations = INT64_MAX;
     for (size_t i = 0; i < v->plain_len; i++) {
         const run_group_t *plain = v->plain[i];
         if (plain->count < fewest) fewest = plain->count;
+        if (plain->creations < fewest_creations) fewest_creations = plain->creations;
         if (plain->count > most.count) most.count = plain->count;
         if (plain->peak > most.peak) most.peak = plain->peak;
         if (plain->deletions > most.deletions) most.deletions = plain->deletions;
@@ -209,6 +237,8 @@ static void judge_group(const group_verdict_t *v) {
         report_number(v, SYMPTOM_SURPLUS_FOR_A_TIME, "for a time", is->peak, most.peak);
     else if (is->deletions > most.deletions)
         report_number(v, SYMPTOM_DELETED, "deleted", is->deletions, most.deletions);
+    else if (is->creations < fewest_creations)
+        report_number(v, SYMPTOM_SKIPPED, "created", is->creations, fewest_creations);
     if (v->symptoms->len == earlier) compare_written_values(v);
     if (v->symptoms->len == earlier) compare_updates(v);
 }

@@ -25,6 +25,11 @@ check_text "a write after its step is an error" 'changed persistentvolumeclaims/
 check_text "so is a program that writes only at its start" 'changed nothing in any step' "$(user troupe dev explore --quiet 500ms --run true -- python3 tokens.py 2>&1)"
 check_text "a conflict hits the patch that changes something" 'finalizers.* is not set|0 at rest' \
     "$(explore careless --apply widget.yaml --fault conflict:1:patch:widgets:1:demo)"
+forgetful() { explore forgetful --apply widget.yaml --fault lost:1:create:configmaps:1:demo "$@"; }
+check_text "an exit of the program gives a warning" 'Warning, with lost.*exits with code 3' "$(forgetful --run 'sleep 777 &')"
+check "a step's processes end with the run" prints_no_line 'sleep 777' on h1 ps -eo args
+rm cloud
+check_text "a check that cleans up does not hide its failure" 'Finding 1, with lost' "$(forgetful --check '! rm cloud')"
 check "a write with the token of a service account gets its fault" user troupe dev explore --quiet 1s --timeout 1s \
     --fault lost:0:create:configmaps:1:by-token -- python3 tokens.py
 # `timeout` has a process group of its own.

@@ -9,6 +9,7 @@ restless      writes a counter without end after a write has failed
 leader        has no bug, and first takes a Lease that no other process holds
 careless      sends a patch that changes nothing before its real one, and does not repeat that after a conflict
 leaky         keeps the file `taken` while it creates the ConfigMap, and gives it another label if the file was there at its start
+forgetful     writes a line to the file `cloud` for each write that fails, and then exits
 slow          has no bug, but waits 1.5 s before its claim
 racy          has no bug, but a label that differs between its starts, as after a race. It counts them in the file `starts`
 """
@@ -107,6 +108,10 @@ def reconcile() -> None:
             reconcile_one(widget)
     except ApiError as error:
         failures.append(error.code)
+        if BUG == "forgetful":
+            with open("cloud", "a", encoding="ascii") as file:
+                file.write("a second machine\n")
+            sys.exit(3)
         raise
 
 

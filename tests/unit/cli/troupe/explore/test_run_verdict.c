@@ -8,20 +8,29 @@
 enum { CHANGES_MAX = 4, PLAIN_RUNS = 2, NODES_MAX = 1000 };
 
 // A change is "NAME FIELDS" with the fields in JSON, or "NAME" for a deletion. A name with a dash
-// is a generated one, and "a" owns "child". All changes are in step 1.
+// is a generated one, and "a" owns "child". The field "hold" makes an object one that is being
+// deleted, with that finalizer. All changes are in step 1, except those before a ".".
 static run_record_t run_of(const char *const *changes) {
     static const char *const ignored[] = {"widgets:status.attempts"};
     run_record_t run = {0};
     vec_push(&run.steps, ((run_step_t){0}));
     for (size_t i = 0; i < CHANGES_MAX && changes[i]; i++) {
-        const char *fields = strchr(changes[i], ' ');
+        const char *fields = strchr(changes[i], ' '), *hold = strstr(changes[i], "'hold':");
+        if (streq(changes[i], ".")) {
+            run.steps.at->changes_end = run.changes.len;
+            continue;
+        }
         run_change_t change = {arena_strndup(&run.arena, changes[i], strcspn(changes[i], " "))};
         if (fields) {
             const char *json = arena_printf(
                 &run.arena,
-                "{'metadata':{'name':'%s','generation':2,'uid':'%c','generateName':'%s'%s},%s}",
+                "{'metadata':{'name':'%s','generation':2,'uid':'%c','generateName':'%s'%s%s},%s}",
                 change.key, *change.key, strchr(change.key, '-') ? "w-" : "",
-                streq(change.key, "child") ? ",'ownerReferences':[{'uid':'a'}]" : "", fields);
+                streq(change.key, "child") ? ",'ownerReferences':[{'uid':'a'}]" : "",
+                hold ? arena_printf(&run.arena, ",'deletionTimestamp':'t','finalizers':[%s]",
+                                    strchr(hold, ':') + 1)
+                     : "",
+                fields);
             for (char *quote; (quote = strchr(json, '\''));) *quote = '"';
             node_t *object;
             cr_assert_eq(node_parse_json(&run.arena, json, strlen(json), NODES_MAX, &object, NULL),
@@ -39,6 +48,9 @@ Test(run_verdict, only_what_no_plain_run_has_is_a_symptom)
 {
 #define OBSERVED(generation) "'status':{'observedGeneration':" #generation "}"
 #define ENV(a, b)            "'env':[{'name':'A','value':" #a "},{'name':'B','value':" #b "}]"
+#define STATUS(id)           "'status':{'id':" #id "}"
+#define UUID(digit)          "'x':'00000000-0000-0000-0000-00000000000" #digit "'"
+#define FOREGROUND           "'hold':'foregroundDeletion'"
     enum { NONE = -1 };
     static const struct {
         const char *plain[PLAIN_RUNS][CHANGES_MAX], *run[CHANGES_MAX];
@@ -62,6 +74,29 @@ Test(run_verdict, only_what_no_plain_run_has_is_a_symptom)
         {{{"a 'x':1", "a"}, {"a 'x':1", "a"}},
          {"a 'x':1", "child 'x':1", "a", "child"},
          SYMPTOM_SURPLUS_FOR_A_TIME},
+        {{{"a 'x':1", "a"}, {"a 'x':1", "a"}}, {NULL}, SYMPTOM_SKIPPED},
+        {{{"a 'x':1", "a"}, {NULL}}, {NULL}, NONE},
+        {{{"a 'x':1", ".", "a 'x':0", "a 'x':1"}, {"a 'x':1", ".", "a 'x':0", "a 'x':1"}},
+         {"a 'x':1", "."},
+         SYMPTOM_SKIPPED},
+        {{{"a 'x':1", ".", "a 'x':0", "a 'x':1"}, {"a 'x':1", "."}}, {"a 'x':1", "."}, NONE},
+        {{{"a " STATUS(1), ".", "a " STATUS(0), "a " STATUS(1)},
+          {"a " STATUS(1), ".", "a " STATUS(0), "a " STATUS(1)}},
+         {"a " STATUS(1), "."},
+         NONE},
+        {{{"a " STATUS(1), "."}, {"a " STATUS(1), "."}},
+         {"a " STATUS(1), ".", "a " STATUS(0), "a " STATUS(1)},
+         NONE},
+        {{{"a " STATUS(1), "."}, {"a " STATUS(2), "."}},
+         {"a " STATUS(3), ".", "a " STATUS(4)},
+         SYMPTOM_CHANGED_FOR_A_TIME},
+        {{{"a " UUID(1), "."}, {"a " UUID(2), "."}},
+         {"a " UUID(3), ".", "a " UUID(4)},
+         SYMPTOM_CHANGED_FOR_A_TIME},
+        {{{"a 'hold':'x'"}, {"a 'hold':'x'"}},
+         {"a 'hold':'x'", "child 'x':1", "child"},
+         SYMPTOM_SURPLUS_FOR_A_TIME},
+        {{{"a " FOREGROUND}, {"a " FOREGROUND}}, {"a " FOREGROUND, "child 'x':1", "child"}, NONE},
         {{{"a " OBSERVED(2)}, {"a " OBSERVED(2)}}, {"a " OBSERVED(1)}, SYMPTOM_DIFFERENT},
         {{{"a 'x':[1,2]"}, {"a 'x':[1,2]"}}, {"a 'x':[2,1]"}, NONE},
         {{{"a 'x':[]"}, {"a 'x':[]"}}, {"a 'x':[{}]"}, SYMPTOM_DIFFERENT},
