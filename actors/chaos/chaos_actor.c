@@ -13,7 +13,6 @@
 #include "actors/chaos/run.h"
 #include "actors/chaos/witness.h"
 #include "actors/chaos/workloads.h"
-#include "k8s/apps_v1.pb-c.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/experiment.h"
@@ -54,7 +53,8 @@ typedef struct {
     election_t election;
     catch_up_t catch_up;            // with what a predecessor wrote
     informers_t experiments, world; // world: while a run is under way
-    informer_t *pods, *nodes, *deployments, *sets, *stateful_sets, *daemon_sets;
+    informer_t *nodes;
+    workloads_t workloads;
     run_t *run;    // owned
     uint64_t runs; // so many were begun here
     witness_t witness;
@@ -81,49 +81,17 @@ static uint64_t tag_in_run(const chaos_t *self, const message_t *msg) {
 
 // ---- what is steady -----------------------------------------------------------------------------
 
-// With a check, only the first workload of its name counts.
-static bool workloads_are_steady(chaos_t *self, const Experiments__ExperimentCheck *check,
-                                 const char **ret_what) {
-    arena_t *arena = actor_arena(self->me);
-    informer_t *const kinds[] = {self->deployments, self->stateful_sets, self->daemon_sets};
-    const char *ns = !check || is_empty(check->namespace_) ? "default" : check->namespace_;
-    for (size_t k = 0; k < LENGTH_OF(kinds); k++) {
-        const record_t *named = check ? informer_get(kinds[k], ns, check->name) : NULL;
-        if (named) return workload_is_steady(arena, named->object, ret_what);
-        const records_t all = informer_all(kinds[k]);
-        for (size_t i = 0; !check && i < all.len; i++)
-            if (!workload_is_steady(arena, all.at[i]->object, ret_what)) return false;
-    }
-    if (check)
-        *ret_what = arena_printf(arena, "there is no deployment, statefulset or daemonset %s/%s", ns,
-                                 check->name);
-    return !check;
-}
-
 static bool world_is_synced(const chaos_t *self) {
     for (size_t i = 0; i < self->world.all.len; i++)
         if (!informer_is_synced(self->world.all.at[i])) return false;
     return true;
 }
 
-// An owner may have been scaled down or replaced since its pod was hit.
-static bool owner_has_its_pods(chaos_t *self, const hit_t *hit) {
-    informer_t *const kinds[] = {self->sets, self->stateful_sets, self->daemon_sets};
-    const int64_t sound = workload_count_sound_pods(informer_by(self->pods, 0, hit->owner_uid));
-    if (sound >= hit->owner_pods) return true;
-    for (size_t k = 0; hit->owner_key && k < LENGTH_OF(kinds); k++) {
-        const record_t *owner = informer_get_key(kinds[k], hit->owner_key);
-        if (owner && streq(owner->uid, hit->owner_uid))
-            return sound >= workload_wanted_pods(owner->object);
-    }
-    return hit->owner_key;
-}
-
 static void look_at_owners(chaos_t *self) {
     run_t *r = self->run;
     for (hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++)
         if (hit->owner_uid && hit->recovered_ms < 0)
-            hit->is_unready = !owner_has_its_pods(self, hit);
+            hit->is_unready = !workloads_have_pods_of(&self->workloads, hit);
 }
 
 // `ret_as_of_ms`: when the oldest of the answers that say so came.
@@ -137,7 +105,8 @@ static bool is_steady(chaos_t *self, int64_t *ret_as_of_ms, const char **ret_wha
     if (!world_is_synced(self)) return false;
     for (size_t i = 0; i < r->spec->spec->n_steadystate; i++) {
         const Experiments__ExperimentCheck *check = r->spec->spec->steadystate[i];
-        if (streq(check->type, "Replicas") && !workloads_are_steady(self, check, ret_what))
+        if (streq(check->type, "Replicas") &&
+            !workloads_are_steady(&self->workloads, actor_arena(self->me), check, ret_what))
             return false;
         if (!streq(check->type, "HTTP")) continue;
         *ret_what = arena_printf(actor_arena(self->me), "%s does not answer", check->address);
@@ -236,16 +205,6 @@ static err_t announce_actors(chaos_t *self, const Experiments__ExperimentFault *
     return ERR_OK;
 }
 
-// A Job may end or be replaced at any time, so it is not followed.
-static void note_owner(chaos_t *self, hit_t *hit, const record_t *pod) {
-    const Meta__OwnerReference *owner = object_controller(pod->object);
-    if (!owner || !owner->uid || streq(or_empty(owner->apiversion), "batch/v1")) return;
-    hit->owner_uid = str_dup(owner->uid);
-    hit->owner_pods = workload_count_sound_pods(informer_by(self->pods, 0, owner->uid));
-    if (streq(or_empty(owner->apiversion), "apps/v1"))
-        hit->owner_key = str_printf("%s/%s", pod->namespace_, or_empty(owner->name));
-}
-
 static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
                            const Actor__FaultRule *rule, why_t *why) {
     run_t *r = self->run;
@@ -253,7 +212,7 @@ static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
     const record_t **pods = ARENA_ARRAY(arena, const record_t *, f->n_targets);
     const uint64_t draw = (uint64_t)r->spec->spec->seed * STRIKES_MAX + r->next;
     for (size_t i = 0; i < f->n_targets; i++) {
-        pods[i] = strike_pod(informer_all(self->pods), f->targets[i], draw);
+        pods[i] = strike_pod(informer_all(self->workloads.pods), f->targets[i], draw);
         if (!pods[i])
             return why_set(why, ERR_NOT_FOUND, "no running pod matches \"%s\"", f->targets[i]);
     }
@@ -261,7 +220,7 @@ static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
         hit_t *hit = run_announce(r, rule, arena_printf(arena, EXPERIMENT_PODS "%s", pods[i]->key),
                                   actor_now_ms(self->me));
         hit->order = blob_from(pods[i]->uid, strlen(pods[i]->uid) + 1);
-        note_owner(self, hit, pods[i]);
+        workloads_note_owner(&self->workloads, pods[i], hit);
     }
     return ERR_OK;
 }
@@ -416,7 +375,8 @@ static void recover(chaos_t *self, bool steady, const char *what) {
     run_t *r = self->run;
     if (!self->asked_clear) ask_clear(self); // once more
     bool has_read = self->is_cleared && self->witness.reads > self->reads_at_clear;
-    bool done = steady && has_read && workloads_are_steady(self, NULL, &what);
+    bool done = steady && has_read &&
+                workloads_are_steady(&self->workloads, actor_arena(self->me), NULL, &what);
     if (done && !run_has_healed(r, &what)) {
         what = arena_printf(actor_arena(self->me), "%s has not come back", what);
         done = false;
@@ -440,8 +400,9 @@ static void look_around(chaos_t *self) {
     self->looks_ms = now_ms;
     look_at_addresses(self);
     if (world_is_synced(self))
-        ledger_capacity(&self->run->ledger, informer_all(self->nodes), informer_all(self->pods));
-    if (crowd_waits(&self->run->crowd)) informer_refresh(self->sets, self->me);
+        ledger_capacity(&self->run->ledger, informer_all(self->nodes),
+                        informer_all(self->workloads.pods));
+    if (crowd_waits(&self->run->crowd)) informer_refresh(self->workloads.sets, self->me);
     if (self->asks_actors) return;
     Actor__ListActors list = {PROTOBUF_C_MESSAGE_INIT(&actor__list_actors__descriptor)};
     actor_ask(self->me, API_SERVER, &list.base, ASK_MS, tag_of_run(self, TAG_ACTORS));
@@ -558,13 +519,13 @@ static void begin_run(chaos_t *self, const Experiments__Experiment *x) {
     self->asks_actors = self->status_asked = self->asked_clear = self->is_cleared = false;
     self->reads_at_clear = 0;
     self->status_phase = RUN_OVER;
-    self->pods = follow(self, "", "Pod", TAG_PODS);
+    self->workloads.pods = follow(self, "", "Pod", TAG_PODS);
     self->nodes = follow(self, "", "Node", TAG_NODES);
-    self->deployments = follow(self, "apps", "Deployment", TAG_DEPLOYMENTS);
-    self->sets = follow(self, "apps", "ReplicaSet", TAG_SETS);
-    self->stateful_sets = follow(self, "apps", "StatefulSet", TAG_STATEFUL_SETS);
-    self->daemon_sets = follow(self, "apps", "DaemonSet", TAG_DAEMON_SETS);
-    informer_subscribe(self->pods, on_pod, self);
+    self->workloads.deployments = follow(self, "apps", "Deployment", TAG_DEPLOYMENTS);
+    self->workloads.sets = follow(self, "apps", "ReplicaSet", TAG_SETS);
+    self->workloads.stateful_sets = follow(self, "apps", "StatefulSet", TAG_STATEFUL_SETS);
+    self->workloads.daemon_sets = follow(self, "apps", "DaemonSet", TAG_DAEMON_SETS);
+    informer_subscribe(self->workloads.pods, on_pod, self);
     informer_subscribe(self->nodes, on_node, self);
     informers_start(&self->world, self->me);
     actor_timer(self->me, TAG_TICK, 0);
@@ -574,7 +535,8 @@ static void begin_run(chaos_t *self, const Experiments__Experiment *x) {
 static void count_crowd(chaos_t *self) {
     run_t *r = self->run;
     if (!r->crowd.pods) {
-        r->crowd = (crowd_t){.pods = self->pods, .sets = self->sets, .finding = &r->crowded};
+        r->crowd = (crowd_t){
+            .pods = self->workloads.pods, .sets = self->workloads.sets, .finding = &r->crowded};
         crowd_start(&r->crowd, actor_now_ms(self->me));
     }
     crowd_settle(&r->crowd, actor_now_ms(self->me));

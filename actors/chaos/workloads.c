@@ -13,7 +13,7 @@ static bool is_daemon_set(const ProtobufCMessage *workload) {
     return workload->descriptor == &apps__daemon_set__descriptor;
 }
 
-int64_t workload_wanted_pods(const ProtobufCMessage *workload) {
+static int64_t workload_wanted_pods(const ProtobufCMessage *workload) {
     return is_daemon_set(workload) ? number_at(workload, "status.desiredNumberScheduled", 0)
                                    : number_at(workload, "spec.replicas", 1);
 }
@@ -33,13 +33,16 @@ static bool set_is_steady(arena_t *arena, const ProtobufCMessage *set, const cha
     return false;
 }
 
-bool workload_is_steady(arena_t *arena, const ProtobufCMessage *workload, const char **ret_what) {
+static bool workload_is_steady(arena_t *arena, const ProtobufCMessage *workload,
+                               const char **ret_what) {
     return workload->descriptor == &apps__deployment__descriptor
                ? deployment_is_steady(arena, workload, ret_what)
                : set_is_steady(arena, workload, ret_what);
 }
 
-int64_t workload_count_sound_pods(records_t pods) {
+// Counts the pods that are ready and not being deleted, or have succeeded.
+static int64_t count_sound_pods(const workloads_t *w, const char *owner_uid) {
+    const records_t pods = informer_by(w->pods, 0, owner_uid);
     int64_t count = 0;
     for (size_t i = 0; i < pods.len; i++) {
         const Core__Pod *pod = RECORD_AS(Core__Pod, pods.at[i]);
@@ -48,4 +51,44 @@ int64_t workload_count_sound_pods(records_t pods) {
                  (!pod->metadata->deletiontimestamp && CONDITION_IS_TRUE(pod->status, "Ready"));
     }
     return count;
+}
+
+bool workloads_are_steady(const workloads_t *w, arena_t *arena,
+                          const Experiments__ExperimentCheck *check, const char **ret_what) {
+    informer_t *const kinds[] = {w->deployments, w->stateful_sets, w->daemon_sets};
+    const char *ns = !check || is_empty(check->namespace_) ? "default" : check->namespace_;
+    for (size_t k = 0; k < LENGTH_OF(kinds); k++) {
+        const record_t *named = check ? informer_get(kinds[k], ns, check->name) : NULL;
+        if (named) return workload_is_steady(arena, named->object, ret_what);
+        const records_t all = informer_all(kinds[k]);
+        for (size_t i = 0; !check && i < all.len; i++)
+            if (!workload_is_steady(arena, all.at[i]->object, ret_what)) return false;
+    }
+    if (check)
+        *ret_what = arena_printf(arena, "there is no deployment, statefulset or daemonset %s/%s",
+                                 ns, check->name);
+    return !check;
+}
+
+// A Job may end or be replaced at any time, so it is not followed.
+void workloads_note_owner(const workloads_t *w, const record_t *pod, hit_t *hit) {
+    const Meta__OwnerReference *owner = object_controller(pod->object);
+    if (!owner || !owner->uid || streq(or_empty(owner->apiversion), "batch/v1")) return;
+    hit->owner_uid = str_dup(owner->uid);
+    hit->owner_pods = count_sound_pods(w, owner->uid);
+    if (streq(or_empty(owner->apiversion), "apps/v1"))
+        hit->owner_key = str_printf("%s/%s", pod->namespace_, or_empty(owner->name));
+}
+
+// An owner may have been scaled down or replaced since its pod was hit.
+bool workloads_have_pods_of(const workloads_t *w, const hit_t *hit) {
+    informer_t *const kinds[] = {w->sets, w->stateful_sets, w->daemon_sets};
+    const int64_t sound = count_sound_pods(w, hit->owner_uid);
+    if (sound >= hit->owner_pods) return true;
+    for (size_t k = 0; hit->owner_key && k < LENGTH_OF(kinds); k++) {
+        const record_t *owner = informer_get_key(kinds[k], hit->owner_key);
+        if (owner && streq(owner->uid, hit->owner_uid))
+            return sound >= workload_wanted_pods(owner->object);
+    }
+    return hit->owner_key;
 }

@@ -1,11 +1,18 @@
-// workloads - says whether Deployments, StatefulSets and DaemonSets have their pods. Pure.
+// workloads - says from the caches of an experiment whether workloads have their pods.
 #pragma once
-#include "k8s/core_v1.pb-c.h"
+#include "actors/chaos/run.h"
 #include "runtime/client/informer.h"
 
+typedef struct {
+    informer_t *pods; // its first index is index_by_controller_uid
+    informer_t *deployments, *sets, *stateful_sets, *daemon_sets;
+} workloads_t;
+
+// Looks at all Deployments, StatefulSets and DaemonSets, or at the first with the name of `check`.
 // `ret_what` says what is missing, in the arena.
-bool workload_is_steady(arena_t *arena, const ProtobufCMessage *workload, const char **ret_what);
-// Returns how many pods a ReplicaSet, StatefulSet or DaemonSet wants.
-int64_t workload_wanted_pods(const ProtobufCMessage *workload);
-// Counts the pods that are ready and not being deleted, or have succeeded.
-int64_t workload_count_sound_pods(records_t pods);
+bool workloads_are_steady(const workloads_t *w, arena_t *arena,
+                          const Experiments__ExperimentCheck *check, const char **ret_what);
+// Records in the hit who owns the pod, and how many sound pods that owner has.
+void workloads_note_owner(const workloads_t *w, const record_t *pod, hit_t *hit);
+// Returns true if that owner has as many again, or as many as it wants now.
+bool workloads_have_pods_of(const workloads_t *w, const hit_t *hit);

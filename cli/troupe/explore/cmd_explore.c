@@ -75,7 +75,8 @@ static explore_step_t step_of(arena_t *arena, const char *verb, const char *valu
     const bool is_shell = streq(verb, "run") || streq(verb, "check");
     return (explore_step_t){arena_printf(arena, "%s %s", verb, value),
                             is_shell ? arena_dup(arena, shell, sizeof shell)
-                                     : arena_dup(arena, ctl, sizeof ctl)};
+                                     : arena_dup(arena, ctl, sizeof ctl),
+                            is_shell};
 }
 
 static err_t read_time(const char *name, const char *text, int64_t *ret_ms, why_t *why) {

@@ -319,8 +319,10 @@ static err_t run_command(run_state_t *s, const explore_step_t *step, why_t *why)
         if (err || !s->command_code || s->outcome->symptoms.len) return err;
         if (is_last) break;
         s->has_repeated_check |= is_check;
-        s->outcome->remark =
-            arena_printf(&s->record->arena, "%s fails, and passes when it is repeated", step->text);
+        if (step->is_shell)
+            s->outcome->remark =
+                arena_printf(&s->record->arena, "%s fails, and passes when it is repeated",
+                             step->text);
     }
     add_symptom(s, SYMPTOM_COMMAND, failure_of(s, step));
     return ERR_OK;

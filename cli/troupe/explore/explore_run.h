@@ -12,6 +12,7 @@
 typedef struct {
     const char *text; // "apply widget.yaml"
     const char *const *argv;
+    bool is_shell; // the user's own command, which may test something
 } explore_step_t;
 
 typedef struct {
