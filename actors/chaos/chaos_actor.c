@@ -87,10 +87,11 @@ static bool world_is_synced(const chaos_t *self) {
     return true;
 }
 
+// A pod that has come back may fail again, so the end of a run looks at all owners once more.
 static void look_at_owners(chaos_t *self) {
     run_t *r = self->run;
     for (hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++)
-        if (hit->owner_uid && hit->recovered_ms < 0)
+        if (hit->owner_uid && (hit->recovered_ms < 0 || r->phase == RUN_RECOVER))
             hit->is_unready = !workloads_have_pods_of(&self->workloads, hit);
 }
 
@@ -492,7 +493,8 @@ static void on_pod(void *arg, const record_t *was, const record_t *is) {
 
 static informer_t *follow(chaos_t *self, const char *group, const char *kind, uint64_t tag) {
     informer_spec_t spec = {.kind = kind_find(group, "v1", kind), .tag = tag, .shared = true};
-    if (tag == TAG_PODS) spec.indexes[0] = index_by_controller_uid;
+    if (tag == TAG_PODS) spec.indexes[0] = index_by_controller_uid; // for the crowd
+    if (tag == TAG_PODS) spec.indexes[WORKLOADS_BY_OWNER] = workloads_index_by_owner;
     return informers_add(&self->world, &spec);
 }
 

@@ -221,6 +221,8 @@ static void resume_hit(run_t *r, const Experiments__ExperimentStrike *was) {
     if (!hit->is_open && !is_empty(was->message)) hit->message = str_dup(was->message);
     if (was->has_detectedmillis) hit->detected_ms = was->detectedmillis;
     if (was->has_recoveredmillis) hit->recovered_ms = was->recoveredmillis;
+    if (!hit->message && hit->recovered_ms < 0 && has_prefix(hit->target, EXPERIMENT_PODS))
+        hit->message = str_dup("its owner was not followed: the chaos actor has restarted");
     Actor__FaultRule rule;
     const strike_t *strike = &r->schedule.at[number - 1];
     if (!hit->message && strike_rule(&r->arena, r->spec->metadata->name,
@@ -268,9 +270,9 @@ void run_fail(run_t *r, const char *message) {
 }
 
 bool run_has_healed(const run_t *r, const char **ret_who) {
-    for (size_t i = 0; i < r->hits.len; i++)
-        if (r->hits.at[i].recovered_ms < 0 && !r->hits.at[i].message) {
-            *ret_who = r->hits.at[i].target;
+    for (const hit_t *hit = r->hits.at; hit < r->hits.at + r->hits.len; hit++)
+        if ((hit->recovered_ms < 0 && !hit->message) || (hit->owner_uid && hit->is_unready)) {
+            *ret_who = hit->target;
             return false;
         }
     return true;

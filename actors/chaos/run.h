@@ -30,8 +30,8 @@ typedef struct {
     char *node;                        // owned; the one node that it is on; NULL: none, or several
     char *leader;                      // owned; an actor that led its role when it was hit; or NULL
     uint64_t epoch;                    // … and with which epoch
-    char *owner_uid;                   // owned; of a pod's controller; NULL: none is followed
-    char *owner_key;                   // owned; NULL: that controller is not of the group apps
+    char *owner_uid;                   // owned; of a pod's owner; NULL: none is followed
+    char *owner_key;                   // owned; NULL: that owner is not of the group apps
     int64_t owner_pods;                // the sound pods that it had before
 } hit_t;
 

@@ -40,15 +40,27 @@ static bool workload_is_steady(arena_t *arena, const ProtobufCMessage *workload,
                : set_is_steady(arena, workload, ret_what);
 }
 
-// Counts the pods that are ready and not being deleted, or have succeeded.
+static const Meta__OwnerReference *owner_of(const ProtobufCMessage *pod) {
+    const Meta__ObjectMeta *meta = object_meta_read(pod);
+    const Meta__OwnerReference *controller = object_controller(pod);
+    return controller || !meta->n_ownerreferences ? controller : meta->ownerreferences[0];
+}
+
+size_t workloads_index_by_owner(const ProtobufCMessage *pod, const char *ret_keys[INDEX_KEYS_MAX]) {
+    const Meta__OwnerReference *owner = owner_of(pod);
+    ret_keys[0] = owner ? owner->uid : NULL;
+    return ret_keys[0] != NULL;
+}
+
+// Counts the pods that are ready or have succeeded, and are not being deleted.
 static int64_t count_sound_pods(const workloads_t *w, const char *owner_uid) {
-    const records_t pods = informer_by(w->pods, 0, owner_uid);
+    const records_t pods = informer_by(w->pods, WORKLOADS_BY_OWNER, owner_uid);
     int64_t count = 0;
     for (size_t i = 0; i < pods.len; i++) {
         const Core__Pod *pod = RECORD_AS(Core__Pod, pods.at[i]);
-        if (!pod->status) continue;
+        if (!pod->status || pod->metadata->deletiontimestamp) continue;
         count += streq(or_empty(pod->status->phase), "Succeeded") ||
-                 (!pod->metadata->deletiontimestamp && CONDITION_IS_TRUE(pod->status, "Ready"));
+                 CONDITION_IS_TRUE(pod->status, "Ready");
     }
     return count;
 }
@@ -72,7 +84,7 @@ bool workloads_are_steady(const workloads_t *w, arena_t *arena,
 
 // A Job may end or be replaced at any time, so it is not followed.
 void workloads_note_owner(const workloads_t *w, const record_t *pod, hit_t *hit) {
-    const Meta__OwnerReference *owner = object_controller(pod->object);
+    const Meta__OwnerReference *owner = owner_of(pod->object);
     if (!owner || !owner->uid || streq(or_empty(owner->apiversion), "batch/v1")) return;
     hit->owner_uid = str_dup(owner->uid);
     hit->owner_pods = count_sound_pods(w, owner->uid);

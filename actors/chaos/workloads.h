@@ -3,8 +3,12 @@
 #include "actors/chaos/run.h"
 #include "runtime/client/informer.h"
 
+enum { WORKLOADS_BY_OWNER = 1 }; // the place of this index among those of the pods
+// The key is the UID of the pod's controller, else that of its first owner.
+size_t workloads_index_by_owner(const ProtobufCMessage *pod, const char *ret_keys[INDEX_KEYS_MAX]);
+
 typedef struct {
-    informer_t *pods; // its first index is index_by_controller_uid
+    informer_t *pods;
     informer_t *deployments, *sets, *stateful_sets, *daemon_sets;
 } workloads_t;
 

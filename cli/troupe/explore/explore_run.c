@@ -229,6 +229,12 @@ static err_t observe(run_state_t *s, why_t *why) {
     return err;
 }
 
+static bool is_tested_next(const run_state_t *s) {
+    const explore_scenario_t *scenario = s->scenario;
+    if (s->step < scenario->steps_len) return scenario->steps[s->step].is_shell;
+    return s->step == scenario->steps_len && scenario->check;
+}
+
 static rest_view_t view_of(const run_state_t *s) {
     const int64_t now_ms = clock_monotonic_ms();
     const bool is_down = !s->program.pid;
@@ -241,6 +247,7 @@ static rest_view_t view_of(const run_state_t *s) {
                          .fault_ms = s->fault_at_ms ? now_ms - s->fault_at_ms : -1,
                          .has_reference = s->reference,
                          .had_fault = s->faults_reached != s->faults_before || s->is_behind,
+                         .is_tested_next = is_tested_next(s),
                          .has_command = s->command.pid,
                          .has_ending_pod = s->feed.ending_pods,
                          .has_requested = is_down || s->requests,

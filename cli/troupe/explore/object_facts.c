@@ -34,7 +34,7 @@ typedef struct {
     arena_t *arena;
     const char *resource;
     object_ignores_t ignores;
-    text_t path;
+    text_t path, named_path; // the second has the names of list elements
     VEC(object_fact_t) facts;
 } facts_walk_t;
 
@@ -92,7 +92,13 @@ static void add_fact(facts_walk_t *w, const node_t *parent, const node_t *n) {
                                 arena_printf(w->arena, "%s%s%s", name, *name ? "=" : "",
                                              general_value(text_str(&w->path), text))};
     vec_push(&w->facts, fact);
+    if (w->named_path.len == w->path.len || streq(or_empty(n->key), "name")) return;
+    const object_fact_t named = {arena_strdup(w->arena, text_str(&w->named_path)),
+                                 arena_strdup(w->arena, general_value(text_str(&w->path), text))};
+    vec_push(&w->facts, named);
 }
+
+bool object_path_is_named(const char *path) { return strstr(path, "[name="); }
 
 // An empty selector or rule has a meaning. In a status or in metadata, an empty map has none.
 static void add_empty_map(facts_walk_t *w) {
@@ -115,7 +121,7 @@ static void walk(facts_walk_t *w, const node_t *parent, const node_t *n) {
         return;
     }
     if (n->type == NODE_MAP && !n->first) add_empty_map(w);
-    const size_t len = w->path.len;
+    const size_t len = w->path.len, named_len = w->named_path.len;
     const bool has_message = is_condition(n);
     for (const node_t *child = n->first; child; child = child->next) {
         if (n->type == NODE_LIST)
@@ -125,8 +131,13 @@ static void walk(facts_walk_t *w, const node_t *parent, const node_t *n) {
             continue;
         else
             text_addf(&w->path, "%s%s", len ? "." : "", child->key);
+        if (n->type == NODE_LIST && !is_condition(child) && node_get_str(child, "name"))
+            text_addf(&w->named_path, "[name=%s]", node_get_str(child, "name"));
+        else
+            text_add(&w->named_path, w->path.at + len);
         walk(w, n, child);
         w->path.at[w->path.len = len] = 0;
+        w->named_path.at[w->named_path.len = named_len] = 0;
     }
 }
 
@@ -192,5 +203,6 @@ const object_facts_t *object_facts_of(arena_t *arena, const char *resource, cons
         .facts_len = w.facts.len};
     vec_done(&w.facts);
     text_done(&w.path);
+    text_done(&w.named_path);
     return facts;
 }

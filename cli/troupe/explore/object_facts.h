@@ -1,6 +1,7 @@
 // object_facts - turns an object into a list of paths and values that two runs can compare. Pure.
 //
 //     spec.containers[].image            nginx
+//     spec.containers[name=web].image    nginx
 //     status.conditions[Ready].status    True
 //     status.podIP                       ADDRESS
 //
@@ -36,3 +37,5 @@ bool object_facts_ignore(object_ignores_t ignores, const kind_t *kind);
 const object_facts_t *object_facts_of(arena_t *arena, const char *resource, const node_t *object,
                                       object_ignores_t ignores);
 bool object_facts_eq(const object_facts_t *a, const object_facts_t *b);
+// A value in a list of named elements has a second path, with these names. They may be random.
+bool object_path_is_named(const char *path);

@@ -17,7 +17,7 @@ rest_action_t rest_plan(const rest_times_t *times, const rest_view_t *v) {
         return REST_WAIT;
     if (v->change_ms >= times->quiet_ms && (!may_go_on || v->waited_ms >= times->timeout_ms))
         return REST_REACHED;
-    const int64_t needed_ms = v->had_fault ? times->quiet_ms : times->short_ms;
+    const int64_t needed_ms = v->had_fault || v->is_tested_next ? times->quiet_ms : times->short_ms;
     if (v->has_reference && v->has_watches && !v->is_different && v->change_ms >= needed_ms)
         return REST_COMPARE;
     return v->waited_ms - v->change_ms > times->timeout_ms ? REST_NEVER : REST_WAIT;

@@ -21,6 +21,7 @@ typedef struct {
     int64_t fault_ms;   // the lasting fault has begun; -1: there is none
     bool has_reference;
     bool had_fault;      // in this step; the program may act on it after a back-off
+    bool is_tested_next; // a command of the user follows, which may look outside the cluster
     bool has_command;    // it still runs
     bool has_ending_pod; // it may take its grace period without a change
     bool has_requested;  // the present process of the program

@@ -79,7 +79,8 @@ bool run_path_is_setting(const char *path) {
 
 static void note_written(run_group_t *group, const object_fact_t *fact) {
     CLEANUP(free_charp) char *key = str_printf("%s\n%s", fact->path, fact->value);
-    if (run_path_is_setting(fact->path)) map_put(&group->written, key, (void *)fact);
+    if (run_path_is_setting(fact->path) && !object_path_is_named(fact->path))
+        map_put(&group->written, key, (void *)fact);
 }
 
 static void note_update(run_group_t *group, const object_facts_t *old, const object_facts_t *new) {

@@ -82,7 +82,9 @@ static size_t parent_len(const char *path) {
 static bool has_random_key(const group_verdict_t *v, const char *path) {
     const char *other;
     for (size_t at = 0; map_next(&v->plain[0]->values, &at, &other, NULL);) {
-        if (!parent_len(other) || strncmp(other, path, parent_len(other)) != 0) continue;
+        if (!parent_len(other) || object_path_is_named(other) ||
+            strncmp(other, path, parent_len(other)) != 0)
+            continue;
         for (size_t i = 1; i < v->plain_len; i++)
             if (!map_get(&v->plain[i]->values, other)) return true;
     }
@@ -118,23 +120,55 @@ static bool is_always_set(const group_verdict_t *v, const char *path) {
     return true;
 }
 
+static size_t count_set_elements(const char *values) {
+    size_t count = 0;
+    for (const char *at = or_empty(values), *end; *at; at = end ? end + strlen(", ") : "") {
+        end = strstr(at, ", ");
+        count += end != at;
+    }
+    return count;
+}
+
+// Random values need not be the same, but there must be as many.
+static void compare_random_values(const group_verdict_t *v, const char *path) {
+    const size_t is = count_set_elements(map_get(&v->is->values, path));
+    size_t fewest = SIZE_MAX, most = 0;
+    for (size_t i = 0; i < v->plain_len; i++) {
+        const size_t count = count_set_elements(map_get(&v->plain[i]->values, path));
+        if (count < fewest) fewest = count;
+        if (count > most) most = count;
+    }
+    if (!is && fewest)
+        report(v, SYMPTOM_DIFFERENT, path,
+               arena_printf(v->arena, "%s is not set; without faults it always is", path));
+    else if (fewest == most && is != most)
+        report(v, SYMPTOM_DIFFERENT, path,
+               arena_printf(v->arena, "%s has %zu values; without faults %zu", path, is, most));
+    else if (strstr(path, "[]"))
+        compare_common_elements(v, path);
+}
+
 static void compare_value(const group_verdict_t *v, const char *path) {
     const char *is = map_get(&v->is->values, path), *wanted = map_get(&v->plain[0]->values, path);
-    if (is_empty(is) && varies(v, path) && is_always_set(v, path))
-        return report(v, SYMPTOM_DIFFERENT, path,
-                      arena_printf(v->arena, "%s is not set; without faults it always is", path));
-    if (varies(v, path) && strstr(path, "[]")) compare_common_elements(v, path);
-    if (are_equal(is, wanted) || varies(v, path) || (!wanted && has_random_key(v, path))) return;
+    if (varies(v, path)) return compare_random_values(v, path);
+    if (are_equal(is, wanted) || (!wanted && has_random_key(v, path))) return;
     report(v, SYMPTOM_DIFFERENT, path,
            arena_printf(v->arena, "%s is %s; without faults %s", path, shown(v->arena, is, wanted),
                         shown(v->arena, wanted, is)));
 }
 
+// A path with names only shows what its list hides.
 static void compare_values(const group_verdict_t *v) {
+    const size_t earlier = v->symptoms->len;
     const char *path;
-    for (size_t at = 0; map_next(&v->plain[0]->values, &at, &path, NULL);) compare_value(v, path);
+    for (size_t at = 0; map_next(&v->plain[0]->values, &at, &path, NULL);)
+        if (!object_path_is_named(path)) compare_value(v, path);
     for (size_t at = 0; map_next(&v->is->values, &at, &path, NULL);)
-        if (!map_get(&v->plain[0]->values, path)) compare_value(v, path);
+        if (!object_path_is_named(path) && !map_get(&v->plain[0]->values, path))
+            compare_value(v, path);
+    if (v->symptoms->len > earlier) return;
+    for (size_t at = 0; map_next(&v->plain[0]->values, &at, &path, NULL);)
+        if (object_path_is_named(path) && is_always_set(v, path)) compare_value(v, path);
 }
 
 // The sizes of a Deployment's ReplicaSets depend on how fast their pods start.
@@ -149,12 +183,16 @@ static size_t count_plain_changes(const group_verdict_t *v, const char *path) {
 }
 
 // In a status or in metadata, only a random value is followed, such as the id of a volume.
+static bool is_followed(const group_verdict_t *v, const char *path) {
+    if (run_path_is_setting(path)) return !object_path_is_named(path) || is_always_set(v, path);
+    return varies(v, path) && is_always_set(v, path);
+}
+
 static void find_surplus_updates(const group_verdict_t *v) {
     const char *path;
     for (size_t at = 0; map_next(&v->is->changed, &at, &path, NULL);) {
         const char *at_rest = map_get(&v->plain[0]->values, path);
-        if (at_rest && !count_plain_changes(v, path) &&
-            (run_path_is_setting(path) || (varies(v, path) && is_always_set(v, path))))
+        if (at_rest && !count_plain_changes(v, path) && is_followed(v, path))
             report(v, SYMPTOM_CHANGED_FOR_A_TIME, path,
                    arena_printf(v->arena, "%s was changed; without faults it stays %s", path,
                                 shown(v->arena, at_rest, NULL)));
@@ -165,7 +203,7 @@ static void find_surplus_updates(const group_verdict_t *v) {
 static void find_missing_updates(const group_verdict_t *v) {
     const char *path;
     for (size_t at = 0; map_next(&v->plain[0]->changed, &at, &path, NULL);)
-        if (run_path_is_setting(path) && !map_get(&v->is->changed, path) &&
+        if (is_followed(v, path) && !map_get(&v->is->changed, path) &&
             count_plain_changes(v, path) == v->plain_len)
             report(v, SYMPTOM_SKIPPED, path,
                    arena_printf(v->arena, "%s was never changed; without faults it always is",
@@ -284,7 +322,8 @@ bool run_has_arrived(const run_reference_t *reference, const run_record_t *run, 
     CLEANUP(arena_done) arena_t arena = {0};
     symptoms_t symptoms = {0};
     run_verdict(&arena, reference, run, step, &symptoms);
-    const bool has_arrived = !symptoms.len || symptoms.at[0].kind > SYMPTOM_DIFFERENT;
+    const bool has_arrived = !symptoms.len || (symptoms.at[0].kind > SYMPTOM_DIFFERENT &&
+                                               symptoms.at[0].kind != SYMPTOM_SKIPPED);
     vec_done(&symptoms);
     return has_arrived;
 }

@@ -41,5 +41,6 @@ size_t run_reference_watches(const run_reference_t *reference, size_t step);
 // Adds the differences, the most serious first. Their texts are in the arena.
 void run_verdict(arena_t *arena, const run_reference_t *reference, const run_record_t *run,
                  size_t step, symptoms_t *symptoms);
-// Returns true if the objects at the end of the step are as in the plain runs.
+// Returns true if the objects at the end of the step are as in the plain runs, and no work is
+// still to come.
 bool run_has_arrived(const run_reference_t *reference, const run_record_t *run, size_t step);

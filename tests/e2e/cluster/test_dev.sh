@@ -216,10 +216,11 @@ ctl apply -f - > /dev/null << 'Y'
  template: {metadata: {labels: {app: db}}, spec: {containers: [{name: c, image: x}]}}}}
 Y
 ctl run owned --image=x --restart=Never > /dev/null
-ctl patch pod owned -p "{metadata: {ownerReferences: [{apiVersion: v1, kind: Namespace, name: default, controller: true,
+ctl patch pod owned -p "{metadata: {finalizers: [example.com/member], ownerReferences: [{apiVersion: v1, kind: Namespace, name: default,
     uid: '$(ctl get namespace default -o jsonpath='{.metadata.uid}')'}]}}" > /dev/null
 ctl wait --for=condition=Ready pod/db-0 pod/owned --timeout=60s > /dev/null
 check_text "an owner that makes no new pod fails it" '^Failed .*pods/default/owned has not come back' "$(verdict_of '{action: kill, targets: [pods/default/owned]}')"
+ctl patch pod owned --type=merge -p '{metadata: {finalizers: null}}' > /dev/null
 ctl patch statefulset db -p '{spec: {template: {spec: {nodeSelector: {no: where}}}}}' > /dev/null
 check_text "so does a StatefulSet whose pod stays away" '^Failed .*statefulset default/db: 0 of 1' "$(verdict_of '{action: kill, targets: [pods/default/db-0]}')"
 ctl delete statefulset db > /dev/null

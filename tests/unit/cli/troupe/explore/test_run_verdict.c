@@ -97,6 +97,16 @@ Test(run_verdict, only_what_no_plain_run_has_is_a_symptom)
          {"a 'hold':'x'", "child 'x':1", "child"},
          SYMPTOM_SURPLUS_FOR_A_TIME},
         {{{"a " FOREGROUND}, {"a " FOREGROUND}}, {"a " FOREGROUND, "child 'x':1", "child"}, NONE},
+        {{{"a " ENV(1, 2)}, {"a " ENV(1, 3)}}, {"a " ENV(1, 4)}, NONE},
+        {{{"a " ENV(1, 2)}, {"a " ENV(1, 3)}}, {"a " ENV(1, "")}, SYMPTOM_DIFFERENT},
+        {{{"a " ENV(1, 5), ".", "a " ENV(2, 5)}, {"a " ENV(1, 6), ".", "a " ENV(2, 6)}},
+         {"a " ENV(1, 7), ".", "a " ENV(2, 8)},
+         SYMPTOM_CHANGED_FOR_A_TIME},
+        {{{"a 'x':[{'name':'p','y':1}]"}, {"a 'x':[{'name':'q','y':1}]"}},
+         {"a 'x':[{'name':'r','y':1}]"},
+         NONE},
+        {{{"a 'x':[1]"}, {"a 'x':[2]"}}, {"a 'x':[3,4]"}, SYMPTOM_DIFFERENT},
+        {{{"a 'x':[1]"}, {"a 'x':[2,5]"}}, {"a 'x':[3,4,6]"}, NONE},
         {{{"a " OBSERVED(2)}, {"a " OBSERVED(2)}}, {"a " OBSERVED(1)}, SYMPTOM_DIFFERENT},
         {{{"a 'x':[1,2]"}, {"a 'x':[1,2]"}}, {"a 'x':[2,1]"}, NONE},
         {{{"a 'x':[]"}, {"a 'x':[]"}}, {"a 'x':[{}]"}, SYMPTOM_DIFFERENT},
@@ -126,6 +136,7 @@ Test(run_verdict, only_what_no_plain_run_has_is_a_symptom)
         run_verdict(&run.arena, &reference, &run, 1, &symptoms);
         cr_expect_eq(symptoms.len ? (int)symptoms.at->kind : NONE, rows[i].kind, "row %zu: %s", i,
                      symptoms.len ? symptoms.at->text : "no symptom");
+        if (rows[i].kind == SYMPTOM_SKIPPED) cr_expect_not(run_has_arrived(&reference, &run, 1));
         vec_done(&symptoms);
         run_reference_done(&reference);
         for (size_t k = 0; k < PLAIN_RUNS; k++) run_record_done(&plain[k]);
@@ -224,6 +235,7 @@ Test(rest_plan, a_step_ends_early_only_with_the_right_objects)
         {{RUNS, .change_ms = 2000, .waited_ms = 15000, .has_ending_pod = true}, REST_REACHED},
         {{RUNS, .change_ms = 2000, .has_command = true}, REST_WAIT},
         {{RUNS, .change_ms = 100, .has_reference = true}, REST_COMPARE},
+        {{RUNS, .change_ms = 1999, .has_reference = true, .is_tested_next = true}, REST_WAIT},
         {{RUNS, .change_ms = 1999, .has_reference = true, .had_fault = true}, REST_WAIT},
         {{RUNS, .change_ms = 9000, .waited_ms = 9000, .has_reference = true, .is_different = true},
          REST_WAIT},
