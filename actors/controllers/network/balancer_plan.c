@@ -636,6 +636,39 @@ static const share_item_t *charge(balancer_planner_t *p, const Core__Service *s,
     return charged;
 }
 
+// Of the namespaces that share an address, the one with the fewest other addresses pays for it. So
+// none loses it for the excess of another.
+static void move_shared_costs(arena_t *arena, share_item_t *items, const share_item_t **payers,
+                              size_t len) {
+    CLEANUP(map_done) map_t counts = {0};
+    share_item_t **heirs = ARENA_ARRAY(arena, share_item_t *, len);
+    size_t *fewest = ARENA_ARRAY(arena, size_t, len);
+    for (size_t i = 0; i < len; i++) {
+        size_t *count = map_get(&counts, items[i].namespace_name);
+        if (!count) map_put(&counts, items[i].namespace_name, count = ARENA_NEW(arena, size_t));
+        *count += payers[i] == &items[i];
+    }
+    for (size_t i = 0; i < len; i++) {
+        const size_t payer = (size_t)(payers[i] - items);
+        const size_t count = *(size_t *)map_get(&counts, items[i].namespace_name) - (payer == i);
+        const bool is_better =
+            count < fewest[payer] && !items[i].is_exempt && !payers[i]->is_exempt;
+        if (payer != i && !is_better) continue;
+        heirs[payer] = &items[i];
+        fewest[payer] = count;
+    }
+    for (size_t i = 0; i < len; i++) {
+        share_item_t *heir = heirs[payers[i] - items];
+        if (!heir) continue;
+        for (size_t k = 0; payers[i] == &items[i] && heir != &items[i] && k < SHARES_LIMITS_MAX;
+             k++) {
+            heir->costs[k] += items[i].costs[k];
+            items[i].costs[k] = 0;
+        }
+        payers[i] = heir;
+    }
+}
+
 // `claims` are sorted. Services of kube-system are served first, and the others share the rest.
 static void divide_pool(balancer_planner_t *p, balancer_claim_t *claims, size_t len) {
     share_item_t *items = ARENA_ARRAY(p->arena, share_item_t, len);
@@ -643,8 +676,10 @@ static void divide_pool(balancer_planner_t *p, balancer_claim_t *claims, size_t 
     CLEANUP(map_done) map_t by_address = {0};
     share_limit_t limits[] = {{.max = count_pool(p, IP_V4, len)},
                               {.max = count_pool(p, IP_V6, len)}};
-    for (size_t i = 0; i < len; i++) {
+    for (size_t i = 0; i < len; i++)
         payers[i] = charge(p, claims[i].service, &items[i], &by_address);
+    move_shared_costs(p->arena, items, payers, len);
+    for (size_t i = 0; i < len; i++) {
         items[i].rank = (int64_t)i;
         for (size_t k = 0; items[i].is_exempt && k < LENGTH_OF(limits); k++) {
             limits[k].max -= limits[k].max ? items[i].costs[k] : 0;

@@ -436,6 +436,22 @@ Test(balancer_plan, a_sharing_key_does_not_enlarge_the_share_of_a_namespace)
     cr_expect_str_eq(address_of(3), "10.0.0.11");
 }
 
+Test(balancer_plan, a_shared_address_is_not_lost_for_the_excess_of_another_namespace)
+{
+    set("10.0.0.10-10.0.0.13");
+    world.view.nodes_len = 1;
+    add("a1", "");
+    add("a2", "");
+    add("a3", SHARE("dns"));
+    add("b1", SHARE("dns") "metadata.namespace=e; spec.ports[0].protocol=UDP");
+    apply();
+    const char *shared = address_of(3);
+    add("c1", "metadata.namespace=f");
+    add("c2", "metadata.namespace=f");
+    apply();
+    cr_expect_str_eq(address_of(3), shared);
+}
+
 Test(balancer_plan, services_share_an_address_by_their_key)
 {
     set("10.0.0.240-10.0.0.250");
