@@ -201,8 +201,7 @@ Test(node_statuses, a_pod_without_room_for_a_larger_status_ends)
     ASSERT_NO_LEAKS();
 }
 
-Test(node_statuses, a_pod_that_is_set_aside_loses_the_address_that_another_has)
-{
+static void expect_loss_of_address(bool is_second) {
     api_rig_t *rig = new_node();
     char line[SUSPECT_LINE_MAX];
     rig_create(rig, POD);
@@ -215,6 +214,13 @@ Test(node_statuses, a_pod_that_is_set_aside_loses_the_address_that_another_has)
     sim_restart_process(rig->sim, "n1");
     rig_run(rig, 5000);
     cr_assert_str_eq(field(rig, "Pod", "status.podIP"), address);
+    if (is_second)
+        rig_patch(rig, "v1", "Pod", "default", "a", "status", API__PATCH__TYPE__MERGE,
+                  arena_printf(&rig->arena,
+                               "{\"status\": {\"podIP\": \"fd00::1\", \"podIPs\": "
+                               "[{\"ip\": \"fd00::1\"}, {\"ip\": \"%s\"}]}}",
+                               address));
+    cr_assert_eq(rig->err, ERR_OK);
     rig_create(rig, "{kind: Pod, apiVersion: v1, metadata: {name: b}, spec: {nodeName: n1, "
                     "containers: [{name: c, image: nginx}]}}");
     wait_for(rig, "Pod", "status.podIP", "");
@@ -222,4 +228,10 @@ Test(node_statuses, a_pod_that_is_set_aside_loses_the_address_that_another_has)
     cr_expect_str_eq(rig_field(rig, "status.podIP"), address);
     rig_destroy(&rig);
     suspect_load_list(NULL);
+}
+
+Test(node_statuses, a_pod_that_is_set_aside_loses_the_address_that_another_has)
+{
+    expect_loss_of_address(false);
+    expect_loss_of_address(true);
 }

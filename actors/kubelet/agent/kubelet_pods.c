@@ -60,17 +60,25 @@ static bool is_undeleted(const record_t *was, const record_t *is) {
            !object_meta_read(is->object)->deletiontimestamp;
 }
 
-static const char *address_of(const record_t *pod) {
+static const Core__PodStatus *status_with_addresses(const record_t *pod) {
     const Core__Pod *p = pod ? RECORD_AS(Core__Pod, pod) : NULL;
-    return p && p->status && !p->spec->hostnetwork ? or_empty(p->status->podip) : "";
+    return p && !p->spec->hostnetwork ? p->status : NULL;
+}
+
+static bool have_common_address(const record_t *one, const record_t *other) {
+    const Core__PodStatus *a = status_with_addresses(one), *b = status_with_addresses(other);
+    for (size_t i = 0; a && b && i < a->n_podips; i++)
+        for (size_t k = 0; k < b->n_podips; k++)
+            if (streq(or_empty(a->podips[i]->ip), or_empty(b->podips[k]->ip))) return true;
+    return false;
 }
 
 // A pod that is set aside may have lost its address to this one.
 static void sync_set_aside_pods(kubelet_t *self, const record_t *pod) {
     size_t suspects = 0, at = 0;
     (void)suspect_list(&suspects);
-    for (entry_t *e; suspects && *address_of(pod) && (e = kubelet_next_entry(self, &at));)
-        e->dirty |= e->was_set_aside && streq(address_of(e->record), address_of(pod));
+    for (entry_t *e; suspects && (e = kubelet_next_entry(self, &at));)
+        e->dirty |= e->was_set_aside && have_common_address(e->record, pod);
 }
 
 void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is) {
@@ -198,11 +206,10 @@ static void remove_set_aside_pod(actor_t *me, entry_t *e) {
 // After a reboot, a pod that is set aside has no sandbox, and another pod can get its address.
 // Services and policies would then take the one pod for the other.
 static void drop_lost_address(actor_t *me, entry_t *e) {
-    const char *address = address_of(e->record);
     const entry_t *other = NULL;
-    for (size_t at = 0; *address && (other = kubelet_next_entry(actor_state(me), &at));)
+    for (size_t at = 0; (other = kubelet_next_entry(actor_state(me), &at));)
         if (other != e && other->spawned && !other->done &&
-            streq(address_of(other->record), address) &&
+            have_common_address(other->record, e->record) &&
             !object_meta_read(other->record->object)->deletiontimestamp &&
             !pod_has_ended(RECORD_AS(Core__Pod, other->record)))
             break;
