@@ -3,21 +3,11 @@
 //
 // A user who may write the status of Services can claim any address anyway, and is not limited.
 #include "actors/apiserver/admission/plugins.h"
-#include "k8s/coordination_v1.pb-c.h"
+#include "actors/apiserver/decision/cluster_ports.h"
 #include "k8s/networking_v1.pb-c.h"
 #include "runtime/api/helpers/api_address.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/network_settings.h"
-
-static bool may_claim_any_address(const deciding_t *d) {
-    const access_t what = {.verb = "patch",
-                           .group = "",
-                           .plural = "services",
-                           .subresource = "status",
-                           .ns = d->r->ns,
-                           .name = d->r->name};
-    return !d->world->rights || rights_allow(d->world->rights, &d->r->who, &what);
-}
 
 static bool has_same_addresses(const Core__ServiceSpec *spec, const Core__ServiceSpec *old) {
     if (!old || spec->n_externalips != old->n_externalips || spec->n_ports != old->n_ports)
@@ -30,10 +20,7 @@ static bool has_same_addresses(const Core__ServiceSpec *spec, const Core__Servic
 }
 
 static bool is_cluster_port(const alloc_ranges_t *ranges, int32_t port) {
-    static const int32_t own[] = {6440, 6441, 6443, 8472, 10250, 51820};
-    for (size_t i = 0; i < LENGTH_OF(own); i++)
-        if (port == own[i]) return true;
-    return port >= ranges->port_first && port <= ranges->port_last;
+    return cluster_ports_have(port) || (port >= ranges->port_first && port <= ranges->port_last);
 }
 
 typedef struct {
@@ -92,12 +79,9 @@ static const char *find_taken_gateway(const deciding_t *d, const Core__ServiceSp
     const char *common =
         api_address_of(decide_find(d, &configmap_kind, API_ADDRESS_NAMESPACE, API_ADDRESS_NAME))
             .host;
-    found_t leases = decide_list(d, &lease_kind, API_ADDRESS_NAMESPACE);
-    for (size_t i = 0; i < leases.len; i++) {
-        const Coordination__Lease *lease = (const Coordination__Lease *)leases.at[i];
-        if (!lease->spec || !api_address_is_gateway_lease(&lease->base)) continue;
-        const char *holder = or_empty(lease->spec->holderidentity), *colon = strrchr(holder, ':');
-        if (!colon || !has_port(spec, strtol(colon + 1, NULL, 10))) continue;
+    for (const char **gateway = cluster_ports_list_gateways(d); *gateway; gateway++) {
+        const char *holder = *gateway, *colon = strrchr(holder, ':');
+        if (!has_port(spec, strtol(colon + 1, NULL, 10))) continue;
         if (has_address(spec, arena_strndup(d->arena, holder, (size_t)(colon - holder))))
             return holder;
         if (has_address(spec, common)) return arena_printf(d->arena, "%s%s", common, colon);
@@ -110,7 +94,7 @@ bool external_ips_validate(deciding_t *d) {
     if (!is_written || d->r->stored != &service_kind) return true;
     const Core__ServiceSpec *spec = ((const Core__Service *)d->obj)->spec;
     const Core__ServiceSpec *old = d->old ? ((const Core__Service *)d->old)->spec : NULL;
-    if (!spec || !spec->n_externalips || has_same_addresses(spec, old) || may_claim_any_address(d))
+    if (!spec || !spec->n_externalips || has_same_addresses(spec, old) || cluster_ports_may_take(d))
         return true;
     const cluster_cidrs_t ranges = find_cluster_ranges(d);
     const char *taken = NULL;

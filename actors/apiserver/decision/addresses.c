@@ -1,4 +1,5 @@
 #include "actors/apiserver/decision/addresses.h"
+#include "actors/apiserver/decision/cluster_ports.h"
 #include "actors/apiserver/decision/service_families.h"
 #include "k8s/networking_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
@@ -49,6 +50,8 @@ static alloc_ranges_t all_ranges(const deciding_t *d) {
             if (cidr_parse_sloppy(one->spec->cidrs[k], &range))
                 further[ranges.further_len++] = cidr_masked(range);
     }
+    const Core__ServiceSpec *spec = ((const Core__Service *)d->obj)->spec;
+    if (spec && !streq(or_empty(spec->type), "ClusterIP")) cluster_ports_reserve(d, &ranges);
     return ranges;
 }
 

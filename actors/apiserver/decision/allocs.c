@@ -230,6 +230,12 @@ static const char *draw_ip(allocator_t *a, ip_family_t family) {
     return ip;
 }
 
+static bool is_reserved(const alloc_ranges_t *ranges, int32_t port) {
+    for (size_t i = 0; i < ranges->reserved_len; i++)
+        if (ranges->reserved[i] == port) return true;
+    return false;
+}
+
 static err_t draw_port(allocator_t *a, int32_t *ret_port) {
     uint32_t size = (uint32_t)(a->ranges->port_last - a->ranges->port_first + 1),
              low = band(size, 32, 128);
@@ -239,7 +245,8 @@ static err_t draw_port(allocator_t *a, int32_t *ret_port) {
         for (uint32_t i = 0; i < count; i++) {
             int32_t port = a->ranges->port_first + (int32_t)(from + (start + i) % count);
             if (has_port(a->want, port) || has_bit(a->foreign_bits, port)) continue;
-            if (!has_port(a->own, port) && !is_free(a, keys_port(a->arena, port))) {
+            if (is_reserved(a->ranges, port) ||
+                (!has_port(a->own, port) && !is_free(a, keys_port(a->arena, port)))) {
                 set_bit(a->foreign_bits, port);
                 continue;
             }
@@ -261,6 +268,10 @@ static void check_named_port(allocator_t *a, const char *path, int32_t port) {
                                        "provided port is not in the valid range. The range "
                                        "of valid ports is %d-%d",
                                        a->ranges->port_first, a->ranges->port_last));
+    } else if (is_reserved(a->ranges, port) && !a->ranges->may_name_reserved) {
+        field_invalid_int(a->errors, path, port,
+                          "the machines use this port; that needs the right to patch "
+                          "services/status");
     } else if (!is_free(a, key)) {
         field_invalid_int(a->errors, path, port, "provided port is already allocated");
     } else {

@@ -32,6 +32,9 @@ typedef struct {
     const cidr_t *further; // masked; of both families, and used in this order after `services`
     size_t further_len;
     bool is_dual_stack;
+    const int32_t *reserved; // node ports that are never drawn
+    size_t reserved_len;
+    bool may_name_reserved;
 } alloc_ranges_t;
 // "10.96.0.0/16", "30000-32767". ERR_MALFORMED.
 err_t alloc_ranges_parse(const char *cidr, const char *ports, alloc_ranges_t *ret_ranges,

@@ -109,8 +109,14 @@ static int try_port(const char *address, uint16_t port) {
 
 bool haproxy_process_has_ipv6(void) { return try_port("::", 0) == 0; }
 
+static const uint16_t ports[] = {80, 443};
+
+void haproxy_process_free_ports(const char *folder, const own_ports_t *own) {
+    for (size_t i = 0; i < LENGTH_OF(ports); i++)
+        if (own_ports_find(own, NULL, ports[i])) haproxy_process_remove(folder);
+}
+
 err_t haproxy_process_check_ports(const own_ports_t *own, why_t *why) {
-    static const uint16_t ports[] = {80, 443};
     for (size_t i = 0; i < LENGTH_OF(ports); i++) {
         const char *setting = own_ports_find(own, NULL, ports[i]);
         if (setting)

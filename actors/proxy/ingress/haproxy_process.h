@@ -23,6 +23,8 @@ void haproxy_process_signal(const char *folder, haproxy_process_t one, int signa
 void haproxy_process_remove(const char *folder);
 
 bool haproxy_process_has_ipv6(void);
+// Removes an HAProxy that has outlived a change of the settings, and has one of these ports.
+void haproxy_process_free_ports(const char *folder, const own_ports_t *own);
 // Fails with the next step if another program listens on port 80 or 443, or will.
 err_t haproxy_process_check_ports(const own_ports_t *own, why_t *why) MUST_USE;
 err_t haproxy_process_make_folder(const char *folder, why_t *why) MUST_USE;

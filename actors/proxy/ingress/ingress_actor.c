@@ -380,6 +380,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     ingress_t *self = actor_state(me);
     self->node = is_empty(proxy->node) ? actor_name(me) : proxy->node;
     self->folder = folder_of(proxy->run_dir);
+    haproxy_process_free_ports(self->folder, &proxy->own_ports);
     self->host = (haproxy_host_t){.folder = self->folder,
                                   .threads = count_threads(),
                                   .has_ipv6 = haproxy_process_has_ipv6(),

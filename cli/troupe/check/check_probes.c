@@ -52,7 +52,8 @@ static size_t list_probes(arena_t *arena, const check_plan_t *plan, size_t targe
         "pod to the API",
         "timeout 5 wget -qO- --no-check-certificate https://$KUBERNETES_SERVICE_HOST/version | "
         "grep -q gitVersion",
-        "the firewall of each master must accept pods on the API's port (6443)"};
+        "the firewall of each master must accept pods on the API's port (apiPort, by default "
+        "6443)"};
     return len;
 }
 

@@ -1,0 +1,52 @@
+#include "actors/apiserver/decision/cluster_ports.h"
+#include "k8s/coordination_v1.pb-c.h"
+#include "runtime/api/helpers/api_address.h"
+#include "runtime/api/helpers/network_settings.h"
+
+enum { SSH_PORT = 22 };
+static const int32_t default_ports[] = {6440, 6441, 6443, 8472, 10250, 51820};
+static const int32_t ingress_ports[] = {80, 443};
+
+bool cluster_ports_may_take(const deciding_t *d) {
+    const access_t what = {.verb = "patch",
+                           .group = "",
+                           .plural = "services",
+                           .subresource = "status",
+                           .ns = d->r->ns,
+                           .name = d->r->name};
+    return !d->world->rights || rights_allow(d->world->rights, &d->r->who, &what);
+}
+
+bool cluster_ports_have(int32_t port) {
+    for (size_t i = 0; i < LENGTH_OF(default_ports); i++)
+        if (port == default_ports[i]) return true;
+    return false;
+}
+
+const char **cluster_ports_list_gateways(const deciding_t *d) {
+    const found_t leases = decide_list(d, &lease_kind, API_ADDRESS_NAMESPACE);
+    const char **all = ARENA_ARRAY(d->arena, const char *, leases.len + 1);
+    for (size_t i = 0, len = 0; i < leases.len; i++) {
+        const Coordination__Lease *lease = (const Coordination__Lease *)leases.at[i];
+        if (lease->spec && api_address_is_gateway_lease(&lease->base) &&
+            strchr(or_empty(lease->spec->holderidentity), ':'))
+            all[len++] = lease->spec->holderidentity;
+    }
+    return all;
+}
+
+void cluster_ports_reserve(const deciding_t *d, alloc_ranges_t *ranges) {
+    const network_settings_t settings = network_settings_of(
+        decide_find(d, &configmap_kind, NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME));
+    VEC(int32_t) all = {0};
+    vec_push(&all, SSH_PORT);
+    for (size_t i = 0; i < LENGTH_OF(default_ports); i++) vec_push(&all, default_ports[i]);
+    for (size_t i = 0; settings.has_ingress && i < LENGTH_OF(ingress_ports); i++)
+        vec_push(&all, ingress_ports[i]);
+    for (const char **gateway = cluster_ports_list_gateways(d); *gateway; gateway++)
+        vec_push(&all, (int32_t)strtol(strrchr(*gateway, ':') + 1, NULL, 10));
+    ranges->reserved = arena_dup(d->arena, all.at, all.len * sizeof *all.at);
+    ranges->reserved_len = all.len;
+    ranges->may_name_reserved = cluster_ports_may_take(d);
+    vec_done(&all);
+}
