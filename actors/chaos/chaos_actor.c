@@ -323,9 +323,9 @@ static void on_up(actor_t *me, const message_t *msg, const void *body) {
 
 static void on_node(void *arg, const record_t *was, const record_t *is) {
     chaos_t *self = arg;
-    if (!self->run || !was || !is) return;
+    if (!self->run || !is) return;
     bool is_ready = node_is_ready(RECORD_AS(Core__Node, is)->status);
-    if (node_is_ready(RECORD_AS(Core__Node, was)->status) != is_ready)
+    if (!was || node_is_ready(RECORD_AS(Core__Node, was)->status) != is_ready)
         run_node(self->run, is->name, is_ready, actor_now_ms(self->me));
 }
 

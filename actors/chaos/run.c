@@ -228,6 +228,8 @@ static void resume_hit(run_t *r, const Experiments__ExperimentStrike *was) {
     if (!hit->message && strike_rule(&r->arena, r->spec->metadata->name,
                                      r->spec->spec->faults[strike->fault], number, &rule))
         hit_rule(hit, &rule);
+    if (has_prefix(hit->target, "node/") || has_prefix(hit->target, "kubelet/"))
+        hit->node = str_dup(strchr(hit->target, '/') + 1);
     run_set(r, hit, r->began_ms + was->atmillis);
     hit->is_down = hit->watched && hit->recovered_ms < 0; // until it is seen
     if (number > r->next) r->next = number;

@@ -4,9 +4,11 @@
 #include "cli/troupe/dev/dev_program.h"
 #include "cli/troupe/dev/dev_session.h"
 #include "cli/troupe/explore/explorer.h"
+#include "cli/troupe/explore/run_report.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/duration.h"
 #include "runtime/format/shell_word.h"
+#include <sys/stat.h>
 
 enum { EXIT_FINDINGS = 2, SHORT_PARTS = 8, NANOS_PER_MS = 1000 * 1000, RUNS_MAX = 100 * 1000 };
 
@@ -99,6 +101,11 @@ static err_t read_scenario(arena_t *arena, explore_flags_t *f, explore_scenario_
         const char *verb = f->steps.at[i].name, *value = f->steps.at[i].value;
         if (!streq(verb, "run") && !strstr(value, "://") && fs_is_missing(value))
             return why_set(why, ERR_NOT_FOUND, "--%s: %s is missing", verb, value);
+        struct stat file;
+        if (!streq(verb, "run") &&
+            (streq(value, "-") || (!stat(value, &file) && S_ISFIFO(file.st_mode))))
+            return why_set(why, ERR_USAGE, "--%s: each run reads %s again, so save it as a file",
+                           verb, value);
         steps[i] = step_of(arena, verb, value);
     }
     if (f->check) steps[f->steps.len] = step_of(arena, "check", f->check);
@@ -179,6 +186,15 @@ static err_t explore(arena_t *arena, const explore_flags_t *f, explorer_options_
     return err;
 }
 
+// It stays if the command fails early, or is killed.
+static err_t write_unfinished_report(const char *path, why_t *why) {
+    static const char text[] = "the command has ended before its report; see its output";
+    CLEANUP(text_done) text_t out = TEXT_HEAP;
+    run_report_junit(&out, &(run_result_t){.name = "all runs", .failure = text, .details = text},
+                     1);
+    return fs_write(path, out.at, out.len, why);
+}
+
 static err_t read_and_explore(int argc, char **argv, size_t *ret_findings, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     CLEANUP(flags_done)
@@ -197,7 +213,7 @@ static err_t read_and_explore(int argc, char **argv, size_t *ret_findings, why_t
     if (!err) err = dev_shape_complete(&f.shape, why);
     if (!err) err = read_scenario(&arena, &f, &o.scenario, why);
     if (!err) err = read_faults(&arena, &f, &o.only, why);
-    if (!err && f.junit) err = fs_write(f.junit, "", 0, why);
+    if (!err && f.junit) err = write_unfinished_report(f.junit, why);
     if (err) return err;
     describe_command(&arena, argc, argv, &o);
     return explore(&arena, &f, &o, ret_findings, why);

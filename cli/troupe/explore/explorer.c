@@ -380,7 +380,9 @@ static err_t run_all(explorer_t *e, why_t *why) {
     vec_done(&plan.runs);
     if (!err) err = repeat_cut_runs(e, why);
     if (!err && e->options->only.len && e->unreached)
-        return why_set(why, ERR_NOT_FOUND, "the program did not make the write of that fault");
+        return why_set(why, ERR_NOT_FOUND,
+                       "the program did not make the write of that fault, or admission has refused "
+                       "the change for its conflict");
     if (!err && e->unreached * 2 > e->planned && !count_findings(e))
         return why_set(
             why, ERR_NOT_FOUND,
@@ -396,7 +398,7 @@ static err_t conclude(explorer_t *e, why_t *why) {
               found == 1 ? "" : "s", e->results.len, e->results.len == 1 ? "" : "s",
               (long long)(clock_monotonic_ms() - e->began_ms) / 1000);
     if (e->unreached)
-        text_addf(&out, " In %zu of them the program did not make the write of a fault.",
+        text_addf(&out, " In %zu of them a fault was not reached, so they prove nothing.",
                   e->unreached);
     if (e->remarked_runs) text_addf(&out, " Runs with a warning: %zu.", e->remarked_runs);
     text_addc(&out, '\n');

@@ -26,14 +26,14 @@ static const char *const ignored_paths[] = {
 };
 
 static const char *const ignored_keys[] = {
-    "resourceVersion", "generation",          "observedGeneration",
-    "nodePort",        "healthCheckNodePort", EXPLORE_ANNOTATION,
+    "resourceVersion", "generation", "nodePort", "healthCheckNodePort", EXPLORE_ANNOTATION,
 };
 
 typedef struct {
     arena_t *arena;
     const char *resource;
     object_ignores_t ignores;
+    const char *generation;  // NULL: the object has none
     text_t path, named_path; // the second has the names of list elements
     VEC(object_fact_t) facts;
 } facts_walk_t;
@@ -76,7 +76,7 @@ static const char *general_value(const char *path, const char *text) {
     int64_t number;
     int32_t nanos;
     if (is_uid(text) && is_uid_path(path)) return "UID";
-    if (ip_parse(text).family != IP_NONE) return "ADDRESS";
+    if (ip_parse(text).family != IP_NONE && !strcasestr(path, "version")) return "ADDRESS";
     if (has_prefix(text, "node-") && number_parse(text + strlen("node-"), 1, INT32_MAX, &number))
         return "NODE";
     return rfc3339_parse(text, strlen(text), &number, &nanos) ? text : "TIME";
@@ -100,6 +100,22 @@ static void add_fact(facts_walk_t *w, const node_t *parent, const node_t *n) {
 
 bool object_path_is_named(const char *path) { return strstr(path, "[name="); }
 
+static bool is_condition(const node_t *n) {
+    return node_get_str(n, "type") && node_get_str(n, "status");
+}
+
+// The number depends on the faults, but a status or a condition must not lag behind for good.
+// Elsewhere it may be that of another object.
+static void add_generation(facts_walk_t *w, const node_t *parent, const node_t *n) {
+    const char *path = text_str(&w->path);
+    if (!w->generation || !has_prefix(path, "status.") ||
+        (!streq(path, "status.observedGeneration") && !is_condition(parent)))
+        return;
+    const bool is_current = streq(or_empty(node_scalar_text(w->arena, n)), w->generation);
+    vec_push(&w->facts, ((object_fact_t){.path = arena_strdup(w->arena, path),
+                                         .value = is_current ? "CURRENT" : OBJECT_OLD_GENERATION}));
+}
+
 // An empty selector or rule has a meaning. In a status or in metadata, an empty map has none.
 static void add_empty_map(facts_walk_t *w) {
     const char *path = text_str(&w->path);
@@ -107,19 +123,13 @@ static void add_empty_map(facts_walk_t *w) {
         vec_push(&w->facts, ((object_fact_t){.path = arena_strdup(w->arena, path), .value = "{}"}));
 }
 
-static bool is_condition(const node_t *n) {
-    return node_get_str(n, "type") && node_get_str(n, "status");
-}
-
 // The parser has limited the depth.
 static void walk(facts_walk_t *w, const node_t *parent, const node_t *n) {
     if (names_path(w, ignored_paths, LENGTH_OF(ignored_paths)) ||
         names_path(w, w->ignores.at, w->ignores.len))
         return;
-    if (n->type != NODE_MAP && n->type != NODE_LIST) {
-        add_fact(w, parent, n);
-        return;
-    }
+    if (streq(or_empty(n->key), "observedGeneration")) return add_generation(w, parent, n);
+    if (n->type != NODE_MAP && n->type != NODE_LIST) return add_fact(w, parent, n);
     if (n->type == NODE_MAP && !n->first) add_empty_map(w);
     const size_t len = w->path.len, named_len = w->named_path.len;
     const bool has_message = is_condition(n);
@@ -147,20 +157,6 @@ static int compare_facts(const void *left, const void *right) {
     return order ? order : strcmp(a->value, b->value);
 }
 
-// The number depends on the faults, but a status must not lag behind for good.
-static void add_generation(facts_walk_t *w, const node_t *object) {
-    const node_t *observed = node_get(node_get(object, "status"), "observedGeneration");
-    const node_t *present = node_get(node_get(object, "metadata"), "generation");
-    text_add(&w->path, "status");
-    if (!observed || !present || names_path(w, w->ignores.at, w->ignores.len)) return;
-    text_add(&w->path, ".observedGeneration");
-    if (names_path(w, w->ignores.at, w->ignores.len)) return;
-    const bool is_current = streq(or_empty(node_scalar_text(w->arena, observed)),
-                                  or_empty(node_scalar_text(w->arena, present)));
-    vec_push(&w->facts,
-             ((object_fact_t){"status.observedGeneration", is_current ? "CURRENT" : "OLD"}));
-}
-
 bool object_facts_eq(const object_facts_t *a, const object_facts_t *b) {
     bool is_equal = a->facts_len == b->facts_len && streq(a->uid, b->uid);
     for (size_t i = 0; is_equal && i < a->facts_len; i++)
@@ -185,8 +181,9 @@ const object_facts_t *object_facts_of(arena_t *arena, const char *resource, cons
                                       object_ignores_t ignores) {
     const node_t *metadata = node_get(object, "metadata");
     facts_walk_t w = {.arena = arena, .resource = resource, .ignores = ignores};
+    const node_t *generation = node_get(metadata, "generation");
+    if (generation) w.generation = node_scalar_text(arena, generation);
     walk(&w, NULL, object);
-    add_generation(&w, object);
     if (w.facts.len) qsort(w.facts.at, w.facts.len, sizeof *w.facts.at, compare_facts);
     object_facts_t *facts = ARENA_NEW(arena, object_facts_t);
     *facts = (object_facts_t){

@@ -11,6 +11,8 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/tree/node.h"
 
+#define OBJECT_OLD_GENERATION "OLD" // the value of an observedGeneration that lags behind
+
 typedef struct {
     const char *path, *value;
 } object_fact_t;

@@ -9,7 +9,7 @@ static const struct {
     uint32_t bit;
     const char *text;
 } fault_texts[] = {
-    {FAULT_BIT(CONFLICT), "another client has changed the object just before"},
+    {FAULT_BIT(CONFLICT), "another client has just set the annotation " EXPLORE_ANNOTATION},
     {FAULT_BIT(LOST), "the write is stored, but the program gets 504"},
     {FAULT_BIT(LATE), "from here on the watches of this resource are late"},
     {FAULT_BIT(EXPIRED), "from here on the watches of this resource are late, and then expire"},
@@ -104,7 +104,7 @@ static void print_case(text_t *out, const run_result_t *result) {
         xml_add_lines(out, result->details);
         text_add(out, "</failure>");
     } else if (result->is_skipped) {
-        text_add(out, "<skipped message=\"the program did not make this write\"/>");
+        text_add(out, "<skipped message=\"the fault was not reached\"/>");
     }
     text_add(out, "</testcase>\n");
 }

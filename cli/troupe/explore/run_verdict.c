@@ -150,6 +150,8 @@ static void compare_random_values(const group_verdict_t *v, const char *path) {
 
 static void compare_value(const group_verdict_t *v, const char *path) {
     const char *is = map_get(&v->is->values, path), *wanted = map_get(&v->plain[0]->values, path);
+    if (has_suffix(path, "].observedGeneration") && !strstr(or_empty(is), OBJECT_OLD_GENERATION))
+        return; // a restart may bring a condition up to date
     if (varies(v, path)) return compare_random_values(v, path);
     if (are_equal(is, wanted) || (!wanted && has_random_key(v, path))) return;
     report(v, SYMPTOM_DIFFERENT, path,
@@ -185,7 +187,7 @@ static size_t count_plain_changes(const group_verdict_t *v, const char *path) {
 // In a status or in metadata, only a random value is followed, such as the id of a volume.
 static bool is_followed(const group_verdict_t *v, const char *path) {
     if (run_path_is_setting(path)) return !object_path_is_named(path) || is_always_set(v, path);
-    return varies(v, path) && is_always_set(v, path);
+    return varies(v, path) && is_always_set(v, path) && !has_suffix(path, ".observedGeneration");
 }
 
 static void find_surplus_updates(const group_verdict_t *v) {
@@ -271,6 +273,8 @@ static void judge_group(const group_verdict_t *v) {
     if (is->count > most.count || is->count < fewest) return;
     const size_t earlier = v->symptoms->len;
     if (fewest == most.count) compare_values(v);
+    // They have no owner, but come and go with their Service, also with one that has lost its own.
+    if (streq(is->resource, "endpoints")) return;
     if (is->peak > most.peak)
         report_number(v, SYMPTOM_SURPLUS_FOR_A_TIME, "for a time", is->peak, most.peak);
     else if (is->deletions > most.deletions)

@@ -18,6 +18,7 @@ explore() { # BUG OPTION…
 
 check_text "a wrong fault is refused" 'is no fault of this scenario' "$(explore none --apply widget.yaml --fault rain:1)"
 check_text "so is a missing file" 'missing.yaml is missing' "$(explore none --apply missing.yaml)"
+check_text "and a pipe" 'save it as a file' "$(: | explore none --apply /dev/stdin)"
 check_text "a program that writes nothing does not pass" '^exit 1$' "$(explore none --run true)"
 check_text "a check that fails is a finding" '^exit 2$' "$(explore none --apply widget.yaml --check false)"
 check_text "a write after its step is an error" 'changed persistentvolumeclaims/default/demo after step 1 .* raise --quiet' \
@@ -30,8 +31,15 @@ check_text "an exit of the program gives a warning" 'Warning, with lost.*exits w
 check "a step's processes end with the run" prints_no_line 'sleep 777' on h1 ps -eo args
 rm cloud
 check_text "a check that cleans up does not hide its failure" 'Finding 1, with lost' "$(forgetful --check '! rm cloud')"
-check "a write with the token of a service account gets its fault" user troupe dev explore --quiet 1s --timeout 1s \
-    --fault lost:0:create:configmaps:1:by-token -- python3 tokens.py
+by_token() { user troupe dev explore --quiet 1s --timeout 1s --fault conflict:0:update:configmaps:1:by-token "$@" -- python3 tokens.py 2>&1; }
+check_text "a write with the token of a service account gets its fault" 'data.updated is not set' "$(by_token)"
+cat > policy.yaml << 'Y'
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: plain}, spec: {validations: [{expression: '!has(object.metadata.annotations)'}],
+ matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [UPDATE], resources: [configmaps]}]}}}
+---
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: plain}, spec: {policyName: plain, validationActions: [Deny]}}
+Y
+check_text "a conflict that admission prevents does not pass" 'a fault was not reached' "$(by_token --setup policy.yaml)"
 # `timeout` has a process group of its own.
 check_text "a new process need not wait for the old one's Lease" '^0 findings' "$(user troupe dev explore --setup definition.yaml --quiet 1s --timeout 3s \
     --apply widget.yaml --fault kill:1 -- sh -c 'timeout 100 python3 widgets.py leader; true' 2>&1)"

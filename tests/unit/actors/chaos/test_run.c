@@ -196,6 +196,25 @@ Test(run, a_node_is_missed_when_it_is_not_ready_and_back_when_all_is_steady_sinc
     ASSERT_NO_LEAKS();
 }
 
+Test(run, a_successor_waits_for_a_node_that_was_hit)
+{
+    arena_t arena = {0};
+    run_t *was = begin(&arena), *is = begin(&arena);
+    strike(was, ACTOR__FAULT_RULE__KIND__KILL, "scheduler/m1", 0);
+    strike(was, ACTOR__FAULT_RULE__KIND__PAUSE, "kubelet/n1", 9000);
+    run_resume(is, run_status(was, &arena), 2500);
+    run_node(is, "n1", false, 2600);
+    run_steady(is, 20000, 20000);
+    cr_expect_eq(is->hits.at[1].recovered_ms, -1);
+    run_node(is, "n1", true, 21000);
+    run_steady(is, 21000, 21000);
+    cr_expect_gt(is->hits.at[1].recovered_ms, 0);
+    run_destroy(&was);
+    run_destroy(&is);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(run, a_paused_process_is_back_when_it_is_seen_whatever_was_cleared)
 {
     arena_t arena = {0};

@@ -48,9 +48,12 @@ Test(run_verdict, only_what_no_plain_run_has_is_a_symptom)
 {
 #define OBSERVED(generation) "'status':{'observedGeneration':" #generation "}"
 #define ENV(a, b)            "'env':[{'name':'A','value':" #a "},{'name':'B','value':" #b "}]"
-#define STATUS(id)           "'status':{'id':" #id "}"
-#define UUID(digit)          "'x':'00000000-0000-0000-0000-00000000000" #digit "'"
-#define FOREGROUND           "'hold':'foregroundDeletion'"
+#define READY(generation)                                                                       \
+    "'status':{'conditions':[{'type':'Ready','status':'True','observedGeneration':" #generation \
+    "}]}"
+#define STATUS(id)  "'status':{'id':" #id "}"
+#define UUID(digit) "'x':'00000000-0000-0000-0000-00000000000" #digit "'"
+#define FOREGROUND  "'hold':'foregroundDeletion'"
     enum { NONE = -1 };
     static const struct {
         const char *plain[PLAIN_RUNS][CHANGES_MAX], *run[CHANGES_MAX];
@@ -107,6 +110,11 @@ Test(run_verdict, only_what_no_plain_run_has_is_a_symptom)
          NONE},
         {{{"a 'x':[1]"}, {"a 'x':[2]"}}, {"a 'x':[3,4]"}, SYMPTOM_DIFFERENT},
         {{{"a 'x':[1]"}, {"a 'x':[2,5]"}}, {"a 'x':[3,4,6]"}, NONE},
+        {{{"a " READY(2)}, {"a " READY(2)}}, {"a " READY(1)}, SYMPTOM_DIFFERENT},
+        {{{"a " READY(1)}, {"a " READY(1)}}, {"a " READY(2)}, NONE},
+        {{{"a 'version':'19.2.0.0'"}, {"a 'version':'19.2.0.0'"}},
+         {"a 'version':'19.1.0.0'"},
+         SYMPTOM_DIFFERENT},
         {{{"a " OBSERVED(2)}, {"a " OBSERVED(2)}}, {"a " OBSERVED(1)}, SYMPTOM_DIFFERENT},
         {{{"a 'x':[1,2]"}, {"a 'x':[1,2]"}}, {"a 'x':[2,1]"}, NONE},
         {{{"a 'x':[]"}, {"a 'x':[]"}}, {"a 'x':[{}]"}, SYMPTOM_DIFFERENT},
