@@ -14,9 +14,11 @@ enum {
 bool event_share_validate(deciding_t *d) {
     bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
     if (!is_written || d->r->stored != &event_kind) return true;
+    const Meta__ObjectMeta *meta = object_meta_read(d->obj);
+    if (d->old && meta->deletiontimestamp && !meta->n_finalizers) return true; // it is removed
     size_t own = d->world->events.namespace_bytes, all = d->world->events.all_bytes;
     if (own < EVENTS_ASSURED_BYTES || all + own < EVENTS_MAX_BYTES ||
-        shares_item_of(object_meta_read(d->obj)).is_exempt)
+        shares_item_of(meta).is_exempt)
         return true;
     return plugin_forbid(d, arena_printf(d->arena,
                                          "namespace %s exceeds its share of the %d MiB for events; "

@@ -402,7 +402,13 @@ Test(admission_limits, the_events_of_a_namespace_have_a_share)
     args.event_ttl_ms = 60 * 1000;
     api_rig_t *rig = rig_new_with(1, &args);
     cr_expect_str_eq(rig_create(rig, small), "CREATED");
+    rig_create(rig, "{apiVersion: v1, kind: Event, metadata: {name: held, finalizers: [a.b/c]}, "
+                    "involvedObject: {namespace: default}}");
     cr_assert_eq(fill_with_events(rig, "default", 70), 68);
+    rig_delete(rig, "v1", "Event", "default", "held");
+    rig_patch(rig, "v1", "Event", "default", "held", "", API__PATCH__TYPE__MERGE,
+              "{\"metadata\": {\"finalizers\": null}}");
+    cr_expect_eq(rig->err, ERR_OK);
     cr_expect_str_eq(rig_patch(rig, "v1", "Event", "default", "small", "", API__PATCH__TYPE__MERGE,
                                "{\"message\": \"more\"}"),
                      "events \"small\" is forbidden: namespace default exceeds its share of the "
