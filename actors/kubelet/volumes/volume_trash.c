@@ -4,6 +4,7 @@
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/base/map.h"
 #include "runtime/io/tree_remove.h"
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -180,15 +181,47 @@ static int64_t bytes_of(volume_folders_t *all, const volume_folder_t *folder) {
     return measure(all, folder, (volume_worth_t){.bytes = INT64_MAX, .files = INT64_MAX}).bytes;
 }
 
+typedef struct {
+    volume_folder_t *folder; // NULL: it is given up
+    int64_t bytes, age_ms;
+    int64_t *namespace_bytes; // of all candidates of its namespace
+} trash_candidate_t;
+
+static trash_candidate_t *next_to_go(trash_candidate_t *all, size_t len) {
+    trash_candidate_t *found = NULL;
+    for (trash_candidate_t *c = all; c < all + len; c++)
+        if (c->folder &&
+            (!found || *c->namespace_bytes > *found->namespace_bytes ||
+             (*c->namespace_bytes == *found->namespace_bytes && c->age_ms > found->age_ms)))
+            found = c;
+    return found;
+}
+
 void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_of) {
+    trash_candidate_t *candidates = ARENA_ARRAY(&all->arena, trash_candidate_t, all->len + 1);
+    CLEANUP(map_done) map_t by_namespace = {0};
+    size_t len = 0;
     int64_t total = 0;
-    for (size_t i = 0; i < all->len && total < bytes; i++)
-        if (can_go_early(all, &all->at[i])) total += bytes_of(all, &all->at[i]);
+    for (volume_folder_t *folder = all->at; folder < all->at + all->len; folder++) {
+        const int64_t size = can_go_early(all, folder) ? bytes_of(all, folder) : 0;
+        if (!size) continue;
+        const char *ns = or_empty(folder->record.namespace_);
+        int64_t *sum = map_get(&by_namespace, ns);
+        if (!sum) map_put(&by_namespace, ns, sum = ARENA_NEW(&all->arena, int64_t));
+        *sum += size;
+        total += size;
+        candidates[len++] =
+            (trash_candidate_t){.folder = folder,
+                                .bytes = size,
+                                .age_ms = volume_record_age_ms(&folder->record, all->now),
+                                .namespace_bytes = sum};
+    }
     if (total < bytes) return;
-    const volume_worth_t any_bytes = {.files = INT64_MAX};
-    for (volume_folder_t *folder; bytes > 0 && (folder = oldest(all, any_bytes));) {
-        bytes -= bytes_of(all, folder);
-        if (!give_up(all, folder, mounts_of, "a new sized volume needs the room")) break;
+    for (trash_candidate_t *c; bytes > 0 && (c = next_to_go(candidates, len));) {
+        bytes -= c->bytes;
+        *c->namespace_bytes -= c->bytes;
+        if (!give_up(all, x_steal(&c->folder), mounts_of, "a new sized volume needs the room"))
+            break;
     }
     (void)volume_trash_delete(all->root, INT32_MAX);
 }

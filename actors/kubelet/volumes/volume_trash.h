@@ -22,5 +22,6 @@ typedef struct {
 bool volume_trash_give_up_oldest(volume_folders_t *all, volume_worth_t worth, pid_t mounts_of);
 // Deletes for about this long what was given up. Needs no lock. Returns true if time ran out.
 bool volume_trash_delete(const char *root, int64_t budget_ms);
-// Deletes the oldest data until they have freed `bytes`. Deletes nothing if all would not suffice.
+// Frees `bytes`, always by the oldest data of the namespace that has the most in the trash. Deletes
+// nothing if all would not suffice.
 void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_of);

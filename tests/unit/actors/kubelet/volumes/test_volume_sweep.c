@@ -98,6 +98,24 @@ static void set_age(const char *name, int age_ms) {
 }
 
 // ---- the trash ----------------------------------------------------------------------------------
+Test(volume_sweep, the_namespace_with_the_most_trash_makes_room_first)
+{
+    static const char *const rows[][2] = {{"quiet", "oldest"}, {"loud", "older"}, {"loud", "new"}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) use_and_delete(rows[i][1]);
+    volume_folders_t all;
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        enlarge(TEXT(".trash/%s/%s", rows[i][1], rows[i][1]));
+        put(TEXT(".trash/.claims/%s", rows[i][1]),
+            TEXT(
+                "{\"state\":\"deleted\",\"ageMs\":%zu,\"bootID\":\"earlier\",\"namespace\":\"%s\"}",
+                9000 - i * 1000, rows[i][0]));
+    }
+    cr_assert_eq(volume_folders_init(&all, TEXT("%s/volumes", data), NULL), ERR_OK);
+    volume_trash_make_room(&all, 1 << 20, 0);
+    volume_folders_done(&all);
+    cr_expect(exists(".trash/oldest") && !exists(".trash/older") && exists(".trash/new"));
+}
+
 Test(volume_sweep, a_copy_of_a_volume_deletes_data_only_after_it_was_bound)
 {
     use("a");
