@@ -2,6 +2,7 @@
 // "ns/name", or SHARES for the division of the cluster's limits.
 #include "actors/controllers/network/endpoints.h"
 #include "actors/controllers/common/may_select.h"
+#include "actors/controllers/network/endpoints_abandoned.h"
 #include "actors/controllers/network/endpoints_shares.h"
 #include "actors/controllers/rows.h"
 #include "runtime/client/records.h"
@@ -23,12 +24,20 @@ static bool is_managed(const record_t *slice) {
     return by && streq(by, "endpointslice-controller.k8s.io");
 }
 
+static bool has_managed_slice(controller_t *c, const record_t *service) {
+    const records_t slices = controller_by(c, SLICES, index_by_service_name, service->key);
+    for (size_t i = 0; i < slices.len; i++)
+        if (is_managed(slices.at[i])) return true;
+    return false;
+}
+
 static void touch_services(controller_t *c, const record_t *pod) {
     records_t services = controller_by(c, SERVICES, index_by_namespace, pod->namespace_);
     for (size_t i = 0; i < services.len; i++) {
         const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
         if ((service->spec && service->spec->n_selector > MAY_SELECT_ENTRIES_MAX) ||
-            service_selects(service, pod->object))
+            service_selects(service, pod->object) ||
+            (service_is_abandoned(service) && has_managed_slice(c, services.at[i])))
             controller_touch_record(c, services.at[i]);
     }
 }

@@ -1,4 +1,5 @@
 #include "actors/controllers/network/endpoints_plan.h"
+#include "actors/controllers/network/endpoints_abandoned.h"
 #include "actors/controllers/controller.h"
 #include "actors/controllers/common/metadata_merge.h"
 #include "actors/controllers/common/owned.h"
@@ -635,10 +636,7 @@ void endpoints_plan(const endpoints_view_t *view, arena_t *arena, endpoints_plan
     }
     const Meta__ObjectMeta *meta = object_meta_read(&view->service->base);
     const Core__ServiceSpec *spec = view->service->spec;
-    // Without a selector its endpoints are somebody else's care.
-    if (!spec || !spec->n_selector || streq(or_empty(spec->type), "ExternalName") ||
-        meta->deletiontimestamp)
-        return;
+    if (service_is_abandoned(view->service)) return endpoints_plan_abandoned(view, arena, ret_plan);
     const char *ipv4 = "IPv4", **families = spec->n_ipfamilies ? spec->ipfamilies : &ipv4;
     size_t families_len = spec->n_ipfamilies > 1 ? 2 : 1;
     for (size_t i = 0; i < families_len; i++) {

@@ -1,4 +1,5 @@
 #include "actors/controllers/network/endpoints_shares.h"
+#include "actors/controllers/network/endpoints_abandoned.h"
 #include "runtime/api/kinds.h"
 
 enum {
@@ -20,15 +21,37 @@ typedef struct {
 
 // ---- costs --------------------------------------------------------------------------------------
 
+static uint64_t label_bytes(const Meta__ObjectMeta *meta) {
+    uint64_t bytes = 0;
+    for (size_t i = 0; i < meta->n_labels; i++)
+        bytes += ENTRY_BYTES + strlen(or_empty(meta->labels[i]->key)) +
+                 strlen(or_empty(meta->labels[i]->value));
+    return bytes;
+}
+
+// Its slices stay as they were made, and the mirror controller repeats them.
+static share_item_t costs_of_abandoned(const endpoints_view_t *view) {
+    enum { COPIES = 2 };
+    share_item_t item = shares_item_of_service(object_meta_read(&view->service->base));
+    for (size_t i = 0; i < view->slices_len; i++) {
+        const Discovery__EndpointSlice *slice = view->slices[i];
+        if (!slice->n_endpoints) continue;
+        item.costs[ENDPOINTS_COST_ENDPOINTS] +=
+            COPIES * slice->n_endpoints * (slice->n_ports ? slice->n_ports : 1);
+        item.costs[ENDPOINTS_COST_LABEL_BYTES] +=
+            COPIES * (label_bytes(slice->metadata) + ENTRY_BYTES * slice->n_ports);
+    }
+    return item;
+}
+
 static share_item_t costs_of(const endpoints_view_t *view) {
+    if (view->service && service_is_abandoned(view->service)) return costs_of_abandoned(view);
     endpoints_size_t size = endpoints_size_of(view);
-    uint64_t pods = size.pods, repeated_bytes = 0;
+    uint64_t pods = size.pods;
     if (!pods) return (share_item_t){0};
     const Meta__ObjectMeta *meta = object_meta_read(&view->service->base);
     const Core__ServiceSpec *spec = view->service->spec;
-    for (size_t i = 0; i < meta->n_labels; i++)
-        repeated_bytes += ENTRY_BYTES + strlen(or_empty(meta->labels[i]->key)) +
-                          strlen(or_empty(meta->labels[i]->value));
+    uint64_t repeated_bytes = label_bytes(meta);
     for (size_t i = 0; i < spec->n_ports; i++)
         repeated_bytes += ENTRY_BYTES + strlen(or_empty(spec->ports[i]->name)) +
                           strlen(or_empty(spec->ports[i]->appprotocol));

@@ -260,6 +260,23 @@ Test(endpoints_plan, a_service_without_selector_is_left_alone)
     ASSERT_NO_LEAKS();
 }
 
+Test(endpoints_plan, an_abandoned_service_pays_for_its_slices_and_keeps_foreign_addresses)
+{
+    world_t *w = new_world("");
+    endpoints_shares_t shares = {0};
+    pod(w, "a", "10.1.0.1", READY);
+    plan(w, true);
+    w->service->spec->n_selector = 0;
+    (void)endpoints_shares_set(&shares, "default/web", &w->view);
+    cr_expect_eq(shares.totals[ENDPOINTS_COST_ENDPOINTS], 2);
+    w->view.endpoints->subsets[0]->addresses[0]->ip = "192.0.2.1"; // by an administrator
+    w->view.pods_len = 0;
+    EXPECT_PLAN(w, "delete slice\n");
+    endpoints_shares_done(&shares);
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(endpoints_plan, what_belongs_to_a_gone_service_goes)
 {
     world_t *w = new_world("");
