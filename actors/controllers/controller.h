@@ -154,6 +154,7 @@ void controller_read(controller_t *c, const char *ns, const char *group, const c
 
 // Inside outcome: reads live what the write was about, for the same key.
 void controller_look(controller_t *c, const write_t *w);
+void controller_delete_target(controller_t *c, const write_t *w); // the same, but deletes it
 
 void controller_event(controller_t *c, const kind_t *k, const ProtobufCMessage *obj,
                       const char *type, const char *reason, const char *fmt, ...) PRINTF_LIKE(6, 7);

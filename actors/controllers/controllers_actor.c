@@ -349,6 +349,13 @@ void controller_look(controller_t *c, const write_t *w) {
     c->key = NULL;
 }
 
+void controller_delete_target(controller_t *c, const write_t *w) {
+    assert(!c->key);
+    c->key = w->key;
+    controller_delete(c, w->kind, w->namespace_, w->name, &(api_delete_options_t){0});
+    c->key = NULL;
+}
+
 void controller_event(controller_t *c, const kind_t *k, const ProtobufCMessage *obj,
                       const char *type, const char *reason, const char *fmt, ...) {
     text_t text = {.arena = controller_arena(c)};

@@ -76,3 +76,35 @@ Test(abandoned_endpoints, while_a_finalizer_holds_the_service)
     rig_delete(rig, "v1", "Service", "default", "web");
     expect_only_third_pod(rig);
 }
+
+Test(abandoned_endpoints, after_the_garbage_collector_has_taken_the_slices)
+{
+    api_rig_t *rig = new_service();
+    patch(rig, "Service", "web", NULL,
+          "{\"metadata\": {\"finalizers\": [\"a.b/c\", \"foregroundDeletion\"]}, "
+          "\"spec\": {\"selector\": null}}");
+    rig_delete(rig, "v1", "Service", "default", "web");
+    rig_run(rig, SETTLE_MS);
+    expect_only_third_pod(rig);
+}
+
+Test(abandoned_endpoints, when_its_labels_leave_no_room_for_an_update)
+{
+    api_rig_t *rig = new_service();
+    size_t labels = 0;
+    for (size_t step = 4096; step; step = rig->err ? step / 2 : step) {
+        text_t json = {.arena = &rig->arena};
+        text_add(&json, "{\"metadata\": {\"managedFields\": [{}], \"labels\": {\"a\": \"b\"");
+        for (size_t i = labels; i < labels + step; i++)
+            text_addf(&json, ", \"k%05zu\": \"%063d\"", i, 0);
+        text_add(&json, "}}}");
+        rig_patch(rig, "v1", "Service", "default", "web", NULL, API__PATCH__TYPE__MERGE, json.at);
+        if (!rig->err) labels += step;
+    }
+    cr_assert_gt(labels, 10000);
+    rig_delete(rig, "v1", "Pod", "default", "1");
+    rig_run(rig, SETTLE_MS);
+    cr_expect_not(is_stored(rig, "/registry/endpoints", "10.244.0.1"));
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}

@@ -24,11 +24,12 @@ static bool is_managed(const record_t *slice) {
     return by && streq(by, "endpointslice-controller.k8s.io");
 }
 
-static bool has_managed_slice(controller_t *c, const record_t *service) {
+static bool has_managed_objects(controller_t *c, const record_t *service) {
     const records_t slices = controller_by(c, SLICES, index_by_service_name, service->key);
     for (size_t i = 0; i < slices.len; i++)
         if (is_managed(slices.at[i])) return true;
-    return false;
+    const record_t *endpoints = informer_get_key(controller_cache(c, ENDPOINTS), service->key);
+    return endpoints && endpoints_are_managed(endpoints->object);
 }
 
 static void touch_services(controller_t *c, const record_t *pod) {
@@ -37,7 +38,7 @@ static void touch_services(controller_t *c, const record_t *pod) {
         const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
         if ((service->spec && service->spec->n_selector > MAY_SELECT_ENTRIES_MAX) ||
             service_selects(service, pod->object) ||
-            (service_is_abandoned(service) && has_managed_slice(c, services.at[i])))
+            (service_is_abandoned(service) && has_managed_objects(c, services.at[i])))
             controller_touch_record(c, services.at[i]);
     }
 }
@@ -111,11 +112,11 @@ void endpoints_perform(controller_t *c, const endpoints_plan_t *plan) {
     for (size_t i = 0; i < plan->actions_len; i++) perform(c, &plan->actions[i]);
 }
 
-// Endpoints whose service is gone are removed only if they were this controller's: people may write
-// their own.
-static bool is_ours(const record_t *endpoints) {
-    const char *by = object_label(endpoints->object, "endpoints.kubernetes.io/managed-by");
-    return by && streq(by, "endpoint-controller");
+void endpoints_on_outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
+                          const api_failure_t *failure) {
+    if (failure && w->verb == WRITE_UPDATE &&
+        (failure->err == ERR_TOO_LARGE || failure->err == ERR_INVALID))
+        controller_delete_target(c, w);
 }
 
 static void on_verdict(void *arg, const char *key) { controller_touch(arg, key); }
@@ -162,7 +163,8 @@ static void sync(controller_t *c, const char *key) {
         records_t nodes = informer_all(controller_cache(c, NODES));
         view.zones = zone_shares_of(arena, records_objects(arena, nodes), nodes.len);
     }
-    if (endpoints && (service || is_ours(endpoints)))
+    // Those of a Service that has gone are removed only if they are ours: people may write their own.
+    if (endpoints && (service || endpoints_are_managed(endpoints->object)))
         view.endpoints = RECORD_AS(Core__Endpoints, endpoints);
     records_t pods = controller_by(c, PODS, index_by_namespace, view.namespace_);
     const Core__Pod **list = ARENA_ARRAY(arena, const Core__Pod *, pods.len + 1);
@@ -185,7 +187,8 @@ static void sync(controller_t *c, const char *key) {
 // Other pods may get the addresses that the Service has had.
 static void close_service(controller_t *c, const char *key) {
     const record_t *endpoints = informer_get_key(controller_cache(c, ENDPOINTS), key);
-    if (endpoints && is_ours(endpoints) && RECORD_AS(Core__Endpoints, endpoints)->n_subsets)
+    if (endpoints && endpoints_are_managed(endpoints->object) &&
+        RECORD_AS(Core__Endpoints, endpoints)->n_subsets)
         controller_patch(c, &endpoints_kind, endpoints->namespace_, endpoints->name, NULL,
                          "{\"subsets\":null}", 0);
     records_t slices = controller_by(c, SLICES, index_by_service_name, key);
@@ -201,6 +204,7 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
                     const api_failure_t *failure) {
     const record_t *service = informer_get_key(controller_cache(c, SERVICES), w->key);
     bool is_slice = w->kind == controller_kind(c, SLICES);
+    endpoints_on_outcome(c, w, obj, failure);
     // Collisions and conflicts are part of the work: the next sync sees what stands there.
     if (!service || !failure || failure->is_unknown || failure->err == ERR_CONFLICT ||
         failure->err == ERR_EXISTS || failure->err == ERR_NOT_FOUND)

@@ -18,9 +18,27 @@ static const char *key_of_endpoint(arena_t *arena, const Discovery__Endpoint *e)
                   e->n_addresses ? *e->addresses : "");
 }
 
+bool endpoints_are_managed(const ProtobufCMessage *endpoints) {
+    return streq(or_empty(object_label(endpoints, "endpoints.kubernetes.io/managed-by")),
+                 "endpoint-controller");
+}
+
+static void add_addresses(arena_t *arena, Core__EndpointAddress *const *at, size_t len,
+                          map_t *keys) {
+    for (size_t i = 0; i < len; i++)
+        if (at[i]->targetref && streq(or_empty(at[i]->targetref->kind), "Pod"))
+            map_put(keys, key_of(arena, at[i]->targetref->uid, at[i]->ip), at[i]);
+}
+
 // The keys are those of the endpoints whose pod does not have that address.
 static map_t find_lost(const endpoints_view_t *view, arena_t *arena) {
+    const Core__Endpoints *old = view->endpoints;
     map_t lost = {.borrows_keys = true};
+    for (size_t i = 0; old && endpoints_are_managed(&old->base) && i < old->n_subsets; i++) {
+        const Core__EndpointSubset *s = old->subsets[i];
+        add_addresses(arena, s->addresses, s->n_addresses, &lost);
+        add_addresses(arena, s->notreadyaddresses, s->n_notreadyaddresses, &lost);
+    }
     for (size_t i = 0; i < view->slices_len; i++)
         for (size_t k = 0; k < view->slices[i]->n_endpoints; k++) {
             const Discovery__Endpoint *e = view->slices[i]->endpoints[k];
@@ -76,7 +94,8 @@ static void plan_slice(arena_t *arena, const map_t *lost, const Discovery__Endpo
                              .object = &slice->base};
 }
 
-// The slices tell which addresses are the controller's, so they change after the Endpoints.
+// Endpoints may have lost their label. The slices then tell which addresses are the controller's,
+// so they change last.
 void endpoints_plan_abandoned(const endpoints_view_t *view, arena_t *arena,
                               endpoints_plan_t *plan) {
     CLEANUP(map_done) map_t lost = find_lost(view, arena);

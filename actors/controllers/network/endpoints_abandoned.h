@@ -6,6 +6,8 @@
 #include "actors/controllers/network/endpoints_plan.h"
 
 bool service_is_abandoned(const Core__Service *service);
-// Only removes what the controller's own slices have. `plan` needs room for an action on each, and
+// Returns false for Endpoints that somebody else has written.
+bool endpoints_are_managed(const ProtobufCMessage *endpoints);
+// Only removes what the controller has written. `plan` needs room for an action on each, and
 // one more.
 void endpoints_plan_abandoned(const endpoints_view_t *view, arena_t *arena, endpoints_plan_t *plan);

@@ -29,18 +29,24 @@ static uint64_t label_bytes(const Meta__ObjectMeta *meta) {
     return bytes;
 }
 
-// Its slices stay as they were made, and the mirror controller repeats them.
+static void add_slice_costs(share_item_t *item, const Meta__ObjectMeta *meta, size_t endpoints,
+                            size_t ports) {
+    if (!endpoints) return;
+    item->costs[ENDPOINTS_COST_ENDPOINTS] += endpoints * (ports ? ports : 1);
+    item->costs[ENDPOINTS_COST_LABEL_BYTES] += label_bytes(meta) + ENTRY_BYTES * ports;
+}
+
+// Its slices stay as they were made, and the mirror controller makes one for each subset.
 static share_item_t costs_of_abandoned(const endpoints_view_t *view) {
-    enum { COPIES = 2 };
     share_item_t item = shares_item_of_service(object_meta_read(&view->service->base));
-    for (size_t i = 0; i < view->slices_len; i++) {
-        const Discovery__EndpointSlice *slice = view->slices[i];
-        if (!slice->n_endpoints) continue;
-        item.costs[ENDPOINTS_COST_ENDPOINTS] +=
-            COPIES * slice->n_endpoints * (slice->n_ports ? slice->n_ports : 1);
-        item.costs[ENDPOINTS_COST_LABEL_BYTES] +=
-            COPIES * (label_bytes(slice->metadata) + ENTRY_BYTES * slice->n_ports);
-    }
+    const Core__Endpoints *e = view->endpoints;
+    for (size_t i = 0; e && endpoints_are_managed(&e->base) && i < e->n_subsets; i++)
+        add_slice_costs(&item, e->metadata,
+                        e->subsets[i]->n_addresses + e->subsets[i]->n_notreadyaddresses,
+                        e->subsets[i]->n_ports);
+    for (size_t i = 0; i < view->slices_len; i++)
+        add_slice_costs(&item, view->slices[i]->metadata, view->slices[i]->n_endpoints,
+                        view->slices[i]->n_ports);
     return item;
 }
 

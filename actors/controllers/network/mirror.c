@@ -49,4 +49,5 @@ const controller_def_t mirror_controller = {
     .follows = follows,
     .start = start,
     .sync = sync,
+    .outcome = endpoints_on_outcome,
 };

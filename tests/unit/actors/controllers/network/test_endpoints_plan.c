@@ -270,6 +270,7 @@ Test(endpoints_plan, an_abandoned_service_pays_for_its_slices_and_keeps_foreign_
     (void)endpoints_shares_set(&shares, "default/web", &w->view);
     cr_expect_eq(shares.totals[ENDPOINTS_COST_ENDPOINTS], 2);
     w->view.endpoints->subsets[0]->addresses[0]->ip = "192.0.2.1"; // by an administrator
+    w->view.endpoints->subsets[0]->addresses[0]->targetref = NULL;
     w->view.pods_len = 0;
     EXPECT_PLAN(w, "delete slice\n");
     endpoints_shares_done(&shares);
