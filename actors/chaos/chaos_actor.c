@@ -45,6 +45,7 @@ enum {
     STRIKE_WITHIN_MS = 5000, // its targets may be away just now
     ANNOUNCE_MS = 500,       // at most: the store may be what is struck already
     ASK_MS = 2000,
+    SETTLE_MS = 1000,
 };
 
 typedef struct {
@@ -65,6 +66,7 @@ typedef struct {
     uint64_t reads_at_clear; // the witness'
     int64_t actors_ms, status_ms, looks_ms;
     int64_t steady_ms; // when all was well last, or begun
+    int64_t undone_ms; // when the recovery was last seen to lack something
     // Of the last status that was sent:
     run_phase_t status_phase;
     size_t status_breaks, status_hits;
@@ -88,11 +90,24 @@ static bool world_is_synced(const chaos_t *self) {
 }
 
 // A pod that has come back may fail again, so the end of a run looks at all owners once more.
-static void look_at_owners(chaos_t *self) {
+static void look_at_pods(chaos_t *self) {
     run_t *r = self->run;
-    for (hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++)
+    for (hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++) {
         if (hit->owner_uid && (hit->recovered_ms < 0 || r->phase == RUN_RECOVER))
             hit->is_unready = !workloads_have_pods_of(&self->workloads, hit);
+        if (hit->has_boot && hit->node && hit->recovered_ms < 0)
+            hit->has_old_status = workloads_show_container_from(&self->workloads, hit->node,
+                                                                r->started_wall_ms + hit->at_ms);
+    }
+}
+
+// The statuses of workloads follow those of their pods a little later.
+static bool has_settled(chaos_t *self, bool is_done) {
+    const run_t *r = self->run;
+    bool has_boot = false;
+    for (size_t i = 0; i < r->hits.len; i++) has_boot |= r->hits.at[i].has_boot;
+    if (!is_done) self->undone_ms = actor_now_ms(self->me);
+    return is_done && (!has_boot || actor_now_ms(self->me) - self->undone_ms >= SETTLE_MS);
 }
 
 // `ret_as_of_ms`: when the oldest of the answers that say so came.
@@ -346,7 +361,7 @@ static void ask_clear(chaos_t *self) {
 
 static void enter(chaos_t *self, run_phase_t phase) {
     self->run->phase = phase;
-    self->run->phase_ms = actor_now_ms(self->me);
+    self->run->phase_ms = self->undone_ms = actor_now_ms(self->me);
     if (phase >= RUN_RECOVER && !self->asked_clear) ask_clear(self);
     if (phase != RUN_OVER) return;
     run_drop_announced(self->run);
@@ -386,10 +401,10 @@ static void recover(chaos_t *self, bool steady, const char *what) {
         what = "a watch lags behind";
         done = false;
     }
-    if (done) {
+    if (has_settled(self, done)) {
         ledger_wanted(&r->ledger, true, "");
         enter(self, RUN_OVER);
-    } else if (actor_now_ms(self->me) - r->phase_ms > r->schedule.recovery_ms) {
+    } else if (!done && actor_now_ms(self->me) - r->phase_ms > r->schedule.recovery_ms) {
         ledger_wanted(&r->ledger, false, what ? what : "not steady");
         enter(self, RUN_OVER);
     }
@@ -470,7 +485,7 @@ static void advance(chaos_t *self) {
         prepare(self, steady, what);
         return;
     }
-    look_at_owners(self);
+    look_at_pods(self);
     if (steady) run_steady(r, self->steady_ms, actor_now_ms(self->me));
     const char *abort = abort_reason(self, steady ? NULL : what);
     if (abort) {
@@ -508,7 +523,8 @@ static void begin_run(chaos_t *self, const Experiments__Experiment *x) {
         r->phase = RUN_FAULTS;
         run_resume(r, x->status, r->phase_ms);
         for (size_t i = 0; i < r->hits.len; i++)
-            if (r->hits.at[i].is_down) actor_monitor(self->me, r->hits.at[i].watched);
+            if (r->hits.at[i].is_down && r->hits.at[i].watched)
+                actor_monitor(self->me, r->hits.at[i].watched);
     }
     self->announced = r->given;
     self->witness = (witness_t){

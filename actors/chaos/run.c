@@ -69,6 +69,8 @@ static void hit_rule(hit_t *hit, const Actor__FaultRule *rule) {
     const char *process = has_prefix(hit->target, PROCESS) ? hit->target + strlen(PROCESS) : NULL;
     const bool is_of_pod = has_prefix(hit->target, EXPERIMENT_PODS);
     hit->for_ms = is_of_pod && !fault_lasts(rule->kind) ? (int64_t)RUN_POD_GRACE_S * 1000 : rule->for_ms;
+    hit->is_of_machine = fault_is_of_a_machine(rule->kind);
+    hit->has_boot = hit->is_of_machine && rule->kind != ACTOR__FAULT_RULE__KIND__UNPLUG;
     if (is_of_pod ||
         (fault_lasts(rule->kind) && !(rule->kind == ACTOR__FAULT_RULE__KIND__PAUSE && process)))
         return;
@@ -101,7 +103,7 @@ void run_set(run_t *r, hit_t *hit, int64_t now_ms) {
     hit->at_ms = now_ms - r->began_ms;
     hit->set_ms = now_ms;
     hit->end_ms = now_ms + hit->for_ms;
-    hit->is_down = hit->for_ms && hit->watched; // until it is seen after the end
+    hit->is_down = hit->for_ms && (hit->watched || (hit->is_of_machine && hit->node));
 }
 
 void run_drop_announced(run_t *r) {
@@ -179,6 +181,10 @@ void run_listed(run_t *r, const Actor__ActorInfos *actors, int64_t asked_ms, int
             if (hit->leader && is_after(a, hit->leader, hit->epoch)) miss(hit, now_ms);
             if (hit->watched && asked_ms >= hit->end_ms && streq(a->address, hit->watched))
                 hit->is_down = false;
+            if (hit->is_of_machine && hit->node && asked_ms >= hit->end_ms &&
+                streq(a->role, "kubelet") && streq(strchr(a->address, '/') + 1, hit->node) &&
+                !actor_info_is_silent(a))
+                hit->is_down = false;
         }
 }
 
@@ -198,7 +204,8 @@ void run_cleared(run_t *r, int64_t now_ms) {
 
 void run_steady(run_t *r, int64_t as_of_ms, int64_t now_ms) {
     for (hit_t *hit = NULL; (hit = next_out(r, hit));)
-        if (hit->for_ms && !hit->is_down && !hit->is_unready && as_of_ms >= hit->end_ms)
+        if (hit->for_ms && !hit->is_down && !hit->is_unready && !hit->has_old_status &&
+            as_of_ms >= hit->end_ms)
             hit->recovered_ms = since_ms(hit->end_ms, now_ms);
 }
 
@@ -231,7 +238,7 @@ static void resume_hit(run_t *r, const Experiments__ExperimentStrike *was) {
     if (has_prefix(hit->target, "node/") || has_prefix(hit->target, "kubelet/"))
         hit->node = str_dup(strchr(hit->target, '/') + 1);
     run_set(r, hit, r->began_ms + was->atmillis);
-    hit->is_down = hit->watched && hit->recovered_ms < 0; // until it is seen
+    hit->is_down = (hit->watched || hit->is_down) && hit->recovered_ms < 0; // until it is seen
     if (number > r->next) r->next = number;
 }
 
@@ -403,7 +410,7 @@ static void add_components(const run_t *r, arena_t *arena, Experiments__Experime
 static bool has_made_no_fault(const run_t *r) {
     for (size_t i = 0; i < r->hits.len; i++)
         if (!streq(or_empty(r->hits.at[i].message), UNMADE)) return false;
-    return r->hits.len;
+    return r->spec->spec->n_faults;
 }
 
 Experiments__ExperimentStatus *run_status(const run_t *r, arena_t *arena) {

@@ -27,6 +27,8 @@ typedef struct {
     int64_t detected_ms, recovered_ms; // after it was set (lasting: ended); -1: not yet
     bool is_open;                      // its order is not answered yet
     bool is_down, is_unready;          // its watched address; its node, or its pod's owner
+    bool is_of_machine, has_boot;      // stop, power-off or unplug; one of the first two
+    bool has_old_status;               // a pod of its node still shows a container from before
     char *node;                        // owned; the one node that it is on; NULL: none, or several
     char *leader;                      // owned; an actor that led its role when it was hit; or NULL
     uint64_t epoch;                    // … and with which epoch
@@ -83,6 +85,7 @@ void run_ended_for_pod(run_t *r, size_t hit, const char *failure);
 //     killed               its end is heard        it is heard of again
 //     a process, paused    it is not heard         its time is over, it is there, all is steady
 //     a node or kubelet    its Node is not Ready   the fault is over, it is Ready, all is steady
+//     a machine            the same                also: its kubelet answers, its pods have reported
 //     a pod                (never)                 the fault is over, its owner has its pods again
 //     who leads a role     another leads           the fault is over, all is steady
 //     all others           (never)                 the same

@@ -1,6 +1,7 @@
 #include "actors/chaos/workloads.h"
 #include "actors/chaos/experiment_plan.h"
 #include "k8s/apps_v1.pb-c.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
 
@@ -103,4 +104,21 @@ bool workloads_have_pods_of(const workloads_t *w, const hit_t *hit) {
             return sound >= workload_wanted_pods(owner->object);
     }
     return hit->owner_key;
+}
+
+// A start time has whole seconds.
+bool workloads_show_container_from(const workloads_t *w, const char *node, int64_t wall_ms) {
+    const records_t pods = informer_all(w->pods);
+    for (size_t i = 0; i < pods.len; i++) {
+        const Core__Pod *pod = RECORD_AS(Core__Pod, pods.at[i]);
+        if (!pod->status || pod_has_ended(pod) || !streq(or_empty(pod->spec->nodename), node))
+            continue;
+        for (size_t k = 0; k < pod->status->n_containerstatuses; k++) {
+            const Core__ContainerState *state = pod->status->containerstatuses[k]->state;
+            if (state && state->running &&
+                time_wall_ms(state->running->startedat) + 1000 <= wall_ms)
+                return true;
+        }
+    }
+    return false;
 }

@@ -20,3 +20,5 @@ bool workloads_are_steady(const workloads_t *w, arena_t *arena,
 void workloads_note_owner(const workloads_t *w, const record_t *pod, hit_t *hit);
 // Returns true if that owner has as many again, or as many as it wants now.
 bool workloads_have_pods_of(const workloads_t *w, const hit_t *hit);
+// Returns true if a pod of the node shows a running container that has started before that time.
+bool workloads_show_container_from(const workloads_t *w, const char *node, int64_t wall_ms);

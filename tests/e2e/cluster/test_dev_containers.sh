@@ -105,6 +105,18 @@ ctl apply -f - > /dev/null <<< '{apiVersion: chaos.troupe.io/v1, kind: Experimen
     faults: [{action: power-off, targets: [node/node-2], for: 3s}]}}'
 soon "an experiment cuts the power" is_off node-2
 soon "and passes" shows 'Completed, Passed' ctl chaos report x
+ctl apply -f - > /dev/null << 'Y'
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: frail}, spec: {selector: {matchLabels: {app: frail}}, template: {metadata: {labels: {app: frail}},
+ spec: {nodeName: node-2, terminationGracePeriodSeconds: 0, volumes: [{name: v, emptyDir: {}}], containers: [{name: c, image: "lab.test/app:1",
+  command: [sh, -c, 'mkdir /v/lock && touch /tmp/ok; sleep 9999'], volumeMounts: [{name: v, mountPath: /v}],
+  readinessProbe: {exec: {command: [cat, /tmp/ok]}, periodSeconds: 1}}]}}}}
+---
+{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: late}, spec: {duration: 2s, recoveryTimeout: 15s,
+ steadyState: [{type: Replicas, name: frail}], faults: [{action: power-off, targets: [node/node-2], at: 1900ms}]}}
+Y
+await 90 ctl wait experiment/late --for=jsonpath='{.status.phase}'=Completed --timeout=5s
+check_text "a power-off in its last moment fails it, if a pod does not survive that" 'Completed, Failed.*node/node-2' "$(ctl chaos report late 2>&1 | tr '\n' ' ')"
+ctl delete deployment frail > /dev/null
 ctl create -f - > /dev/null <<< '{apiVersion: v1, kind: Pod, metadata: {name: host}, spec: {hostNetwork: true, containers: [{name: c, image: "lab.test/app:1", command: [sleep, "9999"]}]}}'
 await 90 ctl exec host -- true; await 90 reaches_web
 ctl apply -f - > /dev/null <<< '{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: cut}, spec: {duration: 15s, recoveryTimeout: 90s, faults: [
