@@ -20,6 +20,7 @@ struct gateway_explored {
     Explore__Write *write; // NULL: it is a watch
     late_events_t *first, *last;
     bool awaits_dry_run;
+    bool is_too_old; // a watch that goes on from an expired version
 };
 
 typedef struct {
@@ -28,6 +29,7 @@ typedef struct {
     int64_t behind_revision;
     bool expires_all;
     map_t late, expiring; // the resources whose watches are held
+    map_t unlisted;       // those with an expired watch, until the program reads them anew
     write_faults_t faults;
     arena_t of_faults, of_journal;
     Explore__Journal journal;
@@ -63,6 +65,7 @@ static void keep_events(gateway_request_t *r, const ProtobufCMessage *events) {
 }
 
 static void expire(actor_t *me, gateway_request_t *r) {
+    map_put(&state_of(me)->unlisted, r->route.plural, me);
     actor_cancel(me, r->ask);
     r->ask = 0;
     r->handler->on_end(me, r, r->id,
@@ -277,10 +280,15 @@ bool gateway_disturb(actor_t *me, gateway_request_t *r) {
     if (s->journal.awaits_kill) return false; // the request ends with its connection
     s->journal.requests++;
     if (r->handler != &objects_route) return true;
-    if (r->translated.answer == ANSWER_LIST) choose_revision(s, r);
-    if (r->translated.answer == ANSWER_WATCH) {
+    const bool is_list = r->translated.answer == ANSWER_LIST;
+    const bool is_watch = r->translated.answer == ANSWER_WATCH;
+    if (is_list) choose_revision(s, r);
+    if (is_list || (is_watch && !r->translated.from_revision))
+        map_remove(&s->unlisted, r->route.plural);
+    if (is_watch) {
         s->journal.watches_opened++;
         follow(s, r, NULL);
+        r->explored->is_too_old = map_get(&s->unlisted, r->route.plural);
     }
     return !is_write(r) || begin_write(me, r);
 }
@@ -289,8 +297,9 @@ bool gateway_takes_reply(actor_t *me, gateway_request_t *r, const ProtobufCMessa
     faults_state_t *s = state_of(me);
     if (r->explored->process != s->process) return false;
     if (r->explored->write) return end_write(me, r, body);
-    if (body->descriptor != &api__watch_events__descriptor || !is_held(s, r)) return false;
-    keep_events(r, body);
+    if (body->descriptor != &api__watch_events__descriptor) return false;
+    if (!r->explored->is_too_old && !is_held(s, r)) return false;
+    r->explored->is_too_old ? expire(me, r) : keep_events(r, body);
     return true;
 }
 
@@ -308,6 +317,7 @@ static void begin_process(faults_state_t *s, const Explore__Order *order) {
     s->journal.requests = s->journal.watches_opened = 0;
     s->journal.awaits_kill = false;
     end_holds(s);
+    map_done(&s->unlisted);
     s->behind_revision = order->behind_revision;
 }
 
@@ -358,6 +368,7 @@ static void stop(actor_t *me) {
     faults_state_t *s = state_of(me);
     free(s->user);
     end_holds(s);
+    map_done(&s->unlisted);
     arena_done(&s->of_faults);
     arena_done(&s->of_journal);
 }

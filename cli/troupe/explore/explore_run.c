@@ -25,6 +25,7 @@ enum {
     CALL_MS = 30 * 1000,
     TAIL_BYTES = 700,
     EXITS_MAX = 10,
+    REFUSALS_MAX = 5, // in a row, at the end of a step
     ELECTION_LEASE_MAX_S = 300
 };
 
@@ -37,12 +38,13 @@ typedef struct {
     change_feed_t feed;
     dev_program_t program, command;
     VEC(const Explore__Lease *) leases; // that the program has written
-    size_t step, exits;
+    size_t step, exits, refusals;
     size_t faults_reached, faults_before; // a bit for each: by now, and before this step
     int64_t behind_revision;
     int command_code;
     // When these last happened; see rest_view_t.
     int64_t step_at_ms, waited_at_ms, change_at_ms, request_at_ms, fault_at_ms;
+    int64_t last_stored_ms; // an object has changed
     uint64_t requests, watches_opened;
     size_t watches, compared_changes;
     bool may_retry, is_behind, has_old_watches;
@@ -88,6 +90,7 @@ static void note_write(run_state_t *s, const Explore__Write *write) {
     const run_line_t line = {.step = s->step, .write = msg_dup(&s->record->arena, &write->base)};
     vec_push(&s->record->story, line);
     s->request_at_ms = clock_monotonic_ms();
+    s->refusals = write->code ? s->refusals + 1 : 0;
     s->may_retry = write->code || write->faults & FAULT_BIT(LOST);
     if (write->faults) s->change_at_ms = s->request_at_ms;
     if (write->faults & FAULT_BIT(BEHIND)) s->behind_revision = write->revision - 1;
@@ -210,7 +213,8 @@ static err_t read_changes(run_state_t *s, why_t *why) {
     if (poll(&(struct pollfd){s->scenario->cluster->signal_fd, POLLIN, 0}, 1, 0) > 0)
         return why_set(why, ERR_CANCELLED, "interrupted");
     const err_t err = change_feed_read(&s->feed, POLL_MS, why);
-    if (s->record->changes.len > changes) s->change_at_ms = s->request_at_ms = clock_monotonic_ms();
+    if (s->record->changes.len > changes)
+        s->last_stored_ms = s->change_at_ms = s->request_at_ms = clock_monotonic_ms();
     if (s->command.pid && dev_program_has_exited(&s->command)) {
         s->command_code = dev_program_reap(&s->command);
         wait_anew(s);
@@ -266,6 +270,11 @@ static err_t end_fault(run_state_t *s, why_t *why) {
 }
 
 static void report_restless(run_state_t *s) {
+    if (s->last_stored_ms < s->waited_at_ms + s->scenario->times.timeout_ms / 2 &&
+        s->watches_opened > s->watches)
+        return add_symptom(s, SYMPTOM_RESTLESS,
+                           "it does not come to rest: it opens new watches again and again. Each "
+                           "must last longer than --quiet");
     const run_change_t *last = &s->record->changes.at[s->record->changes.len - 1];
     add_symptom(s, SYMPTOM_RESTLESS,
                 arena_printf(&s->record->arena, "it does not come to rest; the last change: %s",
@@ -445,6 +454,8 @@ static err_t take_steps(run_state_t *s, why_t *why) {
         err = take_step(s, why);
         if (!err && !outcome->symptoms.len && s->step <= scenario->steps_len)
             err = check_late_writes(s, why);
+        if (s->faults_reached && s->refusals >= REFUSALS_MAX)
+            outcome->remark = "a step ends with writes that were refused again and again";
         if (!err && s->reference && s->faults->len)
             run_verdict(&s->record->arena, s->reference, s->record, s->step, &outcome->symptoms);
     }

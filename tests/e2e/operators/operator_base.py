@@ -66,13 +66,17 @@ class Operator:
     def __init__(self, *paths: str) -> None:
         self.cache: dict[str, dict[str, Object]] = {path: {} for path in paths}
         self.events: queue.Queue[tuple[str, str, Any]] = queue.Queue()
+        self.lists_again = True  # after the end of a watch
 
     def follow(self, path: str) -> None:
         version = "0"
         while True:
-            listed = call("GET", f"{path}?resourceVersion={version}")
-            version = listed["metadata"]["resourceVersion"]
-            self.events.put((path, "LIST", listed["items"]))
+            if version == "0" or self.lists_again:
+                listed = call("GET", f"{path}?resourceVersion={version}")
+                version = listed["metadata"]["resourceVersion"]
+                self.events.put((path, "LIST", listed["items"]))
+            else:
+                time.sleep(0.2)
             for line in send("GET", f"{path}?watch=true&resourceVersion={version}"):
                 event = json.loads(line)
                 if event["type"] != "ERROR":

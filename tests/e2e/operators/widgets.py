@@ -10,6 +10,7 @@ leader        has no bug, and first takes a Lease that no other process holds
 careless      sends a patch that changes nothing before its real one, and does not repeat that after a conflict
 leaky         keeps the file `taken` while it creates the ConfigMap, and gives it another label if the file was there at its start
 forgetful     writes a line to the file `cloud` for each write that fails, and then exits
+stubborn      does not list again after 410
 slow          has no bug, but waits 1.5 s before its claim
 racy          has no bug, but a label that differs between its starts, as after a race. It counts them in the file `starts`
 """
@@ -22,6 +23,7 @@ from operator_base import CLAIMS, MAPS, WIDGETS, ApiError, Object, Operator, cal
 BUG = sys.argv[1]
 FINALIZER = "example.com/claim"
 operator = Operator(WIDGETS, MAPS, CLAIMS)
+operator.lists_again = BUG != "stubborn"
 failures: list[int] = []
 
 
