@@ -268,8 +268,8 @@ static void add_set_aside(status_page_t *page) {
                   faults->set_aside[i]->process);
     if (faults->n_set_aside)
         text_add(&page->next,
-                 "Change or delete such an object. A restart of Troupe on that machine "
-                 "also tries it again.\n");
+                 "Change such an object, for example by an annotation. A restart of Troupe on that "
+                 "machine also tries it again.\n");
 }
 
 static void add_faults(status_page_t *page) {
