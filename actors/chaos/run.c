@@ -46,8 +46,9 @@ void run_destroy(run_t **run) {
     free(r);
 }
 
-#define PROCESS "process/"
-#define UNMADE  "not made, as far as is known: no chaos actor was there"
+#define PROCESS    "process/"
+#define REFUSED_BY "process " // begins the message of a hit
+#define UNMADE     "not made, as far as is known: no chaos actor was there"
 
 // ---- who was hit --------------------------------------------------------------------------------
 
@@ -126,7 +127,7 @@ void run_refused(run_t *r, size_t first, const char *process, const char *why) {
         hit_t *hit = &r->hits.at[i];
         bool is_its = hit->number == r->hits.at[first].number &&
                       (!hit->process || streq(hit->process, process));
-        if (is_its && !hit->message) hit->message = str_printf("process %s: %s", process, why);
+        if (is_its && !hit->message) hit->message = str_printf(REFUSED_BY "%s: %s", process, why);
     }
 }
 
@@ -408,8 +409,11 @@ static void add_components(const run_t *r, arena_t *arena, Experiments__Experime
 }
 
 static bool has_made_no_fault(const run_t *r) {
-    for (size_t i = 0; i < r->hits.len; i++)
-        if (!streq(or_empty(r->hits.at[i].message), UNMADE)) return false;
+    for (size_t i = 0; i < r->hits.len; i++) {
+        const char *message = or_empty(r->hits.at[i].message);
+        const bool is_refused = r->hits.at[i].process && has_prefix(message, REFUSED_BY);
+        if (!streq(message, UNMADE) && !is_refused) return false;
+    }
     return r->spec->spec->n_faults;
 }
 
