@@ -220,7 +220,9 @@ static void read_outcome(gateway_request_t *r, Explore__Write *write,
         write->revision = reply->revision;
         if (!write->is_named && reply->object) write->name = name_in(&r->arena, reply->object->raw);
     } else if (body->descriptor == &api__delete_collection_reply__descriptor) {
-        write->is_change = ((const Api__DeleteCollectionReply *)body)->deleted > 0;
+        const Api__DeleteCollectionReply *reply = (const Api__DeleteCollectionReply *)body;
+        write->is_change = reply->deleted > 0;
+        write->revision = reply->revision;
     } else if (body->descriptor == &actor__failure__descriptor) {
         const api_failure_t failure = api_failure(&r->arena, (const Actor__Failure *)body);
         write->code = failure.status ? failure.status->code : err_http(failure.err);

@@ -387,16 +387,19 @@ static err_t check_late_writes(run_state_t *s, why_t *why) {
     return ERR_OK;
 }
 
+static err_t restart_behind(run_state_t *s, why_t *why) {
+    if (s->behind_revision <= 0 || s->outcome->symptoms.len) return ERR_OK;
+    add_line(s, true, "the program restarts, and lists from a server that is behind");
+    s->is_behind = true;
+    err_t err = start_program(s, s->behind_revision, why);
+    if (!err) err = await_rest(s, why);
+    s->is_behind = false;
+    return err;
+}
+
 static err_t end_scenario(run_state_t *s, why_t *why) {
     const explore_step_t *check = s->scenario->check;
-    err_t err = ERR_OK;
-    if (s->behind_revision > 0) {
-        add_line(s, true, "the program restarts, and lists from a server that is behind");
-        s->is_behind = true;
-        err = start_program(s, s->behind_revision, why);
-        if (!err) err = await_rest(s, why);
-        s->is_behind = false;
-    }
+    err_t err = restart_behind(s, why);
     for (const int64_t end_ms = clock_monotonic_ms() + s->scenario->times.timeout_ms;
          !err && s->checks_once && !s->outcome->symptoms.len && clock_monotonic_ms() < end_ms;)
         err = observe(s, why);
@@ -418,7 +421,9 @@ static err_t take_step(run_state_t *s, why_t *why) {
     }
     const explore_step_t *step = &scenario->steps[s->step - 1];
     add_line(s, false, arena_printf(&s->record->arena, "step %zu: %s", s->step, step->text));
-    return run_command(s, step, why);
+    err = run_command(s, step, why);
+    // A later step may delete what the old state would have destroyed.
+    return err || s->step == scenario->steps_len ? err : restart_behind(s, why);
 }
 
 // ---- runs ---------------------------------------------------------------------------------------

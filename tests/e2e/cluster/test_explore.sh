@@ -27,6 +27,9 @@ check_text "so is a program that writes only at its start" 'changed nothing in a
 check_text "a conflict hits the patch that changes something" 'finalizers.* is not set|0 at rest' \
     "$(explore careless --apply widget.yaml --fault conflict:1:patch:widgets:1:demo)"
 check_text "an expired version stays expired" '^exit 2$' "$(explore stubborn --apply widget.yaml --fault expired:1)"
+# shellcheck disable=SC2086
+check_text "a last step that deletes does not hide a stale read" "${symptom[stale]}" \
+    "$(explore stale ${steps[stale]} --delete widget.yaml --fault "${fault[stale]}")"
 forgetful() { explore forgetful --apply widget.yaml --fault lost:1:create:configmaps:1:demo "$@"; }
 check_text "an exit of the program gives a warning" 'Warning, with lost.*exits with code 3' "$(forgetful --run 'sleep 777 &')"
 check "a step's processes end with the run" prints_no_line 'sleep 777' on h1 ps -eo args
