@@ -85,7 +85,7 @@ void run_ended_for_pod(run_t *r, size_t hit, const char *failure);
 //     killed               its end is heard        it is heard of again
 //     a process, paused    it is not heard         its time is over, it is there, all is steady
 //     a node or kubelet    its Node is not Ready   the fault is over, it is Ready, all is steady
-//     a machine            the same                also: its kubelet answers, its pods have reported
+//     a machine            the same                also its kubelet and its pods have reported
 //     a pod                (never)                 the fault is over, its owner has its pods again
 //     who leads a role     another leads           the fault is over, all is steady
 //     all others           (never)                 the same

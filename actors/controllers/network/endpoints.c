@@ -163,7 +163,7 @@ static void sync(controller_t *c, const char *key) {
         records_t nodes = informer_all(controller_cache(c, NODES));
         view.zones = zone_shares_of(arena, records_objects(arena, nodes), nodes.len);
     }
-    // Those of a Service that has gone are removed only if they are ours: people may write their own.
+    // People may write Endpoints without a Service, and these must stay.
     if (endpoints && (service || endpoints_are_managed(endpoints->object)))
         view.endpoints = RECORD_AS(Core__Endpoints, endpoints);
     records_t pods = controller_by(c, PODS, index_by_namespace, view.namespace_);
