@@ -67,7 +67,8 @@ static run_group_t *group_of(run_summary_t *s, const run_names_t *names, const o
     *group = (run_group_t){.label = label,
                            .resource = o->resource,
                            .values.borrows_keys = true,
-                           .changed.borrows_keys = true};
+                           .changed.borrows_keys = true,
+                           .removed.borrows_keys = true};
     map_put(&s->groups, label, group);
     return group;
 }
@@ -83,6 +84,10 @@ static void note_written(run_group_t *group, const object_fact_t *fact) {
         map_put(&group->written, key, (void *)fact);
 }
 
+static bool has_path_at(const object_facts_t *o, size_t at, const char *path) {
+    return at < o->facts_len && streq(o->facts[at].path, path);
+}
+
 static void note_update(run_group_t *group, const object_facts_t *old, const object_facts_t *new) {
     size_t i = 0, k = 0;
     while (i < old->facts_len || k < new->facts_len) {
@@ -93,6 +98,9 @@ static void note_update(run_group_t *group, const object_facts_t *old, const obj
         const object_fact_t *changed = order < 0 ? was : is;
         if (order && changed && !map_get(&group->changed, changed->path))
             map_put(&group->changed, changed->path, (void *)changed->path);
+        if (order < 0 && was && !has_path_at(new, k, was->path) &&
+            !(k && has_path_at(new, k - 1, was->path)))
+            map_put(&group->removed, was->path, (void *)was->path);
         if (order > 0 && is) note_written(group, is);
         i += order <= 0;
         k += order >= 0;
@@ -193,6 +201,7 @@ void run_summary_done(run_summary_t *summary) {
         run_group_t *group = value;
         map_done(&group->values);
         map_done(&group->changed);
+        map_done(&group->removed);
         map_done(&group->written);
     }
     map_done(&summary->groups);

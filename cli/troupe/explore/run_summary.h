@@ -23,6 +23,7 @@ typedef struct {
     int64_t creations, deletions;
     map_t values;  // path -> the values at the end, sorted and separated by commas
     map_t changed; // the paths that an update of the step has changed
+    map_t removed; // those of them that an update has left without any value
     map_t written; // "PATH\nVALUE" -> object_fact_t, for each value that a write of the step has
                    // set there
 } run_group_t;

@@ -212,6 +212,19 @@ static void find_missing_updates(const group_verdict_t *v) {
                                 path));
 }
 
+static void find_surplus_removals(const group_verdict_t *v) {
+    const char *path;
+    for (size_t at = 0; map_next(&v->is->removed, &at, &path, NULL);) {
+        bool is_surplus = run_path_is_setting(path) && is_always_set(v, path);
+        for (size_t i = 0; is_surplus && i < v->plain_len; i++)
+            is_surplus = !map_get(&v->plain[i]->removed, path);
+        if (is_surplus)
+            report(v, SYMPTOM_CHANGED_FOR_A_TIME, path,
+                   arena_printf(v->arena, "%s was removed for a time; without faults it never is",
+                                path));
+    }
+}
+
 // An object that the step creates or deletes may pass through other values.
 static void compare_updates(const group_verdict_t *v) {
     if (v->is->creations || v->is->deletions) return;
@@ -282,6 +295,7 @@ static void judge_group(const group_verdict_t *v) {
     else if (is->creations < fewest_creations)
         report_number(v, SYMPTOM_SKIPPED, "created", is->creations, fewest_creations);
     if (v->symptoms->len == earlier) compare_written_values(v);
+    if (v->symptoms->len == earlier) find_surplus_removals(v);
     if (v->symptoms->len == earlier) compare_updates(v);
 }
 
