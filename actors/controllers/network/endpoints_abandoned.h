@@ -6,7 +6,7 @@
 #include "actors/controllers/network/endpoints_plan.h"
 
 bool service_is_abandoned(const Core__Service *service);
-// Returns false for Endpoints that somebody else has written.
+// Returns false for Endpoints that a user or another controller has written.
 bool endpoints_are_managed(const ProtobufCMessage *endpoints);
 // Only removes what the controller has written. `plan` needs room for an action on each, and
 // one more.

@@ -85,7 +85,7 @@ static void note_written(run_group_t *group, const object_fact_t *fact) {
 }
 
 static bool has_path_at(const object_facts_t *o, size_t at, const char *path) {
-    return at < o->facts_len && streq(o->facts[at].path, path);
+    return o->facts && at < o->facts_len && streq(o->facts[at].path, path);
 }
 
 static void note_update(run_group_t *group, const object_facts_t *old, const object_facts_t *new) {
