@@ -125,6 +125,7 @@ static void count_change(run_group_t *group, const object_facts_t *old, const ob
                          bool is_of_step) {
     group->live += is_live(new) - is_live(old);
     if (!is_of_step || group->live > group->peak) group->peak = group->live;
+    if (!is_of_step || group->live < group->low) group->low = group->live;
     if (!is_of_step) return;
     group->creations += !old;
     group->deletions += is_live(old) && !is_live(new);

@@ -19,6 +19,7 @@ typedef struct {
     const char *label, *resource;
     int64_t count; // at the end of the step
     int64_t peak;  // the most at one time, without those that are being deleted
+    int64_t low;   // the fewest at one time, likewise
     int64_t live;  // the same at the end
     int64_t creations, deletions;
     map_t values;  // path -> the values at the end, sorted and separated by commas

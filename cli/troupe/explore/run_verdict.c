@@ -272,11 +272,12 @@ static void report_number(const group_verdict_t *v, symptom_kind_t kind, const c
 static void judge_group(const group_verdict_t *v) {
     const run_group_t *is = v->is;
     run_group_t most = {0};
-    int64_t fewest = INT64_MAX, fewest_creations = INT64_MAX;
+    int64_t fewest = INT64_MAX, fewest_creations = INT64_MAX, lowest = INT64_MAX;
     for (size_t i = 0; i < v->plain_len; i++) {
         const run_group_t *plain = v->plain[i];
         if (plain->count < fewest) fewest = plain->count;
         if (plain->creations < fewest_creations) fewest_creations = plain->creations;
+        if (plain->low < lowest) lowest = plain->low;
         if (plain->count > most.count) most.count = plain->count;
         if (plain->peak > most.peak) most.peak = plain->peak;
         if (plain->deletions > most.deletions) most.deletions = plain->deletions;
@@ -287,11 +288,13 @@ static void judge_group(const group_verdict_t *v) {
     const size_t earlier = v->symptoms->len;
     if (fewest == most.count) compare_values(v);
     // They have no owner, but come and go with their Service, also with one that has lost its own.
-    if (streq(is->resource, "endpoints")) return;
+    if (streq(is->resource, "endpoints") || streq(is->resource, "ipaddresses")) return;
     if (is->peak > most.peak)
         report_number(v, SYMPTOM_SURPLUS_FOR_A_TIME, "for a time", is->peak, most.peak);
     else if (is->deletions > most.deletions)
         report_number(v, SYMPTOM_DELETED, "deleted", is->deletions, most.deletions);
+    else if (is->low < lowest)
+        report_number(v, SYMPTOM_MISSING_FOR_A_TIME, "for a time", is->low, lowest);
     else if (is->creations < fewest_creations)
         report_number(v, SYMPTOM_SKIPPED, "created", is->creations, fewest_creations);
     if (v->symptoms->len == earlier) compare_written_values(v);

@@ -13,6 +13,7 @@ typedef enum {
     SYMPTOM_DIFFERENT,
     SYMPTOM_DELETED, // this one and the following are seen on the way
     SYMPTOM_SURPLUS_FOR_A_TIME,
+    SYMPTOM_MISSING_FOR_A_TIME,
     SYMPTOM_CHANGED_FOR_A_TIME,
     SYMPTOM_SKIPPED, // a creation or a change that all plain runs have
 } symptom_kind_t;
