@@ -135,6 +135,7 @@ __attribute__((constructor)) static void be_troupe(int argc, char **argv) {
 // ---- a cluster in a folder ---------------------------------------------------------------------
 typedef struct {
     char *folder, *data, *run, *etc, *file;
+    const char *status; // a file for the words that `up -d` would read; NULL: none
 } stand_t;
 
 static void write_file(const char *path, const char *text) {
@@ -182,11 +183,13 @@ static int troupe(const stand_t *s, const char *verb, bool background, char **re
                               s->etc,   "--node", "n1", "--node-ip", "127.0.0.1"};
         for (size_t i = 0; i < LENGTH_OF(more); i++) argv[at++] = more[i];
         if (background) argv[at++] = "-d";
+        if (s->status) argv[at++] = "--status-fd=3";
     }
     posix_spawn_file_actions_t files;
     posix_spawn_file_actions_init(&files);
     posix_spawn_file_actions_addopen(&files, 1, "/dev/null", O_WRONLY, 0);
     posix_spawn_file_actions_addopen(&files, 2, log, O_WRONLY | O_CREAT | O_TRUNC, 0600);
+    if (s->status) posix_spawn_file_actions_addopen(&files, 3, s->status, O_WRONLY | O_CREAT, 0600);
     pid_t pid;
     int status;
     cr_assert_eq(posix_spawn(&pid, "/proc/self/exe", &files, NULL, (char *const *)argv, environ),
@@ -336,6 +339,20 @@ Test(parent, a_start_that_fails_is_told_in_words)
     stand_done(&s);
     free_charp(&said), free_charp(&component);
     ASSERT_NO_LEAKS();
+}
+
+// An earlier word would let `up -d` return while the locks are still held.
+Test(parent, a_start_that_fails_says_so_only_at_its_end)
+{
+    stand_t s = stand_new(ONE);
+    CLEANUP(free_charp) char *component = str_printf("%s/sitter.yaml", s.etc);
+    CLEANUP(free_charp) char *status = str_printf("%s/status", s.folder);
+    write_file(component, "kind: Sitter\nfailStart: true\n");
+    s.status = status;
+    cr_assert_eq(troupe(&s, "run", false, NULL), 1);
+    CLEANUP(free_charp) char *words = read_file(status);
+    cr_expect(has_prefix(words, "failed") && !strstr(words, "\nfailed"), "%s", words);
+    stand_done(&s);
 }
 
 Test(parent, wrong_files_are_refused_before_anything_starts)
