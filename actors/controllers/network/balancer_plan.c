@@ -636,8 +636,8 @@ static const share_item_t *charge(balancer_planner_t *p, const Core__Service *s,
     return charged;
 }
 
-// Of the namespaces that share an address, the one with the fewest other addresses pays for it. So
-// none loses it for the excess of another.
+// Charges a shared address to the namespace that has the fewest other addresses. Otherwise a
+// namespace could lose it because another one exceeds its share.
 static void move_shared_costs(arena_t *arena, share_item_t *items, const share_item_t **payers,
                               size_t len) {
     CLEANUP(map_done) map_t counts = {0};

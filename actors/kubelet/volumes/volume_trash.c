@@ -184,7 +184,7 @@ static int64_t bytes_of(volume_folders_t *all, const volume_folder_t *folder) {
 typedef struct {
     volume_folder_t *folder; // NULL: it is given up
     int64_t bytes, age_ms;
-    int64_t *namespace_bytes; // of all candidates of its namespace
+    int64_t *namespace_bytes; // the sum over the candidates in its namespace
 } trash_candidate_t;
 
 static trash_candidate_t *next_to_go(trash_candidate_t *all, size_t len) {

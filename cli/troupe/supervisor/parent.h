@@ -12,7 +12,7 @@ typedef struct {
     const char *topology_file;  // as children are to load it: a path or "@name"
     const char *log;            // in the background: put aside when it is long; NULL: none
     int lock_fd;                // the data folder's lock, handed to every child
-    int status_fd;              // told "ready" and "serves" (child_status.h); -1: nobody
+    int status_fd;              // gets "ready" and "serves" (child_status.h); -1: none
     machine_watch_t *watch;     // says when all children must start again; borrowed
     bool kills_at_stop;         // children get SIGKILL at once: no container outlives them
     void (*on_ready)(const topology_t *topology); // all children have started; may be NULL
