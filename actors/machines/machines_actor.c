@@ -236,11 +236,24 @@ static void send_linked_members(actor_t *me, const char *to) {
     }
 }
 
+// A clone of a member's disk has its key and a new address. If it were linked, the store would have
+// two members with one name, and could lose what the clone has acknowledged.
+static bool refuse_copy(actor_t *me, const message_t *msg, const Moved__NewAddress *news) {
+    const char *name = sender_of(msg);
+    uint64_t linked = actor_incarnation_at(me, arena_printf(actor_arena(me), "system/%s", name));
+    known_machine_t file;
+    if (!news->incarnation || !linked || linked == news->incarnation) return false;
+    const Moved__StillLinked answer = {.base.descriptor = &moved__still_linked__descriptor,
+                                       .address = read_member(me, name, &file) ? file.address : ""};
+    actor_tell(me, msg->from, &answer.base);
+    return true;
+}
+
 // The file comes first: the link to the sender may be needed for a majority.
 static void on_new_address(actor_t *me, const message_t *msg, const void *body) {
     const char *name = sender_of(msg);
     const char *address = or_empty(((const Moved__NewAddress *)body)->address);
-    if (!move_member(me, name, address)) return;
+    if (refuse_copy(me, msg, body) || !move_member(me, name, address)) return;
     if (must_publish(me, name, address)) publish_address(me, actor_state(me), name, address);
     send_linked_members(me, name);
 }

@@ -2,7 +2,14 @@
 // linked to, again and again until it is stopped.
 //
 //     moved/NODE ──NewAddress──► machines/OTHER ──► CONFIG/machines/NODE.cert, Machine NODE
+//
+// It ends its process if the answers show that this machine is a copy (runtime/link/twin.h).
 #pragma once
 #include "runtime/actor/kit.h"
 
-extern const actor_def_t moved_actor; // args: the address, a const char *
+typedef struct {
+    char *address;
+    uint64_t incarnation; // as in moved.NewAddress
+} moved_args_t;
+
+extern const actor_def_t moved_actor;

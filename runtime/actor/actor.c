@@ -47,6 +47,11 @@ bool actor_is_known(const actor_t *me, const char *address) {
     return route_known(stage_resolve(me->stage, address));
 }
 
+uint64_t actor_incarnation_at(const actor_t *me, const char *address) {
+    const route_t *route = stage_resolve(me->stage, address);
+    return route_known(route) ? route->place.incarnation : 0;
+}
+
 typedef struct {
     void (*each)(void *arg, const char *address, const char *process);
     void *arg;

@@ -809,15 +809,6 @@ static void on_credit(conn_t *c, bytes_t packed) {
         conn_refuse(c, "a credit that cannot be");
 }
 
-// A copy of a machine would take the node at the next break of the other's link, with old volumes.
-static void end_if_twin(link_t *l, const char *reason) {
-    enum { TWIN_MS = 25 * 1000, GAP_MS = 5000 }; // a dead link ends within 10 s
-    const int64_t now_ms = actor_now_ms(l->me);
-    if (!l->twin_last_ms || now_ms - l->twin_last_ms > GAP_MS) l->twin_first_ms = now_ms;
-    l->twin_last_ms = now_ms;
-    if (now_ms - l->twin_first_ms >= TWIN_MS) actor_exit_process(l->me, reason);
-}
-
 // The other side does not want us and says why: the last thing it says.
 static void on_refusal(conn_t *c, bytes_t packed) {
     void *body;
@@ -829,7 +820,9 @@ static void on_refusal(conn_t *c, bytes_t packed) {
         err = (err_t)((Actor__Failure *)body)->err;
     }
     log_refusal(c->link, err, "refused by the other side", reason);
-    if (c->link->own[LANE_BULK] && strstr(reason, LINK_TWIN_TEXT)) end_if_twin(c->link, reason);
+    if (c->link->own[LANE_BULK] && strstr(reason, LINK_TWIN_TEXT) &&
+        twin_note_refusal(&c->link->twin, actor_now_ms(c->link->me)))
+        actor_exit_process(c->link->me, reason);
     conn_lose(c, reason);
 }
 

@@ -41,10 +41,6 @@ enum {
 #define LINK_PRINCIPAL_EDGE "part:edge"
 
 // What every link of a process shares.
-// Is in the refusal of a process whose key is linked from another machine. It is also in the reason
-// with which that process exits, if it is refused so long that the other one cannot be its own past.
-#define LINK_TWIN_TEXT "do two machines have its key?"
-
 typedef struct {
     void *context;       // ZeroMQ's
     const char *process; // our name

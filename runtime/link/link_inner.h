@@ -2,6 +2,7 @@
 #pragma once
 #include "runtime/link/lane.h"
 #include "runtime/link/link.h"
+#include "runtime/link/twin.h"
 #include "runtime/actor/link_cluster.h"
 #include "runtime/link/wire.h"
 #include "runtime/base/map.h"
@@ -89,7 +90,7 @@ struct link {
         int64_t logged_ms;
     } refusals[LINK_REFUSALS]; // the last ones logged, so that a retry does not log the same again
     size_t refusals_at;
-    int64_t twin_first_ms, twin_last_ms; // of a row of refusals with LINK_TWIN_TEXT
+    twin_refusals_t twin;
     // A connection must end: the listening side stops hearing it, the connecting side starts anew.
     void (*lose)(link_t *l, conn_t *c);
 };

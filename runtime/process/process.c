@@ -39,6 +39,15 @@ struct process {
 
 const process_options_t *process_options(const process_t *p) { return &p->options; }
 uint64_t process_boot_id(const process_t *p) { return p->boot_id; }
+
+uint64_t process_incarnation(const process_t *p) {
+    CLEANUP(free_charp) char *address = str_printf("system/%s", p->options.name);
+    place_t place;
+    if (!directory_find(process_directory(p), address, &place)) return 0;
+    uint64_t incarnation = place.incarnation;
+    place_done(&place);
+    return incarnation;
+}
 bus_t *process_bus(const process_t *p) { return p->bus; }
 directory_t *process_directory(const process_t *p) { return p->directory; }
 faults_t *process_faults(const process_t *p) { return p->faults; }

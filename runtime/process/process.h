@@ -96,6 +96,7 @@ void process_set_timeouts(process_t *p, const timeouts_t *timeouts);
 // Is a ready instance of this role known, here or at a peer? From any thread.
 bool process_reaches(const process_t *p, const char *role);
 bool process_knows_ready(const process_t *p, const char *address); // the same of one actor
+uint64_t process_incarnation(const process_t *p); // that of its actor system/NAME
 
 // The process ends itself (an actor used up its restarts, …): becomes readable; then ask why.
 int process_exit_fd(const process_t *p);

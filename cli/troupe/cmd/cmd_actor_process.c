@@ -316,6 +316,8 @@ static err_t wait_for_end(cell_t *cell, int signal_fd, why_t *why) {
         if (n <= 0) e = confinement_check(why);
         if (n <= 0 || fds[2].revents) look_at_machines(cell, n <= 0);
         announcement_follow(&cell->announcement, cell->topology, &cell->of, cell->p);
+        const char *refusal = announcement_refusal(&cell->announcement);
+        if (refusal) return why_set(why, ERR_CONFLICT, "%s", refusal);
         former_master_follow(&cell->former, cell->topology, &cell->of);
         if (n <= 0) continue;
         if (fds[0].revents && heed(cell, signal_fd, &e, why)) return ERR_OK;

@@ -5,6 +5,7 @@
 // others. It does so as a separate peer, NODE/moved, since two links between the same two
 // processes would remove each other's entries from the directory.
 #pragma once
+#include "actors/machines/moved_actor.h"
 #include "cli/troupe/topology/topology.h"
 
 // In the data folder. After a restore on a new address, the cluster confirms that address before
@@ -14,8 +15,8 @@
 typedef struct {
     process_t *process; // NULL: there is nothing to announce
     machine_links_t *links;
-    char *address;  // owned
-    int64_t end_ms; // 0: the cluster has not confirmed the address yet
+    moved_args_t news; // its address is owned
+    int64_t end_ms;    // 0: the cluster has not confirmed the address yet
     arena_t arena;
 } announcement_t;
 
@@ -23,4 +24,6 @@ typedef struct {
 // changed, and every few seconds. Only from the thread that opened the folder.
 void announcement_follow(announcement_t *a, const topology_t *t, const topology_process_t *of,
                          const process_t *main_process);
+// Not NULL: this machine is a copy, and its process must exit with this reason.
+const char *announcement_refusal(const announcement_t *a);
 void announcement_done(announcement_t *a);

@@ -1,6 +1,6 @@
 #include "cli/troupe/supervisor/twin_mark.h"
 #include "runtime/base/fs.h"
-#include "runtime/link/link.h"
+#include "runtime/link/twin.h"
 
 static err_t refuse(const char *path, const char *cause, why_t *why) {
     return why_set(why, ERR_CONFLICT,

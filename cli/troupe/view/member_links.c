@@ -8,6 +8,7 @@ enum { MEMBERS_MAX = 16 }; // above the store's limit
 typedef struct {
     size_t len;
     unsigned voters, candidates, up;
+    unsigned linked;             // with the leader
     unsigned lacks[MEMBERS_MAX]; // the members to which each one has no link
 } member_graph_t;
 
@@ -25,6 +26,7 @@ static member_graph_t graph_of(const Store__StatusReply *const *replies, size_t 
     for (size_t i = 0; i < g.len; i++) {
         if (!streq(leader->peers[i]->role, "learner")) g.voters |= 1u << i;
         if (streq(leader->peers[i]->role, "voter")) g.candidates |= 1u << i;
+        if (!leader->peers[i]->lacks_link) g.linked |= 1u << i;
     }
     for (size_t r = 0; r < len; r++) {
         size_t from = index_of(leader, replies[r]->member);
@@ -59,10 +61,12 @@ static size_t count_may_fail(const member_graph_t *g) {
 member_links_t member_links_of(arena_t *arena, const Store__StatusReply *const *replies,
                                size_t len) {
     const member_graph_t g = graph_of(replies, len);
+    // A member cannot pass the question on to one with which it has no link.
+    const unsigned running = g.up | g.linked;
     text_t missing = {.arena = arena};
     for (size_t i = 0; i < g.len; i++)
         for (size_t k = i + 1; k < g.len; k++)
-            if ((g.up & 1u << i) && (g.up & g.lacks[i] & 1u << k))
+            if ((running & 1u << i) && (running & g.lacks[i] & 1u << k))
                 text_addf(&missing,
                           "%s and %s have no link. Compare what `troupe address` shows on both, "
                           "and check that TCP port 6441 is open between them.\n",

@@ -13,7 +13,7 @@ typedef struct {
 } member_links_t;
 
 // Decides from the answers of the members; replies[0] is the leader's. A member without an answer
-// counts as failed, and its links are not reported. In the arena. Pure.
+// counts as failed. Its links are reported only if the leader has one to it. In the arena. Pure.
 member_links_t member_links_of(arena_t *arena, const Store__StatusReply *const *replies,
                                size_t len);
 // Asks every member to which the leader has a link. `leader` is the leader's answer; the store

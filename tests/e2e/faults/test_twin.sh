@@ -1,23 +1,35 @@
 #!/usr/bin/env bash
-# A clone of a worker never takes the node over, also when the worker is away for a time.
+# A clone of a worker or a master never takes its place, also when the original is away for a time.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 lab_cluster 1
-host_add clone 13
-W1=$WORK/w1
-as_w1() { troupe "$1" "${@:2}" --data "$W1/data" --run-dir "$W1/run" --config-dir "$W1/config" 2>&1; } # HOST VERB…
-address() { ctl get node w1 -o 'jsonpath={.status.addresses[0].address}'; }
-on w1 cp -ax "$W1/config" "$WORK/clone/"; on w1 cp -ax "$W1/data/." "$WORK/clone/data/"
-rm -f "$WORK"/clone/config/kubelet.yaml; lab_kubelet clone
-on clone sh -ec "mount --make-rslave /; mount --make-rshared /; for f in data config run; do mount --bind $WORK/clone/\$f $W1/\$f; done"
+host_add m2 13; lab_kubelet m2
+read -ra line < <(troupe m1 token create --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" | join_line)
+check "a second master joins" cluster m2 join "${line[@]}" --master
+as() { troupe "$2" "${@:3}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # ORIGINAL HOST VERB…
+clone() { # ORIGINAL LAST-BYTE
+    local copy=$1-clone
+    host_add "$copy" "$2"
+    troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null
+    on "$1" cp -ax "$WORK/$1/config" "$WORK/$copy/"; on "$1" cp -ax "$WORK/$1/data/." "$WORK/$copy/data/"
+    check "$1 starts again after it was cloned" as "$1" "$1" up -d
+    rm -f "$WORK/$copy/config/kubelet.yaml"; lab_kubelet "$copy"
+    on "$copy" sh -ec "mount --make-rslave /; mount --make-rshared /; for f in data config run; do mount --bind $WORK/$copy/\$f $WORK/$1/\$f; done"
+}
+has_stopped() { [ -s "$WORK/$1/data/twin" ] && [ ! -e "$WORK/$1/run/troupe.pid" ]; } # HOST
+address_of() { ctl get node "$1" -o 'jsonpath={.status.addresses[0].address}'; }
+clone m1 21; clone w1 22
 
-as_w1 clone up -d --node-ip "${IP_OF[clone]}" > "$WORK/clone.out"
-has_stopped() { [ -s "$WORK/clone/data/twin" ] && [ ! -e "$WORK/clone/run/troupe.pid" ]; }
-check "the clone stops by itself" until_true 90 has_stopped
-troupe w1 down --run-dir "$W1/run" > /dev/null
-refusal=$(as_w1 clone up -d)
-check_text "and does not start while the worker is down" "linked already, from ${IP_OF[w1]}.*sudo rm $W1/data/twin" "$refusal"
-check "the worker starts again" as_w1 w1 up -d
-check_text "and is still the node" "^${IP_OF[w1]}$" "$(address)"
-check "a reset of the clone, as advised, removes the mark" as_w1 clone reset --delete-volumes --yes
-check "so it may join under another name" test ! -e "$WORK/clone/data/twin"
+for h in m1 w1; do as $h $h-clone up -d --node-ip "${IP_OF[$h-clone]}" > "$WORK/$h-clone.out" & starts+=($!); done
+wait "${starts[@]}"
+for h in w1 m1; do
+    check "the clone of $h stops by itself" until_true 90 has_stopped $h-clone
+    troupe $h down --run-dir "$WORK/$h/run" > /dev/null
+    check_text "and does not start while $h is down" "linked already, from ${IP_OF[$h]}.*sudo rm $WORK/$h/data/twin" "$(as $h $h-clone up -d)"
+    check "$h starts again" as $h $h up -d
+    check_text "and is still the node" "^${IP_OF[$h]}$" "$(address_of $h)"
+    check "a reset of the clone, as advised, removes the mark" as $h $h-clone reset --delete-volumes --yes
+    check "so it may join under another name" test ! -e "$WORK/$h-clone/data/twin"
+done
+check_text "the master's Machine has kept its address" "^${IP_OF[m1]}$" "$(ctl get machine m1 -o 'jsonpath={.spec.address}')"
+check "the other master has never followed the clone" prints_no_line 'm1 has moved' cat "$WORK/m2/data/troupe.log"

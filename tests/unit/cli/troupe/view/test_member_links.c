@@ -36,6 +36,7 @@ Test(member_links, a_missing_link_lowers_the_number_of_members_that_may_fail)
         {"vvv", "abc", "bc cb", 0, "b and c have no link"},
         {"vvv", "abc", "cb", 0, "b and c have no link"},
         {"vvv", "ab", "ac bc", 0, ""}, // c is down: the table of members shows that
+        {"vvv", "ab", "bc", 0, "b and c have no link"}, // asked on b, which cannot reach c
         {"vvvl", "abcd", "bd", 1, "b and d have no link"},
         {"vvvvv", "abcde", "", 2, ""},
         {"vvvvv", "abcde", "de", 2, "d and e have no link"},
