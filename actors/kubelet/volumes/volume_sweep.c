@@ -162,18 +162,57 @@ static bool lacks_image(const volume_sweep_t *s, const Node__LocalVolume *volume
             !lstat(arena_printf(s->arena, "%s/" SIZED_VOLUME_MOUNT "/data", folder), &st));
 }
 
+static bool has_volume(const volume_sweep_t *s, const volume_folder_t *folder) {
+    for (size_t i = 0; i < s->request->n_volumes; i++)
+        if (s->request->volumes[i]->state != NODE__LOCAL_VOLUME__STATE__ELSEWHERE &&
+            streq(s->request->volumes[i]->folder, folder->name))
+            return true;
+    return false;
+}
+
+static bool lacks_folder(const volume_sweep_t *s, const Node__LocalVolume *volume) {
+    return volume->state == NODE__LOCAL_VOLUME__STATE__BOUND && volume->is_used &&
+           access(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder), F_OK) &&
+           errno == ENOENT;
+}
+
+// Finds the latest folder without a volume that a claim with the same name has had.
+static const volume_folder_t *find_namesake(const volume_sweep_t *s,
+                                            const Node__LocalVolume *volume) {
+    const volume_folder_t *best = NULL;
+    for (size_t i = 0; i < s->all.len; i++) {
+        const volume_folder_t *folder = &s->all.at[i];
+        volume_record_t if_restored = folder->record;
+        if_restored.state = VOLUME_STATE_RESTORED;
+        if (folder->name && !folder->is_in_trash &&
+            folder->record.state == VOLUME_STATE_UNCLAIMED &&
+            volume_record_is_for(&if_restored, volume) &&
+            !has_suffix(folder->name, VOLUME_PARTIAL) && !has_volume(s, folder) &&
+            (!best || folder->record.revision > best->record.revision))
+            best = folder;
+    }
+    return best;
+}
+
 static void report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume) {
+    if (!lacks_folder(s, volume)) return;
     const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
-    if (volume->state != NODE__LOCAL_VOLUME__STATE__BOUND || !volume->is_used ||
-        !access(folder, F_OK) || errno != ENOENT)
-        return;
+    const volume_folder_t *namesake = find_namesake(s, volume);
     why_t why;
-    why_set(
-        &why, ERR_NOT_FOUND,
-        "the folder %s of claim %s/%s is missing. Put it back, or fetch its backup with `troupe "
-        "restore --volumes`. If a restore has undone its `troupe volume move`, repeat that move "
-        "instead. To go on without its data, type on that node: sudo mkdir -m 777 -p %s",
-        folder, volume->namespace_, volume->claim, folder);
+    if (namesake)
+        why_set(&why, ERR_NOT_FOUND,
+                "the folder %s of claim %s/%s is missing, and a claim with the same name has left "
+                "data, as when a restore has undone `troupe undelete`. To use those, type on that "
+                "node: sudo troupe volume restore %s",
+                folder, volume->namespace_, volume->claim, namesake->name);
+    else
+        why_set(
+            &why, ERR_NOT_FOUND,
+            "the folder %s of claim %s/%s is missing. Put it back, or fetch its backup with "
+            "`troupe restore --volumes`. If a restore has undone its `troupe volume move`, repeat "
+            "that move instead. To go on without its data, type on that node: sudo mkdir -m 777 -p "
+            "%s",
+            folder, volume->namespace_, volume->claim, folder);
     note_failure(s, &why);
 }
 
@@ -266,14 +305,6 @@ static void report_damage(volume_sweep_t *s) {
 }
 
 // ---- folders without a volume -------------------------------------------------------------------
-static bool has_volume(const volume_sweep_t *s, const volume_folder_t *folder) {
-    for (size_t i = 0; i < s->request->n_volumes; i++)
-        if (s->request->volumes[i]->state != NODE__LOCAL_VOLUME__STATE__ELSEWHERE &&
-            streq(s->request->volumes[i]->folder, folder->name))
-            return true;
-    return false;
-}
-
 // A claim that goes on with other data must not get these later, after it was deleted on purpose.
 static bool has_other_data(const volume_sweep_t *s, const volume_record_t *record) {
     for (size_t i = 0; i < s->request->n_volumes; i++) {
@@ -286,6 +317,16 @@ static bool has_other_data(const volume_sweep_t *s, const volume_record_t *recor
             return true;
     }
     return false;
+}
+
+static bool would_replace_data(const volume_sweep_t *s, const volume_record_t *record) {
+    for (size_t i = 0; i < s->request->n_volumes; i++) {
+        const Node__LocalVolume *volume = s->request->volumes[i];
+        if (volume_record_names(record, volume->namespace_, volume->claim) &&
+            lacks_folder(s, volume))
+            return false;
+    }
+    return record->state == VOLUME_STATE_UNCLAIMED && has_other_data(s, record);
 }
 
 static void change_state(volume_sweep_t *s, volume_folder_t *folder, volume_state_t state) {
@@ -317,16 +358,15 @@ static void report_unclaimed(volume_sweep_t *s) {
         if (record->state == VOLUME_STATE_AWAITED || record->state == VOLUME_STATE_RESTORED)
             REPEATED_ADD(arena, s->reply, awaited, claim);
         const char *text = reply_text(
-            s,
-            has_suffix(folder->name, VOLUME_PARTIAL)
-                ? arena_printf(arena,
-                               "%s (an unfinished copy of `troupe volume move`; delete it "
-                               "if that has ended)",
-                               folder->name)
-                : arena_printf(arena, "%s (claim %s%s)", folder->name, claim,
-                               record->state == VOLUME_STATE_UNCLAIMED && has_other_data(s, record)
-                                   ? ", which has another volume now; this one would REPLACE it"
-                                   : ""));
+            s, has_suffix(folder->name, VOLUME_PARTIAL)
+                   ? arena_printf(arena,
+                                  "%s (an unfinished copy of `troupe volume move`; delete it "
+                                  "if that has ended)",
+                                  folder->name)
+                   : arena_printf(arena, "%s (claim %s%s)", folder->name, claim,
+                                  would_replace_data(s, record)
+                                      ? ", which has another volume now; this one would REPLACE it"
+                                      : ""));
         REPEATED_ADD(arena, s->reply, unclaimed, text);
     }
 }

@@ -44,8 +44,9 @@ replace_key() { # HOST
 }
 obey() { # HOST TEXT: types what the text advises on that host
     local h=$1 text=$2 removal='sudo rm (/[^`]*)`' rotation='sudo troupe (rotate [a-z-]+( --finish)?)'
-    local aside='delete the folder (/[^ ]*) there'
+    local aside='delete the folder (/[^ ]*) there' data='node (..): the folder[^:]*: sudo troupe volume restore (pvc-[0-9a-f-]+)'
     if [[ $text =~ $aside ]]; then rm -r "${BASH_REMATCH[1]}"
+    elif [[ $text =~ $data ]]; then t "${BASH_REMATCH[1]}" volume restore "${BASH_REMATCH[2]}" > /dev/null
     elif [[ $text = *'The worker w1 belongs to another cluster'* ]]; then down w1; rm -f "$WORK/w1/data/cluster-uid"; start w1
     elif [[ $text =~ $removal ]]; then rm "${BASH_REMATCH[1]}"; start "$h"
     elif [[ $text = *'the secret key of this machine'* ]]; then replace_key "$h"

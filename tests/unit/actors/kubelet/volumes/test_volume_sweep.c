@@ -357,3 +357,16 @@ Test(volume_sweep, a_missing_folder_of_all_volumes_is_reported)
     cr_assert_eq(symlink("away", TEXT("%s/volumes", data)), 0);
     cr_expect(strstr(error_of_sweep(v), "is a link to a missing folder"));
 }
+
+Test(volume_sweep, a_claim_without_its_folder_is_advised_to_take_that_of_a_later_claim)
+{
+    use("later");
+    request.revision += OFFLINE_REVISION_GAP;
+    Node__LocalVolume *restored = volume("a", BOUND);
+    restored->is_used = true;
+    restored->namespace_uid = "shop-2";
+    cr_expect_null(strstr(error_of_sweep(restored), "later"), "it is of another namespace");
+    restored->namespace_uid = "shop-1";
+    cr_expect(has_suffix(error_of_sweep(restored), "sudo troupe volume restore later"));
+    cr_expect_not(exists("a"), "a person decides");
+}
