@@ -94,7 +94,7 @@ static char *folder_of(const char *path) {
 }
 
 // The file is complete already, and some file systems cannot sync a folder: errors are ignored.
-static void sync_folder_of(const char *path) {
+void fs_sync_parent(const char *path) {
     CLEANUP(free_charp) char *folder = folder_of(path);
     CLEANUP(close_fdp) int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (fd >= 0) fsync(fd);
@@ -110,7 +110,7 @@ static err_t replace(const char *path, const void *data, size_t len, mode_t mode
     if (fd >= 0 && write_all(fd, data, len) &&
         (mode == FS_KEEP_MODE ? copy_mode(fd, path) : fchmod(fd, mode) == 0) &&
         (!syncs || fsync(fd) == 0) && rename(part, path) == 0) {
-        if (syncs) sync_folder_of(path);
+        if (syncs) fs_sync_parent(path);
         return ERR_OK;
     }
     err_t err = why_errno(why, errno, "write %s", path);
@@ -129,7 +129,7 @@ err_t fs_replace_unsynced(const char *path, const void *data, size_t len, mode_t
 err_t fs_create(const char *path, const void *data, size_t len, mode_t mode, why_t *why) {
     CLEANUP(close_fdp) int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
     if (fd >= 0 && fchmod(fd, mode) == 0 && write_all(fd, data, len) && fsync(fd) == 0) {
-        sync_folder_of(path);
+        fs_sync_parent(path);
         return ERR_OK;
     }
     err_t err = why_errno(why, errno, "write %s", path);

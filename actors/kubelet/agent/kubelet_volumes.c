@@ -93,7 +93,6 @@ static Node__UserDisk *describe_user_disk(actor_t *me, const record_t *r) {
         return NULL;
     const Core__ObjectReference *claim = volume->spec->claimref;
     Node__UserDisk *disk = msg_new(actor_arena(me), &node__user_disk__descriptor);
-    disk->uid = or_empty(volume->metadata->uid);
     disk->path = or_empty(source->local ? source->local->path : source->hostpath->path);
     disk->claim =
         arena_printf(actor_arena(me), "%s/%s", or_empty(claim->namespace_), or_empty(claim->name));

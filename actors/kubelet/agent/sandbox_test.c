@@ -48,7 +48,9 @@ static const char *without_ids(const char *error, arena_t *arena) {
 const char *sandbox_test_failure_text(const kubelet_args_t *args, const char *error,
                                       arena_t *arena) {
     const char *cure =
-        strstr(error, "failed to get sandbox image")
+        strstr(error, "blob not found")
+            ? "an image has lost its archive; type `sudo troupe image repair --force` there"
+        : strstr(error, "failed to get sandbox image")
             ? arena_printf(arena,
                            "let the node reach the registry of %s, or import that image with "
                            "`sudo troupe image import FILE`",

@@ -179,10 +179,16 @@ static err_t check_file_system(const sized_volume_t *v, why_t *why) {
     const char *mark = arena_printf(&arena, VOLUME_UNSOUND, root, name);
     if (code < 0 || code > (FSCK_CORRECTED | FSCK_CORRECTED_ROOT)) {
         (void)!fs_write(mark, "", 0, NULL);
+        struct stat st;
+        // e2fsck refuses a file that is shorter than its file system.
+        const char *lengthen =
+            !stat(v->image, &st) && st.st_size / MIB < v->mib
+                ? arena_printf(&arena, "sudo truncate -s %lldM %s; ", (long long)v->mib, v->image)
+                : "";
         return why_set(why, ERR_IO,
                        "the volume's file system could not be repaired automatically; on the node, "
-                       "copy the file, and run: sudo flock %s e2fsck -fy %s",
-                       v->folder, v->image);
+                       "copy the file, and run: %ssudo flock %s e2fsck -fy %s",
+                       lengthen, v->folder, v->image);
     }
     (void)unlink(mark);
     if (code) log_warn("host", "e2fsck has repaired %s", v->image);
@@ -217,6 +223,13 @@ static err_t check_not_orphaned(const sized_volume_t *v, arena_t *arena, why_t *
                    found, data);
 }
 
+// The step for this folder does not make it for a volume that has been used.
+static err_t make_empty_data(const sized_volume_t *v, arena_t *arena, why_t *why) {
+    const char *data = arena_printf(arena, "%s/data", v->mount);
+    if (mkdir(data, 0700)) return errno == EEXIST ? ERR_OK : why_errno(why, errno, "make %s", data);
+    return chmod(data, 0777) ? why_errno(why, errno, "chmod %s", data) : fs_sync_disk(data, why);
+}
+
 err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) {
     arena_t arena CLEANUP(arena_done) = {0};
     sized_volume_t v = volume_of(step, &arena);
@@ -242,6 +255,7 @@ err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) 
         if (mounts_of) mounts_remove(0, v.mount);
     }
     if (!err) err = mounts_share(mounts_of, v.mount, mount_image, &v, why);
+    if (!err && lacks_data && step->must_exist) err = make_empty_data(&v, &arena, why);
     return err ? err : check_not_orphaned(&v, &arena, why);
 }
 

@@ -7,6 +7,7 @@
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/utf8.h"
 #include <unistd.h>
@@ -95,8 +96,7 @@ bool user_paths_are_removed(const Node__HostRemove *request, const kubelet_args_
 
 // ---- on the side thread -------------------------------------------------------------------------
 static err_t guard_disk(side_work_t *work, const Node__HostStep *step) {
-    if (step->kind != NODE__HOST_STEP__KIND__REQUIRE || is_empty(step->below)) return ERR_OK;
-    return user_disk_guard(work->data_dir, step->below, step->path, &work->why);
+    return step->is_on_user_disk ? user_disk_guard(work->data_dir, step->path, &work->why) : ERR_OK;
 }
 
 // They come before all other steps, because sub-paths may lie in them.
@@ -122,6 +122,9 @@ err_t user_paths_prepare(side_work_t *work) {
         if (step->volume) err = volume_sweep_prepare(step->path, step->volume, &work->why);
         if (!err) err = guard_disk(work, step);
         if (!err) err = host_prepare(&one, work->mounts_of, &work->why);
+        // Once the volume counts as used, a folder that a power cut has lost is not made again.
+        if (!err && step->kind == NODE__HOST_STEP__KIND__VOLUME && !step->must_exist)
+            fs_sync_parent(step->path);
         if (!err) err = guard_disk(work, step); // it records only a folder that exists
     }
     return err;

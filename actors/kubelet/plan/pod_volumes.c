@@ -422,7 +422,7 @@ static err_t add_claim(steps_t *s, const char *claim, bool is_prepared, why_t *w
     if (source->csi) {
         Node__HostStep *folder = add(s, NODE__HOST_STEP__KIND__VOLUME, path);
         folder->mode = 0777;
-        folder->must_exist = is_used && !volume_is_sized(volume);
+        folder->must_exist = is_used;
         if (!volume_is_sized(volume)) folder->volume = local_volume_describe(volume, s->arena);
         set_group(s, folder);
     } else {
@@ -431,7 +431,7 @@ static err_t add_claim(steps_t *s, const char *claim, bool is_prepared, why_t *w
         step->host_path_type = source->hostpath ? or_empty(source->hostpath->type)
                                : is_block       ? "BlockDevice"
                                                 : "Directory";
-        step->below = is_block ? "" : or_empty(object_meta_read(&volume->base)->uid);
+        step->is_on_user_disk = !is_block;
     }
     return ERR_OK;
 }

@@ -1,17 +1,21 @@
 #include "actors/kubelet/volumes/user_disk.h"
+#include "runtime/base/hash.h"
 #include "runtime/io/disk_health.h"
 #include "runtime/io/needed_disks.h"
 #include <sys/stat.h>
 
-#define MARK "%s/disks/%s"
+static char *mark_of(const char *data_dir, const char *folder) {
+    return str_printf("%s/" USER_DISKS_FOLDER "/%016llx", data_dir,
+                      (unsigned long long)hash_fnv64a(folder, strlen(folder)));
+}
 
-err_t user_disk_guard(const char *data_dir, const char *uid, const char *folder, why_t *why) {
-    CLEANUP(free_charp) char *mark = str_printf(MARK, data_dir, uid);
+err_t user_disk_guard(const char *data_dir, const char *folder, why_t *why) {
+    CLEANUP(free_charp) char *mark = mark_of(data_dir, folder);
     return needed_disks_guard(folder, mark, why);
 }
 
 err_t user_disk_check(const char *data_dir, const Node__UserDisk *disk, why_t *why) {
-    CLEANUP(free_charp) char *mark = str_printf(MARK, data_dir, disk->uid);
+    CLEANUP(free_charp) char *mark = mark_of(data_dir, disk->path);
     dev_t device = 0;
     struct stat st;
     err_t err = needed_disks_check_mark(mark, &device, why);

@@ -1,4 +1,5 @@
 #include "actors/kubelet/volumes/volume_folders.h"
+#include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/disk_use.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/clock.h"
@@ -74,20 +75,23 @@ err_t volume_folders_check_own_disk(const char *path, why_t *why) {
     return is_plain ? ERR_OK : needed_disks_guard(path, mark, why);
 }
 
-err_t volume_folders_check_replaced(const char *path, why_t *why) {
-    const char *slash = strrchr(path, '/');
-    CLEANUP(free_charp) char *root = str_dup_n(path, (size_t)(slash - path));
+err_t volume_folders_check_replaced(const char *folder, bool is_sized, why_t *why) {
+    const char *slash = strrchr(folder, '/');
+    CLEANUP(free_charp) char *root = str_dup_n(folder, (size_t)(slash - folder));
     CLEANUP(free_charp) char *mark = str_printf(VOLUME_INODE, root, slash + 1);
+    CLEANUP(free_charp)
+    char *path = str_printf("%s%s", folder, is_sized ? "/" SIZED_VOLUME_MOUNT "/data" : "");
     const ino_t was = (ino_t)fs_number_after(mark, "");
-    struct stat st;
-    if (stat(path, &st) || st.st_ino == was) return ERR_OK;
+    struct statx st; // from the cache, since the folder may be the mount of a dead server
+    if (statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, STATX_INO, &st) || st.stx_ino == was)
+        return ERR_OK;
     const pid_t user = was ? volume_user_of_inode(path, was) : 0;
     if (user)
         return why_set(why, ERR_CONFLICT,
                        "%s was replaced, and process %d of a pod still writes to the earlier "
                        "folder. Copy the newer data out of the pod, and then start it anew",
                        path, user);
-    CLEANUP(free_charp) char *text = str_printf("%llu\n", (unsigned long long)st.st_ino);
+    CLEANUP(free_charp) char *text = str_printf("%llu\n", (unsigned long long)st.stx_ino);
     (void)!fs_replace_unsynced(mark, text, strlen(text), 0600, NULL);
     return ERR_OK;
 }

@@ -45,8 +45,9 @@ typedef struct {
 err_t volume_folders_check_disk(const char *root, why_t *why) MUST_USE;
 // Refuses a volume's folder that had a disk of its own at the last check, and has it no more.
 err_t volume_folders_check_own_disk(const char *path, why_t *why) MUST_USE;
-// Refuses a volume's folder that has taken the place of one that a pod still has mounted.
-err_t volume_folders_check_replaced(const char *path, why_t *why) MUST_USE;
+// Refuses a volume's folder that has taken the place of one that a pod still has mounted. Of
+// a sized volume it looks at the folder with the data.
+err_t volume_folders_check_replaced(const char *folder, bool is_sized, why_t *why) MUST_USE;
 // Waits for the lock, and lists. ERR_NOT_FOUND: there is no `root`. ERR_IO: its disk is
 // not mounted. Call volume_folders_done also after an error.
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) MUST_USE;

@@ -1,6 +1,7 @@
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_trash.h"
@@ -11,6 +12,7 @@
 #include "runtime/base/log.h"
 #include "runtime/base/utf8.h"
 #include "runtime/io/disk_health.h"
+#include "runtime/io/needed_disks.h"
 #include "runtime/io/tree_remove.h"
 #include <errno.h>
 #include <sys/stat.h>
@@ -26,6 +28,7 @@ typedef struct {
     const Node__HostSweep *request;
     Node__HostSweepReply *reply;
     volume_folders_t all;
+    size_t failures;
     bool needs_room;      // the node would evict pods, and the trash is on that disk
     volume_worth_t worth; // valid with `needs_room`
 } volume_sweep_t;
@@ -104,7 +107,7 @@ static const char *reply_text(volume_sweep_t *s, const char *text) {
 }
 
 static void note_failure(volume_sweep_t *s, const why_t *why) {
-    if (is_empty(s->reply->error)) s->reply->error = reply_text(s, why->text);
+    if (!s->failures++) s->reply->error = reply_text(s, why->text);
 }
 
 static err_t delete_volume(volume_sweep_t *s, volume_folder_t *folder,
@@ -170,9 +173,10 @@ static bool has_volume(const volume_sweep_t *s, const volume_folder_t *folder) {
     return false;
 }
 
+// It asks no server: a dead one would hold up the work for all other volumes.
 static bool lacks_folder(const volume_sweep_t *s, const Node__LocalVolume *volume) {
     return volume->state == NODE__LOCAL_VOLUME__STATE__BOUND && volume->is_used &&
-           access(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder), F_OK) &&
+           !needed_disks_device(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder)) &&
            errno == ENOENT;
 }
 
@@ -199,7 +203,12 @@ static void report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume
     const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
     const volume_folder_t *namesake = find_namesake(s, volume);
     why_t why;
-    if (namesake)
+    if (!fs_is_missing(folder))
+        why_set(
+            &why, ERR_NOT_FOUND,
+            "%s of claim %s/%s is a link to a missing folder. Mount its disk, or correct the link",
+            folder, volume->namespace_, volume->claim);
+    else if (namesake)
         why_set(&why, ERR_NOT_FOUND,
                 "the folder %s of claim %s/%s is missing, and a claim with the same name has left "
                 "data, as when a restore has undone `troupe undelete`. To use those, type on that "
@@ -218,10 +227,24 @@ static void report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume
 
 static void report_if_replaced(volume_sweep_t *s, const Node__LocalVolume *volume) {
     why_t why;
-    if (volume->state == NODE__LOCAL_VOLUME__STATE__BOUND && !volume->is_sized &&
+    if (volume->state == NODE__LOCAL_VOLUME__STATE__BOUND &&
         volume_folders_check_replaced(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder),
-                                      &why))
+                                      volume->is_sized, &why))
         note_failure(s, &why);
+}
+
+static void report_if_without_data(volume_sweep_t *s, const Node__LocalVolume *volume) {
+    const char *mount =
+        arena_printf(s->arena, "%s/%s/" SIZED_VOLUME_MOUNT, s->all.root, volume->folder);
+    if (!volume->is_used || !fs_is_missing(arena_printf(s->arena, "%s/data", mount)) ||
+        !mounts_has(mount))
+        return;
+    why_t why;
+    why_set(&why, ERR_NOT_FOUND,
+            "the folder %s/data of claim %s/%s is missing. Put it back. To go on without its data, "
+            "type on that node: sudo mkdir -m 777 %s/data",
+            mount, volume->namespace_, volume->claim, mount);
+    note_failure(s, &why);
 }
 
 // Returns whether the volume is a sized one with a claim.
@@ -246,6 +269,7 @@ static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume
     if (volume_image_check(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder), loops,
                            &why))
         note_failure(s, &why);
+    report_if_without_data(s, volume);
     if (access(mark, F_OK)) return true;
     why_set(&why, ERR_IO,
             "the file system of claim %s/%s could not be repaired; `troupectl events -n %s` has "
@@ -442,5 +466,8 @@ err_t volume_sweep_run(arena_t *arena, const Node__HostSweep *request, const cha
     }
     volume_folders_done(&s.all);
     report_user_disks(&s);
+    if (s.failures > 1)
+        s.reply->error = arena_printf(arena, "%zu problems with volumes; the first: %s", s.failures,
+                                      s.reply->error);
     return err == ERR_NOT_FOUND ? ERR_OK : err;
 }

@@ -40,9 +40,7 @@ static bool is_damaged(int folder, const char *name) {
     return !streq(text_str(&digest), name);
 }
 
-static err_t delete_damaged(arena_t *arena, const char *data, const char *socket, why_t *why) {
-    const char *path =
-        arena_printf(arena, "%s/containerd/io.containerd.content.v1.content/blobs/sha256", data);
+static err_t delete_damaged(arena_t *arena, const char *path, const char *socket, why_t *why) {
     DIR *dir = opendir(path);
     if (!dir) return errno == ENOENT ? ERR_OK : why_errno(why, errno, "open %s", path);
     err_t err = ERR_OK;
@@ -58,12 +56,31 @@ static err_t delete_damaged(arena_t *arena, const char *data, const char *socket
     return err;
 }
 
+// While containerd has the record of an archive, no pull and no import writes its file again.
+static err_t forget_missing(arena_t *arena, const char *path, const char *socket, why_t *why) {
+    text_t digests = {.arena = arena};
+    err_t err = ctr(socket, (const char *[]){"content", "list", "-q"}, &digests, why);
+    char *rest = arena_strdup(arena, text_str(&digests));
+    for (const char *digest; !err && (digest = strsep(&rest, "\n"));) {
+        if (!has_prefix(digest, "sha256:") ||
+            !fs_is_missing(arena_printf(arena, "%s/%s", path, digest + strlen("sha256:"))))
+            continue;
+        err = ctr(socket, (const char *[]){"content", "remove", digest}, NULL, why);
+        if (!err) printf("the archive %s is missing\n", digest);
+    }
+    return err;
+}
+
 err_t image_archives_check(arena_t *arena, const char *data, const char *socket, text_t *lacking,
                            why_t *why) {
     text_t table = {.arena = arena};
-    err_t err = delete_damaged(arena, data, socket, why);
+    const char *path =
+        arena_printf(arena, "%s/containerd/io.containerd.content.v1.content/blobs/sha256", data);
+    err_t err = delete_damaged(arena, path, socket, why);
+    if (!err) err = forget_missing(arena, path, socket, why);
     if (!err) err = ctr(socket, (const char *[]){"images", "check", NULL}, &table, why);
-    if (err) return err;
+    // For an image without its configuration the command fails, but prints the whole table.
+    if (err && !table.len) return err;
     char *rest = arena_strdup(arena, text_str(&table));
     for (const char *line; (line = strsep(&rest, "\n"));)
         if (!has_prefix(line, "sha256:") &&

@@ -344,7 +344,8 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
                advice);
     size_t in_trash = err ? 0 : data_count_trash(r->vars.data);
     if (in_trash) printf("deleted volumes stay in the trash: %zu%s\n", in_trash, advice);
-    if (!err && !r->keep_data) err = data_record_remove(&r->vars, why);
+    const data_kept_t kept = {.volumes = volumes || in_trash, .store = !deletes_data(r)};
+    if (!err && !r->keep_data) err = data_record_remove(&r->vars, kept, why);
     if (!err && !r->keep_data && !r->delete_data && has_grown_from_up(r))
         puts("The cluster's data and keys stay; --delete-data deletes them.");
     if (err || !deletes_data(r)) return err;

@@ -96,9 +96,8 @@ static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
                        v->files);
     err_t err = volume_folders_check_own_disk(v->files, why);
     const bool is_sized = volume_step_number(request, "bytes");
-    if (!err)
-        err = is_sized ? volume_image_check(v->files, &c->loops, why)
-                       : volume_folders_check_replaced(v->files, why);
+    if (!err && is_sized) err = volume_image_check(v->files, &c->loops, why);
+    if (!err) err = volume_folders_check_replaced(v->files, is_sized, why);
     if (!err && is_sized) err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
     return err ? err : restic_snapshots_open(&v->restic, &v->others, why);
 }

@@ -1,4 +1,6 @@
 #include "cli/troupe/setup/data_remove.h"
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "runtime/base/canary.h"
@@ -14,7 +16,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-static const char *const kept_folders[] = {DATA_VOLUMES, BACKUP_FOLDER, "images"};
+static const char *const kept_folders[] = {DATA_VOLUMES, BACKUP_FOLDER, "images",
+                                           USER_DISKS_FOLDER};
 
 // All that any release writes into the data folder. A user's disk may hold other files, too.
 static const char *const own_names[] = {
@@ -31,7 +34,6 @@ static const char *const own_names[] = {
     "containerd",
     "containerd.*",
     "devices.state",
-    "disks",
     "dns-address",
     "flags.yaml",
     "former-master",
@@ -108,7 +110,14 @@ static bool is_subpath(const char *data, const char *point) {
     return false;
 }
 
-// A disk that the user has mounted for a kept folder stays, as does that of one volume that stays.
+// `rest` follows the folder of all volumes. Troupe mounts only the file of a sized volume in a
+// volume's folder, and has other mounts in its own folders, whose names begin with a dot.
+static bool is_own_mount_in_volumes(const char *rest) {
+    const char *inside = strchr(rest + 1, '/');
+    return inside && (rest[1] == '.' || rest_below(inside, "/" SIZED_VOLUME_MOUNT));
+}
+
+// A disk that the user has mounted for a kept folder stays, as do those of volumes that stay.
 static bool must_unmount(const data_folders_t *f, const char *point) {
     if (is_subpath(f->data, point)) return true;
     if (f->only_subpaths) return false;
@@ -117,7 +126,7 @@ static bool must_unmount(const data_folders_t *f, const char *point) {
         const char *rest = rest_below(point, f->kept[i]);
         if (rest)
             return streq(kept_folders[i], DATA_VOLUMES) &&
-                   (f->deletes_volumes || strchr(rest + 1, '/'));
+                   (f->deletes_volumes || is_own_mount_in_volumes(rest));
     }
     const char *rest = rest_below(point, f->data);
     CLEANUP(free_charp)
@@ -252,6 +261,8 @@ size_t data_count_volumes(const char *data) { return count_in(data, DATA_VOLUMES
 size_t data_count_trash(const char *data) { return count_in(data, DATA_VOLUMES "/" VOLUME_TRASH); }
 
 err_t data_remove_volumes(const char *data, why_t *why) {
+    CLEANUP(free_charp) char *marks = str_printf("%s/" USER_DISKS_FOLDER, data);
+    if (tree_remove(marks, TREE_MOUNTS_STAY, why)) return ERR_IO;
     CLEANUP(free_charp) char *volumes = str_printf("%s/" DATA_VOLUMES, data);
     DIR *dir = opendir(volumes);
     if (!dir) return errno == ENOENT ? ERR_OK : why_errno(why, errno, "open %s", volumes);

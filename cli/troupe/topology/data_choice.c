@@ -35,8 +35,8 @@ static bool has_other_than(const char *data, const char *below, const char *patt
 
 // A reset deletes folders with these names (data_remove.h), but may have kept volumes.
 static err_t check_unshared(const char *data, why_t *why) {
-    static const char *const common[] = {"cni", "containerd", "disks",    "mounts", "opt",
-                                         "pki", "pods",       "registry", "store",  "volumes"};
+    static const char *const common[] = {"cni",  "containerd", "mounts", "opt",    "pki",
+                                         "pods", "registry",   "store",  "volumes"};
     if (was_used(data)) return ERR_OK;
     for (size_t i = 0; i < LENGTH_OF(common); i++)
         if (has_other_than(data, common[i], "pvc-*"))

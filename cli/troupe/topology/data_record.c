@@ -26,7 +26,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define HEADING "# Written by troupe: this data folder is in use. `troupe reset` deletes this file."
+#define HEADING      "# Written by troupe: this data folder is in use. `troupe reset` deletes this file."
+#define KEPT_HEADING "# Written by troupe reset: the next start needs these disks."
 enum { RECORD_BYTES_MAX = 1 << 20, ID_DIGITS = 16 };
 
 data_record_verdict_t data_record_judge(const data_record_view_t *view) {
@@ -56,6 +57,11 @@ static const char *record_path(arena_t *arena, const topology_vars_t *vars) {
 // that only names the folder.
 static const char *last_link(arena_t *arena, const topology_vars_t *vars) {
     return arena_printf(arena, "%s/" DATA_RECORD_FOLDER "/.last", vars->config);
+}
+
+// Has the lines about the disks of what a reset has kept, until the next start.
+static const char *kept_path(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s.kept", record_path(arena, vars));
 }
 
 static const char *copy_path(arena_t *arena, const topology_vars_t *vars) {
@@ -365,7 +371,9 @@ static const char *present_paths(const record_file_t *r) {
 }
 
 static err_t check_disks(const record_file_t *r, why_t *why) {
-    return needed_disks_check(r->text, "", present_paths(r), why);
+    dev_t device = 0;
+    err_t err = needed_disks_check_mark(kept_path(r->arena, r->vars), &device, why);
+    return err ? err : needed_disks_check(r->text, "", present_paths(r), why);
 }
 
 // A topology with other folders for its stores would found a cluster, which ends the node's pods.
@@ -396,8 +404,8 @@ static err_t check_links_to_record(const record_file_t *r, why_t *why) {
 }
 
 static err_t check_files(const record_file_t *r, const topology_t *t, why_t *why) {
-    if (!r->exists) return check_links_to_record(r, why);
     err_t err = check_disks(r, why);
+    if (!r->exists) return err ? err : check_links_to_record(r, why);
     const record_stores_t stores = stores_of(r->arena, t);
     if (!err) err = check_all(r, stores, why);
     if (!err) err = check_same_stores(r, stores, why);
@@ -450,6 +458,11 @@ err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) {
 bool data_record_exists(const topology_vars_t *vars) {
     CLEANUP(arena_done) arena_t arena = {0};
     return record_load(&arena, vars).exists;
+}
+
+bool data_record_is_in_config(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    return !access(record_path(&arena, vars), F_OK);
 }
 
 static const char *find_any(arena_t *arena, const topology_vars_t *vars, const char **ret_record) {
@@ -602,6 +615,8 @@ void data_record_write(const topology_t *t) {
     if (replace_if_other(&arena, record_path(&arena, &t->vars), text, &why) || err)
         log_warn("troupe", "%s; a missing data folder may not be noticed at the next start",
                  why.text);
+    else
+        (void)unlink(kept_path(&arena, &t->vars));
     mark_as_last(&arena, &t->vars);
 }
 
@@ -694,8 +709,25 @@ static void release_last(arena_t *arena, const topology_vars_t *vars) {
     (void)!fs_replace(link, text, strlen(text), 0644, NULL);
 }
 
-err_t data_record_remove(const topology_vars_t *vars, why_t *why) {
+// A start without these disks would use the outdated copies that may lie below their mount points.
+static err_t record_kept_disks(arena_t *arena, const topology_vars_t *vars, data_kept_t kept,
+                               why_t *why) {
+    const char *path = kept_path(arena, vars), *data = plain_path(arena, vars->data);
+    const char *store = arena_printf(arena, "%s/store", data);
+    text_t was = {.arena = arena}, lines = {.arena = arena};
+    (void)fs_read(path, RECORD_BYTES_MAX, &was, NULL);
+    if (kept.volumes)
+        needed_disks_print(arena_printf(arena, "%s/" VOLUMES_FOLDER, data), text_str(&was), &lines);
+    if (kept.store && offline_has_log(store)) needed_disks_print(store, text_str(&was), &lines);
+    if (lines.len)
+        return replace_if_other(arena, path, arena_printf(arena, KEPT_HEADING "\n%s", lines.at),
+                                why);
+    return was.len && unlink(path) ? why_errno(why, errno, "remove %s", path) : ERR_OK;
+}
+
+err_t data_record_remove(const topology_vars_t *vars, data_kept_t kept, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
+    if (record_kept_disks(&arena, vars, kept, why)) return ERR_IO;
     const char *const paths[] = {record_path(&arena, vars),
                                  arena_printf(&arena, "%s/" KUBELET_CLUSTER_FILE, vars->data),
                                  copy_path(&arena, vars)};

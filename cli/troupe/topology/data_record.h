@@ -51,7 +51,8 @@ err_t data_record_check_settings(const topology_t *t, why_t *why) MUST_USE;
 err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks the data folder and its stores, for a machine on which Troupe does not run.
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) MUST_USE;
-bool data_record_exists(const topology_vars_t *vars); // also a damaged one
+bool data_record_exists(const topology_vars_t *vars);       // also a damaged one
+bool data_record_is_in_config(const topology_vars_t *vars); // false: that folder may have been lost
 // If another data folder was started after this one, returns it and its record. Else NULL.
 const char *data_record_find_later(arena_t *arena, const topology_vars_t *vars,
                                    const char **ret_record);
@@ -79,10 +80,15 @@ err_t data_record_read_keys(arena_t *arena, const topology_vars_t *vars, key_fol
 // Performs the plan for the keys, and records the result: a restore may bring older keys back.
 err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
                             key_occasion_t occasion, why_t *why) MUST_USE;
+// What a reset leaves in the data folder.
+typedef struct {
+    bool volumes, store;
+} data_kept_t;
 // Removes the record, so the next start may found a cluster, or serve any cluster as a worker. The
 // copy stays with stores that are still there, and guards them and their keys. The folder remains
-// the last one if it keeps volumes, or if an earlier one would take its place.
-err_t data_record_remove(const topology_vars_t *vars, why_t *why) MUST_USE;
+// the last one if it keeps volumes, or if an earlier one would take its place. The next start
+// still needs the disks of what is kept.
+err_t data_record_remove(const topology_vars_t *vars, data_kept_t kept, why_t *why) MUST_USE;
 // Counts a start or a stop (run_count.h).
 void data_record_count_run(const topology_vars_t *vars, run_count_event_t event);
 // Returns whether the folder has served the same node and cluster as the other one, and is not a

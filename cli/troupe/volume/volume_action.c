@@ -1,6 +1,7 @@
 #include "cli/troupe/volume/volume_action.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "cli/troupe/admin/store_ops.h"
@@ -145,7 +146,10 @@ static err_t act_measure(volume_action_t *a, why_t *why) {
     if (!err) err = check_no_mount(a, why);
     if (err || fs_is_missing(path_of(a, ""))) return err;
     err = volume_folders_check_own_disk(path_of(a, ""), why);
-    if (!err) err = volume_folders_check_replaced(path_of(a, ""), why);
+    if (!err)
+        err = volume_folders_check_replaced(
+            path_of(a, ""),
+            !fs_is_missing(arena_printf(a->arena, "%s/" VOLUME_IMAGE, path_of(a, ""))), why);
     if (!err) text_addf(a->step->answer, "%lld", (long long)measure(path_of(a, "")));
     return err;
 }

@@ -54,3 +54,9 @@ check_text "the repair names an image whose archive is damaged, and waits" 'ngin
 check "it can be forced" image repair --force
 on m1 sync -f "$DATA"; reboot
 check "and the image comes from the images folder" until_true 90 serves
+
+on m1 sh -c "rm $DATA/containerd/*content/blobs/sha256/*; sync -f $DATA"; reboot
+advises_repair() { ctl get node m1 -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}' | grep 'troupe image repair --force'; }
+check "a node that has lost all archives advises a repair" until_true 60 advises_repair
+check "which succeeds" image repair --force
+check "and brings the images back" until_true 90 serves

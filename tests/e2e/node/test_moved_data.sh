@@ -84,8 +84,13 @@ check_text "nor a mistyped configuration" 'gateway.yaml had the option' "$(mkdir
 mv "$M/config" "$M/moved"
 check_text "nor one that was moved" 'had the configuration' "$(t up -d --data "$M/new")"; down
 mv -T "$M/moved" "$M/config"
+on m1 sh -ec "cd $M/new/volumes; mkdir -p pvc-2/media; mount --bind $M/nas pvc-2/media"
 check "a reset that keeps the data" on_data new reset --yes
 check "leaves the disk of the store mounted" on m1 test -d "$M/new/store/log"
+check "and a disk inside a volume" on m1 umount "$M/new/volumes/pvc-2/media"
+on m1 sh -ec "cd $M/new; umount store volumes; mv volumes volumes.disk; cp -a volumes.disk volumes"
+check_text "the next start still needs both disks" 'volumes was on a disk.*store was on a disk' "$(on_data new up -d)"; down
+on m1 sh -ec "cd $M/new; rm -r volumes.disk; mount --bind volumes volumes; mount --bind $M/ssd store"
 on m1 sh -ec "cd $M/new; umount volumes; rm -r volumes; mkdir large; mount --bind $M/large large; ln -s large/volumes volumes; touch notes"
 check "the reset of scripts/down" on_data new reset --yes --delete-data
 check "deletes the cluster's files" test ! -e "$M/new/pki"

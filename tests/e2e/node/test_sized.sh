@@ -95,10 +95,20 @@ check "a file that is replaced under a pod is named" until_true 60 status_says '
 ctl delete pod four > /dev/null; user_of four data
 await 60 is_ready four
 check "until the pod has started anew" until_true 60 prints_no_line 'was replaced' status_says .
-ctl delete pod four > /dev/null
-on w1 mv "${image%/*}/mount/data" "${image%/*}/mount/lost+found/#12"; user_of five data
+on w1 sh -c "cd ${image%/*}/mount; mv data old; mkdir data"
+check "so is a folder in it" until_true 60 status_says 'mount/data was replaced'
+ctl delete pod four > /dev/null; on w1 rmdir "${image%/*}/mount/data"; user_of five data
+check "a missing folder in it is not made anew" until_true 60 has_event five 'FailedMount.*mount/data is missing'
+check "and the master names it" until_true 60 status_says 'mount/data of claim default/data is missing'
+on w1 mv "${image%/*}/mount/old" "${image%/*}/mount/lost+found/#12"
 check "files that a repair has moved away are named" until_true 60 has_event five 'FailedMount.*lost\+found'
+ctl create -f - > /dev/null <<< '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: nas}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}'
+user_of six nas; await 60 is_ready six; ctl delete pod six > /dev/null
+nas=$VOLUMES/$(ctl get pvc nas -o 'jsonpath={.spec.volumeName}')
+start_hang w1 "$nas"; touch "$WORK/w1/run/volumes/changed"
 ctl delete pod five > /dev/null; ctl delete pvc data > /dev/null
+check "a volume that hangs does not hold up the deletion of another" until_true 60 test ! -e "$image"
+end_hang "$nas"; ctl delete pvc nas > /dev/null
 is_gone() { [ -z "$(ls "$VOLUMES")$(ctl get pv -o name)" ] && [ "$(loops)" = 0 ]; }
 check "deleting the claim removes the folder and the loop device" until_true 60 is_gone
 
@@ -155,6 +165,9 @@ check "a container is not restarted without the disk of its volume" until_true 6
 check "a local volume does not start without its disk" until_true 60 has_event after 'FailedMount.*/disk, which is not mounted'
 check "and the master names the missing disk for volumes" until_true 60 status_says 'on node w1: .*/volumes, which is not mounted'
 ctl delete pod before after > /dev/null
+ctl delete pvc,pv folder > /dev/null; local_volume folder "$WORK/w1/disk"; user_of again folder
+check "a later volume with the same path needs the disk, too" until_true 60 has_event again 'FailedMount.*/disk, which is not mounted'
+ctl delete pod again > /dev/null
 
 # ---- ext4 stops writing to the disk for volumes
 truncate -s 32M "$WORK/volumes.img"; mkfs.ext4 -q "$WORK/volumes.img"

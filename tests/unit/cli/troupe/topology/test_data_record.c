@@ -90,7 +90,7 @@ Test(data_record, a_missing_log_store_or_data_folder_founds_nothing_until_a_rese
     move(&b, "data", "away");
     load(&b, "@all-in-one", "./data//");
     cr_expect_eq(start(&b), ERR_NOT_FOUND);
-    cr_expect_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    cr_expect_eq(data_record_remove(&b.topology.vars, (data_kept_t){0}, NULL), ERR_OK);
     cr_expect_eq(start(&b), ERR_OK);
     bench_close(&b);
 }
@@ -112,10 +112,10 @@ Test(data_record, a_store_that_outlasts_a_reset_stays_protected)
 {
     record_bench_t b;
     bench_open(&b, "");
-    cr_assert_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    cr_assert_eq(data_record_remove(&b.topology.vars, (data_kept_t){0}, NULL), ERR_OK);
     move(&b, "data/store", "away");
     cr_expect_eq(start(&b), ERR_NOT_FOUND);
-    cr_assert_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    cr_assert_eq(data_record_remove(&b.topology.vars, (data_kept_t){0}, NULL), ERR_OK);
     cr_expect_eq(start(&b), ERR_OK);
     bench_close(&b);
 }
@@ -261,7 +261,7 @@ Test(data_record, a_folder_is_outdated_once_another_one_has_started)
     second_node.run = at(&b, "other-run");
     cr_expect_eq(data_choice_check_default(&second_node, &b.why), ERR_OK);
 
-    cr_assert_eq(data_record_remove(&b.topology.vars, &b.why), ERR_OK);
+    cr_assert_eq(data_record_remove(&b.topology.vars, (data_kept_t){0}, &b.why), ERR_OK);
     cr_expect_eq(data_choice_check_outdated(&old, &b.why), ERR_CONFLICT, "also after a reset");
     cr_expect_eq(data_choice_check_outdated(&b.topology.vars, &b.why), ERR_OK);
     bench_close(&b);
@@ -273,10 +273,10 @@ Test(data_record, a_folder_stays_the_last_after_a_reset_only_with_volumes)
     bench_open(&b, "");
     const topology_vars_t other = {.data = at(&b, "other"), .config = at(&b, "config")};
     cr_assert_eq(fs_make_dirs(at(&b, "data/volumes/kept"), 0700, NULL), ERR_OK);
-    cr_assert_eq(data_record_remove(&b.topology.vars, &b.why), ERR_OK);
+    cr_assert_eq(data_record_remove(&b.topology.vars, (data_kept_t){0}, &b.why), ERR_OK);
     cr_expect_eq(data_choice_check_outdated(&other, &b.why), ERR_CONFLICT);
     cr_assert_eq(rmdir(at(&b, "data/volumes/kept")), 0);
-    cr_assert_eq(data_record_remove(&b.topology.vars, &b.why), ERR_OK);
+    cr_assert_eq(data_record_remove(&b.topology.vars, (data_kept_t){0}, &b.why), ERR_OK);
     cr_expect_eq(data_choice_check_outdated(&other, &b.why), ERR_OK);
     bench_close(&b);
 }
@@ -395,7 +395,7 @@ Test(data_record, other_mounts_with_the_same_data_are_no_loss)
     cr_expect_eq(start(&b), ERR_OK, "another device");
     cr_assert_eq(umount(volumes), 0);
     cr_expect_eq(start(&b), ERR_NOT_FOUND);
-    cr_assert_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    cr_assert_eq(data_record_remove(&b.topology.vars, (data_kept_t){0}, NULL), ERR_OK);
     cr_expect_eq(start(&b), ERR_OK, "after a reset: %s", b.why.text);
     bench_close(&b);
 }
@@ -457,7 +457,7 @@ Test(data_record, a_topology_with_other_stores_founds_nothing_until_a_reset)
     bench_open(&b, "");
     load(&b, SOURCE_DIR "/configs/three-masters-ipc.yaml", "data");
     cr_expect_eq(start(&b), ERR_CONFLICT);
-    cr_assert_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    cr_assert_eq(data_record_remove(&b.topology.vars, (data_kept_t){0}, NULL), ERR_OK);
     cr_expect_eq(start(&b), ERR_OK, "%s", b.why.text);
     bench_close(&b);
 }
