@@ -82,8 +82,27 @@ void store_on_rejoin_answer(actor_t *me, err_t err) {
         s->rejoin = REJOIN_PROMOTED;
 }
 
+// Nobody else can be elected while this member leads as the only voter. So another leader shows that
+// the folder is a copy from before other voters were added. Both may have used the same terms, and
+// Raft would then take their different entries for equal ones.
+static bool meets_second_leader(store_t *s, const raft_message_t *m) {
+    s->has_led_alone = raft_config_voters(raft_config(s->raft)) == 1 &&
+                       (s->has_led_alone || raft_role(s->raft) == RAFT_LEADER);
+    return s->has_led_alone && (m->type == RAFT_HEARTBEAT || m->type == RAFT_APPEND) &&
+           m->term >= raft_term(s->raft);
+}
+
 bool store_has_lost(actor_t *me, const raft_message_t *m) {
     store_t *s = actor_state(me);
+    if (meets_second_leader(s, m)) {
+        s->has_lost = true;
+        store_die(me, ERR_CORRUPT,
+                  arena_printf(actor_arena(me),
+                               "this member has led alone, but %s leads too: its data folder was "
+                               "replaced by an older copy",
+                               store_member_name(s, m->from)));
+        return true;
+    }
     raft_index_t last = raft_trail(s->raft)->last;
     if (m->type != RAFT_HEARTBEAT || m->commit <= last) return s->has_lost;
     s->has_lost = true;

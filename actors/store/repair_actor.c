@@ -49,7 +49,7 @@ static const char *alarm_text(actor_t *me) {
         [REPAIR_NOW] = "It is being rebuilt from the other members",
         [REPAIR_NO_MAJORITY] =
             "It is rebuilt when a majority serves without it, so start the other masters. If too "
-            "few are left: `sudo troupe down` on this one, then `sudo troupe recover` on a sound "
+            "few are left: `sudo troupe down` there, then `sudo troupe recover` on a sound "
             "master. If none is sound: `sudo troupe restore FILE`",
         [REPAIR_NEEDS_PERSON] = "Type there: `sudo troupe store rebuild`",
         [REPAIR_TOO_OFTEN] = ("That is the second time within a day, so check its disk. Then type "

@@ -171,6 +171,7 @@ typedef struct {
     bool has_none_aside; // no damaged store lies beside it; none is added while it runs
     bool had_log;        // its folder has had a segment; the disk actor may have another folder
     bool has_lost;       // entries that it had synced: it must vote for nobody
+    bool has_led_alone;  // in this run, and it is still the only voter
     struct {
         raft_term_t term;   // the present leader's term; 0: none
         raft_index_t kept;  // the last entry from before that; 0: it is being checked, or was

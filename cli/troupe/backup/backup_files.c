@@ -198,6 +198,24 @@ err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,
     return err;
 }
 
+static bool is_setting(arena_t *arena, const topology_vars_t *vars, const char *name) {
+    if (*name == '/') return !has_prefix(name, arena_printf(arena, "%s/", vars->data));
+    return has_prefix(name, "config/") && !has_prefix(name, "config/keys/") &&
+           !streq(name, arena_printf(arena, "config/machines/%s.cert", vars->node));
+}
+
+Store__SnapshotChunk backup_files_without_settings(arena_t *arena,
+                                                   const Store__SnapshotChunk *backup,
+                                                   const topology_vars_t *vars) {
+    Store__SnapshotChunk rest = *backup;
+    rest.files = ARENA_ARRAY(arena, Store__SnapshotFile *, backup->n_files);
+    rest.n_files = 0;
+    for (size_t i = 0; i < backup->n_files; i++)
+        if (!is_setting(arena, vars, backup->files[i]->name))
+            rest.files[rest.n_files++] = backup->files[i];
+    return rest;
+}
+
 // The first line stays first, so the key that encrypts remains the same.
 static err_t append_keys(arena_t *arena, const Store__SnapshotFile *saved, const char *path,
                          why_t *why) {

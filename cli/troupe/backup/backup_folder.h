@@ -11,7 +11,8 @@
 // This file of the data folder exists until the hook and the location have the last backup.
 #define BACKUP_HOOK_DUE        "last-backup.hook-due"
 // This one exists from a restore on an empty machine until a backup is typed. That cluster may be a
-// trial, whose scheduled backups would replace those of the real one in the location.
+// trial, whose scheduled backups would replace those of the real one in the location, or in a
+// shared folder.
 #define BACKUP_LOCATION_HELD   "last-backup.location-held"
 #define BACKUP_LOCATION_ADVICE "Unless this cluster is a trial, type: sudo troupe backup"
 

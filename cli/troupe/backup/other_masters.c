@@ -4,9 +4,11 @@
 #include "cli/troupe/backup/backup_files.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
+#include "runtime/link/key_probe.h"
+#include "runtime/link/machine_links.h"
 #include "runtime/net/https_client.h"
 
-enum { TIMEOUT_MS = 2000 };
+enum { TIMEOUT_MS = 2000, LINK_TIMEOUT_MS = 1000 };
 
 typedef struct {
     arena_t *arena;
@@ -17,17 +19,31 @@ typedef struct {
     const machine_entry_t *found;
 } master_probe_t;
 
-static void ask(master_probe_t *p, const char *name, const char *address) {
-    if (p->found || is_empty(address) || map_get(&p->asked, address)) return;
-    map_put(&p->asked, address, p);
+static bool answers_https(const master_probe_t *p, const char *address) {
     const https_client_t client = {token_address(p->arena, p->vars, address), p->ca, NULL,
                                    TIMEOUT_MS};
     https_answer_t answer;
-    if (https_call(&client, p->must_serve ? JOIN_INFO_PATH : "/livez", NULL, &answer, NULL)) return;
-    const machine_entry_t master = {.name = name, .address = address};
-    if (!p->must_serve || answer.code == 200)
-        p->found = arena_dup(p->arena, &master, sizeof master);
+    if (https_call(&client, p->must_serve ? JOIN_INFO_PATH : "/livez", NULL, &answer, NULL))
+        return false;
+    bool counts = !p->must_serve || answer.code == 200;
     https_answer_done(&answer);
+    return counts;
+}
+
+// The API may have another certificate, port or address than this machine expects.
+static bool answers_link(const master_probe_t *p, const char *address, const char *key) {
+    const char *format = strchr(address, ':') ? "tcp://[%s]:%d" : "tcp://%s:%d";
+    return !p->must_serve && !is_empty(key) &&
+           key_probe(arena_printf(p->arena, format, address, MASTERS_PORT), key, LINK_TIMEOUT_MS);
+}
+
+// `key` is that of its machine, or NULL.
+static void ask(master_probe_t *p, const char *name, const char *address, const char *key) {
+    if (p->found || is_empty(address) || map_get(&p->asked, address)) return;
+    map_put(&p->asked, address, p);
+    const machine_entry_t master = {.name = name, .address = address};
+    if (answers_https(p, address) || answers_link(p, address, key))
+        p->found = arena_dup(p->arena, &master, sizeof master);
 }
 
 static const char *text_of(arena_t *arena, const Store__SnapshotFile *file) {
@@ -42,9 +58,9 @@ static void ask_those_of_backup(master_probe_t *p, const Store__SnapshotChunk *b
         if (has_prefix(file->name, "config/machines/") &&
             !machine_parse(p->arena, file->name, text_of(p->arena, file), &m, NULL) &&
             m.role == MACHINE_MASTER)
-            ask(p, m.name, m.address);
+            ask(p, m.name, m.address, m.public_key);
     }
-    if (backup->origin) ask(p, backup->origin->node, backup->origin->node_ip);
+    if (backup->origin) ask(p, backup->origin->node, backup->origin->node_ip, NULL);
 }
 
 static void ask_those_of_folder(master_probe_t *p) {
@@ -59,7 +75,8 @@ static void ask_those_of_folder(master_probe_t *p) {
     for (size_t i = 0; i < len; i++)
         if (streq(files[i].name, vars->node)) map_put(&p->asked, files[i].address, p);
     for (size_t i = 0; i < len; i++)
-        if (streq(files[i].role, "master")) ask(p, files[i].name, files[i].address);
+        if (streq(files[i].role, "master"))
+            ask(p, files[i].name, files[i].address, files[i].public_key);
 }
 
 const machine_entry_t *other_masters_find(arena_t *arena, const topology_vars_t *vars,
@@ -83,4 +100,9 @@ bool other_masters_one_serves(arena_t *arena, const topology_vars_t *vars) {
     ask_those_of_folder(&p);
     map_done(&p.asked);
     return p.found;
+}
+
+bool other_masters_serves_at(arena_t *arena, const topology_vars_t *vars, const char *address) {
+    return answers_https(&(master_probe_t){.arena = arena, .vars = vars, .must_serve = true},
+                         address);
 }

@@ -1,7 +1,7 @@
 // other_masters - finds out whether another master of the cluster still runs.
 //
-// It asks the masters that files name, over HTTPS, and knows them by the cluster's CA. So it needs
-// neither a leader nor a key that they accept.
+// It asks the masters that files name, and knows them by the cluster's CA or by their keys. So it
+// needs neither a leader nor a key that they accept.
 #pragma once
 #include "cli/troupe/topology/topology.h"
 #include "runtime/io/machine_file.h"
@@ -15,3 +15,5 @@ const machine_entry_t *other_masters_find(arena_t *arena, const topology_vars_t 
 // Returns true if another master of the folder of machines serves, with whatever CA: a restore may
 // have brought back one that this machine has retired.
 bool other_masters_one_serves(arena_t *arena, const topology_vars_t *vars);
+// The same for the master at this address.
+bool other_masters_serves_at(arena_t *arena, const topology_vars_t *vars, const char *address);

@@ -249,11 +249,13 @@ static err_t repeat_hook(backup_job_t *job, why_t *why) {
     return why_set(why, ERR_NOT_FOUND, "there is no hook to repeat; type `sudo troupe backup`");
 }
 
-// A cluster that was restored or recovered goes on with the backups of the one before it.
+// A cluster that was restored or recovered goes on with the backups of the one before it. One
+// that may be a trial does not, since the real cluster may share the folder.
 static lineage_t own_lineage(const backup_job_t *job) {
     const char *store = arena_printf(job->arena, "%s/store", job->ops->vars.data);
     lineage_t own;
-    if (lineage_read(files_real(), store, &own, NULL)) own = (lineage_t){0};
+    if (!fs_is_missing(held_mark(job)) || lineage_read(files_real(), store, &own, NULL))
+        own = (lineage_t){0};
     own.cluster = job->content.header.cluster_id;
     return own;
 }

@@ -119,7 +119,7 @@ err_t cmd_manifests(int argc, char **argv, why_t *why) {
     manifest_run_t run = {.is_first = flags.is_first,
                           .needs_quiet = flags.is_scheduled,
                           .own_list =
-                              arena_printf(&arena, "%s/manifests-applied", flags.vars.data)};
+                              arena_printf(&arena, "%s/" MANIFEST_OWN_LIST, flags.vars.data)};
     err = run_once(&arena, &flags, dir, &run, why);
     if (!run.pending_fingerprint) return err;
     if (!flags.is_scheduled)

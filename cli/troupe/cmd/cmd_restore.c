@@ -201,6 +201,17 @@ static err_t check_secrets(const restore_job_t *job, why_t *why) {
     return err ? why_wrap(why, err, "nothing was changed") : err;
 }
 
+static bool has_lost_config(const restore_job_t *job) {
+    const char *topology =
+        backup_file_path(job->arena, &job->ops->vars, job->content.machine.origin->topology);
+    return !data_record_is_in_config(&job->ops->vars) || (topology && fs_is_missing(topology));
+}
+
+// A file that such a master lacks was deleted on purpose. It may hold a revoked token.
+static bool keeps_settings(const restore_job_t *job) {
+    return job->successor.is_own_backup && !has_lost_config(job);
+}
+
 static err_t confirm(const restore_job_t *job, bool has_old_keys, why_t *why) {
     if (job->successor.is_in_place)
         return store_confirm(job->ops,
@@ -221,7 +232,12 @@ static err_t confirm(const restore_job_t *job, bool has_old_keys, why_t *why) {
         text_add(&text, "The file is a snapshot without keys, so it may be of another cluster.\n");
     if (has_old_keys) text_add(&text, RETIRED_KEYS "\n");
     if (job->successor.is_new_machine && job->successor.is_own_backup)
-        text_add(&text, "This master has lost files, and gets them from the backup.");
+        text_add(&text,
+                 keeps_settings(job)
+                     ? "This master has lost files, and gets them from the backup. Its "
+                       "configuration stays."
+                     : "This master has lost files, and gets them from the backup. Files that were "
+                       "deleted from its configuration since then come back, too.");
     else if (job->successor.is_new_machine)
         text_addf(&text, "This machine takes the place of %s, with its name and its key.",
                   job->ops->vars.node);
@@ -275,8 +291,11 @@ static err_t write_store(const restore_job_t *job, why_t *why) {
 }
 
 static err_t write_machine(const restore_job_t *job, why_t *why) {
-    const Store__SnapshotChunk *files = &job->content.machine;
+    const Store__SnapshotChunk *all = &job->content.machine;
     const topology_vars_t *vars = &job->ops->vars;
+    const Store__SnapshotChunk wanted =
+        keeps_settings(job) ? backup_files_without_settings(job->arena, all, vars) : *all;
+    const Store__SnapshotChunk *files = &wanted;
     const char *held = arena_printf(job->arena, "%s/" BACKUP_LOCATION_HELD, vars->data);
     err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
     if (!err && !job->successor.is_own_backup) err = fs_replace(held, "", 0, 0600, why);
@@ -285,7 +304,7 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_FLAGS_FILE, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_DISK_FILE, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "/", why);
-    if (!err) err = backup_files_merge_keys(job->arena, files, job->topology, vars, why);
+    if (!err) err = backup_files_merge_keys(job->arena, all, job->topology, vars, why);
     if (!err) err = follow_address(job, why);
     return err ? err : last_start_save(&(last_start_t){job->topology, *vars}, why);
 }
@@ -337,8 +356,7 @@ static Store__SnapshotChunk with_manifests_aside(arena_t *arena, const Store__Sn
 // A master that has lost its whole configuration folder needs more than its keys to start.
 static err_t restore_lost_config(const restore_job_t *job, why_t *why) {
     const Store__SnapshotChunk *files = &job->content.machine;
-    const char *topology = backup_file_path(job->arena, &job->ops->vars, files->origin->topology);
-    if (!topology || !fs_is_missing(topology)) return ERR_OK;
+    if (!has_lost_config(job)) return ERR_OK;
     bool has_manifests = false;
     const Store__SnapshotChunk renamed = with_manifests_aside(job->arena, files, &has_manifests);
     err_t err = backup_files_restore(job->arena, &renamed, &job->ops->vars, "config/", why);

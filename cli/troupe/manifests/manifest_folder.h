@@ -3,7 +3,8 @@
 #include "cli/troupe/topology/topology.h"
 #include "runtime/io/run_reports.h"
 
-#define MANIFEST_FOLDER "manifests" // below the configuration folder
+#define MANIFEST_FOLDER   "manifests"         // below the configuration folder
+#define MANIFEST_OWN_LIST "manifests-applied" // in the data folder: what this machine has applied
 
 typedef struct {
     const char **names; // relative to the folder, sorted

@@ -330,11 +330,12 @@ static bool is_in_empty_folder(const manifest_sync_t *s, const char *dir,
 
 static bool is_of_earlier_folder(const manifest_sync_t *s, const inventory_item_t *item) {
     if (!s->run->needs_quiet || inventory_has(&s->own, item)) return false;
-    add_problem_once(s, arena_printf(s->arena,
-                                     "%s: objects stay that a restore has brought back, or that an "
-                                     "earlier machine of this name has applied. Put them into the "
-                                     "folder, or delete them: `sudo troupe manifests`",
-                                     item->file));
+    add_problem_once(
+        s, arena_printf(s->arena,
+                        "%s: objects stay that a restore has brought back, or that are "
+                        "from an earlier folder or machine of this name. Put them into the "
+                        "folder, or delete them: `sudo troupe manifests`",
+                        item->file));
     return true;
 }
 

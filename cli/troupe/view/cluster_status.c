@@ -27,6 +27,10 @@ static bool is_up(const Store__StatusReply *store, const Store__PeerStatus *p) {
     return leads(store, p) || (p->last_heard_ms >= 0 && p->last_heard_ms < STATUS_LOST_MS);
 }
 
+bool status_misses_voter(const Store__StatusReply *store, const Store__PeerStatus *p) {
+    return votes(p) && !is_up(store, p);
+}
+
 static size_t count_voters(const Store__StatusReply *store, bool only_up) {
     size_t count = 0;
     for (size_t i = 0; i < store->n_peers; i++)
@@ -73,6 +77,14 @@ static bool has_machine(const cluster_status_t *s, const char *name) {
 
 static void advise_member(status_page_t *page, const Store__PeerStatus *p) {
     if (is_damaged(page->status, p->member)) return; // its alarm has the next step
+    if (streq(p->member, or_empty(page->status->lone_master)))
+        return text_addf(&page->next,
+                         "%s serves, but has no link to the leader. If `troupe status` there lists "
+                         "other members, its disk was set back, and it is a second cluster that "
+                         "workers may follow. Then type `sudo troupe down` there at once, copy the "
+                         "files of /etc/troupe/machines from here to it, and type `sudo troupe "
+                         "store rebuild` and `sudo troupe up -d` there.\n",
+                         p->member);
     // A restored or recovered master adds the others as learners.
     const char *start = votes(p) || p->last_heard_ms >= 0
                             ? "Start"
@@ -103,7 +115,8 @@ static void add_outsider(status_page_t *page) {
                                     : "starting");
     text_add(&page->next, "If that lasts, see `troupe status` on another master. If `troupectl get "
                           "machines` there lacks this one, it was removed: type `troupe down` and "
-                          "`troupe reset`, and join again.\n");
+                          "`troupe reset`, and join again. If no other master has the data: `sudo "
+                          "troupe restore FILE`.\n");
 }
 
 // A member that has lost its data is linked, but does not vote before a leader has added it.

@@ -7,6 +7,7 @@
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/backup/volume_coverage.h"
+#include "cli/troupe/check/config_check.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/supervisor/confinement.h"
 #include "cli/troupe/supervisor/data_place.h"
@@ -173,6 +174,21 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
     status->faults = reply;
 }
 
+static const char *find_lone_master(arena_t *arena, const topology_vars_t *vars,
+                                    const cluster_status_t *status) {
+    for (size_t i = 0; i < status->machines_len; i++) {
+        const Machines__Machine *m = (const Machines__Machine *)status->machines[i];
+        for (size_t k = 0; k < status->store->n_peers; k++) {
+            const Store__PeerStatus *p = status->store->peers[k];
+            if (streq(p->member, m->metadata->name) && status_misses_voter(status->store, p) &&
+                streq(p->role, "voter") && !is_empty(m->spec->address) &&
+                other_masters_serves_at(arena, vars, m->spec->address))
+                return p->member;
+        }
+    }
+    return NULL;
+}
+
 // Returns NULL if there is no such file.
 static const char *run_file(const topology_vars_t *vars, arena_t *arena, const char *name) {
     text_t text = {.arena = arena};
@@ -312,6 +328,25 @@ static err_t check_machines(const topology_t *t, why_t *why) {
     return err == ERR_PERMISSION ? ERR_OK : err;
 }
 
+// Other users than root cannot read all files that the configuration names.
+static err_t check_settings(arena_t *arena, const topology_t *t, why_t *why) {
+    const text_t errors = geteuid() ? (text_t){0} : config_check(arena, t).errors;
+    if (!errors.len) return ERR_OK;
+    return why_set(why, ERR_INVALID, "%.*s", (int)strcspn(errors.at, "\n"), errors.at);
+}
+
+static const char *manifest_problems(const topology_vars_t *vars, arena_t *arena) {
+    const char *dir = arena_printf(arena, "%s/" MANIFEST_FOLDER, vars->config);
+    const char *list = arena_printf(arena, "%s/" MANIFEST_OWN_LIST, vars->data);
+    char first[2];
+    if (!fs_read_start(list, first, sizeof first) || !*first || !fs_is_missing(dir))
+        return run_file(vars, arena, MANIFEST_PROBLEMS_FILE);
+    return arena_printf(
+        arena,
+        "%s is missing, and its objects stay. Put it back. To go on without it: sudo rm %s\n", dir,
+        list);
+}
+
 static const char *file_problem(arena_t *arena, const topology_vars_t *vars) {
     topology_t topology;
     why_t why;
@@ -321,7 +356,8 @@ static const char *file_problem(arena_t *arena, const topology_vars_t *vars) {
     bool is_refused =
         load_last_topology(arena, vars, &topology)
             ? data_record_check_files(&topology, &why) || data_place_check(&topology.vars, &why) ||
-                  (!topology_check_own_key(&topology, NULL) && check_machines(&topology, &why))
+                  (!topology_check_own_key(&topology, NULL) &&
+                   (check_machines(&topology, &why) || check_settings(arena, &topology, &why)))
             : check_topology_file(arena, vars, &why) != ERR_OK;
     if (!is_refused) return NULL;
     // The running store still has its files open.
@@ -351,12 +387,13 @@ err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, 
     err_t err = ask_store(o, arena, ret, why);
     if (err) return explain_refusal(arena, &o->vars, err, why);
     ask_about_nodes(o, arena, ret);
+    ret->lone_master = find_lone_master(arena, &o->vars, ret);
     ret->file_problem = file_problem(arena, &o->vars);
     ret->key_problem = key_problem(arena, &o->vars);
     if (!ret->key_problem) ret->key_problem = foreign_key_problem(arena, &o->vars, ret);
     ask_about_keys(o, arena, ret);
     look_at_backups(&o->vars, arena, ret);
-    ret->manifest_problems = run_file(&o->vars, arena, MANIFEST_PROBLEMS_FILE);
+    ret->manifest_problems = manifest_problems(&o->vars, arena);
     ret->confinement = confinement_describe(arena, &o->vars);
     ret->open_rotations = open_rotations(arena, arena_printf(arena, "%s/pki", o->vars.data));
     ret->ending_ca = pki_warn_of_end(arena, arena_printf(arena, "%s/pki", o->vars.data));

@@ -134,5 +134,9 @@ mv "$one" "$one.away"
 check_text "a missing folder prunes nothing" 'No such file.* 3$' "$(cluster m1 manifests 2>&1 | xargs) $(ctl get configmap first -o 'jsonpath={.data.v}')"
 rm "$two/new.yaml"
 check "the last master deletes it, when its folder is quiet" until_true 90 lacks configmap third
+check "status names the missing folder" status_says 'manifests is missing, and its objects stay'
+wait_s 5; mkdir "$one"; map fourth 1 > "$one/site.yaml"
+check "a new folder does not prune the objects of the lost one" until_true 90 status_says 'objects stay .* from an earlier folder'
+check "so they are still there" has first 3
 echo "staticPodPath: $two/" >> "$WORK/m2/config/kubelet.yaml"
 check_text "a folder of static pods is not applied" 'holds static pods' "$(cluster m2 manifests 2>&1)"

@@ -23,12 +23,18 @@ check "a restart that Troupe decides on is refused, too" until_true 90 restart_i
 mv "$WORK/config.yaml" "$CONFIG"
 check "until the file is back" until_true 60 m1_ready
 
+mv "$WORK/policy.yaml" "$WORK/policy.away"
+check_text "status names a lost file that a setting names" 'would not start again: .*policy.yaml' "$(t status)"
+mv "$WORK/policy.away" "$WORK/policy.yaml"
+
 # ---- at a start -----------------------------------------------------------------------------------------------------
 down; mv "$CONFIG/gateway.yaml" "$WORK"
 check_text "a lost component file is noticed beside config.yaml" "gateway.yaml $LOST" "$(t up -d)"
 mv "$WORK/gateway.yaml" "$CONFIG"; mv "$DATA/flags.yaml" "$WORK"
 check_text "lost flags are noticed beside one that is typed" "flags.yaml $LOST" "$(t up -d --api-bind-address "$IP")"
-mv "$WORK/flags.yaml" "$DATA"
+mv "$WORK/flags.yaml" "$DATA"; mv "$CONFIG" "$WORK/lost-config"
+check "the keys of a backup are restored" t restore "$WORK/closed.backup" --keys
+check "and with them a lost configuration" diff -r -x data-folders "$WORK/lost-config" "$CONFIG"
 on m1 ip address add "$NET.77/24" dev eth0
 t up -d --node-ip "$NET.77" > /dev/null; down; t up -d > /dev/null
 check "--node-ip holds for the next start" grep "$NET.77" "$DATA/last-start.yaml"
@@ -43,6 +49,7 @@ down; m1_up --api-bind-address= > /dev/null
 # ---- backups from before and after the first token ------------------------------------------------------------------------
 read -ra line < <(t token create | join_line)
 check "a worker joins" cluster w1 join "${line[@]}"
+mkdir "$CONFIG/manifests"; echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: gone}}' > "$CONFIG/manifests/gone.yaml"
 check "a backup with the worker" t backup "$WORK/open.backup"
 t init --workload > /dev/null
 check "init keeps the mark by which reset keeps the data" grep "$DATA" "$CONFIG/topology.yaml"
@@ -50,6 +57,9 @@ rm "$CONFIG/topology.yaml"; t init --workload > /dev/null
 check "also if it replaces a lost topology" grep "$DATA" "$CONFIG/topology.yaml"
 is_open() { on m1 ss -ltn | grep ":6440 "; }
 lose_data() { down; mv "$DATA"/{store,pki,last-start.yaml} "$(mktemp -d -p "$WORK")"; }
+lose_data; rm -r "$CONFIG/manifests"
+check "a master that has lost its data is restored" t restore "$WORK/open.backup" --yes
+check "a file that was deleted from its configuration stays away" test ! -e "$CONFIG/manifests"
 lose_data
 check "the earlier backup is restored" t restore "$WORK/closed.backup" --yes
 check "the ports stay open" is_open
