@@ -74,4 +74,7 @@ down; host_add m2 13; lab_kubelet m2
 check "an empty machine takes the master's place" troupe m2 restore "$WORK/open.backup" --yes \
     --data "$WORK/m2/data" --run-dir "$WORK/m2/run" --config-dir "$WORK/m2/config" --node-ip "$NET.13"
 check "the API listens at that machine's address" until_true 30 on m2 sh -c "ss -ltn | grep -F $NET.13:6443"
+mkdir -p "$WORK/m2/data/backups"; for i in 1 2 3 4 5 6; do cp "$WORK/open.backup" "$WORK/m2/data/backups/troupe-m1-2020010${i}T000000Z.backup"; done
+check "it makes a scheduled backup" troupe m2 backup --scheduled --data "$WORK/m2/data"
+check_text "and deletes none of the earlier cluster, since it may be a trial" '^7$' "$(find "$WORK/m2/data/backups" -name '*.backup' | wc -l)"
 troupe m2 down --run-dir "$WORK/m2/run" > /dev/null; troupe w1 down --run-dir "$WORK/w1/run" > /dev/null

@@ -1,0 +1,184 @@
+// The part of a sweep that reports missing, replaced and damaged volumes, and their disks.
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/mounts.h"
+#include "actors/kubelet/volumes/user_disk.h"
+#include "actors/kubelet/volumes/volume_image.h"
+#include "actors/kubelet/volumes/volume_sweep_inner.h"
+#include "runtime/api/message/repeated.h"
+#include "runtime/base/fs.h"
+#include "runtime/io/disk_health.h"
+#include "runtime/io/needed_disks.h"
+#include <errno.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+enum { DAMAGE_PERIOD_MS = 30 * 1000 };
+
+// The entry `data` in the mount point shows that the file has been complete.
+static bool lacks_image(const volume_sweep_t *s, const Node__LocalVolume *volume) {
+    const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
+    struct stat st;
+    const char *image = arena_printf(s->arena, "%s/" VOLUME_IMAGE, folder);
+    return (stat(image, &st) ? errno == ENOENT : !st.st_size) &&
+           access(arena_printf(s->arena, "%s/" VOLUME_START_EMPTY, folder), F_OK) &&
+           (volume->is_used ||
+            !lstat(arena_printf(s->arena, "%s/" SIZED_VOLUME_MOUNT "/data", folder), &st));
+}
+
+// It asks no server: a dead one would hold up the work for all other volumes.
+bool sweep_lacks_folder(const volume_sweep_t *s, const Node__LocalVolume *volume) {
+    return volume->state == NODE__LOCAL_VOLUME__STATE__BOUND && volume->is_used &&
+           !needed_disks_device(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder)) &&
+           errno == ENOENT;
+}
+
+// Finds the latest folder without a volume that a claim with the same name has had.
+static const volume_folder_t *find_namesake(const volume_sweep_t *s,
+                                            const Node__LocalVolume *volume) {
+    const volume_folder_t *best = NULL;
+    for (size_t i = 0; i < s->all.len; i++) {
+        const volume_folder_t *folder = &s->all.at[i];
+        volume_record_t if_restored = folder->record;
+        if_restored.state = VOLUME_STATE_RESTORED;
+        if (folder->name && !folder->is_in_trash &&
+            folder->record.state == VOLUME_STATE_UNCLAIMED &&
+            volume_record_is_for(&if_restored, volume) &&
+            !has_suffix(folder->name, VOLUME_PARTIAL) && !sweep_has_volume(s, folder) &&
+            (!best || folder->record.revision > best->record.revision))
+            best = folder;
+    }
+    return best;
+}
+
+void sweep_report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume) {
+    if (!sweep_lacks_folder(s, volume)) return;
+    const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
+    const volume_folder_t *namesake = find_namesake(s, volume);
+    why_t why;
+    if (!fs_is_missing(folder))
+        why_set(
+            &why, ERR_NOT_FOUND,
+            "%s of claim %s/%s is a link to a missing folder. Mount its disk, or correct the link",
+            folder, volume->namespace_, volume->claim);
+    else if (namesake)
+        why_set(&why, ERR_NOT_FOUND,
+                "the folder %s of claim %s/%s is missing, and a claim with the same name has left "
+                "data, as when a restore has undone `troupe undelete`. To use those, type on that "
+                "node: sudo troupe volume restore %s",
+                folder, volume->namespace_, volume->claim, namesake->name);
+    else
+        why_set(
+            &why, ERR_NOT_FOUND,
+            "the folder %s of claim %s/%s is missing. Put it back, or fetch its backup with "
+            "`troupe restore --volumes`. If a restore has undone its `troupe volume move`, repeat "
+            "that move instead. To go on without its data, type on that node: sudo mkdir -m 777 -p "
+            "%s",
+            folder, volume->namespace_, volume->claim, folder);
+    sweep_note_failure(s, &why);
+}
+
+static void report_if_replaced(volume_sweep_t *s, const Node__LocalVolume *volume) {
+    why_t why;
+    if (volume->state == NODE__LOCAL_VOLUME__STATE__BOUND &&
+        volume_folders_check_replaced(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder),
+                                      volume->is_sized, &why))
+        sweep_note_failure(s, &why);
+}
+
+static void report_if_without_data(volume_sweep_t *s, const Node__LocalVolume *volume) {
+    const char *mount =
+        arena_printf(s->arena, "%s/%s/" SIZED_VOLUME_MOUNT, s->all.root, volume->folder);
+    if (!volume->is_used || !fs_is_missing(arena_printf(s->arena, "%s/data", mount)) ||
+        !mounts_has(mount))
+        return;
+    why_t why;
+    why_set(&why, ERR_NOT_FOUND,
+            "the folder %s/data of claim %s/%s is missing. Put it back. To go on without its data, "
+            "type on that node: sudo mkdir -m 777 %s/data",
+            mount, volume->namespace_, volume->claim, mount);
+    sweep_note_failure(s, &why);
+}
+
+// Returns whether the volume is a sized one with a claim.
+static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume,
+                              const volume_loops_t *loops) {
+    if (!volume->is_sized) return false;
+    const char *mark = arena_printf(s->arena, VOLUME_UNSOUND, s->all.root, volume->folder);
+    if (volume->state == NODE__LOCAL_VOLUME__STATE__DELETED) (void)unlink(mark);
+    if (volume->state != NODE__LOCAL_VOLUME__STATE__BOUND) return false;
+    why_t why;
+    if (lacks_image(s, volume)) {
+        why_set(&why, ERR_NOT_FOUND,
+                "the file %s/%s/" VOLUME_IMAGE " of claim %s/%s is missing or empty. Copy the data "
+                "out of a pod that still runs: they end with its mount. Or put the file back, and "
+                "start its pods anew. To go on "
+                "without them, delete its pods, and type on that node: sudo touch "
+                "%s/%s/" VOLUME_START_EMPTY,
+                s->all.root, volume->folder, volume->namespace_, volume->claim, s->all.root,
+                volume->folder);
+        sweep_note_failure(s, &why);
+    }
+    if (volume_image_check(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder), loops,
+                           &why))
+        sweep_note_failure(s, &why);
+    report_if_without_data(s, volume);
+    if (access(mark, F_OK)) return true;
+    why_set(&why, ERR_IO,
+            "the file system of claim %s/%s could not be repaired; `troupectl events -n %s` has "
+            "the command to type",
+            volume->namespace_, volume->claim, volume->namespace_);
+    sweep_note_failure(s, &why);
+    return true;
+}
+
+// Returns whether the volumes have a disk of their own. The node's conditions do not cover that.
+static bool report_own_disk(volume_sweep_t *s) {
+    enum { ROOM_MIN_BYTES = 1 << 20 };
+    struct statvfs disk;
+    if (disk_use_is_shared(s->data_dir, s->all.root) || statvfs(s->all.root, &disk)) return false;
+    bool is_full =
+        disk.f_bavail * disk.f_frsize < ROOM_MIN_BYTES || (disk.f_files && !disk.f_ffree);
+    bool is_read_only = disk_refuses_writes(s->all.root);
+    why_t why;
+    why_set(&why, ERR_IO, "the disk of %s is %s", s->all.root,
+            is_read_only ? "read-only; look at `dmesg`, and mount it writable"
+                         : "full; free some space there");
+    if (is_full || is_read_only) sweep_note_failure(s, &why);
+    return true;
+}
+
+// The kernel sends no notice of an error, so sized volumes and the disks of volumes are polled.
+static void poll_again(volume_sweep_t *s) {
+    if (!s->reply->next_ms || s->reply->next_ms > DAMAGE_PERIOD_MS)
+        s->reply->next_ms = DAMAGE_PERIOD_MS;
+}
+
+void sweep_report_user_disks(volume_sweep_t *s) {
+    why_t why;
+    for (size_t i = 0; i < s->request->n_user_disks; i++)
+        if (user_disk_check(s->data_dir, s->request->user_disks[i], &why))
+            sweep_note_failure(s, &why);
+    if (s->request->n_user_disks) poll_again(s);
+}
+
+void sweep_report_damage(volume_sweep_t *s) {
+    volume_loops_t loops = volume_loops(s->arena, s->all.root);
+    bool polls = report_own_disk(s) || loops.len;
+    for (size_t i = 0; i < s->request->n_volumes; i++) {
+        sweep_report_if_missing(s, s->request->volumes[i]);
+        report_if_replaced(s, s->request->volumes[i]);
+        polls |=
+            report_if_unsound(s, s->request->volumes[i], &loops) || s->request->volumes[i]->is_used;
+    }
+    if (polls) poll_again(s);
+    for (size_t i = 0; i < loops.len; i++)
+        for (size_t k = 0; loops.at[i].has_errors && k < s->request->n_volumes; k++) {
+            Node__LocalVolume *volume = s->request->volumes[k];
+            if (volume->state == NODE__LOCAL_VOLUME__STATE__BOUND &&
+                !strstr(loops.at[i].folder, "/" VOLUME_TRASH "/") &&
+                streq(strrchr(loops.at[i].folder, '/') + 1, volume->folder))
+                REPEATED_ADD(s->arena, s->reply, damaged, volume);
+        }
+}
