@@ -200,7 +200,14 @@ err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,
 
 static bool is_setting(arena_t *arena, const topology_vars_t *vars, const char *name) {
     if (*name == '/') return !has_prefix(name, arena_printf(arena, "%s/", vars->data));
-    return has_prefix(name, "config/") && !has_prefix(name, "config/keys/") &&
+    const char *last = strrchr(name, '/');
+    // A file in such a folder as keys/allowed gives access.
+    if (has_prefix(name, "config/keys/"))
+        return last > name + strlen("config/keys") &&
+               !fs_is_missing(arena_printf(arena, "%s/%.*s", vars->config,
+                                           (int)(last - name - strlen("config/")),
+                                           name + strlen("config/")));
+    return has_prefix(name, "config/") &&
            !streq(name, arena_printf(arena, "config/machines/%s.cert", vars->node));
 }
 

@@ -33,7 +33,7 @@ err_t backup_files_add_keys(arena_t *arena, const Store__SnapshotChunk *backup,
 err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,
                               const char *topology, const topology_vars_t *vars,
                               why_t *why) MUST_USE;
-// Returns only the files of the data folder, and the key of the machine.
+// Returns only the files of the data folder, and the keys that give no one else access.
 Store__SnapshotChunk backup_files_without_settings(arena_t *arena,
                                                    const Store__SnapshotChunk *backup,
                                                    const topology_vars_t *vars);

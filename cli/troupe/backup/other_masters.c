@@ -5,6 +5,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
 #include "runtime/link/key_probe.h"
+#include "runtime/link/link.h"
 #include "runtime/link/machine_links.h"
 #include "runtime/net/https_client.h"
 
@@ -20,6 +21,7 @@ typedef struct {
 } master_probe_t;
 
 static bool answers_https(const master_probe_t *p, const char *address) {
+    if (p->ca && !*p->ca) return false;
     const https_client_t client = {token_address(p->arena, p->vars, address), p->ca, NULL,
                                    TIMEOUT_MS};
     https_answer_t answer;
@@ -86,13 +88,25 @@ const machine_entry_t *other_masters_find(arena_t *arena, const topology_vars_t 
     // The CA may have been rotated since the backup, so both are trusted.
     if (saved) text_addf(&ca, "%s\n", text_of(arena, saved));
     fs_read(arena_printf(arena, "%s/pki/ca.crt", vars->data), BACKUP_FILE_MAX_BYTES, &ca, NULL);
-    if (!ca.len) return NULL;
     master_probe_t p = {
         .arena = arena, .vars = vars, .ca = text_str(&ca), .must_serve = must_serve};
     ask_those_of_folder(&p);
     if (backup) ask_those_of_backup(&p, backup);
     map_done(&p.asked);
     return p.found;
+}
+
+const machine_entry_t *other_masters_find_in_mesh(arena_t *arena, const topology_t *t) {
+    for (const topology_process_t *p = t->processes; p < t->processes + t->processes_len; p++)
+        for (const connect_options_t *link = p->mesh; link < p->mesh + p->mesh_len; link++) {
+            char key[LINK_KEY_TEXT];
+            const machine_entry_t member = {.name = link->peer, .address = link->endpoint};
+            if (!streq(link->peer, p->name) && link->server_key_file &&
+                !link_read_key(link->server_key_file, "public-key", key, NULL) &&
+                key_probe(link->endpoint, key, LINK_TIMEOUT_MS))
+                return arena_dup(arena, &member, sizeof member);
+        }
+    return NULL;
 }
 
 bool other_masters_one_serves(arena_t *arena, const topology_vars_t *vars) {

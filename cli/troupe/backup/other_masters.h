@@ -12,6 +12,8 @@
 // without a leader does not count.
 const machine_entry_t *other_masters_find(arena_t *arena, const topology_vars_t *vars,
                                           const Store__SnapshotChunk *backup, bool must_serve);
+// The same for a cluster that was made by hand. It may also find a witness.
+const machine_entry_t *other_masters_find_in_mesh(arena_t *arena, const topology_t *t);
 // Returns true if another master of the folder of machines serves, with whatever CA: a restore may
 // have brought back one that this machine has retired.
 bool other_masters_one_serves(arena_t *arena, const topology_vars_t *vars);

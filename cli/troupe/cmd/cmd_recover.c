@@ -4,6 +4,7 @@
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/successor_start.h"
+#include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
 #include <unistd.h>
@@ -13,6 +14,15 @@ static bool has_leader(const store_ops_t *o, arena_t *arena) {
     bool runs = !store_connect(o, &client, NULL);
     client_destroy(&client);
     return runs && !store_no_leader(o, arena, NULL);
+}
+
+// The other masters may have been started since the recovery was interrupted.
+static err_t check_old_cluster(const store_ops_t *o, arena_t *arena, why_t *why) {
+    if (service_runs(&o->vars) || !other_masters_one_serves(arena, &o->vars)) return ERR_OK;
+    return why_set(
+        why, ERR_CONFLICT,
+        "another master serves again, and may have newer data. To stay with it, type "
+        "`sudo troupe store rebuild` here. To finish the recovery, stop the others first");
 }
 
 static err_t check_machine(const successor_t *s, const last_start_t *last, why_t *why) {
@@ -26,7 +36,7 @@ static err_t check_machine(const successor_t *s, const last_start_t *last, why_t
                        "this machine is no master with data. Type the command on the last master; "
                        "if none is left: troupe restore FILE");
     if (store_is_replaced(&o->vars, why)) return ERR_CONFLICT;
-    if (s->is_in_place) return ERR_OK;
+    if (s->is_in_place) return check_old_cluster(o, arena, why);
     if (!access(arena_printf(arena, "%s/" DISK_REJOIN_MARK, s->anew.dir), F_OK))
         return why_set(why, ERR_CONFLICT,
                        "this master is being rebuilt, and lacks data. Type the command on another "
@@ -38,6 +48,7 @@ static err_t check_machine(const successor_t *s, const last_start_t *last, why_t
         return why_set(why, ERR_CONFLICT,
                        "the cluster has a leader, so it needs no recovery; see `troupe status`");
     const machine_entry_t *other = other_masters_find(arena, &o->vars, NULL, false);
+    if (!other) other = other_masters_find_in_mesh(arena, &topology);
     if (!other) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "the master %s at %s still runs. If `troupe status` there shows a leader, "

@@ -361,7 +361,8 @@ static err_t restore_lost_config(const restore_job_t *job, why_t *why) {
     const Store__SnapshotChunk renamed = with_manifests_aside(job->arena, files, &has_manifests);
     err_t err = backup_files_restore(job->arena, &renamed, &job->ops->vars, "config/", why);
     if (err) return err;
-    puts("The missing files of the configuration are put back, as they were at the backup.");
+    puts("The missing files of the configuration are put back, as they were at the backup.\n"
+         "If machines or users have come or gone since, take their keys from another master.");
     if (has_manifests)
         printf("Its manifests are in %s/" OLD_MANIFESTS ", and are not applied. Bring them up to "
                "date, then rename the folder to " MANIFEST_FOLDER ".\n",

@@ -15,6 +15,7 @@
 #include "runtime/client/api_client.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/format/rfc3339.h"
+#include "runtime/io/needed_disks.h"
 #include "troupe/apply.pb-c.h"
 #include <unistd.h>
 
@@ -89,6 +90,31 @@ static err_t load_inventory(manifest_sync_t *s, why_t *why) {
     s->ran_before = str_entry_find(map->data, map->n_data, "jobs");
     inventory_parse(&s->before, s->stored);
     return ERR_OK;
+}
+
+static bool has_applied_file(const manifest_sync_t *s, const manifest_folder_t *folder) {
+    for (size_t i = 0; i < s->own.items.len; i++)
+        for (size_t k = 0; k < folder->len; k++)
+            if (streq(s->own.items.at[i].file, folder->names[k])) return true;
+    return false;
+}
+
+// Another folder without any of the earlier files has not replaced the earlier one on purpose: that
+// was lost. So the list of its objects is dropped, and only a person prunes them.
+static err_t notice_new_folder(manifest_sync_t *s, const char *dir, const manifest_folder_t *folder,
+                               why_t *why) {
+    const char *mark = arena_printf(s->arena, "%s.folder", s->run->own_list);
+    const char *identity = needed_disks_identity(s->arena, dir);
+    char was[NAME_MAX];
+    const bool is_known = fs_read_start(mark, was, sizeof was);
+    if (streq(was, identity)) return ERR_OK;
+    if (is_known && s->own.items.len && !has_applied_file(s, folder)) {
+        inventory_done(&s->own);
+        s->own = (inventory_t){s->arena};
+        if (!folder->len && s->run->needs_quiet) return ERR_OK; // its disk may come back
+        if (fs_replace(s->run->own_list, "", 0, 0600, why)) return ERR_IO;
+    }
+    return fs_replace(mark, identity, strlen(identity), 0600, why);
 }
 
 static err_t store_inventory(manifest_sync_t *s, const inventory_t *inventory, const char *ran,
@@ -382,6 +408,7 @@ static err_t sync_folder(manifest_sync_t *s, const char *dir, why_t *why) {
     manifest_folder_t folder;
     err_t err = manifest_folder_read(s->arena, dir, &folder, why);
     if (!err) err = load_inventory(s, why);
+    if (!err) err = notice_new_folder(s, dir, &folder, why);
     if (!err) err = client_scheme(s->client, s->arena, &s->scheme, why);
     if (err) return err;
     s->has_broken_file = folder.broken_link;

@@ -45,7 +45,7 @@ static const char *const own_names[] = {
     "last-run",
     "restic-cache",
     "last-start.yaml",
-    "manifests-applied",
+    "manifests-applied*",
     "manifests-disk",
     "mounts",
     "opt",
@@ -261,8 +261,6 @@ size_t data_count_volumes(const char *data) { return count_in(data, DATA_VOLUMES
 size_t data_count_trash(const char *data) { return count_in(data, DATA_VOLUMES "/" VOLUME_TRASH); }
 
 err_t data_remove_volumes(const char *data, why_t *why) {
-    CLEANUP(free_charp) char *marks = str_printf("%s/" USER_DISKS_FOLDER, data);
-    if (tree_remove(marks, TREE_MOUNTS_STAY, why)) return ERR_IO;
     CLEANUP(free_charp) char *volumes = str_printf("%s/" DATA_VOLUMES, data);
     DIR *dir = opendir(volumes);
     if (!dir) return errno == ENOENT ? ERR_OK : why_errno(why, errno, "open %s", volumes);

@@ -14,7 +14,7 @@
 #include <sys/wait.h>
 
 enum { LOOK_MS = 2000, REAP_MS = 200 };
-enum { READ_WAIT_MS = 100, HANG_MS = 5000, LOST_MS = 30 * 1000 };
+enum { READ_WAIT_MS = 100, HANG_MS = 5000 };
 static const backoff_t retry_backoff = {.first_ms = 1000, .max_ms = 5 * 60 * 1000};
 
 manifest_watch_t manifest_watch_init(const topology_t *topology) {
@@ -96,16 +96,6 @@ static void start(manifest_watch_t *w, int64_t now_ms) {
     run_ended(w, true, now_ms);
 }
 
-// A folder that appears after a long absence may be a new one with few files. Without the list,
-// only `troupe manifests` prunes the objects of the lost one.
-static void note_absence(manifest_watch_t *w, int64_t now_ms) {
-    if (w->seen && w->missing_since_ms && now_ms - w->missing_since_ms >= LOST_MS) {
-        CLEANUP(free_charp) char *list = str_printf("%s/" MANIFEST_OWN_LIST, w->vars->data);
-        (void)fs_unlink(list);
-    }
-    if (w->seen || !w->missing_since_ms) w->missing_since_ms = w->seen ? 0 : now_ms;
-}
-
 // The folder must be the same at two looks, so that a file is not applied while it is being copied.
 int64_t manifest_watch_look(manifest_watch_t *w) {
     int64_t now_ms = clock_monotonic_ms();
@@ -114,7 +104,6 @@ int64_t manifest_watch_look(manifest_watch_t *w) {
     if (w->vars && !w->pid && now_ms >= w->look_ms) {
         uint64_t before = w->seen;
         bool is_read = look_at_folder(w, now_ms);
-        if (is_read) note_absence(w, now_ms);
         w->look_ms = now_ms + LOOK_MS;
         bool is_due = w->seen != w->applied || (w->retry_ms && now_ms >= w->retry_ms);
         if (is_read && w->seen && w->seen == before && is_due) start(w, now_ms);

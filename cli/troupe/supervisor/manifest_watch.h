@@ -12,7 +12,6 @@ typedef struct {
     int64_t retry_ms, delay_ms;  // 0: the last run succeeded
     side_call_t *reading;        // a look at the folder that has not ended in time; NULL: none
     int64_t reading_since_ms;
-    int64_t missing_since_ms; // 0: the folder was there at the last look
     bool has_reported_hang;
     pid_t pid;        // 0: none runs
     bool has_changed; // the folder, since the first run

@@ -1,8 +1,10 @@
 #include "cli/troupe/topology/run_count.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/volume_folders.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/path_probe.h"
+#include <sys/stat.h>
 
 #define COUNT_FILE "last-run"
 enum { DECIMAL = 10 };
@@ -58,13 +60,17 @@ int64_t run_count_read(const char *data) {
 
 void run_count_raise(const char *data, const char *record, run_count_event_t event, text_t *out) {
     CLEANUP(arena_done) arena_t arena = {0};
+    const int64_t now_ms = clock_wall_ms();
     for (const counted_folder_t *f = folders; f < folders + LENGTH_OF(folders); f++) {
         run_count_t was = parse_line(&arena, record, f), is = read_folder(&arena, data, f);
         is.count += is.count < INT64_MAX;
+        if (is.count < now_ms) is.count = now_ms;
         const char *text = arena_printf(&arena, "%lld\n", (long long)is.count);
         bool is_due = *is.identity && (event == RUN_COUNT_START || !is_replaced(was, is));
-        if (is_due && !fs_replace(file_of(&arena, data, f), text, strlen(text), 0644, NULL))
-            was = is;
+        const char *file = file_of(&arena, data, f);
+        if (is_due)
+            (void)mkdir(arena_strndup(&arena, file, (size_t)(strrchr(file, '/') - file)), 0700);
+        if (is_due && !fs_replace(file, text, strlen(text), 0644, NULL)) was = is;
         print_line(f, was, out);
     }
 }
@@ -80,11 +86,12 @@ err_t run_count_check(const char *data, const char *record, const char *record_p
     for (const counted_folder_t *f = folders; f < folders + LENGTH_OF(folders); f++) {
         const run_count_t was = parse_line(&arena, record, f), is = read_folder(&arena, data, f);
         if (is.count && is.count < was.count && is_replaced(was, is))
-            return why_set(why, ERR_NOT_FOUND,
-                           "%s%s is an outdated copy: Troupe has run on the original since. Put "
-                           "that back, or unmount the disk that hides it. To use the copy, without "
-                           "the later changes: sudo sed -i '/^" NEEDED_DISKS_WORD "/d' %s",
-                           data, f->below_data, record_paths);
+            return why_set(
+                why, ERR_NOT_FOUND,
+                "%s%s is an outdated copy: Troupe has run on other data since. Put "
+                "those back, or unmount the disk that hides it. To use the copy, without "
+                "the later changes: sudo sed -i '/^" NEEDED_DISKS_WORD "/d' %s",
+                data, f->below_data, record_paths);
     }
     return ERR_OK;
 }

@@ -1,6 +1,7 @@
 // run_count - notices that an earlier copy has taken the place of a folder with data.
 //
-// The data folder and the folder of volumes each hold a count of Troupe's starts and stops. The
+// The data folder and the folder of volumes each hold a count of Troupe's starts and stops. It is
+// at least the clock's milliseconds, so a new folder overtakes one whose disk was given up. The
 // record of the data folder (data_record.h) has a line with the last count of each:
 //
 //     disk count NAME COUNT IDENTITY

@@ -135,7 +135,7 @@ check_text "a missing folder prunes nothing" 'No such file.* 3$' "$(cluster m1 m
 rm "$two/new.yaml"
 check "the last master deletes it, when its folder is quiet" until_true 90 lacks configmap third
 check "status names the missing folder" status_says 'manifests is missing, and its objects stay'
-wait_s 5; mkdir "$one"; map fourth 1 > "$one/site.yaml"
+mkdir "$one"; map fourth 1 > "$one/site.yaml"
 check "a new folder does not prune the objects of the lost one" until_true 90 status_says 'objects stay .* from an earlier folder'
 check "so they are still there" has first 3
 echo "staticPodPath: $two/" >> "$WORK/m2/config/kubelet.yaml"

@@ -19,6 +19,16 @@ began=$(now_ms)
 check_text "it is told what is missing" 'key "laptop" is accepted but has no right to send as cli' "$(from_lan "$BIN/troupectl" --server "tcp://${IP_OF[m1]}:6440" --key "$keys/laptop.cert_secret" --server-key "$keys/master-1.cert" get nodes 2>&1)"
 check_time "… at once" $(($(now_ms) - began)) 5000
 
+# ---- a restore of keys, and a recovery by mistake -----------------------------------------------------------
+on_m3() { troupe m3 "$@" --data "$WORK/m3/data" --run-dir "$WORK/m3/run" --config-dir "$WORK/m3/config" 2>&1; }
+check "a master makes a backup" on_m3 backup "$WORK/m3.backup"
+down m3 > /dev/null; rm "$WORK"/m3/config/keys/{allowed/laptop.cert,master-3.cert_secret}
+check "its lost key is restored" on_m3 restore "$WORK/m3.backup" --keys
+check "a revoked one is not" test ! -e "$WORK/m3/config/keys/allowed/laptop.cert"
+check_text "a recovery is refused while the others run" 'master-1 at .* still runs' "$(on_m3 recover --yes)"
+start m3 > "$WORK/m3/start.log" 2>&1
+await 60 whole
+
 # ---- the leader is removed, and comes back ------------------------------------------------------------------
 check_text "a member that is not there is named, with those that are" 'no such member: m9. Members: master-1, master-2, master-3' "$(member m1 remove m9 2>&1)"
 check_text "… and is not added by a mistyped replace" 'no such member: m9. Members: master-1, master-2, master-3. If m9 left' "$(member m1 replace m9 --yes 2>&1)"

@@ -31,8 +31,9 @@ check "and has the data of the others" until_true 60 is_whole first
 
 # ---- it knows them from before a recovery
 for h in m1 m2; do echo 'apiBindAddress: 127.0.0.1' > "$WORK/$h/config/config.yaml"; down $h; t $h up -d > /dev/null; done
-down m3
-check_text "a recovery sees a master whose API it cannot reach" 'the master m[12] .* still runs' "$(t m3 recover --yes)"
+down m3; mv "$WORK/m3/data/pki" "$WORK/pki"
+check_text "a recovery without the CA sees a master whose API it cannot reach" 'the master m[12] .* still runs' "$(t m3 recover --yes)"
+mv "$WORK/pki" "$WORK/m3/data/pki"
 for h in m1 m2; do echo '{}' > "$WORK/$h/config/config.yaml"; done
 down m2; down m1
 check "m1 recovers the cluster" t m1 recover --yes

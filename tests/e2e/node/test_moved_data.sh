@@ -49,12 +49,18 @@ on m1 sh -c "mount --bind $M/disk $M/new; mount --bind $M/new/volumes $M/new/vol
 check_text "that copy of the data folder is refused" 'new is an outdated copy' "$(run_once)"
 on m1 sh -c "umount -l $M/new; mount --bind $M/volumes $M/new/volumes"
 refusal=$(run_once)
+type_advice() { on m1 sh -c "$(sed -n 's/.*: sudo //p' <<< "$refusal")"; }
 check_text "so is that of the volumes" 'volumes is an outdated copy' "$refusal"
-on m1 sh -c "$(sed -n 's/.*: sudo //p' <<< "$refusal")"
+type_advice
 check "until the advice is typed" run_once
+mkdir "$M/empty"; on m1 sh -c "mount --bind $M/empty $M/new/volumes"
+check "a node goes on with a new folder of volumes" run_once
+on m1 umount "$M/new/volumes"
+check_text "the earlier one is refused when it returns" 'volumes is an outdated copy' "$(run_once)"
+type_advice; run_once > /dev/null
 on m1 sh -c "umount $M/new/volumes $M/new/volumes; mkdir $M/new/volumes/pvc-old"
 check_text "a reset does not forget a disk that hides old volumes" 'volumes was on a disk' "$(on_data new reset --yes)"
-on m1 sh -c "cd $M/new; rmdir volumes/pvc-old; mount --bind volumes volumes"
+on m1 sh -c "cd $M/new; rmdir volumes/pvc-old; mount --bind volumes volumes"; type_advice
 
 # ---- a configuration folder that has become read-only
 on_data new up -d > /dev/null; on m1 mount --bind -o ro "$M/config" "$M/config"
