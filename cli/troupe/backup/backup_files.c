@@ -198,6 +198,10 @@ err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,
     return err;
 }
 
+bool backup_files_lack_machines(arena_t *arena, const topology_vars_t *vars) {
+    return fs_is_missing(arena_printf(arena, "%s/machines", vars->config));
+}
+
 static bool is_setting(arena_t *arena, const topology_vars_t *vars, const char *name) {
     if (*name == '/') return !has_prefix(name, arena_printf(arena, "%s/", vars->data));
     const char *last = strrchr(name, '/');
@@ -207,6 +211,8 @@ static bool is_setting(arena_t *arena, const topology_vars_t *vars, const char *
                !fs_is_missing(arena_printf(arena, "%s/%.*s", vars->config,
                                            (int)(last - name - strlen("config/")),
                                            name + strlen("config/")));
+    if (has_prefix(name, "config/machines/") && backup_files_lack_machines(arena, vars))
+        return false;
     return has_prefix(name, "config/") &&
            !streq(name, arena_printf(arena, "config/machines/%s.cert", vars->node));
 }

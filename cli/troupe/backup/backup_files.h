@@ -33,7 +33,8 @@ err_t backup_files_add_keys(arena_t *arena, const Store__SnapshotChunk *backup,
 err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,
                               const char *topology, const topology_vars_t *vars,
                               why_t *why) MUST_USE;
-// Returns only the files of the data folder, and the keys that give no one else access.
+bool backup_files_lack_machines(arena_t *arena, const topology_vars_t *vars); // that whole folder
+// Returns only the files of the data folder, the own keys, and folders of keys that are missing.
 Store__SnapshotChunk backup_files_without_settings(arena_t *arena,
                                                    const Store__SnapshotChunk *backup,
                                                    const topology_vars_t *vars);

@@ -87,6 +87,8 @@ err_t backup_keys_restore_machine(arena_t *arena, const Store__SnapshotChunk *ba
     err_t err = ERR_OK;
     if (path && !access(path, F_OK))
         err = fs_replace(path, saved->data.data, saved->data.len, saved->mode & ACCESSPERMS, why);
+    if (!err && backup_files_lack_machines(arena, vars))
+        err = backup_files_restore(arena, backup, vars, "config/machines/", why);
     const Store__SnapshotChunk keys = backup_files_without_settings(arena, backup, vars);
     return err ? err : backup_files_restore(arena, &keys, vars, "config/keys/", why);
 }

@@ -62,6 +62,7 @@ static err_t check_key(const topology_vars_t *vars, why_t *why) {
 static err_t check_machine(const init_args_t *a, why_t *why) {
     err_t err = machine_setup_check(&a->vars, why);
     if (!err) err = data_choice_check(&a->vars, service_runs(&a->vars), why);
+    if (!err) err = data_record_check_disks(&a->vars, why);
     if (!err) err = data_record_check_stopped(&a->vars, why);
     if (!err) err = check_key(&a->vars, why);
     CLEANUP(free_charp) char *join = str_printf("%s/pki/ca.crt", a->vars.data);

@@ -81,6 +81,7 @@ static err_t check_machine(const join_args_t *a, why_t *why) {
                                      [MACHINE_WORKER] = NEEDED_BY_WORKER};
     err_t err = machine_setup_check(&a->vars, why);
     if (!err) err = data_choice_check(&a->vars, service_runs(&a->vars), why);
+    if (!err) err = data_record_check_disks(&a->vars, why);
     if (!err && !service_runs(&a->vars)) err = data_record_check_stopped(&a->vars, why);
     if (err) return err;
     if (service_runs(&a->vars) && !machine_setup_is_done(&a->vars))

@@ -204,7 +204,9 @@ static err_t check_secrets(const restore_job_t *job, why_t *why) {
 static bool has_lost_config(const restore_job_t *job) {
     const char *topology =
         backup_file_path(job->arena, &job->ops->vars, job->content.machine.origin->topology);
-    return !data_record_is_in_config(&job->ops->vars) || (topology && fs_is_missing(topology));
+    char first[2];
+    return !data_record_is_in_config(&job->ops->vars) ||
+           (topology && (!fs_read_start(topology, first, sizeof first) || !*first));
 }
 
 // A file that such a master lacks was deleted on purpose. It may hold a revoked token.

@@ -4,7 +4,7 @@
 
 static err_t refuse(const char *path, const char *cause, why_t *why) {
     return why_set(why, ERR_CONFLICT,
-                   "%.400s If this machine is the copy, type `sudo troupe reset --delete-volumes`, "
+                   "%.400s If this machine is the copy, type `sudo troupe reset --delete-data`, "
                    "and let it join under another name. Otherwise stop the other one, whose "
                    "volumes may have newer data. Then type `sudo rm %s` and start this one",
                    cause, path);

@@ -67,6 +67,10 @@ lose_data; rm -rf "$CONFIG"/{topology.yaml,keys,machines,admin.conf}
 check "so it is on a master that has also lost its keys" t restore "$WORK/closed.backup" --yes
 check "and then the later one" t restore "$WORK/open.backup" --yes
 check "the worker is back" until_true 60 ctl get actor kubelet/w1
+down; rm -r "$CONFIG/machines"; t restore "$WORK/open.backup" --keys > /dev/null
+check "a lost folder of machines is restored with the keys" test -s "$CONFIG/machines/w1.cert"
+: > "$CONFIG/topology.yaml"; t restore "$WORK/open.backup" --keys > /dev/null
+check "so is an empty topology" t up -d
 
 # ---- a restore at another address ---------------------------------------------------------------------------------------
 check_agreement

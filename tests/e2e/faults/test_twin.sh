@@ -28,7 +28,7 @@ for h in w1 m1; do
     check_text "and does not start while $h is down" "linked already, from ${IP_OF[$h]}.*sudo rm $WORK/$h/data/twin" "$(as $h $h-clone up -d)"
     check "$h starts again" as $h $h up -d
     check_text "and is still the node" "^${IP_OF[$h]}$" "$(address_of $h)"
-    check_text "a reset of the clone does not advise deleting $h" "Another one has the name $h" "$(as $h $h-clone reset --delete-volumes --yes)"
+    check_text "a reset of the clone does not advise deleting $h" "Another one has the name $h" "$(as $h $h-clone reset --delete-data --yes)"
     check "so it may join under another name" test ! -e "$WORK/$h-clone/data/twin"
 done
 check_text "the master's Machine has kept its address" "^${IP_OF[m1]}$" "$(ctl get machine m1 -o 'jsonpath={.spec.address}')"

@@ -96,6 +96,8 @@ check "leaves the disk of the store mounted" on m1 test -d "$M/new/store/log"
 check "and a disk inside a volume" on m1 umount "$M/new/volumes/pvc-2/media"
 on m1 sh -ec "cd $M/new; umount store volumes; mv volumes volumes.disk; cp -a volumes.disk volumes"
 check_text "the next start still needs both disks" 'volumes was on a disk.*store was on a disk' "$(on_data new up -d)"; down
+on_data new init > /dev/null
+check "init changes nothing without them" test ! -e "$M/config/topology.yaml"
 on m1 sh -ec "cd $M/new; rm -r volumes.disk; mount --bind volumes volumes; mount --bind $M/ssd store"
 on m1 sh -ec "cd $M/new; umount volumes; rm -r volumes; mkdir large; mount --bind $M/large large; ln -s large/volumes volumes; touch notes"
 check "the reset of scripts/down" on_data new reset --yes --delete-data
