@@ -1,4 +1,4 @@
-// A member that leads as the only voter hears of another leader: its folder is an older copy.
+// The only voter leads, and gets a message from another leader: its folder is an older copy.
 #include "runtime/base/log.h"
 #include "tests/support/leaks.h"
 #include "tests/support/store_world.h"

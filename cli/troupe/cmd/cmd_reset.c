@@ -262,7 +262,8 @@ static err_t remove_data(const reset_t *r, why_t *why) {
 // can be repeated.
 static err_t leave_cluster(const reset_t *r, why_t *why) {
     CLEANUP(free_charp) char *store = str_printf("%s/store", r->vars.data);
-    bool has_lost_name = lineage_has_lost_name(files_real(), store) || twin_mark_check(r->vars.data, NULL);
+    bool has_lost_name =
+        lineage_has_lost_name(files_real(), store) || twin_mark_check(r->vars.data, NULL);
     err_t err = service_remove(&r->vars, why);
     if (!err) err = remove_data(r, why);
     if (!err) err = machine_setup_remove(&r->vars, why);
