@@ -11,12 +11,13 @@ clone() { # ORIGINAL LAST-BYTE
     local copy=$1-clone
     host_add "$copy" "$2"
     troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null
-    on "$1" cp -ax "$WORK/$1/config" "$WORK/$copy/"; on "$1" cp -ax "$WORK/$1/data/." "$WORK/$copy/data/"
+    # A bind mount lacks the mounts in the folder, of which one may hang.
+    on "$1" sh -ec "cd $WORK/$copy; cp -a ../$1/config .; mkdir source; mount --bind ../$1/data source; cp -a source disk; umount source"
     check "$1 starts again after it was cloned" as "$1" "$1" up -d
     rm -f "$WORK/$copy/config/kubelet.yaml"; lab_kubelet "$copy"
-    on "$copy" sh -ec "mount --make-rslave /; mount --make-rshared /; for f in data config run; do mount --bind $WORK/$copy/\$f $WORK/$1/\$f; done"
+    on "$copy" sh -ec "mount --make-rslave /; mount --make-rshared /; cd $WORK/$copy; mount --bind disk ../$1/data; for f in config run; do mount --bind \$f ../$1/\$f; done"
 }
-has_stopped() { [ -s "$WORK/$1/data/twin" ] && [ ! -e "$WORK/$1/run/troupe.pid" ]; } # HOST
+has_stopped() { [ -s "$WORK/$1/disk/twin" ] && [ ! -e "$WORK/$1/run/troupe.pid" ]; } # HOST
 address_of() { ctl get node "$1" -o 'jsonpath={.status.addresses[0].address}'; }
 clone m1 21; clone w1 22
 
@@ -29,7 +30,7 @@ for h in w1 m1; do
     check "$h starts again" as $h $h up -d
     check_text "and is still the node" "^${IP_OF[$h]}$" "$(address_of $h)"
     check_text "a reset of the clone does not advise deleting $h" "Another one has the name $h" "$(as $h $h-clone reset --delete-data --yes)"
-    check "so it may join under another name" test ! -e "$WORK/$h-clone/data/twin"
+    check "so it may join under another name" test ! -e "$WORK/$h-clone/disk/twin"
 done
 check_text "the master's Machine has kept its address" "^${IP_OF[m1]}$" "$(ctl get machine m1 -o 'jsonpath={.spec.address}')"
 check "the other master has never followed the clone" prints_no_line 'm1 has moved' cat "$WORK/m2/data/troupe.log"
