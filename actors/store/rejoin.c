@@ -82,9 +82,9 @@ void store_on_rejoin_answer(actor_t *me, err_t err) {
         s->rejoin = REJOIN_PROMOTED;
 }
 
-// Nobody else can be elected while this member leads as the only voter. So another leader shows that
-// the folder is a copy from before other voters were added. Both may have used the same terms, and
-// Raft would then take their different entries for equal ones.
+// No other member can be elected while this one leads as the only voter. So another leader shows
+// that the folder is a copy from before other voters were added. Both may have used the same terms,
+// and Raft would then treat their different entries as equal.
 static bool meets_second_leader(store_t *s, const raft_message_t *m) {
     s->has_led_alone = raft_config_voters(raft_config(s->raft)) == 1 &&
                        (s->has_led_alone || raft_role(s->raft) == RAFT_LEADER);

@@ -237,7 +237,7 @@ void actor_monitor(actor_t *me, const char *address);
 void actor_demonitor(actor_t *me, const char *address);
 // Is there anybody at this address, or any ready one of this role, as far as this process knows?
 bool actor_is_known(const actor_t *me, const char *address);
-uint64_t actor_incarnation_at(const actor_t *me, const char *address); // 0: nobody is known there
+uint64_t actor_incarnation_at(const actor_t *me, const char *address); // 0: no such actor
 // Every address of this role that this process has heard of, in address order, with the process
 // that runs it ("": this one). Borrowed for the call; `each` must not send.
 void actor_each_known(const actor_t *me, const char *role,

@@ -48,8 +48,8 @@ err_t fs_create(const char *path, const void *data, size_t len, mode_t mode, why
 // Writes in place, as a shell's ">" does. Use it for a path that the user gave: it may be a device.
 err_t fs_write(const char *path, const void *data, size_t len, why_t *why) MUST_USE;
 
-void fs_sync_parent(
-    const char *path); // so that a new name outlasts a power cut; errors are ignored
+// Syncs the folder that has `path`, so that a new name outlasts a power cut. Errors are ignored.
+void fs_sync_parent(const char *path);
 // Waits until the file system of `path` is written to its disk. Unlike sync(2), it reports errors,
 // and does not wait for another mount that hangs.
 err_t fs_sync_disk(const char *path, why_t *why) MUST_USE;

@@ -113,8 +113,8 @@ err_t needed_disks_check(const char *record, const char *suffix, const char *rec
     if (!record_paths) return why_set(why, ERR_NOT_FOUND, "%sMount it", text_str(&found));
     return why_set(why, ERR_NOT_FOUND,
                    "%sMount it. Or take it out of /etc/fstab, and use the files that are there "
-                   "now, which may be outdated or "
-                   "missing: sudo sed -i '/^" NEEDED_DISKS_WORD "/d' %s",
+                   "now, which may be outdated or missing: "
+                   "sudo sed -i '/^" NEEDED_DISKS_WORD "/d' %s",
                    text_str(&found), record_paths);
 }
 

@@ -1,7 +1,7 @@
 // user_disk - checks the disk of a `local` or `hostPath` PersistentVolume.
 //
 // A file in DATA/volume-disks records the disk on which the volume's folder was at the last start
-// of a container (needed_disks.h). It is named after the path, so it also holds for a later volume.
+// of a container (needed_disks.h). Its name is a hash of the path, so later volumes share it.
 #pragma once
 #include "runtime/base/why.h"
 #include "troupe/node.pb-c.h"

@@ -100,7 +100,7 @@ static bool has_applied_file(const manifest_sync_t *s, const manifest_folder_t *
 }
 
 // If a new folder has none of the earlier files, the earlier folder may have been lost. So the list
-// of its objects is dropped, and only a person prunes them.
+// of its objects is dropped, and only `troupe manifests` prunes them.
 static err_t notice_new_folder(manifest_sync_t *s, const char *dir, const manifest_folder_t *folder,
                                why_t *why) {
     const char *mark = arena_printf(s->arena, "%s.folder", s->run->own_list);

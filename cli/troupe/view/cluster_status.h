@@ -27,7 +27,7 @@ typedef struct {
     const char *api_problem;         // why nodes and faults are not known; NULL: they are
     member_links_t links;            // between all members
     const char *serving_master;    // another one that has a leader while this one has none; or NULL
-    const char *lone_master;       // a voter whose API serves, but which the leader does not hear
+    const char *lone_master;       // a voter that serves its API without a link to the leader
     const char *timeouts;          // the cluster's setting in words; NULL: it has none
     const char *backup;            // this master's last backup in words; NULL: it makes none
     const char *volumes;           // which of them are in a backup; NULL: there are none
