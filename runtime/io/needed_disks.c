@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 
-enum { MARK_MAX_BYTES = 3 * PATH_MAX };
+enum { PLACE_MAX_BYTES = 3 * PATH_MAX, MARK_MAX_BYTES = 1 << 20 };
 
 typedef struct {
     const char *identity, *point, *folder;
@@ -54,6 +54,15 @@ static bool is_missing(arena_t *arena, const needed_disk_t *disk) {
     return needed_disk_is_missing(view);
 }
 
+static needed_disk_t disk_of(arena_t *arena, const char *folder) {
+    CLEANUP(free_charp) char *real = realpath(folder, NULL);
+    const char *point = real ? arena_strdup(arena, real) : "/";
+    while (!streq(point, "/") && !is_mount_point(arena, point)) point = parent_of(arena, point);
+    return (needed_disk_t){.identity = needed_disks_identity(arena, folder),
+                           .point = point,
+                           .folder = folder};
+}
+
 // ---- the record ---------------------------------------------------------------------------------
 // Finds the next disk after *at, and advances *at.
 static bool next_disk(arena_t *arena, const char **at, needed_disk_t *ret_disk) {
@@ -84,13 +93,8 @@ void needed_disks_print(const char *folder, const char *record, text_t *out) {
     needed_disk_t disk;
     while (next_missing(&arena, &record, &disk))
         if (streq(disk.folder, folder)) return print_disk(&disk, out);
-    CLEANUP(free_charp) char *real = realpath(folder, NULL);
-    const char *point = real ? real : "/";
-    while (!streq(point, "/") && !is_mount_point(&arena, point)) point = parent_of(&arena, point);
-    disk = (needed_disk_t){.identity = needed_disks_identity(&arena, folder),
-                           .point = point,
-                           .folder = folder};
-    if (!streq(point, "/")) print_disk(&disk, out);
+    disk = disk_of(&arena, folder);
+    if (!streq(disk.point, "/")) print_disk(&disk, out);
 }
 
 void needed_disks_keep(const char *folder, const char *record, text_t *out) {
@@ -124,18 +128,29 @@ uint64_t needed_disks_device(const char *folder) {
 }
 
 // A mark that cannot be written, as on a full disk, does not hold up the folder's user.
-err_t needed_disks_guard(const char *folder, const char *mark, why_t *why) {
+void needed_disks_mark(const char *const *paths, const char *mark) {
     CLEANUP(arena_done) arena_t arena = {0};
     text_t was = {.arena = &arena}, is = {.arena = &arena};
     (void)!fs_read(mark, MARK_MAX_BYTES, &was, NULL);
-    err_t err = needed_disks_check(text_str(&was), arena_printf(&arena, "\t%s", folder), mark, why);
-    if (err || !needed_disks_device(folder)) return err;
     text_add(&is, "\n");
-    needed_disks_print(folder, "", &is);
+    for (; *paths; paths++) {
+        const needed_disk_t disk = disk_of(&arena, *paths);
+        const char *point = arena_printf(&arena, "\t%s\t", disk.point);
+        if (!streq(disk.point, "/") && !strstr(is.at, point)) print_disk(&disk, &is);
+    }
     if ((is.len > 1 || was.len) && !streq(text_str(&was), is.at) &&
         !fs_make_dirs(parent_of(&arena, mark), 0700, NULL))
         (void)!fs_replace(mark, is.at, is.len, 0600, NULL);
-    return ERR_OK;
+}
+
+err_t needed_disks_guard(const char *folder, const char *mark, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t was = {.arena = &arena};
+    (void)!fs_read(mark, MARK_MAX_BYTES, &was, NULL);
+    err_t err = needed_disks_check(text_str(&was), arena_printf(&arena, "\t%s", folder), mark, why);
+    if (!err && needed_disks_device(folder))
+        needed_disks_mark((const char *const[]){folder, NULL}, mark);
+    return err;
 }
 
 err_t needed_disks_check_mark(const char *mark, dev_t *ret_device, why_t *why) {
@@ -152,7 +167,7 @@ err_t needed_disks_check_mark(const char *mark, dev_t *ret_device, why_t *why) {
 
 err_t needed_disks_check_data(const char *run_dir, const char *data_dir, why_t *why) {
     CLEANUP(free_charp) char *path = str_printf("%s/" NEEDED_DISKS_PLACE, run_dir);
-    char text[MARK_MAX_BYTES], *rest = text;
+    char text[PLACE_MAX_BYTES], *rest = text;
     if (!fs_read_start(path, text, sizeof text)) return ERR_OK;
     const char *identity = NULL;
     for (int line = 0; line < 3; line++) identity = strsep(&rest, "\n");

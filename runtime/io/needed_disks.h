@@ -42,7 +42,9 @@ uint64_t needed_disks_device(const char *folder);
 // Guards one folder by a record of its own, the file `mark`. Fails if the disk that is recorded
 // there is missing. Otherwise it records the folder's disk, unless that is the root.
 err_t needed_disks_guard(const char *folder, const char *mark, why_t *why) MUST_USE;
-// Fails if the disk in such a record is missing. Returns its device, or 0 without a record.
+// Records the disks of all these paths, which end with NULL.
+void needed_disks_mark(const char *const *paths, const char *mark);
+// Fails if a disk in such a record is missing. Returns the first one's device, or 0.
 err_t needed_disks_check_mark(const char *mark, dev_t *ret_device, why_t *why) MUST_USE;
 // Fails if the data folder is missing, or is another one than at the start of Troupe. A node must
 // create nothing there: the files would lie below the mount point of its disk.

@@ -6,6 +6,7 @@
 #include "cli/troupe/topology/topology_machines.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/log.h"
 #include "runtime/base/vec.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/io/typed_file.h"
@@ -74,6 +75,8 @@ static err_t add_folder(backup_collector_t *c, const char *prefix, const char *d
         const char *below = e->fts_path + strlen(dir);
         if (e->fts_info == FTS_D && is_left_out(c, e)) fts_set(walk, e, FTS_SKIP);
         if (e->fts_info == FTS_DNR) err = why_errno(why, e->fts_errno, "%s", e->fts_path);
+        if (e->fts_info == FTS_SLNONE)
+            log_warn("backup", "%s is a link to nothing, so the backup lacks it", e->fts_path);
         if (e->fts_info != FTS_F) continue;
         err = add_file(c, arena_printf(c->arena, "%s/%s", prefix, below + (*below == '/')),
                        e->fts_path, why);

@@ -29,12 +29,17 @@ static const option_t options[] = {
     {NULL},
 };
 
-// The folder below a disk that was unmounted is empty or outdated. A typed command accepts it.
+// Any part may be on a disk of its own. Below one that was unmounted, files are missing or
+// outdated. A typed command accepts them.
 static err_t check_disk(arena_t *arena, const topology_vars_t *vars, const char *dir,
                         const manifest_run_t *run, why_t *why) {
     const char *mark = arena_printf(arena, "%s/manifests-disk", vars->data);
     if (!run->needs_quiet) (void)unlink(mark);
-    return needed_disks_guard(dir, mark, why) ? ERR_CONFLICT : ERR_OK;
+    dev_t device;
+    manifest_folder_t folder;
+    if (needed_disks_check_mark(mark, &device, why)) return ERR_CONFLICT;
+    if (!manifest_folder_read(arena, dir, &folder, NULL)) needed_disks_mark(folder.places, mark);
+    return ERR_OK;
 }
 
 static err_t sync_folder(arena_t *arena, const topology_vars_t *vars, const char *dir,

@@ -50,11 +50,14 @@ static uint64_t with_file(uint64_t hash, const FTSENT *e) {
 }
 
 err_t manifest_folder_read(arena_t *arena, const char *dir, manifest_folder_t *ret, why_t *why) {
+    struct stat link;
+    if (access(dir, F_OK) && errno == ENOENT && !lstat(dir, &link))
+        return why_set(why, ERR_IO, "%s is a link to nothing. Is its disk mounted?", dir);
     if (access(dir, F_OK)) return why_errno(why, errno, "%s", dir);
     char *const roots[] = {arena_strdup(arena, dir), NULL};
     FTS *walk = fts_open(roots, FTS_LOGICAL | FTS_NOCHDIR, by_name);
     if (!walk) return why_errno(why, errno, "%s", dir);
-    VEC(const char *) names = {0};
+    VEC(const char *) names = {0}, places = {0};
     const char *broken_link = NULL;
     uint64_t hash = 0;
     err_t err = ERR_OK;
@@ -63,6 +66,8 @@ err_t manifest_folder_read(arena_t *arena, const char *dir, manifest_folder_t *r
             fts_set(walk, e, FTS_SKIP);
         } else if (e->fts_info == FTS_DNR || e->fts_info == FTS_ERR || e->fts_info == FTS_NS) {
             err = why_set(why, ERR_IO, "%s: %s", e->fts_path, strerror(e->fts_errno));
+        } else if (e->fts_info == FTS_D) {
+            vec_push(&places, arena_strdup(arena, e->fts_path));
         } else if (e->fts_info == FTS_SLNONE) {
             broken_link = arena_strdup(arena, e->fts_path);
             hash = with_file(hash, e);
@@ -70,6 +75,7 @@ err_t manifest_folder_read(arena_t *arena, const char *dir, manifest_folder_t *r
             hash = with_file(hash, e);
         } else if (e->fts_info == FTS_F && e->fts_level && is_manifest(e->fts_name)) {
             vec_push(&names, arena_strdup(arena, e->fts_path + strlen(dir) + 1));
+            vec_push(&places, arena_strdup(arena, e->fts_path));
             hash = with_file(hash, e);
         }
     }
@@ -77,7 +83,10 @@ err_t manifest_folder_read(arena_t *arena, const char *dir, manifest_folder_t *r
     *ret =
         (manifest_folder_t){.len = names.len, .broken_link = broken_link, .fingerprint = hash | 1};
     if (names.len) ret->names = arena_dup(arena, names.at, names.len * sizeof(void *));
+    vec_push(&places, NULL);
+    ret->places = arena_dup(arena, places.at, places.len * sizeof(void *));
     vec_done(&names);
+    vec_done(&places);
     return err;
 }
 

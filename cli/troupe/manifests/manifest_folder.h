@@ -9,6 +9,7 @@
 typedef struct {
     const char **names; // relative to the folder, sorted
     size_t len;
+    const char **places;     // the paths of all folders and manifests, and then NULL
     const char *broken_link; // the path of a link to nothing; NULL: there is none
     uint64_t fingerprint;    // changes when a file comes, goes or is written; never 0
 } manifest_folder_t;

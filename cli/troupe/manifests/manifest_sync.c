@@ -2,8 +2,8 @@
 #include "cli/client/client_scheme.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/manifests/manifest_inventory.h"
+#include "cli/troupe/manifests/manifest_jobs.h"
 #include "cli/troupe/manifests/manifest_owners.h"
-#include "k8s/batch_v1.pb-c.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/fill.h"
@@ -21,6 +21,7 @@
 
 #define ANNOTATION "manifests.troupe.io/"
 #define ADOPTED    "troupe.io/existed-before-manifests"
+#define INVENTORY  "manifests-"
 #define NAMESPACE  "kube-system"
 enum { FILE_MAX_BYTES = 64 << 20, ANNOTATION_NAME_MAX = 63 };
 
@@ -39,7 +40,8 @@ typedef struct {
     inventory_t before, wanted, own;
     const char *stored;     // the inventory's text in the cluster; NULL: there is no ConfigMap
     const char *ran_before; // the stored lines of `ran`
-    text_t ran;             // a hash of each applied Job that deletes itself
+    text_t ran;             // see manifest_jobs.h
+    admin_list_t maps;      // the ConfigMaps beside the inventory, once a new Job needs them
     bool has_broken_file, has_refused_object;
     map_t data_owners; // see manifest_owners_find
 } manifest_sync_t;
@@ -230,23 +232,32 @@ static err_t create_or_adopt(const manifest_sync_t *s, const sync_object_t *o,
     return err || count_masters(object) > 1 ? err : apply_annotated(s, o, true, ret_reply, why);
 }
 
-// Returns "" unless the object is a Job that is deleted after its end.
-static const char *job_line(arena_t *arena, const manifest_t *m) {
-    const Batch__JobSpec *spec = m->kind == &job_kind ? ((const Batch__Job *)m->obj)->spec : NULL;
-    if (!spec || !spec->has_ttlsecondsafterfinished) return "";
-    return arena_printf(arena, "%016llx\n",
-                        (unsigned long long)hash_fnv64a(m->json.at, m->json.len));
+// A further master gets the same files. While the records cannot be read, no such Job starts.
+static err_t find_job(manifest_sync_t *s, const char *job, bool *ret_has_run, why_t *why) {
+    *ret_has_run = manifest_jobs_has(or_empty(s->ran_before), job);
+    if (*ret_has_run) return ERR_OK;
+    err_t err =
+        s->maps.at ? ERR_OK
+                   : admin_list(s->client, s->arena, &configmap_kind, NAMESPACE, "", &s->maps, why);
+    for (size_t i = 0; i < s->maps.len; i++) {
+        const Core__ConfigMap *map = (const Core__ConfigMap *)s->maps.at[i];
+        const char *record = or_empty(str_entry_find(map->data, map->n_data, "jobs"));
+        *ret_has_run |=
+            has_prefix(map->metadata->name, INVENTORY) && manifest_jobs_has(record, job);
+    }
+    return err;
 }
 
-// Such a Job runs again only if it has changed, or for a person's command.
+// A Job that deletes itself runs again only if it has changed, or for a person's command.
 static void apply_object(manifest_sync_t *s, const sync_object_t *o) {
     const manifest_t *m = &o->manifest;
-    const char *job = job_line(s->arena, m);
-    if (*job && s->run->needs_quiet && strstr(or_empty(s->ran_before), job))
-        return text_add(&s->ran, job);
+    const char *job = manifest_jobs_line(s->arena, m, &o->item);
     Api__Reply *reply = NULL;
     why_t why;
-    err_t err = create_or_adopt(s, o, &reply, &why);
+    bool has_run = false;
+    err_t err = *job && s->run->needs_quiet ? find_job(s, job, &has_run, &why) : ERR_OK;
+    if (has_run) return text_add(&s->ran, job);
+    if (!err) err = create_or_adopt(s, o, &reply, &why);
     s->has_refused_object |= err != ERR_OK;
     if (!err) text_add(&s->ran, job);
     if (err)
@@ -433,6 +444,7 @@ static err_t sync_folder(manifest_sync_t *s, const char *dir, why_t *why) {
         if (is_in_empty_folder(s, dir, &folder, all.items.at[i].file) ||
             is_of_earlier_folder(s, &all.items.at[i]) || !prunes || !prune(s, &all.items.at[i]))
             inventory_add(&s->wanted, all.items.at[i]);
+    manifest_jobs_keep(&s->ran, or_empty(s->ran_before), &s->wanted);
     err = store_inventory(s, &s->wanted, text_str(&s->ran), why);
     return err ? err : store_own_list(s, wanted_len, why);
 }
@@ -447,7 +459,7 @@ const char *manifest_sync_annotation(arena_t *arena, const char *node) {
 }
 
 const char *manifest_sync_manager(arena_t *arena, const char *node) {
-    return arena_printf(arena, "manifests-%s", short_name(arena, node));
+    return arena_printf(arena, INVENTORY "%s", short_name(arena, node));
 }
 
 err_t manifest_sync(client_t *client, arena_t *arena, const char *dir, const char *node,

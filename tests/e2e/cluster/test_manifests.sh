@@ -45,6 +45,10 @@ ctl delete job once > /dev/null; ln -s /nowhere "$one/lost"; map upper 2 > "$one
 check "a link to nothing stops no other file" until_true 60 has upper 2
 check "status names it" until_true 60 status_says 'lost is a link to nothing, so nothing is pruned'
 check "a Job that has deleted itself does not run again" lacks job once
+scheduled() { cluster m1 manifests --scheduled 2>&1 || true; }
+: > "$one/job.yaml"; scheduled > /dev/null; touch "$one/job.yaml.skip"; scheduled > /dev/null
+job one > "$one/job.yaml"; rm "$one/job.yaml.skip"; scheduled > /dev/null
+check "nor after its file was empty or skipped" lacks job once
 rm "$one/lost"; job two > "$one/job.yaml"
 check "unless it has changed" until_true 60 ctl get job once
 touch "$one/A.YAML.skip"; prune > /dev/null
@@ -114,15 +118,25 @@ check_text "the owner of a claim stays" 'database stays, because it owns Persist
 check "an object stays that the manifest has only changed" has taken 2
 check_text "a namespace stays" 'Namespace shop stays, because it may hold data' "$said"
 check "as does its definition" ctl get namespace/shop crd/shelves.shop.test
-mkdir "$two"; cp "$one/new.yaml" "$two"
+job three > "$one/job.yaml"; await 60 ctl get job once; scheduled > /dev/null; ctl delete job once > /dev/null
+mkdir "$two"; cp "$one"/{job,new}.yaml "$two"
 # shellcheck disable=SC2086
 check "a second master joins" cluster m2 join $line --master
 await 60 logged m2 'ConfigMap third is applied'
+check "it does not run a Job again that the first one has run" lacks job once
+rm "$one/job.yaml" "$two/job.yaml"
 echo 'kind: [' > "$two/broken.yaml"
 check "status names the failure of another master" until_true 60 status_says '^Warning on node m2: .*folder of manifests'
 rm "$two/broken.yaml" "$one/new.yaml"
 check_text "an object stays while another master has it" 'third stays, because another master' "$(prune)"
-mv "$one" "$one.disk"; mkdir "$one"
+mkdir "$one/apps" "$one.apps"; map site old > "$one/apps/site.yaml"; map site new > "$one.apps/site.yaml"
+on m1 mount --bind "$one.apps" "$one/apps"; prune > /dev/null; on m1 umount "$one/apps"
+check_text "old files below an unmounted subfolder are not applied" 'apps, which is not mounted' "$(scheduled)"
+check "so the object stays as it is" has site new
+rm -r "$one/apps"; prune > /dev/null
+mv "$one" "$one.disk"; ln -s /nowhere "$one"
+check "status names a folder that is a link to nothing" until_true 60 status_says 'manifests is a link to nothing'
+rm "$one"; mkdir "$one"
 on m1 sh -c "mount -t tmpfs disk $one && cp -a $one.disk/. $one"; prune > /dev/null; on m1 umount "$one"
 check_text "a disk that is unmounted prunes nothing" 'mounted.* 3$' \
     "$(cluster m1 manifests --scheduled 2>&1 | tr '\n' ' ') $(ctl get configmap first -o 'jsonpath={.data.v}')"
