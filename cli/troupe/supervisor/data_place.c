@@ -63,12 +63,13 @@ static bool has_pods(arena_t *arena, const char *data) {
 }
 
 static err_t refuse_copy(const char *folder, const char *data, why_t *why) {
-    return why_set(why, ERR_CONFLICT,
-                   "%s is not the folder that the running containers write to. Delete this copy if "
-                   "you still have the earlier folder, start on that, type `sudo troupe node stop; "
-                   "sudo troupe down`, and copy it again. To end the containers and use this copy: "
-                   "`sudo troupe reset --keep-data --data %s`",
-                   folder, data);
+    return why_set(
+        why, ERR_CONFLICT,
+        "%s is not the folder that Troupe started on, so containers may write to either. "
+        "Delete neither. If the earlier one has the last writes, put it back, start, type "
+        "`sudo troupe node stop; sudo troupe down`, and copy again. To end the containers "
+        "and use this one: `sudo troupe reset --keep-data --data %s`",
+        folder, data);
 }
 
 // A containerd with another run folder would start the containers a second time.

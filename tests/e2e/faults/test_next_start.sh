@@ -9,6 +9,6 @@ mkdir -p "$WORK/w1/data/volumes/kept"
 troupe w1 down --run-dir "$WORK/w1/run" > /dev/null; cluster w1 up -d > /dev/null
 on w1 sh -ec "cp -ax $WORK/w1/data/volumes $WORK/copy; mount --bind $WORK/copy $WORK/w1/data/volumes"
 check "a copy that hides its volumes is named" until_true 120 names_it
-check "its log has the reason" grep 'would not start again: .*is not the folder that the running containers write to' "$WORK/w1/data/troupe.log"
+check "its log has the reason" grep 'would not start again: .*is not the folder that Troupe started on' "$WORK/w1/data/troupe.log"
 on w1 umount "$WORK/w1/data/volumes"
 check "the warning ends with the cure" until_true 60 prints_no_line 'would not start' status

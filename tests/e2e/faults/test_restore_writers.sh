@@ -51,11 +51,11 @@ VOLUMES=$WORK/w1/data/volumes
 down() { troupe w1 down --run-dir "$WORK/w1/run" > /dev/null; }
 copy() { on w1 sh -ec "rm -rf $VOLUMES.old; mv $VOLUMES $VOLUMES.old; cp -ax $VOLUMES.old $VOLUMES"; }
 down; copy
-check_text "Troupe does not start on it" 'not the folder that the running containers write to' "$(cluster w1 up -d 2>&1)"
+check_text "Troupe does not start on it" 'not the folder that Troupe started on' "$(cluster w1 up -d 2>&1)"
 on w1 sh -ec "rm -r $VOLUMES; mv $VOLUMES.old $VOLUMES"
 check "but on the earlier folder" cluster w1 up -d
 copy; down
-check_text "nor on a copy that was made while Troupe ran" 'not the folder that the running containers write to' "$(cluster w1 up -d 2>&1)"
+check_text "nor on a copy that was made while Troupe ran" 'not the folder that Troupe started on' "$(cluster w1 up -d 2>&1)"
 on w1 sh -ec "rm -r $VOLUMES; mv $VOLUMES.old $VOLUMES"; cluster w1 up -d > /dev/null
 check "the pods are stopped first" await 60 troupe w1 node stop --data "$WORK/w1/data" --run-dir "$WORK/w1/run"
 down; copy
@@ -67,7 +67,7 @@ check "which has the last write" until_true 60 has_all
 DATA=$WORK/w1/data
 start_on() { troupe w1 run -d -f "$WORK/w1/config/topology.yaml" --run-dir "$WORK/w1/run" --config-dir "$WORK/w1/config" --node w1 --node-ip "${IP_OF[w1]}" "$@" 2>&1; }
 down; on w1 cp -ax "$DATA" "$DATA.copy"; on w1 rm -r "$DATA.copy/volumes"
-check_text "a copy of the whole folder does not start" 'not the folder that the running containers write to' "$(start_on --data "$DATA.copy")"
+check_text "a copy of the whole folder does not start" 'not the folder that Troupe started on' "$(start_on --data "$DATA.copy")"
 check_text "nor a mistyped folder" "the containers of $DATA still run" "$(start_on --data "$DATA.typo")"
 check_text "nor the default one" "has its data in $DATA" "$(start_on)"
 check_text "nor another run folder" "Start with .--run-dir $WORK/w1/run" "$(troupe w1 up -d --data "$DATA" --run-dir "$WORK/w1/other-run" 2>&1)"
