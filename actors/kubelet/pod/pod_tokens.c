@@ -52,6 +52,9 @@ static int64_t renew_after_ms(pod_t *self, actor_t *me) {
                            blob_bytes(o->packed));
         if (!request || !request->status) continue;
         int64_t left_ms = time_wall_ms(request->status->expirationtimestamp) - now_ms;
+        // The node's clock may be behind that of the masters.
+        int64_t lifetime_ms = request->spec ? request->spec->expirationseconds * 1000 : 0;
+        if (lifetime_ms && left_ms > lifetime_ms) left_ms = lifetime_ms;
         int64_t ms = left_ms / 5 * 4;
         if (ms < RENEW_MIN_MS) ms = RENEW_MIN_MS;
         if (ms > RENEW_MAX_MS) ms = RENEW_MAX_MS;

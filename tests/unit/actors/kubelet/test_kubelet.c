@@ -1051,6 +1051,7 @@ Test(kubelet, a_token_is_renewed_when_four_fifths_of_its_time_are_over)
     FILE *trace = open_memstream(&text, &len);
     wait_for(&b, "Node", "n1", "status.conditions[3].status", "True");
     rig_create(b.rig, "{kind: ServiceAccount, apiVersion: v1, metadata: {name: default}}");
+    sim_skew(b.rig->sim, "n1", -3600L * 1000, 0); // the node's clock is behind
     sim_trace_to(b.rig->sim, trace);
     cr_expect_str_eq(
         rig_create(
