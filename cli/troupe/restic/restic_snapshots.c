@@ -3,6 +3,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
 
+enum { CLOCK_SKEW_MS = 60 * 60 * 1000 };
 #define WHOLE "whole"
 #define DRAFT "draft"
 
@@ -120,6 +121,13 @@ const char **restic_snapshots_surplus(arena_t *arena, restic_snapshots_t all, co
     return ids;
 }
 
+int64_t restic_snapshots_next_ms(restic_snapshots_t all, int64_t now_ms) {
+    for (const restic_snapshot_t *s = all.at; s < all.at + all.len; s++)
+        if (s->is_whole && s->wall_ms >= now_ms && s->wall_ms <= now_ms + CLOCK_SKEW_MS)
+            return s->wall_ms + 1;
+    return now_ms;
+}
+
 // The tag gives the snapshot a new id, so the list is read before.
 err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshots_t *ret_others,
                               why_t *why) {
@@ -133,7 +141,6 @@ err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshot
 
 // A copy from a wrong clock counts as the newest, and would push out a true one.
 static err_t forget(const restic_t *r, restic_snapshots_t all, const char **ids, why_t *why) {
-    enum { CLOCK_SKEW_MS = 60 * 60 * 1000 };
     char time[TIME_TEXT_MAX];
     for (const restic_snapshot_t *s = all.at; s < all.at + all.len; s++)
         if (s->is_whole && s->wall_ms > clock_wall_ms() + CLOCK_SKEW_MS)

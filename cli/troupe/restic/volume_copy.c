@@ -6,6 +6,7 @@
 #include "actors/kubelet/volumes/pod_freeze.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_image.h"
+#include "actors/kubelet/volumes/volume_sweep.h"
 #include "cli/troupe/restic/restic_snapshots.h"
 #include "cli/troupe/restic/volume_stage.h"
 #include "cli/troupe/restic/volume_steps.h"
@@ -49,6 +50,13 @@ typedef struct {
 
 #define EACH_VOLUME(c, v) \
     for (copied_volume_t *v = (c)->at; !err && v < (c)->at + (c)->len; v++) // NOLINT
+
+static int64_t next_moment_ms(const volume_copier_t *c) {
+    int64_t moment_ms = clock_wall_ms();
+    for (size_t i = 0; i < c->len; i++)
+        moment_ms = restic_snapshots_next_ms(c->at[i].others, moment_ms);
+    return moment_ms;
+}
 
 // ---- preparing ----------------------------------------------------------------------------------
 static err_t find_cgroup(volume_copier_t *c, why_t *why) {
@@ -96,6 +104,8 @@ static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
                        v->files);
     err_t err = volume_folders_check_own_disk(v->files, why);
     const bool is_sized = volume_step_number(request, "bytes");
+    const char *root = arena_printf(c->arena, "%s/" VOLUMES_FOLDER, c->step->vars->data);
+    if (!err && !is_sized) err = volume_sweep_check_not_copy(root, name, why);
     if (!err && is_sized) err = volume_image_check(v->files, &c->loops, why);
     if (!err) err = volume_folders_check_replaced(v->files, is_sized, why);
     if (!err && is_sized) err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
@@ -133,7 +143,7 @@ static err_t while_frozen(volume_copier_t *c, err_t (*work)(volume_copier_t *, w
     add_pods(c, &uids);
     size_t len = uids.len;
     err_t err = pod_freeze_begin(&freeze, uids.at, len, why);
-    c->moment_wall_ms = clock_wall_ms();
+    c->moment_wall_ms = next_moment_ms(c);
     bool has_pods = c->has_frozen = freeze.pods.len;
     c->deadline_ms = has_pods ? freeze.deadline_ms : 0;
     if (!err) err = work(c, why);
@@ -269,7 +279,8 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
                                          volume_step_number(c->step->request, "keepIsDefault")};
     for (size_t i = 0; i < c->len; i++)
         restic_snapshots_tidy(&c->at[i].restic, VOLUME_HOST, c->at[i].others, keep);
-    c->moment_wall_ms = c->start_wall_ms = clock_wall_ms();
+    c->start_wall_ms = clock_wall_ms();
+    c->moment_wall_ms = next_moment_ms(c);
     flush(c);
     err_t err = can_clone(c) ? copy_clones(c, why) : ERR_UNSUPPORTED;
     if (err == ERR_UNSUPPORTED) err = copy_twice(c, why);

@@ -64,3 +64,15 @@ Test(restic_snapshots, a_claim_gets_no_copy_of_another_claim)
     cr_expect_eq(restic_snapshots_find((restic_snapshots_t){at, 3}, "", 9), &at[0]);
     cr_expect_null(restic_snapshots_find((restic_snapshots_t){at, 2}, "new/db", 9));
 }
+
+Test(restic_snapshots, a_clock_that_is_behind_still_dates_the_new_one_last)
+{
+    enum { MINUTE_MS = 60 * 1000 };
+    restic_snapshot_t at[] = {{.wall_ms = 101L * MINUTE_MS},
+                              {.wall_ms = 100L * MINUTE_MS, .is_whole = true},
+                              {.wall_ms = 90L * MINUTE_MS, .is_whole = true}};
+    const restic_snapshots_t all = {.at = at, .len = LENGTH_OF(at)};
+    cr_expect_eq(restic_snapshots_next_ms(all, 60L * MINUTE_MS), 100L * MINUTE_MS + 1);
+    cr_expect_eq(restic_snapshots_next_ms(all, 110L * MINUTE_MS), 110L * MINUTE_MS);
+    cr_expect_eq(restic_snapshots_next_ms(all, MINUTE_MS), MINUTE_MS);
+}
