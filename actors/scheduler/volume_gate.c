@@ -340,14 +340,28 @@ static const char *awaited_on(const record_t *node) {
     return node ? or_empty(object_annotation(node->object, ANNOTATION_AWAITED)) : "";
 }
 
-static void on_node(void *arg, const record_t *was, const record_t *is) {
-    volume_gate_t *g = arg;
-    if (streq(awaited_on(was), awaited_on(is))) return;
+static void pass_all_again(volume_gate_t *g) {
     records_t pods = informer_all(g->pods);
     for (size_t i = 0; i < pods.len; i++) {
         const Core__Pod *pod = RECORD_AS(Core__Pod, pods.at[i]);
         if (pod_has_claims(pod) && is_empty(pod->spec->nodename)) g->again(g->arg, pods.at[i]);
     }
+}
+
+static void on_node(void *arg, const record_t *was, const record_t *is) {
+    if (!streq(awaited_on(was), awaited_on(is))) pass_all_again(arg);
+}
+
+static const ProtobufCMessage *affinity_of(const record_t *volume) {
+    const Core__PersistentVolumeSpec *spec = RECORD_AS(Core__PersistentVolume, volume)->spec;
+    return spec && spec->nodeaffinity ? &spec->nodeaffinity->base : NULL;
+}
+
+// A pod that has passed the gate has the affinity of that moment.
+static void on_volume(void *arg, const record_t *was, const record_t *is) {
+    const ProtobufCMessage *a = was ? affinity_of(was) : NULL, *b = is ? affinity_of(is) : NULL;
+    if (a && b && !msg_equal(a, b)) pass_all_again(arg);
+    volume_gate_look(arg);
 }
 
 void volume_gate_settle(volume_gate_t *g) {
@@ -372,7 +386,7 @@ void volume_gate_start(volume_gate_t *g, informers_t *set, uint64_t first_tag) {
         set, &(informer_spec_t){.kind = &storageclass_kind, .tag = first_tag + 2, .shared = true});
     informer_subscribe(g->nodes, on_node, g);
     informer_subscribe(g->claims, on_claim, g);
-    informer_subscribe(g->volumes, on_other, g);
+    informer_subscribe(g->volumes, on_volume, g);
     informer_subscribe(g->classes, on_other, g);
 }
 
