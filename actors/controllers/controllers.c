@@ -32,6 +32,7 @@ const controller_def_t *const controller_rows[] = {
     &helm_controller,          // Jobs for HelmCharts
     &servicecidrs_controller,  // further ranges of services
     &volumes_controller,       // claims and their volumes
+    &copies_controller,        // second copies and failovers of replicated volumes
     &ephemeral_controller,     // claims of single pods
     &podclaims_controller,     // ResourceClaims from templates
     &deviceclaims_controller,  // frees the devices of pods that are done

@@ -56,7 +56,8 @@ const config_field_t controllers_config[] = {
     {"pkiDir", CONFIG_STRING, FIELD(pki_dir), 0, 0,
      "folder with the cluster's CA, which signs CertificateSigningRequests"},
     {"localPathClass", CONFIG_BOOL, FIELD(local_path_class), 0, 0,
-     "create the storage classes \"local-path\" and \"local-sized\" if they do not exist"},
+     "create the storage classes \"local-path\", \"local-sized\" and \"replicated\" if they do "
+     "not exist"},
     {"nodeSilentAfter", CONFIG_DURATION_MS, FIELD(node_silent_after_ms), 100, 600000,
      "a node that has sent nothing for this long is NotReady; "
      "the cluster's timeouts change the default"},

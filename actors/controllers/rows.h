@@ -28,6 +28,7 @@ extern const controller_def_t ingress_controller;
 extern const controller_def_t helm_controller;
 extern const controller_def_t servicecidrs_controller;
 extern const controller_def_t volumes_controller;
+extern const controller_def_t copies_controller;
 extern const controller_def_t ephemeral_controller;
 extern const controller_def_t podclaims_controller;
 extern const controller_def_t deviceclaims_controller;

@@ -48,6 +48,14 @@
     ROW(ADDRESS_OUTLASTS_PAUSE, "address-outlasts-pause",                                          \
         "an owner answers after a pause, before it has asked its store member")                    \
     ROW(ADDRESS_IS_NOT_ANNOUNCED, "address-is-not-announced", "a new owner sends no ARP")          \
+    ROW(VERDICT_OUTLASTS_RESTORE, "verdict-outlasts-restore", "a restored verdict is trusted")     \
+    ROW(REPLICA_RESUMES_UNASKED, "replica-resumes-unasked",                                        \
+        "a primary goes on alone without its own write to the store")                              \
+    ROW(REPLICA_OUTDATED_LEADS, "replica-outdated-leads", "an outdated copy takes over")           \
+    ROW(REPLICA_WHOLE_TOO_EARLY, "replica-whole-too-early",                                        \
+        "a copy counts as current before it is connected")                                         \
+    ROW(REPLICA_FORGETS_FAILURE, "replica-forgets-failure", "a disk that has failed is trusted")   \
+    ROW(DOUBT_TRUSTS_STORE, "doubt-trusts-store", "a doubt ends with the restored primary")        \
     ROW(WATCH_SKIPS_EVENT, "watch-skips-event", "a watch resumes one change too late")             \
     ROW(WATCH_REPEATS_EVENT, "watch-repeats-event", "a watch resumes one change too early")        \
     ROW(API_DENIES_OWN_WRITE, "api-denies-own-write",                                              \

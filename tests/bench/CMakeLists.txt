@@ -23,4 +23,8 @@ target_link_libraries(store_load PRIVATE troupe_flags troupe_actors)
 # … and of test_store_disk.sh.
 add_executable(store_ledger store_ledger.c)
 target_link_libraries(store_ledger PRIVATE troupe_flags cli_client cli_options)
+# … and of tests/vm/test_drbd_steps.sh, which copies it to a machine without Troupe's libraries.
+add_executable(drbd_steps ../vm/drbd_steps.c)
+target_link_libraries(drbd_steps PRIVATE troupe_flags troupe_actors)
+target_link_options(drbd_steps PRIVATE -Wl,--as-needed)
 add_custom_target(bench DEPENDS ${bench_programs})

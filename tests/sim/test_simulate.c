@@ -20,7 +20,7 @@ static scenario_t small(int64_t masters) {
 static void expect_passed(const scenario_t *s, uint64_t seeds) {
     int64_t promised[PROMISES_LEN] = {0};
     for (uint64_t seed = seed_first(1), left = seeds_count(seeds); left--; seed++) {
-        verdict_t v;
+        simulate_verdict_t v;
         simulate(s, seed, NULL, NULL, &v);
         cr_assert_eq(v.broken[0], 0, "%d masters, seed %llu: %s", (int)s->masters,
                      (unsigned long long)seed, v.broken);
@@ -59,7 +59,7 @@ Test(simulate, nodes_rest_while_their_only_master_is_away)
     s.fault_every_ms = 300;
     s.faults = (config_strings_t){faults, LENGTH_OF(faults)};
     for (uint64_t seed = 1; seed <= 4; seed++) {
-        verdict_t v;
+        simulate_verdict_t v;
         simulate(&s, seed, NULL, NULL, &v);
         cr_assert_eq(v.broken[0], 0, "seed %llu: %s", (unsigned long long)seed, v.broken);
     }
@@ -71,7 +71,7 @@ Test(simulate, rolling_updates_of_a_calm_cluster_keep_serving)
 {
     scenario_t s = small(1);
     s.faults.len = 0;
-    verdict_t v;
+    simulate_verdict_t v;
     simulate(&s, 1, NULL, NULL, &v);
     cr_assert_eq(v.broken[0], 0, "%s", v.broken);
     cr_assert_gt(v.promised[PROMISE_AVAILABLE], 0);
@@ -84,7 +84,7 @@ Test(simulate, the_same_seed_gives_the_same_run_and_another_seed_another)
 {
     scenario_t s = small(1);
     s.length_ms = 4000;
-    verdict_t one, two, other;
+    simulate_verdict_t one, two, other;
     simulate(&s, 77, NULL, NULL, &one);
     simulate(&s, 77, NULL, NULL, &two);
     simulate(&s, 78, NULL, NULL, &other);
@@ -118,7 +118,7 @@ Test(simulate, writers_do_many_operations_and_are_told_the_truth)
     scenario_t s = small(3);
     s.writers = 8;
     s.length_ms = 3000;
-    verdict_t v;
+    simulate_verdict_t v;
     simulate(&s, 1, NULL, NULL, &v);
     cr_assert_eq(v.broken[0], 0, "%s", v.broken);
     cr_assert_gt(v.operations, 1000);
@@ -133,7 +133,7 @@ Test(simulate, a_writer_sees_that_what_was_acknowledged_is_lost)
     s.writers = 8;
     s.length_ms = 5000;
     s.faults = (config_strings_t){faults, LENGTH_OF(faults)};
-    verdict_t v = {0};
+    simulate_verdict_t v = {0};
     for (uint64_t seed = 1; seed <= 20 && !strstr(v.broken, "writer-"); seed++)
         simulate(&s, seed, NULL, NULL, &v);
     cr_assert(strstr(v.broken, "writer-"), "%s", v.broken);

@@ -36,9 +36,9 @@ static void must_be_found(canary_t canary, const scenario_t *s, uint64_t seeds_m
                           const char *found_by) {
     if (!canary_plant(canary)) cr_skip_test("this build has no canaries");
     log_set_level(LOG_LEVEL_ERROR);
-    char other[sizeof((verdict_t *)0)->broken] = "";
+    char other[sizeof((simulate_verdict_t *)0)->broken] = "";
     for (uint64_t seed = 1; seed <= seeds_count(seeds_max); seed++) {
-        verdict_t v;
+        simulate_verdict_t v;
         simulate(s, seed, NULL, NULL, &v);
         if (!v.broken[0]) continue;
         fprintf(stderr, "| `%s`: %s | %llu | %s |\n", canary_name(canary), canary_what(canary),

@@ -21,7 +21,7 @@ static void kill_a_child(void) {
     cr_assert_eq(kill(first, SIGKILL), 0);
 }
 
-static bool kill_at_first_verdict(void *arg, uint64_t seed, const verdict_t *verdict) {
+static bool kill_at_first_verdict(void *arg, uint64_t seed, const simulate_verdict_t *verdict) {
     verdicts_heard_t *heard = arg;
     if (!heard->verdicts++) kill_a_child();
     heard->last_is_crash = verdict->promise == SIMULATE_DIED;

@@ -26,7 +26,7 @@ Test(simulate_shrink, what_is_left_of_a_failing_schedule_fails_as_it_did)
 {
     if (!canary_plant(CANARY_KUBELET_RESTARTS_ADOPTED)) cr_skip_test("this build has no canaries");
     scenario_t s = broken_scenario();
-    verdict_t found = {.broken = ""}, again;
+    simulate_verdict_t found = {.broken = ""}, again;
     uint64_t seed = 0;
     while (!found.broken[0] && seed < SEEDS_MAX) simulate(&s, ++seed, NULL, NULL, &found);
     cr_assert_neq(found.broken[0], 0, "not within %d seeds", SEEDS_MAX);
@@ -57,7 +57,7 @@ Test(simulate_shrink, a_run_that_dies_is_shrunk_as_well_and_one_that_hangs_is_to
 {
     scenario_t s = broken_scenario();
     fault_plan_t plan;
-    verdict_t found = {.broken = ""};
+    simulate_verdict_t found = {.broken = ""};
     why_t why;
     simulate_plan(&s, 1, &plan);
     plan.faults.at[3].kind = ACTOR__FAULT_RULE__KIND__HANG;

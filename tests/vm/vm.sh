@@ -11,7 +11,7 @@
 # The machine is $VM_IP on the lab's switch, so `from_lan curl …` reaches it. Commands go through a serial port and
 # work without a network. The processor is emulated, and the machine's clock counts its instructions: a busy
 # computer makes the test slower, but causes no timeout in the machine.
-VM_IP=$NET.11 VM_DIR=$WORK/vm VM_PID=''
+VM_IP=$NET.11 VM_DIR=$WORK/vm VM_PID='' VM_TAP=tap0 VM_MAC=52:54:00:12:34:56
 VM_LIMIT_S=900 # of the wall clock, for a boot or one command
 
 vm_begin() { # RELEASE ARCH
@@ -55,7 +55,7 @@ vm_boot() {
         -append "console=$console quiet mitigations=off init_on_alloc=0 cryptomgr.notests net.ifnames=0 panic=1 rw ${VM_KERNEL_OPTIONS:-} vm_address=$VM_IP/24 vm_router=$NET.1" \
         "${disks[@]}" -device virtio-rng-pci \
         -device virtio-serial-pci -chardev "pipe,id=port,path=$VM_DIR/port" -device virtserialport,chardev=port \
-        -netdev tap,id=lan,ifname=tap0,script=no,downscript=no -device virtio-net-pci,netdev=lan,romfile= \
+        -netdev "tap,id=lan,ifname=$VM_TAP,script=no,downscript=no" -device "virtio-net-pci,netdev=lan,romfile=,mac=$VM_MAC" \
         >> "$VM_DIR/qemu.log" 2>&1 < /dev/null &
     VM_PID=$!
     disown $VM_PID

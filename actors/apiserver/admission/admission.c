@@ -138,6 +138,7 @@ const admission_plugin_t admission_plugins[] = {
     {"PodResizeValidator", .validate = pod_node_check_room},
     {"OlderMasters", .validate = older_masters_validate},
     {"LastMaster", .validate = last_master_validate},
+    {"ReplicatedVolumes", .mutate = verdicts_mutate, .validate = verdicts_validate},
     {"MutatingAdmissionPolicy, MutatingAdmissionWebhook", .mutate = policies_and_webhooks_mutate},
     {"ValidatingAdmissionPolicy", .validate = policies_validate},
     {"ValidatingAdmissionWebhook", .validate = webhooks_validate},

@@ -8,8 +8,8 @@
 #include "runtime/api/check.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/helpers/pod.h"
-#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/repeated.h"
+#include "runtime/api/replicas/verdict.h"
 #include "runtime/crypto/pkcs10.h"
 
 #define MIRROR_ANNOTATION "kubernetes.io/config.mirror"
@@ -71,13 +71,28 @@ static const char *pod_refusal(const deciding_t *d) {
 
 // ---- volumes ------------------------------------------------------------------------------------
 static bool is_own_volume(const deciding_t *d) {
+    verdict_t verdict;
+    if (verdict_of(d->arena, (const Core__PersistentVolume *)d->old, &verdict))
+        return streq(verdict.primary.node, d->r->who.node);
     const Core__NodeSelector *nodes = volume_nodes((const Core__PersistentVolume *)d->old);
     const Core__Node *node = decide_find(d, &node_kind, "", d->r->who.node);
     return nodes && node && node_is_selected(nodes, node);
 }
 
-// A node may only remove the finalizer of a deleted volume whose folder it has removed.
+// The plugin ReplicatedVolumes checks the change itself.
+static bool changes_only_verdict(const deciding_t *d) {
+    const char *verdict = object_annotation(d->obj, ANNOTATION_VERDICT);
+    if (!verdict || !volume_is_replicated((const Core__PersistentVolume *)d->old) ||
+        streq(verdict, or_empty(object_annotation(d->old, ANNOTATION_VERDICT))))
+        return false;
+    ProtobufCMessage *with_verdict = msg_dup(d->arena, d->old);
+    object_set_annotation(d->arena, with_verdict, ANNOTATION_VERDICT, verdict);
+    return msg_equal(with_verdict, d->obj);
+}
+
+// Otherwise a node may only remove the finalizer of a deleted volume whose folder it has removed.
 static const char *volume_refusal(const deciding_t *d) {
+    if (changes_only_verdict(d)) return NULL;
     ProtobufCMessage *was = object_shallow(d->arena, d->old),
                      *is = object_shallow(d->arena, d->obj);
     Meta__ObjectMeta *before = arena_dup(d->arena, object_meta_read(d->old), sizeof *before);

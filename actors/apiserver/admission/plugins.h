@@ -41,6 +41,8 @@ bool external_ips_validate(deciding_t *d);   // ExternalIPs
 bool event_share_validate(deciding_t *d);    // EventShare
 bool older_masters_validate(deciding_t *d);
 bool last_master_validate(deciding_t *d);
+bool verdicts_mutate(deciding_t *d); // ReplicatedVolumes
+bool verdicts_validate(deciding_t *d);
 bool cluster_settings_mutate(deciding_t *d); // ClusterSettings
 bool cluster_settings_validate(deciding_t *d);
 

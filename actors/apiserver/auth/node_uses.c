@@ -1,9 +1,9 @@
 #include "actors/apiserver/auth/node_uses.h"
 #include "runtime/api/devices/pod_claims.h"
 #include "runtime/api/helpers/pod.h"
-#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/packed.h"
+#include "runtime/api/replicas/verdict.h"
 #include "runtime/base/text.h"
 
 #define SECRETS    "secrets"
@@ -162,7 +162,20 @@ static void count_secrets(node_uses_t *x, const cached_t *cached, int by) {
     }
 }
 
+// The two nodes of a replicated volume authenticate each other by a Secret.
+static void count_copies(node_uses_t *x, const cached_t *cached, int by) {
+    if (!cached) return;
+    uses_t u CLEANUP(uses_done) = {.ns = VERDICT_SECRET_NAMESPACE};
+    verdict_t verdict;
+    if (!verdict_of(&u.arena, cached_object(&u.arena, cached), &verdict)) return;
+    use(&u, SECRETS, arena_printf(&u.arena, VERDICT_SECRET_PREFIX "%s", cached->name));
+    count_uses(x, verdict.primary.node, &u.names, by);
+    if (*verdict.second.node) count_uses(x, verdict.second.node, &u.names, by);
+}
+
 static void set_volume(node_uses_t *x, const cached_t *was, const cached_t *now) {
+    count_copies(x, now, 1);
+    count_copies(x, was, -1);
     count_secrets(x, now, 1);
     count_secrets(x, was, -1);
     arena_t arena = {0};

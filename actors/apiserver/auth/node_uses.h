@@ -3,6 +3,7 @@
 //     Pod on node n1 ──► n1: "secrets/default/db" 2, "serviceaccounts/default/default" 5, …
 //     PersistentVolume ──► the claim that it is for
 //     Secret ──► the PersistentVolumes whose CSI driver gets it on a node
+//     a replicated PersistentVolume ──► its two nodes: its Secret
 //     VolumeAttachment, ResourceSlice ──► the node that it names
 //
 // Node authorization asks it (node_rights.h), so a kubelet reads only what its pods need. The index

@@ -9,6 +9,7 @@
 #include "k8s/policy_v1.pb-c.h"
 #include "runtime/api/helpers/budget.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/replicas/verdict.h"
 
 enum { DISRUPTED_MAX = 2000, RETRY_AFTER_S = 10 };
 
@@ -105,6 +106,28 @@ static bool check_budgets(deciding_t *d, const Core__Pod *pod) {
     return !its || may_go_unready(pod, its) || take_disruption(d, its);
 }
 
+// ---- replicated volumes -------------------------------------------------------------------------
+// The pod could start on no other node, and its node is about to be switched off.
+static bool check_copies(deciding_t *d, const Core__Pod *pod) {
+    for (size_t i = 0; counts(pod) && i < pod->spec->n_volumes; i++) {
+        const char *name = pod_claim_name(d->arena, pod, pod->spec->volumes[i]);
+        const Core__PersistentVolumeClaim *claim =
+            name ? decide_find(d, &persistentvolumeclaim_kind, d->r->ns, name) : NULL;
+        const Core__PersistentVolume *volume =
+            claim && claim_is_bound(claim)
+                ? decide_find(d, &persistentvolume_kind, "", claim->spec->volumename)
+                : NULL;
+        verdict_t verdict;
+        if (volume && verdict_of(d->arena, volume, &verdict) && !verdict.is_whole)
+            return decide_fail(d, status_new(d->arena, 429, "TooManyRequests",
+                                             arena_printf(d->arena,
+                                                          "Cannot evict pod while the second copy "
+                                                          "of its claim %s is not current.",
+                                                          name)));
+    }
+    return true;
+}
+
 // ---- decode -------------------------------------------------------------------------------------
 static const Api__Delete *options_of(arena_t *arena, const Meta__DeleteOptions *given) {
     Api__Delete *options = MSG_NEW(arena, Api__Delete, api__delete__descriptor);
@@ -140,7 +163,7 @@ bool decode_eviction(deciding_t *d) {
     if (!decide_check_propagation(d, options->propagation) ||
         !decode_deletion(d, &pod->base, options))
         return false;
-    if (!check_budgets(d, pod)) return false;
+    if (!check_copies(d, pod) || !check_budgets(d, pod)) return false;
     if (!object_meta_read(&pod->base)->deletiontimestamp)
         decide_set_condition(d, pod, "DisruptionTarget", "EvictionByEvictionAPI",
                              "Eviction API: evicting");

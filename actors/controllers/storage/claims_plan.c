@@ -1,6 +1,7 @@
 #include "actors/controllers/storage/claims_plan.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/repeated.h"
+#include "runtime/api/replicas/verdict.h"
 #include "runtime/base/text.h"
 
 #define PROTECTION "kubernetes.io/pvc-protection"
@@ -31,7 +32,13 @@ static bool needs_other_size(const claim_view_t *v) {
            quantity_cmp(present, asked) < 0;
 }
 
-static claim_plan_t plan_bound(const claim_view_t *v) {
+static bool has_grown_copies(arena_t *arena, const Core__PersistentVolume *volume) {
+    verdict_t verdict;
+    return verdict_of(arena, volume, &verdict) &&
+           verdict.primary.bytes >= quantity_value(volume_size(volume));
+}
+
+static claim_plan_t plan_bound(arena_t *arena, const claim_view_t *v) {
     if (!v->named)
         return with_phase(v, "Lost",
                           streq(phase_of(v->claim), "Lost")
@@ -52,9 +59,10 @@ static claim_plan_t plan_bound(const claim_view_t *v) {
     quantity_t size = volume_size(v->named);
     if (needs_other_size(v)) return (claim_plan_t){.step = CLAIM_STEP_GROW, .volume = v->named};
     // The size of a volume that others made grow is written by those who did, such as its node.
-    bool is_folder = volume_local_folder(v->named) && !volume_is_sized(v->named);
+    bool has_size = (volume_local_folder(v->named) && !volume_is_sized(v->named)) ||
+                    has_grown_copies(arena, v->named);
     bool is_known = quantity_cmp(claim_present_size(v->claim), size) == 0 ||
-                    (claim_present_size(v->claim).nano > 0 && !is_folder);
+                    (claim_present_size(v->claim).nano > 0 && !has_size);
     if (streq(phase_of(v->claim), "Bound") && is_known && volume_csi(v->named) &&
         quantity_cmp(size, claim_size(v->claim)) < 0)
         return say(false, "ExternalExpanding",
@@ -163,6 +171,12 @@ static claim_plan_t plan_unbound(arena_t *arena, const claim_view_t *v) {
     bool is_static = v->class && streq(or_empty(v->class->provisioner), NO_PROVISIONER);
     if (is_static && object_annotation(&v->claim->base, ANNOTATION_SELECTED_NODE))
         return (claim_plan_t){.step = CLAIM_STEP_UNSELECT};
+    if (v->lacks_nodes)
+        return with_phase(v, "Pending",
+                          say(true, "ProvisioningFailed",
+                              "a replicated volume needs two nodes with the kernel module drbd and "
+                              "the package drbd-utils; `troupectl get nodes -L " LABEL_DRBD
+                              "` shows what each one lacks"));
     if (!waits) return with_phase(v, "Pending", plan_made(arena, v));
     return with_phase(v, "Pending",
                       v->waiting_pod
@@ -186,7 +200,7 @@ claim_plan_t claims_plan(arena_t *arena, const claim_view_t *view) {
         bool may_go = is_protected(view->claim) && !view->is_used;
         return (claim_plan_t){.step = may_go ? CLAIM_STEP_UNPROTECT : CLAIM_STEP_NONE};
     }
-    return claim_is_bound(view->claim) ? plan_bound(view) : plan_unbound(arena, view);
+    return claim_is_bound(view->claim) ? plan_bound(arena, view) : plan_unbound(arena, view);
 }
 
 const char *claims_plan_print(arena_t *arena, const claim_plan_t *plan) {

@@ -4,6 +4,7 @@
 #include "actors/controllers/storage/claims_plan.h"
 #include "actors/controllers/storage/volumes_plan.h"
 #include "runtime/api/message/conditions.h"
+#include "runtime/api/replicas/verdict.h"
 #include "runtime/base/hash.h"
 
 static size_t index_by_volume_class(const ProtobufCMessage *object, const char *ret_keys[]);
@@ -217,6 +218,15 @@ static const Core__Node *node_of(controller_t *c, const claim_view_t *v) {
     return is_ours ? any_node(c, v) : NULL;
 }
 
+static size_t count_nodes_of_class(controller_t *c, const Storage__StorageClass *class) {
+    const Core__NodeSelector *allowed = class_nodes(controller_arena(c), class);
+    records_t all = informer_all(controller_cache(c, NODES));
+    size_t count = 0;
+    for (size_t i = 0; i < all.len; i++)
+        count += node_is_selected(allowed, RECORD_AS(Core__Node, all.at[i]));
+    return count;
+}
+
 static bool has_unused_folder(const Core__PersistentVolume *volume) {
     return volume && (volume_local_folder(volume) || volume_is_on_device(volume)) &&
            !object_annotation(&volume->base, ANNOTATION_FOLDER_USED);
@@ -249,6 +259,7 @@ static claim_view_t view_of(controller_t *c, const record_t *r) {
     if (claim_is_bound(claim)) return v;
     if (!class) v.default_class = default_class(c);
     v.node = node_of(c, &v);
+    v.lacks_nodes = v.class && class_is_replicated(v.class) && count_nodes_of_class(c, v.class) < 2;
     records_t volumes = controller_by(c, VOLUMES, index_by_volume_class, or_empty(class));
     // A volume whose claimRef names this claim may have any storage class.
     records_t reserved = controller_by(c, VOLUMES, index_by_claim_name, r->name);
@@ -414,6 +425,11 @@ static bool set_namespace_uid(controller_t *c, Core__PersistentVolume *volume) {
 static void make_volume(controller_t *c, const claim_view_t *v) {
     Core__PersistentVolume *volume =
         volume_new_local(controller_arena(c), v->claim, v->class, v->node);
+    const verdict_t verdict = verdict_new(v->node->metadata->name, COPY_NEW,
+                                          informer_revision(controller_cache(c, VOLUMES)));
+    if (class_is_replicated(v->class))
+        object_set_annotation(controller_arena(c), &volume->base, ANNOTATION_VERDICT,
+                              verdict_print(controller_arena(c), &verdict));
     (void)set_namespace_uid(c, volume);
     controller_create(c, controller_kind(c, VOLUMES), &volume->base);
 }
@@ -490,7 +506,8 @@ static void sync_claim(controller_t *c, const char *key, const char *name) {
     case CLAIM_STEP_MAKE: make_volume(c, &v); break;
     }
     // A node may become ready; nothing tells.
-    if (plan.reason && v.class && class_is_local(v.class) && !v.node && plan.is_warning)
+    if (plan.reason && v.class && class_is_local(v.class) && (!v.node || v.lacks_nodes) &&
+        plan.is_warning)
         controller_retry(c);
 }
 
@@ -593,6 +610,7 @@ static void make_class(controller_t *c, const char *name, const char *provisione
 static void make_classes(controller_t *c) {
     make_class(c, "local-path", LOCAL_PATH);
     make_class(c, "local-sized", LOCAL_SIZED);
+    make_class(c, REPLICATED_CLASS, REPLICATED);
 }
 
 static void sync(controller_t *c, const char *key) {

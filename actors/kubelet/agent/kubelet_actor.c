@@ -19,6 +19,7 @@
 #include "troupe/mounts.pb-c.h"
 #include "troupe/netpol.pb-c.h"
 #include "troupe/port.pb-c.h"
+#include "troupe/replicas.pb-c.h"
 #include "troupe/upgrade.pb-c.h"
 #include "troupe/usage.pb-c.h"
 
@@ -141,6 +142,8 @@ static const handler_t handlers[] = {
     {&node__host_mount_reply__descriptor, modules_on_reply},
     {&node__host_remove_reply__descriptor, modules_on_reply},
     {&node__host_sweep_reply__descriptor, modules_on_reply},
+    {&replicas__facts__descriptor, modules_on_reply},
+    {&replicas__names__descriptor, modules_on_reply},
     {&node__host_list_pods_reply__descriptor, modules_on_reply},
     {&node__network_check_reply__descriptor, modules_on_reply},
     {&node__host_check_reply__descriptor, modules_on_reply},

@@ -241,6 +241,7 @@ static void on_host_checked(actor_t *me, const message_t *msg, const void *body)
     for (size_t i = 0; i < check->n_findings; i++)
         k->is_range_refused |=
             check->findings[i]->is_error && streq(check->findings[i]->name, HOST_RANGE_FINDING);
+    kubelet_offer_replicas(me, check->drbd);
     free(k->checked_range);
     k->checked_range = str_dup(check->node_range);
     blob_unref(&self->check);

@@ -1,6 +1,6 @@
 // What kubelet.yaml may say, and what holds where it says nothing.
 #include "actors/kubelet/agent/kubelet_state.h"
-#include "actors/kubelet/host/log_links.h"
+#include "actors/kubelet/logs/log_links.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/logs.h"
 #include "runtime/linux/own_address.h"

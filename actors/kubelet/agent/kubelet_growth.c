@@ -61,8 +61,8 @@ static void forget(actor_t *me, bool also_failed) {
 static bool is_due(actor_t *me, const record_t *r) {
     const kubelet_growth_t *k = module_state(me, MODULE_GROWTH);
     const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, r);
-    if (!volume_is_sized(volume) || !volume->spec->claimref || !volume->status ||
-        !streq(or_empty(volume->status->phase), "Bound"))
+    if (!volume_is_sized(volume) || volume_is_replicated(volume) || !volume->spec->claimref ||
+        !volume->status || !streq(or_empty(volume->status->phase), "Bound"))
         return false;
     for (size_t i = 0; i < k->tried.len; i++)
         if (streq(k->tried.at[i].volume->name, r->name)) return false;

@@ -1,9 +1,9 @@
-// kubelet_log_links - has host/NODE make a link to the log of each container (host/log_links.h).
+// kubelet_log_links - has host/NODE make a link to the log of each container (logs/log_links.h).
 //
 // The links follow from the runtime's list of containers: soon after a container is created, and
 // at each later list. host/NODE removes a link when it removes the log.
 #include "actors/kubelet/agent/kubelet_state.h"
-#include "actors/kubelet/host/log_links.h"
+#include "actors/kubelet/logs/log_links.h"
 #include "actors/kubelet/plan/pod_config.h"
 
 enum { SOON_MS = 500 };

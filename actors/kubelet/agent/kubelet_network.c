@@ -55,6 +55,18 @@ bool kubelet_network_holds_pods(actor_t *me) {
     return k->is_changing || k->has_plugin != k->wants_plugin || (k->wants_wireguard && !k->offer);
 }
 
+// The tunnel's device has the first address of the node's pod range.
+const char *kubelet_private_address(actor_t *me, bool *ret_is_tunnelled) {
+    const kubelet_t *self = actor_state(me);
+    const kubelet_network_t *k = module_state(me, MODULE_NETWORK);
+    *ret_is_tunnelled = k->wants_wireguard;
+    if (!k->settings || !informer_is_synced(k->settings)) return "";
+    if (!k->wants_wireguard) return or_empty(self->args.node_ip);
+    const cidr_t range =
+        host_range_in(kubelet_wanted_range(me), ip_parse(self->args.node_ip).family);
+    return is_empty(k->offer) ? "" : ip_print(actor_arena(me), cidr_masked(range).ip);
+}
+
 // ---- the change to and from a plugin ------------------------------------------------------------
 static bool uses_host_network(const kubelet_t *self, const Cri__PodSandbox *sandbox) {
     const entry_t *e = sandbox->metadata ? map_get(&self->by_uid, sandbox->metadata->uid) : NULL;

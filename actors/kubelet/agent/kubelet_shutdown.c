@@ -4,7 +4,8 @@
 //     RUN/shutdown/wanted ─► ordinary pods end ─► critical pods end ─► RUN/shutdown/done
 //
 // Each stage also waits until its pods' volumes of drivers are unmounted, since the drivers are
-// critical pods.
+// critical pods. The last one waits for replicated volumes: without the network their unmount would
+// hang.
 //
 // The request is a file, since a worker has no socket for commands. It also outlasts a restart of
 // the kubelet. The pods stay in the API, and run again at the next start of Troupe.
@@ -54,6 +55,10 @@ int64_t kubelet_shutdown_seconds(actor_t *me, const entry_t *e) {
     if (k->stage == STAGE_NONE || k->stage < stage_of(e)) return 0;
     int64_t left_s = (k->stage_ends_ms - actor_now_ms(me) + 999) / 1000;
     return left_s > 1 ? left_s : 1;
+}
+
+bool kubelet_is_in_last_stage(actor_t *me) {
+    return ((const kubelet_shutdown_t *)module_state(me, MODULE_SHUTDOWN))->stage == STAGE_CRITICAL;
 }
 
 static void begin_stage(actor_t *me, shutdown_stage_t stage) {
@@ -110,7 +115,8 @@ static bool is_awaited(actor_t *me, const Cri__Container *c) {
 static void on_containers(actor_t *me, const message_t *msg, const void *body) {
     const Cri__ListContainersResponse *list = body;
     if (!((const kubelet_t *)actor_state(me))->is_shutting_down) return;
-    bool waits = kubelet_is_unmounting(me);
+    bool waits = kubelet_is_unmounting(me) ||
+                 (kubelet_is_in_last_stage(me) && kubelet_has_replica_devices(me));
     for (size_t i = 0; i < list->n_containers; i++) waits |= is_awaited(me, list->containers[i]);
     if (waits)
         actor_timer(me, msg->tag, LOOK_MS);

@@ -37,6 +37,7 @@
     ROW(VOLUMES, kubelet_volumes_module)   \
     ROW(GROWTH, kubelet_growth_module)     \
     ROW(SHUTDOWN, kubelet_shutdown_module) \
+    ROW(REPLICAS, kubelet_replicas_module) \
     ROW(ADMIT, kubelet_admit_module)       \
     ROW(PODS, kubelet_pods_module)         \
     ROW(DEVICES, kubelet_devices_module)   \
@@ -258,6 +259,8 @@ bool kubelet_has_plugin(actor_t *me);         // a CNI plugin of the user connec
 bool kubelet_uses_own_network(actor_t *me);   // Troupe's configuration may be written
 bool kubelet_network_holds_pods(actor_t *me); // no sandbox may be created now
 void kubelet_set_tunnel_offer(actor_t *me, const char *offer); // "": none
+// Returns the address for traffic between nodes that WireGuard must carry; "": not known yet.
+const char *kubelet_private_address(actor_t *me, bool *ret_is_tunnelled);
 const char *kubelet_ipv6(actor_t *me); // the node's second address; "": none
 void kubelet_find_ipv6(actor_t *me);   // reads the machine, if the node has an IPv6 pod range
 
@@ -310,6 +313,10 @@ Node__HostFinding *kubelet_sweep_finding(actor_t *me);
 // cannot help, so that pods must be evicted.
 bool kubelet_trash_gives_room(actor_t *me, pressure_signal_t signal, int64_t amount);
 
+// ---- replicated volumes (kubelet_replicas.c) ----------------------------------------------------
+bool kubelet_has_replica_devices(actor_t *me);
+void kubelet_offer_replicas(actor_t *me, const char *offer); // the value of LABEL_DRBD
+
 // ---- volumes of drivers (actors/kubelet/storage) -------------------------------------------------
 extern const plugin_type_t csi_plugin_type;
 void kubelet_on_pod_mounts(actor_t *me, const message_t *msg, const void *body);
@@ -331,6 +338,7 @@ bool kubelet_mount_usage(actor_t *me, const char *uid, const char *volume_name,
 // ---- shutdown (kubelet_shutdown.c) --------------------------------------------------------------
 // Returns the seconds in which the pod's containers must end; 0: they go on.
 int64_t kubelet_shutdown_seconds(actor_t *me, const entry_t *e);
+bool kubelet_is_in_last_stage(actor_t *me); // of a shutdown: the ordinary pods have ended
 
 // ---- requests (kubelet_relay.c, kubelet_usage.c, kubelet_streams.c) -----------------------------
 void kubelet_on_relay(actor_t *me, const message_t *msg, const void *body);

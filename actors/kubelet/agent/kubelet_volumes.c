@@ -13,8 +13,8 @@
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "runtime/api/helpers/pod.h"
-#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/repeated.h"
+#include "runtime/api/replicas/verdict.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/format/json_writer.h"
@@ -55,9 +55,13 @@ static bool is_here(actor_t *me, const Core__PersistentVolume *volume) {
 // Returns whether this node must remove the volume's finalizer.
 static bool is_deleted(const Core__PersistentVolume *volume) {
     const Meta__ObjectMeta *meta = object_meta_read(&volume->base);
-    bool is_bound = volume->status && streq(or_empty(volume->status->phase), "Bound");
-    return !is_bound && meta->deletiontimestamp && REPEATED_HAS(meta, finalizers, LOCAL_PATH) &&
-           volume_nodes(volume);
+    CLEANUP(arena_done) arena_t arena = {0};
+    verdict_t verdict;
+    if (!volume_is_ending(volume) || !REPEATED_HAS(meta, finalizers, LOCAL_PATH)) return false;
+    // The node of the second copy must see the deletion, and the primary must have stopped.
+    if (verdict_of(&arena, volume, &verdict))
+        return !*verdict.second.node && verdict.primary.state != COPY_SERVING;
+    return volume_nodes(volume);
 }
 
 // Returns NULL for a volume that does not concern this node.
@@ -68,7 +72,13 @@ static Node__LocalVolume *describe(actor_t *me, const record_t *r) {
     const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, r);
     if (!local_volume_folder(&self->args, volume, arena)) return NULL;
     Node__LocalVolume *local = local_volume_describe(volume, arena);
-    if (!is_here(me, volume)) {
+    verdict_t verdict;
+    const bool has_verdict = verdict_of(arena, volume, &verdict);
+    if (has_verdict && streq(verdict.second.node, actor_name(me))) {
+        local->state = NODE__LOCAL_VOLUME__STATE__SECOND;
+        return local;
+    }
+    if (has_verdict ? !streq(verdict.primary.node, actor_name(me)) : !is_here(me, volume)) {
         bool is_bound = local->state == NODE__LOCAL_VOLUME__STATE__BOUND;
         const char *claim = arena_printf(arena, ",%s/%s,", local->namespace_, local->claim);
         local->state = NODE__LOCAL_VOLUME__STATE__ELSEWHERE;
@@ -102,7 +112,8 @@ static Node__UserDisk *describe_user_disk(actor_t *me, const record_t *r) {
 static void on_volume(void *arg, const record_t *was, const record_t *is) {
     kubelet_volumes_t *k = module_state(arg, MODULE_VOLUMES);
     ((kubelet_t *)actor_state(arg))->volumes_changed = true;
-    k->is_dirty |= describe(arg, is ? is : was) || describe_user_disk(arg, is ? is : was);
+    k->is_dirty |= describe(arg, is ? is : was) || describe_user_disk(arg, is ? is : was) ||
+                   (was && describe(arg, was));
 }
 
 static void watch_command(actor_t *me) {

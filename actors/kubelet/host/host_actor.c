@@ -7,6 +7,7 @@
 //     kubelet/NODE ── HostListPods ──► host/NODE ──► pod_folders.h
 //     kubelet/NODE, pod/… ── HostMount ──► host/NODE ──► mount_work.h
 //     kubelet/NODE ── HostSweep ──► host/NODE ──► volume_sweep.h
+//     kubelet/NODE ── Order, ListCopies ──► host/NODE ──► replica_steps.h
 //     kubelet/NODE ── HostSupply ──► host/NODE ──► host_supply.h, runtime/io/disk_reserve.h
 //
 // Paths of users may hang, so only side threads touch them (user_paths.h). These also write
@@ -19,12 +20,13 @@
 // Between two slices requests of other pods are handled, and others get the processor and the disk.
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/host_supply.h"
-#include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/host/mount_work.h"
 #include "actors/kubelet/host/pod_folders.h"
 #include "actors/kubelet/host/pod_logs.h"
+#include "actors/kubelet/host/replica_steps.h"
 #include "actors/kubelet/host/user_paths.h"
 #include "actors/kubelet/host/user_range.h"
+#include "actors/kubelet/logs/log_links.h"
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/runtime/logs.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
@@ -83,6 +85,7 @@ static void run_aside(actor_t *me, const message_t *msg, const char *key, side_w
                       side_work_t *work) {
     host_t *self = actor_state(me);
     work->data_dir = self->args.data_dir;
+    work->run_dir = self->args.run_dir;
     work->root_dir = self->args.root_dir;
     work->node_log_dir = self->args.node_log_dir;
     work->node = actor_name(me);
@@ -99,6 +102,15 @@ static void on_mount(actor_t *me, const message_t *msg, const void *body) {
 
 static void on_sweep(actor_t *me, const message_t *msg, const void *body) {
     run_aside(me, msg, "sweep", user_paths_sweep, &(side_work_t){.request = body});
+}
+
+static void on_replica_order(actor_t *me, const message_t *msg, const void *body) {
+    run_aside(me, msg, replica_steps_key(actor_arena(me), body), replica_steps_run,
+              &(side_work_t){.request = body});
+}
+
+static void on_list_copies(actor_t *me, const message_t *msg, const void *body) {
+    run_aside(me, msg, "copies", replica_steps_list, &(side_work_t){.request = body});
 }
 
 static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
@@ -337,6 +349,7 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
 }
 
 static void on_check(actor_t *me, const message_t *msg, const void *body) {
+    const host_t *self = actor_state(me);
     arena_t *arena = actor_arena(me);
     const Node__HostCheck *request = body;
     size_t others_len = request->network ? request->network->n_findings : 0;
@@ -345,6 +358,7 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
     check(me, request, &findings);
     Node__HostCheckReply reply = {.base.descriptor = &node__host_check_reply__descriptor,
                                   .node_range = request->node_range,
+                                  .drbd = replica_steps_offer(self->args.run_dir),
                                   .findings = ARENA_ARRAY(arena, Node__HostFinding *,
                                                           findings.len + others_len + 1)};
     for (size_t i = 0; i < findings.len; i++)
@@ -451,6 +465,8 @@ static const handler_t handlers[] = {
     {&node__host_remove__descriptor, on_remove, "pod kubelet runtime test", false},
     {&node__host_mount__descriptor, on_mount, "pod kubelet test", false},
     {&node__host_sweep__descriptor, on_sweep, "kubelet test", false},
+    {&replicas__order__descriptor, on_replica_order, "kubelet test", false},
+    {&replicas__list_copies__descriptor, on_list_copies, "kubelet test", false},
     {&node__host_list_pods__descriptor, on_list_pods, "kubelet test", false},
     {&node__host_read__descriptor, on_read, "pod test", false},
     {&node__host_link_logs__descriptor, on_link_logs, "kubelet test", false},

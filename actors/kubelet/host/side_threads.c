@@ -71,6 +71,7 @@ void side_threads_start(side_threads_t *all, actor_t *me, const message_t *msg, 
     t->began_ms = actor_now_ms(me);
     t->work.node_log_dir = arena_strdup(arena, or_empty(work->node_log_dir));
     t->work.data_dir = arena_strdup(arena, work->data_dir);
+    t->work.run_dir = arena_strdup(arena, or_empty(work->run_dir));
     t->work.root_dir = arena_strdup(arena, work->root_dir);
     t->work.node = arena_strdup(arena, work->node);
     t->work.socket = arena_strdup(arena, or_empty(work->socket));

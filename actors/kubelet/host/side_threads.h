@@ -11,7 +11,7 @@
 typedef struct {
     arena_t arena;
     const void *request;
-    const char *data_dir, *root_dir, *node_log_dir, *node;
+    const char *data_dir, *run_dir, *root_dir, *node_log_dir, *node;
     const char *socket;       // containerd's
     pid_t mounts_of;          // as in mounts.h
     bool shares_key;          // see side_threads_start

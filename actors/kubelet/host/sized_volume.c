@@ -230,10 +230,40 @@ static err_t make_empty_data(const sized_volume_t *v, arena_t *arena, why_t *why
     return chmod(data, 0777) ? why_errno(why, errno, "chmod %s", data) : fs_sync_disk(data, why);
 }
 
+static err_t require_mount(void *arg, why_t *why) {
+    if (mounts_has(arg)) return ERR_OK;
+    return why_set(
+        why, ERR_UNAVAILABLE,
+        "this node does not serve the replicated volume; the events of its claim say why");
+}
+
+// A write past DRBD would make the copies differ. A volume of another class takes the file over.
+static err_t check_not_replica(const Node__HostStep *step, arena_t *arena, why_t *why) {
+    const char *record = arena_printf(arena, "%s/" VOLUME_REPLICA, step->path);
+    if (fs_is_missing(record) ||
+        (step->volume && !volume_loop_of(arena, step->path) && !unlink(record)))
+        return ERR_OK;
+    return why_set(why, ERR_UNAVAILABLE, "%s is a copy of a replicated volume, and is not mounted",
+                   step->path);
+}
+
+err_t sized_volume_create(const Node__HostStep *step, pid_t mounts_of, why_t *why) {
+    arena_t arena CLEANUP(arena_done) = {0};
+    sized_volume_t v = volume_of(step, &arena);
+    v.mounts_of = mounts_of;
+    err_t err = fs_make_dirs(v.mount, 0700, why);
+    return err ? err : create_once(&v, why);
+}
+
 err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) {
     arena_t arena CLEANUP(arena_done) = {0};
     sized_volume_t v = volume_of(step, &arena);
     v.mounts_of = mounts_of;
+    if (step->volume && step->volume->is_replicated) {
+        err_t err = mounts_share(mounts_of, v.mount, require_mount, (void *)v.mount, why);
+        return err ? err : check_not_orphaned(&v, &arena, why);
+    }
+    if (check_not_replica(step, &arena, why)) return ERR_UNAVAILABLE;
     struct stat st;
     bool exists = stat(v.image, &st) == 0;
     if (!exists && errno != ENOENT) return why_errno(why, errno, "%s", v.image);
@@ -269,6 +299,12 @@ static err_t enlarge_file(const sized_volume_t *v, why_t *why) {
     err_t err = lock_all_volumes(v, &lock, why);
     if (!err) err = check_room(v, st.st_blocks / (MIB / STAT_BLOCK), why);
     return err ? err : allocate(fd, v, why);
+}
+
+err_t sized_volume_enlarge_file(const Node__HostStep *step, why_t *why) {
+    arena_t arena CLEANUP(arena_done) = {0};
+    const sized_volume_t v = volume_of(step, &arena);
+    return enlarge_file(&v, why);
 }
 
 err_t sized_volume_grow(const Node__HostStep *step, why_t *why) {

@@ -12,7 +12,12 @@
 #include "troupe/node.pb-c.h"
 #include <sys/types.h>
 
-// Creates the file if there is none, and mounts it. `mounts_of` is as in host.h.
+// Creates the file if there is none, and mounts it. `mounts_of` is as in host.h. Of a replicated
+// volume it only checks that it is mounted.
 err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) MUST_USE;
 // Enlarges it while it is mounted. ERR_NOT_FOUND: it is not mounted.
 err_t sized_volume_grow(const Node__HostStep *step, why_t *why) MUST_USE;
+
+// These two only make the folder and its file, and enlarge that file.
+err_t sized_volume_create(const Node__HostStep *step, pid_t mounts_of, why_t *why) MUST_USE;
+err_t sized_volume_enlarge_file(const Node__HostStep *step, why_t *why) MUST_USE;

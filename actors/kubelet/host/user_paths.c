@@ -1,8 +1,8 @@
 #include "actors/kubelet/host/user_paths.h"
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/image_volume.h"
-#include "actors/kubelet/host/log_files.h"
 #include "actors/kubelet/host/volume_group.h"
+#include "actors/kubelet/logs/log_files.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "actors/kubelet/volumes/user_disk.h"
@@ -119,7 +119,8 @@ err_t user_paths_prepare(side_work_t *work) {
         const Node__HostStep *step = request->steps[i];
         work->path = is_empty(step->source) ? step->path : step->source;
         const Node__HostPrepare one = {.n_steps = 1, .steps = &request->steps[i]};
-        if (step->volume) err = volume_sweep_prepare(step->path, step->volume, &work->why);
+        if (step->volume && !step->volume->is_replicated)
+            err = volume_sweep_prepare(step->path, step->volume, &work->why);
         if (!err) err = guard_disk(work, step);
         if (!err) err = host_prepare(&one, work->mounts_of, &work->why);
         // Once the volume counts as used, a folder that a power cut has lost is not made again.

@@ -1,6 +1,7 @@
 // page_metrics - counts what the kubelet does, and writes the pages /metrics and /metrics/probes.
 #include "actors/kubelet/pages/port.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/replicas/verdict.h"
 #include "runtime/client/api_outcomes.h"
 
 typedef struct {
@@ -62,6 +63,22 @@ static void add_running(actor_t *me, metrics_sink_t *sink) {
                       containers);
 }
 
+// Both nodes of a volume report it, so the figures stay when one is lost.
+static void add_replicated(actor_t *me, metrics_sink_t *sink) {
+    const records_t all = kubelet_volumes(me) ? informer_all(kubelet_volumes(me)) : (records_t){0};
+    for (size_t i = 0; i < all.len; i++) {
+        const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, all.at[i]);
+        verdict_t v;
+        if (!verdict_of(sink->arena, volume, &v) || !verdict_copy_on(&v, actor_name(me))) continue;
+        const char *label = arena_printf(sink->arena, "persistentvolume=\"%s\"", all.at[i]->name);
+        metrics_add_gauge(sink, "troupe_replicated_volume_whole", label, v.is_whole);
+        metrics_add_gauge(sink, "troupe_replicated_volume_primary", label,
+                          streq(v.primary.node, actor_name(me)));
+        if (v.percent >= 0)
+            metrics_add_gauge(sink, "troupe_replicated_volume_sync_percent", label, v.percent);
+    }
+}
+
 void page_write_metrics(actor_t *me, text_t *out) {
     const kubelet_t *self = actor_state(me);
     const kubelet_metrics_t *k = module_state(me, MODULE_METRICS);
@@ -69,6 +86,7 @@ void page_write_metrics(actor_t *me, text_t *out) {
     metrics_add_gauge(&sink, "kubelet_node_name",
                       arena_printf(sink.arena, "node=\"%s\"", actor_name(me)), 1);
     add_running(me, &sink);
+    add_replicated(me, &sink);
     if (k->starts)
         metrics_add_histogram(&sink, "kubelet_pod_start_duration_seconds", NULL, k->starts);
     api_outcomes_collect(&k->outcomes, &sink);

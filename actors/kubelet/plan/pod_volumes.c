@@ -348,6 +348,7 @@ Node__LocalVolume *local_volume_describe(const Core__PersistentVolume *volume, a
     const char *phase = volume->status ? or_empty(volume->status->phase) : "";
     local->folder = volume_local_folder(volume);
     local->is_sized = volume_is_sized(volume);
+    local->is_replicated = volume_is_replicated(volume);
     local->uid = or_empty(object_meta_read(&volume->base)->uid);
     local->has_claim = streq(phase, "Bound");
     local->revision =

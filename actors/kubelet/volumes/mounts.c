@@ -8,6 +8,7 @@
 #include <sched.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 // A side thread may use a pid long after it was found. If a container's process has the pid by
@@ -109,25 +110,43 @@ char *mounts_resolve(const char *path) {
     return real ? str_printf("%s%s", streq(real, "/") ? "" : real, name) : str_dup(path);
 }
 
-static err_t unmount_below(void *arg, why_t *why) {
-    char *folder CLEANUP(free_charp) = mounts_resolve(arg);
+// Selects the mounts of a device, or else those at and below a folder.
+typedef struct {
+    dev_t device;
+    const char *folder; // with a device: only the mount at this folder; may be NULL
+    bool unmounts;
+    size_t found;
+} mount_search_t;
+
+static bool is_selected(const mount_search_t *search, const char *folder, dev_t device,
+                        const char *point) {
+    if (search->device) return device == search->device && (!folder || streq(point, folder));
+    return !streq(folder, "/") && mounts_is_at_or_below(point, folder);
+}
+
+static err_t search_mounts(void *arg, why_t *why) {
+    mount_search_t *search = arg;
+    char *folder CLEANUP(free_charp) = search->folder ? mounts_resolve(search->folder) : NULL;
     FILE *file = fopen("/proc/thread-self/mountinfo", "re");
     VEC(char *) points = {0};
     char *line = NULL;
     size_t size = 0;
     while (file && getline(&line, &size, file) > 0) {
         char *point = NULL;
-        if (sscanf(line, "%*s %*s %*s %*s %ms", &point) != 1) continue;
+        unsigned major_number, minor_number;
+        if (sscanf(line, "%*s %*s %u:%u %*s %ms", &major_number, &minor_number, &point) != 3)
+            continue;
         mounts_unescape(point);
-        if (!streq(folder, "/") && mounts_is_at_or_below(point, folder))
+        if (is_selected(search, folder, makedev(major_number, minor_number), point))
             vec_push(&points, point);
         else
             free(point);
     }
     free(line);
     if (file) fclose(file);
+    search->found = points.len;
     for (size_t i = points.len; i-- > 0;) {
-        if (umount2(points.at[i], MNT_DETACH | UMOUNT_NOFOLLOW))
+        if (search->unmounts && umount2(points.at[i], MNT_DETACH | UMOUNT_NOFOLLOW))
             log_warn("host", "unmount %s: %s", points.at[i], strerror(errno));
         free(points.at[i]);
     }
@@ -135,7 +154,20 @@ static err_t unmount_below(void *arg, why_t *why) {
     return ERR_OK;
 }
 
-void mounts_remove(pid_t pid, const char *path) {
+static size_t search_in(pid_t pid, mount_search_t search) {
     why_t why;
-    if (mounts_call(pid, unmount_below, (void *)path, &why)) log_warn("host", "%s", why.text);
+    if (mounts_call(pid, search_mounts, &search, &why)) log_warn("host", "%s", why.text);
+    return search.found;
+}
+
+void mounts_remove(pid_t pid, const char *path) {
+    (void)search_in(pid, (mount_search_t){.folder = path, .unmounts = true});
+}
+
+bool mounts_has_device(pid_t pid, dev_t device, const char *path) {
+    return search_in(pid, (mount_search_t){.device = device, .folder = path}) > 0;
+}
+
+void mounts_remove_device(pid_t pid, dev_t device) {
+    (void)search_in(pid, (mount_search_t){.device = device, .unmounts = true});
 }

@@ -21,6 +21,9 @@ err_t mounts_share(pid_t pid, const char *path, err_t (*mount_it)(void *arg, why
 bool mounts_has(const char *path);
 // Unmounts `path` and everything below it, the newest mount first.
 void mounts_remove(pid_t pid, const char *path);
+// Returns true if the device is mounted at `path`, or with NULL anywhere. It waits for no disk.
+bool mounts_has_device(pid_t pid, dev_t device, const char *path);
+void mounts_remove_device(pid_t pid, dev_t device); // all its mounts
 // Has this process another mount namespace than we?
 bool mounts_differ(pid_t pid);
 

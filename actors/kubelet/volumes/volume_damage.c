@@ -53,7 +53,7 @@ static const volume_folder_t *find_namesake(const volume_sweep_t *s,
 }
 
 void sweep_report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume) {
-    if (!sweep_lacks_folder(s, volume)) return;
+    if (volume->is_replicated || !sweep_lacks_folder(s, volume)) return;
     const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
     const volume_folder_t *namesake = find_namesake(s, volume);
     why_t why;
@@ -167,6 +167,7 @@ void sweep_report_damage(volume_sweep_t *s) {
     volume_loops_t loops = volume_loops(s->arena, s->all.root);
     bool polls = report_own_disk(s) || loops.len;
     for (size_t i = 0; i < s->request->n_volumes; i++) {
+        if (s->request->volumes[i]->is_replicated) continue; // its verdict has its problems
         sweep_report_if_missing(s, s->request->volumes[i]);
         report_if_replaced(s, s->request->volumes[i]);
         polls |=

@@ -7,7 +7,7 @@ static const char *const state_names[] = {
     [VOLUME_STATE_UNKNOWN] = "unknown",     [VOLUME_STATE_BOUND] = "bound",
     [VOLUME_STATE_RELEASED] = "released",   [VOLUME_STATE_AWAITED] = "awaited",
     [VOLUME_STATE_UNCLAIMED] = "unclaimed", [VOLUME_STATE_RESTORED] = "restored",
-    [VOLUME_STATE_DELETED] = "deleted",
+    [VOLUME_STATE_DELETED] = "deleted",     [VOLUME_STATE_SECOND] = "second",
 };
 
 // ---- the text -----------------------------------------------------------------------------------
@@ -24,12 +24,14 @@ volume_record_t volume_record_parse(arena_t *arena, const char *text) {
     if (node_parse_json(arena, text, strlen(text), RECORD_NODES_MAX, &map, &why))
         return (volume_record_t){0};
     const node_t *sized = node_get(map, "sized"), *spare = node_get(map, "spare");
+    const node_t *replicated = node_get(map, "replicated");
     volume_record_t record = {.namespace_ = node_get_str(map, "namespace"),
                               .namespace_uid = node_get_str(map, "namespaceUID"),
                               .claim = node_get_str(map, "claim"),
                               .claim_uid = node_get_str(map, "claimUID"),
                               .volume_uid = node_get_str(map, "volumeUID"),
                               .is_sized = sized && sized->is_true,
+                              .is_replicated = replicated && replicated->is_true,
                               .revision = number_at(map, "revision"),
                               .age_ms = number_at(map, "ageMs"),
                               .uptime_ms = number_at(map, "uptimeMs"),
@@ -48,6 +50,7 @@ const char *volume_record_print(arena_t *arena, const volume_record_t *r) {
     json_addf(&out, ",'namespaceUID':'%s','claimUID':'%s','revision':%lld", r->namespace_uid,
               r->claim_uid, (long long)r->revision);
     json_addf(&out, ",'volumeUID':'%s'", r->volume_uid);
+    if (r->is_replicated) json_addf(&out, ",'replicated':true");
     if (r->state == VOLUME_STATE_DELETED)
         json_addf(&out, ",'ageMs':%lld,'uptimeMs':%lld,'bootID':'%s'", (long long)r->age_ms,
                   (long long)r->uptime_ms, r->boot_id);
@@ -77,6 +80,7 @@ static bool has_restore_since(const volume_record_t *record, int64_t revision) {
 }
 
 bool volume_record_is_of_other(const volume_record_t *record, const Node__LocalVolume *volume) {
+    if (record->is_replicated && !volume->is_replicated) return true;
     return !volume->has_claim && !is_empty(record->volume_uid) &&
            !streq(record->volume_uid, volume->uid);
 }
@@ -93,6 +97,11 @@ volume_record_t volume_record_with(const volume_record_t *old, const Node__Local
     next.is_sized = volume->is_sized;
     next.state = volume->state == NODE__LOCAL_VOLUME__STATE__BOUND ? VOLUME_STATE_BOUND
                                                                    : VOLUME_STATE_RELEASED;
+    next.is_replicated = volume->is_replicated;
+    if (volume->state == NODE__LOCAL_VOLUME__STATE__SECOND) {
+        next.state = VOLUME_STATE_SECOND;
+        next.claim_uid = NULL;
+    }
     // The file is not written again for each revision.
     next.revision = !old->revision || has_restore_since(old, revision) ? revision : old->revision;
     return next;

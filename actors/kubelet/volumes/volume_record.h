@@ -21,13 +21,14 @@ typedef enum {
     VOLUME_STATE_UNCLAIMED,
     VOLUME_STATE_RESTORED,
     VOLUME_STATE_DELETED,
+    VOLUME_STATE_SECOND, // the second copy of a replicated volume; it goes to no claim by itself
 } volume_state_t;
 
 // A NULL text is like an empty one.
 typedef struct {
     volume_state_t state;
     const char *namespace_, *namespace_uid, *claim, *claim_uid, *volume_uid;
-    bool is_sized;
+    bool is_sized, is_replicated;
     int64_t revision; // the store's revision at some time when the volume existed
     // DELETED: the data had been in the trash for `age_ms` at this time since this boot.
     int64_t age_ms, uptime_ms;

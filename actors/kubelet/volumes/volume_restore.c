@@ -74,6 +74,10 @@ static err_t check(volume_folders_t *all, const volume_folder_t *folder,
     if (!folder->is_in_trash && folder->record.state == VOLUME_STATE_BOUND)
         return why_set(why, ERR_CONFLICT, "%s is the present volume of claim %s", folder->name,
                        volume_record_claim(&all->arena, &folder->record));
+    if (!folder->is_in_trash && folder->record.is_replicated &&
+        volume_loop_of(&all->arena, volume_folder_path(all, folder)))
+        return why_set(why, ERR_CONFLICT, "%s is a copy that claim %s still uses", folder->name,
+                       volume_record_claim(&all->arena, &folder->record));
     if (present && !target.is_typed && !is_empty(target.namespace_uid) &&
         !streq(target.namespace_uid, or_empty(present->record.namespace_uid)))
         return why_set(
@@ -90,7 +94,7 @@ static err_t check(volume_folders_t *all, const volume_folder_t *folder,
                        target.namespace_, target.namespace_);
     if (present && present->record.is_sized != is_sized(all, folder))
         return why_set(why, ERR_INVALID, "%s needs a claim of the class %s", folder->name,
-                       present->record.is_sized ? "local-path" : "local-sized");
+                       present->record.is_sized ? "local-path" : "local-sized or replicated");
     err_t err = check_unused(all, folder, why);
     return err || !present ? err : check_unused(all, present, why);
 }
@@ -117,6 +121,13 @@ static err_t make_waiting(volume_folders_t *all, volume_folder_t *folder, volume
     return volume_folder_move(all, folder, &to, why);
 }
 
+// The node of a replicated volume finds the mark, and replaces the other copy too.
+static err_t mark_restored(volume_folders_t *all, const volume_folder_t *folder, why_t *why) {
+    const char *path = volume_folder_path(all, folder);
+    (void)unlink(arena_printf(&all->arena, "%s/" VOLUME_REPLICA, path));
+    return fs_replace(arena_printf(&all->arena, "%s/" VOLUME_RESTORED, path), "", 0, 0600, why);
+}
+
 err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_target_t target,
                      volume_restored_t *ret, why_t *why) {
     volume_folder_t *present = folder_of(all, VOLUME_STATE_BOUND, target.namespace_, target.claim);
@@ -126,6 +137,7 @@ err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_targ
     err_t err = check(all, folder, present, target, why);
     if (present) target.namespace_uid = present->record.namespace_uid;
     if (!err) err = make_waiting(all, folder, target, why);
+    if (!err && present && present->record.is_replicated) err = mark_restored(all, folder, why);
     if (err || !present) return err;
     const volume_folder_t place = *present;
     present->record.claim_uid = NULL; // so these data do not return from the trash by themselves

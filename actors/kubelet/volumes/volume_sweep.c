@@ -58,23 +58,40 @@ static err_t check_earlier_volumes(const volume_folders_t *all, const Node__Loca
     return ERR_OK;
 }
 
+err_t volume_sweep_check_not_copy(const char *root, const char *name, why_t *why) {
+    CLEANUP(free_charp) char *mark = str_printf("%s/%s/" VOLUME_REPLICA, root, name);
+    if (fs_is_missing(mark)) return ERR_OK;
+    volume_folders_t all CLEANUP(volume_folders_done);
+    const err_t err = volume_folders_init(&all, root, why);
+    const volume_folder_t *folder = err ? NULL : volume_folders_find(&all, name, false);
+    if (!folder || !folder->record.is_replicated) return err;
+    return why_set(why, ERR_UNAVAILABLE,
+                   "claim %s was replicated, and this copy may be outdated. Delete the claim, "
+                   "which leaves the copies. Type `sudo troupe volume restore %s` on the node of "
+                   "the last primary. Then create the claim with the class replicated",
+                   volume_record_claim(&all.arena, &folder->record), name);
+}
+
 err_t volume_sweep_prepare(const char *path, const Node__LocalVolume *volume, why_t *why) {
     struct stat st;
     char *root CLEANUP(free_charp) = str_dup_n(path, (size_t)(strrchr(path, '/') - path));
     if (volume_folders_check_disk(root, why)) return ERR_IO;
     CLEANUP(free_charp) char *fence = str_printf(VOLUME_FENCE, root, volume->folder);
-    if (!fs_is_missing(fence))
+    if (!volume->is_replicated && !fs_is_missing(fence))
         return why_set(why, ERR_UNAVAILABLE,
                        "claim %s/%s moves to another node. If `troupe volume move` has ended, type "
                        "it again, or with this node to give the move up",
                        volume->namespace_, volume->claim);
+    if (!volume->is_replicated && volume_sweep_check_not_copy(root, volume->folder, why))
+        return ERR_UNAVAILABLE;
     if (lstat(path, &st) == 0) return volume_folders_check_own_disk(path, why);
     if (fs_make_dirs(root, 0755, why)) return ERR_IO;
     volume_folders_t all CLEANUP(volume_folders_done);
     err_t err = volume_folders_init(&all, root, why);
     if (err || volume_folders_find(&all, volume->folder, false)) return err;
-    err = check_earlier_volumes(&all, volume, why);
-    if (!err) err = take_waiting_data(&all, volume, why);
+    const bool takes_data = volume->state != NODE__LOCAL_VOLUME__STATE__SECOND;
+    if (takes_data) err = check_earlier_volumes(&all, volume, why);
+    if (takes_data && !err) err = take_waiting_data(&all, volume, why);
     if (err || volume_folders_find(&all, volume->folder, false)) return err;
     volume_folder_t folder = {.name = volume->folder};
     const volume_record_t record = volume_record_with(&folder.record, volume, volume->revision);
@@ -185,6 +202,15 @@ static void mark_lost_volumes(volume_sweep_t *s) {
     }
 }
 
+static const char *remark_on(const volume_sweep_t *s, const volume_record_t *record) {
+    if (record->state == VOLUME_STATE_SECOND) return ", a second copy that may be outdated";
+    if (record->is_replicated)
+        return ", a copy that may be outdated; the other node or its trash may have a newer one";
+    return would_replace_data(s, record)
+               ? ", which has another volume now; this one would REPLACE it"
+               : "";
+}
+
 static void report_unclaimed(volume_sweep_t *s) {
     arena_t *arena = s->arena;
     for (size_t i = 0; i < s->all.len; i++) {
@@ -205,9 +231,7 @@ static void report_unclaimed(volume_sweep_t *s) {
                                   "if that has ended)",
                                   folder->name)
                    : arena_printf(arena, "%s (claim %s%s)", folder->name, claim,
-                                  would_replace_data(s, record)
-                                      ? ", which has another volume now; this one would REPLACE it"
-                                      : ""));
+                                  remark_on(s, record)));
         REPEATED_ADD(arena, s->reply, unclaimed, text);
     }
 }

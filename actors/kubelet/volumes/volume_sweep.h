@@ -13,3 +13,6 @@ err_t volume_sweep_run(arena_t *arena, const Node__HostSweep *request, const cha
 // Runs before a pod uses the volume at `path`. A volume without a folder gets the data that wait
 // for its claim. ERR_UNAVAILABLE: only the next sweep shows whether some do.
 err_t volume_sweep_prepare(const char *path, const Node__LocalVolume *volume, why_t *why) MUST_USE;
+// Fails if the folder is a copy of a replicated volume. A restore of a backup from before `troupe
+// volume move --replicate` gives that folder to a volume of the former class.
+err_t volume_sweep_check_not_copy(const char *root, const char *name, why_t *why) MUST_USE;

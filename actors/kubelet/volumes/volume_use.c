@@ -1,12 +1,16 @@
 #include "actors/kubelet/volumes/volume_use.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/map.h"
 #include "runtime/base/str_list.h"
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <linux/openat2.h>
+#include <signal.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 enum { DECIMAL = 10 };
@@ -20,6 +24,16 @@ static char *first_line(arena_t *arena, const char *device, const char *file) {
 }
 
 static int is_loop(const struct dirent *entry) { return has_prefix(entry->d_name, "loop"); }
+
+// Returns the name of the device that has the file system.
+static const char *top_device(arena_t *arena, const char *loop) {
+    DIR *holders = opendir(arena_printf(arena, "/sys/block/%s/holders", loop));
+    const char *name = loop;
+    for (const struct dirent *e; holders && (e = readdir(holders));)
+        if (has_prefix(e->d_name, "drbd")) name = arena_strdup(arena, e->d_name);
+    if (holders) closedir(holders);
+    return name;
+}
 
 volume_loops_t volume_loops(arena_t *arena, const char *root) {
     char *real CLEANUP(free_charp) = realpath(root, NULL);
@@ -36,6 +50,7 @@ volume_loops_t volume_loops(arena_t *arena, const char *root) {
         if (has_prefix(file, real) && file[strlen(real)] == '/' &&
             has_suffix(file, "/" VOLUME_IMAGE)) {
             file[strlen(file) - strlen("/" VOLUME_IMAGE)] = 0;
+            name = top_device(arena, name);
             const char *errors = arena_printf(arena, "/sys/fs/ext4/%s/errors_count", name);
             loops.at[loops.len++] = (volume_loop_t){.folder = file,
                                                     .device = first_line(arena, name, "dev"),
@@ -183,4 +198,39 @@ pid_t volume_user_of_inode(const char *folder, ino_t inode) {
     arena_t arena CLEANUP(arena_done) = {0};
     const volume_inode_t wanted = {place_of(&arena, folder).device, inode};
     return wanted.device ? find_user(shows_inode, &wanted) : 0;
+}
+
+// ---- ending the users ---------------------------------------------------------------------------
+static bool shows_device(pid_t pid, const volume_place_t *mount, const char *point,
+                         const void *context) {
+    return streq(mount->device, context);
+}
+
+// The descriptor never refers to a later process with the same pid.
+static bool kill_if_user(pid_t pid, const char *device) {
+    enum { CGROUPS_MAX_BYTES = 64 << 10 };
+    CLEANUP(text_done) text_t cgroups = TEXT_HEAP;
+    CLEANUP(free_charp) char *path = str_printf("/proc/%d", pid);
+    CLEANUP(close_fdp) int process = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    CLEANUP(close_fdp) int file = openat(process, "cgroup", O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
+    return file >= 0 && !fs_read_fd(file, path, CGROUPS_MAX_BYTES, &cgroups, NULL) &&
+           strstr(text_str(&cgroups), "/kubepods") && has_mount(pid, shows_device, device) &&
+           !syscall(SYS_pidfd_send_signal, process, SIGKILL, NULL, 0);
+}
+
+// A process may fork during a pass, so the last pass must find no new one.
+err_t volume_kill_pods(dev_t device, why_t *why) {
+    CLEANUP(free_charp) char *numbers = str_printf("%u:%u", major(device), minor(device));
+    CLEANUP(imap_done) imap_t killed = {0};
+    for (size_t before = SIZE_MAX; before != imap_len(&killed);) {
+        before = imap_len(&killed);
+        DIR *processes = opendir("/proc");
+        if (!processes) return why_errno(why, errno, "read /proc");
+        for (const struct dirent *entry; (entry = readdir(processes));) {
+            const pid_t pid = (pid_t)strtol(entry->d_name, NULL, DECIMAL);
+            if (pid && kill_if_user(pid, numbers)) imap_put(&killed, (uint64_t)pid, &killed);
+        }
+        closedir(processes);
+    }
+    return ERR_OK;
 }

@@ -1,17 +1,21 @@
-// volume_use - finds out who uses a volume of a built-in provisioner. It reads only /proc and /sys,
+// volume_use - finds and ends the users of a built-in volume. It reads only /proc and /sys,
 // so a disk that hangs does not hold it up.
 #pragma once
 #include "runtime/base/arena.h"
+#include "runtime/base/why.h"
 #include <sys/types.h>
 
 #define VOLUME_IMAGE       "disk.img" // in the folder of a sized volume
 // A person creates this file beside a missing or empty image, to go on without its data.
 #define VOLUME_START_EMPTY "start-empty"
+// These two are beside the image of a replicated volume (replica_files.h).
+#define VOLUME_REPLICA     "replica"
+#define VOLUME_RESTORED    "restored"
 
 // A loop device that has the file of a sized volume.
 typedef struct {
     const char *folder; // without links
-    const char *device; // "7:0"
+    const char *device; // "7:0"; that of DRBD, if it has the loop device
     bool has_errors;    // ext4 has met an error, and has stopped writing
 } volume_loop_t;
 
@@ -33,3 +37,5 @@ pid_t volume_user(const char *folder);
 // Returns a process that has mounted an earlier folder of this path, which had `inode`; 0: none.
 // Unlike the functions above, it waits for the folder's disk.
 pid_t volume_user_of_inode(const char *folder, ino_t inode);
+// Sends SIGKILL to each process of a pod that has the device mounted. It does not wait for them.
+err_t volume_kill_pods(dev_t device, why_t *why) MUST_USE;

@@ -332,9 +332,7 @@ static err_t check_class(const revival_batch_t *p, const revived_object_t *r, wh
     if (err)
         return why_wrap(why, err, "%s needs its class; create or undelete that first",
                         revival_batch_name(p->arena, r));
-    const bool is_sized =
-        streq(or_empty(((Storage__StorageClass *)class)->provisioner), LOCAL_SIZED);
-    if (is_sized == volume_is_sized(r->former_volume)) return ERR_OK;
+    if (class_is_sized(class) == volume_is_sized(r->former_volume)) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "the data of %s need the provisioner %s, and the class %s has another one now. "
                    "Create the class as it was, and type the command again",

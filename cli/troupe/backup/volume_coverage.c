@@ -97,7 +97,8 @@ void volume_coverage_add_stranded(covered_volumes_t all, const ProtobufCMessage 
                                   size_t nodes_len, text_t *out) {
     size_t found = 0;
     for (const covered_volume_t *v = all.at; v < all.at + all.len && found <= NAMED_MAX; v++)
-        if (v->has_claim && !has_node(v->volume, nodes, nodes_len)) {
+        if (v->has_claim && !volume_is_replicated(v->volume) &&
+            !has_node(v->volume, nodes, nodes_len)) {
             text_add(out, found ? ", " : "The node of these claims has left the cluster: ");
             text_add(out, ++found > NAMED_MAX ? "…" : v->claim);
         }

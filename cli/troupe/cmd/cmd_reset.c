@@ -2,8 +2,9 @@
 // cgroups, rules, routes), not on what a running kubelet remembers: it must also clean up after a
 // crash. In the order in which things hold each other: processes, mounts, cgroups, network.
 #include "actors/dns/dns_actor.h"
+#include "actors/kubelet/host/replica_steps.h"
 #include "actors/kubelet/devices/device_sockets.h"
-#include "actors/kubelet/host/log_links.h"
+#include "actors/kubelet/logs/log_links.h"
 #include "actors/kubelet/host/mount_records.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
@@ -326,6 +327,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     bool emptied = empty_cgroups(r);
     why_t mounts_why;
     data_reset_t scope = {.keeps_data = !deletes_data(r), .deletes_volumes = r->delete_volumes};
+    if (replica_steps_remove_all(r->vars.data, r->vars.run, why)) return ERR_IO;
     err_t mounts_err = data_unmount(r->vars.data, r->vars.run, scope, &mounts, &mounts_why);
     mounts += mount_records_reset(r->vars.data, r->root_dir, leaves_cluster(r));
     bool removed = remove_cgroups(r);

@@ -97,9 +97,9 @@ typedef struct {
     arena_t *arena;
     int64_t begun_us, told_us;
     size_t seeds;
-    verdict_t all;        // sums
+    simulate_verdict_t all;        // sums
     uint64_t failed_seed; // the first
-    verdict_t failed;     // broken "": none
+    simulate_verdict_t failed;     // broken "": none
 } tally_t;
 
 static double per_second(const tally_t *t, size_t count) {
@@ -107,7 +107,7 @@ static double per_second(const tally_t *t, size_t count) {
 }
 
 static void print_progress(tally_t *t, bool last) {
-    const verdict_t *v = &t->all;
+    const simulate_verdict_t *v = &t->all;
     bool tty = isatty(STDERR_FILENO);
     if (!last && clock_monotonic_us() - t->told_us < 1000 * 1000) return;
     t->told_us = clock_monotonic_us();
@@ -119,7 +119,7 @@ static void print_progress(tally_t *t, bool last) {
             per_second(t, (size_t)v->virtual_ms / 1000), tty && !last ? "   " : "\n");
 }
 
-static bool tell(void *arg, uint64_t seed, const verdict_t *v) {
+static bool tell(void *arg, uint64_t seed, const simulate_verdict_t *v) {
     tally_t *t = arg;
     t->seeds++;
     t->all.operations += v->operations;
@@ -249,7 +249,7 @@ static err_t run_with_outputs(tally_t *t, const fault_plan_t *plan, why_t *why) 
     simulate_outputs_t outputs = {o->trace ? stdout : NULL,
                                   o->record ? fopen(o->record, "we") : NULL};
     if (o->record && !outputs.recording) return why_errno(why, errno, "write %s", o->record);
-    verdict_t one;
+    simulate_verdict_t one;
     simulate(t->scenario, (uint64_t)o->seed, plan, &outputs, &one);
     tell(t, (uint64_t)o->seed, &one);
     if (!outputs.recording) return ERR_OK;

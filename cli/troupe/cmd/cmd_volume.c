@@ -1,12 +1,14 @@
-// volume - lists the volumes and the trash of this node, gives data back to a claim, and moves a
-// claim.
+// volume - lists the volumes and the trash of this node, gives data back to a claim, moves a claim,
+// and chooses a copy of a replicated one.
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/move/volume_move.h"
 #include "cli/troupe/topology/vars.h"
 #include "cli/troupe/volume/volume_action.h"
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/fs.h"
 #include <unistd.h>
@@ -16,15 +18,18 @@ enum { WORDS_MAX = 3, COLUMNS = 4 };
 typedef struct {
     store_ops_t ops;
     const char *namespace_uid;
+    bool replicates;
 } volume_args_t;
 
 static const option_t options[] = {
     VARS_FOLDER_OPTIONS(volume_args_t, ops.vars),
     {"namespace-uid", 0, OPTION_STRING, offsetof(volume_args_t, namespace_uid), "UID",
      "restore: the UID of NAMESPACE, if the command asks for it"},
-    {"yes", 'y', OPTION_FLAG, offsetof(volume_args_t, ops.yes), NULL, "move: do not ask"},
+    {"replicate", 0, OPTION_FLAG, offsetof(volume_args_t, replicates), NULL,
+     "move: also give the claim the class replicated"},
+    {"yes", 'y', OPTION_FLAG, offsetof(volume_args_t, ops.yes), NULL, "move, promote: do not ask"},
     {"dry-run", 0, OPTION_FLAG, offsetof(volume_args_t, ops.dry_run), NULL,
-     "move: only say what would be done"},
+     "move, promote: only say what would be done"},
     {"help", 'h', OPTION_FLAG, offsetof(volume_args_t, ops.help), NULL, "this text"},
     {NULL},
 };
@@ -38,25 +43,55 @@ static const char *state_of(volume_folders_t *all, const volume_folder_t *folder
     switch (folder->record.state) {
     case VOLUME_STATE_BOUND: return "bound";
     case VOLUME_STATE_RELEASED: return "retained";
+    case VOLUME_STATE_SECOND: return "second copy";
     case VOLUME_STATE_AWAITED:
     case VOLUME_STATE_RESTORED: return "waits for its claim";
-    default: return "without a claim";
+    default:
+        return folder->record.is_replicated ? "without a claim, may be outdated"
+                                            : "without a claim";
     }
 }
 
-static void list(volume_folders_t *all) {
+static const char *class_of(const volume_record_t *record) {
+    if (is_empty(record->claim)) return "unknown";
+    return record->is_replicated ? REPLICATED_CLASS
+           : record->is_sized    ? "local-sized"
+                                 : "local-path";
+}
+
+// It reads the kernel, so it also works without the masters.
+static const char *describe_copy(arena_t *arena, const topology_vars_t *vars, const char *name) {
+    const replica_files_t files = replica_files_of(arena, vars->data, vars->run, name);
+    const Replicas__Facts *facts = replica_facts_read(&files, NULL);
+    const Replicas__Device *d = facts->device;
+    if (!d) return "stopped";
+    const char *peer =
+        facts->record && *facts->record->peer ? facts->record->peer : "the other node";
+    if (d->disk < REPLICAS__DEVICE__DISK__UNKNOWN) return "its disk has failed";
+    if (d->is_suspended) return "writes are held";
+    if (d->connection == REPLICAS__DEVICE__CONNECTION__SYNCING)
+        return arena_printf(arena, "syncing with %s, %s left", peer,
+                            human_bytes(arena, (uint64_t)d->behind_bytes));
+    const bool is_equal = d->connection == REPLICAS__DEVICE__CONNECTION__CONNECTED &&
+                          d->disk == REPLICAS__DEVICE__DISK__GOOD && d->peer_disk == d->disk;
+    return arena_printf(arena, is_equal ? "in sync with %s" : "NOT in sync with %s", peer);
+}
+
+static void list(volume_folders_t *all, const topology_vars_t *vars) {
     static const char *const heads[COLUMNS] = {"NAME", "CLAIM", "CLASS", "STATE"};
     const char **cells = ARENA_ARRAY(&all->arena, const char *, (all->len + 1) * COLUMNS);
     for (size_t k = 0; k < COLUMNS; k++) cells[k] = heads[k];
     for (size_t i = 0; i < all->len; i++) {
         const volume_folder_t *folder = &all->at[i];
-        const char *class = folder->record.is_sized ? "local-sized" : "local-path";
+        const char *state = state_of(all, folder);
+        if (folder->record.is_replicated && !folder->is_in_trash)
+            state = arena_printf(&all->arena, "%s; %s", state,
+                                 describe_copy(&all->arena, vars, folder->name));
         const char *row[COLUMNS] = {arena_printf(&all->arena, "%s%s",
                                                  folder->is_in_trash ? VOLUME_IN_TRASH : "",
                                                  folder->name),
                                     volume_record_claim(&all->arena, &folder->record),
-                                    is_empty(folder->record.claim) ? "unknown" : class,
-                                    state_of(all, folder)};
+                                    class_of(&folder->record), state};
         for (size_t k = 0; k < COLUMNS; k++) cells[(i + 1) * COLUMNS + k] = row[k];
     }
     text_t out = {.arena = &all->arena};
@@ -120,7 +155,8 @@ static err_t restore(volume_folders_t *all, const char *name, const char *target
                "runs on this node.\nIf the claim has a volume on another node, delete the claim "
                "first. Those "
                "data go to that node's trash.\n",
-               namespace_, claim, folder->record.is_sized ? "local-sized" : "local-path");
+               namespace_, claim,
+               folder->record.is_sized ? "local-sized or replicated" : "local-path");
     if (!done.is_in_place)
         printf("If the namespace was created again, it gets them only by `troupe volume restore %s "
                "%s/%s`.\n",
@@ -140,26 +176,33 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
     err_t err = options_parse(options, argc - 1, argv + 1, &args, words, WORDS_MAX, &len, why);
     if (err) return err;
     if (args.ops.help)
-        return cmd_help("troupe volume list | restore NAME [NAMESPACE/CLAIM] [OPTIONS]\n"
-                        "       troupe volume move NAMESPACE/CLAIM NODE [OPTIONS]",
-                        "list     shows this node's volumes of the classes local-path and "
-                        "local-sized, its trash,\n         and folders without a claim\n"
-                        "restore  gives such data to a claim; default: the one that had them. The "
-                        "claim's present\n         data go to the trash\n"
-                        "move     takes a claim to another node, with a short stop of its pods. "
-                        "Type it on a master",
-                        options);
+        return cmd_help(
+            "troupe volume list | restore NAME [NAMESPACE/CLAIM] [OPTIONS]\n"
+            "       troupe volume move | promote NAMESPACE/CLAIM NODE [OPTIONS]",
+            "list     shows this node's volumes of Troupe's own classes, its trash, and "
+            "folders\n         without a claim\n"
+            "restore  gives such data to a claim; default: the one that had them. The "
+            "claim's present\n         data go to the trash\n"
+            "move     takes a claim to another node, with a short stop of its pods. "
+            "Type it on a master\n"
+            "promote  goes on with that node's copy of a replicated claim, also if it "
+            "is outdated.\n         Type it on a master",
+            options);
     bool is_list = len == 1 && streq(words[0], "list");
     bool is_move = len == WORDS_MAX && streq(words[0], "move");
-    if (!is_list && !is_move && (len < 2 || !streq(words[0], "restore")))
-        return why_set(
-            why, ERR_USAGE,
-            "say `list`, `restore` and a name from that list, or `move NAMESPACE/CLAIM NODE`");
-    if (args.ops.dry_run && !is_move) return why_set(why, ERR_USAGE, "only `move` has --dry-run");
+    bool is_promote = len == WORDS_MAX && streq(words[0], "promote");
+    if (!is_list && !is_move && !is_promote && (len < 2 || !streq(words[0], "restore")))
+        return why_set(why, ERR_USAGE,
+                       "say `list`, `restore` and a name from that list, or `move` or `promote` "
+                       "and NAMESPACE/CLAIM NODE");
+    if (args.ops.dry_run && !is_move && !is_promote)
+        return why_set(why, ERR_USAGE, "only `move` and `promote` have --dry-run");
+    if (args.replicates && !is_move) return why_set(why, ERR_USAGE, "only `move` has --replicate");
     arena_t arena CLEANUP(arena_done) = {0};
     err = admin_vars_complete(&arena, &args.ops.vars, why);
     if (err) return err;
-    if (is_move) return volume_move(&args.ops, words[1], words[2], why);
+    if (is_move) return volume_move(&args.ops, words[1], words[2], args.replicates, why);
+    if (is_promote) return volume_promote(&args.ops, words[1], words[2], why);
     if (words[2] && !args.namespace_uid)
         args.namespace_uid = ask_namespace_uid(&arena, &args.ops.vars, words[2]);
     volume_folders_t all CLEANUP(volume_folders_done);
@@ -167,7 +210,7 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
                               why);
     if (err && err != ERR_NOT_FOUND) return err;
     if (is_list) {
-        list(&all);
+        list(&all, &args.ops.vars);
         return ERR_OK;
     }
     err = restore(&all, words[1], words[2], args.namespace_uid, why);

@@ -161,8 +161,7 @@ static err_t plan_unbound(const part_restore_t *p, revived_object_t *r,
     void *found;
     err_t err = admin_get(p->client, p->arena, &storageclass_kind, "", class, &found, why);
     if (err) return why_wrap(why, err, "the class of claim %s", present->metadata->name);
-    const char *needed = volume_is_sized(r->data) ? LOCAL_SIZED : LOCAL_PATH;
-    if (streq(or_empty(((const Storage__StorageClass *)found)->provisioner), needed))
+    if (class_is_local(found) && class_is_sized(found) == volume_is_sized(r->data))
         return choose_node(p, r, present->metadata->name, why);
     return refuse_class(r, present, why);
 }

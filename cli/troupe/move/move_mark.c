@@ -76,15 +76,24 @@ static err_t patch_if_marked(const volume_mover_t *m, moved_volume_t *v, const c
 
 err_t move_mark_switch(const volume_mover_t *m, moved_volume_t *v, why_t *why) {
     const char *hostname = object_label(&m->plan.to->base, LABEL_HOSTNAME);
+    const Core__PersistentVolume *volume = v->item.volume;
+    text_t annotations = {.arena = m->arena}, spec = {.arena = m->arena};
     // Copies on the old node's own disk cannot be read from the new node.
-    const bool is_near = object_annotation(&v->item.volume->base, BACKUP_IS_NEAR_KEY);
-    return patch_if_marked(m, v, is_near ? "\"" BACKUP_TIME_KEY "\":null" : "",
-                           json_printf(m->arena,
-                                       "'nodeAffinity':{'required':{'nodeSelectorTerms':[{'"
-                                       "matchExpressions':[{'key':'" LABEL_HOSTNAME
-                                       "','operator':'In','values':['%s']}]}]}}",
-                                       hostname ? hostname : m->to),
-                           why);
+    if (object_annotation(&volume->base, BACKUP_IS_NEAR_KEY))
+        json_addf(&annotations, "'" BACKUP_TIME_KEY "':null");
+    json_addf(&spec,
+              "'nodeAffinity':{'required':{'nodeSelectorTerms':[{'matchExpressions':[{'key':"
+              "'" LABEL_HOSTNAME "','operator':'In','values':['%s']}]}]}}",
+              hostname ? hostname : m->to);
+    if (m->replicates) {
+        const verdict_t verdict = verdict_new(m->to, COPY_CHOSEN, v->run);
+        json_addf(&annotations,
+                  "%s'" ANNOTATION_VERDICT "':'%s','" ANNOTATION_PROVISIONER "':'" REPLICATED "'",
+                  annotations.len ? "," : "", verdict_print(m->arena, &verdict));
+        json_addf(&spec, ",'storageClassName':'" REPLICATED_CLASS
+                         "','csi':{'driver':'" REPLICATED_DRIVER "'}");
+    }
+    return patch_if_marked(m, v, text_str(&annotations), spec.at, why);
 }
 
 err_t move_mark_remove(const volume_mover_t *m, moved_volume_t *v, why_t *why) {

@@ -140,11 +140,10 @@ static err_t add_claim(move_plan_t *plan, const move_view_t *view, const char *n
         return !is_named &&
                        (!volume_nodes(volume) || node_is_selected(volume_nodes(volume), plan->to))
                    ? ERR_OK
-                   : why_set(
-                         why, ERR_UNSUPPORTED,
-                         "claim %s cannot move: only volumes of Troupe's classes local-path and "
-                         "local-sized can",
-                         name);
+                   : why_set(why, ERR_UNSUPPORTED,
+                             "claim %s cannot move: only volumes of Troupe's classes local-path, "
+                             "local-sized and replicated can",
+                             name);
     if (object_controller(&claim->base) && streq(object_controller(&claim->base)->kind, "Pod"))
         return is_named ? why_set(why, ERR_UNSUPPORTED, "claim %s ends with its pod", name)
                         : ERR_OK;

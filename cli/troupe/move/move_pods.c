@@ -150,6 +150,6 @@ void move_pods_report_unplaced(const volume_mover_t *m) {
     if (pod)
         printf("Pod %1$s %6$s on %2$s; `troupectl describe pod -n %3$s %1$s` says why. To go "
                "back: sudo troupe volume move %3$s/%4$s %5$s\n",
-               pod->metadata->name, m->to, m->ns, m->at->item.claim, m->at->from,
+               pod->metadata->name, m->to, m->ns, m->at->item.claim, m->at->item.node,
                is_empty(pod->spec->nodename) ? "CANNOT START" : "has NOT STARTED yet");
 }

@@ -2,6 +2,7 @@
 #pragma once
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/move/move_plan.h"
+#include "runtime/api/replicas/verdict.h"
 #include <stdatomic.h>
 
 typedef struct {
@@ -17,6 +18,7 @@ typedef struct {
     const store_ops_t *ops;
     client_t *client;
     const char *ns, *to;
+    bool replicates;
     move_view_t view;
     move_plan_t plan;
     moved_volume_t *at;
@@ -34,6 +36,14 @@ err_t move_mark_take(const volume_mover_t *m, moved_volume_t *v, const char *see
 // These two fail if the volume has another mark than that of this run.
 err_t move_mark_switch(const volume_mover_t *m, moved_volume_t *v, why_t *why) MUST_USE;
 err_t move_mark_remove(const volume_mover_t *m, moved_volume_t *v, why_t *why) MUST_USE;
+
+// ---- move_copies.c: for the replicated volumes among them ----------------------------------------
+err_t move_copies_check(const volume_mover_t *m, why_t *why) MUST_USE;
+err_t move_copies_place(const volume_mover_t *m, why_t *why) MUST_USE; // waits for a current copy
+err_t move_copies_switch(const volume_mover_t *m, why_t *why) MUST_USE;
+// ERR_CONFLICT: the volume has changed.
+err_t move_verdict_write(client_t *client, arena_t *arena, const Core__PersistentVolume *volume,
+                         const verdict_t *next, why_t *why) MUST_USE;
 
 // ---- move_pods.c --------------------------------------------------------------------------------
 // Refuses if the API would refuse the successor of a pod, as for a new level of Pod Security.

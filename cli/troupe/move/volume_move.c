@@ -34,7 +34,9 @@ static void say(const volume_mover_t *m, const moved_volume_t *v, const char *te
 static const char *request_of(const volume_mover_t *m, const moved_volume_t *v, const char *action,
                               const char *more) {
     const Core__PersistentVolume *volume = v->item.volume;
-    int64_t bytes = volume_is_sized(volume) ? quantity_value(volume_size(volume)) : 0;
+    const bool is_new_copy = streq(action, VOLUME_RECEIVE) || streq(action, VOLUME_PLACE);
+    const bool is_sized = volume_is_sized(volume) || (m->replicates && is_new_copy);
+    int64_t bytes = is_sized ? quantity_value(volume_size(volume)) : 0;
     const char *own =
         json_printf(m->arena, "'action':'%s','folder':'%s','run':'%s','bytes':'%s'", action,
                     volume_local_folder(volume), arena_printf(m->arena, "%lld", (long long)v->run),
@@ -136,7 +138,14 @@ static err_t examine(const volume_mover_t *m, moved_volume_t *v, int64_t *needed
     err_t err = call(m, v->item.node, request_of(m, v, VOLUME_MEASURE, ""), &size, why);
     v->is_copied = *size;
     v->bytes = strtoll(size, NULL, DECIMAL);
-    *needed_bytes += v->bytes;
+    const int64_t capacity = quantity_value(volume_size(v->item.volume));
+    if (!err && m->replicates && !volume_is_sized(v->item.volume) &&
+        (!v->is_copied || v->bytes > capacity))
+        return why_set(why, ERR_CONFLICT,
+                       v->is_copied ? "claim %s has more data than its size. Enlarge it first"
+                                    : "claim %s has no folder. Move it without --replicate first",
+                       v->item.claim);
+    *needed_bytes += m->replicates ? capacity : v->bytes;
     const char *needed = arena_printf(m->arena, ",\"needed\":\"%lld\"", (long long)*needed_bytes);
     if (!err) err = call(m, m->to, request_of(m, v, VOLUME_ADMIT, needed), &answer, why);
     if (err) return why_wrap(why, err, "claim %s", v->item.claim);
@@ -173,7 +182,14 @@ static err_t confirm(const volume_mover_t *m, why_t *why) {
     err_t err = move_pods_check_admission(m, why);
     EACH_VOLUME(m, v) if (v->moves) err = examine(m, v, &needed_bytes, why);
     for (size_t i = 0; i < m->plan.pods.len; i++) describe_pod(m, m->plan.pods.at[i], &text);
-    text_add(&text, "The old copy goes to the trash of its node.");
+    EACH_VOLUME(m, v) {
+        verdict_t verdict;
+        if (verdict_of(m->arena, v->item.volume, &verdict) && !verdict_copy_on(&verdict, m->to))
+            text_addf(&text, "Claim %s has one copy only until that on %s is complete.\n",
+                      v->item.claim, m->to);
+    }
+    if (m->replicates) text_add(&text, "The claims get the class " REPLICATED_CLASS ".\n");
+    text_add(&text, "A copy that is no longer needed goes to the trash of its node.");
     return err ? err : store_confirm(m->ops, text.at, why);
 }
 
@@ -230,7 +246,6 @@ static err_t move_and_end(const volume_mover_t *m, why_t *why) {
                     : arena_printf(m->arena, "stays on %s", v->from));
         }
     }
-    if (!failure && !err) move_pods_report_unplaced(m);
     return failure || !err ? failure
                            : why_set(why, err, "remove the cause, and type the command again");
 }
@@ -272,14 +287,18 @@ static err_t make_plan(volume_mover_t *m, const char *claim, why_t *why) {
     m->at = ARENA_ARRAY(m->arena, moved_volume_t, m->plan.items.len + 1);
     for (; !err && m->len < m->plan.items.len; m->len++) {
         const move_item_t item = m->plan.items.at[m->len];
-        m->at[m->len] = (moved_volume_t){.item = item, .moves = !streq(item.node, m->to)};
+        m->at[m->len] = (moved_volume_t){
+            .item = item, .moves = !streq(item.node, m->to) && !volume_is_replicated(item.volume)};
     }
-    return err;
+    return err ? err : move_copies_check(m, why);
 }
 
 static err_t run(volume_mover_t *m, why_t *why) {
-    bool moves = false;
-    for (size_t i = 0; i < m->len; i++) moves |= m->at[i].moves;
+    bool copies = false, moves = false;
+    for (size_t i = 0; i < m->len; i++) {
+        copies |= m->at[i].moves;
+        moves |= !streq(m->at[i].item.node, m->to);
+    }
     err_t err = moves ? confirm(m, why) : ERR_OK;
     if (!moves && m->ops->dry_run)
         err =
@@ -287,19 +306,26 @@ static err_t run(volume_mover_t *m, why_t *why) {
     if (err) return err;
     catch_signals();
     EACH_VOLUME(m, v) {
-        if (!v->moves || *move_mark_in(v->item.volume)) err = end_earlier_move(m, v, why);
-        if (!err && !v->moves) say(m, v, arena_printf(m->arena, "is on %s", m->to));
+        const bool is_there = !v->moves && !volume_is_replicated(v->item.volume);
+        if (is_there || *move_mark_in(v->item.volume)) err = end_earlier_move(m, v, why);
+        if (!err && is_there) say(m, v, arena_printf(m->arena, "is on %s", m->to));
     }
-    return err ? err : moves ? move_and_end(m, why) : move_pods_delete_strays(m, why);
+    if (!err) err = move_copies_place(m, why);
+    if (!err && copies) err = move_and_end(m, why);
+    if (!err) err = move_copies_switch(m, why);
+    if (!err && moves) move_pods_report_unplaced(m);
+    return err || moves ? err : move_pods_delete_strays(m, why);
 }
 
-err_t volume_move(const store_ops_t *ops, const char *claim, const char *to, why_t *why) {
+err_t volume_move(const store_ops_t *ops, const char *claim, const char *to, bool replicates,
+                  why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     char *name = arena_strdup(&arena, claim);
     volume_mover_t m = {.arena = &arena,
                         .ops = ops,
                         .ns = strsep(&name, "/"),
                         .to = to,
+                        .replicates = replicates,
                         .is_interrupted = &is_interrupted};
     if (is_empty(m.ns) || is_empty(name))
         return why_set(why, ERR_USAGE, "name the claim as NAMESPACE/CLAIM");

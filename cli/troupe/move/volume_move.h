@@ -10,4 +10,9 @@
 #include "cli/troupe/admin/store_ops.h"
 
 // `claim` is "NAMESPACE/NAME". With the node that has the claim, it only ends an unfinished move.
-err_t volume_move(const store_ops_t *ops, const char *claim, const char *to, why_t *why) MUST_USE;
+// With `replicates`, the switch also makes the volume a replicated one.
+err_t volume_move(const store_ops_t *ops, const char *claim, const char *to, bool replicates,
+                  why_t *why) MUST_USE;
+// Goes on with the copy that this node has of a replicated volume, also if it is outdated.
+err_t volume_promote(const store_ops_t *ops, const char *claim, const char *node,
+                     why_t *why) MUST_USE;

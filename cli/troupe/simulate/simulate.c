@@ -700,7 +700,7 @@ static void run(world_t *w, const fault_plan_t *plan) {
 }
 
 void simulate(const scenario_t *scenario, uint64_t seed, const fault_plan_t *plan,
-              const simulate_outputs_t *outputs, verdict_t *ret_verdict) {
+              const simulate_outputs_t *outputs, simulate_verdict_t *ret_verdict) {
     world_t w;
     fault_plan_t all = {0};
     if (!plan) simulate_plan(scenario, seed, &all);
@@ -709,7 +709,7 @@ void simulate(const scenario_t *scenario, uint64_t seed, const fault_plan_t *pla
         recorder_start(&w.recorder, outputs->recording, w.sim, &w.book, seed);
     int64_t begun_ms = sim_now_ms(w.sim);
     run(&w, plan ? plan : &all);
-    *ret_verdict = (verdict_t){.promise = -1,
+    *ret_verdict = (simulate_verdict_t){.promise = -1,
                                .hash = sim_trace_hash(w.sim),
                                .operations = w.book.operations,
                                .faults = w.faults,

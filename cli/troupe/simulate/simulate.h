@@ -55,7 +55,7 @@ typedef struct {
     int64_t silences; // of nodes that lived: scenario_is_calm
     int64_t checked[INVARIANTS_LEN], promised[PROMISES_LEN]; // how often
     uint32_t struck[FAULT_KINDS_LEN][CLUSTER_STATES_LEN]; // faults, by what the cluster was doing
-} verdict_t;
+} simulate_verdict_t;
 
 void simulate_plan(const scenario_t *scenario, uint64_t seed, fault_plan_t *ret_plan);
 // Either may be NULL.
@@ -65,4 +65,4 @@ typedef struct {
 } simulate_outputs_t;
 // `plan`: some of the seed's faults; NULL: all. `outputs` may be NULL.
 void simulate(const scenario_t *scenario, uint64_t seed, const fault_plan_t *plan,
-              const simulate_outputs_t *outputs, verdict_t *ret_verdict);
+              const simulate_outputs_t *outputs, simulate_verdict_t *ret_verdict);

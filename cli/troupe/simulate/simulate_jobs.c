@@ -14,7 +14,7 @@
 typedef struct {
     uint64_t seed;
     bool ended;
-    verdict_t verdict;
+    simulate_verdict_t verdict;
 } record_out_t;
 static_assert(sizeof(record_out_t) <= PIPE_BUF, "written in one piece");
 
@@ -115,7 +115,7 @@ static bool hear_child(child_job_t *child, simulate_told_fn told, void *arg) {
     bool was_at_work = child->at_work;
     int status = bury(child);
     if (!was_at_work && !status) return true;
-    verdict_t died = {.promise = SIMULATE_DIED};
+    simulate_verdict_t died = {.promise = SIMULATE_DIED};
     snprintf(died.broken, sizeof died.broken, "the run crashed: %s %d",
              WIFSIGNALED(status) ? "signal" : "exit status",
              WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
@@ -135,7 +135,7 @@ static bool hear(const simulate_jobs_t *jobs, child_job_t *children, simulate_to
     const child_job_t *slow = slowest(jobs, children);
     int ready = poll(in, (nfds_t)jobs->jobs, ms_left(jobs, slow));
     if (ready == 0 && ms_left(jobs, slow) == 0) {
-        verdict_t hangs = {.promise = SIMULATE_HANGS};
+        simulate_verdict_t hangs = {.promise = SIMULATE_HANGS};
         snprintf(hangs.broken, sizeof hangs.broken, "the run has not ended within %lld ms",
                  (long long)jobs->within_ms);
         told(arg, slow->seed, &hangs);
@@ -160,13 +160,13 @@ err_t simulate_jobs(const simulate_jobs_t *jobs, simulate_told_fn told, void *ar
     return err;
 }
 
-static bool keep(void *arg, uint64_t seed, const verdict_t *verdict) {
-    *(verdict_t *)arg = *verdict;
+static bool keep(void *arg, uint64_t seed, const simulate_verdict_t *verdict) {
+    *(simulate_verdict_t *)arg = *verdict;
     return true;
 }
 
 err_t simulate_apart(const scenario_t *scenario, uint64_t seed, const fault_plan_t *plan,
-                     int64_t within_ms, verdict_t *ret_verdict, why_t *why) {
+                     int64_t within_ms, simulate_verdict_t *ret_verdict, why_t *why) {
     simulate_jobs_t one = {.scenario = scenario,
                            .plan = plan,
                            .first_seed = seed,

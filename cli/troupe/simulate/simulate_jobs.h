@@ -3,7 +3,7 @@
 #pragma once
 #include "cli/troupe/simulate/simulate.h"
 
-enum { SIMULATE_JOBS_MAX = 64, SIMULATE_DIED = -2, SIMULATE_HANGS = -3 }; // verdict_t.promise
+enum { SIMULATE_JOBS_MAX = 64, SIMULATE_DIED = -2, SIMULATE_HANGS = -3 }; // simulate_verdict_t.promise
 
 typedef struct {
     const scenario_t *scenario;
@@ -16,9 +16,9 @@ typedef struct {
 } simulate_jobs_t;
 
 // Told of each seed as it ends, in any order; false: enough, the others are broken off.
-typedef bool (*simulate_told_fn)(void *arg, uint64_t seed, const verdict_t *verdict);
+typedef bool (*simulate_told_fn)(void *arg, uint64_t seed, const simulate_verdict_t *verdict);
 err_t simulate_jobs(const simulate_jobs_t *jobs, simulate_told_fn told, void *arg,
                     why_t *why) MUST_USE;
 // One run in a process of its own.
 err_t simulate_apart(const scenario_t *scenario, uint64_t seed, const fault_plan_t *plan,
-                     int64_t within_ms, verdict_t *ret_verdict, why_t *why) MUST_USE;
+                     int64_t within_ms, simulate_verdict_t *ret_verdict, why_t *why) MUST_USE;

@@ -9,7 +9,7 @@ typedef struct {
     uint64_t seed;
     int64_t until_us;
     fault_plan_t *plan; // the smallest that fails
-    verdict_t *verdict; // its
+    simulate_verdict_t *verdict; // its
     size_t runs;
 } shrink_t;
 
@@ -19,7 +19,7 @@ static bool is_over(const shrink_t *s) {
 
 // Does this one break the same promise? Then it is the smallest. *Taken*.
 static bool attempt(shrink_t *s, fault_plan_t *plan) {
-    verdict_t verdict = {0};
+    simulate_verdict_t verdict = {0};
     why_t why;
     err_t err = ERR_OK;
     if (!is_over(s)) {
@@ -88,7 +88,7 @@ static void shorten_run(shrink_t *s) {
 }
 
 size_t simulate_shrink(const scenario_t *scenario, uint64_t seed, int64_t within_ms,
-                       fault_plan_t *plan, verdict_t *verdict) {
+                       fault_plan_t *plan, simulate_verdict_t *verdict) {
     shrink_t s = {.scenario = scenario,
                   .seed = seed,
                   .until_us = clock_monotonic_us() + within_ms * 1000,

@@ -10,4 +10,4 @@ enum { SHRINK_RUNS_MAX = 200 };
 // `plan` is what failed with `verdict`; both become the smallest that was found to break the same
 // promise. Returns the number of runs it took.
 size_t simulate_shrink(const scenario_t *scenario, uint64_t seed, int64_t within_ms,
-                       fault_plan_t *plan, verdict_t *verdict);
+                       fault_plan_t *plan, simulate_verdict_t *verdict);

@@ -22,6 +22,7 @@ static err_t check_member(const store_ops_t *o, arena_t *arena, why_t *why) {
     printf("%s", text_str(&versions));
     if (status.backup) printf("Last backup: %s.\n", status.backup);
     const char *why_not = status_why_not_stop(arena, &status);
+    if (!why_not) why_not = status.copies.syncing;
     if (why_not)
         return why_set(why, ERR_UNAVAILABLE, "do not restart this machine now: %s", why_not);
     puts(status_may_fail(status.store)

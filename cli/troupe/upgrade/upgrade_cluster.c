@@ -123,11 +123,17 @@ static err_t check_turn(const cluster_upgrade_t *u, const upgrade_machine_t *m, 
     return upgrade_survey_check(u->ops, m->name, why);
 }
 
+// The sync of a replicated volume gets as much time as it needs.
 static err_t await_cluster(const cluster_upgrade_t *u, const upgrade_machine_t *m, why_t *why) {
     int64_t deadline_ms = clock_monotonic_ms() + u->order->trial_ms;
-    while (check_turn(u, m, why))
+    bool is_syncing = false, has_said = false;
+    while (upgrade_survey_copies(u->ops, &is_syncing, why) || check_turn(u, m, why)) {
+        if (is_syncing) deadline_ms = clock_monotonic_ms() + u->order->trial_ms;
+        if (is_syncing && !has_said) printf("%s waits: %s\n", m->name, why->text);
+        has_said |= is_syncing;
         if (!wait_until(deadline_ms, LOOK_MS))
             return why_wrap(why, ERR_UNAVAILABLE, "it was not restarted");
+    }
     return ERR_OK;
 }
 

@@ -23,6 +23,16 @@ static const char *why_not_ready(arena_t *arena, const Core__Node *node) {
     return "its node is not Ready";
 }
 
+err_t upgrade_survey_copies(const store_ops_t *o, bool *ret_has_progress, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    cluster_status_t status;
+    const err_t err = status_query(o, &arena, &status, why);
+    *ret_has_progress = !err && status.copies.has_progress;
+    return err || !status.copies.syncing
+               ? err
+               : why_set(why, ERR_UNAVAILABLE, "%s", status.copies.syncing);
+}
+
 err_t upgrade_survey_check(const store_ops_t *o, const char *node, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     cluster_status_t status;

@@ -10,3 +10,5 @@ err_t upgrade_survey_state(const topology_vars_t *vars, arena_t *arena, const ch
                            upgrade_state_t *ret_state, why_t *why) MUST_USE;
 // ERR_OK: all masters are sound and serve, and the node is Ready.
 err_t upgrade_survey_check(const store_ops_t *o, const char *node, why_t *why) MUST_USE;
+// Fails while a replicated volume is catching up. `ret_has_progress`: its sync runs.
+err_t upgrade_survey_copies(const store_ops_t *o, bool *ret_has_progress, why_t *why) MUST_USE;

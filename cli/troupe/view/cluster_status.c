@@ -417,6 +417,8 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
     if (status->timeouts) add_line(&page, "timing:", status->timeouts);
     if (status->backup) add_line(&page, "backup:", status->backup);
     if (status->volumes) add_line(&page, "volumes:", status->volumes);
+    if (status->copies.summary) add_line(&page, "copies:", status->copies.summary);
+    text_add(&page.next, or_empty(status->copies.problems));
     text_add(&page.next, or_empty(status->volume_failures));
     if (status->backup_failure)
         text_addf(&page.next, "The last backup failed: %s\n", status->backup_failure);

@@ -1,6 +1,7 @@
 // cluster_status - what `troupe status` shows: the leader, the missing members, how many members
 // may still fail, and what to do next. Pure.
 #pragma once
+#include "cli/troupe/view/copies_status.h"
 #include "cli/troupe/view/member_links.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/text.h"
@@ -26,12 +27,13 @@ typedef struct {
     const Actor__ActorInfos *actors; // NULL: not known
     const char *api_problem;         // why nodes and faults are not known; NULL: they are
     member_links_t links;            // between all members
-    const char *serving_master;    // another one that has a leader while this one has none; or NULL
-    const char *lone_master;       // a voter that serves its API without a link to the leader
-    const char *timeouts;          // the cluster's setting in words; NULL: it has none
-    const char *backup;            // this master's last backup in words; NULL: it makes none
-    const char *volumes;           // which of them are in a backup; NULL: there are none
-    const char *volume_failures;   // lines
+    const char *serving_master;  // another one that has a leader while this one has none; or NULL
+    const char *lone_master;     // a voter that serves its API without a link to the leader
+    const char *timeouts;        // the cluster's setting in words; NULL: it has none
+    const char *backup;          // this master's last backup in words; NULL: it makes none
+    const char *volumes;         // which of them are in a backup; NULL: there are none
+    const char *volume_failures; // lines
+    copies_status_t copies;
     const char *backup_failure;    // why the last attempt failed; NULL: it did not
     const char *confinement;       // lines; NULL: none
     const char *manifest_problems; // lines; NULL: none

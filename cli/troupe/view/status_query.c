@@ -114,6 +114,9 @@ static void ask_about_volumes(client_t *client, arena_t *arena, const topology_v
     backup_config_t config;
     text_t failures = {.arena = arena};
     why_t why;
+    admin_list_t all;
+    if (!admin_list(client, arena, &persistentvolume_kind, NULL, "", &all, &why))
+        status->copies = copies_status(arena, all.at, all.len, status->nodes, status->nodes_len);
     if (volume_coverage_list(client, arena, &volumes, NULL)) return;
     const bool has_config = volume_coverage_has_copies(volumes) && makes_backups(arena, vars) &&
                             !backup_config_read(arena, vars, &config, &why);

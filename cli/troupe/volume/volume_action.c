@@ -1,11 +1,14 @@
 #include "cli/troupe/volume/volume_action.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/volumes/disk_use.h"
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_restore.h"
+#include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/volume/volume_sync.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/tree_remove.h"
 #include <errno.h>
@@ -77,8 +80,17 @@ static volume_folder_t *find_deleted(const volume_action_t *a) {
     return waiting;
 }
 
+// A former primary that was away when its volume ended has missed the last writes.
+static volume_folder_t *find_current(const volume_action_t *a) {
+    volume_folder_t *f = find_deleted(a);
+    return f && f->record.is_replicated && !f->is_in_trash &&
+                   f->record.state != VOLUME_STATE_RELEASED
+               ? NULL
+               : f;
+}
+
 static err_t act_find(volume_action_t *a, why_t *why) {
-    if (find_deleted(a)) text_add(a->step->answer, VOLUME_PRESENT);
+    if (find_current(a)) text_add(a->step->answer, VOLUME_PRESENT);
     return ERR_OK;
 }
 
@@ -87,7 +99,7 @@ static err_t act_undelete(volume_action_t *a, why_t *why) {
                                     .claim = text_of(a, "claim"),
                                     .namespace_uid = text_of(a, "namespaceUid"),
                                     .is_typed = true};
-    volume_folder_t *folder = find_deleted(a);
+    volume_folder_t *folder = find_current(a);
     volume_restored_t done;
     if (!folder) return why_set(why, ERR_NOT_FOUND, "they have just left the trash");
     return volume_restore(&a->all, folder, target, &done, why);
@@ -108,6 +120,25 @@ static err_t act_erase(volume_action_t *a, why_t *why) {
             !volume_trash_give_up(&a->all, f))
             err = why_set(why, ERR_CONFLICT, "%s is in use", volume_folder_path(&a->all, f));
     return err;
+}
+
+// ---- copies of replicated volumes ---------------------------------------------------------------
+static err_t act_examine(volume_action_t *a, why_t *why) {
+    const replica_files_t files =
+        replica_files_of(a->arena, a->step->vars->data, a->step->vars->run, a->name);
+    const Replicas__Facts *facts = replica_facts_read(&files, NULL);
+    struct stat st;
+    err_t err = volume_folders_check_disk(a->root, why);
+    if (err) return err;
+    if (stat(files.image, &st) || !st.st_size)
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s is missing or empty. If its trash has the copy, move that folder there",
+                       files.image);
+    if (facts->device && facts->device->disk == REPLICAS__DEVICE__DISK__PARTIAL)
+        return why_set(why, ERR_CONFLICT, "its copy is in the middle of a sync, and not usable");
+    const int64_t age_ms = clock_wall_ms() - st.st_mtime * 1000LL;
+    text_addf(a->step->answer, "%lld", (long long)(age_ms > 0 ? age_ms : 0));
+    return ERR_OK;
 }
 
 // ---- the node that a volume leaves --------------------------------------------------------------
@@ -141,6 +172,7 @@ static err_t check_no_mount(const volume_action_t *a, why_t *why) {
 }
 
 static err_t act_measure(volume_action_t *a, why_t *why) {
+    if (volume_sweep_check_not_copy(a->root, a->name, why)) return ERR_CONFLICT;
     err_t err = volume_sync_check_program(why);
     if (!err) err = volume_folders_check_disk(a->root, why);
     if (!err) err = check_no_mount(a, why);
@@ -255,6 +287,7 @@ err_t volume_action_run(const volume_step_t *step, why_t *why) {
                    {VOLUME_FIND, act_find, .locks = true},
                    {VOLUME_UNDELETE, act_undelete, .locks = true},
                    {VOLUME_ERASE, act_erase, .locks = true},
+                   {VOLUME_EXAMINE, act_examine, .has_folder = true},
                    {VOLUME_MEASURE, act_measure, .has_folder = true},
                    {VOLUME_CLOSE, act_close, .has_folder = true, .locks = true},
                    {VOLUME_SEND, act_send, .has_folder = true},

@@ -17,6 +17,9 @@
 #define VOLUME_UNDELETE    "undelete" // gives them to the claim of that name in `namespaceUid`
 #define VOLUME_ERASE       "erase"
 
+// It has a `folder`, and answers the milliseconds since the last write to the copy in it.
+#define VOLUME_EXAMINE     "examine"
+
 // These have a `folder`, and `bytes` if the volume is sized. A move that begins later has a higher
 // `run`. The node that has the volume does the first four.
 #define VOLUME_MEASURE     "measure" // answers the bytes that it needs; nothing if it is missing

@@ -172,20 +172,41 @@ static Core__NodeSelectorTerm *term_of(arena_t *arena, const Core__TopologySelec
     return term;
 }
 
+static void require_label(arena_t *arena, Core__NodeSelectorTerm *term, const char *key,
+                          const char *value) {
+    Core__NodeSelectorRequirement *r = msg_new(arena, &core__node_selector_requirement__descriptor);
+    r->key = key;
+    r->operator_ = "In";
+    REPEATED_ADD(arena, r, values, value);
+    REPEATED_ADD(arena, term, matchexpressions, r);
+}
+
 const Core__NodeSelector *class_nodes(arena_t *arena, const Storage__StorageClass *class) {
-    if (!class->n_allowedtopologies) return NULL;
+    if (!class->n_allowedtopologies && !class_is_replicated(class)) return NULL;
     Core__NodeSelector *nodes = MSG_NEW(arena, Core__NodeSelector, core__node_selector__descriptor);
+    nodes->n_nodeselectorterms = class->n_allowedtopologies ? class->n_allowedtopologies : 1;
     nodes->nodeselectorterms =
-        ARENA_ARRAY(arena, Core__NodeSelectorTerm *, class->n_allowedtopologies);
-    for (size_t i = 0; i < class->n_allowedtopologies; i++)
-        nodes->nodeselectorterms[nodes->n_nodeselectorterms++] =
-            term_of(arena, class->allowedtopologies[i]);
+        ARENA_ARRAY(arena, Core__NodeSelectorTerm *, nodes->n_nodeselectorterms);
+    for (size_t i = 0; i < nodes->n_nodeselectorterms; i++) {
+        Core__NodeSelectorTerm *term = class->n_allowedtopologies
+                                           ? term_of(arena, class->allowedtopologies[i])
+                                           : msg_new(arena, &core__node_selector_term__descriptor);
+        if (class_is_replicated(class)) require_label(arena, term, LABEL_DRBD, "true");
+        nodes->nodeselectorterms[i] = term;
+    }
     return nodes;
 }
 
+bool class_is_replicated(const Storage__StorageClass *class) {
+    return streq(or_empty(class->provisioner), REPLICATED);
+}
+
+bool class_is_sized(const Storage__StorageClass *class) {
+    return streq(or_empty(class->provisioner), LOCAL_SIZED) || class_is_replicated(class);
+}
+
 bool class_is_local(const Storage__StorageClass *class) {
-    const char *provisioner = or_empty(class->provisioner);
-    return streq(provisioner, LOCAL_PATH) || streq(provisioner, LOCAL_SIZED);
+    return streq(or_empty(class->provisioner), LOCAL_PATH) || class_is_sized(class);
 }
 
 static const char *handle_of(const Core__PersistentVolume *volume, const char *driver) {
@@ -195,12 +216,23 @@ static const char *handle_of(const Core__PersistentVolume *volume, const char *d
     return is_ours && !is_empty(s->csi->volumehandle) ? s->csi->volumehandle : NULL;
 }
 
+bool volume_is_replicated(const Core__PersistentVolume *volume) {
+    return handle_of(volume, REPLICATED_DRIVER) != NULL;
+}
+
 bool volume_is_sized(const Core__PersistentVolume *volume) {
-    return handle_of(volume, LOCAL_SIZED_DRIVER) != NULL;
+    return handle_of(volume, LOCAL_SIZED_DRIVER) || volume_is_replicated(volume);
 }
 
 const char *volume_local_folder(const Core__PersistentVolume *volume) {
-    return handle_of(volume, volume_is_sized(volume) ? LOCAL_SIZED_DRIVER : LOCAL_PATH_DRIVER);
+    return handle_of(volume, volume_is_replicated(volume) ? REPLICATED_DRIVER
+                             : volume_is_sized(volume)    ? LOCAL_SIZED_DRIVER
+                                                          : LOCAL_PATH_DRIVER);
+}
+
+bool volume_is_ending(const Core__PersistentVolume *volume) {
+    const bool is_bound = volume->status && streq(or_empty(volume->status->phase), "Bound");
+    return !is_bound && object_meta_read(&volume->base)->deletiontimestamp;
 }
 
 // ---- volumes of the built-in provisioner --------------------------------------------------------
@@ -227,17 +259,11 @@ void volume_set_capacity(arena_t *arena, Core__PersistentVolumeSpec *spec,
     spec->n_capacity = 1;
 }
 
-static Core__VolumeNodeAffinity *only_on(arena_t *arena, const char *hostname) {
-    Core__NodeSelectorRequirement *r =
-        MSG_NEW(arena, Core__NodeSelectorRequirement, core__node_selector_requirement__descriptor);
-    r->key = LABEL_HOSTNAME;
-    r->operator_ = "In";
-    r->values = ARENA_ARRAY(arena, const char *, 1);
-    r->values[r->n_values++] = hostname;
-    Core__NodeSelectorTerm *term =
-        MSG_NEW(arena, Core__NodeSelectorTerm, core__node_selector_term__descriptor);
-    term->matchexpressions = ARENA_ARRAY(arena, Core__NodeSelectorRequirement *, 1);
-    term->matchexpressions[term->n_matchexpressions++] = r;
+Core__VolumeNodeAffinity *volume_affinity_to(arena_t *arena, const Core__Node *node) {
+    const char *hostname = object_label(&node->base, LABEL_HOSTNAME);
+    Core__NodeSelectorTerm *term = msg_new(arena, &core__node_selector_term__descriptor);
+    require_label(arena, term, LABEL_HOSTNAME,
+                  hostname ? hostname : or_empty(object_meta_read(&node->base)->name));
     Core__VolumeNodeAffinity *affinity =
         MSG_NEW(arena, Core__VolumeNodeAffinity, core__volume_node_affinity__descriptor);
     affinity->required = MSG_NEW(arena, Core__NodeSelector, core__node_selector__descriptor);
@@ -252,7 +278,9 @@ static Core__PersistentVolumeSource *local_source(arena_t *arena, const char *pr
         MSG_NEW(arena, Core__PersistentVolumeSource, core__persistent_volume_source__descriptor);
     source->csi = MSG_NEW(arena, Core__CSIPersistentVolumeSource,
                           core__csipersistent_volume_source__descriptor);
-    source->csi->driver = streq(provisioner, LOCAL_SIZED) ? LOCAL_SIZED_DRIVER : LOCAL_PATH_DRIVER;
+    source->csi->driver = streq(provisioner, REPLICATED)    ? REPLICATED_DRIVER
+                          : streq(provisioner, LOCAL_SIZED) ? LOCAL_SIZED_DRIVER
+                                                            : LOCAL_PATH_DRIVER;
     source->csi->volumehandle = folder;
     return source;
 }
@@ -261,7 +289,6 @@ Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentV
                                          const Storage__StorageClass *class,
                                          const Core__Node *node) {
     const Meta__ObjectMeta *meta = object_meta_read(&claim->base);
-    const char *hostname = object_label(&node->base, LABEL_HOSTNAME);
     Core__PersistentVolume *volume =
         MSG_NEW(arena, Core__PersistentVolume, core__persistent_volume__descriptor);
     Meta__ObjectMeta *own = object_meta(arena, &volume->base);
@@ -288,8 +315,7 @@ Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentV
     spec->claimref->name = meta->name;
     spec->claimref->uid = meta->uid;
     spec->persistentvolumesource = local_source(arena, class->provisioner, own->name);
-    spec->nodeaffinity =
-        only_on(arena, hostname ? hostname : or_empty(object_meta_read(&node->base)->name));
+    spec->nodeaffinity = volume_affinity_to(arena, node);
     return volume;
 }
 

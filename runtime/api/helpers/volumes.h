@@ -14,6 +14,12 @@
 // names, so their nodes refuse such a volume.
 #define LOCAL_SIZED              "troupe.io/local-sized"
 #define LOCAL_SIZED_DRIVER       "local-sized.troupe.io"
+// A sized volume with a second copy on another node (replicas.h).
+#define REPLICATED               "troupe.io/replicated"
+#define REPLICATED_DRIVER        "replicated.troupe.io"
+#define REPLICATED_CLASS         "replicated"
+// On a Node: "true" if it can have such a copy, else what it lacks.
+#define LABEL_DRBD               "troupe.io/drbd"
 #define NO_PROVISIONER           "kubernetes.io/no-provisioner"
 #define ANNOTATION_SELECTED_NODE "volume.kubernetes.io/selected-node"
 #define ANNOTATION_BIND_DONE     "pv.kubernetes.io/bind-completed"
@@ -56,12 +62,18 @@ const Core__PersistentVolume *volume_for(arena_t *arena, const Core__PersistentV
 // NULL: all nodes.
 const Core__NodeSelector *volume_nodes(const Core__PersistentVolume *volume);
 bool node_is_selected(const Core__NodeSelector *selector, const Core__Node *node);
-// Returns the nodes of the class's allowedTopologies. NULL: all nodes.
+// Returns the nodes of the class's allowedTopologies that can have its volumes. NULL: all nodes.
 const Core__NodeSelector *class_nodes(arena_t *arena, const Storage__StorageClass *class);
 bool class_is_local(const Storage__StorageClass *class); // it has a built-in provisioner
+bool class_is_sized(const Storage__StorageClass *class); // also a replicated one
+bool class_is_replicated(const Storage__StorageClass *class);
 // A volume of a built-in provisioner: the folder's name; NULL: another volume.
 const char *volume_local_folder(const Core__PersistentVolume *volume);
-bool volume_is_sized(const Core__PersistentVolume *volume);
+bool volume_is_sized(const Core__PersistentVolume *volume); // also a replicated one
+bool volume_is_replicated(const Core__PersistentVolume *volume);
+// Returns true if it is deleted, and no claim holds it any more.
+bool volume_is_ending(const Core__PersistentVolume *volume);
+Core__VolumeNodeAffinity *volume_affinity_to(arena_t *arena, const Core__Node *node);
 // Returns whether earlier data of the claim wait on this node.
 bool node_awaits_claim(arena_t *arena, const Core__Node *node,
                        const Core__PersistentVolumeClaim *claim);

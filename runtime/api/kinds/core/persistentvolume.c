@@ -135,7 +135,10 @@ static void volume_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
     if (!spec || !before) return;
     bool is_adopted = object_annotation(old, ANNOTATION_IMPORTED) &&
                       volume_local_folder((const volume_object_t *)obj);
-    if (!is_adopted &&
+    bool moves = volume_local_folder((const volume_object_t *)old) && spec->nodeaffinity &&
+                 object_annotation(old, ANNOTATION_MOVING);
+    bool is_replicated = volume_is_replicated((const volume_object_t *)obj);
+    if (!is_adopted && !(moves && is_replicated) &&
         !same_source(e->arena, before->persistentvolumesource, spec->persistentvolumesource))
         tell_forbidden(e, PATH(path, "persistentvolumesource"),
                        "spec.persistentvolumesource is immutable after creation");
@@ -145,9 +148,7 @@ static void volume_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
     if (before->volumeattributesclassname && !spec->volumeattributesclassname)
         tell_forbidden(e, PATH(path, "volumeAttributesClassName"),
                        "update from non-nil value to nil is forbidden");
-    bool moves = volume_local_folder((const volume_object_t *)old) && spec->nodeaffinity &&
-                 object_annotation(old, ANNOTATION_MOVING);
-    if (before->nodeaffinity && !moves &&
+    if (before->nodeaffinity && !moves && !(is_replicated && spec->nodeaffinity) &&
         !same_affinity(e->arena, before->nodeaffinity, spec->nodeaffinity))
         tell_invalid_raw(e, PATH(path, "nodeAffinity"), "{}",
                          "field is immutable, except for updating from beta label to GA");

@@ -1,5 +1,6 @@
 // persistentvolumeclaim - PersistentVolumeClaim.
 #include "runtime/api/helpers/resources.h"
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/kinds/podspec/volume.h"
 #include "runtime/api/values/quantity.h"
@@ -75,6 +76,9 @@ static bool is_same_claim(field_errors_t *e, const claim_object_t *claim, const 
     if (claim->status && streq(or_empty(claim->status->phase), "Bound")) {
         keep_size(e->arena, &spec, &before);
         spec.volumeattributesclassname = before.volumeattributesclassname;
+        // Admission checks that its volume has become a replicated one.
+        if (before.storageclassname && streq(or_empty(spec.storageclassname), REPLICATED_CLASS))
+            before.storageclassname = spec.storageclassname;
     }
     return msg_equal(&spec.base, &before.base);
 }
@@ -169,7 +173,7 @@ static void claim_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old,
 }
 
 // ---- columns ------------------------------------------------------------------------------------
-static const char *claim_class(const claim_object_t *claim) {
+static const char *class_text(const claim_object_t *claim) {
     const char *annotation = object_annotation(&claim->base, CLASS_ANNOTATION);
     if (annotation) return annotation;
     return claim->spec ? or_empty(claim->spec->storageclassname) : "";
@@ -197,7 +201,7 @@ CELL(claim_status, claim_object_t) {
 CELL(claim_volume, claim_object_t) { return o->spec ? o->spec->volumename : NULL; }
 CELL(claim_capacity, claim_object_t) { return claim_capacity_text(o); }
 CELL(claim_modes, claim_object_t) { return claim_modes_text(a, o); }
-CELL(claim_storage_class, claim_object_t) { return claim_class(o); }
+CELL(claim_storage_class, claim_object_t) { return class_text(o); }
 CELL(claim_attributes, claim_object_t) {
     return or_unset(o->spec ? o->spec->volumeattributesclassname : NULL);
 }
@@ -260,7 +264,7 @@ static void describe_claim(page_t *page, const ProtobufCMessage *obj) {
     const Core__PersistentVolumeClaimSpec *spec = claim->spec ? claim->spec : &empty;
     const Meta__ObjectMeta *meta = object_meta_read(obj);
     page_head(page, obj);
-    page_add(page, 0, "StorageClass:\t%s\n", claim_class(claim));
+    page_add(page, 0, "StorageClass:\t%s\n", class_text(claim));
     page_phase(page, obj, claim->status ? claim->status->phase : NULL);
     page_add(page, 0, "Volume:\t%s\n", or_empty(spec->volumename));
     page_labels(page, "Labels", meta->labels, meta->n_labels);

@@ -370,3 +370,16 @@ Test(volume_sweep, a_claim_without_its_folder_is_advised_to_take_that_of_a_later
     cr_expect(has_suffix(error_of_sweep(restored), "sudo troupe volume restore later"));
     cr_expect_not(exists("a"), "a person decides");
 }
+
+Test(volume_sweep, a_copy_of_a_replicated_volume_stays_one_when_the_former_class_returns)
+{
+    Node__LocalVolume *second = volume("a", NODE__LOCAL_VOLUME__STATE__SECOND);
+    second->is_replicated = second->is_sized = true;
+    cr_assert_eq(prepare(second), ERR_OK);
+    cr_assert_eq(fs_make_dirs(path_of("a"), 0700, NULL), ERR_OK);
+    put("a/replica", "");
+    sweep(volume("a", BOUND));
+    cr_expect_eq(prepare(volume("a", BOUND)), ERR_UNAVAILABLE);
+    cr_expect_eq(sweep(volume("a", DELETED))->n_finished, 1);
+    cr_expect(exists("a/replica"));
+}

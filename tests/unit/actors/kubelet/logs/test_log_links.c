@@ -1,6 +1,6 @@
 // The links to containers' logs, and the files of the page /logs/.
-#include "actors/kubelet/host/log_files.h"
-#include "actors/kubelet/host/log_links.h"
+#include "actors/kubelet/logs/log_files.h"
+#include "actors/kubelet/logs/log_links.h"
 #include "runtime/base/fs.h"
 #include "support/leaks.h"
 #include "support/scratch.h"

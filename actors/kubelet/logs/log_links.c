@@ -1,4 +1,4 @@
-#include "actors/kubelet/host/log_links.h"
+#include "actors/kubelet/logs/log_links.h"
 #include "runtime/base/fs.h"
 #include <dirent.h>
 #include <errno.h>

@@ -1,4 +1,4 @@
-#include "actors/kubelet/host/log_files.h"
+#include "actors/kubelet/logs/log_files.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/utf8.h"
 #include "runtime/io/beneath.h"

@@ -1,0 +1,256 @@
+#include "actors/kubelet/replicas/drbd.h"
+#include "actors/kubelet/replicas/drbd_status.h"
+#include "runtime/base/fs.h"
+#include "runtime/format/ip.h"
+#include "runtime/linux/program.h"
+#include <endian.h>
+#include <poll.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#define PARAMETERS    "/sys/module/drbd/parameters/"
+#define HELPER        "/bin/true" // DRBD takes the exit code 0 for a refusal to fence
+#define RUN(why, ...) run(NULL, (const char *const[]){__VA_ARGS__, NULL}, why)
+
+enum {
+    MIB = 1 << 20,
+    BYTES_PER_BITMAP_BYTE = 8 * 4096,
+    SUPERBLOCK_BYTES = 4096, // the last ones of the disk
+    MAGIC_AT = 60,
+    POOL_MINORS = 2, // the module reserves 1 MiB for each
+    DETACH_TRIES = 200,
+    DETACH_POLL_MS = 50,
+};
+
+static err_t run(const text_t *input, const char *const *argv, why_t *why) {
+    CLEANUP(text_done) text_t errors = TEXT_HEAP;
+    const int code = program_run(argv, input, NULL, &errors);
+    if (code == PROGRAM_NOT_FOUND) return why_set(why, ERR_UNSUPPORTED, "%s is missing", argv[0]);
+    while (errors.len && errors.at[errors.len - 1] == '\n') errors.at[--errors.len] = 0;
+    for (size_t i = 0; i < errors.len; i++)
+        if (errors.at[i] == '\n') errors.at[i] = ' ';
+    return code ? why_set(why, ERR_IO, "%s %s: %s", argv[0], argv[1], text_str(&errors)) : ERR_OK;
+}
+
+typedef struct {
+    char text[sizeof "4294967295"];
+} drbd_minor_t;
+
+static drbd_minor_t minor_of(drbd_t d) {
+    drbd_minor_t minor;
+    (void)snprintf(minor.text, sizeof minor.text, "%u", d.minor);
+    return minor;
+}
+
+static const Replicas__Device *state_of(arena_t *arena, drbd_t d) {
+    return drbd_status_of(arena, drbd_status_read(arena), d.minor);
+}
+
+// ---- the module ---------------------------------------------------------------------------------
+static bool has_program(const char *name) {
+    CLEANUP(free_charp) char *path = program_find(name);
+    return path != NULL;
+}
+
+const char *drbd_offer(size_t own_devices) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *status = drbd_status_read(&arena);
+    struct utsname system;
+    if (!*status &&
+        (uname(&system) ||
+         access(arena_printf(&arena, "/lib/modules/%s/kernel/drivers/block/drbd", system.release),
+                F_OK)))
+        return "no-module";
+    if (*status && !has_prefix(status, "version: 8.4.")) return "not-version-8.4";
+    if (drbd_status_count(status) > own_devices) return "used-by-others";
+    if (!has_program("drbdsetup") || !has_program("drbdmeta")) return "no-drbd-utils";
+    return has_program("nft") && has_program("resize2fs") ? "true" : "no-nftables-or-e2fsprogs";
+}
+
+static err_t set_helper(why_t *why) {
+    return fs_write(PARAMETERS "usermode_helper", HELPER, strlen(HELPER), why);
+}
+
+// The package drbd-utils loads the module at each boot, with a pool of 32 MiB.
+err_t drbd_load(size_t own_devices, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *offer = drbd_offer(own_devices);
+    if (!streq(offer, "true"))
+        return why_set(why, ERR_UNSUPPORTED, "this node cannot use DRBD: %s", offer);
+    if (!drbd_status_count(drbd_status_read(&arena)) &&
+        fs_number_after(PARAMETERS "minor_count", "") > POOL_MINORS)
+        (void)!RUN(NULL, "modprobe", "-r", "drbd");
+    err_t err =
+        *drbd_status_read(&arena)
+            ? ERR_OK
+            : RUN(why, "modprobe", "drbd", arena_printf(&arena, "minor_count=%d", POOL_MINORS));
+    if (!err && !has_prefix(drbd_status_read(&arena), "version: 8.4."))
+        err = why_set(why, ERR_UNSUPPORTED, "this node's DRBD is not version 8.4");
+    return err ? err : set_helper(why);
+}
+
+// ---- metadata -----------------------------------------------------------------------------------
+int64_t drbd_file_bytes(int64_t bytes) {
+    return bytes + (bytes / BYTES_PER_BITMAP_BYTE / MIB + 2) * MIB;
+}
+
+bool drbd_has_metadata(int fd, int64_t file_bytes) {
+    static const uint32_t clean = 0x8374026b, unclean = 0x8374026c;
+    uint32_t magic = 0;
+    return pread(fd, &magic, sizeof magic, file_bytes - SUPERBLOCK_BYTES + MAGIC_AT) ==
+               sizeof magic &&
+           (be32toh(magic) == clean || be32toh(magic) == unclean);
+}
+
+// The fields of set-gi are four generation identifiers, and the flags consistent and up to date.
+err_t drbd_format(drbd_t d, const char *disk, int64_t id, why_t *why) {
+    const drbd_minor_t minor = minor_of(d);
+    CLEANUP(free_charp) char *generation = str_printf("%llX0:0:0:0:1:1", (unsigned long long)id);
+    (void)!RUN(NULL, "drbdmeta", minor.text, "v08", disk, "internal", "wipe-md", "--force");
+    const err_t err =
+        RUN(why, "drbdmeta", minor.text, "v08", disk, "internal", "create-md", "--force");
+    if (err || !id) return err;
+    return RUN(why, "drbdmeta", minor.text, "v08", disk, "internal", "set-gi", generation,
+               "--force");
+}
+
+// ---- a device -----------------------------------------------------------------------------------
+// Without a fencing policy, a complete disk can be promoted, and no other one.
+err_t drbd_up(drbd_t d, const char *disk, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const drbd_minor_t minor = minor_of(d);
+    err_t err = RUN(why, "drbdmeta", minor.text, "v08", disk, "internal", "apply-al");
+    if (!err)
+        err = RUN(why, "drbdsetup", "new-resource", d.name, "--on-no-data-accessible=suspend-io");
+    if (!err) err = RUN(why, "drbdsetup", "new-minor", d.name, minor.text, "0");
+    if (!err)
+        err =
+            RUN(why, "drbdsetup", "attach", minor.text, disk, disk, "internal",
+                "--on-io-error=detach", "--fencing=dont-care", "--discard-zeroes-if-aligned=no",
+                "--c-plan-ahead=10", "--c-fill-target=2M", "--c-min-rate=10M", "--c-max-rate=400M");
+    const Replicas__Device *device = err ? NULL : state_of(&arena, d);
+    // A power cut during a sync may lose blocks that both nodes count as done.
+    return device && device->disk == REPLICAS__DEVICE__DISK__PARTIAL
+               ? RUN(why, "drbdsetup", "invalidate", minor.text)
+               : err;
+}
+
+// The policy of an earlier connection would ask the helper, which refuses.
+err_t drbd_promote(drbd_t d, why_t *why) {
+    const err_t err =
+        RUN(why, "drbdsetup", "disk-options", minor_of(d).text, "--fencing=dont-care");
+    return err ? err : RUN(why, "drbdsetup", "primary", minor_of(d).text);
+}
+
+static const char *endpoint_of(arena_t *arena, const char *address, uint32_t port) {
+    return arena_printf(arena, "%s:%s", ip_is_v6(address) ? "ipv6" : "ipv4",
+                        ip_with_port(arena, ip_print(arena, ip_parse(address)), (int)port));
+}
+
+// Only the kernel's own sockets have no user. A connection is translated once, so a translation to
+// itself keeps a hostPort or a load balancer from taking it.
+err_t drbd_write_rules(drbd_t d, why_t *why) {
+    const Replicas__Link *link = d.link;
+    CLEANUP(arena_done) arena_t arena = {0};
+    const ip_t own = ip_parse(link->address), peer = ip_parse(link->peer_address);
+    if (!own.family || own.family != peer.family)
+        return why_set(why, ERR_INVALID, "the two nodes need addresses of one family");
+    text_t rules = {.arena = &arena};
+    text_addf(&rules,
+              "add table inet troupe-drbd-%1$u\n"
+              "delete table inet troupe-drbd-%1$u\n"
+              "table inet troupe-drbd-%1$u {\n"
+              "  chain input { type filter hook input priority -10;\n"
+              "    %2$s daddr %3$s tcp dport %5$u %2$s saddr != %4$s drop; }\n"
+              "  chain forward { type filter hook forward priority -10;\n"
+              "    %2$s daddr %4$s tcp dport %5$u drop; }\n"
+              "  chain output { type filter hook output priority -10;\n"
+              "    %2$s daddr { %3$s, %4$s } tcp dport %5$u meta skuid >= 0 drop; }\n"
+              "  chain keep_in { type nat hook prerouting priority -110;\n"
+              "    %2$s saddr %4$s %2$s daddr %3$s tcp dport %5$u dnat %2$s to %3$s; }\n"
+              "  chain keep_out { type nat hook output priority -110;\n"
+              "    %2$s daddr %4$s tcp dport %5$u dnat %2$s to %4$s; }\n"
+              "}\n",
+              d.minor, own.family == IP_V6 ? "ip6" : "ip", ip_print(&arena, own),
+              ip_print(&arena, peer), link->port);
+    return run(&rules, (const char *const[]){"nft", "-f", "-", NULL}, why);
+}
+
+// A peer is lost after 3 s without traffic and 3 s without an answer, or when its disk has taken
+// 4 times 5 s for a write. A sync sends only blocks whose checksums differ.
+err_t drbd_connect(drbd_t d, const char *secret, why_t *why) {
+    const Replicas__Link *link = d.link;
+    CLEANUP(arena_done) arena_t arena = {0};
+    err_t err = set_helper(why);
+    if (!err) err = drbd_write_rules(d, why);
+    if (!err)
+        err = RUN(why, "drbdsetup", "disk-options", minor_of(d).text,
+                  "--fencing=resource-and-stonith");
+    if (err) return err;
+    return RUN(why, "drbdsetup", "connect", d.name, endpoint_of(&arena, link->address, link->port),
+               endpoint_of(&arena, link->peer_address, link->port), "--protocol=C", "--ping-int=3",
+               "--ping-timeout=30", "--timeout=50", "--ko-count=4", "--connect-int=3",
+               "--csums-alg=sha256", "--cram-hmac-alg=sha256",
+               arena_printf(&arena, "--shared-secret=%s", secret));
+}
+
+// drbdsetup names a connection by its addresses. Without --force, DRBD would tell the primary that
+// this copy is outdated, and the primary would go on without the store.
+err_t drbd_disconnect(drbd_t d, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const Replicas__Link *link = d.link;
+    const Replicas__Device *device = state_of(&arena, d);
+    if (!device || !device->connection) return ERR_OK;
+    if (!link)
+        return why_set(why, ERR_CONFLICT, "another program has connected /dev/drbd%u", d.minor);
+    const err_t err =
+        RUN(why, "drbdsetup", "disconnect", endpoint_of(&arena, link->address, link->port),
+            endpoint_of(&arena, link->peer_address, link->port), "--force");
+    device = state_of(&arena, d);
+    if (!device || !device->connection) return ERR_OK;
+    return err ? err : why_set(why, ERR_IO, "/dev/drbd%u is still connected", d.minor);
+}
+
+err_t drbd_suspend(drbd_t d, why_t *why) {
+    return RUN(why, "drbdsetup", "suspend-io", minor_of(d).text);
+}
+
+err_t drbd_resume(drbd_t d, why_t *why) {
+    return RUN(why, "drbdsetup", "resume-io", minor_of(d).text);
+}
+
+// Until the disk is gone, drbd_resume would record on it that it has newer data than the peer.
+err_t drbd_detach(drbd_t d, why_t *why) {
+    (void)!RUN(NULL, "drbdsetup", "detach", minor_of(d).text, "--force");
+    for (int i = 0; i < DETACH_TRIES; i++) {
+        CLEANUP(arena_done) arena_t arena = {0};
+        const Replicas__Device *device = state_of(&arena, d);
+        if (!device || device->disk == REPLICAS__DEVICE__DISK__DETACHED) return ERR_OK;
+        (void)poll(NULL, 0, DETACH_POLL_MS);
+    }
+    return why_set(why, ERR_TIMEOUT, "the disk of /dev/drbd%u does not answer", d.minor);
+}
+
+// No file system has used the new part yet.
+err_t drbd_resize(drbd_t d, why_t *why) {
+    return RUN(why, "drbdsetup", "resize", minor_of(d).text, "--assume-clean");
+}
+
+// A primary that disconnects first would hold writes, and count as crashed.
+err_t drbd_down(drbd_t d, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const Replicas__Device *device = state_of(&arena, d);
+    if (device && device->is_primary && RUN(NULL, "drbdsetup", "secondary", minor_of(d).text))
+        return why_set(why, ERR_IO,
+                       "/dev/drbd%u is still open. End the process that `grep -l drbd%u "
+                       "/proc/*/mounts` names, such as a pod with a hostPath above the volume",
+                       d.minor, d.minor);
+    err_t err = drbd_disconnect(d, why);
+    if (!err && *drbd_status_read(&arena) && RUN(why, "drbdsetup", "down", d.name) &&
+        state_of(&arena, d))
+        err = ERR_IO;
+    if (!err)
+        (void)!RUN(NULL, "nft", "delete", "table", "inet",
+                   arena_printf(&arena, "troupe-drbd-%u", d.minor));
+    return err;
+}

@@ -1,0 +1,97 @@
+// A device has these lines in /proc/drbd. The "r" becomes an "s" while writes are held.
+//
+//      0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----
+//         ns:0 nr:0 dw:0 dr:0 al:0 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:0
+#include "actors/kubelet/replicas/drbd_status.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
+#include <libmnl/libmnl.h>
+#include <linux/genetlink.h>
+
+enum { STATUS_MAX_BYTES = 1 << 20, DECIMAL = 10, KIB = 1024, REPLY_BYTES = 8192 };
+
+const char *drbd_status_read(arena_t *arena) {
+    text_t text = {.arena = arena};
+    return fs_read("/proc/drbd", STATUS_MAX_BYTES, &text, NULL) ? "" : text_str(&text);
+}
+
+static Replicas__Device__Connection connection_of(const char *word) {
+    if (streq(word, "StandAlone")) return REPLICAS__DEVICE__CONNECTION__OFF;
+    if (streq(word, "Connected") || has_prefix(word, "Verify"))
+        return REPLICAS__DEVICE__CONNECTION__CONNECTED;
+    return strstr(word, "Sync") || has_prefix(word, "WFBitMap")
+               ? REPLICAS__DEVICE__CONNECTION__SYNCING
+               : REPLICAS__DEVICE__CONNECTION__WAITING;
+}
+
+static Replicas__Device__Disk disk_of(const char *word) {
+    if (streq(word, "UpToDate")) return REPLICAS__DEVICE__DISK__GOOD;
+    if (streq(word, "Consistent")) return REPLICAS__DEVICE__DISK__GOOD;
+    if (streq(word, "Diskless")) return REPLICAS__DEVICE__DISK__DETACHED;
+    if (streq(word, "Failed")) return REPLICAS__DEVICE__DISK__FAILING;
+    return streq(word, "DUnknown") ? REPLICAS__DEVICE__DISK__UNKNOWN
+                                   : REPLICAS__DEVICE__DISK__PARTIAL;
+}
+
+Replicas__Device *drbd_status_of(arena_t *arena, const char *status, uint32_t minor) {
+    const char *line = strstr(status, arena_printf(arena, "\n%2u: cs:", minor));
+    if (!line) return NULL;
+    Replicas__Device *device = msg_new(arena, &replicas__device__descriptor);
+    char connection[32], role[32], disk[32], peer_disk[32];
+    int end = 0;
+    line = strstr(line, "cs:");
+    if (has_prefix(line, "cs:Unconfigured") ||
+        sscanf(line, "cs:%31s ro:%31[^/]/%*s ds:%31[^/]/%31s%n", connection, role, disk, peer_disk,
+               &end) != 4)
+        return device; // unconnected and without a disk
+    const char *behind = strstr(line, " oos:");
+    device->connection = connection_of(connection);
+    device->is_primary = streq(role, "Primary");
+    device->disk = disk_of(disk);
+    device->peer_disk = disk_of(peer_disk);
+    device->is_suspended = strnlen(line + end, 4) == 4 && line[end + strlen(" C ")] == 's';
+    device->behind_bytes = behind ? strtoll(behind + strlen(" oos:"), NULL, DECIMAL) * KIB : 0;
+    return device;
+}
+
+size_t drbd_status_count(const char *status) {
+    size_t count = 0;
+    for (const char *at = status; (at = strstr(at, ": cs:")); at++) count++;
+    return count;
+}
+
+// ---- changes ------------------------------------------------------------------------------------
+// Returns the id of the family's only multicast group, or 0.
+static uint32_t group_in(const struct nlmsghdr *reply) {
+    const struct nlattr *groups, *group, *field;
+    mnl_attr_for_each(groups, reply, sizeof(struct genlmsghdr)) {
+        if (mnl_attr_get_type(groups) != CTRL_ATTR_MCAST_GROUPS) continue;
+        mnl_attr_for_each_nested(group, groups) {
+            mnl_attr_for_each_nested(field, group) {
+                if (mnl_attr_get_type(field) == CTRL_ATTR_MCAST_GRP_ID)
+                    return mnl_attr_get_u32(field);
+            }
+        }
+    }
+    return 0;
+}
+
+// The kernel answers before `send` returns.
+int drbd_status_watch(void) {
+    _Alignas(struct nlmsghdr) char buf[REPLY_BYTES];
+    struct nlmsghdr *header = mnl_nlmsg_put_header(buf);
+    header->nlmsg_type = GENL_ID_CTRL;
+    header->nlmsg_flags = NLM_F_REQUEST;
+    struct genlmsghdr *command = mnl_nlmsg_put_extra_header(header, sizeof *command);
+    *command = (struct genlmsghdr){.cmd = CTRL_CMD_GETFAMILY, .version = 1};
+    mnl_attr_put_strz(header, CTRL_ATTR_FAMILY_NAME, "drbd");
+    CLEANUP(close_fdp)
+    int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_GENERIC);
+    if (fd < 0 || send(fd, buf, header->nlmsg_len, 0) < 0) return -1;
+    const int len = (int)recv(fd, buf, sizeof buf, 0);
+    const uint32_t group =
+        mnl_nlmsg_ok(header, len) && header->nlmsg_type == GENL_ID_CTRL ? group_in(header) : 0;
+    if (!group || setsockopt(fd, SOL_NETLINK, NETLINK_ADD_MEMBERSHIP, &group, sizeof group))
+        return -1;
+    return x_steal_fd(&fd);
+}

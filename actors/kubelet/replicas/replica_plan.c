@@ -1,0 +1,450 @@
+#include "actors/kubelet/replicas/replica_plan.h"
+#include "runtime/base/canary.h"
+
+#define STEP       REPLICA_STEP
+#define CONNECTION REPLICA_CONNECTION
+#define DISK       REPLICA_DISK
+
+enum { REFUSED_CONNECTS = 4, PERCENT_STEP = 5 };
+
+typedef struct {
+    const replica_view_t *view;
+    const verdict_t *verdict;
+    const Replicas__Facts *facts;
+    const Replicas__Device *device; // NULL: there is none
+    const Replicas__Record *record; // NULL: the folder does not have the verdict's copy
+    const volume_copy_t *own;       // NULL: the verdict does not name this node
+    bool is_primary;                // by the verdict
+    verdict_t next;                 // the next write
+} replica_work_t;
+
+// A step, or a change of `next`.
+typedef struct {
+    replica_step_t step;
+    bool needs_grant; // the step must follow a write
+    bool writes;      // at once
+} replica_wish_t;
+
+static const replica_wish_t NOTHING = {0}, WRITE = {.writes = true};
+static replica_wish_t just(replica_step_t step) { return (replica_wish_t){.step = step}; }
+static replica_wish_t after_write(replica_step_t step) {
+    return (replica_wish_t){.step = step, .needs_grant = true};
+}
+
+// ---- questions ----------------------------------------------------------------------------------
+bool replica_step_touches_files(replica_step_t step) { return step >= STEP(MOUNT); }
+
+bool replica_disk_is_lost(Replicas__Device__Disk disk) {
+    return disk == DISK(DETACHED) || disk == DISK(FAILING);
+}
+
+static bool is_connected(const Replicas__Device *d) {
+    return d && d->connection >= CONNECTION(SYNCING);
+}
+
+static bool has_grant(const replica_work_t *w) {
+    return w->view->memory->granted_epoch == w->verdict->epoch;
+}
+
+// Returns true if the device is complete, and is that of the verdict's copy.
+static bool is_up(const replica_work_t *w) {
+    const Replicas__Setup *setup = w->facts->setup;
+    return w->device && w->own && setup->is_attached && !setup->is_evicted &&
+           setup->id == w->own->id;
+}
+
+static bool is_in_sync(const replica_work_t *w) {
+    const Replicas__Device *d = w->device;
+    const Replicas__Link *link = w->facts->setup->link;
+    if (CANARY(REPLICA_WHOLE_TOO_EARLY) && d->connection && !d->is_suspended) return true;
+    return d->connection == CONNECTION(CONNECTED) && d->peer_disk == DISK(GOOD) && link &&
+           link->term == w->verdict->term && (!d->behind_bytes || replica_disk_is_lost(d->disk));
+}
+
+// A record with an earlier term than the node has reported is on a disk that has gone back.
+static bool has_lost_writes(const replica_work_t *w) {
+    if (CANARY(REPLICA_FORGETS_FAILURE)) return false;
+    if (w->record && (w->record->is_damaged || w->record->term < w->own->term)) return true;
+    if (!is_up(w)) return false;
+    if (w->is_primary)
+        return w->device->disk != DISK(GOOD) || (w->facts->is_replaced && w->verdict->is_whole);
+    return replica_disk_is_lost(w->device->disk) || w->facts->is_replaced;
+}
+
+// Only a second copy that was made anew leaves this state.
+static bool has_failed(const replica_work_t *w) {
+    const bool is_fresh = !w->is_primary && w->record && !*w->record->peer;
+    return has_lost_writes(w) || (w->own->state == COPY_FAILED && !is_fresh);
+}
+
+static int64_t wanted_bytes(const replica_work_t *w) {
+    const int64_t present = w->verdict->primary.bytes;
+    return w->view->bytes > present ? w->view->bytes : present;
+}
+
+static const volume_copy_t *other_copy(const replica_work_t *w) {
+    return w->is_primary ? &w->verdict->second : &w->verdict->primary;
+}
+
+// ---- stopping -----------------------------------------------------------------------------------
+// An unmount would wait for ever while writes are held.
+static replica_wish_t stop(const replica_work_t *w, bool at_once) {
+    const Replicas__Device *d = w->device;
+    if (!w->facts->setup) return NOTHING;
+    const bool must_evict = at_once || w->facts->setup->is_evicted;
+    if (d && d->is_primary && (d->is_suspended || (must_evict && d->disk != DISK(DETACHED))))
+        return just(STEP(EVICT));
+    if (w->view->memory->files_step) return NOTHING;
+    return just(w->facts->is_mounted ? STEP(UNMOUNT) : STEP(DOWN));
+}
+
+// The primary goes first, so that its last writes are not held.
+static replica_wish_t stop_in_turn(const replica_work_t *w) {
+    const bool waits = is_connected(w->device) && !w->device->is_primary && !w->view->is_leaving;
+    return waits ? NOTHING : stop(w, false);
+}
+
+// ---- both roles ---------------------------------------------------------------------------------
+static bool has_wanted_link(const replica_work_t *w) {
+    const Replicas__Link *link = w->facts->setup->link;
+    const char *address = *w->view->address ? w->view->address : w->own->address;
+    return link && link->term == w->verdict->term && link->port == w->verdict->port &&
+           streq(link->address, address) && streq(link->peer_address, other_copy(w)->address);
+}
+
+static replica_wish_t keep_link(const replica_work_t *w) {
+    const replica_view_t *v = w->view;
+    const volume_copy_t *other = other_copy(w);
+    if (w->device->connection) return has_wanted_link(w) ? NOTHING : just(STEP(DISCONNECT));
+    const bool can_connect = v->has_secret && w->verdict->port && *v->address && *other->address &&
+                             other->is_tunnelled == v->is_tunnelled;
+    return can_connect ? after_write(STEP(CONNECT)) : NOTHING;
+}
+
+// ---- the primary --------------------------------------------------------------------------------
+static replica_wish_t fence(replica_work_t *w) {
+    if (CANARY(REPLICA_RESUMES_UNASKED) && !w->verdict->is_whole) return just(STEP(RESUME));
+    if (has_grant(w) && !w->verdict->is_whole) return just(STEP(RESUME));
+    w->next.is_whole = false;
+    return WRITE;
+}
+
+static replica_wish_t grow_primary(const replica_work_t *w) {
+    const int64_t bytes = w->record ? w->record->bytes : 0;
+    const bool is_small = bytes < wanted_bytes(w) || w->facts->device_bytes < bytes;
+    if (!w->record || w->facts->has_errors) return NOTHING;
+    if (is_small && w->verdict->is_whole && w->verdict->second.bytes >= wanted_bytes(w))
+        return just(STEP(GROW));
+    const bool has_room = w->view->memory->files_bytes < bytes && w->facts->device_bytes >= bytes;
+    return has_room ? just(STEP(GROW_FILES)) : NOTHING;
+}
+
+// The first mount comes before the connection, so a failed check leaves the other copy as it is.
+static replica_wish_t serve(replica_work_t *w) {
+    const Replicas__Device *d = w->device;
+    if (!w->facts->is_served) return just(STEP(MOUNT));
+    const replica_wish_t link = keep_link(w);
+    if (link.step) return link;
+    if (d->connection == CONNECTION(CONNECTED) && d->peer_disk == DISK(GOOD) && d->behind_bytes)
+        return just(STEP(DISCONNECT)); // DRBD syncs only at a new connection
+    return w->facts->has_errors ? just(STEP(UNMOUNT)) : grow_primary(w);
+}
+
+static replica_wish_t run_primary(replica_work_t *w, bool stops) {
+    const Replicas__Device *d = w->device;
+    const bool in_sync = is_in_sync(w);
+    if (in_sync && !d->is_suspended && w->verdict->second.state != COPY_FAILED)
+        w->next.is_whole = true;
+    // Without a disk it writes only to the second copy, which must stay current.
+    if (d->disk != DISK(GOOD)) return stops ? stop(w, false) : NOTHING;
+    if (stops && (!w->facts->is_mounted ||
+                  (d->is_suspended && w->view->is_leaving && w->view->memory->write_has_failed)))
+        return stop(w, false);
+    if (d->is_suspended) return fence(w);
+    if (w->verdict->is_whole && !in_sync) return just(STEP(SUSPEND));
+    return stops ? stop(w, false) : serve(w);
+}
+
+static replica_wish_t promote(replica_work_t *w) {
+    if (w->device->connection) return just(STEP(DISCONNECT));
+    verdict_begin_term(&w->next);
+    const bool has_begun = w->verdict->term == w->verdict->epoch;
+    return (replica_wish_t){.step = STEP(PROMOTE), .needs_grant = true, .writes = !has_begun};
+}
+
+static replica_wish_t plan_primary(replica_work_t *w) {
+    const replica_view_t *v = w->view;
+    const copy_state_t state = w->own->state;
+    const bool is_unmade = !w->record && (state == COPY_NEW || state == COPY_CHOSEN);
+    if (w->facts->is_restored && !is_unmade) {
+        verdict_choose(&w->next, v->node);
+        return WRITE;
+    }
+    const bool stops =
+        v->is_leaving || v->is_ending || (w->verdict->handover && w->verdict->is_whole);
+    if (w->facts->setup && !is_up(w)) return stop(w, true);
+    if (w->device && w->device->is_primary) return run_primary(w, stops);
+    if (stops) return stop(w, false);
+    if (is_unmade) return after_write(state == COPY_NEW ? STEP(CREATE) : STEP(ADOPT));
+    if (!w->record || has_failed(w)) return NOTHING;
+    if (w->facts->is_replaced) return stop(w, false);
+    return w->device ? promote(w) : just(STEP(UP));
+}
+
+// ---- the second copy ----------------------------------------------------------------------------
+// Without a connection the old primary can complete no write.
+static replica_wish_t take_over(replica_work_t *w) {
+    if (w->device->connection) return just(STEP(DISCONNECT));
+    w->next.primary = w->verdict->second;
+    w->next.second = w->verdict->primary;
+    w->next.primary.state = COPY_STOPPED;
+    if (w->next.second.state != COPY_FAILED) w->next.second.state = COPY_STOPPED;
+    verdict_begin_term(&w->next);
+    return WRITE;
+}
+
+static bool is_asked_to_lead(const replica_work_t *w) {
+    const verdict_t *verdict = w->verdict;
+    const bool has_stopped = verdict->primary.state != COPY_SERVING;
+    return verdict->is_whole && w->device->disk == DISK(GOOD) &&
+           (verdict->handover == HANDOVER_URGENT || (verdict->handover && has_stopped));
+}
+
+static replica_wish_t leave_ended_volume(replica_work_t *w) {
+    if (w->facts->setup) return stop_in_turn(w);
+    if (w->facts->record && !w->view->keeps_data) return after_write(STEP(TRASH));
+    verdict_set_second(&w->next, "");
+    return WRITE;
+}
+
+// Its data are given up only while the primary serves.
+static replica_wish_t rebuild(const replica_work_t *w) {
+    if (w->facts->setup) return stop(w, false);
+    const bool may_go = !w->verdict->is_whole && w->verdict->primary.state == COPY_SERVING;
+    return may_go ? after_write(STEP(REBUILD)) : NOTHING;
+}
+
+static replica_wish_t plan_second(replica_work_t *w) {
+    const replica_view_t *v = w->view;
+    if (w->facts->setup && (!is_up(w) || w->device->is_primary)) return stop(w, true);
+    // After a restart a failed disk may work again, and only the store then knows of its gaps.
+    if (has_lost_writes(w) && w->own->state != COPY_FAILED) return WRITE;
+    if (is_connected(w->device) && replica_disk_is_lost(w->device->peer_disk) &&
+        w->verdict->primary.state != COPY_FAILED && has_wanted_link(w) &&
+        !CANARY(REPLICA_FORGETS_FAILURE)) {
+        w->next.primary.state = COPY_FAILED;
+        return WRITE;
+    }
+    if (v->is_leaving) return stop(w, false);
+    if (v->is_ending) return leave_ended_volume(w);
+    if (!w->record || has_failed(w) || w->record->bytes < w->verdict->primary.bytes)
+        return rebuild(w);
+    if (!w->device)
+        return v->memory->failed_step == STEP(UP) && *w->record->peer && rebuild(w).step
+                   ? rebuild(w)
+                   : just(STEP(UP));
+    if (is_asked_to_lead(w)) return take_over(w);
+    const replica_wish_t link = keep_link(w);
+    const bool grows =
+        w->record->bytes < wanted_bytes(w) && w->device->connection == CONNECTION(CONNECTED);
+    return !link.step && grows ? just(STEP(GROW)) : link;
+}
+
+// ---- other cases --------------------------------------------------------------------------------
+static bool is_doubted(const replica_work_t *w) {
+    const Replicas__Record *any = w->facts->record;
+    return w->verdict->is_doubted || (any && any->term > w->verdict->term);
+}
+
+// The device stays as it is: a primary that writes goes on, and held writes stay held.
+static replica_wish_t plan_doubt(replica_work_t *w) {
+    if (w->view->is_leaving) return stop(w, false);
+    if (!w->own) return NOTHING;
+    if (!w->verdict->is_doubted) {
+        verdict_begin_doubt(&w->next);
+        return WRITE;
+    }
+    const Replicas__Record *any = w->facts->record;
+    volume_copy_t *own = w->is_primary ? &w->next.primary : &w->next.second;
+    const bool is_lost = w->device && w->facts->setup->is_attached &&
+                         !w->facts->setup->is_evicted && replica_disk_is_lost(w->device->disk);
+    if (any && (any->is_damaged || is_lost || any->term < own->term)) own->state = COPY_FAILED;
+    own->is_heard = true;
+    own->id = any ? any->id : own->id;
+    own->term = any ? any->term : 0;
+    own->leader = any ? any->leader : "";
+    own->peer = any ? any->peer : "";
+    return NOTHING;
+}
+
+static replica_wish_t plan_unnamed(const replica_work_t *w) {
+    if (w->facts->setup) return stop(w, true);
+    return w->facts->record && w->verdict->is_whole ? just(STEP(TRASH)) : NOTHING;
+}
+
+static replica_wish_t decide(replica_work_t *w) {
+    const Replicas__Device *d = w->device;
+    // DRBD holds writes when it loses its peer, but not when the peer loses its disk.
+    if (is_connected(d) && d->is_primary && !d->is_suspended && replica_disk_is_lost(d->peer_disk))
+        return just(STEP(SUSPEND));
+    if (!w->verdict) return w->view->is_gone || w->view->is_leaving ? stop_in_turn(w) : NOTHING;
+    if (is_doubted(w)) return plan_doubt(w);
+    if (!w->own) return plan_unnamed(w);
+    return w->is_primary ? plan_primary(w) : plan_second(w);
+}
+
+// ---- the report ---------------------------------------------------------------------------------
+static copy_state_t state_of(const replica_work_t *w) {
+    const copy_state_t was = w->own->state;
+    if (has_failed(w)) return COPY_FAILED;
+    if (w->is_primary && is_up(w) && w->device->is_primary && w->facts->is_served)
+        return COPY_SERVING;
+    if (!w->record) return was == COPY_NEW || was == COPY_CHOSEN ? was : COPY_STOPPED;
+    if (w->is_primary) return COPY_STOPPED;
+    if (is_up(w) && !w->device->is_primary)
+        return w->device->disk == DISK(GOOD) ? COPY_READY : COPY_SYNCING;
+    return was == COPY_SYNCING || !*w->record->peer ? COPY_SYNCING : COPY_STOPPED;
+}
+
+static const char *problem_of(const replica_work_t *w, replica_wish_t wish) {
+    const replica_memory_t *m = w->view->memory;
+    if (m->failed_step && m->failed_step == wish.step) return m->problem;
+    if (m->connects >= REFUSED_CONNECTS && wish.step == STEP(CONNECT))
+        return "DRBD refuses the connection, and `dmesg` says why. If the copies have diverged, "
+               "choose one with `troupe volume promote`";
+    const bool is_made = w->own->state != COPY_NEW && w->own->state != COPY_CHOSEN;
+    if (w->is_primary && is_made && (!w->record || w->facts->is_replaced))
+        return "the files of its copy are missing or replaced; check the disk of the volumes";
+    // A step that is tried again keeps its problem until it has worked.
+    return wish.step == STEP(CONNECT) || w->verdict->is_whole || m->connects < REFUSED_CONNECTS
+               ? ""
+               : w->own->problem;
+}
+
+static int64_t percent_of(const replica_work_t *w) {
+    if (!is_up(w) || w->device->connection != CONNECTION(SYNCING) || !w->facts->device_bytes)
+        return -1;
+    const int64_t all = w->facts->device_bytes, behind = w->device->behind_bytes;
+    return behind < all ? (all - behind) / (all / 100 + 1) / PERCENT_STEP * PERCENT_STEP : 0;
+}
+
+// The claim shows the primary's size, so that waits for the file system. Its file may be larger
+// than the device, if it has grown as the second copy. The other copy need not match that.
+static int64_t bytes_of(const replica_work_t *w, copy_state_t state) {
+    const int64_t said = w->own->bytes, other = other_copy(w)->bytes;
+    if (!w->record) return said;
+    if (state != COPY_SERVING) return w->record->bytes;
+    if (w->facts->device_bytes < w->record->bytes) return other && other < said ? other : said;
+    return w->view->memory->files_bytes >= w->record->bytes ? w->record->bytes : said;
+}
+
+static void add_report(replica_work_t *w, replica_wish_t wish) {
+    volume_copy_t *own = w->is_primary ? &w->next.primary : &w->next.second;
+    // The write changes the copies, so the report would be about a former one.
+    if (w->next.is_doubted || own->id != w->own->id || !streq(own->node, w->own->node)) return;
+    own->state = state_of(w);
+    own->problem = problem_of(w, wish);
+    if (*w->view->address) {
+        own->address = w->view->address;
+        own->is_tunnelled = w->view->is_tunnelled;
+    }
+    if (w->record && w->record->term > own->term) own->term = w->record->term;
+    own->bytes = bytes_of(w, own->state);
+    if (w->is_primary) w->next.percent = percent_of(w);
+    if (!w->is_primary && own->state == COPY_FAILED) w->next.is_whole = false;
+}
+
+// ---- the plan -----------------------------------------------------------------------------------
+static replica_plan_t order(const replica_work_t *w, replica_step_t step) {
+    replica_plan_t plan = {.step = step,
+                           .record = REPLICAS__RECORD__INIT,
+                           .link = REPLICAS__LINK__INIT};
+    if (!w->own) return plan;
+    const bool is_new = step == STEP(CREATE) || step == STEP(ADOPT) || step == STEP(REBUILD);
+    if (w->record && !is_new) plan.record = *w->record;
+    plan.record.volume_uid = w->view->volume_uid;
+    plan.record.id = w->own->id;
+    plan.record.term = w->verdict->term;
+    plan.record.leader = w->verdict->primary.node;
+    if (is_new || step == STEP(GROW)) plan.record.bytes = wanted_bytes(w);
+    if (step == STEP(CONNECT)) plan.record.peer = other_copy(w)->node;
+    plan.is_current = w->verdict->is_whole && w->record && !has_failed(w);
+    plan.link.term = w->verdict->term;
+    plan.link.address = w->view->address;
+    plan.link.peer_address = other_copy(w)->address;
+    plan.link.port = (uint32_t)w->verdict->port;
+    return plan;
+}
+
+static bool can_begin(const replica_memory_t *m, replica_step_t step) {
+    if (!step || m->resting & 1U << step) return false;
+    if (replica_step_touches_files(step)) return !m->files_step;
+    return !m->is_writing || step == STEP(SUSPEND);
+}
+
+replica_plan_t replica_plan(const replica_view_t *view) {
+    const replica_memory_t *m = view->memory;
+    replica_work_t w = {.view = view,
+                        .verdict = view->verdict,
+                        .facts = view->facts,
+                        .device = view->facts->device};
+    assert(!w.device || w.facts->setup);
+    if (m->device_step) return (replica_plan_t){0};
+    if (w.verdict) {
+        w.own = verdict_copy_on(w.verdict, view->node);
+        w.is_primary = w.own == &w.verdict->primary;
+        w.next = verdict_next(w.verdict, view->revision);
+        if (w.own && w.facts->record && w.facts->record->id == w.own->id)
+            w.record = w.facts->record;
+    }
+    const replica_wish_t wish = decide(&w);
+    const bool begins = can_begin(m, wish.step);
+    if (begins && !wish.writes && (!wish.needs_grant || has_grant(&w))) return order(&w, wish.step);
+    if (!w.own || m->is_writing || m->resting & 1U << STEP(NONE)) return (replica_plan_t){0};
+    if (wish.step == STEP(PROMOTE) && !begins) w.next = verdict_next(w.verdict, view->revision);
+    add_report(&w, wish);
+    const bool is_needed = wish.step ? begins : wish.writes;
+    return (replica_plan_t){.writes = is_needed || !verdict_is_same(w.verdict, &w.next),
+                            .next = w.next};
+}
+
+// ---- the memory ---------------------------------------------------------------------------------
+void replica_memory_begin(replica_memory_t *m, const replica_plan_t *plan) {
+    m->granted_epoch = 0;
+    m->is_writing |= plan->writes;
+    if (plan->step)
+        *(replica_step_touches_files(plan->step) ? &m->files_step : &m->device_step) = plan->step;
+}
+
+// The bit of STEP(NONE) stands for writes.
+void replica_memory_end_write(replica_memory_t *m, int64_t epoch) {
+    m->is_writing = false;
+    m->write_has_failed = !epoch;
+    m->granted_epoch = epoch;
+    if (!epoch) m->resting |= 1U << STEP(NONE);
+}
+
+void replica_memory_end_step(replica_memory_t *m, replica_step_t step, const char *problem,
+                             int64_t bytes) {
+    *(replica_step_touches_files(step) ? &m->files_step : &m->device_step) = STEP(NONE);
+    // DRBD may refuse a connection later, and a device may stay small. So these two always rest.
+    if (problem || step == STEP(CONNECT) || step == STEP(GROW)) m->resting |= 1U << step;
+    m->connects += step == STEP(CONNECT);
+    if (!problem && step == STEP(GROW_FILES)) m->files_bytes = bytes;
+    if (step == STEP(DOWN)) m->files_bytes = 0;
+    if (!problem && (step == m->failed_step || step == STEP(REBUILD))) m->failed_step = STEP(NONE);
+    if (is_empty(problem)) return;
+    m->failed_step = step;
+    size_t len = 0;
+    for (; problem[len] && len + 1 < sizeof m->problem; len++) // other bytes may not survive JSON
+        m->problem[len] = problem[len] >= ' ' && problem[len] <= '~' ? problem[len] : '?';
+    m->problem[len] = 0;
+}
+
+void replica_memory_read(replica_memory_t *m, const Replicas__Facts *facts) {
+    if (!is_connected(facts->device)) return;
+    m->connects = 0;
+    m->resting &= ~(1U << STEP(CONNECT));
+}
+
+void replica_memory_end_rest(replica_memory_t *m) { m->resting = 0; }

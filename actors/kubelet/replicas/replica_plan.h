@@ -1,0 +1,71 @@
+// replica_plan - decides what a node does next with its copy of a replicated volume. Pure.
+//
+//     second:   REBUILD ─► UP ─► CONNECT ─ ─ asked to take over ─► DISCONNECT ─► write ─┐
+//     primary:  CREATE ──► UP ─► write ─► PROMOTE ◄─────────────────────────────────────┘
+//               PROMOTE ─► MOUNT ─► CONNECT ─► both are equal ─► write: whole
+//               the peer is lost, and DRBD holds all writes ─► write: not whole ─► RESUME ─►
+//               CONNECT
+//     deposed:  EVICT ─► UNMOUNT ─► DOWN, and then as a second copy
+//
+// A cache may be old, and an earlier write may still be on its way. So each step that could lose
+// data follows a write of this node directly. That write makes all earlier ones fail.
+#pragma once
+#include "runtime/api/replicas/verdict.h"
+#include "troupe/replicas.pb-c.h"
+
+typedef Replicas__Order__Step replica_step_t;
+#define REPLICA_STEP(name)       REPLICAS__ORDER__STEP__##name
+#define REPLICA_CONNECTION(name) REPLICAS__DEVICE__CONNECTION__##name
+#define REPLICA_DISK(name)       REPLICAS__DEVICE__DISK__##name
+
+enum { REPLICA_PROBLEM_BYTES = 300 };
+
+// All zero at the start of a kubelet. Only the functions below change it.
+typedef struct {
+    int64_t granted_epoch;                  // of this node's last write, until a step has used it
+    int64_t files_bytes;                    // the file system is known to have this size
+    uint32_t resting;                       // a bit for each step that is in back-off
+    unsigned connects;                      // since the last connection
+    replica_step_t device_step, files_step; // in progress
+    replica_step_t failed_step;
+    char problem[REPLICA_PROBLEM_BYTES]; // of `failed_step`
+    bool is_writing, write_has_failed;
+} replica_memory_t;
+
+typedef struct {
+    const char *node;
+    const Replicas__Facts *facts; // read after the last step
+    const replica_memory_t *memory;
+    const verdict_t *verdict; // NULL: not known, or `is_gone`
+    int64_t revision;         // the latest known one of the store
+    const char *volume_uid;
+    int64_t bytes;       // that the volume asks for
+    const char *address; // of this node; "": not known yet
+    bool is_tunnelled, has_secret;
+    bool is_gone;    // the API has no such volume
+    bool is_ending;  // it is deleted
+    bool keeps_data; // its reclaim policy is Retain
+    bool is_leaving; // the node shuts down
+} replica_view_t;
+
+typedef struct {
+    bool writes;
+    verdict_t next;      // with `writes`
+    replica_step_t step; // else; with the next three
+    Replicas__Record record;
+    Replicas__Link link;
+    bool is_current; // the copy has all writes
+} replica_plan_t;
+
+replica_plan_t replica_plan(const replica_view_t *view);
+bool replica_step_touches_files(replica_step_t step);
+bool replica_disk_is_lost(Replicas__Device__Disk disk);
+
+// Call it for each plan, also for an empty one.
+void replica_memory_begin(replica_memory_t *m, const replica_plan_t *plan);
+void replica_memory_end_write(replica_memory_t *m, int64_t epoch); // 0: it has failed, or may have
+// `problem` NULL: the step has worked; "": it has failed for a passing cause.
+void replica_memory_end_step(replica_memory_t *m, replica_step_t step, const char *problem,
+                             int64_t bytes);
+void replica_memory_read(replica_memory_t *m, const Replicas__Facts *facts);
+void replica_memory_end_rest(replica_memory_t *m);

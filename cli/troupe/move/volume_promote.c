@@ -1,0 +1,104 @@
+// volume_promote - makes a person's choice the current copy of a replicated volume.
+#include "cli/troupe/move/move_state.h"
+#include "cli/troupe/move/volume_move.h"
+#include "cli/troupe/upgrade/upgrade_call.h"
+#include "cli/troupe/volume/volume_action.h"
+#include "runtime/api/print/table.h"
+#include "runtime/client/api_client.h"
+
+typedef struct {
+    const store_ops_t *ops;
+    arena_t *arena;
+    client_t *client;
+    const char *claim, *node;
+    const Core__PersistentVolume *volume;
+    verdict_t verdict;
+} promotion_t;
+
+static err_t read_volume(promotion_t *p, why_t *why) {
+    char *name = arena_strdup(p->arena, p->claim);
+    const char *ns = strsep(&name, "/");
+    void *claim, *volume;
+    if (is_empty(ns) || is_empty(name))
+        return why_set(why, ERR_USAGE, "name the claim as NAMESPACE/CLAIM");
+    err_t err = admin_get(p->client, p->arena, &persistentvolumeclaim_kind, ns, name, &claim, why);
+    if (!err && !claim_is_bound(claim))
+        return why_set(why, ERR_INVALID, "claim %s has no volume yet", p->claim);
+    if (!err)
+        err =
+            admin_get(p->client, p->arena, &persistentvolume_kind, "",
+                      ((const Core__PersistentVolumeClaim *)claim)->spec->volumename, &volume, why);
+    if (err) return err;
+    p->volume = volume;
+    return verdict_of(p->arena, volume, &p->verdict)
+               ? ERR_OK
+               : why_set(why, ERR_INVALID, "claim %s is not replicated", p->claim);
+}
+
+// Returns for how long nothing has been written to the node's copy.
+static err_t examine_copy(const promotion_t *p, int64_t *ret_age_ms, why_t *why) {
+    enum { DECIMAL = 10 };
+    const char *answer = "";
+    const char *request = json_printf(p->arena, "{'action':'" VOLUME_EXAMINE "','folder':'%s'}",
+                                      p->volume->metadata->name);
+    const err_t err = upgrade_call_long(&p->ops->vars, p->arena, p->node, VOLUME_ACTION_STEP,
+                                        bytes_of_str(request), false, &answer, why);
+    *ret_age_ms = strtoll(answer, NULL, DECIMAL);
+    const volume_copy_t *copy = verdict_copy_on(&p->verdict, p->node);
+    if (err) return why_wrap(why, err, "node %s", p->node);
+    if (copy && copy->state == COPY_SYNCING && !p->verdict.is_doubted)
+        return why_set(why, ERR_CONFLICT,
+                       "the copy on %s is in the middle of a sync, and not usable", p->node);
+    return ERR_OK;
+}
+
+static const char *describe(const promotion_t *p, int64_t age_ms) {
+    const verdict_t *v = &p->verdict;
+    const bool is_primary = streq(v->primary.node, p->node);
+    const char *other = is_primary ? v->second.node : v->primary.node;
+    const volume_copy_t *own = verdict_copy_on(v, p->node);
+    text_t text = {.arena = p->arena};
+    text_addf(&text, "Claim %s goes on with the copy on %s, which was last written %s ago.\n",
+              p->claim, p->node, human_duration(p->arena, age_ms));
+    if (own && own->state == COPY_FAILED)
+        text_add(&text, "Its disk has FAILED, so it may lack writes, or be damaged.\n");
+    if (!v->is_doubted && own && own->state != COPY_FAILED && (is_primary || v->is_whole))
+        text_add(&text, "That copy is current, so no confirmed write is lost.\n");
+    else if (*other)
+        text_addf(&text,
+                  "All that only %1$s has is LOST to the claim. If %1$s runs without a link to the "
+                  "masters, switch it off first: its pods would go on writing.\n",
+                  other);
+    text_add(&text, "Pods that still have the volume are killed.");
+    if (*other) text_addf(&text, " The copy on %s goes to its trash, and is made anew.", other);
+    return text.at;
+}
+
+static err_t promote(promotion_t *p, why_t *why) {
+    int64_t age_ms = 0;
+    err_t err = read_volume(p, why);
+    if (!err) err = examine_copy(p, &age_ms, why);
+    if (!err) err = store_confirm(p->ops, describe(p, age_ms), why);
+    if (err) return err;
+    const verdict_t *v = &p->verdict;
+    verdict_t next = verdict_next(v, object_revision(&p->volume->base));
+    // In a doubt the nodes may have reported later terms than the store has had.
+    if (next.epoch <= v->primary.term) next.epoch = v->primary.term + 1;
+    if (next.epoch <= v->second.term) next.epoch = v->second.term + 1;
+    verdict_choose(&next, p->node);
+    err = move_verdict_write(p->client, p->arena, p->volume, &next, why);
+    if (err == ERR_CONFLICT)
+        return why_set(why, err,
+                       "the copies have changed meanwhile; see `troupe status`, and try again");
+    if (!err) printf("Node %s takes over. `troupe status` shows the progress.\n", p->node);
+    return err;
+}
+
+err_t volume_promote(const store_ops_t *ops, const char *claim, const char *node, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    promotion_t p = {.ops = ops, .arena = &arena, .claim = claim, .node = node};
+    err_t err = admin_connect(&ops->vars, 0, &p.client, why);
+    if (!err) err = promote(&p, why);
+    client_destroy(&p.client);
+    return store_result(ops, err, why);
+}

@@ -1,0 +1,50 @@
+#include "cli/troupe/view/copies_status.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/replicas/verdict_text.h"
+
+enum { NAMED_MAX = 10 };
+
+static bool is_ready(const ProtobufCMessage *const *nodes, size_t len, const char *name) {
+    for (size_t i = 0; i < len; i++)
+        if (streq(object_meta_read(nodes[i])->name, name))
+            return node_is_ready(((const Core__Node *)nodes[i])->status);
+    return false;
+}
+
+static const char *name_of(arena_t *arena, const Core__PersistentVolume *volume) {
+    const Core__ObjectReference *claim = volume->spec->claimref;
+    return claim ? arena_printf(arena, "%s/%s", or_empty(claim->namespace_), or_empty(claim->name))
+                 : volume->metadata->name;
+}
+
+copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, size_t len,
+                              const ProtobufCMessage *const *nodes, size_t nodes_len) {
+    copies_status_t status = {0};
+    text_t problems = {.arena = arena};
+    size_t sound = 0, unsound = 0;
+    for (size_t i = 0; i < len; i++) {
+        const Core__PersistentVolume *volume = (const Core__PersistentVolume *)volumes[i];
+        verdict_t verdict;
+        if (!verdict_of(arena, volume, &verdict) || volume_is_ending(volume)) continue;
+        const verdict_scene_t scene = {.claim = name_of(arena, volume),
+                                       .verdict = &verdict,
+                                       .primary_is_ready =
+                                           is_ready(nodes, nodes_len, verdict.primary.node),
+                                       .second_is_ready =
+                                           is_ready(nodes, nodes_len, verdict.second.node)};
+        const char *problem = verdict_problem(arena, &scene);
+        if (problem && unsound++ < NAMED_MAX)
+            text_addf(&problems, "Claim %s: %s\n", scene.claim, problem);
+        sound += !problem;
+        if (!verdict_is_catching_up(&scene)) continue;
+        status.has_progress |= verdict.percent >= 0;
+        status.syncing =
+            arena_printf(arena, "the second copy of claim %s is not current yet", scene.claim);
+    }
+    if (unsound > NAMED_MAX) text_addf(&problems, "… and %zu more claims.\n", unsound - NAMED_MAX);
+    status.problems = problems.at;
+    if (sound + unsound)
+        status.summary =
+            arena_printf(arena, "%zu of %zu replicated volumes are whole", sound, sound + unsound);
+    return status;
+}

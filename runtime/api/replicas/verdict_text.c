@@ -1,0 +1,89 @@
+#include "runtime/api/replicas/verdict_text.h"
+
+#define PROMOTE "sudo troupe volume promote"
+
+static const char *explain_doubt(arena_t *arena, const verdict_scene_t *s) {
+    const volume_copy_t *primary = &s->verdict->primary, *second = &s->verdict->second;
+    const char *silent = !primary->is_heard                   ? primary->node
+                         : *second->node && !second->is_heard ? second->node
+                                                              : NULL;
+    const char *cause =
+        silent ? arena_printf(arena, "It waits for node %s. If that is lost,", silent)
+               : "A copy is missing, or a third node may have newer data. Compare them with `sudo "
+                 "troupe volume list` on the nodes. If none has one, delete the claim. Otherwise";
+    return arena_printf(arena,
+                        "After a restore it is not known which copy is current. %s choose a "
+                        "node: " PROMOTE " %s NODE",
+                        cause, s->claim);
+}
+
+static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
+    const verdict_t *v = s->verdict;
+    const char *node = v->primary.node;
+    const char *cause = !s->primary_is_ready              ? "is not Ready"
+                        : v->primary.state == COPY_FAILED ? "has a copy that has lost writes"
+                        : *v->primary.problem ? arena_printf(arena, "says: %s", v->primary.problem)
+                                              : NULL;
+    if (!cause) return arena_printf(arena, "It starts on node %s.", node);
+    const char *start = arena_printf(arena, "Its node %s %s.", node, cause);
+    if (v->is_whole)
+        return arena_printf(arena,
+                            "%s The copy on %s is current. It takes over if that node is Ready, "
+                            "and if the pods can run there and do not tolerate the loss.",
+                            start, v->second.node);
+    const bool has_older = v->second.state == COPY_READY || v->second.state == COPY_STOPPED;
+    const char *own =
+        s->primary_is_ready && v->primary.state == COPY_FAILED
+            ? arena_printf(arena,
+                           " To go on with that copy, repair its disk, and type: " PROMOTE " %s %s",
+                           s->claim, node)
+            : "";
+    if (!has_older) return arena_printf(arena, "%s There is no other complete copy.%s", start, own);
+    return arena_printf(arena,
+                        "%s The copy on %s is outdated. To go on with it, and LOSE the newer "
+                        "writes: " PROMOTE " %s %s%s%s",
+                        start, v->second.node, s->claim, v->second.node, *own ? "\n" : "", own);
+}
+
+static const char *explain_second(arena_t *arena, const verdict_scene_t *s) {
+    const verdict_t *v = s->verdict;
+    const char *node = v->second.node;
+    if (!*node) return "no other node is Ready and has the label " LABEL_DRBD "=true";
+    if (!s->second_is_ready)
+        return arena_printf(
+            arena,
+            "%s is not Ready. After 10 minutes a third node takes its place, if there is one",
+            node);
+    if (*v->second.problem) return arena_printf(arena, "%s says: %s", node, v->second.problem);
+    if (v->second.state == COPY_FAILED)
+        return arena_printf(arena, "the disk of %s has failed", node);
+    if (v->percent >= 0)
+        return arena_printf(arena, "%s is catching up (%lld %%)", node, (long long)v->percent);
+    return arena_printf(arena,
+                        "%s is not connected. If that lasts, open TCP port %lld between them", node,
+                        (long long)v->port);
+}
+
+const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
+    const verdict_t *v = s->verdict;
+    if (v->is_doubted) return explain_doubt(arena, s);
+    if (!s->primary_is_ready || v->primary.state != COPY_SERVING) return explain_primary(arena, s);
+    if (*v->primary.problem)
+        return arena_printf(arena, "Its node %s says: %s.", v->primary.node, v->primary.problem);
+    if (!v->is_whole)
+        return arena_printf(arena, "Only %s has its data: %s.", v->primary.node,
+                            explain_second(arena, s));
+    if (!s->second_is_ready)
+        return arena_printf(arena, "Node %s has its second copy, and is not Ready.",
+                            v->second.node);
+    return *v->second.problem
+               ? arena_printf(arena, "Node %s says: %s.", v->second.node, v->second.problem)
+               : NULL;
+}
+
+bool verdict_is_catching_up(const verdict_scene_t *s) {
+    const verdict_t *v = s->verdict;
+    return !v->is_whole && !v->is_doubted && s->primary_is_ready && s->second_is_ready &&
+           !*v->primary.problem && !*v->second.problem && v->primary.state != COPY_FAILED &&
+           v->second.state != COPY_FAILED;
+}

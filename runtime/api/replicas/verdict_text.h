@@ -1,0 +1,14 @@
+// verdict_text - describes the copies of a replicated volume for people. Pure.
+#pragma once
+#include "runtime/api/replicas/verdict.h"
+
+typedef struct {
+    const char *claim; // "NAMESPACE/NAME"
+    const verdict_t *verdict;
+    bool primary_is_ready, second_is_ready; // their nodes
+} verdict_scene_t;
+
+// Returns what is wrong and what to do, as sentences. NULL: the volume is served and whole.
+const char *verdict_problem(arena_t *arena, const verdict_scene_t *scene);
+// Returns true if the problem ends without a person.
+bool verdict_is_catching_up(const verdict_scene_t *scene);

@@ -1,0 +1,33 @@
+#include "actors/kubelet/replicas/drbd_status.h"
+#include "actors/kubelet/replicas/replica_plan.h"
+#include "tests/support/leaks.h"
+#include <criterion/criterion.h>
+
+#define COUNTS "    ns:0 nr:0 dw:0 dr:0 al:0 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:"
+
+static const char status[] =
+    "version: 8.4.11 (api:1/proto:86-101)\n"
+    "srcversion: 0\n"
+    " 0: cs:Connected ro:Primary/Secondary ds:UpToDate/Diskless C r-----\n" COUNTS "4\n"
+    " 1: cs:Unconfigured\n"
+    "\n"
+    "10: cs:StandAlone ro:Primary/Unknown ds:Consistent/DUnknown   s-----\n" COUNTS "0\n"
+    "100: cs:WFBitMapT ro:Secondary/Primary ds:Outdated/UpToDate C r-----\n" COUNTS "8\n";
+
+Test(drbd_status, each_device_has_its_own_state)
+{
+    arena_t arena = {0};
+    cr_expect_eq(drbd_status_count(status), 4);
+    cr_expect_null(drbd_status_of(&arena, status, 2));
+    const Replicas__Device *d = drbd_status_of(&arena, status, 0);
+    cr_expect(d->is_primary && !d->is_suspended && d->connection == REPLICA_CONNECTION(CONNECTED));
+    cr_expect(d->peer_disk == REPLICA_DISK(DETACHED) && d->behind_bytes == 4096);
+    d = drbd_status_of(&arena, status, 1);
+    cr_expect(!d->is_primary && !d->connection && d->disk == REPLICA_DISK(DETACHED));
+    d = drbd_status_of(&arena, status, 10);
+    cr_expect(d->is_suspended && !d->connection && d->disk == REPLICA_DISK(GOOD));
+    d = drbd_status_of(&arena, status, 100);
+    cr_expect(d->connection == REPLICA_CONNECTION(SYNCING) && d->disk == REPLICA_DISK(PARTIAL));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -1,0 +1,52 @@
+// Sizes of copies. test_replicas_sim has all other decisions.
+#include "actors/kubelet/replicas/replica_plan.h"
+#include "support/leaks.h"
+
+enum { SMALL = 16 << 20, LARGE = 200 << 20, SLACK = 1 << 20, TERM = 7 };
+
+// Node a has grown its file as the second copy, and now serves.
+static int64_t reported_bytes(int64_t device_bytes, int64_t files_bytes) {
+    const verdict_t verdict = {.primary = {.node = "a",
+                                           .state = COPY_STOPPED,
+                                           .id = 1,
+                                           .term = TERM,
+                                           .bytes = LARGE,
+                                           .address = "",
+                                           .problem = "",
+                                           .leader = "",
+                                           .peer = ""},
+                               .second = {.node = "b",
+                                          .state = COPY_STOPPED,
+                                          .id = 2,
+                                          .bytes = SMALL,
+                                          .address = "",
+                                          .problem = "",
+                                          .leader = "",
+                                          .peer = ""},
+                               .term = TERM,
+                               .epoch = TERM};
+    Replicas__Record record = {.id = 1, .term = TERM, .peer = "b", .bytes = LARGE};
+    Replicas__Setup setup = {.id = 1, .is_attached = true};
+    Replicas__Device device = {.is_primary = true, .disk = REPLICA_DISK(GOOD)};
+    const Replicas__Facts facts = {.record = &record,
+                                   .setup = &setup,
+                                   .device = &device,
+                                   .device_bytes = device_bytes,
+                                   .is_served = true};
+    const replica_memory_t memory = {.files_bytes = files_bytes};
+    const replica_plan_t plan = replica_plan(&(replica_view_t){.node = "a",
+                                                               .facts = &facts,
+                                                               .memory = &memory,
+                                                               .verdict = &verdict,
+                                                               .bytes = SMALL,
+                                                               .address = ""});
+    cr_assert(plan.writes);
+    cr_assert_eq(plan.next.primary.state, COPY_SERVING);
+    return plan.next.primary.bytes;
+}
+
+Test(replica_plan, a_primary_does_not_report_a_size_that_its_device_lacks)
+{
+    cr_expect_eq(reported_bytes(SMALL + SLACK, 0), SMALL);
+    cr_expect_eq(reported_bytes(LARGE + SLACK, LARGE), LARGE);
+}

@@ -1,0 +1,96 @@
+#include "runtime/api/replicas/verdict_text.h"
+#include "tests/support/leaks.h"
+#include <criterion/criterion.h>
+
+static arena_t arena;
+static void tear_down(void) {
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+TestSuite(verdict, .fini = tear_down);
+
+static verdict_t whole(void) {
+    verdict_t v = verdict_new("a", COPY_SERVING, 10);
+    verdict_set_second(&v, "b");
+    v.second.state = COPY_READY;
+    v.port = VERDICT_FIRST_PORT;
+    v.is_whole = true;
+    return v;
+}
+
+Test(verdict, it_is_read_as_it_was_written)
+{
+    verdict_t v = whole(), read;
+    v.epoch = INT64_C(1800000000000000);
+    v.primary.problem = "a \"quoted\" text";
+    v.second = (volume_copy_t){.node = "b",
+                               .id = 3,
+                               .state = COPY_FAILED,
+                               .address = "fd00::1",
+                               .problem = "",
+                               .is_tunnelled = true,
+                               .bytes = 7,
+                               .term = 9,
+                               .is_heard = true,
+                               .leader = "a",
+                               .peer = "c"};
+    v.is_doubted = v.is_moving = true;
+    v.handover = HANDOVER_URGENT;
+    v.percent = 0;
+    cr_assert(verdict_parse(&arena, verdict_print(&arena, &v), &read));
+    cr_expect(verdict_is_same(&v, &read));
+    cr_expect_eq(read.epoch, v.epoch);
+}
+
+Test(verdict, a_damaged_one_is_not_read)
+{
+    const verdict_t good = whole();
+    verdict_t bad[] = {good, good, good, good}, read;
+    bad[0].second.node = "a";
+    bad[1].primary.node = "";
+    bad[2].term = good.epoch + 1;
+    bad[3].port = VERDICT_FIRST_PORT + VERDICT_PORTS;
+    for (size_t i = 0; i < LENGTH_OF(bad); i++)
+        cr_expect_not(verdict_parse(&arena, verdict_print(&arena, &bad[i]), &read), "%zu", i);
+    static const char *const texts[] = {NULL, "", "{}", "[]", "7", "{\"primary\":7,\"second\":[]}"};
+    for (size_t i = 0; i < LENGTH_OF(texts); i++)
+        cr_expect_not(verdict_parse(&arena, texts[i], &read));
+}
+
+Test(verdict, after_a_restore_only_a_new_doubt_passes)
+{
+    const verdict_t old = whole();
+    const int64_t restored = old.epoch + VERDICT_STALE_REVISIONS;
+    verdict_t next = verdict_next(&old, restored);
+    cr_expect_null(verdict_refusal(&old, &next, "a", restored - 1));
+    cr_expect_not_null(verdict_refusal(&old, &next, "a", restored));
+    cr_expect_not_null(verdict_refusal(&old, &next, NULL, restored));
+    verdict_begin_doubt(&next);
+    cr_expect_null(verdict_refusal(&old, &next, NULL, restored));
+    next.second.is_heard = true;
+    cr_expect_not_null(verdict_refusal(&old, &next, NULL, restored));
+    cr_expect_not_null(verdict_refusal(&old, &old, NULL, old.epoch));
+}
+
+static const char *problem(const verdict_t *v, bool primary_is_ready) {
+    const verdict_scene_t scene = {.claim = "ns/c",
+                                   .verdict = v,
+                                   .primary_is_ready = primary_is_ready,
+                                   .second_is_ready = true};
+    return or_empty(verdict_problem(&arena, &scene));
+}
+
+Test(verdict, only_a_complete_outdated_copy_is_offered_for_promotion)
+{
+    verdict_t v = whole();
+    cr_expect_str_empty(problem(&v, true));
+    cr_expect_not(strstr(problem(&v, false), "promote"));
+    v.is_whole = false;
+    cr_expect(strstr(problem(&v, true), "open TCP port 23000"));
+    cr_expect(
+        strstr(problem(&v, false), "LOSE the newer writes: sudo troupe volume promote ns/c b"));
+    v.second.state = COPY_SYNCING;
+    cr_expect_not(strstr(problem(&v, false), "promote"));
+    v.primary.state = COPY_FAILED;
+    cr_expect(strstr(problem(&v, true), "promote ns/c a"));
+}

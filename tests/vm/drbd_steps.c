@@ -1,0 +1,128 @@
+// drbd_steps - plays tests/data/drbd_steps on the kernel's module, by Troupe's own calls. It runs
+// in a virtual machine, and prints each state that differs.
+//
+//     drbd_steps FILE DISK-A DISK-B
+#include "actors/kubelet/replicas/drbd.h"
+#include "actors/kubelet/replicas/drbd_status.h"
+#include "runtime/base/fs.h"
+#include "runtime/linux/program.h"
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { SIDES = 2, PORT = 23000, BLOCK = 4096, POLL_MS = 100, TRIES = 400, STEADY_TRIES = 5 };
+
+static arena_t arena;
+static Replicas__Link links[SIDES];
+static drbd_t devices[SIDES] = {{.name = "a", .minor = 0}, {.name = "b", .minor = 1}};
+static char **disks;
+static pid_t writers[SIDES];
+
+static bool shell(const char *command) {
+    return !program_run((const char *const[]){"sh", "-c", command, NULL}, NULL, NULL, NULL);
+}
+
+static const char *state_of(size_t side) {
+    static const char *const connections[] = {"off", "waiting", "syncing", "connected"};
+    static const char *const kinds[] = {"detached", "failing", "unknown", "partial", "good"};
+    const Replicas__Device *d = drbd_status_of(&arena, drbd_status_read(&arena), (uint32_t)side);
+    return !d ? "-"
+              : arena_printf(&arena, "%s %s %s%s", d->is_primary ? "P" : "S",
+                             connections[d->connection], kinds[d->disk],
+                             d->is_suspended ? " held" : "");
+}
+
+// The states must also stay so.
+static bool await_states(const char *a, const char *b) {
+    for (int i = 0, steady = 0; i < TRIES; i++) {
+        steady = streq(state_of(0), a) && streq(state_of(1), b) ? steady + 1 : 0;
+        if (steady == STEADY_TRIES) return true;
+        (void)poll(NULL, 0, POLL_MS);
+    }
+    return false;
+}
+
+// Each write has a block of its own, in another extent of DRBD's log than the one before.
+static void begin_write(size_t side, size_t line) {
+    _Alignas(BLOCK) static char block[BLOCK];
+    if ((writers[side] = fork())) return;
+    memset(block, (int)line, sizeof block);
+    const int fd = open(arena_printf(&arena, "/dev/drbd%zu", side), O_WRONLY | O_DIRECT);
+    _exit(pwrite(fd, block, BLOCK, (off_t)(line % 4 << 22) + (off_t)line * BLOCK) != BLOCK);
+}
+
+static bool is_confirmed(size_t side, int tries) {
+    int status = -1;
+    while (tries-- && !waitpid(writers[side], &status, WNOHANG)) (void)poll(NULL, 0, POLL_MS);
+    return !status;
+}
+
+static bool run_on_pair(const char *verb) {
+    if (streq(verb, "equal"))
+        return shell(arena_printf(&arena, "blockdev --flushbufs %1$s %2$s && cmp -n 16M %1$s %2$s",
+                                  disks[0], disks[1]));
+    if (streq(verb, "mend")) return shell("nft delete table ip cut");
+    if (streq(verb, "end-sync"))
+        return shell("drbdsetup resume-sync 0; drbdsetup resume-sync 1; "
+                     "until [ $(grep -c 'cs:Connected.*UpToDate/UpToDate' /proc/drbd) = 2 ]; "
+                     "do sleep 0.1; done; drbdsetup pause-sync 0 && drbdsetup pause-sync 1");
+    return shell("nft 'add table ip cut { chain c { type filter hook input priority 0; "
+                 "ip daddr 127.0.0.0/8 drop; }; }'");
+}
+
+static err_t run_on_side(size_t side, const char *verb, const char *word, why_t *why) {
+    const drbd_t d = devices[side];
+    if (has_prefix(verb, "format")) return drbd_format(d, disks[side], !streq(verb, "format"), why);
+    if (streq(verb, "promote")) (void)!drbd_promote(d, why); // the state shows a refusal
+    if (streq(verb, "connect")) return drbd_connect(d, word, why);
+    if (streq(verb, "disconnect")) return drbd_disconnect(d, why);
+    if (streq(verb, "suspend")) return drbd_suspend(d, why);
+    if (streq(verb, "resume")) return drbd_resume(d, why);
+    if (streq(verb, "detach")) return drbd_detach(d, why);
+    if (streq(verb, "down")) return drbd_down(d, why);
+    if (!streq(verb, "up")) return ERR_OK;
+    const err_t err = drbd_up(d, disks[side], why);
+    return err || shell(arena_printf(&arena, "drbdsetup pause-sync %zu", side)) ? err : ERR_IO;
+}
+
+static char *trimmed(char *text) {
+    for (size_t len = strlen(text); len && text[len - 1] == ' ';) text[--len] = 0;
+    return text + strspn(text, " ");
+}
+
+static bool play(char *line, size_t number) {
+    char *step = trimmed(strsep(&line, "|"));
+    const char *a = trimmed(strsep(&line, "|")), *b = trimmed(line);
+    const char *name = strsep(&step, " "), *verb = strsep(&step, " "), *word = or_empty(step);
+    const size_t side = *name == 'b';
+    why_t why = {0};
+    bool is_done = *name == '-' ? run_on_pair(verb) : !run_on_side(side, verb, word, &why);
+    if (streq(verb, "write")) begin_write(side, number);
+    if (streq(verb, "write") || streq(verb, "wait"))
+        is_done = streq(word, "confirmed") ? is_confirmed(side, TRIES)
+                                           : !is_confirmed(side, STEADY_TRIES);
+    if (is_done && await_states(a, b)) return true;
+    printf("line %zu: %s; \"%s\" and \"%s\"\n%s", number, is_done ? "other states" : why.text,
+           state_of(0), state_of(1), drbd_status_read(&arena));
+    return false;
+}
+
+int main(int argc, char **argv) {
+    static const char *const addresses[SIDES] = {"127.0.0.1", "127.0.0.2"};
+    text_t steps = {.arena = &arena};
+    why_t why = {0};
+    if (argc != 2 + SIDES || fs_read(argv[1], SIZE_MAX, &steps, &why) || drbd_load(0, &why))
+        return printf("%s\n", why.text), 1;
+    disks = argv + 2;
+    for (size_t i = 0; i < SIDES; i++) {
+        links[i] =
+            (Replicas__Link){.address = addresses[i], .peer_address = addresses[!i], .port = PORT};
+        devices[i].link = &links[i];
+    }
+    size_t number = 0;
+    for (char *rest = steps.at, *line; (line = strsep(&rest, "\n"));)
+        if (++number && *line && *line != '#' && !play(line, number)) return 1;
+    printf("%zu lines agree\n", number);
+    return 0;
+}

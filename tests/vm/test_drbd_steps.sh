@@ -1,0 +1,13 @@
+#!/usr/bin/env bash
+# The kernel's DRBD has the states that the simulator's model has: both play tests/data/drbd_steps.
+#
+#   tests/vm/test_drbd_steps.sh [RELEASE]       default: bookworm
+. "$(dirname "$0")/../e2e/lab.sh"
+. "$(dirname "$0")/vm.sh"
+vm_begin "${1:-bookworm}" amd64
+mkdir -p "$VM_DIR/files/root"
+install "$BIN/drbd_steps" "$VM_DIR/files/root/play" && cp "$here/tests/data/drbd_steps" "$VM_DIR/files/root/steps"
+vm_make_disk drbd-utils nftables e2fsprogs libprotobuf-c1
+vm_boot
+check "each step has the model's state" vm 'cd /root && modprobe loop && truncate -s 18M a b &&
+    ./play steps "$(losetup -f --show --direct-io a)" "$(losetup -f --show --direct-io b)" || { dmesg | tail -n 12; false; }'

@@ -1,0 +1,321 @@
+#!/usr/bin/env bash
+# A database on a replicated volume loses no confirmed row, with Debian's kernel on two machines.
+#
+#   tests/vm/test_replicated.sh [PART…]       default: all; see the last lines
+. "$(dirname "$0")/../e2e/lab.sh"
+. "$(dirname "$0")/vm.sh"
+. "$(dirname "$0")/replicated.sh"
+
+says() { master status | grep -E -- "$1"; } # REGEX
+is_outdated() { verdict '.whole | not'; }
+image() { echo "/var/lib/troupe/volumes/$(volume_of db)/disk.img"; }
+scale() { ctl scale statefulset "${2:-db}" --replicas "$1" && { [ "$1" != 0 ] || settles prints_no_line "^${2:-db}-0" ctl get pods; }; }
+
+# With the file system frozen, both files must be equal byte by byte.
+check_equal() { # WHAT
+    local mount name sums=()
+    mount=$(dirname "$(image)")/mount
+    guest "$(primary)" "fsfreeze -f $mount" > /dev/null
+    for name in w1 w2; do sums+=("$(guest $name "dd if=$(image) iflag=direct bs=1M count=32 status=none | cksum")"); done
+    guest "$(primary)" "fsfreeze -u $mount" > /dev/null
+    check_text "$1: the copies are equal" "^${sums[0]:-none}$" "${sums[1]}"
+}
+
+# ---- faults -----------------------------------------------------------------------------------------------------
+part_power() {
+    local p s; p=$(primary) s=$(second)
+    guest_power_cut "$s"
+    check "the second node loses power: its copy is outdated" settles is_outdated
+    check_served_on "$p" "without the second node"
+    check "status names it" settles says "Claim default/data-db-0: Only $p has its data: $s is not Ready"
+    guest_boot "$s"
+    check_whole "it is back"
+    check_empty "only the differences were sent" guest "$s" "! dmesg | grep -i 'full sync'"
+
+    guest_power_cut "$p"
+    check_served_on "$s" "the primary loses power"
+    guest_boot "$p"
+    check_whole "the former primary is back"
+    check_equal "after a failover"
+
+    guest_power_cut "$s"; guest_power_cut "$p"
+    guest_boot "$p"
+    check_served_on "$p" "both lose power, and only the second returns"
+    guest_boot "$s"
+    check_whole "both are back"
+    check_equal "after a power cut of both"
+}
+
+part_cuts() {
+    local p s; p=$(primary) s=$(second)
+    cut_link "${GUEST_IP[w1]}" "${GUEST_IP[w2]}"
+    check "the copies are cut apart: the second is outdated" settles is_outdated
+    check_served_on "$p" "cut apart"
+    check_text "drain waits" 'second copy of its claim data-db-0 is not current' "$(ctl drain "$p" --timeout=2s 2>&1)"
+    ctl uncordon "$p" > /dev/null
+    check_text "so does an upgrade" 'not current yet' "$(master upgrade --check 2>&1)"
+    mend_link
+    check_whole "the cut is mended"
+
+    cut_link "${GUEST_IP[$p]}" "${IP_OF[m1]}"
+    check_served_on "$s" "the primary is cut from the master"
+    check_text "it holds its writes" 'writes are held' "$(guest "$p" troupe volume list)"
+    mend_link
+    check_whole "it is linked again"
+    check "no row of the deposed pod is confirmed" has_all_rows
+
+    kill -STOP "${GUEST_PID[$s]}"
+    check_served_on "$p" "the primary is frozen"
+    kill -CONT "${GUEST_PID[$s]}"
+    check_whole "it wakes"
+    check "no row of the woken pod is confirmed" has_all_rows
+    check_equal "after two takeovers"
+}
+
+part_no_master() {
+    local p s; p=$(primary) s=$(second)
+    unplug m1
+    check "without the master, writes go on" writes_go_on
+    cut_link "${GUEST_IP[w1]}" "${GUEST_IP[w2]}"
+    check "without the peer too, the fence is refused" guest_until "$p" "troupe volume list | grep 'writes are held'"
+    check "and no row is confirmed" writes_stand
+    mend_link
+    check "the peer alone ends that" writes_go_on
+    plug m1
+    check_whole "the master is back"
+}
+
+part_second_failure() {
+    local p s; p=$(primary) s=$(second)
+    cut_link "${GUEST_IP[w1]}" "${GUEST_IP[w2]}"
+    settles is_outdated > /dev/null && writes_go_on > /dev/null
+    guest "$p" 'drbdsetup pause-sync 0' > /dev/null
+    mend_link
+    check "a sync begins" settles says "$s is catching up"
+    guest_power_cut "$p"
+    check "the primary loses power in it: status says why nothing runs" settles says "Its node $p is not Ready. There is no other complete copy"
+    check "no row is confirmed" writes_stand
+    check_text "half a copy cannot be promoted" 'middle of a sync' "$(master volume promote default/data-db-0 "$s" --yes 2>&1)"
+    guest_boot "$p"
+    check_served_on "$p" "it is back"
+    check_whole "the sync has ended"
+    check_equal "after an interrupted sync"
+}
+
+part_disks() {
+    local p s; p=$(primary) s=$(second)
+    guest "$s" "chattr +i $(image)" > /dev/null
+    check "the second disk fails: its copy is outdated" settles is_outdated
+    check_served_on "$p" "without the second disk"
+    guest "$s" "chattr -i $(image)" > /dev/null
+    check_whole "it works again"
+
+    guest "$s" 'cat /dev/zero > /var/lib/troupe/volumes/.full; sync' > /dev/null
+    guest "$p" "chattr +i $(image)" > /dev/null
+    check_served_on "$s" "the primary's disk fails, and the other one is full"
+    guest "$s" 'rm /var/lib/troupe/volumes/.full' > /dev/null
+    guest "$p" "chattr -i $(image)" > /dev/null
+    check_whole "both work again"
+    check_equal "after failed disks"
+
+    guest "$p" "rm -r $(dirname "$(image)")" > /dev/null
+    check "a deleted second copy is made anew" guest_until "$p" "test -s $(dirname "$(image)")/replica"
+    check_whole "after that"
+}
+
+part_restore() {
+    local p s; p=$(primary) s=$(second)
+    check "a backup has the verdict" master backup "$WORK/before.backup"
+    cut_link "${GUEST_IP[$p]}" "${IP_OF[m1]}"
+    check_served_on "$s" "after the backup"
+    guest_power_cut "$s"
+    check "the store is restored" master restore "$WORK/before.backup" --yes
+    mend_link
+    check "the restored verdict is not trusted" settles says "not known which copy is current. It waits for node $s"
+    check "the outdated primary confirms no row" writes_stand
+    guest_boot "$s"
+    check_served_on "$s" "both nodes have compared their records"
+    check_whole "after the restore"
+}
+
+part_promote() {
+    local p s; p=$(primary) s=$(second)
+    cut_link "${GUEST_IP[w1]}" "${GUEST_IP[w2]}"
+    settles is_outdated > /dev/null && writes_go_on > /dev/null
+    guest_power_cut "$p"
+    mend_link
+    check "the only current copy is lost: status names the command" settles says "LOSE the newer writes: sudo troupe volume promote default/data-db-0 $s"
+    check "the outdated copy does not take over" writes_stand
+    check_text "the command names the loss" "All that only $p has is LOST" "$(master volume promote default/data-db-0 "$s" --yes 2>&1)"
+    check "the pod runs on the older data" settles runs_on "$s"
+    check_text "they lack the newer rows" '^[0-9]+\|db-' "$(writes_go_on > /dev/null; has_all_rows)"
+    : > "$LEDGER"
+    guest_boot "$p"
+    check_whole "the lost node is back"
+    check_text "its newer copy is in the trash" "^trash/$(volume_of) " "$(guest "$p" troupe volume list)"
+    check_served_on "$s" "after the promotion"
+}
+
+# ---- daily life -------------------------------------------------------------------------------------------------
+part_ports() {
+    local p s port name; p=$(primary) s=$(second) port=$(verdict .port)
+    for name in w1 w2; do guest $name "nft add table ip count; nft add chain ip count c '{ type filter hook input priority 50; }'
+        nft add rule ip count c tcp dport $port tcp flags == syn counter" > /dev/null; done
+    for name in w1 w2; do
+        ctl exec db-0 -- nc -w 2 "${GUEST_IP[$name]}" "$port" < /dev/null > /dev/null 2>&1
+        guest "$p" "busybox nc -w 2 ${GUEST_IP[$name]} $port" > /dev/null
+        from_lan timeout 2 bash -c ": < /dev/tcp/${GUEST_IP[$name]}/$port" 2> /dev/null
+    done
+    for name in w1 w2; do
+        check_text "no pod, program or other machine reaches the port on $name" 'packets 0 ' "$(guest $name 'nft list table ip count; nft delete table ip count')"
+    done
+    check_text "the peers have authenticated each other" 'Peer authenticated' "$(guest "$s" dmesg)"
+
+    for name in w1 w2; do
+        ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: taker-$name}, spec: {nodeName: $name, terminationGracePeriodSeconds: 0,
+            containers: [{name: c, image: busybox, command: [sleep, '9999'], ports: [{containerPort: 80, hostPort: $port}]}]}}"
+    done
+    check "pods ask for the port as a hostPort" ctl wait --for=condition=Ready pod/taker-w1 pod/taker-w2 --timeout="${WAIT_S}s"
+    cut_link "${GUEST_IP[w1]}" "${GUEST_IP[w2]}"; settles is_outdated > /dev/null; mend_link
+    check_whole "they do not get the next connection"
+    ctl delete pod taker-w1 taker-w2 > /dev/null
+
+    check "WireGuard is turned on" master config set podNetwork=wireguard
+    check "the copies use the tunnel's addresses" settles verdict '.primary.tunnelled and .second.tunnelled and .whole'
+    check_whole "with WireGuard"
+    from_lan nft -f - <<< "table bridge plain { chain c { type filter hook forward priority 0; tcp dport $port counter; }; }"
+    check_served_on "$p" "with WireGuard"
+    check_text "no packet of DRBD is in clear text" 'packets 0 ' "$(from_lan nft list table bridge plain)"
+    check "WireGuard is turned off" master config set podNetwork=auto
+    check "the copies follow" settles verdict '(.primary.tunnelled or .second.tunnelled | not) and .whole'
+}
+
+part_moves() {
+    local p s; p=$(primary) s=$(second)
+    check_text "status counts the volume" '1 of 1 replicated volumes are whole' "$(master status)"
+    check_text "the node lists its copy" "replicated +second copy; in sync with $p" "$(guest "$s" troupe volume list)"
+    check_text "it has a metric" '^troupe_replicated_volume_whole.* 1$' "$(ctl get --raw "/api/v1/nodes/$s/proxy/metrics")"
+    check "the primary is drained" ctl drain "$p" --timeout="${WAIT_S}s"
+    check_served_on "$s" "after the drain"
+    ctl uncordon "$p" > /dev/null
+    check_whole "after the drain"
+    check "a command moves it back" master volume move default/data-db-0 "$p" --yes
+    check_served_on "$p" "after the move"
+    check_whole "after the move"
+
+    guest "$p" 'systemctl restart troupe' > /dev/null
+    check_served_on "$p" "Troupe has restarted"
+    check_text "its container has not" '^0$' "$(ctl get pod db-0 -o 'jsonpath={.status.containerStatuses[0].restartCount}')"
+    guest_reboot "$p"
+    check_whole "the primary has rebooted"
+    check "writes go on" writes_go_on
+    check "no row is missing" settles has_all_rows
+    check_equal "after a reboot"
+}
+
+part_growth() {
+    ctl patch pvc data-db-0 -p '{"spec": {"resources": {"requests": {"storage": "96Mi"}}}}' > /dev/null
+    check "the claim grows" settles sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get pvc data-db-0 | grep 96Mi"
+    check "60 MiB fit" ctl exec db-0 -- sh -c 'dd if=/dev/zero of=/data/large bs=1M count=60 conv=fsync && echo end >> /data/large'
+    check_whole "after the growth"
+    local s; s=$(second)
+    check "it moves" master volume move default/data-db-0 "$s" --yes
+    check_served_on "$s" "after the growth"
+    check_text "the other copy has the file" '^end$' "$(ctl exec db-0 -- sh -c 'tail -c 4 /data/large; rm /data/large')"
+    check_whole "after that"
+}
+
+# One claim has grown only on its second node, and was then made smaller again.
+part_deployment() {
+    local name p
+    for name in x y; do
+        ctl create -f - <<< "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-$name-0},
+            spec: {storageClassName: replicated, accessModes: [ReadWriteOnce], resources: {requests: {storage: 16Mi}}}}" > /dev/null
+    done
+    ctl create -f - > /dev/null <<< "{apiVersion: apps/v1, kind: Deployment, metadata: {name: two}, spec: {selector: {matchLabels: {app: two}},
+        template: {metadata: {labels: {app: two}}, spec: {terminationGracePeriodSeconds: 1,
+        volumes: [{name: a, persistentVolumeClaim: {claimName: data-x-0}}, {name: b, persistentVolumeClaim: {claimName: data-y-0}}],
+        containers: [{name: c, image: busybox, command: [sleep, '9999'], volumeMounts: [{name: a, mountPath: /x}, {name: b, mountPath: /y}]}]}}}}"
+    check_whole "the first of two claims" x; check_whole "the second one" y
+    check "their pod writes" settles ctl exec deploy/two -- sh -c 'echo one > /x/f; echo two > /y/f'
+    p=$(primary x)
+    guest "$p" 'cd /var/lib/troupe/volumes; fallocate -l $(($(df --output=avail . | tail -n 1) - 60000))K .full' > /dev/null
+    ask_for() { ctl patch pvc data-x-0 -p "{\"spec\": {\"resources\": {\"requests\": {\"storage\": \"$1\"}}}}" > /dev/null; }
+    ask_for 120Mi
+    check "only the second node has room to grow" settles verdict '.second.bytes > 1e8 and .primary.problem' x
+    ask_for 20Mi
+    check "the node is drained" ctl drain "$p" --timeout="${WAIT_S}s"
+    check "the pod has both volumes on the other one" settles sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock exec deploy/two -- cat /x/f /y/f | xargs | grep -x 'one two'"
+    ctl uncordon "$p" > /dev/null
+    check_whole "the claim that did not grow" x; check_whole "the other one" y; check_whole "the database"
+    guest "$p" 'rm /var/lib/troupe/volumes/.full' > /dev/null
+    ctl delete deploy/two pvc/data-x-0 pvc/data-y-0 > /dev/null
+}
+
+part_trash() {
+    local volume p; volume=$(volume_of) p=$(primary)
+    scale 0 > /dev/null
+    check "the claim is deleted" ctl delete pvc data-db-0
+    check "its volume goes" settles prints_no_line "$volume" ctl get pv
+    for name in w1 w2; do
+        check_text "$name has it in the trash" "^trash/${volume}[.0-9]* " "$(guest $name troupe volume list)"
+        check "$name has no device and no rules" guest_until $name '! grep cs: /proc/drbd && ! nft list tables | grep drbd && ! losetup | grep disk.img'
+    done
+    guest "$p" "rm -r /var/lib/troupe/volumes/.trash/$volume*" > /dev/null
+    check "it is undeleted from the second copy" master undelete pvc/data-db-0 -n default --yes
+    scale 1 > /dev/null
+    check_whole "after the undelete"
+    check_served_on "$(primary)" "after the undelete"
+}
+
+part_replicate() {
+    local from to
+    database old local-path | ctl create -f - > /dev/null
+    check "a pod writes to a local-path volume" writes_go_on old
+    from=$(ctl get pod old-0 -o 'jsonpath={.spec.nodeName}') to=w1
+    [ "$from" != w1 ] || to=w2
+    master backup "$WORK/local.backup" > /dev/null
+    check "a move makes it replicated" master volume move default/data-old-0 $to --replicate --yes
+    check_whole "the former local volume" old
+    check_served_on $to "the former local volume" old
+    check_text "its claim has the class" '^replicated$' "$(ctl get pvc data-old-0 -o 'jsonpath={.spec.storageClassName}')"
+
+    local volume; volume=$(volume_of old)
+    check "a backup from before the move is restored" master restore "$WORK/local.backup" --yes
+    check "its pod does not take the second copy" settles sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get events | grep 'data-old-0 was replicated'"
+    check_text "nor does a move" 'data-old-0 was replicated' "$(master volume move default/data-old-0 $to --replicate --yes 2>&1)"
+    ctl delete statefulset/old pvc/data-old-0 > /dev/null
+    check "the last primary is given to the claim" guest_until $to "troupe volume restore $volume"
+    database old replicated | ctl create -f - > /dev/null
+    check_whole "the claim that was made again" old
+    check_served_on $to "the claim that was made again" old
+    ctl delete statefulset/old pvc/data-old-0 > /dev/null
+    check_whole "the database"
+}
+
+part_backup() {
+    local p; p=$(primary)
+    mkdir -p "$WORK/location"
+    guest "$p" 'mkdir -p '"$WORK/location" > /dev/null
+    printf 'backupLocation: %s\n' "$WORK/location" >> "$WORK/m1/config/config.yaml"
+    echo 'RESTIC_PASSWORD=a password of this test' > "$WORK/m1/config/backup.env"; chmod 600 "$WORK/m1/config/backup.env"
+    ctl exec db-0 -- sh -c 'echo early > /data/word' > /dev/null
+    check_text "the volume is backed up" 'data-db-0' "$(master backup 2>&1)"
+    ctl exec db-0 -- sh -c 'echo late > /data/word' > /dev/null
+    scale 0 > /dev/null
+    check "its data are restored" master restore --only default/data-db-0 --yes
+    : > "$LEDGER"
+    scale 1 > /dev/null
+    check_served_on "$p" "after the restore of its data"
+    check_whole "both copies were replaced"
+    check "it moves" master volume move default/data-db-0 "$(second)" --yes
+    check_text "the other copy has the restored data" '^early$' "$(settles ctl exec db-0 -- true > /dev/null; ctl exec db-0 -- cat /data/word)"
+    check_whole "after that"
+}
+
+pair_new --timeouts patient
+database db replicated | ctl create -f - > /dev/null
+check_whole "a new volume"
+check_served_on "$(primary)" "a new volume"
+[ $# -gt 0 ] || set -- cuts no_master disks power second_failure restore promote ports moves growth backup replicate deployment trash
+for part; do "part_$part"; done
