@@ -338,7 +338,7 @@ bool kubelet_mount_usage(actor_t *me, const char *uid, const char *volume_name,
 // ---- shutdown (kubelet_shutdown.c) --------------------------------------------------------------
 // Returns the seconds in which the pod's containers must end; 0: they go on.
 int64_t kubelet_shutdown_seconds(actor_t *me, const entry_t *e);
-bool kubelet_is_in_last_stage(actor_t *me); // of a shutdown: the ordinary pods have ended
+bool kubelet_is_in_last_stage(actor_t *me); // a shutdown has ended the ordinary pods
 
 // ---- requests (kubelet_relay.c, kubelet_usage.c, kubelet_streams.c) -----------------------------
 void kubelet_on_relay(actor_t *me, const message_t *msg, const void *body);

@@ -9,7 +9,7 @@
 enum { DRBD_MAJOR = 147 };
 
 typedef struct {
-    const char *name; // of the resource
+    const char *name; // the DRBD resource
     uint32_t minor;
     const Replicas__Link *link; // NULL: it has not been connected
 } drbd_t;

@@ -7,7 +7,7 @@
 const char *drbd_status_read(arena_t *arena);
 // Returns NULL if the text has no such device. Pure.
 Replicas__Device *drbd_status_of(arena_t *arena, const char *status, uint32_t minor);
-size_t drbd_status_count(const char *status); // of its devices; pure
+size_t drbd_status_count(const char *status); // Returns the number of devices. Pure.
 // Returns a socket that becomes readable at each change of a device, or -1. The caller closes it.
 // netlink_watch_read empties it.
 int drbd_status_watch(void) MUST_USE;

@@ -22,7 +22,7 @@ enum { REPLICA_PROBLEM_BYTES = 300 };
 
 // All zero at the start of a kubelet. Only the functions below change it.
 typedef struct {
-    int64_t granted_epoch;                  // of this node's last write, until a step has used it
+    int64_t granted_epoch;                  // set by this node's write; one step uses it up
     int64_t files_bytes;                    // the file system is known to have this size
     uint32_t resting;                       // a bit for each step that is in back-off
     unsigned connects;                      // since the last connection
@@ -40,7 +40,7 @@ typedef struct {
     int64_t revision;         // the latest known one of the store
     const char *volume_uid;
     int64_t bytes;       // that the volume asks for
-    const char *address; // of this node; "": not known yet
+    const char *address; // this node's address; "": not known yet
     bool is_tunnelled, has_secret;
     bool is_gone;    // the API has no such volume
     bool is_ending;  // it is deleted

@@ -45,7 +45,7 @@ typedef struct {
     char *name, *secret; // the secret may be NULL
     replica_memory_t memory;
     blob_t *facts;       // NULL: not read yet
-    int64_t files_bytes; // of the step in progress
+    int64_t files_bytes; // the size that the running step was given
     int64_t rest_ms;     // the last back-off
     bool is_dirty, needs_read, renews_rules, is_fetching, is_resting;
 } replica_t;
@@ -55,7 +55,7 @@ typedef struct {
     uint64_t last_number;
     char *offer;   // NULL: not known yet
     char *address; // as the plans have seen it
-    int fd;        // of drbd_status_watch; valid with `has_fd`
+    int fd;        // the socket from drbd_status_watch; valid with `has_fd`
     bool has_fd, is_polling, is_labelling, is_leaving;
     bool is_listed; // the copies on the disk have been asked for
 } kubelet_replicas_t;
