@@ -175,8 +175,8 @@ static claim_plan_t plan_unbound(arena_t *arena, const claim_view_t *v) {
         return with_phase(v, "Pending",
                           say(true, "ProvisioningFailed",
                               "a replicated volume needs two nodes with the kernel module drbd and "
-                              "the package drbd-utils; `troupectl get nodes -L " LABEL_DRBD
-                              "` shows what each one lacks"));
+                              "the package drbd-utils; `troupectl get nodes --show-labels` shows "
+                              "what each one lacks, in " LABEL_DRBD));
     if (!waits) return with_phase(v, "Pending", plan_made(arena, v));
     return with_phase(v, "Pending",
                       v->waiting_pod
