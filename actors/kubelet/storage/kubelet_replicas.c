@@ -214,10 +214,12 @@ static bool run_replica(actor_t *me, replica_t *r) {
     replica_plan_t plan = replica_plan(&view);
     replica_memory_begin(&r->memory, &plan);
     if (plan.step) send_order(me, r, record, &plan, view.verdict ? view.verdict->epoch : 0);
-    if (plan.writes)
+    if (plan.writes) {
+        assert(record); // the verdict is from it
         api_patch(me, &persistentvolume_kind, NULL, r->name, NULL, API__PATCH__TYPE__MERGE,
                   verdict_patch(actor_arena(me), &plan.next), record->revision,
                   tag_of(r, TAG_WRITE));
+    }
     if (!plan.step && !plan.writes && !r->memory.resting && !r->memory.connects) r->rest_ms = 0;
     const bool is_done = view.is_gone || (view.verdict && !is_named && !view.facts->record);
     return !is_done || plan.step || view.facts->setup || r->memory.files_step ||
