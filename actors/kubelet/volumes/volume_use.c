@@ -130,28 +130,52 @@ static bool shows_folder(const volume_place_t *mount, const volume_place_t *fold
 typedef bool volume_mount_test_t(pid_t pid, const volume_place_t *mount, const char *point,
                                  const void *context);
 
-static bool has_mount(pid_t pid, volume_mount_test_t *test, const void *context) {
-    CLEANUP(free_charp) char *table = str_printf("/proc/%d/mountinfo", pid);
+// ERR_NOT_FOUND: the thread has exited. The kernel answers EINVAL until its process is reaped.
+static err_t search_table(const char *table, pid_t pid, volume_mount_test_t *test,
+                          const void *context, bool *ret_is_found, why_t *why) {
     CLEANUP(free_charp) char *line = NULL;
     FILE *file = fopen(table, "re");
-    if (!file) return false;
+    if (!file && (errno == EINVAL || errno == ESRCH)) return ERR_NOT_FOUND;
+    if (!file) return why_errno(why, errno, "read %s", table);
     size_t size = 0;
-    bool is_found = false;
     volume_place_t mount;
-    for (const char *point; !is_found && getline(&line, &size, file) > 0;)
-        is_found = parse_mount(line, &mount, &point) && test(pid, &mount, point, context);
+    for (const char *point; !*ret_is_found && getline(&line, &size, file) > 0;)
+        *ret_is_found = parse_mount(line, &mount, &point) && test(pid, &mount, point, context);
+    const err_t err =
+        *ret_is_found || feof(file) ? ERR_OK : why_errno(why, errno, "read %s", table);
     (void)fclose(file);
-    return is_found;
+    return err;
 }
 
+// The first thread of a process may have exited while others go on.
+static err_t search_mounts(pid_t pid, volume_mount_test_t *test, const void *context,
+                           bool *ret_is_found, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    *ret_is_found = false;
+    err_t err = search_table(arena_printf(&arena, "/proc/%d/mountinfo", pid), pid, test, context,
+                             ret_is_found, why);
+    if (err != ERR_NOT_FOUND) return err;
+    DIR *threads = opendir(arena_printf(&arena, "/proc/%d/task", pid));
+    if (!threads && errno != ESRCH) err = why_errno(why, errno, "read /proc/%d/task", pid);
+    for (const struct dirent *e; threads && err == ERR_NOT_FOUND && (e = readdir(threads));)
+        err = search_table(arena_printf(&arena, "/proc/%d/task/%s/mountinfo", pid, e->d_name), pid,
+                           test, context, ret_is_found, why);
+    if (threads) closedir(threads);
+    return err == ERR_NOT_FOUND ? ERR_OK : err;
+}
+
+// A process that cannot be examined counts as a user, unless /proc hides it from this account.
 static pid_t find_user(volume_mount_test_t *test, const void *context) {
     DIR *processes = opendir("/proc");
+    if (!processes) return getpid();
     pid_t user = 0;
-    for (const struct dirent *entry; processes && !user && (entry = readdir(processes));) {
-        pid_t pid = (pid_t)strtol(entry->d_name, NULL, DECIMAL);
-        if (pid && has_mount(pid, test, context)) user = pid;
+    for (const struct dirent *entry; !user && (entry = readdir(processes));) {
+        const pid_t pid = (pid_t)strtol(entry->d_name, NULL, DECIMAL);
+        bool is_user = false;
+        const err_t err = pid ? search_mounts(pid, test, context, &is_user, NULL) : ERR_OK;
+        if (is_user || (err && err != ERR_PERMISSION)) user = pid;
     }
-    if (processes) closedir(processes);
+    closedir(processes);
     return user;
 }
 
@@ -206,31 +230,56 @@ static bool shows_device(pid_t pid, const volume_place_t *mount, const char *poi
     return streq(mount->device, context);
 }
 
-// The descriptor never refers to a later process with the same pid.
-static bool kill_if_user(pid_t pid, const char *device) {
+typedef struct {
+    const char *device;
+    imap_t killed;    // by pid
+    map_t containers; // the text of /proc/PID/cgroup of each killed process
+} volume_kill_t;
+
+static void kill_done(volume_kill_t *k) {
+    imap_done(&k->killed);
+    map_done(&k->containers);
+}
+
+// After chroot a process shows no mount, but it can still write to its open files. So the other
+// processes of a user's container are killed, too.
+static err_t kill_if_user(volume_kill_t *k, pid_t pid, why_t *why) {
     enum { CGROUPS_MAX_BYTES = 64 << 10 };
     CLEANUP(text_done) text_t cgroups = TEXT_HEAP;
     CLEANUP(free_charp) char *path = str_printf("/proc/%d", pid);
+    // The descriptor never refers to a later process with the same pid.
     CLEANUP(close_fdp) int process = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    CLEANUP(close_fdp) int file = openat(process, "cgroup", O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
-    return file >= 0 && !fs_read_fd(file, path, CGROUPS_MAX_BYTES, &cgroups, NULL) &&
-           strstr(text_str(&cgroups), "/kubepods") && has_mount(pid, shows_device, device) &&
-           !syscall(SYS_pidfd_send_signal, process, SIGKILL, NULL, 0);
+    CLEANUP(close_fdp)
+    int file = process < 0 ? -1 : openat(process, "cgroup", O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
+    err_t err = file < 0 ? why_errno(why, errno, "read %s/cgroup", path)
+                         : fs_read_fd(file, path, CGROUPS_MAX_BYTES, &cgroups, why);
+    if (err) return kill(pid, 0) && errno == ESRCH ? ERR_OK : err;
+    if (!strstr(text_str(&cgroups), "/kubepods")) return ERR_OK;
+    const bool is_known = map_get(&k->containers, text_str(&cgroups));
+    bool is_user = is_known;
+    if (!is_known) err = search_mounts(pid, shows_device, k->device, &is_user, why);
+    if (err || !is_user) return err;
+    if (!is_known) map_put(&k->containers, text_str(&cgroups), k);
+    imap_put(&k->killed, (uint64_t)pid, k);
+    return syscall(SYS_pidfd_send_signal, process, SIGKILL, NULL, 0) && errno != ESRCH
+               ? why_errno(why, errno, "kill process %d", pid)
+               : ERR_OK;
 }
 
 // A process may fork during a pass, so the last pass must find no new one.
 err_t volume_kill_pods(dev_t device, why_t *why) {
     CLEANUP(free_charp) char *numbers = str_printf("%u:%u", major(device), minor(device));
-    CLEANUP(imap_done) imap_t killed = {0};
-    for (size_t before = SIZE_MAX; before != imap_len(&killed);) {
-        before = imap_len(&killed);
+    CLEANUP(kill_done) volume_kill_t k = {.device = numbers};
+    err_t err = ERR_OK;
+    for (size_t before = SIZE_MAX; !err && before != imap_len(&k.killed);) {
+        before = imap_len(&k.killed);
         DIR *processes = opendir("/proc");
         if (!processes) return why_errno(why, errno, "read /proc");
-        for (const struct dirent *entry; (entry = readdir(processes));) {
+        for (const struct dirent *entry; !err && (entry = readdir(processes));) {
             const pid_t pid = (pid_t)strtol(entry->d_name, NULL, DECIMAL);
-            if (pid && kill_if_user(pid, numbers)) imap_put(&killed, (uint64_t)pid, &killed);
+            if (pid) err = kill_if_user(&k, pid, why);
         }
         closedir(processes);
     }
-    return ERR_OK;
+    return err;
 }

@@ -33,9 +33,11 @@ bool volume_loops_have_deleted(const volume_loops_t *loops, const char *name);
 // `folder` is a path that ends in "/volumes/NAME" or "/volumes/.trash/NAME". NULL: it has none.
 const volume_loop_t *volume_loop_of(arena_t *arena, const char *folder);
 // Returns a process that has the folder's data mounted, such as that of a container; 0: none.
+// If /proc cannot be read, the result is not 0.
 pid_t volume_user(const char *folder);
 // Returns a process that has mounted an earlier folder of this path, which had `inode`; 0: none.
 // Unlike the functions above, it waits for the folder's disk.
 pid_t volume_user_of_inode(const char *folder, ino_t inode);
-// Sends SIGKILL to each process of a pod that has the device mounted. It does not wait for them.
+// Sends SIGKILL to each process of the containers that have the device mounted. It does not wait
+// for them. After an error, such a process may be left.
 err_t volume_kill_pods(dev_t device, why_t *why) MUST_USE;
