@@ -23,10 +23,15 @@ static bool shell(const char *command) {
     return !program_run((const char *const[]){"sh", "-c", command, NULL}, NULL, NULL, NULL);
 }
 
+static const char *read_status(void) {
+    const char *status;
+    return drbd_status_read(&arena, &status, NULL) ? "unreadable" : status;
+}
+
 static const char *state_of(size_t side) {
     static const char *const connections[] = {"off", "waiting", "syncing", "connected"};
     static const char *const kinds[] = {"detached", "failing", "unknown", "partial", "good"};
-    const Replicas__Device *d = drbd_status_of(&arena, drbd_status_read(&arena), (uint32_t)side);
+    const Replicas__Device *d = drbd_status_of(&arena, read_status(), (uint32_t)side);
     return !d ? "-"
               : arena_printf(&arena, "%s %s %s%s", d->is_primary ? "P" : "S",
                              connections[d->connection], kinds[d->disk],
@@ -104,7 +109,7 @@ static bool play(char *line, size_t number) {
                                            : !is_confirmed(side, STEADY_TRIES);
     if (is_done && await_states(a, b)) return true;
     printf("line %zu: %s; \"%s\" and \"%s\"\n%s", number, is_done ? "other states" : why.text,
-           state_of(0), state_of(1), drbd_status_read(&arena));
+           state_of(0), state_of(1), read_status());
     return false;
 }
 

@@ -7,6 +7,7 @@
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/map.h"
 #include "runtime/linux/program.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -43,14 +44,19 @@ static err_t lock_file(const char *path, int *ret_fd, why_t *why) {
 }
 
 // ---- a device comes and goes --------------------------------------------------------------------
-static bool is_minor_taken(const replica_job_t *j, const Replicas__Names *all, uint32_t minor) {
+static err_t find_minor(const replica_job_t *j, const Replicas__Names *all, uint32_t *ret_minor,
+                        why_t *why) {
+    CLEANUP(imap_done) imap_t taken = {0};
     for (size_t i = 0; i < all->n_names; i++) {
         const replica_files_t f =
             replica_files_of(j->files.arena, j->data_dir, j->run_dir, all->names[i]);
-        const Replicas__Setup *setup = replica_setup_read(&f);
-        if (setup && setup->minor == minor) return true;
+        Replicas__Setup *setup;
+        const err_t err = replica_setup_read(&f, &setup, why);
+        if (err) return err;
+        if (setup) imap_put(&taken, setup->minor, setup);
     }
-    return false;
+    for (*ret_minor = (uint32_t)all->n_names; imap_get(&taken, *ret_minor);) ++*ret_minor;
+    return ERR_OK;
 }
 
 // Loads the module, and writes a Setup with a free minor.
@@ -60,11 +66,12 @@ static err_t take_minor(replica_job_t *j, why_t *why) {
     CLEANUP(close_fdp) int lock = -1;
     err_t err = lock_file(arena_printf(arena, "%s/.lock", j->files.setups), &lock, why);
     const Replicas__Names *all = replica_files_list(arena, NULL, j->run_dir);
+    uint32_t minor = 0;
     if (!err) err = drbd_load(all->n_names, why);
+    if (!err) err = find_minor(j, all, &minor, why);
     if (err) return err;
     j->setup = msg_new(arena, &replicas__setup__descriptor);
-    j->setup->minor = (uint32_t)all->n_names;
-    while (is_minor_taken(j, all, j->setup->minor)) j->setup->minor++;
+    j->setup->minor = minor;
     j->setup->id = j->order->record->id;
     j->setup->epoch = j->order->epoch;
     return replica_setup_write(&j->files, j->setup, why);
@@ -147,10 +154,9 @@ static err_t step_suspend(replica_job_t *j, why_t *why) { return drbd_suspend(dr
 
 // A handshake that has begun would miss the released writes.
 static err_t step_resume(replica_job_t *j, why_t *why) {
-    arena_t *arena = j->files.arena;
-    const err_t err = drbd_disconnect(drbd_of(j), why);
-    const Replicas__Device *device =
-        drbd_status_of(arena, drbd_status_read(arena), j->setup->minor);
+    Replicas__Device *device = NULL;
+    err_t err = drbd_disconnect(drbd_of(j), why);
+    if (!err) err = drbd_status_read_one(j->files.arena, j->setup->minor, &device, why);
     if (err) return err;
     if (j->setup->is_evicted || !device || device->disk != REPLICA_DISK(GOOD))
         return why_set(why, ERR_IO, "the disk of %s has failed", j->files.image);
@@ -262,10 +268,11 @@ static err_t run_step(replica_job_t *j, why_t *why) {
     if (step >= LENGTH_OF(steps) || !steps[step].run ||
         (steps[step].needs_record && !j->order->record))
         return why_set(why, ERR_INVALID, "unknown step %zu", step);
-    j->setup = replica_setup_read(&j->files);
+    err_t err = replica_setup_read(&j->files, &j->setup, why);
+    if (err) return err;
     if (steps[step].needs_setup && !j->setup)
         return why_set(why, ERR_CONFLICT, "the volume has no device");
-    const err_t err = check_epoch(j, why);
+    err = check_epoch(j, why);
     return err ? err : steps[step].run(j, why);
 }
 
@@ -292,9 +299,10 @@ err_t replica_steps_run(side_work_t *work) {
     err_t err = fs_make_dirs(j.files.setups, 0700, &work->why);
     if (!err) err = lock_file(arena_printf(arena, "%s.lock", j.files.setup), &lock, &work->why);
     if (!err) err = run_step(&j, &work->why);
+    const char *uid = order->volume ? order->volume->uid : NULL;
+    Replicas__Facts *facts = NULL;
+    if (!err) err = replica_facts_read(&j.files, uid, &facts, &work->why);
     if (err) return err;
-    Replicas__Facts *facts =
-        replica_facts_read(&j.files, order->volume ? order->volume->uid : NULL);
     record_lost_disk(&j, facts);
     work->reply = &facts->base;
     return ERR_OK;
@@ -320,8 +328,9 @@ err_t replica_steps_remove_all(const char *data_dir, const char *run_dir, why_t 
     err_t err = ERR_OK;
     for (size_t i = 0; !err && i < all->n_names; i++) {
         replica_job_t j = {.files = replica_files_of(&arena, data_dir, run_dir, all->names[i])};
-        const Replicas__Facts *facts = replica_facts_read(&j.files, NULL);
-        if (!(j.setup = facts->setup)) continue;
+        Replicas__Facts *facts;
+        err = replica_facts_read(&j.files, NULL, &facts, why);
+        if (err || !(j.setup = facts->setup)) continue;
         if (facts->device && facts->device->is_suspended) err = step_evict(&j, why);
         if (!err) mounts_remove_device(0, device_of(&j));
         if (!err) err = step_down(&j, why);

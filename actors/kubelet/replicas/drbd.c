@@ -42,10 +42,6 @@ static drbd_minor_t minor_of(drbd_t d) {
     return minor;
 }
 
-static const Replicas__Device *state_of(arena_t *arena, drbd_t d) {
-    return drbd_status_of(arena, drbd_status_read(arena), d.minor);
-}
-
 // ---- the module ---------------------------------------------------------------------------------
 static bool has_program(const char *name) {
     CLEANUP(free_charp) char *path = program_find(name);
@@ -54,8 +50,9 @@ static bool has_program(const char *name) {
 
 const char *drbd_offer(size_t own_devices) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const char *status = drbd_status_read(&arena);
+    const char *status;
     struct utsname system;
+    if (drbd_status_read(&arena, &status, NULL)) return "proc-drbd-unreadable";
     if (!*status &&
         (uname(&system) ||
          access(arena_printf(&arena, "/lib/modules/%s/kernel/drivers/block/drbd", system.release),
@@ -77,14 +74,16 @@ err_t drbd_load(size_t own_devices, why_t *why) {
     const char *offer = drbd_offer(own_devices);
     if (!streq(offer, "true"))
         return why_set(why, ERR_UNSUPPORTED, "this node cannot use DRBD: %s", offer);
-    if (!drbd_status_count(drbd_status_read(&arena)) &&
-        fs_number_after(PARAMETERS "minor_count", "") > POOL_MINORS)
-        (void)!RUN(NULL, "modprobe", "-r", "drbd");
-    err_t err =
-        *drbd_status_read(&arena)
-            ? ERR_OK
-            : RUN(why, "modprobe", "drbd", arena_printf(&arena, "minor_count=%d", POOL_MINORS));
-    if (!err && !has_prefix(drbd_status_read(&arena), "version: 8.4."))
+    const char *status;
+    err_t err = drbd_status_read(&arena, &status, why);
+    if (err) return err;
+    if (!drbd_status_count(status) && fs_number_after(PARAMETERS "minor_count", "") > POOL_MINORS &&
+        !RUN(NULL, "modprobe", "-r", "drbd"))
+        status = "";
+    if (!*status)
+        err = RUN(why, "modprobe", "drbd", arena_printf(&arena, "minor_count=%d", POOL_MINORS));
+    if (!err) err = drbd_status_read(&arena, &status, why);
+    if (!err && !has_prefix(status, "version: 8.4."))
         err = why_set(why, ERR_UNSUPPORTED, "this node's DRBD is not version 8.4");
     return err ? err : set_helper(why);
 }
@@ -128,7 +127,8 @@ err_t drbd_up(drbd_t d, const char *disk, why_t *why) {
             RUN(why, "drbdsetup", "attach", minor.text, disk, disk, "internal",
                 "--on-io-error=detach", "--fencing=dont-care", "--discard-zeroes-if-aligned=no",
                 "--c-plan-ahead=10", "--c-fill-target=2M", "--c-min-rate=10M", "--c-max-rate=400M");
-    const Replicas__Device *device = err ? NULL : state_of(&arena, d);
+    Replicas__Device *device = NULL;
+    if (!err) err = drbd_status_read_one(&arena, d.minor, &device, why);
     // A power cut during a sync may lose blocks that both nodes count as done.
     return device && device->disk == REPLICAS__DEVICE__DISK__PARTIAL
                ? RUN(why, "drbdsetup", "invalidate", minor.text)
@@ -199,15 +199,15 @@ err_t drbd_connect(drbd_t d, const char *secret, why_t *why) {
 err_t drbd_disconnect(drbd_t d, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const Replicas__Link *link = d.link;
-    const Replicas__Device *device = state_of(&arena, d);
-    if (!device || !device->connection) return ERR_OK;
+    Replicas__Device *device;
+    err_t err = drbd_status_read_one(&arena, d.minor, &device, why);
+    if (err || !device || !device->connection) return err;
     if (!link)
         return why_set(why, ERR_CONFLICT, "another program has connected /dev/drbd%u", d.minor);
-    const err_t err =
-        RUN(why, "drbdsetup", "disconnect", endpoint_of(&arena, link->address, link->port),
-            endpoint_of(&arena, link->peer_address, link->port), "--force");
-    device = state_of(&arena, d);
-    if (!device || !device->connection) return ERR_OK;
+    err = RUN(why, "drbdsetup", "disconnect", endpoint_of(&arena, link->address, link->port),
+              endpoint_of(&arena, link->peer_address, link->port), "--force");
+    const err_t unread = drbd_status_read_one(&arena, d.minor, &device, why);
+    if (unread || !device || !device->connection) return unread;
     return err ? err : why_set(why, ERR_IO, "/dev/drbd%u is still connected", d.minor);
 }
 
@@ -224,8 +224,9 @@ err_t drbd_detach(drbd_t d, why_t *why) {
     (void)!RUN(NULL, "drbdsetup", "detach", minor_of(d).text, "--force");
     for (int i = 0; i < DETACH_TRIES; i++) {
         CLEANUP(arena_done) arena_t arena = {0};
-        const Replicas__Device *device = state_of(&arena, d);
-        if (!device || device->disk == REPLICAS__DEVICE__DISK__DETACHED) return ERR_OK;
+        Replicas__Device *device;
+        const err_t err = drbd_status_read_one(&arena, d.minor, &device, why);
+        if (err || !device || device->disk == REPLICAS__DEVICE__DISK__DETACHED) return err;
         (void)poll(NULL, 0, DETACH_POLL_MS);
     }
     return why_set(why, ERR_TIMEOUT, "the disk of /dev/drbd%u does not answer", d.minor);
@@ -239,15 +240,18 @@ err_t drbd_resize(drbd_t d, why_t *why) {
 // A primary that disconnects first would hold writes, and count as crashed.
 err_t drbd_down(drbd_t d, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const Replicas__Device *device = state_of(&arena, d);
+    Replicas__Device *device;
+    err_t err = drbd_status_read_one(&arena, d.minor, &device, why);
     if (device && device->is_primary && RUN(NULL, "drbdsetup", "secondary", minor_of(d).text))
         return why_set(why, ERR_IO,
                        "/dev/drbd%u is still open. End the process that `grep -l drbd%u "
                        "/proc/*/mounts` names, such as a pod with a hostPath above the volume",
                        d.minor, d.minor);
-    err_t err = drbd_disconnect(d, why);
-    if (!err && *drbd_status_read(&arena) && RUN(why, "drbdsetup", "down", d.name) &&
-        state_of(&arena, d))
+    const char *status = "";
+    if (!err) err = drbd_disconnect(d, why);
+    if (!err) err = drbd_status_read(&arena, &status, why);
+    if (*status && RUN(why, "drbdsetup", "down", d.name) &&
+        (drbd_status_read_one(&arena, d.minor, &device, NULL) || device))
         err = ERR_IO;
     if (!err)
         (void)!RUN(NULL, "nft", "delete", "table", "inet",

@@ -10,9 +10,19 @@
 
 enum { STATUS_MAX_BYTES = 1 << 20, DECIMAL = 10, KIB = 1024, REPLY_BYTES = 8192 };
 
-const char *drbd_status_read(arena_t *arena) {
+err_t drbd_status_read(arena_t *arena, const char **ret_status, why_t *why) {
     text_t text = {.arena = arena};
-    return fs_read("/proc/drbd", STATUS_MAX_BYTES, &text, NULL) ? "" : text_str(&text);
+    const err_t err = fs_read("/proc/drbd", STATUS_MAX_BYTES, &text, why);
+    *ret_status = err ? "" : text_str(&text);
+    return err == ERR_NOT_FOUND ? ERR_OK : err;
+}
+
+err_t drbd_status_read_one(arena_t *arena, uint32_t minor, Replicas__Device **ret_device,
+                           why_t *why) {
+    const char *status;
+    const err_t err = drbd_status_read(arena, &status, why);
+    *ret_device = drbd_status_of(arena, status, minor);
+    return err;
 }
 
 static Replicas__Device__Connection connection_of(const char *word) {

@@ -1,10 +1,14 @@
 // drbd_status - reads the state of DRBD's devices from the kernel. Nothing here waits for a disk.
 #pragma once
 #include "runtime/base/arena.h"
+#include "runtime/base/why.h"
 #include "troupe/replicas.pb-c.h"
 
-// Returns the text of /proc/drbd, or "" without the module.
-const char *drbd_status_read(arena_t *arena);
+// Reads the text of /proc/drbd. Without the module, it is "".
+err_t drbd_status_read(arena_t *arena, const char **ret_status, why_t *why) MUST_USE;
+// Reads the state of one device. It is NULL if the kernel has no such device.
+err_t drbd_status_read_one(arena_t *arena, uint32_t minor, Replicas__Device **ret_device,
+                           why_t *why) MUST_USE;
 // Returns NULL if the text has no such device. Pure.
 Replicas__Device *drbd_status_of(arena_t *arena, const char *status, uint32_t minor);
 size_t drbd_status_count(const char *status); // Returns the number of devices. Pure.

@@ -99,15 +99,19 @@ err_t replica_record_write(const replica_files_t *f, const Replicas__Record *r, 
     return err == ERR_DISK_FULL && old && overwrite(record_path(f), &text) ? ERR_OK : err;
 }
 
-Replicas__Setup *replica_setup_read(const replica_files_t *f) {
+err_t replica_setup_read(const replica_files_t *f, Replicas__Setup **ret_setup, why_t *why) {
     text_t text = {.arena = f->arena};
+    *ret_setup = NULL;
+    const err_t err = fs_read(f->setup, FILE_MAX_BYTES, &text, why);
+    if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
     void *setup = NULL;
-    why_t why;
-    return fs_read(f->setup, FILE_MAX_BYTES, &text, NULL) ||
-                   msg_unpack(f->arena, &replicas__setup__descriptor,
-                              (bytes_t){(const uint8_t *)text_str(&text), text.len}, &setup, &why)
-               ? NULL
-               : setup;
+    why_t unused;
+    const bytes_t packed = {(const uint8_t *)text_str(&text), text.len};
+    if (msg_unpack(f->arena, &replicas__setup__descriptor, packed, &setup, &unused) ||
+        !((const Replicas__Setup *)setup)->id)
+        return why_set(why, ERR_CORRUPT, "%s is damaged; reboot this node", f->setup);
+    *ret_setup = setup;
+    return ERR_OK;
 }
 
 err_t replica_setup_write(const replica_files_t *f, const Replicas__Setup *setup, why_t *why) {
@@ -128,8 +132,9 @@ static void read_device(const replica_files_t *f, Replicas__Facts *facts) {
                         (f->mounts_of && mounts_has_device(f->mounts_of, device, NULL));
 }
 
-Replicas__Facts *replica_facts_read(const replica_files_t *f, const char *volume_uid) {
-    Replicas__Facts *facts = msg_new(f->arena, &replicas__facts__descriptor);
+err_t replica_facts_read(const replica_files_t *f, const char *volume_uid,
+                         Replicas__Facts **ret_facts, why_t *why) {
+    Replicas__Facts *facts = *ret_facts = msg_new(f->arena, &replicas__facts__descriptor);
     struct stat image;
     const bool has_image = !stat(f->image, &image) && image.st_size;
     facts->record = has_image ? replica_record_read(f) : NULL;
@@ -137,10 +142,10 @@ Replicas__Facts *replica_facts_read(const replica_files_t *f, const char *volume
         facts->record = NULL;
     facts->is_restored =
         has_image && !access(arena_printf(f->arena, "%s/" VOLUME_RESTORED, f->folder), F_OK);
-    facts->setup = replica_setup_read(f);
-    if (!facts->setup) return facts;
+    err_t err = replica_setup_read(f, &facts->setup, why);
+    if (!facts->setup) return err;
     facts->is_replaced = !has_image || image.st_ino != facts->setup->inode;
-    facts->device = drbd_status_of(f->arena, drbd_status_read(f->arena), facts->setup->minor);
+    err = drbd_status_read_one(f->arena, facts->setup->minor, &facts->device, why);
     if (facts->device) read_device(f, facts);
-    return facts;
+    return err;
 }

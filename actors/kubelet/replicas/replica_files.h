@@ -24,12 +24,15 @@ replica_files_t replica_files_of(arena_t *arena, const char *data_dir, const cha
 // Returns the names of the volumes with a Setup. With a `data_dir`, also those with a Record.
 Replicas__Names *replica_files_list(arena_t *arena, const char *data_dir, const char *run_dir);
 
-// These return NULL for a file that is missing or unreadable.
+// Returns NULL for a file that is missing or unreadable. Such a copy does not count.
 Replicas__Record *replica_record_read(const replica_files_t *f);
-Replicas__Setup *replica_setup_read(const replica_files_t *f);
+// The Setup is NULL only if its file is missing: an unreadable one may belong to a device.
+err_t replica_setup_read(const replica_files_t *f, Replicas__Setup **ret_setup,
+                         why_t *why) MUST_USE;
 err_t replica_record_write(const replica_files_t *f, const Replicas__Record *record,
                            why_t *why) MUST_USE;
 err_t replica_setup_write(const replica_files_t *f, const Replicas__Setup *setup,
                           why_t *why) MUST_USE;
 // `volume_uid` NULL: the record may be of any volume.
-Replicas__Facts *replica_facts_read(const replica_files_t *f, const char *volume_uid);
+err_t replica_facts_read(const replica_files_t *f, const char *volume_uid,
+                         Replicas__Facts **ret_facts, why_t *why) MUST_USE;

@@ -240,11 +240,12 @@ static bool has_changed(arena_t *arena, const Replicas__Facts *facts, const char
 // The facts of a step in progress may be from before the change.
 static void read_changed(actor_t *me) {
     const kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
-    const char *status = drbd_status_read(actor_arena(me));
+    const char *status;
+    const bool is_unknown = drbd_status_read(actor_arena(me), &status, NULL);
     for (size_t i = 0; i < k->all.len; i++) {
         replica_t *r = k->all.at[i];
         const Replicas__Facts *facts = facts_of(me, r);
-        r->needs_read |= r->memory.device_step ||
+        r->needs_read |= is_unknown || r->memory.device_step ||
                          (facts && facts->setup && has_changed(actor_arena(me), facts, status));
     }
 }
@@ -272,7 +273,10 @@ static void keep_watch(actor_t *me, const Replicas__Facts *facts) {
         actor_watch_fd(me, k->fd, EPOLLIN);
         read_changed(me);
     }
-    if (!facts->device && !drbd_status_count(drbd_status_read(actor_arena(me)))) close_watch(me);
+    const char *status;
+    if (!facts->device && !drbd_status_read(actor_arena(me), &status, NULL) &&
+        !drbd_status_count(status))
+        close_watch(me);
     if (k->is_polling && (k->has_fd || !facts->device)) return;
     k->is_polling = true;
     actor_timer(me, tag_of(NULL, TAG_POLL), facts->device && !k->has_fd ? BLIND_POLL_MS : POLL_MS);

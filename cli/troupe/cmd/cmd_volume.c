@@ -62,7 +62,9 @@ static const char *class_of(const volume_record_t *record) {
 // It reads the kernel, so it also works without the masters.
 static const char *describe_copy(arena_t *arena, const topology_vars_t *vars, const char *name) {
     const replica_files_t files = replica_files_of(arena, vars->data, vars->run, name);
-    const Replicas__Facts *facts = replica_facts_read(&files, NULL);
+    Replicas__Facts *facts;
+    why_t why;
+    if (replica_facts_read(&files, NULL, &facts, &why)) return arena_strdup(arena, why.text);
     const Replicas__Device *d = facts->device;
     if (!d) return "stopped";
     const char *peer =

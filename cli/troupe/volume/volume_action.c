@@ -126,9 +126,10 @@ static err_t act_erase(volume_action_t *a, why_t *why) {
 static err_t act_examine(volume_action_t *a, why_t *why) {
     const replica_files_t files =
         replica_files_of(a->arena, a->step->vars->data, a->step->vars->run, a->name);
-    const Replicas__Facts *facts = replica_facts_read(&files, NULL);
+    Replicas__Facts *facts = NULL;
     struct stat st;
     err_t err = volume_folders_check_disk(a->root, why);
+    if (!err) err = replica_facts_read(&files, NULL, &facts, why);
     if (err) return err;
     if (stat(files.image, &st) || !st.st_size)
         return why_set(why, ERR_NOT_FOUND,

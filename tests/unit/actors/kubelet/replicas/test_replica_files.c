@@ -1,0 +1,56 @@
+// What cannot be read does not count as a device that is gone.
+#include "actors/kubelet/replicas/drbd.h"
+#include "actors/kubelet/replicas/replica_files.h"
+#include "runtime/base/fs.h"
+#include "support/leaks.h"
+#include "support/scratch.h"
+#include <sys/resource.h>
+
+enum { UNUSED_MINOR = 1 << 19 };
+
+static char root[SCRATCH_PATH_BYTES];
+static arena_t arena;
+
+static void set_up(void) { scratch_make(root); }
+
+static void tear_down(void) {
+    scratch_remove(root);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+TestSuite(replica_files, .init = set_up, .fini = tear_down);
+
+Test(replica_files, only_a_missing_setup_means_that_there_is_no_device)
+{
+    const replica_files_t f = replica_files_of(&arena, root, root, "v");
+    Replicas__Facts *facts = NULL;
+    cr_assert_eq(replica_facts_read(&f, NULL, &facts, NULL), ERR_OK);
+    cr_expect_null(facts->setup);
+
+    Replicas__Setup setup = REPLICAS__SETUP__INIT;
+    setup.id = 1;
+    setup.minor = UNUSED_MINOR;
+    cr_assert(!fs_make_dirs(f.setups, 0700, NULL) && !replica_setup_write(&f, &setup, NULL));
+    cr_assert_eq(replica_facts_read(&f, NULL, &facts, NULL), ERR_OK);
+    cr_expect(facts->setup && !facts->device);
+
+    for (size_t len = 0; len < 2; len++) {
+        cr_assert_eq(fs_write(f.setup, "x", len, NULL), ERR_OK);
+        cr_expect_eq(replica_facts_read(&f, NULL, &facts, NULL), ERR_CORRUPT);
+    }
+}
+
+// An eviction releases the held writes after these two steps.
+Test(replica_files, a_step_fails_if_the_state_of_its_device_cannot_be_read)
+{
+    const drbd_t d = {.name = "none", .minor = UNUSED_MINOR};
+    struct rlimit files;
+    cr_assert_eq(drbd_disconnect(d, NULL), ERR_OK);
+    cr_assert(!getrlimit(RLIMIT_NOFILE, &files) &&
+              !setrlimit(RLIMIT_NOFILE, &(struct rlimit){.rlim_max = files.rlim_max}));
+    const err_t disconnected = drbd_disconnect(d, NULL), detached = drbd_detach(d, NULL);
+    const char *offer = drbd_offer(0);
+    cr_assert_eq(setrlimit(RLIMIT_NOFILE, &files), 0);
+    cr_expect(disconnected && detached);
+    cr_expect_str_eq(offer, "proc-drbd-unreadable");
+}
