@@ -122,6 +122,10 @@ static claim_plan_t plan_made(arena_t *arena, const claim_view_t *v) {
                                 "%s cannot fill a volume from a dataSource; create the claim "
                                 "without one, and copy the files",
                                 provisioner));
+    if (class_is_replicated(v->class) && v->class->n_parameters)
+        return say(true, "ProvisioningFailed",
+                   arena_printf(arena, "%s has no parameter \"%s\"; create the class without it",
+                                provisioner, or_empty(v->class->parameters[0]->key)));
     if (class_is_local(v->class))
         return v->node ? (claim_plan_t){.step = CLAIM_STEP_MAKE}
                        : say(true, "ProvisioningFailed", "no node is ready for a new volume");

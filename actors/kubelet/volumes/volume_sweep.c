@@ -32,6 +32,12 @@ static err_t take_waiting_data(volume_folders_t *all, const Node__LocalVolume *v
             best = &all->at[i];
     if (!best) return ERR_OK;
     const char *path = volume_folder_path(all, best);
+    // A primary that was off during a failover still counts its copy as the current one.
+    if (best->record.state == VOLUME_STATE_AWAITED && best->record.is_replicated)
+        return why_set(why, ERR_UNAVAILABLE,
+                       "claim %s/%s has a copy from before the restore, which may be outdated. If "
+                       "this node was its last primary, type there: sudo troupe volume restore %s",
+                       volume->namespace_, volume->claim, best->name);
     const volume_folder_t to = {.name = volume->folder,
                                 .record = volume_record_with(&(volume_record_t){0}, volume,
                                                              volume->revision)};

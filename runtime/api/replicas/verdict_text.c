@@ -49,6 +49,9 @@ static const char *explain_second(arena_t *arena, const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     const char *node = v->second.node;
     if (!*node) return "no other node is Ready and has the label " LABEL_DRBD "=true";
+    if (!v->port)
+        return arena_printf(arena, "the cluster already has %d volumes with two copies",
+                            VERDICT_PORTS);
     if (!s->second_is_ready)
         return arena_printf(
             arena,

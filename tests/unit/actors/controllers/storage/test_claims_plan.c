@@ -50,6 +50,10 @@ static const struct {
      NULL, LATER "provisioner=troupe.io/local-path", true, false,
      "nothing to do; ProvisioningFailed: troupe.io/local-path cannot fill a volume from a "
      "dataSource; create the claim without one, and copy the files"},
+    {"nor one with two copies in place of three", CLAIM "status.phase=Pending", NULL,
+     LATER "provisioner=troupe.io/replicated;parameters[copies]=three", true, false,
+     "nothing to do; ProvisioningFailed: troupe.io/replicated has no parameter \"copies\"; create "
+     "the class without it"},
     {"without a free one there the pod goes elsewhere",
      CLAIM "metadata.annotations[volume.kubernetes.io/selected-node]=n", NULL,
      LATER "provisioner=kubernetes.io/no-provisioner", true, false, "forget the node"},

@@ -383,3 +383,27 @@ Test(volume_sweep, a_copy_of_a_replicated_volume_stays_one_when_the_former_class
     cr_expect_eq(sweep(volume("a", DELETED))->n_finished, 1);
     cr_expect(exists("a/replica"));
 }
+
+Test(volume_sweep, after_a_restore_only_a_person_gives_a_replicated_copy_to_a_new_claim)
+{
+    Node__LocalVolume *old = volume("a", BOUND), *new = volume("b", BOUND);
+    old->is_replicated = new->is_replicated = old->is_sized = new->is_sized = true;
+    cr_assert_eq(prepare(old), ERR_OK);
+    cr_assert_eq(fs_make_dirs(path_of("a"), 0700, NULL), ERR_OK);
+    put("a/a", "");
+    request.revision = 1;
+    cr_assert_eq(sweep(NULL)->n_awaited, 1);
+    cr_expect_eq(prepare(new), ERR_UNAVAILABLE);
+    cr_expect(has_suffix(error_of_sweep(new), "sudo troupe volume restore a"));
+    cr_expect_not(exists("b"));
+
+    volume_folders_t all;
+    volume_restored_t done;
+    const volume_target_t target = {.namespace_ = "shop", .claim = "db", .namespace_uid = "shop-1"};
+    cr_assert_eq(volume_folders_init(&all, TEXT("%s/volumes", data), NULL), ERR_OK);
+    cr_assert_eq(volume_restore(&all, volume_folders_find(&all, "a", false), target, &done, NULL),
+                 ERR_OK);
+    volume_folders_done(&all);
+    cr_expect_eq(prepare(new), ERR_OK);
+    cr_expect(exists("b/a"));
+}

@@ -87,6 +87,8 @@ Test(verdict, only_a_complete_outdated_copy_is_offered_for_promotion)
     cr_expect_not(strstr(problem(&v, false), "promote"));
     v.is_whole = false;
     cr_expect(strstr(problem(&v, true), "open TCP port 23000"));
+    v.port = 0;
+    cr_expect(strstr(problem(&v, true), "already has 1000 volumes"));
     cr_expect(
         strstr(problem(&v, false), "LOSE the newer writes: sudo troupe volume promote ns/c b"));
     v.second.state = COPY_SYNCING;
