@@ -21,6 +21,8 @@ typedef struct {
 } pki_subject_t;
 
 #define PKI_CLOCK_EARLIEST_MS 1735689600000LL // 2025-01-01, before the first release
+// The clocks of two machines may differ by less than this. Certificates allow for five minutes.
+enum { PKI_CLOCK_DIFFERENCE_MS = 240 * 1000 };
 // ERR_UNAVAILABLE, with the next step: the wall clock shows an earlier time, so it was not set yet.
 err_t pki_check_clock(why_t *why) MUST_USE;
 // Creates the CA if DIR has none, unless pki_check_clock fails. A CA that Troupe made with a wrong

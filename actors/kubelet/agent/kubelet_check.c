@@ -12,6 +12,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
+#include "runtime/crypto/pki.h"
 #include "runtime/io/run_reports.h"
 #include "runtime/linux/host_check.h"
 #include <unistd.h>
@@ -33,6 +34,7 @@ typedef struct {
     bool has_new_findings;  // their events are due
     bool is_range_refused;  // checked_range overlaps a network of the machine
     int64_t gateway_due_ms; // when the gateway should have begun to listen; 0: it listens
+    int64_t skew_until_ms;  // a master's clock counts as different until then
 } kubelet_check_t;
 
 const Node__HostCheckReply *kubelet_last_check(actor_t *me) {
@@ -105,10 +107,29 @@ static Node__HostFinding *gateway_finding(actor_t *me) {
     return host_finding_pack(actor_arena(me), &finding);
 }
 
+// Each master answers each renewal of the Lease, and only one of them may differ.
+void kubelet_compare_clock(actor_t *me, int64_t master_wall_ms) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
+    if (llabs(master_wall_ms - actor_wall_ms(me)) >= PKI_CLOCK_DIFFERENCE_MS)
+        k->skew_until_ms = actor_now_ms(me) + 2 * self->args.lease_interval_ms;
+}
+
+static Node__HostFinding *clock_finding(actor_t *me) {
+    const kubelet_check_t *k = module_state(me, MODULE_CHECK);
+    const host_finding_t finding = {"ClocksDiffer", HOST_WARNING,
+                                    "its clock and that of a master differ by four minutes or "
+                                    "more, so certificates and tokens may be refused",
+                                    "on each machine, type: sudo timedatectl set-ntp true"};
+    return actor_now_ms(me) < k->skew_until_ms ? host_finding_pack(actor_arena(me), &finding)
+                                               : NULL;
+}
+
 static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
     Node__HostFinding *own[] = {
         kubelet_port_finding(me),
         gateway_finding(me),
+        clock_finding(me),
         kubelet_unclaimed_finding(me),
         kubelet_damage_finding(me),
         kubelet_sweep_finding(me),

@@ -39,10 +39,10 @@ typedef struct {
     bool node_writing, was_ready, lease_writing;
     bool lease_is_written;   // since the node was registered
     int64_t node_timeout_ms; // as this machine's API server has named it; 0: not known
-    bool is_restarting; // the process is about to stop
-    char *range;      // as told to the runtime
-    char *pods_range; // the range that the bridge and its pods use; NULL: unknown, or none
-    blob_t *lease;    // as last read; NULL: to be created
+    bool is_restarting;      // the process is about to stop
+    char *range;             // as told to the runtime
+    char *pods_range;        // the range that the bridge and its pods use; NULL: unknown, or none
+    blob_t *lease;           // as last read; NULL: to be created
 } kubelet_node_t;
 
 static uint64_t tag_of(uint64_t id) { return module_tag(MODULE_NODE, id); }
@@ -400,8 +400,10 @@ static void renew_lease(actor_t *me) {
 
 static void on_renewed(actor_t *me, const message_t *msg, const void *body) {
     kubelet_node_t *k = module_state(me, MODULE_NODE);
+    const Api__LeaseRenewalReply *reply = body;
     if (streq(msg->from + strlen(API_SERVER "/"), actor_name(me)))
-        k->node_timeout_ms = ((const Api__LeaseRenewalReply *)body)->node_timeout_ms;
+        k->node_timeout_ms = reply->node_timeout_ms;
+    if (reply->wall_ms > 0) kubelet_compare_clock(me, reply->wall_ms);
 }
 
 static void on_up(actor_t *me, const Actor__Up *up) {

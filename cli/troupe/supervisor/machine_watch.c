@@ -25,8 +25,7 @@
 #include <unistd.h>
 
 enum {
-    SETTLE_MS = 100,            // an address and its routes come in several notifications
-    CLOCK_JUMP_MS = 240 * 1000, // certificates allow for a difference of five minutes
+    SETTLE_MS = 100, // an address and its routes come in several notifications
     DAY_MS = 24 * 3600 * 1000,
     CLOCK_CHECK_MS = 60 * 1000, // if nothing else wakes the parent
     CURE_CHECK_MS = 2000,
@@ -121,7 +120,7 @@ static bool has_new_address(machine_watch_t *w, int64_t now_ms) {
 static bool has_clock_jumped(machine_watch_t *w, int64_t now_ms) {
     int64_t offset_ms = clock_wall_ms() - now_ms, jump_ms = offset_ms - w->clock_offset_ms;
     w->clock_offset_ms = offset_ms;
-    if (llabs(jump_ms) < CLOCK_JUMP_MS) return false;
+    if (llabs(jump_ms) < PKI_CLOCK_DIFFERENCE_MS) return false;
     log_info("troupe", "the clock has jumped by %+lld s", (long long)(jump_ms / 1000));
     return true;
 }

@@ -74,6 +74,13 @@ check "it starts two minutes earlier" faked_up w1 -d
 ctl cordon m1 > /dev/null
 ctl run second --image=nginx > /dev/null
 check "and runs a new pod" ctl wait --for=condition=Ready pod/second --timeout=60s
+status_of_m1() { troupe m1 status --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config"; }
+names_clock() { { status_of_m1 || true; } | grep 'w1.*differ by four minutes'; }
+check "status accepts two minutes" prints_no_line 'differ by' status_of_m1
+set_clock w1 -320
+soon "but it names a clock that drifts further" names_clock
+set_clock w1 -120
+soon "until that is corrected" prints_no_line 'differ by' status_of_m1
 
 # ---- a CA that an earlier release made in 1970 -----------------------------------------------------------
 down m1
