@@ -179,6 +179,7 @@ mkdir -p "$WORK/ram" && mount -t tmpfs -o size=700m tmpfs "$WORK/ram" && MOUNTS=
 if small_disk cut 160 2> "$WORK/out"; then
     start cut > "$WORK/out" 2>&1
     writer_start cut
+    await 20 test -s "$WORK/cut.ledger" # a copy without an acknowledged write would prove nothing
     copies=0
     for ((i = 0; i < COPIES; i++)); do
         wait_s "0.$((DRAW % 9 + 1))"; wait_s "0.$((DRAW % 9 + 1))"
