@@ -70,7 +70,7 @@ static const char *topology_of(arena_t *arena, const check_args_t *a, bool is_ru
 static void report_files(check_report_t *report, arena_t *arena, const topology_t *t,
                          bool is_set_up) {
     why_t why;
-    if (data_record_check_files(t, &why))
+    if (data_record_check_files(t, &why) || last_start_check(t->vars.data, &why))
         return check_report_add(report, CHECK_FAILED, "data", why.text);
     // A role that is not set up yet has no folder of machines. Only root can read the key.
     err_t err = t->machines && is_set_up ? topology_check_machines(t, &why) : ERR_OK;

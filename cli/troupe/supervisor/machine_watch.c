@@ -226,9 +226,9 @@ static void check_next_start(machine_watch_t *w, int64_t now_ms) {
     if (now_ms < w->start_check_ms) return;
     CLEANUP(free_charp) char *volumes = str_printf("%s/volumes", vars->data);
     why_t why;
-    const bool is_refused =
-        !path_probe(volumes, NULL) &&
-        (data_record_check_files(w->topology, &why) || data_place_check(vars, &why));
+    const bool is_refused = !path_probe(volumes, NULL) &&
+                            (data_record_check_files(w->topology, &why) ||
+                             data_place_check(vars, &why) || last_start_check(vars->data, &why));
     if (is_refused && !w->would_not_start)
         log_warn("troupe", "this machine would not start again: %s", why.text);
     if (is_refused != w->would_not_start) run_reports_set(vars->run, NO_RESTART_FILE, is_refused);

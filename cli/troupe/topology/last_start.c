@@ -51,6 +51,26 @@ err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t
     return e;
 }
 
+err_t last_start_check(const char *data, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    last_start_t last;
+    topology_t topology;
+    err_t err = last_start_load(&arena, data, &last, why);
+    if (err || *or_empty(last.topology) != '/') return err == ERR_PERMISSION ? ERR_OK : err;
+    if (fs_is_missing(last.topology))
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s is missing. Put it back. If `troupe init` or `troupe join` wrote it, "
+                       "type that again",
+                       last.topology);
+    why_t cause;
+    err = topology_load(&arena, last.topology, &last.vars, &topology, &cause);
+    if (!err || err == ERR_PERMISSION) return ERR_OK;
+    return why_set(why, err,
+                   "%s. If `troupe init` or `troupe join` wrote this file, delete it and type that "
+                   "again",
+                   cause.text);
+}
+
 static const char *value_of(const last_start_t *start, const config_field_t *f) {
     return or_empty(*(const char *const *)((const char *)start + f->offset));
 }

@@ -20,6 +20,9 @@ typedef struct {
 const char *last_start_file(arena_t *arena, const char *data);
 // A missing file is no error: ret->topology is NULL then. All in the arena.
 err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t *why) MUST_USE;
+// Fails if this file, or the topology that it names, would stop the next start. A file that only
+// root can read is not checked for other users.
+err_t last_start_check(const char *data, why_t *why) MUST_USE;
 // Writes into start->vars.data, also the flags of settings.h.
 err_t last_start_save(const last_start_t *start, why_t *why) MUST_USE;
 // Returns false also if one of them has flags that are not stored yet.

@@ -314,17 +314,6 @@ static const char *foreign_key_problem(arena_t *arena, const topology_vars_t *va
     return NULL;
 }
 
-static err_t check_topology_file(arena_t *arena, const topology_vars_t *vars, why_t *why) {
-    last_start_t last;
-    if (last_start_load(arena, vars->data, &last, NULL) || *or_empty(last.topology) != '/' ||
-        !fs_is_missing(last.topology))
-        return ERR_OK;
-    return why_set(why, ERR_NOT_FOUND,
-                   "%s is missing. Put it back. If `troupe init` or `troupe join` wrote it, type "
-                   "that again",
-                   last.topology);
-}
-
 // Only root can read the machine's key.
 static err_t check_machines(const topology_t *t, why_t *why) {
     err_t err = t->machines ? topology_check_machines(t, why) : ERR_OK;
@@ -361,7 +350,7 @@ static const char *file_problem(arena_t *arena, const topology_vars_t *vars) {
             ? data_record_check_files(&topology, &why) || data_place_check(&topology.vars, &why) ||
                   (!topology_check_own_key(&topology, NULL) &&
                    (check_machines(&topology, &why) || check_settings(arena, &topology, &why)))
-            : check_topology_file(arena, vars, &why) != ERR_OK;
+            : last_start_check(vars->data, &why) != ERR_OK;
     if (!is_refused) return NULL;
     // The running store still has its files open.
     const char *first =
@@ -381,7 +370,7 @@ static err_t explain_refusal(arena_t *arena, const topology_vars_t *vars, err_t 
     bool is_refused = load_last_topology(arena, vars, &topology)
                           ? data_record_check(&topology, &refusal) == ERR_NOT_FOUND ||
                                 check_machines(&topology, &refusal)
-                          : check_topology_file(arena, vars, &refusal) != ERR_OK;
+                          : last_start_check(vars->data, &refusal) != ERR_OK;
     return is_refused ? why_set(why, err, "%s", refusal.text) : err;
 }
 

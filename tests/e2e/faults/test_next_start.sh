@@ -12,3 +12,13 @@ check "a copy that hides its volumes is named" until_true 120 names_it
 check "its log has the reason" grep 'would not start again: .*is not the folder that Troupe started on' "$WORK/w1/data/troupe.log"
 on w1 umount "$WORK/w1/data/volumes"
 check "the warning ends with the cure" until_true 60 prints_no_line 'would not start' status
+
+for file in config/topology.yaml data/last-start.yaml; do
+    cp "$WORK/m1/$file" "$WORK/saved"; : > "$WORK/m1/$file"
+    check_text "status names an empty $file" "would not start again: .*$file" "$(status)"
+    cat "$WORK/saved" > "$WORK/m1/$file"
+done
+cp "$WORK/w1/data/last-start.yaml" "$WORK/saved"; : > "$WORK/w1/data/last-start.yaml"
+check_text "so does check on a worker" 'last start is damaged' "$(troupe w1 check --data "$WORK/w1/data" --run-dir "$WORK/w1/run" --config-dir "$WORK/w1/config" 2>&1)"
+check "and the master names that worker" until_true 120 names_it
+cat "$WORK/saved" > "$WORK/w1/data/last-start.yaml"
