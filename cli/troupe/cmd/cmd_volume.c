@@ -37,9 +37,10 @@ static const option_t options[] = {
 // ---- list ---------------------------------------------------------------------------------------
 static const char *state_of(volume_folders_t *all, const volume_folder_t *folder) {
     if (folder->is_in_trash)
-        return arena_printf(&all->arena, "in the trash for %s",
+        return arena_printf(&all->arena, "in the trash for %s%s",
                             human_duration(&all->arena,
-                                           volume_record_age_ms(&folder->record, all->now)));
+                                           volume_record_age_ms(&folder->record, all->now)),
+                            folder->record.is_spare ? "; another node may have newer data" : "");
     switch (folder->record.state) {
     case VOLUME_STATE_BOUND: return "bound";
     case VOLUME_STATE_RELEASED: return "retained";

@@ -132,6 +132,20 @@ static err_t end_earlier_move(const volume_mover_t *m, moved_volume_t *v, why_t 
 }
 
 // ---- a move -------------------------------------------------------------------------------------
+// A restore may bring back a claim that was moved and then deleted. The new node takes its data out
+// of the trash as soon as it has the volume.
+static err_t find_in_trash(const volume_mover_t *m, const moved_volume_t *v,
+                           const char **ret_answer, why_t *why) {
+    const Core__ObjectReference *claim = v->item.volume->spec->claimref;
+    if (!claim || is_empty(claim->uid)) return ERR_OK;
+    return call(m, m->to,
+                json_printf(m->arena,
+                            "{'action':'" VOLUME_FIND
+                            "','namespace':'%s','claim':'%s','claimUid':'%s'}",
+                            m->ns, v->item.claim, claim->uid),
+                ret_answer, why);
+}
+
 static err_t examine(const volume_mover_t *m, moved_volume_t *v, int64_t *needed_bytes,
                      why_t *why) {
     const char *size = "", *answer = "";
@@ -148,6 +162,7 @@ static err_t examine(const volume_mover_t *m, moved_volume_t *v, int64_t *needed
     *needed_bytes += m->replicates ? capacity : v->bytes;
     const char *needed = arena_printf(m->arena, ",\"needed\":\"%lld\"", (long long)*needed_bytes);
     if (!err) err = call(m, m->to, request_of(m, v, VOLUME_ADMIT, needed), &answer, why);
+    if (!err && !v->is_copied && !*answer) err = find_in_trash(m, v, &answer, why);
     if (err) return why_wrap(why, err, "claim %s", v->item.claim);
     if (!v->is_copied && !*answer)
         return why_set(why, ERR_NOT_FOUND, "node %s has no folder for claim %s", v->item.node,

@@ -145,3 +145,16 @@ await 60 ctl exec -n shop db-0 -- true
 check_text "a claim with a hostPath is named" 'hostPath /tmp does NOT move' "$(t m1 volume move shop/data-db-0 w2 --dry-run)"
 ctl label namespace shop pod-security.kubernetes.io/enforce=restricted > /dev/null 2>&1
 check_text "a pod that the API would refuse now stays" 'db-0 could not be created again.*PodSecurity' "$(t m1 volume move shop/data-db-0 w2 --yes)"
+
+# ---- a restore brings back a claim that was moved and deleted -----------------------------------------------------------
+ctl label namespace shop pod-security.kubernetes.io/enforce- > /dev/null
+ctl scale -n shop statefulset/db --replicas=0 > /dev/null; await 60 prints_no_line db-0 ctl get pods -n shop
+VOLUME=$(volume_of data-db-0)
+t m1 backup "$WORK/unmoved.backup" > /dev/null
+check "the stopped claims move" t m1 volume move shop/data-db-0 w2 --yes
+echo newest > "$WORK/w2/data/volumes/$VOLUME/word"
+check_text "the old node marks its copy" "trash/$VOLUME .*another node may have newer data" "$(t w1 volume list)"
+ctl delete -n shop pvc data-db-0 > /dev/null; await 60 prints_no_line "$VOLUME" ctl get pv
+check "the cluster goes back" t m1 restore "$WORK/unmoved.backup" --yes
+check "the move is typed again" until_true 60 t m1 volume move shop/data-db-0 w2 --yes
+check "the claim has its newest data from the trash" until_true 60 grep newest "$WORK/w2/data/volumes/$VOLUME/word"
