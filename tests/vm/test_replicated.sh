@@ -268,6 +268,18 @@ part_trash() {
     check_served_on "$(primary)" "after the undelete"
 }
 
+# It leaves one worker, so it comes last.
+part_reset() {
+    local p s; p=$(primary) s=$(second)
+    cut_link "${GUEST_IP[$p]}" "${IP_OF[m1]}"
+    check_served_on "$s" "the primary is cut from the master"
+    check "it is reset while it holds writes" guest "$p" 'systemctl stop troupe && troupe reset --yes'
+    check "it has no device" guest "$p" '! grep cs: /proc/drbd'
+    check "no row of its pod is confirmed" has_all_rows
+    mend_link
+    ctl delete machine "$p" > /dev/null
+}
+
 part_replicate() {
     local from to
     database old local-path | ctl create -f - > /dev/null
@@ -317,5 +329,5 @@ pair_new --timeouts patient
 database db replicated | ctl create -f - > /dev/null
 check_whole "a new volume"
 check_served_on "$(primary)" "a new volume"
-[ $# -gt 0 ] || set -- cuts no_master disks power second_failure restore promote ports moves growth backup replicate deployment trash
+[ $# -gt 0 ] || set -- cuts no_master disks power second_failure restore promote ports moves growth backup replicate deployment trash reset
 for part; do "part_$part"; done

@@ -322,7 +322,7 @@ const char *replica_steps_offer(const char *run_dir) {
                : offer;
 }
 
-err_t replica_steps_remove_all(const char *data_dir, const char *run_dir, why_t *why) {
+static err_t end_devices(const char *data_dir, const char *run_dir, bool removes, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const Replicas__Names *all = replica_files_list(&arena, NULL, run_dir);
     err_t err = ERR_OK;
@@ -332,8 +332,17 @@ err_t replica_steps_remove_all(const char *data_dir, const char *run_dir, why_t 
         err = replica_facts_read(&j.files, NULL, &facts, why);
         if (err || !(j.setup = facts->setup)) continue;
         if (facts->device && facts->device->is_suspended) err = step_evict(&j, why);
-        if (!err) mounts_remove_device(0, device_of(&j));
-        if (!err) err = step_down(&j, why);
+        if (err || !removes) continue;
+        mounts_remove_device(0, device_of(&j));
+        err = step_down(&j, why);
     }
     return err;
+}
+
+err_t replica_steps_evict_held(const char *data_dir, const char *run_dir, why_t *why) {
+    return end_devices(data_dir, run_dir, false, why);
+}
+
+err_t replica_steps_remove_all(const char *data_dir, const char *run_dir, why_t *why) {
+    return end_devices(data_dir, run_dir, true, why);
 }

@@ -2,11 +2,11 @@
 // cgroups, rules, routes), not on what a running kubelet remembers: it must also clean up after a
 // crash. In the order in which things hold each other: processes, mounts, cgroups, network.
 #include "actors/dns/dns_actor.h"
-#include "actors/kubelet/host/replica_steps.h"
 #include "actors/kubelet/devices/device_sockets.h"
-#include "actors/kubelet/logs/log_links.h"
 #include "actors/kubelet/host/mount_records.h"
+#include "actors/kubelet/host/replica_steps.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/logs/log_links.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/proxy/balancer_node.h"
@@ -287,10 +287,11 @@ static err_t check_other_cluster(arena_t *arena, const reset_t *r, why_t *why) {
     pid_t pid;
     if (lock_check_run_folder(&r->vars, why)) return ERR_CONFLICT;
     if (!other.data || lock_holder(vars_lock_file(arena, &other), &pid, NULL)) return ERR_OK;
-    return why_set(why, ERR_CONFLICT,
-                   "Troupe runs on %s (process %d), and a reset would end its containers, too. Stop "
-                   "it first, or only delete the folder %s",
-                   other.data, (int)pid, r->vars.data);
+    return why_set(
+        why, ERR_CONFLICT,
+        "Troupe runs on %s (process %d), and a reset would end its containers, too. Stop "
+        "it first, or only delete the folder %s",
+        other.data, (int)pid, r->vars.data);
 }
 
 // Without the record, pods would later start on the outdated volumes below the mount point.
@@ -324,6 +325,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     run_reports_remove(r->vars.run);
     data_place_forget(&r->vars);
     if (leaves_cluster(r)) device_sockets_reset(r->root_dir);
+    if (replica_steps_evict_held(r->vars.data, r->vars.run, why)) return ERR_IO;
     bool emptied = empty_cgroups(r);
     why_t mounts_why;
     data_reset_t scope = {.keeps_data = !deletes_data(r), .deletes_volumes = r->delete_volumes};
