@@ -74,7 +74,9 @@ static Node__LocalVolume *describe(actor_t *me, const record_t *r) {
     Node__LocalVolume *local = local_volume_describe(volume, arena);
     verdict_t verdict;
     const bool has_verdict = verdict_of(arena, volume, &verdict);
-    if (has_verdict && streq(verdict.second.node, actor_name(me))) {
+    const bool is_former = has_verdict && streq(or_empty(verdict.former), actor_name(me)) &&
+                           local->state == NODE__LOCAL_VOLUME__STATE__BOUND;
+    if (is_former || (has_verdict && streq(verdict.second.node, actor_name(me)))) {
         local->state = NODE__LOCAL_VOLUME__STATE__SECOND;
         return local;
     }

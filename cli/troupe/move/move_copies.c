@@ -2,6 +2,7 @@
 //
 //     the new node gets the second copy ─► it is current ─► the pods are deleted ─► it takes over
 #include "cli/troupe/move/move_state.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/replicas/verdict_text.h"
 #include "runtime/base/clock.h"
 #include "runtime/client/api_client.h"
@@ -23,6 +24,12 @@ static bool is_served(const char *to, verdict_t *next) {
     return streq(next->primary.node, to) && next->primary.state == COPY_SERVING;
 }
 
+static bool is_ready(const volume_mover_t *m, arena_t *arena, const char *name) {
+    void *node;
+    return *name && !admin_get(m->client, arena, &node_kind, "", name, &node, NULL) &&
+           node_is_ready(((const Core__Node *)node)->status);
+}
+
 // `ret_state` describes the volume for a person.
 static err_t try_once(const volume_mover_t *m, const moved_volume_t *v, move_goal_fn *goal,
                       text_t *ret_state, why_t *why) {
@@ -38,8 +45,8 @@ static err_t try_once(const volume_mover_t *m, const moved_volume_t *v, move_goa
     if (goal(m->to, &next) && verdict_copy_on(&verdict, m->to)) return ERR_OK;
     const verdict_scene_t scene = {.claim = arena_printf(&arena, "%s/%s", m->ns, v->item.claim),
                                    .verdict = &verdict,
-                                   .primary_is_ready = true,
-                                   .second_is_ready = true};
+                                   .primary_is_ready = is_ready(m, &arena, verdict.primary.node),
+                                   .second_is_ready = is_ready(m, &arena, verdict.second.node)};
     const char *problem = verdict_problem(&arena, &scene);
     text_add(ret_state, problem ? problem : "It waits for the end of its pods.");
     if (!verdict_is_same(&verdict, &next))

@@ -52,6 +52,7 @@ void verdict_begin_doubt(verdict_t *next) {
 }
 
 void verdict_set_second(verdict_t *next, const char *node) {
+    if (verdict_has_usable_second(next)) next->former = next->second.node;
     verdict_begin_term(next);
     next->second = volume_copy_new(node, next->epoch, COPY_NEW);
 }
@@ -109,6 +110,7 @@ bool verdict_parse(arena_t *arena, const char *text, verdict_t *ret) {
     *ret = (verdict_t){.epoch = number_at(map, "epoch", 0),
                        .term = number_at(map, "term", 0),
                        .port = number_at(map, "port", 0),
+                       .former = node_get_str(map, "former"),
                        .is_whole = is_true_at(map, "whole"),
                        .is_doubted = is_true_at(map, "doubted"),
                        .is_moving = is_true_at(map, "moving"),
@@ -148,6 +150,8 @@ const char *verdict_print(arena_t *arena, const verdict_t *v) {
     if (v->percent >= 0) json_addf(&out, ",'percent':%lld", (long long)v->percent);
     add_copy(&out, "primary", &v->primary);
     add_copy(&out, "second", &v->second);
+    if (v->former && !v->is_whole && !verdict_copy_on(v, v->former))
+        json_addf(&out, ",'former':'%s'", v->former);
     json_addf(&out, ",'port':%lld,'term':%lld,'epoch':%lld}", (long long)v->port,
               (long long)v->term, (long long)v->epoch);
     return text_str(&out);
@@ -177,6 +181,10 @@ bool verdict_is_same(const verdict_t *a, const verdict_t *b) {
 const volume_copy_t *verdict_copy_on(const verdict_t *verdict, const char *node) {
     if (streq(verdict->primary.node, node)) return &verdict->primary;
     return *node && streq(verdict->second.node, node) ? &verdict->second : NULL;
+}
+
+bool verdict_has_usable_second(const verdict_t *verdict) {
+    return verdict->second.state == COPY_READY || verdict->second.state == COPY_STOPPED;
 }
 
 bool verdict_is_stale(const verdict_t *verdict, int64_t revision) {

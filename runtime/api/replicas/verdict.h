@@ -55,9 +55,10 @@ typedef struct {
     int64_t term;  // the epoch of the last promotion or change of the copies
     int64_t port;  // 0: none yet
     volume_copy_t primary, second;
-    bool is_whole;   // the second copy has every confirmed write
-    bool is_doubted; // the store may have gone back; the nodes' records decide
-    bool is_moving;  // a person wants the pods on the node of the second copy
+    const char *former; // keeps an outdated copy until the volume is whole again; NULL: no node
+    bool is_whole;      // the second copy has every confirmed write
+    bool is_doubted;    // the store may have gone back; the nodes' records decide
+    bool is_moving;     // a person wants the pods on the node of the second copy
     handover_t handover;
     int64_t percent; // of a sync; -1: none runs
 } verdict_t;
@@ -84,6 +85,8 @@ bool verdict_is_same(const verdict_t *a, const verdict_t *b);
 
 // Returns NULL if the node has no copy.
 const volume_copy_t *verdict_copy_on(const verdict_t *verdict, const char *node);
+// Returns true if the second copy is a complete file system, though perhaps an outdated one.
+bool verdict_has_usable_second(const verdict_t *verdict);
 // Returns true if a restore may have brought it back.
 bool verdict_is_stale(const verdict_t *verdict, int64_t revision);
 // Returns why the store must not take this change, or NULL. `node` is the writer; NULL: no node.

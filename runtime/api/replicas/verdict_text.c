@@ -31,18 +31,18 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
                             "%s The copy on %s is current. It takes over if that node is Ready, "
                             "and if the pods can run there and do not tolerate the loss.",
                             start, v->second.node);
-    const bool has_older = v->second.state == COPY_READY || v->second.state == COPY_STOPPED;
+    const char *older = verdict_has_usable_second(v) ? v->second.node : v->former;
     const char *own =
         s->primary_is_ready && v->primary.state == COPY_FAILED
             ? arena_printf(arena,
                            " To go on with that copy, repair its disk, and type: " PROMOTE " %s %s",
                            s->claim, node)
             : "";
-    if (!has_older) return arena_printf(arena, "%s There is no other complete copy.%s", start, own);
+    if (!older) return arena_printf(arena, "%s There is no other complete copy.%s", start, own);
     return arena_printf(arena,
                         "%s The copy on %s is outdated. To go on with it, and LOSE the newer "
                         "writes: " PROMOTE " %s %s%s%s",
-                        start, v->second.node, s->claim, v->second.node, *own ? "\n" : "", own);
+                        start, older, s->claim, older, *own ? "\n" : "", own);
 }
 
 static const char *explain_second(arena_t *arena, const verdict_scene_t *s) {

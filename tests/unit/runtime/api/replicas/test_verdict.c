@@ -96,3 +96,23 @@ Test(verdict, only_a_complete_outdated_copy_is_offered_for_promotion)
     v.primary.state = COPY_FAILED;
     cr_expect(strstr(problem(&v, true), "promote ns/c a"));
 }
+
+static verdict_t stored(const verdict_t *v) {
+    verdict_t read;
+    cr_assert(verdict_parse(&arena, verdict_print(&arena, v), &read));
+    return read;
+}
+
+Test(verdict, the_node_of_a_replaced_copy_is_advised_until_the_volume_is_whole)
+{
+    verdict_t v = whole();
+    verdict_set_second(&v, "c");
+    verdict_set_second(&v, "d");
+    v = stored(&v);
+    cr_expect(strstr(problem(&v, false), "promote ns/c b"));
+    verdict_t chosen = v;
+    verdict_choose(&chosen, "b");
+    cr_expect_null(stored(&chosen).former);
+    v.is_whole = true;
+    cr_expect_null(stored(&v).former);
+}
