@@ -64,9 +64,11 @@ static err_t check_machine(const init_args_t *a, why_t *why) {
     if (!err) err = data_choice_check(&a->vars, service_runs(&a->vars), why);
     if (!err) err = data_record_check_disks(&a->vars, why);
     if (!err) err = data_record_check_stopped(&a->vars, why);
+    if (!err) err = data_record_check_node(&a->vars, why);
     if (!err) err = check_key(&a->vars, why);
     CLEANUP(free_charp) char *join = str_printf("%s/pki/ca.crt", a->vars.data);
-    if (!err && machine_setup_is_done(&a->vars) && access(join, F_OK) < 0)
+    if (!err && (machine_setup_is_done(&a->vars) || data_record_is_of_worker(&a->vars)) &&
+        access(join, F_OK) < 0)
         return why_set(why, ERR_CONFLICT,
                        "this machine belongs to a cluster already, and is no master of it. To make "
                        "it the first master of a new one: troupe down, then troupe reset");

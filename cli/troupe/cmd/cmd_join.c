@@ -83,6 +83,8 @@ static err_t check_machine(const join_args_t *a, why_t *why) {
     if (!err) err = data_choice_check(&a->vars, service_runs(&a->vars), why);
     if (!err) err = data_record_check_disks(&a->vars, why);
     if (!err && !service_runs(&a->vars)) err = data_record_check_stopped(&a->vars, why);
+    if (!err && (machine_setup_is_done(&a->vars) || data_record_is_of_worker(&a->vars)))
+        err = data_record_check_node(&a->vars, why);
     if (err) return err;
     if (service_runs(&a->vars) && !machine_setup_is_done(&a->vars))
         return why_set(why, ERR_CONFLICT,

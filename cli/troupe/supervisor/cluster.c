@@ -3,6 +3,7 @@
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/check/config_check.h"
+#include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/confinement.h"
@@ -339,10 +340,11 @@ static err_t keep_config_folder(cluster_options_t *o, arena_t *arena, why_t *why
         is_empty(last.vars.config) || streq(last.vars.config, vars_config(arena, &o->vars)))
         return ERR_OK;
     if (!fs_has_content(last.vars.config) && data_record_exists(&last.vars))
-        return why_set(why, ERR_NOT_FOUND,
-                       "%s had the configuration at the last start, and is missing or empty. Put it "
-                       "back, or name the folder to use, as in `--config-dir %s`",
-                       last.vars.config, vars_config(arena, &o->vars));
+        return why_set(
+            why, ERR_NOT_FOUND,
+            "%s had the configuration at the last start, and is missing or empty. Put it "
+            "back, or name the folder to use, as in `--config-dir %s`",
+            last.vars.config, vars_config(arena, &o->vars));
     o->vars.config = last.vars.config;
     if (!o->status_fd) printf("using --config-dir %s, as at the last start\n", o->vars.config);
     return ERR_OK;
@@ -362,8 +364,9 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
     if (keep_config_folder(o, arena, why)) return ERR_NOT_FOUND;
     const char *data = vars_data(arena, &o->vars);
     last_start_t last;
-    const topology_vars_t folders = {
-        .data = data, .run = o->vars.run, .config = vars_config(arena, &o->vars)};
+    const topology_vars_t folders = {.data = data,
+                                     .run = o->vars.run,
+                                     .config = vars_config(arena, &o->vars)};
     if (has_opened_since(o, arena, &folders)) o->topology = NULL;
     if (o->topology) return o->vars.data ? ERR_OK : data_choice_check_default(&folders, why);
     err_t e = o->vars.data ? ERR_OK : data_choice_check_outdated(&folders, why);
@@ -380,7 +383,7 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
                        "%s was last started with the topology %s, which cannot be read: %s. Name "
                        "one with -f. If `troupe init` or `troupe join` wrote it, type that again",
                        data, o->topology, strerror(errno));
-    if (!o->status_fd)
+    if (!o->status_fd && streq(or_empty(o->vars.node), or_empty(last.vars.node)))
         printf("starting %s as node %s, as at the last start on %s\n", o->topology, o->vars.node,
                data);
     return ERR_OK;
@@ -392,6 +395,14 @@ static err_t check_record(const cluster_options_t *o, arena_t *arena, why_t *why
     if (topology_load(arena, o->topology, &o->vars, &topology, NULL))
         return data_record_check_disks(&o->vars, why);
     return data_record_check_files(&topology, why);
+}
+
+// A topology that was written by hand may name its store and its keys in another way.
+static err_t check_node(const cluster_options_t *o, arena_t *arena, why_t *why) {
+    const bool needs_name = *o->topology == '@'
+                                ? offline_has_log(arena_printf(arena, "%s/store", o->vars.data))
+                                : machine_setup_is_done(&o->vars);
+    return needs_name ? data_record_check_node(&o->vars, why) : ERR_OK;
 }
 
 static err_t check_files(const cluster_options_t *o, arena_t *arena, why_t *why) {
@@ -418,6 +429,7 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     if (!e) e = data_choice_check_copy(&o->vars, why);
     if (!e) e = twin_mark_check(o->vars.data, why);
     if (!e) e = check_record(o, &arena, why);
+    if (!e) e = check_node(o, &arena, why);
     if (!e) e = check_files(o, &arena, why);
     const char *notice = e || o->status_fd ? NULL : data_choice_notice(&arena, &o->vars);
     if (notice) e = data_place_check(&o->vars, why);

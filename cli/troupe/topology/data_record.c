@@ -529,8 +529,27 @@ bool data_record_is_copy(const topology_vars_t *vars, const char *other_data) {
 bool data_record_is_of_worker(const topology_vars_t *vars) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, vars);
-    return !access(record_path(&arena, vars), F_OK) && *record.text &&
-           !value_of(&record, "store") && !value_of(&record, "pki");
+    // A reset may leave the copy of the record, but neither of these files.
+    const bool is_member =
+        !access(record_path(&arena, vars), F_OK) ||
+        !access(arena_printf(&arena, "%s/" KUBELET_CLUSTER_FILE, vars->data), F_OK);
+    return is_member && *record.text && !value_of(&record, "store") && !value_of(&record, "pki");
+}
+
+// A restore on this machine writes the last start before the record.
+err_t data_record_check_node(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_file_t record = record_load(&arena, vars);
+    const char *node = value_of(&record, "node");
+    last_start_t last;
+    if (is_empty(node) || streq(node, vars->node) ||
+        last_start_load(&arena, vars->data, &last, NULL) || !last.topology ||
+        streq(or_empty(last.vars.node), vars->node))
+        return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "this machine is called %s, not %s, and its keys and data belong to that name. "
+                   "Leave out --node",
+                   node, vars->node);
 }
 
 bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t cluster_id) {

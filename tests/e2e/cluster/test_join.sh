@@ -92,6 +92,11 @@ check_text "the user's file learns the masters of now" '^m2 m3 m4 $' "$(grep -oE
 check "and goes on working" on w1 "$BIN/troupectl" --config "$WORK/anna.cluster" get nodes
 
 # ---- away ---------------------------------------------------------------------------------------------------------
+for command in "up -d" init "join $line"; do
+    # shellcheck disable=SC2086
+    check_text "${command%% *} refuses another name" 'this machine is called w2, not w9' \
+        "$(troupe w2 $command --node w9 --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --config-dir "$WORK/w2/config" 2>&1)"
+done
 check "a worker is removed from the cluster" ctl delete machine w2 --timeout=20s
 cluster w2 down > /dev/null 2>&1 || troupe w2 down --run-dir "$WORK/w2/run" > /dev/null
 # As a runtime leaves it that is killed while it ends a container. Version 2 has no such file.
@@ -103,6 +108,9 @@ check_text "a reset of another folder is refused" "has its data in $WORK/w2/data
 mv "$WORK/w2/config/topology.yaml" "$WORK/w2/data/last-start.yaml" "$WORK"
 check_text "without its topology a worker founds nothing" 'has served a worker' "$(cluster w2 up -d 2>&1)"
 mv "$WORK/topology.yaml" "$WORK/w2/config"; mv "$WORK/last-start.yaml" "$WORK/w2/data"
+mv "$WORK/w2/config" "$WORK/w2/lost-config"
+check_text "nor without its configuration folder" 'belongs to a cluster already' "$(cluster w2 init 2>&1)"
+rm -rf "$WORK/w2/config"; mv "$WORK/w2/lost-config" "$WORK/w2/config"
 check "and reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --config-dir "$WORK/w2/config" --node w2
 check "the folder of another program stays" rmdir "$WORK/w2/data/photos"
 check_text "its own configuration is left, and its images" '^config/kubelet.yaml data/images $' "$(cd "$WORK/w2" && shopt -s nullglob && echo config/* data/* pod-logs/* '')"
