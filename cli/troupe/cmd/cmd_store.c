@@ -144,6 +144,15 @@ static err_t recover(const store_ops_t *o, const char *dir, arena_t *arena, why_
         return why_set(why, ERR_CONFLICT,
                        "%s is the folder of another member than %s: name it with --node", dir,
                        o->vars.node);
+    const machine_entry_t *other = streq(dir, store_dir(arena, o, NULL))
+                                       ? other_masters_find(arena, &o->vars, NULL, true)
+                                       : NULL;
+    if (other)
+        return why_set(why, ERR_CONFLICT,
+                       "the master %s at %s has a leader, so the cluster needs no recovery. To "
+                       "bring this master back, type `sudo troupe up -d`, or `sudo troupe store "
+                       "rebuild` if its data are damaged",
+                       other->name, other->address);
     print_report(arena, dir, &report);
     err = store_confirm(o, recovery_text(arena, o, dir, &report), why);
     if (err == ERR_OK) err = offline_recover(&anew, &made, why);
@@ -231,7 +240,8 @@ static err_t refuse_few_voters(const store_ops_t *o, const char *named, arena_t 
     if (err != ERR_OK) return err;
     size_t begun = last_start_voters(arena, &last, dir);
     // The first master began alone, and a lost folder cannot say which masters have joined since.
-    size_t listed = store_damage_count_machines(last.vars.config ? last.vars.config : o->vars.config);
+    size_t listed =
+        store_damage_count_machines(last.vars.config ? last.vars.config : o->vars.config);
     if (!found.log_is_read && begun <= 1 && listed) begun = listed;
     if (!voters || (!found.log_is_read && begun > voters)) voters = begun;
     // Without a folder of machines, the other master cannot be asked.

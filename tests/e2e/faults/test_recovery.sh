@@ -33,7 +33,10 @@ await 60 has m3 before || exit 1
 files=$(settings)
 
 # ---- a lost quorum -------------------------------------------------------------------------------------
-down m1 m2 m3
+down m3
+await 60 ctl_on m1 create configmap without-m3
+check_text "a stopped master does not replace a majority that serves" 'needs no recovery' "$(t m3 store recover --yes 2>&1)"
+down m1 m2
 check "m3 becomes a cluster alone" t m3 store recover --yes
 check "… and starts" t m3 up -d
 export CTL_HOST=m3
