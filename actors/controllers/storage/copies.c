@@ -42,6 +42,7 @@ typedef struct {
 
 typedef struct {
     int64_t lost_since_ms, unwhole_since_ms;   // 0: it is not
+    int64_t second_id;                         // of the copy that unwhole_since_ms is about
     int64_t moved_wall_ms;                     // when the affinity last changed, or was first seen
     int64_t refused_since_ms, refused_wait_ms; // see has_waited_in_vain
     bool has_given_up;
@@ -258,6 +259,8 @@ static int64_t find_port(const copies_work_t *w) {
 
 static copies_view_t view_of(const copies_work_t *w) {
     const verdict_t *v = &w->verdict;
+    if (w->memory->second_id != v->second.id) w->memory->unwhole_since_ms = 0;
+    w->memory->second_id = v->second.id;
     const bool may_place =
         (!v->is_whole || !w->second) && !object_annotation(&w->volume->base, ANNOTATION_MOVING);
     return (copies_view_t){.verdict = v,

@@ -74,7 +74,7 @@ static err_t give_up_second(const replica_files_t *f, const Replicas__Record *wa
     Replicas__Record *old = replica_record_read(f);
     if (!old || old->id != wanted->id || !streq(old->volume_uid, wanted->volume_uid)) {
         struct stat st;
-        (void)rmdir(f->mount); // an attempt without room leaves it
+        (void)rmdir(f->mount); // an interrupted attempt leaves it
         const bool has_data = !stat(f->image, &st) || (!old && fs_has_content(f->folder));
         return has_data ? replica_image_trash(f, false, NULL, why) : ERR_OK;
     }
@@ -94,7 +94,10 @@ static err_t make_file(const replica_files_t *f, const Replicas__Order *order, w
     err_t err = is_second ? give_up_second(f, order->record, why) : ERR_OK;
     if (!err) err = volume_sweep_prepare(f->folder, &volume, why);
     if (err || order->step == REPLICAS__ORDER__STEP__ADOPT) return err;
-    return sized_volume_create(&step, f->mounts_of, why);
+    err = sized_volume_create(&step, f->mounts_of, why);
+    // An empty folder would count as data if another node got the copy.
+    if (err && is_second && fs_is_missing(f->image) && !rmdir(f->mount)) (void)rmdir(f->folder);
+    return err;
 }
 
 static err_t set_size(const replica_files_t *f, int image, int64_t bytes, why_t *why) {

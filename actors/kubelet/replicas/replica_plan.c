@@ -442,6 +442,9 @@ void replica_memory_end_step(replica_memory_t *m, replica_step_t step, const cha
 }
 
 void replica_memory_read(replica_memory_t *m, const Replicas__Facts *facts) {
+    const Replicas__Link *link = facts->setup ? facts->setup->link : NULL;
+    if (link && link->term != m->connects_term && m->connects > 1) m->connects = 1;
+    if (link) m->connects_term = link->term;
     if (!is_connected(facts->device)) return;
     m->connects = 0;
     m->resting &= ~(1U << STEP(CONNECT));

@@ -22,10 +22,11 @@ enum { REPLICA_PROBLEM_BYTES = 300 };
 
 // All zero at the start of a kubelet. Only the functions below change it.
 typedef struct {
-    int64_t granted_epoch;                  // set by this node's write; one step uses it up
-    int64_t files_bytes;                    // the file system is known to have this size
-    uint32_t resting;                       // a bit for each step that is in back-off
-    unsigned connects;                      // since the last connection
+    int64_t granted_epoch; // set by this node's write; one step uses it up
+    int64_t files_bytes;   // the file system is known to have this size
+    uint32_t resting;      // a bit for each step that is in back-off
+    unsigned connects;     // since the last connection, in one term
+    int64_t connects_term;
     replica_step_t device_step, files_step; // in progress
     replica_step_t failed_step;
     char problem[REPLICA_PROBLEM_BYTES]; // of `failed_step`

@@ -232,6 +232,23 @@ Test(copies, a_lost_second_copy_is_made_anew_after_ten_minutes)
     cr_expect_eq(stored().second.state, COPY_NEW);
 }
 
+Test(copies, each_new_second_copy_has_ten_minutes_of_its_own)
+{
+    start_database(BY_DEFAULT);
+    offer("node-3");
+    static const char *const nodes[] = {"node-2", "node-3", "node-2"};
+    for (size_t i = 0; i < 2; i++) {
+        verdict_t next = next_verdict();
+        next.is_whole = false;
+        next.second.problem = "no room";
+        cr_assert_str_empty(write_as(nodes[i], &next));
+        rig_run(rig, 500000);
+        cr_assert_str_eq(stored().second.node, nodes[i]);
+        rig_run(rig, 170000);
+        cr_assert_str_eq(stored().second.node, nodes[i + 1]);
+    }
+}
+
 Test(copies, a_node_changes_only_what_is_its_own)
 {
     start_database(BY_DEFAULT);

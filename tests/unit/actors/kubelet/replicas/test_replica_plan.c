@@ -1,4 +1,4 @@
-// Sizes of copies. test_replicas_sim has all other decisions.
+// Sizes of copies, and failed connections. test_replicas_sim has all other decisions.
 #include "actors/kubelet/replicas/replica_plan.h"
 #include "support/leaks.h"
 
@@ -49,4 +49,17 @@ Test(replica_plan, a_primary_does_not_report_a_size_that_its_device_lacks)
 {
     cr_expect_eq(reported_bytes(SMALL + SLACK, 0), SMALL);
     cr_expect_eq(reported_bytes(LARGE + SLACK, LARGE), LARGE);
+}
+
+Test(replica_plan, connections_to_earlier_copies_do_not_count_as_refused)
+{
+    Replicas__Link link = {0};
+    const Replicas__Facts facts = {.setup = &(Replicas__Setup){.link = &link}};
+    replica_memory_t memory = {0};
+    for (unsigned i = 0; i < 6; i++) {
+        link.term = TERM + i / 3;
+        replica_memory_end_step(&memory, REPLICA_STEP(CONNECT), NULL, 0);
+        replica_memory_read(&memory, &facts);
+        cr_expect_eq(memory.connects, i % 3 + 1);
+    }
 }
