@@ -60,12 +60,7 @@ static const char *class_of(const volume_record_t *record) {
                                  : "local-path";
 }
 
-// It reads the kernel, so it also works without the masters.
-static const char *describe_copy(arena_t *arena, const topology_vars_t *vars, const char *name) {
-    const replica_files_t files = replica_files_of(arena, vars->data, vars->run, name);
-    Replicas__Facts *facts;
-    why_t why;
-    if (replica_facts_read(&files, NULL, &facts, &why)) return arena_strdup(arena, why.text);
+static const char *describe_device(arena_t *arena, const Replicas__Facts *facts) {
     const Replicas__Device *d = facts->device;
     if (!d) return "stopped";
     const char *peer =
@@ -78,6 +73,17 @@ static const char *describe_copy(arena_t *arena, const topology_vars_t *vars, co
     const bool is_equal = d->connection == REPLICAS__DEVICE__CONNECTION__CONNECTED &&
                           d->disk == REPLICAS__DEVICE__DISK__GOOD && d->peer_disk == d->disk;
     return arena_printf(arena, is_equal ? "in sync with %s" : "NOT in sync with %s", peer);
+}
+
+// It reads the kernel, so it also works without the masters.
+static const char *describe_copy(arena_t *arena, const topology_vars_t *vars, const char *name) {
+    const replica_files_t files = replica_files_of(arena, vars->data, vars->run, name);
+    Replicas__Facts *facts;
+    why_t why;
+    if (replica_facts_read(&files, NULL, &facts, &why)) return arena_strdup(arena, why.text);
+    if (!facts->record) return describe_device(arena, facts);
+    return arena_printf(arena, "%s; last primary %s (term %lld)", describe_device(arena, facts),
+                        facts->record->leader, (long long)facts->record->term);
 }
 
 static void list(volume_folders_t *all, const topology_vars_t *vars) {

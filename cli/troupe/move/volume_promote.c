@@ -52,6 +52,13 @@ static err_t examine_copy(const promotion_t *p, int64_t *ret_age_ms, why_t *why)
     return ERR_OK;
 }
 
+static void add_loss(text_t *text, const char *node) {
+    text_addf(text,
+              "All that only %1$s has is LOST to the claim. If %1$s runs without a link to the "
+              "masters, switch it off first: its pods would go on writing.\n",
+              node);
+}
+
 static const char *describe(const promotion_t *p, int64_t age_ms) {
     const verdict_t *v = &p->verdict;
     const bool is_primary = streq(v->primary.node, p->node);
@@ -65,10 +72,11 @@ static const char *describe(const promotion_t *p, int64_t age_ms) {
     if (!v->is_doubted && own && own->state != COPY_FAILED && (is_primary || v->is_whole))
         text_add(&text, "That copy is current, so no confirmed write is lost.\n");
     else if (*other)
-        text_addf(&text,
-                  "All that only %1$s has is LOST to the claim. If %1$s runs without a link to the "
-                  "masters, switch it off first: its pods would go on writing.\n",
-                  other);
+        add_loss(&text, other);
+    // After a restore, the verdict may lack the node with the newest data.
+    const char *const more[] = {own ? NULL : v->second.node, verdict_find_third(v)};
+    for (size_t i = 0; v->is_doubted && i < LENGTH_OF(more); i++)
+        if (!is_empty(more[i]) && !streq(more[i], p->node)) add_loss(&text, more[i]);
     text_add(&text, "Pods that still have the volume are killed.");
     if (*other) text_addf(&text, " The copy on %s goes to its trash, and is made anew.", other);
     return text.at;

@@ -133,7 +133,8 @@ static err_t act_examine(volume_action_t *a, why_t *why) {
     if (err) return err;
     if (stat(files.image, &st) || !st.st_size)
         return why_set(why, ERR_NOT_FOUND,
-                       "%s is missing or empty. If its trash has the copy, move that folder there",
+                       "%s is missing or empty. Its trash may have an outdated copy. To use that, "
+                       "move its folder there",
                        files.image);
     if (facts->device && facts->device->disk == REPLICAS__DEVICE__DISK__PARTIAL)
         return why_set(why, ERR_CONFLICT, "its copy is in the middle of a sync, and not usable");

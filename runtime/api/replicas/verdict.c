@@ -187,6 +187,15 @@ bool verdict_has_usable_second(const verdict_t *verdict) {
     return verdict->second.state == COPY_READY || verdict->second.state == COPY_STOPPED;
 }
 
+const char *verdict_find_third(const verdict_t *v) {
+    const bool is_later =
+        v->second.is_heard && (!v->primary.is_heard || v->second.term > v->primary.term);
+    const volume_copy_t *latest = is_later ? &v->second : &v->primary;
+    if (!v->is_doubted || !latest->is_heard) return NULL;
+    if (*latest->leader && !verdict_copy_on(v, latest->leader)) return latest->leader;
+    return *latest->peer && !verdict_copy_on(v, latest->peer) ? latest->peer : NULL;
+}
+
 bool verdict_is_stale(const verdict_t *verdict, int64_t revision) {
     return revision - verdict->epoch >= VERDICT_STALE_REVISIONS &&
            !CANARY(VERDICT_OUTLASTS_RESTORE);

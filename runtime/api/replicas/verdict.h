@@ -87,6 +87,9 @@ bool verdict_is_same(const verdict_t *a, const verdict_t *b);
 const volume_copy_t *verdict_copy_on(const verdict_t *verdict, const char *node);
 // Returns true if the second copy is a complete file system, though perhaps an outdated one.
 bool verdict_has_usable_second(const verdict_t *verdict);
+// During a doubt, returns a node that has had a copy by the nodes' records, and that the verdict
+// lacks. NULL: they name none.
+const char *verdict_find_third(const verdict_t *verdict);
 // Returns true if a restore may have brought it back.
 bool verdict_is_stale(const verdict_t *verdict, int64_t revision);
 // Returns why the store must not take this change, or NULL. `node` is the writer; NULL: no node.

@@ -7,10 +7,17 @@ static const char *explain_doubt(arena_t *arena, const verdict_scene_t *s) {
     const char *silent = !primary->is_heard                   ? primary->node
                          : *second->node && !second->is_heard ? second->node
                                                               : NULL;
+    const char *third = verdict_find_third(s->verdict);
     const char *cause =
-        silent ? arena_printf(arena, "It waits for node %s. If that is lost,", silent)
-               : "A copy is missing, or a third node may have newer data. Compare them with `sudo "
-                 "troupe volume list` on the nodes. If none has one, delete the claim. Otherwise";
+        "A copy is missing, or a third node may have newer data. `sudo troupe volume "
+        "list` on the nodes names the last primary. If none has a copy, delete the "
+        "claim. Otherwise";
+    if (silent) cause = arena_printf(arena, "It waits for node %s. If that is lost,", silent);
+    if (third)
+        cause = arena_printf(arena,
+                             "Node %s has got a copy since the backup, and may have the newest "
+                             "data. `sudo troupe volume list` there names the last primary. Then",
+                             third);
     return arena_printf(arena,
                         "After a restore it is not known which copy is current. %s choose a "
                         "node: " PROMOTE " %s NODE",

@@ -116,3 +116,21 @@ Test(verdict, the_node_of_a_replaced_copy_is_advised_until_the_volume_is_whole)
     v.is_whole = true;
     cr_expect_null(stored(&v).former);
 }
+
+Test(verdict, a_doubt_names_a_third_node_that_the_latest_record_has)
+{
+    verdict_t v = whole();
+    verdict_begin_doubt(&v);
+    cr_expect_null(verdict_find_third(&v));
+    v.second.is_heard = true;
+    v.second.term = 2;
+    v.second.leader = "b";
+    v.second.peer = "c";
+    cr_expect(strstr(problem(&v, true), "Node c has got a copy"));
+    v.primary.is_heard = true;
+    v.primary.term = 3;
+    v.primary.leader = v.primary.peer = "d";
+    cr_expect_str_eq(verdict_find_third(&v), "d");
+    v.primary.leader = v.primary.peer = "b";
+    cr_expect_null(verdict_find_third(&v));
+}
