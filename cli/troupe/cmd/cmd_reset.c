@@ -8,7 +8,6 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/logs/log_links.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
-#include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/proxy/balancer_node.h"
 #include "actors/proxy/ingress/ingress_actor.h"
 #include "actors/proxy/nftables/nft_table.h"
@@ -294,15 +293,6 @@ static err_t check_other_cluster(arena_t *arena, const reset_t *r, why_t *why) {
         other.data, (int)pid, r->vars.data);
 }
 
-// Without the record, pods would later start on the outdated volumes below the mount point.
-static err_t check_volume_disk(arena_t *arena, const reset_t *r, why_t *why) {
-    const char *root = arena_printf(arena, "%s/" DATA_VOLUMES, r->vars.data);
-    if (r->keep_data || r->delete_volumes || !volume_folders_check_disk(root, NULL) ||
-        !data_count_volumes(r->vars.data))
-        return ERR_OK;
-    return data_record_check_disks(&r->vars, why);
-}
-
 static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     pid_t pid;
     if (lock_holder(vars_pid_file(arena, &r->vars), &pid, NULL) == ERR_OK)
@@ -316,7 +306,9 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
                        "this machine has its data in %s, not in %s. Add `--data %s`", other,
                        r->vars.data, other);
     if (leaves_cluster(r) && data_choice_check_outdated(&r->vars, why)) return ERR_CONFLICT;
-    if (check_volume_disk(arena, r, why)) return ERR_CONFLICT;
+    // Without the record, pods would later start on other data below the mount point.
+    if (!r->keep_data && !r->delete_volumes && data_record_check_volume_disk(&r->vars, why))
+        return ERR_CONFLICT;
     if (!is_confirmed(r)) return why_set(why, ERR_CANCELLED, "nothing was changed");
     text_t outside = {.arena = arena};
     data_list_outside(r->vars.data, &outside);

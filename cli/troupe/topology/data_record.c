@@ -440,6 +440,17 @@ err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) {
     return check_disks(&record, why);
 }
 
+err_t data_record_check_volume_disk(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_file_t record = record_load(&arena, vars);
+    const char *path = kept_path(&arena, vars);
+    text_t kept = {.arena = &arena};
+    (void)fs_read(path, RECORD_BYTES_MAX, &kept, NULL);
+    err_t err = needed_disks_check(text_str(&kept), "/" VOLUMES_FOLDER, path, why);
+    return err ? err
+               : needed_disks_check(record.text, "/" VOLUMES_FOLDER, present_paths(&record), why);
+}
+
 err_t data_record_prepare_restart(const topology_t *t, why_t *why) {
     return check_topology(t, true, why);
 }
@@ -637,6 +648,8 @@ void data_record_write(const topology_t *t) {
     else
         (void)unlink(kept_path(&arena, &t->vars));
     mark_as_last(&arena, &t->vars);
+    // The first start had no record for its counts.
+    if (!*record.text) data_record_count_run(&t->vars, RUN_COUNT_START);
 }
 
 void data_record_write_keys(const topology_t *t) {

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 
 #define COUNT_FILE "last-run"
+#define NOT_MADE   "none" // the identity of a folder that was missing at the start
 enum { DECIMAL = 10 };
 
 typedef struct {
@@ -65,6 +66,9 @@ void run_count_raise(const char *data, const char *record, run_count_event_t eve
         run_count_t was = parse_line(&arena, record, f), is = read_folder(&arena, data, f);
         is.count += is.count < INT64_MAX;
         if (is.count < now_ms) is.count = now_ms;
+        if (streq(was.identity, NOT_MADE)) was.identity = "";
+        if (event == RUN_COUNT_START && !*was.identity && !*is.identity)
+            was = (run_count_t){.count = is.count, .identity = NOT_MADE};
         const char *text = arena_printf(&arena, "%lld\n", (long long)is.count);
         bool is_due = *is.identity && (event == RUN_COUNT_START || !is_replaced(was, is));
         const char *file = file_of(&arena, data, f);

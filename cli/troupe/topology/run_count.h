@@ -7,6 +7,7 @@
 //     disk count NAME COUNT IDENTITY
 //
 // The identity and the first word are those of needed_disks.h, so one command ends both refusals.
+// A folder that is missing at the start has a line until the stop, since it may be made meanwhile.
 // A folder that goes back in place, as by a snapshot, keeps its identity and is accepted.
 #pragma once
 #include "runtime/io/needed_disks.h"

@@ -60,7 +60,9 @@ check_text "the earlier one is refused when it returns" 'volumes is an outdated 
 type_advice; run_once > /dev/null
 on m1 sh -c "umount $M/new/volumes $M/new/volumes; mkdir $M/new/volumes/pvc-old"
 check_text "a reset does not forget a disk that hides old volumes" 'volumes was on a disk' "$(on_data new reset --yes)"
-on m1 sh -c "cd $M/new; rmdir volumes/pvc-old; mount --bind volumes volumes"; type_advice
+on m1 rmdir "$M/new/volumes/pvc-old"
+check_text "nor one with an empty mount point" 'volumes was on a disk' "$(on_data new reset --yes)"
+on m1 sh -c "cd $M/new; mount --bind volumes volumes"; type_advice
 
 # ---- a configuration folder that has become read-only
 on_data new up -d > /dev/null; on m1 mount --bind -o ro "$M/config" "$M/config"

@@ -491,3 +491,14 @@ Test(data_record, a_moved_folder_keeps_its_record_and_an_incomplete_one_does_not
     cr_expect_eq(data_choice_check_copy(&b.topology.vars, &b.why), ERR_CONFLICT);
     bench_close(&b);
 }
+
+Test(data_record, a_disk_of_volumes_does_not_hide_those_of_the_first_run)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    cr_assert_eq(fs_make_dirs(at(&b, "data/volumes/.claims"), 0700, NULL), ERR_OK);
+    cr_assert_eq(fs_write(at(&b, "data/volumes/.claims/.last-run"), "7", 1, NULL), ERR_OK);
+    cr_expect_eq(start(&b), ERR_NOT_FOUND);
+    cr_expect(strstr(b.why.text, "volumes is an outdated copy"), "%s", b.why.text);
+    bench_close(&b);
+}

@@ -1,0 +1,48 @@
+// A folder of volumes that returns does not hide one that a run has made.
+#include "cli/troupe/topology/run_count.h"
+#include "runtime/base/fs.h"
+#include "support/leaks.h"
+#include "support/scratch.h"
+
+static char data[SCRATCH_PATH_BYTES];
+static arena_t arena;
+
+static void set_up(void) { scratch_make(data); }
+
+static void tear_down(void) {
+    scratch_remove(data);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+TestSuite(run_count, .init = set_up, .fini = tear_down);
+
+static const char *path_of(const char *name) { return arena_printf(&arena, "%s/%s", data, name); }
+
+static const char *raised(const char *record, run_count_event_t event) {
+    text_t next = {.arena = &arena};
+    text_add(&next, "\n");
+    run_count_raise(data, record, event, &next);
+    return text_str(&next);
+}
+
+static void put_old_volumes(void) {
+    cr_assert_eq(fs_make_dirs(path_of("volumes/.claims"), 0700, NULL), ERR_OK);
+    cr_assert_eq(fs_write(path_of("volumes/.claims/.last-run"), "7", 1, NULL), ERR_OK);
+}
+
+Test(run_count, a_folder_that_was_made_before_a_power_cut_counts)
+{
+    const char *record = raised("", RUN_COUNT_START);
+    cr_expect_eq(run_count_check(data, record, "", NULL), ERR_OK);
+    cr_assert_eq(fs_make_dirs(path_of("volumes"), 0700, NULL), ERR_OK);
+    cr_expect_eq(run_count_check(data, record, "", NULL), ERR_OK);
+    put_old_volumes();
+    cr_expect_eq(run_count_check(data, record, "", NULL), ERR_NOT_FOUND);
+}
+
+Test(run_count, a_run_without_volumes_has_nothing_to_hide)
+{
+    const char *record = raised(raised("", RUN_COUNT_START), RUN_COUNT_STOP);
+    put_old_volumes();
+    cr_expect_eq(run_count_check(data, record, "", NULL), ERR_OK);
+}
