@@ -258,7 +258,7 @@ static bool is_doubted(const replica_work_t *w) {
 
 // The device stays as it is: a primary that writes goes on, and held writes stay held.
 static replica_wish_t plan_doubt(replica_work_t *w) {
-    if (w->view->is_leaving) return stop(w, false);
+    if (w->view->is_leaving || (w->view->is_ending && w->facts->setup)) return stop(w, false);
     if (!w->own) return NOTHING;
     if (!w->verdict->is_doubted) {
         verdict_begin_doubt(&w->next);
@@ -269,6 +269,7 @@ static replica_wish_t plan_doubt(replica_work_t *w) {
     const bool is_lost = w->device && w->facts->setup->is_attached &&
                          !w->facts->setup->is_evicted && replica_disk_is_lost(w->device->disk);
     if (any && (any->is_damaged || is_lost || any->term < own->term)) own->state = COPY_FAILED;
+    if (own->state == COPY_SERVING && w->view->is_ending) own->state = COPY_STOPPED;
     own->is_heard = true;
     own->id = any ? any->id : own->id;
     own->term = any ? any->term : 0;

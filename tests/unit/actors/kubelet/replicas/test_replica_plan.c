@@ -1,4 +1,4 @@
-// Sizes of copies, and failed connections. test_replicas_sim has all other decisions.
+// Sizes, failed connections and deleted volumes. test_replicas_sim has all other decisions.
 #include "actors/kubelet/replicas/replica_plan.h"
 #include "support/leaks.h"
 
@@ -62,4 +62,28 @@ Test(replica_plan, connections_to_earlier_copies_do_not_count_as_refused)
         replica_memory_read(&memory, &facts);
         cr_expect_eq(memory.connects, i % 3 + 1);
     }
+}
+
+Test(replica_plan, a_volume_that_is_deleted_during_a_doubt_stops_on_all_nodes)
+{
+    verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
+    verdict_begin_doubt(&verdict);
+    Replicas__Setup setup = {.id = TERM, .is_attached = true};
+    Replicas__Device device = {.is_primary = true, .disk = REPLICA_DISK(GOOD)};
+    Replicas__Facts facts = {.setup = &setup, .device = &device, .is_mounted = true};
+    const replica_memory_t memory = {0};
+    replica_view_t view = {.node = "a",
+                           .facts = &facts,
+                           .memory = &memory,
+                           .verdict = &verdict,
+                           .address = "",
+                           .is_ending = true};
+    cr_expect_eq(replica_plan(&view).step, REPLICA_STEP(UNMOUNT));
+    view.node = "b";
+    device.is_suspended = true;
+    cr_expect_eq(replica_plan(&view).step, REPLICA_STEP(EVICT));
+    view.node = "a";
+    facts = (Replicas__Facts){0};
+    const replica_plan_t plan = replica_plan(&view);
+    cr_expect(plan.writes && plan.next.primary.state == COPY_STOPPED);
 }
