@@ -154,8 +154,10 @@ static int64_t measure_ms(const copies_work_t *w, int64_t *since_ms, bool holds)
 // A pod that cannot run on the other node is better off where it is: its node may only be cut off.
 static bool is_failover_due(const copies_work_t *w) {
     const Core__Taint *taint = w->primary ? copies_lost_taint(w->primary) : NULL;
-    const int64_t lost_ms = measure_ms(w, &w->memory->lost_since_ms, taint);
-    if (!taint) return !w->primary;
+    // After both nodes were cut off, the primary's gets its time to return.
+    const bool is_lost = taint && w->second && node_is_ready(w->second->status);
+    const int64_t lost_ms = measure_ms(w, &w->memory->lost_since_ms, is_lost);
+    if (!is_lost) return !w->primary;
     int64_t wait_ms = COPIES_NEVER;
     for (const copies_pod_t *p = w->pods; p < w->pods + w->pods_len; p++) {
         if (!is_on(p->pod, w->verdict.primary.node)) continue;

@@ -11,7 +11,8 @@ typedef struct {
     size_t volumes_len;
 } copies_pod_t;
 
-// Returns the taint by which the node counts as lost, or NULL.
+// Returns the NoExecute taint that a lost node has or may get, or NULL. Only key and effect are
+// set.
 const Core__Taint *copies_lost_taint(const Core__Node *node);
 // Returns for how long the pod stays on a node with that taint, or COPIES_NEVER.
 int64_t copies_pod_patience_ms(const Core__Pod *pod, const Core__Taint *taint);

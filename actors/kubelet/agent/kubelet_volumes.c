@@ -86,8 +86,9 @@ static Node__LocalVolume *describe(actor_t *me, const record_t *r) {
         local->state = NODE__LOCAL_VOLUME__STATE__ELSEWHERE;
         return is_bound && strstr(or_empty(k->awaited), claim) ? local : NULL;
     }
-    // Data that may be outdated must not return from the trash by an undelete.
-    if (has_verdict && verdict.is_doubted && is_deleted(volume)) local->claim_uid = "";
+    // Data that may be outdated must not return by an undelete.
+    if (has_verdict && verdict.is_doubted && local->state != NODE__LOCAL_VOLUME__STATE__BOUND)
+        local->claim_uid = "";
     if (is_deleted(volume))
         local->state = streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Delete")
                            ? NODE__LOCAL_VOLUME__STATE__DELETED

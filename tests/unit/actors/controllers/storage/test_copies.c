@@ -138,6 +138,25 @@ Test(copies, the_pod_of_a_lost_node_is_replaced_only_after_the_takeover)
     cr_expect_str_eq(field("Pod", "db-0", "status.phase"), "Running");
 }
 
+Test(copies, a_failover_also_comes_when_most_nodes_are_lost)
+{
+    static const kubelet_args_t args = {.simulated = true};
+    static const char *const spare[] = {"node-4", "node-5"};
+    start_database(BY_DEFAULT);
+    for (size_t i = 0; i < LENGTH_OF(spare); i++)
+        cr_assert_not(
+            sim_spawn(rig->sim, spare[i], spare[i], &kubelet_actor, spare[i], &args, NULL));
+    rig_run(rig, 10000);
+    for (size_t i = 0; i < LENGTH_OF(spare); i++) sim_crash_process(rig->sim, spare[i]);
+    rig_run(rig, 30000);
+    sim_crash_process(rig->sim, "node-1");
+    rig_run(rig, 6500);
+    cr_assert_eq(stored().handover, HANDOVER_URGENT);
+    cr_assert_str_empty(take_over());
+    rig_run(rig, 1000);
+    cr_expect_str_eq(field("Pod", "db-0", "spec.nodeName"), "node-2");
+}
+
 Test(copies, a_waiting_pod_is_placed_when_the_volume_has_moved)
 {
     start_database(BY_DEFAULT);
