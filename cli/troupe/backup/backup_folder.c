@@ -106,6 +106,7 @@ err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why)
     (void)unlink(next);
     if (stat(path, &st) || symlink(path, next) || rename(next, link))
         return why_errno(why, errno, "%s", link);
+    fs_sync_parent(link);
     CLEANUP(free_charp)
     char *size = str_printf("%s %lld\n", strrchr(path, '/'), (long long)st.st_size);
     return fs_replace_unsynced(size_file, size, strlen(size), 0644, why);

@@ -175,7 +175,8 @@ static err_t check_room(const backup_job_t *job, backup_list_t old, why_t *why) 
     uint64_t tenth = (uint64_t)disk.f_blocks * disk.f_frsize / 10;
     uint64_t needed = (tenth < FREE_BYTES_MAX ? tenth : FREE_BYTES_MAX) + (uint64_t)last.st_size;
     if (!disk.f_blocks || (uint64_t)disk.f_bavail * disk.f_frsize >= needed) return ERR_OK;
-    return why_set(why, ERR_IO, "the disk of %s has less than %s free; make room, or set `dir`",
+    return why_set(why, ERR_IO,
+                   "the disk of %s has less than %s free; make room, or set `backupDir`",
                    job->config.dir, human_bytes(job->arena, needed));
 }
 

@@ -1,12 +1,14 @@
 #include "cli/troupe/location/lost_node.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/volumes.h"
 
 #define MASTER_ROLE "node-role.kubernetes.io/control-plane"
 
 // The kubelet or a controller sets such a label or taint again.
 static bool is_automatic(const char *key) {
     return has_prefix(key, "kubernetes.io/") || has_prefix(key, "beta.kubernetes.io/") ||
-           has_prefix(key, "node.kubernetes.io/") || streq(key, MASTER_ROLE);
+           has_prefix(key, "node.kubernetes.io/") || streq(key, MASTER_ROLE) ||
+           streq(key, LABEL_DRBD);
 }
 
 static void add_taints(text_t *out, const Core__Node *node) {

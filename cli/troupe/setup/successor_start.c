@@ -15,6 +15,7 @@
 #include "runtime/linux/own_address.h"
 #include "store/folder_link.h"
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum { LOCK_MS = 10 * 1000, READY_MS = 30 * 1000, TOKEN_MS = 24 * 3600 * 1000 };
@@ -62,9 +63,23 @@ bool successor_has_store(const successor_t *s) {
 }
 
 // ---- steps --------------------------------------------------------------------------------------
+// A master that serves is not stopped for a new store that cannot even be begun.
+static err_t check_room(const successor_t *s, why_t *why) {
+    enum { ROOM_MIN_MIB = 16, MIB = 1 << 20 };
+    struct statvfs disk;
+    if (s->is_in_place || statvfs(s->anew.dir, &disk) || !disk.f_blocks ||
+        (uint64_t)disk.f_bavail * disk.f_frsize >= (uint64_t)ROOM_MIN_MIB * MIB)
+        return ERR_OK;
+    return why_set(why, ERR_DISK_FULL,
+                   "the disk of %s has less than %d MiB free, and needs room for a second store. "
+                   "Nothing was changed",
+                   s->anew.dir, ROOM_MIN_MIB);
+}
+
 err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) {
     const topology_vars_t *vars = &s->ops->vars;
     err_t err = offline_check_replaceable(s->anew.dir, why);
+    if (!err && service_runs(vars)) err = check_room(s, why);
     if (!err && service_runs(vars)) err = service_stop(vars, why);
     if (!err) err = fs_make_dirs(vars->data, 0700, why);
     if (!err) err = lock_take(vars_lock_file(s->arena, vars), LOCK_MS, ret_lock, why);

@@ -310,6 +310,17 @@ static bool is_topology_left_over(arena_t *arena, const topology_vars_t *folders
            !offline_has_log(arena_printf(arena, "%s/store", folders->data));
 }
 
+// The masters of a machine that was reset still advise to start it.
+static void warn_of_kept_volumes(arena_t *arena, const char *data) {
+    if (fs_has_content(arena_printf(arena, "%s/volumes", data)) &&
+        !offline_has_log(arena_printf(arena, "%s/store", data)))
+        fprintf(stderr,
+                "warning: this founds a NEW cluster, and %s/volumes has volumes of an earlier one. "
+                "To return to that, type `sudo troupe down`, `sudo troupe reset --delete-data`, "
+                "and its line for `troupe join`. The volumes stay.\n",
+                data);
+}
+
 // A machine that was prepared for a larger cluster, with a new data folder: to start a cluster of
 // its own there would be a mistake. So would a second start of that file, if --data was forgotten.
 // Without such a file o->topology stays NULL.
@@ -326,6 +337,7 @@ static err_t use_prepared_topology(cluster_options_t *o, arena_t *arena, const c
     bool is_prepared =
         !o->wants_builtin && !access(file, R_OK) && !is_topology_left_over(arena, &folders);
     err_t e = data_choice_check(&folders, is_prepared, why);
+    if (!e && !is_prepared && !o->status_fd) warn_of_kept_volumes(arena, data);
     if (e || !is_prepared) return e;
     o->topology = file;
     if (!o->status_fd && !data_record_exists(&folders))

@@ -5,6 +5,7 @@
 
 #define AUTOMATIC                                                \
     "metadata.name=w; metadata.labels[kubernetes.io/os]=linux; " \
+    "metadata.labels[troupe.io/drbd]=true; "                     \
     "spec.taints[0].key=node.kubernetes.io/unreachable"
 
 Test(lost_node, labels_taints_and_bare_pods_are_named)
