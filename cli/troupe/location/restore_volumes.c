@@ -97,7 +97,9 @@ static size_t fetch_all(volumes_restore_t *r, const admin_list_t *nodes, covered
 static void print_wait(const volumes_restore_t *r, const covered_volume_t *v,
                        const admin_list_t *nodes, const char *cause) {
     const Core__Node *node = location_node_of(v->volume, nodes);
-    if (node)
+    if (node && streq(node->metadata->name, or_empty(r->location->vars->node)))
+        printf("\nWaiting for this machine's node, which has %s (%s).\n", v->claim, cause);
+    else if (node)
         printf("\nWaiting for node %1$s, which has %2$s (%3$s). If that machine is lost, type "
                "`troupectl delete machine %1$s`,\nand let an empty one join with %4$s.\n",
                node->metadata->name, v->claim, cause,

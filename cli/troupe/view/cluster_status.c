@@ -389,8 +389,13 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
     arena_t arena = {0};
     status_page_t page = {status, &arena, out, {.arena = &arena}};
     add_members(&page);
-    for (size_t i = 0; i < status->store->n_alarms; i++)
-        text_addf(&page.next, "%s\n", status->store->alarms[i]);
+    for (size_t i = 0; i < status->store->n_alarms; i++) {
+        const char *alarm = status->store->alarms[i];
+        if (has_prefix(alarm, "disk full:"))
+            text_addf(&page.next, "On %s: %s. Make room there.\n", status->store->member, alarm);
+        else
+            text_addf(&page.next, "%s\n", alarm);
+    }
     for (size_t m = 0; m < status->links.others_len; m++) {
         const Store__StatusReply *other = status->links.others[m];
         for (size_t i = 0; i < other->n_alarms; i++)

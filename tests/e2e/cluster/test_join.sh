@@ -114,9 +114,9 @@ rm -rf "$WORK/w2/config"; mv "$WORK/w2/lost-config" "$WORK/w2/config"
 check "and reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --config-dir "$WORK/w2/config" --node w2
 check "the folder of another program stays" rmdir "$WORK/w2/data/photos"
 check_text "its own configuration is left, and its images" '^config/kubelet.yaml data/images $' "$(cd "$WORK/w2" && shopt -s nullglob && echo config/* data/* pod-logs/* '')"
-mkdir -p "$WORK"/w2/data/volumes/{kept,.claims}
+mkdir -p "$WORK"/w2/data/volumes/pvc-kept
 check_text "a start after the reset says that it founds a cluster" 'founds a NEW cluster' "$(cluster w2 up -d 2>&1)"
-rmdir "$WORK/w2/data/volumes/kept"; troupe w2 down --run-dir "$WORK/w2/run" > /dev/null; key=$(cat "$WORK/w2/data/pki/ca.key")
+rmdir "$WORK/w2/data/volumes/pvc-kept"; troupe w2 down --run-dir "$WORK/w2/run" > /dev/null; key=$(cat "$WORK/w2/data/pki/ca.key")
 check_text "a machine with another cluster does not become a master" 'has the store and the keys of another cluster' "$(join w2 --master 2>&1)"
 check "and keeps its keys" test "$key" = "$(cat "$WORK/w2/data/pki/ca.key")"
 check "it may join again" join w2

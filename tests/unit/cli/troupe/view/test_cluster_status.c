@@ -283,3 +283,17 @@ Test(cluster_status, a_change_of_members_that_waits_is_named)
     expect_advice(&s, "The witness m2 is added to the store when two masters vote.");
     ASSERT_NO_LEAKS();
 }
+
+Test(cluster_status, a_full_disk_of_the_leader_is_named_with_its_machine)
+{
+    status_scene_t s;
+    const char *alarms[] = {"disk full: writes are refused"};
+    scene_open(&s);
+    s.store.member = "m1";
+    s.store.alarms = alarms;
+    s.store.n_alarms = 1;
+    cluster_status(&s.status, &s.out);
+    cr_expect(strstr(text_str(&s.out), "On m1: disk full: writes are refused. Make room there."));
+    text_done(&s.out);
+    ASSERT_NO_LEAKS();
+}
