@@ -124,6 +124,9 @@ err_t replica_image_prepare(const replica_files_t *f, drbd_t d, const Replicas__
     if (image < 0) return why_errno(why, errno, "%s", f->image);
     const int64_t present = is_second ? record.bytes : file_system_bytes(image);
     if (!present) return why_set(why, ERR_CORRUPT, "%s has no file system", f->image);
+    // Existing data are served first and grow later, since the disk may lack the room.
+    const int64_t file_bytes = (lseek(image, 0, SEEK_END) + MIB - 1) / MIB * MIB;
+    if (!is_second && file_bytes > 0 && file_bytes < record.bytes) record.bytes = file_bytes;
     if (present > record.bytes) record.bytes = present;
     CLEANUP(loop_done) replica_loop_t loop = {.fd = -1};
     if (volume_loop_of(f->arena, f->folder))
