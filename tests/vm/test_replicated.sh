@@ -237,12 +237,14 @@ part_deployment() {
         volumes: [{name: a, persistentVolumeClaim: {claimName: data-x-0}}, {name: b, persistentVolumeClaim: {claimName: data-y-0}}],
         containers: [{name: c, image: busybox, command: [sleep, '9999'], volumeMounts: [{name: a, mountPath: /x}, {name: b, mountPath: /y}]}]}}}}"
     check_whole "the first of two claims" x; check_whole "the second one" y
-    check "their pod writes" settles ctl exec deploy/two -- sh -c 'echo one > /x/f; echo two > /y/f'
+    check "their pod writes" settles ctl exec deploy/two -- sh -c 'echo one > /x/f; echo two > /y/f; sync /x/f /y/f /x /y'
     p=$(primary x)
     guest "$p" 'cd /var/lib/troupe/volumes; fallocate -l $(($(df --output=avail . | tail -n 1) - 60000))K .full' > /dev/null
     ask_for() { ctl patch pvc data-x-0 -p "{\"spec\": {\"resources\": {\"requests\": {\"storage\": \"$1\"}}}}" > /dev/null; }
     ask_for 120Mi
     check "only the second node has room to grow" settles verdict '.second.bytes > 1e8 and .primary.problem' x
+    check "its primary is chosen anew" master volume promote default/data-x-0 "$p" --yes
+    check "and serves without room to grow" settles verdict '.primary.state == "Serving" and .primary.bytes < 1e8' x
     ask_for 20Mi
     check "the node is drained" ctl drain "$p" --timeout="${WAIT_S}s"
     check "the pod has both volumes on the other one" settles sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock exec deploy/two -- cat /x/f /y/f | xargs | grep -x 'one two'"
@@ -315,7 +317,9 @@ part_backup() {
     check_text "the volume is backed up" 'data-db-0' "$(master backup 2>&1)"
     ctl exec db-0 -- sh -c 'echo late > /data/word' > /dev/null
     scale 0 > /dev/null
+    local copy; copy=$(verdict .second.id)
     check "its data are restored" master restore --only default/data-db-0 --yes
+    check "by then the other copy is given up" verdict ".second.id != $copy"
     : > "$LEDGER"
     scale 1 > /dev/null
     check_served_on "$p" "after the restore of its data"

@@ -316,6 +316,7 @@ bool kubelet_trash_gives_room(actor_t *me, pressure_signal_t signal, int64_t amo
 
 // ---- replicated volumes (kubelet_replicas.c) ----------------------------------------------------
 bool kubelet_has_replica_devices(actor_t *me);
+void kubelet_read_replicas_again(actor_t *me); // a command may have changed their files
 void kubelet_offer_replicas(actor_t *me, const char *offer); // the value of LABEL_DRBD
 
 // ---- volumes of drivers (actors/kubelet/storage) -------------------------------------------------

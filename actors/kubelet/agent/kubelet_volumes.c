@@ -138,6 +138,7 @@ static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
     if (!k->has_fd || fd != k->fd) return;
     char events[sizeof(struct inotify_event) + NAME_MAX + 1];
     while (read(fd, events, sizeof events) > 0) k->is_dirty = true;
+    kubelet_read_replicas_again(me);
 }
 
 static void follow(actor_t *me) {

@@ -131,6 +131,11 @@ bool kubelet_has_replica_devices(actor_t *me) {
     return false;
 }
 
+void kubelet_read_replicas_again(actor_t *me) {
+    const kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
+    for (size_t i = 0; i < k->all.len; i++) k->all.at[i]->needs_read = true;
+}
+
 // ---- a plan -------------------------------------------------------------------------------------
 static void send_order(actor_t *me, replica_t *r, const record_t *volume, replica_plan_t *plan,
                        int64_t epoch) {

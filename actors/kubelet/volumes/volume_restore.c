@@ -150,5 +150,7 @@ err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_targ
     if (!err) err = volume_folder_move(all, folder, &place, why);
     if (err) return why_wrap(why, err, "the data are in %s", volume_folder_path(all, folder));
     *ret = (volume_restored_t){.is_in_place = true, .replaced = present->name};
+    if (place.record.is_replicated)
+        (void)snprintf(ret->replica, sizeof ret->replica, "%s", place.name);
     return ERR_OK;
 }

@@ -5,10 +5,12 @@
 // kubelet does the last one.
 #pragma once
 #include "actors/kubelet/volumes/volume_folders.h"
+#include <limits.h>
 
 typedef struct {
     bool is_in_place;     // false: the data wait for a new volume of the claim
     const char *replaced; // the name in the trash of the claim's former data; NULL: it had none
+    char replica[NAME_MAX + 1]; // the folder, if the claim is replicated and has the data; or ""
 } volume_restored_t;
 
 typedef struct {

@@ -209,6 +209,8 @@ static void mark_lost_volumes(volume_sweep_t *s) {
 }
 
 static const char *remark_on(const volume_sweep_t *s, const volume_record_t *record) {
+    if (record->is_replicated && has_other_data(s, record))
+        return ", a copy that may be outdated; it would REPLACE the claim's present volume";
     if (record->state == VOLUME_STATE_SECOND) return ", a second copy that may be outdated";
     if (record->is_replicated)
         return ", a copy that may be outdated; the other node or its trash may have a newer one";

@@ -8,6 +8,7 @@
 #include "cli/troupe/move/volume_move.h"
 #include "cli/troupe/topology/vars.h"
 #include "cli/troupe/volume/volume_action.h"
+#include "cli/troupe/volume/volume_changed.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/fs.h"
@@ -132,8 +133,8 @@ static const char *ask_namespace_uid(arena_t *arena, const topology_vars_t *vars
 
 // `target`: "NAMESPACE/CLAIM", whose namespace has `uid`; NULL: the claim that the data belonged
 // to.
-static err_t restore(volume_folders_t *all, const char *name, const char *target, const char *uid,
-                     why_t *why) {
+static err_t restore(volume_folders_t *all, const topology_vars_t *vars, const char *name,
+                     const char *target, const char *uid, why_t *why) {
     bool in_trash = has_prefix(name, VOLUME_IN_TRASH);
     volume_folder_t *folder =
         volume_folders_find(all, name + (in_trash ? strlen(VOLUME_IN_TRASH) : 0), in_trash);
@@ -153,6 +154,8 @@ static err_t restore(volume_folders_t *all, const char *name, const char *target
                                 .is_typed = target != NULL,
                                 .namespace_uid = target ? uid : folder->record.namespace_uid};
     err_t err = volume_restore(all, folder, to, &done, why);
+    volume_folders_unlock(all);
+    if (!err) err = volume_changed_await(vars, &done, why);
     if (err) return err;
     if (done.is_in_place)
         printf("Claim %s/%s has the data now. Its former data are in " VOLUME_IN_TRASH
@@ -171,11 +174,6 @@ static err_t restore(volume_folders_t *all, const char *name, const char *target
                "%s/%s`.\n",
                folder->name, namespace_, claim);
     return ERR_OK;
-}
-
-// A kubelet that does not run reads the folders at its start.
-static void notify_kubelet(arena_t *arena, const topology_vars_t *vars) {
-    (void)!fs_write(arena_printf(arena, "%s/" VOLUMES_FOLDER "/changed", vars->run), "", 0, NULL);
 }
 
 err_t cmd_volume(int argc, char **argv, why_t *why) {
@@ -222,7 +220,7 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
         list(&all, &args.ops.vars);
         return ERR_OK;
     }
-    err = restore(&all, words[1], words[2], args.namespace_uid, why);
-    notify_kubelet(&arena, &args.ops.vars);
+    err = restore(&all, &args.ops.vars, words[1], words[2], args.namespace_uid, why);
+    volume_changed_notify(&args.ops.vars);
     return err;
 }

@@ -8,6 +8,7 @@
 #include "cli/troupe/restic/restic_snapshots.h"
 #include "cli/troupe/restic/volume_stage.h"
 #include "cli/troupe/restic/volume_steps.h"
+#include "cli/troupe/volume/volume_changed.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/io/tree_remove.h"
@@ -101,7 +102,7 @@ static err_t give_to_claim(const volume_step_t *step, const node_t *volume, cons
                               .is_typed = true};
     target.claim = or_empty(claim);
     volume_folders_t all;
-    volume_restored_t done;
+    volume_restored_t done = {0};
     err_t err = volume_folders_init(&all, root, why);
     const char *name =
         err ? "" : arena_strdup(step->arena, volume_folders_free_name(&all, "from-backup", false));
@@ -114,7 +115,7 @@ static err_t give_to_claim(const volume_step_t *step, const node_t *volume, cons
     if (err && (!folder || streq(folder->name, name)))
         err = why_wrap(why, err, "`troupe volume list` shows the data as %s", name);
     volume_folders_done(&all);
-    return err;
+    return err ? err : volume_changed_await(step->vars, &done, why);
 }
 
 err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
@@ -148,8 +149,7 @@ err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
         err = is_for_claim ? give_to_claim(step, volume, hidden, why)
                            : put_in_place(hidden, place, why);
     (void)!tree_remove(hidden, TREE_MOUNTS_STAY, NULL);
-    (void)!fs_write(arena_printf(step->arena, "%s/" VOLUMES_FOLDER "/changed", step->vars->run), "",
-                    0, NULL);
+    volume_changed_notify(step->vars);
     text_add(step->answer, rfc3339_of_ms(snapshot.wall_ms, time));
     return err;
 }

@@ -7,6 +7,7 @@
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/volume/volume_changed.h"
 #include "cli/troupe/volume/volume_sync.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -102,7 +103,9 @@ static err_t act_undelete(volume_action_t *a, why_t *why) {
     volume_folder_t *folder = find_current(a);
     volume_restored_t done;
     if (!folder) return why_set(why, ERR_NOT_FOUND, "they have just left the trash");
-    return volume_restore(&a->all, folder, target, &done, why);
+    const err_t err = volume_restore(&a->all, folder, target, &done, why);
+    volume_folders_unlock(&a->all);
+    return err ? err : volume_changed_await(a->step->vars, &done, why);
 }
 
 // The trash may also have data of the claim that a restore or a move has replaced.
@@ -123,13 +126,34 @@ static err_t act_erase(volume_action_t *a, why_t *why) {
 }
 
 // ---- copies of replicated volumes ---------------------------------------------------------------
+// A restore may bring back a volume whose claim has gone on with another one.
+static err_t check_latest(const volume_action_t *a, const Replicas__Record *own, why_t *why) {
+    const volume_folder_t *named = volume_folders_find(&a->all, a->name, false);
+    for (const volume_folder_t *f = a->all.at; named && own && f < a->all.at + a->all.len; f++) {
+        if (f->is_in_trash || !volume_record_names(&f->record, or_empty(named->record.namespace_),
+                                                   or_empty(named->record.claim)))
+            continue;
+        const replica_files_t files =
+            replica_files_of(a->arena, a->step->vars->data, a->step->vars->run, f->name);
+        const Replicas__Record *other = replica_record_read(&files);
+        if (other && other->term > own->term)
+            return why_set(why, ERR_CONFLICT,
+                           "its folder %1$s has later data of this claim. To use those, delete the "
+                           "claim, type `sudo troupe volume restore %1$s` on their last primary, "
+                           "and create the claim again. To use the older ones, first move that "
+                           "folder out of %2$s",
+                           f->name, a->root);
+    }
+    return ERR_OK;
+}
+
 static err_t act_examine(volume_action_t *a, why_t *why) {
     const replica_files_t files =
         replica_files_of(a->arena, a->step->vars->data, a->step->vars->run, a->name);
     Replicas__Facts *facts = NULL;
     struct stat st;
-    err_t err = volume_folders_check_disk(a->root, why);
-    if (!err) err = replica_facts_read(&files, NULL, &facts, why);
+    err_t err = replica_facts_read(&files, NULL, &facts, why);
+    if (!err) err = check_latest(a, facts->record, why);
     if (err) return err;
     if (stat(files.image, &st) || !st.st_size)
         return why_set(why, ERR_NOT_FOUND,
@@ -289,7 +313,7 @@ err_t volume_action_run(const volume_step_t *step, why_t *why) {
                    {VOLUME_FIND, act_find, .locks = true},
                    {VOLUME_UNDELETE, act_undelete, .locks = true},
                    {VOLUME_ERASE, act_erase, .locks = true},
-                   {VOLUME_EXAMINE, act_examine, .has_folder = true},
+                   {VOLUME_EXAMINE, act_examine, .has_folder = true, .locks = true},
                    {VOLUME_MEASURE, act_measure, .has_folder = true},
                    {VOLUME_CLOSE, act_close, .has_folder = true, .locks = true},
                    {VOLUME_SEND, act_send, .has_folder = true},
@@ -308,8 +332,7 @@ err_t volume_action_run(const volume_step_t *step, why_t *why) {
             continue;
         err_t err =
             actions[i].locks ? run_locked(&a, actions[i].run, why) : actions[i].run(&a, why);
-        (void)!fs_write(arena_printf(a.arena, "%s/" VOLUMES_FOLDER "/changed", step->vars->run), "",
-                        0, NULL);
+        volume_changed_notify(step->vars);
         (void)fputs(text_of(&a, "separator"), stdout);
         return err;
     }
