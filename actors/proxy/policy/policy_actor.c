@@ -47,6 +47,7 @@ typedef struct {
     child_t nft;
     policy_table_t applied; // empty: the kernel's table is not known, or none is wanted
     policy_table_t next;    // while nft runs
+    policy_table_t lost;    // the last one, if the kernel may lack it and no newer one is rendered
     bool is_dirty;          // without a change of objects
     bool is_paused, is_backing_off;
     bool lacks_bridge_filter;
@@ -138,6 +139,12 @@ static void pause_for(actor_t *me, policy_actor_t *self, int64_t pause_ms) {
     actor_timer(me, TAG_PAUSE, pause_ms);
 }
 
+static void keep_as_lost(policy_actor_t *self, policy_table_t *table) {
+    policy_table_done(&self->lost);
+    self->lost = *table;
+    *table = (policy_table_t){0};
+}
+
 // Call it while nft does not run. `own` transactions were ours.
 static void check_commits(actor_t *me, policy_actor_t *self, size_t own) {
     if (self->commits_fd >= 0) policy_kernel_read_commits(self->commits_fd, &self->commits);
@@ -146,7 +153,7 @@ static void check_commits(actor_t *me, policy_actor_t *self, size_t own) {
     if (!self->applied.objects.len) return;
     if (seen.commits <= own && (!seen.has_gap || policy_kernel_has_rules())) return;
     log_warn(actor_address(me), "another program has changed the rules: writing them again");
-    policy_table_done(&self->applied);
+    keep_as_lost(self, &self->applied);
     self->is_dirty = true;
     if (own) pause_for(me, self, REPAIR_PAUSE_MS);
 }
@@ -173,7 +180,7 @@ static void nft_ended(actor_t *me, policy_actor_t *self) {
         if (!self->is_dirty) succeed(me, self);
         return;
     }
-    policy_table_done(&self->next);
+    keep_as_lost(self, &self->next);
     check_commits(me, self, 0);
     self->is_dirty = true;
     if (was_change) return; // the table may be gone; the next attempt writes all of it
@@ -188,7 +195,7 @@ static void run_nft(actor_t *me, policy_actor_t *self, const char *input) {
     if (!child_start(&self->nft, me, (const char *const[]){"nft", "-f", "-", NULL},
                      bytes_of_str(input), NFT_TIMEOUT_MS, &why))
         return;
-    policy_table_done(&self->next);
+    keep_as_lost(self, &self->next);
     fail(me, self, why.text, "`sudo apt install nftables`");
 }
 
@@ -237,16 +244,29 @@ static void write_table(actor_t *me, policy_actor_t *self) {
     text_done(&input);
 }
 
+// Without a master nothing can be rendered, so the last rules hold.
+static void write_lost_table(actor_t *me, policy_actor_t *self) {
+    CLEANUP(text_done) text_t input = TEXT_HEAP;
+    policy_table_print_change(&self->applied, &self->lost, &input);
+    self->next = self->lost;
+    self->lost = (policy_table_t){0};
+    actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
+    run_nft(me, self, input.at);
+}
+
 static void settle(actor_t *me) {
     policy_actor_t *self = actor_state(me);
     bool is_complete = policy_view_settle(&self->view, me);
-    if (!is_complete || child_is_running(&self->nft) || self->is_paused) return;
+    if (child_is_running(&self->nft) || self->is_paused) return;
+    if (!is_complete && self->lost.objects.len && !self->is_backing_off) write_lost_table(me, self);
+    if (!is_complete) return;
     // A new pod or policy may be the cure, so it does not wait for the back-off.
     bool has_due = policy_waiters_find_due(&self->waiters, me, &self->view);
     bool is_in_force = policy_view_is_in_force(&self->view);
     bool is_urgent = has_due || (self->view.has_changed && !is_in_force);
     if (!is_urgent && (self->is_backing_off || !(self->is_dirty || self->view.has_changed))) return;
     self->is_dirty = self->view.has_changed = self->is_backing_off = false;
+    policy_table_done(&self->lost);
     if (is_in_force)
         write_table(me, self);
     else
@@ -322,6 +342,7 @@ static void stop(actor_t *me) {
     policy_view_stop(&self->view);
     policy_table_done(&self->applied);
     policy_table_done(&self->next);
+    policy_table_done(&self->lost);
     share_events_done(&self->events);
     free(self->set_aside);
     free(self->closed);

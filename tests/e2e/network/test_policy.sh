@@ -212,6 +212,14 @@ check "an emptied map is repaired" until_true 10 is_rewritten
 handle=$(table_handle); on w1 nft flush ruleset
 check "and a flushed ruleset" until_true 10 is_rewritten
 denied "the policies hold again" near db 5432
+troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
+for round in first second; do
+    handle=$(table_handle); on w1 nft flush ruleset
+    check "without the master, a $round flush is repaired too" until_true 10 is_rewritten
+    denied "with the last rules" near db 5432
+done
+check "the master starts again" cluster m1 up -d
+await 60 ctl exec -n shop db -- true
 
 # ---- a namespace above its share ----------------------------------------------------------------------
 large() { # NAME FIRST-PORT
