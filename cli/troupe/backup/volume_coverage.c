@@ -93,19 +93,28 @@ static bool has_node(const Core__PersistentVolume *volume, const ProtobufCMessag
     return !volume_nodes(volume);
 }
 
-void volume_coverage_add_stranded(covered_volumes_t all, const ProtobufCMessage *const *nodes,
-                                  size_t nodes_len, text_t *out) {
+static bool name_stranded(covered_volumes_t all, const ProtobufCMessage *const *nodes,
+                          size_t nodes_len, bool has_copy, text_t *out) {
     size_t found = 0;
     for (const covered_volume_t *v = all.at; v < all.at + all.len && found <= NAMED_MAX; v++)
         if (v->has_claim && !volume_is_replicated(v->volume) &&
+            (volume_coverage_time_ms(v->volume) != 0) == has_copy &&
             !has_node(v->volume, nodes, nodes_len)) {
             text_add(out, found ? ", " : "The node of these claims has left the cluster: ");
             text_add(out, ++found > NAMED_MAX ? "…" : v->claim);
         }
-    if (found)
+    return found;
+}
+
+void volume_coverage_add_stranded(covered_volumes_t all, const ProtobufCMessage *const *nodes,
+                                  size_t nodes_len, text_t *out) {
+    if (name_stranded(all, nodes, nodes_len, true, out))
         text_add(out,
                  ". Let it join under its name. Otherwise stop their pods, delete the claims, and "
                  "fetch their copies: sudo troupe restore --only NAMESPACE/CLAIM --to NODE\n");
+    if (name_stranded(all, nodes, nodes_len, false, out))
+        text_add(out, ". Let it join under its name. No backup of their data is recorded, so "
+                      "deleting the claims may LOSE them.\n");
 }
 
 // `number` counts from 1.

@@ -24,3 +24,23 @@ Test(volume_coverage, volumes_without_a_good_copy_are_named)
                      "2 in a backup, at most 2s old; copies that are NOT of one moment: a/torn; 1 "
                      "in no backup: a/new");
 }
+
+Test(volume_coverage, only_a_claim_with_a_copy_is_advised_to_be_deleted)
+{
+#define ON_LOST_NODE                                                                \
+    "spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].key=lost;" \
+    "spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].operator=Exists"
+    static const char *const rows[][2] = {{COPIED ON_LOST_NODE, "fetch their copies"},
+                                          {ON_LOST_NODE, "may LOSE them"}};
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        covered_volume_t volume = {.volume = build(&arena, persistentvolume_kind.type, rows[i][0]),
+                                   .claim = "a/b",
+                                   .has_claim = true};
+        text_t advice = {.arena = &arena};
+        volume_coverage_add_stranded((covered_volumes_t){.at = &volume, .len = 1}, NULL, 0,
+                                     &advice);
+        cr_expect(strstr(text_str(&advice), rows[i][1]));
+        cr_expect_null(strstr(text_str(&advice), rows[1 - i][1]));
+    }
+}
