@@ -241,6 +241,12 @@ static void kill_done(volume_kill_t *k) {
     map_done(&k->containers);
 }
 
+// `err` is that of reading one of its files.
+static bool has_exited(int process, err_t err) {
+    return err == ERR_NOT_FOUND ||
+           (process >= 0 && syscall(SYS_pidfd_send_signal, process, 0, NULL, 0) && errno == ESRCH);
+}
+
 // After chroot a process shows no mount, but it can still write to its open files. So the other
 // processes of a user's container are killed, too.
 static err_t kill_if_user(volume_kill_t *k, pid_t pid, why_t *why) {
@@ -253,7 +259,7 @@ static err_t kill_if_user(volume_kill_t *k, pid_t pid, why_t *why) {
     int file = process < 0 ? -1 : openat(process, "cgroup", O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
     err_t err = file < 0 ? why_errno(why, errno, "read %s/cgroup", path)
                          : fs_read_fd(file, path, CGROUPS_MAX_BYTES, &cgroups, why);
-    if (err) return kill(pid, 0) && errno == ESRCH ? ERR_OK : err;
+    if (err) return has_exited(process, err) ? ERR_OK : err;
     if (!strstr(text_str(&cgroups), "/kubepods")) return ERR_OK;
     const bool is_known = map_get(&k->containers, text_str(&cgroups));
     bool is_user = is_known;

@@ -3,7 +3,6 @@
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/check/config_check.h"
-#include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/confinement.h"
@@ -413,7 +412,7 @@ static err_t check_record(const cluster_options_t *o, arena_t *arena, why_t *why
 static err_t check_node(const cluster_options_t *o, arena_t *arena, why_t *why) {
     const bool needs_name = *o->topology == '@'
                                 ? offline_has_log(arena_printf(arena, "%s/store", o->vars.data))
-                                : machine_setup_is_done(&o->vars);
+                                : !access(arena_printf(arena, "%s/machines", o->vars.config), F_OK);
     return needs_name ? data_record_check_node(&o->vars, why) : ERR_OK;
 }
 
