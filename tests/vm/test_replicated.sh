@@ -195,6 +195,9 @@ part_moves() {
     check_text "status counts the volume" '1 of 1 replicated volumes are whole' "$(master status)"
     check_text "the node lists its copy" "replicated +second copy; in sync with $p; last primary $p" "$(guest "$s" troupe volume list)"
     check_text "it has a metric" '^troupe_replicated_volume_whole.* 1$' "$(ctl get --raw "/api/v1/nodes/$s/proxy/metrics")"
+    ctl cordon "$s" > /dev/null
+    check "status names a pod without a failover" settles says "has no failover: pod db-0 cannot run on $s"
+    ctl uncordon "$s" > /dev/null
     check "the primary is drained" ctl drain "$p" --timeout="${WAIT_S}s"
     check_served_on "$s" "after the drain"
     ctl uncordon "$p" > /dev/null

@@ -152,17 +152,32 @@ static int64_t measure_ms(const copies_work_t *w, int64_t *since_ms, bool holds)
 }
 
 // A pod that cannot run on the other node is better off where it is: its node may only be cut off.
+// One that is deleted does not hold up a pod that can move. Returns NULL if there is no such pod.
+static const Core__Pod *find_bound_pod(const copies_work_t *w) {
+    const Core__Pod *deleted = NULL;
+    bool can_any_move = false;
+    for (const copies_pod_t *p = w->pods; p < w->pods + w->pods_len; p++) {
+        const bool fits = copies_pod_fits(w->arena, p, w->second);
+        can_any_move |= fits;
+        if (fits || !is_on(p->pod, w->verdict.primary.node)) continue;
+        if (!p->pod->metadata->deletiontimestamp) return p->pod;
+        deleted = p->pod;
+    }
+    return can_any_move ? NULL : deleted;
+}
+
 static bool is_failover_due(const copies_work_t *w) {
     const Core__Taint *taint = w->primary ? copies_lost_taint(w->primary) : NULL;
     // After both nodes were cut off, the primary's gets its time to return.
     const bool is_lost = taint && w->second && node_is_ready(w->second->status);
     const int64_t lost_ms = measure_ms(w, &w->memory->lost_since_ms, is_lost);
     if (!is_lost) return !w->primary;
+    if (find_bound_pod(w)) return false;
     int64_t wait_ms = COPIES_NEVER;
     for (const copies_pod_t *p = w->pods; p < w->pods + w->pods_len; p++) {
         if (!is_on(p->pod, w->verdict.primary.node)) continue;
         const int64_t patience_ms = copies_pod_patience_ms(p->pod, taint);
-        if (patience_ms == COPIES_NEVER || !copies_pod_fits(w->arena, p, w->second)) return false;
+        if (patience_ms == COPIES_NEVER) return false;
         if (patience_ms > wait_ms) wait_ms = patience_ms;
     }
     if (wait_ms == COPIES_NEVER) wait_ms = COPIES_FAILOVER_MS;
@@ -348,6 +363,21 @@ static void move_pods(const copies_work_t *w) {
     controller_update(w->c, controller_kind(w->c, VOLUMES), NULL, &next->base);
 }
 
+// `troupe status` reads no pods, so the volume names one that prevents its failover.
+static void name_bound_pod(const copies_work_t *w, const copies_view_t *view) {
+    const Core__Pod *pod = w->verdict.is_whole && view->second_is_ready ? find_bound_pod(w) : NULL;
+    const char *name = pod ? pod->metadata->name : NULL;
+    if (streq(or_empty(name), or_empty(object_annotation(&w->volume->base, ANNOTATION_BOUND_POD))))
+        return;
+    controller_patch(
+        w->c, controller_kind(w->c, VOLUMES), "", w->record->name, NULL,
+        json_printf(w->arena,
+                    name ? "{'metadata':{'annotations':{'" ANNOTATION_BOUND_POD "':'%s'}}}"
+                         : "{'metadata':{'annotations':{'" ANNOTATION_BOUND_POD "':null}}}",
+                    name),
+        0);
+}
+
 // The progress of a sync is no event.
 static void report(const copies_work_t *w, const copies_view_t *view) {
     const verdict_scene_t scene = {.claim = w->claim->key,
@@ -392,6 +422,7 @@ static void sync(controller_t *c, const char *key) {
         return controller_patch(c, controller_kind(c, VOLUMES), "", w.record->name, NULL,
                                 verdict_patch(w.arena, &next), w.record->revision);
     move_pods(&w);
+    name_bound_pod(&w, &view);
     if (w.claim) report(&w, &view);
 }
 

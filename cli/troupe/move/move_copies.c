@@ -2,6 +2,8 @@
 //
 //     the new node gets the second copy ─► it is current ─► the pods are deleted ─► it takes over
 #include "cli/troupe/move/move_state.h"
+#include "cli/troupe/upgrade/upgrade_call.h"
+#include "cli/troupe/volume/volume_action.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/replicas/verdict_text.h"
 #include "runtime/base/clock.h"
@@ -30,6 +32,17 @@ static bool is_ready(const volume_mover_t *m, arena_t *arena, const char *name) 
            node_is_ready(((const Core__Node *)node)->status);
 }
 
+// A node that has just been lost is still Ready, and the second copy is then the only current one.
+static err_t check_primary(const volume_mover_t *m, arena_t *arena, const char *node, why_t *why) {
+    const char *answer;
+    const err_t err =
+        upgrade_call_long(&m->ops->vars, arena, node, VOLUME_ACTION_STEP,
+                          bytes_of_str("{\"action\":\"" VOLUME_LIST "\"}"), false, &answer, why);
+    return err ? why_wrap(why, ERR_IO, "the second copy stays, because node %s does not answer",
+                          node)
+               : ERR_OK;
+}
+
 // `ret_state` describes the volume for a person.
 static err_t try_once(const volume_mover_t *m, const moved_volume_t *v, move_goal_fn *goal,
                       text_t *ret_state, why_t *why) {
@@ -49,7 +62,9 @@ static err_t try_once(const volume_mover_t *m, const moved_volume_t *v, move_goa
                                    .second_is_ready = is_ready(m, &arena, verdict.second.node)};
     const char *problem = verdict_problem(&arena, &scene);
     text_add(ret_state, problem ? problem : "It waits for the end of its pods.");
-    if (!verdict_is_same(&verdict, &next))
+    if (!streq(verdict.second.node, next.second.node))
+        err = check_primary(m, &arena, verdict.primary.node, why);
+    if (!err && !verdict_is_same(&verdict, &next))
         err = move_verdict_write(m->client, &arena, volume, &next, why);
     return err && err != ERR_CONFLICT ? err : ERR_UNAVAILABLE;
 }

@@ -154,9 +154,10 @@ static err_t add_claim(move_plan_t *plan, const move_view_t *view, const char *n
             name);
     const Core__Node *node = location_node_of(volume, &view->nodes);
     if (!node || !node_is_ready(node->status))
-        return why_set(
-            why, ERR_UNAVAILABLE,
-            "the node of claim %s is not Ready. If it is lost, use `troupe restore --only`", name);
+        return why_set(why, ERR_UNAVAILABLE, "the node of claim %s is not Ready. %s", name,
+                       volume_is_replicated(volume)
+                           ? "`troupe status` says how its other copy takes over"
+                           : "If it is lost, use `troupe restore --only`");
     vec_push(&plan->items,
              ((move_item_t){.claim = name, .volume = volume, .node = node->metadata->name}));
     return ERR_OK;

@@ -17,11 +17,23 @@ static const char *name_of(arena_t *arena, const Core__PersistentVolume *volume)
                  : volume->metadata->name;
 }
 
+static void add_bound_pod(text_t *out, const verdict_scene_t *s, const char *pod) {
+    text_addf(out,
+              "Claim %1$s has no failover: pod %2$s cannot run on %3$s. Check the cordon, taints "
+              "and labels of that node, and the pod's other claims.",
+              s->claim, pod, s->verdict->second.node);
+    if (s->primary_is_ready)
+        text_addf(out, " To bring its claims together: sudo troupe volume move %s %s\n", s->claim,
+                  s->verdict->second.node);
+    else
+        text_add(out, " If other pods of the claim can run there, delete this one.\n");
+}
+
 copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, size_t len,
                               const ProtobufCMessage *const *nodes, size_t nodes_len) {
     copies_status_t status = {0};
     text_t problems = {.arena = arena};
-    size_t sound = 0, unsound = 0;
+    size_t sound = 0, unsound = 0, bound = 0;
     for (size_t i = 0; i < len; i++) {
         const Core__PersistentVolume *volume = (const Core__PersistentVolume *)volumes[i];
         verdict_t verdict;
@@ -36,6 +48,8 @@ copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, 
         if (problem && unsound++ < NAMED_MAX)
             text_addf(&problems, "Claim %s: %s\n", scene.claim, problem);
         sound += !problem;
+        const char *pod = object_annotation(&volume->base, ANNOTATION_BOUND_POD);
+        if (pod && verdict.is_whole && bound++ < NAMED_MAX) add_bound_pod(&problems, &scene, pod);
         if (!verdict_is_catching_up(&scene)) continue;
         status.has_progress |= verdict.percent >= 0;
         status.syncing =

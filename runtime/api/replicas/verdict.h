@@ -8,6 +8,8 @@
 #include "runtime/api/helpers/volumes.h"
 
 #define ANNOTATION_VERDICT       "troupe.io/copies"
+// Names a pod of the claim that cannot run on the node of the second copy.
+#define ANNOTATION_BOUND_POD     "troupe.io/no-failover-for"
 // The Secret with which the two nodes authenticate each other has this prefix and the volume's
 // name.
 #define VERDICT_SECRET_NAMESPACE "kube-system"

@@ -219,6 +219,31 @@ Test(copies, a_toleration_without_a_time_or_a_cordon_prevents_the_failover)
     cr_expect_eq(stored().handover, HANDOVER_URGENT);
 }
 
+static const char *bound_pod(void) {
+    (void)stored();
+    return or_empty(object_annotation(rig->obj, ANNOTATION_BOUND_POD));
+}
+
+Test(copies, a_pod_that_prevents_the_failover_is_named_until_it_is_deleted)
+{
+    start_database(BY_DEFAULT);
+    cr_expect_str_empty(bound_pod());
+    rig_create(rig,
+               "{kind: Pod, apiVersion: v1, metadata: {name: dump}, spec: {nodeSelector: "
+               "{kubernetes.io/hostname: node-1}, containers: [{name: c, image: i}], volumes: "
+               "[{name: v, persistentVolumeClaim: {claimName: v-db-0}}], tolerations: [" BY_DEFAULT
+               "]}}");
+    rig_run(rig, 3000);
+    cr_expect_str_eq(bound_pod(), "dump");
+    sim_crash_process(rig->sim, "node-1");
+    rig_run(rig, 20000);
+    cr_expect_eq(stored().handover, HANDOVER_NONE);
+    rig_delete(rig, "v1", "Pod", "default", "dump");
+    rig_run(rig, 1000);
+    cr_expect_eq(stored().handover, HANDOVER_URGENT);
+    cr_expect_str_empty(bound_pod());
+}
+
 Test(copies, an_eviction_waits_for_the_second_copy_and_then_moves_the_volume)
 {
     static const char eviction[] =
