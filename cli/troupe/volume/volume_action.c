@@ -7,7 +7,7 @@
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "cli/troupe/admin/store_ops.h"
-#include "cli/troupe/volume/volume_changed.h"
+#include "cli/troupe/restic/volume_changed.h"
 #include "cli/troupe/volume/volume_sync.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"

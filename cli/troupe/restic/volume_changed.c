@@ -1,4 +1,4 @@
-#include "cli/troupe/volume/volume_changed.h"
+#include "cli/troupe/restic/volume_changed.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/clock.h"
