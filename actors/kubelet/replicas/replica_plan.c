@@ -160,6 +160,9 @@ static replica_wish_t run_primary(replica_work_t *w, bool stops) {
     if (stops && (!w->facts->is_mounted ||
                   (d->is_suspended && w->view->is_leaving && w->view->memory->write_has_failed)))
         return stop(w, false);
+    // A node that shuts down would win the race with the takeover, and leave no current copy.
+    if (d->is_suspended && w->verdict->is_whole && w->verdict->handover == HANDOVER_URGENT)
+        return stop(w, true);
     if (d->is_suspended) return fence(w);
     if (w->verdict->is_whole && !in_sync) return just(STEP(SUSPEND));
     return stops ? stop(w, false) : serve(w);

@@ -1,4 +1,4 @@
-// Sizes, failed connections and deleted volumes. test_replicas_sim has all other decisions.
+// Decisions that test_replicas_sim does not check.
 #include "actors/kubelet/replicas/replica_plan.h"
 #include "support/leaks.h"
 
@@ -86,4 +86,26 @@ Test(replica_plan, a_volume_that_is_deleted_during_a_doubt_stops_on_all_nodes)
     facts = (Replicas__Facts){0};
     const replica_plan_t plan = replica_plan(&view);
     cr_expect(plan.writes && plan.next.primary.state == COPY_STOPPED);
+}
+
+Test(replica_plan, a_primary_does_not_outdate_the_copy_that_is_asked_to_take_over)
+{
+    verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
+    verdict.second = volume_copy_new("b", TERM, COPY_READY);
+    verdict.is_whole = true;
+    Replicas__Setup setup = {.id = TERM, .is_attached = true};
+    Replicas__Device device = {.is_primary = true,
+                               .is_suspended = true,
+                               .disk = REPLICA_DISK(GOOD)};
+    const Replicas__Facts facts = {.setup = &setup, .device = &device, .is_mounted = true};
+    const replica_view_t view = {.node = "a",
+                                 .facts = &facts,
+                                 .memory = &(replica_memory_t){0},
+                                 .verdict = &verdict,
+                                 .address = ""};
+    replica_plan_t plan = replica_plan(&view);
+    cr_expect(plan.writes && !plan.next.is_whole);
+    verdict.handover = HANDOVER_URGENT;
+    plan = replica_plan(&view);
+    cr_expect(!plan.writes && plan.step == REPLICA_STEP(EVICT));
 }
