@@ -139,7 +139,14 @@ static void run_store(replicas_world_t *w) {
     if (is_heard) r.node->answer = is_taken ? (int)w->last : -1;
 }
 
+// A restore may erase the only record of a failed disk. As in cut_power, such a disk stays broken.
 static void restore(replicas_world_t *w) {
+    EACH_NODE(w, n) {
+        const volume_copy_t *copy = verdict_copy_on(stored(w), name_of(w, n));
+        if (copy && copy->state == COPY_FAILED && copy->id == n->record.id &&
+            (!n->has_setup || n->setup.is_evicted))
+            n->record.is_damaged = true;
+    }
     const size_t span = rng_chance(&w->rng, 0.5) && w->last > 3 ? 3 : w->last;
     const size_t from = w->last - rng_below(&w->rng, span + 1);
     const int64_t revision = w->versions[w->last].store_revision + 2L * VERDICT_STALE_REVISIONS;
