@@ -39,10 +39,10 @@ typedef struct {
     bool node_writing, was_ready, lease_writing;
     bool lease_is_written;   // since the node was registered
     int64_t node_timeout_ms; // as this machine's API server has named it; 0: not known
-    bool is_restarting;      // the process is about to stop
-    char *range;             // as told to the runtime
-    char *pods_range;        // the range that the bridge and its pods use; NULL: unknown, or none
-    blob_t *lease;           // as last read; NULL: to be created
+    bool is_restarting; // the process is about to stop
+    char *range;      // as told to the runtime
+    char *pods_range; // the range that the bridge and its pods use; NULL: unknown, or none
+    blob_t *lease;    // as last read; NULL: to be created
 } kubelet_node_t;
 
 static uint64_t tag_of(uint64_t id) { return module_tag(MODULE_NODE, id); }

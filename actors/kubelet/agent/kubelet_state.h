@@ -90,14 +90,14 @@ typedef struct {
     // An orphan's pod, made from its labels; a static pod's manifest; a deleted pod's last state.
     const record_t *own;
     record_t *written; // the reply to the last write of the status; NULL: none yet
-    blob_t *status;    // to be written; NULL: nothing new
-    blob_t *sent;      // being written; becomes `status` again when that fails
+    blob_t *status; // to be written; NULL: nothing new
+    blob_t *sent;   // being written; becomes `status` again when that fails
     bool writing, deleting, dirty, gone, done, spawned, up_seen;
     bool doubted;   // the API's record has changed: does it still say what we said?
     bool is_static; // defined by a file; `record` is its mirror then
     bool mirroring, mirror_dirty;
-    bool was_forced;         // a deletion has removed it from the API while it was terminating
-    bool was_set_aside;      // so it may have containers, although it has no actor
+    bool was_forced;    // a deletion has removed it from the API while it was terminating
+    bool was_set_aside; // so it may have containers, although it has no actor
     bool may_wait_for_claim; // it has not started, and an earlier pod uses one of its claims
     bool waits_for_vanished; // nothing of it runs yet, and kubelet_waits_for_vanished was true
     int64_t gone_since_ms;   // when it was found as an orphan; else 0
@@ -135,16 +135,16 @@ typedef struct {
     bool was_listing;        // the informer of pods, in the last round
     bool pods_changed;       // a pod has come, changed or gone since kubelet_weights.c ran
     bool known;              // the runtime's sandboxes have been listed once
-    bool stirred; // some pod's entry wants a look in settle; most rounds are signs of life
+    bool stirred;     // some pod's entry wants a look in settle; most rounds are signs of life
     bool registered, node_dirty;
     bool is_shutting_down;
     bool volumes_changed;     // a volume or a pod with a claim, since kubelet_growth.c ran
     bool told_network_ready;  // as last sent to the pods
     uint64_t token_key;       // hash of the Node's annotation ROTATION_TOKEN_KEY; 0: it has none
     bool container_has_ended; // since the machine was last measured
-    map_t on_runtime;         // uids that the runtime has something of; value: not NULL
-    VEC(record_t *) orphans;  // pods made of sandboxes' labels, until the API and files are read
-    blob_t *check;            // HostCheckReply: the last check of the machine; NULL: none yet
+    map_t on_runtime; // uids that the runtime has something of; value: not NULL
+    VEC(record_t *) orphans; // pods made of sandboxes' labels, until the API and files are read
+    blob_t *check;           // HostCheckReply: the last check of the machine; NULL: none yet
     pressure_t pressure;
     blob_t *image_status; // NodeStatus with only its images; NULL: not listed yet
 } kubelet_t;
@@ -266,9 +266,9 @@ const char *kubelet_ipv6(actor_t *me); // the node's second address; "": none
 void kubelet_find_ipv6(actor_t *me);   // reads the machine, if the node has an IPv6 pod range
 
 // ---- pressure and images (kubelet_pressure.c, kubelet_images.c) ---------------------------------
-void kubelet_pressure_measure(actor_t *me);             // now, and again after a period
-void kubelet_images_changed(actor_t *me);               // lists them soon
-void kubelet_images_collect(actor_t *me);               // after each measurement of the disk
+void kubelet_pressure_measure(actor_t *me); // now, and again after a period
+void kubelet_images_changed(actor_t *me);   // lists them soon
+void kubelet_images_collect(actor_t *me); // after each measurement of the disk
 Node__HostFinding *kubelet_images_finding(actor_t *me); // NULL: the images can be listed
 bool kubelet_images_are_busy(actor_t *me); // they are being listed, or one is being deleted
 
@@ -306,12 +306,12 @@ bool kubelet_offers_all(actor_t *me, const Core__NodeStatus *status); // node_of
 // ---- persistent volumes (kubelet_volumes.c) -----------------------------------------------------
 void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod);
 const char *kubelet_claims_in_use(actor_t *me, const entry_t *e); // for its PodWish
-informer_t *kubelet_volumes(actor_t *me);                  // NULL: no pod has used a claim yet
+informer_t *kubelet_volumes(actor_t *me); // NULL: no pod has used a claim yet
 Node__HostFinding *kubelet_unclaimed_finding(actor_t *me); // NULL: each folder has its claim
 Node__HostFinding *kubelet_damage_finding(actor_t *me);    // NULL: no sized volume has an error
 Node__HostFinding *kubelet_sweep_finding(actor_t *me);
-// Deletes data in the trash until `amount` of a disk signal is available. Returns false if the
-// trash cannot help, so that pods must be evicted.
+// Deletes data in the trash until `amount` of a disk signal is available. Returns false if the trash
+// cannot help, so that pods must be evicted.
 bool kubelet_trash_gives_room(actor_t *me, pressure_signal_t signal, int64_t amount);
 
 // ---- replicated volumes (kubelet_replicas.c) ----------------------------------------------------

@@ -2,11 +2,11 @@
 // cgroups, rules, routes), not on what a running kubelet remembers: it must also clean up after a
 // crash. In the order in which things hold each other: processes, mounts, cgroups, network.
 #include "actors/dns/dns_actor.h"
-#include "actors/kubelet/devices/device_sockets.h"
-#include "actors/kubelet/host/mount_records.h"
 #include "actors/kubelet/host/replica_steps.h"
-#include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/devices/device_sockets.h"
 #include "actors/kubelet/logs/log_links.h"
+#include "actors/kubelet/host/mount_records.h"
+#include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/proxy/balancer_node.h"
 #include "actors/proxy/ingress/ingress_actor.h"
@@ -286,11 +286,10 @@ static err_t check_other_cluster(arena_t *arena, const reset_t *r, why_t *why) {
     pid_t pid;
     if (lock_check_run_folder(&r->vars, why)) return ERR_CONFLICT;
     if (!other.data || lock_holder(vars_lock_file(arena, &other), &pid, NULL)) return ERR_OK;
-    return why_set(
-        why, ERR_CONFLICT,
-        "Troupe runs on %s (process %d), and a reset would end its containers, too. Stop "
-        "it first, or only delete the folder %s",
-        other.data, (int)pid, r->vars.data);
+    return why_set(why, ERR_CONFLICT,
+                   "Troupe runs on %s (process %d), and a reset would end its containers, too. Stop "
+                   "it first, or only delete the folder %s",
+                   other.data, (int)pid, r->vars.data);
 }
 
 static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {

@@ -240,8 +240,7 @@ static err_t refuse_few_voters(const store_ops_t *o, const char *named, arena_t 
     if (err != ERR_OK) return err;
     size_t begun = last_start_voters(arena, &last, dir);
     // The first master began alone, and a lost folder cannot say which masters have joined since.
-    size_t listed =
-        store_damage_count_machines(last.vars.config ? last.vars.config : o->vars.config);
+    size_t listed = store_damage_count_machines(last.vars.config ? last.vars.config : o->vars.config);
     if (!found.log_is_read && begun <= 1 && listed) begun = listed;
     if (!voters || (!found.log_is_read && begun > voters)) voters = begun;
     // Without a folder of machines, the other master cannot be asked.

@@ -351,11 +351,10 @@ static err_t keep_config_folder(cluster_options_t *o, arena_t *arena, why_t *why
         is_empty(last.vars.config) || streq(last.vars.config, vars_config(arena, &o->vars)))
         return ERR_OK;
     if (!fs_has_content(last.vars.config) && data_record_exists(&last.vars))
-        return why_set(
-            why, ERR_NOT_FOUND,
-            "%s had the configuration at the last start, and is missing or empty. Put it "
-            "back, or name the folder to use, as in `--config-dir %s`",
-            last.vars.config, vars_config(arena, &o->vars));
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s had the configuration at the last start, and is missing or empty. Put it "
+                       "back, or name the folder to use, as in `--config-dir %s`",
+                       last.vars.config, vars_config(arena, &o->vars));
     o->vars.config = last.vars.config;
     if (!o->status_fd) printf("using --config-dir %s, as at the last start\n", o->vars.config);
     return ERR_OK;
@@ -375,9 +374,8 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
     if (keep_config_folder(o, arena, why)) return ERR_NOT_FOUND;
     const char *data = vars_data(arena, &o->vars);
     last_start_t last;
-    const topology_vars_t folders = {.data = data,
-                                     .run = o->vars.run,
-                                     .config = vars_config(arena, &o->vars)};
+    const topology_vars_t folders = {
+        .data = data, .run = o->vars.run, .config = vars_config(arena, &o->vars)};
     if (has_opened_since(o, arena, &folders)) o->topology = NULL;
     if (o->topology) return o->vars.data ? ERR_OK : data_choice_check_default(&folders, why);
     err_t e = o->vars.data ? ERR_OK : data_choice_check_outdated(&folders, why);
