@@ -56,6 +56,11 @@ static bool write_all(line_log_t *log, const char *at, size_t len) {
 
 // Whole lines, as many as fit into one file.
 static void write_lines(line_log_t *log, const char *at, size_t len) {
+    struct stat st;
+    if (!fstat(log->fd, &st) && !st.st_nlink) { // a person has deleted the file
+        close_fdp(&log->fd);
+        open_file(log);
+    }
     while (len) {
         size_t part = 0;
         while (part < len) {

@@ -1,5 +1,6 @@
 // line_log - lines that are added to a file by a thread of its own: the caller never waits for the
 // disk. A full file becomes PATH.1, that one PATH.2, and so on; the oldest is deleted.
+// A file that is deleted meanwhile is made anew for the next line.
 #pragma once
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"

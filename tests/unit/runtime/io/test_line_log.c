@@ -46,3 +46,21 @@ Test(line_log, full_files_are_put_aside)
     scratch_remove(dir);
     ASSERT_NO_LEAKS();
 }
+
+Test(line_log, a_deleted_file_is_made_anew)
+{
+    char dir[SCRATCH_PATH_BYTES], path[SCRATCH_PATH_BYTES + 16];
+    scratch_make(dir);
+    snprintf(path, sizeof path, "%s/log", dir);
+    line_log_t *log = NULL;
+    cr_assert_eq(line_log_open(&(line_log_options_t){path, 50, 2}, &log, NULL), ERR_OK);
+    cr_assert_eq(unlink(path), 0);
+    text_t line = TEXT_HEAP;
+    text_add(&line, "line 0001");
+    cr_expect(line_log_add(log, &line));
+    text_done(&line);
+    line_log_close(&log);
+    cr_expect_eq(lines_in(path), 1);
+    scratch_remove(dir);
+    ASSERT_NO_LEAKS();
+}
