@@ -234,6 +234,11 @@ static bool advise_node(status_page_t *page, const Core__Node *node) {
         if (is_error || streq(or_empty(c->reason), HOST_REASON_WARNING))
             text_addf(&page->next, "%s on node %s: %s\n", is_error ? "Error" : "Warning",
                       node->metadata->name, or_empty(c->message));
+        else if (has_suffix(or_empty(c->type), "Pressure") && streq(or_empty(c->status), "True"))
+            text_addf(&page->next,
+                      "Warning on node %1$s: it has %2$s, so it refuses pods and may evict some. "
+                      "`troupectl describe node %1$s` has the events.\n",
+                      node->metadata->name, c->type);
         has_error |= is_error;
     }
     if (has_error || node_is_ready(node->status) || is_empty(ready->message)) return has_error;

@@ -297,3 +297,19 @@ Test(cluster_status, a_full_disk_of_the_leader_is_named_with_its_machine)
     text_done(&s.out);
     ASSERT_NO_LEAKS();
 }
+
+Test(cluster_status, a_ready_node_under_pressure_is_named)
+{
+    status_scene_t s;
+    scene_open(&s);
+    Core__NodeCondition has = {.type = "DiskPressure", .status = "True"};
+    Core__NodeCondition lacks = {.type = "MemoryPressure", .status = "False"};
+    Core__NodeCondition *conditions[] = {&s.ready[0], &has, &lacks};
+    s.node_status[0].conditions = conditions;
+    s.node_status[0].n_conditions = LENGTH_OF(conditions);
+    cluster_status(&s.status, &s.out);
+    cr_expect(strstr(text_str(&s.out), "Warning on node n1: it has DiskPressure"));
+    cr_expect_null(strstr(text_str(&s.out), "MemoryPressure"));
+    text_done(&s.out);
+    ASSERT_NO_LEAKS();
+}
