@@ -218,6 +218,8 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
         return false;
     if (step == STEP(PROMOTE) || (step == STEP(CONNECT) && order->record.bytes))
         n->record = order->record;
+    if (step == STEP(EVICT) && w->has_restored && !n->setup.is_evicted && !d->is_attached)
+        n->record.is_damaged = true; // see `restore`
     if (step == STEP(EVICT)) n->setup.is_evicted = d->is_suspended = true;
     if (step == STEP(RESUME) || step == STEP(EVICT) || step == STEP(CONNECT))
         drbd_model_disconnect(d);
