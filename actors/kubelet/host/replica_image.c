@@ -69,6 +69,16 @@ static int64_t file_system_bytes(int image) {
     return ((blocks << (FIRST_LOG + le32toh(words[LOG_BLOCK]))) + MIB - 1) / MIB * MIB;
 }
 
+// Returns the size of the file without DRBD's metadata, in whole MiB. A growth may have made it
+// larger than its file system.
+static int64_t data_bytes(int image) {
+    const int64_t file_bytes = lseek(image, 0, SEEK_END);
+    int64_t bytes = (file_bytes + MIB - 1) / MIB * MIB;
+    if (drbd_has_metadata(image, file_bytes))
+        while (bytes > 0 && drbd_file_bytes(bytes) > file_bytes) bytes -= MIB;
+    return bytes;
+}
+
 // Until the new record is written, the old one must not vouch for the file.
 static err_t give_up_second(const replica_files_t *f, const Replicas__Record *wanted, why_t *why) {
     Replicas__Record *old = replica_record_read(f);
@@ -125,8 +135,8 @@ err_t replica_image_prepare(const replica_files_t *f, drbd_t d, const Replicas__
     const int64_t present = is_second ? record.bytes : file_system_bytes(image);
     if (!present) return why_set(why, ERR_CORRUPT, "%s has no file system", f->image);
     // Existing data are served first and grow later, since the disk may lack the room.
-    const int64_t file_bytes = (lseek(image, 0, SEEK_END) + MIB - 1) / MIB * MIB;
-    if (!is_second && file_bytes > 0 && file_bytes < record.bytes) record.bytes = file_bytes;
+    const int64_t room = is_second ? 0 : data_bytes(image);
+    if (room > 0 && room < record.bytes) record.bytes = room;
     if (present > record.bytes) record.bytes = present;
     CLEANUP(loop_done) replica_loop_t loop = {.fd = -1};
     if (volume_loop_of(f->arena, f->folder))
