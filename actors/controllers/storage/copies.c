@@ -42,7 +42,7 @@ typedef struct {
 
 typedef struct {
     int64_t lost_since_ms, unwhole_since_ms;   // 0: it is not
-    int64_t second_id;                         // of the copy that unwhole_since_ms is about
+    int64_t second_id;                         // a new second copy restarts unwhole_since_ms
     int64_t moved_wall_ms;                     // when the affinity last changed, or was first seen
     int64_t refused_since_ms, refused_wait_ms; // see has_waited_in_vain
     bool has_given_up;

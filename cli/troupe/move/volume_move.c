@@ -132,8 +132,8 @@ static err_t end_earlier_move(const volume_mover_t *m, moved_volume_t *v, why_t 
 }
 
 // ---- a move -------------------------------------------------------------------------------------
-// A restore may bring back a claim that was moved and then deleted. The new node takes its data out
-// of the trash as soon as it has the volume.
+// A restore may bring back a claim that was moved and then deleted. Its data are then in the trash
+// of the new node. That node restores them when it gets the volume.
 static err_t find_in_trash(const volume_mover_t *m, const moved_volume_t *v,
                            const char **ret_answer, why_t *why) {
     const Core__ObjectReference *claim = v->item.volume->spec->claimref;
