@@ -12,11 +12,17 @@ static const host_finding_t detached = {
     .severity = HOST_WARNING,
     .message = "the pods' bridge was deleted, so running pods have no network",
     .cure = "sudo troupe node stop; sudo troupe down; sudo troupe up -d"};
-static const host_finding_t down = {
-    .name = "PodsUnreachable",
-    .severity = HOST_WARNING,
-    .message = "the pods' bridge is down or has lost its address, so pods have no network",
-    .cure = "sudo troupe down; sudo troupe up -d"};
+
+// The test sandbox of a start brings the bridge up, and only that makes the kernel add its route.
+static host_finding_t unrouted(arena_t *arena, const char *bridge) {
+    return (host_finding_t){
+        .name = "PodsUnreachable",
+        .severity = HOST_WARNING,
+        .message = "the pods' bridge is down or has lost its address or route, so pods have no "
+                   "network",
+        .cure = arena_printf(arena, "sudo troupe down; sudo ip link set %s down; sudo troupe up -d",
+                             bridge)};
+}
 
 typedef struct {
     size_t attached, loose; // to the bridge; to none
@@ -62,13 +68,14 @@ static bool has_route(const host_facts_t *facts, const char *bridge, ip_family_t
 }
 
 void bridge_check_run(bridge_check_t *self, const host_needs_t *needs, const host_facts_t *facts,
-                      const char *run_dir, host_findings_t *findings) {
+                      const char *run_dir, arena_t *arena, host_findings_t *findings) {
     if (is_empty(needs->node_range) && is_empty(needs->node_range_ipv6)) return;
     ip_family_t family = is_empty(needs->node_range) ? IP_V6 : IP_V4;
     unsigned index = if_nametoindex(needs->bridge);
     bool is_routed = has_route(facts, needs->bridge, family);
     if (is_routed && index == self->sound_index) return;
     const bridge_ports_t ports = count_ports(index);
+    const host_finding_t down = unrouted(arena, needs->bridge);
     const host_finding_t *fault = ports.attached && !is_routed ? &down : NULL;
     // Loose devices alone may be those of another program.
     if (ports.loose && ports.attached < count_pods(run_dir, family)) fault = &detached;

@@ -12,4 +12,4 @@ typedef struct {
 
 // Adds a finding if two checks in a row find a fault: a sandbox that starts looks like one.
 void bridge_check_run(bridge_check_t *self, const host_needs_t *needs, const host_facts_t *facts,
-                      const char *run_dir, host_findings_t *findings);
+                      const char *run_dir, arena_t *arena, host_findings_t *findings);

@@ -122,6 +122,7 @@ typedef struct {
     size_t routes_len;
     bool lacks_ipv6;          // the kernel has none, or new devices get none
     bool lacks_node_ip;       // no network device has that address
+    const char *node_device;  // the one that has it; NULL or "": not known
     const char *filter_rules; // output of `iptables-save -t filter`; NULL: not known
     const char *nft_tables;   // output of `nft list table` for each table that is not iptables'
     const char *resolv_conf;  // text; NULL: it cannot be read

@@ -96,26 +96,22 @@ static const char *output_of(arena_t *arena, const char *const *argv) {
 }
 
 // Without `-t`, iptables-legacy-save would list the tables that exist; with it, it creates one.
-static const char *read_filter_rules(arena_t *arena, bool is_ipv6) {
+static const char *read_legacy_rules(arena_t *arena, bool is_ipv6) {
     char names[SMALL_FILE_BYTES];
-    const char *argv[] = {is_ipv6 ? "ip6tables-nft-save" : "iptables-nft-save", "-t", "filter",
-                          NULL};
-    const char *legacy_tables =
+    const char *const argv[] = {is_ipv6 ? "ip6tables-legacy-save" : "iptables-legacy-save", "-t",
+                                "filter", NULL};
+    const char *tables =
         is_ipv6 ? "/proc/self/net/ip6_tables_names" : "/proc/self/net/ip_tables_names";
-    const char *nft = output_of(arena, argv);
-    bool is_in_use = nft && (strstr(nft, "\n-A ") || strstr(nft, "\n:INPUT DROP "));
-    if (is_in_use || !fs_read_start(legacy_tables, names, sizeof names) || !strstr(names, "filter"))
-        return nft;
-    argv[0] = is_ipv6 ? "ip6tables-legacy-save" : "iptables-legacy-save";
-    return output_of(arena, argv);
+    bool has_table = fs_read_start(tables, names, sizeof names) && strstr(names, "filter");
+    return has_table ? output_of(arena, argv) : NULL;
 }
 
-static const char *read_nft_tables(arena_t *arena, bool is_ipv6) {
+static const char *read_nft_tables(arena_t *arena, bool is_ipv6, bool with_filter) {
     text_t list = {.arena = arena}, tables = {.arena = arena};
     nftables_list_tables(&list);
     for (char *rest = list.at, *name; (name = strsep(&rest, "\n")) && *name;) {
         const char *family = strsep(&name, " ");
-        bool is_of_iptables = streq(name, "filter") || streq(name, "nat");
+        bool is_of_iptables = (streq(name, "filter") && !with_filter) || streq(name, "nat");
         if (!streq(family, "inet") && (!streq(family, is_ipv6 ? "ip6" : "ip") || is_of_iptables))
             continue;
         // Troupe's own tables are no firewall, and nft takes a second to list 10,000 services.
@@ -124,6 +120,17 @@ static const char *read_nft_tables(arena_t *arena, bool is_ipv6) {
         text_add(&tables, or_empty(output_of(arena, argv)));
     }
     return text_str(&tables);
+}
+
+// iptables does not list the chains that nft has added to its table "filter", but says so.
+static void read_firewall(arena_t *arena, bool is_ipv6, host_facts_t *facts) {
+    const char *const argv[] = {is_ipv6 ? "ip6tables-nft-save" : "iptables-nft-save", "-t",
+                                "filter", NULL};
+    const char *nft = output_of(arena, argv);
+    bool is_in_use = nft && (strstr(nft, "\n-A ") || strstr(nft, "\n:INPUT DROP "));
+    const char *legacy = is_in_use ? NULL : read_legacy_rules(arena, is_ipv6);
+    facts->filter_rules = legacy ? legacy : nft;
+    facts->nft_tables = read_nft_tables(arena, is_ipv6, !nft || strstr(nft, " incompatible"));
 }
 
 // ---- all ----------------------------------------------------------------------------------------
@@ -195,9 +202,8 @@ void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *re
     read_cgroups(arena, &facts);
     read_routes(arena, &facts);
     facts.lacks_node_ip = !is_empty(needs->node_ip) && !own_address_is_local(needs->node_ip);
-    if (needs->with_firewall && (needs->ports_len || needs->tunnel_port))
-        facts.filter_rules = read_filter_rules(arena, needs->is_ipv6);
-    if (needs->with_firewall) facts.nft_tables = read_nft_tables(arena, needs->is_ipv6);
+    if (!is_empty(needs->node_ip)) facts.node_device = netlink_device_of(arena, needs->node_ip);
+    if (needs->with_firewall) read_firewall(arena, needs->is_ipv6, &facts);
     if (!is_empty(needs->resolv_conf) && fs_read_start(needs->resolv_conf, text, sizeof text))
         facts.resolv_conf = arena_strdup(arena, text);
     if (!is_empty(needs->data_dir)) read_disk(arena, needs->data_dir, &facts);

@@ -1,89 +1,14 @@
 #include "runtime/linux/host_firewall.h"
-#include "runtime/base/text.h"
+#include "runtime/firewall/firewall.h"
+#include "runtime/format/shell_word.h"
 
-enum { CHAIN_DEPTH_MAX = 8, RULE_VISITS_MAX = 1000 * 1000 };
-
-// ---- iptables -----------------------------------------------------------------------------------
-typedef enum { VERDICT_NONE, VERDICT_ACCEPT, VERDICT_DROP } firewall_verdict_t;
-typedef enum { MATCH_NEVER, MATCH_SOME, MATCH_ALL } firewall_match_t;
-
-// A new connection from another machine to one port, on its way through the chains.
 typedef struct {
+    const host_needs_t *needs;
+    firewall_packet_t packet; // what all packets have in common
+    const char *node_device;  // "": not known
     arena_t *arena;
-    const char **rules; // without "-A "; Troupe's own are left out
-    size_t rules_len, visits;
-    const char *protocol;
-    uint16_t port;
-} firewall_walk_t;
-
-// Returns the word behind an option, or NULL.
-static const char *value_of(arena_t *arena, const char *rule, const char *option) {
-    const char *at = strstr(rule, option);
-    if (!at) return NULL;
-    at += strlen(option);
-    return arena_strndup(arena, at, strcspn(at, " "));
-}
-
-// The list is "22,6440:6443".
-static bool list_has_port(const char *list, uint16_t port) {
-    for (;;) {
-        char *end;
-        unsigned long low = strtoul(list, &end, 10);
-        unsigned long high = *end == ':' ? strtoul(end + 1, &end, 10) : low;
-        if (low <= port && port <= high) return true;
-        if (*end != ',') return false;
-        list = end + 1;
-    }
-}
-
-static firewall_match_t rule_matches(const firewall_walk_t *w, const char *rule) {
-    if (strstr(rule, " ! ")) return MATCH_SOME;
-    const char *protocol = value_of(w->arena, rule, " -p ");
-    const char *device = value_of(w->arena, rule, " -i ");
-    const char *ports = value_of(w->arena, rule, " --dport ");
-    const char *states = value_of(w->arena, rule, "state "); // --state or --ctstate
-    if (!ports) ports = value_of(w->arena, rule, " --dports ");
-    if (states && *states == '-') states = value_of(w->arena, rule, " --state ");
-    if ((protocol && !streq(protocol, w->protocol)) || (device && streq(device, "lo")) ||
-        (ports && !list_has_port(ports, w->port)) || (states && !strstr(states, "NEW")))
-        return MATCH_NEVER;
-    const char *options = rule + strcspn(rule, " ");
-    return has_prefix(options, " -j ") ? MATCH_ALL : MATCH_SOME;
-}
-
-// A rule that accepts some senders opens the port. Only a rule without conditions closes it.
-// NOLINTNEXTLINE(misc-no-recursion)
-static firewall_verdict_t walk_chain(firewall_walk_t *w, const char *chain, int depth) {
-    const char *prefix = arena_printf(w->arena, "%s ", chain);
-    for (size_t i = 0; i < w->rules_len; i++) {
-        if (depth > CHAIN_DEPTH_MAX || ++w->visits > RULE_VISITS_MAX) return VERDICT_ACCEPT;
-        const char *rule = w->rules[i];
-        firewall_match_t match = has_prefix(rule, prefix) ? rule_matches(w, rule) : MATCH_NEVER;
-        if (match == MATCH_NEVER) continue;
-        const char *target = value_of(w->arena, rule, strstr(rule, " -g ") ? " -g " : " -j ");
-        if (!target) continue;
-        // ufw returns early from its chain of checks for packets to a local address.
-        bool is_local = strstr(rule, " --dst-type LOCAL -j ");
-        if (streq(target, "RETURN") && (match == MATCH_ALL || is_local)) return VERDICT_NONE;
-        firewall_verdict_t verdict = streq(target, "ACCEPT") ? VERDICT_ACCEPT
-                                     : streq(target, "DROP") || streq(target, "REJECT")
-                                         ? VERDICT_DROP
-                                         : walk_chain(w, target, depth + 1);
-        if (verdict == VERDICT_ACCEPT || (verdict && match == MATCH_ALL)) return verdict;
-    }
-    return VERDICT_NONE;
-}
-
-static void read_rules(firewall_walk_t *w, const char *saved) {
-    size_t lines = 1;
-    for (const char *at = saved; (at = strchr(at, '\n')); at++) lines++;
-    w->rules = ARENA_ARRAY(w->arena, const char *, lines);
-    for (const char *at = saved; (at = strstr(at, "\n-A ")); at++) {
-        const char *rule = at + strlen("\n-A ");
-        if (!has_prefix(rule, "KUBE-"))
-            w->rules[w->rules_len++] = arena_strndup(w->arena, rule, strcspn(rule, "\n"));
-    }
-}
+    host_findings_t *findings;
+} firewall_check_t;
 
 typedef struct {
     const char *protocol, *protocol_name;
@@ -92,158 +17,192 @@ typedef struct {
     const char *effect; // if they are closed
 } firewall_ports_t;
 
-#define TUNNEL_EFFECT "the tunnel from other nodes to its pods is closed"
-
-static void check_ports(const firewall_ports_t *ports, const char *saved, bool is_ipv6,
-                        arena_t *arena, host_findings_t *findings) {
-    firewall_walk_t w = {.arena = arena, .protocol = ports->protocol};
-    text_t closed = {.arena = arena};
-    read_rules(&w, saved);
-    for (size_t i = 0; i < ports->len; i++) {
-        w.port = ports->at[i];
-        firewall_verdict_t verdict = walk_chain(&w, "INPUT", 0);
-        if (verdict == VERDICT_DROP || (!verdict && strstr(saved, "\n:INPUT DROP ")))
-            text_addf(&closed, "%s%u", closed.len ? "," : "", w.port);
-    }
-    if (!closed.len) return;
-    const char *cure =
-        strstr(saved, is_ipv6 ? "\n:ufw6-" : "\n:ufw-")
-            ? arena_printf(arena, "sudo ufw allow %s/%s", closed.at, w.protocol)
-            : arena_printf(arena, "sudo %s -I INPUT -p %s -m multiport --dports %s -j ACCEPT",
-                           is_ipv6 ? "ip6tables" : "iptables", w.protocol, closed.at);
-    const char *message = arena_printf(arena, "the firewall blocks %s port %s: %s",
-                                       ports->protocol_name, closed.at, ports->effect);
-    host_findings_add(findings,
+static void report(const firewall_check_t *c, const char *message, const char *cure) {
+    host_findings_add(c->findings,
                       (host_finding_t){HOST_FIREWALL_FINDING, HOST_WARNING, message, cure});
+}
+
+// ---- packets ------------------------------------------------------------------------------------
+// Returns the ports that the chain closes to other machines, separated by commas.
+static const char *closed_ports(const firewall_check_t *c, const firewall_t *firewall,
+                                const firewall_chain_t *chain, const firewall_ports_t *ports) {
+    firewall_packet_t packet = c->packet;
+    text_t closed = {.arena = c->arena};
+    packet.protocol = ports->protocol;
+    packet.in_device = c->node_device;
+    for (size_t i = 0; chain->hook == FIREWALL_INPUT && i < ports->len; i++) {
+        packet.port = ports->at[i];
+        if (firewall_judge(firewall, chain, &packet).is_dropped)
+            text_addf(&closed, "%s%u", closed.len ? "," : "", packet.port);
+    }
+    return text_str(&closed);
+}
+
+// Judges a packet from a pod of this node, and for the hook forward also one from another node's.
+static firewall_verdict_t judge_pods(const firewall_check_t *c, const firewall_t *firewall,
+                                     const firewall_chain_t *chain, const char *accepting_chain) {
+    firewall_packet_t packet = c->packet;
+    const char *outer = c->needs->tunnel_port ? "" : c->node_device;
+    if (!packet.pods.ip.family || !chain->hook) return (firewall_verdict_t){0};
+    packet.is_from_pod = true;
+    packet.accepting_chain = accepting_chain;
+    packet.in_device = packet.bridge;
+    packet.out_device = outer;
+    firewall_verdict_t verdict = firewall_judge(firewall, chain, &packet);
+    if (verdict.is_dropped || chain->hook == FIREWALL_INPUT) return verdict;
+    packet.in_device = outer;
+    packet.out_device = packet.bridge;
+    return firewall_judge(firewall, chain, &packet);
+}
+
+// ---- iptables -----------------------------------------------------------------------------------
+static const char *iptables_name(const firewall_check_t *c) {
+    return c->needs->is_ipv6 ? "ip6tables" : "iptables";
+}
+
+static void check_iptables_ports(const firewall_check_t *c, const firewall_t *firewall,
+                                 const firewall_ports_t *ports) {
+    const char *closed = closed_ports(c, firewall, map_get(&firewall->chains, "INPUT"), ports);
+    if (!*closed) return;
+    bool is_ufw =
+        map_get(&firewall->chains, c->needs->is_ipv6 ? "ufw6-before-input" : "ufw-before-input");
+    report(c,
+           arena_printf(c->arena, "the firewall blocks %s port %s: %s", ports->protocol_name,
+                        closed, ports->effect),
+           is_ufw
+               ? arena_printf(c->arena, "sudo ufw allow %s/%s", closed, ports->protocol)
+               : arena_printf(c->arena, "sudo %s -I INPUT -p %s -m multiport --dports %s -j ACCEPT",
+                              iptables_name(c), ports->protocol, closed));
+}
+
+static const char *as_arguments(arena_t *arena, const char *rule) {
+    text_t words = {.arena = arena};
+    char *rest = arena_strdup(arena, rule);
+    for (char *word; (word = firewall_next_word(&rest));) {
+        char *to = word;
+        for (const char *from = word; *from; from++) *to++ = *(from += *from == '\\' && from[1]);
+        *to = 0;
+        if (words.len) text_addc(&words, ' ');
+        shell_word_add(&words, word);
+    }
+    return text_str(&words);
+}
+
+// Troupe inserts its jump at the top, but a later rule may come before it. That rule is an
+// administrator's order, so Troupe does not overrule it.
+static void check_iptables_pods(const firewall_check_t *c, const firewall_t *firewall,
+                                const char *name, const char *own_chain) {
+    const firewall_chain_t *chain = map_get(&firewall->chains, name);
+    const firewall_rule_t *jump = chain->rules;
+    while (jump && !streq(jump->target, own_chain)) jump = jump->next;
+    firewall_verdict_t verdict = judge_pods(c, firewall, chain, own_chain);
+    if (!jump || !verdict.is_dropped || !verdict.rule) return;
+    const char *program = iptables_name(c), *rule = as_arguments(c->arena, verdict.rule->text);
+    report(c,
+           arena_printf(c->arena, "a rule in the %s chain %s drops packets of pods", program,
+                        verdict.rule->chain),
+           streq(verdict.rule->chain, name)
+               ? arena_printf(c->arena, "sudo %s -D %s && sudo %s -A %s", program, rule, program,
+                              rule)
+               : arena_printf(c->arena, "sudo %s -I %s -s %s -j RETURN", program,
+                              as_arguments(c->arena, verdict.rule->chain), c->needs->pod_range));
 }
 
 // ---- nftables -----------------------------------------------------------------------------------
-// Returns a command for each chain of the table that drops by default. It inserts `incoming` into
-// those of the hooks input and forward, and `forwarded` into the latter; NULL leaves these out.
-static const char *nft_cure(arena_t *arena, const char *name, const char *table,
-                            const char *incoming, const char *forwarded) {
+typedef struct {
+    const char *name; // "inet filter"
+    firewall_t firewall;
+} firewall_table_t;
+
+static void add_insert(text_t *script, const firewall_table_t *table, const firewall_chain_t *chain,
+                       const char *condition, const char *value) {
+    text_addf(script, "%sinsert rule %s %s %s %s accept", script->len ? "; " : "", table->name,
+              chain->name, condition, value);
+}
+
+static const char *nft_cure(arena_t *arena, const firewall_table_t *table, const text_t *script,
+                            const char *firewalld_options) {
+    if (streq(table->name, "inet firewalld"))
+        return arena_printf(arena, "sudo firewall-cmd --permanent %s && sudo firewall-cmd --reload",
+                            firewalld_options);
     text_t cure = {.arena = arena};
-    for (const char *at = table; (at = strstr(at, "\tchain ")); at++) {
-        const char *chain = value_of(arena, at, "\tchain "), *type = strchr(at, '\n');
-        if (!type) break;
-        type = arena_strndup(arena, type + 1, strcspn(type + 1, "\n"));
-        bool forwards = forwarded && strstr(type, " hook forward ");
-        if (!strstr(type, "policy drop;") || !(forwards || strstr(type, " hook input "))) continue;
-        text_addf(&cure, "%sinsert rule %s %s %s accept", cure.len ? "; " : "", name, chain,
-                  incoming);
-        if (forwards) text_addf(&cure, "; insert rule %s %s %s accept", name, chain, forwarded);
+    text_add(&cure, "`sudo nft ");
+    shell_word_add(&cure, script->at);
+    text_add(&cure, "`, and the same rules in /etc/nftables.conf");
+    return cure.at;
+}
+
+static void check_table_pods(const firewall_check_t *c, const firewall_table_t *table) {
+    const char *range = c->needs->pod_range;
+    bool is_ipv6 = c->needs->is_ipv6;
+    text_t script = {.arena = c->arena};
+    void *chain;
+    for (size_t at = 0; map_next(&table->firewall.chains, &at, NULL, &chain);) {
+        if (!judge_pods(c, &table->firewall, chain, NULL).is_dropped) continue;
+        add_insert(&script, table, chain, is_ipv6 ? "ip6 saddr" : "ip saddr", range);
+        if (((const firewall_chain_t *)chain)->hook == FIREWALL_FORWARD)
+            add_insert(&script, table, chain, is_ipv6 ? "ip6 daddr" : "ip daddr", range);
     }
-    return cure.len
-               ? arena_printf(arena, "`sudo nft '%s'`, and the same rules in /etc/nftables.conf",
-                              cure.at)
-               : NULL;
+    if (!script.len) return;
+    report(c,
+           arena_printf(c->arena, "the nftables table \"%s\" drops packets of pods", table->name),
+           nft_cure(c->arena, table, &script,
+                    arena_printf(c->arena, "--zone=trusted --add-source=%s", range)));
 }
 
-static const char *firewalld_cure(arena_t *arena, const char *options) {
-    return arena_printf(arena, "sudo firewall-cmd --permanent %s && sudo firewall-cmd --reload",
-                        options);
-}
-
-// A table that names the pods' range or bridge was written with the pods in mind.
-static void check_table(const host_needs_t *needs, const char *name, const char *table,
-                        arena_t *arena, host_findings_t *findings) {
-    const char *range = needs->pod_range, *ip = needs->is_ipv6 ? "ip6" : "ip";
-    if (is_empty(range) || strstr(table, range)) return;
-    if (!is_empty(needs->bridge) && strstr(table, needs->bridge)) return;
-    const char *cure =
-        streq(name, "inet firewalld")
-            ? firewalld_cure(arena, arena_printf(arena, "--zone=trusted --add-source=%s", range))
-            : nft_cure(arena, name, table, arena_printf(arena, "%s saddr %s", ip, range),
-                       arena_printf(arena, "%s daddr %s", ip, range));
-    if (!cure) return;
-    const char *message =
-        arena_printf(arena, "the nftables table \"%s\" drops packets of pods", name);
-    host_findings_add(findings,
-                      (host_finding_t){HOST_FIREWALL_FINDING, HOST_WARNING, message, cure});
-}
-
-static void check_table_for_tunnel(uint16_t port, const char *name, const char *table,
-                                   arena_t *arena, host_findings_t *findings) {
-    if (!port || strstr(table, arena_printf(arena, " %u", port))) return;
-    const char *cure =
-        streq(name, "inet firewalld")
-            ? firewalld_cure(arena, arena_printf(arena, "--add-port=%u/udp", port))
-            : nft_cure(arena, name, table, arena_printf(arena, "udp dport %u", port), NULL);
-    if (!cure) return;
-    const char *message =
-        arena_printf(arena, "the nftables table \"%s\" blocks UDP port %u: " TUNNEL_EFFECT, name,
-                     port);
-    host_findings_add(findings,
-                      (host_finding_t){HOST_FIREWALL_FINDING, HOST_WARNING, message, cure});
-}
-
-// Returns true if the line has the number, or a range such as "6440-6443" with it.
-static bool line_has_port(const char *line, uint16_t port) {
-    for (const char *at = line; *(at += strcspn(at, "0123456789"));) {
-        char *end;
-        unsigned long low = strtoul(at, &end, 10);
-        unsigned long high = *end == '-' ? strtoul(end + 1, &end, 10) : low;
-        if (low <= port && port <= high) return true;
-        at = end;
+static void check_table_ports(const firewall_check_t *c, const firewall_table_t *table,
+                              const firewall_ports_t *ports) {
+    text_t script = {.arena = c->arena}, options = {.arena = c->arena};
+    const char *named = NULL;
+    void *chain;
+    for (size_t at = 0; map_next(&table->firewall.chains, &at, NULL, &chain);) {
+        const char *closed = closed_ports(c, &table->firewall, chain, ports);
+        if (!*closed) continue;
+        add_insert(&script, table, chain, arena_printf(c->arena, "%s dport", ports->protocol),
+                   arena_printf(c->arena, "{%s}", closed));
+        if (!named) named = closed;
     }
-    return false;
+    if (!named) return;
+    for (char *rest = arena_strdup(c->arena, named), *port; (port = strsep(&rest, ","));)
+        text_addf(&options, "%s--add-port=%s/%s", options.len ? " " : "", port, ports->protocol);
+    report(c,
+           arena_printf(c->arena, "the nftables table \"%s\" blocks %s port %s: %s", table->name,
+                        ports->protocol_name, named, ports->effect),
+           nft_cure(c->arena, table, &script, options.at));
 }
 
-// A rule that accepts a sender other than the pods, or a device other than lo, may be meant for the
-// other nodes.
-static bool table_opens(const host_needs_t *needs, const char *table, uint16_t port,
-                        arena_t *arena) {
-    char *rest = arena_strdup(arena, table);
-    for (const char *line; (line = strsep(&rest, "\n"));) {
-        bool is_for_pods = (!is_empty(needs->pod_range) && strstr(line, needs->pod_range)) ||
-                           (!is_empty(needs->bridge) && strstr(line, needs->bridge));
-        bool names_sender =
-            strstr(line, "saddr ") || (strstr(line, "iif") && !strstr(line, "\"lo\""));
-        if (line_has_port(line, port)) return true;
-        if (names_sender && !is_for_pods && !strstr(line, "port ") && strstr(line, " accept"))
-            return true;
-    }
-    return false;
-}
-
-static void check_table_for_ports(const host_needs_t *needs, const char *name, const char *table,
-                                  arena_t *arena, host_findings_t *findings) {
-    text_t closed = {.arena = arena}, options = {.arena = arena};
-    if (has_prefix(name, needs->is_ipv6 ? "ip " : "ip6 ")) return;
-    for (size_t i = 0; i < needs->ports_len; i++) {
-        if (table_opens(needs, table, needs->ports[i], arena)) continue;
-        text_addf(&options, "%s--add-port=%u/tcp", closed.len ? " " : "", needs->ports[i]);
-        text_addf(&closed, "%s%u", closed.len ? "," : "", needs->ports[i]);
-    }
-    if (!closed.len) return;
-    const char *cure =
-        streq(name, "inet firewalld")
-            ? firewalld_cure(arena, options.at)
-            : nft_cure(arena, name, table, arena_printf(arena, "tcp dport {%s}", closed.at), NULL);
-    if (!cure) return;
-    const char *message =
-        arena_printf(arena,
-                     "the nftables table \"%s\" blocks TCP port %s: other nodes cannot connect",
-                     name, closed.at);
-    host_findings_add(findings,
-                      (host_finding_t){HOST_FIREWALL_FINDING, HOST_WARNING, message, cure});
-}
-
+// ---- all ----------------------------------------------------------------------------------------
 void host_firewall_check(const host_needs_t *needs, const host_facts_t *facts, arena_t *arena,
                          host_findings_t *findings) {
-    const firewall_ports_t ports[] = {
-        {"tcp", "TCP", needs->ports, needs->ports_len, "other nodes and their pods cannot connect"},
-        {"udp", "UDP", &needs->tunnel_port, needs->tunnel_port != 0, TUNNEL_EFFECT}};
-    for (size_t i = 0; facts->filter_rules && i < LENGTH_OF(ports); i++)
-        check_ports(&ports[i], facts->filter_rules, needs->is_ipv6, arena, findings);
+    const firewall_ports_t ports[] = {{"tcp", "TCP", needs->ports, needs->ports_len,
+                                       "other nodes and their pods cannot connect"},
+                                      {"udp", "UDP", &needs->tunnel_port, needs->tunnel_port != 0,
+                                       "the tunnel from other nodes to its pods is closed"}};
+    firewall_check_t c = {.needs = needs,
+                          .packet = {.family = needs->is_ipv6 ? IP_V6 : IP_V4,
+                                     .protocol = "tcp",
+                                     .node = ip_parse(needs->node_ip),
+                                     .bridge = or_empty(needs->bridge),
+                                     .out_device = ""},
+                          .node_device = or_empty(facts->node_device),
+                          .arena = arena,
+                          .findings = findings};
+    (void)cidr_parse(needs->pod_range, &c.packet.pods);
+    if (facts->filter_rules) {
+        CLEANUP(firewall_done)
+        firewall_t rules = firewall_read_iptables(arena, facts->filter_rules);
+        for (size_t i = 0; i < LENGTH_OF(ports); i++) check_iptables_ports(&c, &rules, &ports[i]);
+        check_iptables_pods(&c, &rules, "FORWARD", "KUBE-FORWARD");
+        check_iptables_pods(&c, &rules, "INPUT", "KUBE-NODEPORTS");
+    }
     for (const char *at = or_empty(facts->nft_tables); has_prefix(at, "table ");) {
         const char *next = strstr(at, "\ntable "), *head = at + strlen("table ");
         size_t len = next ? (size_t)(next + 1 - at) : strlen(at), head_len = strcspn(head, "{\n");
-        const char *table = arena_strndup(arena, at, len);
-        const char *name = arena_strndup(arena, head, head_len ? head_len - 1 : 0);
-        check_table(needs, name, table, arena, findings);
-        check_table_for_ports(needs, name, table, arena, findings);
-        check_table_for_tunnel(needs->tunnel_port, name, table, arena, findings);
+        firewall_table_t table = {arena_strndup(arena, head, head_len ? head_len - 1 : 0),
+                                  firewall_read_nft(arena, arena_strndup(arena, at, len))};
+        check_table_pods(&c, &table);
+        for (size_t i = 0; i < LENGTH_OF(ports); i++) check_table_ports(&c, &table, &ports[i]);
+        firewall_done(&table.firewall);
         at += len;
     }
 }

@@ -65,6 +65,14 @@ void host_repair_switches(text_t *done) {
                              done);
 }
 
+void host_repair_forwarding(const char *device, text_t *done) {
+    char value[8];
+    CLEANUP(free_charp) char *path = str_printf("/proc/sys/net/ipv4/conf/%s/forwarding", device);
+    if (*device && fs_read_start(path, value, sizeof value) && *value == '0' &&
+        write_number(path, 1))
+        text_addf(done, "changed %s from 0 to 1\n", path);
+}
+
 // With forwarding on, the kernel ignores router advertisements unless accept_ra is 2. The machine
 // would lose its default route, and later its address.
 static void keep_router_advertisements(text_t *done) {

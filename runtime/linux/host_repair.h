@@ -8,5 +8,7 @@ void host_repair_modules(text_t *done); // may block
 // Limits are only raised. Timeouts of connection tracking get the values of kube-proxy, unless an
 // administrator has changed them.
 void host_repair_switches(text_t *done);
+// Turns IPv4 forwarding on for packets that arrive on one device, which need not exist.
+void host_repair_forwarding(const char *device, text_t *done);
 // Turns IPv6 forwarding on. Devices that accept router advertisements go on doing so.
 void host_repair_ipv6(text_t *done);

@@ -33,6 +33,7 @@
 #include "actors/kubelet/volumes/disk_queue.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
+#include "runtime/api/helpers/tunnel_offer.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -285,13 +286,31 @@ static const char *node_range(actor_t *me, const Node__HostCheck *request, ip_fa
     return range.ip.family == family ? cidr_print(actor_arena(me), range) : "";
 }
 
+static void log_repairs(actor_t *me, text_t *done) {
+    for (char *rest = done->at, *line; (line = strsep(&rest, "\n")) && *line;)
+        log_info(actor_address(me), "%s", line);
+}
+
 static void repair(actor_t *me, const Node__HostCheck *request) {
     text_t done = {.arena = actor_arena(me)};
     host_repair_modules(&done);
     host_repair_switches(&done);
     if (*node_range(me, request, IP_V6)) host_repair_ipv6(&done);
-    for (char *rest = done.at, *line; (line = strsep(&rest, "\n")) && *line;)
-        log_info(actor_address(me), "%s", line);
+    log_repairs(me, &done);
+}
+
+// Only the devices that pods use: an administrator may have turned it off for others.
+static void repair_forwarding(actor_t *me, const host_needs_t *needs, const host_facts_t *facts) {
+    const char *const devices[] = {needs->bridge, facts->node_device, TUNNEL_VXLAN_DEVICE,
+                                   TUNNEL_WIREGUARD_DEVICE};
+    text_t done = {.arena = actor_arena(me)};
+    if (is_empty(needs->node_range)) return;
+    for (size_t i = 0; i < LENGTH_OF(devices); i++)
+        host_repair_forwarding(or_empty(devices[i]), &done);
+    for (size_t i = 0; i < facts->routes_len; i++)
+        if (streq(facts->routes[i].dst, "0.0.0.0/0"))
+            host_repair_forwarding(facts->routes[i].device, &done);
+    log_repairs(me, &done);
 }
 
 static bool is_firewall_due(actor_t *me, const Node__NetworkCheckReply *network) {
@@ -330,6 +349,7 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
         needs.resolv_conf = NULL;
     host_facts_t facts;
     host_facts_read(&needs, actor_arena(me), &facts);
+    repair_forwarding(me, &needs, &facts);
     if (!needs.resolv_conf) needs.resolv_conf = self->args.resolv_conf; // reported as unreadable
     why_t why;
     if (needed_disks_check_data(self->args.run_dir, self->args.data_dir, &why))
@@ -338,7 +358,8 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
                                                      "mount the disk, or put the folder back. If "
                                                      "that does not help, reboot the machine"});
     host_check(&needs, &facts, actor_arena(me), findings);
-    bridge_check_run(&self->bridge_check, &needs, &facts, self->args.run_dir, findings);
+    bridge_check_run(&self->bridge_check, &needs, &facts, self->args.run_dir, actor_arena(me),
+                     findings);
     if (!network || !needs.with_firewall) return;
     self->firewall_port = network->api_port;
     self->firewall_tunnel_port = network->tunnel_port;

@@ -9,8 +9,6 @@
 #include "runtime/api/helpers/tunnel_offer.h"
 #include "runtime/linux/netlink_device.h"
 
-#define TUNNEL_VXLAN_DEVICE     "troupe-vxlan"
-#define TUNNEL_WIREGUARD_DEVICE "troupe-wg"
 enum { TUNNEL_VXLAN_PORT = 8472, TUNNEL_VXLAN_ID = 84, TUNNEL_WIREGUARD_PORT = 51820 };
 
 typedef struct {

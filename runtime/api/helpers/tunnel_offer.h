@@ -7,9 +7,12 @@
 #pragma once
 #include "runtime/format/ip.h"
 
-#define TUNNEL_OFFER_KEY    "troupe.io/tunnel"
+#define TUNNEL_VXLAN_DEVICE     "troupe-vxlan"
+#define TUNNEL_WIREGUARD_DEVICE "troupe-wg"
+
+#define TUNNEL_OFFER_KEY        "troupe.io/tunnel"
 // Set by an administrator: the address under which other nodes reach this node's WireGuard port.
-#define TUNNEL_ENDPOINT_KEY "troupe.io/wireguard-address"
+#define TUNNEL_ENDPOINT_KEY     "troupe.io/wireguard-address"
 
 enum { TUNNEL_DIRECT_MAX = 512 };
 

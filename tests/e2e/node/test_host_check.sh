@@ -160,12 +160,38 @@ on m1 iptables-nft -D INPUT -p tcp -m multiport --dports 6443 -j ACCEPT
 eventually "a later change of the firewall is noticed" has_condition FirewallBlocks 6443
 ctl delete node far > /dev/null
 
+# ---- firewalls that come later -----------------------------------------------------------------------
+type_cure() { # CONDITION
+    local command
+    command=$(condition "$1" | grep -oE 'sudo [^`]*') && on m1 sh -c "${command//sudo /}"
+}
+blocks() { # WHAT COMMAND
+    on m1 sh -c "$2"
+    eventually "$1 is a condition" has_condition FirewallBlocks 'drops packets of pods'
+    check "pods are cut off indeed" fails gets_page
+    check "its command runs" type_cure FirewallBlocks
+    eventually "and ends the condition" lacks_condition FirewallBlocks
+    eventually "and the block" gets_page
+}
+fails() { ! "$@"; }
+FORWARD='type filter hook forward priority 0;'
+blocks "a chain that ends in reject" "nft 'table inet own { chain pass { $FORWARD ct state established accept; reject; }; }'"
+blocks "a table that accepts pods only for input" "nft 'delete table inet own; table inet own {
+    chain in { type filter hook input priority 0; ip saddr 10.244.0.0/16 accept; }; chain pass { $FORWARD policy drop; }; }'"
+blocks "a chain of nft in the table of iptables" "nft 'delete table inet own; add chain ip filter own { $FORWARD policy drop; }'"
+on m1 nft 'flush chain ip filter own; delete chain ip filter own'
+blocks "a rule before those of Troupe" "iptables-nft -I FORWARD -m comment --comment 'the end' -j REJECT"
+
 # ---- switches ---------------------------------------------------------------------------------------
 check "established connections have kube-proxy's timeout" switch_is netfilter/nf_conntrack_tcp_timeout_established 86400
 check "and half-closed ones" switch_is netfilter/nf_conntrack_tcp_timeout_close_wait 3600
 on m1 sh -c 'echo 0 > /proc/sys/net/bridge/bridge-nf-call-iptables; echo 0 > /proc/sys/net/ipv4/ip_forward'
 eventually "forwarding is switched on again" switch_is ipv4/ip_forward 1
 eventually "and the service answers again" gets_page
+on m1 ip link add other type bridge
+for device in other cni0 eth0; do on m1 sh -c "echo 0 > /proc/sys/net/ipv4/conf/$device/forwarding"; done
+for device in cni0 eth0; do eventually "so it is for $device alone" switch_is "ipv4/conf/$device/forwarding" 1; done
+check "but not for a device that pods do not use" switch_is ipv4/conf/other/forwarding 0
 
 # ---- a warning --------------------------------------------------------------------------------------
 : > "$WORK/resolv.conf"
@@ -183,6 +209,11 @@ check_text "and a difference" 'network device of pod default/client' "$(differen
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; m1_up > /dev/null
 eventually "a restart repairs it" gets_page
 eventually "and ends the condition" lacks_condition PodsUnreachable
+on m1 ip route flush dev cni0
+eventually "so is a lost route" has_condition PodsUnreachable 'address or route.*down; sudo ip link set cni0 down; sudo troupe up'
+troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; on m1 ip link set cni0 down; m1_up > /dev/null
+eventually "its commands repair it" gets_page
+eventually "and end the condition" lacks_condition PodsUnreachable
 on m1 ip link del cni0
 eventually "a deleted bridge is a condition" has_condition PodsUnreachable 'bridge was deleted.*node stop'
 check_text "and a difference, too" 'network device of pod default/client' "$(differences)"

@@ -245,7 +245,7 @@ Test(host_check, a_table_of_nftables_that_drops_packets_of_pods_is_named)
         const char *tables, *cure;
     } rows[] = {
         {NFT("inet filter", "accept", ""), NULL},
-        {NFT("inet filter", "drop", "iifname \"cni0\" accept"), NULL},
+        {NFT("inet filter", "drop", "iifname \"cni0\" accept"), "insert rule inet filter pass"},
         {NFT("inet filter", "drop", "ip saddr 10.244.0.0/16 accept"), NULL},
         {NFT("inet a", "accept", "") NFT("ip b", "drop", ""),
          "'insert rule ip b pass ip saddr 10.244.0.0/16 accept; insert rule ip b pass ip daddr"},
@@ -257,6 +257,41 @@ Test(host_check, a_table_of_nftables_that_drops_packets_of_pods_is_named)
         scene_open(&s);
         s.facts.nft_tables = rows[i].tables;
         scene_finds(&s, rows[i].cure ? "FirewallBlocks:W " : "", or_empty(rows[i].cure));
+    }
+}
+
+Test(host_check, each_chain_of_nftables_is_judged_by_itself)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.facts.nft_tables = "table inet own {\n\tchain in {\n"
+                         "\t\ttype filter hook input priority filter; policy drop;\n"
+                         "\t\tip saddr 10.244.0.0/16 accept\n\t}\n\tchain pass {\n"
+                         "\t\ttype filter hook forward priority filter; policy drop;\n\t}\n}\n";
+    scene_finds(&s, "FirewallBlocks:W ", "nft 'insert rule inet own pass ip saddr");
+}
+
+#define OWN "-A INPUT -j KUBE-NODEPORTS\n-A FORWARD -m comment --comment \"a b\" -j KUBE-FORWARD\n"
+
+Test(host_check, a_rule_before_those_of_troupe_that_drops_packets_of_pods_is_named)
+{
+    static const char *const rows[][2] = {
+        {OPEN(OWN "-A FORWARD -j REJECT\n-A INPUT -j DROP\n"), NULL},
+        {OPEN("-A FORWARD -j REJECT\n"), NULL}, // Troupe will insert its rules before it
+        {OPEN("-A FORWARD -i docker0 -j DROP\n-A FORWARD -d 192.0.2.0/24 -j DROP\n" OWN), NULL},
+        {OPEN("-A FORWARD -j REJECT --reject-with icmp-port-unreachable\n" OWN),
+         "sudo iptables -D FORWARD -j REJECT --reject-with icmp-port-unreachable && sudo iptables "
+         "-A FORWARD -j REJECT --reject-with icmp-port-unreachable"},
+        {OPEN("-A INPUT -s 10.0.0.0/8 -m comment --comment \"$(id) \\\"x\\\"\" -j DROP\n" OWN),
+         "-D INPUT -s 10.0.0.0/8 -m comment --comment '$(id) \"x\"' -j DROP"},
+        {OPEN("-A FORWARD -j DOCKER-USER\n" OWN "-A DOCKER-USER -i eth0 -j DROP\n"),
+         "sudo iptables -I DOCKER-USER -s 10.244.0.0/16 -j RETURN"}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        host_scene_t s;
+        scene_open(&s);
+        s.facts.node_device = "eth0";
+        s.facts.filter_rules = rows[i][0];
+        scene_finds(&s, rows[i][1] ? "FirewallBlocks:W " : "", or_empty(rows[i][1]));
     }
 }
 
@@ -272,7 +307,7 @@ Test(host_check, a_closed_port_of_the_tunnel_is_named_with_the_command)
     s.facts.nft_tables = "table inet own {\n\tchain in {\n"
                          "\t\ttype filter hook input priority filter; policy drop;\n"
                          "\t\tip saddr 10.244.0.0/16 accept\n\t}\n}\n";
-    scene_finds(&s, "FirewallBlocks:W ", "insert rule inet own in udp dport 8472 accept");
+    scene_finds(&s, "FirewallBlocks:W ", "insert rule inet own in udp dport {8472} accept");
 }
 
 Test(host_check, a_table_of_nftables_that_closes_the_ports_of_a_master_is_named)
