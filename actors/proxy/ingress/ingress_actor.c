@@ -121,8 +121,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
     ingress_t *self = actor_state(me);
     if (informers_timer(&self->informers, me, tag) || recorder_timer(&self->recorder, me, tag))
         return;
-    if (tag == TAG_COUNTS)
-        request_counts_on_timer(&self->counts, me);
+    if (tag == TAG_COUNTS) // the sync kills an HAProxy that hangs
+        self->haproxy.is_due |= !request_counts_on_timer(&self->counts, me);
     else if (tag == TAG_SECRET || certificate_files_on_timer(&self->certificates, me, tag))
         self->is_list_dirty = true;
     else if (share_events_on_timer(&self->shares, me, tag))

@@ -62,12 +62,14 @@ void request_counts_stop(request_counts_t *counts, actor_t *me) {
     counts->is_running = false;
 }
 
-void request_counts_on_timer(request_counts_t *counts, actor_t *me) {
+bool request_counts_on_timer(request_counts_t *counts, actor_t *me) {
     const char *path = arena_printf(actor_arena(me), "%s/" HAPROXY_SOCKET, counts->folder);
+    bool was_answered = counts->socket.fd < 0;
     haproxy_socket_close(&counts->socket, me);
     if (haproxy_socket_ask(&counts->socket, me, path, "show stat -1 2 -1\n", NULL))
         free(x_steal(&counts->table));
     actor_timer(me, counts->tag, INTERVAL_MS);
+    return was_answered;
 }
 
 void request_counts_on_fd(request_counts_t *counts, actor_t *me) {

@@ -317,6 +317,10 @@ has_one_haproxy() { # if not, it prints what the processes hold
 soon "the old processes exit" has_one_haproxy
 on w1 kill -9 "$(newest)"
 soon "a killed HAProxy is restarted" is ' 200$' fetch --cacert "$WORK/renewed.crt" https://secure.test/
+if [ -z "${INGRESS_QUICK:-}" ]; then
+    on w1 kill -STOP "$(newest)"
+    check "so is one that hangs" until_true 120 is ' 200$' fetch --cacert "$WORK/renewed.crt" https://secure.test/
+fi
 
 # ---- the ends ---------------------------------------------------------------------------------------
 ctl apply -f - > /dev/null <<< '{apiVersion: networking.k8s.io/v1, kind: IngressClass, spec: {controller: example.com/other},
