@@ -23,6 +23,8 @@ typedef struct {
     bool has_checked_leftovers;
 } proxy_parts_t;
 
+// Starts the parts that have leftovers, at the first call. It needs no master.
+void proxy_parts_resume(proxy_parts_t *parts, actor_t *me, const proxy_args_t *args);
 // Uses PROXY_PARTS_MAX tags from `first_tag`. The caller passes messages and timers to `triggers`.
 void proxy_parts_settle(proxy_parts_t *parts, actor_t *me, const proxy_args_t *args,
                         const network_settings_t *settings, uint64_t first_tag);

@@ -440,9 +440,10 @@ static void settle(actor_t *me) {
     arena_t *arena = actor_arena(me);
     watch_commits(me, self);
     health_sync_set_working(&self->health, me, !has_failed(self));
+    bool is_real = !self->args->fake;
+    if (is_real) proxy_parts_resume(&self->parts, me, self->args);
     if (!network_follow_is_known(self->settings) || !informer_is_synced(self->services)) return;
     network_settings_t settings = network_follow_held(&self->held, self->settings);
-    bool is_real = !self->args->fake;
     bool uses_nftables = is_real && choose_nftables(self, settings.service_mode);
     if (is_real) start_ipv6(me, self, &settings);
     if (is_real) proxy_parts_settle(&self->parts, me, self->args, &settings, TAG_PARTS);

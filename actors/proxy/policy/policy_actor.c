@@ -2,6 +2,7 @@
 #include "actors/proxy/ingress/haproxy_process.h"
 #include "actors/proxy/policy/policy_kernel.h"
 #include "actors/proxy/policy/policy_refused.h"
+#include "actors/proxy/policy/policy_saved.h"
 #include "actors/proxy/policy/policy_waiters.h"
 #include "actors/proxy/share_events.h"
 #include "runtime/base/log.h"
@@ -47,7 +48,7 @@ typedef struct {
     child_t nft;
     policy_table_t applied; // empty: the kernel's table is not known, or none is wanted
     policy_table_t next;    // while nft runs
-    policy_table_t lost;    // the last one, if the kernel may lack it and no newer one is rendered
+    bool has_saved_table;   // the kernel has the table of policy_saved.h, and `applied` is empty
     bool is_dirty;          // without a change of objects
     bool is_paused, is_backing_off;
     bool lacks_bridge_filter;
@@ -139,10 +140,10 @@ static void pause_for(actor_t *me, policy_actor_t *self, int64_t pause_ms) {
     actor_timer(me, TAG_PAUSE, pause_ms);
 }
 
-static void keep_as_lost(policy_actor_t *self, policy_table_t *table) {
-    policy_table_done(&self->lost);
-    self->lost = *table;
-    *table = (policy_table_t){0};
+static void forget_tables(policy_actor_t *self) {
+    policy_table_done(&self->applied);
+    policy_table_done(&self->next);
+    self->has_saved_table = false;
 }
 
 // Call it while nft does not run. `own` transactions were ours.
@@ -150,10 +151,10 @@ static void check_commits(actor_t *me, policy_actor_t *self, size_t own) {
     if (self->commits_fd >= 0) policy_kernel_read_commits(self->commits_fd, &self->commits);
     policy_commits_t seen = self->commits;
     self->commits = (policy_commits_t){.is_touched = seen.is_touched && !seen.has_gap};
-    if (!self->applied.objects.len) return;
+    if (!self->applied.objects.len && !self->has_saved_table) return;
     if (seen.commits <= own && (!seen.has_gap || policy_kernel_has_rules())) return;
     log_warn(actor_address(me), "another program has changed the rules: writing them again");
-    keep_as_lost(self, &self->applied);
+    forget_tables(self);
     self->is_dirty = true;
     if (own) pause_for(me, self, REPAIR_PAUSE_MS);
 }
@@ -180,7 +181,7 @@ static void nft_ended(actor_t *me, policy_actor_t *self) {
         if (!self->is_dirty) succeed(me, self);
         return;
     }
-    keep_as_lost(self, &self->next);
+    forget_tables(self);
     check_commits(me, self, 0);
     self->is_dirty = true;
     if (was_change) return; // the table may be gone; the next attempt writes all of it
@@ -195,7 +196,7 @@ static void run_nft(actor_t *me, policy_actor_t *self, const char *input) {
     if (!child_start(&self->nft, me, (const char *const[]){"nft", "-f", "-", NULL},
                      bytes_of_str(input), NFT_TIMEOUT_MS, &why))
         return;
-    keep_as_lost(self, &self->next);
+    forget_tables(self);
     fail(me, self, why.text, "`sudo apt install nftables`");
 }
 
@@ -204,6 +205,7 @@ static void remove_table(actor_t *me, policy_actor_t *self) {
     policy_waiters_mark_rendered(&self->waiters, NULL);
     note_closed(me, self, &(policy_rendered_t){0});
     policy_table_done(&self->applied);
+    policy_saved_remove(self->args->run_dir);
     watch_commits(me, self, false);
     actor_timer_cancel(me, TAG_CHECK);
     self->lacks_bridge_filter = false;
@@ -233,24 +235,30 @@ static void write_table(actor_t *me, policy_actor_t *self) {
     if (pause_ms) pause_for(me, self, (int64_t)pause_ms);
     text_t input = TEXT_HEAP;
     policy_table_print_change(&self->applied, &rendered.table, &input);
-    if (input.len)
+    if (input.len) {
+        why_t why;
         self->next = rendered.table;
-    else
-        policy_table_done(&rendered.table);
-    if (input.len)
+        if (policy_saved_write(self->args->run_dir, &self->next, &why))
+            log_warn(actor_address(me), "only a master can restore the rules: %s", why.text);
         run_nft(me, self, input.at);
-    else
+    } else {
+        policy_table_done(&rendered.table);
         succeed(me, self);
+    }
     text_done(&input);
 }
 
 // Without a master nothing can be rendered, so the last rules hold.
-static void write_lost_table(actor_t *me, policy_actor_t *self) {
-    CLEANUP(text_done) text_t input = TEXT_HEAP;
-    policy_table_print_change(&self->applied, &self->lost, &input);
-    self->next = self->lost;
-    self->lost = (policy_table_t){0};
+static void keep_saved_table(actor_t *me, policy_actor_t *self) {
+    self->has_saved_table = self->is_dirty = true;
+    watch_commits(me, self, true);
     actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
+}
+
+static void write_saved_table(actor_t *me, policy_actor_t *self) {
+    CLEANUP(text_done) text_t input = TEXT_HEAP;
+    if (!policy_saved_read(self->args->run_dir, &input)) return;
+    keep_saved_table(me, self);
     run_nft(me, self, input.at);
 }
 
@@ -258,15 +266,15 @@ static void settle(actor_t *me) {
     policy_actor_t *self = actor_state(me);
     bool is_complete = policy_view_settle(&self->view, me);
     if (child_is_running(&self->nft) || self->is_paused) return;
-    if (!is_complete && self->lost.objects.len && !self->is_backing_off) write_lost_table(me, self);
+    bool has_table = self->applied.objects.len || self->has_saved_table;
+    if (!is_complete && !has_table && !self->is_backing_off) write_saved_table(me, self);
     if (!is_complete) return;
     // A new pod or policy may be the cure, so it does not wait for the back-off.
     bool has_due = policy_waiters_find_due(&self->waiters, me, &self->view);
     bool is_in_force = policy_view_is_in_force(&self->view);
     bool is_urgent = has_due || (self->view.has_changed && !is_in_force);
     if (!is_urgent && (self->is_backing_off || !(self->is_dirty || self->view.has_changed))) return;
-    self->is_dirty = self->view.has_changed = self->is_backing_off = false;
-    policy_table_done(&self->lost);
+    self->is_dirty = self->view.has_changed = self->is_backing_off = self->has_saved_table = false;
     if (is_in_force)
         write_table(me, self);
     else
@@ -330,6 +338,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     share_events_init(&self->events, node, &networkpolicy_kind,
                       "closes the pods that policies of this namespace select", TAG_EVENTS);
     policy_view_start(&self->view, me, node, TAG_VIEW);
+    if (policy_kernel_has_rules()) keep_saved_table(me, self);
     return ERR_OK;
 }
 
@@ -340,9 +349,7 @@ static void stop(actor_t *me) {
     policy_refused_done(&self->refused, me);
     policy_waiters_done(&self->waiters);
     policy_view_stop(&self->view);
-    policy_table_done(&self->applied);
-    policy_table_done(&self->next);
-    policy_table_done(&self->lost);
+    forget_tables(self);
     share_events_done(&self->events);
     free(self->set_aside);
     free(self->closed);
@@ -370,6 +377,8 @@ static const actor_def_t policy_actor = {.role = "policy",
                                          .stop = stop};
 
 static bool is_on(const network_settings_t *settings) { return settings->has_policies; }
-static bool has_leftovers(const proxy_args_t *args) { return policy_kernel_has_rules(); }
+static bool has_leftovers(const proxy_args_t *args) {
+    return policy_kernel_has_rules() || policy_saved_exists(args->run_dir);
+}
 
 const proxy_part_t policy_part = {&policy_actor, is_on, &networkpolicy_kind, has_leftovers};

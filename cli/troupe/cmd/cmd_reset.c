@@ -2,17 +2,17 @@
 // cgroups, rules, routes), not on what a running kubelet remembers: it must also clean up after a
 // crash. In the order in which things hold each other: processes, mounts, cgroups, network.
 #include "actors/dns/dns_actor.h"
-#include "actors/kubelet/host/replica_steps.h"
 #include "actors/kubelet/devices/device_sockets.h"
-#include "actors/kubelet/logs/log_links.h"
 #include "actors/kubelet/host/mount_records.h"
+#include "actors/kubelet/host/replica_steps.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/logs/log_links.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/proxy/balancer_node.h"
 #include "actors/proxy/ingress/ingress_actor.h"
 #include "actors/proxy/nftables/nft_table.h"
 #include "actors/proxy/overlay/tunnel_device.h"
-#include "actors/proxy/policy/policy_table.h"
+#include "actors/proxy/policy/policy_saved.h"
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
@@ -313,6 +313,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     data_list_outside(r->vars.data, &outside);
     size_t runtimes = kill_runtime(r), mounts;
     ingress_remove(r->vars.run);
+    policy_saved_remove(r->vars.run);
     run_reports_remove(r->vars.run);
     data_place_forget(&r->vars);
     if (leaves_cluster(r)) device_sockets_reset(r->root_dir);

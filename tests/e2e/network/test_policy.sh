@@ -218,6 +218,13 @@ for round in first second; do
     check "without the master, a $round flush is repaired too" until_true 10 is_rewritten
     denied "with the last rules" near db 5432
 done
+troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
+for moment in before after; do
+    handle=$(table_handle); on w1 nft flush ruleset
+    [ $moment = after ] || cluster w1 up -d --wait 1 > /dev/null 2>&1
+    check "so is a flush $moment a start of the worker" until_true 20 is_rewritten
+    denied "with the saved rules" near db 5432
+done
 check "the master starts again" cluster m1 up -d
 await 60 ctl exec -n shop db -- true
 
