@@ -99,7 +99,25 @@ void gateway_close_audit(actor_t *me, gateway_request_t *r) {
     r->audit = NULL;
 }
 
-const gateway_module_t audit_module = {.on_message = on_decision};
+static void report_log(actor_t *me) {
+    const gateway_state_t *g = actor_state(me);
+    if (!g->auditor.log) return;
+    const line_log_state_t log = line_log_state(g->auditor.log);
+    const char *text =
+        log.error || log.is_dropping
+            ? arena_printf(actor_arena(me),
+                           "the audit log %s is not written: %s. %s. Make room on that disk, or "
+                           "repair it.",
+                           g->args.audit_log, log.error ? strerror(log.error) : "the disk is slow",
+                           log.is_dropping ? "Requests are served, but NOT recorded"
+                                           : "Its lines wait in memory")
+            : NULL;
+    actor_set_warning(me, text);
+}
+
+const gateway_module_t audit_module = {.on_message = on_decision,
+                                       .on_tick = report_log,
+                                       .tick_ms = GATEWAY_TICK_MS};
 
 // ---- requests of command lines ------------------------------------------------------------------
 static void write_command(actor_t *me, const auditor_t *auditor, const Audit__Command *command) {

@@ -24,6 +24,7 @@ static Actor__ActorInfo *info_of(const stage_t *s, const actor_t *a, arena_t *ar
         .dispatcher = arena_strdup(arena, or_empty(o->dispatcher)),
         .state = (char *)actor_state_text(a),
         .last_reason = arena_strdup(arena, or_empty(a->exit_reason)),
+        .warning = arena_strdup(arena, or_empty(a->warning)),
         .incarnation = a->incarnation,
         .restarts = a->restarts,
         .messages = a->messages,

@@ -127,6 +127,8 @@ rng_t *actor_rng(actor_t *me);                 // seeded by the kernel, or by th
 void actor_set_ready(actor_t *me, bool ready); // may a bare role reach it?
 // A bare role reaches a degraded instance only if all ready ones are degraded.
 void actor_set_degraded(actor_t *me, bool degraded);
+// `troupe status` shows the text until the next call or the actor's restart. NULL: no warning.
+void actor_set_warning(actor_t *me, const char *text);
 void actor_set_leader(actor_t *me, bool leader,
                       uint64_t epoch); // bare role -> this one; epoch rides on its sends
 void actor_exit(actor_t *me,

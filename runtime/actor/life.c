@@ -50,6 +50,11 @@ void actor_set_degraded(actor_t *me, bool degraded) {
     if (me->life == LIFE_ALIVE) tell_directory(me->stage, me);
 }
 
+void actor_set_warning(actor_t *me, const char *text) {
+    free(me->warning);
+    me->warning = str_dup(text);
+}
+
 void actor_set_ready(actor_t *me, bool ready) {
     if (me->ready == ready) return;
     me->ready = ready;
@@ -91,6 +96,7 @@ static err_t be_born(stage_t *s, actor_t *a, why_t *why) {
     a->state = mem_new(a->def->state_size ? a->def->state_size : 1);
     a->ready = !a->def->starts_unready;
     a->leader = a->degraded = false;
+    actor_set_warning(a, NULL);
     a->epoch = 0;
     a->last_id = 0;
     a->exiting = a->again = false;
@@ -270,6 +276,7 @@ void life_sweep(stage_t *s) {
     for (size_t i = 0; i < s->buried.len; i++) {
         actor_t *a = s->buried.at[i];
         free(a->exit_reason);
+        free(a->warning);
         name_unref(&a->name);
         free(a);
     }

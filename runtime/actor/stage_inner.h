@@ -101,6 +101,7 @@ struct actor {
     bool again;        // settle in the next round
     bool exiting;      // actor_exit was called; the reason is exit_reason (NULL: done)
     char *exit_reason; // owned; afterwards the last reason
+    char *warning;     // owned; NULL: none
     // mailbox
     envelope_t *first, *last;
     uint32_t depth, bounded, due; // all; tells and asks among them; those of this round

@@ -7,16 +7,19 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+enum { RETRY_S = 1 };
+
 struct line_log {
     char *path;
     int64_t bytes_max, files_max;
     int fd;       // the thread's
     int64_t size; // … of the file
-    bool is_broken;
     pthread_t thread;
     pthread_mutex_t lock;
     pthread_cond_t changed;
-    text_t waiting; // under the lock, as is the next one
+    text_t waiting;         // under the lock, as are the next ones
+    size_t taken_bytes;     // that the thread is writing
+    line_log_state_t state; // only the thread sets its error
     bool ends;
 };
 
@@ -42,41 +45,68 @@ static void rotate(line_log_t *log) {
     open_file(log);
 }
 
-static bool write_all(line_log_t *log, const char *at, size_t len) {
-    while (len) {
-        ssize_t sent = log->fd < 0 ? -1 : write(log->fd, at, len);
+// Returns the number of bytes written, which are whole lines. If that is less than `len`, errno is
+// set.
+static size_t write_part(line_log_t *log, const char *at, size_t len) {
+    size_t done = 0;
+    while (done < len) {
+        ssize_t sent = write(log->fd, at + done, len - done);
         if (sent < 0 && errno == EINTR) continue;
-        if (sent <= 0) return false;
-        at += sent;
-        len -= (size_t)sent;
-        log->size += sent;
+        if (sent <= 0) break;
+        done += (size_t)sent;
     }
-    return true;
+    const int code = errno;
+    const char *last = memrchr(at, '\n', done);
+    size_t whole = last ? (size_t)(last + 1 - at) : 0;
+    off_t end = whole < done ? lseek(log->fd, 0, SEEK_CUR) : -1;
+    // Where the half line cannot be cut off, as in a pipe, the next write continues it.
+    if (end < 0 || ftruncate(log->fd, end - (off_t)(done - whole))) whole = done;
+    log->size += (int64_t)whole;
+    errno = code;
+    return whole;
 }
 
-// Whole lines, as many as fit into one file.
-static void write_lines(line_log_t *log, const char *at, size_t len) {
+// Puts as many whole lines into one file as fit. Returns as write_part does.
+static size_t write_lines(line_log_t *log, const char *at, size_t len) {
     struct stat st;
-    if (!fstat(log->fd, &st) && !st.st_nlink) { // a person has deleted the file
+    size_t done = 0;
+    // A person has deleted the file, or has emptied it to make room.
+    if (!fstat(log->fd, &st) && (!st.st_nlink || (S_ISREG(st.st_mode) && st.st_size < log->size)))
         close_fdp(&log->fd);
-        open_file(log);
-    }
-    while (len) {
+    while (done < len) {
         size_t part = 0;
-        while (part < len) {
-            const char *end = memchr(at + part, '\n', len - part);
-            size_t next = (size_t)(end - at) + 1;
+        if (log->fd < 0 && open_file(log) < 0) break;
+        while (done + part < len) {
+            const char *end = memchr(at + done + part, '\n', len - done - part);
+            size_t next = (size_t)(end - at) + 1 - done;
             if (part && log->size + (int64_t)next > log->bytes_max) break;
             part = next;
         }
         if (log->size && log->size + (int64_t)part > log->bytes_max) rotate(log);
-        if (log->fd < 0) open_file(log);
-        bool ok = write_all(log, at, part);
-        if (!ok && !log->is_broken) log_error("log", "write %s: %s", log->path, strerror(errno));
-        log->is_broken = !ok;
-        at += part;
-        len -= part;
+        size_t written = log->fd < 0 ? 0 : write_part(log, at + done, part);
+        done += written;
+        if (written < part) break;
     }
+    return done;
+}
+
+// Call it with the lock. Puts the lines after `written` before those that have come since.
+static void keep_rest(line_log_t *log, text_t *lines, size_t written) {
+    memmove(lines->at, lines->at + written, lines->len - written);
+    lines->len -= written;
+    text_add(lines, text_str(&log->waiting));
+    text_done(&log->waiting);
+    log->waiting = *lines;
+    *lines = TEXT_HEAP;
+}
+
+static void wait_for_retry(line_log_t *log) {
+    struct timespec until;
+    (void)clock_gettime(CLOCK_MONOTONIC, &until);
+    until.tv_sec += RETRY_S;
+    while (!log->ends &&
+           !pthread_cond_clockwait(&log->changed, &log->lock, CLOCK_MONOTONIC, &until))
+        continue;
 }
 
 static void *run(void *arg) {
@@ -88,12 +118,24 @@ static void *run(void *arg) {
             pthread_cond_wait(&log->changed, &log->lock);
             continue;
         }
+        const bool is_last_try = log->ends;
         text_t lines = log->waiting;
         log->waiting = TEXT_HEAP;
+        log->taken_bytes = lines.len;
         pthread_mutex_unlock(&log->lock);
-        write_lines(log, text_str(&lines), lines.len);
-        text_done(&lines);
+        size_t written = write_lines(log, lines.at, lines.len);
+        int error = written == lines.len ? 0 : errno ? errno : EIO;
+        if (error && !log->state.error)
+            log_error("log", "write %s: %s", log->path, strerror(error));
         pthread_mutex_lock(&log->lock);
+        log->taken_bytes = 0;
+        log->state.error = error;
+        log->state.is_dropping &= error != 0;
+        if (error && !is_last_try) {
+            keep_rest(log, &lines, written);
+            wait_for_retry(log);
+        }
+        text_done(&lines);
     }
     pthread_mutex_unlock(&log->lock);
     return NULL;
@@ -138,12 +180,20 @@ void line_log_close(line_log_t **log_at) {
 
 bool line_log_add(line_log_t *log, const text_t *line) {
     pthread_mutex_lock(&log->lock);
-    bool has_room = log->waiting.len + line->len < LINE_LOG_WAITING_MAX_BYTES;
+    bool has_room = log->taken_bytes + log->waiting.len + line->len < LINE_LOG_WAITING_MAX_BYTES;
     if (has_room) {
         text_addn(&log->waiting, line->at, line->len);
         text_addc(&log->waiting, '\n');
         pthread_cond_signal(&log->changed);
     }
+    log->state.is_dropping |= !has_room;
     pthread_mutex_unlock(&log->lock);
     return has_room;
+}
+
+line_log_state_t line_log_state(line_log_t *log) {
+    pthread_mutex_lock(&log->lock);
+    line_log_state_t state = log->state;
+    pthread_mutex_unlock(&log->lock);
+    return state;
 }

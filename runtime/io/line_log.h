@@ -1,6 +1,7 @@
 // line_log - lines that are added to a file by a thread of its own: the caller never waits for the
 // disk. A full file becomes PATH.1, that one PATH.2, and so on; the oldest is deleted.
-// A file that is deleted meanwhile is made anew for the next line.
+// A file that is deleted meanwhile is made anew for the next line. Lines that cannot be written
+// wait in memory, and are tried again each second.
 #pragma once
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
@@ -15,6 +16,12 @@ typedef struct {
 
 typedef struct line_log line_log_t;
 err_t line_log_open(const line_log_options_t *options, line_log_t **ret_log, why_t *why) MUST_USE;
-void line_log_close(line_log_t **log); // once all lines are written
-// The text without its newline, which is added. False: dropped, the disk is too slow.
+void line_log_close(line_log_t **log); // after a last attempt to write all lines
+// The text without its newline, which is added. False: dropped, too many lines wait.
 bool line_log_add(line_log_t *log, const text_t *line);
+
+typedef struct {
+    int error;        // errno of the last write; 0: it has succeeded
+    bool is_dropping; // a line was dropped since the last write that has succeeded
+} line_log_state_t;
+line_log_state_t line_log_state(line_log_t *log);

@@ -324,6 +324,14 @@ static void add_idle_gateways(status_page_t *page) {
     }
 }
 
+static void add_warnings(status_page_t *page) {
+    const Actor__ActorInfos *all = page->status->actors;
+    for (size_t i = 0; all && i < all->n_actors; i++)
+        if (!is_empty(all->actors[i]->warning))
+            text_addf(&page->next, "Warning of %s: %s\n", all->actors[i]->address,
+                      all->actors[i]->warning);
+}
+
 static void add_api_ports(status_page_t *page) {
     const cluster_status_t *s = page->status;
     text_t all = {.arena = page->arena};
@@ -418,6 +426,7 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
         add_set_aside(&page);
         add_versions(&page);
         add_idle_gateways(&page);
+        add_warnings(&page);
         add_api_ports(&page);
         if (idle_api_server(status))
             text_addf(&page.next,

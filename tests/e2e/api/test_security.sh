@@ -73,6 +73,13 @@ has_line "and when it has no counterpart over HTTPS" '"requestURI":"/troupe/Clea
 check "each line is an Event" python3 -c '
 import json, sys
 assert all(json.loads(line)["kind"] == "Event" for line in open(sys.argv[1]))' "$WORK/audit.log"
+status() { troupe m1 status --data "$WORK/m1/data" --run-dir "$WORK/m1/run"; }
+warns() { status | grep 'Warning of gateway/m1: the audit log .* is not written: Is a directory'; }
+rm "$WORK/audit.log"; mkdir "$WORK/audit.log"; api GET $core/secrets/unwritten > /dev/null
+check "status warns while the log cannot be written" until_true 30 warns
+rmdir "$WORK/audit.log"
+has_line "its lines follow when it can" secrets/unwritten
+check "and the warning ends" until_true 30 prints_no_line 'audit log' status
 
 # Jane has one seat. Her other requests wait, and past 50 of them she is told to come again.
 ctl create -f - > /dev/null << 'END'

@@ -2,6 +2,10 @@
 #include "runtime/io/line_log.h"
 #include "support/leaks.h"
 #include "support/scratch.h"
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -61,6 +65,40 @@ Test(line_log, a_deleted_file_is_made_anew)
     text_done(&line);
     line_log_close(&log);
     cr_expect_eq(lines_in(path), 1);
+    scratch_remove(dir);
+    ASSERT_NO_LEAKS();
+}
+
+static void await_error(line_log_t *log, int error) {
+    for (int i = 0; i < 3000 && line_log_state(log).error != error; i++) (void)poll(NULL, 0, 10);
+    cr_assert_eq(line_log_state(log).error, error);
+}
+
+// The limit of a file's size stands for a full disk: it also ends a write in the middle of a line.
+Test(line_log, lines_wait_whole_until_the_disk_has_room)
+{
+    char dir[SCRATCH_PATH_BYTES], path[SCRATCH_PATH_BYTES + 16];
+    struct rlimit old;
+    struct stat st;
+    line_log_t *log = NULL;
+    scratch_make(dir);
+    snprintf(path, sizeof path, "%s/log", dir);
+    cr_assert_eq(line_log_open(&(line_log_options_t){path, 1000, 2}, &log, NULL), ERR_OK);
+    cr_assert_eq(getrlimit(RLIMIT_FSIZE, &old), 0);
+    (void)signal(SIGXFSZ, SIG_IGN);
+    cr_assert_eq(setrlimit(RLIMIT_FSIZE, &(struct rlimit){25, old.rlim_max}), 0);
+    text_t line = TEXT_HEAP;
+    text_add(&line, "line 0001");
+    for (int i = 0; i < 5; i++) (void)line_log_add(log, &line);
+    text_done(&line);
+    await_error(log, EFBIG);
+    cr_assert_eq(stat(path, &st), 0);
+    cr_assert_eq(setrlimit(RLIMIT_FSIZE, &old), 0);
+    cr_expect_eq(st.st_size, 20);
+    await_error(log, 0);
+    cr_expect_not(line_log_state(log).is_dropping);
+    line_log_close(&log);
+    cr_expect_eq(lines_in(path), 5);
     scratch_remove(dir);
     ASSERT_NO_LEAKS();
 }
