@@ -352,18 +352,24 @@ bool store_is_silent(const actor_t *me, const raft_peer_view_t *peer) {
     return store_raft_ms(me) - peer->heard_ms > SILENT_MS;
 }
 
-// The voter that is furthest, of those who were heard lately; 0: none.
+// Returns the voter that is furthest, of those that have answered lately; 0: none. One with room on
+// its disk comes first.
 raft_id_t store_best_successor(actor_t *me) {
     store_t *s = actor_state(me);
     const raft_config_t *config = raft_config(s->raft);
     raft_id_t best = 0;
     raft_index_t best_match = 0;
+    bool best_has_room = false;
     for (size_t i = 0; i < config->len; i++) {
         raft_peer_view_t view;
         const raft_member_t *m = &config->members[i];
         if (m->role != RAFT_MEMBER_VOTER || !raft_peer(s->raft, m->id, &view)) continue;
-        if (store_is_silent(me, &view) || view.match < best_match) continue;
+        const member_t *member = store_member(s, m->id);
+        bool has_room = !member || !member->disk_full;
+        bool is_worse = has_room == best_has_room ? view.match < best_match : !has_room;
+        if (store_is_silent(me, &view) || is_worse) continue;
         best = m->id;
+        best_has_room = has_room;
         best_match = view.match;
     }
     return best;

@@ -8,7 +8,8 @@
 // out alike, but nobody is refused for that.
 //
 // Members tell their leader: where no majority has room, what grows would never be committed, and
-// is refused as on a full disk of its own.
+// is refused as on a full disk of its own. A leader with a full disk hands over if the others are a
+// majority with room.
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
 #include "runtime/actor/link_cluster.h"
@@ -115,6 +116,31 @@ bool store_has_space(actor_t *me, bool shrinks, why_t *why) {
     return !others;
 }
 
+static bool others_have_room(actor_t *me) {
+    store_t *s = actor_state(me);
+    const raft_config_t *config = raft_config(s->raft);
+    size_t able = 0;
+    for (size_t i = 0; i < config->len; i++) {
+        const raft_member_t *m = &config->members[i];
+        const member_t *member = store_member(s, m->id);
+        raft_peer_view_t peer;
+        able += m->role != RAFT_MEMBER_LEARNER && m->id != s->id && member && !member->disk_full &&
+                raft_peer(s->raft, m->id, &peer) && !store_is_silent(me, &peer);
+    }
+    return able > raft_config_voters(config) / 2;
+}
+
+static void hand_over_if_full(actor_t *me) {
+    store_t *s = actor_state(me);
+    if (!s->disk_space.full || !s->led || raft_transferee(s->raft) || !others_have_room(me)) return;
+    raft_event_t event = store_event(me, RAFT_EVENT_TRANSFER);
+    event.transfer_to = store_best_successor(me);
+    const member_t *successor = store_member(s, event.transfer_to);
+    if (!successor || successor->disk_full) return;
+    log_warn(actor_address(me), "the disk is full: handing the lead to %s", successor->name);
+    store_step(me, &event, NULL);
+}
+
 // ---- a database without room --------------------------------------------------------------------
 static void note_stall(actor_t *me, const char *why) {
     store_t *s = actor_state(me);
@@ -178,6 +204,7 @@ void store_look_at_disk(actor_t *me) {
     if (stuck >= SLOW_DISK_MS)
         log_error(actor_address(me), "the disk has not answered for %lld ms", (long long)stuck);
     if (!s->disk_space.unanswered_since_ms && !s->disk_space.full) return;
+    hand_over_if_full(me);
     Raftpb__DiskCheck check = PROTOBUF_C_MESSAGE_INIT(&raftpb__disk_check__descriptor);
     check.session = actor_incarnation(me);
     check.write = s->disk_space.write;

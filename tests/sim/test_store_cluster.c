@@ -1091,6 +1091,32 @@ Test(store_cluster, writes_are_refused_while_no_majority_has_room)
     ASSERT_NO_LEAKS();
 }
 
+Test(store_cluster, a_leader_with_a_full_disk_hands_over_to_a_majority_with_room)
+{
+    log_set_level(LOG_LEVEL_ERROR);
+    world_t w;
+    why_t why;
+    world_open(&w, 23, 3, false);
+    for (size_t i = 0; i < w.members; i++) world_host_start(&w.hosts[i]);
+    sim_run_for(w.sim, 2000);
+    int written = 0;
+    for (int round = 0; round < 2; round++) {
+        size_t full = world_leader(&w);
+        files_fake_set_capacity(w.hosts[full].files, 1);
+        while (written < 1000 && put_key(&w, written, &why) == ERR_OK) written++;
+        sim_run_for(w.sim, 3000);
+        // In the second round two disks are full, and another leader would not help.
+        cr_assert_eq(world_leader(&w) == full, round == 1);
+        cr_assert_eq(put_key(&w, written, &why), round ? ERR_DISK_FULL : ERR_OK, "%s", why.text);
+    }
+    for (size_t i = 0; i < w.members; i++) files_fake_set_capacity(w.hosts[i].files, 0);
+    sim_run_for(w.sim, 2 * DISK_LOOK_MS);
+    cr_assert_eq(put_key(&w, written, &why), ERR_OK, "%s", why.text);
+    world_check_members(&w);
+    close_sound(&w);
+    ASSERT_NO_LEAKS();
+}
+
 // ---- a snapshot on its way ----------------------------------------------------------------------
 // How much of one the leader has sent; 0: none is under way.
 static uint64_t snapshot_sent(world_t *w, size_t leader, size_t to) {
