@@ -6,6 +6,7 @@
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/lock.h"
+#include "runtime/api/helpers/bootstrap_token.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -115,6 +116,7 @@ typedef struct {
     const char *names; // of all files, also the older ones: ",NAME," for each
     text_t unlisted;   // the names of those without a Machine
     text_t returned;   // the names of Machines without a file
+    text_t tokens;     // the IDs of the store's valid join tokens
 } successor_machines_t;
 
 // A master that was switched off may have older files than the backup. Its own file always counts.
@@ -152,6 +154,20 @@ static void find_returned(arena_t *arena, successor_machines_t *known, admin_lis
         if (!strstr(known->names, arena_printf(arena, ",%s,", name)))
             text_addf(&known->returned, "%s%s", known->returned.len ? ", " : "", name);
     }
+}
+
+static err_t find_tokens(client_t *client, arena_t *arena, successor_machines_t *known,
+                         why_t *why) {
+    admin_list_t found = {0};
+    err_t err = admin_list(client, arena, &secret_kind, "kube-system", "type=" BOOTSTRAP_TOKEN_TYPE,
+                           &found, why);
+    for (size_t i = 0; !err && i < found.len; i++) {
+        const Core__Secret *secret = (const Core__Secret *)found.at[i];
+        if (bootstrap_token_ends_ms(secret) > clock_wall_ms())
+            text_addf(&known->tokens, "%s%s", known->tokens.len ? ", " : "",
+                      bootstrap_token_value(arena, secret, "token-id"));
+    }
+    return err;
 }
 
 // A machine keeps a key that it got after the backup.
@@ -195,6 +211,7 @@ static err_t make_join_line(const successor_t *s, successor_machines_t *known,
     if (!err) err = admin_list(client, s->arena, &machine_kind, NULL, "", &objects, why);
     if (!err) find_unlisted(known, objects);
     if (!err) find_returned(s->arena, known, objects);
+    if (!err) err = find_tokens(client, s->arena, known, why);
     if (!err) err = keep_newer_keys(client, s->arena, known, objects, why);
     if (!err)
         err = token_add_master(client, s->arena, self->name, self->address, self->public_key, why);
@@ -234,7 +251,9 @@ static void print_next_steps(const successor_t *s, const char *join_line) {
 err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
     const topology_vars_t *vars = &s->ops->vars;
     const char *folder = arena_printf(s->arena, "%s/machines", vars->config), *line = NULL;
-    successor_machines_t known = {.unlisted = {.arena = s->arena}, .returned = {.arena = s->arena}};
+    successor_machines_t known = {.unlisted = {.arena = s->arena},
+                                  .returned = {.arena = s->arena},
+                                  .tokens = {.arena = s->arena}};
     bool is_closed = closed_master_is_last(vars);
     bool has_machines = !is_closed &&
                         !machine_files_read_one(s->arena, folder, vars->node, &known.self, NULL) &&
@@ -257,6 +276,10 @@ err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
         printf("\nThese machines and users are in the backup, and have access again: %s.\n"
                "For each one that you had deleted: troupectl delete machine NAME\n",
                text_str(&known.returned));
+    if (s->backup_ms && known.tokens.len)
+        printf("\nThese join tokens are in the backup, and are valid: %s.\n"
+               "For each one that you had deleted: sudo troupe token delete ID\n",
+               text_str(&known.tokens));
     fflush(stdout);
     (void)unlink(unfinished_path(s));
     return ERR_OK;

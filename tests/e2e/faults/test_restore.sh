@@ -215,7 +215,9 @@ check_text "and it refuses one" 'the master m1 at .* still runs' "$(t m2 recover
 
 # ---- a master that joined after the backup types the printed lines
 down m2; cluster m2 reset --yes > /dev/null
+token=$(t spare token create | grep -oE -m 1 '\b[a-z0-9]{6}\.[a-z0-9]{16}' | cut -d . -f 1)
 t spare user anna > /dev/null; t spare backup "$WORK/early" > /dev/null; ctl delete machine anna > /dev/null
+t spare token delete "$token" > /dev/null
 for last in 112 113; do on m2 ip address add "$NET.$last/24" dev eth0; done
 on m2 iptables -t nat -A PREROUTING -d "$NET.113" -j DNAT --to-destination "$NET.112"
 # shellcheck disable=SC2046
@@ -224,6 +226,7 @@ await 60 voters_are spare 2; down m2
 said=$(restore spare early)
 check_text "it is named with its flag" 'joined after the backup.*: m2 \(add --master\)\.$' "$said"
 check_text "so is a deleted user who has access again" 'have access again: anna\.' "$said"
+check_text "and a deleted join token" "are valid: .*${token:-none}" "$said"
 t m2 store rebuild --yes > /dev/null; t m2 up -d > /dev/null
 # shellcheck disable=SC2046
 check "it joins after its rebuild" t m2 join $(join_line <<< "$said") --master
