@@ -32,11 +32,11 @@ err_t volume_coverage_list(client_t *client, arena_t *arena, covered_volumes_t *
     CLEANUP(map_done) map_t by_uid = {0};
     admin_list_t volumes = {0}, claims = {0};
     err_t err = admin_list(client, arena, &persistentvolume_kind, NULL, "", &volumes, why);
-    if (!err && volumes.len)
-        err = admin_list(client, arena, &persistentvolumeclaim_kind, NULL, "", &claims, why);
+    if (!err) err = admin_list(client, arena, &persistentvolumeclaim_kind, NULL, "", &claims, why);
     for (size_t i = 0; i < claims.len; i++)
         map_put(&by_uid, object_meta_read(claims.at[i])->uid, claims.at[i]);
-    *ret = (covered_volumes_t){ARENA_ARRAY(arena, covered_volume_t, volumes.len + 1)};
+    *ret = (covered_volumes_t){ARENA_ARRAY(arena, covered_volume_t, volumes.len + 1),
+                               .claims = claims.at, .claims_len = claims.len};
     for (size_t i = 0; !err && i < volumes.len; i++) {
         const Core__PersistentVolume *volume = (const Core__PersistentVolume *)volumes.at[i];
         const Core__ObjectReference *ref = volume->spec->claimref;
@@ -121,6 +121,24 @@ void volume_coverage_add_stranded(covered_volumes_t all, const ProtobufCMessage 
 static void add_name(text_t *names, size_t number, const char *claim) {
     if (number <= NAMED_MAX + 1)
         text_addf(names, "%s %s", number > 1 ? "," : "", number > NAMED_MAX ? "…" : claim);
+}
+
+void volume_coverage_add_lost(covered_volumes_t all, text_t *out) {
+    text_t names = {.arena = out->arena};
+    size_t found = 0;
+    for (size_t i = 0; i < all.claims_len; i++) {
+        const Core__PersistentVolumeClaim *claim = (const void *)all.claims[i];
+        if (claim->status && streq(or_empty(claim->status->phase), "Lost"))
+            add_name(&names, ++found,
+                     arena_printf(out->arena, "%s/%s", claim->metadata->namespace_,
+                                  claim->metadata->name));
+    }
+    if (found)
+        text_addf(out,
+                  "These claims are Lost, because their PersistentVolume is gone:%s. Stop their "
+                  "pods, delete the claims, and create them again. A new claim gets the folder of "
+                  "that name that `sudo troupe volume list` shows.\n",
+                  names.at);
 }
 
 const char *volume_coverage_describe(covered_volumes_t all, const char *place, int64_t now_wall_ms,

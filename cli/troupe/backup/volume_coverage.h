@@ -20,6 +20,8 @@ typedef struct {
 typedef struct {
     covered_volume_t *at;
     size_t len;
+    ProtobufCMessage *const *claims; // of all classes, also without a volume
+    size_t claims_len;
 } covered_volumes_t;
 
 // Leaves out volumes that no pod has used.
@@ -33,6 +35,8 @@ bool volume_coverage_opts_out(const ProtobufCMessage *claim_or_volume);
 int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume);
 // Returns the value of BACKUP_PLACE_KEY for a location.
 const char *volume_coverage_place(arena_t *arena, const char *url);
+// Adds a line that names the claims in the phase Lost. `out` has an arena.
+void volume_coverage_add_lost(covered_volumes_t all, text_t *out);
 // Returns a line for `troupe status`, or NULL without volumes. Adds the first failed copies and all
 // unfinished moves to `failures`. `place` stands for this master's location, and may be NULL. Pure.
 const char *volume_coverage_describe(covered_volumes_t all, const char *place, int64_t now_wall_ms,

@@ -125,6 +125,7 @@ static void ask_about_volumes(client_t *client, arena_t *arena, const topology_v
                             : NULL;
     status->volumes = volume_coverage_describe(volumes, place, clock_wall_ms(), &failures);
     volume_coverage_add_stranded(volumes, status->nodes, status->nodes_len, &failures);
+    volume_coverage_add_lost(volumes, &failures);
     if (has_config && !config.location_file)
         text_add(&failures,
                  "Volumes have copies, but this master has no backupLocation. Copy backup.env and "

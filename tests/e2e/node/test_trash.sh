@@ -163,3 +163,12 @@ on w1 mv "$VOLUMES/.away.img" "$image"
 check "status names the missing folder" until_true 120 status_has 'of claim default/plain is missing'
 on w1 mv -T "$VOLUMES/.away" "$folder"
 check_text "and then has its data" '^\[word\] one \[word\] two$' "$(content default plain) $(content default sized)"
+
+# ---- a PersistentVolume that is deleted by force
+volume=$(volume_of default plain)
+ctl delete pv "$volume" --wait=false > /dev/null; ctl patch pv "$volume" -p '{"metadata":{"finalizers":null}}' > /dev/null
+check "status names the claim that is Lost" until_true 60 status_has 'claims are Lost.*: default/plain\. .*create them again'
+ctl delete pod/plain pvc/plain > /dev/null
+check "and then its folder" until_true 120 lists "^$volume +default/plain .*without a claim"
+claim default plain; pod default plain
+check_text "the new claim has the data" '^\[word\] one$' "$(content default plain)"
