@@ -124,21 +124,18 @@ static void add_name(text_t *names, size_t number, const char *claim) {
 }
 
 void volume_coverage_add_lost(covered_volumes_t all, text_t *out) {
-    text_t names = {.arena = out->arena};
     size_t found = 0;
-    for (size_t i = 0; i < all.claims_len; i++) {
+    for (size_t i = 0; i < all.claims_len && found < NAMED_MAX; i++) {
         const Core__PersistentVolumeClaim *claim = (const void *)all.claims[i];
-        if (claim->status && streq(or_empty(claim->status->phase), "Lost"))
-            add_name(&names, ++found,
-                     arena_printf(out->arena, "%s/%s", claim->metadata->namespace_,
-                                  claim->metadata->name));
-    }
-    if (found)
+        if (!claim->status || !streq(or_empty(claim->status->phase), "Lost")) continue;
         text_addf(out,
-                  "These claims are Lost, because their PersistentVolume is gone:%s. Stop their "
-                  "pods, delete the claims, and create them again. A new claim gets the folder of "
-                  "that name that `sudo troupe volume list` shows.\n",
-                  names.at);
+                  "Claim %1$s/%2$s is Lost: it has no PersistentVolume any more. Stop its pods and "
+                  "delete it. If `sudo troupe volume list` on a node shows its data, type there: "
+                  "`sudo troupe volume restore %3$s`. Then create the claim again.\n",
+                  claim->metadata->namespace_, claim->metadata->name,
+                  or_empty(claim->spec->volumename));
+        found++;
+    }
 }
 
 const char *volume_coverage_describe(covered_volumes_t all, const char *place, int64_t now_wall_ms,

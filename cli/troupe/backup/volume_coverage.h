@@ -35,7 +35,7 @@ bool volume_coverage_opts_out(const ProtobufCMessage *claim_or_volume);
 int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume);
 // Returns the value of BACKUP_PLACE_KEY for a location.
 const char *volume_coverage_place(arena_t *arena, const char *url);
-// Adds a line that names the claims in the phase Lost. `out` has an arena.
+// Adds a line for each of the first claims in the phase Lost.
 void volume_coverage_add_lost(covered_volumes_t all, text_t *out);
 // Returns a line for `troupe status`, or NULL without volumes. Adds the first failed copies and all
 // unfinished moves to `failures`. `place` stands for this master's location, and may be NULL. Pure.

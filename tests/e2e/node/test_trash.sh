@@ -167,8 +167,8 @@ check_text "and then has its data" '^\[word\] one \[word\] two$' "$(content defa
 # ---- a PersistentVolume that is deleted by force
 volume=$(volume_of default plain)
 ctl delete pv "$volume" --wait=false > /dev/null; ctl patch pv "$volume" -p '{"metadata":{"finalizers":null}}' > /dev/null
-check "status names the claim that is Lost" until_true 60 status_has 'claims are Lost.*: default/plain\. .*create them again'
+check "status names the claim that is Lost" until_true 60 status_has "Claim default/plain is Lost.*troupe volume restore $volume"
 ctl delete pod/plain pvc/plain > /dev/null
-check "and then its folder" until_true 120 lists "^$volume +default/plain .*without a claim"
+check "its command gives the folder back" until_true 120 verb w1 volume restore "$volume"
 claim default plain; pod default plain
 check_text "the new claim has the data" '^\[word\] one$' "$(content default plain)"
