@@ -1,6 +1,5 @@
 // Walks a packet through the chains of a firewall.
 #include "runtime/firewall/firewall.h"
-#include <fnmatch.h>
 #include <strings.h>
 
 enum { CHAIN_DEPTH_MAX = 16, RULE_VISITS_MAX = 1000 * 1000, VALUE_BYTES_MAX = 96 };
@@ -42,19 +41,25 @@ static firewall_match_t match_address(const firewall_packet_t *p, const char *va
     return !possible.ip.family && (is_of_pods || is_loopback) ? MATCH_NONE : MATCH_SOME;
 }
 
-// The names are those of devices that lead to no other machine.
-static firewall_match_t match_device(const firewall_packet_t *p, char *value, const char *device) {
-    static const char *const inner[] = {"lo",        "docker*", "podman*", "virbr*",
-                                        "lx[cd]br*", "veth*",   "br-*"};
-    if (*value && value[strlen(value) - 1] == '+') value[strlen(value) - 1] = '*';
-    if (*device && !fnmatch(value, device, 0)) return MATCH_ALL;
-    if (*device && streq(device, p->bridge)) return MATCH_NONE;
-    for (size_t i = 0; i < LENGTH_OF(inner); i++)
-        if (!fnmatch(inner[i], value, 0)) return MATCH_NONE;
-    return fnmatch(value, p->bridge, 0) ? MATCH_SOME : MATCH_NONE;
+static bool names_device(const char *pattern, const char *device) {
+    size_t len = strcspn(pattern, "*+");
+    return pattern[len] ? !strncmp(pattern, device, len) : streq(pattern, device);
 }
 
-static firewall_match_t match_value(const firewall_walk_t *w, firewall_field_t field, char *value) {
+static firewall_match_t match_device(const firewall_packet_t *p, const char *value,
+                                     const char *device) {
+    // These lead to no other machine.
+    static const char *const inner[] = {"lo",     "docker*", "podman*", "virbr*",
+                                        "lxcbr*", "lxdbr*",  "veth*",   "br-*"};
+    if (*device && names_device(value, device)) return MATCH_ALL;
+    if (*device && streq(device, p->bridge)) return MATCH_NONE;
+    for (size_t i = 0; i < LENGTH_OF(inner); i++)
+        if (names_device(inner[i], value)) return MATCH_NONE;
+    return names_device(value, p->bridge) ? MATCH_NONE : MATCH_SOME;
+}
+
+static firewall_match_t match_value(const firewall_walk_t *w, firewall_field_t field,
+                                    const char *value) {
     const firewall_packet_t *p = w->packet;
     bool is_input = w->hook == FIREWALL_INPUT;
     switch (field) {
