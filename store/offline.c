@@ -478,11 +478,21 @@ static err_t make_marked(const char *dir, const char *mark, why_t *why) {
     return err == ERR_OK ? files_sync_dir(files_real(), dir, why) : err;
 }
 
+static bool has_only(const char *dir, const char *name) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char **names = NULL;
+    size_t len = 0;
+    return !files_list(files_real(), dir, &arena, &names, &len, NULL) && len == 1 &&
+           streq(names[0], name);
+}
+
 err_t offline_rebuild(const char *dir, const char *mark, char **ret_kept, why_t *why) {
     CLEANUP(free_charp) char *lock_path = str_printf("%s/log/lock", dir);
     CLEANUP(free_charp) char *made = kept_name(dir);
     bool exists = access(dir, F_OK) == 0;
     file_t *lock = NULL;
+    *ret_kept = NULL;
+    if (has_only(dir, mark)) return ERR_OK; // the newest kept folder stays the one with the data
     err_t err = exists ? files_lock(files_real(), lock_path, &lock, why) : ERR_OK;
     if (err == ERR_EXISTS) why_wrap(why, err, "the store is running: run `sudo troupe down` first");
     if (err == ERR_NOT_FOUND) err = ERR_OK; // not even a log is there

@@ -85,7 +85,8 @@ typedef struct {
 err_t offline_recover(const offline_anew_t *anew, offline_made_t *ret_made, why_t *why) MUST_USE;
 // A folder with nothing but the mark `mark` in place of DIR, at once, whatever DIR is like; DIR may
 // be missing. A member that starts on it gets everything from the others. ERR_EXISTS: in use.
-// *ret_kept: where the old folder is now; the caller frees it; NULL: there was none.
+// *ret_kept: where the old folder is now; the caller frees it; NULL: there was none, or it had
+// only the mark.
 err_t offline_rebuild(const char *dir, const char *mark, char **ret_kept, why_t *why) MUST_USE;
 // Returns a damaged folder that a rebuild has set aside at or after that time, or NULL.
 const char *offline_damaged_since(arena_t *arena, const char *dir, int64_t wall_ms);

@@ -73,7 +73,7 @@ static err_t check_room(const successor_t *s, why_t *why) {
         return ERR_OK;
     return why_set(why, ERR_DISK_FULL,
                    "the disk of %s has less than %d MiB free, and needs room for a second store. "
-                   "Nothing was changed",
+                   "The store stays as it is",
                    s->anew.dir, ROOM_MIN_MIB);
 }
 

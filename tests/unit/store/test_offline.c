@@ -146,6 +146,8 @@ Test(offline, a_rebuilt_folder_bears_the_mark_alone_and_the_old_one_is_kept)
     cr_assert(is_there(w.dir, "mark") && !is_there(w.dir, "log") && !is_there(w.dir, "db"));
     cr_assert(is_there(kept, "log/0000000000000001.seg") && !is_there(kept, "mark"));
     free(kept);
+    cr_assert_eq(offline_rebuild(w.dir, "mark", &kept, &w.why), ERR_OK, "%s", w.why.text);
+    cr_assert(is_there(w.dir, "mark") && !kept, "a repeated rebuild keeps no empty folder");
     CLEANUP(free_charp) char *lost = str_printf("%s/lost", w.top);
     cr_assert_eq(offline_rebuild(lost, "mark", &kept, &w.why), ERR_OK, "%s", w.why.text);
     cr_assert(is_there(lost, "mark") && !kept);
