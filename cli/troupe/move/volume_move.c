@@ -180,6 +180,22 @@ static err_t examine(const volume_mover_t *m, moved_volume_t *v, int64_t *needed
     return ERR_OK;
 }
 
+// The present second copy is given up before the new one is made.
+static err_t admit_copy(const volume_mover_t *m, const moved_volume_t *v, int64_t *needed_bytes,
+                        text_t *question, why_t *why) {
+    const char *answer;
+    verdict_t verdict;
+    if (!verdict_of(m->arena, v->item.volume, &verdict) || verdict_copy_on(&verdict, m->to))
+        return ERR_OK;
+    text_addf(question, "Claim %s has one copy only until that on %s is complete.\n", v->item.claim,
+              m->to);
+    *needed_bytes += quantity_value(volume_size(v->item.volume));
+    const char *more = arena_printf(m->arena, ",\"needed\":\"%lld\",\"isReplica\":\"1\"",
+                                    (long long)*needed_bytes);
+    err_t err = call(m, m->to, request_of(m, v, VOLUME_ADMIT, more), &answer, why);
+    return err ? why_wrap(why, err, "claim %s", v->item.claim) : ERR_OK;
+}
+
 static void describe_pod(const volume_mover_t *m, const Core__Pod *pod, text_t *out) {
     text_addf(out, "Pod %s is deleted for the last differences, and starts again on %s.\n",
               pod->metadata->name, m->to);
@@ -197,12 +213,7 @@ static err_t confirm(const volume_mover_t *m, why_t *why) {
     err_t err = move_pods_check_admission(m, why);
     EACH_VOLUME(m, v) if (v->moves) err = examine(m, v, &needed_bytes, why);
     for (size_t i = 0; i < m->plan.pods.len; i++) describe_pod(m, m->plan.pods.at[i], &text);
-    EACH_VOLUME(m, v) {
-        verdict_t verdict;
-        if (verdict_of(m->arena, v->item.volume, &verdict) && !verdict_copy_on(&verdict, m->to))
-            text_addf(&text, "Claim %s has one copy only until that on %s is complete.\n",
-                      v->item.claim, m->to);
-    }
+    EACH_VOLUME(m, v) err = admit_copy(m, v, &needed_bytes, &text, why);
     if (m->replicates) text_add(&text, "The claims get the class " REPLICATED_CLASS ".\n");
     text_add(&text, "A copy that is no longer needed goes to the trash of its node.");
     return err ? err : store_confirm(m->ops, text.at, why);

@@ -250,7 +250,8 @@ static err_t act_release(volume_action_t *a, why_t *why) {
 // ---- the node that gets it ----------------------------------------------------------------------
 static err_t act_admit(volume_action_t *a, why_t *why) {
     struct statvfs disk;
-    err_t err = volume_sync_check_program(why);
+    const bool needs_rsync = !volume_step_number(a->step->request, "isReplica");
+    err_t err = needs_rsync ? volume_sync_check_program(why) : ERR_OK;
     if (!err) err = volume_folders_check_disk(a->root, why);
     if (!err) err = fs_make_dirs(a->root, 0755, why);
     if (err) return err;
