@@ -28,6 +28,7 @@ part_power() {
     check "the second node loses power: its copy is outdated" settles is_outdated
     check_served_on "$p" "without the second node"
     check "status names it" settles says "Claim default/data-db-0: Only $p has its data: $s is not Ready"
+    check_text "the alert's metric is 0" '^troupe_replicated_volume_whole.*persistentvolume=.* 0$' "$(ctl get --raw "/api/v1/nodes/$p/proxy/metrics")"
     guest_boot "$s"
     check_whole "it is back"
     check_empty "only the differences were sent" guest "$s" "! dmesg | grep -i 'full sync'"
