@@ -20,6 +20,7 @@ enum {
     TAG_RETRY,
     TAG_PAUSE,
     TAG_CHECK,
+    TAG_INHERITED,
     TAG_EVENTS,
     TAG_VIEW = TAG_EVENTS + SHARE_EVENTS_TAGS
 };
@@ -31,6 +32,7 @@ enum {
         400, // rendering takes longer with more pods, and must leave time for others
     STEPS_PER_PAUSE_MS = 20000, // and with larger policies
     PAUSE_MAX_MS = 1000,
+    INHERITED_MS = 1000, // a start waits so long for a master, and then writes the saved table
     CLOSED_NAMED_MAX = 5,
     ERROR_MAX_BYTES = 200,
 };
@@ -316,6 +318,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
     if (tag == TAG_WAITERS) policy_waiters_expire(&self->waiters, me);
     if (tag == TAG_RETRY) self->is_backing_off = false;
     if (tag == TAG_PAUSE) self->is_paused = false;
+    if (tag == TAG_INHERITED) self->has_saved_table = false; // it may have been changed meanwhile
     if (tag == TAG_CHECK) {
         self->is_dirty = true; // the bridge or its switches may have changed
         self->commits.has_gap = true;
@@ -338,7 +341,10 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     share_events_init(&self->events, node, &networkpolicy_kind,
                       "closes the pods that policies of this namespace select", TAG_EVENTS);
     policy_view_start(&self->view, me, node, TAG_VIEW);
-    if (policy_kernel_has_rules()) keep_saved_table(me, self);
+    if (policy_kernel_has_rules()) {
+        keep_saved_table(me, self);
+        actor_timer(me, TAG_INHERITED, INHERITED_MS);
+    }
     return ERR_OK;
 }
 

@@ -225,6 +225,10 @@ for moment in before after; do
     check "so is a flush $moment a start of the worker" until_true 20 is_rewritten
     denied "with the saved rules" near db 5432
 done
+troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
+handle=$(table_handle); on w1 nft flush map inet troupe_policy ingress4
+cluster w1 up -d --wait 1 > /dev/null 2>&1
+check "and a change while the worker was down" until_true 20 is_rewritten
 check "the master starts again" cluster m1 up -d
 await 60 ctl exec -n shop db -- true
 
