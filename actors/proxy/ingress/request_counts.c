@@ -69,7 +69,7 @@ bool request_counts_on_timer(request_counts_t *counts, actor_t *me) {
     if (haproxy_socket_ask(&counts->socket, me, path, "show stat -1 2 -1\n", NULL))
         free(x_steal(&counts->table));
     actor_timer(me, counts->tag, INTERVAL_MS);
-    return was_answered;
+    return was_answered && counts->socket.fd >= 0;
 }
 
 void request_counts_on_fd(request_counts_t *counts, actor_t *me) {

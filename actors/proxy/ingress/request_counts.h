@@ -16,7 +16,7 @@ typedef struct {
 
 void request_counts_start(request_counts_t *counts, actor_t *me); // also while it runs
 void request_counts_stop(request_counts_t *counts, actor_t *me);
-// Returns false if the last request is still without an answer.
+// Returns false if the last request is still without an answer, or if the next cannot be sent.
 bool request_counts_on_timer(request_counts_t *counts, actor_t *me);
 void request_counts_on_fd(request_counts_t *counts, actor_t *me);
 // `table` is the answer to `show stat`, or NULL. Pure.
