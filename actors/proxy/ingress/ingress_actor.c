@@ -215,10 +215,17 @@ static void warn(actor_t *me, ingress_t *self, const Networking__Ingress *ingres
 // The proxy passes the finding on for the node's conditions. `cause` NULL: there is no problem.
 static void tell_finding(actor_t *me, ingress_t *self, const char *cause) {
     arena_t *arena = actor_arena(me);
-    Node__HostFinding finding = {
-        .base.descriptor = &node__host_finding__descriptor,
-        .name = cause ? LOAD_BALANCER_NO_INGRESS : "",
-        .text = cause ? arena_printf(arena, "this node serves no Ingress: %s", cause) : ""};
+    Node__HostFinding finding = {.base.descriptor = &node__host_finding__descriptor,
+                                 .name = "",
+                                 .text = ""};
+    if (cause && self->haproxy.pid) {
+        finding.name = "IngressOutdated";
+        finding.text =
+            arena_printf(arena, "this node serves earlier Ingresses, also deleted ones: %s", cause);
+    } else if (cause) {
+        finding.name = LOAD_BALANCER_NO_INGRESS;
+        finding.text = arena_printf(arena, "this node serves no Ingress: %s", cause);
+    }
     uint64_t hash = hash_fnv64a(finding.text, strlen(finding.text));
     if (hash != self->finding_hash)
         actor_tell(me, arena_printf(arena, "proxy/%s", actor_name(me)), &finding.base);
@@ -253,7 +260,7 @@ static void report_problem(actor_t *me, ingress_t *self) {
         actor_settle_again(me);
         return;
     }
-    if (!self->haproxy.pid) tell_finding(me, self, text);
+    if (!self->haproxy.pid || self->haproxy.failures > 1) tell_finding(me, self, text);
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
     uint64_t hash = hash_words(text, strlen(text)) + plan.served.len;
     if (hash == self->reported_hash && actor_now_ms(me) - self->reported_ms < REPORT_AGAIN_MS)
@@ -350,7 +357,7 @@ static void settle(actor_t *me) {
         return;
     if (self->is_dirty || haproxy_sync_has_work(&self->haproxy)) sync_haproxy(me, self);
     if (self->haproxy.problem_reason) report_problem(me, self);
-    if (self->haproxy.pid) tell_finding(me, self, NULL);
+    if (self->haproxy.pid && !self->haproxy.failures) tell_finding(me, self, NULL);
     if (haproxy_sync_has_servers(&self->haproxy))
         tell_synced(me, self, informer_revision(self->slices));
 }

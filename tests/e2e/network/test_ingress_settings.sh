@@ -145,3 +145,12 @@ check "the condition ends with its cause" until_true 40 is '^$' condition
 configure ingressAddress=none
 soon "without the setting no node has it" '^$' holder
 soon "and the status has the nodes again" "^$IP $W1$" ctl get ingress inside -o jsonpath='{.status.loadBalancer.ingress[*].ip}'
+
+# ---- a reload that fails
+outdated() { ctl get node w1 -o jsonpath='{.status.conditions[?(@.type=="IngressOutdated")].message}'; }
+AT=$W1 soon "w1 serves" ' 200$' fetch http://inside/
+on w1 sh -c 'mount --bind "$0" "$0" && mount -o remount,bind,ro "$0"' "$WORK/w1/run/ingress"
+ingress later later 1
+check "a node that cannot reload HAProxy gets a condition" until_true 30 is 'serves earlier Ingresses.*Read-only' outdated
+on w1 umount -l "$WORK/w1/run/ingress"
+check "it ends with the next reload" until_true 40 is '^$' outdated
