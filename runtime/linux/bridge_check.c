@@ -57,14 +57,41 @@ static size_t count_pods(const char *run_dir, ip_family_t family) {
 }
 
 // Any range counts: the bridge keeps an earlier one until its pods have ended.
-static bool has_route(const host_facts_t *facts, const char *bridge, ip_family_t family) {
+static const route_t *find_route(const host_facts_t *facts, const char *bridge,
+                                 ip_family_t family) {
     for (size_t i = 0; i < facts->routes_len; i++) {
         const route_t *route = &facts->routes[i];
         if (streq(route->device, bridge) && cidr_parse_family(route->dst) == family &&
             !has_prefix(route->dst, "fe80:"))
-            return true;
+            return route;
     }
-    return false;
+    return NULL;
+}
+
+// Returns true if the kernel does not use the bridge's route for the address of a pod.
+static bool is_diverted(const route_t *route, unsigned bridge) {
+    enum { FIRST_POD = 2 };
+    netlink_t *netlink = NULL;
+    cidr_t range;
+    if (!cidr_parse(route->dst, &range) || netlink_new(&netlink, NULL)) return false;
+    unsigned device = netlink_device_to(netlink, ip_add(range.ip, FIRST_POD));
+    netlink_destroy(&netlink);
+    return device != bridge;
+}
+
+static host_finding_t diverted(arena_t *arena, const host_needs_t *needs, const route_t *route) {
+    const ip_family_t family = cidr_parse_family(route->dst);
+    const char *range =
+        cidr_parse_family(needs->pod_range) == family ? needs->pod_range : route->dst;
+    return (host_finding_t){
+        .name = "PodsUnreachable",
+        .severity = HOST_WARNING,
+        .message = "another route, as of a VPN, takes the packets for this node's pods",
+        .cure =
+            arena_printf(arena,
+                         "`sudo ip%s rule add to %s lookup main priority 1`, also at each boot. "
+                         "If this warning stays, delete the narrower route within %s",
+                         family == IP_V6 ? " -6" : "", range, route->dst)};
 }
 
 void bridge_check_run(bridge_check_t *self, const host_needs_t *needs, const host_facts_t *facts,
@@ -72,7 +99,13 @@ void bridge_check_run(bridge_check_t *self, const host_needs_t *needs, const hos
     if (is_empty(needs->node_range) && is_empty(needs->node_range_ipv6)) return;
     ip_family_t family = is_empty(needs->node_range) ? IP_V6 : IP_V4;
     unsigned index = if_nametoindex(needs->bridge);
-    bool is_routed = has_route(facts, needs->bridge, family);
+    const route_t *route = find_route(facts, needs->bridge, family);
+    const bool is_routed = route != NULL;
+    if (route && index && is_diverted(route, index) && count_ports(index).attached) {
+        if (self->was_broken) host_findings_add(findings, diverted(arena, needs, route));
+        *self = (bridge_check_t){.was_broken = true};
+        return;
+    }
     if (is_routed && index == self->sound_index) return;
     const bridge_ports_t ports = count_ports(index);
     const host_finding_t down = unrouted(arena, needs->bridge);

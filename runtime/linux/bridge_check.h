@@ -1,7 +1,8 @@
 // bridge_check - reports pods that have lost their network with the node's bridge.
 //
 // Another program may delete the bridge, take it down or remove its address. The CNI plugin repairs
-// the bridge for the next sandbox, but does not attach the running pods again.
+// the bridge for the next sandbox, but does not attach the running pods again. A VPN may
+// also route their addresses elsewhere.
 #pragma once
 #include "runtime/linux/host_check.h"
 

@@ -212,6 +212,24 @@ err_t netlink_other_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, 
     return nl->socket ? list_routes(nl, true, arena, ret_routes, ret_len, why) : ERR_OK;
 }
 
+static int on_found_route(const struct nlmsghdr *header, void *ret_index) {
+    const struct nlattr *attrs[RTA_MAX + 1] = {0};
+    netlink_get_attrs(header, sizeof(struct rtmsg), attrs, LENGTH_OF(attrs));
+    if (attrs[RTA_OIF]) *(unsigned *)ret_index = mnl_attr_get_u32(attrs[RTA_OIF]);
+    return MNL_CB_OK;
+}
+
+unsigned netlink_device_to(netlink_t *nl, ip_t ip) {
+    char buf[NETLINK_REQUEST_BYTES] = {0};
+    struct nlmsghdr *request = netlink_begin(nl, buf, RTM_GETROUTE, NLM_F_ACK);
+    struct rtmsg *rtm = mnl_nlmsg_put_extra_header(request, sizeof *rtm);
+    unsigned index = 0;
+    rtm->rtm_family = netlink_family(ip);
+    rtm->rtm_dst_len = (uint8_t)(8 * ip_len(ip));
+    netlink_put_ip(request, RTA_DST, ip);
+    return netlink_ask(nl, request, on_found_route, &index) < 0 ? 0 : index;
+}
+
 // ---- changing ----------------------------------------------------------------------------------
 
 static err_t change(netlink_t *nl, const route_t *route, uint16_t type, uint16_t flags,

@@ -182,6 +182,14 @@ blocks "a chain of nft in the table of iptables" "nft 'delete table inet own; ad
 on m1 nft 'flush chain ip filter own; delete chain ip filter own'
 blocks "a rule before those of Troupe" "iptables-nft -I FORWARD -m comment --comment 'the end' -j REJECT"
 
+on m1 sh -c "ip route add 10.0.0.0/8 via $NET.1 table 52 && ip rule add priority 5270 lookup 52"
+eventually "a routing table that takes the packets for pods is a condition" has_condition PodsUnreachable 'as of a VPN'
+check "pods are cut off indeed" fails gets_page
+check "its command runs" type_cure PodsUnreachable
+eventually "and ends the condition" lacks_condition PodsUnreachable
+eventually "and the block" gets_page
+on m1 sh -c 'ip rule del priority 5270 && ip rule del priority 1'
+
 # ---- switches ---------------------------------------------------------------------------------------
 check "established connections have kube-proxy's timeout" switch_is netfilter/nf_conntrack_tcp_timeout_established 86400
 check "and half-closed ones" switch_is netfilter/nf_conntrack_tcp_timeout_close_wait 3600
