@@ -50,7 +50,8 @@ static size_t index_by_claim_name(const ProtobufCMessage *object, const char *re
 // Of claims that may still get a volume; "" also of those that wait for a default class.
 static size_t index_by_claim_class(const ProtobufCMessage *object, const char *ret_keys[]) {
     const Core__PersistentVolumeClaim *claim = (const Core__PersistentVolumeClaim *)object;
-    if (claim_is_bound(claim)) return 0;
+    bool is_lost = claim->status && streq(or_empty(claim->status->phase), "Lost");
+    if (claim_is_bound(claim) && !is_lost) return 0;
     ret_keys[0] = or_empty(claim_class(claim));
     return 1;
 }

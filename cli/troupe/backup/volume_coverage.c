@@ -129,9 +129,10 @@ void volume_coverage_add_lost(covered_volumes_t all, text_t *out) {
         const Core__PersistentVolumeClaim *claim = (const void *)all.claims[i];
         if (!claim->status || !streq(or_empty(claim->status->phase), "Lost")) continue;
         text_addf(out,
-                  "Claim %1$s/%2$s is Lost: it has no PersistentVolume any more. Stop its pods and "
-                  "delete it. If `sudo troupe volume list` on a node shows its data, type there: "
-                  "`sudo troupe volume restore %3$s`. Then create the claim again.\n",
+                  "Claim %1$s/%2$s is Lost: it no longer has the PersistentVolume %3$s. If you "
+                  "made that one, create it again. If `sudo troupe volume list` on a node shows "
+                  "it, stop the claim's pods and delete the claim. Type there `sudo troupe volume "
+                  "restore %3$s`, and when that has succeeded, create the claim again.\n",
                   claim->metadata->namespace_, claim->metadata->name,
                   or_empty(claim->spec->volumename));
         found++;

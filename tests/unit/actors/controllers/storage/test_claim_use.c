@@ -243,6 +243,22 @@ Test(claim_use, a_new_volume_on_the_right_node_starts_a_waiting_pod)
     cr_expect_str_eq(field("Pod", "a", "spec.nodeName"), "node-2");
 }
 
+Test(claim_use, a_lost_claim_is_bound_when_its_volume_is_created_again)
+{
+    static const char volume[] =
+        "{kind: PersistentVolume, apiVersion: v1, metadata: {name: own}, spec: {storageClassName: "
+        "own, accessModes: [ReadWriteOnce], capacity: {storage: 1}, hostPath: {path: /own}}}";
+    create(volume);
+    create(CLAIM("c", "own", "ReadWriteOnce"));
+    cr_assert_str_eq(field("PersistentVolumeClaim", "c", "status.phase"), "Bound");
+    rig_delete(rig, "v1", "PersistentVolume", "", "own");
+    rig_patch(rig, "v1", "PersistentVolume", "", "own", "", API__PATCH__TYPE__MERGE,
+              "{\"metadata\":{\"finalizers\":null}}");
+    cr_assert_str_eq(field("PersistentVolumeClaim", "c", "status.phase"), "Lost");
+    create(volume);
+    cr_expect_str_eq(field("PersistentVolumeClaim", "c", "status.phase"), "Bound");
+}
+
 Test(claim_use, no_claim_is_bound_on_a_node_with_too_few_volumes)
 {
     create(STATIC_CLASS);
