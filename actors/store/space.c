@@ -263,7 +263,8 @@ void store_add_alarms(actor_t *me, Store__StatusReply *reply) {
                                s->args->member, kept));
     if (s->disk_space.full)
         add_alarm(reply, arena,
-                  arena_printf(arena, "disk full: writes are refused (%s)", s->disk_space.why));
+                  arena_printf(arena, "disk full: this master stores no new objects (%s)",
+                               s->disk_space.why));
     if (s->disk_space.stalled)
         add_alarm(reply, arena, "disk full: the database waits for room, the log keeps the rest");
     raft_peer_view_t view;
@@ -277,7 +278,12 @@ void store_add_alarms(actor_t *me, Store__StatusReply *reply) {
                                    " another loss stops writes",
                                    member->name));
         if (member->disk_full)
-            add_alarm(reply, arena, arena_printf(arena, "disk full on %s", member->name));
+            add_alarm(
+                reply, arena,
+                arena_printf(
+                    arena,
+                    "disk full on %s: it does not count for the majority that new objects need",
+                    member->name));
     }
     if (s->raft && raft_is_full(s->raft))
         add_alarm(reply, arena, "this witness keeps all it can for a member that is away");

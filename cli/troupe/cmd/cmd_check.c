@@ -184,11 +184,23 @@ static void report_set_aside(check_report_t *report, arena_t *arena, client_t *c
                                       faults->set_aside[i]->object));
 }
 
+static void report_warnings(check_report_t *report, arena_t *arena, client_t *client) {
+    Actor__ListActors list = ACTOR__LIST_ACTORS__INIT;
+    void *reply;
+    if (admin_ask(client, arena, &list.base, &actor__actor_infos__descriptor, &reply, NULL)) return;
+    const Actor__ActorInfos *all = reply;
+    for (size_t i = 0; i < all->n_actors; i++)
+        if (!is_empty(all->actors[i]->warning))
+            check_report_add(report, CHECK_WARNING, all->actors[i]->address,
+                             all->actors[i]->warning);
+}
+
 static err_t report_cluster(check_report_t *report, arena_t *arena, const check_args_t *a,
                             why_t *why) {
     client_t *client = NULL;
     err_t err = admin_connect(&a->vars, CONNECT_MS, &client, why);
     if (!err) report_set_aside(report, arena, client);
+    if (!err) report_warnings(report, arena, client);
     if (!err) err = report_nodes(report, arena, client, a, why);
     client_destroy(&client);
     return err;

@@ -77,6 +77,7 @@ status() { troupe m1 status --data "$WORK/m1/data" --run-dir "$WORK/m1/run"; }
 warns() { status | grep 'Warning of gateway/m1: the audit log .* is not written: Is a directory'; }
 rm "$WORK/audit.log"; mkdir "$WORK/audit.log"; api GET $core/secrets/unwritten > /dev/null
 check "status warns while the log cannot be written" until_true 30 warns
+check_text "so does check" 'gateway/m1.*the audit log' "$(cluster m1 check --no-traffic 2>&1)"
 rmdir "$WORK/audit.log"
 has_line "its lines follow when it can" secrets/unwritten
 check "and the warning ends" until_true 30 prints_no_line 'audit log' status
