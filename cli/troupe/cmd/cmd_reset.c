@@ -305,6 +305,8 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
                        "this machine has its data in %s, not in %s. Add `--data %s`", other,
                        r->vars.data, other);
     if (leaves_cluster(r) && data_choice_check_outdated(&r->vars, why)) return ERR_CONFLICT;
+    if (data_choice_check_deletion(&r->vars, deletes_data(r), r->delete_volumes, why))
+        return ERR_CONFLICT;
     // Without the record, pods would later start on other data below the mount point.
     if (!r->keep_data && !r->delete_volumes && data_record_check_volume_disk(&r->vars, why))
         return ERR_CONFLICT;

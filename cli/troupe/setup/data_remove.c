@@ -226,11 +226,12 @@ void data_list_others(const char *data, text_t *out) {
 }
 
 err_t data_remove(const char *data, why_t *why) {
+    static const char last[] = "troupe.lock"; // by it a repeated reset knows the folder as Troupe's
     DIR *dir = opendir(data);
     if (!dir) return errno == ENOENT ? ERR_OK : why_errno(why, errno, "open %s", data);
     err_t err = ERR_OK;
     for (const struct dirent *f; !err && (f = readdir(dir));) {
-        if (streq(f->d_name, ".") || streq(f->d_name, "..")) continue;
+        if (streq(f->d_name, ".") || streq(f->d_name, "..") || streq(f->d_name, last)) continue;
         if (streq(f->d_name, DATA_VOLUMES) || streq(f->d_name, BACKUP_FOLDER)) {
             (void)unlinkat(dirfd(dir), f->d_name, AT_REMOVEDIR); // if it is empty
             continue;
@@ -240,6 +241,7 @@ err_t data_remove(const char *data, why_t *why) {
             err = tree_remove(path, TREE_MOUNTS_STAY, why);
         if (err && CANARY(RESET_ENTERS_MOUNTS)) err = tree_remove(path, TREE_MOUNTS_DETACH, why);
     }
+    if (!err) (void)unlinkat(dirfd(dir), last, 0);
     closedir(dir);
     return err;
 }

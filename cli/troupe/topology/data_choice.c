@@ -1,4 +1,5 @@
 #include "cli/troupe/topology/data_choice.h"
+#include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/topology/data_record.h"
 #include "runtime/base/fs.h"
@@ -12,13 +13,18 @@ static bool has_entry(const char *data, const char *name) {
     return !access(path, F_OK);
 }
 
-static bool was_used(const char *data) {
+static bool has_own_file(const char *data) {
     static const char *const traces[] = {
-        "containerd.toml",           "in-use",      "last-start.yaml", "pki/ca.crt", "store/log",
+        "containerd.toml",           "in-use",      "last-start.yaml", "store/log",
         ("store/" DISK_REJOIN_MARK), "troupe.lock", "troupe.log",      "unfinished"};
     for (size_t i = 0; i < LENGTH_OF(traces); i++)
         if (has_entry(data, traces[i])) return true;
     return false;
+}
+
+// Other programs have a pki/ca.crt, too, so that file allows a start but no deletion.
+static bool was_used(const char *data) {
+    return has_own_file(data) || has_entry(data, "pki/ca.crt");
 }
 
 // `pattern` is one of fnmatch(3) with FNM_EXTMATCH. Hidden entries and lost+found do not count.
@@ -33,19 +39,44 @@ static bool has_other_than(const char *data, const char *below, const char *patt
     return has_other;
 }
 
-// A reset deletes folders with these names (data_remove.h), but may have kept volumes.
-static err_t check_unshared(const char *data, why_t *why) {
-    static const char *const common[] = {"cni",  "containerd", "mounts", "opt",    "pki",
-                                         "pods", "registry",   "store",  "volumes"};
-    if (was_used(data)) return ERR_OK;
+// A reset deletes folders with these names (data_remove.h). Returns one that has files, or NULL.
+static const char *find_filled(const char *data) {
+    static const char *const common[] = {"cni", "containerd", "import",   "mounts", "opt",
+                                         "pki", "pods",       "registry", "store"};
     for (size_t i = 0; i < LENGTH_OF(common); i++)
-        if (has_other_than(data, common[i], "pvc-*"))
-            return why_set(why, ERR_EXISTS,
-                           "%s/%s has files. Troupe needs a folder of that name, and `troupe "
-                           "reset` would delete them. Use `--data %s/troupe`, or empty the folder "
-                           "if they are left from an earlier cluster",
-                           data, common[i], data);
-    return ERR_OK;
+        if (has_other_than(data, common[i], "")) return common[i];
+    return NULL;
+}
+
+// An earlier reset may have kept volumes.
+static bool has_foreign_volumes(const char *data) {
+    return has_other_than(data, "volumes", "pvc-*");
+}
+
+static err_t check_unshared(const char *data, why_t *why) {
+    if (was_used(data)) return ERR_OK;
+    const char *filled = has_foreign_volumes(data) ? "volumes" : find_filled(data);
+    if (!filled) return ERR_OK;
+    return why_set(why, ERR_EXISTS,
+                   "%s/%s has files. Troupe needs a folder of that name, and `troupe reset` would "
+                   "delete them. Use `--data %s/troupe`, or empty the folder if they are left from "
+                   "an earlier cluster",
+                   data, filled, data);
+}
+
+err_t data_choice_check_deletion(const topology_vars_t *vars, bool of_data, bool of_volumes,
+                                 why_t *why) {
+    const char *data = vars->data;
+    if (has_own_file(data) || data_record_is_in_config(vars)) return ERR_OK;
+    const char *filled = of_data ? find_filled(data) : NULL;
+    if (of_volumes && has_foreign_volumes(data) && !has_entry(data, "volumes/" VOLUME_RECORDS))
+        filled = "volumes";
+    if (!filled) return ERR_OK;
+    return why_set(
+        why, ERR_CONFLICT,
+        "%s is no data folder of Troupe, so the files in %s/%s may be another program's. "
+        "Nothing was changed. Correct --data, or delete them yourself",
+        data, data, filled);
 }
 
 static err_t refuse(const char *data, const char *other, const char *record, why_t *why) {

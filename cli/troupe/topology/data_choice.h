@@ -6,6 +6,9 @@
 // it refuses the default one. With `is_in_use`, as on a machine that runs, it refuses any new one.
 // It also refuses a folder that Troupe has never used, if a reset would delete others' files there.
 err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why) MUST_USE;
+// Refuses if a reset would delete files in a folder that shows no use by Troupe.
+err_t data_choice_check_deletion(const topology_vars_t *vars, bool of_data, bool of_volumes,
+                                 why_t *why) MUST_USE;
 // Refuses a folder if another one was started after it, as after a copy to a larger disk.
 err_t data_choice_check_outdated(const topology_vars_t *vars, why_t *why) MUST_USE;
 // The same for a folder that the user has named: only if the later one is a copy of it.

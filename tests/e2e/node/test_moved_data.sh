@@ -105,3 +105,10 @@ on m1 sh -ec "cd $M/new; umount volumes; rm -r volumes; mkdir large; mount --bin
 check "the reset of scripts/down" on_data new reset --yes --delete-data
 check "deletes the cluster's files" test ! -e "$M/new/pki"
 check "and keeps volumes behind a link, and other files" ls "$M/large/volumes/pvc-1" "$M/new/notes"
+
+# ---- a reset of a folder that was never Troupe's
+for name in registry pki volumes; do
+    mkdir -p "$M/$name.srv/$name"; echo theirs > "$M/$name.srv/$name/ca.crt"
+    check_text "is refused for its $name" 'is no data folder of Troupe' "$(on_data $name.srv reset --yes --delete-data --delete-volumes)"
+    check "and leaves the files" test -s "$M/$name.srv/$name/ca.crt"
+done
