@@ -111,6 +111,32 @@ static err_t sync_routes(route_sync_t *self, arena_t *arena, route_pass_t *pass,
     return err;
 }
 
+// A rule can put another table before the main one, which has the routes to other nodes' pods.
+static void find_diverted(const route_sync_t *self, arena_t *arena, route_pass_t *pass) {
+    enum { FIRST_POD = 2 };
+    for (size_t i = 0; i < pass->view.present_len; i++) {
+        const route_t *route = &pass->view.present[i];
+        cidr_t dst;
+        if (is_unreachable(route) || !cidr_parse(route->dst, &dst)) continue;
+        const cidr_t pods = host_range_in(pass->view.pod_ranges, dst.ip.family);
+        if (!cidr_contains(pods, dst.ip) ||
+            !netlink_way_to(self->netlink, ip_add(dst.ip, FIRST_POD)).is_of_other_table)
+            continue;
+        host_findings_add(
+            &pass->unreachable,
+            (host_finding_t){
+                "PodsUnreachable", HOST_WARNING,
+                arena_printf(
+                    arena,
+                    "another routing table, as of a VPN, takes the packets for the pods in %s",
+                    route->dst),
+                arena_printf(arena,
+                             "`sudo ip%s rule add to %s lookup main priority 1`, also at each boot",
+                             dst.ip.family == IP_V6 ? " -6" : "", cidr_print(arena, pods))});
+        return;
+    }
+}
+
 static void close_watch(actor_t *me, int *fd) {
     if (*fd >= 0) actor_unwatch_fd(me, *fd);
     close_fdp(fd);
@@ -220,6 +246,7 @@ void route_sync_settle(route_sync_t *self, actor_t *me, const route_sync_input_t
             routes_would_hide_network(&pass.view, arena_strndup(arena, first, strcspn(first, ",")));
         if (!self->args->fake) sync_device(self, me, setting, &pass);
         if (!self->args->no_routes) err = sync_routes(self, arena, &pass, &why);
+        if (!self->args->fake) find_diverted(self, arena, &pass);
         if (!self->args->fake) run_programs(self, me, &pass);
     }
     if (err) {

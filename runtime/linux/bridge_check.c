@@ -74,7 +74,7 @@ static bool is_diverted(const route_t *route, unsigned bridge) {
     netlink_t *netlink = NULL;
     cidr_t range;
     if (!cidr_parse(route->dst, &range) || netlink_new(&netlink, NULL)) return false;
-    unsigned device = netlink_device_to(netlink, ip_add(range.ip, FIRST_POD));
+    unsigned device = netlink_way_to(netlink, ip_add(range.ip, FIRST_POD)).device;
     netlink_destroy(&netlink);
     return device != bridge;
 }

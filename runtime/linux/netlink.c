@@ -212,22 +212,27 @@ err_t netlink_other_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, 
     return nl->socket ? list_routes(nl, true, arena, ret_routes, ret_len, why) : ERR_OK;
 }
 
-static int on_found_route(const struct nlmsghdr *header, void *ret_index) {
+static int on_found_route(const struct nlmsghdr *header, void *arg) {
+    netlink_way_t *way = arg;
+    const struct rtmsg *rtm = mnl_nlmsg_get_payload(header);
     const struct nlattr *attrs[RTA_MAX + 1] = {0};
     netlink_get_attrs(header, sizeof(struct rtmsg), attrs, LENGTH_OF(attrs));
-    if (attrs[RTA_OIF]) *(unsigned *)ret_index = mnl_attr_get_u32(attrs[RTA_OIF]);
+    if (attrs[RTA_OIF]) way->device = mnl_attr_get_u32(attrs[RTA_OIF]);
+    way->is_of_other_table = rtm->rtm_table != RT_TABLE_MAIN && rtm->rtm_table != RT_TABLE_LOCAL;
     return MNL_CB_OK;
 }
 
-unsigned netlink_device_to(netlink_t *nl, ip_t ip) {
+netlink_way_t netlink_way_to(netlink_t *nl, ip_t ip) {
     char buf[NETLINK_REQUEST_BYTES] = {0};
     struct nlmsghdr *request = netlink_begin(nl, buf, RTM_GETROUTE, NLM_F_ACK);
     struct rtmsg *rtm = mnl_nlmsg_put_extra_header(request, sizeof *rtm);
-    unsigned index = 0;
+    netlink_way_t way = {0};
+    rtm->rtm_flags = RTM_F_LOOKUP_TABLE;
     rtm->rtm_family = netlink_family(ip);
     rtm->rtm_dst_len = (uint8_t)(8 * ip_len(ip));
     netlink_put_ip(request, RTA_DST, ip);
-    return netlink_ask(nl, request, on_found_route, &index) < 0 ? 0 : index;
+    (void)netlink_ask(nl, request, on_found_route, &way);
+    return way;
 }
 
 // ---- changing ----------------------------------------------------------------------------------

@@ -30,9 +30,12 @@ err_t netlink_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t
 // The same of all other routes. These name their device also if they have a gateway.
 err_t netlink_other_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t *ret_len,
                            why_t *why) MUST_USE;
-// Returns the index of the device by which the kernel sends to `ip`, after all routing rules and
-// tables; 0: none.
-unsigned netlink_device_to(netlink_t *nl, ip_t ip);
+// How the kernel sends to an address, after all routing rules. All zero: it does not.
+typedef struct {
+    unsigned device;        // its index
+    bool is_of_other_table; // than the main one
+} netlink_way_t;
+netlink_way_t netlink_way_to(netlink_t *nl, ip_t ip);
 // A route with only a gateway replaces one to the same destination. Other routes take precedence
 // over it, and leave it in the table.
 err_t netlink_add_route(netlink_t *nl, const route_t *route, why_t *why) MUST_USE;

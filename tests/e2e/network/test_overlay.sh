@@ -32,6 +32,13 @@ eventually "with nftables a node reaches the service, too" on m1 curl -sf -m 2 "
 eventually "and the node port works" from_lan curl -sf -m 2 "http://${IP_OF[w1]}:30080/name"
 set_network services=iptables
 
+on m1 sh -c 'ip route add 10.0.0.0/8 dev lo table 52 && ip rule add priority 5270 lookup 52'
+eventually "a node without pods reports a routing table that takes their packets" has_condition m1 PodsUnreachable 'as of a VPN'
+check "its command runs" on m1 sh -c "$(condition m1 PodsUnreachable | grep -oE 'ip rule [^`]*')"
+check "and leads to the pods again" on m1 curl -sf -m 5 "http://$pod/name"
+on m1 ip route flush table 52
+eventually "the condition ends" lacks_condition m1 PodsUnreachable
+
 # ---- VXLAN from others -------------------------------------------------------------------------------------------
 # The frame has a ping from w1's pod for w2's pod. It is for w2's device, whose MAC address follows from the pod range.
 pings_received() { ctl exec w2 -- awk '$1 == "Icmp:" && $2 ~ /^[0-9]/ {print $2}' /proc/net/snmp; }
