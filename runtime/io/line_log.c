@@ -66,13 +66,19 @@ static size_t write_part(line_log_t *log, const char *at, size_t len) {
     return whole;
 }
 
+// A person or logrotate has deleted, renamed or emptied it. A confined process may not see the
+// path.
+static bool has_lost_file(const line_log_t *log) {
+    struct stat own, named;
+    if (fstat(log->fd, &own) || !S_ISREG(own.st_mode)) return false;
+    return !own.st_nlink || own.st_size < log->size ||
+           (!stat(log->path, &named) && named.st_ino != own.st_ino);
+}
+
 // Puts as many whole lines into one file as fit. Returns as write_part does.
 static size_t write_lines(line_log_t *log, const char *at, size_t len) {
-    struct stat st;
     size_t done = 0;
-    // A person has deleted the file, or has emptied it to make room.
-    if (!fstat(log->fd, &st) && (!st.st_nlink || (S_ISREG(st.st_mode) && st.st_size < log->size)))
-        close_fdp(&log->fd);
+    if (has_lost_file(log)) close_fdp(&log->fd);
     while (done < len) {
         size_t part = 0;
         if (log->fd < 0 && open_file(log) < 0) break;

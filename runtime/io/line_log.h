@@ -1,7 +1,7 @@
 // line_log - lines that are added to a file by a thread of its own: the caller never waits for the
 // disk. A full file becomes PATH.1, that one PATH.2, and so on; the oldest is deleted.
-// A file that is deleted meanwhile is made anew for the next line. Lines that cannot be written
-// wait in memory, and are tried again each second.
+// A file that is deleted or replaced meanwhile is opened anew for the next line. Lines that cannot
+// be written wait in memory, and are tried again each second.
 #pragma once
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"

@@ -102,3 +102,23 @@ Test(line_log, lines_wait_whole_until_the_disk_has_room)
     scratch_remove(dir);
     ASSERT_NO_LEAKS();
 }
+
+Test(line_log, lines_go_to_the_file_that_logrotate_has_made)
+{
+    char dir[SCRATCH_PATH_BYTES], path[SCRATCH_PATH_BYTES + 16], old[SCRATCH_PATH_BYTES + 16];
+    scratch_make(dir);
+    snprintf(path, sizeof path, "%s/log", dir);
+    snprintf(old, sizeof old, "%s/old", dir);
+    line_log_t *log = NULL;
+    cr_assert_eq(line_log_open(&(line_log_options_t){path, 50, 2}, &log, NULL), ERR_OK);
+    cr_assert_eq(rename(path, old), 0);
+    cr_assert_eq(mknod(path, S_IFREG | 0600, 0), 0);
+    text_t line = TEXT_HEAP;
+    text_add(&line, "line 0001");
+    cr_expect(line_log_add(log, &line));
+    text_done(&line);
+    line_log_close(&log);
+    cr_expect_eq(lines_in(path), 1);
+    scratch_remove(dir);
+    ASSERT_NO_LEAKS();
+}
