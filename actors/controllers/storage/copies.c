@@ -135,6 +135,11 @@ static void find_pods(copies_work_t *w) {
                                                    pod->spec->n_volumes)};
         for (size_t k = 0; k < pod->spec->n_volumes; k++) {
             const record_t *volume = volume_of_use(w->c, pod, k);
+            const Core__VolumeSource *source = pod->spec->volumes[k]->volumesource;
+            // The successor of a placed pod gets new ephemeral claims.
+            if (volume != w->record && source && source->ephemeral &&
+                !is_empty(pod->spec->nodename))
+                continue;
             if (volume) p->volumes[p->volumes_len++] = RECORD_AS(Core__PersistentVolume, volume);
         }
     }

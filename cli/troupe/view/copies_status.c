@@ -23,10 +23,16 @@ static void add_bound_pod(text_t *out, const verdict_scene_t *s, const char *pod
               "and labels of that node, and the pod's other claims.",
               s->claim, pod, s->verdict->second.node);
     if (s->primary_is_ready)
-        text_addf(out, " To bring its claims together: sudo troupe volume move %s %s\n", s->claim,
-                  s->verdict->second.node);
+        text_addf(
+            out,
+            " If those have their second copies on another node: sudo troupe volume move %s %s\n",
+            s->claim, s->verdict->second.node);
     else
-        text_add(out, " If other pods of the claim can run there, delete this one.\n");
+        text_addf(out,
+                  " If other pods of the claim can run there, delete this one. If its claims have "
+                  "their second copies on different nodes, delete it with --force, wait for their "
+                  "takeover, and type: sudo troupe volume move %s %s\n",
+                  s->claim, s->verdict->second.node);
 }
 
 copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, size_t len,

@@ -7,6 +7,7 @@
 
 static api_rig_t *rig;
 static const char *volume;
+static const char *other_volumes = ""; // of the pod
 
 static const char *patch(const char *kind, const char *name, const char *json) {
     const char *ns = streq(kind, "Node") || streq(kind, "PersistentVolume") ? "" : "default";
@@ -88,8 +89,9 @@ static void create_set(const char *tolerations) {
             "{matchLabels: {a: b}}, volumeClaimTemplates: [{metadata: {name: v}, spec: "
             "{storageClassName: replicated, accessModes: [ReadWriteOnce], resources: {requests: "
             "{storage: 1Gi}}}}], template: {metadata: {labels: {a: b}}, spec: {tolerations: [%s], "
-            "containers: [{name: c, image: i, volumeMounts: [{name: v, mountPath: /v}]}]}}}}",
-            tolerations));
+            "volumes: [%s], containers: [{name: c, image: i, volumeMounts: [{name: v, mountPath: "
+            "/v}]}]}}}}",
+            tolerations, other_volumes));
     cr_assert_not(rig->err);
     rig_run(rig, 3000);
 }
@@ -134,6 +136,21 @@ Test(copies, the_pod_of_a_lost_node_is_replaced_only_after_the_takeover)
     cr_expect_str_eq(field("Pod", "db-0", "spec.nodeName"), "node-1");
     cr_assert_str_empty(take_over());
     rig_run(rig, 1000);
+    cr_expect_str_eq(field("Pod", "db-0", "spec.nodeName"), "node-2");
+    cr_expect_str_eq(field("Pod", "db-0", "status.phase"), "Running");
+}
+
+Test(copies, an_ephemeral_local_volume_does_not_prevent_the_failover)
+{
+    other_volumes =
+        "{name: scratch, ephemeral: {volumeClaimTemplate: {spec: {storageClassName: "
+        "local-path, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1}}}}}}";
+    start_database(BY_DEFAULT);
+    sim_crash_process(rig->sim, "node-1");
+    rig_run(rig, 7000);
+    cr_assert_eq(stored().handover, HANDOVER_URGENT);
+    cr_assert_str_empty(take_over());
+    rig_run(rig, 5000);
     cr_expect_str_eq(field("Pod", "db-0", "spec.nodeName"), "node-2");
     cr_expect_str_eq(field("Pod", "db-0", "status.phase"), "Running");
 }
