@@ -79,9 +79,12 @@ void sweep_report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume)
     sweep_note_failure(s, &why);
 }
 
+// The folder below the mount point of a missing disk also counts.
 static void report_if_replaced(volume_sweep_t *s, const Node__LocalVolume *volume) {
+    const char *disk = arena_printf(s->arena, VOLUME_DISK, s->all.root, volume->folder);
     why_t why;
-    if (volume->state == NODE__LOCAL_VOLUME__STATE__BOUND &&
+    if (volume->state != NODE__LOCAL_VOLUME__STATE__BOUND) return;
+    if (needed_disks_check_mark(disk, &(dev_t){0}, &why) ||
         volume_folders_check_replaced(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder),
                                       volume->is_sized, &why))
         sweep_note_failure(s, &why);

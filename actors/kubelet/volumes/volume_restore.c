@@ -50,8 +50,9 @@ static err_t check_pods(volume_folders_t *all, const volume_folder_t *folder, co
         char pod[PATH_MAX];
         if (*e->d_name == '.' || access(mark, F_OK)) continue;
         (void)fs_read_start(mark, pod, sizeof pod);
-        err = why_set(why, ERR_CONFLICT, "pod %s uses %s; " STOP_PODS, pod, folder->name,
-                      volume_record_claim(&all->arena, &folder->record));
+        err =
+            why_set(why, ERR_CONFLICT, "pod %s uses %s, or has ended only seconds ago; " STOP_PODS,
+                    pod, folder->name, volume_record_claim(&all->arena, &folder->record));
     }
     closedir(dir);
     return err;

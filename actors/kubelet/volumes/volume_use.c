@@ -208,7 +208,8 @@ typedef struct {
 static bool shows_inode(pid_t pid, const volume_place_t *mount, const char *point,
                         const void *context) {
     const volume_inode_t *wanted = context;
-    if (!streq(mount->device, wanted->device)) return false;
+    // The roots of many file systems have one inode number, and a root is no replaced folder.
+    if (!streq(mount->device, wanted->device) || streq(mount->source, "/")) return false;
     const struct open_how how = {.flags = O_PATH | O_CLOEXEC,
                                  .resolve = RESOLVE_IN_ROOT | RESOLVE_NO_SYMLINKS};
     CLEANUP(free_charp) char *path = str_printf("/proc/%d/root", pid);

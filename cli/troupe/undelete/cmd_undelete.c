@@ -99,12 +99,14 @@ static void list(const undelete_job_t *u) {
 
 static err_t refuse_unknown(const undelete_job_t *u, why_t *why) {
     const undelete_target_t *t = &u->target;
-    return why_set(why, ERR_NOT_FOUND,
-                   "no deleted %s %s%s%s is kept; `troupe undelete` lists what is%s",
-                   t->kind->singular, t->ns, *t->ns ? "/" : "", t->name,
-                   undelete_has_contents(t) && !t->since_wall_ms && !u->flags->erases
-                       ? ". For objects that were deleted without it, add --since 10m"
-                       : "");
+    return why_set(
+        why, ERR_NOT_FOUND, "no deleted %s %s%s%s is kept; `troupe undelete` lists what is%s",
+        t->kind->singular, t->ns, *t->ns ? "/" : "", t->name,
+        undelete_has_contents(t) && !t->since_wall_ms && !u->flags->erases
+            ? ". For objects that were deleted without it, add --since 10m"
+        : t->kind == &persistentvolumeclaim_kind
+            ? ". `sudo troupe volume list` on its node shows whether its data are in the trash"
+            : "");
 }
 
 // ---- bringing back ------------------------------------------------------------------------------

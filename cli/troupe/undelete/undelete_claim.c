@@ -188,7 +188,8 @@ err_t undelete_claim_plan(const undelete_claims_t *c, revived_object_t *r, bool 
     revival_unbind(arena, r->object.message, r->node);
     if (!r->data && !r->present)
         r->note = volume ? arena_printf(arena, "is created EMPTY: another claim has %s", name)
-                         : "is created EMPTY: its data are gone, unless a backup has them";
+                         : "is created EMPTY: no trash has its data. `troupe status` names folders "
+                           "without a claim; if none is its own, only a backup has them";
     if (!r->data && r->present) r->note = "exists, and stays. No trash has earlier data of it";
     return err || !r->data || !r->present ? err : plan_existing(c, r, is_named, why);
 }

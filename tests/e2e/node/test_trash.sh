@@ -172,3 +172,10 @@ ctl delete pod/plain pvc/plain > /dev/null
 check "its command gives the folder back" until_true 120 verb w1 volume restore "$volume"
 claim default plain; pod default plain
 check_text "the new claim has the data" '^\[word\] one$' "$(content default plain)"
+
+# ---- a volume with a disk of its own, which is not mounted
+folder=$VOLUMES/$(volume_of default plain)
+ctl delete pod plain > /dev/null; on w1 mount -t tmpfs own "$folder"
+pod default plain; in_pod default plain 'echo own > /v/word'
+ctl delete pod plain > /dev/null; await 60 on w1 umount "$folder"
+check "status names the missing disk" until_true 120 status_has "$folder.*not mounted"
