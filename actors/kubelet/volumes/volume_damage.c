@@ -158,11 +158,30 @@ static void poll_again(volume_sweep_t *s) {
         s->reply->next_ms = DAMAGE_PERIOD_MS;
 }
 
+// A PersistentVolume with the folder of a built-in one does not keep that out of the trash.
+static void report_if_in_trash(volume_sweep_t *s, const Node__UserDisk *disk) {
+    const char *root = arena_printf(s->arena, "%s/" VOLUMES_FOLDER "/", s->data_dir);
+    if (!has_prefix(disk->path, root)) return;
+    const char *rest = disk->path + strlen(root);
+    const int len = (int)strcspn(rest, "/");
+    const char *folder = arena_printf(s->arena, "%s%.*s", root, len, rest);
+    const char *trashed = arena_printf(s->arena, "%s" VOLUME_TRASH "/%.*s", root, len, rest);
+    if (needed_disks_device(folder) || !needed_disks_device(trashed)) return;
+    why_t why;
+    why_set(&why, ERR_NOT_FOUND,
+            "the folder of claim %s is in the trash, and will be DELETED. To keep it, type on that "
+            "node: sudo mv %s %s",
+            disk->claim, trashed, folder);
+    sweep_note_failure(s, &why);
+}
+
 void sweep_report_user_disks(volume_sweep_t *s) {
     why_t why;
-    for (size_t i = 0; i < s->request->n_user_disks; i++)
+    for (size_t i = 0; i < s->request->n_user_disks; i++) {
+        report_if_in_trash(s, s->request->user_disks[i]);
         if (user_disk_check(s->data_dir, s->request->user_disks[i], &why))
             sweep_note_failure(s, &why);
+    }
     if (s->request->n_user_disks) poll_again(s);
 }
 

@@ -219,13 +219,22 @@ static const char *remark_on(const volume_sweep_t *s, const volume_record_t *rec
                : "";
 }
 
+// A `local` or `hostPath` PersistentVolume may lie among the built-in ones.
+static bool has_user_volume(const volume_sweep_t *s, const volume_folder_t *folder) {
+    const char *own = arena_printf(s->arena, "%s/%s/", s->all.root, folder->name);
+    for (size_t i = 0; i < s->request->n_user_disks; i++)
+        if (has_prefix(arena_printf(s->arena, "%s/", s->request->user_disks[i]->path), own))
+            return true;
+    return false;
+}
+
 static void report_unclaimed(volume_sweep_t *s) {
     arena_t *arena = s->arena;
     for (size_t i = 0; i < s->all.len; i++) {
         volume_folder_t *folder = &s->all.at[i];
         const volume_record_t *record = &folder->record;
         if (!folder->name || folder->is_in_trash || record->state == VOLUME_STATE_RELEASED ||
-            sweep_has_volume(s, folder))
+            sweep_has_volume(s, folder) || has_user_volume(s, folder))
             continue;
         if (record->state == VOLUME_STATE_AWAITED && has_other_data(s, record))
             change_state(s, folder, VOLUME_STATE_UNCLAIMED);

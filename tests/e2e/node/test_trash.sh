@@ -173,6 +173,16 @@ check "its command gives the folder back" until_true 120 verb w1 volume restore 
 claim default plain; pod default plain
 check_text "the new claim has the data" '^\[word\] one$' "$(content default plain)"
 
+# ---- a local volume on the folder of a built-in one
+app default owner shared; shared=$VOLUMES/$(volume_of default owner)
+ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: PersistentVolume, metadata: {name: alias}, spec: {storageClassName: alias, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi},
+    local: {path: $shared}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w1]}]}]}}}}"
+claim default alias alias; pod default alias w1; in_pod default alias true; remove default owner
+check "status names a claim whose folder has gone to the trash" until_true 120 status_has 'default/alias is in the trash'
+check "its command runs" on w1 sh -c "$(status_has 'default/alias is in the trash' | grep -oE 'mv [^ ]+ [^ ]*pvc-[0-9a-f-]+')"
+check "then status has no word of that folder" until_true 120 prints_no_line "${shared##*/}" verb m1 status
+check_text "and the pod has its data" 'shared$' "$(content default alias)"
+
 # ---- a volume with a disk of its own, which is not mounted
 folder=$VOLUMES/$(volume_of default plain)
 ctl delete pod plain > /dev/null; on w1 mount -t tmpfs own "$folder"
