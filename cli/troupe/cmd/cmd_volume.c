@@ -76,15 +76,27 @@ static const char *describe_device(arena_t *arena, const Replicas__Facts *facts)
     return arena_printf(arena, is_equal ? "in sync with %s" : "NOT in sync with %s", peer);
 }
 
+static const char *describe_term(arena_t *arena, const Replicas__Record *record) {
+    return record ? arena_printf(arena, "; last primary %s (term %lld)", record->leader,
+                                 (long long)record->term)
+                  : "";
+}
+
+static const char *describe_trashed_copy(arena_t *arena, const topology_vars_t *vars,
+                                         const char *name) {
+    const replica_files_t files = replica_files_of(arena, vars->data, vars->run,
+                                                   arena_printf(arena, VOLUME_TRASH "/%s", name));
+    return describe_term(arena, replica_record_read(&files));
+}
+
 // It reads the kernel, so it also works without the masters.
 static const char *describe_copy(arena_t *arena, const topology_vars_t *vars, const char *name) {
     const replica_files_t files = replica_files_of(arena, vars->data, vars->run, name);
     Replicas__Facts *facts;
     why_t why;
     if (replica_facts_read(&files, NULL, &facts, &why)) return arena_strdup(arena, why.text);
-    if (!facts->record) return describe_device(arena, facts);
-    return arena_printf(arena, "%s; last primary %s (term %lld)", describe_device(arena, facts),
-                        facts->record->leader, (long long)facts->record->term);
+    return arena_printf(arena, "%s%s", describe_device(arena, facts),
+                        describe_term(arena, facts->record));
 }
 
 static void list(volume_folders_t *all, const topology_vars_t *vars) {
@@ -97,6 +109,9 @@ static void list(volume_folders_t *all, const topology_vars_t *vars) {
         if (folder->record.is_replicated && !folder->is_in_trash)
             state = arena_printf(&all->arena, "%s; %s", state,
                                  describe_copy(&all->arena, vars, folder->name));
+        else if (folder->record.is_replicated)
+            state = arena_printf(&all->arena, "%s%s", state,
+                                 describe_trashed_copy(&all->arena, vars, folder->name));
         const char *row[COLUMNS] = {arena_printf(&all->arena, "%s%s",
                                                  folder->is_in_trash ? VOLUME_IN_TRASH : "",
                                                  folder->name),

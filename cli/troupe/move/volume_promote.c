@@ -48,7 +48,9 @@ static err_t examine_copy(const promotion_t *p, int64_t *ret_age_ms, why_t *why)
     if (err) return why_wrap(why, err, "node %s", p->node);
     if (copy && copy->state == COPY_SYNCING && !p->verdict.is_doubted)
         return why_set(why, ERR_CONFLICT,
-                       "the copy on %s is in the middle of a sync, and not usable", p->node);
+                       "the copy on %s is in the middle of a sync, and not usable. `sudo troupe "
+                       "volume list` there may show an earlier one in the trash",
+                       p->node);
     return ERR_OK;
 }
 

@@ -157,11 +157,14 @@ static err_t act_examine(volume_action_t *a, why_t *why) {
     if (err) return err;
     if (stat(files.image, &st) || !st.st_size)
         return why_set(why, ERR_NOT_FOUND,
-                       "%s is missing or empty. Its trash may have an outdated copy. To use that, "
+                       "%s is missing or empty. Its trash may have a copy, even the latest: "
+                       "compare the terms in `sudo troupe volume list` on the nodes. To use that, "
                        "move its folder there",
                        files.image);
     if (facts->device && facts->device->disk == REPLICAS__DEVICE__DISK__PARTIAL)
-        return why_set(why, ERR_CONFLICT, "its copy is in the middle of a sync, and not usable");
+        return why_set(why, ERR_CONFLICT,
+                       "its copy is in the middle of a sync, and not usable. `sudo troupe volume "
+                       "list` there may show an earlier one in the trash");
     const int64_t age_ms = clock_wall_ms() - st.st_mtime * 1000LL;
     text_addf(a->step->answer, "%lld", (long long)(age_ms > 0 ? age_ms : 0));
     return ERR_OK;

@@ -45,7 +45,11 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
                            " To go on with that copy, repair its disk, and type: " PROMOTE " %s %s",
                            s->claim, node)
             : "";
-    if (!older) return arena_printf(arena, "%s There is no other complete copy.%s", start, own);
+    if (!older)
+        return arena_printf(
+            arena,
+            "%s There is no other complete copy, unless a node has an older one in its trash.%s",
+            start, own);
     return arena_printf(arena,
                         "%s The copy on %s is outdated. To go on with it, and LOSE the newer "
                         "writes: " PROMOTE " %s %s%s%s",
