@@ -227,6 +227,18 @@ part_growth() {
     check_served_on "$s" "after the growth"
     check_text "the other copy has the file" '^end$' "$(ctl exec db-0 -- sh -c 'tail -c 4 /data/large; rm /data/large')"
     check_whole "after that"
+
+    local p=$s filler=/var/lib/troupe/volumes/.filler; s=$(second)
+    guest "$p" "fallocate -l \$((\$(df --output=avail -B1 ${filler%/*} | tail -n 1) - 8000000)) $filler" > /dev/null
+    ctl patch pvc data-db-0 -p '{"spec": {"resources": {"requests": {"storage": "120Mi"}}}}' > /dev/null
+    check "only the second node has room to grow" settles says "$p says: .*needs"
+    check "the volume moves there" master volume move default/data-db-0 "$s" --yes
+    check_whole "with a larger file on the primary"
+    check "that node is drained" ctl drain "$s" --timeout="${WAIT_S}s"
+    check_served_on "$p" "the smaller copy takes over"
+    ctl uncordon "$s" > /dev/null; guest "$p" "rm $filler" > /dev/null
+    check "with room it grows" settles sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get pvc data-db-0 | grep 120Mi"
+    check_whole "after the late growth"
 }
 
 # One claim has grown only on its second node, and was then made smaller again.
@@ -264,7 +276,7 @@ part_trash() {
     check "the claim is deleted" ctl delete pvc data-db-0
     check "its volume goes" settles prints_no_line "$volume" ctl get pv
     for name in w1 w2; do
-        check_text "$name has it in the trash" "^trash/${volume}[.0-9]* " "$(guest $name troupe volume list)"
+        check_text "$name has it in the trash" "^trash/${volume}[.0-9]* .*last primary $p" "$(guest $name troupe volume list)"
         check "$name has no device and no rules" guest_until $name '! grep cs: /proc/drbd && ! nft list tables | grep drbd && ! losetup | grep disk.img'
     done
     guest "$p" "rm -r /var/lib/troupe/volumes/.trash/$volume*" > /dev/null

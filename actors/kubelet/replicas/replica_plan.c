@@ -240,8 +240,9 @@ static replica_wish_t plan_second(replica_work_t *w) {
     }
     if (v->is_leaving) return stop(w, false);
     if (v->is_ending) return leave_ended_volume(w);
-    if (!w->record || has_failed(w) || w->record->bytes < w->verdict->primary.bytes)
-        return rebuild(w);
+    if (!w->record || has_failed(w)) return rebuild(w);
+    // A current copy has all data, also if the primary's file is larger.
+    if (!w->verdict->is_whole && w->record->bytes < w->verdict->primary.bytes) return rebuild(w);
     if (!w->device)
         return v->memory->failed_step == STEP(UP) && *w->record->peer && rebuild(w).step
                    ? rebuild(w)
@@ -337,7 +338,9 @@ static int64_t percent_of(const replica_work_t *w) {
 static int64_t bytes_of(const replica_work_t *w, copy_state_t state) {
     const int64_t said = w->own->bytes, other = other_copy(w)->bytes;
     if (!w->record) return said;
-    if (state != COPY_SERVING) return w->record->bytes;
+    const bool keeps_size =
+        w->is_primary && w->verdict->is_whole && said && said < w->record->bytes;
+    if (state != COPY_SERVING) return keeps_size ? said : w->record->bytes;
     if (w->facts->device_bytes < w->record->bytes) return other && other < said ? other : said;
     return w->view->memory->files_bytes >= w->record->bytes ? w->record->bytes : said;
 }

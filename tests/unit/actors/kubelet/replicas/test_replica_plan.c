@@ -109,3 +109,33 @@ Test(replica_plan, a_primary_does_not_outdate_the_copy_that_is_asked_to_take_ove
     plan = replica_plan(&view);
     cr_expect(!plan.writes && plan.step == REPLICA_STEP(EVICT));
 }
+
+// The primary's file has grown while it was the second copy, and the other node lacked the room.
+Test(replica_plan, a_current_copy_takes_over_from_a_primary_with_a_larger_file)
+{
+    verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
+    verdict.second = volume_copy_new("b", TERM, COPY_READY);
+    verdict.primary.bytes = verdict.second.bytes = SMALL;
+    verdict.is_whole = true;
+    verdict.handover = HANDOVER_GENTLE;
+    Replicas__Record record = {.id = TERM, .term = TERM, .peer = "b", .bytes = LARGE};
+    Replicas__Facts facts = {.record = &record};
+    replica_view_t view = {.node = "a",
+                           .facts = &facts,
+                           .memory = &(replica_memory_t){0},
+                           .verdict = &verdict,
+                           .bytes = LARGE,
+                           .address = ""};
+    replica_plan_t plan = replica_plan(&view);
+    cr_assert(plan.writes && plan.next.primary.state == COPY_STOPPED);
+    cr_expect_eq(plan.next.primary.bytes, SMALL);
+
+    verdict.primary.state = COPY_STOPPED;
+    verdict.primary.bytes = LARGE;
+    record = (Replicas__Record){.id = TERM, .term = TERM, .peer = "a", .bytes = SMALL};
+    facts.setup = &(Replicas__Setup){.id = TERM, .is_attached = true};
+    facts.device = &(Replicas__Device){.disk = REPLICA_DISK(GOOD)};
+    view.node = "b";
+    plan = replica_plan(&view);
+    cr_expect(plan.writes && streq(plan.next.primary.node, "b"));
+}
