@@ -100,7 +100,7 @@ static size_t write_lines(line_log_t *log, const char *at, size_t len) {
 static void keep_rest(line_log_t *log, text_t *lines, size_t written) {
     memmove(lines->at, lines->at + written, lines->len - written);
     lines->len -= written;
-    text_add(lines, text_str(&log->waiting));
+    text_addn(lines, text_str(&log->waiting), log->waiting.len);
     text_done(&log->waiting);
     log->waiting = *lines;
     *lines = TEXT_HEAP;

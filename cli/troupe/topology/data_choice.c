@@ -41,7 +41,7 @@ static bool has_other_than(const char *data, const char *below, const char *patt
 
 // A reset deletes folders with these names (data_remove.h). Returns one that has files, or NULL.
 static const char *find_filled(const char *data) {
-    static const char *const common[] = {"cni", "containerd", "import",   "mounts", "opt",
+    static const char *const common[] = {"cni", "containerd", "mounts",   "opt",
                                          "pki", "pods",       "registry", "store"};
     for (size_t i = 0; i < LENGTH_OF(common); i++)
         if (has_other_than(data, common[i], "")) return common[i];
@@ -69,6 +69,7 @@ err_t data_choice_check_deletion(const topology_vars_t *vars, bool of_data, bool
     const char *data = vars->data;
     if (has_own_file(data) || data_record_is_in_config(vars)) return ERR_OK;
     const char *filled = of_data ? find_filled(data) : NULL;
+    if (of_data && has_other_than(data, "import", "")) filled = "import";
     if (of_volumes && has_foreign_volumes(data) && !has_entry(data, "volumes/" VOLUME_RECORDS))
         filled = "volumes";
     if (!filled) return ERR_OK;
