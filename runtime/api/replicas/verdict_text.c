@@ -73,6 +73,7 @@ static const char *explain_second(arena_t *arena, const verdict_scene_t *s) {
         return arena_printf(arena, "the disk of %s has failed", node);
     if (v->percent >= 0)
         return arena_printf(arena, "%s is catching up (%lld %%)", node, (long long)v->percent);
+    if (v->second.state == COPY_NEW) return arena_printf(arena, "%s is making its copy", node);
     return arena_printf(arena,
                         "%s is not connected. If that lasts, open TCP port %lld between them", node,
                         (long long)v->port);
