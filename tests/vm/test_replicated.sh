@@ -313,6 +313,7 @@ part_replicate() {
     local volume; volume=$(volume_of old)
     check "a backup from before the move is restored" master restore "$WORK/local.backup" --yes
     check "its pod does not take the second copy" settles sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get events | grep 'data-old-0 was replicated'"
+    check "both workers are back after the restore" settles says '3 of 3 are Ready'
     check_text "nor does a move" 'data-old-0 was replicated' "$(master volume move default/data-old-0 $to --replicate --yes 2>&1)"
     ctl delete statefulset/old pvc/data-old-0 > /dev/null
     check "the last primary is given to the claim" guest_until $to "troupe volume restore $volume"
