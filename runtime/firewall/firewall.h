@@ -14,8 +14,8 @@ typedef enum {
     FIREWALL_SPECIAL,  // no new unicast connection meets it: ICMP, multicast, a source port
     FIREWALL_FAMILY,   // "ipv4" or "ipv6"
     FIREWALL_PROTOCOL, // "tcp"
-    FIREWALL_PORT,     // of the destination: "22", "6440-6443" or "6440:6443"
-    FIREWALL_STATE,    // of connection tracking, in either case: "new"
+    FIREWALL_PORT,     // destination port: "22", "6440-6443" or "6440:6443"
+    FIREWALL_STATE,    // conntrack state: "new" or "NEW"
     FIREWALL_SOURCE,   // an address or a range
     FIREWALL_DESTINATION,
     FIREWALL_DESTINATION_TYPE, // "local"
@@ -42,7 +42,7 @@ typedef struct firewall_rule {
     const char *chain;
     const firewall_condition_t *conditions; // all must match
     firewall_action_t action;
-    const char *target; // of a jump or goto
+    const char *target; // the chain that a jump or goto enters
     const char *text;   // iptables only: the line without "-A "
     struct firewall_rule *next;
 } firewall_rule_t;
@@ -76,7 +76,7 @@ typedef struct {
     bool is_from_pod;   // else from another machine
     cidr_t pods;        // the cluster's range; a forwarded packet goes to it. IP_NONE: not known
     ip_t node;          // where a packet for the hook input goes; IP_NONE: not known
-    const char *bridge; // of the pods; never NULL
+    const char *bridge; // the pods' bridge; never NULL
     const char *in_device, *out_device; // the bridge, the node's device, or "" for another one
     const char *accepting_chain;        // a jump to it accepts the packet; may be NULL
 } firewall_packet_t;

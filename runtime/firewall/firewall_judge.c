@@ -5,7 +5,7 @@
 enum { CHAIN_DEPTH_MAX = 16, RULE_VISITS_MAX = 1000 * 1000, VALUE_BYTES_MAX = 96 };
 #define SEPARATORS ", \t\n\""
 
-// Of the packets that the description allows.
+// Says how many of the packets that fit a firewall_packet_t meet a condition.
 typedef enum { MATCH_NONE, MATCH_SOME, MATCH_ALL } firewall_match_t;
 
 typedef struct {

@@ -37,7 +37,7 @@ static const firewall_nft_key_t keys[] = {
 typedef struct {
     firewall_t firewall;
     const char *table;
-    map_t elements; // of the sets and maps that rules have named
+    map_t elements; // the text of each named set or map, by "@NAME"
 } firewall_nft_reader_t;
 
 static bool is_one_of(const char *word, const char *const *words) {

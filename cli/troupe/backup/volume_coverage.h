@@ -20,7 +20,7 @@ typedef struct {
 typedef struct {
     covered_volume_t *at;
     size_t len;
-    ProtobufCMessage *const *claims; // of all classes, also without a volume
+    ProtobufCMessage *const *claims; // every claim, also one without a volume
     size_t claims_len;
 } covered_volumes_t;
 
