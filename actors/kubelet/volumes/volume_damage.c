@@ -7,6 +7,7 @@
 #include "actors/kubelet/volumes/volume_sweep_inner.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/shell_word.h"
 #include "runtime/io/disk_health.h"
 #include "runtime/io/needed_disks.h"
 #include <errno.h>
@@ -167,11 +168,15 @@ static void report_if_in_trash(volume_sweep_t *s, const Node__UserDisk *disk) {
     const char *folder = arena_printf(s->arena, "%s%.*s", root, len, rest);
     const char *trashed = arena_printf(s->arena, "%s" VOLUME_TRASH "/%.*s", root, len, rest);
     if (needed_disks_device(folder) || !needed_disks_device(trashed)) return;
+    text_t words = {.arena = s->arena};
+    shell_word_add(&words, trashed);
+    text_addc(&words, ' ');
+    shell_word_add(&words, folder);
     why_t why;
     why_set(&why, ERR_NOT_FOUND,
             "the folder of claim %s is in the trash, and will be DELETED. To keep it, type on that "
-            "node: sudo mv %s %s",
-            disk->claim, trashed, folder);
+            "node: sudo mv %s",
+            disk->claim, words.at);
     sweep_note_failure(s, &why);
 }
 

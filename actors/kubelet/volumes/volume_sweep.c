@@ -221,10 +221,12 @@ static const char *remark_on(const volume_sweep_t *s, const volume_record_t *rec
 
 // A `local` or `hostPath` PersistentVolume may lie among the built-in ones.
 static bool has_user_volume(const volume_sweep_t *s, const volume_folder_t *folder) {
-    const char *own = arena_printf(s->arena, "%s/%s/", s->all.root, folder->name);
-    for (size_t i = 0; i < s->request->n_user_disks; i++)
-        if (has_prefix(arena_printf(s->arena, "%s/", s->request->user_disks[i]->path), own))
-            return true;
+    const char *own = arena_printf(s->arena, "%s/%s", s->all.root, folder->name);
+    const size_t len = strlen(own);
+    for (size_t i = 0; i < s->request->n_user_disks; i++) {
+        const char *path = s->request->user_disks[i]->path;
+        if (has_prefix(path, own) && (!path[len] || path[len] == '/')) return true;
+    }
     return false;
 }
 
