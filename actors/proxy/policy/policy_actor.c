@@ -50,6 +50,7 @@ typedef struct {
     child_t nft;
     policy_table_t applied; // empty: the kernel's table is not known, or none is wanted
     policy_table_t next;    // while nft runs
+    policy_table_t lost;    // the last one, while the kernel may lack it; the file may be lost, too
     bool has_saved_table;   // the kernel has the table of policy_saved.h, and `applied` is empty
     bool is_dirty;          // without a change of objects
     bool is_paused, is_backing_off;
@@ -143,6 +144,12 @@ static void pause_for(actor_t *me, policy_actor_t *self, int64_t pause_ms) {
 }
 
 static void forget_tables(policy_actor_t *self) {
+    policy_table_t *newest = self->next.objects.len ? &self->next : &self->applied;
+    if (newest->objects.len) {
+        policy_table_done(&self->lost);
+        self->lost = *newest;
+        *newest = (policy_table_t){0};
+    }
     policy_table_done(&self->applied);
     policy_table_done(&self->next);
     self->has_saved_table = false;
@@ -237,11 +244,13 @@ static void write_table(actor_t *me, policy_actor_t *self) {
     if (pause_ms) pause_for(me, self, (int64_t)pause_ms);
     text_t input = TEXT_HEAP;
     policy_table_print_change(&self->applied, &rendered.table, &input);
+    why_t why;
+    if ((input.len || !policy_saved_exists(self->args->run_dir)) &&
+        policy_saved_write(self->args->run_dir, &rendered.table, &why) && input.len)
+        log_warn(actor_address(me), "after a restart only a master can restore the rules: %s",
+                 why.text);
     if (input.len) {
-        why_t why;
         self->next = rendered.table;
-        if (policy_saved_write(self->args->run_dir, &self->next, &why))
-            log_warn(actor_address(me), "only a master can restore the rules: %s", why.text);
         run_nft(me, self, input.at);
     } else {
         policy_table_done(&rendered.table);
@@ -259,7 +268,10 @@ static void keep_saved_table(actor_t *me, policy_actor_t *self) {
 
 static void write_saved_table(actor_t *me, policy_actor_t *self) {
     CLEANUP(text_done) text_t input = TEXT_HEAP;
-    if (!policy_saved_read(self->args->run_dir, &input)) return;
+    if (self->lost.objects.len)
+        policy_table_print_change(&(policy_table_t){0}, &self->lost, &input);
+    else if (!policy_saved_read(self->args->run_dir, &input))
+        return;
     keep_saved_table(me, self);
     run_nft(me, self, input.at);
 }
@@ -277,6 +289,7 @@ static void settle(actor_t *me) {
     bool is_urgent = has_due || (self->view.has_changed && !is_in_force);
     if (!is_urgent && (self->is_backing_off || !(self->is_dirty || self->view.has_changed))) return;
     self->is_dirty = self->view.has_changed = self->is_backing_off = self->has_saved_table = false;
+    policy_table_done(&self->lost);
     if (is_in_force)
         write_table(me, self);
     else
@@ -356,6 +369,7 @@ static void stop(actor_t *me) {
     policy_waiters_done(&self->waiters);
     policy_view_stop(&self->view);
     forget_tables(self);
+    policy_table_done(&self->lost);
     share_events_done(&self->events);
     free(self->set_aside);
     free(self->closed);

@@ -212,12 +212,17 @@ check "an emptied map is repaired" until_true 10 is_rewritten
 handle=$(table_handle); on w1 nft flush ruleset
 check "and a flushed ruleset" until_true 10 is_rewritten
 denied "the policies hold again" near db 5432
+saved=$WORK/w1/run/policies.nft; rm "$saved"
+ctl -n shop annotate networkpolicy --all seen=yes > /dev/null
+check "a lost file of the rules is written again" until_true 90 test -s "$saved"
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
+mv "$saved" "$saved.away" # the node does not need it while it runs
 for round in first second; do
     handle=$(table_handle); on w1 nft flush ruleset
     check "without the master, a $round flush is repaired too" until_true 10 is_rewritten
     denied "with the last rules" near db 5432
 done
+mv "$saved.away" "$saved"
 troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
 for moment in before after; do
     handle=$(table_handle); on w1 nft flush ruleset
