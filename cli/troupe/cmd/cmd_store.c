@@ -7,6 +7,7 @@
 #include "cli/troupe/topology/store_damage.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/retry/wait.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
@@ -254,6 +255,25 @@ static err_t refuse_few_voters(const store_ops_t *o, const char *named, arena_t 
                    o->vars.node);
 }
 
+// A damaged store may lack any of its files, but then it lies in a data folder under its usual
+// name.
+static err_t refuse_foreign_folder(const char *dir, arena_t *arena, why_t *why) {
+    static const char *const signs[] = {"log/lock", "db/CURRENT", DISK_REJOIN_MARK};
+    const char **names = NULL;
+    size_t len = 0;
+    if (files_list(files_real(), dir, arena, &names, &len, NULL) || !len || offline_has_log(dir))
+        return ERR_OK;
+    for (size_t i = 0; i < LENGTH_OF(signs); i++)
+        if (!fs_is_missing(arena_printf(arena, "%s/%s", dir, signs[i]))) return ERR_OK;
+    const char *path = vars_absolute(arena, dir), *name = strrchr(path, '/');
+    const char *data = arena_strndup(arena, path, (size_t)(name - path));
+    if (streq(name, "/store") && !fs_is_missing(last_start_file(arena, data))) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "%s has other files, and no store. Name the member's folder, or none for that "
+                   "of this master",
+                   dir);
+}
+
 static err_t rebuild(const store_ops_t *o, const char *dir, arena_t *arena, why_t *why) {
     CLEANUP(free_charp) char *kept = NULL;
     const char *what = arena_printf(
@@ -263,9 +283,11 @@ static err_t rebuild(const store_ops_t *o, const char *dir, arena_t *arena, why_
         "joins it again and gets everything from the other members. Until it is done, no other\n"
         "member may fail.",
         o->vars.node, o->vars.node);
-    err_t err = lineage_has_lost_name(files_real(), dir)
-                    ? lineage_check_replaced(files_real(), dir, why)
-                    : refuse_few_voters(o, dir, arena, why);
+    err_t err = refuse_foreign_folder(dir, arena, why);
+    if (err == ERR_OK)
+        err = lineage_has_lost_name(files_real(), dir)
+                  ? lineage_check_replaced(files_real(), dir, why)
+                  : refuse_few_voters(o, dir, arena, why);
     if (err == ERR_OK) err = store_confirm(o, what, why);
     if (err == ERR_OK) err = rebuild_folder(folder_link_follow(arena, dir), &kept, why);
     if (err != ERR_OK) return err;

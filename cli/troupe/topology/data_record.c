@@ -324,14 +324,17 @@ err_t data_record_read_keys(arena_t *arena, const topology_vars_t *vars, key_fol
 static err_t check_store(const record_file_t *r, const record_store_t *store, why_t *why) {
     const data_record_view_t view = view_of(r, store);
     data_record_verdict_t verdict = data_record_judge(&view);
+    const bool has_db = !access(arena_printf(r->arena, "%s/db/CURRENT", store->dir), F_OK);
     if (verdict == DATA_RECORD_MISSING)
-        return why_set(why, ERR_NOT_FOUND,
-                       "%s had this cluster's data, and is missing or empty. Is its disk mounted? "
-                       "If the data are lost: %s; else `troupe restore FILE`. To found a new "
-                       "cluster instead: `troupe reset`",
-                       store->dir,
-                       view.has_data ? "with other masters `troupe store rebuild`"
-                                     : "with other masters `troupe reset`, and join again");
+        return why_set(
+            why, ERR_NOT_FOUND,
+            "%s %s If the data are lost: %s; else `troupe restore FILE`. To found a new "
+            "cluster instead: `troupe reset`",
+            store->dir,
+            has_db ? "has lost its log, the files log/*.seg. Put them back."
+                   : "had this cluster's data, and is missing or empty. Is its disk mounted?",
+            view.has_data ? "with other masters `troupe store rebuild`"
+                          : "with other masters `troupe reset`, and join again");
     if (verdict == DATA_RECORD_OTHER)
         return why_set(why, ERR_CONFLICT,
                        "%s has the data of another cluster than at the last start. Is the right "

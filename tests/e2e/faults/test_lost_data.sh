@@ -163,6 +163,11 @@ check_text "status gives the reason" 'is missing or empty.*troupe restore FILE' 
 check_text "so does init" 'is missing or empty' "$(cluster m1 init 2>&1)"
 check_text "there is no other master to rebuild it from" 'only voting member' "$(t m1 store rebuild --yes)"
 check "no store was made" test ! -e "$DATA/store"
+mkdir -p "$WORK/www/log"
+check_text "a folder of another program is not rebuilt" 'www has other files, and no store' "$(t m1 store rebuild "$WORK/www" --yes)"
+mkdir "$DATA/store"; cp -a "$WORK/store.lost/db" "$DATA/store"
+check_text "a start names a store's lost log" 'store has lost its log, .*troupe restore FILE' "$(t m1 up -d)"
+rm -r "$DATA/store"
 
 # ---- it founds a cluster with the same keys, as an earlier release does
 rm -r "$WORK/m1/config/data-folders" "$DATA/in-use"
