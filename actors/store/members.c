@@ -127,8 +127,10 @@ static Store__PeerStatus *member_status(actor_t *me, const raft_member_t *member
     raft_peer_view_t view;
     if (member->id == s->id) {
         out->match_index = last;
+        out->is_full = s->disk_space.full || s->disk_space.stalled;
     } else if (raft_peer(s->raft, member->id, &view)) {
         out->match_index = view.match;
+        out->is_full = known && known->disk_full;
         out->lag = last > view.match ? last - view.match : 0;
         out->last_heard_ms = view.was_heard ? store_raft_ms(me) - view.heard_ms : -1;
         if (known) store_snapshot_progress(known, &out->snapshot_sent_bytes, &out->snapshot_bytes);

@@ -40,6 +40,8 @@ static size_t count_voters(const Store__StatusReply *store, bool only_up) {
 
 size_t status_may_fail(const Store__StatusReply *store) {
     size_t majority = count_voters(store, false) / 2 + 1, up = count_voters(store, true);
+    for (size_t i = 0; i < store->n_peers; i++) // new objects need a majority that has room
+        up -= store->peers[i]->is_full && votes(store->peers[i]) && is_up(store, store->peers[i]);
     return up > majority ? up - majority : 0;
 }
 

@@ -60,6 +60,14 @@ static void scene_says(status_scene_t *s, const char *expected) {
     ASSERT_NO_LEAKS();
 }
 
+Test(cluster_status, a_master_with_a_full_disk_leaves_no_reserve)
+{
+    status_scene_t s;
+    scene_open(&s);
+    s.peers[2].is_full = true;
+    cr_expect_eq(status_may_fail(&s.store), 0);
+}
+
 Test(cluster_status, a_healthy_cluster_needs_no_advice)
 {
     status_scene_t s;
