@@ -1,15 +1,17 @@
 #include "cli/troupe/backup/backup_folder.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/hash.h"
 #include "runtime/base/vec.h"
 #include "store/snapshot.h"
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
 #define STAMP     "%Y%m%dT%H%M%SZ"
-#define SIZE_FILE "last-backup.size" // "/NAME BYTES"
+#define SIZE_FILE "last-backup.size" // "/NAME BYTES", and "crc32c SUM" in a second line
 
 const char *backup_name(arena_t *arena, const char *node, int64_t wall_ms, bool is_encrypted) {
     char stamp[sizeof "YYYYMMDDThhmmssZ"] = "";
@@ -98,6 +100,17 @@ backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars) {
     return wall_ms < 0 ? (backup_entry_t){0} : (backup_entry_t){arena_strdup(arena, path), wall_ms};
 }
 
+// Returns a positive number, also for a file that cannot be read.
+static int64_t checksum_of(const char *path) {
+    enum { BLOCK_BYTES = 64 << 10 };
+    char block[BLOCK_BYTES];
+    uint32_t crc = 0;
+    CLEANUP(close_fdp) int fd = fs_open(path, O_RDONLY, 0);
+    for (ssize_t got; fd >= 0 && (got = read(fd, block, sizeof block)) > 0;)
+        crc = hash_crc32c(crc, block, (size_t)got);
+    return (int64_t)crc + 1;
+}
+
 err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why) {
     CLEANUP(free_charp) char *link = str_printf("%s/last-backup", vars->data);
     CLEANUP(free_charp) char *next = str_printf("%s.new", link);
@@ -108,14 +121,20 @@ err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why)
         return why_errno(why, errno, "%s", link);
     fs_sync_parent(link);
     CLEANUP(free_charp)
-    char *size = str_printf("%s %lld\n", strrchr(path, '/'), (long long)st.st_size);
+    char *size = str_printf("%s %lld\ncrc32c %lld\n", strrchr(path, '/'), (long long)st.st_size,
+                            (long long)checksum_of(path));
     return fs_replace_unsynced(size_file, size, strlen(size), 0644, why);
 }
 
-bool backup_is_cut(const topology_vars_t *vars, const char *last) {
+const char *backup_find_damage(const topology_vars_t *vars, const char *last) {
     CLEANUP(free_charp) char *size_file = str_printf("%s/" SIZE_FILE, vars->data);
     struct stat st;
-    return !stat(last, &st) && st.st_size < fs_number_after(size_file, strrchr(last, '/'));
+    const int64_t bytes = fs_number_after(size_file, strrchr(last, '/'));
+    if (!bytes || stat(last, &st)) return NULL;
+    if (st.st_size < bytes) return "has been cut short";
+    const int64_t sum = fs_number_after(size_file, "\ncrc32c ");
+    const bool can_compare = sum && st.st_size <= BACKUP_COMPARED_MAX_BYTES && !access(last, R_OK);
+    return can_compare && checksum_of(last) != sum ? "is damaged" : NULL;
 }
 
 int64_t backup_due_in_ms(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms) {

@@ -223,8 +223,11 @@ static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster
         backup_is_overdue(last.made_wall_ms, config.interval_ms, clock_wall_ms()))
         status->backup =
             arena_printf(arena, "%s (overdue; type: sudo troupe backup)", status->backup);
-    if (!status->backup_failure && last.path && backup_is_cut(vars, last.path))
-        status->backup_failure = "its file has been cut short. Make a new one: sudo troupe backup";
+    const char *damage =
+        !status->backup_failure && last.path ? backup_find_damage(vars, last.path) : NULL;
+    if (damage)
+        status->backup_failure =
+            arena_printf(arena, "its file %s. Make a new one: sudo troupe backup", damage);
 }
 
 // Returns lines about the rotations that wait for a command, or NULL.

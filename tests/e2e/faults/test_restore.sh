@@ -53,6 +53,8 @@ check "the hook stays due" test -e "$WORK/m1/data/last-backup.hook-due"
 await 30 t m1 backup --scheduled --repeat-hook
 check_text "it is repeated with the same file" "^${last##*/}\$" "$(cat "$WORK/hooked")"
 check "which ends the report" prints_no_line 'last backup failed' t m1 status
+echo damage | dd of="$last" bs=1 seek=4000 conv=notrunc status=none
+check "a backup that is damaged in its middle is reported" says 'is damaged. Make a new one' m1 status
 truncate -s -1 "$last"
 check "a backup that is cut short is reported" says 'cut short. Make a new one' m1 status
 settings 'interval: 0s, keep: 2'; await 30 t m1 backup
