@@ -1,11 +1,15 @@
 #include "cli/troupe/manifests/manifest_inventory.h"
+#include "runtime/api/kinds.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/format/json_writer.h"
 
 enum { ITEM_PARTS = 5 };
 
+// Two groups may serve one object, as `extensions` and `apps` do.
 static const char *key_of(arena_t *arena, const inventory_item_t *item) {
-    return arena_printf(arena, "%s/%s/%s/%s", item->group, item->plural, item->ns, item->name);
+    const kind_t *kind = kind_by_plural(item->group, "", item->plural);
+    return arena_printf(arena, "%s/%s/%s/%s", kind ? kind_stored(kind)->group : item->group,
+                        item->plural, item->ns, item->name);
 }
 
 bool inventory_has(const inventory_t *inventory, const inventory_item_t *item) {

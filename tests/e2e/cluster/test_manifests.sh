@@ -88,11 +88,18 @@ map third 1 > "$one/new.yaml"
 if [ -c /dev/fuse ]; then
     mkdir "$one/nas"; start_hang m1 "$one/nas"
     check "status names a mount that hangs in the folder" until_true 60 status_says '^reading .*/manifests hangs'
+    check_text "a backup fails, and names it" 'reading .*/manifests/nas hangs' "$(cluster m1 backup 2>&1)"
     end_hang "$one/nas"
     await 60 on m1 rmdir "$one/nas"
 fi
 
 # ---- pruning
+policy() { echo "{apiVersion: $1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}" > "$one/deny.yaml"; }
+policy extensions/v1beta1; await 60 prune
+policy networking.k8s.io/v1; await 60 prune
+check "an object stays whose file names another API group now" ctl get networkpolicy deny
+policy extensions/v1beta1; await 60 prune; rm "$one/deny.yaml"
+check_text "and goes with its file" 'NetworkPolicy deny is deleted' "$(prune)"
 map heir 1 > "$one/heir.yaml"; await 60 prune
 rm "$WORK/m1/data/manifests-applied" "$one/heir.yaml"
 check "objects of an earlier machine are named" until_true 60 status_says '^heir.yaml: objects stay'
