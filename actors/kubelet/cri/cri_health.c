@@ -67,10 +67,10 @@ static void repair_lost_files(actor_t *me) {
         containerd_repair_find_lost_layers(&self->repair, me))
         return cri_daemon_restart(me, LOST_FILES);
     cri_health_repair_leases(me);
-    char *network CLEANUP(free_charp) = cni_path(self->args);
+    if (!self->range || self->machine.has_cni_plugin) return;
+    CLEANUP(free_charp) char *written = cni_range(self->args);
     why_t why;
-    if (self->range && !self->machine.has_cni_plugin && fs_is_missing(network) &&
-        cni_write(self->args, self->range, &why))
+    if (!written && cni_write(self->args, self->range, &why))
         log_warn(actor_address(me), "%s", why.text);
 }
 

@@ -49,6 +49,8 @@ rm -r "$WORK/w1/data/cni"
 ctl run new --image=busybox --command -- sleep 3600 > /dev/null
 check "also if Troupe runs meanwhile" ctl wait --for=condition=Ready pod/new --timeout=120s
 ctl delete pod new --now > /dev/null
+network=$WORK/w1/data/cni/10-troupe.conflist; : > "$network"
+check "an emptied configuration of the network is written again" until_true 120 test -s "$network"
 
 # ---- the records of the pods' addresses are deleted
 addresses() { ctl get pods -o 'jsonpath={.items[*].status.podIP}' | xargs -n1 | sort; }
