@@ -53,7 +53,8 @@ static size_t list_probes(arena_t *arena, const check_plan_t *plan, size_t targe
         "timeout 5 wget -qO- --no-check-certificate https://$KUBERNETES_SERVICE_HOST/version | "
         "grep -q gitVersion",
         "the firewall of each master must accept pods on the API's port (apiPort, by default "
-        "6443)"};
+        "6443). If the ClusterRole system:public-info-viewer or its binding was deleted, restart "
+        "Troupe on one master"};
     return len;
 }
 
