@@ -139,6 +139,20 @@ part_restore() {
     check_whole "after the restore"
 }
 
+part_deleted() {
+    local volume s; volume=$(volume_of) s=$(second)
+    check "a backup has the claim" master backup "$WORK/claim.backup"
+    check "then its volume moves" master volume move default/data-db-0 "$s" --yes
+    check_served_on "$s" "after that move"
+    check_whole "after that move"
+    scale 0 > /dev/null
+    check "then the claim is deleted" ctl delete pvc data-db-0
+    check "and its volume goes" settles prints_no_line "$volume" ctl get pv
+    check "a restore brings the claim back" master restore "$WORK/claim.backup" --yes
+    check_served_on "$s" "both copies have left the trash"
+    check_whole "the claim that was deleted"
+}
+
 part_promote() {
     local p s; p=$(primary) s=$(second)
     cut_link "${GUEST_IP[w1]}" "${GUEST_IP[w2]}"
@@ -350,5 +364,5 @@ pair_new --timeouts patient
 database db replicated | ctl create -f - > /dev/null
 check_whole "a new volume"
 check_served_on "$(primary)" "a new volume"
-[ $# -gt 0 ] || set -- cuts no_master disks power second_failure restore promote ports moves growth backup replicate deployment trash reset
+[ $# -gt 0 ] || set -- cuts no_master disks power second_failure restore deleted promote ports moves growth backup replicate deployment trash reset
 for part; do "part_$part"; done

@@ -77,6 +77,7 @@ static Node__LocalVolume *describe(actor_t *me, const record_t *r) {
     const bool is_former = has_verdict && streq(or_empty(verdict.former), actor_name(me)) &&
                            local->state == NODE__LOCAL_VOLUME__STATE__BOUND;
     if (is_former || (has_verdict && streq(verdict.second.node, actor_name(me)))) {
+        local->is_doubted = verdict.is_doubted && !is_former && !volume_is_ending(volume);
         local->state = NODE__LOCAL_VOLUME__STATE__SECOND;
         return local;
     }

@@ -119,6 +119,11 @@ bool volume_record_is_for(const volume_record_t *record, const Node__LocalVolume
     if (!volume_record_names(record, volume->namespace_, volume->claim) ||
         record->is_sized != (bool)volume->is_sized)
         return false;
+    // Only a copy that was current at the deletion has the claim's UID. It may be the last primary.
+    if (volume->state == NODE__LOCAL_VOLUME__STATE__SECOND &&
+        (!volume->is_doubted || record->state != VOLUME_STATE_DELETED ||
+         !is_known_as(record->volume_uid, volume->uid)))
+        return false;
     switch (record->state) {
     // A namespace that was made again may belong to another tenant.
     case VOLUME_STATE_RESTORED:

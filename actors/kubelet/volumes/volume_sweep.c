@@ -137,7 +137,7 @@ static err_t delete_volume(volume_sweep_t *s, volume_folder_t *folder,
 static err_t follow_volume(volume_sweep_t *s, const Node__LocalVolume *volume, why_t *why) {
     volume_folder_t *folder = volume_folders_find(&s->all, volume->folder, false);
     if (!folder)
-        return volume->state == NODE__LOCAL_VOLUME__STATE__BOUND
+        return volume->state == NODE__LOCAL_VOLUME__STATE__BOUND || volume->is_doubted
                    ? take_waiting_data(&s->all, volume, why)
                    : ERR_OK;
     if (volume_record_is_of_other(&folder->record, volume)) return ERR_OK;

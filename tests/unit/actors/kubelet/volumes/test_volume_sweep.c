@@ -384,6 +384,24 @@ Test(volume_sweep, a_copy_of_a_replicated_volume_stays_one_when_the_former_class
     cr_expect(exists("a/replica"));
 }
 
+Test(volume_sweep, a_second_copy_leaves_the_trash_only_for_its_own_volume_after_a_restore)
+{
+    use_and_delete("a");
+    Node__LocalVolume *second = volume("a", NODE__LOCAL_VOLUME__STATE__SECOND);
+    sweep(second);
+    cr_expect_not(exists("a"), "the volume is still being deleted");
+    second->is_doubted = true;
+    second->uid = "another";
+    sweep(second);
+    second->uid = "a";
+    second->claim_uid = "another";
+    sweep(second);
+    cr_expect_not(exists("a"));
+    second->claim_uid = "a";
+    sweep(second);
+    cr_expect(exists("a/a"));
+}
+
 Test(volume_sweep, after_a_restore_only_a_person_gives_a_replicated_copy_to_a_new_claim)
 {
     Node__LocalVolume *old = volume("a", BOUND), *new = volume("b", BOUND);
