@@ -276,7 +276,8 @@ static void add_nodes(status_page_t *page) {
     if (unexplained)
         text_addf(&page->next,
                   "Nodes are not Ready: `troupectl describe node NAME` says why. Start a stopped "
-                  "one there with `sudo troupe up -d`.\n");
+                  "one there with `sudo troupe up -d`. If Troupe runs there, check the node's "
+                  "network, and whether its data disk hangs.\n");
 }
 
 static void add_set_aside(status_page_t *page) {

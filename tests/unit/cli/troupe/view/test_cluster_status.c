@@ -100,7 +100,8 @@ Test(cluster_status, a_missing_member_and_node_are_named_with_the_next_step)
                    "m3 does not answer. Start it there with `sudo troupe up -d`. If the machine is "
                    "lost for good: `sudo troupe member remove m3`.\n"
                    "Nodes are not Ready: `troupectl describe node NAME` says why. Start a stopped "
-                   "one there with `sudo troupe up -d`.\n");
+                   "one there with `sudo troupe up -d`. If Troupe runs there, check the node's "
+                   "network, and whether its data disk hangs.\n");
 }
 
 Test(cluster_status, a_node_that_reports_not_ready_is_shown_with_its_message)
