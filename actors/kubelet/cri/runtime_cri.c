@@ -228,9 +228,7 @@ static err_t start_own(actor_t *me, why_t *why) {
     log_info(actor_address(me), "container runtime: %s, with cgroup %s%s",
              containerd_oci_runtime(a, m), m->cgroup_v2 ? "v2" : "v1",
              m->cgroup_hybrid ? " (hybrid)" : "");
-    char *socket CLEANUP(free_charp) = containerd_socket(a);
-    bool has_lost_files =
-        containerd_find(a) && (containerd_has_lost_files(a) || fs_is_missing(socket));
+    bool has_lost_files = containerd_find(a) && containerd_has_lost_files(a);
     err_t err = containerd_prepare(a, why);
     if (err) return err;
     char *installed CLEANUP(free_charp) = registry_installed_dir();

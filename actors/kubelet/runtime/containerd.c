@@ -336,7 +336,8 @@ bool containerd_has_containers(const kubelet_args_t *a) {
 
 bool containerd_has_lost_files(const kubelet_args_t *a) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const char *const paths[] = {arena_printf(&arena, "%s/cni", a->data_dir),
+    CLEANUP(free_charp) char *socket = containerd_socket(a);
+    const char *const paths[] = {socket, arena_printf(&arena, "%s/cni", a->data_dir),
                                  arena_printf(&arena, "%s/containerd", a->data_dir),
                                  arena_printf(&arena, "%s/containerd", a->run_dir),
                                  arena_printf(&arena, "%s/containerd.pid", a->run_dir)};

@@ -79,6 +79,10 @@ put_back
 check "it goes on when the folder is back" ctl wait --for=condition=Ready pod/new --timeout=120s
 ctl delete pod new --now > /dev/null
 
+rm "$WORK/w1/run/containerd.sock"
+check "a deleted socket of containerd comes back" until_true 120 test -S "$WORK/w1/run/containerd.sock"
+await 60 work
+
 # ---- pid files are deleted
 rm "$WORK"/w1/run/{troupe,containerd}.pid
 pid=$(w1 up -d 2>&1 | sed -n 's/.*sudo kill \([0-9]*\).*/\1/p')
