@@ -44,8 +44,9 @@ Replicas__Device drbd_model_state(const drbd_model_t *d) {
     state.is_suspended = d->is_suspended;
     state.connection = d->connection;
     state.disk = disk_of(d);
+    const bool was_partial = d->peer_was_partial || (d->peer && d->peer_was_incomplete);
     state.peer_disk = drbd_model_has_peer(d) ? disk_of(d->peer)
-                      : d->peer_was_partial  ? DISK(PARTIAL)
+                      : was_partial          ? DISK(PARTIAL)
                       : d->peer              ? DISK(GOOD)
                                              : DISK(UNKNOWN);
     return state;
@@ -83,6 +84,7 @@ static void leave_peer(drbd_model_t *d) {
     if (drbd_model_has_peer(d)) {
         d->peer_was_partial = disk_of(d->peer) == DISK(PARTIAL);
         d->peer->peer_was_partial = disk_of(d) == DISK(PARTIAL);
+        d->peer->peer_was_incomplete = !d->disk.is_complete;
     }
     d->peer = NULL;
 }

@@ -25,8 +25,9 @@ typedef struct drbd_model drbd_model_t;
 struct drbd_model {
     model_disk_t disk;
     bool exists, is_attached, is_primary, is_suspended, is_fenced;
-    bool needs_generation; // when it goes on alone
-    bool peer_was_partial; // when the connection ended
+    bool needs_generation;    // when it goes on alone
+    bool peer_was_partial;    // when the connection ended
+    bool peer_was_incomplete; // the same, also for a disk that had failed
     Replicas__Device__Connection connection;
     drbd_model_t *peer; // while it is connected
     int64_t secret;
