@@ -2,12 +2,14 @@
 //
 // Each tick, one part does one thing, in a seeded order. Writes to the store are late, lost, or
 // lose their answer, and caches lag. The faults are power cuts, pauses, kills and shutdowns; cuts
-// between nodes, and from the store; disks that fail or are lost; failed steps; restores and
-// recoveries.
+// between nodes, and from the store; disks that fail, are lost or lack room for a growth; failed
+// steps; restores and recoveries.
 //
 //     each write that is confirmed is on a copy that has all earlier confirmed ones
 //     two primaries never could confirm a write at the same time
-//     with a current copy and the store, a writer comes back; with all nodes, the volume is whole
+//     a mounted device is as large as the file system
+//     with a current copy and the store, a writer comes back
+//     with all nodes and room, the volume is whole and has the claimed size
 #include "actors/controllers/storage/copies_plan.h"
 #include "actors/kubelet/replicas/replica_plan.h"
 #include "runtime/base/canary.h"
@@ -36,6 +38,7 @@ typedef struct {
     Replicas__Setup setup;
     Replicas__Link link;
     bool has_setup, is_mounted, has_writer;
+    int64_t file_bytes, device_bytes; // both outlast a power cut
     // The kubelet.
     replica_memory_t memory;
     replica_plan_t device_order, files_order;
@@ -48,7 +51,7 @@ typedef struct {
     int answer; // to its write: the new version; -1: a failure; 0: none yet
     bool has_facts, is_leaving;
     // Faults.
-    bool is_off, is_paused, is_cut_from_store, is_cut_from_peers;
+    bool is_off, is_paused, is_cut_from_store, is_cut_from_peers, lacks_room;
     int64_t silent_ticks;
 } sim_node_t;
 
@@ -67,13 +70,14 @@ typedef struct {
     struct {
         verdict_t verdict;
         int64_t revision, store_revision;
+        int64_t claimed_bytes;
     } versions[VERSIONS_MAX];
     size_t last, controller_version;
     sim_request_t requests[REQUESTS_MAX];
     size_t requests_len;
     model_writes_t confirmed;
     size_t writes, takeovers, restores, choices;
-    int64_t unwhole_ticks;
+    int64_t unwhole_ticks, file_system_bytes;
     bool is_calm, wants_move, has_confirmed, has_restored, is_traced;
     const char *fault;
 } replicas_world_t;
@@ -103,7 +107,14 @@ static void store(replicas_world_t *w, const verdict_t *next) {
     cr_assert_lt(++w->last, VERSIONS_MAX, "the verdict keeps changing");
     cr_assert(verdict_parse(&w->arena, text, &w->versions[w->last].verdict), "%s", text);
     w->versions[w->last].revision = w->versions[w->last].store_revision = revision;
+    w->versions[w->last].claimed_bytes = w->versions[w->last - 1].claimed_bytes;
     trace(w, NULL, text, 0);
+}
+
+static void raise_claim(replicas_world_t *w) {
+    const verdict_t same = *stored(w);
+    store(w, &same);
+    w->versions[w->last].claimed_bytes += VOLUME_BYTES;
 }
 
 static void send_write(replicas_world_t *w, sim_node_t *n, const verdict_t *next, size_t version) {
@@ -182,6 +193,33 @@ static void run_controller(replicas_world_t *w) {
         send_write(w, NULL, &next, w->controller_version);
 }
 
+// ---- sizes --------------------------------------------------------------------------------------
+static int64_t smaller(int64_t a, int64_t b) { return a < b ? a : b; }
+
+// The model is the first member of its node.
+static sim_node_t *peer_of(const sim_node_t *n) {
+    return drbd_model_has_peer(&n->drbd) ? (sim_node_t *)n->drbd.peer : NULL;
+}
+
+// A device keeps its last size while it is alone. With a peer it gets that of the smaller file.
+static void agree_on_size(sim_node_t *n) {
+    sim_node_t *peer = peer_of(n);
+    if (peer) n->device_bytes = peer->device_bytes = smaller(n->file_bytes, peer->file_bytes);
+}
+
+// DRBD refuses a connection that would shrink a complete disk.
+static bool is_too_large_for(const sim_node_t *n, const sim_node_t *other) {
+    return n->drbd.disk.is_complete && n->device_bytes > other->file_bytes;
+}
+
+// Returns the size that the step gives the file; 0: it leaves the file as it is.
+static int64_t file_bytes_after(const sim_node_t *n, const replica_plan_t *order) {
+    if (order->step == STEP(ADOPT)) return n->file_bytes; // it grows later
+    const bool sets_size =
+        order->step == STEP(CREATE) || order->step == STEP(REBUILD) || order->step == STEP(GROW);
+    return sets_size ? order->record.bytes : 0;
+}
+
 // ---- a node's host ------------------------------------------------------------------------------
 static void confirm(replicas_world_t *w, const sim_node_t *by, const model_writes_t *writes) {
     static const model_writes_t none;
@@ -208,6 +246,13 @@ static bool begin_device(sim_node_t *n, const replica_plan_t *order) {
     return true;
 }
 
+// Returns true if the node could not report its failed disk before it ordered the step.
+static bool cannot_report(const replicas_world_t *w, const sim_node_t *n) {
+    const bool has_no_store =
+        n->memory.write_has_failed || !verdict_copy_on(stored(w), name_of(w, n));
+    return !replica_disk_is_lost(n->seen_device.disk) || (n->is_leaving && has_no_store);
+}
+
 // It follows actors/kubelet/host/replica_steps.c. With `is_cut_short` it ends in the middle.
 static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *order,
                     bool is_cut_short) {
@@ -216,6 +261,8 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
     const bool makes = step == STEP(CREATE) || step == STEP(ADOPT) || step == STEP(REBUILD);
     if (makes || step == STEP(TRASH) ? n->has_setup : step != STEP(UP) && !n->has_setup)
         return false;
+    const int64_t file_bytes = file_bytes_after(n, order);
+    if (n->lacks_room && file_bytes > n->file_bytes) return false;
     if (step == STEP(PROMOTE) || (step == STEP(CONNECT) && order->record.bytes))
         n->record = order->record;
     if (step == STEP(EVICT) && w->has_restored && !n->setup.is_evicted && !d->is_attached)
@@ -224,6 +271,10 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
     if (step == STEP(RESUME) || step == STEP(EVICT) || step == STEP(CONNECT))
         drbd_model_disconnect(d);
     if (step == STEP(REBUILD)) n->record.is_damaged = true;
+    if (step == STEP(GROW) && file_bytes > n->file_bytes) {
+        n->file_bytes = file_bytes;
+        agree_on_size(n);
+    }
     if (is_cut_short) return false;
     switch (step) {
     case STEP(CREATE):
@@ -231,6 +282,14 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
     case STEP(REBUILD):
         drbd_model_format(d, step != STEP(REBUILD));
         n->record = order->record;
+        n->record.bytes = n->file_bytes = n->device_bytes = file_bytes;
+        if (step != STEP(REBUILD)) w->file_system_bytes = smaller(w->file_system_bytes, file_bytes);
+        return true;
+    case STEP(GROW): n->record = order->record; return true;
+    case STEP(GROW_FILES):
+        if (!n->is_mounted || n->setup.is_evicted || order->record.bytes > n->device_bytes)
+            return false;
+        if (order->record.bytes > w->file_system_bytes) w->file_system_bytes = order->record.bytes;
         return true;
     case STEP(UP): return begin_device(n, order);
     case STEP(PROMOTE): return drbd_model_promote(d);
@@ -251,11 +310,13 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
         return true;
     case STEP(DOWN):
         if (n->is_mounted) return false;
+        if (!d->is_attached && !n->setup.is_evicted && cannot_report(w, n))
+            n->record.is_damaged = true; // see `cut_power`
         drbd_model_down(d);
         n->has_setup = false;
         return true;
     case STEP(TRASH):
-        n->record.id = 0;
+        n->record.id = n->file_bytes = 0;
         d->disk = (model_disk_t){0};
         return true;
     case STEP(MOUNT): return n->is_mounted = d->is_primary && !n->setup.is_evicted;
@@ -275,7 +336,7 @@ static void read_facts(replicas_world_t *w, sim_node_t *n) {
     n->facts = (Replicas__Facts){.record = n->record.id ? &n->seen_record : NULL,
                                  .setup = n->has_setup ? &n->seen_setup : NULL,
                                  .device = n->has_setup ? &n->seen_device : NULL,
-                                 .device_bytes = VOLUME_BYTES,
+                                 .device_bytes = n->device_bytes,
                                  .is_mounted = n->is_mounted,
                                  .is_served = n->is_mounted};
     n->has_facts = true;
@@ -285,15 +346,15 @@ static void read_facts(replicas_world_t *w, sim_node_t *n) {
 static void run_host(replicas_world_t *w, sim_node_t *n, bool touches_files) {
     const replica_step_t step = touches_files ? n->memory.files_step : n->memory.device_step;
     if (!step || (touches_files && n->drbd.is_suspended)) return;
-    const bool is_done =
-        perform(w, n, touches_files ? &n->files_order : &n->device_order, happens(w, 0.03));
+    const replica_plan_t *order = touches_files ? &n->files_order : &n->device_order;
+    const bool is_done = perform(w, n, order, happens(w, 0.03));
     trace(w, n, is_done ? "step" : "failed step", (int)step);
     const bool is_passing = step == STEP(UNMOUNT) || rng_chance(&w->rng, 0.5);
     replica_memory_end_step(&n->memory, step,
                             is_done      ? NULL
                             : is_passing ? ""
                                          : "it fails",
-                            VOLUME_BYTES);
+                            order->record.bytes);
     n->has_facts = false;
 }
 
@@ -313,7 +374,7 @@ static void run_kubelet(replicas_world_t *w, sim_node_t *n) {
                                  .verdict = &w->versions[n->version].verdict,
                                  .revision = w->versions[n->version].store_revision,
                                  .volume_uid = "uid",
-                                 .bytes = VOLUME_BYTES,
+                                 .bytes = w->versions[n->version].claimed_bytes,
                                  .address = name_of(w, n),
                                  .has_secret = true,
                                  .is_leaving = n->is_leaving};
@@ -336,10 +397,7 @@ static bool can_reach(const sim_node_t *a, const sim_node_t *b) {
     return !a->is_paused && !b->is_paused && !a->is_cut_from_peers && !b->is_cut_from_peers;
 }
 
-static bool is_cut_off(const sim_node_t *n) {
-    // The model is the first member of its node.
-    return !drbd_model_has_peer(&n->drbd) || !can_reach(n, (const sim_node_t *)n->drbd.peer);
-}
+static bool is_cut_off(const sim_node_t *n) { return !peer_of(n) || !can_reach(n, peer_of(n)); }
 
 static void run_pod(replicas_world_t *w, sim_node_t *n) {
     const bool ends = n->is_leaving || w->wants_move;
@@ -360,7 +418,12 @@ static void run_drbd(replicas_world_t *w, sim_node_t *n) {
     if (!other->drbd.connection || node_named(w, other->link.peer_address) != n ||
         !can_reach(n, other))
         return;
+    if (is_too_large_for(n, other) || is_too_large_for(other, n)) {
+        drbd_model_disconnect(&n->drbd);
+        return drbd_model_disconnect(&other->drbd);
+    }
     drbd_model_meet(&n->drbd, &other->drbd, &confirmed);
+    agree_on_size(n);
     confirm(w, n->drbd.is_primary ? n : other, &confirmed);
 }
 
@@ -398,7 +461,7 @@ static bool may_lose_disk(replicas_world_t *w, const sim_node_t *n) {
 
 static void add_fault(replicas_world_t *w) {
     sim_node_t *n = &w->nodes[rng_below(&w->rng, NODES)];
-    const int fault = (int)rng_below(&w->rng, 16);
+    const int fault = (int)rng_below(&w->rng, 18);
     trace(w, n, "fault", fault);
     switch (fault) {
     case 0:
@@ -418,9 +481,13 @@ static void add_fault(replicas_world_t *w) {
     case 10:
         if (!may_lose_disk(w, n) || !rng_chance(&w->rng, 0.3)) break;
         cut_power(w, n);
-        n->record.id = 0;
+        n->record.id = n->file_bytes = 0;
         n->drbd.disk = (model_disk_t){0};
         break;
+    case 11:
+        if (rng_chance(&w->rng, 0.5)) raise_claim(w);
+        break;
+    case 12: n->lacks_room = !n->lacks_room && n->file_bytes; break;
     default: n->is_off = n->is_paused = n->is_cut_from_store = n->is_cut_from_peers = false;
     }
 }
@@ -439,6 +506,8 @@ static void tick(replicas_world_t *w) {
         n->silent_ticks = is_silent ? n->silent_ticks + 1 : 0;
         if (n->is_leaving && !n->has_setup && !n->memory.is_writing) cut_power(w, n);
         writers += is_writer(n);
+        if (is_writer(n) && n->device_bytes < w->file_system_bytes)
+            w->fault = "a device is smaller than its file system";
     }
     if (writers > 1) w->fault = "two writers";
     w->unwhole_ticks = stored(w)->is_whole ? 0 : w->unwhole_ticks + 1;
@@ -463,8 +532,9 @@ static bool run_until(replicas_world_t *w, bool needs_whole) {
     for (int i = 0; i < CALM_TICKS && !w->fault; i++) {
         tick(w);
         const verdict_t *v = stored(w);
-        if (w->has_confirmed && (!needs_whole || (v->is_whole && !v->handover && !w->has_restored)))
-            return true;
+        const bool is_settled = v->is_whole && !v->handover && !w->has_restored &&
+                                v->primary.bytes >= w->versions[w->last].claimed_bytes;
+        if (w->has_confirmed && (!needs_whole || is_settled)) return true;
     }
     return false;
 }
@@ -495,7 +565,7 @@ static void check_one_survivor(replicas_world_t *w) {
 
 // A person chooses the newest copy if a doubt stays, or if the only current copy has failed.
 static void check_all_nodes(replicas_world_t *w) {
-    EACH_NODE(w, n) mend(n);
+    EACH_NODE(w, n) mend(n), n->lacks_room = false;
     if (run_until(w, true) || w->fault) return;
     const verdict_t *v = stored(w);
     const sim_node_t *primary = node_named(w, v->primary.node), *best = NULL;
@@ -517,10 +587,12 @@ static void check_all_nodes(replicas_world_t *w) {
 }
 
 static void play(replicas_world_t *w, uint64_t seed) {
-    *w = (replicas_world_t){.is_traced = getenv("TROUPE_SIM_TRACE")};
+    *w = (replicas_world_t){.file_system_bytes = VOLUME_BYTES,
+                            .is_traced = getenv("TROUPE_SIM_TRACE")};
     rng_init(&w->rng, seed);
     w->versions[0].verdict = verdict_new("a", COPY_NEW, 1);
     w->versions[0].revision = w->versions[0].store_revision = 1;
+    w->versions[0].claimed_bytes = VOLUME_BYTES;
     for (int round = 0; round < ROUNDS && !w->fault; round++) {
         const double rate = rng_chance(&w->rng, 0.5) ? 0.03 : 0.008;
         w->is_calm = false;

@@ -5,7 +5,12 @@
 #define CONNECTION REPLICA_CONNECTION
 #define DISK       REPLICA_DISK
 
-enum { REFUSED_CONNECTS = 4, PERCENT_STEP = 5 };
+enum {
+    REFUSED_CONNECTS = 4,
+    PERCENT_STEP = 5,
+    MIB = 1 << 20,
+    DEVICE_SLACK_BYTES = 2 * MIB, // a device is less than so much larger than its volume
+};
 
 typedef struct {
     const replica_view_t *view;
@@ -71,6 +76,18 @@ static bool has_lost_writes(const replica_work_t *w) {
     return replica_disk_is_lost(w->device->disk) || w->facts->is_replaced;
 }
 
+static bool has_lost_disk(const replica_work_t *w) {
+    return w->device && w->facts->setup->is_attached && !w->facts->setup->is_evicted &&
+           replica_disk_is_lost(w->device->disk);
+}
+
+// Only the device may show the failure, so the store gets it before the device goes. A
+// node that shuts down tries that only until a write fails.
+static bool must_report_disk(const replica_work_t *w) {
+    return w->own && w->own->state != COPY_FAILED && has_lost_disk(w) &&
+           !(w->view->is_leaving && w->view->memory->write_has_failed);
+}
+
 // Only a second copy that was made anew leaves this state.
 static bool has_failed(const replica_work_t *w) {
     const bool is_fresh = !w->is_primary && w->record && !*w->record->peer;
@@ -80,6 +97,12 @@ static bool has_failed(const replica_work_t *w) {
 static int64_t wanted_bytes(const replica_work_t *w) {
     const int64_t present = w->verdict->primary.bytes;
     return w->view->bytes > present ? w->view->bytes : present;
+}
+
+// A restore may bring back a smaller claim, but a file never shrinks.
+static int64_t grown_bytes(const replica_work_t *w) {
+    const int64_t wanted = wanted_bytes(w);
+    return w->record && w->record->bytes > wanted ? w->record->bytes : wanted;
 }
 
 static const volume_copy_t *other_copy(const replica_work_t *w) {
@@ -133,7 +156,7 @@ static replica_wish_t grow_primary(const replica_work_t *w) {
     const int64_t bytes = w->record ? w->record->bytes : 0;
     const bool is_small = bytes < wanted_bytes(w) || w->facts->device_bytes < bytes;
     if (!w->record || w->facts->has_errors) return NOTHING;
-    if (is_small && w->verdict->is_whole && w->verdict->second.bytes >= wanted_bytes(w))
+    if (is_small && w->verdict->is_whole && w->verdict->second.bytes >= grown_bytes(w))
         return just(STEP(GROW));
     const bool has_room = w->view->memory->files_bytes < bytes && w->facts->device_bytes >= bytes;
     return has_room ? just(STEP(GROW_FILES)) : NOTHING;
@@ -156,7 +179,7 @@ static replica_wish_t run_primary(replica_work_t *w, bool stops) {
     if (in_sync && !d->is_suspended && w->verdict->second.state != COPY_FAILED)
         w->next.is_whole = true;
     // Without a disk it writes only to the second copy, which must stay current.
-    if (d->disk != DISK(GOOD)) return stops ? stop(w, false) : NOTHING;
+    if (d->disk != DISK(GOOD)) return stops && !must_report_disk(w) ? stop(w, false) : NOTHING;
     if (stops && (!w->facts->is_mounted ||
                   (d->is_suspended && w->view->is_leaving && w->view->memory->write_has_failed)))
         return stop(w, false);
@@ -262,7 +285,8 @@ static bool is_doubted(const replica_work_t *w) {
 
 // The device stays as it is: a primary that writes goes on, and held writes stay held.
 static replica_wish_t plan_doubt(replica_work_t *w) {
-    if (w->view->is_leaving || (w->view->is_ending && w->facts->setup)) return stop(w, false);
+    const bool stops = w->view->is_leaving || (w->view->is_ending && w->facts->setup);
+    if (stops && !must_report_disk(w)) return stop(w, false);
     if (!w->own) return NOTHING;
     if (!w->verdict->is_doubted) {
         verdict_begin_doubt(&w->next);
@@ -270,9 +294,8 @@ static replica_wish_t plan_doubt(replica_work_t *w) {
     }
     const Replicas__Record *any = w->facts->record;
     volume_copy_t *own = w->is_primary ? &w->next.primary : &w->next.second;
-    const bool is_lost = w->device && w->facts->setup->is_attached &&
-                         !w->facts->setup->is_evicted && replica_disk_is_lost(w->device->disk);
-    if (any && (any->is_damaged || is_lost || any->term < own->term)) own->state = COPY_FAILED;
+    if (has_lost_disk(w) || (any && (any->is_damaged || any->term < own->term)))
+        own->state = COPY_FAILED;
     if (own->state == COPY_SERVING && w->view->is_ending) own->state = COPY_STOPPED;
     own->is_heard = true;
     own->id = any ? any->id : own->id;
@@ -341,7 +364,10 @@ static int64_t bytes_of(const replica_work_t *w, copy_state_t state) {
     const bool keeps_size =
         w->is_primary && w->verdict->is_whole && said && said < w->record->bytes;
     if (state != COPY_SERVING) return keeps_size ? said : w->record->bytes;
-    if (w->facts->device_bytes < w->record->bytes) return other && other < said ? other : said;
+    const int64_t device = w->facts->device_bytes;
+    // DRBD refuses a second copy that is smaller than the device.
+    if (device < w->record->bytes && device > said + DEVICE_SLACK_BYTES) return device / MIB * MIB;
+    if (device < w->record->bytes) return other && other < said ? other : said;
     return w->view->memory->files_bytes >= w->record->bytes ? w->record->bytes : said;
 }
 
@@ -373,7 +399,8 @@ static replica_plan_t order(const replica_work_t *w, replica_step_t step) {
     plan.record.id = w->own->id;
     plan.record.term = w->verdict->term;
     plan.record.leader = w->verdict->primary.node;
-    if (is_new || step == STEP(GROW)) plan.record.bytes = wanted_bytes(w);
+    if (is_new) plan.record.bytes = wanted_bytes(w);
+    if (step == STEP(GROW)) plan.record.bytes = grown_bytes(w);
     if (step == STEP(CONNECT)) plan.record.peer = other_copy(w)->node;
     plan.is_current = w->verdict->is_whole && w->record && !has_failed(w);
     plan.link.term = w->verdict->term;

@@ -139,3 +139,58 @@ Test(replica_plan, a_current_copy_takes_over_from_a_primary_with_a_larger_file)
     plan = replica_plan(&view);
     cr_expect(plan.writes && streq(plan.next.primary.node, "b"));
 }
+
+Test(replica_plan, a_primary_reports_its_failed_disk_before_it_shuts_down)
+{
+    for (int is_doubted = 0; is_doubted < 2; is_doubted++) {
+        verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
+        verdict.is_doubted = is_doubted;
+        Replicas__Setup setup = {.id = TERM, .is_attached = true};
+        Replicas__Device device = {.is_primary = true, .disk = REPLICA_DISK(DETACHED)};
+        const Replicas__Facts facts = {.setup = &setup, .device = &device};
+        replica_memory_t memory = {0};
+        const replica_view_t view = {.node = "a",
+                                     .facts = &facts,
+                                     .memory = &memory,
+                                     .verdict = &verdict,
+                                     .address = "",
+                                     .is_leaving = true};
+        const replica_plan_t plan = replica_plan(&view);
+        cr_expect(plan.writes && plan.next.primary.state == COPY_FAILED);
+        replica_memory_end_write(&memory, 0);
+        cr_expect_eq(replica_plan(&view).step, REPLICA_STEP(DOWN), "it does not wait for ever");
+    }
+}
+
+// The restore has brought back a small claim. The device has grown since, and the file even more.
+Test(replica_plan, after_a_restore_a_primary_reports_its_device_and_keeps_its_file)
+{
+    enum { DEVICE = 3 * SMALL };
+    verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
+    verdict.second = volume_copy_new("b", TERM, COPY_READY);
+    verdict.primary.bytes = verdict.second.bytes = SMALL;
+    verdict.is_whole = true;
+    Replicas__Record record = {.id = TERM, .term = TERM, .peer = "b", .bytes = LARGE};
+    Replicas__Link link = {.term = verdict.term, .address = "", .peer_address = ""};
+    Replicas__Setup setup = {.id = TERM, .is_attached = true, .link = &link};
+    Replicas__Device device = {.is_primary = true,
+                               .connection = REPLICA_CONNECTION(CONNECTED),
+                               .disk = REPLICA_DISK(GOOD),
+                               .peer_disk = REPLICA_DISK(GOOD)};
+    const Replicas__Facts facts = {.record = &record,
+                                   .setup = &setup,
+                                   .device = &device,
+                                   .device_bytes = DEVICE,
+                                   .is_served = true};
+    const replica_view_t view = {.node = "a",
+                                 .facts = &facts,
+                                 .memory = &(replica_memory_t){0},
+                                 .verdict = &verdict,
+                                 .bytes = SMALL,
+                                 .address = ""};
+    replica_plan_t plan = replica_plan(&view);
+    cr_expect(plan.writes && plan.next.primary.bytes == DEVICE);
+    verdict.second.bytes = LARGE;
+    plan = replica_plan(&view);
+    cr_expect(plan.step == REPLICA_STEP(GROW) && plan.record.bytes == LARGE);
+}
