@@ -5,10 +5,13 @@
 //                                                     └► mirror pod in the API ◄─ its status
 //
 // Two rules decide all:
-//  1. A pod ends when the folder has been without it for MISSING_MS. That time begins anew while the
+//  1. A pod ends when the folder has been without it for MISSING_MS. That time begins anew while
+//  the
 //     folder or the pod's file cannot be read. The file of a pod that was found on the machine is
 //     not known, so all files count for it.
-//  2. A pod starts when no other static pod has its name.
+//  2. A pod starts when no other static pod has its name. For an invalid pod, which earlier
+//  releases
+//     have run, too, that includes the pods that were found on the machine.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/agent/static_folder.h"
 #include "runtime/io/side_call.h"
@@ -39,6 +42,7 @@ typedef struct {
 
 typedef struct {
     char *path;
+    char *refusal; // why the API does not take the pod's mirror; NULL: it has not refused
     static_grace_t grace;
 } static_file_t;
 
@@ -74,12 +78,20 @@ bool kubelet_static_holds(actor_t *me, const char *uid, const char *ns, const ch
     return !find_named(me, ns, name); // else a readable file has replaced it
 }
 
+static const char *find_refusal(const kubelet_static_t *k) {
+    size_t at = 0;
+    for (void *file; map_next(&k->files, &at, NULL, &file);)
+        if (((const static_file_t *)file)->refusal) return ((const static_file_t *)file)->refusal;
+    return NULL;
+}
+
 Node__HostFinding *kubelet_static_finding(actor_t *me) {
     const kubelet_static_t *k = module_state(me, MODULE_STATIC);
-    if (!k->finding) return NULL;
+    const char *text = k->finding ? k->finding : find_refusal(k);
+    if (!text) return NULL;
     Node__HostFinding *finding = msg_new(actor_arena(me), &node__host_finding__descriptor);
-    finding->name = "StaticPodsUnreadable";
-    finding->text = k->finding;
+    finding->name = k->finding ? "StaticPodsUnreadable" : "StaticPodRefused";
+    finding->text = text;
     return finding;
 }
 
@@ -91,9 +103,24 @@ static void keep_finding(actor_t *me, const char *problem) {
     k->finding = text;
 }
 
+// `reason` NULL: the pod has its mirror, or needs none.
+static void keep_refusal(actor_t *me, const entry_t *e, const char *reason) {
+    const kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    static_file_t *file = map_get(&k->files, e->uid);
+    if (!file || !reason == !file->refusal) return;
+    free(file->refusal);
+    file->refusal = reason ? str_printf("the API refuses the static pod of %s, so no Service has "
+                                        "it: %.300s. To fix it: remove this cause",
+                                        file->path, reason)
+                           : NULL;
+    kubelet_check_again(me);
+}
+
 // ---- following a reading ------------------------------------------------------------------------
 static void free_file(static_file_t *file) {
-    if (file) free(file->path);
+    if (!file) return;
+    free(file->path);
+    free(file->refusal);
     free(file);
 }
 
@@ -128,12 +155,24 @@ static bool end_pods(actor_t *me, const static_folder_t *f) {
             !pod && !f->is_unreadable && !str_list_has(f->broken, f->broken_len, file->path);
         is_waiting |= is_missing;
         if (!advance_grace(&file->grace, is_missing, actor_now_ms(me))) continue;
+        keep_refusal(me, e, NULL);
         free_file(map_remove(&k->files, e->uid));
         e->gone = e->dirty = self->stirred = true;
     }
     if (!k->has_read_all && advance_grace(&k->found_grace, !f->problem, actor_now_ms(me)))
         k->has_read_all = self->stirred = true;
     return is_waiting || (!k->has_read_all && !f->problem);
+}
+
+static bool would_replace_found_pod(const kubelet_t *self, const static_pod_t *pod) {
+    const char *uid = pod->pod->metadata->uid;
+    if (map_get(&self->on_runtime, uid)) return false;
+    for (size_t i = 0; i < self->orphans.len; i++) {
+        const record_t *found = self->orphans.at[i];
+        if (static_pod_is_named(pod, found->namespace_, found->name) && !streq(found->uid, uid))
+            return true;
+    }
+    return false;
 }
 
 // Applies rule 2. Returns true if the pod waits for one that is ending.
@@ -144,6 +183,7 @@ static bool start_pod(actor_t *me, const static_pod_t *pod) {
     const entry_t *other = map_get(&self->by_uid, meta->uid);
     if (!other) other = find_named(me, meta->namespace_, meta->name);
     if (other) return other->gone;
+    if (pod->is_invalid && would_replace_found_pod(self, pod)) return false;
     static_file_t *file = NEW(static_file_t);
     file->path = str_dup(pod->path);
     free_file(map_put(&k->files, meta->uid, file));
@@ -324,6 +364,7 @@ void kubelet_mirror_changed(actor_t *me, const record_t *was, const record_t *is
     if (e) {
         record_unref((record_t **)&e->record);
         e->record = is ? record_ref(is) : NULL;
+        if (is) keep_refusal(me, e, NULL);
         e->mirroring = false;
         e->mirror_dirty = is && !was;
         self->stirred = true;
@@ -377,8 +418,11 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     if (tag_id(msg->tag) == TAG_MANIFESTS && failure->err != ERR_NOT_FOUND)
         actor_timer(me, msg->tag, DELETE_AGAIN_MS);
     if (!e) return;
-    log_debug(actor_address(me), "mirror of %s: %s", e->address,
-              api_failure(actor_arena(me), failure->body).why);
+    const char *reason = api_failure(actor_arena(me), failure->body).why;
+    log_debug(actor_address(me), "mirror of %s: %s", e->address, reason);
+    if (failure->err == ERR_INVALID || failure->err == ERR_FORBIDDEN ||
+        failure->err == ERR_NOT_FOUND)
+        keep_refusal(me, e, reason);
     actor_timer(me, msg->tag, KUBELET_RETRY_MS);
 }
 

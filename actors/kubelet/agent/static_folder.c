@@ -24,6 +24,7 @@ typedef struct {
     VEC(static_pod_t) pods;
     const char *known_uids; // lines "CONTENT UID", the latest first
     text_t uids;            // the same for the pods that were read
+    const char *mistake;    // of a pod in the first broken file; may be NULL
     bool has_new_uid;
 } static_reader_t;
 
@@ -83,14 +84,25 @@ static void complete(static_reader_t *r, Core__Pod *pod, const text_t *text) {
     pod_kind.defaults(r->arena, &pod->base);
 }
 
+// Returns the first reason for which the API would refuse the pod, or NULL.
+static const char *find_mistake(arena_t *arena, const Core__Pod *pod) {
+    ProtobufCMessage *copy = msg_dup(arena, &pod->base);
+    field_errors_t errors = {.arena = arena};
+    pod_kind.prepare_create(arena, copy);
+    pod_kind.validate(copy, NULL, &errors);
+    return errors.len ? field_error_text(arena, &errors.at[0]) : NULL;
+}
+
 static bool add_pod(static_reader_t *r, const char *path, Core__Pod *pod, const text_t *text) {
     if (!pod->spec || !pod->spec->n_containers || is_empty(object_meta_read(&pod->base)->name)) {
         log_warn("kubelet", "%s: a static pod needs a name and containers", path);
         return false;
     }
     complete(r, pod, text);
-    vec_push(&r->pods, ((static_pod_t){.path = path, .pod = pod}));
-    return true;
+    const char *mistake = find_mistake(r->arena, pod);
+    if (mistake && !r->mistake && !r->folder->broken_len) r->mistake = mistake;
+    vec_push(&r->pods, ((static_pod_t){.path = path, .pod = pod, .is_invalid = mistake}));
+    return !mistake;
 }
 
 // Returns true only if the file has a pod, and no invalid one.
@@ -134,6 +146,10 @@ static void read_files(static_reader_t *r, struct dirent *const *names, size_t l
         f->problem =
             arena_printf(r->arena, "the folder %s has more than %d files. To fix it: delete some",
                          f->folder, MANIFESTS_MAX);
+    else if (r->mistake)
+        f->problem = arena_printf(r->arena,
+                                  "the file %s is invalid: %.300s. To fix it: correct or delete it",
+                                  f->broken[0], r->mistake);
     else if (f->broken_len)
         f->problem = arena_printf(
             r->arena,

@@ -11,7 +11,8 @@ enum { STATIC_UID_LEN = 32 }; // the UIDs of the API have dashes, and are longer
 
 typedef struct {
     const char *path;
-    Core__Pod *pod; // as the API server would have completed it
+    Core__Pod *pod;  // as the API server would have completed it
+    bool is_invalid; // its file counts as broken
 } static_pod_t;
 
 typedef struct {

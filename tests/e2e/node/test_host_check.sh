@@ -119,6 +119,14 @@ eventually "the restored rules go with their pod" lacks_rule nft CNI-DN-
 : > "$WORK/static/empty.yaml"
 names_empty_file() { status | grep "^Warning on node m1: static pods .* $WORK/static/empty.yaml "; }
 eventually "status names the file of a static pod that cannot be read" names_empty_file
+echo '{apiVersion: v1, kind: Pod, metadata: {name: cut}, spec: {containers: [{name: c}]}}' > "$WORK/static/empty.yaml"
+eventually "and the mistake of an invalid one" has_condition StaticPodsUnreadable 'empty.yaml is invalid: spec.containers.0..image'
+echo '{apiVersion: v1, kind: Pod, metadata: {name: early, namespace: prod}, spec: {terminationGracePeriodSeconds: 0,
+  containers: [{name: c, image: busybox, command: [sleep, "3600"]}]}}' > "$WORK/static/empty.yaml"
+names_refusal() { status | grep '^Warning on node m1: the API refuses the static pod .*namespaces "prod" not found'; }
+eventually "and a pod that the API refuses" names_refusal
+ctl create namespace prod > /dev/null
+eventually "until it has its mirror" lacks_condition StaticPodRefused
 rm "$WORK/static/empty.yaml"
 on m1 sh -c 'mount --make-rslave / && mount --make-rshared /'
 ln -s "$WORK/nas/pod.yaml" "$WORK/link.yaml"; mkdir "$WORK/nas"

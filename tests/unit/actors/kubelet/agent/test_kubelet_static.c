@@ -183,6 +183,20 @@ Test(kubelet_static, a_pod_stays_if_its_file_is_empty_at_the_start)
     scene_close(&s);
 }
 
+Test(kubelet_static, a_pod_stays_if_the_api_would_refuse_its_new_text)
+{
+    static_scene_t s;
+    scene_open(&s);
+    put("static/a.yaml",
+        "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {containers: [{name: c}]}}");
+    expect_first_container(&s);
+    restart(&s);
+    expect_first_container(&s);
+    put("static/a.yaml", POD("a"));
+    expect_first_container(&s);
+    scene_close(&s);
+}
+
 Test(kubelet_static, a_pod_stays_if_its_file_is_away_for_a_moment)
 {
     static_scene_t s;
