@@ -191,13 +191,28 @@ const char *backup_file_path(arena_t *arena, const topology_vars_t *vars, const 
     return arena_printf(arena, "%s%s", vars->config, strchr(name, '/'));
 }
 
+// The backup's options may include protections, so a person must be able to compare them.
+static err_t report_difference(arena_t *arena, const Store__SnapshotFile *file, const char *path,
+                               why_t *why) {
+    if (!has_prefix(file->name, "config/") || strchr(file->name + strlen("config/"), '/') ||
+        !has_suffix(file->name, ".yaml")) {
+        printf("%s stays as it is; that of the backup differs\n", path);
+        return ERR_OK;
+    }
+    const char *beside = arena_printf(arena, "%s.from-backup", path);
+    printf("%s stays as it is, so the backup's options do NOT apply. Take those that you need "
+           "from %s\n",
+           path, beside);
+    return fs_replace(beside, file->data.data, file->data.len, 0600, why);
+}
+
 static err_t restore_file(arena_t *arena, const Store__SnapshotFile *file, const char *path,
                           why_t *why) {
     text_t old = {.arena = arena};
     err_t err = fs_read(path, BACKUP_FILE_MAX_BYTES, &old, NULL);
     if (err ? err != ERR_NOT_FOUND : old.len > 0) {
         if (old.len != file->data.len || (old.len && memcmp(old.at, file->data.data, old.len) != 0))
-            printf("%s stays as it is; that of the backup differs\n", path);
+            return report_difference(arena, file, path, why);
         return ERR_OK;
     }
     const char *dir = arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path) + 1);

@@ -16,6 +16,9 @@
 #define BACKUP_LOCATION_HELD   "last-backup.location-held"
 #define BACKUP_LOCATION_ADVICE "Unless this cluster is a trial, type: sudo troupe backup"
 
+// In the data folder, while the last backup is an encrypted one. Its line is "OPTION FILE".
+#define BACKUP_ENCRYPTED_MARK  "backup-encrypted"
+
 typedef struct {
     const char *path;
     int64_t made_wall_ms;

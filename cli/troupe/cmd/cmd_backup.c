@@ -97,9 +97,8 @@ static err_t rename_synced(arena_t *arena, const char *from, const char *to, why
     return err ? err : files_sync_dir(files_real(), dir, why);
 }
 
-// This file exists while the last backup is an encrypted one, also a named one.
 static const char *encryption_mark(const backup_job_t *job) {
-    return arena_printf(job->arena, "%s/backup-encrypted", job->ops->vars.data);
+    return arena_printf(job->arena, "%s/" BACKUP_ENCRYPTED_MARK, job->ops->vars.data);
 }
 
 static err_t record_encryption(const backup_job_t *job, why_t *why) {

@@ -76,6 +76,7 @@ typedef struct {
     arena_t *arena;
     store_ops_t *ops;
     const char *path; // of the plain file
+    bool was_encrypted;
     snapshot_content_t content;
     const char *topology;
     successor_t successor;
@@ -104,7 +105,8 @@ static err_t check_keys(const restore_job_t *job, key_occasion_t occasion, bool 
 
 static err_t open_backup(restore_job_t *job, const char *identity, int *ret_fd, why_t *why) {
     const char *named = job->path;
-    if (backup_is_encrypted(named)) {
+    job->was_encrypted = backup_is_encrypted(named);
+    if (job->was_encrypted) {
         if (!identity)
             return why_set(why, ERR_USAGE, "%s is encrypted; name its key with --identity", named);
         err_t err = backup_decrypt(named, identity, ret_fd, why);
@@ -292,6 +294,22 @@ static err_t write_store(const restore_job_t *job, why_t *why) {
     return err;
 }
 
+// A configuration that the machine had already may lack the recipients. No plain backup is made
+// then.
+static err_t keep_encryption(const restore_job_t *job, why_t *why) {
+    const topology_vars_t *vars = &job->ops->vars;
+    backup_config_t config;
+    if (!job->was_encrypted ||
+        (!backup_config_read(job->arena, vars, &config, NULL) && config.recipients_file))
+        return ERR_OK;
+    const char *mark = arena_printf(job->arena, "%s/" BACKUP_ENCRYPTED_MARK, vars->data);
+    const char *line =
+        arena_printf(job->arena, "backupRecipients %s/" SETTINGS_FILE "\n", vars->config);
+    puts("The backup was encrypted, but backupRecipients is not set here. Set it, or no further "
+         "backup is made.");
+    return fs_replace(mark, line, strlen(line), 0600, why);
+}
+
 static err_t write_machine(const restore_job_t *job, why_t *why) {
     const Store__SnapshotChunk *all = &job->content.machine;
     const topology_vars_t *vars = &job->ops->vars;
@@ -307,6 +325,7 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_DISK_FILE, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "/", why);
     if (!err) err = backup_files_merge_keys(job->arena, all, job->topology, vars, why);
+    if (!err) err = keep_encryption(job, why);
     if (!err) err = follow_address(job, why);
     return err ? err : last_start_save(&(last_start_t){job->topology, *vars}, why);
 }

@@ -179,13 +179,16 @@ for h in m1 m2; do # back to the cluster of the backup
     mv "$WORK/$h/data/store" "$WORK/$h/store.aside"; cp -a "$(printf '%s\n' "$WORK/$h"/data/store.before-* | head -n 1)" "$WORK/$h/data/store"
 done
 rm "$WORK/secrets.keys"
+echo '{kind: Backup, interval: 0s}' > "$WORK/spare/config/backup.yaml"
 said=$(restore spare sealed -i "$WORK/age.key" --node-ip "${IP_OF[spare]}")
 check_text "an empty machine becomes the master" 'serves again, with m1' "$said"
 CTL_HOST=spare
 check_text "Secrets can be read" '^swordfish$' "$(password)"
 check_text "its Machine and admin.conf have the new address" "^${IP_OF[spare]} .*https://${IP_OF[spare]}:6443" \
     "$(ctl get machine m1 -o 'jsonpath={.spec.address}') $(grep server: "$WORK/spare/config/admin.conf")"
-echo "{kind: Backup, interval: 0s, dir: $WORK/nas/troupe}" > "$WORK/spare/config/backup.yaml"
+check_text "options that it had already stay, and the backup's lie beside them" 'recipients: .age1' "$(cat "$WORK/spare/config/backup.yaml.from-backup")"
+check_text "they do not end the encryption" 'last backup was encrypted' "$(t spare backup)"
+echo "{kind: Backup, interval: 0s, recipients: [], dir: $WORK/nas/troupe}" > "$WORK/spare/config/backup.yaml"
 check_text "it writes no backup below the share of the lost master" 'nas, which is not mounted' "$(t spare backup)"
 # It also knows a lost master that had this address, and whose name comes first.
 sed "s/\"m2\"/\"a0\"/; s/${IP_OF[m2]}/${IP_OF[spare]}/; s/public-key = .*/public-key = \"$(printf '%040d' 2)\"/; /^#/d" \
