@@ -176,7 +176,9 @@ static replica_wish_t serve(replica_work_t *w) {
 static replica_wish_t run_primary(replica_work_t *w, bool stops) {
     const Replicas__Device *d = w->device;
     const bool in_sync = is_in_sync(w);
-    if (in_sync && !d->is_suspended && w->verdict->second.state != COPY_FAILED)
+    // DRBD may still show a peer that has failed and was made anew since.
+    const copy_state_t second = w->verdict->second.state;
+    if (in_sync && !d->is_suspended && second != COPY_FAILED && second != COPY_SYNCING)
         w->next.is_whole = true;
     // Without a disk it writes only to the second copy, which must stay current.
     if (d->disk != DISK(GOOD)) return stops && !must_report_disk(w) ? stop(w, false) : NOTHING;
@@ -366,6 +368,8 @@ static int64_t bytes_of(const replica_work_t *w, copy_state_t state) {
     if (state != COPY_SERVING) return keeps_size ? said : w->record->bytes;
     const int64_t device = w->facts->device_bytes;
     // DRBD refuses a second copy that is smaller than the device.
+    if (!w->verdict->is_whole && device > w->record->bytes + DEVICE_SLACK_BYTES)
+        return device / MIB * MIB;
     if (device < w->record->bytes && device > said + DEVICE_SLACK_BYTES) return device / MIB * MIB;
     if (device < w->record->bytes) return other && other < said ? other : said;
     return w->view->memory->files_bytes >= w->record->bytes ? w->record->bytes : said;
