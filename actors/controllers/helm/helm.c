@@ -1,8 +1,8 @@
 // helm - runs a Job for each HelmChart that is new, changed or deleted, while the setting helmImage
 // names an image.
 //
-// The caches have only the metadata of custom objects. So a sync first lists the chart, its
-// HelmChartConfig and their definition, and the next one acts on the answers.
+// The caches have only the metadata of custom objects. So a sync first lists the charts of one
+// name, the HelmChartConfig and their definitions, and the next one acts on the answers.
 #include "actors/controllers/helm/helm_job.h"
 #include "actors/controllers/helm/helm_kinds.h"
 #include "actors/controllers/jobs/job_pods.h"
@@ -24,7 +24,7 @@ static const follow_t follows[] = {
     {0},
 };
 
-enum { DEFINITION = HELM_KINDS, ANSWERS };
+enum { DEFINITIONS = HELM_KINDS, ANSWERS = 2 * HELM_KINDS }; // the objects, then their definitions
 typedef struct {
     blob_t *answers[ANSWERS]; // Api__ListReply
     bool has_failed;
@@ -243,16 +243,52 @@ static void run_job(controller_t *c, const char *key, const Custom__Object *char
                      "see `kubectl -n " HELM_NAMESPACE " logs job/%s`", name);
 }
 
-// A chart that goes because its definition or the setting goes is not uninstalled.
-static void sync_chart(controller_t *c, const char *key, const Custom__Object *chart,
-                       const Custom__Object *config, bool is_defined) {
+typedef struct {
+    const Custom__Object *chart, *config; // `config` may be NULL
+    const Custom__Object *heir;           // another chart of the same release; may be NULL
+    const char *definitions[HELM_KINDS];  // their UIDs; NULL: it is missing, or being deleted
+} helm_found_t;
+
+static bool is_unmanaged(const Custom__Object *chart) {
+    return object_annotation(&chart->base, "helmcharts.helm.cattle.io/unmanaged");
+}
+
+// A HelmChartConfig that has gone with its definition is no order to upgrade without its values.
+// Returns false if the chart must wait.
+static bool follow_config(controller_t *c, const helm_found_t *found) {
+    const Custom__Object *chart = found->chart;
+    const char *noted = object_annotation(&chart->base, HELM_CONFIG_KEY);
+    const char *definition = found->definitions[HELM_CONFIGS];
+    const bool is_noted = noted && streq(noted, or_empty(definition));
+    if (found->config ? is_noted || !definition : !noted) return true;
+    if (found->config || is_noted)
+        patch_metadata(c, chart->metadata,
+                       found->config
+                           ? json_printf(controller_arena(c),
+                                         "'annotations':{'" HELM_CONFIG_KEY "':'%s'}", definition)
+                           : json_printf(controller_arena(c),
+                                         "'annotations':{'" HELM_CONFIG_KEY "':null}"));
+    else
+        controller_event(
+            c, helm_kind_of(c, HELM_CHARTS), &chart->base, EVENT_WARNING, "InvalidChart",
+            "its HelmChartConfig has gone with the definition of that kind, so the "
+            "release stays as it is. Create it again, or remove the annotation " HELM_CONFIG_KEY);
+    return false;
+}
+
+// A chart that goes because its definition or the setting goes is not uninstalled. Nor is one whose
+// release another chart has.
+static void sync_chart(controller_t *c, const char *key, const helm_found_t *found) {
     arena_t *arena = controller_arena(c);
+    const Custom__Object *chart = found->chart, *config = found->config;
     const Meta__ObjectMeta *meta = chart->metadata;
     const kind_t *kind = helm_kind_of(c, HELM_CHARTS);
     bool is_held = str_list_has(meta->finalizers, meta->n_finalizers, HELM_FINALIZER);
-    bool is_unmanaged = object_annotation(&chart->base, "helmcharts.helm.cattle.io/unmanaged");
-    if (!image_of(c) || !is_defined || is_unmanaged) return set_finalizer(c, meta, false);
+    if (!image_of(c) || !found->definitions[HELM_CHARTS] || is_unmanaged(chart) ||
+        (meta->deletiontimestamp && found->heir))
+        return set_finalizer(c, meta, false);
     if (!is_held) return set_finalizer(c, meta, !meta->deletiontimestamp);
+    if (!meta->deletiontimestamp && !follow_config(c, found)) return;
     const helm_chart_t input = {.namespace_name = meta->namespace_,
                                 .name = meta->name,
                                 .uid = meta->uid,
@@ -280,15 +316,42 @@ static void sync_chart(controller_t *c, const char *key, const Custom__Object *c
         run_job(c, key, chart, &wanted, is_empty(own_image) ? input.image : own_image);
 }
 
-static const void *take_answer(arena_t *arena, const kind_t *kind, blob_t **answer) {
+// Returns the listed objects, and NULL behind them.
+static const void **objects_of(arena_t *arena, const kind_t *kind, blob_t *answer) {
     const Api__ListReply *list =
-        msg_unpack_own(arena, &api__list_reply__descriptor, blob_bytes(*answer));
-    blob_unref(answer);
-    if (!list->n_items) return NULL;
-    const bytes_t packed = {.at = list->items[0].data, .len = list->items[0].len};
-    const void *object = msg_unpack_own(arena, kind->type, packed);
-    assert(object);
-    return object;
+        msg_unpack_own(arena, &api__list_reply__descriptor, blob_bytes(answer));
+    const void **all = ARENA_ARRAY(arena, const void *, list->n_items + 1);
+    for (size_t i = 0; i < list->n_items; i++) {
+        const bytes_t packed = {.at = list->items[i].data, .len = list->items[i].len};
+        all[i] = msg_unpack_own(arena, kind->type, packed);
+        assert(all[i]);
+    }
+    all[list->n_items] = NULL;
+    return all;
+}
+
+static const char *target_of(arena_t *arena, const Custom__Object *chart) {
+    return helm_job_target(spec_of(arena, chart), chart->metadata->namespace_);
+}
+
+static helm_found_t read_answers(controller_t *c, const helm_memory_t *m, const char *ns) {
+    arena_t *arena = controller_arena(c);
+    helm_found_t found = {
+        .config = *objects_of(arena, helm_kind_of(c, HELM_CONFIGS), m->answers[HELM_CONFIGS])};
+    for (helm_kind_t kind = 0; kind < HELM_KINDS; kind++) {
+        const ProtobufCMessage *definition =
+            *objects_of(arena, &customresourcedefinition_kind, m->answers[DEFINITIONS + kind]);
+        if (definition && !object_meta_read(definition)->deletiontimestamp)
+            found.definitions[kind] = object_meta_read(definition)->uid;
+    }
+    const void **charts = objects_of(arena, helm_kind_of(c, HELM_CHARTS), m->answers[HELM_CHARTS]);
+    for (const void **at = charts; *at; at++)
+        if (streq(object_meta_read(*at)->namespace_, ns)) found.chart = *at;
+    for (const void **at = charts; *at && found.chart; at++)
+        if (*at != found.chart && !object_meta_read(*at)->deletiontimestamp && !is_unmanaged(*at) &&
+            streq(target_of(arena, *at), target_of(arena, found.chart)))
+            found.heir = *at;
+    return found;
 }
 
 static void forget(void *memory) {
@@ -309,27 +372,23 @@ static void sync(controller_t *c, const char *key) {
     if (!m->answers[HELM_CHARTS]) {
         m->is_stale = false;
         for (helm_kind_t kind = 0; kind < HELM_KINDS; kind++)
-            controller_list(c, helm_kind_of(c, kind), ns, NULL,
+            controller_list(c, helm_kind_of(c, kind), kind == HELM_CHARTS ? "" : ns, NULL,
                             arena_printf(arena, "metadata.name=%s", name));
         return;
     }
-    // It is asked for after the chart, so it is at least as new.
-    if (!m->answers[DEFINITION])
-        return controller_list(c, &customresourcedefinition_kind, "", NULL,
-                               "metadata.name=helmcharts." HELM_GROUP);
-    const Custom__Object *chart =
-        take_answer(arena, helm_kind_of(c, HELM_CHARTS), &m->answers[HELM_CHARTS]);
-    const Custom__Object *config =
-        take_answer(arena, helm_kind_of(c, HELM_CONFIGS), &m->answers[HELM_CONFIGS]);
-    const ProtobufCMessage *definition =
-        take_answer(arena, &customresourcedefinition_kind, &m->answers[DEFINITION]);
+    // They are asked for after the objects, so they are at least as new.
+    for (helm_kind_t kind = 0; kind < HELM_KINDS; kind++)
+        if (!m->answers[DEFINITIONS + kind])
+            return controller_list(c, &customresourcedefinition_kind, "", NULL,
+                                   arena_printf(arena, "metadata.name=%s." HELM_GROUP,
+                                                helm_plurals[kind]));
+    const helm_found_t found = read_answers(c, m, ns);
     const bool is_stale = m->is_stale;
     controller_forget(c, key);
     if (is_stale)
         controller_touch(c, key);
-    else if (chart)
-        sync_chart(c, key, chart, config,
-                   definition && !object_meta_read(definition)->deletiontimestamp);
+    else if (found.chart)
+        sync_chart(c, key, &found);
     else
         (void)delete_job(c, key);
 }
@@ -339,7 +398,8 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
     if (w->verb != WRITE_LIST) return;
     helm_memory_t *m = controller_memory(c, w->key);
     bool is_config = streq(w->kind->plural, helm_plurals[HELM_CONFIGS]);
-    blob_t **answer = &m->answers[!kind_is_custom(w->kind) ? DEFINITION
+    const size_t next_definition = DEFINITIONS + (m->answers[DEFINITIONS] != NULL);
+    blob_t **answer = &m->answers[!kind_is_custom(w->kind) ? next_definition
                                   : is_config              ? HELM_CONFIGS
                                                            : HELM_CHARTS];
     blob_unref(answer);

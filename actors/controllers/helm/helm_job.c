@@ -237,6 +237,11 @@ const char *helm_job_name(arena_t *arena, const char *chart_key) {
                         csi_hash(arena, chart_key));
 }
 
+const char *helm_job_target(const node_t *spec, const char *namespace_name) {
+    const char *target = text_of(spec, "targetNamespace");
+    return *target ? target : namespace_name;
+}
+
 helm_job_t helm_job_render(arena_t *arena, const helm_chart_t *chart) {
     const text_t empty = {.arena = arena};
     helm_renderer_t r = {.arena = arena,
@@ -246,9 +251,9 @@ helm_job_t helm_job_render(arena_t *arena, const helm_chart_t *chart) {
                          .files = empty,
                          .hashed = empty};
     const char *key = arena_printf(arena, "%s/%s", chart->namespace_name, chart->name);
-    const char *name = helm_job_name(arena, key), *target = text_of(chart->spec, "targetNamespace");
+    const char *name = helm_job_name(arena, key);
     add_word(&r, chart->is_deleted ? "uninstall" : "upgrade");
-    add_flag(&r, "--namespace", *target ? target : chart->namespace_name);
+    add_flag(&r, "--namespace", helm_job_target(chart->spec, chart->namespace_name));
     add_flag(&r, "--timeout", text_of(chart->spec, "timeout"));
     if (chart->is_deleted) {
         json_addf(&r.args, ",'--ignore-not-found','--'");

@@ -6,14 +6,16 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/bytes.h"
 
-#define HELM_NAMESPACE "kube-system"
-#define HELM_ACCOUNT   "troupe-helm"          // the name of its ClusterRoleBinding, too
-#define HELM_CHART_KEY "troupe.io/helm-chart" // annotation of the Job: "NAMESPACE/NAME"
+#define HELM_NAMESPACE  "kube-system"
+#define HELM_ACCOUNT    "troupe-helm"          // the name of its ClusterRoleBinding, too
+#define HELM_CHART_KEY  "troupe.io/helm-chart" // annotation of the Job: "NAMESPACE/NAME"
 // On the Job: a hash of what it does. On the HelmChart: that of the last Job that has succeeded, or
 // HELM_IMPORTED if the release is already as the HelmChart says.
-#define HELM_HASH_KEY  "troupe.io/helm-hash"
-#define HELM_IMPORTED  "imported"
-#define HELM_FINALIZER "troupe.io/helm-uninstall"
+#define HELM_HASH_KEY   "troupe.io/helm-hash"
+#define HELM_IMPORTED   "imported"
+// On a HelmChart that has a HelmChartConfig: the UID of the definition of that kind.
+#define HELM_CONFIG_KEY "troupe.io/helm-config"
+#define HELM_FINALIZER  "troupe.io/helm-uninstall"
 
 typedef struct {
     const char *namespace_name, *name, *uid;
@@ -33,4 +35,6 @@ typedef struct {
 } helm_job_t;
 
 const char *helm_job_name(arena_t *arena, const char *chart_key); // of the Secret, too
+// Returns the namespace of the release of a chart in `namespace_name`.
+const char *helm_job_target(const node_t *spec, const char *namespace_name);
 helm_job_t helm_job_render(arena_t *arena, const helm_chart_t *chart);

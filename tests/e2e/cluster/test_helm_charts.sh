@@ -40,6 +40,17 @@ for b in 3 4 5; do
         chart inline "values: {b: $b}, valuesSecrets: [{name: values, keys: [v]}]" HelmChartConfig; } | ctl apply -f - > /dev/null
     check "also directly after a change of a Secret" until_true 90 has_values inline "{\"a\":1,\"b\":$b,\"c\":\"x,\$(HOME)\",\"d\":2,\"e\":1}" shop
 done
+ctl delete crd helmchartconfigs.helm.cattle.io --timeout="$(limit_s 30)s" > /dev/null
+check "a chart waits if its HelmChartConfig has gone with the definition" until_true 60 has_event inline 'InvalidChart.*gone with the definition'
+configure() { chart inline "values: {b: $1}, valuesSecrets: [{name: values, keys: [v]}]" HelmChartConfig | ctl apply -f -; }
+check_text "and keeps its values" '"b":5' "$(ctl get configmap inline -n shop -o 'jsonpath={.data.all}')"
+await 60 configure 6
+# shellcheck disable=SC2016
+check "until that is back" until_true 90 has_values inline '{"a":1,"b":6,"c":"x,$(HOME)","d":2,"e":1}' shop
+ctl delete helmchartconfig inline > /dev/null
+# shellcheck disable=SC2016
+check "deleting the HelmChartConfig itself takes its values away" until_true 90 has_values inline '{"a":1,"b":1,"c":"x,$(HOME)","d":2}' shop
+await 60 configure 7
 ctl delete secret values > /dev/null
 check "a missing Secret starts no Job" until_true 30 has_event inline 'InvalidChart.*Secret values has no key v'
 chart inline 'values: {broken: true}, failurePolicy: abort' HelmChartConfig | ctl apply -f - > /dev/null
@@ -70,6 +81,10 @@ check_text "nor a HelmChartConfig" 'only a user with' "$(chart remote '' HelmCha
 check_text "nor delete one" 'only a user with' "$(as_tenant delete helmchart remote)"
 
 await 60 has_event remote HelmDone
+chart remote "chart: shop, targetNamespace: default, valuesSecrets: [{name: none, keys: [v]}]" | ctl apply -n shop -f - > /dev/null
+await 60 sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get helmchart remote -n shop -o yaml | grep helm-uninstall"
+check "a second HelmChart of that release is deleted" ctl delete helmchart remote -n shop --timeout="$(limit_s 60)s"
+check "and the release stays" has_values remote '{}'
 ctl delete crd helmcharts.helm.cattle.io --timeout="$(limit_s 30)s" > /dev/null
 check "deleting the definition uninstalls nothing" has_values remote '{}'
 check "and it comes back" until_true 30 ctl get helmcharts
