@@ -43,8 +43,12 @@ static err_t take_waiting_data(volume_folders_t *all, const Node__LocalVolume *v
                                                              volume->revision)};
     err_t err = volume_folder_move(all, best, &to, why);
     if (err)
-        return why_wrap(why, err, "the claim's earlier data belong at %s",
-                        volume_folder_path(all, &to));
+        return why_wrap(
+            why, err,
+            err == ERR_UNSUPPORTED
+                ? "unmount the claim's earlier data, mount them at %s, and change /etc/fstab"
+                : "the claim's earlier data belong at %s",
+            volume_folder_path(all, &to));
     log_info("host", "claim %s/%s gets its data back from %s", volume->namespace_, volume->claim,
              path);
     return ERR_OK;
