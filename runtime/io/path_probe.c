@@ -2,6 +2,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/side_call.h"
+#include <dirent.h>
 #include <errno.h>
 #include <poll.h>
 #include <pthread.h>
@@ -33,12 +34,12 @@ static bool sweep_late_calls(const char *path) {
 }
 
 // Returns false if the read is late. Without a thread the path is not probed.
-static bool await_read(const char *path) {
+static bool await_read(const char *path, int timeout_ms) {
     side_call_t *call = side_call_new(read_start);
     call->data = arena_strdup(&call->arena, path);
     bool has_thread = !side_call_start(call);
     struct pollfd end = {.fd = call->fd, .events = POLLIN};
-    while (has_thread && poll(&end, 1, PATH_PROBE_MS) < 0 && errno == EINTR) {}
+    while (has_thread && poll(&end, 1, timeout_ms) < 0 && errno == EINTR) {}
     if (!has_thread || call->has_ended) {
         side_call_release(&call);
         return true;
@@ -49,9 +50,23 @@ static bool await_read(const char *path) {
     return false;
 }
 
-err_t path_probe(const char *path, why_t *why) {
-    if (!sweep_late_calls(path) && await_read(path)) return ERR_OK;
+static err_t probe_within(const char *path, int timeout_ms, why_t *why) {
+    if (!sweep_late_calls(path) && await_read(path, timeout_ms)) return ERR_OK;
     return why_set(why, ERR_TIMEOUT, "reading %s hangs; check its disk or server", path);
+}
+
+err_t path_probe(const char *path, why_t *why) { return probe_within(path, PATH_PROBE_MS, why); }
+
+err_t path_probe_folder(const char *path, int timeout_ms, why_t *why) {
+    err_t err = probe_within(path, timeout_ms, why);
+    DIR *dir = err ? NULL : opendir(path);
+    for (const struct dirent *e; dir && !err && (e = readdir(dir));) {
+        CLEANUP(free_charp) char *entry = str_printf("%s/%s", path, e->d_name);
+        if (e->d_type != DT_REG && !streq(e->d_name, ".") && !streq(e->d_name, ".."))
+            err = probe_within(entry, timeout_ms, why);
+    }
+    if (dir) closedir(dir);
+    return err;
 }
 
 err_t path_probe_link(const char *path) {

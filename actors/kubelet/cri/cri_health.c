@@ -97,6 +97,7 @@ static void on_status(void *arg, const grpc_result_t *result) {
                                "configuration to " CNI_PLUGIN_CONF_DIR " (%s)",
                                or_empty(message));
     if (ready) repair_lost_files(me);
+    if (self->registry) actor_set_warning(me, registry_find_hang(self->registry));
     ready &= !self->repair.is_damaged;
     if (!ready || !self->layers.is_checking) // else cri_calls_on_layers_checked asks again
         cri_report_state(me, ready, network && !self->is_restarting, or_empty(message));

@@ -7,6 +7,7 @@
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
+#include "runtime/io/path_probe.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -46,6 +47,8 @@ struct registry {
     uint16_t port;
     int fd;
     char *dirs[3];  // the user's, its unpacked archives, the installed one; may be NULL
+    why_t hang;     // with `hangs`
+    bool hangs;
     uint64_t state; // of the folders' files when they were read; 0: never
     size_t names;   // how many the archives have had so far
     map_t images;   // whole name -> manifest_ref_t
@@ -350,8 +353,11 @@ const char **registry_archive_names(arena_t *arena, const char *path) {
     return names;
 }
 
+// While the folder hangs, its last content counts.
 static void refresh(registry_t *r) {
     uint64_t state = 0;
+    r->hangs = path_probe_folder(r->dirs[0], IMAGES_FOLDER_HANG_MS, &r->hang);
+    if (r->hangs) return;
     for (size_t i = 0; i < LENGTH_OF(r->dirs); i++)
         if (r->dirs[i]) state += state_of_folder(r->dirs[i]);
     if (state == r->state) return;
@@ -359,6 +365,11 @@ static void refresh(registry_t *r) {
     r->state = state;
     for (size_t i = 0; i < LENGTH_OF(r->dirs); i++)
         if (r->dirs[i]) add_folder(r, r->dirs[i]);
+}
+
+const char *registry_find_hang(registry_t *r) {
+    if (r->hangs) refresh(r);
+    return r->hangs ? r->hang.text : NULL;
 }
 
 bool registry_has(registry_t *r, const char *ref) {

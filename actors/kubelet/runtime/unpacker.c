@@ -1,6 +1,7 @@
 #include "actors/kubelet/runtime/unpacker.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/io/path_probe.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -83,6 +84,7 @@ static void start_if_new(unpacker_t *u, actor_t *me, const char *name, const cha
 
 bool unpacker_run(unpacker_t *u, actor_t *me) {
     if (child_is_running(&u->child)) return true;
+    if (path_probe_folder(u->archives, IMAGES_FOLDER_HANG_MS, NULL)) return false;
     remove_old_copies(u, actor_arena(me));
     DIR *dir = opendir(u->archives);
     for (const struct dirent *e; dir && !child_is_running(&u->child) && (e = readdir(dir));) {

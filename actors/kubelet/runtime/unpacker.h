@@ -8,6 +8,9 @@
 #include "runtime/base/map.h"
 #include <time.h>
 
+// An idle disk needs some seconds, and a process counts as hung after ten.
+enum { IMAGES_FOLDER_HANG_MS = 6000 };
+
 typedef struct {
     char *archives, *copies; // the two folders
     child_t child;           // its owner passes descriptors and the timer on

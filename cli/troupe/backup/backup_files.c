@@ -5,19 +5,18 @@
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/topology_machines.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/vec.h"
 #include "runtime/crypto/keyring_files.h"
-#include "runtime/io/files.h"
 #include "runtime/io/path_probe.h"
 #include "runtime/io/typed_file.h"
-#include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fts.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+enum { HANG_MS = 15 * 1000 }; // a disk that was idle may need some seconds
 
 // ---- collecting ---------------------------------------------------------------------------------
 typedef struct {
@@ -69,26 +68,6 @@ static bool is_left_out(const backup_collector_t *c, const FTSENT *folder) {
            is_at(folder, c->backups) || streq(folder->fts_name, ".git");
 }
 
-// A disk that was idle may need some seconds.
-static err_t await_path(const char *path, why_t *why) {
-    enum { PATIENCE_MS = 15 * 1000, STEP_MS = 200 };
-    const int64_t deadline_ms = clock_monotonic_ms() + PATIENCE_MS;
-    err_t err = path_probe(path, why);
-    while (err && wait_until(deadline_ms, STEP_MS)) err = path_probe(path, why);
-    return err;
-}
-
-// The walk would wait for ever at a mount or link that hangs.
-static err_t await_entries(arena_t *arena, const char *dir, why_t *why) {
-    const char **names = NULL;
-    size_t len = 0;
-    if (files_list(files_real(), dir, arena, &names, &len, NULL)) return ERR_OK; // the walk fails
-    err_t err = ERR_OK;
-    for (size_t i = 0; !err && i < len; i++)
-        err = await_path(arena_printf(arena, "%s/%s", dir, names[i]), why);
-    return err;
-}
-
 static err_t add_folder(backup_collector_t *c, const char *prefix, const char *dir, why_t *why) {
     if (access(dir, F_OK) && errno == ENOENT) return ERR_OK;
     char *const roots[] = {arena_strdup(c->arena, dir), NULL};
@@ -99,8 +78,8 @@ static err_t add_folder(backup_collector_t *c, const char *prefix, const char *d
         const char *below = e->fts_path + strlen(dir);
         if (e->fts_info == FTS_D && is_left_out(c, e))
             fts_set(walk, e, FTS_SKIP);
-        else if (e->fts_info == FTS_D)
-            err = await_entries(c->arena, e->fts_path, why);
+        else if (e->fts_info == FTS_D) // the walk would wait for ever at a mount that hangs
+            err = path_probe_folder(e->fts_path, HANG_MS, why);
         if (e->fts_info == FTS_DNR) err = why_errno(why, e->fts_errno, "%s", e->fts_path);
         if (e->fts_info == FTS_SLNONE)
             log_warn("backup", "%s is a link to nothing, so the backup lacks it", e->fts_path);

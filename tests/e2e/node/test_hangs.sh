@@ -60,6 +60,17 @@ await 60 on m1 mkdir "$NAS/films"
 check "the pods start when their servers are back" is_ready media player{1,2,3,4}
 check "and the volume is deleted" until_true 90 is_gone pv "$volume"
 
+# ---- an archive of images on a server that hangs
+mkdir "$WORK/m1/archives"; start_hang m1 "$WORK/m1/archives"
+ln -s "$WORK/m1/archives/app.tar" "$WORK/m1/data/images/app.tar"
+ctl run pulled --image=busybox --image-pull-policy=Always -- sleep 3600 > /dev/null
+check "a pod with another image starts" is_ready pulled
+names_archive() { troupe m1 status --data "$WORK/m1/data" --run-dir "$WORK/m1/run" | grep 'images/app.tar hangs'; }
+check "status names the archive" until_true 90 names_archive
+end_hang "$WORK/m1/archives"; rm "$WORK/m1/data/images/app.tar"
+is_green() { prints_no_line hangs troupe m1 status --data "$WORK/m1/data" --run-dir "$WORK/m1/run"; }
+check "until it is gone" until_true 90 is_green
+
 # ---- the node's own folders
 start_hang m1 "$WORK/m1/data/pods"; pod last 'emptyDir: {}'
 check "a node whose own folders hang is NotReady" until_true 120 ready_is 'no pod can start or end'
