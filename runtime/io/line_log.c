@@ -1,6 +1,7 @@
 #include "runtime/io/line_log.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/io/path_probe.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
@@ -153,6 +154,8 @@ err_t line_log_open(const line_log_options_t *options, line_log_t **ret_log, why
                         .bytes_max = options->bytes_max,
                         .files_max = options->files_max,
                         .waiting = TEXT_HEAP};
+    why_t hang;
+    if (path_probe(log->path, &hang)) log_warn("log", "the start waits: %s", hang.text);
     err_t err = open_file(log) < 0 ? why_errno(why, errno, "write %s", log->path) : ERR_OK;
     pthread_mutex_init(&log->lock, NULL);
     pthread_cond_init(&log->changed, NULL);

@@ -107,9 +107,16 @@ static err_t check_audit_policy(const char *path, text_t *warnings, why_t *why) 
     return err ? err : audit_policy_parse(arena, path, text_str(&text), &policy, warnings, why);
 }
 
+static bool warn_of_hang(config_checker_t *c, config_place_t at) {
+    why_t why;
+    if (!at.node || !*at.node->text || !path_probe(at.node->text, &why)) return false;
+    report(&c->found.warnings, at, "%s", why.text);
+    return true;
+}
+
 static void check_named_file(config_checker_t *c, config_place_t at,
                              err_t (*check)(const char *path, text_t *warnings, why_t *why)) {
-    if (!at.node || !*at.node->text) return;
+    if (!at.node || !*at.node->text || warn_of_hang(c, at)) return;
     text_t warnings = {.arena = c->arena};
     why_t why = {0};
     err_t err = check(at.node->text, &warnings, &why);
@@ -118,11 +125,8 @@ static void check_named_file(config_checker_t *c, config_place_t at,
 }
 
 static void check_readable(config_checker_t *c, config_place_t at) {
-    why_t why;
-    if (!at.node || !*at.node->text) return;
-    if (path_probe(at.node->text, &why))
-        report(&c->found.warnings, at, "%s", why.text);
-    else if (access(at.node->text, R_OK) < 0)
+    if (!at.node || !*at.node->text || warn_of_hang(c, at)) return;
+    if (access(at.node->text, R_OK) < 0)
         report(&c->found.warnings, at, "%s: %s", at.node->text, strerror(errno));
 }
 
@@ -159,6 +163,7 @@ static void check_gateway(config_checker_t *c, const checked_actor_t *a) {
     check_named_file(c, place_of(c, a, "tokenFile"), check_tokens);
     check_named_file(c, place_of(c, a, "authenticationConfig"), check_authentication);
     check_named_file(c, place_of(c, a, "auditPolicy"), check_audit_policy);
+    (void)warn_of_hang(c, place_of(c, a, "auditLog"));
 }
 
 // A mistake stops only the pulls of images, so it does not keep a machine from starting.

@@ -2,6 +2,7 @@
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/settings/cluster_keys.h"
 #include "runtime/base/str_list.h"
+#include "runtime/io/path_probe.h"
 #include "runtime/linux/program.h"
 #include <dirent.h>
 #include <errno.h>
@@ -179,7 +180,10 @@ static void note_backups(text_t *out, const topology_t *t) {
     if (!role_is_in(t, "apiserver") || backup_config_read(out->arena, &t->vars, &config, NULL) ||
         !read_sources(out->arena, t, &backup_role, &sources))
         return;
-    if (!is_empty(config.hook) && access(config.hook, X_OK)) {
+    why_t hang;
+    if (!is_empty(config.hook) && path_probe(config.hook, &hang)) {
+        add_note(out, role_place(&sources, "hook"), "%s", hang.text);
+    } else if (!is_empty(config.hook) && access(config.hook, X_OK)) {
         const char *cause = strerror(errno);
         add_note(out, role_place(&sources, "hook"), "%s cannot be run: %s", config.hook, cause);
     }

@@ -67,6 +67,11 @@ check_text "none is written below a share that is not mounted" 'nas, which is no
 if [ -c /dev/fuse ]; then
     start_hang m1 "$WORK/nas"
     check_text "status names a share that hangs" 'reading .*/nas/troupe/.* hangs' "$(t m1 status)"
+    settings "interval: 0s, hook: $WORK/nas/hook"
+    echo "auditLog: $WORK/nas/audit.log" > "$WORK/m1/config/config.yaml"
+    said=$(t m1 check --wait 1 --no-traffic); rm "$WORK/m1/config/config.yaml"
+    check_text "check names a hook there" 'reading .*/nas/hook hangs' "$said"
+    check_text "and an audit log" 'reading .*/nas/audit.log hangs' "$said"
     end_hang "$WORK/nas"
 fi
 settings 'dir: backups'
