@@ -133,6 +133,12 @@ static void ask_about_volumes(client_t *client, arena_t *arena, const topology_v
     status->volume_failures = failures.at;
 }
 
+static bool is_witness(const Store__StatusReply *store, const char *member) {
+    for (size_t i = 0; i < store->n_peers; i++)
+        if (streq(store->peers[i]->member, member)) return streq(store->peers[i]->role, "witness");
+    return false;
+}
+
 // Without a majority the API server cannot answer: the status says so, and goes on.
 static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status_t *status) {
     if (is_empty(status->store->leader)) {
@@ -170,7 +176,9 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
         status->timeouts = timeouts_describe(arena, timeouts);
     client_destroy(&client);
     if (err) {
-        status->api_problem = arena_strdup(arena, why.text);
+        status->api_problem = is_witness(status->store, o->vars.node)
+                                  ? "this is a witness; type `troupe status` on a master"
+                                  : arena_strdup(arena, why.text);
         return;
     }
     status->machines = (const ProtobufCMessage *const *)machines.at;

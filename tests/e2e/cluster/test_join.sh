@@ -76,7 +76,8 @@ check "a user on another computer" on w1 "$BIN/troupectl" --config "$WORK/anna.c
 if took=$(until_true 20 voters_are 3); then ok "all three masters vote ($took ms)"; else not_ok "all three masters vote"; ctl get machines -o yaml | sed 's/^/#   /'; fi
 check "a witness joins" join v --witness
 until_true 20 voters_are 4 > /dev/null && ok "it votes, too" || { not_ok "it votes, too"; ctl get machines -o yaml | sed 's/^/#   /'; }
-check "and leaves the store" ctl delete machine v --timeout=20s
+check_text "its status points to the masters" 'nodes: +not known: this is a witness' "$(cluster v status 2>&1)"
+check "it leaves the store" ctl delete machine v --timeout=20s
 
 power_cut m1
 export CTL_HOST=m2
