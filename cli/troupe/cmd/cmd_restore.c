@@ -108,7 +108,7 @@ static err_t open_backup(restore_job_t *job, const char *identity, int *ret_fd, 
     job->was_encrypted = backup_is_encrypted(named);
     if (job->was_encrypted) {
         if (!identity)
-            return why_set(why, ERR_USAGE, "%s is encrypted; name its key with --identity", named);
+            return why_set(why, ERR_USAGE, "the backup is encrypted; name its key with --identity");
         err_t err = backup_decrypt(named, identity, ret_fd, why);
         if (err) return err;
         job->path = arena_printf(job->arena, "/proc/self/fd/%d", *ret_fd);
@@ -294,8 +294,7 @@ static err_t write_store(const restore_job_t *job, why_t *why) {
     return err;
 }
 
-// A configuration that the machine had already may lack the recipients. No plain backup is made
-// then.
+// The machine's own configuration may lack the recipients. It must make no plain backups then.
 static err_t keep_encryption(const restore_job_t *job, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
     backup_config_t config;

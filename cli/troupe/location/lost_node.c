@@ -37,7 +37,7 @@ static void add_bare_pods(text_t *out, const char *node, const admin_list_t *pod
     for (size_t i = 0; i < pods->len; i++) {
         const Core__Pod *pod = (const Core__Pod *)pods->at[i];
         if (streq(or_empty(pod->spec->nodename), node) && !object_controller(&pod->base) &&
-            !pod_has_ended(pod))
+            !pod_has_ended(pod) && !pod_is_mirror(&pod->base))
             text_addf(out, "    for the pod %s:  sudo troupe restore --only %s\n",
                       pod->metadata->name, pod->metadata->namespace_);
     }
