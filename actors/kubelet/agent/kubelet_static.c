@@ -6,12 +6,10 @@
 //
 // Two rules decide all:
 //  1. A pod ends when the folder has been without it for MISSING_MS. That time begins anew while
-//  the
-//     folder or the pod's file cannot be read. The file of a pod that was found on the machine is
-//     not known, so all files count for it.
-//  2. A pod starts when no other static pod has its name. For an invalid pod, which earlier
-//  releases
-//     have run, too, that includes the pods that were found on the machine.
+//     the folder or the pod's file cannot be read. The file of a pod that was found on the machine
+//     is not known, so all files count for it.
+//  2. A pod starts when no other static pod has its name. An invalid pod also waits while one of
+//     that name was found on the machine. Otherwise it starts, as in all releases.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/agent/static_folder.h"
 #include "runtime/io/side_call.h"

@@ -10,8 +10,10 @@
 #include <time.h>
 #include <unistd.h>
 
+enum { COMPARED_MAX_BYTES = 256 << 20 };
+
 #define STAMP     "%Y%m%dT%H%M%SZ"
-#define SIZE_FILE "last-backup.size" // "/NAME BYTES", and "crc32c SUM" in a second line
+#define SIZE_FILE "last-backup.size" // "/NAME BYTES", and "sum NUMBER" in a second line
 
 const char *backup_name(arena_t *arena, const char *node, int64_t wall_ms, bool is_encrypted) {
     char stamp[sizeof "YYYYMMDDThhmmssZ"] = "";
@@ -100,7 +102,7 @@ backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars) {
     return wall_ms < 0 ? (backup_entry_t){0} : (backup_entry_t){arena_strdup(arena, path), wall_ms};
 }
 
-// Returns a positive number, also for a file that cannot be read.
+// Returns the CRC-32C plus one, since 0 stands for a missing line of SIZE_FILE.
 static int64_t checksum_of(const char *path) {
     enum { BLOCK_BYTES = 64 << 10 };
     char block[BLOCK_BYTES];
@@ -121,7 +123,7 @@ err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why)
         return why_errno(why, errno, "%s", link);
     fs_sync_parent(link);
     CLEANUP(free_charp)
-    char *size = str_printf("%s %lld\ncrc32c %lld\n", strrchr(path, '/'), (long long)st.st_size,
+    char *size = str_printf("%s %lld\nsum %lld\n", strrchr(path, '/'), (long long)st.st_size,
                             (long long)checksum_of(path));
     return fs_replace_unsynced(size_file, size, strlen(size), 0644, why);
 }
@@ -132,8 +134,8 @@ const char *backup_find_damage(const topology_vars_t *vars, const char *last) {
     const int64_t bytes = fs_number_after(size_file, strrchr(last, '/'));
     if (!bytes || stat(last, &st)) return NULL;
     if (st.st_size < bytes) return "has been cut short";
-    const int64_t sum = fs_number_after(size_file, "\ncrc32c ");
-    const bool can_compare = sum && st.st_size <= BACKUP_COMPARED_MAX_BYTES && !access(last, R_OK);
+    const int64_t sum = fs_number_after(size_file, "\nsum ");
+    const bool can_compare = sum && st.st_size <= COMPARED_MAX_BYTES && !access(last, R_OK);
     return can_compare && checksum_of(last) != sum ? "is damaged" : NULL;
 }
 

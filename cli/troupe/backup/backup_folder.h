@@ -45,9 +45,8 @@ void backup_retain(backup_list_t all, const lineage_t *own, const backup_config_
 // backup. The path is NULL if there is none.
 backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars);
 err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why) MUST_USE;
-// Returns how the last backup differs from what was written, or NULL. Of a larger file only the
-// size is compared, because a person waits.
-enum { BACKUP_COMPARED_MAX_BYTES = 256 << 20 };
+// Returns how the last backup differs from what was written, or NULL. Above 256 MiB it compares
+// only the size, because a person waits.
 const char *backup_find_damage(const topology_vars_t *vars, const char *last);
 // Returns the time until the next backup; 0: it is due.
 int64_t backup_due_in_ms(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms);

@@ -255,8 +255,7 @@ static err_t refuse_few_voters(const store_ops_t *o, const char *named, arena_t 
                    o->vars.node);
 }
 
-// A damaged store may lack any of its files, but then it lies in a data folder under its usual
-// name.
+// DATA/store always counts as a store, because damage may have taken any of its files.
 static err_t refuse_foreign_folder(const char *dir, arena_t *arena, why_t *why) {
     static const char *const signs[] = {"log/lock", "db/CURRENT", DISK_REJOIN_MARK};
     const char **names = NULL;
