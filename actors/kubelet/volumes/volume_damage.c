@@ -72,7 +72,8 @@ void sweep_report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume)
     else
         why_set(
             &why, ERR_NOT_FOUND,
-            "the folder %s of claim %s/%s is missing. Put it back, or fetch its backup with "
+            "the folder %s of claim %s/%s is missing. Put it back while its pods are stopped, or "
+            "fetch its backup with "
             "`troupe restore --volumes`. If a restore has undone its `troupe volume move`, repeat "
             "that move instead. To go on without its data, type on that node: sudo mkdir -m 777 -p "
             "%s",
@@ -99,7 +100,8 @@ static void report_if_without_data(volume_sweep_t *s, const Node__LocalVolume *v
         return;
     why_t why;
     why_set(&why, ERR_NOT_FOUND,
-            "the folder %s/data of claim %s/%s is missing. Put it back. To go on without its data, "
+            "the folder %s/data of claim %s/%s is missing. Put it back while its pods are stopped. "
+            "To go on without its data, "
             "type on that node: sudo mkdir -m 777 %s/data",
             mount, volume->namespace_, volume->claim, mount);
     sweep_note_failure(s, &why);

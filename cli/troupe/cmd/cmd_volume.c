@@ -178,7 +178,8 @@ static err_t restore(volume_folders_t *all, const topology_vars_t *vars, const c
                "volume has the policy Retain. To keep them, restore them to another claim.\n",
                namespace_, claim, done.replaced);
     else
-        printf("The data wait for claim %s/%s of the class %s. Create it and its pod, which then "
+        printf("The data wait for claim %s/%s of the class %s. If it is missing, create it and its "
+               "pod, which then "
                "runs on this node.\nIf the claim has a volume on another node, delete the claim "
                "first. Those "
                "data go to that node's trash.\n",
