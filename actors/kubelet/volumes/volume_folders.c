@@ -184,3 +184,10 @@ void volume_folder_forget(volume_folders_t *all, volume_folder_t *folder) {
     (void)unlink(record_path(all, folder));
     *folder = (volume_folder_t){0};
 }
+
+bool volume_folder_is_later(const volume_folders_t *all, const volume_folder_t *a,
+                            const volume_folder_t *b) {
+    if (a->is_in_trash != b->is_in_trash) return b->is_in_trash;
+    if (a->record.revision != b->record.revision) return a->record.revision > b->record.revision;
+    return volume_record_age_ms(&a->record, all->now) < volume_record_age_ms(&b->record, all->now);
+}

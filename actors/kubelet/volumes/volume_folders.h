@@ -68,3 +68,6 @@ err_t volume_folder_move(volume_folders_t *all, volume_folder_t *folder, const v
                          why_t *why) MUST_USE;
 // Deletes the record of a folder that is gone.
 void volume_folder_forget(volume_folders_t *all, volume_folder_t *folder);
+// Returns true if `a` was in use later than `b`. Both are folders of one claim.
+bool volume_folder_is_later(const volume_folders_t *all, const volume_folder_t *a,
+                            const volume_folder_t *b);

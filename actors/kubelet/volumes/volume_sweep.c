@@ -18,17 +18,19 @@ enum { DELETE_SLICE_MS = 1000, NEXT_SLICE_MS = 10 };
 
 // ---- data that wait for a claim -----------------------------------------------------------------
 // A person's order comes first. Of two other folders the later one has the newer data.
-static bool is_preferred(const volume_record_t *a, const volume_record_t *b) {
-    if (a->state == b->state) return a->revision > b->revision;
-    return a->state == VOLUME_STATE_RESTORED ||
-           (a->state == VOLUME_STATE_DELETED && b->state != VOLUME_STATE_RESTORED);
+static bool is_preferred(const volume_folders_t *all, const volume_folder_t *a,
+                         const volume_folder_t *b) {
+    const volume_state_t state = a->record.state, other = b->record.state;
+    if (state == other) return volume_folder_is_later(all, a, b);
+    return state == VOLUME_STATE_RESTORED ||
+           (state == VOLUME_STATE_DELETED && other != VOLUME_STATE_RESTORED);
 }
 
 static err_t take_waiting_data(volume_folders_t *all, const Node__LocalVolume *volume, why_t *why) {
     volume_folder_t *best = NULL;
     for (size_t i = 0; i < all->len; i++)
         if (volume_record_is_for(&all->at[i].record, volume) &&
-            (!best || is_preferred(&all->at[i].record, &best->record)))
+            (!best || is_preferred(all, &all->at[i], best)))
             best = &all->at[i];
     if (!best) return ERR_OK;
     const char *path = volume_folder_path(all, best);

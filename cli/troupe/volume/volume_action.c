@@ -69,16 +69,19 @@ static err_t act_list(volume_action_t *a, why_t *why) {
 }
 
 // ---- deleted claims -----------------------------------------------------------------------------
-// After an interruption the data already wait for the claim.
+// After an interruption the data already wait for the claim. A claim that a restore has brought
+// back may have been deleted twice, with one UID.
 static volume_folder_t *find_deleted(const volume_action_t *a) {
-    volume_folder_t *waiting = NULL;
+    volume_folder_t *latest = NULL, *waiting = NULL;
     for (volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++) {
         if (!volume_record_names(&f->record, text_of(a, "namespace"), text_of(a, "claim")))
             continue;
-        if (streq(or_empty(f->record.claim_uid), text_of(a, "claimUid"))) return f;
+        if (streq(or_empty(f->record.claim_uid), text_of(a, "claimUid")) &&
+            (!latest || volume_folder_is_later(&a->all, f, latest)))
+            latest = f;
         if (f->record.state == VOLUME_STATE_RESTORED) waiting = f;
     }
-    return waiting;
+    return latest ? latest : waiting;
 }
 
 // A former primary that was away when its volume ended has missed the last writes.

@@ -384,6 +384,20 @@ Test(volume_sweep, a_copy_of_a_replicated_volume_stays_one_when_the_former_class
     cr_expect(exists("a/replica"));
 }
 
+Test(volume_sweep, of_two_deletions_of_one_claim_the_later_one_comes_back)
+{
+    static const char *const names[] = {"a", "b", "c"};
+    static const int ages_ms[] = {9000, 1000, 5000};
+    for (size_t i = 0; i < LENGTH_OF(names); i++) use_and_delete(names[i]);
+    for (size_t i = 0; i < LENGTH_OF(names); i++)
+        put(TEXT(".trash/.claims/%s", names[i]),
+            TEXT("{\"state\":\"deleted\",\"ageMs\":%d,\"namespace\":\"shop\",\"claim\":\"db\","
+                 "\"claimUID\":\"x\"}",
+                 ages_ms[i]));
+    sweep(volume("x", BOUND));
+    cr_expect(exists("x/b"));
+}
+
 Test(volume_sweep, a_second_copy_leaves_the_trash_only_for_its_own_volume_after_a_restore)
 {
     use_and_delete("a");
