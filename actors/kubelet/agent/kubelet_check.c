@@ -135,6 +135,7 @@ static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
         kubelet_sweep_finding(me),
         kubelet_sandbox_finding(me),
         kubelet_static_finding(me),
+        kubelet_mirror_finding(me),
         kubelet_list_finding(me),
         kubelet_images_finding(me),
         report_finding(me, BACKUP_FAILURE_FILE, "BackupFailed",

@@ -277,6 +277,7 @@ bool kubelet_images_are_busy(actor_t *me); // they are being listed, or one is b
 // Returns true if a pod without an entry may be the static pod of a file that cannot be read.
 bool kubelet_static_holds(actor_t *me, const char *uid, const char *ns, const char *name);
 Node__HostFinding *kubelet_static_finding(actor_t *me); // NULL: the folder was read in full
+Node__HostFinding *kubelet_mirror_finding(actor_t *me); // NULL: the API refuses no static pod
 bool kubelet_is_mirror(const record_t *record);
 void kubelet_mirror_changed(actor_t *me, const record_t *was, const record_t *is);
 

@@ -8,8 +8,8 @@
 //  1. A pod ends when the folder has been without it for MISSING_MS. That time begins anew while
 //     the folder or the pod's file cannot be read. The file of a pod that was found on the machine
 //     is not known, so all files count for it.
-//  2. A pod starts when no other static pod has its name. An invalid pod also waits while one of
-//     that name was found on the machine. Otherwise it starts, as in all releases.
+//  2. A pod starts when no other static pod has its name. A new invalid pod also waits while any
+//     pod stays by rule 1, since it may be that one with a mistake. Otherwise it starts.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/agent/static_folder.h"
 #include "runtime/io/side_call.h"
@@ -76,26 +76,34 @@ bool kubelet_static_holds(actor_t *me, const char *uid, const char *ns, const ch
     return !find_named(me, ns, name); // else a readable file has replaced it
 }
 
-static const char *find_refusal(const kubelet_static_t *k) {
-    size_t at = 0;
-    for (void *file; map_next(&k->files, &at, NULL, &file);)
-        if (((const static_file_t *)file)->refusal) return ((const static_file_t *)file)->refusal;
-    return NULL;
-}
-
-Node__HostFinding *kubelet_static_finding(actor_t *me) {
-    const kubelet_static_t *k = module_state(me, MODULE_STATIC);
-    const char *text = k->finding ? k->finding : find_refusal(k);
-    if (!text) return NULL;
+static Node__HostFinding *new_finding(actor_t *me, const char *name, const char *text) {
     Node__HostFinding *finding = msg_new(actor_arena(me), &node__host_finding__descriptor);
-    finding->name = k->finding ? "StaticPodsUnreadable" : "StaticPodRefused";
+    finding->name = name;
     finding->text = text;
     return finding;
 }
 
+Node__HostFinding *kubelet_static_finding(actor_t *me) {
+    const kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    return k->finding ? new_finding(me, "StaticPodsUnreadable", k->finding) : NULL;
+}
+
+Node__HostFinding *kubelet_mirror_finding(actor_t *me) {
+    const kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    size_t at = 0;
+    for (void *value; map_next(&k->files, &at, NULL, &value);) {
+        const static_file_t *file = value;
+        if (file->refusal) return new_finding(me, "StaticPodRefused", file->refusal);
+    }
+    return NULL;
+}
+
 static void keep_finding(actor_t *me, const char *problem) {
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
-    char *text = problem ? str_printf("static pods are left as they are: %s", problem) : NULL;
+    char *text =
+        problem ? str_printf("static pods are left as they are%s: %s",
+                             k->has_read_all ? "" : ", so after a reboot some are down", problem)
+                : NULL;
     if (!streq(or_empty(text), or_empty(k->finding))) kubelet_check_again(me);
     free(k->finding);
     k->finding = text;
@@ -108,7 +116,8 @@ static void keep_refusal(actor_t *me, const entry_t *e, const char *reason) {
     if (!file || !reason == !file->refusal) return;
     free(file->refusal);
     file->refusal = reason ? str_printf("the API refuses the static pod of %s, so no Service has "
-                                        "it: %.300s. To fix it: remove this cause",
+                                        "it, and with network policies it does not start: %.300s. "
+                                        "To fix it: remove this cause",
                                         file->path, reason)
                            : NULL;
     kubelet_check_again(me);
@@ -162,26 +171,32 @@ static bool end_pods(actor_t *me, const static_folder_t *f) {
     return is_waiting || (!k->has_read_all && !f->problem);
 }
 
-static bool would_replace_found_pod(const kubelet_t *self, const static_pod_t *pod) {
-    const char *uid = pod->pod->metadata->uid;
-    if (map_get(&self->on_runtime, uid)) return false;
+// Returns true if a static pod stays although the reading lacks it.
+static bool holds_any_pod(actor_t *me, const static_folder_t *f) {
+    const kubelet_t *self = actor_state(me);
+    const kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    size_t at = 0;
+    for (const char *uid; map_next(&k->files, &at, &uid, NULL);)
+        if (!find_uid(f, uid)) return true;
     for (size_t i = 0; i < self->orphans.len; i++) {
         const record_t *found = self->orphans.at[i];
-        if (static_pod_is_named(pod, found->namespace_, found->name) && !streq(found->uid, uid))
+        if (!find_uid(f, found->uid) &&
+            kubelet_static_holds(me, found->uid, found->namespace_, found->name))
             return true;
     }
     return false;
 }
 
 // Applies rule 2. Returns true if the pod waits for one that is ending.
-static bool start_pod(actor_t *me, const static_pod_t *pod) {
+static bool start_pod(actor_t *me, const static_folder_t *f, const static_pod_t *pod) {
     kubelet_t *self = actor_state(me);
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
     const Meta__ObjectMeta *meta = pod->pod->metadata;
     const entry_t *other = map_get(&self->by_uid, meta->uid);
     if (!other) other = find_named(me, meta->namespace_, meta->name);
     if (other) return other->gone;
-    if (pod->is_invalid && would_replace_found_pod(self, pod)) return false;
+    if (pod->is_invalid && !map_get(&self->on_runtime, meta->uid) && holds_any_pod(me, f))
+        return false;
     static_file_t *file = NEW(static_file_t);
     file->path = str_dup(pod->path);
     free_file(map_put(&k->files, meta->uid, file));
@@ -200,8 +215,8 @@ static bool follow(actor_t *me, const static_folder_t *f) {
     // If two pods have one name, the one that runs already comes first.
     for (size_t i = 0; i < f->pods_len; i++)
         if (map_get(&self->on_runtime, f->pods[i].pod->metadata->uid))
-            is_waiting |= start_pod(me, &f->pods[i]);
-    for (size_t i = 0; i < f->pods_len; i++) is_waiting |= start_pod(me, &f->pods[i]);
+            is_waiting |= start_pod(me, f, &f->pods[i]);
+    for (size_t i = 0; i < f->pods_len; i++) is_waiting |= start_pod(me, f, &f->pods[i]);
     keep_finding(me, f->problem ? f->problem : static_folder_find_duplicate(actor_arena(me), f));
     k->are_mirrors_dirty = true;
     return is_waiting;

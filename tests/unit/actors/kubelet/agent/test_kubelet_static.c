@@ -257,6 +257,28 @@ static bool has_pod_actor(static_scene_t *s, const char *text) {
                                                                                     strlen(text))));
 }
 
+Test(kubelet_static, a_mistyped_name_starts_no_second_pod)
+{
+    static_scene_t s;
+    scene_open(&s);
+    put("static/a.yaml", POD("A"));
+    const uint64_t of_name = hash_fnv64a("n1A", strlen("n1A"));
+    const char *address =
+        arena_printf(&s.arena, "pod/default.A-n1.%016llx%016llx", (unsigned long long)of_name,
+                     (unsigned long long)hash_fnv64a_more(of_name, POD("A"), strlen(POD("A"))));
+    expect_first_container(&s);
+    cr_expect_not(sim_actor(s.rig->sim, address));
+    restart(&s);
+    expect_first_container(&s);
+    cr_expect_not(sim_actor(s.rig->sim, address));
+    put("static/a.yaml", POD("a"));
+    expect_first_container(&s);
+    put("static/c.yaml", POD("A"));
+    expect_first_container(&s);
+    cr_expect(sim_actor(s.rig->sim, address), "alone it starts, as in earlier releases");
+    scene_close(&s);
+}
+
 Test(kubelet_static, a_second_file_with_the_same_name_waits_for_the_first)
 {
     static const char second[] = POD("a, labels: {from: second}");
