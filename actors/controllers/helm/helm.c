@@ -253,30 +253,32 @@ static bool is_unmanaged(const Custom__Object *chart) {
     return object_annotation(&chart->base, "helmcharts.helm.cattle.io/unmanaged");
 }
 
-// `uid` NULL: the chart has no HelmChartConfig.
-static void note_config(controller_t *c, const Meta__ObjectMeta *meta, const char *uid) {
+// `note` NULL: the chart has no HelmChartConfig.
+static void note_config(controller_t *c, const Meta__ObjectMeta *meta, const char *note) {
     arena_t *arena = controller_arena(c);
     patch_metadata(c, meta,
-                   uid ? json_printf(arena, "'annotations':{'" HELM_CONFIG_KEY "':'%s'}", uid)
-                       : json_printf(arena, "'annotations':{'" HELM_CONFIG_KEY "':null}"));
+                   note ? json_printf(arena, "'annotations':{'" HELM_CONFIG_KEY "':'%s'}", note)
+                        : json_printf(arena, "'annotations':{'" HELM_CONFIG_KEY "':null}"));
 }
 
-// A HelmChartConfig that has gone with its definition is no order to upgrade without its values.
-// Returns false if the chart must wait.
+// A missing HelmChartConfig is no order to upgrade without its values if it has gone with its
+// definition, or if the chart has come back without it. Returns false if the chart must wait.
 static bool follow_config(controller_t *c, const helm_found_t *found) {
     const Custom__Object *chart = found->chart;
-    const char *noted = object_annotation(&chart->base, HELM_CONFIG_KEY);
+    const char *noted = or_empty(object_annotation(&chart->base, HELM_CONFIG_KEY));
     const char *definition = found->definitions[HELM_CONFIGS];
-    const char *wanted = found->config ? definition : NULL;
-    if (streq(or_empty(noted), or_empty(wanted))) return true;
-    if (wanted || streq(or_empty(noted), or_empty(definition)))
+    const char *present =
+        definition ? arena_printf(controller_arena(c), "%s/%s", definition, chart->metadata->uid)
+                   : NULL;
+    const char *wanted = found->config ? present : NULL;
+    if (streq(noted, or_empty(wanted))) return true;
+    if (wanted || streq(noted, or_empty(present)))
         note_config(c, chart->metadata, wanted);
     else
         controller_event(c, helm_kind_of(c, HELM_CHARTS), &chart->base, EVENT_WARNING,
-                         "InvalidChart", "%s",
-                         "its HelmChartConfig has gone with the definition of that kind, so the "
-                         "release stays as it is. "
-                         "Create it again, or remove the annotation " HELM_CONFIG_KEY);
+                         "InvalidChart",
+                         "its HelmChartConfig is missing, so the release stays as it is. "
+                         "Create or undelete that, or remove the annotation " HELM_CONFIG_KEY);
     return false;
 }
 

@@ -13,7 +13,7 @@
 // HELM_IMPORTED if the release is already as the HelmChart says.
 #define HELM_HASH_KEY   "troupe.io/helm-hash"
 #define HELM_IMPORTED   "imported"
-// On a HelmChart that has a HelmChartConfig: the UID of the definition of that kind.
+// On a HelmChart that has a HelmChartConfig: the UIDs of that kind's definition and of the chart.
 #define HELM_CONFIG_KEY "troupe.io/helm-config"
 #define HELM_FINALIZER  "troupe.io/helm-uninstall"
 

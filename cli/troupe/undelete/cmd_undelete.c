@@ -214,25 +214,46 @@ static void advise_helm(undelete_job_t *u) {
     }
 }
 
-// Helm creates the claims of a chart again, and they are empty.
-static void name_chart_claims(undelete_job_t *u) {
-    const kind_t *claims = &persistentvolumeclaim_kind;
-    if (!streq(u->target.kind->name, "HelmChart")) return;
+static bool stays_deleted(const undelete_job_t *u, const deleted_copy_t *copy, const kind_t *kind,
+                          const char *name) {
+    for (size_t i = 0; i < u->used.len; i++)
+        if (u->used.at[i] == copy) return false;
+    return copy ==
+           undelete_find(u->arena, u->copies.all.at, u->copies.all.len, kind, copy->ns, name);
+}
+
+// Helm creates the claims of a chart again, and they are empty. Other values may delete them.
+static void name_chart_parts(undelete_job_t *u, const Meta__ObjectMeta *chart) {
     for (const deleted_copy_t *c = u->copies.all.at; c < u->copies.all.at + u->copies.all.len;
          c++) {
+        const kind_t *kind = deleted_store_kind(u->arena, u->scheme, c);
+        const bool is_config = kind && streq(kind->name, "HelmChartConfig");
         backup_object_t o;
         why_t ignored;
-        if (deleted_store_kind(u->arena, u->scheme, c) != claims ||
-            deleted_store_read(&u->copies, c, claims, &o, &ignored) ||
-            !streq(or_empty(object_annotation(o.message, "meta.helm.sh/release-name")),
-                   u->target.name))
+        if ((!is_config && kind != &persistentvolumeclaim_kind) ||
+            deleted_store_read(&u->copies, c, kind, &o, &ignored))
             continue;
         const char *name = object_meta_read(o.message)->name;
-        if (c == undelete_find(u->arena, u->copies.all.at, u->copies.all.len, claims, c->ns, name))
-            text_addf(&u->lines,
-                      "%s stays deleted, and Helm creates it EMPTY. To keep its data, FIRST type "
-                      "`troupe undelete pvc/%s -n %s`\n",
-                      name_of(u, c), name, c->ns);
+        const char *release =
+            is_config ? name : object_annotation(o.message, "meta.helm.sh/release-name");
+        if (!streq(or_empty(release), chart->name) ||
+            (is_config && !streq(c->ns, chart->namespace_)) || !stays_deleted(u, c, kind, name))
+            continue;
+        text_addf(&u->lines,
+                  is_config
+                      ? "%s stays deleted. To keep the chart's values, FIRST type `troupe undelete "
+                        "helmchartconfig/%s -n %s`\n"
+                      : "%s stays deleted, and Helm creates it EMPTY. To keep its data, FIRST type "
+                        "`troupe undelete pvc/%s -n %s`\n",
+                  name_of(u, c), name, c->ns);
+    }
+}
+
+static void name_parts_of_charts(undelete_job_t *u) {
+    for (size_t i = 0; i < u->plan.all.len; i++) {
+        const revived_object_t *r = u->plan.all.at[i];
+        if (!r->present && streq(r->object.kind->name, "HelmChart"))
+            name_chart_parts(u, &r->former);
     }
 }
 
@@ -254,7 +275,7 @@ static err_t bring_back(undelete_job_t *u, why_t *why) {
                 err = plan_copy(u, choice.others.at[i], false, why);
     if (err) return err;
     advise_helm(u);
-    name_chart_claims(u);
+    name_parts_of_charts(u);
     (void)fputs(text_str(&u->lines), stdout);
     err = store_confirm(&u->flags->ops, "They get new UIDs, and workloads start.", why);
     return err ? err : undelete_claims_run(&u->claims, why);

@@ -41,7 +41,7 @@ for b in 3 4 5; do
     check "also directly after a change of a Secret" until_true 90 has_values inline "{\"a\":1,\"b\":$b,\"c\":\"x,\$(HOME)\",\"d\":2,\"e\":1}" shop
 done
 ctl delete crd helmchartconfigs.helm.cattle.io --timeout="$(limit_s 30)s" > /dev/null
-check "a chart waits if its HelmChartConfig has gone with the definition" until_true 60 has_event inline 'InvalidChart.*gone with the definition'
+check "a chart waits if its HelmChartConfig has gone with the definition" until_true 60 has_event inline 'InvalidChart.*HelmChartConfig is missing'
 configure() { chart inline "values: {b: $1}, valuesSecrets: [{name: values, keys: [v]}]" HelmChartConfig | ctl apply -f -; }
 check_text "and keeps its values" '"b":5' "$(ctl get configmap inline -n shop -o 'jsonpath={.data.all}')"
 await 60 configure 6
@@ -51,6 +51,10 @@ ctl delete helmchartconfig inline > /dev/null
 # shellcheck disable=SC2016
 check "deleting the HelmChartConfig itself takes its values away" until_true 90 has_values inline '{"a":1,"b":1,"c":"x,$(HOME)","d":2}' shop
 await 60 configure 7
+is_noted() { ctl get helmchart "$1" -o yaml | grep troupe.io/helm-config; }
+await 60 is_noted inline
+ctl get helmchart inline -o json | jq '.metadata |= {name: "copy", annotations}' | ctl create -f - > /dev/null
+check "a chart that comes back without its HelmChartConfig waits, too" until_true 60 has_event copy 'HelmChartConfig is missing'
 ctl delete secret values > /dev/null
 check "a missing Secret starts no Job" until_true 30 has_event inline 'InvalidChart.*Secret values has no key v'
 chart inline 'values: {broken: true}, failurePolicy: abort' HelmChartConfig | ctl apply -f - > /dev/null

@@ -76,8 +76,14 @@ ctl create -f - > /dev/null << END
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: of-chart, namespace: shop, annotations: {meta.helm.sh/release-name: app}},
  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
 END
-ctl delete helmchart app > /dev/null; ctl delete -n shop pvc/of-chart > /dev/null
+await 30 ctl get helmchartconfigs -o name
+ctl create -f - > /dev/null <<< '{apiVersion: helm.cattle.io/v1, kind: HelmChartConfig, metadata: {name: app}, spec: {}}'
+ctl delete helmchart/app helmchartconfig/app > /dev/null; ctl delete -n shop pvc/of-chart > /dev/null
 check_text "a HelmChart names its deleted claims" 'EMPTY.*undelete pvc/of-chart -n shop' "$(undelete helmchart/app --dry-run)"
+check_text "and its deleted values" 'FIRST type .troupe undelete helmchartconfig/app -n default' "$(undelete helmchart/app --dry-run)"
+said=$(undelete namespace/default --since 10m --dry-run)
+check_text "so does its namespace, for claims elsewhere" 'EMPTY.*undelete pvc/of-chart -n shop' "$said"
+check "which brings the values back by itself" prints_no_line 'undelete helmchartconfig' echo "$said"
 t m1 undelete --erase pvc/of-chart -n shop --yes > /dev/null
 ctl create -f - > /dev/null <<< '{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: high}, value: 9}'
 ctl create namespace part > /dev/null; ctl create configmap -n part parent > /dev/null
