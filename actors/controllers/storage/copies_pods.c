@@ -7,10 +7,12 @@ enum { DEFAULT_TOLERATION_S = 300, MS_PER_S = 1000 };
 
 // The node controller delays NoExecute, or leaves it out, when many nodes are lost. That protects
 // pods whose nodes are only cut off. A failover is safe even then, so NoSchedule counts as well.
+// A node that restarts has that taint, too, but stays Ready and keeps its pods.
 const Core__Taint *copies_lost_taint(const Core__Node *node) {
     static const Core__Taint lost[] = {
         {.key = "node.kubernetes.io/unreachable", .effect = "NoExecute"},
         {.key = "node.kubernetes.io/not-ready", .effect = "NoExecute"}};
+    if (node_is_ready(node->status)) return NULL;
     for (size_t k = 0; k < LENGTH_OF(lost); k++)
         for (size_t i = 0; node->spec && i < node->spec->n_taints; i++)
             if (streq(or_empty(node->spec->taints[i]->key), lost[k].key)) return &lost[k];

@@ -1,4 +1,5 @@
 // Replicated volumes in a simulated cluster. The test writes what the nodes would report.
+#include "actors/controllers/storage/copies_pods.h"
 #include "actors/kubelet/kubelet.h"
 #include "runtime/api/replicas/verdict.h"
 #include "runtime/client/api_client.h"
@@ -172,6 +173,19 @@ Test(copies, a_failover_also_comes_when_most_nodes_are_lost)
     cr_assert_str_empty(take_over());
     rig_run(rig, 1000);
     cr_expect_str_eq(field("Pod", "db-0", "spec.nodeName"), "node-2");
+}
+
+Test(copies, a_node_that_restarts_is_not_lost_while_it_is_ready)
+{
+    Core__NodeCondition ready = {.type = "Ready", .status = "True"}, *conditions = &ready;
+    Core__Taint taint = {.key = "node.kubernetes.io/unreachable", .effect = "NoSchedule"};
+    Core__Taint *taints = &taint;
+    const Core__Node node = {.spec = &(Core__NodeSpec){.n_taints = 1, .taints = &taints},
+                             .status =
+                                 &(Core__NodeStatus){.n_conditions = 1, .conditions = &conditions}};
+    cr_expect_null(copies_lost_taint(&node));
+    ready.status = "Unknown";
+    cr_expect_not_null(copies_lost_taint(&node));
 }
 
 Test(copies, a_waiting_pod_is_placed_when_the_volume_has_moved)
