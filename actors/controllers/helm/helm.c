@@ -245,12 +245,21 @@ static void run_job(controller_t *c, const char *key, const Custom__Object *char
 
 typedef struct {
     const Custom__Object *chart, *config; // `config` may be NULL
-    const Custom__Object *heir;           // another chart of the same release; may be NULL
+    const Custom__Object *other;          // the first other chart of the same release; may be NULL
     const char *definitions[HELM_KINDS];  // their UIDs; NULL: it is missing, or being deleted
 } helm_found_t;
 
 static bool is_unmanaged(const Custom__Object *chart) {
     return object_annotation(&chart->base, "helmcharts.helm.cattle.io/unmanaged");
+}
+
+// Of two charts of one release, that which has installed it counts, or else the older one.
+static bool comes_before(const Custom__Object *a, const Custom__Object *b) {
+    const bool has_run = object_annotation(&a->base, HELM_HASH_KEY);
+    if (has_run != (object_annotation(&b->base, HELM_HASH_KEY) != NULL)) return has_run;
+    const int64_t a_s = a->metadata->creationtimestamp->seconds,
+                  b_s = b->metadata->creationtimestamp->seconds;
+    return a_s != b_s ? a_s < b_s : strcmp(a->metadata->namespace_, b->metadata->namespace_) < 0;
 }
 
 // `note` NULL: the chart has no HelmChartConfig.
@@ -290,10 +299,18 @@ static void sync_chart(controller_t *c, const char *key, const helm_found_t *fou
     const Meta__ObjectMeta *meta = chart->metadata;
     const kind_t *kind = helm_kind_of(c, HELM_CHARTS);
     bool is_held = str_list_has(meta->finalizers, meta->n_finalizers, HELM_FINALIZER);
+    const Meta__ObjectMeta *other = found->other ? found->other->metadata : NULL;
+    if (other && (meta->deletiontimestamp || is_unmanaged(chart)))
+        controller_touch(c, arena_printf(arena, "%s/%s", other->namespace_, other->name));
     if (!image_of(c) || !found->definitions[HELM_CHARTS] || is_unmanaged(chart) ||
-        (meta->deletiontimestamp && found->heir))
+        (meta->deletiontimestamp && other))
         return set_finalizer(c, meta, false);
     if (!is_held) return set_finalizer(c, meta, !meta->deletiontimestamp);
+    if (other && comes_before(found->other, chart))
+        return controller_event(
+            c, kind, &chart->base, EVENT_WARNING, "InvalidChart",
+            "the HelmChart in the namespace %s has this release; delete one of the two",
+            other->namespace_);
     if (!meta->deletiontimestamp && !follow_config(c, found)) return;
     const helm_chart_t input = {.namespace_name = meta->namespace_,
                                 .name = meta->name,
@@ -355,8 +372,9 @@ static helm_found_t read_answers(controller_t *c, const helm_memory_t *m, const 
         if (streq(object_meta_read(*at)->namespace_, ns)) found.chart = *at;
     for (const void **at = charts; *at && found.chart; at++)
         if (*at != found.chart && !object_meta_read(*at)->deletiontimestamp && !is_unmanaged(*at) &&
-            streq(target_of(arena, *at), target_of(arena, found.chart)))
-            found.heir = *at;
+            streq(target_of(arena, *at), target_of(arena, found.chart)) &&
+            (!found.other || comes_before(*at, found.other)))
+            found.other = *at;
     return found;
 }
 

@@ -85,9 +85,10 @@ check_text "nor a HelmChartConfig" 'only a user with' "$(chart remote '' HelmCha
 check_text "nor delete one" 'only a user with' "$(as_tenant delete helmchart remote)"
 
 await 60 has_event remote HelmDone
-chart remote "chart: shop, targetNamespace: default, valuesSecrets: [{name: none, keys: [v]}]" | ctl apply -n shop -f - > /dev/null
-await 60 sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get helmchart remote -n shop -o yaml | grep helm-uninstall"
-check "a second HelmChart of that release is deleted" ctl delete helmchart remote -n shop --timeout="$(limit_s 60)s"
+chart remote "chartContent: $(base64 -w0 "$WORK/repo/shop-1.0.0.tgz"), targetNamespace: default, values: {stray: 1}" | ctl apply -n shop -f - > /dev/null
+is_held() { ctl get events -n shop | grep 'InvalidChart.*namespace default has this release'; }
+check "a second HelmChart of that release waits" until_true 60 is_held
+check "it is deleted" ctl delete helmchart remote -n shop --timeout="$(limit_s 60)s"
 check "and the release stays" has_values remote '{}'
 ctl delete crd helmcharts.helm.cattle.io --timeout="$(limit_s 30)s" > /dev/null
 check "deleting the definition uninstalls nothing" has_values remote '{}'
