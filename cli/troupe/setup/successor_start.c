@@ -5,6 +5,7 @@
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/api/helpers/bootstrap_token.h"
 #include "runtime/api/helpers/machines.h"
@@ -23,7 +24,7 @@ enum { LOCK_MS = 10 * 1000, READY_MS = 30 * 1000, TOKEN_MS = 24 * 3600 * 1000 };
 
 // ---- the file DATA/unfinished -------------------------------------------------------------------
 static const char *unfinished_path(const successor_t *s) {
-    return arena_printf(s->arena, "%s/unfinished", s->ops->vars.data);
+    return arena_printf(s->arena, "%s/" DATA_RECORD_UNFINISHED, s->ops->vars.data);
 }
 
 static const char *kept_path(const successor_t *s, int64_t wall_ms) {

@@ -401,6 +401,7 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
 // A lost file or disk also causes mistakes in the configuration, whose advice would be wrong.
 static err_t check_record(const cluster_options_t *o, arena_t *arena, why_t *why) {
     topology_t topology;
+    if (data_record_check_restore(&o->vars, why)) return ERR_NOT_FOUND;
     if (topology_load(arena, o->topology, &o->vars, &topology, NULL))
         return data_record_check_disks(&o->vars, why);
     return data_record_check_files(&topology, why);

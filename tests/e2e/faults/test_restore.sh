@@ -185,6 +185,14 @@ for h in m1 m2; do # back to the cluster of the backup
 done
 rm "$WORK/secrets.keys"
 echo '{kind: Backup, interval: 0s}' > "$WORK/spare/config/backup.yaml"
+mkdir "$WORK/spare/config/backup.yaml.from-backup" # in the way of a file
+check_text "a restore fails in its middle" 'from-backup: Is a directory' "$(restore spare sealed -i "$WORK/age.key" --node-ip "${IP_OF[spare]}")"
+rmdir "$WORK/spare/config/backup.yaml.from-backup"
+check_text "then no cluster starts" 'a restore into .* is unfinished' "$(t spare up -d)"
+mv "$WORK/spare/config" "$WORK/config.aside"; mv "$WORK/spare/data/store" "$WORK/store.aside"
+check_text "nor is one founded, if it had failed earlier" 'a restore into .* is unfinished' "$(t spare up -d)"
+rm -rf "$WORK/spare/config"; mv "$WORK/config.aside" "$WORK/spare/config"; mv "$WORK/store.aside" "$WORK/spare/data/store"
+check_text "and status names the restore" 'a restore into .* is unfinished' "$(t spare status)"
 said=$(restore spare sealed -i "$WORK/age.key" --node-ip "${IP_OF[spare]}")
 check_text "an empty machine becomes the master" 'serves again, with m1' "$said"
 CTL_HOST=spare
