@@ -304,9 +304,10 @@ static void keep_unclaimed(actor_t *me, const Node__HostSweepReply *reply) {
 }
 
 static void keep_damage(actor_t *me, const Node__HostSweepReply *reply) {
-    static const char *const cure = "its file system has met an error, and is read-only. Delete "
-                                    "all its pods, and any with a hostPath above it: it is checked "
-                                    "before the next one starts";
+    static const char *const cure =
+        "its file system has met an error, and is read-only. Scale "
+        "its pods to 0, and any with a hostPath above it: it is checked "
+        "before the next one starts";
     kubelet_t *self = actor_state(me);
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
     text_t text = {.arena = actor_arena(me)};
