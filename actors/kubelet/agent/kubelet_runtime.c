@@ -172,6 +172,8 @@ static void on_list_sandboxes(actor_t *me, const message_t *msg, const void *bod
         if (!m || is_empty(m->uid)) continue;
         if (!map_get(&self->on_runtime, m->uid) && !streq(m->uid, SANDBOX_TEST_UID))
             map_put(&self->on_runtime, m->uid, self);
+        if (list->items[i]->state == CRI__POD_SANDBOX_STATE__SANDBOX_READY)
+            kubelet_static_note_running(me, m->uid);
         add_orphan(me, m->namespace_, m->name, m->uid, data_grace_of(list->items[i]));
     }
     list_done(me);

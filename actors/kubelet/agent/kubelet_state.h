@@ -276,6 +276,7 @@ bool kubelet_images_are_busy(actor_t *me); // they are being listed, or one is b
 #define KUBELET_MIRROR "kubernetes.io/config.mirror" // annotation of a mirror: the static pod's uid
 // Returns true if a pod without an entry may be the static pod of a file that cannot be read.
 bool kubelet_static_holds(actor_t *me, const char *uid, const char *ns, const char *name);
+void kubelet_static_note_running(actor_t *me, const char *uid); // the runtime has a ready sandbox
 Node__HostFinding *kubelet_static_finding(actor_t *me); // NULL: the folder was read in full
 Node__HostFinding *kubelet_mirror_finding(actor_t *me); // NULL: the API refuses no static pod
 bool kubelet_is_mirror(const record_t *record);
@@ -317,7 +318,7 @@ bool kubelet_trash_gives_room(actor_t *me, pressure_signal_t signal, int64_t amo
 
 // ---- replicated volumes (kubelet_replicas.c) ----------------------------------------------------
 bool kubelet_has_replica_devices(actor_t *me);
-void kubelet_read_replicas_again(actor_t *me); // a command may have changed their files
+void kubelet_read_replicas_again(actor_t *me); // a command or a sweep may have moved their files
 void kubelet_offer_replicas(actor_t *me, const char *offer); // the value of LABEL_DRBD
 
 // ---- volumes of drivers (actors/kubelet/storage) -------------------------------------------------

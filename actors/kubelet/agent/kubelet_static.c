@@ -59,6 +59,7 @@ typedef struct {
     map_t files;              // the uid of a static pod -> static_file_t; owned
     static_grace_t found_grace; // of the pods that were found on the machine
     bool has_read_all;          // that time has ended
+    map_t found_running;        // the uids of those pods whose sandbox ran; value: not NULL
     bool are_mirrors_dirty;     // they must be compared with the files
     char *finding;              // of the last reading; owned; NULL: none
 } kubelet_static_t;
@@ -70,10 +71,19 @@ static const entry_t *find_named(actor_t *me, const char *ns, const char *name) 
     return NULL;
 }
 
+static bool is_static_uid(const char *uid) {
+    return strlen(uid) == STATIC_UID_LEN && !strchr(uid, '-');
+}
+
 bool kubelet_static_holds(actor_t *me, const char *uid, const char *ns, const char *name) {
     const kubelet_static_t *k = module_state(me, MODULE_STATIC);
-    if (k->has_read_all || strlen(uid) != STATIC_UID_LEN || strchr(uid, '-')) return false;
+    if (k->has_read_all || !is_static_uid(uid)) return false;
     return !find_named(me, ns, name); // else a readable file has replaced it
+}
+
+void kubelet_static_note_running(actor_t *me, const char *uid) {
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    if (!k->has_read_all && is_static_uid(uid)) map_put(&k->found_running, uid, k);
 }
 
 static Node__HostFinding *new_finding(actor_t *me, const char *name, const char *text) {
@@ -336,6 +346,7 @@ static void stop(actor_t *me) {
     size_t at = 0;
     for (void *file; map_next(&k->files, &at, NULL, &file);) free_file(file);
     map_done(&k->files);
+    map_done(&k->found_running);
     free(k->finding);
     drop_reading(me);
     if (!k->has_fd) return;
@@ -358,12 +369,20 @@ static entry_t *of_mirror(kubelet_t *self, const record_t *record) {
                : NULL;
 }
 
+// Returns true if the mirror of a pod without an entry stays. No actor writes its status, so that
+// of a stopped pod would say Running, and keep the pod in its Service.
+static bool holds_mirror(actor_t *me, const record_t *mirror) {
+    const kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    const char *uid = object_annotation(mirror->object, KUBELET_MIRROR);
+    return kubelet_static_holds(me, uid, mirror->namespace_, mirror->name) &&
+           (!k->finding || map_get(&k->found_running, uid));
+}
+
 // Deletes a mirror whose file is gone or has changed. One that is being deleted goes at once: its
 // pod does not end with it.
 static void delete_if_unwanted(actor_t *me, const record_t *mirror) {
     const entry_t *e = of_mirror(actor_state(me), mirror);
-    const char *uid = object_annotation(mirror->object, KUBELET_MIRROR);
-    bool has_pod = e ? !e->gone : kubelet_static_holds(me, uid, mirror->namespace_, mirror->name);
+    bool has_pod = e ? !e->gone : holds_mirror(me, mirror);
     if (has_pod && !object_meta_read(mirror->object)->deletiontimestamp) return;
     api_delete_options_t options = {.uid = mirror->uid, .has_grace = true, .grace_seconds = 0};
     api_delete(me, &pod_kind, mirror->namespace_, mirror->name, &options,

@@ -24,7 +24,7 @@ typedef struct {
     VEC(static_pod_t) pods;
     const char *known_uids; // lines "CONTENT UID", the latest first
     text_t uids;            // the same for the pods that were read
-    const char *mistake;    // of a pod in the first broken file; may be NULL
+    const char *mistake;    // why a pod of the first broken file is invalid; may be NULL
     bool has_new_uid;
 } static_reader_t;
 

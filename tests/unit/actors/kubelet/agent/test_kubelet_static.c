@@ -197,6 +197,20 @@ Test(kubelet_static, a_pod_stays_if_the_api_would_refuse_its_new_text)
     scene_close(&s);
 }
 
+Test(kubelet_static, a_pod_that_a_reboot_has_stopped_does_not_count_as_running)
+{
+    static_scene_t s;
+    scene_open(&s);
+    put("static/a.yaml", "\n");
+    sim_crash_process(s.rig->sim, "n1");
+    sim_restart_process(s.rig->sim, "n1");
+    cr_expect_not(runs(s.rig, "a-n1"));
+    cr_expect(runs(s.rig, "b-n1"));
+    put("static/a.yaml", POD("a"));
+    cr_expect(runs(s.rig, "a-n1"));
+    scene_close(&s);
+}
+
 Test(kubelet_static, a_pod_stays_if_its_file_is_away_for_a_moment)
 {
     static_scene_t s;
