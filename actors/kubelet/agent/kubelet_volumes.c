@@ -305,9 +305,9 @@ static void keep_unclaimed(actor_t *me, const Node__HostSweepReply *reply) {
 
 static void keep_damage(actor_t *me, const Node__HostSweepReply *reply) {
     static const char *const cure =
-        "its file system has met an error, and is read-only. Scale "
-        "its pods to 0, and any with a hostPath above it: it is checked "
-        "before the next one starts";
+        "its file system has met an error, and is read-only. Scale its Deployment or StatefulSet "
+        "to 0, and stop each pod with a hostPath above the volume. The file system is checked "
+        "before the next pod starts";
     kubelet_t *self = actor_state(me);
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
     text_t text = {.arena = actor_arena(me)};
@@ -346,6 +346,7 @@ static void on_swept(actor_t *me, const message_t *msg, const void *body) {
             drop_finalizer(me, k->deleted.at[i]);
     forget_deleted(k);
     k->is_sweeping = false;
+    if (reply->has_returned_data) kubelet_read_replicas_again(me);
     if (k->asks_bytes) k->can_give_bytes = reply->can_give_room;
     if (k->asks_inodes) k->can_give_inodes = reply->can_give_room;
     if (!k->lacks_list) {

@@ -140,12 +140,16 @@ static err_t delete_volume(volume_sweep_t *s, volume_folder_t *folder,
     return err;
 }
 
+static err_t return_data(volume_sweep_t *s, const Node__LocalVolume *volume, why_t *why) {
+    if (volume->state != NODE__LOCAL_VOLUME__STATE__BOUND && !volume->is_doubted) return ERR_OK;
+    err_t err = take_waiting_data(&s->all, volume, why);
+    s->reply->has_returned_data |= volume_folders_find(&s->all, volume->folder, false) != NULL;
+    return err;
+}
+
 static err_t follow_volume(volume_sweep_t *s, const Node__LocalVolume *volume, why_t *why) {
     volume_folder_t *folder = volume_folders_find(&s->all, volume->folder, false);
-    if (!folder)
-        return volume->state == NODE__LOCAL_VOLUME__STATE__BOUND || volume->is_doubted
-                   ? take_waiting_data(&s->all, volume, why)
-                   : ERR_OK;
+    if (!folder) return return_data(s, volume, why);
     if (volume_record_is_of_other(&folder->record, volume)) return ERR_OK;
     const volume_record_t record =
         volume_record_with(&folder->record, volume, s->request->revision);

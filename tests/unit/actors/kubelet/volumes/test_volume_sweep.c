@@ -409,11 +409,12 @@ Test(volume_sweep, a_second_copy_leaves_the_trash_only_for_its_own_volume_after_
     sweep(second);
     second->uid = "a";
     second->claim_uid = "another";
-    sweep(second);
+    cr_expect_not(sweep(second)->has_returned_data);
     cr_expect_not(exists("a"));
     second->claim_uid = "a";
-    sweep(second);
+    cr_expect(sweep(second)->has_returned_data);
     cr_expect(exists("a/a"));
+    cr_expect_not(sweep(second)->has_returned_data);
 }
 
 Test(volume_sweep, after_a_restore_only_a_person_gives_a_replicated_copy_to_a_new_claim)
