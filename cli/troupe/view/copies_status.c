@@ -39,7 +39,7 @@ copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, 
                               const ProtobufCMessage *const *nodes, size_t nodes_len) {
     copies_status_t status = {0};
     text_t problems = {.arena = arena};
-    size_t sound = 0, unsound = 0, bound = 0;
+    size_t all = 0, whole = 0, unsound = 0, bound = 0;
     for (size_t i = 0; i < len; i++) {
         const Core__PersistentVolume *volume = (const Core__PersistentVolume *)volumes[i];
         verdict_t verdict;
@@ -53,7 +53,8 @@ copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, 
         const char *problem = verdict_problem(arena, &scene);
         if (problem && unsound++ < NAMED_MAX)
             text_addf(&problems, "Claim %s: %s\n", scene.claim, problem);
-        sound += !problem;
+        all++;
+        whole += verdict_has_two_copies(&scene);
         const char *pod = object_annotation(&volume->base, ANNOTATION_BOUND_POD);
         if (pod && verdict.is_whole && bound++ < NAMED_MAX) add_bound_pod(&problems, &scene, pod);
         if (!verdict_is_catching_up(&scene)) continue;
@@ -63,8 +64,7 @@ copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, 
     }
     if (unsound > NAMED_MAX) text_addf(&problems, "… and %zu more claims.\n", unsound - NAMED_MAX);
     status.problems = problems.at;
-    if (sound + unsound)
-        status.summary =
-            arena_printf(arena, "%zu of %zu replicated volumes are whole", sound, sound + unsound);
+    if (all)
+        status.summary = arena_printf(arena, "%zu of %zu replicated volumes are whole", whole, all);
     return status;
 }

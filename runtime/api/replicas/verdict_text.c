@@ -96,6 +96,12 @@ const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
                : NULL;
 }
 
+bool verdict_has_two_copies(const verdict_scene_t *s) {
+    const verdict_t *v = s->verdict;
+    return v->is_whole && !v->is_doubted && v->primary.state == COPY_SERVING &&
+           s->primary_is_ready && s->second_is_ready;
+}
+
 bool verdict_is_catching_up(const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     return !v->is_whole && !v->is_doubted && s->primary_is_ready && s->second_is_ready &&

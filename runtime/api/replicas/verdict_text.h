@@ -10,5 +10,7 @@ typedef struct {
 
 // Returns what is wrong and what to do, as sentences. NULL: the volume is served and whole.
 const char *verdict_problem(arena_t *arena, const verdict_scene_t *scene);
+// Returns true if both copies are current and in use. The volume may have a problem all the same.
+bool verdict_has_two_copies(const verdict_scene_t *scene);
 // Returns true if the problem ends without a person.
 bool verdict_is_catching_up(const verdict_scene_t *scene);

@@ -134,3 +134,17 @@ Test(verdict, a_doubt_names_a_third_node_that_the_latest_record_has)
     v.primary.leader = v.primary.peer = "b";
     cr_expect_null(verdict_find_third(&v));
 }
+
+Test(verdict, a_volume_that_cannot_grow_still_has_two_copies)
+{
+    verdict_t v = whole();
+    verdict_scene_t scene = {
+        .claim = "default/a", .verdict = &v, .primary_is_ready = true, .second_is_ready = true};
+    v.second.problem = "no room to grow";
+    cr_expect_not_null(verdict_problem(&arena, &scene));
+    cr_expect(verdict_has_two_copies(&scene));
+    v.is_doubted = true;
+    cr_expect_not(verdict_has_two_copies(&scene));
+    v.is_doubted = scene.second_is_ready = false;
+    cr_expect_not(verdict_has_two_copies(&scene));
+}
