@@ -8,6 +8,7 @@
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/node_address.h"
+#include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
@@ -226,9 +227,10 @@ static void check_next_start(machine_watch_t *w, int64_t now_ms) {
     if (now_ms < w->start_check_ms) return;
     CLEANUP(free_charp) char *volumes = str_printf("%s/volumes", vars->data);
     why_t why;
-    const bool is_refused = !path_probe(volumes, NULL) &&
-                            (data_record_check_files(w->topology, &why) ||
-                             data_place_check(vars, &why) || last_start_check(vars->data, &why));
+    const bool is_refused =
+        !path_probe(volumes, NULL) &&
+        (data_record_check_files(w->topology, &why) || data_place_check(vars, &why) ||
+         last_start_check(vars->data, &why) || topology_check_own_key(w->topology, &why));
     if (is_refused && !w->would_not_start)
         log_warn("troupe", "this machine would not start again: %s", why.text);
     if (is_refused != w->would_not_start) run_reports_set(vars->run, NO_RESTART_FILE, is_refused);

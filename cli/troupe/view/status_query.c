@@ -290,11 +290,21 @@ static err_t check_other_keys(arena_t *arena, const topology_vars_t *vars, why_t
 }
 
 // Returns what a person must do about this master's key files, or NULL. Only root can read them.
+// The running API server still has the key of the Secrets in its memory.
+static const char *rescue_of(const key_folder_t *keys) {
+    const key_plan_t plan = key_folder_plan(keys, KEY_OCCASION_START_WITH_PEERS);
+    return plan.is_refused && plan.lacking == KEY_PART_SECRETS
+               ? "Before you stop this master, save the Secrets: `troupectl get secrets -A -o yaml "
+                 "> secrets.yaml`. "
+               : "";
+}
+
 static const char *key_problem(arena_t *arena, const topology_vars_t *vars) {
     key_folder_t keys;
     why_t why;
     err_t err = data_record_read_keys(arena, vars, &keys, &why);
-    if (!err) err = key_folder_check_running(&keys, &why);
+    if (!err && key_folder_check_running(&keys, &why))
+        return arena_printf(arena, "%s%s", rescue_of(&keys), why.text);
     if (!err) err = check_other_keys(arena, vars, &why);
     if (err) return err == ERR_PERMISSION ? NULL : arena_strdup(arena, why.text);
     const key_record_t record = key_folder_record(&keys);

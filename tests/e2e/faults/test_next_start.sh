@@ -22,3 +22,8 @@ cp "$WORK/w1/data/last-start.yaml" "$WORK/saved"; : > "$WORK/w1/data/last-start.
 check_text "so does check on a worker" 'last start is damaged' "$(troupe w1 check --data "$WORK/w1/data" --run-dir "$WORK/w1/run" --config-dir "$WORK/w1/config" 2>&1)"
 check "and the master names that worker" until_true 120 names_it
 cat "$WORK/saved" > "$WORK/w1/data/last-start.yaml"
+check "that warning ends, too" until_true 60 prints_no_line 'would not start' status
+
+mv "$WORK/w1/config/keys/w1.cert_secret" "$WORK/saved"
+check "a worker that has lost its key is named" until_true 120 names_it
+mv "$WORK/saved" "$WORK/w1/config/keys/w1.cert_secret"
