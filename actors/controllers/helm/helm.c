@@ -253,7 +253,7 @@ static bool is_unmanaged(const Custom__Object *chart) {
     return object_annotation(&chart->base, "helmcharts.helm.cattle.io/unmanaged");
 }
 
-// Of two charts of one release, that which has installed it counts, or else the older one.
+// Orders two charts of one release. The chart that has installed it is first, else the older one.
 static bool comes_before(const Custom__Object *a, const Custom__Object *b) {
     const bool has_run = object_annotation(&a->base, HELM_HASH_KEY);
     if (has_run != (object_annotation(&b->base, HELM_HASH_KEY) != NULL)) return has_run;

@@ -90,8 +90,11 @@ is_held() { ctl get events -n shop | grep 'InvalidChart.*namespace default has t
 check "a second HelmChart of that release waits" until_true 60 is_held
 check "it is deleted" ctl delete helmchart remote -n shop --timeout="$(limit_s 60)s"
 check "and the release stays" has_values remote '{}'
+chart remote "chartContent: $(base64 -w0 "$WORK/repo/shop-1.0.0.tgz"), targetNamespace: default, values: {heir: 1}" | ctl apply -n shop -f - > /dev/null
+ctl delete helmchart remote --timeout="$(limit_s 60)s" > /dev/null
+check "the second one takes the release over when the first is deleted" until_true 90 has_values remote '{"heir":1}'
 ctl delete crd helmcharts.helm.cattle.io --timeout="$(limit_s 30)s" > /dev/null
-check "deleting the definition uninstalls nothing" has_values remote '{}'
+check "deleting the definition uninstalls nothing" has_values remote '{"heir":1}'
 check "and it comes back" until_true 30 ctl get helmcharts
 chart absent "repo: 'http://$NET.1:8080', chart: absent" | ctl apply -f - > /dev/null
 check "a Job that tries again gives an event" until_true 90 has_event absent 'HelmFailed.*tries again'
