@@ -67,11 +67,12 @@ static const record_t *restarted_job(controller_t *c, const record_t *was, const
 }
 
 static void on_any(void *arg, const kind_t *kind, const record_t *was, const record_t *is) {
-    const record_t *r = is ? is : was, *job = NULL;
-    if (kind == &job_kind && streq(r->namespace_, HELM_NAMESPACE)) job = r;
+    const record_t *r = is ? is : was, *made = NULL;
+    if ((kind == &job_kind || kind == &configmap_kind) && streq(r->namespace_, HELM_NAMESPACE))
+        made = r;
     if (kind == &pod_kind && streq(r->namespace_, HELM_NAMESPACE))
-        job = restarted_job(arg, was, is);
-    const char *chart = job ? object_annotation(job->object, HELM_CHART_KEY) : NULL;
+        made = restarted_job(arg, was, is);
+    const char *chart = made ? object_annotation(made->object, HELM_CHART_KEY) : NULL;
     if (kind == &customresourcedefinition_kind && !is && has_suffix(r->name, "." HELM_GROUP))
         on_kinds(arg);
     if (chart && strchr(chart, '/')) controller_touch(arg, chart);
@@ -160,12 +161,6 @@ static void set_finalizer(controller_t *c, const Meta__ObjectMeta *meta, bool is
     patch_metadata(c, meta, list.at);
 }
 
-static void set_hash(controller_t *c, const Meta__ObjectMeta *meta, const char *hash) {
-    patch_metadata(c, meta,
-                   json_printf(controller_arena(c), "'annotations':{'" HELM_HASH_KEY "':'%s'}",
-                               hash));
-}
-
 // ---- one chart ----------------------------------------------------------------------------------
 typedef struct {
     controller_t *c;
@@ -195,6 +190,18 @@ static const node_t *spec_of(arena_t *arena, const Custom__Object *object) {
     return node_parse_json(arena, json, strlen(json), CODEC_NODES_MAX, &root, NULL)
                ? NULL
                : node_get(root, "spec");
+}
+
+static const char *target_of(arena_t *arena, const Custom__Object *chart) {
+    return helm_job_target(spec_of(arena, chart), chart->metadata->namespace_);
+}
+
+static void set_hash(controller_t *c, const Custom__Object *chart, const char *hash) {
+    arena_t *arena = controller_arena(c);
+    patch_metadata(
+        c, chart->metadata,
+        json_printf(arena, "'annotations':{'" HELM_HASH_KEY "':'%s','" HELM_TARGET_KEY "':'%s'}",
+                    hash, target_of(arena, chart)));
 }
 
 static bool is_same_job(const Batch__Job *job, const helm_job_t *wanted, const char *image) {
@@ -232,7 +239,7 @@ static void run_job(controller_t *c, const char *key, const Custom__Object *char
         if (!job_has_condition(job, "Complete")) return;
         if (chart->metadata->deletiontimestamp) return set_finalizer(c, chart->metadata, false);
         controller_event(c, kind, &chart->base, EVENT_NORMAL, "HelmDone", "Helm has succeeded");
-        return set_hash(c, chart->metadata, wanted->hash);
+        return set_hash(c, chart, wanted->hash);
     }
     if ((job && job->status && job->status->ready) || delete_job(c, key)) return;
     create_account(c);
@@ -253,10 +260,15 @@ static bool is_unmanaged(const Custom__Object *chart) {
     return object_annotation(&chart->base, "helmcharts.helm.cattle.io/unmanaged");
 }
 
+static bool has_installed(arena_t *arena, const Custom__Object *chart) {
+    const char *target = object_annotation(&chart->base, HELM_TARGET_KEY);
+    return object_annotation(&chart->base, HELM_HASH_KEY) &&
+           (!target || streq(target, target_of(arena, chart)));
+}
+
 // Orders two charts of one release. The chart that has installed it is first, else the older one.
-static bool comes_before(const Custom__Object *a, const Custom__Object *b) {
-    const bool has_run = object_annotation(&a->base, HELM_HASH_KEY);
-    if (has_run != (object_annotation(&b->base, HELM_HASH_KEY) != NULL)) return has_run;
+static bool comes_before(arena_t *arena, const Custom__Object *a, const Custom__Object *b) {
+    if (has_installed(arena, a) != has_installed(arena, b)) return has_installed(arena, a);
     const int64_t a_s = a->metadata->creationtimestamp->seconds,
                   b_s = b->metadata->creationtimestamp->seconds;
     return a_s != b_s ? a_s < b_s : strcmp(a->metadata->namespace_, b->metadata->namespace_) < 0;
@@ -270,6 +282,34 @@ static void note_config(controller_t *c, const Meta__ObjectMeta *meta, const cha
                         : json_printf(arena, "'annotations':{'" HELM_CONFIG_KEY "':null}"));
 }
 
+// The mark is a ConfigMap. It says that a release has the values of a HelmChartConfig, while no
+// chart's annotation does: the chart may go with its definition, and come back from a file.
+static const char *mark_name(arena_t *arena, const Custom__Object *chart) {
+    const char *release =
+        arena_printf(arena, "%s/%s", target_of(arena, chart), chart->metadata->name);
+    return arena_printf(arena, "%s-config", helm_job_name(arena, release));
+}
+
+static const record_t *mark_of(controller_t *c, const Custom__Object *chart) {
+    return informer_get(controller_cache(c, CONFIGMAPS), HELM_NAMESPACE,
+                        mark_name(controller_arena(c), chart));
+}
+
+// Removes the finalizer without an uninstall, after the mark is in the cache.
+static void leave_release(controller_t *c, const char *key, const Custom__Object *chart) {
+    arena_t *arena = controller_arena(c);
+    const Meta__ObjectMeta *meta = chart->metadata;
+    if (is_empty(object_annotation(&chart->base, HELM_CONFIG_KEY)) || mark_of(c, chart) ||
+        !str_list_has(meta->finalizers, meta->n_finalizers, HELM_FINALIZER))
+        return set_finalizer(c, meta, false);
+    const char *name = mark_name(arena, chart);
+    create_missing(c, &configmap_kind, HELM_NAMESPACE, name,
+                   json_printf(arena,
+                               "{'metadata':{'namespace':'" HELM_NAMESPACE "','name':'%s',"
+                               "'annotations':{'" HELM_CHART_KEY "':'%s'}}}",
+                               name, key));
+}
+
 // A missing HelmChartConfig is no order to upgrade without its values if it has gone with its
 // definition, or if the chart has come back without it. Returns false if the chart must wait.
 static bool follow_config(controller_t *c, const helm_found_t *found) {
@@ -280,6 +320,14 @@ static bool follow_config(controller_t *c, const helm_found_t *found) {
         definition ? arena_printf(controller_arena(c), "%s/%s", definition, chart->metadata->uid)
                    : NULL;
     const char *wanted = found->config ? present : NULL;
+    const record_t *mark = mark_of(c, chart);
+    if (mark && !*noted) {
+        note_config(c, chart->metadata, wanted ? wanted : "missing");
+        return false;
+    }
+    if (mark)
+        controller_delete(c, &configmap_kind, HELM_NAMESPACE, mark->name,
+                          &(api_delete_options_t){.uid = mark->uid});
     if (streq(noted, or_empty(wanted))) return true;
     if (wanted || streq(noted, or_empty(present)))
         note_config(c, chart->metadata, wanted);
@@ -302,11 +350,11 @@ static void sync_chart(controller_t *c, const char *key, const helm_found_t *fou
     const Meta__ObjectMeta *other = found->other ? found->other->metadata : NULL;
     if (other && (meta->deletiontimestamp || is_unmanaged(chart)))
         controller_touch(c, arena_printf(arena, "%s/%s", other->namespace_, other->name));
-    if (!image_of(c) || !found->definitions[HELM_CHARTS] || is_unmanaged(chart) ||
-        (meta->deletiontimestamp && other))
-        return set_finalizer(c, meta, false);
+    if (is_unmanaged(chart)) return set_finalizer(c, meta, false);
+    if (!image_of(c) || !found->definitions[HELM_CHARTS]) return leave_release(c, key, chart);
+    if (meta->deletiontimestamp && other) return set_finalizer(c, meta, false);
     if (!is_held) return set_finalizer(c, meta, !meta->deletiontimestamp);
-    if (other && comes_before(found->other, chart))
+    if (other && comes_before(arena, found->other, chart))
         return controller_event(
             c, kind, &chart->base, EVENT_WARNING, "InvalidChart",
             "the HelmChart in the namespace %s has this release; delete one of the two",
@@ -332,9 +380,9 @@ static void sync_chart(controller_t *c, const char *key, const helm_found_t *fou
         controller_event(c, kind, &chart->base, EVENT_WARNING, "InvalidChart", "%s",
                          wanted.problem);
     else if (streq(done, HELM_IMPORTED) && !input.is_deleted)
-        set_hash(c, meta, wanted.hash);
+        set_hash(c, chart, wanted.hash);
     else if (!is_last && *done)
-        set_hash(c, meta, "");
+        set_hash(c, chart, "");
     else if (!streq(done, wanted.hash))
         run_job(c, key, chart, &wanted, is_empty(own_image) ? input.image : own_image);
 }
@@ -353,10 +401,6 @@ static const void **objects_of(arena_t *arena, const kind_t *kind, blob_t *answe
     return all;
 }
 
-static const char *target_of(arena_t *arena, const Custom__Object *chart) {
-    return helm_job_target(spec_of(arena, chart), chart->metadata->namespace_);
-}
-
 static helm_found_t read_answers(controller_t *c, const helm_memory_t *m, const char *ns) {
     arena_t *arena = controller_arena(c);
     helm_found_t found = {
@@ -373,7 +417,7 @@ static helm_found_t read_answers(controller_t *c, const helm_memory_t *m, const 
     for (const void **at = charts; *at && found.chart; at++)
         if (*at != found.chart && !object_meta_read(*at)->deletiontimestamp && !is_unmanaged(*at) &&
             streq(target_of(arena, *at), target_of(arena, found.chart)) &&
-            (!found.other || comes_before(*at, found.other)))
+            (!found.other || comes_before(arena, *at, found.other)))
             found.other = *at;
     return found;
 }

@@ -8,13 +8,15 @@
 
 #define HELM_NAMESPACE  "kube-system"
 #define HELM_ACCOUNT    "troupe-helm"          // the name of its ClusterRoleBinding, too
-#define HELM_CHART_KEY  "troupe.io/helm-chart" // annotation of the Job: "NAMESPACE/NAME"
+#define HELM_CHART_KEY  "troupe.io/helm-chart" // of a Job or a mark: "NAMESPACE/NAME"
 // On the Job: a hash of what it does. On the HelmChart: that of the last Job that has succeeded, or
 // HELM_IMPORTED if the release is already as the HelmChart says.
 #define HELM_HASH_KEY   "troupe.io/helm-hash"
 #define HELM_IMPORTED   "imported"
 // On a HelmChart that has a HelmChartConfig: the UIDs of that kind's definition and of the chart.
 #define HELM_CONFIG_KEY "troupe.io/helm-config"
+// On a HelmChart with a hash: the namespace of the release that the hash is about.
+#define HELM_TARGET_KEY "troupe.io/helm-target"
 #define HELM_FINALIZER  "troupe.io/helm-uninstall"
 
 typedef struct {

@@ -93,8 +93,27 @@ check "and the release stays" has_values remote '{}'
 chart remote "chartContent: $(base64 -w0 "$WORK/repo/shop-1.0.0.tgz"), targetNamespace: default, values: {heir: 1}" | ctl apply -n shop -f - > /dev/null
 ctl delete helmchart remote --timeout="$(limit_s 60)s" > /dev/null
 check "the second one takes the release over when the first is deleted" until_true 90 has_values remote '{"heir":1}'
-ctl delete crd helmcharts.helm.cattle.io --timeout="$(limit_s 30)s" > /dev/null
-check "deleting the definition uninstalls nothing" has_values remote '{"heir":1}'
-check "and it comes back" until_true 30 ctl get helmcharts
+content="chartContent: $(base64 -w0 "$WORK/repo/shop-1.0.0.tgz")"
+is_done() { ctl get helmchart "$@" -o yaml | grep 'helm-hash: ..........'; } # NAME [OPTION…]
+chart moved "$content, values: {older: 1}" | ctl apply -f - > /dev/null
+await 90 is_done moved
+chart moved "$content" | ctl apply -n shop -f - > /dev/null
+await 90 is_done moved -n shop
+chart moved "$content, values: {older: 1}, targetNamespace: shop" | ctl apply -f - > /dev/null
+check "an older chart that gets the target of another one waits" until_true 60 has_event moved 'namespace shop has this release'
+check "and that release stays" has_values moved '{}' shop
+
+keep() { chart kept "values: {claim: $1}" HelmChartConfig | ctl apply -f -; }
+keep 1 > /dev/null; chart kept "$content" | ctl apply -f - > /dev/null
+await 90 has_values kept '{"claim":1}'
+ctl delete crd helmcharts.helm.cattle.io helmchartconfigs.helm.cattle.io --timeout="$(limit_s 60)s" > /dev/null
+check "deleting the definitions uninstalls nothing" has_values remote '{"heir":1}'
+check "and they come back" until_true 30 ctl get helmcharts,helmchartconfigs
+chart kept "$content" | ctl apply -f - > /dev/null
+check "a chart that is then created again waits for its HelmChartConfig" until_true 60 has_event kept 'HelmChartConfig is missing'
+check "and keeps its values" has_values kept '{"claim":1}'
+check "its mark is deleted" until_true 30 prints_no_line 'helm-kept-.*-config' ctl get configmaps -n kube-system
+ctl annotate helmchart kept troupe.io/helm-config- > /dev/null
+check "without the annotation it goes on" until_true 90 has_values kept '{}'
 chart absent "repo: 'http://$NET.1:8080', chart: absent" | ctl apply -f - > /dev/null
 check "a Job that tries again gives an event" until_true 90 has_event absent 'HelmFailed.*tries again'
