@@ -15,7 +15,7 @@ static bool is_made_by_cluster(const kind_t *k, const ProtobufCMessage *object) 
         return streq(or_empty(object_meta_read(object)->name), "kube-root-ca.crt");
     if (is_kind(k, "Secret")) return object_annotation(object, "kubernetes.io/service-account.uid");
     if (is_kind(k, "Endpoints")) return object_label(object, "endpoints.kubernetes.io/managed-by");
-    if (is_kind(k, "Pod")) return pod_has_ended((const Core__Pod *)object);
+    if (is_kind(k, "Pod")) return pod_has_ended((const Core__Pod *)object) || pod_is_mirror(object);
     return is_kind(k, "Event Lease Job ResourceSlice Node Machine CSINode IPAddress "
                       "VolumeAttachment CSIStorageCapacity CertificateSigningRequest Experiment");
 }

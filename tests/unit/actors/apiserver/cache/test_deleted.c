@@ -54,6 +54,7 @@ Test(deleted, only_what_no_controller_makes_again_is_kept)
                 {&pod_kind, "status.phase=Running", true},
                 {&pod_kind, "status.phase=Succeeded", false},
                 {&pod_kind, OWNED("ReplicaSet"), false},
+                {&pod_kind, "metadata.annotations[kubernetes.io/config.mirror]=h", false},
                 {&secret_kind, OWNED("Database"), true},
                 {&secret_kind, "metadata.annotations[kubernetes.io/service-account.uid]=u", false},
                 {&configmap_kind, "metadata.name=kube-root-ca.crt", false},
