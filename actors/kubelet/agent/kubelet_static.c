@@ -12,10 +12,10 @@
 //     pod stays by rule 1, since it may be that one with a mistake. Otherwise it starts.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/agent/static_folder.h"
-#include "runtime/io/side_call.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"
+#include "runtime/io/side_call.h"
 #include <fcntl.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
@@ -52,11 +52,11 @@ typedef struct {
 typedef struct {
     int manifests_fd; // inotify on the folder of static pods
     bool has_fd;
-    bool awaits_runtime; // before the first reading
+    bool awaits_runtime;  // before the first reading
     side_call_t *reading; // its data are a static_reading_t; NULL: none is in progress
     int64_t reading_since_ms;
-    bool is_reading_outdated; // the folder has changed since it began
-    map_t files;              // the uid of a static pod -> static_file_t; owned
+    bool is_reading_outdated;   // the folder has changed since it began
+    map_t files;                // the uid of a static pod -> static_file_t; owned
     static_grace_t found_grace; // of the pods that were found on the machine
     bool has_read_all;          // that time has ended
     map_t found_running;        // the uids of those pods whose sandbox ran; value: not NULL
@@ -123,7 +123,10 @@ static void keep_finding(actor_t *me, const char *problem) {
 static void keep_refusal(actor_t *me, const entry_t *e, const char *reason) {
     const kubelet_static_t *k = module_state(me, MODULE_STATIC);
     static_file_t *file = map_get(&k->files, e->uid);
-    if (!file || !reason == !file->refusal) return;
+    if (!file || (!reason && !file->refusal)) return;
+    if (reason && file->refusal &&
+        strstr(file->refusal, arena_printf(actor_arena(me), ": %.300s. ", reason)))
+        return;
     free(file->refusal);
     file->refusal = reason ? str_printf("the API refuses the static pod of %s, so no Service has "
                                         "it, and with network policies it does not start: %.300s. "
@@ -263,10 +266,10 @@ static void end_reading(actor_t *me) {
 
 static void fail_reading(actor_t *me, const char *reason) {
     const kubelet_t *self = actor_state(me);
-    const static_folder_t failed = {
-        .is_unreadable = true,
-        .problem = arena_printf(actor_arena(me), "reading the folder %s %s",
-                                self->args.manifest_dir, reason)};
+    const static_folder_t failed = {.is_unreadable = true,
+                                    .problem =
+                                        arena_printf(actor_arena(me), "reading the folder %s %s",
+                                                     self->args.manifest_dir, reason)};
     (void)follow(me, &failed);
     read_in(me, LOOK_AGAIN_MS);
 }
