@@ -117,8 +117,10 @@ static void add_outsider(status_page_t *page) {
                                     : "starting");
     text_add(&page->next, "If that lasts, see `troupe status` on another master. If `troupectl get "
                           "machines` there lacks this one, it was removed: type `troupe down` and "
-                          "`troupe reset`, and join again. If no other master has the data: `sudo "
-                          "troupe restore FILE`.\n");
+                          "`troupe reset`, and join again. If all masters were rebuilt: `troupe "
+                          "down` on all, put the newest store.before-TIME of each data folder in "
+                          "the place of its store, and start them. If no master has the data: "
+                          "`sudo troupe restore FILE`.\n");
 }
 
 // A member that has lost its data is linked, but does not vote before a leader has added it.
