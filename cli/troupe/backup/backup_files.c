@@ -253,6 +253,11 @@ Store__SnapshotChunk backup_files_without_settings(arena_t *arena,
     return rest;
 }
 
+static bool is_encryption_off(const char *keys, arena_t *arena) {
+    typed_lines_t lines = {arena_strdup(arena, keys)};
+    return streq(or_empty(typed_lines_next(&lines)), "identity");
+}
+
 // The first line stays first, so the key that encrypts remains the same.
 static err_t append_keys(arena_t *arena, const Store__SnapshotFile *saved, const char *path,
                          why_t *why) {
@@ -262,7 +267,13 @@ static err_t append_keys(arena_t *arena, const Store__SnapshotFile *saved, const
         return restore_file(arena, saved, path, why);
     err_t err = typed_file_read(arena, path, &own, why);
     if (err) return err;
-    typed_lines_t lines = {typed_text(arena, (const char *)saved->data.data, saved->data.len).at};
+    const text_t saved_text = typed_text(arena, (const char *)saved->data.data, saved->data.len);
+    const char *saved_keys = text_str(&saved_text);
+    typed_lines_t lines = {arena_strdup(arena, saved_keys)};
+    if (is_encryption_off(text_str(&own), arena) && !is_encryption_off(saved_keys, arena))
+        printf("%s begins with `identity`, so Secrets are stored UNENCRYPTED. In the backup they "
+               "were encrypted. To keep that, delete the line and restart\n",
+               path);
     text_addf(&all, "%s%s", text_str(&own), has_suffix(text_str(&own), "\n") ? "" : "\n");
     size_t len = all.len;
     for (const char *line; (line = typed_lines_next(&lines));)
@@ -286,9 +297,12 @@ err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup
     err_t err = saved ? topology_load(arena, topology, vars, &t, why) : ERR_OK;
     if (err || !saved) return err;
     const apiserver_args_t *api = role_first_args("apiserver", &t, arena);
-    if (!api || is_empty(api->encryption_keys))
+    if (!api) return why_set(why, ERR_INVALID, "the settings cannot be read; see `troupe check`");
+    if (is_empty(api->encryption_keys))
         return why_set(why, ERR_CONFLICT,
-                       "the backup's Secrets may be encrypted. Write the line `identity` into a "
-                       "file, name that as encryptionKeys in apiserver.yaml, and restore again");
+                       "the backup's Secrets may be encrypted. Add the line `encryptionKeys: %s` "
+                       "to %s/" SETTINGS_FILE ", and restore again. If that file of keys is "
+                       "missing, the restore writes it",
+                       saved->name, vars->config);
     return append_keys(arena, saved, api->encryption_keys, why);
 }
