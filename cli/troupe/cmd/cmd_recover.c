@@ -4,7 +4,6 @@
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/successor_start.h"
-#include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
 #include <unistd.h>
@@ -14,15 +13,6 @@ static bool has_leader(const store_ops_t *o, arena_t *arena) {
     bool runs = !store_connect(o, &client, NULL);
     client_destroy(&client);
     return runs && !store_no_leader(o, arena, NULL);
-}
-
-// The other masters may have been started since the recovery was interrupted.
-static err_t check_old_cluster(const store_ops_t *o, arena_t *arena, why_t *why) {
-    if (service_runs(&o->vars) || !other_masters_one_serves(arena, &o->vars)) return ERR_OK;
-    return why_set(
-        why, ERR_CONFLICT,
-        "another master serves again, and may have newer data. To stay with it, type "
-        "`sudo troupe store rebuild` here. To finish the recovery, stop the others first");
 }
 
 static err_t check_machine(const successor_t *s, const last_start_t *last, why_t *why) {
@@ -36,7 +26,7 @@ static err_t check_machine(const successor_t *s, const last_start_t *last, why_t
                        "this machine is no master with data. Type the command on the last master; "
                        "if none is left: troupe restore FILE");
     if (store_is_replaced(&o->vars, why)) return ERR_CONFLICT;
-    if (s->is_in_place) return check_old_cluster(o, arena, why);
+    if (s->is_in_place) return successor_check_old_cluster(s, why);
     if (!access(arena_printf(arena, "%s/" DISK_REJOIN_MARK, s->anew.dir), F_OK))
         return why_set(why, ERR_CONFLICT,
                        "this master is being rebuilt, and lacks data. Type the command on another "
@@ -57,7 +47,7 @@ static err_t check_machine(const successor_t *s, const last_start_t *last, why_t
 }
 
 static err_t confirm(const successor_t *s, why_t *why) {
-    if (s->is_in_place)
+    if (s->has_started)
         return store_confirm(s->ops, "An interrupted recovery is finished. Nothing is lost.", why);
     const char *text = arena_printf(
         s->arena,

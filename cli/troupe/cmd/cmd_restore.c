@@ -152,6 +152,14 @@ static err_t refuse_machine(const restore_job_t *job, const char *what, why_t *w
                    what, job->ops->vars.data, job->ops->vars.config);
 }
 
+static bool has_lost_config(const restore_job_t *job) {
+    const char *topology =
+        backup_file_path(job->arena, &job->ops->vars, job->content.machine.origin->topology);
+    char first[2];
+    return !data_record_is_in_config(&job->ops->vars) ||
+           (topology && (!fs_read_start(topology, first, sizeof first) || !*first));
+}
+
 // Decides whether this machine is a master of the backup's cluster, or empty.
 static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
@@ -162,7 +170,12 @@ static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *wh
     const Store__SnapshotOrigin *origin = job->content.machine.origin;
     bool made_backup =
         origin && data_record_has(vars, origin->node, job->content.header.cluster_id);
-    job->successor.is_own_backup = made_backup && !job->successor.is_new_machine;
+    // An interrupted attempt has written files, so its decision holds. A file that the master lacks
+    // was deleted on purpose, and may hold a revoked token.
+    if (!job->successor.is_new_machine) {
+        job->successor.is_own_backup = made_backup;
+        job->successor.keeps_settings = made_backup && !has_lost_config(job);
+    }
     if (!has_ca && !made_backup &&
         (machine_setup_is_done(vars) || successor_has_store(&job->successor)))
         return refuse_machine(job, "a worker, a witness or a master without its data", why);
@@ -203,21 +216,8 @@ static err_t check_secrets(const restore_job_t *job, why_t *why) {
     return err ? why_wrap(why, err, "nothing was changed") : err;
 }
 
-static bool has_lost_config(const restore_job_t *job) {
-    const char *topology =
-        backup_file_path(job->arena, &job->ops->vars, job->content.machine.origin->topology);
-    char first[2];
-    return !data_record_is_in_config(&job->ops->vars) ||
-           (topology && (!fs_read_start(topology, first, sizeof first) || !*first));
-}
-
-// A file that such a master lacks was deleted on purpose. It may hold a revoked token.
-static bool keeps_settings(const restore_job_t *job) {
-    return job->successor.is_own_backup && !has_lost_config(job);
-}
-
 static err_t confirm(const restore_job_t *job, bool has_old_keys, why_t *why) {
-    if (job->successor.is_in_place)
+    if (job->successor.has_started)
         return store_confirm(job->ops,
                              "An interrupted restore of this file is finished. Changes since that "
                              "restore stay; to drop them, type the command once more.",
@@ -237,7 +237,7 @@ static err_t confirm(const restore_job_t *job, bool has_old_keys, why_t *why) {
     if (has_old_keys) text_add(&text, RETIRED_KEYS "\n");
     if (job->successor.is_new_machine && job->successor.is_own_backup)
         text_add(&text,
-                 keeps_settings(job)
+                 job->successor.keeps_settings
                      ? "This master has lost files, and gets them from the backup. Its "
                        "configuration stays."
                      : "This master has lost files, and gets them from the backup. Files that were "
@@ -313,7 +313,7 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     const Store__SnapshotChunk *all = &job->content.machine;
     const topology_vars_t *vars = &job->ops->vars;
     const Store__SnapshotChunk wanted =
-        keeps_settings(job) ? backup_files_without_settings(job->arena, all, vars) : *all;
+        job->successor.keeps_settings ? backup_files_without_settings(job->arena, all, vars) : *all;
     const Store__SnapshotChunk *files = &wanted;
     const char *held = arena_printf(job->arena, "%s/" BACKUP_LOCATION_HELD, vars->data);
     err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
@@ -340,7 +340,7 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     const successor_t *s = &job->successor;
     const topology_vars_t *vars = &job->ops->vars;
     int lock = -1;
-    err_t err = s->is_in_place ? ERR_OK : check_others(job, why);
+    err_t err = s->has_started ? successor_check_old_cluster(s, why) : check_others(job, why);
     bool goes_back = false;
     if (!err) err = check_keys(job, KEY_OCCASION_RESTORE, &goes_back, why);
     if (!err) err = check_secrets(job, why);

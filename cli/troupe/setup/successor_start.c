@@ -3,10 +3,11 @@
 #include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/token_ops.h"
+#include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
-#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/lock.h"
+#include "cli/troupe/topology/successor_file.h"
 #include "runtime/api/helpers/bootstrap_token.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/base/clock.h"
@@ -23,20 +24,19 @@
 enum { LOCK_MS = 10 * 1000, READY_MS = 30 * 1000, TOKEN_MS = 24 * 3600 * 1000 };
 
 // ---- the file DATA/unfinished -------------------------------------------------------------------
-static const char *unfinished_path(const successor_t *s) {
-    return arena_printf(s->arena, "%s/" DATA_RECORD_UNFINISHED, s->ops->vars.data);
-}
-
 static const char *kept_path(const successor_t *s, int64_t wall_ms) {
     return arena_printf(s->arena, "%s.before-%lld", s->anew.dir, (long long)wall_ms);
 }
 
 static err_t write_unfinished(const successor_t *s, why_t *why) {
-    const char *text =
-        arena_printf(s->arena, "cluster %lld\nkept %s\nbackup %lld\nnew-machine %d\n",
-                     (long long)s->anew.cluster_id, strrchr(s->anew.kept, '-') + 1,
-                     (long long)s->backup_ms, s->is_new_machine);
-    return fs_replace(unfinished_path(s), text, strlen(text), 0600, why);
+    const successor_file_t file = {.cluster_id = s->anew.cluster_id,
+                                   .kept_ms = strtoll(strrchr(s->anew.kept, '-') + 1, NULL, 10),
+                                   .backup_ms = s->backup_ms,
+                                   .is_new_machine = s->is_new_machine,
+                                   .is_own_backup = s->is_own_backup,
+                                   .keeps_settings = s->keeps_settings,
+                                   .is_start_pending = !s->has_started};
+    return successor_file_write(&s->ops->vars, &file, why);
 }
 
 successor_t successor_load(arena_t *arena, const store_ops_t *ops, int64_t backup_ms) {
@@ -45,18 +45,18 @@ successor_t successor_load(arena_t *arena, const store_ops_t *ops, int64_t backu
     s.anew.cluster_id = s.anew.cluster_id >> 1 | 1; // the file has it as a signed number
     s.anew.kept = kept_path(&s, clock_wall_ms());
     s.anew.succeeds = true;
-    const char *path = unfinished_path(&s);
-    if (access(path, F_OK)) return s;
+    successor_file_t file;
+    if (!successor_file_read(&ops->vars, &file)) return s;
     s.tried = s.anew;
-    s.tried.cluster_id = (uint64_t)fs_number_after(path, "cluster ");
-    s.tried.kept = kept_path(&s, fs_number_after(path, "kept "));
-    if (fs_number_after(path, "backup ") != backup_ms) return s;
-    // With more voters, the cluster was started by hand and has grown since.
-    s.is_in_place =
-        offline_cluster_id(dir) == s.tried.cluster_id && offline_voters(dir).voters <= 1;
+    s.tried.cluster_id = file.cluster_id;
+    s.tried.kept = kept_path(&s, file.kept_ms);
+    if (file.backup_ms != backup_ms) return s;
+    s.is_in_place = successor_file_is_in_place(&ops->vars, &file);
     if (s.is_in_place) s.anew = s.tried;
-    s.is_new_machine =
-        fs_number_after(path, "new-machine ") && (s.is_in_place || access(dir, F_OK));
+    s.has_started = s.is_in_place && !file.is_start_pending;
+    s.is_new_machine = file.is_new_machine && (s.is_in_place || access(dir, F_OK));
+    s.is_own_backup = s.is_new_machine && file.is_own_backup;
+    s.keeps_settings = s.is_new_machine && file.keeps_settings;
     return s;
 }
 
@@ -65,6 +65,15 @@ bool successor_has_store(const successor_t *s) {
 }
 
 // ---- steps --------------------------------------------------------------------------------------
+err_t successor_check_old_cluster(const successor_t *s, why_t *why) {
+    const topology_vars_t *vars = &s->ops->vars;
+    if (service_runs(vars) || !other_masters_one_serves(s->arena, vars)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "another master serves again, and may have newer data. To stay with it, type "
+                   "`sudo troupe store rebuild` here. To finish the %s, stop the others first",
+                   s->backup_ms ? "restore" : "recovery");
+}
+
 // A master that serves is not stopped for a new store that cannot even be begun.
 static err_t check_room(const successor_t *s, why_t *why) {
     enum { ROOM_MIN_MIB = 16, MIB = 1 << 20 };
@@ -249,6 +258,12 @@ static void print_next_steps(const successor_t *s, const char *join_line) {
            join_line);
 }
 
+static err_t start_service(const successor_t *s, const char *topology, why_t *why) {
+    CLEANUP(close_fdp) int lock = -1;
+    err_t err = successor_file_lock(&s->ops->vars, &lock, why);
+    return err ? err : service_start_topology(&s->ops->vars, topology, s->is_new_machine, why);
+}
+
 err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
     const topology_vars_t *vars = &s->ops->vars;
     const char *folder = arena_printf(s->arena, "%s/machines", vars->config), *line = NULL;
@@ -261,7 +276,7 @@ err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
                         !machine_files_read(s->arena, folder, &known.all, &known.len, NULL);
     if (has_machines) drop_older_files(s, folder, &known);
     fflush(stdout);
-    err_t err = service_start_topology(vars, topology, s->is_new_machine, why);
+    err_t err = start_service(s, topology, why);
     if (!err && is_closed) err = register_closed_master(s, why);
     if (!err && has_machines) err = make_join_line(s, &known, &line, why);
     if (err)
@@ -282,6 +297,6 @@ err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
                "For each one that you had deleted: sudo troupe token delete ID\n",
                text_str(&known.tokens));
     fflush(stdout);
-    (void)unlink(unfinished_path(s));
+    successor_file_remove(vars);
     return ERR_OK;
 }

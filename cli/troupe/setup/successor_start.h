@@ -2,7 +2,7 @@
 //
 //     load ─► prepare ─► the caller makes the store, unless `is_in_place` ─► start
 //
-// From `prepare` to the end of `start`, the file DATA/unfinished describes the attempt. A command
+// From `prepare` to the end of `start`, a file describes the attempt (successor_file.h). A command
 // that is typed again goes on with it: the new cluster may have acknowledged writes already.
 #pragma once
 #include "cli/troupe/admin/store_ops.h"
@@ -13,7 +13,9 @@ typedef struct {
     int64_t backup_ms;    // the time of the backup that is restored; 0: a recovery
     bool is_new_machine;  // a restore on an empty machine
     bool is_own_backup;   // this machine has made the backup, so no former master exists
+    bool keeps_settings;  // the files that its configuration lacks were deleted on purpose
     bool is_in_place;     // an interrupted attempt of the same command has made the store
+    bool has_started;     // the new cluster of that attempt has served
     offline_anew_t anew;  // the store that is to be made, or was made
     offline_anew_t tried; // that of an interrupted attempt of any command; `kept` NULL: none
 } successor_t;
@@ -22,6 +24,8 @@ typedef struct {
 successor_t successor_load(arena_t *arena, const store_ops_t *ops, int64_t backup_ms);
 // Returns true if the machine has a store, also one that an interrupted attempt has moved aside.
 bool successor_has_store(const successor_t *s);
+// Returns ERR_CONFLICT if other masters were started since the interrupted attempt, and serve.
+err_t successor_check_old_cluster(const successor_t *s, why_t *why) MUST_USE;
 // Stops Troupe, takes the data folder's lock, and removes what an interrupted attempt has left.
 // Close *ret_lock before the start.
 err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) MUST_USE;

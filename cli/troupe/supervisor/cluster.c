@@ -23,6 +23,7 @@
 #include "cli/troupe/topology/placement.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/store_damage.h"
+#include "cli/troupe/topology/successor_file.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -351,10 +352,11 @@ static err_t keep_config_folder(cluster_options_t *o, arena_t *arena, why_t *why
         is_empty(last.vars.config) || streq(last.vars.config, vars_config(arena, &o->vars)))
         return ERR_OK;
     if (!fs_has_content(last.vars.config) && data_record_exists(&last.vars))
-        return why_set(why, ERR_NOT_FOUND,
-                       "%s had the configuration at the last start, and is missing or empty. Put it "
-                       "back, or name the folder to use, as in `--config-dir %s`",
-                       last.vars.config, vars_config(arena, &o->vars));
+        return why_set(
+            why, ERR_NOT_FOUND,
+            "%s had the configuration at the last start, and is missing or empty. Put it "
+            "back, or name the folder to use, as in `--config-dir %s`",
+            last.vars.config, vars_config(arena, &o->vars));
     o->vars.config = last.vars.config;
     if (!o->status_fd) printf("using --config-dir %s, as at the last start\n", o->vars.config);
     return ERR_OK;
@@ -374,8 +376,9 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
     if (keep_config_folder(o, arena, why)) return ERR_NOT_FOUND;
     const char *data = vars_data(arena, &o->vars);
     last_start_t last;
-    const topology_vars_t folders = {
-        .data = data, .run = o->vars.run, .config = vars_config(arena, &o->vars)};
+    const topology_vars_t folders = {.data = data,
+                                     .run = o->vars.run,
+                                     .config = vars_config(arena, &o->vars)};
     if (has_opened_since(o, arena, &folders)) o->topology = NULL;
     if (o->topology) return o->vars.data ? ERR_OK : data_choice_check_default(&folders, why);
     err_t e = o->vars.data ? ERR_OK : data_choice_check_outdated(&folders, why);
@@ -401,7 +404,7 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
 // A lost file or disk also causes mistakes in the configuration, whose advice would be wrong.
 static err_t check_record(const cluster_options_t *o, arena_t *arena, why_t *why) {
     topology_t topology;
-    if (data_record_check_restore(&o->vars, why)) return ERR_NOT_FOUND;
+    if (successor_file_check_start(&o->vars, why)) return ERR_NOT_FOUND;
     if (topology_load(arena, o->topology, &o->vars, &topology, NULL))
         return data_record_check_disks(&o->vars, why);
     return data_record_check_files(&topology, why);

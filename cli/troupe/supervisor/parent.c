@@ -8,6 +8,7 @@
 #include "cli/troupe/supervisor/strikes.h"
 #include "cli/troupe/supervisor/twin_mark.h"
 #include "cli/troupe/topology/placement.h"
+#include "cli/troupe/topology/successor_file.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -77,9 +78,9 @@ typedef struct {
     arena_t placed, owned; // of the placement; of the processes of single actors
     int signal_fd;
     bool has_crash_loop; // as reported
-    bool was_ready;  // all of them, once
-    bool has_served; // the same of `serves`
-    int64_t ping_ms; // the service manager's watchdog; INT64_MAX: it has none
+    bool was_ready;      // all of them, once
+    bool has_served;     // the same of `serves`
+    int64_t ping_ms;     // the service manager's watchdog; INT64_MAX: it has none
     bool stopping;
     size_t stop_at;           // the child that is being stopped is children[stop_at - 1]
     int64_t log_due_ms;       // when its length is looked at next
@@ -209,6 +210,7 @@ static void all_serve(parent_t *p) {
     if (p->has_served || !p->was_ready) return;
     p->has_served = true;
     handover_note_serving(p->options->topology->vars.run);
+    successor_file_note_serving(&p->options->topology->vars);
     notify_send("STATUS=" NOTIFY_SERVING);
     child_status_send(p->options->status_fd, "serves", NULL);
 }
@@ -625,7 +627,8 @@ err_t parent_run(const parent_options_t *options, why_t *why) {
     manifest_watch_t manifests = manifest_watch_init(t);
     for (;;) {
         int64_t backup_ms = p.stopping ? INT64_MAX : backup_timer_look(&backups);
-        int64_t apply_ms = p.stopping || !p.has_served ? INT64_MAX : manifest_watch_look(&manifests);
+        int64_t apply_ms =
+            p.stopping || !p.has_served ? INT64_MAX : manifest_watch_look(&manifests);
         int64_t machine_ms = watch_machine(&p);
         int64_t until_ms = start_due(&p), watch_ms = watch_children(&p);
         if (machine_ms < until_ms) until_ms = machine_ms;

@@ -8,6 +8,7 @@
 #include "cli/troupe/topology/needed_files.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/store_damage.h"
+#include "cli/troupe/topology/successor_file.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/fs.h"
@@ -350,22 +351,8 @@ static const char *advise_node(const record_file_t *r) {
     return arena_printf(r->arena, "; then start with --node %s", node);
 }
 
-// A restore on an empty machine writes the file of the last start after all others.
-err_t data_record_check_restore(const topology_vars_t *vars, why_t *why) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    const char *data = vars->data;
-    if (!fs_number_after(arena_printf(&arena, "%s/" DATA_RECORD_UNFINISHED, data),
-                         "new-machine ") ||
-        !fs_is_missing(last_start_file(&arena, data)))
-        return ERR_OK;
-    return why_set(why, ERR_NOT_FOUND,
-                   "a restore into %s is unfinished. Type `sudo troupe restore` with the same "
-                   "backup again. To give it up: `sudo troupe reset`",
-                   data);
-}
-
 static err_t check_all(const record_file_t *r, record_stores_t stores, why_t *why) {
-    err_t err = data_record_check_restore(r->vars, why);
+    err_t err = successor_file_check_start(r->vars, why);
     for (size_t i = 0; !err && i < stores.len; i++) err = check_store(r, &stores.at[i], why);
     if (err || !r->exists || has_data(r)) return err;
     // A restore or a rebuild has begun to fill the folder again.
@@ -421,7 +408,7 @@ static err_t check_links_to_record(const record_file_t *r, why_t *why) {
 }
 
 static err_t check_files(const record_file_t *r, const topology_t *t, why_t *why) {
-    if (data_record_check_restore(&t->vars, why)) return ERR_NOT_FOUND;
+    if (successor_file_check_start(&t->vars, why)) return ERR_NOT_FOUND;
     err_t err = check_disks(r, why);
     if (!r->exists) return err ? err : check_links_to_record(r, why);
     const record_stores_t stores = stores_of(r->arena, t);

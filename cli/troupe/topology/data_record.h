@@ -18,8 +18,7 @@
 #include "cli/troupe/topology/run_count.h"
 #include "cli/troupe/topology/topology.h"
 
-#define DATA_RECORD_FOLDER     "data-folders"
-#define DATA_RECORD_UNFINISHED "unfinished" // in the data folder; see successor_start.h
+#define DATA_RECORD_FOLDER "data-folders"
 
 // What is known about one store folder at a start.
 typedef struct {
@@ -48,8 +47,6 @@ err_t data_record_check(const topology_t *t, why_t *why) MUST_USE;
 err_t data_record_check_files(const topology_t *t, why_t *why) MUST_USE;
 // Checks only that no file with a protecting option is missing or empty (needed_files.h).
 err_t data_record_check_settings(const topology_t *t, why_t *why) MUST_USE;
-// Checks only that no restore on an empty machine has stopped before it had written all files.
-err_t data_record_check_restore(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks only that the disks are mounted (needed_disks.h).
 err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) MUST_USE;
 // The same for the disk of the volumes alone.

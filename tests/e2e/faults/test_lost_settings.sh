@@ -58,6 +58,9 @@ check "also if it replaces a lost topology" grep "$DATA" "$CONFIG/topology.yaml"
 is_open() { on m1 ss -ltn | grep ":6440 "; }
 lose_data() { down; mv "$DATA"/{store,pki,last-start.yaml} "$(mktemp -d -p "$WORK")"; }
 lose_data; rm -r "$CONFIG/manifests"
+mv "$WORK/policy.yaml" "$WORK/policy.away"
+check_text "a restore fails at its start" 'the start did not finish' "$(t restore "$WORK/open.backup" --yes)"
+mv "$WORK/policy.away" "$WORK/policy.yaml"
 check "a master that has lost its data is restored" t restore "$WORK/open.backup" --yes
 check "a file that was deleted from its configuration stays away" test ! -e "$CONFIG/manifests"
 lose_data

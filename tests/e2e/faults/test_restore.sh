@@ -165,6 +165,23 @@ await 60 voters_are m2 2 || exit 1
 # ---- restore on one of the masters
 ctl create -f - > /dev/null <<< "{apiVersion: cluster.troupe.io/v1, kind: Machine, metadata: {name: late}, spec: {role: worker, publicKey: '$(printf '%040d' 1)'}}"
 await 60 test -e "$WORK/m2/config/machines/late.cert"
+down m1; down m2
+mv "$WORK/m2/config/apiserver.yaml" "$WORK"; echo '{kind: ApiServer}' > "$WORK/m2/config/apiserver.yaml"
+check_text "a master without the keys of Secrets is told to name them" "encryptionKeys: $WORK/secrets.keys" "$(restore m2 plain)"
+{ echo identity; cat "$WORK/secrets.keys"; } > "$WORK/off.keys"; chmod 600 "$WORK/off.keys"
+echo "{kind: ApiServer, encryptionKeys: $WORK/off.keys}" > "$WORK/m2/config/apiserver.yaml"
+echo "{kind: Gateway, auditPolicy: $WORK/absent.yaml, auditLog: $WORK/audit.log}" > "$WORK/m2/config/gateway.yaml"
+said=$(restore m2 plain)
+check_text "a restore says that encryption would end" 'stored UNENCRYPTED' "$said"
+check_text "it fails at its start" 'the start did not finish' "$said"
+mv "$WORK/apiserver.yaml" "$WORK/m2/config"; rm "$WORK/m2/config/gateway.yaml"
+t m1 up -d > /dev/null
+said=$(t m2 up -d)
+check_text "up does not finish it" 'a restore into .* is unfinished' "$said"
+check_text "nor does the command, while another master runs" 'the master m1 at .* still runs' "$(restore m2 plain)"
+check "the advice gives it up" bash -c "$(grep -o 'sudo mv [^`]*' <<< "$said" | sed 's/sudo //g')"
+t m2 up -d > /dev/null
+check "and later changes stay" until_true 60 ctl get configmap later
 down m1
 said=$(restore m2 plain)
 check_text "the other master's backup is restored" 'serves again, with m2' "$said"

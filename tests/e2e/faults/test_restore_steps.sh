@@ -61,12 +61,17 @@ steps "api-address --remove" set_first_address address_is_removed m1 api-address
 # ---- recover and restore
 # The command has done its work when it has printed the line for the other machines. If it is killed earlier, the
 # new cluster may serve already; what it acknowledges then must stay.
+# A start that the killed command has only just spawned is refused.
+runs() { on "$CTL_HOST" pgrep -f '^troupe run' > /dev/null; }
+was_refused() { ! runs && says 'is unfinished' t "$CTL_HOST" status; }
+accepts_or_ends() { was_refused || { ctl create configmap "meanwhile-$STEP" && touch "$WORK/accepted"; }; }
 finishes() { # COMMAND…
     local serves=
     ! grep -q 'sudo troupe join' "$WORK/step.log" || return 0
-    if on "$CTL_HOST" pgrep -f '^troupe run' > /dev/null && ! grep -qE 'killed after (kill|pidfd)' "$WORK/step.log"; then
-        serves=yes
-        until_true 60 ctl create configmap "meanwhile-$STEP" || return
+    if runs && ! grep -qE 'killed after (kill|pidfd)' "$WORK/step.log"; then
+        rm -f "$WORK/accepted"
+        until_true 60 accepts_or_ends || return
+        [ ! -e "$WORK/accepted" ] || serves=yes
         ! has later || [ "$2" = recover ] || serves= # this is still the former cluster
     fi
     says 'sudo troupe join' on "$CTL_HOST" "$@" || return
