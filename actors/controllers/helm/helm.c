@@ -204,6 +204,47 @@ static void set_hash(controller_t *c, const Custom__Object *chart, const char *h
                     hash, target_of(arena, chart)));
 }
 
+// The mark is a ConfigMap. It says that a release has the values of a HelmChartConfig that is gone,
+// or may go. The chart's annotation is not enough: a chart may be replaced, or come back from a
+// file.
+static const char *mark_name(arena_t *arena, const Custom__Object *chart) {
+    const char *release =
+        arena_printf(arena, "%s/%s", target_of(arena, chart), chart->metadata->name);
+    return arena_printf(arena, "%s-config", helm_job_name(arena, release));
+}
+
+static const record_t *mark_of(controller_t *c, const Custom__Object *chart) {
+    return informer_get(controller_cache(c, CONFIGMAPS), HELM_NAMESPACE,
+                        mark_name(controller_arena(c), chart));
+}
+
+static void create_mark(controller_t *c, const Custom__Object *chart) {
+    arena_t *arena = controller_arena(c);
+    const char *name = mark_name(arena, chart);
+    create_missing(c, &configmap_kind, HELM_NAMESPACE, name,
+                   json_printf(arena,
+                               "{'metadata':{'namespace':'" HELM_NAMESPACE "','name':'%s',"
+                               "'annotations':{'" HELM_CHART_KEY "':'%s/%s'}}}",
+                               name, chart->metadata->namespace_, chart->metadata->name));
+}
+
+// Removes the finalizer without an uninstall, after the mark is in the cache.
+static void leave_release(controller_t *c, const Custom__Object *chart) {
+    const Meta__ObjectMeta *meta = chart->metadata;
+    const char *noted = object_annotation(&chart->base, HELM_CONFIG_KEY);
+    if (is_empty(noted) || streq(noted, HELM_NO_CONFIG) || mark_of(c, chart) ||
+        !str_list_has(meta->finalizers, meta->n_finalizers, HELM_FINALIZER))
+        return set_finalizer(c, meta, false);
+    create_mark(c, chart);
+}
+
+static void delete_mark(controller_t *c, const Custom__Object *chart) {
+    const record_t *mark = mark_of(c, chart);
+    if (mark)
+        controller_delete(c, &configmap_kind, HELM_NAMESPACE, mark->name,
+                          &(api_delete_options_t){.uid = mark->uid});
+}
+
 static bool is_same_job(const Batch__Job *job, const helm_job_t *wanted, const char *image) {
     const Core__PodSpec *pod = job->spec->template_->spec;
     return streq(or_empty(object_annotation(&job->base, HELM_HASH_KEY)), wanted->hash) &&
@@ -237,7 +278,10 @@ static void run_job(controller_t *c, const char *key, const Custom__Object *char
                              "the Job tries again; see `kubectl -n " HELM_NAMESPACE " logs job/%s`",
                              name);
         if (!job_has_condition(job, "Complete")) return;
-        if (chart->metadata->deletiontimestamp) return set_finalizer(c, chart->metadata, false);
+        if (chart->metadata->deletiontimestamp) {
+            delete_mark(c, chart);
+            return set_finalizer(c, chart->metadata, false);
+        }
         controller_event(c, kind, &chart->base, EVENT_NORMAL, "HelmDone", "Helm has succeeded");
         return set_hash(c, chart, wanted->hash);
     }
@@ -282,34 +326,6 @@ static void note_config(controller_t *c, const Meta__ObjectMeta *meta, const cha
                         : json_printf(arena, "'annotations':{'" HELM_CONFIG_KEY "':null}"));
 }
 
-// The mark is a ConfigMap. It says that a release has the values of a HelmChartConfig, while no
-// chart's annotation does: the chart may go with its definition, and come back from a file.
-static const char *mark_name(arena_t *arena, const Custom__Object *chart) {
-    const char *release =
-        arena_printf(arena, "%s/%s", target_of(arena, chart), chart->metadata->name);
-    return arena_printf(arena, "%s-config", helm_job_name(arena, release));
-}
-
-static const record_t *mark_of(controller_t *c, const Custom__Object *chart) {
-    return informer_get(controller_cache(c, CONFIGMAPS), HELM_NAMESPACE,
-                        mark_name(controller_arena(c), chart));
-}
-
-// Removes the finalizer without an uninstall, after the mark is in the cache.
-static void leave_release(controller_t *c, const char *key, const Custom__Object *chart) {
-    arena_t *arena = controller_arena(c);
-    const Meta__ObjectMeta *meta = chart->metadata;
-    if (is_empty(object_annotation(&chart->base, HELM_CONFIG_KEY)) || mark_of(c, chart) ||
-        !str_list_has(meta->finalizers, meta->n_finalizers, HELM_FINALIZER))
-        return set_finalizer(c, meta, false);
-    const char *name = mark_name(arena, chart);
-    create_missing(c, &configmap_kind, HELM_NAMESPACE, name,
-                   json_printf(arena,
-                               "{'metadata':{'namespace':'" HELM_NAMESPACE "','name':'%s',"
-                               "'annotations':{'" HELM_CHART_KEY "':'%s'}}}",
-                               name, key));
-}
-
 // A missing HelmChartConfig is no order to upgrade without its values if it has gone with its
 // definition, or if the chart has come back without it. Returns false if the chart must wait.
 static bool follow_config(controller_t *c, const helm_found_t *found) {
@@ -320,22 +336,20 @@ static bool follow_config(controller_t *c, const helm_found_t *found) {
         definition ? arena_printf(controller_arena(c), "%s/%s", definition, chart->metadata->uid)
                    : NULL;
     const char *wanted = found->config ? present : NULL;
-    const record_t *mark = mark_of(c, chart);
-    if (mark && !*noted) {
-        note_config(c, chart->metadata, wanted ? wanted : "missing");
+    const bool is_noted = wanted ? streq(noted, wanted) : !*noted && !mark_of(c, chart);
+    const bool is_waived = !wanted && streq(noted, HELM_NO_CONFIG);
+    if (is_noted || is_waived) {
+        delete_mark(c, chart);
+        return true;
+    }
+    if (wanted || (*noted && streq(noted, or_empty(present)))) {
+        note_config(c, chart->metadata, wanted);
         return false;
     }
-    if (mark)
-        controller_delete(c, &configmap_kind, HELM_NAMESPACE, mark->name,
-                          &(api_delete_options_t){.uid = mark->uid});
-    if (streq(noted, or_empty(wanted))) return true;
-    if (wanted || streq(noted, or_empty(present)))
-        note_config(c, chart->metadata, wanted);
-    else
-        controller_event(c, helm_kind_of(c, HELM_CHARTS), &chart->base, EVENT_WARNING,
-                         "InvalidChart",
-                         "its HelmChartConfig is missing, so the release stays as it is. "
-                         "Create or undelete that, or remove the annotation " HELM_CONFIG_KEY);
+    create_mark(c, chart);
+    controller_event(c, helm_kind_of(c, HELM_CHARTS), &chart->base, EVENT_WARNING, "InvalidChart",
+                     "its HelmChartConfig is missing, so the release stays as it is. Create or "
+                     "undelete that, or set the annotation " HELM_CONFIG_KEY "=" HELM_NO_CONFIG);
     return false;
 }
 
@@ -351,7 +365,7 @@ static void sync_chart(controller_t *c, const char *key, const helm_found_t *fou
     if (other && (meta->deletiontimestamp || is_unmanaged(chart)))
         controller_touch(c, arena_printf(arena, "%s/%s", other->namespace_, other->name));
     if (is_unmanaged(chart)) return set_finalizer(c, meta, false);
-    if (!image_of(c) || !found->definitions[HELM_CHARTS]) return leave_release(c, key, chart);
+    if (!image_of(c) || !found->definitions[HELM_CHARTS]) return leave_release(c, chart);
     if (meta->deletiontimestamp && other) return set_finalizer(c, meta, false);
     if (!is_held) return set_finalizer(c, meta, !meta->deletiontimestamp);
     if (other && comes_before(arena, found->other, chart))
@@ -415,7 +429,8 @@ static helm_found_t read_answers(controller_t *c, const helm_memory_t *m, const 
     for (const void **at = charts; *at; at++)
         if (streq(object_meta_read(*at)->namespace_, ns)) found.chart = *at;
     for (const void **at = charts; *at && found.chart; at++)
-        if (*at != found.chart && !object_meta_read(*at)->deletiontimestamp && !is_unmanaged(*at) &&
+        if (*at != found.chart && !object_meta_read(*at)->deletiontimestamp &&
+            (!is_unmanaged(*at) || has_installed(arena, *at)) &&
             streq(target_of(arena, *at), target_of(arena, found.chart)) &&
             (!found.other || comes_before(arena, *at, found.other)))
             found.other = *at;

@@ -15,6 +15,7 @@
 #define HELM_IMPORTED   "imported"
 // On a HelmChart that has a HelmChartConfig: the UIDs of that kind's definition and of the chart.
 #define HELM_CONFIG_KEY "troupe.io/helm-config"
+#define HELM_NO_CONFIG  "none" // as that annotation: the user accepts an upgrade without one
 // On a HelmChart with a hash: the namespace of the release that the hash is about.
 #define HELM_TARGET_KEY "troupe.io/helm-target"
 #define HELM_FINALIZER  "troupe.io/helm-uninstall"

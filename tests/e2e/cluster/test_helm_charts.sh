@@ -44,6 +44,9 @@ ctl delete crd helmchartconfigs.helm.cattle.io --timeout="$(limit_s 30)s" > /dev
 check "a chart waits if its HelmChartConfig has gone with the definition" until_true 60 has_event inline 'InvalidChart.*HelmChartConfig is missing'
 configure() { chart inline "values: {b: $1}, valuesSecrets: [{name: values, keys: [v]}]" HelmChartConfig | ctl apply -f -; }
 check_text "and keeps its values" '"b":5' "$(ctl get configmap inline -n shop -o 'jsonpath={.data.all}')"
+await 30 eval "ctl get configmaps -n kube-system | grep 'helm-inline-.*-config'"
+ctl annotate helmchart inline troupe.io/helm-config- > /dev/null; ctl delete events --all > /dev/null
+check "also when it loses its annotation, as by a replace" until_true 60 has_event inline 'HelmChartConfig is missing'
 await 60 configure 6
 # shellcheck disable=SC2016
 check "until that is back" until_true 90 has_values inline '{"a":1,"b":6,"c":"x,$(HOME)","d":2,"e":1}' shop
@@ -112,8 +115,15 @@ check "and they come back" until_true 30 ctl get helmcharts,helmchartconfigs
 chart kept "$content" | ctl apply -f - > /dev/null
 check "a chart that is then created again waits for its HelmChartConfig" until_true 60 has_event kept 'HelmChartConfig is missing'
 check "and keeps its values" has_values kept '{"claim":1}'
-check "its mark is deleted" until_true 30 prints_no_line 'helm-kept-.*-config' ctl get configmaps -n kube-system
-ctl annotate helmchart kept troupe.io/helm-config- > /dev/null
-check "without the annotation it goes on" until_true 90 has_values kept '{}'
+is_marked() { ctl get configmaps -n kube-system | grep 'helm-kept-.*-config'; }
+check "a chart without the annotation stays marked" is_marked
+ctl annotate --overwrite helmchart kept troupe.io/helm-config=none > /dev/null
+check "with the annotation none it goes on" until_true 90 has_values kept '{}'
+check "and its mark is deleted" until_true 30 prints_no_line 'helm-kept-.*-config' ctl get configmaps -n kube-system
+await 60 is_done kept
+ctl annotate helmchart kept helmcharts.helm.cattle.io/unmanaged=true > /dev/null
+chart kept "$content, targetNamespace: default, values: {stray: 1}" | ctl apply -n shop -f - > /dev/null
+waits_for_unmanaged() { ctl get events -n shop --field-selector involvedObject.name=kept | grep 'has this release'; }
+check "an unmanaged chart keeps its release from a second one" until_true 60 waits_for_unmanaged
 chart absent "repo: 'http://$NET.1:8080', chart: absent" | ctl apply -f - > /dev/null
 check "a Job that tries again gives an event" until_true 90 has_event absent 'HelmFailed.*tries again'
