@@ -8,13 +8,14 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/needed_disks.h"
+#include "runtime/io/path_probe.h"
 #include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/file.h>
 #include <unistd.h>
 
-enum { QUIET_MS = 30 * 1000, POLL_MS = 500 };
+enum { QUIET_MS = 30 * 1000, POLL_MS = 500, HANG_MS = 15 * 1000 };
 
 typedef struct {
     topology_vars_t vars;
@@ -47,7 +48,8 @@ static err_t sync_folder(arena_t *arena, const topology_vars_t *vars, const char
     const char *path = arena_printf(arena, "%s/manifests.lock", vars->run);
     CLEANUP(close_fdp) int lock = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     client_t *client = NULL;
-    err_t err = admin_connect(vars, 0, &client, why);
+    err_t err = path_probe_folder(dir, HANG_MS, why);
+    if (!err) err = admin_connect(vars, 0, &client, why);
     if (!err && (lock < 0 || flock(lock, LOCK_EX))) err = why_errno(why, errno, "lock %s", path);
     if (!err) err = check_disk(arena, vars, dir, run, why);
     if (!err) err = manifest_sync(client, arena, dir, vars->node, run, why);

@@ -71,6 +71,11 @@ end_hang "$WORK/m1/archives"; rm "$WORK/m1/data/images/app.tar"
 is_green() { prints_no_line hangs troupe m1 status --data "$WORK/m1/data" --run-dir "$WORK/m1/run"; }
 check "until it is gone" until_true 90 is_green
 
+# ---- manifests on a server that hangs
+mkdir -p "$WORK/m1/config/manifests/shared"; start_hang m1 "$WORK/m1/config/manifests/shared"
+check_text "troupe manifests names the folder" 'manifests/shared hangs' "$(cluster m1 manifests 2>&1)"
+end_hang "$WORK/m1/config/manifests/shared"
+
 # ---- the node's own folders
 start_hang m1 "$WORK/m1/data/pods"; pod last 'emptyDir: {}'
 check "a node whose own folders hang is NotReady" until_true 120 ready_is 'no pod can start or end'
