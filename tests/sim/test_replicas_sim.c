@@ -50,6 +50,7 @@ typedef struct {
     size_t version, life;
     int answer; // to its write: the new version; -1: a failure; 0: none yet
     bool has_facts, is_leaving;
+    bool seems_stalled; // its disk was slow, and works
     // Faults.
     bool is_off, is_paused, is_cut_from_store, is_cut_from_peers, lacks_room;
     int64_t silent_ticks;
@@ -377,7 +378,8 @@ static void run_kubelet(replicas_world_t *w, sim_node_t *n) {
                                  .bytes = w->versions[n->version].claimed_bytes,
                                  .address = name_of(w, n),
                                  .has_secret = true,
-                                 .is_leaving = n->is_leaving};
+                                 .is_leaving = n->is_leaving,
+                                 .is_stalled = n->seems_stalled};
     const replica_plan_t plan = replica_plan(&view);
     replica_memory_begin(&n->memory, &plan);
     if (plan.writes) send_write(w, n, &plan.next, n->version);
@@ -461,7 +463,7 @@ static bool may_lose_disk(replicas_world_t *w, const sim_node_t *n) {
 
 static void add_fault(replicas_world_t *w) {
     sim_node_t *n = &w->nodes[rng_below(&w->rng, NODES)];
-    const int fault = (int)rng_below(&w->rng, 18);
+    const int fault = (int)rng_below(&w->rng, 19);
     trace(w, n, "fault", fault);
     switch (fault) {
     case 0:
@@ -488,6 +490,7 @@ static void add_fault(replicas_world_t *w) {
         if (rng_chance(&w->rng, 0.5)) raise_claim(w);
         break;
     case 12: n->lacks_room = !n->lacks_room && n->file_bytes; break;
+    case 13: n->seems_stalled = !n->seems_stalled; break;
     default: n->is_off = n->is_paused = n->is_cut_from_store = n->is_cut_from_peers = false;
     }
 }
@@ -541,6 +544,7 @@ static bool run_until(replicas_world_t *w, bool needs_whole) {
 
 static void mend(sim_node_t *n) {
     n->is_off = n->is_paused = n->is_cut_from_store = n->is_cut_from_peers = n->is_leaving = false;
+    n->seems_stalled = false;
 }
 
 static bool is_sound(const sim_node_t *n, const volume_copy_t *copy) {

@@ -24,6 +24,8 @@ check_equal() { # WHAT
 # ---- faults -----------------------------------------------------------------------------------------------------
 part_power() {
     local p s; p=$(primary) s=$(second)
+    check "the volume is trimmed" guest "$p" "fstrim $(dirname "$(image)")/mount"
+    guest "$s" sync > /dev/null
     guest_power_cut "$s"
     check "the second node loses power: its copy is outdated" settles is_outdated
     check_served_on "$p" "without the second node"
@@ -31,6 +33,7 @@ part_power() {
     check_text "the alert's metric is 0" '^troupe_replicated_volume_whole.*persistentvolume=.* 0$' "$(ctl get --raw "/api/v1/nodes/$p/proxy/metrics")"
     guest_boot "$s"
     check_whole "it is back"
+    check "its space is reserved again" guest "$s" "[ \$(du -m $(image) | cut -f 1) -ge 32 ]"
     check_empty "only the differences were sent" guest "$s" "! dmesg | grep -i 'full sync'"
 
     guest_power_cut "$p"
@@ -122,6 +125,14 @@ part_disks() {
     guest "$p" "rm -r $(dirname "$(image)")" > /dev/null
     check "a deleted second copy is made anew" guest_until "$p" "test -s $(dirname "$(image)")/replica"
     check_whole "after that"
+
+    # Without bus mastering the disk completes no request.
+    # shellcheck disable=SC2016
+    guest "$s" 'printf "\003" | dd of=$(readlink -f /sys/block/vdb/device/..)/config bs=1 seek=4 conv=notrunc status=none'
+    check_served_on "$p" "the primary's disk hangs"
+    guest_power_cut "$s"; guest_boot "$s"
+    check_whole "after a reboot"
+    check_equal "after a disk that hung"
 }
 
 part_restore() {
@@ -357,6 +368,21 @@ part_backup() {
     check_whole "both copies were replaced"
     check "it moves" master volume move default/data-db-0 "$(second)" --yes
     check_text "the other copy has the restored data" '^early$' "$(settles ctl exec db-0 -- true > /dev/null; ctl exec db-0 -- cat /data/word)"
+    check_whole "after that"
+
+    check "it moves back" master volume move default/data-db-0 "$p" --yes
+    check_whole "before both copies are lost"
+    scale 0 > /dev/null
+    local name folder; folder=$(dirname "$(image)")
+    for name in w1 w2; do guest $name 'systemctl disable troupe; sync' > /dev/null; done
+    guest_power_cut w1; guest_power_cut w2
+    for name in w1 w2; do guest_boot $name; guest $name "mount -T /etc/volumes.fstab -a; rm -r $folder; systemctl enable --now troupe" > /dev/null; done
+    check "status says that both copies are lost" settles says "cannot take over.*missing.*promote default/data-db-0 $p"
+    check_text "the data are fetched" "restored on $p" "$(master restore --volumes 2>&1)"
+    check "and chosen" master volume promote default/data-db-0 "$p" --yes
+    : > "$LEDGER"
+    scale 1 > /dev/null
+    check_served_on "$p" "after the loss of both copies"
     check_whole "after that"
 }
 

@@ -173,6 +173,7 @@ err_t replica_image_attach(const replica_files_t *f, drbd_t d, uint64_t *ret_ino
     if (image < 0 || fstat(image, &st)) return why_errno(why, errno, "%s", f->image);
     *ret_inode = st.st_ino;
     err_t err = settle_size(f, image, st.st_size, why);
+    if (!err) sized_volume_fill_holes(&(Node__HostStep){.path = f->folder});
     if (!err) err = loop_open(f, image, &loop, why);
     return err ? err : drbd_up(d, loop.path, why);
 }

@@ -301,6 +301,12 @@ static err_t enlarge_file(const sized_volume_t *v, why_t *why) {
     return err ? err : allocate(fd, v, why);
 }
 
+void sized_volume_fill_holes(const Node__HostStep *step) {
+    arena_t arena CLEANUP(arena_done) = {0};
+    const sized_volume_t v = volume_of(step, &arena);
+    fill_holes(&v);
+}
+
 err_t sized_volume_enlarge_file(const Node__HostStep *step, why_t *why) {
     arena_t arena CLEANUP(arena_done) = {0};
     const sized_volume_t v = volume_of(step, &arena);

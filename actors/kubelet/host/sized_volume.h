@@ -21,3 +21,5 @@ err_t sized_volume_grow(const Node__HostStep *step, why_t *why) MUST_USE;
 // These two only make the folder and its file, and enlarge that file.
 err_t sized_volume_create(const Node__HostStep *step, pid_t mounts_of, why_t *why) MUST_USE;
 err_t sized_volume_enlarge_file(const Node__HostStep *step, why_t *why) MUST_USE;
+// Reserves the blocks again that `fstrim` has freed in the file. A failure is logged.
+void sized_volume_fill_holes(const Node__HostStep *step);

@@ -43,8 +43,17 @@ static Replicas__Device__Disk disk_of(const char *word) {
                                    : REPLICAS__DEVICE__DISK__PARTIAL;
 }
 
+static const char *line_of(arena_t *arena, const char *status, uint32_t minor) {
+    return strstr(status, arena_printf(arena, "\n%2u: cs:", minor));
+}
+
+static int64_t counter_of(const char *line, const char *name) {
+    const char *at = strstr(line, name);
+    return at ? strtoll(at + strlen(name), NULL, DECIMAL) : 0;
+}
+
 Replicas__Device *drbd_status_of(arena_t *arena, const char *status, uint32_t minor) {
-    const char *line = strstr(status, arena_printf(arena, "\n%2u: cs:", minor));
+    const char *line = line_of(arena, status, minor);
     if (!line) return NULL;
     Replicas__Device *device = msg_new(arena, &replicas__device__descriptor);
     char connection[32], role[32], disk[32], peer_disk[32];
@@ -54,14 +63,24 @@ Replicas__Device *drbd_status_of(arena_t *arena, const char *status, uint32_t mi
         sscanf(line, "cs:%31s ro:%31[^/]/%*s ds:%31[^/]/%31s%n", connection, role, disk, peer_disk,
                &end) != 4)
         return device; // unconnected and without a disk
-    const char *behind = strstr(line, " oos:");
     device->connection = connection_of(connection);
     device->is_primary = streq(role, "Primary");
     device->disk = disk_of(disk);
     device->peer_disk = disk_of(peer_disk);
     device->is_suspended = strnlen(line + end, 4) == 4 && line[end + strlen(" C ")] == 's';
-    device->behind_bytes = behind ? strtoll(behind + strlen(" oos:"), NULL, DECIMAL) * KIB : 0;
+    device->behind_bytes = counter_of(line, " oos:") * KIB;
     return device;
+}
+
+// Held writes also count as open requests of the disk.
+int64_t drbd_status_progress(arena_t *arena, const char *status, uint32_t minor) {
+    const Replicas__Device *device = drbd_status_of(arena, status, minor);
+    const char *line = line_of(arena, status, minor);
+    if (!device || device->disk == REPLICAS__DEVICE__DISK__DETACHED || device->is_suspended ||
+        !counter_of(line, " lo:"))
+        return -1;
+    return counter_of(line, " dw:") + counter_of(line, " dr:") + counter_of(line, " al:") +
+           counter_of(line, " bm:");
 }
 
 size_t drbd_status_count(const char *status) {

@@ -327,8 +327,9 @@ static replica_wish_t decide(replica_work_t *w) {
 static copy_state_t state_of(const replica_work_t *w) {
     const copy_state_t was = w->own->state;
     if (has_failed(w)) return COPY_FAILED;
+    // A stopped primary with a problem is asked to hand over. Its disk has lost nothing.
     if (w->is_primary && is_up(w) && w->device->is_primary && w->facts->is_served)
-        return COPY_SERVING;
+        return w->view->is_stalled ? COPY_STOPPED : COPY_SERVING;
     if (!w->record) return was == COPY_NEW || was == COPY_CHOSEN ? was : COPY_STOPPED;
     if (w->is_primary) return COPY_STOPPED;
     if (is_up(w) && !w->device->is_primary)
@@ -338,12 +339,14 @@ static copy_state_t state_of(const replica_work_t *w) {
 
 static const char *problem_of(const replica_work_t *w, replica_wish_t wish) {
     const replica_memory_t *m = w->view->memory;
+    if (w->view->is_stalled) return "its disk of the volumes does not answer; see `dmesg` there";
     if (m->failed_step && m->failed_step == wish.step) return m->problem;
     if (m->connects >= REFUSED_CONNECTS && wish.step == STEP(CONNECT))
         return "DRBD refuses the connection, and `dmesg` says why. If the copies have diverged, "
                "choose one with `troupe volume promote`";
     const bool is_made = w->own->state != COPY_NEW && w->own->state != COPY_CHOSEN;
-    if (w->is_primary && is_made && (!w->record || w->facts->is_replaced))
+    // An outdated second copy is made anew.
+    if ((w->is_primary || w->verdict->is_whole) && is_made && (!w->record || w->facts->is_replaced))
         return "the files of its copy are missing or replaced; check the disk of the volumes";
     // A step that is tried again keeps its problem until it has worked.
     return wish.step == STEP(CONNECT) || w->verdict->is_whole || m->connects < REFUSED_CONNECTS

@@ -47,6 +47,7 @@ typedef struct {
     bool is_ending;  // it is deleted
     bool keeps_data; // its reclaim policy is Retain
     bool is_leaving; // the node shuts down
+    bool is_stalled; // its disk has completed no request for a long time
 } replica_view_t;
 
 typedef struct {

@@ -20,8 +20,9 @@
 enum {
     MIB = 1 << 20,
     SIZE_MIN_MIB = 16,
-    POLL_MS = 30 * 1000, // for files, and for the rules
-    BLIND_POLL_MS = 500, // if the kernel sends no notices
+    POLL_MS = 30 * 1000,  // for files, and for the rules
+    STALL_MS = 25 * 1000, // less than POLL_MS, so two polls are enough
+    BLIND_POLL_MS = 500,  // if the kernel sends no notices
     STEP_TIMEOUT_MS = 35 * 60 * 1000,
     PROGRESS_STEPS = 50, // a sync is read so often
 };
@@ -44,10 +45,12 @@ typedef struct {
     uint64_t number;
     char *name, *secret; // the secret may be NULL
     replica_memory_t memory;
-    blob_t *facts;       // NULL: not read yet
-    int64_t files_bytes; // the size that the running step was given
-    int64_t rest_ms;     // the last back-off
-    bool is_dirty, needs_read, renews_rules, is_fetching, is_resting;
+    replica_step_t last_step;      // other than READ
+    blob_t *facts;                 // NULL: not read yet
+    int64_t files_bytes;           // the size that the running step was given
+    int64_t rest_ms;               // the last back-off
+    int64_t progress, progress_ms; // of drbd_status_progress, and since when it is the same
+    bool is_stalled, is_dirty, needs_read, renews_rules, is_fetching, is_resting;
 } replica_t;
 
 typedef struct {
@@ -157,7 +160,9 @@ static void send_order(actor_t *me, replica_t *r, const record_t *volume, replic
     if (touches_files) r->files_bytes = plan->record.bytes;
     order.renews_rules = r->renews_rules;
     r->renews_rules &= plan->step != REPLICA_STEP(READ);
-    if (plan->step != REPLICA_STEP(READ) && plan->step != r->memory.failed_step)
+    const bool is_repeated = plan->step == r->last_step;
+    if (plan->step != REPLICA_STEP(READ)) r->last_step = plan->step;
+    if (plan->step != REPLICA_STEP(READ) && plan->step != r->memory.failed_step && !is_repeated)
         log_info(actor_address(me), "volume %s: %s", r->name,
                  protobuf_c_enum_descriptor_get_value(&replicas__order__step__descriptor,
                                                       (int)plan->step)
@@ -177,7 +182,8 @@ static replica_view_t view_of(actor_t *me, const replica_t *r, const record_t *r
                            .has_secret = r->secret,
                            .is_gone = !record && informer_is_synced(volumes) &&
                                       !informer_is_listing(volumes),
-                           .is_leaving = k->is_leaving};
+                           .is_leaving = k->is_leaving,
+                           .is_stalled = r->is_stalled};
     view.address = kubelet_private_address(me, &view.is_tunnelled);
     verdict_t *verdict = ARENA_NEW(actor_arena(me), verdict_t);
     const Core__PersistentVolume *volume =
@@ -252,6 +258,24 @@ static void read_changed(actor_t *me) {
         const Replicas__Facts *facts = facts_of(me, r);
         r->needs_read |= is_unknown || r->memory.device_step ||
                          (facts && facts->setup && has_changed(actor_arena(me), facts, status));
+    }
+}
+
+// DRBD waits for its own disk without a limit. Its option disk-timeout may crash the kernel.
+static void find_stalls(actor_t *me) {
+    const kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
+    const char *status;
+    if (drbd_status_read(actor_arena(me), &status, NULL)) return;
+    for (size_t i = 0; i < k->all.len; i++) {
+        replica_t *r = k->all.at[i];
+        const Replicas__Facts *facts = facts_of(me, r);
+        const int64_t progress =
+            facts && facts->setup
+                ? drbd_status_progress(actor_arena(me), status, facts->setup->minor)
+                : -1;
+        if (progress != r->progress || !r->progress_ms) r->progress_ms = actor_now_ms(me);
+        r->progress = progress;
+        r->is_stalled = progress >= 0 && actor_now_ms(me) - r->progress_ms >= STALL_MS;
     }
 }
 
@@ -373,6 +397,7 @@ static void on_timer(actor_t *me, uint64_t id) {
     if (id == TAG_LIST) list_copies(me);
     if (id == TAG_LABEL) k->is_labelling = false;
     if (id == TAG_POLL) k->is_polling = false;
+    if (id == TAG_POLL) find_stalls(me);
     for (size_t i = 0; id == TAG_POLL && i < k->all.len; i++) {
         k->all.at[i]->needs_read = true;
         k->all.at[i]->renews_rules = k->has_fd;

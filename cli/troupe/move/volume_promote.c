@@ -35,6 +35,15 @@ static err_t read_volume(promotion_t *p, why_t *why) {
                : why_set(why, ERR_INVALID, "claim %s is not replicated", p->claim);
 }
 
+static err_t check_node(const promotion_t *p, why_t *why) {
+    void *node;
+    const err_t err = admin_get(p->client, p->arena, &node_kind, "", p->node, &node, why);
+    const char *offer = err ? NULL : object_label(node, LABEL_DRBD);
+    if (err || !offer || streq(offer, "true")) return err;
+    return why_set(why, ERR_UNSUPPORTED, "node %s cannot use DRBD: %s. Mend that first", p->node,
+                   offer);
+}
+
 // Returns for how long nothing has been written to the node's copy.
 static err_t examine_copy(const promotion_t *p, int64_t *ret_age_ms, why_t *why) {
     enum { DECIMAL = 10 };
@@ -87,6 +96,7 @@ static const char *describe(const promotion_t *p, int64_t age_ms) {
 static err_t promote(promotion_t *p, why_t *why) {
     int64_t age_ms = 0;
     err_t err = read_volume(p, why);
+    if (!err) err = check_node(p, why);
     if (!err) err = examine_copy(p, &age_ms, why);
     if (!err) err = store_confirm(p->ops, describe(p, age_ms), why);
     if (err) return err;

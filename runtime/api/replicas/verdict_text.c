@@ -33,6 +33,12 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
                                               : NULL;
     if (!cause) return arena_printf(arena, "It starts on node %s.", node);
     const char *start = arena_printf(arena, "Its node %s %s.", node, cause);
+    if (v->is_whole && *v->second.problem)
+        return arena_printf(
+            arena,
+            "%s The copy on %s cannot take over, since that node says: %s. If both "
+            "copies are lost for good: `sudo troupe restore --volumes`, then " PROMOTE " %s %s",
+            start, v->second.node, v->second.problem, s->claim, node);
     if (v->is_whole)
         return arena_printf(arena,
                             "%s The copy on %s is current. It takes over if that node is Ready, "
@@ -45,6 +51,12 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
                            " To go on with that copy, repair its disk, and type: " PROMOTE " %s %s",
                            s->claim, node)
             : "";
+    // A node gives its earlier copy up only while the primary serves.
+    if (!older && *v->second.node && v->second.state == COPY_NEW)
+        return arena_printf(arena,
+                            "%s Node %s may still have an earlier copy; see `sudo troupe volume "
+                            "list` there. To go on with it: " PROMOTE " %s %s%s%s",
+                            start, v->second.node, s->claim, v->second.node, *own ? "\n" : "", own);
     if (!older)
         return arena_printf(
             arena,
@@ -91,6 +103,9 @@ const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
     if (!s->second_is_ready)
         return arena_printf(arena, "Node %s has its second copy, and is not Ready.",
                             v->second.node);
+    if (v->second.state == COPY_SYNCING && !*v->second.problem)
+        return arena_printf(arena, "Its copy on %s cannot take over until a sync has ended.",
+                            v->second.node);
     return *v->second.problem
                ? arena_printf(arena, "Node %s says: %s.", v->second.node, v->second.problem)
                : NULL;
@@ -99,7 +114,7 @@ const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
 bool verdict_has_two_copies(const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     return v->is_whole && !v->is_doubted && v->primary.state == COPY_SERVING &&
-           s->primary_is_ready && s->second_is_ready;
+           v->second.state != COPY_SYNCING && s->primary_is_ready && s->second_is_ready;
 }
 
 bool verdict_is_catching_up(const verdict_scene_t *s) {

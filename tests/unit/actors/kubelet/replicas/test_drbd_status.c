@@ -31,3 +31,21 @@ Test(drbd_status, each_device_has_its_own_state)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(drbd_status, progress_counts_only_while_a_request_waits_for_the_disk)
+{
+#define BUSY "    ns:9 nr:9 dw:100 dr:20 al:3 bm:0 lo:7 pe:0 ua:0 ap:7 ep:1 wo:f oos:0\n"
+    static const char busy[] =
+        "\n 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n" BUSY
+        " 1: cs:StandAlone ro:Primary/Unknown ds:UpToDate/DUnknown   s-----\n" BUSY
+        " 2: cs:Unconfigured\n"
+        " 3: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n" BUSY;
+    arena_t arena = {0};
+    cr_expect_eq(drbd_status_progress(&arena, busy, 0), 123);
+    cr_expect_eq(drbd_status_progress(&arena, busy, 1), -1);
+    cr_expect_eq(drbd_status_progress(&arena, busy, 2), -1);
+    cr_expect_eq(drbd_status_progress(&arena, busy, 4), -1);
+    cr_expect_eq(drbd_status_progress(&arena, status, 0), -1);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -148,3 +148,20 @@ Test(verdict, a_volume_that_cannot_grow_still_has_two_copies)
     v.is_doubted = scene.second_is_ready = false;
     cr_expect_not(verdict_has_two_copies(&scene));
 }
+
+Test(verdict, a_current_copy_that_cannot_take_over_is_named_with_its_cause)
+{
+    verdict_t v = whole();
+    v.second.problem = "no-drbd-utils";
+    cr_expect(strstr(problem(&v, false), "cannot take over, since that node says: no-drbd-utils"));
+    v = whole();
+    v.second.state = COPY_SYNCING;
+    cr_expect(strstr(problem(&v, true), "until a sync has ended"));
+}
+
+Test(verdict, the_former_primary_is_advised_while_a_chosen_copy_does_not_serve)
+{
+    verdict_t v = whole();
+    verdict_choose(&v, "b");
+    cr_expect(strstr(problem(&v, false), "promote ns/c a"));
+}
