@@ -6,6 +6,8 @@
 #include "cli/troupe/setup/successor_start.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/successor_file.h"
+#include "cli/troupe/topology/topology_machines.h"
 #include <unistd.h>
 
 static bool has_leader(const store_ops_t *o, arena_t *arena) {
@@ -13,6 +15,14 @@ static bool has_leader(const store_ops_t *o, arena_t *arena) {
     bool runs = !store_connect(o, &client, NULL);
     client_destroy(&client);
     return runs && !store_no_leader(o, arena, NULL);
+}
+
+// A master without a file was not asked.
+static err_t check_members(const successor_t *s, const topology_t *topology, why_t *why) {
+    if (!topology_check_members(topology, why)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "%s. If you are sure that they are lost: `troupe down`, `troupe store recover`",
+                   arena_strdup(s->arena, why->text));
 }
 
 static err_t check_machine(const successor_t *s, const last_start_t *last, why_t *why) {
@@ -26,6 +36,11 @@ static err_t check_machine(const successor_t *s, const last_start_t *last, why_t
                        "this machine is no master with data. Type the command on the last master; "
                        "if none is left: troupe restore FILE");
     if (store_is_replaced(&o->vars, why)) return ERR_CONFLICT;
+    if (s->given_up)
+        return why_set(why, ERR_CONFLICT,
+                       "this master's store is that of an unfinished restore, and lacks later "
+                       "changes. Type `troupe down`; `troupe status` then says how to finish that "
+                       "restore or to give it up");
     if (s->is_in_place) return successor_check_old_cluster(s, why);
     if (!access(arena_printf(arena, "%s/" DISK_REJOIN_MARK, s->anew.dir), F_OK))
         return why_set(why, ERR_CONFLICT,
@@ -39,7 +54,7 @@ static err_t check_machine(const successor_t *s, const last_start_t *last, why_t
                        "the cluster has a leader, so it needs no recovery; see `troupe status`");
     const machine_entry_t *other = other_masters_find(arena, &o->vars, NULL, false);
     if (!other) other = other_masters_find_in_mesh(arena, &topology);
-    if (!other) return ERR_OK;
+    if (!other) return check_members(s, &topology, why);
     return why_set(why, ERR_CONFLICT,
                    "the master %s at %s still runs. If `troupe status` there shows a leader, "
                    "nothing needs recovery. If not, type `troupe down` there, and recover again",
@@ -81,7 +96,9 @@ static err_t recover(const store_ops_t *o, arena_t *arena, why_t *why) {
     if (!err) err = successor_prepare(&s, &lock, why);
     if (!err && !s.is_in_place) err = write_store(&s, why);
     close_fdp(&lock);
-    return err ? err : successor_start(&s, last.topology, why);
+    if (!err) err = successor_start(&s, last.topology, why);
+    if (!err) successor_file_remove(&o->vars);
+    return err;
 }
 
 err_t cmd_recover(int argc, char **argv, why_t *why) {

@@ -17,7 +17,9 @@
 #include "cli/troupe/backup/backup_keys.h"
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/backup_secrets.h"
+#include "cli/troupe/backup/backup_source.h"
 #include "cli/troupe/backup/other_masters.h"
+#include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/location/location_files.h"
 #include "cli/troupe/location/location_restore.h"
@@ -33,6 +35,7 @@
 #include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
+#include "cli/troupe/topology/successor_file.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -152,6 +155,21 @@ static err_t refuse_machine(const restore_job_t *job, const char *what, why_t *w
                    what, job->ops->vars.data, job->ops->vars.config);
 }
 
+// A master that took another one's name would end its own pods, and leave its volumes without a
+// node.
+static err_t check_same_node(const restore_job_t *job, const last_start_t *last, why_t *why) {
+    const char *origin = job->content.machine.origin->node;
+    const char *own =
+        last->vars.node ? last->vars.node : data_record_node(job->arena, &job->ops->vars);
+    if (is_empty(own) || streq(own, origin)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "this master lacks files of its configuration, and the backup has those of the "
+                   "master %s. Nothing was changed. First put its own back with `sudo troupe "
+                   "restore FILE --keys` and a backup that it has made. Or restore on %s, or on an "
+                   "empty machine",
+                   origin, origin);
+}
+
 static bool has_lost_config(const restore_job_t *job) {
     const char *topology =
         backup_file_path(job->arena, &job->ops->vars, job->content.machine.origin->topology);
@@ -193,7 +211,10 @@ static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *wh
     bool was_opened = origin && *origin->topology != '@' && closed_master_is_last(vars);
     bool is_set_up = has_ca && !job->successor.is_new_machine && last.topology && !was_opened &&
                      (*last.topology == '@' || !access(last.topology, F_OK));
-    return is_set_up ? ERR_OK : take_place_of_origin(job, typed_node, why);
+    if (is_set_up)
+        return origin ? backup_source_check(vars, job->content.header.made_ms, why) : ERR_OK;
+    if (has_ca && origin && !job->successor.is_new_machine) err = check_same_node(job, &last, why);
+    return err ? err : take_place_of_origin(job, typed_node, why);
 }
 
 static err_t check_others(const restore_job_t *job, why_t *why) {
@@ -319,6 +340,8 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
     if (!err && !job->successor.is_own_backup) err = fs_replace(held, "", 0, 0600, why);
     if (!err) err = write_store(job, why);
+    if (!err && !job->successor.keeps_settings)
+        err = backup_source_write(vars, job->content.header.made_ms, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "config/", why);
     if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_FLAGS_FILE, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_DISK_FILE, why);
@@ -347,6 +370,9 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     if (!err) err = confirm(job, goes_back, why);
     if (!err && !s->is_new_machine)
         err = backup_files_merge_keys(job->arena, &job->content.machine, job->topology, vars, why);
+    // A master that runs is not stopped for a start that would fail.
+    if (!err && !s->is_new_machine && service_runs(vars))
+        err = config_check_start(job->topology, vars, 0, why);
     if (!err) err = successor_prepare(s, &lock, why);
     if (!err) err = write_keys(job, KEY_OCCASION_RESTORE, why);
     if (!err) err = s->is_new_machine ? write_machine(job, why) : write_store(job, why);
@@ -466,8 +492,13 @@ static err_t restore_in_cluster(arena_t *arena, const restore_flags_t *flags, wh
     if (err) return err;
     if (flags->order.part) return location_restore_part(&location, &flags->order, why);
     err = location_restore_volumes(&location, &flags->order, why);
-    if (!err) print_location_advice(arena, &flags->ops.vars);
-    return err;
+    if (err) return err;
+    // The volumes are the last part of a restore from a location.
+    successor_file_t file;
+    if (successor_file_read(&flags->ops.vars, &file) && !file.is_start_pending)
+        successor_file_remove(&flags->ops.vars);
+    print_location_advice(arena, &flags->ops.vars);
+    return ERR_OK;
 }
 
 static err_t fetch_backup(restore_job_t *job, const restore_flags_t *flags, int *ret_fd,
@@ -512,6 +543,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     err = check_machine(&job, typed_node, why);
     if (!err) err = restore(&job, why);
     if (!err && !flags.location) print_location_advice(&arena, &flags.ops.vars);
+    if (!err && !flags.location) successor_file_remove(&flags.ops.vars);
     if (!err && flags.location) err = restore_in_cluster(&arena, &flags, why);
     return store_result(job.ops, err, why);
 }

@@ -50,8 +50,13 @@ successor_t successor_load(arena_t *arena, const store_ops_t *ops, int64_t backu
     s.tried = s.anew;
     s.tried.cluster_id = file.cluster_id;
     s.tried.kept = kept_path(&s, file.kept_ms);
-    if (file.backup_ms != backup_ms) return s;
-    s.is_in_place = successor_file_is_in_place(&ops->vars, &file);
+    const bool is_in_place = successor_file_is_in_place(&ops->vars, &file);
+    if (file.backup_ms != backup_ms) {
+        if (is_in_place && file.is_start_pending)
+            s.given_up = successor_file_given_up(arena, &ops->vars, &file);
+        return s;
+    }
+    s.is_in_place = is_in_place;
     if (s.is_in_place) s.anew = s.tried;
     s.has_started = s.is_in_place && !file.is_start_pending;
     s.is_new_machine = file.is_new_machine && (s.is_in_place || access(dir, F_OK));
@@ -94,6 +99,7 @@ err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) {
     if (!err && service_runs(vars)) err = service_stop(vars, why);
     if (!err) err = fs_make_dirs(vars->data, 0700, why);
     if (!err) err = lock_take(vars_lock_file(s->arena, vars), LOCK_MS, ret_lock, why);
+    if (!err && s->given_up) err = files_rename(files_real(), s->anew.dir, s->given_up, why);
     if (!err) err = offline_undo(s->tried.kept ? &s->tried : &s->anew, why);
     return err ? err : write_unfinished(s, why);
 }
@@ -297,6 +303,5 @@ err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
                "For each one that you had deleted: sudo troupe token delete ID\n",
                text_str(&known.tokens));
     fflush(stdout);
-    successor_file_remove(vars);
     return ERR_OK;
 }

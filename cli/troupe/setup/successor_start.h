@@ -2,20 +2,24 @@
 //
 //     load ─► prepare ─► the caller makes the store, unless `is_in_place` ─► start
 //
-// From `prepare` to the end of `start`, a file describes the attempt (successor_file.h). A command
-// that is typed again goes on with it: the new cluster may have acknowledged writes already.
+// From `prepare` until the caller removes it, a file describes the attempt (successor_file.h). A
+// command that is typed again goes on with it: the new cluster may have acknowledged writes
+// already.
 #pragma once
 #include "cli/troupe/admin/store_ops.h"
 
 typedef struct {
     arena_t *arena;
     const store_ops_t *ops;
-    int64_t backup_ms;    // the time of the backup that is restored; 0: a recovery
-    bool is_new_machine;  // a restore on an empty machine
-    bool is_own_backup;   // this machine has made the backup, so no former master exists
-    bool keeps_settings;  // the files that its configuration lacks were deleted on purpose
-    bool is_in_place;     // an interrupted attempt of the same command has made the store
-    bool has_started;     // the new cluster of that attempt has served
+    int64_t backup_ms;   // the time of the backup that is restored; 0: a recovery
+    bool is_new_machine; // a restore on an empty machine
+    bool is_own_backup;  // this machine has made the backup, so no former master exists
+    bool keeps_settings; // the files that its configuration lacks were deleted on purpose
+    bool is_in_place;    // an interrupted attempt of the same command has made the store
+    bool has_started;    // the new cluster of that attempt has served
+    // The store of another command that has never served is moved here, and the former one comes
+    // back. NULL: the present store is not such a one.
+    const char *given_up;
     offline_anew_t anew;  // the store that is to be made, or was made
     offline_anew_t tried; // that of an interrupted attempt of any command; `kept` NULL: none
 } successor_t;

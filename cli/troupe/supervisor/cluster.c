@@ -355,7 +355,8 @@ static err_t keep_config_folder(cluster_options_t *o, arena_t *arena, why_t *why
         return why_set(
             why, ERR_NOT_FOUND,
             "%s had the configuration at the last start, and is missing or empty. Put it "
-            "back, or name the folder to use, as in `--config-dir %s`",
+            "back, or name the folder to use, as in `--config-dir %s`. A master also gets it "
+            "from a backup of its own: `sudo troupe restore FILE --keys`",
             last.vars.config, vars_config(arena, &o->vars));
     o->vars.config = last.vars.config;
     if (!o->status_fd) printf("using --config-dir %s, as at the last start\n", o->vars.config);

@@ -553,10 +553,14 @@ bool data_record_is_of_worker(const topology_vars_t *vars) {
 }
 
 // A restore on this machine writes the last start before the record.
+const char *data_record_node(arena_t *arena, const topology_vars_t *vars) {
+    const record_file_t record = record_load(arena, vars);
+    return value_of(&record, "node");
+}
+
 err_t data_record_check_node(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const record_file_t record = record_load(&arena, vars);
-    const char *node = value_of(&record, "node");
+    const char *node = data_record_node(&arena, vars);
     last_start_t last;
     if (is_empty(node) || streq(node, vars->node) ||
         last_start_load(&arena, vars->data, &last, NULL) || !last.topology ||

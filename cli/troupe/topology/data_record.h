@@ -65,6 +65,8 @@ const char *data_record_find_other(arena_t *arena, const topology_vars_t *vars,
 bool data_record_shares_run(arena_t *arena, const char *record, const topology_vars_t *vars);
 // Returns true if the folder is recorded, and has served a machine without a store.
 bool data_record_is_of_worker(const topology_vars_t *vars);
+// Returns the name of the node that the data folder has served, or NULL.
+const char *data_record_node(arena_t *arena, const topology_vars_t *vars);
 // Returns ERR_CONFLICT if the data folder has served a node with another name.
 err_t data_record_check_node(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks, makes a lost keyring anew, marks the stores that must be rebuilt and records those that

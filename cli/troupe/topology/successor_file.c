@@ -61,12 +61,20 @@ bool successor_file_is_in_place(const topology_vars_t *vars, const successor_fil
     return offline_cluster_id(dir) == file->cluster_id && offline_voters(dir).voters <= 1;
 }
 
+static const char *store_of(arena_t *arena, const topology_vars_t *vars) {
+    return folder_link_follow(arena, arena_printf(arena, "%s/store", vars->data));
+}
+
+const char *successor_file_given_up(arena_t *arena, const topology_vars_t *vars,
+                                    const successor_file_t *file) {
+    return arena_printf(arena, "%s.given-up-%lld", store_of(arena, vars), (long long)file->kept_ms);
+}
+
 void successor_file_note_serving(const topology_vars_t *vars) {
     successor_file_t file;
     why_t why;
-    if (!successor_file_read(vars, &file) || !file.is_start_pending ||
-        !successor_file_is_in_place(vars, &file))
-        return;
+    if (!successor_file_read(vars, &file) || !file.is_start_pending) return;
+    if (!successor_file_is_in_place(vars, &file)) return successor_file_remove(vars);
     file.is_start_pending = false;
     if (successor_file_write(vars, &file, &why)) log_warn("troupe", "%s", why.text);
 }
@@ -75,17 +83,31 @@ static bool awaits_command(arena_t *arena, const topology_vars_t *vars,
                            const successor_file_t *file) {
     pid_t parent;
     const bool runs = !lock_holder(vars_pid_file(arena, vars), &parent, NULL);
-    return file->is_start_pending && !runs && successor_file_is_in_place(vars, file);
+    return file->is_start_pending && !runs &&
+           (successor_file_is_in_place(vars, file) || fs_is_missing(store_of(arena, vars)));
 }
 
+// A reset deletes all stores, so it is advised only for a machine that had none.
 static const char *way_back(arena_t *arena, const topology_vars_t *vars,
-                            const successor_file_t *file) {
-    const char *dir = folder_link_follow(arena, arena_printf(arena, "%s/store", vars->data));
+                            const successor_file_t *file, bool lacks_files) {
+    const char *dir = store_of(arena, vars);
     const char *kept = arena_printf(arena, "%s.before-%lld", dir, (long long)file->kept_ms);
-    if (file->is_new_machine && !file->is_own_backup) return "`sudo troupe reset`";
-    if (access(kept, F_OK)) return "`sudo troupe store rebuild`, if other masters serve";
-    return arena_printf(arena, "`sudo mv %s %s.given-up-%lld && sudo mv %s %s`", dir, dir,
-                        (long long)file->kept_ms, kept, dir);
+    CLEANUP(free_charp) char *path = successor_file_path(vars);
+    const bool is_in_place = successor_file_is_in_place(vars, file);
+    if (!is_in_place && !fs_is_missing(dir)) return arena_printf(arena, "`sudo rm %s`", path);
+    if (fs_is_missing(kept))
+        return lacks_files || (file->is_new_machine && !file->is_own_backup)
+                   ? "`sudo troupe reset`"
+                   : "`sudo troupe store rebuild`, if other masters serve";
+    const char *aside = is_in_place ? arena_printf(arena, "sudo mv -T %s %s && ", dir,
+                                                   successor_file_given_up(arena, vars, file))
+                                    : "";
+    // The backup's manifests would set the former store's objects back, and delete newer ones.
+    const char *manifests = arena_printf(arena, "%s/manifests", vars->config);
+    if (file->is_new_machine && !file->keeps_settings && !fs_is_missing(manifests))
+        aside = arena_printf(arena, "sudo mv -T %s %s.from-backup-%lld && %s", manifests, manifests,
+                             (long long)file->kept_ms, aside);
+    return arena_printf(arena, "`%ssudo mv -T %s %s && sudo rm %s`", aside, kept, dir, path);
 }
 
 err_t successor_file_check_start(const topology_vars_t *vars, why_t *why) {
@@ -99,5 +121,5 @@ err_t successor_file_check_start(const topology_vars_t *vars, why_t *why) {
                    file.backup_ms ? "a restore into" : "a recovery of", vars->data,
                    file.backup_ms ? "`sudo troupe restore` with the same backup"
                                   : "`sudo troupe recover`",
-                   lacks_files ? "`sudo troupe reset`" : way_back(&arena, vars, &file));
+                   way_back(&arena, vars, &file, lacks_files));
 }

@@ -20,7 +20,10 @@ bool successor_file_read(const topology_vars_t *vars, successor_file_t *ret_file
 err_t successor_file_write(const topology_vars_t *vars, const successor_file_t *file,
                            why_t *why) MUST_USE;
 void successor_file_remove(const topology_vars_t *vars);
-// Clears `is_start_pending`, if the new store is in place. A failure is logged.
+// Returns the path that the new store gets if the attempt is given up.
+const char *successor_file_given_up(arena_t *arena, const topology_vars_t *vars,
+                                    const successor_file_t *file);
+// Clears `is_start_pending`, or removes the file if another store serves. A failure is logged.
 void successor_file_note_serving(const topology_vars_t *vars);
 // Allows starts until *ret_fd is closed.
 err_t successor_file_lock(const topology_vars_t *vars, int *ret_fd, why_t *why) MUST_USE;

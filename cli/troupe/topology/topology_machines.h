@@ -19,3 +19,6 @@ machine_links_options_t topology_machine_links(arena_t *arena, const topology_t 
 err_t topology_check_machines(const topology_t *t, why_t *why) MUST_USE;
 // Checks only that the machine's secret key is there and sound, if the topology needs one.
 err_t topology_check_own_key(const topology_t *t, why_t *why) MUST_USE;
+// Returns ERR_NOT_FOUND, with the next step, if the folder has fewer members than the store has
+// voters. It reads the store's files, which takes some time.
+err_t topology_check_members(const topology_t *t, why_t *why) MUST_USE;

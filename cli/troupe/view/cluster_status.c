@@ -150,6 +150,8 @@ static void add_members(status_page_t *page) {
         if (!page->status->serving_master && add_empty_member(page)) return;
         add_line(page, "store:", store->no_leader);
         if (is_damaged(page->status, NULL)) return;
+        if (page->status->lost_members)
+            return text_addf(&page->next, "Do not recover here: %s.\n", page->status->lost_members);
         if (page->status->serving_master) {
             text_addf(&page->next,
                       "The cluster serves at %s, without this master. Do not recover here. If "

@@ -27,6 +27,7 @@ typedef struct {
     const Actor__ActorInfos *actors; // NULL: not known
     const char *api_problem;         // why nodes and faults are not known; NULL: they are
     member_links_t links;            // between all members
+    const char *lost_members;        // the folder of machines lacks members of the store; or NULL
     const char *serving_master;  // another one that has a leader while this one has none; or NULL
     const char *lone_master;     // a voter that serves its API without a link to the leader
     const char *timeouts;        // the cluster's setting in words; NULL: it has none

@@ -49,6 +49,7 @@ down; m1_up --api-bind-address= > /dev/null
 # ---- backups from before and after the first token ------------------------------------------------------------------------
 read -ra line < <(t token create | join_line)
 check "a worker joins" cluster w1 join "${line[@]}"
+t backup "$WORK/early.backup" > /dev/null
 mkdir "$CONFIG/manifests"; echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: gone}}' > "$CONFIG/manifests/gone.yaml"
 check "a backup with the worker" t backup "$WORK/open.backup"
 t init --workload > /dev/null
@@ -57,6 +58,11 @@ rm "$CONFIG/topology.yaml"; t init --workload > /dev/null
 check "also if it replaces a lost topology" grep "$DATA" "$CONFIG/topology.yaml"
 is_open() { on m1 ss -ltn | grep ":6440 "; }
 lose_data() { down; mv "$DATA"/{store,pki,last-start.yaml} "$(mktemp -d -p "$WORK")"; }
+down; mv "$CONFIG" "$WORK/real-config"; mkdir "$CONFIG"; echo '{kind: Kubelet, maxPodz: 3}' > "$CONFIG/kubelet.yaml"
+t restore "$WORK/open.backup" --yes > /dev/null
+check "a restore without the configuration fails, and is given up" bash -c "$(t up -d | grep -o 'sudo mv [^`]*' | sed 's/sudo //g')"
+check "the backup's manifests do not meet the former store" test ! -e "$CONFIG/manifests" -a ! -e "$DATA/unfinished"
+rm -r "$CONFIG" "$DATA/restored-from"; mv "$WORK/real-config" "$CONFIG"
 lose_data; rm -r "$CONFIG/manifests"
 mv "$WORK/policy.yaml" "$WORK/policy.away"
 check_text "a restore fails at its start" 'the start did not finish' "$(t restore "$WORK/open.backup" --yes)"
@@ -78,8 +84,15 @@ check "so is an empty topology" t up -d
 # ---- a restore at another address ---------------------------------------------------------------------------------------
 check_agreement
 down; host_add m2 13; lab_kubelet m2
-check "an empty machine takes the master's place" troupe m2 restore "$WORK/open.backup" --yes \
-    --data "$WORK/m2/data" --run-dir "$WORK/m2/run" --config-dir "$WORK/m2/config" --node-ip "$NET.13"
+t2() { troupe m2 "$@" --data "$WORK/m2/data" --run-dir "$WORK/m2/run" --config-dir "$WORK/m2/config" 2>&1; }
+check "an empty machine gets an early backup" t2 restore "$WORK/early.backup" --yes --node-ip "$NET.13"
+check_text "its settings are not applied to a later one" 'manifests of an earlier backup' "$(t2 restore "$WORK/open.backup" --yes)"
+echo 'maxPodz: 3' >> "$WORK/m2/config/kubelet.yaml"
+check_text "a mistake in the configuration is found" maxPodz "$(t2 restore "$WORK/early.backup" --yes)"
+check "before the master is stopped" test -e "$WORK/m2/run/troupe.pid"
+troupe m2 down --run-dir "$WORK/m2/run" > /dev/null; t2 reset --yes > /dev/null
+mv "$WORK/m2/config" "$WORK/early-config"; mkdir "$WORK/m2/config"; lab_kubelet m2
+check "an empty machine takes the master's place" t2 restore "$WORK/open.backup" --yes --node-ip "$NET.13"
 check "the API listens at that machine's address" until_true 30 on m2 sh -c "ss -ltn | grep -F $NET.13:6443"
 mkdir -p "$WORK/m2/data/backups"; for i in 1 2 3 4 5 6; do cp "$WORK/open.backup" "$WORK/m2/data/backups/troupe-m1-2020010${i}T000000Z.backup"; done
 check "it makes a scheduled backup" troupe m2 backup --scheduled --data "$WORK/m2/data"

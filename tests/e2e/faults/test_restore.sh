@@ -148,6 +148,12 @@ check "the cluster has served on" ctl get configmap later
 down spare; cluster spare reset --yes > /dev/null
 
 # ---- recover
+mv "$WORK/m2/config/machines/m1.cert" "$WORK"; down m2; t m2 up -d > /dev/null
+check "a master that has lost another one's file says so" until_true 60 says 'Do not recover here: the store has 2 voters' m2 status
+down m2
+check_text "and is not recovered" 'has the files of 1' "$(t m2 recover --yes)"
+mv "$WORK/m1.cert" "$WORK/m2/config/machines"; t m2 up -d > /dev/null
+await 60 voters_are m2 2
 down m1
 await 60 says 'troupe recover --help' m2 status
 down m2; cp -a "$WORK/m2/data/store/log" "$WORK/m2/log.sound"
@@ -166,6 +172,9 @@ await 60 voters_are m2 2 || exit 1
 ctl create -f - > /dev/null <<< "{apiVersion: cluster.troupe.io/v1, kind: Machine, metadata: {name: late}, spec: {role: worker, publicKey: '$(printf '%040d' 1)'}}"
 await 60 test -e "$WORK/m2/config/machines/late.cert"
 down m1; down m2
+mv "$WORK/m2/config/topology.yaml" "$WORK"
+check_text "a master without its topology does not become the other one" 'has those of the master m1' "$(restore m2 plain)"
+mv "$WORK/topology.yaml" "$WORK/m2/config"
 mv "$WORK/m2/config/apiserver.yaml" "$WORK"; echo '{kind: ApiServer}' > "$WORK/m2/config/apiserver.yaml"
 check_text "a master without the keys of Secrets is told to name them" "encryptionKeys: $WORK/secrets.keys" "$(restore m2 plain)"
 { echo identity; cat "$WORK/secrets.keys"; } > "$WORK/off.keys"; chmod 600 "$WORK/off.keys"
@@ -174,12 +183,16 @@ echo "{kind: Gateway, auditPolicy: $WORK/absent.yaml, auditLog: $WORK/audit.log}
 said=$(restore m2 plain)
 check_text "a restore says that encryption would end" 'stored UNENCRYPTED' "$said"
 check_text "it fails at its start" 'the start did not finish' "$said"
+check_text "its store is not recovered" 'that of an unfinished restore' "$(t m2 recover --yes)"
+check_text "the restore of another file fails, too" 'the start did not finish' "$(restore m2 sealed -i "$WORK/age.key")"
 mv "$WORK/apiserver.yaml" "$WORK/m2/config"; rm "$WORK/m2/config/gateway.yaml"
 t m1 up -d > /dev/null
 said=$(t m2 up -d)
 check_text "up does not finish it" 'a restore into .* is unfinished' "$said"
 check_text "nor does the command, while another master runs" 'the master m1 at .* still runs' "$(restore m2 plain)"
-check "the advice gives it up" bash -c "$(grep -o 'sudo mv [^`]*' <<< "$said" | sed 's/sudo //g')"
+give_up=$(grep -o 'sudo mv [^`]*' <<< "$said" | sed 's/sudo //g')
+check "the advice gives it up" bash -c "$give_up"
+check_text "typed again, it moves nothing" 'cannot (move|overwrite)' "$(bash -c "$give_up" 2>&1)"
 t m2 up -d > /dev/null
 check "and later changes stay" until_true 60 ctl get configmap later
 down m1

@@ -192,9 +192,17 @@ check_text "sized data do not go to a claim of another class" 'lazy has the clas
 for h in m1 w1 w2; do end_host $h; done
 host_add new 21; host_add w3 22; images; lab_kubelet w3; lab_kubelet new
 export RESTIC_PASSWORD='open sesame'
-t new restore --location "$WORK/nas" --before "$BETWEEN" --node-ip "${IP_OF[new]}" --yes > "$WORK/restore.out" &
-restore=$!; JOBS+=("$restore")
-await 90 grep 'Waiting for node w1' "$WORK/restore.out"
+begin_restore() {
+    rm -f "$WORK/restore.out"
+    t new restore --location "$WORK/nas" --before "$BETWEEN" --node-ip "${IP_OF[new]}" --yes > "$WORK/restore.out" &
+    JOBS+=($!)
+    await 90 grep 'Waiting for node w1' "$WORK/restore.out"
+}
+begin_restore
+ctl_on new create configmap meanwhile > /dev/null
+on new sh -c 'kill "$(pgrep -f "^[^ ]*troupe restore")"'; wait "${JOBS[-1]}"
+begin_restore
+check "a restore that is typed again keeps what the cluster has accepted" ctl_on new get configmap meanwhile
 check "the advice keeps the time" until_true 10 grep -e "restore --volumes .*--before $BETWEEN" "$WORK/restore.out"
 check "and names the labels of the lost node" until_true 10 grep 'troupectl label node w1 disk=ssd' "$WORK/restore.out"
 # shellcheck disable=SC2034

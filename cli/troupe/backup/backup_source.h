@@ -1,0 +1,12 @@
+// backup_source - records the backup that has given a machine its configuration:
+// DATA/restored-from.
+//
+// A master keeps its configuration in a restore. If that is from an earlier backup of the lost
+// master, its manifests and settings would silently undo later changes.
+#pragma once
+#include "cli/troupe/topology/vars.h"
+
+// An existing record stays, since the files of that backup stay, too.
+err_t backup_source_write(const topology_vars_t *vars, int64_t backup_ms, why_t *why) MUST_USE;
+// Returns ERR_CONFLICT for a backup that was made after the recorded one, and before its restore.
+err_t backup_source_check(const topology_vars_t *vars, int64_t backup_ms, why_t *why) MUST_USE;
