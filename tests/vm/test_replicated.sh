@@ -379,7 +379,7 @@ part_backup() {
     for name in w1 w2; do guest_boot $name; guest $name "mount -T /etc/volumes.fstab -a; rm -r $folder; systemctl enable --now troupe" > /dev/null; done
     check "status says that both copies are lost" settles says "cannot take over.*missing.*promote default/data-db-0 $p"
     check_text "the data are fetched" "restored on $p" "$(master restore --volumes 2>&1)"
-    check "and chosen" master volume promote default/data-db-0 "$p" --yes
+    check_text "promote says what they lack" 'from a backup.*is LOST.*takes over' "$(master volume promote default/data-db-0 "$p" --yes 2>&1 | tr '\n' ' ')"
     : > "$LEDGER"
     scale 1 > /dev/null
     check_served_on "$p" "after the loss of both copies"

@@ -244,9 +244,10 @@ err_t drbd_down(drbd_t d, why_t *why) {
     err_t err = drbd_status_read_one(&arena, d.minor, &device, why);
     if (device && device->is_primary && RUN(NULL, "drbdsetup", "secondary", minor_of(d).text))
         return why_set(why, ERR_IO,
-                       "/dev/drbd%u is still open. End the process that `grep -l drbd%u "
-                       "/proc/*/mounts` names, such as a pod with a hostPath above the volume",
-                       d.minor, d.minor);
+                       "/dev/drbd%1$u is still open. End the process that `sudo fuser -vm "
+                       "/dev/drbd%1$u` or `grep -l drbd%1$u /proc/*/mounts` names, such as a shell "
+                       "in its folder, or a pod with a hostPath above it",
+                       d.minor);
     const char *status = "";
     if (!err) err = drbd_disconnect(d, why);
     if (!err) err = drbd_status_read(&arena, &status, why);

@@ -13,6 +13,8 @@ typedef struct {
     const char *claim, *node;
     const Core__PersistentVolume *volume;
     verdict_t verdict;
+    int64_t age_ms;   // since the node's file was last written
+    int64_t id, term; // of the record beside that file; 0: it has none
 } promotion_t;
 
 static err_t read_volume(promotion_t *p, why_t *why) {
@@ -44,15 +46,17 @@ static err_t check_node(const promotion_t *p, why_t *why) {
                    offer);
 }
 
-// Returns for how long nothing has been written to the node's copy.
-static err_t examine_copy(const promotion_t *p, int64_t *ret_age_ms, why_t *why) {
+static err_t examine_copy(promotion_t *p, why_t *why) {
     enum { DECIMAL = 10 };
     const char *answer = "";
     const char *request = json_printf(p->arena, "{'action':'" VOLUME_EXAMINE "','folder':'%s'}",
                                       p->volume->metadata->name);
     const err_t err = upgrade_call_long(&p->ops->vars, p->arena, p->node, VOLUME_ACTION_STEP,
                                         bytes_of_str(request), false, &answer, why);
-    *ret_age_ms = strtoll(answer, NULL, DECIMAL);
+    char *rest = NULL;
+    p->age_ms = strtoll(answer, &rest, DECIMAL);
+    p->id = strtoll(rest, &rest, DECIMAL);
+    p->term = strtoll(rest, NULL, DECIMAL);
     const volume_copy_t *copy = verdict_copy_on(&p->verdict, p->node);
     if (err) return why_wrap(why, err, "node %s", p->node);
     if (copy && copy->state == COPY_SYNCING && !p->verdict.is_doubted)
@@ -70,17 +74,22 @@ static void add_loss(text_t *text, const char *node) {
               node);
 }
 
-static const char *describe(const promotion_t *p, int64_t age_ms) {
+static const char *describe(const promotion_t *p) {
     const verdict_t *v = &p->verdict;
     const bool is_primary = streq(v->primary.node, p->node);
     const char *other = is_primary ? v->second.node : v->primary.node;
     const volume_copy_t *own = verdict_copy_on(v, p->node);
     text_t text = {.arena = p->arena};
-    text_addf(&text, "Claim %s goes on with the copy on %s, which was last written %s ago.\n",
-              p->claim, p->node, human_duration(p->arena, age_ms));
+    const bool is_recorded = own && own->id == p->id && own->term <= p->term;
+    text_addf(&text, "Claim %s goes on with the copy on %s", p->claim, p->node);
+    if (p->id)
+        text_addf(&text, ", which was last written %s ago.\n", human_duration(p->arena, p->age_ms));
+    else
+        text_add(&text,
+                 ". That file was put there, as from a backup, and lacks all later writes.\n");
     if (own && own->state == COPY_FAILED)
         text_add(&text, "Its disk has FAILED, so it may lack writes, or be damaged.\n");
-    if (!v->is_doubted && own && own->state != COPY_FAILED && (is_primary || v->is_whole))
+    if (!v->is_doubted && is_recorded && own->state != COPY_FAILED && (is_primary || v->is_whole))
         text_add(&text, "That copy is current, so no confirmed write is lost.\n");
     else if (*other)
         add_loss(&text, other);
@@ -94,11 +103,10 @@ static const char *describe(const promotion_t *p, int64_t age_ms) {
 }
 
 static err_t promote(promotion_t *p, why_t *why) {
-    int64_t age_ms = 0;
     err_t err = read_volume(p, why);
     if (!err) err = check_node(p, why);
-    if (!err) err = examine_copy(p, &age_ms, why);
-    if (!err) err = store_confirm(p->ops, describe(p, age_ms), why);
+    if (!err) err = examine_copy(p, why);
+    if (!err) err = store_confirm(p->ops, describe(p), why);
     if (err) return err;
     const verdict_t *v = &p->verdict;
     verdict_t next = verdict_next(v, object_revision(&p->volume->base));

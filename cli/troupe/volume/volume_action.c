@@ -169,7 +169,9 @@ static err_t act_examine(volume_action_t *a, why_t *why) {
                        "its copy is in the middle of a sync, and not usable. `sudo troupe volume "
                        "list` there may show an earlier one in the trash");
     const int64_t age_ms = clock_wall_ms() - st.st_mtime * 1000LL;
-    text_addf(a->step->answer, "%lld", (long long)(age_ms > 0 ? age_ms : 0));
+    const Replicas__Record *r = facts->is_replaced ? NULL : facts->record;
+    text_addf(a->step->answer, "%lld %lld %lld", (long long)(age_ms > 0 ? age_ms : 0),
+              r ? (long long)r->id : 0, r && !r->is_damaged ? (long long)r->term : 0);
     return ERR_OK;
 }
 

@@ -17,7 +17,8 @@
 #define VOLUME_UNDELETE    "undelete" // gives them to the claim of that name in `namespaceUid`
 #define VOLUME_ERASE       "erase"
 
-// It has a `folder`, and answers the milliseconds since the last write to the copy in it.
+// It has a `folder`, and answers the milliseconds since the last write to the copy in it,
+// then the id and the term of its record. Those are 0 without a record.
 #define VOLUME_EXAMINE     "examine"
 
 // These have a `folder`, and `bytes` if the volume is sized. A move that begins later has a higher

@@ -163,5 +163,6 @@ Test(verdict, the_former_primary_is_advised_while_a_chosen_copy_does_not_serve)
 {
     verdict_t v = whole();
     verdict_choose(&v, "b");
+    v = stored(&v);
     cr_expect(strstr(problem(&v, false), "promote ns/c a"));
 }
