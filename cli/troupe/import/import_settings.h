@@ -3,8 +3,8 @@
 // k3s writes its arguments into an annotation of each Node, from its config.yaml, its further files
 // and its command line alike. Ranges and domain of other clusters follow from their objects.
 #pragma once
+#include "cli/troupe/check/former_k3s.h"
 #include "cli/troupe/import/import_objects.h"
-#include "cli/troupe/topology/former_k3s.h"
 
 // Returns the last value of an argument of k3s on this Node, such as "data-dir"; NULL: none.
 const char *import_k3s_argument(arena_t *arena, const import_object_t *node, const char *name);

@@ -1,7 +1,7 @@
 #include "cli/troupe/import/import_store.h"
 #include "actors/apiserver/cache/keys.h"
 #include "actors/apiserver/decision/allocs.h"
-#include "cli/troupe/topology/former_k3s.h"
+#include "cli/troupe/check/former_k3s.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/definitions.h"

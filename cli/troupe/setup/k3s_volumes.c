@@ -1,5 +1,5 @@
 #include "cli/troupe/setup/k3s_volumes.h"
-#include "cli/troupe/topology/former_k3s.h"
+#include "cli/troupe/check/former_k3s.h"
 #include "runtime/base/fs.h"
 #include <errno.h>
 #include <fcntl.h>

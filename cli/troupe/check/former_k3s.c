@@ -1,4 +1,4 @@
-#include "cli/troupe/topology/former_k3s.h"
+#include "cli/troupe/check/former_k3s.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
 #include <glob.h>
