@@ -4,7 +4,7 @@
 //     deleted
 //
 // A pod of a lost node is deleted at once, also one of a StatefulSet: its writes are held by then.
-// A key is the name of a PersistentVolume.
+// So is one on a node whose disk hangs. A key is the name of a PersistentVolume.
 #include "actors/controllers/rows.h"
 #include "actors/controllers/storage/copies_plan.h"
 #include "actors/controllers/storage/copies_pods.h"
@@ -340,7 +340,10 @@ static void delete_strays(const copies_work_t *w, const char *place) {
         const Meta__ObjectMeta *meta = p->pod->metadata;
         if (is_on(p->pod, "") || is_on(p->pod, place)) continue;
         const Core__Node *node = find_node(w->c, p->pod->spec->nodename);
-        const bool is_lost = !w->verdict.handover && (!node || !node_is_ready(node->status));
+        const volume_copy_t *copy = verdict_copy_on(&w->verdict, p->pod->spec->nodename);
+        const bool hangs = copy && streq(copy->problem, VERDICT_DISK_HANGS);
+        const bool is_lost =
+            !w->verdict.handover && (!node || !node_is_ready(node->status) || hangs);
         const bool is_stray = pod_has_started(p->pod) || time_wall_ms(meta->creationtimestamp) <=
                                                              w->memory->moved_wall_ms + STRAY_MS;
         const bool is_going =

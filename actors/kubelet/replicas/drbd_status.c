@@ -72,12 +72,10 @@ Replicas__Device *drbd_status_of(arena_t *arena, const char *status, uint32_t mi
     return device;
 }
 
-// Held writes also count as open requests of the disk.
 int64_t drbd_status_progress(arena_t *arena, const char *status, uint32_t minor) {
     const Replicas__Device *device = drbd_status_of(arena, status, minor);
     const char *line = line_of(arena, status, minor);
-    if (!device || device->disk == REPLICAS__DEVICE__DISK__DETACHED || device->is_suspended ||
-        !counter_of(line, " lo:"))
+    if (!device || device->disk == REPLICAS__DEVICE__DISK__DETACHED || !counter_of(line, " lo:"))
         return -1;
     return counter_of(line, " dw:") + counter_of(line, " dr:") + counter_of(line, " al:") +
            counter_of(line, " bm:");

@@ -339,7 +339,7 @@ static copy_state_t state_of(const replica_work_t *w) {
 
 static const char *problem_of(const replica_work_t *w, replica_wish_t wish) {
     const replica_memory_t *m = w->view->memory;
-    if (w->view->is_stalled) return "its disk of the volumes does not answer; see `dmesg` there";
+    if (w->view->is_stalled) return VERDICT_DISK_HANGS;
     if (m->failed_step && m->failed_step == wish.step) return m->problem;
     if (m->connects >= REFUSED_CONNECTS && wish.step == STEP(CONNECT))
         return "DRBD refuses the connection, and `dmesg` says why. If the copies have diverged, "

@@ -273,7 +273,11 @@ static void find_stalls(actor_t *me) {
             facts && facts->setup
                 ? drbd_status_progress(actor_arena(me), status, facts->setup->minor)
                 : -1;
-        if (progress != r->progress || !r->progress_ms) r->progress_ms = actor_now_ms(me);
+        // Held writes begin no stall, and end none.
+        const bool is_held =
+            facts && facts->device && facts->device->is_suspended && !r->is_stalled;
+        if (progress != r->progress || !r->progress_ms || is_held)
+            r->progress_ms = actor_now_ms(me);
         r->progress = progress;
         r->is_stalled = progress >= 0 && actor_now_ms(me) - r->progress_ms >= STALL_MS;
     }

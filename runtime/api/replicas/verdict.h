@@ -15,6 +15,8 @@
 #define VERDICT_SECRET_NAMESPACE "kube-system"
 #define VERDICT_SECRET_PREFIX    "replicated-"
 #define VERDICT_SECRET_KEY       "secret"
+// The problem of a copy whose node may be unable to end its pods.
+#define VERDICT_DISK_HANGS       "its disk of the volumes does not answer; see `dmesg` there"
 
 enum {
     VERDICT_FIRST_PORT = 23000,

@@ -156,6 +156,19 @@ Test(copies, an_ephemeral_local_volume_does_not_prevent_the_failover)
     cr_expect_str_eq(field("Pod", "db-0", "status.phase"), "Running");
 }
 
+Test(copies, the_pod_of_a_node_whose_disk_hangs_is_replaced_without_its_kubelet)
+{
+    start_database(BY_DEFAULT);
+    verdict_t next = next_verdict();
+    next.primary.state = COPY_STOPPED;
+    next.primary.problem = VERDICT_DISK_HANGS;
+    cr_assert_str_empty(write_as("node-1", &next));
+    cr_assert_eq(stored().handover, HANDOVER_URGENT);
+    cr_assert_str_empty(take_over());
+    rig_run(rig, 1000);
+    cr_expect_str_eq(field("Pod", "db-0", "spec.nodeName"), "node-2");
+}
+
 Test(copies, a_failover_also_comes_when_most_nodes_are_lost)
 {
     static const kubelet_args_t args = {.simulated = true};

@@ -42,7 +42,7 @@ Test(drbd_status, progress_counts_only_while_a_request_waits_for_the_disk)
         " 3: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n" BUSY;
     arena_t arena = {0};
     cr_expect_eq(drbd_status_progress(&arena, busy, 0), 123);
-    cr_expect_eq(drbd_status_progress(&arena, busy, 1), -1);
+    cr_expect_eq(drbd_status_progress(&arena, busy, 1), 123);
     cr_expect_eq(drbd_status_progress(&arena, busy, 2), -1);
     cr_expect_eq(drbd_status_progress(&arena, busy, 4), -1);
     cr_expect_eq(drbd_status_progress(&arena, status, 0), -1);
