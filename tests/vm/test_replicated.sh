@@ -374,9 +374,11 @@ part_backup() {
     check_whole "before both copies are lost"
     scale 0 > /dev/null
     local name folder; folder=$(dirname "$(image)")
+    guest "$p" "cp -a $WORK/location /root" > /dev/null # a boot empties /tmp
     for name in w1 w2; do guest $name 'systemctl disable troupe; sync' > /dev/null; done
     guest_power_cut w1; guest_power_cut w2
     for name in w1 w2; do guest_boot $name; guest $name "mount -T /etc/volumes.fstab -a; rm -r $folder; systemctl enable --now troupe" > /dev/null; done
+    guest "$p" "mkdir -p $WORK && cp -a /root/location $WORK" > /dev/null
     check "status says that both copies are lost" settles says "cannot take over.*missing.*promote default/data-db-0 $p"
     check_text "the data are fetched" "restored on $p" "$(master restore --volumes 2>&1)"
     check_text "promote says what they lack" 'from a backup.*is LOST.*takes over' "$(master volume promote default/data-db-0 "$p" --yes 2>&1 | tr '\n' ' ')"
