@@ -128,7 +128,8 @@ err_t store_ask(client_t *client, arena_t *arena, const char *to, const Protobuf
     return err == ERR_OK ? err : why_set(why, err, "%s: %s", to, failure.message);
 }
 
-const char *store_no_leader(const store_ops_t *o, arena_t *arena, bool *ret_lacks_majority) {
+// Returns NULL if this machine's member does not answer.
+static const Store__StatusReply *ask_own_member(const store_ops_t *o, arena_t *arena) {
     Store__StatusRequest request = PROTOBUF_C_MESSAGE_INIT(&store__status_request__descriptor);
     Store__StatusReply *status = NULL;
     client_t *client = NULL;
@@ -138,7 +139,22 @@ const char *store_no_leader(const store_ops_t *o, arena_t *arena, bool *ret_lack
         err = store_ask(client, arena, address, &request.base, &store__status_reply__descriptor,
                         (void **)&status, NULL);
     client_destroy(&client);
-    if (err != ERR_OK || is_empty(status->no_leader)) return NULL;
+    return err ? NULL : status;
+}
+
+// The log of a member that runs is locked, and its database may have an earlier configuration.
+size_t store_count_voters(const store_ops_t *o, arena_t *arena) {
+    const Store__StatusReply *status = ask_own_member(o, arena);
+    if (!status) return offline_voters(store_dir(arena, o, NULL)).voters;
+    size_t voters = 0;
+    for (size_t i = 0; i < status->n_peers; i++)
+        voters += !streq(or_empty(status->peers[i]->role), "learner");
+    return voters;
+}
+
+const char *store_no_leader(const store_ops_t *o, arena_t *arena, bool *ret_lacks_majority) {
+    const Store__StatusReply *status = ask_own_member(o, arena);
+    if (!status || is_empty(status->no_leader)) return NULL;
     if (ret_lacks_majority) *ret_lacks_majority = status->lacks_majority;
     return status->no_leader;
 }

@@ -34,6 +34,8 @@ err_t store_ask(client_t *client, arena_t *arena, const char *to, const Protobuf
 // Why this machine's member has no leader: "no leader: 1 of 3 members is up (missing: …)". The
 // arena's; NULL: it has one, or does not answer. ret_lacks_majority, or NULL: are too few up?
 const char *store_no_leader(const store_ops_t *o, arena_t *arena, bool *ret_lacks_majority);
+// Asks this machine's member, or else reads DATA/store. 0: the first configuration is in force.
+size_t store_count_voters(const store_ops_t *o, arena_t *arena);
 
 // ---- a data folder ------------------------------------------------------------------------------
 // DATA/store, or the folder that was named, which may also be the data folder above it. The

@@ -19,7 +19,7 @@ static bool has_leader(const store_ops_t *o, arena_t *arena) {
 
 // A master without a file was not asked.
 static err_t check_members(const successor_t *s, const topology_t *topology, why_t *why) {
-    if (!topology_check_members(topology, why)) return ERR_OK;
+    if (!topology_check_members(topology, store_count_voters(s->ops, s->arena), why)) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "%s. If you are sure that they are lost: `troupe down`, `troupe store recover`",
                    arena_strdup(s->arena, why->text));

@@ -170,6 +170,12 @@ static err_t check_same_node(const restore_job_t *job, const last_start_t *last,
                    origin, origin);
 }
 
+// A folder that is read-only has never had the record.
+static bool has_lost_config_folder(const topology_vars_t *vars) {
+    return data_record_exists(vars) && !data_record_is_in_config(vars) &&
+           (fs_is_missing(vars->config) || !access(vars->config, W_OK));
+}
+
 static bool has_lost_config(const restore_job_t *job) {
     const char *topology =
         backup_file_path(job->arena, &job->ops->vars, job->content.machine.origin->topology);
@@ -210,9 +216,12 @@ static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *wh
     // Only the backup has the key that the other machines know.
     bool was_opened = origin && *origin->topology != '@' && closed_master_is_last(vars);
     bool is_set_up = has_ca && !job->successor.is_new_machine && last.topology && !was_opened &&
-                     (*last.topology == '@' || !access(last.topology, F_OK));
+                     (*last.topology == '@' ? !origin || !has_lost_config_folder(vars)
+                                            : !access(last.topology, F_OK));
     if (is_set_up)
-        return origin ? backup_source_check(vars, job->content.header.made_ms, why) : ERR_OK;
+        return origin ? backup_source_check(vars, job->content.header.made_ms,
+                                            job->content.header.cluster_id, why)
+                      : ERR_OK;
     if (has_ca && origin && !job->successor.is_new_machine) err = check_same_node(job, &last, why);
     return err ? err : take_place_of_origin(job, typed_node, why);
 }
@@ -340,7 +349,7 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
     if (!err && !job->successor.is_own_backup) err = fs_replace(held, "", 0, 0600, why);
     if (!err) err = write_store(job, why);
-    if (!err && !job->successor.keeps_settings)
+    if (!err && !data_record_is_in_config(vars))
         err = backup_source_write(vars, job->content.header.made_ms, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "config/", why);
     if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_FLAGS_FILE, why);

@@ -50,7 +50,8 @@ successor_t successor_load(arena_t *arena, const store_ops_t *ops, int64_t backu
     s.tried = s.anew;
     s.tried.cluster_id = file.cluster_id;
     s.tried.kept = kept_path(&s, file.kept_ms);
-    const bool is_in_place = successor_file_is_in_place(&ops->vars, &file);
+    const bool is_in_place =
+        successor_file_is_in_place(&ops->vars, &file) && store_count_voters(ops, arena) <= 1;
     if (file.backup_ms != backup_ms) {
         if (is_in_place && file.is_start_pending)
             s.given_up = successor_file_given_up(arena, &ops->vars, &file);

@@ -103,6 +103,9 @@ void needed_files_print(const topology_t *t, const char *record, text_t *out) {
             text_addf(out, NEEDED_FILES_WORD "%s\n", f->path);
 }
 
+#define FROM_BACKUP \
+    " A master gets its whole folder from a backup: `sudo troupe restore FILE --keys`."
+
 err_t needed_files_check(const topology_t *t, const char *record, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     needed_file_t files[NEEDED_FILES];
@@ -111,8 +114,9 @@ err_t needed_files_check(const topology_t *t, const char *record, why_t *why) {
     for (const needed_file_t *f = files; f < files + NEEDED_FILES; f++)
         if (is_missed(&arena, f, record))
             return why_set(why, ERR_NOT_FOUND,
-                           "%s had the option %s, and is missing or empty. Put it back. To start "
+                           "%s had the option %s, and is missing or empty. Put it back.%s To start "
                            "without that option: echo '%s' | sudo tee %s",
-                           f->path, f->option, f->least, f->path);
+                           f->path, f->option, fs_has_content(t->vars.config) ? "" : FROM_BACKUP,
+                           f->least, f->path);
     return ERR_OK;
 }

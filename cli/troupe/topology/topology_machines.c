@@ -35,15 +35,9 @@ static bool needs_files(const topology_t *t) {
     return t->machines && !streq(t->file, BUILTIN_CLOSED_MASTER);
 }
 
-static size_t count_voters(const topology_t *t) {
-    CLEANUP(free_charp) char *dir = str_printf("%s/store", t->vars.data);
-    return offline_voters(dir).voters;
-}
-
-err_t topology_check_members(const topology_t *t, why_t *why) {
-    const size_t voters = needs_files(t) ? count_voters(t) : 0;
+err_t topology_check_members(const topology_t *t, size_t voters, why_t *why) {
     const size_t files = store_damage_count_machines(t->vars.config);
-    if (files >= voters) return ERR_OK;
+    if (!needs_files(t) || files >= voters) return ERR_OK;
     return why_set(why, ERR_NOT_FOUND,
                    "the store has %zu voters, but %s has the files of %zu. So this machine cannot "
                    "reach the others, and they may serve without it. Copy the missing files from "
@@ -54,11 +48,14 @@ err_t topology_check_members(const topology_t *t, why_t *why) {
 static err_t check_folder(const topology_t *t, machine_folder_t **ret_folder, why_t *why) {
     err_t e = machine_folder_open(t->machines, ret_folder, why);
     if (e != ERR_NOT_FOUND) return e;
-    if (count_voters(t) > 1)
-        return why_set(why, e,
-                       "the folder of machines %s is missing. Copy it from another master, or "
-                       "take it from a backup: `sudo troupe restore FILE --keys`",
-                       t->machines);
+    CLEANUP(free_charp) char *store = str_printf("%s/store", t->vars.data);
+    if (offline_has_log(store))
+        return why_set(
+            why, e,
+            "the folder of machines %s is missing. Copy it from another master, or "
+            "take it from a backup: `sudo troupe restore FILE --keys`. If this is the only master, "
+            "`sudo troupe init` writes it anew",
+            t->machines);
     return why_set(why, e,
                    "the folder of machines %s is missing: `troupe init` begins a cluster, `troupe "
                    "join` adds this machine to one",

@@ -20,5 +20,5 @@ err_t topology_check_machines(const topology_t *t, why_t *why) MUST_USE;
 // Checks only that the machine's secret key is there and sound, if the topology needs one.
 err_t topology_check_own_key(const topology_t *t, why_t *why) MUST_USE;
 // Returns ERR_NOT_FOUND, with the next step, if the folder has fewer members than the store has
-// voters. It reads the store's files, which takes some time.
-err_t topology_check_members(const topology_t *t, why_t *why) MUST_USE;
+// voters.
+err_t topology_check_members(const topology_t *t, size_t voters, why_t *why) MUST_USE;

@@ -382,10 +382,11 @@ static const char *file_problem(arena_t *arena, const topology_vars_t *vars) {
     return arena_printf(arena, "%sThis machine would not start again: %s", first, why.text);
 }
 
-static const char *find_lost_members(arena_t *arena, const topology_vars_t *vars) {
+static const char *find_lost_members(const store_ops_t *o, arena_t *arena) {
     topology_t topology;
     why_t why;
-    return load_last_topology(arena, vars, &topology) && topology_check_members(&topology, &why)
+    return load_last_topology(arena, &o->vars, &topology) &&
+                   topology_check_members(&topology, store_count_voters(o, arena), &why)
                ? arena_strdup(arena, why.text)
                : NULL;
 }
@@ -410,7 +411,7 @@ err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, 
     if (err) return explain_refusal(arena, &o->vars, err, why);
     ask_about_nodes(o, arena, ret);
     ret->lone_master = find_lone_master(arena, &o->vars, ret);
-    if (is_empty(ret->store->leader)) ret->lost_members = find_lost_members(arena, &o->vars);
+    if (is_empty(ret->store->leader)) ret->lost_members = find_lost_members(o, arena);
     ret->file_problem = file_problem(arena, &o->vars);
     ret->key_problem = key_problem(arena, &o->vars);
     if (!ret->key_problem) ret->key_problem = foreign_key_problem(arena, &o->vars, ret);

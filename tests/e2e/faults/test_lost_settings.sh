@@ -35,6 +35,11 @@ check_text "lost flags are noticed beside one that is typed" "flags.yaml $LOST" 
 mv "$WORK/flags.yaml" "$DATA"; mv "$CONFIG" "$WORK/lost-config"
 check "the keys of a backup are restored" t restore "$WORK/closed.backup" --keys
 check "and with them a lost configuration" diff -r -x data-folders "$WORK/lost-config" "$CONFIG"
+rm -r "$CONFIG"
+check_text "a start without it names that command" 'restore FILE --keys' "$(t up -d)"
+check "a whole restore" t restore "$WORK/closed.backup" --yes
+check "brings it back, too" cmp "$WORK/lost-config/gateway.yaml" "$CONFIG/gateway.yaml"
+down
 on m1 ip address add "$NET.77/24" dev eth0
 t up -d --node-ip "$NET.77" > /dev/null; down; t up -d > /dev/null
 check "--node-ip holds for the next start" grep "$NET.77" "$DATA/last-start.yaml"
@@ -90,9 +95,12 @@ check_text "its settings are not applied to a later one" 'manifests of an earlie
 echo 'maxPodz: 3' >> "$WORK/m2/config/kubelet.yaml"
 check_text "a mistake in the configuration is found" maxPodz "$(t2 restore "$WORK/early.backup" --yes)"
 check "before the master is stopped" test -e "$WORK/m2/run/troupe.pid"
-troupe m2 down --run-dir "$WORK/m2/run" > /dev/null; t2 reset --yes > /dev/null
+troupe m2 down --run-dir "$WORK/m2/run" > /dev/null
+t up -d > /dev/null; await 30 t backup "$WORK/latest.backup"; down
+check_text "nor to one that the former master has made after that trial" 'manifests of an earlier backup' "$(t2 restore "$WORK/latest.backup" --yes)"
 mv "$WORK/m2/config" "$WORK/early-config"; mkdir "$WORK/m2/config"; lab_kubelet m2
-check "an empty machine takes the master's place" t2 restore "$WORK/open.backup" --yes --node-ip "$NET.13"
+check "without those settings, the machine takes the master's place" t2 restore "$WORK/open.backup" --yes --node-ip "$NET.13"
+check "with the later manifests" test -e "$WORK/m2/config/manifests/gone.yaml"
 check "the API listens at that machine's address" until_true 30 on m2 sh -c "ss -ltn | grep -F $NET.13:6443"
 mkdir -p "$WORK/m2/data/backups"; for i in 1 2 3 4 5 6; do cp "$WORK/open.backup" "$WORK/m2/data/backups/troupe-m1-2020010${i}T000000Z.backup"; done
 check "it makes a scheduled backup" troupe m2 backup --scheduled --data "$WORK/m2/data"

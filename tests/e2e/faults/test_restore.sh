@@ -148,10 +148,11 @@ check "the cluster has served on" ctl get configmap later
 down spare; cluster spare reset --yes > /dev/null
 
 # ---- recover
-mv "$WORK/m2/config/machines/m1.cert" "$WORK"; down m2; t m2 up -d > /dev/null
+mv "$WORK/m2/config/machines/m1.cert" "$WORK"
 check "a master that has lost another one's file says so" until_true 60 says 'Do not recover here: the store has 2 voters' m2 status
-down m2
 check_text "and is not recovered" 'has the files of 1' "$(t m2 recover --yes)"
+down m2
+check_text "nor when it is stopped" 'has the files of 1' "$(t m2 recover --yes)"
 mv "$WORK/m1.cert" "$WORK/m2/config/machines"; t m2 up -d > /dev/null
 await 60 voters_are m2 2
 down m1
