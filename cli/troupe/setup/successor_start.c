@@ -35,7 +35,8 @@ static err_t write_unfinished(const successor_t *s, why_t *why) {
                                    .is_new_machine = s->is_new_machine,
                                    .is_own_backup = s->is_own_backup,
                                    .keeps_settings = s->keeps_settings,
-                                   .is_start_pending = !s->has_started};
+                                   .is_start_pending = !s->has_started,
+                                   .has_served = s->has_started};
     return successor_file_write(&s->ops->vars, &file, why);
 }
 
@@ -47,11 +48,13 @@ successor_t successor_load(arena_t *arena, const store_ops_t *ops, int64_t backu
     s.anew.succeeds = true;
     successor_file_t file;
     if (!successor_file_read(&ops->vars, &file)) return s;
+    const bool is_in_place =
+        successor_file_is_in_place(&ops->vars, &file) && store_count_voters(ops, arena) <= 1;
+    // The file may be old by now, and its former store must not come back.
+    if (file.has_served && !is_in_place) return s;
     s.tried = s.anew;
     s.tried.cluster_id = file.cluster_id;
     s.tried.kept = kept_path(&s, file.kept_ms);
-    const bool is_in_place =
-        successor_file_is_in_place(&ops->vars, &file) && store_count_voters(ops, arena) <= 1;
     if (file.backup_ms != backup_ms) {
         if (is_in_place && file.is_start_pending)
             s.given_up = successor_file_given_up(arena, &ops->vars, &file);

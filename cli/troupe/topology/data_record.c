@@ -562,8 +562,14 @@ err_t data_record_check_node(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *node = data_record_node(&arena, vars);
     last_start_t last;
-    if (is_empty(node) || streq(node, vars->node) ||
-        last_start_load(&arena, vars->data, &last, NULL) || !last.topology ||
+    if (is_empty(node) || streq(node, vars->node)) return ERR_OK;
+    const char *last_file = last_start_file(&arena, vars->data);
+    if (fs_is_missing(last_file) && !fs_is_missing(copy_path(&arena, vars)))
+        return why_set(why, ERR_CONFLICT,
+                       "%s is missing, and this machine's keys and data belong to the node %s. "
+                       "Add --node %s",
+                       last_file, node, node);
+    if (last_start_load(&arena, vars->data, &last, NULL) || !last.topology ||
         streq(or_empty(last.vars.node), vars->node))
         return ERR_OK;
     return why_set(why, ERR_CONFLICT,

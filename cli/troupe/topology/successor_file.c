@@ -23,7 +23,8 @@ bool successor_file_read(const topology_vars_t *vars, successor_file_t *ret_file
                                    .is_new_machine = fs_number_after(path, "new-machine "),
                                    .is_own_backup = fs_number_after(path, "made-here "),
                                    .keeps_settings = fs_number_after(path, "keeps-settings "),
-                                   .is_start_pending = fs_number_after(path, "start-pending ")};
+                                   .is_start_pending = fs_number_after(path, "start-pending "),
+                                   .has_served = fs_number_after(path, "served ")};
     return true;
 }
 
@@ -32,9 +33,10 @@ err_t successor_file_write(const topology_vars_t *vars, const successor_file_t *
     CLEANUP(free_charp)
     char *text = str_printf(
         "cluster %lld\nkept %lld\nbackup %lld\nnew-machine %d\nmade-here %d\nkeeps-settings %d\n"
-        "start-pending %d\n",
+        "start-pending %d\nserved %d\n",
         (long long)file->cluster_id, (long long)file->kept_ms, (long long)file->backup_ms,
-        file->is_new_machine, file->is_own_backup, file->keeps_settings, file->is_start_pending);
+        file->is_new_machine, file->is_own_backup, file->keeps_settings, file->is_start_pending,
+        file->has_served);
     return fs_replace(path, text, strlen(text), 0600, why);
 }
 
@@ -76,6 +78,7 @@ void successor_file_note_serving(const topology_vars_t *vars) {
     if (!successor_file_read(vars, &file) || !file.is_start_pending) return;
     if (!successor_file_is_in_place(vars, &file)) return successor_file_remove(vars);
     file.is_start_pending = false;
+    file.has_served = true;
     if (successor_file_write(vars, &file, &why)) log_warn("troupe", "%s", why.text);
 }
 
@@ -115,7 +118,8 @@ err_t successor_file_check_start(const topology_vars_t *vars, why_t *why) {
     successor_file_t file;
     if (is_locked(vars) || !successor_file_read(vars, &file)) return ERR_OK;
     // A restore on an empty machine writes the file of the last start after all others.
-    bool lacks_files = file.is_new_machine && fs_is_missing(last_start_file(&arena, vars->data));
+    bool lacks_files = file.is_new_machine && !file.has_served &&
+                       fs_is_missing(last_start_file(&arena, vars->data));
     if (!lacks_files && !awaits_command(&arena, vars, &file)) return ERR_OK;
     return why_set(why, ERR_NOT_FOUND, "%s %s is unfinished. Type %s again. To give it up: %s",
                    file.backup_ms ? "a restore into" : "a recovery of", vars->data,

@@ -11,8 +11,8 @@ typedef struct {
     int64_t kept_ms;     // the former store is, or will be, STORE.before-KEPT_MS
     int64_t backup_ms;   // the time of the backup; 0: a recovery
     bool is_new_machine, is_own_backup, keeps_settings;
-    bool is_start_pending; // the new cluster has not served yet; false if an earlier release wrote
-                           // it
+    // Both are about the new cluster. In the file of an earlier release, both are false.
+    bool is_start_pending, has_served;
 } successor_file_t;
 
 // Returns false if there is no such file.
@@ -23,7 +23,7 @@ void successor_file_remove(const topology_vars_t *vars);
 // Returns the path that the new store gets if the attempt is given up.
 const char *successor_file_given_up(arena_t *arena, const topology_vars_t *vars,
                                     const successor_file_t *file);
-// Clears `is_start_pending`, or removes the file if another store serves. A failure is logged.
+// Sets `has_served`, or removes the file if another store serves. A failure is logged.
 void successor_file_note_serving(const topology_vars_t *vars);
 // Allows starts until *ret_fd is closed.
 err_t successor_file_lock(const topology_vars_t *vars, int *ret_fd, why_t *why) MUST_USE;

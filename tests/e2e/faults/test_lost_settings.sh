@@ -105,4 +105,8 @@ check "the API listens at that machine's address" until_true 30 on m2 sh -c "ss 
 mkdir -p "$WORK/m2/data/backups"; for i in 1 2 3 4 5 6; do cp "$WORK/open.backup" "$WORK/m2/data/backups/troupe-m1-2020010${i}T000000Z.backup"; done
 check "it makes a scheduled backup" troupe m2 backup --scheduled --data "$WORK/m2/data"
 check_text "and deletes none of the earlier cluster, since it may be a trial" '^7$' "$(find "$WORK/m2/data/backups" -name '*.backup' | wc -l)"
+troupe m2 down --run-dir "$WORK/m2/run" > /dev/null
+printf 'cluster 5\nkept 77\nbackup 9\nnew-machine 1\nserved 1\n' > "$WORK/m2/data/unfinished"; rm "$WORK/m2/data/last-start.yaml"
+check_text "a start without the file of the last one names the node, and no restore that has served" 'Add --node m1$' "$(t2 up -d)"
+check "with that name it starts" t2 up -d --node m1
 troupe m2 down --run-dir "$WORK/m2/run" > /dev/null; troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
