@@ -8,11 +8,15 @@ static char *backup_source_path(const topology_vars_t *vars) {
     return str_printf("%s/restored-from", vars->data);
 }
 
-err_t backup_source_write(const topology_vars_t *vars, int64_t backup_ms, why_t *why) {
+// The file has only signed numbers.
+static long long number_of(uint64_t cluster_id) { return (long long)(cluster_id >> 1); }
+
+err_t backup_source_write(const topology_vars_t *vars, int64_t backup_ms, uint64_t cluster_id,
+                          why_t *why) {
     CLEANUP(free_charp) char *path = backup_source_path(vars);
     CLEANUP(free_charp)
-    char *text = str_printf("backup %lld\nrestored %lld\n", (long long)backup_ms,
-                            (long long)clock_wall_ms());
+    char *text = str_printf("backup %lld\nrestored %lld\ncluster %lld\n", (long long)backup_ms,
+                            (long long)clock_wall_ms(), number_of(cluster_id));
     return fs_replace(path, text, strlen(text), 0600, why);
 }
 
@@ -20,8 +24,10 @@ err_t backup_source_check(const topology_vars_t *vars, int64_t backup_ms, uint64
                           why_t *why) {
     CLEANUP(free_charp) char *path = backup_source_path(vars);
     const int64_t source_ms = fs_number_after(path, "backup ");
-    // After a trial on this machine, the former cluster goes on making backups.
+    // After a trial on this machine, the former cluster goes on making backups. The record of
+    // the data folder has its id, too.
     const bool is_of_restored = backup_ms >= fs_number_after(path, "restored ") &&
+                                number_of(cluster_id) != fs_number_after(path, "cluster ") &&
                                 data_record_has(vars, vars->node, cluster_id);
     char when[TIME_TEXT_MAX];
     if (!source_ms || backup_ms <= source_ms || is_of_restored) return ERR_OK;

@@ -350,7 +350,8 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     if (!err && !job->successor.is_own_backup) err = fs_replace(held, "", 0, 0600, why);
     if (!err) err = write_store(job, why);
     if (!err && !data_record_is_in_config(vars))
-        err = backup_source_write(vars, job->content.header.made_ms, why);
+        err = backup_source_write(vars, job->content.header.made_ms, job->content.header.cluster_id,
+                                  why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "config/", why);
     if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_FLAGS_FILE, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, BACKUP_DISK_FILE, why);

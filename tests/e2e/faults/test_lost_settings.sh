@@ -54,7 +54,6 @@ down; m1_up --api-bind-address= > /dev/null
 # ---- backups from before and after the first token ------------------------------------------------------------------------
 read -ra line < <(t token create | join_line)
 check "a worker joins" cluster w1 join "${line[@]}"
-t backup "$WORK/early.backup" > /dev/null
 mkdir "$CONFIG/manifests"; echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: gone}}' > "$CONFIG/manifests/gone.yaml"
 check "a backup with the worker" t backup "$WORK/open.backup"
 t init --workload > /dev/null
@@ -88,10 +87,13 @@ check "so is an empty topology" t up -d
 
 # ---- a restore at another address ---------------------------------------------------------------------------------------
 check_agreement
+await 30 t backup "$WORK/early.backup"
+mkdir -p "$CONFIG/manifests"; echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: later}}' > "$CONFIG/manifests/later.yaml"
+await 30 t backup "$WORK/later.backup"
 down; host_add m2 13; lab_kubelet m2
 t2() { troupe m2 "$@" --data "$WORK/m2/data" --run-dir "$WORK/m2/run" --config-dir "$WORK/m2/config" 2>&1; }
 check "an empty machine gets an early backup" t2 restore "$WORK/early.backup" --yes --node-ip "$NET.13"
-check_text "its settings are not applied to a later one" 'manifests of an earlier backup' "$(t2 restore "$WORK/open.backup" --yes)"
+check_text "its settings are not applied to a later one" 'manifests of an earlier backup' "$(t2 restore "$WORK/later.backup" --yes)"
 echo 'maxPodz: 3' >> "$WORK/m2/config/kubelet.yaml"
 check_text "a mistake in the configuration is found" maxPodz "$(t2 restore "$WORK/early.backup" --yes)"
 check "before the master is stopped" test -e "$WORK/m2/run/troupe.pid"
@@ -99,10 +101,11 @@ troupe m2 down --run-dir "$WORK/m2/run" > /dev/null
 t up -d > /dev/null; await 30 t backup "$WORK/latest.backup"; down
 check_text "nor to one that the former master has made after that trial" 'manifests of an earlier backup' "$(t2 restore "$WORK/latest.backup" --yes)"
 mv "$WORK/m2/config" "$WORK/early-config"; mkdir "$WORK/m2/config"; lab_kubelet m2
-check "without those settings, the machine takes the master's place" t2 restore "$WORK/open.backup" --yes --node-ip "$NET.13"
-check "with the later manifests" test -e "$WORK/m2/config/manifests/gone.yaml"
+check "without those settings, the machine takes the master's place" t2 restore "$WORK/latest.backup" --yes --node-ip "$NET.13"
+check "with the later manifests" test -e "$WORK/m2/config/manifests/later.yaml"
 check "the API listens at that machine's address" until_true 30 on m2 sh -c "ss -ltn | grep -F $NET.13:6443"
 mkdir -p "$WORK/m2/data/backups"; for i in 1 2 3 4 5 6; do cp "$WORK/open.backup" "$WORK/m2/data/backups/troupe-m1-2020010${i}T000000Z.backup"; done
+check "its own backup is accepted" eval "t2 backup $WORK/own.backup && t2 restore $WORK/own.backup --yes"
 check "it makes a scheduled backup" troupe m2 backup --scheduled --data "$WORK/m2/data"
 check_text "and deletes none of the earlier cluster, since it may be a trial" '^7$' "$(find "$WORK/m2/data/backups" -name '*.backup' | wc -l)"
 troupe m2 down --run-dir "$WORK/m2/run" > /dev/null
