@@ -361,15 +361,27 @@ static bool has_emptied_task(const kubelet_args_t *a, const char *tasks) {
     return is_emptied;
 }
 
-// Without the folders of its tasks, containerd reports running containers as exited.
+// If the folders of the pods are gone too, so are the volumes that two containers could write to.
+static bool has_lost_database(const kubelet_args_t *a) {
+    char *pods CLEANUP(free_charp) = str_printf("%s/pods", a->data_dir);
+    char *database CLEANUP(free_charp) =
+        str_printf("%s/containerd/io.containerd.metadata.v1.bolt/meta.db", a->data_dir);
+    struct stat file;
+    return (stat(database, &file) ? errno == ENOENT : !file.st_size) && fs_has_content(pods);
+}
+
+// Without the folders of its tasks, or its database, containerd reports running containers as
+// exited.
 static err_t check_tasks(const kubelet_args_t *a, why_t *why) {
     char *tasks CLEANUP(free_charp) = str_printf("%s/" CONTAINERD_TASKS, a->run_dir);
     bool are_lost = fs_has_content(tasks) ? has_emptied_task(a, tasks) : has_shims(a);
-    if (!are_lost || !has_pod_processes(a)) return ERR_OK;
-    return why_set(why, ERR_CONFLICT,
-                   "%s/containerd was deleted while containers ran, and containerd would start "
-                   "them a second time: reboot this machine",
-                   a->run_dir);
+    if (!(are_lost || (has_lost_database(a) && has_shims(a))) || !has_pod_processes(a))
+        return ERR_OK;
+    return why_set(
+        why, ERR_CONFLICT,
+        "files in %s/containerd were deleted while containers ran, and containerd would start "
+        "them a second time: reboot this machine",
+        are_lost ? a->run_dir : a->data_dir);
 }
 
 // A containerd whose pidfile was deleted still holds the locks of its databases.

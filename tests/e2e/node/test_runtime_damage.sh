@@ -139,6 +139,11 @@ check "containerd does not start without its tasks" until_true 90 says '^False .
 check_text "so no container runs twice" '^1$' "$(on w1 pgrep -cf ': [p]od-a')"
 power_cut w1; boot
 check "a boot repairs that, too" until_true 90 work
+rm "$META"; kill_containerd
+check "nor without its database" until_true 90 says '^False .*data/containerd were deleted.*reboot this machine'
+check_text "each container still runs once" '^1$' "$(on w1 pgrep -cf ': [p]od-a')"
+power_cut w1; boot
+check "and after a boot" until_true 90 work
 troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
 on w1 rm -rf --one-file-system "$WORK/w1/run" 2> /dev/null # the mount points in the folders of tasks stay
 w1 up -d > /dev/null
