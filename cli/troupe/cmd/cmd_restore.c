@@ -41,6 +41,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/linux/own_address.h"
+#include <sys/stat.h>
 #include <unistd.h>
 
 typedef struct {
@@ -321,7 +322,10 @@ static err_t write_store(const restore_job_t *job, why_t *why) {
     err_t err = offline_restore(&job->successor.anew, job->path, &made, why);
     store_progress_end();
     free(made.kept);
-    return err;
+    return err ? why_wrap(why, err,
+                          "no store was replaced, and Troupe is stopped; remove the cause and type "
+                          "the command again")
+               : ERR_OK;
 }
 
 // The machine's own configuration may lack the recipients. It must make no plain backups then.
@@ -550,6 +554,8 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     if (flags.only_keys) return store_result(job.ops, restore_keys(&job, why), why);
     if (data_place_check(&flags.ops.vars, why)) return ERR_CONFLICT;
     job.successor = successor_load(&arena, job.ops, job.content.header.made_ms);
+    struct stat file;
+    job.successor.backup_bytes = stat(job.path, &file) ? 0 : file.st_size;
     err = check_machine(&job, typed_node, why);
     if (!err) err = restore(&job, why);
     if (!err && !flags.location) print_location_advice(&arena, &flags.ops.vars);

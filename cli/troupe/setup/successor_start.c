@@ -86,14 +86,16 @@ err_t successor_check_old_cluster(const successor_t *s, why_t *why) {
 // A master that serves is not stopped for a new store that cannot even be begun.
 static err_t check_room(const successor_t *s, why_t *why) {
     enum { ROOM_MIN_MIB = 16, MIB = 1 << 20 };
+    const int64_t needed_mib =
+        s->backup_bytes / MIB > ROOM_MIN_MIB ? s->backup_bytes / MIB : ROOM_MIN_MIB;
     struct statvfs disk;
     if (s->is_in_place || statvfs(s->anew.dir, &disk) || !disk.f_blocks ||
-        (uint64_t)disk.f_bavail * disk.f_frsize >= (uint64_t)ROOM_MIN_MIB * MIB)
+        (uint64_t)disk.f_bavail * disk.f_frsize >= (uint64_t)needed_mib * MIB)
         return ERR_OK;
     return why_set(why, ERR_DISK_FULL,
-                   "the disk of %s has less than %d MiB free, and needs room for a second store. "
+                   "the disk of %s has less than %lld MiB free, and needs room for a second store. "
                    "The store stays as it is",
-                   s->anew.dir, ROOM_MIN_MIB);
+                   s->anew.dir, (long long)needed_mib);
 }
 
 err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) {

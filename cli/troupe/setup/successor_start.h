@@ -11,12 +11,13 @@
 typedef struct {
     arena_t *arena;
     const store_ops_t *ops;
-    int64_t backup_ms;   // the time of the backup that is restored; 0: a recovery
-    bool is_new_machine; // a restore on an empty machine
-    bool is_own_backup;  // this machine has made the backup, so no former master exists
-    bool keeps_settings; // the files that its configuration lacks were deleted on purpose
-    bool is_in_place;    // an interrupted attempt of the same command has made the store
-    bool has_started;    // the new cluster of that attempt has served
+    int64_t backup_ms;    // the time of the backup that is restored; 0: a recovery
+    int64_t backup_bytes; // of that file; the caller sets it
+    bool is_new_machine;  // a restore on an empty machine
+    bool is_own_backup;   // this machine has made the backup, so no former master exists
+    bool keeps_settings;  // the files that its configuration lacks were deleted on purpose
+    bool is_in_place;     // an interrupted attempt of the same command has made the store
+    bool has_started;     // the new cluster of that attempt has served
     // The store of another command that has never served is moved here, and the former one comes
     // back. NULL: the present store is not such a one.
     const char *given_up;
