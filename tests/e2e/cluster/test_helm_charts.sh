@@ -46,7 +46,10 @@ configure() { chart inline "values: {b: $1}, valuesSecrets: [{name: values, keys
 check_text "and keeps its values" '"b":5' "$(ctl get configmap inline -n shop -o 'jsonpath={.data.all}')"
 await 30 eval "ctl get configmaps -n kube-system | grep 'helm-inline-.*-config'"
 ctl annotate helmchart inline troupe.io/helm-config- > /dev/null; ctl delete events --all > /dev/null
-check "also when it loses its annotation, as by a replace" until_true 60 has_event inline 'HelmChartConfig is missing'
+# Only a change of the chart repeats its event.
+waits_again() { ctl annotate --overwrite helmchart inline "touched=$EPOCHSECONDS" && has_event inline 'HelmChartConfig is missing'; }
+check "also when it loses its annotation, as by a replace" until_true 60 waits_again
+check_text "with its values" '"b":5' "$(ctl get configmap inline -n shop -o 'jsonpath={.data.all}')"
 await 60 configure 6
 # shellcheck disable=SC2016
 check "until that is back" until_true 90 has_values inline '{"a":1,"b":6,"c":"x,$(HOME)","d":2,"e":1}' shop
