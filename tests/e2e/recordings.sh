@@ -55,8 +55,11 @@ YAML
     "${TROUPE_BIN:-$here/build/release/bin}/troupe" run -f "$work/topology.yaml" --data "$work/data" --run-dir "$work/run" \
         --config-dir "$work/config" --node m1 --node-ip 127.0.0.1 > "$work/log" 2>&1 < /dev/null &
     server=$!
-    until grep -q 'troupe: ready' "$work/log"; do
-        if ! kill -0 "$server" 2> /dev/null; then
+    # The gateway listens before the API server has loaded its caches.
+    local end_s=$((SECONDS + 120))
+    until grep -q 'troupe: ready' "$work/log" && curl -fs --noproxy '*' -m 10 -o /dev/null --cacert "$work/data/pki/ca.crt" \
+        -H 'Authorization: Bearer secret' "https://127.0.0.1:$port/readyz"; do
+        if ! kill -0 "$server" 2> /dev/null || [ "$SECONDS" -ge "$end_s" ]; then
             echo "not ok 1 - the server starts"
             sed 's/^/#   /' "$work/log"
             echo 1..1
