@@ -8,7 +8,7 @@
 
 #define HELM_NAMESPACE  "kube-system"
 #define HELM_ACCOUNT    "troupe-helm"          // the name of its ClusterRoleBinding, too
-#define HELM_CHART_KEY  "troupe.io/helm-chart" // of a Job or a mark: "NAMESPACE/NAME"
+#define HELM_CHART_KEY  "troupe.io/helm-chart" // a Job or a mark names its chart: "NAMESPACE/NAME"
 // On the Job: a hash of what it does. On the HelmChart: that of the last Job that has succeeded, or
 // HELM_IMPORTED if the release is already as the HelmChart says.
 #define HELM_HASH_KEY   "troupe.io/helm-hash"

@@ -372,8 +372,8 @@ static entry_t *of_mirror(kubelet_t *self, const record_t *record) {
                : NULL;
 }
 
-// Returns true if the mirror of a pod without an entry stays. No actor writes its status, so that
-// of a stopped pod would say Running, and keep the pod in its Service.
+// Returns true if the mirror of a pod without an entry stays. No actor writes its status. So the
+// mirror of a stopped pod would say Running, and keep the pod in its Service.
 static bool holds_mirror(actor_t *me, const record_t *mirror) {
     const kubelet_static_t *k = module_state(me, MODULE_STATIC);
     const char *uid = object_annotation(mirror->object, KUBELET_MIRROR);

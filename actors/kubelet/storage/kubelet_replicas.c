@@ -49,7 +49,7 @@ typedef struct {
     blob_t *facts;                 // NULL: not read yet
     int64_t files_bytes;           // the size that the running step was given
     int64_t rest_ms;               // the last back-off
-    int64_t progress, progress_ms; // of drbd_status_progress, and since when it is the same
+    int64_t progress, progress_ms; // the last drbd_status_progress, and when it last changed
     bool is_stalled, is_dirty, needs_read, renews_rules, is_fetching, is_resting;
 } replica_t;
 

@@ -14,7 +14,7 @@ typedef struct {
     const Core__PersistentVolume *volume;
     verdict_t verdict;
     int64_t age_ms;   // since the node's file was last written
-    int64_t id, term; // of the record beside that file; 0: it has none
+    int64_t id, term; // the copy's record has these; 0: there is no record
 } promotion_t;
 
 static err_t read_volume(promotion_t *p, why_t *why) {

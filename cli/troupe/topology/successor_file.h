@@ -7,7 +7,7 @@
 #include "cli/troupe/topology/vars.h"
 
 typedef struct {
-    uint64_t cluster_id; // of the new store; below 2^63
+    uint64_t cluster_id; // the new store's id; below 2^63
     int64_t kept_ms;     // the former store is, or will be, STORE.before-KEPT_MS
     int64_t backup_ms;   // the time of the backup; 0: a recovery
     bool is_new_machine, is_own_backup, keeps_settings;
