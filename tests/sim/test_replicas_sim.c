@@ -367,8 +367,9 @@ static void run_kubelet(replicas_world_t *w, sim_node_t *n) {
         replica_memory_end_write(&n->memory, version ? w->versions[version].verdict.epoch : 0);
         n->answer = 0;
     }
-    if (n->memory.device_step) return;
-    if (!n->has_facts || rng_chance(&w->rng, 0.3)) return read_facts(w, n);
+    if (n->memory.device_step && !n->seems_stalled) return;
+    if (!n->memory.device_step && (!n->has_facts || rng_chance(&w->rng, 0.3)))
+        return read_facts(w, n);
     const replica_view_t view = {.node = name_of(w, n),
                                  .facts = &n->facts,
                                  .memory = &n->memory,

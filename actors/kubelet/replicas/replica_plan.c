@@ -423,6 +423,21 @@ static bool can_begin(const replica_memory_t *m, replica_step_t step) {
     return !m->is_writing || step == STEP(SUSPEND);
 }
 
+static bool can_write(const replica_work_t *w) {
+    const replica_memory_t *m = w->view->memory;
+    return w->own && !m->is_writing && !(m->resting & 1U << STEP(NONE));
+}
+
+// A step may wait for the disk that hangs. The facts are older than that step, so they are not
+// used.
+static replica_plan_t report_stall(replica_work_t *w) {
+    if (!w->view->is_stalled || !can_write(w) || is_doubted(w)) return (replica_plan_t){0};
+    volume_copy_t *own = w->is_primary ? &w->next.primary : &w->next.second;
+    own->problem = VERDICT_DISK_HANGS;
+    if (own->state == COPY_SERVING) own->state = COPY_STOPPED;
+    return (replica_plan_t){.writes = !verdict_is_same(w->verdict, &w->next), .next = w->next};
+}
+
 replica_plan_t replica_plan(const replica_view_t *view) {
     const replica_memory_t *m = view->memory;
     replica_work_t w = {.view = view,
@@ -430,7 +445,6 @@ replica_plan_t replica_plan(const replica_view_t *view) {
                         .facts = view->facts,
                         .device = view->facts->device};
     assert(!w.device || w.facts->setup);
-    if (m->device_step) return (replica_plan_t){0};
     if (w.verdict) {
         w.own = verdict_copy_on(w.verdict, view->node);
         w.is_primary = w.own == &w.verdict->primary;
@@ -438,10 +452,11 @@ replica_plan_t replica_plan(const replica_view_t *view) {
         if (w.own && w.facts->record && w.facts->record->id == w.own->id)
             w.record = w.facts->record;
     }
+    if (m->device_step) return report_stall(&w);
     const replica_wish_t wish = decide(&w);
     const bool begins = can_begin(m, wish.step);
     if (begins && !wish.writes && (!wish.needs_grant || has_grant(&w))) return order(&w, wish.step);
-    if (!w.own || m->is_writing || m->resting & 1U << STEP(NONE)) return (replica_plan_t){0};
+    if (!can_write(&w)) return (replica_plan_t){0};
     if (wish.step == STEP(PROMOTE) && !begins) w.next = verdict_next(w.verdict, view->revision);
     add_report(&w, wish);
     const bool is_needed = wish.step ? begins : wish.writes;

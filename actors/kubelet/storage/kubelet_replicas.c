@@ -208,11 +208,12 @@ static void fetch_secret(actor_t *me, replica_t *r) {
 
 // Returns false if this node has nothing more to do with the volume.
 static bool run_replica(actor_t *me, replica_t *r) {
-    if (r->memory.device_step || (r->is_resting && r->memory.resting & 1U << REPLICA_STEP(READ)))
+    if (r->memory.device_step ? !r->is_stalled
+                              : r->is_resting && r->memory.resting & 1U << REPLICA_STEP(READ))
         return true;
     const record_t *record = informer_get(kubelet_volumes(me), "", r->name);
     if (record && !volume_is_replicated(RECORD_AS(Core__PersistentVolume, record))) record = NULL;
-    if (r->needs_read) {
+    if (r->needs_read && !r->memory.device_step) {
         r->memory.device_step = REPLICA_STEP(READ); // it does not use up a grant
         send_order(me, r, record, &(replica_plan_t){.step = REPLICA_STEP(READ)}, 0);
         return true;
@@ -234,7 +235,7 @@ static bool run_replica(actor_t *me, replica_t *r) {
     if (!plan.step && !plan.writes && !r->memory.resting && !r->memory.connects) r->rest_ms = 0;
     const bool is_done = view.is_gone || (view.verdict && !is_named && !view.facts->record);
     return !is_done || plan.step || view.facts->setup || r->memory.files_step ||
-           r->memory.is_writing;
+           r->memory.device_step || r->memory.is_writing;
 }
 
 // ---- changes of the devices ---------------------------------------------------------------------
@@ -280,6 +281,7 @@ static void find_stalls(actor_t *me) {
             r->progress_ms = actor_now_ms(me);
         r->progress = progress;
         r->is_stalled = progress >= 0 && actor_now_ms(me) - r->progress_ms >= STALL_MS;
+        r->is_dirty |= r->is_stalled;
     }
 }
 
@@ -395,17 +397,24 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     }
 }
 
+// The next poll must not depend on these readings, which wait if the disk hangs.
+static void poll_copies(actor_t *me) {
+    kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
+    find_stalls(me);
+    for (size_t i = 0; i < k->all.len; i++) {
+        k->all.at[i]->needs_read = true;
+        k->all.at[i]->renews_rules = k->has_fd;
+    }
+    k->is_polling = k->all.len > 0;
+    if (k->is_polling) actor_timer(me, tag_of(NULL, TAG_POLL), POLL_MS);
+}
+
 static void on_timer(actor_t *me, uint64_t id) {
     kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
     replica_t *r = replica_of(me, id);
     if (id == TAG_LIST) list_copies(me);
     if (id == TAG_LABEL) k->is_labelling = false;
-    if (id == TAG_POLL) k->is_polling = false;
-    if (id == TAG_POLL) find_stalls(me);
-    for (size_t i = 0; id == TAG_POLL && i < k->all.len; i++) {
-        k->all.at[i]->needs_read = true;
-        k->all.at[i]->renews_rules = k->has_fd;
-    }
+    if (id == TAG_POLL) poll_copies(me);
     if (!r) return;
     r->is_dirty = true;
     if (id % TAGS == TAG_SECRET) r->is_fetching = false;

@@ -194,3 +194,23 @@ Test(replica_plan, after_a_restore_a_primary_reports_its_device_and_keeps_its_fi
     plan = replica_plan(&view);
     cr_expect(plan.step == REPLICA_STEP(GROW) && plan.record.bytes == LARGE);
 }
+
+Test(replica_plan, a_disk_that_hangs_is_reported_while_a_step_waits_for_it)
+{
+    verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
+    verdict.second = volume_copy_new("b", TERM, COPY_READY);
+    verdict.is_whole = true;
+    replica_view_t view = {.node = "a",
+                           .facts = &(Replicas__Facts){0},
+                           .memory = &(replica_memory_t){.device_step = REPLICA_STEP(READ)},
+                           .verdict = &verdict,
+                           .address = ""};
+    cr_expect_not(replica_plan(&view).writes);
+    view.is_stalled = true;
+    const replica_plan_t plan = replica_plan(&view);
+    cr_assert(plan.writes && !plan.step && plan.next.is_whole);
+    cr_expect_eq(plan.next.primary.state, COPY_STOPPED);
+    cr_expect_str_eq(plan.next.primary.problem, VERDICT_DISK_HANGS);
+    verdict = plan.next;
+    cr_expect_not(replica_plan(&view).writes);
+}
