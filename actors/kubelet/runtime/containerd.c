@@ -361,13 +361,11 @@ static bool has_emptied_task(const kubelet_args_t *a, const char *tasks) {
     return is_emptied;
 }
 
-// If the folders of the pods are gone too, so are the volumes that two containers could write to.
 static bool has_lost_database(const kubelet_args_t *a) {
-    char *pods CLEANUP(free_charp) = str_printf("%s/pods", a->data_dir);
     char *database CLEANUP(free_charp) =
         str_printf("%s/containerd/io.containerd.metadata.v1.bolt/meta.db", a->data_dir);
     struct stat file;
-    return (stat(database, &file) ? errno == ENOENT : !file.st_size) && fs_has_content(pods);
+    return stat(database, &file) ? errno == ENOENT : !file.st_size;
 }
 
 // Without the folders of its tasks, or its database, containerd reports running containers as

@@ -139,8 +139,8 @@ check "containerd does not start without its tasks" until_true 90 says '^False .
 check_text "so no container runs twice" '^1$' "$(on w1 pgrep -cf ': [p]od-a')"
 power_cut w1; boot
 check "a boot repairs that, too" until_true 90 work
-rm "$META"; kill_containerd
-check "nor without its database" until_true 90 says '^False .*data/containerd were deleted.*reboot this machine'
+rm "$META"; mv "$WORK/w1/data/pods"{,.lost}; kill_containerd
+check "nor without its database and the pods' folders" until_true 90 says '^False .*data/containerd were deleted.*reboot this machine'
 check_text "each container still runs once" '^1$' "$(on w1 pgrep -cf ': [p]od-a')"
 power_cut w1; boot
 check "and after a boot" until_true 90 work
