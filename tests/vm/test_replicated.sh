@@ -100,6 +100,10 @@ part_second_failure() {
     check "the primary loses power in it: status says why nothing runs" settles says "Its node $p is not Ready. There is no other complete copy"
     check "no row is confirmed" writes_stand
     check_text "half a copy cannot be promoted" 'middle of a sync' "$(master volume promote default/data-db-0 "$s" --yes 2>&1)"
+    local half=/var/lib/troupe/volumes/.trash/half
+    guest "$s" "mkdir -p $half ${half%/*}/.claims; cp $(image) $half; cp ${half%/*}/../.claims/$(volume_of) ${half%/*}/.claims/half" > /dev/null
+    check_text "in the trash it is called unusable" '^trash/half .*NOT USABLE' "$(guest "$s" troupe volume list)"
+    check_text "and no claim gets it" 'middle of a sync' "$(guest "$s" "troupe volume restore trash/half; rm -r $half")"
     guest_boot "$p"
     check_served_on "$p" "it is back"
     check_whole "the sync has ended"
@@ -126,9 +130,10 @@ part_disks() {
     check "a deleted second copy is made anew" guest_until "$p" "test -s $(dirname "$(image)")/replica"
     check_whole "after that"
 
-    # Without bus mastering the disk completes no request.
+    # Without bus mastering the disk completes no request. Without the cache, the kubelet's own readings wait, too.
     # shellcheck disable=SC2016
-    guest "$s" 'printf "\003" | dd of=$(readlink -f /sys/block/vdb/device/..)/config bs=1 seek=4 conv=notrunc status=none'
+    guest "$s" 'printf "\003" | dd of=$(readlink -f /sys/block/vdb/device/..)/config bs=1 seek=4 conv=notrunc status=none
+        echo 1 > /proc/sys/vm/drop_caches'
     check_served_on "$p" "the primary's disk hangs"
     guest_power_cut "$s"; guest_boot "$s"
     check_whole "after a reboot"

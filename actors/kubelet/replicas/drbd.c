@@ -4,6 +4,7 @@
 #include "runtime/format/ip.h"
 #include "runtime/linux/program.h"
 #include <endian.h>
+#include <fcntl.h>
 #include <poll.h>
 #include <sys/utsname.h>
 #include <unistd.h>
@@ -16,7 +17,9 @@ enum {
     MIB = 1 << 20,
     BYTES_PER_BITMAP_BYTE = 8 * 4096,
     SUPERBLOCK_BYTES = 4096, // the last ones of the disk
+    FLAGS_AT = 56,
     MAGIC_AT = 60,
+    FLAG_CONSISTENT = 1,
     POOL_MINORS = 2, // the module reserves 1 MiB for each
     DETACH_TRIES = 200,
     DETACH_POLL_MS = 50,
@@ -99,6 +102,16 @@ bool drbd_has_metadata(int fd, int64_t file_bytes) {
     return pread(fd, &magic, sizeof magic, file_bytes - SUPERBLOCK_BYTES + MAGIC_AT) ==
                sizeof magic &&
            (be32toh(magic) == clean || be32toh(magic) == unclean);
+}
+
+bool drbd_is_incomplete(const char *image) {
+    CLEANUP(close_fdp) int fd = open(image, O_RDONLY | O_CLOEXEC);
+    const int64_t file_bytes = fd < 0 ? 0 : lseek(fd, 0, SEEK_END);
+    uint32_t flags = 0;
+    return file_bytes >= SUPERBLOCK_BYTES && drbd_has_metadata(fd, file_bytes) &&
+           pread(fd, &flags, sizeof flags, file_bytes - SUPERBLOCK_BYTES + FLAGS_AT) ==
+               sizeof flags &&
+           !(be32toh(flags) & FLAG_CONSISTENT);
 }
 
 // The fields of set-gi are four generation identifiers, and the flags consistent and up to date.

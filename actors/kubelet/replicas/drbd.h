@@ -22,6 +22,8 @@ err_t drbd_load(size_t own_devices, why_t *why) MUST_USE;
 int64_t drbd_file_bytes(int64_t bytes);
 // Returns true if a file of this size would end with metadata.
 bool drbd_has_metadata(int fd, int64_t file_bytes);
+// Returns true if the metadata of this file say that a sync to it has not ended.
+bool drbd_is_incomplete(const char *image);
 
 // Writes new metadata. With an `id` the data count as complete, and else as missing.
 err_t drbd_format(drbd_t d, const char *disk, int64_t id, why_t *why) MUST_USE;

@@ -1,8 +1,10 @@
 // volume - lists the volumes and the trash of this node, gives data back to a claim, moves a claim,
 // and chooses a copy of a replicated one.
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/replicas/drbd.h"
 #include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/volumes/volume_restore.h"
+#include "actors/kubelet/volumes/volume_use.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/move/volume_move.h"
@@ -34,6 +36,12 @@ static const option_t options[] = {
     {"help", 'h', OPTION_FLAG, offsetof(volume_args_t, ops.help), NULL, "this text"},
     {NULL},
 };
+
+static bool is_half_synced(volume_folders_t *all, const volume_folder_t *folder) {
+    return folder->record.is_replicated &&
+           drbd_is_incomplete(
+               arena_printf(&all->arena, "%s/" VOLUME_IMAGE, volume_folder_path(all, folder)));
+}
 
 // ---- list ---------------------------------------------------------------------------------------
 static const char *state_of(volume_folders_t *all, const volume_folder_t *folder) {
@@ -112,6 +120,8 @@ static void list(volume_folders_t *all, const topology_vars_t *vars) {
         else if (folder->record.is_replicated)
             state = arena_printf(&all->arena, "%s%s", state,
                                  describe_trashed_copy(&all->arena, vars, folder->name));
+        if (is_half_synced(all, folder))
+            state = arena_printf(&all->arena, "%s; NOT USABLE: its sync has not ended", state);
         const char *row[COLUMNS] = {arena_printf(&all->arena, "%s%s",
                                                  folder->is_in_trash ? VOLUME_IN_TRASH : "",
                                                  folder->name),
@@ -155,6 +165,11 @@ static err_t restore(volume_folders_t *all, const topology_vars_t *vars, const c
         volume_folders_find(all, name + (in_trash ? strlen(VOLUME_IN_TRASH) : 0), in_trash);
     if (!folder)
         return why_set(why, ERR_NOT_FOUND, "this node has no \"%s\"; see `troupe volume list`",
+                       name);
+    if (is_half_synced(all, folder))
+        return why_set(why, ERR_CONFLICT,
+                       "%s is from the middle of a sync, and has old and new blocks. Use the copy "
+                       "of another node, or a backup",
                        name);
     char *claim = arena_printf(&all->arena, "%s",
                                target ? target : volume_record_claim(&all->arena, &folder->record));

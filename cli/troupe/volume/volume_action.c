@@ -1,5 +1,6 @@
 #include "cli/troupe/volume/volume_action.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/replicas/drbd.h"
 #include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/volumes/disk_use.h"
 #include "actors/kubelet/volumes/volume_image.h"
@@ -164,7 +165,8 @@ static err_t act_examine(volume_action_t *a, why_t *why) {
                        "compare the terms in `sudo troupe volume list` on the nodes. To use that, "
                        "move its folder there",
                        files.image);
-    if (facts->device && facts->device->disk == REPLICAS__DEVICE__DISK__PARTIAL)
+    if (drbd_is_incomplete(files.image) ||
+        (facts->device && facts->device->disk == REPLICAS__DEVICE__DISK__PARTIAL))
         return why_set(why, ERR_CONFLICT,
                        "its copy is in the middle of a sync, and not usable. `sudo troupe volume "
                        "list` there may show an earlier one in the trash");
