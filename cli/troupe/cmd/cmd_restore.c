@@ -19,6 +19,7 @@
 #include "cli/troupe/backup/backup_secrets.h"
 #include "cli/troupe/backup/backup_source.h"
 #include "cli/troupe/backup/other_masters.h"
+#include "cli/troupe/backup/restore_plan.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/location/location_files.h"
@@ -125,11 +126,7 @@ static err_t open_backup(restore_job_t *job, const char *identity, int *ret_fd, 
 static err_t take_place_of_origin(restore_job_t *job, const char *typed_node, why_t *why) {
     const Store__SnapshotOrigin *origin = job->content.machine.origin;
     topology_vars_t *vars = &job->ops->vars;
-    if (!origin)
-        return why_set(
-            why, ERR_INVALID,
-            "this file is a snapshot without keys. Use a file of `troupe backup`, or "
-            "copy /etc/troupe and /var/lib/troupe/pki and use `troupe snapshot restore`");
+    assert(origin);
     if (typed_node && !streq(typed_node, origin->node))
         return why_set(why, ERR_USAGE, "this machine takes the node name %s; leave --node out",
                        origin->node);
@@ -156,21 +153,6 @@ static err_t refuse_machine(const restore_job_t *job, const char *what, why_t *w
                    what, job->ops->vars.data, job->ops->vars.config);
 }
 
-// A master that took another one's name would end its own pods, and leave its volumes without a
-// node.
-static err_t check_same_node(const restore_job_t *job, const last_start_t *last, why_t *why) {
-    const char *origin = job->content.machine.origin->node;
-    const char *own =
-        last->vars.node ? last->vars.node : data_record_node(job->arena, &job->ops->vars);
-    if (is_empty(own) || streq(own, origin)) return ERR_OK;
-    return why_set(why, ERR_CONFLICT,
-                   "this master lacks files of its configuration, and the backup has those of the "
-                   "master %s. Nothing was changed. First put its own back with `sudo troupe "
-                   "restore FILE --keys` and a backup that it has made. Or restore on %s, or on an "
-                   "empty machine",
-                   origin, origin);
-}
-
 // A folder that is read-only has never had the record.
 static bool has_lost_config_folder(const topology_vars_t *vars) {
     return data_record_exists(vars) && !data_record_is_in_config(vars) &&
@@ -185,46 +167,80 @@ static bool has_lost_config(const restore_job_t *job) {
            (topology && (!fs_read_start(topology, first, sizeof first) || !*first));
 }
 
-// Decides whether this machine is a master of the backup's cluster, or empty.
-static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *why) {
+static bool has_topology(const restore_job_t *job, const char *topology) {
     const topology_vars_t *vars = &job->ops->vars;
-    last_start_t last;
-    err_t err = last_start_load(job->arena, vars->data, &last, why);
-    if (err) return err;
-    bool has_ca = !access(arena_printf(job->arena, "%s/pki/ca.crt", vars->data), F_OK);
     const Store__SnapshotOrigin *origin = job->content.machine.origin;
-    bool made_backup =
-        origin && data_record_has(vars, origin->node, job->content.header.cluster_id);
-    // An interrupted attempt has written files, so its decision holds. A file that the master lacks
-    // was deleted on purpose, and may hold a revoked token.
-    if (!job->successor.is_new_machine) {
-        job->successor.is_own_backup = made_backup;
-        job->successor.keeps_settings = made_backup && !has_lost_config(job);
-    }
-    if (!has_ca && !made_backup &&
-        (machine_setup_is_done(vars) || successor_has_store(&job->successor)))
+    // Only the backup has the key that the other machines know.
+    const bool was_opened = origin && *origin->topology != '@' && closed_master_is_last(vars);
+    if (!topology || was_opened) return false;
+    return *topology == '@' ? !origin || !has_lost_config_folder(vars) : !access(topology, F_OK);
+}
+
+static restore_facts_t read_facts(const restore_job_t *job, const last_start_t *last) {
+    const topology_vars_t *vars = &job->ops->vars;
+    const Store__SnapshotOrigin *origin = job->content.machine.origin;
+    const char *name = last->vars.node ? last->vars.node : data_record_node(job->arena, vars);
+    return (restore_facts_t){
+        .is_snapshot = !origin,
+        .is_foreign = backup_origin(job->arena, vars, &job->content) == BACKUP_ORIGIN_FOREIGN,
+        .has_ca = !access(arena_printf(job->arena, "%s/pki/ca.crt", vars->data), F_OK),
+        .is_in_cluster = machine_setup_is_done(vars) || successor_has_store(&job->successor),
+        .made_backup =
+            origin && data_record_has(vars, origin->node, job->content.header.cluster_id),
+        .has_topology = has_topology(job, last->topology),
+        .has_other_name = origin && !is_empty(name) && !streq(name, origin->node),
+        .is_taking_place = job->successor.is_new_machine};
+}
+
+static err_t refuse(const restore_job_t *job, restore_plan_t plan, why_t *why) {
+    const Store__SnapshotOrigin *origin = job->content.machine.origin;
+    switch (plan) {
+    case RESTORE_PLAN_NO_MASTER:
         return refuse_machine(job, "a worker, a witness or a master without its data", why);
-    bool is_foreign = backup_origin(job->arena, vars, &job->content) == BACKUP_ORIGIN_FOREIGN;
-    if (is_foreign && job->content.machine.origin)
+    case RESTORE_PLAN_FOREIGN_BACKUP:
         return refuse_machine(job, "a master of another cluster", why);
-    if (is_foreign)
+    case RESTORE_PLAN_FOREIGN_SNAPSHOT:
         return why_set(
             why, ERR_CONFLICT,
             "this snapshot is of another cluster; nothing was changed. To use it all "
             "the same: troupe down, rename %s to store.old, troupe snapshot restore FILE",
             job->successor.anew.dir);
+    case RESTORE_PLAN_NO_KEYS:
+        return why_set(
+            why, ERR_INVALID,
+            "this file is a snapshot without keys. Use a file of `troupe backup`, or "
+            "copy /etc/troupe and /var/lib/troupe/pki and use `troupe snapshot restore`");
+    default:
+        assert(plan == RESTORE_PLAN_OTHER_MASTER && origin);
+        return why_set(
+            why, ERR_CONFLICT,
+            "this master lacks files of its configuration, and the backup has those of the "
+            "master %1$s. Nothing was changed. First put its own back with `sudo troupe "
+            "restore FILE --keys` and a backup that it has made. Or restore on %1$s, or on "
+            "an empty machine",
+            origin->node);
+    }
+}
+
+static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *why) {
+    const topology_vars_t *vars = &job->ops->vars;
+    last_start_t last;
+    const err_t err = last_start_load(job->arena, vars->data, &last, why);
+    if (err) return err;
+    const restore_facts_t facts = read_facts(job, &last);
+    // An interrupted attempt has written files, so its decision holds. A file that the master lacks
+    // was deleted on purpose, and may hold a revoked token.
+    if (!facts.is_taking_place) {
+        job->successor.is_own_backup = facts.made_backup;
+        job->successor.keeps_settings = facts.made_backup && !has_lost_config(job);
+    }
+    const restore_plan_t plan = restore_plan(&facts);
+    if (plan == RESTORE_PLAN_TAKE_PLACE) return take_place_of_origin(job, typed_node, why);
+    if (plan != RESTORE_PLAN_REPLACE_STORE) return refuse(job, plan, why);
     job->topology = last.topology;
-    // Only the backup has the key that the other machines know.
-    bool was_opened = origin && *origin->topology != '@' && closed_master_is_last(vars);
-    bool is_set_up = has_ca && !job->successor.is_new_machine && last.topology && !was_opened &&
-                     (*last.topology == '@' ? !origin || !has_lost_config_folder(vars)
-                                            : !access(last.topology, F_OK));
-    if (is_set_up)
-        return origin ? backup_source_check(vars, job->content.header.made_ms,
-                                            job->content.header.cluster_id, why)
-                      : ERR_OK;
-    if (has_ca && origin && !job->successor.is_new_machine) err = check_same_node(job, &last, why);
-    return err ? err : take_place_of_origin(job, typed_node, why);
+    return facts.is_snapshot ? ERR_OK
+                             : backup_source_check(vars, job->content.header.made_ms,
+                                                   job->content.header.cluster_id, why);
 }
 
 static err_t check_others(const restore_job_t *job, why_t *why) {
