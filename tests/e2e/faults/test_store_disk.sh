@@ -254,7 +254,8 @@ if small_disk base 24 store/db 2> "$WORK/out"; then
     pid=$(member_pid base)
     ledger base put /base/old > /dev/null
     dd if=/dev/zero of="$WORK/base/data/store/db/filler" bs=1M > /dev/null 2>&1
-    stalled() { ledger base write --ledger "$WORK/base.ledger" --seconds 1; store base store status | grep 'the database waits'; }
+    # The flush comes after some MiB. Large values reach that also on a busy machine.
+    stalled() { ledger base write --ledger "$WORK/base.ledger" --bytes 16384 --seconds 1; store base store status | grep 'the database waits'; }
     until_true 60 stalled > /dev/null && ok "a full database: it waits for room" || not_ok "a full database: it waits for room"
     check_text "… writes are refused" 'DISK_FULL' "$(ledger base put /base/new 2>&1)"
     check_text "… reads go on" '^ok$' "$(ledger base get /base/old 2>&1)"
