@@ -48,8 +48,9 @@ static const char *without_ids(const char *error, arena_t *arena) {
 const char *sandbox_test_failure_text(const kubelet_args_t *args, const char *error,
                                       arena_t *arena) {
     const char *cure =
-        strstr(error, "blob not found")
-            ? "an image has lost its archive; type `sudo troupe image repair --force` there"
+        strstr(error, "blob not found") || strstr(error, "content digest sha256:")
+            ? "an image has lost its archive; type `sudo troupe image repair --force` there, and "
+              "reboot"
         : strstr(error, "failed to get sandbox image")
             ? arena_printf(arena,
                            "let the node reach the registry of %s, or import that image with "
