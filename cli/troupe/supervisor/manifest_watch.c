@@ -12,6 +12,7 @@
 #include <signal.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 enum { LOOK_MS = 2000, REAP_MS = 200 };
 enum { READ_WAIT_MS = 100, HANG_MS = 5000 };
@@ -63,6 +64,12 @@ static void report_hang(manifest_watch_t *w) {
     w->retry_ms = w->reading_since_ms;
 }
 
+// A run follows when the folder is back, also if it is unchanged.
+static void drop_report(manifest_watch_t *w, int64_t now_ms) {
+    CLEANUP(free_charp) char *path = str_printf("%s/" MANIFEST_PROBLEMS_FILE, w->vars->run);
+    if (!unlink(path)) w->retry_ms = now_ms;
+}
+
 // Updates `seen`, which is 0 without a folder. Returns false while the folder does not answer: a
 // mount in it must not stop the parent from restarting its children.
 static bool look_at_folder(manifest_watch_t *w, int64_t now_ms) {
@@ -105,6 +112,7 @@ int64_t manifest_watch_look(manifest_watch_t *w) {
         uint64_t before = w->seen;
         bool is_read = look_at_folder(w, now_ms);
         w->look_ms = now_ms + LOOK_MS;
+        if (is_read && before && !w->seen) drop_report(w, now_ms);
         bool is_due = w->seen != w->applied || (w->retry_ms && now_ms >= w->retry_ms);
         if (is_read && w->seen && w->seen == before && is_due) start(w, now_ms);
     }

@@ -92,6 +92,11 @@ if [ -c /dev/fuse ]; then
     end_hang "$one/nas"
     await 60 on m1 rmdir "$one/nas"
 fi
+: > "$one/empty.yaml"; await 60 status_says 'empty.yaml has no object'; mv "$one" "$one.away"
+check "the errors of a folder go with it" until_true 60 test ! -e "$WORK/m1/run/manifests-failed"
+mv "$one.away" "$one"
+check "and return with it" until_true 60 status_says 'empty.yaml has no object'
+rm "$one/empty.yaml"
 
 # ---- pruning
 policy() { echo "{apiVersion: $1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}" > "$one/deny.yaml"; }
