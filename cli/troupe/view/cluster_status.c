@@ -27,6 +27,15 @@ static bool is_up(const Store__StatusReply *store, const Store__PeerStatus *p) {
     return leads(store, p) || (p->last_heard_ms >= 0 && p->last_heard_ms < STATUS_LOST_MS);
 }
 
+const Core__Node *status_ready_node(const ProtobufCMessage *const *nodes, size_t len,
+                                    const char *name) {
+    for (size_t i = 0; i < len; i++) {
+        const Core__Node *node = (const Core__Node *)nodes[i];
+        if (streq(node->metadata->name, name)) return node_is_ready(node->status) ? node : NULL;
+    }
+    return NULL;
+}
+
 bool status_misses_voter(const Store__StatusReply *store, const Store__PeerStatus *p) {
     return votes(p) && !is_up(store, p);
 }

@@ -45,6 +45,9 @@ typedef struct {
     bool is_importing;             // `troupe import --finish` is still due
 } cluster_status_t;
 
+// Returns NULL if the node is missing or not Ready.
+const Core__Node *status_ready_node(const ProtobufCMessage *const *nodes, size_t len,
+                                    const char *name);
 bool status_misses_voter(const Store__StatusReply *store, const Store__PeerStatus *p);
 // How many voters may fail before the store accepts no more changes; those that are missing now
 // have failed already.

@@ -1,15 +1,9 @@
 #include "cli/troupe/view/copies_status.h"
+#include "cli/troupe/view/cluster_status.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/replicas/verdict_text.h"
 
 enum { NAMED_MAX = 10 };
-
-static bool is_ready(const ProtobufCMessage *const *nodes, size_t len, const char *name) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(object_meta_read(nodes[i])->name, name))
-            return node_is_ready(((const Core__Node *)nodes[i])->status);
-    return false;
-}
 
 static const char *name_of(arena_t *arena, const Core__PersistentVolume *volume) {
     const Core__ObjectReference *claim = volume->spec->claimref;
@@ -35,6 +29,21 @@ static void add_bound_pod(text_t *out, const verdict_scene_t *s, const char *pod
                   s->claim, s->verdict->second.node);
 }
 
+// The kernel goes on copying without DRBD's programs, but each failure needs them.
+static const char *explain_label(arena_t *arena, const Core__Node *node) {
+    const char *offer = node ? object_label(&node->base, LABEL_DRBD) : NULL;
+    if (!offer || streq(offer, "true")) return NULL;
+    return arena_printf(
+        arena, "It may stop at the next failure, because node %s cannot use DRBD: %s. Mend that.",
+        node->metadata->name, offer);
+}
+
+static const char *explain_handover(arena_t *arena, const verdict_t *v) {
+    if (!v->handover) return NULL;
+    return arena_printf(arena, "It moves to %s when no pod or program on %s has it mounted.",
+                        v->second.node, v->primary.node);
+}
+
 copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, size_t len,
                               const ProtobufCMessage *const *nodes, size_t nodes_len) {
     copies_status_t status = {0};
@@ -44,13 +53,16 @@ copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, 
         const Core__PersistentVolume *volume = (const Core__PersistentVolume *)volumes[i];
         verdict_t verdict;
         if (!verdict_of(arena, volume, &verdict) || volume_is_ending(volume)) continue;
+        const Core__Node *primary = status_ready_node(nodes, nodes_len, verdict.primary.node);
+        const Core__Node *second = status_ready_node(nodes, nodes_len, verdict.second.node);
         const verdict_scene_t scene = {.claim = name_of(arena, volume),
                                        .verdict = &verdict,
-                                       .primary_is_ready =
-                                           is_ready(nodes, nodes_len, verdict.primary.node),
-                                       .second_is_ready =
-                                           is_ready(nodes, nodes_len, verdict.second.node)};
+                                       .primary_is_ready = primary,
+                                       .second_is_ready = second};
         const char *problem = verdict_problem(arena, &scene);
+        if (!problem) problem = explain_label(arena, primary);
+        if (!problem) problem = explain_label(arena, second);
+        if (!problem) problem = explain_handover(arena, &verdict);
         if (problem && unsound++ < NAMED_MAX)
             text_addf(&problems, "Claim %s: %s\n", scene.claim, problem);
         all++;

@@ -17,6 +17,7 @@
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/view/master_keys.h"
+#include "cli/troupe/view/stuck_pods.h"
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/api/helpers/api_address.h"
 #include "runtime/api/print/table.h"
@@ -114,7 +115,7 @@ static void ask_about_volumes(client_t *client, arena_t *arena, const topology_v
     backup_config_t config;
     text_t failures = {.arena = arena};
     why_t why;
-    admin_list_t all;
+    admin_list_t all = {0}, pods;
     if (!admin_list(client, arena, &persistentvolume_kind, NULL, "", &all, &why))
         status->copies = copies_status(arena, all.at, all.len, status->nodes, status->nodes_len);
     if (volume_coverage_list(client, arena, &volumes, NULL)) return;
@@ -126,6 +127,11 @@ static void ask_about_volumes(client_t *client, arena_t *arena, const topology_v
     status->volumes = volume_coverage_describe(volumes, place, clock_wall_ms(), &failures);
     volume_coverage_add_stranded(volumes, status->nodes, status->nodes_len, &failures);
     volume_coverage_add_lost(volumes, &failures);
+    if (all.len &&
+        !admin_list(client, arena, &pod_kind, NULL,
+                    "spec.nodeName!=,status.phase!=Succeeded,status.phase!=Failed", &pods, &why))
+        stuck_pods_describe(pods.at, pods.len, status->nodes, status->nodes_len,
+                            status->now_wall_ms, &failures);
     if (has_config && !config.location_file)
         text_add(&failures,
                  "Volumes have copies, but this master has no backupLocation. Copy backup.env and "
@@ -353,6 +359,8 @@ static const char *manifest_problems(const topology_vars_t *vars, arena_t *arena
     const char *dir = arena_printf(arena, "%s/" MANIFEST_FOLDER, vars->config);
     const char *list = arena_printf(arena, "%s/" MANIFEST_OWN_LIST, vars->data);
     char first[2];
+    why_t hang;
+    if (path_probe(dir, &hang)) return arena_printf(arena, "%s\n", hang.text);
     if (!fs_read_start(list, first, sizeof first) || !*first || !fs_is_missing(dir))
         return run_file(vars, arena, MANIFEST_PROBLEMS_FILE);
     return arena_printf(

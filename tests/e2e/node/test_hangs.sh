@@ -75,6 +75,11 @@ check "until it is gone" until_true 90 is_green
 mkdir -p "$WORK/m1/config/manifests/shared"; start_hang m1 "$WORK/m1/config/manifests/shared"
 check_text "troupe manifests names the folder" 'manifests/shared hangs' "$(cluster m1 manifests 2>&1)"
 end_hang "$WORK/m1/config/manifests/shared"
+echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: listed}}' > "$WORK/m1/config/manifests/a.yaml"
+await 60 test -s "$WORK/m1/data/manifests-applied"; start_hang m1 "$WORK/m1/config/manifests"
+check_text "status names it if the whole folder hangs" 'manifests hangs' \
+    "$(on m1 timeout -s KILL 60 "$BIN/troupe" status --data "$WORK/m1/data" --run-dir "$WORK/m1/run" 2>&1)"
+end_hang "$WORK/m1/config/manifests"
 
 # ---- the node's own folders
 start_hang m1 "$WORK/m1/data/pods"; pod last 'emptyDir: {}'

@@ -1,0 +1,37 @@
+#include "cli/troupe/view/stuck_pods.h"
+#include "cli/troupe/view/cluster_status.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/volumes.h"
+
+static bool has_claim(arena_t *arena, const Core__Pod *pod) {
+    for (size_t i = 0; i < pod->spec->n_volumes; i++)
+        if (pod_claim_name(arena, pod, pod->spec->volumes[i])) return true;
+    return false;
+}
+
+// A sandbox is made after the volumes are mounted, and before images are pulled.
+static bool waits_for_sandbox(const Core__Pod *pod, int64_t now_wall_ms) {
+    if (!pod->status || pod_has_ended(pod) || pod->metadata->deletiontimestamp) return false;
+    const Core__PodCondition *sandbox = pod_condition(pod, "PodReadyToStartContainers");
+    return sandbox && streq(or_empty(sandbox->status), "False") && sandbox->lasttransitiontime &&
+           now_wall_ms - time_wall_ms(sandbox->lasttransitiontime) >= STUCK_PODS_AFTER_MS;
+}
+
+void stuck_pods_describe(ProtobufCMessage *const *pods, size_t len,
+                         const ProtobufCMessage *const *nodes, size_t nodes_len,
+                         int64_t now_wall_ms, text_t *out) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    size_t found = 0;
+    for (size_t i = 0; i < len; i++) {
+        const Core__Pod *pod = (const Core__Pod *)pods[i];
+        const char *node = or_empty(pod->spec->nodename);
+        if (waits_for_sandbox(pod, now_wall_ms) && has_claim(&arena, pod) &&
+            status_ready_node(nodes, nodes_len, node) && found++ < STUCK_PODS_NAMED_MAX)
+            text_addf(out,
+                      "Pod %1$s/%2$s has a claim, and does not start on %3$s. Its events say why: "
+                      "troupectl describe pod -n %1$s %2$s\n",
+                      pod->metadata->namespace_, pod->metadata->name, node);
+    }
+    if (found > STUCK_PODS_NAMED_MAX)
+        text_addf(out, "… and %zu more pods.\n", found - STUCK_PODS_NAMED_MAX);
+}

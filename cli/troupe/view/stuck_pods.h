@@ -1,0 +1,13 @@
+// stuck_pods - names the pods with a claim that a Ready node does not begin to start. Pure.
+//
+// Nodes report the causes that they can find without touching a user's path. This covers the rest.
+#pragma once
+#include "runtime/base/text.h"
+#include <protobuf-c/protobuf-c.h>
+
+enum { STUCK_PODS_AFTER_MS = 2 * 60 * 1000, STUCK_PODS_NAMED_MAX = 5 };
+
+// Adds a line for each.
+void stuck_pods_describe(ProtobufCMessage *const *pods, size_t len,
+                         const ProtobufCMessage *const *nodes, size_t nodes_len,
+                         int64_t now_wall_ms, text_t *out);
