@@ -11,8 +11,11 @@
 #include "runtime/io/disk_health.h"
 #include "runtime/io/needed_disks.h"
 #include <errno.h>
+#include <fcntl.h>
+#include <linux/openat2.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 enum { DAMAGE_PERIOD_MS = 30 * 1000 };
@@ -92,10 +95,21 @@ static void report_if_replaced(volume_sweep_t *s, const Node__LocalVolume *volum
         sweep_note_failure(s, &why);
 }
 
+// A lookup on a replicated volume waits while its writes are held. A pod that needs the path puts
+// the answer into the kernel's cache. Before Linux 5.12 this returns false.
+static bool is_cached_as_missing(const char *path) {
+    const struct open_how how = {.flags = O_PATH | O_NOFOLLOW | O_CLOEXEC,
+                                 .resolve = RESOLVE_CACHED};
+    CLEANUP(close_fdp) int fd = (int)syscall(SYS_openat2, AT_FDCWD, path, &how, sizeof how);
+    return fd < 0 && errno == ENOENT;
+}
+
 static void report_if_without_data(volume_sweep_t *s, const Node__LocalVolume *volume) {
     const char *mount =
         arena_printf(s->arena, "%s/%s/" SIZED_VOLUME_MOUNT, s->all.root, volume->folder);
-    if (!volume->is_used || !fs_is_missing(arena_printf(s->arena, "%s/data", mount)) ||
+    const char *data = arena_printf(s->arena, "%s/data", mount);
+    if (!volume->is_used ||
+        !(volume->is_replicated ? is_cached_as_missing(data) : fs_is_missing(data)) ||
         !mounts_has(mount))
         return;
     why_t why;
@@ -161,14 +175,12 @@ static void poll_again(volume_sweep_t *s) {
         s->reply->next_ms = DAMAGE_PERIOD_MS;
 }
 
-// A PersistentVolume with the folder of a built-in one does not keep that out of the trash.
+// A move, or a deletion before this PersistentVolume was bound, puts its folder there.
 static void report_if_in_trash(volume_sweep_t *s, const Node__UserDisk *disk) {
-    const char *root = arena_printf(s->arena, "%s/" VOLUMES_FOLDER "/", s->data_dir);
-    if (!has_prefix(disk->path, root)) return;
-    const char *rest = disk->path + strlen(root);
-    const int len = (int)strcspn(rest, "/");
-    const char *folder = arena_printf(s->arena, "%s%.*s", root, len, rest);
-    const char *trashed = arena_printf(s->arena, "%s" VOLUME_TRASH "/%.*s", root, len, rest);
+    const char *name = sweep_folder_of(s, disk);
+    if (!*name) return;
+    const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, name);
+    const char *trashed = arena_printf(s->arena, "%s/" VOLUME_TRASH "/%s", s->all.root, name);
     if (needed_disks_device(folder) || !needed_disks_device(trashed)) return;
     text_t words = {.arena = s->arena};
     shell_word_add(&words, trashed);
@@ -184,24 +196,43 @@ static void report_if_in_trash(volume_sweep_t *s, const Node__UserDisk *disk) {
 
 void sweep_report_user_disks(volume_sweep_t *s) {
     why_t why;
-    for (size_t i = 0; i < s->request->n_user_disks; i++) {
-        report_if_in_trash(s, s->request->user_disks[i]);
+    for (size_t i = 0; i < s->request->n_user_disks; i++)
         if (user_disk_check(s->data_dir, s->request->user_disks[i], &why))
             sweep_note_failure(s, &why);
-    }
     if (s->request->n_user_disks) poll_again(s);
+}
+
+static void report_trash_in_use(volume_sweep_t *s) {
+    for (size_t i = 0; i < s->request->n_user_disks; i++)
+        report_if_in_trash(s, s->request->user_disks[i]);
+    for (size_t i = 0; i < s->all.len; i++) {
+        const volume_folder_t *folder = &s->all.at[i];
+        if (!folder->is_in_trash || !folder->record.is_in_use) continue;
+        why_t why;
+        why_set(
+            &why, ERR_CONFLICT,
+            "a pod or program still uses the deleted volume of claim %s, which is in no "
+            "backup. To keep its data, stop that pod, and type on that node: sudo troupe volume "
+            "restore trash/%s",
+            volume_record_claim(s->arena, &folder->record), folder->name);
+        sweep_note_failure(s, &why);
+    }
 }
 
 void sweep_report_damage(volume_sweep_t *s) {
     volume_loops_t loops = volume_loops(s->arena, s->all.root);
     bool polls = report_own_disk(s) || loops.len;
     for (size_t i = 0; i < s->request->n_volumes; i++) {
-        if (s->request->volumes[i]->is_replicated) continue; // its verdict has its problems
+        if (s->request->volumes[i]->is_replicated) { // its verdict has the other problems
+            report_if_without_data(s, s->request->volumes[i]);
+            continue;
+        }
         sweep_report_if_missing(s, s->request->volumes[i]);
         report_if_replaced(s, s->request->volumes[i]);
         polls |=
             report_if_unsound(s, s->request->volumes[i], &loops) || s->request->volumes[i]->is_used;
     }
+    report_trash_in_use(s);
     if (polls) poll_again(s);
     for (size_t i = 0; i < loops.len; i++)
         for (size_t k = 0; loops.at[i].has_errors && k < s->request->n_volumes; k++) {

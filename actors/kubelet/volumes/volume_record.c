@@ -24,7 +24,7 @@ volume_record_t volume_record_parse(arena_t *arena, const char *text) {
     if (node_parse_json(arena, text, strlen(text), RECORD_NODES_MAX, &map, &why))
         return (volume_record_t){0};
     const node_t *sized = node_get(map, "sized"), *spare = node_get(map, "spare");
-    const node_t *replicated = node_get(map, "replicated");
+    const node_t *replicated = node_get(map, "replicated"), *in_use = node_get(map, "inUse");
     volume_record_t record = {.namespace_ = node_get_str(map, "namespace"),
                               .namespace_uid = node_get_str(map, "namespaceUID"),
                               .claim = node_get_str(map, "claim"),
@@ -36,7 +36,8 @@ volume_record_t volume_record_parse(arena_t *arena, const char *text) {
                               .age_ms = number_at(map, "ageMs"),
                               .uptime_ms = number_at(map, "uptimeMs"),
                               .boot_id = node_get_str(map, "bootID"),
-                              .is_spare = spare && spare->is_true};
+                              .is_spare = spare && spare->is_true,
+                              .is_in_use = in_use && in_use->is_true};
     for (size_t i = 0; i < LENGTH_OF(state_names); i++)
         if (streq(state_names[i], or_empty(node_get_str(map, "state"))))
             record.state = (volume_state_t)i;
@@ -55,6 +56,7 @@ const char *volume_record_print(arena_t *arena, const volume_record_t *r) {
         json_addf(&out, ",'ageMs':%lld,'uptimeMs':%lld,'bootID':'%s'", (long long)r->age_ms,
                   (long long)r->uptime_ms, r->boot_id);
     if (r->state == VOLUME_STATE_DELETED && r->is_spare) json_addf(&out, ",'spare':true");
+    if (r->state == VOLUME_STATE_DELETED && r->is_in_use) json_addf(&out, ",'inUse':true");
     text_add(&out, "}\n");
     return text_str(&out);
 }
@@ -140,7 +142,7 @@ bool volume_record_is_for(const volume_record_t *record, const Node__LocalVolume
 }
 
 int64_t volume_record_age_ms(const volume_record_t *record, volume_clock_t now) {
-    if (record->state != VOLUME_STATE_DELETED) return 0;
+    if (record->state != VOLUME_STATE_DELETED || record->is_in_use) return 0;
     bool is_same_boot =
         is_known_as(record->boot_id, now.boot_id) && now.uptime_ms >= record->uptime_ms;
     return record->age_ms + (is_same_boot ? now.uptime_ms - record->uptime_ms : 0);

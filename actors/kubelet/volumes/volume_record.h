@@ -33,7 +33,8 @@ typedef struct {
     // DELETED: the data had been in the trash for `age_ms` at this time since this boot.
     int64_t age_ms, uptime_ms;
     const char *boot_id;
-    bool is_spare; // DELETED: a move has put the same data on another node
+    bool is_spare;  // DELETED: a move has put the same data on another node
+    bool is_in_use; // DELETED: a process still has the data mounted, so their age stays 0
 } volume_record_t;
 
 // The trash counts only time in which the machine runs, so the wall clock may jump.

@@ -122,12 +122,31 @@ void sweep_note_failure(volume_sweep_t *s, const why_t *why) {
     if (!s->failures++) s->reply->error = reply_text(s, why->text);
 }
 
+// The user's path is not resolved, since it may hang.
+const char *sweep_folder_of(const volume_sweep_t *s, const Node__UserDisk *disk) {
+    CLEANUP(free_charp) char *real = realpath(s->all.root, NULL);
+    const char *const roots[] = {s->all.root, real ? real : s->all.root};
+    for (size_t i = 0; i < LENGTH_OF(roots); i++) {
+        if (!has_prefix(disk->path, roots[i]) || disk->path[strlen(roots[i])] != '/') continue;
+        const char *rest = disk->path + strlen(roots[i]) + 1;
+        return arena_strndup(s->arena, rest, strcspn(rest, "/"));
+    }
+    return "";
+}
+
+static bool has_user_volume(const volume_sweep_t *s, const volume_folder_t *folder) {
+    for (size_t i = 0; i < s->request->n_user_disks; i++)
+        if (streq(sweep_folder_of(s, s->request->user_disks[i]), folder->name)) return true;
+    return false;
+}
+
 static err_t delete_volume(volume_sweep_t *s, volume_folder_t *folder,
                            const volume_record_t *record, why_t *why) {
     // The record says "released" until the data have moved, so no later claim gets them.
     err_t written = volume_folder_write(&s->all, folder, record, why);
     (void)unlink(arena_printf(s->arena, VOLUME_DISK, s->all.root, folder->name));
     (void)unlink(arena_printf(s->arena, VOLUME_INODE, s->all.root, folder->name));
+    if (has_user_volume(s, folder)) return written;
     err_t err = volume_trash_put(&s->all, folder, s->mounts_of, why);
     if (err == ERR_UNSUPPORTED) {
         log_warn("host", "%s to the trash; its data stay there", why->text);
@@ -227,17 +246,6 @@ static const char *remark_on(const volume_sweep_t *s, const volume_record_t *rec
     return would_replace_data(s, record)
                ? ", which has another volume now; this one would REPLACE it"
                : "";
-}
-
-// A `local` or `hostPath` PersistentVolume may lie among the built-in ones.
-static bool has_user_volume(const volume_sweep_t *s, const volume_folder_t *folder) {
-    const char *own = arena_printf(s->arena, "%s/%s", s->all.root, folder->name);
-    const size_t len = strlen(own);
-    for (size_t i = 0; i < s->request->n_user_disks; i++) {
-        const char *path = s->request->user_disks[i]->path;
-        if (has_prefix(path, own) && (!path[len] || path[len] == '/')) return true;
-    }
-    return false;
 }
 
 static void report_unclaimed(volume_sweep_t *s) {

@@ -18,6 +18,9 @@ typedef struct {
 // ---- volume_sweep.c: changes the folders --------------------------------------------------------
 void sweep_note_failure(volume_sweep_t *s, const why_t *why);
 bool sweep_has_volume(const volume_sweep_t *s, const volume_folder_t *folder);
+// Returns the name of the built-in volume's folder in which this `local` or `hostPath`
+// PersistentVolume lies; "": none.
+const char *sweep_folder_of(const volume_sweep_t *s, const Node__UserDisk *disk);
 
 // ---- volume_damage.c: reports what needs a person -----------------------------------------------
 bool sweep_lacks_folder(const volume_sweep_t *s, const Node__LocalVolume *volume);

@@ -14,7 +14,8 @@
 
 enum {
     SAVE_AGE_MS = 10 * 60 * 1000, // a reboot loses at most so much of the age
-    IN_USE_RETRY_MS = 60 * 1000,
+    RETRY_MS = 60 * 1000,
+    IN_USE_POLL_MS = 10 * 1000,
     MEASURE_SLICE_US = 1000,
 };
 
@@ -34,9 +35,10 @@ static volume_record_t with_age(const volume_folders_t *all, volume_record_t rec
 
 err_t volume_trash_put(volume_folders_t *all, volume_folder_t *folder, pid_t mounts_of,
                        why_t *why) {
-    const volume_folder_t to = {.name = volume_folders_free_name(all, folder->name, true),
-                                .is_in_trash = true,
-                                .record = with_age(all, folder->record, 0)};
+    volume_folder_t to = {.name = volume_folders_free_name(all, folder->name, true),
+                          .is_in_trash = true,
+                          .record = with_age(all, folder->record, 0)};
+    to.record.is_in_use = volume_user(volume_folder_path(all, folder));
     err_t err = volume_folder_move(all, folder, &to, why);
     if (!err) unmount_below(volume_folder_path(all, folder), mounts_of);
     return err;
@@ -82,19 +84,36 @@ static int64_t save_age(volume_folders_t *all, volume_folder_t *folder, int64_t 
     return SAVE_AGE_MS;
 }
 
+// The time in the trash begins when the last user has gone. The search for one reads all of /proc,
+// so it is made only for data that were in use, or that are due.
+static void follow_use(volume_folders_t *all, volume_folder_t *folder) {
+    volume_record_t next = with_age(all, folder->record, 0);
+    next.is_in_use = !can_give_up(all, folder);
+    why_t why;
+    if (next.is_in_use != folder->record.is_in_use && volume_folder_write(all, folder, &next, &why))
+        log_debug("host", "%s", why.text);
+}
+
+// Returns the time until this is due again; 0: never.
+static int64_t expire(volume_folders_t *all, volume_folder_t *folder, int64_t keep_ms,
+                      pid_t mounts_of) {
+    if (folder->record.is_in_use || volume_record_age_ms(&folder->record, all->now) >= keep_ms)
+        follow_use(all, folder);
+    if (folder->record.is_in_use) return IN_USE_POLL_MS;
+    const int64_t age_ms = volume_record_age_ms(&folder->record, all->now);
+    if (age_ms >= keep_ms && give_up(all, folder, mounts_of, "volumeTrashPeriod has passed"))
+        return 0;
+    const int64_t due_ms = age_ms < keep_ms ? keep_ms - age_ms : RETRY_MS;
+    const int64_t save_ms = save_age(all, folder, age_ms);
+    return save_ms < due_ms ? save_ms : due_ms;
+}
+
 int64_t volume_trash_expire(volume_folders_t *all, int64_t keep_ms, pid_t mounts_of) {
     int64_t next_ms = 0;
     for (size_t i = 0; i < all->len; i++) {
-        volume_folder_t *folder = &all->at[i];
-        if (!folder->is_in_trash) continue;
-        int64_t age_ms = volume_record_age_ms(&folder->record, all->now);
-        int64_t due_ms = age_ms < keep_ms ? keep_ms - age_ms : IN_USE_RETRY_MS;
-        if (age_ms >= keep_ms && can_give_up(all, folder) &&
-            give_up(all, folder, mounts_of, "volumeTrashPeriod has passed"))
-            continue;
-        int64_t save_ms = save_age(all, folder, age_ms);
-        if (save_ms < due_ms) due_ms = save_ms;
-        if (!next_ms || due_ms < next_ms) next_ms = due_ms;
+        const int64_t due_ms =
+            all->at[i].is_in_trash ? expire(all, &all->at[i], keep_ms, mounts_of) : 0;
+        if (due_ms && (!next_ms || due_ms < next_ms)) next_ms = due_ms;
     }
     return next_ms;
 }

@@ -23,6 +23,10 @@ remove() { local v; v=$(volume_of "$1" "$2"); ctl delete -n "$1" "pod/$2" "pvc/$
 lists() { verb w1 volume list | grep -E -- "$1"; }
 status_has() { verb m1 status | grep -E -- "$1"; }
 has_event() { ctl get events -A | grep -E -- "$1"; }
+local_volume() { # NAME PATH: on w1, with the class NAME
+    ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: PersistentVolume, metadata: {name: $1}, spec: {storageClassName: $1, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi},
+        local: {path: $2}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w1]}]}]}}}}"
+}
 new_namespace() { ctl create namespace "$1" > /dev/null; await 60 ctl get serviceaccount default -n "$1"; }
 
 mkdir "$VOLUMES"; truncate -s 200M "$WORK/disk"; mkfs.ext4 -q -m0 "$WORK/disk"
@@ -128,6 +132,8 @@ claim default again; pod default again w1
 check_text "and a claim gets its data back once more" 'twice$' "$(content default again)"
 new_namespace tenant; app tenant ledger new
 
+local_volume nowhere "$WORK/nowhere"; claim default nowhere nowhere; pod default nowhere w1 # for the last check
+
 # ---- a file system that cannot be repaired
 app default broken word local-sized; broken=$VOLUMES/$(volume_of default broken)
 ctl delete pod broken > /dev/null
@@ -136,6 +142,21 @@ await 60 unmount_all
 on w1 dd if=/dev/zero of="$broken/disk.img" bs=4k count=1 conv=notrunc status=none; pod default broken w1
 check "status names it" until_true 90 status_has 'claim default/broken could not be repaired'
 remove default broken
+
+# ---- claims that are deleted by force while their pods run
+for class in local-path local-sized; do
+    app default forced early $class; volume=$(volume_of default forced)
+    ctl delete pvc forced --wait=false > /dev/null; ctl patch pvc forced -p '{"metadata":{"finalizers":null}}' > /dev/null
+    check "status names $class data in the trash that a pod uses" until_true 60 status_has "still uses.*default/forced.*volume restore trash/$volume"
+    in_pod default forced 'sleep 2; echo late > /v/word'
+    check "their time does not run" lists "^trash/$volume .* for 0s"
+    ctl delete pod forced > /dev/null
+    check "until the pod has ended" until_true 60 lists "^trash/$volume .* for [1-9]"
+    check "the advice gives them back" verb w1 volume restore "trash/$volume"
+    claim default forced $class; pod default forced
+    check_text "with the last write" '^\[word\] late$' "$(content default forced)"
+    remove default forced
+done
 
 # ---- a disk for one volume, and the end of the period
 own=$(volume_of tenant ledger)
@@ -174,10 +195,11 @@ claim default plain; pod default plain
 check_text "the new claim has the data" '^\[word\] one$' "$(content default plain)"
 
 # ---- a local volume on the folder of a built-in one
-app default owner shared; shared=$VOLUMES/$(volume_of default owner)
-ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: PersistentVolume, metadata: {name: alias}, spec: {storageClassName: alias, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi},
-    local: {path: $shared}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w1]}]}]}}}}"
+app default owner shared; shared=$(real_data w1)/volumes/$(volume_of default owner)
+local_volume alias "$shared"
 claim default alias alias; pod default alias w1; in_pod default alias true; remove default owner
+check "the folder outlasts its first claim" lists "^${shared##*/} .*retained"
+on w1 mv "$shared" "$VOLUMES/.trash"
 check "status names a claim whose folder has gone to the trash" until_true 120 status_has 'default/alias is in the trash'
 check "its command runs" on w1 sh -c "$(status_has 'default/alias is in the trash' | grep -oE 'mv [^ ]+ [^ ]*pvc-[0-9a-f-]+')"
 check "then status has no word of that folder" until_true 120 prints_no_line "${shared##*/}" verb m1 status
@@ -189,3 +211,5 @@ ctl delete pod plain > /dev/null; on w1 mount -t tmpfs own "$folder"
 pod default plain; in_pod default plain 'echo own > /v/word'
 ctl delete pod plain > /dev/null; await 60 on w1 umount "$folder"
 check "status names the missing disk" until_true 120 status_has "$folder.*not mounted"
+
+check "status names a pod that waits for a local volume" until_true 180 status_has 'Pod default/nowhere has a claim, and does not start on w1'
