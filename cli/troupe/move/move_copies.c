@@ -21,9 +21,10 @@ static bool has_copy(const char *to, verdict_t *next) {
     return next->is_whole || streq(next->primary.node, to);
 }
 
+// An earlier move away from that node ends first.
 static bool is_served(const char *to, verdict_t *next) {
     next->is_moving |= next->is_whole && streq(next->second.node, to);
-    return streq(next->primary.node, to) && next->primary.state == COPY_SERVING;
+    return streq(next->primary.node, to) && next->primary.state == COPY_SERVING && !next->is_moving;
 }
 
 static bool is_ready(const volume_mover_t *m, arena_t *arena, const char *name) {
