@@ -229,7 +229,14 @@ part_moves() {
     ctl cordon "$s" > /dev/null
     check "status names a pod without a failover" settles says "has no failover: pod db-0 cannot run on $s"
     ctl uncordon "$s" > /dev/null
+    guest "$s" 'mv /sbin/drbdmeta /root'
+    check "and a node that has lost DRBD's programs" settles says "node $s cannot use DRBD: no-drbd-utils"
+    check_text "promote refuses that node" 'cannot use DRBD' "$(master volume promote default/data-db-0 "$s" --yes 2>&1)"
+    guest "$s" 'mv /root/drbdmeta /sbin'; settles prints_no_line 'cannot use DRBD' master status > /dev/null
+    guest "$p" "mount --bind $(dirname "$(image)")/mount/data /mnt"
     check "the primary is drained" ctl drain "$p" --timeout="${WAIT_S}s"
+    check "status says that the volume is still mounted" settles says "It moves to $s when no pod or program on $p"
+    guest "$p" 'umount /mnt'
     check_served_on "$s" "after the drain"
     ctl uncordon "$p" > /dev/null
     check_whole "after the drain"
@@ -302,7 +309,10 @@ part_deployment() {
 
 part_trash() {
     local volume p; volume=$(volume_of) p=$(primary)
-    scale 0 > /dev/null
+    local data=/var/lib/troupe/volumes/$volume/mount/data
+    scale 0 > /dev/null; guest "$p" "mv $data $data.old"; scale 1 > /dev/null
+    check "status names a volume without its folder of data" settles says "$data of claim default/data-db-0 is missing"
+    scale 0 > /dev/null; guest "$p" "mv $data.old $data"
     check "the claim is deleted" ctl delete pvc data-db-0
     check "its volume goes" settles prints_no_line "$volume" ctl get pv
     for name in w1 w2; do
@@ -371,7 +381,14 @@ part_backup() {
     scale 1 > /dev/null
     check_served_on "$p" "after the restore of its data"
     check_whole "both copies were replaced"
-    check "it moves" master volume move default/data-db-0 "$(second)" --yes
+    # shellcheck disable=SC2016
+    guest "$p" 'printf "#!/bin/sh\n[ \$2 != backup ] || exec sleep 9876\nexec /usr/bin/restic \"\$@\"\n" | install /dev/stdin /usr/local/bin/restic'
+    master backup > "$WORK/slow.out" 2>&1 & local slow=$!
+    check "a slow backup reads the volume" guest_until "$p" 'pgrep -xf "sleep 9876"'
+    check "it moves all the same" master volume move default/data-db-0 "$(second)" --yes
+    wait $slow
+    check "that backup says why it has failed" grep 'volume was unmounted' "$WORK/slow.out"
+    guest "$p" 'rm /usr/local/bin/restic'
     check_text "the other copy has the restored data" '^early$' "$(settles ctl exec db-0 -- true > /dev/null; ctl exec db-0 -- cat /data/word)"
     check_whole "after that"
 

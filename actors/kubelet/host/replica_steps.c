@@ -198,6 +198,7 @@ static err_t step_mount(replica_job_t *j, why_t *why) {
 
 // A copy of the mount in another namespace would keep the last writes in memory.
 static err_t step_unmount(replica_job_t *j, why_t *why) {
+    (void)!fs_write(j->files.unmount, "", 0, NULL);
     if (!j->setup->is_evicted && volume_user(j->files.folder))
         return why_set(why, ERR_CONFLICT, "a pod still uses the volume");
     if (!j->setup->is_evicted) (void)!fs_sync_disk(j->files.mount, NULL);

@@ -24,6 +24,7 @@ replica_files_t replica_files_of(arena_t *arena, const char *data_dir, const cha
     f.image = arena_printf(arena, "%s/" VOLUME_IMAGE, f.folder);
     f.mount = arena_printf(arena, "%s/" SIZED_VOLUME_MOUNT, f.folder);
     f.setup = arena_printf(arena, "%s/%s", f.setups, name);
+    f.unmount = arena_printf(arena, "%s.unmount", f.setup);
     return f;
 }
 

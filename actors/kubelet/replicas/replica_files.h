@@ -4,6 +4,7 @@
 //     DATA/volumes/NAME/replica    the Record
 //     DATA/volumes/NAME/restored   other data have taken the place of the copy
 //     RUN/replicas/NAME            the Setup
+//     RUN/replicas/NAME.unmount    ends a backup that reads the volume; the next one deletes it
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
@@ -14,9 +15,9 @@
 typedef struct {
     arena_t *arena;
     const char *name;
-    const char *folder, *image, *mount; // in the data folder
-    const char *setups, *setup;         // in the run folder
-    pid_t mounts_of;                    // as in mounts.h
+    const char *folder, *image, *mount;   // in the data folder
+    const char *setups, *setup, *unmount; // in the run folder
+    pid_t mounts_of;                      // as in mounts.h
 } replica_files_t;
 
 replica_files_t replica_files_of(arena_t *arena, const char *data_dir, const char *run_dir,

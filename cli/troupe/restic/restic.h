@@ -13,9 +13,10 @@ typedef struct {
     const char *repository, *password;
     const node_t *variables; // a map with the credentials of the location; may be NULL
     const char *data_dir;
-    const char *subject;     // begins each line of progress; NULL: none are printed
-    int64_t deadline_ms;     // monotonic; 0: none. With one, restic has the normal priority
-    int input_fd, output_fd; // 0: none, and the output is returned
+    const char *subject;      // begins each line of progress; NULL: none are printed
+    int64_t deadline_ms;      // monotonic; 0: none. With one, restic has the normal priority
+    const char *unmount_file; // it is killed when this file appears; may be NULL
+    int input_fd, output_fd;  // 0: none, and the output is returned
 } restic_t;
 
 // `words` end with NULL. ERR_TIMEOUT: it was killed. ERR_NOT_FOUND: a backup lacks only

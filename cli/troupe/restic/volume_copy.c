@@ -3,6 +3,7 @@
 //     with reflinks:  freeze ─► clone the folders ─► thaw ─► restic
 //     without:        restic ─► freeze ─► restic again, for the differences ─► thaw
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_image.h"
@@ -29,7 +30,7 @@ enum { LAST_PASSES_MAX = 3 };
 
 typedef struct {
     restic_t restic;
-    const char *name, *files, *clone;
+    const char *name, *files, *clone, *unmount_file;
     const char *owner; // "NAMESPACE/CLAIM"
     const char *id;    // the snapshot's
     restic_snapshots_t others;
@@ -99,6 +100,9 @@ static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
                            .owner = or_empty(node_get_str(request, "owner")),
                            .files = volume_step_folder(c->step, request),
                            .clone = arena_printf(c->arena, "%s/%s", c->copies, name)};
+    v->unmount_file =
+        replica_files_of(c->arena, c->step->vars->data, c->step->vars->run, name).unmount;
+    (void)unlink(v->unmount_file);
     if (fs_is_missing(v->files))
         return why_set(why, ERR_NOT_FOUND, "%s is missing; `troupe restore --volumes` fetches it",
                        v->files);
@@ -172,6 +176,7 @@ static err_t run_restic(const volume_copier_t *c, copied_volume_t *v, const char
                                     (int)(c->moment_wall_ms % 1000));
     const char *tag = *v->owner ? arena_printf(c->arena, "--tag=%s", v->owner) : time;
     restic.deadline_ms = c->deadline_ms;
+    restic.unmount_file = v->unmount_file;
     err_t err = volume_stage_show(folder, why);
     return err ? err
                : restic_snapshots_add(&restic, VOLUME_HOST,
@@ -284,6 +289,7 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
     flush(c);
     err_t err = can_clone(c) ? copy_clones(c, why) : ERR_UNSUPPORTED;
     if (err == ERR_UNSUPPORTED) err = copy_twice(c, why);
+    (void)!volume_stage_show(NULL, NULL); // a replicated volume cannot move while it is shown
     // All copies become whole first. Otherwise a failed prune would let a restore mix two backups.
     EACH_VOLUME(c, v) err = restic_snapshots_finish(&v->restic, v->id, &v->others, why);
     EACH_VOLUME(c, v) err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, keep, why);
