@@ -523,7 +523,10 @@ static void tick(replicas_world_t *w) {
     if (n->is_off || n->is_paused) return;
     if (!n->is_cut_from_store && rng_chance(&w->rng, 0.4))
         n->version += rng_below(&w->rng, w->last - n->version + 1);
-    if (rng_chance(&w->rng, 0.1)) replica_memory_end_rest(&n->memory);
+    if (rng_chance(&w->rng, 0.1)) {
+        replica_memory_end_rest(&n->memory);
+        replica_memory_poll(&n->memory);
+    }
     if (rng_chance(&w->rng, 0.8)) run_kubelet(w, n);
     if (rng_chance(&w->rng, 0.5)) run_host(w, n, false);
     if (rng_chance(&w->rng, 0.5)) run_host(w, n, true);

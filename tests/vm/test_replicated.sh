@@ -61,6 +61,14 @@ part_cuts() {
     mend_link
     check_whole "the cut is mended"
 
+    from_lan nft -f - <<< "table bridge cut { chain c { type filter hook forward priority 0;
+        ip saddr ${GUEST_IP[$p]} ip daddr ${GUEST_IP[$s]} meta length > 1400 drop; }; }"
+    check "large packets are lost: the second copy is outdated" settles is_outdated
+    check "status says that its sync breaks off" settles says 'breaks off again and again.*MTU'
+    check_served_on "$p" "the sync waits"
+    mend_link
+    check_whole "large packets pass again"
+
     cut_link "${GUEST_IP[$p]}" "${IP_OF[m1]}"
     check_served_on "$s" "the primary is cut from the master"
     check_text "it holds its writes" 'writes are held' "$(guest "$p" troupe volume list)"

@@ -7,6 +7,9 @@
 
 enum {
     REFUSED_CONNECTS = 4,
+    TOLERATED_BREAKS = 2,
+    PAUSE_POLLS_PER_BREAK = 3,
+    PAUSE_POLLS_MAX = 10,
     PERCENT_STEP = 5,
     MIB = 1 << 20,
     DEVICE_SLACK_BYTES = 2 * MIB, // a device is less than so much larger than its volume
@@ -135,10 +138,17 @@ static bool has_wanted_link(const replica_work_t *w) {
            streq(link->address, address) && streq(link->peer_address, other_copy(w)->address);
 }
 
+// Each break holds up writes until DRBD's timeout. So the next sync waits.
+static bool keeps_breaking(const replica_work_t *w) {
+    return w->is_primary && !w->verdict->is_whole && is_up(w) && has_wanted_link(w) &&
+           w->view->memory->breaks > TOLERATED_BREAKS;
+}
+
 static replica_wish_t keep_link(const replica_work_t *w) {
     const replica_view_t *v = w->view;
     const volume_copy_t *other = other_copy(w);
     if (w->device->connection) return has_wanted_link(w) ? NOTHING : just(STEP(DISCONNECT));
+    if (v->memory->pause_polls && keeps_breaking(w)) return NOTHING;
     const bool can_connect = v->has_secret && w->verdict->port && *v->address && *other->address &&
                              other->is_tunnelled == v->is_tunnelled;
     return can_connect ? after_write(STEP(CONNECT)) : NOTHING;
@@ -344,6 +354,9 @@ static const char *problem_of(const replica_work_t *w, replica_wish_t wish) {
     if (m->connects >= REFUSED_CONNECTS && wish.step == STEP(CONNECT))
         return "DRBD refuses the connection, and `dmesg` says why. If the copies have diverged, "
                "choose one with `troupe volume promote`";
+    if (keeps_breaking(w))
+        return "the sync of the second copy breaks off again and again, and is repeated within 5 "
+               "minutes. Check that copy's disk, and that large packets reach its node (MTU)";
     const bool is_made = w->own->state != COPY_NEW && w->own->state != COPY_CHOSEN;
     // An outdated second copy is made anew.
     if ((w->is_primary || w->verdict->is_whole) && is_made && (!w->record || w->facts->is_replaced))
@@ -486,6 +499,10 @@ void replica_memory_end_step(replica_memory_t *m, replica_step_t step, const cha
     // DRBD may refuse a connection later, and a device may stay small. So these two always rest.
     if (problem || step == STEP(CONNECT) || step == STEP(GROW)) m->resting |= 1U << step;
     m->connects += step == STEP(CONNECT);
+    if (!problem && step == STEP(RESUME) && ++m->breaks > TOLERATED_BREAKS) {
+        const unsigned polls = (m->breaks - TOLERATED_BREAKS) * PAUSE_POLLS_PER_BREAK;
+        m->pause_polls = polls < PAUSE_POLLS_MAX ? polls : PAUSE_POLLS_MAX;
+    }
     if (!problem && step == STEP(GROW_FILES)) m->files_bytes = bytes;
     if (step == STEP(DOWN)) m->files_bytes = 0;
     if (!problem && (step == m->failed_step || step == STEP(REBUILD))) m->failed_step = STEP(NONE);
@@ -500,10 +517,16 @@ void replica_memory_end_step(replica_memory_t *m, replica_step_t step, const cha
 void replica_memory_read(replica_memory_t *m, const Replicas__Facts *facts) {
     const Replicas__Link *link = facts->setup ? facts->setup->link : NULL;
     if (link && link->term != m->connects_term && m->connects > 1) m->connects = 1;
+    if (link && link->term != m->connects_term) m->breaks = 0;
     if (link) m->connects_term = link->term;
     if (!is_connected(facts->device)) return;
+    if (facts->device->connection == CONNECTION(CONNECTED) &&
+        facts->device->peer_disk == DISK(GOOD))
+        m->breaks = 0;
     m->connects = 0;
     m->resting &= ~(1U << STEP(CONNECT));
 }
 
 void replica_memory_end_rest(replica_memory_t *m) { m->resting = 0; }
+
+void replica_memory_poll(replica_memory_t *m) { m->pause_polls -= m->pause_polls > 0; }

@@ -27,6 +27,8 @@ typedef struct {
     uint32_t resting;      // a bit for each step that is in back-off
     unsigned connects;     // since the last connection, in one term
     int64_t connects_term;
+    unsigned breaks;      // of the connection, since the copies were equal, in that term
+    unsigned pause_polls; // until the next connection
     replica_step_t device_step, files_step; // in progress
     replica_step_t failed_step;
     char problem[REPLICA_PROBLEM_BYTES]; // of `failed_step`
@@ -71,3 +73,4 @@ void replica_memory_end_step(replica_memory_t *m, replica_step_t step, const cha
                              int64_t bytes);
 void replica_memory_read(replica_memory_t *m, const Replicas__Facts *facts);
 void replica_memory_end_rest(replica_memory_t *m);
+void replica_memory_poll(replica_memory_t *m); // every 30 s

@@ -402,6 +402,7 @@ static void poll_copies(actor_t *me) {
     kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
     find_stalls(me);
     for (size_t i = 0; i < k->all.len; i++) {
+        replica_memory_poll(&k->all.at[i]->memory);
         k->all.at[i]->needs_read = true;
         k->all.at[i]->renews_rules = k->has_fd;
     }

@@ -95,11 +95,13 @@ const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     if (v->is_doubted) return explain_doubt(arena, s);
     if (!s->primary_is_ready || v->primary.state != COPY_SERVING) return explain_primary(arena, s);
+    const char *only = v->is_whole ? ""
+                                   : arena_printf(arena, "Only %s has its data: %s.",
+                                                  v->primary.node, explain_second(arena, s));
     if (*v->primary.problem)
-        return arena_printf(arena, "Its node %s says: %s.", v->primary.node, v->primary.problem);
-    if (!v->is_whole)
-        return arena_printf(arena, "Only %s has its data: %s.", v->primary.node,
-                            explain_second(arena, s));
+        return arena_printf(arena, "Its node %s says: %s.%s%s", v->primary.node, v->primary.problem,
+                            *only ? " " : "", only);
+    if (*only) return only;
     if (!s->second_is_ready)
         return arena_printf(arena, "Node %s has its second copy, and is not Ready.",
                             v->second.node);

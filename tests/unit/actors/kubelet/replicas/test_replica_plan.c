@@ -214,3 +214,46 @@ Test(replica_plan, a_disk_that_hangs_is_reported_while_a_step_waits_for_it)
     verdict = plan.next;
     cr_expect_not(replica_plan(&view).writes);
 }
+
+Test(replica_plan, a_sync_that_keeps_breaking_off_is_reported_and_waits)
+{
+    verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
+    verdict.second = volume_copy_new("b", TERM, COPY_SYNCING);
+    verdict.second.address = "10.0.0.2";
+    verdict.port = 7700;
+    Replicas__Link link = {
+        .term = verdict.term, .port = 7700, .address = "10.0.0.1", .peer_address = "10.0.0.2"};
+    Replicas__Device device = {.is_primary = true, .disk = REPLICA_DISK(GOOD)};
+    Replicas__Record record = {.id = TERM, .term = TERM, .peer = "b", .bytes = SMALL};
+    Replicas__Setup setup = {.id = TERM, .is_attached = true, .link = &link};
+    const Replicas__Facts facts = {.record = &record,
+                                   .setup = &setup,
+                                   .device = &device,
+                                   .device_bytes = SMALL,
+                                   .is_served = true};
+    replica_memory_t memory = {.files_bytes = SMALL, .granted_epoch = verdict.epoch};
+    const replica_view_t view = {.node = "a",
+                                 .facts = &facts,
+                                 .memory = &memory,
+                                 .verdict = &verdict,
+                                 .address = link.address,
+                                 .has_secret = true};
+    const unsigned polls[] = {0, 0, 3, 6, 9, 10, 10};
+    replica_memory_read(&memory, &facts);
+    for (size_t i = 0; i < LENGTH_OF(polls); i++) {
+        replica_memory_end_step(&memory, REPLICA_STEP(RESUME), NULL, 0);
+        for (unsigned left = polls[i]; left; left--) {
+            const replica_plan_t plan = replica_plan(&view);
+            cr_assert(!plan.step && strstr(plan.next.primary.problem, "MTU"));
+            replica_memory_poll(&memory);
+        }
+        cr_assert_eq(replica_plan(&view).step, REPLICA_STEP(CONNECT));
+    }
+    replica_memory_end_step(&memory, REPLICA_STEP(RESUME), NULL, 0);
+    verdict.second.address = "10.0.0.3";
+    cr_expect_eq(replica_plan(&view).step, REPLICA_STEP(CONNECT), "another peer does not wait");
+    device.connection = REPLICA_CONNECTION(CONNECTED);
+    device.peer_disk = REPLICA_DISK(GOOD);
+    replica_memory_read(&memory, &facts);
+    cr_expect_eq(memory.breaks, 0);
+}
