@@ -5,6 +5,7 @@
 //     DATA/volumes/.claims/.NAME.unsound e2fsck has failed on this sized volume
 //     DATA/volumes/.claims/.NAME.disk    its folder is a mount point (needed_disks.h)
 //     DATA/volumes/.claims/.NAME.fence   it moves to another node, so no pod may start on it
+//     DATA/volumes/.claims/.NAME.fetched it is from a backup, and has not been copied since
 //     DATA/volumes/.claims/.NAME.inode   the inode of the folder that its pods have mounted
 //     DATA/volumes/.trash/NAME           the data of a deleted volume
 //     DATA/volumes/.trash/.claims/NAME
@@ -23,6 +24,7 @@
 #define VOLUME_UNSOUND "%s/" VOLUME_RECORDS "/.%s.unsound" // takes the root and a name
 #define VOLUME_DISK    "%s/" VOLUME_RECORDS "/.%s.disk"    // the same
 #define VOLUME_FENCE   "%s/" VOLUME_RECORDS "/.%s.fence"   // the same
+#define VOLUME_FETCHED "%s/" VOLUME_RECORDS "/.%s.fetched" // the same
 #define VOLUME_INODE   "%s/" VOLUME_RECORDS "/.%s.inode"   // the same
 
 typedef struct {

@@ -3,9 +3,11 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
+#include <errno.h>
+#include <unistd.h>
 
 static char *backup_source_path(const topology_vars_t *vars) {
-    return str_printf("%s/restored-from", vars->data);
+    return str_printf("%s/" DATA_RECORD_FOLDER "/.restored-from", vars->config);
 }
 
 // The file has only signed numbers.
@@ -13,11 +15,15 @@ static long long number_of(uint64_t cluster_id) { return (long long)(cluster_id 
 
 err_t backup_source_write(const topology_vars_t *vars, int64_t backup_ms, uint64_t cluster_id,
                           why_t *why) {
+    // A folder that is read-only gets no files of the backup.
+    if (access(vars->config, W_OK) && errno == EROFS) return ERR_OK;
+    CLEANUP(free_charp) char *folder = str_printf("%s/" DATA_RECORD_FOLDER, vars->config);
     CLEANUP(free_charp) char *path = backup_source_path(vars);
     CLEANUP(free_charp)
     char *text = str_printf("backup %lld\nrestored %lld\ncluster %lld\n", (long long)backup_ms,
                             (long long)clock_wall_ms(), number_of(cluster_id));
-    return fs_replace(path, text, strlen(text), 0600, why);
+    const err_t err = fs_make_dirs(folder, 0755, why);
+    return err ? err : fs_replace(path, text, strlen(text), 0600, why);
 }
 
 err_t backup_source_check(const topology_vars_t *vars, int64_t backup_ms, uint64_t cluster_id,
@@ -34,7 +40,7 @@ err_t backup_source_check(const topology_vars_t *vars, int64_t backup_ms, uint64
     return why_set(
         why, ERR_CONFLICT,
         "this machine has the settings and manifests of an earlier backup (%s), and they "
-        "would undo later changes. To take those of this one: `troupe down`, move %s "
-        "away, and restore again. To keep them: rm %s",
-        rfc3339_of_ms(source_ms, when), vars->config, path);
+        "would undo later changes. Its volumes may be as old. Empty it first: `troupe down`, "
+        "`troupe reset --keep-data`, then move %s and %s away. To keep all of that: rm %s",
+        rfc3339_of_ms(source_ms, when), vars->data, vars->config, path);
 }

@@ -225,7 +225,7 @@ static err_t refuse(const restore_job_t *job, restore_plan_t plan, why_t *why) {
 static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
     last_start_t last;
-    const err_t err = last_start_load(job->arena, vars->data, &last, why);
+    err_t err = last_start_load(job->arena, vars->data, &last, why);
     if (err) return err;
     const restore_facts_t facts = read_facts(job, &last);
     // An interrupted attempt has written files, so its decision holds. A file that the master lacks
@@ -235,12 +235,14 @@ static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *wh
         job->successor.keeps_settings = facts.made_backup && !has_lost_config(job);
     }
     const restore_plan_t plan = restore_plan(&facts);
-    if (plan == RESTORE_PLAN_TAKE_PLACE) return take_place_of_origin(job, typed_node, why);
-    if (plan != RESTORE_PLAN_REPLACE_STORE) return refuse(job, plan, why);
-    job->topology = last.topology;
-    return facts.is_snapshot ? ERR_OK
-                             : backup_source_check(vars, job->content.header.made_ms,
-                                                   job->content.header.cluster_id, why);
+    if (plan == RESTORE_PLAN_REPLACE_STORE)
+        job->topology = last.topology;
+    else
+        err = plan == RESTORE_PLAN_TAKE_PLACE ? take_place_of_origin(job, typed_node, why)
+                                              : refuse(job, plan, why);
+    if (err || facts.is_snapshot) return err;
+    return backup_source_check(vars, job->content.header.made_ms, job->content.header.cluster_id,
+                               why);
 }
 
 static err_t check_others(const restore_job_t *job, why_t *why) {
@@ -367,7 +369,8 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     const Store__SnapshotChunk *files = &wanted;
     const char *held = arena_printf(job->arena, "%s/" BACKUP_LOCATION_HELD, vars->data);
     err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
-    if (!err && !job->successor.is_own_backup) err = fs_replace(held, "", 0, 0600, why);
+    // A trial may also begin with the configuration of the real master, or of an earlier trial.
+    if (!err) err = fs_replace(held, "", 0, 0600, why);
     if (!err) err = write_store(job, why);
     if (!err && !data_record_is_in_config(vars))
         err = backup_source_write(vars, job->content.header.made_ms, job->content.header.cluster_id,

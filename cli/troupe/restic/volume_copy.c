@@ -8,6 +8,7 @@
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
+#include "cli/troupe/restic/fetch_mark.h"
 #include "cli/troupe/restic/restic_snapshots.h"
 #include "cli/troupe/restic/volume_stage.h"
 #include "cli/troupe/restic/volume_steps.h"
@@ -113,7 +114,10 @@ static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
     if (!err && is_sized) err = volume_image_check(v->files, &c->loops, why);
     if (!err) err = volume_folders_check_replaced(v->files, is_sized, why);
     if (!err && is_sized) err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
-    return err ? err : restic_snapshots_open(&v->restic, &v->others, why);
+    if (!err) err = restic_snapshots_open(&v->restic, &v->others, why);
+    if (!err) err = fetch_mark_check(c->step, request, v->others, why);
+    if (!err) fetch_mark_remove(c->step, request);
+    return err;
 }
 
 // ---- the freeze ---------------------------------------------------------------------------------

@@ -5,6 +5,7 @@
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/restic/fetch_mark.h"
 #include "cli/troupe/restic/restic_snapshots.h"
 #include "cli/troupe/restic/volume_changed.h"
 #include "cli/troupe/restic/volume_stage.h"
@@ -22,10 +23,7 @@
 #define SIZE_KEY "\"total_size\":"
 
 static err_t choose_snapshot(const restic_t *restic, const node_t *volume, int64_t before_ms,
-                             restic_snapshot_t *ret, why_t *why) {
-    restic_snapshots_t all;
-    const err_t err = restic_snapshots_list(restic, &all, why);
-    if (err) return err;
+                             restic_snapshots_t all, restic_snapshot_t *ret, why_t *why) {
     const restic_snapshot_t *own =
         restic_snapshots_find(all, or_empty(node_get_str(volume, "owner")), before_ms);
     const restic_snapshot_t *other = restic_snapshots_find(all, "", before_ms);
@@ -118,16 +116,23 @@ static err_t give_to_claim(const volume_step_t *step, const node_t *volume, cons
     return err ? err : volume_changed_await(step->vars, &done, why);
 }
 
+static err_t check_present(const volume_step_t *step, const node_t *volume, why_t *why) {
+    const restic_t restic = volume_step_restic(step, volume);
+    restic_snapshots_t all = {0};
+    err_t err = volume_folders_check_own_disk(volume_step_folder(step, volume), why);
+    if (!err && fetch_mark_exists(step, volume)) err = restic_snapshots_list(&restic, &all, why);
+    if (!err) err = fetch_mark_check(step, volume, all, why);
+    if (!err) text_add(step->answer, VOLUME_PRESENT);
+    return err;
+}
+
 err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
     const node_t *volume = node_get(step->request, "volume");
     const restic_t restic = volume_step_restic(step, volume);
     const char *place = volume_step_folder(step, volume);
     const char *hidden = arena_printf(step->arena, "%s" VOLUME_COPIES "/fetched", step->vars->data);
     bool is_for_claim = node_get(step->request, "namespaceUid");
-    if (!is_for_claim && !fs_is_missing(place)) {
-        text_add(step->answer, VOLUME_PRESENT);
-        return volume_folders_check_own_disk(place, why);
-    }
+    if (!is_for_claim && !fs_is_missing(place)) return check_present(step, volume, why);
     pid_t user = is_for_claim ? 0 : volume_user(place);
     if (user)
         return why_set(why, ERR_CONFLICT,
@@ -136,15 +141,17 @@ err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
                        user);
     restic_snapshot_t snapshot = {0};
     char time[TIME_TEXT_MAX];
-    err_t err =
-        volume_step_number(step->request, "isEmpty")
-            ? ERR_OK
-            : choose_snapshot(&restic, volume, volume_step_number(step->request, "beforeMs"),
+    restic_snapshots_t all = {0};
+    const bool has_data = !volume_step_number(step->request, "isEmpty");
+    err_t err = has_data ? restic_snapshots_list(&restic, &all, why) : ERR_OK;
+    if (!err && has_data)
+        err = choose_snapshot(&restic, volume, volume_step_number(step->request, "beforeMs"), all,
                               &snapshot, why);
     if (!err) err = volume_stage_lock(step->arena, step->vars, why);
     if (!err) err = check_room(step, volume, snapshot.id, why);
     if (err) return err;
     err = download(step, volume, snapshot.id, hidden, why);
+    if (!err && has_data && !is_for_claim) err = fetch_mark_write(step, volume, hidden, all, why);
     if (!err)
         err = is_for_claim ? give_to_claim(step, volume, hidden, why)
                            : put_in_place(hidden, place, why);

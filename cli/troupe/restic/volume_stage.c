@@ -59,7 +59,8 @@ err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes
                                const char **ret_files, why_t *why) {
     const Node__HostStep step = {.path = folder, .size_limit = bytes, .must_exist = !bytes};
     *ret_files = arena_printf(arena, "%s/" SIZED_VOLUME_MOUNT "/data", folder);
-    if (volume_loop_of(arena, folder) && !fs_is_missing(*ret_files)) return ERR_OK;
+    // A pod's hostPath may keep the device. Without the mount, the path is a link to itself.
+    if (volume_loop_of(arena, folder) && !access(*ret_files, F_OK)) return ERR_OK;
     err_t err = sized_volume_put(&step, 0, why);
     return err || !bytes ? err : fs_make_dirs(*ret_files, 0700, why);
 }

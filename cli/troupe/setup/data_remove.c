@@ -54,7 +54,6 @@ static const char *const own_names[] = {
     "pods",
     "registry",
     "reserve",
-    "restored-from",
     "store",
     "store.before-*",
     "store.given-up-*",

@@ -42,7 +42,7 @@ err_t successor_file_write(const topology_vars_t *vars, const successor_file_t *
 
 void successor_file_remove(const topology_vars_t *vars) {
     CLEANUP(free_charp) char *path = successor_file_path(vars);
-    (void)unlink(path);
+    if (!unlink(path)) fs_sync_parent(path);
 }
 
 err_t successor_file_lock(const topology_vars_t *vars, int *ret_fd, why_t *why) {

@@ -66,13 +66,14 @@ down; mv "$CONFIG" "$WORK/real-config"; mkdir "$CONFIG"; echo '{kind: Kubelet, m
 t restore "$WORK/open.backup" --yes > /dev/null
 check "a restore without the configuration fails, and is given up" bash -c "$(t up -d | grep -o 'sudo mv [^`]*' | sed 's/sudo //g')"
 check "the backup's manifests do not meet the former store" test ! -e "$CONFIG/manifests" -a ! -e "$DATA/unfinished"
-rm -r "$CONFIG" "$DATA/restored-from"; mv "$WORK/real-config" "$CONFIG"
+rm -r "$CONFIG"; mv "$WORK/real-config" "$CONFIG"
 lose_data; rm -r "$CONFIG/manifests"
 mv "$WORK/policy.yaml" "$WORK/policy.away"
 check_text "a restore fails at its start" 'the start did not finish' "$(t restore "$WORK/open.backup" --yes)"
 mv "$WORK/policy.away" "$WORK/policy.yaml"
 check "a master that has lost its data is restored" t restore "$WORK/open.backup" --yes
 check "a file that was deleted from its configuration stays away" test ! -e "$CONFIG/manifests"
+check "it sends no backup to a location yet, since it may be a trial" test -e "$DATA/last-backup.location-held"
 lose_data
 check "the earlier backup is restored" t restore "$WORK/closed.backup" --yes
 check "the ports stay open" is_open
@@ -100,6 +101,9 @@ check "before the master is stopped" test -e "$WORK/m2/run/troupe.pid"
 troupe m2 down --run-dir "$WORK/m2/run" > /dev/null
 t up -d > /dev/null; await 30 t backup "$WORK/latest.backup"; down
 check_text "nor to one that the former master has made after that trial" 'manifests of an earlier backup' "$(t2 restore "$WORK/latest.backup" --yes)"
+sed -i /maxPodz/d "$WORK/m2/config/kubelet.yaml"
+check "the trial ends with a reset" t2 reset --yes --delete-data
+check_text "which leaves the settings, and the refusal" 'manifests of an earlier backup' "$(t2 restore "$WORK/latest.backup" --yes --node-ip "$NET.13")"
 mv "$WORK/m2/config" "$WORK/early-config"; mkdir "$WORK/m2/config"; lab_kubelet m2
 check "without those settings, the machine takes the master's place" t2 restore "$WORK/latest.backup" --yes --node-ip "$NET.13"
 check "with the later manifests" test -e "$WORK/m2/config/manifests/later.yaml"

@@ -216,7 +216,14 @@ check "the pod goes on with them" until_true 120 is_whole first
 check_text "a second fetch overwrites nothing" 'shop/a: w1 has its folder' "$(t new restore --volumes)"
 check_text "a restored cluster sends no scheduled backup to the location" 'not in backupLocation.*trial' "$(t new backup --scheduled)"
 echo "RESTIC_PASSWORD=$RESTIC_PASSWORD" > "$WORK/new/config/backup.env"
-check_text "until one is typed" 'shop/a: copied' "$(t new backup)"
+password=$(printf %s "volumes/$VOLUME" | openssl dgst -sha256 -hmac "$RESTIC_PASSWORD")
+check "the former cluster makes a copy, as after a trial" env RESTIC_PASSWORD="${password##* }" \
+    restic --no-cache -r "$WORK/nas/volumes/$VOLUME" backup --host troupe --tag draft,whole,shop/a "$WORK/restore.out"
+check_text "the fetched folder is named as older" 'shop/a: FAILED: .*later copy.*restore --only shop/a' "$(t new restore --volumes)"
+refusal=$(t new backup)
+check_text "and does not become the newest copy" 'shop/a: FAILED: .*later copy' "$refusal"
+check "the advice keeps it" on w3 sh -c "$(grep -om 1 'sudo rm [^`]*' <<< "$refusal" | cut -c 6-)"
+check_text "a typed backup goes to the location" 'shop/a: copied' "$(t new backup)"
 
 # ---- a claim that is being deleted; one that was created again ----------------------------------------------------------
 ctl patch pv "$(volume_of b)" -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}' > /dev/null
@@ -274,6 +281,11 @@ time_of() { # CLAIM
 }
 check_text "the claims of a CronJob are of one moment" '^(20[^ ]+) \1$' "$(time_of kept) $(time_of newest)"
 check "a new location gets the volumes that the old one has just got" test -e "$WORK/nas2/volumes/$(volume_of newest)"
-ctl create namespace again > /dev/null; t new backup > /dev/null; wait_s 2
+sized=$volumes/$(volume_of newest)
+ln -sfT data "$sized/mount/data"
+check "another mount namespace has a volume, as a pod with a hostPath may" on w3 unshare -m sh -c \
+    "mount -o loop $sized/disk.img $sized/mount && { sleep 600 > /dev/null 2>&1 & }"
+ctl create namespace again > /dev/null
+check_text "that volume is copied" 'shop/newest: copied' "$(t new backup)"; wait_s 2
 ctl delete namespace again > /dev/null; ctl create namespace again > /dev/null; t new backup > /dev/null
 check_text "a namespace that was created again does not hide the earlier one" 'created AGAIN.*--before' "$(t new restore --only again --dry-run)"
