@@ -8,6 +8,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/utf8.h"
+#include "runtime/format/clean_path.h"
 #include "runtime/io/tree_remove.h"
 #include <errno.h>
 #include <sys/stat.h>
@@ -125,10 +126,11 @@ void sweep_note_failure(volume_sweep_t *s, const why_t *why) {
 // The user's path is not resolved, since it may hang.
 const char *sweep_folder_of(const volume_sweep_t *s, const Node__UserDisk *disk) {
     CLEANUP(free_charp) char *real = realpath(s->all.root, NULL);
-    const char *const roots[] = {s->all.root, real ? real : s->all.root};
+    const char *const roots[] = {clean_path(s->arena, s->all.root), real ? real : s->all.root};
+    const char *path = clean_path(s->arena, disk->path);
     for (size_t i = 0; i < LENGTH_OF(roots); i++) {
-        if (!has_prefix(disk->path, roots[i]) || disk->path[strlen(roots[i])] != '/') continue;
-        const char *rest = disk->path + strlen(roots[i]) + 1;
+        if (!has_prefix(path, roots[i]) || path[strlen(roots[i])] != '/') continue;
+        const char *rest = path + strlen(roots[i]) + 1;
         return arena_strndup(s->arena, rest, strcspn(rest, "/"));
     }
     return "";
@@ -145,6 +147,7 @@ static err_t delete_volume(volume_sweep_t *s, volume_folder_t *folder,
     // The record says "released" until the data have moved, so no later claim gets them.
     err_t written = volume_folder_write(&s->all, folder, record, why);
     (void)unlink(arena_printf(s->arena, VOLUME_DISK, s->all.root, folder->name));
+    (void)unlink(arena_printf(s->arena, VOLUME_FETCHED, s->all.root, folder->name));
     (void)unlink(arena_printf(s->arena, VOLUME_INODE, s->all.root, folder->name));
     if (has_user_volume(s, folder)) return written;
     err_t err = volume_trash_put(&s->all, folder, s->mounts_of, why);

@@ -11,5 +11,3 @@ typedef struct {
 
 // Maps each mount point to its newest mount. The rows are in the arena.
 void mount_table_read(arena_t *arena, const char *mountinfo, map_t *table);
-// Returns the path as the runtime mounts it: from the root, without "." and "..".
-const char *mount_table_clean_path(arena_t *arena, const char *path);

@@ -4,6 +4,7 @@
 #include "runtime/api/helpers/network_policy.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/repeated.h"
+#include "runtime/format/clean_path.h"
 
 enum {
     ID_SHOWN = 13,           // as `troupe node ps` shows it
@@ -16,7 +17,7 @@ const char *pod_facts_key(arena_t *arena, const char *pod, const char *container
 }
 
 const char *pod_facts_mount_key(arena_t *arena, const char *container_key, const char *path) {
-    return arena_printf(arena, "%s in %s", mount_table_clean_path(arena, path), container_key);
+    return arena_printf(arena, "%s in %s", clean_path(arena, path), container_key);
 }
 
 const char *pod_facts_device_key(arena_t *arena, const char *pod_key) {

@@ -5,6 +5,7 @@
 #include "cli/troupe/compare/mount_table.h"
 #include "cli/troupe/compare/pod_facts.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/clean_path.h"
 #include "runtime/io/beneath.h"
 #include "runtime/linux/netlink_device.h"
 #include "runtime/linux/own_process.h"
@@ -189,7 +190,7 @@ static bool is_replaced(pod_reader_t *r, int root, const char *path, const mount
 // The table alone finds most mounts. That matters, because a path of a dead server blocks.
 static void read_mount(pod_reader_t *r, int root, const map_t *table, const Cri__Mount *mount,
                        const char *container_key) {
-    const char *path = mount_table_clean_path(r->arena, mount->container_path);
+    const char *path = clean_path(r->arena, mount->container_path);
     const char *key = pod_facts_mount_key(r->arena, container_key, path);
     const mount_table_row_t *row = map_get(table, path);
     if (!row) row = map_get(table, resolved_in(r->arena, root, path));

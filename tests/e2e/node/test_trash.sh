@@ -196,7 +196,7 @@ check_text "the new claim has the data" '^\[word\] one$' "$(content default plai
 
 # ---- a local volume on the folder of a built-in one
 app default owner shared; shared=$(real_data w1)/volumes/$(volume_of default owner)
-local_volume alias "$shared"
+local_volume alias "${shared%/*}//${shared##*/}/"
 claim default alias alias; pod default alias w1; in_pod default alias true; remove default owner
 check "the folder outlasts its first claim" lists "^${shared##*/} .*retained"
 on w1 mv "$shared" "$VOLUMES/.trash"
