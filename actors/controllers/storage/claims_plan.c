@@ -32,9 +32,10 @@ static bool needs_other_size(const claim_view_t *v) {
            quantity_cmp(present, asked) < 0;
 }
 
+// A copy that takes over has the size of its file, until it has mounted the file system.
 static bool has_grown_copies(arena_t *arena, const Core__PersistentVolume *volume) {
     verdict_t verdict;
-    return verdict_of(arena, volume, &verdict) &&
+    return verdict_of(arena, volume, &verdict) && verdict.primary.state == COPY_SERVING &&
            verdict.primary.bytes >= quantity_value(volume_size(volume));
 }
 

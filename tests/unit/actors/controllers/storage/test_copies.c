@@ -403,3 +403,18 @@ Test(copies, the_class_of_a_claim_changes_only_with_its_volume)
                            "{\"spec\":{\"storageClassName\":\"replicated\"}}"),
                      "only by `troupe volume move --replicate`"));
 }
+
+Test(copies, a_claim_has_grown_only_if_the_larger_copy_serves)
+{
+    start_database(BY_DEFAULT);
+    patch("PersistentVolumeClaim", "v-db-0",
+          "{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"2Gi\"}}}}");
+    rig_run(rig, 3000);
+    verdict_t next = next_verdict();
+    next.primary.state = COPY_STOPPED;
+    next.primary.bytes = 2LL << 30;
+    cr_assert_str_empty(write_as("node-1", &next));
+    cr_expect_str_eq(field("PersistentVolumeClaim", "v-db-0", "status.capacity[storage]"), "1Gi");
+    report_whole();
+    cr_expect_str_eq(field("PersistentVolumeClaim", "v-db-0", "status.capacity[storage]"), "2Gi");
+}
