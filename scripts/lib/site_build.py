@@ -43,10 +43,10 @@ def for_mkdocs(text: str) -> str:
 
 
 def navigation(index: str) -> list[object]:
-    """Returns the groups and pages of the manual's index."""
+    """Returns the groups and pages of the manual's index. MkDocs takes no link to a section there."""
     groups: list[object] = [{"Troupe": "README.md"}, {"All pages": INDEX}]
     for group in index.split("\n## ")[1:]:
-        rows = re.findall(r"^\| \[(.*?)\]\((.*?)\)", group, re.MULTILINE)
+        rows = re.findall(r"^\| \[([^]]*)\]\(([^#)]*)\)", group, re.MULTILINE)
         groups.append({group.split("\n")[0]: [{title: os.path.normpath(f"docs/{path}")} for title, path in rows]})
     return groups
 
