@@ -8,6 +8,7 @@
 #include "runtime/actor/link_cluster.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/io/needed_disks.h"
 
 enum { UNREADY_MS = 100 }; // no message is sent while no API server is ready
 
@@ -53,7 +54,9 @@ static void record(actor_t *me, const char *uid) {
     why_t why;
     snprintf(k->uid.text, sizeof k->uid.text, "%s", uid);
     link_cluster_set_uid(actor_cluster(me), uid);
-    if (fs_replace(record_path(me), uid, strlen(uid), 0644, &why))
+    const kubelet_t *self = actor_state(me);
+    if (needed_disks_check_data(self->args.run_dir, self->args.data_dir, &why) ||
+        fs_replace(record_path(me), uid, strlen(uid), 0644, &why))
         log_warn(actor_address(me), "cannot record the node's cluster: %s", why.text);
 }
 

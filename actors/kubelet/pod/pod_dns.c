@@ -8,6 +8,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/format/ip.h"
+#include "runtime/io/needed_disks.h"
 
 static const char *record_path(actor_t *me) {
     const pod_t *self = actor_state(me);
@@ -28,7 +29,9 @@ void pod_dns_record(actor_t *me) {
     const char *ip = service && service->spec ? or_empty(service->spec->clusterip) : "";
     why_t why;
     read_record(me);
-    if (!streq(ip, self->last_dns_ip) && ip_parse(ip).family != IP_NONE &&
+    if (streq(ip, self->last_dns_ip) || ip_parse(ip).family == IP_NONE) return;
+    const kubelet_args_t *node = self->args->kubelet;
+    if (needed_disks_check_data(or_empty(node->run_dir), node->data_dir, &why) ||
         fs_replace(record_path(me), ip, strlen(ip), 0644, &why))
         log_warn(actor_address(me), "%s", why.text);
 }

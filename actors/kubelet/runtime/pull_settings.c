@@ -96,7 +96,8 @@ static err_t check_not_emptied(arena_t *arena, const kubelet_args_t *args, why_t
     struct stat file;
     if (stat(or_empty(args->registries_file), &file))
         (void)unlink(mark);
-    else if (file.st_size && !is_marked)
+    else if (file.st_size && !is_marked &&
+             !needed_disks_check_data(or_empty(args->run_dir), args->data_dir, NULL))
         (void)!fs_replace_unsynced(mark, "", 0, 0644, NULL);
     else if (!file.st_size && is_marked)
         return why_set(why, ERR_INVALID, "%s has become empty; to pull without it, delete it",
