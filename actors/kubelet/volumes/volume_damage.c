@@ -1,6 +1,7 @@
 // The part of a sweep that reports missing, replaced and damaged volumes, and their disks.
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/fetch_mark.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_image.h"
@@ -93,6 +94,15 @@ static void report_if_replaced(volume_sweep_t *s, const Node__LocalVolume *volum
         volume_folders_check_replaced(arena_printf(s->arena, "%s/%s", s->all.root, volume->folder),
                                       volume->is_sized, &why))
         sweep_note_failure(s, &why);
+}
+
+static bool report_if_outdated(volume_sweep_t *s, const Node__LocalVolume *volume) {
+    const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
+    const char *claim = arena_printf(s->arena, "%s/%s", volume->namespace_, volume->claim);
+    why_t why;
+    const bool is_outdated = fetch_mark_check(s->arena, folder, claim, 0, &why);
+    if (is_outdated) sweep_note_failure(s, &why);
+    return is_outdated;
 }
 
 // A lookup on a replicated volume waits while its writes are held. A pod that needs the path puts
@@ -229,6 +239,7 @@ void sweep_report_damage(volume_sweep_t *s) {
         }
         sweep_report_if_missing(s, s->request->volumes[i]);
         report_if_replaced(s, s->request->volumes[i]);
+        polls |= report_if_outdated(s, s->request->volumes[i]);
         polls |=
             report_if_unsound(s, s->request->volumes[i], &loops) || s->request->volumes[i]->is_used;
     }

@@ -92,6 +92,11 @@ const restic_snapshot_t *restic_snapshots_find(restic_snapshots_t all, const cha
     return NULL;
 }
 
+int64_t restic_snapshots_newest_ms(restic_snapshots_t all, const char *claim) {
+    const restic_snapshot_t *newest = restic_snapshots_find(all, claim, INT64_MAX);
+    return newest ? newest->wall_ms : 0;
+}
+
 const char **restic_snapshots_expired(arena_t *arena, restic_snapshots_t before, const char *host,
                                       restic_retention_t keep) {
     const char **ids = ARENA_ARRAY(arena, const char *, before.len + 1), *oldest = NULL;

@@ -45,6 +45,8 @@ void restic_snapshots_tidy(const restic_t *r, const char *host, restic_snapshots
 // another claim, so the label must name this one, or none. `claim` "" is any. Pure.
 const restic_snapshot_t *restic_snapshots_find(restic_snapshots_t all, const char *claim,
                                                int64_t before_ms);
+// Returns the time of the newest such snapshot, or 0. Pure.
+int64_t restic_snapshots_newest_ms(restic_snapshots_t all, const char *claim);
 // Returns the time for a new snapshot. With a clock that is up to an hour behind, it is still later
 // than the others, so a restore takes it. Pure.
 int64_t restic_snapshots_next_ms(restic_snapshots_t all, int64_t now_ms);

@@ -4,11 +4,11 @@
 //     without:        restic ─► freeze ─► restic again, for the differences ─► thaw
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/replicas/replica_files.h"
+#include "actors/kubelet/volumes/fetch_mark.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
-#include "cli/troupe/restic/fetch_mark.h"
 #include "cli/troupe/restic/restic_snapshots.h"
 #include "cli/troupe/restic/volume_stage.h"
 #include "cli/troupe/restic/volume_steps.h"
@@ -115,8 +115,11 @@ static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
     if (!err) err = volume_folders_check_replaced(v->files, is_sized, why);
     if (!err && is_sized) err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
     if (!err) err = restic_snapshots_open(&v->restic, &v->others, why);
-    if (!err) err = fetch_mark_check(c->step, request, v->others, why);
-    if (!err) fetch_mark_remove(c->step, request);
+    const char *folder = volume_step_folder(c->step, request);
+    if (!err)
+        err = fetch_mark_check(c->arena, folder, v->owner,
+                               restic_snapshots_newest_ms(v->others, v->owner), why);
+    if (!err) fetch_mark_remove(c->arena, folder);
     return err;
 }
 

@@ -2,10 +2,10 @@
 //
 // The data are written and verified in a hidden folder, which one rename then puts in place.
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/fetch_mark.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "cli/troupe/admin/store_ops.h"
-#include "cli/troupe/restic/fetch_mark.h"
 #include "cli/troupe/restic/restic_snapshots.h"
 #include "cli/troupe/restic/volume_changed.h"
 #include "cli/troupe/restic/volume_stage.h"
@@ -118,10 +118,15 @@ static err_t give_to_claim(const volume_step_t *step, const node_t *volume, cons
 
 static err_t check_present(const volume_step_t *step, const node_t *volume, why_t *why) {
     const restic_t restic = volume_step_restic(step, volume);
+    const char *place = volume_step_folder(step, volume);
+    const char *owner = or_empty(node_get_str(volume, "owner"));
     restic_snapshots_t all = {0};
-    err_t err = volume_folders_check_own_disk(volume_step_folder(step, volume), why);
-    if (!err && fetch_mark_exists(step, volume)) err = restic_snapshots_list(&restic, &all, why);
-    if (!err) err = fetch_mark_check(step, volume, all, why);
+    err_t err = volume_folders_check_own_disk(place, why);
+    if (!err && fetch_mark_exists(step->arena, place))
+        err = restic_snapshots_list(&restic, &all, why);
+    if (err) return err;
+    err = fetch_mark_check(step->arena, place, owner, restic_snapshots_newest_ms(all, owner), why);
+    if (err) volume_changed_notify(step->vars);
     if (!err) text_add(step->answer, VOLUME_PRESENT);
     return err;
 }
@@ -151,7 +156,10 @@ err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
     if (!err) err = check_room(step, volume, snapshot.id, why);
     if (err) return err;
     err = download(step, volume, snapshot.id, hidden, why);
-    if (!err && has_data && !is_for_claim) err = fetch_mark_write(step, volume, hidden, all, why);
+    if (!err && has_data && !is_for_claim)
+        err = fetch_mark_write(
+            step->arena, place, hidden,
+            restic_snapshots_newest_ms(all, or_empty(node_get_str(volume, "owner"))), why);
     if (!err)
         err = is_for_claim ? give_to_claim(step, volume, hidden, why)
                            : put_in_place(hidden, place, why);

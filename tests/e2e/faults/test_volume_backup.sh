@@ -220,6 +220,8 @@ password=$(printf %s "volumes/$VOLUME" | openssl dgst -sha256 -hmac "$RESTIC_PAS
 check "the former cluster makes a copy, as after a trial" env RESTIC_PASSWORD="${password##* }" \
     restic --no-cache -r "$WORK/nas/volumes/$VOLUME" backup --host troupe --tag draft,whole,shop/a "$WORK/restore.out"
 check_text "the fetched folder is named as older" 'shop/a: FAILED: .*later copy.*restore --only shop/a' "$(t new restore --volumes)"
+status_says() { t new status | grep "$1"; }
+check "also by status" until_true 60 status_says 'shop/a is from an earlier restore'
 refusal=$(t new backup)
 check_text "and does not become the newest copy" 'shop/a: FAILED: .*later copy' "$refusal"
 check "the advice keeps it" on w3 sh -c "$(grep -om 1 'sudo rm [^`]*' <<< "$refusal" | cut -c 6-)"
@@ -247,7 +249,6 @@ check "the first copy of a new volume is used" on w3 grep -qa newest "$WORK/w3/d
 volumes=$WORK/w3/data/volumes
 mv "$volumes/$VOLUME" "$volumes/.earlier"; mkdir "$volumes/$VOLUME"
 check_text "a folder that was replaced under its pod is not copied" 'shop/a: FAILED: .*was replaced' "$(t new backup)"
-status_says() { t new status | grep "$1"; }
 check "and status names it" until_true 60 status_says 'still writes to the earlier folder'
 rmdir "$volumes/$VOLUME"; mv "$volumes/.earlier" "$volumes/$VOLUME"
 until_true 30 rm -r "$volumes/$VOLUME" > /dev/null
