@@ -9,12 +9,29 @@ static bool has_claim(arena_t *arena, const Core__Pod *pod) {
     return false;
 }
 
-// A sandbox is made after the volumes are mounted, and before images are pulled.
-static bool waits_for_sandbox(const Core__Pod *pod, int64_t now_wall_ms) {
+static bool has_long_lacked(const Core__Pod *pod, const char *type, int64_t now_wall_ms) {
+    const Core__PodCondition *c = pod_condition(pod, type);
+    return c && streq(or_empty(c->status), "False") && c->lasttransitiontime &&
+           now_wall_ms - time_wall_ms(c->lasttransitiontime) >= STUCK_PODS_AFTER_MS;
+}
+
+static bool cannot_create_container(const Core__PodStatus *status) {
+    for (size_t i = 0; i < status->n_containerstatuses; i++) {
+        const Core__ContainerState *state = status->containerstatuses[i]->state;
+        if (state && state->waiting &&
+            streq(or_empty(state->waiting->reason), "CreateContainerError"))
+            return true;
+    }
+    return false;
+}
+
+// A sandbox is made after the volumes are mounted, and before images are pulled. At the restart of
+// a container, its volumes are checked again.
+static bool is_stuck(const Core__Pod *pod, int64_t now_wall_ms) {
     if (!pod->status || pod_has_ended(pod) || pod->metadata->deletiontimestamp) return false;
-    const Core__PodCondition *sandbox = pod_condition(pod, "PodReadyToStartContainers");
-    return sandbox && streq(or_empty(sandbox->status), "False") && sandbox->lasttransitiontime &&
-           now_wall_ms - time_wall_ms(sandbox->lasttransitiontime) >= STUCK_PODS_AFTER_MS;
+    return has_long_lacked(pod, "PodReadyToStartContainers", now_wall_ms) ||
+           (cannot_create_container(pod->status) &&
+            has_long_lacked(pod, "ContainersReady", now_wall_ms));
 }
 
 void stuck_pods_describe(ProtobufCMessage *const *pods, size_t len,
@@ -25,7 +42,7 @@ void stuck_pods_describe(ProtobufCMessage *const *pods, size_t len,
     for (size_t i = 0; i < len; i++) {
         const Core__Pod *pod = (const Core__Pod *)pods[i];
         const char *node = or_empty(pod->spec->nodename);
-        if (waits_for_sandbox(pod, now_wall_ms) && has_claim(&arena, pod) &&
+        if (is_stuck(pod, now_wall_ms) && has_claim(&arena, pod) &&
             status_ready_node(nodes, nodes_len, node) && found++ < STUCK_PODS_NAMED_MAX)
             text_addf(out,
                       "Pod %1$s/%2$s has a claim, and does not start on %3$s. Its events say why: "

@@ -13,6 +13,8 @@ static void *object_of(arena_t *arena, const ProtobufCMessageDescriptor *type, c
     return object;
 }
 
+static const char *container_waits_for = "ContainerCreating";
+
 static bool is_named(const char *node, const char *phase, const char *has_sandbox, bool has_claim,
                      int64_t waited_ms) {
     enum { SINCE_WALL_MS = 1000 };
@@ -27,8 +29,10 @@ static bool is_named(const char *node, const char *phase, const char *has_sandbo
                     "{'metadata':{'namespace':'shop','name':'db'},'spec':{'nodeName':'%s',"
                     "'volumes':[{'name':'v','persistentVolumeClaim':{'claimName':'data'}}]},"
                     "'status':{'phase':'%s','conditions':[{'type':'PodReadyToStartContainers',"
-                    "'status':'%s','lastTransitionTime':'1970-01-01T00:00:01Z'}]}}",
-                    node, phase, has_sandbox));
+                    "'status':'%s','lastTransitionTime':'1970-01-01T00:00:01Z'},{'type':"
+                    "'ContainersReady','status':'False','lastTransitionTime':'1970-01-01T00:00:01Z'"
+                    "}],'containerStatuses':[{'state':{'waiting':{'reason':'%s'}}}]}}",
+                    node, phase, has_sandbox, container_waits_for));
     pod->spec->n_volumes = has_claim;
     text_t out = {.arena = &arena};
     stuck_pods_describe((ProtobufCMessage *[]){&pod->base}, 1, &ready, 1, SINCE_WALL_MS + waited_ms,
@@ -45,5 +49,8 @@ Test(stuck_pods, only_a_long_wait_with_a_claim_on_a_ready_node_is_named)
     cr_expect_not(is_named("a", "Pending", "True", true, STUCK_PODS_AFTER_MS));
     cr_expect_not(is_named("a", "Succeeded", "False", true, STUCK_PODS_AFTER_MS));
     cr_expect_not(is_named("lost", "Pending", "False", true, STUCK_PODS_AFTER_MS));
+    container_waits_for = "CreateContainerError";
+    cr_expect(is_named("a", "Running", "True", true, STUCK_PODS_AFTER_MS), "at a restart");
+    cr_expect_not(is_named("a", "Running", "True", true, STUCK_PODS_AFTER_MS - 1));
     ASSERT_NO_LEAKS();
 }
