@@ -284,8 +284,10 @@ check_text "the claims of a CronJob are of one moment" '^(20[^ ]+) \1$' "$(time_
 check "a new location gets the volumes that the old one has just got" test -e "$WORK/nas2/volumes/$(volume_of newest)"
 sized=$volumes/$(volume_of newest)
 ln -sfT data "$sized/mount/data"
-check "another mount namespace has a volume, as a pod with a hostPath may" on w3 unshare -m sh -c \
-    "mount -o loop $sized/disk.img $sized/mount && { sleep 600 > /dev/null 2>&1 & }"
+check "only another mount namespace has a volume, as a pod with a hostPath may" on w3 sh -ec "
+    mountpoint -q $sized/mount || mount -o loop $sized/disk.img $sized/mount
+    unshare -m sh -c 'sleep 600 > /dev/null 2>&1 &'
+    umount $sized/mount; test -L $sized/mount/data"
 ctl create namespace again > /dev/null
 check_text "that volume is copied" 'shop/newest: copied' "$(t new backup)"; wait_s 2
 ctl delete namespace again > /dev/null; ctl create namespace again > /dev/null; t new backup > /dev/null
