@@ -198,8 +198,8 @@ static void report_if_in_trash(volume_sweep_t *s, const Node__UserDisk *disk) {
     shell_word_add(&words, folder);
     why_t why;
     why_set(&why, ERR_NOT_FOUND,
-            "the folder of claim %s is in the trash, and will be DELETED. To keep it, type on that "
-            "node: sudo mv %s",
+            "the folder of claim %s is in the trash, and may be DELETED for room. To keep it, type "
+            "on that node: sudo mv %s",
             disk->claim, words.at);
     sweep_note_failure(s, &why);
 }

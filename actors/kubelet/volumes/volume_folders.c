@@ -176,6 +176,8 @@ err_t volume_folder_move(volume_folders_t *all, volume_folder_t *folder, const v
     }
     err = sync_parent(all, to->is_in_trash, why);
     if (!err) (void)unlink(record_path(all, folder));
+    if (!folder->is_in_trash)
+        (void)unlink(arena_printf(&all->arena, VOLUME_FETCHED, all->root, folder->name));
     *folder = *to;
     return err;
 }

@@ -30,6 +30,7 @@
 typedef struct {
     const char *name; // NULL: it has been deleted since the listing
     bool is_in_trash;
+    bool is_awaited; // in the trash: a `local` or `hostPath` PersistentVolume names its old place
     volume_record_t record;
 } volume_folder_t;
 

@@ -147,7 +147,6 @@ static err_t delete_volume(volume_sweep_t *s, volume_folder_t *folder,
     // The record says "released" until the data have moved, so no later claim gets them.
     err_t written = volume_folder_write(&s->all, folder, record, why);
     (void)unlink(arena_printf(s->arena, VOLUME_DISK, s->all.root, folder->name));
-    (void)unlink(arena_printf(s->arena, VOLUME_FETCHED, s->all.root, folder->name));
     (void)unlink(arena_printf(s->arena, VOLUME_INODE, s->all.root, folder->name));
     if (has_user_volume(s, folder)) return written;
     err_t err = volume_trash_put(&s->all, folder, s->mounts_of, why);
@@ -294,9 +293,18 @@ static void find_shortage(volume_sweep_t *s) {
                                 .files = lacks_inodes ? WORTH_FILES : INT64_MAX};
 }
 
+static void mark_awaited(volume_sweep_t *s) {
+    for (size_t i = 0; i < s->request->n_user_disks; i++) {
+        const char *name = sweep_folder_of(s, s->request->user_disks[i]);
+        volume_folder_t *trashed = volume_folders_find(&s->all, name, true);
+        if (trashed) trashed->is_awaited = !volume_folders_find(&s->all, name, false);
+    }
+}
+
 // One folder is given up at a time, and only after the one before it has been deleted.
 static void empty_trash(volume_sweep_t *s, bool is_deleting) {
     pid_t mounts_of = s->mounts_of;
+    mark_awaited(s);
     s->reply->next_ms = volume_trash_expire(&s->all, s->request->keep_ms, mounts_of);
     bool is_stuck =
         s->needs_room && !is_deleting && !volume_trash_give_up_oldest(&s->all, s->worth, mounts_of);

@@ -46,7 +46,8 @@ err_t volume_trash_put(volume_folders_t *all, volume_folder_t *folder, pid_t mou
 
 // ---- giving up ----------------------------------------------------------------------------------
 static bool can_give_up(volume_folders_t *all, const volume_folder_t *folder) {
-    return folder->is_in_trash && !volume_user(volume_folder_path(all, folder));
+    return folder->is_in_trash && !folder->is_awaited &&
+           !volume_user(volume_folder_path(all, folder));
 }
 
 static bool give_up(volume_folders_t *all, volume_folder_t *folder, pid_t mounts_of,
@@ -97,6 +98,7 @@ static void follow_use(volume_folders_t *all, volume_folder_t *folder) {
 // Returns the time until this is due again; 0: never.
 static int64_t expire(volume_folders_t *all, volume_folder_t *folder, int64_t keep_ms,
                       pid_t mounts_of) {
+    if (folder->is_awaited) return 0;
     if (folder->record.is_in_use || volume_record_age_ms(&folder->record, all->now) >= keep_ms)
         follow_use(all, folder);
     if (folder->record.is_in_use) return IN_USE_POLL_MS;

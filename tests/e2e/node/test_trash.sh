@@ -199,10 +199,13 @@ app default owner shared; shared=$(real_data w1)/volumes/$(volume_of default own
 local_volume alias "${shared%/*}//${shared##*/}/"
 claim default alias alias; pod default alias w1; in_pod default alias true; remove default owner
 check "the folder outlasts its first claim" lists "^${shared##*/} .*retained"
-on w1 mv "$shared" "$VOLUMES/.trash"
+ctl delete pod alias > /dev/null; on w1 mv "$shared" "$VOLUMES/.trash"
 check "status names a claim whose folder has gone to the trash" until_true 120 status_has 'default/alias is in the trash'
+wait_s 5
+check "the folder outlasts the period" on w1 test -e "$VOLUMES/.trash/${shared##*/}/word"
 check "its command runs" on w1 sh -c "$(status_has 'default/alias is in the trash' | grep -oE 'mv [^ ]+ [^ ]*pvc-[0-9a-f-]+')"
 check "then status has no word of that folder" until_true 120 prints_no_line "${shared##*/}" verb m1 status
+pod default alias w1
 check_text "and the pod has its data" 'shared$' "$(content default alias)"
 
 # ---- a volume with a disk of its own, which is not mounted
