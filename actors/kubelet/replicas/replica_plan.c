@@ -138,7 +138,7 @@ static bool has_wanted_link(const replica_work_t *w) {
            streq(link->address, address) && streq(link->peer_address, other_copy(w)->address);
 }
 
-// Each break holds up writes until DRBD's timeout. So the next sync waits.
+// Each break holds up writes until DRBD's timeout, and DRBD connects again by itself.
 static bool keeps_breaking(const replica_work_t *w) {
     return w->is_primary && !w->verdict->is_whole && is_up(w) && has_wanted_link(w) &&
            w->view->memory->breaks > TOLERATED_BREAKS;
@@ -147,8 +147,9 @@ static bool keeps_breaking(const replica_work_t *w) {
 static replica_wish_t keep_link(const replica_work_t *w) {
     const replica_view_t *v = w->view;
     const volume_copy_t *other = other_copy(w);
+    if (v->memory->pause_polls && keeps_breaking(w) && !is_connected(w->device))
+        return w->device->connection ? just(STEP(DISCONNECT)) : NOTHING;
     if (w->device->connection) return has_wanted_link(w) ? NOTHING : just(STEP(DISCONNECT));
-    if (v->memory->pause_polls && keeps_breaking(w)) return NOTHING;
     const bool can_connect = v->has_secret && w->verdict->port && *v->address && *other->address &&
                              other->is_tunnelled == v->is_tunnelled;
     return can_connect ? after_write(STEP(CONNECT)) : NOTHING;
@@ -499,10 +500,6 @@ void replica_memory_end_step(replica_memory_t *m, replica_step_t step, const cha
     // DRBD may refuse a connection later, and a device may stay small. So these two always rest.
     if (problem || step == STEP(CONNECT) || step == STEP(GROW)) m->resting |= 1U << step;
     m->connects += step == STEP(CONNECT);
-    if (!problem && step == STEP(RESUME) && ++m->breaks > TOLERATED_BREAKS) {
-        const unsigned polls = (m->breaks - TOLERATED_BREAKS) * PAUSE_POLLS_PER_BREAK;
-        m->pause_polls = polls < PAUSE_POLLS_MAX ? polls : PAUSE_POLLS_MAX;
-    }
     if (!problem && step == STEP(GROW_FILES)) m->files_bytes = bytes;
     if (step == STEP(DOWN)) m->files_bytes = 0;
     if (!problem && (step == m->failed_step || step == STEP(REBUILD))) m->failed_step = STEP(NONE);
@@ -514,15 +511,22 @@ void replica_memory_end_step(replica_memory_t *m, replica_step_t step, const cha
     m->problem[len] = 0;
 }
 
+static void count_breaks(replica_memory_t *m, const Replicas__Device *d) {
+    if (m->was_connected && !is_connected(d) && ++m->breaks > TOLERATED_BREAKS) {
+        const unsigned polls = (m->breaks - TOLERATED_BREAKS) * PAUSE_POLLS_PER_BREAK;
+        m->pause_polls = polls < PAUSE_POLLS_MAX ? polls : PAUSE_POLLS_MAX;
+    }
+    m->was_connected = is_connected(d);
+    if (d && d->connection == CONNECTION(CONNECTED) && d->peer_disk == DISK(GOOD)) m->breaks = 0;
+}
+
 void replica_memory_read(replica_memory_t *m, const Replicas__Facts *facts) {
     const Replicas__Link *link = facts->setup ? facts->setup->link : NULL;
     if (link && link->term != m->connects_term && m->connects > 1) m->connects = 1;
     if (link && link->term != m->connects_term) m->breaks = 0;
     if (link) m->connects_term = link->term;
+    count_breaks(m, facts->device);
     if (!is_connected(facts->device)) return;
-    if (facts->device->connection == CONNECTION(CONNECTED) &&
-        facts->device->peer_disk == DISK(GOOD))
-        m->breaks = 0;
     m->connects = 0;
     m->resting &= ~(1U << STEP(CONNECT));
 }

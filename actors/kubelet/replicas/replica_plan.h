@@ -32,7 +32,7 @@ typedef struct {
     replica_step_t device_step, files_step; // in progress
     replica_step_t failed_step;
     char problem[REPLICA_PROBLEM_BYTES]; // of `failed_step`
-    bool is_writing, write_has_failed;
+    bool is_writing, write_has_failed, was_connected;
 } replica_memory_t;
 
 typedef struct {

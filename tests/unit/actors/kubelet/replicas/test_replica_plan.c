@@ -215,6 +215,13 @@ Test(replica_plan, a_disk_that_hangs_is_reported_while_a_step_waits_for_it)
     cr_expect_not(replica_plan(&view).writes);
 }
 
+static void break_sync(replica_memory_t *memory, const Replicas__Facts *facts) {
+    facts->device->connection = REPLICA_CONNECTION(SYNCING);
+    replica_memory_read(memory, facts);
+    facts->device->connection = REPLICA_CONNECTION(WAITING);
+    replica_memory_read(memory, facts);
+}
+
 Test(replica_plan, a_sync_that_keeps_breaking_off_is_reported_and_waits)
 {
     verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
@@ -239,9 +246,10 @@ Test(replica_plan, a_sync_that_keeps_breaking_off_is_reported_and_waits)
                                  .address = link.address,
                                  .has_secret = true};
     const unsigned polls[] = {0, 0, 3, 6, 9, 10, 10};
-    replica_memory_read(&memory, &facts);
     for (size_t i = 0; i < LENGTH_OF(polls); i++) {
-        replica_memory_end_step(&memory, REPLICA_STEP(RESUME), NULL, 0);
+        break_sync(&memory, &facts);
+        cr_assert_eq(replica_plan(&view).step == REPLICA_STEP(DISCONNECT), polls[i] > 0);
+        device.connection = REPLICA_CONNECTION(OFF);
         for (unsigned left = polls[i]; left; left--) {
             const replica_plan_t plan = replica_plan(&view);
             cr_assert(!plan.step && strstr(plan.next.primary.problem, "MTU"));
@@ -249,7 +257,8 @@ Test(replica_plan, a_sync_that_keeps_breaking_off_is_reported_and_waits)
         }
         cr_assert_eq(replica_plan(&view).step, REPLICA_STEP(CONNECT));
     }
-    replica_memory_end_step(&memory, REPLICA_STEP(RESUME), NULL, 0);
+    break_sync(&memory, &facts);
+    device.connection = REPLICA_CONNECTION(OFF);
     verdict.second.address = "10.0.0.3";
     cr_expect_eq(replica_plan(&view).step, REPLICA_STEP(CONNECT), "another peer does not wait");
     device.connection = REPLICA_CONNECTION(CONNECTED);
