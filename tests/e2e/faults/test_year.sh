@@ -52,7 +52,7 @@ obey() { # HOST TEXT: types what the text advises on that host
     elif [[ $text = *'the secret key of this machine'* ]]; then replace_key "$h"
     elif [[ $text = *'type that again'* ]]; then rm -f "$WORK/$h/config/topology.yaml"; join "$h"
     elif [[ $text = *'restore FILE --keys'* ]]; then cp -r "$WORK/$(other_than "$h")/data/pki" "$WORK/$h/data/"; start "$h"
-    elif [[ $text =~ (serves\ no\ more|missing\ or\ empty|store\ of\ $h\ is\ damaged).*troupe\ store\ rebuild ]]; then down "$h"; rebuild "$h"
+    elif [[ $text =~ (serves\ no\ more|missing\ or\ empty|lost\ its\ log|store\ of\ $h\ is\ damaged).*troupe\ store\ rebuild ]]; then down "$h"; rebuild "$h"
     elif [[ $text = *'and join again'* ]] && is_removed "$h"; then join_anew "$h"
     elif [[ $text =~ $rotation ]]; then
         # shellcheck disable=SC2086
