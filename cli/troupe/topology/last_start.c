@@ -4,6 +4,7 @@
 #include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/hash.h"
 #include "runtime/base/text.h"
 #include "runtime/io/files.h"
 #include "runtime/linux/own_address.h"
@@ -12,6 +13,7 @@
 #define GIVEN    "# nodeIP was given by --node-ip.\n"
 #define OF_FILE  "# The flag stands for nodeIP in config.yaml.\n"
 #define RECORDED "# The file in-use records which cluster this folder belongs to.\n"
+#define CHECKSUM "# checksum of the values: "
 
 static const config_field_t fields[] = {
     {"topology", CONFIG_STRING, offsetof(last_start_t, topology), 0, 0, "file, or @name"},
@@ -31,6 +33,17 @@ static bool was_detected(arena_t *arena, const char *text, const char *ip) {
     return strstr(text, DETECTED) || !own_address_is_local(ip) || streq(own_address(arena), ip);
 }
 
+static const char *value_of(const last_start_t *start, const config_field_t *f) {
+    return or_empty(*(const char *const *)((const char *)start + f->offset));
+}
+
+static const char *checksum_line(arena_t *arena, const last_start_t *start) {
+    uint32_t crc = 0;
+    for (const config_field_t *f = fields; f->key; f++)
+        crc = hash_crc32c(crc, value_of(start, f), strlen(value_of(start, f)) + 1);
+    return arena_printf(arena, CHECKSUM "%08x\n", crc);
+}
+
 err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t *why) {
     const char *file = last_start_file(arena, data);
     CLEANUP(free_charp) char *text = NULL;
@@ -39,6 +52,8 @@ err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t
     err_t e = config_load_file(file, &text, &len, why);
     if (e) return e == ERR_NOT_FOUND ? ERR_OK : e;
     e = config_read(arena, file, text, len, "LastStart", fields, ret, why);
+    if (!e && strstr(text, CHECKSUM) && !strstr(text, checksum_line(arena, ret)))
+        e = why_set(why, ERR_INVALID, "%s: the values do not match their checksum", file);
     if (e)
         why_wrap(why, e,
                  "the record of the last start is damaged. Type `sudo rm %s`, then `sudo troupe up "
@@ -71,10 +86,6 @@ err_t last_start_check(const char *data, why_t *why) {
                    cause.text);
 }
 
-static const char *value_of(const last_start_t *start, const config_field_t *f) {
-    return or_empty(*(const char *const *)((const char *)start + f->offset));
-}
-
 // In YAML's single quotes only a quote needs an escape: a second one.
 static void add_quoted(text_t *out, const char *value) {
     text_addc(out, '\'');
@@ -97,6 +108,7 @@ err_t last_start_save(const last_start_t *start, why_t *why) {
     text_add(&text, start->vars.node_ip_is_detected ? DETECTED : GIVEN);
     if (start->vars.node_ip_is_of_file) text_add(&text, OF_FILE);
     text_add(&text, RECORDED);
+    text_add(&text, checksum_line(&arena, start));
     const char *file = last_start_file(&arena, start->vars.data);
     err_t e = settings_save_flags(vars_settings(&start->vars), why);
     if (!e) e = fs_replace(file, text.at, text.len, 0600, why);

@@ -7,6 +7,9 @@
 // A comment line says whether the address was detected or given. It is no key, since earlier
 // releases refuse unknown keys. Their files have no such line: there the address counts as given if
 // the machine has it and detection would choose another one.
+//
+// Another comment line has a CRC-32C of the values, because a damaged path or address is still
+// valid YAML. A file without that line is not checked.
 #pragma once
 #include "cli/troupe/topology/topology.h"
 

@@ -1,5 +1,6 @@
 // What a data folder remembers of its last start, and what `troupe up` makes of it.
 #include "cli/troupe/topology/last_start.h"
+#include "runtime/base/fs.h"
 #include "support/leaks.h"
 #include "support/scratch.h"
 
@@ -26,6 +27,35 @@ Test(last_start, what_is_saved_is_loaded_again)
     arena_done(&arena);
     scratch_remove(data);
     ASSERT_NO_LEAKS();
+}
+
+Test(last_start, no_damaged_byte_changes_a_value_unnoticed)
+{
+    char data[SCRATCH_PATH_BYTES];
+    arena_t arena = {0};
+    text_t text = {.arena = &arena};
+    last_start_t saved = {"/etc/troupe/topology.yaml", vars}, loaded;
+    scratch_make(data);
+    saved.vars.data = data;
+    const char *file = last_start_file(&arena, data);
+    cr_assert_eq(last_start_save(&saved, NULL), ERR_OK);
+    cr_assert_eq(fs_read(file, 4096, &text, NULL), ERR_OK);
+    for (size_t i = 0; i < text.len; i++) {
+        why_t why;
+        text.at[i] ^= 1;
+        FILE *out = fopen(file, "w");
+        cr_assert(out && fwrite(text.at, text.len, 1, out) == 1 && fclose(out) == 0);
+        text.at[i] ^= 1;
+        if (last_start_load(&arena, data, &loaded, &why)) {
+            cr_assert(strstr(why.text, "sudo rm "), "byte %zu: %s", i, why.text);
+            continue;
+        }
+        loaded.lacks_origin = loaded.is_of_earlier_release = false; // comments decide these three
+        loaded.vars.node_ip_is_detected = false;
+        cr_assert(last_start_eq(&saved, &loaded), "byte %zu", i);
+    }
+    arena_done(&arena);
+    scratch_remove(data);
 }
 
 static bool loads_as_detected(const char *data, const char *text) {
