@@ -15,6 +15,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"
+#include "runtime/io/needed_disks.h"
 #include "runtime/io/side_call.h"
 #include <fcntl.h>
 #include <sys/epoll.h>
@@ -46,6 +47,7 @@ typedef struct {
 
 typedef struct {
     static_folder_t folder;
+    const char *run_dir, *data_dir;
     int watch_fd; // a copy of manifests_fd, which the reading closes; -1: none
 } static_reading_t;
 
@@ -247,6 +249,12 @@ static void read_folder(side_call_t *call) {
         inotify_add_watch(reading->watch_fd, reading->folder.folder,
                           IN_CLOSE_WRITE | IN_MOVED_FROM | IN_MOVED_TO | IN_DELETE);
     close_fdp(&reading->watch_fd);
+    why_t why; // a reading needs the file of UIDs, and may write it
+    if (needed_disks_check_data(reading->run_dir, reading->data_dir, &why)) {
+        reading->folder.is_unreadable = true;
+        reading->folder.problem = arena_strdup(&call->arena, why.text);
+        return;
+    }
     static_folder_read(&call->arena, &reading->folder);
 }
 
@@ -283,6 +291,8 @@ static side_call_t *new_reading(actor_t *me) {
                    .node = arena_strdup(&call->arena, actor_name(me)),
                    .uid_file = arena_printf(&call->arena, "%s/pods/.static-%.200s",
                                             self->args.data_dir, actor_name(me))},
+        .run_dir = arena_strdup(&call->arena, or_empty(self->args.run_dir)),
+        .data_dir = arena_strdup(&call->arena, self->args.data_dir),
         .watch_fd = k->has_fd ? fcntl(k->manifests_fd, F_DUPFD_CLOEXEC, 0) : -1};
     call->data = arena_dup(&call->arena, &reading, sizeof reading);
     return call;

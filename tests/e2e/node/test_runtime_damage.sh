@@ -71,11 +71,14 @@ else
     is_away() { test ! -e "$WORK/w1/data"; }
     put_back() { on w1 mv -T "$WORK/w1/away" "$WORK/w1/data"; }
 fi
+mkdir "$WORK/static"; echo "staticPodPath: $WORK/static" >> "$WORK/w1/config/kubelet.yaml"
+restart; await 60 work
 check "the data folder is taken away" take_away
+echo '{apiVersion: v1, kind: Pod, metadata: {name: late}, spec: {containers: [{name: c, image: busybox}]}}' > "$WORK/static/late.yaml"
 ctl run new --image=busybox --command -- sleep 3600 > /dev/null
 check "the node is NotReady without its data folder" until_true 60 says '^False .*has lost its disk, or was moved'
 check "and creates nothing in its place" is_away
-put_back
+rm "$WORK/static/late.yaml"; put_back
 check "it goes on when the folder is back" ctl wait --for=condition=Ready pod/new --timeout=120s
 ctl delete pod new --now > /dev/null
 
