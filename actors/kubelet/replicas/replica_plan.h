@@ -27,7 +27,7 @@ typedef struct {
     uint32_t resting;      // a bit for each step that is in back-off
     unsigned connects;     // since the last connection, in one term
     int64_t connects_term;
-    unsigned breaks;      // of the connection, since the copies were equal, in that term
+    unsigned breaks;      // connections lost in that term since the copies were last equal
     unsigned pause_polls; // until the next connection
     replica_step_t device_step, files_step; // in progress
     replica_step_t failed_step;
