@@ -217,9 +217,14 @@ step_recover() { alone; until_true 30 t "$PICK" recover --yes; }
 killed() { on "$1" timeout -s KILL "$((DRAW % 2)).$((DRAW % 10))1" "$BIN/troupe" "${@:2}" --data "$WORK/$1/data"; } # HOST WORD…
 must() { until_true 60 t "$@" || echo "troupe ${*:2} fails" > "$WORK/wrong"; }                                      # HOST WORD…
 without_pods() { pick "${MASTERS[@]}"; echo "$PICK"; ctl delete pod db shop; }
+undelete_claim() { # it asks for a deleted class first
+    local said; said=$(t "$PICK" undelete pvc/ledger --yes) && return
+    [[ $said != *'needs its class'* ]] || t "$PICK" undelete storageclass/local-path --yes
+    return 1
+}
 step_undelete() {
     without_pods; ctl delete pvc/ledger configmap/entry-0
-    killed "$PICK" undelete pvc/ledger --yes || until_true 60 t "$PICK" undelete pvc/ledger --yes
+    killed "$PICK" undelete pvc/ledger --yes || until_true 60 undelete_claim
     must "$PICK" undelete configmap/entry-0 --yes
 }
 step_move() {
