@@ -35,6 +35,10 @@ for name in second third fourth; do bare_rename "$WORK/files" $name; done
 version_on() { bare "$1" sh -c 'readlink /proc/$(cat /run/troupe/troupe.pid 2> /dev/null)/exe | cut -d / -f 4; readlink /opt/troupe/current' | uniq; }
 all_have() { [ "$(for h in "${HOSTS[@]}"; do version_on "$h"; done | uniq)" = "$1" ]; } # NAME
 containers() { ctl get pods -o jsonpath='{range .items[*]}{.status.containerStatuses[0].containerID} {.status.containerStatuses[0].restartCount}{"\n"}{end}'; }
+# Waits for as long as the command runs: sending the files and the backup take no fixed time.
+await_during() { # PID CONDITION…
+    until "${@:2}" > /dev/null; do kill -0 "$1" 2> /dev/null || return 1; wait_s 0.01; done
+}
 before=$(containers)
 lab_tool load
 for h in "${HOSTS[@]}"; do
@@ -71,7 +75,7 @@ if [ -z "$QUICK" ]; then
     await 60 t m1 upgrade --check
     t m1 upgrade /files/second > "$WORK/upgrade.out" &
     command=$!
-    await 60 bare m1 sh -c 'grep -q serves /run/troupe/upgrade && kill -ABRT $(ps | awk "/[-]-process m1.edge/ {print \$1}")'
+    await_during $command bare m1 sh -c 'grep -qs serves /run/troupe/upgrade && kill -ABRT $(ps | awk "/[-]-process m1.edge/ {print \$1}")'
     wait $command
     check_text "one process that crashes is enough" "$STOPPED: process m1/edge: killed by signal 6" "$(< "$WORK/upgrade.out")"
     await 60 t m1 upgrade --check
@@ -82,7 +86,7 @@ if [ -z "$QUICK" ]; then
 
     await 60 t m1 upgrade --check
     t m1 upgrade /files/hanging > /dev/null &
-    await 60 bare m1 pidof sleep
+    check "a trial hangs" await_during $! bare m1 pidof sleep
     bare m1 sh -c 'kill $(ps | awk "/troupe [u]pgrade .files/ {print \$1}")'
     t m1 down > /dev/null
     check "troupe down ends a trial" until_true 30 bare m1 sh -c '! pidof sleep && ! pidof troupe'
@@ -118,7 +122,7 @@ kill "${JOBS[@]}"; JOBS=()
 cut_when() { # HOST WHEN CONDITION…
     t m1 upgrade /files/fourth > "$WORK/upgrade.out" &
     local command=$!
-    until "${@:3}" || ! kill -0 $command 2> /dev/null; do wait_s 0.01; done
+    await_during $command "${@:3}"
     power_cut "$1"; host_power_on "$1"; bare_enter "$1"
     check "$1 starts after a power cut $2" t "$1" up -d
     wait $command
