@@ -127,7 +127,8 @@ static err_t send_order(run_state_t *s, Explore__Order order, bool *ret_awaits_k
     for (size_t i = 0; i < journal->n_watched; i++) note_watched(s->record, journal->watched[i]);
     if (journal->requests && !s->requests) wait_anew(s);
     if (journal->watches_opened > s->watches_opened) s->change_at_ms = s->request_at_ms = now_ms;
-    if (journal->holds && !s->fault_at_ms) s->fault_at_ms = now_ms;
+    // `behind` is ordered before the program starts, but the start does not count as its time.
+    if (journal->holds && journal->requests && !s->fault_at_ms) s->fault_at_ms = now_ms;
     s->requests = journal->requests;
     s->watches_opened = journal->watches_opened;
     s->watches = journal->n_watched;

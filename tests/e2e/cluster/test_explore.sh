@@ -30,6 +30,10 @@ check_text "an expired version stays expired" '^exit 2$' "$(explore stubborn --a
 # shellcheck disable=SC2086
 check_text "a last step that deletes does not hide a stale read" "${symptom[stale]}" \
     "$(explore stale ${steps[stale]} --delete widget.yaml --fault "${fault[stale]}")"
+slowly='import time, operator_base; time.sleep(3); operator_base.call("GET", "/api"); time.sleep(0.3); import widgets'
+# shellcheck disable=SC2086
+check_text "nor does a program that starts slowly" "${symptom[stale]}" "$(user troupe dev explore --setup definition.yaml --quiet 1s --timeout 3s \
+    ${steps[stale]} --fault "${fault[stale]}" -- python3 -c "$slowly" stale 2>&1)"
 forgetful() { explore forgetful --apply widget.yaml --fault lost:1:create:configmaps:1:demo "$@"; }
 check_text "an exit of the program gives a warning" 'Warning, with lost.*exits with code 3' "$(forgetful --run 'sleep 777 &')"
 check "a step's processes end with the run" prints_no_line 'sleep 777' on h1 ps -eo args
