@@ -92,7 +92,7 @@ spec:
   limited:
     nominalConcurrencyShares: 1
     borrowingLimitPercent: 0
-    limitResponse: {type: Queue, queuing: {queues: 4, handSize: 1, queueLengthLimit: 50}}
+    limitResponse: {type: Queue, queuing: {queues: 4, handSize: 1, queueLengthLimit: 10}}
 ---
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: FlowSchema
@@ -101,8 +101,9 @@ spec:
   priorityLevelConfiguration: {name: narrow}
   rules: [{subjects: [{kind: Group, group: {name: dev}}], nonResourceRules: [{verbs: [get], nonResourceURLs: [/version]}]}]
 END
-many() { # CURL FLAGS: the codes of 400 requests, 200 at a time, and how often each came
-    on m1 curl -sS --no-progress-meter --parallel --parallel-immediate --parallel-max 200 --cacert "$WORK/ca.crt" "$@" \
+# Above 64 connections of one address, those whose handshake takes 10 s are closed.
+many() { # CURL FLAGS: the codes of 400 requests, 60 at a time, and how often each came
+    on m1 curl -sS --no-progress-meter --parallel --parallel-immediate --parallel-max 60 --cacert "$WORK/ca.crt" "$@" \
         -o /dev/null -w '%{http_code} %header{retry-after}\n' "https://$IP:6443/version?[1-400]" 2> /dev/null | sort | uniq -c
 }
 troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" --user jane --group dev > "$WORK/jane.conf"
