@@ -148,6 +148,9 @@ check "the cluster has served on" ctl get configmap later
 down spare; cluster spare reset --yes > /dev/null
 
 # ---- recover
+# A master writes missing files again a minute after its last look, so the test makes it look now.
+rm "$WORK/m2/config/machines/w1.cert"; ctl annotate machine w1 look=now > /dev/null
+await 70 test -e "$WORK/m2/config/machines/w1.cert"
 mv "$WORK/m2/config/machines/m1.cert" "$WORK"
 check "a master that has lost another one's file says so" until_true 60 says 'Do not recover here: the store has 2 voters' m2 status
 check_text "and is not recovered" 'has the files of 1' "$(t m2 recover --yes)"
