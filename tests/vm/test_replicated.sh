@@ -300,8 +300,12 @@ part_deployment() {
     check_whole "the first of two claims" x; check_whole "the second one" y
     check "their pod writes" settles ctl exec deploy/two -- sh -c 'echo one > /x/f; echo two > /y/f; sync /x/f /y/f /x /y'
     p=$(primary x)
-    guest "$p" 'cd /var/lib/troupe/volumes; fallocate -l $(($(df --output=avail . | tail -n 1) - 60000))K .full' > /dev/null
     ask_for() { ctl patch pvc data-x-0 -p "{\"spec\": {\"resources\": {\"requests\": {\"storage\": \"$1\"}}}}" > /dev/null; }
+    ask_for 20Gi
+    check "no node has room to grow" settles verdict .second.problem x
+    check "the second copy is given up" master volume promote default/data-x-0 "$p" --yes
+    check_whole "it is made anew with the present size" x
+    guest "$p" 'cd /var/lib/troupe/volumes; fallocate -l $(($(df --output=avail . | tail -n 1) - 60000))K .full' > /dev/null
     ask_for 120Mi
     check "only the second node has room to grow" settles verdict '.second.bytes > 1e8 and .primary.problem' x
     check "its primary is chosen anew" master volume promote default/data-x-0 "$p" --yes

@@ -97,9 +97,11 @@ static err_t give_up_second(const replica_files_t *f, const Replicas__Record *wa
 }
 
 static err_t make_file(const replica_files_t *f, const Replicas__Order *order, why_t *why) {
-    const Node__HostStep step = {.path = f->folder, .size_limit = order->record->bytes};
-    Node__LocalVolume volume = *order->volume;
     const bool is_second = order->step == REPLICAS__ORDER__STEP__REBUILD;
+    // A second copy that failed to get room for its metadata would later go to the trash as data.
+    const int64_t bytes = is_second ? drbd_file_bytes(order->record->bytes) : order->record->bytes;
+    const Node__HostStep step = {.path = f->folder, .size_limit = bytes};
+    Node__LocalVolume volume = *order->volume;
     if (is_second) volume.state = NODE__LOCAL_VOLUME__STATE__SECOND;
     err_t err = is_second ? give_up_second(f, order->record, why) : ERR_OK;
     if (!err) err = volume_sweep_prepare(f->folder, &volume, why);

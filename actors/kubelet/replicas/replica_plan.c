@@ -102,6 +102,12 @@ static int64_t wanted_bytes(const replica_work_t *w) {
     return w->view->bytes > present ? w->view->bytes : present;
 }
 
+// A second copy grows later, with the primary: the nodes may lack the room for the claim's size.
+static int64_t first_bytes(const replica_work_t *w) {
+    const int64_t present = w->verdict->primary.bytes;
+    return w->is_primary || !present ? wanted_bytes(w) : present;
+}
+
 // A restore may bring back a smaller claim, but a file never shrinks.
 static int64_t grown_bytes(const replica_work_t *w) {
     const int64_t wanted = wanted_bytes(w);
@@ -385,8 +391,9 @@ static int64_t bytes_of(const replica_work_t *w, copy_state_t state) {
     if (state != COPY_SERVING) return keeps_size ? said : w->record->bytes;
     const int64_t device = w->facts->device_bytes;
     // DRBD refuses a second copy that is smaller than the device.
-    if (!w->verdict->is_whole && device > w->record->bytes + DEVICE_SLACK_BYTES)
-        return device / MIB * MIB;
+    const bool files_stay = w->view->memory->failed_step == STEP(GROW_FILES);
+    const int64_t known = files_stay ? said : w->record->bytes;
+    if (!w->verdict->is_whole && device > known + DEVICE_SLACK_BYTES) return device / MIB * MIB;
     if (device < w->record->bytes && device > said + DEVICE_SLACK_BYTES) return device / MIB * MIB;
     if (device < w->record->bytes) return other && other < said ? other : said;
     return w->view->memory->files_bytes >= w->record->bytes ? w->record->bytes : said;
@@ -420,7 +427,7 @@ static replica_plan_t order(const replica_work_t *w, replica_step_t step) {
     plan.record.id = w->own->id;
     plan.record.term = w->verdict->term;
     plan.record.leader = w->verdict->primary.node;
-    if (is_new) plan.record.bytes = wanted_bytes(w);
+    if (is_new) plan.record.bytes = first_bytes(w);
     if (step == STEP(GROW)) plan.record.bytes = grown_bytes(w);
     if (step == STEP(CONNECT)) plan.record.peer = other_copy(w)->node;
     plan.is_current = w->verdict->is_whole && w->record && !has_failed(w);

@@ -195,6 +195,47 @@ Test(replica_plan, after_a_restore_a_primary_reports_its_device_and_keeps_its_fi
     cr_expect(plan.step == REPLICA_STEP(GROW) && plan.record.bytes == LARGE);
 }
 
+// The claim asks for more than the nodes may have.
+Test(replica_plan, a_second_copy_is_made_with_the_size_of_the_primary)
+{
+    verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
+    verdict.second = volume_copy_new("b", TERM, COPY_NEW);
+    verdict.primary.bytes = SMALL;
+    const Replicas__Facts facts = {0};
+    const replica_memory_t memory = {.granted_epoch = verdict.epoch};
+    const replica_plan_t plan = replica_plan(&(replica_view_t){.node = "b",
+                                                               .facts = &facts,
+                                                               .memory = &memory,
+                                                               .verdict = &verdict,
+                                                               .bytes = LARGE,
+                                                               .address = ""});
+    cr_expect_eq(plan.step, REPLICA_STEP(REBUILD));
+    cr_expect_eq(plan.record.bytes, SMALL);
+}
+
+Test(replica_plan, a_primary_whose_file_system_cannot_grow_asks_for_a_copy_of_its_whole_device)
+{
+    verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
+    verdict.second = volume_copy_new("b", TERM, COPY_NEW);
+    verdict.primary.bytes = SMALL;
+    Replicas__Record record = {.id = TERM, .term = TERM, .peer = "b", .bytes = LARGE};
+    const Replicas__Facts facts = {.record = &record,
+                                   .setup = &(Replicas__Setup){.id = TERM, .is_attached = true},
+                                   .device = &(Replicas__Device){.is_primary = true,
+                                                                 .disk = REPLICA_DISK(GOOD)},
+                                   .device_bytes = LARGE,
+                                   .is_served = true};
+    replica_memory_t memory = {0};
+    replica_memory_end_step(&memory, REPLICA_STEP(GROW_FILES), "resize2fs failed", LARGE);
+    const replica_plan_t plan = replica_plan(&(replica_view_t){.node = "a",
+                                                               .facts = &facts,
+                                                               .memory = &memory,
+                                                               .verdict = &verdict,
+                                                               .bytes = LARGE,
+                                                               .address = ""});
+    cr_expect(plan.writes && plan.next.primary.bytes == LARGE);
+}
+
 Test(replica_plan, a_disk_that_hangs_is_reported_while_a_step_waits_for_it)
 {
     verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
