@@ -299,11 +299,13 @@ static copies_view_t view_of(const copies_work_t *w) {
 }
 
 // ---- writes -------------------------------------------------------------------------------------
-// It is deleted with its volume.
+// It is deleted with its volume, or before it by a deletion in the foreground. A deleted volume
+// that is still bound needs it again.
 static void make_secret(const copies_work_t *w) {
     const char *name = arena_printf(w->arena, VERDICT_SECRET_PREFIX "%s", w->record->name);
     if (informer_get(controller_cache(w->c, SECRETS), VERDICT_SECRET_NAMESPACE, name) ||
-        w->volume->metadata->deletiontimestamp)
+        volume_is_ending(w->volume) ||
+        REPEATED_HAS(w->volume->metadata, finalizers, "foregroundDeletion"))
         return;
     Core__Secret *secret = msg_new(w->arena, &core__secret__descriptor);
     Core__Secret__DataEntry *entry = msg_new(w->arena, &core__secret__data_entry__descriptor);

@@ -357,6 +357,20 @@ Test(copies, a_node_changes_only_what_is_its_own)
     }
 }
 
+Test(copies, a_bound_volume_has_its_secret_after_a_deletion_in_the_foreground)
+{
+    start_database(BY_DEFAULT);
+    Api__Delete options = API__DELETE__INIT;
+    options.propagation = "Foreground";
+    rig_delete_with(rig, "v1", "PersistentVolume", "", volume, &options);
+    cr_assert_not(rig->err);
+    rig_run(rig, 10000);
+    cr_expect_str_eq(field("PersistentVolume", volume, "status.phase"), "Bound");
+    rig_get(rig, "v1", "Secret", VERDICT_SECRET_NAMESPACE,
+            arena_printf(&rig->arena, VERDICT_SECRET_PREFIX "%s", volume));
+    cr_expect_not(rig->err);
+}
+
 Test(copies, an_applied_export_keeps_the_stored_verdict)
 {
     start_database(BY_DEFAULT);
