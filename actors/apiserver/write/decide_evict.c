@@ -107,6 +107,11 @@ static bool check_budgets(deciding_t *d, const Core__Pod *pod) {
 }
 
 // ---- replicated volumes -------------------------------------------------------------------------
+static bool can_second_take_over(deciding_t *d, const verdict_t *verdict) {
+    const Core__Node *node = decide_find(d, &node_kind, "", verdict->second.node);
+    return verdict->is_whole && node && node_is_ready(node->status);
+}
+
 // The pod could start on no other node, and its node is about to be switched off.
 static bool check_copies(deciding_t *d, const Core__Pod *pod) {
     for (size_t i = 0; counts(pod) && i < pod->spec->n_volumes; i++) {
@@ -118,11 +123,12 @@ static bool check_copies(deciding_t *d, const Core__Pod *pod) {
                 ? decide_find(d, &persistentvolume_kind, "", claim->spec->volumename)
                 : NULL;
         verdict_t verdict;
-        if (volume && verdict_of(d->arena, volume, &verdict) && !verdict.is_whole)
+        if (volume && verdict_of(d->arena, volume, &verdict) && !can_second_take_over(d, &verdict))
             return decide_fail(d, status_new(d->arena, 429, "TooManyRequests",
                                              arena_printf(d->arena,
                                                           "Cannot evict pod while the second copy "
-                                                          "of its claim %s is not current.",
+                                                          "of its claim %s is not current, or its "
+                                                          "node is not Ready.",
                                                           name)));
     }
     return true;
