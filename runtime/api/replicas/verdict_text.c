@@ -71,15 +71,17 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
 static const char *explain_second(arena_t *arena, const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     const char *node = v->second.node;
-    if (!*node) return "no other node is Ready and has the label " LABEL_DRBD "=true";
+    if (!*node)
+        return "a copy needs another node that is Ready, not cordoned, allowed by the class, and "
+               "labelled " LABEL_DRBD "=true";
     if (!v->port)
         return arena_printf(arena, "the cluster already has %d volumes with two copies",
                             VERDICT_PORTS);
     if (!s->second_is_ready)
-        return arena_printf(
-            arena,
-            "%s is not Ready. After 10 minutes a third node takes its place, if there is one",
-            node);
+        return arena_printf(arena,
+                            "%s is not Ready, or was deleted. A third node, if there is one, takes "
+                            "its place after 10 minutes, or at once for a deleted node",
+                            node);
     if (*v->second.problem) return arena_printf(arena, "%s says: %s", node, v->second.problem);
     if (v->second.state == COPY_FAILED)
         return arena_printf(arena, "the disk of %s has failed", node);
