@@ -348,6 +348,14 @@ part_reset() {
     check "no row of its pod is confirmed" has_all_rows
     mend_link
     ctl delete machine "$p" > /dev/null
+
+    scale 0 > /dev/null
+    check "on the last node the claim is deleted" ctl delete pvc data-db-0
+    check "its volume goes" settles prints_no_line data-db-0 ctl get pv
+    check "its data reach the trash" guest_until "$s" 'troupe volume list | grep "^trash/"'
+    check "it is undeleted" master undelete pvc/data-db-0 -n default --yes
+    scale 1 > /dev/null
+    check_served_on "$s" "with one node"
 }
 
 part_replicate() {

@@ -35,7 +35,7 @@ typedef struct {
     const Core__Node *node;  // selected for its first pod; NULL: none yet
     const char *waiting_pod; // a pod without node that needs the claim; NULL: none
     bool is_used;            // by a pod that has a node
-    bool lacks_nodes;        // its class is replicated, and fewer than two nodes can have a copy
+    bool lacks_nodes;        // it is new and replicated, and fewer than two nodes can have a copy
     bool is_first_use;       // a pod has run on its local-path volume, which does not say so yet
 } claim_view_t;
 

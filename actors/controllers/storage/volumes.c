@@ -219,13 +219,18 @@ static const Core__Node *node_of(controller_t *c, const claim_view_t *v) {
     return is_ours ? any_node(c, v) : NULL;
 }
 
-static size_t count_nodes_of_class(controller_t *c, const Storage__StorageClass *class) {
-    const Core__NodeSelector *allowed = class_nodes(controller_arena(c), class);
+// A new replicated volume needs two nodes. Data that wait for the claim need only their own.
+static bool lacks_nodes(controller_t *c, const claim_view_t *v) {
+    if (!v->class || !class_is_replicated(v->class)) return false;
+    const Core__NodeSelector *allowed = class_nodes(controller_arena(c), v->class);
     records_t all = informer_all(controller_cache(c, NODES));
     size_t count = 0;
-    for (size_t i = 0; i < all.len; i++)
-        count += node_is_selected(allowed, RECORD_AS(Core__Node, all.at[i]));
-    return count;
+    for (size_t i = 0; i < all.len; i++) {
+        const Core__Node *node = RECORD_AS(Core__Node, all.at[i]);
+        if (!node_is_selected(allowed, node)) continue;
+        if (++count == 2 || node_awaits_claim(controller_arena(c), node, v->claim)) return false;
+    }
+    return true;
 }
 
 static bool has_unused_folder(const Core__PersistentVolume *volume) {
@@ -260,7 +265,7 @@ static claim_view_t view_of(controller_t *c, const record_t *r) {
     if (claim_is_bound(claim)) return v;
     if (!class) v.default_class = default_class(c);
     v.node = node_of(c, &v);
-    v.lacks_nodes = v.class && class_is_replicated(v.class) && count_nodes_of_class(c, v.class) < 2;
+    v.lacks_nodes = lacks_nodes(c, &v);
     records_t volumes = controller_by(c, VOLUMES, index_by_volume_class, or_empty(class));
     // A volume whose claimRef names this claim may have any storage class.
     records_t reserved = controller_by(c, VOLUMES, index_by_claim_name, r->name);

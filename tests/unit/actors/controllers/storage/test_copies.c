@@ -1,6 +1,7 @@
 // Replicated volumes in a simulated cluster. The test writes what the nodes would report.
 #include "actors/controllers/storage/copies_pods.h"
 #include "actors/kubelet/kubelet.h"
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/replicas/verdict.h"
 #include "runtime/client/api_client.h"
 #include "support/cluster.h"
@@ -122,6 +123,20 @@ Test(copies, a_claim_waits_for_two_nodes_with_drbd)
     volume = field("PersistentVolumeClaim", "v-db-0", "spec.volumeName");
     cr_expect_str_eq(stored().second.node, "node-3");
     cr_expect_eq(stored().port, VERDICT_FIRST_PORT);
+}
+
+Test(copies, data_that_wait_for_a_claim_need_no_second_node)
+{
+    patch("Node", "node-1",
+          "{\"metadata\":{\"annotations\":{\"" ANNOTATION_AWAITED "\":\",default/v-db-0,\"}}}");
+    create_set("");
+    cr_assert_str_eq(field("PersistentVolumeClaim", "v-db-0", "status.phase"), "Bound");
+    volume = field("PersistentVolumeClaim", "v-db-0", "spec.volumeName");
+    cr_expect_str_eq(stored().primary.node, "node-1");
+    cr_expect_str_empty(stored().second.node);
+    offer("node-2");
+    rig_run(rig, 30000);
+    cr_expect_str_eq(stored().second.node, "node-2");
 }
 
 Test(copies, the_pod_of_a_lost_node_is_replaced_only_after_the_takeover)
@@ -288,10 +303,20 @@ Test(copies, a_pod_that_prevents_the_failover_is_named_until_it_is_deleted)
     cr_expect_str_empty(bound_pod());
 }
 
+static const char eviction[] = "{kind: Eviction, apiVersion: policy/v1, metadata: {name: db-0}}";
+
+// The kernel keeps the copy current while Troupe is stopped on its node.
+Test(copies, an_eviction_waits_for_the_node_of_a_current_second_copy)
+{
+    start_database(BY_DEFAULT);
+    sim_crash_process(rig->sim, "node-2");
+    rig_run(rig, 60000);
+    cr_assert(stored().is_whole);
+    cr_expect(strstr(rig_create_below(rig, "Pod", "db-0", "eviction", eviction), "is not Ready"));
+}
+
 Test(copies, an_eviction_waits_for_the_second_copy_and_then_moves_the_volume)
 {
-    static const char eviction[] =
-        "{kind: Eviction, apiVersion: policy/v1, metadata: {name: db-0}}";
     start_database(BY_DEFAULT);
     verdict_t next = next_verdict();
     next.is_whole = false;
