@@ -184,6 +184,7 @@ part_promote() {
     guest_power_cut "$p"
     mend_link
     check "the only current copy is lost: status names the command" settles says "LOSE the newer writes: sudo troupe volume promote default/data-db-0 $s"
+    check "the verdict says that the primary is away" settles verdict .primaryAway
     check "the outdated copy does not take over" writes_stand
     check_text "the command names the loss" "All that only $p has is LOST" "$(master volume promote default/data-db-0 "$s" --yes 2>&1)"
     check "the pod runs on the older data" settles runs_on "$s"
@@ -331,7 +332,9 @@ part_trash() {
         check_text "$name has it in the trash" "^trash/${volume}[.0-9]* .*last primary $p" "$(guest $name troupe volume list)"
         check "$name has no device and no rules" guest_until $name '! grep cs: /proc/drbd && ! nft list tables | grep drbd && ! losetup | grep disk.img'
     done
-    guest "$p" "rm -r /var/lib/troupe/volumes/.trash/$volume*" > /dev/null
+    guest "$p" 'systemctl stop troupe' > /dev/null
+    check "an undelete finds the data while the last primary is away" prints_no_line EMPTY master undelete pvc/data-db-0 -n default --dry-run
+    guest "$p" "rm -r /var/lib/troupe/volumes/.trash/$volume*; systemctl start troupe" > /dev/null
     check "it is undeleted from the second copy" master undelete pvc/data-db-0 -n default --yes
     scale 1 > /dev/null
     check_whole "after the undelete"
@@ -422,7 +425,7 @@ part_backup() {
     for name in w1 w2; do guest_boot $name; guest $name "mount -T /etc/volumes.fstab -a; rm -r $folder; systemctl enable --now troupe" > /dev/null; done
     guest "$p" "mkdir -p $WORK && cp -a /root/location $WORK" > /dev/null
     check "status says that both copies are lost" settles says "cannot take over.*missing.*promote default/data-db-0 $p"
-    check_text "the data are fetched" "restored on $p" "$(master restore --volumes 2>&1)"
+    check_text "the data are fetched" "restored on $p.*promote default/data-db-0 $p" "$(master restore --volumes 2>&1 | tr '\n' ' ')"
     check_text "promote says what they lack" 'from a backup.*is LOST.*takes over' "$(master volume promote default/data-db-0 "$p" --yes 2>&1 | tr '\n' ' ')"
     : > "$LEDGER"
     scale 1 > /dev/null

@@ -109,7 +109,8 @@ static bool check_budgets(deciding_t *d, const Core__Pod *pod) {
 // ---- replicated volumes -------------------------------------------------------------------------
 static bool can_second_take_over(deciding_t *d, const verdict_t *verdict) {
     const Core__Node *node = decide_find(d, &node_kind, "", verdict->second.node);
-    return verdict->is_whole && node && node_is_ready(node->status);
+    return verdict->is_whole && node && node_is_ready(node->status) &&
+           !node_is_restarting(node->status);
 }
 
 // The pod could start on no other node, and its node is about to be switched off.
@@ -128,7 +129,7 @@ static bool check_copies(deciding_t *d, const Core__Pod *pod) {
                                              arena_printf(d->arena,
                                                           "Cannot evict pod while the second copy "
                                                           "of its claim %s is not current, or its "
-                                                          "node is not Ready.",
+                                                          "node is stopped or not Ready.",
                                                           name)));
     }
     return true;

@@ -72,6 +72,7 @@ static void change(const copies_view_t *view, verdict_t *next) {
 bool copies_plan(const copies_view_t *view, verdict_t *ret_next) {
     *ret_next = verdict_next(view->verdict, view->revision);
     change(view, ret_next);
+    ret_next->is_primary_away = !ret_next->is_whole && !view->primary_is_ready;
     return !verdict_is_same(view->verdict, ret_next) ||
            view->revision - view->verdict->epoch >= REFRESH_REVISIONS;
 }

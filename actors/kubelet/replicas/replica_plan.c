@@ -262,10 +262,11 @@ static replica_wish_t leave_ended_volume(replica_work_t *w) {
     return WRITE;
 }
 
-// Its data are given up only while the primary serves.
+// Its data are given up only while the primary serves. A lost node keeps its last state.
 static replica_wish_t rebuild(const replica_work_t *w) {
     if (w->facts->setup) return stop(w, false);
-    const bool may_go = !w->verdict->is_whole && w->verdict->primary.state == COPY_SERVING;
+    const verdict_t *v = w->verdict;
+    const bool may_go = !v->is_whole && v->primary.state == COPY_SERVING && !v->is_primary_away;
     return may_go ? after_write(STEP(REBUILD)) : NOTHING;
 }
 
@@ -367,7 +368,7 @@ static const char *problem_of(const replica_work_t *w, replica_wish_t wish) {
     const bool is_made = w->own->state != COPY_NEW && w->own->state != COPY_CHOSEN;
     // An outdated second copy is made anew.
     if ((w->is_primary || w->verdict->is_whole) && is_made && (!w->record || w->facts->is_replaced))
-        return "the files of its copy are missing or replaced; check the disk of the volumes";
+        return VERDICT_FILES_MISSING;
     // A step that is tried again keeps its problem until it has worked.
     return wish.step == STEP(CONNECT) || w->verdict->is_whole || m->connects < REFUSED_CONNECTS
                ? ""

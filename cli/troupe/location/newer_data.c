@@ -61,7 +61,14 @@ const char *newer_data_advise(const newer_data_t *d, arena_t *arena, const cover
     for (size_t i = 0; i < d->folders.len; i++) {
         const node_folder_t *f = &d->folders.at[i];
         if (is_folder_of(f, v) && streq(f->node, node)) return NULL;
-        if (is_folder_of(f, v))
+        if (is_folder_of(f, v) && volume_is_replicated(v->volume))
+            advice = arena_printf(
+                arena,
+                "%1$s has its folder, which may be newer or older than the copy. `sudo troupe "
+                "volume list` there says if it is not usable. To use it, type `sudo troupe volume "
+                "promote %2$s %1$s`",
+                f->node, v->claim);
+        else if (is_folder_of(f, v))
             advice = arena_printf(
                 arena,
                 "%1$s has its folder, which may be newer or older than the copy. "

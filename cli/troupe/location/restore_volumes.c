@@ -48,6 +48,10 @@ static err_t fetch(const volumes_restore_t *r, const covered_volume_t *v, const 
         printf("%s: starts empty, since it has opted out of backups\n", v->claim);
     else
         printf("%s: restored on %s, as of %s\n", v->claim, node->metadata->name, answer);
+    if (volume_is_replicated(v->volume))
+        printf("%1$s: if `troupe status` still names it, type `sudo troupe volume promote %1$s "
+               "%2$s`\n",
+               v->claim, node->metadata->name);
     if (r->newer.silent.len)
         printf("%s: if it has moved since, a node that does not answer has newer data:%s\n",
                v->claim, r->newer.silent.at);

@@ -13,7 +13,7 @@ typedef struct {
     const char *claim, *node;
     const Core__PersistentVolume *volume;
     verdict_t verdict;
-    int64_t age_ms;   // since the node's file was last written
+    int64_t age_ms;   // since the node's file was last written, also by DRBD at a start
     int64_t id, term; // the copy's record has these; 0: there is no record
 } promotion_t;
 
@@ -83,7 +83,10 @@ static const char *describe(const promotion_t *p) {
     const bool is_recorded = own && own->id == p->id && own->term <= p->term;
     text_addf(&text, "Claim %s goes on with the copy on %s", p->claim, p->node);
     if (p->id)
-        text_addf(&text, ", which was last written %s ago.\n", human_duration(p->arena, p->age_ms));
+        text_addf(
+            &text,
+            ", which is at least %s old. It may be much older if that node has restarted since.\n",
+            human_duration(p->arena, p->age_ms));
     else
         text_add(&text,
                  ". That file was put there, as from a backup, and lacks all later writes.\n");

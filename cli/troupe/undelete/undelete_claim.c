@@ -96,6 +96,13 @@ static err_t search_nodes(const undelete_claims_t *c, const Meta__ObjectMeta *cl
     return err;
 }
 
+// Only a second copy that was current at the deletion answers. Without one, `own` is the result.
+static err_t search_second_copy(const undelete_claims_t *c, const Meta__ObjectMeta *claim,
+                                err_t own, const char **ret_node) {
+    why_t why;
+    return search_nodes(c, claim, ret_node, &why) || !*ret_node ? own : ERR_OK;
+}
+
 // Returns the node whose trash has the data, or NULL.
 static err_t find_data(const undelete_claims_t *c, const Meta__ObjectMeta *claim,
                        const Core__PersistentVolume *deleted, const char **ret_node, why_t *why) {
@@ -103,6 +110,8 @@ static err_t find_data(const undelete_claims_t *c, const Meta__ObjectMeta *claim
     err_t err = find_node(c, deleted, ret_node, why);
     if (!err && *ret_node) err = call(c, *ret_node, VOLUME_FIND, claim, "", &answer, why);
     if (!streq(answer, VOLUME_PRESENT)) *ret_node = NULL;
+    if (err && deleted && volume_is_replicated(deleted))
+        return search_second_copy(c, claim, err, ret_node);
     if (err || *ret_node || (deleted && !volume_local_folder(deleted))) return err;
     return search_nodes(c, claim, ret_node, why);
 }

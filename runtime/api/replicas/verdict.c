@@ -114,6 +114,7 @@ bool verdict_parse(arena_t *arena, const char *text, verdict_t *ret) {
                        .is_whole = is_true_at(map, "whole"),
                        .is_doubted = is_true_at(map, "doubted"),
                        .is_moving = is_true_at(map, "moving"),
+                       .is_primary_away = is_true_at(map, "primaryAway"),
                        .handover = (handover_t)handover,
                        .percent = number_at(map, "percent", -1)};
     const bool has_port =
@@ -146,6 +147,7 @@ const char *verdict_print(arena_t *arena, const verdict_t *v) {
     json_addf(&out, "{'whole':%s", json_bool(v->is_whole));
     if (v->is_doubted) json_addf(&out, ",'doubted':true");
     if (v->is_moving) json_addf(&out, ",'moving':true");
+    if (v->is_primary_away) json_addf(&out, ",'primaryAway':true");
     if (v->handover) json_addf(&out, ",'handover':'%s'", handovers[v->handover]);
     if (v->percent >= 0) json_addf(&out, ",'percent':%lld", (long long)v->percent);
     add_copy(&out, "primary", &v->primary);
@@ -175,7 +177,8 @@ bool verdict_is_same(const verdict_t *a, const verdict_t *b) {
     return a->term == b->term && a->port == b->port && is_same_copy(&a->primary, &b->primary) &&
            is_same_copy(&a->second, &b->second) && a->is_whole == b->is_whole &&
            a->is_doubted == b->is_doubted && a->is_moving == b->is_moving &&
-           a->handover == b->handover && a->percent == b->percent;
+           a->is_primary_away == b->is_primary_away && a->handover == b->handover &&
+           a->percent == b->percent;
 }
 
 const volume_copy_t *verdict_copy_on(const verdict_t *verdict, const char *node) {

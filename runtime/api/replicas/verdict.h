@@ -17,6 +17,9 @@
 #define VERDICT_SECRET_KEY       "secret"
 // The problem of a copy whose node may be unable to end its pods.
 #define VERDICT_DISK_HANGS       "its disk of the volumes does not answer; see `dmesg` there"
+// The problem of a copy that only a person can bring back.
+#define VERDICT_FILES_MISSING \
+    "the files of its copy are missing or replaced; check the disk of the volumes"
 
 enum {
     VERDICT_FIRST_PORT = 23000,
@@ -59,10 +62,11 @@ typedef struct {
     int64_t term;  // the epoch of the last promotion or change of the copies
     int64_t port;  // 0: none yet
     volume_copy_t primary, second;
-    const char *former; // keeps an outdated copy until the volume is whole again; NULL: no node
-    bool is_whole;      // the second copy has every confirmed write
-    bool is_doubted;    // the store may have gone back; the nodes' records decide
-    bool is_moving;     // a person wants the pods on the node of the second copy
+    const char *former;   // keeps an outdated copy until the volume is whole again; NULL: no node
+    bool is_whole;        // the second copy has every confirmed write
+    bool is_doubted;      // the store may have gone back; the nodes' records decide
+    bool is_moving;       // a person wants the pods on the node of the second copy
+    bool is_primary_away; // the volume is not whole, and the primary's node is not Ready
     handover_t handover;
     int64_t percent; // of a sync; -1: none runs
 } verdict_t;

@@ -24,6 +24,19 @@ static const char *explain_doubt(arena_t *arena, const verdict_scene_t *s) {
                         cause, s->claim);
 }
 
+// Returns how to go on with the node of the primary, or "".
+static const char *advise_on_primary(arena_t *arena, const verdict_scene_t *s) {
+    const volume_copy_t *primary = &s->verdict->primary;
+    const char *how = NULL;
+    if (primary->state == COPY_FAILED)
+        how = "To go on with that copy, repair its disk";
+    else if (streq(primary->problem, VERDICT_FILES_MISSING))
+        how = "To go on with a backup, fetch it by `sudo troupe restore --volumes`";
+    return how && s->primary_is_ready ? arena_printf(arena, " %s, and type: " PROMOTE " %s %s", how,
+                                                     s->claim, primary->node)
+                                      : "";
+}
+
 static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     const char *node = v->primary.node;
@@ -45,12 +58,7 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
                             "and if the pods can run there and do not tolerate the loss.",
                             start, v->second.node);
     const char *older = verdict_has_usable_second(v) ? v->second.node : v->former;
-    const char *own =
-        s->primary_is_ready && v->primary.state == COPY_FAILED
-            ? arena_printf(arena,
-                           " To go on with that copy, repair its disk, and type: " PROMOTE " %s %s",
-                           s->claim, node)
-            : "";
+    const char *own = advise_on_primary(arena, s);
     // A node gives its earlier copy up only while the primary serves.
     if (!older && *v->second.node && v->second.state == COPY_NEW)
         return arena_printf(arena,

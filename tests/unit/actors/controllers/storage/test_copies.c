@@ -310,9 +310,30 @@ Test(copies, an_eviction_waits_for_the_node_of_a_current_second_copy)
 {
     start_database(BY_DEFAULT);
     sim_crash_process(rig->sim, "node-2");
-    rig_run(rig, 60000);
+    rig_patch(rig, "v1", "Node", "", "node-2", "status", API__PATCH__TYPE__MERGE,
+              "{\"status\":{\"conditions\":[{\"type\":\"Ready\",\"status\":\"True\","
+              "\"reason\":\"KubeletRestarting\"}]}}");
+    cr_assert_not(rig->err);
+    cr_expect(strstr(rig_create_below(rig, "Pod", "db-0", "eviction", eviction), "is stopped"));
+    rig_run(rig, 600000);
     cr_assert(stored().is_whole);
-    cr_expect(strstr(rig_create_below(rig, "Pod", "db-0", "eviction", eviction), "is not Ready"));
+    cr_assert_str_eq(field("Node", "node-2", "status.conditions[0].status"), "Unknown");
+    cr_expect(strstr(rig_create_below(rig, "Pod", "db-0", "eviction", eviction), "not Ready"));
+}
+
+Test(copies, the_verdict_says_when_the_only_current_copy_is_away)
+{
+    start_database(BY_DEFAULT);
+    verdict_t next = next_verdict();
+    next.is_whole = false;
+    cr_assert_str_empty(write_as("node-1", &next));
+    cr_expect_not(stored().is_primary_away);
+    sim_crash_process(rig->sim, "node-1");
+    rig_run(rig, 3000);
+    cr_expect(stored().is_primary_away);
+    sim_restart_process(rig->sim, "node-1");
+    rig_run(rig, 10000);
+    cr_expect_not(stored().is_primary_away);
 }
 
 Test(copies, an_eviction_waits_for_the_second_copy_and_then_moves_the_volume)

@@ -213,6 +213,19 @@ Test(replica_plan, a_second_copy_is_made_with_the_size_of_the_primary)
     cr_expect_eq(plan.record.bytes, SMALL);
 }
 
+Test(replica_plan, no_second_copy_is_made_for_a_lost_primary)
+{
+    verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
+    verdict.second = volume_copy_new("b", TERM, COPY_NEW);
+    const Replicas__Facts facts = {0};
+    const replica_memory_t memory = {.granted_epoch = verdict.epoch};
+    const replica_view_t view = {
+        .node = "b", .facts = &facts, .memory = &memory, .verdict = &verdict, .address = ""};
+    cr_expect_eq(replica_plan(&view).step, REPLICA_STEP(REBUILD));
+    verdict.is_primary_away = true;
+    cr_expect_not(replica_plan(&view).step);
+}
+
 Test(replica_plan, a_primary_whose_file_system_cannot_grow_asks_for_a_copy_of_its_whole_device)
 {
     verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);

@@ -44,3 +44,23 @@ Test(newer_data, only_a_folder_that_can_be_newer_gives_advice)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(newer_data, the_other_copy_of_a_replicated_volume_is_promoted)
+{
+    arena_t arena = {0};
+    covered_volume_t volume = {
+        .volume = build(&arena, persistentvolume_kind.type,
+                        "spec.persistentVolumeSource.csi.driver=" REPLICATED_DRIVER "; "
+                        "spec.persistentVolumeSource.csi.volumeHandle=v"),
+        .claim = "a/db",
+        .has_claim = true};
+    newer_data_t data = {0};
+    const node_folder_t folder = {.node = "other", .name = "v", .claim = "a/db"};
+    vec_push(&data.folders, folder);
+    const char *advice = newer_data_advise(&data, &arena, &volume, "own",
+                                           (covered_volumes_t){.at = &volume, .len = 1});
+    cr_expect(strstr(or_empty(advice), "volume promote a/db other"));
+    newer_data_done(&data);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

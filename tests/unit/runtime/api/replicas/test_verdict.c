@@ -34,7 +34,7 @@ Test(verdict, it_is_read_as_it_was_written)
                                .is_heard = true,
                                .leader = "a",
                                .peer = "c"};
-    v.is_doubted = v.is_moving = true;
+    v.is_doubted = v.is_moving = v.is_primary_away = true;
     v.handover = HANDOVER_URGENT;
     v.percent = 0;
     cr_assert(verdict_parse(&arena, verdict_print(&arena, &v), &read));
@@ -95,6 +95,18 @@ Test(verdict, only_a_complete_outdated_copy_is_offered_for_promotion)
     cr_expect_not(strstr(problem(&v, false), "promote"));
     v.primary.state = COPY_FAILED;
     cr_expect(strstr(problem(&v, true), "promote ns/c a"));
+}
+
+Test(verdict, a_primary_without_files_and_without_a_current_second_copy_is_sent_to_the_backup)
+{
+    verdict_t v = whole();
+    v.is_whole = false;
+    v.primary.state = COPY_STOPPED;
+    v.primary.problem = VERDICT_FILES_MISSING;
+    for (v.second.state = COPY_NEW; v.second.state <= COPY_FAILED; v.second.state++)
+        cr_expect(
+            strstr(problem(&v, true), "--volumes`, and type: sudo troupe volume promote ns/c a"));
+    cr_expect_not(strstr(problem(&v, false), "--volumes"));
 }
 
 static verdict_t stored(const verdict_t *v) {
