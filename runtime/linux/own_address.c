@@ -93,11 +93,13 @@ static const char *of_default_route_ipv6(arena_t *arena) {
 }
 
 // ---- both families ------------------------------------------------------------------------------
-// Connecting a datagram socket sends nothing, but chooses the way out (TEST-NET-3, RFC 5737).
+#define FAR_ADDRESS "203.0.113.1" // TEST-NET-3 of RFC 5737
+
+// Connecting a datagram socket sends nothing, but chooses the way out.
 static const char *of_default_route(arena_t *arena, ip_family_t family) {
     if (family == IP_V6) return of_default_route_ipv6(arena);
     struct sockaddr_storage to, from;
-    socklen_t len = ip_to_sockaddr(ip_parse("203.0.113.1"), 9, &to), from_len = sizeof from;
+    socklen_t len = ip_to_sockaddr(ip_parse(FAR_ADDRESS), 9, &to), from_len = sizeof from;
     CLEANUP(close_fdp) int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     bool has_route = fd >= 0 && connect(fd, (struct sockaddr *)&to, len) == 0 &&
                      getsockname(fd, (struct sockaddr *)&from, &from_len) == 0;
@@ -109,6 +111,26 @@ static bool is_bridge(int fd, const char *device) {
     struct ifreq ask = {.ifr_data = (void *)&info};
     snprintf(ask.ifr_name, sizeof ask.ifr_name, "%s", device);
     return ioctl(fd, SIOCETHTOOL, &ask) == 0 && streq(info.driver, "bridge");
+}
+
+// If the interface of the default route has lost its address, the kernel borrows any other source,
+// also that of the pods' bridge. A bridge is the machine's own only if the route leaves by it.
+static bool is_borrowed_source(int fd, const char *device) {
+    if (has_prefix(device, "troupe-")) return true;
+    if (!is_bridge(fd, device)) return false;
+    netlink_t *netlink = NULL;
+    why_t why;
+    if (netlink_new(&netlink, &why)) return false;
+    const unsigned out = netlink_way_to(netlink, ip_parse(FAR_ADDRESS)).device;
+    netlink_destroy(&netlink);
+    return out && out != if_nametoindex(device);
+}
+
+static int prefix_bits(const struct sockaddr *netmask) {
+    const ip_t mask = ip_from_sockaddr(netmask);
+    int bits = 0;
+    for (size_t i = 0; i < ip_len(mask); i++) bits += __builtin_popcount(mask.at[i]);
+    return bits;
 }
 
 own_addresses_t own_addresses(arena_t *arena, ip_family_t family) {
@@ -128,7 +150,10 @@ own_addresses_t own_addresses(arena_t *arena, ip_family_t family) {
         bool is_up = (at->ifa_flags & (IFF_UP | IFF_LOOPBACK)) == IFF_UP;
         list[found.len++] = (own_address_t){text, arena_strdup(arena, at->ifa_name),
                                             is_up && !is_bridge(fd, at->ifa_name) &&
-                                                !has_prefix(at->ifa_name, "troupe-")};
+                                                !has_prefix(at->ifa_name, "troupe-"),
+                                            prefix_bits(at->ifa_netmask)};
+        if (family == IP_V4 && streq(text, found.of_route) && is_borrowed_source(fd, at->ifa_name))
+            found.of_route = "";
     }
     freeifaddrs(all);
     found.at = list;
@@ -144,11 +169,16 @@ const own_address_t *own_addresses_find(const own_addresses_t *all, const char *
 const char *own_address(arena_t *arena) {
     for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
         const own_addresses_t all = own_addresses(arena, family);
-        if (*all.of_route) return all.of_route;
+        if (*all.of_route && !own_address_is_link_local(all.of_route)) return all.of_route;
         for (size_t i = 0; i < all.len; i++)
-            if (all.at[i].is_usable) return all.at[i].ip;
+            if (all.at[i].is_usable && !own_address_is_link_local(all.at[i].ip))
+                return all.at[i].ip;
     }
     return "";
+}
+
+bool own_address_is_link_local(const char *ip) {
+    return has_prefix(ip, "169.254.") || has_prefix(ip, "fe80:");
 }
 
 bool own_address_is_local(const char *ip) {

@@ -5,8 +5,8 @@
 #include "runtime/format/ip.h"
 
 // The source address of the default route; without one that of any interface that is up, but for
-// loopback and bridges: those are of pods. It is IPv6 only if there is no such IPv4 address.
-// "" : there is none. In the arena.
+// loopback and bridges: those are of pods. It is never link-local, and IPv6 only if there is no such
+// IPv4 address. "" : there is none. In the arena.
 const char *own_address(arena_t *arena);
 
 enum { OWN_ADDRESS_SIZE = 46, OWN_DEVICE_SIZE = 16 }; // with the NUL
@@ -14,10 +14,11 @@ enum { OWN_ADDRESS_SIZE = 46, OWN_DEVICE_SIZE = 16 }; // with the NUL
 typedef struct {
     const char *ip, *device;
     bool is_usable; // its interface is up, and not loopback, a bridge or Troupe's tunnel
+    int bits;       // the length of its prefix
 } own_address_t;
 
 typedef struct {
-    const char *of_route; // the source address of the default route; "": none
+    const char *of_route; // the source address of the default route; "": none, or a pod's device's
     const own_address_t *at;
     size_t len;
 } own_addresses_t;
@@ -25,6 +26,7 @@ typedef struct {
 // Returns all IPv4 addresses of this machine, or its lasting global IPv6 addresses.
 own_addresses_t own_addresses(arena_t *arena, ip_family_t family);
 const own_address_t *own_addresses_find(const own_addresses_t *all, const char *ip); // or NULL
+bool own_address_is_link_local(const char *ip);
 // Can a socket listen on this address?
 bool own_address_is_local(const char *ip);
 

@@ -43,6 +43,8 @@ struct machine_watch {
     bool has_new_keys; // the record of the data folder does not have them yet
     node_address_t address;
     char node_ip[OWN_ADDRESS_SIZE]; // topology->vars.node_ip after a change
+    char node_home[NODE_HOME_SIZE]; // the same for node_home
+    bool has_new_home;              // last-start.yaml does not have it yet
     int64_t due_ms;                 // when the addresses are read again
     int64_t certificates_ms;        // when their dates are checked again
     int64_t place_ms;               // when the place of the volumes is recorded again
@@ -101,6 +103,14 @@ static void update_files(const machine_watch_t *w) {
 }
 
 // ---- changes ------------------------------------------------------------------------------------
+static void follow_home(machine_watch_t *w) {
+    char home[NODE_HOME_SIZE];
+    node_home_print(&w->address.home, home);
+    if (streq(home, or_empty(w->topology->vars.node_home))) return;
+    w->topology->vars.node_home = memcpy(w->node_home, home, sizeof home);
+    w->has_new_home = true;
+}
+
 static bool has_new_address(machine_watch_t *w, int64_t now_ms) {
     if (now_ms < w->due_ms) return false;
     arena_t arena = {0};
@@ -109,9 +119,13 @@ static bool has_new_address(machine_watch_t *w, int64_t now_ms) {
     w->due_ms = node_address_step(&w->address, &machine, now_ms);
     arena_done(&arena);
     const char *found = w->address.current;
-    if (w->address.is_lost && !was_lost && *found)
-        log_warn("troupe", "this machine has lost its address %s; waiting for a new one", found);
-    if (!*found || streq(found, w->topology->vars.node_ip)) return false;
+    if (w->address.is_lost && !was_lost)
+        log_warn("troupe",
+                 "this machine has lost its address %s; the node takes one of another interface "
+                 "after %d s",
+                 found, NODE_ADDRESS_WAIT_MS / 1000);
+    follow_home(w);
+    if (w->address.is_lost || streq(found, w->topology->vars.node_ip)) return false;
     memcpy(w->node_ip, found, sizeof w->node_ip);
     w->topology->vars.node_ip = w->node_ip;
     return true;
@@ -247,7 +261,8 @@ bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
     watch_keys(w);
     if (has_new_disk(w) || has_rotated || w->has_new_keys) data_record_write_keys(w->topology);
     w->has_new_keys = false;
-    if (has_rotated || has_changed) update_files(w);
+    if (has_rotated || has_changed || w->has_new_home) update_files(w);
+    w->has_new_home = false;
     check_certificates(w, now_ms);
     if (now_ms >= w->place_ms) {
         data_place_update(&w->topology->vars);
@@ -274,11 +289,11 @@ static void watch_addresses(machine_watch_t *w) {
     const topology_vars_t *vars = &w->topology->vars;
     arena_t arena = {0};
     last_start_t last;
-    // At boot the interface of the last start may come up later than another one.
-    bool has_home = !last_start_load(&arena, vars->data, &last, NULL) &&
-                    last.vars.node_ip_is_detected &&
-                    !streq(own_addresses(&arena, vars->family).of_route, vars->node_ip);
-    node_address_init(&w->address, has_home ? last.vars.node_ip : vars->node_ip, vars->node_ip);
+    // At boot the address of the last start may still come.
+    bool is_awaited = streq(vars->node_ip, NODE_ADDRESS_NONE) &&
+                      !last_start_load(&arena, vars->data, &last, NULL) &&
+                      last.vars.node_ip_is_detected;
+    node_address_init(&w->address, vars->node_home, is_awaited ? last.vars.node_ip : vars->node_ip);
     arena_done(&arena);
     w->netlink_fd = netlink_watch_open(NETLINK_WATCH_ROUTES_AND_ADDRESSES);
     if (vars->family == IP_V6)

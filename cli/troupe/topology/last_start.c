@@ -13,6 +13,7 @@
 #define GIVEN    "# nodeIP was given by --node-ip.\n"
 #define OF_FILE  "# The flag stands for nodeIP in config.yaml.\n"
 #define RECORDED "# The file in-use records which cluster this folder belongs to.\n"
+#define HOME     "# nodeIP returns to: "
 #define CHECKSUM "# checksum of the values: "
 
 static const config_field_t fields[] = {
@@ -35,6 +36,10 @@ static bool was_detected(arena_t *arena, const char *text, const char *ip) {
 
 static const char *value_of(const last_start_t *start, const config_field_t *f) {
     return or_empty(*(const char *const *)((const char *)start + f->offset));
+}
+
+static const char *home_of(const last_start_t *start) {
+    return start->vars.node_ip_is_detected ? or_empty(start->vars.node_home) : "";
 }
 
 static const char *checksum_line(arena_t *arena, const last_start_t *start) {
@@ -61,6 +66,9 @@ err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t
                  file);
     ret->vars.node_ip_is_detected = !e && was_detected(arena, text, ret->vars.node_ip);
     ret->vars.node_ip_is_of_file = strstr(text, OF_FILE);
+    const char *home = strstr(text, HOME);
+    if (home) home += strlen(HOME);
+    if (home) ret->vars.node_home = arena_strndup(arena, home, strcspn(home, "\n"));
     ret->lacks_origin = !strstr(text, GIVEN) && !strstr(text, DETECTED);
     ret->is_of_earlier_release = !strstr(text, RECORDED);
     return e;
@@ -107,6 +115,7 @@ err_t last_start_save(const last_start_t *start, why_t *why) {
     }
     text_add(&text, start->vars.node_ip_is_detected ? DETECTED : GIVEN);
     if (start->vars.node_ip_is_of_file) text_add(&text, OF_FILE);
+    if (*home_of(start)) text_addf(&text, HOME "%s\n", home_of(start));
     text_add(&text, RECORDED);
     text_add(&text, checksum_line(&arena, start));
     const char *file = last_start_file(&arena, start->vars.data);
@@ -121,6 +130,7 @@ bool last_start_eq(const last_start_t *a, const last_start_t *b) {
     for (const config_field_t *f = fields; f->key; f++)
         if (!streq(value_of(a, f), value_of(b, f))) return false;
     return a->vars.node_ip_is_detected == b->vars.node_ip_is_detected &&
+           streq(home_of(a), home_of(b)) &&
            a->vars.node_ip_is_of_file == b->vars.node_ip_is_of_file &&
            !settings_has_new_flags(vars_settings(&a->vars)) &&
            !settings_has_new_flags(vars_settings(&b->vars)) && a->lacks_origin == b->lacks_origin &&
@@ -130,6 +140,7 @@ bool last_start_eq(const last_start_t *a, const last_start_t *b) {
 void last_start_keep_node_ip(const last_start_t *last, topology_vars_t *vars) {
     if (vars->node_ip) return;
     vars->node_ip = last->vars.node_ip;
+    vars->node_home = last->vars.node_home;
     vars->node_ip_is_detected = last->vars.node_ip_is_detected;
     vars->node_ip_is_of_file = last->vars.node_ip_is_of_file;
 }

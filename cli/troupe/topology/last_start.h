@@ -6,7 +6,8 @@
 //
 // A comment line says whether the address was detected or given. It is no key, since earlier
 // releases refuse unknown keys. Their files have no such line: there the address counts as given if
-// the machine has it and detection would choose another one.
+// the machine has it and detection would choose another one. The home of a detected address
+// (node_address.h) is in a comment, too.
 //
 // Another comment line has a CRC-32C of the values, because a damaged path or address is still
 // valid YAML. A file without that line is not checked.

@@ -35,6 +35,7 @@ typedef struct {
     ip_family_t family;       // in which it is detected; IP_NONE: that of the last start, or any
     bool node_ip_is_of_file;  // given by config.yaml: it follows that file
     option_values_t flags;    // settings on the command line (settings.h)
+    const char *node_home;    // to which a detected address returns (node_home_print), or NULL
 } topology_vars_t;
 
 static inline settings_input_t vars_settings(const topology_vars_t *vars) {

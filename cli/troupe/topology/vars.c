@@ -2,6 +2,7 @@
 #include "cli/troupe/settings/settings.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/node_address.h"
+#include "runtime/base/clock.h"
 #include "runtime/format/ip.h"
 #include <ctype.h>
 #include <errno.h>
@@ -49,20 +50,23 @@ static ip_family_t choose_family(arena_t *arena, const char *data) {
     return ip_is_v6(has_last ? last.vars.node_ip : own_address(arena)) ? IP_V6 : IP_V4;
 }
 
-// `last` NULL: none.
-static const char *detect_node_ip(arena_t *arena, const char *last, ip_family_t family) {
-    const own_addresses_t machine = own_addresses(arena, family);
+// Begins with the address and the home of the last start, if vars has them.
+static void detect_node_ip(arena_t *arena, topology_vars_t *vars) {
+    const own_addresses_t machine = own_addresses(arena, vars->family);
     node_address_t address;
-    node_address_init(&address, last, NULL);
-    (void)node_address_step(&address, &machine, 0);
-    return *address.current ? arena_strdup(arena, address.current) : NODE_ADDRESS_NONE;
+    char home[NODE_HOME_SIZE];
+    node_address_init(&address, vars->node_ip ? vars->node_home : NULL, vars->node_ip);
+    (void)node_address_step(&address, &machine, clock_monotonic_ms());
+    node_home_print(&address.home, home);
+    vars->node_home = arena_strdup(arena, home);
+    vars->node_ip = address.is_lost ? NODE_ADDRESS_NONE : arena_strdup(arena, address.current);
 }
 
 static err_t complete_node_ip(arena_t *arena, topology_vars_t *vars, why_t *why) {
     if (!vars->node_ip) vars->node_ip_is_detected = true;
     if (vars->node_ip_is_detected) {
         if (!vars->family) vars->family = choose_family(arena, vars->data);
-        vars->node_ip = detect_node_ip(arena, vars->node_ip, vars->family);
+        detect_node_ip(arena, vars);
     }
     if (!*vars->node_ip) vars->node_ip = NODE_ADDRESS_NONE;
     ip_t ip = ip_parse(vars->node_ip);

@@ -45,9 +45,21 @@ soon "a pod reaches the API" pod_reaches_api client
 check "both pods are Ready" ctl wait --for=condition=Ready pod --all --timeout=60s
 before=$(containers)
 
-# A second uplink with a better route, as a VPN adds it. The move below is the first restart.
+# A second uplink with a better route, as a VPN adds it.
 printf 'link add vpn type veth peer name far\naddr add 192.0.2.9/24 dev vpn\nlink set vpn up\nlink set far up\nroute add 128.0.0.0/1 dev vpn\n' | ip -n "$LAB-m1" -batch -
 check_text "a VPN does not change the address" "server: https://${IP_OF[m1]}:6443" "$(t m1 kubeconfig)"
+ip -n "$LAB-m1" addr flush dev eth0
+soon "nor does a gap in the first address" grep -q "has lost its address ${IP_OF[m1]}" "$WORK/m1/data/troupe.log"
+move m1 11
+check_text "the processes were not restarted" '^0$' "$(restarts m1)"
+down m1; ip -n "$LAB-m1" addr flush dev eth0
+check "it starts with only the VPN" t m1 up -d
+soon "and takes its address" endpoints_are 192.0.2.9
+down m1
+check "it starts there again" t m1 up -d
+move m1 11
+soon "and returns when its first address is back" endpoints_are "${IP_OF[m1]}"
+restarted=$(restarts m1)
 ip -n "$LAB-m1" link del vpn
 
 move m1 50
@@ -57,7 +69,7 @@ soon "the kubeconfig and the certificate" serves_by "$WORK/m1/run/kubeconfig"
 soon "a pod reaches the API again" pod_reaches_api client
 host_pod_follows() { [ "$(value pod/host '{.status.hostIP} {.status.podIP}')" = "${IP_OF[m1]} ${IP_OF[m1]}" ]; }
 soon "a pod in the host's network has the new address" host_pod_follows
-check_text "the processes were restarted once" '^1$' "$(restarts m1)"
+check_text "the processes were restarted once" "^$((restarted + 1))$" "$(restarts m1)"
 
 down m1; on m1 hostname renamed; move m1 51
 check "it starts with another host name and address" t m1 up -d
