@@ -1,4 +1,5 @@
 #include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/boot/start_wait.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/topology/data_choice.h"
 #include "cli/troupe/topology/data_record.h"
@@ -99,10 +100,14 @@ err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_cl
     globfree(&found);
     if (err == ERR_OK) return ERR_OK;
     if (err == ERR_PERMISSION) return why_set(why, err, "%s", last.text);
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *awaited = start_wait_reason(&arena, &o->vars);
+    if (awaited)
+        return why_set(why, ERR_UNAVAILABLE, "the start of Troupe waits, and is repeated: %s",
+                       awaited);
     if (data_record_check_stopped(&o->vars, why) || store_is_damaged(&o->vars, why) ||
         lock_check_run_folder(&o->vars, why))
         return ERR_UNAVAILABLE;
-    arena_t arena = {0};
     const char *no_leader = streq(peer, "store") ? store_no_leader(o, &arena, NULL) : NULL;
     if (no_leader)
         why_set(why, ERR_UNAVAILABLE, "%s", no_leader);
@@ -117,7 +122,6 @@ err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_cl
                 "Troupe is not running here: no socket in %s. Start it, or name another folder "
                 "with --run-dir",
                 o->vars.run);
-    arena_done(&arena);
     return ERR_UNAVAILABLE;
 }
 

@@ -1,3 +1,4 @@
+#include "cli/troupe/boot/start_wait.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/install/handover.h"
 #include "cli/troupe/supervisor/unit.h"
@@ -61,6 +62,7 @@ err_t cmd_down(int argc, char **argv, why_t *why) {
                    unit_runs(e ? 0 : pid);
     if (e == ERR_NOT_FOUND) {
         e = by_unit ? unit_stop(true, why) : ERR_OK;
+        if (!e) start_wait_forget(&down.vars);
         if (!e) printf("no cluster runs in %s\n", down.vars.run);
     } else if (!e) {
         e = stop(pid, by_unit, down.wait_s, why);

@@ -2,6 +2,8 @@
 #include "cli/client/client.h"
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/boot/start_wait.h"
+#include "cli/troupe/boot/twin_mark.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/check/former_k3s.h"
 #include "cli/troupe/supervisor/child_status.h"
@@ -13,7 +15,7 @@
 #include "cli/troupe/supervisor/parent.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/supervisor/shutdown.h"
-#include "cli/troupe/supervisor/twin_mark.h"
+#include "cli/troupe/supervisor/start_failure.h"
 #include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/data_choice.h"
@@ -141,6 +143,11 @@ static err_t await_clock(const cluster_options_t *o, const topology_t *t, why_t 
     return ERR_OK;
 }
 
+static void record_start(const topology_t *t) {
+    data_record_write(t);
+    start_wait_forget(&t->vars);
+}
+
 static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     topology_t topology;
     if (o->status_fd) fcntl((int)o->status_fd, F_SETFD, FD_CLOEXEC);
@@ -173,7 +180,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     parent_options_t parent = {.topology = &topology,
                                .topology_file = o->topology,
                                .lock_fd = data_fd,
-                               .on_ready = data_record_write,
+                               .on_ready = record_start,
                                .log = has_log_file(o) ? cluster_log(arena, o) : NULL,
                                .status_fd = o->status_fd ? (int)o->status_fd : -1};
     parent.watch = machine_watch_new(&topology, &parent.topology_file, o->writes_kubeconfig);
@@ -438,8 +445,9 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     if (!e) e = vars_complete(&arena, &o->vars, why);
     if (!e && o->topology == o->builtin && !o->wants_builtin && closed_master_is_wanted(&o->vars))
         o->topology = BUILTIN_CLOSED_MASTER;
-    bool is_unit = !e && !o->background && unit_logs_to_journal();
-    if (is_unit) log_copy_to(cluster_log(&arena, o));
+    const bool is_unit = !o->background && unit_logs_to_journal();
+    if (!e && is_unit) log_copy_to(cluster_log(&arena, o));
+    if (!e && is_unit) e = start_wait_check(&o->vars, why);
     if (!e) e = data_choice_check_copy(&o->vars, why);
     if (!e) e = twin_mark_check(o->vars.data, why);
     if (!e) e = check_record(o, &arena, why);
@@ -455,9 +463,10 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     // The locks are free by now, so the next start may follow at once.
     if (e && o->status_fd) child_status_send((int)o->status_fd, "failed", why->text);
     if (e && is_unit) {
-        log_error("troupe", "%s", why->text);
-        notify_init();
-        notify_send(arena_printf(&arena, "STATUS=" NOTIFY_FAILED "%s", why->text));
+        const topology_vars_t folders = {.data = vars_data(&arena, &o->vars),
+                                         .run = vars_run(&arena, &o->vars),
+                                         .config = vars_config(&arena, &o->vars)};
+        start_failure_report(&folders, e, why->text);
     }
     arena_done(&arena);
     return e;

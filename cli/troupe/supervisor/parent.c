@@ -1,4 +1,5 @@
 #include "cli/troupe/supervisor/parent.h"
+#include "cli/troupe/boot/twin_mark.h"
 #include "cli/troupe/install/handover.h"
 #include "cli/troupe/supervisor/backup_timer.h"
 #include "cli/troupe/supervisor/child_status.h"
@@ -6,7 +7,6 @@
 #include "cli/troupe/supervisor/manifest_watch.h"
 #include "cli/troupe/supervisor/notify.h"
 #include "cli/troupe/supervisor/strikes.h"
-#include "cli/troupe/supervisor/twin_mark.h"
 #include "cli/troupe/topology/placement.h"
 #include "cli/troupe/topology/successor_file.h"
 #include "runtime/base/clock.h"

@@ -1,4 +1,5 @@
 #include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/boot/start_wait.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/settings/settings.h"
@@ -18,7 +19,9 @@ enum {
 // ---- by systemd ---------------------------------------------------------------------------------
 // As cluster_start does in the background: not to serve is an error only with `wait_s`.
 static err_t start_unit(arena_t *arena, const cluster_options_t *o, why_t *why) {
+    start_wait_forget(&o->vars); // a person is waiting, so the first pause must be short
     err_t err = unit_start(why);
+    if (err && !geteuid()) start_wait_forget(&o->vars);
     if (err || unit_await_serving(o->wait_s ? o->wait_s : UP_WAIT_S)) return err;
     if (o->wait_s) return why_set(why, ERR_TIMEOUT, "%s", cluster_missing(arena, o));
     fprintf(stderr, "%s\n", cluster_missing(arena, o));

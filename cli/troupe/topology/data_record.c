@@ -445,6 +445,13 @@ err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) {
     return check_disks(&record, why);
 }
 
+bool data_record_lacks_disk(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_file_t record = record_load(&arena, vars);
+    why_t why;
+    return check_disks(&record, &why) || check_links_to_record(&record, &why);
+}
+
 err_t data_record_check_volume_disk(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, vars);

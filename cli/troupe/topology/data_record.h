@@ -49,7 +49,9 @@ err_t data_record_check_files(const topology_t *t, why_t *why) MUST_USE;
 err_t data_record_check_settings(const topology_t *t, why_t *why) MUST_USE;
 // Checks only that the disks are mounted (needed_disks.h).
 err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) MUST_USE;
-// The same for the disk of the volumes alone.
+// Returns true if that fails, or if the record is behind a link that leads nowhere.
+bool data_record_lacks_disk(const topology_vars_t *vars);
+// Checks only the disk of the volumes.
 err_t data_record_check_volume_disk(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks the data folder and its stores, for a machine on which Troupe does not run.
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) MUST_USE;

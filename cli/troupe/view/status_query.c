@@ -7,6 +7,7 @@
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/backup/volume_coverage.h"
+#include "cli/troupe/boot/start_wait.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/check/former_k3s.h"
 #include "cli/troupe/manifests/manifest_folder.h"
@@ -403,6 +404,7 @@ static const char *find_lost_members(const store_ops_t *o, arena_t *arena) {
 static err_t explain_refusal(arena_t *arena, const topology_vars_t *vars, err_t err, why_t *why) {
     topology_t topology;
     why_t refusal;
+    if (start_wait_reason(arena, vars)) return err;
     if (err != ERR_PERMISSION && data_record_check_disks(vars, why)) return err;
     if (data_place_check_restart(vars, why)) return err;
     if (data_record_check_stopped(vars, NULL)) return err;

@@ -72,7 +72,35 @@ check_text "it serves when the command returns" '^serving$' "$(inside systemctl 
 check_text "and with the machine" "^active enabled$" "$(inside systemctl is-active troupe) $(inside systemctl is-enabled troupe)"
 check "its pods run on" back
 check_text "the node agrees with the API" 'm1: agrees with the API' "$(inside troupe check --no-traffic --wait "$(limit_s 30)" 2>&1)"
+
+# ---- what comes late at a boot -----------------------------------------------------------------------------------
+attempts() { inside systemctl show --value -p NRestarts troupe; }
+passes_start_limit() { [ "$(attempts)" -ge 6 ]; }
+waits_for() { grep "the start of Troupe waits.*$1" <<< "$(inside troupe status 2>&1)"; } # REGEX
+boot_unit() { inside troupe down > /dev/null; inside sh -ec "$1; systemctl reset-failed troupe; systemctl start --no-block troupe"; } # COMMANDS
+boot_unit "echo nodeIP: ${IP_OF[m1]} >> /etc/troupe/config.yaml; ip addr del ${IP_OF[m1]}/24 dev eth0"
+check "status names a fixed address that is missing" until_true 30 waits_for "does not have the address ${IP_OF[m1]}"
+check "systemd does not give up" until_true 60 passes_start_limit
+check_text "the log has the cause once" '^1$' "$(inside grep -c 'does not have the address' /var/lib/troupe/troupe.log)"
+inside sh -ec "ip addr add ${IP_OF[m1]}/24 dev eth0; ip route add default via $NET.1"
+check "the master serves when it has come" until_true 30 back
+
+boot_unit 'mkdir /disk; mount -t tmpfs disk /disk; cp -a /var/lib/troupe/pki/. /disk; chmod 700 /disk; mount --bind /disk /var/lib/troupe/pki'
+await 30 back
+boot_unit 'umount /var/lib/troupe/pki'
+check "status names a disk that is not mounted" until_true 30 waits_for 'pki.* is not mounted'
+inside mount --bind /disk /var/lib/troupe/pki
+check "the master serves when it is mounted" until_true 30 back
+
+boot_unit 'umount /var/lib/troupe/pki'
+await 30 waits_for 'is not mounted'
+check "troupe down ends a wait" inside troupe down
+check_text "for systemd, too" '^(inactive|failed)$' "$(state)"
+inside mount --bind /disk /var/lib/troupe/pki
+check_text "and status no longer names it" '^troupe status: Troupe is not running' "$(inside troupe status 2>&1)"
+check "troupe up -d" inside troupe up -d
 inside troupe down > /dev/null
+inside umount /var/lib/troupe/pki
 check "troupe reset" inside troupe reset --yes
 check_text "leaves neither" "^inactive disabled$" "$(inside systemctl is-active troupe) $(inside systemctl is-enabled troupe)"
 [ "$FAILURES" = 0 ] || inside journalctl -u troupe -n 40 --no-pager -o cat | sed 's/^/#   /'

@@ -1,4 +1,4 @@
-#include "cli/troupe/supervisor/twin_mark.h"
+#include "cli/troupe/boot/twin_mark.h"
 #include "runtime/base/fs.h"
 #include "runtime/link/twin.h"
 
