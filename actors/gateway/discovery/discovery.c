@@ -23,6 +23,17 @@ static void add_optional_words(text_t *out, const char *key, const char *words) 
     add_words(out, words);
 }
 
+// A version that Kubernetes has removed is announced without the verbs for collections. A tool that
+// lists all kinds would otherwise find each object twice, and prune or back up the second copy.
+static void add_verbs(const kind_t *k, text_t *out) {
+    if (!kind_is_removed(k)) return add_words(out, k->verbs);
+    static const char *const verbs[] = {"create", "delete", "get", "patch", "update"};
+    text_addc(out, '[');
+    for (size_t i = 0; i < LENGTH_OF(verbs); i++)
+        if (kind_has_word(k->verbs, verbs[i])) json_addf(out, ",'%s'", verbs[i]);
+    text_addc(out, ']');
+}
+
 // Kinds that moved to another group are served in the old one for old manifests. They have no short
 // names there, else `kubectl get deploy` would warn and `kubectl get all` show them twice. Events
 // stand in two groups for good.
@@ -108,7 +119,7 @@ static void add_resource(const kind_t *k, text_t *out) {
     json_addf(out,
               "{'name':'%s','singularName':'%s','namespaced':%s,'kind':'%s','verbs':", k->plural,
               k->singular, json_bool(k->namespaced), k->name);
-    add_words(out, k->verbs);
+    add_verbs(k, out);
     add_nicknames(k, out);
     add_storage_hash(k, out);
     text_addc(out, '}');
@@ -161,7 +172,7 @@ static void add_aggregated_resource(const kind_t *k, text_t *out) {
     add_response_kind(k, k, k->name, out);
     json_addf(out, ",'scope':'%s','singularResource':'%s','verbs':",
               k->namespaced ? "Namespaced" : "Cluster", k->singular);
-    add_words(out, k->verbs);
+    add_verbs(k, out);
     add_nicknames(k, out);
     if (k->subresources && k->subresources->name) json_addf(out, ",'subresources':[");
     for (const subresource_t *s = k->subresources; s && s->name; s++) {

@@ -2,6 +2,7 @@
 #include "actors/gateway/discovery/discovery.h"
 #include "actors/gateway/discovery/group_versions.h"
 #include "actors/gateway/discovery/openapi.h"
+#include "runtime/api/tree/node.h"
 #include "support/leaks.h"
 
 static const char *listed(arena_t *arena, const group_versions_t *all, size_t max) {
@@ -90,4 +91,41 @@ Test(group_versions, the_openapi_index_names_their_documents)
                ",\"apis/a.io/v1\":{\"serverRelativeURL\":\"/openapi/v3/apis/a.io/v1?hash=1\"}}}\n");
     arena_done(&arena);
     ASSERT_NO_LEAKS();
+}
+
+static const node_t *parsed(arena_t *arena, const text_t *json) {
+    node_t *root;
+    cr_assert_eq(node_parse_json(arena, json->at, json->len, SIZE_MAX, &root, NULL), ERR_OK);
+    return root;
+}
+
+// Adds a line with the verbs if the resource is called "deployments".
+static void add_verbs(const node_t *resources, const char *name_key, text_t *out) {
+    for (const node_t *r = resources->first; r; r = r->next) {
+        if (!streq(node_get_str(r, name_key), "deployments")) continue;
+        for (const node_t *verb = node_get(r, "verbs")->first; verb; verb = verb->next)
+            text_addf(out, "%s%s", verb->text, verb->next ? " " : "\n");
+    }
+}
+
+Test(group_versions, a_tool_that_lists_all_kinds_finds_a_deployment_in_one_version)
+{
+    static const char want[] = "create delete deletecollection get list patch update watch\n"
+                               "create delete get patch update\n"
+                               "create delete get patch update\n"
+                               "create delete get patch update\n";
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t json = {.arena = &arena}, aggregated = json, single = json;
+    const group_versions_t all = group_versions_list(&arena, &scheme_compiled, NULL, 0);
+    discovery_aggregated(&scheme_compiled, &all, false, &json);
+    for (const node_t *g = node_get(parsed(&arena, &json), "items")->first; g; g = g->next)
+        for (const node_t *v = node_get(g, "versions")->first; v; v = v->next)
+            add_verbs(node_get(v, "resources"), "resource", &aggregated);
+    for (size_t i = 0; i < all.len; i++) {
+        json = (text_t){.arena = &arena};
+        cr_assert(discovery_resources(&scheme_compiled, all.at[i].group, all.at[i].version, &json));
+        add_verbs(node_get(parsed(&arena, &json), "resources"), "name", &single);
+    }
+    cr_expect_str_eq(text_str(&aggregated), want);
+    cr_expect_str_eq(text_str(&single), want);
 }
