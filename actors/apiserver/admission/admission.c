@@ -1,6 +1,5 @@
 #include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/admission/account_admission.h"
-#include "actors/apiserver/admission/escalation.h"
 #include "actors/apiserver/admission/plugins.h"
 #include "runtime/api/helpers/network_policy.h"
 #include "runtime/api/helpers/network_settings.h"
@@ -58,21 +57,6 @@ static bool warn_of_unenforced_policy(deciding_t *d) {
     return true;
 }
 
-// ---- HelmCharts ---------------------------------------------------------------------------------
-// Helm runs with all rights. A Role with "*" in one namespace must not lead to them.
-static bool restrict_helm_charts(deciding_t *d) {
-    static const access_t all = {
-        .verb = "*", .group = "*", .plural = "*", .subresource = "", .ns = "", .name = ""};
-    if (!streq(d->r->stored->group, HELM_GROUP) || !d->world->rights ||
-        rights_allow(d->world->rights, &d->r->who, &all))
-        return true;
-    const Core__ConfigMap *map =
-        decide_find(d, &configmap_kind, NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME);
-    return !network_settings_of(map).has_helm ||
-           plugin_forbid(d, "only a user with the role cluster-admin may write it, because Helm "
-                            "runs with that role");
-}
-
 // ---- StorageObjectInUseProtection ---------------------------------------------------------------
 static bool protect_storage(deciding_t *d) {
     const kind_t *k = d->r->stored;
@@ -122,7 +106,6 @@ const admission_plugin_t admission_plugins[] = {
     {"DeviceStatusRights", .validate = claim_status_validate},
     {"Certificates", .validate = certificates_validate},
     {"NetworkPolicyWarning", .validate = warn_of_unenforced_policy},
-    {"HelmCharts", .validate = restrict_helm_charts},
     {"ClusterSettings", .mutate = cluster_settings_mutate, .validate = cluster_settings_validate},
     {"Priority", .mutate = priority_mutate, .validate = priority_validate, .repeats = true},
     {"DefaultTolerationSeconds", .mutate = add_tolerations, .repeats = true},
@@ -140,6 +123,8 @@ const admission_plugin_t admission_plugins[] = {
     {"LastMaster", .validate = last_master_validate},
     {"ReplicatedVolumes", .mutate = verdicts_mutate, .validate = verdicts_validate},
     {"MutatingAdmissionPolicy, MutatingAdmissionWebhook", .mutate = policies_and_webhooks_mutate},
+    // After the mutating webhooks: they may change the data, or remove the mark.
+    {"HelmCharts", .mutate = helm_writes_mutate, .validate = helm_writes_validate},
     {"ValidatingAdmissionPolicy", .validate = policies_validate},
     {"ValidatingAdmissionWebhook", .validate = webhooks_validate},
     // After the webhooks: each signature differs, so their question would never be answered.

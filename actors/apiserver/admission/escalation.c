@@ -1,4 +1,5 @@
-#include "actors/apiserver/admission/escalation.h"
+// escalation - a user can grant only rights that the user has.
+#include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/auth/rbac_index.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/str_list.h"
@@ -158,7 +159,8 @@ static bool check_role(deciding_t *d) {
 static bool check_binding(deciding_t *d) {
     // Both kinds of bindings have the same fields.
     const Rbac__RoleRef *role = ((const Rbac__RoleBinding *)d->obj)->roleref;
-    const char *kind = role ? or_empty(role->kind) : "";
+    if (!role) return true; // validation refuses it
+    const char *kind = or_empty(role->kind);
     bool is_cluster_role = streq(kind, "ClusterRole");
     if (!is_cluster_role && !(streq(kind, "Role") && *d->r->ns))
         return true; // validation refuses it

@@ -3,6 +3,8 @@
 #pragma once
 #include "actors/apiserver/decision/decide.h"
 
+// RBAC. It is a `mutate`: Kubernetes checks this before the object's other faults.
+bool escalation_check(deciding_t *d);
 bool limits_mutate(deciding_t *d); // LimitRanger
 bool limits_validate(deciding_t *d);
 bool node_restriction_mutate(deciding_t *d); // NodeRestriction
@@ -43,6 +45,8 @@ bool older_masters_validate(deciding_t *d);
 bool last_master_validate(deciding_t *d);
 bool verdicts_mutate(deciding_t *d); // ReplicatedVolumes
 bool verdicts_validate(deciding_t *d);
+bool helm_writes_mutate(deciding_t *d); // HelmCharts
+bool helm_writes_validate(deciding_t *d);
 bool cluster_settings_mutate(deciding_t *d); // ClusterSettings
 bool cluster_settings_validate(deciding_t *d);
 
