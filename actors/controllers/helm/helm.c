@@ -5,8 +5,10 @@
 // name, the HelmChartConfig and their definitions, and the next one acts on the answers.
 #include "actors/controllers/helm/helm_job.h"
 #include "actors/controllers/helm/helm_kinds.h"
+#include "actors/controllers/helm/helm_release.h"
 #include "actors/controllers/jobs/job_pods.h"
 #include "actors/controllers/rows.h"
+#include "runtime/api/helm/helm_inputs.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/repeated.h"
@@ -18,8 +20,8 @@
 enum { JOBS, SECRETS, CONFIGMAPS, PODS };
 static const follow_t follows[] = {
     [JOBS] = {"batch", "v1", "Job"},
-    [SECRETS] = {"", "v1", "Secret"},
-    [CONFIGMAPS] = {"", "v1", "ConfigMap"},
+    [SECRETS] = {"", "v1", "Secret", {helm_release_index}},
+    [CONFIGMAPS] = {"", "v1", "ConfigMap", {helm_release_index}},
     [PODS] = {"", "v1", "Pod", {index_by_controller_uid}},
     {0},
 };
@@ -46,13 +48,14 @@ static const char *image_of(controller_t *c) {
 }
 
 // ---- changes ------------------------------------------------------------------------------------
-// `ns` NULL: all.
-static void touch_charts(controller_t *c, const char *ns) {
-    const kind_t *kind = helm_kind_of(c, HELM_CHARTS);
+// Touches the objects of a namespace, and those of this name in others. `ns` NULL: all.
+static void touch_objects(controller_t *c, helm_kind_t which, const char *ns, const char *name) {
+    const kind_t *kind = helm_kind_of(c, which);
     informer_t *cache = kind ? controller_informer_of(c, kind) : NULL;
     records_t all = cache ? informer_all(cache) : (records_t){0};
     for (size_t i = 0; i < all.len; i++)
-        if (!ns || streq(all.at[i]->namespace_, ns)) controller_touch_record(c, all.at[i]);
+        if (!ns || streq(all.at[i]->namespace_, ns) || streq(all.at[i]->name, or_empty(name)))
+            controller_touch_record(c, all.at[i]);
 }
 
 static void on_kinds(controller_t *c) { controller_touch(c, SETUP); }
@@ -81,7 +84,8 @@ static void on_any(void *arg, const kind_t *kind, const record_t *was, const rec
         controller_touch_record(arg, r);
     }
     if (kind == &configmap_kind && streq(r->name, NETWORK_SETTINGS_NAME)) on_kinds(arg);
-    if (kind == &configmap_kind || kind == &secret_kind) touch_charts(arg, r->namespace_);
+    if (kind == &configmap_kind || kind == &secret_kind)
+        touch_objects(arg, HELM_CHARTS, r->namespace_, helm_inputs_release(r->object));
 }
 
 static void start(controller_t *c) { controller_follow_all(c, on_any, c); }
@@ -107,7 +111,7 @@ static void create_missing(controller_t *c, const kind_t *kind, const char *ns, 
 
 static void sync_setup(controller_t *c) {
     arena_t *arena = controller_arena(c);
-    touch_charts(c, NULL);
+    for (helm_kind_t kind = 0; kind < HELM_KINDS; kind++) touch_objects(c, kind, NULL, NULL);
     if (!image_of(c)) return;
     for (helm_kind_t kind = 0; kind < HELM_KINDS; kind++)
         create_missing(c, &customresourcedefinition_kind, "",
@@ -165,13 +169,15 @@ static void set_finalizer(controller_t *c, const Meta__ObjectMeta *meta, bool is
 typedef struct {
     controller_t *c;
     const char *ns;
+    const record_t *unapproved; // a Secret or ConfigMap of which an unapproved value was read
 } helm_lookup_t;
 
 static bytes_t find_value(void *arg, bool is_secret, const char *name, const char *key) {
-    const helm_lookup_t *in = arg;
+    helm_lookup_t *in = arg;
     const record_t *r =
         informer_get(controller_cache(in->c, is_secret ? SECRETS : CONFIGMAPS), in->ns, name);
     if (!r) return (bytes_t){0};
+    if (helm_inputs_is_unapproved(r->object, key)) in->unapproved = r;
     const Core__Secret *secret = is_secret ? RECORD_AS(Core__Secret, r) : NULL;
     for (size_t i = 0; secret && i < secret->n_data; i++)
         if (streq(or_empty(secret->data[i]->key), key))
@@ -185,15 +191,11 @@ static bytes_t find_value(void *arg, bool is_secret, const char *name, const cha
 }
 
 static const node_t *spec_of(arena_t *arena, const Custom__Object *object) {
-    const char *json = object ? or_empty(object->content) : "";
-    node_t *root;
-    return node_parse_json(arena, json, strlen(json), CODEC_NODES_MAX, &root, NULL)
-               ? NULL
-               : node_get(root, "spec");
+    return helm_inputs_spec(arena, (const ProtobufCMessage *)object);
 }
 
 static const char *target_of(arena_t *arena, const Custom__Object *chart) {
-    return helm_job_target(spec_of(arena, chart), chart->metadata->namespace_);
+    return helm_inputs_target(spec_of(arena, chart), chart->metadata->namespace_);
 }
 
 static void set_hash(controller_t *c, const Custom__Object *chart, const char *hash) {
@@ -245,18 +247,32 @@ static void delete_mark(controller_t *c, const Custom__Object *chart) {
                           &(api_delete_options_t){.uid = mark->uid});
 }
 
-static bool is_same_job(const Batch__Job *job, const helm_job_t *wanted, const char *image) {
-    const Core__PodSpec *pod = job->spec->template_->spec;
-    return streq(or_empty(object_annotation(&job->base, HELM_HASH_KEY)), wanted->hash) &&
-           (job_has_condition(job, "Complete") ||
-            streq(or_empty(pod->containers[0]->image), image));
-}
-
 static bool has_restarted(controller_t *c, const record_t *job) {
     const records_t pods = controller_by(c, PODS, index_by_controller_uid, job->uid);
     for (size_t i = 0; i < pods.len; i++)
         if (job_pod_restarts(RECORD_AS(Core__Pod, pods.at[i]))) return true;
     return false;
+}
+
+static bool has_succeeded(controller_t *c, const record_t *job) {
+    const records_t pods = controller_by(c, PODS, index_by_controller_uid, job->uid);
+    for (size_t i = 0; i < pods.len; i++) {
+        const Core__PodStatus *status = RECORD_AS(Core__Pod, pods.at[i])->status;
+        if (status && streq(or_empty(status->phase), "Succeeded")) return true;
+    }
+    return false;
+}
+
+// A Job that tries again must have the verb that fits the release now. Before its first retry the
+// verb may differ because the Job itself has just deployed the release.
+static bool is_same_job(controller_t *c, const record_t *r, const helm_job_t *wanted,
+                        const char *image) {
+    const Batch__Job *job = RECORD_AS(Batch__Job, r);
+    const Core__Container *helm = job->spec->template_->spec->containers[0];
+    const bool is_retrying = !job_is_finished(job) && has_restarted(c, r) && !has_succeeded(c, r);
+    return streq(or_empty(object_annotation(r->object, HELM_HASH_KEY)), wanted->hash) &&
+           (job_has_condition(job, "Complete") || streq(or_empty(helm->image), image)) &&
+           (!is_retrying || (helm->n_args && streq(helm->args[0], wanted->verb)));
 }
 
 // A Helm that runs is not interrupted: its release would stay pending.
@@ -267,7 +283,7 @@ static void run_job(controller_t *c, const char *key, const Custom__Object *char
     const record_t *r = informer_get(controller_cache(c, JOBS), HELM_NAMESPACE, name);
     const Batch__Job *job = r ? RECORD_AS(Batch__Job, r) : NULL;
     why_t why;
-    if (job && is_same_job(job, wanted, image)) {
+    if (job && is_same_job(c, r, wanted, image)) {
         if (job_has_condition(job, "Failed"))
             controller_event(c, kind, &chart->base, EVENT_WARNING, "HelmFailed",
                              "the release stays as it is; delete job " HELM_NAMESPACE
@@ -301,7 +317,7 @@ typedef struct {
 } helm_found_t;
 
 static bool is_unmanaged(const Custom__Object *chart) {
-    return object_annotation(&chart->base, "helmcharts.helm.cattle.io/unmanaged");
+    return helm_inputs_is_unmanaged(&chart->base);
 }
 
 static bool has_installed(arena_t *arena, const Custom__Object *chart) {
@@ -353,36 +369,76 @@ static bool follow_config(controller_t *c, const helm_found_t *found) {
     return false;
 }
 
-// A chart that goes because its definition or the setting goes is not uninstalled. Nor is one whose
-// release another chart has.
-static void sync_chart(controller_t *c, const char *key, const helm_found_t *found) {
+// ---- approval -----------------------------------------------------------------------------------
+static bool is_unapproved(const Custom__Object *object) {
+    return object && helm_inputs_is_unapproved(&object->base, "");
+}
+
+// `selection` names the objects on kubectl's command line.
+static void report_hold(controller_t *c, const Custom__Object *chart, const char *kind,
+                        const char *ns, const char *name, const char *selection) {
+    controller_event(c, helm_kind_of(c, HELM_CHARTS), &chart->base, EVENT_WARNING, "HelmHeld",
+                     "no user with the role cluster-admin has approved %s %s/%s, so Helm does not "
+                     "run. Check it, then type: kubectl annotate %s -n %s %s " HELM_UNAPPROVED_KEY
+                     "-",
+                     kind, ns, name, kind, ns, selection);
+}
+
+static void report_unapproved(controller_t *c, const Custom__Object *chart, const char *kind,
+                              const ProtobufCMessage *object) {
+    const Meta__ObjectMeta *meta = object_meta_read(object);
+    report_hold(c, chart, kind, meta->namespace_, meta->name, meta->name);
+}
+
+// An earlier release of Troupe has accepted any user's object while the setting was off. One that
+// admission has not checked, and that no Job has used, must not run when the setting is turned on.
+static void mark_unchecked(controller_t *c, const helm_found_t *found) {
+    const Custom__Object *const objects[] = {
+        [HELM_CHARTS] = found->chart, [HELM_CONFIGS] = found->config};
+    static const char *const proofs_of_use[] = {
+        [HELM_CHARTS] = HELM_HASH_KEY, [HELM_CONFIGS] = HELM_CONFIG_KEY};
+    for (helm_kind_t kind = 0; kind < HELM_KINDS; kind++) {
+        const Custom__Object *object = objects[kind];
+        if (!object || object_annotation(&object->base, HELM_UNAPPROVED_KEY) ||
+            (found->chart && object_annotation(&found->chart->base, proofs_of_use[kind])))
+            continue;
+        const Meta__ObjectMeta *meta = object->metadata;
+        controller_patch(c, helm_kind_of(c, kind), meta->namespace_, meta->name, "",
+                         json_printf(controller_arena(c),
+                                     "{'metadata':{'resourceVersion':'%s','annotations':{"
+                                     "'" HELM_UNAPPROVED_KEY "':'" HELM_WHOLE_OBJECT "'}}}",
+                                     meta->resourceversion),
+                         0);
+    }
+}
+
+// ---- the release --------------------------------------------------------------------------------
+static helm_release_t release_of(controller_t *c, const Meta__ObjectMeta *chart,
+                                 const node_t *spec) {
+    const kind_t *kind = helm_release_kind(spec);
+    if (!kind) return (helm_release_t){0};
+    return helm_release_of(controller_by(c, kind == &secret_kind ? SECRETS : CONFIGMAPS,
+                                         helm_release_index, chart->name),
+                           helm_inputs_target(spec, chart->namespace_));
+}
+
+// Starts a Job if the release is not as the chart says.
+static void sync_release(controller_t *c, const char *key, const helm_found_t *found,
+                         const node_t *spec, const helm_release_t *release) {
     arena_t *arena = controller_arena(c);
-    const Custom__Object *chart = found->chart, *config = found->config;
+    const Custom__Object *chart = found->chart;
     const Meta__ObjectMeta *meta = chart->metadata;
-    const kind_t *kind = helm_kind_of(c, HELM_CHARTS);
-    bool is_held = str_list_has(meta->finalizers, meta->n_finalizers, HELM_FINALIZER);
-    const Meta__ObjectMeta *other = found->other ? found->other->metadata : NULL;
-    if (other && (meta->deletiontimestamp || is_unmanaged(chart)))
-        controller_touch(c, arena_printf(arena, "%s/%s", other->namespace_, other->name));
-    if (is_unmanaged(chart)) return set_finalizer(c, meta, false);
-    if (!image_of(c) || !found->definitions[HELM_CHARTS]) return leave_release(c, chart);
-    if (meta->deletiontimestamp && other) return set_finalizer(c, meta, false);
-    if (!is_held) return set_finalizer(c, meta, !meta->deletiontimestamp);
-    if (other && comes_before(arena, found->other, chart))
-        return controller_event(
-            c, kind, &chart->base, EVENT_WARNING, "InvalidChart",
-            "the HelmChart in the namespace %s has this release; delete one of the two",
-            other->namespace_);
-    if (!meta->deletiontimestamp && !follow_config(c, found)) return;
+    helm_lookup_t lookup = {.c = c, .ns = meta->namespace_};
     const helm_chart_t input = {.namespace_name = meta->namespace_,
                                 .name = meta->name,
                                 .uid = meta->uid,
-                                .spec = spec_of(arena, chart),
-                                .config = spec_of(arena, config),
+                                .spec = spec,
+                                .config = spec_of(arena, found->config),
                                 .is_deleted = meta->deletiontimestamp,
+                                .is_new = release->is_new,
                                 .image = image_of(c),
                                 .find = find_value,
-                                .arg = &(helm_lookup_t){.c = c, .ns = meta->namespace_}};
+                                .arg = &lookup};
     const helm_job_t wanted = helm_job_render(arena, &input);
     const char *done = or_empty(object_annotation(&chart->base, HELM_HASH_KEY));
     const char *own_image = node_get_str(input.spec, "jobImage");
@@ -390,15 +446,68 @@ static void sync_chart(controller_t *c, const char *key, const helm_found_t *fou
         informer_get(controller_cache(c, JOBS), HELM_NAMESPACE, helm_job_name(arena, key));
     // A Job for other values may have changed the release, even if it has failed.
     bool is_last = !job || streq(or_empty(object_annotation(job->object, HELM_HASH_KEY)), done);
-    if (wanted.problem)
-        controller_event(c, kind, &chart->base, EVENT_WARNING, "InvalidChart", "%s",
-                         wanted.problem);
+    const ProtobufCMessage *unapproved = lookup.unapproved ? lookup.unapproved->object : NULL;
+    if (release->surplus)
+        controller_delete(c, helm_release_kind(spec), release->surplus->namespace_,
+                          release->surplus->name,
+                          &(api_delete_options_t){.uid = release->surplus->uid});
+    if (unapproved)
+        report_unapproved(c, chart,
+                          unapproved->descriptor == secret_kind.type ? "Secret" : "ConfigMap",
+                          unapproved);
+    else if (wanted.problem)
+        controller_event(c, helm_kind_of(c, HELM_CHARTS), &chart->base, EVENT_WARNING,
+                         "InvalidChart", "%s", wanted.problem);
     else if (streq(done, HELM_IMPORTED) && !input.is_deleted)
         set_hash(c, chart, wanted.hash);
     else if (!is_last && *done)
         set_hash(c, chart, "");
     else if (!streq(done, wanted.hash))
         run_job(c, key, chart, &wanted, is_empty(own_image) ? input.image : own_image);
+}
+
+// A Job that tries again would read the unapproved revision.
+static void delete_unfinished_job(controller_t *c, const char *key) {
+    const record_t *job = informer_get(controller_cache(c, JOBS), HELM_NAMESPACE,
+                                       helm_job_name(controller_arena(c), key));
+    if (job && !job_is_finished(RECORD_AS(Batch__Job, job))) (void)delete_job(c, key);
+}
+
+// A chart that goes because its definition or the setting goes is not uninstalled. Nor is an
+// unapproved one, or one whose release another chart has.
+static void sync_chart(controller_t *c, const char *key, const helm_found_t *found) {
+    arena_t *arena = controller_arena(c);
+    const Custom__Object *chart = found->chart;
+    const Meta__ObjectMeta *meta = chart->metadata;
+    const node_t *spec = spec_of(arena, chart);
+    const helm_release_t release = release_of(c, meta, spec);
+    const bool has_finalizer = str_list_has(meta->finalizers, meta->n_finalizers, HELM_FINALIZER);
+    const Meta__ObjectMeta *other = found->other ? found->other->metadata : NULL;
+    if (other && (meta->deletiontimestamp || is_unmanaged(chart)))
+        controller_touch(c, arena_printf(arena, "%s/%s", other->namespace_, other->name));
+    if (release.is_unapproved || is_unapproved(chart)) delete_unfinished_job(c, key);
+    if (is_unmanaged(chart)) return set_finalizer(c, meta, false);
+    if (!image_of(c) || !found->definitions[HELM_CHARTS]) return leave_release(c, chart);
+    if (is_unapproved(chart)) {
+        report_unapproved(c, chart, "HelmChart", &chart->base);
+        return leave_release(c, chart);
+    }
+    if (meta->deletiontimestamp && other) return set_finalizer(c, meta, false);
+    if (!has_finalizer) return set_finalizer(c, meta, !meta->deletiontimestamp);
+    if (other && comes_before(arena, found->other, chart))
+        return controller_event(
+            c, helm_kind_of(c, HELM_CHARTS), &chart->base, EVENT_WARNING, "InvalidChart",
+            "the HelmChart in the namespace %s has this release; delete one of the two",
+            other->namespace_);
+    if (release.is_unapproved)
+        return report_hold(c, chart, helm_release_kind(spec)->name,
+                           helm_inputs_target(spec, meta->namespace_),
+                           arena_printf(arena, "sh.helm.release.v1.%s.*", meta->name),
+                           arena_printf(arena, "-l owner=helm,name=%s", meta->name));
+    if (!meta->deletiontimestamp && is_unapproved(found->config))
+        return report_unapproved(c, chart, "HelmChartConfig", &found->config->base);
+    if (meta->deletiontimestamp || follow_config(c, found))
+        sync_release(c, key, found, spec, &release);
 }
 
 // Returns the listed objects, and NULL behind them.
@@ -468,9 +577,9 @@ static void sync(controller_t *c, const char *key) {
     const helm_found_t found = read_answers(c, m, ns);
     const bool is_stale = m->is_stale;
     controller_forget(c, key);
-    if (is_stale)
-        controller_touch(c, key);
-    else if (found.chart)
+    if (is_stale) return controller_touch(c, key);
+    if (!image_of(c)) mark_unchecked(c, &found);
+    if (found.chart)
         sync_chart(c, key, &found);
     else
         (void)delete_job(c, key);

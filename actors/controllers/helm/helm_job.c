@@ -1,4 +1,5 @@
 #include "actors/controllers/helm/helm_job.h"
+#include "runtime/api/helm/helm_inputs.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/format/base64.h"
 #include <strings.h>
@@ -173,7 +174,9 @@ static const char *add_source(helm_renderer_t *r) {
 }
 
 // ---- the Job ------------------------------------------------------------------------------------
-static void add_upgrade(helm_renderer_t *r) {
+// After a failed installation, `upgrade --install` would upgrade, and so skip the install hooks.
+// `install --replace` runs them again, and adopts the objects that exist.
+static void add_release(helm_renderer_t *r) {
     static const char *const switches[][2] = {{"createNamespace", "--create-namespace"},
                                               {"takeOwnership", "--take-ownership"},
                                               {"plainHTTP", "--plain-http"},
@@ -182,11 +185,14 @@ static void add_upgrade(helm_renderer_t *r) {
                                               {"authPassCredentials", "--pass-credentials"},
                                               {"forceConflicts", "--force-conflicts"}};
     const helm_chart_t *chart = r->chart;
-    add_word(r, "--install");
-    add_word(r, "--reset-values"); // without any values, Helm would keep the former ones
+    const char *server_side = text_of(spec_with(chart, "serverSide"), "serverSide");
+    add_word(r, chart->is_new ? "--replace" : "--install");
+    // Without any values, an upgrade would keep the former ones.
+    if (!chart->is_new) add_word(r, "--reset-values");
     for (size_t i = 0; i < LENGTH_OF(switches); i++)
         if (is_on(spec_with(chart, switches[i][0]), switches[i][0])) add_word(r, switches[i][1]);
-    add_flag(r, "--server-side", text_of(spec_with(chart, "serverSide"), "serverSide"));
+    // Only an upgrade has the value "auto".
+    if (!chart->is_new || !streq(server_side, "auto")) add_flag(r, "--server-side", server_side);
     add_values(r, chart->spec);
     add_values(r, chart->config);
     for (const node_t *n = first_of(chart->spec, "set"); n; n = n->next) add_set(r, n);
@@ -237,12 +243,11 @@ const char *helm_job_name(arena_t *arena, const char *chart_key) {
                         csi_hash(arena, chart_key));
 }
 
-const char *helm_job_target(const node_t *spec, const char *namespace_name) {
-    const char *target = text_of(spec, "targetNamespace");
-    return *target ? target : namespace_name;
+static const char *verb_of(const helm_chart_t *chart) {
+    return chart->is_deleted ? "uninstall" : chart->is_new ? "install" : "upgrade";
 }
 
-helm_job_t helm_job_render(arena_t *arena, const helm_chart_t *chart) {
+static helm_renderer_t render_command(arena_t *arena, const helm_chart_t *chart) {
     const text_t empty = {.arena = arena};
     helm_renderer_t r = {.arena = arena,
                          .chart = chart,
@@ -250,26 +255,39 @@ helm_job_t helm_job_render(arena_t *arena, const helm_chart_t *chart) {
                          .env = empty,
                          .files = empty,
                          .hashed = empty};
-    const char *key = arena_printf(arena, "%s/%s", chart->namespace_name, chart->name);
-    const char *name = helm_job_name(arena, key);
-    add_word(&r, chart->is_deleted ? "uninstall" : "upgrade");
-    add_flag(&r, "--namespace", helm_job_target(chart->spec, chart->namespace_name));
+    add_word(&r, verb_of(chart));
+    add_flag(&r, "--namespace", helm_inputs_target(chart->spec, chart->namespace_name));
     add_flag(&r, "--timeout", text_of(chart->spec, "timeout"));
     if (chart->is_deleted) {
         json_addf(&r.args, ",'--ignore-not-found','--'");
         add_word(&r, chart->name);
     } else {
-        add_upgrade(&r);
+        add_release(&r);
     }
+    return r;
+}
+
+// The hash is always that of the upgrade, so that no Job follows a successful installation.
+static const char *hash_of(const helm_renderer_t *r) {
+    helm_chart_t deployed = *r->chart;
+    deployed.is_new = false;
+    const helm_renderer_t upgrade = r->chart->is_new ? render_command(r->arena, &deployed) : *r;
+    return csi_hash(r->arena, arena_printf(r->arena, "%s %s %s", deployed.uid, upgrade.args.at,
+                                           text_str(&upgrade.hashed)));
+}
+
+helm_job_t helm_job_render(arena_t *arena, const helm_chart_t *chart) {
+    const helm_renderer_t r = render_command(arena, chart);
     if (r.problem) return (helm_job_t){.problem = r.problem};
-    const char *hash = csi_hash(arena, arena_printf(arena, "%s %s %s", chart->uid, r.args.at,
-                                                    text_str(&r.hashed)));
+    const char *key = arena_printf(arena, "%s/%s", chart->namespace_name, chart->name);
+    const char *name = helm_job_name(arena, key), *hash = hash_of(&r);
     const char *meta = json_printf(arena,
                                    "{'namespace':'" HELM_NAMESPACE "','name':'%s','annotations':"
                                    "{'" HELM_CHART_KEY "':'%s','" HELM_HASH_KEY "':'%s'}}",
                                    name, key, hash);
     return (helm_job_t){
         .hash = hash,
+        .verb = verb_of(chart),
         .job = json_printf(arena,
                            "{'metadata':%s,'spec':{'backoffLimit':%lld,'template':{'spec':%s}}}",
                            meta, (long long)count_retries(chart), pod_spec(&r, name)),

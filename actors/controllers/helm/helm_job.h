@@ -1,7 +1,7 @@
 // helm_job - renders the Job that runs Helm for a HelmChart, and the Secret with its files. Pure.
 //
 // Both are in kube-system, whatever the chart's namespace: the Job's account has all rights. The
-// Job runs `helm upgrade --install` or `helm uninstall`, without a shell.
+// Job runs `helm install`, `helm upgrade` or `helm uninstall`, without a shell.
 #pragma once
 #include "runtime/api/tree/node.h"
 #include "runtime/base/bytes.h"
@@ -24,6 +24,7 @@ typedef struct {
     const char *namespace_name, *name, *uid;
     const node_t *spec, *config; // of the HelmChart and its HelmChartConfig; may be NULL
     bool is_deleted;
+    bool is_new; // its release has never been deployed
     const char *image;
     // Returns a value of a Secret or ConfigMap beside the chart. Its `at` is NULL if there is none.
     // The key "" stands for all values of a ConfigMap.
@@ -32,12 +33,11 @@ typedef struct {
 } helm_chart_t;
 
 typedef struct {
-    const char *problem; // why no Job can be made; NULL: none
-    const char *hash;
+    const char *problem;      // why no Job can be made; NULL: none
+    const char *hash;         // the same for an installation and an upgrade
+    const char *verb;         // Helm's first argument
     const char *job, *secret; // JSON
 } helm_job_t;
 
 const char *helm_job_name(arena_t *arena, const char *chart_key); // of the Secret, too
-// Returns the namespace of the release of a chart in `namespace_name`.
-const char *helm_job_target(const node_t *spec, const char *namespace_name);
 helm_job_t helm_job_render(arena_t *arena, const helm_chart_t *chart);

@@ -130,3 +130,53 @@ waits_for_unmanaged() { ctl get events -n shop --field-selector involvedObject.n
 check "an unmanaged chart keeps its release from a second one" until_true 60 waits_for_unmanaged
 chart absent "repo: 'http://$NET.1:8080', chart: absent" | ctl apply -f - > /dev/null
 check "a Job that tries again gives an event" until_true 90 has_event absent 'HelmFailed.*tries again'
+ctl delete helmchart absent --wait=false > /dev/null
+
+# The hook fails while its namespace is missing.
+cp -r "$WORK/shop" "$WORK/hooked"
+printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: tables, namespace: late, annotations: {helm.sh/hook: post-install}}\n' > "$WORK/hooked/templates/hook.yaml"
+chart hooked "chartContent: $(tar -C "$WORK" -cz hooked | base64 -w0)" | ctl apply -f - > /dev/null
+revisions() { ctl get secrets -l "owner=helm,name=$1" -o name | grep -c "v1.$1.v"; } # RELEASE
+await 90 ctl get secret sh.helm.release.v1.hooked.v1
+for n in {1..12}; do
+    echo "{apiVersion: v1, kind: Secret, metadata: {name: sh.helm.release.v1.piled.v$n, labels: {owner: helm, name: piled, status: failed, version: '$n'}}}"
+    echo ---
+done | ctl create -f - > /dev/null
+chart piled "repo: 'http://$NET.1:8080', chart: absent, failurePolicy: abort" | ctl apply -f - > /dev/null
+keeps_newest() { [ "$(revisions piled)" = 10 ] && lacks secret sh.helm.release.v1.piled.v2; }
+check "the ten newest failed installations are kept" until_true 30 keeps_newest
+await 90 has_event hooked 'HelmFailed|HelmDone'
+uid=$(ctl get configmap hooked -o 'jsonpath={.metadata.uid}')
+ctl create namespace late > /dev/null
+await 120 is_done hooked
+check "a failed install hook runs again" ctl get configmap tables -n late
+check_text "and the objects of the failed installation stay" "^$uid\$" "$(ctl get configmap hooked -o 'jsonpath={.metadata.uid}')"
+
+ctl create secret generic guarded --from-literal=v='{by: admin}' > /dev/null
+guarded() { chart guarded "$content, valuesSecrets: [{name: guarded, keys: [v]}], set: {step: $1}" | ctl apply -f -; }
+guarded 1 > /dev/null
+await 90 is_done guarded
+as_tenant patch secret guarded -p '{"stringData": {"v": "{by: tenant}"}}' > /dev/null
+check "values of a user without all rights are held" until_true 30 has_event guarded 'HelmHeld.*Secret default/guarded'
+guarded 2 > /dev/null; ctl delete events --all > /dev/null
+is_held_again() { ctl annotate --overwrite helmchart guarded "touched=$EPOCHSECONDS" && has_event guarded HelmHeld; }
+check "also when an administrator changes the chart" until_true 60 is_held_again
+check "and the release stays" has_values guarded '{"by":"admin","step":1}'
+ctl annotate secret guarded troupe.io/helm-unapproved- > /dev/null
+check "until an administrator approves them" until_true 90 has_values guarded '{"by":"tenant","step":2}'
+check_text "that user may not write the Secret of its release" 'HelmChart default/guarded' "$(as_tenant label secret sh.helm.release.v1.guarded.v1 a=b)"
+check "but may use Helm for other releases" on m1 "$tools/helm" --kubeconfig "$WORK/m1/run/kubeconfig" --kube-as-user tenant install planted "$WORK/shop"
+chart planted "$content" | ctl apply -f - > /dev/null
+check "a HelmChart for such a release is held" until_true 30 has_event planted 'HelmHeld.*owner=helm,name=planted'
+
+cluster m1 network helmImage=none > /dev/null
+await 30 prints_no_line helm-uninstall ctl get helmchart guarded -o yaml
+check "without the setting, the owner of a namespace may write a HelmChart" as_tenant create -f <(chart own "$content")
+chart hooked 'values: {by: tenant}' HelmChartConfig | as_tenant create -f - > /dev/null
+chart early "$content" | ctl apply -f - > /dev/null
+cluster m1 network helmImage=helm > /dev/null
+check "with the setting, it is held" until_true 30 has_event own 'HelmHeld.*HelmChart default/own'
+check "and so is a chart with a HelmChartConfig of that user" until_true 30 has_event hooked 'HelmHeld.*HelmChartConfig default/hooked'
+check "a chart of an administrator runs" until_true 90 has_values early '{}'
+check "the held charts have got no Job" prints_no_line 'helm-(own|planted)' ctl get jobs -n kube-system
+check "and no values" has_values hooked '{}'

@@ -56,6 +56,20 @@ Test(helm_job, a_chart_with_a_missing_part_gets_no_job)
     ASSERT_NO_LEAKS();
 }
 
+Test(helm_job, a_new_release_is_installed_with_the_hash_of_its_upgrade)
+{
+    static const char yaml[] = "{chart: c, serverSide: auto}";
+    CLEANUP(arena_done) arena_t arena = {0};
+    node_t *spec;
+    cr_assert_eq(config_tree_parse(&arena, "spec", yaml, strlen(yaml), &spec, NULL), ERR_OK);
+    const helm_chart_t chart = {
+        .namespace_name = "a", .name = "b", .uid = "u", .spec = spec, .is_new = true, .image = "i"};
+    const helm_job_t job = helm_job_render(&arena, &chart);
+    cr_expect(strstr(job.job, "[\"install\",\"--namespace=a\",\"--replace\",\"--\",\"b\",\"c\"]"),
+              "%s", job.job);
+    cr_expect_str_eq(job.hash, render(&arena, yaml, NULL).hash);
+}
+
 Test(helm_job, values_that_are_removed_leave_the_release)
 {
     arena_t arena = {0};
