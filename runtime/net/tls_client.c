@@ -4,6 +4,7 @@
 #include "runtime/format/ip.h"
 #include <errno.h>
 #include <gnutls/gnutls.h>
+#include <gnutls/x509.h>
 
 struct tls_client {
     gnutls_session_t session;
@@ -13,7 +14,8 @@ struct tls_client {
     text_t waiting; // plain, until then
     bytes_t in;     // during tls_client_run
     text_t *out;
-    why_t refusal; // of the server's chain; empty: none
+    why_t refusal;     // of the server's chain; empty: none
+    unsigned problems; // that the check of that chain has found
 };
 
 // With these key exchanges the server would choose the size of the numbers.
@@ -48,13 +50,46 @@ static err_t add_authorities(const tls_client_t *c, bytes_t pem, why_t *why) {
     return code < 0 ? why_set(why, ERR_MALFORMED, "%s", gnutls_strerror(code)) : ERR_OK;
 }
 
+// GnuTLS looks for a trusted CA that is no root only at the end of the server's chain. Go accepts
+// one at any place, and `troupe join` trusts only the cluster's CA, which may have issuers.
+static bool is_start_of_chain_trusted(const tls_client_t *c) {
+    CLEANUP(foreign_certs_done) foreign_certs_t certs = {0};
+    gnutls_typed_vdata_st host = {.type = GNUTLS_DT_DNS_HOSTNAME, .data = (unsigned char *)c->host};
+    const unsigned flags = gnutls_certificate_get_verify_flags(c->credentials) |
+                           GNUTLS_PROFILE_TO_VFLAGS(GNUTLS_PROFILE_LOW);
+    gnutls_x509_trust_list_t trusted;
+    unsigned count = 0, problems = 0;
+    const gnutls_datum_t *sent = gnutls_certificate_get_peers(c->session, &count);
+    gnutls_certificate_get_trust_list(c->credentials, &trusted);
+    for (unsigned len = 1; sent && len < count; len++) {
+        gnutls_x509_crt_t cert;
+        if (gnutls_x509_crt_init(&cert) < 0) return false;
+        vec_push(&certs, cert);
+        if (gnutls_x509_crt_import(cert, &sent[len - 1], GNUTLS_X509_FMT_DER) < 0 ||
+            gnutls_x509_trust_list_verify_crt2(trusted, certs.at, len, &host, 1, flags, &problems,
+                                               NULL) < 0)
+            return false;
+        if (!problems) return true;
+    }
+    return false;
+}
+
+static int verify_server(gnutls_session_t session) {
+    tls_client_t *c = gnutls_transport_get_ptr(session);
+    if (gnutls_certificate_verify_peers3(session, c->host, &c->problems) < 0)
+        return GNUTLS_E_CERTIFICATE_ERROR;
+    const bool is_trusted = !c->problems || ((c->problems & GNUTLS_CERT_SIGNER_NOT_FOUND) &&
+                                             is_start_of_chain_trusted(c));
+    return is_trusted ? 0 : GNUTLS_E_CERTIFICATE_VERIFICATION_ERROR;
+}
+
 static err_t set_trust(tls_client_t *c, const tls_trust_t *trust, why_t *why) {
     if (add_authorities(c, trust->authorities, why))
         return why_wrap(why, ERR_MALFORMED, "unable to load root certificates");
     c->host = str_dup(trust->host);
     if (!ip_parse(c->host).family)
         (void)gnutls_server_name_set(c->session, GNUTLS_NAME_DNS, c->host, strlen(c->host));
-    gnutls_session_set_verify_cert(c->session, c->host, 0);
+    gnutls_session_set_verify_function(c->session, verify_server);
     return ERR_OK;
 }
 
@@ -145,8 +180,7 @@ static ssize_t receive_all(tls_client_t *c, text_t *plain) {
 
 static err_t refuse_certificate(const tls_client_t *c, why_t *why) {
     gnutls_datum_t text = {0};
-    (void)gnutls_certificate_verification_status_print(
-        gnutls_session_get_verify_cert_status(c->session), GNUTLS_CRT_X509, &text, 0);
+    (void)gnutls_certificate_verification_status_print(c->problems, GNUTLS_CRT_X509, &text, 0);
     err_t err = why_set(why, ERR_IO, "tls: failed to verify certificate for %s: %s", c->host,
                         text.data ? (const char *)text.data : "");
     gnutls_free(text.data);
