@@ -9,6 +9,7 @@
 #include "runtime/api/check.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/crypto/ca_chain.h"
 #include "troupe/keys.pb-c.h"
 #include <netinet/in.h>
 
@@ -89,7 +90,7 @@ static tls_options_t tls_options(actor_t *me, const pki_pair_t *pair) {
                            .port = (uint16_t)g->args.port,
                            .cert = chain,
                            .key = pair->key,
-                           .client_ca = pki_ca_cert(g->ca),
+                           .client_ca = ca_chain_for_clients(actor_arena(me), pki_ca_cert(g->ca)),
                            .pool = g->pool};
 }
 

@@ -1,6 +1,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/text.h"
+#include "runtime/crypto/ca_chain.h"
 #include "runtime/crypto/foreign_keys.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki_inner.h"
@@ -288,6 +289,8 @@ err_t pki_from_keyring(const Keys__Keyring *ring, pki_ca_t **ret_ca, why_t *why)
     // Older cross certificates are left out: with them GnuTLS would refuse the active CA itself.
     if (pki_is_valid_now(active->cross_cert, strlen(active->cross_cert)))
         ca->chain = str_dup(active->cross_cert);
+    else
+        ca->chain = str_dup(ca_chain_to_send(&arena, active->cert));
     ca->generation = ring->generation;
     int code = import(ca, active->secret);
     if (code >= 0) {
@@ -309,6 +312,7 @@ err_t pki_open(const char *dir, pki_ca_t **ret_ca, why_t *why) {
     if (!err) err = read_pem(dir, "ca.key", &key, why);
     int code = err ? 0 : import(ca, key);
     free(key);
+    if (!err) ca->chain = str_dup(ca_chain_to_send(&arena, ca->pem));
     if (code < 0)
         err = why_set(why, ERR_CORRUPT, "%s/ca.crt or ca.key: %s", dir, gnutls_strerror(code));
     if (err)

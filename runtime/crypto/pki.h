@@ -30,9 +30,11 @@ err_t pki_check_clock(why_t *why) MUST_USE;
 err_t pki_open_or_create(const char *dir, pki_ca_t **ret_ca, why_t *why) MUST_USE;
 err_t pki_open(const char *dir, pki_ca_t **ret_ca, why_t *why) MUST_USE; // ERR_NOT_FOUND: no CA
 void pki_close(pki_ca_t **ca);
-// Returns the certificate as PEM. During a rotation that of the other accepted CA follows it.
+// Returns the certificate as PEM. Its issuers may follow it (ca_chain.h), and during a rotation the
+// other accepted CA.
 const char *pki_ca_cert(const pki_ca_t *ca);
-// Returns what a server sends behind its own certificate, for clients that trust the former CA.
+// Returns what a server sends behind its own certificate, for clients that trust the former CA or
+// only the root.
 const char *pki_ca_chain(const pki_ca_t *ca);
 uint64_t pki_ca_generation(const pki_ca_t *ca); // of the keyring; 0: there is none
 err_t pki_issue(const pki_ca_t *ca, const pki_subject_t *subject, pki_pair_t *ret_pair,

@@ -21,6 +21,17 @@ k3s_certificates() (
         openssl req -x509 -key $ca-ca.key -subj "/CN=k3s-$ca-ca@1700000000" -days 3650 -out $ca-ca.crt \
             -addext keyUsage=critical,digitalSignature,keyEncipherment,keyCertSign
     done
+    # After `k3s certificate rotate-ca`, the CA of the API has a new root, which the first CA has signed, too.
+    issue() { # ISSUER KEY SUBJECT
+        openssl req -new -key "$2" -subj "$3" | openssl x509 -req -CA "$1.crt" -CAkey "$1.key" -days 3650 \
+            -extfile <(printf 'basicConstraints=critical,CA:true\nkeyUsage=critical,digitalSignature,keyCertSign\n')
+    }
+    mv server-ca.crt first.crt; mv server-ca.key first.key
+    for key in root server-ca; do openssl ecparam -name prime256v1 -genkey -noout -out $key.key; done
+    openssl req -x509 -key root.key -subj /CN=k3s-server-root@1700000001 -days 3650 -out root.crt
+    { issue root server-ca.key /CN=k3s-server-ca@1700000001; cat root.crt
+      issue first root.key /CN=k3s-server-root@1700000001; cat first.crt; } > server-ca.crt
+    cat root.key >> server-ca.key
     sign() { # CA NAME SUBJECT EXTENSION
         openssl ecparam -name prime256v1 -genkey -noout -out "$2.key"
         openssl req -new -key "$2.key" -subj "$3" | openssl x509 -req -CA "$1-ca.crt" -CAkey "$1-ca.key" -extfile <(echo "$4") -out "$2.crt"
@@ -28,6 +39,8 @@ k3s_certificates() (
     }
     sign server serving /CN=kube-apiserver "subjectAltName=IP:127.0.0.1,IP:10.43.0.1,IP:$NET.11"
     sign client client-admin /O=system:masters/CN=system:admin extendedKeyUsage=clientAuth
+    cp root.crt root-ca.crt; cp root.key root-ca.key
+    sign root stranger /O=system:masters/CN=stranger extendedKeyUsage=clientAuth
     openssl genrsa -traditional -out service.key 2048
     cp service.key service.current.key
 ) 2> /dev/null

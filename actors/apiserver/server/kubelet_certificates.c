@@ -6,6 +6,7 @@
 #include "runtime/api/helpers/machines.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
+#include "runtime/crypto/ca_chain.h"
 #include "runtime/crypto/pkcs10.h"
 
 enum { REQUEST_MAX_BYTES = 2048, VALID_S = 30 * 24 * 3600 };
@@ -127,7 +128,7 @@ static err_t sign(actor_t *me, const char *pem, const char *user, const node_nam
     if (!err) err = pkcs10_sign_server(ca, &request, &subject, VALID_S, &certificate, why);
     if (err) return err;
     reply->chain = arena_printf(arena, "%s%s", certificate, pki_ca_chain(ca));
-    reply->client_ca = arena_strdup(arena, pki_ca_cert(ca));
+    reply->client_ca = ca_chain_for_clients(arena, pki_ca_cert(ca));
     reply->left_out = names->left_out;
     return ERR_OK;
 }

@@ -1,5 +1,6 @@
 // ca_map - publishes the certificates by which other API servers check clients, in a ConfigMap.
 #include "actors/apiserver/startup/startup.h"
+#include "runtime/crypto/ca_chain.h"
 #include "runtime/crypto/pki.h"
 
 #define CA_MAP "extension-apiserver-authentication"
@@ -48,17 +49,20 @@ static void set_data(actor_t *me, Core__ConfigMap *map, const char *ca) {
     const char *own = ring ? keyring_front_bundle(arena, ring) : front_proxy_ca(me);
     const char *all = ring ? "" : value_of(map, "requestheader-client-ca-file");
     if (!strstr(all, own)) all = arena_printf(arena, "%s%s", all, own);
+    const char *for_clients = ca_chain_for_clients(arena, ca);
     const struct {
-        const char *key, *value;
-    } rows[] = {{"client-ca-file", ca}, // sorted, as all maps are
+        const char *key, *value;                 // value NULL: the key is left out
+    } rows[] = {{"client-ca-file", for_clients}, // sorted, as all maps are
                 {"requestheader-allowed-names", "[\"front-proxy-client\"]"},
                 {"requestheader-client-ca-file", all},
                 {"requestheader-extra-headers-prefix", "[\"X-Remote-Extra-\"]"},
                 {"requestheader-group-headers", "[\"X-Remote-Group\"]"},
-                {"requestheader-username-headers", "[\"X-Remote-User\"]"}};
+                {"requestheader-username-headers", "[\"X-Remote-User\"]"},
+                {"root-ca-file", streq(ca, for_clients) ? NULL : ca}};
     map->data = ARENA_ARRAY(arena, data_entry_t *, LENGTH_OF(rows));
     map->n_data = 0;
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        if (!rows[i].value) continue;
         data_entry_t *entry =
             MSG_NEW(arena, data_entry_t, core__config_map__data_entry__descriptor);
         entry->key = rows[i].key;
@@ -76,7 +80,8 @@ static bool notes_loss(actor_t *me, ca_map_t *state, cached_t *cached) {
     return !*value_of(cached_object(actor_arena(me), cached), "client-ca-file");
 }
 
-// The map has the keys that Kubernetes writes. A controller copies the first one to each namespace.
+// The map has the keys that Kubernetes writes. A controller copies the CA to each namespace: from
+// root-ca-file if the CA has issuers that are not trusted for clients, else from client-ca-file.
 static void settle(actor_t *me) {
     server_t *s = actor_state(me);
     ca_map_t *state = module_state(me, MODULE_CA_MAP);

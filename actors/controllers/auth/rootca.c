@@ -5,6 +5,7 @@
 
 #define SOURCE     "extension-apiserver-authentication"
 #define SOURCE_KEY "client-ca-file"
+#define CHAIN_KEY  "root-ca-file" // if it exists, it has the same CA with its issuers
 #define COPY       "kube-root-ca.crt"
 #define COPY_KEY   "ca.crt"
 #define NOTE       "kubernetes.io/description"
@@ -55,8 +56,9 @@ static void sync(controller_t *c, const char *key) {
     const record_t *ns = informer_get_key(controller_cache(c, NAMESPACES), key);
     informer_t *maps = controller_cache(c, CONFIG_MAPS);
     const record_t *source = informer_get(maps, "kube-system", SOURCE);
-    const char *certificate =
-        source ? value_of(RECORD_AS(Core__ConfigMap, source), SOURCE_KEY) : "";
+    const Core__ConfigMap *published = source ? RECORD_AS(Core__ConfigMap, source) : NULL;
+    const char *certificate = value_of(published, CHAIN_KEY);
+    if (!*certificate) certificate = value_of(published, SOURCE_KEY);
     if (!ns || object_meta_read(ns->object)->deletiontimestamp || !*certificate) return;
     arena_t *arena = controller_arena(c);
     const record_t *copy = informer_get(maps, key, COPY);

@@ -5,6 +5,7 @@
 #include "cli/troupe/import/import_omit.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "runtime/base/fs.h"
+#include "runtime/crypto/ca_chain.h"
 #include "runtime/format/base64.h"
 #include "runtime/linux/program.h"
 #include <errno.h>
@@ -186,7 +187,7 @@ static void check_token_keys(const k3s_files_t *k3s, import_objects_t *all) {
             "end. Create their Secrets again, and give the new tokens to their users");
 }
 
-// A file of k3s may have a chain behind the certificate, or earlier keys behind the present one.
+// A file of k3s may have other keys behind the present one.
 static err_t read_first_block(const k3s_files_t *k3s, const char *from, const char **ret,
                               why_t *why) {
     text_t pem = {.arena = k3s->arena};
@@ -200,6 +201,17 @@ static err_t read_first_block(const k3s_files_t *k3s, const char *from, const ch
     return ERR_OK;
 }
 
+// The CA is followed by its issuers if the user has an own root, and after `k3s certificate
+// rotate-ca`.
+static err_t read_ca(const k3s_files_t *k3s, const char **ret, why_t *why) {
+    const char *path = own_path(k3s, "server/tls/server-ca.crt");
+    text_t pem = {.arena = k3s->arena};
+    const err_t err = fs_read(path, FILE_MAX_BYTES, &pem, why);
+    if (err) return err;
+    *ret = ca_chain_mark_issuers(k3s->arena, text_str(&pem));
+    return **ret ? ERR_OK : why_set(why, ERR_INVALID, "%s has no PEM data", path);
+}
+
 typedef struct {
     const char *of_tokens, *ca_key, *ca;
 } k3s_keys_t;
@@ -210,7 +222,7 @@ static err_t read_keys(const k3s_files_t *k3s, k3s_keys_t *ret, why_t *why) {
     *ret = (k3s_keys_t){"", "", ""};
     err_t err = read_first_block(k3s, current, &ret->of_tokens, why);
     if (!err) err = read_first_block(k3s, "server/tls/server-ca.key", &ret->ca_key, why);
-    return err ? err : read_first_block(k3s, "server/tls/server-ca.crt", &ret->ca, why);
+    return err ? err : read_ca(k3s, &ret->ca, why);
 }
 
 err_t k3s_files_check_keys(const k3s_files_t *k3s, why_t *why) {
