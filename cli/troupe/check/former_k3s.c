@@ -1,12 +1,70 @@
 #include "cli/troupe/check/former_k3s.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
+#include "runtime/format/shell_word.h"
 #include <glob.h>
 #include <libgen.h>
+#include <limits.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 enum { TEXT_MAX_BYTES = 8192 };
 
+// ---- the data folder of k3s ---------------------------------------------------------------------
+// For each container, containerd has a link into its root, which is DATA/agent/containerd.
+const char *former_k3s_data_in_use(arena_t *arena) {
+    glob_t found = {0};
+    const char *folder = NULL;
+    (void)glob("/run/k3s/containerd/io.containerd.runtime.v2.task/k8s.io/*/work", GLOB_NOSORT, NULL,
+               &found);
+    for (size_t i = 0; i < found.gl_pathc && !folder; i++) {
+        char target[PATH_MAX] = "";
+        if (readlink(found.gl_pathv[i], target, sizeof target - 1) < 0) continue;
+        const char *end = strstr(target, "/agent/containerd/io.containerd.");
+        if (end) folder = arena_strndup(arena, target, (size_t)(end - target));
+    }
+    globfree(&found);
+    return folder;
+}
+
+const char *former_k3s_find_data(arena_t *arena, const char *data) {
+    const char *in_use = former_k3s_data_in_use(arena);
+    text_t recorded = {.arena = arena};
+    if (in_use) return in_use;
+    return fs_read(arena_printf(arena, "%s/" IMPORT_K3S_RECORD, data), PATH_MAX, &recorded, NULL) ||
+                   !recorded.len
+               ? IMPORT_K3S_DATA
+               : text_str(&recorded);
+}
+
+// Returns `before` and the folder as a word of the shell, or "" for the default folder. k3s' script
+// compares the folder as text, so it must not end in a slash.
+static const char *folder_words(arena_t *arena, const char *before, const char *k3s_data) {
+    char *folder = arena_strdup(arena, k3s_data);
+    for (size_t len = strlen(folder); len > 1 && folder[len - 1] == '/';) folder[--len] = 0;
+    for (char *c = folder; *c; c++)
+        if ((unsigned char)*c < ' ') *c = ' '; // the line goes to a terminal
+    if (streq(folder, IMPORT_K3S_DATA)) return "";
+    text_t words = {.arena = arena};
+    text_add(&words, before);
+    shell_word_add(&words, folder);
+    return text_str(&words);
+}
+
+// Without the variable, the script removes the network of the containers and leaves them running.
+const char *former_k3s_stop_line(arena_t *arena, const char *k3s_data) {
+    return arena_printf(
+        arena,
+        "sudo systemctl disable k3s || sudo systemctl disable k3s-agent; sudo%s k3s-killall.sh",
+        folder_words(arena, " env K3S_DATA_DIR=", k3s_data));
+}
+
+const char *former_k3s_prepare_line(arena_t *arena, const char *k3s_data) {
+    return arena_printf(arena, "sudo troupe import --prepare%s",
+                        folder_words(arena, " --k3s-data ", k3s_data));
+}
+
+// ---- guards -------------------------------------------------------------------------------------
 // Returns the first path that matches and has the text, or NULL. "" is in every file.
 static const char *find_file(arena_t *arena, const char *pattern, const char *text) {
     glob_t found = {0};
@@ -73,7 +131,8 @@ err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) {
     const char *activity = former_k3s_activity(&arena, false);
     if (activity)
         return why_set(why, ERR_CONFLICT,
-                       "%s, and two pods must not use one volume. First type: " K3S_STOP, activity);
+                       "%s, and two pods must not use one volume. First type: %s", activity,
+                       former_k3s_stop_line(&arena, former_k3s_find_data(&arena, vars->data)));
     const char *export = arena_printf(&arena, "%s/" IMPORT_EXPORT, vars->data);
     if (fs_is_missing(export)) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
@@ -95,9 +154,11 @@ err_t former_k3s_check_join(const topology_vars_t *vars, const char *ca_hash, bo
                             why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     char ca[TEXT_MAX_BYTES], hash[PKI_HASH_MAX];
-    bool was_member = fs_read_start("/var/lib/rancher/k3s/agent/server-ca.crt", ca, sizeof ca) &&
+    const char *k3s_data = former_k3s_find_data(&arena, vars->data);
+    const char *ca_file = arena_printf(&arena, "%s/agent/server-ca.crt", k3s_data);
+    bool was_member = fs_read_start(ca_file, ca, sizeof ca) &&
                       !pki_key_hash(ca, strlen(ca), hash, NULL) && streq(hash, ca_hash);
-    err_t err = was_member ? former_k3s_check_data(vars->data, NULL, why) : ERR_OK;
+    err_t err = was_member ? former_k3s_check_data(vars->data, k3s_data, why) : ERR_OK;
     if (!err && was_member) err = fs_make_dirs(vars->data, 0700, why);
     if (!err && was_member)
         err = fs_make_dirs(arena_printf(&arena, "%s/" IMPORT_FOLDER, vars->data), 0700, why);

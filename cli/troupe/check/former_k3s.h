@@ -4,16 +4,25 @@
 #pragma once
 #include "cli/troupe/topology/topology.h"
 
-#define IMPORT_FOLDER      "import"                      // in the data folder
-#define IMPORT_EXPORT      IMPORT_FOLDER "/objects.json" // exists until the store has the objects
-#define IMPORT_IMAGES_FILE "images/from-k3s.tar"
-#define IMPORT_K3S_DATA    "/var/lib/rancher/k3s"
-#define K3S_SOCKET         "/run/k3s/containerd/containerd.sock"
-#define K3S_STOP \
-    "sudo systemctl disable k3s || sudo systemctl disable k3s-agent; sudo k3s-killall.sh"
+#define IMPORT_FOLDER          "import"                      // in the data folder
+#define IMPORT_EXPORT          IMPORT_FOLDER "/objects.json" // exists until the store has the objects
+#define IMPORT_IMAGES_FILE     "images/from-k3s.tar"
+#define IMPORT_K3S_DATA        "/var/lib/rancher/k3s"
+#define K3S_SOCKET             "/run/k3s/containerd/containerd.sock"
+// Has the path of k3s' data folder. It is hidden, so that `troupe reset` does not take it for the
+// file of another program.
+#define IMPORT_K3S_RECORD      IMPORT_FOLDER "/.k3s-data"
 
 // While this ConfigMap of kube-system exists, the volumes are in k3s' folder.
 #define IMPORT_UNFINISHED_NAME "troupe-import"
+
+// Returns the data folder of the k3s whose containers exist on this machine, or NULL.
+const char *former_k3s_data_in_use(arena_t *arena);
+// Returns that folder, else the one that an import has recorded in `data`, else the default.
+const char *former_k3s_find_data(arena_t *arena, const char *data);
+// Return the command lines for a machine with this data folder of k3s.
+const char *former_k3s_stop_line(arena_t *arena, const char *k3s_data);
+const char *former_k3s_prepare_line(arena_t *arena, const char *k3s_data);
 
 // Returns what of k3s is still active, or NULL. With `has_no_pods`, Troupe has no containers here,
 // so any pod counts.

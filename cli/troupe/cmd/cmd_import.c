@@ -26,6 +26,7 @@
 #include "runtime/format/time_zone.h"
 #include "runtime/retry/wait.h"
 #include <errno.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define STORE_ID  IMPORT_FOLDER "/store-id"
@@ -54,7 +55,7 @@ static const option_t options[] = {
     {"prepare", 0, OPTION_FLAG, offsetof(import_args_t, prepares), NULL,
      "on each other machine of k3s: only copy its images and registries.yaml"},
     {"k3s-data", 0, OPTION_STRING, offsetof(import_args_t, k3s_data), "DIR",
-     "with --prepare: the data folder of k3s [" IMPORT_K3S_DATA "]"},
+     "with --prepare: the data folder of k3s [that of its containers, else " IMPORT_K3S_DATA "]"},
     {"finish", 0, OPTION_FLAG, offsetof(import_args_t, finishes), NULL,
      "move the volumes of all nodes into Troupe's folder; this ends the way back"},
     VARS_FOLDER_OPTIONS(import_args_t, ops.vars),
@@ -77,7 +78,10 @@ static err_t make_folder(arena_t *arena, const import_args_t *a, const char *k3s
     err_t err = former_k3s_check_data(a->ops.vars.data, k3s_data, why);
     if (!err) err = data_choice_check(&a->ops.vars, false, why);
     if (!err) err = fs_make_dirs(a->ops.vars.data, 0700, why);
-    return err ? err : fs_make_dirs(data_path(arena, a, IMPORT_FOLDER), 0700, why);
+    if (!err) err = fs_make_dirs(data_path(arena, a, IMPORT_FOLDER), 0700, why);
+    if (err || !k3s_data) return err;
+    return fs_replace(data_path(arena, a, IMPORT_K3S_RECORD), k3s_data, strlen(k3s_data), 0600,
+                      why);
 }
 
 static err_t save_export(arena_t *arena, const import_args_t *a, const node_t *export, why_t *why) {
@@ -167,11 +171,12 @@ static err_t prepare(arena_t *arena, const import_args_t *a, const import_plan_t
 }
 
 static void print_stop(const import_plan_t *plan) {
-    if (plan->other_addresses.len && plan->k3s.data)
-        say("On each other machine, install Troupe and type: sudo troupe import --prepare\n"
-            "If that machine will join with --data, add the same option.");
-    say(plan->k3s.data ? "Now stop k3s on all machines, this one last:\n\n    " K3S_STOP "\n"
-                       : "Now stop the old cluster: its pods on all machines, and then its API.\n");
+    text_t steps = {.arena = plan->all.arena};
+    if (plan->k3s.data)
+        import_plan_print_stop(plan, &steps);
+    else
+        text_add(&steps, "Now stop the old cluster: its pods on all machines, and then its API.\n");
+    say(text_str(&steps));
     say("This command reads the objects again and again until then, so only the last seconds of "
         "changes are lost. It goes on by itself. You may also end it, and type it again "
         "afterwards.");
@@ -216,7 +221,13 @@ static void await_stop(const import_args_t *a, const source_api_t *api, const im
         if (refresh_export(a, api, &next_read_ms)) continue;
         const char *activity = find_activity(&arena, plan);
         if (!activity) return;
-        if (!streq(activity, or_empty(told))) say(arena_printf(&arena, "Waiting: %s.", activity));
+        // Older versions of k3s-killall.sh end no containers of another data folder.
+        const char *cure = plan->k3s.data && has_prefix(activity, "old pods")
+                               ? " If the printed line has not ended them, reboot this machine, "
+                                 "and type this command again."
+                               : "";
+        if (!streq(activity, or_empty(told)))
+            say(arena_printf(&arena, "Waiting: %s.%s", activity, cure));
         free(told);
         told = str_dup(activity);
     }
@@ -337,12 +348,18 @@ static err_t check_empty(arena_t *arena, const import_args_t *a, why_t *why) {
     return data_record_check_stopped(vars, why);
 }
 
+// Any command of k3s, such as `k3s kubectl`, may leave its programs in the default folder.
+static bool has_node_files(arena_t *arena, const char *k3s_data) {
+    return fs_has_content(arena_printf(arena, "%s/agent", k3s_data));
+}
+
 static err_t move_in(arena_t *arena, const import_args_t *a, why_t *why) {
     source_api_t api;
     import_plan_t plan;
     node_t *export = NULL;
     err_t err = a->ops.dry_run ? ERR_OK : check_empty(arena, a, why);
-    if (!err && fs_is_missing(a->kubeconfig) && fs_has_content(IMPORT_K3S_DATA "/agent"))
+    if (!err && fs_is_missing(a->kubeconfig) &&
+        has_node_files(arena, former_k3s_find_data(arena, a->ops.vars.data)))
         return why_set(why, ERR_NOT_FOUND,
                        "%s is missing. On an agent, type `troupe import --prepare`", a->kubeconfig);
     if (!err) err = source_api_open(arena, a->kubeconfig, &api, why);
@@ -377,18 +394,35 @@ static err_t confirm_other(const import_args_t *a, const k3s_files_t *k3s, why_t
                : ERR_OK;
 }
 
+static err_t check_other_folder(arena_t *arena, const char *k3s_data, why_t *why) {
+    const char *in_use = former_k3s_data_in_use(arena);
+    struct stat named, used;
+    if (!has_node_files(arena, k3s_data))
+        return why_set(why, ERR_NOT_FOUND, "%s/agent is missing; name k3s' folder with --k3s-data",
+                       k3s_data);
+    if (in_use && !stat(k3s_data, &named) && !stat(in_use, &used) &&
+        (named.st_dev != used.st_dev || named.st_ino != used.st_ino))
+        return why_set(why, ERR_USAGE, "k3s runs with the folder %s, not %s; leave out --k3s-data",
+                       in_use, k3s_data);
+    return ERR_OK;
+}
+
 static err_t prepare_other(arena_t *arena, const import_args_t *a, why_t *why) {
+    const char *in_use = former_k3s_data_in_use(arena);
+    const char *folder = a->k3s_data ? a->k3s_data : former_k3s_find_data(arena, a->ops.vars.data);
+    // The stop line needs the folder as k3s spells it, also if --k3s-data names a link to it.
     const k3s_files_t k3s = {.arena = arena,
                              .vars = &a->ops.vars,
-                             .data = a->k3s_data ? a->k3s_data : IMPORT_K3S_DATA,
+                             .data = in_use ? in_use : folder,
                              .registries = K3S_REGISTRIES};
-    if (!fs_has_content(k3s.data))
-        return why_set(why, ERR_NOT_FOUND, "%s is missing; name k3s' folder with --k3s-data",
-                       k3s.data);
-    err_t err = confirm_other(a, &k3s, why);
+    err_t err = check_other_folder(arena, folder, why);
+    if (!err) err = confirm_other(a, &k3s, why);
     if (!err) err = make_folder(arena, a, k3s.data, why);
     if (!err) err = k3s_files_copy_node(&k3s, why);
-    if (!err) say("This machine is prepared. When the server says so, type here:\n\n    " K3S_STOP);
+    if (!err)
+        say(arena_printf(arena,
+                         "This machine is prepared. When the server says so, type here:\n\n    %s",
+                         former_k3s_stop_line(arena, k3s.data)));
     return err;
 }
 

@@ -1,5 +1,6 @@
 #include "cli/troupe/import/import_plan.h"
 #include "actors/kubelet/kubelet.h"
+#include "cli/troupe/check/former_k3s.h"
 #include "cli/troupe/import/import_advice.h"
 #include "cli/troupe/import/import_edit.h"
 #include "cli/troupe/import/import_manifests.h"
@@ -70,6 +71,9 @@ static void add_other_machine(import_plan_t *plan, const import_object_t *node,
     }
     text_addc(&plan->others, '\n');
     vec_push(&plan->other_addresses, import_node_address(node));
+    const import_machine_t machine = {.name = node->name,
+                                      .k3s_data = import_k3s_data(plan->all.arena, node)};
+    vec_push(&plan->other_nodes, machine);
 }
 
 static void note_settings(import_objects_t *all, const char *subject, const node_t *settings) {
@@ -158,7 +162,33 @@ void import_plan_keep_addresses(arena_t *arena, node_t *export, const node_t *ea
     }
 }
 
+// Adds the line of each other machine for which `common` is wrong.
+static void add_lines_of_others(const import_plan_t *plan,
+                                const char *(*line_of)(arena_t *arena, const char *k3s_data),
+                                const char *common, text_t *out) {
+    arena_t *arena = plan->all.arena;
+    for (size_t i = 0; i < plan->other_nodes.len; i++) {
+        const import_machine_t *node = &plan->other_nodes.at[i];
+        const char *line = line_of(arena, node->k3s_data);
+        if (!streq(line, common)) text_addf(out, "\nOn %s instead:\n\n    %s\n", node->name, line);
+    }
+}
+
+void import_plan_print_stop(const import_plan_t *plan, text_t *out) {
+    arena_t *arena = plan->all.arena;
+    const char *prepare = former_k3s_prepare_line(arena, plan->k3s.data);
+    const char *stop = former_k3s_stop_line(arena, plan->k3s.data);
+    if (plan->other_nodes.len) {
+        text_addf(out, "On each other machine, install Troupe and type:\n\n    %s\n", prepare);
+        add_lines_of_others(plan, former_k3s_prepare_line, prepare, out);
+        text_add(out, "\nIf that machine will join with --data, add the same option.\n");
+    }
+    text_addf(out, "Now stop k3s on all machines, this one last:\n\n    %s\n", stop);
+    add_lines_of_others(plan, former_k3s_stop_line, stop, out);
+}
+
 void import_plan_done(import_plan_t *plan) {
+    vec_done(&plan->other_nodes);
     import_objects_done(&plan->all);
     vec_done(&plan->other_addresses);
     scheme_unref(&plan->scheme);

@@ -58,10 +58,23 @@ static const char *variable_of(arena_t *arena, const import_object_t *node, cons
                : import_text_at(map, name);
 }
 
+// Before August 2024, k3s has set the variable to the folder of its programs: DATA/data/HASH.
+static const char *data_of_variable(arena_t *arena, const char *value) {
+    enum { HASH_DIGITS = 64 };
+    const char *last = strrchr(value, '/');
+    if (!last || strlen(last + 1) != HASH_DIGITS ||
+        strspn(last + 1, "0123456789abcdef") != HASH_DIGITS)
+        return value;
+    const char *parent = arena_strndup(arena, value, (size_t)(last - value));
+    return has_suffix(parent, "/data")
+               ? arena_strndup(arena, parent, strlen(parent) - strlen("/data"))
+               : value;
+}
+
 const char *import_k3s_data(arena_t *arena, const import_object_t *node) {
     const char *data = import_k3s_argument(arena, node, "data-dir");
     if (!data) data = import_k3s_argument(arena, node, "d");
-    if (!data) data = variable_of(arena, node, "K3S_DATA_DIR");
+    if (!data) data = data_of_variable(arena, variable_of(arena, node, "K3S_DATA_DIR"));
     return *data ? data : IMPORT_K3S_DATA;
 }
 

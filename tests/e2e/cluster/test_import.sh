@@ -87,6 +87,9 @@ check_text "which options have no effect" '^changes +k3s on s1: selinux' "$REPOR
 check_text "and that nothing is lost" 'Lost: 0' "$REPORT"
 check_text "a data folder in k3s' own is refused" 'choose another' "$(on a1 troupe import --prepare --data "$K3S/storage/troupe" 2>&1)"
 check_text "an agent names its command" 'import --prepare' "$(on a1 troupe import 2>&1)"
+on a1 mkdir -p /var/lib/stale/agent/etc /var/lib/programs/data/current
+check_text "a folder that k3s does not use is refused" "k3s runs with the folder $K3S," "$(on a1 troupe import --prepare --k3s-data /var/lib/stale 2>&1)"
+check_text "and so is one with only its programs" 'programs/agent is missing' "$(on a1 troupe import --prepare --k3s-data /var/lib/programs 2>&1)"
 check_text "which proxy is lost" '^changes .*k3s.service.env: its proxy' "$REPORT"
 check_text "and which options of the kubelet" '^changes .*kubelet.conf.d/10-own.conf' "$REPORT"
 on a1 sh -c 'mkdir /run/small && mount -t tmpfs -o size=1m small /run/small'
@@ -147,6 +150,16 @@ check "a change after the first read has moved" kube get configmap -n shop late
 as() { from_lan curl -fsS --cacert "$WORK/tls/server-ca.crt" -H "Authorization: Bearer $1" "https://$NET.11:6443/api/v1/namespaces/shop/pods"; }
 check "a token of the old cluster works" as "$TOKEN"
 check "and one from a Secret" as "$LEGACY"
+trusts() { on s1 openssl s_client -connect "$1" -verify_return_error -no-CApath -no-CAstore -CAfile "$2" < /dev/null; } # ADDRESS FILE
+kube get configmap kube-root-ca.crt -o 'jsonpath={.data.ca\.crt}' > "$WORK/tls/pods.crt"
+for ca in first root pods; do check "OpenSSL trusts the API with $ca.crt" trusts "$NET.11:6443" "$WORK/tls/$ca.crt"; done
+check "and a kubelet" until_true 30 trusts "$NET.12:10250" "$WORK/tls/first.crt"
+for address in "$NET.11:6443/api" "$NET.12:10250/pods"; do
+    check_text "a client certificate of the root is refused at ${address#*:}" '^401$' \
+        "$(on s1 curl -sk -o /dev/null -w '%{http_code}' --cert "$WORK/tls/stranger.crt" --key "$WORK/tls/stranger.key" "https://$address")"
+done
+check_text "and other API servers trust only the CA for clients" '^1$' \
+    "$(kube get configmap -n kube-system extension-apiserver-authentication -o 'jsonpath={.data.client-ca-file}' | grep -c BEGIN)"
 kube label secret -n shop reader kubernetes.io/legacy-token-invalid-since=2026-01-01 > /dev/null
 is_refused() { grep 401 <(as "$1" 2>&1); }
 check "unless Kubernetes has marked it as invalid" until_true 20 is_refused "$LEGACY"

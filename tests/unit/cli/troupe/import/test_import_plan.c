@@ -37,6 +37,7 @@ static const char *outcome_of(arena_t *arena, const char *objects) {
     import_plan_init(&plan, arena, &vars, export);
     import_report(&plan.all, IMPORT_WORKS, &out);
     text_add(&out, text_str(&plan.others));
+    if (plan.k3s.data) import_plan_print_stop(&plan, &out);
     for (size_t i = 0; i < plan.all.len; i++)
         if (!plan.all.at[i].is_left_out) node_write_json(plan.all.at[i].tree, &out);
     import_plan_done(&plan);
@@ -715,4 +716,32 @@ Test(import_plan, only_the_leases_of_the_old_cluster_itself_are_left_out)
     EXPECT(SERVER("") LEASE("kube-system", "operator") LEASE("kube-system", "kube-scheduler")
                LEASE("kube-node-lease", "n9"),
            "\"operator\"", "!\"kube-scheduler\"", "!\"n9\"");
+}
+
+#define WORKER(name, annotations) \
+    "{apiVersion: v1, kind: Node, metadata: {name: " name ", annotations: {" annotations "}}},"
+#define DISABLE "sudo systemctl disable k3s || sudo systemctl disable k3s-agent; "
+#define HASH    "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
+
+Test(import_plan, the_lines_for_each_machine_have_its_data_folder)
+{
+    EXPECT(SERVER("") WORKER("a1", "k3s.io/node-args: '[\"agent\", \"-d\", \"/missing/k3s/\"]'"),
+           "type:\n\n    sudo troupe import --prepare --k3s-data /missing/k3s\n",
+           "last:\n\n    " DISABLE "sudo env K3S_DATA_DIR=/missing/k3s k3s-killall.sh\n",
+           "!On a1 instead");
+    EXPECT(SERVER("") WORKER("a1", "k3s.io/node-args: '[\"agent\"]'")
+               WORKER("a2", "k3s.io/node-env: '{\"K3S_DATA_DIR\": \"/big; disk\"}'"),
+           "On a1 instead:\n\n    sudo troupe import --prepare\n",
+           "On a1 instead:\n\n    " DISABLE "sudo k3s-killall.sh\n",
+           "On a2 instead:\n\n    sudo troupe import --prepare --k3s-data '/big; disk'\n",
+           "On a2 instead:\n\n    " DISABLE "sudo env K3S_DATA_DIR='/big; disk' k3s-killall.sh\n");
+    ASSERT_NO_LEAKS();
+}
+
+Test(import_plan, an_old_k3s_names_the_folder_of_its_programs)
+{
+    EXPECT(SERVER("") WORKER("a1", "k3s.io/node-env: '{\"K3S_DATA_DIR\": \"/old/data/" HASH "\"}'")
+               WORKER("a2", "k3s.io/node-env: '{\"K3S_DATA_DIR\": \"/new/data/k3s\"}'"),
+           "--k3s-data /old\n", "--k3s-data /new/data/k3s\n");
+    ASSERT_NO_LEAKS();
 }
