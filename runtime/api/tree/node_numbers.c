@@ -20,8 +20,11 @@ void node_write_double(text_t *out, double value) {
     int decimals = (int)(end - point) - 1;
     if (exponent < PLAIN_EXPONENT_MIN || exponent > PLAIN_EXPONENT_MAX)
         text_addf(out, "%.*se%+d", (int)((decimals ? end : point) - text), text, exponent);
+    else if (decimals < exponent) // %f would print the exact value, not the shortest digits
+        text_addf(out, "%.*s%.*s%0*d", (int)(point - text), text, decimals, point + 1,
+                  exponent - decimals, 0);
     else
-        text_addf(out, "%.*f", decimals > exponent ? decimals - exponent : 0, value);
+        text_addf(out, "%.*f", decimals - exponent, value);
 }
 
 // Returns true for integers, and for short fractions that node_write_double would not change.
