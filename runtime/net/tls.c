@@ -429,7 +429,7 @@ void tls_reap(tls_t *t, int64_t now_ms) {
             l->since_ms = now_ms;
         l->has_moved = false;
         bool is_surplus = l->of_address && *l->of_address > TLS_ANONYMOUS_PER_ADDRESS &&
-                          now_ms - l->accepted_ms > TLS_HANDSHAKE_MS;
+                          now_ms - l->accepted_ms > TLS_SURPLUS_MS;
         if (is_surplus || now_ms - l->since_ms > (l->handler ? TLS_STALL_MS : TLS_HANDSHAKE_MS))
             close_soon(l);
     }

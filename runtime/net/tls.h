@@ -21,8 +21,9 @@ enum {
     // anonymous one of the address with the most is closed.
     TLS_ANONYMOUS_MIN = 256, // users cannot take these places
     TLS_ANONYMOUS_MAX = 1024,
-    TLS_ANONYMOUS_PER_ADDRESS = 64, // further ones are closed after TLS_HANDSHAKE_MS
-    TLS_HANDSHAKE_MS = 10 * 1000,
+    TLS_ANONYMOUS_PER_ADDRESS = 64, // further ones are closed after TLS_SURPLUS_MS
+    TLS_SURPLUS_MS = 10 * 1000,
+    TLS_HANDSHAKE_MS = 32 * 1000, // as in Kubernetes
     TLS_STALL_MS = 120 * 1000,    // a client that takes nothing for so long is disconnected
     TLS_BATCH_BYTES = 512 * 1024, // sent at once; each send may have to wake the client's thread
 };

@@ -6,6 +6,7 @@
 #include "support/tls_visitor.h"
 #include <gnutls/x509.h>
 #include <poll.h>
+#include <unistd.h>
 
 enum { LARGE_BYTES = 32 << 20 }; // more than the kernel's buffers hold
 
@@ -111,6 +112,29 @@ Test(tls, a_client_that_reads_late_gets_all)
     cr_expect(bytes_eq(answer, (bytes_t){(uint8_t *)got.at, got.len}));
     text_done(&got);
     free((void *)answer.at);
+    finish(&t);
+}
+
+Test(tls, a_handshake_may_take_32_seconds)
+{
+    tls_test_t t;
+    struct sockaddr_storage at;
+    char byte;
+    start(&t);
+    tls_reap(t.tls, 0);
+    const socklen_t len = ip_to_sockaddr(ip_parse("127.0.0.1"), tls_port(t.tls), &at);
+    const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    cr_assert_eq(connect(fd, (struct sockaddr *)&at, len), 0);
+    cr_assert_eq(poll(&(struct pollfd){.fd = tls_fd(t.tls), .events = POLLIN}, 1, -1), 1);
+    run_until_blocked(&t);
+    tls_reap(t.tls, 31 * 1000);
+    run(&t);
+    cr_expect_eq(recv(fd, &byte, 1, MSG_DONTWAIT), -1, "the connection is closed too early");
+    tls_reap(t.tls, 33 * 1000);
+    run(&t);
+    cr_expect_geq(recv(fd, &byte, 1, 0), 0);
+    close(fd);
+    visit(&t, &t.visitor, NULL);
     finish(&t);
 }
 
