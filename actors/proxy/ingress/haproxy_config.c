@@ -319,9 +319,12 @@ static void add_lookups(text_t *out, const haproxy_host_t *host, const ingress_p
 }
 
 // A request is refused if the backend could read its host or path in another way than the map.
+// A plain segment "." is removed first, also for the backend: apt asks for /./Packages.
 static void add_routing(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan) {
     text_addf(out,
               "  http-request set-var(req.host) req.fhdr(host),field(1,:),lower,rtrim(.)\n"
+              "  http-request set-path '%%[path,regsub(\"(/[.])+(/|$)\",/,g)]'"
+              " if { path -m sub /. }\n"
               "  http-request set-var(req.path) path,url_dec,regsub(//+,/,g),concat(/)\n"
               "  http-request deny deny_status 400 if { var(req.host) -m reg [^[a-z0-9._-] }"
               " || !{ var(req.path) -m found } || { path -m sub %%00 }"

@@ -175,6 +175,9 @@ prefix/foo/%2e%2E/aaa 400
 prefix/foo/..%2Faaa 400
 prefix/foo/%00 400
 prefix//aaa//%62bb 8002
+prefix/./aaa/././bbb/. 8002
+prefix/aaa/%2e/bbb 400
+prefix/foo/./../aaa 400
 exact/foo/%3F 404
 T
 check "or name a path in its host" is ' 400$' fetch -H 'Host: prefix|2F666F6F2F' http://prefix/secret
