@@ -15,6 +15,8 @@
 // shared folder.
 #define BACKUP_LOCATION_HELD   "last-backup.location-held"
 #define BACKUP_LOCATION_ADVICE "Unless this cluster is a trial, type: sudo troupe backup"
+// This one names the location in which this master has last found or created the repository.
+#define BACKUP_LOCATION_USED   "last-backup.location"
 
 // In the data folder, while the last backup is an encrypted one. Its line is "OPTION FILE".
 #define BACKUP_ENCRYPTED_MARK  "backup-encrypted"

@@ -70,6 +70,11 @@ const char *volume_coverage_place(arena_t *arena, const char *url) {
     return csi_hash(arena, arena_strndup(arena, rest, len));
 }
 
+bool volume_coverage_is_in(const Core__PersistentVolume *volume, const char *place) {
+    return streq(or_empty(object_annotation(&volume->base, BACKUP_PLACE_KEY)), place) &&
+           !object_annotation(&volume->base, BACKUP_IS_NEAR_KEY);
+}
+
 bool volume_coverage_has_copies(covered_volumes_t all) {
     for (const covered_volume_t *v = all.at; v < all.at + all.len; v++)
         if (v->is_wanted && volume_coverage_time_ms(v->volume)) return true;

@@ -35,6 +35,8 @@ bool volume_coverage_opts_out(const ProtobufCMessage *claim_or_volume);
 int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume);
 // Returns the value of BACKUP_PLACE_KEY for a location.
 const char *volume_coverage_place(arena_t *arena, const char *url);
+// Returns true if the volume's last copy went to that place, and each machine can reach it there.
+bool volume_coverage_is_in(const Core__PersistentVolume *volume, const char *place);
 // Adds a line for each of the first claims in the phase Lost.
 void volume_coverage_add_lost(covered_volumes_t all, text_t *out);
 // Returns a line for `troupe status`, or NULL without volumes. Adds the first failed copies and all

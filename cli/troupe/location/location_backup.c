@@ -131,9 +131,13 @@ static node_t *request_for(const volume_backup_t *b, const grouped_volume_t *gro
                            const char *unfrozen) {
     const location_t *l = b->location;
     node_t *request = location_request(l), *volumes = node_new(l->arena, NODE_LIST);
-    for (grouped_volume_t *v = b->at; v < b->at + b->len; v++)
-        if (group_of(v) == group)
-            node_add(volumes, location_volume(l, v->covered.volume, v->covered.claim));
+    for (grouped_volume_t *v = b->at; v < b->at + b->len; v++) {
+        if (group_of(v) != group) continue;
+        node_t *volume = location_volume(l, v->covered.volume, v->covered.claim);
+        location_put_number(l, volume, "hasHadCopies",
+                            volume_coverage_is_in(v->covered.volume, b->place));
+        node_add(volumes, volume);
+    }
     node_put(l->arena, request, "volumes", volumes);
     node_put(l->arena, request, "unfrozen", node_str(l->arena, unfrozen));
     location_put_number(l, request, "keep", b->config->keep);

@@ -1,5 +1,8 @@
 #include "cli/troupe/location/location_files.h"
+#include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/backup/volume_coverage.h"
 #include "cli/troupe/location/location_turn.h"
+#include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -17,6 +20,35 @@ static err_t ask_cluster_uid(const location_t *l, const char **ret_uid, why_t *w
     return err;
 }
 
+// A master that is new, or was restored, has no mark. But volumes go only to a location that has
+// the cluster's repository. A folder is left out, since it may be another one on each master.
+static err_t ask_volumes(const location_t *l, const char *place, bool *ret_is_used, why_t *why) {
+    CLEANUP(client_destroy) client_t *client = NULL;
+    admin_list_t volumes = {0};
+    if (*l->url == '/') return ERR_OK;
+    err_t err = admin_connect(l->vars, 0, &client, why);
+    if (!err) err = admin_list(client, l->arena, &persistentvolume_kind, NULL, "", &volumes, why);
+    for (size_t i = 0; !err && i < volumes.len; i++)
+        *ret_is_used |= volume_coverage_is_in((const Core__PersistentVolume *)volumes.at[i], place);
+    return err;
+}
+
+// A full data disk must not stop the backup, so the mark may stay unwritten.
+static err_t open_repository(const location_t *l, restic_t *restic, restic_snapshots_t *ret,
+                             why_t *why) {
+    const char *mark = arena_printf(l->arena, "%s/" BACKUP_LOCATION_USED, l->vars->data);
+    const char *place = volume_coverage_place(l->arena, l->url);
+    char marked[NAME_MAX];
+    err_t err = fs_read_start(mark, marked, sizeof marked) || errno == ENOENT
+                    ? ERR_OK
+                    : why_errno(why, errno, "%s", mark);
+    const bool is_marked = restic->has_had_copies = streq(marked, place);
+    if (!err && !is_marked) err = ask_volumes(l, place, &restic->has_had_copies, why);
+    if (!err) err = restic_snapshots_open(restic, ret, why);
+    if (!err && !is_marked) (void)!fs_replace(mark, place, strlen(place), 0600, NULL);
+    return err;
+}
+
 // The label of a snapshot is "CLUSTER/FILE".
 err_t location_files_put(const location_t *l, const char *path, restic_retention_t keep,
                          why_t *why) {
@@ -27,7 +59,7 @@ err_t location_files_put(const location_t *l, const char *path, restic_retention
     location_turn_init(&turn, l);
     err_t err = location_cluster(l, &restic, why);
     if (!err) err = ask_cluster_uid(l, &uid, why);
-    if (!err) err = restic_snapshots_open(&restic, &all, why);
+    if (!err) err = open_repository(l, &restic, &all, why);
     if (err) return err;
     const char *label = arena_printf(l->arena, "%s%s", uid, strrchr(path, '/'));
     for (size_t i = 0; i < all.len; i++) {
@@ -57,6 +89,7 @@ err_t location_files_list(const location_t *l, int64_t before_ms, restic_snapsho
     restic_snapshots_t all = {0};
     err_t err = location_cluster(l, &restic, why);
     if (!err) err = restic_snapshots_list(&restic, &all, why);
+    if (!err) err = restic_snapshots_check_read(all, before_ms, why);
     char oldest[TIME_TEXT_MAX] = "";
     *ret = (restic_snapshots_t){.at = all.at};
     for (size_t i = 0; !err && i < all.len; i++) {

@@ -1,5 +1,6 @@
 #include "cli/troupe/restic/restic.h"
 #include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/restic/restic_absence.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
@@ -21,6 +22,7 @@ enum {
     PROGRESS_MS = 5 * 1000,
     POLL_MS = 200,
     ERRORS_MAX_BYTES = 4 << 20,
+    WARNINGS_SHOWN_MAX = 5,
     NICENESS = 10,
     IO_PRIORITY_LOW = 2 << 13 | 7, // the last level of the class "best effort"
     EXIT_INCOMPLETE = 3,
@@ -39,8 +41,11 @@ static void drop_repeated(arena_t *arena, restic_strings_t *all) {
 }
 
 static restic_strings_t environment_of(const restic_t *r) {
-    static const char *const own[] = {"RESTIC_PASSWORD_FILE=", "RESTIC_PASSWORD_COMMAND=",
-                                      "RESTIC_REPOSITORY_FILE=", "RESTIC_PROGRESS_FPS=0.2",
+    static const char *const own[] = {"RESTIC_PASSWORD_FILE=",
+                                      "RESTIC_PASSWORD_COMMAND=",
+                                      "RESTIC_REPOSITORY_FILE=",
+                                      "RESTIC_PROGRESS_FPS=0.2",
+                                      "RESTIC_HOST=",
                                       "TZ=UTC"};
     static const char *const defaults[] = {"GOMEMLIMIT=256MiB", "GOGC=50", "GOMAXPROCS=2"};
     restic_strings_t all = {0};
@@ -177,15 +182,35 @@ static bool lacks_only_deleted_files(arena_t *arena, const text_t *errors) {
     return deleted && errors->len < ERRORS_MAX_BYTES;
 }
 
-err_t restic_run(const restic_t *r, const char *const *words, const char **ret_output, why_t *why) {
+// Without a subject they go to the standard error, which is the log of a scheduled backup.
+static void print_warnings(const restic_t *r, const char *verb, const char *warnings) {
+    char *rest = arena_strdup(r->arena, warnings);
+    for (int shown = 0; rest && shown < WARNINGS_SHOWN_MAX;) {
+        const char *line = strsep(&rest, "\n");
+        if (!*line) continue;
+        (void)fprintf(r->subject ? stdout : stderr, RESTIC_PROGRESS "%s: restic %s warns: %.300s\n",
+                      r->subject ? r->subject : "backup", verb, line);
+        shown++;
+    }
+    (void)fflush(stdout);
+}
+
+err_t restic_run(const restic_t *r, const char *const *words, restic_result_t *ret, why_t *why) {
     restic_child_t child = {.texts = {{.arena = r->arena}, {.arena = r->arena}}};
+    if (ret) *ret = (restic_result_t){.output = "", .warnings = ""};
     err_t err = start_child(r, words, &child, why);
     if (err) return err;
     const char *problem = follow_child(r, &child), *cause = cause_of(r->arena, &child.texts[1]);
     if (problem) (void)kill(child.pid, SIGKILL);
     int code = spawn_wait(child.pid);
-    if (ret_output) *ret_output = text_str(&child.texts[0]);
+    const char *errors = text_str(&child.texts[1]);
+    if (ret)
+        *ret = (restic_result_t){.output = text_str(&child.texts[0]),
+                                 .warnings = errors,
+                                 .lacks_repository =
+                                     restic_absence_is_definite(r->repository, code, errors)};
     if (problem) return why_set(why, ERR_TIMEOUT, "restic %s: %s. %.300s", *words, problem, cause);
+    if (!code) print_warnings(r, *words, errors);
     if (!code) return ERR_OK;
     bool is_usable = code == EXIT_INCOMPLETE && lacks_only_deleted_files(r->arena, &child.texts[1]);
     return why_set(why, is_usable ? ERR_NOT_FOUND : ERR_IO, "restic %s: %.300s", *words,

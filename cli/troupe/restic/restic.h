@@ -17,10 +17,18 @@ typedef struct {
     int64_t deadline_ms;      // monotonic; 0: none. With one, restic has the normal priority
     const char *unmount_file; // it is killed when this file appears; may be NULL
     int input_fd, output_fd;  // 0: none, and the output is returned
+    bool has_had_copies;      // the cluster has written to the repository before
 } restic_t;
 
+typedef struct {
+    const char *output;
+    const char *warnings;  // its standard error. Several commands only warn when they fail
+    bool lacks_repository; // it has failed with a definite "not found"
+} restic_result_t;
+
 // `words` end with NULL. ERR_TIMEOUT: it was killed. ERR_NOT_FOUND: a backup lacks only
-// files that were deleted meanwhile.
-err_t restic_run(const restic_t *r, const char *const *words, const char **ret_output,
+// files that were deleted meanwhile. `ret` may be NULL, and is also set after an error. The first
+// warnings of a successful run are printed.
+err_t restic_run(const restic_t *r, const char *const *words, restic_result_t *ret,
                  why_t *why) MUST_USE;
 #define RESTIC_WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})

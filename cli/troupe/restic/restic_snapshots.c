@@ -4,8 +4,9 @@
 #include "runtime/format/rfc3339.h"
 
 enum { CLOCK_SKEW_MS = 60 * 60 * 1000 };
-#define WHOLE "whole"
-#define DRAFT "draft"
+#define YEAR_10000_MS INT64_C(253402300800000) // `--before` can name only an earlier time
+#define WHOLE         "whole"
+#define DRAFT         "draft"
 
 static int newest_first(const void *left, const void *right) {
     int64_t a = ((const restic_snapshot_t *)left)->wall_ms,
@@ -23,6 +24,7 @@ static bool read_snapshot(const node_t *n, restic_snapshot_t *ret) {
     (void)!rfc3339_parse(time, strlen(time), &seconds, &nanos);
     *ret = (restic_snapshot_t){.id = or_empty(node_get_str(n, "id")),
                                .host = or_empty(node_get_str(n, "hostname")),
+                               .draft_id = or_empty(node_get_str(n, "original")),
                                .label = "",
                                .wall_ms = seconds * 1000 + nanos / (1000 * 1000)};
     for (const node_t *tag = tags && tags->type == NODE_LIST ? tags->first : NULL; tag;
@@ -37,50 +39,91 @@ static bool read_snapshot(const node_t *n, restic_snapshot_t *ret) {
     return is_own;
 }
 
-err_t restic_snapshots_list(const restic_t *r, restic_snapshots_t *ret, why_t *why) {
-    const char *json;
-    node_t *list;
-    err_t err = restic_run(r, RESTIC_WORDS("snapshots", "--json", "--no-lock"), &json, why);
-    if (!err) err = node_parse_json(r->arena, json, strlen(json), SIZE_MAX, &list, why);
+// Returns the line from `words` on, or NULL.
+static const char *line_from(arena_t *arena, const char *text, const char *words) {
+    const char *at = strstr(text, words);
+    return at ? arena_strndup(arena, at, strcspn(at, "\n")) : NULL;
+}
+
+// Warnings about retries come before the one that has the outcome.
+static const char *last_line(arena_t *arena, const char *text) {
+    const char *last = "";
+    char *rest = arena_strdup(arena, text);
+    for (const char *line; (line = strsep(&rest, "\n"));)
+        if (*line) last = line;
+    return last;
+}
+
+// `restic snapshots` exits with 0 if it cannot list the snapshots, or cannot read one. `option` may
+// be NULL.
+static err_t list(const restic_t *r, const char *option, restic_result_t *ret_result,
+                  restic_snapshots_t *ret, why_t *why) {
+    node_t *json;
+    *ret = (restic_snapshots_t){0};
+    err_t err =
+        restic_run(r, RESTIC_WORDS("snapshots", "--json", "--no-lock", option), ret_result, why);
     if (err) return err;
-    const node_t *first = list->type == NODE_LIST ? list->first : NULL;
-    *ret =
-        (restic_snapshots_t){ARENA_ARRAY(r->arena, restic_snapshot_t, first ? node_len(list) : 1)};
+    const char *output = ret_result->output, *warnings = ret_result->warnings;
+    const char *failure = line_from(r->arena, warnings, "could not load snapshots");
+    if (failure) return why_set(why, ERR_IO, "restic snapshots: %.300s", failure);
+    err = node_parse_json(r->arena, output, strlen(output), SIZE_MAX, &json, why);
+    if (err) return err;
+    const node_t *first = json->type == NODE_LIST ? json->first : NULL;
+    ret->at = ARENA_ARRAY(r->arena, restic_snapshot_t, first ? node_len(json) : 1);
     for (const node_t *n = first; n; n = n->next) ret->len += read_snapshot(n, &ret->at[ret->len]);
     qsort(ret->at, ret->len, sizeof *ret->at, newest_first);
+    ret->unread = line_from(r->arena, warnings, "could not load snapshot ");
+    if (!ret->unread) ret->unread = line_from(r->arena, warnings, "Ignoring \"");
     return ERR_OK;
 }
 
-// `restic init` refuses a repository that exists. The first error then has the cause.
+err_t restic_snapshots_list(const restic_t *r, restic_snapshots_t *ret, why_t *why) {
+    restic_result_t result;
+    return list(r, NULL, &result, ret, why);
+}
+
+static bool is_folder_with_snapshots(const restic_t *r) {
+    return *r->repository == '/' &&
+           fs_has_content(arena_printf(r->arena, "%s/snapshots", r->repository));
+}
+
+// In 0.14, `restic init` replaces a `config` that it cannot read. No earlier snapshot can be
+// decrypted after that.
 err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *why) {
-    err_t err = restic_snapshots_list(r, ret, why);
+    restic_result_t result;
+    const err_t err = list(r, NULL, &result, ret, why);
     if (!err) return restic_run(r, RESTIC_WORDS("unlock"), NULL, why);
-    why_t second;
-    *ret = (restic_snapshots_t){0};
-    if (err != ERR_IO || strstr(why->text, "wrong password")) return err;
-    // Older versions of restic would add a key for a new repository to the old one.
-    if (*r->repository == '/' &&
-        fs_has_content(arena_printf(r->arena, "%s/snapshots", r->repository)))
-        return err;
-    if (!restic_run(r, RESTIC_WORDS("init"), NULL, &second)) return ERR_OK;
-    if (!strstr(second.text, "already")) *why = second;
-    return err;
+    if (!result.lacks_repository) return err;
+    if (r->has_had_copies || is_folder_with_snapshots(r))
+        return why_wrap(why, err,
+                        "the repository has had copies, and is not found now. Put it back. If it "
+                        "is lost, name a new folder in backupLocation. The error");
+    return restic_run(r, RESTIC_WORDS("init"), NULL, why);
 }
 
 err_t restic_snapshots_add(const restic_t *r, const char *host, const char *const *words,
                            const char **ret_id, why_t *why) {
     static const char mark[] = "\"snapshot_id\":\"";
-    const char *const start[] = {"backup", "--json", "--tag", DRAFT, "--host", host}, *output = "";
+    const char *const start[] = {"backup", "--json", "--tag", DRAFT, "--host", host};
+    restic_result_t result;
     VEC(const char *) all = {0};
     for (size_t i = 0; i < LENGTH_OF(start); i++) vec_push(&all, start[i]);
     do vec_push(&all, *words);
     while (*words++);
-    err_t err = restic_run(r, all.at, &output, why);
+    err_t err = restic_run(r, all.at, &result, why);
     vec_done(&all);
-    const char *id = strstr(output, mark);
+    const char *id = strstr(result.output, mark);
     id = id ? id + strlen(mark) : "";
     *ret_id = arena_strndup(r->arena, id, strspn(id, "0123456789abcdef"));
     return err || **ret_id ? err : why_set(why, ERR_IO, "restic backup has made no snapshot");
+}
+
+err_t restic_snapshots_check_read(restic_snapshots_t all, int64_t before_ms, why_t *why) {
+    if (!all.unread || before_ms < YEAR_10000_MS) return ERR_OK;
+    return why_set(why, ERR_IO,
+                   "a copy cannot be read, and may be the newest one (%.300s). Try again. To go on "
+                   "without it, add --before with the present time",
+                   all.unread);
 }
 
 const restic_snapshot_t *restic_snapshots_find(restic_snapshots_t all, const char *claim,
@@ -133,15 +176,37 @@ int64_t restic_snapshots_next_ms(restic_snapshots_t all, int64_t now_ms) {
     return now_ms;
 }
 
-// The tag gives the snapshot a new id, so the list is read before.
+// `restic tag` exits with 0 if it cannot store the snapshot. If it can, the snapshot has a new id.
 err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshots_t *ret_others,
                               why_t *why) {
+    restic_result_t tagged, listed;
     restic_snapshots_t all = {0};
-    err_t err = restic_snapshots_list(r, &all, why);
+    err_t err = restic_run(r, RESTIC_WORDS("tag", "--add", WHOLE, id), &tagged, why);
+    if (!err) err = list(r, "--no-cache", &listed, &all, why);
     *ret_others = (restic_snapshots_t){.at = all.at};
     for (size_t i = 0; i < all.len; i++)
-        if (!has_prefix(all.at[i].id, id)) ret_others->at[ret_others->len++] = all.at[i];
-    return err ? err : restic_run(r, RESTIC_WORDS("tag", "--add", WHOLE, id), NULL, why);
+        if (!all.at[i].is_whole || !has_prefix(all.at[i].draft_id, id))
+            ret_others->at[ret_others->len++] = all.at[i];
+    if (err || ret_others->len < all.len) return err;
+    return why_set(why, ERR_IO,
+                   "the repository does not show the new copy as " WHOLE
+                   ", so the earlier ones stay: %.300s",
+                   *tagged.warnings ? last_line(r->arena, tagged.warnings)
+                   : all.unread     ? all.unread
+                                    : "restic gives no reason");
+}
+
+// `restic forget` exits with 0 if it cannot read or delete a snapshot.
+static err_t check_forgotten(const restic_t *r, const char **ids, const char *warnings,
+                             why_t *why) {
+    restic_snapshots_t left = {0};
+    const err_t err = restic_snapshots_list(r, &left, why);
+    for (const char **id = ids; *id; id++)
+        for (size_t i = 0; i < left.len; i++)
+            if (streq(left.at[i].id, *id))
+                return why_set(why, ERR_IO, "restic forget has left the snapshot %.8s: %.300s", *id,
+                               last_line(r->arena, warnings));
+    return err;
 }
 
 // A copy from a wrong clock counts as the newest, and would push out a true one.
@@ -158,8 +223,10 @@ static err_t forget(const restic_t *r, restic_snapshots_t all, const char **ids,
     vec_push(&words, "--prune");
     for (const char **at = ids; *at; at++) vec_push(&words, *at);
     vec_push(&words, NULL);
-    err_t err = *ids ? restic_run(r, words.at, NULL, why) : ERR_OK;
+    restic_result_t result = {.warnings = ""};
+    err_t err = *ids ? restic_run(r, words.at, &result, why) : ERR_OK;
     vec_done(&words);
+    if (!err && *result.warnings) err = check_forgotten(r, ids, result.warnings, why);
     return err ? why_wrap(why, err, "the repository may be damaged; examine it with `restic check`")
                : ERR_OK;
 }

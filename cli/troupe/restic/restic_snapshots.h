@@ -8,7 +8,8 @@
 
 typedef struct {
     const char *id, *host;
-    const char *label; // its other tag, or ""
+    const char *draft_id; // the id that it had before it became whole, or ""
+    const char *label;    // its other tag, or ""
     int64_t wall_ms;
     bool is_whole;
 } restic_snapshot_t;
@@ -16,6 +17,7 @@ typedef struct {
 typedef struct {
     restic_snapshot_t *at; // the newest first
     size_t len;
+    const char *unread; // the warning about a snapshot that is not in the list; NULL: none
 } restic_snapshots_t;
 
 typedef struct {
@@ -24,12 +26,13 @@ typedef struct {
 } restic_retention_t;
 
 err_t restic_snapshots_list(const restic_t *r, restic_snapshots_t *ret, why_t *why) MUST_USE;
-// The same for a writer. It makes a missing repository, and removes locks of ended processes.
+// The same for a writer. It removes locks of ended processes. It creates the repository only after
+// a definite "not found", and never one that has had copies.
 err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *why) MUST_USE;
 // Runs `restic backup` with these further words, and returns the id of the draft.
 err_t restic_snapshots_add(const restic_t *r, const char *host, const char *const *words,
                            const char **ret_id, why_t *why) MUST_USE;
-// Makes the draft whole, and returns the other snapshots.
+// Makes the draft whole, reads that back from the repository, and returns the other snapshots.
 err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshots_t *ret_others,
                               why_t *why) MUST_USE;
 // Forgets the host's drafts among `others`, and its snapshots beyond `keep`. Fails if one is
@@ -41,6 +44,9 @@ err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapsho
 void restic_snapshots_tidy(const restic_t *r, const char *host, restic_snapshots_t all,
                            restic_retention_t keep);
 
+// Fails if a restore would pass over an unreadable snapshot, unless the user has chosen a time.
+// Pure.
+err_t restic_snapshots_check_read(restic_snapshots_t all, int64_t before_ms, why_t *why) MUST_USE;
 // Returns the newest whole snapshot up to that time, or NULL. A retained volume may have gone to
 // another claim, so the label must name this one, or none. `claim` "" is any. Pure.
 const restic_snapshot_t *restic_snapshots_find(restic_snapshots_t all, const char *claim,

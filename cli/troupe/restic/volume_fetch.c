@@ -24,6 +24,8 @@
 
 static err_t choose_snapshot(const restic_t *restic, const node_t *volume, int64_t before_ms,
                              restic_snapshots_t all, restic_snapshot_t *ret, why_t *why) {
+    const err_t err = restic_snapshots_check_read(all, before_ms, why);
+    if (err) return err;
     const restic_snapshot_t *own =
         restic_snapshots_find(all, or_empty(node_get_str(volume, "owner")), before_ms);
     const restic_snapshot_t *other = restic_snapshots_find(all, "", before_ms);
@@ -42,11 +44,12 @@ static err_t check_room(const volume_step_t *step, const node_t *volume, const c
                         why_t *why) {
     const restic_t restic = volume_step_restic(step, volume);
     int64_t needed = volume_step_number(volume, "bytes");
-    const char *stats, *size = NULL;
+    const char *size = NULL;
+    restic_result_t stats;
     struct statvfs disk;
     if (!needed && id &&
         !restic_run(&restic, RESTIC_WORDS("stats", id, "--no-lock", "--json"), &stats, why))
-        size = strstr(stats, SIZE_KEY);
+        size = strstr(stats.output, SIZE_KEY);
     if (size) needed = strtoll(size + strlen(SIZE_KEY), NULL, 10);
     if (statvfs(arena_printf(step->arena, "%s" VOLUME_COPIES, step->vars->data), &disk) ||
         (uint64_t)needed <= (uint64_t)disk.f_bavail * disk.f_frsize)

@@ -42,7 +42,8 @@ restic_t volume_step_restic(const volume_step_t *step, const node_t *volume) {
                       .password = or_empty(node_get_str(volume, "password")),
                       .variables = node_get(step->request, "variables"),
                       .data_dir = step->vars->data,
-                      .subject = or_empty(node_get_str(volume, "claim"))};
+                      .subject = or_empty(node_get_str(volume, "claim")),
+                      .has_had_copies = volume_step_number(volume, "hasHadCopies")};
 }
 
 const char *volume_step_folder(const volume_step_t *step, const node_t *volume) {

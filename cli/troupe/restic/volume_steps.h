@@ -22,7 +22,8 @@ typedef struct {
 } volume_step_t;
 
 // Copies `volumes` in one freeze of their pods. The request also has `keep`, `keepIsDefault`,
-// `freezeMs`, and the UIDs of `unfrozen` pods in one string.
+// `freezeMs`, and the UIDs of `unfrozen` pods in one string. The repository of a volume with
+// `hasHadCopies` is not created again.
 err_t volume_step_copy(const volume_step_t *step, why_t *why) MUST_USE;
 // Fetches the newest copy of `volume` that is not after `beforeMs`. With `namespaceUid` the data go
 // to its `claim`, as by `troupe volume restore`. Otherwise they become `folder`, if that is

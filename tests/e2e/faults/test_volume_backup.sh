@@ -112,6 +112,10 @@ check "a file that came during the last pass is in the copy" restic --no-cache -
 mv "$WORK/nas/cluster/config" "$WORK/config.away"; t m1 backup > /dev/null
 check "a repository without its config is not founded again" test ! -e "$WORK/nas/cluster/config"
 mv "$WORK/config.away" "$WORK/nas/cluster/config"
+stays_away() { mv "$WORK/nas/$1" "$WORK/away"; grep 'has had copies' <<< "$(t m1 backup)" && test ! -e "$WORK/nas/$1" && mv "$WORK/away" "$WORK/nas/$1"; } # REPOSITORY
+check "nor one that is away" stays_away cluster
+ctl annotate pv "$VOLUME" troupe.io/backup-on-own-machine- > /dev/null # as on a share
+check "nor that of a volume" stays_away "volumes/$VOLUME"
 BETWEEN=$(date -u +%FT%TZ); wait_s 1
 
 # ---- a freeze always ends -------------------------------------------------------------------------------------------

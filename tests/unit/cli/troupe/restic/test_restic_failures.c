@@ -1,0 +1,140 @@
+// An error of restic is not taken for absence, and its exit code 0 is no proof. A script stands in
+// for restic, and prints the messages of the versions 0.14 and 0.18.
+#include "cli/troupe/restic/restic_snapshots.h"
+#include "runtime/base/fs.h"
+#include "support/scratch.h"
+#include <criterion/criterion.h>
+#include <criterion/redirect.h>
+
+#define TEXT(...)       arena_printf(&arena, __VA_ARGS__)
+#define NO_CONFIG(text) "Fatal: unable to open config file: " text "\nIs there a repository at"
+#define SNAPSHOT(id, more) \
+    "{\"id\":\"" id "\",\"hostname\":\"h\",\"time\":\"2020-01-01T00:00:00Z\"," more "}"
+#define OLD    SNAPSHOT("01d", "\"original\":\"01c\",\"tags\":[\"draft\",\"whole\"]")
+#define DRAFT  SNAPSHOT("abc1", "\"tags\":[\"draft\"]")
+#define TAGGED SNAPSHOT("def", "\"original\":\"abc1\",\"tags\":[\"draft\",\"whole\"]")
+
+static char dir[SCRATCH_PATH_BYTES];
+static arena_t arena;
+static restic_t restic;
+static restic_snapshots_t all;
+static why_t why;
+
+static void put(const char *name, const char *text) {
+    cr_assert_eq(fs_replace_unsynced(TEXT("%s/%s", dir, name), text, strlen(text), 0700, NULL),
+                 ERR_OK);
+}
+
+static void set_up(void) {
+    cr_redirect_stderr();
+    scratch_make(dir);
+    put("restic", TEXT("#!/bin/sh\ncd %s; touch $2.ran; [ ! -e $2 ] || . ./$2\n", dir));
+    cr_assert_eq(setenv("PATH", TEXT("%s:/usr/bin:/bin", dir), 1), 0);
+    restic = (restic_t){.arena = &arena, .repository = "s3:x", .password = "p", .data_dir = dir};
+}
+
+static void tear_down(void) {
+    scratch_remove(dir);
+    arena_done(&arena);
+}
+TestSuite(restic_failures, .init = set_up, .fini = tear_down);
+
+static void answer(const char *verb, int code, const char *output, const char *errors) {
+    put(verb, TEXT("echo '%s'; cat >&2 << 'END'\n%s\nEND\nexit %d\n", output, errors, code));
+}
+
+static bool creates_repository(const char *repository, int code, const char *errors) {
+    restic.repository = repository;
+    answer("snapshots", code, "", errors);
+    const err_t err = restic_snapshots_open(&restic, &all, &why);
+    const bool has_created = !fs_unlink(TEXT("%s/init.ran", dir));
+    cr_expect_eq(!err, has_created, "%s", errors);
+    return has_created;
+}
+
+Test(restic_failures, only_a_definite_not_found_creates_a_repository)
+{
+    static const struct {
+        const char *repository, *errors;
+        int code;
+        bool creates;
+    } rows[] = {
+        {"/none", NO_CONFIG("stat /none/config: no such file or directory"), 1, true},
+        {"/none", NO_CONFIG("stat /none/config: input/output error"), 1, false},
+        {"sftp:x", NO_CONFIG("Lstat: file does not exist"), 1, true},
+        {"sftp:x", NO_CONFIG("Lstat: permission denied"), 1, false},
+        {"rest:x", NO_CONFIG("<config/> does not exist"), 1, true},
+        {"rest:x", NO_CONFIG("unexpected HTTP response (403): 403 Forbidden"), 1, false},
+        {"rest:x", "Fatal: <config/> does not exist", 1, false},
+        {"s3:x", NO_CONFIG("Stat: The specified key does not exist."), 1, true},
+        {"s3:x", NO_CONFIG("Stat: The specified bucket does not exist"), 1, true},
+        {"s3:x", NO_CONFIG("Stat: Access Denied."), 1, false},
+        {"s3:x", NO_CONFIG("open /root/.aws/config: no such file or directory"), 1, false},
+        {"s3:x", "Fatal: wrong password or no key found", 1, false},
+        {"s3:x", "Fatal: repository does not exist", 10, true},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        cr_expect_eq(creates_repository(rows[i].repository, rows[i].code, rows[i].errors),
+                     rows[i].creates, "%s", rows[i].errors);
+}
+
+Test(restic_failures, a_repository_that_has_had_copies_is_not_created_again)
+{
+    restic.has_had_copies = true;
+    cr_expect_not(creates_repository("rest:x", 1, NO_CONFIG("<config/> does not exist")));
+    cr_expect_not(creates_repository("s3:x", 10, "Fatal: repository does not exist"));
+    cr_expect(strstr(why.text, "has had copies"), "%s", why.text);
+}
+
+Test(restic_failures, a_list_that_has_failed_is_not_an_empty_one)
+{
+    answer("snapshots", 0, "[]", "could not load snapshots: List failed, server response: 503");
+    cr_expect_eq(restic_snapshots_open(&restic, &all, &why), ERR_IO);
+    cr_expect(strstr(why.text, "503"), "%s", why.text);
+}
+
+Test(restic_failures, a_restore_passes_over_an_unreadable_copy_only_with_a_time)
+{
+    static const char *const warnings[] = {"could not load snapshot def: 403 Forbidden",
+                                           "Ignoring \"def\": failed to load snapshot def: 403"};
+    for (size_t i = 0; i < LENGTH_OF(warnings); i++) {
+        answer("snapshots", 0, "[" OLD "]", warnings[i]);
+        cr_assert_eq(restic_snapshots_list(&restic, &all, &why), ERR_OK);
+        cr_expect_eq(restic_snapshots_check_read(all, INT64_MAX, &why), ERR_IO);
+        cr_expect_eq(restic_snapshots_check_read(all, all.at->wall_ms, &why), ERR_OK);
+    }
+    answer("snapshots", 0, "[" OLD "]", "subprocess ssh: Welcome");
+    cr_assert_eq(restic_snapshots_list(&restic, &all, &why), ERR_OK);
+    cr_expect_eq(restic_snapshots_check_read(all, INT64_MAX, &why), ERR_OK);
+}
+
+Test(restic_failures, the_warnings_of_a_successful_run_are_printed)
+{
+    answer("restore", 0, "", "ignoring error");
+    cr_expect_eq(restic_run(&restic, RESTIC_WORDS("restore"), NULL, &why), ERR_OK);
+    cr_expect_stderr_eq_str("# backup: restic restore warns: ignoring error\n");
+}
+
+Test(restic_failures, a_copy_is_whole_only_if_the_repository_shows_that)
+{
+    answer("tag", 0, "", "Save returned error, retrying\nunable to modify the tags: 503");
+    answer("snapshots", 0, "[" OLD "," DRAFT "]", "");
+    cr_expect_eq(restic_snapshots_finish(&restic, "abc", &all, &why), ERR_IO);
+    cr_expect(strstr(why.text, "unable to modify the tags: 503"), "%s", why.text);
+    answer("snapshots", 0, "[" OLD "," TAGGED "]", "");
+    cr_assert_eq(restic_snapshots_finish(&restic, "abc", &all, &why), ERR_OK);
+    cr_assert_eq(all.len, 1);
+    cr_expect_str_eq(all.at->id, "01d");
+}
+
+Test(restic_failures, a_snapshot_that_is_not_forgotten_is_an_error)
+{
+    const restic_retention_t keep = {.count = 1};
+    answer("forget", 0, "", "unable to remove snapshot/01d from the repository");
+    answer("snapshots", 0, "[" OLD "]", "");
+    cr_assert_eq(restic_snapshots_list(&restic, &all, &why), ERR_OK);
+    cr_expect_eq(restic_snapshots_prune(&restic, "h", all, keep, &why), ERR_IO);
+    cr_expect(strstr(why.text, "unable to remove"), "%s", why.text);
+    answer("snapshots", 0, "[" TAGGED "]", "");
+    cr_expect_eq(restic_snapshots_prune(&restic, "h", all, keep, &why), ERR_OK);
+}
