@@ -5,6 +5,7 @@
 #include "cli/troupe/backup/backup_files.h"
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/backup_origin.h"
+#include "cli/troupe/backup/backup_run.h"
 #include "cli/troupe/backup/backup_secrets.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/location/location_backup.h"
@@ -43,7 +44,8 @@ typedef struct {
     bool is_scheduled, repeats_hook;
     backup_config_t config;
     const char *path;
-    bool is_last; // `troupe status` shows this file as the last backup
+    bool is_last;     // `troupe status` shows this file as the last backup
+    bool follows_cut; // the run before this one did not end
     snapshot_content_t content;
 } backup_job_t;
 
@@ -218,8 +220,22 @@ static err_t store_in_location(const backup_job_t *job, why_t *why) {
                : ERR_OK;
 }
 
+// A scheduled backup leaves out what another master has just copied. A repeated one leaves out what
+// was copied after its file.
+static err_t send_volumes(const backup_job_t *job, why_t *why) {
+    const backup_config_t *c = &job->config;
+    int64_t fresh_wall_ms = INT64_MAX, made_wall_ms = INT64_MAX;
+    if (job->repeats_hook)
+        fresh_wall_ms = made_wall_ms = backup_last(job->arena, &job->ops->vars).made_wall_ms;
+    else if (job->is_scheduled && c->interval_ms)
+        fresh_wall_ms = clock_wall_ms() - c->interval_ms / 2;
+    location_t location;
+    const err_t err = open_location(job, &location, why);
+    return err ? err : location_backup_volumes(&location, c, fresh_wall_ms, made_wall_ms, why);
+}
+
 // Volumes go only to a location that has accepted the file. Those that fail wait for the next
-// backup, so that their pods are not frozen again and again.
+// backup, so that their pods are not frozen again and again. The mark stays until each was tried.
 static err_t send_away(const backup_job_t *job, why_t *why) {
     const backup_config_t *c = &job->config;
     why_t later;
@@ -227,17 +243,11 @@ static err_t send_away(const backup_job_t *job, why_t *why) {
     (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
     err_t stored = is_empty(c->location) ? ERR_OK : store_in_location(job, why);
     err_t hooked = is_empty(c->hook) ? ERR_OK : run_hook(job, stored ? &later : why);
-    if (!stored && !hooked) (void)unlink(hook_mark(job));
-    if (stored || is_empty(c->location) || (hooked && job->repeats_hook))
-        return stored ? stored : hooked;
-    location_t location;
-    err_t err = open_location(job, &location, hooked ? &later : why);
-    if (!err)
-        err = location_backup_volumes(&location, c, job->is_scheduled ? c->interval_ms / 2 : 0,
-                                      job->repeats_hook
-                                          ? backup_last(job->arena, &job->ops->vars).made_wall_ms
-                                          : INT64_MAX,
-                                      hooked ? &later : why);
+    if (stored) return stored;
+    const bool has_volumes =
+        !is_empty(c->location) && (!hooked || !job->repeats_hook || job->follows_cut);
+    const err_t err = has_volumes ? send_volumes(job, hooked ? &later : why) : ERR_OK;
+    if (!hooked && (!err || err == ERR_IO)) (void)unlink(hook_mark(job));
     return hooked ? hooked : err;
 }
 
@@ -339,19 +349,17 @@ static err_t check_encryption(const backup_job_t *job, why_t *why) {
                    advise_lost(job, "backupRecipients", file, "[]"));
 }
 
-static err_t back_up(backup_job_t *job, const char *named, why_t *why) {
+static err_t prepare(backup_job_t *job, int *ret_lock, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
-    CLEANUP(close_fdp) int lock = -1;
     client_t *client = NULL;
     err_t err = store_connect(job->ops, &client, why); // its errors name the machine to use
     client_destroy(&client);
     if (!err) err = backup_config_read(job->arena, vars, &job->config, why);
     if (!err) err = check_encryption(job, why);
-    if (!err) err = lock_take(arena_printf(job->arena, "%s/backup.lock", vars->run), 0, &lock, why);
-    if (err == ERR_EXISTS) return why_set(why, err, "another backup is being written; try again");
-    if (err) return err;
-    if (job->repeats_hook) return repeat_hook(job, why);
-    return named ? write_named(job, named, why) : write_into_folder(job, why);
+    if (!err)
+        err = lock_take(arena_printf(job->arena, "%s/backup.lock", vars->run), 0, ret_lock, why);
+    if (err == ERR_EXISTS) why_set(why, err, "another backup is being written; try again");
+    return err;
 }
 
 // `troupe status` shows the file in the run folder. The data folder's outlasts a boot, but its disk
@@ -361,10 +369,32 @@ static void record_outcome(const backup_job_t *job, err_t err, const why_t *why)
     for (size_t i = 0; i < LENGTH_OF(folders); i++) {
         const char *path = arena_printf(job->arena, "%s/" BACKUP_FAILURE_FILE, folders[i]);
         if (err)
-            (void)!fs_replace_unsynced(path, why->text, strlen(why->text), 0644, NULL);
+            (void)!fs_replace(path, why->text, strlen(why->text), 0644, NULL);
         else
             (void)unlink(path);
     }
+}
+
+// A run that was cut stays due until a later one has written or sent a file. A full data disk may
+// refuse the record, which must not stop a backup to another disk.
+static err_t run_recorded(backup_job_t *job, why_t *why) {
+    const topology_vars_t *vars = &job->ops->vars;
+    job->follows_cut = backup_run_report(vars) == BACKUP_RUN_CUT;
+    int record = backup_run_begin(vars);
+    const err_t err = job->repeats_hook ? repeat_hook(job, why) : write_into_folder(job, why);
+    if (job->is_scheduled || job->is_last) record_outcome(job, err, why);
+    if (!job->follows_cut || job->is_last || job->repeats_hook) backup_run_end(vars);
+    close_fdp(&record);
+    return err;
+}
+
+static err_t back_up(backup_job_t *job, const char *named, why_t *why) {
+    CLEANUP(close_fdp) int lock = -1;
+    err_t err = prepare(job, &lock, why);
+    if (!err && (!named || job->repeats_hook)) return run_recorded(job, why);
+    if (!err) err = write_named(job, named, why);
+    if (job->is_scheduled) record_outcome(job, err, why);
+    return err;
 }
 
 err_t cmd_backup(int argc, char **argv, why_t *why) {
@@ -389,7 +419,6 @@ err_t cmd_backup(int argc, char **argv, why_t *why) {
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (err) return err;
     err = back_up(&job, named, why);
-    if (flags.is_scheduled || job.is_last) record_outcome(&job, err, why);
     if (err || flags.repeats_hook) return err;
     const char *result =
         arena_printf(&arena, "%s: %llu keys and %zu files, %s, verified", job.path,

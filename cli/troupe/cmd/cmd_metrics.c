@@ -2,6 +2,7 @@
 // or a socket unit that runs this per scrape.
 #include "cli/client/client.h"
 #include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/backup/backup_run.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/vars.h"
@@ -52,7 +53,8 @@ static void print_backup(arena_t *arena, const char *data) {
                "troupe_backup_timestamp_seconds{node=\"%s\"} %lld\n",
                last.vars.node, (long long)(backup.made_wall_ms / 1000));
     printf("# TYPE troupe_backup_failed gauge\ntroupe_backup_failed{node=\"%s\"} %d\n", last.vars.node,
-           !fs_is_missing(arena_printf(arena, "%s/" BACKUP_FAILURE_FILE, last.vars.run)));
+           backup_run_state(&last.vars) == BACKUP_RUN_CUT ||
+               !fs_is_missing(arena_printf(arena, "%s/" BACKUP_FAILURE_FILE, last.vars.run)));
 }
 
 err_t cmd_metrics(int argc, char **argv, why_t *why) {

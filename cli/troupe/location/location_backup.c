@@ -203,19 +203,20 @@ static void record(const volume_backup_t *b, const covered_volume_t *v, const ch
 }
 
 // Another master may have copied it since the list was read.
-static bool is_fresh(const volume_backup_t *b, const grouped_volume_t *group, int64_t fresh_ms) {
-    for (grouped_volume_t *v = b->at; fresh_ms && v < b->at + b->len; v++) {
+static bool is_fresh(const volume_backup_t *b, const grouped_volume_t *group,
+                     int64_t fresh_wall_ms) {
+    for (grouped_volume_t *v = b->at; v < b->at + b->len; v++) {
         void *now;
         if (group_of(v) != group) continue;
         if (v->has_new_copy || admin_get(b->client, b->location->arena, &persistentvolume_kind, "",
                                          v->covered.volume->metadata->name, &now, NULL))
             return false;
-        int64_t age_ms = clock_wall_ms() - volume_coverage_time_ms(now);
-        if (age_ms < 0 || age_ms > fresh_ms ||
+        const int64_t copied_ms = volume_coverage_time_ms(now);
+        if (copied_ms > clock_wall_ms() || copied_ms <= fresh_wall_ms ||
             !streq(or_empty(object_annotation(now, BACKUP_PLACE_KEY)), b->place))
             return false;
     }
-    return fresh_ms;
+    return true;
 }
 
 static void copy_and_record(const volume_backup_t *b, const grouped_volume_t *group) {
@@ -239,8 +240,8 @@ static err_t report_failures(const volume_backup_t *b, why_t *why) {
                   : ERR_OK;
 }
 
-err_t location_backup_volumes(const location_t *l, const backup_config_t *config, int64_t fresh_ms,
-                              int64_t made_wall_ms, why_t *why) {
+err_t location_backup_volumes(const location_t *l, const backup_config_t *config,
+                              int64_t fresh_wall_ms, int64_t made_wall_ms, why_t *why) {
     CLEANUP(location_turn_done) location_turn_t turn;
     location_turn_init(&turn, l);
     CLEANUP(client_destroy) client_t *client = NULL;
@@ -253,7 +254,7 @@ err_t location_backup_volumes(const location_t *l, const backup_config_t *config
     if (!err) err = find_volumes(&b, why);
     for (grouped_volume_t *group; !err && (group = next_group(&b));) {
         group->is_done = true;
-        if (is_fresh(&b, group, fresh_ms)) continue;
+        if (is_fresh(&b, group, fresh_wall_ms)) continue;
         copy_and_record(&b, group);
         err = join_groups(&b, why);
     }

@@ -1,5 +1,6 @@
 #include "cli/troupe/supervisor/backup_timer.h"
 #include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/backup/backup_run.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -45,6 +46,7 @@ backup_timer_t backup_timer_init(const topology_t *topology) {
     backup_timer_t t = {&topology->vars, INT64_MAX};
     if (!role_is_in(topology, "store") || !role_is_in(topology, "apiserver")) return t;
     report_earlier_failure(t.vars);
+    (void)backup_run_report(t.vars);
     pause_for(&t, PAUSE_MS);
     return t;
 }
@@ -66,16 +68,18 @@ static void start_if_due(backup_timer_t *t) {
     CLEANUP(arena_done) arena_t arena = {0};
     backup_config_t config = config_of(&arena, t->vars);
     int64_t now_ms = clock_wall_ms();
+    const backup_run_state_t state = backup_run_report(t->vars);
     if (!config.interval_ms) return pause_for(t, PAUSE_MS); // the user may turn them on again
     int64_t left_ms =
         backup_due_in_ms(backup_last(&arena, t->vars).made_wall_ms, config.interval_ms, now_ms);
     const char *hook_mark = arena_printf(&arena, "%s/" BACKUP_HOOK_DUE, t->vars->data);
-    if (!left_ms)
-        start(t, &config, NULL);
-    else if (!(is_empty(config.hook) && is_empty(config.location)) && !fs_is_missing(hook_mark))
-        start(t, &config, "--repeat-hook");
+    const bool is_unsent =
+        !(is_empty(config.hook) && is_empty(config.location)) && !fs_is_missing(hook_mark);
+    const backup_run_next_t next = backup_run_next(state, !left_ms, is_unsent);
+    if (next == BACKUP_RUN_WAIT)
+        pause_for(t, left_ms ? left_ms : PAUSE_MS);
     else
-        pause_for(t, left_ms);
+        start(t, &config, next == BACKUP_RUN_RESEND ? "--repeat-hook" : NULL);
 }
 
 int64_t backup_timer_look(backup_timer_t *t) {
@@ -83,6 +87,7 @@ int64_t backup_timer_look(backup_timer_t *t) {
     if (!t->pid && now_ms >= t->due_ms) start_if_due(t);
     if (t->pid && waitpid(t->pid, NULL, WNOHANG)) {
         t->pid = 0;
+        (void)backup_run_report(t->vars);
         pause_for(t, PAUSE_MS);
     } else if (t->pid && now_ms >= t->due_ms) {
         static const char text[] = "the backup or its hook took more than an hour, or a day with "

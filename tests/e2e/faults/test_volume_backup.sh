@@ -164,6 +164,14 @@ ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=touch /tmp/begu
 on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe backup --data $WORK/m1/data" > /dev/null 2>&1 & JOBS+=($!)
 await 60 in_pod 'test -e /tmp/begun'; on m1 kill "$(< "$WORK/pid")"
 check "the second command also runs after an interruption, when the first one has ended" until_true 20 in_pod 'test ! -e /tmp/begun'
+check_text "status counts that backup as failed" 'last backup failed: it was interrupted' "$(t m1 status)"
+failed_metric() { troupe m1 metrics --data "$WORK/m1/data" --run-dir "$WORK/m1/run" | sed -n 's/^troupe_backup_failed.* //p'; }
+check_text "so does the metric" '^1$' "$(failed_metric)"
+check "the rest of it is due" test -e "$WORK/m1/data/last-backup.hook-due"
+ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=echo second > /a/word' 'troupe.io/after-backup=echo later > /a/word; touch /tmp/again' > /dev/null
+sed -i 's/backupInterval: 0s/backupInterval: 9h/' "$WORK/m1/config/config.yaml"; await 60 t m1 backup --scheduled --repeat-hook; settings
+check "the schedule copies its volumes, also those with a recent copy" in_pod 'test -e /tmp/again'
+check_text "which ends the failure" '^0$' "$(failed_metric)"
 
 # ---- restores in the running cluster ----------------------------------------------------------------------------------
 check_text "a claim in use is not overwritten" 'uses the claim' "$(t m1 restore --only shop/a --yes)"
