@@ -251,7 +251,8 @@ err_t sized_volume_create(const Node__HostStep *step, pid_t mounts_of, why_t *wh
     arena_t arena CLEANUP(arena_done) = {0};
     sized_volume_t v = volume_of(step, &arena);
     v.mounts_of = mounts_of;
-    err_t err = fs_make_dirs(v.mount, 0700, why);
+    err_t err = volume_image_check_links(v.folder, why);
+    if (!err) err = fs_make_dirs(v.mount, 0700, why);
     return err ? err : create_once(&v, why);
 }
 
@@ -259,6 +260,7 @@ err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) 
     arena_t arena CLEANUP(arena_done) = {0};
     sized_volume_t v = volume_of(step, &arena);
     v.mounts_of = mounts_of;
+    if (volume_image_check_links(v.folder, why)) return ERR_INVALID;
     if (step->volume && step->volume->is_replicated) {
         err_t err = mounts_share(mounts_of, v.mount, require_mount, (void *)v.mount, why);
         return err ? err : check_not_orphaned(&v, &arena, why);
@@ -291,6 +293,7 @@ err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) 
 
 // ---- growth -------------------------------------------------------------------------------------
 static err_t enlarge_file(const sized_volume_t *v, why_t *why) {
+    if (volume_image_check_links(v->folder, why)) return ERR_INVALID;
     struct stat st;
     int fd CLEANUP(close_fdp) = open(v->image, O_RDWR | O_CLOEXEC);
     if (fd < 0 || fstat(fd, &st)) return why_errno(why, errno, "%s", v->image);

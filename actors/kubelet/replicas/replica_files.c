@@ -3,6 +3,7 @@
 #include "actors/kubelet/replicas/drbd.h"
 #include "actors/kubelet/replicas/drbd_status.h"
 #include "actors/kubelet/volumes/mounts.h"
+#include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/tree/node.h"
@@ -34,6 +35,8 @@ static void add_names(arena_t *arena, const char *folder, const char *inside,
     DIR *dir = opendir(folder);
     for (const struct dirent *e; dir && (e = readdir(dir));)
         if (!strchr(e->d_name, '.') && !REPEATED_HAS(all, names, e->d_name) &&
+            !(*inside &&
+              volume_folders_is_plain(arena_printf(arena, "%s/%s", folder, e->d_name))) &&
             !access(arena_printf(arena, "%s/%s%s", folder, e->d_name, inside), F_OK))
             REPEATED_ADD(arena, all, names, arena_strdup(arena, e->d_name));
     if (dir) closedir(dir);

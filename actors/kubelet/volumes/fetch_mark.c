@@ -41,7 +41,8 @@ err_t fetch_mark_write(arena_t *arena, const char *folder, const char *fetched, 
 bool fetch_mark_exists(arena_t *arena, const char *folder) {
     const int64_t inode = fs_number_after(mark_of(arena, folder), "inode ");
     return inode && inode_of(folder) == inode &&
-           fs_is_missing(arena_printf(arena, "%s/" VOLUME_REPLICA, folder));
+           (volume_folders_is_plain(folder) ||
+            fs_is_missing(arena_printf(arena, "%s/" VOLUME_REPLICA, folder)));
 }
 
 err_t fetch_mark_check(arena_t *arena, const char *folder, const char *claim, int64_t newest_ms,

@@ -96,6 +96,17 @@ err_t volume_folders_check_replaced(const char *folder, bool is_sized, why_t *wh
     return ERR_OK;
 }
 
+bool volume_folders_is_plain(const char *folder) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t text = {.arena = &arena};
+    const char *name = strrchr(folder, '/');
+    const char *path =
+        arena_printf(&arena, "%.*s/" VOLUME_RECORDS "%s", (int)(name - folder), folder, name);
+    if (fs_read(path, RECORD_MAX_BYTES, &text, NULL)) return false;
+    const volume_record_t record = volume_record_parse(&arena, text_str(&text));
+    return volume_record_has_class(&record) && !record.is_sized && !record.is_replicated;
+}
+
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) {
     *all = (volume_folders_t){.lock_fd = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
     int code = all->lock_fd < 0 || flock(all->lock_fd, LOCK_EX) ? errno : 0;

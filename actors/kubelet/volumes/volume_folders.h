@@ -51,6 +51,9 @@ err_t volume_folders_check_own_disk(const char *path, why_t *why) MUST_USE;
 // Refuses a volume's folder that has taken the place of one that a pod still has mounted. Of
 // a sized volume it looks at the folder with the data.
 err_t volume_folders_check_replaced(const char *folder, bool is_sized, why_t *why) MUST_USE;
+// Returns true if the folder's record says that it is not of a sized volume. Pods write in such a
+// folder, so the names in it mean nothing. It takes no lock.
+bool volume_folders_is_plain(const char *folder);
 // Waits for the lock, and lists. ERR_NOT_FOUND: there is no `root`. ERR_IO: its disk is
 // not mounted. Call volume_folders_done also after an error.
 err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) MUST_USE;

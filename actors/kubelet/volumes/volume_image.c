@@ -7,6 +7,22 @@
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
+#include <unistd.h>
+
+// Only a link can be read as one, so this does not touch a mount that hangs.
+err_t volume_image_check_links(const char *folder, why_t *why) {
+    static const char *const names[] = {VOLUME_IMAGE, VOLUME_IMAGE ".new", SIZED_VOLUME_MOUNT};
+    for (size_t i = 0; i < LENGTH_OF(names); i++) {
+        CLEANUP(free_charp) char *path = str_printf("%s/%s", folder, names[i]);
+        char first;
+        if (readlink(path, &first, 1) >= 0)
+            return why_set(why, ERR_INVALID,
+                           "%s is a link, so the folder is not used as a sized volume. It may have "
+                           "the files of a claim of the class local-path",
+                           path);
+    }
+    return ERR_OK;
+}
 
 const char *volume_image_device(arena_t *arena, const char *mount) {
     struct stat st;

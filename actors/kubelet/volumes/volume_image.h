@@ -5,6 +5,8 @@
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/why.h"
 
+// ERR_INVALID: the image or its mount point is a link, which could lead to another volume.
+err_t volume_image_check_links(const char *folder, why_t *why) MUST_USE;
 // Returns the path of the block device of a mount, or "".
 const char *volume_image_device(arena_t *arena, const char *mount);
 // Returns true if the node's mount in this folder has another file than the folder.

@@ -76,6 +76,10 @@ bool volume_record_names(const volume_record_t *record, const char *namespace_, 
     return is_known_as(record->namespace_, namespace_) && is_known_as(record->claim, claim);
 }
 
+bool volume_record_has_class(const volume_record_t *record) {
+    return !is_empty(record->claim) || !is_empty(record->volume_uid);
+}
+
 // A cluster that has written so much by itself also counts. Its data go only to their own claim.
 static bool has_restore_since(const volume_record_t *record, int64_t revision) {
     return revision < record->revision || revision - record->revision > VOLUME_RESTORE_REVISIONS;

@@ -48,6 +48,8 @@ const char *volume_record_print(arena_t *arena, const volume_record_t *record);
 // Returns "NAMESPACE/NAME", or "unknown".
 const char *volume_record_claim(arena_t *arena, const volume_record_t *record);
 bool volume_record_names(const volume_record_t *record, const char *namespace_, const char *claim);
+// Returns false if the record is missing, or was written without a volume or a claim.
+bool volume_record_has_class(const volume_record_t *record);
 
 // Returns true if the volume only names this folder. An applied export makes such a copy, which is
 // released and deleted at once, because its claim has a new UID.

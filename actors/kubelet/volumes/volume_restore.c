@@ -5,6 +5,7 @@
 #include "runtime/base/fs.h"
 #include <dirent.h>
 #include <errno.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define STOP_PODS                                                                          \
@@ -31,10 +32,15 @@ static const char *namespace_uid_of(const volume_folders_t *all, const char *nam
     return NULL;
 }
 
+// The folder of a plain volume is open to all users, and a pod may have put any name there. So one
+// without a record is sized only if it is closed, and its image is a regular file of root.
 static bool is_sized(volume_folders_t *all, const volume_folder_t *folder) {
-    if (!is_empty(folder->record.claim)) return folder->record.is_sized;
+    if (volume_record_has_class(&folder->record)) return folder->record.is_sized;
     const char *path = volume_folder_path(all, folder);
-    return access(arena_printf(&all->arena, "%s/" VOLUME_IMAGE, path), F_OK) == 0;
+    struct stat st;
+    return !stat(path, &st) && st.st_uid == geteuid() && !(st.st_mode & (S_IWGRP | S_IWOTH)) &&
+           !lstat(arena_printf(&all->arena, "%s/" VOLUME_IMAGE, path), &st) &&
+           S_ISREG(st.st_mode) && st.st_uid == geteuid();
 }
 
 // Mounts show neither a pod between two runs of its container, nor a folder behind a link.

@@ -107,6 +107,13 @@ static err_t give_to_claim(const volume_step_t *step, const node_t *volume, cons
     err_t err = volume_folders_init(&all, root, why);
     const char *name =
         err ? "" : arena_strdup(step->arena, volume_folders_free_name(&all, "from-backup", false));
+    // The class is that of the request. The files are a tenant's, and may have any name.
+    const volume_record_t record = {.state = VOLUME_STATE_UNCLAIMED,
+                                    .namespace_ = target.namespace_,
+                                    .namespace_uid = target.namespace_uid,
+                                    .claim = target.claim,
+                                    .is_sized = volume_step_number(volume, "bytes")};
+    if (!err) err = volume_folder_write(&all, &(volume_folder_t){.name = name}, &record, why);
     if (!err) err = put_in_place(from, arena_printf(step->arena, "%s/%s", root, name), why);
     volume_folders_done(&all);
     if (err) return err;

@@ -134,8 +134,9 @@ static err_t act_erase(volume_action_t *a, why_t *why) {
 static err_t check_latest(const volume_action_t *a, const Replicas__Record *own, why_t *why) {
     const volume_folder_t *named = volume_folders_find(&a->all, a->name, false);
     for (const volume_folder_t *f = a->all.at; named && own && f < a->all.at + a->all.len; f++) {
-        if (f->is_in_trash || !volume_record_names(&f->record, or_empty(named->record.namespace_),
-                                                   or_empty(named->record.claim)))
+        if (f->is_in_trash || !f->record.is_sized ||
+            !volume_record_names(&f->record, or_empty(named->record.namespace_),
+                                 or_empty(named->record.claim)))
             continue;
         const replica_files_t files =
             replica_files_of(a->arena, a->step->vars->data, a->step->vars->run, f->name);
@@ -215,9 +216,8 @@ static err_t act_measure(volume_action_t *a, why_t *why) {
     if (err || fs_is_missing(path_of(a, ""))) return err;
     err = volume_folders_check_own_disk(path_of(a, ""), why);
     if (!err)
-        err = volume_folders_check_replaced(
-            path_of(a, ""),
-            !fs_is_missing(arena_printf(a->arena, "%s/" VOLUME_IMAGE, path_of(a, ""))), why);
+        err = volume_folders_check_replaced(path_of(a, ""),
+                                            volume_step_number(a->step->request, "bytes"), why);
     if (!err) text_addf(a->step->answer, "%lld", (long long)measure(path_of(a, "")));
     return err;
 }

@@ -70,7 +70,7 @@ spec:
 Y
 echo outside > "$WORK/outside"
 await 90 in_pod "echo first > /a/word; echo x > /cache/x; ln -s $WORK/outside /a/link; mkdir -m 2750 /a/dir; chown 7:8 /a/dir
-    echo x > /a/dir/file; chmod 4604 /a/dir/file; ln /a/dir/file /a/twin; truncate -s 20M /a/sparse; mkfifo /a/pipe; chmod 751 /a"
+    echo x > /a/dir/file; chmod 4604 /a/dir/file; ln /a/dir/file /a/twin; truncate -s 20M /a/sparse; mkfifo /a/pipe; echo mine > /a/disk.img; chmod 751 /a"
 volume_of() { ctl get pvc -n "${NS:-shop}" "$1" -o 'jsonpath={.spec.volumeName}'; }
 VOLUME=$(volume_of a)
 python3 -c 'import os, sys; os.setxattr(sys.argv[1], "user.colour", b"blue")' "$WORK/w1/data/volumes/$VOLUME/word"
@@ -183,6 +183,7 @@ check_text "nor its release of Helm" 'sh.helm.release.v1.a.v1: is left out' "$(p
 check_text "a namespace comes back under another name, on another node" 'a: restored on w2, as of ([^ ]+) copy/b: restored on w2, as of \1$' \
     "$(t m1 restore --only shop --as copy --to w2 --before "$BETWEEN" --yes | grep -v '^# ' | xargs)"
 NS=copy check "both claims are of one moment" until_true 90 is_whole first
+NS=copy check "a file with the name of a sized volume's image stays a file" in_pod 'grep -x mine /a/disk.img'
 NS=copy check "owners, modes, links and holes are the same" diff "$WORK/facts" <(NS=copy facts)
 check_text "and extended attributes" blue "$(python3 -c 'import os, sys; print(os.getxattr(sys.argv[1], "user.colour"))' "$WORK/w2/data/volumes/$(NS=copy volume_of a)/word")"
 check_text "the copy of a Service has no externalIPs" '^web$' "$(ctl get service -n copy web -o 'jsonpath={.metadata.name}{.spec.externalIPs}')"

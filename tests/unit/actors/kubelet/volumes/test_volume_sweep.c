@@ -1,5 +1,8 @@
 // The folders of volumes follow the API. No kill, clock or damaged record makes data go early, or
 // go to the wrong claim.
+#include "actors/kubelet/host/sized_volume.h"
+#include "actors/kubelet/replicas/replica_files.h"
+#include "actors/kubelet/volumes/fetch_mark.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/kubelet/volumes/volume_trash.h"
@@ -12,6 +15,7 @@
 #include <fcntl.h>
 #include <sched.h>
 #include <sys/mount.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define TEXT(...) arena_printf(&arena, __VA_ARGS__)
@@ -439,4 +443,63 @@ Test(volume_sweep, after_a_restore_only_a_person_gives_a_replicated_copy_to_a_ne
     volume_folders_done(&all);
     cr_expect_eq(prepare(new), ERR_OK);
     cr_expect(exists("b/a"));
+}
+
+// ---- files of a tenant that have our names ------------------------------------------------------
+// Gives the folder "found" to a claim, and returns whether it then waits for a sized one.
+static bool restores_as_sized(void) {
+    const volume_target_t target = {.namespace_ = "shop", .claim = "db", .namespace_uid = "shop-1"};
+    volume_folders_t all;
+    volume_restored_t done;
+    cr_assert_eq(volume_folders_init(&all, TEXT("%s/volumes", data), NULL), ERR_OK);
+    volume_folder_t *folder = volume_folders_find(&all, "found", false);
+    cr_assert_eq(volume_restore(&all, folder, target, &done, NULL), ERR_OK);
+    const bool is_sized = folder->record.is_sized;
+    cr_assert_eq(rename(path_of(folder->name), path_of("found")), 0);
+    volume_folders_done(&all);
+    return is_sized;
+}
+
+Test(volume_sweep, a_folder_without_a_record_is_sized_only_if_no_pod_could_have_made_it)
+{
+    cr_assert_eq(fs_make_dirs(path_of("found/mount"), 0700, NULL), ERR_OK);
+    put("found/disk.img", "");
+    cr_assert_eq(chmod(path_of("found"), 0755), 0);
+    cr_expect(restores_as_sized());
+    cr_assert_eq(chmod(path_of("found"), 0777), 0);
+    cr_expect_not(restores_as_sized());
+    cr_assert_eq(chmod(path_of("found"), 0755), 0);
+    cr_assert(!rename(path_of("found/disk.img"), path_of("found/other")) &&
+              !symlink("other", path_of("found/disk.img")));
+    cr_expect_not(restores_as_sized());
+}
+
+Test(volume_sweep, no_link_is_taken_for_the_file_or_the_mount_point_of_a_sized_volume)
+{
+    static const char *const links[] = {"a/disk.img", "a/disk.img.new", "a/mount"};
+    const Node__HostStep step = {.path = path_of("a"), .size_limit = 1, .must_exist = true};
+    cr_assert_eq(fs_make_dirs(step.path, 0700, NULL), ERR_OK);
+    for (size_t i = 0; i < LENGTH_OF(links); i++) {
+        cr_assert_eq(symlink("../other", path_of(links[i])), 0);
+        cr_expect_eq(sized_volume_put(&step, 0, NULL), ERR_INVALID, "%s", links[i]);
+        cr_expect_eq(sized_volume_enlarge_file(&step, NULL), ERR_INVALID, "%s", links[i]);
+        cr_assert_eq(unlink(path_of(links[i])), 0);
+    }
+}
+
+Test(volume_sweep, a_file_named_replica_does_not_make_a_plain_volume_a_copy)
+{
+    use("a");
+    put("a/replica", "");
+    cr_assert_eq(fetch_mark_write(&arena, path_of("a"), path_of("a"), 1, NULL), ERR_OK);
+    cr_expect(fetch_mark_exists(&arena, path_of("a")));
+    cr_expect_eq(replica_files_list(&arena, data, data)->n_names, 0);
+    Node__LocalVolume *replicated = volume("a", BOUND);
+    replicated->is_sized = replicated->is_replicated = true;
+    put(".claims/a", volume_record_print(&arena, &(volume_record_t){0}));
+    cr_expect_eq(replica_files_list(&arena, data, data)->n_names, 1, "also without a record");
+    const volume_record_t record = volume_record_with(&(volume_record_t){0}, replicated, 1);
+    put(".claims/a", volume_record_print(&arena, &record));
+    cr_expect_not(fetch_mark_exists(&arena, path_of("a")));
+    cr_expect_eq(replica_files_list(&arena, data, data)->n_names, 1);
 }
