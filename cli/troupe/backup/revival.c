@@ -1,5 +1,6 @@
 #include "cli/troupe/backup/revival.h"
 #include "actors/apiserver/cache/deleted.h"
+#include "cli/troupe/backup/namespace_owner.h"
 #include "k8s/apps_v1.pb-c.h"
 #include "k8s/rbac_v1.pb-c.h"
 #include "runtime/api/helpers/volumes.h"
@@ -71,7 +72,12 @@ void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns) {
         spec->n_ephemeralcontainers = 0;
     }
     if (o->kind->namespaced) meta->namespace_ = ns;
-    if (o->kind == &namespace_kind) meta->name = ns;
+    if (o->kind == &namespace_kind) {
+        const char *id = namespace_owner_id(o->message);
+        if (!streq(or_empty(meta->name), ns)) id = arena_printf(arena, "%s/%s", id, ns);
+        object_set_annotation(arena, o->message, NAMESPACE_FIRST_UID_KEY, id);
+        meta->name = ns;
+    }
     meta->uid = meta->resourceversion = NULL;
     meta->creationtimestamp = meta->deletiontimestamp = NULL;
     meta->has_deletiongraceperiodseconds = false;

@@ -118,6 +118,8 @@ static err_t create(const revival_batch_t *p, const revived_object_t *r, why_t *
                        "%s was created meanwhile, and does not have its data. Stop its pods, and "
                        "type the command for this claim alone",
                        revival_batch_name(p->arena, r));
+    if (r->object.kind == &namespace_kind)
+        return why_set(why, ERR_CONFLICT, "it was created meanwhile, and may have another owner");
     if (r->object.kind != &serviceaccount_kind) return ERR_OK;
     Api__Update update = API__UPDATE__INIT;
     resource.name = meta_of(r)->name;

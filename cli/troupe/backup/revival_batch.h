@@ -16,6 +16,7 @@ typedef struct {
     const void *present;     // the object that has its name now; NULL: none
     bool awaits_webhook;     // whose server is a workload of the plan
     // The caller sets these.
+    const ProtobufCMessage *former_namespace; // NULL: an earlier one that is not known
     const void *data; // the claim's data, which go to `node`; NULL: it gets none
     const char *node;
     const Core__PersistentVolume *former_volume; // the volume that had the data, or NULL

@@ -20,6 +20,7 @@
 #include "cli/troupe/backup/backup_source.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/backup/restore_plan.h"
+#include "cli/troupe/backup/revival_consent.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/location/location_files.h"
@@ -67,6 +68,8 @@ static const option_t options[] = {
      "with --only: its new name"},
     {"to", 0, OPTION_STRING, offsetof(restore_flags_t, order.node), "NODE",
      "with --only: the node for its volumes"},
+    {"namespace-uid", 0, OPTION_STRING, offsetof(restore_flags_t, order.namespace_uid), "UID",
+     "with --only: " REVIVAL_CONSENT_HELP},
     {"before", 0, OPTION_STRING, offsetof(restore_flags_t, before), "TIME",
      "use no copy in the location that is later than this, such as 2026-12-24T18:00:00Z"},
     VARS_NODE_OPTIONS(restore_flags_t, ops.vars),
@@ -497,8 +500,8 @@ static err_t read_order(arena_t *arena, restore_flags_t *flags, const char *path
         return why_set(why, ERR_USAGE, "name the file of a backup, or --location");
     if (path && (is_partial || flags->location || flags->before))
         return why_set(why, ERR_USAGE, "--location, --volumes, --only and --before take no FILE");
-    if (!order->part && (order->as || order->node))
-        return why_set(why, ERR_USAGE, "--as and --to need --only");
+    if (!order->part && (order->as || order->node || order->namespace_uid))
+        return why_set(why, ERR_USAGE, "--as, --to and --namespace-uid need --only");
     if (!!order->part + flags->only_volumes + flags->only_keys > 1)
         return why_set(why, ERR_USAGE, "choose one of --only, --volumes and --keys");
     if (flags->before && rfc3339_parse(flags->before, strlen(flags->before), &seconds, &nanos))

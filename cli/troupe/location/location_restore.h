@@ -6,12 +6,13 @@
 
 typedef struct {
     const store_ops_t *ops;
-    int64_t before_ms;     // no later copy is used
-    bool has_time;         // the user has chosen `before_ms`
-    const char *identity;  // for encrypted files; may be NULL
-    const char *part;      // "NAMESPACE" or "NAMESPACE/CLAIM"
-    const char *as, *node; // may be NULL
-    const char *repeat;    // the options that --volumes needs to fetch the same copies
+    int64_t before_ms;         // no later copy is used
+    bool has_time;             // the user has chosen `before_ms`
+    const char *identity;      // for encrypted files; may be NULL
+    const char *part;          // "NAMESPACE" or "NAMESPACE/CLAIM"
+    const char *as, *node;     // may be NULL
+    const char *namespace_uid; // see revival_consent.h
+    const char *repeat;        // the options that --volumes needs to fetch the same copies
 } location_order_t;
 
 // Fetches each volume whose folder is missing on its node. It waits for nodes that are not Ready.

@@ -2,7 +2,7 @@
 // cluster runs on.
 #include "cli/client/client_scheme.h"
 #include "cli/troupe/backup/backup_age.h"
-#include "cli/troupe/backup/revival_batch.h"
+#include "cli/troupe/backup/revival_consent.h"
 #include "cli/troupe/backup/volume_coverage.h"
 #include "cli/troupe/location/location_files.h"
 #include "cli/troupe/location/location_restore.h"
@@ -23,9 +23,10 @@ typedef struct {
     client_t *client;
     const char *ns, *claim, *new_ns, *new_claim; // the claims are NULL for a whole namespace
     const scheme_t *scheme;
-    restic_snapshots_t files; // the newest first
-    part_file_t *read;        // one for each of them
-    const part_file_t *old;   // the one whose objects come back
+    restic_snapshots_t files;              // the newest first
+    part_file_t *read;                     // one for each of them
+    const part_file_t *old;                // the one whose objects come back
+    const ProtobufCMessage *old_namespace; // the plan gives it the new name
     admin_list_t nodes;
     revival_batch_t plan; // the `data` of a claim are its volume in the backup
 } part_restore_t;
@@ -271,6 +272,7 @@ static err_t plan_object(part_restore_t *p, const backup_object_t *o, why_t *why
         return ERR_OK;
     }
     err_t err = revival_batch_add(&p->plan, o, p->new_ns, &r, why);
+    r->former_namespace = p->old_namespace;
     return err || !is_claim ? err : plan_claim(p, r, why);
 }
 
@@ -300,6 +302,12 @@ static err_t confirm(const part_restore_t *p, const char *offer, why_t *why) {
     if (p->old->objects.unreadable.len && !p->claim)
         printf("These are left out. Install their CustomResourceDefinitions first:\n%s",
                p->old->objects.unreadable.at);
+    // To name another namespace for one claim is to give the data to its owner.
+    const err_t err =
+        p->claim && !streq(p->ns, p->new_ns)
+            ? ERR_OK
+            : revival_consent_ask(&p->plan, p->order->ops, p->order->namespace_uid, why);
+    if (err) return err;
     return store_confirm(
         p->order->ops,
         arena_printf(
@@ -338,6 +346,7 @@ static err_t restore(part_restore_t *p, why_t *why) {
     p->plan = (revival_batch_t){.arena = p->arena, .client = p->client, .scheme = &p->scheme};
     err_t err = find_backup(p, why);
     const char *offer = err || p->claim ? "" : offer_earlier_namespace(p);
+    if (!err) p->old_namespace = backup_objects_find(&p->old->objects, &namespace_kind, p->ns);
     if (!err) err = admin_list(p->client, p->arena, &node_kind, NULL, "", &p->nodes, why);
     for (size_t i = 0; !err && i < p->old->objects.all.len; i++)
         err = plan_object(p, &p->old->objects.all.at[i], why);

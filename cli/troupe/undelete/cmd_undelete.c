@@ -1,9 +1,12 @@
 // undelete - lists what was deleted, brings it back, or erases it.
 #include "cli/client/client_scheme.h"
+#include "cli/troupe/backup/namespace_owner.h"
+#include "cli/troupe/backup/revival_consent.h"
 #include "cli/troupe/check/check_probes.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/undelete/undelete_choice.h"
 #include "cli/troupe/undelete/undelete_claim.h"
+#include "cli/troupe/undelete/undelete_namespace.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
@@ -14,7 +17,7 @@ enum { COLUMNS = 4, POLL_MS = 100, DEFINITION_MS = 30 * 1000 };
 
 typedef struct {
     store_ops_t ops;
-    const char *ns, *since;
+    const char *ns, *since, *namespace_uid;
     bool erases;
 } undelete_flags_t;
 
@@ -23,6 +26,8 @@ static const option_t options[] = {
      "of the object [default]; without one: list only this namespace"},
     {"since", 0, OPTION_STRING, offsetof(undelete_flags_t, since), "DURATION",
      "all that was deleted in this time, such as 10m, as it was at its first deletion"},
+    {"namespace-uid", 0, OPTION_STRING, offsetof(undelete_flags_t, namespace_uid), "UID",
+     REVIVAL_CONSENT_HELP},
     {"erase", 0, OPTION_FLAG, offsetof(undelete_flags_t, erases), NULL,
      "delete the copies and the data of volumes for good"},
     VARS_FOLDER_OPTIONS(undelete_flags_t, ops.vars),
@@ -41,6 +46,7 @@ typedef struct {
     deleted_store_t copies;
     revival_batch_t plan;
     undelete_claims_t claims;
+    undelete_namespaces_t namespaces;
     VEC(const deleted_copy_t *) used; // the copies that the plan brings back
     text_t lines;                     // they describe the plan
     size_t left_out;                  // copies whose kind is not known
@@ -156,12 +162,43 @@ static void name_owned_claim(undelete_job_t *u, const deleted_copy_t *copy,
                   printable(u->arena, claim->ownerreferences[0]->name), claim->name, copy->ns);
 }
 
+// Returns true if the plan has a Namespace, and `ns` is another one with its name.
+static bool is_other_namespace(const undelete_job_t *u, const ProtobufCMessage *ns) {
+    const revived_object_t *own = u->plan.all.len ? u->plan.all.at[0] : NULL;
+    return own && own->object.kind == &namespace_kind &&
+           !namespace_owner_is_same(own->object.message, ns);
+}
+
+static err_t add_to_plan(undelete_job_t *u, const deleted_copy_t *copy, const backup_object_t *o,
+                         bool is_named, why_t *why) {
+    const ProtobufCMessage *ns;
+    revived_object_t *r;
+    bool is_deleted;
+    err_t err = undelete_namespace_find(&u->namespaces, u->plan.client, copy, o->message, &ns,
+                                        &is_deleted, why);
+    if (!err && is_deleted && is_other_namespace(u, ns)) {
+        text_addf(&u->lines, "%s stays deleted. It was in another namespace with this name\n",
+                  name_of(u, copy));
+        return ERR_OK;
+    }
+    if (!err) err = revival_batch_add(&u->plan, o, copy->ns, &r, why);
+    if (err) return err;
+    r->former_namespace = ns;
+    if (o->kind == &persistentvolumeclaim_kind)
+        err = undelete_claim_plan(&u->claims, r, is_named, why);
+    if (err) return err;
+    if (!r->present || r->data) mark_used(u, copy, r);
+    text_addf(&u->lines, "%s, deleted %s ago by %s: %s\n",
+              printable(u->arena, revival_batch_name(u->arena, r)), age_of(u->arena, copy),
+              printable(u->arena, copy->user), revival_batch_describe(u->arena, r));
+    return ERR_OK;
+}
+
 // A volume comes back with its claim.
 static err_t plan_copy(undelete_job_t *u, const deleted_copy_t *copy, bool is_named, why_t *why) {
     const kind_t *kind = deleted_store_kind(u->arena, u->scheme, copy);
     bool belongs = is_named || undelete_is_content(&u->target, copy);
     backup_object_t o;
-    revived_object_t *r;
     if (!kind && belongs) {
         u->left_out++;
         text_addf(&u->lines, "%s: is left out, until its CustomResourceDefinition is back\n",
@@ -177,15 +214,7 @@ static err_t plan_copy(undelete_job_t *u, const deleted_copy_t *copy, bool is_na
         return ERR_OK;
     }
     if (kind == &persistentvolume_kind) err = prepare_volume(o.message, why);
-    if (!err) err = revival_batch_add(&u->plan, &o, copy->ns, &r, why);
-    if (!err && kind == &persistentvolumeclaim_kind)
-        err = undelete_claim_plan(&u->claims, r, is_named, why);
-    if (!err && (!r->present || r->data)) mark_used(u, copy, r);
-    if (!err)
-        text_addf(&u->lines, "%s, deleted %s ago by %s: %s\n",
-                  printable(u->arena, revival_batch_name(u->arena, r)), age_of(u->arena, copy),
-                  printable(u->arena, copy->user), revival_batch_describe(u->arena, r));
-    return err;
+    return err ? err : add_to_plan(u, copy, &o, is_named, why);
 }
 
 static err_t check_namespace(const undelete_job_t *u, bool is_in_plan, why_t *why) {
@@ -277,7 +306,8 @@ static err_t bring_back(undelete_job_t *u, why_t *why) {
     advise_helm(u);
     name_parts_of_charts(u);
     (void)fputs(text_str(&u->lines), stdout);
-    err = store_confirm(&u->flags->ops, "They get new UIDs, and workloads start.", why);
+    err = revival_consent_ask(&u->plan, &u->flags->ops, u->flags->namespace_uid, why);
+    if (!err) err = store_confirm(&u->flags->ops, "They get new UIDs, and workloads start.", why);
     return err ? err : undelete_claims_run(&u->claims, why);
 }
 
@@ -397,10 +427,12 @@ err_t cmd_undelete(int argc, char **argv, why_t *why) {
     undelete_job_t u = {.arena = &arena, .flags = &flags, .plan.arena = &arena};
     u.plan.scheme = &u.scheme;
     u.claims = (undelete_claims_t){.vars = &flags.ops.vars, .copies = &u.copies, .plan = &u.plan};
+    u.namespaces.copies = &u.copies;
     err = run(&u, words, why);
     (void)fflush(stdout);
     revival_batch_done(&u.plan);
     vec_done(&u.used);
+    map_done(&u.namespaces.by_name);
     deleted_store_done(&u.copies);
     scheme_unref(&u.scheme);
     client_destroy(&u.plan.client);

@@ -98,6 +98,18 @@ ctl delete namespace part --timeout=90s > /dev/null; ctl delete priorityclass hi
 check_text "an object that is refused is named" 'Pod part/p: FAILED' "$(undelete namespace/part --yes)"
 check_text "and the others get their owners" parent "$(ctl get -n part secret/child -o 'jsonpath={.metadata.ownerReferences[0].name}')"
 
+# The name of a namespace goes to another team.
+{ ctl create namespace team; ctl create secret generic -n team first; ctl create configmap -n team first
+    ctl label namespace team pod-security.kubernetes.io/enforce=baseline
+    ctl create rolebinding -n team first --clusterrole=edit --user=first; ctl delete namespace team --timeout=90s; ctl create namespace team; } > /dev/null
+check_text "another namespace with the name gets no former users" 'ANOTHER one.*RoleBindings give.*WEAKER.*--namespace-uid.*nothing was changed' "$(undelete namespace/team --yes)"
+check_text "an object that opens nothing needs no option" 'ANOTHER one.*Done' "$(undelete configmap/first -n team --yes)"
+check_text "but a namespace in use gets no Secret" 'is in use.*nothing was changed' "$(undelete secret/first -n team --yes)"
+check_text "nor after a single yes" 'MIXED.*nothing was changed' "$(undelete secret/first -n team <<< y)"
+check_text "only with its UID" 'Done' "$(undelete secret/first -n team --yes --namespace-uid "$(ctl get namespace team -o 'jsonpath={.metadata.uid}')")"
+{ wait_s 1; ctl create secret generic -n team second; ctl delete namespace team --timeout=90s; } > /dev/null
+check_text "a namespace comes back without the objects of an earlier one" 'rolebinding[^ ]*/first stays deleted.*Secret team/second, .*Done' "$(undelete namespace/team --yes)"
+
 # The webhook never answers, so the test removes it when its Deployment is back.
 ctl create namespace operator > /dev/null; ctl create deployment -n operator hook --image=nginx --replicas=0 > /dev/null
 ctl apply -n operator -f - > /dev/null << END

@@ -197,6 +197,10 @@ check_text "data of another class are refused before the download" 'a has the cl
 ctl apply -n copy -f - > /dev/null <<< "$(claim small local-sized | sed s/32Mi/16Mi/)"
 check_text "so is a claim that is too small" 'small is smaller than it was' "$(t m1 restore --only shop/b --as copy/small --dry-run)"
 check_text "a node with a taint is named" 'tolerate its taint' "$(t m1 restore --only shop --as other --to m1 --dry-run)"
+ctl create configmap own > /dev/null; ctl delete -n copy service/web > /dev/null
+check_text "a namespace in use is not mixed with another one" 'default is ANOTHER one.*--namespace-uid.*nothing was changed' \
+    "$(t m1 restore --only shop --as default --yes | tr '\n' ' ')"
+check "a copy is not another one for the same command" prints_no_line ANOTHER plan
 ctl delete namespace copy --wait=false > /dev/null
 claim lazy local-path | ctl apply -n shop -f - > /dev/null
 check_text "sized data do not go to a claim of another class" 'lazy has the class local-path' "$(t m1 restore --only shop/b --as lazy --yes)"

@@ -1,0 +1,69 @@
+#include "cli/troupe/backup/namespace_owner.h"
+#include "actors/apiserver/admission/podsecurity.h"
+#include "k8s/rbac_v1.pb-c.h"
+#include <limits.h>
+
+#define ENFORCE_KEY "pod-security.kubernetes.io/enforce"
+
+enum { SECOND_MS = 1000, DECIMAL = 10 };
+
+const char *namespace_owner_id(const ProtobufCMessage *ns) {
+    const char *first = object_annotation(ns, NAMESPACE_FIRST_UID_KEY);
+    return is_empty(first) ? or_empty(object_meta_read(ns)->uid) : first;
+}
+
+bool namespace_owner_is_same(const ProtobufCMessage *a, const ProtobufCMessage *b) {
+    return a && b && streq(namespace_owner_id(a), namespace_owner_id(b));
+}
+
+static security_level_t enforced_level(const ProtobufCMessage *ns) {
+    security_level_t level;
+    return security_level_parse(or_empty(object_label(ns, ENFORCE_KEY)), &level)
+               ? level
+               : SECURITY_PRIVILEGED;
+}
+
+static long enforced_minor(const ProtobufCMessage *ns) {
+    const char *version = or_empty(object_label(ns, ENFORCE_KEY "-version"));
+    return has_prefix(version, "v1.") ? strtol(version + strlen("v1."), NULL, DECIMAL) : LONG_MAX;
+}
+
+bool namespace_owner_is_weaker(const ProtobufCMessage *present, const ProtobufCMessage *former) {
+    const security_level_t is = enforced_level(present), was = enforced_level(former);
+    if (is != was) return is < was;
+    return is != SECURITY_PRIVILEGED && enforced_minor(present) < enforced_minor(former);
+}
+
+bool namespace_owner_has_made(const kind_t *kind, const ProtobufCMessage *object) {
+    const char *name = object_meta_read(object)->name;
+    return !(kind == &serviceaccount_kind && streq(name, "default")) &&
+           !(kind == &configmap_kind && streq(name, "kube-root-ca.crt"));
+}
+
+bool namespace_owner_lets_in(const backup_object_t *o) {
+    const Rbac__RoleBinding *binding = (const Rbac__RoleBinding *)o->message;
+    for (size_t i = 0; o->kind == &rolebinding_kind && i < binding->n_subjects; i++) {
+        const Rbac__Subject *s = binding->subjects[i];
+        if (!streq(or_empty(s->kind), "ServiceAccount") ||
+            (!is_empty(s->namespace_) && !streq(s->namespace_, binding->metadata->namespace_)))
+            return true;
+    }
+    return false;
+}
+
+// Times of creation are whole seconds. An object that was deleted in a namespace's first second is
+// of the one before, if it may have been created there. A clock that was set back may date a
+// namespace's creation after its deletion.
+const ProtobufCMessage *namespace_owner_find(const namespace_life_t *lives, size_t len,
+                                             const ProtobufCMessage *object, int64_t wall_ms) {
+    const int64_t created_ms = time_wall_ms(object_meta_read(object)->creationtimestamp);
+    while (len--) {
+        const int64_t start_ms = time_wall_ms(object_meta_read(lives[len].ns)->creationtimestamp);
+        const bool may_be_earlier =
+            created_ms < start_ms || (len && lives[len - 1].deleted_wall_ms >= start_ms);
+        if (wall_ms >= start_ms + (may_be_earlier ? SECOND_MS : 0) ||
+            wall_ms >= lives[len].deleted_wall_ms)
+            return lives[len].ns;
+    }
+    return NULL;
+}
