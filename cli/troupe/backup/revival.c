@@ -142,6 +142,32 @@ void revival_unbind(arena_t *arena, ProtobufCMessage *claim, const char *node) {
     object_set_annotation(arena, claim, ANNOTATION_SELECTED_NODE, node);
 }
 
+// Names of users and of roles may have control characters.
+static const char *describe_grant(arena_t *arena, const Meta__ObjectMeta *meta,
+                                  const Rbac__RoleRef *role, Rbac__Subject *const *subjects,
+                                  size_t len) {
+    text_t line = {.arena = arena};
+    text_addf(&line, "%s%s%s: %s for%s", or_empty(meta->namespace_),
+              is_empty(meta->namespace_) ? "" : "/", meta->name, or_empty(role ? role->name : NULL),
+              len ? "" : " no subject");
+    for (size_t i = 0; i < len; i++)
+        text_addf(&line, "%s %s %s%s%s", i ? "," : "", or_empty(subjects[i]->kind),
+                  or_empty(subjects[i]->namespace_), is_empty(subjects[i]->namespace_) ? "" : "/",
+                  or_empty(subjects[i]->name));
+    for (char *c = line.at; *c; c++)
+        if ((unsigned char)*c < ' ') *c = '?';
+    return line.at;
+}
+
+const char *revival_describe_grant(arena_t *arena, const backup_object_t *o) {
+    const Rbac__RoleBinding *b = (const void *)o->message;
+    const Rbac__ClusterRoleBinding *c = (const void *)o->message;
+    if (is_kind(o, "RoleBinding"))
+        return describe_grant(arena, b->metadata, b->roleref, b->subjects, b->n_subjects);
+    if (!is_kind(o, "ClusterRoleBinding")) return NULL;
+    return describe_grant(arena, c->metadata, c->roleref, c->subjects, c->n_subjects);
+}
+
 const char *revival_rollout_warning(const backup_object_t *o) {
     const Apps__Deployment *deployment = (const void *)o->message;
     const Apps__StatefulSet *set = (const void *)o->message;

@@ -26,6 +26,8 @@ bool revival_make_copy(const backup_object_t *o);
 bool revival_is_retained(const Core__PersistentVolume *volume); // by its reclaim policy
 // Lets the claim get a new built-in volume on this node, or on any if it is NULL.
 void revival_unbind(arena_t *arena, ProtobufCMessage *claim, const char *node);
+// Returns "NAME: ROLE for SUBJECTS" for a RoleBinding or ClusterRoleBinding, or else NULL.
+const char *revival_describe_grant(arena_t *arena, const backup_object_t *o);
 // Returns how the pods of a workload will differ from those that it had, or NULL. Its earlier
 // templates do not come back.
 const char *revival_rollout_warning(const backup_object_t *o);

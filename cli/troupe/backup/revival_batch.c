@@ -76,6 +76,17 @@ void revival_batch_print(const revival_batch_t *p) {
                revival_batch_describe(p->arena, p->all.at[i]));
 }
 
+void revival_batch_print_bindings(const revival_batch_t *p) {
+    const char *heading = "These bindings give access again:\n";
+    for (size_t i = 0; i < p->all.len; i++) {
+        const revived_object_t *r = p->all.at[i];
+        const char *grant = r->present ? NULL : revival_describe_grant(p->arena, &r->object);
+        if (!grant) continue;
+        printf("%s  %s\n", heading, grant);
+        heading = "";
+    }
+}
+
 void revival_batch_done(revival_batch_t *p) { vec_done(&p->all); }
 
 // ---- objects ------------------------------------------------------------------------------------

@@ -291,6 +291,7 @@ static err_t confirm(const part_restore_t *p, const char *offer, why_t *why) {
     char time[TIME_TEXT_MAX];
     bool may_have_trash = false;
     revival_batch_print(&p->plan);
+    revival_batch_print_bindings(&p->plan);
     for (size_t i = 0; i < p->plan.all.len; i++) {
         const revived_object_t *r = p->plan.all.at[i];
         may_have_trash |= r->data && !r->present && location_node_of(r->data, &p->nodes);

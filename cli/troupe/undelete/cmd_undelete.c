@@ -125,6 +125,12 @@ static bool is_owned_by_plan(const undelete_job_t *u, const ProtobufCMessage *ob
     return false;
 }
 
+// A user may have tied any object to the deleted one, such as a RoleBinding for itself.
+static bool follows_owner(const undelete_job_t *u, const kind_t *kind) {
+    return u->target.kind == &customresourcedefinition_kind || kind == &secret_kind ||
+           kind == &configmap_kind || kind == &persistentvolumeclaim_kind;
+}
+
 static err_t prepare_volume(ProtobufCMessage *object, why_t *why) {
     Core__PersistentVolume *volume = (Core__PersistentVolume *)object;
     Core__ObjectReference *claim = volume->spec->claimref;
@@ -211,6 +217,10 @@ static err_t plan_copy(undelete_job_t *u, const deleted_copy_t *copy, bool is_na
         if (kind == &persistentvolumeclaim_kind && !u->left_out &&
             (*u->target.ns || undelete_has_contents(&u->target) || kind_is_custom(u->target.kind)))
             name_owned_claim(u, copy, object_meta_read(o.message));
+        return ERR_OK;
+    }
+    if (!belongs && !follows_owner(u, kind)) {
+        text_addf(&u->lines, "%s stays deleted, although its owner comes back\n", name_of(u, copy));
         return ERR_OK;
     }
     if (kind == &persistentvolume_kind) err = prepare_volume(o.message, why);
@@ -306,6 +316,7 @@ static err_t bring_back(undelete_job_t *u, why_t *why) {
     advise_helm(u);
     name_parts_of_charts(u);
     (void)fputs(text_str(&u->lines), stdout);
+    revival_batch_print_bindings(&u->plan);
     err = revival_consent_ask(&u->plan, &u->flags->ops, u->flags->namespace_uid, why);
     if (!err) err = store_confirm(&u->flags->ops, "They get new UIDs, and workloads start.", why);
     return err ? err : undelete_claims_run(&u->claims, why);

@@ -48,6 +48,12 @@ check_text "so a field that the manifest lacks is removed" '^."a":"two".$' "$(ct
 check_text "a worker names no option that the command lacks" 'command on a master$' "$(t w1 undelete)"
 check "an owner comes back" t m1 undelete till/one -n shop --yes
 check_text "and owns its Secret again" "^$(field till/one .metadata.uid)$" "$(field secret/pin '.metadata.ownerReferences[0].uid')"
+ctl create configmap owner > /dev/null
+ctl create -f - > /dev/null <<< "{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, roleRef: {kind: ClusterRole, name: admin}, subjects: [{kind: User, name: lead}],
+    metadata: {name: tied, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: owner, uid: $(ctl get configmap owner -o 'jsonpath={.metadata.uid}')}]}}"
+ctl delete configmap owner > /dev/null; await 30 prints_no_line tied ctl get rolebindings
+check_text "but not a RoleBinding that was tied to it" 'rolebinding[^ ]*/tied stays deleted.*Done' "$(undelete configmap/owner --yes)"
+check_text "a plan names the subjects of a binding" 'give access again: +default/tied: admin for User lead' "$(undelete rolebinding/tied --dry-run)"
 ctl delete -n shop secret/pin > /dev/null; undelete secret/pin -n shop --yes > /dev/null
 check_text "an object keeps an owner that still exists" "^$(field till/one .metadata.uid)$" "$(field secret/pin '.metadata.ownerReferences[0].uid')"
 ctl delete crd tills.example.com > /dev/null; await 30 prints_no_line pin ctl get secrets -n shop
