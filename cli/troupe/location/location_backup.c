@@ -243,9 +243,9 @@ static err_t report_failures(const volume_backup_t *b, why_t *why) {
 err_t location_backup_volumes(const location_t *l, const backup_config_t *config,
                               int64_t fresh_wall_ms, int64_t made_wall_ms, why_t *why) {
     CLEANUP(location_turn_done) location_turn_t turn;
-    location_turn_init(&turn, l);
     CLEANUP(client_destroy) client_t *client = NULL;
-    err_t err = admin_connect(l->vars, 0, &client, why);
+    err_t err = location_turn_init(&turn, l, why);
+    if (!err) err = admin_connect(l->vars, 0, &client, why);
     volume_backup_t b = {.location = l,
                          .config = config,
                          .client = client,

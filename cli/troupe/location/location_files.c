@@ -56,8 +56,8 @@ err_t location_files_put(const location_t *l, const char *path, restic_retention
     restic_snapshots_t all = {0};
     const char *uid = "", *id;
     CLEANUP(location_turn_done) location_turn_t turn;
-    location_turn_init(&turn, l);
-    err_t err = location_cluster(l, &restic, why);
+    err_t err = location_turn_init(&turn, l, why);
+    if (!err) err = location_cluster(l, &restic, why);
     if (!err) err = ask_cluster_uid(l, &uid, why);
     if (!err) err = open_repository(l, &restic, &all, why);
     if (err) return err;

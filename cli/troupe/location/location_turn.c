@@ -3,6 +3,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/linux/spawn.h"
 #include "runtime/retry/wait.h"
+#include <errno.h>
 #include <signal.h>
 #include <sys/prctl.h>
 #include <unistd.h>
@@ -16,10 +17,9 @@ typedef struct {
     const char *holder, *version;
 } turn_lease_t;
 
-static err_t read_lease(client_t *client, arena_t *arena, turn_lease_t *ret) {
+static err_t read_lease(client_t *client, arena_t *arena, turn_lease_t *ret, why_t *why) {
     void *found;
-    err_t err =
-        admin_get(client, arena, &lease_kind, LEASE_NAMESPACE, LEASE_NAME, &found, &(why_t){0});
+    err_t err = admin_get(client, arena, &lease_kind, LEASE_NAMESPACE, LEASE_NAME, &found, why);
     if (err) return err;
     const Coordination__Lease *lease = found;
     *ret = (turn_lease_t){.holder = or_empty(lease->spec ? lease->spec->holderidentity : NULL),
@@ -28,14 +28,15 @@ static err_t read_lease(client_t *client, arena_t *arena, turn_lease_t *ret) {
 }
 
 // ERR_CONFLICT: it has changed since `seen`. The annotation makes each write a change.
-static err_t write_lease(client_t *client, arena_t *arena, turn_lease_t seen, const char *holder) {
+static err_t write_lease(client_t *client, arena_t *arena, turn_lease_t seen, const char *holder,
+                         why_t *why) {
     return admin_patch_in(
         client, arena, &lease_kind, LEASE_NAMESPACE, LEASE_NAME,
         json_printf(arena,
                     "{'metadata':{'resourceVersion':'%s','annotations':"
                     "{'troupe.io/previous':'%s'}},'spec':{'holderIdentity':'%s'}}",
                     seen.version, seen.version, holder),
-        &(why_t){0});
+        why);
 }
 
 // Does nothing if another master has the Lease by now.
@@ -43,24 +44,28 @@ static void replace_own(const topology_vars_t *vars, const char *holder) {
     CLEANUP(arena_done) arena_t arena = {0};
     CLEANUP(client_destroy) client_t *client = NULL;
     turn_lease_t now;
-    if (!admin_connect(vars, 0, &client, &(why_t){0}) && !read_lease(client, &arena, &now) &&
+    why_t ignored;
+    if (!admin_connect(vars, 0, &client, &ignored) && !read_lease(client, &arena, &now, &ignored) &&
         streq(now.holder, vars->node))
-        (void)write_lease(client, &arena, now, holder);
+        (void)write_lease(client, &arena, now, holder, &ignored);
 }
 
-static err_t acquire(const location_t *l, client_t *client) {
+static err_t acquire(const location_t *l, client_t *client, why_t *why) {
     CLEANUP(free_charp) char *version = NULL;
     int64_t changed_ms = 0;
     for (;; wait_for(POLL_MS)) {
         CLEANUP(arena_done) arena_t arena = {0};
         turn_lease_t now;
-        err_t err = read_lease(client, &arena, &now);
+        err_t err = read_lease(client, &arena, &now, why);
         if (err == ERR_NOT_FOUND) {
-            (void)!admin_apply(client, &arena,
-                               "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: "
-                               "{namespace: " LEASE_NAMESPACE ", name: " LEASE_NAME "}}",
-                               &(why_t){0});
-            err = read_lease(client, &arena, &now);
+            why_t refusal; // another master may create it at the same time
+            const err_t refused =
+                admin_apply(client, &arena,
+                            "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: "
+                            "{namespace: " LEASE_NAMESPACE ", name: " LEASE_NAME "}}",
+                            &refusal);
+            err = read_lease(client, &arena, &now, why);
+            if (err && refused) return why_set(why, refused, "%s", refusal.text);
         }
         if (err) return err;
         bool is_taken = *now.holder && !streq(now.holder, l->vars->node);
@@ -72,7 +77,7 @@ static err_t acquire(const location_t *l, client_t *client) {
         free(version);
         version = str_dup(now.version);
         if (is_taken && clock_monotonic_ms() < changed_ms + EXPIRY_MS) continue;
-        err = write_lease(client, &arena, now, l->vars->node);
+        err = write_lease(client, &arena, now, l->vars->node, why);
         if (err != ERR_CONFLICT) return err;
     }
 }
@@ -86,13 +91,18 @@ static _Noreturn void renew(const topology_vars_t *vars, pid_t parent) {
     _exit(0);
 }
 
-void location_turn_init(location_turn_t *turn, const location_t *l) {
+err_t location_turn_init(location_turn_t *turn, const location_t *l, why_t *why) {
     client_t *client = NULL;
-    bool is_held = !admin_connect(l->vars, 0, &client, &(why_t){0}) && !acquire(l, client);
+    *turn = (location_turn_t){.location = l};
+    err_t err = admin_connect(l->vars, 0, &client, why);
+    if (!err) err = acquire(l, client, why);
     client_destroy(&client);
-    pid_t parent = getpid(), renewer = is_held ? fork() : -1;
+    if (err) return why_wrap(why, err, "take the Lease " LEASE_NAMESPACE "/" LEASE_NAME);
+    const pid_t parent = getpid(), renewer = fork();
+    if (renewer < 0) return why_errno(why, errno, "start a process");
     if (!renewer) renew(l->vars, parent);
-    *turn = (location_turn_t){.location = l, .renewer = renewer > 0 ? renewer : 0};
+    turn->renewer = renewer;
+    return ERR_OK;
 }
 
 void location_turn_done(location_turn_t *turn) {

@@ -91,7 +91,16 @@ echo 'RESTIC_PASSWORD="$(cat password)"' > "$WORK/m1/config/backup.env"
 check_text "a command is not taken for the password" 'backup.env:1: no shell reads' "$(t m1 backup)"
 echo "export RESTIC_PASSWORD='open sesame'" > "$WORK/m1/config/backup.env"
 turn() { ctl apply -n kube-system -f - <<< "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: troupe-backup}, spec: {holderIdentity: $1}}"; } # MASTER
-turn m9 > /dev/null; echo "$VOLUME" > "$WORK/visit"
+ctl create -f - > /dev/null << 'Y'
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: no-turn}, spec: {validations: [{expression: 'false'}],
+ matchConstraints: {resourceRules: [{apiGroups: [coordination.k8s.io], apiVersions: [v1], operations: ['*'], resources: [leases], resourceNames: [troupe-backup]}]}}}
+---
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: no-turn}, spec: {policyName: no-turn, validationActions: [Deny]}}
+Y
+is_turn_refused() { ! turn m1; }; await 30 is_turn_refused
+check_text "no backup goes to the location without its Lease" 'not in backupLocation: take the Lease.*no-turn' "$(t m1 backup)"
+ctl delete validatingadmissionpolicybinding no-turn > /dev/null
+await 30 turn m9; echo "$VOLUME" > "$WORK/visit"
 t m1 backup > "$WORK/backup.out" & JOBS+=($!)
 check "a backup waits for that of another master" until_true 30 grep 'Waiting for the backup of m9' "$WORK/backup.out"
 check_empty "and writes nothing meanwhile" ls "$WORK/nas"
