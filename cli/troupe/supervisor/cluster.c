@@ -83,7 +83,7 @@ static err_t take_locks(arena_t *arena, const topology_vars_t *vars, int *ret_da
         return why_wrap(why, e,
                         "Troupe is already running on data folder %s; `troupe down` stops it",
                         vars->data);
-    e = lock_take(vars_pid_file(arena, vars), LEFTOVER_WAIT_MS, ret_pid_fd, why);
+    e = lock_take_public(vars_pid_file(arena, vars), LEFTOVER_WAIT_MS, ret_pid_fd, why);
     if (e == ERR_EXISTS)
         return why_wrap(why, e,
                         "Troupe is already running with run folder %s; `troupe down` stops it",

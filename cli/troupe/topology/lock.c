@@ -8,6 +8,7 @@
 #include <poll.h>
 #include <sys/file.h>
 #include <sys/pidfd.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { WAIT_STEP_MS = 10, PID_TEXT_MAX = 32 };
@@ -34,7 +35,7 @@ static err_t write_pid(int fd, const char *path, why_t *why) {
 }
 
 err_t lock_take(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) {
-    CLEANUP(close_fdp) int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0644);
+    CLEANUP(close_fdp) int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (fd < 0) return why_errno(why, errno, "%s", path);
     int64_t deadline_ms = clock_monotonic_ms() + wait_ms;
     while (flock(fd, LOCK_EX | LOCK_NB) < 0) {
@@ -44,11 +45,20 @@ err_t lock_take(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) {
             return why_set(why, ERR_EXISTS, "%s is held by process %d", path, (int)pid);
         wait_for(WAIT_STEP_MS);
     }
+    (void)fchmod(fd, 0600); // earlier releases made the file readable
     err_t e = write_pid(fd, path, why);
     if (e) return e;
     *ret_fd = fd;
     fd = -1;
     return ERR_OK;
+}
+
+err_t lock_take_public(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) {
+    err_t err = lock_take(path, wait_ms, ret_fd, why);
+    if (err == ERR_EXISTS && !lives((pid_t)fs_number_after(path, "")) && !unlink(path))
+        err = lock_take(path, 0, ret_fd, why);
+    if (!err) (void)fchmod(*ret_fd, 0644);
+    return err;
 }
 
 err_t lock_holder(const char *path, pid_t *ret_pid, why_t *why) {

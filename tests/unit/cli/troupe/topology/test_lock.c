@@ -4,6 +4,8 @@
 #include "support/leaks.h"
 #include <poll.h>
 #include <signal.h>
+#include <sys/file.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -42,4 +44,28 @@ Test(lock, the_children_of_a_holder_that_died_are_waited_for)
     unlink(path);
     free_charp(&want);
     ASSERT_NO_LEAKS();
+}
+
+static mode_t mode_of(const char *path) {
+    struct stat st;
+    cr_assert_eq(stat(path, &st), 0);
+    return st.st_mode & 0777;
+}
+
+Test(lock, no_other_account_can_keep_a_lock_from_us)
+{
+    char path[] = "/tmp/lock-XXXXXX";
+    int fd, other, reader = mkstemp(path);
+    cr_assert(reader >= 0 && !fchmod(reader, 0644));
+    take(path, &fd);
+    cr_expect_eq(mode_of(path), 0600);
+    close(fd);
+
+    cr_assert(!ftruncate(reader, 0) && !flock(reader, LOCK_SH)); // it names no live process
+    cr_assert_eq(lock_take_public(path, 0, &fd, NULL), ERR_OK);
+    cr_expect_eq(mode_of(path), 0644);
+    cr_expect_eq(lock_take_public(path, 0, &other, NULL), ERR_EXISTS);
+    close(fd);
+    close(reader);
+    unlink(path);
 }
