@@ -235,7 +235,8 @@ static err_t send_volumes(const backup_job_t *job, why_t *why) {
 }
 
 // Volumes go only to a location that has accepted the file. Those that fail wait for the next
-// backup, so that their pods are not frozen again and again. The mark stays until each was tried.
+// backup, so that their pods are not frozen again and again. If they were cut off, as by `troupe
+// down`, the mark stays for one more attempt.
 static err_t send_away(const backup_job_t *job, why_t *why) {
     const backup_config_t *c = &job->config;
     why_t later;
@@ -247,7 +248,7 @@ static err_t send_away(const backup_job_t *job, why_t *why) {
     const bool has_volumes =
         !is_empty(c->location) && (!hooked || !job->repeats_hook || job->follows_cut);
     const err_t err = has_volumes ? send_volumes(job, hooked ? &later : why) : ERR_OK;
-    if (!hooked && (!err || err == ERR_IO)) (void)unlink(hook_mark(job));
+    if (!hooked && (!err || err == ERR_IO || job->repeats_hook)) (void)unlink(hook_mark(job));
     return hooked ? hooked : err;
 }
 

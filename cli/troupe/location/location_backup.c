@@ -31,6 +31,7 @@ typedef struct {
     grouped_volume_t *at;
     size_t len;
     grouped_volume_t **of_pods; // one of each pod's volumes, or NULL
+    bool is_cut_off;            // the connection to a node broke during a copy
 } volume_backup_t;
 
 // ---- groups -------------------------------------------------------------------------------------
@@ -152,8 +153,8 @@ static bool is_running_in(const volume_backup_t *b, const grouped_volume_t *grou
            streq(or_empty(status->phase), "Running");
 }
 
-static err_t copy_group(const volume_backup_t *b, const grouped_volume_t *group,
-                        const char **ret_answer, why_t *why) {
+static err_t copy_group(volume_backup_t *b, const grouped_volume_t *group, const char **ret_answer,
+                        why_t *why) {
     const Core__Node *node = location_node_of(group->covered.volume, &b->nodes);
     text_t unfrozen = {.arena = b->location->arena};
     if (!node || !node_is_ready(node->status))
@@ -170,9 +171,11 @@ static err_t copy_group(const volume_backup_t *b, const grouped_volume_t *group,
     }
     pod_commands_t commands;
     err_t err = pod_commands_begin(&commands, b->location->vars, pods, len, why);
-    if (!err)
+    if (!err) {
         err = location_call(b->location, node->metadata->name, VOLUME_COPY_STEP,
                             request_for(b, group, text_str(&unfrozen)), ret_answer, why);
+        b->is_cut_off |= err && err != ERR_INVALID; // that one is the step's own answer
+    }
     why_t later;
     const err_t end = pod_commands_end(&commands, err ? &later : why);
     if (err && end) return why_wrap(why, err, "%s. Before that", later.text);
@@ -219,7 +222,7 @@ static bool is_fresh(const volume_backup_t *b, const grouped_volume_t *group,
     return true;
 }
 
-static void copy_and_record(const volume_backup_t *b, const grouped_volume_t *group) {
+static void copy_and_record(volume_backup_t *b, const grouped_volume_t *group) {
     const char *answer = "";
     why_t cause;
     const char *failure =
@@ -236,7 +239,8 @@ static err_t report_failures(const volume_backup_t *b, why_t *why) {
     size_t failed = 0;
     for (const grouped_volume_t *v = b->at; v < b->at + b->len; v++)
         if (v->failure && !failed++) why_set(why, ERR_IO, "%s: %s", v->covered.claim, v->failure);
-    return failed ? why_wrap(why, ERR_IO, "%zu of %zu volumes are not copied", failed, b->len)
+    return failed ? why_wrap(why, b->is_cut_off ? ERR_UNAVAILABLE : ERR_IO,
+                             "%zu of %zu volumes are not copied", failed, b->len)
                   : ERR_OK;
 }
 

@@ -8,6 +8,6 @@
 
 // It leaves out groups that were copied after `fresh_wall_ms`, as by another master. It also
 // leaves out volumes that are newer than the file of `made_wall_ms`: no restore would find their
-// claims. ERR_IO: copies have failed. After another error, some were not tried.
+// claims. ERR_IO: copies have failed. Another error: some were cut off, or not tried.
 err_t location_backup_volumes(const location_t *l, const backup_config_t *config,
                               int64_t fresh_wall_ms, int64_t made_wall_ms, why_t *why) MUST_USE;
