@@ -55,6 +55,7 @@
     ROW(REPLICA_WHOLE_TOO_EARLY, "replica-whole-too-early",                                        \
         "a copy counts as current before it is connected")                                         \
     ROW(REPLICA_FORGETS_FAILURE, "replica-forgets-failure", "a disk that has failed is trusted")   \
+    ROW(REPLICA_FORGETS_POWER, "replica-forgets-power", "a copy that lost power is trusted")       \
     ROW(DOUBT_TRUSTS_STORE, "doubt-trusts-store", "a doubt ends with the restored primary")        \
     ROW(WATCH_SKIPS_EVENT, "watch-skips-event", "a watch resumes one change too late")             \
     ROW(WATCH_REPEATS_EVENT, "watch-repeats-event", "a watch resumes one change too early")        \

@@ -22,9 +22,10 @@ static const char *print_state(arena_t *arena, const drbd_model_t *d) {
 
 static void run_on_pair(model_pair_t *p, const char *verb) {
     drbd_model_t *a = &p->sides[0], *b = &p->sides[1];
-    if (streq(verb, "equal"))
-        cr_expect(model_writes_has_all(&a->disk.writes, &b->disk.writes) &&
-                  model_writes_has_all(&b->disk.writes, &a->disk.writes));
+    if (streq(verb, "equal") || streq(verb, "differ"))
+        cr_expect_eq(model_writes_has_all(&a->disk.writes, &b->disk.writes) &&
+                         model_writes_has_all(&b->disk.writes, &a->disk.writes),
+                     streq(verb, "equal"));
     else if (!streq(verb, "end-sync"))
         p->is_cut = !streq(verb, "mend");
     for (size_t i = 0; i < LENGTH_OF(p->sides); i++) {
@@ -36,7 +37,7 @@ static void run_on_pair(model_pair_t *p, const char *verb) {
 static void run_on_side(model_pair_t *p, size_t side, const char *verb, const char *word) {
     drbd_model_t *d = &p->sides[side];
     if (has_prefix(verb, "format")) drbd_model_format(d, streq(verb, "format-complete"));
-    if (streq(verb, "up")) drbd_model_up(d);
+    if (streq(verb, "up")) drbd_model_up(d, *word != 0);
     if (streq(verb, "promote")) (void)drbd_model_promote(d);
     if (streq(verb, "connect")) drbd_model_connect(d, *word);
     if (streq(verb, "disconnect")) drbd_model_disconnect(d);
@@ -44,11 +45,14 @@ static void run_on_side(model_pair_t *p, size_t side, const char *verb, const ch
     if (streq(verb, "resume")) drbd_model_resume(d, &p->confirmed);
     if (streq(verb, "detach")) drbd_model_detach(d);
     if (streq(verb, "down")) drbd_model_down(d);
+    if (streq(verb, "slow-flush")) drbd_model_flush(d); // the last one that ends
+    if (streq(verb, "cut-power")) drbd_model_cut_power(d);
     if (streq(verb, "write")) {
         p->last_write[side] = ++p->writes;
         if (d->is_suspended && d->is_attached) { // it reaches the disk when the device goes on
             model_writes_add(&d->disk.writes, p->writes);
             model_writes_add(&d->held, p->writes);
+            model_writes_add(&d->logged, p->writes);
         }
         drbd_model_write(d, p->writes, p->is_cut, &p->confirmed);
     }

@@ -6,9 +6,11 @@
 // steps; restores and recoveries.
 //
 //     each write that is confirmed is on a copy that has all earlier confirmed ones
+//     a second copy that is connected and counts as current has all confirmed writes
 //     two primaries never could confirm a write at the same time
 //     a mounted device is as large as the file system
-//     with a current copy and the store, a writer comes back
+//     with the store, and the primary or a current copy that has not lost power, a writer comes
+//         back
 //     with all nodes and room, the volume is whole and has the claimed size
 #include "actors/controllers/storage/copies_plan.h"
 #include "actors/kubelet/replicas/replica_plan.h"
@@ -53,6 +55,7 @@ typedef struct {
     bool seems_stalled; // its disk was slow, and works
     // Faults.
     bool is_off, is_paused, is_cut_from_store, is_cut_from_peers, lacks_room;
+    bool has_lost_device; // by a power cut, and it has not connected since
     int64_t silent_ticks;
 } sim_node_t;
 
@@ -156,7 +159,7 @@ static void restore(replicas_world_t *w) {
     EACH_NODE(w, n) {
         const volume_copy_t *copy = verdict_copy_on(stored(w), name_of(w, n));
         if (copy && copy->state == COPY_FAILED && copy->id == n->record.id &&
-            (!n->has_setup || n->setup.is_evicted))
+            (!n->has_setup || n->setup.is_evicted || n->drbd.is_attached))
             n->record.is_damaged = true;
     }
     const size_t span = rng_chance(&w->rng, 0.5) && w->last > 3 ? 3 : w->last;
@@ -243,7 +246,7 @@ static bool begin_device(sim_node_t *n, const replica_plan_t *order) {
     if (n->has_setup || !n->record.id) return false;
     n->has_setup = true;
     n->setup = (Replicas__Setup){.id = order->record.id, .is_attached = true};
-    drbd_model_up(&n->drbd);
+    drbd_model_up(&n->drbd, order->may_lack_writes);
     return true;
 }
 
@@ -253,6 +256,8 @@ static bool cannot_report(const replicas_world_t *w, const sim_node_t *n) {
         n->memory.write_has_failed || !verdict_copy_on(stored(w), name_of(w, n));
     return !replica_disk_is_lost(n->seen_device.disk) || (n->is_leaving && has_no_store);
 }
+
+static bool is_secondary(const drbd_model_t *d) { return d->is_attached && !d->is_primary; }
 
 // It follows actors/kubelet/host/replica_steps.c. With `is_cut_short` it ends in the middle.
 static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *order,
@@ -269,7 +274,8 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
     if (step == STEP(EVICT) && w->has_restored && !n->setup.is_evicted && !d->is_attached)
         n->record.is_damaged = true; // see `restore`
     if (step == STEP(EVICT)) n->setup.is_evicted = d->is_suspended = true;
-    if (step == STEP(RESUME) || step == STEP(EVICT) || step == STEP(CONNECT))
+    if (step == STEP(RESUME) || step == STEP(EVICT) || step == STEP(CONNECT) ||
+        step == STEP(DISCONNECT))
         drbd_model_disconnect(d);
     if (step == STEP(REBUILD)) n->record.is_damaged = true;
     if (step == STEP(GROW) && file_bytes > n->file_bytes) {
@@ -295,11 +301,12 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
     case STEP(UP): return begin_device(n, order);
     case STEP(PROMOTE): return drbd_model_promote(d);
     case STEP(CONNECT):
+        n->has_lost_device = false;
         n->link = order->link;
         n->setup.link = &n->link;
         drbd_model_connect(d, n->link.term);
         return true;
-    case STEP(DISCONNECT): drbd_model_disconnect(d); return true;
+    case STEP(DISCONNECT): n->record.is_flushed |= is_secondary(d); return true;
     case STEP(SUSPEND): drbd_model_suspend(d); return true;
     case STEP(RESUME):
         if (d->is_attached) resume(w, n);
@@ -313,6 +320,7 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
         if (n->is_mounted) return false;
         if (!d->is_attached && !n->setup.is_evicted && cannot_report(w, n))
             n->record.is_damaged = true; // see `cut_power`
+        n->record.is_flushed |= is_secondary(d) && n->setup.link;
         drbd_model_down(d);
         n->has_setup = false;
         return true;
@@ -413,6 +421,7 @@ static void run_pod(replicas_world_t *w, sim_node_t *n) {
 }
 
 static void run_drbd(replicas_world_t *w, sim_node_t *n) {
+    if (rng_chance(&w->rng, 0.1)) drbd_model_flush(&n->drbd);
     if (n->drbd.peer && is_cut_off(n)) drbd_model_time_out(&n->drbd);
     if (!is_cut_off(n) && rng_chance(&w->rng, 0.3)) drbd_model_end_sync(&n->drbd);
     if (n->drbd.connection != REPLICA_CONNECTION(WAITING)) return;
@@ -431,6 +440,21 @@ static void run_drbd(replicas_world_t *w, sim_node_t *n) {
 }
 
 // ---- faults -------------------------------------------------------------------------------------
+static bool has_all(const replicas_world_t *w, const sim_node_t *n) {
+    return n->record.id && n->drbd.disk.is_complete &&
+           model_writes_has_all(&n->drbd.disk.writes, &w->confirmed);
+}
+
+// A write that only a cache has is lost with the power: docs/replicated-volumes.md names that
+// limit. So after the loss of the primary's disk, the other one flushes in time.
+static void spare_last_cache(replicas_world_t *w, sim_node_t *n) {
+    EACH_NODE(w, other)
+    if (other != n && has_all(w, other) && !other->record.is_damaged &&
+        (!other->has_setup || other->setup.is_evicted || other->drbd.is_attached))
+        return;
+    drbd_model_flush(&n->drbd);
+}
+
 // DRBD does not stop for a failed disk. If the failure reaches neither the store nor the disk, and
 // the disk works again after a restart, writes are lost: docs/replicated-volumes.md names that
 // limit. So here such a disk stays broken.
@@ -439,15 +463,12 @@ static void cut_power(replicas_world_t *w, sim_node_t *n) {
     const bool has_failed = n->has_setup && !n->setup.is_evicted && !n->drbd.is_attached;
     if (has_failed && (!copy || copy->state != COPY_FAILED || w->has_restored))
         n->record.is_damaged = true;
+    n->has_lost_device |= n->has_setup;
+    spare_last_cache(w, n);
     drbd_model_cut_power(&n->drbd);
     kill_kubelet(w, n);
     n->has_setup = n->is_mounted = n->has_writer = n->is_leaving = n->is_paused = false;
     n->is_off = true;
-}
-
-static bool has_all(const replicas_world_t *w, const sim_node_t *n) {
-    return n->record.id && n->drbd.disk.is_complete &&
-           model_writes_has_all(&n->drbd.disk.writes, &w->confirmed);
 }
 
 // The last sound disk with all writes is spared.
@@ -503,6 +524,12 @@ static bool is_writer(const sim_node_t *n) {
            (d->peer ? drbd_model_has_peer(d) || d->peer_was_partial : d->is_attached);
 }
 
+static bool has_hidden_gap(replicas_world_t *w) {
+    const sim_node_t *n = node_named(w, stored(w)->second.node);
+    return stored(w)->is_whole && !w->has_restored && peer_of(n) && n->drbd.is_attached &&
+           n->drbd.connection == REPLICA_CONNECTION(CONNECTED) && !has_all(w, n);
+}
+
 static void tick(replicas_world_t *w) {
     size_t writers = 0;
     EACH_NODE(w, n) {
@@ -514,9 +541,10 @@ static void tick(replicas_world_t *w) {
             w->fault = "a device is smaller than its file system";
     }
     if (writers > 1) w->fault = "two writers";
+    if (has_hidden_gap(w)) w->fault = "a write is lost on a connected copy that counts as current";
     w->unwhole_ticks = stored(w)->is_whole ? 0 : w->unwhole_ticks + 1;
-    w->has_restored &=
-        !stored(w)->is_whole || w->versions[w->last].revision < w->versions[w->last].store_revision;
+    const int64_t age = w->versions[w->last].store_revision - stored(w)->epoch;
+    w->has_restored &= !stored(w)->is_whole || age >= VERDICT_STALE_REVISIONS;
     if (rng_chance(&w->rng, 0.3)) run_store(w);
     if (rng_chance(&w->rng, 0.1)) run_controller(w);
     sim_node_t *n = &w->nodes[rng_below(&w->rng, NODES)];
@@ -568,6 +596,10 @@ static void check_one_survivor(replicas_world_t *w) {
     EACH_NODE(w, n) if (n != survivor) cut_power(w, n);
     mend(survivor);
     trace(w, survivor, "survives", 0);
+    if (takes_second && survivor->has_lost_device) { // it may wait, and must lose nothing
+        for (int i = 0; i < FAULT_TICKS && !w->fault; i++) tick(w);
+        return;
+    }
     if (!run_until(w, false) && !w->fault) w->fault = "no writer with a current copy";
 }
 
@@ -660,6 +692,9 @@ Test(replicas, a_copy_that_counts_as_current_too_early_is_found)
 
 Test(replicas, a_failed_disk_that_is_trusted_is_found)
 { must_be_found(CANARY_REPLICA_FORGETS_FAILURE); }
+
+Test(replicas, a_copy_that_is_trusted_after_a_power_cut_is_found)
+{ must_be_found(CANARY_REPLICA_FORGETS_POWER); }
 
 Test(replicas, a_doubt_that_ends_with_the_restored_primary_is_found)
 { must_be_found(CANARY_DOUBT_TRUSTS_STORE); }

@@ -2,6 +2,8 @@
 // in a virtual machine, and prints each state that differs.
 //
 //     drbd_steps FILE DISK-A DISK-B
+//
+// The disks are devices of dm-delay.
 #include "actors/kubelet/replicas/drbd.h"
 #include "actors/kubelet/replicas/drbd_status.h"
 #include "runtime/base/fs.h"
@@ -18,6 +20,8 @@ static Replicas__Link links[SIDES];
 static drbd_t devices[SIDES] = {{.name = "a", .minor = 0}, {.name = "b", .minor = 1}};
 static char **disks;
 static pid_t writers[SIDES];
+static off_t last_offset; // of a write
+static bool has_slow_flush;
 
 static bool shell(const char *command) {
     return !program_run((const char *const[]){"sh", "-c", command, NULL}, NULL, NULL, NULL);
@@ -51,10 +55,11 @@ static bool await_states(const char *a, const char *b) {
 // Each write has a block of its own, in another extent of DRBD's log than the one before.
 static void begin_write(size_t side, size_t line) {
     _Alignas(BLOCK) static char block[BLOCK];
+    last_offset = (off_t)(line % 4 << 22) + (off_t)line * BLOCK;
     if ((writers[side] = fork())) return;
     memset(block, (int)line, sizeof block);
     const int fd = open(arena_printf(&arena, "/dev/drbd%zu", side), O_WRONLY | O_DIRECT);
-    _exit(pwrite(fd, block, BLOCK, (off_t)(line % 4 << 22) + (off_t)line * BLOCK) != BLOCK);
+    _exit(pwrite(fd, block, BLOCK, last_offset) != BLOCK || (has_slow_flush && fdatasync(fd)));
 }
 
 static bool is_confirmed(size_t side, int tries) {
@@ -63,10 +68,33 @@ static bool is_confirmed(size_t side, int tries) {
     return !status;
 }
 
+// The last word of the table is the time of a flush. The change ends the flushes that wait.
+static err_t slow_down_flush(size_t side, bool is_slow) {
+    has_slow_flush = is_slow;
+    return shell(arena_printf(&arena,
+                              "dmsetup table %1$s | sed 's/[0-9]*$/%2$s/' | dmsetup load %1$s && "
+                              "dmsetup resume --nolockfs --noudevsync %1$s",
+                              disks[side], is_slow ? "600000" : "0"))
+               ? ERR_OK
+               : ERR_IO;
+}
+
+// Both devices are in one kernel, so the disk's loss of the last write is made by hand.
+static err_t cut_power(size_t side, why_t *why) {
+    err_t err = slow_down_flush(side, false);
+    if (!err) err = drbd_down(devices[side], why);
+    const char *undo =
+        arena_printf(&arena, "dd if=/dev/zero of=%s bs=%d seek=%lld count=1 oflag=direct",
+                     disks[side], BLOCK, (long long)last_offset / BLOCK);
+    return err || shell(undo) ? err : ERR_IO;
+}
+
 static bool run_on_pair(const char *verb) {
-    if (streq(verb, "equal"))
-        return shell(arena_printf(&arena, "blockdev --flushbufs %1$s %2$s && cmp -n 16M %1$s %2$s",
-                                  disks[0], disks[1]));
+    if (streq(verb, "equal") || streq(verb, "differ"))
+        return shell(arena_printf(&arena,
+                                  "blockdev --flushbufs %1$s %2$s && "
+                                  "{ cmp -s -n 16M %1$s %2$s; [ $? = %3$d ]; }",
+                                  disks[0], disks[1], streq(verb, "differ")));
     if (streq(verb, "mend")) return shell("nft delete table ip cut");
     if (streq(verb, "end-sync"))
         return shell("drbdsetup resume-sync 0; drbdsetup resume-sync 1; "
@@ -86,8 +114,10 @@ static err_t run_on_side(size_t side, const char *verb, const char *word, why_t 
     if (streq(verb, "resume")) return drbd_resume(d, why);
     if (streq(verb, "detach")) return drbd_detach(d, why);
     if (streq(verb, "down")) return drbd_down(d, why);
+    if (streq(verb, "slow-flush")) return slow_down_flush(side, true);
+    if (streq(verb, "cut-power")) return cut_power(side, why);
     if (!streq(verb, "up")) return ERR_OK;
-    const err_t err = drbd_up(d, disks[side], why);
+    const err_t err = drbd_up(d, disks[side], *word != 0, why);
     return err || shell(arena_printf(&arena, "drbdsetup pause-sync %zu", side)) ? err : ERR_IO;
 }
 

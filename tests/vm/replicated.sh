@@ -18,13 +18,13 @@ guest() { use_guest "$1"; vm "${@:2}"; }          # NAME COMMAND
 guest_until() { use_guest "$1"; vm_until "$2"; } # NAME COMMAND
 guest_boot() { use_guest "$1"; vm_boot; GUEST_PID[$1]=$VM_PID GUEST_IN[$1]=$VM_IN GUEST_OUT[$1]=$VM_OUT; }
 guest_power_cut() { use_guest "$1"; vm_power_cut; GUEST_PID[$1]=''; }
-guest_reboot() {
+guest_shut_down() {
     use_guest "$1"
     printf 'systemctl reboot\0' >&"$VM_IN"
     await "$VM_LIMIT_S" vm_is_off
     guest_power_cut "$1"
-    guest_boot "$1"
 }
+guest_reboot() { guest_shut_down "$1"; guest_boot "$1"; }
 pair_done() { # EXIT-CODE
     local name
     for name in w1 w2; do

@@ -34,7 +34,7 @@ part_power() {
     guest_boot "$s"
     check_whole "it is back"
     check "its space is reserved again" guest "$s" "[ \$(du -m $(image) | cut -f 1) -ge 32 ]"
-    check_empty "only the differences were sent" guest "$s" "! dmesg | grep -i 'full sync'"
+    check "all blocks were compared, and only the differences were sent" guest "$s" "dmesg | grep FullSync && dmesg | grep -E ' ([5-9][0-9]|100) % had equal checksums'"
 
     guest_power_cut "$p"
     check_served_on "$s" "the primary loses power"
@@ -43,11 +43,86 @@ part_power() {
     check_equal "after a failover"
 
     guest_power_cut "$s"; guest_power_cut "$p"
-    guest_boot "$p"
-    check_served_on "$p" "both lose power, and only the second returns"
     guest_boot "$s"
+    check_served_on "$s" "both lose power, and only the primary returns"
+    guest_boot "$p"
     check_whole "both are back"
     check_equal "after a power cut of both"
+}
+
+DELAY_TABLE='0 $(blockdev --getsz /dev/vdb) delay /dev/vdb 0 0 /dev/vdb 0 0 /dev/vdb 0' # and the time of a flush
+log_file() { echo "$(dirname "$(image)")/mount/log"; }
+
+# Stops the database, and makes a file of zeros. On the second node its blocks become holes, so a write to them lasts only
+# after a flush. That node has its disk below dm-delay until its next boot.
+prepare_log() {
+    local p s volumes=/var/lib/troupe/volumes; p=$(primary) s=$(second)
+    scale 0 > /dev/null
+    guest "$p" "dd if=/dev/zero of=$(log_file) bs=64k count=1 conv=fsync status=none"
+    guest "$s" 'systemctl disable troupe' > /dev/null
+    guest_reboot "$s"
+    vm_needs "the second node gets a disk of dm-delay" guest "$s" "modprobe dm-delay &&
+        dmsetup create slow --noudevsync --table \"$DELAY_TABLE 0\" && dmsetup mknodes && mount /dev/mapper/slow $volumes &&
+        fallocate --dig-holes $(image) && systemctl enable --now troupe"
+    guest_until "$s" 'grep "cs:Connected.*UpToDate/UpToDate" /proc/drbd' > /dev/null
+    check_whole "with that disk"
+}
+
+# Overwrites a block of that file, as a database does in its log. The second node answers the write, and does not flush it.
+commit_unflushed() { # WORD
+    local p s; p=$(primary) s=$(second)
+    guest "$p" "sync; sleep 1"
+    vm_needs "its flushes take a minute" guest "$s" "sync && dmsetup load slow --table \"$DELAY_TABLE 60000\" &&
+        dmsetup suspend --nolockfs --noudevsync slow && dmsetup resume --noudevsync slow"
+    vm_needs "fdatasync returns" guest "$p" "echo $1 | dd of=$(log_file) bs=4k conv=notrunc,sync,fdatasync status=none"
+}
+count_in_copy() { guest "$1" "dd if=$(image) iflag=direct bs=1M status=none | grep -ac $2"; } # NODE WORD
+
+part_unflushed() {
+    local p s; p=$(primary) s=$(second)
+    prepare_log
+    guest "$p" 'systemctl stop troupe' > /dev/null
+    commit_unflushed FIRST-COMMIT
+    guest_power_cut "$s"
+    check "the second node loses power: the primary holds its writes" guest_until "$p" "grep ' C s' /proc/drbd"
+    guest_boot "$s"
+    check "it returns, and tries to connect" guest_until "$p" "grep -E 'cs:(StandAlone|Connected)' /proc/drbd"
+    check_text "it lacks the block" '^0$' "$(count_in_copy "$s" FIRST-COMMIT)"
+    check "the primary does not take it back as it is" guest "$p" "grep -E 'cs:StandAlone.*DUnknown +s' /proc/drbd"
+    check "the volume is not whole" is_outdated
+    guest "$p" 'systemctl start troupe' > /dev/null
+    check_whole "the primary has gone on"
+    check_text "the second copy has the block" '^1$' "$(count_in_copy "$s" FIRST-COMMIT)"
+    check_equal "after a lost cache"
+    scale 1 > /dev/null
+    check_served_on "$p" "after a lost cache"
+}
+
+part_blackout() {
+    local p s; p=$(primary) s=$(second)
+    prepare_log
+    commit_unflushed LAST-COMMIT
+    guest_power_cut "$s"; guest_power_cut "$p"
+    guest_boot "$s"
+    check "both lose power, and the second returns first: status says why it waits" \
+        settles says "The copy on $s has lost power.*LOSE those writes: sudo troupe volume promote default/data-db-0 $s"
+    check_text "it lacks the block" '^0$' "$(count_in_copy "$s" LAST-COMMIT)"
+    check_text "promote names the loss" "may lack the last confirmed writes. All that only $p has is LOST" \
+        "$(master volume promote default/data-db-0 "$s" < /dev/null 2>&1 | tr '\n' ' ')"
+    guest_boot "$p"
+    check_whole "the primary is back"
+    check_text "the second copy has the block" '^1$' "$(count_in_copy "$s" LAST-COMMIT)"
+    check_equal "after a blackout"
+    scale 1 > /dev/null
+    check_served_on "$p" "after a blackout"
+
+    unplug m1
+    guest_shut_down "$p"; guest_shut_down "$s"
+    plug m1
+    guest_boot "$s"
+    check_served_on "$s" "both shut down, and only the second returns"
+    guest_boot "$p"
+    check_whole "both are back"
 }
 
 part_cuts() {
@@ -437,5 +512,5 @@ pair_new --timeouts patient
 database db replicated | ctl create -f - > /dev/null
 check_whole "a new volume"
 check_served_on "$(primary)" "a new volume"
-[ $# -gt 0 ] || set -- cuts no_master disks power second_failure restore deleted promote ports moves growth backup replicate deployment trash reset
+[ $# -gt 0 ] || set -- cuts no_master disks power unflushed blackout second_failure restore deleted promote ports moves growth backup replicate deployment trash reset
 for part; do "part_$part"; done

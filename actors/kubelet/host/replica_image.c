@@ -168,7 +168,8 @@ static err_t settle_size(const replica_files_t *f, int image, int64_t file_bytes
     return ftruncate(image, recorded) ? why_errno(why, errno, "%s", f->image) : ERR_OK;
 }
 
-err_t replica_image_attach(const replica_files_t *f, drbd_t d, uint64_t *ret_inode, why_t *why) {
+err_t replica_image_attach(const replica_files_t *f, drbd_t d, bool may_lack_writes,
+                           uint64_t *ret_inode, why_t *why) {
     struct stat st;
     CLEANUP(loop_done) replica_loop_t loop = {.fd = -1};
     CLEANUP(close_fdp) int image = open(f->image, O_RDWR | O_CLOEXEC);
@@ -177,7 +178,7 @@ err_t replica_image_attach(const replica_files_t *f, drbd_t d, uint64_t *ret_ino
     err_t err = settle_size(f, image, st.st_size, why);
     if (!err) sized_volume_fill_holes(&(Node__HostStep){.path = f->folder});
     if (!err) err = loop_open(f, image, &loop, why);
-    return err ? err : drbd_up(d, loop.path, why);
+    return err ? err : drbd_up(d, loop.path, may_lack_writes, why);
 }
 
 static err_t enlarge_loop(const replica_files_t *f, drbd_t d, why_t *why) {

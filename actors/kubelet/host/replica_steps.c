@@ -86,8 +86,20 @@ static err_t step_prepare(replica_job_t *j, why_t *why) {
     return err;
 }
 
+// A Setup may outlast a power cut, so only a device shows that the disk still has its cache.
+static err_t find_secondary(const replica_job_t *j, bool *ret_exists, why_t *why) {
+    Replicas__Device *d;
+    const err_t err = drbd_status_read_one(j->files.arena, j->setup->minor, &d, why);
+    *ret_exists = d && !d->is_primary && !replica_disk_is_lost(d->disk);
+    return err;
+}
+
+// Without the flush the copy only counts as one that has lost power.
 static err_t step_down(replica_job_t *j, why_t *why) {
-    const err_t err = drbd_down(drbd_of(j), why);
+    bool is_secondary;
+    err_t err = find_secondary(j, &is_secondary, why);
+    if (!err) err = drbd_down(drbd_of(j), why);
+    if (!err && is_secondary && j->setup->link) (void)!replica_record_flush(&j->files, NULL);
     if (!err) (void)unlink(j->files.setup);
     return err;
 }
@@ -98,7 +110,8 @@ static err_t step_up(replica_job_t *j, why_t *why) {
     err_t err = volume_folders_check_disk(root, why);
     if (!err) err = take_minor(j, why);
     if (err) return err;
-    err = replica_image_attach(&j->files, drbd_of(j), &j->setup->inode, why);
+    err = replica_image_attach(&j->files, drbd_of(j), j->order->may_lack_writes, &j->setup->inode,
+                               why);
     j->setup->is_attached = true;
     if (!err) err = replica_setup_write(&j->files, j->setup, why);
     if (err) (void)!step_down(j, NULL);
@@ -147,7 +160,10 @@ static err_t step_connect(replica_job_t *j, why_t *why) {
 }
 
 static err_t step_disconnect(replica_job_t *j, why_t *why) {
-    return drbd_disconnect(drbd_of(j), why);
+    bool is_secondary = false;
+    err_t err = drbd_disconnect(drbd_of(j), why);
+    if (!err) err = find_secondary(j, &is_secondary, why);
+    return err || !is_secondary ? err : replica_record_flush(&j->files, why);
 }
 
 static err_t step_suspend(replica_job_t *j, why_t *why) { return drbd_suspend(drbd_of(j), why); }
@@ -233,6 +249,15 @@ static void record_lost_disk(const replica_job_t *j, Replicas__Facts *facts) {
     (void)!replica_record_write(&j->files, facts->record, NULL);
 }
 
+// An earlier release may have connected the copy, and left this field as it was.
+static void record_connection(const replica_job_t *j, Replicas__Facts *facts) {
+    if (!facts->record || !facts->record->is_flushed || !facts->device ||
+        !facts->device->connection)
+        return;
+    facts->record->is_flushed = false;
+    (void)!replica_record_write(&j->files, facts->record, NULL);
+}
+
 // The thread of a killed actor may begin after steps of its successor.
 static err_t check_epoch(replica_job_t *j, why_t *why) {
     if (!j->setup || j->order->step != STEP(RESUME)) return ERR_OK;
@@ -305,6 +330,7 @@ err_t replica_steps_run(side_work_t *work) {
     if (!err) err = replica_facts_read(&j.files, uid, &facts, &work->why);
     if (err) return err;
     record_lost_disk(&j, facts);
+    record_connection(&j, facts);
     work->reply = &facts->base;
     return ERR_OK;
 }

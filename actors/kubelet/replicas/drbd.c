@@ -11,6 +11,7 @@
 
 #define PARAMETERS    "/sys/module/drbd/parameters/"
 #define HELPER        "/bin/true" // DRBD takes the exit code 0 for a refusal to fence
+#define SET_FULL_SYNC "::::::::1" // set-gi keeps empty fields; the ninth marks all blocks
 #define RUN(why, ...) run(NULL, (const char *const[]){__VA_ARGS__, NULL}, why)
 
 enum {
@@ -128,10 +129,13 @@ err_t drbd_format(drbd_t d, const char *disk, int64_t id, why_t *why) {
 
 // ---- a device -----------------------------------------------------------------------------------
 // Without a fencing policy, a complete disk can be promoted, and no other one.
-err_t drbd_up(drbd_t d, const char *disk, why_t *why) {
+err_t drbd_up(drbd_t d, const char *disk, bool may_lack_writes, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const drbd_minor_t minor = minor_of(d);
     err_t err = RUN(why, "drbdmeta", minor.text, "v08", disk, "internal", "apply-al");
+    if (!err && may_lack_writes)
+        err = RUN(why, "drbdmeta", minor.text, "v08", disk, "internal", "set-gi", SET_FULL_SYNC,
+                  "--force");
     if (!err)
         err = RUN(why, "drbdsetup", "new-resource", d.name, "--on-no-data-accessible=suspend-io");
     if (!err) err = RUN(why, "drbdsetup", "new-minor", d.name, minor.text, "0");
@@ -142,6 +146,8 @@ err_t drbd_up(drbd_t d, const char *disk, why_t *why) {
                 "--c-plan-ahead=10", "--c-fill-target=2M", "--c-min-rate=10M", "--c-max-rate=400M");
     Replicas__Device *device = NULL;
     if (!err) err = drbd_status_read_one(&arena, d.minor, &device, why);
+    if (device && may_lack_writes && !device->behind_bytes)
+        return why_set(why, ERR_IO, "DRBD has not marked the blocks of /dev/drbd%u", d.minor);
     // A power cut during a sync may lose blocks that both nodes count as done.
     return device && device->disk == REPLICAS__DEVICE__DISK__PARTIAL
                ? RUN(why, "drbdsetup", "invalidate", minor.text)

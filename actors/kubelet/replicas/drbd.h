@@ -27,8 +27,9 @@ bool drbd_is_incomplete(const char *image);
 
 // Writes new metadata. With an `id` the data count as complete, and else as missing.
 err_t drbd_format(drbd_t d, const char *disk, int64_t id, why_t *why) MUST_USE;
-// Makes the device as an unconnected secondary.
-err_t drbd_up(drbd_t d, const char *disk, why_t *why) MUST_USE;
+// Makes the device as an unconnected secondary. If the disk `may_lack_writes`, its next sync
+// compares all blocks. It stays complete until that sync begins.
+err_t drbd_up(drbd_t d, const char *disk, bool may_lack_writes, why_t *why) MUST_USE;
 err_t drbd_promote(drbd_t d, why_t *why) MUST_USE;
 err_t drbd_connect(drbd_t d, const char *secret, why_t *why) MUST_USE;
 // Keeps everything but the peer's kernel from the port.

@@ -9,6 +9,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/fs.h"
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
@@ -70,7 +71,7 @@ Replicas__Record *replica_record_read(const replica_files_t *f) {
     if (fs_read(record_path(f), FILE_MAX_BYTES, &text, NULL) ||
         node_parse_json(f->arena, text_str(&text), text.len, RECORD_NODES_MAX, &map, &why))
         return NULL;
-    const node_t *damaged = node_get(map, "damaged");
+    const node_t *damaged = node_get(map, "damaged"), *flushed = node_get(map, "flushed");
     Replicas__Record *r = msg_new(f->arena, &replicas__record__descriptor);
     r->volume_uid = or_empty(node_get_str(map, "volumeUID"));
     r->id = number_at(map, "id");
@@ -79,6 +80,7 @@ Replicas__Record *replica_record_read(const replica_files_t *f) {
     r->peer = or_empty(node_get_str(map, "peer"));
     r->bytes = number_at(map, "bytes");
     r->is_damaged = !damaged || damaged->is_true;
+    r->is_flushed = flushed && flushed->type == NODE_BOOL && flushed->is_true;
     return r->id && r->term && r->bytes && *r->leader && node_get_str(map, "peer") ? r : NULL;
 }
 
@@ -97,10 +99,23 @@ err_t replica_record_write(const replica_files_t *f, const Replicas__Record *r, 
     text_t text = {.arena = f->arena};
     json_addf(&text, "{'volumeUID':'%s','id':%lld,'term':%lld,'leader':'%s','peer':'%s'",
               r->volume_uid, (long long)r->id, (long long)r->term, r->leader, r->peer);
-    json_addf(&text, ",'bytes':%lld,'damaged':%s}\n", (long long)r->bytes,
-              json_bool(r->is_damaged));
+    json_addf(&text, ",'bytes':%lld,'damaged':%s,'flushed':%s}\n", (long long)r->bytes,
+              json_bool(r->is_damaged), json_bool(r->is_flushed));
     const err_t err = fs_replace(record_path(f), text.at, text.len, 0600, why);
     return err == ERR_DISK_FULL && old && overwrite(record_path(f), &text) ? ERR_OK : err;
+}
+
+// A flush that has failed may succeed the next time, without the data.
+err_t replica_record_flush(const replica_files_t *f, why_t *why) {
+    Replicas__Record *record = replica_record_read(f);
+    if (!record) return ERR_OK;
+    CLEANUP(close_fdp) int image = open(f->image, O_RDONLY | O_CLOEXEC);
+    if (image < 0) return why_errno(why, errno, "%s", f->image);
+    const err_t err = fsync(image) ? why_errno(why, errno, "sync %s", f->image) : ERR_OK;
+    record->is_flushed = !err;
+    record->is_damaged |= !record->is_flushed;
+    const err_t unwritten = replica_record_write(f, record, err ? NULL : why);
+    return err ? err : unwritten;
 }
 
 err_t replica_setup_read(const replica_files_t *f, Replicas__Setup **ret_setup, why_t *why) {

@@ -32,6 +32,9 @@ err_t replica_setup_read(const replica_files_t *f, Replicas__Setup **ret_setup,
                          why_t *why) MUST_USE;
 err_t replica_record_write(const replica_files_t *f, const Replicas__Record *record,
                            why_t *why) MUST_USE;
+// Flushes the copy's file, and then records that. A failed flush makes the copy damaged. The device
+// must have no connection.
+err_t replica_record_flush(const replica_files_t *f, why_t *why) MUST_USE;
 err_t replica_setup_write(const replica_files_t *f, const Replicas__Setup *setup,
                           why_t *why) MUST_USE;
 // `volume_uid` NULL: the record may be of any volume.

@@ -46,6 +46,11 @@ bool replica_disk_is_lost(Replicas__Device__Disk disk) {
     return disk == DISK(DETACHED) || disk == DISK(FAILING);
 }
 
+bool replica_has_lost_power(const Replicas__Facts *facts) {
+    if (CANARY(REPLICA_FORGETS_POWER)) return false;
+    return !facts->device && facts->record && *facts->record->peer && !facts->record->is_flushed;
+}
+
 static bool is_connected(const Replicas__Device *d) {
     return d && d->connection >= CONNECTION(SYNCING);
 }
@@ -237,9 +242,10 @@ static replica_wish_t plan_primary(replica_work_t *w) {
 }
 
 // ---- the second copy ----------------------------------------------------------------------------
-// Without a connection the old primary can complete no write.
+// Without a connection the old primary can complete no write. After the takeover it gives its own
+// data up, so a power cut must take nothing from this copy any more.
 static replica_wish_t take_over(replica_work_t *w) {
-    if (w->device->connection) return just(STEP(DISCONNECT));
+    if (w->device->connection || !w->record->is_flushed) return just(STEP(DISCONNECT));
     w->next.primary = w->verdict->second;
     w->next.second = w->verdict->primary;
     w->next.primary.state = COPY_STOPPED;
@@ -270,6 +276,16 @@ static replica_wish_t rebuild(const replica_work_t *w) {
     return may_go ? after_write(STEP(REBUILD)) : NOTHING;
 }
 
+// DRBD answers a write before the disk has flushed it. So after a power cut this copy must not take
+// over, and must not meet a primary that still holds writes, which would take it back as it is. A
+// new term prevents both: it clears `is_whole`, and it changes the secret. The primary connects
+// again only after RESUME or a restart, so a sync follows. UP makes that compare all blocks.
+static replica_wish_t report_power_cut(replica_work_t *w) {
+    verdict_begin_term(&w->next);
+    w->next.has_second_lost_power = w->verdict->is_whole || w->verdict->has_second_lost_power;
+    return WRITE;
+}
+
 static replica_wish_t plan_second(replica_work_t *w) {
     const replica_view_t *v = w->view;
     if (w->facts->setup && (!is_up(w) || w->device->is_primary)) return stop(w, true);
@@ -282,6 +298,8 @@ static replica_wish_t plan_second(replica_work_t *w) {
         return WRITE;
     }
     if (v->is_leaving) return stop(w, false);
+    if (w->record && w->record->term == w->verdict->term && replica_has_lost_power(w->facts))
+        return report_power_cut(w);
     if (v->is_ending) return leave_ended_volume(w);
     if (!w->record || has_failed(w)) return rebuild(w);
     // A current copy has all data, also if the primary's file is larger.
@@ -413,6 +431,7 @@ static void add_report(replica_work_t *w, replica_wish_t wish) {
     if (w->record && w->record->term > own->term) own->term = w->record->term;
     own->bytes = bytes_of(w, own->state);
     if (w->is_primary) w->next.percent = percent_of(w);
+    if (w->is_primary) w->next.has_second_lost_power = false;
     if (!w->is_primary && own->state == COPY_FAILED) w->next.is_whole = false;
 }
 
@@ -424,6 +443,7 @@ static replica_plan_t order(const replica_work_t *w, replica_step_t step) {
     if (!w->own) return plan;
     const bool is_new = step == STEP(CREATE) || step == STEP(ADOPT) || step == STEP(REBUILD);
     if (w->record && !is_new) plan.record = *w->record;
+    plan.record.is_flushed = false; // only the flush itself sets it
     plan.record.volume_uid = w->view->volume_uid;
     plan.record.id = w->own->id;
     plan.record.term = w->verdict->term;
@@ -432,6 +452,9 @@ static replica_plan_t order(const replica_work_t *w, replica_step_t step) {
     if (step == STEP(GROW)) plan.record.bytes = grown_bytes(w);
     if (step == STEP(CONNECT)) plan.record.peer = other_copy(w)->node;
     plan.is_current = w->verdict->is_whole && w->record && !has_failed(w);
+    // DRBD's activity log covers the power cut of a primary.
+    plan.may_lack_writes = w->record && replica_has_lost_power(w->facts) &&
+                           !streq(or_empty(w->record->leader), w->view->node);
     plan.link.term = w->verdict->term;
     plan.link.address = w->view->address;
     plan.link.peer_address = other_copy(w)->address;

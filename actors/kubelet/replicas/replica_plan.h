@@ -6,6 +6,7 @@
 //               the peer is lost, and DRBD holds all writes ─► write: not whole ─► RESUME ─►
 //               CONNECT
 //     deposed:  EVICT ─► UNMOUNT ─► DOWN, and then as a second copy
+//     a second copy after a power cut: write: a new term, not whole ─► UP ─► a full sync
 //
 // A cache may be old, and an earlier write may still be on its way. So each step that could lose
 // data follows a write of this node directly. That write makes all earlier ones fail.
@@ -58,12 +59,16 @@ typedef struct {
     replica_step_t step; // else; with the next three
     Replicas__Record record;
     Replicas__Link link;
-    bool is_current; // the copy has all writes
+    bool is_current;      // the copy has all writes
+    bool may_lack_writes; // it has lost power as a second copy
 } replica_plan_t;
 
 replica_plan_t replica_plan(const replica_view_t *view);
 bool replica_step_touches_files(replica_step_t step);
 bool replica_disk_is_lost(Replicas__Device__Disk disk);
+// Returns true if the copy's device is gone without a flush after its last connection. A second
+// copy may then lack writes that it has answered.
+bool replica_has_lost_power(const Replicas__Facts *facts);
 
 // Call it for each plan, also for an empty one.
 void replica_memory_begin(replica_memory_t *m, const replica_plan_t *plan);

@@ -148,6 +148,7 @@ static void send_order(actor_t *me, replica_t *r, const record_t *volume, replic
     order.name = r->name;
     order.epoch = epoch;
     order.is_current = plan->is_current;
+    order.may_lack_writes = plan->may_lack_writes;
     if (volume)
         order.volume =
             local_volume_describe(RECORD_AS(Core__PersistentVolume, volume), actor_arena(me));

@@ -13,8 +13,9 @@ typedef struct {
     const char *claim, *node;
     const Core__PersistentVolume *volume;
     verdict_t verdict;
-    int64_t age_ms;   // since the node's file was last written, also by DRBD at a start
-    int64_t id, term; // the copy's record has these; 0: there is no record
+    int64_t age_ms;      // since the node's file was last written, also by DRBD at a start
+    int64_t id, term;    // the copy's record has these; 0: there is no record
+    bool has_lost_power; // the verdict may not say so yet
 } promotion_t;
 
 static err_t read_volume(promotion_t *p, why_t *why) {
@@ -56,7 +57,8 @@ static err_t examine_copy(promotion_t *p, why_t *why) {
     char *rest = NULL;
     p->age_ms = strtoll(answer, &rest, DECIMAL);
     p->id = strtoll(rest, &rest, DECIMAL);
-    p->term = strtoll(rest, NULL, DECIMAL);
+    p->term = strtoll(rest, &rest, DECIMAL);
+    p->has_lost_power = strtoll(rest, NULL, DECIMAL) != 0;
     const volume_copy_t *copy = verdict_copy_on(&p->verdict, p->node);
     if (err) return why_wrap(why, err, "node %s", p->node);
     if (copy && copy->state == COPY_SYNCING && !p->verdict.is_doubted)
@@ -92,7 +94,12 @@ static const char *describe(const promotion_t *p) {
                  ". That file was put there, as from a backup, and lacks all later writes.\n");
     if (own && own->state == COPY_FAILED)
         text_add(&text, "Its disk has FAILED, so it may lack writes, or be damaged.\n");
-    if (!v->is_doubted && is_recorded && own->state != COPY_FAILED && (is_primary || v->is_whole))
+    const bool may_lack_writes =
+        own == &v->second && (v->has_second_lost_power || (v->is_whole && p->has_lost_power));
+    if (may_lack_writes)
+        text_add(&text, "It has lost power, so it may lack the last confirmed writes.\n");
+    if (!v->is_doubted && is_recorded && own->state != COPY_FAILED && !may_lack_writes &&
+        (is_primary || v->is_whole))
         text_add(&text, "That copy is current, so no confirmed write is lost.\n");
     else if (*other)
         add_loss(&text, other);

@@ -2,6 +2,7 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/replicas/drbd.h"
 #include "actors/kubelet/replicas/replica_files.h"
+#include "actors/kubelet/replicas/replica_plan.h"
 #include "actors/kubelet/volumes/disk_use.h"
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_restore.h"
@@ -173,8 +174,9 @@ static err_t act_examine(volume_action_t *a, why_t *why) {
                        "list` there may show an earlier one in the trash");
     const int64_t age_ms = clock_wall_ms() - st.st_mtime * 1000LL;
     const Replicas__Record *r = facts->is_replaced ? NULL : facts->record;
-    text_addf(a->step->answer, "%lld %lld %lld", (long long)(age_ms > 0 ? age_ms : 0),
-              r ? (long long)r->id : 0, r && !r->is_damaged ? (long long)r->term : 0);
+    text_addf(a->step->answer, "%lld %lld %lld %d", (long long)(age_ms > 0 ? age_ms : 0),
+              r ? (long long)r->id : 0, r && !r->is_damaged ? (long long)r->term : 0,
+              replica_has_lost_power(facts));
     return ERR_OK;
 }
 

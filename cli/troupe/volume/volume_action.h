@@ -18,7 +18,8 @@
 #define VOLUME_ERASE       "erase"
 
 // It has a `folder`, and answers the milliseconds since the last write to the copy in it,
-// then the id and the term of its record. Those are 0 without a record.
+// then the id and the term of its record. Those are 0 without a record. A last number is 1 if
+// the copy has lost power (replica_has_lost_power). Earlier releases leave it out.
 #define VOLUME_EXAMINE     "examine"
 
 // These have a `folder`, and `bytes` if the volume is sized. A move that begins later has a higher

@@ -40,7 +40,7 @@ verdict_t verdict_next(const verdict_t *old, int64_t revision) {
 
 void verdict_begin_term(verdict_t *next) {
     next->term = next->epoch;
-    next->is_whole = next->is_moving = false;
+    next->is_whole = next->is_moving = next->has_second_lost_power = false;
     next->handover = HANDOVER_NONE;
     next->percent = -1;
 }
@@ -115,6 +115,7 @@ bool verdict_parse(arena_t *arena, const char *text, verdict_t *ret) {
                        .is_doubted = is_true_at(map, "doubted"),
                        .is_moving = is_true_at(map, "moving"),
                        .is_primary_away = is_true_at(map, "primaryAway"),
+                       .has_second_lost_power = is_true_at(map, "secondLostPower"),
                        .handover = (handover_t)handover,
                        .percent = number_at(map, "percent", -1)};
     const bool has_port =
@@ -148,6 +149,7 @@ const char *verdict_print(arena_t *arena, const verdict_t *v) {
     if (v->is_doubted) json_addf(&out, ",'doubted':true");
     if (v->is_moving) json_addf(&out, ",'moving':true");
     if (v->is_primary_away) json_addf(&out, ",'primaryAway':true");
+    if (v->has_second_lost_power) json_addf(&out, ",'secondLostPower':true");
     if (v->handover) json_addf(&out, ",'handover':'%s'", handovers[v->handover]);
     if (v->percent >= 0) json_addf(&out, ",'percent':%lld", (long long)v->percent);
     add_copy(&out, "primary", &v->primary);
@@ -178,7 +180,7 @@ bool verdict_is_same(const verdict_t *a, const verdict_t *b) {
            is_same_copy(&a->second, &b->second) && a->is_whole == b->is_whole &&
            a->is_doubted == b->is_doubted && a->is_moving == b->is_moving &&
            a->is_primary_away == b->is_primary_away && a->handover == b->handover &&
-           a->percent == b->percent;
+           a->has_second_lost_power == b->has_second_lost_power && a->percent == b->percent;
 }
 
 const volume_copy_t *verdict_copy_on(const verdict_t *verdict, const char *node) {

@@ -67,6 +67,9 @@ typedef struct {
     bool is_doubted;      // the store may have gone back; the nodes' records decide
     bool is_moving;       // a person wants the pods on the node of the second copy
     bool is_primary_away; // the volume is not whole, and the primary's node is not Ready
+    // The volume was whole until the second copy lost power, and the primary has not written the
+    // verdict since. Only texts depend on it.
+    bool has_second_lost_power;
     handover_t handover;
     int64_t percent; // of a sync; -1: none runs
 } verdict_t;

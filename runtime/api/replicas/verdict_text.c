@@ -54,13 +54,15 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
             start, v->second.node, v->second.problem, s->claim, node);
     if (v->is_whole)
         return arena_printf(arena,
-                            "%s The copy on %s is current. It takes over if that node is Ready, "
-                            "and if the pods can run there and do not tolerate the loss.",
+                            "%s The copy on %s is current. It takes over if that node is Ready "
+                            "and has not lost power, and if the pods can run there and do not "
+                            "tolerate the loss.",
                             start, v->second.node);
-    const char *older = verdict_has_usable_second(v) ? v->second.node : v->former;
+    const bool is_usable = verdict_has_usable_second(v);
+    const char *older = is_usable ? v->second.node : v->former;
     const char *own = advise_on_primary(arena, s);
     // A node gives its earlier copy up only while the primary serves.
-    if (!older && *v->second.node && v->second.state == COPY_NEW)
+    if (!v->former && *v->second.node && v->second.state == COPY_NEW)
         return arena_printf(arena,
                             "%s Node %s may still have an earlier copy; see `sudo troupe volume "
                             "list` there. To go on with it: " PROMOTE " %s %s%s%s",
@@ -70,6 +72,12 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
             arena,
             "%s There is no other complete copy, unless a node has an older one in its trash.%s",
             start, own);
+    if (v->has_second_lost_power && is_usable)
+        return arena_printf(arena,
+                            "%s The copy on %s has lost power, and may lack the last confirmed "
+                            "writes, so it does not take over by itself. To go on with it, and "
+                            "LOSE those writes: " PROMOTE " %s %s%s%s",
+                            start, older, s->claim, older, *own ? "\n" : "", own);
     return arena_printf(arena,
                         "%s The copy on %s is outdated. To go on with it, and LOSE the newer "
                         "writes: " PROMOTE " %s %s%s%s",
@@ -95,6 +103,9 @@ static const char *explain_second(arena_t *arena, const verdict_scene_t *s) {
         return arena_printf(arena, "the disk of %s has failed", node);
     if (v->percent >= 0)
         return arena_printf(arena, "%s is catching up (%lld %%)", node, (long long)v->percent);
+    if (v->has_second_lost_power)
+        return arena_printf(arena, "%s has lost power, and waits for Troupe on %s", node,
+                            v->primary.node);
     if (v->second.state == COPY_NEW) return arena_printf(arena, "%s is making its copy", node);
     return arena_printf(arena,
                         "%s is not connected. If that lasts, open TCP port %lld between them", node,

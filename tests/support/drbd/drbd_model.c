@@ -3,6 +3,8 @@
 #define CONNECTION(name) REPLICAS__DEVICE__CONNECTION__##name
 #define DISK(name)       REPLICAS__DEVICE__DISK__##name
 
+static const model_writes_t NONE;
+
 void model_writes_add(model_writes_t *set, size_t write) {
     assert(write < MODEL_WRITES_MAX);
     set->words[write / MODEL_WORD_BITS] |= UINT64_C(1) << write % MODEL_WORD_BITS;
@@ -14,10 +16,23 @@ bool model_writes_has_all(const model_writes_t *set, const model_writes_t *part)
     return true;
 }
 
+static void add_all(model_writes_t *set, const model_writes_t *more) {
+    for (size_t i = 0; i < LENGTH_OF(set->words); i++) set->words[i] |= more->words[i];
+}
+
 static void release_held(drbd_model_t *d, model_writes_t *to) {
-    for (size_t i = 0; i < LENGTH_OF(to->words); i++) to->words[i] |= d->held.words[i];
+    add_all(to, &d->held);
     d->held = (model_writes_t){0};
 }
+
+// DRBD does this by tl_clear when it goes on without its peer, and by its activity log after a
+// crash.
+static void mark_logged(drbd_model_t *d) {
+    if (d->is_attached) add_all(&d->disk.marked, &d->logged);
+    d->logged = (model_writes_t){0};
+}
+
+static void mark_all(model_disk_t *disk) { memset(&disk->marked, UINT8_MAX, sizeof disk->marked); }
 
 static int64_t new_generation(void) {
     static int64_t last;
@@ -44,6 +59,7 @@ Replicas__Device drbd_model_state(const drbd_model_t *d) {
     state.is_suspended = d->is_suspended;
     state.connection = d->connection;
     state.disk = disk_of(d);
+    state.behind_bytes = d->is_attached && !model_writes_has_all(&NONE, &d->disk.marked);
     const bool was_partial = d->peer_was_partial || (d->peer && d->peer_was_incomplete);
     state.peer_disk = drbd_model_has_peer(d) ? disk_of(d->peer)
                       : was_partial          ? DISK(PARTIAL)
@@ -62,8 +78,9 @@ void drbd_model_format(drbd_model_t *d, bool is_complete) {
     d->disk.generation = new_generation();
 }
 
-void drbd_model_up(drbd_model_t *d) {
+void drbd_model_up(drbd_model_t *d, bool marks_all) {
     *d = (drbd_model_t){.disk = d->disk, .exists = true, .is_attached = true};
+    if (marks_all || !d->disk.is_complete) mark_all(&d->disk);
 }
 
 bool drbd_model_promote(drbd_model_t *d) {
@@ -92,11 +109,13 @@ static void leave_peer(drbd_model_t *d) {
 void drbd_model_time_out(drbd_model_t *d) {
     if (!d->peer) return;
     leave_peer(d);
+    drbd_model_flush(d); // with the change of its metadata
     d->connection = CONNECTION(WAITING);
     if (!d->is_primary) return;
     // Without a complete peer it has been alone before.
     d->is_suspended |= !d->is_attached || (d->is_fenced && !d->peer_was_partial);
     d->needs_generation = true;
+    if (!d->is_suspended) mark_logged(d);
 }
 
 void drbd_model_disconnect(drbd_model_t *d) {
@@ -109,12 +128,14 @@ void drbd_model_suspend(drbd_model_t *d) { d->is_suspended = true; }
 void drbd_model_resume(drbd_model_t *d, model_writes_t *confirmed) {
     if (d->needs_generation) begin_generation(d);
     d->is_suspended = false;
+    if (!d->peer) mark_logged(d);
     release_held(d, confirmed);
 }
 
 void drbd_model_detach(drbd_model_t *d) {
     drbd_model_t *peer = drbd_model_has_peer(d) ? d->peer : NULL;
     if (!d->is_attached) return;
+    mark_logged(d);
     d->is_attached = false;
     if (peer && disk_of(peer) == DISK(GOOD) && (d->is_primary || peer->is_primary))
         begin_generation(peer);
@@ -123,13 +144,19 @@ void drbd_model_detach(drbd_model_t *d) {
     if (peer && peer->is_primary && !peer->is_attached) peer->is_suspended = true;
 }
 
+void drbd_model_flush(drbd_model_t *d) { d->cached = NONE; }
+
 void drbd_model_cut_power(drbd_model_t *d) {
     leave_peer(d);
+    mark_logged(d);
+    for (size_t i = 0; i < LENGTH_OF(d->cached.words); i++)
+        d->disk.writes.words[i] &= ~d->cached.words[i];
     *d = (drbd_model_t){.disk = d->disk};
 }
 
 void drbd_model_down(drbd_model_t *d) {
     if (d->is_attached && d->is_primary) d->disk.was_primary = false;
+    drbd_model_flush(d);
     drbd_model_cut_power(d);
 }
 
@@ -138,7 +165,13 @@ void drbd_model_write(drbd_model_t *d, size_t write, bool is_lost, model_writes_
     drbd_model_t *peer = drbd_model_has_peer(d) && !is_lost ? d->peer : NULL;
     if (!d->is_primary || d->is_suspended) return;
     if (d->is_attached) model_writes_add(&d->disk.writes, write);
-    if (peer && peer->is_attached) model_writes_add(&peer->disk.writes, write);
+    if (d->is_attached && !(peer && peer->is_attached))
+        model_writes_add(d->peer && !peer ? &d->logged : &d->disk.marked, write);
+    if (peer && peer->is_attached) {
+        model_writes_add(&peer->disk.writes, write);
+        model_writes_add(&peer->cached, write);
+        if (!d->is_attached) model_writes_add(&peer->disk.marked, write);
+    }
     const bool is_stored = d->is_attached || (peer && peer->is_attached);
     const bool waits = d->peer && !peer && !d->peer_was_partial;
     if (is_stored) model_writes_add(waits ? &d->held : confirmed, write);
@@ -173,10 +206,11 @@ void drbd_model_meet(drbd_model_t *a, drbd_model_t *b, model_writes_t *confirmed
     drbd_model_t *primary = a->is_primary ? a : b;
     if (!primary->needs_generation || !primary->is_suspended) return;
     primary->needs_generation = primary->is_suspended = false;
+    // It sends only the unanswered writes again (RESEND).
+    primary->logged = NONE;
     if (primary->peer->is_attached) {
-        model_writes_t held = primary->held;
-        release_held(primary, &primary->peer->disk.writes);
-        primary->held = held;
+        add_all(&primary->peer->disk.writes, &primary->held);
+        add_all(&primary->peer->cached, &primary->held);
     }
     release_held(primary, confirmed);
 }
@@ -184,8 +218,16 @@ void drbd_model_meet(drbd_model_t *a, drbd_model_t *b, model_writes_t *confirmed
 void drbd_model_end_sync(drbd_model_t *d) {
     if (!drbd_model_has_peer(d) || d->connection != CONNECTION(SYNCING) || !d->disk.is_complete)
         return;
+    model_writes_t writes = d->peer->disk.writes;
+    add_all(&d->disk.marked, &d->peer->disk.marked);
+    for (size_t i = 0; i < LENGTH_OF(writes.words); i++) {
+        const uint64_t marked = d->disk.marked.words[i];
+        writes.words[i] = (writes.words[i] & ~marked) | (d->disk.writes.words[i] & marked);
+    }
     d->disk.parent = 0;
-    d->peer->disk = d->disk;
-    d->peer->disk.was_primary = false;
+    d->disk.marked = NONE;
+    d->peer->disk =
+        (model_disk_t){.writes = writes, .generation = d->disk.generation, .is_complete = true};
+    drbd_model_flush(d->peer);
     d->connection = d->peer->connection = CONNECTION(CONNECTED);
 }

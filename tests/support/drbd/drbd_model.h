@@ -1,5 +1,10 @@
 // drbd_model - two devices of DRBD 8.4, as far as Troupe uses them. The data are a set of numbered
-// writes.
+// writes, each to a block of its own.
+//
+// A write stands for a program's write and its fdatasync. The primary's disk has flushed it when it
+// is confirmed. The peer has only answered it, since DRBD does not wait for the peer's flush
+// (QUEUE_AS_DRBD_BARRIER in drbd_req.c). The peer also confirms a barrier before it flushes
+// (receive_Barrier), so the primary keeps no trace of the write. A sync copies only marked blocks.
 //
 // tests/data/drbd_steps has steps with the states after them. test_drbd_model plays them on this
 // model, and tests/vm/test_drbd_steps.sh on the kernel's module.
@@ -13,11 +18,12 @@ typedef struct {
     uint64_t words[MODEL_WRITES_MAX / MODEL_WORD_BITS];
 } model_writes_t;
 
-// It outlasts a power cut.
+// It outlasts a power cut, except for the writes that the device has as `cached`.
 typedef struct {
     model_writes_t writes;
-    int64_t generation; // 0: the metadata are new
-    int64_t parent;     // the generation at which it lost its peer; 0: it has not
+    model_writes_t marked; // DRBD's bitmap
+    int64_t generation;    // 0: the metadata are new
+    int64_t parent;        // the generation at which it lost its peer; 0: it has not
     bool is_complete, was_primary;
 } model_disk_t;
 
@@ -31,7 +37,9 @@ struct drbd_model {
     Replicas__Device__Connection connection;
     drbd_model_t *peer; // while it is connected
     int64_t secret;
-    model_writes_t held; // on the disk, and not confirmed
+    model_writes_t held;   // on the disk, and not confirmed
+    model_writes_t cached; // of a secondary: answered, and not flushed
+    model_writes_t logged; // of a primary: sent, and not answered (the transfer log)
 };
 
 void model_writes_add(model_writes_t *set, size_t write);
@@ -39,7 +47,7 @@ bool model_writes_has_all(const model_writes_t *set, const model_writes_t *part)
 
 Replicas__Device drbd_model_state(const drbd_model_t *d);
 void drbd_model_format(drbd_model_t *d, bool is_complete);
-void drbd_model_up(drbd_model_t *d);
+void drbd_model_up(drbd_model_t *d, bool marks_all);
 bool drbd_model_promote(drbd_model_t *d);
 void drbd_model_connect(drbd_model_t *d, int64_t secret);
 void drbd_model_disconnect(drbd_model_t *d);
@@ -47,6 +55,7 @@ void drbd_model_suspend(drbd_model_t *d);
 void drbd_model_detach(drbd_model_t *d); // also by an error of the disk
 void drbd_model_down(drbd_model_t *d);
 void drbd_model_cut_power(drbd_model_t *d);
+void drbd_model_flush(drbd_model_t *d);
 
 // These add what is confirmed to `confirmed`. A write that `is_lost` meets a cut that has not been
 // noticed yet.

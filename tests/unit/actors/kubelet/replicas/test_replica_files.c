@@ -5,6 +5,7 @@
 #include "support/leaks.h"
 #include "support/scratch.h"
 #include <sys/resource.h>
+#include <unistd.h>
 
 enum { UNUSED_MINOR = 1 << 19 };
 
@@ -70,4 +71,27 @@ Test(replica_files, only_metadata_without_the_flag_consistent_make_a_file_incomp
         cr_assert_eq(fs_replace(path, image, BYTES, 0600, NULL), ERR_OK);
         cr_expect_eq(drbd_is_incomplete(path), flags % 2 == 0);
     }
+}
+
+Test(replica_files, a_copy_counts_as_flushed_only_after_a_flush_that_has_worked)
+{
+    static const char released[] = "{\"volumeUID\":\"u\",\"id\":1,\"term\":2,\"leader\":\"a\","
+                                   "\"peer\":\"a\",\"bytes\":4096,\"damaged\":false}\n";
+    const replica_files_t f = replica_files_of(&arena, root, root, "v");
+    const char *path = arena_printf(&arena, "%s/replica", f.folder);
+    cr_assert(!fs_make_dirs(f.folder, 0700, NULL) &&
+              !fs_replace(path, released, strlen(released), 0600, NULL));
+    cr_expect_eq(replica_record_flush(&f, NULL), ERR_NOT_FOUND);
+    const Replicas__Record *record = replica_record_read(&f);
+    cr_expect(!record->is_flushed && !record->is_damaged);
+
+    cr_assert_eq(fs_replace(f.image, "data", 4, 0600, NULL), ERR_OK);
+    cr_expect_eq(replica_record_flush(&f, NULL), ERR_OK);
+    record = replica_record_read(&f);
+    cr_expect(record->is_flushed && !record->is_damaged);
+
+    cr_assert(!unlink(f.image) && !symlink("/dev/null", f.image)); // fsync fails there
+    cr_expect_neq(replica_record_flush(&f, NULL), ERR_OK);
+    record = replica_record_read(&f);
+    cr_expect(!record->is_flushed && record->is_damaged);
 }

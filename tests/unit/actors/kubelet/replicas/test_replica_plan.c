@@ -133,6 +133,7 @@ Test(replica_plan, a_current_copy_takes_over_from_a_primary_with_a_larger_file)
     verdict.primary.state = COPY_STOPPED;
     verdict.primary.bytes = LARGE;
     record = (Replicas__Record){.id = TERM, .term = TERM, .peer = "a", .bytes = SMALL};
+    record.is_flushed = true;
     facts.setup = &(Replicas__Setup){.id = TERM, .is_attached = true};
     facts.device = &(Replicas__Device){.disk = REPLICA_DISK(GOOD)};
     view.node = "b";
@@ -319,4 +320,76 @@ Test(replica_plan, a_sync_that_keeps_breaking_off_is_reported_and_waits)
     device.peer_disk = REPLICA_DISK(GOOD);
     replica_memory_read(&memory, &facts);
     cr_expect_eq(memory.breaks, 0);
+}
+
+// Node b has the current second copy, and is asked to take over.
+static verdict_t failover_verdict(void) {
+    verdict_t verdict = verdict_new("a", COPY_SERVING, TERM);
+    verdict.second = volume_copy_new("b", TERM, COPY_READY);
+    verdict.is_whole = true;
+    verdict.handover = HANDOVER_URGENT;
+    return verdict;
+}
+
+static replica_plan_t plan_on(const char *node, const verdict_t *verdict,
+                              const Replicas__Facts *facts, bool is_ending) {
+    return replica_plan(&(replica_view_t){.node = node,
+                                          .facts = facts,
+                                          .memory = &(replica_memory_t){0},
+                                          .verdict = verdict,
+                                          .address = "",
+                                          .is_ending = is_ending});
+}
+
+Test(replica_plan, a_second_copy_that_has_lost_power_begins_a_term_before_it_gets_a_device)
+{
+    verdict_t verdict = failover_verdict();
+    Replicas__Record record = {.id = TERM, .term = TERM, .peer = "a", .bytes = SMALL};
+    const Replicas__Facts facts = {.record = &record};
+    for (int cuts = 0; cuts < 2; cuts++) {
+        record.term = verdict.term;
+        const replica_plan_t plan = plan_on("b", &verdict, &facts, false);
+        cr_assert(plan.writes && !plan.step);
+        cr_expect(plan.next.term > verdict.term && !plan.next.is_whole && !plan.next.handover);
+        cr_expect(plan.next.has_second_lost_power);
+        cr_expect_null(verdict_refusal(&verdict, &plan.next, "b", TERM));
+        verdict = plan.next;
+        const replica_plan_t up = plan_on("b", &verdict, &facts, false);
+        cr_expect(up.step == REPLICA_STEP(UP) && up.may_lack_writes);
+    }
+    record.leader = "b";
+    cr_expect_not(plan_on("b", &verdict, &facts, false).may_lack_writes, "a former primary");
+    const replica_plan_t plan = plan_on("a", &verdict, &(Replicas__Facts){0}, false);
+    cr_expect(plan.writes && !plan.next.has_second_lost_power, "the primary may go on now");
+}
+
+Test(replica_plan, a_second_copy_that_was_flushed_stays_current_over_a_reboot)
+{
+    const verdict_t verdict = failover_verdict();
+    Replicas__Record record = {.id = TERM, .term = TERM, .peer = "a", .is_flushed = true};
+    const replica_plan_t plan =
+        plan_on("b", &verdict, &(Replicas__Facts){.record = &record}, false);
+    cr_expect(plan.step == REPLICA_STEP(UP) && !plan.may_lack_writes);
+    cr_expect_not(plan.record.is_flushed, "a late step must not bring the field back");
+}
+
+Test(replica_plan, a_copy_that_has_lost_power_is_not_current_when_it_goes_to_the_trash)
+{
+    const verdict_t verdict = failover_verdict();
+    Replicas__Record record = {.id = TERM, .term = TERM, .peer = "a"};
+    const replica_plan_t plan = plan_on("b", &verdict, &(Replicas__Facts){.record = &record}, true);
+    cr_expect(plan.writes && !plan.next.is_whole);
+}
+
+Test(replica_plan, a_second_copy_is_flushed_before_it_takes_over)
+{
+    const verdict_t verdict = failover_verdict();
+    Replicas__Record record = {.id = TERM, .term = TERM, .peer = "a"};
+    const Replicas__Facts facts = {.record = &record,
+                                   .setup = &(Replicas__Setup){.id = TERM, .is_attached = true},
+                                   .device = &(Replicas__Device){.disk = REPLICA_DISK(GOOD)}};
+    cr_expect_eq(plan_on("b", &verdict, &facts, false).step, REPLICA_STEP(DISCONNECT));
+    record.is_flushed = true;
+    const replica_plan_t plan = plan_on("b", &verdict, &facts, false);
+    cr_expect(plan.writes && streq(plan.next.primary.node, "b"));
 }

@@ -34,7 +34,7 @@ Test(verdict, it_is_read_as_it_was_written)
                                .is_heard = true,
                                .leader = "a",
                                .peer = "c"};
-    v.is_doubted = v.is_moving = v.is_primary_away = true;
+    v.is_doubted = v.is_moving = v.is_primary_away = v.has_second_lost_power = true;
     v.handover = HANDOVER_URGENT;
     v.percent = 0;
     cr_assert(verdict_parse(&arena, verdict_print(&arena, &v), &read));
@@ -177,4 +177,16 @@ Test(verdict, the_former_primary_is_advised_while_a_chosen_copy_does_not_serve)
     verdict_choose(&v, "b");
     v = stored(&v);
     cr_expect(strstr(problem(&v, false), "promote ns/c a"));
+}
+
+Test(verdict, a_copy_that_has_lost_power_is_offered_with_what_it_may_lack)
+{
+    verdict_t v = whole();
+    v.is_whole = false;
+    v.has_second_lost_power = true;
+    cr_expect(strstr(problem(&v, false), "b has lost power, and may lack the last confirmed"));
+    cr_expect(strstr(problem(&v, false), "promote ns/c b"));
+    cr_expect(strstr(problem(&v, true), "b has lost power, and waits for Troupe on a"));
+    verdict_set_second(&v, "c");
+    cr_expect_not(strstr(problem(&v, false), "has lost power"));
 }
