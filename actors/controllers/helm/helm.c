@@ -6,6 +6,7 @@
 #include "actors/controllers/helm/helm_job.h"
 #include "actors/controllers/helm/helm_kinds.h"
 #include "actors/controllers/helm/helm_release.h"
+#include "actors/controllers/helm/helm_revision.h"
 #include "actors/controllers/jobs/job_pods.h"
 #include "actors/controllers/rows.h"
 #include "runtime/api/helm/helm_inputs.h"
@@ -13,6 +14,7 @@
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/str_list.h"
+#include "runtime/format/base64.h"
 #include "troupe/custom.pb-c.h"
 
 #define SETUP "setup" // the key for the definitions
@@ -264,13 +266,16 @@ static bool has_succeeded(controller_t *c, const record_t *job) {
 }
 
 // A Job that tries again must have the verb that fits the release now. Before its first retry the
-// verb may differ because the Job itself has just deployed the release.
+// verb may differ because the Job itself has just deployed the release. A complete repair is
+// never the wanted Job: the installation must follow.
 static bool is_same_job(controller_t *c, const record_t *r, const helm_job_t *wanted,
                         const char *image) {
     const Batch__Job *job = RECORD_AS(Batch__Job, r);
     const Core__Container *helm = job->spec->template_->spec->containers[0];
     const bool is_retrying = !job_is_finished(job) && has_restarted(c, r) && !has_succeeded(c, r);
-    return streq(or_empty(object_annotation(r->object, HELM_HASH_KEY)), wanted->hash) &&
+    const char *hash = or_empty(object_annotation(r->object, HELM_HASH_KEY));
+    return ((job_is_finished(job) && streq(hash, wanted->hash)) ||
+            (!job_has_condition(job, "Complete") && streq(hash, wanted->job_hash))) &&
            (job_has_condition(job, "Complete") || streq(or_empty(helm->image), image)) &&
            (!is_retrying || (helm->n_args && streq(helm->args[0], wanted->verb)));
 }
@@ -422,6 +427,42 @@ static helm_release_t release_of(controller_t *c, const Meta__ObjectMeta *chart,
                            helm_inputs_target(spec, chart->namespace_));
 }
 
+// Helm supersedes this revision before it stores the repair as deployed. If it is killed between
+// the two, only the label shows that the release is new.
+static void mark_due(controller_t *c, const kind_t *kind, const helm_release_t *release) {
+    const record_t *r = release->last;
+    assert(r && release->inputs);
+    if (has_prefix(release->inputs, HELM_DUE)) return;
+    controller_patch(c, kind, r->namespace_, r->name, "",
+                     json_printf(controller_arena(c),
+                                 "{'metadata':{'labels':{'" HELM_INPUTS_KEY "':'" HELM_DUE "'}}}"),
+                     r->revision);
+}
+
+// Turns a successful repair into a failed installation of the same inputs, in one write.
+static void finish_repair(controller_t *c, const Custom__Object *chart, const kind_t *kind,
+                          const helm_release_t *release) {
+    arena_t *arena = controller_arena(c);
+    const record_t *r = release->last;
+    helm_lookup_t lookup = {.c = c, .ns = r->namespace_};
+    const char *failed = helm_revision_as_failed(arena, find_value(&lookup, kind == &secret_kind,
+                                                                   r->name, "release"));
+    if (!failed)
+        return controller_event(
+            c, helm_kind_of(c, HELM_CHARTS), &chart->base, EVENT_WARNING, "HelmFailed",
+            "the install hooks have not run, because %s %s/%s cannot be read. To "
+            "go on without them, remove its label " HELM_INPUTS_KEY,
+            kind->name, r->namespace_, r->name);
+    controller_patch(c, kind, r->namespace_, r->name, "",
+                     json_printf(arena,
+                                 "{'metadata':{'labels':{'status':'failed','" HELM_INPUTS_KEY
+                                 "':'%s'}},'data':{'release':'%s'}}",
+                                 release->inputs + strlen(HELM_DUE),
+                                 kind == &secret_kind ? base64_encode(arena, failed, strlen(failed))
+                                                      : failed),
+                     r->revision);
+}
+
 // Starts a Job if the release is not as the chart says.
 static void sync_release(controller_t *c, const char *key, const helm_found_t *found,
                          const node_t *spec, const helm_release_t *release) {
@@ -436,6 +477,7 @@ static void sync_release(controller_t *c, const char *key, const helm_found_t *f
                                 .config = spec_of(arena, found->config),
                                 .is_deleted = meta->deletiontimestamp,
                                 .is_new = release->is_new,
+                                .failed_inputs = release->inputs,
                                 .image = image_of(c),
                                 .find = find_value,
                                 .arg = &lookup};
@@ -462,8 +504,12 @@ static void sync_release(controller_t *c, const char *key, const helm_found_t *f
         set_hash(c, chart, wanted.hash);
     else if (!is_last && *done)
         set_hash(c, chart, "");
-    else if (!streq(done, wanted.hash))
+    else if (release->is_repaired && !input.is_deleted) {
+        if (!release->surplus) finish_repair(c, chart, helm_release_kind(spec), release);
+    } else if (!streq(done, wanted.hash)) {
+        if (wanted.is_repair && !job) mark_due(c, helm_release_kind(spec), release);
         run_job(c, key, chart, &wanted, is_empty(own_image) ? input.image : own_image);
+    }
 }
 
 // A Job that tries again would read the unapproved revision.

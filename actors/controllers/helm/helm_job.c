@@ -1,4 +1,5 @@
 #include "actors/controllers/helm/helm_job.h"
+#include "actors/controllers/helm/helm_release.h"
 #include "runtime/api/helm/helm_inputs.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/format/base64.h"
@@ -12,6 +13,9 @@ typedef struct {
     const helm_chart_t *chart;
     text_t args, env, files; // members of JSON lists and of a map
     text_t hashed;           // the files whose change starts a new Job
+    text_t optional;         // the values with ignoreUpdates
+    const char *label;       // for HELM_INPUTS_KEY; NULL: an ordinary upgrade, or an uninstall
+    bool is_install;
     size_t files_len, files_bytes;
     const char *problem;
 } helm_renderer_t;
@@ -93,6 +97,7 @@ static void add_secret_values(helm_renderer_t *r, const node_t *secret) {
         const char *text = key->type == NODE_STRING ? key->text : "";
         bytes_t found = is_optional ? r->chart->find(r->chart->arg, true, name, text)
                                     : need(r, true, name, text);
+        if (is_optional && found.at) text_addn(&r->optional, found.at, found.len);
         add_file_flag(r, "--values", found.at ? found : bytes_of_text(""), !is_optional);
     }
 }
@@ -174,8 +179,7 @@ static const char *add_source(helm_renderer_t *r) {
 }
 
 // ---- the Job ------------------------------------------------------------------------------------
-// After a failed installation, `upgrade --install` would upgrade, and so skip the install hooks.
-// `install --replace` runs them again, and adopts the objects that exist.
+// `install --replace` adopts the objects of a failed installation.
 static void add_release(helm_renderer_t *r) {
     static const char *const switches[][2] = {{"createNamespace", "--create-namespace"},
                                               {"takeOwnership", "--take-ownership"},
@@ -186,13 +190,15 @@ static void add_release(helm_renderer_t *r) {
                                               {"forceConflicts", "--force-conflicts"}};
     const helm_chart_t *chart = r->chart;
     const char *server_side = text_of(spec_with(chart, "serverSide"), "serverSide");
-    add_word(r, chart->is_new ? "--replace" : "--install");
+    add_word(r, r->is_install ? "--replace" : "--install");
     // Without any values, an upgrade would keep the former ones.
-    if (!chart->is_new) add_word(r, "--reset-values");
+    if (!r->is_install) add_word(r, "--reset-values");
+    if (r->label && !r->is_install) add_word(r, "--no-hooks");
+    add_flag(r, "--labels=" HELM_INPUTS_KEY, or_empty(r->label));
     for (size_t i = 0; i < LENGTH_OF(switches); i++)
         if (is_on(spec_with(chart, switches[i][0]), switches[i][0])) add_word(r, switches[i][1]);
     // Only an upgrade has the value "auto".
-    if (!chart->is_new || !streq(server_side, "auto")) add_flag(r, "--server-side", server_side);
+    if (!r->is_install || !streq(server_side, "auto")) add_flag(r, "--server-side", server_side);
     add_values(r, chart->spec);
     add_values(r, chart->config);
     for (const node_t *n = first_of(chart->spec, "set"); n; n = n->next) add_set(r, n);
@@ -243,19 +249,23 @@ const char *helm_job_name(arena_t *arena, const char *chart_key) {
                         csi_hash(arena, chart_key));
 }
 
-static const char *verb_of(const helm_chart_t *chart) {
-    return chart->is_deleted ? "uninstall" : chart->is_new ? "install" : "upgrade";
+static const char *verb_of(const helm_renderer_t *r) {
+    return r->chart->is_deleted ? "uninstall" : r->is_install ? "install" : "upgrade";
 }
 
-static helm_renderer_t render_command(arena_t *arena, const helm_chart_t *chart) {
+static helm_renderer_t render_command(arena_t *arena, const helm_chart_t *chart,
+                                      const char *label) {
     const text_t empty = {.arena = arena};
     helm_renderer_t r = {.arena = arena,
                          .chart = chart,
                          .args = empty,
                          .env = empty,
                          .files = empty,
-                         .hashed = empty};
-    add_word(&r, verb_of(chart));
+                         .hashed = empty,
+                         .optional = empty,
+                         .label = label,
+                         .is_install = label && !has_prefix(label, HELM_DUE)};
+    add_word(&r, verb_of(&r));
     add_flag(&r, "--namespace", helm_inputs_target(chart->spec, chart->namespace_name));
     add_flag(&r, "--timeout", text_of(chart->spec, "timeout"));
     if (chart->is_deleted) {
@@ -269,25 +279,37 @@ static helm_renderer_t render_command(arena_t *arena, const helm_chart_t *chart)
 
 // The hash is always that of the upgrade, so that no Job follows a successful installation.
 static const char *hash_of(const helm_renderer_t *r) {
-    helm_chart_t deployed = *r->chart;
-    deployed.is_new = false;
-    const helm_renderer_t upgrade = r->chart->is_new ? render_command(r->arena, &deployed) : *r;
-    return csi_hash(r->arena, arena_printf(r->arena, "%s %s %s", deployed.uid, upgrade.args.at,
-                                           text_str(&upgrade.hashed)));
+    return csi_hash(r->arena, arena_printf(r->arena, "%s %s %s", r->chart->uid, r->args.at,
+                                           text_str(&r->hashed)));
+}
+
+// Returns the label for the next revision of a new release.
+static const char *label_of(const helm_renderer_t *r, const char *hash) {
+    const char *all = arena_printf(r->arena, "%s %s", hash, text_str(&r->optional));
+    const char *inputs = arena_printf(r->arena, "%.32s", csi_hash(r->arena, all));
+    const char *failed = r->chart->failed_inputs;
+    return !failed || streq(failed, inputs) ? inputs
+                                            : arena_printf(r->arena, HELM_DUE "%s", inputs);
 }
 
 helm_job_t helm_job_render(arena_t *arena, const helm_chart_t *chart) {
-    const helm_renderer_t r = render_command(arena, chart);
+    helm_renderer_t r = render_command(arena, chart, NULL);
     if (r.problem) return (helm_job_t){.problem = r.problem};
+    const char *hash = hash_of(&r);
+    if (chart->is_new && !chart->is_deleted) r = render_command(arena, chart, label_of(&r, hash));
+    const bool is_repair = r.label && !r.is_install;
+    const char *job_hash = is_repair ? arena_printf(arena, HELM_DUE "%s", hash) : hash;
     const char *key = arena_printf(arena, "%s/%s", chart->namespace_name, chart->name);
-    const char *name = helm_job_name(arena, key), *hash = hash_of(&r);
+    const char *name = helm_job_name(arena, key);
     const char *meta = json_printf(arena,
                                    "{'namespace':'" HELM_NAMESPACE "','name':'%s','annotations':"
                                    "{'" HELM_CHART_KEY "':'%s','" HELM_HASH_KEY "':'%s'}}",
-                                   name, key, hash);
+                                   name, key, job_hash);
     return (helm_job_t){
         .hash = hash,
-        .verb = verb_of(chart),
+        .job_hash = job_hash,
+        .is_repair = is_repair,
+        .verb = verb_of(&r),
         .job = json_printf(arena,
                            "{'metadata':%s,'spec':{'backoffLimit':%lld,'template':{'spec':%s}}}",
                            meta, (long long)count_retries(chart), pod_spec(&r, name)),

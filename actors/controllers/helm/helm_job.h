@@ -24,7 +24,8 @@ typedef struct {
     const char *namespace_name, *name, *uid;
     const node_t *spec, *config; // of the HelmChart and its HelmChartConfig; may be NULL
     bool is_deleted;
-    bool is_new; // its release has never been deployed
+    bool is_new;               // no installation of its release has succeeded
+    const char *failed_inputs; // `inputs` of that release (helm_release.h)
     const char *image;
     // Returns a value of a Secret or ConfigMap beside the chart. Its `at` is NULL if there is none.
     // The key "" stands for all values of a ConfigMap.
@@ -35,6 +36,8 @@ typedef struct {
 typedef struct {
     const char *problem;      // why no Job can be made; NULL: none
     const char *hash;         // the same for an installation and an upgrade
+    const char *job_hash;     // on the Job. It differs from `hash` for a repair
+    bool is_repair;           // helm_release.h
     const char *verb;         // Helm's first argument
     const char *job, *secret; // JSON
 } helm_job_t;

@@ -16,21 +16,38 @@ static long number_of(const record_t *revision) {
     return strtol(or_empty(object_label(revision->object, "version")), NULL, 10);
 }
 
+static bool has_status(const record_t *revision, const char *words) {
+    const char *status = object_label(revision->object, "status");
+    return !is_empty(status) && kind_has_word(words, status);
+}
+
 // An unknown status counts as deployed: install hooks must not run on a release that is in use.
 helm_release_t helm_release_of(records_t revisions, const char *namespace_name) {
     helm_release_t release = {.is_new = true};
-    const record_t *oldest = NULL;
-    size_t failures = 0;
+    const record_t *oldest = NULL, *last = NULL;
+    size_t len = 0;
     for (size_t i = 0; i < revisions.len; i++) {
         const record_t *r = revisions.at[i];
         if (!streq(r->namespace_, namespace_name)) continue;
-        const char *status = or_empty(object_label(r->object, "status"));
         release.is_unapproved |= helm_inputs_is_unapproved(r->object, "");
-        release.is_new &= streq(status, "failed") || streq(status, "pending-install");
-        if (!streq(status, "failed")) continue;
-        failures++;
+        release.is_new &= has_status(r, "failed pending-install");
+        len++;
         if (!oldest || number_of(r) < number_of(oldest)) oldest = r;
+        if (!last || number_of(r) > number_of(last)) last = r;
     }
-    if (release.is_new && failures > HELM_REVISIONS_KEPT) release.surplus = oldest;
+    if (!last) return release;
+    const char *inputs = or_empty(object_label(last->object, HELM_INPUTS_KEY));
+    const bool is_due = has_prefix(inputs, HELM_DUE);
+    release.is_new |= is_due && has_status(last, "failed pending-upgrade deployed superseded");
+    if (!release.is_new) return release;
+    release.last = last;
+    release.inputs = inputs;
+    release.is_repaired = has_status(last, "deployed");
+    if (len == 1) return release;
+    // A failed repair has deleted no object, so the next one must compare with the installation.
+    if (is_due && !streq(inputs, HELM_DUE) && has_status(last, "failed")) release.surplus = last;
+    // `helm install` deletes no revision by itself.
+    else if (release.is_repaired || len > HELM_REVISIONS_KEPT)
+        release.surplus = oldest;
     return release;
 }

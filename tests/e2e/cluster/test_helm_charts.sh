@@ -152,6 +152,39 @@ await 120 is_done hooked
 check "a failed install hook runs again" ctl get configmap tables -n late
 check_text "and the objects of the failed installation stay" "^$uid\$" "$(ctl get configmap hooked -o 'jsonpath={.metadata.uid}')"
 
+# The first installation fails on a port, and so does the first correction.
+cp -r "$WORK/shop" "$WORK/fixed"
+cat > "$WORK/fixed/templates/more.yaml" << 'Y'
+{{- range $name, $port := .Values.ports }}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: {{ $name }}}
+spec: {ports: [{port: {{ $port }}}]}
+{{- end }}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: fixed}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: fixed-hook, annotations: {helm.sh/hook: post-install}}
+Y
+fixed() { chart fixed "chartContent: $(tar -C "$WORK" -cz fixed | base64 -w0), failurePolicy: abort, values: {ports: {$1}}" | ctl apply -f -; }
+has_failed() { ctl get jobs -n kube-system -o json | jq -e '.items[] | select(.metadata.name | startswith("helm-fixed")) | .status.failed'; }
+fixed 'debug: 80, web: 99999' > /dev/null
+await 90 has_failed
+uid=$(ctl get pvc fixed -o 'jsonpath={.metadata.uid}')
+fixed 'web: 88888' > /dev/null
+await 90 has_values fixed '{"ports":{"web":88888}}'
+fixed 'web: 80' > /dev/null
+await 120 is_done fixed
+check "corrected values remove what a failed installation has left" lacks service debug
+check "and the install hook runs" ctl get configmap fixed-hook
+check_text "and the claim stays" "^$uid\$" "$(ctl get pvc fixed -o 'jsonpath={.metadata.uid}')"
+
 ctl create secret generic guarded --from-literal=v='{by: admin}' > /dev/null
 guarded() { chart guarded "$content, valuesSecrets: [{name: guarded, keys: [v]}], set: {step: $1}" | ctl apply -f -; }
 guarded 1 > /dev/null

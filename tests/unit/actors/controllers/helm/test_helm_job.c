@@ -62,12 +62,26 @@ Test(helm_job, a_new_release_is_installed_with_the_hash_of_its_upgrade)
     CLEANUP(arena_done) arena_t arena = {0};
     node_t *spec;
     cr_assert_eq(config_tree_parse(&arena, "spec", yaml, strlen(yaml), &spec, NULL), ERR_OK);
-    const helm_chart_t chart = {
+    helm_chart_t chart = {
         .namespace_name = "a", .name = "b", .uid = "u", .spec = spec, .is_new = true, .image = "i"};
     const helm_job_t job = helm_job_render(&arena, &chart);
-    cr_expect(strstr(job.job, "[\"install\",\"--namespace=a\",\"--replace\",\"--\",\"b\",\"c\"]"),
-              "%s", job.job);
+    static const char begin[] =
+        "[\"install\",\"--namespace=a\",\"--replace\",\"--labels=troupe.io/helm-install=";
+    const char *args = strstr(job.job, begin);
+    cr_assert(args && !strstr(args, "--server-side"), "%s", job.job);
     cr_expect_str_eq(job.hash, render(&arena, yaml, NULL).hash);
+
+    args += strlen(begin);
+    const char *inputs = chart.failed_inputs = arena_strndup(&arena, args, strcspn(args, "\""));
+    cr_expect_str_eq(helm_job_render(&arena, &chart).job, job.job);
+    chart.failed_inputs = "other";
+    const helm_job_t repair = helm_job_render(&arena, &chart);
+    cr_expect_str_eq(repair.verb, "upgrade");
+    cr_expect(strstr(
+        repair.job,
+        arena_printf(&arena, "\"--no-hooks\",\"--labels=troupe.io/helm-install=due%s\"", inputs)));
+    cr_expect_str_eq(repair.hash, job.hash);
+    cr_expect_str_neq(repair.job_hash, job.hash);
 }
 
 Test(helm_job, values_that_are_removed_leave_the_release)

@@ -1,0 +1,10 @@
+// helm_revision - changes the status inside a revision that Helm has stored. Pure.
+//
+// `helm install --replace` refuses a deployed release, and Helm has no command that changes the
+// status and keeps the objects. Helm 3 and 4 store a revision as JSON, in gzip, in base64.
+#pragma once
+#include "runtime/base/arena.h"
+#include "runtime/base/bytes.h"
+
+// Returns the revision with the status "failed". NULL: it is not deployed, or cannot be read.
+const char *helm_revision_as_failed(arena_t *arena, bytes_t stored);
