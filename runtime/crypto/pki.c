@@ -284,11 +284,14 @@ static int import(pki_ca_t *ca, const char *key_pem) {
 err_t pki_from_keyring(const Keys__Keyring *ring, pki_ca_t **ret_ca, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const Keys__Key *active = keyring_find(ring, KEYS__PURPOSE__CA, KEYS__STAGE__ACTIVE);
+    const Keys__Key *former = keyring_find(ring, KEYS__PURPOSE__CA, KEYS__STAGE__FORMER);
     pki_ca_t *ca = NEW(pki_ca_t);
     ca->pem = str_dup(keyring_bundle(&arena, ring));
     // Older cross certificates are left out: with them GnuTLS would refuse the active CA itself.
+    // For that reason the former CA's issuers are sent only while clients have both CAs.
     if (pki_is_valid_now(active->cross_cert, strlen(active->cross_cert)))
-        ca->chain = str_dup(active->cross_cert);
+        ca->chain = str_printf("%s%s", active->cross_cert,
+                               former ? ca_chain_to_send(&arena, former->cert) : "");
     else
         ca->chain = str_dup(ca_chain_to_send(&arena, active->cert));
     ca->generation = ring->generation;

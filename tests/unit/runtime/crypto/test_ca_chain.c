@@ -1,6 +1,7 @@
 // A CA with issuers: what a server sends, which clients accept it, and which CAs it trusts.
 #include "runtime/base/text.h"
 #include "runtime/crypto/ca_chain.h"
+#include "runtime/crypto/keyring.h"
 #include "runtime/crypto/pki_inner.h"
 #include "runtime/net/tls_client.h"
 #include "support/leaks.h"
@@ -78,6 +79,27 @@ Test(ca_chain, a_server_sends_the_way_to_the_oldest_root)
     cr_expect_str_eq(ca_chain_to_send(&arena, join(ca.cert, expired.cert)), ca.cert);
     cr_expect_str_eq(ca_chain_to_send(&arena, join(root.cert, cross.cert)), "");
     cr_expect_str_eq(ca_chain_to_send(&arena, "garbled"), "");
+}
+
+Test(ca_chain, the_overlap_of_a_rotation_keeps_the_way_to_the_root)
+{
+    const signer_t next = new_root("next");
+    Keys__Key old = KEYS__KEY__INIT, active = KEYS__KEY__INIT, *keys[] = {&old, &active};
+    Keys__Keyring ring = KEYS__KEYRING__INIT;
+    ring.keys = keys;
+    ring.n_keys = LENGTH_OF(keys);
+    old.purpose = active.purpose = KEYS__PURPOSE__CA;
+    old.cert = (char *)bundle();
+    active.stage = KEYS__STAGE__ACTIVE;
+    active.cert = (char *)next.cert;
+    active.secret = (char *)next.key;
+    active.cross_cert = (char *)signed_by(ca, next, 1, NULL).cert;
+    for (old.stage = KEYS__STAGE__FORMER; old.stage <= KEYS__STAGE__RETIRED; old.stage++) {
+        CLEANUP(pki_close) pki_ca_t *opened = NULL;
+        cr_assert_eq(pki_from_keyring(&ring, &opened, NULL), ERR_OK);
+        const char *issuers = old.stage == KEYS__STAGE__FORMER ? join(ca.cert, cross.cert) : "";
+        cr_expect_str_eq(pki_ca_chain(opened), join(active.cross_cert, issuers));
+    }
 }
 
 Test(ca_chain, only_marked_issuers_are_not_trusted_for_clients)
