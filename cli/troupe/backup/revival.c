@@ -60,6 +60,16 @@ static void keep_balancer_addresses(arena_t *arena, Core__Service *service, bool
     object_set_annotation(arena, &service->base, LOAD_BALANCER_FORMER_KEY, list.at);
 }
 
+static void keep_identity(arena_t *arena, ProtobufCMessage *ns, const char *new_name) {
+    const bool is_copy = !streq(or_empty(object_meta_read(ns)->name), new_name);
+    const char *id = namespace_owner_id(ns);
+    const char *created =
+        arena_printf(arena, "%lld", (long long)namespace_owner_first_created_s(ns));
+    object_set_annotation(arena, ns, NAMESPACE_FIRST_UID_KEY,
+                          is_copy ? arena_printf(arena, "%s/%s", id, new_name) : id);
+    object_set_annotation(arena, ns, NAMESPACE_FIRST_CREATED_KEY, is_copy ? NULL : created);
+}
+
 void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns) {
     Meta__ObjectMeta *meta = object_meta(arena, o->message);
     if (is_kind(o, "RoleBinding"))
@@ -73,9 +83,7 @@ void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns) {
     }
     if (o->kind->namespaced) meta->namespace_ = ns;
     if (o->kind == &namespace_kind) {
-        const char *id = namespace_owner_id(o->message);
-        if (!streq(or_empty(meta->name), ns)) id = arena_printf(arena, "%s/%s", id, ns);
-        object_set_annotation(arena, o->message, NAMESPACE_FIRST_UID_KEY, id);
+        keep_identity(arena, o->message, ns);
         meta->name = ns;
     }
     meta->uid = meta->resourceversion = NULL;

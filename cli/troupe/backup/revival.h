@@ -15,7 +15,7 @@ typedef enum {
 
 revival_turn_t revival_turn(const backup_object_t *o);
 // Removes what ties the object to its former life, and moves it into the namespace `ns`. A
-// Namespace gets that name, and keeps its first UID in an annotation.
+// Namespace gets that name, and keeps its first UID and creation time in annotations.
 void revival_prepare(arena_t *arena, const backup_object_t *o, const char *ns);
 // Removes the addresses and node ports of a Service, which another one may have by now. Returns
 // false for other kinds.

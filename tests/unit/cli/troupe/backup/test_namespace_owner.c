@@ -93,3 +93,36 @@ Test(namespace_owner, a_clock_that_was_set_back_does_not_part_a_namespace_from_i
     const namespace_life_t life = {.ns = created_at(&namespace_kind, 99), .deleted_wall_ms = 5000};
     cr_expect_eq(namespace_owner_find(&life, 1, created_at(&secret_kind, 2), 5010), life.ns);
 }
+
+// Returns the namespace as the API has it after it came back under `name` at that time.
+static ProtobufCMessage *brought_back(ProtobufCMessage *ns, const char *name, int seconds) {
+    const Meta__ObjectMeta *now = object_meta_read(created_at(&namespace_kind, seconds));
+    revival_prepare(&arena, &(backup_object_t){.kind = &namespace_kind, .message = ns}, name);
+    object_meta(&arena, ns)->uid = now->uid;
+    object_meta(&arena, ns)->creationtimestamp = now->creationtimestamp;
+    return ns;
+}
+
+// The third namespace was first created at 10 s, and the copies of its earlier lives are erased.
+Test(namespace_owner, a_namespace_that_came_back_has_the_objects_of_its_earlier_lives)
+{
+    ProtobufCMessage *twice =
+        brought_back(brought_back(created_at(&namespace_kind, 10), "team", 40), "team", 50);
+    const namespace_life_t lives[] = {
+        {.ns = created_at(&namespace_kind, 3), .deleted_wall_ms = 5000},
+        {.ns = created_at(&namespace_kind, 25), .deleted_wall_ms = 30000},
+        {.ns = twice, .deleted_wall_ms = INT64_MAX}};
+    static const struct {
+        int created_s, deleted_ms, life;
+    } rows[] = {{1, 2000, -1},  {4, 12000, 0},  {10, 10500, 2}, {11, 15000, 2},
+                {26, 28000, 1}, {26, 31000, 1}, {41, 42000, 2}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        cr_expect_eq(namespace_owner_find(lives, LENGTH_OF(lives),
+                                          created_at(&secret_kind, rows[i].created_s),
+                                          rows[i].deleted_ms),
+                     rows[i].life < 0 ? NULL : lives[rows[i].life].ns, "row %zu", i);
+    const ProtobufCMessage *early = created_at(&secret_kind, 11);
+    cr_expect_eq(namespace_owner_find(&lives[2], 1, early, 15000), twice);
+    brought_back(twice, "copy", 60);
+    cr_expect_null(namespace_owner_find(&lives[2], 1, early, 15000));
+}
