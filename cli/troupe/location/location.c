@@ -110,6 +110,7 @@ node_t *location_volume(const location_t *l, const Core__PersistentVolume *volum
                         const char *claim) {
     const char *name = arena_printf(l->arena, "volumes/%s", volume_local_folder(volume));
     node_t *map = node_new(l->arena, NODE_MAP);
+    put_text(l, map, "name", volume->metadata->name);
     put_text(l, map, "folder", volume_local_folder(volume));
     put_text(l, map, "claim", claim);
     const Core__ObjectReference *owner = volume->spec->claimref;

@@ -17,6 +17,7 @@ typedef struct {
     int64_t deadline_ms;      // monotonic; 0: none. With one, restic has the normal priority
     const char *unmount_file; // it is killed when this file appears; may be NULL
     int input_fd, output_fd;  // 0: none, and the output is returned
+    const char *volume;       // the PersistentVolume of the repository; NULL: none, or not known
     bool has_had_copies;      // the cluster has written to the repository before
 } restic_t;
 

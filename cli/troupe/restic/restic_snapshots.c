@@ -1,4 +1,5 @@
 #include "cli/troupe/restic/restic_snapshots.h"
+#include "cli/troupe/backup/volume_coverage.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
@@ -87,6 +88,12 @@ static bool is_folder_with_snapshots(const restic_t *r) {
            fs_has_content(arena_printf(r->arena, "%s/snapshots", r->repository));
 }
 
+static const char *advise_lost(const restic_t *r) {
+    if (!r->volume) return "name a new folder in backupLocation";
+    return arena_printf(r->arena, "%stype `troupectl annotate pv %s " BACKUP_PLACE_KEY "-`",
+                        is_folder_with_snapshots(r) ? "move its folder away, and " : "", r->volume);
+}
+
 // In 0.14, `restic init` replaces a `config` that it cannot read. No earlier snapshot can be
 // decrypted after that.
 err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *why) {
@@ -97,7 +104,8 @@ err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *w
     if (r->has_had_copies || is_folder_with_snapshots(r))
         return why_wrap(why, err,
                         "the repository has had copies, and is not found now. Put it back. If it "
-                        "is lost, name a new folder in backupLocation. The error");
+                        "is lost, %s. The error",
+                        advise_lost(r));
     return restic_run(r, RESTIC_WORDS("init"), NULL, why);
 }
 

@@ -43,6 +43,7 @@ restic_t volume_step_restic(const volume_step_t *step, const node_t *volume) {
                       .variables = node_get(step->request, "variables"),
                       .data_dir = step->vars->data,
                       .subject = or_empty(node_get_str(volume, "claim")),
+                      .volume = node_get_str(volume, "name"),
                       .has_had_copies = volume_step_number(volume, "hasHadCopies")};
 }
 

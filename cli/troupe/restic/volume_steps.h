@@ -23,7 +23,7 @@ typedef struct {
 
 // Copies `volumes` in one freeze of their pods. The request also has `keep`, `keepIsDefault`,
 // `freezeMs`, and the UIDs of `unfrozen` pods in one string. The repository of a volume with
-// `hasHadCopies` is not created again.
+// `hasHadCopies` is not created again, and that error has the `name` of its PersistentVolume.
 err_t volume_step_copy(const volume_step_t *step, why_t *why) MUST_USE;
 // Fetches the newest copy of `volume` that is not after `beforeMs`. With `namespaceUid` the data go
 // to its `claim`, as by `troupe volume restore`. Otherwise they become `folder`, if that is

@@ -1,6 +1,7 @@
 // An error of restic is not taken for absence, and its exit code 0 is no proof. A script stands in
 // for restic, and prints the messages of the versions 0.14 and 0.18.
 #include "cli/troupe/restic/restic_snapshots.h"
+#include "cli/troupe/restic/volume_steps.h"
 #include "runtime/base/fs.h"
 #include "support/scratch.h"
 #include <criterion/criterion.h>
@@ -84,6 +85,19 @@ Test(restic_failures, a_repository_that_has_had_copies_is_not_created_again)
     cr_expect_not(creates_repository("rest:x", 1, NO_CONFIG("<config/> does not exist")));
     cr_expect_not(creates_repository("s3:x", 10, "Fatal: repository does not exist"));
     cr_expect(strstr(why.text, "has had copies"), "%s", why.text);
+}
+
+Test(restic_failures, the_error_for_a_lost_repository_of_a_volume_names_its_own_step)
+{
+    static const char json[] = "{\"name\":\"pv-1\",\"hasHadCopies\":\"1\"}";
+    const topology_vars_t vars = {.data = dir};
+    node_t *volume;
+    cr_assert_eq(node_parse_json(&arena, json, strlen(json), SIZE_MAX, &volume, NULL), ERR_OK);
+    restic = volume_step_restic(&(volume_step_t){.arena = &arena, .vars = &vars}, volume);
+    cr_expect_not(creates_repository("s3:x", 10, "Fatal: repository does not exist"));
+    cr_expect(strstr(why.text, "`troupectl annotate pv pv-1 troupe.io/backup-location-`"), "%s",
+              why.text);
+    cr_expect_null(strstr(why.text, "new folder"), "%s", why.text);
 }
 
 Test(restic_failures, a_list_that_has_failed_is_not_an_empty_one)
