@@ -1,6 +1,7 @@
 #include "actors/apiserver/admission/bound_policy.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/selector.h"
+#include "runtime/client/backup_lease.h"
 
 typedef Admissionregistration__NamedRuleWithOperations named_rule_t;
 
@@ -44,11 +45,18 @@ static const kind_t *version_for_both(const deciding_t *d, const bound_policy_t 
     return k && version_for(d, bound->resources) ? k : NULL;
 }
 
+// A backup matters most while the pod of a webhook is down.
+static bool is_lease_of_backups(const deciding_t *d) {
+    return d->r->stored == &lease_kind && identity_is_role(&d->r->who, "cli") &&
+           streq(or_empty(d->r->ns), BACKUP_LEASE_NAMESPACE) &&
+           streq(or_empty(d->r->name), BACKUP_LEASE_NAME);
+}
+
 bool policy_is_exempt(const deciding_t *d) {
     const kind_t *k = d->r->stored;
     return k == &validatingadmissionpolicy_kind || k == &validatingadmissionpolicybinding_kind ||
            k == &mutatingadmissionpolicy_kind || k == &mutatingadmissionpolicybinding_kind ||
-           change_is_internal(d) || d->r->is_first ||
+           change_is_internal(d) || d->r->is_first || is_lease_of_backups(d) ||
            ((k == &service_kind || k == &endpoints_kind) && identity_is_role(&d->r->who, "dns"));
 }
 

@@ -1,15 +1,14 @@
 #include "cli/troupe/location/location_turn.h"
+#include "cli/troupe/admin/store_ops.h"
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/base/clock.h"
+#include "runtime/client/backup_lease.h"
 #include "runtime/linux/spawn.h"
 #include "runtime/retry/wait.h"
 #include <errno.h>
 #include <signal.h>
 #include <sys/prctl.h>
 #include <unistd.h>
-
-#define LEASE_NAMESPACE "kube-system"
-#define LEASE_NAME      "troupe-backup"
 
 enum { POLL_MS = 1000, RENEW_MS = 5 * 1000, EXPIRY_MS = 30 * 1000 };
 
@@ -19,7 +18,8 @@ typedef struct {
 
 static err_t read_lease(client_t *client, arena_t *arena, turn_lease_t *ret, why_t *why) {
     void *found;
-    err_t err = admin_get(client, arena, &lease_kind, LEASE_NAMESPACE, LEASE_NAME, &found, why);
+    err_t err = admin_get(client, arena, &lease_kind, BACKUP_LEASE_NAMESPACE, BACKUP_LEASE_NAME,
+                          &found, why);
     if (err) return err;
     const Coordination__Lease *lease = found;
     *ret = (turn_lease_t){.holder = or_empty(lease->spec ? lease->spec->holderidentity : NULL),
@@ -31,7 +31,7 @@ static err_t read_lease(client_t *client, arena_t *arena, turn_lease_t *ret, why
 static err_t write_lease(client_t *client, arena_t *arena, turn_lease_t seen, const char *holder,
                          why_t *why) {
     return admin_patch_in(
-        client, arena, &lease_kind, LEASE_NAMESPACE, LEASE_NAME,
+        client, arena, &lease_kind, BACKUP_LEASE_NAMESPACE, BACKUP_LEASE_NAME,
         json_printf(arena,
                     "{'metadata':{'resourceVersion':'%s','annotations':"
                     "{'troupe.io/previous':'%s'}},'spec':{'holderIdentity':'%s'}}",
@@ -62,7 +62,7 @@ static err_t acquire(const location_t *l, client_t *client, why_t *why) {
             const err_t refused =
                 admin_apply(client, &arena,
                             "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: "
-                            "{namespace: " LEASE_NAMESPACE ", name: " LEASE_NAME "}}",
+                            "{namespace: " BACKUP_LEASE_NAMESPACE ", name: " BACKUP_LEASE_NAME "}}",
                             &refusal);
             err = read_lease(client, &arena, &now, why);
             if (err && refused) return why_set(why, refused, "%s", refusal.text);
@@ -91,13 +91,38 @@ static _Noreturn void renew(const topology_vars_t *vars, pid_t parent) {
     _exit(0);
 }
 
+// Returns false if the store does not answer. A learner may be a master already.
+static bool ask_is_only_master(const location_t *l) {
+    const store_ops_t ops = {.vars = *l->vars};
+    Store__MemberList list = PROTOBUF_C_MESSAGE_INIT(&store__member_list__descriptor);
+    CLEANUP(client_destroy) client_t *client = NULL;
+    void *reply;
+    why_t ignored;
+    if (store_connect(&ops, &client, &ignored) ||
+        store_ask(client, l->arena, "store", &list.base, &store__member_reply__descriptor, &reply,
+                  &ignored))
+        return false;
+    const Store__MemberReply *all = reply;
+    for (size_t i = 0; i < all->n_members; i++)
+        if (!streq(or_empty(all->members[i]->member), l->vars->node) &&
+            !streq(or_empty(all->members[i]->role), "witness"))
+            return false;
+    return all->n_members > 0;
+}
+
 err_t location_turn_init(location_turn_t *turn, const location_t *l, why_t *why) {
     client_t *client = NULL;
     *turn = (location_turn_t){.location = l};
     err_t err = admin_connect(l->vars, 0, &client, why);
     if (!err) err = acquire(l, client, why);
     client_destroy(&client);
-    if (err) return why_wrap(why, err, "take the Lease " LEASE_NAMESPACE "/" LEASE_NAME);
+    if (err && ask_is_only_master(l)) {
+        printf("This is the only master, so the backup goes on without the Lease: %s\n", why->text);
+        (void)fflush(stdout);
+        return ERR_OK;
+    }
+    if (err)
+        return why_wrap(why, err, "take the Lease " BACKUP_LEASE_NAMESPACE "/" BACKUP_LEASE_NAME);
     const pid_t parent = getpid(), renewer = fork();
     if (renewer < 0) return why_errno(why, errno, "start a process");
     if (!renewer) renew(l->vars, parent);

@@ -12,7 +12,8 @@ typedef struct {
     pid_t renewer; // 0: the Lease is not held
 } location_turn_t;
 
-// Waits while another master has the turn. It fails if the Lease cannot be read or written. The
-// caller must hold this machine's lock of backups. Call location_turn_done also after an error.
+// Waits while another master has the turn. It fails if the Lease cannot be read or written, unless
+// the store reports that this is the only master. The caller must hold this machine's lock of
+// backups. Call location_turn_done also after an error.
 err_t location_turn_init(location_turn_t *turn, const location_t *l, why_t *why) MUST_USE;
 void location_turn_done(location_turn_t *turn);

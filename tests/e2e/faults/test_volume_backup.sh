@@ -91,15 +91,15 @@ echo 'RESTIC_PASSWORD="$(cat password)"' > "$WORK/m1/config/backup.env"
 check_text "a command is not taken for the password" 'backup.env:1: no shell reads' "$(t m1 backup)"
 echo "export RESTIC_PASSWORD='open sesame'" > "$WORK/m1/config/backup.env"
 turn() { ctl apply -n kube-system -f - <<< "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: troupe-backup}, spec: {holderIdentity: $1}}"; } # MASTER
-ctl create -f - > /dev/null << 'Y'
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: no-turn}, spec: {validations: [{expression: 'false'}],
- matchConstraints: {resourceRules: [{apiGroups: [coordination.k8s.io], apiVersions: [v1], operations: ['*'], resources: [leases], resourceNames: [troupe-backup]}]}}}
----
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: no-turn}, spec: {policyName: no-turn, validationActions: [Deny]}}
-Y
-is_turn_refused() { ! turn m1; }; await 30 is_turn_refused
-check_text "no backup goes to the location without its Lease" 'not in backupLocation: take the Lease.*no-turn' "$(t m1 backup)"
-ctl delete validatingadmissionpolicybinding no-turn > /dev/null
+ctl create -n kube-system -f - > /dev/null <<< '{apiVersion: v1, kind: ResourceQuota, metadata: {name: no-turn}, spec: {hard: {count/leases.coordination.k8s.io: "0"}}}'
+is_turn_refused() { ! turn m1 || { ctl delete lease -n kube-system troupe-backup; false; }; }; await 30 is_turn_refused
+mv "$WORK/nas" "$WORK/nas.away" # so that both backups end early
+check_text "the only master goes on without the Lease" "without the Lease.*no-turn.*not in backupLocation: .*$WORK/nas" "$(t m1 backup | tr '\n' ' ')"
+member() { troupe m1 member "$1" m9 --yes --data "$WORK/m1/data" --run-dir "$WORK/m1/run"; } # VERB
+await 30 member add
+check_text "one of two does not" 'not in backupLocation: take the Lease.*no-turn' "$(t m1 backup)"
+await 30 member remove; mv "$WORK/nas.away" "$WORK/nas"
+ctl delete resourcequota -n kube-system no-turn > /dev/null
 await 30 turn m9; echo "$VOLUME" > "$WORK/visit"
 t m1 backup > "$WORK/backup.out" & JOBS+=($!)
 check "a backup waits for that of another master" until_true 30 grep 'Waiting for the backup of m9' "$WORK/backup.out"
@@ -133,6 +133,7 @@ touch "$WORK/hang"
 settings 'backupFreezeTime: 9s'
 check_text "past the time limit the copy fails" 'longer than its pods may be frozen' "$(t m1 backup)"
 check "and the pod runs on" writes
+check "that copy waits for the next backup" test ! -e "$WORK/m1/data/last-backup.hook-due"
 check_text "status shows the failure" 'last copy of shop/. failed' "$(t m1 status)"
 settings
 hang() { rm -f "$WORK/hangs"; t m1 backup > /dev/null & JOBS+=($!); await 180 test -e "$WORK/hangs"; } # restic has a low priority
@@ -140,7 +141,8 @@ lines() { wc -l < "$WORK/w1/data/volumes/$VOLUME/lines"; }
 has_thawed() { [ "$(lines)" -gt "$frozen_at" ]; }
 hang; frozen_at=$(lines); on w1 pkill -KILL -x 'troupe.*|exe'
 check "the pod thaws when Troupe is killed" until_true 10 has_thawed
-await 30 t w1 up -d; await 60 writes
+await 30 t w1 up -d; await 60 writes; wait "${JOBS[-1]}"
+check "a copy whose connection broke is due again" test -e "$WORK/m1/data/last-backup.hook-due"
 hang; frozen_at=$(lines); on w1 pkill -KILL -f 'upgrade-step'
 check "and when its guard is killed, too" until_true 10 has_thawed
 rm "$WORK/hang"

@@ -572,3 +572,29 @@ Test(webhooks, are_asked_once_about_a_connection)
     text_done(&ends);
     done(&rig, &story);
 }
+
+#define LEASE(ns, name)                                                                           \
+    "{kind: Lease, apiVersion: coordination.k8s.io/v1, metadata: {namespace: " ns ", name: " name \
+    "}}"
+
+Test(webhooks, are_not_asked_when_a_command_takes_the_lease_of_backups)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    cr_assert_str_eq(
+        rig_create(rig, "{kind: " VALIDATING ", apiVersion: admissionregistration.k8s.io/v1, "
+                        "metadata: {name: a}, webhooks: [{name: a.example.com, sideEffects: None, "
+                        "admissionReviewVersions: [v1], clientConfig: {url: "
+                        "'https://hooks.example.com/silent'}, rules: [{apiGroups: ['*'], "
+                        "apiVersions: ['*'], operations: ['*'], resources: [leases]}]}]}"),
+        "CREATED");
+    cr_expect(strstr(rig_create(rig, LEASE("kube-system", "troupe-backup")), "a.example.com"));
+    rig->as = "cli/c";
+    cr_expect(strstr(rig_create(rig, LEASE("kube-system", "other")), "a.example.com"));
+    cr_expect(strstr(rig_create(rig, LEASE("default", "troupe-backup")), "a.example.com"));
+    cr_expect_str_eq(rig_apply(rig, LEASE("kube-system", "troupe-backup")), "CREATED");
+    (void)rig_patch(rig, "coordination.k8s.io/v1", "Lease", "kube-system", "troupe-backup", "",
+                    API__PATCH__TYPE__MERGE, "{\"spec\":{\"holderIdentity\":\"m1\"}}");
+    cr_expect_eq(rig->err, ERR_OK);
+    done(&rig, &story);
+}
