@@ -1,6 +1,8 @@
 #include "cli/troupe/backup/revival_batch.h"
 #include "k8s/apiextensions_v1.pb-c.h"
 #include "k8s/storage_v1.pb-c.h"
+#include "runtime/api/helm/helm_inputs.h"
+#include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
@@ -88,6 +90,39 @@ void revival_batch_print_bindings(const revival_batch_t *p) {
 }
 
 void revival_batch_done(revival_batch_t *p) { vec_done(&p->all); }
+
+// ---- charts -------------------------------------------------------------------------------------
+// Marks the chart if it names existing objects of this kind, and prints each of them.
+static err_t hold_for_kind(const revival_batch_t *p, const revived_object_t *r, const kind_t *kind,
+                           why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    admin_list_t all = {0};
+    const node_t *spec = helm_inputs_spec(&arena, r->object.message);
+    const err_t err = admin_list(p->client, &arena, kind, meta_of(r)->namespace_, "", &all, why);
+    for (size_t i = 0; !err && i < all.len; i++) {
+        const char *name = object_meta_read(all.at[i])->name;
+        if (!helm_inputs_has_name(spec, kind == &secret_kind, name)) continue;
+        object_set_annotation(p->arena, r->object.message, HELM_UNAPPROVED_KEY, HELM_WHOLE_OBJECT);
+        printf(
+            "%s: is HELD, since another user may have changed its %s %s meanwhile. Check that, and "
+            "afterwards type: kubectl annotate %s -n %s %s " HELM_UNAPPROVED_KEY "-\n",
+            revival_batch_name(&arena, r), kind->name, name, r->object.kind->singular,
+            meta_of(r)->namespace_, meta_of(r)->name);
+    }
+    return err;
+}
+
+err_t revival_batch_hold_charts(const revival_batch_t *p, why_t *why) {
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < p->all.len; i++) {
+        const revived_object_t *r = p->all.at[i];
+        if (r->present || !streq(r->object.kind->group, HELM_GROUP)) continue;
+        if (helm_inputs_is_unapproved(r->object.message, "")) continue;
+        err = hold_for_kind(p, r, &secret_kind, why);
+        if (!err) err = hold_for_kind(p, r, &configmap_kind, why);
+    }
+    return err;
+}
 
 // ---- objects ------------------------------------------------------------------------------------
 // The schema of the present version would prune the fields of an earlier one.
@@ -360,6 +395,7 @@ err_t revival_batch_run(const revival_batch_t *p, revival_bring_fn bring, void *
     for (size_t i = 0; !err && i < p->all.len; i++)
         err = p->all.at[i]->data ? revive_claim(p, p->all.at[i], bring, arg, why)
                                  : resume_claim(p, p->all.at[i], why);
+    if (!err) err = revival_batch_hold_charts(p, why); // the question and the data have taken time
     for (revival_turn_t turn = REVIVAL_NEEDS; !err && turn <= REVIVAL_WORKLOADS; turn++)
         err = create_turn(p, turn, why);
     if (!err) err = create_after_webhooks(p, why);

@@ -44,6 +44,9 @@ const char *revival_batch_describe(arena_t *arena, const revived_object_t *r);
 void revival_batch_print(const revival_batch_t *p);
 // Prints the role and the subjects of each binding that will be created.
 void revival_batch_print_bindings(const revival_batch_t *p);
+// Marks each HelmChart and HelmChartConfig of the plan as unapproved that names an existing Secret
+// or ConfigMap, and prints that. Admission has not guarded those objects while no chart named them.
+err_t revival_batch_hold_charts(const revival_batch_t *p, why_t *why) MUST_USE;
 // At the end, objects get those of their owners back that are in the plan, or still exist.
 err_t revival_batch_run(const revival_batch_t *p, revival_bring_fn bring, void *arg,
                         why_t *why) MUST_USE;

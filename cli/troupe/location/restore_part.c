@@ -303,11 +303,10 @@ static err_t confirm(const part_restore_t *p, const char *offer, why_t *why) {
     if (p->old->objects.unreadable.len && !p->claim)
         printf("These are left out. Install their CustomResourceDefinitions first:\n%s",
                p->old->objects.unreadable.at);
+    err_t err = revival_batch_hold_charts(&p->plan, why);
     // To name another namespace for one claim is to give the data to its owner.
-    const err_t err =
-        p->claim && !streq(p->ns, p->new_ns)
-            ? ERR_OK
-            : revival_consent_ask(&p->plan, p->order->ops, p->order->namespace_uid, why);
+    if (!err && (!p->claim || streq(p->ns, p->new_ns)))
+        err = revival_consent_ask(&p->plan, p->order->ops, p->order->namespace_uid, why);
     if (err) return err;
     return store_confirm(
         p->order->ops,

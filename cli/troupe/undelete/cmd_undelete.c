@@ -317,7 +317,8 @@ static err_t bring_back(undelete_job_t *u, why_t *why) {
     name_parts_of_charts(u);
     (void)fputs(text_str(&u->lines), stdout);
     revival_batch_print_bindings(&u->plan);
-    err = revival_consent_ask(&u->plan, &u->flags->ops, u->flags->namespace_uid, why);
+    err = revival_batch_hold_charts(&u->plan, why);
+    if (!err) err = revival_consent_ask(&u->plan, &u->flags->ops, u->flags->namespace_uid, why);
     if (!err) err = store_confirm(&u->flags->ops, "They get new UIDs, and workloads start.", why);
     return err ? err : undelete_claims_run(&u->claims, why);
 }

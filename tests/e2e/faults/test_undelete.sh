@@ -91,6 +91,12 @@ said=$(undelete namespace/default --since 10m --dry-run)
 check_text "so does its namespace, for claims elsewhere" 'EMPTY.*undelete pvc/of-chart -n shop' "$said"
 check "which brings the values back by itself" prints_no_line 'undelete helmchartconfig' echo "$said"
 t m1 undelete --erase pvc/of-chart -n shop --yes > /dev/null
+{ ctl create -f - <<< '{apiVersion: helm.cattle.io/v1, kind: HelmChartConfig, metadata: {name: held}, spec: {valuesSecrets: [{name: values, keys: [k]}]}}'
+    ctl delete helmchartconfig/held; } > /dev/null
+check_text "values without a Secret come back as they were" 'is created They' "$(undelete helmchartconfig/held --dry-run)"
+ctl create secret generic values > /dev/null
+check_text "a Secret that was not guarded meanwhile holds them" 'is HELD.*Secret values.*helm-unapproved-.*They get.*Done' "$(undelete helmchartconfig/held --yes)"
+check_text "by their mark" '^[*]$' "$(ctl get helmchartconfig held -o 'jsonpath={.metadata.annotations.troupe\.io/helm-unapproved}')"
 ctl create -f - > /dev/null <<< '{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: high}, value: 9}'
 ctl create namespace part > /dev/null; ctl create configmap -n part parent > /dev/null
 await 30 ctl get -n part serviceaccount/default
