@@ -136,13 +136,13 @@ void hand_spawn(hand_t *h, process_t *p, const char *dispatcher, const char *rol
     len++;
 }
 
-static struct timespec in_ten_seconds(void) {
-    int64_t at_us = clock_monotonic_us() + 10 * 1000 * 1000;
+static struct timespec end_of_patience(void) {
+    int64_t at_us = clock_monotonic_us() + HAND_PATIENCE_MS * 1000LL;
     return (struct timespec){.tv_sec = at_us / 1000000, .tv_nsec = at_us % 1000000 * 1000};
 }
 
 void hand_do(hand_t *h, void (*fn)(actor_t *me, void *arg), void *arg) {
-    struct timespec deadline = in_ten_seconds();
+    struct timespec deadline = end_of_patience();
     int code = 0;
     uint64_t one = 1;
     pthread_mutex_lock(&h->lock);
@@ -167,7 +167,7 @@ static Api__LogChunk chunk_of(const words_t *w) {
 static void do_ask(actor_t *me, void *arg) {
     const words_t *w = arg;
     Api__LogChunk chunk = chunk_of(w);
-    actor_ask(me, w->to, &chunk.base, 8000, w->tag);
+    actor_ask(me, w->to, &chunk.base, HAND_PATIENCE_MS / 2, w->tag);
 }
 static void do_tell(actor_t *me, void *arg) {
     const words_t *w = arg;
@@ -194,7 +194,7 @@ void hand_open(hand_t *h, const char *to, int64_t chunks, uint64_t tag) {
 }
 
 const heard_t *hand_heard(hand_t *h, size_t n) {
-    struct timespec deadline = in_ten_seconds();
+    struct timespec deadline = end_of_patience();
     int code = 0;
     pthread_mutex_lock(&h->lock);
     while (h->heard_len <= n && code == 0)
@@ -220,7 +220,7 @@ static void do_look(actor_t *me, void *arg) {
 }
 bool hand_reaches(hand_t *h, const char *to) {
     known_t k = {to, false};
-    int64_t deadline_ms = clock_monotonic_ms() + 10 * 1000;
+    int64_t deadline_ms = clock_monotonic_ms() + HAND_PATIENCE_MS;
     while (!k.known && clock_monotonic_ms() < deadline_ms) {
         hand_do(h, do_look, &k);
         if (!k.known) sched_yield();

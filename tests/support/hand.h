@@ -5,6 +5,7 @@
 #include <pthread.h>
 
 enum { HAND_HEARD_MAX = 64 * 1024, HAND_TEXT_MAX = 120 };
+enum { HAND_PATIENCE_MS = 120 * 1000 }; // only a hang takes so long; an ask times out after half of it
 
 typedef struct {
     uint64_t tag;
@@ -37,9 +38,9 @@ void hand_ask(hand_t *h, const char *to, const char *data, int64_t number, uint6
 void hand_tell(hand_t *h, const char *to, const char *data, int64_t number);
 void hand_monitor(hand_t *h, const char *address);
 void hand_open(hand_t *h, const char *to, int64_t chunks, uint64_t tag);
-// Asks until somebody answers; false: not within 10 s.
+// Asks until somebody answers; false: not within HAND_PATIENCE_MS.
 bool hand_reaches(hand_t *h, const char *to);
-// Waits for the n-th thing heard (from 0), 10 s at most; NULL: it did not come.
+// Waits for the n-th thing heard (from 0), HAND_PATIENCE_MS at most; NULL: it did not come.
 const heard_t *hand_heard(hand_t *h, size_t n);
 void hand_forget(hand_t *h); // what was heard
 

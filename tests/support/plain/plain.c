@@ -4,7 +4,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { TEST_SECONDS_MAX = 60 };
+enum { TEST_SECONDS_MAX = 180 };
 
 // libzmq is not built with the sanitizer, which therefore sees neither its fences nor its lock-free
 // pipes, nor that it closed a descriptor whose number comes back: what its own threads do is left

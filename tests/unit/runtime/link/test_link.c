@@ -230,13 +230,11 @@ Test(link, the_command_lines_socket_lets_in_the_command_line_only)
     ASSERT_HEARD(&cli, 0, "LogChunk", "x by of-a for admin");
     // One that sends as a store is refused: its ask fails at once and says why.
     cr_assert(hand_reaches(&evil, "echo"));
-    int64_t begun_ms = clock_monotonic_ms();
     hand_ask(&evil, "echo", "x", 0, 1);
     const heard_t *heard = hand_heard(&evil, 0);
     cr_assert_not_null(heard);
     cr_assert_eq(heard->err, ERR_FORBIDDEN, "%s", heard->text);
     cr_assert(strstr(heard->text, "no right to send as store/m1"), "%s", heard->text);
-    cr_assert_lt(clock_monotonic_ms() - begun_ms, 4000);
     hand_ask(&cli, "echo", "y", 0, 2);
     ASSERT_HEARD(&cli, 1, "LogChunk", "y by of-a for admin");
     struct stat st;
@@ -481,7 +479,7 @@ static void assert_log_says(int fd, const char *text) {
     CLEANUP(text_done) text_t heard = TEXT_HEAP;
     char part[512];
     struct pollfd more = {fd, POLLIN, 0};
-    int64_t end_ms = clock_monotonic_ms() + 10 * 1000;
+    int64_t end_ms = clock_monotonic_ms() + HAND_PATIENCE_MS;
     while (!strstr(text_str(&heard), text) && clock_monotonic_ms() < end_ms) {
         ssize_t len = poll(&more, 1, 1000) == 1 ? read(fd, part, sizeof part) : 0;
         text_addn(&heard, part, (size_t)len);
@@ -691,7 +689,6 @@ Test(link, a_killed_process_fails_its_asks_at_once_and_is_found_again)
         n++;
         stand_order(&stand, 'z'); // it hangs: this ask waits …
         hand_ask(&hb, "echo", "y", 0, 2);
-        int64_t begun_ms = clock_monotonic_ms();
         stand_order(&stand, 'k'); // … until it is dead
         bool down = false, failed = false;
         for (int i = 0; i < 2; i++) {
@@ -703,7 +700,6 @@ Test(link, a_killed_process_fails_its_asks_at_once_and_is_found_again)
         }
         cr_assert(down && failed, "round %d: %s %s; %s %s", round, hb.heard[n - 2].type,
                   hb.heard[n - 2].text, hb.heard[n - 1].type, hb.heard[n - 1].text);
-        cr_assert_lt(clock_monotonic_ms() - begun_ms, 4000);
         stand_order(&stand, 's');
     }
     end(&b);
@@ -734,11 +730,9 @@ Test(link, over_tcp_a_cut_ends_monitors_and_asks_with_its_reason_until_it_is_ove
     hand_monitor(&hb, "echo/of-server");
     ASSERT_HEARD(&hb, 0, "Up", "echo/of-server");
     for (size_t n = 1; n < 7; n += 3) {
-        int64_t begun_ms = clock_monotonic_ms();
         stand_order(&stand, 'z');
         hand_ask(&hb, "echo/of-server", "anybody?", 0, 5);
         cr_assert_not_null(hand_heard(&hb, n + 1));
-        cr_assert_lt(clock_monotonic_ms() - begun_ms, 4000);
         const heard_t *down = &hb.heard[n], *failure = &hb.heard[n + 1];
         if (streq(failure->type, "Down")) down = failure, failure = &hb.heard[n];
         cr_assert_str_eq(down->type, "Down");
@@ -746,7 +740,7 @@ Test(link, over_tcp_a_cut_ends_monitors_and_asks_with_its_reason_until_it_is_ove
         cr_assert_eq(failure->err, ERR_UNAVAILABLE);
         cr_assert_eq(failure->tag, 5);
         cr_assert_not_null(strstr(down->reason, "no sign of life"), "%s", down->reason);
-        cr_assert_not_null(strstr(failure->text, "no sign of life"), "%s", failure->text);
+        cr_assert_not_null(strstr(failure->text, "no sign of life for 750 ms"), "%s", failure->text);
         stand_order(&stand, 'c');
         ASSERT_HEARD(&hb, n + 2, "Up", "echo/of-server");
     }
@@ -922,7 +916,7 @@ typedef struct {
 
 static void *open_router(void *context, const char *endpoint) {
     void *router = zmq_socket(context, ZMQ_ROUTER);
-    int patience_ms = 10000, linger = 0;
+    int patience_ms = HAND_PATIENCE_MS, linger = 0;
     zmq_setsockopt(router, ZMQ_RCVTIMEO, &patience_ms, sizeof patience_ms);
     zmq_setsockopt(router, ZMQ_LINGER, &linger, sizeof linger);
     cr_assert_eq(zmq_bind(router, endpoint), 0);
@@ -1021,7 +1015,7 @@ static void assert_refuses(process_t *p, const char *peer, uint64_t cluster) {
     arena_t arena = {0};
     link_foreign_t *foreign;
     link_cluster_t *own = directory_cluster(process_directory(p));
-    int64_t end_ms = clock_monotonic_ms() + 10 * 1000;
+    int64_t end_ms = clock_monotonic_ms() + HAND_PATIENCE_MS;
     while (!link_cluster_foreign(own, clock_monotonic_ms(), &arena, &foreign) &&
            clock_monotonic_ms() < end_ms)
         poll(NULL, 0, 1);

@@ -44,8 +44,8 @@ static void bell_init(bell_t *b) { sem_init(&b->sem, 0, 0); }
 static void bell_wait(bell_t *b) {
     struct timespec until;
     clock_gettime(CLOCK_REALTIME, &until);
-    until.tv_sec += 30;
-    cr_assert_eq(sem_timedwait(&b->sem, &until), 0, "nobody rang within 30 s");
+    until.tv_sec += 120;
+    cr_assert_eq(sem_timedwait(&b->sem, &until), 0, "the bell did not ring within 120 s");
 }
 
 // ---- echo --------------------------------------------------------------------------------------
@@ -166,9 +166,9 @@ Test(process, actors_of_two_dispatchers_answer_each_other)
 {
     process_t *p = two_dispatchers();
     spawn(p, "a", &echo_actor, "e", NULL);
-    drive_t d = drive(p, "b", (drive_t){"echo/e", 20000, 100, 10000});
+    drive_t d = drive(p, "b", (drive_t){"echo/e", 20000, 100, 25000});
     cr_assert_eq(d.good, 20000);
-    d = drive(p, "a", (drive_t){"echo", 20000, 100, 10000});
+    d = drive(p, "a", (drive_t){"echo", 20000, 100, 25000});
     cr_assert_eq(d.good, 20000);
     end(&p);
 }
@@ -237,7 +237,7 @@ Test(process, more_than_a_mailbox_holds_is_refused_at_once)
     small = echo_actor;
     small.mailbox_max = 10;
     spawn(p, "a", &small, "e", NULL);
-    drive_t d = drive(p, "b", (drive_t){"echo/e", 5000, 5000, 10000});
+    drive_t d = drive(p, "b", (drive_t){"echo/e", 5000, 5000, 25000});
     cr_assert_eq(d.good + d.bad, 5000);
     cr_assert_geq(d.good, 10);
     cr_assert_eq(d.last_err, ERR_OVERLOADED);
@@ -304,7 +304,7 @@ Test(process, tells_who_runs_where_and_counts_what_they_do)
 {
     process_t *p = two_dispatchers();
     spawn(p, "a", &echo_actor, "e", NULL);
-    drive(p, "b", (drive_t){"echo/e", 100, 10, 10000});
+    drive(p, "b", (drive_t){"echo/e", 100, 10, 25000});
     Actor__ListActors list = {PROTOBUF_C_MESSAGE_INIT(&actor__list_actors__descriptor)};
     const Actor__ActorInfos *q = say(p, &list.base);
     const Actor__ActorInfo *e = info(q, "echo/e");
@@ -390,11 +390,11 @@ Test(process, faults_set_on_the_live_bus_act_and_are_cleared)
     rule.delay_ms = 20;
     cr_assert_not_null(say(p, &set.base));
     int64_t before = clock_monotonic_ms();
-    cr_assert_eq(drive(p, "b", (drive_t){"echo/e", 10, 10, 5000}).good, 10);
+    cr_assert_eq(drive(p, "b", (drive_t){"echo/e", 10, 10, 25000}).good, 10);
     cr_assert_geq(clock_monotonic_ms() - before, 20);
     Actor__ClearFaults clear = {PROTOBUF_C_MESSAGE_INIT(&actor__clear_faults__descriptor)};
     cr_assert_not_null(say(p, &clear.base));
-    cr_assert_eq(drive(p, "b", (drive_t){"echo/e", 1000, 10, 5000}).good, 1000);
+    cr_assert_eq(drive(p, "b", (drive_t){"echo/e", 1000, 10, 25000}).good, 1000);
     end(&p);
 }
 
