@@ -6,11 +6,12 @@
 #
 # Servers and load get real-time priority, where the machine allows it: then other work on a busy
 # machine does not show as waiting time.
+. "$(dirname "$0")/../../scripts/lib/programs.sh"
+need_programs "scripts/packages bench" dnsmasq
 . "$(dirname "$0")/../e2e/lab.sh" > /dev/null
 services=${1:-10000} seconds=${2:-5}
 bench=$BIN/bench_dns
 [ -x "$bench" ] || { echo "build it first: cmake --build build/release --target bench_dns" >&2; exit 2; }
-command -v dnsmasq > /dev/null || { echo "dnsmasq is missing: scripts/packages bench" >&2; exit 2; }
 "$bench" index "$services"
 lab_m1
 m1_up > /dev/null

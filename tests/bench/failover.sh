@@ -7,10 +7,13 @@
 #
 # A quarter of an hour. How far it is, is told on standard error. Swarm's programs are fetched and not installed.
 # Clients are started before the blow: where three masters run, no time is that of a command's start.
-. "$(dirname "$0")/../e2e/masters.sh" > /dev/null
+. "$(dirname "$0")/../../scripts/lib/programs.sh"
 RUNS=${1:-20}; shift || true
 SECTIONS=${*:-actors leaders containers nodes etcd swarm}
 has() { [[ " $SECTIONS " == *" $1 "* ]]; }
+! has etcd || need_programs "scripts/packages bench" etcd etcdctl
+! has swarm || need_programs "scripts/packages bench" busybox
+. "$(dirname "$0")/../e2e/masters.sh" > /dev/null
 
 # ---- the table ---------------------------------------------------------------------------------------------
 NOTICED=() BACK=() # ms, of the row to come

@@ -3,9 +3,10 @@
 # Needs root, h2load (scripts/packages bench) and Traefik, for example from conda-forge.
 #
 #   sudo TRAEFIK=PROGRAM tests/bench/ingress.sh [SECONDS]       5 unless said
-. "$(dirname "$0")/../e2e/lab.sh" > /dev/null
+. "$(dirname "$0")/../../scripts/lib/programs.sh"
 seconds=${1:-5} traefik=${TRAEFIK:-traefik}
-for program in h2load "$traefik"; do command -v "$program" > /dev/null || { echo "$program is missing" >&2; exit 2; }; done
+need_programs "scripts/packages bench, and TRAEFIK=PROGRAM" h2load openssl "$traefik"
+. "$(dirname "$0")/../e2e/lab.sh" > /dev/null
 lab_m1
 # A copy: pages of the program that other clusters of this machine run are not counted as shared.
 mkdir "$WORK/bin" && cp "$BIN"/troupe "$BIN"/troupectl "$WORK/bin/" && BIN=$WORK/bin

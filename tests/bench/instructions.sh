@@ -6,6 +6,8 @@
 #
 # Variables: OBJECTS [500]  BIN=DIR with Troupe's programs [build/release/bin]  KEEP=DIR for callgrind's files
 set -euo pipefail
+. "$(dirname "$0")/../../scripts/lib/programs.sh"
+need_programs "scripts/packages bench" valgrind curl openssl
 here=$(cd "$(dirname "$0")/../.." && pwd)
 declare -A BIN_OF=([now]=${BIN:-$here/build/release/bin})
 BIN_OF[released]=$("$here/tests/build_released" ed129847)

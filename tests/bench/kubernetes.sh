@@ -37,9 +37,8 @@ cluster | operators) parts=("$WORK") ;;
 esac
 [ "${ONLY:-}" = troupe ] || programs+=(kube-apiserver etcd)
 [[ ${ONLY:-} = troupe || ${parts[0]} != cluster ]] || programs+=(kube-scheduler kube-controller-manager)
-for program in "${programs[@]}"; do
-    command -v "$program" > /dev/null || { echo "$program is missing: KUBE_BIN, or scripts/packages bench" >&2; exit 1; }
-done
+. "$(dirname "$0")/../../scripts/lib/programs.sh"
+need_programs "KUBE_BIN, or scripts/packages bench" "${programs[@]}" curl openssl
 
 work=$(mktemp -d /tmp/troupe-kubernetes-XXXXXX)
 pids=() # of the system that is measured

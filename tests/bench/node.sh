@@ -14,9 +14,8 @@
 #            RUNTIME=crun|runc of both [crun]
 [ -x "${KUBE_BIN:-}/kubelet" ] || { sed -n '2,14p' "$0" | sed 's/^# \{0,1\}//' >&2; exit 2; }
 PATH=$KUBE_BIN:$PATH SERVICE_IP=10.96.0.80
-for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubectl etcd; do
-    command -v $name > /dev/null || { echo "$name is missing: KUBE_BIN, or scripts/packages bench" >&2; exit 1; }
-done
+. "$(dirname "$0")/../../scripts/lib/programs.sh"
+need_programs "KUBE_BIN, or scripts/packages bench" kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubectl etcd busybox jq openssl
 export LAB_FILE=1
 [ "${RUNTIME:-crun}" = runc ] || export LAB_CRUN=1
 # shellcheck source=tests/e2e/lab.sh

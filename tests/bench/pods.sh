@@ -7,6 +7,8 @@
 # Variables: ONLY="released packages file"
 #            PROFILE=DIR writes a file of `perf record` for each machine. `perf report --sort comm` has the shares.
 # shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../../scripts/lib/programs.sh"
+[ -z "${PROFILE:-}" ] || need_programs "apt install linux-perf" perf
 . "$(dirname "$0")/../e2e/lab.sh"
 ROUNDS=${1:-3} PODS=20
 read -ra systems <<< "${ONLY:-released packages file}"
