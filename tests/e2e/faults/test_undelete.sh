@@ -175,12 +175,8 @@ check_text "and one that got the policy Retain during its deletion" 'with its vo
 await 30 ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound
 
 await 30 ledger_write; delete_namespace; ctl delete pv share > /dev/null
-kills=0 ms=20
-until t_for KILL "$((ms / 1000)).$(printf %03d $((ms % 1000)))" undelete namespace/shop --yes > "$WORK/undelete.out"; do
-    kills=$((kills + 1)) ms=$((ms + ${UNDELETE_STEP_MS:-150} + ms / 16))
-    [ "$ms" -lt "$(limit_ms 30000)" ] || { cat "$WORK/undelete.out"; break; }
-done
-check "after $kills kills the namespace has every row" until_true 60 ledger_is_whole
+t_killed "an undelete" true undelete namespace/shop --yes
+check "and the namespace has every row" until_true 60 ledger_is_whole
 check "and its deleted volume of another kind" ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound --timeout=30s
 
 # A tool such as Flux creates the claim again, and the pod starts on an empty volume.

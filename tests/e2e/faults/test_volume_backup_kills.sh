@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Backups and restores of volumes are killed at each step, and meet full disks. STEP_MS [800] is the distance between two kills.
+# Backups and restores of volumes are killed ever later, and meet full disks.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 # shellcheck source=tests/e2e/ledger.sh
@@ -10,19 +10,12 @@ ledger_up
 in_pod 'head -c 9000000 /dev/urandom > /a/big'
 echo "{backupInterval: 0s, backupKeep: 2, backupLocation: $WORK/nas}" > "$WORK/m1/config/config.yaml"
 echo RESTIC_PASSWORD=sesame > "$WORK/m1/config/backup.env"
-# Kills each run later than the one before, until one succeeds. AFTER must succeed after each kill.
-sweep() { # AFTER WORD…
-    local ms=100; KILLS=0
-    until t_for KILL "$((ms / 1000)).$(printf %03d $((ms % 1000)))" "${@:2}" > "$WORK/sweep.out"; do
-        KILLS=$((KILLS + 1)) ms=$((ms + ${STEP_MS:-800} + ms / 8))
-        if [ "$ms" -gt 120000 ] || ! until_true 30 "$1" > /dev/null; then sed 's/^/#   /' "$WORK/sweep.out"; return 1; fi
-    done
-}
+pod_writes() { until_true 30 ledger_write; }
 delete_namespace() { ctl delete namespace shop --timeout=90s > /dev/null; await 60 prints_no_line '^pvc-' ctl get pv; }
 
-if sweep ledger_write backup; then ok "after each of $KILLS kills of a backup the pod writes on"; else not_ok "a killed backup"; fi
+KILL_DENSITY=6 t_killed "a backup, whose pod writes on after each kill," pod_writes backup
 delete_namespace
-if sweep true restore --only shop --yes; then ok "a restore ends after $KILLS kills"; else not_ok "a killed restore"; fi
+KILL_DENSITY=6 t_killed "a restore" true restore --only shop --yes
 check "the pod has every row" until_true 90 ledger_is_whole
 
 # ---- full disks ---------------------------------------------------------------------------------------------------

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# `troupe volume move` under writes: what it keeps and refuses, its failures, and a kill at each step.
-# MOVE_STEP_MS [700] is the distance between two kills.
+# `troupe volume move` under writes: what it keeps and refuses, its failures, and kills.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 # shellcheck source=tests/e2e/ledger.sh
@@ -94,15 +93,10 @@ check_text "and the link that has ended" '^new old$' "$(in_pod 'cat /a/state /a/
 check_text "the old copy is in the trash" "trash/$VOLUME +shop/a" "$(t w1 volume list)"
 
 # ---- kills --------------------------------------------------------------------------------------------------------
-# Each run is killed later than the one before. Every other time, the move is given up before the next run.
-kills=0 ms=100
-until t_for KILL "$((ms / 1000)).$(printf %03d $((ms % 1000)))" volume move shop/a w1 --yes > "$WORK/move.out"; do
-    kills=$((kills + 1)) ms=$((ms + ${MOVE_STEP_MS:-700} + ms / 16))
-    [ "$ms" -lt "$(limit_ms 30000)" ] || { cat "$WORK/move.out"; break; }
-    [ $((kills % 2)) = 0 ] || continue
-    until_true 30 t m1 volume move shop/a w2 --yes > /dev/null && until_true 60 runs_on w2 > /dev/null || not_ok "after a kill at $ms ms"
-done
-check "after $kills kills the move ends with every confirmed row" until_true 60 runs_on w1
+# Every other time, the move is given up before the next run.
+give_up() { ((KILLS % 2 == 0)) || { until_true 30 t m1 volume move shop/a w2 --yes && until_true 60 runs_on w2; }; }
+t_killed "a move" give_up volume move shop/a w1 --yes
+check "with every confirmed row" until_true 60 runs_on w1
 check "and leaves nothing" until_true 30 is_tidy
 
 # ---- a full disk; a restore ---------------------------------------------------------------------------------------
