@@ -1,23 +1,30 @@
 # agreement - compares what the nodes of a lab really do with its API, by `troupe check`. lab.sh sources it, and
-# ends each lab with it. A lab that takes its cluster down calls check_agreement before that.
+# ends each lab with it. The check fails if there is nothing to compare. So a lab that takes its cluster down calls
+# check_agreement before that, and then ends_without_cluster.
 # shellcheck shell=bash
+NO_CLUSTER=
+ends_without_cluster() { NO_CLUSTER=$1; } # REASON
 
 # Prints the names of the nodes whose Troupe runs. A node without power may still be Ready.
 running_nodes() {
     local h pid
     for h in "${HOSTS[@]}"; do
-        pid=$(cat "$WORK/$h/run/troupe.pid" 2> /dev/null) && on "$h" kill -0 "$pid" 2> /dev/null &&
-            on "$h" sed -n "s/^node: '\(.*\)'$/\1/p" "$WORK/$h/data/last-start.yaml"
+        pid=$(cat "$WORK/$h/run/troupe.pid" 2> /dev/null) && on "$h" kill -0 "$pid" 2> /dev/null || continue
+        on "$h" pgrep -aP "$pid" | grep -oP ' --node \K\S+' || { echo "$h: Troupe runs, but has no process with a node name" >&2; return 1; }
     done
 }
-# Prints "HOST NODE…": a master that answers, and its running nodes that are Ready.
-nodes_to_compare() {
-    local h nodes
+# Writes "HOST NODE…" to a file: a master that answers, and its running nodes that are Ready. Fails without any.
+find_nodes_to_compare() { # FILE
+    local h running ready
+    running=$(running_nodes) || return
     for h in "${HOSTS[@]}"; do
-        [ -S "$WORK/$h/run/troupe.sock" ] && nodes=$(ctl_on "$h" get nodes --no-headers --request-timeout=5s 2> /dev/null) || continue
-        echo "$h" "$(awk '$2 ~ /^Ready/ {print $1}' <<< "$nodes" | grep -xFf <(running_nodes) | xargs)"
+        [ -S "$WORK/$h/run/troupe.sock" ] || continue
+        ready=$(ctl_on "$h" get nodes --no-headers --request-timeout=5s | awk '$2 ~ /^Ready/ {print $1}' | grep -xFf <(echo "$running")) || continue
+        echo "$h" "$(xargs <<< "$ready")" > "$1"
         return
     done
+    echo "no master answers with a Ready node. Troupe runs on: $(xargs <<< "$running")"
+    return 1
 }
 # Prints the differences and fails, unless each of the nodes agrees or runs another release.
 nodes_agree() { # HOST NODE…
@@ -28,6 +35,14 @@ nodes_agree() { # HOST NODE…
 }
 check_agreement() {
     local words
-    read -ra words < <(nodes_to_compare)
-    if [ ${#words[@]} -gt 1 ]; then check "the nodes agree with the API: ${words[*]:1}" nodes_agree "${words[@]}"; fi
+    until_true 30 find_nodes_to_compare "$WORK/to-compare" > /dev/null ||
+        { not_ok "there are nodes to compare with the API, or the lab calls ends_without_cluster"; return; }
+    read -ra words < "$WORK/to-compare"
+    check "the nodes agree with the API: ${words[*]:1}" nodes_agree "${words[@]}"
+}
+# Benchmarks use labs, too, and end as they like.
+check_last_agreement() {
+    if [[ -z $NO_CLUSTER && ${#HOSTS[@]} -gt 0 && ${0##*/} = test_* ]] || find_nodes_to_compare "$WORK/to-compare" > /dev/null 2>&1; then
+        check_agreement
+    fi
 }

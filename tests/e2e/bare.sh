@@ -14,6 +14,7 @@ bare_new() { # sets FILE, the single file as the hosts see it
 bare_add() { # HOST NUMBER
     local root=$WORK/$1/root
     host_add "$1" "$2"
+    ends_without_cluster "Troupe runs in a root of its own"
     mkdir -p "$root"/{bin,dev,etc/troupe,files,old,proc,run,sys,tmp,var}
     chmod 1777 "$root/tmp"
     cp /bin/busybox "$root/bin"

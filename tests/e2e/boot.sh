@@ -16,6 +16,7 @@ containers() { ctl get pods -o jsonpath='{range .items[*]}{.status.containerStat
 # The machine sees no cgroups but its own. Its network is that of the host, whose first process ends here.
 boot() { # COMMANDS
     power_cut "$BOOTED"
+    ends_without_cluster "systemd runs Troupe in a root of its own"
     mkdir "$WORK/$BOOTED/root"
     cat > "$WORK/$BOOTED/boot" << Y
 set -e

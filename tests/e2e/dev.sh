@@ -3,6 +3,7 @@
 # The user's folder is the current one. Clusters keep their folders in $WORK/tmp.
 lab_new
 host_add h1 11
+ends_without_cluster "troupe dev has folders of its own"
 chmod 711 "$WORK"
 install -d -o 65534 "$WORK/home" "$WORK/tmp"
 install -D -t "$WORK/bin" "$BIN/troupe" "$BIN/troupectl"

@@ -57,6 +57,7 @@ END
 k3s_add() { # HOST NUMBER, from 11
     local h=$1 own=$WORK/$1 setting
     host_add "$h" "$2"
+    ends_without_cluster "Troupe has the default folders, and the lab goes back to k3s"
     mkdir -p "$own"/{bin,etc/{rancher/k3s,troupe,systemd/system/multi-user.target.wants},etc.work,log} \
         "$own"/lib/{troupe/images,rancher/k3s/{agent/cni,storage}}
     lab_kubelet "$h"; lab_long_timeouts "$h"

@@ -17,6 +17,9 @@
 # A failure leaves the logs of all hosts in LOG_DIR [build/log/labs/SCRIPT].
 set -uo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+# shellcheck source=scripts/lib/programs.sh
+. "$here/scripts/lib/programs.sh"
+[ "$(id -u)" -ne 0 ] || need_programs scripts/packages cc curl ip iptables nft nsenter pgrep python3 unshare
 BIN=${TROUPE_BIN:-$here/build/release/bin}
 LAB=tl$$
 NET=172.31.20
@@ -56,11 +59,12 @@ prints_no_line() { # REGEX COMMAND…: it succeeds, and no line of its output ma
     local out
     out=$("${@:2}") && ! grep -E -- "$1" <<< "$out"
 }
+prints_nothing() { prints_no_line . "$@"; } # COMMAND…: check_empty, for use in a condition
 limit_ms() { echo $(($1 > PATIENCE_S * 1000 ? $1 : PATIENCE_S * 1000)); } # MS: this limit on the wall clock, in this run
 limit_s() { echo $(($1 > PATIENCE_S ? $1 : PATIENCE_S)); }              # SECONDS: the same, for a request that must succeed
 check_time() { # WHAT TOOK-MS LIMIT-MS; an empty TOOK-MS means that it never happened
     local limit; limit=$(limit_ms "$3")
-    if [ -n "$2" ] && [ "$2" -le "$limit" ]; then ok "$1 ($2 ms, limit $limit)"; else not_ok "$1 (${2:-more than $limit} ms, limit $limit)"; fi
+    if [ -n "$2" ] && [ "$2" -le "$limit" ]; then ok "$1 ($2 ms, limit $limit$([ "$limit" = "$3" ] || echo "; soak checks $3"))"; else not_ok "$1 (${2:-more than $limit} ms, limit $limit)"; fi
 }
 now_ms() { local t=${EPOCHREALTIME/[.,]/}; echo "${t%???}"; }
 # until_true SECONDS COMMAND…: try again and again; prints the milliseconds it took.
@@ -270,7 +274,7 @@ keep_logs() {
 cgroups_of_lab() { find /sys/fs/cgroup -depth -type d -path "*/$LAB-*" 2> /dev/null; }
 lab_done() {
     local code=$? h job shell=$BASHPID
-    [ "$FAILURES$code" != 00 ] || check_agreement
+    [ "$FAILURES$code" != 00 ] || check_last_agreement
     trap '' PIPE INT TERM # the clean-up ends also without a reader of its output
     # The number of a job or a host that has ended may belong to another process by now.
     for job in "${JOBS[@]}"; do grep -qsx "PPid:.$shell" "/proc/$job/status" && kill "$job" 2> /dev/null; done

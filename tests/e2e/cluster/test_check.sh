@@ -7,7 +7,7 @@ for h in m1 w1; do lab_kubelet $h; done
 # Long enough for a busy machine; the last check waits for it.
 printf 'kind: Controllers\nnodeSilentAfter: 5s\nnodeUnheardAfter: 60s\n' > "$WORK/m1/config/controllers.yaml"
 run_check() { local h=$1; shift; cluster "$h" check "$@" 2>&1; echo "exit $?"; }
-is_clean() { ! ctl get namespace troupe-check && [ -z "$(ctl get pods -A -o name)" ]; }
+is_clean() { ! ctl get namespace troupe-check && prints_nothing ctl get pods -A -o name; }
 
 # ---- before a start ----------------------------------------------------------------------------------------------
 said=$(run_check m1 --master)

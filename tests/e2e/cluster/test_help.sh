@@ -5,6 +5,7 @@ lab_new
 host_add n1 11
 images || exit 1
 lab_kubelet n1
+ends_without_cluster "the examples use the default folders, in a mount namespace of their own"
 
 for tool in troupe troupectl; do
     "$BIN/$tool" --help | awk '/^Flags/ {exit} /^  [a-z]/ && $1 != "troupectl" && $1 != "troupe" {print $1}' | while read -r verb; do

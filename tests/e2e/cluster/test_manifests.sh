@@ -2,6 +2,7 @@
 # The folder of manifests on two masters: applied at the start, followed, and pruned.
 . "$(dirname "$0")/../lab.sh"
 lab_new; host_add m1 11; host_add m2 12
+ends_without_cluster "the hosts have no images, so no node is Ready"
 for h in m1 m2; do lab_kubelet $h; lab_long_timeouts $h; done
 export CTL_HOST=m1
 one=$WORK/m1/config/manifests two=$WORK/m2/config/manifests

@@ -124,6 +124,6 @@ on m1 setpriv --reuid 1234 --regid 1234 --clear-groups test -x "$WORK/m1/run/par
 on m1 kill -9 "$(tr -dc 0-9 < "$WORK/m1/run/troupe.pid")"
 check "after SIGKILL of the parent another start works" up
 took=$(until_true 10 api_answers) && ok "and the API answers ($took ms)" || not_ok "and the API answers"
-check_agreement
+check_agreement; ends_without_cluster "Troupe is stopped"
 check_text "troupe down stops it" "^stopped" "$(troupe m1 down --run-dir "$WORK/m1/run")"
 check_text "no process is left" "^0$" "$(on m1 pgrep -cf 'troupe actor-process')"

@@ -61,7 +61,7 @@ for folder in "$released"/*/; do
     check_text "$release: it gets no new network feature" '^off off off routes off$' \
         "$(ctl get configmap troupe-network -n kube-system -o 'jsonpath={.data.loadBalancer} {.data.ingress} {.data.policies} {.data.podNetwork} {.data.kubeletPort}')"
     check "$release: its manifest is applied" ctl apply -f "$folder/manifest.yaml"
-    check_agreement
+    check_agreement; ends_without_cluster "each cluster is stopped"
     down > /dev/null
 
     new_data

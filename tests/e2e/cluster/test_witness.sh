@@ -3,6 +3,7 @@
 # witness never leads for long and holds no keys, and the master that comes back has everything.
 . "$(dirname "$0")/../lab.sh"
 lab_new
+ends_without_cluster "the hosts have no images, so no node is Ready"
 host_add m1 11; host_add m2 12; host_add w1 13
 declare -A NODE=([m1]=master-1 [m2]=master-2 [w1]=witness)
 keys=$WORK/keys; mkdir -p "$keys"

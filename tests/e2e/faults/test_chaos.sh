@@ -26,7 +26,7 @@ answers() { from_lan curl -fsS --max-time 2 -o /dev/null "http://$IP:$port/"; }
 until_true 10 answers > /dev/null || { not_ok "the service answers"; exit 1; }
 
 # ---- single faults -----------------------------------------------------------------------------------
-listed() { ctl chaos list 2> /dev/null | grep -o "^f-[^ /]*" | sort -u | wc -l; } # a fault has a row for each process
+listed() { local all; all=$(ctl chaos list 2> /dev/null) && grep -o "^f-[^ /]*" <<< "$all" | sort -u | wc -l; } # a fault has a row for each process
 none_listed() { [ "$(listed)" = 0 ]; }
 restarts() { ctl get actors --no-headers | awk -v a="$1" '$1 == a { print $3, $0 }'; }
 check_text "kill says what it did" "^Killed scheduler/m1 \(fault f-[0-9a-f]+\)\.$" "$(ctl chaos kill scheduler)"
@@ -131,7 +131,7 @@ until_true 20 phase_is rolling-impossible Completed > /dev/null && ok "the secon
 check_text "the verdict on what cannot be: Failed, with the reason" "^Failed before the first fault: $IP:1 does not answer$" \
     "$(ctl get experiment rolling-impossible -o jsonpath='{.status.verdict} {.status.message}')"
 check_text "report as JSON" '"verdict": "Failed"' "$(ctl chaos report rolling-impossible -o json)"
-check_text "its witness is gone" "^0$" "$(ctl get configmaps -n kube-system -o name | grep -c /chaos-)"
+check "its witness is gone" prints_no_line /chaos- ctl get configmaps -n kube-system -o name
 check "experiments are deleted like anything" ctl delete experiment rolling rolling-impossible
 
 # The whole cluster is one process: this strike kills who makes it, and who would hear of it.

@@ -207,7 +207,7 @@ check_text "it has no former master" '^0$' "$(grep -c 'On the former' <<< "$said
 check_text "status asks for the rotation that was lost" 'old key, or none: sudo troupe rotate secrets' "$(t m1 status)"
 check "a later backup is restored" t m1 restore "$WORK/late.backup" --yes
 check "and brings its keys" cmp "$WORK/late.keys" "$DATA/pki/secrets.keys"
-check_text "so status asks no more" '^0$' "$(t m1 status | grep -c 'troupe rotate')"
+check "so status asks no more" prints_no_line 'troupe rotate' t m1 status
 check_text "a start with another data folder founds nothing" "has its data in $DATA, .*--data $DATA" \
     "$(troupe m1 up -d --data "$WORK/m1/other" --run-dir "$WORK/m1/other-run" --config-dir "$WORK/m1/config" 2>&1)"
 check_text "nor does init" "has its data in $DATA, " "$(troupe m1 init --data "$WORK/m1/other" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" 2>&1)"
@@ -262,7 +262,7 @@ check "status names that master" until_true 60 status_says m1 'keys of master m3
 down m3; rm -r "$WORK/m3/data/pki"; cp -a "$DATA/pki" "$WORK/m3/data"; forget_keys
 check "it starts with the folder of another master" t m3 up -d
 check "no Secret was stored with the foreign key" ctl get secrets -A
-check_text "and status names it no more" '^0$' "$(t m1 status | grep -c 'keys of master')"
+check "and status names it no more" prints_no_line 'keys of master' t m1 status
 
 # ---- too few masters have their data
 down m1; down m2; down m3; rm -r "$WORK/m3/data/store"; t m3 up -d --wait 1 > /dev/null

@@ -87,7 +87,7 @@ check "a lost folder of machines is restored with the keys" test -s "$CONFIG/mac
 check "so is an empty topology" t up -d
 
 # ---- a restore at another address ---------------------------------------------------------------------------------------
-check_agreement
+check_agreement; ends_without_cluster "Troupe is stopped"
 await 30 t backup "$WORK/early.backup"
 mkdir -p "$CONFIG/manifests"; echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: later}}' > "$CONFIG/manifests/later.yaml"
 await 30 t backup "$WORK/later.backup"

@@ -28,7 +28,7 @@ kill_at_each_step "rotate secrets" remember again m1 "${rotate[@]}" secrets
 
 finish_first() { on m1 "${rotate[@]}" "$WHAT" --finish --force && remember; }
 begin_first() { on m1 "${rotate[@]}" "$WHAT"; }
-finished() { on m1 "$@" && serves && ! troupe m1 status "${folders[@]}" | grep "rotate $WHAT"; }
+finished() { on m1 "$@" && serves && prints_no_line "rotate $WHAT" troupe m1 status "${folders[@]}"; }
 for WHAT in service-accounts ca; do
     FILE=$([ $WHAT = ca ] && echo ca.key || echo sa.key)
     begin() { finish_first && cp "$WORK/m1/data/pki/ca.crt" "$WORK/first.crt"; }

@@ -2,6 +2,7 @@
 # One address for the API on three masters: it moves after a power cut, a freeze and a cut cable.
 . "$(dirname "$0")/../lab.sh"
 lab_new
+ends_without_cluster "the hosts have no images, so no node is Ready"
 for i in 1 2 3; do host_add "m$i" "1$i"; lab_kubelet "m$i"; lab_long_timeouts "m$i"; done
 export CTL_HOST=m1
 VIP=$NET.100

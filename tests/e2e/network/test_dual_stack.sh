@@ -46,7 +46,7 @@ check_services() { # MODE
 check_services iptables
 check "the health check answers by IPv6" who_ask lan "[$W2]:$(field_of service/local .spec.healthCheckNodePort)"
 network services=nftables > /dev/null
-uses_nftables() { on "$1" nft list table ip6 troupe_services && ! on "$1" ip6tables-save -t nat | grep -c KUBE-SVC; }
+uses_nftables() { on "$1" nft list table ip6 troupe_services && prints_no_line KUBE-SVC on "$1" ip6tables-save -t nat; }
 for h in m1 w1 w2; do await 20 uses_nftables $h; done
 check_services nftables
 names() { ctl exec a -- nslookup -type=aaaa "$1.default.svc.cluster.local" 2>&1; }

@@ -189,7 +189,7 @@ ctl chaos resume policy/w2 > /dev/null
 check_first_packets late
 
 # ---- services in the nftables mode ------------------------------------------------------------------
-has_only_nftables() { ! on w1 iptables-save -t nat | grep KUBE-SVC; }
+has_only_nftables() { prints_no_line KUBE-SVC on w1 iptables-save -t nat; }
 network services=nftables
 await 20 has_only_nftables
 allowed "with services=nftables, a selected pod passes through a service" web service 99

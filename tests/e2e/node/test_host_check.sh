@@ -256,7 +256,7 @@ eventually "without both the node is Ready" m1_ready
 eventually "and its pods work" gets_page
 
 # ---- disks that containers cannot use, and a sandbox that cannot start --------------------------------
-check_agreement
+check_agreement; ends_without_cluster "Troupe is stopped"
 check "the cluster stops" troupe m1 down --run-dir "$WORK/m1/run"
 power_cut m1; host_power_on m1
 mv "$WORK/m1/data/containerd" "$WORK/containerd"

@@ -106,6 +106,8 @@ check "the reset of scripts/down" on_data new reset --yes --delete-data
 check "deletes the cluster's files" test ! -e "$M/new/pki"
 check "and keeps volumes behind a link, and other files" ls "$M/large/volumes/pvc-1" "$M/new/notes"
 
+ends_without_cluster "the machine is reset"
+
 # ---- a reset of a folder that was never Troupe's
 for name in registry pki volumes; do
     mkdir -p "$M/$name.srv/$name"; echo theirs > "$M/$name.srv/$name/ca.crt"

@@ -94,7 +94,7 @@ check "the logs of removed containers go" until_true 90 logs_are crash '^[1-9].l
 ctl delete pod crash --wait=false > /dev/null
 
 # ---- containerd hangs; a new kubelet finds it so
-check_agreement
+check_agreement; ends_without_cluster "Troupe is stopped"
 containerd=$(cut -d' ' -f1 "$WORK/m1/run/containerd.pid")
 on m1 kill -STOP "$containerd"
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null

@@ -111,5 +111,5 @@ check "an error of containerd that is too long to send fails its pod" until_true
 ctl exec "$long" -- touch /tmp/end
 wait "$session"; check_text "and does not end a call of another pod" '^0$' $?
 check "both can be deleted" ctl delete pod wordy "$long" --timeout=60s
-check_agreement
+check_agreement; ends_without_cluster "the node is stopped"
 check "critical pods get no more than the whole time of a shutdown" timeout 60 nsenter -t "${INIT_PID[m1]}" -m -n -p "$BIN/troupe" node stop --run-dir "$WORK/m1/run"

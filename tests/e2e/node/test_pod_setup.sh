@@ -109,7 +109,7 @@ check "a failed probe whose child outlives the timeout restarts its container" u
 # A subPath is a mount below the data folder, which is a link here.
 pod part "volumes: [{name: v, hostPath: {path: $volumes}}]," "volumeMounts: [{name: v, mountPath: /v, subPath: $kept}]," 'sleep 999'
 await 60 has part phase Running
-check_agreement
+check_agreement; ends_without_cluster "the machine is reset"
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
 check_text "reset names the volumes that it keeps" "volumes stay: 1 in $volumes.* in the trash: 1;" "$(cluster m1 reset --yes | xargs -d '\n')"
 # The switch "hang" has mounted the user's share "nas", which stays.

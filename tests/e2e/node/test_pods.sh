@@ -169,7 +169,7 @@ check "it is deleted" ctl delete pod writer
 ctl create -f "$WORK/reader.yaml" > /dev/null; ready reader
 check_text "the next pod finds what it wrote" '^kept$' "$(inside reader cat /v/file)"
 ctl delete pod reader > /dev/null; ctl delete pvc data > /dev/null
-no_volumes() { [ -z "$(ls "$WORK/m1/data/volumes")" ] && [ -z "$(ctl get pv -o name)" ]; }
+no_volumes() { prints_nothing ls "$WORK/m1/data/volumes" && prints_nothing ctl get pv -o name; }
 check "the volume goes with its claim" until_true 20 no_volumes
 
 # ---- the order of reports ---------------------------------------------------------------------------

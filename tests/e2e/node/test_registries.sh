@@ -155,7 +155,7 @@ long_user() { # NAME BYTES
 }
 long_user long 2000 > "$folder/long.tar"
 check "an image with a very long user name is refused" is_refused long lab.test/long:1 'its USER has more than'
-check "and deleted" test -z "$(id_of lab.test/long:1)"
+check_empty "and deleted" id_of lab.test/long:1
 long_user huge 17000000 | on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io images import - > /dev/null
 has_no_list() { ! image list; }
 await 20 has_no_list

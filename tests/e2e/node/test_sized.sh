@@ -109,7 +109,7 @@ start_hang w1 "$nas"; touch "$WORK/w1/run/volumes/changed"
 ctl delete pod five > /dev/null; ctl delete pvc data > /dev/null
 check "a volume that hangs does not hold up the deletion of another" until_true 60 test ! -e "$image"
 end_hang "$nas"; await 60 prints_no_line "$nas" on w1 cat /proc/mounts; ctl delete pvc nas > /dev/null
-is_gone() { [ -z "$(ls "$VOLUMES")$(ctl get pv -o name)" ] && [ "$(loops)" = 0 ]; }
+is_gone() { prints_nothing ls "$VOLUMES" && prints_nothing ctl get pv -o name && [ "$(loops)" = 0 ]; }
 check "deleting the claim removes the folder and the loop device" until_true 60 is_gone
 
 # ---- local volumes on devices: a blank one, and one whose superblock is lost
