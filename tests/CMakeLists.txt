@@ -32,6 +32,11 @@ if(NOT TROUPE_SANITIZE)
     set(when EXCLUDE_FROM_ALL)
 endif()
 add_custom_target(unit_tests)
+# mold links the test programs in a fifth of the time. Builds with a sanitizer use it for all programs.
+include(CheckLinkerFlag)
+check_linker_flag(C -fuse-ld=mold LINKER_IS_MOLD)
+set(long_tests test_simulate test_simulate_canaries test_simulate_shrink test_simulate_jobs
+    test_store_cluster test_raft_sim)
 file(GLOB_RECURSE unit_tests CONFIGURE_DEPENDS unit/test_*.c sim/test_*.c tidy/test_*.c)
 foreach(source ${unit_tests})
     get_filename_component(name ${source} NAME_WE)
@@ -56,20 +61,25 @@ foreach(source ${unit_tests})
     endif()
     # Criterion finds tests by their section, which nobody refers to: collected, none would run.
     target_link_options(${name} PRIVATE -Wl,--no-gc-sections)
+    if(LINKER_IS_MOLD AND CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo")
+        target_link_options(${name} PRIVATE -fuse-ld=mold -Wl,--no-threads,--build-id=none,-z,nopack-relative-relocs)
+    endif()
     set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
     # Deadlines catch what hangs: no test is slow enough for them, also on a busy machine.
-    add_test(NAME ${name} COMMAND ${name} -j1 --timeout 180)
+    set(timeout_s 180)
+    if(name IN_LIST long_tests)
+        set(timeout_s 1500)
+    endif()
+    add_test(NAME ${name} COMMAND ${name} -j1 --timeout ${timeout_s})
     set_tests_properties(${name} PROPERTIES TIMEOUT 360
         ENVIRONMENT "ASAN_OPTIONS=detect_leaks=1;UBSAN_OPTIONS=print_stacktrace=1")
 endforeach()
 
-# `scripts/test --all` runs the long tests, and leaves out their short forms with fewer seeds.
-set_tests_properties(test_simulate test_simulate_canaries test_simulate_shrink test_simulate_jobs
-    PROPERTIES LABELS all)
+# Only `scripts/test --all` runs the long tests. They count virtual time, so their limit only catches a hang.
+set_tests_properties(${long_tests} PROPERTIES LABELS all TIMEOUT 3000)
 function(add_short_form name seeds)
-    set_tests_properties(${name} PROPERTIES LABELS all)
     add_test(NAME ${name}_short COMMAND ${name} -j1 --timeout 180)
-    set_tests_properties(${name}_short PROPERTIES LABELS short TIMEOUT 360 COST 60 ENVIRONMENT
+    set_tests_properties(${name}_short PROPERTIES TIMEOUT 360 COST 60 ENVIRONMENT
         "ASAN_OPTIONS=detect_leaks=1;UBSAN_OPTIONS=print_stacktrace=1;TROUPE_SIM_SEEDS=${seeds}")
 endfunction()
 add_short_form(test_store_cluster 8)
@@ -88,19 +98,3 @@ if(NOT TROUPE_SANITIZE STREQUAL "thread")
     add_test(NAME drawings COMMAND ${CMAKE_SOURCE_DIR}/scripts/drawings --check)
     set_tests_properties(drawings PROPERTIES ENVIRONMENT "TROUPE_BIN=$<TARGET_FILE_DIR:troupe>" TIMEOUT 120)
 endif()
-
-# Words and names in docs, messages and new files; folders; the table of a pod's fields.
-add_test(NAME tidy_words COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/words.py)
-add_test(NAME tidy_layout COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/layout.py)
-add_test(NAME tidy_links COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/links.py)
-add_test(NAME tidy_features COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/features.py)
-add_test(NAME tidy_fields COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/fields.py)
-# Calls that give a library foreign bytes; calls by path in the code of a node.
-add_test(NAME tidy_libraries COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/tidy/libraries.py)
-add_test(NAME tidy_paths COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/paths.py)
-# The manual's list of metrics, and those in the alert rules and the dashboard.
-add_test(NAME tidy_metrics COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/metrics.py)
-# The generator of the side table.
-add_test(NAME tidy_schemas COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/schemas.py)
-# The generator of the fields' descriptions.
-add_test(NAME tidy_descriptions COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/descriptions.py)

@@ -1,4 +1,4 @@
-# Runs the README's test command in Debian 12. The labs make namespaces, cgroups and mounts, so the
+# Runs .ci/run in Debian 12. The labs make namespaces, cgroups and mounts, so the
 # container is privileged. /tmp is a volume, since containerd cannot keep its layers on an overlay.
 name: test
 on:
@@ -21,7 +21,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - run: git config --global --add safe.directory "$PWD" && CI=true scripts/test
+      - run: git config --global --add safe.directory "$PWD" && .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
