@@ -5,6 +5,7 @@
 # shellcheck source=tests/e2e/kill_steps.sh
 . "$here/tests/e2e/kill_steps.sh"
 lab_new
+ends_without_cluster "the hosts have no images, so no node is Ready"
 host_add m1 11; host_add m2 12; host_add spare 13
 for h in "${HOSTS[@]}"; do lab_kubelet "$h"; lab_long_timeouts "$h"; done
 export CTL_HOST=m1

@@ -8,6 +8,7 @@
 . "$(dirname "$0")/../lab.sh"
 ALONE=${SOAK:-8} THREE=${SOAK:-32} CLIENTS=${CLIENTS:-16}
 lab_new
+ends_without_cluster "it has only members of the store"
 host_add m1 11; host_add m2 12; host_add m3 13; host_add m4 14
 SEED=${SEED:-1}; DRAW_STATE=$SEED
 LEASES=$([ $((SEED % 2)) = 1 ] && echo true || echo false)

@@ -165,3 +165,17 @@ Test(elections, a_renewal_counts_before_the_watch_has_named_the_leader)
     play(story, LENGTH_OF(story));
     ASSERT_NO_LEAKS();
 }
+
+Test(elections, a_leader_may_not_rest_while_another_candidate_waits)
+{
+    elections_t all = {0};
+    election_t *one = elections_of(&all, "scheduler");
+    election_learn(one, 1, "a", 1, 0);
+    cr_expect_eq(election_ask(one, "a", 1, 1, 10), ELECTION_ANSWER);
+    cr_expect(election_allow_rest(one, false, 10));
+    cr_expect_eq(election_ask(one, "b", 1, 1, 20), ELECTION_HOLD);
+    cr_expect_not(election_allow_rest(one, false, 30));
+    cr_expect(election_allow_rest(one, false, 20 + ELECTION_OPPOSED_MS));
+    elections_done(&all);
+    ASSERT_NO_LEAKS();
+}

@@ -273,6 +273,16 @@ Test(gc_plan, an_object_of_another_namespace_does_not_hold_an_owner)
     ASSERT_NO_LEAKS();
 }
 
+Test(gc_plan, orphaning_changes_no_object_of_another_namespace)
+{
+    world_t w = {0};
+    put(&w, "rs1", DELETING("orphan"));
+    put(&w, "p1", OWNED_BY(0, "rs1") "metadata.namespace=other");
+    EXPECT(&w, "rs1", "patch rs1 {\"metadata\":{\"finalizers\":[]}}\n");
+    end_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(gc_plan, a_name_made_anew_is_another_object)
 {
     world_t w = {0};

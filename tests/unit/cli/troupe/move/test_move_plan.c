@@ -137,3 +137,33 @@ Test(move_plan, a_node_gets_no_volume_by_taking_the_host_name_of_another)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(move_plan, a_pod_reaches_a_host_path_directly_or_through_its_claim)
+{
+    static const char *const rows[][2] = {
+        {"volumeSource.hostPath.path=/direct", "/direct"},
+        {"volumeSource.persistentVolumeClaim.claimName=on-host", "/shared"},
+        {"volumeSource.persistentVolumeClaim.claimName=on-nfs", "none"},
+        {"volumeSource.persistentVolumeClaim.claimName=missing", "none"},
+    };
+    static const char *const volumes[][2] = {{"on-host", "hostPath.path=/shared"},
+                                             {"on-nfs", "nfs.path=/export"}};
+    arena_t arena = {0};
+    move_view_t view = {0};
+    for (size_t i = 0; i < LENGTH_OF(volumes); i++) {
+        add(&arena, &view.claims,
+            build(&arena, persistentvolumeclaim_kind.type,
+                  arena_printf(&arena, "metadata.name=%1$s; spec.volumeName=%1$s", volumes[i][0])));
+        add(&arena, &view.volumes,
+            build(&arena, persistentvolume_kind.type,
+                  arena_printf(&arena, "metadata.name=%s; spec.persistentVolumeSource.%s",
+                               volumes[i][0], volumes[i][1])));
+    }
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const char *path =
+            move_plan_host_path(&view, build(&arena, &core__volume__descriptor, rows[i][0]));
+        cr_expect_str_eq(path ? path : "none", rows[i][1], "%s", rows[i][0]);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -341,6 +341,18 @@ Test(data_record, a_lost_configuration_file_turns_no_protection_off)
     bench_close(&b);
 }
 
+Test(data_record, a_line_of_a_store_that_is_cut_short_names_no_store)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    text_t record = {.arena = &b.arena};
+    cr_assert_eq(fs_read(at(&b, "data/in-use"), 1 << 16, &record, NULL), ERR_OK);
+    text_addf(&record, "store %016x %s", 7, at(&b, "data")); // without "/store\n"
+    cr_assert_eq(fs_write(at(&b, "data/in-use"), record.at, record.len, NULL), ERR_OK);
+    cr_expect_eq(data_record_check_stopped(&b.topology.vars, &b.why), ERR_OK, "%s", b.why.text);
+    bench_close(&b);
+}
+
 // ---- disks --------------------------------------------------------------------------------------
 static void enter_own_mounts(void) {
     if (unshare(CLONE_NEWNS)) cr_skip_test("needs root");

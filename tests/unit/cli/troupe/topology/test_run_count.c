@@ -46,3 +46,22 @@ Test(run_count, a_run_without_volumes_has_nothing_to_hide)
     put_old_volumes();
     cr_expect_eq(run_count_check(data, record, "", NULL), ERR_OK);
 }
+
+Test(run_count, a_start_writes_its_count_into_the_folder)
+{
+    cr_expect_eq(run_count_read(data), 0);
+    const char *record = raised("", RUN_COUNT_START);
+    const int64_t first = run_count_read(data);
+    cr_expect_gt(first, 0);
+    (void)raised(record, RUN_COUNT_STOP);
+    cr_expect_gt(run_count_read(data), first);
+}
+
+Test(run_count, a_stop_does_not_accept_a_copy_that_has_taken_the_place_of_the_folder)
+{
+    cr_assert_eq(fs_make_dirs(path_of("volumes"), 0700, NULL), ERR_OK);
+    const char *record = raised("", RUN_COUNT_START);
+    cr_assert_eq(rename(path_of("volumes"), path_of("lost-disk")), 0);
+    put_old_volumes();
+    cr_expect_eq(run_count_check(data, raised(record, RUN_COUNT_STOP), "", NULL), ERR_NOT_FOUND);
+}
