@@ -216,6 +216,7 @@ refused_fast() { local s; s=$(now_ms); fetch 30000 && return 1; [ $(($(now_ms) -
 took=$(until_true 5 refused_fast) && ok "a service without endpoints refuses at once" || not_ok "a service without endpoints refuses at once"
 
 # ---- stop and reset: nothing is left --------------------------------------------------------------------
+check "the DNS server makes its deleted Service again" until_true 90 ctl get service kube-dns -n kube-system
 check_agreement; ends_without_cluster "the machine is reset"
 check "troupe down" troupe m1 down --run-dir "$WORK/m1/run"
 check "troupe reset" troupe m1 reset --yes --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --cgroup-root "/$LAB-m1" --node m1

@@ -6,6 +6,7 @@ lab_cluster 1
 mkdir "$WORK/static" "$WORK/out"
 ctl run first --image=busybox --dry-run=client -o yaml -- sleep 999 | sed 's/^spec:/&\n  nodeName: w1/' | ctl apply -f - > /dev/null
 await 60 ctl exec first -- true
+check_agreement; ends_without_cluster "the master is stopped"
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
 echo "staticPodPath: $WORK/static" >> "$WORK/w1/config/kubelet.yaml"
 echo "{apiVersion: v1, kind: Pod, metadata: {name: alone}, spec: {volumes: [{name: out, hostPath: {path: $WORK/out}}], containers: [
