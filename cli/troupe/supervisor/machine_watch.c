@@ -293,6 +293,11 @@ static void watch_addresses(machine_watch_t *w) {
     bool is_awaited = streq(vars->node_ip, NODE_ADDRESS_NONE) &&
                       !last_start_load(&arena, vars->data, &last, NULL) &&
                       last.vars.node_ip_is_detected;
+    if (is_awaited && !streq(last.vars.node_ip, NODE_ADDRESS_NONE))
+        log_warn("troupe",
+                 "this machine lacks its address %s, and uses " NODE_ADDRESS_NONE " until it has "
+                 "one. To take that of the default route now, start with --node-ip auto",
+                 last.vars.node_ip);
     node_address_init(&w->address, vars->node_home, is_awaited ? last.vars.node_ip : vars->node_ip);
     arena_done(&arena);
     w->netlink_fd = netlink_watch_open(NETLINK_WATCH_ROUTES_AND_ADDRESSES);

@@ -16,7 +16,8 @@ static bool parse_home(const char *text, node_home_t *ret) {
     if (!cidr_parse(range, &cidr)) return false;
     range[strcspn(range, "/")] = '\0';
     set_address(ret->ip, range);
-    snprintf(ret->device, sizeof ret->device, "%s", device);
+    ret->is_shared = has_suffix(device, NODE_HOME_SHARED);
+    snprintf(ret->device, sizeof ret->device, "%.*s", (int)strcspn(device, " "), device);
     ret->bits = cidr.bits;
     return true;
 }
@@ -24,7 +25,8 @@ static bool parse_home(const char *text, node_home_t *ret) {
 void node_home_print(const node_home_t *home, char out[static NODE_HOME_SIZE]) {
     *out = '\0';
     if (*home->device)
-        snprintf(out, NODE_HOME_SIZE, "%s/%d %s", home->ip, home->bits, home->device);
+        snprintf(out, NODE_HOME_SIZE, "%s/%d %s%s", home->ip, home->bits, home->device,
+                 home->is_shared ? NODE_HOME_SHARED : "");
 }
 
 static bool has_subnet(const char *ip, int bits) { return bits < 8 * (int)ip_len(ip_parse(ip)); }
@@ -33,15 +35,20 @@ static bool is_on_home_device(const node_home_t *home, const own_address_t *one)
     return streq(one->device, home->device);
 }
 
+static bool is_in_home_subnet(const node_home_t *home, const own_address_t *one) {
+    return cidr_contains((cidr_t){ip_parse(home->ip), home->bits}, ip_parse(one->ip));
+}
+
 // ---- candidates ---------------------------------------------------------------------------------
-// kube-vip, keepalived and Troupe add a floating address without a subnet. So do VPNs and some
-// clouds for the machine's own address, but then the default route or the home has that form.
+// kube-vip, keepalived and Troupe add a floating address of the home's subnet, with the longest
+// prefix. VPNs and some clouds give the machine's own address that prefix, too, but with a route.
 static bool is_candidate(const node_home_t *home, const own_addresses_t *machine,
                          const own_address_t *one) {
     const bool is_of_route = streq(one->ip, machine->of_route);
     if (own_address_is_link_local(one->ip)) return false;
     if (is_on_home_device(home, one))
-        return has_subnet(one->ip, one->bits) || !has_subnet(home->ip, home->bits);
+        return has_subnet(one->ip, one->bits) || !has_subnet(home->ip, home->bits) ||
+               (is_of_route && !is_in_home_subnet(home, one));
     return is_of_route || (one->is_usable && (has_subnet(one->ip, one->bits) || !*home->ip));
 }
 
@@ -65,10 +72,14 @@ static const own_address_t *next_home(const node_address_t *a, const own_address
     if (!best || !*home->ip) return best;
     const bool is_of_route = streq(best->ip, machine->of_route);
     if (!*home->device) return is_of_route ? best : NULL;
-    if (home->is_shared || !is_on_home_device(home, best)) return NULL;
-    const bool is_in_subnet =
-        cidr_contains((cidr_t){ip_parse(home->ip), home->bits}, ip_parse(best->ip));
-    return is_of_route || is_in_subnet || !own_addresses_find(machine, a->current) ? best : NULL;
+    if (!is_on_home_device(home, best)) return NULL;
+    const own_address_t *current = own_addresses_find(machine, a->current);
+    const bool is_in_subnet = is_in_home_subnet(home, best);
+    // An address that shared the interface is no new lease. The node takes it after the wait, so
+    // one that comes after that is new.
+    const bool is_new = home->is_shared ? current && best != current && is_of_route && is_in_subnet
+                                        : !current || is_of_route || is_in_subnet;
+    return is_new ? best : NULL;
 }
 
 static void set_home(node_home_t *home, const own_addresses_t *machine, const own_address_t *to) {

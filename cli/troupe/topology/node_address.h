@@ -15,10 +15,11 @@
 #include "runtime/linux/own_address.h"
 
 #define NODE_ADDRESS_NONE "127.0.0.1" // for a machine that starts without its address
+#define NODE_HOME_SHARED  " shared"
 
 enum {
     NODE_ADDRESS_WAIT_MS = 60 * 1000,
-    NODE_HOME_SIZE = OWN_ADDRESS_SIZE + sizeof "/128" + OWN_DEVICE_SIZE,
+    NODE_HOME_SIZE = OWN_ADDRESS_SIZE + sizeof "/128" + OWN_DEVICE_SIZE + sizeof NODE_HOME_SHARED,
 };
 
 typedef struct {
@@ -42,5 +43,5 @@ void node_address_init(node_address_t *a, const char *home, const char *current)
 // Applies the rules; a->current is the result, and stays as it was if no rule applies. Returns when
 // to call again although the machine has not changed; INT64_MAX: never.
 int64_t node_address_step(node_address_t *a, const own_addresses_t *machine, int64_t now_ms);
-// Writes "IP/BITS DEVICE", or "" if the interface is not known.
+// Writes "IP/BITS DEVICE[ shared]", or "" if the interface is not known.
 void node_home_print(const node_home_t *home, char out[static NODE_HOME_SIZE]);

@@ -75,7 +75,7 @@ Test(node_address, the_next_lease_of_its_interface_is_taken_at_once)
         {3000, "*eth1=10.1.0.5 eth0=192.168.7.6", "192.168.7.6"},
         {4000, "*eth0=10.0.0.5 eth0=192.168.7.6", "192.168.7.6"},
     };
-    CHECK(NULL, NULL, rows, "192.168.7.6/24 eth0");
+    CHECK(NULL, NULL, rows, "192.168.7.6/24 eth0 shared");
 }
 
 Test(node_address, a_short_gap_does_not_move_it_to_a_vpn)
@@ -132,7 +132,22 @@ Test(node_address, a_further_address_of_its_interface_is_no_new_lease)
         {60002, "*eth0=10.0.0.200", "10.0.0.200"},
         {60003, "*eth0=10.0.0.200 eth0=10.0.0.5", "10.0.0.5"},
     };
-    CHECK(NULL, NULL, rows, LAN_HOME);
+    CHECK(NULL, NULL, rows, LAN_HOME " shared");
+}
+
+Test(node_address, a_static_address_of_its_interface_does_not_replace_a_late_lease)
+{
+    static const address_row_t same[] = {
+        {20000, "eth0=10.9.0.5", "10.0.0.5", 60000},
+        {60000, "eth0=10.9.0.5", "10.9.0.5"},
+        {90000, "eth0=10.9.0.5 *eth0=10.0.0.5", "10.0.0.5"},
+    };
+    static const address_row_t other[] = {
+        {60000, "eth0=10.9.0.5", "10.9.0.5"},
+        {90000, "eth0=10.9.0.5 *eth0=10.0.0.6", "10.0.0.6"},
+    };
+    CHECK(LAN_HOME " shared", "10.0.0.5", same, LAN_HOME " shared");
+    CHECK(LAN_HOME " shared", "10.0.0.5", other, "10.0.0.6/24 eth0 shared");
 }
 
 Test(node_address, a_cloud_may_give_addresses_without_a_subnet)
@@ -141,7 +156,9 @@ Test(node_address, a_cloud_may_give_addresses_without_a_subnet)
         {0, "*eth0=10.0.0.5/32", "10.0.0.5"},
         {1, "*eth0=10.0.0.6/32", "10.0.0.6"},
     };
+    static const address_row_t moved_there[] = {{0, "*eth0=198.51.100.7/32", "198.51.100.7"}};
     CHECK(NULL, NULL, rows, "10.0.0.6/32 eth0");
+    CHECK(LAN_HOME, "10.0.0.5", moved_there, "198.51.100.7/32 eth0");
 }
 
 Test(node_address, the_address_of_the_last_start_may_come_late)
