@@ -456,6 +456,8 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     const char *notice = e || o->status_fd ? NULL : data_choice_notice(&arena, &o->vars);
     if (notice) e = data_place_check(&o->vars, why);
     if (notice && !e) fprintf(stderr, "warning: %s\n", notice);
+    if (!e && !is_unit && !(o->background && o->is_plain_up))
+        e = service_end_wait(&arena, &o->vars, why);
     if (!e && !o->background)
         e = run_here(o, &arena, why);
     else if (!e)

@@ -28,6 +28,13 @@ static err_t start_unit(arena_t *arena, const cluster_options_t *o, why_t *why) 
     return ERR_OK;
 }
 
+err_t service_end_wait(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    if (!unit_applies(vars) || !start_wait_reason(arena, vars)) return ERR_OK;
+    err_t err = unit_stop(true, why);
+    if (!err) start_wait_forget(vars);
+    return err;
+}
+
 bool service_is_by_unit(const cluster_options_t *o) {
     if (!unit_applies(&o->vars) || service_runs(&o->vars) || !unit_is_enabled()) return false;
     if (o->is_plain_up) return true;

@@ -22,3 +22,5 @@ bool service_has_started(const topology_vars_t *vars);
 bool service_is_by_unit(const cluster_options_t *o);
 // Starts the unit, and returns as `troupe up -d` does without it.
 err_t service_up(arena_t *arena, const cluster_options_t *o, why_t *why) MUST_USE;
+// Stops a unit whose start waits (start_wait.h). It would take over after a start without the unit.
+err_t service_end_wait(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;

@@ -85,6 +85,14 @@ check_text "the log has the cause once" '^1$' "$(inside grep -c 'does not have t
 inside sh -ec "ip addr add ${IP_OF[m1]}/24 dev eth0; ip route add default via $NET.1"
 check "the master serves when it has come" until_true 30 back
 
+boot_unit "ip addr del ${IP_OF[m1]}/24 dev eth0; ip addr add $NET.99/24 dev eth0"
+await 30 waits_for 'does not have the address'
+check "a start with another address" inside troupe up -d --node-ip "$NET.99"
+check_text "ends the unit's attempts" '^(inactive|failed)$' "$(state)"
+inside troupe down > /dev/null
+inside sh -ec "ip addr flush dev eth0; ip addr add ${IP_OF[m1]}/24 dev eth0; ip route add default via $NET.1"
+check "and a start can take that address back" inside troupe up -d --node-ip auto
+
 boot_unit 'mkdir /disk; mount -t tmpfs disk /disk; cp -a /var/lib/troupe/pki/. /disk; chmod 700 /disk; mount --bind /disk /var/lib/troupe/pki'
 await 30 back
 boot_unit 'umount /var/lib/troupe/pki'
