@@ -4,6 +4,7 @@
 . "$here/tests/ui/page.sh"
 lab_new
 host_add m1 11
+ends_without_cluster "its host only serves the site"
 
 check "the site is built" "$here/scripts/site" "$WORK/site"
 check_text "no other folder is emptied for it" 'is no site' "$("$here/scripts/site" "$WORK/m1" 2>&1)"
