@@ -8,6 +8,7 @@ pages=("$@")
 [ $# -gt 0 ] || pages=("$here"/README.md "$here"/docs/several-machines.md "$here"/docs/[!s]*.md "$here"/docs/s[!e]*.md "$here"/docs/security.md)
 
 lab_new
+ends_without_cluster "the pages use the default folders, and take their clusters down"
 
 made=$("$here/docs/man/configuration" "$BIN/troupe")
 check "docs/configuration.md has every option (docs/man/configuration PROGRAM writes it)" diff "$here/docs/configuration.md" - <<< "$made"
