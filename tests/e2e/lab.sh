@@ -85,7 +85,7 @@ await() { until_true "$@" > /dev/null || { not_ok "waited without result for: ${
 lab_new() {
     [ "$(id -u)" -eq 0 ] || { skip "$0" "needs root"; exit 0; }
     trap lab_done EXIT
-    trap 'exit 130' INT TERM
+    trap 'trap "" INT TERM; exit 130' INT TERM # a second signal must not end the clean-up
     # A bridge without a MAC of its own takes the lowest of its ports. If that changes, hosts lose their gateway for up to a minute.
     ip netns add "$LAB-lan" && ip -n "$LAB-lan" link add br0 address 02:00:00:00:00:fe type bridge && ip -n "$LAB-lan" link set br0 up
     ip -n "$LAB-lan" addr add "$NET.1/24" dev br0

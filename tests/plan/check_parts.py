@@ -110,7 +110,8 @@ class Runs(unittest.TestCase):
         self.addCleanup(signal.alarm, 0)
         os.mkfifo(self.folder / "begun")
         threading.Thread(target=stop_when_it_has_begun, daemon=True).start()
-        script = f"cd {self.folder}; trap 'touch cleaned; exit' TERM; : > begun; while sleep 1; do :; done"
+        script = f"cd {self.folder}; trap ': > cleaned; exit' TERM; : > begun; for i in $(seq 120); do sleep 1; done"
+        self.jobs.command_of = lambda part: list(part.command)
         self.assertEqual(self.run_parts(shell_part("a", script), shell_part("b", "echo ok 1")), {})
         self.assertTrue((self.folder / "cleaned").exists())
 

@@ -126,7 +126,7 @@ class Jobs:
     @staticmethod
     def terminate(pid: int) -> None:
         try:
-            os.kill(pid, signal.SIGTERM)
+            os.killpg(pid, signal.SIGTERM)  # `timeout` alone misses a signal that comes just after its fork
         except ProcessLookupError:
             pass
 
@@ -147,7 +147,8 @@ class Jobs:
     def measure(self, part: Part, started: threading.Event) -> Result:
         path, began, clock = self.logs / f"{part.name}.log", time.monotonic(), open_task_clock()
         with path.open("wb") as log:
-            child = subprocess.Popen(self.command_of(part), stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            child = subprocess.Popen(self.command_of(part), stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+                                     process_group=0)
         self.pids[part.name] = child.pid
         started.set()
         _, status, usage = os.wait4(child.pid, 0)

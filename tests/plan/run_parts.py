@@ -86,7 +86,7 @@ def complete(table: list[Part], chosen: list[Part]) -> list[Part]:
 
 
 def command_of(part: Part, switches: Optional[str]) -> list[str]:
-    """`timeout` also passes a signal to stop on to all processes of the part."""
+    """After a signal to stop, `timeout` kills a part that has not ended within a minute."""
     variables = list(part.command[:part.command.index(part.script)])
     words = list(part.command[len(variables):])
     if not part.is_lab:
@@ -191,5 +191,7 @@ def main() -> int:
 if __name__ == "__main__":
     try:
         sys.exit(main())
-    except (ValueError, subprocess.CalledProcessError) as problem:
-        sys.exit(f"scripts/test: {problem}")
+    except subprocess.CalledProcessError:
+        sys.exit("scripts/test: git has failed")
+    except ValueError as problem:
+        sys.exit(f"scripts/test: tests/plan/parts.txt: {problem}")
