@@ -38,15 +38,17 @@ const char **cluster_ports_list_gateways(const deciding_t *d) {
 void cluster_ports_reserve(const deciding_t *d, alloc_ranges_t *ranges) {
     const network_settings_t settings = network_settings_of(
         decide_find(d, &configmap_kind, NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME));
-    VEC(int32_t) all = {0};
-    vec_push(&all, SSH_PORT);
-    for (size_t i = 0; i < LENGTH_OF(default_ports); i++) vec_push(&all, default_ports[i]);
+    const char **gateways = cluster_ports_list_gateways(d);
+    size_t len = 0, room = 1 + LENGTH_OF(default_ports) + LENGTH_OF(ingress_ports);
+    for (const char **gateway = gateways; *gateway; gateway++) room++;
+    int32_t *all = ARENA_ARRAY(d->arena, int32_t, room);
+    all[len++] = SSH_PORT;
+    for (size_t i = 0; i < LENGTH_OF(default_ports); i++) all[len++] = default_ports[i];
     for (size_t i = 0; settings.has_ingress && i < LENGTH_OF(ingress_ports); i++)
-        vec_push(&all, ingress_ports[i]);
-    for (const char **gateway = cluster_ports_list_gateways(d); *gateway; gateway++)
-        vec_push(&all, (int32_t)strtol(strrchr(*gateway, ':') + 1, NULL, 10));
-    ranges->reserved = arena_dup(d->arena, all.at, all.len * sizeof *all.at);
-    ranges->reserved_len = all.len;
+        all[len++] = ingress_ports[i];
+    for (const char **gateway = gateways; *gateway; gateway++)
+        all[len++] = (int32_t)strtol(strrchr(*gateway, ':') + 1, NULL, 10);
+    ranges->reserved = all;
+    ranges->reserved_len = len;
     ranges->may_name_reserved = cluster_ports_may_take(d);
-    vec_done(&all);
 }
