@@ -38,6 +38,8 @@ def count_tap(log: str, code: int, is_strict: bool, must_check: bool) -> Result:
             skipped, notes_left = skipped + 1, 1
         elif line.startswith("ok "):
             passed, notes_left = passed + 1, 0
+        elif line.startswith("| "):  # the output of other tests
+            notes_left = 0
         if notes_left:
             findings.append(line[:400])
             notes_left -= 1

@@ -169,4 +169,5 @@ check "the old release resets m1" t m1 reset --yes --cgroup-root "/$LAB-m1"
 images
 check "… and founds another cluster" cluster m1 init
 upgrades_again "after a reset"
-for h in "${HOSTS[@]}"; do power_cut "$h"; done # the old release cannot compare its nodes with the API
+for h in "${HOSTS[@]}"; do power_cut "$h"; done
+ends_without_cluster "the old release cannot compare its nodes with the API"
