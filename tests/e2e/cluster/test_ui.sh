@@ -4,6 +4,7 @@
 . "$here/tests/ui/page.sh"
 lab_new
 host_add m1 11
+ends_without_cluster "the page shows a cluster of troupe dev"
 
 size=$(cat "$here"/cli/troupectl/ui/page/* | wc -c)
 check "the page has at most 150 KB ($size bytes)" [ "$size" -le 150000 ]
