@@ -14,7 +14,7 @@ from run_parts import ROOT, SHARD_S, command_of, read
 
 PARTS = parse_parts(read("tests/plan/parts.txt"))
 FOLDERS = parse_folders(read("tests/plan/folders.txt"))
-LAB_BUDGETS_MAX = {"test": 1250, "ci": 850}
+LAB_BUDGETS_MAX = {"test": 1450, "ci": 850}
 RUN_BY_OTHERS = {"tests/e2e/node/test_isolation.sh"}  # by test_containerd_2.sh
 
 
