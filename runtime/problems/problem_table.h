@@ -1,0 +1,34 @@
+// problem_table - makes problems from the rows of problem_rows.h. Pure.
+//
+//     PROBLEMS_REPORT(&list, PROBLEM_COPY_FAILED, .name = "default/db", .cause = error);
+//
+// Include it only in .c files: each change of a row compiles them again.
+#pragma once
+#include "runtime/problems/problem.h"
+
+typedef enum {
+#define PROBLEM_ROW(constant, ...) PROBLEM_##constant,
+#include "runtime/problems/problem_rows.h"
+#undef PROBLEM_ROW
+    PROBLEM_ID_COUNT
+} problem_id_t;
+
+typedef struct {
+    const char *id;
+    problem_severity_t severity;
+    const char *subject, *message, *next_step;
+} problem_row_t;
+extern const problem_row_t problem_rows[PROBLEM_ID_COUNT];
+
+// Each of the first fields replaces its name in braces in the row's texts, after it is escaped.
+typedef struct {
+    const char *name; // of the subject
+    const char *cause, *node, *object, *path, *value;
+    const char *next_step; // a more exact one than the row's; NULL: none
+} problem_values_t;
+
+void problems_report(problems_t *list, problem_id_t id, problem_values_t values);
+#define PROBLEMS_REPORT(list, id, ...) problems_report(list, id, (problem_values_t){__VA_ARGS__})
+
+// Returns the row of an id that arrives as text, or NULL.
+const problem_row_t *problem_row_find(const char *id);
