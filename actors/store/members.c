@@ -337,7 +337,13 @@ static void change_members(actor_t *me, const message_t *msg, const void *body,
 }
 
 void store_on_member_list(actor_t *me, const message_t *msg, const void *body) {
-    if (may_change(me, msg, body)) actor_reply(me, msg, &store_member_reply(me)->base);
+    if (!may_change(me, msg, body)) return;
+    const char *candidate = ((const Store__MemberList *)body)->candidate;
+    Store__MemberReply *reply = store_member_reply(me);
+    reply->candidate_lacks_link =
+        !is_empty(candidate) &&
+        !actor_is_known(me, arena_printf(actor_arena(me), "store/%s", candidate));
+    actor_reply(me, msg, &reply->base);
 }
 void store_on_member_add(actor_t *me, const message_t *msg, const void *body) {
     change_members(me, msg, body, add, body);

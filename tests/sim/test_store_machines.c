@@ -167,3 +167,40 @@ Test(machines_sim, a_witness_joins_two_masters_and_replaces_a_lost_one)
     member_done(&w);
     ASSERT_NO_LEAKS();
 }
+
+Test(machines_sim, a_witness_votes_only_after_it_has_connected)
+{
+    api_rig_t *rig = rig_new_on_real_store(4);
+    machine_member_t m2 = {0}, w = {0};
+    spawn(rig, "control", &controllers_actor, "m1", NULL);
+    start_member(rig, &m2, "m2", NULL);
+    rig_create(rig, MACHINE("m2", "master", KEY_2, "10.0.0.2"));
+    await(rig, "m2", "Voter");
+    rig_create(rig, MACHINE("w", "witness", KEY_3, "10.0.0.3"));
+    rig_run(rig, 10 * 1000);
+    cr_expect_str_eq(members(rig), "m1 voter, m2 voter");
+    cr_expect_str_eq(state_of(rig, "w"), "NotMember");
+    start_member(rig, &w, "w", "w");
+    await(rig, "w", "Witness");
+    rig_destroy(&rig);
+    member_done(&m2);
+    member_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(machines_sim, a_machine_without_the_label_for_backup_tools_gets_it)
+{
+    static const char label[] = "metadata.labels.velero.io/exclude-from-backup";
+    api_rig_t *rig = rig_new_on_real_store(4);
+    rig_create(rig, MACHINE("n1", "worker", KEY_2, "10.0.0.2"));
+    cr_expect_str_eq(rig_field(rig, label), "true");
+    rig_patch(rig, MACHINES, "Machine", "", "n1", NULL, API__PATCH__TYPE__MERGE,
+              "{\"metadata\":{\"labels\":null}}"); // as an older version has stored it
+    cr_assert_str_eq(rig_field(rig, label), "");
+    spawn(rig, "control", &controllers_actor, "m1", NULL);
+    rig_run(rig, 5000);
+    rig_get(rig, MACHINES, "Machine", "", "n1");
+    cr_expect_str_eq(rig_field(rig, label), "true");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}

@@ -2,6 +2,7 @@
 // deleted machine leaves (machines_plan.h). A key is a machine's name.
 #include "actors/controllers/nodes/machines_plan.h"
 #include "actors/controllers/rows.h"
+#include "runtime/api/helpers/troupe/run_once.h"
 #include "runtime/api/message/conditions.h"
 
 enum {
@@ -42,7 +43,7 @@ static void ask(controller_t *c, machine_memory_t *memory, const machine_object_
     Store__MemberAdd add = {PROTOBUF_C_MESSAGE_INIT(&store__member_add__descriptor)};
     Store__MemberPromote promote = {PROTOBUF_C_MESSAGE_INIT(&store__member_promote__descriptor)};
     Store__MemberRemove remove = {PROTOBUF_C_MESSAGE_INIT(&store__member_remove__descriptor)};
-    add.member = promote.member = remove.member = name;
+    list.candidate = add.member = promote.member = remove.member = name;
     add.witness = streq(machine_role(m), MACHINE_ROLE_WITNESS);
     memory->step = step;
     controller_ask_members(c, name,
@@ -138,11 +139,19 @@ static void release(controller_t *c, const machine_object_t *m, const char *fina
     controller_update(c, controller_kind(c, MACHINES), NULL, &changed->base);
 }
 
+// Older versions created Machines without this label.
+static void add_backup_label(controller_t *c, const machine_object_t *m) {
+    if (object_label(&m->base, RUN_ONCE_LABEL) || m->metadata->deletiontimestamp) return;
+    ProtobufCMessage *changed = msg_dup(controller_arena(c), &m->base);
+    run_once_exclude_from_backup(controller_arena(c), changed);
+    controller_update(c, controller_kind(c, MACHINES), NULL, changed);
+}
+
 // ---- one machine --------------------------------------------------------------------------------
 static void act(controller_t *c, machine_memory_t *memory, const machine_object_t *m,
                 const machines_plan_t *plan) {
     switch (plan->step) {
-    case MACHINES_WAIT: break;
+    case MACHINES_WAIT: add_backup_label(c, m); break;
     case MACHINES_ADD:
     case MACHINES_PROMOTE:
     case MACHINES_REMOVE:

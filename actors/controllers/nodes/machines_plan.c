@@ -27,6 +27,12 @@ static bool has_caught_up(const Store__PeerStatus *learner) {
            learner->last_heard_ms >= 0 && learner->last_heard_ms <= HEARD_MS;
 }
 
+// A witness votes as soon as it is added, so an absent one would count as a lost member.
+static bool is_absent_witness(const machines_view_t *v) {
+    return streq(machine_role(v->machine), MACHINE_ROLE_WITNESS) &&
+           v->members->candidate_lacks_link;
+}
+
 // ---- the condition ------------------------------------------------------------------------------
 static void describe(const machines_view_t *v, const Store__PeerStatus *member,
                      machines_plan_t *plan) {
@@ -35,6 +41,8 @@ static void describe(const machines_view_t *v, const Store__PeerStatus *member,
     plan->message = plan->is_member && !is_deleted(v->machine) ? "" : or_empty(v->refusal);
     if (!member) {
         plan->reason = "NotMember";
+        if (!is_deleted(v->machine) && is_absent_witness(v))
+            plan->message = "The witness has not connected to the leader of the store";
     } else if (is_learner(member)) {
         plan->reason = "CatchingUp";
         if (!v->refusal)
@@ -46,8 +54,11 @@ static void describe(const machines_view_t *v, const Store__PeerStatus *member,
 }
 
 // ---- steps --------------------------------------------------------------------------------------
-static void plan_member(const Store__PeerStatus *member, machines_plan_t *plan) {
-    if (!member)
+static void plan_member(const machines_view_t *v, const Store__PeerStatus *member,
+                        machines_plan_t *plan) {
+    if (!member && is_absent_witness(v))
+        plan->again_ms = MACHINES_LEARNER_MS;
+    else if (!member)
         plan->step = MACHINES_ADD;
     else if (is_learner(member) && has_caught_up(member))
         plan->step = MACHINES_PROMOTE;
@@ -76,7 +87,7 @@ machines_plan_t machines_plan(const machines_view_t *v) {
     if (is_deleted(v->machine))
         plan_removal(v, member, &plan);
     else if (machine_role_stores(machine_role(v->machine)))
-        plan_member(member, &plan);
+        plan_member(v, member, &plan);
     return plan;
 }
 

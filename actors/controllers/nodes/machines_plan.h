@@ -1,6 +1,6 @@
 // machines_plan - the next step for a Machine: its place in the store, or its removal.
 //
-//     created ──► learner ──► voter           (a witness votes at once)
+//     created ──► learner ──► voter           (a witness is added when it has connected, and votes)
 //                               │ deleted
 //                               ▼
 //     the store removes the member ──► the Node object is deleted ──► the Machine object is gone

@@ -1,5 +1,6 @@
 // machine - Machine: a computer that belongs to the cluster, with its role and its public key.
 #include "runtime/api/helpers/machines.h"
+#include "runtime/api/helpers/troupe/run_once.h"
 #include "runtime/api/kinds/kind.h"
 
 // ---- defaults and preparation -------------------------------------------------------------------
@@ -15,6 +16,7 @@ static void machine_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     Machines__Machine *m = (Machines__Machine *)obj;
     plain_prepare_create(arena, obj);
     m->status = NULL;
+    run_once_exclude_from_backup(arena, obj);
     if (machine_role_stores(machine_role(m))) add_finalizer(arena, obj, MACHINE_FINALIZER_MEMBER);
     if (machine_role_is_node(machine_role(m))) add_finalizer(arena, obj, MACHINE_FINALIZER_NODE);
 }
