@@ -18,6 +18,7 @@
 #include "runtime/api/helpers/experiment.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/troupe/run_once.h"
 #include "runtime/base/log.h"
 #include "runtime/client/catch_up.h"
 #include "runtime/client/election.h"
@@ -36,6 +37,7 @@ enum {
     TAG_STATUS = TAG_WITNESS + WITNESS_TAGS,
     TAG_ACTORS,
     TAG_CLEAR,
+    TAG_STAMP,
     TAG_TICK,   // timer
     TAG_INJECT, // + index of the first hit
     TICK_MS = 50,
@@ -58,6 +60,7 @@ typedef struct {
     workloads_t workloads;
     run_t *run;    // owned
     uint64_t runs; // so many were begun here
+    bool has_stamped; // the finished Experiments of older versions
     witness_t witness;
     uint64_t watch;
     // what is asked
@@ -564,6 +567,18 @@ static bool is_finished(const Experiments__Experiment *x) {
     return x->status && streq(or_empty(x->status->phase), "Completed");
 }
 
+// Older versions left their Experiments without a stamp. If a write fails, the next leader retries.
+static void stamp_finished(chaos_t *self, records_t records) {
+    self->has_stamped = true;
+    for (size_t i = 0; i < records.len; i++) {
+        const Experiments__Experiment *x = RECORD_AS(Experiments__Experiment, records.at[i]);
+        if (!is_finished(x) || object_annotation(&x->base, RUN_ONCE_ANNOTATION)) continue;
+        ProtobufCMessage *stamped = msg_dup(actor_arena(self->me), &x->base);
+        run_once_stamp(actor_arena(self->me), stamped, NULL);
+        api_update(self->me, self->kind, "status", stamped, TAG_STAMP);
+    }
+}
+
 static void settle(actor_t *me) {
     chaos_t *self = actor_state(me);
     if (!self->election.leads || !catch_up_is_done(&self->catch_up)) return;
@@ -574,6 +589,7 @@ static void settle(actor_t *me) {
         if (!same || is_finished(RECORD_AS(Experiments__Experiment, is))) end_run(self);
     }
     records_t records = informer_all(all);
+    if (!self->has_stamped) stamp_finished(self, records);
     for (size_t i = 0; i < records.len && !self->run; i++) {
         const Experiments__Experiment *x = RECORD_AS(Experiments__Experiment, records.at[i]);
         if (!is_finished(x)) begin_run(self, x);

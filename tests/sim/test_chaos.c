@@ -6,6 +6,7 @@
 #include "runtime/base/canary.h"
 #include "tests/support/cluster.h"
 #include "tests/support/leaks.h"
+#include "tests/support/valid.h"
 #include "troupe/experiments.pb-c.h"
 #include <criterion/criterion.h>
 
@@ -80,6 +81,46 @@ Test(chaos, an_experiment_strikes_measures_and_passes)
         const char *path = arena_printf(&t.rig->arena, "status.faults[%d].recoveredMillis", i);
         cr_expect_gt(strtol(field(&t, path), NULL, 10), 0, "%s", path);
     }
+    close_theatre(&t);
+    ASSERT_NO_LEAKS();
+}
+
+#define EXPERIMENT_ANNOTATED(annotations, status)                                                \
+    "{kind: Experiment, apiVersion: chaos.troupe.io/v1, metadata: {name: x, annotations: {"      \
+    annotations "}}, spec: {duration: 2s, faults: [{action: kill, targets: [scheduler]}]}, "     \
+    "status: {" status "}}"
+
+Test(chaos, the_copy_of_an_experiment_is_refused)
+{
+    theatre_t t;
+    open_theatre(&t, 1);
+    run(&t, EXPERIMENT_ANNOTATED("team: a", ""));
+    cr_expect_str_eq(field(&t, "status.faults[0].target"), "scheduler/m1");
+    cr_expect_str_eq(field(&t, "metadata.annotations.team"), "a");
+    cr_expect_str_eq(field(&t, "metadata.labels.velero.io/exclude-from-backup"), "true");
+    const char *stamp = field(&t, "metadata.annotations.troupe.io/original-uid");
+    cr_expect_str_eq(stamp, field(&t, "metadata.uid"));
+    rig_delete(t.rig, "chaos.troupe.io/v1", "Experiment", "", "x");
+    const char *copy =
+        arena_printf(&t.rig->arena, EXPERIMENT_ANNOTATED("troupe.io/original-uid: '%s'", ""), stamp);
+    cr_expect_not_null(strstr(rig_create(t.rig, copy), "this is a copy of an earlier object"));
+    close_theatre(&t);
+    ASSERT_NO_LEAKS();
+}
+
+Test(chaos, a_finished_experiment_of_an_older_version_gets_its_stamp)
+{
+    theatre_t t;
+    open_theatre(&t, 1);
+    ProtobufCMessage *old = valid_object(&t.rig->arena, EXPERIMENT_ANNOTATED("", "phase: Completed"));
+    object_meta(&t.rig->arena, old)->uid = "first";
+    blob_t *stored = object_encode_stored(&experiment_kind, old);
+    fake_store_put_blob(t.rig->store, "/registry/chaos.troupe.io/experiments/x", stored);
+    blob_unref(&stored);
+    sim_kill(t.rig->sim, "chaos/m1", "test");
+    rig_run(t.rig, 10 * 1000);
+    cr_expect_str_eq(field(&t, "metadata.annotations.troupe.io/original-uid"), "first");
+    cr_expect_str_eq(field(&t, "status.phase"), "Completed");
     close_theatre(&t);
     ASSERT_NO_LEAKS();
 }

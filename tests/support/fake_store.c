@@ -123,6 +123,10 @@ void fake_store_put(fake_store_t *s, const char *key, const char *value) {
     change(s, key, value, strlen(value), 0, ++s->revision);
 }
 
+void fake_store_put_blob(fake_store_t *s, const char *key, const blob_t *value) {
+    change(s, key, value->at, value->len, 0, ++s->revision);
+}
+
 const char *fake_store_value(const fake_store_t *s, const char *key) {
     const change_t *one = find(s, key);
     return one ? (const char *)one->value->at : NULL;

@@ -26,6 +26,7 @@ void fake_store_compact(fake_store_t *store, int64_t revision);
 void fake_store_go_back(fake_store_t *store, int64_t revision, int64_t next);
 // Behind everybody's back, as another client of the store would.
 void fake_store_put(fake_store_t *store, const char *key, const char *value);
+void fake_store_put_blob(fake_store_t *store, const char *key, const blob_t *value);
 // The next n transactions are carried out and their answers lost.
 void fake_store_lose_answers(fake_store_t *store, int n);
 // The next one's is lost, and at once another client puts `value` at `key` (NULL: deletes it).

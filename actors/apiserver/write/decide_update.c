@@ -123,7 +123,7 @@ static void keep_system_fields(deciding_t *d) {
 // The right to write the status of these kinds gives none to change their metadata.
 static bool has_fixed_metadata(const kind_t *k) {
     return k == &validatingadmissionpolicy_kind || k == &apiservice_kind ||
-           k == &volumeattachment_kind;
+           k == &volumeattachment_kind || k == &experiment_kind;
 }
 
 // Troupe's kubelet reports the state of its pods and of itself, however old its view of the rest:

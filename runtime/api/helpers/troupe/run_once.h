@@ -9,7 +9,7 @@
 #define RUN_ONCE_ANNOTATION "troupe.io/original-uid"
 // Velero does not save an object that has this label with the value "true".
 #define RUN_ONCE_LABEL      "velero.io/exclude-from-backup"
-// For the status of a copy.
+// For the refusal of a copy, or for its status.
 #define RUN_ONCE_COPY_MESSAGE                                                         \
     "not run: this is a copy of an earlier object; to run it, create it without the " \
     "annotation " RUN_ONCE_ANNOTATION
@@ -19,6 +19,6 @@
 void run_once_stamp(arena_t *arena, ProtobufCMessage *obj, const ProtobufCMessage *old);
 // Sets only the label, unless the object has it with any value.
 void run_once_exclude_from_backup(arena_t *arena, ProtobufCMessage *obj);
-// Returns true if the object has the stamp of another one. Its actor must end it without a step.
+// Returns true if the object has the stamp of another one. Refuse it, or end it without a step.
 // An object without a stamp is no copy: an older API server has created it.
 bool run_once_is_copy(const ProtobufCMessage *obj);

@@ -1,5 +1,6 @@
 // experiment - Experiment: faults set on the cluster on a schedule.
 #include "runtime/api/helpers/experiment.h"
+#include "runtime/api/helpers/troupe/run_once.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/format/duration.h"
 #include "troupe/experiments.pb-c.h"
@@ -88,6 +89,8 @@ static void experiment_validate(const ProtobufCMessage *obj, const ProtobufCMess
                                 field_errors_t *e) {
     const Experiments__ExperimentSpec *spec = ((const Experiments__Experiment *)obj)->spec;
     check_meta(e, obj, old, false, rule_dns_subdomain);
+    if (!old && run_once_is_copy(obj))
+        tell_forbidden(e, PATH(PATH(ROOT, "metadata"), "annotations"), RUN_ONCE_COPY_MESSAGE);
     const path_t *path = PATH(ROOT, "spec");
     check_duration(e, PATH(path, "duration"), spec->duration, true);
     check_duration(e, PATH(path, "recoveryTimeout"), spec->recoverytimeout, true);
@@ -102,6 +105,24 @@ static void experiment_validate(const ProtobufCMessage *obj, const ProtobufCMess
         tell_too_many(e, PATH(path, "steadyState"), spec->n_steadystate, EXPERIMENT_CHECKS_MAX);
     for (size_t i = 0; i < spec->n_steadystate; i++)
         check_check(e, PATH_AT(PATH(path, "steadyState"), i), spec->steadystate[i]);
+}
+
+// ---- preparation --------------------------------------------------------------------------------
+static void experiment_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
+    plain_prepare_create(arena, obj);
+    run_once_stamp(arena, obj, NULL);
+}
+
+static void experiment_prepare_update(arena_t *arena, ProtobufCMessage *obj,
+                                      const ProtobufCMessage *old) {
+    keep_status(arena, obj, old);
+    run_once_stamp(arena, obj, old);
+}
+
+static void experiment_prepare_status(arena_t *arena, ProtobufCMessage *obj,
+                                      const ProtobufCMessage *old) {
+    keep_spec(arena, obj, old);
+    run_once_stamp(arena, obj, old);
 }
 
 // ---- columns ------------------------------------------------------------------------------------
@@ -138,9 +159,9 @@ const kind_t experiment_kind = {
     .storage_prefix = "chaos.troupe.io/experiments",
     .subresources = with_status,
     .defaults = experiment_defaults,
-    .prepare_create = plain_prepare_create,
-    .prepare_update = keep_status,
-    .prepare_status = keep_spec,
+    .prepare_create = experiment_prepare_create,
+    .prepare_update = experiment_prepare_update,
+    .prepare_status = experiment_prepare_status,
     .columns = experiment_columns,
     .validate = experiment_validate,
 };
