@@ -24,7 +24,7 @@ Machines__Machine *joining_read(arena_t *arena, const char *role, bytes_t body,
     m->spec = MSG_NEW(arena, Machines__MachineSpec, machines__machine_spec__descriptor);
     m->spec->role = role;
     m->spec->publickey = key;
-    m->spec->address = node_get_str(tree, "address");
+    if (machine_role_stores(role)) m->spec->address = node_get_str(tree, "address");
     return m;
 }
 
@@ -60,7 +60,9 @@ joining_step_t joining_plan(arena_t *arena, const machines_t *all, const Machine
                                 "master: troupectl delete machine %s",
                                 name, machine_role(is), name);
     else
-        return streq(address_of(is), address_of(wanted)) ? JOINING_DONE : JOINING_UPDATE;
+        return is_empty(address_of(wanted)) || streq(address_of(is), address_of(wanted))
+                   ? JOINING_DONE
+                   : JOINING_UPDATE;
     return JOINING_REFUSE;
 }
 

@@ -6,7 +6,8 @@
 //                               "address", "publicKey"}, …], "files": {"ca.key": "…", …}}
 //
 // `machines` are those that it connects to: masters and witnesses. `files` are the secrets that all
-// masters share, for a new master only.
+// masters share, for a new master only. A worker's address is ignored: the request does not prove
+// that its sender has the private key, and a token for workers must change no existing machine.
 #pragma once
 #include "runtime/api/errors.h"
 #include "runtime/api/helpers/machines.h"
@@ -24,7 +25,7 @@ typedef struct {
 
 typedef enum {
     JOINING_CREATE,
-    JOINING_UPDATE, // it is a machine of the cluster, with another address now
+    JOINING_UPDATE, // it is a master or witness of the cluster, with another address now
     JOINING_DONE,   // … and nothing has changed
     JOINING_REFUSE, // the name belongs to another machine; *ret_why has the next step
 } joining_step_t;

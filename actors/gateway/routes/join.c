@@ -80,9 +80,7 @@ static err_t read_machines(arena_t *arena, const Api__ListReply *list, machines_
 
 static uint64_t update(actor_t *me, gateway_request_t *r) {
     const Machines__Machine *m = ((const join_state_t *)r->state)->wanted;
-    const char *patch = is_empty(m->spec->address)
-                            ? json_printf(&r->arena, "{'spec':{'address':null}}")
-                            : json_printf(&r->arena, "{'spec':{'address':'%s'}}", m->spec->address);
+    const char *patch = json_printf(&r->arena, "{'spec':{'address':'%s'}}", m->spec->address);
     return api_patch(me, &machine_kind, NULL, m->metadata->name, NULL, API__PATCH__TYPE__MERGE,
                      patch, 0, r->id);
 }

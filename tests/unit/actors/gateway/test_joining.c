@@ -23,10 +23,10 @@ Test(joining, a_request_needs_a_name_and_a_key)
         "{\"name\":\"n1\",\"publicKey\":\"" KEY "\",\"address\":\"10.0.0.9\"}";
     static const char bad[] = "{\"name\":\"n1\"}";
     const Machines__Machine *m =
-        joining_read(&arena, "worker", (bytes_t){(const uint8_t *)good, strlen(good)}, &why);
+        joining_read(&arena, "master", (bytes_t){(const uint8_t *)good, strlen(good)}, &why);
     cr_assert_not_null(m);
     cr_expect_str_eq(m->metadata->name, "n1");
-    cr_expect_str_eq(m->spec->role, "worker");
+    cr_expect_str_eq(m->spec->role, "master");
     cr_expect_str_eq(m->spec->address, "10.0.0.9");
     cr_expect_null(
         joining_read(&arena, "worker", (bytes_t){(const uint8_t *)bad, strlen(bad)}, &why));
@@ -61,10 +61,24 @@ Test(joining, a_name_belongs_to_the_machine_with_its_key)
                      rows[i].step, "row %zu", i);
         cr_expect(has_prefix(why, rows[i].why), "row %zu: %s", i, why);
     }
-    is[1]->spec->address = NULL;
+    is[0]->spec->address = "10.0.0.9";
     const char *why = "";
-    cr_expect_eq(joining_plan(&arena, &all, machine(&arena, "n1", "worker", KEY, ""), &why),
+    cr_expect_eq(joining_plan(&arena, &all, machine(&arena, "m1", "master", KEY, ""), &why),
                  JOINING_UPDATE);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+// Every worker can read the public keys of the others.
+Test(joining, a_token_for_workers_sets_no_address)
+{
+    arena_t arena = {0};
+    const char *why = "";
+    const char *body = "{\"name\":\"n1\",\"publicKey\":\"" KEY "\",\"address\":\"10.0.0.9\"}";
+    const Machines__Machine *wanted = joining_read(&arena, "worker", bytes_of_str(body), &why);
+    cr_expect_null(wanted->spec->address);
+    Machines__Machine *is = machine(&arena, "n1", "worker", KEY, "");
+    cr_expect_eq(joining_plan(&arena, &(machines_t){&is, 1}, wanted, &why), JOINING_DONE);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
