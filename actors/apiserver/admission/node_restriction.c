@@ -69,6 +69,40 @@ static const char *pod_refusal(const deciding_t *d) {
     return NULL;
 }
 
+// ---- host names ---------------------------------------------------------------------------------
+// Built-in volumes, and so their pods, select their node by this label.
+static const char *hostname_of(const ProtobufCMessage *node) {
+    return or_empty(object_label(node, LABEL_HOSTNAME));
+}
+
+// Returns true if another node has this node's host name both as its name and as its label.
+static bool has_name_of_other(const deciding_t *d, const ProtobufCMessage *node) {
+    const char *hostname = hostname_of(node);
+    if (!*hostname || streq(hostname, d->r->who.node)) return false;
+    const ProtobufCMessage *other = decide_find(d, &node_kind, "", hostname);
+    return other && streq(hostname_of(other), hostname);
+}
+
+static bool is_hostname_taken(const deciding_t *d, const char *hostname) {
+    if (!*hostname || streq(hostname, d->r->who.node)) return false;
+    const found_t nodes = decide_list(d, &node_kind, "");
+    for (size_t i = 0; i < nodes.len; i++) {
+        const char *name = object_meta_read(nodes.at[i])->name;
+        if (!streq(name, d->r->who.node) &&
+            (streq(name, hostname) || streq(hostname_of(nodes.at[i]), hostname)))
+            return true;
+    }
+    return false;
+}
+
+// A refusal would keep a node with such a `hostname` in its configuration out of the cluster.
+static void replace_taken_hostname(deciding_t *d) {
+    if (!is_hostname_taken(d, hostname_of(d->obj))) return;
+    warnings_add(&d->warnings, "label " LABEL_HOSTNAME " is set to \"%s\": another node has \"%s\"",
+                 d->r->who.node, hostname_of(d->obj));
+    object_set_label(d->arena, d->obj, LABEL_HOSTNAME, d->r->who.node);
+}
+
 // ---- volumes ------------------------------------------------------------------------------------
 static bool is_own_volume(const deciding_t *d) {
     verdict_t verdict;
@@ -76,7 +110,7 @@ static bool is_own_volume(const deciding_t *d) {
         return streq(verdict.primary.node, d->r->who.node);
     const Core__NodeSelector *nodes = volume_nodes((const Core__PersistentVolume *)d->old);
     const Core__Node *node = decide_find(d, &node_kind, "", d->r->who.node);
-    return nodes && node && node_is_selected(nodes, node);
+    return nodes && node && node_is_selected(nodes, node) && !has_name_of_other(d, &node->base);
 }
 
 // The plugin ReplicatedVolumes checks the change itself.
@@ -222,6 +256,9 @@ static const char *forbidden_node_change(const deciding_t *d) {
         return "modify podCIDRs";
     if (!REPEATED_EQUAL(object_meta_read(d->obj), object_meta_read(d->old), ownerreferences))
         return "modify ownerReferences";
+    const char *hostname = hostname_of(d->obj);
+    if (*hostname && !streq(hostname, hostname_of(d->old)) && !streq(hostname, d->r->who.node))
+        return "change the label " LABEL_HOSTNAME " to anything but its own name";
     add_changed_labels(d->obj, d->old, true, &labels);
     add_changed_labels(d->old, d->obj, false, &labels);
     return labels.len ? arena_printf(d->arena, "modify labels: %s", text_str(&labels)) : NULL;
@@ -240,8 +277,9 @@ bool node_restriction_mutate(deciding_t *d) {
     const request_t *r = d->r;
     if (r->who.node && r->stored == &pod_kind && d->change == CHANGE_STATUS)
         keep_claim_names((Core__Pod *)d->obj, (const Core__Pod *)d->old);
-    if (!r->who.node || r->who.is_client || r->stored != &node_kind || d->change != CHANGE_CREATE)
-        return true;
+    if (!r->who.node || r->stored != &node_kind || d->change != CHANGE_CREATE) return true;
+    replace_taken_hostname(d);
+    if (r->who.is_client) return true;
     const Machines__Machine *machine = decide_find(d, &machine_kind, "", r->who.node);
     if (!machine || machine_role_stores(machine_role(machine))) return true;
     Meta__ObjectMeta *meta = object_meta(d->arena, d->obj);

@@ -1005,3 +1005,58 @@ Test(apiserver_roles, two_api_servers_give_no_address_twice)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+#define NODE_CALLED(name, hostname)                            \
+    "{kind: Node, apiVersion: v1, metadata: {name: " name ", " \
+    "labels: {kubernetes.io/hostname: " hostname "}}}"
+
+static const char *set_hostname(api_rig_t *rig, const char *value) {
+    const char *patch = arena_printf(
+        &rig->arena, "{\"metadata\":{\"labels\":{\"kubernetes.io/hostname\":\"%s\"}}}", value);
+    return rig_patch(rig, "v1", "Node", "", "n1", "", API__PATCH__TYPE__MERGE, patch);
+}
+
+Test(apiserver_roles, a_node_cannot_take_the_host_name_of_another)
+{
+    static const char label[] = "metadata.labels.kubernetes.io/hostname";
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, NODE_CALLED("n2", "host-2"));
+    rig->as = "kubelet/n1";
+    rig_create(rig, NODE_CALLED("n1", "host-1"));
+    cr_expect_str_eq(rig_field(rig, label), "host-1");
+    cr_expect(has_suffix(set_hostname(rig, "host-2"),
+                         "is not allowed to change the label kubernetes.io/hostname to anything "
+                         "but its own name"));
+    cr_expect_str_eq(set_hostname(rig, "n1"), "CONFIGURED");
+    rig->as = "kubelet/n3";
+    rig_create(rig, NODE_CALLED("n3", "host-2"));
+    cr_expect_str_eq(rig_field(rig, label), "n3");
+    rig->as = "kubelet/n4";
+    rig_create(rig, NODE_CALLED("n4", "n2"));
+    cr_expect_str_eq(rig_field(rig, label), "n4");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(apiserver_roles, a_node_that_took_a_host_name_first_releases_no_volume_of_its_owner)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, NODE_CALLED("n1", "n2"));
+    rig_create(rig, NODE_CALLED("n2", "n2"));
+    rig_create(rig, "{kind: PersistentVolume, apiVersion: v1, metadata: {name: v, finalizers: "
+                    "[troupe.io/local-path]}, spec: {capacity: {storage: 1}, accessModes: "
+                    "[ReadWriteOnce], local: {path: /v}, nodeAffinity: {required: "
+                    "{nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, "
+                    "operator: In, values: [n2]}]}]}}}}");
+    cr_expect_str_eq(rig_delete(rig, "v1", "PersistentVolume", "", "v"), "DELETING");
+    const char *patch = "[{\"op\":\"remove\",\"path\":\"/metadata/finalizers/0\"}]";
+    rig->as = "kubelet/n1";
+    cr_expect(has_suffix(
+        rig_patch(rig, "v1", "PersistentVolume", "", "v", "", API__PATCH__TYPE__JSON, patch),
+        "of a deleted volume of its own"));
+    rig->as = "kubelet/n2";
+    rig_patch(rig, "v1", "PersistentVolume", "", "v", "", API__PATCH__TYPE__JSON, patch);
+    cr_expect_eq(rig->err, ERR_OK);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
