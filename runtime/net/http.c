@@ -111,6 +111,12 @@ bool http_set_user(http_exchange_t *face, const char *user, shares_rank_t rank) 
     return !link || tls_set_user(link, user, rank);
 }
 
+const char *http_client_chain(const http_exchange_t *face, arena_t *arena) {
+    const exchange_t *x = (const exchange_t *)face;
+    const tls_link_t *link = x->protocol->link(x);
+    return link ? tls_peer_chain(link, arena) : "";
+}
+
 // A buffer counts whole until its last byte is sent.
 static void count_queued(exchange_t *x) {
     size_t shared = x->whole.shared_bytes;

@@ -83,6 +83,8 @@ size_t http_user_connections(const http_server_t *server); // see tls_user_conne
 bool http_read_body(http_exchange_t *x);
 // Counts the connection for a user; see tls_set_user.
 bool http_set_user(http_exchange_t *x, const char *user, shares_rank_t rank);
+// Returns the client's certificates; see tls_peer_chain.
+const char *http_client_chain(const http_exchange_t *x, arena_t *arena);
 // The client's address, as text in the arena.
 const char *http_peer(const http_exchange_t *x, arena_t *arena);
 const char *http_query(const http_exchange_t *x, const char *name); // decoded; NULL: not given

@@ -506,6 +506,42 @@ tls_subject_t tls_subject(tls_link_t *l, int64_t now_ms) {
     return l->subject;
 }
 
+const char *tls_peer_chain(const tls_link_t *l, arena_t *arena) {
+    text_t chain = {.arena = arena};
+    unsigned count = 0;
+    const gnutls_datum_t *certs = gnutls_certificate_get_peers(l->session, &count);
+    for (unsigned i = 0; certs && i < count; i++) {
+        gnutls_datum_t pem;
+        if (gnutls_pem_base64_encode2("CERTIFICATE", &certs[i], &pem) < 0) return "";
+        text_addn(&chain, pem.data, pem.size);
+        gnutls_free(pem.data);
+    }
+    return text_str(&chain);
+}
+
+tls_subject_t tls_subject_of_chain(arena_t *arena, const char *chain, const char *client_ca) {
+    static const char *const none[] = {NULL};
+    tls_subject_t subject = {.common_name = "", .organizations = none, .is_refused = true};
+    CLEANUP(foreign_certs_done) foreign_certs_t certs = {0};
+    const gnutls_datum_t ca = {(unsigned char *)client_ca, (unsigned)strlen(client_ca)};
+    gnutls_typed_vdata_st purpose = {.type = GNUTLS_DT_KEY_PURPOSE_OID,
+                                     .data = (void *)GNUTLS_KP_TLS_WWW_CLIENT};
+    gnutls_x509_trust_list_t trusted;
+    unsigned problems = 0;
+    why_t why;
+    if (foreign_chain_read(bytes_of_str(chain), &certs, &why) ||
+        gnutls_x509_trust_list_init(&trusted, 0) < 0)
+        return subject;
+    if (gnutls_x509_trust_list_add_trust_mem(trusted, &ca, NULL, GNUTLS_X509_FMT_PEM, 0, 0) > 0 &&
+        gnutls_x509_trust_list_verify_crt2(trusted, certs.at, (unsigned)certs.len, &purpose, 1,
+                                           GNUTLS_VERIFY_DISABLE_CRL_CHECKS, &problems,
+                                           NULL) >= 0 &&
+        !problems)
+        subject = subject_of(arena, certs.at[0]);
+    gnutls_x509_trust_list_deinit(trusted, true);
+    return subject;
+}
+
 // ---- life ---------------------------------------------------------------------------------------
 static err_t read_certificate(const tls_options_t *o, gnutls_certificate_credentials_t *ret,
                               why_t *why) {

@@ -6,6 +6,7 @@
 //
 // Watch tls_fd for EPOLLIN. Call both when it is ready, and tls_send while tls_has_output.
 #pragma once
+#include "runtime/base/arena.h"
 #include "runtime/base/bytes.h"
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
@@ -96,3 +97,8 @@ typedef struct {
 // The subject of the client's certificate, *borrowed* until the next call. A check of the signature
 // costs more than most requests, so its result is kept for a second.
 tls_subject_t tls_subject(tls_link_t *link, int64_t now_ms);
+// Returns the client's certificates as PEM, unchecked; "" if it has sent none.
+const char *tls_peer_chain(const tls_link_t *link, arena_t *arena);
+// Checks such a chain against the CAs in `client_ca` (PEM), as tls_subject does. This does not
+// prove that the sender of the chain has its key.
+tls_subject_t tls_subject_of_chain(arena_t *arena, const char *chain, const char *client_ca);

@@ -1,6 +1,6 @@
 // page_stream - sends a page of the kubelet through a stream, as the bytes of an HTTP/1.1 answer.
 // For nodes/NAME/proxy the API server pushes the bytes of the request; the port sends it parsed.
-// Both have authorized the client.
+// The API server has authorized its client, and port_access.c that of the port.
 #include "actors/kubelet/agent/kubelet_stream.h"
 #include "actors/kubelet/pages/port.h"
 #include "runtime/format/percent.h"
@@ -95,7 +95,11 @@ void kubelet_open_page(actor_t *me, const message_t *msg) { add_stream(me, msg, 
 
 void kubelet_on_port_page(actor_t *me, const message_t *msg, const void *body) {
     const Port__Page *wanted = body;
-    stream_t *s = port_check_sender(me, msg) ? add_stream(me, msg, 0) : NULL;
+    if (!port_check_sender(me, msg)) return;
+    if (!port_access_was_granted(me, wanted->path))
+        return actor_fail(me, msg, ERR_FORBIDDEN,
+                          "no client has shown the right to read this page");
+    stream_t *s = add_stream(me, msg, 0);
     if (!s) return;
     const page_request_t request = {wanted->method, wanted->path, wanted->has_log_query};
     s->page->is_begun = true;

@@ -13,6 +13,9 @@
 // Returns false, and fails the message, unless this node's own port has sent it.
 bool port_check_sender(actor_t *me, const message_t *msg);
 
+const char *port_key_client_ca(actor_t *me); // PEM; NULL: the port has got no certificate yet
 void port_key_forget(actor_t *me);
 void port_key_collect(actor_t *me, metrics_sink_t *sink);
 void port_access_expire(actor_t *me, int64_t now_ms); // INT64_MAX empties the cache
+// Returns true if a client of the port was allowed to read such a page a moment ago.
+bool port_access_was_granted(actor_t *me, const char *path);

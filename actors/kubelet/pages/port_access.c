@@ -4,15 +4,18 @@
 //     token ─► TokenReview ──────┘
 //                        └─► 401
 //
-// Decisions are kept for some seconds, by a hash of the credential.
+// Decisions are kept for some seconds, by a hash of the credential. The port's process reads
+// requests of strangers, so the kubelet verifies each certificate itself, and sends the port a page
+// only after it has allowed a client to read such a page.
 #include "actors/kubelet/pages/port.h"
 #include "k8s/authentication_v1.pb-c.h"
 #include "k8s/authorization_v1.pb-c.h"
 #include "runtime/format/base64.h"
-#include "runtime/net/shares.h"
+#include "runtime/net/tls.h"
 #include <gnutls/crypto.h>
 
 enum { ALLOWED_MS = 10 * 1000, REFUSED_MS = 2000, CACHE_MAX = 256, CHECKS_MAX = 4096 };
+enum { GRANT_MS = 30 * 1000 }; // from a decision to the port's request for the page
 
 typedef struct {
     int code;         // 200, 401, 403 or 503
@@ -35,6 +38,7 @@ typedef struct {
 
 typedef struct {
     map_t cache;   // key -> port_cached_t, owned
+    map_t grants;  // subresource -> int64_t: when it was last allowed; owned
     imap_t checks; // id -> port_check_t, owned
     uint64_t last_id;
 } port_access_t;
@@ -54,8 +58,21 @@ static void free_check(actor_t *me, port_check_t *v) {
     free(v);
 }
 
+static void note_grant(actor_t *me, const char *subresource) {
+    int64_t *granted_ms = NEW(int64_t);
+    *granted_ms = actor_now_ms(me);
+    free(map_put(&state_of(me)->grants, subresource, granted_ms));
+}
+
+bool port_access_was_granted(actor_t *me, const char *path) {
+    const int64_t *granted_ms =
+        map_get(&state_of(me)->grants, page_subresources(actor_arena(me), path)[0]);
+    return granted_ms && actor_now_ms(me) - *granted_ms < GRANT_MS;
+}
+
 // Frees the check.
 static void finish(actor_t *me, port_check_t *v, const port_decision_t *decision) {
+    if (decision->code == 200) note_grant(me, v->subresources[0]);
     Port__Decision reply = PORT__DECISION__INIT;
     reply.code = decision->code;
     reply.text = decision->text;
@@ -94,13 +111,11 @@ static void decide(actor_t *me, port_check_t *v, port_decision_t decision) {
 }
 
 // Returns NULL if the credential cannot be hashed.
-static const char *key_of(port_check_t *v, const char *token) {
+static const char *key_of(port_check_t *v, const Port__Authorize *who) {
     text_t all = {.arena = &v->arena};
     uint8_t hash[32];
-    text_addf(&all, "%s %s", v->subresources[0], v->user ? "user" : "token");
-    text_addn(&all, v->user ? v->user : token, strlen(v->user ? v->user : token) + 1);
-    for (size_t i = 0; i < v->groups_len; i++)
-        text_addn(&all, v->groups[i], strlen(v->groups[i]) + 1);
+    text_addf(&all, "%s %s %s", v->subresources[0], *who->chain ? "chain" : "token",
+              *who->chain ? who->chain : who->token);
     if (gnutls_hash_fast(GNUTLS_DIG_SHA256, all.at, all.len, hash)) return NULL;
     return base64_encode(&v->arena, hash, sizeof hash);
 }
@@ -141,12 +156,22 @@ static void on_right(actor_t *me, port_check_t *v,
 }
 
 // ---- users --------------------------------------------------------------------------------------
-static void take_certificate(port_check_t *v, const Port__Authorize *who) {
-    v->user = arena_strdup(&v->arena, who->common_name);
-    v->groups = ARENA_ARRAY(&v->arena, const char *, who->n_organizations + 1);
-    for (size_t i = 0; i < who->n_organizations; i++)
-        v->groups[v->groups_len++] = arena_strdup(&v->arena, who->organizations[i]);
+static void cannot_decide(actor_t *me, port_check_t *v) {
+    finish(me, v,
+           &(port_decision_t){503,
+                              "the node cannot ask the API server for the rights of this client"});
+}
+
+static void check_certificate(actor_t *me, port_check_t *v, const char *chain) {
+    if (!port_key_client_ca(me)) return cannot_decide(me, v);
+    const tls_subject_t subject = tls_subject_of_chain(&v->arena, chain, port_key_client_ca(me));
+    if (!*subject.common_name) return decide(me, v, (port_decision_t){401, "Unauthorized"});
+    while (subject.organizations[v->groups_len]) v->groups_len++;
+    v->user = subject.common_name;
+    v->groups = ARENA_ARRAY(&v->arena, const char *, v->groups_len + 1);
+    for (size_t i = 0; i < v->groups_len; i++) v->groups[i] = subject.organizations[i];
     v->groups[v->groups_len++] = "system:authenticated";
+    ask_right(me, v);
 }
 
 static void ask_user(actor_t *me, const port_check_t *v, const char *token) {
@@ -171,7 +196,6 @@ static void on_user(actor_t *me, port_check_t *v, const Authentication__TokenRev
 void kubelet_on_port_authorize(actor_t *me, const message_t *msg, const void *body) {
     port_access_t *k = state_of(me);
     const Port__Authorize *who = body;
-    const char *token = who->token;
     if (!port_check_sender(me, msg)) return;
     if (imap_len(&k->checks) >= CHECKS_MAX)
         return actor_fail(me, msg, ERR_OVERLOADED, "too many clients wait for their rights");
@@ -179,24 +203,17 @@ void kubelet_on_port_authorize(actor_t *me, const message_t *msg, const void *bo
     *v = (port_check_t){.id = ++k->last_id, .port = actor_keep_caller(me, msg)};
     imap_put(&k->checks, v->id, v);
     v->subresources = page_subresources(&v->arena, who->path);
-    if (*who->common_name) take_certificate(v, who);
-    v->key = key_of(v, token);
+    v->key = key_of(v, who);
     const port_cached_t *cached = v->key ? map_get(cache_of_port(me), v->key) : NULL;
     if (cached && cached->until_ms > actor_now_ms(me))
         finish(me, v, &cached->decision);
-    else if (v->user)
-        ask_right(me, v);
+    else if (*who->chain)
+        check_certificate(me, v, who->chain);
     else
-        ask_user(me, v, token);
+        ask_user(me, v, who->token);
 }
 
 // ---- the module ---------------------------------------------------------------------------------
-static void cannot_decide(actor_t *me, port_check_t *v) {
-    finish(me, v,
-           &(port_decision_t){503,
-                              "the node cannot ask the API server for the rights of this client"});
-}
-
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     port_check_t *v = imap_get(&state_of(me)->checks, tag_id(msg->tag));
     void *review;
@@ -220,6 +237,10 @@ static void stop(actor_t *me) {
     for (void *v; imap_next(&state_of(me)->checks, &at, NULL, &v);) free_check(me, v);
     imap_done(&state_of(me)->checks);
     port_access_expire(me, INT64_MAX);
+    at = 0;
+    const char *subresource;
+    for (void *ms; map_next(&state_of(me)->grants, &at, &subresource, &ms);) free(ms);
+    map_done(&state_of(me)->grants);
 }
 
 const module_t kubelet_access_module = {.state_size = sizeof(port_access_t),

@@ -15,6 +15,7 @@ typedef struct {
     int64_t issued_wall_ms, ends_wall_ms; // 0: there is no certificate
     int64_t signed_ms;                    // the last answer with a certificate
     char *left_out;                       // as in that answer
+    char *client_ca;                      // as in that answer
     char *problem;                        // that was reported last; NULL: none
 } port_key_t;
 
@@ -110,6 +111,8 @@ static void on_answer(actor_t *me, const message_t *msg, const void *body) {
     caller_reply(me, &k->port, &pem.base);
     const char *own = pki_first_cert(actor_arena(me), answer->chain);
     k->state = answer->state;
+    free(k->client_ca);
+    k->client_ca = str_dup(answer->client_ca);
     k->issued_wall_ms = actor_wall_ms(me);
     k->ends_wall_ms = pki_ends_wall_ms(own, strlen(own));
     free(k->left_out);
@@ -127,12 +130,15 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     send_nothing_new(me);
 }
 
+const char *port_key_client_ca(actor_t *me) { return state_of(me)->client_ca; }
+
 void port_key_forget(actor_t *me) {
     port_key_t *k = state_of(me);
     if (k->ask) actor_forget(me, k->ask);
     caller_drop(&k->port);
     free(k->key);
     free(k->left_out);
+    free(k->client_ca);
     free(k->problem);
     *k = (port_key_t){0};
 }

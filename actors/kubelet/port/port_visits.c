@@ -59,10 +59,8 @@ static void on_request(void *arg, http_exchange_t *x) {
     Port__Authorize who = PORT__AUTHORIZE__INIT;
     who.path = x->path;
     who.token = token_of(x);
-    who.common_name = x->common_name;
-    who.organizations = (const char **)x->organizations;
-    while (*who.common_name && who.organizations[who.n_organizations]) who.n_organizations++;
-    if (!*who.token && !*who.common_name) return refuse(v, 401, "Unauthorized");
+    if (*x->common_name) who.chain = http_client_chain(x, actor_arena(arg));
+    if (!*who.token && !*who.chain) return refuse(v, 401, "Unauthorized");
     v->ask = actor_ask(arg, self->kubelet, &who.base, AUTHORIZE_TIMEOUT_MS, v->tag);
 }
 

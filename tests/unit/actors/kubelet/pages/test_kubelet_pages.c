@@ -2,6 +2,7 @@
 #include "actors/kubelet/kubelet.h"
 #include "support/leaks.h"
 #include "tests/support/api_rig.h"
+#include "troupe/port.pb-c.h"
 
 typedef struct {
     const char *node, *request;
@@ -94,6 +95,38 @@ Test(kubelet_pages, are_served_through_the_api_server)
         cr_expect_not_null(strstr(answer, rows[i].text), "row %zu: %.300s", i, answer);
         text_done(&visit.answer);
     }
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+// ---- a port that skips the check of its client ----------------------------------------------------
+static err_t careless_port_start(actor_t *me, const void *args, why_t *why) {
+    *(const void **)actor_state(me) = args;
+    Port__Page page = PORT__PAGE__INIT;
+    page.method = "GET";
+    page.path = visit_of(me)->request;
+    actor_open(me, "kubelet/n1", &page.base, 16, 1);
+    return ERR_OK;
+}
+static const actor_def_t careless_port_actor = {.role = "port",
+                                                .state_size = sizeof(void *),
+                                                .start = careless_port_start,
+                                                .handlers = visitor_rows};
+
+Test(kubelet_pages, the_port_gets_none_without_the_credential_of_a_client)
+{
+    api_rig_t *rig = rig_new(7);
+    const kubelet_args_t args = {.simulated = true, .pod_range = "10.244.3.0/24"};
+    why_t why;
+    cr_assert_eq(sim_spawn(rig->sim, "n1", "n1", &kubelet_actor, "n1", &args, &why), ERR_OK);
+    rig_run(rig, 2000);
+    page_visit_t visit = {"n1", "/logs/", TEXT_HEAP};
+    cr_assert_eq(sim_spawn(rig->sim, "n1", "edge", &careless_port_actor, "n1", &visit, &why),
+                 ERR_OK);
+    rig_run(rig, 500);
+    cr_expect_str_eq(text_str(&visit.answer),
+                     "END no client has shown the right to read this page");
+    text_done(&visit.answer);
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
