@@ -98,7 +98,7 @@ class Runs(unittest.TestCase):
                  shell_part("too-long", "echo ok 1"), shell_part("other", "echo ok 1")]
         results = self.run_parts(*parts)
         self.assertEqual({name: result.failed for name, result in results.items()}, {"build": 1, "other": 0})
-        self.assertRegex(part_report.summary("abc", parts, results, 1),
+        self.assertRegex(part_report.summary("abc", parts, results, 1, "build/log"),
                          r"(?s)abc +user +not run.*2 of 4 parts have not run.\n1 passed, 1 failed, 0 skipped$")
 
     def test_a_stop_lets_the_running_part_clean_up_and_starts_no_other(self) -> None:

@@ -19,7 +19,8 @@ def git(folder: Path, *words: str) -> str:
 def freeze(root: Path, revision: str, copy: Path) -> None:
     commit = git(root, "rev-parse", "--verify", f"{revision}^{{commit}}")
     git(root, "init", "--quiet", str(copy))
-    git(copy, "fetch", "--quiet", "--update-shallow", str(root), commit)
+    git(copy, "fetch", "--quiet", "--update-shallow", "--upload-pack", "git -c 'safe.directory=*' upload-pack", str(root),
+        commit)
     git(copy, "checkout", "--quiet", "--force", "--detach", commit)
     git(copy, "clean", "--quiet", "--force", "-d")
 

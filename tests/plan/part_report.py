@@ -28,10 +28,10 @@ def table(commit: str, parts: list[Part], results: dict[str, Result]) -> str:
     return "\n".join(lines)
 
 
-def summary(commit: str, parts: list[Part], results: dict[str, Result], seconds: int) -> str:
+def summary(commit: str, parts: list[Part], results: dict[str, Result], seconds: int, logs: str) -> str:
     """Returns the failed checks, the table and the sums."""
     ran = [(part, results[part.name]) for part in parts if part.name in results]
-    findings = [f"build/log/{part.name}.log:\n{result.findings}\n" for part, result in ran if result.findings]
+    findings = [f"{logs}/{part.name}.log:\n{result.findings}\n" for part, result in ran if result.findings]
     labs = [(part, result) for part, result in ran if part.stage == "e2e" and part.cpu_s]
     over = [part.name for part, result in ran if is_over_budget(part, result)]
     lines = ["", *findings, table(commit, parts, results), "",

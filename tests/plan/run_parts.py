@@ -39,11 +39,49 @@ def parse_options() -> argparse.Namespace:
     options.is_narrowed = bool(options.only or options.match or options.changed or options.tier or options.coverage)
     if (options.shard or options.commit) and (not options.all or options.is_narrowed):
         parser.error("--shard and --commit go with --all, and with no other selection")
+    if (options.shard or options.commit or options.changed) and not is_clone():
+        parser.error("--shard, --commit and --changed need a clone, and this folder has no .git")
+    jobs = os.environ.get("TEST_JOBS") or "4"
+    if not re.fullmatch("[1-9][0-9]*", jobs):
+        parser.error(f"TEST_JOBS is '{jobs}'; it must be the number of labs that run at a time")
+    options.labs_max = int(jobs)
     try:
         re.compile(options.match)
     except re.error as error:
         parser.error(f"--match: {error}")
     return options
+
+
+def is_clone() -> bool:
+    return (ROOT / ".git").exists()
+
+
+def trust_clone() -> None:
+    """Lets the git of each part read a clone that belongs to another user. Root runs its scripts anyway."""
+    count = int(os.environ.get("GIT_CONFIG_COUNT") or 0)
+    os.environ.update({"GIT_CONFIG_COUNT": str(count + 1), f"GIT_CONFIG_KEY_{count}": "safe.directory",
+                       f"GIT_CONFIG_VALUE_{count}": str(ROOT)})
+
+
+def lock_folder(path: str) -> int:
+    """Returns the file descriptor that holds the lock. Exits if another run holds it."""
+    (ROOT / path).mkdir(parents=True, exist_ok=True)
+    lock = os.open(ROOT / path, os.O_RDONLY)
+    try:
+        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except BlockingIOError:
+        sys.exit(f"scripts/test: another run is using {path}")
+    return lock
+
+
+def show(text: str) -> bool:
+    """Prints a text. Returns False if the terminal or the reader of the pipe is gone."""
+    try:
+        print(text, flush=True)
+    except OSError:
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        return False
+    return True
 
 
 def read(path: str) -> str:
@@ -72,8 +110,10 @@ def choose(parts: list[Part], options: argparse.Namespace) -> list[Part]:
     if options.tier or options.all or not options.is_narrowed:
         tiers = [options.tier] if options.tier else TIERS if options.all else ["test"]
         return matching(of_tiers(parts, tiers), options.only, options.match)
-    return (matching(of_tiers(parts, ["test", "ci"]), options.only, options.match) or
-            matching(of_tiers(parts, ["all"]), options.only, options.match))
+    early, late = (matching(of_tiers(parts, tiers), options.only, options.match) for tiers in (TIERS[:2], TIERS[2:]))
+    if early and late and options.match:
+        print("Only with --all:", *(part.name for part in late), file=sys.stderr)
+    return early or late
 
 
 def complete(table: list[Part], chosen: list[Part]) -> list[Part]:
@@ -100,53 +140,52 @@ def command_of(part: Part, switches: Optional[str]) -> list[str]:
 
 
 def install_packages(parts: list[Part]) -> bool:
+    """Without root it only names the missing packages: the user may have their files from elsewhere."""
+    if os.geteuid():
+        subprocess.run(["scripts/packages", "build"], check=False)
+        return True
     groups = ["build", "run", "test", "package"]
     groups += ["vm"] if any(part.stage == "vm" for part in parts) else []
     groups += ["cross", "released", "site"] if any(part.tier == "all" and part.is_lab for part in parts) else []
-    return bool(os.geteuid()) or subprocess.run(["scripts/packages", *groups], check=False).returncode == 0
+    return subprocess.run(["scripts/packages", *groups], check=False).returncode == 0
 
 
 def name_of_checkout() -> str:
-    if not (ROOT / ".git").exists():
+    if not is_clone():
         return "-"
     return git(ROOT, "rev-parse", "--short=8", "HEAD") + (".dirty" if git(ROOT, "status", "--porcelain") else "")
 
 
 def run_frozen(options: argparse.Namespace) -> int:
     """Starts the copy's own scripts/test, which inherits the lock."""
-    (ROOT / "build").mkdir(exist_ok=True)
-    lock = os.open(ROOT / "build/frozen.lock", os.O_RDWR | os.O_CREAT, 0o600)
-    os.set_inheritable(lock, True)
-    try:
-        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
-        sys.exit("scripts/test: another run of --all is using build/frozen")
+    os.set_inheritable(lock_folder("build/frozen"), True)
     freeze(ROOT, options.commit or "HEAD", ROOT / "build/frozen")
-    print("Testing a copy of the commit in build/frozen, which also has the logs. Uncommitted changes are not in it.",
-          flush=True)
+    show("Testing a copy of the commit in build/frozen. Uncommitted changes are not in it.")
     script = ROOT / "build/frozen/scripts/test"
     os.execv(script, [script, "--all", "--frozen", *["--shard"] * options.shard,
                       *(["--switches", options.switches] if options.switches else [])])
 
 
 def run(table: list[Part], chosen: list[Part], options: argparse.Namespace) -> int:
+    lock_folder("build/log")
+    logs = "build/frozen/build/log" if options.frozen else "build/log"  # as seen from where the command was typed
     commit = name_of_checkout()
     passed_folder = ROOT / "build/passed" / (commit + (f"-{options.switches}" if options.switches else ""))
     earlier = load_passed(passed_folder) if options.frozen else {}
     parts = complete(table, [part for part in chosen if part.name not in earlier])
     if not install_packages(parts):
         return 1
-    LOGS.mkdir(parents=True, exist_ok=True)
     for part in parts:
         shutil.rmtree(LOGS / "labs" / part.name, ignore_errors=True)
-    jobs = Jobs(LOGS, lambda part: command_of(part, options.switches), int(os.environ.get("TEST_JOBS", "4")),
+    jobs = Jobs(LOGS, lambda part: command_of(part, options.switches), options.labs_max,
                 is_strict=os.environ.get("CI") == "true")
 
     def say(text: str) -> None:
-        print(part_report.progress(jobs.seconds(), len(jobs.results), len(parts), text), flush=True)
+        if not show(part_report.progress(jobs.seconds(), len(jobs.results), len(parts), text)):
+            jobs.stop()
 
     def on_end(part: Part, result: Result) -> None:
-        say(f"{part.name:<30} {part_report.word_of(result)}" + f", see build/log/{part.name}.log" * bool(result.failed))
+        say(f"{part.name:<30} {part_report.word_of(result)}" + f", see {logs}/{part.name}.log" * bool(result.failed))
         if options.frozen and part.stage not in PREPARATIONS:
             save_if_passed(passed_folder, part.name, result)
 
@@ -162,10 +201,11 @@ def run(table: list[Part], chosen: list[Part], options: argparse.Namespace) -> i
     shown = [part for part in table if part.name in earlier and part not in parts] + parts
     is_whole = all(part.name in results for part in shown)
     if options.frozen and not is_whole:
-        print(f"\nTo go on: scripts/test --all{' --shard' * options.shard} --commit {commit}")
+        switches = f" --switches {options.switches}" if options.switches else ""
+        show(f"\nTo go on: scripts/test --all{' --shard' * options.shard} --commit {commit}{switches}")
     if options.coverage and is_whole and not results["coverage"].failed:
-        print(read("build/log/coverage.txt"))
-    print(part_report.summary(commit, shown, results, jobs.seconds()))
+        show(read("build/log/coverage.txt"))
+    show(part_report.summary(commit, shown, results, jobs.seconds(), logs))
     return 0 if is_whole and not any(result.failed for result in results.values()) else 1
 
 
@@ -173,17 +213,19 @@ def main() -> int:
     options = parse_options()
     os.chdir(ROOT)
     os.environ.setdefault("TROUPE_TEST_PATIENCE_S", "60")
-    if options.all and not (options.is_narrowed or options.frozen or options.list) and (ROOT / ".git").exists():
+    trust_clone()
+    if options.all and not (options.is_narrowed or options.frozen or options.list) and is_clone():
         return run_frozen(options)
     table = parse_parts(read("tests/plan/parts.txt"))
     chosen = choose(table, options)
     if not chosen and options.changed:
-        print(f"Nothing to test: no such file differs from {options.changed}. `--changed HEAD~` tests the last commit.")
+        print(f"Nothing to test: the changes since {options.changed} affect no such part. `--changed HEAD~` tests the "
+              "last commit.")
         return 0
     if not chosen:
         sys.exit("scripts/test: no part matches; `scripts/test --all --list` prints all")
     if options.list:
-        print("\n".join(f"{part.name:<30} {part.tier:<5} {part.stage}" for part in chosen))
+        show("\n".join(f"{part.name:<30} {part.tier:<5} {part.stage}" for part in chosen))
         return 0
     return run(table, chosen, options)
 
@@ -193,5 +235,9 @@ if __name__ == "__main__":
         sys.exit(main())
     except subprocess.CalledProcessError:
         sys.exit("scripts/test: git has failed")
+    except OSError as problem:
+        sys.exit(f"scripts/test: {problem.filename}: {problem.strerror}")
+    except KeyboardInterrupt:
+        sys.exit(130)
     except ValueError as problem:
         sys.exit(f"scripts/test: tests/plan/parts.txt: {problem}")

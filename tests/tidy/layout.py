@@ -126,7 +126,7 @@ def main() -> int:
     files = [name for name in git("ls-files", "--cached", "--others", "--exclude-standard") if (ROOT / name).is_file()]
     if not files:
         print("no git here: nothing was checked")
-        return 0
+        return 77
     texts = {name: read(name) for name in files
              if not name.startswith(DATA_FOLDERS + ("tests/tidy/", "packaging/debian/changelog"))}
     includes = {name: [header for header in INCLUDE.findall(text) if header.startswith(PROGRAM_FOLDERS)]

@@ -55,4 +55,7 @@ def self_test() -> None:
 
 if __name__ == "__main__":
     self_test()
+    if not (ROOT / ".git").exists():
+        print("no git here: nothing was checked")
+        sys.exit(77)
     sys.exit("\n".join(check(read_pages())) or 0)

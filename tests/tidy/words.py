@@ -99,7 +99,7 @@ def main() -> int:
     files = [name for name in git("ls-files", "--cached", "--others", "--exclude-standard") if name]
     if not files:
         print("no git here: nothing was checked")
-        return 0
+        return 77
     new = set(files) - set((ROOT / "tests/tidy/first_release.txt").read_text(encoding="utf-8").split())
     complaints = check_words(files, new) + taken_types(files, new)
     if "--known" in sys.argv:
