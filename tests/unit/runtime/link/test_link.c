@@ -1112,41 +1112,45 @@ static int full_listener(int *ret_port, int *ret_filler) {
     return fd;
 }
 
-// The local ports from which somebody tries to reach it now, added to those known.
-static size_t note_attempts(int port, bool seen[1 << 16]) {
+typedef enum { SYN_NONE, SYN_ONCE, SYN_REPEATED } syn_seen_t;
+
+// Notes the attempts to reach `port` by their local ports. Returns how many have sent only one SYN.
+static size_t note_attempts(int port, syn_seen_t seen[1 << 16]) {
     FILE *table = fopen("/proc/net/tcp6", "re"); // libzmq's sockets take both kinds of addresses
     char line[512];
-    size_t fresh = 0;
-    unsigned from, to, state;
+    size_t once = 0;
+    unsigned from, to, state, repeats;
     cr_assert_not_null(table);
     while (fgets(line, sizeof line, table)) {
-        if (sscanf(line, " %*d: %*[0-9A-F]:%x %*[0-9A-F]:%x %x", &from, &to, &state) != 3) continue;
-        if ((int)to != port || state != TCP_SYN_SENT || seen[from]) continue;
-        seen[from] = true;
-        fresh++;
+        if (sscanf(line, " %*d: %*[0-9A-F]:%x %*[0-9A-F]:%x %x %*s %*s %x", &from, &to, &state,
+                   &repeats) != 4)
+            continue;
+        if ((int)to != port || state != TCP_SYN_SENT) continue;
+        seen[from] = repeats ? SYN_REPEATED : SYN_ONCE;
     }
     fclose(table);
-    return fresh;
+    for (size_t i = 0; i < 1 << 16; i++) once += seen[i] == SYN_ONCE;
+    return once;
 }
 
 Test(link, an_attempt_that_nobody_answers_gives_way_to_the_next_before_its_syn_is_repeated)
 {
     enum { ATTEMPTS = 4 };
-    static bool seen[1 << 16];
+    static syn_seen_t seen[1 << 16];
     CLEANUP(remove_folder) char *folder = make_folder();
     int port, filler, fd = full_listener(&port, &filler);
     CLEANUP(free_charp) char *endpoint = str_printf("tcp://127.0.0.1:%d", port);
     make_keys(folder, "master", false);
     make_keys(folder, "node-1", true);
     process_t *b = make_process("b", NULL);
-    int64_t until_ms = clock_monotonic_ms() + (ATTEMPTS - 1) * 3000;
+    int64_t until_ms = clock_monotonic_ms() + HAND_PATIENCE_MS;
     cr_assert_eq(connect_tcp(b, folder, endpoint, "node-1", "master"), ERR_OK);
     size_t lanes = 0;
     while (lanes < 2 * ATTEMPTS && clock_monotonic_ms() < until_ms) {
-        lanes += note_attempts(port, seen);
+        lanes = note_attempts(port, seen);
         poll(NULL, 0, 20);
     }
-    cr_assert_geq(lanes, 2 * ATTEMPTS, "%zu connections were tried", lanes);
+    cr_assert_geq(lanes, 2 * ATTEMPTS, "%zu connections have sent only one SYN", lanes);
     end(&b);
     close(filler), close(fd);
     remove_folder(&folder);
