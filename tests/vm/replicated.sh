@@ -68,7 +68,7 @@ class Rows(socketserver.StreamRequestHandler):
                 with open(sys.argv[1], "ab") as ledger: ledger.write(row)
 socketserver.ThreadingTCPServer((sys.argv[2], 9000), Rows).serve_forever()' "$LEDGER" "$NET.1" 2> /dev/null &
     JOBS+=($!)
-    vm_needs "both workers offer DRBD" settles sh -c "[ \$($BIN/troupectl --socket $WORK/m1/run/troupe.sock get nodes -l troupe.io/drbd=true --no-headers | grep -cw Ready) = 2 ]"
+    vm_needs "both workers offer DRBD" settles sh -c "[ \$('$BIN/troupectl' --socket $WORK/m1/run/troupe.sock get nodes -l troupe.io/drbd=true --no-headers | grep -cw Ready) = 2 ]"
 }
 ctl() { ctl_on m1 "$@"; }
 master() { troupe m1 "$@" --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config"; } # VERB…

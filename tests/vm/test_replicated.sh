@@ -340,7 +340,7 @@ part_moves() {
 
 part_growth() {
     ctl patch pvc data-db-0 -p '{"spec": {"resources": {"requests": {"storage": "96Mi"}}}}' > /dev/null
-    check "the claim grows" settles sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get pvc data-db-0 | grep 96Mi"
+    check "the claim grows" settles sh -c "'$BIN/troupectl' --socket $WORK/m1/run/troupe.sock get pvc data-db-0 | grep 96Mi"
     check "60 MiB fit" ctl exec db-0 -- sh -c 'dd if=/dev/zero of=/data/large bs=1M count=60 conv=fsync && echo end >> /data/large'
     check_whole "after the growth"
     local s; s=$(second)
@@ -358,7 +358,7 @@ part_growth() {
     check "that node is drained" ctl drain "$s" --timeout="${WAIT_S}s"
     check_served_on "$p" "the smaller copy takes over"
     ctl uncordon "$s" > /dev/null; guest "$p" "rm $filler" > /dev/null
-    check "with room it grows" settles sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get pvc data-db-0 | grep 120Mi"
+    check "with room it grows" settles sh -c "'$BIN/troupectl' --socket $WORK/m1/run/troupe.sock get pvc data-db-0 | grep 120Mi"
     check_whole "after the late growth"
 }
 
@@ -388,7 +388,7 @@ part_deployment() {
     check "and serves without room to grow" settles verdict '.primary.state == "Serving" and .primary.bytes < 1e8' x
     ask_for 20Mi
     check "the node is drained" ctl drain "$p" --timeout="${WAIT_S}s"
-    check "the pod has both volumes on the other one" settles sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock exec deploy/two -- cat /x/f /y/f | xargs | grep -x 'one two'"
+    check "the pod has both volumes on the other one" settles sh -c "'$BIN/troupectl' --socket $WORK/m1/run/troupe.sock exec deploy/two -- cat /x/f /y/f | xargs | grep -x 'one two'"
     ctl uncordon "$p" > /dev/null
     check_whole "the claim that did not grow" x; check_whole "the other one" y; check_whole "the database"
     guest "$p" 'rm /var/lib/troupe/volumes/.full' > /dev/null
@@ -450,7 +450,7 @@ part_replicate() {
 
     local volume; volume=$(volume_of old)
     check "a backup from before the move is restored" master restore "$WORK/local.backup" --yes
-    check "its pod does not take the second copy" settles sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get events | grep 'data-old-0 was replicated'"
+    check "its pod does not take the second copy" settles sh -c "'$BIN/troupectl' --socket $WORK/m1/run/troupe.sock get events | grep 'data-old-0 was replicated'"
     check "both workers are back after the restore" settles says '3 of 3 are Ready'
     check_text "nor does a move" 'data-old-0 was replicated' "$(master volume move default/data-old-0 $to --replicate --yes 2>&1)"
     ctl delete statefulset/old pvc/data-old-0 > /dev/null

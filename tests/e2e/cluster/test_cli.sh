@@ -98,7 +98,7 @@ sessions=(); for i in 1 2 3 4 5 6 7 8; do session $i > "$WORK/tail-$i" & session
 check_text "a slow reader of run -i gets the whole output" '^8$' "$(cat "$WORK"/tail-? | grep -cFx -- "$whole")"
 check_text "and so does the log" '^8$' "$(for i in 1 2 3 4 5 6 7 8; do ctl logs "tail-$i" | md5sum; done | grep -cFx -- "$whole")"
 ctl delete pod tail-{1,2,3,4,5,6,7,8} --now > /dev/null
-out=$( (sleep 2; printf 'echo hi $((6*7)); tty; exit 3\n'; sleep 2) | script -qec "nsenter -t ${INIT_PID[m1]} -m -u -i -n -p $BIN/troupectl --socket $WORK/m1/run/troupe.sock run -it --rm box --image=busybox --restart=Never -- sh" /dev/null 2>&1; echo "code ${PIPESTATUS[1]}")
+out=$( (sleep 2; printf 'echo hi $((6*7)); tty; exit 3\n'; sleep 2) | script -qec "nsenter -t ${INIT_PID[m1]} -m -u -i -n -p '$BIN/troupectl' --socket $WORK/m1/run/troupe.sock run -it --rm box --image=busybox --restart=Never -- sh" /dev/null 2>&1; echo "code ${PIPESTATUS[1]}")
 check_text "run -it --rm has a terminal, and its shell's code" 'hi 42.*/dev/pts/0.*code 3' "$(tr '\r\n' '  ' <<< "$out")"
 says "what was run with --rm is gone" 1 'NotFound' ctl get pod box
 check_text "run -it from a pipe does without the terminal, and ends" '^Unable to use a TTY.*:code 4$' "$(printf 'exit 4\n' | ctl run box --image=busybox --restart=Never -it --rm -- sh 2>&1 | tr '\n' ':'; echo "code ${PIPESTATUS[1]}")"
@@ -151,7 +151,7 @@ for words in "logs -f echo" "get pods -w" "wait --for=delete pod/echo" "exec ech
     check_text "Ctrl-C ends $words" '^(124|130)$' "$(interrupted $words)"
 done
 sleepers_are() { local all; all=$(ctl exec echo -- ps) && [ "$(grep -c "sleep $1" <<< "$all")" = "$2" ]; } # SECONDS COUNT
-script -qec "echo \$\$ > $WORK/exec.pid; exec nsenter -t ${INIT_PID[m1]} -m -u -i -n $BIN/troupectl --socket $WORK/m1/run/troupe.sock exec -it echo -- sleep 900" \
+script -qec "echo \$\$ > $WORK/exec.pid; exec nsenter -t ${INIT_PID[m1]} -m -u -i -n '$BIN/troupectl' --socket $WORK/m1/run/troupe.sock exec -it echo -- sleep 900" \
     /dev/null <&"$SILENCE" > /dev/null &
 await 5 sleepers_are 900 1
 kill "$(cat "$WORK/exec.pid")"
@@ -200,4 +200,4 @@ if cmake --build "$here/build/release" --target share > "$WORK/share.log" 2>&1; 
     size=$({ find "$WORK/installed" -type f; ldd "$WORK/installed/bin/troupe" | awk '/=>/ && !/libc\.so|libm\.so/ {print $3}' | xargs -n1 readlink -f; } | sort -u | xargs stat -c %s | awk '{s += $1} END {print int(s / 1048576)}')
     [ "$size" -le 40 ] && ok "all installed files and libraries: $size MiB" || not_ok "all installed files and libraries: $size MiB, at most 40"
 else not_ok "the man pages are made"; fi
-check_text "bash completes verbs" 'port-forward' "$(bash -c "PATH=$BIN:\$PATH; source <($BIN/troupectl completion bash); COMP_WORDS=(troupectl po) COMP_CWORD=1; _troupectl; echo \${COMPREPLY[*]}")"
+check_text "bash completes verbs" 'port-forward' "$(bash -c "PATH='$BIN':\$PATH; source <(troupectl completion bash); COMP_WORDS=(troupectl po) COMP_CWORD=1; _troupectl; echo \${COMPREPLY[*]}")"

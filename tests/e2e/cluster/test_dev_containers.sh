@@ -65,7 +65,7 @@ ctl apply -f - > /dev/null << 'END'
   containers: [{name: main, image: lab.test/app:1, command: [sleep, "9999"], volumeMounts: [{name: data, mountPath: /v}]}]}}
 END
 soon "a pod with a pulled image writes into a claim of the class standard" ctl exec p -- sh -c 'echo kept > /v/file'
-at troupe dev shell node-1 -- sh -c "mkdir -p /data $PWD; touch /data/file $PWD/of-node-1"
+at troupe dev shell node-1 -- sh -c "mkdir -p /data '$PWD'; touch /data/file '$PWD/of-node-1'"
 check "a machine's folders are not the computer's" test ! -e of-node-1
 check "nor those of another machine" at troupe dev shell node-2 -- test ! -e /data/file
 on h1 install -d -o 65534 /etc/of-user

@@ -7,7 +7,7 @@
 CALLS=${CALLS:-1000} LEVEL_MAX_KB=16384 STEP_MAX_KB=512
 lab_m1_up
 level_kb() { on m1 awk '/^RssAnon/ {print $2}' "/proc/$(on m1 pgrep -f 'troupe actor-process' | head -1)/status"; }
-burst() { on m1 sh -c "for j in 1 2; do for k in \$(seq $(($1 / 2))); do $BIN/troupectl --socket $WORK/m1/run/troupe.sock get namespace default -o name; done & done; wait" | grep -cx namespace/default; }
+burst() { on m1 sh -c "for j in 1 2; do for k in \$(seq $(($1 / 2))); do '$BIN/troupectl' --socket $WORK/m1/run/troupe.sock get namespace default -o name; done & done; wait" | grep -cx namespace/default; }
 first=$(level_kb) answered=0; last=$first
 for quarter in 1 2 3 4; do
     before=$last answered=$((answered + $(burst $((CALLS / 4))))); last=$(level_kb)

@@ -23,7 +23,7 @@ cp -a /bin /sbin /lib* /etc .
 rm -rf etc/systemd/system/*
 mount --rbind /usr usr; mount -t tmpfs local usr/local; mount --bind $WORK/out out
 mkdir -p etc/troupe usr/local/bin
-cp $BIN/troupe $BIN/troupectl usr/local/bin; cp $here/configs/troupe.service $WORK/units/* etc/systemd/system
+cp '$BIN/troupe' '$BIN/troupectl' usr/local/bin; cp '$here/configs/troupe.service' $WORK/units/* etc/systemd/system
 cp $WORK/m1/config/* etc/troupe; cp $WORK/m1/data/images/* var/lib/troupe/images"
 
 order_is() { xargs < "$WORK/out/order" | grep -xE -- "$1"; }

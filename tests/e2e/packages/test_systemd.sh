@@ -13,7 +13,7 @@ cp -a /bin /sbin /lib* /etc .
 rm -rf etc/systemd/system/*
 mount --rbind /usr usr
 mount -t tmpfs local usr/local
-cmake --install $here/build/release --prefix usr/local > /dev/null
+cmake --install '$here/build/release' --prefix usr/local > /dev/null
 mkdir -p etc/troupe etc/systemd/system/troupe.service.d
 cp $WORK/m1/config/* etc/troupe; cp $WORK/m1/data/images/* var/lib/troupe/images
 printf '[Service]\nWatchdogSec=2s\n' > etc/systemd/system/troupe.service.d/soon.conf"
