@@ -48,9 +48,8 @@ uses() { echo "persistentVolumeClaim: {claimName: $1}"; }
 leftovers() {
     on w1 grep -F "$ROOT/" "/proc/${1:-1}/mountinfo" | grep -F kubernetes.io
     find "$ROOT/pods" "$ROOT/plugins" "$WORK/w1/data/mounts" -mindepth 1 ! -type s
-    ctl get volumeattachments -o name
-    value node/w1 '{.status.volumesInUse}{.status.volumesAttached}'
+    ctl get volumeattachments -o name && value node/w1 '{.status.volumesInUse}{.status.volumesAttached}'
 }
-nothing_is_left() { ! leftovers "$@" | grep .; } # [A PROCESS WITH THE RUNTIME'S MOUNTS]
+nothing_is_left() { prints_nothing leftovers "$@"; } # [A PROCESS WITH THE RUNTIME'S MOUNTS]
 
 create <<< '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: test}, provisioner: kubernetes.io/no-provisioner, allowVolumeExpansion: true}'

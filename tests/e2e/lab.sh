@@ -55,6 +55,14 @@ check_empty() { # WHAT COMMAND…: it succeeds, and prints nothing but errors
     local what=$1 out; shift
     if out=$("$@" 2> "$WORK/errors") && [ -z "$out" ]; then ok "$what"; else not_ok "$what"; cat - "$WORK/errors" <<< "$out" | sed 's/^/#   /' | tail -n 20; fi
 }
+# Both texts must have content: a command that has failed prints nothing, before and after.
+check_same() { check "$1" compare_texts = "$2" "$3"; }     # WHAT BEFORE NOW
+check_changed() { check "$1" compare_texts != "$2" "$3"; } # WHAT BEFORE NOW
+compare_texts() {
+    [[ $2 = *[![:space:]]* && $3 = *[![:space:]]* ]] || { echo "one text is empty: '$2', '$3'"; return 1; }
+    diff <(echo "$2") <(echo "$3")
+    test "$2" "$1" "$3"
+}
 prints_no_line() { # REGEX COMMAND…: it succeeds, and no line of its output matches; prints those that do
     local out
     out=$("${@:2}") && ! grep -E -- "$1" <<< "$out"

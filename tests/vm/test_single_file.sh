@@ -34,7 +34,7 @@ check "it runs with the file's crun" vm "grep 'container runtime: crun, with cgr
 first=$(runs_from) before=$(container)
 
 check_text "a version that cannot start goes back" 'it runs its old version again' "$(vm troupe upgrade /files/crashing)"
-check "systemd runs the first version" test "$(runs_from)" = "$first"
+check_same "systemd runs the first version" "$first" "$(runs_from)"
 vm_until 'troupe upgrade --check' > /dev/null
 check "an upgrade" vm troupe upgrade /files/second
 check_text "systemd runs the new version" -second/bin/troupe "$(runs_from)"

@@ -58,7 +58,7 @@ check_text "the peer has the router's address" '192\.0\.2\.2:' "$(vm 'wg show tr
 key=$(vm "$ON_W1 wg show troupe-wg public-key")
 vm "$ON_W1 ip link delete troupe-wg"
 check "a deleted device comes back" reaches m1 w1
-check "with a new key" test "$(vm 'wg show troupe-wg peers')" != "$key"
+check_changed "with a new key" "$key" "$(vm 'wg show troupe-wg peers')"
 check_text "no packet of a pod was sent in clear text" '^0$' "$(clear_packets)"
 check_empty "no node reports a problem of the tunnel" vm "! $CTL get nodes -o yaml | grep -E 'PodsUnreachable|TunnelRulesMissing'"
 

@@ -26,8 +26,8 @@ check "the master gets a limit of 256 MiB" limit_memory
 ready_since() { ctl get node m1 -o jsonpath='{.status.conditions[?(@.type=="Ready")].lastTransitionTime}'; }
 since=$(ready_since)
 is_unharmed() { # AFTER WHAT
-    check "$1: no process has ended" test "$(processes)" = "$started"
-    check "$1: the node was Ready all the time" test "$(ready_since)" = "$since"
+    check_same "$1: no process has ended" "$started" "$(processes)"
+    check_same "$1: the node was Ready all the time" "$since" "$(ready_since)"
     note "most memory so far: $(on m1 awk '/^VmHWM/ {print int($2 / 1024)}' "/proc/$master/status") MiB"
 }
 

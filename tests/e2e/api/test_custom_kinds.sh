@@ -117,7 +117,7 @@ k apply -f - > /dev/null <<YAML
 {apiVersion: v1, kind: ConfigMap, metadata: {name: owned, ownerReferences: [{apiVersion: example.com/v1, kind: Backup, name: c, uid: $uid}]}}
 YAML
 k delete backup c > /dev/null
-gone() { ! k get "$@" > /dev/null 2>&1; }
+gone() { prints_nothing k get "$@" --ignore-not-found -o name; }
 check "what an object owned is collected" until_true 20 gone configmap owned
 k create namespace other > /dev/null
 k -n other create quota few --hard=count/backups.example.com=1 > /dev/null

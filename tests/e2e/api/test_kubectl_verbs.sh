@@ -14,7 +14,7 @@ prints() { local wanted=$1; shift; k "$@" | tee /dev/stderr | grep -E -- "$wante
 soon() { check "kubectl ${*:2}, soon" until_true 30 prints "$@"; } # REGEX ARGUMENT…
 # The ages in a table may differ by the time between two commands.
 table() { sed -E 's/\b([0-9]+m)?[0-9]+[sm]\b/AGE/g; s/ +/ /g'; }
-same_table() { check "troupectl prints the same table: $*" diff <(k get "$@" | table) <(ctl get "$@" | table); }
+same_table() { check_same "troupectl prints the same table: $*" "$(k get "$@" | table)" "$(ctl get "$@" | table)"; }
 page() { on m1 curl -fsS --max-time "$(limit_s 5)" "$1" | grep -q 'Welcome to nginx'; } # URL
 
 # ---- the first day ------------------------------------------------------------------------------------------

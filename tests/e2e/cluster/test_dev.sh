@@ -90,10 +90,10 @@ check "the service's address is free" ctl create -f - <<< "{apiVersion: v1, kind
 head -c 1000 saved.state > cut.state
 check_text "a damaged file changes nothing" "cut.state.* service/other" "$(at troupe dev restore cut.state 2>&1) $(ctl get service other -o name)"
 check "restore" at troupe dev restore saved.state
-check "the objects are back" diff <(echo "$before") <(names)
+check_same "the objects are back" "$before" "$(names)"
 check "custom ones, too" ctl get widget w
 soon "the deployment is available" shows 3/3 ctl get deployment web
-check "with the same pods" diff <(echo "$pods") <(ctl get pods -l app=web -o name)
+check_same "with the same pods" "$pods" "$(ctl get pods -l app=web -o name)"
 check "restores while the pods are still stopping" at sh -ec 'for _ in $(seq 10); do troupe dev reset; troupe dev restore saved.state; sleep 0.1; done'
 has_same_objects() { shows 3/3 ctl get deployment web && diff <(echo "$before$pods") <(echo "$(names)$(ctl get pods -l app=web -o name)"); }
 soon "no pod has failed, and no object is made anew" has_same_objects

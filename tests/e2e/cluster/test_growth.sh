@@ -65,7 +65,7 @@ check "the first master has the topology of init --workload" \
     diff <(grep -v -e '^#' -e registerWithTaints "$WORK/m2/config/topology.yaml") <(grep -v '^#' "$CONFIG/topology.yaml")
 check "and admin.conf" grep "server: https://$IP:6443" "$CONFIG/admin.conf"
 check "the pod answers" until_true 30 ctl exec web -- sh -c :
-check "and was not restarted" test "$(container)" = "$before"
+check_same "and was not restarted" "$before" "$(container)"
 
 down m1; CTL_HOST=m2
 check "the others go on without the first" until_true 60 ctl create configmap later --request-timeout=3s

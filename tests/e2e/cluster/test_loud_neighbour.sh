@@ -108,10 +108,10 @@ soon "and one about the certificates that HAProxy refuses" has_event InvalidCert
 neighbour_works afterwards
 
 check "the Service of the API answers" on m1 curl -fsSk -m "$(limit_s 5)" "https://$(field_of service/kubernetes .spec.clusterIP)/healthz"
-check "no process has ended" test "$(processes)" = "$started"
+check_same "no process has ended" "$started" "$(processes)"
 check "the kernel has killed none for memory" grep -x 'oom_kill 0' "$group/$kills"
 check "no actor was restarted" prints_no_line '[1-9]' ctl get actors -o 'jsonpath={.items[*].status.restarts}'
-check "the node was Ready all the time" test "$(ready_since)" = "$since"
+check_same "the node was Ready all the time" "$since" "$(ready_since)"
 ctl delete namespace loud --wait=false > /dev/null
 is_gone() { [[ $(ctl get namespace loud 2>&1) == *'not found'* ]]; }
 soon "the tenant's namespace can be deleted" is_gone

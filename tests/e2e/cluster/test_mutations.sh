@@ -55,7 +55,7 @@ has_no_other_restart() {
 }
 is_unharmed() { # AFTER WHAT; ends the lab if not, since a stored object would end the process again and again
     check "$1: no sanitizer has a finding" has_no_finding
-    check "$1: no process has ended" test "$(processes)" = "$started"
+    check_same "$1: no process has ended" "$started" "$(processes)"
     check "$1: no actor was restarted" has_no_other_restart
     [ "$FAILURES" = 0 ] || exit 1
 }

@@ -118,7 +118,7 @@ as() { local uid=$1; shift; on m1 setpriv --reuid "$uid" --regid "$uid" --clear-
 chmod 755 "$WORK/m1/run" "$WORK/m1"
 check_text "the user who called sudo may" "^m1 " "$(as 1234 get nodes --no-headers 2>&1)"
 check_text "another user may not, and is told why" "group|sudo|ermission" "$(as 1235 get nodes 2>&1)"
-on m1 setpriv --reuid 1234 --regid 1234 --clear-groups test -x "$WORK/m1/run/parts" && not_ok "the parts' sockets are closed to users" || ok "the parts' sockets are closed to users"
+check "the parts' sockets are closed to users" on m1 setpriv --reuid 1234 --regid 1234 --clear-groups test -d "$WORK/m1/run/parts" -a ! -x "$WORK/m1/run/parts"
 
 # ---- the whole -------------------------------------------------------------------------------------
 on m1 kill -9 "$(tr -dc 0-9 < "$WORK/m1/run/troupe.pid")"

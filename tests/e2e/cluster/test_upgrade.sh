@@ -122,7 +122,7 @@ install() { # HOST PROGRAMS
     check "… it starts" t "$h" up -d
     await 60 nodes_are_ready && await 60 pods_run
     check "… every master reaches its pod" until_true 30 every_master_reaches "$h"
-    check "… no container was restarted" diff <(echo "$before") <(containers; processes)
+    check_same "… no container was restarted" "$before" "$(containers; processes)"
     check_requests "… during the restart"
     ctl rollout restart deployment/web > /dev/null
     check "… a rolling update ends" ctl rollout status deployment/web --timeout="$(limit_s 60)s"

@@ -160,7 +160,8 @@ segment=$(ls "$WORK"/kill/data/store.before-*/log/0*.seg | tail -1)
 damaged=$(dirname "$(dirname "$segment")")
 flip "$segment" 560
 check_text "a flipped bit in the log: file and position" "$(basename "$segment") at [0-9]+" "$("$BIN/troupe" store check "$damaged" 2>&1)"
-"$BIN/troupe" store check "$damaged" > /dev/null 2>&1 && not_ok "the exit code says so" || ok "the exit code says so"
+"$BIN/troupe" store check "$damaged" > /dev/null 2>&1
+check "the exit code says so" test $? = 1
 flip "$segment" 560
 check_text "flipped back, it is sound" 'sound' "$("$BIN/troupe" store check "$damaged" 2>&1)"
 table=$(ls -S "$damaged"/db/*.sst 2> /dev/null | head -1)

@@ -75,7 +75,7 @@ down m1; on m1 hostname renamed; move m1 51
 check "it starts with another host name and address" t m1 up -d
 soon "the node keeps its name and has the new address" node_follows m1
 check_text "there is no second node" '^m1$' "$(value nodes '{.items[*].metadata.name}')"
-check "no container was restarted" test "$(containers)" = "$before"
+check_same "no container was restarted" "$before" "$(containers)"
 ctl delete pod client host --grace-period=0 --force > /dev/null 2>&1
 
 # ---- one master and a worker ---------------------------------------------------------------------------
@@ -156,4 +156,4 @@ soon "all masters are linked" one_may_fail
 for h in m1 m2 m3 w1; do soon "node $h follows" node_follows $h; done
 soon "the API has three endpoints" endpoints_are "$NET".7{1,2,3}
 soon "the pod answers" web_answers
-check "its container was never restarted" test "$(containers)" = "$before"
+check_same "its container was never restarted" "$before" "$(containers)"

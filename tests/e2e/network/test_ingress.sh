@@ -253,8 +253,8 @@ ingress odd "rules: [$(rule odd)], tls: [$(for i in {1..20}; do echo -n "{hosts:
 soon "certificates that HAProxy refuses give an event" is 'InvalidCertificate node w1: HAProxy refuses' events_of odd
 ingress after-odd "rules: [$(rule after-odd)]"
 soon "and the next Ingress is served" is '^8001 ' fetch http://after-odd/
-if [ -n "${LAB_FILE:-}" ]; then skip "without a start of HAProxy for each of them" "the single file does not run the script that counts"
-else check "without a start of HAProxy for each of them" test "$(wc -l < "$WORK/starts.w1")" -le $((starts + 8)); fi
+# The single file has its own HAProxy, and does not run the script that counts.
+[ -n "${LAB_FILE:-}" ] || check "without a start of HAProxy for each of them" test "$starts" -gt 0 -a "$(wc -l < "$WORK/starts.w1")" -le $((starts + 8))
 ctl delete ingress odd after-odd > /dev/null
 ingress redirect "rules: [$(rule redirect)]" "troupe.io/ssl-redirect: 'true'"
 ingress wrong "tls: [{hosts: [a.test], secretName: mismatch}, {hosts: [b.test], secretName: absent}, {hosts: [odd.test], secretName: odd}], rules: [

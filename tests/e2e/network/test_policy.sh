@@ -203,7 +203,7 @@ is_rewritten() { has_table w1 && [ "$(table_handle)" != "$handle" ]; }
 handle=$(table_handle)
 ctl -n shop label pod near app=other --overwrite > /dev/null
 denied "a change" near db udp
-check "does not replace the table" test "$(table_handle)" = "$handle"
+check_same "does not replace the table" "$handle" "$(table_handle)"
 check "the actor is killed" ctl chaos kill policy/w1
 check "the rules hold" is_closed near db 5432
 check "it writes them anew" until_true 10 is_rewritten
@@ -300,7 +300,7 @@ check "immutable settings can be deleted" ctl -n kube-system delete configmap tr
 await 10 ctl -n kube-system get configmap troupe-network
 pod shop/later w1 web | ctl apply -f - > /dev/null
 check "a selected pod starts afterwards" ctl -n shop wait --for=condition=Ready pod/later --timeout="$(limit_s 20)s"
-check "the table was never removed" test "$(table_handle)" = "$handle"
+check_same "the table was never removed" "$handle" "$(table_handle)"
 denied "and the policies hold" near db 5432
 check "a worker stops" troupe w1 down --run-dir "$WORK/w1/run"
 denied "its rules still refuse" near db 8010

@@ -223,4 +223,4 @@ check "troupe reset" troupe m1 reset --yes --data "$WORK/m1/data" --run-dir "$WO
 # data/nas is the share of the switch `hang`, which stays.
 left=$(on m1 sh -c "(iptables-nft-save; iptables-legacy-save; ip route show proto 84; ip link show cni0; ip -o addr show lo | grep lo:dns; grep $WORK /proc/self/mountinfo | grep -vF ' $WORK/m1/data/nas ') 2>/dev/null | grep -E 'KUBE-|cni0|proto|lo:dns|$WORK/m1/(data|run)'")
 [ -z "$left" ] && ok "no rule, route, bridge or mount is left" || { not_ok "something is left"; sed 's/^/#   /' <<< "$left" | head; }
-[ -z "$(on m1 pgrep -f "containerd" 2> /dev/null)" ] && ok "no runtime process is left" || not_ok "no runtime process is left"
+check "no runtime process is left" prints_no_line containerd on m1 ps -eo args

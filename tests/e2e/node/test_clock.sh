@@ -102,7 +102,7 @@ down m1
 before=$(cat "$WORK/m1/config/admin.conf")
 set_clock m1 +340d
 check "the master starts 340 days later" faked_up m1 -d
-check "admin.conf is renewed before its end" test "$(cat "$WORK/m1/config/admin.conf")" != "$before"
+check_changed "admin.conf is renewed before its end" "$before" "$(cat "$WORK/m1/config/admin.conf")"
 openssl req -x509 -key "$PKI/ca.key" -subj /CN=troupe-ca -days 29 -out "$PKI/ca.crt"
 warns() { { troupe m1 status --data "$WORK/m1/data" || true; } | grep 'The CA .*ca.crt ends at'; }
 soon "status warns of the CA's end" warns

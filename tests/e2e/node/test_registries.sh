@@ -139,7 +139,7 @@ before=$(id_of lab.test/second:1)
 sed -i 's/"second"/"third"/' "$WORK/saved/second.json"; sed -i 's|test/saved:|test/third:|' "$WORK/saved/manifest.json"
 tar -C "$WORK/saved" -cf "$WORK/one.tar" .
 check "another archive of that name is imported" image import "$WORK/one.tar"
-check "and replaces the image" test "$(id_of lab.test/second:1)" != "$before"
+check_changed "and replaces the image" "$before" "$(id_of lab.test/second:1)"
 files=$(ls -A "$folder")
 check_text "a cut archive is refused" 'no complete OCI or Docker archive' "$(head -c 100000 "$WORK/one.tar" | image import -)"
 check_text "so is a damaged compression" 'gzip could not unpack' "$(gzip -1 < "$WORK/one.tar" | head -c 9999 | image import -)"
