@@ -11,7 +11,7 @@ export DRAW_STATE=${SEED:-1}
 MASTERS=(m1 m2 m3)
 lab_new
 i=10; for h in "${MASTERS[@]}" w1; do host_add "$h" $((i += 1)); lab_kubelet "$h"; done
-images || exit 1
+images && lab_tool kill_at || exit 1
 export CTL_HOST=m1
 
 t() { # HOST VERB…; all commands and their output are in commands.log
@@ -213,18 +213,27 @@ step_restore() {
     alone; t "$PICK" restore "$WORK/last.backup" --yes && ENTRIES=("${SAVED[@]}")
 }
 step_recover() { alone; until_true 30 t "$PICK" recover --yes; }
-# These three are killed after a moment, and typed again.
-killed() { on "$1" timeout -s KILL "$((DRAW % 2)).$((DRAW % 10))1" "$BIN/troupe" "${@:2}" --data "$WORK/$1/data"; } # HOST WORD…
-must() { until_true 60 t "$@" || echo "troupe ${*:2} fails" > "$WORK/wrong"; }                                      # HOST WORD…
-without_pods() { pick "${MASTERS[@]}"; echo "$PICK"; ctl delete pod db shop; }
-undelete_claim() { # it asks for a deleted class first
-    local said; said=$(t "$PICK" undelete pvc/ledger --yes) && return
-    [[ $said != *'needs its class'* ]] || t "$PICK" undelete storageclass/local-path --yes
-    return 1
+# These three are killed after a counted system call (kill_at.c), and typed again.
+is_killed_at() { # STEP HOST WORD…; undelete asks for a deleted class first
+    local said code
+    said=$(on "$2" "$WORK/kill_at" "$1" '^$' "$BIN/troupe" "${@:3}" --data "$WORK/$2/data" 2>&1 < /dev/null); code=$?
+    printf '%s$ kill_at %s troupe %s\n%s\n' "$2" "$1" "${*:3}" "$said" | tee -a "$WORK/commands.log"
+    [[ $said != *'needs its class'* ]] || t "$2" undelete storageclass/local-path --yes
+    [ $code != 0 ] || : > "$WORK/finished"
+    [ $code = 137 ] || [ $code = 0 ]
 }
+killed() { # HOST WORD…: the first kill comes before the end of any of these commands, the second one may come too late
+    local early=$((1 + DRAW % 12)) late=$((13 + DRAW % 48))
+    rm -f "$WORK/finished"
+    until_true 60 is_killed_at $early "$@" && [ ! -e "$WORK/finished" ] || echo "troupe ${*:2} is not killed" > "$WORK/wrong"
+    until_true 60 is_killed_at $late "$@" || echo "troupe ${*:2} fails after a kill" > "$WORK/wrong"
+}
+must() { until_true 60 t "$@" || echo "troupe ${*:2} fails" > "$WORK/wrong"; } # HOST WORD…
+without_pods() { pick "${MASTERS[@]}"; echo "$PICK"; ctl delete pod db shop; }
 step_undelete() {
     without_pods; ctl delete pvc/ledger configmap/entry-0
-    killed "$PICK" undelete pvc/ledger --yes || until_true 60 undelete_claim
+    killed "$PICK" undelete pvc/ledger --yes
+    [ -e "$WORK/finished" ] || must "$PICK" undelete pvc/ledger --yes
     must "$PICK" undelete configmap/entry-0 --yes
 }
 step_move() {
