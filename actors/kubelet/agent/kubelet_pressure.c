@@ -47,6 +47,7 @@ typedef struct {
     int64_t next_eviction_ms;
     int64_t due_ms[2]; // of the next measurement of pods: on containerd's disk, on the data disk
     bool is_asking, is_relieving, disk_has_logs;
+    bool is_idle; // the next measurement comes after IDLE_MS
 } kubelet_pressure_t;
 
 // A simulated node is measured only if it has thresholds of its own.
@@ -322,7 +323,8 @@ static void on_supply(actor_t *me, const message_t *msg, const void *body) {
         node && !node_shows_pressure(RECORD_AS(Core__Node, node)->status, &self->pressure);
     kubelet_images_collect(me);
     if (!k->is_relieving && !waits_for_victim(me)) relieve(me, SIGNAL_MEMORY);
-    int64_t period_ms = imap_len(&self->by_number) ? pressure_period_ms(&self->pressure) : IDLE_MS;
+    k->is_idle = !imap_len(&self->by_number);
+    int64_t period_ms = k->is_idle ? IDLE_MS : pressure_period_ms(&self->pressure);
     if (kubelet_images_are_busy(me) &&
         pressure_is_of_disk(pressure_next(&self->pressure, SIGNAL_DISK)))
         period_ms = RETRY_MS;
@@ -342,6 +344,15 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
 
 static void on_timer(actor_t *me, uint64_t id) { kubelet_pressure_measure(me); }
 
+// The first pod can take all memory in less than IDLE_MS.
+static void settle(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
+    if (!k->is_idle || !imap_len(&self->by_number)) return;
+    k->is_idle = false;
+    kubelet_pressure_measure(me);
+}
+
 static void stop(actor_t *me) {
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     vec_done(&k->candidates);
@@ -351,6 +362,7 @@ static void stop(actor_t *me) {
 const module_t kubelet_pressure_module = {
     .state_size = sizeof(kubelet_pressure_t),
     .start = kubelet_pressure_measure,
+    .settle = settle,
     .stop = stop,
     .on_timer = on_timer,
     .replies = {{&node__host_supply_reply__descriptor, on_supply},

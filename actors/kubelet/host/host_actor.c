@@ -150,6 +150,7 @@ static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
     err_t err = needed_disks_check_data(self->args.run_dir, self->args.data_dir, &why);
     if (!err) err = pod_logs_prepare(actor_arena(me), self->args.pod_log_dir, &own, &why);
     if (!err) err = host_prepare(&own, mounts_of(self), &why);
+    if (!err) host_throttle_new_classes(&self->args, actor_arena(me));
     if (!err && !is_empty(own.user_range_of))
         err = user_range_take(own.user_range_of, &reply.first_user, &why);
     if (err)

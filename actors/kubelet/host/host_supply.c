@@ -80,10 +80,11 @@ Node__HostSupplyReply *host_supply(const kubelet_args_t *args, arena_t *arena) {
 }
 
 // The class is read before the machine: a pod that grows meanwhile makes the value lower.
-static void throttle_class(const kubelet_args_t *args, const char *name, arena_t *arena) {
+static void throttle_class(const kubelet_args_t *args, const char *name, bool renews,
+                           arena_t *arena) {
     const char *cgroup = arena_printf(arena, "%s/%s", all_pods_cgroup(args, arena), name);
     const char *path = arena_printf(arena, HOST_CGROUPS "%s/memory.high", cgroup);
-    if (access(path, W_OK)) return;
+    if (access(path, W_OK) || (!renews && fs_number_after(path, ""))) return;
     const Node__CgroupCounts *pods = cgroup_counts(arena, HOST_CGROUPS, cgroup, false);
     const pressure_class_t memory = {.available = machine_memory("MemAvailable:"),
                                      .capacity = machine_memory("MemTotal:"),
@@ -96,6 +97,11 @@ static void throttle_class(const kubelet_args_t *args, const char *name, arena_t
 }
 
 void host_throttle_pods(const kubelet_args_t *args, arena_t *arena) {
-    throttle_class(args, "besteffort", arena);
-    throttle_class(args, "burstable", arena);
+    throttle_class(args, "besteffort", true, arena);
+    throttle_class(args, "burstable", true, arena);
+}
+
+void host_throttle_new_classes(const kubelet_args_t *args, arena_t *arena) {
+    throttle_class(args, "besteffort", false, arena);
+    throttle_class(args, "burstable", false, arena);
 }

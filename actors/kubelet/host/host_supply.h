@@ -9,5 +9,7 @@ Node__HostSupplyReply *host_supply(const kubelet_args_t *args, arena_t *arena);
 // Sets memory.high of the classes BestEffort and Burstable (pressure_memory_high). It does nothing
 // with cgroup v1. Without it a fast pod leaves Troupe no page cache to run an eviction in.
 void host_throttle_pods(const kubelet_args_t *args, arena_t *arena);
+// The same for a class that has no value yet. Under pressure, each renewal raises a value.
+void host_throttle_new_classes(const kubelet_args_t *args, arena_t *arena);
 // Returns how many threads the kernel and the cgroups above the pods allow; 0: not known.
 int64_t host_pid_capacity(const char *cgroup_root);

@@ -1321,6 +1321,19 @@ Test(kubelet, memory_pressure_evicts_one_pod_and_refuses_new_ones_for_a_while)
     bench_close(&b);
 }
 
+Test(kubelet, the_first_pod_ends_the_long_period_between_measurements)
+{
+    bench_t b;
+    static const char *const thresholds[] = {"memory.available<100Mi"};
+    bench_open(&b, &(kubelet_args_t){.memory_bytes = 110 << 20, .eviction_hard = {thresholds, 1}});
+    rig_run(b.rig, 1000);
+    cr_expect_str_eq(rig_create(b.rig, POD("a", "")), "CREATED");
+    rig_run(b.rig, 3000);
+    cr_expect_str_eq(field(&b, "Node", "n1", "status.conditions[0].reason"),
+                     "KubeletHasInsufficientMemory");
+    bench_close(&b);
+}
+
 // The events of the exit went to the earlier agent, and containerd's status lags behind them.
 Test(kubelet, a_stopped_container_is_checked_until_it_shows_as_exited)
 {
