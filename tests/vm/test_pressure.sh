@@ -34,6 +34,7 @@ await_field() { ctl wait "$1" "--for=jsonpath=$2=$3" --timeout=120s; } # OBJECT 
 is_healthy() { vm 'grep -m 1 -E " api ok [0-9]+ Ready $" < <(timeout 120 tail -n 0 -f /run/observed)'; }
 vm_now_ms() { vm 'date +%s%3N'; }
 observed() { vm 'cat /run/observed' | awk -v since="$1" "\$1 >= since && $2"; } # SINCE-MS AWK-RULE
+check_vm_time() { PATIENCE_S=0 check_time "$@"; } # a busy computer does not lengthen the machine's times
 declare -A LOW_AT
 
 evicted() { # WHAT RESOURCE POD SCRIPT [SOURCE OF THE VOLUME]
@@ -47,16 +48,16 @@ was_evicted() { # WHAT RESOURCE POD SINCE-MS
     check_text "$1 is evicted" "^Failed The node was low on resource: $2\." "$(ctl get pod "$3" -o 'jsonpath={.status.phase} {.status.message}')"
     LOW_AT[$3]=$(observed "$4" "\$3 == \"$2\" {print \$1; exit}")
     at=$(vm "journalctl -u troupe -o cat | grep 'pod default/$3: evicted'") && at=$(date -d "${at%% *}" +%s%3N)
-    check_time "$3: eviction begins soon after the threshold" "${at:+$((at - LOW_AT[$3]))}" 2000
+    check_vm_time "$3: eviction begins soon after the threshold" "${at:+$((at - LOW_AT[$3]))}" 2000
 }
 recovered() { # POD CONDITION TAINT
     local at; at=$(observed "${LOW_AT[$1]:-0}" "\$3 == \"ok\" && \$2 == \"api\" {
         if (/$2.*$3/) had = 1; else if (had && !/$2|$3/) {print \$1; exit} }")
-    check_time "$1: $2 and its taint begin, and end by themselves" "${at:+$((at - LOW_AT[$1]))}" 60000
+    check_vm_time "$1: $2 and its taint begin, and end by themselves" "${at:+$((at - LOW_AT[$1]))}" 60000
 }
 all_answered() { # web|api WHAT
     check_empty "$2 has answered all $(observed 0 "\$2 == \"$1\"" | wc -l) requests" observed 0 "\$2 == \"$1\" && \$3 != \"ok\""
-    check_time "its slowest answer" "$(observed 0 "\$2 == \"$1\" {print \$4}" | sort -n | tail -n 1)" 5000
+    check_vm_time "its slowest answer" "$(observed 0 "\$2 == \"$1\" {print \$4}" | sort -n | tail -n 1)" 5000
 }
 
 # ---- the pods that run throughout ---------------------------------------------------------------------------------------
