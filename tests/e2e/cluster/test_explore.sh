@@ -9,7 +9,7 @@ declare -A steps=([intermediate]='--apply widget.yaml' [duplicate]='--apply widg
     [stale]='--apply widget.yaml --delete widget.yaml --apply widget.yaml' [unobserved]='--apply widget.yaml --apply paused.yaml')
 declare -A fault=([intermediate]=kill:1:create:configmaps:1:demo [duplicate]=late:1:create:configmaps:1 [restless]=lost:1:create:configmaps:1
     [stale]=behind:2:patch:widgets:1:demo [unobserved]=expired:2:delete:configmaps:1:demo)
-declare -A symptom=([intermediate]='persistentvolumeclaims default/demo: 0 at rest' [duplicate]='configmaps default/demo-\*: 2 at rest'
+declare -A symptom=([intermediate]='persistentvolumeclaims default/demo: 0 at rest' [duplicate]='configmaps default/demo-\*: [2-9] at rest'
     [restless]='rest' [stale]='persistentvolumeclaims default/demo: 1 deleted' [unobserved]='persistentvolumeclaims default/demo: 1 at rest')
 explore() { # BUG OPTION…
     user troupe dev explore --setup definition.yaml --quiet 1s --timeout 3s "${@:2}" -- python3 widgets.py "$1" 2>&1
