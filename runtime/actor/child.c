@@ -5,11 +5,9 @@
 #include <signal.h>
 #include <sys/epoll.h>
 #include <sys/mman.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-extern char **environ;
 enum { READ_BYTES = 64 * 1024 };
 
 void child_init(child_t *c, uint64_t timer_tag) {
@@ -49,14 +47,7 @@ err_t child_start(child_t *c, actor_t *me, const char *const *argv, bytes_t inpu
         has_input && make_pipe(out, 0) && make_pipe(err, 0)
             ? spawn_start(&(spawn_t){argv, .fds = {{in[0], 0}, {out[1], 1}, {err[1], 2}}}, &c->pid)
             : errno;
-    if (!code) {
-        c->pid_fd = (int)syscall(SYS_pidfd_open, c->pid, 0);
-        if (c->pid_fd < 0) { // without it nobody would reap the child
-            code = errno;
-            kill(c->pid, SIGKILL);
-            waitpid(c->pid, NULL, 0);
-        }
-    }
+    if (!code && (c->pid_fd = spawn_watch(c->pid)) < 0) code = errno;
     if (code) {
         c->pid = 0;
         close_pair(in), close_pair(out), close_pair(err);
@@ -149,7 +140,7 @@ child_state_t child_timer(child_t *c, actor_t *me, uint64_t tag) {
 void child_done(child_t *c, actor_t *me) {
     if (child_is_running(c)) {
         kill(c->pid, SIGKILL);
-        waitpid(c->pid, NULL, 0);
+        spawn_wait(c->pid);
         drop_fd(me, &c->in_fd);
         drop_fd(me, &c->out_fd);
         drop_fd(me, &c->err_fd);

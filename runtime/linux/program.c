@@ -1,12 +1,10 @@
 // Input and output are files in memory, so neither side can wait for the other.
 #include "runtime/linux/program.h"
 #include "runtime/linux/spawn.h"
-#include <errno.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 // sudo and services may leave the two sbin folders out of PATH.
@@ -24,9 +22,8 @@ static int program_wait(pid_t pid, int timeout_ms) {
     CLEANUP(close_fdp) int fd = (int)syscall(SYS_pidfd_open, pid, 0);
     struct pollfd exited = {.fd = fd, .events = POLLIN};
     if (fd >= 0 && poll(&exited, 1, timeout_ms) == 0) kill(pid, SIGKILL);
-    int status = -1;
-    while (waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
-    return WIFEXITED(status) ? WEXITSTATUS(status) : PROGRAM_FAILED;
+    const int code = spawn_wait(pid);
+    return code < 0 ? PROGRAM_FAILED : code;
 }
 
 static void program_read(int fd, text_t *out) {

@@ -3,6 +3,9 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <spawn.h>
+#include <stdio.h>
+#include <sys/pidfd.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -49,8 +52,38 @@ int spawn_start(const spawn_t *s, pid_t *ret_pid) {
     return code;
 }
 
-int spawn_wait(pid_t pid) {
+pid_t spawn_fork(const spawn_copy_t *copy, why_t *why) {
+    (void)fflush(NULL);
+    const pid_t parent = getpid(), pid = fork();
+    if (pid < 0) (void)why_errno(why, errno, "start a process");
+    // Both processes set the group: a signal to it may come before the copy runs.
+    if (pid >= 0 && copy->place == SPAWN_OWN_GROUP) (void)setpgid(pid, pid);
+    if (pid != 0) return pid;
+    if (copy->place == SPAWN_OWN_SESSION) (void)setsid();
+    if (copy->name) (void)prctl(PR_SET_NAME, copy->name);
+    if (copy->orphan_signal) {
+        (void)prctl(PR_SET_PDEATHSIG, copy->orphan_signal);
+        if (getppid() != parent) (void)raise(copy->orphan_signal);
+    }
+    return 0;
+}
+
+int spawn_watch(pid_t pid) {
+    const int fd = pidfd_open(pid, 0), code = errno;
+    if (fd >= 0) return fd;
+    (void)kill(pid, SIGKILL);
+    (void)spawn_wait_status(pid);
+    errno = code;
+    return -1;
+}
+
+int spawn_wait_status(pid_t pid) {
     int status = -1;
     while (waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
+    return status;
+}
+
+int spawn_wait(pid_t pid) {
+    const int status = spawn_wait_status(pid);
     return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
 }

@@ -10,7 +10,6 @@
 #include <poll.h>
 #include <signal.h>
 #include <sys/file.h>
-#include <sys/prctl.h>
 #include <unistd.h>
 
 #define MARKS      "/frozen"
@@ -73,13 +72,12 @@ static err_t add_pod(pod_freeze_t *freeze, const char *uid, why_t *why) {
 // It has another name and session, so that what kills Troupe does not reach it.
 static err_t start_guard(pod_freeze_t *freeze, why_t *why) {
     int ends[2];
-    if (pipe2(ends, O_CLOEXEC) || (freeze->guard = fork()) < 0)
-        return why_errno(why, errno, "start a process");
+    if (pipe2(ends, O_CLOEXEC)) return why_errno(why, errno, "make a pipe");
+    freeze->guard =
+        spawn_fork(&(spawn_copy_t){.place = SPAWN_OWN_SESSION, .name = "thaw-guard"}, why);
     close(ends[!freeze->guard]);
     freeze->guard_fd = ends[1];
-    if (freeze->guard) return ERR_OK;
-    (void)setsid();
-    (void)prctl(PR_SET_NAME, "thaw-guard");
+    if (freeze->guard) return freeze->guard < 0 ? ERR_EXHAUSTED : ERR_OK;
     (void)signal(SIGTERM, SIG_IGN);
     int64_t left_ms = freeze->deadline_ms - clock_monotonic_ms();
     (void)poll(&(struct pollfd){.fd = ends[0], .events = POLLIN}, 1,

@@ -5,9 +5,7 @@
 #include "cli/troupe/topology/last_start.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/spawn.h"
-#include <errno.h>
 #include <signal.h>
-#include <sys/prctl.h>
 #include <unistd.h>
 
 enum { INPUT_MAX_BYTES = 1 << 20 };
@@ -41,9 +39,8 @@ static err_t print_node(const char *data, const char *node, why_t *why) {
 // process for good. So a second process does the work.
 err_t cmd_node_state(int argc, char **argv, why_t *why) {
     if (argc != 3) return why_set(why, ERR_INVALID, "only Troupe itself runs this verb");
-    pid_t reader = fork();
-    if (reader < 0) return why_errno(why, errno, "start a process");
+    pid_t reader = spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL}, why);
+    if (reader < 0) return ERR_EXHAUSTED;
     if (reader > 0) _exit(spawn_wait(reader) != 0);
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
     return print_node(argv[1], argv[2], why);
 }

@@ -12,13 +12,13 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/linux/spawn.h"
 #include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/pidfd.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <sys/wait.h>
@@ -112,11 +112,8 @@ static err_t write_keys(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
 }
 
 // ---- the parent ---------------------------------------------------------------------------------
-// The parent has a session of its own: Ctrl-C and Ctrl-Z must not reach the cluster.
 static void detach(const char *log) {
     struct rlimit files;
-    setsid();
-    prctl(PR_SET_NAME, "troupe:parent");
     if (getrlimit(RLIMIT_NOFILE, &files) == 0)
         setrlimit(RLIMIT_NOFILE, &(struct rlimit){files.rlim_max, files.rlim_max});
     CLEANUP(close_fdp) int null_fd = open("/dev/null", O_RDWR | O_CLOEXEC);
@@ -145,13 +142,10 @@ static err_t run_processes(dev_cluster_t *c, const dev_options_t *o, const char 
                       why);
 }
 
-static _Noreturn void be_parent(dev_cluster_t *c, const dev_options_t *o, pid_t starter,
-                                int status_fd) {
+static _Noreturn void be_parent(dev_cluster_t *c, const dev_options_t *o, int status_fd) {
     const char *log = o->logs_to_stderr ? NULL : path_of(c, DEV_LOG);
     why_t why;
     detach(log);
-    prctl(PR_SET_PDEATHSIG, SIGTERM);
-    if (getppid() != starter) raise(SIGTERM);
     const err_t err = o->shape.has_containers ? dev_containers_run(c, &o->shape, status_fd, &why)
                                               : run_processes(c, o, log, status_fd, &why);
     if (err) child_status_send(status_fd, "failed", why.text);
@@ -164,9 +158,13 @@ static err_t start_parent(dev_cluster_t *c, const dev_options_t *o, why_t *why) 
     if (pipe2(pipe_fds, O_CLOEXEC | O_NONBLOCK) < 0) return why_errno(why, errno, "pipe");
     c->status_fd = pipe_fds[0];
     CLEANUP(close_fdp) int write_fd = pipe_fds[1];
-    pid_t starter = getpid(), pid = fork();
-    if (pid < 0) return why_errno(why, errno, "fork");
-    if (pid == 0) be_parent(c, o, starter, write_fd);
+    // Ctrl-C and Ctrl-Z must not reach the cluster.
+    const spawn_copy_t parent = {.place = SPAWN_OWN_SESSION,
+                                 .orphan_signal = SIGTERM,
+                                 .name = "troupe:parent"};
+    const pid_t pid = spawn_fork(&parent, why);
+    if (pid < 0) return ERR_EXHAUSTED;
+    if (pid == 0) be_parent(c, o, write_fd);
     c->parent_fd = pidfd_open(pid, 0);
     return c->parent_fd < 0 ? why_errno(why, errno, "pidfd_open") : ERR_OK;
 }

@@ -66,12 +66,12 @@ err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_
     if (!err)
         err = fs_make_dirs(arena_printf(arena, "%s/clusters", dev_folder_cache(arena)), 0700, why);
     if (err) return err;
-    const pid_t pid = pipe2(fds, O_CLOEXEC) ? -1 : fork();
-    if (pid < 0) return why_errno(why, errno, "fork");
+    if (pipe2(fds, O_CLOEXEC)) return why_errno(why, errno, "make a pipe");
+    const pid_t pid =
+        spawn_fork(&(spawn_copy_t){.place = SPAWN_OWN_SESSION, .orphan_signal = SIGTERM}, why);
+    if (pid < 0) return ERR_EXHAUSTED;
     close(fds[pid ? 1 : 0]);
     if (pid) await_child(pid, fds[0]);
-    prctl(PR_SET_PDEATHSIG, SIGTERM);
-    setsid();
     close_inherited();
     ret_name->ready_fd = fds[1];
     err =

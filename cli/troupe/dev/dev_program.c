@@ -1,12 +1,12 @@
 #include "cli/troupe/dev/dev_program.h"
 #include "runtime/base/fs.h"
+#include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/pidfd.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -39,31 +39,32 @@ static void redirect(const char *log) {
     dup2(output, STDERR_FILENO);
 }
 
-// posix_spawn cannot ask for the signal that ends the program when this process is killed.
-static _Noreturn void become(const dev_launch_t *launch, pid_t starter) {
+static _Noreturn void become(const dev_launch_t *launch) {
     const char *const *argv = launch->argv;
     sigset_t none;
     sigemptyset(&none);
-    if (launch->has_own_group) setpgid(0, 0);
     if (launch->has_own_group) signal(SIGTTOU, SIG_IGN); // it may still write to the terminal
     if (launch->log) redirect(launch->log);
     if (launch->kubeconfig) setenv("KUBECONFIG", launch->kubeconfig, 1);
     if (launch->kubeconfig) unsetenv("KUBERNETES_SERVICE_HOST"); // some clients prefer it
     if (launch->mark) setenv(MARK_VARIABLE, launch->mark, 1);
-    prctl(PR_SET_PDEATHSIG, SIGTERM);
     signal(SIGPIPE, SIG_DFL);
     sigprocmask(SIG_SETMASK, &none, NULL);
-    if (getppid() == starter) execvp(argv[0], (char *const *)(const void *)argv);
+    execvp(argv[0], (char *const *)(const void *)argv);
     int code = errno;
     fprintf(stderr, "troupe dev: %s: %s\n", argv[0], strerror(code));
     _exit(code == ENOENT ? EXIT_NOT_FOUND : EXIT_CANNOT_RUN);
 }
 
 err_t dev_program_start(dev_program_t *program, const dev_launch_t *launch, why_t *why) {
-    pid_t starter = getpid(), pid = fork();
-    if (pid == 0) become(launch, starter);
-    if (pid > 0 && launch->has_own_group) setpgid(pid, pid); // a kill may come before the child's
-    program->fd = pid < 0 ? -1 : pidfd_open(pid, 0);
+    // spawn_start cannot ask for the signal that ends the program when this process is killed.
+    const spawn_copy_t copy = {.place = launch->has_own_group ? SPAWN_OWN_GROUP : SPAWN_ATTACHED,
+                               .orphan_signal = SIGTERM};
+    const pid_t pid = spawn_fork(&copy, why);
+    *program = DEV_PROGRAM_NONE;
+    if (pid < 0) return ERR_EXHAUSTED;
+    if (pid == 0) become(launch);
+    program->fd = spawn_watch(pid);
     program->pid = program->fd < 0 ? 0 : pid;
     return program->pid ? ERR_OK : why_errno(why, errno, "start %s", launch->argv[0]);
 }

@@ -21,7 +21,6 @@
 #include <poll.h>
 #include <sched.h>
 #include <signal.h>
-#include <sys/prctl.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -182,8 +181,6 @@ static err_t boot_all(site_t *s, why_t *why) {
 
 // A client has threads and may wait. The site must have none, and must not wait long.
 static _Noreturn void keep_ports(const site_t *s, pid_t site) {
-    prctl(PR_SET_NAME, "troupe:ports");
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
     for (size_t i = 0; i < s->machines.len; i++) close(s->machines.at[i].lock_fd);
     log_set_level(LOG_LEVEL_ERROR);
     port_forwards_t *forwards = port_forwards_new(s->o->folder, s->host_address);
@@ -197,9 +194,10 @@ static _Noreturn void keep_ports(const site_t *s, pid_t site) {
 
 static err_t start_ports(site_t *s, why_t *why) {
     const pid_t site = getpid();
-    s->ports_pid = fork();
+    s->ports_pid =
+        spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL, .name = "troupe:ports"}, why);
     if (!s->ports_pid) keep_ports(s, site);
-    return s->ports_pid < 0 ? why_errno(why, errno, "fork") : ERR_OK;
+    return s->ports_pid < 0 ? ERR_EXHAUSTED : ERR_OK;
 }
 
 // ---- running ------------------------------------------------------------------------------------

@@ -2,10 +2,10 @@
 #include "cli/troupe/rootless/site_layout.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/fs.h"
+#include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -16,7 +16,6 @@ enum { ANSWER_MAX_BYTES = 4096, ANSWER_MAX_NODES = 64, ANSWER_TIMEOUT_S = 5 };
 static _Noreturn void become_slirp(const char *folder, pid_t site, int socket_fd) {
     arena_t arena = {0};
     char go;
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (read(socket_fd, &go, 1) != 1) _exit(1);
     const char *const argv[] = {"slirp4netns",
                                 ("--cidr=" SITE_NETWORK),
@@ -37,11 +36,11 @@ err_t slirp_prepare(slirp_t *slirp, const char *folder, why_t *why) {
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds))
         return why_errno(why, errno, "socketpair");
     const pid_t site = getpid();
-    *slirp = (slirp_t){fork(), fds[0]};
+    *slirp = (slirp_t){spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL}, why), fds[0]};
     if (!slirp->pid) close(fds[0]);
     if (!slirp->pid) become_slirp(folder, site, fds[1]);
     close(fds[1]);
-    return slirp->pid < 0 ? why_errno(why, errno, "fork") : ERR_OK;
+    return slirp->pid < 0 ? ERR_EXHAUSTED : ERR_OK;
 }
 
 err_t slirp_start(const slirp_t *slirp, why_t *why) {

@@ -104,22 +104,24 @@ err_t user_namespace_enter(int more, why_t *why) {
     int fds[2];
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, fds))
         return why_errno(why, errno, "socketpair");
-    const pid_t own = getpid(), mapper = fork();
+    const pid_t own = getpid(), mapper = spawn_fork(&(spawn_copy_t){0}, why);
     if (!mapper) close(fds[0]);
     if (!mapper) be_mapper(own, fds[1]);
     close(fds[1]);
     why_t problem = {"the helper that maps the ids has exited"};
-    const int code = mapper < 0 || unshare(CLONE_NEWUSER) ? errno : 0;
-    if (!code && write(fds[0], "", 1) == 1) (void)!read(fds[0], &problem, sizeof problem);
+    const int code = mapper > 0 && unshare(CLONE_NEWUSER) ? errno : 0;
+    if (mapper > 0 && !code && write(fds[0], "", 1) == 1)
+        (void)!read(fds[0], &problem, sizeof problem);
     close(fds[0]);
-    const bool is_mapped = mapper > 0 && !spawn_wait(mapper);
+    if (mapper < 0) return ERR_EXHAUSTED;
+    const bool is_mapped = !spawn_wait(mapper);
     if (code) return refuse(code, why);
     if (!is_mapped) return why_set(why, ERR_PERMISSION, "%s", problem.text);
     return unshare(more) ? refuse(errno, why) : ERR_OK;
 }
 
 void user_namespace_remove(const char *path) {
-    const pid_t pid = fork();
+    const pid_t pid = spawn_fork(&(spawn_copy_t){0}, NULL);
     if (!pid) _exit(user_namespace_enter(0, NULL) || tree_remove(path, TREE_MOUNTS_STAY, NULL));
     if (pid > 0) spawn_wait(pid);
 }

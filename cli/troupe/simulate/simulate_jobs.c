@@ -2,6 +2,7 @@
 // fits into what a pipe takes in one piece. The end of a pipe is the end of its child.
 #include "cli/troupe/simulate/simulate_jobs.h"
 #include "runtime/base/clock.h"
+#include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <limits.h>
 #include <malloc.h>
@@ -59,14 +60,13 @@ static err_t start_child(const simulate_jobs_t *jobs, int64_t number, child_job_
                          why_t *why) {
     int fds[2];
     if (pipe(fds)) return why_set(why, ERR_EXHAUSTED, "pipe: %s", strerror(errno));
-    fflush(NULL); // what is buffered is said once
-    pid_t pid = fork();
+    pid_t pid = spawn_fork(&(spawn_copy_t){0}, why);
     if (pid == 0) {
         close(fds[0]);
         work(jobs, number, fds[1]);
         _exit(0);
     }
-    err_t err = pid < 0 ? why_set(why, ERR_EXHAUSTED, "fork: %s", strerror(errno)) : ERR_OK;
+    err_t err = pid < 0 ? ERR_EXHAUSTED : ERR_OK;
     close(fds[1]);
     if (err)
         close(fds[0]);
@@ -77,8 +77,7 @@ static err_t start_child(const simulate_jobs_t *jobs, int64_t number, child_job_
 
 // Returns its status.
 static int bury(child_job_t *child) {
-    int status = 0;
-    while (waitpid(child->pid, &status, 0) < 0 && errno == EINTR) continue;
+    int status = spawn_wait_status(child->pid);
     close(child->fd);
     child->pid = 0;
     child->at_work = false;

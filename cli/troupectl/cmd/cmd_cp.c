@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 extern char **environ;
@@ -71,12 +70,11 @@ static pid_t start_tar(const char *const *argv, int ours) {
 }
 
 static int end_tar(pid_t pid, int ours) {
-    int status = -1, nothing = open("/dev/null", O_RDWR | O_CLOEXEC);
+    int nothing = open("/dev/null", O_RDWR | O_CLOEXEC);
     if (ours == STDOUT_FILENO) fflush(stdout);
     dup2(nothing, ours); // tar sees the end
     close(nothing);
-    while (waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
-    return status ? EXIT_FAILED : 0;
+    return spawn_wait(pid) ? EXIT_FAILED : 0;
 }
 
 // The name in the archive becomes the new one; of a folder, that of everything in it.
