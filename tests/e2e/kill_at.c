@@ -5,6 +5,7 @@
 // A step is a successful system call with a lasting effect: it creates, renames or removes a file,
 // starts or signals a process, or sends data. Calls whose path matches the regular expression
 // IGNORED do not count. All threads of the command are traced, but not its child processes.
+// With KILL_COPY=1 in the environment, the first copy that it forks is traced and killed instead.
 // The exit code is KILLED after a kill, and else that of the command.
 #include <err.h>
 #include <fcntl.h>
@@ -21,6 +22,8 @@
 #include <unistd.h>
 
 enum { KILLED = 137, THREADS_MAX = 256, PATH_BYTES = 512, NO_PATH = -1 };
+#define TRACE_OPTIONS \
+    (PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACECLONE | PTRACE_O_TRACEEXEC | PTRACE_O_EXITKILL)
 
 typedef struct {
     uint64_t number;
@@ -95,25 +98,41 @@ static bool follow_call(traced_thread_t *t) {
     return info.op == PTRACE_SYSCALL_INFO_EXIT && t->call && !info.exit.is_error;
 }
 
-static pid_t start(char **command) {
+static pid_t start(char **command, bool follows_copy) {
     pid_t pid = fork();
     if (!pid) {
         if (!ptrace(PTRACE_TRACEME, 0, 0, 0)) execvp(*command, command);
         err(2, "%s", *command);
     }
-    long options =
-        PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACECLONE | PTRACE_O_TRACEEXEC | PTRACE_O_EXITKILL;
+    const long options = TRACE_OPTIONS | (follows_copy ? PTRACE_O_TRACEFORK : 0);
     if (pid < 0 || waitpid(pid, NULL, 0) < 0 || ptrace(PTRACE_SETOPTIONS, pid, 0, options) ||
         ptrace(PTRACE_SYSCALL, pid, 0, 0))
         err(2, "trace %s", *command);
     return pid;
 }
 
+// Lets the command run freely from its first fork on. Returns the copy, which is traced instead.
+static pid_t await_copy(pid_t pid) {
+    int status;
+    unsigned long copy;
+    while (waitpid(pid, &status, __WALL) == pid && WIFSTOPPED(status) &&
+           status >> 16 != PTRACE_EVENT_FORK)
+        (void)ptrace(PTRACE_CONT, pid, 0, 0);
+    if (ptrace(PTRACE_GETEVENTMSG, pid, 0, &copy) || ptrace(PTRACE_DETACH, pid, 0, 0) ||
+        waitpid((pid_t)copy, NULL, __WALL) < 0 ||
+        ptrace(PTRACE_SETOPTIONS, (pid_t)copy, 0, TRACE_OPTIONS) ||
+        ptrace(PTRACE_SYSCALL, (pid_t)copy, 0, 0))
+        err(2, "trace the command's copy");
+    return (pid_t)copy;
+}
+
 int main(int argc, char **argv) {
     if (argc < 4 || regcomp(&ignored, argv[2], REG_EXTENDED | REG_NOSUB))
         errx(2, "usage: kill_at N IGNORED COMMAND…");
     long steps_left = strtol(argv[1], NULL, 10);
-    pid_t pid = start(argv + 3), id;
+    const bool follows_copy = getenv("KILL_COPY");
+    pid_t pid = start(argv + 3, follows_copy), id;
+    const pid_t victim = follows_copy ? await_copy(pid) : pid;
     for (int status; (id = waitpid(-1, &status, __WALL)) > 0;) {
         if (id == pid && WIFEXITED(status)) return steps_left ? WEXITSTATUS(status) : KILLED;
         if (id == pid && WIFSIGNALED(status)) return 128 + WTERMSIG(status);
@@ -122,7 +141,7 @@ int main(int argc, char **argv) {
         long signal = WSTOPSIG(status);
         if (status >> 16 == PTRACE_EVENT_CLONE) t->call = NULL; // a new thread is no step
         if (signal == (SIGTRAP | 0x80) && follow_call(t) && !--steps_left) {
-            kill(pid, SIGKILL);
+            kill(victim, SIGKILL);
             fprintf(stderr, "killed after %s %s\n", t->call->name, t->path);
         }
         bool is_of_tracing = (signal & ~0x80) == SIGTRAP || signal == SIGSTOP;

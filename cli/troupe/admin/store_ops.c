@@ -1,4 +1,5 @@
 #include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/detach/detached.h"
 #include "cli/troupe/boot/start_wait.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/topology/data_choice.h"
@@ -233,7 +234,8 @@ err_t store_confirm(const store_ops_t *o, const char *what, why_t *why) {
     printf("Go on? [y/N] ");
     fflush(stdout);
     char answer[16];
-    if (fgets(answer, sizeof answer, stdin) && (answer[0] == 'y' || answer[0] == 'Y'))
+    if (detached_await_input() && fgets(answer, sizeof answer, stdin) &&
+        (answer[0] == 'y' || answer[0] == 'Y'))
         return ERR_OK;
     return why_set(why, ERR_CANCELLED, "nothing was changed");
 }
@@ -247,15 +249,15 @@ err_t store_result(const store_ops_t *o, err_t err, const why_t *why) {
 static bool progress_shown;
 
 static void show(void *arg, const char *what, uint64_t done, uint64_t of) {
-    if (!isatty(STDERR_FILENO)) return;
-    progress_shown = true;
+    CLEANUP(text_done) text_t text = TEXT_HEAP;
+    text_add(&text, what);
+    if (done || of) text_addf(&text, " %llu", (unsigned long long)done);
     if (of)
-        fprintf(stderr, "\r%s %llu of %llu (%llu%%)  ", what, (unsigned long long)done,
-                (unsigned long long)of, (unsigned long long)(done * 100 / of));
-    else if (done)
-        fprintf(stderr, "\r%s %llu  ", what, (unsigned long long)done);
-    else
-        fprintf(stderr, "\r%s  ", what);
+        text_addf(&text, " of %llu (%llu%%)", (unsigned long long)of,
+                  (unsigned long long)(done * 100 / of));
+    if (detached_progress(text_str(&text)) || !isatty(STDERR_FILENO)) return;
+    progress_shown = true;
+    fprintf(stderr, "\r%s  ", text_str(&text));
 }
 const progress_t store_progress = {show, NULL};
 

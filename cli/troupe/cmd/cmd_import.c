@@ -9,6 +9,7 @@
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/check/former_k3s.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/detach/detached.h"
 #include "cli/troupe/import/import_finish.h"
 #include "cli/troupe/import/import_plan.h"
 #include "cli/troupe/import/import_settings.h"
@@ -326,6 +327,7 @@ static err_t load(const import_args_t *a, const char *report_before, why_t *why)
     else
         say(arena_printf(&arena, "The objects were read %s ago. Later changes do not move.",
                          human_duration(&arena, age_ms)));
+    if (!err) err = detached_phase("writing the store", why);
     if (!err) err = import_plan_write_settings(&plan, why);
     if (!err && plan.k3s.data) err = k3s_files_copy_server(&plan.k3s, why);
     if (!err && plan.k3s.data) err = k3s_files_copy_settings(&plan.k3s, why);
@@ -375,8 +377,10 @@ static err_t move_in(arena_t *arena, const import_args_t *a, why_t *why) {
     if (!err && has_imported_store(arena, a)) err = check_empty(arena, a, why);
     if (!err && (lost.len || a->ops.dry_run))
         err = store_confirm(&a->ops, "The old cluster's files and objects stay as they are.", why);
+    if (!err) err = detached_phase("copying keys, settings and images", why);
     if (!err) err = prepare(arena, a, &plan, export, why);
     if (!err && !is_stopped) print_stop(&plan);
+    if (!err) err = detached_phase("waiting for the old cluster to stop", why);
     if (!err) await_stop(a, &api, &plan);
     import_plan_done(&plan);
     return err ? err : load(a, text_str(&lost), why);
@@ -417,6 +421,7 @@ static err_t prepare_other(arena_t *arena, const import_args_t *a, why_t *why) {
                              .registries = K3S_REGISTRIES};
     err_t err = check_other_folder(arena, folder, why);
     if (!err) err = confirm_other(a, &k3s, why);
+    if (!err) err = detached_phase("copying the images", why);
     if (!err) err = make_folder(arena, a, k3s.data, why);
     if (!err) err = k3s_files_copy_node(&k3s, why);
     if (!err)
@@ -454,6 +459,7 @@ static err_t run(arena_t *arena, const import_args_t *a, why_t *why) {
     if (a->prepares) return prepare_other(arena, a, why);
     err_t err = has_imported_store(arena, a) && !a->ops.dry_run ? check_resumable(arena, a, why)
                                                                 : move_in(arena, a, why);
+    if (!err) err = detached_phase("starting Troupe", why);
     return err ? err : start(arena, a, why);
 }
 
@@ -473,5 +479,6 @@ err_t cmd_import(int argc, char **argv, why_t *why) {
     if (args.prepares && (args.finishes || args.ops.dry_run))
         return why_set(why, ERR_USAGE, "--prepare goes with neither --finish nor --dry-run");
     err = admin_vars_complete(&arena, &args.ops.vars, why);
+    if (!err && !args.ops.dry_run) err = detached_begin(args.ops.vars.run, argc, argv, why);
     return err ? err : store_result(&args.ops, run(&arena, &args, why), why);
 }

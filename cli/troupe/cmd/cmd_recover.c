@@ -3,6 +3,7 @@
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/detach/detached.h"
 #include "cli/troupe/setup/successor_start.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
@@ -114,5 +115,6 @@ err_t cmd_recover(int argc, char **argv, why_t *why) {
                         store_offline_options);
     CLEANUP(arena_done) arena_t arena = {0};
     err = admin_vars_complete(&arena, &o.vars, why);
+    if (!err && !o.dry_run) err = detached_begin(o.vars.run, argc, argv, why);
     return err ? err : store_result(&o, recover(&o, &arena, why), why);
 }

@@ -23,6 +23,7 @@
 #include "cli/troupe/backup/revival_consent.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/detach/detached.h"
 #include "cli/troupe/location/location_files.h"
 #include "cli/troupe/location/location_restore.h"
 #include "cli/troupe/manifests/manifest_folder.h"
@@ -568,6 +569,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     if (!err) err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (!err && (flags.order.part || flags.only_volumes))
         return store_result(job.ops, restore_in_cluster(&arena, &flags, why), why);
+    if (!err && !flags.ops.dry_run) err = detached_begin(flags.ops.vars.run, argc, argv, why);
     if (!err) err = data_choice_check(&flags.ops.vars, false, why);
     if (!err) err = data_record_check_disks(&flags.ops.vars, why);
     if (!err && flags.location) err = fetch_backup(&job, &flags, &fetched, why);
@@ -582,6 +584,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     if (!err) err = restore(&job, why);
     if (!err && !flags.location) print_location_advice(&arena, &flags.ops.vars);
     if (!err && !flags.location) successor_file_remove(&flags.ops.vars);
+    if (!err && flags.location) err = detached_phase("restoring the volumes", why);
     if (!err && flags.location) err = restore_in_cluster(&arena, &flags, why);
     return store_result(job.ops, err, why);
 }

@@ -1,6 +1,7 @@
 #include "cli/troupe/import/import_finish.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/check/former_k3s.h"
+#include "cli/troupe/detach/detached.h"
 #include "cli/troupe/import/import_settings.h"
 #include "cli/troupe/setup/k3s_volumes.h"
 #include "cli/troupe/upgrade/upgrade_call.h"
@@ -158,6 +159,7 @@ err_t import_finish(arena_t *arena, const store_ops_t *ops, why_t *why) {
         err = store_confirm(
             ops, "The volumes move out of k3s' folder. After that, k3s must not be started again.",
             why);
+    if (!err) err = detached_phase("moving the volumes", why);
     for (size_t i = 0; !err && i < f.nodes.len; i++) err = finish_on(&f, f.nodes.at[i], why);
     return err ? err
                : admin_delete(client, arena, &configmap_kind, "kube-system", IMPORT_UNFINISHED_NAME,

@@ -4,6 +4,7 @@
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/backup/other_masters.h"
+#include "cli/troupe/detach/detached.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/lock.h"
@@ -102,7 +103,9 @@ err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) {
     const topology_vars_t *vars = &s->ops->vars;
     err_t err = offline_check_replaceable(s->anew.dir, why);
     if (!err && service_runs(vars)) err = check_room(s, why);
+    if (!err) err = detached_phase("stopping Troupe", why);
     if (!err && service_runs(vars)) err = service_stop(vars, why);
+    if (!err) err = detached_phase("writing the store", why);
     if (!err) err = fs_make_dirs(vars->data, 0700, why);
     if (!err) err = lock_take(vars_lock_file(s->arena, vars), LOCK_MS, ret_lock, why);
     if (!err && s->given_up) err = files_rename(files_real(), s->anew.dir, s->given_up, why);
@@ -288,7 +291,8 @@ err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
                         !machine_files_read(s->arena, folder, &known.all, &known.len, NULL);
     if (has_machines) drop_older_files(s, folder, &known);
     fflush(stdout);
-    err_t err = start_service(s, topology, why);
+    err_t err = detached_phase("starting Troupe", why);
+    if (!err) err = start_service(s, topology, why);
     if (!err && is_closed) err = register_closed_master(s, why);
     if (!err && has_machines) err = make_join_line(s, &known, &line, why);
     if (err)

@@ -31,8 +31,8 @@ successor_t successor_load(arena_t *arena, const store_ops_t *ops, int64_t backu
 bool successor_has_store(const successor_t *s);
 // Returns ERR_CONFLICT if other masters were started since the interrupted attempt, and serve.
 err_t successor_check_old_cluster(const successor_t *s, why_t *why) MUST_USE;
-// Stops Troupe, takes the data folder's lock, and removes what an interrupted attempt has left.
-// Close *ret_lock before the start.
+// Detaches the command (detached.h), stops Troupe, takes the data folder's lock, and removes what
+// an interrupted attempt has left. Close *ret_lock before the start.
 err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) MUST_USE;
 // Starts the new cluster and prints what to type on the other machines.
 err_t successor_start(const successor_t *s, const char *topology, why_t *why) MUST_USE;

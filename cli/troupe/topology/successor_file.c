@@ -1,4 +1,5 @@
 #include "cli/troupe/topology/successor_file.h"
+#include "cli/troupe/detach/detached.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/base/fs.h"
@@ -121,6 +122,8 @@ err_t successor_file_check_start(const topology_vars_t *vars, why_t *why) {
     bool lacks_files = file.is_new_machine && !file.has_served &&
                        fs_is_missing(last_start_file(&arena, vars->data));
     if (!lacks_files && !awaits_command(&arena, vars, &file)) return ERR_OK;
+    const char *running = detached_describe(&arena, vars->run);
+    if (running) return why_set(why, ERR_NOT_FOUND, "%s", running);
     return why_set(why, ERR_NOT_FOUND, "%s %s is unfinished. Type %s again. To give it up: %s",
                    file.backup_ms ? "a restore into" : "a recovery of", vars->data,
                    file.backup_ms ? "`sudo troupe restore` with the same backup"

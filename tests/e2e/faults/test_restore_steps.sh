@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # `troupe backup`, `api-address`, `recover` and `restore` are killed at each of their steps, and typed again.
+# A restore outlives its terminal.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 # shellcheck source=tests/e2e/kill_steps.sh
@@ -60,6 +61,7 @@ steps "api-address ADDRESS" set_first_address address_is_set m1 api-address "$NE
 steps "api-address --remove" set_first_address address_is_removed m1 api-address --remove
 
 # ---- recover and restore
+export KILL_COPY=1 # a copy of the typed process does the work
 # The command has done its work when it has printed the line for the other machines. If it is killed earlier, the
 # new cluster may serve already; what it acknowledges then must stay.
 # A start that the killed command has only just spawned is refused.
@@ -102,6 +104,27 @@ check "and keeps it" keeps_old_data
 change_cluster() { rm -rf "$DATA"/store.*; former=$(cluster_of "$DATA/store"); has later || ctl create configmap later; }
 is_restored() { finishes "$@" && has_backup && keeps_old_data; }
 steps "restore on a master" change_cluster is_restored m1 restore "$WORK/saved" --yes
+
+# The terminal closes as soon as the master is being stopped.
+hang_up() { # COMMAND…
+    on m1 python3 -c 'import os, pty, sys
+pid, terminal = pty.fork()
+if not pid: os.execv(sys.argv[1], sys.argv[1:])
+said = b""
+for awaited, answer in (b"[y/N]", b"y\n"), (b"stopping Troupe", b""):
+    while awaited not in said: said += os.read(terminal, 4096)
+    os.write(terminal, answer)
+os.close(terminal)
+sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]) != -1)' "$@"
+}
+RESTORE=("$BIN/troupe" restore "$WORK/saved" --data "$DATA" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config")
+change_cluster > /dev/null 2>&1
+check "a hangup ends the typed process of a restore" hang_up "${RESTORE[@]}"
+check "the restore goes on, and starts the master" until_true 60 grep -x '# exit: 0' "$WORK/m1/run/command.log"
+check "with the objects of the backup" has_backup
+ctl create configmap after-hangup > /dev/null
+check "typed again, it prints its result" says 'sudo troupe join' on m1 "${RESTORE[@]}"
+check "and does not go back once more" has after-hangup
 
 power_cut m1
 CTL_HOST=spare

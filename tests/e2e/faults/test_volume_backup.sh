@@ -228,7 +228,7 @@ begin_restore() {
 }
 begin_restore
 ctl_on new create configmap meanwhile > /dev/null
-on new sh -c 'kill "$(pgrep -f "^[^ ]*troupe restore")"'; wait "${JOBS[-1]}"
+on new sh -c 'kill "$(pgrep -of "^[^ ]*troupe restore")"'; wait "${JOBS[-1]}"
 begin_restore
 check "a restore that is typed again keeps what the cluster has accepted" ctl_on new get configmap meanwhile
 check "the advice keeps the time" until_true 10 grep -e "restore --volumes .*--before $BETWEEN" "$WORK/restore.out"
