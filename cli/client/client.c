@@ -1,7 +1,7 @@
 #include "cli/client/client.h"
+#include "cli/client/dev_shell.h"
 #include "cli/client/client_file.h"
 #include "runtime/base/fs.h"
-#include "runtime/linux/dev_machine.h"
 #include "runtime/process/process.h"
 #include "runtime/api/errors.h"
 #include "runtime/api/message/msg.h"
@@ -497,19 +497,12 @@ static err_t ask_unready(client_t *c, why_t *why) {
                : ERR_OK;
 }
 
-static bool is_of_dev_cluster(const char *socket) {
-    const char *slash = strrchr(socket, '/');
-    CLEANUP(free_charp)
-    char *mark = str_printf("%.*s" DEV_MARK, slash ? (int)(slash + 1 - socket) : 0, socket);
-    return !access(mark, F_OK);
-}
-
 static err_t wait_connected(client_t *c, const client_options_t *o, why_t *why) {
     // What was killed starts again within a second or two: that is waited for in any case.
     int64_t first_ms = o->timeout_ms < RESTART_MS ? o->timeout_ms : RESTART_MS;
     if (is_connected_within(c, first_ms)) return ERR_OK;
     const bool is_gone = !o->config && !o->server && is_abandoned(o);
-    if (is_gone && is_of_dev_cluster(o->socket))
+    if (is_gone && dev_shell_is_socket(o->socket))
         return why_set(why, ERR_UNAVAILABLE,
                        "no master of this cluster of `troupe dev` runs. One that a fault has turned "
                        "off boots when its time is over");

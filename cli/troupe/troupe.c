@@ -1,12 +1,12 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/proxy/nftables/nft_load.h"
+#include "cli/client/dev_shell.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/install/handover.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/canary.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/io/config_tree.h"
-#include "runtime/linux/dev_machine.h"
 #include <unistd.h>
 
 // A row without a verb is a heading. --help shows the rows before MORE, and --help-all all but the
@@ -120,22 +120,29 @@ static int unknown_verb(const char *verb) {
     return err_exit_code(ERR_USAGE);
 }
 
-// In the shell of a rehearsal the nodes and pods have the real names, so the mistake would not show.
-static err_t check_not_in_dev(int argc, char **argv, why_t *why) {
-    // These follow TROUPE_SOCKET, start something new, or need no cluster.
-    static const char allowed[] = " --version actor-process api-address config dev draw init join keys "
-                                  "metrics network run simulate status timeouts top up version " NFT_LOAD_VERB
-                                  " " KUBELET_STATE_VERB " " KUBELET_UPGRADE_VERB " ";
-    CLEANUP(arena_done) arena_t arena = {0};
-    const char *folder = vars_socket_folder(&arena);
-    if (!folder || access(arena_printf(&arena, "%s/" DEV_MARK, folder), F_OK) ||
-        strstr(allowed, arena_printf(&arena, " %s ", argv[1])))
-        return ERR_OK;
+static bool names_its_cluster(int argc, char **argv) {
     for (int i = 2; i < argc; i++)
         if (has_prefix(argv[i], "--data") || has_prefix(argv[i], "--run-dir") ||
             has_prefix(argv[i], "--socket") || streq(argv[i], "--help") || streq(argv[i], "-h") ||
             streq(argv[i], "verify"))
-            return ERR_OK;
+            return true;
+    return false;
+}
+
+// In a shell of `troupe dev`, a verb acts on that cluster, or is refused, or warns (dev_shell.h).
+static err_t check_not_in_dev(int argc, char **argv, why_t *why) {
+    static const char need_none[] = " --version actor-process dev keys simulate version " NFT_LOAD_VERB
+                                    " " KUBELET_STATE_VERB " " KUBELET_UPGRADE_VERB " ";
+    static const char follow_socket[] = " api-address config draw metrics network status timeouts top ";
+    static const char start_one[] = " init join run up ";
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *verb = arena_printf(&arena, " %s ", argv[1]), *socket = getenv("TROUPE_SOCKET");
+    if (strstr(need_none, verb) || names_its_cluster(argc, argv)) return ERR_OK;
+    if (!is_empty(socket) && strstr(follow_socket, verb)) return ERR_OK;
+    if (is_empty(socket) || !dev_shell_is_socket(socket) || strstr(start_one, verb)) {
+        dev_shell_warn(arena_printf(&arena, "troupe %s", argv[1]));
+        return ERR_OK;
+    }
     return why_set(why, ERR_CONFLICT,
                    "TROUPE_SOCKET names a cluster of `troupe dev`, but this verb would act on the "
                    "real cluster of this machine. To do that, unset the variable");

@@ -1,5 +1,6 @@
 #include "cli/troupectl/ctl.h"
 #include "cli/client/client_scheme.h"
+#include "cli/client/dev_shell.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/clock.h"
@@ -85,6 +86,8 @@ client_t *ctl_client(ctl_t *ctl) {
                                 .key = o->key,
                                 .server_key = o->server_key,
                                 .timeout_ms = timeout_ms};
+    if (!o->socket && !o->server && !options.config && is_empty(getenv("TROUPE_SOCKET")))
+        dev_shell_warn("troupectl");
     why_t why;
     if (client_new(&options, &ctl->client, &why)) {
         refuse("%s", why.text);
