@@ -130,15 +130,15 @@ enum { LABEL_MAX = 63, SUBDOMAIN_MAX = 253, PORT_NAME_MAX = 15 };
     "a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', " \
     "regex used for validation is '[-A-Za-z0-9]+')"
 
-static void add_fault(faults_t *faults, const char *text) {
-    assert(faults->len < FAULTS_MAX);
+static void add_fault(rule_errors_t *faults, const char *text) {
+    assert(faults->len < RULE_ERRORS_MAX);
     faults->at[faults->len++] = text;
 }
 
 #define MAX_LEN_TEXT(n) "must be no more than " #n " characters"
 
-faults_t rule_dns_label(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+rule_errors_t rule_dns_label(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     size_t len = strlen(value);
     if (len > LABEL_MAX) add_fault(&faults, MAX_LEN_TEXT(63));
     if (!is_label(value, len))
@@ -146,17 +146,17 @@ faults_t rule_dns_label(arena_t *arena, const char *value) {
     return faults;
 }
 
-faults_t rule_dns_subdomain(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+rule_errors_t rule_dns_subdomain(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     if (strlen(value) > SUBDOMAIN_MAX) add_fault(&faults, MAX_LEN_TEXT(253));
     if (!is_subdomain(value)) add_fault(&faults, TEXT_SUBDOMAIN);
     return faults;
 }
 
 // An underscore may stand wherever a dash may, and once before a label.
-faults_t rule_search_domain(arena_t *arena, const char *value) {
+rule_errors_t rule_search_domain(arena_t *arena, const char *value) {
 #define RE_SEARCH_LABEL "_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?"
-    faults_t faults = {0};
+    rule_errors_t faults = {0};
     text_t plain = {.arena = arena};
     for (const char *at = value; *at; at++)
         if (*at != '_' || (at > value && at[-1] != '.')) text_addc(&plain, *at == '_' ? '-' : *at);
@@ -170,16 +170,16 @@ faults_t rule_search_domain(arena_t *arena, const char *value) {
     return faults;
 }
 
-faults_t rule_dns1035_label(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+rule_errors_t rule_dns1035_label(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     size_t len = strlen(value);
     if (len > LABEL_MAX) add_fault(&faults, MAX_LEN_TEXT(63));
     if (!is_label(value, len) || isdigit((unsigned char)value[0])) add_fault(&faults, TEXT_DNS1035);
     return faults;
 }
 
-faults_t rule_qualified_name(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+rule_errors_t rule_qualified_name(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     const char *slash = strchr(value, '/'), *name = slash ? slash + 1 : value;
     if (slash && strchr(name, '/')) {
         add_fault(&faults, "a qualified name " TEXT_NAME_PART
@@ -189,7 +189,7 @@ faults_t rule_qualified_name(arena_t *arena, const char *value) {
     }
     if (slash == value) add_fault(&faults, "prefix part must be non-empty");
     if (slash > value) {
-        faults_t prefix =
+        rule_errors_t prefix =
             rule_dns_subdomain(arena, arena_strndup(arena, value, (size_t)(slash - value)));
         for (size_t i = 0; i < prefix.len; i++)
             add_fault(&faults, arena_printf(arena, "prefix part %s", prefix.at[i]));
@@ -200,15 +200,15 @@ faults_t rule_qualified_name(arena_t *arena, const char *value) {
     return faults;
 }
 
-faults_t rule_label_value(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+rule_errors_t rule_label_value(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     if (strlen(value) > LABEL_MAX) add_fault(&faults, MAX_LEN_TEXT(63));
     if (*value && !is_name_part(value)) add_fault(&faults, TEXT_LABEL_VALUE);
     return faults;
 }
 
-faults_t rule_port_name(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+rule_errors_t rule_port_name(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     size_t len = strlen(value);
     bool right = true, letter = false;
     for (size_t i = 0; i < len; i++) {
@@ -227,8 +227,8 @@ faults_t rule_port_name(arena_t *arena, const char *value) {
 }
 
 // The relaxed rule, Kubernetes' default since 1.32.
-faults_t rule_env_name(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+rule_errors_t rule_env_name(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     if (!*value) add_fault(&faults, "environment variable name must be non-empty");
     for (const char *p = value; *p; p++)
         if (*p < 0x20 || *p > 0x7e || *p == '=') {
@@ -239,8 +239,8 @@ faults_t rule_env_name(arena_t *arena, const char *value) {
     return faults;
 }
 
-faults_t rule_config_key(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+rule_errors_t rule_config_key(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     bool right = *value != 0;
     for (const char *p = value; *p; p++) right &= is_name_inner(*p);
     if (strlen(value) > SUBDOMAIN_MAX) add_fault(&faults, MAX_LEN_TEXT(253));
@@ -254,18 +254,18 @@ faults_t rule_config_key(arena_t *arena, const char *value) {
     return faults;
 }
 
-faults_t rule_http_header(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+rule_errors_t rule_http_header(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     bool right = *value != 0;
     for (const char *p = value; *p; p++) right &= is_alnum(*p) || *p == '-';
     if (!right) add_fault(&faults, TEXT_HTTP_HEADER);
     return faults;
 }
 
-faults_t rule_any_name(arena_t *arena, const char *value) { return (faults_t){0}; }
+rule_errors_t rule_any_name(arena_t *arena, const char *value) { return (rule_errors_t){0}; }
 
-faults_t rule_path_segment(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+rule_errors_t rule_path_segment(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     if (streq(value, ".")) add_fault(&faults, "may not be '.'");
     if (streq(value, "..")) add_fault(&faults, "may not be '..'");
     if (strchr(value, '/')) add_fault(&faults, "may not contain '/'");
@@ -279,7 +279,7 @@ bool rule_holds(rule_fn *rule, const char *value) {
 }
 
 void check_rule(field_errors_t *e, const path_t *path, const char *value, rule_fn *rule) {
-    faults_t faults = rule(e->arena, or_empty(value));
+    rule_errors_t faults = rule(e->arena, or_empty(value));
     for (size_t i = 0; i < faults.len; i++) tell_invalid(e, path, value, faults.at[i]);
 }
 

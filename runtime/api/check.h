@@ -43,12 +43,12 @@ void tell_not_found(field_errors_t *e, const path_t *path, const char *value);
 // ---- string rules -------------------------------------------------------------------------------
 // Each gives the texts of what is wrong with `value`; none: it is right. A text with a %s in the
 // facts is built in `arena`.
-enum { FAULTS_MAX = 8 };
+enum { RULE_ERRORS_MAX = 8 };
 typedef struct {
-    const char *at[FAULTS_MAX];
+    const char *at[RULE_ERRORS_MAX];
     size_t len;
-} faults_t;
-typedef faults_t rule_fn(arena_t *arena, const char *value);
+} rule_errors_t;
+typedef rule_errors_t rule_fn(arena_t *arena, const char *value);
 rule_fn rule_dns_label, rule_dns_subdomain, rule_search_domain, rule_dns1035_label,
     rule_qualified_name, rule_label_value, rule_port_name, rule_env_name, rule_config_key,
     rule_http_header, rule_any_name, rule_path_segment;

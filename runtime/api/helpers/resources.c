@@ -61,7 +61,7 @@ bool resource_is_for_quota(const char *name) {
 // A ResourceName is printed without quotes.
 // False: not even a name.
 static bool check_name(field_errors_t *e, const path_t *path, const char *name) {
-    faults_t faults = rule_qualified_name(e->arena, name);
+    rule_errors_t faults = rule_qualified_name(e->arena, name);
     for (size_t i = 0; i < faults.len; i++) tell_invalid(e, path, name, faults.at[i]);
     if (faults.len) return false;
     if (!strchr(name, '/') && !resource_is_for_quota(name) && !streq(name, "storage"))

@@ -32,7 +32,7 @@ void check_annotations(field_errors_t *e, const path_t *path, const Meta__Object
     size_t bytes = 0;
     for (size_t i = 0; i < meta->n_annotations; i++) {
         const char *key = or_empty(meta->annotations[i]->key);
-        faults_t faults = rule_qualified_name(e->arena, lower_text(e->arena, key));
+        rule_errors_t faults = rule_qualified_name(e->arena, lower_text(e->arena, key));
         for (size_t f = 0; f < faults.len; f++) tell_invalid(e, path, key, faults.at[f]);
         bytes += strlen(key) + strlen(or_empty(meta->annotations[i]->value));
     }
@@ -156,7 +156,7 @@ static const char *mask_trailing_dash(arena_t *arena, const char *prefix) {
 static void check_names(field_errors_t *e, const path_t *path, const Meta__ObjectMeta *meta,
                         bool namespaced, rule_fn *name) {
     if (!is_empty(meta->generatename)) {
-        faults_t faults = name(e->arena, mask_trailing_dash(e->arena, meta->generatename));
+        rule_errors_t faults = name(e->arena, mask_trailing_dash(e->arena, meta->generatename));
         for (size_t i = 0; i < faults.len; i++)
             tell_invalid(e, PATH(path, "generateName"), meta->generatename, faults.at[i]);
     }

@@ -193,7 +193,7 @@ static void check_url_path(field_errors_t *e, const path_t *path, const char *va
     for (size_t i = 0;; i++) {
         size_t len = strcspn(at, "/");
         const char *step = arena_strndup(e->arena, at, len);
-        faults_t faults = {0};
+        rule_errors_t faults = {0};
         if (len) faults = rule_dns_subdomain(e->arena, step);
         if (!len)
             tell_invalid(e, path, value,

@@ -55,7 +55,7 @@ static void check_labels_of(field_errors_t *e, const path_t *path, const char *n
     for (const char *at = name;; at++) {
         size_t len = strcspn(at, ".");
         const char *label = arena_strndup(e->arena, at, len);
-        faults_t faults = rule(e->arena, label);
+        rule_errors_t faults = rule(e->arena, label);
         for (size_t i = 0; i < faults.len; i++)
             tell_invalid(e, path, name,
                          arena_printf(e->arena, "validating label \"%s\": %s", label,

@@ -121,7 +121,7 @@ static void check_resource_rule(field_errors_t *e, const path_t *path,
                      "if '*' is present, must not specify other namespaces"))
         return;
     for (size_t i = 0; i < rule->n_namespaces; i++) {
-        faults_t faults = rule_dns_label(e->arena, rule->namespaces[i]);
+        rule_errors_t faults = rule_dns_label(e->arena, rule->namespaces[i]);
         for (size_t k = 0; k < faults.len; k++)
             tell_invalid(e, PATH_AT(namespaces, i), rule->namespaces[i],
                          arena_printf(e->arena,

@@ -57,7 +57,7 @@ static const char *go_versions(field_errors_t *e, const definition_spec_t *spec)
 // All that is wrong with a name is one error.
 static void check_label(field_errors_t *e, const path_t *path, const char *value, const char *shown,
                         const char *before) {
-    faults_t faults = rule_dns1035_label(e->arena, value);
+    rule_errors_t faults = rule_dns1035_label(e->arena, value);
     text_t text = {.arena = e->arena};
     text_add(&text, before);
     for (size_t i = 0; i < faults.len; i++) text_addf(&text, "%s%s", i ? "," : "", faults.at[i]);
@@ -92,7 +92,7 @@ static void check_names(field_errors_t *e, const path_t *path,
 }
 
 static void check_group(field_errors_t *e, const path_t *path, const char *group) {
-    faults_t faults = rule_dns_subdomain(e->arena, or_empty(group));
+    rule_errors_t faults = rule_dns_subdomain(e->arena, or_empty(group));
     if (is_empty(group))
         tell_required(e, path, NULL);
     else if (faults.len)

@@ -10,8 +10,8 @@
     "'\\*\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
 
 // ---- hosts --------------------------------------------------------------------------------------
-static faults_t rule_wildcard(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+static rule_errors_t rule_wildcard(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     if (!has_prefix(value, "*.") || !rule_holds(rule_dns_subdomain, value + 2))
         faults.at[faults.len++] = TEXT_WILDCARD;
     return faults;

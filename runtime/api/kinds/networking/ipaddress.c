@@ -5,8 +5,8 @@
 typedef Networking__IPAddress address_object_t;
 
 // ---- validation ---------------------------------------------------------------------------------
-static faults_t rule_ip_name(arena_t *arena, const char *value) {
-    faults_t faults = {0};
+static rule_errors_t rule_ip_name(arena_t *arena, const char *value) {
+    rule_errors_t faults = {0};
     if (ip_parse_sloppy(value).family == IP_NONE) faults.at[faults.len++] = TEXT_IP;
     return faults;
 }

@@ -39,7 +39,7 @@ static void warn_of_term(pod_warning_t *p, const char *path, const Core__NodeSel
                          p->at, path, i, key, fault);
         for (size_t k = 0; k < term->matchexpressions[i]->n_values; k++) {
             const char *value = term->matchexpressions[i]->values[k];
-            faults_t faults = rule_label_value(p->quoting.arena, value);
+            rule_errors_t faults = rule_label_value(p->quoting.arena, value);
             for (size_t f = 0; f < faults.len; f++)
                 warnings_add(p->out,
                              "%sspec.affinity.nodeAffinity.%s.matchExpressions[%zu].values[%zu]: "

@@ -251,7 +251,7 @@ void check_driver_name(field_errors_t *e, const path_t *path, const char *name) 
         return;
     }
     if (strlen(name) > DRIVER_NAME_MAX) tell_too_long(e, path, DRIVER_NAME_MAX);
-    faults_t faults = rule_dns_subdomain(e->arena, lower_text(e->arena, name));
+    rule_errors_t faults = rule_dns_subdomain(e->arena, lower_text(e->arena, name));
     for (size_t i = 0; i < faults.len; i++) tell_invalid(e, path, name, faults.at[i]);
 }
 
