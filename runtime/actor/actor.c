@@ -342,9 +342,9 @@ void actor_forget(actor_t *me, uint64_t ask_id) {
 // ---- answering ---------------------------------------------------------------------------------
 
 struct caller {
-    stage_t *stage;              // where it is kept; NULL: it is not
-    name_t *address, *principal; // owned
-    uint64_t incarnation, id, trace_id, epoch;
+    stage_t *stage;  // where it is kept; NULL: it is not
+    name_t *address; // owned
+    uint64_t incarnation, id, trace_id;
     int64_t deadline_us;
 };
 
@@ -358,7 +358,6 @@ static caller_t caller_of(const message_t *msg) {
     return (caller_t){.incarnation = msg->from_incarnation,
                       .id = wants_answer(msg) ? msg->id : 0,
                       .trace_id = msg->trace_id,
-                      .epoch = msg->epoch,
                       .deadline_us = msg->deadline_ms * 1000};
 }
 
@@ -382,7 +381,6 @@ caller_t *actor_keep_caller(actor_t *me, const message_t *msg) {
     *caller = caller_of(msg);
     caller->stage = me->stage;
     caller->address = name_new(msg->from);
-    caller->principal = msg->principal ? name_new(msg->principal) : NULL;
     count_kept(caller, 1);
     return caller;
 }
@@ -471,15 +469,12 @@ void caller_drop(caller_t **caller) {
     if (!old) return;
     count_kept(old, -1);
     name_unref(&old->address);
-    name_unref(&old->principal);
     free(old);
 }
 
 int64_t caller_deadline_ms(const caller_t *c) { return c->deadline_us / 1000; }
 const char *caller_address(const caller_t *c) { return c->address->text; }
-const char *caller_principal(const caller_t *c) { return c->principal ? c->principal->text : NULL; }
 uint64_t caller_trace_id(const caller_t *c) { return c->trace_id; }
-uint64_t caller_epoch(const caller_t *c) { return c->epoch; }
 
 // ---- for links ---------------------------------------------------------------------------------
 
@@ -518,10 +513,6 @@ void actor_inject(actor_t *link, envelope_t **env) {
     if (to->role_len == to->len) e->to = NULL;
     stage_route(s, NULL, to->text, env);
     if (to->role_len == to->len) name_unref(&to);
-}
-
-void actor_fail_back(actor_t *me, envelope_t **env, err_t err, const char *why) {
-    stage_refuse(me->stage, env, err, why);
 }
 
 // ---- handling ----------------------------------------------------------------------------------
@@ -593,7 +584,6 @@ static void on_request(stage_t *s, actor_t *a, const envelope_t *env) {
         message_t msg = message_of(env, 0, 0);
         actor_fail(a, &msg, err, why);
     } else {
-        s->counts.dead_letters++;
         if (is_worth_a_line(++a->dead_letters)) log_warn("bus", "%s", why);
     }
     free(why);

@@ -109,17 +109,11 @@ void actor_set_gateway(actor_t *me, const gateway_t *gateway); // once a life; b
 // A message that came over a link: stamped with its principal, `from` checked by the link. *Taken*.
 // Routed to its actor in this process; duplicate and reorder faults apply here.
 void actor_inject(actor_t *link, envelope_t **env);
-// Answer an ask that could not be passed on. *Taken*; anything but an ask is a dead letter.
-void actor_fail_back(actor_t *me, envelope_t **env, err_t err, const char *why);
 uint32_t actor_port(const actor_t *me);
 name_t *actor_full_name(const actor_t *me); // borrowed
 directory_t *actor_directory(const actor_t *me);
 stage_t *actor_stage(const actor_t *me);
 
 // ---- seen from outside -------------------------------------------------------------------------
-typedef struct {
-    uint64_t dead_letters, refused, overruns, messages;
-} stage_counts_t;
-stage_counts_t stage_counts(const stage_t *s);
 // All actors in order of start, into `arena`.
 void stage_list(const stage_t *s, arena_t *arena, Actor__ActorInfos *ret_infos);

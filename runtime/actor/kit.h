@@ -170,9 +170,7 @@ void caller_fail_status(actor_t *me, caller_t **caller, err_t err, const char *w
 void caller_drop(caller_t **caller); // no answer: the asker's timer will speak
 int64_t caller_deadline_ms(const caller_t *caller);
 const char *caller_address(const caller_t *caller);
-const char *caller_principal(const caller_t *caller); // NULL: this process
 uint64_t caller_trace_id(const caller_t *caller);
-uint64_t caller_epoch(const caller_t *caller);
 // From here to the end of the call, sends belong to this trace (an answer of the store goes on
 // with the trace of the request that waits for it).
 void actor_set_trace(actor_t *me, uint64_t trace_id);

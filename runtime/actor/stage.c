@@ -91,10 +91,7 @@ void stage_call_end(stage_t *s, actor_t *a) {
     int64_t spent = now - s->tick_us;
     s->tick_us = now;
     a->handling_us += (uint64_t)spent;
-    if (spent > CALL_US_MAX) {
-        a->overruns++;
-        s->counts.overruns++;
-    }
+    if (spent > CALL_US_MAX) a->overruns++;
     s->running = NULL;
     if (a->exiting) life_end(s, a);
 }
@@ -103,7 +100,6 @@ void stage_call_end(stage_t *s, actor_t *a) {
 
 void stage_dead_letter(stage_t *s, envelope_t **env, const char *why) {
     envelope_t *e = x_steal(env);
-    s->counts.dead_letters++;
     log_debug("bus", "undelivered message %s from %s to %s: %s", envelope_type(e), e->from->text,
               e->to->text, why);
     if (s->options.dead_letters)
@@ -130,7 +126,6 @@ static envelope_t *refusal_of(stage_t *s, envelope_t **env, err_t err, const cha
     back->body = msg_blob(&failure.base);
     back->is_kits = back->control = true;
     back->sent_us = s->clocks.monotonic_us;
-    s->counts.refused++;
     envelope_destroy(&e);
     return back;
 }
@@ -594,7 +589,6 @@ static void run_message(stage_t *s, actor_t *a) {
     a->wait_us = (a->wait_us * 7 + (waited > 0 ? (uint64_t)waited : 0)) / 8;
     a->messages++;
     rate_count(&a->rate, s->clocks.monotonic_us);
-    s->counts.messages++;
     stage_call_begin(s, a, env->trace_id);
     actor_handle(s, a, env);
     stage_call_end(s, a);
@@ -723,4 +717,3 @@ void stage_destroy(stage_t **stage) {
     free(s);
 }
 
-stage_counts_t stage_counts(const stage_t *s) { return s->counts; }

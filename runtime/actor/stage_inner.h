@@ -177,7 +177,6 @@ struct stage {
     map_t delays;          // "from to" -> int64_t *: nothing of that pair may arrive before
     size_t delayed;        // envelopes that faults hold back
     rng_t rng;
-    stage_counts_t counts;
     size_t dead_order; // NULLs in `order`
 };
 

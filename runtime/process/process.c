@@ -50,8 +50,6 @@ uint64_t process_incarnation(const process_t *p) {
 }
 bus_t *process_bus(const process_t *p) { return p->bus; }
 directory_t *process_directory(const process_t *p) { return p->directory; }
-faults_t *process_faults(const process_t *p) { return p->faults; }
-trace_t *process_trace(const process_t *p) { return p->trace; }
 arena_t *process_arena(process_t *p) { return &p->arena; }
 
 // ---- the directory's news, to every dispatcher -------------------------------------------------

@@ -10,8 +10,6 @@ const process_options_t *process_options(const process_t *p); // name and host a
 uint64_t process_boot_id(const process_t *p);                 // drawn anew at each start
 bus_t *process_bus(const process_t *p);
 directory_t *process_directory(const process_t *p);
-faults_t *process_faults(const process_t *p);
-trace_t *process_trace(const process_t *p);
 // Is there a dispatcher of this name already?
 bool process_has_dispatcher(const process_t *p, const char *dispatcher);
 // One more settle of each link that listens: it looks at its peers again.

@@ -43,15 +43,6 @@ static void close_unwanted(port_forwards_t *self, const map_t *wanted) {
     }
 }
 
-void port_forwards_destroy(port_forwards_t **forwards) {
-    port_forwards_t *self = x_steal(forwards);
-    if (!self) return;
-    close_unwanted(self, &(map_t){0});
-    map_done(&self->open);
-    client_destroy(&self->client);
-    free(self);
-}
-
 // A forward keeps its port when its address changes.
 static const open_forward_t *open_forward(port_forwards_t *self, const port_wanted_t *wanted) {
     open_forward_t *forward = map_get(&self->open, wanted->key);
