@@ -3,7 +3,7 @@
 // While it is down, pods whose containers have ended are marked as not ready.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/agent/pod_outage.h"
-#include "actors/kubelet/agent/sandbox_test.h"
+#include "actors/kubelet/agent/sandbox_check.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/format/number.h"
 
@@ -137,7 +137,7 @@ record_t *kubelet_bare_pod(arena_t *arena, const char *ns, const char *name, con
 static void add_orphan(actor_t *me, const char *ns, const char *name, const char *uid,
                        const char *grace) {
     kubelet_t *self = actor_state(me);
-    if (streq(uid, SANDBOX_TEST_UID)) return kubelet_sandbox_test_again(me, true);
+    if (streq(uid, SANDBOX_CHECK_UID)) return kubelet_sandbox_check_again(me, true);
     if (map_get(&self->by_uid, uid)) return;
     for (size_t i = 0; i < self->orphans.len; i++) {
         if (!streq(self->orphans.at[i]->uid, uid)) continue;
@@ -170,7 +170,7 @@ static void on_list_sandboxes(actor_t *me, const message_t *msg, const void *bod
     for (size_t i = 0; i < list->n_items; i++) {
         const Cri__PodSandboxMetadata *m = list->items[i]->metadata;
         if (!m || is_empty(m->uid)) continue;
-        if (!map_get(&self->on_runtime, m->uid) && !streq(m->uid, SANDBOX_TEST_UID))
+        if (!map_get(&self->on_runtime, m->uid) && !streq(m->uid, SANDBOX_CHECK_UID))
             map_put(&self->on_runtime, m->uid, self);
         if (list->items[i]->state == CRI__POD_SANDBOX_STATE__SANDBOX_READY)
             kubelet_static_note_running(me, m->uid);
@@ -259,7 +259,7 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     if (id == TAG_OUTAGE) blob_unref(&k->counting);
     if (id != TAG_LIST && id != TAG_READY && id != TAG_CONTAINERS)
         return; // the next list repeats it
-    if (failure->err == ERR_TIMEOUT) kubelet_sandbox_test_again(me, false);
+    if (failure->err == ERR_TIMEOUT) kubelet_sandbox_check_again(me, false);
     // The node works without a list that is too large, or no pod could be deleted to shorten it.
     // The folders name the pods, too, and each pod actor lists its own sandboxes.
     if (failure->err != ERR_TOO_LARGE)
@@ -294,7 +294,7 @@ void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *bod
     } else if (was_ready) {
         self->runtime_lost_ms = actor_now_ms(me);
         begin_outage(me);
-        kubelet_sandbox_test_reset(me);
+        kubelet_sandbox_check_reset(me);
     }
     free((char *)self->runtime.name);
     free((char *)self->runtime.version);

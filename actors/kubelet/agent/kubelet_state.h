@@ -28,7 +28,7 @@
     ROW(NETWORK, kubelet_network_module)   \
     ROW(CHECK, kubelet_check_module)       \
     ROW(RUNTIME, kubelet_runtime_module)   \
-    ROW(TEST, kubelet_sandbox_test_module) \
+    ROW(TEST, kubelet_sandbox_check_module) \
     ROW(CLUSTER, kubelet_cluster_module)   \
     ROW(NODE, kubelet_node_module)         \
     ROW(STATUSES, kubelet_statuses_module) \
@@ -246,13 +246,13 @@ void kubelet_check_again(actor_t *me);      // without waiting for the period
 void kubelet_compare_clock(actor_t *me, int64_t master_wall_ms);
 void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *body);
 
-// ---- the test sandbox (kubelet_sandbox_test.c) --------------------------------------------------
+// ---- the test sandbox (kubelet_sandbox_check.c) -------------------------------------------------
 const char *kubelet_sandbox_test_pending(actor_t *me);   // why it has not passed; NULL: it has
 Node__HostFinding *kubelet_list_finding(actor_t *me);    // NULL: the runtime's lists can be read
 Node__HostFinding *kubelet_sandbox_finding(actor_t *me); // NULL: no failure has lasted
-void kubelet_sandbox_test_reset(actor_t *me);            // the runtime is down: results are void
+void kubelet_sandbox_check_reset(actor_t *me);            // the runtime is down: results are void
 // Repeats a test that has passed. Without `at_once`, such tests are a minute apart.
-void kubelet_sandbox_test_again(actor_t *me, bool at_once);
+void kubelet_sandbox_check_again(actor_t *me, bool at_once);
 
 // ---- the kind of pod network (kubelet_network.c) ------------------------------------------------
 const informer_t *kubelet_network_settings(actor_t *me); // NULL on a simulated node

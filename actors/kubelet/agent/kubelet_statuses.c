@@ -90,7 +90,7 @@ void kubelet_on_pod_event(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
     const Node__PodEvent *event = body;
     const entry_t *e = map_get(&self->by_uid, event->uid);
-    if (streq(event->reason, "FailedCreatePodSandBox")) kubelet_sandbox_test_again(me, false);
+    if (streq(event->reason, "FailedCreatePodSandBox")) kubelet_sandbox_check_again(me, false);
     if (!e || !e->record) return;
     recorder_event(&self->recorder, me, &pod_kind, e->record->object,
                    is_empty(event->field_path) ? NULL : event->field_path, event->type,

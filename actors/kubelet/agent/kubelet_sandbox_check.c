@@ -1,5 +1,5 @@
-// kubelet_sandbox_test - starts and removes a test sandbox (sandbox_test.h), to show that pods can
-// start.
+// kubelet_sandbox_check - starts and removes a test sandbox (sandbox_check.h), to show that pods
+// can start.
 //
 //     ┌─► LIST ─┬─ it has a sandbox ─────────────────────► STOP ─► REMOVE ─┐
 //     │         ├─ none, and none was started ─► PREPARE ─► RUN ─┘         │
@@ -10,7 +10,7 @@
 // with a list, so it also removes what a killed kubelet has left. A node becomes Ready only after a
 // test; a Ready node stays so until tests have failed for some seconds. Pods never wait for it.
 #include "actors/kubelet/agent/kubelet_state.h"
-#include "actors/kubelet/agent/sandbox_test.h"
+#include "actors/kubelet/agent/sandbox_check.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
 #include "runtime/retry/backoff.h"
@@ -35,13 +35,13 @@ typedef enum {
     STEP_STOP,
     STEP_REMOVE,
     STEP_CLEAR,
-} sandbox_test_step_t;
+} sandbox_check_step_t;
 
 typedef struct {
-    sandbox_test_step_t step; // whose reply is awaited
-    bool has_passed;          // since the runtime became ready
-    bool is_paused;           // no test begins, until the timer if one is set
-    bool is_outdated;         // the runtime was down during this test
+    sandbox_check_step_t step; // whose reply is awaited
+    bool has_passed;           // since the runtime became ready
+    bool is_paused;            // no test begins, until the timer if one is set
+    bool is_outdated;          // the runtime was down during this test
     bool has_started, uses_host_network;
     bool is_error; // the finding makes the node NotReady
     int64_t began_ms, failing_since_ms, delay_ms;
@@ -50,15 +50,15 @@ typedef struct {
     char *id;           // the sandbox that is being removed; owned
     char *error;        // the first one of this test; owned; NULL: none
     char *finding;      // owned; NULL: none
-} kubelet_sandbox_test_t;
+} kubelet_sandbox_check_t;
 
-static kubelet_sandbox_test_t *state_of(actor_t *me) { return module_state(me, MODULE_TEST); }
+static kubelet_sandbox_check_t *state_of(actor_t *me) { return module_state(me, MODULE_TEST); }
 
 static uint64_t tag_of(void) { return module_tag(MODULE_TEST, 0); }
 
 const char *kubelet_sandbox_test_pending(actor_t *me) {
     const kubelet_t *self = actor_state(me);
-    const kubelet_sandbox_test_t *k = state_of(me);
+    const kubelet_sandbox_check_t *k = state_of(me);
     if (k->has_passed || self->args.simulated) return NULL;
     if (k->finding) return k->finding;
     return kubelet_network_holds_pods(me) ? "the pod network is being set up"
@@ -66,7 +66,7 @@ const char *kubelet_sandbox_test_pending(actor_t *me) {
 }
 
 Node__HostFinding *kubelet_sandbox_finding(actor_t *me) {
-    const kubelet_sandbox_test_t *k = state_of(me);
+    const kubelet_sandbox_check_t *k = state_of(me);
     if (!k->finding) return NULL;
     Node__HostFinding *finding = msg_new(actor_arena(me), &node__host_finding__descriptor);
     finding->name = FINDING;
@@ -76,22 +76,22 @@ Node__HostFinding *kubelet_sandbox_finding(actor_t *me) {
 }
 
 static void drop_finding(actor_t *me) {
-    kubelet_sandbox_test_t *k = state_of(me);
+    kubelet_sandbox_check_t *k = state_of(me);
     if (k->finding) kubelet_check_again(me);
     free(x_steal(&k->finding));
     k->delay_ms = 0;
 }
 
-void kubelet_sandbox_test_reset(actor_t *me) {
-    kubelet_sandbox_test_t *k = state_of(me);
+void kubelet_sandbox_check_reset(actor_t *me) {
+    kubelet_sandbox_check_t *k = state_of(me);
     drop_finding(me);
     k->has_passed = k->is_paused = false;
     k->is_outdated = true;
     actor_timer_cancel(me, tag_of());
 }
 
-void kubelet_sandbox_test_again(actor_t *me, bool at_once) {
-    kubelet_sandbox_test_t *k = state_of(me);
+void kubelet_sandbox_check_again(actor_t *me, bool at_once) {
+    kubelet_sandbox_check_t *k = state_of(me);
     if (!k->is_paused || k->delay_ms) return; // a test is in progress, or its back-off
     k->is_requested |= !at_once;
     int64_t left_ms = k->gap_end_ms - actor_now_ms(me);
@@ -101,7 +101,7 @@ void kubelet_sandbox_test_again(actor_t *me, bool at_once) {
 // ---- the result ---------------------------------------------------------------------------------
 static void pass(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    kubelet_sandbox_test_t *k = state_of(me);
+    kubelet_sandbox_check_t *k = state_of(me);
     if (!k->has_passed)
         log_info(actor_address(me), "pods can start: the test sandbox took %lld ms",
                  (long long)(actor_now_ms(me) - k->began_ms));
@@ -114,19 +114,19 @@ static void pass(actor_t *me) {
 // have all other pods evicted, too.
 static void report(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    kubelet_sandbox_test_t *k = state_of(me);
-    const char *text = sandbox_test_failure_text(&self->args, k->error, actor_arena(me));
+    kubelet_sandbox_check_t *k = state_of(me);
+    const char *text = sandbox_check_failure_text(&self->args, k->error, actor_arena(me));
     k->is_error = true;
     for (pressure_condition_t i = 0; i < PRESSURE_COUNT; i++) k->is_error &= !self->pressure.has[i];
     k->has_passed = false;
     kubelet_check_again(me);
-    if (k->finding && sandbox_test_is_same_failure(k->finding, text)) return;
+    if (k->finding && sandbox_check_is_same_failure(k->finding, text)) return;
     free(k->finding);
     k->finding = str_dup(text);
 }
 
 static void fail(actor_t *me) {
-    kubelet_sandbox_test_t *k = state_of(me);
+    kubelet_sandbox_check_t *k = state_of(me);
     if (!k->delay_ms) k->failing_since_ms = k->began_ms;
     k->delay_ms = backoff_next_ms(retry_backoff, k->delay_ms);
     actor_timer(me, tag_of(), k->delay_ms);
@@ -136,7 +136,7 @@ static void fail(actor_t *me) {
 }
 
 static void finish(actor_t *me) {
-    kubelet_sandbox_test_t *k = state_of(me);
+    kubelet_sandbox_check_t *k = state_of(me);
     k->step = STEP_NONE;
     k->is_paused = !k->is_outdated;
     if (k->is_paused) (k->error ? fail : pass)(me);
@@ -144,7 +144,7 @@ static void finish(actor_t *me) {
 }
 
 // ---- the steps ----------------------------------------------------------------------------------
-static void ask(actor_t *me, sandbox_test_step_t step, const ProtobufCMessage *request) {
+static void ask(actor_t *me, sandbox_check_step_t step, const ProtobufCMessage *request) {
     const kubelet_t *self = actor_state(me);
     state_of(me)->step = step;
     actor_ask(me,
@@ -156,14 +156,14 @@ static void ask(actor_t *me, sandbox_test_step_t step, const ProtobufCMessage *r
 
 static pod_scene_t scene_of(actor_t *me) {
     const kubelet_t *self = actor_state(me);
-    return sandbox_test_scene(&self->args, state_of(me)->uses_host_network, actor_arena(me));
+    return sandbox_check_scene(&self->args, state_of(me)->uses_host_network, actor_arena(me));
 }
 
 static void list_sandboxes(actor_t *me) {
     Cri__PodSandboxFilter__LabelSelectorEntry by_uid = {
         .base.descriptor = &cri__pod_sandbox_filter__label_selector_entry__descriptor,
         .key = LABEL_POD_UID,
-        .value = SANDBOX_TEST_UID};
+        .value = SANDBOX_CHECK_UID};
     Cri__PodSandboxFilter__LabelSelectorEntry *entries[] = {&by_uid};
     Cri__PodSandboxFilter filter = {.base.descriptor = &cri__pod_sandbox_filter__descriptor,
                                     .n_label_selector = 1,
@@ -205,7 +205,7 @@ static void pull_image(actor_t *me) {
 }
 
 static void stop_sandbox(actor_t *me, const char *id) {
-    kubelet_sandbox_test_t *k = state_of(me);
+    kubelet_sandbox_check_t *k = state_of(me);
     free(k->id);
     k->id = str_dup(id);
     Cri__StopPodSandboxRequest request = {.base.descriptor =
@@ -255,11 +255,11 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
                                           [STEP_REMOVE] = "remove it",
                                           [STEP_CLEAR] = "remove its folder and cgroup"};
     const kubelet_t *self = actor_state(me);
-    kubelet_sandbox_test_t *k = state_of(me);
+    kubelet_sandbox_check_t *k = state_of(me);
     if (k->step == STEP_NONE) return;
     if (k->step == STEP_PULL) free(x_steal(&k->error));
     // Pods have all addresses, so the network works. The rest is tested without it.
-    if (sandbox_test_lacks_address(failure->why) && map_len(&self->on_runtime) &&
+    if (sandbox_check_lacks_address(failure->why) && map_len(&self->on_runtime) &&
         !k->uses_host_network && k->step == STEP_RUN) {
         k->uses_host_network = true;
         k->has_started = false;
@@ -285,7 +285,7 @@ static bool has_other_error(actor_t *me) {
 
 static void settle(actor_t *me) {
     const kubelet_t *self = actor_state(me);
-    kubelet_sandbox_test_t *k = state_of(me);
+    kubelet_sandbox_check_t *k = state_of(me);
     if (k->is_paused || k->step != STEP_NONE || self->args.simulated || self->is_shutting_down)
         return;
     if (!self->runtime.ready || !kubelet_is_network_ready(me) || has_other_error(me)) return;
@@ -300,15 +300,15 @@ static void settle(actor_t *me) {
 static void on_timer(actor_t *me, uint64_t id) { state_of(me)->is_paused = false; }
 
 static void stop(actor_t *me) {
-    kubelet_sandbox_test_t *k = state_of(me);
+    kubelet_sandbox_check_t *k = state_of(me);
     free(k->id);
     free(k->error);
     free(k->finding);
 }
 
-const module_t kubelet_sandbox_test_module = {.state_size = sizeof(kubelet_sandbox_test_t),
-                                              .stop = stop,
-                                              .settle = settle,
-                                              .on_timer = on_timer,
-                                              .on_other_reply = on_reply,
-                                              .on_failure = on_failure};
+const module_t kubelet_sandbox_check_module = {.state_size = sizeof(kubelet_sandbox_check_t),
+                                               .stop = stop,
+                                               .settle = settle,
+                                               .on_timer = on_timer,
+                                               .on_other_reply = on_reply,
+                                               .on_failure = on_failure};

@@ -1,4 +1,4 @@
-#include "actors/kubelet/agent/sandbox_test.h"
+#include "actors/kubelet/agent/sandbox_check.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/utf8.h"
@@ -9,12 +9,13 @@ enum { ID_LEN = 64, ERROR_MAX_BYTES = 1000 };
 
 static const void *find_nothing(void *arg, object_kind_t kind, const char *name) { return NULL; }
 
-pod_scene_t sandbox_test_scene(const kubelet_args_t *args, bool uses_host_network, arena_t *arena) {
+pod_scene_t sandbox_check_scene(const kubelet_args_t *args, bool uses_host_network,
+                                arena_t *arena) {
     Core__Pod *pod = msg_new(arena, &core__pod__descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, &pod->base);
-    meta->namespace_ = SANDBOX_TEST_NAMESPACE;
-    meta->name = SANDBOX_TEST_NAME;
-    meta->uid = SANDBOX_TEST_UID;
+    meta->namespace_ = SANDBOX_CHECK_NAMESPACE;
+    meta->name = SANDBOX_CHECK_NAME;
+    meta->uid = SANDBOX_CHECK_UID;
     pod->spec = msg_new(arena, &core__pod_spec__descriptor);
     pod->spec->hostnetwork = uses_host_network;
     pod->spec->dnspolicy = "Default";
@@ -26,7 +27,7 @@ pod_scene_t sandbox_test_scene(const kubelet_args_t *args, bool uses_host_networ
                          .find = find_nothing};
 }
 
-bool sandbox_test_lacks_address(const char *error) {
+bool sandbox_check_lacks_address(const char *error) {
     return strstr(error, "no IP addresses available in range set");
 }
 
@@ -45,8 +46,8 @@ static const char *without_ids(const char *error, arena_t *arena) {
     return arena_strndup(arena, text_str(&out), len);
 }
 
-const char *sandbox_test_failure_text(const kubelet_args_t *args, const char *error,
-                                      arena_t *arena) {
+const char *sandbox_check_failure_text(const kubelet_args_t *args, const char *error,
+                                       arena_t *arena) {
     const char *cure =
         strstr(error, "blob not found") || strstr(error, "content digest sha256:")
             ? "an image has lost its archive; type `sudo troupe image repair --force` there, and "
@@ -63,7 +64,7 @@ const char *sandbox_test_failure_text(const kubelet_args_t *args, const char *er
                         without_ids(error, arena), cure);
 }
 
-bool sandbox_test_is_same_failure(const char *a, const char *b) {
+bool sandbox_check_is_same_failure(const char *a, const char *b) {
     for (;; a++, b++) {
         a += strspn(a, DIGITS);
         b += strspn(b, DIGITS);
