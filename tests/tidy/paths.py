@@ -15,7 +15,8 @@ BY_PATH = """open fopen creat opendir scandir glob nftw fts_open stat lstat stat
     realpath readlink chmod chown lchown truncate utimes mkdir mkfifo mknod rmdir unlink remove rename
     link symlink mount umount umount2 chdir chroot inotify_add_watch setxattr getxattr fchmodat
     fs_read fs_read_start fs_number_after fs_replace fs_replace_unsynced fs_create fs_write
-    fs_make_dirs tree_remove tree_removal_new host_remove_folder kill killpg pidfd_open""".split()
+    fs_make_dirs tree_remove tree_removal_new host_remove_folder mountinfo_open kill killpg
+    pidfd_open""".split()
 CALL = re.compile(r"(?<![\w.>])(" + "|".join(BY_PATH) + r")\((?!beneath_path\()|\b(AT_FDCWD)\b")
 FOLLOWS_LINKS = re.compile(r"\b(openat|fstatat|fchownat)\((?![^;]*(?:NOFOLLOW|AT_EMPTY_PATH))")
 NO_CODE = re.compile(r"""//.*|'(?:\\.|[^'\\])'|"(?:\\.|[^"\\])*\"""")

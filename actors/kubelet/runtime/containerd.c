@@ -17,6 +17,7 @@
 #include "runtime/linux/netlink.h"
 #include "runtime/linux/own_process.h"
 #include "runtime/linux/spawn.h"
+#include "runtime/linux/proc/mountinfo.h"
 #include <arpa/inet.h>
 #include <dirent.h>
 #include <errno.h>
@@ -38,16 +39,10 @@ enum {
 
 // ---- the machine ------------------------------------------------------------------------------
 bool containerd_root_is_shared(void) {
-    FILE *file = fopen("/proc/self/mountinfo", "re");
-    char line[LINE_MAX_BYTES], point[LINE_MAX_BYTES];
+    CLEANUP(mountinfo_done) mountinfo_reader_t table = mountinfo_open("/proc/self/mountinfo");
     bool shared = false;
-    // id parent major:minor root MOUNTPOINT options [tags …] - …
-    while (file && fgets(line, sizeof line, file)) {
-        if (sscanf(line, "%*s %*s %*s %*s %4095s", point) != 1 || !streq(point, "/")) continue;
-        const char *tags_end = strstr(line, " - "), *tag = strstr(line, " shared:");
-        shared = tag && tags_end && tag < tags_end;
-    }
-    if (file) fclose(file);
+    for (mountinfo_t mount; mountinfo_next(&table, &mount);)
+        if (streq(mount.point, "/")) shared = mount.is_shared;
     return shared;
 }
 

@@ -2,6 +2,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
+#include "runtime/linux/proc/mountinfo.h"
 #include <fcntl.h>
 #include <glob.h>
 #include <sys/stat.h>
@@ -37,18 +38,12 @@ bool held_files_begin(held_files_t *held, const char *path) {
 // The source of a volume in memory is "/", so it does not count.
 static void read_mounts(held_files_t *held, pid_t pid) {
     CLEANUP(free_charp) char *path = str_printf("/proc/%d/mountinfo", pid);
-    CLEANUP(text_done) text_t table = TEXT_HEAP;
+    CLEANUP(mountinfo_done) mountinfo_reader_t table = mountinfo_open(path);
     imap_done(&held->mounts);
-    if (fs_read(path, TABLE_MAX_BYTES, &table, NULL)) return;
-    for (char *rest = table.at; !is_empty(rest);) {
-        char *line = strsep(&rest, "\n");
-        const char *id = strsep(&line, " ");
-        (void)strsep(&line, " ");
-        (void)strsep(&line, " ");
-        const char *source = strsep(&line, " "), *point = strsep(&line, " ");
-        if (point && (streq(point, "/") ? held->counts_layers : !!strstr(source, held->own_folder)))
-            imap_put(&held->mounts, strtoull(id, NULL, DECIMAL), held);
-    }
+    for (mountinfo_t mount; mountinfo_next(&table, &mount);)
+        if (streq(mount.point, "/") ? held->counts_layers
+                                    : !!strstr(mount.source, held->own_folder))
+            imap_put(&held->mounts, mount.id, held);
 }
 
 // Without AT_STATX_DONT_SYNC, the file of a server that hangs would hold up this thread.

@@ -3,6 +3,7 @@
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
 #include "runtime/linux/own_process.h"
+#include "runtime/linux/proc/mountinfo.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sched.h>
@@ -87,17 +88,6 @@ err_t mounts_share(pid_t pid, const char *path, err_t (*mount_it)(void *arg, why
     return err;
 }
 
-void mounts_unescape(char *path) {
-    char *to = path;
-    for (const char *from = path; *from; from++) {
-        bool escaped = from[0] == '\\' && from[1] >= '0' && from[1] <= '3' && from[2] && from[3];
-        *to++ =
-            escaped ? (char)((from[1] - '0') << 6 | (from[2] - '0') << 3 | (from[3] - '0')) : *from;
-        if (escaped) from += 3;
-    }
-    *to = 0;
-}
-
 bool mounts_is_at_or_below(const char *path, const char *folder) {
     size_t len = streq(folder, "/") ? 0 : strlen(folder);
     return !strncmp(path, folder, len) && (!path[len] || path[len] == '/');
@@ -118,32 +108,22 @@ typedef struct {
     size_t found;
 } mount_search_t;
 
-static bool is_selected(const mount_search_t *search, const char *folder, dev_t device,
-                        const char *point) {
-    if (search->device) return device == search->device && (!folder || streq(point, folder));
-    return !streq(folder, "/") && mounts_is_at_or_below(point, folder);
+static bool is_selected(const mount_search_t *search, const char *folder,
+                        const mountinfo_t *mount) {
+    char device[32];
+    snprintf(device, sizeof device, "%u:%u", major(search->device), minor(search->device));
+    if (search->device)
+        return streq(mount->device, device) && (!folder || streq(mount->point, folder));
+    return folder && !streq(folder, "/") && mounts_is_at_or_below(mount->point, folder);
 }
 
 static err_t search_mounts(void *arg, why_t *why) {
     mount_search_t *search = arg;
     char *folder CLEANUP(free_charp) = search->folder ? mounts_resolve(search->folder) : NULL;
-    FILE *file = fopen("/proc/thread-self/mountinfo", "re");
+    CLEANUP(mountinfo_done) mountinfo_reader_t table = mountinfo_open(MOUNTINFO_OWN);
     VEC(char *) points = {0};
-    char *line = NULL;
-    size_t size = 0;
-    while (file && getline(&line, &size, file) > 0) {
-        char *point = NULL;
-        unsigned major_number, minor_number;
-        if (sscanf(line, "%*s %*s %u:%u %*s %ms", &major_number, &minor_number, &point) != 3)
-            continue;
-        mounts_unescape(point);
-        if (is_selected(search, folder, makedev(major_number, minor_number), point))
-            vec_push(&points, point);
-        else
-            free(point);
-    }
-    free(line);
-    if (file) fclose(file);
+    for (mountinfo_t mount; mountinfo_next(&table, &mount);)
+        if (is_selected(search, folder, &mount)) vec_push(&points, str_dup(mount.point));
     search->found = points.len;
     for (size_t i = points.len; i-- > 0;) {
         if (search->unmounts && umount2(points.at[i], MNT_DETACH | UMOUNT_NOFOLLOW))

@@ -30,6 +30,4 @@ bool mounts_differ(pid_t pid);
 // Returns the path as mountinfo has it; the caller frees it. Its last part is not resolved: it may
 // be a link that a pod has made, or a mount that does not answer.
 char *mounts_resolve(const char *path);
-// Decodes a path of mountinfo in place. Spaces and some other bytes are written in octal there.
-void mounts_unescape(char *path);
 bool mounts_is_at_or_below(const char *path, const char *folder);

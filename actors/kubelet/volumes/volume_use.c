@@ -3,6 +3,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
 #include "runtime/base/str_list.h"
+#include "runtime/linux/proc/mountinfo.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -84,67 +85,46 @@ typedef struct {
     const char *source; // the path inside the file system
 } volume_place_t;
 
-// Returns false if the line is too short. The results point into it.
-static bool parse_mount(char *line, volume_place_t *ret_place, const char **ret_point) {
-    (void)strsep(&line, " ");
-    (void)strsep(&line, " ");
-    char *device = strsep(&line, " "), *source = strsep(&line, " "), *point = strsep(&line, " ");
-    if (!point) return false;
-    mounts_unescape(source);
-    mounts_unescape(point);
-    *ret_place = (volume_place_t){.device = device, .source = source};
-    *ret_point = point;
-    return true;
-}
-
 static const char *without_root(const char *path) { return streq(path, "/") ? "" : path; }
 
 // Finds the mount that holds the folder's parent. Of two at one point the later covers the earlier.
 // The device is NULL if there is none, as in a chroot.
 static volume_place_t place_of(arena_t *arena, const char *folder) {
-    char *path CLEANUP(free_charp) = mounts_resolve(folder), *line CLEANUP(free_charp) = NULL;
-    FILE *file = fopen("/proc/thread-self/mountinfo", "re");
-    volume_place_t found = {0}, mount;
-    size_t size = 0, longest = 0;
-    for (const char *point; file && getline(&line, &size, file) > 0;) {
-        if (!parse_mount(line, &mount, &point) || !mounts_is_at_or_below(path, point) ||
-            streq(path, point) || strlen(point) < longest)
+    char *path CLEANUP(free_charp) = mounts_resolve(folder);
+    CLEANUP(mountinfo_done) mountinfo_reader_t table = mountinfo_open(MOUNTINFO_OWN);
+    volume_place_t found = {0};
+    size_t longest = 0;
+    for (mountinfo_t mount; mountinfo_next(&table, &mount);) {
+        if (!mounts_is_at_or_below(path, mount.point) || streq(path, mount.point) ||
+            strlen(mount.point) < longest)
             continue;
-        longest = strlen(point);
+        longest = strlen(mount.point);
         found.device = arena_strdup(arena, mount.device);
         found.source = arena_printf(arena, "%s%s", without_root(mount.source),
-                                    path + strlen(without_root(point)));
+                                    path + strlen(without_root(mount.point)));
     }
-    if (file) (void)fclose(file);
     return found;
 }
 
 // A pod chooses the names in the source of its mounts by a subPath. So the whole source must be
 // equal. Only if the folder's place is unknown, its name counts: that keeps the data.
-static bool shows_folder(const volume_place_t *mount, const volume_place_t *folder) {
+static bool shows_folder(const mountinfo_t *mount, const volume_place_t *folder) {
     if (!folder->device) return strstr(mount->source, folder->source);
     return streq(mount->device, folder->device) &&
            mounts_is_at_or_below(mount->source, folder->source);
 }
 
-typedef bool volume_mount_test_t(pid_t pid, const volume_place_t *mount, const char *point,
-                                 const void *context);
+typedef bool volume_mount_test_t(pid_t pid, const mountinfo_t *mount, const void *context);
 
 // ERR_NOT_FOUND: the thread has exited. The kernel answers EINVAL until its process is reaped.
-static err_t search_table(const char *table, pid_t pid, volume_mount_test_t *test,
+static err_t search_table(const char *path, pid_t pid, volume_mount_test_t *test,
                           const void *context, bool *ret_is_found, why_t *why) {
-    CLEANUP(free_charp) char *line = NULL;
-    FILE *file = fopen(table, "re");
-    if (!file && (errno == EINVAL || errno == ESRCH)) return ERR_NOT_FOUND;
-    if (!file) return why_errno(why, errno, "read %s", table);
-    size_t size = 0;
-    volume_place_t mount;
-    for (const char *point; !*ret_is_found && getline(&line, &size, file) > 0;)
-        *ret_is_found = parse_mount(line, &mount, &point) && test(pid, &mount, point, context);
-    const err_t err =
-        *ret_is_found || feof(file) ? ERR_OK : why_errno(why, errno, "read %s", table);
-    (void)fclose(file);
-    return err;
+    CLEANUP(mountinfo_done) mountinfo_reader_t table = mountinfo_open(path);
+    if (!table.file && (errno == EINVAL || errno == ESRCH)) return ERR_NOT_FOUND;
+    for (mountinfo_t mount; !*ret_is_found && mountinfo_next(&table, &mount);)
+        *ret_is_found = test(pid, &mount, context);
+    return *ret_is_found || mountinfo_is_at_end(&table) ? ERR_OK
+                                                        : why_errno(why, errno, "read %s", path);
 }
 
 // The first thread of a process may have exited while others go on.
@@ -185,8 +165,7 @@ typedef struct {
 } volume_data_t;
 
 // The node's own mount of a sized volume has the source "/". Pods get folders below it.
-static bool shows_data(pid_t pid, const volume_place_t *mount, const char *point,
-                       const void *context) {
+static bool shows_data(pid_t pid, const mountinfo_t *mount, const void *context) {
     const volume_data_t *data = context;
     return shows_folder(mount, &data->folder) ||
            (data->loop && streq(mount->device, data->loop->device) && !streq(mount->source, "/"));
@@ -205,8 +184,7 @@ typedef struct {
 } volume_inode_t;
 
 // A pod can change the way to its mount point, so no link is followed.
-static bool shows_inode(pid_t pid, const volume_place_t *mount, const char *point,
-                        const void *context) {
+static bool shows_inode(pid_t pid, const mountinfo_t *mount, const void *context) {
     const volume_inode_t *wanted = context;
     // The roots of many file systems have one inode number, and a root is no replaced folder.
     if (!streq(mount->device, wanted->device) || streq(mount->source, "/")) return false;
@@ -214,7 +192,8 @@ static bool shows_inode(pid_t pid, const volume_place_t *mount, const char *poin
                                  .resolve = RESOLVE_IN_ROOT | RESOLVE_NO_SYMLINKS};
     CLEANUP(free_charp) char *path = str_printf("/proc/%d/root", pid);
     CLEANUP(close_fdp) int root = open(path, O_PATH | O_CLOEXEC);
-    CLEANUP(close_fdp) int mounted = (int)syscall(SYS_openat2, root, point, &how, sizeof how);
+    CLEANUP(close_fdp)
+    int mounted = (int)syscall(SYS_openat2, root, mount->point, &how, sizeof how);
     struct stat st;
     return !fstat(mounted, &st) && st.st_ino == wanted->inode;
 }
@@ -226,8 +205,7 @@ pid_t volume_user_of_inode(const char *folder, ino_t inode) {
 }
 
 // ---- ending the users ---------------------------------------------------------------------------
-static bool shows_device(pid_t pid, const volume_place_t *mount, const char *point,
-                         const void *context) {
+static bool shows_device(pid_t pid, const mountinfo_t *mount, const void *context) {
     return streq(mount->device, context);
 }
 

@@ -7,11 +7,11 @@
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/tree_remove.h"
+#include "runtime/linux/proc/mountinfo.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <fnmatch.h>
-#include <mntent.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -138,14 +138,11 @@ static bool must_unmount(const data_folders_t *f, const char *point) {
 
 // The newest mount goes first, since it may lie on an older one.
 static err_t unmount_all(const data_folders_t *f, size_t *ret_count, why_t *why) {
-    FILE *table = setmntent("/proc/self/mounts", "re");
-    if (!table) return why_errno(why, errno, "read /proc/self/mounts");
+    CLEANUP(mountinfo_done) mountinfo_reader_t table = mountinfo_open(MOUNTINFO_OWN);
+    if (!table.file) return why_errno(why, errno, "read " MOUNTINFO_OWN);
     VEC(char *) points = {0};
-    struct mntent mount;
-    char line[2 * PATH_MAX];
-    while (getmntent_r(table, &mount, line, sizeof line))
-        if (must_unmount(f, mount.mnt_dir)) vec_push(&points, str_dup(mount.mnt_dir));
-    endmntent(table);
+    for (mountinfo_t mount; mountinfo_next(&table, &mount);)
+        if (must_unmount(f, mount.point)) vec_push(&points, str_dup(mount.point));
     err_t err = ERR_OK;
     for (size_t i = points.len; i-- > 0;) {
         if (umount2(points.at[i], MNT_DETACH | UMOUNT_NOFOLLOW) == 0)
