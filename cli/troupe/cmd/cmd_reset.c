@@ -17,6 +17,7 @@
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/boot/twin_mark.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/detach/detached.h"
 #include "cli/troupe/setup/data_remove.h"
 #include "cli/troupe/setup/iptables_clean.h"
 #include "cli/troupe/setup/leftovers.h"
@@ -298,6 +299,8 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
         return why_set(why, ERR_CONFLICT,
                        "the cluster still runs (process %d): stop it first with `troupe down`",
                        (int)pid);
+    const char *running = detached_describe(arena, r->vars.run);
+    if (running) return why_set(why, ERR_CONFLICT, "%s", running);
     if (check_other_cluster(arena, r, why)) return ERR_CONFLICT;
     const char *record, *other = data_record_find_other(arena, &r->vars, &record);
     if (other && leaves_cluster(r))
@@ -317,6 +320,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     ingress_remove(r->vars.run);
     policy_saved_remove(r->vars.run);
     run_reports_remove(r->vars.run);
+    detached_forget(r->vars.run);
     data_place_forget(&r->vars);
     if (leaves_cluster(r)) device_sockets_reset(r->root_dir);
     if (replica_steps_evict_held(r->vars.data, r->vars.run, why)) return ERR_IO;

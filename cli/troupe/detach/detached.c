@@ -53,6 +53,11 @@ const char *detached_describe(arena_t *arena, const char *run) {
     return state.pid ? describe(arena, run, &state) : NULL;
 }
 
+void detached_forget(const char *run) {
+    CLEANUP(free_charp) char *path = str_printf("%s/" DETACHED_LOG_FILE, run);
+    (void)unlink(path);
+}
+
 static err_t start_copy(why_t *why) {
     int ends[2];
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends))

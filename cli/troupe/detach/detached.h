@@ -26,3 +26,5 @@ bool detached_progress(const char *text);
 bool detached_await_input(void);
 // Returns a sentence about a command that another process runs detached; NULL: there is none.
 const char *detached_describe(arena_t *arena, const char *run);
+// Deletes the log, so that the result of an earlier cluster is not reported.
+void detached_forget(const char *run);

@@ -116,6 +116,7 @@ join_agent() {
 on a1 ln -s /var/lib/rancher/k3s/agent /var/lib/big
 check_text "a data folder that leads into k3s' folder is refused" 'k3s deletes /var/lib/big/new' "$(on a1 troupe import --prepare --data /var/lib/big/new 2>&1)"
 begin_import
+check_text "a reset is refused while the import waits" 'troupe import. is running, in the phase "waiting' "$(on s1 troupe reset 2>&1 < /dev/null)"
 check "the agent is prepared" on a1 troupe import --prepare
 check_text "Troupe does not start beside k3s" 'k3s is enabled at boot' "$(on s1 troupe up -d 2>&1)"
 kube create configmap -n shop late > /dev/null
