@@ -154,15 +154,19 @@ const kind_t *scheme_by_typed_name(const scheme_t *s, const char *typed) {
     size_t len = strcspn(or_empty(typed), ".");
     if (!len) return NULL;
     const char *rest = typed[len] == '.' ? typed + len + 1 : "";
-    const kind_t *k;
+    const kind_t *k, *last = NULL;
     for (size_t i = 0; (k = scheme_at(s, i)); i++) {
         if (!is_called(k, typed, len) || !is_served(k)) continue;
+        if (!*rest && streq(k->group, SCHEME_LAST_GROUP)) {
+            last = k;
+            continue;
+        }
         if (!*rest || streq(rest, k->group)) return k;
         size_t version_len = strlen(k->version);
         bool has_version = strncmp(rest, k->version, version_len) == 0 && rest[version_len] == '.';
         if (has_version && streq(rest + version_len + 1, k->group)) return k;
     }
-    return NULL;
+    return last;
 }
 
 // ---- snapshots ----------------------------------------------------------------------------------

@@ -13,6 +13,10 @@
 #include "runtime/api/kinds.h"
 #include "troupe/api.pb-c.h"
 
+// A bare name means a kind of this group only if no other group has it. So `get backups` keeps
+// meaning those of Velero or of a database operator.
+#define SCHEME_LAST_GROUP "troupe.io"
+
 enum { SCHEME_CUSTOM_MAX = 2000 }; // kinds beside the compiled ones
 
 // `base` with the custom kinds of these definitions; those that it has already stay as they are

@@ -44,6 +44,7 @@ Test(node_statuses, a_restore_is_followed_by_the_true_statuses)
     wait_for(rig, "Pod", "status.containerStatuses[0].ready", "true");
     patch_status(rig, "Node", "{\"status\":{\"nodeInfo\":{\"kubeletVersion\":\"old\"}}}");
     int64_t backup = fake_store_revision(rig->store);
+    rig_run(rig, 1000);                       // times of containers are whole seconds
     sim_kill(rig->sim, "runtime/n1", "test"); // the pod gets a new sandbox and a new container
     rig_run(rig, 60 * 1000);
     wait_for(rig, "Pod", "status.containerStatuses[0].ready", "true");

@@ -33,6 +33,7 @@ static const registered_version_t *registration(const group_order_t *o, const ch
 // registered stand in front, as apiregistration.k8s.io does.
 static int32_t group_priority(const group_order_t *o, const char *group) {
     int32_t highest = 0;
+    if (streq(group, SCHEME_LAST_GROUP)) return 1;
     for (size_t i = 0; i < o->registered_len; i++)
         if (streq(o->registered[i].group, group) && o->registered[i].group_priority > highest)
             highest = o->registered[i].group_priority;

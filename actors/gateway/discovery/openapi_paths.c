@@ -146,8 +146,8 @@ typedef struct {
     const char *query, *codes;
     body_t body;
     gives_t gives;
-} operation_t;
-static const operation_t operations[] = {
+} path_verb_t;
+static const path_verb_t operations[] = {
     {"get", "get", "read", "", "get", "pretty", "200", BODY_NONE, GIVES_OBJECT},
     {"list", "get", "list", "", "list", OF_LIST, "200", BODY_NONE, GIVES_LIST},
     {"update", "put", "replace", "", "put", OF_WRITE, "200 201", BODY_OBJECT, GIVES_OBJECT},
@@ -159,9 +159,9 @@ static const operation_t operations[] = {
     {"patch", "patch", "patch", "", "patch", OF_WRITE " force", "200 201", BODY_PATCH,
      GIVES_OBJECT},
 };
-static const operation_t watch_operation = {"watch", "get", "watch",   "",          "watch",
+static const path_verb_t watch_operation = {"watch", "get", "watch",   "",          "watch",
                                             OF_LIST, "200", BODY_NONE, GIVES_EVENTS};
-static const operation_t watchlist_operation = {"watch", "get", "watch",   "",          "watchlist",
+static const path_verb_t watchlist_operation = {"watch", "get", "watch",   "",          "watchlist",
                                                 OF_LIST, "200", BODY_NONE, GIVES_EVENTS};
 
 // Where an operation stands.
@@ -173,7 +173,7 @@ typedef struct {
     const char *suffix;   // of its name: "Status"
 } operation_place_t;
 
-static void add_schema(document_t *d, const operation_t *o, const kind_t *k) {
+static void add_schema(document_t *d, const path_verb_t *o, const kind_t *k) {
     bool is_status =
         o->gives == GIVES_STATUS ||
         (o->gives == GIVES_DELETED && !(kind_stored(k)->strategy & STRATEGY_RETURNS_DELETED));
@@ -191,7 +191,7 @@ static void add_schema(document_t *d, const operation_t *o, const kind_t *k) {
     text_addc(d->out, '}');
 }
 
-static void add_answers(document_t *d, const operation_t *o, const kind_t *k) {
+static void add_answers(document_t *d, const path_verb_t *o, const kind_t *k) {
     static const char *const texts[] = {"200", "OK", "201", "Created", "202", "Accepted"};
     json_addf(d->out, ",'responses':{");
     for (size_t i = 0; i < LENGTH_OF(texts); i += 2) {
@@ -204,7 +204,7 @@ static void add_answers(document_t *d, const operation_t *o, const kind_t *k) {
     json_addf(d->out, "'401':{'description':'Unauthorized'}}");
 }
 
-static void add_body_schema(document_t *d, const operation_t *o, const kind_t *k) {
+static void add_body_schema(document_t *d, const path_verb_t *o, const kind_t *k) {
     json_addf(d->out, "'schema':{");
     if (o->body == BODY_PATCH)
         openapi_refer(d, &meta__patch__descriptor);
@@ -217,7 +217,7 @@ static void add_body_schema(document_t *d, const operation_t *o, const kind_t *k
     text_addc(d->out, '}');
 }
 
-static size_t body_types(const operation_t *o, const kind_t *k, const char *const **ret) {
+static size_t body_types(const path_verb_t *o, const kind_t *k, const char *const **ret) {
     static const char
         *const any[] = {"*/*"},
                *const patches[] = {
@@ -229,7 +229,7 @@ static size_t body_types(const operation_t *o, const kind_t *k, const char *cons
 }
 
 // Version 2 counts the body among the parameters.
-static void add_input(document_t *d, const operation_t *o, const kind_t *k) {
+static void add_input(document_t *d, const path_verb_t *o, const kind_t *k) {
     const char *const *types = NULL;
     size_t len = o->body ? body_types(o, k, &types) : 0;
     const char *required = o->body == BODY_OPTIONS ? "" : "\"required\":true,"; // JSON already
@@ -253,7 +253,7 @@ static void add_input(document_t *d, const operation_t *o, const kind_t *k) {
     text_add(d->out, d->is_2 ? "]" : "}}");
 }
 
-static void add_operation(document_t *d, const operation_t *o, const operation_place_t *place) {
+static void add_operation(document_t *d, const path_verb_t *o, const operation_place_t *place) {
     const kind_t *k = place->around;
     bool is_list = streq(o->action, "watchlist");
     json_addf(d->out, ",'%s':{", o->method);
@@ -345,7 +345,7 @@ static void add_connections(document_t *d, const kind_t *k, const subresource_t 
         const operation_place_t place = {k, k, sub->options, false, text_str(&suffix)};
         begin_path(d, k, "", false, rest);
         for (size_t i = 0; i < (is_proxy ? LENGTH_OF(methods) : 2); i++) {
-            const operation_t o = {
+            const path_verb_t o = {
                 "",    methods[i].method, "connect", methods[i].word, "connect", query,
                 "200", BODY_NONE,         GIVES_TEXT};
             add_operation(d, &o, &place);
@@ -367,7 +367,7 @@ static void add_subresource(document_t *d, const kind_t *k, const subresource_t 
     const operation_place_t place = {k, body, body->name, false, text_str(&suffix)};
     begin_path(d, k, "", false, rest);
     if (streq(sub->name, "log")) {
-        operation_t log = operations[0];
+        path_verb_t log = operations[0];
         log.query = OF_LOG;
         log.gives = GIVES_TEXT;
         add_operation(d, &log, &place);

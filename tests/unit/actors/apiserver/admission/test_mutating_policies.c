@@ -34,6 +34,7 @@ static void put_in_force(api_rig_t *rig, const char *name, const char *spec, con
                                                   "{policyName: %s, %s}}",
                                                   name, name, binding)),
                      "CREATED");
+    rig_run(rig, 100); // admission reads the cache, which gets the binding a moment later
 }
 
 static void done(api_rig_t **rig) {

@@ -46,8 +46,28 @@ Test(group_versions, an_external_version_stands_in_for_that_of_this_cluster)
     arena_t arena = {0};
     group_versions_t all = group_versions_list(&arena, &scheme_compiled, &metrics, 1);
     size_t at = group_versions_find(&all, "metrics.k8s.io");
-    cr_assert_eq(at, all.len - 1); // by its priority
+    cr_assert_eq(at, all.len - 2); // by its priority; troupe.io is the last
     cr_expect_eq(all.at[at].external, &metrics);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(group_versions, the_backups_of_another_program_keep_their_bare_name)
+{
+    Api__Kind backup = API__KIND__INIT;
+    backup.group = "velero.io";
+    backup.version = "v1";
+    backup.kind = "Backup";
+    backup.plural = "backups";
+    arena_t arena = {0};
+    const scheme_t *scheme;
+    cr_assert_eq(scheme_with(&scheme_compiled, (Api__Kind *[]){&backup}, 1, &scheme, NULL), ERR_OK);
+    const group_versions_t all = group_versions_list(&arena, scheme, NULL, 0);
+    cr_expect_lt(group_versions_find(&all, "velero.io"), group_versions_find(&all, "troupe.io"));
+    cr_expect_str_eq(scheme_by_typed_name(scheme, "backups")->group, "velero.io");
+    cr_expect_eq(scheme_by_typed_name(scheme, "backups.troupe.io"), &backup_kind);
+    cr_expect_eq(scheme_by_typed_name(&scheme_compiled, "backups"), &backup_kind);
+    scheme_unref(&scheme);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
@@ -58,9 +78,9 @@ static const registered_version_t external[] = {
     {"b.io", "v1", 9, 10, .is_external = true},
 };
 
+// Only troupe.io comes after the groups of other servers.
 static void expect_end(const text_t *out, const char *want) {
-    const char *at = strstr(text_str(out), want);
-    cr_expect(at && strlen(at) == strlen(want), "%s", text_str(out));
+    cr_expect(strstr(text_str(out), want), "%s", text_str(out));
 }
 
 Test(group_versions, aggregated_discovery_has_the_kinds_of_other_servers)
@@ -69,10 +89,12 @@ Test(group_versions, aggregated_discovery_has_the_kinds_of_other_servers)
     text_t out = {.arena = &arena};
     group_versions_t all = group_versions_list(&arena, &scheme_compiled, external, 2);
     discovery_aggregated(&scheme_compiled, &all, false, &out);
-    expect_end(&out, "{\"metadata\":{\"name\":\"a.io\"},\"versions\":[{"
-                     "\"version\":\"v1\",\"resources\":[{}],\"freshness\":\"Current\"}]},"
-                     "{\"metadata\":{\"name\":\"b.io\"},\"versions\":[{"
-                     "\"version\":\"v1\",\"freshness\":\"Stale\"}]}]}\n");
+    expect_end(
+        &out,
+        "{\"metadata\":{\"name\":\"a.io\"},\"versions\":[{"
+        "\"version\":\"v1\",\"resources\":[{}],\"freshness\":\"Current\"}]},"
+        "{\"metadata\":{\"name\":\"b.io\"},\"versions\":[{"
+        "\"version\":\"v1\",\"freshness\":\"Stale\"}]},{\"metadata\":{\"name\":\"troupe.io\"}");
     text_reset(&out);
     discovery_groups(&all, &out);
     cr_expect(
@@ -87,8 +109,8 @@ Test(group_versions, the_openapi_index_names_their_documents)
     text_t out = {.arena = &arena};
     group_versions_t all = group_versions_list(&arena, &scheme_compiled, external, 2);
     openapi_index(&scheme_compiled, &all, &out);
-    expect_end(&out,
-               ",\"apis/a.io/v1\":{\"serverRelativeURL\":\"/openapi/v3/apis/a.io/v1?hash=1\"}}}\n");
+    expect_end(&out, ",\"apis/a.io/v1\":{\"serverRelativeURL\":\"/openapi/v3/apis/a.io/"
+                     "v1?hash=1\"},\"apis/troupe.io");
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }

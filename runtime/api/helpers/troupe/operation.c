@@ -1,0 +1,49 @@
+#include "runtime/api/helpers/troupe/operation.h"
+#include "runtime/api/message/msg.h"
+#include <ctype.h>
+
+static_assert(offsetof(operation_t, status) == offsetof(Operations__Backup, status) &&
+                  offsetof(operation_t, status) == offsetof(Operations__VolumeMove, status),
+              "the kinds have one layout");
+static_assert(offsetof(Operations__BackupSpec, cancel) ==
+                  offsetof(Operations__VolumeMoveSpec, cancel),
+              "the specs begin alike");
+
+const Operations__OperationStatus *operation_status(const operation_t *op) {
+    static const Operations__OperationStatus none = {.base.descriptor =
+                                                         &operations__operation_status__descriptor};
+    return op->status ? op->status : &none;
+}
+
+bool operation_has_ended(const operation_t *op) { return operation_status(op)->completiontime; }
+
+bool operation_is_cancelled(const operation_t *op) {
+    return op->metadata->deletiontimestamp ||
+           (op->spec && ((const Operations__BackupSpec *)op->spec)->cancel);
+}
+
+const char *operation_name(arena_t *arena, const operation_t *op) {
+    char *name = arena_printf(arena, "%s." OPERATION_GROUP "/%s", op->base.descriptor->short_name,
+                              or_empty(op->metadata->name));
+    for (char *c = name; *c != '.'; c++) *c = (char)tolower(*c);
+    return name;
+}
+
+const Operations__OperationStep *operation_running_step(const operation_t *op) {
+    const Operations__OperationStatus *status = operation_status(op);
+    const Operations__OperationStep *last =
+        status->n_steps ? status->steps[status->n_steps - 1] : NULL;
+    return last && streq(or_empty(last->state), OPERATION_RUNNING) ? last : NULL;
+}
+
+void operation_complete_result(Operations__StepResult *r) {
+    r->has_present = r->present;
+    r->has_equal = r->equal;
+    r->has_torn = r->torn;
+    r->has_ownmachine = r->ownmachine;
+    r->has_hook = r->hook;
+    r->has_bytes = r->bytes != 0;
+    r->has_frozenmillis = r->frozenmillis != 0;
+    r->has_timemillis = r->timemillis != 0;
+    r->has_freshmillis = r->freshmillis != 0;
+}

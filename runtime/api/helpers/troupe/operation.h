@@ -1,0 +1,35 @@
+// operation - what the kinds of the group troupe.io share: long work with one status. Pure.
+#pragma once
+#include "runtime/api/kinds.h"
+#include "troupe/operations.pb-c.h"
+
+#define OPERATION_GROUP     "troupe.io"
+// A deleted operation stays until it has released what it has frozen, locked or stopped.
+#define OPERATION_FINALIZER "troupe.io/release"
+// On the objects of the verbs and the schedule. The controller deletes old ones with this label.
+#define OPERATION_CREATOR   "troupe.io/created-by"
+
+// The last phases. The first three are also states of steps and volumes.
+#define OPERATION_SUCCEEDED "Succeeded"
+#define OPERATION_FAILED    "Failed"
+#define OPERATION_CANCELLED "Cancelled"
+#define OPERATION_ABANDONED "Abandoned" // a restore or another tool has brought the object back
+#define OPERATION_RUNNING   "Running"
+#define OPERATION_RELEASING "Releasing" // the phase that each ending passes
+
+// The layout of all these kinds. Each spec begins with `cancel`.
+typedef struct {
+    ProtobufCMessage base;
+    Meta__ObjectMeta *metadata;
+    ProtobufCMessage *spec;
+    Operations__OperationStatus *status;
+} operation_t;
+
+const Operations__OperationStatus *operation_status(const operation_t *op); // never NULL
+bool operation_has_ended(const operation_t *op);
+bool operation_is_cancelled(const operation_t *op); // by its spec, or by a deletion
+// Returns the name for kubectl: "backup.troupe.io/NAME".
+const char *operation_name(arena_t *arena, const operation_t *op);
+const Operations__OperationStep *operation_running_step(const operation_t *op); // or NULL
+// Marks the numbers and flags that have a value as present. Call it before the result is packed.
+void operation_complete_result(Operations__StepResult *result);

@@ -1,0 +1,129 @@
+// operations - Backup and VolumeMove: long work that a controller carries out.
+#include "runtime/api/helpers/troupe/operation.h"
+#include "runtime/api/helpers/troupe/run_once.h"
+#include "runtime/api/kinds/kind.h"
+
+// ---- preparation --------------------------------------------------------------------------------
+static void operation_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
+    plain_prepare_create(arena, obj);
+    ((operation_t *)obj)->status = NULL;
+    add_finalizer(arena, obj, OPERATION_FINALIZER);
+    run_once_stamp(arena, obj, NULL);
+}
+
+static void operation_prepare_update(arena_t *arena, ProtobufCMessage *obj,
+                                     const ProtobufCMessage *old) {
+    keep_status(arena, obj, old);
+    run_once_stamp(arena, obj, old);
+}
+
+static void operation_prepare_status(arena_t *arena, ProtobufCMessage *obj,
+                                     const ProtobufCMessage *old) {
+    keep_spec(arena, obj, old);
+    run_once_stamp(arena, obj, old);
+}
+
+// ---- validation ---------------------------------------------------------------------------------
+static void check_operation(const operation_t *op, const operation_t *old, field_errors_t *e) {
+    check_meta(e, &op->base, old ? &old->base : NULL, false, rule_dns_subdomain);
+    if (!old) return;
+    Operations__BackupSpec *was = msg_dup(e->arena, old->spec); // all specs begin with `cancel`
+    was->has_cancel = ((const Operations__BackupSpec *)op->spec)->has_cancel;
+    was->cancel = ((const Operations__BackupSpec *)op->spec)->cancel;
+    if (!msg_equal(op->spec, &was->base))
+        tell_forbidden(e, PATH(ROOT, "spec"), "only `cancel` can change; create another object");
+    if (operation_has_ended(old) && !operation_has_ended(op))
+        tell_forbidden(e, PATH(ROOT, "status"), "an operation that has ended cannot run again");
+}
+
+static void check_name(field_errors_t *e, const char *field, const char *name, bool is_required) {
+    const path_t *path = PATH(PATH(ROOT, "spec"), field);
+    if (!is_empty(name))
+        check_rule(e, path, name, rule_dns_subdomain);
+    else if (is_required)
+        tell_required(e, path, "");
+}
+
+static void backup_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
+                            field_errors_t *e) {
+    const Operations__BackupSpec *spec = ((const Operations__Backup *)obj)->spec;
+    check_operation((const operation_t *)obj, (const operation_t *)old, e);
+    check_name(e, "node", spec->node, spec->scheduled || spec->reusefile);
+}
+
+static void volumemove_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
+                                field_errors_t *e) {
+    const Operations__VolumeMoveSpec *spec = ((const Operations__VolumeMove *)obj)->spec;
+    check_operation((const operation_t *)obj, (const operation_t *)old, e);
+    check_name(e, "namespace", spec->namespace_, true);
+    check_name(e, "claim", spec->claim, true);
+    check_name(e, "node", spec->node, true);
+}
+
+// ---- columns ------------------------------------------------------------------------------------
+CELL(operation_phase, operation_t) {
+    const char *phase = operation_status(o)->phase;
+    return is_empty(phase) ? "Pending" : phase;
+}
+
+CELL(operation_state, operation_t) {
+    const Operations__OperationStatus *status = operation_status(o);
+    const Operations__OperationStep *step = operation_running_step(o);
+    if (!is_empty(status->waitingfor)) return arena_printf(a, "waits for %s", status->waitingfor);
+    if (step && step->percent) return arena_printf(a, "%s: %d%%", step->name, step->percent);
+    return step ? step->name : or_empty(status->message);
+}
+
+CELL(backup_node, Operations__Backup) { return or_none(o->status ? o->status->node : NULL); }
+CELL(move_node, Operations__VolumeMove) { return o->spec ? o->spec->node : NULL; }
+CELL(move_claim, Operations__VolumeMove) {
+    if (!o->spec) return NULL;
+    return arena_printf(a, "%s/%s", or_empty(o->spec->namespace_), or_empty(o->spec->claim));
+}
+
+#define OPERATION_COLUMNS                                                                \
+    {"Phase", "What it does now, or how it has ended.", 0, operation_phase}, COLUMN_AGE, \
+        {"State", "Its step, what it waits for, or its failure.", 0, operation_state}, COLUMNS_END
+
+static const column_t backup_columns[] = {
+    COLUMN_NAME,
+    {"Node", "The master that writes the file.", 0, backup_node},
+    OPERATION_COLUMNS,
+};
+static const column_t volumemove_columns[] = {
+    COLUMN_NAME,
+    {"Claim", "The claim that moves.", 0, move_claim},
+    {"Node", "The node that gets it.", 0, move_node},
+    OPERATION_COLUMNS,
+};
+
+// ---- the rows -----------------------------------------------------------------------------------
+#define OPERATION_KIND                                                                      \
+    .group = OPERATION_GROUP, .version = "v1", .verbs = ALL_VERBS, .strategy = WITH_STATUS, \
+    .categories = "operations", .subresources = with_status, .defaults = spec_defaults,     \
+    .prepare_create = operation_prepare_create, .prepare_update = operation_prepare_update, \
+    .prepare_status = operation_prepare_status
+
+const kind_t backup_kind = {
+    OPERATION_KIND,
+    .name = "Backup",
+    .plural = "backups",
+    .singular = "backup",
+    .type = &operations__backup__descriptor,
+    .list_type = &operations__backup_list__descriptor,
+    .storage_prefix = OPERATION_GROUP "/backups",
+    .columns = backup_columns,
+    .validate = backup_validate,
+};
+
+const kind_t volumemove_kind = {
+    OPERATION_KIND,
+    .name = "VolumeMove",
+    .plural = "volumemoves",
+    .singular = "volumemove",
+    .type = &operations__volume_move__descriptor,
+    .list_type = &operations__volume_move_list__descriptor,
+    .storage_prefix = OPERATION_GROUP "/volumemoves",
+    .columns = volumemove_columns,
+    .validate = volumemove_validate,
+};
