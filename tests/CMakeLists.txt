@@ -19,7 +19,7 @@ else()
     set(test_framework plain_criterion)
 endif()
 
-file(GLOB support CONFIGURE_DEPENDS support/*.c support/drbd/*.c)
+file(GLOB support CONFIGURE_DEPENDS support/*.c support/drbd/*.c support/volumes/*.c)
 if(support)
     add_library(test_support STATIC ${support})
     target_link_libraries(test_support PUBLIC troupe_actors ${test_framework} PRIVATE troupe_flags)

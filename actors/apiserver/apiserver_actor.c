@@ -17,6 +17,7 @@
 #include "runtime/base/version.h"
 #include "runtime/linux/thread_pool.h"
 #include "troupe/chaos.pb-c.h"
+#include "troupe/steps.pb-c.h"
 #include "troupe/upgrade.pb-c.h"
 #include "troupe/usage.pb-c.h"
 #include "troupe/webhook.pb-c.h"
@@ -268,6 +269,9 @@ static const handler_t handlers[] = {
     {&api__pod_logs__descriptor, relay_open},
     {&api__pod_exec__descriptor, relay_open},
     {&upgrade__upgrade_step__descriptor, relay_open, .from = "cli"},
+    {&steps__step__descriptor, relay_open, .from = "cli controllers test"},
+    {&steps__input__descriptor, relay_on_push, .from = "controllers test"},
+    {&steps__report__descriptor, modules_on_reply, .from = "kubelet test"},
     {&api__exec_input__descriptor, relay_on_push},
     {&api__log_chunk__descriptor, modules_on_reply, .from = "kubelet test"},
     {&api__exec_output__descriptor, modules_on_reply, .from = "kubelet test"},

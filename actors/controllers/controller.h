@@ -42,6 +42,7 @@ typedef enum {
     WRITE_LIST,
     WRITE_MEMBERS,
     WRITE_READ,
+    WRITE_TRY,
 } write_verb_t;
 typedef struct write {
     uint64_t ask_id;
@@ -80,6 +81,8 @@ typedef struct controller_def {
     // (controller_hears_nodes says which), and what was told before counts no more.
     void (*on_ages)(controller_t *c, const Api__NodeAges *ages);
     void (*on_kinds)(controller_t *c); // the scheme has new kinds; may be NULL
+    // Gets each chunk of a stream from controller_open, and its StreamCredit, StreamEnd or Failure.
+    void (*on_stream)(controller_t *c, uint64_t id, const ProtobufCMessage *body);
     void (*stop)(controller_t *c);
     // Returns the object of a key that is not its name (key_object.h). May be NULL.
     const record_t *(*object_of)(controller_t *c, const char *key, const kind_t **ret_kind);
@@ -132,6 +135,8 @@ void controller_list(controller_t *c, const kind_t *k, const char *ns, const cha
                      const char *field_selector);
 // If the first creations of a sync are large, the others are dropped, and the key is synced again.
 void controller_create(controller_t *c, const kind_t *k, const ProtobufCMessage *obj);
+// A dry run of that. A failure does not bring the key back.
+void controller_try_create(controller_t *c, const kind_t *k, const ProtobufCMessage *obj);
 void controller_update(controller_t *c, const kind_t *k, const char *subresource,
                        const ProtobufCMessage *obj);
 // The object with another status, through its subresource.
@@ -151,6 +156,9 @@ void controller_ask_members(controller_t *c, const char *member, const ProtobufC
 // Reads a path of the server of an APIService (webhook.proto). The outcome has the path as its name,
 // and the Webhook__Answer. A failure does not bring the key back.
 void controller_read(controller_t *c, const char *ns, const char *group, const char *path);
+
+// Opens a stream to the API server, at any time. Returns the ask's id, and the id for `on_stream`.
+uint64_t controller_open(controller_t *c, const ProtobufCMessage *request, uint64_t *ret_id);
 
 // Inside outcome: reads live what the write was about, for the same key.
 void controller_look(controller_t *c, const write_t *w);

@@ -42,6 +42,7 @@ const controller_def_t *const controller_rows[] = {
     &resourcequota_controller, // what namespaces use
     &disruption_controller,    // how many pods may be evicted
     &autoscaler_controller,    // numbers of pods by their load
+    &operations_controller,    // backups and moves of volumes
     &machines_controller,      // members of the store
     &members_controller,       // events: the store's leader, missing members
     NULL,

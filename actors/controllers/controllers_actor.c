@@ -11,6 +11,7 @@
 #include "runtime/client/discovery.h"
 #include "runtime/client/election.h"
 #include "runtime/format/ip.h"
+#include "troupe/steps.pb-c.h"
 #include "troupe/store.pb-c.h"
 #include "troupe/webhook.pb-c.h"
 
@@ -27,6 +28,8 @@ enum {
     STEPS_PER_SETTLE = 1000 * 1000, // budget.h; the end of a round also frees its arena
     STEPS_PER_REST_MS = 100 * 1000, // a costly key waits for about as long as its sync has taken
     AGES_RETRY_MS = 200,
+    STREAM_ROW_SHIFT = 48, // the tag of a controller's stream has its position + 1 in these bits
+    STREAM_WINDOW = 8,
 };
 
 const controllers_args_t controllers_args_default = {
@@ -141,7 +144,7 @@ typedef struct controllers {
     api_outcomes_t outcomes;
     recorder_t recorder;
     catch_up_t catch_up; // before the first sync
-    uint64_t ages_stream;
+    uint64_t ages_stream, last_stream;
     discovery_t discovery; // kinds that are added while the cluster runs
 } controllers_t;
 
@@ -283,6 +286,18 @@ void controller_create(controller_t *c, const kind_t *k, const ProtobufCMessage 
     c->has_created = true;
 }
 
+void controller_try_create(controller_t *c, const kind_t *k, const ProtobufCMessage *obj) {
+    const char *ns = object_meta_read(obj)->namespace_;
+    const bytes_t packed = msg_pack(controller_arena(c), obj);
+    Api__Resource resource = api_resource(k, ns, "", "");
+    Api__Create request = API__CREATE__INIT;
+    request.resource = &resource;
+    request.object = (ProtobufCBinaryData){.len = packed.len, .data = (uint8_t *)packed.at};
+    request.dry_run = true;
+    uint64_t id = actor_ask(c->shell->me, API_SERVER, &request.base, API_TIMEOUT_MS, TAG_WRITE);
+    remember(c, id, k, ns, "", WRITE_TRY);
+}
+
 void controller_update(controller_t *c, const kind_t *k, const char *subresource,
                        const ProtobufCMessage *obj) {
     const Meta__ObjectMeta *meta = object_meta_read(obj);
@@ -343,6 +358,17 @@ void controller_ask_members(controller_t *c, const char *member, const ProtobufC
     remember(c, id, &machine_kind, "", member, WRITE_MEMBERS);
 }
 
+uint64_t controller_open(controller_t *c, const ProtobufCMessage *request, uint64_t *ret_id) {
+    *ret_id = (uint64_t)(c - c->shell->all + 1) << STREAM_ROW_SHIFT | ++c->shell->last_stream;
+    return actor_open(c->shell->me, API_SERVER, request, STREAM_WINDOW, *ret_id);
+}
+
+static void on_own_stream(actor_t *me, const message_t *msg, const void *body) {
+    controllers_t *self = actor_state(me);
+    const size_t row = msg->tag >> STREAM_ROW_SHIFT;
+    if (row) self->all[row - 1].def->on_stream(&self->all[row - 1], msg->tag, body);
+}
+
 void controller_look(controller_t *c, const write_t *w) {
     assert(!c->key);
     c->key = w->key;
@@ -394,7 +420,8 @@ static void settle_write(write_t *w, const ProtobufCMessage *obj, const api_fail
     assert(key && key->writes > 0);
     c->shell->creating_bytes -= w->bytes;
     c->shell->reads -= w->verb == WRITE_READ;
-    if (failure && w->verb != WRITE_LIST && w->verb != WRITE_READ) key->failed = true;
+    if (failure && w->verb != WRITE_LIST && w->verb != WRITE_READ && w->verb != WRITE_TRY)
+        key->failed = true;
     if (c->def->outcome) c->def->outcome(c, w, obj, failure);
     if (--key->writes == 0) {
         map_remove(&c->under_way, w->key);
@@ -412,7 +439,9 @@ static write_t *write_of(controllers_t *self, const message_t *msg, const void *
 
 static void learn(const write_t *w, const Api__Reply *reply, const record_t *r) {
     informer_t *inf = controller_informer_of(w->controller, w->kind);
-    if (!inf || w->verb == WRITE_DELETE_ALL || CANARY(CONTROLLERS_FORGET_WRITES)) return;
+    if (!inf || w->verb == WRITE_DELETE_ALL || w->verb == WRITE_TRY ||
+        CANARY(CONTROLLERS_FORGET_WRITES))
+        return;
     bool is_gone = w->verb == WRITE_DELETE && reply->outcome == API__OUTCOME__DELETED;
     if (is_gone)
         informer_learn_deleted(inf, w->namespace_, w->name, reply->revision);
@@ -479,6 +508,7 @@ static void on_lost_ages(controllers_t *self) {
 
 static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     controllers_t *self = actor_state(me);
+    if (msg->tag >> STREAM_ROW_SHIFT) return on_own_stream(me, msg, body);
     if (informers_handle(&self->informers, me, msg, body)) return;
     if (election_handle(&self->election, me, msg, body)) return;
     if (recorder_handle(&self->recorder, me, msg, body)) return;
@@ -504,6 +534,7 @@ static void on_watch_events(actor_t *me, const message_t *msg, const void *body)
 
 static void on_stream_end(actor_t *me, const message_t *msg, const void *body) {
     controllers_t *self = actor_state(me);
+    if (msg->tag >> STREAM_ROW_SHIFT) return on_own_stream(me, msg, body);
     if (informers_handle(&self->informers, me, msg, body)) return;
     if (msg->tag == TAG_AGES) on_lost_ages(self);
 }
@@ -820,6 +851,9 @@ static const handler_t handlers[] = {
     {&api__elect_reply__descriptor, on_elect_reply, "apiserver"},
     {&api__current_revision_reply__descriptor, on_current_revision, "apiserver"},
     {&api__node_ages__descriptor, on_ages, "apiserver"},
+    {&steps__report__descriptor, on_own_stream, "apiserver"},
+    {&api__exec_output__descriptor, on_own_stream, "apiserver"},
+    {&actor__stream_credit__descriptor, on_own_stream, NULL},
     {&actor__failure__descriptor, on_failure, NULL},
     {0},
 };

@@ -41,5 +41,6 @@ extern const controller_def_t cronjob_controller;
 extern const controller_def_t resourcequota_controller;
 extern const controller_def_t disruption_controller;
 extern const controller_def_t autoscaler_controller;
+extern const controller_def_t operations_controller;
 extern const controller_def_t machines_controller;
 extern const controller_def_t members_controller;

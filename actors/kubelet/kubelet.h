@@ -30,6 +30,8 @@
 #define KUBELET_STATE_PAGE "/real-state/"
 #define KUBELET_STATE_VERB "node-state"
 #define KUBELET_UPGRADE_VERB    "upgrade-step"
+#define KUBELET_STEP_VERB       "node-step" // see steps/step_child.h
+enum { KUBELET_STEP_REQUEST_FD = 3, KUBELET_STEP_REPORT_FD };
 enum { KUBELET_STATE_SIMULATED = 501 }; // the HTTP status of that page on a simulated node
 
 #define KUBELET_ROOT_DIR "/var/lib/kubelet" // the charts of drivers assume it
@@ -37,6 +39,9 @@ enum { KUBELET_STATE_SIMULATED = 501 }; // the HTTP status of that page on a sim
 enum { USER_RANGE_IDS = 1 << 16 }; // user and group ids of one pod with `hostUsers: false`
 
 enum { KUBELET_TRASH_DEFAULT_MS = 24 * 60 * 60 * 1000 };
+
+struct Steps__Step;
+struct Steps__Report;
 
 // All configuration of a node. Strings NULL or "": the default.
 typedef struct {
@@ -107,7 +112,13 @@ typedef struct {
     double sim_crash;    // probability per start that the container ends by itself within seconds
     // Tests: called when a container begins and ends to run; may be NULL.
     void (*sim_runs)(void *arg, const char *node, const char *pod, const char *uid, bool runs);
-    void *sim_runs_arg;
+    // Tests: the model of a step of steps.proto; NULL: a simulated node refuses steps. Without a
+    // report it returns the step's duration. It is called again after that, and fills the report.
+    int64_t (*sim_step)(void *arg, const struct Steps__Step *step, arena_t *arena,
+                        struct Steps__Report *report);
+    // Tests: returns the exit code of a command in a pod; NULL: commands are refused.
+    int (*sim_command)(void *arg, const char *pod, const char *last_word);
+    void *sim_runs_arg; // for all three
 } kubelet_args_t;
 
 extern const actor_def_t kubelet_actor;

@@ -68,6 +68,7 @@ static const cmd_t commands[] = {
     {"actor-process", NULL, cmd_actor_process},
     {NFT_LOAD_VERB, NULL, cmd_load_services},
     {KUBELET_STATE_VERB, NULL, cmd_node_state},
+    {KUBELET_STEP_VERB, NULL, cmd_node_step},
     {KUBELET_UPGRADE_VERB, NULL, cmd_upgrade_step},
 };
 
@@ -132,7 +133,8 @@ static bool names_its_cluster(int argc, char **argv) {
 // In a shell of `troupe dev`, a verb acts on that cluster, or is refused, or warns (dev_shell.h).
 static err_t check_not_in_dev(int argc, char **argv, why_t *why) {
     static const char need_none[] = " --version actor-process dev keys simulate version " NFT_LOAD_VERB
-                                    " " KUBELET_STATE_VERB " " KUBELET_UPGRADE_VERB " ";
+                                    " " KUBELET_STATE_VERB " " KUBELET_UPGRADE_VERB " "
+                                    KUBELET_STEP_VERB " ";
     static const char follow_socket[] = " api-address config draw metrics network status timeouts top ";
     static const char start_one[] = " init join run up ";
     CLEANUP(arena_done) arena_t arena = {0};

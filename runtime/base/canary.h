@@ -57,6 +57,10 @@
     ROW(REPLICA_FORGETS_FAILURE, "replica-forgets-failure", "a disk that has failed is trusted")   \
     ROW(REPLICA_FORGETS_POWER, "replica-forgets-power", "a copy that lost power is trusted")       \
     ROW(DOUBT_TRUSTS_STORE, "doubt-trusts-store", "a doubt ends with the restored primary")        \
+    ROW(OPERATIONS_IGNORE_LOCKS, "operations-ignore-locks", "two operations work at once")         \
+    ROW(MOVE_SKIPS_LAST_COPY, "move-skips-last-copy", "the copy made under writes is used")        \
+    ROW(MOVE_KEEPS_FENCE, "move-keeps-fence", "a move that fails leaves its fence")                \
+    ROW(BACKUP_SKIPS_UNLOCK, "backup-skips-unlock", "a cancelled backup runs no after-backup")     \
     ROW(WATCH_SKIPS_EVENT, "watch-skips-event", "a watch resumes one change too late")             \
     ROW(WATCH_REPEATS_EVENT, "watch-repeats-event", "a watch resumes one change too early")        \
     ROW(API_DENIES_OWN_WRITE, "api-denies-own-write",                                              \

@@ -17,6 +17,9 @@ PROBLEM_ROW(SOURCE_UNREADABLE, "SourceUnreadable", ERROR, "source",
 PROBLEM_ROW(BACKUP_FAILED, "BackupFailed", WARNING, "node",
             "The last backup failed: {cause}",
             "When the cause is gone, make a new one: sudo troupe backup")
+PROBLEM_ROW(MOVE_FAILED, "MoveFailed", WARNING, "claim",
+            "Claim {name} has not moved to {node}: {cause}",
+            "When the cause is gone, move it again: sudo troupe volume move {name} {node}")
 PROBLEM_ROW(COPY_FAILED, "CopyFailed", WARNING, "claim",
             "The last copy of {name} failed: {cause}",
             "When the cause is gone, make a new one: sudo troupe backup")

@@ -9,8 +9,7 @@ from paths import NO_CODE
 ROOT = Path(__file__).resolve().parents[2]
 CALL = re.compile(r"(?<![\w.>])(v?fork|posix_spawnp?|popen|system|daemon)\(")
 # keeper.c lies in a layer below spawn.c.
-ALLOWED = {"spawn.c", "keeper.c", "location_turn.c", "pod_commands.c", "restic.c", "volume_steps.c",
-           "volume_sync.c"}
+ALLOWED = {"spawn.c", "keeper.c"}
 
 
 def calls_in(source: str) -> set[str]:

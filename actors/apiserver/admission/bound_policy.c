@@ -1,5 +1,6 @@
 #include "actors/apiserver/admission/bound_policy.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/selector.h"
 #include "runtime/client/backup_lease.h"
 
@@ -52,11 +53,18 @@ static bool is_lease_of_backups(const deciding_t *d) {
            streq(or_empty(d->r->name), BACKUP_LEASE_NAME);
 }
 
+// A move may have stopped the pod of a webhook, and must be able to end.
+static bool is_progress_of_operation(const deciding_t *d) {
+    return streq(d->r->stored->group, OPERATION_GROUP) &&
+           identity_is_role(&d->r->who, "controllers");
+}
+
 bool policy_is_exempt(const deciding_t *d) {
     const kind_t *k = d->r->stored;
     return k == &validatingadmissionpolicy_kind || k == &validatingadmissionpolicybinding_kind ||
            k == &mutatingadmissionpolicy_kind || k == &mutatingadmissionpolicybinding_kind ||
            change_is_internal(d) || d->r->is_first || is_lease_of_backups(d) ||
+           is_progress_of_operation(d) ||
            ((k == &service_kind || k == &endpoints_kind) && identity_is_role(&d->r->who, "dns"));
 }
 

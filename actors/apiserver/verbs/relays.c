@@ -1,4 +1,4 @@
-// relays - logs, exec, attach, port-forward and steps of an upgrade: a stream to the client on one
+// relays - logs, exec, attach, port-forward and steps for nodes: a stream to the client on one
 // side, one to the node's kubelet on the other.
 //
 //     client ◄── chunks ── relay ◄── chunks ── kubelet/NODE
@@ -12,6 +12,7 @@
 #include "actors/apiserver/verbs/proxy_target.h"
 #include "actors/apiserver/verbs/verbs.h"
 #include "runtime/net/shares.h"
+#include "troupe/steps.pb-c.h"
 #include "troupe/upgrade.pb-c.h"
 
 enum {
@@ -280,6 +281,13 @@ typedef struct {
     const char *node;    // the same
 } target_t;
 
+// Returns the node of a step, or NULL for another message.
+static const char *step_node(const ProtobufCMessage *body) {
+    if (body->descriptor == &steps__step__descriptor) return ((const Steps__Step *)body)->node;
+    if (body->descriptor != &upgrade__upgrade_step__descriptor) return NULL;
+    return or_empty(((const Upgrade__UpgradeStep *)body)->node);
+}
+
 static target_t target_of(const ProtobufCMessage *body) {
     if (body->descriptor == &api__pod_logs__descriptor) {
         const Api__PodLogs *logs = (const Api__PodLogs *)body;
@@ -291,14 +299,14 @@ static target_t target_of(const ProtobufCMessage *body) {
                           "",
                           ""};
     }
-    if (body->descriptor == &upgrade__upgrade_step__descriptor)
+    if (step_node(body))
         return (target_t){.ns = "",
                           .pod = "",
                           .container = "",
                           .sub = "upgrade",
                           .verb = "create",
                           .service = "",
-                          .node = or_empty(((const Upgrade__UpgradeStep *)body)->node)};
+                          .node = step_node(body)};
     const Api__PodExec *exec = (const Api__PodExec *)body;
     bool is_proxy = !is_empty(exec->proxy_verb);
     return (target_t){or_empty(exec->namespace_),
@@ -411,6 +419,8 @@ static void drop_identity(ProtobufCMessage *body) {
         ((Api__PodLogs *)body)->as = NULL;
     else if (body->descriptor == &upgrade__upgrade_step__descriptor)
         ((Upgrade__UpgradeStep *)body)->as = NULL;
+    else if (body->descriptor == &steps__step__descriptor)
+        ((Steps__Step *)body)->as = NULL;
     else
         ((Api__PodExec *)body)->as = NULL;
 }
@@ -482,9 +492,9 @@ static const Meta__Status *authorize(actor_t *me, const message_t *msg,
     const Meta__Status *status =
         request_authenticate(arena, &s->rights, msg->from, msg->principal, body, ret_who);
     // A step runs a program as root, so no role can grant it.
-    if (!status && body->descriptor == &upgrade__upgrade_step__descriptor &&
-        !identity_is_in(ret_who, GROUP_MASTERS))
-        return status_from_err(arena, ERR_FORBIDDEN, "only an administrator may upgrade a machine");
+    if (!status && step_node(body) && !identity_is_in(ret_who, GROUP_MASTERS) &&
+        !identity_is_role(ret_who, "controllers"))
+        return status_from_err(arena, ERR_FORBIDDEN, "only an administrator may send a step");
     return status ? status : rights_check(arena, &s->rights, ret_who, &access);
 }
 
@@ -550,4 +560,5 @@ const module_t relays_module = {.state_size = sizeof(relays_t),
                                 .on_client_gone = on_client_gone,
                                 .replies = {{&api__log_chunk__descriptor, on_chunk},
                                             {&api__exec_output__descriptor, on_chunk},
+                                            {&steps__report__descriptor, on_chunk},
                                             {&actor__stream_credit__descriptor, on_push_credit}}};

@@ -20,6 +20,7 @@
 #include "troupe/netpol.pb-c.h"
 #include "troupe/port.pb-c.h"
 #include "troupe/replicas.pb-c.h"
+#include "troupe/steps.pb-c.h"
 #include "troupe/upgrade.pb-c.h"
 #include "troupe/usage.pb-c.h"
 
@@ -125,6 +126,8 @@ static const handler_t handlers[] = {
     {&api__pod_exec__descriptor, kubelet_on_exec, "apiserver test"},
     {&api__exec_input__descriptor, kubelet_on_exec_input, "apiserver test"},
     {&upgrade__upgrade_step__descriptor, kubelet_on_upgrade_step, "apiserver"},
+    {&steps__step__descriptor, kubelet_on_step, "apiserver test"},
+    {&steps__input__descriptor, kubelet_on_step_input, "apiserver test"},
     {&port__refresh__descriptor, kubelet_on_port_refresh, "port"},
     {&port__idle__descriptor, kubelet_on_port_idle, "port"},
     {&port__authorize__descriptor, kubelet_on_port_authorize, "port"},

@@ -17,6 +17,7 @@
 // settle comes before PODS, so that they are handled in the same round.
 #define MODULES(ROW)                       \
     ROW(STREAMS, kubelet_streams_module)   \
+    ROW(STEPS, kubelet_steps_module)       \
     ROW(PORT, kubelet_port_module)         \
     ROW(PORT_KEY, kubelet_port_key_module) \
     ROW(ACCESS, kubelet_access_module)     \
@@ -352,5 +353,7 @@ void kubelet_on_measure(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_logs(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_exec(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_upgrade_step(actor_t *me, const message_t *msg, const void *body);
+void kubelet_on_step(actor_t *me, const message_t *msg, const void *body);
+void kubelet_on_step_input(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_exec_input(actor_t *me, const message_t *msg, const void *body);
 void kubelet_stream_container_ended(actor_t *me, const Node__ContainerChange *deleted);

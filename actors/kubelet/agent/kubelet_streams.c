@@ -322,6 +322,19 @@ static void log_found(actor_t *me, stream_t *s, const Cri__Container *c, uint32_
 }
 
 // ---- with input -------------------------------------------------------------------------------
+static bool answer_by_model(actor_t *me, const message_t *msg, const Api__PodExec *wanted) {
+    const kubelet_args_t *args = &((const kubelet_t *)actor_state(me))->args;
+    if (!args->sim_command || !wanted->n_command) return false;
+    const uint64_t stream = actor_stream_accept(me, msg, 0);
+    Api__ExecOutput end = API__EXEC_OUTPUT__INIT;
+    end.channel = API__EXEC_OUTPUT__CHANNEL__EXIT;
+    end.exit_code =
+        args->sim_command(args->sim_runs_arg, wanted->pod, wanted->command[wanted->n_command - 1]);
+    (void)actor_stream_send(me, stream, &end.base);
+    actor_stream_end(me, stream, ERR_OK, NULL);
+    return true;
+}
+
 void kubelet_on_exec(actor_t *me, const message_t *msg, const void *body) {
     const Api__PodExec *wanted = body;
     if (!is_empty(wanted->node)) {
@@ -335,6 +348,7 @@ void kubelet_on_exec(actor_t *me, const message_t *msg, const void *body) {
                                 : "you must specify at least one command for the container");
         return;
     }
+    if (is_simulated(me) && answer_by_model(me, msg, wanted)) return;
     if (is_simulated(me)) {
         actor_fail(me, msg, ERR_BAD_REQUEST,
                    arena_printf(actor_arena(me),

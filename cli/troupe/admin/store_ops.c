@@ -266,17 +266,6 @@ void store_progress_end(void) {
     progress_shown = false;
 }
 
-const char *human_bytes(arena_t *arena, uint64_t bytes) {
-    static const char *const units[] = {"B", "KiB", "MiB", "GiB", "TiB"};
-    double value = (double)bytes;
-    size_t unit = 0;
-    while (value >= 1024 && unit + 1 < LENGTH_OF(units)) {
-        value /= 1024;
-        unit++;
-    }
-    return arena_printf(arena, unit ? "%.1f %s" : "%.0f %s", value, units[unit]);
-}
-
 void store_print_peers(arena_t *arena, Store__PeerStatus *const *peers, size_t len,
                        const char *leader) {
     printf("%-20s %-9s %-12s %-10s %-10s %s\n", "MEMBER", "ROLE", "MATCH", "LAG", "HEARD",

@@ -6,6 +6,7 @@
 #pragma once
 #include "cli/client/client.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/format/human_bytes.h"
 #include "store/offline.h"
 #include "troupe/store.pb-c.h"
 
@@ -66,4 +67,3 @@ void store_progress_end(void);
 // Members as the leader knows them.
 void store_print_peers(arena_t *arena, Store__PeerStatus *const *peers, size_t len,
                        const char *leader);
-const char *human_bytes(arena_t *arena, uint64_t bytes); // "12.3 MiB"

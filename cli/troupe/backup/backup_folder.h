@@ -8,8 +8,7 @@
 #include "runtime/io/run_reports.h"
 #include "store/lineage.h"
 
-// This file of the data folder exists until the hook and the location have the last backup, and
-// each volume has been tried.
+// This file of the data folder exists until the hook and the location have the last backup.
 #define BACKUP_HOOK_DUE        "last-backup.hook-due"
 // This one exists from a restore on an empty machine until a backup is typed. That cluster may be a
 // trial, whose scheduled backups would replace those of the real one in the location, or in a

@@ -3,30 +3,8 @@
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/map.h"
-#include "runtime/format/rfc3339.h"
 
 enum { NAMED_MAX = 3 };
-
-bool volume_coverage_opts_out(const ProtobufCMessage *claim_or_volume) {
-    return streq(or_empty(object_annotation(claim_or_volume, BACKUP_OPT_OUT_KEY)), "false");
-}
-
-static bool has_local_data(const Core__PersistentVolume *volume) {
-    const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
-    // A deleted volume stays in use as long as it has its claim.
-    bool is_bound = volume->status && streq(or_empty(volume->status->phase), "Bound");
-    if (!volume->spec->claimref || !source || (volume->metadata->deletiontimestamp && !is_bound))
-        return false;
-    return volume_local_folder(volume)
-               ? object_annotation(&volume->base, ANNOTATION_FOLDER_USED) != NULL
-               : source->local || source->hostpath;
-}
-
-bool volume_coverage_wants(const Core__PersistentVolume *volume,
-                           const Core__PersistentVolumeClaim *claim) {
-    return has_local_data(volume) &&
-           !volume_coverage_opts_out(claim ? &claim->base : &volume->base);
-}
 
 err_t volume_coverage_list(client_t *client, arena_t *arena, covered_volumes_t *ret, why_t *why) {
     CLEANUP(map_done) map_t by_uid = {0};
@@ -42,22 +20,15 @@ err_t volume_coverage_list(client_t *client, arena_t *arena, covered_volumes_t *
         const Core__ObjectReference *ref = volume->spec->claimref;
         const Core__PersistentVolumeClaim *claim =
             ref ? map_get(&by_uid, or_empty(ref->uid)) : NULL;
-        if (ref && has_local_data(volume))
+        if (ref && local_volume_has_data(volume))
             ret->at[ret->len++] =
                 (covered_volume_t){.volume = volume,
                                    .claim = arena_printf(arena, "%s/%s", or_empty(ref->namespace_),
                                                          or_empty(ref->name)),
                                    .has_claim = claim,
-                                   .is_wanted = volume_coverage_wants(volume, claim)};
+                                   .is_wanted = local_volume_wants_backup(volume, claim)};
     }
     return err;
-}
-
-int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume) {
-    const char *time = or_empty(object_annotation(&volume->base, BACKUP_TIME_KEY));
-    int64_t seconds;
-    int32_t nanos;
-    return rfc3339_parse(time, strlen(time), &seconds, &nanos) ? 0 : seconds * 1000;
 }
 
 // A URL may have a password before its host, and others can read the annotation.
@@ -77,7 +48,7 @@ bool volume_coverage_is_in(const Core__PersistentVolume *volume, const char *pla
 
 bool volume_coverage_has_copies(covered_volumes_t all) {
     for (const covered_volume_t *v = all.at; v < all.at + all.len; v++)
-        if (v->is_wanted && volume_coverage_time_ms(v->volume)) return true;
+        if (v->is_wanted && local_volume_copy_time_ms(v->volume)) return true;
     return false;
 }
 
@@ -103,7 +74,7 @@ static bool name_stranded(covered_volumes_t all, const ProtobufCMessage *const *
     size_t found = 0;
     for (const covered_volume_t *v = all.at; v < all.at + all.len && found <= NAMED_MAX; v++)
         if (v->has_claim && !volume_is_replicated(v->volume) &&
-            (volume_coverage_time_ms(v->volume) != 0) == has_copy &&
+            (local_volume_copy_time_ms(v->volume) != 0) == has_copy &&
             !has_node(v->volume, nodes, nodes_len)) {
             text_add(out, found ? ", " : "The node of these claims has left the cluster: ");
             text_add(out, ++found > NAMED_MAX ? "…" : v->claim);
@@ -153,7 +124,7 @@ const char *volume_coverage_describe(covered_volumes_t all, const char *place, i
         add_move(v, failures);
         if (!v->is_wanted) continue;
         const char *failure = object_annotation(&v->volume->base, BACKUP_FAILURE_KEY);
-        int64_t time_ms = volume_coverage_time_ms(v->volume);
+        int64_t time_ms = local_volume_copy_time_ms(v->volume);
         if (failure && failed++ < NAMED_MAX)
             text_addf(failures, "The last copy of %s failed: %.400s\n", v->claim, failure);
         if (!time_ms) add_name(&names, ++missing, v->claim);

@@ -1,15 +1,7 @@
 // volume_coverage - finds the volumes whose data lie on one node, and says which are in a backup.
 #pragma once
 #include "cli/troupe/admin/admin_api.h"
-#include "k8s/core_v1.pb-c.h"
-
-#define BACKUP_OPT_OUT_KEY "troupe.io/backup" // "false" on a claim, or on a volume without one
-// On a PersistentVolume:
-#define BACKUP_TIME_KEY    "troupe.io/backup-time"
-#define BACKUP_PLACE_KEY   "troupe.io/backup-location" // a hash of backupLocation
-#define BACKUP_FAILURE_KEY "troupe.io/backup-failure"
-#define BACKUP_IS_NEAR_KEY "troupe.io/backup-on-own-machine"
-#define BACKUP_IS_TORN_KEY "troupe.io/backup-not-of-one-moment"
+#include "runtime/api/helpers/troupe/local_volume.h"
 
 typedef struct {
     const Core__PersistentVolume *volume;
@@ -27,12 +19,6 @@ typedef struct {
 // Leaves out volumes that no pod has used.
 err_t volume_coverage_list(client_t *client, arena_t *arena, covered_volumes_t *ret,
                            why_t *why) MUST_USE;
-// Returns false if the volume has no data yet, or is not wanted in backups. `claim` may be NULL.
-bool volume_coverage_wants(const Core__PersistentVolume *volume,
-                           const Core__PersistentVolumeClaim *claim);
-bool volume_coverage_opts_out(const ProtobufCMessage *claim_or_volume);
-// Returns the time of the volume's last copy, or 0.
-int64_t volume_coverage_time_ms(const Core__PersistentVolume *volume);
 // Returns the value of BACKUP_PLACE_KEY for a location.
 const char *volume_coverage_place(arena_t *arena, const char *url);
 // Returns true if the volume's last copy went to that place, and each machine can reach it there.

@@ -2,7 +2,6 @@
 // or a socket unit that runs this per scrape.
 #include "cli/client/client.h"
 #include "cli/troupe/backup/backup_folder.h"
-#include "cli/troupe/backup/backup_run.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/vars.h"
@@ -53,7 +52,6 @@ static void print_backup(arena_t *arena, const char *data) {
                "troupe_backup_timestamp_seconds{node=\"%s\"} %lld\n",
                last.vars.node, (long long)(backup.made_wall_ms / 1000));
     printf("# TYPE troupe_backup_failed gauge\ntroupe_backup_failed{node=\"%s\"} %d\n", last.vars.node,
-           backup_run_state(&last.vars) == BACKUP_RUN_CUT ||
                !fs_is_missing(arena_printf(arena, "%s/" BACKUP_FAILURE_FILE, last.vars.run)));
 }
 

@@ -7,7 +7,7 @@
 #include "actors/kubelet/volumes/volume_use.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/move/volume_move.h"
+#include "cli/troupe/operations/volume_move.h"
 #include "cli/troupe/restic/volume_changed.h"
 #include "cli/troupe/topology/vars.h"
 #include "cli/troupe/volume/volume_action.h"

@@ -4,7 +4,7 @@
 #include "cli/troupe/detach/detached.h"
 #include "cli/troupe/import/import_settings.h"
 #include "cli/troupe/setup/k3s_volumes.h"
-#include "cli/troupe/upgrade/upgrade_call.h"
+#include "cli/troupe/steps/upgrade_call.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 

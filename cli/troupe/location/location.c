@@ -1,6 +1,7 @@
 #include "cli/troupe/location/location.h"
-#include "cli/troupe/upgrade/upgrade_call.h"
-#include "runtime/api/helpers/volumes.h"
+#include "cli/troupe/steps/step_client.h"
+#include "runtime/api/helpers/troupe/local_volume.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/typed_file.h"
 #include <gnutls/crypto.h>
@@ -46,11 +47,7 @@ err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url
     if (has_prefix(url, "local:")) url += strlen("local:"); // restic's other name for a folder
     size_t len = strlen(url);
     while (len > 1 && url[len - 1] == '/') len--;
-    *ret = (location_t){.arena = arena,
-                        .vars = vars,
-                        .url = arena_strndup(arena, url, len),
-                        .variables = node_new(arena, NODE_MAP),
-                        .shows_progress = true};
+    *ret = (location_t){.arena = arena, .vars = vars, .url = arena_strndup(arena, url, len)};
     const char *host = strrchr(ret->url, '@');
     ret->name = host && *url != '/' ? host + 1 : ret->url;
     if (*url != '/' && !strchr(url, ':'))
@@ -60,9 +57,13 @@ err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url
             "such as s3:https://HOST/BUCKET",
             url);
     bool has_file = !fs_is_missing(path);
-    err_t err = has_file ? read_variables(arena, path, ret->variables, why) : ERR_OK;
-    ret->password = has_file ? node_get_str(ret->variables, PASSWORD) : getenv(PASSWORD);
-    node_remove(ret->variables, PASSWORD);
+    node_t *variables = node_new(arena, NODE_MAP);
+    err_t err = has_file ? read_variables(arena, path, variables, why) : ERR_OK;
+    ret->password = has_file ? node_get_str(variables, PASSWORD) : getenv(PASSWORD);
+    node_remove(variables, PASSWORD);
+    ret->variables = ARENA_ARRAY(arena, const char *, node_len(variables) + 1);
+    for (const node_t *n = variables->first; n; n = n->next)
+        ret->variables[ret->variables_len++] = arena_printf(arena, "%s=%s", n->key, n->text);
     if (err || !is_empty(ret->password)) return err;
     return why_set(why, ERR_NOT_FOUND,
                    "the location needs a password: write " PASSWORD "=… into %s", path);
@@ -74,28 +75,14 @@ err_t location_cluster(const location_t *l, restic_t *ret, why_t *why) {
                    .repository = arena_printf(l->arena, "%s/cluster", l->url),
                    .password = l->password,
                    .variables = l->variables,
+                   .variables_len = l->variables_len,
                    .data_dir = l->vars->run, // its cache is small, and an empty machine stays empty
-                   .subject = l->shows_progress ? "the cluster" : NULL};
+                   .subject = "the cluster"};
     if (*l->url != '/' || !fs_is_missing(l->url)) return ERR_OK;
     return why_set(why, ERR_NOT_FOUND, "the folder %s is missing; mount or make it", l->url);
 }
 
 // ---- requests to nodes --------------------------------------------------------------------------
-static void put_text(const location_t *l, node_t *map, const char *key, const char *text) {
-    node_put(l->arena, map, key, node_str(l->arena, text));
-}
-
-void location_put_number(const location_t *l, node_t *map, const char *key, int64_t number) {
-    put_text(l, map, key, arena_printf(l->arena, "%lld", (long long)number));
-}
-
-node_t *location_request(const location_t *l) {
-    node_t *request = node_new(l->arena, NODE_MAP);
-    node_put(l->arena, request, "variables", node_dup(l->arena, l->variables));
-    put_text(l, request, "location", l->url);
-    return request;
-}
-
 static const char *derive_password(const location_t *l, const char *name) {
     enum { SHA256_BYTES = 32 };
     uint8_t mac[SHA256_BYTES];
@@ -106,46 +93,37 @@ static const char *derive_password(const location_t *l, const char *name) {
     return text_str(&hex); // restic refuses an empty one
 }
 
-node_t *location_volume(const location_t *l, const Core__PersistentVolume *volume,
-                        const char *claim) {
-    const char *name = arena_printf(l->arena, "volumes/%s", volume_local_folder(volume));
-    node_t *map = node_new(l->arena, NODE_MAP);
-    put_text(l, map, "name", volume->metadata->name);
-    put_text(l, map, "folder", volume_local_folder(volume));
-    put_text(l, map, "claim", claim);
-    const Core__ObjectReference *owner = volume->spec->claimref;
-    if (owner)
-        put_text(l, map, "owner",
-                 arena_printf(l->arena, "%s/%s", or_empty(owner->namespace_),
-                              or_empty(owner->name)));
-    put_text(l, map, "repository", arena_printf(l->arena, "%s/%s", l->url, name));
-    put_text(l, map, "password", derive_password(l, name));
-    if (volume_is_sized(volume))
-        location_put_number(l, map, "bytes", quantity_value(volume_size(volume)));
-    return map;
+Steps__Access *location_access(const location_t *l, const Steps__Step *step) {
+    Steps__Access *access = msg_new(l->arena, &steps__access__descriptor);
+    access->location = l->url;
+    access->variables = l->variables;
+    access->n_variables = l->variables_len;
+    access->passwords = ARENA_ARRAY(l->arena, const char *, step->n_volumes + 1);
+    for (size_t i = 0; i < step->n_volumes; i++)
+        access->passwords[access->n_passwords++] =
+            derive_password(l, arena_printf(l->arena, "volumes/%s", step->volumes[i]->folder));
+    return access;
 }
 
-err_t location_call(const location_t *l, const char *node, const char *step, const node_t *request,
-                    const char **ret_answer, why_t *why) {
-    text_t json = {.arena = l->arena};
-    node_write_json(request, &json);
-    err_t err = upgrade_call_long(l->vars, l->arena, node, step, bytes_of_str(json.at),
-                                  l->shows_progress, ret_answer, why);
-    return err ? why_wrap(why, err, "node %s", node) : ERR_OK;
+Steps__Step *location_fetch_step(const location_t *l, const char *node,
+                                 const Core__PersistentVolume *volume, const char *claim,
+                                 int64_t before_ms) {
+    Steps__Step *step = msg_new(l->arena, &steps__step__descriptor);
+    step->node = node;
+    step->action = STEPS__STEP__ACTION__FETCH_VOLUME;
+    local_volume_add_to_step(l->arena, step, volume)->claim = claim;
+    step->access = location_access(l, step);
+    step->fetch = msg_new(l->arena, &steps__fetch__descriptor);
+    step->fetch->before_ms = before_ms;
+    return step;
 }
 
-// A node can give itself the host name of another one, but not its name.
+err_t location_call(const location_t *l, const Steps__Step *step, const Steps__Report **ret,
+                    why_t *why) {
+    return step_client_call((step_client_t){.arena = l->arena, .vars = l->vars}, step, ret, why);
+}
+
 const Core__Node *location_node_of(const Core__PersistentVolume *volume,
                                    const admin_list_t *nodes) {
-    const Core__Node *found = NULL;
-    size_t selected = 0;
-    for (size_t i = 0; volume_nodes(volume) && i < nodes->len; i++) {
-        const Core__Node *node = (const Core__Node *)nodes->at[i];
-        if (!node_is_selected(volume_nodes(volume), node)) continue;
-        if (streq(or_empty(object_label(&node->base, LABEL_HOSTNAME)), node->metadata->name))
-            return node;
-        found = node;
-        selected++;
-    }
-    return selected == 1 ? found : NULL;
+    return local_volume_node(volume, (const ProtobufCMessage *const *)nodes->at, nodes->len);
 }

@@ -8,6 +8,7 @@
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/restic/restic.h"
 #include "k8s/core_v1.pb-c.h"
+#include "troupe/steps.pb-c.h"
 
 #define LOCATION_SECRETS_FILE "backup.env" // in the configuration folder
 
@@ -15,9 +16,9 @@ typedef struct {
     arena_t *arena;
     const topology_vars_t *vars;
     const char *url, *password;
-    const char *name;  // the URL for messages, without the password that it may have
-    node_t *variables; // from the file, without the password
-    bool shows_progress;
+    const char *name;       // the URL for messages, without the password that it may have
+    const char **variables; // "NAME=VALUE", from the file, without the password
+    size_t variables_len;
 } location_t;
 
 // Reads the password. Without the file, this process's variables count.
@@ -26,13 +27,15 @@ err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url
 // Fails for a folder that is missing on this machine.
 err_t location_cluster(const location_t *l, restic_t *ret, why_t *why) MUST_USE;
 
-// These make the parts of a request (volume_steps.h). `claim` is "NAMESPACE/NAME".
-node_t *location_request(const location_t *l);
-node_t *location_volume(const location_t *l, const Core__PersistentVolume *volume,
-                        const char *claim);
-void location_put_number(const location_t *l, node_t *map, const char *key, int64_t number);
-err_t location_call(const location_t *l, const char *node, const char *step, const node_t *request,
-                    const char **ret_answer, why_t *why) MUST_USE;
+// Returns what a node needs for the volumes of this step.
+Steps__Access *location_access(const location_t *l, const Steps__Step *step);
+// Returns a step FETCH_VOLUME. `claim` is "NAMESPACE/NAME".
+Steps__Step *location_fetch_step(const location_t *l, const char *node,
+                                 const Core__PersistentVolume *volume, const char *claim,
+                                 int64_t before_ms);
+// See step_client.h.
+err_t location_call(const location_t *l, const Steps__Step *step, const Steps__Report **ret,
+                    why_t *why) MUST_USE;
 
 // Returns the node that has the volume. NULL: there is none, or it is not clear which.
 const Core__Node *location_node_of(const Core__PersistentVolume *volume, const admin_list_t *nodes);

@@ -1,7 +1,6 @@
 #include "cli/troupe/location/location_files.h"
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/volume_coverage.h"
-#include "cli/troupe/location/location_turn.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
 #include <errno.h>
@@ -55,9 +54,7 @@ err_t location_files_put(const location_t *l, const char *path, restic_retention
     restic_t restic;
     restic_snapshots_t all = {0};
     const char *uid = "", *id;
-    CLEANUP(location_turn_done) location_turn_t turn;
-    err_t err = location_turn_init(&turn, l, why);
-    if (!err) err = location_cluster(l, &restic, why);
+    err_t err = location_cluster(l, &restic, why);
     if (!err) err = ask_cluster_uid(l, &uid, why);
     if (!err) err = open_repository(l, &restic, &all, why);
     if (err) return err;

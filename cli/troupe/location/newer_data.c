@@ -3,26 +3,28 @@
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 
-enum { DECIMAL = 10 };
-
 void newer_data_init(newer_data_t *d, const location_t *l, const admin_list_t *nodes) {
-    node_t *request = node_new(l->arena, NODE_MAP);
-    node_put(l->arena, request, "action", node_str(l->arena, VOLUME_LIST));
     *d = (newer_data_t){.silent.arena = l->arena};
     for (size_t i = 0; i < nodes->len; i++) {
         const Core__Node *node = (const Core__Node *)nodes->at[i];
-        const char *name = arena_strdup(l->arena, node->metadata->name), *answer;
+        const char *name = arena_strdup(l->arena, node->metadata->name);
+        const Steps__Step *step =
+            node_step_request(l->arena, name, STEPS__STEP__ACTION__LIST_FOLDERS);
+        const Steps__Report *report;
         why_t why;
-        if (!node_is_ready(node->status) ||
-            location_call(l, name, VOLUME_ACTION_STEP, request, &answer, &why)) {
+        if (!node_is_ready(node->status) || location_call(l, step, &report, &why)) {
             text_addf(&d->silent, " %s", name);
             continue;
         }
-        for (char *rest = arena_strdup(l->arena, answer), *line; (line = strsep(&rest, "\n"));) {
-            node_folder_t folder = {.node = name, .name = strsep(&line, " ")};
-            folder.claim = strsep(&line, " ");
-            folder.changed_wall_ms = line ? strtoll(line, NULL, DECIMAL) : 0;
-            if (folder.claim) vec_push(&d->folders, folder);
+        for (size_t k = 0; k < report->n_folders; k++) {
+            const Steps__Folder *f = report->folders[k];
+            const node_folder_t folder = {
+                .node = name,
+                .name =
+                    arena_printf(l->arena, "%s%s", f->is_in_trash ? VOLUME_IN_TRASH : "", f->name),
+                .claim = f->claim,
+                .changed_wall_ms = f->changed_ms};
+            vec_push(&d->folders, folder);
         }
     }
 }

@@ -6,7 +6,6 @@
 #include "cli/troupe/backup/volume_coverage.h"
 #include "cli/troupe/location/location_files.h"
 #include "cli/troupe/location/location_restore.h"
-#include "cli/troupe/restic/volume_steps.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/format/rfc3339.h"
@@ -119,7 +118,7 @@ static void offer_earlier_data(const part_restore_t *p, const char *name,
         const Core__PersistentVolume *volume =
             volume_of(&p->read[i],
                       backup_objects_find(&p->read[i].objects, &persistentvolumeclaim_kind, name));
-        if (!volume || !volume_local_folder(volume) || !volume_coverage_wants(volume, NULL) ||
+        if (!volume || !volume_local_folder(volume) || !local_volume_wants_backup(volume, NULL) ||
             (own && streq(own->metadata->name, volume->metadata->name)))
             continue;
         printf("An earlier claim %s/%s had another volume, or had not opted out. For its data, add "
@@ -225,7 +224,7 @@ static err_t find_data(const part_restore_t *p, revived_object_t *r,
     r->is_retained = is_built_in && revival_is_retained(volume);
     if (r->present && !p->claim) {
         const char *name = claim->metadata->name;
-        if (is_built_in && volume_coverage_wants(volume, claim))
+        if (is_built_in && local_volume_wants_backup(volume, claim))
             r->note = arena_printf(
                 p->arena,
                 "exists, and its data are NOT restored now; `--only %s/%s%s%s` replaces them",
@@ -234,7 +233,8 @@ static err_t find_data(const part_restore_t *p, revived_object_t *r,
                 p->order->repeat);
         return ERR_OK;
     }
-    if (is_built_in && volume_coverage_wants(volume, claim)) r->data = r->former_volume = volume;
+    if (is_built_in && local_volume_wants_backup(volume, claim))
+        r->data = r->former_volume = volume;
     if (r->data || !p->claim) return ERR_OK;
     offer_earlier_data(p, p->claim, NULL);
     return why_set(why, ERR_NOT_FOUND, "the backup has no data of %s", p->order->part);
@@ -323,22 +323,21 @@ static err_t fetch(void *arg, const revived_object_t *r, const char *namespace_u
     const location_t *l = p->location;
     const char *name = object_meta_read(r->object.message)->name;
     const char *claim = arena_printf(p->arena, "%s/%s", p->new_ns, name);
-    node_t *request = location_request(l);
-    const char *time;
-    node_t *volume = location_volume(l, r->data, claim);
+    Steps__Step *step = location_fetch_step(l, r->node, r->data, claim, p->order->before_ms);
+    const Steps__Report *report;
+    char time[TIME_TEXT_MAX];
     if (r->present && volume_is_sized(r->data) &&
         quantity_cmp(claim_size(r->present), volume_size(r->data)) > 0)
-        location_put_number(l, volume, "bytes", quantity_value(claim_size(r->present)));
-    node_put(p->arena, request, "volume", volume);
-    node_put(p->arena, request, "namespaceUid", node_str(p->arena, namespace_uid));
-    location_put_number(l, request, "beforeMs", p->order->before_ms);
-    err_t err = location_call(l, r->node, VOLUME_FETCH_STEP, request, &time, why);
+        step->volumes[0]->bytes = quantity_value(claim_size(r->present));
+    step->volumes[0]->namespace_uid = namespace_uid;
+    err_t err = location_call(l, step, &report, why);
     if (err) offer_earlier_data(p, p->claim ? p->claim : name, r->data);
     if (err && !p->claim)
         printf("To go on without the data of %s, create that claim, and type the command again.\n",
                claim);
     if (err) return why_wrap(why, err, "%s", claim);
-    printf("%s: restored on %s, as of %s\n", claim, r->node, time);
+    printf("%s: restored on %s, as of %s\n", claim, r->node,
+           rfc3339_of_ms(report->result->timemillis, time));
     return ERR_OK;
 }
 

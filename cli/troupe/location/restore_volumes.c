@@ -4,7 +4,6 @@
 #include "cli/troupe/location/location_restore.h"
 #include "cli/troupe/location/lost_node.h"
 #include "cli/troupe/location/newer_data.h"
-#include "cli/troupe/restic/volume_steps.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/clock.h"
@@ -25,8 +24,7 @@ typedef struct {
 static err_t fetch(const volumes_restore_t *r, const covered_volume_t *v, const Core__Node *node,
                    why_t *why) {
     const location_t *l = r->location;
-    node_t *request = location_request(l);
-    const char *answer;
+    const Steps__Report *report;
     char now[TIME_TEXT_MAX];
     if (!node || !node_is_ready(node->status))
         return why_set(why, ERR_UNAVAILABLE, "it is not Ready");
@@ -34,12 +32,12 @@ static err_t fetch(const volumes_restore_t *r, const covered_volume_t *v, const 
     if (advice)
         return why_set(why, ERR_CONFLICT, "%s. To fetch the copy, add --before %s", advice,
                        rfc3339_of_ms(clock_wall_ms(), now));
-    node_put(l->arena, request, "volume", location_volume(l, v->volume, v->claim));
-    location_put_number(l, request, "isEmpty", !v->is_wanted);
-    location_put_number(l, request, "beforeMs", r->order->before_ms);
-    err_t err = location_call(l, node->metadata->name, VOLUME_FETCH_STEP, request, &answer, why);
+    Steps__Step *step =
+        location_fetch_step(l, node->metadata->name, v->volume, v->claim, r->order->before_ms);
+    step->fetch->is_empty = !v->is_wanted;
+    err_t err = location_call(l, step, &report, why);
     if (err) return err == ERR_INVALID ? err : ERR_UNAVAILABLE;
-    if (streq(answer, VOLUME_PRESENT)) {
+    if (report->result->present) {
         printf("%1$s: %2$s has its folder, which stays; `--only %1$s%3$s` replaces it\n", v->claim,
                node->metadata->name, r->order->repeat);
         return ERR_OK;
@@ -47,7 +45,8 @@ static err_t fetch(const volumes_restore_t *r, const covered_volume_t *v, const 
     if (!v->is_wanted)
         printf("%s: starts empty, since it has opted out of backups\n", v->claim);
     else
-        printf("%s: restored on %s, as of %s\n", v->claim, node->metadata->name, answer);
+        printf("%s: restored on %s, as of %s\n", v->claim, node->metadata->name,
+               rfc3339_of_ms(report->result->timemillis, now));
     if (volume_is_replicated(v->volume))
         printf("%1$s: if `troupe status` still names it, type `sudo troupe volume promote %1$s "
                "%2$s`\n",

@@ -1,6 +1,8 @@
 #include "cli/troupe/restic/restic.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/restic/restic_absence.h"
+#include "cli/troupe/steps/node_step.h"
+#include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
@@ -11,7 +13,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -54,8 +55,7 @@ static restic_strings_t environment_of(const restic_t *r) {
     vec_push(&all, arena_printf(r->arena, "RESTIC_CACHE_DIR=%s/" RESTIC_CACHE, r->data_dir));
     vec_push(&all, arena_printf(r->arena, "TMPDIR=%s/" RESTIC_CACHE, r->data_dir));
     for (size_t i = 0; i < LENGTH_OF(own); i++) vec_push(&all, own[i]);
-    for (const node_t *n = r->variables ? r->variables->first : NULL; n; n = n->next)
-        vec_push(&all, arena_printf(r->arena, "%s=%s", n->key, n->text));
+    for (size_t i = 0; i < r->variables_len; i++) vec_push(&all, r->variables[i]);
     for (char **at = environ; *at; at++) vec_push(&all, *at);
     for (size_t i = 0; i < LENGTH_OF(defaults); i++) vec_push(&all, defaults[i]);
     drop_repeated(r->arena, &all);
@@ -68,7 +68,6 @@ static void become_restic(const restic_t *r, const char *const *argv,
                           const char *const *environment, const int outputs[static 2]) {
     int score = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
     (void)!write(score, "1000", strlen("1000"));
-    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (!r->deadline_ms) (void)setpriority(PRIO_PROCESS, 0, NICENESS);
     if (!r->deadline_ms) (void)syscall(SYS_ioprio_set, 1, 0, IO_PRIORITY_LOW);
     (void)dup2(r->input_fd ? r->input_fd : open("/dev/null", O_RDONLY), STDIN_FILENO);
@@ -89,10 +88,9 @@ static void report_progress(const restic_t *r, const restic_child_t *child, int6
     static const char mark[] = "\"percent_done\":";
     const char *last = NULL;
     for (const char *at = text_str(&child->texts[0]); (at = strstr(at, mark)); at++) last = at;
-    printf(RESTIC_PROGRESS "%s: %s read", r->subject, human_bytes(r->arena, (uint64_t)read_bytes));
-    if (last) printf(", %.0f %%", 100 * strtod(last + strlen(mark), NULL));
-    puts("");
-    fflush(stdout);
+    const double done = last ? strtod(last + strlen(mark), NULL) : 0;
+    node_step_progress(done > 0 && done <= 1 ? (int)(100 * done) : 0, "%s: %s read", r->subject,
+                       human_bytes(r->arena, (uint64_t)read_bytes));
 }
 
 // Returns why it must be killed, or NULL.
@@ -147,9 +145,9 @@ static err_t start_child(const restic_t *r, const char *const *words, restic_chi
     vec_push(&argv, "--cleanup-cache");
     do vec_push(&argv, *words);
     while (*words++);
-    child->pid = fork();
+    child->pid = spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL}, why);
     if (!child->pid) become_restic(r, argv.at, environment.at, (int[]){output[1], errors[1]});
-    err = child->pid < 0 ? why_errno(why, errno, "start restic") : ERR_OK;
+    err = child->pid < 0 ? ERR_IO : ERR_OK;
     vec_done(&argv);
     vec_done(&environment);
     close(output[1]);
@@ -182,17 +180,15 @@ static bool lacks_only_deleted_files(arena_t *arena, const text_t *errors) {
     return deleted && errors->len < ERRORS_MAX_BYTES;
 }
 
-// Without a subject they go to the standard error, which is the log of a scheduled backup.
 static void print_warnings(const restic_t *r, const char *verb, const char *warnings) {
     char *rest = arena_strdup(r->arena, warnings);
     for (int shown = 0; rest && shown < WARNINGS_SHOWN_MAX;) {
         const char *line = strsep(&rest, "\n");
         if (!*line) continue;
-        (void)fprintf(r->subject ? stdout : stderr, RESTIC_PROGRESS "%s: restic %s warns: %.300s\n",
-                      r->subject ? r->subject : "backup", verb, line);
+        node_step_warn("%s: restic %s warns: %.300s", r->subject ? r->subject : "backup", verb,
+                       line);
         shown++;
     }
-    (void)fflush(stdout);
 }
 
 err_t restic_run(const restic_t *r, const char *const *words, restic_result_t *ret, why_t *why) {

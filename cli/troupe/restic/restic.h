@@ -1,19 +1,20 @@
 // restic - runs restic on one repository, with low priority and a limit on its memory.
 //
 // It ends with this process. It is killed at its deadline, and when it has read nothing for five
-// minutes. Long work prints its progress.
+// minutes. Long work reports its progress (node_step.h).
 #pragma once
-#include "runtime/api/tree/node.h"
+#include "runtime/base/arena.h"
+#include "runtime/base/why.h"
 
-#define RESTIC_CACHE    "restic-cache" // in the data folder
-#define RESTIC_PROGRESS "# "           // begins a line of progress
+#define RESTIC_CACHE "restic-cache" // in the data folder
 
 typedef struct {
     arena_t *arena;
     const char *repository, *password;
-    const node_t *variables; // a map with the credentials of the location; may be NULL
+    const char *const *variables; // "NAME=VALUE": the credentials of the location
+    size_t variables_len;
     const char *data_dir;
-    const char *subject;      // begins each line of progress; NULL: none are printed
+    const char *subject;      // begins each report of progress; NULL: there are none
     int64_t deadline_ms;      // monotonic; 0: none. With one, restic has the normal priority
     const char *unmount_file; // it is killed when this file appears; may be NULL
     int input_fd, output_fd;  // 0: none, and the output is returned
@@ -29,7 +30,7 @@ typedef struct {
 
 // `words` end with NULL. ERR_TIMEOUT: it was killed. ERR_NOT_FOUND: a backup lacks only
 // files that were deleted meanwhile. `ret` may be NULL, and is also set after an error. The first
-// warnings of a successful run are printed.
+// warnings of a successful run are reported.
 err_t restic_run(const restic_t *r, const char *const *words, restic_result_t *ret,
                  why_t *why) MUST_USE;
 #define RESTIC_WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})

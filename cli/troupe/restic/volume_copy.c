@@ -38,7 +38,7 @@ typedef struct {
 } copied_volume_t;
 
 typedef struct {
-    const volume_step_t *step;
+    const node_step_t *step;
     arena_t *arena;
     copied_volume_t *at;
     size_t len;
@@ -81,7 +81,7 @@ static err_t find_cgroup(volume_copier_t *c, why_t *why) {
 static err_t check_location(const volume_copier_t *c, why_t *why) {
     static const unsigned long remote[] = {NFS_SUPER_MAGIC, CIFS_SUPER_MAGIC, SMB2_SUPER_MAGIC,
                                            CEPH_SUPER_MAGIC, FUSE_SUPER_MAGIC};
-    const char *folder = or_empty(node_get_str(c->step->request, "location"));
+    const char *folder = c->step->request->access->location;
     struct statfs disk;
     if (*folder != '/') return ERR_OK;
     if (statfs(folder, &disk))
@@ -89,17 +89,19 @@ static err_t check_location(const volume_copier_t *c, why_t *why) {
                        folder);
     for (size_t i = 0; i < LENGTH_OF(remote); i++)
         if ((unsigned long)(uint32_t)disk.f_type == remote[i]) return ERR_OK;
-    text_add(c->step->answer, VOLUME_ON_OWN_MACHINE " ");
+    c->step->result->ownmachine = true;
     return ERR_OK;
 }
 
-static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
-    copied_volume_t *v = &c->at[c->len++];
-    const char *name = or_empty(node_get_str(request, "folder"));
-    *v = (copied_volume_t){.restic = volume_step_restic(c->step, request),
+static err_t add_volume(volume_copier_t *c, why_t *why) {
+    const size_t index = c->len++;
+    const Steps__Volume *request = c->step->request->volumes[index];
+    copied_volume_t *v = &c->at[index];
+    const char *name = request->folder;
+    *v = (copied_volume_t){.restic = volume_step_restic(c->step, index),
                            .name = name,
-                           .owner = or_empty(node_get_str(request, "owner")),
-                           .files = volume_step_folder(c->step, request),
+                           .owner = request->owner,
+                           .files = volume_step_folder(c->step, index),
                            .clone = arena_printf(c->arena, "%s/%s", c->copies, name)};
     v->unmount_file =
         replica_files_of(c->arena, c->step->vars->data, c->step->vars->run, name).unmount;
@@ -108,14 +110,14 @@ static err_t add_volume(volume_copier_t *c, const node_t *request, why_t *why) {
         return why_set(why, ERR_NOT_FOUND, "%s is missing; `troupe restore --volumes` fetches it",
                        v->files);
     err_t err = volume_folders_check_own_disk(v->files, why);
-    const bool is_sized = volume_step_number(request, "bytes");
+    const bool is_sized = request->bytes;
     const char *root = arena_printf(c->arena, "%s/" VOLUMES_FOLDER, c->step->vars->data);
     if (!err && !is_sized) err = volume_sweep_check_not_copy(root, name, why);
     if (!err && is_sized) err = volume_image_check(v->files, &c->loops, why);
     if (!err) err = volume_folders_check_replaced(v->files, is_sized, why);
     if (!err && is_sized) err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
     if (!err) err = restic_snapshots_open(&v->restic, &v->others, why);
-    const char *folder = volume_step_folder(c->step, request);
+    const char *folder = volume_step_folder(c->step, index);
     if (!err)
         err = fetch_mark_check(c->arena, folder, v->owner,
                                restic_snapshots_newest_ms(v->others, v->owner), why);
@@ -129,7 +131,7 @@ typedef VEC(const char *) pod_uids_t;
 // Adds the pods that use one of the volumes, and have no commands instead of the freeze.
 static void add_pods(const volume_copier_t *c, pod_uids_t *uids) {
     const char *pods = arena_printf(c->arena, "%s/pods/", c->step->vars->data);
-    const char *unfrozen = or_empty(node_get_str(c->step->request, "unfrozen"));
+    const Steps__Step *request = c->step->request;
     glob_t marks = {0};
     for (size_t i = 0; i < c->len; i++)
         (void)glob(arena_printf(c->arena, "%s*/" POD_CLAIMS_FOLDER "/%s", pods, c->at[i].name),
@@ -137,15 +139,16 @@ static void add_pods(const volume_copier_t *c, pod_uids_t *uids) {
     for (size_t i = 0; i < marks.gl_pathc; i++) {
         const char *rest = marks.gl_pathv[i] + strlen(pods);
         const char *uid = arena_strndup(c->arena, rest, strcspn(rest, "/"));
-        if (!strstr(unfrozen, uid) && !str_list_has(uids->at, uids->len, uid)) vec_push(uids, uid);
+        if (!str_list_has(request->unfrozen_pods, request->n_unfrozen_pods, uid) &&
+            !str_list_has(uids->at, uids->len, uid))
+            vec_push(uids, uid);
     }
     globfree(&marks);
 }
 
 static err_t while_frozen(volume_copier_t *c, err_t (*work)(volume_copier_t *, why_t *),
                           why_t *why) {
-    int64_t start_ms = clock_monotonic_ms(),
-            limit_ms = volume_step_number(c->step->request, "freezeMs");
+    int64_t start_ms = clock_monotonic_ms(), limit_ms = c->step->request->access->freeze_ms;
     pod_freeze_t freeze = {.arena = c->arena,
                            .run_dir = c->step->vars->run,
                            .parent = c->pods_cgroup,
@@ -201,7 +204,7 @@ static err_t clone_tree(const volume_copier_t *c, const char *from, const char *
 }
 
 static bool has_unfrozen_pods(const volume_copier_t *c) {
-    return !is_empty(node_get_str(c->step->request, "unfrozen"));
+    return c->step->request->n_unfrozen_pods;
 }
 
 // Pods that are not frozen could put a link into the way of `cp`.
@@ -286,9 +289,8 @@ static err_t copy_twice(volume_copier_t *c, why_t *why) {
 
 // ---- the step -----------------------------------------------------------------------------------
 static err_t copy_all(volume_copier_t *c, why_t *why) {
-    const restic_retention_t keep = {.count = volume_step_number(c->step->request, "keep"),
-                                     .is_default =
-                                         volume_step_number(c->step->request, "keepIsDefault")};
+    const restic_retention_t keep = {.count = c->step->request->access->keep,
+                                     .is_default = c->step->request->access->keep_is_default};
     for (size_t i = 0; i < c->len; i++)
         restic_snapshots_tidy(&c->at[i].restic, VOLUME_HOST, c->at[i].others, keep);
     c->start_wall_ms = clock_wall_ms();
@@ -300,25 +302,23 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
     // All copies become whole first. Otherwise a failed prune would let a restore mix two backups.
     EACH_VOLUME(c, v) err = restic_snapshots_finish(&v->restic, v->id, &v->others, why);
     EACH_VOLUME(c, v) err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, keep, why);
-    text_addf(c->step->answer, "frozen for %lld ms", (long long)c->frozen_ms);
-    if (c->has_changed)
-        text_add(c->step->answer, ", but " VOLUME_IS_TORN ": a program kept writing");
+    c->step->result->frozenmillis = c->frozen_ms;
+    c->step->result->torn = c->has_changed;
     return err;
 }
 
-err_t volume_step_copy(const volume_step_t *step, why_t *why) {
-    const node_t *volumes = node_get(step->request, "volumes");
-    if (!volumes || volumes->type != NODE_LIST) return why_set(why, ERR_MALFORMED, "no volumes");
+err_t volume_step_copy(const node_step_t *step, why_t *why) {
+    const size_t len = step->request->n_volumes;
     volume_copier_t c = {.step = step,
                          .arena = step->arena,
-                         .at = ARENA_ARRAY(step->arena, copied_volume_t, node_len(volumes) + 1),
+                         .at = ARENA_ARRAY(step->arena, copied_volume_t, len + 1),
                          .copies = arena_printf(step->arena, "%s" VOLUME_COPIES, step->vars->data)};
     err_t err = check_location(&c, why);
     if (!err) err = find_cgroup(&c, why);
     if (!err) err = volume_stage_lock(c.arena, step->vars, why);
     if (err) return err;
     c.loops = volume_loops(c.arena, arena_printf(c.arena, "%s/" VOLUMES_FOLDER, step->vars->data));
-    for (const node_t *n = volumes->first; !err && n; n = n->next) err = add_volume(&c, n, why);
+    while (!err && c.len < len) err = add_volume(&c, why);
     if (!err) err = volume_stage_enter(c.arena, step->vars, why);
     if (!err) err = copy_all(&c, why);
     (void)!tree_remove(c.copies, TREE_MOUNTS_STAY, NULL);

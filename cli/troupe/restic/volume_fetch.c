@@ -11,7 +11,6 @@
 #include "cli/troupe/restic/volume_stage.h"
 #include "cli/troupe/restic/volume_steps.h"
 #include "runtime/base/fs.h"
-#include "runtime/format/rfc3339.h"
 #include "runtime/io/tree_remove.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -22,12 +21,11 @@
 
 #define SIZE_KEY "\"total_size\":"
 
-static err_t choose_snapshot(const restic_t *restic, const node_t *volume, int64_t before_ms,
+static err_t choose_snapshot(const restic_t *restic, const Steps__Volume *volume, int64_t before_ms,
                              restic_snapshots_t all, restic_snapshot_t *ret, why_t *why) {
     const err_t err = restic_snapshots_check_read(all, before_ms, why);
     if (err) return err;
-    const restic_snapshot_t *own =
-        restic_snapshots_find(all, or_empty(node_get_str(volume, "owner")), before_ms);
+    const restic_snapshot_t *own = restic_snapshots_find(all, volume->owner, before_ms);
     const restic_snapshot_t *other = restic_snapshots_find(all, "", before_ms);
     if (own) *ret = *own;
     if (own) return ERR_OK;
@@ -40,10 +38,10 @@ static err_t choose_snapshot(const restic_t *restic, const node_t *volume, int64
 
 // A restore that cannot fit would fill the disk, and so empty the trash, before it fails. restic
 // writes the holes of files, too.
-static err_t check_room(const volume_step_t *step, const node_t *volume, const char *id,
+static err_t check_room(const node_step_t *step, const Steps__Volume *volume, const char *id,
                         why_t *why) {
-    const restic_t restic = volume_step_restic(step, volume);
-    int64_t needed = volume_step_number(volume, "bytes");
+    const restic_t restic = volume_step_restic(step, 0);
+    int64_t needed = volume->bytes;
     const char *size = NULL;
     restic_result_t stats;
     struct statvfs disk;
@@ -62,10 +60,10 @@ static err_t check_room(const volume_step_t *step, const node_t *volume, const c
 }
 
 // Without `id` the volume stays empty.
-static err_t download(const volume_step_t *step, const node_t *volume, const char *id,
+static err_t download(const node_step_t *step, const Steps__Volume *volume, const char *id,
                       const char *folder, why_t *why) {
-    const restic_t restic = volume_step_restic(step, volume);
-    int64_t bytes = volume_step_number(volume, "bytes");
+    const restic_t restic = volume_step_restic(step, 0);
+    int64_t bytes = volume->bytes;
     const char *files = folder, *only = "/" VOLUME_STAGE;
     err_t err = volume_stage_enter(step->arena, step->vars, why);
     if (!err) err = fs_make_dirs(folder, 0755, why);
@@ -94,12 +92,12 @@ static err_t put_in_place(const char *from, const char *to, why_t *why) {
     return fs_sync_disk(to, why);
 }
 
-static err_t give_to_claim(const volume_step_t *step, const node_t *volume, const char *from,
+static err_t give_to_claim(const node_step_t *step, const Steps__Volume *volume, const char *from,
                            why_t *why) {
     const char *root = arena_printf(step->arena, "%s/" VOLUMES_FOLDER, step->vars->data);
-    char *claim = arena_strdup(step->arena, or_empty(node_get_str(volume, "claim")));
+    char *claim = arena_strdup(step->arena, volume->claim);
     volume_target_t target = {.namespace_ = strsep(&claim, "/"),
-                              .namespace_uid = node_get_str(step->request, "namespaceUid"),
+                              .namespace_uid = volume->namespace_uid,
                               .is_typed = true};
     target.claim = or_empty(claim);
     volume_folders_t all;
@@ -112,7 +110,7 @@ static err_t give_to_claim(const volume_step_t *step, const node_t *volume, cons
                                     .namespace_ = target.namespace_,
                                     .namespace_uid = target.namespace_uid,
                                     .claim = target.claim,
-                                    .is_sized = volume_step_number(volume, "bytes")};
+                                    .is_sized = volume->bytes};
     if (!err) err = volume_folder_write(&all, &(volume_folder_t){.name = name}, &record, why);
     if (!err) err = put_in_place(from, arena_printf(step->arena, "%s/%s", root, name), why);
     volume_folders_done(&all);
@@ -126,10 +124,10 @@ static err_t give_to_claim(const volume_step_t *step, const node_t *volume, cons
     return err ? err : volume_changed_await(step->vars, &done, why);
 }
 
-static err_t check_present(const volume_step_t *step, const node_t *volume, why_t *why) {
-    const restic_t restic = volume_step_restic(step, volume);
-    const char *place = volume_step_folder(step, volume);
-    const char *owner = or_empty(node_get_str(volume, "owner"));
+static err_t check_present(const node_step_t *step, const Steps__Volume *volume, why_t *why) {
+    const restic_t restic = volume_step_restic(step, 0);
+    const char *place = volume_step_folder(step, 0);
+    const char *owner = volume->owner;
     restic_snapshots_t all = {0};
     err_t err = volume_folders_check_own_disk(place, why);
     if (!err && fetch_mark_exists(step->arena, place))
@@ -137,16 +135,16 @@ static err_t check_present(const volume_step_t *step, const node_t *volume, why_
     if (err) return err;
     err = fetch_mark_check(step->arena, place, owner, restic_snapshots_newest_ms(all, owner), why);
     if (err) volume_changed_notify(step->vars);
-    if (!err) text_add(step->answer, VOLUME_PRESENT);
+    step->result->present = !err;
     return err;
 }
 
-err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
-    const node_t *volume = node_get(step->request, "volume");
-    const restic_t restic = volume_step_restic(step, volume);
-    const char *place = volume_step_folder(step, volume);
+err_t volume_step_fetch(const node_step_t *step, why_t *why) {
+    const Steps__Volume *volume = step->request->volumes[0];
+    const restic_t restic = volume_step_restic(step, 0);
+    const char *place = volume_step_folder(step, 0);
     const char *hidden = arena_printf(step->arena, "%s" VOLUME_COPIES "/fetched", step->vars->data);
-    bool is_for_claim = node_get(step->request, "namespaceUid");
+    bool is_for_claim = *volume->namespace_uid;
     if (!is_for_claim && !fs_is_missing(place)) return check_present(step, volume, why);
     pid_t user = is_for_claim ? 0 : volume_user(place);
     if (user)
@@ -155,26 +153,24 @@ err_t volume_step_fetch(const volume_step_t *step, why_t *why) {
                        "copy. Save the data that it has open, and delete the pod",
                        user);
     restic_snapshot_t snapshot = {0};
-    char time[TIME_TEXT_MAX];
     restic_snapshots_t all = {0};
-    const bool has_data = !volume_step_number(step->request, "isEmpty");
+    const bool has_data = !step->request->fetch->is_empty;
     err_t err = has_data ? restic_snapshots_list(&restic, &all, why) : ERR_OK;
     if (!err && has_data)
-        err = choose_snapshot(&restic, volume, volume_step_number(step->request, "beforeMs"), all,
-                              &snapshot, why);
+        err =
+            choose_snapshot(&restic, volume, step->request->fetch->before_ms, all, &snapshot, why);
     if (!err) err = volume_stage_lock(step->arena, step->vars, why);
     if (!err) err = check_room(step, volume, snapshot.id, why);
     if (err) return err;
     err = download(step, volume, snapshot.id, hidden, why);
     if (!err && has_data && !is_for_claim)
-        err = fetch_mark_write(
-            step->arena, place, hidden,
-            restic_snapshots_newest_ms(all, or_empty(node_get_str(volume, "owner"))), why);
+        err = fetch_mark_write(step->arena, place, hidden,
+                               restic_snapshots_newest_ms(all, volume->owner), why);
     if (!err)
         err = is_for_claim ? give_to_claim(step, volume, hidden, why)
                            : put_in_place(hidden, place, why);
     (void)!tree_remove(hidden, TREE_MOUNTS_STAY, NULL);
     volume_changed_notify(step->vars);
-    text_add(step->answer, rfc3339_of_ms(snapshot.wall_ms, time));
+    step->result->timemillis = snapshot.wall_ms;
     return err;
 }

@@ -3,11 +3,12 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_use.h"
-#include "cli/troupe/restic/restic.h"
+#include "cli/troupe/steps/node_step.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/tree_remove.h"
+#include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <fts.h>
@@ -18,14 +19,18 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-enum { PROGRESS_MS = 5 * 1000, NANOS_PER_MS = 1000 * 1000 };
+enum { PROGRESS_MS = 5 * 1000, EXIT_MS = 10 * 1000, POLL_MS = 100, NANOS_PER_MS = 1000 * 1000 };
 enum { NO_LINKS_FLAG = 0x2000, HOLE_MIN_BYTES = 64 << 10 }; // the first is ST_NOSYMFOLLOW
 
 err_t volume_stage_lock(arena_t *arena, const topology_vars_t *vars, why_t *why) {
     const char *root = arena_printf(arena, "%s/" VOLUMES_FOLDER, vars->data);
     const char *copies = arena_printf(arena, "%s" VOLUME_COPIES, vars->data);
     int lock;
-    err_t err = lock_take(arena_printf(arena, "%s/volume-copy.lock", vars->run), 0, &lock, why);
+    // A step that was killed for its repetition may not have exited yet.
+    const int64_t end_ms = clock_monotonic_ms() + EXIT_MS;
+    err_t err;
+    do err = lock_take(arena_printf(arena, "%s/volume-copy.lock", vars->run), 0, &lock, why);
+    while (err == ERR_EXISTS && wait_until(end_ms, POLL_MS));
     if (err == ERR_EXISTS) return why_set(why, err, "it copies another volume; try again later");
     if (!err) err = volume_folders_check_disk(root, why);
     if (!err) err = tree_remove(copies, TREE_MOUNTS_STAY, why);
@@ -73,11 +78,11 @@ typedef struct {
     size_t files;
 } stage_walk_t;
 
-// The master gives up on a step without output. So call this after each piece of work.
+// The kubelet kills a step without progress. So call this after each piece of work.
 static void report_progress(stage_walk_t *state) {
     const int64_t now_ms = clock_monotonic_ms();
     if (now_ms < state->reported_ms + PROGRESS_MS) return;
-    dprintf(STDOUT_FILENO, RESTIC_PROGRESS "checking file %zu\n", state->files);
+    node_step_progress(0, "checking file %zu", state->files);
     state->reported_ms = now_ms;
 }
 

@@ -1,6 +1,5 @@
 #include "cli/troupe/supervisor/backup_timer.h"
 #include "cli/troupe/backup/backup_folder.h"
-#include "cli/troupe/backup/backup_run.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -11,8 +10,7 @@
 enum {
     PAUSE_MS = 10 * 60 * 1000, // after the start, after an attempt, and between looks
     PAUSE_MIN_MS = 1000,
-    DEADLINE_MS = 3600 * 1000,
-    LOCATION_DEADLINE_MS = 24 * DEADLINE_MS, // restic is killed earlier if it makes no progress
+    DEADLINE_MS = 12 * 3600 * 1000, // the operation goes on, and the next one writes a new file
     REAP_MS = 1000,
 };
 
@@ -46,18 +44,16 @@ backup_timer_t backup_timer_init(const topology_t *topology) {
     backup_timer_t t = {&topology->vars, INT64_MAX};
     if (!role_is_in(topology, "store") || !role_is_in(topology, "apiserver")) return t;
     report_earlier_failure(t.vars);
-    (void)backup_run_report(t.vars);
     pause_for(&t, PAUSE_MS);
     return t;
 }
 
 // `option` may be NULL.
-static void start(backup_timer_t *t, const backup_config_t *config, const char *option) {
+static void start(backup_timer_t *t, const char *option) {
     const char *const argv[] = {"troupe",      "backup", "--scheduled", "--data",
                                 t->vars->data, option,   NULL};
     int code = spawn_start(&(spawn_t){argv, "/proc/self/exe", SPAWN_OWN_GROUP}, &t->pid);
-    t->due_ms =
-        clock_monotonic_ms() + (is_empty(config->location) ? DEADLINE_MS : LOCATION_DEADLINE_MS);
+    t->due_ms = clock_monotonic_ms() + DEADLINE_MS;
     if (!code) return;
     log_error("backup", "troupe backup cannot be started: %s", strerror(code));
     t->pid = 0;
@@ -68,18 +64,16 @@ static void start_if_due(backup_timer_t *t) {
     CLEANUP(arena_done) arena_t arena = {0};
     backup_config_t config = config_of(&arena, t->vars);
     int64_t now_ms = clock_wall_ms();
-    const backup_run_state_t state = backup_run_report(t->vars);
     if (!config.interval_ms) return pause_for(t, PAUSE_MS); // the user may turn them on again
     int64_t left_ms =
         backup_due_in_ms(backup_last(&arena, t->vars).made_wall_ms, config.interval_ms, now_ms);
     const char *hook_mark = arena_printf(&arena, "%s/" BACKUP_HOOK_DUE, t->vars->data);
     const bool is_unsent =
         !(is_empty(config.hook) && is_empty(config.location)) && !fs_is_missing(hook_mark);
-    const backup_run_next_t next = backup_run_next(state, !left_ms, is_unsent);
-    if (next == BACKUP_RUN_WAIT)
-        pause_for(t, left_ms ? left_ms : PAUSE_MS);
+    if (left_ms && !is_unsent)
+        pause_for(t, left_ms);
     else
-        start(t, &config, next == BACKUP_RUN_RESEND ? "--repeat-hook" : NULL);
+        start(t, left_ms ? "--repeat-hook" : NULL);
 }
 
 int64_t backup_timer_look(backup_timer_t *t) {
@@ -87,16 +81,9 @@ int64_t backup_timer_look(backup_timer_t *t) {
     if (!t->pid && now_ms >= t->due_ms) start_if_due(t);
     if (t->pid && waitpid(t->pid, NULL, WNOHANG)) {
         t->pid = 0;
-        (void)backup_run_report(t->vars);
         pause_for(t, PAUSE_MS);
     } else if (t->pid && now_ms >= t->due_ms) {
-        static const char text[] = "the backup or its hook took more than an hour, or a day with "
-                                   "backupLocation, and was killed";
-        CLEANUP(free_charp) char *path = str_printf("%s/" BACKUP_FAILURE_FILE, t->vars->run);
-        log_error("backup", "%s", text);
-        (void)!fs_replace_unsynced(path, text, strlen(text), 0644, NULL);
         backup_timer_done(t);
-        t->due_ms = now_ms + DEADLINE_MS;
     }
     return t->pid ? now_ms + REAP_MS : t->due_ms;
 }

@@ -1,8 +1,7 @@
 #include "cli/troupe/undelete/undelete_claim.h"
 #include "cli/troupe/location/location.h"
+#include "cli/troupe/steps/step_client.h"
 #include "cli/troupe/undelete/undelete_choice.h"
-#include "cli/troupe/upgrade/upgrade_call.h"
-#include "cli/troupe/volume/volume_action.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 
@@ -42,17 +41,19 @@ static err_t find_node(const undelete_claims_t *c, const Core__PersistentVolume 
     return err;
 }
 
-static err_t call(const undelete_claims_t *c, const char *node, const char *action,
-                  const Meta__ObjectMeta *claim, const char *namespace_uid, const char **ret_answer,
+static err_t call(const undelete_claims_t *c, const char *node, Steps__Step__Action action,
+                  const Meta__ObjectMeta *claim, const char *namespace_uid, bool *ret_is_present,
                   why_t *why) {
-    const char *request = json_printf(
-        c->plan->arena,
-        "{'action':'%s','namespace':'%s','claim':'%s','claimUid':'%s','namespaceUid':'%s'}", action,
-        claim->namespace_, claim->name, claim->uid, namespace_uid);
-    err_t err = upgrade_call_long(c->vars, c->plan->arena, node, VOLUME_ACTION_STEP,
-                                  bytes_of_str(request), false, ret_answer, why);
-    return err ? why_wrap(why, err, "the data of claim %s/%s are on node %s", claim->namespace_,
-                          claim->name, node)
+    arena_t *arena = c->plan->arena;
+    Steps__Step *step = node_step_request(arena, node, action);
+    const Steps__Report *report;
+    step->volumes[0]->claim = arena_printf(arena, "%s/%s", claim->namespace_, claim->name);
+    step->volumes[0]->claim_uid = claim->uid;
+    step->volumes[0]->namespace_uid = namespace_uid;
+    err_t err =
+        step_client_call((step_client_t){.arena = arena, .vars = c->vars}, step, &report, why);
+    if (ret_is_present) *ret_is_present = !err && report->result->present;
+    return err ? why_wrap(why, err, "the data of claim %s/%s", claim->namespace_, claim->name)
                : ERR_OK;
 }
 
@@ -87,10 +88,11 @@ static err_t search_nodes(const undelete_claims_t *c, const Meta__ObjectMeta *cl
     err_t err = admin_list(c->plan->client, c->plan->arena, &node_kind, NULL, "", &nodes, why);
     for (size_t i = 0; !err && !*ret_node && i < nodes.len; i++) {
         const Core__Node *node = (const Core__Node *)nodes.at[i];
-        const char *answer;
+        bool is_present;
         if (node_is_ready(node->status) &&
-            !call(c, node->metadata->name, VOLUME_FIND, claim, "", &answer, why) &&
-            streq(answer, VOLUME_PRESENT))
+            !call(c, node->metadata->name, STEPS__STEP__ACTION__FIND_DELETED, claim, "",
+                  &is_present, why) &&
+            is_present)
             *ret_node = node->metadata->name;
     }
     return err;
@@ -106,10 +108,11 @@ static err_t search_second_copy(const undelete_claims_t *c, const Meta__ObjectMe
 // Returns the node whose trash has the data, or NULL.
 static err_t find_data(const undelete_claims_t *c, const Meta__ObjectMeta *claim,
                        const Core__PersistentVolume *deleted, const char **ret_node, why_t *why) {
-    const char *answer = "";
+    bool is_present = false;
     err_t err = find_node(c, deleted, ret_node, why);
-    if (!err && *ret_node) err = call(c, *ret_node, VOLUME_FIND, claim, "", &answer, why);
-    if (!streq(answer, VOLUME_PRESENT)) *ret_node = NULL;
+    if (!err && *ret_node)
+        err = call(c, *ret_node, STEPS__STEP__ACTION__FIND_DELETED, claim, "", &is_present, why);
+    if (!is_present) *ret_node = NULL;
     if (err && deleted && volume_is_replicated(deleted))
         return search_second_copy(c, claim, err, ret_node);
     if (err || *ret_node || (deleted && !volume_local_folder(deleted))) return err;
@@ -220,8 +223,7 @@ static err_t reserve_volume(const undelete_claims_t *c, const revived_object_t *
 
 static err_t take_from_trash(void *arg, const revived_object_t *r, const char *namespace_uid,
                              why_t *why) {
-    const char *answer;
-    return call(arg, r->node, VOLUME_UNDELETE, &r->former, namespace_uid, &answer, why);
+    return call(arg, r->node, STEPS__STEP__ACTION__UNDELETE, &r->former, namespace_uid, NULL, why);
 }
 
 err_t undelete_claims_run(undelete_claims_t *c, why_t *why) {
@@ -236,7 +238,7 @@ err_t undelete_claim_erase(const undelete_claims_t *c, const Core__PersistentVol
                            why_t *why) {
     Core__PersistentVolume *volume = NULL;
     admin_list_t nodes = {0};
-    const char *name = claim->spec->volumename, *own = NULL, *answer;
+    const char *name = claim->spec->volumename, *own = NULL;
     err_t err = get_volume(c, name, &volume, why);
     bool stays = !err && is_for(volume, claim->metadata);
     if (stays && (volume->metadata->deletiontimestamp || !keeps_data(volume)))
@@ -251,7 +253,7 @@ err_t undelete_claim_erase(const undelete_claims_t *c, const Core__PersistentVol
         err = admin_list(c->plan->client, c->plan->arena, &node_kind, NULL, "", &nodes, why);
     for (size_t i = 0; !err && i < nodes.len; i++) {
         const char *node = object_meta_read(nodes.at[i])->name;
-        err = call(c, node, VOLUME_ERASE, claim->metadata, "", &answer, why);
+        err = call(c, node, STEPS__STEP__ACTION__ERASE, claim->metadata, "", NULL, why);
         if (!err || streq(node, or_empty(own))) continue;
         printf("The trash of %s is not examined; `troupe volume list` shows it there.\n", node);
         err = ERR_OK;

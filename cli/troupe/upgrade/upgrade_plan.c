@@ -1,12 +1,5 @@
 #include "cli/troupe/upgrade/upgrade_plan.h"
 
-err_t upgrade_answer_parse(const char *answer, const char **ret_rest) {
-    bool is_ok = has_prefix(answer, UPGRADE_OK);
-    if (!is_ok && !has_prefix(answer, UPGRADE_ERROR)) return ERR_MALFORMED;
-    *ret_rest = strchr(answer, '\n') + 1;
-    return is_ok ? ERR_OK : ERR_INVALID;
-}
-
 // ---- a machine's state: a line "KEY VALUE" for each field ---------------------------------------
 static const struct {
     const char *key;

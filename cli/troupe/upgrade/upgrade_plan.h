@@ -4,12 +4,6 @@
 #include "runtime/base/why.h"
 #include "runtime/bundle/single_file.h"
 
-#define UPGRADE_OK    "ok\n"
-#define UPGRADE_ERROR "error\n"
-// Reads the output of a step. ERR_INVALID: *ret_rest is the reason of its failure. ERR_MALFORMED:
-// it has not answered.
-err_t upgrade_answer_parse(const char *answer, const char **ret_rest) MUST_USE;
-
 // What a machine reports about itself. Versions are names of folders, such as "0.3.0-1a2b3c4d5e6f".
 typedef struct {
     const char *running;   // "": its program is not from the single file

@@ -1,10 +1,10 @@
-// upgrade_step - does one step of an upgrade, an import or a backup on this machine.
+// upgrade_step - does one step of an upgrade or an import on this machine.
 // The kubelet starts it as
 //
 //     troupe upgrade-step DATA UNTESTED -- STEP ARGUMENT…
 //
 // Its output is "ok" and lines, or "error" and the reason. One version calls the steps of another,
-// so these may only be added to.
+// so these never change. New steps go into steps.proto.
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "actors/kubelet/runtime/registry.h"
 #include "cli/troupe/admin/admin_api.h"
@@ -12,8 +12,9 @@
 #include "cli/troupe/check/former_k3s.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/install/versions.h"
-#include "cli/troupe/restic/volume_steps.h"
 #include "cli/troupe/setup/k3s_volumes.h"
+#include "cli/troupe/steps/old_steps.h"
+#include "cli/troupe/steps/upgrade_call.h"
 #include "cli/troupe/upgrade/file_sum.h"
 #include "cli/troupe/upgrade/upgrade_check.h"
 #include "cli/troupe/upgrade/upgrade_health.h"
@@ -159,16 +160,7 @@ static err_t step_finish_import(machine_step_t *s, why_t *why) {
 }
 
 static err_t step_volumes(machine_step_t *s, why_t *why) {
-    const volume_step_t step = {.arena = s->arena, .vars = &s->vars, .answer = &s->out};
-    return volume_step_run(step,
-                           streq(s->arguments[-1], VOLUME_COPY_STEP) ? volume_step_copy
-                                                                     : volume_step_fetch,
-                           why);
-}
-
-static err_t step_volume_action(machine_step_t *s, why_t *why) {
-    const volume_step_t step = {.arena = s->arena, .vars = &s->vars, .answer = &s->out};
-    return volume_step_run(step, volume_action_run, why);
+    return old_steps_serve(s->arena, &s->vars, s->arguments[-1], volume_action_run, &s->out, why);
 }
 
 static err_t run_step(machine_step_t *s, const char *name, int arguments_len, why_t *why) {
@@ -184,9 +176,9 @@ static err_t run_step(machine_step_t *s, const char *name, int arguments_len, wh
                  {"confirm", 1, step_confirm},
                  {IMPORT_CHECK_STEP, 0, step_finish_import},
                  {IMPORT_FINISH_STEP, 0, step_finish_import},
-                 {VOLUME_COPY_STEP, 0, step_volumes},
-                 {VOLUME_FETCH_STEP, 0, step_volumes},
-                 {VOLUME_ACTION_STEP, 0, step_volume_action}};
+                 {OLD_STEP_COPY, 0, step_volumes},
+                 {OLD_STEP_FETCH, 0, step_volumes},
+                 {OLD_STEP_ACTION, 0, step_volumes}};
     for (size_t i = 0; i < LENGTH_OF(steps); i++) {
         if (!streq(steps[i].name, name) || steps[i].arguments_len != arguments_len) continue;
         if (arguments_len && (!bundle_base() || !single_file_is_name(s->arguments[0]))) break;

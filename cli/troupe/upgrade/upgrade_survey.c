@@ -1,5 +1,5 @@
 #include "cli/troupe/upgrade/upgrade_survey.h"
-#include "cli/troupe/upgrade/upgrade_call.h"
+#include "cli/troupe/steps/upgrade_call.h"
 #include "cli/troupe/view/status_query.h"
 
 #define RELEASE_MARK "+troupe-"

@@ -5,7 +5,6 @@
 #include "cli/troupe/admin/timeouts_ops.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/backup/backup_folder.h"
-#include "cli/troupe/backup/backup_run.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/backup/volume_coverage.h"
 #include "cli/troupe/boot/start_wait.h"
@@ -216,13 +215,6 @@ static const char *run_file(const topology_vars_t *vars, arena_t *arena, const c
     return fs_read(path, FAILURE_MAX_BYTES, &text, NULL) ? NULL : text_str(&text);
 }
 
-static const char *backup_failure(const topology_vars_t *vars, arena_t *arena) {
-    const char *error = run_file(vars, arena, BACKUP_FAILURE_FILE);
-    if (backup_run_state(vars) != BACKUP_RUN_CUT) return error;
-    if (!error || streq(error, BACKUP_RUN_CUT_TEXT)) return BACKUP_RUN_CUT_TEXT;
-    return arena_printf(arena, "it was interrupted before its end. The last error: %s", error);
-}
-
 static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster_status_t *status) {
     backup_entry_t last = backup_last(arena, vars);
     int64_t age_ms = clock_wall_ms() - last.made_wall_ms;
@@ -235,7 +227,8 @@ static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster
                          !hangs && access(last.path, F_OK) ? " (the file is missing)" : "");
     else if (makes_backups(arena, vars))
         status->backup = "none yet";
-    status->backup_failure = hangs ? arena_strdup(arena, hang.text) : backup_failure(vars, arena);
+    status->backup_failure =
+        hangs ? arena_strdup(arena, hang.text) : run_file(vars, arena, BACKUP_FAILURE_FILE);
     backup_config_t config;
     why_t mistake;
     const err_t err = backup_config_read(arena, vars, &config, &mistake);

@@ -10,10 +10,13 @@
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/restic/volume_changed.h"
+#include "cli/troupe/restic/volume_steps.h"
 #include "cli/troupe/volume/volume_sync.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/tree_remove.h"
+#include "runtime/problems/problem.h"
 #include <errno.h>
 #include <mntent.h>
 #include <sys/stat.h>
@@ -24,15 +27,14 @@ enum { MEASURE_SLICE_US = 5 * 1000 * 1000, FREE_PERCENT = 10 };
 #define FREE_MAX_BYTES (INT64_C(2) << 30)
 
 typedef struct {
-    const volume_step_t *step;
+    const node_step_t *step;
     arena_t *arena;
     const char *root, *name; // the folder of all volumes; this volume's folder in it
-    volume_folders_t all;    // for actions that take the lock
+    const char *ns, *claim;
+    const Steps__Volume *volume;
+    const Steps__Move *move;
+    volume_folders_t all; // for actions that take the lock
 } volume_action_t;
-
-static const char *text_of(const volume_action_t *a, const char *key) {
-    return or_empty(node_get_str(a->step->request, key));
-}
 
 static const char *path_of(const volume_action_t *a, const char *suffix) {
     return arena_printf(a->arena, "%s/%s%s", a->root, a->name, suffix);
@@ -61,12 +63,25 @@ static long long record_wall_ms(const volume_action_t *a, const volume_folder_t 
     return folder->is_in_trash || stat(path, &file) ? 0 : file.st_mtime * 1000LL;
 }
 
+// Release 0.3 reads this list as lines of words.
+static bool is_listed(const volume_action_t *a, const volume_folder_t *f) {
+    return (!f->is_in_trash || !is_empty(f->record.claim_uid)) && !strchr(f->name, ' ') &&
+           streq(problem_escape(a->arena, f->name), f->name) &&
+           !has_suffix(f->name, VOLUME_PARTIAL);
+}
+
 static err_t act_list(volume_action_t *a, why_t *why) {
-    for (const volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++)
-        if ((!f->is_in_trash || !is_empty(f->record.claim_uid)) && !strpbrk(f->name, " \n") &&
-            !has_suffix(f->name, VOLUME_PARTIAL))
-            text_addf(a->step->answer, "%s%s %s %lld\n", f->is_in_trash ? VOLUME_IN_TRASH : "",
-                      f->name, volume_record_claim(a->arena, &f->record), record_wall_ms(a, f));
+    Steps__Report *report = a->step->report;
+    report->folders = ARENA_ARRAY(a->arena, Steps__Folder *, a->all.len + 1);
+    for (const volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++) {
+        if (!is_listed(a, f)) continue;
+        Steps__Folder *folder = msg_new(a->arena, &steps__folder__descriptor);
+        folder->name = arena_strdup(a->arena, f->name);
+        folder->is_in_trash = f->is_in_trash;
+        folder->claim = problem_escape(a->arena, volume_record_claim(a->arena, &f->record));
+        folder->changed_ms = record_wall_ms(a, f);
+        report->folders[report->n_folders++] = folder;
+    }
     return ERR_OK;
 }
 
@@ -76,9 +91,8 @@ static err_t act_list(volume_action_t *a, why_t *why) {
 static volume_folder_t *find_deleted(const volume_action_t *a) {
     volume_folder_t *latest = NULL, *waiting = NULL;
     for (volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++) {
-        if (!volume_record_names(&f->record, text_of(a, "namespace"), text_of(a, "claim")))
-            continue;
-        if (streq(or_empty(f->record.claim_uid), text_of(a, "claimUid")) &&
+        if (!volume_record_names(&f->record, a->ns, a->claim)) continue;
+        if (streq(or_empty(f->record.claim_uid), a->volume->claim_uid) &&
             (!latest || volume_folder_is_later(&a->all, f, latest)))
             latest = f;
         if (f->record.state == VOLUME_STATE_RESTORED) waiting = f;
@@ -96,14 +110,14 @@ static volume_folder_t *find_current(const volume_action_t *a) {
 }
 
 static err_t act_find(volume_action_t *a, why_t *why) {
-    if (find_current(a)) text_add(a->step->answer, VOLUME_PRESENT);
+    a->step->result->present = find_current(a) != NULL;
     return ERR_OK;
 }
 
 static err_t act_undelete(volume_action_t *a, why_t *why) {
-    const volume_target_t target = {.namespace_ = text_of(a, "namespace"),
-                                    .claim = text_of(a, "claim"),
-                                    .namespace_uid = text_of(a, "namespaceUid"),
+    const volume_target_t target = {.namespace_ = a->ns,
+                                    .claim = a->claim,
+                                    .namespace_uid = a->volume->namespace_uid,
                                     .is_typed = true};
     volume_folder_t *folder = find_current(a);
     volume_restored_t done;
@@ -123,8 +137,7 @@ static err_t act_erase(volume_action_t *a, why_t *why) {
                        volume_folder_path(&a->all, own));
     err_t err = own && !own->is_in_trash ? volume_trash_put(&a->all, own, 0, why) : ERR_OK;
     for (volume_folder_t *f = a->all.at; !err && f < a->all.at + a->all.len; f++)
-        if (f->is_in_trash &&
-            volume_record_names(&f->record, text_of(a, "namespace"), text_of(a, "claim")) &&
+        if (f->is_in_trash && volume_record_names(&f->record, a->ns, a->claim) &&
             !volume_trash_give_up(&a->all, f))
             err = why_set(why, ERR_CONFLICT, "%s is in use", volume_folder_path(&a->all, f));
     return err;
@@ -174,9 +187,12 @@ static err_t act_examine(volume_action_t *a, why_t *why) {
                        "list` there may show an earlier one in the trash");
     const int64_t age_ms = clock_wall_ms() - st.st_mtime * 1000LL;
     const Replicas__Record *r = facts->is_replaced ? NULL : facts->record;
-    text_addf(a->step->answer, "%lld %lld %lld %d", (long long)(age_ms > 0 ? age_ms : 0),
-              r ? (long long)r->id : 0, r && !r->is_damaged ? (long long)r->term : 0,
-              replica_has_lost_power(facts));
+    Steps__Replica *found = a->step->report->replica =
+        msg_new(a->arena, &steps__replica__descriptor);
+    found->age_ms = age_ms > 0 ? age_ms : 0;
+    found->id = r ? r->id : 0;
+    found->term = r && !r->is_damaged ? r->term : 0;
+    found->has_lost_power = replica_has_lost_power(facts);
     return ERR_OK;
 }
 
@@ -184,10 +200,8 @@ static err_t act_examine(volume_action_t *a, why_t *why) {
 static int64_t measure(const char *path) {
     disk_use_t use;
     disk_use_begin(&use, path);
-    while (disk_use_step(&use, MEASURE_SLICE_US)) {
-        printf(RESTIC_PROGRESS "%lld files counted\n", (long long)use.files);
-        fflush(stdout);
-    }
+    while (disk_use_step(&use, MEASURE_SLICE_US))
+        node_step_progress(0, "%lld files counted", (long long)use.files);
     int64_t bytes = use.bytes;
     disk_use_done(&use);
     return bytes;
@@ -195,7 +209,7 @@ static int64_t measure(const char *path) {
 
 // A pod sees the files of a mount inside its volume, but the copy does not.
 static err_t check_no_mount(const volume_action_t *a, why_t *why) {
-    bool is_sized = volume_step_number(a->step->request, "bytes");
+    bool is_sized = a->volume->bytes;
     CLEANUP(free_charp) char *folder = realpath(path_of(a, ""), NULL);
     FILE *mounts = folder ? setmntent("/proc/self/mounts", "re") : NULL;
     if (!mounts) return ERR_OK;
@@ -217,10 +231,9 @@ static err_t act_measure(volume_action_t *a, why_t *why) {
     if (!err) err = check_no_mount(a, why);
     if (err || fs_is_missing(path_of(a, ""))) return err;
     err = volume_folders_check_own_disk(path_of(a, ""), why);
-    if (!err)
-        err = volume_folders_check_replaced(path_of(a, ""),
-                                            volume_step_number(a->step->request, "bytes"), why);
-    if (!err) text_addf(a->step->answer, "%lld", (long long)measure(path_of(a, "")));
+    if (!err) err = volume_folders_check_replaced(path_of(a, ""), a->volume->bytes, why);
+    if (!err) a->step->result->bytes = measure(path_of(a, ""));
+    a->step->result->present = !err;
     return err;
 }
 
@@ -229,15 +242,13 @@ static const char *fence_of(const volume_action_t *a) {
 }
 
 static err_t check_run(const volume_action_t *a, why_t *why) {
-    if (fs_number_after(fence_of(a), "run:") <= volume_step_number(a->step->request, "run"))
-        return ERR_OK;
-    return why_set(why, ERR_CONFLICT,
-                   "a later `troupe volume move` has the volume. If none runs, delete %s",
+    if (fs_number_after(fence_of(a), "run:") <= a->move->fence) return ERR_OK;
+    return why_set(why, ERR_CONFLICT, "a later move has the volume. If none runs, delete %s",
                    fence_of(a));
 }
 
 static err_t act_close(volume_action_t *a, why_t *why) {
-    const char *text = arena_printf(a->arena, "run: %s\n", text_of(a, "run"));
+    const char *text = arena_printf(a->arena, "run: %lld\n", (long long)a->move->fence);
     err_t err = check_run(a, why);
     return err ? err : fs_replace(fence_of(a), text, strlen(text), 0600, why);
 }
@@ -252,9 +263,8 @@ static err_t act_release(volume_action_t *a, why_t *why) {
     volume_folder_t *folder = volume_folders_find(&a->all, a->name, false);
     if (fs_is_missing(fence_of(a))) return ERR_OK;
     err_t err = check_run(a, why);
-    if (!err && folder && volume_step_number(a->step->request, "hasMoved"))
-        err = put_in_trash(a, folder, true, why);
-    if (err == ERR_UNSUPPORTED) text_addf(a->step->answer, "%s", why->text);
+    if (!err && folder && a->move->has_moved) err = put_in_trash(a, folder, true, why);
+    if (err == ERR_UNSUPPORTED) a->step->result->note = arena_strdup(a->arena, why->text);
     if (err && err != ERR_UNSUPPORTED) return err;
     return unlink(fence_of(a)) ? why_errno(why, errno, "%s", fence_of(a)) : ERR_OK;
 }
@@ -262,13 +272,13 @@ static err_t act_release(volume_action_t *a, why_t *why) {
 // ---- the node that gets it ----------------------------------------------------------------------
 static err_t act_admit(volume_action_t *a, why_t *why) {
     struct statvfs disk;
-    const bool needs_rsync = !volume_step_number(a->step->request, "isReplica");
+    const bool needs_rsync = !a->move->is_replica;
     err_t err = needs_rsync ? volume_sync_check_program(why) : ERR_OK;
     if (!err) err = volume_folders_check_disk(a->root, why);
     if (!err) err = fs_make_dirs(a->root, 0755, why);
     if (err) return err;
     if (statvfs(a->root, &disk)) return why_errno(why, errno, "%s", a->root);
-    int64_t needed = volume_step_number(a->step->request, "needed");
+    int64_t needed = a->move->needed_bytes;
     int64_t kept = (int64_t)(disk.f_blocks * disk.f_frsize) / 100 * FREE_PERCENT;
     int64_t room = (int64_t)(disk.f_bavail * disk.f_frsize) + measure(path_of(a, VOLUME_PARTIAL)) -
                    (kept < FREE_MAX_BYTES ? kept : FREE_MAX_BYTES);
@@ -276,7 +286,7 @@ static err_t act_admit(volume_action_t *a, why_t *why) {
         return why_set(why, ERR_DISK_FULL, "it needs %s, and the disk has room for %s",
                        human_bytes(a->arena, (uint64_t)needed),
                        human_bytes(a->arena, room > 0 ? (uint64_t)room : 0));
-    if (!fs_is_missing(path_of(a, ""))) text_add(a->step->answer, VOLUME_PRESENT);
+    a->step->result->present = !fs_is_missing(path_of(a, ""));
     return ERR_OK;
 }
 
@@ -284,22 +294,36 @@ static err_t act_receive(volume_action_t *a, why_t *why) {
     return volume_sync_receive(a->step, path_of(a, VOLUME_PARTIAL), why);
 }
 
-static err_t act_place(volume_action_t *a, why_t *why) {
+static volume_folder_t *find_partial(volume_action_t *a) {
+    return volume_folders_find(&a->all, arena_printf(a->arena, "%s" VOLUME_PARTIAL, a->name),
+                               false);
+}
+
+static err_t act_clear(volume_action_t *a, why_t *why) {
     volume_folder_t *earlier = volume_folders_find(&a->all, a->name, false);
-    volume_folder_t *partial =
-        volume_folders_find(&a->all, arena_printf(a->arena, "%s" VOLUME_PARTIAL, a->name), false);
-    const volume_folder_t to = {.name = a->name,
-                                .record = {.state = VOLUME_STATE_UNCLAIMED,
-                                           .namespace_ = text_of(a, "namespace"),
-                                           .claim = text_of(a, "claim"),
-                                           .is_sized =
-                                               volume_step_number(a->step->request, "bytes")}};
-    if (!partial) return why_set(why, ERR_NOT_FOUND, "%s is missing", path_of(a, VOLUME_PARTIAL));
+    if (!find_partial(a))
+        return why_set(why, ERR_NOT_FOUND, "%s is missing", path_of(a, VOLUME_PARTIAL));
     if (earlier && earlier->record.state == VOLUME_STATE_BOUND)
         return why_set(why, ERR_CONFLICT, "%s is the volume of a claim", path_of(a, ""));
-    err_t err = earlier ? put_in_trash(a, earlier, false, why) : ERR_OK;
+    const err_t err = earlier ? put_in_trash(a, earlier, false, why) : ERR_OK;
     (void)unlink(fence_of(a)); // a move away from here may have left it
-    return err ? err : volume_folder_move(&a->all, partial, &to, why);
+    return err;
+}
+
+// After act_clear, a folder of that name is from an earlier attempt of this step.
+static err_t act_place(volume_action_t *a, why_t *why) {
+    const bool is_placed = volume_folders_find(&a->all, a->name, false);
+    volume_folder_t *partial = find_partial(a);
+    const volume_folder_t to = {.name = a->name,
+                                .record = {.state = VOLUME_STATE_UNCLAIMED,
+                                           .namespace_ = a->ns,
+                                           .claim = a->claim,
+                                           .is_sized = a->volume->bytes}};
+    if (partial && !is_placed) return volume_folder_move(&a->all, partial, &to, why);
+    if (!partial && is_placed) return fs_sync_disk(a->root, why);
+    return why_set(why, ERR_CONFLICT,
+                   partial ? "%s has appeared meanwhile" : "%s" VOLUME_PARTIAL " is missing",
+                   path_of(a, ""));
 }
 
 // A folder that has never been a volume here has no UID in its record.
@@ -313,41 +337,77 @@ static err_t discard_placed(volume_action_t *a, why_t *why) {
 
 static err_t act_drop(volume_action_t *a, why_t *why) {
     err_t err = tree_remove(path_of(a, VOLUME_PARTIAL), TREE_MOUNTS_STAY, why);
-    return err || !*text_of(a, "isLeft") ? err : run_locked(a, discard_placed, why);
+    return err || !a->move->is_left ? err : run_locked(a, discard_placed, why);
 }
 
 // ---- the step -----------------------------------------------------------------------------------
-err_t volume_action_run(const volume_step_t *step, why_t *why) {
-    static const struct {
-        const char *name;
-        err_t (*run)(volume_action_t *a, why_t *why);
-        bool has_folder, locks;
-    } actions[] = {{VOLUME_LIST, act_list, .locks = true},
-                   {VOLUME_FIND, act_find, .locks = true},
-                   {VOLUME_UNDELETE, act_undelete, .locks = true},
-                   {VOLUME_ERASE, act_erase, .locks = true},
-                   {VOLUME_EXAMINE, act_examine, .has_folder = true, .locks = true},
-                   {VOLUME_MEASURE, act_measure, .has_folder = true},
-                   {VOLUME_CLOSE, act_close, .has_folder = true, .locks = true},
-                   {VOLUME_SEND, act_send, .has_folder = true},
-                   {VOLUME_RELEASE, act_release, .has_folder = true, .locks = true},
-                   {VOLUME_ADMIT, act_admit, .has_folder = true},
-                   {VOLUME_RECEIVE, act_receive, .has_folder = true},
-                   {VOLUME_PLACE, act_place, .has_folder = true, .locks = true},
-                   {VOLUME_DROP, act_drop, .has_folder = true}};
+static err_t act_copy(volume_action_t *a, why_t *why) { return volume_step_copy(a->step, why); }
+static err_t act_fetch(volume_action_t *a, why_t *why) { return volume_step_fetch(a->step, why); }
+
+enum {
+    NEEDS_CLAIM = 1,
+    NEEDS_FOLDER = 2,
+    NEEDS_MOVE = 4,
+    NEEDS_FENCE = 8,
+    NEEDS_ACCESS = 16,
+    NEEDS_FETCH = 32,
+    LOCKS = 64
+};
+enum { OF_MOVE = NEEDS_CLAIM | NEEDS_FOLDER | NEEDS_MOVE };
+
+static const struct {
+    err_t (*run)(volume_action_t *a, why_t *why);
+    unsigned needs;
+} actions[] = {
+    [STEPS__STEP__ACTION__COPY_VOLUMES] = {act_copy, NEEDS_FOLDER | NEEDS_ACCESS},
+    [STEPS__STEP__ACTION__FETCH_VOLUME] = {act_fetch, NEEDS_FOLDER | NEEDS_ACCESS | NEEDS_FETCH},
+    [STEPS__STEP__ACTION__FIND_DELETED] = {act_find, NEEDS_CLAIM | LOCKS},
+    [STEPS__STEP__ACTION__UNDELETE] = {act_undelete, NEEDS_CLAIM | LOCKS},
+    [STEPS__STEP__ACTION__ERASE] = {act_erase, NEEDS_CLAIM | LOCKS},
+    [STEPS__STEP__ACTION__EXAMINE_REPLICA] = {act_examine, NEEDS_FOLDER | LOCKS},
+    [STEPS__STEP__ACTION__MEASURE] = {act_measure, OF_MOVE},
+    [STEPS__STEP__ACTION__FENCE] = {act_close, OF_MOVE | NEEDS_FENCE | LOCKS},
+    [STEPS__STEP__ACTION__SEND] = {act_send, OF_MOVE | NEEDS_FENCE},
+    [STEPS__STEP__ACTION__RELEASE] = {act_release, OF_MOVE | NEEDS_FENCE | LOCKS},
+    [STEPS__STEP__ACTION__ADMIT] = {act_admit, OF_MOVE},
+    [STEPS__STEP__ACTION__RECEIVE] = {act_receive, OF_MOVE},
+    [STEPS__STEP__ACTION__CLEAR] = {act_clear, OF_MOVE | LOCKS},
+    [STEPS__STEP__ACTION__PLACE] = {act_place, OF_MOVE | LOCKS},
+    [STEPS__STEP__ACTION__DROP] = {act_drop, OF_MOVE},
+    [STEPS__STEP__ACTION__LIST_FOLDERS] = {act_list, LOCKS},
+};
+
+// Returns the needs that the request meets.
+static unsigned find_fields(const Steps__Step *s) {
+    unsigned has = LOCKS | (s->n_volumes ? NEEDS_FOLDER : 0);
+    for (size_t i = 0; i < s->n_volumes; i++) {
+        const char *name = s->volumes[i]->folder;
+        if (!*name || *name == '.' || strchr(name, '/')) has &= ~(unsigned)NEEDS_FOLDER;
+    }
+    if (s->n_volumes == 1 && strchr(s->volumes[0]->claim, '/')) has |= NEEDS_CLAIM;
+    if (s->move) has |= NEEDS_MOVE | (s->move->fence > 0 ? NEEDS_FENCE : 0);
+    if (s->access && *s->access->location && s->access->n_passwords == s->n_volumes)
+        has |= NEEDS_ACCESS;
+    return has | (s->fetch ? NEEDS_FETCH : 0);
+}
+
+err_t volume_action_run(const node_step_t *step, why_t *why) {
+    const Steps__Step *s = step->request;
+    if ((size_t)s->action >= LENGTH_OF(actions) || !actions[s->action].run)
+        return why_set(why, ERR_UNHANDLED, "this release has no step %d", (int)s->action);
+    const unsigned needs = actions[s->action].needs;
+    if (needs & ~find_fields(s)) return why_set(why, ERR_MALFORMED, "the step lacks a field");
+    char *claim = arena_strdup(step->arena, s->n_volumes ? s->volumes[0]->claim : "");
     volume_action_t a = {.step = step,
                          .arena = step->arena,
                          .root = arena_printf(step->arena, "%s/" VOLUMES_FOLDER, step->vars->data),
-                         .name = or_empty(node_get_str(step->request, "folder"))};
-    bool is_name = *a.name && *a.name != '.' && !strchr(a.name, '/');
-    for (size_t i = 0; i < LENGTH_OF(actions); i++) {
-        if (!streq(actions[i].name, text_of(&a, "action")) || actions[i].has_folder != is_name)
-            continue;
-        err_t err =
-            actions[i].locks ? run_locked(&a, actions[i].run, why) : actions[i].run(&a, why);
-        volume_changed_notify(step->vars);
-        (void)fputs(text_of(&a, "separator"), stdout);
-        return err;
-    }
-    return why_set(why, ERR_UNSUPPORTED, "this machine cannot do \"%s\"", text_of(&a, "action"));
+                         .name = s->n_volumes ? s->volumes[0]->folder : "",
+                         .ns = strsep(&claim, "/"),
+                         .volume = s->n_volumes ? s->volumes[0] : NULL,
+                         .move = s->move};
+    a.claim = or_empty(claim);
+    const err_t err = needs & LOCKS ? run_locked(&a, actions[s->action].run, why)
+                                    : actions[s->action].run(&a, why);
+    if (!(needs & NEEDS_ACCESS)) volume_changed_notify(step->vars);
+    return err;
 }

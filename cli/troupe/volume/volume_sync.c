@@ -17,7 +17,6 @@
 #include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/mount.h>
-#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -42,21 +41,20 @@ err_t volume_sync_check_program(why_t *why) {
 }
 
 // ---- both sides ---------------------------------------------------------------------------------
-static err_t show_volume(const volume_step_t *step, const char *folder, int64_t new_bytes,
+static err_t show_volume(const node_step_t *step, const char *folder, int64_t new_bytes,
                          why_t *why) {
     err_t err = volume_stage_lock(step->arena, step->vars, why);
     if (!err) err = volume_stage_enter(step->arena, step->vars, why);
-    if (!err && volume_step_number(step->request, "bytes"))
+    if (!err && step->request->volumes[0]->bytes)
         err = volume_stage_mount_sized(step->arena, folder, new_bytes, &folder, why);
     return err ? err : volume_stage_show(folder, why);
 }
 
 // The children of rsync end with it, since they lose their connections.
 static pid_t start_rsync(const char *const *argv, int output_fd, int errors_fd) {
-    pid_t pid = fork();
+    pid_t pid = spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL}, NULL);
     if (pid) return pid;
     CLEANUP(free_charp) char *program = program_find("rsync");
-    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     (void)!fs_write("/proc/self/oom_score_adj", "1000", strlen("1000"), NULL);
     (void)dup2(output_fd, STDOUT_FILENO);
     (void)dup2(errors_fd, STDERR_FILENO);
@@ -96,9 +94,8 @@ static void copy_bytes(int from, int to) {
 static void relay(int listener) {
     if (poll(&(struct pollfd){.fd = listener, .events = POLLIN}, 1, CONNECT_MS) <= 0) return;
     CLEANUP(close_fdp) int connection = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
-    pid_t reader = fork();
+    pid_t reader = spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL}, NULL);
     if (!reader) {
-        (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
         copy_bytes(STDIN_FILENO, connection);
         _exit(shutdown(connection, SHUT_WR));
     }
@@ -108,10 +105,10 @@ static void relay(int listener) {
     (void)spawn_wait(reader);
 }
 
-static err_t check_closed(const volume_step_t *step, const char *folder, const char *fence,
+static err_t check_closed(const node_step_t *step, const char *folder, const char *fence,
                           why_t *why) {
-    if (fs_number_after(fence, "run:") != volume_step_number(step->request, "run"))
-        return why_set(why, ERR_CONFLICT, "another `troupe volume move` has the volume");
+    if (fs_number_after(fence, "run:") != step->request->move->fence)
+        return why_set(why, ERR_CONFLICT, "another move has the volume");
     pid_t user;
     for (int64_t end_ms = clock_monotonic_ms() + UNUSED_MS; (user = volume_user(folder));)
         if (!wait_until(end_ms, POLL_MS))
@@ -120,9 +117,10 @@ static err_t check_closed(const volume_step_t *step, const char *folder, const c
 }
 
 // Without --inplace, a sized volume would need room for a second copy of its largest file.
-static err_t run_sender(const volume_step_t *step, const char *pass, why_t *why) {
+static err_t run_sender(const node_step_t *step, why_t *why) {
+    const Steps__Move__Pass pass = step->request->move->pass;
     static const char contents[] = VOLUME_STAGE "/";
-    bool is_check = streq(pass, VOLUME_PASS_CHECK);
+    bool is_check = pass == STEPS__MOVE__PASS__CHECK;
     const char *const argv[] = {"rsync",
                                 "--archive",
                                 "--hard-links",
@@ -150,25 +148,23 @@ static err_t run_sender(const volume_step_t *step, const char *pass, why_t *why)
     relay(listener);
     close_fdp(&listener);
     int code = spawn_wait(pid);
-    if (streq(pass, VOLUME_PASS_LIVE) && (code == EXIT_INCOMPLETE || code == EXIT_VANISHED))
+    if (pass == STEPS__MOVE__PASS__LIVE && (code == EXIT_INCOMPLETE || code == EXIT_VANISHED))
         return ERR_OK;
-    if (!code && is_check && !lseek(changes, 0, SEEK_END)) text_add(step->answer, VOLUME_IS_EQUAL);
+    step->result->equal = !code && is_check && !lseek(changes, 0, SEEK_END);
     return code ? explain(code, errors, why) : ERR_OK;
 }
 
-err_t volume_sync_send(const volume_step_t *step, const char *folder, const char *fence,
-                       why_t *why) {
-    const char *pass = or_empty(node_get_str(step->request, "pass"));
-    bool is_live = streq(pass, VOLUME_PASS_LIVE);
+err_t volume_sync_send(const node_step_t *step, const char *folder, const char *fence, why_t *why) {
+    bool is_live = step->request->move->pass == STEPS__MOVE__PASS__LIVE;
     err_t err = is_live ? ERR_OK : check_closed(step, folder, fence, why);
     if (!err) err = show_volume(step, folder, 0, why);
-    if (!err) err = run_sender(step, pass, why);
+    if (!err) err = run_sender(step, why);
     (void)!volume_stage_show(NULL, NULL);
     return err || is_live ? err : check_closed(step, folder, fence, why);
 }
 
 // ---- receiving ----------------------------------------------------------------------------------
-static err_t run_receiver(const volume_step_t *step, why_t *why) {
+static err_t run_receiver(const node_step_t *step, why_t *why) {
     static const char *const argv[] = {"rsync", "--server", "--daemon", "--config=rsyncd.conf",
                                        ".",     NULL};
     const char *settings = arena_printf(step->arena, DAEMON_SETTINGS, VOLUME_STAGE);
@@ -184,13 +180,13 @@ static err_t run_receiver(const volume_step_t *step, why_t *why) {
     return syncfs(files) ? why_errno(why, errno, "write the volume to its disk") : ERR_OK;
 }
 
-err_t volume_sync_receive(const volume_step_t *step, const char *folder, why_t *why) {
-    int64_t bytes = volume_step_number(step->request, "bytes");
+err_t volume_sync_receive(const node_step_t *step, const char *folder, why_t *why) {
+    int64_t bytes = step->request->volumes[0]->bytes;
     const char *image_mount = arena_printf(step->arena, "%s/" SIZED_VOLUME_MOUNT, folder);
     err_t err = fs_make_dirs(folder, 0755, why);
     if (!err) err = show_volume(step, folder, bytes, why);
     if (err) return err;
-    if (streq(or_empty(node_get_str(step->request, "pass")), VOLUME_PASS_LINKS))
+    if (step->request->move->pass == STEPS__MOVE__PASS__LINKS)
         err = volume_stage_delete_linked(why);
     if (!err) err = run_receiver(step, why);
     (void)!volume_stage_show(NULL, NULL);

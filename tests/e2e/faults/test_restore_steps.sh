@@ -35,17 +35,11 @@ await 30 t m1 backup && await 30 t m1 backup "$WORK/saved" || exit 1
 
 # ---- backup: the former file stays until the new one is whole
 is_sound() { troupe m1 snapshot status "$1"; }
-next_second() { local now=$EPOCHSECONDS; while [ "$EPOCHSECONDS" = "$now" ]; do wait_s 0.05; done; } # for a new name
-folder_is_written() {
-    is_sound "$(readlink "$DATA/last-backup")" && on m1 "$@" && is_sound "$(readlink "$DATA/last-backup")" &&
-        says '^1$' eval "ls -A $DATA/backups | wc -l"
-}
 file_is_written() { is_sound "$WORK/saved" && on m1 "$@" && is_sound "$WORK/saved" && ! compgen -G "$WORK/saved?*"; }
 opens() { t m1 restore "$WORK/sealed.backup" -i "$WORK/age.key" --dry-run; }
 sealed_file_is_written() {
     says 'still runs' opens && on m1 "$@" && says 'still runs' opens && ! compgen -G "$WORK/sealed.backup?*" && ! compgen -G "$DATA/backup.*"
 }
-steps "backup" next_second folder_is_written m1 backup
 steps "backup FILE" true file_is_written m1 backup "$WORK/saved"
 age-keygen -o "$WORK/age.key" 2> /dev/null
 echo "{kind: Backup, interval: 0s, recipients: [$(age-keygen -y "$WORK/age.key")]}" > "$WORK/m1/config/backup.yaml"

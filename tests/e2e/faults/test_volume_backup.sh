@@ -17,6 +17,8 @@ done
 exec $(command -v restic) "\$@"
 END
 chmod +x "$WORK/bin/restic"; PATH=$WORK/bin:$PATH
+tools=$("$here/tests/fetch_kubectl" 33) || { skip "backups" "kubectl cannot be downloaded"; exit 0; }
+kubectl() { on m1 "$tools/kubectl" --kubeconfig "$WORK/m1/config/admin.conf" "$@" 2>&1; }
 lab_cluster 2
 t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST WORD…
 settings() { echo "{backupInterval: 0s, backupKeep: 9, backupLocation: $WORK/nas, ${1:-}}" > "$WORK/m1/config/config.yaml"; }
@@ -90,23 +92,13 @@ ctl delete pv "$VOLUME" --wait=false > /dev/null # it stays in use
 echo 'RESTIC_PASSWORD="$(cat password)"' > "$WORK/m1/config/backup.env"
 check_text "a command is not taken for the password" 'backup.env:1: no shell reads' "$(t m1 backup)"
 echo "export RESTIC_PASSWORD='open sesame'" > "$WORK/m1/config/backup.env"
-turn() { ctl apply -n kube-system -f - <<< "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: troupe-backup}, spec: {holderIdentity: $1}}"; } # MASTER
-ctl create -n kube-system -f - > /dev/null <<< '{apiVersion: v1, kind: ResourceQuota, metadata: {name: no-turn}, spec: {hard: {count/leases.coordination.k8s.io: "0"}}}'
-is_turn_refused() { ! turn m1 || { ctl delete lease -n kube-system troupe-backup; false; }; }; await 30 is_turn_refused
-mv "$WORK/nas" "$WORK/nas.away" # so that both backups end early
-check_text "the only master goes on without the Lease" "without the Lease.*no-turn.*not in backupLocation: .*$WORK/nas" "$(t m1 backup | tr '\n' ' ')"
-member() { troupe m1 member "$1" m9 --yes --data "$WORK/m1/data" --run-dir "$WORK/m1/run"; } # VERB
-await 30 member add
-check_text "one of two does not" 'not in backupLocation: take the Lease.*no-turn' "$(t m1 backup)"
-await 30 member remove; mv "$WORK/nas.away" "$WORK/nas"
-ctl delete resourcequota -n kube-system no-turn > /dev/null
-await 30 turn m9; echo "$VOLUME" > "$WORK/visit"
+lease() { ctl apply -n kube-system -f - > /dev/null <<< "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: troupe-backup}, spec: {holderIdentity: '$1'}}"; } # MASTER
+lease m9; echo "$VOLUME" > "$WORK/visit"
 t m1 backup > "$WORK/backup.out" & JOBS+=($!)
-check "a backup waits for that of another master" until_true 30 grep 'Waiting for the backup of m9' "$WORK/backup.out"
+check "a backup waits for that of a master of release 0.3" until_true 30 grep 'Waiting for the backup of m9' "$WORK/backup.out"
 check_empty "and writes nothing meanwhile" ls "$WORK/nas"
-turn m1 > /dev/null; wait "${JOBS[-1]}"
+lease ''; wait "${JOBS[-1]}"
 check_text "both claims of the pod are copied" 'shop/[ab]: copied, frozen for.*shop/[ab]: copied.*verified' "$(xargs < "$WORK/backup.out")"
-check_empty "and the next master need not wait" ctl get lease -n kube-system troupe-backup -o 'jsonpath={.spec.holderIdentity}'
 check_text "status says how old and how near the copies are" '2 in a backup, at most .* old; copies on their volume.s own machine: 2$' "$(t m1 status)"
 echo 'backupKeep: 9' > "$WORK/m1/config/config.yaml"
 check_text "status warns on a master without the location" 'this master has no backupLocation' "$(t m1 status)"
@@ -139,13 +131,13 @@ settings
 hang() { rm -f "$WORK/hangs"; t m1 backup > /dev/null & JOBS+=($!); await 180 test -e "$WORK/hangs"; } # restic has a low priority
 lines() { wc -l < "$WORK/w1/data/volumes/$VOLUME/lines"; }
 has_thawed() { [ "$(lines)" -gt "$frozen_at" ]; }
-hang; frozen_at=$(lines); on w1 pkill -KILL -x 'troupe.*|exe'
+hang; frozen_at=$(lines); rm "$WORK/hangs"; on w1 pkill -KILL -x 'troupe.*|exe'
 check "the pod thaws when Troupe is killed" until_true 10 has_thawed
-await 30 t w1 up -d; await 60 writes; wait "${JOBS[-1]}"
-check "a copy whose connection broke is due again" test -e "$WORK/m1/data/last-backup.hook-due"
-hang; frozen_at=$(lines); on w1 pkill -KILL -f 'upgrade-step'
-check "and when its guard is killed, too" until_true 10 has_thawed
-rm "$WORK/hang"
+await 30 t w1 up -d
+check "the backup goes on when the node is back" until_true 180 test -e "$WORK/hangs"
+frozen_at=$(lines); on w1 pkill -KILL -f 'node-step'
+check "the pod thaws when the guard of its freeze is killed, too" until_true 10 has_thawed
+rm "$WORK/hang"; wait "${JOBS[-1]}"
 check_text "no probe has killed it" '^0$' "$(ctl get pods -n shop -o 'jsonpath={.items[*].status.containerStatuses[*].restartCount}')"
 
 POD=$(ctl get pods -n shop -o name)
@@ -161,10 +153,27 @@ with open(folder / "mapped", "r+b") as file, mmap.mmap(file.fileno(), 0) as page
         time.sleep(0.01)
     page[:] = b"final"
 END
-check_text "a pod with commands is not frozen" 'copied, frozen for 0 ms' "$(t m1 backup)"
+ctl create -f - > /dev/null << 'Y'
+{kind: ValidatingAdmissionPolicy, apiVersion: admissionregistration.k8s.io/v1, metadata: {name: refuse}, spec: {
+ matchConstraints: {resourceRules: [{apiGroups: [troupe.io], apiVersions: [v1], operations: [CREATE], resources: [backups]}]},
+ validations: [{expression: 'false', message: no writes}]}}
+---
+{kind: ValidatingAdmissionPolicyBinding, apiVersion: admissionregistration.k8s.io/v1, metadata: {name: refuse},
+ spec: {policyName: refuse, validationActions: [Deny]}}
+Y
+is_refused() { ! kubectl create --dry-run=server -f - <<< '{apiVersion: troupe.io/v1, kind: Backup, metadata: {name: x}}'; }; await 30 is_refused
+said=$(t m1 backup | tr '\n' ' '); ctl delete validatingadmissionpolicybinding refuse > /dev/null
+check_text "a backup is made although its object is refused" 'makes the backup itself.*no writes.*shop/a: copied.*verified' "$said"
+check_text "a pod with commands is not frozen" 'copied, frozen for 0 ms' "$said"
 check "and its second command runs" in_pod 'grep -x later /a/word'
 check_text "only whole copies are left" '^2 2$' "$(snapshots | jq length) $(snapshots --tag whole | jq length)"
-wait "$mapper"; echo "$WORK/w1/data/volumes/$VOLUME/scribbled" > "$WORK/scribble"; t m1 backup > /dev/null; rm "$WORK/scribble"
+wait "$mapper"; echo "$WORK/w1/data/volumes/$VOLUME/scribbled" > "$WORK/scribble"
+kubectl apply -f - > /dev/null <<< '{apiVersion: troupe.io/v1, kind: Backup, metadata: {name: by-hand}}'
+check "an object makes a backup" kubectl wait --for=condition=Complete backup/by-hand --timeout=300s
+rm "$WORK/scribble"
+check "it has no password" prints_no_line "sesame|$RESTIC_PASSWORD" kubectl get backup by-hand -o yaml
+kubectl get backup by-hand -o json | jq 'del(.status) | .metadata |= {name: "copy", annotations}' | kubectl create -f - > /dev/null
+check "its copy does not run" kubectl wait --for=jsonpath='{.status.phase}'=Abandoned backup/copy --timeout=60s
 check_text "status names a copy whose files have changed meanwhile" 'NOT of one moment: shop/' "$(t m1 status)"
 check_text "the next backup has the last write to a mapped file" '^final$' "$(restic --no-cache -r "$WORK/nas/volumes/$VOLUME" dump latest /data/mapped)"
 future() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" "$@" > /dev/null; }
@@ -172,17 +181,20 @@ future backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/outs
 check_text "a copy from a wrong clock is named" 'copy of 209[89]-.* in the future' "$(t m1 backup)"
 future forget latest
 ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=touch /tmp/begun; sleep 3; touch /tmp/locked' 'troupe.io/after-backup=rm /tmp/locked && rm /tmp/begun' > /dev/null
-on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe backup --data $WORK/m1/data" > /dev/null 2>&1 & JOBS+=($!)
-await 60 in_pod 'test -e /tmp/begun'; on m1 kill "$(< "$WORK/pid")"
-check "the second command also runs after an interruption, when the first one has ended" until_true 20 in_pod 'test ! -e /tmp/begun'
-check_text "status counts that backup as failed" 'last backup failed: it was interrupted' "$(t m1 status)"
+signal_backup() { # SIGNAL
+    on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe backup --data $WORK/m1/data" > /dev/null 2>&1 & JOBS+=($!)
+    await 60 in_pod 'test -e /tmp/begun'; on m1 kill "-$1" "$(< "$WORK/pid")"; wait "${JOBS[-1]}"
+}
+signal_backup TERM
+check "the second command also runs after an interruption, when the first one has ended" in_pod 'test ! -e /tmp/begun'
+check_text "status counts that backup as failed" 'last backup failed: it was given up' "$(t m1 status)"
 failed_metric() { troupe m1 metrics --data "$WORK/m1/data" --run-dir "$WORK/m1/run" | sed -n 's/^troupe_backup_failed.* //p'; }
 check_text "so does the metric" '^1$' "$(failed_metric)"
-check "the rest of it is due" test -e "$WORK/m1/data/last-backup.hook-due"
-ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=echo second > /a/word' 'troupe.io/after-backup=echo later > /a/word; touch /tmp/again' > /dev/null
-sed -i 's/backupInterval: 0s/backupInterval: 9h/' "$WORK/m1/config/config.yaml"; await 60 t m1 backup --scheduled --repeat-hook; settings
-check "the schedule copies its volumes, also those with a recent copy" in_pod 'test -e /tmp/again'
-check_text "which ends the failure" '^0$' "$(failed_metric)"
+ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=touch /tmp/begun; sleep 3; echo second > /a/word' 'troupe.io/after-backup=echo later > /a/word; touch /tmp/again' > /dev/null
+signal_backup HUP; troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; await 30 t m1 up -d
+check "a backup goes on after a hangup and a restart of its master" until_true 300 in_pod 'test -e /tmp/again'
+is_good() { [ "$(failed_metric)" = 0 ]; }
+check "which ends the failure" until_true 60 is_good
 
 # ---- restores in the running cluster ----------------------------------------------------------------------------------
 check_text "a claim in use is not overwritten" 'uses the claim' "$(t m1 restore --only shop/a --yes)"
@@ -241,6 +253,7 @@ check "an empty worker joins under the old name" t w3 join $(join_line < "$WORK/
 check "the restore fetches its volumes" until_true 90 grep -c 'shop/b: restored on w1' "$WORK/restore.out"
 check "and advises a backup only at its end" until_true 60 sh -c "tail -n 1 $WORK/restore.out | grep 'sudo troupe backup$'"
 check "the pod goes on with them" until_true 120 is_whole first
+check_text "the backup that has written the file does not go on" 'Abandoned' "$(ctl get backups)"
 check_text "a second fetch overwrites nothing" 'shop/a: w1 has its folder' "$(t new restore --volumes)"
 check_text "a restored cluster sends no scheduled backup to the location" 'not in backupLocation.*trial' "$(t new backup --scheduled)"
 echo "RESTIC_PASSWORD=$RESTIC_PASSWORD" > "$WORK/new/config/backup.env"

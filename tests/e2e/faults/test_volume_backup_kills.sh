@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Backups and restores of volumes are killed ever later, and meet full disks.
+# Restores of volumes are killed ever later. They and backups meet full disks.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 # shellcheck source=tests/e2e/ledger.sh
@@ -10,10 +10,9 @@ ledger_up
 in_pod 'head -c 9000000 /dev/urandom > /a/big'
 echo "{backupInterval: 0s, backupKeep: 2, backupLocation: $WORK/nas}" > "$WORK/m1/config/config.yaml"
 echo RESTIC_PASSWORD=sesame > "$WORK/m1/config/backup.env"
-pod_writes() { until_true 30 ledger_write; }
 delete_namespace() { ctl delete namespace shop --timeout=90s > /dev/null; await 60 prints_no_line '^pvc-' ctl get pv; }
 
-KILL_DENSITY=6 t_killed "a backup, whose pod writes on after each kill," pod_writes backup
+check "a backup" t m1 backup
 delete_namespace
 KILL_DENSITY=6 t_killed "a restore" true restore --only shop --yes
 check "the pod has every row" until_true 90 ledger_is_whole

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# `troupe volume move` under writes: what it keeps and refuses, its failures, and kills.
+# Moves of volumes under writes, by the verb and by kubectl: what they keep and refuse, failures, kills, a hangup.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 # shellcheck source=tests/e2e/ledger.sh
@@ -12,6 +12,8 @@ case "\$*" in *--checksum*) [ ! -e $WORK/before-check ] || . $WORK/before-check 
 exec $(command -v rsync) "\$@"
 END
 chmod +x "$WORK/bin/rsync"; PATH=$WORK/bin:$PATH
+tools=$("$here/tests/fetch_kubectl" 33) || { skip "moves" "kubectl cannot be downloaded"; exit 0; }
+kubectl() { on m1 "$tools/kubectl" --kubeconfig "$WORK/m1/config/admin.conf" "$@" 2>&1; }
 lab_cluster 2
 ledger_up
 echo outside > "$WORK/outside"
@@ -42,6 +44,10 @@ ctl delete -n shop deployment media --cascade=foreground > /dev/null
 ctl cordon w2 > /dev/null
 check_text "a node that the pod cannot use" 'ledger-0 does not tolerate' "$(t m1 volume move shop/a w2 --yes)"
 ctl uncordon w2 > /dev/null
+move() { kubectl apply -f - <<< "{apiVersion: troupe.io/v1, kind: VolumeMove, metadata: {name: $1}, spec: {namespace: shop, claim: a, node: $2}}"; } # NAME NODE
+move nowhere w9 > /dev/null
+check "an object fails for the same reasons" kubectl wait --for=condition=Failed volumemove/nowhere --timeout=60s
+check_text "and has the problem" '^MoveFailed .*no node w9' "$(kubectl get volumemove nowhere -o 'jsonpath={.status.problems[0].id} {.status.problems[0].message}')"
 on w1 sh -c 'mkdir "$0"; mount -t tmpfs none "$0"' "$WORK/w1/data/volumes/$VOLUME/disk"
 check_text "a mount inside the volume" 'disk would not move' "$(t m1 volume move shop/a w2 --yes)"
 on w1 sh -c 'umount "$0"; rmdir "$0"' "$WORK/w1/data/volumes/$VOLUME/disk"
@@ -57,9 +63,13 @@ echo "echo \$\$ > data/word" > "$WORK/before-check"
 check_text "a copy that keeps differing is not used" 'shop/a: stays on w1.*keeps differing' "$(t m1 volume move shop/a w2 --yes | tr '\n' ' ')"
 check "and the pod goes on where it was" until_true 60 runs_on w1
 echo "touch $WORK/hangs; exec sleep 600" > "$WORK/before-check"
-on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe volume move shop/a w2 --yes --data $WORK/m1/data" > "$WORK/move.out" 2>&1 & mover=$!
-JOBS+=("$mover")
-await 60 test -e "$WORK/hangs"
+begin_move() { # NODE
+    rm -f "$WORK/hangs"
+    on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe volume move shop/a $1 --yes --data $WORK/m1/data" > "$WORK/move.out" 2>&1 & mover=$!
+    JOBS+=("$mover")
+    await 60 test -e "$WORK/hangs"
+}
+begin_move w2
 check "a new pod waits during the last copy" until_true 30 sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock events -n shop | grep 'moves to another node'"
 check_text "status names the move" 'troupe volume move shop/a w2' "$(t m1 status)"
 check "and takes its unfinished copy for no lost volume" prints_no_line 'partial .claim' t m1 status
@@ -93,11 +103,23 @@ check_text "and the link that has ended" '^new old$' "$(in_pod 'cat /a/state /a/
 check_text "the old copy is in the trash" "trash/$VOLUME +shop/a" "$(t w1 volume list)"
 
 # ---- kills --------------------------------------------------------------------------------------------------------
-# Every other time, the move is given up before the next run.
-give_up() { ((KILLS % 2 == 0)) || { until_true 30 t m1 volume move shop/a w2 --yes && until_true 60 runs_on w2; }; }
-t_killed "a move" give_up volume move shop/a w1 --yes
-check "with every confirmed row" until_true 60 runs_on w1
-check "and leaves nothing" until_true 30 is_tidy
+# The verb loses its terminal while the pod is stopped. Then each part is killed in turn, while the comparison hangs.
+echo "touch $WORK/hangs; exec sleep 600" > "$WORK/before-check"
+begin_move w1
+on m1 kill -HUP "$(< "$WORK/pid")"; wait "$mover"
+move back w2 > /dev/null
+is_waiting() { grep 'waits for volumemove.troupe.io/command-' <<< "$(kubectl get volumemove back)"; }
+check "a second move waits for the first" until_true 30 is_waiting
+check "and can be deleted meanwhile" kubectl delete volumemove back --timeout=60s
+goes_on() { rm -f "$WORK/hangs"; "$@" && until_true 90 test -e "$WORK/hangs"; } # COMMAND…
+restart() { troupe "$1" down --run-dir "$WORK/$1/run" && t "$1" up -d; } # HOST
+check "the move goes on after a kill of the controllers" goes_on ctl chaos kill controllers/m1
+check "of the old node's kubelet" goes_on ctl chaos kill kubelet/w2
+check "of all processes of the new node" goes_on kill_actors w1
+check "and after a restart of the master" goes_on restart m1
+rm "$WORK/before-check"; ctl chaos kill apiserver/m1 > /dev/null 2>&1
+check "and ends" until_true 90 runs_on w1
+check "it leaves nothing" until_true 30 is_tidy
 
 # ---- a full disk; a restore ---------------------------------------------------------------------------------------
 ctl taint node m1 node-role.kubernetes.io/control-plane- > /dev/null
@@ -107,7 +129,8 @@ check_text "a node without room is refused" 'node m1: it needs .* MiB, and the d
 for record in "$WORK"/m1/{config/data-folders/*,data/in-use}; do await 90 grep '^disk .*/volumes$' "$record"; done
 on m1 umount "$WORK/m1/data/volumes"; sed -i '/^disk /d' "$WORK"/m1/{config/data-folders/*,data/in-use}
 t m1 backup "$WORK/before.backup" > /dev/null
-check "the claims move once more" t m1 volume move shop/a w2 --yes
+move again w2 > /dev/null
+check "an object moves the claims once more" kubectl wait --for=condition=Complete volumemove/again --timeout=120s
 await 60 runs_on w2; await 30 ledger_write; kill "$writer"
 check "the cluster goes back to before that move" t m1 restore "$WORK/before.backup" --yes
 mkdir "$WORK/nas"

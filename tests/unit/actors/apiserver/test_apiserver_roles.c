@@ -7,6 +7,7 @@
 #include "tests/support/api_rig.h"
 #include "tests/support/leaks.h"
 #include "troupe/chaos.pb-c.h"
+#include "troupe/steps.pb-c.h"
 #include "troupe/upgrade.pb-c.h"
 
 #define POD(name)                                        \
@@ -446,6 +447,7 @@ static void ignore(actor_t *me, const message_t *msg, const void *body) {}
 static const handler_t chatty_rows[] = {{&api__pod_logs__descriptor, chatty_on_logs},
                                         {&api__pod_exec__descriptor, chatty_on_exec},
                                         {&upgrade__upgrade_step__descriptor, chatty_on_exec},
+                                        {&steps__step__descriptor, chatty_on_exec},
                                         {&api__exec_input__descriptor, chatty_on_input},
                                         {&actor__stream_gone__descriptor, ignore},
                                         {NULL}};
@@ -573,8 +575,16 @@ Test(apiserver_roles, only_an_administrator_sends_a_step_of_an_upgrade)
     const struct {
         const char *role;
         Api__Identity *as;
-        bool is_allowed;
-    } rows[] = {{"cli", NULL, true}, {"cli", &ann, false}, {"gateway"}, {"controllers"}};
+        bool is_allowed, is_typed;
+    } rows[] = {{"cli", NULL, true},
+                {"cli", &ann, false},
+                {"gateway"},
+                {"controllers"},
+                {"cli", NULL, true, true},
+                {"cli", &ann, false, true},
+                {"gateway", NULL, false, true},
+                {"kubelet", NULL, false, true},
+                {"controllers", NULL, true, true}};
     actor_def_t readers[LENGTH_OF(rows)];
     reader_args_t args[LENGTH_OF(rows)];
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
@@ -582,9 +592,12 @@ Test(apiserver_roles, only_an_administrator_sends_a_step_of_an_upgrade)
         const Upgrade__UpgradeStep step = {.base.descriptor = &upgrade__upgrade_step__descriptor,
                                            .node = "n1",
                                            .as = rows[i].as};
+        Steps__Step typed = STEPS__STEP__INIT;
+        typed.node = step.node;
+        typed.as = step.as;
         readers[i] = reader_actor;
         readers[i].role = rows[i].role;
-        args[i] = (reader_args_t){story, &step.base};
+        args[i] = (reader_args_t){story, rows[i].is_typed ? &typed.base : &step.base};
         spawn(rig, "reader", &readers[i], arena_printf(&rig->arena, "r%zu", i), &args[i]);
         rig_run(rig, 500);
         cr_expect_eq(has_prefix(text_str(story), "said "), rows[i].is_allowed, "row %zu: %s", i,

@@ -27,7 +27,7 @@ static void put(const char *name, const char *text) {
 }
 
 static void set_up(void) {
-    cr_redirect_stderr();
+    cr_redirect_stdout();
     scratch_make(dir);
     put("restic", TEXT("#!/bin/sh\ncd %s; touch $2.ran; [ ! -e $2 ] || . ./$2\n", dir));
     cr_assert_eq(setenv("PATH", TEXT("%s:/usr/bin:/bin", dir), 1), 0);
@@ -89,11 +89,12 @@ Test(restic_failures, a_repository_that_has_had_copies_is_not_created_again)
 
 Test(restic_failures, the_error_for_a_lost_repository_of_a_volume_names_its_own_step)
 {
-    static const char json[] = "{\"name\":\"pv-1\",\"hasHadCopies\":\"1\"}";
     const topology_vars_t vars = {.data = dir};
-    node_t *volume;
-    cr_assert_eq(node_parse_json(&arena, json, strlen(json), SIZE_MAX, &volume, NULL), ERR_OK);
-    restic = volume_step_restic(&(volume_step_t){.arena = &arena, .vars = &vars}, volume);
+    Steps__Step *step = node_step_request(&arena, "n", STEPS__STEP__ACTION__COPY_VOLUMES);
+    step->volumes[0]->name = "pv-1";
+    step->volumes[0]->has_had_copies = true;
+    step->access = &(Steps__Access){.location = "", .passwords = (const char *[]){""}};
+    restic = volume_step_restic(&(node_step_t){.arena = &arena, .vars = &vars, .request = step}, 0);
     cr_expect_not(creates_repository("s3:x", 10, "Fatal: repository does not exist"));
     cr_expect(strstr(why.text, "`troupectl annotate pv pv-1 troupe.io/backup-location-`"), "%s",
               why.text);
@@ -126,7 +127,7 @@ Test(restic_failures, the_warnings_of_a_successful_run_are_printed)
 {
     answer("restore", 0, "", "ignoring error");
     cr_expect_eq(restic_run(&restic, RESTIC_WORDS("restore"), NULL, &why), ERR_OK);
-    cr_expect_stderr_eq_str("# backup: restic restore warns: ignoring error\n");
+    cr_expect_stdout_eq_str("# backup: restic restore warns: ignoring error\n");
 }
 
 Test(restic_failures, a_copy_is_whole_only_if_the_repository_shows_that)

@@ -1,5 +1,6 @@
 // Which snapshots are forgotten when a new one has become whole.
 #include "cli/troupe/restic/restic_snapshots.h"
+#include "runtime/base/text.h"
 #include "support/leaks.h"
 
 static void expect_expired(restic_retention_t keep, const char *wanted) {

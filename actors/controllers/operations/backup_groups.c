@@ -1,0 +1,158 @@
+#include "actors/controllers/operations/backup_groups.h"
+#include "k8s/batch_v1.pb-c.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/troupe/local_volume.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/base/map.h"
+
+typedef struct grouped_volume {
+    const Core__PersistentVolume *volume;
+    const Core__Node *node;
+    struct grouped_volume *joined; // another one of its group; NULL: it stands for the group
+    int32_t tried_in;              // the number of its group in the status, or 0
+    bool is_due;                   // of a group
+} grouped_volume_t;
+
+typedef struct {
+    const operation_view_t *view;
+    backup_scope_t scope;
+    grouped_volume_t *at;
+    size_t len;
+    map_t by_name, by_claim;
+} grouping_t;
+
+static void index_claims(const operation_view_t *view, map_t *by_uid) {
+    for (size_t i = 0; i < view->cluster.claims.len; i++)
+        map_put(by_uid, object_meta_read(view->cluster.claims.at[i])->uid,
+                (void *)view->cluster.claims.at[i]);
+}
+
+static const Core__PersistentVolumeClaim *claim_of(const map_t *by_uid,
+                                                   const Core__PersistentVolume *volume) {
+    return volume->spec->claimref ? map_get(by_uid, or_empty(volume->spec->claimref->uid)) : NULL;
+}
+
+const Core__PersistentVolume *backup_groups_next_choice(const operation_view_t *view, size_t *at) {
+    CLEANUP(map_done) map_t claims = {0};
+    index_claims(view, &claims);
+    while (*at < view->cluster.volumes.len) {
+        const Core__PersistentVolume *volume = (const void *)view->cluster.volumes.at[(*at)++];
+        const Core__PersistentVolumeClaim *claim = claim_of(&claims, volume);
+        if (claim && volume_local_folder(volume) && local_volume_has_data(volume) &&
+            local_volume_opts_out(&volume->base) != local_volume_opts_out(&claim->base))
+            return volume;
+    }
+    return NULL;
+}
+
+static void add_volumes(grouping_t *g) {
+    const cluster_objects_t *cluster = &g->view->cluster;
+    CLEANUP(map_done) map_t claims = {0};
+    index_claims(g->view, &claims);
+    g->at = ARENA_ARRAY(g->view->arena, grouped_volume_t, cluster->volumes.len + 1);
+    for (size_t i = 0; i < cluster->volumes.len; i++) {
+        const Core__PersistentVolume *volume = (const void *)cluster->volumes.at[i];
+        const Core__PersistentVolumeClaim *claim = claim_of(&claims, volume);
+        if (!volume_local_folder(volume) || !local_volume_wants_backup(volume, claim) ||
+            time_wall_ms(volume->metadata->creationtimestamp) > g->scope.file_wall_ms)
+            continue;
+        grouped_volume_t *v = &g->at[g->len++];
+        *v = (grouped_volume_t){.volume = volume,
+                                .node = local_volume_node(volume, cluster->nodes.at,
+                                                          cluster->nodes.len)};
+        map_put(&g->by_name, volume->metadata->name, v);
+        if (claim) map_put(&g->by_claim, local_volume_claim(g->view->arena, volume), v);
+    }
+}
+
+static grouped_volume_t *group_of(grouped_volume_t *v) {
+    while (v && v->joined) v = v->joined;
+    return v;
+}
+
+// Returns the group of both. An earlier pod may have had claims that are on two nodes now.
+static grouped_volume_t *join(grouped_volume_t *first, grouped_volume_t *other) {
+    first = group_of(first);
+    other = group_of(other);
+    if (first && other && first != other && first->node == other->node) other->joined = first;
+    return first ? first : other;
+}
+
+static void join_claims(grouping_t *g, const Core__Pod *pod) {
+    arena_t *arena = g->view->arena;
+    grouped_volume_t *first = NULL;
+    for (size_t i = 0; i < pod->spec->n_volumes; i++) {
+        const char *claim = pod_claim_name(arena, pod, pod->spec->volumes[i]);
+        if (claim)
+            first = join(first,
+                         map_get(&g->by_claim,
+                                 arena_printf(arena, "%s/%s", pod->metadata->namespace_, claim)));
+    }
+}
+
+// A short pod may run between two copies, so CronJobs count, and pods that have ended since the
+// start.
+static void join_by_pods(grouping_t *g, int64_t start_wall_ms) {
+    const cluster_objects_t *cluster = &g->view->cluster;
+    for (size_t i = 0; i < cluster->cronjobs.len; i++) {
+        const Batch__CronJob *job = (const Batch__CronJob *)cluster->cronjobs.at[i];
+        join_claims(g, &(Core__Pod){.base.descriptor = &core__pod__descriptor,
+                                    .metadata = job->metadata,
+                                    .spec = job->spec->jobtemplate->spec->template_->spec});
+    }
+    for (size_t i = 0; i < cluster->pods.len; i++) {
+        const Core__Pod *pod = (const Core__Pod *)cluster->pods.at[i];
+        const bool is_recent = time_wall_ms(pod->metadata->creationtimestamp) >= start_wall_ms;
+        if (!is_empty(pod->spec->nodename) && (is_recent || !pod_has_ended(pod)))
+            join_claims(g, pod);
+    }
+}
+
+static void join_by_status(grouping_t *g, const Operations__OperationStatus *status) {
+    CLEANUP(imap_done) imap_t by_number = {0};
+    for (size_t i = 0; i < status->n_volumes; i++) {
+        grouped_volume_t *v = map_get(&g->by_name, or_empty(status->volumes[i]->name));
+        if (!v) continue;
+        v->tried_in = status->volumes[i]->group;
+        (void)join(imap_put(&by_number, (uint64_t)v->tried_in, v), v);
+    }
+}
+
+// A time in the future is from a wrong clock.
+static bool is_fresh(const grouping_t *g, const Core__PersistentVolume *volume) {
+    const int64_t copied_ms = local_volume_copy_time_ms(volume);
+    return g->scope.fresh_wall_ms && copied_ms > g->scope.fresh_wall_ms &&
+           copied_ms <= g->view->now_wall_ms &&
+           streq(or_empty(object_annotation(&volume->base, BACKUP_PLACE_KEY)), g->scope.repository);
+}
+
+static grouped_volume_t *choose(grouping_t *g) {
+    grouped_volume_t *chosen = NULL;
+    for (grouped_volume_t *v = g->at; v < g->at + g->len; v++) {
+        grouped_volume_t *group = group_of(v);
+        group->is_due |=
+            v->tried_in != group->tried_in || (!v->tried_in && !is_fresh(g, v->volume));
+    }
+    for (grouped_volume_t *v = g->at; v < g->at + g->len; v++) {
+        if (v->is_due && v->node && node_is_ready(v->node->status)) return v;
+        if (v->is_due && !chosen) chosen = v;
+    }
+    return chosen;
+}
+
+backup_group_t backup_groups_next(const operation_view_t *view,
+                                  const Operations__OperationStatus *status, backup_scope_t scope) {
+    grouping_t g = {.view = view, .scope = scope};
+    add_volumes(&g);
+    join_by_status(&g, status);
+    join_by_pods(&g, time_wall_ms(status->starttime));
+    const grouped_volume_t *chosen = choose(&g);
+    backup_group_t group = {.at =
+                                ARENA_ARRAY(view->arena, const Core__PersistentVolume *, g.len + 1),
+                            .node = chosen ? chosen->node : NULL};
+    for (grouped_volume_t *v = g.at; v < g.at + g.len; v++)
+        if (group_of(v) == chosen) group.at[group.len++] = v->volume;
+    map_done(&g.by_name);
+    map_done(&g.by_claim);
+    return group;
+}

@@ -1,0 +1,22 @@
+// backup_hooks - runs the commands that a pod names for the start and the end of its copy. Pure.
+//
+// Each pod with such a command gets a step "before-backup in NAMESPACE/POD". That step stays in the
+// status until the second command has run, or until the pod is gone.
+#pragma once
+#include "actors/controllers/operations/operation_phases.h"
+
+#define BACKUP_HOOK_BEFORE    "troupe.io/before-backup"
+#define BACKUP_HOOK_AFTER     "troupe.io/after-backup"
+#define BACKUP_HOOK_CONTAINER "troupe.io/backup-container"
+
+// These return false while a command runs. They leave out the pods of nodes that are not Ready.
+// Runs the first commands of the pods that use the running volumes, until one fails.
+bool backup_hooks_begin(operation_plan_t *p);
+bool backup_hooks_end(operation_plan_t *p);
+
+// Returns why a command has failed, or NULL.
+const char *backup_hooks_failure(const operation_plan_t *p);
+// Adds the pods whose first command replaces the freeze.
+void backup_hooks_add_unfrozen(const operation_plan_t *p, Steps__Step *copy);
+// Drops the steps of the pods that need nothing more. Returns the node of another pod, or NULL.
+const char *backup_hooks_drop_done(operation_plan_t *p);

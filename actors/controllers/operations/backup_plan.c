@@ -1,0 +1,332 @@
+// backup_plan - the phases of a Backup. Pure.
+//
+//     Writing     the master writes the file
+//     Sending     it stores the file in the backup repository, and runs the hook
+//     Copying     for each group: before-backup ─► its node runs restic ─► after-backup ─► annotate
+//     Releasing   the commands that are left; the master records the outcome
+#include "actors/controllers/operations/backup_groups.h"
+#include "actors/controllers/operations/backup_hooks.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/troupe/local_volume.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/format/json_writer.h"
+#include "runtime/format/rfc3339.h"
+#include "runtime/problems/problem_table.h"
+
+enum {
+    FILE_SILENCE_MS = 60 * 60 * 1000,
+    FAILOVER_MS = 30 * 1000, // another master goes on after so long
+    RECORD_MS = 30 * 1000,   // a master or a webhook may be restarting
+    RETURN_MS = 60 * 1000,   // a node that has just become NotReady may be rebooting
+    FAILURE_MAX_BYTES = 400, // in the status, for each volume
+};
+
+#define WRITE_STEP  "write the file"
+#define UPLOAD_STEP "upload the file"
+#define HOOK_STEP   "run the hook"
+#define COPY_STEP   "copy the volumes"
+#define BRIDGE_STEP "copy the volumes of an older node"
+#define ANNOTATE    "annotate "
+
+static const Operations__BackupSpec *spec_of(const operation_plan_t *p) {
+    return ((const Operations__Backup *)p->view->op)->spec;
+}
+
+// ---- the master ---------------------------------------------------------------------------------
+// Returns a master that is Ready and is not that of the status, or NULL.
+static const char *other_master(const operation_plan_t *p) {
+    for (size_t i = 0; i < p->view->masters_len; i++) {
+        const char *name = p->view->masters[i];
+        if (!streq(name, or_empty(p->status->node)) && cluster_ready_node(p->cluster, name))
+            return name;
+    }
+    return NULL;
+}
+
+static Steps__Step *master_step(const operation_plan_t *p, const char *master,
+                                Steps__Step__Action action) {
+    Steps__Step *step = plan_node_step(p, master, action);
+    step->backup = msg_new(p->arena, &steps__backup__descriptor);
+    step->backup->name = p->view->op->metadata->name;
+    step->backup->is_scheduled = spec_of(p)->scheduled;
+    step->backup->reuses_file = spec_of(p)->reusefile;
+    step->backup->repository = or_empty(step_result(plan_find(p, WRITE_STEP))->repository);
+    return step;
+}
+
+// Returns the step once it has ended. If the master is lost, another one begins anew.
+static const Operations__OperationStep *try_on_master(operation_plan_t *p, const char *name,
+                                                      Steps__Step__Action action) {
+    const char *other = spec_of(p)->scheduled || spec_of(p)->reusefile ? NULL : other_master(p);
+    const bool is_lost = other && !cluster_ready_node(p->cluster, p->status->node);
+    step_request_t request = {.step = master_step(p, p->status->node, action),
+                              .patience_ms = is_lost ? FAILOVER_MS : 0};
+    request.step->silence_ms = FILE_SILENCE_MS;
+    const Operations__OperationStep *step = plan_try(p, name, request);
+    if (!is_lost || !step_was_unreachable(step)) return step;
+    p->status->node = other;
+    p->status->n_steps = 0;
+    p->starts_over = true;
+    return NULL;
+}
+
+static bool write_file(operation_plan_t *p) {
+    if (is_empty(p->status->node))
+        p->status->node = is_empty(spec_of(p)->node) ? other_master(p) : spec_of(p)->node;
+    if (!p->status->node) return plan_wait(p, "a master that is Ready");
+    const Operations__OperationStep *step =
+        try_on_master(p, WRITE_STEP, STEPS__STEP__ACTION__WRITE_BACKUP);
+    if (step_has_failed_with(step, ERR_UNHANDLED))
+        return plan_fail(p, "node %s runs an older release; name another master", p->status->node);
+    return step && (step_has_succeeded(step) || plan_fail(p, "%s", step->message));
+}
+
+static bool waits_for_old_master(operation_plan_t *p) {
+    if (p->view->old_master) plan_wait(p, PLAN_TEXT(p, "the backup of %s", p->view->old_master));
+    return p->view->old_master;
+}
+
+static bool send_file(operation_plan_t *p) {
+    const Operations__StepResult *file = step_result(plan_find(p, WRITE_STEP));
+    const Operations__OperationStep *upload = NULL, *hook = NULL;
+    if (!is_empty(file->repository)) {
+        if (!plan_find(p, UPLOAD_STEP) && waits_for_old_master(p)) return false;
+        upload = try_on_master(p, UPLOAD_STEP, STEPS__STEP__ACTION__UPLOAD_BACKUP);
+        if (!upload) return false;
+    }
+    if (file->hook && !(hook = try_on_master(p, HOOK_STEP, STEPS__STEP__ACTION__RUN_HOOK)))
+        return false;
+    if (upload && !step_has_succeeded(upload)) return plan_fail(p, "%s", upload->message);
+    if (hook && !step_has_succeeded(hook)) plan_note_failure(p, hook->message);
+    // A hook that keeps failing is repeated every ten minutes, which must not freeze pods.
+    p->gives_up = !upload || (spec_of(p)->reusefile && !is_empty(p->status->outcome));
+    return true;
+}
+
+// ---- one group ----------------------------------------------------------------------------------
+static bool is_running(const Operations__OperationVolume *v) {
+    return streq(or_empty(v->state), OPERATION_RUNNING);
+}
+
+static const Operations__OperationVolume *first_running(const operation_plan_t *p) {
+    PLAN_EACH_VOLUME(p, v) if (is_running(v)) return v;
+    return NULL;
+}
+
+static void begin_group(operation_plan_t *p, backup_group_t group) {
+    int32_t number = 1;
+    PLAN_EACH_VOLUME(p, v) if (v->group >= number) number = v->group + 1;
+    for (size_t i = 0; i < group.len; i++) {
+        const char *name = group.at[i]->metadata->name;
+        Operations__OperationVolume *own = NULL;
+        PLAN_EACH_VOLUME(p, v) if (streq(v->name, name)) own = v;
+        if (!own) own = plan_add_volume(p, name, local_volume_claim(p->arena, group.at[i]));
+        own->has_group = true;
+        own->group = number;
+        own->state = OPERATION_RUNNING;
+        own->message = NULL;
+        own->node =
+            group.node && node_is_ready(group.node->status) ? group.node->metadata->name : NULL;
+    }
+}
+
+// A repository on the volume's own machine may be made again: the volume may have moved.
+static void add_running_volumes(const operation_plan_t *p, Steps__Step *step) {
+    const char *repository = step_result(plan_find(p, WRITE_STEP))->repository;
+    PLAN_EACH_VOLUME(p, v) {
+        const Core__PersistentVolume *volume =
+            is_running(v) ? object_list_find(p->cluster->volumes, "", v->name) : NULL;
+        if (!volume) continue;
+        local_volume_add_to_step(p->arena, step, volume)->has_had_copies =
+            streq(or_empty(object_annotation(&volume->base, BACKUP_PLACE_KEY)), repository) &&
+            !object_annotation(&volume->base, BACKUP_IS_NEAR_KEY);
+    }
+}
+
+// Each master with the same backupLocation can give the passwords.
+static const Operations__OperationStep *copy_group(operation_plan_t *p, const char *node) {
+    const char *master = p->status->node;
+    if (!cluster_ready_node(p->cluster, master) && other_master(p)) master = other_master(p);
+    step_request_t request = {.step = plan_node_step(p, node, STEPS__STEP__ACTION__COPY_VOLUMES),
+                              .grant = master_step(p, master, STEPS__STEP__ACTION__GRANT_ACCESS)};
+    request.grant->operation = ""; // so that no node keeps its result
+    add_running_volumes(p, request.step);
+    add_running_volumes(p, request.grant);
+    backup_hooks_add_unfrozen(p, request.step);
+    const Operations__OperationStep *step = plan_try(p, COPY_STEP, request);
+    if (!step_has_failed_with(step, ERR_UNHANDLED)) return step;
+    request.step->old_node = node;
+    request.step->node = master;
+    return plan_try(p, BRIDGE_STEP, request);
+}
+
+static const char *annotations_of(const operation_plan_t *p, const Operations__StepResult *copy,
+                                  const char *failure) {
+    char now[TIME_TEXT_MAX];
+    if (failure) return json_printf(p->arena, "'" BACKUP_FAILURE_KEY "':'%s'", failure);
+    return json_printf(p->arena,
+                       "'" BACKUP_FAILURE_KEY "':null,'" BACKUP_TIME_KEY "':'%s','" BACKUP_PLACE_KEY
+                       "':'%s','" BACKUP_IS_NEAR_KEY "':%s,'" BACKUP_IS_TORN_KEY "':%s",
+                       rfc3339_of_ms(p->view->now_wall_ms, now),
+                       step_result(plan_find(p, WRITE_STEP))->repository,
+                       copy->ownmachine ? "\"true\"" : "null", copy->torn ? "\"true\"" : "null");
+}
+
+static const Operations__OperationStep *annotate(operation_plan_t *p, const char *step,
+                                                 const char *volume, const char *annotations) {
+    return plan_try(p, step,
+                    (step_request_t){.kind = &persistentvolume_kind,
+                                     .name = volume,
+                                     .patience_ms = RECORD_MS,
+                                     .patch =
+                                         json_printf(p->arena, "{'metadata':{'annotations':{%s}}}",
+                                                     annotations)});
+}
+
+static const char *describe_copy(const operation_plan_t *p, const Operations__StepResult *copy,
+                                 const Operations__OperationStep *annotated) {
+    text_t text = {.arena = p->arena};
+    text_addf(&text, "copied, frozen for %lld ms", (long long)copy->frozenmillis);
+    if (copy->torn) text_add(&text, ", but NOT of one moment: a program kept writing");
+    if (!is_empty(copy->note)) text_addf(&text, "; %.*s", FAILURE_MAX_BYTES, copy->note);
+    if (!step_has_succeeded(annotated))
+        text_addf(&text, "; that is not recorded: %.*s", FAILURE_MAX_BYTES, annotated->message);
+    return text_str(&text);
+}
+
+static bool end_group(operation_plan_t *p, const Operations__StepResult *copy,
+                      const char *failure) {
+    PLAN_EACH_VOLUME(p, v)
+    if (is_running(v) && !annotate(p, PLAN_TEXT(p, ANNOTATE "%s", v->name), v->name,
+                                   annotations_of(p, copy, failure)))
+        return false;
+    PLAN_EACH_VOLUME(p, v) {
+        if (!is_running(v)) continue;
+        const Operations__OperationStep *annotated =
+            plan_find(p, PLAN_TEXT(p, ANNOTATE "%s", v->name));
+        v->state = failure ? OPERATION_FAILED : OPERATION_SUCCEEDED;
+        v->message =
+            problem_escape(p->arena, failure ? PLAN_TEXT(p, "%.*s", FAILURE_MAX_BYTES, failure)
+                                             : describe_copy(p, copy, annotated));
+        plan_drop(p, annotated);
+    }
+    plan_drop(p, plan_find(p, COPY_STEP));
+    plan_drop(p, plan_find(p, BRIDGE_STEP));
+    (void)backup_hooks_drop_done(p);
+    return true;
+}
+
+static bool run_group(operation_plan_t *p, const char *node) {
+    if (is_empty(node)) return end_group(p, step_result(NULL), "its node is not Ready");
+    if (!plan_find(p, COPY_STEP)) {
+        if (!backup_hooks_begin(p)) return false;
+        const char *failure = backup_hooks_failure(p);
+        if (failure) { // so that the commands do not begin again
+            Operations__OperationStep *skipped = plan_add_done(p, COPY_STEP);
+            skipped->state = OPERATION_FAILED;
+            skipped->message = failure;
+        }
+    }
+    const Operations__OperationStep *copy = copy_group(p, node);
+    if (!copy || !backup_hooks_end(p)) return false;
+    return end_group(p, step_result(copy),
+                     step_has_succeeded(copy) ? backup_hooks_failure(p) : copy->message);
+}
+
+// ---- all volumes --------------------------------------------------------------------------------
+static bool record_choices(operation_plan_t *p) {
+    size_t at = 0;
+    for (const Core__PersistentVolume *volume; (volume = backup_groups_next_choice(p->view, &at));)
+        if (!annotate(p, PLAN_TEXT(p, "record the choice of %s", volume->metadata->name),
+                      volume->metadata->name,
+                      local_volume_opts_out(&volume->base) ? "\"" BACKUP_OPT_OUT_KEY "\":null"
+                                                           : "\"" BACKUP_OPT_OUT_KEY
+                                                             "\":\"false\""))
+            return false;
+    return true;
+}
+
+static bool may_return(const operation_plan_t *p, const Core__Node *node) {
+    const Core__NodeCondition *ready = node ? node_condition(node->status, "Ready") : NULL;
+    const int64_t since_ms =
+        ready ? p->view->now_wall_ms - time_wall_ms(ready->lasttransitiontime) : 0;
+    return ready && !node_is_ready(node->status) && since_ms >= 0 && since_ms < RETURN_MS;
+}
+
+static void note_failed_volumes(operation_plan_t *p) {
+    const Operations__OperationVolume *first = NULL;
+    size_t failed = 0;
+    PLAN_EACH_VOLUME(p, v) if (streq(v->state, OPERATION_FAILED) && !failed++) first = v;
+    if (first)
+        plan_note_failure(p, PLAN_TEXT(p, "%zu of %zu volumes are not copied: %s: %s", failed,
+                                       p->status->n_volumes, first->claim, first->message));
+}
+
+static bool copy_volumes(operation_plan_t *p) {
+    const Operations__StepResult *upload = step_result(plan_find(p, UPLOAD_STEP));
+    const backup_scope_t scope = {.repository = step_result(plan_find(p, WRITE_STEP))->repository,
+                                  .file_wall_ms =
+                                      upload->timemillis ? upload->timemillis : INT64_MAX,
+                                  .fresh_wall_ms = upload->freshmillis};
+    if (!p->status->n_volumes && !record_choices(p)) return false;
+    for (;;) {
+        const Operations__OperationVolume *running = first_running(p);
+        if (running && !run_group(p, running->node)) return false;
+        const backup_group_t group = backup_groups_next(p->view, p->status, scope);
+        if (!group.len) break;
+        if (may_return(p, group.node))
+            return plan_wait(p, PLAN_TEXT(p, "node %s", group.node->metadata->name));
+        if (waits_for_old_master(p)) return false;
+        begin_group(p, group);
+    }
+    note_failed_volumes(p);
+    return true;
+}
+
+// ---- the end ------------------------------------------------------------------------------------
+// A typed backup that has written no file has changed nothing, so `troupe status` does not show it.
+static bool record_outcome(operation_plan_t *p) {
+    const Operations__OperationStep *file = plan_find(p, WRITE_STEP);
+    if (!file || streq(or_empty(p->status->outcome), OPERATION_ABANDONED) ||
+        !(step_has_succeeded(file) || spec_of(p)->scheduled))
+        return true;
+    Steps__Step *step = master_step(p, p->status->node, STEPS__STEP__ACTION__RECORD_BACKUP);
+    step->backup->failure = is_empty(p->status->outcome) ? "" : p->status->message;
+    step->backup->is_sent =
+        (!step_result(file)->hook || step_has_succeeded(plan_find(p, HOOK_STEP))) &&
+        (is_empty(step_result(file)->repository) || step_has_succeeded(plan_find(p, UPLOAD_STEP)));
+    step->backup->has_file = step_has_succeeded(file);
+    const Operations__OperationStep *recorded =
+        plan_try(p, "record the outcome", (step_request_t){.step = step, .patience_ms = RECORD_MS});
+    if (recorded && !step_has_succeeded(recorded) && !step_was_unreachable(recorded))
+        plan_note_failure(p, recorded->message);
+    return recorded;
+}
+
+static bool release(operation_plan_t *p) {
+    PLAN_EACH_VOLUME(p, v) if (is_running(v)) v->state = OPERATION_CANCELLED;
+    if (CANARY(BACKUP_SKIPS_UNLOCK)) return true;
+    if (!backup_hooks_end(p) || !record_outcome(p)) return false;
+    const char *node = backup_hooks_drop_done(p);
+    return !node || plan_wait(p, PLAN_TEXT(p, "node %s, to run " BACKUP_HOOK_AFTER, node));
+}
+
+static void report(const operation_plan_t *p, problems_t *out) {
+    PROBLEMS_REPORT(out, PROBLEM_BACKUP_FAILED, .name = p->status->node,
+                    .cause = p->status->message);
+    PLAN_EACH_VOLUME(p, v)
+    if (streq(v->state, OPERATION_FAILED) && out->len <= PROBLEM_LINES_PER_ID_MAX)
+        PROBLEMS_REPORT(out, PROBLEM_COPY_FAILED, .name = v->claim, .cause = v->message);
+}
+
+static const operation_phase_t phases[] = {
+    {.name = "Writing", .run = write_file},
+    {.name = "Sending", .run = send_file, .locks = LOCK_REPOSITORY},
+    {.name = "Copying", .run = copy_volumes, .locks = LOCK_REPOSITORY | LOCK_VOLUMES},
+    {.name = OPERATION_RELEASING, .run = release, .locks = LOCK_VOLUMES, .ignores_cancel = true},
+    {0},
+};
+
+const operation_type_t backup_type = {.type = &operations__backup__descriptor,
+                                      .phases = phases,
+                                      .report = report};

@@ -1,0 +1,17 @@
+// backup_file - a master's steps of a backup: the file, the backup repository, the hook, the
+// outcome.
+#pragma once
+#include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/steps/node_step.h"
+
+// Does one of the steps WRITE_BACKUP to GRANT_ACCESS. It waits while another backup of this master
+// is in such a step.
+err_t backup_file_step(const node_step_t *step, why_t *why) MUST_USE;
+// Writes one file, without hook, retention and repository. *ret_summary is in the arena.
+err_t backup_file_write_named(arena_t *arena, const store_ops_t *ops, const char *path,
+                              const char **ret_summary, why_t *why) MUST_USE;
+// Records the outcome of a backup for `troupe status`. `failure` is "" after a success.
+void backup_file_record(const topology_vars_t *vars, const char *failure);
+// Returns the file in which the verb leaves its environment for the steps of that Backup. It may
+// have the password of the repository, and the hook may need it.
+const char *backup_file_environment(arena_t *arena, const topology_vars_t *vars, const char *name);

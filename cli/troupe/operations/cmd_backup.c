@@ -1,0 +1,136 @@
+// cmd_backup - writes one file from which `troupe restore` brings the cluster back, or has the
+// cluster make a whole backup.
+#include "cli/troupe/backup/backup_config.h"
+#include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/operations/backup_alone.h"
+#include "cli/troupe/operations/backup_file.h"
+#include "cli/troupe/steps/step_client.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+#include <signal.h>
+#include <unistd.h>
+
+enum { START_MS = 20 * 1000 }; // longer than the election of another leader
+
+typedef struct {
+    store_ops_t ops;
+    bool is_scheduled, repeats_hook;
+} backup_flags_t;
+
+static const option_t options[] = {
+    VARS_FOLDER_OPTIONS(backup_flags_t, ops.vars),
+    {"scheduled", 0, OPTION_FLAG, offsetof(backup_flags_t, is_scheduled), NULL, NULL},
+    {"repeat-hook", 0, OPTION_FLAG, offsetof(backup_flags_t, repeats_hook), NULL, NULL},
+    {"help", 'h', OPTION_FLAG, offsetof(backup_flags_t, ops.help), NULL, "this text"},
+    {NULL},
+};
+
+// Returns true if a Backup is about to send this master's last file.
+static bool is_under_way(const operation_follower_t *f, const char *node) {
+    admin_list_t all = {0};
+    if (admin_list(f->client, f->arena, &backup_kind, NULL, "", &all, NULL)) return false;
+    for (size_t i = 0; i < all.len; i++) {
+        const Operations__OperationStatus *status =
+            operation_status((const operation_t *)all.at[i]);
+        if (streq(or_empty(status->node), node) && streq(or_empty(status->phase), "Sending"))
+            return true;
+    }
+    return false;
+}
+
+static err_t save_environment(const char *path, why_t *why) {
+    CLEANUP(text_done) text_t all = TEXT_HEAP;
+    for (char **at = environ; *at; at++) text_addn(&all, *at, strlen(*at) + 1);
+    return fs_replace_unsynced(path, text_str(&all), all.len, 0600, why);
+}
+
+static err_t create(operation_follower_t *f, const backup_flags_t *flags, why_t *why) {
+    const topology_vars_t *vars = &flags->ops.vars;
+    const Steps__Report *report;
+    err_t err = step_client_call((step_client_t){.arena = f->arena, .vars = vars},
+                                 node_step_request(f->arena, vars->node, STEPS__STEP__ACTION__STOP),
+                                 &report, why);
+    if (!err && !flags->is_scheduled)
+        err = save_environment(backup_file_environment(f->arena, vars, f->op->metadata->name), why);
+    return err ? err : operation_follow_create(f, why);
+}
+
+static err_t back_up(operation_follower_t *f, const backup_flags_t *flags, why_t *why) {
+    const topology_vars_t *vars = &flags->ops.vars;
+    client_t *store = NULL;
+    err_t err = store_connect(&flags->ops, &store, why); // its errors name the machine to use
+    client_destroy(&store);
+    if (err && flags->is_scheduled) backup_file_record(vars, why->text);
+    if (err) return err;
+    // A person's backup says that a restored cluster is no trial.
+    if (!flags->is_scheduled)
+        (void)unlink(arena_printf(f->arena, "%s/" BACKUP_LOCATION_HELD, vars->data));
+    const atomic_bool *is_interrupted = flags->is_scheduled ? NULL : operation_follow_signals();
+    err = admin_connect(vars, 0, &f->client, why);
+    if (!err && flags->repeats_hook && is_under_way(f, vars->node)) return ERR_OK;
+    if (!err) err = create(f, flags, why);
+    if (!err && (err = operation_follow(f, why)) != ERR_TIMEOUT) return err;
+    printf("This command makes the backup itself, because the cluster cannot: %s\n", why->text);
+    (void)unlink(backup_file_environment(f->arena, vars, f->op->metadata->name));
+    (void)signal(SIGHUP, SIG_IGN);
+    return backup_alone_run(f, vars, is_interrupted, why);
+}
+
+static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const char **ret_summary,
+                           why_t *why) {
+    Operations__BackupSpec *spec = msg_new(arena, &operations__backup_spec__descriptor);
+    spec->node = flags->ops.vars.node;
+    spec->has_scheduled = spec->scheduled = flags->is_scheduled;
+    spec->has_reusefile = spec->reusefile = flags->repeats_hook;
+    operation_follower_t f = {.arena = arena,
+                              .kind = &backup_kind,
+                              .op = operation_follow_new(arena, &backup_kind, &spec->base,
+                                                         flags->is_scheduled ? "schedule"
+                                                                             : "command"),
+                              .is_quiet = flags->is_scheduled,
+                              .start_within_ms = START_MS};
+    const err_t err = back_up(&f, flags, why);
+    const Operations__OperationStatus *status = operation_status(f.op);
+    client_destroy(&f.client);
+    if (operation_has_ended(f.op))
+        (void)unlink(backup_file_environment(arena, &flags->ops.vars, f.op->metadata->name));
+    for (size_t i = status->n_steps; i-- > 0;) { // the first one has the summary
+        const Operations__StepResult *result = status->steps[i]->result;
+        if (!result || is_empty(result->note)) continue;
+        if (i) printf(NODE_STEP_PROGRESS "%s\n", result->note);
+        if (!i) *ret_summary = result->note;
+    }
+    return err;
+}
+
+err_t cmd_backup(int argc, char **argv, why_t *why) {
+    backup_flags_t flags = {0};
+    const char *named = NULL, *summary = NULL;
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &flags, &named, 1, &len, why);
+    if (err) return err;
+    if (flags.ops.help)
+        return cmd_help("troupe backup [FILE] [OPTIONS]",
+                        "Writes the cluster's objects with this master's keys and configuration "
+                        "into one file, and\nverifies it. Without FILE it does what the schedule "
+                        "does: it writes into the folder of\nbackups, deletes old ones and runs "
+                        "the hook. With backupLocation it stores the file and all\nlocal volumes "
+                        "there. That goes on after a hangup; Ctrl-C gives it up. `troupe config "
+                        "backup`\nshows the options.",
+                        options);
+    CLEANUP(arena_done) arena_t arena = {0};
+    err = admin_vars_complete(&arena, &flags.ops.vars, why);
+    if (err) return err;
+    err = named && !flags.repeats_hook
+              ? backup_file_write_named(&arena, &flags.ops, named, &summary, why)
+              : run_operation(&arena, &flags, &summary, why);
+    if (err || !summary) return err;
+    if (!flags.is_scheduled) {
+        puts(summary);
+        return ERR_OK;
+    }
+    log_set_level(LOG_LEVEL_INFO);
+    log_info("backup", "%s", summary);
+    return ERR_OK;
+}

@@ -1,0 +1,34 @@
+// operation_follow - creates the object of an operation for a verb, and shows its progress.
+//
+// Ctrl-C and SIGTERM give the operation up. A hangup only ends the verb.
+#pragma once
+#include "actors/controllers/operations/operation_view.h"
+#include "cli/troupe/admin/admin_api.h"
+#include <stdatomic.h>
+
+typedef struct {
+    arena_t *arena;
+    client_t *client;
+    const kind_t *kind;
+    operation_t *op;         // as last seen, in the arena
+    bool is_quiet;           // only failures are printed
+    int64_t start_within_ms; // a controller must take it up within this time
+    bool has_bar;
+} operation_follower_t;
+
+// Returns a new object with a name of its own. `creator` is the value of OPERATION_CREATOR.
+operation_t *operation_follow_new(arena_t *arena, const kind_t *kind, ProtobufCMessage *spec,
+                                  const char *creator);
+// From now on, the first Ctrl-C or SIGTERM sets the returned flag. A second one ends the verb.
+const atomic_bool *operation_follow_signals(void);
+err_t operation_follow_create(operation_follower_t *f, why_t *why) MUST_USE;
+// Returns when the operation has ended, or only waits to release something. ERR_TIMEOUT: it has not
+// begun within `start_within_ms`, and is deleted.
+err_t operation_follow(operation_follower_t *f, why_t *why) MUST_USE;
+// Prints how this status differs from that of `f->op`, which then gets it.
+void operation_follow_show(operation_follower_t *f, const Operations__OperationStatus *status);
+// Returns true, with the result of the verb, if there is nothing more to follow.
+bool operation_follow_is_over(const operation_follower_t *f, err_t *ret_err, why_t *why);
+// Lists what the plans of operations read.
+err_t operation_follow_list(client_t *client, arena_t *arena, cluster_objects_t *ret,
+                            why_t *why) MUST_USE;

@@ -1,0 +1,148 @@
+// volume_promote - makes a person's choice the current copy of a replicated volume.
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/operations/volume_move.h"
+#include "cli/troupe/steps/step_client.h"
+#include "runtime/api/print/table.h"
+#include "runtime/api/replicas/verdict.h"
+#include "runtime/client/api_client.h"
+
+typedef struct {
+    const store_ops_t *ops;
+    arena_t *arena;
+    client_t *client;
+    const char *claim, *node;
+    const Core__PersistentVolume *volume;
+    verdict_t verdict;
+    int64_t age_ms;      // since the node's file was last written, also by DRBD at a start
+    int64_t id, term;    // the copy's record has these; 0: there is no record
+    bool has_lost_power; // the verdict may not say so yet
+} promotion_t;
+
+static err_t read_volume(promotion_t *p, why_t *why) {
+    char *name = arena_strdup(p->arena, p->claim);
+    const char *ns = strsep(&name, "/");
+    void *claim, *volume;
+    if (is_empty(ns) || is_empty(name))
+        return why_set(why, ERR_USAGE, "name the claim as NAMESPACE/CLAIM");
+    err_t err = admin_get(p->client, p->arena, &persistentvolumeclaim_kind, ns, name, &claim, why);
+    if (!err && !claim_is_bound(claim))
+        return why_set(why, ERR_INVALID, "claim %s has no volume yet", p->claim);
+    if (!err)
+        err =
+            admin_get(p->client, p->arena, &persistentvolume_kind, "",
+                      ((const Core__PersistentVolumeClaim *)claim)->spec->volumename, &volume, why);
+    if (err) return err;
+    p->volume = volume;
+    return verdict_of(p->arena, volume, &p->verdict)
+               ? ERR_OK
+               : why_set(why, ERR_INVALID, "claim %s is not replicated", p->claim);
+}
+
+static err_t check_node(const promotion_t *p, why_t *why) {
+    void *node;
+    const err_t err = admin_get(p->client, p->arena, &node_kind, "", p->node, &node, why);
+    const char *offer = err ? NULL : object_label(node, LABEL_DRBD);
+    if (err || !offer || streq(offer, "true")) return err;
+    return why_set(why, ERR_UNSUPPORTED, "node %s cannot use DRBD: %s. Mend that first", p->node,
+                   offer);
+}
+
+static err_t examine_copy(promotion_t *p, why_t *why) {
+    Steps__Step *step = node_step_request(p->arena, p->node, STEPS__STEP__ACTION__EXAMINE_REPLICA);
+    const Steps__Report *report;
+    step->volumes[0]->folder = p->volume->metadata->name;
+    const err_t err = step_client_call((step_client_t){.arena = p->arena, .vars = &p->ops->vars},
+                                       step, &report, why);
+    if (err) return err;
+    if (!report->replica)
+        return why_set(why, ERR_MALFORMED, "node %s has not described its copy", p->node);
+    p->age_ms = report->replica->age_ms;
+    p->id = report->replica->id;
+    p->term = report->replica->term;
+    p->has_lost_power = report->replica->has_lost_power;
+    const volume_copy_t *copy = verdict_copy_on(&p->verdict, p->node);
+    if (copy && copy->state == COPY_SYNCING && !p->verdict.is_doubted)
+        return why_set(why, ERR_CONFLICT,
+                       "the copy on %s is in the middle of a sync, and not usable. `sudo troupe "
+                       "volume list` there may show an earlier one in the trash",
+                       p->node);
+    return ERR_OK;
+}
+
+static void add_loss(text_t *text, const char *node) {
+    text_addf(text,
+              "All that only %1$s has is LOST to the claim. If %1$s runs without a link to the "
+              "masters, switch it off first: its pods would go on writing.\n",
+              node);
+}
+
+static const char *describe(const promotion_t *p) {
+    const verdict_t *v = &p->verdict;
+    const bool is_primary = streq(v->primary.node, p->node);
+    const char *other = is_primary ? v->second.node : v->primary.node;
+    const volume_copy_t *own = verdict_copy_on(v, p->node);
+    text_t text = {.arena = p->arena};
+    const bool is_recorded = own && own->id == p->id && own->term <= p->term;
+    text_addf(&text, "Claim %s goes on with the copy on %s", p->claim, p->node);
+    if (p->id)
+        text_addf(
+            &text,
+            ", which is at least %s old. It may be much older if that node has restarted since.\n",
+            human_duration(p->arena, p->age_ms));
+    else
+        text_add(&text,
+                 ". That file was put there, as from a backup, and lacks all later writes.\n");
+    if (own && own->state == COPY_FAILED)
+        text_add(&text, "Its disk has FAILED, so it may lack writes, or be damaged.\n");
+    const bool may_lack_writes =
+        own == &v->second && (v->has_second_lost_power || (v->is_whole && p->has_lost_power));
+    if (may_lack_writes)
+        text_add(&text, "It has lost power, so it may lack the last confirmed writes.\n");
+    if (!v->is_doubted && is_recorded && own->state != COPY_FAILED && !may_lack_writes &&
+        (is_primary || v->is_whole))
+        text_add(&text, "That copy is current, so no confirmed write is lost.\n");
+    else if (*other)
+        add_loss(&text, other);
+    // After a restore, the verdict may lack the node with the newest data.
+    const char *const more[] = {own ? NULL : v->second.node, verdict_find_third(v)};
+    for (size_t i = 0; v->is_doubted && i < LENGTH_OF(more); i++)
+        if (!is_empty(more[i]) && !streq(more[i], p->node)) add_loss(&text, more[i]);
+    text_add(&text, "Pods that still have the volume are killed.");
+    if (*other) text_addf(&text, " The copy on %s goes to its trash, and is made anew.", other);
+    return text.at;
+}
+
+static err_t promote(promotion_t *p, why_t *why) {
+    err_t err = read_volume(p, why);
+    if (!err) err = check_node(p, why);
+    if (!err) err = examine_copy(p, why);
+    if (!err) err = store_confirm(p->ops, describe(p), why);
+    if (err) return err;
+    const verdict_t *v = &p->verdict;
+    verdict_t next = verdict_next(v, object_revision(&p->volume->base));
+    // In a doubt the nodes may have reported later terms than the store has had.
+    if (next.epoch <= v->primary.term) next.epoch = v->primary.term + 1;
+    if (next.epoch <= v->second.term) next.epoch = v->second.term + 1;
+    verdict_choose(&next, p->node);
+    err = admin_patch(
+        p->client, p->arena, &persistentvolume_kind, p->volume->metadata->name,
+        json_printf(p->arena,
+                    "{'metadata':{'resourceVersion':'%s','annotations':{'" ANNOTATION_VERDICT
+                    "':'%s'}}}",
+                    p->volume->metadata->resourceversion, verdict_print(p->arena, &next)),
+        why);
+    if (err == ERR_CONFLICT)
+        return why_set(why, err,
+                       "the copies have changed meanwhile; see `troupe status`, and try again");
+    if (!err) printf("Node %s takes over. `troupe status` shows the progress.\n", p->node);
+    return err;
+}
+
+err_t volume_promote(const store_ops_t *ops, const char *claim, const char *node, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    promotion_t p = {.ops = ops, .arena = &arena, .claim = claim, .node = node};
+    err_t err = admin_connect(&ops->vars, 0, &p.client, why);
+    if (!err) err = promote(&p, why);
+    client_destroy(&p.client);
+    return store_result(ops, err, why);
+}

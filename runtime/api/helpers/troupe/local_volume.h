@@ -1,0 +1,31 @@
+// local_volume - questions about volumes whose data lie on one node: which node, and which backup.
+// Pure.
+#pragma once
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/api/kinds.h"
+#include "troupe/steps.pb-c.h"
+
+#define BACKUP_OPT_OUT_KEY "troupe.io/backup" // "false" on a claim, or on a volume without one
+// On a PersistentVolume:
+#define BACKUP_TIME_KEY    "troupe.io/backup-time"
+#define BACKUP_PLACE_KEY   "troupe.io/backup-location" // a hash of backupLocation
+#define BACKUP_FAILURE_KEY "troupe.io/backup-failure"
+#define BACKUP_IS_NEAR_KEY "troupe.io/backup-on-own-machine"
+#define BACKUP_IS_TORN_KEY "troupe.io/backup-not-of-one-moment"
+
+// Returns the node that has the volume. NULL: there is none, or it is not clear which.
+const Core__Node *local_volume_node(const Core__PersistentVolume *volume,
+                                    const ProtobufCMessage *const *nodes, size_t len);
+// Returns false for a volume of another kind, without a claimRef, or that no pod has used.
+bool local_volume_has_data(const Core__PersistentVolume *volume);
+bool local_volume_opts_out(const ProtobufCMessage *claim_or_volume);
+// Returns true if the volume has data, and has not opted out of backups. `claim` may be NULL.
+bool local_volume_wants_backup(const Core__PersistentVolume *volume,
+                               const Core__PersistentVolumeClaim *claim);
+// Returns the time of the volume's last copy, or 0.
+int64_t local_volume_copy_time_ms(const Core__PersistentVolume *volume);
+// Returns "NAMESPACE/NAME" of its claimRef, or "".
+const char *local_volume_claim(arena_t *arena, const Core__PersistentVolume *volume);
+// Adds a built-in volume to a step, and returns it.
+Steps__Volume *local_volume_add_to_step(arena_t *arena, Steps__Step *step,
+                                        const Core__PersistentVolume *volume);

@@ -1,0 +1,337 @@
+// Backups and moves, several at a time, under faults: no confirmed write is lost, every operation
+// ends, and nothing stays fenced, locked or stopped. volume_model.h stands for the nodes' disks.
+#include "runtime/api/helpers/troupe/local_volume.h"
+#include "runtime/api/helpers/troupe/operation.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/base/canary.h"
+#include "tests/support/cluster.h"
+#include "tests/support/leaks.h"
+#include "tests/support/seeds.h"
+#include "tests/support/volumes/volume_model.h"
+#include <criterion/criterion.h>
+
+enum { TICK_MS = 100, ROUNDS = 10, OPERATIONS_MAX = 2 * ROUNDS, END_MS = 10 * 60 * 1000 };
+
+typedef struct {
+    api_rig_t *rig;
+    volume_model_t model;
+    kubelet_args_t kubelet;
+    const kind_t *kinds[OPERATIONS_MAX]; // of the operations "op-0" …
+    int len;
+} volume_world_t;
+
+static const char *const nodes[] = {"m1", "m2", "w1", "w2", "w3"};
+#define ONE_OF(w, list) (list)[rng_below(sim_rng((w)->rig->sim), LENGTH_OF(list))]
+#define CHANCE(w, p)    rng_chance(sim_rng((w)->rig->sim), p)
+#define TEXT(w, ...)    arena_printf(&(w)->rig->arena, __VA_ARGS__)
+
+static void *stored(const volume_world_t *w, arena_t *arena, const kind_t *kind, const char *name) {
+    return cluster_stored(w->rig, arena, kind->group, kind->version, kind->name,
+                          arena_printf(arena, "/registry/%s/%s", kind->storage_prefix, name));
+}
+
+static const operation_t *stored_operation(const volume_world_t *w, arena_t *arena, int i) {
+    return stored(w, arena, w->kinds[i], arena_printf(arena, "op-%d", i));
+}
+
+// Returns how many operations have not ended.
+static int check_store(volume_world_t *w) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    int open = 0, on_volumes = 0, backups = 0;
+    for (int i = 0; i < w->len; i++) {
+        const operation_t *op = stored_operation(w, &arena, i);
+        if (!op || operation_has_ended(op)) continue;
+        const Operations__OperationStatus *s = operation_status(op);
+        open++;
+        backups += w->kinds[i] == &backup_kind;
+        on_volumes +=
+            is_empty(s->waitingfor) &&
+            kind_has_word("Checking Copying Stopping Comparing Switching", or_empty(s->phase));
+    }
+    if (!backups && w->model.locked_pod && !w->model.broken)
+        w->model.broken = "no pod stays locked without a backup";
+    if (on_volumes > 1 && !w->model.broken)
+        w->model.broken = "one operation at a time works on volumes";
+    return open;
+}
+
+static void run_for(volume_world_t *w, int64_t ms) {
+    for (; ms > 0 && !w->model.broken; ms -= TICK_MS) {
+        sim_run_for(w->rig->sim, TICK_MS);
+        (void)volume_model_write(&w->model);
+        (void)check_store(w);
+    }
+}
+
+static bool run_to_end(volume_world_t *w) {
+    for (int64_t ms = 0; ms < END_MS && check_store(w) && !w->model.broken; ms += 1000)
+        run_for(w, 1000);
+    return !check_store(w);
+}
+
+#define CLAIM(name)                                                        \
+    "{kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: " name \
+    "}, spec: {accessModes: "                                              \
+    "[ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}"
+
+static void world_init(volume_world_t *w, uint64_t seed) {
+    *w = (volume_world_t){.rig = cluster_new(seed, 0)};
+    volume_model_init(&w->model, seed);
+    w->kubelet = volume_model_kubelet(&w->model);
+    cluster_add_master(w->rig, "m2", true);
+    for (size_t i = 0; i < LENGTH_OF(nodes); i++)
+        cr_assert_eq(sim_spawn(w->rig->sim, nodes[i], nodes[i], &kubelet_actor, nodes[i],
+                               &w->kubelet, NULL),
+                     ERR_OK);
+    sim_run_for(w->rig->sim, 3000);
+    rig_create(w->rig, CLAIM("a"));
+    rig_create(w->rig, CLAIM("b"));
+    rig_create(
+        w->rig,
+        "{kind: Deployment, apiVersion: apps/v1, metadata: {name: db}, spec: {selector: "
+        "{matchLabels: "
+        "{app: db}}, strategy: {type: Recreate}, template: {metadata: {labels: {app: db}, "
+        "annotations: "
+        "{troupe.io/before-backup: lock, troupe.io/after-backup: unlock}}, spec: {"
+        "terminationGracePeriodSeconds: 1, containers: [{name: c, image: db}], volumes: "
+        "[{name: a, persistentVolumeClaim: {claimName: a}}, {name: b, persistentVolumeClaim: "
+        "{claimName: b}}]}}}}");
+    cluster_expect_ready(w->rig, "db", 1);
+    for (const char *claim = "a"; claim; claim = *claim == 'a' ? "b" : NULL) {
+        rig_get(w->rig, "v1", "PersistentVolumeClaim", "default", claim);
+        const char *volume = rig_field(w->rig, "spec.volumeName");
+        volume_model_add(&w->model, object_annotation(w->rig->obj, ANNOTATION_SELECTED_NODE),
+                         volume);
+        rig_patch(w->rig, "v1", "PersistentVolume", "", volume, "", API__PATCH__TYPE__MERGE,
+                  "{\"metadata\":{\"annotations\":{\"" ANNOTATION_FOLDER_USED "\":\"yes\"}}}");
+    }
+}
+
+static void world_done(volume_world_t *w) {
+    rig_destroy(&w->rig);
+    volume_model_done(&w->model);
+}
+
+// `node` NULL: a Backup.
+static void create(volume_world_t *w, const char *node) {
+    w->kinds[w->len] = node ? &volumemove_kind : &backup_kind;
+    rig_create(
+        w->rig,
+        node
+            ? TEXT(w,
+                   "{kind: VolumeMove, apiVersion: troupe.io/v1, metadata: {name: op-%d}, spec: "
+                   "{namespace: default, claim: a, node: %s, replaceFolders: true}}",
+                   w->len, node)
+            : TEXT(w, "{kind: Backup, apiVersion: troupe.io/v1, metadata: {name: op-%d}}", w->len));
+    w->len++;
+}
+
+static const char *field_of(volume_world_t *w, int i, const char *path) {
+    rig_get(w->rig, "troupe.io/v1", w->kinds[i]->name, "", TEXT(w, "op-%d", i));
+    return rig_field(w->rig, path);
+}
+
+static const char *node_of(volume_world_t *w, const char *volume) {
+    rig_get(w->rig, "v1", "PersistentVolume", "", volume);
+    return rig_field(
+        w->rig, "spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].values[0]");
+}
+
+static const char *other_worker(volume_world_t *w) {
+    return streq(node_of(w, w->model.volumes[0]), "w1") ? "w2" : "w1";
+}
+
+// Returns what is wrong after the end of all operations, or NULL.
+static const char *find_fault(volume_world_t *w) {
+    if (!run_to_end(w) && !w->model.broken) return "an operation does not end";
+    for (int i = 0; i < 600 && !volume_model_write(&w->model); i++) run_for(w, TICK_MS);
+    if (w->model.broken) return w->model.broken;
+    if (volume_model_leftover(&w->model)) return volume_model_leftover(&w->model);
+    for (size_t i = 0; i < LENGTH_OF(w->model.volumes); i++) {
+        (void)node_of(w, w->model.volumes[i]);
+        if (object_annotation(w->rig->obj, ANNOTATION_MOVING)) return "a volume keeps its mark";
+    }
+    return volume_model_write(&w->model) ? NULL : "the pod does not write again";
+}
+
+// ---- without faults -----------------------------------------------------------------------------
+Test(operations, a_backup_and_a_move_succeed_one_after_the_other)
+{
+    volume_world_t w;
+    world_init(&w, 1);
+    const char *to = other_worker(&w);
+    create(&w, to);
+    create(&w, NULL);
+    run_for(&w, 3000);
+    cr_expect_str_eq(field_of(&w, 1, "status.waitingFor"), "volumemove.troupe.io/op-0");
+    cr_expect_str_eq(or_empty(find_fault(&w)), "");
+    for (int i = 0; i < 2; i++)
+        cr_expect_str_eq(field_of(&w, i, "status.phase"), "Succeeded", "%s",
+                         rig_field(w.rig, "status.message"));
+    cr_expect_str_eq(node_of(&w, w.model.volumes[1]), to);
+    cr_expect_not_null(object_annotation(w.rig->obj, BACKUP_TIME_KEY));
+    cr_expect(w.model.files == 1 && w.model.copies == 1 && w.model.switches == 2);
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(operations, a_step_goes_on_through_a_new_leader_and_is_not_done_again)
+{
+    volume_world_t w;
+    world_init(&w, 2);
+    create(&w, NULL);
+    while (!streq(field_of(&w, 0, "status.steps[3].name"), "copy the volumes"))
+        sim_run_for(w.rig->sim, 10);
+    sim_run_for(w.rig->sim, 450);
+    sim_kill(w.rig->sim, "controllers/m1", "test");
+    sim_kill(w.rig->sim, "controllers/m2", "test");
+    cr_expect_str_eq(or_empty(find_fault(&w)), "");
+    cr_expect_str_eq(field_of(&w, 0, "status.phase"), "Succeeded");
+    cr_expect_eq(w.model.copies, 1);
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(operations, another_master_goes_on_with_the_backup_of_a_lost_one)
+{
+    volume_world_t w;
+    world_init(&w, 3);
+    create(&w, NULL);
+    while (!*field_of(&w, 0, "status.node")) sim_run_for(w.rig->sim, 10);
+    const char *lost = field_of(&w, 0, "status.node");
+    sim_crash_process(w.rig->sim, lost);
+    run_for(&w, 45 * 1000);
+    sim_restart_process(w.rig->sim, lost);
+    cr_expect_str_eq(or_empty(find_fault(&w)), "");
+    cr_expect_str_neq(field_of(&w, 0, "status.node"), lost);
+    cr_expect_str_eq(field_of(&w, 0, "status.phase"), "Succeeded", "%s",
+                     rig_field(w.rig, "status.message"));
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(operations, only_old_ones_of_the_verbs_are_deleted)
+{
+    volume_world_t w;
+    world_init(&w, 4);
+    create(&w, NULL);
+    for (int i = 0; i < 7; i++) {
+        rig_create(w.rig, TEXT(&w,
+                               "{kind: Backup, apiVersion: troupe.io/v1, metadata: {name: n%d, "
+                               "labels: {" OPERATION_CREATOR ": schedule}}}",
+                               i));
+        sim_run_for(w.rig->sim, 4000);
+    }
+    cr_expect_str_eq(rig_list(w.rig, "troupe.io/v1", "Backup", &(Api__List)API__LIST__INIT),
+                     "n2 n3 n4 n5 n6 op-0");
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+// ---- with faults --------------------------------------------------------------------------------
+static void disturb_messages(volume_world_t *w, int number) {
+    static const char *const ends[] = {"controllers/*", "apiserver/m1", "apiserver/m2",
+                                       "apiserver/*",   "kubelet/*",    "kubelet/w1",
+                                       "store/*"};
+    static const Actor__FaultRule__Kind kinds[] = {ACTOR__FAULT_RULE__KIND__DROP,
+                                                   ACTOR__FAULT_RULE__KIND__DELAY,
+                                                   ACTOR__FAULT_RULE__KIND__PARTITION};
+    Actor__FaultRule rule = ACTOR__FAULT_RULE__INIT;
+    rule.name = TEXT(w, "fault-%d", number);
+    rule.from = ONE_OF(w, ends);
+    rule.to = ONE_OF(w, ends);
+    rule.kind = ONE_OF(w, kinds);
+    rule.probability = CHANCE(w, 0.5) ? 0.05 : 0.5;
+    rule.delay_ms = 20;
+    rule.jitter_ms = CHANCE(w, 0.5) ? 200 : 3000;
+    rule.both_ways = CHANCE(w, 0.5);
+    sim_set_fault(w->rig->sim, &rule);
+}
+
+// One of the first operations that have not ended.
+static void give_up(volume_world_t *w) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    int i = 0;
+    for (const operation_t *op; i < w->len - 1; i++)
+        if ((op = stored_operation(w, &arena, i)) && !operation_has_ended(op) && CHANCE(w, 0.7))
+            break;
+    if (CHANCE(w, 0.5))
+        rig_delete(w->rig, "troupe.io/v1", w->kinds[i]->name, "", TEXT(w, "op-%d", i));
+    else
+        rig_patch(w->rig, "troupe.io/v1", w->kinds[i]->name, "", TEXT(w, "op-%d", i), "",
+                  API__PATCH__TYPE__MERGE, "{\"spec\":{\"cancel\":true}}");
+}
+
+static void play_round(volume_world_t *w, int round) {
+    static const char *const actors[] = {"controllers/m1", "controllers/m2", "apiserver/m1",
+                                         "apiserver/m2",   "kubelet/w1",     "kubelet/w2",
+                                         "kubelet/m1"};
+    static const char *const processes[] = {"control-m1", "control-m2", "api", "w1", "w2", "m1"};
+    sim_t *sim = w->rig->sim;
+    for (int i = check_store(w); i < 2; i++) create(w, CHANCE(w, 0.4) ? NULL : ONE_OF(w, nodes));
+    run_for(w, rng_between(sim_rng(sim), 0, 12 * 1000));
+    if (CHANCE(w, 0.3)) give_up(w);
+    if (CHANCE(w, 0.5)) disturb_messages(w, round);
+    if (CHANCE(w, 0.5)) sim_kill(sim, ONE_OF(w, actors), "scenario");
+    if (CHANCE(w, 0.3)) fake_store_lose_answers(w->rig->store, 2);
+    const char *process = ONE_OF(w, processes);
+    const bool pauses = CHANCE(w, 0.3), crashes = !pauses && CHANCE(w, 0.4);
+    if (pauses) sim_pause(sim, process, true);
+    if (crashes) sim_crash_process(sim, process);
+    run_for(w, CHANCE(w, 0.03) ? 200 * 1000 : rng_between(sim_rng(sim), 100, 6000));
+    if (pauses) sim_pause(sim, process, false);
+    if (crashes) sim_restart_process(sim, process);
+    sim_clear_faults(sim);
+    fake_store_lose_answers(w->rig->store, 0);
+}
+
+static void print_operations(volume_world_t *w) {
+    for (int i = 0; i < w->len; i++) {
+        text_t json = {.arena = &w->rig->arena};
+        (void)field_of(w, i, "status");
+        if (w->rig->obj) json_write_object(w->rig->kind, w->rig->obj, &json);
+        (void)fprintf(stderr, "%s\n", text_str(&json));
+    }
+}
+
+// Returns false if a promise was broken. `ret_moves` counts the volumes that were placed.
+static bool play(uint64_t seed, bool prints, int64_t *ret_moves) {
+    volume_world_t w;
+    world_init(&w, seed);
+    w.model.failure_chance = seed % 2 ? 0.02 : 0;
+    for (int round = 0; round < ROUNDS && !w.model.broken; round++) play_round(&w, round);
+    w.model.failure_chance = 0;
+    cluster_all_back(w.rig);
+    const char *fault = find_fault(&w);
+    if (fault && prints) print_operations(&w);
+    if (fault && prints) (void)fprintf(stderr, "seed %llu: %s\n", (unsigned long long)seed, fault);
+    *ret_moves += w.model.switches;
+    world_done(&w);
+    return !fault;
+}
+
+Test(operations, nothing_is_lost_or_left_under_faults)
+{
+    int64_t moves = 0;
+    for (uint64_t seed = seed_first(1), left = seeds_count(8); left--; seed++)
+        cr_expect(play(seed, true, &moves), "seed %llu", (unsigned long long)seed);
+    cr_expect_gt(moves, 0);
+    ASSERT_NO_LEAKS();
+}
+
+static void must_be_found(canary_t canary) {
+    int64_t moves = 0;
+    if (!canary_plant(canary)) cr_skip_test("this build has no canaries");
+    for (uint64_t seed = 1; seed <= 40; seed++)
+        if (!play(seed, false, &moves)) return;
+    cr_assert_fail("%s is not found", canary_name(canary));
+}
+
+Test(operations, two_operations_at_once_are_found)
+{ must_be_found(CANARY_OPERATIONS_IGNORE_LOCKS); }
+Test(operations, an_outdated_copy_is_found)
+{ must_be_found(CANARY_MOVE_SKIPS_LAST_COPY); }
+Test(operations, a_fence_that_stays_is_found)
+{ must_be_found(CANARY_MOVE_KEEPS_FENCE); }
+Test(operations, a_lock_that_stays_is_found)
+{ must_be_found(CANARY_BACKUP_SKIPS_UNLOCK); }
