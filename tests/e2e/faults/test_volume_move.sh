@@ -108,7 +108,7 @@ echo "touch $WORK/hangs; exec sleep 600" > "$WORK/before-check"
 begin_move w1
 on m1 kill -HUP "$(< "$WORK/pid")"; wait "$mover"
 move back w2 > /dev/null
-is_waiting() { grep 'waits for volumemove.troupe.io/command-' <<< "$(kubectl get volumemove back)"; }
+is_waiting() { grep 'waits for volumemove.troupe.io/command-' <<< "$(kubectl get operations)"; }
 check "a second move waits for the first" until_true 30 is_waiting
 check "and can be deleted meanwhile" kubectl delete volumemove back --timeout=60s
 goes_on() { rm -f "$WORK/hangs"; "$@" && until_true 90 test -e "$WORK/hangs"; } # COMMAND…
