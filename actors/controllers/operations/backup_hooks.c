@@ -3,7 +3,10 @@
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
 
-enum { REACH_MS = 60 * 1000 }; // a container may be restarting
+enum {
+    REACH_MS = 60 * 1000, // a container may be restarting
+    COMMAND_MS = 10 * 60 * 1000,
+};
 
 #define BEFORE_STEP "before-backup in "
 #define AFTER_STEP  "after-backup in "
@@ -37,8 +40,10 @@ static step_request_t command_of(const operation_plan_t *p, const Core__Pod *pod
     exec->container = container ? container : pod->spec->containers[0]->name;
     exec->command = arena_dup(p->arena, words, sizeof words);
     exec->n_command = LENGTH_OF(words);
-    return (
-        step_request_t){.command = exec, .pod_uid = pod->metadata->uid, .patience_ms = REACH_MS};
+    return (step_request_t){.command = exec,
+                            .pod_uid = pod->metadata->uid,
+                            .patience_ms = REACH_MS,
+                            .limit_ms = COMMAND_MS};
 }
 
 static bool uses_running_volume(const operation_plan_t *p, const Core__Pod *pod) {

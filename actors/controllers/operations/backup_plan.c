@@ -15,10 +15,11 @@
 
 enum {
     FILE_SILENCE_MS = 60 * 60 * 1000,
-    FAILOVER_MS = 30 * 1000, // another master goes on after so long
-    RECORD_MS = 30 * 1000,   // a master or a webhook may be restarting
-    RETURN_MS = 60 * 1000,   // a node that has just become NotReady may be rebooting
-    FAILURE_MAX_BYTES = 400, // in the status, for each volume
+    COPY_MS = 24 * 60 * 60 * 1000, // a node that never ends its copy must not stop all backups
+    FAILOVER_MS = 30 * 1000,       // another master goes on after so long
+    RECORD_MS = 30 * 1000,         // a master or a webhook may be restarting
+    RETURN_MS = 60 * 1000,         // a node that has just become NotReady may be rebooting
+    FAILURE_MAX_BYTES = 400,       // in the status, for each volume
 };
 
 #define WRITE_STEP  "write the file"
@@ -149,6 +150,7 @@ static const Operations__OperationStep *copy_group(operation_plan_t *p, const ch
     if (!cluster_ready_node(p->cluster, master) && other_master(p)) master = other_master(p);
     step_request_t request = {.step = plan_node_step(p, node, STEPS__STEP__ACTION__COPY_VOLUMES),
                               .grant = master_step(p, master, STEPS__STEP__ACTION__GRANT_ACCESS)};
+    request.limit_ms = COPY_MS;
     request.grant->operation = ""; // so that no node keeps its result
     add_running_volumes(p, request.step);
     add_running_volumes(p, request.grant);

@@ -82,8 +82,8 @@ bool move_mark_take(operation_plan_t *p, const Operations__OperationVolume *v) {
     const char *name = move_step_name(p, "mark", v);
     const Core__PersistentVolume *volume = move_volume(p, v);
     if (!volume) return false;
-    if (!is_on(p, volume, v->node) ||
-        (*mark_in(volume) && !has_own_mark(p, v, volume, FENCE_OF_MOVE)))
+    const bool is_free = !*mark_in(volume) && !step_has_succeeded(plan_find(p, name));
+    if (!is_on(p, volume, v->node) || !(is_free || has_own_mark(p, v, volume, FENCE_OF_MOVE)))
         return refuse_other_move(p, v);
     return plan_do(p, name,
                    marking(p, volume, mark_of(p, v->node, move_spec(p)->node, FENCE_OF_MOVE)));

@@ -21,6 +21,7 @@ enum {
     SLOW_DISK_BYTES_PER_MS = 10000,
     POLL_MS = 100,
     STOP_MARGIN_MS = 60 * 1000, // beyond the grace period of a pod
+    RETURN_MS = 60 * 1000,      // of a new node that is not Ready before the switch
     SCHEDULER_MS = 1000,        // its cache may still show the old node
     STRAYS_MAX = 20,            // a pod that names its node returns for ever
 };
@@ -202,7 +203,8 @@ static bool check_pods_again(operation_plan_t *p) {
 static bool stop_pods(operation_plan_t *p) {
     if (!any_is_measured(p)) return true;
     PLAN_EACH_VOLUME(p, v)
-    if (measured(p, v) && !on_node(p, v, "fence", v->node, STEPS__STEP__ACTION__FENCE, 0))
+    if (measured(p, v) &&
+        !(move_mark_take(p, v) && on_node(p, v, "fence", v->node, STEPS__STEP__ACTION__FENCE, 0)))
         return false;
     const move_pod_list_t pods = list_pods(p, true);
     if (!plan_find(p, "check the pods")) {
@@ -263,6 +265,11 @@ static bool delete_strays(operation_plan_t *p) {
     return p->quiet_ms >= SCHEDULER_MS || plan_poll(p, POLL_MS);
 }
 
+static bool has_begun_switch(const operation_plan_t *p) {
+    PLAN_EACH_VOLUME(p, v) if (plan_find(p, move_step_name(p, "switch", v))) return true;
+    return false;
+}
+
 // PLACE can be repeated because CLEAR has removed every other folder of that name.
 static bool switch_nodes(operation_plan_t *p) {
     const char *to = move_spec(p)->node;
@@ -271,6 +278,9 @@ static bool switch_nodes(operation_plan_t *p) {
         !(on_node(p, v, "clear the place of", to, STEPS__STEP__ACTION__CLEAR, 0) &&
           on_node(p, v, "place", to, STEPS__STEP__ACTION__PLACE, 0)))
         return false;
+    if (any_is_measured(p) && !has_begun_switch(p) && !cluster_ready_node(p->cluster, to))
+        return p->quiet_ms < RETURN_MS ? plan_poll(p, POLL_MS)
+                                       : plan_fail(p, "node %s is not Ready", to);
     PLAN_EACH_VOLUME(p, v) if (measured(p, v) && !move_mark_switch(p, v)) return false;
     // The pods of a replicated volume stay on its primary until the handover.
     PLAN_EACH_VOLUME(p, v) if (!streq(v->node, to) && !any_is_measured(p)) return true;

@@ -27,6 +27,7 @@ typedef struct {
     const ProtobufCMessage *dry_run; // the creation of this object is only tried
 
     int64_t patience_ms; // it fails when it is unreachable for so long; 0: three minutes
+    int64_t limit_ms;    // one attempt fails after so long; 0: never
     bool must_succeed;   // it is repeated after each failure
 } step_request_t;
 

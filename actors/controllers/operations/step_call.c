@@ -3,7 +3,6 @@
 
 enum {
     ATTEMPT_MS = 250,
-    COMMAND_MS = 10 * 60 * 1000,
     AFTER_FAILURE_MS = 5 * 1000, // the other node of a copy may have the cause
 };
 
@@ -75,11 +74,11 @@ void step_call_perform(step_caller_t *call, controller_t *c, int64_t number,
     call->err = ERR_OK;
     call->is_command = r->command;
     call->is_writing = r->kind;
+    call->deadline_ms = r->limit_ms ? now_ms(c) + r->limit_ms : 0;
     if (r->kind) {
         start_write(c, r);
     } else if (r->command) {
         call->streams[0].ask = controller_open(c, &r->command->base, &call->streams[0].id);
-        call->deadline_ms = now_ms(c) + COMMAND_MS;
     } else {
         if (r->grant) call->awaits_access = msg_blob(&r->step->base);
         open_step(&call->streams[0], c, r->grant ? r->grant : r->step);
@@ -90,8 +89,8 @@ void step_call_perform(step_caller_t *call, controller_t *c, int64_t number,
 step_progress_t step_call_progress(step_caller_t *call, controller_t *c) {
     arena_t *arena = controller_arena(c);
     if (call->deadline_ms && now_ms(c) >= call->deadline_ms)
-        end(call, c, call->is_command ? ERR_TIMEOUT : call->err,
-            call->is_command ? "it has not ended in ten minutes" : call->text);
+        end(call, c, call->err ? call->err : ERR_TIMEOUT,
+            call->err ? call->text : "its time is over");
     // Only a failed attempt counts: one that is still open may have reached its target.
     const bool is_failing = call->failing_since_ms && call->err && !call->has_ended;
     const char *text = call->text ? arena_strdup(arena, call->text) : NULL;
@@ -165,7 +164,7 @@ static void on_report(step_caller_t *call, controller_t *c, step_stream_t *s,
     if (other->id) forward(call, c, other, r);
     if (!r->has_ended) {
         if (!call->err && !r->data.len) set_text(call, r->progress);
-        call->percent = r->percent;
+        call->percent = r->percent > 0 && r->percent <= 100 ? r->percent : 0;
         return;
     }
     if (call->awaits_access && !r->err) return use_access(call, c, r->access);

@@ -6,8 +6,6 @@
 #include "runtime/client/backup_lease.h"
 #include "runtime/retry/wait.h"
 
-enum { COMMAND_MS = 10 * 60 * 1000 };
-
 typedef struct {
     operation_follower_t *follower;
     step_client_t client; // its arena is that of one step
@@ -25,10 +23,11 @@ static err_t run_on_master(const lone_backup_t *b, const Steps__Step *request,
 }
 
 // The output is dropped: it may have passwords.
-static err_t run_command(const lone_backup_t *b, const Api__PodExec *command, why_t *why) {
+static err_t run_command(const lone_backup_t *b, const step_request_t *r, why_t *why) {
     CLEANUP(client_close)
-    client_stream_t *stream = client_open(b->follower->client, "apiserver", &command->base);
-    for (const int64_t end_ms = clock_monotonic_ms() + COMMAND_MS; clock_monotonic_ms() < end_ms;) {
+    client_stream_t *stream = client_open(b->follower->client, "apiserver", &r->command->base);
+    for (const int64_t end_ms = clock_monotonic_ms() + r->limit_ms;
+         clock_monotonic_ms() < end_ms;) {
         CLEANUP(arena_done) arena_t arena = {0};
         failure_t failure = {0};
         void *chunk;
@@ -41,12 +40,12 @@ static err_t run_command(const lone_backup_t *b, const Api__PodExec *command, wh
         if (out->channel == API__EXEC_OUTPUT__CHANNEL__EXIT)
             return out->exit_code ? why_set(why, ERR_IO, "exit code %d", out->exit_code) : ERR_OK;
     }
-    return why_set(why, ERR_TIMEOUT, "it has not ended in ten minutes");
+    return why_set(why, ERR_TIMEOUT, "its time is over");
 }
 
 static err_t perform(const lone_backup_t *b, const step_request_t *r, const Steps__Report **ret,
                      why_t *why) {
-    if (r->command) return run_command(b, r->command, why);
+    if (r->command) return run_command(b, r, why);
     if (r->patch)
         return admin_patch(b->follower->client, b->client.arena, r->kind, r->name, r->patch, why);
     if (r->step->backup) return run_on_master(b, r->step, ret, why);

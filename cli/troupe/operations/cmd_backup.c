@@ -26,14 +26,14 @@ static const option_t options[] = {
     {NULL},
 };
 
-// Returns true if a Backup is about to send this master's last file.
+// Returns true if a Backup of this master has not recorded its outcome yet.
 static bool is_under_way(const operation_follower_t *f, const char *node) {
     admin_list_t all = {0};
     if (admin_list(f->client, f->arena, &backup_kind, NULL, "", &all, NULL)) return false;
     for (size_t i = 0; i < all.len; i++) {
-        const Operations__OperationStatus *status =
-            operation_status((const operation_t *)all.at[i]);
-        if (streq(or_empty(status->node), node) && streq(or_empty(status->phase), "Sending"))
+        const operation_t *op = (const operation_t *)all.at[i];
+        if (streq(or_empty(operation_status(op)->node), node) && !operation_has_ended(op) &&
+            !streq(or_empty(op->status->phase), OPERATION_RELEASING))
             return true;
     }
     return false;

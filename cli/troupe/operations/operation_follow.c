@@ -177,8 +177,9 @@ static err_t follow(operation_follower_t *f, why_t *why) {
         if (!err) reached_ms = clock_monotonic_ms();
         if (is_empty(operation_status(f->op)->phase) &&
             clock_monotonic_ms() > began_ms + f->start_within_ms) {
-            (void)!admin_delete(f->client, f->arena, f->kind, "", f->op->metadata->name, NULL);
-            return why_set(why, ERR_TIMEOUT, "no controller has begun %s", name);
+            err = admin_delete(f->client, f->arena, f->kind, "", f->op->metadata->name, NULL);
+            return why_set(why, ERR_TIMEOUT, "no controller has begun %s, which %s", name,
+                           err ? "may still run" : "is deleted");
         }
         if (clock_monotonic_ms() > reached_ms + (is_interrupted ? CANCEL_MS : UNREACHABLE_MS))
             return why_wrap(why, ERR_UNAVAILABLE, "%s goes on, but cannot be followed", name);

@@ -155,8 +155,7 @@ static err_t run(volume_mover_t *m, why_t *why) {
     (void)operation_follow_signals();
     err = operation_follow_create(&f, why);
     if (!err) err = operation_follow(&f, why);
-    if (err == ERR_TIMEOUT)
-        return why_wrap(why, err, "nothing was changed. Upgrade all masters first");
+    if (err == ERR_TIMEOUT) return why_wrap(why, err, "a move needs this release on all masters");
     if (!err && m->set.moves) report_unplaced(m);
     return err;
 }
