@@ -24,7 +24,7 @@ typedef struct {
     bool is_tcp;
 } connector_t;
 
-static const char *const end_texts[] = {"closed, or no sign of life for 750 ms", "no answer",
+static const char *const end_texts[] = {"closed, or its heartbeats have stopped", "no answer",
                                         "the handshake failed", "our key is not known there"};
 
 static void lose(link_t *l, conn_t *c) { ((connector_t *)l)->must_close = true; }

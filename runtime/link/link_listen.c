@@ -67,7 +67,7 @@ static void on_keys_changed(listener_t *self) {
 static void lose(link_t *l, conn_t *c) {}
 
 static void remove_conn(listener_t *self, conn_t *c, uint64_t key) {
-    conn_lose(c, "it closed the connection, or gave no sign of life for 750 ms");
+    conn_lose(c, "it closed the connection, or its heartbeats have stopped");
     imap_remove(&self->conns, key);
     conn_done(c);
     free(c);

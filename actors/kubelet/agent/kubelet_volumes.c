@@ -293,11 +293,8 @@ static void keep_unclaimed(actor_t *me, const Node__HostSweepReply *reply) {
     if (reply->n_unclaimed > NAMED_MAX)
         text_addf(&finding, " and %zu more", reply->n_unclaimed - NAMED_MAX);
     if (finding.len)
-        text_add(
-            &finding,
-            ". If a restore has undone `troupe import --finish` or `troupe volume move`, repeat "
-            "that command. Otherwise, on that node, `sudo troupe volume list` shows them, and "
-            "`sudo troupe volume restore NAME` gives one to its claim");
+        text_add(&finding,
+                 ". On that node, `sudo troupe volume restore NAME` gives one to its claim");
     k->is_complete = true;
     k->is_dirty |= replace_text(&k->awaited, text_str(&awaited)); // more volumes concern it now
     if (replace_text(&k->unclaimed, text_str(&finding))) kubelet_check_again(me);

@@ -62,7 +62,7 @@ static err_t find_minor(const replica_job_t *j, const Replicas__Names *all, uint
 // Loads the module, and writes a Setup with a free minor.
 static err_t take_minor(replica_job_t *j, why_t *why) {
     arena_t *arena = j->files.arena;
-    if (j->setup) return why_set(why, ERR_CONFLICT, "the volume still has a device");
+    if (j->setup) return why_set(why, ERR_CONFLICT, "its DRBD device is not removed yet");
     CLEANUP(close_fdp) int lock = -1;
     err_t err = lock_file(arena_printf(arena, "%s/.lock", j->files.setups), &lock, why);
     const Replicas__Names *all = replica_files_list(arena, NULL, j->run_dir);
@@ -131,7 +131,7 @@ static err_t step_evict(replica_job_t *j, why_t *why) {
 
 static err_t step_trash(replica_job_t *j, why_t *why) {
     const Replicas__Record *record = replica_record_read(&j->files);
-    if (j->setup) return why_set(why, ERR_CONFLICT, "the volume still has a device");
+    if (j->setup) return why_set(why, ERR_CONFLICT, "its DRBD device is not removed yet");
     const Node__LocalVolume *volume = j->order->is_current ? j->order->volume : NULL;
     return replica_image_trash(&j->files, record && !streq(record->leader, j->node),
                                volume ? volume->claim_uid : NULL, why);
@@ -149,7 +149,8 @@ static err_t step_connect(replica_job_t *j, why_t *why) {
     enum { SECRET_LEN = 60 }; // DRBD takes 63
     arena_t *arena = j->files.arena;
     const Replicas__Order *order = j->order;
-    if (!order->link) return why_set(why, ERR_INVALID, "the order lacks its link");
+    if (!order->link)
+        return why_set(why, ERR_INVALID, "the addresses of the two copies are missing");
     const char *secret = csi_hash(arena, arena_printf(arena, "%lld %s",
                                                       (long long)order->link->term, order->secret));
     err_t err = drbd_disconnect(drbd_of(j), why);

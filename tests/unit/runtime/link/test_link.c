@@ -739,8 +739,8 @@ Test(link, over_tcp_a_cut_ends_monitors_and_asks_with_its_reason_until_it_is_ove
         cr_assert_str_eq(down->text, "echo/of-server");
         cr_assert_eq(failure->err, ERR_UNAVAILABLE);
         cr_assert_eq(failure->tag, 5);
-        cr_assert_not_null(strstr(down->reason, "no sign of life"), "%s", down->reason);
-        cr_assert_not_null(strstr(failure->text, "no sign of life for 750 ms"), "%s", failure->text);
+        cr_assert_not_null(strstr(down->reason, "heartbeats have stopped"), "%s", down->reason);
+        cr_assert_not_null(strstr(failure->text, "heartbeats have stopped"), "%s", failure->text);
         stand_order(&stand, 'c');
         ASSERT_HEARD(&hb, n + 2, "Up", "echo/of-server");
     }
