@@ -2,8 +2,9 @@
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
+#include "runtime/problems/problem_table.h"
+#include "runtime/status/store_alarms.h"
 #include "store/aside.h"
 #include "store/damage.h"
 #include "troupe/raft.pb-c.h"
@@ -27,14 +28,6 @@ repair_verdict_t repair_judge(const repair_view_t *view) {
     return view->was_repaired_lately ? REPAIR_TOO_OFTEN : REPAIR_NOW;
 }
 
-bool repair_reports_damage(const Store__StatusReply *reply) {
-    for (size_t i = 0; i < reply->n_alarms; i++)
-        if (has_prefix(reply->alarms[i], "The store of ") &&
-            strstr(reply->alarms[i], " is damaged: "))
-            return true;
-    return false;
-}
-
 typedef struct {
     const store_args_t *args;
     damage_t damage;
@@ -44,7 +37,8 @@ typedef struct {
     why_t refusal;    // why the folder could not be set aside; empty: it was not tried
 } repairer_t;
 
-static const char *alarm_text(actor_t *me) {
+// Returns a list with one problem.
+static problems_t alarm_of(actor_t *me) {
     static const char *const steps[] = {
         [REPAIR_NOW] = "It is being rebuilt from the other members",
         [REPAIR_NO_MAJORITY] =
@@ -59,8 +53,12 @@ static const char *alarm_text(actor_t *me) {
         *self->refusal.text
             ? arena_printf(actor_arena(me), "It could not be set aside: %s. ", self->refusal.text)
             : "";
-    return arena_printf(actor_arena(me), "The store of %s is damaged: %s. %s%s.",
-                        self->args->member, self->damage.reason, obstacle, steps[self->verdict]);
+    problems_t alarm = {.arena = actor_arena(me)};
+    PROBLEMS_REPORT(&alarm, PROBLEM_STORE_DAMAGED, .name = self->args->member,
+                    .cause = self->damage.reason,
+                    .next_step =
+                        arena_printf(alarm.arena, "%s%s.", obstacle, steps[self->verdict]));
+    return alarm;
 }
 
 static void set_aside(actor_t *me) {
@@ -86,7 +84,7 @@ static void decide(actor_t *me, const Store__MemberReply *leader) {
     bool is_new = verdict != self->verdict || !self->is_reported;
     self->verdict = verdict;
     self->is_reported = true;
-    if (is_new) log_error(actor_address(me), "%s", alarm_text(me));
+    if (is_new) log_error(actor_address(me), "%s", problem_text(actor_arena(me), alarm_of(me).at));
     if (verdict == REPAIR_NOW) set_aside(me);
     actor_timer(me, 0, ASK_MS);
 }
@@ -114,8 +112,9 @@ static void on_status(actor_t *me, const message_t *msg, const void *body) {
     Store__StatusReply *reply =
         MSG_NEW(actor_arena(me), Store__StatusReply, store__status_reply__descriptor);
     reply->member = self->args->member;
-    reply->role = REPAIR_ROLE;
-    REPEATED_ADD(actor_arena(me), reply, alarms, alarm_text(me));
+    reply->role = STORE_ROLE_DAMAGED;
+    const problems_t alarm = alarm_of(me);
+    store_alarms_write(&alarm, reply);
     actor_reply(me, msg, &reply->base);
 }
 

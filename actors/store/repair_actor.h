@@ -10,8 +10,6 @@
 #include "runtime/actor/kit.h"
 #include "troupe/store.pb-c.h"
 
-#define REPAIR_ROLE "damaged" // in its StatusReply
-
 typedef enum {
     REPAIR_NOW,
     REPAIR_NO_MAJORITY,  // the others must not be trusted to have all data
@@ -27,8 +25,5 @@ typedef struct {
 } repair_view_t;
 
 repair_verdict_t repair_judge(const repair_view_t *view); // pure
-
-// Returns true if the member has an alarm about damage, whether it still serves or not.
-bool repair_reports_damage(const Store__StatusReply *reply);
 
 extern const actor_def_t repair_actor;

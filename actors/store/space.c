@@ -16,6 +16,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
+#include "runtime/problems/problem_table.h"
 #include "store/aside.h"
 #include "store/offline.h"
 
@@ -214,26 +215,6 @@ void store_look_at_disk(actor_t *me) {
 }
 
 // ---- alarms -------------------------------------------------------------------------------------
-static void add_alarm(Store__StatusReply *reply, arena_t *arena, const char *text) {
-    REPEATED_ADD(arena, reply, alarms, text);
-}
-
-static const char *foreign_text(arena_t *arena, const link_foreign_t *peer) {
-    if (peer->id != LINK_FOREIGN_WORKER)
-        return arena_printf(arena,
-                            "%s is refused: it belongs to another cluster, %016llx. If that lasts "
-                            "for a minute, and this master has the data to keep, type on the "
-                            "masters of that cluster: `sudo troupe down; sudo troupe store rebuild; "
-                            "sudo troupe up -d`",
-                            peer->process, (unsigned long long)peer->id);
-    return arena_printf(arena,
-                        "The worker %s belongs to another cluster than these masters, and keeps its "
-                        "pods as they are. If the masters have lost their data: `sudo troupe restore "
-                        "FILE`. To end its pods instead, type there: `sudo troupe down; sudo rm "
-                        "/var/lib/troupe/cluster-uid; sudo troupe up -d`",
-                        peer->process);
-}
-
 // A member that had the data from before a restore, and has been rebuilt since it was refused.
 static bool has_rejoined(actor_t *me, const link_foreign_t *peer) {
     const link_member_t own = link_cluster_member(actor_cluster(me));
@@ -241,55 +222,48 @@ static bool has_rejoined(actor_t *me, const link_foreign_t *peer) {
            actor_is_known(me, arena_printf(actor_arena(me), "store/%s", peer->process));
 }
 
-static void add_foreign_peers(actor_t *me, Store__StatusReply *reply) {
-    arena_t *arena = actor_arena(me);
+static void add_foreign_peers(actor_t *me, problems_t *out) {
     link_foreign_t *foreign;
-    size_t len = link_cluster_foreign(actor_cluster(me), actor_now_ms(me), arena, &foreign);
-    for (size_t i = 0; i < len; i++)
-        if (!has_rejoined(me, &foreign[i])) add_alarm(reply, arena, foreign_text(arena, &foreign[i]));
+    size_t len = link_cluster_foreign(actor_cluster(me), actor_now_ms(me), out->arena, &foreign);
+    for (size_t i = 0; i < len; i++) {
+        const link_foreign_t *peer = &foreign[i];
+        if (has_rejoined(me, peer)) continue;
+        PROBLEMS_REPORT(out,
+                        peer->id == LINK_FOREIGN_WORKER ? PROBLEM_FOREIGN_WORKER
+                                                        : PROBLEM_FOREIGN_MASTER,
+                        .name = peer->process,
+                        .value = arena_printf(out->arena, "%016llx", (unsigned long long)peer->id));
+    }
 }
 
-void store_add_alarms(actor_t *me, Store__StatusReply *reply) {
+void store_find_problems(actor_t *me, problems_t *out) {
     store_t *s = actor_state(me);
-    arena_t *arena = actor_arena(me);
+    arena_t *arena = out->arena;
+    const char *own = s->args->member;
     const char *kept = s->args->kv || s->has_none_aside ? NULL : aside_find(arena, s->args->data_dir, 0);
     s->has_none_aside = !kept;
-    if (s->damage) add_alarm(reply, arena, store_damage_alarm(me));
-    if (kept)
-        add_alarm(reply, arena,
-                  arena_printf(arena,
-                               "The store of %s was replaced after damage. Check its disk. When "
-                               "all is well, delete the folder %s there.",
-                               s->args->member, kept));
+    if (s->damage) PROBLEMS_REPORT(out, PROBLEM_STORE_DAMAGED, .name = own, .cause = s->damage);
+    if (kept) PROBLEMS_REPORT(out, PROBLEM_STORE_REPLACED, .name = own, .path = kept);
     if (s->disk_space.full)
-        add_alarm(reply, arena,
-                  arena_printf(arena, "disk full: this master stores no new objects (%s)",
-                               s->disk_space.why));
+        PROBLEMS_REPORT(out, PROBLEM_STORE_DISK_FULL, .name = own,
+                        .cause = arena_printf(arena, "it stores no new objects (%s)",
+                                              s->disk_space.why));
     if (s->disk_space.stalled)
-        add_alarm(reply, arena, "disk full: the database waits for room, the log keeps the rest");
+        PROBLEMS_REPORT(out, PROBLEM_STORE_DISK_FULL, .name = own,
+                        .cause = "the database waits for room, the log keeps the rest");
     raft_peer_view_t view;
     for (size_t i = 0; s->raft && i < s->members.len; i++) {
         const member_t *member = &s->members.at[i];
         if (!raft_peer(s->raft, member->id, &view)) continue;
-        if (view.full)
-            add_alarm(reply, arena,
-                      arena_printf(arena,
-                                   "the witness %s keeps all it can for a member that is away:"
-                                   " another loss stops writes",
-                                   member->name));
+        if (view.full) PROBLEMS_REPORT(out, PROBLEM_WITNESS_FULL, .name = member->name);
         if (member->disk_full)
-            add_alarm(
-                reply, arena,
-                arena_printf(
-                    arena,
-                    "disk full on %s: it does not count for the majority that new objects need",
-                    member->name));
+            PROBLEMS_REPORT(out, PROBLEM_STORE_DISK_FULL, .name = member->name,
+                            .cause = "it does not count for the majority that new objects need");
     }
-    if (s->raft && raft_is_full(s->raft))
-        add_alarm(reply, arena, "this witness keeps all it can for a member that is away");
+    if (s->raft && raft_is_full(s->raft)) PROBLEMS_REPORT(out, PROBLEM_WITNESS_FULL, .name = own);
     int64_t stuck = stuck_ms(me);
     if (stuck >= SLOW_DISK_MS)
-        add_alarm(reply, arena,
-                  arena_printf(arena, "disk stuck: no answer since %lld ms", (long long)stuck));
-    add_foreign_peers(me, reply);
+        PROBLEMS_REPORT(out, PROBLEM_STORE_DISK_STUCK, .name = own,
+                        .value = arena_printf(arena, "%lld", (long long)stuck));
+    add_foreign_peers(me, out);
 }

@@ -6,6 +6,7 @@
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/io/files.h"
+#include "runtime/status/store_alarms.h"
 #include "store/damage.h"
 #include "store/rocks.h"
 
@@ -228,11 +229,12 @@ static void on_status(actor_t *me, const message_t *msg, const void *body) {
                                              : "removed";
     }
     fill_sync_times(me, reply);
-    store_add_alarms(me, reply);
+    problems_t problems = {.arena = actor_arena(me)};
+    store_find_problems(me, &problems);
     // Gateways and API servers ask often, and need no alarms.
     bool is_poll = has_prefix(msg->from, "gateway/") || has_prefix(msg->from, "apiserver/");
-    const char *deletion = is_poll || s->damage ? NULL : store_deletion_alarm(me);
-    if (deletion) REPEATED_ADD(actor_arena(me), reply, alarms, deletion);
+    if (!is_poll && !s->damage) store_find_deleted_file(me, &problems);
+    store_alarms_write(&problems, reply);
     actor_reply(me, msg, &reply->base);
 }
 

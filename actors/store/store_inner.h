@@ -5,6 +5,7 @@
 #include "runtime/actor/survey.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
+#include "runtime/problems/problem.h"
 #include "store/lessor.h"
 #include "store/machine.h"
 #include "store/mvcc/backlog.h"
@@ -325,9 +326,8 @@ void store_note_damage(actor_t *me, const char *why);
 void store_ask_who_serves(actor_t *me); // TIMER_DAMAGE
 void store_on_who_serves(actor_t *me, const Store__MemberReply *leader);
 void store_on_peer_status(actor_t *me, const Store__StatusReply *reply);
-const char *store_damage_alarm(actor_t *me); // needs `damage`
-// Returns an alarm if a file that the member has open was deleted, else NULL.
-const char *store_deletion_alarm(actor_t *me);
+// Appends a problem if a file that the member has open was deleted.
+void store_find_deleted_file(actor_t *me, problems_t *out);
 
 // ---- log_check.c --------------------------------------------------------------------------------
 void store_note_kept_entries(actor_t *me, raft_index_t last_before); // after each step of the core
@@ -361,7 +361,7 @@ void store_drain_backlog(actor_t *me);
 void store_note_write(actor_t *me, uint64_t write);
 void store_note_synced(actor_t *me, uint64_t write, uint64_t log_room);
 void store_look_at_disk(actor_t *me); // TIMER_SLOW_DISK
-void store_add_alarms(actor_t *me, Store__StatusReply *reply);
+void store_find_problems(actor_t *me, problems_t *out);
 
 // ---- watch.c ------------------------------------------------------------------------------------
 void store_on_watch(actor_t *me, const message_t *msg, const void *body);

@@ -9,6 +9,8 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
+#include "runtime/problems/problem_table.h"
+#include "runtime/status/store_alarms.h"
 #include "store/damage.h"
 #include "store/offline.h"
 #include "store/rocks.h"
@@ -45,7 +47,7 @@ void store_on_peer_status(actor_t *me, const Store__StatusReply *reply) {
     store_t *s = actor_state(me);
     member_t *peer = store_member(s, store_member_id(reply->member));
     if (!peer || !s->raft || s->stopping) return;
-    peer->is_sound = !repair_reports_damage(reply);
+    peer->is_sound = !store_alarms_report_damage(reply);
     const raft_config_t *config = raft_config(s->raft);
     size_t sound = 0;
     for (size_t i = 0; i < config->len; i++) {
@@ -56,34 +58,20 @@ void store_on_peer_status(actor_t *me, const Store__StatusReply *reply) {
 }
 
 // The member does not stop for this: the file may come back, and all that is open is still sound.
-const char *store_deletion_alarm(actor_t *me) {
+void store_find_deleted_file(actor_t *me, problems_t *out) {
     const store_t *s = actor_state(me);
-    arena_t *arena = actor_arena(me);
-    if (s->args->kv || s->phase != STORE_RUNNING || s->stopping) return NULL;
+    if (s->args->kv || s->phase != STORE_RUNNING || s->stopping) return;
     const char *deleted = s->had_log && !offline_has_log(s->args->data_dir)
-                              ? arena_printf(arena, "the log in %s", s->args->data_dir)
-                              : rocks_find_deleted(s->kv, arena);
-    if (!deleted) return NULL;
-    return arena_printf(arena,
-                        "The store of %s is damaged: %s is missing. It serves until it stops, so "
-                        "type there now: `sudo troupe backup`. Then put back what was moved. If it "
-                        "is lost, and the other members are a sound majority: `sudo troupe down; "
-                        "sudo troupe store rebuild; sudo troupe up -d`. Otherwise restore that "
-                        "backup.",
-                        s->args->member, deleted);
-}
-
-const char *store_damage_alarm(actor_t *me) {
-    const store_t *s = actor_state(me);
-    return arena_printf(
-        actor_arena(me),
-        "The store of %s is damaged: %s. It serves on while the others are no "
-        "sound majority, but may stop at any write. Type now: `sudo troupe backup`. Then "
-        "start the missing masters; if none is missing, restore that backup. If "
-        "the backup fails, save what has changed since the last one with "
-        "`troupectl get KIND -A -o yaml` before you stop this master. If that "
-        "fails, too, restart Troupe here: the start names the next step.",
-        s->args->member, s->damage);
+                              ? arena_printf(out->arena, "the log in %s", s->args->data_dir)
+                              : rocks_find_deleted(s->kv, out->arena);
+    if (!deleted) return;
+    PROBLEMS_REPORT(out, PROBLEM_STORE_DAMAGED, .name = s->args->member,
+                    .cause = arena_printf(out->arena, "%s is missing", deleted),
+                    .next_step =
+                        "It serves until it stops, so type there now: `sudo troupe backup`. "
+                        "Then put back what was moved. If it is lost, and the other members "
+                        "are a sound majority: `sudo troupe down; sudo troupe store rebuild; "
+                        "sudo troupe up -d`. Otherwise restore that backup.");
 }
 
 void store_note_damage(actor_t *me, const char *why) {
@@ -91,7 +79,9 @@ void store_note_damage(actor_t *me, const char *why) {
     if (s->damage) return;
     s->damage = str_dup(why);
     actor_gauge(me, "store_damaged", 1);
-    log_error(actor_address(me), "%s", store_damage_alarm(me));
+    problems_t damage = {.arena = actor_arena(me)};
+    PROBLEMS_REPORT(&damage, PROBLEM_STORE_DAMAGED, .name = s->args->member, .cause = why);
+    log_error(actor_address(me), "%s", problem_text(damage.arena, damage.at));
     store_ask_who_serves(me);
 }
 

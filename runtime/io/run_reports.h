@@ -7,6 +7,7 @@
 #define MANIFEST_PROBLEMS_FILE "manifests-failed" // a line for each problem
 #define CRASH_LOOP_FILE        "process-failing"  // empty; on workers, too
 #define NO_RESTART_FILE        "would-not-start"  // the same; a start would be refused
+#define ADDRESS_AWAITED_FILE   "address-awaited"  // the same; the node uses 127.0.0.1 meanwhile
 
 // Creates or removes an empty one of these files.
 void run_reports_set(const char *run_dir, const char *name, bool exists);

@@ -1,6 +1,7 @@
 #include "runtime/problems/problem.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/json_writer.h"
+#include "runtime/problems/problem_table.h"
 #include <ctype.h>
 
 // A message may hold a few values of the greatest length.
@@ -18,8 +19,9 @@ static const char *escape(arena_t *arena, const char *text, size_t bytes_max) {
     for (size_t at = 0, step; at < len; at += step) {
         const uint32_t c = utf8_at(text + at, len - at, &step);
         char valid[4];
+        if (c == '\n') step = strspn(text + at, "\n ");
         if (c == '\n')
-            text_add(&out, "\\n");
+            text_add(&out, !out.len ? "" : strchr(".:;", out.at[out.len - 1]) ? " " : "; ");
         else if (c == '\t')
             text_addc(&out, ' ');
         else if (is_layout_control(c))
@@ -35,6 +37,13 @@ static const char *escape(arena_t *arena, const char *text, size_t bytes_max) {
 
 const char *problem_escape(arena_t *arena, const char *text) {
     return escape(arena, or_empty(text), PROBLEM_VALUE_BYTES_MAX);
+}
+
+const char *problem_split(arena_t *arena, const char *report, const char **next_step) {
+    const char *end = strstr(report, ". ");
+    if (!end || !end[2]) return report;
+    *next_step = end + 2;
+    return arena_strndup(arena, report, (size_t)(end - report));
 }
 
 static bool is_same_series(const problem_t *a, const problem_t *b) {
@@ -62,6 +71,10 @@ void problems_add(problems_t *list, problem_t problem) {
     list->at[list->len++] = safe;
 }
 
+void problems_add_all(problems_t *list, const problems_t *more) {
+    for (size_t i = 0; i < more->len; i++) problems_add(list, more->at[i]);
+}
+
 const problem_t *problems_find(const problems_t *list, const char *id, const char *name) {
     for (size_t i = 0; i < list->len; i++)
         if (streq(list->at[i].id, id) && (!name || streq(list->at[i].name, name)))
@@ -80,6 +93,14 @@ const char *problem_text(arena_t *arena, const problem_t *problem) {
                         has_suffix(problem->message, ".") ? "" : ".", problem->next_step);
 }
 
+// Returns "Warning on node w1: " for a problem whose sentence does not name its subject.
+static const char *heading_of(arena_t *arena, const problem_t *p) {
+    const problem_row_t *row = problem_row_find(p->id);
+    if (!*p->name || (row && strstr(row->message, "{name}"))) return "";
+    return arena_printf(arena, "%s on %s %s: ", p->severity == PROBLEM_ERROR ? "Error" : "Warning",
+                        p->subject, p->name);
+}
+
 // Counts the problems in [from, to) that have the id and the severity of `like`.
 static size_t count_alike(const problem_t *like, const problem_t *from, const problem_t *to) {
     size_t count = 0;
@@ -94,7 +115,7 @@ static void print_lines(const problems_t *list, problem_severity_t severity, tex
         if (p->severity != severity) continue;
         const size_t before = count_alike(p, list->at, p);
         if (before < PROBLEM_LINES_PER_ID_MAX)
-            text_addf(out, "%s\n", problem_text(list->arena, p));
+            text_addf(out, "%s%s\n", heading_of(list->arena, p), problem_text(list->arena, p));
         else if (before == PROBLEM_LINES_PER_ID_MAX)
             text_addf(out, "… and %zu more of %s. `troupe status -o json` lists all.\n",
                       count_alike(p, p, list->at + list->len), p->id);

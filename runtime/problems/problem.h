@@ -35,12 +35,18 @@ enum {
 };
 
 // Returns the text as one line of valid UTF-8 that a terminal shows and does not obey. Use it for
-// all text from pods, objects and other programs. NULL is empty. A second call changes nothing.
+// all text from pods, objects and other programs. Lines are joined by semicolons, and NULL is
+// empty. A second call changes nothing.
 const char *problem_escape(arena_t *arena, const char *text);
+
+// Returns the first sentence of a finished message. If there are further ones, they replace
+// *next_step.
+const char *problem_split(arena_t *arena, const char *report, const char **next_step);
 
 // Appends an escaped copy, unless the list has the same problem. This is for problems that arrive
 // as data; problems_report makes new ones.
 void problems_add(problems_t *list, problem_t problem);
+void problems_add_all(problems_t *list, const problems_t *more);
 // Returns the first problem with that id, or NULL. `name` NULL: of any subject.
 const problem_t *problems_find(const problems_t *list, const char *id, const char *name);
 

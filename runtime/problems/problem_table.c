@@ -30,14 +30,22 @@ static const char *fill(arena_t *arena, const char *pattern, const problem_value
 void problems_report(problems_t *list, problem_id_t id, problem_values_t values) {
     assert(id < PROBLEM_ID_COUNT);
     const problem_row_t *row = &problem_rows[id];
+    const char *message = row->message;
+    if (values.report) {
+        values.cause = problem_split(list->arena, values.report, &values.next_step);
+        if (!strstr(message, "{cause}")) message = "{cause}";
+    }
+    if (!values.next_step) values.next_step = fill(list->arena, row->next_step, &values);
     problems_add(list, (problem_t){.id = row->id,
                                    .severity = row->severity,
                                    .subject = row->subject,
                                    .name = values.name,
-                                   .message = fill(list->arena, row->message, &values),
-                                   .next_step = values.next_step
-                                                    ? values.next_step
-                                                    : fill(list->arena, row->next_step, &values)});
+                                   .message = fill(list->arena, message, &values),
+                                   .next_step = values.next_step});
+}
+
+bool problems_have(const problems_t *list, problem_id_t id, const char *name) {
+    return problems_find(list, problem_rows[id].id, name) != NULL;
 }
 
 const problem_row_t *problem_row_find(const char *id) {

@@ -25,10 +25,15 @@ typedef struct {
     const char *name; // of the subject
     const char *cause, *node, *object, *path, *value;
     const char *next_step; // a more exact one than the row's; NULL: none
+    // A finished message of another module, such as a why_t. Its first sentence is the cause, or
+    // the whole message if the row has no {cause}. Its further sentences, if any, are the next
+    // step.
+    const char *report;
 } problem_values_t;
 
 void problems_report(problems_t *list, problem_id_t id, problem_values_t values);
 #define PROBLEMS_REPORT(list, id, ...) problems_report(list, id, (problem_values_t){__VA_ARGS__})
+bool problems_have(const problems_t *list, problem_id_t id, const char *name); // as problems_find
 
 // Returns the row of an id that arrives as text, or NULL.
 const problem_row_t *problem_row_find(const char *id);

@@ -64,7 +64,7 @@ def copy_sources(pages: dict[str, str], to: Path) -> None:
 def narrow_search(index_file: Path) -> None:
     """Keeps the sections of the users' pages. A whole page would repeat the hit of its section."""
     index = json.loads(index_file.read_text(encoding="utf-8"))
-    index["docs"] = [entry for entry in index["docs"] if re.match(r"docs/(?!index)[^/]*#", entry["location"])]
+    index["docs"] = [entry for entry in index["docs"] if re.match(r"docs/(?!index)(reference/)?[^/]*#", entry["location"])]
     index_file.write_text(json.dumps(index), encoding="utf-8")
 
 

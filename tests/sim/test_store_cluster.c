@@ -1009,7 +1009,7 @@ Test(store_cluster, a_witness_at_its_limit_takes_no_more_and_says_so)
     cr_assert(!has_alarm(&w, 0, all_it_can) && !has_alarm(&w, 2, all_it_can));
     for (int tries = 0; tries < 100 && !has_alarm(&w, 2, all_it_can); tries++)
         sim_run_for(w.sim, 100);
-    cr_assert(has_alarm(&w, 2, "this witness keeps all it can"));
+    cr_assert(has_alarm(&w, 2, "the witness m3 keeps all it can"));
     cr_assert(has_alarm(&w, 0, "the witness m3 keeps all it can"));
     sim_run_for(w.sim, 500); // what it had taken is committed
     before = w.load.told;

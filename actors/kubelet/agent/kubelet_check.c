@@ -15,6 +15,7 @@
 #include "runtime/crypto/pki.h"
 #include "runtime/io/run_reports.h"
 #include "runtime/linux/host_check.h"
+#include "runtime/problems/problem_table.h"
 #include <unistd.h>
 
 enum {
@@ -72,20 +73,23 @@ void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *b
     if (streq(msg->from, address_beside(me, "proxy"))) kubelet_check_again(me);
 }
 
-#define ASK_MASTER "; `sudo troupe status` on that master says why"
+#define ASK_MASTER ". `sudo troupe status` on that master says why"
 
-// Returns NULL if the run folder lacks that report.
-static Node__HostFinding *report_finding(actor_t *me, const char *file, const char *name,
-                                         const char *what) {
-    const kubelet_t *self = actor_state(me);
-    arena_t *arena = actor_arena(me);
-    if (self->args.simulated ||
-        access(arena_printf(arena, "%s/%s", self->args.run_dir, file), F_OK))
-        return NULL;
-    Node__HostFinding *finding = msg_new(arena, &node__host_finding__descriptor);
-    finding->name = name;
-    finding->text = what;
+static Node__HostFinding *new_finding(actor_t *me, problem_id_t id, const char *text) {
+    const problem_row_t *row = &problem_rows[id];
+    Node__HostFinding *finding = msg_new(actor_arena(me), &node__host_finding__descriptor);
+    finding->name = row->id;
+    finding->text =
+        text ? text : arena_printf(actor_arena(me), "%s. %s", row->message, row->next_step);
     return finding;
+}
+
+// Returns NULL if the run folder lacks that report. `text` NULL: that of the table.
+static Node__HostFinding *report_finding(actor_t *me, const char *file, problem_id_t id,
+                                         const char *text) {
+    const kubelet_t *self = actor_state(me);
+    const char *path = arena_printf(actor_arena(me), "%s/%s", self->args.run_dir, file);
+    return self->args.simulated || access(path, F_OK) ? NULL : new_finding(me, id, text);
 }
 
 // A gateway is ready once it listens.
@@ -100,11 +104,7 @@ static Node__HostFinding *gateway_finding(actor_t *me) {
     if (!is_late || !k->gateway_due_ms)
         k->gateway_due_ms = is_late ? actor_now_ms(me) + GATEWAY_START_MS : 0;
     if (!is_late || actor_now_ms(me) < k->gateway_due_ms) return NULL;
-    const host_finding_t finding = {"ApiNotServed", HOST_WARNING,
-                                    "this master does not serve the HTTPS API",
-                                    "`sudo grep 'not served' troupe.log` in its data folder "
-                                    "names the port or the file that it needs"};
-    return host_finding_pack(actor_arena(me), &finding);
+    return new_finding(me, PROBLEM_API_NOT_SERVED, NULL);
 }
 
 // Each master answers each renewal of the Lease, and only one of them may differ.
@@ -117,11 +117,7 @@ void kubelet_compare_clock(actor_t *me, int64_t master_wall_ms) {
 
 static Node__HostFinding *clock_finding(actor_t *me) {
     const kubelet_check_t *k = module_state(me, MODULE_CHECK);
-    const host_finding_t finding = {"ClocksDiffer", HOST_WARNING,
-                                    "its clock and that of a master differ by four minutes or "
-                                    "more, so certificates and tokens may be refused",
-                                    "on each machine, type: sudo timedatectl set-ntp true"};
-    return actor_now_ms(me) < k->skew_until_ms ? host_finding_pack(actor_arena(me), &finding)
+    return actor_now_ms(me) < k->skew_until_ms ? new_finding(me, PROBLEM_CLOCKS_DIFFER, NULL)
                                                : NULL;
 }
 
@@ -138,16 +134,15 @@ static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
         kubelet_mirror_finding(me),
         kubelet_list_finding(me),
         kubelet_images_finding(me),
-        report_finding(me, BACKUP_FAILURE_FILE, "BackupFailed",
+        report_finding(me, BACKUP_FAILURE_FILE, PROBLEM_BACKUP_FAILED,
                        "its last backup has failed" ASK_MASTER),
-        report_finding(me, MANIFEST_PROBLEMS_FILE, "ManifestsFailed",
+        report_finding(me, MANIFEST_PROBLEMS_FILE, PROBLEM_MANIFESTS_FAILED,
                        "its folder of manifests is not applied in full" ASK_MASTER),
-        report_finding(me, NO_RESTART_FILE, "WouldNotStart",
-                       "it has lost a disk or a file, and would not start again; "
+        report_finding(me, NO_RESTART_FILE, PROBLEM_WOULD_NOT_START,
+                       "it has lost a disk or a file, and would not start again. "
                        "`sudo grep 'would not start' troupe.log` in its data folder says which"),
-        report_finding(me, CRASH_LOOP_FILE, "ProcessFailing",
-                       "one of its processes crashes or hangs again and again; "
-                       "`sudo grep error troupe.log` in its data folder says how")};
+        report_finding(me, CRASH_LOOP_FILE, PROBLEM_PROCESS_FAILING, NULL),
+        report_finding(me, ADDRESS_AWAITED_FILE, PROBLEM_ADDRESS_AWAITED, NULL)};
     Node__NetworkCheckReply more = NODE__NETWORK_CHECK_REPLY__INIT;
     for (size_t i = 0; i < LENGTH_OF(own); i++) {
         if (!own[i]) continue;
@@ -201,15 +196,11 @@ static void report_stuck_host(actor_t *me) {
     kubelet_check_t *k = module_state(me, MODULE_CHECK);
     Node__HostCheckReply check = NODE__HOST_CHECK_REPLY__INIT;
     if (self->check) check = *kubelet_last_check(me);
-    Node__HostFinding stuck = {.base.descriptor = &node__host_finding__descriptor,
-                               .name = "DiskStuck",
-                               .text = "work on the node's own folders has not ended for a minute, "
-                                       "so no pod can start or end; check the disks of the data "
-                                       "folder and of the logs with `dmesg`",
-                               .is_error = true};
-    if (REPEATED_NAMED(&check, findings, stuck.name)) return;
-    log_warn(actor_address(me), "%s", stuck.text);
-    REPEATED_ADD(actor_arena(me), &check, findings, &stuck);
+    Node__HostFinding *stuck = new_finding(me, PROBLEM_DISK_STUCK, NULL);
+    stuck->is_error = true;
+    if (REPEATED_NAMED(&check, findings, stuck->name)) return;
+    log_warn(actor_address(me), "%s", stuck->text);
+    REPEATED_ADD(actor_arena(me), &check, findings, stuck);
     blob_t *blob = msg_blob(&check.base);
     blob_unref(&self->check);
     self->check = blob;

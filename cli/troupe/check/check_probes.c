@@ -1,5 +1,6 @@
 #include "cli/troupe/check/check_probes.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/problems/problem_table.h"
 
 enum {
     PEERS_MAX = 8, // a client asks the next nodes in a ring, so the work grows linearly
@@ -25,34 +26,34 @@ static size_t list_probes(arena_t *arena, const check_plan_t *plan, size_t targe
     const check_target_t *next = &plan->targets[(target + 1) % plan->len];
     size_t len = 0;
     out[len++] = (check_probe_t){"pod to a pod on the same node", fetch(arena, own->pod_ip, own),
-                                 "look for a rule that drops it: `iptables -vL FORWARD`"};
+                                 "Look for a rule that drops it: `iptables -vL FORWARD`"};
     for (size_t i = 1; i < plan->len && i <= PEERS_MAX; i++) {
         const check_target_t *peer = &plan->targets[(target + i) % plan->len];
         out[len++] = (check_probe_t){
             arena_printf(arena, "pod to a pod on node %s", peer->node),
             fetch(arena, peer->pod_ip, peer),
-            arena_printf(arena, "check `ip route get %s` and the firewalls of both machines",
+            arena_printf(arena, "Check `ip route get %s` and the firewalls of both machines",
                          peer->pod_ip)};
     }
     out[len++] = (check_probe_t){"pod to a service with its pod on the same node",
                                  fetch(arena, own->service_ip, own),
-                                 "check `sysctl net.bridge.bridge-nf-call-iptables` and the "
+                                 "Check `sysctl net.bridge.bridge-nf-call-iptables` and the "
                                  "proxy's lines in the node's log"};
     if (next != own)
         out[len++] = (check_probe_t){
             arena_printf(arena, "pod to a service with its pod on node %s", next->node),
-            fetch(arena, next->service_ip, next), "check the proxy's lines in the node's log"};
+            fetch(arena, next->service_ip, next), "Check the proxy's lines in the node's log"};
     out[len++] = (check_probe_t){
         "pod to DNS",
         arena_printf(arena,
                      "timeout 3 nslookup -type=a server-%zu.$domain. | grep -q \"^Address: *%s$\"",
                      own->number, own->service_ip),
-        "check clusterDNS in kubelet.yaml, and that the firewall accepts packets from pods"};
+        "Check clusterDNS in kubelet.yaml, and that the firewall accepts packets from pods"};
     out[len++] = (check_probe_t){
         "pod to the API",
         "timeout 5 wget -qO- --no-check-certificate https://$KUBERNETES_SERVICE_HOST/version | "
         "grep -q gitVersion",
-        "the firewall of each master must accept pods on the API's port (apiPort, by default "
+        "The firewall of each master must accept pods on the API's port (apiPort, by default "
         "6443). If the ClusterRole system:public-info-viewer or its binding was deleted, restart "
         "Troupe on one master"};
     return len;
@@ -62,14 +63,15 @@ void check_probes_report(check_report_t *report, arena_t *arena, const check_pla
                          size_t target, const char *message) {
     check_probe_t probes[PROBES_MAX];
     size_t len = list_probes(arena, plan, target, probes);
-    const char *subject = arena_printf(arena, "node %s", plan->targets[target].node);
+    const char *node = plan->targets[target].node;
     for (size_t i = 0; i < len; i++) {
         if (strstr(message, arena_printf(arena, "[%zu]", i)))
-            check_report_add(report, CHECK_OK, subject, probes[i].what);
+            check_report_ok(report, "node", node, probes[i].what);
         else
-            check_report_add(report, CHECK_FAILED, subject,
-                             arena_printf(arena, "%s: no answer in %lld s; %s", probes[i].what,
-                                          (long long)plan->retry_s, probes[i].advice));
+            PROBLEMS_REPORT(&report->problems, PROBLEM_TRAFFIC_BLOCKED, .name = node,
+                            .object = probes[i].what,
+                            .value = arena_printf(arena, "%lld", (long long)plan->retry_s),
+                            .next_step = probes[i].advice);
     }
 }
 

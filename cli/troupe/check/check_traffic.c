@@ -1,6 +1,7 @@
 #include "cli/troupe/check/check_traffic.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "runtime/base/clock.h"
+#include "runtime/problems/problem_table.h"
 #include "runtime/retry/wait.h"
 #include <signal.h>
 
@@ -78,11 +79,11 @@ static const char *failure_of(arena_t *arena, const Core__Pod *pod) {
     if (!pod) return "it was deleted";
     if (state->waiting && strstr(reason, "Image"))
         return arena_printf(arena,
-                            "%s: %s; put busybox.tar into the node's folder of images, or name "
+                            "%s: %s. Put busybox.tar into the node's folder of images, or name "
                             "another image with --image",
                             reason, or_empty(state->waiting->message));
     if (state->terminated)
-        return arena_printf(arena, "it exited with code %d; the image must be a busybox",
+        return arena_printf(arena, "it exited with code %d. The image must be a busybox",
                             (int)state->terminated->exitcode);
     if (pod->status && streq(or_empty(pod->status->phase), "Failed"))
         return arena_printf(arena, "%s", or_empty(pod->status->message));
@@ -131,10 +132,9 @@ static const Core__Pod *done_pod(check_step_t *step, size_t target, check_report
     const Core__Pod *pod = pod_of(step, target);
     if (step->is_done(pod)) return pod;
     const char *cause = failure_of(&step->arena, pod);
-    check_report_add(report, CHECK_FAILED,
-                     arena_printf(&step->arena, "node %s", step->plan->targets[target].node),
-                     arena_printf(&step->arena, "a test pod does not run: %s",
-                                  cause ? cause : "timed out; the node's log shows why"));
+    PROBLEMS_REPORT(&report->problems, PROBLEM_TEST_POD_FAILED,
+                    .name = step->plan->targets[target].node,
+                    .report = cause ? cause : "timed out");
     return NULL;
 }
 
@@ -184,6 +184,6 @@ err_t check_traffic(client_t *client, arena_t *arena, check_plan_t *plan, check_
     if (!err) err = run_clients(client, plan, report, why);
     why_t cleanup = {0};
     if (remove_namespace(client, arena, &cleanup))
-        check_report_add(report, CHECK_FAILED, "cleanup", cleanup.text);
+        PROBLEMS_REPORT(&report->problems, PROBLEM_TEST_PODS_LEFT, .cause = cleanup.text);
     return err;
 }

@@ -18,7 +18,10 @@
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/topology/vars.h"
+#include "cli/troupe/view/status_query.h"
 #include "runtime/base/str_list.h"
+#include "runtime/problems/problem_table.h"
+#include "runtime/status/node_problems.h"
 #include <unistd.h>
 
 enum { RETRY_S = 30, RETRY_MAX_S = 600, CONNECT_MS = 10 * 1000, NODES_MAX = 256 };
@@ -51,6 +54,7 @@ static const option_t options[] = {
 };
 
 static void print_report(check_report_t *report) {
+    check_report_flush(report);
     fputs(text_str(&report->lines), stdout);
     fflush(stdout);
     text_reset(&report->lines);
@@ -67,25 +71,30 @@ static const char *topology_of(arena_t *arena, const check_args_t *a, bool is_ru
     return access(prepared, R_OK) == 0 ? prepared : "@all-in-one";
 }
 
+// Each of these lines says what is allowed, or what to type.
+static void report_lines(check_report_t *report, problem_id_t id, text_t lines) {
+    for (char *rest = lines.at; !is_empty(rest);)
+        PROBLEMS_REPORT(&report->problems, id, .report = strsep(&rest, "\n"), .next_step = "");
+}
+
 static void report_files(check_report_t *report, arena_t *arena, const topology_t *t,
                          bool is_set_up) {
+    problems_t *out = &report->problems;
     why_t why;
     if (data_record_check_files(t, &why) || last_start_check(t->vars.data, &why))
-        return check_report_add(report, CHECK_FAILED, "data", why.text);
+        return PROBLEMS_REPORT(out, PROBLEM_DATA_UNUSABLE, .report = why.text);
     // A role that is not set up yet has no folder of machines. Only root can read the key.
     err_t err = t->machines && is_set_up ? topology_check_machines(t, &why) : ERR_OK;
     if (err && err != ERR_PERMISSION)
-        check_report_add(report, CHECK_FAILED, "configuration", why.text);
+        PROBLEMS_REPORT(out, PROBLEM_CONFIG_REFUSED, .report = why.text);
     if (cluster_check_node_ip(t, &why))
-        check_report_add(report, CHECK_FAILED, "configuration", why.text);
+        PROBLEMS_REPORT(out, PROBLEM_CONFIG_REFUSED, .report = why.text);
     const config_findings_t found = config_check(arena, t);
-    check_report_add(report, CHECK_FAILED, "configuration", text_str(&found.errors));
-    check_report_add(report,
-                     config_check_is_new(arena, t->vars.data) ? CHECK_FAILED : CHECK_WARNING,
-                     "configuration", text_str(&found.warnings));
-    check_report_add(report, CHECK_WARNING, "configuration", text_str(&found.notes));
-    if (!report->failures && !found.warnings.len && !found.notes.len)
-        check_report_add(report, CHECK_OK, "configuration", "no mistakes");
+    const bool is_new = config_check_is_new(arena, t->vars.data);
+    report_lines(report, PROBLEM_CONFIG_REFUSED, found.errors);
+    report_lines(report, is_new ? PROBLEM_CONFIG_REFUSED : PROBLEM_CONFIG_IGNORED, found.warnings);
+    report_lines(report, PROBLEM_CONFIG_IGNORED, found.notes);
+    if (!out->len) check_report_ok(report, "configuration", "", "no mistakes");
 }
 
 static unsigned needs_of(const topology_t *t) {
@@ -105,8 +114,8 @@ static void report_requirements(check_report_t *report, arena_t *arena, const to
     requirements_missing_here(&missing, role | waived);
     if (gateway && gateway->port && role != NEEDED_BY_MASTER)
         requirements_port_here(&missing, arena_printf(arena, "%d", (int)gateway->port));
-    check_report_add(report, CHECK_FAILED, "machine", text_str(&missing));
-    if (!missing.len) check_report_add(report, CHECK_OK, "machine", "programs and ports");
+    report_lines(report, PROBLEM_REQUIREMENT_MISSING, missing);
+    if (!missing.len) check_report_ok(report, "machine", "", "programs and ports");
 }
 
 static void report_host(check_report_t *report, arena_t *arena, const topology_t *t) {
@@ -114,11 +123,15 @@ static void report_host(check_report_t *report, arena_t *arena, const topology_t
     if (!role_first_args("kubelet", t, arena)) return;
     check_host(arena, t, &found);
     for (size_t i = 0; i < found.len; i++)
-        check_report_add(report, found.at[i].severity == HOST_ERROR ? CHECK_FAILED : CHECK_WARNING,
-                         "machine", host_finding_text(arena, &found.at[i]));
+        problems_add(&report->problems,
+                     (problem_t){.id = found.at[i].name,
+                                 .severity = found.at[i].severity == HOST_ERROR ? PROBLEM_ERROR
+                                                                                : PROBLEM_WARNING,
+                                 .subject = "machine",
+                                 .message = host_finding_text(arena, &found.at[i])});
     if (!found.len)
-        check_report_add(report, CHECK_OK, "machine",
-                         "kernel, cgroups, routes, firewall, resolver, disk and clock");
+        check_report_ok(report, "machine", "",
+                        "kernel, cgroups, routes, firewall, resolver, disk and clock");
 }
 
 static void report_runtime(check_report_t *report, arena_t *arena, const topology_t *t) {
@@ -131,9 +144,9 @@ static void report_runtime(check_report_t *report, arena_t *arena, const topolog
     err_t err = runtime_client_open(&client, arena, socket, t->vars.run, &why);
     if (!err) err = runtime_client_containers(&client, &containers, &why);
     runtime_client_close(&client);
-    check_report_add(report, err ? CHECK_FAILED : CHECK_OK, "runtime",
-                     err ? arena_printf(arena, "%s; see %s/troupe.log", why.text, t->vars.data)
-                         : "containerd answers");
+    if (!err) return check_report_ok(report, "runtime", "", "containerd answers");
+    PROBLEMS_REPORT(&report->problems, PROBLEM_RUNTIME_UNREACHABLE, .cause = why.text,
+                    .path = t->vars.data);
 }
 
 // ---- the cluster --------------------------------------------------------------------------------
@@ -161,10 +174,10 @@ static err_t report_nodes(check_report_t *report, arena_t *arena, client_t *clie
     for (size_t i = 0; i < a->nodes_len; i++)
         if (!str_list_has(names, nodes.len, a->nodes[i]))
             return why_set(why, ERR_NOT_FOUND, "no node is called \"%s\"", a->nodes[i]);
-    if (!nodes.len) check_report_add(report, CHECK_FAILED, "cluster", "it has no node");
+    if (!nodes.len) PROBLEMS_REPORT(&report->problems, PROBLEM_NO_NODES);
     for (size_t i = 0; i < nodes.len; i++)
         if ((!a->nodes_len || str_list_has(a->nodes, a->nodes_len, names[i])) &&
-            check_report_node(report, arena, (const Core__Node *)nodes.at[i]))
+            check_report_node(report, (const Core__Node *)nodes.at[i]))
             names[ready++] = names[i];
     print_report(report);
     if (!ready) return ERR_OK;
@@ -173,34 +186,18 @@ static err_t report_nodes(check_report_t *report, arena_t *arena, client_t *clie
     return err || a->no_traffic ? err : report_traffic(report, arena, client, a, names, ready, why);
 }
 
-static void report_set_aside(check_report_t *report, arena_t *arena, client_t *client) {
-    Actor__ListFaults list = ACTOR__LIST_FAULTS__INIT;
-    void *reply;
-    if (admin_ask(client, arena, &list.base, &actor__faults__descriptor, &reply, NULL)) return;
-    const Actor__Faults *faults = reply;
-    for (size_t i = 0; i < faults->n_set_aside; i++)
-        check_report_add(report, CHECK_WARNING, "cluster",
-                         arena_printf(arena, "%s is set aside; see `troupe status`",
-                                      faults->set_aside[i]->object));
-}
-
-static void report_warnings(check_report_t *report, arena_t *arena, client_t *client) {
-    Actor__ListActors list = ACTOR__LIST_ACTORS__INIT;
-    void *reply;
-    if (admin_ask(client, arena, &list.base, &actor__actor_infos__descriptor, &reply, NULL)) return;
-    const Actor__ActorInfos *all = reply;
-    for (size_t i = 0; i < all->n_actors; i++)
-        if (!is_empty(all->actors[i]->warning))
-            check_report_add(report, CHECK_WARNING, all->actors[i]->address,
-                             all->actors[i]->warning);
+static void report_actors(check_report_t *report, arena_t *arena, client_t *client) {
+    cluster_status_t status = {.own = {.arena = arena}};
+    status_query_actors(client, arena, &status);
+    problems_add_all(&report->problems, &status.own);
+    node_problems_find_in_actors(&status, &report->problems);
 }
 
 static err_t report_cluster(check_report_t *report, arena_t *arena, const check_args_t *a,
                             why_t *why) {
     client_t *client = NULL;
     err_t err = admin_connect(&a->vars, CONNECT_MS, &client, why);
-    if (!err) report_set_aside(report, arena, client);
-    if (!err) report_warnings(report, arena, client);
+    if (!err) report_actors(report, arena, client);
     if (!err) err = report_nodes(report, arena, client, a, why);
     client_destroy(&client);
     return err;
@@ -219,9 +216,9 @@ static err_t check(check_report_t *report, arena_t *arena, const check_args_t *a
     if (!is_running) report_requirements(report, arena, &t);
     report_host(report, arena, &t);
     if (is_running) report_runtime(report, arena, &t);
-    check_report_add(report, CHECK_WARNING, "state and traffic",
-                     is_running ? "not tested; type `troupe check` on a master"
-                                : "not tested, because Troupe does not run on this machine");
+    PROBLEMS_REPORT(&report->problems, PROBLEM_NOT_TESTED,
+                    .cause = is_running ? "this machine is no master"
+                                        : "Troupe does not run on this machine");
     return ERR_OK;
 }
 
@@ -245,7 +242,7 @@ err_t cmd_check(int argc, char **argv, why_t *why) {
     if (args.retry_s < 1 || args.retry_s > RETRY_MAX_S)
         return why_set(why, ERR_USAGE, "--wait: must be 1 to %d", RETRY_MAX_S);
     arena_t arena = {0};
-    check_report_t report = {.lines = {.arena = &arena}};
+    check_report_t report = {.problems = {.arena = &arena}, .lines = {.arena = &arena}};
     err = admin_vars_complete(&arena, &args.vars, why);
     if (!err) err = check(&report, &arena, &args, why);
     print_report(&report);

@@ -5,10 +5,12 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/vars.h"
+#include "cli/troupe/view/status_query.h"
 #include "runtime/actor/metrics.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/run_reports.h"
+#include <libgen.h>
 
 enum { TIMEOUT_MS = 5000 };
 
@@ -55,14 +57,29 @@ static void print_backup(arena_t *arena, const char *data) {
                !fs_is_missing(arena_printf(arena, "%s/" BACKUP_FAILURE_FILE, last.vars.run)));
 }
 
+// A master that cannot be asked has a problem, too.
+static void print_problems(arena_t *arena, const metrics_t *m) {
+    store_ops_t ops = {.vars = {.data = m->data, .run = m->run}};
+    if (m->socket) ops.vars.run = dirname(arena_strdup(arena, m->socket));
+    cluster_status_t status;
+    problems_t problems;
+    why_t why;
+    text_t text = {.arena = arena};
+    (void)!status_query_problems(&ops, arena, &status, &problems, &why);
+    problems_print_metric(&problems, &text);
+    fputs(text_str(&text), stdout);
+}
+
 err_t cmd_metrics(int argc, char **argv, why_t *why) {
-    metrics_t m = {.data = "/var/lib/troupe"};
+    metrics_t m = {0};
     size_t positional_len;
     err_t e = options_parse(options, argc - 1, argv + 1, &m, NULL, 0, &positional_len, why);
     if (e) return e;
     if (m.help)
         return cmd_help("troupe metrics [OPTIONS]",
-                        "Prints the counters of every actor in Prometheus' text format.", options);
+                        "Prints the counters of every actor and the problems of `troupe status` in\n"
+                        "Prometheus' text format.",
+                        options);
     if (!getenv("TROUPE_LOG")) log_set_level(LOG_LEVEL_ERROR);
     arena_t arena = {0};
     client_options_t to = {.socket = vars_socket(&arena, m.socket, m.run),
@@ -71,9 +88,10 @@ err_t cmd_metrics(int argc, char **argv, why_t *why) {
     e = client_new(&to, &client, why);
     if (!e) {
         e = print(client, &arena, why);
-        if (!e) print_backup(&arena, m.data);
+        if (!e) print_backup(&arena, m.data ? m.data : "/var/lib/troupe");
         client_destroy(&client);
     }
+    print_problems(&arena, &m);
     arena_done(&arena);
     return e;
 }

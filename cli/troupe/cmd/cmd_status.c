@@ -1,13 +1,19 @@
 // status: the state of the cluster at a glance, and the next step if something is wrong.
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/dev/dev_folder.h"
 #include "cli/troupe/view/status_query.h"
+#include "runtime/status/status_page.h"
 
 typedef struct {
     store_ops_t ops;
+    const char *output;
+    bool is_strict;
 } status_flags_t;
 
 static const option_t options[] = {
+    {"output", 'o', OPTION_STRING, offsetof(status_flags_t, output), "FORMAT",
+     "json: for programs, with the list `problems`"},
+    {"strict", 0, OPTION_FLAG, offsetof(status_flags_t, is_strict), NULL,
+     "exit with 1 if there is any problem"},
     VARS_FOLDER_OPTIONS(status_flags_t, ops.vars),
     {"help", 'h', OPTION_FLAG, offsetof(status_flags_t, ops.help), NULL, "this text"},
     {NULL},
@@ -24,21 +30,20 @@ err_t cmd_status(int argc, char **argv, why_t *why) {
                         "behind, how many may\nstill fail, problems of nodes and active "
                         "faults, and what to do next.",
                         options);
-    arena_t arena = {0};
-    cluster_status_t now = {0};
-    topology_vars_t *vars = &status.ops.vars;
-    vars_follow_socket(&arena, vars);
-    bool is_dev = vars->run && !vars->data && dev_folder_is(vars->run);
-    if (is_dev) vars->data = vars->run;
-    err = store_vars_complete(&arena, &status.ops.vars, why);
-    if (!err) err = status_query(&status.ops, &arena, &now, why);
-    if (is_dev) now.backup = NULL; // it makes none
-    if (!err) {
-        text_t out = TEXT_HEAP;
-        cluster_status(&now, &out);
-        fputs(text_str(&out), stdout);
-        text_done(&out);
-    }
-    arena_done(&arena);
-    return err;
+    if (status.output && !streq(status.output, "json"))
+        return why_set(why, ERR_USAGE, "--output: must be json");
+    CLEANUP(arena_done) arena_t arena = {0};
+    cluster_status_t now;
+    problems_t problems;
+    text_t out = {.arena = &arena};
+    err = status_query_problems(&status.ops, &arena, &now, &problems, why);
+    if (status.output)
+        status_page_print_json(&now, &problems, &out);
+    else if (!err)
+        status_page_print(&now, &problems, &out);
+    fputs(text_str(&out), stdout);
+    fflush(stdout);
+    if (err || !status.is_strict || !problems.len) return err;
+    return why_set(why, ERR_UNAVAILABLE, "%zu problem%s", problems.len,
+                   problems.len == 1 ? "" : "s");
 }

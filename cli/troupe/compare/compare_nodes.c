@@ -4,6 +4,7 @@
 #include "cli/troupe/compare/name_facts.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/version.h"
+#include "runtime/problems/problem_table.h"
 #include "runtime/retry/backoff.h"
 #include "runtime/retry/wait.h"
 
@@ -138,23 +139,21 @@ static void compare_node(client_t *client, const wanted_world_t *world, compared
 }
 
 static void report_node(const compared_node_t *node, int64_t wait_ms, check_report_t *report) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    const char *subject = arena_printf(&arena, "node %s", node->name);
+    problems_t *out = &report->problems;
     if (node->skipped) {
         if (*node->skipped)
-            check_report_add(report, CHECK_WARNING, subject,
-                             arena_printf(&arena, "not compared with the API: %s", node->skipped));
+            PROBLEMS_REPORT(out, PROBLEM_NODE_NOT_COMPARED, .name = node->name,
+                            .cause = node->skipped);
         return;
     }
-    if (!node->left.len) return check_report_add(report, CHECK_OK, subject, "agrees with the API");
+    if (!node->left.len) return check_report_ok(report, "node", node->name, "agrees with the API");
+    // Only the last line has the next step.
     for (size_t i = 0; i < node->left.len && i < DIFFERENCES_SHOWN_MAX; i++)
-        check_report_add(report, CHECK_FAILED, subject, node->left.at[i].text);
-    check_report_add(
-        report, CHECK_FAILED, subject,
-        arena_printf(&arena,
-                     "does not agree with the API after %lld s (differences: %zu); its "
-                     "log may show why, and a restart of Troupe there writes all anew",
-                     (long long)wait_ms / 1000, node->left.len));
+        PROBLEMS_REPORT(out, PROBLEM_NODE_DIFFERS, .name = node->name,
+                        .report = node->left.at[i].text, .next_step = "");
+    PROBLEMS_REPORT(out, PROBLEM_NODE_DIFFERS, .name = node->name,
+                    .value = arena_printf(out->arena, "%lld", (long long)wait_ms / 1000),
+                    .object = arena_printf(out->arena, "%zu", node->left.len));
 }
 
 // ---- all nodes ----------------------------------------------------------------------------------

@@ -5,6 +5,7 @@
 #include "cli/troupe/view/status_query.h"
 #include "runtime/base/clock.h"
 #include "runtime/crypto/key_copies.h"
+#include "runtime/problems/problem_table.h"
 
 // Programs read their token and the CA again within minutes; people need longer.
 enum { OVERLAP_MIN_MINUTES = 60 };
@@ -91,7 +92,9 @@ static err_t conclude(rotation_t *r, arena_t *arena, const rotation_view_t *view
     if (err) return err;
     if (r->finishes) {
         printf("All masters accept only the %s %s.\n", is_ca ? "CA" : "key", active->id);
-        if (is_ca && key_copies_kept_old_front(ring)) puts(STATUS_OLD_FRONT_CA);
+        const problem_row_t *old_ca = &problem_rows[PROBLEM_OLD_FRONT_CA_ACCEPTED];
+        if (is_ca && key_copies_kept_old_front(ring))
+            printf("%s. %s\n", old_ca->message, old_ca->next_step);
         return ERR_OK;
     }
     printf("All masters sign with the new %s %s, and still accept the old one.\n",

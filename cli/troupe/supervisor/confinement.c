@@ -6,6 +6,7 @@
 #include "runtime/confine/restrict.h"
 #include "runtime/linux/cpu_limit.h"
 #include "runtime/linux/dev_machine.h"
+#include "runtime/problems/problem_table.h"
 #include <unistd.h>
 
 #ifdef __SANITIZE_ADDRESS__
@@ -48,13 +49,20 @@ static err_t keep_root(const char *process, const char *mark, const why_t *why) 
     return ERR_OK;
 }
 
-const char *confinement_describe(arena_t *arena, const topology_vars_t *vars) {
-    text_t lines = {.arena = arena};
-    (void)!fs_read(root_mark(arena, vars, TOPOLOGY_USER_CONTROL), MARK_BYTES_MAX, &lines, NULL);
-    (void)!fs_read(root_mark(arena, vars, TOPOLOGY_USER_EDGE), MARK_BYTES_MAX, &lines, NULL);
-    (void)!fs_read(arena_printf(arena, "%s/" CONFINEMENT_REPORT, vars->run), MARK_BYTES_MAX, &lines,
-                   NULL);
-    return lines.len ? text_str(&lines) : NULL;
+static void report_mark(const char *path, problem_id_t id, const char *node, problems_t *out) {
+    text_t line = {.arena = out->arena};
+    if (!fs_read(path, MARK_BYTES_MAX, &line, NULL) && line.len)
+        PROBLEMS_REPORT(out, id, .name = node, .report = line.at);
+}
+
+void confinement_find_problems(const topology_vars_t *vars, problems_t *out) {
+    arena_t *arena = out->arena;
+    report_mark(root_mark(arena, vars, TOPOLOGY_USER_CONTROL), PROBLEM_PROCESS_KEEPS_ROOT,
+                vars->node, out);
+    report_mark(root_mark(arena, vars, TOPOLOGY_USER_EDGE), PROBLEM_PROCESS_KEEPS_ROOT, vars->node,
+                out);
+    report_mark(arena_printf(arena, "%s/" CONFINEMENT_REPORT, vars->run), PROBLEM_FOLDER_REPLACED,
+                vars->node, out);
 }
 
 err_t confinement_enter(arena_t *arena, const topology_t *t, const topology_process_t *of,

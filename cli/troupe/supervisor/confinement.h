@@ -3,6 +3,7 @@
 #pragma once
 #include "cli/troupe/topology/topology.h"
 #include "runtime/confine/jail.h"
+#include "runtime/problems/problem.h"
 
 // Separates the topology, if that is possible and this process has root.
 void confinement_separate(arena_t *arena, topology_t *t);
@@ -24,9 +25,8 @@ err_t confinement_plan(arena_t *arena, const topology_t *t, const topology_proce
 // and keeps root. `title` is for keeper_start.
 err_t confinement_enter(arena_t *arena, const topology_t *t, const topology_process_t *of,
                         char *title, why_t *why) MUST_USE;
-// Returns lines about this machine's processes that have kept root, and about a store that was
-// replaced; or NULL. In the arena.
-const char *confinement_describe(arena_t *arena, const topology_vars_t *vars);
+// Appends this machine's processes that have kept root, and a store that was replaced.
+void confinement_find_problems(const topology_vars_t *vars, problems_t *out);
 // Fails if the process must start again (jail_op_check), and renews the files for name lookups.
 // Call it every few seconds.
 err_t confinement_check(why_t *why) MUST_USE;

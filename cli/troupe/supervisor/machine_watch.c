@@ -85,6 +85,7 @@ static void update_files(const machine_watch_t *w) {
     // A machine without a network keeps its address in the cluster.
     if (t->vars.node_ip_is_detected && streq(t->vars.node_ip, NODE_ADDRESS_NONE))
         now.vars.node_ip = old_ip;
+    run_reports_set(t->vars.run, ADDRESS_AWAITED_FILE, !streq(now.vars.node_ip, t->vars.node_ip));
     bool has_moved = !streq(old_ip, now.vars.node_ip);
     if (has_moved) log_info("troupe", "the node's address is %s, was %s", now.vars.node_ip, old_ip);
     err_t err = has_moved && t->machines ? move_own_entry(&arena, t, old_ip, &why) : ERR_OK;

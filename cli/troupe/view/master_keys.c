@@ -1,45 +1,41 @@
 #include "cli/troupe/view/master_keys.h"
-#include "runtime/base/text.h"
 #include "runtime/crypto/keyring.h"
+#include "runtime/problems/problem_table.h"
 #include "runtime/retry/wait.h"
 
 enum { ASKS_MAX = 10, ASK_AGAIN_MS = 20 };
 
 // The API server answers with the last states of its peers, and only then asks them for new ones.
-const Keys__MasterStates *master_keys_ask(client_t *client, arena_t *arena, const char *to,
-                                          size_t masters_len) {
+err_t master_keys_ask(client_t *client, arena_t *arena, const char *to, size_t masters_len,
+                      const Keys__MasterStates **ret_states, why_t *why) {
     const Keys__Step step = KEYS__STEP__INIT;
     const Keys__MasterStates *states = NULL;
+    failure_t failure = {.message = "the answer is empty"};
+    err_t err = ERR_OK;
     for (size_t i = 0; i < ASKS_MAX; i++) {
         void *reply = NULL;
         if (i) wait_for(ASK_AGAIN_MS);
-        failure_t failure;
-        err_t err = client_call(client, arena, to, &step.base, &keys__master_states__descriptor,
-                                &reply, &failure);
+        err = client_call(client, arena, to, &step.base, &keys__master_states__descriptor, &reply,
+                          &failure);
         if (err == ERR_UNAVAILABLE) continue;
         if (err) break;
         states = reply;
         if (states->n_masters >= masters_len && (i || masters_len <= 1)) break;
     }
-    return states && states->n_masters ? states : NULL;
+    *ret_states = states;
+    if (states && states->n_masters) return ERR_OK;
+    return why_set(why, err ? err : ERR_UNAVAILABLE, "%s", failure.message);
 }
 
-const char *master_keys_describe(arena_t *arena, const Keys__MasterStates *states) {
+void master_keys_find_problems(const Keys__MasterStates *states, problems_t *out) {
     const Keys__MasterState *own = states->masters[0];
-    text_t lines = {.arena = arena};
-    bool differ = false;
     for (size_t i = 1; i < states->n_masters; i++) {
         const Keys__MasterState *m = states->masters[i];
         if (!m->keyring) continue;
-        if (*m->problem) text_addf(&lines, "Master %s: %s\n", m->name, m->problem);
-        if (!own->keyring ||
-            streq(keyring_version(arena, m->keyring), keyring_version(arena, own->keyring)))
-            continue;
-        text_addf(&lines, "The keys of master %s differ from those of %s.\n", m->name, own->name);
-        differ = true;
+        if (*m->problem)
+            PROBLEMS_REPORT(out, PROBLEM_KEYS_MISSING, .name = m->name, .report = m->problem);
+        if (own->keyring && !streq(keyring_version(out->arena, m->keyring),
+                                   keyring_version(out->arena, own->keyring)))
+            PROBLEMS_REPORT(out, PROBLEM_KEYS_DIFFER, .name = m->name, .node = own->name);
     }
-    if (differ)
-        text_add(&lines, "They may refuse each other's tokens and certificates. If that lasts, see "
-                         "\"Masters with different keys\" in docs/rotation.md.\n");
-    return lines.len ? arena_strndup(arena, lines.at, lines.len - 1) : NULL;
 }

@@ -74,7 +74,7 @@ check "each line is an Event" python3 -c '
 import json, sys
 assert all(json.loads(line)["kind"] == "Event" for line in open(sys.argv[1]))' "$WORK/audit.log"
 status() { troupe m1 status --data "$WORK/m1/data" --run-dir "$WORK/m1/run"; }
-warns() { status | grep 'Warning of gateway/m1: the audit log .* is not written: Is a directory'; }
+warns() { status | grep 'Warning on actor gateway/m1: the audit log .* is not written: Is a directory'; }
 rm "$WORK/audit.log"; mkdir "$WORK/audit.log"; api GET $core/secrets/unwritten > /dev/null
 check "status warns while the log cannot be written" until_true 30 warns
 check_text "so does check" 'gateway/m1.*the audit log' "$(cluster m1 check --no-traffic 2>&1)"

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # troupe check: before a start, on a healthy cluster, on one whose network drops packets, and after Ctrl-C.
+# Also the forms of `troupe status` for programs.
 . "$(dirname "$0")/../lab.sh"
 lab_new; host_add m1 11; host_add w1 12; images || exit 1
 export CTL_HOST=m1
@@ -7,6 +8,8 @@ for h in m1 w1; do lab_kubelet $h; done
 # Long enough for a busy machine; the last check waits for it.
 printf 'kind: Controllers\nnodeSilentAfter: 5s\nnodeUnheardAfter: 60s\n' > "$WORK/m1/config/controllers.yaml"
 run_check() { local h=$1; shift; cluster "$h" check "$@" 2>&1; echo "exit $?"; }
+run_status() { cluster m1 status "$@" 2>&1; echo "exit $?"; }
+problems() { cluster m1 status -o json 2> /dev/null | python3 -c 'import json, sys; print(*(p["id"] + "/" + p["name"] for p in json.load(sys.stdin)["problems"]))'; }
 is_clean() { ! ctl get namespace troupe-check && prints_nothing ctl get pods -A -o name; }
 
 # ---- before a start ----------------------------------------------------------------------------------------------
@@ -25,6 +28,7 @@ check_text "the exit status is 1" '^exit 1$' "$said"
 kill $server; wait $server; JOBS=(); on m1 ip addr del 10.244.7.1/24 dev eth0; rm "$WORK/m1/config/gateway.yaml"
 
 # ---- a healthy cluster -------------------------------------------------------------------------------------------
+check_text "a master that does not run is a problem in JSON" '^SourceUnreadable/store$' "$(problems)"
 line=$(cluster m1 init | join_line)
 # A join that was interrupted before the node could register must wait again when it is repeated.
 # shellcheck disable=SC2086
@@ -45,7 +49,11 @@ said=$(run_check m1 --wait 60)
 check_text "the cluster passes" '^exit 0$' "$said"
 check_text "with six kinds of traffic from each node" '^12$' "$(grep -c '^ok  *node .*: pod to' <<< "$said")"
 check "the test pods are gone" is_clean
-check_text "a worker refers to the masters" 'traffic: not tested; type .* on a master' "$(run_check w1)"
+check_text "a worker refers to the masters" 'traffic: not tested, .* on a running master' "$(run_check w1)"
+check "status --strict passes" until_true 60 cluster m1 status --strict
+ctl chaos drop apiserver --message='*ListActors' --force --for 60s > /dev/null
+check_text "a source that does not answer is a problem" 'SourceUnreadable/actors' "$(problems)"
+ctl chaos clear > /dev/null
 
 # ---- faults ------------------------------------------------------------------------------------------------------
 # The worker drops packets of its pods to the service range.
@@ -74,3 +82,8 @@ check "and stays" ctl get namespace troupe-check
 troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
 check "a stopped node is not Ready" ctl wait --for=condition=Ready=Unknown node/w1 --timeout=60s
 check_text "and fails" '^FAILED +node w1: not Ready' "$(run_check m1)"
+check_text "status still exits with 0" '^exit 0$' "$(run_status)"
+check_text "but not with --strict" '^exit 1$' "$(run_status --strict)"
+check_text "its JSON names the node" 'NodeLost/w1' "$(problems)"
+check_text "and so does the metric" '^troupe_problems.id="NodeLost",severity="error",subject="node",name="w1". 1$' \
+    "$(troupe m1 metrics --data "$WORK/m1/data" --run-dir "$WORK/m1/run")"

@@ -73,7 +73,7 @@ printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: first}\ndatum: {}\n' >
 map third 1 > "$one/new.yaml"
 has_event() { ctl get events -n kube-system | grep -E 'ManifestFailed.*maps.yaml:4.*datum'; }
 check "a broken file gives an event" until_true 60 has_event
-check "and a line in the status" until_true 60 status_says '^maps.yaml:4'
+check "and a line in the status" until_true 60 status_says 'in full: maps.yaml:4'
 check "other files are applied" until_true 60 has third 1
 check "and its own objects stay" has first 2
 map first 3 > "$one/moved.yaml"; rm "$one/maps.yaml"
@@ -82,13 +82,13 @@ check "an object can move to another file" until_true 60 has first 3
 check_text "and remains the same" "^$uid\$" "$(ctl get configmap first -o 'jsonpath={.metadata.uid}')"
 check "the command reports no problem then" until_true 60 cluster m1 manifests
 map Third_ 1 > "$one/new.yaml"
-check "a mistyped name prunes nothing" until_true 60 status_says '^nothing is pruned while an object is refused'
+check "a mistyped name prunes nothing" until_true 60 status_says 'in full: nothing is pruned while an object is refused'
 map '""' 1 > "$one/new.yaml"
 check_text "nor does a missing one" 'has no name.* 1$' "$(prune | tr '\n' ' ') $(ctl get configmap third -o 'jsonpath={.data.v}')"
 map third 1 > "$one/new.yaml"
 if [ -c /dev/fuse ]; then
     mkdir "$one/nas"; start_hang m1 "$one/nas"
-    check "status names a mount that hangs in the folder" until_true 60 status_says '^reading .*/manifests hangs'
+    check "status names a mount that hangs in the folder" until_true 60 status_says 'in full: reading .*/manifests hangs'
     check_text "a backup fails, and names it" 'reading .*/manifests/nas hangs' "$(cluster m1 backup 2>&1)"
     end_hang "$one/nas"
     await 60 on m1 rmdir "$one/nas"
@@ -108,7 +108,7 @@ policy extensions/v1beta1; await 60 prune; rm "$one/deny.yaml"
 check_text "and goes with its file" 'NetworkPolicy deny is deleted' "$(prune)"
 map heir 1 > "$one/heir.yaml"; await 60 prune
 rm "$WORK/m1/data/manifests-applied" "$one/heir.yaml"
-check "objects of an earlier machine are named" until_true 60 status_says '^heir.yaml: objects stay'
+check "objects of an earlier machine are named" until_true 60 status_says 'in full: heir.yaml: objects stay'
 check_text "and only the command prunes them" 'heir is deleted' "$(prune)"
 owned_by() { echo "ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: $1, uid: $(ctl get configmap "$1" -o 'jsonpath={.metadata.uid}')}]"; }
 { map database 1; map taken 2; map plain 1; } > "$one/db.yaml"
@@ -122,7 +122,7 @@ for text in '' '# rendered by a slow program'; do
     check "and its objects stay" has plain 1
 done
 rm -r "$one/db.yaml" "$one/shop"/*
-check "a subfolder without files may be a missing disk" until_true 60 status_says '^shop/ is empty, so its objects stay'
+check "a subfolder without files may be a missing disk" until_true 60 status_says 'in full: shop/ is empty, so its objects stay'
 echo '# a note' > "$one/note.yaml"
 said=$(prune)
 check "a custom object is pruned" lacks shelf top -n shop

@@ -90,7 +90,7 @@ is_repaired() { compgen -G "$WORK/$1/*/store.before-*/damaged" && [ ! -e "$WORK/
 await 60 is_whole || exit 1
 fill third; down m3; behind_link m3; damage m3 table-block; t m3 up -d > /dev/null
 check "a flipped byte on a follower is found and repaired" until_true 90 is_repaired m3
-check "status on another master names the folder that was set aside" says 'On m3: .*Check its disk.*delete the folder /.*/m3/data/../ssd/store.before-' m1 status
+check "status on another master names the folder that was set aside" says 'store of m3 .*Check its disk.*delete the folder /.*/m3/data/../ssd/store.before-' m1 status
 check "its store is still behind its link" test -L "$WORK/m3/data/store"
 check "it can lead" t m1 member transfer m3
 check "with all data" until_true 30 ctl get configmap first second third

@@ -151,7 +151,7 @@ check "a backup has that file" test "$(grep -ac "$WORK/clients.crt" "$WORK/clien
 
 # ---- the only master loses its store
 mv "$DATA/store" "$WORK/store.lost"
-check_text "while it serves, status advises a backup before any restore" 'sudo troupe backup.*would not start again: .*store had' "$(t m1 status)"
+check_text "while it serves, status advises a backup before any restore" 'would not start again: .*store had.*sudo troupe backup' "$(t m1 status)"
 check_text "restored keys do not advise a restart then" 'Before you stop it' "$(t m1 restore "$WORK/clients.backup" --keys)"
 mv "$DATA/last-start.yaml" "$WORK"
 check_text "without the whole folder, a backup advises a snapshot" 'troupe snapshot save' "$(t m1 backup "$WORK/last.backup")"

@@ -44,7 +44,7 @@ on m1 ip address add "$NET.77/24" dev eth0
 t up -d --node-ip "$NET.77" > /dev/null; down; t up -d > /dev/null
 check "--node-ip holds for the next start" grep "$NET.77" "$DATA/last-start.yaml"
 down; m1_up --api-bind-address "$NET.78" > /dev/null
-names_lost_api() { t status | grep "m1 does not serve HTTPS"; }
+names_lost_api() { t status | grep "m1: .* does not serve the HTTPS API"; }
 check "status names an API that cannot listen" until_true 30 names_lost_api
 check_text "and check its cause" "does not have $NET.78" "$(t check)"
 down; m1_up --api-bind-address 127.0.0.1 > /dev/null

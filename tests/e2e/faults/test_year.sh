@@ -62,9 +62,9 @@ obey() { # HOST TEXT: types what the text advises on that host
 }
 start() { local said; said=$(t "$1" up -d) || obey "$1" "$said" after-start; }
 other_than() { [ "$1" = m1 ] && echo m2 || echo m1; }
-is_green() { # TEXT of status: it has no paragraph of advice
+is_green() { # TEXT of status: it has no problem, except that a backup is late or gone
     grep -q '1 of 3 members may fail' <<< "$1" && grep -q '4 of 4 are Ready' <<< "$1" &&
-        ! grep -vE '^((store|nodes|timing|backup|volumes): |MEMBER |m[123] +voter |$)' <<< "$1"
+        ! grep -vE '^((store|nodes|timing|backup|volumes): |MEMBER |m[123] +voter |$)|the next backup is|backup.s file is missing' <<< "$1"
 }
 give_location() { echo RESTIC_PASSWORD=year > "$WORK/$1/config/backup.env"; echo "backupLocation: $WORK/nas" > "$WORK/$1/config/config.yaml"; } # MASTER
 turn_green() { # one round of status on each master
@@ -73,9 +73,9 @@ turn_green() { # one round of status on each master
         said=$(t "$h" status)
         is_green "$said" && continue
         result=1; echo "$h: $said"
-        [[ $said =~ not\ Ready:.*w1.*Start\ a\ stopped\ one ]] && start w1
+        [[ $said =~ node\ w1:\ not\ Ready:\ it\ sends\ no\ reports ]] && start w1
         [[ $said = *'this master has no backupLocation. Copy'* ]] && give_location "$h"
-        if [[ $said =~ Node\ (..)\ is\ not\ Ready[^$'\n']*troupe\ down\;\ sudo\ troupe\ up\ -d ]]; then
+        if [[ $said =~ node\ (..):\ not\ Ready[^$'\n']*troupe\ down\;\ sudo\ troupe\ up\ -d ]]; then
             h=${BASH_REMATCH[1]}; down "$h"; start "$h"; return 1
         fi
         [[ $said = *' does not answer. '*[Ss]'tart it there'* || $said = *'Start the missing ones'* ]] || obey "$h" "$said"

@@ -71,6 +71,14 @@ host_pod_follows() { [ "$(value pod/host '{.status.hostIP} {.status.podIP}')" = 
 soon "a pod in the host's network has the new address" host_pod_follows
 check_text "the processes were restarted once" "^$((restarted + 1))$" "$(restarts m1)"
 
+down m1; ip -n "$LAB-m1" addr flush dev eth0
+check "it starts without any address" t m1 up -d
+check_text "status says that it waits for one" 'node m1: it waits for its address, and uses 127.0.0.1' "$(t m1 status)"
+soon "so does its node" ctl wait --for=condition=AddressAwaited node/m1 --timeout=1s
+move m1 50
+serves_without_waiting() { t m1 status > "$WORK/status" && grep '1 of 1 are Ready' "$WORK/status" && ! grep 'waits for its address' "$WORK/status"; }
+soon "until the address is back" serves_without_waiting
+
 down m1; on m1 hostname renamed; move m1 51
 check "it starts with another host name and address" t m1 up -d
 soon "the node keeps its name and has the new address" node_follows m1

@@ -24,7 +24,7 @@ Test(problem, foreign_text_becomes_one_line_that_a_terminal_does_not_obey)
     static const char *const cases[][2] = {
         {NULL, ""},
         {"plain ä \\n \"x\"", "plain ä \\n \"x\""},
-        {"a\nstore:   m1 leads\r\n", "a\\nstore:   m1 leads"},
+        {"\na\nstore:   m1 leads.\n\n  b\r\n", "a; store:   m1 leads. b"},
         {"\x1b[2J\a\r\tx\x7f", "^[[2J^G\\r x^?"},
         {"\xc2\x9b \x9b \xe2\x80\xae\xe2\x80\xac", "\\u009b \xef\xbf\xbd \\u202e\\u202c"},
     };
@@ -57,12 +57,25 @@ Test(problem, a_report_fills_its_row_with_escaped_values)
     cr_assert_eq(list.len, 2);
     cr_expect_str_eq(list.at[0].id, "CopyFailed");
     cr_expect_str_eq(list.at[0].subject, "claim");
-    cr_expect_str_eq(list.at[0].message, "The last copy of a/b failed: {name} %s\\n^[");
+    cr_expect_str_eq(list.at[0].message, "The last copy of a/b failed: {name} %s; ^[");
     cr_expect_str_eq(list.at[0].next_step, problem_rows[PROBLEM_COPY_FAILED].next_step);
     cr_expect_str_eq(problem_text(&a, &list.at[1]), "The last copy of a/c failed: x. Wait.");
     cr_expect_eq(problems_find(&list, "CopyFailed", "a/c"), &list.at[1]);
     cr_expect_eq(problems_find(&list, "CopyFailed", NULL), &list.at[0]);
     cr_expect_null(problems_find(&list, "BackupFailed", NULL));
+}
+
+Test(problem, a_finished_message_keeps_its_own_next_step)
+{
+    CLEANUP(arena_done) arena_t a = {0};
+    problems_t list = {.arena = &a};
+    PROBLEMS_REPORT(&list, PROBLEM_COPY_FAILED, .name = "a/b", .report = "x.y is full. Do. This");
+    PROBLEMS_REPORT(&list, PROBLEM_MODULE_MISSING, .name = "w1", .report = "no overlay");
+    cr_expect_str_eq(list.at[0].message, "The last copy of a/b failed: x.y is full");
+    cr_expect_str_eq(list.at[0].next_step, "Do. This");
+    cr_expect_str_eq(list.at[1].message, "no overlay");
+    cr_expect_str_eq(list.at[1].next_step, problem_rows[PROBLEM_MODULE_MISSING].next_step);
+    cr_expect(strstr(printed(&list, problems_print), "\nThe last copy"), "it names its subject");
 }
 
 Test(problem, the_same_problem_stands_once_and_errors_come_first)
@@ -72,7 +85,8 @@ Test(problem, the_same_problem_stands_once_and_errors_come_first)
     problems_add(&list, sample("A", PROBLEM_WARNING, "w1"));
     problems_add(&list, sample("A", PROBLEM_WARNING, "w1"));
     problems_add(&list, sample("B", PROBLEM_ERROR, "w2\x1b."));
-    cr_expect_str_eq(printed(&list, problems_print), "w2^[. Act.\nw1. Act.\n");
+    cr_expect_str_eq(printed(&list, problems_print), "Error on node w2^[.: w2^[. Act.\n"
+                                                     "Warning on node w1: w1. Act.\n");
 }
 
 Test(problem, many_problems_of_one_id_are_counted_in_lines_and_listed_in_json)
@@ -84,7 +98,7 @@ Test(problem, many_problems_of_one_id_are_counted_in_lines_and_listed_in_json)
     problems_add(&list, sample("B", PROBLEM_WARNING, "last"));
     cr_expect(has_suffix(printed(&list, problems_print),
                          "w10. Act.\n… and 3 more of A. `troupe status -o json` lists all.\n"
-                         "last. Act.\n"));
+                         "Warning on node last: last. Act.\n"));
     cr_expect(strstr(printed(&list, problems_print_json), "\"w13\""));
 }
 
@@ -93,17 +107,17 @@ Test(problem, json_and_the_metric_escape_their_values)
     CLEANUP(arena_done) arena_t a = {0};
     problems_t list = {.arena = &a};
     cr_expect_str_eq(printed(&list, problems_print_json), "[]");
-    problem_t problem = sample("A", PROBLEM_ERROR, "\"\n1");
+    problem_t problem = sample("A", PROBLEM_ERROR, "\"\r1");
     problems_add(&list, problem);
     cr_expect_str_eq(printed(&list, problems_print_json),
                      "[{\"id\":\"A\",\"severity\":\"error\",\"subject\":\"node\",\"name\":"
-                     "\"\\\"\\\\n1\",\"message\":\"\\\"\\\\n1\",\"nextStep\":\"Act.\"}]");
+                     "\"\\\"\\\\r1\",\"message\":\"\\\"\\\\r1\",\"nextStep\":\"Act.\"}]");
     problem.message = "another";
     problems_add(&list, problem);
     cr_expect_str_eq(printed(&list, problems_print_metric),
                      "# TYPE troupe_problems gauge\n"
                      "troupe_problems{id=\"A\",severity=\"error\",subject=\"node\","
-                     "name=\"\\\"\\\\n1\"} 2\n");
+                     "name=\"\\\"\\\\r1\"} 2\n");
 }
 
 Test(problem, each_row_has_its_own_id_one_sentence_and_a_next_step)

@@ -1,6 +1,6 @@
-#include "cli/troupe/view/member_links.h"
-#include "actors/store/repair_actor.h"
-#include "runtime/base/text.h"
+#include "runtime/status/member_links.h"
+#include "runtime/problems/problem_table.h"
+#include "runtime/status/store_alarms.h"
 
 enum { MEMBERS_MAX = 16 }; // above the store's limit
 
@@ -30,7 +30,7 @@ static member_graph_t graph_of(const Store__StatusReply *const *replies, size_t 
     }
     for (size_t r = 0; r < len; r++) {
         size_t from = index_of(leader, replies[r]->member);
-        if (from >= g.len || streq(or_empty(replies[r]->role), REPAIR_ROLE)) continue;
+        if (from >= g.len || streq(or_empty(replies[r]->role), STORE_ROLE_DAMAGED)) continue;
         g.up |= 1u << from;
         for (size_t p = 0; p < replies[r]->n_peers; p++) {
             size_t to = index_of(leader, replies[r]->peers[p]->member);
@@ -60,38 +60,19 @@ static size_t count_may_fail(const member_graph_t *g) {
 
 member_links_t member_links_of(arena_t *arena, const Store__StatusReply *const *replies,
                                size_t len) {
+    member_links_t links = {.missing = {.arena = arena},
+                            .others = replies + 1,
+                            .others_len = len - 1};
+    if (!is_empty(replies[0]->no_leader)) return links;
     const member_graph_t g = graph_of(replies, len);
     // A member cannot pass the question on to one with which it has no link.
     const unsigned running = g.up | g.linked;
-    text_t missing = {.arena = arena};
     for (size_t i = 0; i < g.len; i++)
         for (size_t k = i + 1; k < g.len; k++)
             if ((running & 1u << i) && (running & g.lacks[i] & 1u << k))
-                text_addf(&missing,
-                          "%s and %s have no link. Compare what `troupe address` shows on both, "
-                          "and check that TCP port 6441 is open between them.\n",
-                          replies[0]->peers[i]->member, replies[0]->peers[k]->member);
-    return (member_links_t){count_may_fail(&g), text_str(&missing)};
-}
-
-member_links_t member_links_ask(arena_t *arena, client_t *client, const char *to,
-                                const Store__StatusReply *leader) {
-    const Store__StatusReply **replies =
-        ARENA_ARRAY(arena, const Store__StatusReply *, leader->n_peers + 1);
-    size_t len = 0;
-    replies[len++] = leader;
-    for (size_t i = 0; i < leader->n_peers; i++) {
-        Store__StatusRequest request = STORE__STATUS_REQUEST__INIT;
-        void *reply;
-        request.member = leader->peers[i]->member;
-        if (!streq(request.member, leader->member) && !leader->peers[i]->lacks_link &&
-            !store_ask(client, arena, to, &request.base, &store__status_reply__descriptor, &reply,
-                       NULL))
-            replies[len++] = reply;
-    }
-    member_links_t links =
-        is_empty(leader->no_leader) ? member_links_of(arena, replies, len) : (member_links_t){0};
-    links.others = replies + 1;
-    links.others_len = len - 1;
+                PROBLEMS_REPORT(&links.missing, PROBLEM_MEMBERS_NOT_LINKED,
+                                .name = replies[0]->peers[i]->member,
+                                .node = replies[0]->peers[k]->member);
+    links.may_fail = count_may_fail(&g);
     return links;
 }

@@ -1,5 +1,9 @@
 // What `troupe status` says of healthy, damaged and stopped clusters.
-#include "cli/troupe/view/cluster_status.h"
+#include "runtime/api/kinds.h"
+#include "runtime/problems/problem_table.h"
+#include "runtime/status/status_page.h"
+#include "runtime/status/store_alarms.h"
+#include "support/build.h"
 #include "support/leaks.h"
 
 enum { MEMBERS = 3, NODES = 2 };
@@ -53,6 +57,23 @@ static void scene_open(status_scene_t *s) {
         .store = &s->store, .nodes = s->nodes_at, .nodes_len = NODES, .faults = &s->faults};
 }
 
+static void cluster_status(const cluster_status_t *status, text_t *out) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    problems_t problems = {.arena = &arena};
+    status_find_problems(status, &problems);
+    status_page_print(status, &problems, out);
+}
+
+// Returns "ID/NAME ID/NAME ".
+static const char *ids_of(arena_t *arena, const cluster_status_t *status) {
+    problems_t problems = {.arena = arena};
+    text_t ids = {.arena = arena};
+    status_find_problems(status, &problems);
+    for (size_t i = 0; i < problems.len; i++)
+        text_addf(&ids, "%s/%s ", problems.at[i].id, problems.at[i].name);
+    return text_str(&ids);
+}
+
 static void scene_says(status_scene_t *s, const char *expected) {
     cluster_status(&s->status, &s->out);
     cr_expect_str_eq(text_str(&s->out), expected);
@@ -88,20 +109,21 @@ Test(cluster_status, a_missing_member_and_node_are_named_with_the_next_step)
     scene_open(&s);
     s.peers[2].last_heard_ms = 70 * 1000;
     s.ready[1].status = "Unknown";
-    scene_says(&s, "store:   m1 leads. 0 of 3 members may still fail.\n"
-                   "\n"
-                   "MEMBER   ROLE    STATE\n"
-                   "m1       voter   leads\n"
-                   "m2       voter   up to date\n"
-                   "m3       voter   missing for 70s\n"
-                   "\n"
-                   "nodes:   1 of 2 are Ready; not Ready: n2\n"
-                   "\n"
-                   "m3 does not answer. Start it there with `sudo troupe up -d`. If the machine is "
-                   "lost for good: `sudo troupe member remove m3`.\n"
-                   "Nodes are not Ready: `troupectl describe node NAME` says why. Start a stopped "
-                   "one there with `sudo troupe up -d`. If Troupe runs there, check the node's "
-                   "network, and whether its data disk hangs.\n");
+    scene_says(
+        &s,
+        "store:   m1 leads. 0 of 3 members may still fail.\n"
+        "\n"
+        "MEMBER   ROLE    STATE\n"
+        "m1       voter   leads\n"
+        "m2       voter   up to date\n"
+        "m3       voter   missing for 70s\n"
+        "\n"
+        "nodes:   1 of 2 are Ready; not Ready: n2\n"
+        "\n"
+        "m3 does not answer. Start it there with `sudo troupe up -d`. If the machine is "
+        "lost for good: `sudo troupe member remove m3`.\n"
+        "Error on node n2: not Ready: it sends no reports. Start Troupe there with `sudo troupe up "
+        "-d`. If it runs, check the node's network, and whether its data disk hangs.\n");
 }
 
 Test(cluster_status, a_node_that_reports_not_ready_is_shown_with_its_message)
@@ -113,11 +135,11 @@ Test(cluster_status, a_node_that_reports_not_ready_is_shown_with_its_message)
     s.ready[1].message = "node is shutting down";
     cluster_status(&s.status, &s.out);
     const char *out = text_str(&s.out);
-    cr_expect(strstr(out, "Node n1 is not Ready: container runtime not ready: containerd hangs. "
+    cr_expect(strstr(out, "on node n1: not Ready: container runtime not ready: containerd hangs. "
                           "Troupe restarts its own containerd"));
-    cr_expect(strstr(out, "Node n2 is not Ready: node is shutting down. After `troupe node "
+    cr_expect(strstr(out, "on node n2: not Ready: node is shutting down. After `troupe node "
                           "stop`, type there: `sudo troupe down; sudo troupe up -d`.\n"));
-    cr_expect_null(strstr(out, "Start a stopped one"));
+    cr_expect_null(strstr(out, "Start Troupe there"));
     text_done(&s.out);
     ASSERT_NO_LEAKS();
 }
@@ -283,28 +305,150 @@ Test(cluster_status, a_change_of_members_that_waits_is_named)
     machine.status = &status;
     s.status.machines = machines;
     s.status.machines_len = LENGTH_OF(machines);
-    expect_advice(&s, "Machine m2 is deleted, and will leave the cluster. m3 is not reachable.");
+    expect_advice(&s, "Machine m2 is deleted, and will leave the cluster: m3 is not reachable.");
     meta.deletiontimestamp = NULL;
     member.reason = "NotMember";
-    expect_advice(&s, "Machine m2 is no member of the store. m3 is not reachable.");
+    expect_advice(&s, "Machine m2 is no member of the store: m3 is not reachable.");
     spec.role = "witness";
     s.store.n_peers = 1;
     expect_advice(&s, "The witness m2 is added to the store when two masters vote.");
     ASSERT_NO_LEAKS();
 }
 
-Test(cluster_status, a_full_disk_of_the_leader_is_named_with_its_machine)
+Test(cluster_status, an_alarm_of_an_earlier_release_is_named_with_its_member)
 {
+    CLEANUP(arena_done) arena_t arena = {0};
     status_scene_t s;
-    const char *alarms[] = {"disk full: writes are refused"};
+    const char *alarms[] = {"disk full: writes are refused", "The store of m1 is damaged: x. Act."};
     scene_open(&s);
     s.store.member = "m1";
     s.store.alarms = alarms;
-    s.store.n_alarms = 1;
-    cluster_status(&s.status, &s.out);
-    cr_expect(strstr(text_str(&s.out), "On m1: disk full: writes are refused. Make room there."));
-    text_done(&s.out);
+    s.store.n_alarms = LENGTH_OF(alarms);
+    cr_expect_str_eq(ids_of(&arena, &s.status), "StoreAlarm/m1 StoreDamaged/m1 ");
+    expect_advice(&s, "\nThe store of m1 is damaged: x. Act.\nWarning on member m1: disk full: "
+                      "writes are refused.");
+}
+
+Test(cluster_status, an_alarm_of_two_members_stands_once_and_earlier_releases_can_read_it)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    status_scene_t s;
+    scene_open(&s);
+    Store__StatusReply other = {.member = "m2"};
+    problems_t own = {.arena = &arena}, leaders = own;
+    PROBLEMS_REPORT(&own, PROBLEM_STORE_DISK_FULL, .name = "m2", .cause = "details");
+    PROBLEMS_REPORT(&leaders, PROBLEM_STORE_DISK_FULL, .name = "m2", .cause = "it does not count");
+    PROBLEMS_REPORT(&leaders, PROBLEM_STORE_DAMAGED, .name = "m1", .cause = "x");
+    store_alarms_write(&own, &other);
+    store_alarms_write(&leaders, &s.store);
+    s.status.links =
+        (member_links_t){.others = &(const Store__StatusReply *){&other}, .others_len = 1};
+    cr_expect_str_eq(ids_of(&arena, &s.status), "StoreDiskFull/m2 StoreDamaged/m1 ");
+    expect_advice(&s, "\ndisk full on m2: details. Make room there.\n");
+    cr_expect_str_eq(other.alarms[0], "disk full on m2: details. Make room there.");
+    cr_expect(store_alarms_report_damage(&s.store) && !store_alarms_report_damage(&other));
+}
+
+Test(cluster_status, a_master_that_is_down_stands_once)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    status_scene_t s;
+    scene_open(&s);
+    s.metas[0].name = "m3";
+    s.ready[0].status = s.ready[1].status = "Unknown";
+    cr_expect_str_eq(ids_of(&arena, &s.status), "NodeLost/m3 NodeLost/n2 ");
+    s.peers[2].last_heard_ms = -1;
+    cr_expect_str_eq(ids_of(&arena, &s.status), "MemberMissing/m3 NodeLost/n2 ");
+}
+
+Test(cluster_status, a_failed_backup_stands_once)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    status_scene_t s;
+    scene_open(&s);
+    Core__NodeCondition failed = {
+        .type = "BackupFailed", .status = "True", .reason = "HostWarning", .message = "it failed"};
+    s.node_status[0].conditions = (Core__NodeCondition *[]){&s.ready[0], &failed};
+    s.node_status[0].n_conditions = 2;
+    cr_expect_str_eq(ids_of(&arena, &s.status), "BackupFailed/n1 ", "as another master sees it");
+    s.status.own.arena = &arena;
+    PROBLEMS_REPORT(&s.status.own, PROBLEM_BACKUP_FAILED, .name = "n1", .cause = "no room");
+    s.status.backup_lacks_copies = true;
+    cr_expect_str_eq(ids_of(&arena, &s.status), "BackupFailed/n1 ");
+    covered_volume_t volume = {
+        .volume =
+            build(&arena, persistentvolume_kind.type,
+                  "spec.storageClassName=c;metadata.annotations[" BACKUP_FAILURE_KEY "]=no room"),
+        .claim = "a/b",
+        .is_wanted = true};
+    s.status.volumes = (covered_volumes_t){.at = &volume, .len = 1};
+    cr_expect_str_eq(ids_of(&arena, &s.status), "CopyFailed/a/b ");
+    s.status.backup_lacks_copies = false;
+    cr_expect_str_eq(ids_of(&arena, &s.status), "BackupFailed/n1 CopyFailed/a/b ");
+}
+
+Test(cluster_status, text_of_a_node_cannot_add_a_line_or_steer_the_terminal)
+{
+    status_scene_t s;
+    scene_open(&s);
+    Core__NodeCondition later = {.type = "OfALaterRelease",
+                                 .status = "True",
+                                 .reason = "HostError",
+                                 .message = "a\nstore: \x1b[2J. Act."};
+    Core__NodeSystemInfo info = {.kubeletversion = "troupe-\x1b[H"};
+    s.node_status[0].conditions = (Core__NodeCondition *[]){&s.ready[0], &later};
+    s.node_status[0].n_conditions = 2;
+    s.node_status[0].nodeinfo = &info;
+    expect_advice(&s, "\nError on node n1: a; store: ^[[2J. Act.\n");
+    expect_advice(&s, "\nn1     ^[[H\n");
     ASSERT_NO_LEAKS();
+}
+
+Test(cluster_status, only_an_unfinished_import_is_offered_as_the_cause_of_unclaimed_folders)
+{
+    status_scene_t s;
+    scene_open(&s);
+    Core__NodeCondition folders = {.type = "UnclaimedVolumes",
+                                   .status = "True",
+                                   .reason = "HostWarning",
+                                   .message = "folders. Restore them"};
+    Core__NodeSystemInfo info = {.kubeletversion = "troupe-1"};
+    s.node_status[0].conditions = (Core__NodeCondition *[]){&s.ready[0], &folders};
+    s.node_status[0].n_conditions = 2;
+    s.node_status[0].nodeinfo = &info;
+    expect_advice(&s, "n1: folders. Restore them\n");
+    s.status.is_importing = true;
+    expect_advice(&s, "n1: folders. If a restore has undone `sudo troupe import --finish`");
+}
+
+Test(cluster_status, actors_that_cannot_be_read_are_a_problem_and_hold_an_upgrade_back)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    status_scene_t s;
+    scene_open(&s);
+    s.status.own.arena = &arena;
+    PROBLEMS_REPORT(&s.status.own, PROBLEM_SOURCE_UNREADABLE, .name = STATUS_SOURCE_ACTORS,
+                    .cause = "late");
+    expect_advice(&s, "\nCannot read the actors: late.");
+    cr_expect_not_null(status_why_not_stop(&arena, &s.status));
+}
+
+Test(cluster_status, json_has_only_what_was_read)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    const problems_t none = {.arena = &arena};
+    text_t all = {.arena = &arena}, nothing = all;
+    status_scene_t s;
+    scene_open(&s);
+    s.store.n_peers = 1;
+    s.ready[1].status = "Unknown";
+    status_page_print_json(&s.status, &none, &all);
+    cr_expect_str_eq(
+        all.at,
+        "{\"store\":{\"leader\":\"m1\",\"mayFail\":0,\"members\":[{\"name\":\"m1\",\"role\":"
+        "\"voter\",\"up\":true}]},\"nodes\":{\"ready\":1,\"total\":2},\"problems\":[]}\n");
+    status_page_print_json(&(cluster_status_t){0}, &none, &nothing);
+    cr_expect_str_eq(nothing.at, "{\"problems\":[]}\n");
 }
 
 Test(cluster_status, a_ready_node_under_pressure_is_named)

@@ -1,8 +1,8 @@
 // Which pods `troupe status` names.
-#include "cli/troupe/view/stuck_pods.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/format/json_writer.h"
+#include "runtime/status/stuck_pods.h"
 #include "support/leaks.h"
 
 static void *object_of(arena_t *arena, const ProtobufCMessageDescriptor *type, const char *json) {
@@ -34,10 +34,10 @@ static bool is_named(const char *node, const char *phase, const char *has_sandbo
                     "}],'containerStatuses':[{'state':{'waiting':{'reason':'%s'}}}]}}",
                     node, phase, has_sandbox, container_waits_for));
     pod->spec->n_volumes = has_claim;
-    text_t out = {.arena = &arena};
-    stuck_pods_describe((ProtobufCMessage *[]){&pod->base}, 1, &ready, 1, SINCE_WALL_MS + waited_ms,
-                        &out);
-    return strstr(text_str(&out), "troupectl describe pod -n shop db\n");
+    problems_t out = {.arena = &arena};
+    stuck_pods_find((ProtobufCMessage *[]){&pod->base}, 1, &ready, 1, SINCE_WALL_MS + waited_ms,
+                    &out);
+    return out.len && has_suffix(out.at->next_step, "troupectl describe pod -n shop db");
 }
 
 Test(stuck_pods, only_a_long_wait_with_a_claim_on_a_ready_node_is_named)

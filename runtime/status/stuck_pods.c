@@ -1,7 +1,8 @@
-#include "cli/troupe/view/stuck_pods.h"
-#include "cli/troupe/view/cluster_status.h"
+#include "runtime/status/stuck_pods.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/problems/problem_table.h"
+#include "runtime/status/cluster_status.h"
 
 static bool has_claim(arena_t *arena, const Core__Pod *pod) {
     for (size_t i = 0; i < pod->spec->n_volumes; i++)
@@ -34,21 +35,17 @@ static bool is_stuck(const Core__Pod *pod, int64_t now_wall_ms) {
             has_long_lacked(pod, "ContainersReady", now_wall_ms));
 }
 
-void stuck_pods_describe(ProtobufCMessage *const *pods, size_t len,
-                         const ProtobufCMessage *const *nodes, size_t nodes_len,
-                         int64_t now_wall_ms, text_t *out) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    size_t found = 0;
+void stuck_pods_find(ProtobufCMessage *const *pods, size_t len,
+                     const ProtobufCMessage *const *nodes, size_t nodes_len, int64_t now_wall_ms,
+                     problems_t *out) {
     for (size_t i = 0; i < len; i++) {
         const Core__Pod *pod = (const Core__Pod *)pods[i];
+        const Meta__ObjectMeta *meta = pod->metadata;
         const char *node = or_empty(pod->spec->nodename);
-        if (is_stuck(pod, now_wall_ms) && has_claim(&arena, pod) &&
-            status_ready_node(nodes, nodes_len, node) && found++ < STUCK_PODS_NAMED_MAX)
-            text_addf(out,
-                      "Pod %1$s/%2$s has a claim, and does not start on %3$s. Its events say why: "
-                      "troupectl describe pod -n %1$s %2$s\n",
-                      pod->metadata->namespace_, pod->metadata->name, node);
+        if (is_stuck(pod, now_wall_ms) && has_claim(out->arena, pod) &&
+            status_ready_node(nodes, nodes_len, node))
+            PROBLEMS_REPORT(out, PROBLEM_POD_STUCK,
+                            .name = arena_printf(out->arena, "%s/%s", meta->namespace_, meta->name),
+                            .node = node, .object = meta->name, .value = meta->namespace_);
     }
-    if (found > STUCK_PODS_NAMED_MAX)
-        text_addf(out, "… and %zu more pods.\n", found - STUCK_PODS_NAMED_MAX);
 }

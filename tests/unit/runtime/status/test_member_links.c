@@ -1,6 +1,6 @@
 // How many members of the store may fail when links between them are missing.
-#include "cli/troupe/view/member_links.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/status/member_links.h"
 #include "support/leaks.h"
 
 // Members are "a", "b", …; "a" leads.
@@ -49,8 +49,8 @@ Test(member_links, a_missing_link_lowers_the_number_of_members_that_may_fail)
         for (size_t i = 0; i < len; i++) replies[i] = reply_of(&arena, row, row->answers[i]);
         member_links_t links = member_links_of(&arena, replies, len);
         cr_expect_eq(links.may_fail, row->may_fail, "row %td: %zu", row - rows, links.may_fail);
-        cr_expect(*row->missing ? has_prefix(links.missing, row->missing) : !*links.missing,
-                  "row %td: %s", row - rows, links.missing);
+        cr_expect_str_eq(links.missing.len ? links.missing.at->message : "", row->missing,
+                         "row %td", row - rows);
     }
     arena_done(&arena);
     ASSERT_NO_LEAKS();
