@@ -131,6 +131,19 @@ await check('workloads show pods, why one waits, events and logs, all as text', 
     assert.equal(await page.locator('main img').count(), 0);
 });
 
+await check('a problem is listed with its next step, until it is gone', async () => {
+    await page.getByRole('button', { name: 'Problems' }).click();
+    await page.sees('main', 'There are none.');
+    await apply({ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: 'odd', annotations: { 'troupe.io/backup-failure': HOSTILE } },
+        spec: { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/odd' }, claimRef: { namespace: 'shop', name: 'odd' } } });
+    await page.sees('.problems li', /claim shop\/odd.*warning: CopyFailed.*sudo troupe backup/);
+    await page.sees('.problems li', HOSTILE);
+    await page.sees('nav', 'Problems 1');
+    assert.equal(await page.locator('main img').count(), 0);
+    await ctl('delete', 'pv', 'odd');
+    await page.sees('main', 'There are none.');
+});
+
 await check('a write is a waterfall that reaches the disks', async () => {
     await page.press('Request');
     await page.press('Trace a write');
@@ -161,8 +174,8 @@ await check('an experiment is saved as one HTML file', async () => {
 
 await check('every view fits a phone, and nothing moves with reduced motion', async () => {
     await page.setViewportSize({ width: 360, height: 700 });
-    for (const view of ['Raft', 'Workloads', 'Request', 'Experiments', 'Cluster']) {
-        await page.press(view);
+    for (const view of ['Raft', 'Workloads', 'Request', 'Experiments', 'Problems', 'Cluster']) {
+        await page.locator('nav button', { hasText: view }).click();
         await page.sees('nav [aria-current]', view);
         assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360, view);
     }

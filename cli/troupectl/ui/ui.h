@@ -3,6 +3,7 @@
 //
 //     system/MASTER, each ──reports──► ui_reports ─┐
 //     apiserver ───────────watches──► ui_objects ─┼─► page_feed ─► ui_server ─► the browser
+//     and store ◄────────────polls─── ui_problems ┤                    │
 //               ◄─────────requests─── ui_probe ───┘                    │
 //               ◄─faults, logs, traces, experiments── ui_calls ◄───────┘
 //
@@ -11,6 +12,8 @@
 #include "cli/client/page_feed.h"
 #include "cli/troupectl/ui/ui_server.h"
 #include "runtime/actor/module.h"
+#include "runtime/api/kinds.h"
+#include "runtime/client/record.h"
 #include <stdatomic.h>
 
 // The ConfigMap that the probe writes, when the page asks for writes.
@@ -24,11 +27,12 @@ typedef struct {
 extern const actor_def_t ui_actor;
 
 // ---- shared by its modules ----------------------------------------------------------------------
-#define UI_MODULES(ROW)             \
-    ROW(REPORTS, ui_reports_module) \
-    ROW(OBJECTS, ui_objects_module) \
-    ROW(PROBE, ui_probe_module)     \
-    ROW(CALLS, ui_calls_module)     \
+#define UI_MODULES(ROW)               \
+    ROW(REPORTS, ui_reports_module)   \
+    ROW(OBJECTS, ui_objects_module)   \
+    ROW(PROBE, ui_probe_module)       \
+    ROW(PROBLEMS, ui_problems_module) \
+    ROW(CALLS, ui_calls_module)       \
     ROW(PAGES, ui_pages_module)
 enum { MODULE_NONE, UI_MODULES(MODULE_ID) };
 UI_MODULES(MODULE_DECLARE)
@@ -51,6 +55,8 @@ void ui_probe_set_writes(actor_t *me, bool writes);
 uint64_t ui_probe_ask(actor_t *me, bool writes, uint64_t tag); // one request like the probe's
 
 void ui_objects_refresh(actor_t *me); // watches again, at any API server
+// Returns false if that kind is not listed yet.
+bool ui_objects_read(actor_t *me, const kind_t *kind, records_t *ret_all);
 bool ui_objects_may_have_real_nodes(actor_t *me);
 
 void ui_calls_begin(void *me, ui_call_t *call, const char *name);

@@ -3,6 +3,7 @@
 #include "runtime/format/json_writer.h"
 #include "troupe/api.pb-c.h"
 #include "troupe/chaos.pb-c.h"
+#include "troupe/store.pb-c.h"
 #include "troupe/survey.pb-c.h"
 #include <sys/epoll.h>
 
@@ -81,6 +82,8 @@ static const handler_t handlers[] = {
     {&api__reply__descriptor, modules_on_reply, "apiserver"},
     {&api__log_chunk__descriptor, modules_on_reply, "apiserver"},
     {&actor__actor_infos__descriptor, modules_on_reply, "apiserver"},
+    {&actor__faults__descriptor, modules_on_reply, "apiserver"},
+    {&store__status_reply__descriptor, modules_on_reply, "store"},
     {&actor__trace_hops__descriptor, modules_on_reply, "apiserver"},
     {&actor__done__descriptor, modules_on_reply, "apiserver"},
     {&chaos__injected__descriptor, modules_on_reply, "apiserver"},

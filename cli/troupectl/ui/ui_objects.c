@@ -16,8 +16,14 @@ static void on_change(void *me, const record_t *was, const record_t *is) {
 }
 
 static void watch_all(actor_t *me) {
-    static const kind_t *const kinds[] = {&node_kind, &deployment_kind, &pod_kind, &event_kind,
-                                          &experiment_kind};
+    static const kind_t *const kinds[] = {&node_kind,
+                                          &deployment_kind,
+                                          &pod_kind,
+                                          &event_kind,
+                                          &experiment_kind,
+                                          &machine_kind,
+                                          &persistentvolume_kind,
+                                          &persistentvolumeclaim_kind};
     ui_objects_t *o = objects_of(me);
     for (size_t i = 0; i < LENGTH_OF(kinds); i++) {
         informer_spec_t spec = {.kind = kinds[i], .tag = module_tag(MODULE_OBJECTS, i + 1)};
@@ -43,6 +49,17 @@ static void settle(actor_t *me) {
 void ui_objects_refresh(actor_t *me) {
     ui_objects_t *o = objects_of(me);
     for (size_t i = 0; i < o->informers.all.len; i++) informer_refresh(o->informers.all.at[i], me);
+}
+
+bool ui_objects_read(actor_t *me, const kind_t *kind, records_t *ret_all) {
+    const ui_objects_t *o = objects_of(me);
+    for (size_t i = 0; i < o->informers.all.len; i++) {
+        informer_t *informer = o->informers.all.at[i];
+        if (informer_kind(informer) != kind || !informer_is_synced(informer)) continue;
+        *ret_all = informer_all(informer);
+        return true;
+    }
+    return false;
 }
 
 bool ui_objects_may_have_real_nodes(actor_t *me) {

@@ -5,7 +5,7 @@
 const KEPT_MS = 5 * 60e3;
 const CHANGES_MAX = 500e3;
 /** @type {(keyof Tables)[]} */
-const NAMES = ['process', 'traffic', 'member', 'node', 'pod', 'deployment', 'event', 'experiment', 'setting', 'incident'];
+const NAMES = ['process', 'traffic', 'member', 'node', 'pod', 'deployment', 'event', 'experiment', 'problems', 'setting', 'incident'];
 
 /** @param {Tables} [from] */
 const copyTables = from => /** @type {Tables} */ (Object.fromEntries(

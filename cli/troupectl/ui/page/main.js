@@ -10,6 +10,7 @@ import { count } from './format.js';
 import { History } from './history.js';
 import { IncidentLog } from './incidents.js';
 import { buildModel } from './model.js';
+import { problemsView } from './problems.js';
 import { raftView } from './raft.js';
 import { requestView } from './request.js';
 import { foot } from './strip.js';
@@ -19,7 +20,7 @@ const DRAW_APART_MS = 50;
 const PLAY_STEP_MS = 100;
 const LOG_EVERY_MS = 2000;
 /** @type {Record<string, (scene: Scene) => import('./dom.js').Tag>} */
-const VIEWS = { Cluster: clusterView, Raft: raftView, Workloads: workloadsView, Request: requestView, Experiments: experimentsView };
+const VIEWS = { Cluster: clusterView, Raft: raftView, Workloads: workloadsView, Request: requestView, Experiments: experimentsView, Problems: problemsView };
 
 const root = /** @type {HTMLElement} */ (document.getElementById('page'));
 const history = new History();
@@ -86,11 +87,13 @@ function draw() {
     const scene = buildScene();
     const [look, summary] = describeQuorum(scene.model.quorum);
     const note = notice(scene);
+    const problems = scene.tables.problems.get('')?.count ?? 0;
     root.classList.toggle('frozen', !scene.isLive && !choices.plays);
     render(root, h('div', {},
         h('header', {}, h('h1', {}, h('img', { src: 'icon.svg', alt: '', width: 22, height: 22 }), 'Troupe'),
             h('nav', { 'aria-label': 'views' }, Object.keys(VIEWS).map(view =>
-                h('button', { 'aria-current': view === choices.view && 'page', onclick: () => choose({ view }) }, view))),
+                h('button', { 'aria-current': view === choices.view && 'page', onclick: () => choose({ view }) }, view,
+                    view === 'Problems' && problems > 0 && h('b.bad', {}, ` ${problems}`)))),
             h('span.tag.summary', { class: look, role: 'status' }, summary),
             h('button.theme', { onclick: toggleTheme, 'aria-label': 'Light or dark', title: 'Light or dark' }, '◐')),
         note && h('p.notice', { class: note[0], role: 'alert' }, note[1]),

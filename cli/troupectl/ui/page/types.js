@@ -38,6 +38,8 @@
  * @typedef {{wanted: number, ready: number, updated: number}} DeploymentRow
  * @typedef {{at: number, warns: boolean, kind: string, name: string, reason: string, message: string,
  *            count: number}} EventRow
+ * @typedef {{id: string, severity: string, subject: string, name: string, message: string,
+ *            nextStep: string}} Problem
  * @typedef {{at: number, ms: number, server: string, error: string}} Probe
  *
  * @typedef {{name: string, action: string, target: string, atMillis?: number, detectedMillis?: number,
@@ -60,6 +62,7 @@
  * @property {Map<string, DeploymentRow>} deployment
  * @property {Map<string, EventRow>} event
  * @property {Map<string, ExperimentRow>} experiment
+ * @property {Map<string, {count: number, first: Problem[]}>} problems one row, with the key ''
  * @property {Map<string, boolean>} setting
  * @property {Map<string, Incident>} incident the latest of each part
  */
