@@ -16,9 +16,9 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/tree_remove.h"
+#include "runtime/linux/proc/mountinfo.h"
 #include "runtime/problems/problem.h"
 #include <errno.h>
-#include <mntent.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -211,17 +211,15 @@ static int64_t measure(const char *path) {
 static err_t check_no_mount(const volume_action_t *a, why_t *why) {
     bool is_sized = a->volume->bytes;
     CLEANUP(free_charp) char *folder = realpath(path_of(a, ""), NULL);
-    FILE *mounts = folder ? setmntent("/proc/self/mounts", "re") : NULL;
-    if (!mounts) return ERR_OK;
+    if (!folder) return ERR_OK;
+    CLEANUP(mountinfo_done) mountinfo_reader_t mounts = mountinfo_open(MOUNTINFO_OWN);
     const char *below =
         arena_printf(a->arena, "%s/%s", folder, is_sized ? SIZED_VOLUME_MOUNT "/" : "");
-    err_t err = ERR_OK;
-    for (const struct mntent *m; !err && (m = getmntent(mounts));)
-        if (has_prefix(m->mnt_dir, below))
-            err = why_set(why, ERR_UNSUPPORTED,
-                          "the files of the mount %s would not move. Unmount it first", m->mnt_dir);
-    endmntent(mounts);
-    return err;
+    for (mountinfo_t m; mountinfo_next(&mounts, &m);)
+        if (has_prefix(m.point, below))
+            return why_set(why, ERR_UNSUPPORTED,
+                           "the files of the mount %s would not move. Unmount it first", m.point);
+    return mountinfo_is_at_end(&mounts) ? ERR_OK : why_errno(why, errno, MOUNTINFO_OWN);
 }
 
 static err_t act_measure(volume_action_t *a, why_t *why) {
