@@ -24,16 +24,20 @@ static const kind_t *find_kind(ctl_t *ctl, const char *typed) {
     return k;
 }
 
+// Returns false if no kind is in that category.
+static bool add_category(ctl_t *ctl, const char *name, target_vec_t *targets) {
+    const size_t len = targets->len;
+    const kind_t *k;
+    for (size_t i = 0; (k = scheme_at(ctl_scheme(ctl), i)); i++)
+        if (!k->stored_as && kind_has_word(k->categories, name))
+            vec_push(targets, new_target(ctl, k, NULL));
+    return targets->len > len;
+}
+
 static bool add_kinds(ctl_t *ctl, const char *word, target_vec_t *targets) {
     char *list = arena_strdup(&ctl->arena, word), *rest = list, *one;
     while ((one = strsep(&rest, ","))) {
-        if (streq(one, "all")) {
-            const kind_t *k;
-            for (size_t i = 0; (k = scheme_at(ctl_scheme(ctl), i)); i++)
-                if (!k->stored_as && k->categories && strstr(k->categories, "all"))
-                    vec_push(targets, new_target(ctl, k, NULL));
-            continue;
-        }
+        if ((streq(one, "all") || !ctl_kind(ctl, one)) && add_category(ctl, one, targets)) continue;
         const kind_t *k = find_kind(ctl, one);
         if (!k) return false;
         vec_push(targets, new_target(ctl, k, NULL));

@@ -17,6 +17,7 @@ typedef struct {
     volume_model_t model;
     kubelet_args_t kubelet;
     const kind_t *kinds[OPERATIONS_MAX]; // of the operations "op-0" …
+    bool is_judged[OPERATIONS_MAX];
     int len;
 } volume_world_t;
 
@@ -40,8 +41,13 @@ static int check_store(volume_world_t *w) {
     int open = 0, on_volumes = 0, backups = 0;
     for (int i = 0; i < w->len; i++) {
         const operation_t *op = stored_operation(w, &arena, i);
+        const Operations__OperationStatus *s = op ? operation_status(op) : NULL;
+        if (s && w->kinds[i] == &backup_kind && !w->is_judged[i] && operation_has_ended(op)) {
+            w->is_judged[i] = true;
+            if (streq(s->phase, OPERATION_SUCCEEDED) && w->model.copied[0] != w->model.copied[1])
+                w->model.broken = "the volumes of one pod are copied at one moment";
+        }
         if (!op || operation_has_ended(op)) continue;
-        const Operations__OperationStatus *s = operation_status(op);
         open++;
         backups += w->kinds[i] == &backup_kind;
         on_volumes +=
@@ -128,7 +134,7 @@ static void create(volume_world_t *w, const char *node) {
 
 static const char *field_of(volume_world_t *w, int i, const char *path) {
     rig_get(w->rig, "troupe.io/v1", w->kinds[i]->name, "", TEXT(w, "op-%d", i));
-    return rig_field(w->rig, path);
+    return w->rig->obj ? rig_field(w->rig, path) : "";
 }
 
 static const char *node_of(volume_world_t *w, const char *volume) {

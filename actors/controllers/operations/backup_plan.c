@@ -27,6 +27,7 @@ enum {
 #define HOOK_STEP   "run the hook"
 #define COPY_STEP   "copy the volumes"
 #define BRIDGE_STEP "copy the volumes of an older node"
+#define STOP_STEP   "stop the copy"
 #define ANNOTATE    "annotate "
 
 static const Operations__BackupSpec *spec_of(const operation_plan_t *p) {
@@ -214,6 +215,7 @@ static bool end_group(operation_plan_t *p, const Operations__StepResult *copy,
     }
     plan_drop(p, plan_find(p, COPY_STEP));
     plan_drop(p, plan_find(p, BRIDGE_STEP));
+    plan_drop(p, plan_find(p, STOP_STEP));
     (void)backup_hooks_drop_done(p);
     return true;
 }
@@ -230,7 +232,14 @@ static bool run_group(operation_plan_t *p, const char *node) {
         }
     }
     const Operations__OperationStep *copy = copy_group(p, node);
-    if (!copy || !backup_hooks_end(p)) return false;
+    if (!copy) return false;
+    // It may have failed only here, as by its time limit. It must not outlast the pods' commands.
+    if (!step_has_succeeded(copy) && !step_was_unreachable(copy) && !is_empty(copy->node) &&
+        !plan_try(p, STOP_STEP,
+                  (step_request_t){.step =
+                                       plan_node_step(p, copy->node, STEPS__STEP__ACTION__STOP)}))
+        return false;
+    if (!backup_hooks_end(p)) return false;
     return end_group(p, step_result(copy),
                      step_has_succeeded(copy) ? backup_hooks_failure(p) : copy->message);
 }

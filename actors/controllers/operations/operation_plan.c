@@ -5,7 +5,6 @@
 
 enum {
     STEP_POLL_MS = 1000,
-    STOP_PATIENCE_MS = 5 * 1000,
     START_WITHIN_MS = 60 * 60 * 1000,
     STEPS_OF_A_LOST_FUTURE = 1000 * 1000, // nodes may have seen later steps than a restored status
     ENDED_KEPT = 5,                       // of each kind, creator and outcome
@@ -119,15 +118,16 @@ static void check_goes_on(operation_plan_t *p, const operation_phase_t *phase) {
 }
 
 // ---- phases -------------------------------------------------------------------------------------
-// A node goes on with a step until it gets a later one.
+// A node goes on with a step until it gets a later one. One that is away gets it after its return,
+// if this phase still has work for it then.
 static bool stop_cancelled_step(operation_plan_t *p) {
     for (size_t i = p->status->n_steps; i-- > 0;) {
         const Operations__OperationStep *step = p->status->steps[i];
-        if (!streq(or_empty(step->state), OPERATION_CANCELLED) || is_empty(step->node)) continue;
-        return plan_try(p, "stop the last step",
-                        (step_request_t){.step = plan_node_step(p, step->node,
-                                                                STEPS__STEP__ACTION__STOP),
-                                         .patience_ms = STOP_PATIENCE_MS});
+        if (!streq(or_empty(step->state), OPERATION_CANCELLED) ||
+            !cluster_ready_node(p->cluster, step->node))
+            continue;
+        Steps__Step *stop = plan_node_step(p, step->node, STEPS__STEP__ACTION__STOP);
+        return plan_try(p, "stop the last step", (step_request_t){.step = stop});
     }
     return true;
 }

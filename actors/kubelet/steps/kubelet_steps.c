@@ -10,8 +10,10 @@ enum {
     STEPS_MAX = 64,
     INPUT_WINDOW = 8,
     INPUT_HELD_BYTES = 128 << 10,
-    SILENCE_MS = 7 * 60 * 1000,    // restic is killed after five minutes without progress
-    ABANDONED_MS = 10 * 60 * 1000, // without a stream
+    SILENCE_MS = 7 * 60 * 1000, // restic is killed after five minutes without progress
+    // Without a stream a step ends, before its controller can count it as failed and go on.
+    ABANDONED_MS = 2 * 60 * 1000,
+    FORGOTTEN_MS = 10 * 60 * 1000,
 };
 
 typedef struct {
@@ -57,10 +59,12 @@ static void remove_step(actor_t *me, kept_step_t *s) {
     free(s);
 }
 
+static bool is_working(const kept_step_t *s) { return !s->end && (s->child.pid || s->simulated); }
+
 static void set_timer(actor_t *me, const kept_step_t *s) {
-    int64_t due_ms = s->stream ? INT64_MAX : s->left_ms + ABANDONED_MS;
-    if (!s->end && (s->child.pid || s->simulated) && s->heard_ms + s->silence_ms < due_ms)
-        due_ms = s->heard_ms + s->silence_ms;
+    int64_t due_ms =
+        s->stream ? INT64_MAX : s->left_ms + (is_working(s) ? ABANDONED_MS : FORGOTTEN_MS);
+    if (is_working(s) && s->heard_ms + s->silence_ms < due_ms) due_ms = s->heard_ms + s->silence_ms;
     if (due_ms < INT64_MAX)
         actor_timer(me, module_tag(MODULE_STEPS, s->id),
                     due_ms > actor_now_ms(me) ? due_ms - actor_now_ms(me) : 0);
@@ -153,13 +157,13 @@ void kubelet_on_step(actor_t *me, const message_t *msg, const void *body) {
         return actor_fail(me, msg, ERR_UNSUPPORTED, "a simulated node has no programs");
     if (s && step->number < s->number)
         return actor_fail(me, msg, ERR_CONFLICT, "the node has had a later step of this operation");
-    FIND_STEP(me, unused, !unused->stream && unused->end);
+    FIND_STEP(me, unused, !unused->stream && !is_working(unused));
     if (!s && k->all.len >= STEPS_MAX && unused) remove_step(me, unused);
     if (!s && k->all.len >= STEPS_MAX)
         return actor_fail(me, msg, ERR_OVERLOADED, "too many steps on this node");
     const uint64_t stream = actor_stream_accept(me, msg, step_has_data(step) ? INPUT_WINDOW : 0);
     if (!stream) return;
-    const bool joins = s && s->number == step->number && !s->has_data;
+    const bool joins = s && s->number == step->number && !s->has_data && (s->end || is_working(s));
     if (!s) {
         s = NEW(kept_step_t);
         *s = (kept_step_t){.id = ++k->last_id,
@@ -199,7 +203,8 @@ static void end_simulated(actor_t *me, kept_step_t *s) {
 static void on_timer(actor_t *me, uint64_t id) {
     FIND_STEP(me, s, s->id == id);
     if (!s) return;
-    if (!s->stream && actor_now_ms(me) >= s->left_ms + ABANDONED_MS) return remove_step(me, s);
+    if (!s->stream && actor_now_ms(me) >= s->left_ms + FORGOTTEN_MS) return remove_step(me, s);
+    if (!s->stream && actor_now_ms(me) >= s->left_ms + ABANDONED_MS) end_work(me, s);
     const bool is_over = !s->end && actor_now_ms(me) >= s->heard_ms + s->silence_ms;
     if (is_over && s->simulated) {
         end_simulated(me, s);

@@ -4,17 +4,24 @@
 #include "cli/troupe/steps/step_client.h"
 #include "runtime/base/clock.h"
 #include "runtime/client/backup_lease.h"
+#include "runtime/linux/spawn.h"
 #include "runtime/retry/wait.h"
+#include <signal.h>
+#include <unistd.h>
+
+enum { ATTEMPT_MS = 1000 };
 
 typedef struct {
     operation_follower_t *follower;
     step_client_t client; // its arena is that of one step
     backup_lease_t lease;
     step_progress_t step;
+    int64_t began_ms; // that step
 } lone_backup_t;
 
 static err_t run_on_master(const lone_backup_t *b, const Steps__Step *request,
                            const Steps__Report **ret, why_t *why) {
+    request->backup->is_typed = !request->backup->is_scheduled;
     const node_step_t step = node_step_new(b->client.arena, b->client.vars, request);
     const err_t err = backup_file_step(&step, why);
     node_step_end(&step, err, why);
@@ -85,27 +92,50 @@ static err_t advance(lone_backup_t *b, arena_t *arena, why_t *why) {
     const Steps__Report *report = NULL;
     why_t cause = {0};
     b->client.arena = arena;
+    if (b->step.number != decision.number) b->began_ms = clock_monotonic_ms();
     b->step = (step_progress_t){.number = decision.number, .has_ended = true};
     b->step.err = perform(b, &decision.request, &report, &cause);
     b->step.text = arena_strdup(f->arena, cause.text);
     b->step.result = report ? msg_dup(f->arena, &report->result->base) : NULL;
+    const err_t failure = b->step.err;
+    if (decision.request.command && failure != ERR_TIMEOUT &&
+        (err_is_retryable(failure) || failure == ERR_BAD_REQUEST)) {
+        b->step.has_ended = false;
+        b->step.unreachable_ms = clock_monotonic_ms() - b->began_ms;
+        wait_for(ATTEMPT_MS);
+    }
     return ERR_OK;
 }
 
-err_t backup_alone_run(operation_follower_t *f, const topology_vars_t *vars,
-                       const atomic_bool *is_interrupted, why_t *why) {
+static err_t continue_in_child(operation_follower_t *f, const topology_vars_t *vars, why_t *why) {
+    client_destroy(&f->client);
+    (void)signal(SIGHUP, SIG_IGN);
+    const pid_t child =
+        spawn_fork(&(spawn_copy_t){.place = SPAWN_OWN_SESSION, .orphan_signal = SIGTERM}, why);
+    if (child < 0) return ERR_IO;
+    if (child) {
+        (void)signal(SIGINT, SIG_DFL);
+        (void)signal(SIGTERM, SIG_DFL);
+        _exit(spawn_wait(child) != 0);
+    }
+    (void)signal(SIGPIPE, SIG_IGN);
+    if (admin_connect(vars, 0, &f->client, why)) f->client = NULL;
+    return ERR_OK;
+}
+
+err_t backup_alone_run(operation_follower_t *f, const topology_vars_t *vars, why_t *why) {
+    const atomic_bool *is_interrupted = operation_follow_signals();
     lone_backup_t b = {.follower = f, .client = {.vars = vars, .is_interrupted = is_interrupted}};
     Operations__BackupSpec *spec = (Operations__BackupSpec *)f->op->spec;
     f->op->metadata->uid = "";
     f->op->metadata->creationtimestamp = time_new(f->arena, clock_wall_ms());
     f->op->status = NULL;
-    err_t err = ERR_OK;
-    while (!operation_follow_is_over(f, &err, why)) {
+    err_t err = continue_in_child(f, vars, why);
+    while (!err && !operation_follow_is_over(f, &err, why)) {
         CLEANUP(arena_done) arena_t arena = {0};
-        spec->cancel = is_interrupted && *is_interrupted;
+        spec->cancel = *is_interrupted;
         err = advance(&b, &arena, why);
         if (err) backup_file_record(vars, why->text);
-        if (err) break;
     }
     return err;
 }

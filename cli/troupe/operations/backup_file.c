@@ -28,6 +28,7 @@ typedef struct {
     const store_ops_t *ops;
     backup_config_t config;
     const char *path;
+    bool is_typed; // by a person on this machine
     snapshot_content_t content;
 } backup_job_t;
 
@@ -258,6 +259,7 @@ static err_t write_into_folder(backup_job_t *job, why_t *why) {
         err = backup_label(job->path, job->content.header.cluster_id, why);
     if (!err) err = backup_set_last(&job->ops->vars, job->path, why);
     if (err) return err;
+    if (job->is_typed) (void)unlink(held_mark(job));
     const lineage_t own = own_lineage(job);
     backup_retain(backup_list(job->arena, c->dir, node, now_ms), &own, c, job->path);
     return ERR_OK;
@@ -319,17 +321,19 @@ const char *backup_file_environment(arena_t *arena, const topology_vars_t *vars,
     return arena_printf(arena, "%s/backup-%.200s.env", vars->run, name);
 }
 
-static void load_environment(const node_step_t *step) {
+// Returns true if the verb has left one.
+static bool load_environment(const node_step_t *step) {
     text_t all = {.arena = step->arena};
     if (strchr(step->request->backup->name, '/') ||
         fs_read(backup_file_environment(step->arena, step->vars, step->request->backup->name),
                 ENVIRONMENT_MAX_BYTES, &all, NULL))
-        return;
+        return false;
     for (char *at = all.at, *value; at && at < all.at + all.len; at = value + strlen(value) + 1) {
         value = at + strcspn(at, "=");
         if (*value) *value++ = 0;
         (void)setenv(at, value, true);
     }
+    return true;
 }
 
 // `troupe status` shows the file in the run folder. The data folder's outlasts a boot, but its disk
@@ -408,7 +412,7 @@ err_t backup_file_step(const node_step_t *step, why_t *why) {
     const store_ops_t ops = {.vars = *step->vars, .is_quiet = true};
     backup_job_t job = {.arena = step->arena, .ops = &ops};
     CLEANUP(close_fdp) int lock = -1;
-    load_environment(step);
+    job.is_typed = load_environment(step) || step->request->backup->is_typed;
     const bool uses_file =
         action != STEPS__STEP__ACTION__GRANT_ACCESS && action != STEPS__STEP__ACTION__RECORD_BACKUP;
     err_t err = uses_file ? lock_backups(&job, true, &lock, why) : ERR_OK;

@@ -1,14 +1,12 @@
 // cmd_backup - writes one file from which `troupe restore` brings the cluster back, or has the
 // cluster make a whole backup.
 #include "cli/troupe/backup/backup_config.h"
-#include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/operations/backup_alone.h"
 #include "cli/troupe/operations/backup_file.h"
 #include "cli/troupe/steps/step_client.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
-#include <signal.h>
 #include <unistd.h>
 
 enum { START_MS = 20 * 1000 }; // longer than the election of another leader
@@ -63,18 +61,14 @@ static err_t back_up(operation_follower_t *f, const backup_flags_t *flags, why_t
     client_destroy(&store);
     if (err && flags->is_scheduled) backup_file_record(vars, why->text);
     if (err) return err;
-    // A person's backup says that a restored cluster is no trial.
-    if (!flags->is_scheduled)
-        (void)unlink(arena_printf(f->arena, "%s/" BACKUP_LOCATION_HELD, vars->data));
-    const atomic_bool *is_interrupted = flags->is_scheduled ? NULL : operation_follow_signals();
+    if (!flags->is_scheduled) (void)operation_follow_signals();
     err = admin_connect(vars, 0, &f->client, why);
     if (!err && flags->repeats_hook && is_under_way(f, vars->node)) return ERR_OK;
     if (!err) err = create(f, flags, why);
     if (!err && (err = operation_follow(f, why)) != ERR_TIMEOUT) return err;
     printf("This command makes the backup itself, because the cluster cannot: %s\n", why->text);
     (void)unlink(backup_file_environment(f->arena, vars, f->op->metadata->name));
-    (void)signal(SIGHUP, SIG_IGN);
-    return backup_alone_run(f, vars, is_interrupted, why);
+    return backup_alone_run(f, vars, why);
 }
 
 static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const char **ret_summary,

@@ -63,4 +63,4 @@ check "with every row" until_true 90 runs_on w1
 for h in w1 w2 m1; do check "$h goes back" install $h "$OLD"; done
 check_text "the old master goes on with the copies" 'shop/a: copied' "$(t m1 backup)"
 check "the new one starts again" install m1 "$BIN"
-check_text "and has its objects" Succeeded "$(ctl get volumemoves)"
+check_text "and has its objects" Succeeded "$(ctl get operations)"

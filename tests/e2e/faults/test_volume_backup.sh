@@ -255,6 +255,8 @@ check "and advises a backup only at its end" until_true 60 sh -c "tail -n 1 $WOR
 check "the pod goes on with them" until_true 120 is_whole first
 check_text "the backup that has written the file does not go on" 'Abandoned' "$(ctl get backups)"
 check_text "a second fetch overwrites nothing" 'shop/a: w1 has its folder' "$(t new restore --volumes)"
+mv "$WORK/new/config/config.yaml" "$WORK/config.away"; echo 'backupKeep: many' > "$WORK/new/config/config.yaml"
+t new backup > /dev/null; mv "$WORK/config.away" "$WORK/new/config/config.yaml" # one that writes no file changes nothing
 check_text "a restored cluster sends no scheduled backup to the location" 'not in backupLocation.*trial' "$(t new backup --scheduled)"
 echo "RESTIC_PASSWORD=$RESTIC_PASSWORD" > "$WORK/new/config/backup.env"
 password=$(printf %s "volumes/$VOLUME" | openssl dgst -sha256 -hmac "$RESTIC_PASSWORD")

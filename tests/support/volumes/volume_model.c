@@ -152,10 +152,11 @@ static const char *back_up(volume_model_t *m, const Steps__Step *step, arena_t *
         report->access->location = "sesame";
     } else if (step->action == ACTION(COPY_VOLUMES)) {
         expect(m, step->access && streq(step->access->location, "sesame"), "a copy has its access");
-        expect(m, step->n_volumes == 2, "the volumes of one pod are copied together");
-        for (size_t i = 0; i < step->n_volumes; i++)
-            if (!folder_on(m, step->node, step->volumes[i]->folder)->data)
-                return "the folder is missing";
+        for (size_t i = 0; i < step->n_volumes; i++) {
+            const char *name = step->volumes[i]->folder;
+            m->copied[streq(name, m->volumes[1])] = folder_on(m, step->node, name)->data;
+            if (!folder_on(m, step->node, name)->data) return "the folder is missing";
+        }
         m->copies++;
     }
     return NULL;

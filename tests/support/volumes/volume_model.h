@@ -16,6 +16,7 @@ typedef struct {
     const char *volumes[2];
     int64_t confirmed;      // the last write
     const char *locked_pod; // its before-backup has run, and its after-backup has not; or NULL
+    int64_t copied[2];      // the data in the last copy of each volume
     int64_t files, copies, switches;
     const char *broken; // the first promise that was broken, or NULL
 } volume_model_t;

@@ -65,6 +65,9 @@ Test(operation_plan, a_restored_operation_only_stops_its_step)
 {
     operation_view_t view = view_of(BACKUP WRITING);
     view.store_id = "restored";
+    view.cluster.nodes = list_of(build(
+        &arena, node_kind.type,
+        "metadata.name=m1; status.conditions[0].type=Ready; status.conditions[0].status=True"));
     cr_expect_eq(decide(&view).number, 0);
     const operation_decision_t stop = decide(&view);
     cr_expect_eq(stop.request.step->action, STEPS__STEP__ACTION__STOP);
@@ -124,4 +127,19 @@ Test(operation_plan, text_of_a_node_is_escaped_in_the_status)
     cr_expect_str_eq(status->phase, "Failed");
     cr_expect_str_eq(status->problems[0]->id, "BackupFailed");
     cr_expect_null(strchr(status->message, '\033'));
+}
+
+Test(operation_plan, a_copy_that_has_failed_is_stopped_on_its_node)
+{
+    operation_view_t view = view_of(BACKUP WRITTEN STEP(
+        1, "copy the volumes",
+        "Running") "status.steps[1].node=w1; status.phase=Copying; "
+                   "status.steps[0].result.repository=r; status.volumes[0].name=v; "
+                   "status.volumes[0].claim=x/c; "
+                   "status.volumes[0].node=w1; status.volumes[0].state=Running");
+    view.step = (step_progress_t){.number = 11, .has_ended = true, .err = ERR_TIMEOUT};
+    (void)decide(&view);
+    const Steps__Step *stop = decide(&view).request.step;
+    cr_assert_not_null(stop);
+    cr_expect(stop->action == STEPS__STEP__ACTION__STOP && streq(stop->node, "w1"));
 }

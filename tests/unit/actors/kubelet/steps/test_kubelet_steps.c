@@ -6,15 +6,17 @@
 
 enum { STEP_MS = 5000 };
 
+static int64_t step_ms;
 static char story[256]; // "did N" for the node's work; "got N" or the error for each stream
 
 static void tell(const char *what, int64_t number) {
-    (void)snprintf(story + strlen(story), sizeof story - strlen(story), "%s %lld; ", what, (long long)number);
+    (void)snprintf(story + strlen(story), sizeof story - strlen(story), "%s %lld; ", what,
+                   (long long)number);
 }
 
 static int64_t do_step(void *arg, const Steps__Step *step, arena_t *arena, Steps__Report *report) {
     if (report) tell("did", step->number);
-    return STEP_MS;
+    return step_ms;
 }
 
 static err_t start(actor_t *me, const void *args, why_t *why) {
@@ -28,8 +30,10 @@ static void on_report(actor_t *me, const message_t *msg, const void *body) {
 }
 
 static void on_end(actor_t *me, const message_t *msg, const void *body) {
-    const bool is_end = ((const ProtobufCMessage *)body)->descriptor == &actor__stream_end__descriptor;
-    const err_t err = is_end ? ((const Actor__StreamEnd *)body)->err : ((const Actor__Failure *)body)->err;
+    const bool is_end =
+        ((const ProtobufCMessage *)body)->descriptor == &actor__stream_end__descriptor;
+    const err_t err =
+        is_end ? ((const Actor__StreamEnd *)body)->err : ((const Actor__Failure *)body)->err;
     if (err) tell(err_name(err), (int64_t)msg->tag);
 }
 
@@ -40,7 +44,8 @@ static const handler_t rows[] = {{&steps__report__descriptor, on_report},
 static const actor_def_t sender = {.role = "test", .start = start, .handlers = rows};
 
 // Each sender is a process of its own. Returns its name.
-static const char *send_step(api_rig_t *rig, const char *operation, int64_t number, int64_t wait_ms) {
+static const char *send_step(api_rig_t *rig, const char *operation, int64_t number,
+                             int64_t wait_ms) {
     static int count;
     Steps__Step *step = msg_new(&rig->arena, &steps__step__descriptor);
     const char *name = arena_printf(&rig->arena, "s%d", ++count);
@@ -56,6 +61,7 @@ static api_rig_t *new_node(void) {
     static const kubelet_args_t args = {.simulated = true, .sim_step = do_step};
     api_rig_t *rig = rig_new(1);
     *story = 0;
+    step_ms = STEP_MS;
     cr_assert_eq(sim_spawn(rig->sim, "n1", "n1", &kubelet_actor, "n1", &args, NULL), ERR_OK);
     rig_run(rig, 1000);
     return rig;
@@ -67,7 +73,8 @@ static void expect_story(api_rig_t **rig, const char *wanted) {
     ASSERT_NO_LEAKS();
 }
 
-Test(kubelet_steps, a_step_outlives_its_stream_and_keeps_its_result) {
+Test(kubelet_steps, a_step_outlives_its_stream_and_keeps_its_result)
+{
     api_rig_t *rig = new_node();
     sim_crash_process(rig->sim, send_step(rig, "a", 1, 100));
     rig_run(rig, 2 * STEP_MS);
@@ -75,14 +82,27 @@ Test(kubelet_steps, a_step_outlives_its_stream_and_keeps_its_result) {
     expect_story(&rig, "did 1; got 1; ");
 }
 
-Test(kubelet_steps, one_without_an_operation_ends_with_its_stream) {
+Test(kubelet_steps, one_without_an_operation_ends_with_its_stream)
+{
     api_rig_t *rig = new_node();
     sim_crash_process(rig->sim, send_step(rig, "", 1, 100));
     rig_run(rig, 2 * STEP_MS);
     expect_story(&rig, "");
 }
 
-Test(kubelet_steps, a_later_step_ends_the_earlier_one_which_is_then_refused) {
+Test(kubelet_steps, one_that_has_no_stream_for_minutes_ends_and_can_begin_again)
+{
+    api_rig_t *rig = new_node();
+    step_ms = 3 * 60 * 1000;
+    sim_crash_process(rig->sim, send_step(rig, "a", 1, 100));
+    rig_run(rig, step_ms + 1000);
+    cr_expect_str_eq(story, "");
+    (void)send_step(rig, "a", 1, step_ms + 1000);
+    expect_story(&rig, "did 1; got 1; ");
+}
+
+Test(kubelet_steps, a_later_step_ends_the_earlier_one_which_is_then_refused)
+{
     api_rig_t *rig = new_node();
     (void)send_step(rig, "a", 1, 100);
     (void)send_step(rig, "a", 2, 2 * STEP_MS);
