@@ -317,8 +317,11 @@ PROBLEM_ROW(CLAIM_STRANDED, "ClaimStranded", ERROR, "claim",
             "Let it join under its name. Otherwise stop the pods, delete the claim, and fetch "
             "its copy: sudo troupe restore --only {name} --to NODE")
 PROBLEM_ROW(CLAIM_MOVING, "ClaimMoving", WARNING, "claim",
-            "Claim {name} moves to another node",
-            "If that command has ended, type it again: sudo troupe volume move {name} {node}")
+            "Claim {name} has the mark of a move that no VolumeMove carries out",
+            "If its command has ended, type it again: sudo troupe volume move {name} {node}")
+PROBLEM_ROW(OPERATION_WAITS, "OperationWaits", WARNING, "operation",
+            "{name} waits for {cause}",
+            "It goes on by itself. If that node is gone for good, delete its Machine or Node.")
 PROBLEM_ROW(MOVE_FAILED, "MoveFailed", WARNING, "claim",
             "Claim {name} has not moved to {node}: {cause}",
             "When the cause is gone, move it again: sudo troupe volume move {name} {node}")

@@ -1,5 +1,6 @@
 #include "runtime/status/cluster_status.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/print/table.h"
 #include "runtime/problems/problem_table.h"
 #include "runtime/status/member_problems.h"
@@ -155,11 +156,25 @@ static void find_idle_servers(const cluster_status_t *s, problems_t *out) {
     }
 }
 
+// A command of release 0.3 has marked such a volume, or its VolumeMove was removed by force.
+static void find_left_moves(const cluster_status_t *s, problems_t *out) {
+    for (size_t i = 0; i < s->volumes.len; i++) {
+        const covered_volume_t *v = &s->volumes.at[i];
+        const char *mark = object_annotation(&v->volume->base, ANNOTATION_MOVING);
+        const char *to = mark && v->has_claim ? strchr(mark, ' ') : NULL;
+        if (to && !operations_status_moves(s->operations, v->volume->metadata->name))
+            PROBLEMS_REPORT(out, PROBLEM_CLAIM_MOVING, .name = v->claim,
+                            .node = arena_strndup(out->arena, to + 1, strcspn(to + 1, " ")));
+    }
+}
+
 // The conditions of this machine's node repeat some of the reader's own problems.
 void status_find_problems(const cluster_status_t *s, problems_t *out) {
     problems_t of_volumes = {.arena = out->arena};
     problems_add_all(&of_volumes, &s->copies.problems);
     volume_coverage_find_problems(s->volumes, s->nodes, s->nodes_len, &of_volumes);
+    find_left_moves(s, &of_volumes);
+    operations_status_find_problems(s->operations, &of_volumes);
     stuck_pods_find(s->pods, s->pods_len, s->nodes, s->nodes_len, s->now_wall_ms, &of_volumes);
     const bool copies_explain_backup =
         s->backup_lacks_copies && problems_have(&of_volumes, PROBLEM_COPY_FAILED, NULL);

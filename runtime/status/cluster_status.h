@@ -9,6 +9,7 @@
 #include "runtime/status/copies_status.h"
 #include "runtime/status/covered_volumes.h"
 #include "runtime/status/member_links.h"
+#include "runtime/status/operations_status.h"
 #include "troupe/actor.pb-c.h"
 #include "troupe/machines.pb-c.h"
 
@@ -31,6 +32,7 @@ typedef struct {
     size_t pods_len;
     covered_volumes_t volumes;
     copies_status_t copies;
+    open_operations_t operations;
     const char *const *api_ports; // for each of store->peers; an element NULL: not known
     const Actor__Faults *faults;
     const Actor__ActorInfos *actors;

@@ -52,14 +52,6 @@ bool volume_coverage_has_copies(covered_volumes_t all) {
     return false;
 }
 
-static void find_move(const covered_volume_t *v, problems_t *out) {
-    const char *mark = object_annotation(&v->volume->base, ANNOTATION_MOVING);
-    const char *to = mark && v->has_claim ? strchr(mark, ' ') : NULL;
-    if (to)
-        PROBLEMS_REPORT(out, PROBLEM_CLAIM_MOVING, .name = v->claim,
-                        .node = arena_strndup(out->arena, to + 1, strcspn(to + 1, " ")));
-}
-
 static bool has_node(const Core__PersistentVolume *volume, const ProtobufCMessage *const *nodes,
                      size_t len) {
     for (size_t i = 0; volume_nodes(volume) && i < len; i++)
@@ -83,7 +75,6 @@ void volume_coverage_find_problems(covered_volumes_t all, const ProtobufCMessage
     for (size_t i = 0; i < all.len; i++) {
         const covered_volume_t *v = &all.at[i];
         const char *failure = object_annotation(&v->volume->base, BACKUP_FAILURE_KEY);
-        find_move(v, out);
         find_stranded(v, nodes, nodes_len, out);
         if (failure && v->is_wanted)
             PROBLEMS_REPORT(out, PROBLEM_COPY_FAILED, .name = v->claim, .cause = failure);

@@ -28,7 +28,7 @@ bool volume_coverage_is_in(const Core__PersistentVolume *volume, const char *pla
 // location, and may be NULL.
 const char *volume_coverage_describe(arena_t *arena, covered_volumes_t all, const char *place,
                                      int64_t now_wall_ms);
-// Appends failed copies, unfinished moves, lost claims, and claims whose node is not among these.
+// Appends failed copies, lost claims, and claims whose node is not among these.
 void volume_coverage_find_problems(covered_volumes_t all, const ProtobufCMessage *const *nodes,
                                    size_t nodes_len, problems_t *out);
 // Returns true if a master has copied a volume that is still wanted in backups.

@@ -15,6 +15,9 @@ static void add_finding(const cluster_status_t *s, const Core__Node *node,
     const char *name = node->metadata->name, *id = or_empty(c->type);
     const problem_row_t *row = problem_row_find(id);
     if (problems_find(&s->own, id, name)) return;
+    if (row == &problem_rows[PROBLEM_UNCLAIMED_VOLUMES] &&
+        strstr(or_empty(c->message), ".partial") && operations_status_moves_to(s->operations, name))
+        return;
     problem_t problem = {.id = id,
                          .severity = severity,
                          .subject = "node",

@@ -143,6 +143,18 @@ static void ask_about_volumes(client_t *client, arena_t *arena, cluster_status_t
     status->pods_len = pods.len;
 }
 
+// An API server of release 0.3 lacks these kinds.
+static void ask_about_operations(client_t *client, arena_t *arena, cluster_status_t *status) {
+    const kind_t *const kinds[] = {&backup_kind, &volumemove_kind};
+    for (size_t i = 0; i < LENGTH_OF(kinds); i++) {
+        admin_list_t all;
+        why_t why;
+        const err_t err = admin_list(client, arena, kinds[i], NULL, "", &all, &why);
+        if (err != ERR_NOT_FOUND && was_read(status, kinds[i]->plural, err, &why))
+            operations_status_add(&status->operations, arena, all.at, all.len);
+    }
+}
+
 static void ask_about_settings(client_t *client, arena_t *arena, cluster_status_t *status) {
     const char *timeouts = NULL;
     void *mark;
@@ -203,6 +215,7 @@ static void ask_api_server(const store_ops_t *o, arena_t *arena, cluster_status_
     status_query_actors(client, arena, status);
     ask_api_ports(client, arena, status);
     ask_about_volumes(client, arena, status);
+    ask_about_operations(client, arena, status);
     ask_about_settings(client, arena, status);
 }
 

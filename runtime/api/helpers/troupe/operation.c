@@ -36,6 +36,20 @@ const Operations__OperationStep *operation_running_step(const operation_t *op) {
     return last && streq(or_empty(last->state), OPERATION_RUNNING) ? last : NULL;
 }
 
+const char *operation_phase(const operation_t *op) {
+    return is_empty(operation_status(op)->phase) ? "Pending" : op->status->phase;
+}
+
+const char *operation_state(arena_t *arena, const operation_t *op) {
+    const Operations__OperationStatus *status = operation_status(op);
+    const Operations__OperationStep *step = operation_running_step(op);
+    if (!is_empty(status->waitingfor))
+        return arena_printf(arena, "waits for %s", status->waitingfor);
+    if (step && step->percent)
+        return arena_printf(arena, "%s: %d%%", or_empty(step->name), step->percent);
+    return or_empty(step ? step->name : status->message);
+}
+
 void operation_complete_result(Operations__StepResult *r) {
     r->has_present = r->present;
     r->has_equal = r->equal;

@@ -31,5 +31,8 @@ bool operation_is_cancelled(const operation_t *op); // by its spec, or by a dele
 // Returns the name for kubectl: "backup.troupe.io/NAME".
 const char *operation_name(arena_t *arena, const operation_t *op);
 const Operations__OperationStep *operation_running_step(const operation_t *op); // or NULL
+const char *operation_phase(const operation_t *op);
+// Returns its step, what it waits for, or its failure; "": none.
+const char *operation_state(arena_t *arena, const operation_t *op);
 // Marks the numbers and flags that have a value as present. Call it before the result is packed.
 void operation_complete_result(Operations__StepResult *result);

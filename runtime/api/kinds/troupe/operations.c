@@ -61,19 +61,8 @@ static void volumemove_validate(const ProtobufCMessage *obj, const ProtobufCMess
 }
 
 // ---- columns ------------------------------------------------------------------------------------
-CELL(operation_phase, operation_t) {
-    const char *phase = operation_status(o)->phase;
-    return is_empty(phase) ? "Pending" : phase;
-}
-
-CELL(operation_state, operation_t) {
-    const Operations__OperationStatus *status = operation_status(o);
-    const Operations__OperationStep *step = operation_running_step(o);
-    if (!is_empty(status->waitingfor)) return arena_printf(a, "waits for %s", status->waitingfor);
-    if (step && step->percent) return arena_printf(a, "%s: %d%%", step->name, step->percent);
-    return step ? step->name : or_empty(status->message);
-}
-
+CELL(phase_cell, operation_t) { return operation_phase(o); }
+CELL(state_cell, operation_t) { return operation_state(a, o); }
 CELL(backup_node, Operations__Backup) { return or_none(o->status ? o->status->node : NULL); }
 CELL(move_node, Operations__VolumeMove) { return o->spec ? o->spec->node : NULL; }
 CELL(move_claim, Operations__VolumeMove) {
@@ -81,9 +70,9 @@ CELL(move_claim, Operations__VolumeMove) {
     return arena_printf(a, "%s/%s", or_empty(o->spec->namespace_), or_empty(o->spec->claim));
 }
 
-#define OPERATION_COLUMNS                                                                \
-    {"Phase", "What it does now, or how it has ended.", 0, operation_phase}, COLUMN_AGE, \
-        {"State", "Its step, what it waits for, or its failure.", 0, operation_state}, COLUMNS_END
+#define OPERATION_COLUMNS                                                           \
+    {"Phase", "What it does now, or how it has ended.", 0, phase_cell}, COLUMN_AGE, \
+        {"State", "Its step, what it waits for, or its failure.", 0, state_cell}, COLUMNS_END
 
 static const column_t backup_columns[] = {
     COLUMN_NAME,

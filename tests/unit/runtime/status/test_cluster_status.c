@@ -361,6 +361,27 @@ Test(cluster_status, a_master_that_is_down_stands_once)
     cr_expect_str_eq(ids_of(&arena, &s.status), "MemberMissing/m3 NodeLost/n2 ");
 }
 
+Test(cluster_status, a_move_is_a_problem_only_if_it_is_left_or_waits_for_a_node)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    status_scene_t s;
+    scene_open(&s);
+    covered_volume_t volume = {.volume = build(&arena, persistentvolume_kind.type,
+                                               "metadata.name=v;spec.storageClassName=c;metadata."
+                                               "annotations[troupe.io/moving]=n1 n2 7"),
+                               .claim = "a/b",
+                               .has_claim = true};
+    s.status.volumes = (covered_volumes_t){.at = &volume, .len = 1};
+    cr_expect_str_eq(ids_of(&arena, &s.status), "ClaimMoving/a/b ");
+    Operations__VolumeMove *move =
+        build(&arena, volumemove_kind.type,
+              "metadata.name=m;status.volumes[0].name=v;status.waitingFor=backup.troupe.io/b");
+    operations_status_add(&s.status.operations, &arena, (ProtobufCMessage *[]){&move->base}, 1);
+    cr_expect_str_eq(ids_of(&arena, &s.status), "");
+    move->status->waitingfor = "node n1, to release claim b";
+    cr_expect_str_eq(ids_of(&arena, &s.status), "OperationWaits/volumemove.troupe.io/m ");
+}
+
 Test(cluster_status, a_failed_backup_stands_once)
 {
     CLEANUP(arena_done) arena_t arena = {0};

@@ -1,0 +1,49 @@
+#include "runtime/status/operations_status.h"
+#include "runtime/problems/problem_table.h"
+
+void operations_status_add(open_operations_t *open, arena_t *arena,
+                           ProtobufCMessage *const *objects, size_t len) {
+    const operation_t **at = ARENA_ARRAY(arena, const operation_t *, open->len + len + 1);
+    for (size_t i = 0; i < open->len; i++) at[i] = open->at[i];
+    open->at = at;
+    for (size_t i = 0; i < len; i++)
+        if (!operation_has_ended((const operation_t *)objects[i]))
+            at[open->len++] = (const operation_t *)objects[i];
+}
+
+const char *operations_status_describe(arena_t *arena, const operation_t *op) {
+    const char *state = operation_state(arena, op);
+    return arena_printf(arena, "%s: %s%s%s", operation_name(arena, op), operation_phase(op),
+                        *state ? ", " : "", state);
+}
+
+// A wait for another operation or backup ends by itself.
+void operations_status_find_problems(open_operations_t open, problems_t *out) {
+    for (size_t i = 0; i < open.len; i++) {
+        const char *what = or_empty(operation_status(open.at[i])->waitingfor);
+        if (*what && !strstr(what, "." OPERATION_GROUP "/") && !has_prefix(what, "the backup of "))
+            PROBLEMS_REPORT(out, PROBLEM_OPERATION_WAITS,
+                            .name = operation_name(out->arena, open.at[i]), .cause = what);
+    }
+}
+
+static const Operations__VolumeMove *as_move(const operation_t *op) {
+    return op->base.descriptor == volumemove_kind.type ? (const Operations__VolumeMove *)op : NULL;
+}
+
+bool operations_status_moves(open_operations_t open, const char *volume) {
+    for (size_t i = 0; i < open.len; i++) {
+        const Operations__OperationStatus *status = operation_status(open.at[i]);
+        for (size_t k = 0; as_move(open.at[i]) && k < status->n_volumes; k++)
+            if (streq(or_empty(status->volumes[k]->name), volume)) return true;
+    }
+    return false;
+}
+
+bool operations_status_moves_to(open_operations_t open, const char *node) {
+    for (size_t i = 0; i < open.len; i++) {
+        const Operations__VolumeMove *move = as_move(open.at[i]);
+        if (move && move->spec && streq(or_empty(move->spec->node), node)) return true;
+    }
+    return false;
+}
