@@ -98,6 +98,7 @@ def slow_uploads() -> str:
     slow = [upload(3 << 20, 100_000) for _ in range(2)]
     wait_until(lambda: metric('gateway_bytes.*use="bodies"') == 6 << 20)
     admin = upload(3_000_000, 3_000_000, "admin").getresponse().status
+    time.sleep(10)  # both must be overdue: once one has given way, the other one may stay
     third = upload(3_000_000, 3_000_000).getresponse().status
     for link in slow:
         link.send(b" " * ((3 << 20) - 100_000))
