@@ -1,313 +1,133 @@
-#!/ usr / bin / env bash
-#Moves of volumes under writes, by the verb and by kubectl : what they keep and refuse, failures, \
-    kills, a hangup.
-#shellcheck source = tests / e2e / lab.sh
+#!/usr/bin/env bash
+# Moves of volumes under writes, by the verb and by kubectl: what they keep and refuse, failures, kills, a hangup.
+# shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
-#shellcheck source = tests / e2e / ledger.sh
+# shellcheck source=tests/e2e/ledger.sh
 . "$here/tests/e2e/ledger.sh"
-#The commands in $WORK / before - check run before each comparison.
+# The commands in $WORK/before-check run before each comparison.
 mkdir "$WORK/bin"
 cat > "$WORK/bin/rsync" << END
-#!/ bin / sh
-case "\$*" in *--checksum*) [ ! -e $WORK/before-check ] || . $WORK/before-check ;
-;
-esac exec $(command - v rsync) "\$@" END chmod + x "$WORK/bin/rsync";
-PATH = $WORK / bin : $PATH tools = $("$here/tests/fetch_kubectl" 33) || {
-    skip "moves"
-         "kubectl cannot be downloaded";
-    exit 0;
-}
-kubectl() {
-    on m1 "$tools/kubectl" --kubeconfig "$WORK/m1/config/admin.conf"
-                                        "$@" 2 > &1;
-}
-lab_cluster 2 ledger_up echo outside >
-    "$WORK/outside" in_pod
-    "ln -s $WORK/outside /a/link; mkdir -m 2750 /a/dir; chown 7:8 /a/dir; echo x > /a/dir/file; chmod 4604 /a/dir/file
-        ln /
-        a / dir / file / a / twin;
-truncate - s 20M / a / sparse;
-mkfifo / a / pipe;
-chmod 751 / a;
-echo good > / a / word;
-head - c 9000000 / dev / urandom > / a /
-                                       big "
-                                       VOLUME =
-    $(volume_of a) python3 -
-    c 'import os, sys; os.setxattr(sys.argv[1], "user.colour", b"blue")' "$WORK/w1/data/volumes/"
-                                                                         "$VOLUME/word" facts() {
-    in_pod 'cd /a; stat -c "%N %a %u:%g %h %F" . dir dir/file link pipe; stat -c "%s %b" sparse; md5sum big';
-}
-facts > "$WORK/facts" runs_on() {
-    ctl get pod - n shop ledger - 0 - o 'jsonpath={.spec.nodeName}' | grep - x "$1" &&
-        ledger_is_whole;
-}
-#NODE is_tidy() {
-    prints_no_line '^running|mark of a move|have no volume' t m1 status &&
-        !compgen - G "$WORK/w?/data/volumes/*.partial";
-}
-(while:; do ledger_write; wait_s 0.2; done) > / dev / null 2 > & 1 &writer = $ !;
-JOBS +=
-    ("$writer")
+#!/bin/sh
+case "\$*" in *--checksum*) [ ! -e $WORK/before-check ] || . $WORK/before-check ;; esac
+exec $(command -v rsync) "\$@"
+END
+chmod +x "$WORK/bin/rsync"; PATH=$WORK/bin:$PATH
+tools=$("$here/tests/fetch_kubectl" 33) || { skip "moves" "kubectl cannot be downloaded"; exit 0; }
+kubectl() { on m1 "$tools/kubectl" --kubeconfig "$WORK/m1/config/admin.conf" "$@" 2>&1; }
+lab_cluster 2
+ledger_up
+echo outside > "$WORK/outside"
+in_pod "ln -s $WORK/outside /a/link; mkdir -m 2750 /a/dir; chown 7:8 /a/dir; echo x > /a/dir/file; chmod 4604 /a/dir/file
+    ln /a/dir/file /a/twin; truncate -s 20M /a/sparse; mkfifo /a/pipe; chmod 751 /a; echo good > /a/word; head -c 9000000 /dev/urandom > /a/big"
+VOLUME=$(volume_of a)
+python3 -c 'import os, sys; os.setxattr(sys.argv[1], "user.colour", b"blue")' "$WORK/w1/data/volumes/$VOLUME/word"
+facts() { in_pod 'cd /a; stat -c "%N %a %u:%g %h %F" . dir dir/file link pipe; stat -c "%s %b" sparse; md5sum big'; }
+facts > "$WORK/facts"
+runs_on() { ctl get pod -n shop ledger-0 -o 'jsonpath={.spec.nodeName}' | grep -x "$1" && ledger_is_whole; } # NODE
+is_tidy() { prints_no_line '^running|mark of a move|have no volume' t m1 status && ! compgen -G "$WORK/w?/data/volumes/*.partial"; }
+(while :; do ledger_write; wait_s 0.2; done) > /dev/null 2>&1 &
+writer=$!; JOBS+=("$writer")
 
-#-- -- refusals -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -
-            check_text "a node that does not exist" 'no node w9' "$(t m1 volume move shop/a w9 "
-                                                                 "--yes)" check_text
-                                                                 "a claim that does not "
-                                                                 "exist" 'no claim z' "$(t m1 "
-                                                                                      "volume move "
-                                                                                      "shop/z w2 "
-                                                                                      "--"
-                                                                                      "yes"
-                                                                                      ")" check_text
-                                                                                      "without an "
-                                                                                      "answer "
-                                                                                      "nothing "
-                                                                                      "move"
-                                                                                      "s" 'shop/a: .* move from w1 to w2.*shop/b: .*ledger-0 is deleted.*nothing was changed' "$(t m1 volume move shop/a w2 < /dev/null | tr '\n' ' ')" ctl
-                                                                                          create -
-        n shop - f -
-    >
-    / dev /
-        null < < < '{apiVersion: apps/v1, kind: Deployment, metadata: {name: media}, spec: {selector: {matchLabels: {app: media}}, template
-    : {
-metadata : {
-labels : {
-app:
-    media
-}
-}
-    , spec : {
-    schedulerName:
-        none, containers : [ {name : c, image : busybox} ], volumes : [
-            {name : a, persistentVolumeClaim : {claimName : a}},
-            {name : films, hostPath : {path : / films}}
-        ]
-    }
-}
-}
-}
-' await 30 sh -
-        c
-        "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get pods -n shop | grep media" check_text
-        "the question names a hostPath that stays" 'hostPath /films does NOT move' "$(t m1 volume "
-                                                                                   "move shop/a w2 "
-                                                                                   "--dry-run)" ctl
-                                                                                       patch -
-        n shop deployment media -
-        p '{"spec": {"paused": true, "template": {"spec": {"nodeName": "w1"}}}}' >
-    / dev /
-            null check_text
-            "a workload that names its node" 'nodeName: w1' "$(t m1 volume move shop/a w2 "
-                                                            "--dry-run)" ctl delete -
-        n shop deployment media-- cascade =
-    foreground > / dev / null ctl cordon w2 >
-    / dev /
-        null check_text
-        "a node that the pod cannot use" 'ledger-0 does not tolerate' "$(t m1 volume move shop/a "
-                                                                      "w2 --yes)" ctl uncordon w2 >
-    / dev / null move() {
-    kubectl apply - f - < < < "{apiVersion: troupe.io/v1, kind: VolumeMove, metadata: {name: $1}, "
-                              "spec: {namespace: shop, claim: a, node: $2}}";
-}
-#NAME NODE move nowhere w9>
-    / dev / null check "an object fails for the same reasons" kubectl wait-- for = condition =
-    Failed volumemove / nowhere-- timeout =
-        60s check_text
-        "and has the problem" '^MoveFailed .*no node w9' "$(kubectl get volumemove nowhere -o 'jsonpath={.status.problems[0].id} {.status.problems[0].message}')" on
-            w1 sh -
-        c 'mkdir "$0"; mount -t tmpfs none "$0"' "$WORK/w1/data/volumes/$VOLUME/disk" check_text
-                                                 "a mount inside the volume" 'disk would not move' "$(t m1 volume move shop/a w2 --yes)" on
-                                                     w1 sh -
-        c 'umount "$0"; rmdir "$0"' "$WORK/w1/data/volumes/$VOLUME/disk" on w1 mount -
-        t tmpfs none "$WORK/w1/data/volumes/$VOLUME";
-t m1 volume move shop / a w2-- dry - run >
-    / dev /
-        null on w1 umount
-        "$WORK/w1/data/volumes/$VOLUME" check_text
-        "a volume whose own disk is not mounted" 'claim a: .*mount' "$(t m1 volume move shop/a w2 "
-                                                                    "--yes)" rm
-                                                                    "$WORK/w1/data/volumes/.claims/"
-                                                                    ".$VOLUME.disk" check_text
-                                                                    "only a move changes the node "
-                                                                    "of a volume" immutable
-                                                                    "$(ctl patch pv " $VOLUME
-                                                                    " --type=json -p \
-    '[{" op ": " replace ", " path ": " /
-        spec / nodeAffinity / required / nodeSelectorTerms / 0 / matchExpressions / 0 / values /
-        0 ", " value ": " w2 "}]' 2>&1)"
+# ---- refusals -----------------------------------------------------------------------------------------------------
+check_text "a node that does not exist" 'no node w9' "$(t m1 volume move shop/a w9 --yes)"
+check_text "a claim that does not exist" 'no claim z' "$(t m1 volume move shop/z w2 --yes)"
+check_text "without an answer nothing moves" 'shop/a: .* move from w1 to w2.*shop/b: .*ledger-0 is deleted.*nothing was changed' \
+    "$(t m1 volume move shop/a w2 < /dev/null | tr '\n' ' ')"
+ctl create -n shop -f - > /dev/null <<< '{apiVersion: apps/v1, kind: Deployment, metadata: {name: media}, spec: {selector: {matchLabels: {app: media}},
+    template: {metadata: {labels: {app: media}}, spec: {schedulerName: none, containers: [{name: c, image: busybox}],
+    volumes: [{name: a, persistentVolumeClaim: {claimName: a}}, {name: films, hostPath: {path: /films}}]}}}}'
+await 30 sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get pods -n shop | grep media"
+check_text "the question names a hostPath that stays" 'hostPath /films does NOT move' "$(t m1 volume move shop/a w2 --dry-run)"
+ctl patch -n shop deployment media -p '{"spec": {"paused": true, "template": {"spec": {"nodeName": "w1"}}}}' > /dev/null
+check_text "a workload that names its node" 'nodeName: w1' "$(t m1 volume move shop/a w2 --dry-run)"
+ctl delete -n shop deployment media --cascade=foreground > /dev/null
+ctl cordon w2 > /dev/null
+check_text "a node that the pod cannot use" 'ledger-0 does not tolerate' "$(t m1 volume move shop/a w2 --yes)"
+ctl uncordon w2 > /dev/null
+move() { kubectl apply -f - <<< "{apiVersion: troupe.io/v1, kind: VolumeMove, metadata: {name: $1}, spec: {namespace: shop, claim: a, node: $2}}"; } # NAME NODE
+move nowhere w9 > /dev/null
+check "an object fails for the same reasons" kubectl wait --for=condition=Failed volumemove/nowhere --timeout=60s
+check_text "and has the problem" '^MoveFailed .*no node w9' "$(kubectl get volumemove nowhere -o 'jsonpath={.status.problems[0].id} {.status.problems[0].message}')"
+on w1 sh -c 'mkdir "$0"; mount -t tmpfs none "$0"' "$WORK/w1/data/volumes/$VOLUME/disk"
+check_text "a mount inside the volume" 'disk would not move' "$(t m1 volume move shop/a w2 --yes)"
+on w1 sh -c 'umount "$0"; rmdir "$0"' "$WORK/w1/data/volumes/$VOLUME/disk"
+on w1 mount -t tmpfs none "$WORK/w1/data/volumes/$VOLUME"; t m1 volume move shop/a w2 --dry-run > /dev/null
+on w1 umount "$WORK/w1/data/volumes/$VOLUME"
+check_text "a volume whose own disk is not mounted" 'claim a: .*mount' "$(t m1 volume move shop/a w2 --yes)"
+rm "$WORK/w1/data/volumes/.claims/.$VOLUME.disk"
+check_text "only a move changes the node of a volume" immutable "$(ctl patch pv "$VOLUME" --type=json -p \
+    '[{"op": "replace", "path": "/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0", "value": "w2"}]' 2>&1)"
 
-#-- -- failures -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -
-        echo "echo \$\$ > data/word" >
-    "$WORK/before-check" check_text "a copy that keeps differing is not "
-                                    "used" 'shop/a: stays on w1.*keeps differing' "$(t m1 volume "
-                                                                                  "move shop/a w2 "
-                                                                                  "--yes | tr '\n' "
-                                                                                  "' ')" check
-                                                                                  "and the pod "
-                                                                                  "goes on where "
-                                                                                  "it "
-                                                                                  "wa"
-                                                                                  "s" until_true 60 runs_on
-                                                                                      w1 echo
-    "touch $WORK/hangs; exec sleep 600" >
-    "$WORK/before-check" begin_move(){#NODE rm - f "$WORK/hangs" on m1 sh -
-                                              c "echo \$\$ > $WORK/pid; exec $BIN/troupe volume "
-                                                "move shop/a $1 --yes --data $WORK/m1/data" >
-                                          "$WORK/move.out" 2 > & 1 &mover = $ !JOBS +=
-                                      ("$mover")await 60 test - e "$WORK/hangs"} begin_move w2 check
-        "a new pod waits during the last copy" until_true 30 sh
-        -
-        c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock events -n shop | grep 'moves to "
-          "another node'" check_text
-          "status names the move" '^running: volumemove.troupe.io/.*: Comparing, compare claim' "$("
-                                                                                                "t "
-                                                                                                "m1"
-                                                                                                " s"
-                                                                                                "ta"
-                                                                                                "tu"
-                                                                                                "s"
-                                                                                                ")" check
-                                                                                                "an"
-                                                                                                "d "
-                                                                                                "ta"
-                                                                                                "ke"
-                                                                                                "s "
-                                                                                                "it"
-                                                                                                "s "
-                                                                                                "un"
-                                                                                                "fi"
-                                                                                                "ni"
-                                                                                                "sh"
-                                                                                                "ed"
-                                                                                                " c"
-                                                                                                "op"
-                                                                                                "y "
-                                                                                                "fo"
-                                                                                                "r "
-                                                                                                "no"
-                                                                                                " l"
-                                                                                                "os"
-                                                                                                "t "
-                                                                                                "vo"
-                                                                                                "lu"
-                                                                                                "m"
-                                                                                                "e" prints_no_line
-            'partial|mark of a move' t m1 status on m1 kill "$(< " $WORK
-            / pid ")";
-wait "$mover" check_text "a signal gives the move up" 'shop/a: stays on w1' "$(< " $WORK /
-        move.out ")" check "and the pod goes on again" until_true 60 runs_on w1 check
-        "nothing is left of both" until_true 30 is_tidy cat >
-    "$WORK/stay.yaml" << 'Y' {
-kind:
-    ValidatingAdmissionPolicy, apiVersion : admissionregistration.k8s.io / v1,
-        metadata : {name : stay}, spec : {
-    matchConstraints : {
-    resourceRules:
-        [{
-            apiGroups : [""],
-            apiVersions : [v1],
-            operations : [UPDATE],
-            resources : [persistentvolumes]
-        }]
-    }
-        , validations : [ {
-            expression : object.spec.nodeAffinity == oldObject.spec.nodeAffinity,
-            message : volumes stay
-        } ]
-    }
+# ---- failures -----------------------------------------------------------------------------------------------------
+echo "echo \$\$ > data/word" > "$WORK/before-check"
+check_text "a copy that keeps differing is not used" 'shop/a: stays on w1.*keeps differing' "$(t m1 volume move shop/a w2 --yes | tr '\n' ' ')"
+check "and the pod goes on where it was" until_true 60 runs_on w1
+echo "touch $WORK/hangs; exec sleep 600" > "$WORK/before-check"
+begin_move() { # NODE
+    rm -f "$WORK/hangs"
+    on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe volume move shop/a $1 --yes --data $WORK/m1/data" > "$WORK/move.out" 2>&1 & mover=$!
+    JOBS+=("$mover")
+    await 60 test -e "$WORK/hangs"
 }
--- -{
-kind:
-    ValidatingAdmissionPolicyBinding, apiVersion : admissionregistration.k8s.io / v1,
-        metadata : {name : stay}, spec : {
-    policyName:
-        stay, validationActions : [Deny]
-    }
-}
-Y rm - f "$WORK/before-check";
-ctl create - f "$WORK/stay.yaml" >
-    / dev /
-            null check_text
-            "a move fails at its last step" 'volumes stay' "$(t m1 volume move shop/a w2 "
-                                                           "--yes)" check
-                                                           "and leaves no copy that a restore "
-                                                           "could take for newer data" test !-e
-            "$WORK/w2/data/volumes/$VOLUME" ctl delete -
-        f "$WORK/stay.yaml" >
-    / dev / null;
-await 60 runs_on w1
+begin_move w2
+check "a new pod waits during the last copy" until_true 30 sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock events -n shop | grep 'moves to another node'"
+check_text "status names the move" '^running: volumemove.troupe.io/.*: Comparing, compare claim' "$(t m1 status)"
+check "and takes its unfinished copy for no lost volume" prints_no_line 'partial|mark of a move' t m1 status
+on m1 kill "$(< "$WORK/pid")"; wait "$mover"
+check_text "a signal gives the move up" 'shop/a: stays on w1' "$(< "$WORK/move.out")"
+check "and the pod goes on again" until_true 60 runs_on w1
+check "nothing is left of both" until_true 30 is_tidy
+cat > "$WORK/stay.yaml" << 'Y'
+{kind: ValidatingAdmissionPolicy, apiVersion: admissionregistration.k8s.io/v1, metadata: {name: stay}, spec: {
+ matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [persistentvolumes]}]},
+ validations: [{expression: object.spec.nodeAffinity == oldObject.spec.nodeAffinity, message: volumes stay}]}}
+---
+{kind: ValidatingAdmissionPolicyBinding, apiVersion: admissionregistration.k8s.io/v1, metadata: {name: stay},
+ spec: {policyName: stay, validationActions: [Deny]}}
+Y
+rm -f "$WORK/before-check"; ctl create -f "$WORK/stay.yaml" > /dev/null
+check_text "a move fails at its last step" 'volumes stay' "$(t m1 volume move shop/a w2 --yes)"
+check "and leaves no copy that a restore could take for newer data" test ! -e "$WORK/w2/data/volumes/$VOLUME"
+ctl delete -f "$WORK/stay.yaml" > /dev/null; await 60 runs_on w1
 
-#-- -- a move -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -
-#As after a write through mmap, \
-    one file changes but keeps its size and time.Two names of another one become two files.
-        in_pod 'echo old > /a/state; ln /a/state /a/state.bak' echo
-    "rm $WORK/before-check data/state; echo new > data/state; cp -p data/word $WORK/word; tr 0-9 x "
-    "< $WORK/word > data/word; touch -r $WORK/word data/word" >
-    "$WORK/before-check" check_text
-    "both claims of the pod move" 'shop/a: is on w2, verified shop/b: is on w2, verified' "$(t m1 "
-                                                                                          "volume "
-                                                                                          "move "
-                                                                                          "shop/a "
-                                                                                          "w2 "
-                                                                                          "--yes | "
-                                                                                          "tr '\n' "
-                                                                                          "' "
-                                                                                          "')" check
-                                                                                          "the pod "
-                                                                                          "follows,"
-                                                                                          " with "
-                                                                                          "every "
-                                                                                          "confirme"
-                                                                                          "d "
-                                                                                          "ro"
-                                                                                          "w" until_true 60 runs_on
-                                                                                              w2 check
-    "owners, modes, links and holes are the same" diff "$WORK/facts" <
-    (facts)check_text "and extended attributes" blue
-                      "$(python3 -c 'import os, sys; print(os.getxattr(sys.argv[1], " user.colour
-        "))' " $WORK
-        / w2 / data / volumes / $VOLUME /
-        word ")" check "the comparison has found the hidden change" in_pod
-        'grep -x "x*" /a/word' check_text
-        "and the link that has ended" '^new old$' "$(in_pod 'cat /a/state /a/state.bak' | "
-                                                  "xargs)" check_text "the old copy is in the trash"
-                                                  "trash/$VOLUME +shop/a"
-                                                  "$(t w1 volume list)"
+# ---- a move -------------------------------------------------------------------------------------------------------
+# As after a write through mmap, one file changes but keeps its size and time. Two names of another one become two files.
+in_pod 'echo old > /a/state; ln /a/state /a/state.bak'
+echo "rm $WORK/before-check data/state; echo new > data/state; cp -p data/word $WORK/word; tr 0-9 x < $WORK/word > data/word; touch -r $WORK/word data/word" > "$WORK/before-check"
+check_text "both claims of the pod move" 'shop/a: is on w2, verified shop/b: is on w2, verified' "$(t m1 volume move shop/a w2 --yes | tr '\n' ' ')"
+check "the pod follows, with every confirmed row" until_true 60 runs_on w2
+check "owners, modes, links and holes are the same" diff "$WORK/facts" <(facts)
+check_text "and extended attributes" blue "$(python3 -c 'import os, sys; print(os.getxattr(sys.argv[1], "user.colour"))' "$WORK/w2/data/volumes/$VOLUME/word")"
+check "the comparison has found the hidden change" in_pod 'grep -x "x*" /a/word'
+check_text "and the link that has ended" '^new old$' "$(in_pod 'cat /a/state /a/state.bak' | xargs)"
+check_text "the old copy is in the trash" "trash/$VOLUME +shop/a" "$(t w1 volume list)"
 
-#-- -- kills -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- --
-#The verb loses its terminal while the pod is stopped.Then each part is killed in turn, \
-    while the comparison hangs.
-        echo "touch $WORK/hangs; exec sleep 600" >
-    "$WORK/before-check" begin_move w1 on m1 kill - HUP "$(< " $WORK / pid ")";
-wait "$mover" move back w2 > / dev / null is_waiting() {
-    grep 'waits for volumemove.troupe.io/command-' < < < "$(kubectl get operations)";
-}
-check "a second move waits for the first" until_true 30 is_waiting check
-    "and can be deleted meanwhile" kubectl delete volumemove back-- timeout = 60s goes_on() {
-    rm - f "$WORK/hangs";
-    "$@" && until_true 90 test - e "$WORK/hangs";
-}
-#COMMAND… restart() { troupe "$1" down-- run - dir "$WORK/$1/run" && t "$1" up - d; }
-#HOST check "the move goes on after a kill of the controllers" goes_on ctl chaos kill controllers /
-    m1 check "of the old node's kubelet" goes_on ctl chaos kill kubelet /
-    w2 check "of all processes of the new node" goes_on kill_actors w1 check
-             "and after a restart of the master" goes_on restart m1 rm "$WORK/before-check"; ctl chaos kill apiserver/m1 > /dev/null 2>&1
+# ---- kills --------------------------------------------------------------------------------------------------------
+# The verb loses its terminal while the pod is stopped. Then each part is killed in turn, while the comparison hangs.
+echo "touch $WORK/hangs; exec sleep 600" > "$WORK/before-check"
+begin_move w1
+on m1 kill -HUP "$(< "$WORK/pid")"; wait "$mover"
+move back w2 > /dev/null
+is_waiting() { grep 'waits for volumemove.troupe.io/command-' <<< "$(kubectl get operations)"; }
+check "a second move waits for the first" until_true 30 is_waiting
+check "and can be deleted meanwhile" kubectl delete volumemove back --timeout=60s
+goes_on() { rm -f "$WORK/hangs"; "$@" && until_true 90 test -e "$WORK/hangs"; } # COMMAND…
+restart() { troupe "$1" down --run-dir "$WORK/$1/run" && t "$1" up -d; } # HOST
+check "the move goes on after a kill of the controllers" goes_on ctl chaos kill controllers/m1
+check "of the old node's kubelet" goes_on ctl chaos kill kubelet/w2
+check "of all processes of the new node" goes_on kill_actors w1
+check "and after a restart of the master" goes_on restart m1
+rm "$WORK/before-check"; ctl chaos kill apiserver/m1 > /dev/null 2>&1
 check "and ends" until_true 90 runs_on w1
 check "it leaves nothing" until_true 30 is_tidy
 
-#-- -- a full disk; \
-    a restore -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -- -
+# ---- a full disk; a restore ---------------------------------------------------------------------------------------
 ctl taint node m1 node-role.kubernetes.io/control-plane- > /dev/null
 on m1 sh -c "mkdir -p $WORK/m1/data/volumes; mount -t tmpfs -o size=8m none $WORK/m1/data/volumes"
 check_text "a node without room is refused" 'node m1: it needs .* MiB, and the disk has room for' "$(t m1 volume move shop/a m1 --yes)"
-#The master records the new disk by itself.A record that is written after the unmount would stay.
-for record in "$WORK"/m1/{
-    config / data -
-        folders /*,data/in-use}; do await 90 grep '^disk .*/ volumes$' "$record"; done on m1 umount
-        "$WORK/m1/data/volumes";
-    sed - i '/^disk /d' "$WORK" / m1 / {
-        config / data - folders/*,data/in-use}
+# The master records the new disk by itself. A record that is written after the unmount would stay.
+for record in "$WORK"/m1/{config/data-folders/*,data/in-use}; do await 90 grep '^disk .*/volumes$' "$record"; done
+on m1 umount "$WORK/m1/data/volumes"; sed -i '/^disk /d' "$WORK"/m1/{config/data-folders/*,data/in-use}
 t m1 backup "$WORK/before.backup" > /dev/null
 move again w2 > /dev/null
 check "an object moves the claims once more" kubectl wait --for=condition=Complete volumemove/again --timeout=120s
