@@ -13,7 +13,7 @@
 // ---- Sources ------------------------------------------------------------------------------------
 PROBLEM_ROW(SOURCE_UNREADABLE, "SourceUnreadable", ERROR, "source",
             "Cannot read the {name}: {cause}",
-            "Its problems are not known. Try again; if this lasts, read troupe.log in this "
+            "That may hide other problems. Try again; if this lasts, read troupe.log in this "
             "machine's data folder.")
 
 // ---- The store ----------------------------------------------------------------------------------
