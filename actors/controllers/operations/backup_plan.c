@@ -23,6 +23,7 @@ enum {
 };
 
 #define WRITE_STEP  "write the file"
+#define LOST_STEP   "write the file on a master that is lost"
 #define UPLOAD_STEP "upload the file"
 #define HOOK_STEP   "run the hook"
 #define COPY_STEP   "copy the volumes"
@@ -32,6 +33,10 @@ enum {
 
 static const Operations__BackupSpec *spec_of(const operation_plan_t *p) {
     return ((const Operations__Backup *)p->view->op)->spec;
+}
+
+static const char *repository_of(const operation_plan_t *p) {
+    return or_empty(step_result(plan_find(p, WRITE_STEP))->repository);
 }
 
 // ---- the master ---------------------------------------------------------------------------------
@@ -52,23 +57,54 @@ static Steps__Step *master_step(const operation_plan_t *p, const char *master,
     step->backup->name = p->view->op->metadata->name;
     step->backup->is_scheduled = spec_of(p)->scheduled;
     step->backup->reuses_file = spec_of(p)->reusefile;
-    step->backup->repository = or_empty(step_result(plan_find(p, WRITE_STEP))->repository);
+    step->backup->repository = repository_of(p);
     return step;
+}
+
+// Each master has its own settings. Those of a named one are known only once it has written.
+static bool may_change_master(const operation_plan_t *p) {
+    const Operations__BackupSpec *spec = spec_of(p);
+    return !spec->scheduled && !spec->reusefile &&
+           (is_empty(spec->node) || step_has_succeeded(plan_find(p, WRITE_STEP)) ||
+            plan_find(p, LOST_STEP));
+}
+
+static void change_master(operation_plan_t *p, const char *master) {
+    const Operations__OperationStep *first = plan_find(p, LOST_STEP);
+    if (!first) first = plan_find(p, WRITE_STEP);
+    Operations__StepResult *promised = first ? first->result : NULL;
+    p->status->node = master;
+    p->status->n_steps = 0;
+    p->starts_over = true;
+    if (!promised) return;
+    promised->note = NULL; // it names a file on the lost master
+    plan_add_done(p, LOST_STEP)->result = promised;
 }
 
 // Returns the step once it has ended. If the master is lost, another one begins anew.
 static const Operations__OperationStep *try_on_master(operation_plan_t *p, const char *name,
                                                       Steps__Step__Action action) {
-    const char *other = spec_of(p)->scheduled || spec_of(p)->reusefile ? NULL : other_master(p);
+    const char *other = may_change_master(p) ? other_master(p) : NULL;
     const bool is_lost = other && !cluster_ready_node(p->cluster, p->status->node);
     step_request_t request = {.step = master_step(p, p->status->node, action),
                               .patience_ms = is_lost ? FAILOVER_MS : 0};
     request.step->silence_ms = FILE_SILENCE_MS;
     const Operations__OperationStep *step = plan_try(p, name, request);
     if (!is_lost || !step_was_unreachable(step)) return step;
-    p->status->node = other;
-    p->status->n_steps = 0;
-    p->starts_over = true;
+    change_master(p, other);
+    return NULL;
+}
+
+// Returns the setting for lack of which this master would do less than the user expects, or NULL.
+static const char *missing_setting(const operation_plan_t *p, const Operations__StepResult *file) {
+    const Operations__StepResult *promised = step_result(plan_find(p, LOST_STEP));
+    if (promised->hook && !file->hook) return "a backupHook, as the lost master had";
+    if (!is_empty(promised->repository) && !streq(promised->repository, repository_of(p)))
+        return "the backupLocation of the lost master";
+    if (!is_empty(spec_of(p)->node) || !is_empty(file->repository)) return NULL;
+    for (size_t i = 0; i < p->cluster->volumes.len; i++)
+        if (object_annotation(p->cluster->volumes.at[i], BACKUP_PLACE_KEY))
+            return "the backupLocation that has the copies of the volumes";
     return NULL;
 }
 
@@ -80,7 +116,10 @@ static bool write_file(operation_plan_t *p) {
         try_on_master(p, WRITE_STEP, STEPS__STEP__ACTION__WRITE_BACKUP);
     if (step_has_failed_with(step, ERR_UNHANDLED))
         return plan_fail(p, "node %s runs an older release; name another master", p->status->node);
-    return step && (step_has_succeeded(step) || plan_fail(p, "%s", step->message));
+    if (!step_has_succeeded(step)) return step && plan_fail(p, "%s", step->message);
+    const char *missing = missing_setting(p, step_result(step));
+    return !missing || plan_fail(p, "master %s has written only the file: it lacks %s",
+                                 p->status->node, missing);
 }
 
 static bool waits_for_old_master(operation_plan_t *p) {
@@ -134,7 +173,7 @@ static void begin_group(operation_plan_t *p, backup_group_t group) {
 
 // A repository on the volume's own machine may be made again: the volume may have moved.
 static void add_running_volumes(const operation_plan_t *p, Steps__Step *step) {
-    const char *repository = step_result(plan_find(p, WRITE_STEP))->repository;
+    const char *repository = repository_of(p);
     PLAN_EACH_VOLUME(p, v) {
         const Core__PersistentVolume *volume =
             is_running(v) ? object_list_find(p->cluster->volumes, "", v->name) : NULL;
@@ -170,8 +209,7 @@ static const char *annotations_of(const operation_plan_t *p, const Operations__S
     return json_printf(p->arena,
                        "'" BACKUP_FAILURE_KEY "':null,'" BACKUP_TIME_KEY "':'%s','" BACKUP_PLACE_KEY
                        "':'%s','" BACKUP_IS_NEAR_KEY "':%s,'" BACKUP_IS_TORN_KEY "':%s",
-                       rfc3339_of_ms(p->view->now_wall_ms, now),
-                       step_result(plan_find(p, WRITE_STEP))->repository,
+                       rfc3339_of_ms(p->view->now_wall_ms, now), repository_of(p),
                        copy->ownmachine ? "\"true\"" : "null", copy->torn ? "\"true\"" : "null");
 }
 
@@ -275,7 +313,7 @@ static void note_failed_volumes(operation_plan_t *p) {
 
 static bool copy_volumes(operation_plan_t *p) {
     const Operations__StepResult *upload = step_result(plan_find(p, UPLOAD_STEP));
-    const backup_scope_t scope = {.repository = step_result(plan_find(p, WRITE_STEP))->repository,
+    const backup_scope_t scope = {.repository = repository_of(p),
                                   .file_wall_ms =
                                       upload->timemillis ? upload->timemillis : INT64_MAX,
                                   .fresh_wall_ms = upload->freshmillis};

@@ -13,7 +13,10 @@ static void operation_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
 
 static void operation_prepare_update(arena_t *arena, ProtobufCMessage *obj,
                                      const ProtobufCMessage *old) {
+    const operation_t *was = (const operation_t *)old;
     keep_status(arena, obj, old);
+    // `kubectl replace` would drop it. Once the object is deleted, an administrator may remove it.
+    if (!was->metadata->deletiontimestamp) add_finalizer(arena, obj, OPERATION_FINALIZER);
     run_once_stamp(arena, obj, old);
 }
 
@@ -24,9 +27,33 @@ static void operation_prepare_status(arena_t *arena, ProtobufCMessage *obj,
 }
 
 // ---- validation ---------------------------------------------------------------------------------
+static void require(field_errors_t *e, const path_t *item, const char *field, const char *value) {
+    if (is_empty(value)) tell_required(e, PATH(item, field), "");
+}
+
+// The plans rely on these fields.
+static void check_status(const operation_t *op, field_errors_t *e) {
+    const Operations__OperationStatus *s = operation_status(op);
+    const path_t *status = PATH(ROOT, "status");
+    for (size_t i = 0; i < s->n_steps; i++) {
+        const path_t *item = PATH_AT(PATH(status, "steps"), i);
+        require(e, item, "name", s->steps[i]->name);
+        require(e, item, "state", s->steps[i]->state);
+    }
+    for (size_t i = 0; i < s->n_volumes; i++) {
+        const path_t *item = PATH_AT(PATH(status, "volumes"), i);
+        require(e, item, "name", s->volumes[i]->name);
+        require(e, item, "state", s->volumes[i]->state);
+        if (!s->volumes[i]->claim) tell_required(e, PATH(item, "claim"), "");
+        if (!s->volumes[i]->node && op->base.descriptor == &operations__volume_move__descriptor)
+            tell_required(e, PATH(item, "node"), "");
+    }
+}
+
 static void check_operation(const operation_t *op, const operation_t *old, field_errors_t *e) {
     check_meta(e, &op->base, old ? &old->base : NULL, false, rule_dns_subdomain);
     if (!old) return;
+    check_status(op, e);
     Operations__BackupSpec *was = msg_dup(e->arena, old->spec); // all specs begin with `cancel`
     was->has_cancel = ((const Operations__BackupSpec *)op->spec)->has_cancel;
     was->cancel = ((const Operations__BackupSpec *)op->spec)->cancel;
@@ -103,6 +130,7 @@ const kind_t backup_kind = {
     .storage_prefix = OPERATION_GROUP "/backups",
     .columns = backup_columns,
     .validate = backup_validate,
+    .validate_status = backup_validate,
 };
 
 const kind_t volumemove_kind = {
@@ -115,4 +143,5 @@ const kind_t volumemove_kind = {
     .storage_prefix = OPERATION_GROUP "/volumemoves",
     .columns = volumemove_columns,
     .validate = volumemove_validate,
+    .validate_status = volumemove_validate,
 };

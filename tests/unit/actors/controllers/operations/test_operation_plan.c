@@ -1,5 +1,6 @@
 // What an operation does after a restore, as a copy, beside others, and when a node is away.
 #include "actors/controllers/operations/operation_plan.h"
+#include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/api/helpers/troupe/run_once.h"
 #include "support/build.h"
 #include "support/leaks.h"
@@ -142,4 +143,100 @@ Test(operation_plan, a_copy_that_has_failed_is_stopped_on_its_node)
     const Steps__Step *stop = decide(&view).request.step;
     cr_assert_not_null(stop);
     cr_expect(stop->action == STEPS__STEP__ACTION__STOP && streq(stop->node, "w1"));
+}
+
+Test(operation_plan, a_status_that_was_written_by_hand_can_be_given_up)
+{
+    static const char *const phases[] = {"Writing",  "Sending",   "Copying",     "Releasing",
+                                         "Checking", "Comparing", "Replicating", "Stopping"};
+    for (size_t i = 0; i < 2 * LENGTH_OF(phases); i++) {
+        const bool is_move = i % 2;
+        const char *phase = phases[i / 2];
+        if (is_move ? i / 2 < 2 : i / 2 > 3) continue;
+        operation_view_t view = view_of(BACKUP);
+        view.op = (const operation_t *)build(
+            &arena, is_move ? volumemove_kind.type : backup_kind.type,
+            arena_printf(&arena,
+                         BACKUP "status.phase=%s; status.volumes[0].name=v; "
+                                "status.volumes[0].claim=x/c; status.volumes[0].node=w1; "
+                                "status.volumes[0].state=Running%s",
+                         phase, is_move ? "; spec.namespace=x; spec.claim=c" : ""));
+        view.cluster.nodes = list_of(build(
+            &arena, node_kind.type,
+            "metadata.name=w1; status.conditions[0].type=Ready; status.conditions[0].status=True"));
+        view.cluster.volumes =
+            list_of(build(&arena, persistentvolume_kind.type,
+                          "metadata.name=v; spec.persistentVolumeSource.local.path=/v"));
+        for (int round = 0; round < 40 && !operation_has_ended(view.op); round++) {
+            view.step = (step_progress_t){.number = decide(&view).number, .has_ended = true};
+            ((Operations__BackupSpec *)view.op->spec)->cancel = round > 4;
+        }
+        cr_expect(operation_has_ended(view.op), "%s, move: %d", phase, is_move);
+    }
+}
+
+static const char *const masters[] = {"m1", "m2"};
+
+// Only m2 is Ready.
+static operation_view_t view_without_m1(const char *fields) {
+    operation_view_t view = view_of(fields);
+    view.masters = masters;
+    view.masters_len = LENGTH_OF(masters);
+    view.cluster.nodes = list_of(build(
+        &arena, node_kind.type,
+        "metadata.name=m2; status.conditions[0].type=Ready; status.conditions[0].status=True"));
+    return view;
+}
+
+// Steps of m1 get no answer. All others succeed with this result.
+static const Operations__OperationStatus *run_to_end(operation_view_t *view, const char *result) {
+    for (int round = 0; round < 40 && !operation_has_ended(view->op); round++) {
+        const operation_decision_t next = decide(view);
+        const bool is_lost = next.request.step && streq(next.request.step->node, "m1");
+        view->step = (step_progress_t){
+            .number = next.number,
+            .has_ended = !is_lost,
+            .err = is_lost ? ERR_UNAVAILABLE : ERR_OK,
+            .unreachable_ms = is_lost ? 3600 * 1000 : 0,
+            .result = (const void *)build(&arena, &operations__step_result__descriptor, result)};
+    }
+    return view->op->status;
+}
+
+Test(operation_plan, another_master_completes_a_backup_only_with_the_same_settings)
+{
+    static const struct {
+        const char *result, *phase;
+    } rows[] = {{"repository=r; hook=true", "Succeeded"},
+                {"repository=other; hook=true", "Failed"},
+                {"repository=r", "Failed"},
+                {"hook=true", "Failed"}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        operation_view_t view = view_without_m1(
+            BACKUP WRITTEN "status.steps[0].result.repository=r; status.phase=Sending");
+        const Operations__OperationStatus *status = run_to_end(&view, rows[i].result);
+        cr_expect_str_eq(status->node, "m2", "row %zu", i);
+        cr_expect_str_eq(status->phase, rows[i].phase, "row %zu", i);
+    }
+}
+
+Test(operation_plan, a_named_master_that_has_not_written_is_not_replaced)
+{
+    operation_view_t view = view_without_m1(BACKUP);
+    const Operations__OperationStatus *status = run_to_end(&view, "hook=false");
+    cr_expect_str_eq(status->node, "m1");
+    cr_expect_str_eq(status->phase, "Failed");
+}
+
+Test(operation_plan, any_master_will_do_until_volumes_have_copies)
+{
+    for (int has_copies = 0; has_copies < 2; has_copies++) {
+        operation_view_t view = view_without_m1(BACKUP "spec.node=");
+        if (has_copies)
+            view.cluster.volumes =
+                list_of(build(&arena, persistentvolume_kind.type,
+                              "metadata.name=v; metadata.annotations[" BACKUP_PLACE_KEY "]=r"));
+        cr_expect_str_eq(run_to_end(&view, "hook=false")->phase,
+                         has_copies ? "Failed" : "Succeeded");
+    }
 }

@@ -34,3 +34,25 @@ Test(operation_kinds, only_cancel_changes)
     valid_check_update(MOVE "}", rows, LENGTH_OF(rows), false);
     ASSERT_NO_LEAKS();
 }
+
+Test(operation_kinds, a_status_has_what_the_plans_rely_on)
+{
+    static const valid_row_t rows[] = {
+        {"{\"status\":{\"steps\":[{\"name\":\"s\"}]}}", "status.steps[0].state: Required value"},
+        {"{\"status\":{\"volumes\":[{\"name\":\"v\",\"state\":\"Running\"}]}}",
+         "status.volumes[0].claim: Required value\nstatus.volumes[0].node: Required value"}};
+    valid_check_update(MOVE "}", rows, LENGTH_OF(rows), true);
+    ASSERT_NO_LEAKS();
+}
+
+Test(operation_kinds, an_update_keeps_the_finalizer_until_the_deletion)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    ProtobufCMessage *old = valid_object(&arena, MOVE "}");
+    for (size_t is_deleted = 0; is_deleted < 2; is_deleted++) {
+        ProtobufCMessage *next = valid_object(&arena, MOVE "}");
+        if (is_deleted) object_meta(&arena, old)->deletiontimestamp = time_new(&arena, 1000);
+        volumemove_kind.prepare_update(&arena, next, old);
+        cr_expect_eq(object_meta_read(next)->n_finalizers, !is_deleted);
+    }
+}
