@@ -243,7 +243,11 @@ bool move_mark_release(operation_plan_t *p, Operations__OperationVolume *v) {
                      has_own_mark(p, v, r.volume, FENCE_OF_RELEASE));
     if (is_own && !release(p, &r)) return false;
     v->state = is_own && has_moved(p, &r) ? OPERATION_SUCCEEDED : OPERATION_FAILED;
-    v->message = is_own ? describe_end(p, &r) : "was deleted, or another move has taken it over";
+    v->message = is_own ? describe_end(p, &r)
+                 : r.volume
+                     ? "another move has taken it over"
+                     : PLAN_TEXT(p, "was deleted; a copy of its data may stay on %s, as %s.partial",
+                                 r.to, v->name);
     return true;
 }
 
