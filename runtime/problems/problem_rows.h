@@ -363,6 +363,9 @@ PROBLEM_ROW(BACKUP_LOCATION_MISSING, "BackupLocationMissing", WARNING, "node",
 PROBLEM_ROW(COPY_FAILED, "CopyFailed", WARNING, "claim",
             "The last copy of {name} failed: {cause}",
             "When the cause is gone, make a new one: sudo troupe backup")
+PROBLEM_ROW(COPY_TORN, "CopyTorn", WARNING, "claim",
+            "The last copy of {name} is not of one moment: a program kept writing",
+            "Stop that program, or give its pod troupe.io/before-backup. Then: sudo troupe backup")
 
 // ---- Only in troupe check -----------------------------------------------------------------------
 PROBLEM_ROW(DATA_UNUSABLE, "DataUnusable", ERROR, "data",

@@ -78,6 +78,8 @@ void volume_coverage_find_problems(covered_volumes_t all, const ProtobufCMessage
         find_stranded(v, nodes, nodes_len, out);
         if (failure && v->is_wanted)
             PROBLEMS_REPORT(out, PROBLEM_COPY_FAILED, .name = v->claim, .cause = failure);
+        else if (v->is_wanted && object_annotation(&v->volume->base, BACKUP_IS_TORN_KEY))
+            PROBLEMS_REPORT(out, PROBLEM_COPY_TORN, .name = v->claim);
     }
     for (size_t i = 0; i < all.claims_len; i++) {
         const Core__PersistentVolumeClaim *claim = (const void *)all.claims[i];

@@ -13,8 +13,8 @@ void operations_status_add(open_operations_t *open, arena_t *arena,
 
 const char *operations_status_describe(arena_t *arena, const operation_t *op) {
     const char *state = operation_state(arena, op);
-    return arena_printf(arena, "%s: %s%s%s", operation_name(arena, op), operation_phase(op),
-                        *state ? ", " : "", state);
+    return problem_escape(arena, arena_printf(arena, "%s: %s%s%s", operation_name(arena, op),
+                                              operation_phase(op), *state ? ", " : "", state));
 }
 
 // A wait for another operation or backup ends by itself.

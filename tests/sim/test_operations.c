@@ -123,12 +123,14 @@ static void create(volume_world_t *w, const char *node) {
     w->kinds[w->len] = node ? &volumemove_kind : &backup_kind;
     rig_create(
         w->rig,
-        node
-            ? TEXT(w,
-                   "{kind: VolumeMove, apiVersion: troupe.io/v1, metadata: {name: op-%d}, spec: "
-                   "{namespace: default, claim: a, node: %s, replaceFolders: true}}",
-                   w->len, node)
-            : TEXT(w, "{kind: Backup, apiVersion: troupe.io/v1, metadata: {name: op-%d}}", w->len));
+        node ? TEXT(w,
+                    "{kind: VolumeMove, apiVersion: troupe.io/v1, metadata: {name: op-%d}, spec: "
+                    "{namespace: default, claim: a, node: %s, replaceFolders: true}}",
+                    w->len, node)
+             : TEXT(w,
+                    "{kind: Backup, apiVersion: troupe.io/v1, metadata: {name: op-%d}, spec: "
+                    "{node: m%d}}",
+                    w->len, 1 + w->len % 2));
     w->len++;
 }
 
@@ -198,7 +200,7 @@ Test(operations, a_step_goes_on_through_a_new_leader_and_is_not_done_again)
     ASSERT_NO_LEAKS();
 }
 
-Test(operations, another_master_goes_on_with_the_backup_of_a_lost_one)
+Test(operations, a_backup_goes_on_after_a_reboot_of_its_master)
 {
     volume_world_t w;
     world_init(&w, 3);
@@ -209,7 +211,7 @@ Test(operations, another_master_goes_on_with_the_backup_of_a_lost_one)
     run_for(&w, 45 * 1000);
     sim_restart_process(w.rig->sim, lost);
     cr_expect_str_eq(or_empty(find_fault(&w)), "");
-    cr_expect_str_neq(field_of(&w, 0, "status.node"), lost);
+    cr_expect_str_eq(field_of(&w, 0, "status.node"), lost);
     cr_expect_str_eq(field_of(&w, 0, "status.phase"), "Succeeded", "%s",
                      rig_field(w.rig, "status.message"));
     world_done(&w);
@@ -224,7 +226,7 @@ Test(operations, only_old_ones_of_the_verbs_are_deleted)
     for (int i = 0; i < 7; i++) {
         rig_create(w.rig, TEXT(&w,
                                "{kind: Backup, apiVersion: troupe.io/v1, metadata: {name: n%d, "
-                               "labels: {" OPERATION_CREATOR ": schedule}}}",
+                               "labels: {" OPERATION_CREATOR ": schedule}}, spec: {node: m1}}",
                                i));
         sim_run_for(w.rig->sim, 4000);
     }

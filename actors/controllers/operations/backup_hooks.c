@@ -31,13 +31,17 @@ static bool has_command(const Core__Pod *pod, const char *key) {
     return !is_empty(object_annotation(&pod->base, key));
 }
 
+static const char *container_of(const Core__Pod *pod) {
+    const char *named = object_annotation(&pod->base, BACKUP_HOOK_CONTAINER);
+    return named ? named : pod->spec->containers[0]->name;
+}
+
 static step_request_t command_of(const operation_plan_t *p, const Core__Pod *pod, const char *key) {
     const char *words[] = {"/bin/sh", "-c", object_annotation(&pod->base, key)};
-    const char *container = object_annotation(&pod->base, BACKUP_HOOK_CONTAINER);
     Api__PodExec *exec = msg_new(p->arena, &api__pod_exec__descriptor);
     exec->namespace_ = pod->metadata->namespace_;
     exec->pod = pod->metadata->name;
-    exec->container = container ? container : pod->spec->containers[0]->name;
+    exec->container = container_of(pod);
     exec->command = arena_dup(p->arena, words, sizeof words);
     exec->n_command = LENGTH_OF(words);
     return (step_request_t){.command = exec,
@@ -80,6 +84,28 @@ bool backup_hooks_begin(operation_plan_t *p) {
         }
     }
     return true;
+}
+
+static int32_t count_restarts(const Core__Pod *pod) {
+    for (size_t i = 0; pod->status && i < pod->status->n_containerstatuses; i++) {
+        const Core__ContainerStatus *status = pod->status->containerstatuses[i];
+        if (streq(or_empty(status->name), container_of(pod))) return status->restartcount;
+    }
+    return 0;
+}
+
+void backup_hooks_check_restarts(operation_plan_t *p) {
+    for (size_t i = 0; i < p->status->n_steps; i++) {
+        Operations__OperationStep *step = p->status->steps[i];
+        const Core__Pod *pod = is_before(step) && step_has_succeeded(step) ? pod_of(p, step) : NULL;
+        if (!pod || !has_command(pod, BACKUP_HOOK_BEFORE) || plan_find(p, after_name(p, step)))
+            continue;
+        if (!step->has_restarts) step->restarts = count_restarts(pod);
+        step->has_restarts = true;
+        if (step->restarts == count_restarts(pod)) continue;
+        step->state = OPERATION_FAILED;
+        step->message = "its container was restarted before the copy ended";
+    }
 }
 
 // Returns the pod if its second command has not reached it yet.

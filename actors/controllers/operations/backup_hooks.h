@@ -14,6 +14,9 @@
 bool backup_hooks_begin(operation_plan_t *p);
 bool backup_hooks_end(operation_plan_t *p);
 
+// A restart ends what the first command has locked. That command then counts as failed.
+void backup_hooks_check_restarts(operation_plan_t *p);
+
 // Returns why a command has failed, or NULL.
 const char *backup_hooks_failure(const operation_plan_t *p);
 // Adds the pods whose first command replaces the freeze.

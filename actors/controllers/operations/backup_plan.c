@@ -16,14 +16,12 @@
 enum {
     FILE_SILENCE_MS = 60 * 60 * 1000,
     COPY_MS = 24 * 60 * 60 * 1000, // a node that never ends its copy must not stop all backups
-    FAILOVER_MS = 30 * 1000,       // another master goes on after so long
     RECORD_MS = 30 * 1000,         // a master or a webhook may be restarting
     RETURN_MS = 60 * 1000,         // a node that has just become NotReady may be rebooting
     FAILURE_MAX_BYTES = 400,       // in the status, for each volume
 };
 
 #define WRITE_STEP  "write the file"
-#define LOST_STEP   "write the file on a master that is lost"
 #define UPLOAD_STEP "upload the file"
 #define HOOK_STEP   "run the hook"
 #define COPY_STEP   "copy the volumes"
@@ -61,65 +59,34 @@ static Steps__Step *master_step(const operation_plan_t *p, const char *master,
     return step;
 }
 
-// Each master has its own settings. Those of a named one are known only once it has written.
-static bool may_change_master(const operation_plan_t *p) {
-    const Operations__BackupSpec *spec = spec_of(p);
-    return !spec->scheduled && !spec->reusefile &&
-           (is_empty(spec->node) || step_has_succeeded(plan_find(p, WRITE_STEP)) ||
-            plan_find(p, LOST_STEP));
-}
-
-static void change_master(operation_plan_t *p, const char *master) {
-    const Operations__OperationStep *first = plan_find(p, LOST_STEP);
-    if (!first) first = plan_find(p, WRITE_STEP);
-    Operations__StepResult *promised = first ? first->result : NULL;
-    p->status->node = master;
-    p->status->n_steps = 0;
-    p->starts_over = true;
-    if (!promised) return;
-    promised->note = NULL; // it names a file on the lost master
-    plan_add_done(p, LOST_STEP)->result = promised;
-}
-
-// Returns the step once it has ended. If the master is lost, another one begins anew.
+// Returns the step once it has ended.
 static const Operations__OperationStep *try_on_master(operation_plan_t *p, const char *name,
                                                       Steps__Step__Action action) {
-    const char *other = may_change_master(p) ? other_master(p) : NULL;
-    const bool is_lost = other && !cluster_ready_node(p->cluster, p->status->node);
-    step_request_t request = {.step = master_step(p, p->status->node, action),
-                              .patience_ms = is_lost ? FAILOVER_MS : 0};
-    request.step->silence_ms = FILE_SILENCE_MS;
-    const Operations__OperationStep *step = plan_try(p, name, request);
-    if (!is_lost || !step_was_unreachable(step)) return step;
-    change_master(p, other);
-    return NULL;
+    Steps__Step *step = master_step(p, p->status->node, action);
+    step->silence_ms = FILE_SILENCE_MS;
+    return plan_try(p, name, (step_request_t){.step = step});
 }
 
-// Returns the setting for lack of which this master would do less than the user expects, or NULL.
-static const char *missing_setting(const operation_plan_t *p, const Operations__StepResult *file) {
-    const Operations__StepResult *promised = step_result(plan_find(p, LOST_STEP));
-    if (promised->hook && !file->hook) return "a backupHook, as the lost master had";
-    if (!is_empty(promised->repository) && !streq(promised->repository, repository_of(p)))
-        return "the backupLocation of the lost master";
-    if (!is_empty(spec_of(p)->node) || !is_empty(file->repository)) return NULL;
-    for (size_t i = 0; i < p->cluster->volumes.len; i++)
-        if (object_annotation(p->cluster->volumes.at[i], BACKUP_PLACE_KEY))
-            return "the backupLocation that has the copies of the volumes";
-    return NULL;
+// Each master has its own settings, so none stands in for another: it might not encrypt, or send
+// nothing away.
+static bool choose_master(operation_plan_t *p) {
+    const operation_view_t *v = p->view;
+    if (is_empty(p->status->node)) p->status->node = spec_of(p)->node;
+    if (!is_empty(p->status->node)) return true;
+    if (v->masters_len > 1)
+        return plan_fail(p, "each master has its own settings for backups; name one in spec.node");
+    if (!v->masters_len) return plan_wait(p, "a master");
+    p->status->node = v->masters[0];
+    return true;
 }
 
 static bool write_file(operation_plan_t *p) {
-    if (is_empty(p->status->node))
-        p->status->node = is_empty(spec_of(p)->node) ? other_master(p) : spec_of(p)->node;
-    if (!p->status->node) return plan_wait(p, "a master that is Ready");
+    if (!choose_master(p)) return false;
     const Operations__OperationStep *step =
         try_on_master(p, WRITE_STEP, STEPS__STEP__ACTION__WRITE_BACKUP);
     if (step_has_failed_with(step, ERR_UNHANDLED))
         return plan_fail(p, "node %s runs an older release; name another master", p->status->node);
-    if (!step_has_succeeded(step)) return step && plan_fail(p, "%s", step->message);
-    const char *missing = missing_setting(p, step_result(step));
-    return !missing || plan_fail(p, "master %s has written only the file: it lacks %s",
-                                 p->status->node, missing);
+    return step && (step_has_succeeded(step) || plan_fail(p, "%s", step->message));
 }
 
 static bool waits_for_old_master(operation_plan_t *p) {
@@ -184,13 +151,15 @@ static void add_running_volumes(const operation_plan_t *p, Steps__Step *step) {
     }
 }
 
-// Each master with the same backupLocation can give the passwords.
+// Each master with the same backupLocation can give the passwords, but only the own one may have
+// older copies deleted.
 static const Operations__OperationStep *copy_group(operation_plan_t *p, const char *node) {
-    const char *master = p->status->node;
+    const char *master = or_empty(p->status->node);
     if (!cluster_ready_node(p->cluster, master) && other_master(p)) master = other_master(p);
     step_request_t request = {.step = plan_node_step(p, node, STEPS__STEP__ACTION__COPY_VOLUMES),
                               .grant = master_step(p, master, STEPS__STEP__ACTION__GRANT_ACCESS)};
     request.limit_ms = COPY_MS;
+    request.grant->backup->keeps_all = !streq(master, or_empty(p->status->node));
     request.grant->operation = ""; // so that no node keeps its result
     add_running_volumes(p, request.step);
     add_running_volumes(p, request.grant);
@@ -260,6 +229,7 @@ static bool end_group(operation_plan_t *p, const Operations__StepResult *copy,
 
 static bool run_group(operation_plan_t *p, const char *node) {
     if (is_empty(node)) return end_group(p, step_result(NULL), "its node is not Ready");
+    backup_hooks_check_restarts(p);
     if (!plan_find(p, COPY_STEP)) {
         if (!backup_hooks_begin(p)) return false;
         const char *failure = backup_hooks_failure(p);
@@ -333,11 +303,14 @@ static bool copy_volumes(operation_plan_t *p) {
 }
 
 // ---- the end ------------------------------------------------------------------------------------
-// A typed backup that has written no file has changed nothing, so `troupe status` does not show it.
+// A typed backup that has written no file has changed nothing, and its user has seen that.
 static bool record_outcome(operation_plan_t *p) {
     const Operations__OperationStep *file = plan_find(p, WRITE_STEP);
-    if (!file || streq(or_empty(p->status->outcome), OPERATION_ABANDONED) ||
-        !(step_has_succeeded(file) || spec_of(p)->scheduled))
+    const char *outcome = or_empty(p->status->outcome);
+    const bool is_unseen =
+        !object_label(&p->view->op->base, OPERATION_CREATOR) && streq(outcome, OPERATION_FAILED);
+    if (!file || streq(outcome, OPERATION_ABANDONED) ||
+        !(step_has_succeeded(file) || spec_of(p)->scheduled || is_unseen))
         return true;
     Steps__Step *step = master_step(p, p->status->node, STEPS__STEP__ACTION__RECORD_BACKUP);
     step->backup->failure = is_empty(p->status->outcome) ? "" : p->status->message;

@@ -26,7 +26,7 @@ typedef struct {
     step_request_t request;
     const char *waiting_for;
     int64_t again_ms;
-    bool gives_up, starts_over;
+    bool gives_up;
 } operation_plan_t;
 
 typedef struct {

@@ -18,7 +18,7 @@ static const operation_type_t *type_of(const operation_t *op) {
     return types[i];
 }
 
-// Returns NULL for a phase of a later release.
+// Returns NULL for a last phase, and for one that this release does not know.
 static const operation_phase_t *find_phase(const operation_t *op, const char *name) {
     for (const operation_phase_t *phase = type_of(op)->phases; phase->name; phase++)
         if (streq(phase->name, or_empty(name))) return phase;
@@ -134,13 +134,10 @@ static bool stop_cancelled_step(operation_plan_t *p) {
 
 // Returns the phase after this one, or NULL at the end.
 static const operation_phase_t *next_phase(operation_plan_t *p, const operation_phase_t *phase) {
-    const operation_t *op = p->view->op;
-    const operation_phase_t *releasing = find_phase(op, OPERATION_RELEASING);
-    const operation_phase_t *next = p->starts_over                     ? type_of(op)->phases
-                                    : p->gives_up && phase < releasing ? releasing
-                                                                       : phase + 1;
+    const operation_phase_t *releasing = find_phase(p->view->op, OPERATION_RELEASING);
+    const operation_phase_t *next = p->gives_up && phase < releasing ? releasing : phase + 1;
     plan_cancel_unasked(p);
-    p->gives_up = p->starts_over = false;
+    p->gives_up = false;
     p->quiet_ms = 0;
     if (is_empty(p->status->outcome)) p->status->message = NULL;
     return next->name && (next <= releasing || is_empty(p->status->outcome)) ? next : NULL;
@@ -154,7 +151,7 @@ static void run_phases(operation_plan_t *p, const operation_phase_t *phase) {
         p->waiting_for = find_blocker(p->view, phase);
         if (p->waiting_for) return;
         if (streq(phase->name, OPERATION_RELEASING) && !stop_cancelled_step(p)) return;
-        if (!phase->run(p) && !p->gives_up && !p->starts_over) return;
+        if (!phase->run(p) && !p->gives_up) return;
     }
     finish(p);
 }
@@ -180,6 +177,10 @@ operation_decision_t operation_decide(const operation_view_t *v) {
                           .quiet_ms = v->quiet_ms};
     if (is_empty(stored->phase)) begin(&p);
     const operation_phase_t *phase = find_phase(v->op, p.status->phase);
+    if (!phase && !p.status->completiontime) {
+        plan_fail(&p, "this release has no phase %s", p.status->phase);
+        phase = find_phase(v->op, OPERATION_RELEASING);
+    }
     if (phase) {
         plan_take_progress(&p);
         check_goes_on(&p, phase);

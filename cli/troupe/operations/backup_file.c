@@ -390,8 +390,9 @@ static err_t step_grant(backup_job_t *job, const node_step_t *step, why_t *why) 
     const err_t err = location_open(job->arena, step->vars, job->config.location, &location, why);
     if (err) return err;
     Steps__Access *access = step->report->access = location_access(&location, step->request);
-    access->keep = job->config.keep;
-    access->keep_is_default = !job->config.has_keep;
+    const bool keeps_all = step->request->backup->keeps_all;
+    access->keep = keeps_all ? INT32_MAX : job->config.keep;
+    access->keep_is_default = !keeps_all && !job->config.has_keep;
     access->freeze_ms = job->config.freeze_ms;
     return ERR_OK;
 }
@@ -401,6 +402,8 @@ static err_t step_record(backup_job_t *job, const node_step_t *step, err_t unrea
     const bool checks = backup->has_file && !backup->reuses_file;
     const err_t err = !checks ? ERR_OK : unreadable ? unreadable : check_destination(job, why);
     if (backup->has_file && backup->is_sent) (void)unlink(hook_mark(job));
+    if (backup->has_file && !backup->is_sent) // an earlier backup may have ended since the write
+        (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
     backup_file_record(step->vars, *backup->failure ? backup->failure : err ? why->text : "");
     if (!strchr(backup->name, '/'))
         (void)unlink(backup_file_environment(job->arena, step->vars, backup->name));

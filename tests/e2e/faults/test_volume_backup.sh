@@ -182,7 +182,7 @@ check_text "a copy from a wrong clock is named" 'copy of 209[89]-.* in the futur
 future forget latest
 ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=touch /tmp/begun; sleep 3; touch /tmp/locked' 'troupe.io/after-backup=rm /tmp/locked && rm /tmp/begun' > /dev/null
 signal_backup() { # SIGNAL
-    on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe backup --data $WORK/m1/data" > /dev/null 2>&1 & JOBS+=($!)
+    on m1 sh -c "echo \$\$ > $WORK/pid; exec '$BIN/troupe' backup --data $WORK/m1/data" > /dev/null 2>&1 & JOBS+=($!)
     await 60 in_pod 'test -e /tmp/begun'; on m1 kill "-$1" "$(< "$WORK/pid")"; wait "${JOBS[-1]}"
 }
 signal_backup TERM

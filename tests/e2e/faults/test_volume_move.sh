@@ -36,7 +36,7 @@ check_text "without an answer nothing moves" 'shop/a: .* move from w1 to w2.*sho
 ctl create -n shop -f - > /dev/null <<< '{apiVersion: apps/v1, kind: Deployment, metadata: {name: media}, spec: {selector: {matchLabels: {app: media}},
     template: {metadata: {labels: {app: media}}, spec: {schedulerName: none, containers: [{name: c, image: busybox}],
     volumes: [{name: a, persistentVolumeClaim: {claimName: a}}, {name: films, hostPath: {path: /films}}]}}}}'
-await 30 sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock get pods -n shop | grep media"
+await 30 sh -c "'$BIN/troupectl' --socket $WORK/m1/run/troupe.sock get pods -n shop | grep media"
 check_text "the question names a hostPath that stays" 'hostPath /films does NOT move' "$(t m1 volume move shop/a w2 --dry-run)"
 ctl patch -n shop deployment media -p '{"spec": {"paused": true, "template": {"spec": {"nodeName": "w1"}}}}' > /dev/null
 check_text "a workload that names its node" 'nodeName: w1' "$(t m1 volume move shop/a w2 --dry-run)"
@@ -65,12 +65,12 @@ check "and the pod goes on where it was" until_true 60 runs_on w1
 echo "touch $WORK/hangs; exec sleep 600" > "$WORK/before-check"
 begin_move() { # NODE
     rm -f "$WORK/hangs"
-    on m1 sh -c "echo \$\$ > $WORK/pid; exec $BIN/troupe volume move shop/a $1 --yes --data $WORK/m1/data" > "$WORK/move.out" 2>&1 & mover=$!
+    on m1 sh -c "echo \$\$ > $WORK/pid; exec '$BIN/troupe' volume move shop/a $1 --yes --data $WORK/m1/data" > "$WORK/move.out" 2>&1 & mover=$!
     JOBS+=("$mover")
     await 60 test -e "$WORK/hangs"
 }
 begin_move w2
-check "a new pod waits during the last copy" until_true 30 sh -c "$BIN/troupectl --socket $WORK/m1/run/troupe.sock events -n shop | grep 'moves to another node'"
+check "a new pod waits during the last copy" until_true 30 sh -c "'$BIN/troupectl' --socket $WORK/m1/run/troupe.sock events -n shop | grep 'moves to another node'"
 check_text "status names the move" '^running: volumemove.troupe.io/.*: Comparing, compare claim' "$(t m1 status)"
 check "and takes its unfinished copy for no lost volume" prints_no_line 'partial|mark of a move' t m1 status
 on m1 kill "$(< "$WORK/pid")"; wait "$mover"

@@ -1,6 +1,5 @@
 // What an operation does after a restore, as a copy, beside others, and when a node is away.
 #include "actors/controllers/operations/operation_plan.h"
-#include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/api/helpers/troupe/run_once.h"
 #include "support/build.h"
 #include "support/leaks.h"
@@ -124,8 +123,12 @@ Test(operation_plan, text_of_a_node_is_escaped_in_the_status)
     operation_view_t view = view_of(BACKUP WRITING);
     view.step =
         (step_progress_t){.number = 10, .has_ended = true, .err = ERR_IO, .text = "a\033[2Jb"};
+    cr_expect_str_eq(decide(&view).status->phase, "Releasing");
+    const operation_decision_t record = decide(&view);
+    cr_expect_eq(record.request.step->action, STEPS__STEP__ACTION__RECORD_BACKUP);
+    view.step = (step_progress_t){.number = record.number, .has_ended = true};
     const Operations__OperationStatus *status = decide(&view).status;
-    cr_expect_str_eq(status->phase, "Failed");
+    cr_assert_str_eq(status->phase, "Failed");
     cr_expect_str_eq(status->problems[0]->id, "BackupFailed");
     cr_expect_null(strchr(status->message, '\033'));
 }
@@ -188,55 +191,76 @@ static operation_view_t view_without_m1(const char *fields) {
     return view;
 }
 
-// Steps of m1 get no answer. All others succeed with this result.
-static const Operations__OperationStatus *run_to_end(operation_view_t *view, const char *result) {
+// Steps of m1 get no answer. All others succeed.
+static const Operations__OperationStatus *run_to_end(operation_view_t *view) {
     for (int round = 0; round < 40 && !operation_has_ended(view->op); round++) {
         const operation_decision_t next = decide(view);
         const bool is_lost = next.request.step && streq(next.request.step->node, "m1");
-        view->step = (step_progress_t){
-            .number = next.number,
-            .has_ended = !is_lost,
-            .err = is_lost ? ERR_UNAVAILABLE : ERR_OK,
-            .unreachable_ms = is_lost ? 3600 * 1000 : 0,
-            .result = (const void *)build(&arena, &operations__step_result__descriptor, result)};
+        view->step = (step_progress_t){.number = next.number,
+                                       .has_ended = !is_lost,
+                                       .err = is_lost ? ERR_UNAVAILABLE : ERR_OK,
+                                       .unreachable_ms = is_lost ? 3600 * 1000 : 0};
     }
     return view->op->status;
 }
 
-Test(operation_plan, another_master_completes_a_backup_only_with_the_same_settings)
+Test(operation_plan, no_master_stands_in_for_another)
 {
-    static const struct {
-        const char *result, *phase;
-    } rows[] = {{"repository=r; hook=true", "Succeeded"},
-                {"repository=other; hook=true", "Failed"},
-                {"repository=r", "Failed"},
-                {"hook=true", "Failed"}};
+    static const char *const rows[] = {BACKUP, BACKUP WRITTEN "status.phase=Sending"};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
-        operation_view_t view = view_without_m1(
-            BACKUP WRITTEN "status.steps[0].result.repository=r; status.phase=Sending");
-        const Operations__OperationStatus *status = run_to_end(&view, rows[i].result);
-        cr_expect_str_eq(status->node, "m2", "row %zu", i);
-        cr_expect_str_eq(status->phase, rows[i].phase, "row %zu", i);
+        operation_view_t view = view_without_m1(rows[i]);
+        const Operations__OperationStatus *status = run_to_end(&view);
+        cr_expect_str_eq(status->node, "m1", "row %zu", i);
+        cr_expect_str_eq(status->phase, "Failed", "row %zu", i);
     }
 }
 
-Test(operation_plan, a_named_master_that_has_not_written_is_not_replaced)
+Test(operation_plan, a_backup_names_its_master_if_there_are_several)
 {
-    operation_view_t view = view_without_m1(BACKUP);
-    const Operations__OperationStatus *status = run_to_end(&view, "hook=false");
-    cr_expect_str_eq(status->node, "m1");
+    operation_view_t view = view_without_m1(BACKUP "spec.node=");
+    cr_expect_not_null(strstr(or_empty(run_to_end(&view)->message), "name one in spec.node"));
+    view = view_without_m1(BACKUP "spec.node=");
+    view.masters++;
+    view.masters_len = 1;
+    cr_expect_str_eq(run_to_end(&view)->phase, "Succeeded");
+}
+
+#define COPYING                                                                             \
+    "status.phase=Copying; status.steps[0].result.repository=r; status.volumes[0].name=v; " \
+    "status.volumes[0].claim=x/c; status.volumes[0].node=m2; status.volumes[0].state=Running; "
+
+Test(operation_plan, another_master_gives_access_but_deletes_no_copy)
+{
+    operation_view_t view = view_without_m1(BACKUP WRITTEN COPYING);
+    const Steps__Step *grant = decide(&view).request.grant;
+    cr_expect(streq(grant->node, "m2") && grant->backup->keeps_all);
+}
+
+Test(operation_plan, a_restart_of_the_locked_container_fails_the_copy)
+{
+    for (int restarts = 0; restarts < 2; restarts++) {
+        operation_view_t view =
+            view_without_m1(BACKUP WRITTEN COPYING STEP(1, "before-backup in x/p",
+                                                        "Succeeded") "status.steps[1].pod=x/p/u");
+        Core__Pod *pod = (Core__Pod *)build(
+            &arena, pod_kind.type,
+            "metadata.namespace=x; metadata.name=p; metadata.uid=u; spec.nodeName=m2; "
+            "spec.containers[0].name=c; metadata.annotations[troupe.io/before-backup]=lock; "
+            "spec.volumes[0].name=d; "
+            "spec.volumes[0].volumeSource.persistentVolumeClaim.claimName=c; "
+            "status.phase=Running; status.containerStatuses[0].name=c");
+        view.cluster.pods = list_of(pod);
+        cr_expect_eq(decide(&view).request.step->n_unfrozen_pods, 1);
+        pod->status->containerstatuses[0]->restartcount = restarts;
+        cr_expect_eq(decide(&view).request.step->n_unfrozen_pods, !restarts);
+        cr_expect_str_eq(run_to_end(&view)->phase, restarts ? "Failed" : "Succeeded");
+    }
+}
+
+Test(operation_plan, an_unknown_phase_ends_the_operation)
+{
+    operation_view_t view = view_without_m1(BACKUP "status.node=m2; status.phase=Unheard");
+    const Operations__OperationStatus *status = run_to_end(&view);
     cr_expect_str_eq(status->phase, "Failed");
-}
-
-Test(operation_plan, any_master_will_do_until_volumes_have_copies)
-{
-    for (int has_copies = 0; has_copies < 2; has_copies++) {
-        operation_view_t view = view_without_m1(BACKUP "spec.node=");
-        if (has_copies)
-            view.cluster.volumes =
-                list_of(build(&arena, persistentvolume_kind.type,
-                              "metadata.name=v; metadata.annotations[" BACKUP_PLACE_KEY "]=r"));
-        cr_expect_str_eq(run_to_end(&view, "hook=false")->phase,
-                         has_copies ? "Failed" : "Succeeded");
-    }
+    cr_expect_str_eq(status->message, "this release has no phase Unheard");
 }
