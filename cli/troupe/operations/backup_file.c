@@ -427,7 +427,9 @@ err_t backup_file_step(const node_step_t *step, why_t *why) {
     if (uses_file && !job.path)
         return why_set(why, ERR_NOT_FOUND, "the link last-backup of the data folder is gone");
     if (action == STEPS__STEP__ACTION__RUN_HOOK)
-        return is_empty(job.config.hook) ? ERR_OK : run_hook(&job, why);
+        return is_empty(job.config.hook)
+                   ? why_set(why, ERR_NOT_FOUND, "backupHook is no longer set, so no hook has run")
+                   : run_hook(&job, why);
     if (!streq(repository_of(&job), step->request->backup->repository) ||
         is_empty(job.config.location))
         return why_set(why, ERR_CONFLICT, "%s has another backupLocation than this backup",
