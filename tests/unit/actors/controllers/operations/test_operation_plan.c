@@ -259,8 +259,8 @@ Test(operation_plan, a_restart_of_the_locked_container_fails_the_copy)
 
 Test(operation_plan, an_unknown_phase_ends_the_operation)
 {
-    operation_view_t view = view_without_m1(BACKUP "status.node=m2; status.phase=Unheard");
+    operation_view_t view = view_without_m1(BACKUP "status.node=m2; status.phase=Dancing");
     const Operations__OperationStatus *status = run_to_end(&view);
     cr_expect_str_eq(status->phase, "Failed");
-    cr_expect_str_eq(status->message, "this release has no phase Unheard");
+    cr_expect_str_eq(status->message, "this release has no phase Dancing");
 }
