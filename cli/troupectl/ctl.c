@@ -180,7 +180,8 @@ const scheme_t *ctl_scheme(ctl_t *ctl) {
 
 const kind_t *ctl_kind(ctl_t *ctl, const char *typed) {
     const kind_t *k = scheme_by_typed_name(&scheme_compiled, typed);
-    return k ? k : scheme_by_typed_name(ctl_scheme(ctl), typed);
+    if (k && !streq(k->group, SCHEME_LAST_GROUP)) return k;
+    return scheme_by_typed_name(ctl_scheme(ctl), typed);
 }
 
 static err_t broken_object(failure_t *ret_failure, const char *text) {

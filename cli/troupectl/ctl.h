@@ -57,7 +57,7 @@ void ctl_learn_masters(ctl_t *ctl);            // masters.c
 const char *ctl_namespace_of(const ctl_t *ctl, const kind_t *k);
 // All kinds: asks the server for the custom ones, once. Without an answer: the compiled ones.
 const scheme_t *ctl_scheme(ctl_t *ctl);
-// As a person types it; the server is asked only when no compiled kind has that name. NULL: none.
+// As a person types it; the server is asked only when a custom kind may be meant. NULL: none.
 const kind_t *ctl_kind(ctl_t *ctl, const char *typed);
 // A whole file, up to the size that an object may have; it may hold NULs. The arena's.
 err_t ctl_read_file(ctl_t *ctl, const char *path, bytes_t *ret, why_t *why) MUST_USE;
