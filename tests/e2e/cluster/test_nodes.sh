@@ -76,11 +76,15 @@ before_pods=$(pods) before=$(ids) before_pids=$(pids)
 unplug m1
 all_silent() { [ "$(ctl get nodes --no-headers | grep -cw NotReady)" = 3 ]; }
 took=$(until_true 10 all_silent) && ok "cut off, the master misses three nodes ($took ms)" || not_ok "cut off, the master misses three nodes"
+taints() { ctl get nodes node-1 node-2 node-3 -o 'jsonpath={.items[*].spec.taints[*].key}'; }
 sleep 4 # three times longer than the pods tolerate it
 [ -n "$before_pids" ] && [ "$(pids)" = "$before_pids" ] && ok "the workers keep their pods running" || not_ok "the workers keep their pods running"
+check_text "the silent nodes are tainted" '(unreachable.*){3}' "$(taints)"
 plug m1
 # A second and a half on a machine that is loaded with ten; 6 s when it waited for timers that grow.
 check_time "all nodes are Ready again" "$(until_true 20 ready_are 4)" 4000
+# A node that dies before the controller has counted its return still has its 10 s to report.
+check "and lose their taints" until_true 20 prints_nothing taints
 await 20 pods_run
 [ "$(pods)" = "$before_pods" ] && [ "$(ids)" = "$before" ] && [ "$(pids)" = "$before_pids" ] && ok "the pods are the same, none was restarted" || { not_ok "the pods are the same, none was restarted"; ctl get pods -o wide | sed 's/^/#   /'; }
 
