@@ -44,6 +44,7 @@ size_t tls_user_connections(const tls_t *tls) { return 0; }
 bool tls_has_user(const tls_link_t *link) { return false; }
 bool tls_is_http2(const tls_link_t *link) { return link->is_http2; }
 ip_t tls_peer(const tls_link_t *link) { return link->peer; }
+const char *tls_peer_chain(const tls_link_t *link, arena_t *arena) { return ""; }
 
 void tls_send(tls_t *tls) {
     text_t out = TEXT_HEAP;
