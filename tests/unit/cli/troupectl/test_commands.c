@@ -7,6 +7,9 @@
 //     namespace/test created
 //     [1]                                   an exit code other than 0
 //
+// The controllers run beside the commands. `observed TYPE/NAME` waits until they have seen an
+// object's last change.
+//
 // GOLDEN=write replaces the answers by those of today.
 #include "actors/apiserver/apiserver_actor.h"
 #include "actors/controllers/controllers_actor.h"
@@ -73,8 +76,13 @@ static void set_environment(const char *dir) {
 // ---- a session ---------------------------------------------------------------------------------
 
 static void run_command(const char *command, text_t *out) {
+    setenv("FUNCTIONS",
+           "observed() { until troupectl get $1 -o "
+           "jsonpath='{.metadata.generation} {.status.observedGeneration}' | "
+           "grep -Eq '^([0-9]+) \\1$'; do sleep 0.1; done; };",
+           1);
     setenv("COMMAND", command, 1);
-    FILE *answer = popen("timeout 60 bash -c \"$COMMAND\" 2>&1 < /dev/null", "r");
+    FILE *answer = popen("timeout 60 bash -c \"$FUNCTIONS $COMMAND\" 2>&1 < /dev/null", "r");
     char part[4096];
     for (size_t len; (len = fread(part, 1, sizeof part, answer)) > 0;) text_addn(out, part, len);
     int status = pclose(answer);
