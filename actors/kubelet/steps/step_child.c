@@ -26,7 +26,8 @@ static int connect_child(actor_t *me, connection_t *ours) {
 
 err_t step_child_start(step_child_t *child, actor_t *me, const Steps__Step *step, why_t *why) {
     const kubelet_t *self = actor_state(me);
-    const char *const argv[] = {"troupe", KUBELET_STEP_VERB, self->args.data_dir, NULL};
+    const char *const argv[] = {"troupe", KUBELET_STEP_VERB, self->args.data_dir,
+                                self->args.cgroup_root, NULL};
     const bytes_t packed = msg_pack(actor_arena(me), &step->base);
     CLEANUP(close_fdp) int request = above_own(memfd_create("step", MFD_CLOEXEC));
     CLEANUP(close_fdp) int reports = connect_child(me, &child->reports);

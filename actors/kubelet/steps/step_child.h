@@ -1,6 +1,6 @@
 // step_child - the process that does one step of steps.proto, as its kubelet sees it.
 //
-//     troupe node-step DATA
+//     troupe node-step DATA CGROUP_ROOT
 //
 // It reads the packed Step from KUBELET_STEP_REQUEST_FD. It writes Reports to
 // KUBELET_STEP_REPORT_FD, each after its length as a uint32_t. The standard input and output of a

@@ -3,14 +3,14 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/replicas/drbd.h"
 #include "actors/kubelet/replicas/replica_files.h"
+#include "actors/kubelet/steps/restic/volume_changed.h"
+#include "actors/kubelet/steps/volume/volume_action.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/operations/volume_move.h"
-#include "cli/troupe/restic/volume_changed.h"
 #include "cli/troupe/topology/vars.h"
-#include "cli/troupe/volume/volume_action.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/fs.h"
@@ -185,7 +185,9 @@ static err_t restore(volume_folders_t *all, const topology_vars_t *vars, const c
                                 .namespace_uid = target ? uid : folder->record.namespace_uid};
     err_t err = volume_restore(all, folder, to, &done, why);
     volume_folders_unlock(all);
-    if (!err) err = volume_changed_await(vars, &done, why);
+    if (!err)
+        err =
+            volume_changed_await(&(step_node_t){.data = vars->data, .run = vars->run}, &done, why);
     if (err) return err;
     if (done.is_in_place)
         printf("Claim %s/%s has the data now. Its former data are in " VOLUME_IN_TRASH
@@ -252,6 +254,6 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
         return ERR_OK;
     }
     err = restore(&all, &args.ops.vars, words[1], words[2], args.namespace_uid, why);
-    volume_changed_notify(&args.ops.vars);
+    volume_changed_notify(&(step_node_t){.run = args.ops.vars.run});
     return err;
 }

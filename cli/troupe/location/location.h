@@ -5,8 +5,8 @@
 //
 // A node gets the passwords of its own volumes, and the credentials of the location.
 #pragma once
+#include "actors/kubelet/steps/restic/restic.h"
 #include "cli/troupe/admin/admin_api.h"
-#include "cli/troupe/restic/restic.h"
 #include "k8s/core_v1.pb-c.h"
 #include "troupe/steps.pb-c.h"
 

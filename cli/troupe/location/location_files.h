@@ -1,7 +1,7 @@
 // location_files - stores the files of `troupe backup` in the location, and reads them back.
 #pragma once
+#include "actors/kubelet/steps/restic/restic_snapshots.h"
 #include "cli/troupe/location/location.h"
-#include "cli/troupe/restic/restic_snapshots.h"
 
 // It refuses a location that has the backups of another cluster. A file is stored only once.
 err_t location_files_put(const location_t *l, const char *path, restic_retention_t keep,

@@ -1,5 +1,5 @@
 #include "cli/troupe/location/newer_data.h"
-#include "cli/troupe/volume/volume_action.h"
+#include "actors/kubelet/steps/volume/volume_action.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 

@@ -322,10 +322,10 @@ const char *backup_file_environment(arena_t *arena, const topology_vars_t *vars,
 }
 
 // Returns true if the verb has left one.
-static bool load_environment(const node_step_t *step) {
+static bool load_environment(const node_step_t *step, const topology_vars_t *vars) {
     text_t all = {.arena = step->arena};
     if (strchr(step->request->backup->name, '/') ||
-        fs_read(backup_file_environment(step->arena, step->vars, step->request->backup->name),
+        fs_read(backup_file_environment(step->arena, vars, step->request->backup->name),
                 ENVIRONMENT_MAX_BYTES, &all, NULL))
         return false;
     for (char *at = all.at, *value; at && at < all.at + all.len; at = value + strlen(value) + 1) {
@@ -379,7 +379,8 @@ static err_t step_upload(backup_job_t *job, const node_step_t *step, why_t *why)
     const Steps__Backup *backup = step->request->backup;
     Operations__StepResult *result = step->result;
     if (backup->reuses_file)
-        result->freshmillis = result->timemillis = backup_last(job->arena, step->vars).made_wall_ms;
+        result->freshmillis = result->timemillis =
+            backup_last(job->arena, &job->ops->vars).made_wall_ms;
     else if (backup->is_scheduled && job->config.interval_ms)
         result->freshmillis = clock_wall_ms() - job->config.interval_ms / 2;
     return store_in_location(job, why);
@@ -387,7 +388,8 @@ static err_t step_upload(backup_job_t *job, const node_step_t *step, why_t *why)
 
 static err_t step_grant(backup_job_t *job, const node_step_t *step, why_t *why) {
     location_t location;
-    const err_t err = location_open(job->arena, step->vars, job->config.location, &location, why);
+    const err_t err =
+        location_open(job->arena, &job->ops->vars, job->config.location, &location, why);
     if (err) return err;
     Steps__Access *access = step->report->access = location_access(&location, step->request);
     const bool keeps_all = step->request->backup->keeps_all;
@@ -404,23 +406,23 @@ static err_t step_record(backup_job_t *job, const node_step_t *step, err_t unrea
     if (backup->has_file && backup->is_sent) (void)unlink(hook_mark(job));
     if (backup->has_file && !backup->is_sent) // an earlier backup may have ended since the write
         (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
-    backup_file_record(step->vars, *backup->failure ? backup->failure : err ? why->text : "");
+    backup_file_record(&job->ops->vars, *backup->failure ? backup->failure : err ? why->text : "");
     if (!strchr(backup->name, '/'))
-        (void)unlink(backup_file_environment(job->arena, step->vars, backup->name));
+        (void)unlink(backup_file_environment(job->arena, &job->ops->vars, backup->name));
     return err;
 }
 
-err_t backup_file_step(const node_step_t *step, why_t *why) {
+err_t backup_file_step(const node_step_t *step, const topology_vars_t *vars, why_t *why) {
     const Steps__Step__Action action = step->request->action;
-    const store_ops_t ops = {.vars = *step->vars, .is_quiet = true};
+    const store_ops_t ops = {.vars = *vars, .is_quiet = true};
     backup_job_t job = {.arena = step->arena, .ops = &ops};
     CLEANUP(close_fdp) int lock = -1;
-    job.is_typed = load_environment(step) || step->request->backup->is_typed;
+    job.is_typed = load_environment(step, vars) || step->request->backup->is_typed;
     const bool uses_file =
         action != STEPS__STEP__ACTION__GRANT_ACCESS && action != STEPS__STEP__ACTION__RECORD_BACKUP;
     err_t err = uses_file ? lock_backups(&job, true, &lock, why) : ERR_OK;
-    job.path = backup_last(job.arena, step->vars).path;
-    if (!err) err = backup_config_read(job.arena, step->vars, &job.config, why);
+    job.path = backup_last(job.arena, vars).path;
+    if (!err) err = backup_config_read(job.arena, vars, &job.config, why);
     if (action == STEPS__STEP__ACTION__RECORD_BACKUP) return step_record(&job, step, err, why);
     if (err) return err;
     if (action == STEPS__STEP__ACTION__WRITE_BACKUP) return step_write(&job, step, why);
@@ -433,7 +435,7 @@ err_t backup_file_step(const node_step_t *step, why_t *why) {
     if (!streq(repository_of(&job), step->request->backup->repository) ||
         is_empty(job.config.location))
         return why_set(why, ERR_CONFLICT, "%s has another backupLocation than this backup",
-                       step->vars->node);
+                       vars->node);
     if (action == STEPS__STEP__ACTION__UPLOAD_BACKUP) return step_upload(&job, step, why);
     if (action == STEPS__STEP__ACTION__GRANT_ACCESS) return step_grant(&job, step, why);
     return why_set(why, ERR_UNHANDLED, "this release has no step %d", (int)action);

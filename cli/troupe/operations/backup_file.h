@@ -1,12 +1,12 @@
 // backup_file - a master's steps of a backup: the file, the backup repository, the hook, the
 // outcome.
 #pragma once
+#include "actors/kubelet/steps/node_step.h"
 #include "cli/troupe/admin/store_ops.h"
-#include "cli/troupe/steps/node_step.h"
 
 // Does one of the steps WRITE_BACKUP to GRANT_ACCESS. It waits while another backup of this master
 // is in such a step.
-err_t backup_file_step(const node_step_t *step, why_t *why) MUST_USE;
+err_t backup_file_step(const node_step_t *step, const topology_vars_t *vars, why_t *why) MUST_USE;
 // Writes one file, without hook, retention and repository. *ret_summary is in the arena.
 err_t backup_file_write_named(arena_t *arena, const store_ops_t *ops, const char *path,
                               const char **ret_summary, why_t *why) MUST_USE;

@@ -1,20 +1,21 @@
 // cmd_node_step - does one step of steps.proto on this machine. actors/kubelet/steps starts it.
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/steps/volume/volume_action.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/operations/backup_file.h"
 #include "cli/troupe/steps/old_steps.h"
-#include "cli/troupe/volume/volume_action.h"
 #include "runtime/base/fs.h"
 #include <fcntl.h>
 #include <unistd.h>
 
-static err_t run(const node_step_t *step, why_t *why) {
+static err_t run(const node_step_t *step, const topology_vars_t *vars, why_t *why) {
     const Steps__Step *s = step->request;
     if (s->action == STEPS__STEP__ACTION__SEND || s->action == STEPS__STEP__ACTION__RECEIVE)
         (void)dup2(STDOUT_FILENO, STDIN_FILENO);
-    if (!*s->old_node) return (s->backup ? backup_file_step : volume_action_run)(step, why);
-    const err_t err = old_steps_call(step, s->old_node, why);
+    if (!*s->old_node)
+        return s->backup ? backup_file_step(step, vars, why) : volume_action_run(step, why);
+    const err_t err = old_steps_call(step, vars, s->old_node, why);
     return err ? why_wrap(why, err, "node %s", s->old_node) : ERR_OK;
 }
 
@@ -22,7 +23,7 @@ err_t cmd_node_step(int argc, char **argv, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     text_t packed = {.arena = &arena};
     void *request;
-    if (argc != 2 || fcntl(KUBELET_STEP_REPORT_FD, F_SETFD, FD_CLOEXEC))
+    if (argc != 3 || fcntl(KUBELET_STEP_REPORT_FD, F_SETFD, FD_CLOEXEC))
         return why_set(why, ERR_USAGE, "internal: started by the kubelet");
     topology_vars_t vars = {.data = argv[1]};
     node_step_report_to(KUBELET_STEP_REPORT_FD);
@@ -31,10 +32,11 @@ err_t cmd_node_step(int argc, char **argv, why_t *why) {
     if (!err)
         err = msg_unpack(&arena, &steps__step__descriptor,
                          (bytes_t){(const uint8_t *)packed.at, packed.len}, &request, why);
-    const node_step_t step = node_step_new(&arena, &vars, err ? NULL : request);
+    node_step_t step = node_step_new(&arena, (step_node_t){0}, err ? NULL : request);
     if (!err) err = node_step_fork(why);
     if (!err) err = admin_vars_complete(&arena, &vars, why);
-    if (!err) err = run(&step, why);
+    step.node = (step_node_t){vars.data, vars.run, argv[2]};
+    if (!err) err = run(&step, &vars, why);
     node_step_end(&step, err, why);
     return ERR_OK;
 }

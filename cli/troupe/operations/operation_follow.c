@@ -1,5 +1,5 @@
 #include "cli/troupe/operations/operation_follow.h"
-#include "cli/troupe/steps/node_step.h"
+#include "actors/kubelet/steps/node_step.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/client/api_client.h"

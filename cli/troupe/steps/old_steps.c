@@ -1,5 +1,8 @@
 #include "cli/troupe/steps/old_steps.h"
+#include "actors/kubelet/kubelet.h"
 #include "cli/troupe/steps/upgrade_call.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/role.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/str_list.h"
@@ -131,7 +134,8 @@ static void read_answer(const node_step_t *step, char *answer) {
     r->has_lost_power = strtoll(answer, NULL, DECIMAL) != 0;
 }
 
-err_t old_steps_call(const node_step_t *step, const char *node, why_t *why) {
+err_t old_steps_call(const node_step_t *step, const topology_vars_t *vars, const char *node,
+                     why_t *why) {
     const Steps__Step *s = step->request;
     node_t *map = node_new(step->arena, NODE_MAP);
     text_t json = {.arena = step->arena};
@@ -150,7 +154,7 @@ err_t old_steps_call(const node_step_t *step, const char *node, why_t *why) {
                                              : OLD_STEP_ACTION,
                                  NULL};
     const err_t err =
-        upgrade_call(step->vars, step->arena, node, words, bytes_of_str(json.at), &answer, why);
+        upgrade_call(vars, step->arena, node, words, bytes_of_str(json.at), &answer, why);
     if (!err) read_answer(step, arena_strdup(step->arena, answer));
     return err;
 }
@@ -263,6 +267,20 @@ static err_t read_request(arena_t *arena, node_t **ret, why_t *why) {
     return why_set(why, ERR_TOO_LARGE, "the request is too large");
 }
 
+static err_t find_cgroup_root(arena_t *arena, step_node_t *node, why_t *why) {
+    last_start_t last;
+    topology_t topology;
+    err_t err = last_start_load(arena, node->data, &last, why);
+    if (!err && last.topology)
+        err = topology_load(arena, last.topology, &last.vars, &topology, why);
+    if (err) return err;
+    const kubelet_args_t *args =
+        last.topology ? role_first_args("kubelet", &topology, arena) : NULL;
+    if (!args) return why_set(why, ERR_INVALID, "its settings cannot be read; see `troupe check`");
+    node->cgroup_root = or_empty(args->cgroup_root);
+    return ERR_OK;
+}
+
 // Its "place" also clears the place. The `separator` ends the bytes of rsync.
 err_t old_steps_serve(arena_t *arena, const topology_vars_t *vars, const char *name,
                       node_step_fn *run, text_t *answer, why_t *why) {
@@ -276,7 +294,9 @@ err_t old_steps_serve(arena_t *arena, const topology_vars_t *vars, const char *n
                                                      : STEPS__STEP__ACTION__FETCH_VOLUME);
     (streq(name, OLD_STEP_ACTION) ? read_action : read_restic_request)(arena, map, s);
     if (s->n_volumes) s->volumes[0]->namespace_uid = text_in(map, "namespaceUid");
-    const node_step_t step = node_step_new(arena, vars, s);
+    node_step_t step = node_step_new(arena, (step_node_t){.data = vars->data, .run = vars->run}, s);
+    if (s->action == STEPS__STEP__ACTION__COPY_VOLUMES)
+        err = find_cgroup_root(arena, &step.node, why);
     if (s->action == STEPS__STEP__ACTION__PLACE) {
         s->action = STEPS__STEP__ACTION__CLEAR;
         err = run(&step, why);

@@ -39,9 +39,9 @@ static err_t call(step_client_t c, const Steps__Step *step, const Steps__Report 
 
 err_t step_client_call(step_client_t c, const Steps__Step *step, const Steps__Report **ret,
                        why_t *why) {
-    const node_step_t old = node_step_new(c.arena, c.vars, step);
+    const node_step_t old = node_step_new(c.arena, (step_node_t){0}, step);
     *ret = old.report;
     err_t err = call(c, step, ret, why);
-    if (err == ERR_UNHANDLED) err = old_steps_call(&old, step->node, why);
+    if (err == ERR_UNHANDLED) err = old_steps_call(&old, c.vars, step->node, why);
     return err ? why_wrap(why, err, "node %s", step->node) : ERR_OK;
 }

@@ -1,6 +1,7 @@
 // step_client - has a node do one step of steps.proto for a command, and waits for its end.
 #pragma once
-#include "cli/troupe/steps/node_step.h"
+#include "actors/kubelet/steps/node_step.h"
+#include "cli/troupe/topology/topology.h"
 #include <stdatomic.h>
 
 typedef struct {

@@ -1,6 +1,6 @@
 #include "cli/troupe/steps/upgrade_call.h"
+#include "actors/kubelet/steps/node_step.h"
 #include "cli/troupe/admin/admin_api.h"
-#include "cli/troupe/steps/node_step.h"
 #include "troupe/upgrade.pb-c.h"
 
 enum {

@@ -7,6 +7,7 @@
 // so these never change. New steps go into steps.proto.
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "actors/kubelet/runtime/registry.h"
+#include "actors/kubelet/steps/volume/volume_action.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/image_import.h"
 #include "cli/troupe/check/former_k3s.h"
@@ -20,7 +21,6 @@
 #include "cli/troupe/upgrade/upgrade_health.h"
 #include "cli/troupe/upgrade/upgrade_plan.h"
 #include "cli/troupe/upgrade/upgrade_trial.h"
-#include "cli/troupe/volume/volume_action.h"
 #include "runtime/base/fs.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/linux/program.h"

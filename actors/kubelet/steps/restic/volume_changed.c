@@ -1,4 +1,4 @@
-#include "cli/troupe/restic/volume_changed.h"
+#include "actors/kubelet/steps/restic/volume_changed.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/clock.h"
@@ -7,17 +7,17 @@
 
 enum { PATIENCE_MS = 30 * 1000, POLL_MS = 100 };
 
-void volume_changed_notify(const topology_vars_t *vars) {
-    CLEANUP(free_charp) char *path = str_printf("%s/" VOLUMES_FOLDER "/changed", vars->run);
+void volume_changed_notify(const step_node_t *node) {
+    CLEANUP(free_charp) char *path = str_printf("%s/" VOLUMES_FOLDER "/changed", node->run);
     (void)!fs_write(path, "", 0, NULL);
 }
 
 // The kubelet deletes the mark after the store has outdated the other copy.
-err_t volume_changed_await(const topology_vars_t *vars, const volume_restored_t *done, why_t *why) {
+err_t volume_changed_await(const step_node_t *node, const volume_restored_t *done, why_t *why) {
     if (!*done->replica) return ERR_OK;
     CLEANUP(free_charp)
-    char *mark = str_printf("%s/" VOLUMES_FOLDER "/%s/" VOLUME_RESTORED, vars->data, done->replica);
-    volume_changed_notify(vars);
+    char *mark = str_printf("%s/" VOLUMES_FOLDER "/%s/" VOLUME_RESTORED, node->data, done->replica);
+    volume_changed_notify(node);
     const int64_t end_ms = clock_monotonic_ms() + PATIENCE_MS;
     while (!fs_is_missing(mark))
         if (!wait_until(end_ms, POLL_MS))

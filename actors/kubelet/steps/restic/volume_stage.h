@@ -3,15 +3,15 @@
 // That mount follows no link and has no other mounts. So neither a pod nor a forged snapshot can
 // lead restic out of the volume. Only this process and its children see it.
 #pragma once
-#include "cli/troupe/topology/topology.h"
+#include "actors/kubelet/steps/node_step.h"
 
 #define VOLUME_STAGE  "data"
 #define VOLUME_COPIES "/volumes/.copies" // below the data folder, for unfinished work
 
 // Takes the node's lock, and empties VOLUME_COPIES. The lock ends with the process.
-err_t volume_stage_lock(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;
+err_t volume_stage_lock(arena_t *arena, const step_node_t *node, why_t *why) MUST_USE;
 // Later mounts of this process stay private.
-err_t volume_stage_enter(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;
+err_t volume_stage_enter(arena_t *arena, const step_node_t *node, why_t *why) MUST_USE;
 // Replaces what is shown. NULL: nothing.
 err_t volume_stage_show(const char *folder, why_t *why) MUST_USE;
 // Mounts the file system of a sized volume, and returns the folder of its files. With `bytes`, a

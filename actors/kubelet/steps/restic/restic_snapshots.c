@@ -1,8 +1,9 @@
-#include "cli/troupe/restic/restic_snapshots.h"
-#include "cli/troupe/backup/volume_coverage.h"
+#include "actors/kubelet/steps/restic/restic_snapshots.h"
+#include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
+#include "runtime/status/covered_volumes.h"
 
 enum { CLOCK_SKEW_MS = 60 * 60 * 1000 };
 #define YEAR_10000_MS INT64_C(253402300800000) // `--before` can name only an earlier time

@@ -3,7 +3,7 @@
 // A snapshot is a draft until it has the tag "whole". Only whole ones are restored, and count for
 // the retention. Snapshots without either tag belong to the user, and stay.
 #pragma once
-#include "cli/troupe/restic/restic.h"
+#include "actors/kubelet/steps/restic/restic.h"
 #include "runtime/base/vec.h"
 
 typedef struct {

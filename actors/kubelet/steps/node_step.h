@@ -1,20 +1,26 @@
 // node_step - one step of steps.proto, as the code on a node sees it, and its reports.
 #pragma once
-#include "cli/troupe/topology/topology.h"
+#include "runtime/base/arena.h"
+#include "runtime/base/why.h"
 #include "troupe/steps.pb-c.h"
 
 #define NODE_STEP_PROGRESS "# " // begins a line of progress on a terminal
 
 typedef struct {
+    const char *data, *run;  // Troupe's folders
+    const char *cgroup_root; // the kubelet's; only COPY_VOLUMES needs it
+} step_node_t;
+
+typedef struct {
     arena_t *arena;
-    const topology_vars_t *vars;
+    step_node_t node;
     const Steps__Step *request;
     Steps__Report *report;          // the last one
     Operations__StepResult *result; // that of `report`
 } node_step_t;
 typedef err_t node_step_fn(const node_step_t *step, why_t *why);
 
-node_step_t node_step_new(arena_t *arena, const topology_vars_t *vars, const Steps__Step *request);
+node_step_t node_step_new(arena_t *arena, step_node_t node, const Steps__Step *request);
 // Returns a request for one volume, whose fields the caller sets.
 Steps__Step *node_step_request(arena_t *arena, const char *node, Steps__Step__Action action);
 // Continues in a second process, which ends with this one. The kubelet waits for a child that it

@@ -1,6 +1,6 @@
 // volume_action - does the steps of steps.proto that work on a node's volumes.
 #pragma once
-#include "cli/troupe/steps/node_step.h"
+#include "actors/kubelet/steps/node_step.h"
 
 #define VOLUME_IN_TRASH "trash/" // commands print it before the name of a folder in the trash
 

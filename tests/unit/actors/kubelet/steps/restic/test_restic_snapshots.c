@@ -1,5 +1,5 @@
 // Which snapshots are forgotten when a new one has become whole.
-#include "cli/troupe/restic/restic_snapshots.h"
+#include "actors/kubelet/steps/restic/restic_snapshots.h"
 #include "runtime/base/text.h"
 #include "support/leaks.h"
 

@@ -1,4 +1,4 @@
-#include "cli/troupe/restic/volume_steps.h"
+#include "actors/kubelet/steps/restic/volume_steps.h"
 #include "actors/kubelet/plan/pod_config.h"
 
 restic_t volume_step_restic(const node_step_t *step, size_t index) {
@@ -10,13 +10,13 @@ restic_t volume_step_restic(const node_step_t *step, size_t index) {
                       .password = access->passwords[index],
                       .variables = access->variables,
                       .variables_len = access->n_variables,
-                      .data_dir = step->vars->data,
+                      .data_dir = step->node.data,
                       .subject = volume->claim,
                       .volume = *volume->name ? volume->name : NULL,
                       .has_had_copies = volume->has_had_copies};
 }
 
 const char *volume_step_folder(const node_step_t *step, size_t index) {
-    return arena_printf(step->arena, "%s/" VOLUMES_FOLDER "/%s", step->vars->data,
+    return arena_printf(step->arena, "%s/" VOLUMES_FOLDER "/%s", step->node.data,
                         step->request->volumes[index]->folder);
 }

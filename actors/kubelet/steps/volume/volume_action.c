@@ -1,20 +1,20 @@
-#include "cli/troupe/volume/volume_action.h"
+#include "actors/kubelet/steps/volume/volume_action.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/replicas/drbd.h"
 #include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/replicas/replica_plan.h"
+#include "actors/kubelet/steps/restic/volume_changed.h"
+#include "actors/kubelet/steps/restic/volume_steps.h"
+#include "actors/kubelet/steps/volume/volume_sync.h"
 #include "actors/kubelet/volumes/disk_use.h"
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/kubelet/volumes/volume_trash.h"
-#include "cli/troupe/admin/store_ops.h"
-#include "cli/troupe/restic/volume_changed.h"
-#include "cli/troupe/restic/volume_steps.h"
-#include "cli/troupe/volume/volume_sync.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/human_bytes.h"
 #include "runtime/io/tree_remove.h"
 #include "runtime/linux/proc/mountinfo.h"
 #include "runtime/problems/problem.h"
@@ -124,7 +124,7 @@ static err_t act_undelete(volume_action_t *a, why_t *why) {
     if (!folder) return why_set(why, ERR_NOT_FOUND, "they have just left the trash");
     const err_t err = volume_restore(&a->all, folder, target, &done, why);
     volume_folders_unlock(&a->all);
-    return err ? err : volume_changed_await(a->step->vars, &done, why);
+    return err ? err : volume_changed_await(&a->step->node, &done, why);
 }
 
 // The trash may also have data of the claim that a restore or a move has replaced.
@@ -153,7 +153,7 @@ static err_t check_latest(const volume_action_t *a, const Replicas__Record *own,
                                  or_empty(named->record.claim)))
             continue;
         const replica_files_t files =
-            replica_files_of(a->arena, a->step->vars->data, a->step->vars->run, f->name);
+            replica_files_of(a->arena, a->step->node.data, a->step->node.run, f->name);
         const Replicas__Record *other = replica_record_read(&files);
         if (other && other->term > own->term)
             return why_set(why, ERR_CONFLICT,
@@ -168,7 +168,7 @@ static err_t check_latest(const volume_action_t *a, const Replicas__Record *own,
 
 static err_t act_examine(volume_action_t *a, why_t *why) {
     const replica_files_t files =
-        replica_files_of(a->arena, a->step->vars->data, a->step->vars->run, a->name);
+        replica_files_of(a->arena, a->step->node.data, a->step->node.run, a->name);
     Replicas__Facts *facts = NULL;
     struct stat st;
     err_t err = replica_facts_read(&files, NULL, &facts, why);
@@ -398,7 +398,7 @@ err_t volume_action_run(const node_step_t *step, why_t *why) {
     char *claim = arena_strdup(step->arena, s->n_volumes ? s->volumes[0]->claim : "");
     volume_action_t a = {.step = step,
                          .arena = step->arena,
-                         .root = arena_printf(step->arena, "%s/" VOLUMES_FOLDER, step->vars->data),
+                         .root = arena_printf(step->arena, "%s/" VOLUMES_FOLDER, step->node.data),
                          .name = s->n_volumes ? s->volumes[0]->folder : "",
                          .ns = strsep(&claim, "/"),
                          .volume = s->n_volumes ? s->volumes[0] : NULL,
@@ -406,6 +406,6 @@ err_t volume_action_run(const node_step_t *step, why_t *why) {
     a.claim = or_empty(claim);
     const err_t err = needs & LOCKS ? run_locked(&a, actions[s->action].run, why)
                                     : actions[s->action].run(&a, why);
-    if (!(needs & NEEDS_ACCESS)) volume_changed_notify(step->vars);
+    if (!(needs & NEEDS_ACCESS)) volume_changed_notify(&step->node);
     return err;
 }

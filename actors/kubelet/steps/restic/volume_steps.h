@@ -1,7 +1,7 @@
 // volume_steps - the steps COPY_VOLUMES and FETCH_VOLUME of steps.proto.
 #pragma once
-#include "cli/troupe/restic/restic.h"
-#include "cli/troupe/steps/node_step.h"
+#include "actors/kubelet/steps/node_step.h"
+#include "actors/kubelet/steps/restic/restic.h"
 
 #define VOLUME_HOST "troupe" // in a volume's snapshots, whatever its node
 

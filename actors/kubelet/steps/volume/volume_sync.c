@@ -1,7 +1,7 @@
-#include "cli/troupe/volume/volume_sync.h"
+#include "actors/kubelet/steps/volume/volume_sync.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/steps/restic/volume_stage.h"
 #include "actors/kubelet/volumes/volume_use.h"
-#include "cli/troupe/restic/volume_stage.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/program.h"
@@ -43,8 +43,8 @@ err_t volume_sync_check_program(why_t *why) {
 // ---- both sides ---------------------------------------------------------------------------------
 static err_t show_volume(const node_step_t *step, const char *folder, int64_t new_bytes,
                          why_t *why) {
-    err_t err = volume_stage_lock(step->arena, step->vars, why);
-    if (!err) err = volume_stage_enter(step->arena, step->vars, why);
+    err_t err = volume_stage_lock(step->arena, &step->node, why);
+    if (!err) err = volume_stage_enter(step->arena, &step->node, why);
     if (!err && step->request->volumes[0]->bytes)
         err = volume_stage_mount_sized(step->arena, folder, new_bytes, &folder, why);
     return err ? err : volume_stage_show(folder, why);

@@ -1,10 +1,9 @@
-#include "cli/troupe/restic/volume_stage.h"
+#include "actors/kubelet/steps/restic/volume_stage.h"
 #include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/steps/node_step.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_use.h"
-#include "cli/troupe/steps/node_step.h"
-#include "cli/troupe/topology/lock.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/tree_remove.h"
@@ -13,6 +12,7 @@
 #include <fcntl.h>
 #include <fts.h>
 #include <sched.h>
+#include <sys/file.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -22,23 +22,29 @@
 enum { PROGRESS_MS = 5 * 1000, EXIT_MS = 10 * 1000, POLL_MS = 100, NANOS_PER_MS = 1000 * 1000 };
 enum { NO_LINKS_FLAG = 0x2000, HOLE_MIN_BYTES = 64 << 10 }; // the first is ST_NOSYMFOLLOW
 
-err_t volume_stage_lock(arena_t *arena, const topology_vars_t *vars, why_t *why) {
-    const char *root = arena_printf(arena, "%s/" VOLUMES_FOLDER, vars->data);
-    const char *copies = arena_printf(arena, "%s" VOLUME_COPIES, vars->data);
-    int lock;
-    // A step that was killed for its repetition may not have exited yet.
+// A step that was killed for its repetition may not have exited yet.
+static err_t take_lock(const char *path, why_t *why) {
     const int64_t end_ms = clock_monotonic_ms() + EXIT_MS;
-    err_t err;
-    do err = lock_take(arena_printf(arena, "%s/volume-copy.lock", vars->run), 0, &lock, why);
-    while (err == ERR_EXISTS && wait_until(end_ms, POLL_MS));
-    if (err == ERR_EXISTS) return why_set(why, err, "it copies another volume; try again later");
+    const int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    while (fd < 0 || flock(fd, LOCK_EX | LOCK_NB)) {
+        if (errno != EWOULDBLOCK) return why_errno(why, errno, "lock %s", path);
+        if (!wait_until(end_ms, POLL_MS))
+            return why_set(why, ERR_EXISTS, "it copies another volume; try again later");
+    }
+    return ERR_OK;
+}
+
+err_t volume_stage_lock(arena_t *arena, const step_node_t *node, why_t *why) {
+    const char *root = arena_printf(arena, "%s/" VOLUMES_FOLDER, node->data);
+    const char *copies = arena_printf(arena, "%s" VOLUME_COPIES, node->data);
+    err_t err = take_lock(arena_printf(arena, "%s/volume-copy.lock", node->run), why);
     if (!err) err = volume_folders_check_disk(root, why);
     if (!err) err = tree_remove(copies, TREE_MOUNTS_STAY, why);
     return err ? err : fs_make_dirs(copies, 0700, why);
 }
 
-err_t volume_stage_enter(arena_t *arena, const topology_vars_t *vars, why_t *why) {
-    const char *folder = arena_printf(arena, "%s/volume-copy", vars->run);
+err_t volume_stage_enter(arena_t *arena, const step_node_t *node, why_t *why) {
+    const char *folder = arena_printf(arena, "%s/volume-copy", node->run);
     err_t err = fs_make_dirs(folder, 0700, why);
     if (err) return err;
     if (unshare(CLONE_NEWNS) || mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL) || chdir(folder))

@@ -4,16 +4,14 @@
 //     without:        restic ─► freeze ─► restic again, for the differences ─► thaw
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/replicas/replica_files.h"
+#include "actors/kubelet/steps/restic/restic_snapshots.h"
+#include "actors/kubelet/steps/restic/volume_stage.h"
+#include "actors/kubelet/steps/restic/volume_steps.h"
 #include "actors/kubelet/volumes/fetch_mark.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
-#include "cli/troupe/restic/restic_snapshots.h"
-#include "cli/troupe/restic/volume_stage.h"
-#include "cli/troupe/restic/volume_steps.h"
-#include "cli/troupe/topology/last_start.h"
-#include "cli/troupe/topology/role.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/str_list.h"
@@ -61,22 +59,6 @@ static int64_t next_moment_ms(const volume_copier_t *c) {
 }
 
 // ---- preparing ----------------------------------------------------------------------------------
-static err_t find_cgroup(volume_copier_t *c, why_t *why) {
-    last_start_t last;
-    topology_t topology;
-    err_t err = last_start_load(c->arena, c->step->vars->data, &last, why);
-    if (!err && last.topology)
-        err = topology_load(c->arena, last.topology, &last.vars, &topology, why);
-    const kubelet_args_t *args =
-        err || !last.topology ? NULL : role_first_args("kubelet", &topology, c->arena);
-    if (!args)
-        return err ? err
-                   : why_set(why, ERR_INVALID, "its settings cannot be read; see `troupe check`");
-    c->pods_cgroup =
-        all_pods_cgroup(&(kubelet_args_t){.cgroup_root = or_empty(args->cgroup_root)}, c->arena);
-    return ERR_OK;
-}
-
 // A folder that is missing may be on a disk that is not mounted.
 static err_t check_location(const volume_copier_t *c, why_t *why) {
     static const unsigned long remote[] = {NFS_SUPER_MAGIC, CIFS_SUPER_MAGIC, SMB2_SUPER_MAGIC,
@@ -104,14 +86,14 @@ static err_t add_volume(volume_copier_t *c, why_t *why) {
                            .files = volume_step_folder(c->step, index),
                            .clone = arena_printf(c->arena, "%s/%s", c->copies, name)};
     v->unmount_file =
-        replica_files_of(c->arena, c->step->vars->data, c->step->vars->run, name).unmount;
+        replica_files_of(c->arena, c->step->node.data, c->step->node.run, name).unmount;
     (void)unlink(v->unmount_file);
     if (fs_is_missing(v->files))
         return why_set(why, ERR_NOT_FOUND, "%s is missing; `troupe restore --volumes` fetches it",
                        v->files);
     err_t err = volume_folders_check_own_disk(v->files, why);
     const bool is_sized = request->bytes;
-    const char *root = arena_printf(c->arena, "%s/" VOLUMES_FOLDER, c->step->vars->data);
+    const char *root = arena_printf(c->arena, "%s/" VOLUMES_FOLDER, c->step->node.data);
     if (!err && !is_sized) err = volume_sweep_check_not_copy(root, name, why);
     if (!err && is_sized) err = volume_image_check(v->files, &c->loops, why);
     if (!err) err = volume_folders_check_replaced(v->files, is_sized, why);
@@ -130,7 +112,7 @@ typedef VEC(const char *) pod_uids_t;
 
 // Adds the pods that use one of the volumes, and have no commands instead of the freeze.
 static void add_pods(const volume_copier_t *c, pod_uids_t *uids) {
-    const char *pods = arena_printf(c->arena, "%s/pods/", c->step->vars->data);
+    const char *pods = arena_printf(c->arena, "%s/pods/", c->step->node.data);
     const Steps__Step *request = c->step->request;
     glob_t marks = {0};
     for (size_t i = 0; i < c->len; i++)
@@ -150,7 +132,7 @@ static err_t while_frozen(volume_copier_t *c, err_t (*work)(volume_copier_t *, w
                           why_t *why) {
     int64_t start_ms = clock_monotonic_ms(), limit_ms = c->step->request->access->freeze_ms;
     pod_freeze_t freeze = {.arena = c->arena,
-                           .run_dir = c->step->vars->run,
+                           .run_dir = c->step->node.run,
                            .parent = c->pods_cgroup,
                            .deadline_ms = start_ms + limit_ms};
     pod_uids_t uids = {0};
@@ -312,14 +294,15 @@ err_t volume_step_copy(const node_step_t *step, why_t *why) {
     volume_copier_t c = {.step = step,
                          .arena = step->arena,
                          .at = ARENA_ARRAY(step->arena, copied_volume_t, len + 1),
-                         .copies = arena_printf(step->arena, "%s" VOLUME_COPIES, step->vars->data)};
+                         .copies = arena_printf(step->arena, "%s" VOLUME_COPIES, step->node.data)};
     err_t err = check_location(&c, why);
-    if (!err) err = find_cgroup(&c, why);
-    if (!err) err = volume_stage_lock(c.arena, step->vars, why);
+    c.pods_cgroup =
+        all_pods_cgroup(&(kubelet_args_t){.cgroup_root = step->node.cgroup_root}, c.arena);
+    if (!err) err = volume_stage_lock(c.arena, &step->node, why);
     if (err) return err;
-    c.loops = volume_loops(c.arena, arena_printf(c.arena, "%s/" VOLUMES_FOLDER, step->vars->data));
+    c.loops = volume_loops(c.arena, arena_printf(c.arena, "%s/" VOLUMES_FOLDER, step->node.data));
     while (!err && c.len < len) err = add_volume(&c, why);
-    if (!err) err = volume_stage_enter(c.arena, step->vars, why);
+    if (!err) err = volume_stage_enter(c.arena, &step->node, why);
     if (!err) err = copy_all(&c, why);
     (void)!tree_remove(c.copies, TREE_MOUNTS_STAY, NULL);
     return err;

@@ -1,4 +1,4 @@
-#include "cli/troupe/steps/node_step.h"
+#include "actors/kubelet/steps/node_step.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/linux/spawn.h"
@@ -12,11 +12,11 @@
 static int report_fd = -1;
 static why_t warnings;
 
-node_step_t node_step_new(arena_t *arena, const topology_vars_t *vars, const Steps__Step *request) {
+node_step_t node_step_new(arena_t *arena, step_node_t node, const Steps__Step *request) {
     Steps__Report *report = msg_new(arena, &steps__report__descriptor);
     report->result = msg_new(arena, &operations__step_result__descriptor);
     return (node_step_t){.arena = arena,
-                         .vars = vars,
+                         .node = node,
                          .request = request,
                          .report = report,
                          .result = report->result};

@@ -2,15 +2,15 @@
 //
 // The data are written and verified in a hidden folder, which one rename then puts in place.
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/steps/restic/restic_snapshots.h"
+#include "actors/kubelet/steps/restic/volume_changed.h"
+#include "actors/kubelet/steps/restic/volume_stage.h"
+#include "actors/kubelet/steps/restic/volume_steps.h"
 #include "actors/kubelet/volumes/fetch_mark.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_use.h"
-#include "cli/troupe/admin/store_ops.h"
-#include "cli/troupe/restic/restic_snapshots.h"
-#include "cli/troupe/restic/volume_changed.h"
-#include "cli/troupe/restic/volume_stage.h"
-#include "cli/troupe/restic/volume_steps.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/human_bytes.h"
 #include "runtime/io/tree_remove.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -49,7 +49,7 @@ static err_t check_room(const node_step_t *step, const Steps__Volume *volume, co
         !restic_run(&restic, RESTIC_WORDS("stats", id, "--no-lock", "--json"), &stats, why))
         size = strstr(stats.output, SIZE_KEY);
     if (size) needed = strtoll(size + strlen(SIZE_KEY), NULL, 10);
-    if (statvfs(arena_printf(step->arena, "%s" VOLUME_COPIES, step->vars->data), &disk) ||
+    if (statvfs(arena_printf(step->arena, "%s" VOLUME_COPIES, step->node.data), &disk) ||
         (uint64_t)needed <= (uint64_t)disk.f_bavail * disk.f_frsize)
         return ERR_OK;
     return why_set(why, ERR_DISK_FULL,
@@ -65,7 +65,7 @@ static err_t download(const node_step_t *step, const Steps__Volume *volume, cons
     const restic_t restic = volume_step_restic(step, 0);
     int64_t bytes = volume->bytes;
     const char *files = folder, *only = "/" VOLUME_STAGE;
-    err_t err = volume_stage_enter(step->arena, step->vars, why);
+    err_t err = volume_stage_enter(step->arena, &step->node, why);
     if (!err) err = fs_make_dirs(folder, 0755, why);
     if (!err && bytes) err = volume_stage_mount_sized(step->arena, folder, bytes, &files, why);
     if (!err) err = volume_stage_show(files, why);
@@ -94,7 +94,7 @@ static err_t put_in_place(const char *from, const char *to, why_t *why) {
 
 static err_t give_to_claim(const node_step_t *step, const Steps__Volume *volume, const char *from,
                            why_t *why) {
-    const char *root = arena_printf(step->arena, "%s/" VOLUMES_FOLDER, step->vars->data);
+    const char *root = arena_printf(step->arena, "%s/" VOLUMES_FOLDER, step->node.data);
     char *claim = arena_strdup(step->arena, volume->claim);
     volume_target_t target = {.namespace_ = strsep(&claim, "/"),
                               .namespace_uid = volume->namespace_uid,
@@ -121,7 +121,7 @@ static err_t give_to_claim(const node_step_t *step, const Steps__Volume *volume,
     if (err && (!folder || streq(folder->name, name)))
         err = why_wrap(why, err, "`troupe volume list` shows the data as %s", name);
     volume_folders_done(&all);
-    return err ? err : volume_changed_await(step->vars, &done, why);
+    return err ? err : volume_changed_await(&step->node, &done, why);
 }
 
 static err_t check_present(const node_step_t *step, const Steps__Volume *volume, why_t *why) {
@@ -134,7 +134,7 @@ static err_t check_present(const node_step_t *step, const Steps__Volume *volume,
         err = restic_snapshots_list(&restic, &all, why);
     if (err) return err;
     err = fetch_mark_check(step->arena, place, owner, restic_snapshots_newest_ms(all, owner), why);
-    if (err) volume_changed_notify(step->vars);
+    if (err) volume_changed_notify(&step->node);
     step->result->present = !err;
     return err;
 }
@@ -143,7 +143,7 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) {
     const Steps__Volume *volume = step->request->volumes[0];
     const restic_t restic = volume_step_restic(step, 0);
     const char *place = volume_step_folder(step, 0);
-    const char *hidden = arena_printf(step->arena, "%s" VOLUME_COPIES "/fetched", step->vars->data);
+    const char *hidden = arena_printf(step->arena, "%s" VOLUME_COPIES "/fetched", step->node.data);
     bool is_for_claim = *volume->namespace_uid;
     if (!is_for_claim && !fs_is_missing(place)) return check_present(step, volume, why);
     pid_t user = is_for_claim ? 0 : volume_user(place);
@@ -159,7 +159,7 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) {
     if (!err && has_data)
         err =
             choose_snapshot(&restic, volume, step->request->fetch->before_ms, all, &snapshot, why);
-    if (!err) err = volume_stage_lock(step->arena, step->vars, why);
+    if (!err) err = volume_stage_lock(step->arena, &step->node, why);
     if (!err) err = check_room(step, volume, snapshot.id, why);
     if (err) return err;
     err = download(step, volume, snapshot.id, hidden, why);
@@ -170,7 +170,7 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) {
         err = is_for_claim ? give_to_claim(step, volume, hidden, why)
                            : put_in_place(hidden, place, why);
     (void)!tree_remove(hidden, TREE_MOUNTS_STAY, NULL);
-    volume_changed_notify(step->vars);
+    volume_changed_notify(&step->node);
     step->result->timemillis = snapshot.wall_ms;
     return err;
 }

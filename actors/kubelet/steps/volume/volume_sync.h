@@ -5,7 +5,7 @@
 // The sender sees the volume as restic does (volume_stage.h). The receiver can only write, and the
 // volume is its root folder.
 #pragma once
-#include "cli/troupe/steps/node_step.h"
+#include "actors/kubelet/steps/node_step.h"
 
 err_t volume_sync_check_program(why_t *why) MUST_USE;
 err_t volume_sync_send(const node_step_t *step, const char *folder, const char *fence,

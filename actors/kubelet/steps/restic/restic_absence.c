@@ -1,4 +1,4 @@
-#include "cli/troupe/restic/restic_absence.h"
+#include "actors/kubelet/steps/restic/restic_absence.h"
 #include "runtime/base/text.h"
 
 enum { EXIT_FATAL = 1, EXIT_NO_REPOSITORY = 10 };
