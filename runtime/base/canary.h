@@ -60,6 +60,8 @@
     ROW(OPERATIONS_IGNORE_LOCKS, "operations-ignore-locks", "two operations work at once")         \
     ROW(MOVE_SKIPS_LAST_COPY, "move-skips-last-copy", "the copy made under writes is used")        \
     ROW(MOVE_KEEPS_FENCE, "move-keeps-fence", "a move that fails leaves its fence")                \
+    ROW(UPGRADE_SKIPS_BACKUP, "upgrade-skips-backup", "an upgrade restarts without a backup")      \
+    ROW(UPGRADE_REPEATS_TRIAL, "upgrade-repeats-trial", "a repeated step begins another trial")    \
     ROW(BACKUP_SKIPS_UNLOCK, "backup-skips-unlock", "a cancelled backup runs no after-backup")     \
     ROW(WATCH_SKIPS_EVENT, "watch-skips-event", "a watch resumes one change too late")             \
     ROW(WATCH_REPEATS_EVENT, "watch-repeats-event", "a watch resumes one change too early")        \

@@ -325,6 +325,9 @@ PROBLEM_ROW(OPERATION_WAITS, "OperationWaits", WARNING, "operation",
 PROBLEM_ROW(MOVE_FAILED, "MoveFailed", WARNING, "claim",
             "Claim {name} has not moved to {node}: {cause}",
             "When the cause is gone, move it again: sudo troupe volume move {name} {node}")
+PROBLEM_ROW(UPGRADE_FAILED, "UpgradeFailed", WARNING, "cluster",
+            "The upgrade is not complete: {cause}",
+            "When the cause is gone, upgrade again: sudo troupe upgrade FILE")
 PROBLEM_ROW(POD_STUCK, "PodStuck", WARNING, "pod",
             "Pod {name} has a claim, and does not start on {node}",
             "Its events say why: troupectl describe pod -n {value} {object}")

@@ -39,6 +39,9 @@ bare_enter() { # HOST: after each power-on
     [[ $1 = m* ]] || bare "$1" umount /sys/fs/cgroup/unified 2> /dev/null || true
 }
 bare() { nsenter -t "${INIT_PID[$1]}" -m -u -i -n -p /bin/env -i PATH=/usr/local/bin:/bin "${@:2}"; } # HOST COMMAND…
+# Prints the name of the folder from which the parent process runs, and that of the installed one.
+# shellcheck disable=SC2016
+bare_version() { bare "$1" sh -c 'readlink /proc/$(cat /run/troupe/troupe.pid 2> /dev/null)/exe | cut -d / -f 4; readlink /opt/troupe/current' | uniq; }
 ctl_on() { bare "$1" troupectl "${@:2}"; }
 
 # Prints a web server on each node, behind an Ingress.

@@ -1,5 +1,6 @@
-// Backups and moves, several at a time, under faults: no confirmed write is lost, every operation
-// ends, and nothing stays fenced, locked or stopped. volume_model.h stands for the nodes' disks.
+// Backups, moves and upgrades, several at a time, under faults: no confirmed write is lost, every
+// operation ends, and nothing stays fenced, locked or stopped. volume_model.h stands for the nodes'
+// disks.
 #include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/helpers/volumes.h"
@@ -7,6 +8,7 @@
 #include "tests/support/cluster.h"
 #include "tests/support/leaks.h"
 #include "tests/support/seeds.h"
+#include "tests/support/volumes/upgrade_model.h"
 #include "tests/support/volumes/volume_model.h"
 #include <criterion/criterion.h>
 
@@ -15,6 +17,7 @@ enum { TICK_MS = 100, ROUNDS = 10, OPERATIONS_MAX = 2 * ROUNDS, END_MS = 10 * 60
 typedef struct {
     api_rig_t *rig;
     volume_model_t model;
+    upgrade_model_t versions;
     kubelet_args_t kubelet;
     const kind_t *kinds[OPERATIONS_MAX]; // of the operations "op-0" …
     bool is_judged[OPERATIONS_MAX];
@@ -52,7 +55,8 @@ static int check_store(volume_world_t *w) {
         backups += w->kinds[i] == &backup_kind;
         on_volumes +=
             is_empty(s->waitingfor) &&
-            kind_has_word("Checking Copying Stopping Comparing Switching", or_empty(s->phase));
+            kind_has_word("Checking Copying Stopping Comparing Switching Saving Restarting",
+                          or_empty(s->phase));
     }
     if (!backups && w->model.locked_pod && !w->model.broken)
         w->model.broken = "no pod stays locked without a backup";
@@ -65,6 +69,8 @@ static void run_for(volume_world_t *w, int64_t ms) {
     for (; ms > 0 && !w->model.broken; ms -= TICK_MS) {
         sim_run_for(w->rig->sim, TICK_MS);
         (void)volume_model_write(&w->model);
+        upgrade_model_tick(&w->versions);
+        if (w->versions.broken) w->model.broken = w->versions.broken;
         (void)check_store(w);
     }
 }
@@ -80,10 +86,19 @@ static bool run_to_end(volume_world_t *w) {
     "}, spec: {accessModes: "                                              \
     "[ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}"
 
+static int64_t on_step(void *model, const Steps__Step *step, arena_t *arena,
+                       Steps__Report *report) {
+    volume_world_t *w = (volume_world_t *)((char *)model - offsetof(volume_world_t, model));
+    return step->upgrade ? upgrade_model_step(&w->versions, step, arena, report)
+                         : volume_model_kubelet(model).sim_step(model, step, arena, report);
+}
+
 static void world_init(volume_world_t *w, uint64_t seed) {
     *w = (volume_world_t){.rig = cluster_new(seed, 0)};
     volume_model_init(&w->model, seed);
+    upgrade_model_init(&w->versions, w->rig->sim, nodes, LENGTH_OF(nodes));
     w->kubelet = volume_model_kubelet(&w->model);
+    w->kubelet.sim_step = on_step;
     cluster_add_master(w->rig, "m2", true);
     for (size_t i = 0; i < LENGTH_OF(nodes); i++)
         cr_assert_eq(sim_spawn(w->rig->sim, nodes[i], nodes[i], &kubelet_actor, nodes[i],
@@ -116,6 +131,7 @@ static void world_init(volume_world_t *w, uint64_t seed) {
 static void world_done(volume_world_t *w) {
     rig_destroy(&w->rig);
     volume_model_done(&w->model);
+    upgrade_model_done(&w->versions);
 }
 
 // `node` NULL: a Backup.
@@ -131,6 +147,15 @@ static void create(volume_world_t *w, const char *node) {
                     "{kind: Backup, apiVersion: troupe.io/v1, metadata: {name: op-%d}, spec: "
                     "{node: m%d}}",
                     w->len, 1 + w->len % 2));
+    w->len++;
+}
+
+static void create_upgrade(volume_world_t *w, bool is_bad) {
+    w->kinds[w->len] = &upgrade_kind;
+    rig_create(w->rig, TEXT(w,
+                            "{kind: Upgrade, apiVersion: troupe.io/v1, metadata: {name: op-%d}, "
+                            "spec: {node: m%d, files: [{path: /%d%s, sha256: '%064d'}]}}",
+                            w->len, 1 + w->len % 2, w->len, is_bad ? "-bad" : "", 0));
     w->len++;
 }
 
@@ -218,6 +243,25 @@ Test(operations, a_backup_goes_on_after_a_reboot_of_its_master)
     ASSERT_NO_LEAKS();
 }
 
+Test(operations, an_upgrade_restarts_all_machines_between_other_operations)
+{
+    volume_world_t w;
+    world_init(&w, 5);
+    create(&w, other_worker(&w));
+    create_upgrade(&w, false);
+    run_for(&w, 4000);
+    cr_expect_str_eq(field_of(&w, 1, "status.waitingFor"), "volumemove.troupe.io/op-0");
+    while (!w.versions.confirmed && !w.model.broken && check_store(&w)) run_for(&w, TICK_MS);
+    create(&w, NULL);
+    cr_expect_str_eq(or_empty(find_fault(&w)), "");
+    for (int i = 0; i < 3; i++)
+        cr_expect_str_eq(field_of(&w, i, "status.phase"), "Succeeded", "%s",
+                         rig_field(w.rig, "status.message"));
+    cr_expect_eq(w.versions.confirmed, LENGTH_OF(nodes));
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(operations, only_old_ones_of_the_verbs_are_deleted)
 {
     volume_world_t w;
@@ -276,7 +320,12 @@ static void play_round(volume_world_t *w, int round) {
                                          "kubelet/m1"};
     static const char *const processes[] = {"control-m1", "control-m2", "api", "w1", "w2", "m1"};
     sim_t *sim = w->rig->sim;
-    for (int i = check_store(w); i < 2; i++) create(w, CHANCE(w, 0.4) ? NULL : ONE_OF(w, nodes));
+    for (int i = check_store(w); i < 2; i++) {
+        if (CHANCE(w, 0.15))
+            create_upgrade(w, CHANCE(w, 0.4));
+        else
+            create(w, CHANCE(w, 0.4) ? NULL : ONE_OF(w, nodes));
+    }
     run_for(w, rng_between(sim_rng(sim), 0, 12 * 1000));
     if (CHANCE(w, 0.3)) give_up(w);
     if (CHANCE(w, 0.5)) disturb_messages(w, round);
@@ -343,3 +392,7 @@ Test(operations, a_fence_that_stays_is_found)
 { must_be_found(CANARY_MOVE_KEEPS_FENCE); }
 Test(operations, a_lock_that_stays_is_found)
 { must_be_found(CANARY_BACKUP_SKIPS_UNLOCK); }
+Test(operations, a_restart_without_a_backup_is_found)
+{ must_be_found(CANARY_UPGRADE_SKIPS_BACKUP); }
+Test(operations, a_second_trial_is_found)
+{ must_be_found(CANARY_UPGRADE_REPEATS_TRIAL); }

@@ -2,7 +2,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/selector.h"
-#include "runtime/client/backup_lease.h"
+#include "runtime/client/command_lease.h"
 
 typedef Admissionregistration__NamedRuleWithOperations named_rule_t;
 
@@ -46,11 +46,11 @@ static const kind_t *version_for_both(const deciding_t *d, const bound_policy_t 
     return k && version_for(d, bound->resources) ? k : NULL;
 }
 
-// A backup matters most while the pod of a webhook is down.
-static bool is_lease_of_backups(const deciding_t *d) {
+// A backup, or the rotation of a stolen key, must work while the pod of a webhook is down.
+static bool is_lease_of_command(const deciding_t *d) {
     return d->r->stored == &lease_kind && identity_is_role(&d->r->who, "cli") &&
-           streq(or_empty(d->r->ns), BACKUP_LEASE_NAMESPACE) &&
-           streq(or_empty(d->r->name), BACKUP_LEASE_NAME);
+           streq(or_empty(d->r->ns), COMMAND_LEASE_NAMESPACE) &&
+           kind_has_word(BACKUP_LEASE_NAME " " ROTATION_LEASE_NAME, or_empty(d->r->name));
 }
 
 // A move may have stopped the pod of a webhook, and must be able to end.
@@ -63,7 +63,7 @@ bool policy_is_exempt(const deciding_t *d) {
     const kind_t *k = d->r->stored;
     return k == &validatingadmissionpolicy_kind || k == &validatingadmissionpolicybinding_kind ||
            k == &mutatingadmissionpolicy_kind || k == &mutatingadmissionpolicybinding_kind ||
-           change_is_internal(d) || d->r->is_first || is_lease_of_backups(d) ||
+           change_is_internal(d) || d->r->is_first || is_lease_of_command(d) ||
            is_progress_of_operation(d) ||
            ((k == &service_kind || k == &endpoints_kind) && identity_is_role(&d->r->who, "dns"));
 }

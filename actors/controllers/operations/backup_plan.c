@@ -69,19 +69,9 @@ static const Operations__OperationStep *try_on_master(operation_plan_t *p, const
 
 // Each master has its own settings, so none stands in for another: it might not encrypt, or send
 // nothing away.
-static bool choose_master(operation_plan_t *p) {
-    const operation_view_t *v = p->view;
-    if (is_empty(p->status->node)) p->status->node = spec_of(p)->node;
-    if (!is_empty(p->status->node)) return true;
-    if (v->masters_len > 1)
-        return plan_fail(p, "each master has its own settings for backups; name one in spec.node");
-    if (!v->masters_len) return plan_wait(p, "a master");
-    p->status->node = v->masters[0];
-    return true;
-}
-
 static bool write_file(operation_plan_t *p) {
-    if (!choose_master(p)) return false;
+    if (!plan_choose_master(p, spec_of(p)->node, "each master has its own settings for backups"))
+        return false;
     const Operations__OperationStep *step =
         try_on_master(p, WRITE_STEP, STEPS__STEP__ACTION__WRITE_BACKUP);
     if (step_has_failed_with(step, ERR_UNHANDLED))

@@ -13,7 +13,7 @@
 #include "runtime/base/canary.h"
 #include "runtime/problems/problem.h"
 
-enum { LOCK_REPOSITORY = 1, LOCK_VOLUMES = 2 };
+enum { LOCK_REPOSITORY = 1, LOCK_VOLUMES = 2, LOCK_MACHINES = 4 };
 
 typedef struct {
     const operation_view_t *view;
@@ -41,7 +41,7 @@ typedef struct {
     const operation_phase_t *phases; // ends with {0}; one is OPERATION_RELEASING
     void (*report)(const operation_plan_t *p, problems_t *out); // after a failure
 } operation_type_t;
-extern const operation_type_t backup_type, move_type;
+extern const operation_type_t backup_type, move_type, upgrade_type;
 
 // ---- steps (operation_steps.c) ------------------------------------------------------------------
 Steps__Step *plan_node_step(const operation_plan_t *p, const char *node,
@@ -54,6 +54,9 @@ const Operations__OperationStep *plan_try(operation_plan_t *p, const char *name,
 // The same, but a failure gives the operation up, and returns NULL.
 const Operations__OperationStep *plan_do(operation_plan_t *p, const char *name,
                                          step_request_t request);
+// Sets `node` of the status to the named master, or to the only one. `why_named` explains a
+// failure.
+bool plan_choose_master(operation_plan_t *p, const char *named, const char *why_named);
 // Adds a step that has nothing to do.
 Operations__OperationStep *plan_add_done(operation_plan_t *p, const char *name);
 void plan_drop(operation_plan_t *p, const Operations__OperationStep *step);

@@ -7,11 +7,11 @@ enum {
     STEP_POLL_MS = 1000,
     START_WITHIN_MS = 60 * 60 * 1000,
     STEPS_OF_A_LOST_FUTURE = 1000 * 1000, // nodes may have seen later steps than a restored status
-    ENDED_KEPT = 5,                       // of each kind, creator and outcome
+    ENDED_KEPT = 5,                       // for each kind, creator and outcome
 };
 
 static const operation_type_t *type_of(const operation_t *op) {
-    static const operation_type_t *const types[] = {&backup_type, &move_type};
+    static const operation_type_t *const types[] = {&backup_type, &move_type, &upgrade_type};
     size_t i = 0;
     while (i + 1 < LENGTH_OF(types) && types[i]->type != op->base.descriptor) i++;
     assert(types[i]->type == op->base.descriptor);
@@ -34,6 +34,8 @@ static unsigned held_locks(const operation_t *op) {
     return phase ? phase->locks : UINT32_MAX;
 }
 
+bool operation_holds_machines(const operation_t *op) { return held_locks(op) & LOCK_MACHINES; }
+
 // Releasing waits for no lock: until it is done, a database may be locked or a pod stopped.
 static const char *find_blocker(const operation_view_t *v, const operation_phase_t *phase) {
     const unsigned needed = phase->locks & ~held_locks(v->op);
@@ -44,6 +46,9 @@ static const char *find_blocker(const operation_view_t *v, const operation_phase
         if (!streq(other->metadata->uid, v->op->metadata->uid) && held_locks(other) & needed)
             return operation_name(v->arena, other);
     }
+    if (needed & LOCK_MACHINES && v->rotation)
+        return arena_printf(v->arena, "`troupe rotate` on %s",
+                            problem_escape(v->arena, v->rotation));
     return v->acquirer;
 }
 
@@ -197,7 +202,8 @@ operation_decision_t operation_decide(const operation_view_t *v) {
         .acquires = held_locks(&next) & ~held_locks(v->op),
         .number = is_stored ? running->number : 0,
         .request = p.request,
-        .again_ms = p.asked || (p.waiting_for && v->acquirer) ? STEP_POLL_MS : p.again_ms};
+        .again_ms =
+            p.asked || (p.waiting_for && (v->acquirer || v->rotation)) ? STEP_POLL_MS : p.again_ms};
 }
 
 // ---- old ones -----------------------------------------------------------------------------------

@@ -8,6 +8,7 @@
 //
 // The rule for running together: a phase names its locks, and begins only while no other operation
 // holds one of them. An operation holds the locks of its stored phase, unless it has `waitingFor`.
+// `troupe rotate` has no object. It holds the lock of the machines by a Lease (command_lease.h).
 #pragma once
 #include "actors/controllers/operations/operation_view.h"
 #include "troupe/api.pb-c.h"
@@ -34,11 +35,12 @@ typedef struct {
 typedef struct {
     const Operations__OperationStatus *status; // to be stored; NULL: no change
     bool acquires;                             // that status takes a lock
-    int64_t number;                            // of the step to perform or to go on with; 0: none
+    int64_t number;                            // names the step to perform or to continue; 0: none
     step_request_t request;
     int64_t again_ms; // decide again after this time; 0: only after a change of an operation
 } operation_decision_t;
 
 operation_decision_t operation_decide(const operation_view_t *view);
+bool operation_holds_machines(const operation_t *op); // that lock
 // Returns true if the verbs or the schedule have made this ended operation, and enough later ones.
 bool operation_is_outdated(const operation_t *op, object_list_t operations);

@@ -176,6 +176,16 @@ const Operations__OperationStep *plan_do(operation_plan_t *p, const char *name,
     return NULL;
 }
 
+bool plan_choose_master(operation_plan_t *p, const char *named, const char *why_named) {
+    const operation_view_t *v = p->view;
+    if (is_empty(p->status->node)) p->status->node = named;
+    if (!is_empty(p->status->node)) return true;
+    if (v->masters_len > 1) return plan_fail(p, "%s; name one in spec.node", why_named);
+    if (!v->masters_len) return plan_wait(p, "a master");
+    p->status->node = v->masters[0];
+    return true;
+}
+
 bool plan_poll(operation_plan_t *p, int64_t again_ms) {
     p->again_ms = again_ms;
     return false;

@@ -16,9 +16,9 @@ typedef struct {
 
 // The state of the running step, as its shell knows it.
 typedef struct {
-    int64_t number; // of that step; 0: none was started
+    int64_t number; // 0: no step was started
     bool has_ended;
-    err_t err;        // of its end, or else of the last attempt
+    err_t err;        // its result, or else that of the last attempt
     const char *text; // its progress, or why it has failed or cannot be reached; may be NULL
     int32_t percent;
     const Operations__StepResult *result; // may be NULL
@@ -35,6 +35,7 @@ typedef struct {
     const char *store_id;   // "": not known
     const char *acquirer;   // an operation whose write for a lock may still arrive, or NULL
     const char *old_master; // a master of release 0.3 that is copying volumes, or NULL
+    const char *rotation;   // the master on which `troupe rotate` runs, or NULL
     step_progress_t step;
     int64_t now_wall_ms;
     int64_t quiet_ms; // since the status has changed. It begins anew with each leader

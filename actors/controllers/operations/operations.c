@@ -4,12 +4,13 @@
 #include "actors/controllers/rows.h"
 #include "runtime/actor/link_cluster.h"
 #include "runtime/base/str_list.h"
-#include "runtime/client/backup_lease.h"
+#include "runtime/client/command_lease.h"
 #include "runtime/client/records.h"
 
 enum {
     BACKUPS,
     MOVES,
+    UPGRADES,
     OPERATION_KINDS,
     PODS = OPERATION_KINDS,
     CLAIMS,
@@ -26,6 +27,7 @@ enum {
 static const follow_t follows[] = {
     [BACKUPS] = {OPERATION_GROUP, "v1", "Backup"},
     [MOVES] = {OPERATION_GROUP, "v1", "VolumeMove"},
+    [UPGRADES] = {OPERATION_GROUP, "v1", "Upgrade"},
     [PODS] = {"", "v1", "Pod"},
     [CLAIMS] = {"", "v1", "PersistentVolumeClaim"},
     [VOLUMES] = {"", "v1", "PersistentVolume"},
@@ -43,14 +45,14 @@ static const follow_t follows[] = {
 // The key of an operation is its UID.
 typedef struct {
     step_caller_t call;
-    int64_t revision, changed_ms; // of its object, as last seen
+    int64_t revision, changed_ms; // the last change of its object that was seen
 } operation_run_t;
 
 typedef struct {
     map_t runs;                // key -> operation_run_t, of those that have not ended
     char *acquirer;            // the key whose write for a lock has no known outcome yet, or NULL
     int64_t acquirer_revision; // of its object before that write
-    backup_lease_t lease;
+    command_lease_t old_backup, rotation;
 } operations_t;
 
 static const record_t *object_of(controller_t *c, const char *key, const kind_t **ret_kind) {
@@ -114,36 +116,39 @@ static const char *find_acquirer(controller_t *c, const char *own_key) {
     return operation_name(controller_arena(c), (const operation_t *)r->object);
 }
 
+static const char *holder_of(controller_t *c, const char *name, command_lease_t *seen) {
+    const record_t *r = informer_get(controller_cache(c, LEASES), COMMAND_LEASE_NAMESPACE, name);
+    return command_lease_holder(seen, r ? r->object : NULL, actor_now_ms(controller_actor(c)));
+}
+
 static operation_view_t view_of(controller_t *c, const record_t *r, operation_run_t *run) {
     operations_t *self = controller_state(c);
     actor_t *me = controller_actor(c);
     const uint64_t store = actor_cluster(me) ? link_cluster_claim(actor_cluster(me)).id : 0;
-    const record_t *lease =
-        informer_get(controller_cache(c, LEASES), BACKUP_LEASE_NAMESPACE, BACKUP_LEASE_NAME);
     if (run->revision != object_revision(r->object)) run->changed_ms = actor_now_ms(me);
     run->revision = object_revision(r->object);
-    operation_view_t v = {
-        .arena = controller_arena(c),
-        .op = (const operation_t *)r->object,
-        .operations = list_operations(c),
-        .cluster = {.pods = list_of(c, PODS),
-                    .claims = list_of(c, CLAIMS),
-                    .volumes = list_of(c, VOLUMES),
-                    .nodes = list_of(c, NODES),
-                    .classes = list_of(c, CLASSES),
-                    .budgets = list_of(c, BUDGETS),
-                    .deployments = list_of(c, DEPLOYMENTS),
-                    .sets = list_of(c, SETS),
-                    .cronjobs = list_of(c, CRONJOBS),
-                    .jobs = list_of(c, JOBS)},
-        .store_id =
-            store ? arena_printf(controller_arena(c), "%016llx", (unsigned long long)store) : "",
-        .acquirer = find_acquirer(c, r->uid),
-        .old_master =
-            backup_lease_holder(&self->lease, lease ? lease->object : NULL, actor_now_ms(me)),
-        .step = step_call_progress(&run->call, c),
-        .now_wall_ms = actor_wall_ms(me),
-        .quiet_ms = actor_now_ms(me) - run->changed_ms};
+    operation_view_t v = {.arena = controller_arena(c),
+                          .op = (const operation_t *)r->object,
+                          .operations = list_operations(c),
+                          .cluster = {.pods = list_of(c, PODS),
+                                      .claims = list_of(c, CLAIMS),
+                                      .volumes = list_of(c, VOLUMES),
+                                      .nodes = list_of(c, NODES),
+                                      .classes = list_of(c, CLASSES),
+                                      .budgets = list_of(c, BUDGETS),
+                                      .deployments = list_of(c, DEPLOYMENTS),
+                                      .sets = list_of(c, SETS),
+                                      .cronjobs = list_of(c, CRONJOBS),
+                                      .jobs = list_of(c, JOBS)},
+                          .store_id = store ? arena_printf(controller_arena(c), "%016llx",
+                                                           (unsigned long long)store)
+                                            : "",
+                          .acquirer = find_acquirer(c, r->uid),
+                          .old_master = holder_of(c, BACKUP_LEASE_NAME, &self->old_backup),
+                          .rotation = holder_of(c, ROTATION_LEASE_NAME, &self->rotation),
+                          .step = step_call_progress(&run->call, c),
+                          .now_wall_ms = actor_wall_ms(me),
+                          .quiet_ms = actor_now_ms(me) - run->changed_ms};
     add_masters(c, &v);
     return v;
 }

@@ -74,10 +74,12 @@ err_t cmd_rotate(int argc, char **argv, why_t *why) {
                         options);
     err = check_words(&r, words, len, &purpose, why);
     if (!err) err = connect_on_master(&r, &arena, why);
+    if (!err) err = rotation_lock_take(&r, why);
     if (!err && !purpose) err = closed_master_register(r.client, &arena, &r.ops.vars, why);
     if (!err)
         err = purpose ? rotation_of_shared_key(&r, *purpose, why)
                       : rotation_of_machines(&r, words + 1, len - 1, why);
+    rotation_lock_release(&r);
     client_destroy(&r.client);
     return err;
 }

@@ -1,12 +1,13 @@
 // upgrade - upgrades all machines with the single file, or checks this machine before a restart.
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/operations/upgrade_cluster.h"
 #include "cli/troupe/upgrade/upgrade_check.h"
-#include "cli/troupe/upgrade/upgrade_cluster.h"
+#include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/format/duration.h"
 #include <unistd.h>
 
-enum { FILES_MAX = 8, TRIAL_MS = 3 * 60 * 1000, TRIAL_MS_MIN = 10 * 1000 };
+enum { FILES_MAX = 8 };
 
 typedef struct {
     store_ops_t ops;
@@ -23,20 +24,21 @@ static const option_t options[] = {
     {NULL},
 };
 
-static err_t read_timeout(const char *text, int64_t *ret_ms, why_t *why) {
-    int64_t nanos = TRIAL_MS * 1000000LL;
-    bool is_wrong = text && duration_parse(text, strlen(text), &nanos);
-    *ret_ms = nanos / 1000000;
-    if (!is_wrong && *ret_ms >= TRIAL_MS_MIN) return ERR_OK;
+static err_t read_timeout(const char *text, int32_t *ret_s, why_t *why) {
+    int64_t nanos = UPGRADE_TIMEOUT_S * 1000000000LL;
+    const bool is_wrong = text && duration_parse(text, strlen(text), &nanos);
+    const int64_t seconds = nanos / 1000000000;
+    *ret_s = seconds > INT32_MAX ? INT32_MAX : (int32_t)seconds;
+    if (!is_wrong && seconds >= UPGRADE_TIMEOUT_MIN_S) return ERR_OK;
     return why_set(why, ERR_USAGE, "--timeout \"%s\": want a duration of at least 10s", text);
 }
 
 err_t cmd_upgrade(int argc, char **argv, why_t *why) {
     upgrade_flags_t flags = {0};
     const char *paths[FILES_MAX];
-    upgrade_order_t order = {.paths = paths};
-    err_t err =
-        options_parse(options, argc - 1, argv + 1, &flags, paths, FILES_MAX, &order.paths_len, why);
+    upgrade_request_t request = {.paths = paths};
+    err_t err = options_parse(options, argc - 1, argv + 1, &flags, paths, FILES_MAX,
+                              &request.paths_len, why);
     if (err) return err;
     if (flags.ops.help)
         return cmd_help(
@@ -44,19 +46,19 @@ err_t cmd_upgrade(int argc, char **argv, why_t *why) {
             "Upgrades all machines, masters first. Type it once on a master, with Troupe's single "
             "file\nfor each kind of processor. It checks, makes a backup, and restarts one machine "
             "after the\nother. Containers go on. A machine that fails goes back, and the upgrade "
-            "stops.\n\n"
+            "stops.\nThat goes on after a hangup; Ctrl-C gives it up.\n\n"
             "With --check and no file, it says whether this machine may be restarted with this "
             "program.",
             options);
-    if (!flags.checks && !order.paths_len)
+    if (!flags.checks && !request.paths_len)
         return why_set(why, ERR_USAGE, "name the single file of the new version, or add --check");
-    if (order.paths_len && geteuid())
+    if (request.paths_len && geteuid())
         return why_set(why, ERR_PERMISSION, "root access is missing: type sudo first");
     CLEANUP(arena_done) arena_t arena = {0};
-    order.only_checks = flags.checks;
-    err = read_timeout(flags.timeout, &order.trial_ms, why);
+    request.only_checks = flags.checks;
+    err = read_timeout(flags.timeout, &request.timeout_s, why);
     if (!err) err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (err) return err;
-    return order.paths_len ? upgrade_cluster(&flags.ops, &order, why)
-                           : upgrade_check_machine(&flags.ops, &arena, why);
+    return request.paths_len ? upgrade_cluster(&flags.ops, &request, why)
+                             : upgrade_check_machine(&flags.ops, &arena, why);
 }

@@ -305,12 +305,12 @@ static const char *summary_of(const backup_job_t *job) {
                         human_bytes(job->arena, job->content.tally.bytes));
 }
 
-err_t backup_file_write_named(arena_t *arena, const store_ops_t *ops, const char *path,
+err_t backup_file_write_named(arena_t *arena, const store_ops_t *ops, const char *path, bool waits,
                               const char **ret_summary, why_t *why) {
     backup_job_t job = {.arena = arena, .ops = ops};
     CLEANUP(close_fdp) int lock = -1;
     err_t err = prepare_file(&job, why);
-    if (!err) err = lock_backups(&job, false, &lock, why);
+    if (!err) err = lock_backups(&job, waits, &lock, why);
     if (!err) err = write_named(&job, path, why);
     if (!err) *ret_summary = summary_of(&job);
     return err;

@@ -117,7 +117,7 @@ err_t cmd_backup(int argc, char **argv, why_t *why) {
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (err) return err;
     err = named && !flags.repeats_hook
-              ? backup_file_write_named(&arena, &flags.ops, named, &summary, why)
+              ? backup_file_write_named(&arena, &flags.ops, named, false, &summary, why)
               : run_operation(&arena, &flags, &summary, why);
     if (err || !summary) return err;
     if (!flags.is_scheduled) {

@@ -122,6 +122,7 @@ void operation_follow_show(operation_follower_t *f, const Operations__OperationS
     const Operations__OperationStep *was = operation_running_step(f->op);
     clear_bar(f);
     show_volumes(f, status);
+    if (f->show) f->show(f, status);
     if (!f->is_quiet && !is_empty(status->waitingfor) &&
         !streq(status->waitingfor, or_empty(old->waitingfor)))
         printf("Waiting for %s.\n", status->waitingfor);
@@ -181,7 +182,8 @@ static err_t follow(operation_follower_t *f, why_t *why) {
             return why_set(why, ERR_TIMEOUT, "no controller has begun %s, which %s", name,
                            err ? "may still run" : "is deleted");
         }
-        if (clock_monotonic_ms() > reached_ms + (is_interrupted ? CANCEL_MS : UNREACHABLE_MS))
+        if (clock_monotonic_ms() >
+            reached_ms + (is_interrupted ? CANCEL_MS : UNREACHABLE_MS + f->pause_ms))
             return why_wrap(why, ERR_UNAVAILABLE, "%s goes on, but cannot be followed", name);
         if (operation_follow_is_over(f, &err, why)) return err;
         poll_ms = is_new ? POLL_MIN_MS : poll_ms < POLL_MAX_MS ? poll_ms + POLL_MIN_MS : poll_ms;

@@ -6,13 +6,16 @@
 #include "cli/troupe/admin/admin_api.h"
 #include <stdatomic.h>
 
-typedef struct {
+typedef struct operation_follower {
     arena_t *arena;
     client_t *client;
     const kind_t *kind;
     operation_t *op;         // as last seen, in the arena
     bool is_quiet;           // only failures are printed
     int64_t start_within_ms; // a controller must take it up within this time
+    int64_t pause_ms;        // the operation itself may keep the API away for so long
+    // Prints the lines of one kind, while `op` still has the status before. It may be NULL.
+    void (*show)(const struct operation_follower *f, const Operations__OperationStatus *next);
     bool has_bar;
 } operation_follower_t;
 

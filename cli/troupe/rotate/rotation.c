@@ -5,6 +5,7 @@
 enum { POLL_MS = 50 };
 
 err_t rotation_judge(rotation_t *r, err_t err, why_t *why) {
+    rotation_lock_renew(r);
     if (!err) r->waits_since_ms = 0;
     if (err != ERR_CONFLICT && !err_is_retryable(err)) return err;
     if (!r->waits_since_ms) r->waits_since_ms = clock_monotonic_ms();

@@ -8,6 +8,7 @@
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "actors/kubelet/runtime/registry.h"
 #include "actors/kubelet/steps/volume/volume_action.h"
+#include "actors/kubelet/upgrade/upgrade_state.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/image_import.h"
 #include "cli/troupe/check/former_k3s.h"
@@ -16,11 +17,10 @@
 #include "cli/troupe/setup/k3s_volumes.h"
 #include "cli/troupe/steps/old_steps.h"
 #include "cli/troupe/steps/upgrade_call.h"
-#include "cli/troupe/upgrade/file_sum.h"
 #include "cli/troupe/upgrade/upgrade_check.h"
 #include "cli/troupe/upgrade/upgrade_health.h"
-#include "cli/troupe/upgrade/upgrade_plan.h"
 #include "cli/troupe/upgrade/upgrade_trial.h"
+#include "cli/troupe/upgrade/version_file.h"
 #include "runtime/base/fs.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/linux/program.h"
@@ -39,6 +39,16 @@ typedef struct {
     text_t out;
 } machine_step_t;
 
+// A reboot often gives the process the same id again, so its start time follows.
+static const char *parent_identity(arena_t *arena) {
+    enum { FIELDS_TO_START_TIME = 20 }; // after the name, which may have spaces
+    char stat[1024];
+    (void)fs_read_start(arena_printf(arena, "/proc/%d/stat", (int)getppid()), stat, sizeof stat);
+    const char *at = strrchr(stat, ')');
+    for (int i = 0; at && i < FIELDS_TO_START_TIME; i++) at = strchr(at + 1, ' ');
+    return arena_printf(arena, "%d.%lld", (int)getppid(), at ? strtoll(at, NULL, 10) : 0);
+}
+
 static err_t step_state(machine_step_t *s, why_t *why) {
     const upgrade_state_t state = {
         .running = versions_own(),
@@ -46,7 +56,7 @@ static err_t step_state(machine_step_t *s, why_t *why) {
         .trial = upgrade_trial_is_open(&s->vars) ? "yes" : "",
         .failure = upgrade_trial_failure(s->arena, &s->vars),
         .untested = *s->untested ? s->untested : upgrade_health_missing(s->arena, &s->vars),
-        .process = arena_printf(s->arena, "%d", (int)getppid())};
+        .process = parent_identity(s->arena)};
     upgrade_state_print(&state, &s->out);
     return ERR_OK;
 }
@@ -89,7 +99,7 @@ static err_t step_receive(machine_step_t *s, why_t *why) {
     CLEANUP(text_done) text_t content = TEXT_HEAP;
     err_t err = fs_read_fd(STDIN_FILENO, "the file", FILE_BYTES_MAX, &content, why);
     if (err) return err;
-    if (!streq(file_sum(s->arena, (bytes_t){(const uint8_t *)content.at, content.len}),
+    if (!streq(version_file_sum(s->arena, (bytes_t){(const uint8_t *)content.at, content.len}),
                s->arguments[1]))
         return why_set(why, ERR_CORRUPT, "the file has arrived with another checksum");
     err = upgrade_health_check_room(s->arena, &s->vars, (int64_t)content.len, why);

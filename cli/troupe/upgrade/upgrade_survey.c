@@ -1,6 +1,8 @@
 #include "cli/troupe/upgrade/upgrade_survey.h"
 #include "cli/troupe/steps/upgrade_call.h"
 #include "cli/troupe/view/status_query.h"
+#include "runtime/api/helpers/machines.h"
+#include "runtime/api/message/msg.h"
 
 #define RELEASE_MARK "+troupe-"
 #define STEPS_SINCE  "0.3.0"
@@ -64,50 +66,54 @@ static const char *release_of(arena_t *arena, const char *version) {
     return arena_strndup(arena, at, len && at[len - 1] == '.' ? len - 1 : len);
 }
 
-static upgrade_machine_t machine_of(const store_ops_t *o, arena_t *arena, const Core__Node *node) {
+static void examine(const store_ops_t *o, arena_t *arena, const Core__Node *node,
+                    Operations__UpgradeMachine *m) {
     const Core__NodeSystemInfo *info = node->status ? node->status->nodeinfo : NULL;
-    upgrade_machine_t m = {.name = node->metadata->name,
-                           .arch = or_empty(info ? info->architecture : NULL),
-                           .release = release_of(arena, info ? info->kubeletversion : NULL),
-                           .problem = why_not_ready(arena, node)};
+    upgrade_state_t state;
     why_t why;
-    if (m.problem || strverscmp(m.release, STEPS_SINCE) < 0) return m;
-    err_t err = upgrade_survey_state(&o->vars, arena, m.name, &m.state, &why);
-    if (err && err != ERR_UNSUPPORTED) m.problem = arena_strdup(arena, why.text);
-    return m;
+    m->architecture = info ? info->architecture : NULL;
+    m->release = release_of(arena, info ? info->kubeletversion : NULL);
+    m->problem = why_not_ready(arena, node);
+    if (m->problem || strverscmp(m->release, STEPS_SINCE) < 0) return;
+    const err_t err = upgrade_survey_state(&o->vars, arena, m->name, &state, &why);
+    if (err && err != ERR_UNSUPPORTED) m->problem = problem_escape(arena, why.text);
+    m->running = state.running;
+    m->installed = state.installed;
 }
 
-static upgrade_machine_t *find_or_add(upgrade_machine_t *all, size_t *len, upgrade_machine_t m) {
-    for (size_t i = 0; i < *len; i++)
-        if (streq(all[i].name, m.name)) return &all[i];
-    m.release = "";
-    all[*len] = m;
-    return &all[(*len)++];
+// A new one is a worker with that problem.
+static Operations__UpgradeMachine *find_or_add(arena_t *arena, Operations__StepResult *r,
+                                               const char *name, const char *problem) {
+    for (size_t i = 0; i < r->n_machines; i++)
+        if (streq(r->machines[i]->name, name)) return r->machines[i];
+    Operations__UpgradeMachine *m = msg_new(arena, &operations__upgrade_machine__descriptor);
+    m->name = name;
+    m->role = MACHINE_ROLE_WORKER;
+    m->problem = problem;
+    return r->machines[r->n_machines++] = m;
 }
 
-err_t upgrade_survey(const store_ops_t *o, arena_t *arena, upgrade_machine_t **ret_machines,
-                     size_t *ret_len, why_t *why) {
+err_t upgrade_survey(const store_ops_t *o, arena_t *arena, Operations__StepResult *result,
+                     why_t *why) {
     cluster_status_t status;
-    err_t err = read_status(o, arena, &status, why);
+    const err_t err = read_status(o, arena, &status, why);
     if (err) return err;
-    size_t len = 0, max = status.nodes_len + status.store->n_peers + status.machines_len;
-    upgrade_machine_t *all = ARENA_ARRAY(arena, upgrade_machine_t, max + 1);
-    for (; len < status.nodes_len; len++)
-        all[len] = machine_of(o, arena, (const Core__Node *)status.nodes[len]);
+    const size_t max = status.nodes_len + status.store->n_peers + status.machines_len;
+    result->machines = ARENA_ARRAY(arena, Operations__UpgradeMachine *, max + 1);
+    result->n_machines = 0;
+    for (size_t i = 0; i < status.nodes_len; i++) {
+        const Core__Node *node = (const Core__Node *)status.nodes[i];
+        examine(o, arena, node, find_or_add(arena, result, node->metadata->name, NULL));
+    }
     for (size_t i = 0; i < status.store->n_peers; i++) {
         const Store__PeerStatus *member = status.store->peers[i];
-        upgrade_machine_t *m = find_or_add(all, &len, (upgrade_machine_t){.name = member->member});
-        m->is_witness = streq(member->role, "witness");
-        m->is_master = !m->is_witness;
+        find_or_add(arena, result, member->member, NULL)->role =
+            streq(member->role, "witness") ? MACHINE_ROLE_WITNESS : MACHINE_ROLE_MASTER;
     }
     for (size_t i = 0; i < status.machines_len; i++) {
         const Machines__Machine *m = (const Machines__Machine *)status.machines[i];
-        if (streq(or_empty(m->spec->role), "worker"))
-            (void)find_or_add(all, &len,
-                              (upgrade_machine_t){.name = m->metadata->name,
-                                                  .problem = "it has no node"});
+        if (streq(or_empty(m->spec->role), MACHINE_ROLE_WORKER))
+            (void)find_or_add(arena, result, m->metadata->name, "it has no node");
     }
-    *ret_machines = all;
-    *ret_len = len;
     return ERR_OK;
 }

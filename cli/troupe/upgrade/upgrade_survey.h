@@ -1,11 +1,13 @@
 // upgrade_survey - asks the cluster which machines it has, and whether they are healthy.
 #pragma once
+#include "actors/kubelet/upgrade/upgrade_state.h"
 #include "cli/troupe/admin/store_ops.h"
-#include "cli/troupe/upgrade/upgrade_plan.h"
+#include "troupe/operations.pb-c.h"
 
-// Returns all nodes, members of the store and workers. It fails if no master may be stopped now.
-err_t upgrade_survey(const store_ops_t *o, arena_t *arena, upgrade_machine_t **ret_machines,
-                     size_t *ret_len, why_t *why) MUST_USE;
+// Sets `machines` to all nodes, members of the store and workers. It fails if no master may be
+// stopped now.
+err_t upgrade_survey(const store_ops_t *o, arena_t *arena, Operations__StepResult *result,
+                     why_t *why) MUST_USE;
 err_t upgrade_survey_state(const topology_vars_t *vars, arena_t *arena, const char *node,
                            upgrade_state_t *ret_state, why_t *why) MUST_USE;
 // ERR_OK: all masters are sound and serve, and the node is Ready.

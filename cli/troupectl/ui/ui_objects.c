@@ -25,7 +25,8 @@ static void watch_all(actor_t *me) {
                                           &persistentvolume_kind,
                                           &persistentvolumeclaim_kind,
                                           &backup_kind,
-                                          &volumemove_kind};
+                                          &volumemove_kind,
+                                          &upgrade_kind};
     ui_objects_t *o = objects_of(me);
     for (size_t i = 0; i < LENGTH_OF(kinds); i++) {
         informer_spec_t spec = {.kind = kinds[i], .tag = module_tag(MODULE_OBJECTS, i + 1)};

@@ -29,11 +29,9 @@ bare_spoil "$WORK/files" crashing "$BARE_CRASHES"
 bare_spoil "$WORK/files" hanging 'printf "#!/bin/sh\n[ \$1 = upgrade-step ] || exec sleep 1000; echo ok" > bin/troupe'
 bare_spoil "$WORK/files" podless 'printf "#!/bin/sh\nexit 1" > cni/bridge'
 bare_spoil "$WORK/files" doorless 'printf "#!/bin/sh\nexit 1" > tools/haproxy'
-for name in second third fourth; do bare_rename "$WORK/files" $name; done
+for name in second applied third fourth; do bare_rename "$WORK/files" $name; done
 
-# The name of the folder from which the parent process runs, and that of the installed one.
-version_on() { bare "$1" sh -c 'readlink /proc/$(cat /run/troupe/troupe.pid 2> /dev/null)/exe | cut -d / -f 4; readlink /opt/troupe/current' | uniq; }
-all_have() { [ "$(for h in "${HOSTS[@]}"; do version_on "$h"; done | uniq)" = "$1" ]; } # NAME
+all_have() { [ "$(for h in "${HOSTS[@]}"; do bare_version "$h"; done | uniq)" = "$1" ]; } # NAME
 containers() { ctl get pods -o jsonpath='{range .items[*]}{.status.containerStatuses[0].containerID} {.status.containerStatuses[0].restartCount}{"\n"}{end}'; }
 # Waits for as long as the command runs: sending the files and the backup take no fixed time.
 await_during() { # PID CONDITION…
@@ -97,9 +95,10 @@ check "all machines have the first version" all_have "$FIRST"
 # ---- a good version -----------------------------------------------------------------------------------------------------
 await 60 t m1 upgrade --check
 install -D /dev/null "$WORK/m1/root/etc/troupe/manifests/old.yaml"
+check_text "a check names what the release notes warn of" 'old.yaml has no object' "$(t m1 upgrade --check /files/second)"
 said=$(t m1 upgrade /files/second)
 rm -r "$WORK/m1/root/etc/troupe/manifests"
-check_text "it names what the release notes warn of" 'old.yaml has no object' "$said"
+check_text "so does the upgrade" 'old.yaml has no object' "$said"
 check_text "the masters go first" "^${HOSTS[*]} All\$" "$(sed -n 's/: runs .*//p; s/^All machines run.*/All/p' <<< "$said" | xargs)"
 check_text "after a backup" '^/var/lib/troupe/backups/before-.*-second.backup: .*verified$' "$said"
 check "all machines have the new version" all_have "$RELEASE-second"
@@ -108,7 +107,26 @@ check "HAProxy is that of the new version" bare w1 sh -c 'for p in $(pidof hapro
 check "no container was restarted" test "$before" = "$(containers)"
 check_text "no request has failed" '^[1-9][0-9]* requests, 0 failed$' "$(cat "$WORK"/*/counts | awk '{all += $1; failed += $2} END {print all " requests, " failed " failed"}')"
 check_text "the folders of failed versions are gone" "^$FIRST $RELEASE-second\$" "$(cd "$WORK/m1/root/opt/troupe" && echo "$RELEASE"-*)"
+
+# ---- the object ---------------------------------------------------------------------------------------------------------
+apply_upgrade() { # NAME FILE [FILE-OF-THE-CHECKSUM]
+    ctl apply -f - > /dev/null <<< "{apiVersion: troupe.io/v1, kind: Upgrade, metadata: {name: $1}, spec: {node: m1, files: [
+        {path: /files/$2, sha256: '$(sha256sum < "$WORK/files/${3:-$2}" | cut -d ' ' -f 1)'}]}}"
+}
+field_of() { ctl get "upgrade.troupe.io/$1" -o "jsonpath={$2}"; } # NAME PATH
+apply_upgrade forged third second
+check "an Upgrade fails if its file has another checksum" ctl wait --for=condition=Failed upgrade.troupe.io/forged --timeout=60s
+check_text "and says so" '^nothing was changed: /files/third has another checksum' "$(field_of forged .status.message)"
+apply_upgrade again second
+check "one that has nothing to do is complete" ctl wait --for=condition=Complete upgrade.troupe.io/again --timeout=90s
 [ -z "$QUICK" ] || exit 0
+apply_upgrade applied applied
+is_restarting() { [ "$(field_of "$1" .status.phase)" = Restarting ]; }
+await 120 is_restarting applied
+check_text "a rotation waits for an Upgrade" '^Waiting for upgrade.troupe.io/applied. All Secrets' "$(t m3 rotate secrets --timeout 120 | xargs)"
+check "which kubectl has started" ctl wait --for=condition=Complete upgrade.troupe.io/applied --timeout=0
+check "all machines have its version" all_have "$RELEASE-applied"
+
 t w2 down > /dev/null
 ctl delete node w2 > /dev/null
 check_text "a worker that is away is named" '^w2 was left out' "$(t m2 upgrade /files/third)"
@@ -119,24 +137,34 @@ check "an upgrade keeps the folder from which shims run" test -x "$WORK/w1/root/
 
 # ---- a power cut at each step -------------------------------------------------------------------------------------------
 kill "${JOBS[@]}"; JOBS=()
-cut_when() { # HOST WHEN CONDITION…
-    t m1 upgrade /files/fourth > "$WORK/upgrade.out" &
-    local command=$!
-    await_during $command "${@:3}"
+cut_power() { # HOST WHEN
     power_cut "$1"; host_power_on "$1"; bare_enter "$1"
     check "$1 starts after a power cut $2" t "$1" up -d
-    wait $command
-    await 90 all_run; await 60 t m1 upgrade --check
 }
-runs_fourth() { version_on "$1" | grep -q fourth; }
-cut_when w1 "while it unpacks" test -e "$WORK/w1/root/opt/troupe/$RELEASE-fourth/lib"
-check "no machine was changed" all_have "$RELEASE-third"
-cut_when m1 "during the backup" grep -q 'making a backup' "$WORK/upgrade.out"
-check "no machine was changed" all_have "$RELEASE-third"
-cut_when m2 "during its trial" runs_fourth m2
-check_text "the command says so" 'stopped after 1 of 5 machines. m2: it runs its old version again' "$(< "$WORK/upgrade.out")"
-cut_when m1 "while it watches the trial of another machine" runs_fourth m2
-check "the command is typed again" t m1 upgrade /files/fourth
+runs_fourth() { bare_version "$1" | grep -q fourth; }
+last_upgrade() { CTL_HOST=m3 ctl get upgrades.troupe.io -l troupe.io/created-by -o "jsonpath={.items[-1:]$1}"; } # PATH
+has_ended_as() { last_upgrade .status.phase | grep -x "$1"; }
+t m1 upgrade /files/fourth > "$WORK/upgrade.out" &
+command=$!
+await_during $command test -e "$WORK/w1/root/opt/troupe/$RELEASE-fourth/lib"
+cut_power w1 "while it unpacks"
+await_during $command grep -q 'making a backup' "$WORK/upgrade.out"
+cut_power m1 "during the backup"
+wait $command
+await 240 runs_fourth m2
+cut_power m2 "during its trial"
+check "the upgrade has gone on without its command until then" until_true 120 has_ended_as Failed
+check_text "and says why it has stopped" 'stopped after 1 of 5 machines. m2: it runs its old version again' "$(last_upgrade .status.message)"
+await 90 all_run; await 60 t m1 upgrade --check
+
+t m1 upgrade /files/fourth > "$WORK/upgrade.out" &
+command=$!
+await_during $command runs_fourth m2
+bare m1 sh -c 'kill -HUP $(ps | awk "/troupe [u]pgrade .files/ {print \$1}")'
+wait $command
+await 240 runs_fourth m3
+cut_power m1 "while it watches the trial of another machine"
+check "the upgrade outlasts a hangup, and the loss of its master" until_true 400 has_ended_as Succeeded
 power_cut w2; host_power_on w2; bare_enter w2
 check "a machine starts after a power cut at the end" t w2 up -d
 check "all machines have the new version" all_have "$RELEASE-fourth"

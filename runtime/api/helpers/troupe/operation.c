@@ -8,6 +8,10 @@ static_assert(offsetof(operation_t, status) == offsetof(Operations__Backup, stat
 static_assert(offsetof(Operations__BackupSpec, cancel) ==
                   offsetof(Operations__VolumeMoveSpec, cancel),
               "the specs begin alike");
+static_assert(offsetof(operation_t, status) == offsetof(Operations__Upgrade, status) &&
+                  offsetof(Operations__BackupSpec, cancel) ==
+                      offsetof(Operations__UpgradeSpec, cancel),
+              "so does Upgrade");
 
 const Operations__OperationStatus *operation_status(const operation_t *op) {
     static const Operations__OperationStatus none = {.base.descriptor =

@@ -1,4 +1,4 @@
-// operations - Backup and VolumeMove: long work that a controller carries out.
+// operations - the kinds of troupe.io: long work that a controller carries out.
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/helpers/troupe/run_once.h"
 #include "runtime/api/kinds/kind.h"
@@ -87,10 +87,31 @@ static void volumemove_validate(const ProtobufCMessage *obj, const ProtobufCMess
     check_name(e, "node", spec->node, true);
 }
 
+static void upgrade_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
+                             field_errors_t *e) {
+    enum { SHA256_DIGITS = 64 };
+    const Operations__UpgradeSpec *spec = ((const Operations__Upgrade *)obj)->spec;
+    const path_t *files = PATH(PATH(ROOT, "spec"), "files");
+    check_operation((const operation_t *)obj, (const operation_t *)old, e);
+    check_name(e, "node", spec->node, false);
+    if (!spec->n_files) tell_required(e, files, "");
+    for (size_t i = 0; i < spec->n_files; i++) {
+        const char *path = or_empty(spec->files[i]->path), *sum = or_empty(spec->files[i]->sha256);
+        if (*path != '/')
+            tell_invalid(e, PATH(PATH_AT(files, i), "path"), path, "must be an absolute path");
+        if (strlen(sum) != SHA256_DIGITS || sum[strspn(sum, "0123456789abcdef")])
+            tell_invalid(e, PATH(PATH_AT(files, i), "sha256"), sum,
+                         "must be 64 hexadecimal digits in lower case");
+    }
+    if (spec->has_timeoutseconds && spec->timeoutseconds < UPGRADE_TIMEOUT_MIN_S)
+        tell_invalid_int(e, PATH(PATH(ROOT, "spec"), "timeoutSeconds"), spec->timeoutseconds,
+                         "must be at least 10");
+}
+
 // ---- columns ------------------------------------------------------------------------------------
 CELL(phase_cell, operation_t) { return operation_phase(o); }
 CELL(state_cell, operation_t) { return operation_state(a, o); }
-CELL(backup_node, Operations__Backup) { return or_none(o->status ? o->status->node : NULL); }
+CELL(master_cell, operation_t) { return or_none(o->status ? o->status->node : NULL); }
 CELL(move_node, Operations__VolumeMove) { return o->spec ? o->spec->node : NULL; }
 CELL(move_claim, Operations__VolumeMove) {
     if (!o->spec) return NULL;
@@ -103,13 +124,18 @@ CELL(move_claim, Operations__VolumeMove) {
 
 static const column_t backup_columns[] = {
     COLUMN_NAME,
-    {"Node", "The master that writes the file.", 0, backup_node},
+    {"Node", "The master that writes the file.", 0, master_cell},
     OPERATION_COLUMNS,
 };
 static const column_t volumemove_columns[] = {
     COLUMN_NAME,
     {"Claim", "The claim that moves.", 0, move_claim},
     {"Node", "The node that gets it.", 0, move_node},
+    OPERATION_COLUMNS,
+};
+static const column_t upgrade_columns[] = {
+    COLUMN_NAME,
+    {"Node", "The master that has the files.", 0, master_cell},
     OPERATION_COLUMNS,
 };
 
@@ -144,4 +170,17 @@ const kind_t volumemove_kind = {
     .columns = volumemove_columns,
     .validate = volumemove_validate,
     .validate_status = volumemove_validate,
+};
+
+const kind_t upgrade_kind = {
+    OPERATION_KIND,
+    .name = "Upgrade",
+    .plural = "upgrades",
+    .singular = "upgrade",
+    .type = &operations__upgrade__descriptor,
+    .list_type = &operations__upgrade_list__descriptor,
+    .storage_prefix = OPERATION_GROUP "/upgrades",
+    .columns = upgrade_columns,
+    .validate = upgrade_validate,
+    .validate_status = upgrade_validate,
 };

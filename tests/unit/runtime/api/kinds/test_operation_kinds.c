@@ -1,4 +1,4 @@
-// The validation of Backup and VolumeMove.
+// The validation of the kinds of troupe.io.
 #include "support/leaks.h"
 #include "support/valid.h"
 
@@ -22,6 +22,22 @@ Test(operation_kinds, a_scheduled_backup_names_its_master)
         {NULL, ""}, {"{\"spec\":{\"scheduled\":true}}", "spec.node: Required value"}};
     valid_check_create("{apiVersion: troupe.io/v1, kind: Backup, metadata: {name: b}}", rows,
                        LENGTH_OF(rows));
+    ASSERT_NO_LEAKS();
+}
+
+Test(operation_kinds, an_upgrade_names_files_with_their_checksums)
+{
+#define SUM "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
+    static const valid_row_t rows[] = {
+        {NULL, ""},
+        {"{\"spec\":null}", "spec.files: Required value"},
+        {"{\"spec\":{\"files\":[{\"path\":\"f\",\"sha256\":\"0\"}],\"timeoutSeconds\":0}}",
+         "spec.files[0].path: Invalid value: \"f\": must be an absolute path\n"
+         "spec.files[0].sha256: Invalid value: \"0\": must be 64 hexadecimal digits in lower case\n"
+         "spec.timeoutSeconds: Invalid value: 0: must be at least 10"}};
+    valid_check_create("{apiVersion: troupe.io/v1, kind: Upgrade, metadata: {name: u}, spec: "
+                       "{files: [{path: /f, sha256: " SUM "}]}}",
+                       rows, LENGTH_OF(rows));
     ASSERT_NO_LEAKS();
 }
 
