@@ -188,6 +188,25 @@ Test(machines_sim, a_witness_votes_only_after_it_has_connected)
     ASSERT_NO_LEAKS();
 }
 
+Test(machines_sim, the_copy_of_a_master_is_added_only_after_it_has_connected)
+{
+    api_rig_t *rig = rig_new_on_real_store(4);
+    machine_member_t m2 = {0};
+    spawn(rig, "control", &controllers_actor, "m1", NULL);
+    rig_create(rig, MACHINE("n1", "worker", KEY_3, "10.0.0.3"));
+    cr_expect_str_neq(rig_field(rig, "metadata.annotations.troupe.io/original-uid"), "");
+    rig_create(rig, "{apiVersion: cluster.troupe.io/v1, kind: Machine, metadata: {name: m2, "
+                    "annotations: {troupe.io/original-uid: other}}, spec: {role: master, "
+                    "publicKey: '" KEY_2 "', address: 10.0.0.2}}");
+    rig_run(rig, 10 * 1000);
+    cr_expect_str_eq(members(rig), "m1 voter");
+    start_member(rig, &m2, "m2", NULL);
+    await(rig, "m2", "Voter");
+    rig_destroy(&rig);
+    member_done(&m2);
+    ASSERT_NO_LEAKS();
+}
+
 Test(machines_sim, a_machine_without_the_label_for_backup_tools_gets_it)
 {
     static const char label[] = "metadata.labels.velero.io/exclude-from-backup";

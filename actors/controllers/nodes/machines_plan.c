@@ -1,4 +1,5 @@
 #include "actors/controllers/nodes/machines_plan.h"
+#include "runtime/api/helpers/troupe/run_once.h"
 
 enum { HEARD_MS = 1000 }; // a member that was heard within this time is reachable
 
@@ -27,10 +28,15 @@ static bool has_caught_up(const Store__PeerStatus *learner) {
            learner->last_heard_ms >= 0 && learner->last_heard_ms <= HEARD_MS;
 }
 
-// A witness votes as soon as it is added, so an absent one would count as a lost member.
-static bool is_absent_witness(const machines_view_t *v) {
-    return streq(machine_role(v->machine), MACHINE_ROLE_WITNESS) &&
-           v->members->candidate_lacks_link;
+static bool is_witness(const Machines__Machine *m) {
+    return streq(machine_role(m), MACHINE_ROLE_WITNESS);
+}
+
+// A witness votes as soon as it is added, so an absent one would count as a lost member. The copy
+// of a Machine may stand for a master of another cluster.
+static bool awaits_link(const machines_view_t *v) {
+    return v->members->candidate_lacks_link &&
+           (is_witness(v->machine) || run_once_is_copy(&v->machine->base));
 }
 
 // ---- the condition ------------------------------------------------------------------------------
@@ -41,8 +47,11 @@ static void describe(const machines_view_t *v, const Store__PeerStatus *member,
     plan->message = plan->is_member && !is_deleted(v->machine) ? "" : or_empty(v->refusal);
     if (!member) {
         plan->reason = "NotMember";
-        if (!is_deleted(v->machine) && is_absent_witness(v))
-            plan->message = "The witness has not connected to the leader of the store";
+        if (!is_deleted(v->machine) && awaits_link(v))
+            plan->message = is_witness(v->machine)
+                                ? "The witness has not connected to the leader of the store"
+                                : "The object is a copy, and its master has not connected. If that "
+                                  "one belongs to another cluster, delete the object";
     } else if (is_learner(member)) {
         plan->reason = "CatchingUp";
         if (!v->refusal)
@@ -56,7 +65,7 @@ static void describe(const machines_view_t *v, const Store__PeerStatus *member,
 // ---- steps --------------------------------------------------------------------------------------
 static void plan_member(const machines_view_t *v, const Store__PeerStatus *member,
                         machines_plan_t *plan) {
-    if (!member && is_absent_witness(v))
+    if (!member && awaits_link(v))
         plan->again_ms = MACHINES_LEARNER_MS;
     else if (!member)
         plan->step = MACHINES_ADD;

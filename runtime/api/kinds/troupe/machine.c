@@ -16,7 +16,7 @@ static void machine_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     Machines__Machine *m = (Machines__Machine *)obj;
     plain_prepare_create(arena, obj);
     m->status = NULL;
-    run_once_exclude_from_backup(arena, obj);
+    run_once_stamp(arena, obj, NULL);
     if (machine_role_stores(machine_role(m))) add_finalizer(arena, obj, MACHINE_FINALIZER_MEMBER);
     if (machine_role_is_node(machine_role(m))) add_finalizer(arena, obj, MACHINE_FINALIZER_NODE);
 }
