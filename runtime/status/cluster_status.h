@@ -43,6 +43,8 @@ typedef struct {
     const char *timeouts;       // the cluster's setting in words
     const char *backup;         // this master's last backup in words; NULL: it makes none
     const char *backup_place;   // volume_coverage_place of this master's backupLocation
+    const char *reader;         // the master whose own reports are in `own`
+    const char *command;        // describes a command that runs detached on that master
     bool is_importing;          // `troupe import --finish` is still due
     bool backup_lacks_copies;   // the last backup has failed only because copies of volumes have
     problems_t own;             // what the reader has found: sources that it cannot read, and files

@@ -7,6 +7,14 @@ static bool is_true(const Core__NodeCondition *c) {
     return c && streq(or_empty(c->status), "True");
 }
 
+// A condition follows a report of its master only after some seconds.
+static bool is_read_directly(const cluster_status_t *s, const char *node,
+                             const problem_row_t *row) {
+    return streq(node, or_empty(s->reader)) && (row == &problem_rows[PROBLEM_BACKUP_FAILED] ||
+                                                row == &problem_rows[PROBLEM_MANIFESTS_FAILED] ||
+                                                row == &problem_rows[PROBLEM_ADDRESS_AWAITED]);
+}
+
 // The type of such a condition is the id of its problem. A node of a later release may have ids
 // that the table lacks.
 static void add_finding(const cluster_status_t *s, const Core__Node *node,
@@ -14,7 +22,7 @@ static void add_finding(const cluster_status_t *s, const Core__Node *node,
                         problems_t *out) {
     const char *name = node->metadata->name, *id = or_empty(c->type);
     const problem_row_t *row = problem_row_find(id);
-    if (problems_find(&s->own, id, name)) return;
+    if (problems_find(&s->own, id, name) || is_read_directly(s, name, row)) return;
     if (row == &problem_rows[PROBLEM_UNCLAIMED_VOLUMES] &&
         strstr(or_empty(c->message), ".partial") && operations_status_moves_to(s->operations, name))
         return;

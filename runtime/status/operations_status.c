@@ -1,14 +1,41 @@
 #include "runtime/status/operations_status.h"
 #include "runtime/problems/problem_table.h"
 
+// A master and its volumes report a failed backup, also one that has no object.
+static void add_failure(const operation_t *op, ProtobufCMessage *const *objects, size_t len,
+                        problems_t *out) {
+    const Operations__OperationStatus *status = op->status;
+    if (!status->n_problems || op->base.descriptor == backup_kind.type) return;
+    for (size_t i = 0; i < len; i++)
+        if (operation_supersedes((const operation_t *)objects[i], op)) return;
+    for (size_t i = 0; i < status->n_problems; i++) {
+        const Operations__OperationProblem *p = status->problems[i];
+        const bool is_error = streq(or_empty(p->severity), problem_severity_name(PROBLEM_ERROR));
+        problems_add(out,
+                     (problem_t){.id = or_empty(p->id),
+                                 .severity = is_error ? PROBLEM_ERROR : PROBLEM_WARNING,
+                                 .subject = or_empty(p->subject),
+                                 .name = or_empty(p->name),
+                                 .message = or_empty(p->message),
+                                 .next_step = arena_printf(
+                                     out->arena, "%s (To dismiss this report: troupectl delete %s)",
+                                     or_empty(p->nextstep), operation_name(out->arena, op))});
+    }
+}
+
 void operations_status_add(open_operations_t *open, arena_t *arena,
                            ProtobufCMessage *const *objects, size_t len) {
     const operation_t **at = ARENA_ARRAY(arena, const operation_t *, open->len + len + 1);
     for (size_t i = 0; i < open->len; i++) at[i] = open->at[i];
     open->at = at;
-    for (size_t i = 0; i < len; i++)
-        if (!operation_has_ended((const operation_t *)objects[i]))
-            at[open->len++] = (const operation_t *)objects[i];
+    open->failures.arena = arena;
+    for (size_t i = 0; i < len; i++) {
+        const operation_t *op = (const operation_t *)objects[i];
+        if (operation_has_ended(op))
+            add_failure(op, objects, len, &open->failures);
+        else
+            at[open->len++] = op;
+    }
 }
 
 const char *operations_status_describe(arena_t *arena, const operation_t *op) {
@@ -19,6 +46,7 @@ const char *operations_status_describe(arena_t *arena, const operation_t *op) {
 
 // A wait for another operation or backup ends by itself.
 void operations_status_find_problems(open_operations_t open, problems_t *out) {
+    problems_add_all(out, &open.failures);
     for (size_t i = 0; i < open.len; i++) {
         const char *what = or_empty(operation_status(open.at[i])->waitingfor);
         if (*what && !strstr(what, "." OPERATION_GROUP "/") && !has_prefix(what, "the backup of "))

@@ -1,4 +1,4 @@
-// operations_status - describes the backups and moves that have not ended. Pure.
+// operations_status - describes the operations that run, and those that have failed. Pure.
 #pragma once
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/problems/problem.h"
@@ -6,14 +6,16 @@
 typedef struct {
     const operation_t **at;
     size_t len;
+    problems_t failures; // those of ended operations
 } open_operations_t;
 
-// Adds those of the objects that have not ended.
+// Adds those of the objects that have not ended, and the failures that still stand. Pass all
+// objects of a kind together.
 void operations_status_add(open_operations_t *open, arena_t *arena,
                            ProtobufCMessage *const *objects, size_t len);
 // Returns "NAME: PHASE, STEP".
 const char *operations_status_describe(arena_t *arena, const operation_t *op);
-// Appends those that wait for something that may need a person.
+// Appends the failures, and the operations that wait for something that may need a person.
 void operations_status_find_problems(open_operations_t open, problems_t *out);
 // These return true if a VolumeMove works on that PersistentVolume; if one goes to that node.
 bool operations_status_moves(open_operations_t open, const char *volume);

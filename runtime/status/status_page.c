@@ -99,6 +99,7 @@ void status_page_print(const cluster_status_t *s, const problems_t *problems, te
     add_line(arena, "volumes:",
              volume_coverage_describe(arena, s->volumes, s->backup_place, s->now_wall_ms), out);
     add_line(arena, "copies:", s->copies.summary, out);
+    add_line(arena, "running:", s->command, out);
     for (size_t i = 0; i < s->operations.len; i++)
         add_line(arena, "running:", operations_status_describe(arena, s->operations.at[i]), out);
     if (status_versions(arena, s, &versions)) text_addf(out, "\n%s", text_str(&versions));

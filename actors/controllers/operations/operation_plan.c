@@ -207,12 +207,15 @@ operation_decision_t operation_decide(const operation_view_t *v) {
 }
 
 // ---- old ones -----------------------------------------------------------------------------------
-static bool is_later(const operation_t *a, const operation_t *b) {
-    const int64_t a_ms = time_wall_ms(a->status->completiontime);
-    const int64_t b_ms = time_wall_ms(b->status->completiontime);
-    return a_ms != b_ms ? a_ms > b_ms
-                        : strtoll(a->metadata->resourceversion, NULL, 0) >
-                              strtoll(b->metadata->resourceversion, NULL, 0);
+// Without it, `troupe status` would report that failure again.
+static bool is_last_after_failure(const operation_t *op, object_list_t operations) {
+    bool follows_failure = false;
+    for (size_t i = 0; i < operations.len; i++) {
+        const operation_t *other = (const operation_t *)operations.at[i];
+        if (operation_supersedes(other, op)) return false;
+        follows_failure |= operation_status(other)->n_problems && operation_supersedes(op, other);
+    }
+    return follows_failure;
 }
 
 bool operation_is_outdated(const operation_t *op, object_list_t operations) {
@@ -224,7 +227,7 @@ bool operation_is_outdated(const operation_t *op, object_list_t operations) {
         later += other->base.descriptor == op->base.descriptor && operation_has_ended(other) &&
                  streq(or_empty(object_label(&other->base, OPERATION_CREATOR)), creator) &&
                  streq(or_empty(other->status->phase), or_empty(op->status->phase)) &&
-                 is_later(other, op);
+                 operation_is_later(other, op);
     }
-    return later >= ENDED_KEPT;
+    return later >= ENDED_KEPT && !is_last_after_failure(op, operations);
 }

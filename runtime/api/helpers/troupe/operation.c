@@ -26,6 +26,36 @@ bool operation_is_cancelled(const operation_t *op) {
            (op->spec && ((const Operations__BackupSpec *)op->spec)->cancel);
 }
 
+bool operation_is_later(const operation_t *a, const operation_t *b) {
+    const int64_t a_ms = time_wall_ms(a->status->completiontime);
+    const int64_t b_ms = time_wall_ms(b->status->completiontime);
+    return a_ms != b_ms ? a_ms > b_ms
+                        : strtoll(or_empty(a->metadata->resourceversion), NULL, 0) >
+                              strtoll(or_empty(b->metadata->resourceversion), NULL, 0);
+}
+
+static const char *text_of_spec(const operation_t *op, const char *name) {
+    const ProtobufCFieldDescriptor *field =
+        op->spec ? protobuf_c_message_descriptor_get_field_by_name(op->spec->descriptor, name)
+                 : NULL;
+    if (!field || field->type != PROTOBUF_C_TYPE_STRING ||
+        field->label == PROTOBUF_C_LABEL_REPEATED)
+        return "";
+    return or_empty(*(const char *const *)((const char *)op->spec + field->offset));
+}
+
+bool operation_supersedes(const operation_t *a, const operation_t *b) {
+    static const char *const fields[] = {"namespace", "claim", "only"};
+    const char *phase = operation_phase(a);
+    if (a->base.descriptor != b->base.descriptor || !operation_has_ended(a) ||
+        !operation_has_ended(b) ||
+        !(streq(phase, OPERATION_SUCCEEDED) || streq(phase, OPERATION_FAILED)))
+        return false;
+    for (size_t i = 0; i < LENGTH_OF(fields); i++)
+        if (!streq(text_of_spec(a, fields[i]), text_of_spec(b, fields[i]))) return false;
+    return operation_is_later(a, b);
+}
+
 const char *operation_name(arena_t *arena, const operation_t *op) {
     char *name = arena_printf(arena, "%s." OPERATION_GROUP "/%s", op->base.descriptor->short_name,
                               or_empty(op->metadata->name));

@@ -382,6 +382,53 @@ Test(cluster_status, a_move_is_a_problem_only_if_it_is_left_or_waits_for_a_node)
     cr_expect_str_eq(ids_of(&arena, &s.status), "OperationWaits/volumemove.troupe.io/m ");
 }
 
+Test(cluster_status, a_failed_operation_stands_until_a_later_one_of_its_subject)
+{
+#define FAILED_MOVE(name) \
+    "status.phase=Failed;status.problems[0].id=MoveFailed;status.problems[0].name=" name
+    static const char *const rows[][2] = {
+        {"spec.claim=b;status.phase=Succeeded;status.completionTime.seconds=3", ""},
+        {"spec.claim=b;status.phase=Succeeded;status.completionTime.seconds=1", "MoveFailed/a/b "},
+        {"spec.claim=c;status.phase=Succeeded;status.completionTime.seconds=3", "MoveFailed/a/b "},
+        {"spec.claim=b;status.phase=Cancelled;status.completionTime.seconds=3", "MoveFailed/a/b "},
+        {"spec.claim=b;status.phase=Copying", "MoveFailed/a/b "},
+        {"spec.claim=b;status.completionTime.seconds=3;" FAILED_MOVE("later"),
+         "MoveFailed/later "}};
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        status_scene_t s;
+        scene_open(&s);
+        ProtobufCMessage *const moves[] = {
+            build(&arena, volumemove_kind.type,
+                  "metadata.name=m;spec.claim=b;status.completionTime.seconds=2;" FAILED_MOVE(
+                      "a/b")),
+            build(&arena, volumemove_kind.type,
+                  arena_printf(&arena, "metadata.name=n;%s", rows[i][0]))};
+        operations_status_add(&s.status.operations, &arena, moves, LENGTH_OF(moves));
+        cr_expect_str_eq(ids_of(&arena, &s.status), rows[i][1], "row %zu", i);
+    }
+}
+
+Test(cluster_status, running_work_has_one_line_each)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    status_scene_t s;
+    scene_open(&s);
+    ProtobufCMessage *backup = build(&arena, backup_kind.type,
+                                     "metadata.name=b;status.phase=Copying;status.steps[0].state="
+                                     "Running;status.steps[0].name=a");
+    ((operation_t *)backup)->status->steps[0]->name = "a\nb\033c";
+    operations_status_add(&s.status.operations, &arena, &backup, 1);
+    s.status.command = "`troupe import` is running";
+    cluster_status(&s.status, &s.out);
+    cr_expect(
+        strstr(s.out.at,
+               "\nrunning: `troupe import` is running\nrunning: backup.troupe.io/b: Copying, a; b"),
+        "%s", s.out.at);
+    cr_expect_null(strchr(s.out.at, '\033'));
+    text_done(&s.out);
+}
+
 Test(cluster_status, a_failed_backup_stands_once)
 {
     CLEANUP(arena_done) arena_t arena = {0};
@@ -392,6 +439,9 @@ Test(cluster_status, a_failed_backup_stands_once)
     s.node_status[0].conditions = (Core__NodeCondition *[]){&s.ready[0], &failed};
     s.node_status[0].n_conditions = 2;
     cr_expect_str_eq(ids_of(&arena, &s.status), "BackupFailed/n1 ", "as another master sees it");
+    s.status.reader = "n1";
+    cr_expect_str_eq(ids_of(&arena, &s.status), "",
+                     "the report is gone, and the condition is late");
     s.status.own.arena = &arena;
     PROBLEMS_REPORT(&s.status.own, PROBLEM_BACKUP_FAILED, .name = "n1", .cause = "no room");
     s.status.backup_lacks_copies = true;

@@ -46,3 +46,22 @@ Test(covered_volumes, only_a_claim_with_a_copy_is_advised_to_be_deleted)
         cr_expect_null(strstr(found.at->next_step, rows[1 - i][1]));
     }
 }
+
+Test(covered_volumes, a_torn_copy_is_a_problem_unless_a_later_one_has_failed)
+{
+#define TORN WITH(BACKUP_IS_TORN_KEY, "true") COPIED "spec.storageClassName=c;"
+    static const char *const rows[][2] = {{TORN, "CopyTorn"},
+                                          {WITH(BACKUP_FAILURE_KEY, "full") TORN, "CopyFailed"}};
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        covered_volume_t volume = {.volume = build(&arena, persistentvolume_kind.type, rows[i][0]),
+                                   .claim = "a/b"};
+        const covered_volumes_t all = {.at = &volume, .len = 1};
+        problems_t found = {.arena = &arena};
+        volume_coverage_find_problems(all, NULL, 0, &found);
+        cr_expect_eq(found.len, 0, "its claim has opted out");
+        volume.is_wanted = true;
+        volume_coverage_find_problems(all, NULL, 0, &found);
+        cr_expect(found.len == 1 && streq(found.at->id, rows[i][1]), "row %zu", i);
+    }
+}
