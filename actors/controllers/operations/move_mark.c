@@ -2,6 +2,7 @@
 #include "actors/controllers/operations/move_phases.h"
 #include "actors/controllers/operations/move_survey.h"
 #include "runtime/api/helpers/troupe/local_volume.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/api/replicas/verdict.h"
 #include "runtime/format/json_writer.h"
 
@@ -229,6 +230,35 @@ static const char *describe_end(const operation_plan_t *p, const move_release_t 
                : PLAN_TEXT(p, "stays on %s; an unfinished copy may stay on %s", r->from, r->to);
 }
 
+// Only the status still names the folder of a deleted volume. A node that is away is not awaited,
+// since no pod needs that volume.
+static bool try_on_deleted(operation_plan_t *p, const Operations__OperationVolume *v,
+                           const char *verb, const char *node, Steps__Step__Action action) {
+    if (is_empty(v->folder) || !cluster_ready_node(p->cluster, node)) return true;
+    Steps__Step *step = plan_node_step(p, node, action);
+    step->volumes = ARENA_ARRAY(p->arena, Steps__Volume *, 1);
+    step->volumes[step->n_volumes++] = msg_new(p->arena, &steps__volume__descriptor);
+    step->volumes[0]->folder = v->folder;
+    step->volumes[0]->claim = or_empty(v->claim);
+    step->move = msg_new(p->arena, &steps__move__descriptor);
+    step->move->fence = p->status->fence + FENCE_OF_RELEASE;
+    step->move->is_left = !plan_find(p, move_step_name(p, "switch", v));
+    return plan_try(p, move_step_name(p, verb, v),
+                    (step_request_t){.step = step, .patience_ms = DROP_PATIENCE_MS});
+}
+
+static bool release_deleted(operation_plan_t *p, Operations__OperationVolume *v) {
+    const char *to = move_spec(p)->node;
+    if (!try_on_deleted(p, v, "drop the copy of", to, STEPS__STEP__ACTION__DROP) ||
+        !try_on_deleted(p, v, "release", v->node, STEPS__STEP__ACTION__RELEASE))
+        return false;
+    v->state = OPERATION_FAILED;
+    v->message = step_has_succeeded(plan_find(p, move_step_name(p, "drop the copy of", v)))
+                     ? "was deleted"
+                     : PLAN_TEXT(p, "was deleted; a copy of its data may stay on %s", to);
+    return true;
+}
+
 bool move_mark_release(operation_plan_t *p, Operations__OperationVolume *v) {
     const move_release_t r = {.v = v,
                               .volume = object_list_find(p->cluster->volumes, "", v->name),
@@ -238,16 +268,12 @@ bool move_mark_release(operation_plan_t *p, Operations__OperationVolume *v) {
     if (!streq(or_empty(v->state), OPERATION_RUNNING) ||
         !plan_find(p, move_step_name(p, "mark", v)))
         return true;
-    const bool is_own =
-        r.volume && (!*mark_in(r.volume) || has_own_mark(p, v, r.volume, FENCE_OF_MOVE) ||
-                     has_own_mark(p, v, r.volume, FENCE_OF_RELEASE));
+    if (!r.volume) return release_deleted(p, v);
+    const bool is_own = !*mark_in(r.volume) || has_own_mark(p, v, r.volume, FENCE_OF_MOVE) ||
+                        has_own_mark(p, v, r.volume, FENCE_OF_RELEASE);
     if (is_own && !release(p, &r)) return false;
     v->state = is_own && has_moved(p, &r) ? OPERATION_SUCCEEDED : OPERATION_FAILED;
-    v->message = is_own ? describe_end(p, &r)
-                 : r.volume
-                     ? "another move has taken it over"
-                     : PLAN_TEXT(p, "was deleted; a copy of its data may stay on %s, as %s.partial",
-                                 r.to, v->name);
+    v->message = is_own ? describe_end(p, &r) : "another move has taken it over";
     return true;
 }
 

@@ -21,7 +21,7 @@ enum {
     SLOW_DISK_BYTES_PER_MS = 10000,
     POLL_MS = 100,
     STOP_MARGIN_MS = 60 * 1000, // beyond the grace period of a pod
-    RETURN_MS = 60 * 1000,      // of a new node that is not Ready before the switch
+    RETURN_MS = 60 * 1000,      // the switch waits so long for a new node that is not Ready
     SCHEDULER_MS = 1000,        // its cache may still show the old node
     STRAYS_MAX = 20,            // a pod that names its node returns for ever
 };
@@ -88,9 +88,11 @@ static bool choose_volumes(operation_plan_t *p) {
     for (const move_item_t *item = set.items.at; item < set.items.at + set.items.len; item++) {
         const int64_t revision = strtoll(item->volume->metadata->resourceversion, NULL, 0);
         if (revision > p->status->fence) p->status->fence = revision;
-        plan_add_volume(p, item->volume->metadata->name,
-                        PLAN_TEXT(p, "%s/%s", move_spec(p)->namespace_, item->claim))
-            ->node = item->node;
+        Operations__OperationVolume *v =
+            plan_add_volume(p, item->volume->metadata->name,
+                            PLAN_TEXT(p, "%s/%s", move_spec(p)->namespace_, item->claim));
+        v->node = item->node;
+        v->folder = volume_local_folder(item->volume);
     }
     return true;
 }
@@ -290,6 +292,13 @@ static bool switch_nodes(operation_plan_t *p) {
 static bool release(operation_plan_t *p) {
     PLAN_EACH_VOLUME(p, v)
     if (!move_mark_release_earlier(p, v) || !move_mark_release(p, v)) return false;
+    PLAN_EACH_VOLUME(p, v) {
+        const Core__PersistentVolume *volume = object_list_find(p->cluster->volumes, "", v->name);
+        const bool is_unmoved = volume && !volume_is_replicated(volume) &&
+                                !streq(or_empty(v->state), OPERATION_SUCCEEDED) &&
+                                !plan_find(p, move_step_name(p, "switch", v));
+        if (is_unmoved) plan_note_failure(p, PLAN_STEPS_MISSING);
+    }
     return true;
 }
 

@@ -75,6 +75,8 @@ bool plan_wait(operation_plan_t *p, const char *what); // others may run meanwhi
 PRINTF_LIKE(2, 3) bool plan_fail(operation_plan_t *p, const char *format, ...);
 // Records a failure, but the operation goes on.
 void plan_note_failure(operation_plan_t *p, const char *cause);
+// Releasing checks that the work is done. This is the cause if no other one is noted.
+#define PLAN_STEPS_MISSING "its status lacks steps; it may have been edited"
 
 Operations__OperationVolume *plan_add_volume(operation_plan_t *p, const char *name,
                                              const char *claim);

@@ -19,7 +19,7 @@ typedef struct {
     Operations__VolumeMoveSpec *spec;
     cluster_objects_t cluster;
     move_set_t set;
-    why_t failure; // of the survey's last step
+    why_t failure; // why the survey's last step has failed
 } volume_mover_t;
 
 // ---- the question -------------------------------------------------------------------------------
