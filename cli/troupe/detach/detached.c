@@ -5,6 +5,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/format/shell_word.h"
+#include "runtime/linux/program.h"
 #include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -15,7 +16,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-enum { PROGRESS_EVERY_MS = 500 };
+#define SYSTEMD "org.freedesktop.systemd1"
+
+enum { PROGRESS_EVERY_MS = 500, SYSTEMD_MS = 5 * 1000, CGROUPS_MAX_BYTES = 64 << 10 };
 
 // A process has one standard output and one session, so it has one of these.
 static struct {
@@ -129,7 +132,38 @@ static err_t create_log(why_t *why) {
     return ERR_OK;
 }
 
+// With KillUserProcesses, systemd-logind ends all processes of a session's scope at the logout. So
+// this process gets a scope of its own. If that fails, it still outlives its terminal.
+static void leave_login_session(void) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t cgroups = {.arena = &arena}, ignored = cgroups;
+    if (fs_read("/proc/self/cgroup", CGROUPS_MAX_BYTES, &cgroups, NULL) ||
+        !strstr(text_str(&cgroups), "/session-") || geteuid())
+        return;
+    const char *pid = arena_printf(&arena, "%d", (int)getpid());
+    const char *scope = arena_printf(&arena, "troupe-command-%s.scope", pid);
+    static const char manager[] = SYSTEMD ".Manager";
+    const char *const argv[] = {"busctl",
+                                "call",
+                                SYSTEMD,
+                                "/org/freedesktop/systemd1",
+                                manager,
+                                "StartTransientUnit",
+                                "ssa(sv)a(sa(sv))",
+                                scope,
+                                "fail",
+                                "1",
+                                "PIDs",
+                                "au",
+                                "1",
+                                pid,
+                                "0",
+                                NULL};
+    (void)program_run_within(SYSTEMD_MS, argv, NULL, &ignored, &ignored);
+}
+
 static err_t leave_terminal(why_t *why) {
+    leave_login_session();
     const err_t err = create_log(why);
     if (err) return why_wrap(why, err, "nothing was changed");
     FILE *output = fopencookie(NULL, "w", (cookie_io_functions_t){.write = log_output});

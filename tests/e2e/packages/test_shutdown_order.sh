@@ -55,4 +55,16 @@ inside systemctl stop poweroff.target; inside systemctl start storage remote-fs.
 await 60 has_started
 inside systemctl start --no-block poweroff.target; await 60 has_stopped
 check "without logind it ends before the logout from iSCSI" order_is 'start saved storage'
+
+# With KillUserProcesses, logind stops the scope of a session after its hangup. The restore is held in its last phase.
+inside systemctl stop poweroff.target; inside systemctl start dbus troupe
+await 60 inside troupe backup /out/one.backup
+inside mkdir /etc/systemd/system/troupe.service.d
+inside sh -c 'printf "[Service]\nExecStartPre=/bin/sh -c \"until [ -e /out/go ]; do sleep 0.2; done\"\n" > /etc/systemd/system/troupe.service.d/hold.conf; systemctl daemon-reload'
+inside systemd-run -q --scope --unit session-7 sh -c 'echo $$ > /out/pid; exec troupe restore /out/one.backup --yes' > /dev/null 2>&1 & JOBS+=($!)
+await 120 inside grep -x '# phase: starting Troupe' /run/troupe/command.log
+check_text "status names a command that runs" 'troupe restore .* is running, in the phase' "$(inside troupe status 2>&1)"
+inside kill -HUP "$(< "$WORK/out/pid")"; wait "${JOBS[-1]}"
+inside systemctl stop session-7.scope 2> /dev/null; touch "$WORK/out/go"
+check "a restore outlives the end of its session" until_true 60 inside grep -x '# exit: 0' /run/troupe/command.log
 [ "$FAILURES" = 0 ] || inside tail -n 30 /var/lib/troupe/troupe.log | sed 's/^/#   /'
