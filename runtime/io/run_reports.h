@@ -3,11 +3,14 @@
 #pragma once
 #include <stdbool.h>
 
-#define BACKUP_FAILURE_FILE    "backup-failed"    // why the last scheduled one failed
-#define MANIFEST_PROBLEMS_FILE "manifests-failed" // a line for each problem
-#define CRASH_LOOP_FILE        "process-failing"  // empty; on workers, too
-#define NO_RESTART_FILE        "would-not-start"  // the same; a start would be refused
-#define ADDRESS_AWAITED_FILE   "address-awaited"  // the same; the node uses 127.0.0.1 meanwhile
+#define BACKUP_FAILURE_FILE      "backup-failed"    // why the last scheduled one failed
+#define MANIFEST_PROBLEMS_FILE   "manifests-failed" // a line for each problem
+#define CRASH_LOOP_FILE          "process-failing"  // empty; on workers, too
+#define NO_RESTART_FILE          "would-not-start"  // the same; a start would be refused
+#define ADDRESS_AWAITED_FILE     "address-awaited"  // the same; the node uses 127.0.0.1 meanwhile
+
+// BACKUP_FAILURE_FILE begins with this line if only copies of volumes have failed.
+#define BACKUP_FAILURE_OF_COPIES "CopyFailed\n"
 
 // Creates or removes an empty one of these files.
 void run_reports_set(const char *run_dir, const char *name, bool exists);

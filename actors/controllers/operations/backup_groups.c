@@ -10,7 +10,7 @@ typedef struct grouped_volume {
     const Core__Node *node;
     struct grouped_volume *joined; // another one of its group; NULL: it stands for the group
     int32_t tried_in;              // the number of its group in the status, or 0
-    bool is_due;                   // of a group
+    bool is_due;                   // set in the volume that stands for the group
 } grouped_volume_t;
 
 typedef struct {

@@ -86,10 +86,13 @@ bool backup_hooks_begin(operation_plan_t *p) {
     return true;
 }
 
+// A container that has exited counts as restarted already.
 static int32_t count_restarts(const Core__Pod *pod) {
     for (size_t i = 0; pod->status && i < pod->status->n_containerstatuses; i++) {
         const Core__ContainerStatus *status = pod->status->containerstatuses[i];
-        if (streq(or_empty(status->name), container_of(pod))) return status->restartcount;
+        const bool has_exited = status->state && !status->state->running;
+        if (streq(or_empty(status->name), container_of(pod)))
+            return status->restartcount + has_exited;
     }
     return 0;
 }
@@ -134,15 +137,23 @@ bool backup_hooks_end(operation_plan_t *p) {
 }
 
 // The steps of earlier groups stay only for pods that could not be reached.
-const char *backup_hooks_failure(const operation_plan_t *p) {
+static const Operations__OperationStep *find_failed(const operation_plan_t *p, const char *prefix) {
     for (size_t i = 0; i < p->status->n_steps; i++) {
         const Operations__OperationStep *step = p->status->steps[i];
-        if (is_empty(step->pod) || !streq(or_empty(step->state), OPERATION_FAILED)) continue;
+        if (is_empty(step->pod) || !streq(or_empty(step->state), OPERATION_FAILED) ||
+            !has_prefix(or_empty(step->name), prefix))
+            continue;
         const Core__Pod *pod = pod_of(p, step);
-        if (!pod || uses_running_volume(p, pod))
-            return PLAN_TEXT(p, "troupe.io/%s: %s", step->name, step->message);
+        if (!pod || uses_running_volume(p, pod)) return step;
     }
     return NULL;
+}
+
+bool backup_hooks_have_held(const operation_plan_t *p) { return !find_failed(p, BEFORE_STEP); }
+
+const char *backup_hooks_failure(const operation_plan_t *p) {
+    const Operations__OperationStep *step = find_failed(p, "");
+    return step ? PLAN_TEXT(p, "troupe.io/%s: %s", step->name, step->message) : NULL;
 }
 
 void backup_hooks_add_unfrozen(const operation_plan_t *p, Steps__Step *copy) {

@@ -17,6 +17,8 @@ bool backup_hooks_end(operation_plan_t *p);
 // A restart ends what the first command has locked. That command then counts as failed.
 void backup_hooks_check_restarts(operation_plan_t *p);
 
+// Returns false if a first command has failed, or counts as failed.
+bool backup_hooks_have_held(const operation_plan_t *p);
 // Returns why a command has failed, or NULL.
 const char *backup_hooks_failure(const operation_plan_t *p);
 // Adds the pods whose first command replaces the freeze.

@@ -2,7 +2,8 @@
 //
 //     Writing     the master writes the file
 //     Sending     it stores the file in the backup repository, and runs the hook
-//     Copying     for each group: before-backup ─► its node runs restic ─► after-backup ─► annotate
+//     Copying     for each group: before-backup ─► its node runs restic ─► after-backup ─►
+//                 finish the copy, if the commands have held ─► annotate
 //     Releasing   the commands that are left; the master records the outcome
 #include "actors/controllers/operations/backup_groups.h"
 #include "actors/controllers/operations/backup_hooks.h"
@@ -26,6 +27,8 @@ enum {
 #define HOOK_STEP   "run the hook"
 #define COPY_STEP   "copy the volumes"
 #define BRIDGE_STEP "copy the volumes of an older node"
+#define FINISH_STEP "finish the copy"
+#define ASK_STEP    "ask for the backup repository on "
 #define STOP_STEP   "stop the copy"
 #define ANNOTATE    "annotate "
 
@@ -38,11 +41,12 @@ static const char *repository_of(const operation_plan_t *p) {
 }
 
 // ---- the master ---------------------------------------------------------------------------------
-// Returns a master that is Ready and is not that of the status, or NULL.
-static const char *other_master(const operation_plan_t *p) {
+// Returns a master that is Ready and has not refused access to the repository, or NULL.
+static const char *other_master(const operation_plan_t *p, const char *except) {
     for (size_t i = 0; i < p->view->masters_len; i++) {
         const char *name = p->view->masters[i];
-        if (!streq(name, or_empty(p->status->node)) && cluster_ready_node(p->cluster, name))
+        if (!streq(name, except) && cluster_ready_node(p->cluster, name) &&
+            !plan_find(p, PLAN_TEXT(p, ASK_STEP "%s", name)))
             return name;
     }
     return NULL;
@@ -142,23 +146,47 @@ static void add_running_volumes(const operation_plan_t *p, Steps__Step *step) {
 }
 
 // Each master with the same backupLocation can give the passwords, but only the own one may have
-// older copies deleted.
+// older copies deleted. A refusal stays in the status under another name, and the step begins anew.
+static const Operations__OperationStep *try_with_access(operation_plan_t *p, const char *name,
+                                                        Steps__Step *step) {
+    const char *own = or_empty(p->status->node);
+    const char *master = cluster_ready_node(p->cluster, own) ? NULL : other_master(p, own);
+    Operations__OperationStep *refused = plan_find(p, name);
+    if (master && step_has_failed_with(refused, ERR_FORBIDDEN) && other_master(p, master)) {
+        refused->name = PLAN_TEXT(p, ASK_STEP "%s", master);
+        master = other_master(p, own);
+    }
+    Steps__Step *grant = master_step(p, master ? master : own, STEPS__STEP__ACTION__GRANT_ACCESS);
+    grant->backup->keeps_all = master != NULL;
+    grant->operation = ""; // so that no node keeps its result
+    add_running_volumes(p, grant);
+    if (*step->old_node) step->node = grant->node;
+    return plan_try(p, name, (step_request_t){.step = step, .grant = grant, .limit_ms = COPY_MS});
+}
+
+// A copy that depends on a command stays a draft until it is known that the command has held.
 static const Operations__OperationStep *copy_group(operation_plan_t *p, const char *node) {
-    const char *master = or_empty(p->status->node);
-    if (!cluster_ready_node(p->cluster, master) && other_master(p)) master = other_master(p);
-    step_request_t request = {.step = plan_node_step(p, node, STEPS__STEP__ACTION__COPY_VOLUMES),
-                              .grant = master_step(p, master, STEPS__STEP__ACTION__GRANT_ACCESS)};
-    request.limit_ms = COPY_MS;
-    request.grant->backup->keeps_all = !streq(master, or_empty(p->status->node));
-    request.grant->operation = ""; // so that no node keeps its result
-    add_running_volumes(p, request.step);
-    add_running_volumes(p, request.grant);
-    backup_hooks_add_unfrozen(p, request.step);
-    const Operations__OperationStep *step = plan_try(p, COPY_STEP, request);
+    Steps__Step *request = plan_node_step(p, node, STEPS__STEP__ACTION__COPY_VOLUMES);
+    add_running_volumes(p, request);
+    backup_hooks_add_unfrozen(p, request);
+    request->leaves_drafts = request->n_unfrozen_pods || !backup_hooks_have_held(p);
+    const Operations__OperationStep *step = try_with_access(p, COPY_STEP, request);
     if (!step_has_failed_with(step, ERR_UNHANDLED)) return step;
-    request.step->old_node = node;
-    request.step->node = master;
-    return plan_try(p, BRIDGE_STEP, request);
+    request->old_node = node;
+    return try_with_access(p, BRIDGE_STEP, request);
+}
+
+// Returns the last step of the copy, once it has ended.
+static const Operations__OperationStep *finish_copy(operation_plan_t *p,
+                                                    const Operations__OperationStep *copy) {
+    const Operations__StepResult *result = step_result(copy);
+    if (!step_has_succeeded(copy) || !result->n_drafts || !backup_hooks_have_held(p)) return copy;
+    Steps__Step *request =
+        plan_node_step(p, or_empty(copy->node), STEPS__STEP__ACTION__FINISH_COPY);
+    add_running_volumes(p, request);
+    request->drafts = result->drafts;
+    request->n_drafts = result->n_drafts;
+    return try_with_access(p, FINISH_STEP, request);
 }
 
 static const char *annotations_of(const operation_plan_t *p, const Operations__StepResult *copy,
@@ -212,6 +240,7 @@ static bool end_group(operation_plan_t *p, const Operations__StepResult *copy,
     }
     plan_drop(p, plan_find(p, COPY_STEP));
     plan_drop(p, plan_find(p, BRIDGE_STEP));
+    plan_drop(p, plan_find(p, FINISH_STEP));
     plan_drop(p, plan_find(p, STOP_STEP));
     (void)backup_hooks_drop_done(p);
     return true;
@@ -219,7 +248,7 @@ static bool end_group(operation_plan_t *p, const Operations__StepResult *copy,
 
 static bool run_group(operation_plan_t *p, const char *node) {
     if (is_empty(node)) return end_group(p, step_result(NULL), "its node is not Ready");
-    backup_hooks_check_restarts(p);
+    if (!plan_find(p, FINISH_STEP)) backup_hooks_check_restarts(p);
     if (!plan_find(p, COPY_STEP)) {
         if (!backup_hooks_begin(p)) return false;
         const char *failure = backup_hooks_failure(p);
@@ -238,8 +267,9 @@ static bool run_group(operation_plan_t *p, const char *node) {
                                        plan_node_step(p, copy->node, STEPS__STEP__ACTION__STOP)}))
         return false;
     if (!backup_hooks_end(p)) return false;
-    return end_group(p, step_result(copy),
-                     step_has_succeeded(copy) ? backup_hooks_failure(p) : copy->message);
+    const Operations__OperationStep *last = finish_copy(p, copy);
+    return last && end_group(p, step_result(copy),
+                             step_has_succeeded(last) ? backup_hooks_failure(p) : last->message);
 }
 
 // ---- all volumes --------------------------------------------------------------------------------
@@ -293,21 +323,31 @@ static bool copy_volumes(operation_plan_t *p) {
 }
 
 // ---- the end ------------------------------------------------------------------------------------
-// A typed backup that has written no file has changed nothing, and its user has seen that.
+static bool is_sent(const operation_plan_t *p) {
+    const Operations__StepResult *file = step_result(plan_find(p, WRITE_STEP));
+    return (!file->hook || step_has_succeeded(plan_find(p, HOOK_STEP))) &&
+           (is_empty(file->repository) || step_has_succeeded(plan_find(p, UPLOAD_STEP)));
+}
+
+// A typed backup that has written no file has changed nothing, and its user has seen that. Only the
+// environment that its verb has left must be deleted.
 static bool record_outcome(operation_plan_t *p) {
     const Operations__OperationStep *file = plan_find(p, WRITE_STEP);
     const char *outcome = or_empty(p->status->outcome);
-    const bool is_unseen =
-        !object_label(&p->view->op->base, OPERATION_CREATOR) && streq(outcome, OPERATION_FAILED);
-    if (!file || streq(outcome, OPERATION_ABANDONED) ||
-        !(step_has_succeeded(file) || spec_of(p)->scheduled || is_unseen))
+    const bool is_of_verb = object_label(&p->view->op->base, OPERATION_CREATOR);
+    const bool has_failed = streq(outcome, OPERATION_FAILED);
+    const bool counts =
+        file && (step_has_succeeded(file) || spec_of(p)->scheduled || (!is_of_verb && has_failed));
+    if (streq(outcome, OPERATION_ABANDONED) || !(counts || (is_of_verb && !spec_of(p)->scheduled)))
         return true;
-    Steps__Step *step = master_step(p, p->status->node, STEPS__STEP__ACTION__RECORD_BACKUP);
-    step->backup->failure = is_empty(p->status->outcome) ? "" : p->status->message;
-    step->backup->is_sent =
-        (!step_result(file)->hook || step_has_succeeded(plan_find(p, HOOK_STEP))) &&
-        (is_empty(step_result(file)->repository) || step_has_succeeded(plan_find(p, UPLOAD_STEP)));
+    Steps__Step *step = master_step(p, or_empty(file ? p->status->node : spec_of(p)->node),
+                                    STEPS__STEP__ACTION__RECORD_BACKUP);
+    step->backup->keeps_outcome = !counts;
+    step->backup->failure = *outcome ? p->status->message : "";
+    step->backup->is_sent = is_sent(p);
     step->backup->has_file = step_has_succeeded(file);
+    PLAN_EACH_VOLUME(p, v)
+    step->backup->lacks_copies |= has_failed && is_sent(p) && streq(v->state, OPERATION_FAILED);
     const Operations__OperationStep *recorded =
         plan_try(p, "record the outcome", (step_request_t){.step = step, .patience_ms = RECORD_MS});
     if (recorded && !step_has_succeeded(recorded) && !step_was_unreachable(recorded))
@@ -316,6 +356,8 @@ static bool record_outcome(operation_plan_t *p) {
 }
 
 static bool release(operation_plan_t *p) {
+    if (!step_has_succeeded(plan_find(p, WRITE_STEP)) || !is_sent(p) || first_running(p))
+        plan_note_failure(p, PLAN_STEPS_MISSING);
     PLAN_EACH_VOLUME(p, v) if (is_running(v)) v->state = OPERATION_CANCELLED;
     if (CANARY(BACKUP_SKIPS_UNLOCK)) return true;
     if (!backup_hooks_end(p) || !record_outcome(p)) return false;

@@ -85,7 +85,7 @@ static bool is_bech32(const char *text) {
 }
 
 bool backup_config_is_whole_key(const char *recipient) {
-    enum { SSH_KEY_LEN_MIN = 68 }; // of ssh-ed25519, in base64
+    enum { SSH_KEY_LEN_MIN = 68 }; // a key of ssh-ed25519 has so many characters
     if (!has_prefix(recipient, "ssh-")) return is_bech32(recipient);
     const char *key = recipient + strcspn(recipient, " ");
     size_t len = strcspn(key + strspn(key, " "), " ");

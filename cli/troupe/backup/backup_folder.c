@@ -1,4 +1,5 @@
 #include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/vec.h"
@@ -100,6 +101,16 @@ backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars) {
     const char *slash = strrchr(path, '/');
     int64_t wall_ms = slash ? time_of(arena, slash + 1, vars->node) : -1;
     return wall_ms < 0 ? (backup_entry_t){0} : (backup_entry_t){arena_strdup(arena, path), wall_ms};
+}
+
+int64_t backup_interval_start_ms(arena_t *arena, const topology_vars_t *vars) {
+    const backup_entry_t last = backup_last(arena, vars);
+    struct stat file;
+    if (last.path) return last.made_wall_ms;
+    if (stat(arena_printf(arena, "%s/" SIZE_FILE, vars->data), &file) &&
+        stat(vars_pid_file(arena, vars), &file))
+        return 0;
+    return file.st_mtime * 1000LL;
 }
 
 // Returns the CRC-32C plus one, since 0 stands for a missing line of SIZE_FILE.

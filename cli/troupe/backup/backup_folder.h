@@ -46,6 +46,9 @@ void backup_retain(backup_list_t all, const lineage_t *own, const backup_config_
 // The folder may be on a file server that hangs, so the link DATA/last-backup names the newest
 // backup. The path is NULL if there is none.
 backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars);
+// Returns the time of the last backup, also if that link is lost. Before the first one it returns
+// the start of Troupe, or 0.
+int64_t backup_interval_start_ms(arena_t *arena, const topology_vars_t *vars);
 err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why) MUST_USE;
 // Returns how the last backup differs from what was written, or NULL. Above 256 MiB it compares
 // only the size, because a person waits.

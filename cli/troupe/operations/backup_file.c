@@ -401,18 +401,23 @@ static err_t step_grant(backup_job_t *job, const node_step_t *step, why_t *why) 
 
 static err_t step_record(backup_job_t *job, const node_step_t *step, err_t unreadable, why_t *why) {
     const Steps__Backup *backup = step->request->backup;
+    if (!strchr(backup->name, '/'))
+        (void)unlink(backup_file_environment(job->arena, &job->ops->vars, backup->name));
+    if (backup->keeps_outcome) return ERR_OK;
     const bool checks = backup->has_file && !backup->reuses_file;
     const err_t err = !checks ? ERR_OK : unreadable ? unreadable : check_destination(job, why);
     if (backup->has_file && backup->is_sent) (void)unlink(hook_mark(job));
     if (backup->has_file && !backup->is_sent) // an earlier backup may have ended since the write
         (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
-    backup_file_record(&job->ops->vars, *backup->failure ? backup->failure : err ? why->text : "");
-    if (!strchr(backup->name, '/'))
-        (void)unlink(backup_file_environment(job->arena, &job->ops->vars, backup->name));
+    const char *failure = *backup->failure ? backup->failure : err ? why->text : "";
+    backup_file_record(&job->ops->vars,
+                       backup->lacks_copies
+                           ? arena_printf(job->arena, BACKUP_FAILURE_OF_COPIES "%s", failure)
+                           : failure);
     return err;
 }
 
-err_t backup_file_step(const node_step_t *step, const topology_vars_t *vars, why_t *why) {
+static err_t run_step(const node_step_t *step, const topology_vars_t *vars, why_t *why) {
     const Steps__Step__Action action = step->request->action;
     const store_ops_t ops = {.vars = *vars, .is_quiet = true};
     backup_job_t job = {.arena = step->arena, .ops = &ops};
@@ -439,4 +444,10 @@ err_t backup_file_step(const node_step_t *step, const topology_vars_t *vars, why
     if (action == STEPS__STEP__ACTION__UPLOAD_BACKUP) return step_upload(&job, step, why);
     if (action == STEPS__STEP__ACTION__GRANT_ACCESS) return step_grant(&job, step, why);
     return why_set(why, ERR_UNHANDLED, "this release has no step %d", (int)action);
+}
+
+// After a refusal by a master that stands in for another, the plan asks the next one.
+err_t backup_file_step(const node_step_t *step, const topology_vars_t *vars, why_t *why) {
+    const err_t err = run_step(step, vars, why);
+    return err && step->request->backup->keeps_all ? ERR_FORBIDDEN : err;
 }

@@ -5,6 +5,7 @@
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/boot/start_wait.h"
 #include "cli/troupe/check/config_check.h"
+#include "cli/troupe/detach/detached.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/supervisor/confinement.h"
 #include "cli/troupe/supervisor/data_place.h"
@@ -48,7 +49,8 @@ static bool load_last_topology(arena_t *arena, const topology_vars_t *vars, topo
 static bool find_failed_backup(const topology_vars_t *vars, cluster_status_t *status) {
     const char *error = read_report(vars, BACKUP_FAILURE_FILE, &status->own);
     if (!error) return false;
-    status->backup_lacks_copies = strstr(error, " volumes are not copied: ") != NULL;
+    status->backup_lacks_copies = has_prefix(error, BACKUP_FAILURE_OF_COPIES);
+    if (status->backup_lacks_copies) error += strlen(BACKUP_FAILURE_OF_COPIES);
     PROBLEMS_REPORT(&status->own, PROBLEM_BACKUP_FAILED, .name = vars->node, .cause = error);
     return true;
 }
@@ -88,8 +90,9 @@ static void read_backups(arena_t *arena, const topology_vars_t *vars, cluster_st
     has_failed |= err == ERR_INVALID;
     if (last.path) check_last_backup(vars, last, has_failed, out);
     if (err) return;
-    if (last.path && !has_failed &&
-        backup_is_overdue(last.made_wall_ms, config.interval_ms, status->now_wall_ms))
+    if (makes_backups && !has_failed &&
+        backup_is_overdue(backup_interval_start_ms(arena, vars), config.interval_ms,
+                          status->now_wall_ms))
         PROBLEMS_REPORT(out, PROBLEM_BACKUP_OVERDUE, .name = vars->node);
     if (!makes_backups || !volume_coverage_has_copies(status->volumes)) return;
     if (!is_empty(config.location))
@@ -248,6 +251,8 @@ void master_files_explain_refusal(arena_t *arena, const topology_vars_t *vars, e
                                   why_t *why) {
     topology_t topology;
     why_t refusal;
+    const char *command = detached_describe(arena, vars->run);
+    if (command) return (void)why_set(why, err, "%s", command);
     if (start_wait_reason(arena, vars)) return;
     if (err != ERR_PERMISSION && data_record_check_disks(vars, why)) return;
     if (data_place_check_restart(vars, why)) return;
@@ -284,6 +289,8 @@ void master_files_read(const store_ops_t *o, arena_t *arena, cluster_status_t *s
     const topology_vars_t *vars = &o->vars;
     const char *pki_dir = arena_printf(arena, "%s/pki", vars->data);
     problems_t *out = &status->own;
+    status->reader = vars->node;
+    status->command = detached_describe(arena, vars->run);
     if (is_empty(status->store->leader)) status->lost_members = find_lost_members(o, arena);
     if (read_report(vars, ADDRESS_AWAITED_FILE, out))
         PROBLEMS_REPORT(out, PROBLEM_ADDRESS_AWAITED, .name = vars->node);

@@ -185,6 +185,17 @@ int64_t restic_snapshots_next_ms(restic_snapshots_t all, int64_t now_ms) {
     return now_ms;
 }
 
+static bool is_finished(const restic_snapshot_t *s, const char *id) {
+    return s->is_whole && has_prefix(s->draft_id, id);
+}
+
+static restic_snapshots_t remove_finished(restic_snapshots_t all, const char *id) {
+    restic_snapshots_t others = {.at = all.at};
+    for (size_t i = 0; i < all.len; i++)
+        if (!is_finished(&all.at[i], id)) others.at[others.len++] = all.at[i];
+    return others;
+}
+
 // `restic tag` exits with 0 if it cannot store the snapshot. If it can, the snapshot has a new id.
 err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshots_t *ret_others,
                               why_t *why) {
@@ -192,10 +203,7 @@ err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshot
     restic_snapshots_t all = {0};
     err_t err = restic_run(r, RESTIC_WORDS("tag", "--add", WHOLE, id), &tagged, why);
     if (!err) err = list(r, "--no-cache", &listed, &all, why);
-    *ret_others = (restic_snapshots_t){.at = all.at};
-    for (size_t i = 0; i < all.len; i++)
-        if (!all.at[i].is_whole || !has_prefix(all.at[i].draft_id, id))
-            ret_others->at[ret_others->len++] = all.at[i];
+    *ret_others = remove_finished(all, id);
     if (err || ret_others->len < all.len) return err;
     return why_set(why, ERR_IO,
                    "the repository does not show the new copy as " WHOLE
@@ -203,6 +211,22 @@ err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshot
                    *tagged.warnings ? last_line(r->arena, tagged.warnings)
                    : all.unread     ? all.unread
                                     : "restic gives no reason");
+}
+
+err_t restic_snapshots_finish_one_of(const restic_t *r, const char *const *ids, size_t len,
+                                     restic_snapshots_t *ret_others, why_t *why) {
+    restic_snapshots_t all;
+    const err_t err = restic_snapshots_open(r, &all, why);
+    if (err) return err;
+    for (const char *const *id = ids; id < ids + len; id++) {
+        if (!**id) continue;
+        *ret_others = remove_finished(all, *id);
+        if (ret_others->len < all.len) return ERR_OK;
+        for (size_t i = 0; i < all.len; i++)
+            if (has_prefix(all.at[i].id, *id))
+                return restic_snapshots_finish(r, *id, ret_others, why);
+    }
+    return why_set(why, ERR_NOT_FOUND, "the repository no longer has the new copy");
 }
 
 // `restic forget` exits with 0 if it cannot read or delete a snapshot.

@@ -35,6 +35,9 @@ err_t restic_snapshots_add(const restic_t *r, const char *host, const char *cons
 // Makes the draft whole, reads that back from the repository, and returns the other snapshots.
 err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshots_t *ret_others,
                               why_t *why) MUST_USE;
+// The same for that of the drafts which is in this repository. It may be whole already.
+err_t restic_snapshots_finish_one_of(const restic_t *r, const char *const *ids, size_t len,
+                                     restic_snapshots_t *ret_others, why_t *why) MUST_USE;
 // Forgets the host's drafts among `others`, and its snapshots beyond `keep`. Fails if one is
 // dated in the future.
 err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,

@@ -270,23 +270,38 @@ static err_t copy_twice(volume_copier_t *c, why_t *why) {
 }
 
 // ---- the step -----------------------------------------------------------------------------------
+static restic_retention_t retention_of(const volume_copier_t *c) {
+    const Steps__Access *access = c->step->request->access;
+    return (restic_retention_t){.count = access->keep, .is_default = access->keep_is_default};
+}
+
+// All copies must be whole first. Otherwise a failed prune would let a restore mix two backups.
+static err_t prune_all(const volume_copier_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v)
+    err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, retention_of(c), why);
+    return err;
+}
+
 static err_t copy_all(volume_copier_t *c, why_t *why) {
-    const restic_retention_t keep = {.count = c->step->request->access->keep,
-                                     .is_default = c->step->request->access->keep_is_default};
+    Operations__StepResult *result = c->step->result;
     for (size_t i = 0; i < c->len; i++)
-        restic_snapshots_tidy(&c->at[i].restic, VOLUME_HOST, c->at[i].others, keep);
+        restic_snapshots_tidy(&c->at[i].restic, VOLUME_HOST, c->at[i].others, retention_of(c));
     c->start_wall_ms = clock_wall_ms();
     c->moment_wall_ms = next_moment_ms(c);
     flush(c);
     err_t err = can_clone(c) ? copy_clones(c, why) : ERR_UNSUPPORTED;
     if (err == ERR_UNSUPPORTED) err = copy_twice(c, why);
     (void)!volume_stage_show(NULL, NULL); // a replicated volume cannot move while it is shown
-    // All copies become whole first. Otherwise a failed prune would let a restore mix two backups.
+    result->frozenmillis = c->frozen_ms;
+    result->torn = c->has_changed;
+    if (c->step->request->leaves_drafts) {
+        result->drafts = ARENA_ARRAY(c->arena, const char *, c->len + 1);
+        EACH_VOLUME(c, v) result->drafts[result->n_drafts++] = v->id;
+        return err;
+    }
     EACH_VOLUME(c, v) err = restic_snapshots_finish(&v->restic, v->id, &v->others, why);
-    EACH_VOLUME(c, v) err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, keep, why);
-    c->step->result->frozenmillis = c->frozen_ms;
-    c->step->result->torn = c->has_changed;
-    return err;
+    return err ? err : prune_all(c, why);
 }
 
 err_t volume_step_copy(const node_step_t *step, why_t *why) {
@@ -306,4 +321,19 @@ err_t volume_step_copy(const node_step_t *step, why_t *why) {
     if (!err) err = copy_all(&c, why);
     (void)!tree_remove(c.copies, TREE_MOUNTS_STAY, NULL);
     return err;
+}
+
+err_t volume_step_finish(const node_step_t *step, why_t *why) {
+    const Steps__Step *request = step->request;
+    volume_copier_t c = {.step = step,
+                         .at = ARENA_ARRAY(step->arena, copied_volume_t, request->n_volumes + 1)};
+    err_t err = ERR_OK;
+    for (; !err && c.len < request->n_volumes; c.len++) {
+        copied_volume_t *v = &c.at[c.len];
+        v->restic = volume_step_restic(step, c.len);
+        v->restic.has_had_copies = true;
+        err = restic_snapshots_finish_one_of(&v->restic, request->drafts, request->n_drafts,
+                                             &v->others, why);
+    }
+    return err ? err : prune_all(&c, why);
 }

@@ -1,4 +1,4 @@
-// volume_steps - the steps COPY_VOLUMES and FETCH_VOLUME of steps.proto.
+// volume_steps - the steps COPY_VOLUMES, FINISH_COPY and FETCH_VOLUME of steps.proto.
 #pragma once
 #include "actors/kubelet/steps/node_step.h"
 #include "actors/kubelet/steps/restic/restic.h"
@@ -6,6 +6,7 @@
 #define VOLUME_HOST "troupe" // in a volume's snapshots, whatever its node
 
 err_t volume_step_copy(const node_step_t *step, why_t *why) MUST_USE;
+err_t volume_step_finish(const node_step_t *step, why_t *why) MUST_USE;
 err_t volume_step_fetch(const node_step_t *step, why_t *why) MUST_USE;
 
 // `index` is that of a volume in the request.

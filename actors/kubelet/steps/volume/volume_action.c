@@ -340,6 +340,7 @@ static err_t act_drop(volume_action_t *a, why_t *why) {
 
 // ---- the step -----------------------------------------------------------------------------------
 static err_t act_copy(volume_action_t *a, why_t *why) { return volume_step_copy(a->step, why); }
+static err_t act_finish(volume_action_t *a, why_t *why) { return volume_step_finish(a->step, why); }
 static err_t act_fetch(volume_action_t *a, why_t *why) { return volume_step_fetch(a->step, why); }
 
 enum {
@@ -358,6 +359,7 @@ static const struct {
     unsigned needs;
 } actions[] = {
     [STEPS__STEP__ACTION__COPY_VOLUMES] = {act_copy, NEEDS_FOLDER | NEEDS_ACCESS},
+    [STEPS__STEP__ACTION__FINISH_COPY] = {act_finish, NEEDS_FOLDER | NEEDS_ACCESS},
     [STEPS__STEP__ACTION__FETCH_VOLUME] = {act_fetch, NEEDS_FOLDER | NEEDS_ACCESS | NEEDS_FETCH},
     [STEPS__STEP__ACTION__FIND_DELETED] = {act_find, NEEDS_CLAIM | LOCKS},
     [STEPS__STEP__ACTION__UNDELETE] = {act_undelete, NEEDS_CLAIM | LOCKS},

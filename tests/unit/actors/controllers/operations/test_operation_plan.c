@@ -8,6 +8,7 @@ static arena_t arena;
 static void done(void) { arena_done(&arena); }
 TestSuite(operation_plan, .fini = done);
 
+#define READY "status.conditions[0].type=Ready; status.conditions[0].status=True"
 #define BACKUP \
     "metadata.name=b; metadata.uid=b; metadata.creationTimestamp.seconds=1; spec.node=m1; "
 #define STEP(index, name, state)                                                       \
@@ -225,35 +226,150 @@ Test(operation_plan, a_backup_names_its_master_if_there_are_several)
     cr_expect_str_eq(run_to_end(&view)->phase, "Succeeded");
 }
 
-#define COPYING                                                                             \
-    "status.phase=Copying; status.steps[0].result.repository=r; status.volumes[0].name=v; " \
-    "status.volumes[0].claim=x/c; status.volumes[0].node=m2; status.volumes[0].state=Running; "
+#define SENT                                                                                \
+    WRITTEN "status.steps[0].result.repository=r; " STEP(1, "upload the file", "Succeeded") \
+        STEP(2, "run the hook", "Succeeded")
+#define COPYING                                                                          \
+    SENT "status.phase=Copying; status.volumes[0].name=v; status.volumes[0].claim=x/c; " \
+         "status.volumes[0].node=m2; status.volumes[0].state=Running; "
 
-Test(operation_plan, another_master_gives_access_but_deletes_no_copy)
-{
-    operation_view_t view = view_without_m1(BACKUP WRITTEN COPYING);
-    const Steps__Step *grant = decide(&view).request.grant;
-    cr_expect(streq(grant->node, "m2") && grant->backup->keeps_all);
+// Returns the step that is performed next, after the last one has ended in this way.
+static step_request_t next_after(operation_view_t *view, err_t err, const char *result) {
+    view->step = (step_progress_t){
+        .number = decide(view).number,
+        .has_ended = true,
+        .err = err,
+        .result = (const void *)build(&arena, &operations__step_result__descriptor, result)};
+    return decide(view).request;
 }
 
-Test(operation_plan, a_restart_of_the_locked_container_fails_the_copy)
+Test(operation_plan, the_other_masters_are_asked_in_turn_for_access_and_delete_no_copy)
 {
-    for (int restarts = 0; restarts < 2; restarts++) {
+    static const char *const three[] = {"m1", "m2", "m3"};
+    operation_view_t view = view_without_m1(BACKUP COPYING);
+    const ProtobufCMessage *const nodes[] = {
+        view.cluster.nodes.at[0], build(&arena, node_kind.type, "metadata.name=m3; " READY)};
+    view.cluster.nodes = (object_list_t){.at = nodes, .len = LENGTH_OF(nodes)};
+    view.masters = three;
+    view.masters_len = LENGTH_OF(three);
+    const Steps__Step *grant = decide(&view).request.grant;
+    cr_expect(streq(grant->node, "m2") && grant->backup->keeps_all);
+    grant = next_after(&view, ERR_FORBIDDEN, "").grant;
+    cr_assert(grant && streq(grant->node, "m3") && grant->backup->keeps_all);
+    cr_expect_null(next_after(&view, ERR_FORBIDDEN, "").grant);
+    cr_expect_str_eq(run_to_end(&view)->phase, "Failed");
+}
+
+Test(operation_plan, a_copy_becomes_whole_only_if_the_locked_container_has_kept_running)
+{
+    static const char *const changes[] = {"restartCount=0", "restartCount=1",
+                                          "state.waiting.reason=CrashLoopBackOff"};
+#define LOCKED_POD                                                                             \
+    "metadata.namespace=x; metadata.name=p; metadata.uid=u; spec.nodeName=m2; "                \
+    "spec.containers[0].name=c; metadata.annotations[troupe.io/before-backup]=lock; "          \
+    "spec.volumes[0].name=d; spec.volumes[0].volumeSource.persistentVolumeClaim.claimName=c; " \
+    "status.phase=Running; status.containerStatuses[0].name=c; status.containerStatuses[0].%s"
+    for (size_t i = 0; i < LENGTH_OF(changes); i++) {
         operation_view_t view =
-            view_without_m1(BACKUP WRITTEN COPYING STEP(1, "before-backup in x/p",
-                                                        "Succeeded") "status.steps[1].pod=x/p/u");
-        Core__Pod *pod = (Core__Pod *)build(
-            &arena, pod_kind.type,
-            "metadata.namespace=x; metadata.name=p; metadata.uid=u; spec.nodeName=m2; "
-            "spec.containers[0].name=c; metadata.annotations[troupe.io/before-backup]=lock; "
-            "spec.volumes[0].name=d; "
-            "spec.volumes[0].volumeSource.persistentVolumeClaim.claimName=c; "
-            "status.phase=Running; status.containerStatuses[0].name=c");
-        view.cluster.pods = list_of(pod);
-        cr_expect_eq(decide(&view).request.step->n_unfrozen_pods, 1);
-        pod->status->containerstatuses[0]->restartcount = restarts;
-        cr_expect_eq(decide(&view).request.step->n_unfrozen_pods, !restarts);
-        cr_expect_str_eq(run_to_end(&view)->phase, restarts ? "Failed" : "Succeeded");
+            view_without_m1(BACKUP COPYING STEP(3, "before-backup in x/p",
+                                                "Succeeded") "status.steps[3].pod=x/p/u");
+        view.cluster.pods =
+            list_of(build(&arena, pod_kind.type, arena_printf(&arena, LOCKED_POD, changes[0])));
+        const Steps__Step *copy = decide(&view).request.step;
+        cr_expect(copy->n_unfrozen_pods == 1 && copy->leaves_drafts);
+        view.cluster.pods =
+            list_of(build(&arena, pod_kind.type, arena_printf(&arena, LOCKED_POD, changes[i])));
+        cr_expect(decide(&view).request.step->leaves_drafts, "also when it is repeated");
+        const step_request_t next = next_after(&view, ERR_OK, "drafts[0]=abc");
+        cr_assert_eq(next.step != NULL, !i, "row %zu", i);
+        if (next.step)
+            cr_expect(next.step->action == STEPS__STEP__ACTION__FINISH_COPY && next.grant &&
+                      streq(next.step->drafts[0], "abc"));
+        // A later restart does not matter.
+        view.cluster.pods =
+            list_of(build(&arena, pod_kind.type, arena_printf(&arena, LOCKED_POD, changes[1])));
+        cr_expect_str_eq(run_to_end(&view)->phase, i ? "Failed" : "Succeeded", "row %zu", i);
+    }
+}
+
+Test(operation_plan, the_master_learns_whether_only_copies_have_failed)
+{
+    static const char *const rows[] = {"", "status.steps[2].state=Failed; status.outcome=Failed"};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        operation_view_t view = view_without_m1(
+            arena_printf(&arena, BACKUP COPYING "status.volumes[0].state=Failed; %s", rows[i]));
+        cr_expect_eq(decide(&view).request.step->backup->lacks_copies, !i, "row %zu", i);
+    }
+}
+
+Test(operation_plan, a_typed_backup_without_a_file_has_its_environment_deleted)
+{
+    static const char *const rows[] = {"spec.cancel=true", WRITING "status.steps[0].state=Failed"};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        operation_view_t view = view_of(arena_printf(
+            &arena, BACKUP "metadata.labels[" OPERATION_CREATOR "]=command; %s", rows[i]));
+        const Steps__Step *step = decide(&view).request.step;
+        cr_assert_not_null(step, "row %zu", i);
+        cr_expect(streq(step->node, "m1") && step->backup->keeps_outcome, "row %zu", i);
+    }
+}
+
+Test(operation_plan, a_backup_whose_steps_were_removed_does_not_succeed)
+{
+    static const char *const rows[] = {"status.node=m2; status.phase=Sending",
+                                       WRITTEN "status.phase=Copying",
+                                       COPYING "status.phase=Releasing"};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        operation_view_t view = view_without_m1(arena_printf(&arena, BACKUP "%s", rows[i]));
+        cr_expect_str_eq(run_to_end(&view)->phase, "Failed", "row %zu", i);
+    }
+}
+
+// The volume v of claim x/c moves from m2 to m3.
+static operation_view_t view_of_move(const char *fields) {
+    operation_view_t view = view_without_m1(BACKUP);
+    const ProtobufCMessage *const nodes[] = {
+        view.cluster.nodes.at[0], build(&arena, node_kind.type, "metadata.name=m3; " READY)};
+    view.cluster.nodes =
+        (object_list_t){.at = arena_dup(&arena, nodes, sizeof nodes), .len = LENGTH_OF(nodes)};
+    view.op = (const operation_t *)build(
+        &arena, volumemove_kind.type,
+        arena_printf(
+            &arena,
+            BACKUP
+            "spec.node=m3; spec.namespace=x; spec.claim=c; status.lastStep=20; "
+            "status.volumes[0].name=v; status.volumes[0].folder=f; status.volumes[0].claim=x/c; "
+            "status.volumes[0].node=m2; status.volumes[0].state=Running; %s",
+            fields));
+    return view;
+}
+
+Test(operation_plan, a_move_whose_steps_were_removed_does_not_succeed)
+{
+    operation_view_t view = view_of_move("status.phase=Comparing");
+    view.cluster.volumes =
+        list_of(build(&arena, persistentvolume_kind.type, "metadata.name=v; spec.claimRef.name=c"));
+    view.quiet_ms = 5000;
+    cr_expect_str_eq(run_to_end(&view)->phase, "Failed");
+}
+
+Test(operation_plan, the_copy_of_a_claim_that_is_deleted_while_it_moves_is_dropped)
+{
+    for (int fails = 0; fails < 2; fails++) {
+        operation_view_t view =
+            view_of_move("status.phase=Copying; " STEP(0, "measure claim c", "Succeeded")
+                             STEP(1, "mark claim c", "Succeeded"));
+        const Steps__Step *step = decide(&view).request.step;
+        cr_assert_not_null(step);
+        cr_expect(step->action == STEPS__STEP__ACTION__DROP && step->move->is_left &&
+                  streq(step->node, "m3") && streq(step->volumes[0]->folder, "f"));
+        step = next_after(&view, fails ? ERR_IO : ERR_OK, "").step;
+        cr_expect(step->action == STEPS__STEP__ACTION__RELEASE && !step->move->has_moved &&
+                  streq(step->node, "m2"));
+        const Operations__OperationStatus *status = run_to_end(&view);
+        cr_expect_str_eq(status->message, "the volume of claim c was deleted or released");
+        cr_expect_str_eq(status->volumes[0]->message,
+                         fails ? "was deleted; a copy of its data may stay on m3" : "was deleted");
     }
 }
 
@@ -263,4 +379,22 @@ Test(operation_plan, an_unknown_phase_ends_the_operation)
     const Operations__OperationStatus *status = run_to_end(&view);
     cr_expect_str_eq(status->phase, "Failed");
     cr_expect_str_eq(status->message, "this release has no phase Dancing");
+}
+
+Test(operation_plan, an_old_success_stays_while_it_supersedes_a_failure)
+{
+    const ProtobufCMessage *all[7];
+    for (size_t i = 0; i < LENGTH_OF(all); i++)
+        all[i] =
+            build(&arena, volumemove_kind.type,
+                  arena_printf(&arena,
+                               "metadata.labels[" OPERATION_CREATOR "]=command; spec.claim=%s; "
+                               "status.completionTime.seconds=%zu; status.phase=%s",
+                               i < 2 ? "c" : "other", i + 1,
+                               i ? "Succeeded" : "Failed; status.problems[0].id=MoveFailed"));
+    const operation_t *success = (const operation_t *)all[1];
+    cr_expect_not(
+        operation_is_outdated(success, (object_list_t){.at = all, .len = LENGTH_OF(all)}));
+    cr_expect(
+        operation_is_outdated(success, (object_list_t){.at = all + 1, .len = LENGTH_OF(all) - 1}));
 }

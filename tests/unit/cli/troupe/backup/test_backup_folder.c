@@ -1,9 +1,12 @@
 // Which files of a folder count as backups, their order, and when the next one is due.
 #include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
 #include "store/snapshot.h"
 #include "support/leaks.h"
 #include "tests/support/scratch.h"
+#include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define NOON_MS 1798459200000LL // 2026-12-28T12:00:00Z
@@ -90,4 +93,22 @@ Test(backup_folder, retention_spares_files_of_other_clusters_and_of_unknown_ones
     scratch_remove(dir);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
+}
+
+Test(backup_folder, a_backup_can_be_late_without_the_link_to_the_last_one)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    char dir[SCRATCH_PATH_BYTES];
+    scratch_make(dir);
+    const topology_vars_t vars = {.data = dir, .run = dir, .node = "m1"};
+    const char *const files[] = {vars_pid_file(&arena, &vars),
+                                 arena_printf(&arena, "%s/last-backup.size", dir)};
+    cr_expect_eq(backup_interval_start_ms(&arena, &vars), 0);
+    for (size_t i = 0; i < LENGTH_OF(files); i++) {
+        const struct timespec time = {.tv_sec = (time_t)i + 1};
+        cr_assert_eq(fs_replace_unsynced(files[i], "", 0, 0600, NULL), ERR_OK);
+        cr_assert_eq(utimensat(AT_FDCWD, files[i], (struct timespec[]){time, time}, 0), 0);
+        cr_expect_eq(backup_interval_start_ms(&arena, &vars), time.tv_sec * 1000);
+    }
+    scratch_remove(dir);
 }

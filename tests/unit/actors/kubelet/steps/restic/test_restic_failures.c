@@ -153,3 +153,16 @@ Test(restic_failures, a_snapshot_that_is_not_forgotten_is_an_error)
     answer("snapshots", 0, "[" TAGGED "]", "");
     cr_expect_eq(restic_snapshots_prune(&restic, "h", all, keep, &why), ERR_OK);
 }
+
+Test(restic_failures, a_draft_is_finished_by_a_later_step_that_can_be_repeated)
+{
+    static const char *const ids[] = {"", "fff", "abc"};
+    put("snapshots", "[ -e tag.ran ] && echo '[" OLD "," TAGGED "]' || echo '[" OLD "," DRAFT "]'");
+    cr_expect_eq(restic_snapshots_finish_one_of(&restic, ids, 2, &all, &why), ERR_NOT_FOUND);
+    for (int round = 0; round < 2; round++) {
+        cr_assert_eq(restic_snapshots_finish_one_of(&restic, ids, 3, &all, &why), ERR_OK, "%s",
+                     why.text);
+        cr_expect(all.len == 1 && streq(all.at->id, "01d"));
+        answer("tag", 1, "", "no such snapshot");
+    }
+}
