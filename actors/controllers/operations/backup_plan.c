@@ -180,12 +180,13 @@ static const Operations__OperationStep *copy_group(operation_plan_t *p, const ch
 static const Operations__OperationStep *finish_copy(operation_plan_t *p,
                                                     const Operations__OperationStep *copy) {
     const Operations__StepResult *result = step_result(copy);
-    if (!step_has_succeeded(copy) || !result->n_drafts || !backup_hooks_have_held(p)) return copy;
+    if (!step_has_succeeded(copy) || !result->n_snapshots || !backup_hooks_have_held(p))
+        return copy;
     Steps__Step *request =
         plan_node_step(p, or_empty(copy->node), STEPS__STEP__ACTION__FINISH_COPY);
     add_running_volumes(p, request);
-    request->drafts = result->drafts;
-    request->n_drafts = result->n_drafts;
+    request->drafts = result->snapshots;
+    request->n_drafts = result->n_snapshots;
     return try_with_access(p, FINISH_STEP, request);
 }
 

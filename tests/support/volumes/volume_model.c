@@ -158,8 +158,8 @@ static const char *back_up(volume_model_t *m, const Steps__Step *step, arena_t *
             if (!folder_on(m, step->node, name)->data) return "the folder is missing";
         }
         static const char *draft = "draft";
-        report->result->drafts = &draft;
-        report->result->n_drafts = step->leaves_drafts;
+        report->result->snapshots = &draft;
+        report->result->n_snapshots = step->leaves_drafts;
         m->copies += !step->leaves_drafts;
     } else if (step->action == ACTION(FINISH_COPY)) {
         expect(m, step->access && step->n_drafts == 1, "a copy is finished with its draft");

@@ -296,8 +296,8 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
     result->frozenmillis = c->frozen_ms;
     result->torn = c->has_changed;
     if (c->step->request->leaves_drafts) {
-        result->drafts = ARENA_ARRAY(c->arena, const char *, c->len + 1);
-        EACH_VOLUME(c, v) result->drafts[result->n_drafts++] = v->id;
+        result->snapshots = ARENA_ARRAY(c->arena, const char *, c->len + 1);
+        EACH_VOLUME(c, v) result->snapshots[result->n_snapshots++] = v->id;
         return err;
     }
     EACH_VOLUME(c, v) err = restic_snapshots_finish(&v->restic, v->id, &v->others, why);

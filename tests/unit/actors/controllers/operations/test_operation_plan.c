@@ -280,7 +280,7 @@ Test(operation_plan, a_copy_becomes_whole_only_if_the_locked_container_has_kept_
         view.cluster.pods =
             list_of(build(&arena, pod_kind.type, arena_printf(&arena, LOCKED_POD, changes[i])));
         cr_expect(decide(&view).request.step->leaves_drafts, "also when it is repeated");
-        const step_request_t next = next_after(&view, ERR_OK, "drafts[0]=abc");
+        const step_request_t next = next_after(&view, ERR_OK, "snapshots[0]=abc");
         cr_assert_eq(next.step != NULL, !i, "row %zu", i);
         if (next.step)
             cr_expect(next.step->action == STEPS__STEP__ACTION__FINISH_COPY && next.grant &&
