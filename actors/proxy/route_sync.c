@@ -256,7 +256,7 @@ void route_sync_settle(route_sync_t *self, actor_t *me, const route_sync_input_t
     }
     if (self->args->no_routes && setting == POD_NETWORK_WIREGUARD)
         report_failure(&pass, "noRoutes turns WireGuard off: packets of pods are not encrypted",
-                       "remove `noRoutes` from proxy.yaml");
+                       "remove the setting `noRoutes`");
     if (self->programs.step) return; // their end begins another pass
     if (is_read) return end_pass(self, me, &pass);
     const host_finding_t *problem = judge(self, me, &pass);

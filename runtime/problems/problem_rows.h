@@ -273,7 +273,7 @@ PROBLEM_ROW(KEYS_MISSING, "KeysMissing", ERROR, "node",
             "Put it back, or fetch it from a backup: `sudo troupe restore FILE --keys`")
 PROBLEM_ROW(KEYS_UNUSED, "KeysUnused", WARNING, "node",
             "{path}/secrets.keys is not in use, because there is no keyring",
-            "If Secrets were encrypted with it, name it as `encryptionKeys` in apiserver.yaml "
+            "If Secrets were encrypted with it, name it as `encryptionKeys` in config.yaml "
             "and restart Troupe. Otherwise move it away.")
 PROBLEM_ROW(KEYS_RETIRED, "KeysRetired", WARNING, "node",
             "a restore has brought back keys that were retired",

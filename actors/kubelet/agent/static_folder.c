@@ -170,7 +170,7 @@ void static_folder_read(arena_t *arena, static_folder_t *f) {
     if (f->is_unreadable) {
         f->problem = arena_printf(arena,
                                   "the folder %s cannot be read: %s. To fix it: bring the folder "
-                                  "back, or remove staticPodPath from kubelet.yaml",
+                                  "back, or remove the setting staticPodPath",
                                   f->folder, strerror(errno));
         return;
     }

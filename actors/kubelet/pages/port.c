@@ -48,7 +48,7 @@ Node__HostFinding *kubelet_port_finding(actor_t *me) {
                      (long long)self->args.port, strerror(k->error)),
         arena_printf(arena,
                      "stop the program that `sudo ss -lntp 'sport = :%lld'` shows, or change "
-                     "`port` or `address` in kubelet.yaml",
+                     "`kubeletPortNumber` or `kubeletBindAddress`",
                      (long long)self->args.port)};
     return host_finding_pack(arena, &finding);
 }

@@ -48,7 +48,7 @@ static size_t list_probes(arena_t *arena, const check_plan_t *plan, size_t targe
         arena_printf(arena,
                      "timeout 3 nslookup -type=a server-%zu.$domain. | grep -q \"^Address: *%s$\"",
                      own->number, own->service_ip),
-        "Check clusterDNS in kubelet.yaml, and that the firewall accepts packets from pods"};
+        "Check the setting clusterDNS, and that the firewall accepts packets from pods"};
     out[len++] = (check_probe_t){
         "pod to the API",
         "timeout 5 wget -qO- --no-check-certificate https://$KUBERNETES_SERVICE_HOST/version | "

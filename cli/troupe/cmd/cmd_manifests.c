@@ -66,7 +66,7 @@ static err_t check_folder(arena_t *arena, const topology_vars_t *vars, why_t *wh
         return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "%s/" MANIFEST_FOLDER " holds static pods; move them, and "
-                   "change staticPodPath in kubelet.yaml",
+                   "change the setting staticPodPath",
                    vars->config);
 }
 
