@@ -172,10 +172,11 @@ static err_t check_masters(const store_ops_t *o, arena_t *arena, why_t *why) {
 static err_t run(operation_follower_t *f, const store_ops_t *o, bool only_checks, why_t *why) {
     if (only_checks) return run_alone(f, &o->vars, true, why);
     err_t err = check_masters(o, f->arena, why);
-    (void)operation_follow_signals();
+    const atomic_bool *is_interrupted = operation_follow_signals();
     if (!err) err = admin_connect(&o->vars, 0, &f->client, why);
     if (!err) err = operation_follow_create(f, why);
     if (!err && (err = operation_follow(f, why)) != ERR_TIMEOUT) return err;
+    if (*is_interrupted) return why_set(why, ERR_CANCELLED, "interrupted");
     printf("This command makes the upgrade itself, because the cluster cannot: %s\n", why->text);
     return run_alone(f, &o->vars, false, why);
 }
