@@ -50,7 +50,7 @@ foreach(source ${unit_tests})
     target_link_libraries(${name} PRIVATE troupe_flags ${test_libs} troupe_actors ${test_framework})
     if(source MATCHES "/unit/cli/([a-z]+)/")
         target_link_libraries(${name} PRIVATE cli_${CMAKE_MATCH_1})
-    elseif(name MATCHES "^test_simulate") # what it tests is a verb
+    elseif(name MATCHES "^test_simulate") # some of them test the plan of a verb
         target_link_libraries(${name} PRIVATE cli_troupe)
     endif()
     target_compile_definitions(${name} PRIVATE SOURCE_DIR="${CMAKE_SOURCE_DIR}")

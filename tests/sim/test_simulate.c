@@ -1,5 +1,5 @@
 // `troupe simulate`: seeds pass, the same seed gives the same run.
-#include "cli/troupe/simulate/simulate.h"
+#include "actors/simulate/simulate.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/io/config_tree.h"

@@ -5,7 +5,7 @@
 //     TROUPE_SIM_SEEDS=100 build/dev/tests/test_simulate_canaries --filter '*/KUBELET*'
 //     build/dev/tests/test_simulate_canaries 2>&1 | grep '^|' | sort    the table of
 //     docs/dev/simulator.md
-#include "cli/troupe/simulate/simulate.h"
+#include "actors/simulate/simulate.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "support/leaks.h"

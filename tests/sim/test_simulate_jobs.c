@@ -1,5 +1,5 @@
 // Seeds that are spread over child processes.
-#include "cli/troupe/simulate/simulate_jobs.h"
+#include "actors/simulate/simulate_jobs.h"
 #include "runtime/base/log.h"
 #include "support/leaks.h"
 #include <signal.h>

@@ -1,6 +1,6 @@
 // A failing schedule of faults is shrunk, and what is left fails again by its printed line.
-#include "cli/troupe/simulate/simulate_jobs.h"
-#include "cli/troupe/simulate/simulate_shrink.h"
+#include "actors/simulate/simulate_jobs.h"
+#include "actors/simulate/simulate_shrink.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "support/leaks.h"

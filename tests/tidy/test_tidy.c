@@ -92,6 +92,8 @@ static void check_layer(const file_t *file, const char *included, text_t *compla
         ok = below(included, "runtime") && runtime_layer(included) <= runtime_layer(path);
     else if (below(path, "store"))
         ok = below(included, "runtime") || below(included, "store");
+    else if (below(path, "actors/simulate")) // it runs all the others
+        ok = !below(included, "cli");
     else if (below(path, "actors")) {
         const char *slash = strchr(path + strlen("actors/"), '/');
         size_t own_len = (size_t)(slash - path) + 1;

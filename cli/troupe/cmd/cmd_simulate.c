@@ -1,7 +1,7 @@
 // simulate: seeds of a simulated cluster, until one fails.
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/simulate/simulate_jobs.h"
-#include "cli/troupe/simulate/simulate_shrink.h"
+#include "actors/simulate/simulate_jobs.h"
+#include "actors/simulate/simulate_shrink.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/clock.h"

@@ -9,11 +9,11 @@
 //
 // docs/dev/ui.md has the design.
 #pragma once
-#include "cli/client/page_feed.h"
 #include "cli/troupectl/ui/ui_server.h"
 #include "runtime/actor/module.h"
 #include "runtime/api/kinds.h"
 #include "runtime/client/record.h"
+#include "runtime/page/page_feed.h"
 #include <stdatomic.h>
 
 // The ConfigMap that the probe writes, when the page asks for writes.
