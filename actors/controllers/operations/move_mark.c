@@ -242,7 +242,9 @@ static bool try_on_deleted(operation_plan_t *p, const Operations__OperationVolum
     step->volumes[0]->claim = or_empty(v->claim);
     step->move = msg_new(p->arena, &steps__move__descriptor);
     step->move->fence = p->status->fence + FENCE_OF_RELEASE;
-    step->move->is_left = !plan_find(p, move_step_name(p, "switch", v));
+    const Operations__OperationStep *switched = plan_find(p, move_step_name(p, "switch", v));
+    step->move->is_left = !switched;
+    step->move->has_moved = step_has_succeeded(switched);
     return plan_try(p, move_step_name(p, verb, v),
                     (step_request_t){.step = step, .patience_ms = DROP_PATIENCE_MS});
 }

@@ -373,6 +373,15 @@ Test(operation_plan, the_copy_of_a_claim_that_is_deleted_while_it_moves_is_dropp
     }
 }
 
+Test(operation_plan, a_claim_that_is_deleted_after_its_switch_loses_only_the_old_folder)
+{
+    operation_view_t view =
+        view_of_move("status.phase=Releasing; " STEP(0, "mark claim c", "Succeeded")
+                         STEP(1, "switch claim c", "Succeeded"));
+    cr_expect_not(decide(&view).request.step->move->is_left);
+    cr_expect(next_after(&view, ERR_OK, "").step->move->has_moved);
+}
+
 Test(operation_plan, an_unknown_phase_ends_the_operation)
 {
     operation_view_t view = view_without_m1(BACKUP "status.node=m2; status.phase=Dancing");
