@@ -284,7 +284,7 @@ static err_t find_cgroup_root(arena_t *arena, step_node_t *node, why_t *why) {
 // Its "place" also clears the place. The `separator` ends the bytes of rsync.
 err_t old_steps_serve(arena_t *arena, const topology_vars_t *vars, const char *name,
                       node_step_fn *run, text_t *answer, why_t *why) {
-    node_t *map;
+    node_t *map = NULL;
     err_t err = read_request(arena, &map, why);
     if (!err) err = node_step_fork(why);
     if (err) return err;
