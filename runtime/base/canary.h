@@ -61,6 +61,7 @@
     ROW(MOVE_SKIPS_LAST_COPY, "move-skips-last-copy", "the copy made under writes is used")        \
     ROW(MOVE_KEEPS_FENCE, "move-keeps-fence", "a move that fails leaves its fence")                \
     ROW(UPGRADE_SKIPS_BACKUP, "upgrade-skips-backup", "an upgrade restarts without a backup")      \
+    ROW(UPGRADE_LEAVES_TRIAL, "upgrade-leaves-trial", "a cancelled upgrade leaves its trial open") \
     ROW(UPGRADE_REPEATS_TRIAL, "upgrade-repeats-trial", "a repeated step begins another trial")    \
     ROW(BACKUP_SKIPS_UNLOCK, "backup-skips-unlock", "a cancelled backup runs no after-backup")     \
     ROW(WATCH_SKIPS_EVENT, "watch-skips-event", "a watch resumes one change too late")             \

@@ -55,8 +55,9 @@ static int check_store(volume_world_t *w) {
         backups += w->kinds[i] == &backup_kind;
         on_volumes +=
             is_empty(s->waitingfor) &&
-            kind_has_word("Checking Copying Stopping Comparing Switching Saving Restarting",
-                          or_empty(s->phase));
+            kind_has_word(
+                "Checking Copying Stopping Comparing Switching Examining Saving Restarting",
+                or_empty(s->phase));
     }
     if (!backups && w->model.locked_pod && !w->model.broken)
         w->model.broken = "no pod stays locked without a backup";
@@ -259,6 +260,28 @@ Test(operations, an_upgrade_restarts_all_machines_between_other_operations)
                          rig_field(w.rig, "status.message"));
     cr_expect_eq(w.versions.confirmed, LENGTH_OF(nodes));
     world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+static bool leaves_a_trial(void) {
+    volume_world_t w;
+    world_init(&w, 6);
+    create_upgrade(&w, false);
+    while (!upgrade_model_has_trial(&w.versions) && !w.model.broken && check_store(&w))
+        run_for(&w, TICK_MS);
+    rig_patch(w.rig, "troupe.io/v1", "Upgrade", "", "op-0", "", API__PATCH__TYPE__MERGE,
+              "{\"spec\":{\"cancel\":true}}");
+    cr_expect(run_to_end(&w));
+    cr_expect_str_eq(field_of(&w, 0, "status.phase"), "Cancelled");
+    const bool is_left = upgrade_model_has_trial(&w.versions) || w.versions.confirmed;
+    world_done(&w);
+    return is_left;
+}
+
+Test(operations, an_upgrade_that_is_given_up_ends_when_its_machine_has_gone_back)
+{
+    cr_expect_not(leaves_a_trial());
+    if (canary_plant(CANARY_UPGRADE_LEAVES_TRIAL)) cr_expect(leaves_a_trial());
     ASSERT_NO_LEAKS();
 }
 

@@ -53,13 +53,13 @@ static err_t choose(upgrade_machine_t *m, const Operations__UpgradeMachine *foun
                        "and restart Troupe on one machine after the other, workers first",
                        m->name, m->release, release);
     m->action = UPGRADE_BY_HAND;
-    if (!*m->running || is_empty(found->installed)) return ERR_OK;
+    if (is_empty(found->running) || !*m->installed) return ERR_OK;
     m->file = find_file(survey, found->architecture);
     if (m->file == survey->n_versions)
         return why_set(why, ERR_NOT_FOUND, "%s needs a file for %s; name that one, too", m->name,
                        or_empty(found->architecture));
     m->version = or_empty(survey->versions[m->file]->name);
-    const bool has_it = streq(m->running, m->version) && streq(found->installed, m->version);
+    const bool has_it = streq(found->running, m->version) && streq(m->installed, m->version);
     m->action = has_it ? UPGRADE_NOTHING : UPGRADE_BY_FILE;
     return ERR_OK;
 }
@@ -67,7 +67,7 @@ static err_t choose(upgrade_machine_t *m, const Operations__UpgradeMachine *foun
 static upgrade_machine_t machine_of(arena_t *arena, const Operations__UpgradeMachine *found) {
     return (upgrade_machine_t){.name = problem_escape(arena, found->name),
                                .release = problem_escape(arena, found->release),
-                               .running = problem_escape(arena, found->running),
+                               .installed = problem_escape(arena, found->installed),
                                .problem = problem_escape(arena, found->problem),
                                .is_master = streq(or_empty(found->role), MACHINE_ROLE_MASTER),
                                .is_witness = streq(or_empty(found->role), MACHINE_ROLE_WITNESS)};

@@ -14,7 +14,7 @@ typedef enum {
 
 // Its texts are escaped, and "" where they are not known.
 typedef struct {
-    const char *name, *release, *running, *problem;
+    const char *name, *release, *installed, *problem;
     bool is_master, is_witness;
     upgrade_action_t action;
     // For UPGRADE_BY_FILE:

@@ -4,9 +4,10 @@
 //     Sending      each machine gets its file, whose program checks the configuration
 //     Saving       the master writes a backup
 //     Restarting   for each machine: wait for a sound cluster ─► trial ─► confirm
-//     Releasing    nothing: a machine ends a trial that is not confirmed by itself
+//     Releasing    a machine whose trial was given up goes back
 //
-// All steps run on a master, which calls the machines in the form that every version has.
+// The steps run on a master, which calls the machines in the form that every version has. Each
+// phase holds all locks, so that no other Upgrade outdates the survey.
 #include "actors/controllers/operations/operation_phases.h"
 #include "actors/controllers/operations/upgrade_choice.h"
 #include "actors/controllers/operations/upgrade_names.h"
@@ -14,7 +15,10 @@
 #include "runtime/problems/problem_table.h"
 #include "runtime/status/copies_status.h"
 
-enum { SILENCE_MS = 60 * 60 * 1000 }; // a slow link carries a file without any report
+enum {
+    SILENCE_MS = 60 * 60 * 1000, // a slow link carries a file without any report
+    END_TRIAL_MS = 20 * 1000,    // a machine that does not answer goes back at its timeout
+};
 
 #define EACH_MACHINE(choice, m)                                                                   \
     for (const upgrade_machine_t *m = (choice).at; m < (choice).at + (choice).len; m++) /* NOLINT \
@@ -91,7 +95,6 @@ static bool save_objects(operation_plan_t *p) {
     if (!upgrade_count(choice, UPGRADE_BY_FILE) || CANARY(UPGRADE_SKIPS_BACKUP)) return true;
     Steps__Step *step = master_step(p, NULL, STEPS__STEP__ACTION__SAVE_OBJECTS);
     step->upgrade->version = or_empty(step_result(plan_find(p, UPGRADE_SURVEY))->versions[0]->name);
-    step->upgrade->keeps_backup = upgrade_count(choice, UPGRADE_NOTHING);
     return run_step(p, UPGRADE_SAVE, step, "no machine was restarted, because the backup failed");
 }
 
@@ -150,8 +153,8 @@ static bool restart_machine(operation_plan_t *p, upgrade_choice_t choice,
     if (!turn) return false;
     const Operations__UpgradeMachine *now =
         step_result(turn)->n_machines ? turn->result->machines[0] : NULL;
-    const char *running = problem_escape(p->arena, now ? now->running : NULL);
-    if (!now || (!streq(running, m->running) && !streq(running, m->version)))
+    const char *installed = problem_escape(p->arena, now ? now->installed : NULL);
+    if (!now || (!streq(installed, m->installed) && !streq(installed, m->version)))
         return plan_fail(p, "%s: its version has changed since this upgrade began", context);
     Steps__Step *step = watcher_step(p, choice, m, restart, STEPS__STEP__ACTION__RESTART);
     step->upgrade->process = or_empty(now->process);
@@ -183,7 +186,34 @@ static bool restart_all(operation_plan_t *p) {
     return !rest || plan_fail(p, "%s", rest);
 }
 
-static bool release(operation_plan_t *p) { return true; }
+// The locks stay until the machine has restarted for the last time.
+static bool end_trial(operation_plan_t *p, upgrade_choice_t choice, const upgrade_machine_t *m) {
+    const char *await = PLAN_TEXT(p, UPGRADE_RETURN "%s", m->name);
+    Steps__Step *step = master_step(p, m, STEPS__STEP__ACTION__END_TRIAL);
+    step->node = m->name;
+    if (!plan_try(p, PLAN_TEXT(p, UPGRADE_END_TRIAL "%s", m->name),
+                  (step_request_t){.step = step, .patience_ms = END_TRIAL_MS}))
+        return false;
+    step = watcher_step(p, choice, m, await, STEPS__STEP__ACTION__AWAIT_CLUSTER);
+    step->upgrade->version = "";
+    return plan_try(p, await, (step_request_t){.step = step});
+}
+
+static bool release(operation_plan_t *p) {
+    upgrade_choice_t choice;
+    if (upgrade_choose(p->arena, step_result(plan_find(p, UPGRADE_SURVEY)), &choice, NULL) ||
+        CANARY(UPGRADE_LEAVES_TRIAL))
+        return true;
+    EACH_MACHINE(choice, m) {
+        const Operations__OperationStep *restart =
+            plan_find(p, PLAN_TEXT(p, UPGRADE_RESTART "%s", m->name));
+        if (restart && !step_has_succeeded(restart) &&
+            !step_has_failed_with(restart, ERR_INVALID) && m->action == UPGRADE_BY_FILE &&
+            m->file < spec_of(p)->n_files)
+            return end_trial(p, choice, m);
+    }
+    return true;
+}
 
 // An upgrade that was refused has left the cluster as it was.
 static void report(const operation_plan_t *p, problems_t *out) {
@@ -193,11 +223,11 @@ static void report(const operation_plan_t *p, problems_t *out) {
 
 enum { LOCK_ALL = LOCK_MACHINES | LOCK_REPOSITORY | LOCK_VOLUMES };
 static const operation_phase_t phases[] = {
-    {.name = "Examining", .run = check, .locks = LOCK_MACHINES},
-    {.name = "Sending", .run = send_files, .locks = LOCK_MACHINES},
+    {.name = "Examining", .run = check, .locks = LOCK_ALL},
+    {.name = "Sending", .run = send_files, .locks = LOCK_ALL},
     {.name = UPGRADE_SAVING, .run = save_objects, .locks = LOCK_ALL},
     {.name = "Restarting", .run = restart_all, .locks = LOCK_ALL},
-    {.name = OPERATION_RELEASING, .run = release, .locks = LOCK_MACHINES, .ignores_cancel = true},
+    {.name = OPERATION_RELEASING, .run = release, .locks = LOCK_ALL, .ignores_cancel = true},
     {0},
 };
 

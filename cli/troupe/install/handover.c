@@ -61,6 +61,8 @@ void handover_note_fault(const char *run, const char *process, const char *how) 
     add_note(run, note);
 }
 
+void handover_note_given_up(const char *run) { add_note(run, FAULT_NOTE "it was given up"); }
+
 bool handover_accept(const char *run) {
     if (!bundle_base() || !read_request(run, accepted)) *accepted = 0;
     if (*accepted) log_info("troupe", "restarting with the version %s", accepted);

@@ -29,6 +29,7 @@ bool handover_accept(const char *run);
 // These add a line to the request, if this version is on trial.
 void handover_note_serving(const char *run);
 void handover_note_fault(const char *run, const char *process, const char *how);
+void handover_note_given_up(const char *run);
 // A signal to stop ends a handover and a trial.
 void handover_cancel(const char *run);
 // After an accepted request it starts the other version, and returns only with an error.

@@ -66,6 +66,7 @@ static err_t back_up(operation_follower_t *f, const backup_flags_t *flags, why_t
     if (!err && flags->repeats_hook && is_under_way(f, vars->node)) return ERR_OK;
     if (!err) err = create(f, flags, why);
     if (!err && (err = operation_follow(f, why)) != ERR_TIMEOUT) return err;
+    if (f->is_cancelled) return why_wrap(why, ERR_CANCELLED, "it was given up");
     printf("This command makes the backup itself, because the cluster cannot: %s\n", why->text);
     (void)unlink(backup_file_environment(f->arena, vars, f->op->metadata->name));
     return backup_alone_run(f, vars, why);

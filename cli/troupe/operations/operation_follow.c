@@ -163,7 +163,8 @@ static err_t poll_once(operation_follower_t *f, bool *ret_is_new, why_t *why) {
     const operation_t *now = found;
     *ret_is_new = !msg_equal(&operation_status(now)->base, &operation_status(f->op)->base);
     if (*ret_is_new) operation_follow_show(f, operation_status(now));
-    if (!is_interrupted || operation_is_cancelled(now)) return ERR_OK;
+    f->is_cancelled = operation_is_cancelled(now);
+    if (!is_interrupted || f->is_cancelled) return ERR_OK;
     return admin_patch(f->client, &arena, f->kind, name, "{\"spec\":{\"cancel\":true}}", why);
 }
 
@@ -171,11 +172,13 @@ static err_t follow(operation_follower_t *f, why_t *why) {
     const int64_t began_ms = clock_monotonic_ms();
     const char *name = operation_name(f->arena, f->op);
     int64_t reached_ms = began_ms, poll_ms = POLL_MIN_MS;
+    bool was_interrupted = false;
     for (err_t err;; wait_for(poll_ms)) {
         bool is_new = false;
         err = poll_once(f, &is_new, why);
         if (err == ERR_NOT_FOUND) return why_set(why, err, "%s was deleted", name);
-        if (!err) reached_ms = clock_monotonic_ms();
+        if (!err || was_interrupted != is_interrupted) reached_ms = clock_monotonic_ms();
+        was_interrupted = is_interrupted;
         if (is_empty(operation_status(f->op)->phase) &&
             clock_monotonic_ms() > began_ms + f->start_within_ms) {
             err = admin_delete(f->client, f->arena, f->kind, "", f->op->metadata->name, NULL);
@@ -183,7 +186,7 @@ static err_t follow(operation_follower_t *f, why_t *why) {
                            err ? "may still run" : "is deleted");
         }
         if (clock_monotonic_ms() >
-            reached_ms + (is_interrupted ? CANCEL_MS : UNREACHABLE_MS + f->pause_ms))
+            reached_ms + (was_interrupted ? CANCEL_MS : UNREACHABLE_MS + f->pause_ms))
             return why_wrap(why, ERR_UNAVAILABLE, "%s goes on, but cannot be followed", name);
         if (operation_follow_is_over(f, &err, why)) return err;
         poll_ms = is_new ? POLL_MIN_MS : poll_ms < POLL_MAX_MS ? poll_ms + POLL_MIN_MS : poll_ms;

@@ -17,6 +17,7 @@ typedef struct operation_follower {
     // Prints the lines of one kind, while `op` still has the status before. It may be NULL.
     void (*show)(const struct operation_follower *f, const Operations__OperationStatus *next);
     bool has_bar;
+    bool is_cancelled; // its object was seen so
 } operation_follower_t;
 
 // Returns a new object with a name of its own. `creator` is the value of OPERATION_CREATOR.

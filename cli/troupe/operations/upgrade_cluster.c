@@ -71,6 +71,8 @@ static void show_progress(const operation_follower_t *f, const Operations__Opera
             change_of(f, next, arena_printf(&arena, UPGRADE_RESTART "%s", m->name));
         done += m->action == UPGRADE_BY_FILE;
         if (restarted.has_begun) printf("%s: restarting\n", m->name);
+        if (change_of(f, next, arena_printf(&arena, UPGRADE_END_TRIAL "%s", m->name)).has_begun)
+            printf("%s: going back to %s\n", m->name, m->installed);
         if (restarted.has_succeeded)
             printf("%s: runs %s (%zu of %zu)\n", m->name, m->version, done,
                    upgrade_count(choice, UPGRADE_BY_FILE));
@@ -176,7 +178,7 @@ static err_t run(operation_follower_t *f, const store_ops_t *o, bool only_checks
     if (!err) err = admin_connect(&o->vars, 0, &f->client, why);
     if (!err) err = operation_follow_create(f, why);
     if (!err && (err = operation_follow(f, why)) != ERR_TIMEOUT) return err;
-    if (*is_interrupted) return why_set(why, ERR_CANCELLED, "interrupted");
+    if (*is_interrupted || f->is_cancelled) return why_wrap(why, ERR_CANCELLED, "it was given up");
     printf("This command makes the upgrade itself, because the cluster cannot: %s\n", why->text);
     return run_alone(f, &o->vars, false, why);
 }

@@ -4,13 +4,13 @@
 #include "cli/troupe/steps/upgrade_call.h"
 #include "cli/troupe/upgrade/upgrade_restart.h"
 #include "cli/troupe/upgrade/upgrade_survey.h"
+#include "cli/troupe/upgrade/upgrade_trial.h"
 #include "cli/troupe/upgrade/version_file.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/retry/wait.h"
-#include <unistd.h>
 
 enum {
     ATTEMPT_MS = 2000,
@@ -47,6 +47,15 @@ static int64_t time_to_recover(const Operations__StepResult *survey) {
     return wait_ms;
 }
 
+static err_t survey_machines(const store_ops_t *ops, arena_t *arena, Operations__StepResult *result,
+                             why_t *why) {
+    for (const int64_t began_ms = clock_monotonic_ms();;) {
+        const err_t err = upgrade_survey(ops, arena, result, why);
+        if (!wait_until(began_ms + (err ? OTHER_WAIT_MS : time_to_recover(result)), ATTEMPT_MS))
+            return err;
+    }
+}
+
 static err_t survey(const node_step_t *step, const store_ops_t *ops, why_t *why) {
     const Steps__Upgrade *upgrade = step->request->upgrade;
     err_t err = ERR_OK;
@@ -54,12 +63,7 @@ static err_t survey(const node_step_t *step, const store_ops_t *ops, why_t *why)
         ARENA_ARRAY(step->arena, Operations__UpgradeVersion *, upgrade->n_files + 1);
     for (size_t i = 0; !err && i < upgrade->n_files; i++)
         err = read_version(step, upgrade->files[i], why);
-    if (err) return err;
-    const int64_t began_ms = clock_monotonic_ms();
-    do err = upgrade_survey(ops, step->arena, step->result, why);
-    while (
-        wait_until(began_ms + (err ? OTHER_WAIT_MS : time_to_recover(step->result)), ATTEMPT_MS));
-    return err;
+    return err ? err : survey_machines(ops, step->arena, step->result, why);
 }
 
 // The machine verifies the checksum of the spec, so a file that has changed since is refused.
@@ -81,18 +85,37 @@ static err_t send_version(const node_step_t *step, const store_ops_t *ops, why_t
     }
 }
 
-// The schedule does not delete a backup with this name.
+// Returns in *ret_has_it whether a machine runs that version, or starts it at a boot.
+static err_t find_version(const store_ops_t *ops, const char *version, bool *ret_has_it,
+                          why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    Operations__StepResult *now = msg_new(&arena, &operations__step_result__descriptor);
+    const err_t err = survey_machines(ops, &arena, now, why);
+    for (size_t i = 0; !err && i < now->n_machines; i++) {
+        const Operations__UpgradeMachine *m = now->machines[i];
+        if (m->problem && streq(m->role, MACHINE_ROLE_MASTER))
+            return why_set(why, ERR_UNAVAILABLE, "%s: %s", m->name, m->problem);
+        *ret_has_it |=
+            streq(or_empty(m->running), version) || streq(or_empty(m->installed), version);
+    }
+    return err;
+}
+
+// The schedule does not delete a backup with this name. One from before the first restart stays.
 static err_t save_objects(const node_step_t *step, const store_ops_t *ops, why_t *why) {
     const Steps__Upgrade *upgrade = step->request->upgrade;
     if (!single_file_is_name(upgrade->version))
         return why_set(why, ERR_BAD_REQUEST, "the step names no version");
     const char *folder = arena_printf(step->arena, "%s/" BACKUP_FOLDER, ops->vars.data);
     const char *path = arena_printf(step->arena, "%s/before-%s.backup", folder, upgrade->version);
-    if (upgrade->keeps_backup && !access(path, F_OK)) {
+    bool has_begun = false;
+    err_t err = fs_is_missing(path) ? ERR_OK : find_version(ops, upgrade->version, &has_begun, why);
+    if (err) return err;
+    if (has_begun) {
         step->result->note = arena_printf(step->arena, "keeping the backup %s", path);
         return ERR_OK;
     }
-    const err_t err = fs_make_dirs(folder, 0700, why);
+    err = fs_make_dirs(folder, 0700, why);
     return err ? err
                : backup_file_write_named(step->arena, ops, path, true, &step->result->note, why);
 }
@@ -103,7 +126,7 @@ static err_t await_cluster(const node_step_t *step, const store_ops_t *ops, why_
     if (err) return err;
     Operations__UpgradeMachine *m = msg_new(step->arena, &operations__upgrade_machine__descriptor);
     m->name = step->request->upgrade->machine;
-    m->running = state.running;
+    m->installed = state.installed;
     m->process = state.process;
     step->result->machines = ARENA_ARRAY(step->arena, Operations__UpgradeMachine *, 1);
     step->result->machines[step->result->n_machines++] = m;
@@ -118,6 +141,9 @@ err_t upgrade_steps_run(const node_step_t *step, const topology_vars_t *vars, wh
     case STEPS__STEP__ACTION__SAVE_OBJECTS: return save_objects(step, &ops, why);
     case STEPS__STEP__ACTION__AWAIT_CLUSTER: return await_cluster(step, &ops, why);
     case STEPS__STEP__ACTION__RESTART: return upgrade_restart(&ops, step->request->upgrade, why);
+    case STEPS__STEP__ACTION__END_TRIAL:
+        upgrade_trial_give_up(vars, step->request->upgrade->version);
+        return ERR_OK;
     default:
         return why_set(why, ERR_UNHANDLED, "this release has no step %d",
                        (int)step->request->action);

@@ -3,5 +3,5 @@
 #include "actors/kubelet/steps/node_step.h"
 #include "cli/troupe/topology/topology.h"
 
-// Does one of the steps SURVEY to RESTART.
+// Does one of the steps SURVEY to END_TRIAL.
 err_t upgrade_steps_run(const node_step_t *step, const topology_vars_t *vars, why_t *why) MUST_USE;

@@ -32,13 +32,21 @@ static err_t check_turn(const store_ops_t *ops, const Steps__Upgrade *u, why_t *
     return upgrade_survey_check(ops, u->machine, why);
 }
 
+// A trial of the same version goes on.
+static err_t check_machine(const store_ops_t *ops, arena_t *arena, const Steps__Upgrade *u,
+                           upgrade_state_t *ret_state, why_t *why) {
+    const err_t err = upgrade_survey_state(&ops->vars, arena, u->machine, ret_state, why);
+    if (err || !*ret_state->trial || streq(ret_state->running, u->version)) return err;
+    return why_set(why, ERR_CONFLICT, "it is still on trial");
+}
+
 // The sync of a replicated volume gets as much time as it needs.
 err_t upgrade_restart_await(const store_ops_t *ops, arena_t *arena, const Steps__Upgrade *u,
                             upgrade_state_t *ret_state, why_t *why) {
     int64_t deadline_ms = clock_monotonic_ms() + u->trial_ms, report_ms = 0;
     bool is_syncing = false;
     while (upgrade_survey_copies(ops, &is_syncing, why) || check_turn(ops, u, why) ||
-           upgrade_survey_state(&ops->vars, arena, u->machine, ret_state, why)) {
+           check_machine(ops, arena, u, ret_state, why)) {
         if (is_syncing) deadline_ms = clock_monotonic_ms() + u->trial_ms;
         if (is_syncing && clock_monotonic_ms() >= report_ms) {
             node_step_progress(0, "%s waits: %s", u->machine, why->text);

@@ -5,8 +5,8 @@
 #include "cli/troupe/admin/store_ops.h"
 #include "troupe/steps.pb-c.h"
 
-// Waits until all masters are sound, no other one is on trial, and all replicated volumes are in
-// sync. Returns the state of the machine.
+// Waits until all masters are sound, none is on trial with another version, and all replicated
+// volumes are in sync. Returns the state of the machine.
 err_t upgrade_restart_await(const store_ops_t *ops, arena_t *arena, const Steps__Upgrade *upgrade,
                             upgrade_state_t *ret_state, why_t *why) MUST_USE;
 // It can be repeated, also by the machine itself after its restart. That begins no second trial.

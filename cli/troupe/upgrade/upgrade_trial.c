@@ -76,6 +76,16 @@ err_t upgrade_trial_confirm(const topology_vars_t *vars, const char *name, why_t
     return versions_switch(bundle_base(), name, why);
 }
 
+// Only the new version can write the note. The old one ends with the handover, and the step is then
+// repeated.
+void upgrade_trial_give_up(const topology_vars_t *vars, const char *name) {
+    const int64_t deadline_ms = clock_monotonic_ms() + EXIT_MS;
+    while (handover_is_requested(vars->run, name) && !streq(versions_own(), name) &&
+           wait_until(deadline_ms, LOOK_MS))
+        continue;
+    if (streq(versions_own(), name)) handover_note_given_up(vars->run);
+}
+
 // ---- the watcher --------------------------------------------------------------------------------
 static bool has_exited(int process, int wait_ms) {
     return poll(&(struct pollfd){.fd = process, .events = POLLIN}, 1, wait_ms) > 0;

@@ -2,7 +2,7 @@
 // back unless the trial is confirmed in time.
 //
 //     begin ─► handover ─┬─► confirm: the other version is installed
-//                        ├─► a process exits, or time is up: the installed version starts again
+//                        ├─► an exit, the timeout, giving up: the installed version starts again
 //                        ├─► power cut: the installed version starts at the boot
 //                        └─► `troupe down`: nothing starts
 //
@@ -17,6 +17,8 @@ err_t upgrade_trial_begin(const topology_vars_t *vars, const char *name, const c
 err_t upgrade_trial_watch(const topology_vars_t *vars, const char *name, int64_t timeout_ms,
                           why_t *why) MUST_USE;
 err_t upgrade_trial_confirm(const topology_vars_t *vars, const char *name, why_t *why) MUST_USE;
+// Makes the watcher go back now, if that version is on trial.
+void upgrade_trial_give_up(const topology_vars_t *vars, const char *name);
 
 bool upgrade_trial_is_open(const topology_vars_t *vars);
 // Returns why the last trial has failed; "": it has not.

@@ -37,6 +37,8 @@ containers() { ctl get pods -o jsonpath='{range .items[*]}{.status.containerStat
 await_during() { # PID CONDITION…
     until "${@:2}" > /dev/null; do kill -0 "$1" 2> /dev/null || return 1; wait_s 0.01; done
 }
+last_upgrade() { CTL_HOST=${MASTERS[-1]} ctl get upgrades.troupe.io -l troupe.io/created-by -o "jsonpath={.items[-1:]$1}"; } # PATH
+has_ended_as() { last_upgrade .status.phase | grep -x "$1"; }
 before=$(containers)
 lab_tool load
 for h in "${HOSTS[@]}"; do
@@ -62,6 +64,15 @@ sed -i '$d' "$WORK/m1/root/etc/troupe/kubelet.yaml"
 # ---- versions that fail -------------------------------------------------------------------------------------------------
 STOPPED='stopped after 0 of . machines. m1: it runs its old version again. The new one has failed'
 check_text "a version that cannot start goes back" "$STOPPED: it has exited" "$(t m1 upgrade /files/crashing)"
+await 60 t m1 upgrade --check
+t m1 upgrade /files/podless --timeout 1h > "$WORK/upgrade.out" &
+command=$!
+await_during $command bare m1 grep -qs serves /run/troupe/upgrade
+await 60 last_upgrade .status.phase
+bare m1 sh -c 'kill $(ps | awk "/troupe [u]pgrade .files/ {print \$1}")'
+wait $command
+check "an upgrade that is given up has ended its trial" until_true 120 has_ended_as Cancelled
+check "so that its machine has gone back" all_have "$FIRST"
 if [ -z "$QUICK" ]; then
     await 60 t m1 upgrade --check
     check_text "so does one that hangs" "$STOPPED: it was not healthy in time" "$(t m1 upgrade /files/hanging --timeout 10s)"
@@ -142,8 +153,6 @@ cut_power() { # HOST WHEN
     check "$1 starts after a power cut $2" t "$1" up -d
 }
 runs_fourth() { bare_version "$1" | grep -q fourth; }
-last_upgrade() { CTL_HOST=m3 ctl get upgrades.troupe.io -l troupe.io/created-by -o "jsonpath={.items[-1:]$1}"; } # PATH
-has_ended_as() { last_upgrade .status.phase | grep -x "$1"; }
 t m1 upgrade /files/fourth > "$WORK/upgrade.out" &
 command=$!
 await_during $command test -e "$WORK/w1/root/opt/troupe/$RELEASE-fourth/lib"

@@ -50,8 +50,7 @@ static void survey(const upgrade_model_t *m, const Steps__Step *step, arena_t *a
 
 static const char *await_cluster(upgrade_model_t *m, const Steps__Step *step, arena_t *arena,
                                  Operations__StepResult *result) {
-    for (size_t i = 0; i < m->len; i++)
-        if (m->machines[i].trial_end_ms) return "a machine is being upgraded";
+    if (upgrade_model_has_trial(m)) return "a machine is being upgraded";
     result->machines = ARENA_ARRAY(arena, Operations__UpgradeMachine *, 1);
     result->machines[result->n_machines++] = describe(arena, machine_of(m, step));
     return NULL;
@@ -88,6 +87,18 @@ static const char *end_trial(upgrade_model_t *m, const Steps__Step *step) {
     return NULL;
 }
 
+static void give_up(upgrade_model_t *m, const Steps__Step *step) {
+    model_machine_t *machine = machine_of(m, step);
+    if (machine->trial_end_ms && streq(machine->running, step->upgrade->version))
+        machine->trial_end_ms = sim_now_ms(m->sim);
+}
+
+bool upgrade_model_has_trial(const upgrade_model_t *m) {
+    for (size_t i = 0; i < m->len; i++)
+        if (m->machines[i].trial_end_ms) return true;
+    return false;
+}
+
 int64_t upgrade_model_step(upgrade_model_t *m, const Steps__Step *step, arena_t *arena,
                            Steps__Report *report) {
     const bool restarts = step->action == STEPS__STEP__ACTION__RESTART;
@@ -100,6 +111,7 @@ int64_t upgrade_model_step(upgrade_model_t *m, const Steps__Step *step, arena_t 
     if (step->action == STEPS__STEP__ACTION__AWAIT_CLUSTER)
         why = await_cluster(m, step, arena, report->result);
     if (restarts) why = end_trial(m, step);
+    if (step->action == STEPS__STEP__ACTION__END_TRIAL) give_up(m, step);
     report->err = why ? ERR_INVALID : ERR_OK;
     report->why = or_empty(why);
     return 0;

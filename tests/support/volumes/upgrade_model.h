@@ -30,5 +30,6 @@ void upgrade_model_init(upgrade_model_t *m, sim_t *sim, const char *const *names
 void upgrade_model_done(upgrade_model_t *m);
 int64_t upgrade_model_step(upgrade_model_t *m, const Steps__Step *step, arena_t *arena,
                            Steps__Report *report);
+bool upgrade_model_has_trial(const upgrade_model_t *m);
 // Restarts the machines whose trial begins or fails. Call it between two runs of the simulator.
 void upgrade_model_tick(upgrade_model_t *m);

@@ -48,8 +48,7 @@ bool operation_supersedes(const operation_t *a, const operation_t *b) {
     static const char *const fields[] = {"namespace", "claim", "only"};
     const char *phase = operation_phase(a);
     if (a->base.descriptor != b->base.descriptor || !operation_has_ended(a) ||
-        !operation_has_ended(b) ||
-        !(streq(phase, OPERATION_SUCCEEDED) || streq(phase, OPERATION_FAILED)))
+        !operation_has_ended(b) || !(streq(phase, OPERATION_SUCCEEDED) || a->status->n_problems))
         return false;
     for (size_t i = 0; i < LENGTH_OF(fields); i++)
         if (!streq(text_of_spec(a, fields[i]), text_of_spec(b, fields[i]))) return false;

@@ -32,8 +32,8 @@ bool operation_has_ended(const operation_t *op);
 bool operation_is_cancelled(const operation_t *op); // by its spec, or by a deletion
 // Returns true if `a` has ended after `b`. Both must have ended.
 bool operation_is_later(const operation_t *a, const operation_t *b);
-// Returns true if `a` has succeeded or failed after the end of `b`, and has its kind and subject.
-// The subject is what the spec has of the fields `namespace`, `claim` and `only`.
+// Returns true if `a` has the kind and subject of `b`, and has ended later: with a success, or with
+// problems. The subject is what the spec has of the fields `namespace`, `claim` and `only`.
 bool operation_supersedes(const operation_t *a, const operation_t *b);
 // Returns the name for kubectl: "backup.troupe.io/NAME".
 const char *operation_name(arena_t *arena, const operation_t *op);

@@ -391,6 +391,7 @@ Test(cluster_status, a_failed_operation_stands_until_a_later_one_of_its_subject)
         {"spec.claim=b;status.phase=Succeeded;status.completionTime.seconds=1", "MoveFailed/a/b "},
         {"spec.claim=c;status.phase=Succeeded;status.completionTime.seconds=3", "MoveFailed/a/b "},
         {"spec.claim=b;status.phase=Cancelled;status.completionTime.seconds=3", "MoveFailed/a/b "},
+        {"spec.claim=b;status.phase=Failed;status.completionTime.seconds=3", "MoveFailed/a/b "},
         {"spec.claim=b;status.phase=Copying", "MoveFailed/a/b "},
         {"spec.claim=b;status.completionTime.seconds=3;" FAILED_MOVE("later"),
          "MoveFailed/later "}};

@@ -164,7 +164,7 @@ Test(upgrade_plan, a_machine_whose_version_has_changed_meanwhile_is_not_restarte
     operation_view_t view = view_of();
     Operations__StepResult *survey = old_cluster();
     cr_assert(run_until(&view, survey, STEPS__STEP__ACTION__AWAIT_CLUSTER, "m1"));
-    survey->machines[0]->running = "0.5.0-by-hand";
+    survey->machines[0]->installed = "0.5.0-by-hand";
     cr_expect_null(run_until(&view, survey, STEPS__STEP__ACTION__RESTART, "m1"));
     cr_expect_str_eq(view.op->status->message, "stopped after 0 of 3 machines. m1: its version has "
                                                "changed since this upgrade began");
