@@ -10,7 +10,6 @@
 // object now holds exactly the bytes that were to be written, it was ours; if it has the uid that
 // was to be created, too, even if it has been changed since. Else the changes since then tell
 // (fate.h).
-#include "actors/apiserver/cache/deleted.h"
 #include "actors/apiserver/cache/fate.h"
 #include "actors/apiserver/cluster/leases.h"
 #include "actors/apiserver/operator/unstored.h"
@@ -18,6 +17,7 @@
 #include "actors/apiserver/verbs/verbs.h"
 #include "actors/apiserver/write/stages.h"
 #include "runtime/api/custom.h"
+#include "runtime/api/helpers/troupe/deleted.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/canary.h"

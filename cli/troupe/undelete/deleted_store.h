@@ -1,8 +1,8 @@
 // deleted_store - reads and erases the copies of deleted objects (deleted.h) on a master.
 #pragma once
-#include "actors/apiserver/cache/deleted.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/backup/backup_objects.h"
+#include "runtime/api/helpers/troupe/deleted.h"
 #include "runtime/crypto/sealed.h"
 
 typedef struct {

@@ -1,6 +1,6 @@
 // undelete_choice - chooses the copies of deleted objects that one command brings back. Pure.
 #pragma once
-#include "actors/apiserver/cache/deleted.h"
+#include "runtime/api/helpers/troupe/deleted.h"
 
 // `kubectl delete -f` may delete a namespace's objects just before the namespace.
 enum { UNDELETE_SLACK_MS = 60 * 1000 };

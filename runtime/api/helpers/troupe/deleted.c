@@ -1,6 +1,6 @@
-#include "actors/apiserver/cache/deleted.h"
-#include "actors/apiserver/cache/keys.h"
+#include "runtime/api/helpers/troupe/deleted.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/troupe/object_keys.h"
 #include "runtime/base/text.h"
 
 enum { USER_MAX_BYTES = 200, DECIMAL = 10, LATE_END_S = 60 };

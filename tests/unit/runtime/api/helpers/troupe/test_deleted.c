@@ -1,6 +1,6 @@
 // Which deleted objects are kept, under which key, and for how long.
-#include "actors/apiserver/cache/deleted.h"
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/api/helpers/troupe/deleted.h"
 #include "runtime/base/text.h"
 #include "support/build.h"
 #include "support/leaks.h"
