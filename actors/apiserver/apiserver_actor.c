@@ -17,6 +17,7 @@
 #include "runtime/base/version.h"
 #include "runtime/linux/thread_pool.h"
 #include "troupe/chaos.pb-c.h"
+#include "troupe/deleted.pb-c.h"
 #include "troupe/steps.pb-c.h"
 #include "troupe/upgrade.pb-c.h"
 #include "troupe/usage.pb-c.h"
@@ -105,6 +106,9 @@ static void on_create(actor_t *me, const message_t *msg, const void *body) {
 }
 static void on_sweep(actor_t *me, const message_t *msg, const void *body) {
     begin(me, msg, body, &sweep_job, true);
+}
+static void on_deleted(actor_t *me, const message_t *msg, const void *body) {
+    begin(me, msg, body, &deleted_job, false);
 }
 static void on_current_revision(actor_t *me, const message_t *msg, const void *body) {
     begin(me, msg, body, &revision_job, true);
@@ -270,6 +274,9 @@ static const handler_t handlers[] = {
     {&api__pod_exec__descriptor, relay_open},
     {&upgrade__upgrade_step__descriptor, relay_open, .from = "cli"},
     {&steps__step__descriptor, relay_open, .from = "cli controllers test"},
+    {&deleted__list_deleted__descriptor, on_deleted, .from = "cli controllers test"},
+    {&deleted__read_deleted__descriptor, on_deleted, .from = "cli controllers test"},
+    {&deleted__erase_deleted__descriptor, on_deleted, .from = "cli controllers test"},
     {&steps__input__descriptor, relay_on_push, .from = "controllers test"},
     {&steps__report__descriptor, modules_on_reply, .from = "kubelet test"},
     {&api__exec_input__descriptor, relay_on_push},

@@ -43,6 +43,7 @@ typedef enum {
     WRITE_MEMBERS,
     WRITE_READ,
     WRITE_TRY,
+    WRITE_ASK,
 } write_verb_t;
 typedef struct write {
     uint64_t ask_id;
@@ -156,6 +157,11 @@ void controller_ask_members(controller_t *c, const char *member, const ProtobufC
 // Reads a path of the server of an APIService (webhook.proto). The outcome has the path as its name,
 // and the Webhook__Answer. A failure does not bring the key back.
 void controller_read(controller_t *c, const char *ns, const char *group, const char *path);
+
+// Sends any request to the API server. The outcome has `name`, and the reply as it is. No cache
+// learns from it, and a failure does not bring the key back.
+void controller_ask(controller_t *c, const kind_t *k, const char *name,
+                    const ProtobufCMessage *request);
 
 // Opens a stream to the API server, at any time. Returns the ask's id, and the id for `on_stream`.
 uint64_t controller_open(controller_t *c, const ProtobufCMessage *request, uint64_t *ret_id);

@@ -11,6 +11,7 @@
 #include "runtime/client/discovery.h"
 #include "runtime/client/election.h"
 #include "runtime/format/ip.h"
+#include "troupe/deleted.pb-c.h"
 #include "troupe/steps.pb-c.h"
 #include "troupe/store.pb-c.h"
 #include "troupe/webhook.pb-c.h"
@@ -358,6 +359,12 @@ void controller_ask_members(controller_t *c, const char *member, const ProtobufC
     remember(c, id, &machine_kind, "", member, WRITE_MEMBERS);
 }
 
+void controller_ask(controller_t *c, const kind_t *k, const char *name,
+                    const ProtobufCMessage *request) {
+    uint64_t id = actor_ask(c->shell->me, API_SERVER, request, API_TIMEOUT_MS, TAG_WRITE);
+    remember(c, id, k, "", name, WRITE_ASK);
+}
+
 uint64_t controller_open(controller_t *c, const ProtobufCMessage *request, uint64_t *ret_id) {
     *ret_id = (uint64_t)(c - c->shell->all + 1) << STREAM_ROW_SHIFT | ++c->shell->last_stream;
     return actor_open(c->shell->me, API_SERVER, request, STREAM_WINDOW, *ret_id);
@@ -420,7 +427,8 @@ static void settle_write(write_t *w, const ProtobufCMessage *obj, const api_fail
     assert(key && key->writes > 0);
     c->shell->creating_bytes -= w->bytes;
     c->shell->reads -= w->verb == WRITE_READ;
-    if (failure && w->verb != WRITE_LIST && w->verb != WRITE_READ && w->verb != WRITE_TRY)
+    if (failure && w->verb != WRITE_LIST && w->verb != WRITE_READ && w->verb != WRITE_TRY &&
+        w->verb != WRITE_ASK)
         key->failed = true;
     if (c->def->outcome) c->def->outcome(c, w, obj, failure);
     if (--key->writes == 0) {
@@ -454,6 +462,7 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     if (recorder_handle(&self->recorder, me, msg, body)) return;
     write_t *w = write_of(self, msg, body);
     if (!w) return;
+    if (w->verb == WRITE_ASK) return settle_write(w, body, NULL);
     record_t *r = NULL;
     if (api_reply_record(actor_arena(me), body, w->kind, &r)) r = NULL;
     learn(w, body, r);
@@ -737,6 +746,7 @@ void controller_follow_all(controller_t *c, any_changed_fn changed, void *arg) {
 
 static void on_kinds(actor_t *me, const message_t *msg, const void *body) {
     controllers_t *self = actor_state(me);
+    if (msg->tag == TAG_WRITE) return on_list_reply(me, msg, body);
     discovery_handle(&self->discovery, me, msg, body);
     if (self->discovery.outdated && self->any.len) {
         actor_exit(me, arena_printf(actor_arena(me), "restart for the changed definition of %s",
@@ -846,6 +856,7 @@ static const handler_t handlers[] = {
     {&api__recorded__descriptor, on_recorded, "apiserver"},
     {&api__delete_collection_reply__descriptor, on_delete_collection_reply, "apiserver"},
     {&api__list_reply__descriptor, on_list_reply, "apiserver"},
+    {&deleted__deleted_reply__descriptor, on_list_reply, "apiserver"},
     {&webhook__answer__descriptor, on_list_reply, "gateway"},
     {&store__member_reply__descriptor, on_member_reply, "apiserver"},
     {&api__elect_reply__descriptor, on_elect_reply, "apiserver"},

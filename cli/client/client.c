@@ -9,6 +9,7 @@
 #include "runtime/base/vec.h"
 #include "runtime/io/config_tree.h"
 #include "troupe/keys.pb-c.h"
+#include "troupe/deleted.pb-c.h"
 #include "troupe/steps.pb-c.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -273,6 +274,7 @@ static const ProtobufCMessageDescriptor *const api_replies[] = {
     &api__log_chunk__descriptor,
     &api__exec_output__descriptor,
     &steps__report__descriptor,
+    &deleted__deleted_reply__descriptor,
     &api__version_reply__descriptor,
     &api__current_revision_reply__descriptor,
     &actor__trace_hops__descriptor,

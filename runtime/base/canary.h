@@ -64,6 +64,8 @@
     ROW(UPGRADE_LEAVES_TRIAL, "upgrade-leaves-trial", "a cancelled upgrade leaves its trial open") \
     ROW(UPGRADE_REPEATS_TRIAL, "upgrade-repeats-trial", "a repeated step begins another trial")    \
     ROW(BACKUP_SKIPS_UNLOCK, "backup-skips-unlock", "a cancelled backup runs no after-backup")     \
+    ROW(RESTORE_SKIPS_OWNERS, "restore-skips-owners", "a restore that fails gives no owners back") \
+    ROW(RESTORE_SKIPS_DATA, "restore-skips-data", "a claim is created before its data are there")  \
     ROW(WATCH_SKIPS_EVENT, "watch-skips-event", "a watch resumes one change too late")             \
     ROW(WATCH_REPEATS_EVENT, "watch-repeats-event", "a watch resumes one change too early")        \
     ROW(API_DENIES_OWN_WRITE, "api-denies-own-write",                                              \

@@ -328,6 +328,9 @@ PROBLEM_ROW(MOVE_FAILED, "MoveFailed", WARNING, "claim",
 PROBLEM_ROW(UPGRADE_FAILED, "UpgradeFailed", WARNING, "cluster",
             "The upgrade is not complete: {cause}",
             "When the cause is gone, upgrade again: sudo troupe upgrade FILE")
+PROBLEM_ROW(RESTORE_FAILED, "RestoreFailed", WARNING, "operation",
+            "{name} has failed: {cause}",
+            "When the cause is gone, start another restore. It leaves the objects alone that exist.")
 PROBLEM_ROW(POD_STUCK, "PodStuck", WARNING, "pod",
             "Pod {name} has a claim, and does not start on {node}",
             "Its events say why: troupectl describe pod -n {value} {object}")

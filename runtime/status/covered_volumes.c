@@ -99,14 +99,17 @@ static void add_name(text_t *names, size_t number, const char *claim) {
 
 const char *volume_coverage_describe(arena_t *arena, covered_volumes_t all, const char *place,
                                      int64_t now_wall_ms) {
-    text_t line = {.arena = arena}, names = line, torn = line;
-    size_t copied = 0, missing = 0, near = 0, elsewhere = 0, torn_len = 0;
+    text_t line = {.arena = arena}, names = line, torn = line, restored = line;
+    size_t copied = 0, missing = 0, near = 0, elsewhere = 0, torn_len = 0, restored_len = 0;
     int64_t oldest_ms = now_wall_ms;
     for (size_t i = 0; i < all.len; i++) {
         const covered_volume_t *v = &all.at[i];
         if (!v->is_wanted) continue;
         int64_t time_ms = local_volume_copy_time_ms(v->volume);
-        if (!time_ms) add_name(&names, ++missing, v->claim);
+        if (!time_ms && object_annotation(&v->volume->base, RESTORED_TIME_KEY))
+            add_name(&restored, ++restored_len, v->claim);
+        else if (!time_ms)
+            add_name(&names, ++missing, v->claim);
         if (time_ms && object_annotation(&v->volume->base, BACKUP_IS_TORN_KEY))
             add_name(&torn, ++torn_len, v->claim);
         if (time_ms && time_ms < oldest_ms) oldest_ms = time_ms;
@@ -122,6 +125,9 @@ const char *volume_coverage_describe(arena_t *arena, covered_volumes_t all, cons
     if (torn_len) text_addf(&line, "; copies that are NOT of one moment:%s", torn.at);
     if (elsewhere)
         text_addf(&line, "; copies in ANOTHER location than this master's: %zu", elsewhere);
+    if (restored_len)
+        text_addf(&line, "%s%zu restored from a backup, and not copied since:%s",
+                  line.len ? "; " : "", restored_len, restored.at);
     if (missing) text_addf(&line, "%s%zu in no backup:%s", line.len ? "; " : "", missing, names.at);
     return line.at;
 }

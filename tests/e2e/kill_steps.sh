@@ -34,23 +34,3 @@ kill_at_each_step() {
     tail -n 60 "$log" | sed 's/^/#   /'
     return 1
 }
-
-# For a command that is too slow for a kill at each step. It is typed again and again, and each run is killed after
-# more steps than the one before, until one succeeds. AFTER must succeed after each kill; KILLS is their number.
-kill_ever_later() { # WHAT AFTER HOST PROGRAM ARGUMENT…
-    local what=$1 after=$2 host=$3 log=$WORK/step.log code=unstarted round
-    shift 3
-    [ -e "$WORK/kill_at" ] || lab_tool kill_at
-    for ((KILLS = round = 0, STEP = 6; round < 30; round++, STEP += 3 + STEP / ${KILL_DENSITY:-2})); do
-        on "$host" "$WORK/kill_at" "$STEP" '^$' "$@" > "$log" 2>&1
-        code=$?
-        [ "$code" != 0 ] || break
-        [ "$code" = 137 ] || { wait_s 2; continue; } # a killed run may still hold a lease
-        KILLS=$((KILLS + 1))
-        "$after" >> "$log" 2>&1 || break
-    done
-    if [ "$code" = 0 ] && [ "$KILLS" -ge 3 ]; then ok "$what ends after $KILLS kills"; return; fi
-    not_ok "$what ends after at least 3 kills ($KILLS kills, the last run has exit code $code and $STEP steps at most)"
-    tail -n 30 "$log" | sed 's/^/#   /'
-    return 1
-}

@@ -3,9 +3,6 @@
 t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST WORD…
 in_pod() { ctl exec -n shop ledger-0 -- sh -ec "$1"; }
 volume_of() { ctl get pvc -n shop "$1" -o 'jsonpath={.spec.volumeName}'; } # CLAIM
-# shellcheck source=tests/e2e/kill_steps.sh
-. "$here/tests/e2e/kill_steps.sh"
-t_killed() { kill_ever_later "$1" "$2" m1 "$BIN/troupe" "${@:3}" --data "$WORK/m1/data"; } # WHAT AFTER WORD…
 
 ledger_claim() { # NAME CLASS
     echo "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1, namespace: shop},

@@ -30,9 +30,10 @@ typedef struct {
 
 // ---- which --------------------------------------------------------------------------------------
 // A webhook that is asked about webhooks and policies could prevent its own removal.
+// A Restore may bring back the server of a webhook.
 static bool is_exempt(const deciding_t *d) {
     const request_t *r = d->r;
-    return r->stored == &mutatingwebhookconfiguration_kind ||
+    return r->stored == &mutatingwebhookconfiguration_kind || r->stored == &restore_kind ||
            r->stored == &validatingwebhookconfiguration_kind || policy_is_exempt(d);
 }
 

@@ -4,8 +4,9 @@
 // troupectl. Troupe's own actors name none: what they write most, such as pods, their status and
 // leases, carries no managers, and costs neither memory nor time for them. The first apply of such
 // an object gives its fields to "before-first-apply", as Kubernetes does.
-// `troupe undelete` and `troupe restore` name none either, and their objects keep their managers.
+// The objects that a Restore creates keep their managers, as do those of a command that names none.
 #include "actors/apiserver/decision/decide.h"
+#include "runtime/api/helpers/troupe/operation.h"
 
 static const char *manager_of(const request_t *r) {
     switch (r->verb) {
@@ -39,7 +40,9 @@ void own_update(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
                 ProtobufCMessage *asked) {
     field_writer_t writer = own_writer(d, k);
     static const Meta__ObjectMeta no_owner;
-    if (*writer.manager) managed_update(d->arena, &writer, old, asked);
+    const bool is_restored = !old && streq(writer.manager, OPERATION_RESTORER) &&
+                             identity_is_role(&d->r->who, "controllers");
+    if (*writer.manager && !is_restored) managed_update(d->arena, &writer, old, asked);
     if (*writer.manager || (!old && identity_is_role(&d->r->who, "cli")))
         d->owners = object_meta_read(asked);
     else

@@ -98,7 +98,8 @@ static void describe(const ProtobufCMessage *body, Audit__Explain *request, text
         add_parameter(query, "watch", type == &api__watch__descriptor ? "true" : "");
     } else {
         bool changes =
-            kind_has_word("Inject MoveActor ClearFaults Record Step UpgradeStep", type->short_name);
+            kind_has_word("Inject MoveActor ClearFaults Record Step UpgradeStep EraseDeleted",
+                          type->short_name);
         request->verb = changes ? "post" : "get";
         request->path = type == &api__version_request__descriptor ? "/version"
                         : type == &api__list_kinds__descriptor

@@ -11,6 +11,7 @@ extern const job_type_t watch_job;    // streams of changes, until they begin
 extern const job_type_t relay_job;    // logs and exec, until they begin
 extern const job_type_t question_job; // would logs or exec begin?
 extern const job_type_t revision_job; // how far is the store?
+extern const job_type_t deleted_job;  // the copies of deleted objects
 
 void record_open(actor_t *me, const message_t *msg, const void *body);
 void list_open(actor_t *me, const message_t *msg, const void *body);

@@ -34,6 +34,7 @@ typedef struct {
     bool (*run)(operation_plan_t *p); // returns true when the phase is done
     unsigned locks;
     bool ignores_cancel;
+    bool (*is_skipped)(const operation_plan_t *p); // so it waits for no lock; may be NULL
 } operation_phase_t;
 
 typedef struct {
@@ -41,7 +42,7 @@ typedef struct {
     const operation_phase_t *phases; // ends with {0}; one is OPERATION_RELEASING
     void (*report)(const operation_plan_t *p, problems_t *out); // after a failure
 } operation_type_t;
-extern const operation_type_t backup_type, move_type, upgrade_type;
+extern const operation_type_t backup_type, move_type, restore_type, upgrade_type;
 
 // ---- steps (operation_steps.c) ------------------------------------------------------------------
 Steps__Step *plan_node_step(const operation_plan_t *p, const char *node,

@@ -11,7 +11,8 @@ enum {
 };
 
 static const operation_type_t *type_of(const operation_t *op) {
-    static const operation_type_t *const types[] = {&backup_type, &move_type, &upgrade_type};
+    static const operation_type_t *const types[] = {&backup_type, &move_type, &restore_type,
+                                                    &upgrade_type};
     size_t i = 0;
     while (i + 1 < LENGTH_OF(types) && types[i]->type != op->base.descriptor) i++;
     assert(types[i]->type == op->base.descriptor);
@@ -152,7 +153,7 @@ static void run_phases(operation_plan_t *p, const operation_phase_t *phase) {
     if (streq(phase->name, OPERATION_RELEASING)) p->gives_up = false;
     for (; phase; phase = next_phase(p, phase)) {
         p->status->phase = phase->name;
-        if (p->gives_up) continue;
+        if (p->gives_up || (phase->is_skipped && phase->is_skipped(p))) continue;
         p->waiting_for = find_blocker(p->view, phase);
         if (p->waiting_for) return;
         if (streq(phase->name, OPERATION_RELEASING) && !stop_cancelled_step(p)) return;

@@ -37,6 +37,7 @@ typedef struct {
     const char *old_master; // a master of release 0.3 that is copying volumes, or NULL
     const char *rotation;   // the master on which `troupe rotate` runs, or NULL
     step_progress_t step;
+    struct restore_client *client; // has the answers for a Restore, and gets its further requests
     int64_t now_wall_ms;
     int64_t quiet_ms; // since the status has changed. It begins anew with each leader
 } operation_view_t;

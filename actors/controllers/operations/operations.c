@@ -1,5 +1,6 @@
 // operations - the controller of all kinds of troupe.io. It stores what operation_plan.h decides,
 // and performs the steps. It reads other objects only while an operation runs.
+#include "actors/controllers/operations/request_call.h"
 #include "actors/controllers/operations/step_call.h"
 #include "actors/controllers/rows.h"
 #include "runtime/actor/link_cluster.h"
@@ -7,9 +8,12 @@
 #include "runtime/client/command_lease.h"
 #include "runtime/client/records.h"
 
+enum { REQUEST_POLL_MS = 250 };
+
 enum {
     BACKUPS,
     MOVES,
+    RESTORES,
     UPGRADES,
     OPERATION_KINDS,
     PODS = OPERATION_KINDS,
@@ -27,6 +31,7 @@ enum {
 static const follow_t follows[] = {
     [BACKUPS] = {OPERATION_GROUP, "v1", "Backup"},
     [MOVES] = {OPERATION_GROUP, "v1", "VolumeMove"},
+    [RESTORES] = {OPERATION_GROUP, "v1", "Restore"},
     [UPGRADES] = {OPERATION_GROUP, "v1", "Upgrade"},
     [PODS] = {"", "v1", "Pod"},
     [CLAIMS] = {"", "v1", "PersistentVolumeClaim"},
@@ -45,6 +50,7 @@ static const follow_t follows[] = {
 // The key of an operation is its UID.
 typedef struct {
     step_caller_t call;
+    map_t answers;                // request_call.h
     int64_t revision, changed_ms; // the last change of its object that was seen
 } operation_run_t;
 
@@ -149,6 +155,11 @@ static operation_view_t view_of(controller_t *c, const record_t *r, operation_ru
                           .step = step_call_progress(&run->call, c),
                           .now_wall_ms = actor_wall_ms(me),
                           .quiet_ms = actor_now_ms(me) - run->changed_ms};
+    v.client = ARENA_NEW(v.arena, restore_client_t);
+    *v.client = (restore_client_t){.arena = v.arena,
+                                   .scheme = &scheme_compiled,
+                                   .answers = &run->answers,
+                                   .now_ms = actor_now_ms(me)};
     add_masters(c, &v);
     return v;
 }
@@ -158,6 +169,7 @@ static void forget_run(controller_t *c, const char *key) {
     operations_t *self = controller_state(c);
     operation_run_t *run = map_remove(&self->runs, key);
     if (run) step_call_reset(&run->call, c);
+    if (run) request_call_reset(&run->answers, c);
     free(run);
 }
 
@@ -191,7 +203,7 @@ static void store_status(controller_t *c, const kind_t *kind, const record_t *r,
     self->acquirer_revision = object_revision(r->object);
 }
 
-// A sync has at most one write, so its outcome is either that of the status or that of the step.
+// A sync writes either the status, or for the step, or what a Restore requests.
 static void sync(controller_t *c, const char *key) {
     operations_t *self = controller_state(c);
     const kind_t *kind;
@@ -210,12 +222,23 @@ static void sync(controller_t *c, const char *key) {
     if (!decision.status || (decision.number && !decision.request.kind))
         step_call_perform(&run->call, c, decision.number, &decision.request);
     if (decision.again_ms) controller_touch_after(c, key, decision.again_ms);
+    // After a wait, other operations may have changed what was read.
+    if (decision.status && !is_empty(decision.status->waitingfor))
+        request_call_reset(&run->answers, c);
+    scheme_unref(&view.client->scheme);
+    if (decision.status || !view.client->wanted_len) return;
+    request_call_perform(&run->answers, c, view.client);
+    controller_touch_after(c, key, REQUEST_POLL_MS);
 }
 
 static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
                     const api_failure_t *failure) {
     operations_t *self = controller_state(c);
     operation_run_t *run = map_get(&self->runs, w->key);
+    if (w->verb == WRITE_ASK) {
+        if (run) request_call_on_reply(&run->answers, c, w, obj, failure);
+        return controller_touch(c, w->key);
+    }
     if (failure && !failure->is_unknown && !err_is_retryable(failure->err) &&
         failure->err != ERR_CONFLICT && streq(or_empty(self->acquirer), w->key))
         self->acquirer_revision = 0;
@@ -229,7 +252,8 @@ static void on_stream(controller_t *c, uint64_t id, const ProtobufCMessage *body
     const char *key;
     void *run;
     for (size_t at = 0; map_next(&self->runs, &at, &key, &run);)
-        if (step_call_on_stream(&((operation_run_t *)run)->call, c, id, body))
+        if (step_call_on_stream(&((operation_run_t *)run)->call, c, id, body) ||
+            request_call_on_stream(&((operation_run_t *)run)->answers, c, id, body))
             controller_touch(c, key);
 }
 
@@ -262,6 +286,7 @@ static void stop(controller_t *c) {
     void *run;
     for (size_t at = 0; map_next(&self->runs, &at, NULL, &run);) {
         step_call_reset(&((operation_run_t *)run)->call, NULL);
+        request_call_reset(&((operation_run_t *)run)->answers, NULL);
         free(run);
     }
     map_done(&self->runs);

@@ -1,8 +1,6 @@
 #include "cli/troupe/backup/backup_secrets.h"
-#include "actors/apiserver/apiserver_actor.h"
 #include "actors/apiserver/cache/keys.h"
 #include "cli/troupe/backup/backup_files.h"
-#include "cli/troupe/topology/role.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/sealed.h"
 #include "store/snapshot.h"
@@ -19,29 +17,6 @@ sealed_keys_t *backup_secrets_keys(arena_t *arena, const Store__SnapshotChunk *m
     sealed_keys_t *keys = sealed_keys_join(of_file, ring);
     sealed_keys_destroy(&of_file);
     return keys;
-}
-
-err_t backup_secrets_own_keys(arena_t *arena, const char *data, sealed_keys_t **ret_keys,
-                              why_t *why) {
-    last_start_t last;
-    topology_t topology;
-    Keys__Keyring *ring = NULL;
-    sealed_keys_t *of_file = NULL;
-    err_t err = last_start_load(arena, data, &last, why);
-    if (!err && last.topology)
-        err = topology_load(arena, last.topology, &last.vars, &topology, why);
-    if (err) return err;
-    const apiserver_args_t *api =
-        last.topology ? role_first_args("apiserver", &topology, arena) : NULL;
-    if (!api)
-        return why_set(why, ERR_INVALID,
-                       "the API server's settings cannot be read; see `troupe check`");
-    if (!is_empty(api->pki_dir)) err = keyring_read(arena, api->pki_dir, &ring, why);
-    if (!err && !is_empty(api->encryption_keys))
-        err = sealed_keys_read(api->encryption_keys, &of_file, why);
-    *ret_keys = err ? NULL : sealed_keys_join(of_file, ring);
-    sealed_keys_destroy(&of_file);
-    return err;
 }
 
 static err_t check_value(arena_t *arena, const sealed_keys_t *keys, const Store__KeyValue *kv,

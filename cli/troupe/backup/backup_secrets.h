@@ -12,10 +12,6 @@
 // the Secret and the next step, if a key is lacking.
 err_t backup_secrets_check(arena_t *arena, const char *path, const Store__SnapshotChunk *machine,
                            why_t *why) MUST_USE;
-// Returns the keys with which this master's API server opens Secrets, *returned*; NULL: it has
-// none.
-err_t backup_secrets_own_keys(arena_t *arena, const char *data, sealed_keys_t **ret_keys,
-                              why_t *why) MUST_USE;
 // Returns the keys in a backup, *returned*; NULL: it has none. A file that cannot be parsed has
 // none.
 sealed_keys_t *backup_secrets_keys(arena_t *arena, const Store__SnapshotChunk *machine);

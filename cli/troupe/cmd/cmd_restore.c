@@ -20,13 +20,12 @@
 #include "cli/troupe/backup/backup_source.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/backup/restore_plan.h"
-#include "cli/troupe/backup/revival_consent.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/detach/detached.h"
 #include "cli/troupe/location/location_files.h"
-#include "cli/troupe/location/location_restore.h"
 #include "cli/troupe/manifests/manifest_folder.h"
+#include "cli/troupe/operations/restore_verb.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/setup/successor_start.h"
@@ -51,7 +50,7 @@ typedef struct {
     store_ops_t ops;
     const char *identity, *location, *before;
     bool only_keys, only_volumes;
-    location_order_t order;
+    restore_order_t order;
 } restore_flags_t;
 
 static const option_t options[] = {
@@ -70,7 +69,7 @@ static const option_t options[] = {
     {"to", 0, OPTION_STRING, offsetof(restore_flags_t, order.node), "NODE",
      "with --only: the node for its volumes"},
     {"namespace-uid", 0, OPTION_STRING, offsetof(restore_flags_t, order.namespace_uid), "UID",
-     "with --only: " REVIVAL_CONSENT_HELP},
+     "with --only: " RESTORE_CONSENT_HELP},
     {"before", 0, OPTION_STRING, offsetof(restore_flags_t, before), "TIME",
      "use no copy in the location that is later than this, such as 2026-12-24T18:00:00Z"},
     VARS_NODE_OPTIONS(restore_flags_t, ops.vars),
@@ -493,7 +492,7 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
 
 // ---- from the location --------------------------------------------------------------------------
 static err_t read_order(arena_t *arena, restore_flags_t *flags, const char *path, why_t *why) {
-    location_order_t *order = &flags->order;
+    restore_order_t *order = &flags->order;
     bool is_partial = order->part || flags->only_volumes;
     int64_t seconds = INT64_MAX / 1000 - 1;
     int32_t nanos;
@@ -509,6 +508,7 @@ static err_t read_order(arena_t *arena, restore_flags_t *flags, const char *path
         return why_set(why, ERR_USAGE, "--before: want a time such as 2026-12-24T18:00:00Z");
     order->before_ms = seconds * 1000 + 999;
     order->has_time = flags->before;
+    order->has_location = flags->location;
     order->identity = flags->identity;
     order->ops = &flags->ops;
     order->repeat = arena_printf(arena, "%s%s%s%s", flags->location ? " --location " : "",
@@ -527,8 +527,8 @@ static err_t restore_in_cluster(arena_t *arena, const restore_flags_t *flags, wh
             why_set(why, ERR_USAGE, "this machine has no backupLocation; name one with --location");
     if (!err) err = location_open(arena, &flags->ops.vars, config.location, &location, why);
     if (err) return err;
-    if (flags->order.part) return location_restore_part(&location, &flags->order, why);
-    err = location_restore_volumes(&location, &flags->order, why);
+    if (flags->order.part) return restore_only(&location, &flags->order, why);
+    err = restore_missing(&location, &flags->order, why);
     if (err) return err;
     // The volumes are the last part of a restore from a location.
     successor_file_t file;
@@ -561,7 +561,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
             "troupe restore FILE | --location URL | --volumes | --only NAMESPACE[/CLAIM] [OPTIONS]",
             "Brings the cluster back from a backup, and starts it. Type it on one of its "
             "masters, or on an\nempty machine. It says what will be lost and asks. "
-            "After an interruption type it again.",
+            "A hangup does not end it.",
             options);
     const char *typed_node = flags.ops.vars.node;
     CLEANUP(close_fdp) int fetched = -1, plain = -1;

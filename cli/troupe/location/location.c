@@ -1,6 +1,4 @@
 #include "cli/troupe/location/location.h"
-#include "cli/troupe/steps/step_client.h"
-#include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/typed_file.h"
@@ -82,7 +80,7 @@ err_t location_cluster(const location_t *l, restic_t *ret, why_t *why) {
     return why_set(why, ERR_NOT_FOUND, "the folder %s is missing; mount or make it", l->url);
 }
 
-// ---- requests to nodes --------------------------------------------------------------------------
+// ---- access for nodes ---------------------------------------------------------------------------
 static const char *derive_password(const location_t *l, const char *name) {
     enum { SHA256_BYTES = 32 };
     uint8_t mac[SHA256_BYTES];
@@ -103,27 +101,4 @@ Steps__Access *location_access(const location_t *l, const Steps__Step *step) {
         access->passwords[access->n_passwords++] =
             derive_password(l, arena_printf(l->arena, "volumes/%s", step->volumes[i]->folder));
     return access;
-}
-
-Steps__Step *location_fetch_step(const location_t *l, const char *node,
-                                 const Core__PersistentVolume *volume, const char *claim,
-                                 int64_t before_ms) {
-    Steps__Step *step = msg_new(l->arena, &steps__step__descriptor);
-    step->node = node;
-    step->action = STEPS__STEP__ACTION__FETCH_VOLUME;
-    local_volume_add_to_step(l->arena, step, volume)->claim = claim;
-    step->access = location_access(l, step);
-    step->fetch = msg_new(l->arena, &steps__fetch__descriptor);
-    step->fetch->before_ms = before_ms;
-    return step;
-}
-
-err_t location_call(const location_t *l, const Steps__Step *step, const Steps__Report **ret,
-                    why_t *why) {
-    return step_client_call((step_client_t){.arena = l->arena, .vars = l->vars}, step, ret, why);
-}
-
-const Core__Node *location_node_of(const Core__PersistentVolume *volume,
-                                   const admin_list_t *nodes) {
-    return local_volume_node(volume, (const ProtobufCMessage *const *)nodes->at, nodes->len);
 }

@@ -29,13 +29,3 @@ err_t location_cluster(const location_t *l, restic_t *ret, why_t *why) MUST_USE;
 
 // Returns what a node needs for the volumes of this step.
 Steps__Access *location_access(const location_t *l, const Steps__Step *step);
-// Returns a step FETCH_VOLUME. `claim` is "NAMESPACE/NAME".
-Steps__Step *location_fetch_step(const location_t *l, const char *node,
-                                 const Core__PersistentVolume *volume, const char *claim,
-                                 int64_t before_ms);
-// See step_client.h.
-err_t location_call(const location_t *l, const Steps__Step *step, const Steps__Report **ret,
-                    why_t *why) MUST_USE;
-
-// Returns the node that has the volume. NULL: there is none, or it is not clear which.
-const Core__Node *location_node_of(const Core__PersistentVolume *volume, const admin_list_t *nodes);

@@ -1,8 +1,8 @@
 #include "cli/troupe/location/location_files.h"
 #include "cli/troupe/backup/backup_folder.h"
-#include "cli/troupe/backup/volume_coverage.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
+#include "runtime/status/covered_volumes.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/mman.h>

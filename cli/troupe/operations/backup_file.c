@@ -6,7 +6,6 @@
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/backup_secrets.h"
-#include "cli/troupe/backup/volume_coverage.h"
 #include "cli/troupe/location/location_files.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/base/clock.h"
@@ -14,6 +13,7 @@
 #include "runtime/io/needed_disks.h"
 #include "runtime/linux/spawn.h"
 #include "runtime/retry/wait.h"
+#include "runtime/status/covered_volumes.h"
 #include <errno.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -321,12 +321,18 @@ const char *backup_file_environment(arena_t *arena, const topology_vars_t *vars,
     return arena_printf(arena, "%s/backup-%.200s.env", vars->run, name);
 }
 
-// Returns true if the verb has left one.
-static bool load_environment(const node_step_t *step, const topology_vars_t *vars) {
-    text_t all = {.arena = step->arena};
-    if (strchr(step->request->backup->name, '/') ||
-        fs_read(backup_file_environment(step->arena, vars, step->request->backup->name),
-                ENVIRONMENT_MAX_BYTES, &all, NULL))
+err_t backup_file_save_environment(arena_t *arena, const topology_vars_t *vars, const char *name,
+                                   why_t *why) {
+    text_t all = {.arena = arena};
+    for (char **at = environ; *at; at++) text_addn(&all, *at, strlen(*at) + 1);
+    return fs_replace_unsynced(backup_file_environment(arena, vars, name), text_str(&all), all.len,
+                               0600, why);
+}
+
+bool backup_file_load_environment(arena_t *arena, const topology_vars_t *vars, const char *name) {
+    text_t all = {.arena = arena};
+    if (strchr(name, '/') ||
+        fs_read(backup_file_environment(arena, vars, name), ENVIRONMENT_MAX_BYTES, &all, NULL))
         return false;
     for (char *at = all.at, *value; at && at < all.at + all.len; at = value + strlen(value) + 1) {
         value = at + strcspn(at, "=");
@@ -422,7 +428,8 @@ static err_t run_step(const node_step_t *step, const topology_vars_t *vars, why_
     const store_ops_t ops = {.vars = *vars, .is_quiet = true};
     backup_job_t job = {.arena = step->arena, .ops = &ops};
     CLEANUP(close_fdp) int lock = -1;
-    job.is_typed = load_environment(step, vars) || step->request->backup->is_typed;
+    job.is_typed = backup_file_load_environment(job.arena, vars, step->request->backup->name) ||
+                   step->request->backup->is_typed;
     const bool uses_file =
         action != STEPS__STEP__ACTION__GRANT_ACCESS && action != STEPS__STEP__ACTION__RECORD_BACKUP;
     err_t err = uses_file ? lock_backups(&job, true, &lock, why) : ERR_OK;

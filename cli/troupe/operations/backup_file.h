@@ -16,3 +16,7 @@ void backup_file_record(const topology_vars_t *vars, const char *failure);
 // Returns the file in which the verb leaves its environment for the steps of that Backup. It may
 // have the password of the repository, and the hook may need it.
 const char *backup_file_environment(arena_t *arena, const topology_vars_t *vars, const char *name);
+err_t backup_file_save_environment(arena_t *arena, const topology_vars_t *vars, const char *name,
+                                   why_t *why) MUST_USE;
+// Sets those variables in this process. Returns false if there is no such file.
+bool backup_file_load_environment(arena_t *arena, const topology_vars_t *vars, const char *name);

@@ -37,12 +37,6 @@ static bool is_under_way(const operation_follower_t *f, const char *node) {
     return false;
 }
 
-static err_t save_environment(const char *path, why_t *why) {
-    CLEANUP(text_done) text_t all = TEXT_HEAP;
-    for (char **at = environ; *at; at++) text_addn(&all, *at, strlen(*at) + 1);
-    return fs_replace_unsynced(path, text_str(&all), all.len, 0600, why);
-}
-
 static err_t create(operation_follower_t *f, const backup_flags_t *flags, why_t *why) {
     const topology_vars_t *vars = &flags->ops.vars;
     const Steps__Report *report;
@@ -50,7 +44,7 @@ static err_t create(operation_follower_t *f, const backup_flags_t *flags, why_t 
                                  node_step_request(f->arena, vars->node, STEPS__STEP__ACTION__STOP),
                                  &report, why);
     if (!err && !flags->is_scheduled)
-        err = save_environment(backup_file_environment(f->arena, vars, f->op->metadata->name), why);
+        err = backup_file_save_environment(f->arena, vars, f->op->metadata->name, why);
     return err ? err : operation_follow_create(f, why);
 }
 

@@ -4,6 +4,7 @@
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/operations/backup_file.h"
+#include "cli/troupe/operations/part_steps.h"
 #include "cli/troupe/operations/upgrade_steps.h"
 #include "cli/troupe/steps/old_steps.h"
 #include "runtime/base/fs.h"
@@ -15,6 +16,7 @@ static err_t run(const node_step_t *step, const topology_vars_t *vars, why_t *wh
     if (s->action == STEPS__STEP__ACTION__SEND || s->action == STEPS__STEP__ACTION__RECEIVE)
         (void)dup2(STDOUT_FILENO, STDIN_FILENO);
     if (s->upgrade) return upgrade_steps_run(step, vars, why);
+    if (s->part) return part_steps_run(step, vars, why);
     if (!*s->old_node)
         return s->backup ? backup_file_step(step, vars, why) : volume_action_run(step, why);
     const err_t err = old_steps_call(step, vars, s->old_node, why);

@@ -121,11 +121,14 @@ void operation_follow_show(operation_follower_t *f, const Operations__OperationS
     const Operations__OperationStatus *old = operation_status(f->op);
     const Operations__OperationStep *was = operation_running_step(f->op);
     clear_bar(f);
-    show_volumes(f, status);
+    if (f->kind != &restore_kind) show_volumes(f, status);
+    for (size_t i = old->n_notes; i < status->n_notes; i++) puts(status->notes[i]);
     if (f->show) f->show(f, status);
     if (!f->is_quiet && !is_empty(status->waitingfor) &&
-        !streq(status->waitingfor, or_empty(old->waitingfor)))
+        !streq(status->waitingfor, or_empty(old->waitingfor))) {
         printf("Waiting for %s.\n", status->waitingfor);
+        if (f->explain_wait) f->explain_wait(f, status);
+    }
     f->op->status = msg_dup(f->arena, &status->base);
     const Operations__OperationStep *step = f->is_quiet ? NULL : operation_running_step(f->op);
     const bool has_news =

@@ -16,6 +16,8 @@ typedef struct operation_follower {
     int64_t pause_ms;        // the operation itself may keep the API away for so long
     // Prints the lines of one kind, while `op` still has the status before. It may be NULL.
     void (*show)(const struct operation_follower *f, const Operations__OperationStatus *next);
+    // Prints advice below the line "Waiting for …". It may be NULL.
+    void (*explain_wait)(struct operation_follower *f, const Operations__OperationStatus *next);
     bool has_bar;
     bool is_cancelled; // its object was seen so
 } operation_follower_t;

@@ -44,6 +44,7 @@ static const char *const own_names[] = {
     "last-backup*",
     "last-run",
     "restic-cache",
+    "restores",
     "last-start.yaml",
     "manifests-applied*",
     "manifests-disk",

@@ -145,7 +145,7 @@ static void ask_about_volumes(client_t *client, arena_t *arena, cluster_status_t
 
 // An API server of release 0.3 lacks these kinds.
 static void ask_about_operations(client_t *client, arena_t *arena, cluster_status_t *status) {
-    const kind_t *const kinds[] = {&backup_kind, &volumemove_kind, &upgrade_kind};
+    const kind_t *const kinds[] = {&backup_kind, &volumemove_kind, &restore_kind, &upgrade_kind};
     for (size_t i = 0; i < LENGTH_OF(kinds); i++) {
         admin_list_t all;
         why_t why;

@@ -26,6 +26,7 @@ static void watch_all(actor_t *me) {
                                           &persistentvolumeclaim_kind,
                                           &backup_kind,
                                           &volumemove_kind,
+                                          &restore_kind,
                                           &upgrade_kind};
     ui_objects_t *o = objects_of(me);
     for (size_t i = 0; i < LENGTH_OF(kinds); i++) {

@@ -87,7 +87,7 @@ static cluster_status_t read_status(actor_t *me) {
         read_objects(me, &persistentvolumeclaim_kind, &claims_len, &s.own);
     s.volumes = volume_coverage_of(arena, volumes, len, claims, claims_len);
     s.copies = copies_status(arena, volumes, len, s.nodes, s.nodes_len);
-    const kind_t *const kinds[] = {&backup_kind, &volumemove_kind, &upgrade_kind};
+    const kind_t *const kinds[] = {&backup_kind, &volumemove_kind, &restore_kind, &upgrade_kind};
     for (size_t i = 0; i < LENGTH_OF(kinds); i++) {
         ProtobufCMessage *const *all = read_objects(me, kinds[i], &len, &s.own);
         operations_status_add(&s.operations, arena, all, len);

@@ -137,7 +137,7 @@ check_text "status lists the versions" 'The versions differ' "$(t m1 status 2>&1
 # An old master drops what it does not know. So a new field must be refused while such a master is a member.
 fields m1 > "$WORK/fields"
 check "the fields of all kinds are listed ($(wc -l < "$WORK/fields"))" grep -q '^pods [0-9]* imagePullPolicy$' "$WORK/fields"
-new_fields() { comm -23 "$WORK/fields" <(fields m2) | awk '!/^(mutatingadmission|backups|volumemoves|upgrades)/ { print $3 }' | LC_ALL=C sort -u; }
+new_fields() { comm -23 "$WORK/fields" <(fields m2) | awk '!/^(mutatingadmission|backups|restores|volumemoves|upgrades)/ { print $3 }' | LC_ALL=C sort -u; }
 check_empty "the old masters lack only those of tests/data/new_fields" diff <(sed '/^#/d' "$here/tests/data/new_fields" | xargs -n 1 | LC_ALL=C sort -u) <(new_fields)
 check_text "a pod with one is refused" 'hostnameOverride needs Troupe 0.2.0 on all masters' \
     "$(ctl_on m1 create -f - 2>&1 <<< '{apiVersion: v1, kind: Pod, metadata: {name: new}, spec: {hostnameOverride: a, containers: [{name: c, image: busybox}]}}')"

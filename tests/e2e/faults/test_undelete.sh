@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# `troupe undelete`: objects, namespaces and their volumes, kills, keys, erasing and limits. Then `troupe dev --from` a backup.
-# UNDELETE_STEP_MS [150] is the distance between two kills.
+# `troupe undelete`: objects, namespaces and their volumes, a hangup, keys, erasing and limits. Then `troupe dev --from` a backup.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 # shellcheck source=tests/e2e/ledger.sh
@@ -40,7 +39,7 @@ check_text "another namespace has no such object" 'no deleted secret default/log
 check "a Secret comes back" t m1 undelete secret login -n shop --yes
 check "and its pod starts" until_true 60 ledger_is_whole
 ctl create configmap twice --from-literal=a=1 > /dev/null; ctl delete configmap twice > /dev/null; ctl create configmap twice > /dev/null
-check_text "an object that exists stays" 'exists, and stays' "$(undelete configmap/twice --yes)"
+check_text "an object that exists stays" 'exists, and stays Nothing is missing, so nothing was changed. $' "$(undelete configmap/twice --yes)"
 apply_as_helm() { ctl apply --server-side --field-manager=helm -f - <<< "{apiVersion: v1, kind: ConfigMap, metadata: {name: applied}, data: $1}"; }
 apply_as_helm '{a: one, b: one}' > /dev/null; ctl delete configmap applied > /dev/null; undelete configmap/applied --yes > /dev/null
 check "an object keeps the managers of its fields" apply_as_helm '{a: two}'
@@ -56,7 +55,10 @@ check_text "but not a RoleBinding that was tied to it" 'rolebinding[^ ]*/tied st
 check_text "a plan names the subjects of a binding" 'give access again: +default/tied: admin for User lead' "$(undelete rolebinding/tied --dry-run)"
 ctl delete -n shop secret/pin > /dev/null; undelete secret/pin -n shop --yes > /dev/null
 check_text "an object keeps an owner that still exists" "^$(field till/one .metadata.uid)$" "$(field secret/pin '.metadata.ownerReferences[0].uid')"
+ctl create namespace bare > /dev/null; ctl create -n bare -f - > /dev/null <<< '{apiVersion: example.com/v1, kind: Till, metadata: {name: far}}'
+ctl delete namespace bare --timeout=90s > /dev/null
 ctl delete crd tills.example.com > /dev/null; await 30 prints_no_line pin ctl get secrets -n shop
+check_text "a namespace comes back without the objects of a deleted definition" 'far: is left out.*1 objects are left out' "$(undelete namespace/bare --yes)"
 check "a definition comes back" t m1 undelete crd/tills.example.com --yes
 check_text "with its objects" '^7$' "$(field till/one .spec.cash)"
 store_in() { # VERSION CONVERSION
@@ -118,6 +120,9 @@ check_text "another namespace with the name gets no former users" 'ANOTHER one.*
 check_text "an object that opens nothing needs no option" 'ANOTHER one.*Done' "$(undelete configmap/first -n team --yes)"
 check_text "but a namespace in use gets no Secret" 'is in use.*nothing was changed' "$(undelete secret/first -n team --yes)"
 check_text "nor after a single yes" 'MIXED.*nothing was changed' "$(undelete secret/first -n team <<< y)"
+ctl apply -f - > /dev/null <<< '{apiVersion: troupe.io/v1, kind: Restore, metadata: {name: mix}, spec: {deleted: {resource: secret, namespace: team, name: first}}}'
+await 60 ctl wait --for=condition=Failed restore/mix
+check_text "nor by an object" 'nothing was changed.*spec.namespaceUIDs' "$(ctl get restore mix -o 'jsonpath={.status.message}')"
 check_text "only with its UID" 'Done' "$(undelete secret/first -n team --yes --namespace-uid "$(ctl get namespace team -o 'jsonpath={.metadata.uid}')")"
 { wait_s 1; ctl create secret generic -n team second; ctl delete namespace team --timeout=90s; } > /dev/null
 check_text "a namespace comes back without the objects of an earlier one" 'rolebinding[^ ]*/first stays deleted.*Secret team/second, .*Done' "$(undelete namespace/team --yes)"
@@ -129,16 +134,21 @@ ctl apply -n operator -f - > /dev/null << END
 ---
 {apiVersion: example.com/v1, kind: Till, metadata: {name: two}}
 END
+ctl create -n operator -f - > /dev/null <<< "{apiVersion: v1, kind: Secret, metadata: {name: pin, ownerReferences:
+    [{apiVersion: example.com/v1, kind: Till, name: two, uid: $(ctl get -n operator till/two -o 'jsonpath={.metadata.uid}')}]}}"
 ctl apply -f - > /dev/null << END
 {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: hook}, webhooks: [{name: a.example.com,
  clientConfig: {service: {namespace: operator, name: hook}}, sideEffects: None, admissionReviewVersions: [v1],
- rules: [{apiGroups: [example.com], apiVersions: [v1], operations: [CREATE], resources: [tills]}]}]}
+ rules: [{apiGroups: [example.com], apiVersions: [v1], operations: [CREATE], resources: [tills]},
+  {apiGroups: [troupe.io], apiVersions: [v1], operations: [CREATE], resources: [restores]}]}]}
 END
 ctl delete namespace operator --timeout=90s > /dev/null
-undelete namespace/operator --yes > "$WORK/undelete.out" & JOBS+=($!)
+on m1 sh -c "echo \$\$ > $WORK/pid; exec '$BIN/troupe' undelete namespace/operator --yes --data $WORK/m1/data" > "$WORK/undelete.out" 2>&1 & JOBS+=($!)
 check "the server of a webhook comes back before the objects that need it" until_true 30 ctl get -n operator deployment/hook
-ctl delete validatingwebhookconfiguration hook > /dev/null; wait "${JOBS[-1]}"
-check_text "and they follow" 'Till operator/two: waits for its webhook Done' "$(< "$WORK/undelete.out")"
+await 30 grep 'Till operator/two: waits for its webhook' "$WORK/undelete.out"; on m1 kill -HUP "$(< "$WORK/pid")"; wait "${JOBS[-1]}"
+troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; await 60 t m1 up -d; await 60 ctl delete validatingwebhookconfiguration hook
+owner_of_pin() { ctl get -n operator secret/pin -o 'jsonpath={.metadata.ownerReferences[0].name}' | grep two; }
+check "they follow after a hangup and a restart, and own their objects again" until_true 60 owner_of_pin
 
 # ---- namespaces and volumes ---------------------------------------------------------------------------------------
 ctl patch -n shop serviceaccount/default -p '{"automountServiceAccountToken": false}' > /dev/null
@@ -175,7 +185,10 @@ check_text "and one that got the policy Retain during its deletion" 'with its vo
 await 30 ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound
 
 await 30 ledger_write; delete_namespace; ctl delete pv share > /dev/null
-t_killed "an undelete" true undelete namespace/shop --yes
+ctl apply -f - > /dev/null <<< '{apiVersion: troupe.io/v1, kind: Restore, metadata: {name: by-hand}, spec: {deleted: {resource: namespace, name: shop}}}'
+check "an object undeletes" ctl wait --for=condition=Complete restore/by-hand --timeout=120s
+ctl get restore by-hand -o json | jq 'del(.status) | .metadata |= {name: "copy", annotations}' | ctl create -f - > /dev/null
+check "its copy does not run" ctl wait --for=jsonpath='{.status.phase}'=Abandoned restore/copy --timeout=60s
 check "and the namespace has every row" until_true 60 ledger_is_whole
 check "and its deleted volume of another kind" ctl wait -n shop pvc/share --for=jsonpath='{.status.phase}'=Bound --timeout=30s
 

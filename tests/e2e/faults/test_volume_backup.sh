@@ -198,8 +198,21 @@ check "which ends the failure" until_true 60 is_good
 
 # ---- restores in the running cluster ----------------------------------------------------------------------------------
 check_text "a claim in use is not overwritten" 'uses the claim' "$(t m1 restore --only shop/a --yes)"
-check "a claim comes back beside it" t m1 restore --only shop/b --as spare --yes
-check_text "and counts for backups although no pod has used it" 'in no backup: shop/spare' "$(t m1 status)"
+on m1 sh -c "echo \$\$ > $WORK/pid; exec '$BIN/troupe' restore --only shop/b --as spare --yes --data $WORK/m1/data" > /dev/null 2>&1 & JOBS+=($!)
+has_restore() { ctl get restores | grep shop/b; }
+await 120 has_restore; on m1 kill -HUP "$(< "$WORK/pid")" 2> /dev/null; wait "${JOBS[-1]}"
+check "a claim comes back beside it, also after a hangup" kubectl wait --for=condition=Complete restore --all --timeout=120s
+check "the master keeps no objects of that backup" prints_no_line . ls "$WORK/m1/data/restores"
+check_text "and counts for backups although no pod has used it" '1 restored from a backup, and not copied since: shop/spare' "$(t m1 status)"
+restore_by_hand() { # NAME SPEC
+    kubectl apply -f - <<< "{apiVersion: troupe.io/v1, kind: Restore, metadata: {name: $1}, spec: $2}" && kubectl wait --for=condition=Complete "restore/$1" --timeout=120s
+}
+check "an object fetches missing volumes" restore_by_hand volumes '{missingVolumes: true}'
+for spec in 'deleted: {resource: svc, namespace: shop, name: web}' 'only: {namespace: shop}'; do
+    ctl delete -n shop service/web > /dev/null
+    check "an object with ${spec%%:*} brings a Service back" restore_by_hand "${spec%%:*}" "{$spec}"
+    check "which is there" ctl get -n shop service/web
+done
 plan() { t m1 restore --only shop --as copy --dry-run | tr '\n' ' '; }
 check_text "a copy does not take a volume of the original" 'copy/share: is created EMPTY: another claim' "$(plan)"
 check_text "nor its release of Helm" 'sh.helm.release.v1.a.v1: is left out' "$(plan)"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Restores of volumes are killed ever later. They and backups meet full disks.
+# A restore loses its master and its node. Restores and backups meet full disks.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 # shellcheck source=tests/e2e/ledger.sh
@@ -14,7 +14,10 @@ delete_namespace() { ctl delete namespace shop --timeout=90s > /dev/null; await 
 
 check "a backup" t m1 backup
 delete_namespace
-KILL_DENSITY=6 t_killed "a restore" true restore --only shop --yes
+ctl apply -f - > /dev/null <<< '{apiVersion: troupe.io/v1, kind: Restore, metadata: {name: shop}, spec: {only: {namespace: shop}}}'
+await 60 ctl get namespace shop
+for h in m1 w1; do troupe $h down --run-dir "$WORK/$h/run" > /dev/null; await 60 t $h up -d; done
+check "a restore goes on after a restart of both machines" until_true 180 ctl wait --for=condition=Complete restore/shop
 check "the pod has every row" until_true 90 ledger_is_whole
 
 # ---- full disks ---------------------------------------------------------------------------------------------------

@@ -230,10 +230,14 @@ killed() { # HOST WORD…: the first kill comes before the end of any of these c
 }
 must() { until_true 60 t "$@" || echo "troupe ${*:2} fails" > "$WORK/wrong"; } # HOST WORD…
 without_pods() { pick "${MASTERS[@]}"; echo "$PICK"; ctl delete pod db shop; }
+is_undeleted() { # The Restore of a killed command goes on.
+    prints_no_line 'Pending|Planning|Preparing|Fetching|Creating|Releasing|Finishing' ctl get restores || return
+    ctl get pvc/ledger || is_killed_at 1000000 "$PICK" undelete pvc/ledger --yes
+}
 step_undelete() {
     without_pods; ctl delete pvc/ledger configmap/entry-0
-    killed "$PICK" undelete pvc/ledger --yes
-    [ -e "$WORK/finished" ] || must "$PICK" undelete pvc/ledger --yes
+    until_true 60 is_killed_at $((1 + DRAW % 60)) "$PICK" undelete pvc/ledger --yes || echo "troupe undelete fails" > "$WORK/wrong"
+    until_true 60 is_undeleted || echo "troupe undelete fails after a kill" > "$WORK/wrong"
     must "$PICK" undelete configmap/entry-0 --yes
 }
 step_move() {

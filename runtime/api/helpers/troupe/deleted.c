@@ -18,7 +18,7 @@ static bool is_made_by_cluster(const kind_t *k, const ProtobufCMessage *object) 
     if (is_kind(k, "Pod")) return pod_has_ended((const Core__Pod *)object) || pod_is_mirror(object);
     return is_kind(k, "Event Lease Job ResourceSlice Node Machine CSINode IPAddress "
                       "VolumeAttachment CSIStorageCapacity CertificateSigningRequest Experiment "
-                      "Backup VolumeMove Upgrade");
+                      "Backup Restore VolumeMove Upgrade");
 }
 
 // The claim of a StatefulSet that is scaled down has the name TEMPLATE-POD. That of an ephemeral
@@ -76,6 +76,8 @@ bool deleted_parse(arena_t *arena, bytes_t key, deleted_copy_t *ret) {
     ret->bytes = strtoll(or_empty(strsep(&rest, "/")), NULL, DECIMAL);
     ret->place = strsep(&rest, "%");
     ret->user = rest;
+    const char *id = ret->key + strlen(DELETED_KEYS);
+    ret->id = arena_strndup(arena, id, strcspn(id, "%"));
     return rest;
 }
 

@@ -23,6 +23,7 @@ typedef struct {
     const char *place; // the object's own key behind KEYS_REGISTRY: "secrets/shop/login"
     const char *user;
     int64_t wall_ms, bytes;
+    const char *id; // the key without DELETED_KEYS and without the user
 } deleted_copy_t;
 
 // Returns false if a controller makes the object again, or if it would repeat finished work.

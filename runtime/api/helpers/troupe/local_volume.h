@@ -12,6 +12,10 @@
 #define BACKUP_FAILURE_KEY "troupe.io/backup-failure"
 #define BACKUP_IS_NEAR_KEY "troupe.io/backup-on-own-machine"
 #define BACKUP_IS_TORN_KEY "troupe.io/backup-not-of-one-moment"
+// The time of the copy from which a restore has filled the volume.
+#define RESTORED_TIME_KEY  "troupe.io/restored-from"
+
+#define VOLUME_IN_TRASH    "trash/" // commands print it before the name of a folder in the trash
 
 // Returns the node that has the volume. NULL: there is none, or it is not clear which.
 const Core__Node *local_volume_node(const Core__PersistentVolume *volume,

@@ -12,6 +12,10 @@ static_assert(offsetof(operation_t, status) == offsetof(Operations__Upgrade, sta
                   offsetof(Operations__BackupSpec, cancel) ==
                       offsetof(Operations__UpgradeSpec, cancel),
               "so does Upgrade");
+static_assert(offsetof(operation_t, status) == offsetof(Operations__Restore, status) &&
+                  offsetof(Operations__BackupSpec, cancel) ==
+                      offsetof(Operations__RestoreSpec, cancel),
+              "so does Restore");
 
 const Operations__OperationStatus *operation_status(const operation_t *op) {
     static const Operations__OperationStatus none = {.base.descriptor =
@@ -44,14 +48,28 @@ static const char *text_of_spec(const operation_t *op, const char *name) {
     return or_empty(*(const char *const *)((const char *)op->spec + field->offset));
 }
 
+static bool is_same_text(const char *a, const char *b) { return streq(or_empty(a), or_empty(b)); }
+
+// The kind of a deleted object may be typed in several ways, so only its name counts.
+static bool restores_same(const Operations__RestoreSpec *a, const Operations__RestoreSpec *b) {
+    if (a->deleted && b->deleted) return is_same_text(a->deleted->name, b->deleted->name);
+    if (a->only && b->only)
+        return is_same_text(a->only->namespace_, b->only->namespace_) &&
+               is_same_text(a->only->claim, b->only->claim);
+    return a->missingvolumes && b->missingvolumes;
+}
+
 bool operation_supersedes(const operation_t *a, const operation_t *b) {
-    static const char *const fields[] = {"namespace", "claim", "only"};
+    static const char *const fields[] = {"namespace", "claim"};
     const char *phase = operation_phase(a);
     if (a->base.descriptor != b->base.descriptor || !operation_has_ended(a) ||
         !operation_has_ended(b) || !(streq(phase, OPERATION_SUCCEEDED) || a->status->n_problems))
         return false;
     for (size_t i = 0; i < LENGTH_OF(fields); i++)
         if (!streq(text_of_spec(a, fields[i]), text_of_spec(b, fields[i]))) return false;
+    if (a->base.descriptor == &operations__restore__descriptor && a->spec && b->spec &&
+        !restores_same((const void *)a->spec, (const void *)b->spec))
+        return false;
     return operation_is_later(a, b);
 }
 
@@ -93,4 +111,8 @@ void operation_complete_result(Operations__StepResult *r) {
     r->has_frozenmillis = r->frozenmillis != 0;
     r->has_timemillis = r->timemillis != 0;
     r->has_freshmillis = r->freshmillis != 0;
+}
+
+const char *operation_part_name(const operation_t *op) {
+    return object_label(&op->base, OPERATION_CREATOR) ? op->metadata->name : op->metadata->uid;
 }

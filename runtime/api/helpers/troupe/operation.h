@@ -8,6 +8,8 @@
 #define OPERATION_FINALIZER "troupe.io/release"
 // On the objects of the verbs and the schedule. The controller deletes old ones with this label.
 #define OPERATION_CREATOR   "troupe.io/created-by"
+// An object that a controller creates as this field manager keeps the managedFields that it has.
+#define OPERATION_RESTORER  "troupe-restore"
 
 // The last phases. The first three are also states of steps and volumes.
 #define OPERATION_SUCCEEDED "Succeeded"
@@ -43,3 +45,6 @@ const char *operation_phase(const operation_t *op);
 const char *operation_state(arena_t *arena, const operation_t *op);
 // Marks the numbers and flags that have a value as present. Call it before the result is packed.
 void operation_complete_result(Operations__StepResult *result);
+// Returns the name under which a master keeps the objects of this Restore. A verb leaves them
+// before there is a UID, and never uses a name twice.
+const char *operation_part_name(const operation_t *op);

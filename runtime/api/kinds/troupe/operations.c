@@ -87,6 +87,38 @@ static void volumemove_validate(const ProtobufCMessage *obj, const ProtobufCMess
     check_name(e, "node", spec->node, true);
 }
 
+static void check_part(const Operations__RestorePart *only, field_errors_t *e) {
+    const path_t *path = PATH(PATH(ROOT, "spec"), "only");
+    const char *const names[][2] = {{"namespace", only->namespace_},
+                                    {"claim", only->claim},
+                                    {"newNamespace", only->newnamespace},
+                                    {"newClaim", only->newclaim},
+                                    {"node", only->node}};
+    require(e, path, "namespace", only->namespace_);
+    if (!is_empty(only->newclaim)) require(e, path, "claim", only->claim);
+    for (size_t i = 0; i < LENGTH_OF(names); i++)
+        if (!is_empty(names[i][1]))
+            check_rule(e, PATH(path, names[i][0]), names[i][1], rule_dns_subdomain);
+}
+
+static void restore_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
+                             field_errors_t *e) {
+    const Operations__RestoreSpec *spec = ((const Operations__Restore *)obj)->spec;
+    const path_t *path = PATH(ROOT, "spec");
+    check_operation((const operation_t *)obj, (const operation_t *)old, e);
+    check_name(e, "node", spec->node, false);
+    if (!!spec->deleted + !!spec->only + !!spec->missingvolumes != 1)
+        tell_required(e, path, "set one of `deleted`, `only` and `missingVolumes`");
+    if (spec->missingvolumes && (spec->n_namespaceuids || !is_empty(spec->planhash)))
+        tell_forbidden(e, path, "`missingVolumes` has no `namespaceUIDs` and no `planHash`");
+    if (spec->only) check_part(spec->only, e);
+    if (!spec->deleted) return;
+    require(e, PATH(path, "deleted"), "resource", spec->deleted->resource);
+    require(e, PATH(path, "deleted"), "name", spec->deleted->name);
+    if (spec->before || !is_empty(spec->node))
+        tell_forbidden(e, path, "`deleted` has no `before` and no `node`");
+}
+
 static void upgrade_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                              field_errors_t *e) {
     enum { SHA256_DIGITS = 64 };
@@ -117,6 +149,16 @@ CELL(move_claim, Operations__VolumeMove) {
     if (!o->spec) return NULL;
     return arena_printf(a, "%s/%s", or_empty(o->spec->namespace_), or_empty(o->spec->claim));
 }
+CELL(restore_subject, Operations__Restore) {
+    const Operations__RestoreDeleted *deleted = o->spec ? o->spec->deleted : NULL;
+    const Operations__RestorePart *only = o->spec ? o->spec->only : NULL;
+    if (deleted)
+        return arena_printf(a, "deleted %s/%s", or_empty(deleted->resource),
+                            or_empty(deleted->name));
+    if (!only) return "missing volumes";
+    return arena_printf(a, "%s%s%s", or_empty(only->namespace_), is_empty(only->claim) ? "" : "/",
+                        or_empty(only->claim));
+}
 
 #define OPERATION_COLUMNS                                                           \
     {"Phase", "What it does now, or how it has ended.", 0, phase_cell}, COLUMN_AGE, \
@@ -125,6 +167,11 @@ CELL(move_claim, Operations__VolumeMove) {
 static const column_t backup_columns[] = {
     COLUMN_NAME,
     {"Node", "The master that writes the file.", 0, master_cell},
+    OPERATION_COLUMNS,
+};
+static const column_t restore_columns[] = {
+    COLUMN_NAME,
+    {"Subject", "What comes back.", 0, restore_subject},
     OPERATION_COLUMNS,
 };
 static const column_t volumemove_columns[] = {
@@ -157,6 +204,19 @@ const kind_t backup_kind = {
     .columns = backup_columns,
     .validate = backup_validate,
     .validate_status = backup_validate,
+};
+
+const kind_t restore_kind = {
+    OPERATION_KIND,
+    .name = "Restore",
+    .plural = "restores",
+    .singular = "restore",
+    .type = &operations__restore__descriptor,
+    .list_type = &operations__restore_list__descriptor,
+    .storage_prefix = OPERATION_GROUP "/restores",
+    .columns = restore_columns,
+    .validate = restore_validate,
+    .validate_status = restore_validate,
 };
 
 const kind_t volumemove_kind = {

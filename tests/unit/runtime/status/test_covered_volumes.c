@@ -11,6 +11,8 @@ Test(covered_volumes, volumes_without_a_good_copy_are_named)
 {
     static const char *const rows[][2] = {{"a/good", COPIED},
                                           {"a/torn", WITH(BACKUP_IS_TORN_KEY, "true") COPIED},
+                                          {"a/back",
+                                           WITH(RESTORED_TIME_KEY, "1970-01-01T00:00:01Z")},
                                           {"a/new", WITH(BACKUP_IS_TORN_KEY, "true")}};
     CLEANUP(arena_done) arena_t arena = {0};
     covered_volume_t volumes[LENGTH_OF(rows)];
@@ -23,7 +25,7 @@ Test(covered_volumes, volumes_without_a_good_copy_are_named)
                          &arena, (covered_volumes_t){.at = volumes, .len = LENGTH_OF(volumes)},
                          NULL, 3000),
                      "2 in a backup, at most 2s old; copies that are NOT of one moment: a/torn; 1 "
-                     "in no backup: a/new");
+                     "restored from a backup, and not copied since: a/back; 1 in no backup: a/new");
 }
 
 Test(covered_volumes, only_a_claim_with_a_copy_is_advised_to_be_deleted)

@@ -41,6 +41,21 @@ Test(operation_kinds, an_upgrade_names_files_with_their_checksums)
     ASSERT_NO_LEAKS();
 }
 
+Test(operation_kinds, a_restore_has_one_form)
+{
+    static const valid_row_t rows[] = {
+        {NULL, ""},
+        {"{\"spec\":{\"missingVolumes\":true}}",
+         "spec: Required value: set one of `deleted`, `only` and `missingVolumes`"},
+        {"{\"spec\":{\"only\":{\"newClaim\":\"b\"}}}", "spec.only.claim: Required value"},
+        {"{\"spec\":{\"only\":null,\"deleted\":{\"resource\":\"ns\"}}}",
+         "spec.deleted.name: Required value"}};
+    valid_check_create("{apiVersion: troupe.io/v1, kind: Restore, metadata: {name: r}, spec: "
+                       "{only: {namespace: a}}}",
+                       rows, LENGTH_OF(rows));
+    ASSERT_NO_LEAKS();
+}
+
 Test(operation_kinds, only_cancel_changes)
 {
     static const valid_row_t rows[] = {

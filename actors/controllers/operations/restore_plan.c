@@ -1,0 +1,139 @@
+// restore_plan - the phases of a Restore. Pure.
+//
+//     Planning    reads the deleted objects or the backup, and stores the plan. Nothing is changed
+//     Preparing   creates the Namespace, and other objects of the cluster
+//     Fetching    for each claim: its data go to a node ─► the claim is created ─► it gets a volume
+//     Creating    what pods need ─► custom objects ─► workloads
+//     Releasing   claims whose data have arrived are completed; objects get their owners
+//     Finishing   the copies of the objects that are back are erased
+//
+// A restore of missing volumes has no plan. It only fetches them.
+#include "actors/controllers/operations/restore_phases.h"
+#include "actors/controllers/restore/deleted_copies.h"
+#include "actors/controllers/restore/restore_consent.h"
+#include "actors/controllers/restore/restore_survey.h"
+#include "runtime/problems/problem_table.h"
+
+enum {
+    OPEN_SILENCE_MS = 60 * 60 * 1000,
+    CLOSE_MS = 30 * 1000,
+};
+
+// ---- the plan -----------------------------------------------------------------------------------
+static bool open_repository(operation_plan_t *p) {
+    if (!plan_choose_master(p, restore_spec(p)->node,
+                            "each master has its own settings for backups"))
+        return false;
+    Steps__Step *step = restore_master_step(p, STEPS__STEP__ACTION__OPEN_PART);
+    step->silence_ms = OPEN_SILENCE_MS;
+    return plan_do(p, RESTORE_OPEN_STEP, (step_request_t){.step = step});
+}
+
+static bool accept_plan(operation_plan_t *p, const restore_batch_t *b) {
+    if (!is_empty(b->spec->planhash) && !streq(b->spec->planhash, restore_batch_hash(b)))
+        return plan_fail(p, "nothing was changed: the cluster has changed since the plan was "
+                            "shown; type the command again");
+    if (!restore_consent_is_given(b))
+        return plan_fail(p,
+                         "nothing was changed: a namespace is another one than these objects had, "
+                         "and may have another owner. To mix the objects of both, add %s to "
+                         "spec.namespaceUIDs",
+                         b->mixed_uids);
+    p->status->plan = msg_dup(p->arena, &b->plan->base);
+    // The verb has shown these. They may say that a claim is created empty, or is not restored.
+    for (size_t i = 0; is_empty(b->spec->planhash) && i < b->all.len; i++)
+        if (b->all.at[i]->note)
+            restore_note(p, "%s: %s", restore_object_name(p->arena, &b->all.at[i]->object),
+                         b->all.at[i]->note);
+    return true;
+}
+
+static bool make_plan(operation_plan_t *p) {
+    const Operations__RestoreSpec *spec = restore_spec(p);
+    if (!spec->deleted && !open_repository(p)) return false;
+    if (!spec->deleted && !spec->only) {
+        restore_volumes_choose(p);
+        return true;
+    }
+    CLEANUP(restore_batch_done)
+    restore_batch_t b = {.client = restore_client_at(p, "plan"),
+                         .spec = spec,
+                         .now_wall_ms = p->view->now_wall_ms};
+    why_t why;
+    err_t err = restore_learn_kinds(b.client, &why);
+    if (!err && spec->only) err = restore_read_part(p, &b.part, &why);
+    if (!err) err = (spec->only ? part_survey : undelete_survey)(&b, &why);
+    return restore_goes_on(p, err, &why) && accept_plan(p, &b);
+}
+
+// ---- data ---------------------------------------------------------------------------------------
+static bool has_no_data(const operation_plan_t *p) {
+    return p->status->plan ? !p->status->plan->n_claims : !p->status->n_volumes;
+}
+
+static bool has_no_plan(const operation_plan_t *p) { return !p->status->plan; }
+
+static bool fetch(operation_plan_t *p) {
+    return p->status->plan ? restore_claims_bring(p) : restore_volumes_fetch(p);
+}
+
+// ---- the end ------------------------------------------------------------------------------------
+static bool release(operation_plan_t *p) {
+    PLAN_EACH_VOLUME(p, v) if (streq(v->state, OPERATION_RUNNING)) v->state = OPERATION_CANCELLED;
+    const bool skips_owners = CANARY(RESTORE_SKIPS_OWNERS) && !is_empty(p->status->outcome);
+    const char *close = "close the backup repository";
+    if (p->status->plan && !plan_find(p, close) &&
+        (!restore_claims_release(p) || !(skips_owners || restore_give_owners(p))))
+        return false;
+    if (!is_empty(p->status->node) &&
+        !plan_try(p, close,
+                  (step_request_t){.step = restore_master_step(p, STEPS__STEP__ACTION__CLOSE_PART),
+                                   .patience_ms = CLOSE_MS}))
+        return false;
+    if (!is_empty(p->status->outcome)) p->status->plan = NULL;
+    return true;
+}
+
+// A copy that stayed would hide the object's next deletion from `since`. That of the named object
+// leads to the others, so it goes last.
+static err_t erase_copies(operation_plan_t *p, const Operations__RestorePlan *plan, why_t *why) {
+    const char **ids = ARENA_ARRAY(p->arena, const char *,
+                                   plan->n_othercopies + plan->n_claims + plan->n_objects + 1);
+    size_t len = 0;
+    for (size_t i = 0; i < plan->n_othercopies; i++) ids[len++] = plan->othercopies[i];
+    for (size_t i = 0; i < plan->n_claims; i++)
+        if (!is_empty(plan->claims[i]->source)) ids[len++] = plan->claims[i]->source;
+    for (size_t i = plan->n_objects; i--;) ids[len++] = or_empty(plan->objects[i]->source);
+    return deleted_copies_erase(restore_client_at(p, NULL), ids, len, why);
+}
+
+static bool finish(operation_plan_t *p) {
+    const Operations__RestorePlan *plan = p->status->plan;
+    why_t why;
+    err_t err = ERR_OK;
+    if (plan->leftout)
+        err = why_set(&why, ERR_NOT_FOUND, RESTORE_LEFT_OUT, plan->leftout);
+    else if (restore_spec(p)->deleted)
+        err = erase_copies(p, plan, &why);
+    if (err != RESTORE_PENDING) p->status->plan = NULL;
+    return restore_goes_on(p, err, &why);
+}
+
+static void report(const operation_plan_t *p, problems_t *out) {
+    PROBLEMS_REPORT(out, PROBLEM_RESTORE_FAILED, .name = operation_name(p->arena, p->view->op),
+                    .cause = p->status->message);
+}
+
+static const operation_phase_t phases[] = {
+    {.name = "Planning", .run = make_plan},
+    {.name = "Preparing", .run = restore_prepare, .is_skipped = has_no_plan},
+    {.name = "Fetching", .run = fetch, .is_skipped = has_no_data, .locks = LOCK_VOLUMES},
+    {.name = "Creating", .run = restore_create_objects, .is_skipped = has_no_plan},
+    {.name = OPERATION_RELEASING, .run = release, .locks = LOCK_VOLUMES, .ignores_cancel = true},
+    {.name = "Finishing", .run = finish, .is_skipped = has_no_plan, .ignores_cancel = true},
+    {0},
+};
+
+const operation_type_t restore_type = {.type = &operations__restore__descriptor,
+                                       .phases = phases,
+                                       .report = report};

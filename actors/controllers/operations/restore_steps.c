@@ -1,0 +1,88 @@
+// restore_steps - the steps and the notes that all forms of a Restore use. Pure.
+#include "actors/controllers/operations/restore_phases.h"
+#include "runtime/api/message/repeated.h"
+
+enum { NOTES_MAX = 200, LAST_MS_OF_SECOND = 999 };
+
+#define BRIDGED " through a master"
+
+const Operations__RestoreSpec *restore_spec(const operation_plan_t *p) {
+    return ((const Operations__Restore *)p->view->op)->spec;
+}
+
+int64_t restore_before_ms(const Operations__RestoreSpec *spec) {
+    return (spec->before ? time_wall_ms(spec->before) : (INT64_MAX / 1000 - 1) * 1000) +
+           LAST_MS_OF_SECOND;
+}
+
+// Each master with the same backupLocation can give the passwords.
+static const char *ready_master(const operation_plan_t *p) {
+    const char *own = or_empty(p->status->node);
+    for (size_t i = 0; !cluster_ready_node(p->cluster, own) && i < p->view->masters_len; i++)
+        if (cluster_ready_node(p->cluster, p->view->masters[i])) return p->view->masters[i];
+    return *own ? own : NULL;
+}
+
+restore_client_t *restore_client_at(const operation_plan_t *p, const char *moment) {
+    p->view->client->moment = moment;
+    p->view->client->bridge = ready_master(p);
+    return p->view->client;
+}
+
+bool restore_goes_on(operation_plan_t *p, err_t err, const why_t *why) {
+    if (err == RESTORE_PENDING || p->view->client->wanted_len) return false;
+    return !err || plan_fail(p, "%s", why->text);
+}
+
+void restore_note(const operation_plan_t *p, const char *format, ...) {
+    text_t text = {.arena = p->arena};
+    va_list args;
+    if (p->status->n_notes > NOTES_MAX) return;
+    va_start(args, format);
+    text_addv(&text, format, args);
+    va_end(args);
+    const char *note = problem_escape(p->arena, text_str(&text));
+    if (REPEATED_HAS(p->status, notes, note)) return;
+    if (p->status->n_notes == NOTES_MAX) note = "Further notes are left out.";
+    REPEATED_ADD(p->arena, p->status, notes, note);
+}
+
+Steps__Step *restore_master_step(const operation_plan_t *p, Steps__Step__Action action) {
+    const Operations__RestoreSpec *spec = restore_spec(p);
+    Steps__Step *step = plan_node_step(p, or_empty(p->status->node), action);
+    step->part = msg_new(p->arena, &steps__part__descriptor);
+    step->part->name = operation_part_name(p->view->op);
+    step->part->namespace_ = or_empty(spec->only ? spec->only->namespace_ : NULL);
+    step->part->claim = or_empty(spec->only ? spec->only->claim : NULL);
+    step->part->before_ms = restore_before_ms(spec);
+    step->part->repository = or_empty(step_result(plan_find(p, RESTORE_OPEN_STEP))->repository);
+    return step;
+}
+
+const Operations__OperationStep *restore_try_on_node(operation_plan_t *p, const char *name,
+                                                     Steps__Step *step, int64_t patience_ms) {
+    const char *master = ready_master(p);
+    step_request_t request = {.step = step, .patience_ms = patience_ms};
+    if (step->fetch) {
+        request.grant = restore_master_step(p, STEPS__STEP__ACTION__GRANT_ACCESS);
+        request.grant->node = or_empty(master);
+        request.grant->operation = ""; // so that no node keeps its result
+        request.grant->volumes = step->volumes;
+        request.grant->n_volumes = step->n_volumes;
+    }
+    const Operations__OperationStep *tried = plan_try(p, name, request);
+    if (!step_has_failed_with(tried, ERR_UNHANDLED) || !master) return tried;
+    step->old_node = step->node;
+    step->node = master;
+    return plan_try(p, PLAN_TEXT(p, "%s" BRIDGED, name), request);
+}
+
+const Operations__OperationStep *restore_find_on_node(const operation_plan_t *p, const char *name) {
+    const Operations__OperationStep *bridged = plan_find(p, PLAN_TEXT(p, "%s" BRIDGED, name));
+    return bridged ? bridged : plan_find(p, name);
+}
+
+void restore_drop_on_node(operation_plan_t *p, const char *name) {
+    plan_drop(p, plan_find(p, PLAN_TEXT(p, "%s" BRIDGED, name)));
+    plan_drop(p, plan_find(p, name));
+}

@@ -1,0 +1,170 @@
+// restore_volumes - fetches the volumes that are missing on their nodes, as after the loss of a
+// disk. Pure.
+#include "actors/controllers/operations/restore_phases.h"
+#include "actors/controllers/restore/newer_data.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/format/json_writer.h"
+#include "runtime/format/rfc3339.h"
+
+enum {
+    POLL_MS = 1000,
+    RECONNECT_MS =
+        20 * 1000, // nodes connect after the restart of their master, but not all at once
+    RETRY_MS = 10 * 1000,
+    MESSAGE_BYTES_MAX = 700,
+};
+
+static covered_volumes_t covered(const operation_plan_t *p) {
+    return volume_coverage_of(p->arena, (ProtobufCMessage *const *)p->cluster->volumes.at,
+                              p->cluster->volumes.len,
+                              (ProtobufCMessage *const *)p->cluster->claims.at,
+                              p->cluster->claims.len);
+}
+
+void restore_volumes_choose(operation_plan_t *p) {
+    const covered_volumes_t all = covered(p);
+    for (const covered_volume_t *v = all.at; v < all.at + all.len; v++)
+        if (volume_local_folder(v->volume))
+            (void)plan_add_volume(p, v->volume->metadata->name, v->claim);
+}
+
+// Returns NULL if the volume is gone, or has gone to another claim.
+static const covered_volume_t *find_covered(covered_volumes_t all,
+                                            const Operations__OperationVolume *v) {
+    for (const covered_volume_t *c = all.at; c < all.at + all.len; c++)
+        if (streq(c->volume->metadata->name, v->name) && streq(c->claim, v->claim)) return c;
+    return NULL;
+}
+
+static const char *step_of(const operation_plan_t *p, const Operations__OperationVolume *v) {
+    return PLAN_TEXT(p, RESTORE_FETCH_STEP "%s from %s", v->claim, v->name);
+}
+
+static bool end_volume(operation_plan_t *p, Operations__OperationVolume *v, const char *state,
+                       const char *message) {
+    v->state = state;
+    v->message = problem_escape(p->arena, PLAN_TEXT(p, "%.*s", MESSAGE_BYTES_MAX, message));
+    restore_drop_on_node(p, step_of(p, v));
+    return true;
+}
+
+// Returns false while nodes are asked. A volume that may have newer data elsewhere fails.
+static bool check_newer(operation_plan_t *p, Operations__OperationVolume *v,
+                        const covered_volume_t *own, covered_volumes_t all) {
+    const int64_t now_ms = p->view->now_wall_ms;
+    const int64_t age_ms = now_ms - time_wall_ms(p->status->starttime);
+    CLEANUP(newer_data_done) newer_data_t newer;
+    char now[TIME_TEXT_MAX];
+    newer_data_init(&newer, restore_client_at(p, NULL), p->cluster->nodes.at,
+                    p->cluster->nodes.len);
+    if (p->view->client->wanted_len) return false;
+    if (newer.silent.len && age_ms >= 0 && age_ms < RECONNECT_MS) return plan_poll(p, POLL_MS);
+    const char *advice = newer_data_advise(&newer, p->arena, own, v->node, all);
+    if (advice)
+        return end_volume(p, v, OPERATION_FAILED,
+                          PLAN_TEXT(p, "%s. To fetch the copy, add --before %s", advice,
+                                    rfc3339_of_ms(now_ms, now)));
+    v->message =
+        !newer.silent.len
+            ? NULL
+            : PLAN_TEXT(p, "if it has moved since, a node that does not answer has newer data:%s",
+                        newer.silent.at);
+    return true;
+}
+
+static bool end_fetched(operation_plan_t *p, Operations__OperationVolume *v,
+                        const covered_volume_t *own, const Operations__StepResult *result) {
+    text_t text = {.arena = p->arena};
+    char time[TIME_TEXT_MAX];
+    if (result->present)
+        return end_volume(p, v, OPERATION_SUCCEEDED,
+                          PLAN_TEXT(p, "%s" RESTORE_FOLDER_STAYS, v->node));
+    (void)rfc3339_of_ms(result->timemillis, time);
+    if (own->is_wanted &&
+        restore_patch(restore_client_at(p, NULL), &persistentvolume_kind, "", v->name,
+                      json_printf(p->arena,
+                                  "{'metadata':{'annotations':{'" RESTORED_TIME_KEY "':'%s'}}}",
+                                  time),
+                      NULL) == RESTORE_PENDING)
+        return false;
+    if (own->is_wanted)
+        text_addf(&text, "restored on %s, as of %s", v->node, time);
+    else
+        text_add(&text, "starts empty, since it has opted out of backups");
+    if (volume_is_replicated(own->volume))
+        text_addf(&text,
+                  "; if `troupe status` still names it, type `sudo troupe volume promote %s %s`",
+                  v->claim, v->node);
+    if (!is_empty(v->message)) text_addf(&text, "; %s", v->message);
+    return end_volume(p, v, OPERATION_SUCCEEDED, text.at);
+}
+
+// Returns true when the attempt is over. `group` is 1 for the volumes of a node that was not
+// reached.
+static bool fetch(operation_plan_t *p, Operations__OperationVolume *v, covered_volumes_t all) {
+    const covered_volume_t *own = find_covered(all, v);
+    if (!own) return end_volume(p, v, OPERATION_SUCCEEDED, "needs no data: its volume is gone");
+    if (!plan_find(p, step_of(p, v)) && !restore_spec(p)->before) {
+        if (!check_newer(p, v, own, all)) return false;
+        if (!streq(v->state, OPERATION_RUNNING)) return true;
+    }
+    Steps__Step *request = plan_node_step(p, or_empty(v->node), STEPS__STEP__ACTION__FETCH_VOLUME);
+    (void)local_volume_add_to_step(p->arena, request, own->volume);
+    request->fetch = msg_new(p->arena, &steps__fetch__descriptor);
+    request->fetch->before_ms = restore_before_ms(restore_spec(p));
+    request->fetch->is_empty = !own->is_wanted;
+    const Operations__OperationStep *step =
+        restore_try_on_node(p, step_of(p, v), request,
+                            cluster_ready_node(p->cluster, v->node) ? RECONNECT_MS : 1);
+    if (!step) return false;
+    if (step_has_succeeded(step)) return end_fetched(p, v, own, step_result(step));
+    if (!step_was_unreachable(step))
+        return end_volume(p, v, OPERATION_FAILED, or_empty(step->message));
+    PLAN_EACH_VOLUME(p, other)
+    if (streq(or_empty(other->node), or_empty(v->node))) other->has_group = other->group = 1;
+    restore_drop_on_node(p, step_of(p, v));
+    return true;
+}
+
+// Returns the volume whose step has begun, or else the next one on a Ready node, or NULL.
+static Operations__OperationVolume *choose_next(const operation_plan_t *p, covered_volumes_t all,
+                                                const Operations__OperationVolume **ret_waiting) {
+    Operations__OperationVolume *next = NULL;
+    PLAN_EACH_VOLUME(p, v) {
+        if (!streq(v->state, OPERATION_RUNNING)) continue;
+        const covered_volume_t *own = find_covered(all, v);
+        if (!own || plan_find(p, step_of(p, v))) return v;
+        const Core__Node *node =
+            local_volume_node(own->volume, p->cluster->nodes.at, p->cluster->nodes.len);
+        v->node = node ? node->metadata->name : NULL;
+        if (!*ret_waiting) *ret_waiting = v;
+        if (node && cluster_ready_node(p->cluster, v->node) && (!next || v->group < next->group))
+            next = v;
+    }
+    return next;
+}
+
+bool restore_volumes_fetch(operation_plan_t *p) {
+    const covered_volumes_t all = covered(p);
+    size_t failed = 0;
+    for (;;) {
+        const Operations__OperationVolume *waiting = NULL;
+        Operations__OperationVolume *v = choose_next(p, all, &waiting);
+        // Other operations get the lock between two attempts.
+        if (v && v->group && !plan_find(p, step_of(p, v)) && p->quiet_ms >= RETRY_MS)
+            PLAN_EACH_VOLUME(p, other) other->has_group = other->group = 0;
+        if (v && (!v->group || !waiting || plan_find(p, step_of(p, v)))) {
+            if (!fetch(p, v, all)) return false;
+        } else if (waiting) {
+            return plan_wait(p, is_empty(waiting->node)
+                                    ? PLAN_TEXT(p, "the deleted node of %s", waiting->claim)
+                                    : PLAN_TEXT(p, "node %s, which has %s", waiting->node,
+                                                waiting->claim));
+        } else {
+            break;
+        }
+    }
+    PLAN_EACH_VOLUME(p, v) failed += streq(v->state, OPERATION_FAILED);
+    return !failed || plan_fail(p, "volumes that are not restored: %zu", failed);
+}

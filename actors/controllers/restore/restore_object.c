@@ -1,0 +1,220 @@
+#include "actors/controllers/restore/restore_object.h"
+#include "actors/controllers/restore/namespace_owner.h"
+#include "k8s/apps_v1.pb-c.h"
+#include "k8s/rbac_v1.pb-c.h"
+#include "runtime/api/helpers/troupe/deleted.h"
+#include "runtime/api/helpers/troupe/object_keys.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/message/fill.h"
+#include "runtime/base/text.h"
+#include "runtime/client/load_balancer.h"
+#include "runtime/problems/problem.h"
+
+const kind_t *restore_object_kind(arena_t *arena, const scheme_t *scheme, const char *place) {
+    bytes_t path;
+    return keys_kind(scheme, bytes_of_str(arena_printf(arena, KEYS_REGISTRY "%s", place)), &path);
+}
+
+restore_object_t restore_object_decode(arena_t *arena, const kind_t *kind, bytes_t value) {
+    if (!kind || !value.len) return (restore_object_t){.kind = kind};
+    const bytes_t version = object_stored_version(value);
+    return (restore_object_t){
+        .kind = kind,
+        .message = object_decode_stored(arena, kind, value),
+        .version = version.at ? arena_strndup(arena, (const char *)version.at, version.len) : NULL};
+}
+
+const char *restore_object_name(arena_t *arena, const restore_object_t *o) {
+    const Meta__ObjectMeta *meta = object_meta_read(o->message);
+    const char *ns = or_empty(meta->namespace_);
+    return problem_escape(arena, arena_printf(arena, "%s %s%s%s", o->kind->name, ns, *ns ? "/" : "",
+                                              meta->name));
+}
+
+static bool is_kind(const restore_object_t *o, const char *names) {
+    return !kind_is_custom(o->kind) && kind_has_word(names, o->kind->name);
+}
+
+restore_turn_t restore_turn(const restore_object_t *o) {
+    if (!deleted_is_kept(o->kind, o->message)) return RESTORE_TURN_NEVER;
+    if (kind_is_custom(o->kind)) return RESTORE_TURN_CUSTOM;
+    if (!o->kind->namespaced) return RESTORE_TURN_CLUSTER;
+    return is_kind(o, "Secret ConfigMap PersistentVolumeClaim NetworkPolicy ServiceAccount Role "
+                      "RoleBinding LimitRange ResourceQuota Service")
+               ? RESTORE_TURN_NEEDS
+               : RESTORE_TURN_WORKLOADS;
+}
+
+static void move_subjects(Rbac__RoleBinding *binding, const char *from, const char *to) {
+    for (size_t i = 0; i < binding->n_subjects; i++)
+        if (streq(or_empty(binding->subjects[i]->namespace_), from))
+            binding->subjects[i]->namespace_ = to;
+}
+
+// A host path has other data on another node. A claim selects the node by itself.
+static bool is_tied_to_node(const Core__PodSpec *spec) {
+    bool has_host_path = false;
+    for (size_t i = 0; i < spec->n_volumes; i++) {
+        const Core__VolumeSource *source = spec->volumes[i]->volumesource;
+        if (source && source->persistentvolumeclaim) return false;
+        has_host_path |= source && source->hostpath;
+    }
+    return has_host_path;
+}
+
+static void drop_status_managers(Meta__ObjectMeta *meta) {
+    size_t len = meta->n_managedfields;
+    meta->n_managedfields = 0;
+    for (size_t i = 0; i < len; i++)
+        if (!streq(or_empty(meta->managedfields[i]->subresource), "status"))
+            meta->managedfields[meta->n_managedfields++] = meta->managedfields[i];
+}
+
+// The creation drops the status, which has the addresses of a load balancer.
+static void keep_balancer_addresses(arena_t *arena, Core__Service *service, bool is_copy) {
+    const Core__LoadBalancerStatus *had =
+        !is_copy && load_balancer_condition(service) && !load_balancer_is_on_nodes(service)
+            ? service->status->loadbalancer
+            : NULL;
+    text_t list = {.arena = arena};
+    for (size_t i = 0; had && i < had->n_ingress; i++)
+        text_addf(&list, "%s%s", i ? "," : "", or_empty(had->ingress[i]->ip));
+    object_set_annotation(arena, &service->base, LOAD_BALANCER_FORMER_KEY, list.at);
+}
+
+static void keep_identity(arena_t *arena, ProtobufCMessage *ns, const char *new_name) {
+    const bool is_copy = !streq(or_empty(object_meta_read(ns)->name), new_name);
+    const char *id = namespace_owner_id(ns);
+    const char *created =
+        arena_printf(arena, "%lld", (long long)namespace_owner_first_created_s(ns));
+    object_set_annotation(arena, ns, NAMESPACE_FIRST_UID_KEY,
+                          is_copy ? arena_printf(arena, "%s/%s", id, new_name) : id);
+    object_set_annotation(arena, ns, NAMESPACE_FIRST_CREATED_KEY, is_copy ? NULL : created);
+}
+
+void restore_object_prepare(arena_t *arena, const restore_object_t *o, const char *ns) {
+    Meta__ObjectMeta *meta = object_meta(arena, o->message);
+    if (is_kind(o, "RoleBinding"))
+        move_subjects((Rbac__RoleBinding *)o->message, meta->namespace_, ns);
+    if (is_kind(o, "Service"))
+        keep_balancer_addresses(arena, (Core__Service *)o->message, !streq(meta->namespace_, ns));
+    if (is_kind(o, "Pod")) {
+        Core__PodSpec *spec = ((Core__Pod *)o->message)->spec;
+        if (!is_tied_to_node(spec)) spec->nodename = NULL;
+        spec->n_ephemeralcontainers = 0;
+    }
+    if (o->kind->namespaced) meta->namespace_ = ns;
+    if (o->kind == &namespace_kind) {
+        keep_identity(arena, o->message, ns);
+        meta->name = ns;
+    }
+    meta->uid = meta->resourceversion = NULL;
+    meta->creationtimestamp = meta->deletiontimestamp = NULL;
+    meta->has_deletiongraceperiodseconds = false;
+    meta->n_ownerreferences = meta->n_finalizers = 0;
+    drop_status_managers(meta);
+}
+
+bool restore_object_free_addresses(const restore_object_t *o) {
+    if (!is_kind(o, "Service")) return false;
+    Core__ServiceSpec *spec = ((Core__Service *)o->message)->spec;
+    if (!streq(or_empty(spec->clusterip), "None")) {
+        spec->clusterip = NULL;
+        spec->n_clusterips = 0;
+    }
+    spec->healthchecknodeport = 0;
+    for (size_t i = 0; i < spec->n_ports; i++) spec->ports[i]->nodeport = 0;
+    return true;
+}
+
+// A copy would wait for the original's port, and take it when that pod is replaced.
+static void free_host_ports(Core__Container *const *containers, size_t len) {
+    for (size_t i = 0; i < len; i++)
+        for (size_t k = 0; k < containers[i]->n_ports; k++) {
+            containers[i]->ports[k]->hostport = 0;
+            containers[i]->ports[k]->hostip = NULL;
+        }
+}
+
+bool restore_object_make_copy(const restore_object_t *o) {
+    const Core__PodSpec *pods = is_kind(o, "Pod")       ? ((Core__Pod *)o->message)->spec
+                                : o->kind->pod_template ? template_pod_spec(o->message)
+                                                        : NULL;
+    if (pods && pods->hostnetwork) return false;
+    if (pods) free_host_ports(pods->containers, pods->n_containers);
+    if (pods) free_host_ports(pods->initcontainers, pods->n_initcontainers);
+    if (restore_object_free_addresses(o)) {
+        Core__ServiceSpec *spec = ((Core__Service *)o->message)->spec;
+        spec->n_externalips = 0;
+        if (streq(or_empty(spec->type), "ClusterIP")) spec->externaltrafficpolicy = NULL;
+    }
+    // These install into a namespace that they name, and uninstall there when they are deleted.
+    if (kind_is_custom(o->kind) &&
+        kind_has_word("HelmChart HelmRelease Kustomization Application ApplicationSet",
+                      o->kind->name) &&
+        kind_has_word(
+            "helm.cattle.io helm.toolkit.fluxcd.io kustomize.toolkit.fluxcd.io argoproj.io",
+            o->kind->group))
+        return false;
+    return !is_kind(o, "Secret") ||
+           !has_prefix(object_meta_read(o->message)->name, "sh.helm.release.");
+}
+
+bool restore_object_is_retained(const Core__PersistentVolume *volume) {
+    return streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Retain");
+}
+
+void restore_object_unbind(arena_t *arena, ProtobufCMessage *claim, const char *node) {
+    Core__PersistentVolumeClaimSpec *spec = ((Core__PersistentVolumeClaim *)claim)->spec;
+    spec->volumename = NULL;
+    object_set_annotation(arena, claim, ANNOTATION_BIND_DONE, NULL);
+    object_set_annotation(arena, claim, ANNOTATION_BOUND_BY_US, NULL);
+    object_set_annotation(arena, claim, ANNOTATION_SELECTED_NODE, node);
+}
+
+// Names of users and of roles may have control characters.
+static const char *describe_grant(arena_t *arena, const Meta__ObjectMeta *meta,
+                                  const Rbac__RoleRef *role, Rbac__Subject *const *subjects,
+                                  size_t len) {
+    text_t line = {.arena = arena};
+    text_addf(&line, "%s%s%s: %s for%s", or_empty(meta->namespace_),
+              is_empty(meta->namespace_) ? "" : "/", meta->name, or_empty(role ? role->name : NULL),
+              len ? "" : " no subject");
+    for (size_t i = 0; i < len; i++)
+        text_addf(&line, "%s %s %s%s%s", i ? "," : "", or_empty(subjects[i]->kind),
+                  or_empty(subjects[i]->namespace_), is_empty(subjects[i]->namespace_) ? "" : "/",
+                  or_empty(subjects[i]->name));
+    return problem_escape(arena, line.at);
+}
+
+const char *restore_object_describe_grant(arena_t *arena, const restore_object_t *o) {
+    const Rbac__RoleBinding *b = (const void *)o->message;
+    const Rbac__ClusterRoleBinding *c = (const void *)o->message;
+    if (is_kind(o, "RoleBinding"))
+        return describe_grant(arena, b->metadata, b->roleref, b->subjects, b->n_subjects);
+    if (!is_kind(o, "ClusterRoleBinding")) return NULL;
+    return describe_grant(arena, c->metadata, c->roleref, c->subjects, c->n_subjects);
+}
+
+const char *restore_object_rollout_warning(const restore_object_t *o) {
+    const Apps__Deployment *deployment = (const void *)o->message;
+    const Apps__StatefulSet *set = (const void *)o->message;
+    const Apps__DaemonSet *daemons = (const void *)o->message;
+    if (is_kind(o, "Deployment") && deployment->spec->paused)
+        return "is created PAUSED, and has no pods until you type `troupectl rollout resume`";
+    const bool is_unfinished =
+        is_kind(o, "Deployment") ? deployment->status && deployment->status->updatedreplicas <
+                                                             deployment->status->replicas
+        : is_kind(o, "StatefulSet")
+            ? set->status &&
+                  !streq(or_empty(set->status->currentrevision),
+                         or_empty(set->status->updaterevision)) &&
+                  set->status->updatedreplicas < set->status->replicas
+            : is_kind(o, "DaemonSet") && daemons->status &&
+                  daemons->status->updatednumberscheduled < daemons->status->currentnumberscheduled;
+    return is_unfinished
+               ? "is created. Its rollout was UNFINISHED, and ALL its pods get the newest "
+                 "template, also below a partition"
+               : NULL;
+}

@@ -1,0 +1,94 @@
+#include "cli/troupe/location/backup_part.h"
+#include "actors/controllers/restore/restore_batch.h"
+#include "cli/troupe/backup/backup_age.h"
+#include "cli/troupe/backup/backup_objects.h"
+#include "runtime/api/helpers/troupe/local_volume.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/base/fs.h"
+#include "runtime/format/rfc3339.h"
+
+static err_t read_file(const backup_part_t *p, size_t index, why_t *why) {
+    CLEANUP(close_fdp) int fd = -1, plain = -1;
+    arena_t *arena = p->location->arena;
+    snapshot_content_t content;
+    if (p->read[index]) return ERR_OK;
+    err_t err = location_files_get(p->location, p->files.at[index].id, &fd, why);
+    const char *path = arena_printf(arena, "/proc/self/fd/%d", fd);
+    if (!err && backup_is_encrypted(path)) {
+        if (!p->identity)
+            return why_set(why, ERR_USAGE, "the backup is encrypted; name its key with --identity");
+        err = backup_decrypt(path, p->identity, &plain, why);
+        path = arena_printf(arena, "/proc/self/fd/%d", plain);
+    }
+    if (!err) err = snapshot_verify(arena, path, &content, why);
+    return err ? err : backup_objects_read(arena, path, &content, p->ns, &p->read[index], why);
+}
+
+static const void *find(const backup_part_t *p, size_t index, const kind_t *kind,
+                        const char *name) {
+    return restore_batch_find(p->location->arena, p->read[index], kind, p->ns, name);
+}
+
+// A namespace that is being deleted has lost objects. A claim in that state has all its data.
+static bool has_part(const backup_part_t *p, size_t index) {
+    if (p->claim) return find(p, index, &persistentvolumeclaim_kind, p->claim);
+    const void *found = find(p, index, &namespace_kind, p->ns);
+    return found && !object_meta_read(found)->deletiontimestamp;
+}
+
+err_t backup_part_find(backup_part_t *p, why_t *why) {
+    err_t err = location_files_list(p->location, p->before_ms, &p->files, why);
+    p->read = ARENA_ARRAY(p->location->arena, Steps__PartContent *, p->files.len + 1);
+    for (p->index = 0; !err && p->index < p->files.len; p->index++) {
+        err = read_file(p, p->index, why);
+        p->content = p->read[p->index];
+        if (!err && has_part(p, p->index)) return ERR_OK;
+    }
+    return err ? err
+               : why_set(why, ERR_NOT_FOUND, "no backup in %s has %s%s%s", p->location->name, p->ns,
+                         p->claim ? "/" : "", or_empty(p->claim));
+}
+
+// Returns a value of --before that selects this file and its volumes. These are copied after their
+// file, and before the next one.
+static const char *time_of_backup(const backup_part_t *p, size_t index) {
+    char time[TIME_TEXT_MAX];
+    const int64_t own_ms = p->files.at[index].wall_ms,
+                  before_ms = p->files.at[index - 1].wall_ms - 1000;
+    return arena_strdup(p->location->arena,
+                        rfc3339_of_ms(before_ms < own_ms ? own_ms : before_ms, time));
+}
+
+// The newest backup may have only the empty namespace of a restore that has failed.
+void backup_part_offer_namespace(const backup_part_t *p) {
+    const Meta__ObjectMeta *own = object_meta_read(find(p, p->index, &namespace_kind, p->ns));
+    why_t why;
+    for (size_t i = p->index + 1; i < p->files.len; i++) {
+        if (p->files.at[i].wall_ms > time_wall_ms(own->creationtimestamp) + 1000 ||
+            read_file(p, i, &why) || !has_part(p, i) ||
+            streq(object_meta_read(find(p, i, &namespace_kind, p->ns))->uid, own->uid))
+            continue;
+        printf("The namespace %s was created AGAIN before this backup. For the earlier one, add "
+               "--before %s\n",
+               p->ns, time_of_backup(p, i));
+        return;
+    }
+}
+
+// A claim that was created again has a new volume, which may have no copy yet. The earlier claim
+// may have been that of another user, so its data are only offered.
+void backup_part_offer_data(const backup_part_t *p, const char *claim, const char *own) {
+    why_t why;
+    for (size_t i = p->index + 1; i < p->files.len && !read_file(p, i, &why); i++) {
+        const Core__PersistentVolumeClaim *earlier = find(p, i, &persistentvolumeclaim_kind, claim);
+        const Core__PersistentVolume *volume =
+            earlier ? find(p, i, &persistentvolume_kind, earlier->spec->volumename) : NULL;
+        if (!volume || !volume_local_folder(volume) || !local_volume_wants_backup(volume, NULL) ||
+            streq(or_empty(own), volume->metadata->name))
+            continue;
+        printf("An earlier claim %s/%s had another volume, or had not opted out. For its data, add "
+               "--before %s\n",
+               p->ns, claim, time_of_backup(p, i));
+        return;
+    }
+}

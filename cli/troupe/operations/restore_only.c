@@ -1,0 +1,85 @@
+// restore_only - `troupe restore --only`: a namespace or a claim, while the cluster runs on.
+#include "actors/controllers/restore/restore_survey.h"
+#include "cli/troupe/location/backup_part.h"
+#include "cli/troupe/operations/restore_verb.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/format/rfc3339.h"
+
+static err_t read_names(arena_t *arena, const restore_order_t *order, Operations__RestorePart *only,
+                        why_t *why) {
+    char *part = arena_strdup(arena, order->part);
+    char *as = arena_strdup(arena, order->as ? order->as : part);
+    only->namespace_ = strsep(&part, "/");
+    only->claim = part;
+    only->newnamespace = only->claim && !strchr(as, '/') ? only->namespace_ : strsep(&as, "/");
+    only->newclaim = as;
+    only->node = order->node;
+    const char *const names[] = {only->namespace_, only->newnamespace, only->claim, only->newclaim};
+    for (size_t i = 0; i < LENGTH_OF(names); i++)
+        if (names[i] && (!strchr("abcdefghijklmnopqrstuvwxyz0123456789", *names[i]) || !*names[i] ||
+                         names[i][strspn(names[i], "abcdefghijklmnopqrstuvwxyz0123456789.-")] ||
+                         !only->claim != !only->newclaim))
+            return why_set(why, ERR_USAGE, "\"%s\" is no valid name here", names[i]);
+    if (!order->as) only->newnamespace = only->newclaim = NULL;
+    return ERR_OK;
+}
+
+static void advise_on_failed_fetch(const restore_verb_t *v, const backup_part_t *backup) {
+    const Operations__OperationStatus *status = operation_status(v->follower.op);
+    for (size_t i = 0; i < v->batch.plan->n_claims; i++) {
+        const Operations__RestoreClaim *claim = v->batch.plan->claims[i];
+        const char *name = arena_printf(v->follower.arena, "%s/%s", claim->namespace_, claim->name);
+        if (!has_prefix(or_empty(status->message), arena_printf(v->follower.arena, "%s: ", name)))
+            continue;
+        backup_part_offer_data(backup, backup->claim ? backup->claim : claim->name, claim->volume);
+        if (!backup->claim)
+            printf(
+                "To go on without the data of %s, create that claim, and type the command again.\n",
+                name);
+    }
+}
+
+static err_t restore(restore_verb_t *v, const location_t *l, const restore_order_t *order,
+                     why_t *why) {
+    backup_part_t backup = {.location = l,
+                            .ns = v->spec->only->namespace_,
+                            .claim = v->spec->only->claim,
+                            .identity = order->identity,
+                            .before_ms = order->before_ms};
+    char time[TIME_TEXT_MAX];
+    err_t err = backup_part_find(&backup, why);
+    if (err) return err;
+    v->batch.part = backup.content;
+    v->batch.options = order->repeat;
+    err = part_survey(&v->batch, why);
+    if (err == PART_SURVEY_NO_DATA && backup.claim)
+        backup_part_offer_data(&backup, backup.claim, NULL);
+    if (err) return err;
+    (void)fputs(text_str(&v->batch.text), stdout);
+    if (!backup.claim) backup_part_offer_namespace(&backup);
+    if (!restore_verb_has_work(v)) {
+        puts("All of them exist, so nothing was changed.");
+        return ERR_OK;
+    }
+    err = restore_verb_confirm(
+        v, order->namespace_uid,
+        arena_printf(
+            l->arena,
+            "The objects are of %s. The data of a claim are older if its copy failed then.",
+            rfc3339_of_ms(backup.content->made_ms, time)),
+        why);
+    if (err) return err;
+    err = restore_verb_run_from(v, l, order, backup.content, why);
+    if (err) advise_on_failed_fetch(v, &backup);
+    return err;
+}
+
+err_t restore_only(const location_t *l, const restore_order_t *order, why_t *why) {
+    Operations__RestorePart *only = msg_new(l->arena, &operations__restore_part__descriptor);
+    CLEANUP(restore_verb_done) restore_verb_t v = {0};
+    err_t err = read_names(l->arena, order, only, why);
+    if (!err) err = restore_verb_init(&v, l->arena, order->ops, 0, why);
+    if (err) return err;
+    v.spec->only = only;
+    return restore(&v, l, order, why);
+}
