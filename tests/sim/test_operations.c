@@ -1,6 +1,6 @@
-// Backups, moves and upgrades, several at a time, under faults: no confirmed write is lost, every
-// operation ends, and nothing stays fenced, locked or stopped. volume_model.h stands for the nodes'
-// disks.
+// Backups, moves, restores and upgrades, several at a time, under faults: no confirmed write is
+// lost, every operation ends, and nothing stays fenced, locked or stopped. volume_model.h stands
+// for the nodes' disks.
 #include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/helpers/volumes.h"
@@ -8,6 +8,7 @@
 #include "tests/support/cluster.h"
 #include "tests/support/leaks.h"
 #include "tests/support/seeds.h"
+#include "tests/support/volumes/restore_model.h"
 #include "tests/support/volumes/upgrade_model.h"
 #include "tests/support/volumes/volume_model.h"
 #include <criterion/criterion.h>
@@ -18,10 +19,13 @@ typedef struct {
     api_rig_t *rig;
     volume_model_t model;
     upgrade_model_t versions;
+    restore_model_t deleted;
+    int restorers[RESTORE_MODEL_NAMESPACES], restored; // the operation of each namespace so far
     kubelet_args_t kubelet;
     const kind_t *kinds[OPERATIONS_MAX]; // of the operations "op-0" …
     bool is_judged[OPERATIONS_MAX];
     int len;
+    const kind_t *focus; // most operations are of this kind; NULL: none is preferred
 } volume_world_t;
 
 static const char *const nodes[] = {"m1", "m2", "w1", "w2", "w3"};
@@ -53,13 +57,21 @@ static int check_store(volume_world_t *w) {
         if (!op || operation_has_ended(op)) continue;
         open++;
         backups += w->kinds[i] == &backup_kind;
-        on_volumes +=
-            is_empty(s->waitingfor) &&
-            kind_has_word(
-                "Checking Copying Stopping Comparing Switching Examining Saving Restarting",
-                or_empty(s->phase));
+        on_volumes += is_empty(s->waitingfor) &&
+                      kind_has_word("Checking Copying Stopping Comparing Switching Examining "
+                                    "Saving Restarting Fetching",
+                                    or_empty(s->phase));
     }
-    if (!backups && w->model.locked_pod && !w->model.broken)
+    for (int n = 0; n < w->restored; n++) {
+        const operation_t *op = stored_operation(w, &arena, w->restorers[n]);
+        if (w->is_judged[w->restorers[n]] || !op || !operation_has_ended(op)) continue;
+        w->is_judged[w->restorers[n]] = true;
+        restore_model_judge(&w->deleted, n, streq(op->status->phase, OPERATION_SUCCEEDED));
+    }
+    if (w->deleted.broken) w->model.broken = w->deleted.broken;
+    // A pod that has left the API ends when its node is back.
+    if (!backups && w->model.locked_pod && !w->model.broken &&
+        stored(w, &arena, &pod_kind, arena_printf(&arena, "default/%s", w->model.locked_pod)))
         w->model.broken = "no pod stays locked without a backup";
     if (on_volumes > 1 && !w->model.broken)
         w->model.broken = "one operation at a time works on volumes";
@@ -71,6 +83,7 @@ static void run_for(volume_world_t *w, int64_t ms) {
         sim_run_for(w->rig->sim, TICK_MS);
         (void)volume_model_write(&w->model);
         upgrade_model_tick(&w->versions);
+        restore_model_tick(&w->deleted);
         if (w->versions.broken) w->model.broken = w->versions.broken;
         (void)check_store(w);
     }
@@ -90,6 +103,7 @@ static bool run_to_end(volume_world_t *w) {
 static int64_t on_step(void *model, const Steps__Step *step, arena_t *arena,
                        Steps__Report *report) {
     volume_world_t *w = (volume_world_t *)((char *)model - offsetof(volume_world_t, model));
+    if (restore_model_takes(step)) return restore_model_step(&w->deleted, step, arena, report);
     return step->upgrade ? upgrade_model_step(&w->versions, step, arena, report)
                          : volume_model_kubelet(model).sim_step(model, step, arena, report);
 }
@@ -160,6 +174,24 @@ static void create_upgrade(volume_world_t *w, bool is_bad) {
     w->len++;
 }
 
+static void create_restore(volume_world_t *w, const char *spec) {
+    w->kinds[w->len] = &restore_kind;
+    rig_create(
+        w->rig,
+        TEXT(w, "{kind: Restore, apiVersion: troupe.io/v1, metadata: {name: op-%d}, spec: {%s}}",
+             w->len, spec));
+    w->len++;
+}
+
+// The next deleted namespace, from the trash or from the backup.
+static void restore_next(volume_world_t *w, bool is_undelete) {
+    const int n = w->restored++;
+    w->restorers[n] = w->len;
+    create_restore(w, is_undelete
+                          ? TEXT(w, "deleted: {resource: ns, name: old-%d}", n)
+                          : TEXT(w, "node: m%d, only: {namespace: old-%d}", 1 + w->len % 2, n));
+}
+
 static const char *field_of(volume_world_t *w, int i, const char *path) {
     rig_get(w->rig, "troupe.io/v1", w->kinds[i]->name, "", TEXT(w, "op-%d", i));
     return w->rig->obj ? rig_field(w->rig, path) : "";
@@ -179,6 +211,8 @@ static const char *other_worker(volume_world_t *w) {
 static const char *find_fault(volume_world_t *w) {
     if (!run_to_end(w) && !w->model.broken) return "an operation does not end";
     for (int i = 0; i < 600 && !volume_model_write(&w->model); i++) run_for(w, TICK_MS);
+    for (int n = 0; n < w->restored; n++) restore_model_judge(&w->deleted, n, false);
+    if (w->deleted.broken) return w->deleted.broken;
     if (w->model.broken) return w->model.broken;
     if (volume_model_leftover(&w->model)) return volume_model_leftover(&w->model);
     for (size_t i = 0; i < LENGTH_OF(w->model.volumes); i++) {
@@ -285,6 +319,27 @@ Test(operations, an_upgrade_that_is_given_up_ends_when_its_machine_has_gone_back
     ASSERT_NO_LEAKS();
 }
 
+// The step is repeated after the machine has gone back.
+static bool repeats_a_trial(void) {
+    volume_world_t w;
+    world_init(&w, 9);
+    create_upgrade(&w, true);
+    while (!upgrade_model_has_trial(&w.versions) && check_store(&w)) run_for(&w, TICK_MS);
+    while (upgrade_model_has_trial(&w.versions) && !w.model.broken) run_for(&w, TICK_MS);
+    sim_kill(w.rig->sim, "kubelet/m1", "test");
+    sim_kill(w.rig->sim, "kubelet/m2", "test");
+    const bool is_repeated = find_fault(&w);
+    world_done(&w);
+    return is_repeated;
+}
+
+Test(operations, a_failed_trial_is_not_begun_again)
+{
+    cr_expect_not(repeats_a_trial());
+    if (canary_plant(CANARY_UPGRADE_REPEATS_TRIAL)) cr_expect(repeats_a_trial());
+    ASSERT_NO_LEAKS();
+}
+
 Test(operations, only_old_ones_of_the_verbs_are_deleted)
 {
     volume_world_t w;
@@ -299,6 +354,85 @@ Test(operations, only_old_ones_of_the_verbs_are_deleted)
     }
     cr_expect_str_eq(rig_list(w.rig, "troupe.io/v1", "Backup", &(Api__List)API__LIST__INIT),
                      "n2 n3 n4 n5 n6 op-0");
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(operations, each_form_of_a_restore_goes_on_through_new_leaders)
+{
+    volume_world_t w;
+    world_init(&w, 5);
+    restore_model_init(&w.deleted, w.rig);
+    restore_next(&w, true);
+    restore_next(&w, false);
+    restore_next(&w, true);
+    create_restore(&w, "node: m1, missingVolumes: true");
+    for (int i = 0; i < 12; i++) {
+        run_for(&w, 1700);
+        sim_kill(w.rig->sim, i % 2 ? "controllers/m1" : "controllers/m2", "test");
+    }
+    cr_expect_str_eq(or_empty(find_fault(&w)), "");
+    for (int i = 0; i < w.len; i++)
+        cr_expect_str_eq(field_of(&w, i, "status.phase"), i == 2 ? "Failed" : "Succeeded", "%d: %s",
+                         i, rig_field(w.rig, "status.message"));
+    cr_expect(has_prefix(field_of(&w, 2, "status.notes[0]"), "Pod old-2/refused: FAILED"));
+    create_restore(&w, "deleted: {resource: ns, name: old-0}");
+    cr_assert(run_to_end(&w));
+    cr_expect(has_prefix(field_of(&w, 4, "status.message"), "no deleted namespace"));
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+// Leaves op-1, the restore of old-0, waiting for its lock.
+static void restore_behind_move(volume_world_t *w, uint64_t seed) {
+    world_init(w, seed);
+    restore_model_init(&w->deleted, w->rig);
+    create(w, other_worker(w));
+    create_restore(w, "deleted: {resource: ns, name: old-0}");
+    for (int i = 0; i < 100 && !*field_of(w, 1, "status.waitingFor"); i++) run_for(w, TICK_MS);
+    cr_assert_str_eq(field_of(w, 1, "status.waitingFor"), "volumemove.troupe.io/op-0");
+}
+
+Test(operations, a_restore_leaves_a_namespace_alone_that_was_replaced_meanwhile)
+{
+    volume_world_t w;
+    restore_behind_move(&w, 6);
+    rig_delete(w.rig, "v1", "Namespace", "", "old-0");
+    do {
+        sim_run_for(w.rig->sim, 10);
+        rig_create(w.rig, "{kind: Namespace, apiVersion: v1, metadata: {name: old-0}}");
+    } while (!w.rig->obj);
+    cr_assert(run_to_end(&w));
+    cr_expect(strstr(field_of(&w, 1, "status.message"), "may have another owner"));
+    cr_expect_not(w.deleted.all[0].has_data);
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(operations, a_restore_does_not_replace_the_data_of_a_claim_that_came_meanwhile)
+{
+    volume_world_t w;
+    restore_behind_move(&w, 7);
+    w.deleted.len = 0; // this claim has no data
+    rig_create(w.rig, CLAIM("data, namespace: old-0"));
+    cr_assert(run_to_end(&w));
+    cr_expect(strstr(field_of(&w, 1, "status.message"), "was created meanwhile"));
+    cr_expect_not(w.deleted.all[0].has_data);
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(operations, a_restore_without_data_waits_for_no_lock_and_keeps_to_its_plan)
+{
+    volume_world_t w;
+    restore_behind_move(&w, 8);
+    create_restore(&w, "planHash: other, deleted: {resource: cm, namespace: old-0, name: owner}");
+    run_for(&w, 300);
+    cr_expect(strstr(field_of(&w, 2, "status.message"), "has changed since the plan was shown"));
+    create_restore(&w, "deleted: {resource: cm, namespace: old-0, name: owner}");
+    run_for(&w, 300);
+    cr_expect_str_eq(field_of(&w, 3, "status.phase"), "Succeeded");
+    cr_expect_str_eq(field_of(&w, 0, "status.completionTime"), "");
     world_done(&w);
     ASSERT_NO_LEAKS();
 }
@@ -337,20 +471,34 @@ static void give_up(volume_world_t *w) {
                   API__PATCH__TYPE__MERGE, "{\"spec\":{\"cancel\":true}}");
 }
 
+static void create_any(volume_world_t *w) {
+    static const kind_t *const kinds[] = {&backup_kind,     &backup_kind,     &volumemove_kind,
+                                          &volumemove_kind, &volumemove_kind, &restore_kind,
+                                          &restore_kind,    &upgrade_kind};
+    const kind_t *kind = w->focus && CHANCE(w, 0.6) ? w->focus : ONE_OF(w, kinds);
+    if (kind == &upgrade_kind)
+        create_upgrade(w, CHANCE(w, 0.4));
+    else if (kind != &restore_kind)
+        create(w, kind == &backup_kind ? NULL : ONE_OF(w, nodes));
+    else if (w->restored < w->deleted.len && CHANCE(w, 0.85))
+        restore_next(w, CHANCE(w, 0.5));
+    else
+        create_restore(w, "node: m1, missingVolumes: true");
+}
+
 static void play_round(volume_world_t *w, int round) {
     static const char *const actors[] = {"controllers/m1", "controllers/m2", "apiserver/m1",
                                          "apiserver/m2",   "kubelet/w1",     "kubelet/w2",
                                          "kubelet/m1"};
     static const char *const processes[] = {"control-m1", "control-m2", "api", "w1", "w2", "m1"};
     sim_t *sim = w->rig->sim;
-    for (int i = check_store(w); i < 2; i++) {
-        if (CHANCE(w, 0.15))
-            create_upgrade(w, CHANCE(w, 0.4));
-        else
-            create(w, CHANCE(w, 0.4) ? NULL : ONE_OF(w, nodes));
-    }
-    run_for(w, rng_between(sim_rng(sim), 0, 12 * 1000));
-    if (CHANCE(w, 0.3)) give_up(w);
+    for (int i = check_store(w); i < 2; i++) create_any(w);
+    // The time in which a pod is locked is short, so some rounds end there.
+    const bool awaits_lock = CHANCE(w, 0.3);
+    for (int64_t ms = rng_between(sim_rng(sim), 0, 12 * 1000);
+         ms > 0 && !(awaits_lock && w->model.locked_pod); ms -= TICK_MS)
+        run_for(w, TICK_MS);
+    if (CHANCE(w, w->model.locked_pod ? 0.6 : 0.3)) give_up(w);
     if (CHANCE(w, 0.5)) disturb_messages(w, round);
     if (CHANCE(w, 0.5)) sim_kill(sim, ONE_OF(w, actors), "scenario");
     if (CHANCE(w, 0.3)) fake_store_lose_answers(w->rig->store, 2);
@@ -375,12 +523,14 @@ static void print_operations(volume_world_t *w) {
 }
 
 // Returns false if a promise was broken. `ret_moves` counts the volumes that were placed.
-static bool play(uint64_t seed, bool prints, int64_t *ret_moves) {
+static bool play(uint64_t seed, const kind_t *focus, bool prints, int64_t *ret_moves) {
     volume_world_t w;
     world_init(&w, seed);
-    w.model.failure_chance = seed % 2 ? 0.02 : 0;
+    w.focus = focus;
+    restore_model_init(&w.deleted, w.rig);
+    w.deleted.failure_chance = w.model.failure_chance = seed % 2 ? 0.02 : 0;
     for (int round = 0; round < ROUNDS && !w.model.broken; round++) play_round(&w, round);
-    w.model.failure_chance = 0;
+    w.deleted.failure_chance = w.model.failure_chance = 0;
     cluster_all_back(w.rig);
     const char *fault = find_fault(&w);
     if (fault && prints) print_operations(&w);
@@ -394,28 +544,30 @@ Test(operations, nothing_is_lost_or_left_under_faults)
 {
     int64_t moves = 0;
     for (uint64_t seed = seed_first(1), left = seeds_count(8); left--; seed++)
-        cr_expect(play(seed, true, &moves), "seed %llu", (unsigned long long)seed);
+        cr_expect(play(seed, NULL, true, &moves), "seed %llu", (unsigned long long)seed);
     cr_expect_gt(moves, 0);
     ASSERT_NO_LEAKS();
 }
 
-static void must_be_found(canary_t canary) {
+static void must_be_found(canary_t canary, const kind_t *focus) {
     int64_t moves = 0;
     if (!canary_plant(canary)) cr_skip_test("this build has no canaries");
     for (uint64_t seed = 1; seed <= 40; seed++)
-        if (!play(seed, false, &moves)) return;
+        if (!play(seed, focus, false, &moves)) return;
     cr_assert_fail("%s is not found", canary_name(canary));
 }
 
 Test(operations, two_operations_at_once_are_found)
-{ must_be_found(CANARY_OPERATIONS_IGNORE_LOCKS); }
+{ must_be_found(CANARY_OPERATIONS_IGNORE_LOCKS, NULL); }
 Test(operations, an_outdated_copy_is_found)
-{ must_be_found(CANARY_MOVE_SKIPS_LAST_COPY); }
+{ must_be_found(CANARY_MOVE_SKIPS_LAST_COPY, &volumemove_kind); }
 Test(operations, a_fence_that_stays_is_found)
-{ must_be_found(CANARY_MOVE_KEEPS_FENCE); }
+{ must_be_found(CANARY_MOVE_KEEPS_FENCE, &volumemove_kind); }
 Test(operations, a_lock_that_stays_is_found)
-{ must_be_found(CANARY_BACKUP_SKIPS_UNLOCK); }
+{ must_be_found(CANARY_BACKUP_SKIPS_UNLOCK, &backup_kind); }
 Test(operations, a_restart_without_a_backup_is_found)
-{ must_be_found(CANARY_UPGRADE_SKIPS_BACKUP); }
-Test(operations, a_second_trial_is_found)
-{ must_be_found(CANARY_UPGRADE_REPEATS_TRIAL); }
+{ must_be_found(CANARY_UPGRADE_SKIPS_BACKUP, &upgrade_kind); }
+Test(operations, a_claim_without_its_data_is_found)
+{ must_be_found(CANARY_RESTORE_SKIPS_DATA, &restore_kind); }
+Test(operations, an_object_without_its_owner_is_found)
+{ must_be_found(CANARY_RESTORE_SKIPS_OWNERS, &restore_kind); }

@@ -311,6 +311,17 @@ static bool holds(const fake_store_t *s, const Store__Compare *c) {
     }
 }
 
+static void delete_range(arena_t *arena, fake_store_t *s, const Store__DeleteOp *op,
+                         int64_t revision) {
+    Store__RangeRequest ask = STORE__RANGE_REQUEST__INIT;
+    Store__RangeReply found;
+    ask.key = op->key;
+    ask.range_end = op->range_end;
+    (void)!range(arena, s, &ask, &found);
+    for (size_t i = 0; i < found.n_kvs; i++)
+        change(s, (const char *)found.kvs[i]->key.data, NULL, 0, 0, revision);
+}
+
 static Store__OpReply *run_op(arena_t *arena, fake_store_t *s, const Store__Op *op,
                               int64_t revision) {
     Store__OpReply *reply = arena_alloc(arena, sizeof *reply);
@@ -327,6 +338,8 @@ static Store__OpReply *run_op(arena_t *arena, fake_store_t *s, const Store__Op *
     if (is_put)
         change(s, key, op->put->value.data ? op->put->value.data : (uint8_t *)"",
                op->put->value.len, op->put->lease, revision);
+    else if (op->delete_->range_end.len)
+        delete_range(arena, s, op->delete_, revision);
     else
         change(s, key, NULL, 0, 0, revision);
     free(key);
