@@ -3,8 +3,8 @@
 #include "runtime/api/kinds.h"
 
 #define COMMAND_LEASE_NAMESPACE "kube-system"
-#define BACKUP_LEASE_NAME       "troupe-backup" // only masters of release 0.3 take it
-#define ROTATION_LEASE_NAME     "troupe-rotate"
+#define BACKUP_LEASE_NAME       "troupe-backup"  // only masters of release 0.3 take it
+#define ROTATION_LEASE_PREFIX   "troupe-rotate-" // each command has its own
 
 typedef struct {
     int64_t revision, changed_ms;
@@ -14,3 +14,8 @@ typedef struct {
 // half a minute. `lease` may be NULL.
 const char *command_lease_holder(command_lease_t *seen, const ProtobufCMessage *lease,
                                  int64_t now_ms);
+
+// Returns true for the Lease of a rotation, also an expired one.
+bool command_lease_is_of_rotation(const ProtobufCMessage *lease);
+// Returns the holder if that Lease was renewed within half a minute of now, else NULL.
+const char *command_lease_rotating(const ProtobufCMessage *lease, int64_t now_wall_ms);

@@ -44,12 +44,19 @@ const char *operations_status_describe(arena_t *arena, const operation_t *op) {
                                               operation_phase(op), *state ? ", " : "", state));
 }
 
-// A wait for another operation or backup ends by itself.
+static bool ends_by_itself(const char *wait) {
+    static const char *const works[] = {"." OPERATION_GROUP "/", "the backup of ",
+                                        "`troupe rotate`", "the sync of "};
+    for (size_t i = 0; i < LENGTH_OF(works); i++)
+        if (strstr(wait, works[i])) return true;
+    return false;
+}
+
 void operations_status_find_problems(open_operations_t open, problems_t *out) {
     problems_add_all(out, &open.failures);
     for (size_t i = 0; i < open.len; i++) {
         const char *what = or_empty(operation_status(open.at[i])->waitingfor);
-        if (*what && !strstr(what, "." OPERATION_GROUP "/") && !has_prefix(what, "the backup of "))
+        if (*what && !ends_by_itself(what))
             PROBLEMS_REPORT(out, PROBLEM_OPERATION_WAITS,
                             .name = operation_name(out->arena, open.at[i]), .cause = what);
     }

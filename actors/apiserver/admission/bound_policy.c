@@ -50,7 +50,8 @@ static const kind_t *version_for_both(const deciding_t *d, const bound_policy_t 
 static bool is_lease_of_command(const deciding_t *d) {
     return d->r->stored == &lease_kind && identity_is_role(&d->r->who, "cli") &&
            streq(or_empty(d->r->ns), COMMAND_LEASE_NAMESPACE) &&
-           kind_has_word(BACKUP_LEASE_NAME " " ROTATION_LEASE_NAME, or_empty(d->r->name));
+           (streq(or_empty(d->r->name), BACKUP_LEASE_NAME) ||
+            has_prefix(or_empty(d->r->name), ROTATION_LEASE_PREFIX));
 }
 
 // A move may have stopped the pod of a webhook, and must be able to end.

@@ -145,12 +145,21 @@ static void add_running_volumes(const operation_plan_t *p, Steps__Step *step) {
     }
 }
 
-// Each master with the same backupLocation can give the passwords, but only the own one may have
-// older copies deleted. A refusal stays in the status under another name, and the step begins anew.
+static bool may_create_repository(const Steps__Step *step) {
+    for (size_t i = 0; i < step->n_volumes; i++)
+        if (!step->volumes[i]->has_had_copies) return true;
+    return false;
+}
+
+// Each master with the same backupLocation can give the passwords. But its settings may differ, so
+// only the own one may have a repository created, or older copies deleted.
+// A refusal stays in the status under another name, and the step begins anew.
 static const Operations__OperationStep *try_with_access(operation_plan_t *p, const char *name,
                                                         Steps__Step *step) {
     const char *own = or_empty(p->status->node);
-    const char *master = cluster_ready_node(p->cluster, own) ? NULL : other_master(p, own);
+    const char *master = cluster_ready_node(p->cluster, own) || may_create_repository(step)
+                             ? NULL
+                             : other_master(p, own);
     Operations__OperationStep *refused = plan_find(p, name);
     if (master && step_has_failed_with(refused, ERR_FORBIDDEN) && other_master(p, master)) {
         refused->name = PLAN_TEXT(p, ASK_STEP "%s", master);

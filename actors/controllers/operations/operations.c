@@ -58,7 +58,7 @@ typedef struct {
     map_t runs;                // key -> operation_run_t, of those that have not ended
     char *acquirer;            // the key whose write for a lock has no known outcome yet, or NULL
     int64_t acquirer_revision; // of its object before that write
-    command_lease_t old_backup, rotation;
+    command_lease_t old_backup;
 } operations_t;
 
 static const record_t *object_of(controller_t *c, const char *key, const kind_t **ret_kind) {
@@ -122,13 +122,18 @@ static const char *find_acquirer(controller_t *c, const char *own_key) {
     return operation_name(controller_arena(c), (const operation_t *)r->object);
 }
 
-static const char *holder_of(controller_t *c, const char *name, command_lease_t *seen) {
-    const record_t *r = informer_get(controller_cache(c, LEASES), COMMAND_LEASE_NAMESPACE, name);
-    return command_lease_holder(seen, r ? r->object : NULL, actor_now_ms(controller_actor(c)));
+static void add_commands(controller_t *c, operation_view_t *v) {
+    operations_t *self = controller_state(c);
+    const records_t all = informer_all(controller_cache(c, LEASES));
+    const record_t *backup =
+        informer_get(controller_cache(c, LEASES), COMMAND_LEASE_NAMESPACE, BACKUP_LEASE_NAME);
+    v->old_master = command_lease_holder(&self->old_backup, backup ? backup->object : NULL,
+                                         actor_now_ms(controller_actor(c)));
+    for (size_t i = 0; !v->rotation && i < all.len; i++)
+        v->rotation = command_lease_rotating(all.at[i]->object, v->now_wall_ms);
 }
 
 static operation_view_t view_of(controller_t *c, const record_t *r, operation_run_t *run) {
-    operations_t *self = controller_state(c);
     actor_t *me = controller_actor(c);
     const uint64_t store = actor_cluster(me) ? link_cluster_claim(actor_cluster(me)).id : 0;
     if (run->revision != object_revision(r->object)) run->changed_ms = actor_now_ms(me);
@@ -150,8 +155,6 @@ static operation_view_t view_of(controller_t *c, const record_t *r, operation_ru
                                                            (unsigned long long)store)
                                             : "",
                           .acquirer = find_acquirer(c, r->uid),
-                          .old_master = holder_of(c, BACKUP_LEASE_NAME, &self->old_backup),
-                          .rotation = holder_of(c, ROTATION_LEASE_NAME, &self->rotation),
                           .step = step_call_progress(&run->call, c),
                           .now_wall_ms = actor_wall_ms(me),
                           .quiet_ms = actor_now_ms(me) - run->changed_ms};
@@ -161,6 +164,7 @@ static operation_view_t view_of(controller_t *c, const record_t *r, operation_ru
                                    .answers = &run->answers,
                                    .now_ms = actor_now_ms(me)};
     add_masters(c, &v);
+    add_commands(c, &v);
     return v;
 }
 

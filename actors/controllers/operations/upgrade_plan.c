@@ -170,6 +170,17 @@ static void note_left_out(operation_plan_t *p, upgrade_choice_t choice) {
             m->action == UPGRADE_AWAY ? m->problem : "it must be upgraded by hand";
 }
 
+// Returns a node that the survey has not seen, or NULL.
+static const char *find_newcomer(const operation_plan_t *p, upgrade_choice_t choice) {
+    for (size_t i = 0; i < p->cluster->nodes.len; i++) {
+        const char *name = object_meta_read(p->cluster->nodes.at[i])->name;
+        bool is_known = false;
+        EACH_MACHINE(choice, m) is_known |= streq(m->name, name);
+        if (!is_known) return name;
+    }
+    return NULL;
+}
+
 static bool restart_all(operation_plan_t *p) {
     upgrade_choice_t choice;
     if (!choose(p, &choice)) return false;
@@ -183,7 +194,9 @@ static bool restart_all(operation_plan_t *p) {
         return false;
     note_left_out(p, choice);
     const char *rest = upgrade_describe_rest(p->arena, choice);
-    return !rest || plan_fail(p, "%s", rest);
+    if (rest) return plan_fail(p, "%s", rest);
+    const char *newcomer = find_newcomer(p, choice);
+    return !newcomer || plan_fail(p, "%s has joined meanwhile, and was left out", newcomer);
 }
 
 // The locks stay until the machine has restarted for the last time.

@@ -155,8 +155,8 @@ static err_t run_alone(operation_follower_t *f, const topology_vars_t *vars, boo
 }
 
 // ---- with an object -----------------------------------------------------------------------------
-// Any master may come to lead the controllers, or to watch a trial. One that does not answer is
-// named by the plan.
+// Any master may come to lead the controllers, or to watch a trial. Another one that does not
+// answer is named by the plan.
 static err_t check_masters(const store_ops_t *o, arena_t *arena, why_t *why) {
     cluster_status_t status;
     err_t err = status_query(o, arena, &status, why);
@@ -167,15 +167,48 @@ static err_t check_masters(const store_ops_t *o, arena_t *arena, why_t *why) {
         err = step_client_call((step_client_t){.arena = arena, .vars = &o->vars},
                                node_step_request(arena, peer->member, STEPS__STEP__ACTION__STOP),
                                &report, why);
+        if (err != ERR_UNHANDLED && !streq(peer->member, o->vars.node)) err = ERR_OK;
     }
     return err;
 }
 
+// Returns in *ret an Upgrade that goes on, or NULL. An API server of release 0.3 lacks the kind.
+static err_t find_open(const operation_follower_t *f, Operations__Upgrade **ret, why_t *why) {
+    admin_list_t all = {0};
+    const err_t err = admin_list(f->client, f->arena, &upgrade_kind, NULL, "", &all, why);
+    *ret = NULL;
+    for (size_t i = 0; !err && !*ret && i < all.len; i++) {
+        const operation_t *op = (const operation_t *)all.at[i];
+        if (!operation_has_ended(op) && !operation_is_cancelled(op))
+            *ret = (Operations__Upgrade *)all.at[i];
+    }
+    return err == ERR_NOT_FOUND ? ERR_OK : err;
+}
+
+static err_t follow_open(operation_follower_t *f, Operations__Upgrade *open, why_t *why) {
+    const Operations__UpgradeSpec *own = (const Operations__UpgradeSpec *)f->op->spec;
+    const char *name = operation_name(f->arena, (const operation_t *)open);
+    bool is_same = open->spec->n_files == own->n_files;
+    for (size_t i = 0; is_same && i < own->n_files; i++)
+        is_same = streq(open->spec->files[i]->sha256, own->files[i]->sha256);
+    if (!is_same) return why_set(why, ERR_CONFLICT, "%s is under way, with other files", name);
+    printf("Following %s.\n", name);
+    open->status = NULL; // so that all steps are printed
+    f->op = (operation_t *)open;
+    f->start_within_ms = INT32_MAX;
+    (void)operation_follow_signals();
+    return operation_follow(f, why);
+}
+
 static err_t run(operation_follower_t *f, const store_ops_t *o, bool only_checks, why_t *why) {
     if (only_checks) return run_alone(f, &o->vars, true, why);
-    err_t err = check_masters(o, f->arena, why);
+    Operations__Upgrade *open = NULL;
+    err_t err = admin_connect(&o->vars, 0, &f->client, why);
+    if (!err) err = find_open(f, &open, why);
+    if (err) return why_wrap(why, err, "nothing was changed");
+    if (open) return follow_open(f, open, why);
+    err = check_masters(o, f->arena, why);
     const atomic_bool *is_interrupted = operation_follow_signals();
-    if (!err) err = admin_connect(&o->vars, 0, &f->client, why);
     if (!err) err = operation_follow_create(f, why);
     if (!err && (err = operation_follow(f, why)) != ERR_TIMEOUT) return err;
     if (*is_interrupted || f->is_cancelled) return why_wrap(why, ERR_CANCELLED, "it was given up");

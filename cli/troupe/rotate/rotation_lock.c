@@ -3,20 +3,27 @@
 #include "cli/troupe/rotate/rotation.h"
 #include "runtime/base/clock.h"
 #include "runtime/client/command_lease.h"
+#include "runtime/format/rfc3339.h"
 #include "runtime/retry/wait.h"
+#include <unistd.h>
 
 enum { RENEW_MS = 10 * 1000, POLL_MS = 500 };
+
+static const char *lease_name(const rotation_t *r, arena_t *arena) {
+    return arena_printf(arena, ROTATION_LEASE_PREFIX "%.200s-%d", r->ops.vars.node, (int)getpid());
+}
 
 // A stolen key must be replaced even if the store refuses this write.
 void rotation_lock_renew(rotation_t *r) {
     CLEANUP(arena_done) arena_t arena = {0};
+    char now[TIME_TEXT_MAX];
     if (r->locked_ms && clock_monotonic_ms() < r->locked_ms + RENEW_MS) return;
-    const char *lease = arena_printf(
-        &arena,
-        "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: " ROTATION_LEASE_NAME
-        ", namespace: " COMMAND_LEASE_NAMESPACE ", annotations: {troupe.io/renewed: '%lld'}}, "
-        "spec: {holderIdentity: '%s'}}",
-        (long long)clock_wall_ms(), r->ops.vars.node);
+    const char *lease =
+        arena_printf(&arena,
+                     "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: '%s', "
+                     "namespace: " COMMAND_LEASE_NAMESPACE "}, spec: {holderIdentity: '%s', "
+                     "renewTime: '%.19s.000000Z'}}",
+                     lease_name(r, &arena), r->ops.vars.node, rfc3339_of_ms(clock_wall_ms(), now));
     (void)!admin_apply(r->client, &arena, lease, NULL);
     r->locked_ms = clock_monotonic_ms();
 }
@@ -48,9 +55,19 @@ err_t rotation_lock_take(rotation_t *r, why_t *why) {
     }
 }
 
+// It also deletes the Leases that killed commands have left.
 void rotation_lock_release(rotation_t *r) {
     CLEANUP(arena_done) arena_t arena = {0};
-    if (r->locked_ms)
-        (void)!admin_delete(r->client, &arena, &lease_kind, COMMAND_LEASE_NAMESPACE,
-                            ROTATION_LEASE_NAME, NULL);
+    admin_list_t all = {0};
+    if (!r->locked_ms ||
+        admin_list(r->client, &arena, &lease_kind, COMMAND_LEASE_NAMESPACE, "", &all, NULL))
+        return;
+    for (size_t i = 0; i < all.len; i++) {
+        const char *name = object_meta_read(all.at[i])->name;
+        if (streq(name, lease_name(r, &arena)) ||
+            (command_lease_is_of_rotation(all.at[i]) &&
+             !command_lease_rotating(all.at[i], clock_wall_ms())))
+            (void)!admin_delete(r->client, &arena, &lease_kind, COMMAND_LEASE_NAMESPACE, name,
+                                NULL);
+    }
 }

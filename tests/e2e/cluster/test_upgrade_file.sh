@@ -130,12 +130,24 @@ check "an Upgrade fails if its file has another checksum" ctl wait --for=conditi
 check_text "and says so" '^nothing was changed: /files/third has another checksum' "$(field_of forged .status.message)"
 apply_upgrade again second
 check "one that has nothing to do is complete" ctl wait --for=condition=Complete upgrade.troupe.io/again --timeout=90s
+rotation_of() { # TIME
+    ctl apply -n kube-system -f - > /dev/null <<< "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: troupe-rotate-m9-1},
+        spec: {holderIdentity: m9, renewTime: '$(date -u -d "$1" +%FT%T.000000Z)'}}"
+}
+waits_for_rotation() { rotation_of now; ctl delete upgrade.troupe.io again > /dev/null; apply_upgrade again second; wait_s 1; field_of again .status.waitingFor | grep 'rotate. on m9'; }
+check "an Upgrade waits for a rotation" until_true 60 waits_for_rotation
+rotation_of '1 minute ago'
+check "but not for one that was killed" ctl wait --for=condition=Complete upgrade.troupe.io/again --timeout=90s
 [ -z "$QUICK" ] || exit 0
 apply_upgrade applied applied
-is_restarting() { [ "$(field_of "$1" .status.phase)" = Restarting ]; }
-await 120 is_restarting applied
+runs_version() { bare_version "$1" | grep -q "$2"; } # HOST NAME
+await 240 runs_version m1 applied
+t m3 upgrade /files/applied > "$WORK/upgrade.out" &
+command=$!
 check_text "a rotation waits for an Upgrade" '^Waiting for upgrade.troupe.io/applied. All Secrets' "$(t m3 rotate secrets --timeout 120 | xargs)"
-check "which kubectl has started" ctl wait --for=condition=Complete upgrade.troupe.io/applied --timeout=0
+wait $command
+check_text "the verb with the same file follows it" '^Following upgrade.troupe.io/applied. .* All machines run the new' "$(xargs < "$WORK/upgrade.out")"
+check "kubectl has started that one, and sees its end" ctl wait --for=condition=Complete upgrade.troupe.io/applied --timeout=0
 check "all machines have its version" all_have "$RELEASE-applied"
 
 t w2 down > /dev/null
@@ -152,7 +164,6 @@ cut_power() { # HOST WHEN
     power_cut "$1"; host_power_on "$1"; bare_enter "$1"
     check "$1 starts after a power cut $2" t "$1" up -d
 }
-runs_fourth() { bare_version "$1" | grep -q fourth; }
 t m1 upgrade /files/fourth > "$WORK/upgrade.out" &
 command=$!
 await_during $command test -e "$WORK/w1/root/opt/troupe/$RELEASE-fourth/lib"
@@ -160,7 +171,7 @@ cut_power w1 "while it unpacks"
 await_during $command grep -q 'making a backup' "$WORK/upgrade.out"
 cut_power m1 "during the backup"
 wait $command
-await 240 runs_fourth m2
+await 240 runs_version m2 fourth
 cut_power m2 "during its trial"
 check "the upgrade has gone on without its command until then" until_true 120 has_ended_as Failed
 check_text "and says why it has stopped" 'stopped after 1 of 5 machines. m2: it runs its old version again' "$(last_upgrade .status.message)"
@@ -168,10 +179,10 @@ await 90 all_run; await 60 t m1 upgrade --check
 
 t m1 upgrade /files/fourth > "$WORK/upgrade.out" &
 command=$!
-await_during $command runs_fourth m2
+await_during $command runs_version m2 fourth
 bare m1 sh -c 'kill -HUP $(ps | awk "/troupe [u]pgrade .files/ {print \$1}")'
 wait $command
-await 240 runs_fourth m3
+await 240 runs_version m3 fourth
 cut_power m1 "while it watches the trial of another machine"
 check "the upgrade outlasts a hangup, and the loss of its master" until_true 400 has_ended_as Succeeded
 power_cut w2; host_power_on w2; bare_enter w2

@@ -1,5 +1,6 @@
 // What an operation does after a restore, as a copy, beside others, and when a node is away.
 #include "actors/controllers/operations/operation_plan.h"
+#include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/api/helpers/troupe/run_once.h"
 #include "support/build.h"
 #include "support/leaks.h"
@@ -258,6 +259,22 @@ Test(operation_plan, the_other_masters_are_asked_in_turn_for_access_and_delete_n
     cr_assert(grant && streq(grant->node, "m3") && grant->backup->keeps_all);
     cr_expect_null(next_after(&view, ERR_FORBIDDEN, "").grant);
     cr_expect_str_eq(run_to_end(&view)->phase, "Failed");
+}
+
+Test(operation_plan, no_repository_is_created_with_the_password_of_another_master)
+{
+    static const char *const rows[][2] = {{"r", "m2"}, {"elsewhere", "m1"}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        operation_view_t view = view_without_m1(BACKUP COPYING);
+        view.cluster.volumes = list_of(
+            build(&arena, persistentvolume_kind.type,
+                  arena_printf(&arena,
+                               "metadata.name=v; spec.claimRef.namespace=x; spec.claimRef.name=c; "
+                               "spec.persistentVolumeSource.local.path=/volumes/v; "
+                               "metadata.annotations[" BACKUP_PLACE_KEY "]=%s",
+                               rows[i][0])));
+        cr_expect_str_eq(decide(&view).request.grant->node, rows[i][1]);
+    }
 }
 
 Test(operation_plan, a_copy_becomes_whole_only_if_the_locked_container_has_kept_running)

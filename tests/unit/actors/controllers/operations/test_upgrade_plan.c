@@ -181,6 +181,15 @@ Test(upgrade_plan, a_worker_that_was_left_out_fails_it_after_all_others)
     cr_expect(has_prefix(view.op->status->message, "workers that were left out: 1"));
 }
 
+Test(upgrade_plan, a_node_that_has_joined_meanwhile_is_named)
+{
+    operation_view_t view = view_of();
+    cr_assert(run_until(&view, old_cluster(), STEPS__STEP__ACTION__RESTART, "w1"));
+    nodes[1] = node_of("w2", "True");
+    cr_expect_null(run_until(&view, old_cluster(), STEPS__STEP__ACTION__RESTART, "w2"));
+    cr_expect_str_eq(view.op->status->message, "w2 has joined meanwhile, and was left out");
+}
+
 Test(upgrade_plan, it_waits_for_a_rotation_and_then_holds_the_machines)
 {
     operation_view_t view = view_of();
