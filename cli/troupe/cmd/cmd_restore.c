@@ -561,7 +561,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
             "troupe restore FILE | --location URL | --volumes | --only NAMESPACE[/CLAIM] [OPTIONS]",
             "Brings the cluster back from a backup, and starts it. Type it on one of its "
             "masters, or on an\nempty machine. It says what will be lost and asks. "
-            "A hangup does not end it.",
+            "After an interruption of a whole restore, type it\nagain.",
             options);
     const char *typed_node = flags.ops.vars.node;
     CLEANUP(close_fdp) int fetched = -1, plain = -1;
