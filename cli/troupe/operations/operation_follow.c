@@ -181,6 +181,9 @@ static err_t follow(operation_follower_t *f, why_t *why) {
         err = poll_once(f, &is_new, why);
         if (err == ERR_NOT_FOUND) return why_set(why, err, "%s was deleted", name);
         if (!err || was_interrupted != is_interrupted) reached_ms = clock_monotonic_ms();
+        if (err && was_interrupted != is_interrupted)
+            (void)fputs("Waiting for the API, to give it up. After another Ctrl-C it goes on.\n",
+                        stderr);
         was_interrupted = is_interrupted;
         if (is_empty(operation_status(f->op)->phase) &&
             clock_monotonic_ms() > began_ms + f->start_within_ms) {
@@ -189,7 +192,7 @@ static err_t follow(operation_follower_t *f, why_t *why) {
                            err ? "may still run" : "is deleted");
         }
         if (clock_monotonic_ms() >
-            reached_ms + (was_interrupted ? CANCEL_MS : UNREACHABLE_MS + f->pause_ms))
+            reached_ms + f->pause_ms + (was_interrupted ? CANCEL_MS : UNREACHABLE_MS))
             return why_wrap(why, ERR_UNAVAILABLE, "%s goes on, but cannot be followed", name);
         if (operation_follow_is_over(f, &err, why)) return err;
         poll_ms = is_new ? POLL_MIN_MS : poll_ms < POLL_MAX_MS ? poll_ms + POLL_MIN_MS : poll_ms;

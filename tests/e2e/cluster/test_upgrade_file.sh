@@ -96,7 +96,7 @@ if [ -z "$QUICK" ]; then
     await 60 t m1 upgrade --check
     t m1 upgrade /files/hanging > /dev/null &
     check "a trial hangs" await_during $! bare m1 pidof sleep
-    bare m1 sh -c 'kill $(ps | awk "/troupe [u]pgrade .files/ {print \$1}")'
+    bare m1 sh -c 'kill -HUP $(ps | awk "/troupe [u]pgrade .files/ {print \$1}")'
     t m1 down > /dev/null
     check "troupe down ends a trial" until_true 30 bare m1 sh -c '! pidof sleep && ! pidof troupe'
     check "and Troupe can be started again" t m1 up -d
