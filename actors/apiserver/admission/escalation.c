@@ -1,6 +1,7 @@
 // escalation - a user can grant only rights that the user has.
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/auth/rbac_index.h"
+#include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
@@ -190,7 +191,16 @@ static bool changes_only_owners(deciding_t *d) {
     return msg_equal(was, is);
 }
 
+// A role for one of these kinds would give all rights: a Restore copies any namespace's Secrets,
+// and an Upgrade runs a program as root.
+static bool check_operation(deciding_t *d) {
+    return plugin_has_all_rights(d) || identity_is_role(&d->r->who, "controllers") ||
+           plugin_forbid(d, "only a user with the role cluster-admin may write it, because it runs "
+                            "with all rights");
+}
+
 bool escalation_check(deciding_t *d) {
+    if (streq(d->r->stored->group, OPERATION_GROUP)) return check_operation(d);
     bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
     if (!is_written || !rbac_index_has(d->r->stored) || !d->world->rights) return true;
     if (identity_is_in(&d->r->who, GROUP_MASTERS) || changes_only_owners(d)) return true;

@@ -10,12 +10,6 @@
 
 enum { MARK_MAX_BYTES = 1024 }; // a longer list of keys becomes HELM_WHOLE_OBJECT
 
-static bool has_all_rights(const deciding_t *d) {
-    static const access_t all = {
-        .verb = "*", .group = "*", .plural = "*", .subresource = "", .ns = "", .name = ""};
-    return !d->world->rights || rights_allow(d->world->rights, &d->r->who, &all);
-}
-
 static bool is_helm_on(const deciding_t *d) {
     return network_settings_of(
                decide_find(d, &configmap_kind, NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME))
@@ -68,7 +62,7 @@ static const Meta__ObjectMeta *find_chart_of(const deciding_t *d, const char *re
 // has stored unchecked. Only the removal of a mark approves: an exported chart that is applied
 // again has the empty mark, and leaves the fields that another user has added.
 static void mark_chart(deciding_t *d) {
-    if (!has_all_rights(d) || (mark_of(d->obj) && !is_empty(mark_of(d->old))))
+    if (!plugin_has_all_rights(d) || (mark_of(d->obj) && !is_empty(mark_of(d->old))))
         object_set_annotation(d->arena, d->obj, HELM_UNAPPROVED_KEY, HELM_WHOLE_OBJECT);
     else if (!mark_of(d->obj) && !identity_is_role(&d->r->who, "controllers"))
         object_set_annotation(d->arena, d->obj, HELM_UNAPPROVED_KEY, "");
@@ -143,7 +137,7 @@ static const char *without_changed_keys(const deciding_t *d) {
 // is deleted. Other objects are left alone until a chart names them.
 static void mark_data(deciding_t *d) {
     const char *mark = NULL;
-    if (has_all_rights(d))
+    if (plugin_has_all_rights(d))
         mark = mark_of(d->obj) ? without_changed_keys(d) : NULL;
     else if (helm_inputs_release(d->obj))
         mark = HELM_WHOLE_OBJECT;
@@ -166,7 +160,7 @@ bool helm_writes_mutate(deciding_t *d) {
 bool helm_writes_validate(deciding_t *d) {
     const bool is_chart = streq(d->r->stored->group, HELM_GROUP);
     const char *release = is_data_write(d) ? helm_inputs_release(d->obj) : NULL;
-    if ((!is_chart && !release) || has_all_rights(d) || !is_helm_on(d)) return true;
+    if ((!is_chart && !release) || plugin_has_all_rights(d) || !is_helm_on(d)) return true;
     if (is_chart)
         return plugin_forbid(d, "only a user with the role cluster-admin may write it, because "
                                 "Helm runs with that role");

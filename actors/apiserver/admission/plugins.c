@@ -6,6 +6,12 @@ bool plugin_forbid(deciding_t *d, const char *why) {
                        status_forbidden(d->arena, r->asked->group, r->asked->plural, r->name, why));
 }
 
+bool plugin_has_all_rights(const deciding_t *d) {
+    static const access_t all = {
+        .verb = "*", .group = "*", .plural = "*", .subresource = "", .ns = "", .name = ""};
+    return !d->world->rights || rights_allow(d->world->rights, &d->r->who, &all);
+}
+
 Core__PodSpec *plugin_new_pod(const deciding_t *d) {
     bool is_new = d->change == CHANGE_CREATE && d->r->stored == &pod_kind;
     return is_new ? ((Core__Pod *)d->obj)->spec : NULL;

@@ -52,6 +52,7 @@ bool cluster_settings_validate(deciding_t *d);
 
 // Refuses: `pods "x" is forbidden: …`. False, so that a stage can end with it.
 bool plugin_forbid(deciding_t *d, const char *why);
+bool plugin_has_all_rights(const deciding_t *d); // as the role cluster-admin gives them
 // The spec of a pod that is created; NULL: the request is another one.
 Core__PodSpec *plugin_new_pod(const deciding_t *d);
 bool plugin_is_resize(const deciding_t *d);        // of a running pod's containers
