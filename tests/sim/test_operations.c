@@ -21,7 +21,7 @@ typedef struct {
     upgrade_model_t versions;
     restore_model_t deleted;
     int restorers[RESTORE_MODEL_NAMESPACES], restored; // the operation of each namespace so far
-    kubelet_args_t kubelet;
+    kubelet_args_t kubelet, runtime;
     const kind_t *kinds[OPERATIONS_MAX]; // of the operations "op-0" …
     bool is_judged[OPERATIONS_MAX];
     int len;
@@ -59,7 +59,7 @@ static int check_store(volume_world_t *w) {
         backups += w->kinds[i] == &backup_kind;
         on_volumes += is_empty(s->waitingfor) &&
                       kind_has_word("Checking Copying Stopping Comparing Switching Examining "
-                                    "Saving Restarting Fetching",
+                                    "Saving Restarting Reserving Fetching",
                                     or_empty(s->phase));
     }
     for (int n = 0; n < w->restored; n++) {
@@ -114,11 +114,15 @@ static void world_init(volume_world_t *w, uint64_t seed) {
     upgrade_model_init(&w->versions, w->rig->sim, nodes, LENGTH_OF(nodes));
     w->kubelet = volume_model_kubelet(&w->model);
     w->kubelet.sim_step = on_step;
+    w->kubelet.has_runtime = true; // containers outlive a kubelet, with their locks
+    w->runtime = kubelet_args_filled(&w->rig->arena, &w->kubelet, "");
     cluster_add_master(w->rig, "m2", true);
-    for (size_t i = 0; i < LENGTH_OF(nodes); i++)
-        cr_assert_eq(sim_spawn(w->rig->sim, nodes[i], nodes[i], &kubelet_actor, nodes[i],
-                               &w->kubelet, NULL),
-                     ERR_OK);
+    for (size_t i = 0; i < LENGTH_OF(nodes); i++) {
+        sim_t *sim = w->rig->sim;
+        const char *node = nodes[i];
+        cr_assert_not(sim_spawn(sim, node, node, &runtime_sim_actor, node, &w->runtime, NULL));
+        cr_assert_not(sim_spawn(sim, node, node, &kubelet_actor, node, &w->kubelet, NULL));
+    }
     sim_run_for(w->rig->sim, 3000);
     rig_create(w->rig, CLAIM("a"));
     rig_create(w->rig, CLAIM("b"));
@@ -268,6 +272,7 @@ Test(operations, a_backup_goes_on_after_a_reboot_of_its_master)
     while (!*field_of(&w, 0, "status.node")) sim_run_for(w.rig->sim, 10);
     const char *lost = field_of(&w, 0, "status.node");
     sim_crash_process(w.rig->sim, lost);
+    volume_model_crash(&w.model, lost);
     run_for(&w, 45 * 1000);
     sim_restart_process(w.rig->sim, lost);
     cr_expect_str_eq(or_empty(find_fault(&w)), "");
@@ -393,15 +398,16 @@ static void restore_behind_move(volume_world_t *w, uint64_t seed) {
     cr_assert_str_eq(field_of(w, 1, "status.waitingFor"), "volumemove.troupe.io/op-0");
 }
 
-Test(operations, a_restore_leaves_a_namespace_alone_that_was_replaced_meanwhile)
+#define NAMESPACE "{kind: Namespace, apiVersion: v1, metadata: {name: old-0}}"
+#define OWNER     "{kind: ConfigMap, apiVersion: v1, metadata: {name: owner, namespace: old-0}, "
+
+Test(operations, a_restore_plans_again_after_its_wait)
 {
     volume_world_t w;
     restore_behind_move(&w, 6);
-    rig_delete(w.rig, "v1", "Namespace", "", "old-0");
-    do {
-        sim_run_for(w.rig->sim, 10);
-        rig_create(w.rig, "{kind: Namespace, apiVersion: v1, metadata: {name: old-0}}");
-    } while (!w.rig->obj);
+    rig_create(w.rig, NAMESPACE);
+    cr_assert_not_null(w.rig->obj, "nothing is created during the wait");
+    rig_create(w.rig, OWNER "data: {a: new}}");
     cr_assert(run_to_end(&w));
     cr_expect(strstr(field_of(&w, 1, "status.message"), "may have another owner"));
     cr_expect_not(w.deleted.all[0].has_data);
@@ -409,15 +415,116 @@ Test(operations, a_restore_leaves_a_namespace_alone_that_was_replaced_meanwhile)
     ASSERT_NO_LEAKS();
 }
 
+static bool exists(volume_world_t *w, const kind_t *kind, const char *name) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    return stored(w, &arena, kind, name);
+}
+
+static void delay_controllers(volume_world_t *w) {
+    Actor__FaultRule rule = ACTOR__FAULT_RULE__INIT;
+    rule.name = "late";
+    rule.from = "controllers/*";
+    rule.to = "apiserver/*";
+    rule.kind = ACTOR__FAULT_RULE__KIND__DELAY;
+    rule.probability = 1;
+    rule.delay_ms = 500;
+    sim_set_fault(w->rig->sim, &rule);
+}
+
+// Delays op-0, the undelete of old-0, when it has created this object.
+static void restore_until(volume_world_t *w, const kind_t *kind, const char *name) {
+    world_init(w, 7);
+    restore_model_init(&w->deleted, w->rig);
+    w->deleted.len = 0; // the test breaks what the model promises
+    create_restore(w, "deleted: {resource: ns, name: old-0}");
+    for (int ms = 0; ms < 60 * 1000 && !exists(w, kind, name); ms++) sim_run_for(w->rig->sim, 1);
+    cr_assert(exists(w, kind, name));
+    delay_controllers(w);
+}
+
+static const char *resume_to_end(volume_world_t *w) {
+    sim_clear_faults(w->rig->sim);
+    cr_assert(run_to_end(w));
+    return field_of(w, 0, "status.message");
+}
+
+Test(operations, a_namespace_that_is_replaced_between_two_creations_gets_no_object)
+{
+    volume_world_t w;
+    restore_until(&w, &configmap_kind, "old-0/owner");
+    rig_delete(w.rig, "v1", "Namespace", "", "old-0");
+    cr_assert_str_eq(rig_update(w.rig, NAMESPACE, "finalize"), "DELETED");
+    cr_assert_str_eq(rig_create(w.rig, NAMESPACE), "CREATED");
+    cr_assert_not(exists(&w, &deployment_kind, "old-0/web"));
+    cr_expect(strstr(resume_to_end(&w), "may have another owner"));
+    cr_expect_not(exists(&w, &deployment_kind, "old-0/web"));
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(operations, a_restore_does_not_replace_the_data_of_a_claim_that_came_meanwhile)
 {
     volume_world_t w;
-    restore_behind_move(&w, 7);
-    w.deleted.len = 0; // this claim has no data
+    restore_until(&w, &namespace_kind, "old-0");
     rig_create(w.rig, CLAIM("data, namespace: old-0"));
-    cr_assert(run_to_end(&w));
-    cr_expect(strstr(field_of(&w, 1, "status.message"), "was created meanwhile"));
+    cr_expect(strstr(resume_to_end(&w), "was created meanwhile"));
     cr_expect_not(w.deleted.all[0].has_data);
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(operations, a_claim_that_is_deleted_before_it_is_bound_ends_the_restore_soon)
+{
+    volume_world_t w;
+    restore_until(&w, &namespace_kind, "old-0");
+    while (!streq(field_of(&w, 0, "status.plan.claims[0].state"), "Binding") && check_store(&w))
+        sim_run_for(w.rig->sim, 10);
+    rig_patch(w.rig, "v1", "PersistentVolumeClaim", "old-0", "data", "", API__PATCH__TYPE__MERGE,
+              "{\"metadata\":{\"finalizers\":null}}");
+    rig_delete(w.rig, "v1", "PersistentVolumeClaim", "old-0", "data");
+    const char *message = resume_to_end(&w);
+    cr_expect(strstr(message, "was deleted meanwhile"), "%s", message);
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(operations, an_object_whose_name_is_taken_meanwhile_keeps_its_copy)
+{
+    volume_world_t w;
+    restore_until(&w, &namespace_kind, "old-0");
+    rig_create(w.rig, OWNER "data: {a: new}}");
+    cr_expect_str_eq(resume_to_end(&w), "");
+    cr_expect(strstr(field_of(&w, 0, "status.notes[0]"), "old-0/owner: exists already"));
+    create_restore(&w, "deleted: {resource: cm, namespace: old-0, name: owner}");
+    create_restore(&w, "deleted: {resource: secret, namespace: old-0, name: owned}");
+    cr_assert(run_to_end(&w));
+    cr_expect_not(has_prefix(field_of(&w, 1, "status.message"), "no deleted"));
+    cr_expect(has_prefix(field_of(&w, 2, "status.message"), "no deleted"));
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(operations, a_retained_volume_takes_no_other_claim_after_a_failed_undelete)
+{
+    volume_world_t w;
+    world_init(&w, 8);
+    rig_create(w.rig, "{kind: PersistentVolume, apiVersion: v1, metadata: {name: kept}, spec: "
+                      "{accessModes: [ReadWriteOnce], capacity: {storage: 1Mi}, nfs: {server: s, "
+                      "path: /p}}}");
+    rig_create(w.rig, "{kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: c}, spec: "
+                      "{accessModes: [ReadWriteOnce], storageClassName: '', resources: {requests: "
+                      "{storage: 1Mi}}}}");
+    const char *uid = arena_strdup(&w.rig->arena, rig_field(w.rig, "metadata.uid"));
+    run_for(&w, 1000);
+    rig_delete(w.rig, "v1", "PersistentVolumeClaim", "default", "c");
+    rig_create(w.rig, "{kind: ResourceQuota, apiVersion: v1, metadata: {name: q}, spec: {hard: "
+                      "{persistentvolumeclaims: '0'}}}");
+    run_for(&w, 2000);
+    create_restore(&w, "deleted: {resource: pvc, name: c}");
+    cr_assert(run_to_end(&w));
+    cr_expect(strstr(field_of(&w, 0, "status.notes[1]"), "quota"));
+    rig_get(w.rig, "v1", "PersistentVolume", "", "kept");
+    cr_expect_str_eq(rig_field(w.rig, "spec.claimRef.uid"), uid);
     world_done(&w);
     ASSERT_NO_LEAKS();
 }
@@ -426,6 +533,7 @@ Test(operations, a_restore_without_data_waits_for_no_lock_and_keeps_to_its_plan)
 {
     volume_world_t w;
     restore_behind_move(&w, 8);
+    rig_create(w.rig, NAMESPACE);
     create_restore(&w, "planHash: other, deleted: {resource: cm, namespace: old-0, name: owner}");
     run_for(&w, 300);
     cr_expect(strstr(field_of(&w, 2, "status.message"), "has changed since the plan was shown"));
@@ -506,6 +614,7 @@ static void play_round(volume_world_t *w, int round) {
     const bool pauses = CHANCE(w, 0.3), crashes = !pauses && CHANCE(w, 0.4);
     if (pauses) sim_pause(sim, process, true);
     if (crashes) sim_crash_process(sim, process);
+    if (crashes) volume_model_crash(&w->model, process);
     run_for(w, CHANCE(w, 0.03) ? 200 * 1000 : rng_between(sim_rng(sim), 100, 6000));
     if (pauses) sim_pause(sim, process, false);
     if (crashes) sim_restart_process(sim, process);

@@ -76,6 +76,13 @@ static bool check_namespace(deciding_t *d) {
     const namespace_state_t *ns = &d->world->ns;
     if (d->change != CHANGE_CREATE || !r->stored->namespaced) return true;
     if (!ns->exists) return decide_fail(d, status_not_found(d->arena, "", "namespaces", r->ns));
+    if (r->verb == VERB_CREATE && !is_empty(r->create->namespace_uid) &&
+        strncmp(r->create->namespace_uid, ns->uid, sizeof ns->uid - 1))
+        return decide_fail(d, status_new(d->arena, 410, "Gone",
+                                         arena_printf(d->arena,
+                                                      "the namespace %s was created meanwhile, and "
+                                                      "may have another owner",
+                                                      r->ns)));
     if (!ns->is_terminating) return true;
     const char *why = arena_printf(d->arena,
                                    "unable to create new content in namespace %s because it is "

@@ -11,9 +11,9 @@
 // enough to write on, because the transaction compares its revision. It is not good enough to
 // refuse on, or to find nothing to do: the decision is then to read the store's state first.
 #pragma once
-#include "actors/apiserver/decision/allocs.h"
 #include "actors/apiserver/auth/rights.h"
 #include "actors/apiserver/auth/tokens.h"
+#include "actors/apiserver/decision/allocs.h"
 #include "runtime/api/scheme.h"
 #include "runtime/base/text.h"
 #include "troupe/api.pb-c.h"
@@ -43,17 +43,17 @@ typedef struct {
     };
     ProtobufCMessage *made; // what a create bears, once request_name has read it
     const char *sent_name;  // the name in `made` before admission; "": none
-    new_name_t naming;        // `name` follows from it
+    new_name_t naming;      // `name` follows from it
     identity_t who;
     // Of an update or apply that may make what is missing: why this user may not; NULL: it may.
     Meta__Status *no_creation;
     bool dry_run;
     bool is_first;     // the server writes one of its first objects
     size_t read_bytes; // that the unpacked request takes; they count in its budget
-    bool is_large;    // so large that reading the store costs less than deciding twice
+    bool is_large;     // so large that reading the store costs less than deciding twice
     bool via_bindings; // a create of pods/binding that came as one of the resource "bindings"
-    uint64_t seed;    // dice: uid, generated name, drawn addresses
-    unsigned attempt; // from 0
+    uint64_t seed;     // dice: uid, generated name, drawn addresses
+    unsigned attempt;  // from 0
 } request_t;
 
 // What stands in the store under the request's name.
@@ -70,7 +70,9 @@ typedef struct {
 typedef struct {
     bool exists, is_terminating;
     int64_t revision;
+    char uid[sizeof "00000000-0000-0000-0000-000000000000"];
 } namespace_state_t;
+namespace_state_t namespace_state_of(const ProtobufCMessage *ns, int64_t revision);
 
 // A question to another actor that must be answered before the request can be decided.
 typedef struct {
@@ -131,10 +133,10 @@ typedef struct {
 } world_t;
 
 typedef enum {
-    DECISION_FAIL,  // status
-    DECISION_REPLY, // obj as it stands (dry run: as it would stand)
-    DECISION_WRITE, // txn; when it succeeds: obj is what `value` holds
-    DECISION_CALL,  // calls: ask them, all at once, and decide again with the answers
+    DECISION_FAIL,   // status
+    DECISION_REPLY,  // obj as it stands (dry run: as it would stand)
+    DECISION_WRITE,  // txn; when it succeeds: obj is what `value` holds
+    DECISION_CALL,   // calls: ask them, all at once, and decide again with the answers
     DECISION_RENAME, // admission has named the new object: request_rename, and decide again
 } decision_kind_t;
 
@@ -153,7 +155,7 @@ typedef struct {
     bool conforms;          // WRITE: as in present_t
     const call_t *calls;
     size_t calls_len;
-    new_name_t naming;     // RENAME
+    new_name_t naming;   // RENAME
     warnings_t warnings; // REPLY, WRITE: what the answer tells besides
 } decision_t;
 
@@ -178,7 +180,8 @@ void request_rename(arena_t *arena, request_t *r, new_name_t naming);
 bool request_may_create(const request_t *r); // the state of its namespace matters
 // Reads what the store holds under that name, then the namespace, if one may be needed.
 Store__TxnRequest *request_state(arena_t *arena, const request_t *r);
-// Deletes the object that existed at this revision, but no later one of its name. It may be repeated.
+// Deletes the object that existed at this revision, but no later one of its name. It may be
+// repeated.
 Store__TxnRequest *request_removal(arena_t *arena, const request_t *r, int64_t revision);
 
 // One line, for the log and for tests: "write CONFIGURED if /registry/pods/default/x at 7: put …".

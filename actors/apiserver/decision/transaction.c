@@ -268,6 +268,15 @@ Store__TxnRequest *request_removal(arena_t *arena, const request_t *r, int64_t r
 }
 
 // ---- reading what stands there ------------------------------------------------------------------
+namespace_state_t namespace_state_of(const ProtobufCMessage *ns, int64_t revision) {
+    const Meta__ObjectMeta *meta = object_meta_read(ns);
+    namespace_state_t state = {.exists = true,
+                               .is_terminating = meta->deletiontimestamp,
+                               .revision = revision};
+    memcpy(state.uid, or_empty(meta->uid), strnlen(or_empty(meta->uid), sizeof state.uid - 1));
+    return state;
+}
+
 bool request_may_create(const request_t *r) {
     return !*r->sub && r->verb != VERB_GET && r->verb != VERB_DELETE;
 }

@@ -99,8 +99,7 @@ static namespace_state_t namespace_of(const server_t *s, const request_t *r) {
     if (!r->stored->namespaced || !request_may_create(r)) return (namespace_state_t){0};
     cached_t *cached = cache_get(&s->cache, &namespace_kind, r->ns);
     if (!cached) return (namespace_state_t){0};
-    const Meta__ObjectMeta *meta = object_meta_read(cached_setting(cached));
-    return (namespace_state_t){true, meta->deletiontimestamp != NULL, cached->revision};
+    return namespace_state_of(cached_setting(cached), cached->revision);
 }
 
 bool world_was_searched(const world_t *world) {

@@ -473,9 +473,7 @@ static void learn_namespace(actor_t *me, job_t *job, const Store__KeyValue *kv) 
     const kind_t *k = &namespace_kind;
     const ProtobufCMessage *obj =
         object_decode_stored(actor_arena(me), k, encryption_decrypt(me, kv));
-    if (!obj) return;
-    work->fresh.ns = (namespace_state_t){true, object_meta_read(obj)->deletiontimestamp != NULL,
-                                         kv->mod_revision};
+    if (obj) work->fresh.ns = namespace_state_of(obj, kv->mod_revision);
 }
 
 // The object, its namespace, then addresses that were to be taken.

@@ -44,6 +44,8 @@ typedef struct {
 } operation_type_t;
 extern const operation_type_t backup_type, move_type, restore_type, upgrade_type;
 
+#define PLAN_STOP_STEP "stop the last step" // the first one of Releasing, if its node is Ready
+
 // ---- steps (operation_steps.c) ------------------------------------------------------------------
 Steps__Step *plan_node_step(const operation_plan_t *p, const char *node,
                             Steps__Step__Action action);

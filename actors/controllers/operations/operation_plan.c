@@ -133,7 +133,7 @@ static bool stop_cancelled_step(operation_plan_t *p) {
             !cluster_ready_node(p->cluster, step->node))
             continue;
         Steps__Step *stop = plan_node_step(p, step->node, STEPS__STEP__ACTION__STOP);
-        return plan_try(p, "stop the last step", (step_request_t){.step = stop});
+        return plan_try(p, PLAN_STOP_STEP, (step_request_t){.step = stop});
     }
     return true;
 }

@@ -9,11 +9,10 @@
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/api/helpers/volumes.h"
-#include "runtime/api/message/repeated.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/format/rfc3339.h"
 
-enum { POLL_MS = 100, BIND_MS = 3 * 60 * 1000 };
+enum { POLL_MS = 100, READ_MS = 2000, BIND_MS = 3 * 60 * 1000 };
 
 typedef Operations__RestoreClaim claim_entry_t;
 
@@ -56,12 +55,12 @@ static err_t check_place(const operation_plan_t *p, const claim_entry_t *claim,
 }
 
 // ---- the data -----------------------------------------------------------------------------------
-// The restore may have waited for its lock, and a move may have had it.
+// The data of the claims before this one may have taken hours.
 static err_t check_unchanged(const operation_plan_t *p, const claim_entry_t *claim, why_t *why) {
     void *live, *volume;
     err_t err = restore_check_namespace(p, step_of(p, claim), claim->namespace_, why);
     if (err) return err;
-    restore_client_t *c = p->view->client;
+    restore_client_t *c = restore_client_at(p, step_of(p, claim));
     err = restore_get(c, &persistentvolumeclaim_kind, claim->namespace_, claim->name, &live, why);
     if (err) return err == ERR_NOT_FOUND && is_empty(claim->uid) ? ERR_OK : err;
     if (is_empty(claim->uid))
@@ -83,8 +82,6 @@ static err_t check_unchanged(const operation_plan_t *p, const claim_entry_t *cla
 
 static Steps__Step *data_step(const operation_plan_t *p, const claim_entry_t *claim) {
     const Operations__RestoreSpec *spec = restore_spec(p);
-    const Operations__RestoreNamespace *ns =
-        REPEATED_NAMED(p->status->plan, namespaces, or_empty(claim->namespace_));
     Steps__Step *step = restore_node_step(p->arena, or_empty(claim->node),
                                           spec->deleted ? STEPS__STEP__ACTION__UNDELETE
                                                         : STEPS__STEP__ACTION__FETCH_VOLUME);
@@ -92,7 +89,7 @@ static Steps__Step *data_step(const operation_plan_t *p, const claim_entry_t *cl
     step->operation = p->view->op->metadata->uid;
     volume->claim = name_of(p, claim);
     volume->claim_uid = or_empty(claim->formeruid);
-    volume->namespace_uid = or_empty(ns ? ns->uid : NULL);
+    volume->namespace_uid = restore_namespace_uid(p, claim->namespace_);
     // Without that UID, a fetch would fill the folder of the former volume.
     if (!*volume->namespace_uid) return NULL;
     if (spec->deleted) return step;
@@ -101,7 +98,7 @@ static Steps__Step *data_step(const operation_plan_t *p, const claim_entry_t *cl
     volume->owner = or_empty(claim->formerclaim);
     volume->bytes = claim->bytes;
     step->fetch = msg_new(p->arena, &steps__fetch__descriptor);
-    step->fetch->before_ms = restore_before_ms(spec);
+    step->fetch->before_ms = restore_before_ms(p);
     return step;
 }
 
@@ -123,8 +120,7 @@ static err_t create_claim(const operation_plan_t *p, claim_entry_t *claim, why_t
     const char *key = PLAN_TEXT(p, "create claim %s", name_of(p, claim));
     const ProtobufCMessage *live = NULL;
     restore_object_t o;
-    err_t err = restore_check_namespace(p, key, claim->namespace_, why);
-    if (!err) err = restore_read_source(p, claim->source, &o, why);
+    err_t err = restore_read_source(p, claim->source, &o, why);
     if (err) return err;
     if (o.kind != &persistentvolumeclaim_kind) return why_set(why, ERR_INVALID, "it is no claim");
     (void)restore_batch_prepare(p->arena, restore_spec(p), &o);
@@ -155,6 +151,21 @@ static err_t mark_used(const operation_plan_t *p, const claim_entry_t *claim, co
                          why);
 }
 
+// The cache may not have a claim yet that has just been created.
+static err_t check_exists(const operation_plan_t *p, const claim_entry_t *claim, why_t *why) {
+    restore_client_t *c =
+        restore_client_at(p, PLAN_TEXT(p, "binding %lld", (long long)p->quiet_ms / READ_MS));
+    void *live;
+    const err_t err =
+        restore_get(c, &persistentvolumeclaim_kind, claim->namespace_, claim->name, &live, why);
+    if (err ? err != ERR_NOT_FOUND : streq(object_meta_read(live)->uid, or_empty(claim->uid)))
+        return err;
+    return why_set(why, ERR_CONFLICT,
+                   "claim %s was deleted meanwhile. `troupe volume list` on %s shows where the "
+                   "data are",
+                   name_of(p, claim), or_empty(claim->node));
+}
+
 static err_t bind_claim(operation_plan_t *p, const claim_entry_t *claim, why_t *why) {
     const Core__PersistentVolumeClaim *live =
         object_list_find(p->cluster->claims, or_empty(claim->namespace_), claim->name);
@@ -166,8 +177,9 @@ static err_t bind_claim(operation_plan_t *p, const claim_entry_t *claim, why_t *
         return why_set(why, ERR_TIMEOUT, "claim %s gets no volume; see `troupectl events -n %s`",
                        name_of(p, claim), or_empty(claim->namespace_));
     if (!volume) {
+        const err_t err = p->quiet_ms < READ_MS ? ERR_OK : check_exists(p, claim, why);
         plan_poll(p, POLL_MS);
-        return RESTORE_PENDING;
+        return err ? err : RESTORE_PENDING;
     }
     err_t err = check_place(p, claim, volume, why);
     if (!err) err = mark_used(p, claim, volume->metadata->name, why);
@@ -207,6 +219,11 @@ bool restore_claims_bring(operation_plan_t *p) {
     return true;
 }
 
+static bool was_cut_short(const operation_plan_t *p, const claim_entry_t *claim) {
+    const Operations__OperationStep *step = restore_find_on_node(p, step_of(p, claim));
+    return step && (streq(step->state, OPERATION_CANCELLED) || step_was_unreachable(step));
+}
+
 // After a restore of the store, the folders may no longer be as the status says.
 bool restore_claims_release(operation_plan_t *p) {
     const bool is_abandoned = streq(or_empty(p->status->outcome), OPERATION_ABANDONED);
@@ -223,6 +240,11 @@ bool restore_claims_release(operation_plan_t *p) {
         else if (is_fetching && !is_empty(claim->uid))
             err = set_mark(p, claim, false, &why);
         if (err == RESTORE_PENDING) return false;
+        if (is_fetching && !is_empty(claim->uid) && was_cut_short(p, claim))
+            restore_note(
+                p,
+                "%s: its data may be replaced already. If so, the trash of %s has the former ones",
+                name_of(p, claim), or_empty(claim->node));
         if (err && err != ERR_NOT_FOUND) restore_note(p, "%s: %s", name_of(p, claim), why.text);
     }
     return true;

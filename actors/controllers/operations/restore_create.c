@@ -6,11 +6,16 @@
 #include "k8s/apiextensions_v1.pb-c.h"
 #include "runtime/api/helm/helm_inputs.h"
 #include "runtime/api/helpers/network_settings.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/message/unknown_fields.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/json_writer.h"
 
 enum { POLL_MS = 100, KIND_MS = 30 * 1000, WEBHOOK_POLL_MS = 1000, WEBHOOK_MS = 120 * 1000 };
+
+#define OTHER_NAMESPACE ERR_EXPIRED // the answer to a creation with another `namespace_uid`
+#define CHARTS_STEP     "check the charts"
+#define NEEDS_STEP      "create what pods need"
 
 // ---- sources ------------------------------------------------------------------------------------
 err_t restore_read_part(const operation_plan_t *p, const Steps__PartContent **ret, why_t *why) {
@@ -70,22 +75,22 @@ static const kind_t *planned_kind(const operation_plan_t *p,
 }
 
 // ---- namespaces ---------------------------------------------------------------------------------
+const char *restore_namespace_uid(const operation_plan_t *p, const char *name) {
+    const Operations__RestoreNamespace *ns =
+        REPEATED_NAMED(p->status->plan, namespaces, or_empty(name));
+    return or_empty(ns ? ns->uid : NULL);
+}
+
 err_t restore_check_namespace(const operation_plan_t *p, const char *moment, const char *name,
                               why_t *why) {
-    restore_client_t *c = restore_client_at(p, moment);
-    for (size_t i = 0; i < p->status->plan->n_namespaces; i++) {
-        const Operations__RestoreNamespace *ns = p->status->plan->namespaces[i];
-        void *found;
-        if (name && !streq(name, or_empty(ns->name))) continue;
-        const err_t err = restore_get(c, &namespace_kind, "", ns->name, &found, why);
-        if (err == RESTORE_PENDING || (err == ERR_NOT_FOUND && is_empty(ns->uid))) continue;
-        if (err) return err;
-        if (!streq(object_meta_read(found)->uid, or_empty(ns->uid)))
-            return why_set(why, ERR_CONFLICT,
-                           "the namespace %s was created meanwhile, and may have another owner",
-                           ns->name);
-    }
-    return c->wanted_len ? RESTORE_PENDING : ERR_OK;
+    const char *uid = restore_namespace_uid(p, name);
+    void *found;
+    if (!*uid) return ERR_OK;
+    const err_t err =
+        restore_get(restore_client_at(p, moment), &namespace_kind, "", name, &found, why);
+    if (err || streq(object_meta_read(found)->uid, uid)) return err;
+    return why_set(why, ERR_CONFLICT,
+                   "the namespace %s was created meanwhile, and may have another owner", name);
 }
 
 // ---- one object ---------------------------------------------------------------------------------
@@ -136,13 +141,14 @@ static err_t create_again_after(const operation_plan_t *p, const char *key,
     create.resource = &resource;
     create.object = pack(p->arena, o);
     create.field_manager = OPERATION_RESTORER;
+    create.namespace_uid = restore_namespace_uid(p, meta->namespace_);
     request.repeat_ms = repeat_ms;
     err = restore_ask(c, request, (void **)&reply, why);
     if (!err && reply->object)
         return msg_unpack_stored(p->arena, o->kind->type,
                                  (bytes_t){reply->object->raw.data, reply->object->raw.len},
                                  (void **)ret, why);
-    if (err == RESTORE_PENDING) return err;
+    if (err == RESTORE_PENDING || err == OTHER_NAMESPACE) return err;
     const err_t found = restore_get(c, o->kind, meta->namespace_, meta->name, (void **)ret, NULL);
     if (!found || found == RESTORE_PENDING) return found ? found : ERR_EXISTS;
     if (!err || err == ERR_EXISTS)
@@ -157,11 +163,14 @@ err_t restore_create(const operation_plan_t *p, const char *key, const restore_o
 }
 
 static err_t replace_account(const operation_plan_t *p, const char *key, const restore_object_t *o,
-                             why_t *why) {
-    const Meta__ObjectMeta *meta = object_meta_read(o->message);
+                             const ProtobufCMessage *live, why_t *why) {
+    Meta__ObjectMeta *meta = object_meta(p->arena, o->message);
     Api__Resource resource = api_resource(o->kind, meta->namespace_, meta->name, "");
     Api__Update update = API__UPDATE__INIT;
     void *reply;
+    const err_t err = restore_check_namespace(p, key, meta->namespace_, why);
+    if (err) return err;
+    meta->uid = object_meta_read(live)->uid;
     update.resource = &resource;
     update.object = pack(p->arena, o);
     return restore_ask(p->view->client,
@@ -180,6 +189,7 @@ static err_t take_namespace(const operation_plan_t *p, const restore_object_t *o
     return ERR_OK;
 }
 
+// ERR_EXISTS: another object has its name, and stays.
 static err_t create_object(const operation_plan_t *p, const char *key, const restore_object_t *o,
                            int64_t repeat_ms, why_t *why) {
     const ProtobufCMessage *live = NULL;
@@ -193,7 +203,9 @@ static err_t create_object(const operation_plan_t *p, const char *key, const res
     }
     if (err && err != ERR_EXISTS) return err;
     if (o->kind == &namespace_kind) return take_namespace(p, o, live, why);
-    return err && o->kind == &serviceaccount_kind ? replace_account(p, key, o, why) : ERR_OK;
+    if (err && o->kind == &serviceaccount_kind && streq(object_meta_read(live)->name, "default"))
+        return replace_account(p, key, o, live, why);
+    return !err || restore_object_has_content(p->arena, o, live) ? ERR_OK : ERR_EXISTS;
 }
 
 // ---- turns --------------------------------------------------------------------------------------
@@ -223,8 +235,14 @@ static err_t take_turn(operation_plan_t *p, size_t index) {
         return ERR_OK;
     err_t err = read_prepared(p, planned, &o, &why);
     if (!err) err = create_object(p, key, &o, repeats ? WEBHOOK_POLL_MS : 0, &why);
-    if (!err || err == RESTORE_PENDING) return err;
+    if (err == OTHER_NAMESPACE) (void)plan_fail(p, "%s", why.text);
+    if (!err || err == RESTORE_PENDING || err == OTHER_NAMESPACE) return err;
     const char *name = o.message ? restore_object_name(p->arena, &o) : or_empty(planned->source);
+    if (err == ERR_EXISTS) {
+        planned->has_taken = planned->taken = true;
+        restore_note(p, "%s: exists already with other contents, and stays", name);
+        return ERR_OK;
+    }
     const bool awaits = planned->turn >= RESTORE_TURN_CUSTOM && is_of_own_webhook(p, &why);
     if (awaits && !is_late) {
         planned->turn = RESTORE_TURN_AFTER_WEBHOOKS;
@@ -242,15 +260,11 @@ static err_t take_turn(operation_plan_t *p, size_t index) {
 static bool create_turn(operation_plan_t *p, restore_turn_t turn, const char *name) {
     const Operations__RestorePlan *plan = p->status->plan;
     size_t len = 0, failed = 0;
-    why_t why;
     for (size_t i = 0; i < plan->n_objects; i++) len += plan->objects[i]->turn == turn;
     if (!len || plan_find(p, name)) return true;
-    if (turn != RESTORE_TURN_CLUSTER &&
-        !restore_goes_on(p, restore_check_namespace(p, name, NULL, &why), &why))
-        return false;
     for (size_t i = 0; i < plan->n_objects; i++) {
         const err_t err = plan->objects[i]->turn == turn ? take_turn(p, i) : ERR_OK;
-        if (err == RESTORE_PENDING) return false;
+        if (err == RESTORE_PENDING || err == OTHER_NAMESPACE) return false;
         failed += err != ERR_OK;
     }
     if (!failed) return plan_add_done(p, name);
@@ -261,18 +275,6 @@ static bool create_turn(operation_plan_t *p, restore_turn_t turn, const char *na
 }
 
 // ---- before the data ----------------------------------------------------------------------------
-static err_t reserve_volumes(const operation_plan_t *p, why_t *why) {
-    err_t err = ERR_OK;
-    for (size_t i = 0; !err && restore_spec(p)->deleted && i < p->status->plan->n_objects; i++) {
-        const Operations__RestoreObject *planned = p->status->plan->objects[i];
-        restore_object_t o;
-        if (planned->unbound || planned_kind(p, planned) != &persistentvolumeclaim_kind) continue;
-        err = restore_read_source(p, planned->source, &o, why);
-        if (!err) err = undelete_claim_reserve(p->view->client, (const void *)o.message, why);
-    }
-    return err;
-}
-
 // The objects of a definition can be created only when the API serves their kind again.
 static bool await_kind(operation_plan_t *p) {
     const Operations__RestoreDeleted *deleted = restore_spec(p)->deleted;
@@ -290,13 +292,33 @@ static bool await_kind(operation_plan_t *p) {
 }
 
 bool restore_prepare(operation_plan_t *p) {
-    why_t why;
-    return restore_goes_on(p, reserve_volumes(p, &why), &why) &&
-           create_turn(p, RESTORE_TURN_CLUSTER, "create the objects of the cluster") &&
+    return create_turn(p, RESTORE_TURN_CLUSTER, "create the objects of the cluster") &&
            await_kind(p);
 }
 
 // ---- after the data -----------------------------------------------------------------------------
+// A retained volume waits for any claim with the former name, or again only for the former claim.
+static err_t for_each_retained(const operation_plan_t *p, undelete_claim_fn *change, why_t *why) {
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && restore_spec(p)->deleted && i < p->status->plan->n_objects; i++) {
+        const Operations__RestoreObject *planned = p->status->plan->objects[i];
+        restore_object_t o;
+        if (planned->unbound || planned_kind(p, planned) != &persistentvolumeclaim_kind) continue;
+        err = restore_read_source(p, planned->source, &o, why);
+        if (!err) err = change(p->view->client, (const void *)o.message, why);
+    }
+    return err;
+}
+
+// No later claim of that name may get the data, if this one was not created.
+bool restore_unreserve_volumes(operation_plan_t *p) {
+    why_t why;
+    if (is_empty(p->status->outcome) || !plan_find(p, CHARTS_STEP)) return true;
+    const err_t err = for_each_retained(p, undelete_claim_unreserve, &why);
+    if (err && err != RESTORE_PENDING) restore_note(p, "A retained volume is open: %s", why.text);
+    return err != RESTORE_PENDING;
+}
+
 // The data have taken time, so a chart may name further objects that exist.
 static err_t hold_charts(operation_plan_t *p, why_t *why) {
     for (size_t i = 0; i < p->status->plan->n_objects; i++) {
@@ -317,15 +339,17 @@ static err_t hold_charts(operation_plan_t *p, why_t *why) {
 
 // No workload starts while something that it may need, such as a policy, is missing.
 bool restore_create_objects(operation_plan_t *p) {
-    const char *charts = "check the charts";
     why_t why;
     if (!restore_goes_on(p, restore_learn_kinds(restore_client_at(p, "objects"), &why), &why))
         return false;
-    if (!plan_find(p, charts)) {
+    if (!plan_find(p, CHARTS_STEP)) {
         if (!restore_goes_on(p, hold_charts(p, &why), &why)) return false;
-        (void)plan_add_done(p, charts);
+        (void)plan_add_done(p, CHARTS_STEP);
     }
-    return create_turn(p, RESTORE_TURN_NEEDS, "create what pods need") &&
+    if (!plan_find(p, NEEDS_STEP) &&
+        !restore_goes_on(p, for_each_retained(p, undelete_claim_reserve, &why), &why))
+        return false;
+    return create_turn(p, RESTORE_TURN_NEEDS, NEEDS_STEP) &&
            create_turn(p, RESTORE_TURN_CUSTOM, "create the custom objects") &&
            create_turn(p, RESTORE_TURN_WORKLOADS, "create the workloads") &&
            create_turn(p, RESTORE_TURN_AFTER_WEBHOOKS, "create what has waited for a webhook");

@@ -7,11 +7,13 @@
 #include "actors/controllers/restore/restore_batch.h"
 
 #define RESTORE_OPEN_STEP  "open the backup repository"
+#define RESTORE_WAIT_STEP  "wait for other operations"
 #define RESTORE_FETCH_STEP "bring the data of " // NAMESPACE/CLAIM
 
 // ---- restore_steps.c ----------------------------------------------------------------------------
 const Operations__RestoreSpec *restore_spec(const operation_plan_t *p);
-int64_t restore_before_ms(const Operations__RestoreSpec *spec);
+// Returns the time of the latest copy that counts.
+int64_t restore_before_ms(const operation_plan_t *p);
 // Returns the client, for reads that are not those of another `moment`.
 restore_client_t *restore_client_at(const operation_plan_t *p, const char *moment);
 // Returns true without an error. An error other than RESTORE_PENDING gives the operation up.
@@ -37,11 +39,14 @@ err_t restore_read_source(const operation_plan_t *p, const char *source, restore
 // attempt. `key` is unique in the operation.
 err_t restore_create(const operation_plan_t *p, const char *key, const restore_object_t *o,
                      const ProtobufCMessage **ret, why_t *why) MUST_USE;
-// Fails unless the namespace is still that of the plan. NULL: all of them.
+// Returns "" for a namespace that the plan lacks, or has yet to create.
+const char *restore_namespace_uid(const operation_plan_t *p, const char *name);
+// Fails unless the namespace is still that of the plan.
 err_t restore_check_namespace(const operation_plan_t *p, const char *moment, const char *name,
                               why_t *why) MUST_USE;
 bool restore_prepare(operation_plan_t *p);
 bool restore_create_objects(operation_plan_t *p);
+bool restore_unreserve_volumes(operation_plan_t *p);
 bool restore_give_owners(operation_plan_t *p);
 
 // ---- restore_claims.c ---------------------------------------------------------------------------

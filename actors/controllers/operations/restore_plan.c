@@ -1,7 +1,8 @@
 // restore_plan - the phases of a Restore. Pure.
 //
 //     Planning    reads the deleted objects or the backup, and stores the plan. Nothing is changed
-//     Preparing   creates the Namespace, and other objects of the cluster
+//     Reserving   a plan with data is made again under its lock, so no wait can outdate it
+//     Preparing   creates the Namespace, and other objects of the cluster. Reserving includes this
 //     Fetching    for each claim: its data go to a node ─► the claim is created ─► it gets a volume
 //     Creating    what pods need ─► custom objects ─► workloads
 //     Releasing   claims whose data have arrived are completed; objects get their owners
@@ -19,6 +20,8 @@ enum {
     CLOSE_MS = 30 * 1000,
 };
 
+#define DATA_STEP "find data to restore"
+
 // ---- the plan -----------------------------------------------------------------------------------
 static bool open_repository(operation_plan_t *p) {
     if (!plan_choose_master(p, restore_spec(p)->node,
@@ -29,7 +32,7 @@ static bool open_repository(operation_plan_t *p) {
     return plan_do(p, RESTORE_OPEN_STEP, (step_request_t){.step = step});
 }
 
-static bool accept_plan(operation_plan_t *p, const restore_batch_t *b) {
+static bool check_plan(operation_plan_t *p, const restore_batch_t *b) {
     if (!is_empty(b->spec->planhash) && !streq(b->spec->planhash, restore_batch_hash(b)))
         return plan_fail(p, "nothing was changed: the cluster has changed since the plan was "
                             "shown; type the command again");
@@ -39,31 +42,59 @@ static bool accept_plan(operation_plan_t *p, const restore_batch_t *b) {
                          "and may have another owner. To mix the objects of both, add %s to "
                          "spec.namespaceUIDs",
                          b->mixed_uids);
-    p->status->plan = msg_dup(p->arena, &b->plan->base);
-    // The verb has shown these. They may say that a claim is created empty, or is not restored.
-    for (size_t i = 0; is_empty(b->spec->planhash) && i < b->all.len; i++)
-        if (b->all.at[i]->note)
-            restore_note(p, "%s: %s", restore_object_name(p->arena, &b->all.at[i]->object),
-                         b->all.at[i]->note);
     return true;
 }
 
-static bool make_plan(operation_plan_t *p) {
+// The verb has shown the notes and the warnings. They may say that a claim is created empty, or
+// that an object is not restored.
+static void accept_plan(operation_plan_t *p, const restore_batch_t *b) {
+    p->status->plan = msg_dup(p->arena, &b->plan->base);
+    if (!is_empty(b->spec->planhash)) return;
+    p->status->plan->leftout += b->unreadable;
+    p->status->plan->has_leftout = p->status->plan->leftout > 0;
+    for (size_t i = 0; i < b->warnings.len; i++) restore_note(p, "%s", b->warnings.at[i]);
+    for (size_t i = 0; i < b->all.len; i++)
+        if (b->all.at[i]->note)
+            restore_note(p, "%s: %s", restore_object_name(p->arena, &b->all.at[i]->object),
+                         b->all.at[i]->note);
+}
+
+static bool has_found_data(const operation_plan_t *p) { return plan_find(p, DATA_STEP); }
+
+static bool survey(operation_plan_t *p, const char *moment) {
     const Operations__RestoreSpec *spec = restore_spec(p);
-    if (!spec->deleted && !open_repository(p)) return false;
-    if (!spec->deleted && !spec->only) {
-        restore_volumes_choose(p);
-        return true;
-    }
     CLEANUP(restore_batch_done)
-    restore_batch_t b = {.client = restore_client_at(p, "plan"),
+    restore_batch_t b = {.client = restore_client_at(p, moment),
                          .spec = spec,
                          .now_wall_ms = p->view->now_wall_ms};
     why_t why;
     err_t err = restore_learn_kinds(b.client, &why);
     if (!err && spec->only) err = restore_read_part(p, &b.part, &why);
     if (!err) err = (spec->only ? part_survey : undelete_survey)(&b, &why);
-    return restore_goes_on(p, err, &why) && accept_plan(p, &b);
+    if (!restore_goes_on(p, err, &why) || !check_plan(p, &b)) return false;
+    if (b.plan->n_claims && !has_found_data(p)) return plan_add_done(p, DATA_STEP);
+    accept_plan(p, &b);
+    return true;
+}
+
+static bool make_plan(operation_plan_t *p) {
+    const Operations__RestoreSpec *spec = restore_spec(p);
+    if (!spec->deleted && !open_repository(p)) return false;
+    if (spec->deleted || spec->only) return survey(p, "plan");
+    restore_volumes_choose(p);
+    return true;
+}
+
+static bool needs_no_reservation(const operation_plan_t *p) { return !has_found_data(p); }
+
+static bool reserve(operation_plan_t *p) {
+    if (!is_empty(operation_status(p->view->op)->waitingfor) && !plan_find(p, RESTORE_WAIT_STEP))
+        (void)plan_add_done(p, RESTORE_WAIT_STEP);
+    return (p->status->plan || survey(p, "plan under the lock")) && restore_prepare(p);
+}
+
+static bool needs_no_preparation(const operation_plan_t *p) {
+    return !p->status->plan || has_found_data(p);
 }
 
 // ---- data ---------------------------------------------------------------------------------------
@@ -78,12 +109,26 @@ static bool fetch(operation_plan_t *p) {
 }
 
 // ---- the end ------------------------------------------------------------------------------------
+// A node that is cut off goes on with its step for a while, and may still replace data.
+static bool waits_for_node(operation_plan_t *p) {
+    for (size_t i = 0; i < p->status->n_steps; i++) {
+        const Operations__OperationStep *step = p->status->steps[i];
+        if (streq(step->state, OPERATION_CANCELLED) && has_prefix(step->name, RESTORE_FETCH_STEP) &&
+            object_list_find(p->cluster->nodes, "", or_empty(step->node)) &&
+            !cluster_ready_node(p->cluster, step->node) && !plan_find(p, PLAN_STOP_STEP))
+            return !plan_wait(p, PLAN_TEXT(p, "node %s, to stop its step", step->node));
+    }
+    return false;
+}
+
 static bool release(operation_plan_t *p) {
+    if (waits_for_node(p)) return false;
     PLAN_EACH_VOLUME(p, v) if (streq(v->state, OPERATION_RUNNING)) v->state = OPERATION_CANCELLED;
     const bool skips_owners = CANARY(RESTORE_SKIPS_OWNERS) && !is_empty(p->status->outcome);
     const char *close = "close the backup repository";
     if (p->status->plan && !plan_find(p, close) &&
-        (!restore_claims_release(p) || !(skips_owners || restore_give_owners(p))))
+        (!restore_claims_release(p) || !restore_unreserve_volumes(p) ||
+         !(skips_owners || restore_give_owners(p))))
         return false;
     if (!is_empty(p->status->node) &&
         !plan_try(p, close,
@@ -103,7 +148,8 @@ static err_t erase_copies(operation_plan_t *p, const Operations__RestorePlan *pl
     for (size_t i = 0; i < plan->n_othercopies; i++) ids[len++] = plan->othercopies[i];
     for (size_t i = 0; i < plan->n_claims; i++)
         if (!is_empty(plan->claims[i]->source)) ids[len++] = plan->claims[i]->source;
-    for (size_t i = plan->n_objects; i--;) ids[len++] = or_empty(plan->objects[i]->source);
+    for (size_t i = plan->n_objects; i--;)
+        if (!plan->objects[i]->taken) ids[len++] = or_empty(plan->objects[i]->source);
     return deleted_copies_erase(restore_client_at(p, NULL), ids, len, why);
 }
 
@@ -126,7 +172,11 @@ static void report(const operation_plan_t *p, problems_t *out) {
 
 static const operation_phase_t phases[] = {
     {.name = "Planning", .run = make_plan},
-    {.name = "Preparing", .run = restore_prepare, .is_skipped = has_no_plan},
+    {.name = "Reserving",
+     .run = reserve,
+     .is_skipped = needs_no_reservation,
+     .locks = LOCK_VOLUMES},
+    {.name = "Preparing", .run = restore_prepare, .is_skipped = needs_no_preparation},
     {.name = "Fetching", .run = fetch, .is_skipped = has_no_data, .locks = LOCK_VOLUMES},
     {.name = "Creating", .run = restore_create_objects, .is_skipped = has_no_plan},
     {.name = OPERATION_RELEASING, .run = release, .locks = LOCK_VOLUMES, .ignores_cancel = true},

@@ -10,9 +10,13 @@ const Operations__RestoreSpec *restore_spec(const operation_plan_t *p) {
     return ((const Operations__Restore *)p->view->op)->spec;
 }
 
-int64_t restore_before_ms(const Operations__RestoreSpec *spec) {
-    return (spec->before ? time_wall_ms(spec->before) : (INT64_MAX / 1000 - 1) * 1000) +
-           LAST_MS_OF_SECOND;
+// A Backup for which it has waited may have copied the very damage that it shall undo.
+int64_t restore_before_ms(const operation_plan_t *p) {
+    const Operations__RestoreSpec *spec = restore_spec(p);
+    const int64_t created_ms = time_wall_ms(p->view->op->metadata->creationtimestamp);
+    int64_t before_ms = spec->before ? time_wall_ms(spec->before) : (INT64_MAX / 1000 - 1) * 1000;
+    if (plan_find(p, RESTORE_WAIT_STEP) && created_ms < before_ms) before_ms = created_ms;
+    return before_ms + LAST_MS_OF_SECOND;
 }
 
 // Each master with the same backupLocation can give the passwords.
@@ -54,7 +58,7 @@ Steps__Step *restore_master_step(const operation_plan_t *p, Steps__Step__Action 
     step->part->name = operation_part_name(p->view->op);
     step->part->namespace_ = or_empty(spec->only ? spec->only->namespace_ : NULL);
     step->part->claim = or_empty(spec->only ? spec->only->claim : NULL);
-    step->part->before_ms = restore_before_ms(spec);
+    step->part->before_ms = restore_before_ms(p);
     step->part->repository = or_empty(step_result(plan_find(p, RESTORE_OPEN_STEP))->repository);
     return step;
 }

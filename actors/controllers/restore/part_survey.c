@@ -155,6 +155,7 @@ static err_t plan_object(part_survey_t *p, const Steps__PartObject *stored, why_
     if (kind && !kind->namespaced && kind != &namespace_kind) return ERR_OK;
     if (!kind || !o.message) {
         text_addf(&p->unreadable, "    %s\n", problem_escape(p->arena, stored->place));
+        p->batch->unreadable += !p->claim;
         return ERR_OK;
     }
     const char *name = object_meta_read(o.message)->name;
@@ -168,8 +169,8 @@ static err_t plan_object(part_survey_t *p, const Steps__PartObject *stored, why_
     if (!is_named && (!is_kept || (p->claim && kind != &namespace_kind))) return ERR_OK;
     const err_t err = restore_batch_add(p->batch, stored->place, &o, &r, why);
     if (!r) {
-        text_addf(
-            &p->batch->text,
+        restore_batch_warn(
+            p->batch,
             "%s %s: is left out, since it could change the objects of %s, or take their ports\n",
             kind->name, name, p->ns);
         return ERR_OK;
@@ -205,9 +206,9 @@ static void describe(const part_survey_t *p) {
                  "If the claims were deleted recently, `troupe undelete` has their newest data.\n");
     name_taints(p);
     if (p->unreadable.len && !p->claim)
-        text_addf(&b->text,
-                  "These are left out. Install their CustomResourceDefinitions first:\n%s",
-                  p->unreadable.at);
+        restore_batch_warn(b,
+                           "These are left out. Install their CustomResourceDefinitions first:\n%s",
+                           p->unreadable.at);
 }
 
 err_t part_survey(restore_batch_t *b, why_t *why) {

@@ -94,6 +94,16 @@ const char *restore_batch_describe(arena_t *arena, const restore_item_t *r) {
                         r->node);
 }
 
+void restore_batch_warn(restore_batch_t *b, const char *format, ...) {
+    text_t line = {.arena = b->client->arena};
+    va_list args;
+    va_start(args, format);
+    text_addv(&line, format, args);
+    va_end(args);
+    text_add(&b->text, text_str(&line));
+    vec_push(&b->warnings, text_str(&line));
+}
+
 void restore_batch_add_bindings(restore_batch_t *b) {
     const char *heading = "These bindings give access again:\n";
     for (size_t i = 0; i < b->all.len; i++) {
@@ -237,9 +247,25 @@ static void add_owners(const restore_batch_t *b, const restore_item_t *r, const 
     if (owned->n_references) b->plan->owners[b->plan->n_owners++] = owned;
 }
 
+// An earlier restore has created the object, and has ended before it created its owner.
+static bool lacks_its_owner(const restore_batch_t *b, const restore_item_t *r,
+                            const map_t *by_uid) {
+    const Meta__ObjectMeta *live = object_meta_read(r->present);
+    const restore_item_t *owner = r->former.n_ownerreferences
+                                      ? map_get(by_uid, or_empty(r->former.ownerreferences[0]->uid))
+                                      : NULL;
+    return owner && !owner->present && !live->n_ownerreferences &&
+           !streq(live->uid, or_empty(r->former.uid)) &&
+           restore_object_has_content(b->client->arena, &r->object, r->present);
+}
+
 static err_t add_to_plan(restore_batch_t *b, restore_item_t *r, const map_t *by_uid, why_t *why) {
     const char *holds = "";
-    if (r->present && !r->has_data && !unfinished_node(r)) return ERR_OK;
+    if (r->present && !r->has_data && !unfinished_node(r)) {
+        if (!lacks_its_owner(b, r, by_uid)) return ERR_OK;
+        add_owners(b, r, by_uid);
+        return add_namespace(b, r, why);
+    }
     err_t err = check_class(b->client, r, why);
     if (!err && !r->present) err = restore_batch_find_holds(b->client, &r->object, &holds, why);
     if (!err) err = add_namespace(b, r, why);
@@ -278,5 +304,6 @@ const char *restore_batch_hash(const restore_batch_t *b) {
 
 void restore_batch_done(restore_batch_t *b) {
     vec_done(&b->all);
+    vec_done(&b->warnings);
     scheme_unref(&b->scheme);
 }

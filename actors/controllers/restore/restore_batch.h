@@ -35,7 +35,9 @@ typedef struct {
     VEC(restore_item_t *) all;
     const scheme_t *scheme; // owned: the client's, with the kinds of a deleted definition; or NULL
     text_t text;            // for people: the plan, and its warnings
-    const char *mixed_uids; // the namespaces that need consent, with commas; NULL: none
+    VEC(const char *) warnings; // the lines of the text on what does not come back
+    int32_t unreadable;         // objects of a backup whose kind the cluster lacks
+    const char *mixed_uids;     // the namespaces that need consent, with commas; NULL: none
     Operations__RestorePlan *plan;
 } restore_batch_t;
 
@@ -45,6 +47,8 @@ err_t restore_batch_add(restore_batch_t *b, const char *source, const restore_ob
                         restore_item_t **ret, why_t *why) MUST_USE;
 // Returns what happens to the object, such as "is created".
 const char *restore_batch_describe(arena_t *arena, const restore_item_t *r);
+// Adds a line to the text and to the warnings.
+PRINTF_LIKE(2, 3) void restore_batch_warn(restore_batch_t *b, const char *format, ...);
 // Adds the role and the subjects of each binding that will be created to the text.
 void restore_batch_add_bindings(restore_batch_t *b);
 // Admission has not guarded a Secret or ConfigMap while no chart named it. Returns a line for each

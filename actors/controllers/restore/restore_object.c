@@ -218,3 +218,20 @@ const char *restore_object_rollout_warning(const restore_object_t *o) {
                  "template, also below a partition"
                : NULL;
 }
+
+static ProtobufCMessage *content_of(arena_t *arena, const ProtobufCMessage *object) {
+    static const char *const others[] = {"metadata", "status"};
+    ProtobufCMessage *copy = msg_dup(arena, object);
+    for (size_t i = 0; i < LENGTH_OF(others); i++) {
+        const ProtobufCFieldDescriptor *field =
+            protobuf_c_message_descriptor_get_field_by_name(copy->descriptor, others[i]);
+        if (field && field->type == PROTOBUF_C_TYPE_MESSAGE)
+            *(void **)((char *)copy + field->offset) = NULL;
+    }
+    return copy;
+}
+
+bool restore_object_has_content(arena_t *arena, const restore_object_t *o,
+                                const ProtobufCMessage *live) {
+    return msg_equal(content_of(arena, o->message), content_of(arena, live));
+}

@@ -44,3 +44,6 @@ const char *restore_object_describe_grant(arena_t *arena, const restore_object_t
 // Returns how the pods of a workload will differ from those that it had, or NULL. Its earlier
 // templates do not come back.
 const char *restore_object_rollout_warning(const restore_object_t *o);
+// Returns true if the two are equal apart from their metadata and their status.
+bool restore_object_has_content(arena_t *arena, const restore_object_t *o,
+                                const ProtobufCMessage *live);

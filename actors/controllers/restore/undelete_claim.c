@@ -240,6 +240,22 @@ err_t undelete_claim_reserve(restore_client_t *client, const Core__PersistentVol
     return why_set(why, ERR_CONFLICT, "the volume %s has changed meanwhile; try again", name);
 }
 
+err_t undelete_claim_unreserve(restore_client_t *client, const Core__PersistentVolumeClaim *claim,
+                               why_t *why) {
+    const Meta__ObjectMeta *meta = claim->metadata;
+    Core__PersistentVolume *volume = NULL;
+    void *created;
+    client->moment = "at the end";
+    err_t err = get_volume(client, claim->spec->volumename, &volume, why);
+    if (err || !is_for(volume, meta) || !is_empty(volume->spec->claimref->uid)) return err;
+    err = restore_get(client, &persistentvolumeclaim_kind, meta->namespace_, meta->name, &created,
+                      why);
+    if (err != ERR_NOT_FOUND) return err;
+    return restore_patch(
+        client, &persistentvolume_kind, "", volume->metadata->name,
+        json_printf(client->arena, "{'spec':{'claimRef':{'uid':'%s'}}}", meta->uid), why);
+}
+
 // Another node may have the copy from before a move.
 err_t undelete_claim_erase(const undelete_claims_t *c, const Core__PersistentVolumeClaim *claim,
                            why_t *why) {

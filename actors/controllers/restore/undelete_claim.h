@@ -18,6 +18,11 @@ err_t undelete_claim_plan(const undelete_claims_t *c, restore_item_t *r, bool is
 // Frees the retained volume of a deleted claim, so that the next claim of that name binds to it.
 err_t undelete_claim_reserve(restore_client_t *client, const Core__PersistentVolumeClaim *claim,
                              why_t *why) MUST_USE;
+// Undoes that, unless a claim of that name exists.
+err_t undelete_claim_unreserve(restore_client_t *client, const Core__PersistentVolumeClaim *claim,
+                               why_t *why) MUST_USE;
+typedef err_t undelete_claim_fn(restore_client_t *client, const Core__PersistentVolumeClaim *claim,
+                                why_t *why);
 // Deletes the data of this deleted claim from the trash of its node. The batch's text gets what
 // stays.
 err_t undelete_claim_erase(const undelete_claims_t *c, const Core__PersistentVolumeClaim *claim,

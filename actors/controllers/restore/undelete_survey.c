@@ -97,12 +97,13 @@ static void mark_used(undelete_survey_t *u, const deleted_copy_t *copy, const re
 static void name_owned_claim(undelete_survey_t *u, const deleted_copy_t *copy,
                              const Meta__ObjectMeta *claim) {
     if (claim->n_ownerreferences)
-        text_addf(&u->batch->text,
-                  "%s stays deleted. Its owner was %s %s. If it belongs "
-                  "here, FIRST type `troupe undelete pvc/%s -n %s`\n",
-                  deleted_copies_name(u->client, copy),
-                  problem_escape(u->arena, claim->ownerreferences[0]->kind),
-                  problem_escape(u->arena, claim->ownerreferences[0]->name), claim->name, copy->ns);
+        restore_batch_warn(u->batch,
+                           "%s stays deleted. Its owner was %s %s. If it belongs "
+                           "here, FIRST type `troupe undelete pvc/%s -n %s`\n",
+                           deleted_copies_name(u->client, copy),
+                           problem_escape(u->arena, claim->ownerreferences[0]->kind),
+                           problem_escape(u->arena, claim->ownerreferences[0]->name), claim->name,
+                           copy->ns);
 }
 
 // Returns true if the plan has a Namespace, and `ns` is another one with its name.
@@ -119,8 +120,9 @@ static err_t add_to_plan(undelete_survey_t *u, const deleted_copy_t *copy,
     bool is_deleted;
     err_t err = undelete_namespace_find(&u->namespaces, copy, o->message, &ns, &is_deleted, why);
     if (!err && is_deleted && is_other_namespace(u, ns)) {
-        text_addf(&u->batch->text, "%s stays deleted. It was in another namespace with this name\n",
-                  deleted_copies_name(u->client, copy));
+        restore_batch_warn(u->batch,
+                           "%s stays deleted. It was in another namespace with this name\n",
+                           deleted_copies_name(u->client, copy));
         return ERR_OK;
     }
     if (!err) err = restore_batch_add(u->batch, copy->id, o, &r, why);
@@ -146,8 +148,9 @@ static err_t plan_copy(undelete_survey_t *u, const deleted_copy_t *copy, bool is
     if (!kind && belongs) {
         u->batch->plan->has_leftout = true;
         u->batch->plan->leftout++;
-        text_addf(&u->batch->text, "%s: is left out, until its CustomResourceDefinition is back\n",
-                  deleted_copies_name(u->client, copy));
+        restore_batch_warn(u->batch,
+                           "%s: is left out, until its CustomResourceDefinition is back\n",
+                           deleted_copies_name(u->client, copy));
     }
     if (!kind || (kind == &persistentvolume_kind && !is_named)) return ERR_OK;
     err_t err = deleted_copies_read(u->client, copy->id, &o, why);
@@ -159,8 +162,8 @@ static err_t plan_copy(undelete_survey_t *u, const deleted_copy_t *copy, bool is
         return ERR_OK;
     }
     if (!belongs && !follows_owner(u, kind)) {
-        text_addf(&u->batch->text, "%s stays deleted, although its owner comes back\n",
-                  deleted_copies_name(u->client, copy));
+        restore_batch_warn(u->batch, "%s stays deleted, although its owner comes back\n",
+                           deleted_copies_name(u->client, copy));
         return ERR_OK;
     }
     if (kind == &persistentvolume_kind) err = check_volume((const void *)o.message, why);
@@ -186,10 +189,11 @@ static void advise_helm(undelete_survey_t *u) {
         if (r->object.kind == &secret_kind && !r->present && name && version &&
             has_prefix(r->former.name, "sh.helm.release.") &&
             has_prefix(or_empty(object_label(object, "status")), "uninstall"))
-            text_addf(&u->batch->text,
-                      "Helm counts %1$s as uninstalled, and its objects outside the namespace stay "
-                      "deleted. Afterwards, type: helm rollback %1$s %2$s -n %3$s\n",
-                      name, version, r->former.namespace_);
+            restore_batch_warn(
+                u->batch,
+                "Helm counts %1$s as uninstalled, and its objects outside the namespace stay "
+                "deleted. Afterwards, type: helm rollback %1$s %2$s -n %3$s\n",
+                name, version, r->former.namespace_);
     }
 }
 
@@ -216,13 +220,13 @@ static void name_chart_parts(undelete_survey_t *u, const Meta__ObjectMeta *chart
         if (!streq(or_empty(release), chart->name) ||
             (is_config && !streq(c->ns, chart->namespace_)) || !stays_deleted(u, c, kind, name))
             continue;
-        text_addf(&u->batch->text,
-                  is_config
-                      ? "%s stays deleted. To keep the chart's values, FIRST type `troupe undelete "
+        restore_batch_warn(
+            u->batch,
+            is_config ? "%s stays deleted. To keep the chart's values, FIRST type `troupe undelete "
                         "helmchartconfig/%s -n %s`\n"
                       : "%s stays deleted, and Helm creates it EMPTY. To keep its data, FIRST type "
                         "`troupe undelete pvc/%s -n %s`\n",
-                  deleted_copies_name(u->client, c), name, c->ns);
+            deleted_copies_name(u->client, c), name, c->ns);
     }
 }
 

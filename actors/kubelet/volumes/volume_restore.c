@@ -85,6 +85,12 @@ static err_t check(volume_folders_t *all, const volume_folder_t *folder,
         volume_loop_of(&all->arena, volume_folder_path(all, folder)))
         return why_set(why, ERR_CONFLICT, "%s is a copy that claim %s still uses", folder->name,
                        volume_record_claim(&all->arena, &folder->record));
+    if (present && target.is_of_step && !is_empty(present->record.namespace_uid) &&
+        !is_empty(target.namespace_uid) &&
+        !streq(target.namespace_uid, present->record.namespace_uid))
+        return why_set(why, ERR_CONFLICT,
+                       "the claim's volume is of another namespace %s, and keeps its data",
+                       target.namespace_);
     if (present && !target.is_typed && !is_empty(target.namespace_uid) &&
         !streq(target.namespace_uid, or_empty(present->record.namespace_uid)))
         return why_set(

@@ -17,6 +17,7 @@ typedef struct {
     const char *namespace_, *claim;
     const char *namespace_uid; // NULL or "": that of the namespace's volumes on this node
     bool is_typed;             // a person has named the claim: its present volume may have any UID
+    bool is_of_step; // the UID is that of a plan, and a present volume must not have another
 } volume_target_t;
 
 // Refuses data that a claim has or that a pod or process uses, a claim of the other class, and one

@@ -231,7 +231,7 @@ killed() { # HOST WORD…: the first kill comes before the end of any of these c
 must() { until_true 60 t "$@" || echo "troupe ${*:2} fails" > "$WORK/wrong"; } # HOST WORD…
 without_pods() { pick "${MASTERS[@]}"; echo "$PICK"; ctl delete pod db shop; }
 is_undeleted() { # The Restore of a killed command goes on.
-    prints_no_line 'Pending|Planning|Preparing|Fetching|Creating|Releasing|Finishing' ctl get restores || return
+    prints_no_line 'Pending|Planning|Reserving|Preparing|Fetching|Creating|Releasing|Finishing' ctl get restores || return
     ctl get pvc/ledger || is_killed_at 1000000 "$PICK" undelete pvc/ledger --yes
 }
 step_undelete() {

@@ -54,6 +54,17 @@ static void on_pod(void *arg, const char *node, const char *name, const char *ui
     if (!runs && strstr(name, or_empty(m->locked_pod))) m->locked_pod = NULL;
 }
 
+void volume_model_crash(volume_model_t *m, const char *node) {
+    const char *uid;
+    void *value;
+    for (size_t at = 0; map_next(&m->pods, &at, &uid, &value);) {
+        const writer_pod_t *pod = value;
+        if (!streq(pod->node, node)) continue;
+        on_pod(m, node, pod->name, arena_strdup(&m->arena, uid), false);
+        at = 0;
+    }
+}
+
 static int on_command(void *arg, const char *pod, const char *command) {
     volume_model_t *m = arg;
     void *running;

@@ -24,6 +24,8 @@ typedef struct {
 void volume_model_init(volume_model_t *m, uint64_t seed);
 void volume_model_done(volume_model_t *m);
 kubelet_args_t volume_model_kubelet(volume_model_t *m);
+// Ends the pods of a node, as the crash of its simulated process does.
+void volume_model_crash(volume_model_t *m, const char *node);
 void volume_model_add(volume_model_t *m, const char *node, const char *folder);
 // Lets each running pod write, if it can. Returns true if one has.
 bool volume_model_write(volume_model_t *m);

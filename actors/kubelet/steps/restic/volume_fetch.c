@@ -98,7 +98,8 @@ static err_t give_to_claim(const node_step_t *step, const Steps__Volume *volume,
     char *claim = arena_strdup(step->arena, volume->claim);
     volume_target_t target = {.namespace_ = strsep(&claim, "/"),
                               .namespace_uid = volume->namespace_uid,
-                              .is_typed = true};
+                              .is_typed = true,
+                              .is_of_step = true};
     target.claim = or_empty(claim);
     volume_folders_t all;
     volume_restored_t done = {0};

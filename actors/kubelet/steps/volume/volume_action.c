@@ -118,7 +118,8 @@ static err_t act_undelete(volume_action_t *a, why_t *why) {
     const volume_target_t target = {.namespace_ = a->ns,
                                     .claim = a->claim,
                                     .namespace_uid = a->volume->namespace_uid,
-                                    .is_typed = true};
+                                    .is_typed = true,
+                                    .is_of_step = true};
     volume_folder_t *folder = find_current(a);
     volume_restored_t done;
     if (!folder) return why_set(why, ERR_NOT_FOUND, "they have just left the trash");

@@ -1,5 +1,6 @@
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/scheme.h"
 #include <ctype.h>
 
 static_assert(offsetof(operation_t, status) == offsetof(Operations__Backup, status) &&
@@ -50,9 +51,19 @@ static const char *text_of_spec(const operation_t *op, const char *name) {
 
 static bool is_same_text(const char *a, const char *b) { return streq(or_empty(a), or_empty(b)); }
 
-// The kind of a deleted object may be typed in several ways, so only its name counts.
+// The kind of a deleted object may be typed in several ways. Custom kinds all count as one.
+static bool undeletes_same(const Operations__RestoreDeleted *a,
+                           const Operations__RestoreDeleted *b) {
+    const kind_t *kind = scheme_by_typed_name(&scheme_compiled, or_empty(a->resource));
+    return kind == scheme_by_typed_name(&scheme_compiled, or_empty(b->resource)) &&
+           is_same_text(a->name, b->name) &&
+           ((kind && !kind->namespaced) ||
+            streq(is_empty(a->namespace_) ? "default" : a->namespace_,
+                  is_empty(b->namespace_) ? "default" : b->namespace_));
+}
+
 static bool restores_same(const Operations__RestoreSpec *a, const Operations__RestoreSpec *b) {
-    if (a->deleted && b->deleted) return is_same_text(a->deleted->name, b->deleted->name);
+    if (a->deleted && b->deleted) return undeletes_same(a->deleted, b->deleted);
     if (a->only && b->only)
         return is_same_text(a->only->namespace_, b->only->namespace_) &&
                is_same_text(a->only->claim, b->only->claim);

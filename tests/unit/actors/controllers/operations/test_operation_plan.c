@@ -1,5 +1,6 @@
 // What an operation does after a restore, as a copy, beside others, and when a node is away.
 #include "actors/controllers/operations/operation_plan.h"
+#include "actors/controllers/operations/restore_phases.h"
 #include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/api/helpers/troupe/run_once.h"
 #include "support/build.h"
@@ -423,4 +424,52 @@ Test(operation_plan, an_old_success_stays_while_it_supersedes_a_failure)
         operation_is_outdated(success, (object_list_t){.at = all, .len = LENGTH_OF(all)}));
     cr_expect(
         operation_is_outdated(success, (object_list_t){.at = all + 1, .len = LENGTH_OF(all) - 1}));
+}
+
+// ---- restores -----------------------------------------------------------------------------------
+#define RESTORE                                                               \
+    "metadata.name=r; metadata.uid=r; metadata.creationTimestamp.seconds=1; " \
+    "spec.only.namespace=x; status.storeID=s; status.lastStep=20; "
+
+static const void *restore(const char *fields) { return build(&arena, restore_kind.type, fields); }
+
+Test(operation_plan, a_restore_takes_no_copy_of_the_backup_for_which_it_has_waited)
+{
+    operation_view_t view = {.op = restore(RESTORE)};
+    operation_plan_t plan = {.view = &view, .arena = &arena, .status = view.op->status};
+    cr_expect_gt(restore_before_ms(&plan), INT64_MAX / 2);
+    view.op = restore(RESTORE STEP(0, RESTORE_WAIT_STEP, "Succeeded"));
+    plan.status = view.op->status;
+    cr_expect_eq(restore_before_ms(&plan), 1999);
+}
+
+Test(operation_plan, a_restore_does_not_end_while_a_node_may_still_replace_data)
+{
+    operation_view_t view = view_of(BACKUP);
+    view.op = restore(
+        RESTORE STEP(0, RESTORE_FETCH_STEP "x/c",
+                     "Running") "status.steps[0].node=w1; status.phase=Fetching; spec.cancel=true");
+    view.cluster.nodes = list_of(build(&arena, node_kind.type, "metadata.name=w1"));
+    cr_expect_str_eq(decide(&view).status->waitingfor, "node w1, to stop its step");
+    view.cluster.nodes = list_of(build(&arena, node_kind.type, "metadata.name=w1; " READY));
+    cr_expect_str_eq(run_to_end(&view)->phase, "Cancelled");
+}
+
+Test(operation_plan, only_an_undelete_of_the_same_object_supersedes_a_failed_one)
+{
+    static const struct {
+        const char *kind, *ns;
+        bool supersedes;
+    } rows[] = {{"cm", "default", true}, {"secret", "default", false}, {"cm", "other", false}};
+    const operation_t *failed =
+        restore("spec.deleted.resource=configmaps; spec.deleted.name=a; status.phase=Failed; "
+                "status.completionTime.seconds=1");
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const operation_t *later = restore(arena_printf(
+            &arena,
+            "spec.deleted.resource=%s; spec.deleted.namespace=%s; spec.deleted.name=a; "
+            "status.phase=Succeeded; status.completionTime.seconds=2",
+            rows[i].kind, rows[i].ns));
+        cr_expect_eq(operation_supersedes(later, failed), rows[i].supersedes, "row %zu", i);
+    }
 }

@@ -284,6 +284,26 @@ Test(volume_sweep, the_kubelet_ends_a_restore_that_was_killed)
     cr_expect(exists("b/a") && exists(".trash/b/b"));
 }
 
+Test(volume_sweep, a_step_of_a_restore_replaces_no_data_of_another_namespace)
+{
+    use_and_delete("a");
+    use("b");
+    volume_folders_t all;
+    volume_restored_t done;
+    volume_target_t target = {.namespace_ = "shop",
+                              .claim = "db",
+                              .namespace_uid = "shop-0",
+                              .is_typed = true,
+                              .is_of_step = true};
+    cr_assert_eq(volume_folders_init(&all, path_of(""), NULL), ERR_OK);
+    volume_folder_t *deleted = volume_folders_find(&all, "a", true);
+    cr_expect_eq(volume_restore(&all, deleted, target, &done, NULL), ERR_CONFLICT);
+    cr_expect(exists("b/b"));
+    target.namespace_uid = "shop-1";
+    cr_expect_eq(volume_restore(&all, deleted, target, &done, NULL), ERR_OK);
+    volume_folders_done(&all);
+}
+
 Test(volume_sweep, no_volume_is_made_while_the_disk_for_volumes_is_not_mounted)
 {
     use("before");
