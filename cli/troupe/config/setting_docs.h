@@ -5,7 +5,7 @@
 
 // Explains one setting of a machine or of the cluster. `key` NULL: lists all, a line each.
 err_t setting_docs_explain(text_t *out, const char *key, why_t *why) MUST_USE;
-// Adds the tables of docs/configuration.md.
+// Adds the tables of docs/reference/settings.md.
 void setting_docs_reference(text_t *out);
 // Adds the JSON schema of config.yaml.
 void setting_docs_schema(text_t *out);

@@ -10,8 +10,8 @@ pages=("$@")
 lab_new
 ends_without_cluster "the pages use the default folders, and take their clusters down"
 
-made=$("$here/docs/man/configuration" "$BIN/troupe")
-check "docs/configuration.md has every option (docs/man/configuration PROGRAM writes it)" diff "$here/docs/configuration.md" - <<< "$made"
+made=$("$here/docs/man/settings" "$BIN/troupe")
+check "docs/reference/settings.md has every option (docs/man/settings PROGRAM writes it)" diff "$here/docs/reference/settings.md" - <<< "$made"
 
 # ---- hosts: /run, /var/lib, /etc and /root are their own ------------------------------------------------
 manual_host() { # NAME LAST-BYTE
