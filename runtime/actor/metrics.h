@@ -1,8 +1,8 @@
 // metrics - collects the counts of actors, and prints them in Prometheus' text format (0.0.4).
 //
 // An actor has a few counters by actor_count and actor_gauge. For histograms and for many series it
-// keeps the numbers itself, and a collector adds them when a client asks. docs/monitoring.md lists
-// every name.
+// keeps the numbers itself, and a collector adds them when a client asks. docs/reference/metrics.md
+// lists every name.
 #pragma once
 #include "runtime/actor/kit.h"
 #include "runtime/base/text.h"

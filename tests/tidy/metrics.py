@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""metrics - compares the metrics in the code with the tables of docs/monitoring.md.
+"""metrics - compares the metrics in the code with the tables of docs/reference/metrics.md.
 
 It also checks that the alert rules and the dashboard in configs/monitoring use only these.
 Exit code 1 when they differ.
@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-MANUAL = "docs/monitoring.md"
+MANUAL = "docs/reference/metrics.md"
 # cAdvisor's families are not listed: their names are that project's.
 IN_CODE = re.compile(r'\b(?:actor_count|actor_gauge|metrics_add_(?:counter|gauge|histogram))\([^";{]*"(\w+)'
                      r'|(?:FAMILY\("|# TYPE )(troupe_\w+)|\{"(kubelet_\w+)",')
