@@ -66,6 +66,9 @@ void plan_drop(operation_plan_t *p, const Operations__OperationStep *step);
 bool step_has_succeeded(const Operations__OperationStep *step); // it may be NULL
 bool step_has_failed_with(const Operations__OperationStep *step, err_t err);
 bool step_was_unreachable(const Operations__OperationStep *step); // it has failed for that reason
+// Returns true if it has ended without its node: it was cancelled, or a master has refused the
+// passwords for its repetition.
+bool step_may_still_run(const Operations__OperationStep *step);
 const Operations__StepResult *step_result(const Operations__OperationStep *step); // never NULL
 // Applies the shell's knowledge to the running step.
 void plan_take_progress(operation_plan_t *p);

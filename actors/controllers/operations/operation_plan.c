@@ -129,9 +129,7 @@ static void check_goes_on(operation_plan_t *p, const operation_phase_t *phase) {
 static bool stop_cancelled_step(operation_plan_t *p) {
     for (size_t i = p->status->n_steps; i-- > 0;) {
         const Operations__OperationStep *step = p->status->steps[i];
-        if (!streq(or_empty(step->state), OPERATION_CANCELLED) ||
-            !cluster_ready_node(p->cluster, step->node))
-            continue;
+        if (!step_may_still_run(step) || !cluster_ready_node(p->cluster, step->node)) continue;
         Steps__Step *stop = plan_node_step(p, step->node, STEPS__STEP__ACTION__STOP);
         return plan_try(p, PLAN_STOP_STEP, (step_request_t){.step = stop});
     }

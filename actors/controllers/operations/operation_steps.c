@@ -23,6 +23,11 @@ bool step_has_failed_with(const Operations__OperationStep *step, err_t err) {
     return has_state(step, OPERATION_FAILED) && streq(or_empty(step->reason), err_name(err));
 }
 
+bool step_may_still_run(const Operations__OperationStep *step) {
+    return streq(or_empty(step->state), OPERATION_CANCELLED) ||
+           step_has_failed_with(step, ERR_FORBIDDEN);
+}
+
 bool step_was_unreachable(const Operations__OperationStep *step) {
     return has_state(step, OPERATION_FAILED) && streq(or_empty(step->reason), UNREACHABLE);
 }

@@ -89,6 +89,7 @@ static Steps__Step *data_step(const operation_plan_t *p, const claim_entry_t *cl
     step->operation = p->view->op->metadata->uid;
     volume->claim = name_of(p, claim);
     volume->claim_uid = or_empty(claim->formeruid);
+    volume->present_uid = or_empty(claim->uid);
     volume->namespace_uid = restore_namespace_uid(p, claim->namespace_);
     // Without that UID, a fetch would fill the folder of the former volume.
     if (!*volume->namespace_uid) return NULL;
@@ -221,7 +222,7 @@ bool restore_claims_bring(operation_plan_t *p) {
 
 static bool was_cut_short(const operation_plan_t *p, const claim_entry_t *claim) {
     const Operations__OperationStep *step = restore_find_on_node(p, step_of(p, claim));
-    return step && (streq(step->state, OPERATION_CANCELLED) || step_was_unreachable(step));
+    return step && (step_may_still_run(step) || step_was_unreachable(step));
 }
 
 // After a restore of the store, the folders may no longer be as the status says.

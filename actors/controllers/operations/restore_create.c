@@ -222,17 +222,27 @@ static bool is_of_own_webhook(const operation_plan_t *p, const why_t *why) {
     return false;
 }
 
+static const char *key_of(const operation_plan_t *p, size_t index) {
+    return PLAN_TEXT(p, "create %zu in turn %d", index, p->status->plan->objects[index]->turn);
+}
+
+// A request is sent only while the status is stored, so that has the outcomes of all objects before
+// the last one with an answer. A new leader has no answers, and begins with the first.
+static size_t find_last_answered(const operation_plan_t *p, restore_turn_t turn) {
+    size_t i = p->status->plan->n_objects;
+    while (i && !(p->status->plan->objects[--i]->turn == turn &&
+                  restore_has_answer(p->view->client, key_of(p, i)))) {}
+    return i;
+}
+
 // Returns RESTORE_PENDING while the object waits, and another error if it is refused.
 static err_t take_turn(operation_plan_t *p, size_t index) {
     Operations__RestoreObject *planned = p->status->plan->objects[index];
-    const char *key = PLAN_TEXT(p, "create %zu in turn %d", index, planned->turn);
+    const char *key = key_of(p, index);
     const bool is_late = planned->turn == RESTORE_TURN_AFTER_WEBHOOKS;
     const bool repeats = is_late && p->quiet_ms < WEBHOOK_MS;
     restore_object_t o = {0};
     why_t why;
-    // The UID of a new Namespace must reach the status.
-    if (planned->turn != RESTORE_TURN_CLUSTER && restore_has_succeeded(p->view->client, key))
-        return ERR_OK;
     err_t err = read_prepared(p, planned, &o, &why);
     if (!err) err = create_object(p, key, &o, repeats ? WEBHOOK_POLL_MS : 0, &why);
     if (err == OTHER_NAMESPACE) (void)plan_fail(p, "%s", why.text);
@@ -262,11 +272,13 @@ static bool create_turn(operation_plan_t *p, restore_turn_t turn, const char *na
     size_t len = 0, failed = 0;
     for (size_t i = 0; i < plan->n_objects; i++) len += plan->objects[i]->turn == turn;
     if (!len || plan_find(p, name)) return true;
-    for (size_t i = 0; i < plan->n_objects; i++) {
-        const err_t err = plan->objects[i]->turn == turn ? take_turn(p, i) : ERR_OK;
+    for (size_t i = find_last_answered(p, turn); i < plan->n_objects; i++) {
+        if (plan->objects[i]->turn != turn) continue;
+        const err_t err = take_turn(p, i);
         if (err == RESTORE_PENDING || err == OTHER_NAMESPACE) return false;
-        failed += err != ERR_OK;
+        plan->objects[i]->has_refused = plan->objects[i]->refused = err != ERR_OK;
     }
+    for (size_t i = 0; i < plan->n_objects; i++) failed += plan->objects[i]->refused != 0;
     if (!failed) return plan_add_done(p, name);
     return plan_fail(p,
                      "%zu objects are refused. Remove the cause, or create them yourself, and type "
@@ -313,7 +325,7 @@ static err_t for_each_retained(const operation_plan_t *p, undelete_claim_fn *cha
 // No later claim of that name may get the data, if this one was not created.
 bool restore_unreserve_volumes(operation_plan_t *p) {
     why_t why;
-    if (is_empty(p->status->outcome) || !plan_find(p, CHARTS_STEP)) return true;
+    if (is_empty(p->status->outcome)) return true;
     const err_t err = for_each_retained(p, undelete_claim_unreserve, &why);
     if (err && err != RESTORE_PENDING) restore_note(p, "A retained volume is open: %s", why.text);
     return err != RESTORE_PENDING;

@@ -21,6 +21,8 @@ enum {
 };
 
 #define DATA_STEP "find data to restore"
+#define CREATED_AGAIN \
+    "namespace was created again before this backup. For the earlier one, set spec.before to %s"
 
 // ---- the plan -----------------------------------------------------------------------------------
 static bool open_repository(operation_plan_t *p) {
@@ -32,7 +34,16 @@ static bool open_repository(operation_plan_t *p) {
     return plan_do(p, RESTORE_OPEN_STEP, (step_request_t){.step = step});
 }
 
+static bool has_work(const restore_batch_t *b) { return b->plan->n_objects || b->plan->n_claims; }
+
+static const char *earlier_namespace(const operation_plan_t *p) {
+    const char *time = step_result(plan_find(p, RESTORE_OPEN_STEP))->note;
+    return is_empty(time) ? NULL : time;
+}
+
 static bool check_plan(operation_plan_t *p, const restore_batch_t *b) {
+    if (!has_work(b) && earlier_namespace(p))
+        return plan_fail(p, "nothing was changed: the " CREATED_AGAIN, earlier_namespace(p));
     if (!is_empty(b->spec->planhash) && !streq(b->spec->planhash, restore_batch_hash(b)))
         return plan_fail(p, "nothing was changed: the cluster has changed since the plan was "
                             "shown; type the command again");
@@ -52,6 +63,8 @@ static void accept_plan(operation_plan_t *p, const restore_batch_t *b) {
     if (!is_empty(b->spec->planhash)) return;
     p->status->plan->leftout += b->unreadable;
     p->status->plan->has_leftout = p->status->plan->leftout > 0;
+    if (!has_work(b)) restore_note(p, "All of them exist, so nothing was changed.");
+    if (earlier_namespace(p)) restore_note(p, "The " CREATED_AGAIN, earlier_namespace(p));
     for (size_t i = 0; i < b->warnings.len; i++) restore_note(p, "%s", b->warnings.at[i]);
     for (size_t i = 0; i < b->all.len; i++)
         if (b->all.at[i]->note)
@@ -110,19 +123,24 @@ static bool fetch(operation_plan_t *p) {
 
 // ---- the end ------------------------------------------------------------------------------------
 // A node that is cut off goes on with its step for a while, and may still replace data.
-static bool waits_for_node(operation_plan_t *p) {
+static bool ends_on_node(operation_plan_t *p) {
     for (size_t i = 0; i < p->status->n_steps; i++) {
         const Operations__OperationStep *step = p->status->steps[i];
-        if (streq(step->state, OPERATION_CANCELLED) && has_prefix(step->name, RESTORE_FETCH_STEP) &&
-            object_list_find(p->cluster->nodes, "", or_empty(step->node)) &&
-            !cluster_ready_node(p->cluster, step->node) && !plan_find(p, PLAN_STOP_STEP))
-            return !plan_wait(p, PLAN_TEXT(p, "node %s, to stop its step", step->node));
+        if (!step_may_still_run(step) || !has_prefix(step->name, RESTORE_FETCH_STEP) ||
+            !object_list_find(p->cluster->nodes, "", or_empty(step->node)))
+            continue;
+        if (!cluster_ready_node(p->cluster, step->node))
+            return plan_find(p, PLAN_STOP_STEP) ||
+                   plan_wait(p, PLAN_TEXT(p, "node %s, to stop its step", step->node));
+        Steps__Step *drop = plan_node_step(p, step->node, STEPS__STEP__ACTION__DROP_FETCH);
+        return restore_spec(p)->deleted ||
+               plan_try(p, "delete the partial download", (step_request_t){.step = drop});
     }
-    return false;
+    return true;
 }
 
 static bool release(operation_plan_t *p) {
-    if (waits_for_node(p)) return false;
+    if (!ends_on_node(p)) return false;
     PLAN_EACH_VOLUME(p, v) if (streq(v->state, OPERATION_RUNNING)) v->state = OPERATION_CANCELLED;
     const bool skips_owners = CANARY(RESTORE_SKIPS_OWNERS) && !is_empty(p->status->outcome);
     const char *close = "close the backup repository";

@@ -4,7 +4,8 @@
 
 enum { NOTES_MAX = 200, LAST_MS_OF_SECOND = 999 };
 
-#define BRIDGED " through a master"
+#define BRIDGED  " through a master"
+#define ASK_STEP "ask for the passwords of "
 
 const Operations__RestoreSpec *restore_spec(const operation_plan_t *p) {
     return ((const Operations__Restore *)p->view->op)->spec;
@@ -23,7 +24,9 @@ int64_t restore_before_ms(const operation_plan_t *p) {
 static const char *ready_master(const operation_plan_t *p) {
     const char *own = or_empty(p->status->node);
     for (size_t i = 0; !cluster_ready_node(p->cluster, own) && i < p->view->masters_len; i++)
-        if (cluster_ready_node(p->cluster, p->view->masters[i])) return p->view->masters[i];
+        if (cluster_ready_node(p->cluster, p->view->masters[i]) &&
+            !plan_find(p, PLAN_TEXT(p, ASK_STEP "%s", p->view->masters[i])))
+            return p->view->masters[i];
     return *own ? own : NULL;
 }
 
@@ -65,6 +68,10 @@ Steps__Step *restore_master_step(const operation_plan_t *p, Steps__Step__Action 
 
 const Operations__OperationStep *restore_try_on_node(operation_plan_t *p, const char *name,
                                                      Steps__Step *step, int64_t patience_ms) {
+    // A master's refusal stays in the status under another name, and the step begins anew.
+    Operations__OperationStep *refused = plan_find(p, name);
+    const char *asked = PLAN_TEXT(p, ASK_STEP "%s", or_empty(ready_master(p)));
+    if (step_has_failed_with(refused, ERR_FORBIDDEN) && !plan_find(p, asked)) refused->name = asked;
     const char *master = ready_master(p);
     step_request_t request = {.step = step, .patience_ms = patience_ms};
     if (step->fetch) {

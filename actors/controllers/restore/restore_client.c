@@ -30,9 +30,9 @@ err_t restore_ask(restore_client_t *c, restore_request_t request, void **ret_rep
     return *ret_reply ? ERR_OK : why_set(why, ERR_MALFORMED, "the answer has another type");
 }
 
-bool restore_has_succeeded(const restore_client_t *c, const char *key) {
+bool restore_has_answer(const restore_client_t *c, const char *key) {
     const restore_answer_t *a = map_get(c->answers, key);
-    return a && a->known_ms && !a->err;
+    return a && a->known_ms;
 }
 
 bool restore_can_prefetch(const restore_client_t *c) {

@@ -55,7 +55,7 @@ typedef struct {
 // All results are in the arena. The bytes in a reply are valid until the answers change.
 err_t restore_ask(restore_client_t *c, restore_request_t request, void **ret_reply,
                   why_t *why) MUST_USE;
-bool restore_has_succeeded(const restore_client_t *c, const char *key);
+bool restore_has_answer(const restore_client_t *c, const char *key);
 // Returns true if it helps to request more before the first answer is used.
 bool restore_can_prefetch(const restore_client_t *c);
 

@@ -30,6 +30,7 @@ volume_record_t volume_record_parse(arena_t *arena, const char *text) {
                               .claim = node_get_str(map, "claim"),
                               .claim_uid = node_get_str(map, "claimUID"),
                               .volume_uid = node_get_str(map, "volumeUID"),
+                              .origin = node_get_str(map, "origin"),
                               .is_sized = sized && sized->is_true,
                               .is_replicated = replicated && replicated->is_true,
                               .revision = number_at(map, "revision"),
@@ -51,6 +52,7 @@ const char *volume_record_print(arena_t *arena, const volume_record_t *r) {
     json_addf(&out, ",'namespaceUID':'%s','claimUID':'%s','revision':%lld", r->namespace_uid,
               r->claim_uid, (long long)r->revision);
     json_addf(&out, ",'volumeUID':'%s'", r->volume_uid);
+    if (!is_empty(r->origin)) json_addf(&out, ",'origin':'%s'", r->origin);
     if (r->is_replicated) json_addf(&out, ",'replicated':true");
     if (r->state == VOLUME_STATE_DELETED)
         json_addf(&out, ",'ageMs':%lld,'uptimeMs':%lld,'bootID':'%s'", (long long)r->age_ms,
@@ -98,7 +100,8 @@ volume_record_t volume_record_with(const volume_record_t *old, const Node__Local
         next = (volume_record_t){.namespace_ = volume->namespace_,
                                  .namespace_uid = volume->namespace_uid,
                                  .claim = volume->claim,
-                                 .claim_uid = volume->claim_uid};
+                                 .claim_uid = volume->claim_uid,
+                                 .origin = old->origin};
     next.volume_uid = volume->uid;
     next.is_sized = volume->is_sized;
     next.state = volume->state == NODE__LOCAL_VOLUME__STATE__BOUND ? VOLUME_STATE_BOUND

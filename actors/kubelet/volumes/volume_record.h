@@ -28,6 +28,8 @@ typedef enum {
 typedef struct {
     volume_state_t state;
     const char *namespace_, *namespace_uid, *claim, *claim_uid, *volume_uid;
+    // The UID of the deleted claim that had these data, or of the Restore that has fetched them.
+    const char *origin;
     bool is_sized, is_replicated;
     int64_t revision; // the store's revision at some time when the volume existed
     // DELETED: the data had been in the trash for `age_ms` at this time since this boot.

@@ -85,12 +85,11 @@ static err_t check(volume_folders_t *all, const volume_folder_t *folder,
         volume_loop_of(&all->arena, volume_folder_path(all, folder)))
         return why_set(why, ERR_CONFLICT, "%s is a copy that claim %s still uses", folder->name,
                        volume_record_claim(&all->arena, &folder->record));
-    if (present && target.is_of_step && !is_empty(present->record.namespace_uid) &&
-        !is_empty(target.namespace_uid) &&
-        !streq(target.namespace_uid, present->record.namespace_uid))
+    if (present && target.present_uid &&
+        !streq(target.present_uid, or_empty(present->record.claim_uid)))
         return why_set(why, ERR_CONFLICT,
-                       "the claim's volume is of another namespace %s, and keeps its data",
-                       target.namespace_);
+                       "another claim %s was created meanwhile, and keeps its data",
+                       volume_record_claim(&all->arena, &present->record));
     if (present && !target.is_typed && !is_empty(target.namespace_uid) &&
         !streq(target.namespace_uid, or_empty(present->record.namespace_uid)))
         return why_set(
@@ -116,6 +115,7 @@ static err_t check(volume_folders_t *all, const volume_folder_t *folder,
 static err_t make_waiting(volume_folders_t *all, volume_folder_t *folder, volume_target_t target,
                           why_t *why) {
     const char *namespace_ = target.namespace_, *claim = target.claim;
+    const volume_record_t *old = &folder->record;
     const volume_folder_t to = {
         .name = volume_folders_free_name(
             all, arena_printf(&all->arena, "restored-%.100s-%.100s", namespace_, claim), false),
@@ -123,6 +123,7 @@ static err_t make_waiting(volume_folders_t *all, volume_folder_t *folder, volume
                    .namespace_ = namespace_,
                    .namespace_uid = target.namespace_uid,
                    .claim = claim,
+                   .origin = is_empty(old->claim_uid) ? old->origin : old->claim_uid,
                    .is_sized = is_sized(all, folder)}};
     volume_folder_t *earlier = folder_of(all, VOLUME_STATE_RESTORED, namespace_, claim);
     if (earlier == folder) return volume_folder_write(all, folder, &to.record, why);
@@ -152,7 +153,8 @@ err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_targ
     if (!err) err = make_waiting(all, folder, target, why);
     if (!err && present && present->record.is_replicated) err = mark_restored(all, folder, why);
     if (err || !present) return err;
-    const volume_folder_t place = *present;
+    volume_folder_t place = *present;
+    place.record.origin = folder->record.origin;
     present->record.claim_uid = NULL; // so these data do not return from the trash by themselves
     err = volume_trash_put(all, present, 0, why);
     if (err == ERR_UNSUPPORTED)
@@ -166,4 +168,14 @@ err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_targ
     if (place.record.is_replicated)
         (void)snprintf(ret->replica, sizeof ret->replica, "%s", place.name);
     return ERR_OK;
+}
+
+volume_folder_t *volume_restore_find(const volume_folders_t *all, volume_target_t target,
+                                     const char *origin) {
+    static const volume_state_t states[] = {VOLUME_STATE_RESTORED, VOLUME_STATE_BOUND};
+    for (size_t i = 0; !is_empty(origin) && i < LENGTH_OF(states); i++) {
+        volume_folder_t *found = folder_of(all, states[i], target.namespace_, target.claim);
+        if (found && streq(or_empty(found->record.origin), origin)) return found;
+    }
+    return NULL;
 }

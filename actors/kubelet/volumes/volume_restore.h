@@ -17,10 +17,13 @@ typedef struct {
     const char *namespace_, *claim;
     const char *namespace_uid; // NULL or "": that of the namespace's volumes on this node
     bool is_typed;             // a person has named the claim: its present volume may have any UID
-    bool is_of_step; // the UID is that of a plan, and a present volume must not have another
+    const char *present_uid;   // only that claim's data may be replaced; "": none; NULL: any
 } volume_target_t;
 
 // Refuses data that a claim has or that a pod or process uses, a claim of the other class, and one
 // of a namespace whose UID differs or is not known.
 err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_target_t target,
                      volume_restored_t *ret, why_t *why) MUST_USE;
+// Returns the folder in which data of this origin are the claim's volume or wait for it, or NULL.
+volume_folder_t *volume_restore_find(const volume_folders_t *all, volume_target_t target,
+                                     const char *origin);

@@ -41,9 +41,9 @@ static err_t take_waiting_data(volume_folders_t *all, const Node__LocalVolume *v
                        "claim %s/%s has a copy from before the restore, which may be outdated. If "
                        "this node was its last primary, type there: sudo troupe volume restore %s",
                        volume->namespace_, volume->claim, best->name);
+    const volume_record_t kept = {.origin = best->record.origin};
     const volume_folder_t to = {.name = volume->folder,
-                                .record = volume_record_with(&(volume_record_t){0}, volume,
-                                                             volume->revision)};
+                                .record = volume_record_with(&kept, volume, volume->revision)};
     err_t err = volume_folder_move(all, best, &to, why);
     if (err)
         return why_wrap(

@@ -59,8 +59,17 @@ static const char *time_of_backup(const backup_part_t *p, size_t index) {
                         rfc3339_of_ms(before_ms < own_ms ? own_ms : before_ms, time));
 }
 
+err_t backup_part_limit(const backup_part_t *p, int64_t *before_ms, why_t *why) {
+    restic_snapshots_t now = {0};
+    const int64_t shown_ms = p->files.at[0].wall_ms;
+    const err_t err = location_files_list(p->location, p->before_ms, &now, why);
+    for (size_t i = 0; !err && i < now.len && now.at[i].wall_ms > shown_ms; i++)
+        *before_ms = now.at[i].wall_ms - 1000 < shown_ms ? shown_ms : now.at[i].wall_ms - 1000;
+    return err;
+}
+
 // The newest backup may have only the empty namespace of a restore that has failed.
-void backup_part_offer_namespace(const backup_part_t *p) {
+const char *backup_part_earlier_namespace(const backup_part_t *p) {
     const Meta__ObjectMeta *own = object_meta_read(find(p, p->index, &namespace_kind, p->ns));
     why_t why;
     for (size_t i = p->index + 1; i < p->files.len; i++) {
@@ -68,11 +77,17 @@ void backup_part_offer_namespace(const backup_part_t *p) {
             read_file(p, i, &why) || !has_part(p, i) ||
             streq(object_meta_read(find(p, i, &namespace_kind, p->ns))->uid, own->uid))
             continue;
+        return time_of_backup(p, i);
+    }
+    return NULL;
+}
+
+void backup_part_offer_namespace(const backup_part_t *p) {
+    const char *time = backup_part_earlier_namespace(p);
+    if (time)
         printf("The namespace %s was created AGAIN before this backup. For the earlier one, add "
                "--before %s\n",
-               p->ns, time_of_backup(p, i));
-        return;
-    }
+               p->ns, time);
 }
 
 // A claim that was created again has a new volume, which may have no copy yet. The earlier claim

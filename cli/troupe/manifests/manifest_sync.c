@@ -6,6 +6,7 @@
 #include "cli/troupe/manifests/manifest_owners.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/helpers/network_settings.h"
+#include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/tree/node.h"
@@ -145,6 +146,11 @@ static void add_object(manifest_sync_t *s, const char *file, const manifest_t *m
     s->has_broken_file |= !*item.name || !*item.plural;
     if (!*item.name || !*item.plural)
         add_problem(s, arena_printf(s->arena, "%s:%d: this %s has no name, or cannot be stored",
+                                    file, m->line, m->kind->name));
+    else if (streq(item.group, OPERATION_GROUP))
+        add_problem(s, arena_printf(s->arena,
+                                    "%s:%d: this %s would run again whenever it is missing; create "
+                                    "it with `troupectl apply`",
                                     file, m->line, m->kind->name));
     else if (!inventory_add(&s->wanted, item))
         add_problem(s, arena_printf(s->arena, "%s:%d: %s %s is defined twice; the first one counts",

@@ -110,6 +110,7 @@ static err_t open_part(const node_step_t *step, const location_t *l,
     const err_t err = backup_part_find(&found, why);
     if (err) return err;
     step->result->timemillis = found.content->made_ms;
+    step->result->note = found.claim ? NULL : backup_part_earlier_namespace(&found);
     return write_content(step->arena, l->vars, part->name, found.content, why);
 }
 
@@ -129,7 +130,7 @@ static err_t read_page(const node_step_t *step, Steps__PartContent *content, why
     return ERR_OK;
 }
 
-err_t part_steps_run(const node_step_t *step, const topology_vars_t *vars, why_t *why) {
+static err_t run_step(const node_step_t *step, const topology_vars_t *vars, why_t *why) {
     const Steps__Step__Action action = step->request->action;
     const char *name = step->request->part->name;
     Steps__PartContent *content = NULL;
@@ -151,4 +152,10 @@ err_t part_steps_run(const node_step_t *step, const topology_vars_t *vars, why_t
         return why_set(why, ERR_UNHANDLED, "this release has no step %d", (int)action);
     step->report->access = location_access(&location, step->request);
     return ERR_OK;
+}
+
+// The controller can then distinguish a refusal of this master from a failure of the volume's node.
+err_t part_steps_run(const node_step_t *step, const topology_vars_t *vars, why_t *why) {
+    const err_t err = run_step(step, vars, why);
+    return err && step->request->action == STEPS__STEP__ACTION__GRANT_ACCESS ? ERR_FORBIDDEN : err;
 }

@@ -68,8 +68,12 @@ static err_t restore(restore_verb_t *v, const location_t *l, const restore_order
             "The objects are of %s. The data of a claim are older if its copy failed then.",
             rfc3339_of_ms(backup.content->made_ms, time)),
         why);
+    // A backup may have copied the damage while the question was open.
+    restore_order_t shown = *order;
+    if (!err && !v->ops->yes) err = backup_part_limit(&backup, &shown.before_ms, why);
     if (err) return err;
-    err = restore_verb_run_from(v, l, order, backup.content, why);
+    shown.has_time |= shown.before_ms != order->before_ms;
+    err = restore_verb_run_from(v, l, &shown, backup.content, why);
     if (err) advise_on_failed_fetch(v, &backup);
     return err;
 }

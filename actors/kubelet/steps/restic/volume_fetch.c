@@ -95,12 +95,7 @@ static err_t put_in_place(const char *from, const char *to, why_t *why) {
 static err_t give_to_claim(const node_step_t *step, const Steps__Volume *volume, const char *from,
                            why_t *why) {
     const char *root = arena_printf(step->arena, "%s/" VOLUMES_FOLDER, step->node.data);
-    char *claim = arena_strdup(step->arena, volume->claim);
-    volume_target_t target = {.namespace_ = strsep(&claim, "/"),
-                              .namespace_uid = volume->namespace_uid,
-                              .is_typed = true,
-                              .is_of_step = true};
-    target.claim = or_empty(claim);
+    const volume_target_t target = volume_step_target(step);
     volume_folders_t all;
     volume_restored_t done = {0};
     err_t err = volume_folders_init(&all, root, why);
@@ -111,6 +106,7 @@ static err_t give_to_claim(const node_step_t *step, const Steps__Volume *volume,
                                     .namespace_ = target.namespace_,
                                     .namespace_uid = target.namespace_uid,
                                     .claim = target.claim,
+                                    .origin = step->request->operation,
                                     .is_sized = volume->bytes};
     if (!err) err = volume_folder_write(&all, &(volume_folder_t){.name = name}, &record, why);
     if (!err) err = put_in_place(from, arena_printf(step->arena, "%s/%s", root, name), why);
@@ -121,6 +117,22 @@ static err_t give_to_claim(const node_step_t *step, const Steps__Volume *volume,
     if (!err) err = folder ? volume_restore(&all, folder, target, &done, why) : ERR_NOT_FOUND;
     if (err && (!folder || streq(folder->name, name)))
         err = why_wrap(why, err, "`troupe volume list` shows the data as %s", name);
+    volume_folders_done(&all);
+    return err ? err : volume_changed_await(&step->node, &done, why);
+}
+
+// Completes an earlier attempt of this step. Returns ERR_NOT_FOUND if it has not brought the data.
+static err_t resume(const node_step_t *step, why_t *why) {
+    const char *root = arena_printf(step->arena, "%s/" VOLUMES_FOLDER, step->node.data);
+    const volume_target_t target = volume_step_target(step);
+    volume_folders_t all;
+    volume_restored_t done = {0};
+    err_t err = volume_folders_init(&all, root, why);
+    volume_folder_t *folder =
+        err ? NULL : volume_restore_find(&all, target, step->request->operation);
+    if (!err && !folder) err = ERR_NOT_FOUND;
+    if (folder && folder->record.state == VOLUME_STATE_RESTORED)
+        err = volume_restore(&all, folder, target, &done, why);
     volume_folders_done(&all);
     return err ? err : volume_changed_await(&step->node, &done, why);
 }
@@ -161,7 +173,11 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) {
         err =
             choose_snapshot(&restic, volume, step->request->fetch->before_ms, all, &snapshot, why);
     if (!err) err = volume_stage_lock(step->arena, &step->node, why);
-    if (!err) err = check_room(step, volume, snapshot.id, why);
+    if (err) return err;
+    step->result->timemillis = snapshot.wall_ms;
+    err = is_for_claim ? resume(step, why) : ERR_NOT_FOUND;
+    if (err != ERR_NOT_FOUND) return err;
+    err = check_room(step, volume, snapshot.id, why);
     if (err) return err;
     err = download(step, volume, snapshot.id, hidden, why);
     if (!err && has_data && !is_for_claim)
@@ -172,6 +188,5 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) {
                            : put_in_place(hidden, place, why);
     (void)!tree_remove(hidden, TREE_MOUNTS_STAY, NULL);
     volume_changed_notify(&step->node);
-    step->result->timemillis = snapshot.wall_ms;
     return err;
 }

@@ -20,3 +20,15 @@ const char *volume_step_folder(const node_step_t *step, size_t index) {
     return arena_printf(step->arena, "%s/" VOLUMES_FOLDER "/%s", step->node.data,
                         step->request->volumes[index]->folder);
 }
+
+// A step without an operation is from release 0.3, which knows the claim only by its name.
+volume_target_t volume_step_target(const node_step_t *step) {
+    const Steps__Volume *volume = step->request->volumes[0];
+    char *claim = arena_strdup(step->arena, volume->claim);
+    const char *namespace_ = strsep(&claim, "/");
+    return (volume_target_t){.namespace_ = namespace_,
+                             .claim = or_empty(claim),
+                             .namespace_uid = volume->namespace_uid,
+                             .is_typed = true,
+                             .present_uid = *step->request->operation ? volume->present_uid : NULL};
+}

@@ -2,6 +2,7 @@
 #pragma once
 #include "actors/kubelet/steps/node_step.h"
 #include "actors/kubelet/steps/restic/restic.h"
+#include "actors/kubelet/volumes/volume_restore.h"
 
 #define VOLUME_HOST "troupe" // in a volume's snapshots, whatever its node
 
@@ -12,3 +13,5 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) MUST_USE;
 // `index` is that of a volume in the request.
 restic_t volume_step_restic(const node_step_t *step, size_t index);
 const char *volume_step_folder(const node_step_t *step, size_t index);
+// Returns the claim that gets the data of the first volume.
+volume_target_t volume_step_target(const node_step_t *step);

@@ -4,6 +4,7 @@
 #include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/replicas/replica_plan.h"
 #include "actors/kubelet/steps/restic/volume_changed.h"
+#include "actors/kubelet/steps/restic/volume_stage.h"
 #include "actors/kubelet/steps/restic/volume_steps.h"
 #include "actors/kubelet/steps/volume/volume_sync.h"
 #include "actors/kubelet/volumes/disk_use.h"
@@ -85,26 +86,34 @@ static err_t act_list(volume_action_t *a, why_t *why) {
     return ERR_OK;
 }
 
+static err_t act_drop_fetch(volume_action_t *a, why_t *why) {
+    return volume_stage_lock(a->arena, &a->step->node, why);
+}
+
 // ---- deleted claims -----------------------------------------------------------------------------
-// After an interruption the data already wait for the claim. A claim that a restore has brought
-// back may have been deleted twice, with one UID.
+// A claim that a restore has brought back may have been deleted twice, with one UID.
 static volume_folder_t *find_deleted(const volume_action_t *a) {
-    volume_folder_t *latest = NULL, *waiting = NULL;
-    for (volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++) {
-        if (!volume_record_names(&f->record, a->ns, a->claim)) continue;
-        if (streq(or_empty(f->record.claim_uid), a->volume->claim_uid) &&
+    volume_folder_t *latest = NULL;
+    for (volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++)
+        if (volume_record_names(&f->record, a->ns, a->claim) &&
+            streq(or_empty(f->record.claim_uid), a->volume->claim_uid) &&
             (!latest || volume_folder_is_later(&a->all, f, latest)))
             latest = f;
-        if (f->record.state == VOLUME_STATE_RESTORED) waiting = f;
-    }
-    return latest ? latest : waiting;
+    return latest;
+}
+
+// Returns the folder to which an earlier attempt has moved the data of the deleted claim, or NULL.
+static volume_folder_t *find_given(const volume_action_t *a, volume_state_t state) {
+    volume_folder_t *f =
+        volume_restore_find(&a->all, volume_step_target(a->step), a->volume->claim_uid);
+    return f && f->record.state == state ? f : NULL;
 }
 
 // A former primary that was away when its volume ended has missed the last writes.
 static volume_folder_t *find_current(const volume_action_t *a) {
     volume_folder_t *f = find_deleted(a);
-    return f && f->record.is_replicated && !f->is_in_trash &&
-                   f->record.state != VOLUME_STATE_RELEASED
+    if (!f) return find_given(a, VOLUME_STATE_RESTORED);
+    return f->record.is_replicated && !f->is_in_trash && f->record.state != VOLUME_STATE_RELEASED
                ? NULL
                : f;
 }
@@ -115,15 +124,11 @@ static err_t act_find(volume_action_t *a, why_t *why) {
 }
 
 static err_t act_undelete(volume_action_t *a, why_t *why) {
-    const volume_target_t target = {.namespace_ = a->ns,
-                                    .claim = a->claim,
-                                    .namespace_uid = a->volume->namespace_uid,
-                                    .is_typed = true,
-                                    .is_of_step = true};
     volume_folder_t *folder = find_current(a);
     volume_restored_t done;
+    if (!folder && find_given(a, VOLUME_STATE_BOUND)) return ERR_OK;
     if (!folder) return why_set(why, ERR_NOT_FOUND, "they have just left the trash");
-    const err_t err = volume_restore(&a->all, folder, target, &done, why);
+    const err_t err = volume_restore(&a->all, folder, volume_step_target(a->step), &done, why);
     volume_folders_unlock(&a->all);
     return err ? err : volume_changed_await(&a->step->node, &done, why);
 }
@@ -131,11 +136,12 @@ static err_t act_undelete(volume_action_t *a, why_t *why) {
 // The trash may also have data of the claim that a restore or a move has replaced.
 static err_t act_erase(volume_action_t *a, why_t *why) {
     volume_folder_t *own = find_deleted(a);
-    if (own && !own->is_in_trash && own->record.state == VOLUME_STATE_RESTORED)
+    const volume_folder_t *waiting = find_given(a, VOLUME_STATE_RESTORED);
+    if (waiting)
         return why_set(why, ERR_CONFLICT,
                        "%s waits for a claim of that name, after an undelete or a restore. Delete "
                        "that folder first",
-                       volume_folder_path(&a->all, own));
+                       volume_folder_path(&a->all, waiting));
     err_t err = own && !own->is_in_trash ? volume_trash_put(&a->all, own, 0, why) : ERR_OK;
     for (volume_folder_t *f = a->all.at; !err && f < a->all.at + a->all.len; f++)
         if (f->is_in_trash && volume_record_names(&f->record, a->ns, a->claim) &&
@@ -362,6 +368,7 @@ static const struct {
     [STEPS__STEP__ACTION__COPY_VOLUMES] = {act_copy, NEEDS_FOLDER | NEEDS_ACCESS},
     [STEPS__STEP__ACTION__FINISH_COPY] = {act_finish, NEEDS_FOLDER | NEEDS_ACCESS},
     [STEPS__STEP__ACTION__FETCH_VOLUME] = {act_fetch, NEEDS_FOLDER | NEEDS_ACCESS | NEEDS_FETCH},
+    [STEPS__STEP__ACTION__DROP_FETCH] = {act_drop_fetch, 0},
     [STEPS__STEP__ACTION__FIND_DELETED] = {act_find, NEEDS_CLAIM | LOCKS},
     [STEPS__STEP__ACTION__UNDELETE] = {act_undelete, NEEDS_CLAIM | LOCKS},
     [STEPS__STEP__ACTION__ERASE] = {act_erase, NEEDS_CLAIM | LOCKS},

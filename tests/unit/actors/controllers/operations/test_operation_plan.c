@@ -431,6 +431,8 @@ Test(operation_plan, an_old_success_stays_while_it_supersedes_a_failure)
     "metadata.name=r; metadata.uid=r; metadata.creationTimestamp.seconds=1; " \
     "spec.only.namespace=x; status.storeID=s; status.lastStep=20; "
 
+#define FORBIDDEN_ON_M2 "status.steps[0].node=m2; status.steps[0].reason=FORBIDDEN"
+
 static const void *restore(const char *fields) { return build(&arena, restore_kind.type, fields); }
 
 Test(operation_plan, a_restore_takes_no_copy_of_the_backup_for_which_it_has_waited)
@@ -472,4 +474,28 @@ Test(operation_plan, only_an_undelete_of_the_same_object_supersedes_a_failed_one
             rows[i].kind, rows[i].ns));
         cr_expect_eq(operation_supersedes(later, failed), rows[i].supersedes, "row %zu", i);
     }
+}
+
+// m1 is away, and m2 has no passwords.
+Test(operation_plan, a_fetch_waits_for_its_own_master_after_the_refusal_of_another)
+{
+    operation_view_t view = view_without_m1(BACKUP);
+    operation_plan_t plan = {.view = &view, .arena = &arena, .cluster = &view.cluster};
+    Steps__Step *fetch = restore_node_step(&arena, "m2", STEPS__STEP__ACTION__FETCH_VOLUME);
+    fetch->fetch = &(Steps__Fetch)STEPS__FETCH__INIT;
+    view.op = restore(RESTORE "status.node=m1; " STEP(0, "fetch", "Failed") FORBIDDEN_ON_M2);
+    plan.status = view.op->status;
+    cr_expect_null(restore_try_on_node(&plan, "fetch", fetch, 0));
+    cr_expect_str_eq(plan.request.grant->node, "m1");
+}
+
+Test(operation_plan, a_step_whose_repetition_was_refused_is_stopped_on_its_node)
+{
+    operation_view_t view = view_without_m1(BACKUP);
+    view.op = restore(RESTORE "status.phase=Releasing; status.outcome=Failed; " STEP(
+        0, RESTORE_FETCH_STEP "x/c", "Failed") FORBIDDEN_ON_M2);
+    const Operations__OperationStatus *status = run_to_end(&view);
+    cr_assert_eq(status->n_steps, 3);
+    cr_expect_str_eq(status->steps[1]->name, PLAN_STOP_STEP);
+    cr_expect_str_eq(status->steps[2]->name, "delete the partial download");
 }

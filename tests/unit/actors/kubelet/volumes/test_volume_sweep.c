@@ -284,23 +284,28 @@ Test(volume_sweep, the_kubelet_ends_a_restore_that_was_killed)
     cr_expect(exists("b/a") && exists(".trash/b/b"));
 }
 
-Test(volume_sweep, a_step_of_a_restore_replaces_no_data_of_another_namespace)
+Test(volume_sweep, a_step_replaces_only_the_data_of_its_claim_and_can_be_repeated)
 {
     use_and_delete("a");
     use("b");
     volume_folders_t all;
     volume_restored_t done;
-    volume_target_t target = {.namespace_ = "shop",
-                              .claim = "db",
-                              .namespace_uid = "shop-0",
-                              .is_typed = true,
-                              .is_of_step = true};
+    volume_target_t target = {.namespace_ = "shop", .claim = "db", .namespace_uid = "shop-1"};
     cr_assert_eq(volume_folders_init(&all, path_of(""), NULL), ERR_OK);
     volume_folder_t *deleted = volume_folders_find(&all, "a", true);
-    cr_expect_eq(volume_restore(&all, deleted, target, &done, NULL), ERR_CONFLICT);
-    cr_expect(exists("b/b"));
-    target.namespace_uid = "shop-1";
+    static const char *const others[] = {"", "c"};
+    for (size_t i = 0; i < LENGTH_OF(others); i++) {
+        target.present_uid = others[i];
+        cr_expect_eq(volume_restore(&all, deleted, target, &done, NULL), ERR_CONFLICT);
+    }
+    cr_expect(exists("b/b") && !volume_restore_find(&all, target, "a"));
+    target.present_uid = "b";
     cr_expect_eq(volume_restore(&all, deleted, target, &done, NULL), ERR_OK);
+    volume_folders_done(&all);
+    sweep(volume("b", BOUND));
+    cr_assert_eq(volume_folders_init(&all, path_of(""), NULL), ERR_OK);
+    cr_expect_eq(volume_restore_find(&all, target, "a"), volume_folders_find(&all, "b", false));
+    cr_expect_null(volume_restore_find(&all, target, "another claim of that name"));
     volume_folders_done(&all);
 }
 
