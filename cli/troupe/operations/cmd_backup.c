@@ -93,6 +93,18 @@ static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const ch
     return err;
 }
 
+// A word such as "list" may be meant as a command. A script gets no question.
+static err_t confirm_name(arena_t *arena, const store_ops_t *ops, const char *name, why_t *why) {
+    if (strpbrk(name, "./") || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)) return ERR_OK;
+    return store_confirm(ops,
+                         arena_printf(arena,
+                                      "\"%1$s\" is no command of `troupe backup`. This writes the "
+                                      "cluster's keys and objects into the file ./%1$s.\n`troupe "
+                                      "status` shows the last backup.",
+                                      name),
+                         why);
+}
+
 err_t cmd_backup(int argc, char **argv, why_t *why) {
     backup_flags_t flags = {0};
     const char *named = NULL, *summary = NULL;
@@ -110,6 +122,7 @@ err_t cmd_backup(int argc, char **argv, why_t *why) {
                         options);
     CLEANUP(arena_done) arena_t arena = {0};
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
+    if (!err && named) err = confirm_name(&arena, &flags.ops, named, why);
     if (err) return err;
     err = named && !flags.repeats_hook
               ? backup_file_write_named(&arena, &flags.ops, named, false, &summary, why)
