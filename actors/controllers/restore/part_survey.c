@@ -1,6 +1,7 @@
 // part_survey - chooses the objects and the data of a namespace or a claim in a backup.
 #include "actors/controllers/restore/restore_consent.h"
 #include "actors/controllers/restore/restore_survey.h"
+#include "runtime/api/check.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/api/helpers/volumes.h"
@@ -211,6 +212,13 @@ static void describe(const part_survey_t *p) {
                            p->unreadable.at);
 }
 
+// A claim is created only after its data were fetched.
+static err_t check_new_name(arena_t *arena, const char *name, rule_fn *rule, why_t *why) {
+    const rule_errors_t errors = is_empty(name) ? (rule_errors_t){0} : rule(arena, name);
+    if (!errors.len) return ERR_OK;
+    return why_set(why, ERR_USAGE, "the new name \"%.70s\" is not valid: %s", name, errors.at[0]);
+}
+
 err_t part_survey(restore_batch_t *b, why_t *why) {
     const Operations__RestorePart *only = b->spec->only;
     arena_t *arena = b->text.arena = b->client->arena;
@@ -231,7 +239,10 @@ err_t part_survey(restore_batch_t *b, why_t *why) {
                                     &(restore_object_t){.kind = &namespace_kind,
                                                         .message = p.old_namespace});
     b->plan = msg_new(arena, &operations__restore_plan__descriptor);
-    err_t err = restore_list(b->client, &node_kind, "", &p.nodes, why);
+    err_t err = check_new_name(arena, only->newnamespace, rule_dns_label, why);
+    if (!err) err = check_new_name(arena, only->newclaim, rule_dns_subdomain, why);
+    if (err) return err;
+    err = restore_list(b->client, &node_kind, "", &p.nodes, why);
     for (size_t i = 0; i < b->part->n_objects; i++) {
         if (err && (err != RESTORE_PENDING || !restore_can_prefetch(b->client))) return err;
         err = plan_object(&p, b->part->objects[i], why);
