@@ -20,7 +20,8 @@ echo outside > "$WORK/outside"
 in_pod "ln -s $WORK/outside /a/link; mkdir -m 2750 /a/dir; chown 7:8 /a/dir; echo x > /a/dir/file; chmod 4604 /a/dir/file
     ln /a/dir/file /a/twin; truncate -s 20M /a/sparse; mkfifo /a/pipe; chmod 751 /a; echo good > /a/word; head -c 9000000 /dev/urandom > /a/big"
 VOLUME=$(volume_of a)
-python3 -c 'import os, sys; os.setxattr(sys.argv[1], "user.colour", b"blue")' "$WORK/w1/data/volumes/$VOLUME/word"
+python3 -c 'import os, sys; os.setxattr(sys.argv[1], "user.colour", b"blue")
+if not os.path.exists("/sys/fs/selinux/enforce"): os.setxattr(sys.argv[1], "security.selinux", b"label-of-w1")' "$WORK/w1/data/volumes/$VOLUME/word"
 facts() { in_pod 'cd /a; stat -c "%N %a %u:%g %h %F" . dir dir/file link pipe; stat -c "%s %b" sparse; md5sum big'; }
 facts > "$WORK/facts"
 runs_on() { ctl get pod -n shop ledger-0 -o 'jsonpath={.spec.nodeName}' | grep -x "$1" && ledger_is_whole; } # NODE
@@ -97,7 +98,9 @@ echo "rm $WORK/before-check data/state; echo new > data/state; cp -p data/word $
 check_text "both claims of the pod move" 'shop/a: is on w2, verified shop/b: is on w2, verified' "$(t m1 volume move shop/a w2 --yes | tr '\n' ' ')"
 check "the pod follows, with every confirmed row" until_true 60 runs_on w2
 check "owners, modes, links and holes are the same" diff "$WORK/facts" <(facts)
-check_text "and extended attributes" blue "$(python3 -c 'import os, sys; print(os.getxattr(sys.argv[1], "user.colour"))' "$WORK/w2/data/volumes/$VOLUME/word")"
+attributes() { python3 -c 'import os, sys; print([os.getxattr(sys.argv[1], n) for n in os.listxattr(sys.argv[1])])' "$WORK/w2/data/volumes/$VOLUME/word"; }
+check_text "and extended attributes" blue "$(attributes)"
+check "but for the label of SELinux" prints_no_line label-of-w1 attributes
 check "the comparison has found the hidden change" in_pod 'grep -x "x*" /a/word'
 check_text "and the link that has ended" '^new old$' "$(in_pod 'cat /a/state /a/state.bak' | xargs)"
 check_text "the old copy is in the trash" "trash/$VOLUME +shop/a" "$(t w1 volume list)"

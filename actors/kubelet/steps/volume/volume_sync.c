@@ -130,6 +130,7 @@ static err_t run_sender(const node_step_t *step, why_t *why) {
                                 "--filter=-x system.*",
                                 "--filter=-x trusted.SGI_ACL_*", // XFS lists each ACL once more
                                 "--filter=-x btrfs.*",
+                                "--filter=-x security.selinux", // each node has its own labels
                                 "--sparse",
                                 "--inplace",
                                 "--numeric-ids",
