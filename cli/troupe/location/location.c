@@ -6,6 +6,8 @@
 
 #define PASSWORD "RESTIC_PASSWORD"
 
+enum { VARIABLES_MAX = 1000 };
+
 // The user would keep another password than the one that is used.
 static bool has_shell_syntax(const char *value, bool is_quoted) {
     if (is_quoted && *value == '\'') return false;
@@ -13,8 +15,20 @@ static bool has_shell_syntax(const char *value, bool is_quoted) {
            strchr(value, '`') || (!is_quoted && (strstr(value, " #") || strstr(value, "\t#")));
 }
 
-// A line is NAME=VALUE, as systemd and the shell read it.
-static err_t read_variables(arena_t *arena, const char *path, node_t *variables, why_t *why) {
+// Returns true if a shell or systemd would read another value. `quote` is 0 without quotes.
+static bool is_ambiguous(const char *value, char quote) {
+    if (quote == '\'') return strchr(value, quote);
+    if (!quote && (strspn(value, " \t") || strpbrk(value, "'\\"))) return true;
+    for (const char *at = value; *at; at++) {
+        const bool is_escape = *at == '\\' && (!at[1] || strchr("$\\", at[1]));
+        if (*at == '"' || is_escape || (*at == '$' && at[1])) return true;
+    }
+    return false;
+}
+
+// A line is NAME=VALUE. The value is taken as it is, but for one pair of quotes.
+static err_t read_variables(location_t *l, const char *path, node_t *variables, why_t *why) {
+    arena_t *arena = l->arena;
     text_t text;
     err_t err = typed_file_read(arena, path, &text, why);
     char *rest = err ? NULL : text.at, *line;
@@ -33,8 +47,16 @@ static err_t read_variables(arena_t *arena, const char *path, node_t *variables,
                            "%s:%d: no shell reads this file. Write the value itself, in single "
                            "quotes and without a comment",
                            path, number);
-        node_put(arena, variables, name,
-                 node_str(arena, arena_strndup(arena, line + quotes, len - 2 * quotes)));
+        const char *value = arena_strndup(arena, line + quotes, len - 2 * quotes);
+        node_put(arena, variables, name, node_str(arena, value));
+        if (node_len(variables) > VARIABLES_MAX)
+            return why_set(why, ERR_INVALID, "%s has more than %d variables", path, VARIABLES_MAX);
+        if (streq(name, PASSWORD) && is_ambiguous(value, quotes ? *line : 0))
+            l->mistake = arena_printf(arena,
+                                      "%s:%d: a shell would read another password. Troupe takes "
+                                      "each space, quote, \\ and $ as a part of it. Write that "
+                                      "same password in one pair of single quotes",
+                                      path, number);
     }
     return err;
 }
@@ -56,7 +78,7 @@ err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url
             url);
     bool has_file = !fs_is_missing(path);
     node_t *variables = node_new(arena, NODE_MAP);
-    err_t err = has_file ? read_variables(arena, path, variables, why) : ERR_OK;
+    err_t err = has_file ? read_variables(ret, path, variables, why) : ERR_OK;
     ret->password = has_file ? node_get_str(variables, PASSWORD) : getenv(PASSWORD);
     node_remove(variables, PASSWORD);
     ret->variables = ARENA_ARRAY(arena, const char *, node_len(variables) + 1);
@@ -75,9 +97,13 @@ err_t location_cluster(const location_t *l, restic_t *ret, why_t *why) {
                    .variables = l->variables,
                    .variables_len = l->variables_len,
                    .data_dir = l->vars->run, // its cache is small, and an empty machine stays empty
-                   .subject = "the cluster"};
-    if (*l->url != '/' || !fs_is_missing(l->url)) return ERR_OK;
-    return why_set(why, ERR_NOT_FOUND, "the folder %s is missing; mount or make it", l->url);
+                   .subject = "the cluster",
+                   .mistake = l->mistake};
+    if (*l->url != '/') return ERR_OK;
+    if (fs_is_missing(l->url))
+        return why_set(why, ERR_NOT_FOUND, "the folder %s is missing; mount or make it", l->url);
+    if (!l->mistake || !fs_is_missing(ret->repository)) return ERR_OK;
+    return why_set(why, ERR_INVALID, "%s", l->mistake);
 }
 
 // ---- access for nodes ---------------------------------------------------------------------------

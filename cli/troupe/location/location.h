@@ -19,6 +19,7 @@ typedef struct {
     const char *name;       // the URL for messages, without the password that it may have
     const char **variables; // "NAME=VALUE", from the file, without the password
     size_t variables_len;
+    const char *mistake; // a likely one in the settings, or NULL. No repository is created with it
 } location_t;
 
 // Reads the password. Without the file, this process's variables count.

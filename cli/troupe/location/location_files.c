@@ -1,4 +1,5 @@
 #include "cli/troupe/location/location_files.h"
+#include "actors/kubelet/steps/node_step.h"
 #include "cli/troupe/backup/backup_folder.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
@@ -58,6 +59,7 @@ err_t location_files_put(const location_t *l, const char *path, restic_retention
     if (!err) err = ask_cluster_uid(l, &uid, why);
     if (!err) err = open_repository(l, &restic, &all, why);
     if (err) return err;
+    if (l->mistake) node_step_warn("%s", l->mistake);
     const char *label = arena_printf(l->arena, "%s%s", uid, strrchr(path, '/'));
     for (size_t i = 0; i < all.len; i++) {
         if (!has_prefix(all.at[i].label, uid))

@@ -107,6 +107,7 @@ err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *w
                         "the repository has had copies, and is not found now. Put it back. If it "
                         "is lost, %s. The error",
                         advise_lost(r));
+    if (r->mistake) return why_set(why, ERR_INVALID, "%s", r->mistake);
     return restic_run(r, RESTIC_WORDS("init"), NULL, why);
 }
 
