@@ -1,5 +1,6 @@
 #include "cli/troupe/check/config_notes.h"
 #include "cli/troupe/backup/backup_config.h"
+#include "cli/troupe/location/location.h"
 #include "cli/troupe/settings/cluster_keys.h"
 #include "runtime/base/str_list.h"
 #include "runtime/io/path_probe.h"
@@ -187,6 +188,8 @@ static void note_backups(text_t *out, const topology_t *t) {
         const char *cause = strerror(errno);
         add_note(out, role_place(&sources, "hook"), "%s cannot be run: %s", config.hook, cause);
     }
+    const char *mistake = is_empty(config.location) ? NULL : location_url_mistake(config.location);
+    if (mistake) add_note(out, role_place(&sources, "location"), "%s", mistake);
     CLEANUP(free_charp) char *age = program_find("age");
     if (config.recipients.len && !age)
         add_note(out, role_place(&sources, "recipients"),

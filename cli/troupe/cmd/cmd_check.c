@@ -4,11 +4,13 @@
 #include "actors/kubelet/kubelet.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/runtime_client.h"
+#include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/check/check_host.h"
 #include "cli/troupe/check/check_traffic.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/compare/compare_nodes.h"
+#include "cli/troupe/location/location_files.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/service.h"
@@ -193,11 +195,27 @@ static void report_actors(check_report_t *report, arena_t *arena, client_t *clie
     node_problems_find_in_actors(&status, &report->problems);
 }
 
+// report_files has the mistakes of the address. Only root can read the password.
+static void report_location(check_report_t *report, arena_t *arena, const topology_vars_t *vars) {
+    backup_config_t config;
+    location_t location;
+    why_t why;
+    if (geteuid() || backup_config_read(arena, vars, &config, NULL) || is_empty(config.location) ||
+        location_url_mistake(config.location))
+        return;
+    if (location_open(arena, vars, config.location, &location, &why) ||
+        location_files_try(&location, &why))
+        return PROBLEMS_REPORT(&report->problems, PROBLEM_CONFIG_IGNORED, .next_step = "",
+                               .report = arena_printf(arena, "backupLocation: %s", why.text));
+    check_report_ok(report, "configuration", "", "this master can read backupLocation");
+}
+
 static err_t report_cluster(check_report_t *report, arena_t *arena, const check_args_t *a,
                             why_t *why) {
     client_t *client = NULL;
     err_t err = admin_connect(&a->vars, CONNECT_MS, &client, why);
     if (!err) report_actors(report, arena, client);
+    if (!err) report_location(report, arena, &a->vars);
     if (!err) err = report_nodes(report, arena, client, a, why);
     client_destroy(&client);
     return err;

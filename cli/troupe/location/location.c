@@ -61,6 +61,33 @@ static err_t read_variables(location_t *l, const char *path, node_t *variables, 
     return err;
 }
 
+// ---- the address --------------------------------------------------------------------------------
+// Without a bucket, restic takes "cluster" and "volumes" for the names of two buckets.
+static bool has_bucket(const char *address) {
+    const char *host = strstr(address, "//");
+    const bool has_scheme = host && (host == address || host[-1] == ':');
+    const char *path = strchr(has_scheme ? host + strlen("//") : address, '/');
+    return path && path[strspn(path, "/")];
+}
+
+const char *location_url_mistake(const char *url) {
+    static const char *const with_colon[] = {"sftp:", "b2:", "gs:", "azure:", "swift:"};
+    if (*url == '/' || has_prefix(url, "local:/") || has_prefix(url, "rest:") ||
+        has_prefix(url, "rclone:") || has_prefix(url, "sftp://"))
+        return NULL;
+    if (has_prefix(url, "s3:"))
+        return has_bucket(url + strlen("s3:"))
+                   ? NULL
+                   : "the address names no bucket; write s3:https://HOST/BUCKET";
+    for (size_t i = 0; i < LENGTH_OF(with_colon); i++)
+        if (has_prefix(url, with_colon[i]))
+            return strchr(url + strlen(with_colon[i]), ':')
+                       ? NULL
+                       : "the address lacks a colon before its folder, as in sftp:HOST:/FOLDER";
+    return "restic knows no such address; write /FOLDER, s3:https://HOST/BUCKET or "
+           "sftp:USER@HOST:/FOLDER";
+}
+
 err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url, location_t *ret,
                     why_t *why) {
     const char *path = arena_printf(arena, "%s/" LOCATION_SECRETS_FILE, vars->config);
@@ -76,6 +103,8 @@ err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url
             "the location \"%s\" is neither a path that begins with / nor one of restic, "
             "such as s3:https://HOST/BUCKET",
             url);
+    const char *mistake = location_url_mistake(url);
+    if (mistake) ret->mistake = arena_printf(arena, "backupLocation: %s", mistake);
     bool has_file = !fs_is_missing(path);
     node_t *variables = node_new(arena, NODE_MAP);
     err_t err = has_file ? read_variables(ret, path, variables, why) : ERR_OK;

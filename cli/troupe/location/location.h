@@ -22,6 +22,8 @@ typedef struct {
     const char *mistake; // a likely one in the settings, or NULL. No repository is created with it
 } location_t;
 
+// Returns what is wrong with the form of a backupLocation, or NULL. Pure.
+const char *location_url_mistake(const char *url);
 // Reads the password. Without the file, this process's variables count.
 err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url, location_t *ret,
                     why_t *why) MUST_USE;

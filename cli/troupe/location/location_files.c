@@ -1,14 +1,18 @@
 #include "cli/troupe/location/location_files.h"
 #include "actors/kubelet/steps/node_step.h"
 #include "cli/troupe/backup/backup_folder.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
+#include "runtime/io/path_probe.h"
 #include "runtime/status/covered_volumes.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/mman.h>
 
 #define FILE_NAME "troupe.backup"
+
+enum { TRY_MS = 30 * 1000 };
 
 // The UID of kube-system outlasts restores and rotations.
 static err_t ask_cluster_uid(const location_t *l, const char **ret_uid, why_t *why) {
@@ -33,20 +37,46 @@ static err_t ask_volumes(const location_t *l, const char *place, bool *ret_is_us
     return err;
 }
 
-// A full data disk must not stop the backup, so the mark may stay unwritten.
-static err_t open_repository(const location_t *l, restic_t *restic, restic_snapshots_t *ret,
-                             why_t *why) {
-    const char *mark = arena_printf(l->arena, "%s/" BACKUP_LOCATION_USED, l->vars->data);
+static const char *mark_of(const location_t *l) {
+    return arena_printf(l->arena, "%s/" BACKUP_LOCATION_USED, l->vars->data);
+}
+
+// Sets `has_had_copies` of `restic`.
+static err_t read_history(const location_t *l, restic_t *restic, bool *ret_is_marked, why_t *why) {
+    const char *mark = mark_of(l);
     const char *place = volume_coverage_place(l->arena, l->url);
     char marked[NAME_MAX];
     err_t err = fs_read_start(mark, marked, sizeof marked) || errno == ENOENT
                     ? ERR_OK
                     : why_errno(why, errno, "%s", mark);
-    const bool is_marked = restic->has_had_copies = streq(marked, place);
-    if (!err && !is_marked) err = ask_volumes(l, place, &restic->has_had_copies, why);
+    *ret_is_marked = restic->has_had_copies = streq(marked, place);
+    return err || *ret_is_marked ? err : ask_volumes(l, place, &restic->has_had_copies, why);
+}
+
+// A full data disk must not stop the backup, so the mark may stay unwritten.
+static err_t open_repository(const location_t *l, restic_t *restic, restic_snapshots_t *ret,
+                             why_t *why) {
+    const char *place = volume_coverage_place(l->arena, l->url);
+    bool is_marked;
+    err_t err = read_history(l, restic, &is_marked, why);
     if (!err) err = restic_snapshots_open(restic, ret, why);
-    if (!err && !is_marked) (void)!fs_replace(mark, place, strlen(place), 0600, NULL);
+    if (!err && !is_marked) (void)!fs_replace(mark_of(l), place, strlen(place), 0600, NULL);
     return err;
+}
+
+err_t location_files_try(const location_t *l, why_t *why) {
+    restic_t restic;
+    restic_snapshots_t all;
+    bool is_marked, is_new;
+    err_t err = *l->url == '/' ? path_probe(l->url, why) : ERR_OK;
+    if (!err) err = location_cluster(l, &restic, why);
+    if (!err) err = read_history(l, &restic, &is_marked, why);
+    if (err) return err;
+    restic.subject = NULL;
+    restic.has_no_terminal = true;
+    restic.deadline_ms = clock_monotonic_ms() + TRY_MS;
+    err = restic_snapshots_try(&restic, &all, &is_new, why);
+    return err || !l->mistake ? err : why_set(why, ERR_INVALID, "%s", l->mistake);
 }
 
 // The label of a snapshot is "CLUSTER/FILE".

@@ -3,6 +3,9 @@
 #include "actors/kubelet/steps/restic/restic_snapshots.h"
 #include "cli/troupe/location/location.h"
 
+// Fails if this master cannot read the location, or if the settings have a likely mistake. It
+// writes nothing there.
+err_t location_files_try(const location_t *l, why_t *why) MUST_USE;
 // It refuses a location that has the backups of another cluster. A file is stored only once.
 err_t location_files_put(const location_t *l, const char *path, restic_retention_t keep,
                          why_t *why) MUST_USE;

@@ -86,6 +86,7 @@ ctl label node w1 disk=ssd > /dev/null
 check_text "status names the volumes without a backup" 'volumes: +2 in no backup: shop/[ab], shop/[ab]$' "$(t m1 status)"
 settings
 check_text "the location needs a password" 'needs a password.*backup.env' "$(t m1 backup)"
+check_text "check tries the location" 'backupLocation: .*needs a password' "$(t m1 check --no-traffic)"
 check_text "and status shows that failure" 'last backup failed: .*needs a password' "$(t m1 status)"
 ctl delete pv "$VOLUME" --wait=false > /dev/null # it stays in use
 # shellcheck disable=SC2016

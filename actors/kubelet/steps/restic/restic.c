@@ -145,7 +145,10 @@ static err_t start_child(const restic_t *r, const char *const *words, restic_chi
     vec_push(&argv, "--cleanup-cache");
     do vec_push(&argv, *words);
     while (*words++);
-    child->pid = spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL}, why);
+    child->pid =
+        spawn_fork(&(spawn_copy_t){.place = r->has_no_terminal ? SPAWN_OWN_SESSION : SPAWN_ATTACHED,
+                                   .orphan_signal = SIGKILL},
+                   why);
     if (!child->pid) become_restic(r, argv.at, environment.at, (int[]){output[1], errors[1]});
     err = child->pid < 0 ? ERR_IO : ERR_OK;
     vec_done(&argv);

@@ -16,6 +16,7 @@ typedef struct {
     const char *data_dir;
     const char *subject;      // begins each report of progress; NULL: there are none
     int64_t deadline_ms;      // monotonic; 0: none. With one, restic has the normal priority
+    bool has_no_terminal;     // so ssh cannot ask, as in a backup
     const char *unmount_file; // it is killed when this file appears; may be NULL
     int input_fd, output_fd;  // 0: none, and the output is returned
     const char *volume;       // the PersistentVolume of the repository; NULL: none, or not known

@@ -97,18 +97,24 @@ static const char *advise_lost(const restic_t *r) {
 
 // In 0.14, `restic init` replaces a `config` that it cannot read. No earlier snapshot can be
 // decrypted after that.
-err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *why) {
+err_t restic_snapshots_try(const restic_t *r, restic_snapshots_t *ret, bool *ret_is_new,
+                           why_t *why) {
     restic_result_t result;
     const err_t err = list(r, NULL, &result, ret, why);
-    if (!err) return restic_run(r, RESTIC_WORDS("unlock"), NULL, why);
-    if (!result.lacks_repository) return err;
+    *ret_is_new = err && result.lacks_repository;
+    if (!*ret_is_new) return err;
     if (r->has_had_copies || is_folder_with_snapshots(r))
         return why_wrap(why, err,
                         "the repository has had copies, and is not found now. Put it back. If it "
                         "is lost, %s. The error",
                         advise_lost(r));
-    if (r->mistake) return why_set(why, ERR_INVALID, "%s", r->mistake);
-    return restic_run(r, RESTIC_WORDS("init"), NULL, why);
+    return r->mistake ? why_set(why, ERR_INVALID, "%s", r->mistake) : ERR_OK;
+}
+
+err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *why) {
+    bool is_new;
+    const err_t err = restic_snapshots_try(r, ret, &is_new, why);
+    return err ? err : restic_run(r, RESTIC_WORDS(is_new ? "init" : "unlock"), NULL, why);
 }
 
 err_t restic_snapshots_add(const restic_t *r, const char *host, const char *const *words,

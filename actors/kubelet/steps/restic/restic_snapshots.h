@@ -26,8 +26,11 @@ typedef struct {
 } restic_retention_t;
 
 err_t restic_snapshots_list(const restic_t *r, restic_snapshots_t *ret, why_t *why) MUST_USE;
-// The same for a writer. It removes locks of ended processes. It creates the repository only after
-// a definite "not found", and never one that has had copies.
+// The same, but it also succeeds if the repository may be created: after a definite "not found",
+// and never if it has had copies. It writes nothing.
+err_t restic_snapshots_try(const restic_t *r, restic_snapshots_t *ret, bool *ret_is_new,
+                           why_t *why) MUST_USE;
+// The same for a writer. It creates that repository, or removes the locks of ended processes.
 err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *why) MUST_USE;
 // Runs `restic backup` with these further words, and returns the id of the draft.
 err_t restic_snapshots_add(const restic_t *r, const char *host, const char *const *words,

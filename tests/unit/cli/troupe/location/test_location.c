@@ -93,3 +93,26 @@ Test(location, an_ambiguous_password_opens_a_repository_and_creates_none)
     cr_assert_eq(fs_make_dirs(TEXT("%s/cluster", dir), 0700, NULL), ERR_OK);
     cr_expect_eq(open_repository(dir, " plum", 0), ERR_OK, "%s", why.text);
 }
+
+Test(location, an_address_that_restic_would_misread_gets_no_repository)
+{
+    static const char *const good[] = {"s3:https://host/bucket",
+                                       "s3:host:9000/bucket/a/",
+                                       "s3://host/bucket",
+                                       "sftp:u@host:/a",
+                                       "sftp://u@host:22/a",
+                                       "rest:https://host",
+                                       "b2:bucket:a",
+                                       "rclone:remote:",
+                                       "gs:bucket:/"};
+    static const char *const bad[] = {"nas:/backups",    "https://host/bucket",
+                                      "s3:https://host", "s3:http://host:9000//",
+                                      "s3:host",         "s3://host",
+                                      "sftp:u@host/a",   "b2:bucket",
+                                      "u@host:/a"};
+    for (size_t i = 0; i < LENGTH_OF(good); i++)
+        cr_expect_eq(open_repository(good[i], "plum", 10), ERR_OK, "%s", good[i]);
+    for (size_t i = 0; i < LENGTH_OF(bad); i++)
+        cr_expect_eq(open_repository(bad[i], "plum", 10), ERR_INVALID, "%s", bad[i]);
+    cr_expect_eq(open_repository("s3:https://host", "plum", 0), ERR_OK, "one that exists stays");
+}

@@ -243,6 +243,8 @@ Test(settings, backups_are_checked_before_they_fail)
     put("config.yaml", arena_printf(&arena, "backupRecipients: %.55s\nbackupHook: /no/such", key));
     expect_has(check("").notes, "is cut off");
     expect_has(check("").notes, "config.yaml:2: backupHook: /no/such cannot be run");
+    put("config.yaml", "backupLocation: nas:/backups");
+    expect_has(check("").notes, "config.yaml:1: backupLocation: restic knows no such");
     expect_has(check("--cni-bin-dir=/tmp").notes, "/tmp lacks the CNI plugin bridge");
 }
 
