@@ -160,12 +160,36 @@ static err_t start_child(const restic_t *r, const char *const *words, restic_chi
     return err;
 }
 
-// The cause comes last if restic has given up, and first if it has only counted the errors.
-static const char *cause_of(arena_t *arena, const text_t *errors) {
-    const char *fatal = strstr(text_str(errors), "Fatal: ");
+// With --json, restic 0.18 prints its last error as JSON. Returns the errors with that as text.
+static const char *unwrap_exit_error(arena_t *arena, const char *errors) {
+    const char *line = strstr(errors, "{\"message_type\":\"exit_error\"");
+    node_t *json;
+    if (!line || node_parse_json(arena, line, strcspn(line, "\n"), SIZE_MAX, &json, NULL))
+        return errors;
+    return arena_printf(arena, "%.*s%s", (int)(line - errors), errors,
+                        or_empty(node_get_str(json, "message")));
+}
+
+static const char *first_line(arena_t *arena, const char *text) {
+    return arena_strndup(arena, text, strcspn(text, "\r\n"));
+}
+
+// The cause comes last if restic has given up, and first if it has only counted the errors. If a
+// helper program cannot connect, only that program's last line has the reason.
+static const char *cause_of(arena_t *arena, const text_t *printed) {
+    static const struct {
+        const char *failure, *line_start;
+    } helpers[] = {{"start the sftp session", "subprocess ssh: "}, {"HTTP to rclone", "rclone: "}};
+    const char *errors = unwrap_exit_error(arena, text_str(printed));
+    const char *fatal = strstr(errors, "Fatal: "), *reason = NULL;
     if (fatal && has_prefix(fatal, "Fatal: There were ")) fatal = NULL;
-    const char *line = fatal ? fatal + strlen("Fatal: ") : text_str(errors);
-    return arena_strndup(arena, line, strcspn(line, "\n"));
+    const char *cause = first_line(arena, fatal ? fatal + strlen("Fatal: ") : errors);
+    char *rest = arena_strdup(arena, errors);
+    for (const char *line; (line = strsep(&rest, "\n"));)
+        for (size_t i = 0; i < LENGTH_OF(helpers); i++)
+            if (has_prefix(line, helpers[i].line_start) && strstr(cause, helpers[i].failure))
+                reason = line + strlen(helpers[i].line_start);
+    return reason ? arena_printf(arena, "%s (%s)", first_line(arena, reason), cause) : cause;
 }
 
 // Restic 0.14 prints some errors without their cause, so the file itself is checked.

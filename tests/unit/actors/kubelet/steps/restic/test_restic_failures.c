@@ -166,3 +166,25 @@ Test(restic_failures, a_draft_is_finished_by_a_later_step_that_can_be_repeated)
         answer("tag", 1, "", "no such snapshot");
     }
 }
+
+Test(restic_failures, the_error_has_the_cause_and_the_last_line_of_ssh)
+{
+#define NO_SESSION "unable to start the sftp session, error: EOF"
+    static const char *const rows[][2] = {
+        {"subprocess ssh: Welcome\nsubprocess ssh: Host key verification failed.\r\n"
+         "Fatal: " NO_SESSION,
+         "Host key verification failed. (" NO_SESSION ")"},
+        {"Fatal: " NO_SESSION, NO_SESSION},
+        {"subprocess ssh: Welcome\nFatal: wrong password", "wrong password"},
+        {"rclone: no such section\nFatal: error talking HTTP to rclone",
+         "no such section (error talking HTTP to rclone)"},
+        {"{\"message_type\":\"exit_error\",\"code\":1,\"message\":\"Fatal: no \\\"a\\\"\\nIs\"}",
+         "no \"a\""},
+        {"{\"message_type\":\"exit_error\",\"code\":11,\"message\":\"locked\\nby\"}", "locked"},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        answer("snapshots", 1, "", rows[i][0]);
+        cr_expect_eq(restic_snapshots_list(&restic, &all, &why), ERR_IO);
+        cr_expect_str_eq(why.text, TEXT("restic snapshots: %s", rows[i][1]));
+    }
+}
