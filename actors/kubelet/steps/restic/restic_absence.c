@@ -20,12 +20,22 @@ static const struct {
     {"swift:", "Object Not Found"},
 };
 
-bool restic_absence_is_definite(const char *repository, int exit_code, const char *errors) {
-    if (exit_code == EXIT_NO_REPOSITORY) return true;
-    const char *fatal = strstr(errors, "Fatal: unable to open ");
-    if (exit_code != EXIT_FATAL || !fatal) return false;
+static bool says_not_found(const char *repository, const char *text, size_t len) {
     for (size_t i = 0; i < LENGTH_OF(not_found); i++)
-        if (has_prefix(repository, not_found[i].scheme) && strstr(fatal, not_found[i].words))
+        if (has_prefix(repository, not_found[i].scheme) &&
+            memmem(text, len, not_found[i].words, strlen(not_found[i].words)))
             return true;
     return false;
+}
+
+bool restic_absence_is_retried(const char *repository, const char *errors) {
+    return has_prefix(errors, "Stat(<config/>) returned error, retrying") &&
+           says_not_found(repository, errors, strcspn(errors, "\n"));
+}
+
+bool restic_absence_is_definite(const char *repository, int exit_code, const char *errors) {
+    if (exit_code == EXIT_NO_REPOSITORY) return true;
+    if (exit_code && restic_absence_is_retried(repository, errors)) return true;
+    const char *fatal = strstr(errors, "Fatal: unable to open ");
+    return exit_code == EXIT_FATAL && fatal && says_not_found(repository, fatal, strlen(fatal));
 }

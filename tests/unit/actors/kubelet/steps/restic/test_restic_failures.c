@@ -188,3 +188,21 @@ Test(restic_failures, the_error_has_the_cause_and_the_last_line_of_ssh)
         cr_expect_str_eq(why.text, TEXT("restic snapshots: %s", rows[i][1]));
     }
 }
+
+Test(restic_failures, the_retries_for_a_missing_bucket_are_not_awaited)
+{
+#define RETRY(file, cause) "Stat(" file ") returned error, retrying after 1s: Stat: " cause
+    put("snapshots",
+        "echo '" RETRY(
+            "<config/>",
+            "The specified bucket does not exist") "' >&2\n"
+                                                   "for i in $(seq 100000); do echo \"$i: Access "
+                                                   "Denied\" >&2; done; touch ended");
+    cr_expect_eq(restic_snapshots_open(&restic, &all, &why), ERR_OK, "%s", why.text);
+    cr_expect(fs_is_missing(TEXT("%s/ended", dir)) && !fs_unlink(TEXT("%s/init.ran", dir)));
+    cr_expect_not(creates_repository("s3:x", 1, RETRY("<config/>", "Access Denied.")));
+    cr_expect_not(creates_repository("s3:x", 1, RETRY("<key/1>", "bucket does not exist")));
+    restic.has_had_copies = true;
+    cr_expect_not(creates_repository("s3:x", 1, RETRY("<config/>", "bucket does not exist")));
+    cr_expect(strstr(why.text, "has had copies"), "%s", why.text);
+}
