@@ -260,13 +260,14 @@ static err_t forget(const restic_t *r, restic_snapshots_t all, const char **ids,
                            rfc3339_of_ms(s->wall_ms, time), s->id);
     VEC(const char *) words = {0};
     vec_push(&words, "forget");
-    vec_push(&words, "--prune");
     for (const char **at = ids; *at; at++) vec_push(&words, *at);
     vec_push(&words, NULL);
     restic_result_t result = {.warnings = ""};
     err_t err = *ids ? restic_run(r, words.at, &result, why) : ERR_OK;
     vec_done(&words);
     if (!err && *result.warnings) err = check_forgotten(r, ids, result.warnings, why);
+    // In 0.18, `forget --prune` also deletes the data of a snapshot that it could not delete.
+    if (!err && *ids) err = restic_run(r, RESTIC_WORDS("prune"), NULL, why);
     return err ? why_wrap(why, err, "the repository may be damaged; examine it with `restic check`")
                : ERR_OK;
 }

@@ -145,13 +145,15 @@ Test(restic_failures, a_copy_is_whole_only_if_the_repository_shows_that)
 Test(restic_failures, a_snapshot_that_is_not_forgotten_is_an_error)
 {
     const restic_retention_t keep = {.count = 1};
-    answer("forget", 0, "", "unable to remove snapshot/01d from the repository");
+    put("forget", "echo unable to remove 01d >&2; [ $3 != --prune ] || touch prune.ran");
     answer("snapshots", 0, "[" OLD "]", "");
     cr_assert_eq(restic_snapshots_list(&restic, &all, &why), ERR_OK);
     cr_expect_eq(restic_snapshots_prune(&restic, "h", all, keep, &why), ERR_IO);
     cr_expect(strstr(why.text, "unable to remove"), "%s", why.text);
+    cr_expect(fs_is_missing(TEXT("%s/prune.ran", dir)), "its data must stay, too");
     answer("snapshots", 0, "[" TAGGED "]", "");
     cr_expect_eq(restic_snapshots_prune(&restic, "h", all, keep, &why), ERR_OK);
+    cr_expect_not(fs_is_missing(TEXT("%s/prune.ran", dir)));
 }
 
 Test(restic_failures, a_draft_is_finished_by_a_later_step_that_can_be_repeated)
@@ -205,4 +207,13 @@ Test(restic_failures, the_retries_for_a_missing_bucket_are_not_awaited)
     restic.has_had_copies = true;
     cr_expect_not(creates_repository("s3:x", 1, RETRY("<config/>", "bucket does not exist")));
     cr_expect(strstr(why.text, "has had copies"), "%s", why.text);
+}
+
+Test(restic_failures, a_host_in_the_variables_hides_no_copy)
+{
+    restic.variables = (const char *[]){"RESTIC_HOST=other"};
+    restic.variables_len = 1;
+    put("snapshots", "[ -z \"$RESTIC_HOST\" ] && echo '[" OLD "]' || echo '[]'");
+    cr_assert_eq(restic_snapshots_list(&restic, &all, &why), ERR_OK);
+    cr_expect_eq(all.len, 1);
 }
