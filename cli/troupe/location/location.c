@@ -122,6 +122,7 @@ err_t location_cluster(const location_t *l, restic_t *ret, why_t *why) {
     *ret =
         (restic_t){.arena = l->arena,
                    .repository = arena_printf(l->arena, "%s/cluster", l->url),
+                   .name = "cluster",
                    .password = l->password,
                    .variables = l->variables,
                    .variables_len = l->variables_len,
@@ -144,6 +145,22 @@ static const char *derive_password(const location_t *l, const char *name) {
                                 strlen(name), mac);
     for (size_t i = 0; !code && i < sizeof mac; i++) text_addf(&hex, "%02x", mac[i]);
     return text_str(&hex); // restic refuses an empty one
+}
+
+err_t location_repository(const location_t *l, const char *name, restic_t *ret, why_t *why) {
+    const char *folder = has_prefix(name, "volumes/") ? name + strlen("volumes/") : "";
+    const err_t err = location_cluster(l, ret, why);
+    if (err || streq(name, ret->name)) return err;
+    if (!*folder || strchr(folder, '/'))
+        return why_set(why, ERR_USAGE,
+                       "\"%s\" is no repository; name cluster, or volumes/NAME with a name from "
+                       "`troupectl get pv`",
+                       name);
+    ret->repository = arena_printf(l->arena, "%s/%s", l->url, name);
+    ret->name = name;
+    ret->password = derive_password(l, name);
+    if (!fs_is_missing(l->vars->data)) ret->data_dir = l->vars->data; // its cache may be large
+    return ERR_OK;
 }
 
 Steps__Access *location_access(const location_t *l, const Steps__Step *step) {

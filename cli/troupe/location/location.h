@@ -29,6 +29,9 @@ err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url
                     why_t *why) MUST_USE;
 // Fails for a folder that is missing on this machine.
 err_t location_cluster(const location_t *l, restic_t *ret, why_t *why) MUST_USE;
+// The same for "cluster" or "volumes/NAME".
+err_t location_repository(const location_t *l, const char *name, restic_t *ret,
+                          why_t *why) MUST_USE;
 
 // Returns what a node needs for the volumes of this step.
 Steps__Access *location_access(const location_t *l, const Steps__Step *step);

@@ -2,6 +2,7 @@
 // cluster make a whole backup.
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/location/location.h"
 #include "cli/troupe/operations/backup_alone.h"
 #include "cli/troupe/operations/backup_file.h"
 #include "cli/troupe/steps/step_client.h"
@@ -10,13 +11,17 @@
 #include <unistd.h>
 
 enum { START_MS = 20 * 1000 }; // longer than the election of another leader
+enum { WORDS_MAX = 256 };
 
 typedef struct {
     store_ops_t ops;
+    const char *repository;
     bool is_scheduled, repeats_hook;
 } backup_flags_t;
 
 static const option_t options[] = {
+    {"restic", 0, OPTION_STRING, offsetof(backup_flags_t, repository), "REPOSITORY",
+     "only run restic on cluster or volumes/NAME in backupLocation, with its password"},
     VARS_FOLDER_OPTIONS(backup_flags_t, ops.vars),
     {"scheduled", 0, OPTION_FLAG, offsetof(backup_flags_t, is_scheduled), NULL, NULL},
     {"repeat-hook", 0, OPTION_FLAG, offsetof(backup_flags_t, repeats_hook), NULL, NULL},
@@ -93,6 +98,20 @@ static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const ch
     return err;
 }
 
+static err_t run_restic(arena_t *arena, const backup_flags_t *flags, const char *const *words,
+                        size_t len, why_t *why) {
+    backup_config_t config;
+    location_t location;
+    restic_t restic;
+    if (!len) return why_set(why, ERR_USAGE, "--restic: add a command, such as `-- snapshots`");
+    err_t err = backup_config_read(arena, &flags->ops.vars, &config, why);
+    if (!err && is_empty(config.location))
+        err = why_set(why, ERR_USAGE, "this machine has no backupLocation; type it on a master");
+    if (!err) err = location_open(arena, &flags->ops.vars, config.location, &location, why);
+    if (!err) err = location_repository(&location, flags->repository, &restic, why);
+    return err ? err : restic_exec(&restic, words, len, why);
+}
+
 // A word such as "list" may be meant as a command. A script gets no question.
 static err_t confirm_name(arena_t *arena, const store_ops_t *ops, const char *name, why_t *why) {
     if (strpbrk(name, "./") || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)) return ERR_OK;
@@ -107,12 +126,14 @@ static err_t confirm_name(arena_t *arena, const store_ops_t *ops, const char *na
 
 err_t cmd_backup(int argc, char **argv, why_t *why) {
     backup_flags_t flags = {0};
-    const char *named = NULL, *summary = NULL;
+    const char *words[WORDS_MAX] = {0}, *summary = NULL;
     size_t len;
-    err_t err = options_parse(options, argc - 1, argv + 1, &flags, &named, 1, &len, why);
+    err_t err = options_parse(options, argc - 1, argv + 1, &flags, words, WORDS_MAX, &len, why);
     if (err) return err;
+    if (len > 1 && !flags.repository)
+        return why_set(why, ERR_USAGE, "%s: unexpected argument", words[1]);
     if (flags.ops.help)
-        return cmd_help("troupe backup [FILE] [OPTIONS]",
+        return cmd_help("troupe backup [FILE] [OPTIONS] | --restic REPOSITORY -- WORD...",
                         "Writes the cluster's objects with this master's keys and configuration "
                         "into one file, and\nverifies it. Without FILE it does what the schedule "
                         "does: it writes into the folder of\nbackups, deletes old ones and runs "
@@ -122,6 +143,8 @@ err_t cmd_backup(int argc, char **argv, why_t *why) {
                         options);
     CLEANUP(arena_done) arena_t arena = {0};
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
+    if (!err && flags.repository) return run_restic(&arena, &flags, words, len, why);
+    const char *named = words[0];
     if (!err && named) err = confirm_name(&arena, &flags.ops, named, why);
     if (err) return err;
     err = named && !flags.repeats_hook

@@ -179,8 +179,11 @@ check_text "status names a copy whose files have changed meanwhile" 'NOT of one 
 check_text "the next backup has the last write to a mapped file" '^final$' "$(restic --no-cache -r "$WORK/nas/volumes/$VOLUME" dump latest /data/mapped)"
 future() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" "$@" > /dev/null; }
 future backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/outside"
-check_text "a copy from a wrong clock is named" 'copy of 209[89]-.* in the future' "$(t m1 backup)"
-future forget latest
+said=$(t m1 backup)
+check_text "a copy from a wrong clock is named" 'copy of 209[89]-.* in the future' "$said"
+# shellcheck disable=SC2046
+check_text "and the advice deletes it" '1 files deleted' \
+    "$(troupe m1 backup --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" $(grep -om 1 -- '--restic [^`]*' <<< "$said") 2>&1)"
 ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=touch /tmp/begun; sleep 3; touch /tmp/locked' 'troupe.io/after-backup=rm /tmp/locked && rm /tmp/begun' > /dev/null
 signal_backup() { # SIGNAL
     on m1 sh -c "echo \$\$ > $WORK/pid; exec '$BIN/troupe' backup --data $WORK/m1/data" > /dev/null 2>&1 & JOBS+=($!)

@@ -133,13 +133,20 @@ static const char *follow_child(const restic_t *r, restic_child_t *child) {
     return problem;
 }
 
-static err_t start_child(const restic_t *r, const char *const *words, restic_child_t *child,
-                         why_t *why) {
+// Finds the program, and makes its cache.
+static err_t prepare_start(const restic_t *r, const char **ret_program, why_t *why) {
     CLEANUP(free_charp) char *program = program_find("restic");
-    int output[2], errors[2];
+    *ret_program = arena_strdup(r->arena, or_empty(program));
     if (!program)
         return why_set(why, ERR_UNAVAILABLE, "restic is not installed: apt install restic");
-    err_t err = fs_make_dirs(arena_printf(r->arena, "%s/" RESTIC_CACHE, r->data_dir), 0700, why);
+    return fs_make_dirs(arena_printf(r->arena, "%s/" RESTIC_CACHE, r->data_dir), 0700, why);
+}
+
+static err_t start_child(const restic_t *r, const char *const *words, restic_child_t *child,
+                         why_t *why) {
+    const char *program;
+    int output[2], errors[2];
+    err_t err = prepare_start(r, &program, why);
     if (err) return err;
     if (pipe2(output, O_CLOEXEC) || pipe2(errors, O_CLOEXEC)) return why_errno(why, errno, "pipe");
     restic_strings_t argv = {0}, environment = environment_of(r);
@@ -240,4 +247,21 @@ err_t restic_run(const restic_t *r, const char *const *words, restic_result_t *r
     bool is_usable = code == EXIT_INCOMPLETE && lacks_only_deleted_files(r->arena, &child.texts[1]);
     return why_set(why, is_usable ? ERR_NOT_FOUND : ERR_IO, "restic %s: %.300s", *words,
                    code < 0 ? "it was killed; the machine may lack memory" : cause);
+}
+
+err_t restic_exec(const restic_t *r, const char *const *words, size_t len, why_t *why) {
+    const char **argv = ARENA_ARRAY(r->arena, const char *, len + 2);
+    err_t err = prepare_start(r, argv, why);
+    if (err) return err;
+    for (size_t i = 0; i < len; i++) argv[i + 1] = words[i];
+    restic_strings_t environment = environment_of(r);
+    (void)signal(SIGPIPE, SIG_DFL);
+    execve(*argv, (char *const *)argv, (char *const *)environment.at);
+    err = why_errno(why, errno, "%s", *argv);
+    vec_done(&environment);
+    return err;
+}
+
+const char *restic_command(const restic_t *r, const char *words) {
+    return arena_printf(r->arena, "`sudo troupe backup --restic %s -- %s`", r->name, words);
 }

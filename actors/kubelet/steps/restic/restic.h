@@ -11,6 +11,7 @@
 typedef struct {
     arena_t *arena;
     const char *repository, *password;
+    const char *name;             // the end of `repository`: "cluster" or "volumes/NAME"
     const char *const *variables; // "NAME=VALUE": the credentials of the location
     size_t variables_len;
     const char *data_dir;
@@ -36,3 +37,8 @@ typedef struct {
 err_t restic_run(const restic_t *r, const char *const *words, restic_result_t *ret,
                  why_t *why) MUST_USE;
 #define RESTIC_WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
+
+// Replaces this process by restic, which keeps the terminal. It returns only after an error.
+err_t restic_exec(const restic_t *r, const char *const *words, size_t len, why_t *why) MUST_USE;
+// Returns the command that a user types on a master to run restic with these words.
+const char *restic_command(const restic_t *r, const char *words);

@@ -256,8 +256,9 @@ static err_t forget(const restic_t *r, restic_snapshots_t all, const char **ids,
         if (s->is_whole && s->wall_ms > clock_wall_ms() + CLOCK_SKEW_MS)
             return why_set(why, ERR_CONFLICT,
                            "a restore would prefer the copy of %s, which is in the future. Correct "
-                           "the clock, or delete that copy with `restic forget %.8s`",
-                           rfc3339_of_ms(s->wall_ms, time), s->id);
+                           "the clock, or delete that copy with %s",
+                           rfc3339_of_ms(s->wall_ms, time),
+                           restic_command(r, arena_printf(r->arena, "forget %.8s", s->id)));
     VEC(const char *) words = {0};
     vec_push(&words, "forget");
     for (const char **at = ids; *at; at++) vec_push(&words, *at);
@@ -268,7 +269,8 @@ static err_t forget(const restic_t *r, restic_snapshots_t all, const char **ids,
     if (!err && *result.warnings) err = check_forgotten(r, ids, result.warnings, why);
     // In 0.18, `forget --prune` also deletes the data of a snapshot that it could not delete.
     if (!err && *ids) err = restic_run(r, RESTIC_WORDS("prune"), NULL, why);
-    return err ? why_wrap(why, err, "the repository may be damaged; examine it with `restic check`")
+    return err ? why_wrap(why, err, "the repository may be damaged; examine it with %s",
+                          restic_command(r, "check"))
                : ERR_OK;
 }
 

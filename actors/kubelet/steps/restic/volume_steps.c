@@ -7,6 +7,7 @@ restic_t volume_step_restic(const node_step_t *step, size_t index) {
     return (restic_t){.arena = step->arena,
                       .repository = arena_printf(step->arena, "%s/volumes/%s", access->location,
                                                  volume->folder),
+                      .name = arena_printf(step->arena, "volumes/%s", volume->folder),
                       .password = access->passwords[index],
                       .variables = access->variables,
                       .variables_len = access->n_variables,

@@ -1,6 +1,7 @@
 // The words and options of `troupe backup` that need no cluster.
 #include "cli/troupe/cmd.h"
 #include "runtime/base/fs.h"
+#include "runtime/linux/spawn.h"
 #include "support/leaks.h"
 #include "support/scratch.h"
 #include <fcntl.h>
@@ -49,4 +50,41 @@ Test(cmd_backup, a_word_at_a_terminal_becomes_a_file_only_after_a_question)
     cr_expect_neq(run("list.backup"), ERR_CANCELLED);
     cr_expect_eq(run("list"), ERR_CANCELLED, "%s", why.text);
     cr_expect_neq(run("list"), ERR_CANCELLED);
+}
+
+static void put(const char *name, const char *text) {
+    cr_assert_eq(fs_replace_unsynced(TEXT("%s/%s", dir, name), text, strlen(text), 0700, NULL),
+                 ERR_OK);
+}
+
+// Returns what a script in the place of restic has got.
+static const char *run_restic(const char *words) {
+    text_t seen = {.arena = &arena};
+    const pid_t pid = spawn_fork(&(spawn_copy_t){0}, NULL);
+    if (!pid) _exit(run(words) != ERR_OK);
+    cr_assert_eq(spawn_wait(pid), 3, "the exit code is that of restic");
+    cr_assert_eq(fs_read(TEXT("%s/seen", dir), PATH_MAX, &seen, NULL), ERR_OK);
+    return text_str(&seen);
+}
+
+Test(cmd_backup, restic_gets_the_repository_and_its_password)
+{
+    put("restic", TEXT("#!/bin/sh\necho $RESTIC_REPOSITORY $RESTIC_PASSWORD $KEY $* > %s/seen\n"
+                       "exit 3",
+                       dir));
+    cr_assert_eq(setenv("PATH", TEXT("%s:/usr/bin:/bin", dir), 1), 0);
+    cr_expect_eq(run("--restic cluster -- check"), ERR_USAGE, "it has no location");
+    put("config.yaml", "backupLocation: s3:host/b\n");
+    put("backup.env", "RESTIC_PASSWORD=plum\nKEY=k\n");
+    cr_expect_str_eq(run_restic("--restic cluster -- check --read-data -h"),
+                     "s3:host/b/cluster plum k check --read-data -h\n");
+    // printf volumes/v | openssl dgst -sha256 -hmac plum
+    cr_expect_str_eq(run_restic("--restic volumes/v snapshots"),
+                     "s3:host/b/volumes/v "
+                     "6b0b8ed4d17d3908a0630428a8c534454cf1a7ea09fb922a8637078adafd4899"
+                     " k snapshots\n");
+    static const char *const wrong[] = {"--restic v check", "--restic volumes/ check",
+                                        "--restic volumes/v/ check", "--restic cluster", "a.b c.d"};
+    for (size_t i = 0; i < LENGTH_OF(wrong); i++)
+        cr_expect_eq(run(wrong[i]), ERR_USAGE, "%s", wrong[i]);
 }

@@ -31,7 +31,8 @@ static void set_up(void) {
     scratch_make(dir);
     put("restic", TEXT("#!/bin/sh\ncd %s; touch $2.ran; [ ! -e $2 ] || . ./$2\n", dir));
     cr_assert_eq(setenv("PATH", TEXT("%s:/usr/bin:/bin", dir), 1), 0);
-    restic = (restic_t){.arena = &arena, .repository = "s3:x", .password = "p", .data_dir = dir};
+    restic = (restic_t){
+        .arena = &arena, .repository = "s3:x", .name = "cluster", .password = "p", .data_dir = dir};
 }
 
 static void tear_down(void) {
@@ -150,6 +151,7 @@ Test(restic_failures, a_snapshot_that_is_not_forgotten_is_an_error)
     cr_assert_eq(restic_snapshots_list(&restic, &all, &why), ERR_OK);
     cr_expect_eq(restic_snapshots_prune(&restic, "h", all, keep, &why), ERR_IO);
     cr_expect(strstr(why.text, "unable to remove"), "%s", why.text);
+    cr_expect(strstr(why.text, "`sudo troupe backup --restic cluster -- check`"), "%s", why.text);
     cr_expect(fs_is_missing(TEXT("%s/prune.ran", dir)), "its data must stay, too");
     answer("snapshots", 0, "[" TAGGED "]", "");
     cr_expect_eq(restic_snapshots_prune(&restic, "h", all, keep, &why), ERR_OK);
