@@ -1,4 +1,5 @@
 #include "actors/kubelet/steps/restic/restic_snapshots.h"
+#include "actors/kubelet/steps/restic/restic_locks.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -114,7 +115,8 @@ err_t restic_snapshots_try(const restic_t *r, restic_snapshots_t *ret, bool *ret
 err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *why) {
     bool is_new;
     const err_t err = restic_snapshots_try(r, ret, &is_new, why);
-    return err ? err : restic_run(r, RESTIC_WORDS(is_new ? "init" : "unlock"), NULL, why);
+    if (err) return err;
+    return is_new ? restic_run(r, RESTIC_WORDS("init"), NULL, why) : restic_locks_clear(r, why);
 }
 
 err_t restic_snapshots_add(const restic_t *r, const char *host, const char *const *words,

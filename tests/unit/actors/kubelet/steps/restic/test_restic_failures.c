@@ -2,10 +2,15 @@
 // for restic, and prints the messages of the versions 0.14 and 0.18.
 #include "actors/kubelet/steps/restic/restic_snapshots.h"
 #include "actors/kubelet/steps/restic/volume_steps.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/rfc3339.h"
+#include "runtime/linux/spawn.h"
 #include "support/scratch.h"
 #include <criterion/criterion.h>
 #include <criterion/redirect.h>
+#include <signal.h>
+#include <unistd.h>
 
 #define TEXT(...)       arena_printf(&arena, __VA_ARGS__)
 #define NO_CONFIG(text) "Fatal: unable to open config file: " text "\nIs there a repository at"
@@ -218,4 +223,44 @@ Test(restic_failures, a_host_in_the_variables_hides_no_copy)
     put("snapshots", "[ -z \"$RESTIC_HOST\" ] && echo '[" OLD "]' || echo '[]'");
     cr_assert_eq(restic_snapshots_list(&restic, &all, &why), ERR_OK);
     cr_expect_eq(all.len, 1);
+}
+
+// Opens a repository with two locks. Lock "a" has expired.
+static const char *open_locked(const char *host, const char *pid, int age_min) {
+    char time[TIME_TEXT_MAX];
+    answer("snapshots", 0, "[]", "");
+    put("list", "echo a; echo b");
+    put("a", "echo '{\"hostname\":\"x\",\"pid\":1,\"time\":\"2020-01-01T00:00:00+01:00\"}'");
+    put("b", TEXT("echo '{\"hostname\":\"%s\",\"pid\":%s,\"time\":\"%s\"}'", host, pid,
+                  rfc3339_of_ms(clock_wall_ms() - age_min * 60 * 1000LL, time)));
+    put("cat", ". ./$4");
+    put("unlock", "[ \"$3\" = --remove-all ]"); // without that, restic sends SIGHUP to the pid
+    const err_t err = restic_snapshots_open(&restic, &all, &why);
+    const bool has_unlocked = !fs_unlink(TEXT("%s/unlock.ran", dir));
+    return err ? has_unlocked ? "signal" : "refused" : has_unlocked ? "removed" : "ignored";
+}
+
+Test(restic_failures, a_lock_that_may_be_in_use_stops_a_copy_before_it_begins)
+{
+    cr_expect_str_eq(open_locked("another-host", "1", 29), "refused");
+    cr_expect(strstr(why.text, "another-host") && strstr(why.text, "-- unlock --remove-all`"), "%s",
+              why.text);
+    cr_expect_str_eq(open_locked("another-host", "1", 31), "removed");
+    cr_expect_str_eq(open_locked("another-host", "unreadable", 31), "refused");
+}
+
+Test(restic_failures, a_lock_of_this_host_counts_only_while_its_process_is_restic)
+{
+    char host[HOST_NAME_MAX + 1];
+    cr_assert_eq(gethostname(host, sizeof host), 0);
+    pid_t pid;
+    const spawn_t holder = {.argv = RESTIC_WORDS("restic", "infinity"), .path = "/bin/sleep"};
+    cr_assert_eq(spawn_start(&holder, &pid), 0);
+    cr_expect_str_eq(open_locked(host, TEXT("%d", (int)pid), 0), "refused");
+    cr_assert(!kill(pid, SIGKILL) && spawn_wait(pid));
+    cr_expect_str_eq(open_locked(host, TEXT("%d", (int)pid), 0), "removed");
+    cr_expect_str_eq(open_locked(host, TEXT("%d", (int)getpid()), 0), "removed");
+    answer("list", 0, "", "");
+    cr_expect_eq(restic_snapshots_open(&restic, &all, &why), ERR_OK);
+    cr_expect(fs_is_missing(TEXT("%s/unlock.ran", dir)));
 }
