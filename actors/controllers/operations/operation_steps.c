@@ -1,5 +1,5 @@
 // operation_steps - keeps the list of steps in the status of an operation.
-#include "actors/controllers/operations/operation_phases.h"
+#include "actors/controllers/operations/restore_phases.h"
 #include "runtime/api/message/msg.h"
 
 enum {
@@ -111,6 +111,9 @@ void plan_take_progress(operation_plan_t *p) {
     step->result = msg_dup(p->arena, &known->result->base);
     step->result->note = problem_escape(p->arena, step->result->note);
     step->result->repository = problem_escape(p->arena, step->result->repository);
+    // A Restore drops its steps, so only its notes reach the user.
+    if (p->view->op->base.descriptor == restore_type.type && !is_empty(known->result->note))
+        restore_note(p, "Warning of node %s: %s", or_empty(step->node), known->result->note);
 }
 
 Steps__Step *plan_node_step(const operation_plan_t *p, const char *node,

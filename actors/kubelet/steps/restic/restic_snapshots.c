@@ -1,4 +1,5 @@
 #include "actors/kubelet/steps/restic/restic_snapshots.h"
+#include "actors/kubelet/steps/node_step.h"
 #include "actors/kubelet/steps/restic/restic_locks.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
@@ -285,4 +286,24 @@ void restic_snapshots_tidy(const restic_t *r, const char *host, restic_snapshots
                            restic_retention_t keep) {
     why_t ignored;
     (void)!forget(r, all, restic_snapshots_surplus(r->arena, all, host, keep), &ignored);
+}
+
+// Each node has its own labels of SELinux, and may refuse those of another one.
+err_t restic_snapshots_restore(const restic_t *r, const char *id, const char *only, why_t *why) {
+    restic_result_t result;
+    const err_t err = restic_run(r, RESTIC_WORDS("version"), &result, why);
+    if (err) return err;
+    char *words = arena_strdup(r->arena, result.output);
+    (void)strsep(&words, " ");
+    const char *version = or_empty(strsep(&words, " \n"));
+    if (strverscmp(version, "0.17.1") < 0)
+        node_step_warn("restic %.20s reports no error if it cannot restore extended attributes, "
+                       "modes or times; 0.17.1 does",
+                       version);
+    const char *option =
+        strverscmp(version, "0.18.0") < 0 ? NULL : "--exclude-xattr=security.selinux";
+    return restic_run(r,
+                      RESTIC_WORDS("restore", id, "--no-lock", "--verify", "--target", ".",
+                                   "--include", only, option),
+                      NULL, why);
 }

@@ -49,6 +49,10 @@ err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapsho
 // `keep` that was lowered. Errors are left to the next step.
 void restic_snapshots_tidy(const restic_t *r, const char *host, restic_snapshots_t all,
                            restic_retention_t keep);
+// Writes the path `only` of a snapshot into the working directory, and verifies the contents. It
+// warns if this restic hides errors of attributes.
+err_t restic_snapshots_restore(const restic_t *r, const char *id, const char *only,
+                               why_t *why) MUST_USE;
 
 // Fails if a restore would pass over an unreadable snapshot, unless the user has chosen a time.
 // Pure.

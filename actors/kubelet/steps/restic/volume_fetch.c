@@ -64,16 +64,12 @@ static err_t download(const node_step_t *step, const Steps__Volume *volume, cons
                       const char *folder, why_t *why) {
     const restic_t restic = volume_step_restic(step, 0);
     int64_t bytes = volume->bytes;
-    const char *files = folder, *only = "/" VOLUME_STAGE;
+    const char *files = folder;
     err_t err = volume_stage_enter(step->arena, &step->node, why);
     if (!err) err = fs_make_dirs(folder, 0755, why);
     if (!err && bytes) err = volume_stage_mount_sized(step->arena, folder, bytes, &files, why);
     if (!err) err = volume_stage_show(files, why);
-    if (!err && id)
-        err = restic_run(&restic,
-                         RESTIC_WORDS("restore", id, "--no-lock", "--verify", "--target", ".",
-                                      "--include", only),
-                         NULL, why);
+    if (!err && id) err = restic_snapshots_restore(&restic, id, "/" VOLUME_STAGE, why);
     if (err && bytes && strstr(why->text, "no space left"))
         err = why_wrap(why, err, "the files may need a larger claim than they had");
     if (!err && !id && chmod(VOLUME_STAGE, 0777)) err = why_errno(why, errno, "%s", files);

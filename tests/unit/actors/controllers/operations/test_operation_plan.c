@@ -457,6 +457,21 @@ Test(operation_plan, a_restore_does_not_end_while_a_node_may_still_replace_data)
     cr_expect_str_eq(run_to_end(&view)->phase, "Cancelled");
 }
 
+Test(operation_plan, a_restore_keeps_the_warnings_of_its_steps)
+{
+    operation_view_t view = view_of(BACKUP);
+    view.op =
+        restore(RESTORE STEP(0, RESTORE_FETCH_STEP "x/c", "Running") "status.steps[0].node=w1");
+    view.step = (step_progress_t){.number = 10,
+                                  .has_ended = true,
+                                  .result = build(&arena, &operations__step_result__descriptor,
+                                                  "note=an old restic")};
+    operation_plan_t plan = {.view = &view, .arena = &arena, .status = view.op->status};
+    plan_take_progress(&plan);
+    cr_assert_eq(plan.status->n_notes, 1);
+    cr_expect_str_eq(plan.status->notes[0], "Warning of node w1: an old restic");
+}
+
 Test(operation_plan, only_an_undelete_of_the_same_object_supersedes_a_failed_one)
 {
     static const struct {

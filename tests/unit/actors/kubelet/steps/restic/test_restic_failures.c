@@ -264,3 +264,21 @@ Test(restic_failures, a_lock_of_this_host_counts_only_while_its_process_is_resti
     cr_expect_eq(restic_snapshots_open(&restic, &all, &why), ERR_OK);
     cr_expect(fs_is_missing(TEXT("%s/unlock.ran", dir)));
 }
+
+Test(restic_failures, a_restore_says_if_its_restic_hides_errors)
+{
+    static const struct {
+        const char *version;
+        bool omits_labels;
+    } rows[] = {
+        {"0.9.6", false}, {"0.17.0", false}, {"0.17.1", false}, {"0.18.0", true}, {"1.0.0", true}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        answer("version", 0, TEXT("restic %s compiled with go1.25.1", rows[i].version), "");
+        put("restore",
+            TEXT("echo $* | grep -c xattr=security.selinux | grep %d", rows[i].omits_labels));
+        cr_expect_eq(restic_snapshots_restore(&restic, "a", "/d", &why), ERR_OK, "row %zu", i);
+    }
+#define HIDES \
+    " reports no error if it cannot restore extended attributes, modes or times; 0.17.1 does\n"
+    cr_expect_stdout_eq_str("# restic 0.9.6" HIDES "# restic 0.17.0" HIDES);
+}
