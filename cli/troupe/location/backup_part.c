@@ -90,11 +90,14 @@ void backup_part_offer_namespace(const backup_part_t *p) {
                p->ns, time);
 }
 
-// A claim that was created again has a new volume, which may have no copy yet. The earlier claim
-// may have been that of another user, so its data are only offered.
-void backup_part_offer_data(const backup_part_t *p, const char *claim, const char *own) {
+// A claim that was created again has a new volume, which may be empty or have no copy yet. The
+// earlier claim may have been that of another user, so its data are only offered.
+static void offer_data(const backup_part_t *p, const char *claim, const char *own,
+                       int64_t until_wall_ms) {
     why_t why;
-    for (size_t i = p->index + 1; i < p->files.len && !read_file(p, i, &why); i++) {
+    for (size_t i = p->index + 1; i < p->files.len; i++) {
+        if (p->files.at[i].wall_ms > until_wall_ms) continue;
+        if (read_file(p, i, &why)) return;
         const Core__PersistentVolumeClaim *earlier = find(p, i, &persistentvolumeclaim_kind, claim);
         const Core__PersistentVolume *volume =
             earlier ? find(p, i, &persistentvolume_kind, earlier->spec->volumename) : NULL;
@@ -106,4 +109,15 @@ void backup_part_offer_data(const backup_part_t *p, const char *claim, const cha
                p->ns, claim, time_of_backup(p, i));
         return;
     }
+}
+
+void backup_part_offer_data(const backup_part_t *p, const char *claim, const char *own) {
+    offer_data(p, claim, own, INT64_MAX);
+}
+
+void backup_part_offer_earlier_claim(const backup_part_t *p, const char *claim) {
+    const Core__PersistentVolumeClaim *own = find(p, p->index, &persistentvolumeclaim_kind, claim);
+    if (own)
+        offer_data(p, claim, own->spec->volumename,
+                   time_wall_ms(own->metadata->creationtimestamp) + 1000);
 }

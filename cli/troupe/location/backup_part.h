@@ -24,3 +24,5 @@ err_t backup_part_limit(const backup_part_t *p, int64_t *before_ms, why_t *why) 
 // this claim than `own`, which may be NULL.
 void backup_part_offer_namespace(const backup_part_t *p);
 void backup_part_offer_data(const backup_part_t *p, const char *claim, const char *own);
+// The same, but it reads only the backups from before that claim was created.
+void backup_part_offer_earlier_claim(const backup_part_t *p, const char *claim);

@@ -39,6 +39,16 @@ static void advise_on_failed_fetch(const restore_verb_t *v, const backup_part_t 
     }
 }
 
+static void offer_earlier(const restore_verb_t *v, const backup_part_t *backup) {
+    if (backup->claim) return backup_part_offer_earlier_claim(backup, backup->claim);
+    backup_part_offer_namespace(backup);
+    for (size_t i = 0; i < v->batch.all.len; i++) {
+        const restore_object_t *o = &v->batch.all.at[i]->object;
+        if (o->kind == &persistentvolumeclaim_kind)
+            backup_part_offer_earlier_claim(backup, object_meta_read(o->message)->name);
+    }
+}
+
 static err_t restore(restore_verb_t *v, const location_t *l, const restore_order_t *order,
                      why_t *why) {
     backup_part_t backup = {.location = l,
@@ -56,7 +66,7 @@ static err_t restore(restore_verb_t *v, const location_t *l, const restore_order
         backup_part_offer_data(&backup, backup.claim, NULL);
     if (err) return err;
     (void)fputs(text_str(&v->batch.text), stdout);
-    if (!backup.claim) backup_part_offer_namespace(&backup);
+    offer_earlier(v, &backup);
     if (!restore_verb_has_work(v)) {
         puts("All of them exist, so nothing was changed.");
         return ERR_OK;

@@ -218,6 +218,7 @@ for spec in 'deleted: {resource: svc, namespace: shop, name: web}' 'only: {names
     check "which is there" ctl get -n shop service/web
 done
 plan() { t m1 restore --only shop --as copy --dry-run | tr '\n' ' '; }
+check "a claim that was created only once has no earlier one" prints_no_line 'earlier claim' plan
 check_text "a copy does not take a volume of the original" 'copy/share: is created EMPTY: another claim' "$(plan)"
 check_text "nor its release of Helm" 'sh.helm.release.v1.a.v1: is left out' "$(plan)"
 check_text "a namespace comes back under another name, on another node" 'a: restored on w2, as of ([^ ]+) copy/b: restored on w2, as of \1$' \
@@ -304,7 +305,8 @@ scale() { ctl scale -n shop deployment/ledger --replicas="$1" > /dev/null; }
 ctl patch -n shop deployment/ledger -p '{"spec": {"template": {"metadata": {"annotations": {"troupe.io/after-backup": "touch /tmp/copied"}}}}}' > /dev/null
 scale 1; await 90 in_pod 'echo third > /a/word; echo newest > /b/word'; t new backup > /dev/null
 check "a second command runs without a first one" in_pod 'test -e /tmp/copied'
-t new restore --only shop/b --as newest --yes > /dev/null
+check_text "a claim that was created again and copied does not hide the earlier one" 'earlier claim shop/b.*--before' \
+    "$(t new restore --only shop/b --as newest --yes)"
 check "the first copy of a new volume is used" on w3 grep -qa newest "$WORK/w3/data/volumes/$(volume_of newest)/disk.img"
 volumes=$WORK/w3/data/volumes
 mv "$volumes/$VOLUME" "$volumes/.earlier"; mkdir "$volumes/$VOLUME"
