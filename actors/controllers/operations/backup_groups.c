@@ -5,6 +5,8 @@
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/map.h"
 
+enum { HOUR_MS = 60 * 60 * 1000, BACKUP_MS = 24 * HOUR_MS };
+
 typedef struct grouped_volume {
     const Core__PersistentVolume *volume;
     const Core__Node *node;
@@ -39,6 +41,7 @@ const Core__PersistentVolume *backup_groups_next_choice(const operation_view_t *
         const Core__PersistentVolume *volume = (const void *)view->cluster.volumes.at[(*at)++];
         const Core__PersistentVolumeClaim *claim = claim_of(&claims, volume);
         if (claim && volume_local_folder(volume) && local_volume_has_data(volume) &&
+            !local_volume_is_excluded(volume) &&
             local_volume_opts_out(&volume->base) != local_volume_opts_out(&claim->base))
             return volume;
     }
@@ -126,16 +129,55 @@ static bool is_fresh(const grouping_t *g, const Core__PersistentVolume *volume) 
            streq(or_empty(object_annotation(&volume->base, BACKUP_PLACE_KEY)), g->scope.repository);
 }
 
+static const char *namespace_of(const grouped_volume_t *v) {
+    return or_empty(v->volume->spec->claimref->namespace_);
+}
+
+// The lowest rank goes first. The fields are compared in this order.
+typedef struct {
+    bool is_away;      // its node is not Ready, and may return meanwhile
+    bool has_failed;   // its last copy, which may have used all its time
+    size_t turns;      // the volumes of its namespace that this backup has tried
+    int64_t copied_ms; // 0: never
+} copy_rank_t;
+
+static bool is_lower(copy_rank_t a, copy_rank_t b) {
+    if (a.is_away != b.is_away) return b.is_away;
+    if (a.has_failed != b.has_failed) return b.has_failed;
+    return a.turns != b.turns ? a.turns < b.turns : a.copied_ms < b.copied_ms;
+}
+
+static copy_rank_t rank_of(const grouped_volume_t *v, size_t turns) {
+    return (copy_rank_t){.is_away = !v->node || !node_is_ready(v->node->status),
+                         .has_failed = object_annotation(&v->volume->base, BACKUP_FAILURE_KEY),
+                         .turns = turns,
+                         .copied_ms = local_volume_copy_time_ms(v->volume)};
+}
+
+// Returns the counter of the volume's namespace.
+static size_t *turns_of(const grouping_t *g, map_t *by_namespace, const grouped_volume_t *v) {
+    size_t *turns = map_get(by_namespace, namespace_of(v));
+    if (!turns)
+        map_put(by_namespace, namespace_of(v), turns = ARENA_ARRAY(g->view->arena, size_t, 1));
+    return turns;
+}
+
 static grouped_volume_t *choose(grouping_t *g) {
+    CLEANUP(map_done) map_t turns = {0};
     grouped_volume_t *chosen = NULL;
+    copy_rank_t lowest = {0};
     for (grouped_volume_t *v = g->at; v < g->at + g->len; v++) {
         grouped_volume_t *group = group_of(v);
         group->is_due |=
             v->tried_in != group->tried_in || (!v->tried_in && !is_fresh(g, v->volume));
+        *turns_of(g, &turns, v) += v->tried_in != 0;
     }
     for (grouped_volume_t *v = g->at; v < g->at + g->len; v++) {
-        if (v->is_due && v->node && node_is_ready(v->node->status)) return v;
-        if (v->is_due && !chosen) chosen = v;
+        if (!v->is_due) continue;
+        const copy_rank_t rank = rank_of(v, *turns_of(g, &turns, v));
+        if (chosen && !is_lower(rank, lowest)) continue;
+        chosen = v;
+        lowest = rank;
     }
     return chosen;
 }
@@ -155,4 +197,37 @@ backup_group_t backup_groups_next(const operation_view_t *view,
     map_done(&g.by_name);
     map_done(&g.by_claim);
     return group;
+}
+
+static size_t count_waiting_namespaces(const operation_view_t *view,
+                                       const Operations__OperationStatus *status,
+                                       backup_scope_t scope, const char *except) {
+    CLEANUP(map_done) map_t seen = {0};
+    grouping_t g = {.view = view, .scope = scope};
+    size_t count = 0;
+    add_volumes(&g);
+    join_by_status(&g, status);
+    for (grouped_volume_t *v = g.at; v < g.at + g.len; v++)
+        if (!v->tried_in && !streq(namespace_of(v), except) && !is_fresh(&g, v->volume))
+            count += !map_put(&seen, namespace_of(v), v);
+    map_done(&g.by_name);
+    map_done(&g.by_claim);
+    return count;
+}
+
+// The day may be over through no fault of this namespace, as after a wait or a jump of the clock.
+int64_t backup_groups_share_ms(const operation_view_t *view,
+                               const Operations__OperationStatus *status, backup_scope_t scope,
+                               const char *claim) {
+    const size_t ns_len = strcspn(claim, "/");
+    const int64_t used_ms = view->now_wall_ms - time_wall_ms(status->starttime);
+    const size_t others =
+        count_waiting_namespaces(view, status, scope, arena_strndup(view->arena, claim, ns_len));
+    const int64_t share_ms = (BACKUP_MS - (used_ms > 0 ? used_ms : 0)) / (int64_t)(others + 1);
+    int64_t failed = 0;
+    for (size_t i = 0; i < status->n_volumes; i++)
+        failed += streq(or_empty(status->volumes[i]->state), OPERATION_FAILED) &&
+                  !strncmp(or_empty(status->volumes[i]->claim), claim, ns_len + 1);
+    const int64_t least_ms = HOUR_MS / (failed + 1);
+    return share_ms > least_ms ? share_ms : least_ms;
 }

@@ -17,9 +17,15 @@ typedef struct {
     const Core__Node *node; // NULL: it is deleted, or not clear
 } backup_group_t;
 
-// Returns a group that `view->op` has not tried yet, by `status`. Those of Ready nodes come first.
+// Returns a group that `view->op` has not tried yet, by `status`. Namespaces take turns, and the
+// oldest copy goes first. Groups whose last copy has failed follow, then those of absent nodes.
 backup_group_t backup_groups_next(const operation_view_t *view,
                                   const Operations__OperationStatus *status, backup_scope_t scope);
+// Returns the time for the group of this "NAMESPACE/CLAIM". The namespaces that wait share the rest
+// of one day equally. It is at least an hour, or a part of that after failures in the namespace.
+int64_t backup_groups_share_ms(const operation_view_t *view,
+                               const Operations__OperationStatus *status, backup_scope_t scope,
+                               const char *claim);
 // Returns a volume whose annotation differs from the choice of its claim, or NULL. The volume keeps
 // that choice, since it may outlast the claim. `*at` begins as 0.
 const Core__PersistentVolume *backup_groups_next_choice(const operation_view_t *view, size_t *at);

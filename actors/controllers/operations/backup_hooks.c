@@ -36,7 +36,14 @@ static const char *container_of(const Core__Pod *pod) {
     return named ? named : pod->spec->containers[0]->name;
 }
 
-static step_request_t command_of(const operation_plan_t *p, const Core__Pod *pod, const char *key) {
+// Each pod has two commands. The limit 0 would mean that there is none.
+static int64_t command_ms(int64_t share_ms, int64_t pods) {
+    const int64_t part_ms = share_ms / (2 * pods);
+    return part_ms > COMMAND_MS ? COMMAND_MS : part_ms ? part_ms : 1;
+}
+
+static step_request_t command_of(const operation_plan_t *p, const Core__Pod *pod, const char *key,
+                                 int64_t limit_ms) {
     const char *words[] = {"/bin/sh", "-c", object_annotation(&pod->base, key)};
     Api__PodExec *exec = msg_new(p->arena, &api__pod_exec__descriptor);
     exec->namespace_ = pod->metadata->namespace_;
@@ -47,7 +54,7 @@ static step_request_t command_of(const operation_plan_t *p, const Core__Pod *pod
     return (step_request_t){.command = exec,
                             .pod_uid = pod->metadata->uid,
                             .patience_ms = REACH_MS,
-                            .limit_ms = COMMAND_MS};
+                            .limit_ms = limit_ms};
 }
 
 static bool uses_running_volume(const operation_plan_t *p, const Core__Pod *pod) {
@@ -65,7 +72,10 @@ static bool needs_commands(const operation_plan_t *p, const Core__Pod *pod) {
            uses_running_volume(p, pod);
 }
 
-bool backup_hooks_begin(operation_plan_t *p) {
+bool backup_hooks_begin(operation_plan_t *p, int64_t share_ms) {
+    int64_t pods = 0;
+    for (size_t i = 0; i < p->cluster->pods.len; i++)
+        pods += needs_commands(p, (const Core__Pod *)p->cluster->pods.at[i]);
     for (size_t i = 0; i < p->cluster->pods.len && !backup_hooks_failure(p); i++) {
         const Core__Pod *pod = (const Core__Pod *)p->cluster->pods.at[i];
         const Meta__ObjectMeta *meta = pod->metadata;
@@ -77,7 +87,8 @@ bool backup_hooks_begin(operation_plan_t *p) {
             step = NULL;
         }
         if (has_command(pod, BACKUP_HOOK_BEFORE)) {
-            if (!plan_try(p, name, command_of(p, pod, BACKUP_HOOK_BEFORE))) return false;
+            const int64_t limit_ms = command_ms(share_ms, pods);
+            if (!plan_try(p, name, command_of(p, pod, BACKUP_HOOK_BEFORE, limit_ms))) return false;
         } else if (!step) {
             plan_add_done(p, name)->pod =
                 PLAN_TEXT(p, "%s/%s/%s", meta->namespace_, meta->name, meta->uid);
@@ -123,13 +134,15 @@ static const Core__Pod *awaiting_pod(const operation_plan_t *p,
     return has_run ? NULL : pod;
 }
 
-bool backup_hooks_end(operation_plan_t *p) {
+bool backup_hooks_end(operation_plan_t *p, int64_t share_ms) {
     const bool is_releasing = streq(p->status->phase, OPERATION_RELEASING);
+    int64_t pods = 0;
+    for (size_t i = 0; i < p->status->n_steps; i++) pods += is_before(p->status->steps[i]);
     for (size_t i = 0; i < p->status->n_steps; i++) {
         const Operations__OperationStep *before = p->status->steps[i];
         const Core__Pod *pod = awaiting_pod(p, before);
         if (!pod || !cluster_ready_node(p->cluster, pod->spec->nodename)) continue;
-        step_request_t request = command_of(p, pod, BACKUP_HOOK_AFTER);
+        step_request_t request = command_of(p, pod, BACKUP_HOOK_AFTER, command_ms(share_ms, pods));
         request.must_succeed = is_releasing;
         if (!plan_try(p, after_name(p, before), request)) return false;
     }

@@ -10,9 +10,10 @@
 #define BACKUP_HOOK_CONTAINER "troupe.io/backup-container"
 
 // These return false while a command runs. They leave out the pods of nodes that are not Ready.
+// The first and second commands of all pods together take at most `share_ms`.
 // Runs the first commands of the pods that use the running volumes, until one fails.
-bool backup_hooks_begin(operation_plan_t *p);
-bool backup_hooks_end(operation_plan_t *p);
+bool backup_hooks_begin(operation_plan_t *p, int64_t share_ms);
+bool backup_hooks_end(operation_plan_t *p, int64_t share_ms);
 
 // A restart ends what the first command has locked. That command then counts as failed.
 void backup_hooks_check_restarts(operation_plan_t *p);

@@ -16,10 +16,9 @@
 
 enum {
     FILE_SILENCE_MS = 60 * 60 * 1000,
-    COPY_MS = 24 * 60 * 60 * 1000, // a node that never ends its copy must not stop all backups
-    RECORD_MS = 30 * 1000,         // a master or a webhook may be restarting
-    RETURN_MS = 60 * 1000,         // a node that has just become NotReady may be rebooting
-    FAILURE_MAX_BYTES = 400,       // in the status, for each volume
+    RECORD_MS = 30 * 1000,   // a master or a webhook may be restarting
+    RETURN_MS = 60 * 1000,   // a node that has just become NotReady may be rebooting
+    FAILURE_MAX_BYTES = 400, // in the status, for each volume
 };
 
 #define WRITE_STEP  "write the file"
@@ -115,6 +114,20 @@ static const Operations__OperationVolume *first_running(const operation_plan_t *
     return NULL;
 }
 
+static backup_scope_t scope_of(const operation_plan_t *p) {
+    const Operations__StepResult *upload = step_result(plan_find(p, UPLOAD_STEP));
+    return (backup_scope_t){.repository = repository_of(p),
+                            .file_wall_ms = upload->timemillis ? upload->timemillis : INT64_MAX,
+                            .fresh_wall_ms = upload->freshmillis};
+}
+
+// Returns the limit for the copy of the running group, and for all commands of its pods.
+static int64_t share_ms(const operation_plan_t *p) {
+    const Operations__OperationVolume *running = first_running(p);
+    return backup_groups_share_ms(p->view, p->status, scope_of(p),
+                                  or_empty(running ? running->claim : NULL));
+}
+
 static void begin_group(operation_plan_t *p, backup_group_t group) {
     int32_t number = 1;
     PLAN_EACH_VOLUME(p, v) if (v->group >= number) number = v->group + 1;
@@ -170,7 +183,8 @@ static const Operations__OperationStep *try_with_access(operation_plan_t *p, con
     grant->operation = ""; // so that no node keeps its result
     add_running_volumes(p, grant);
     if (*step->old_node) step->node = grant->node;
-    return plan_try(p, name, (step_request_t){.step = step, .grant = grant, .limit_ms = COPY_MS});
+    return plan_try(p, name,
+                    (step_request_t){.step = step, .grant = grant, .limit_ms = share_ms(p)});
 }
 
 // A copy that depends on a command stays a draft until it is known that the command has held.
@@ -260,7 +274,7 @@ static bool run_group(operation_plan_t *p, const char *node) {
     if (is_empty(node)) return end_group(p, step_result(NULL), "its node is not Ready");
     if (!plan_find(p, FINISH_STEP)) backup_hooks_check_restarts(p);
     if (!plan_find(p, COPY_STEP)) {
-        if (!backup_hooks_begin(p)) return false;
+        if (!backup_hooks_begin(p, share_ms(p))) return false;
         const char *failure = backup_hooks_failure(p);
         if (failure) { // so that the commands do not begin again
             Operations__OperationStep *skipped = plan_add_done(p, COPY_STEP);
@@ -276,7 +290,7 @@ static bool run_group(operation_plan_t *p, const char *node) {
                   (step_request_t){.step =
                                        plan_node_step(p, copy->node, STEPS__STEP__ACTION__STOP)}))
         return false;
-    if (!backup_hooks_end(p)) return false;
+    if (!backup_hooks_end(p, share_ms(p))) return false;
     const Operations__OperationStep *last = finish_copy(p, copy);
     return last && end_group(p, step_result(copy),
                              step_has_succeeded(last) ? backup_hooks_failure(p) : last->message);
@@ -312,16 +326,11 @@ static void note_failed_volumes(operation_plan_t *p) {
 }
 
 static bool copy_volumes(operation_plan_t *p) {
-    const Operations__StepResult *upload = step_result(plan_find(p, UPLOAD_STEP));
-    const backup_scope_t scope = {.repository = repository_of(p),
-                                  .file_wall_ms =
-                                      upload->timemillis ? upload->timemillis : INT64_MAX,
-                                  .fresh_wall_ms = upload->freshmillis};
     if (!p->status->n_volumes && !record_choices(p)) return false;
     for (;;) {
         const Operations__OperationVolume *running = first_running(p);
         if (running && !run_group(p, running->node)) return false;
-        const backup_group_t group = backup_groups_next(p->view, p->status, scope);
+        const backup_group_t group = backup_groups_next(p->view, p->status, scope_of(p));
         if (!group.len) break;
         if (may_return(p, group.node))
             return plan_wait(p, PLAN_TEXT(p, "node %s", group.node->metadata->name));
@@ -370,7 +379,7 @@ static bool release(operation_plan_t *p) {
         plan_note_failure(p, PLAN_STEPS_MISSING);
     PLAN_EACH_VOLUME(p, v) if (is_running(v)) v->state = OPERATION_CANCELLED;
     if (CANARY(BACKUP_SKIPS_UNLOCK)) return true;
-    if (!backup_hooks_end(p) || !record_outcome(p)) return false;
+    if (!backup_hooks_end(p, share_ms(p)) || !record_outcome(p)) return false;
     const char *node = backup_hooks_drop_done(p);
     return !node || plan_wait(p, PLAN_TEXT(p, "node %s, to run " BACKUP_HOOK_AFTER, node));
 }

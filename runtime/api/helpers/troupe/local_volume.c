@@ -34,9 +34,13 @@ bool local_volume_opts_out(const ProtobufCMessage *claim_or_volume) {
     return streq(or_empty(object_annotation(claim_or_volume, BACKUP_OPT_OUT_KEY)), "false");
 }
 
+bool local_volume_is_excluded(const Core__PersistentVolume *volume) {
+    return streq(or_empty(object_annotation(&volume->base, BACKUP_OPT_OUT_KEY)), "never");
+}
+
 bool local_volume_wants_backup(const Core__PersistentVolume *volume,
                                const Core__PersistentVolumeClaim *claim) {
-    return local_volume_has_data(volume) &&
+    return local_volume_has_data(volume) && !local_volume_is_excluded(volume) &&
            !local_volume_opts_out(claim ? &claim->base : &volume->base);
 }
 

@@ -23,6 +23,9 @@ const Core__Node *local_volume_node(const Core__PersistentVolume *volume,
 // Returns false for a volume of another kind, without a claimRef, or that no pod has used.
 bool local_volume_has_data(const Core__PersistentVolume *volume);
 bool local_volume_opts_out(const ProtobufCMessage *claim_or_volume);
+// Returns true if its BACKUP_OPT_OUT_KEY is "never". An administrator sets that, and no claim
+// changes it.
+bool local_volume_is_excluded(const Core__PersistentVolume *volume);
 // Returns true if the volume has data, and has not opted out of backups. `claim` may be NULL.
 bool local_volume_wants_backup(const Core__PersistentVolume *volume,
                                const Core__PersistentVolumeClaim *claim);
