@@ -210,7 +210,9 @@ static bool lacks_only_deleted_files(arena_t *arena, const text_t *errors) {
         if (*line != '{' || node_parse_json(arena, line, strlen(line), SIZE_MAX, &error, NULL))
             continue;
         const char *item = node_get_str(error, "item");
-        if (item && !strstr(line, "\"Err\":2}") && !fs_is_missing(item)) return false;
+        const bool was_missing =
+            strstr(line, "\"Err\":2}") || strstr(line, ": no such file or directory\"}");
+        if (item && !was_missing && !fs_is_missing(item)) return false;
         deleted += item != NULL;
     }
     return deleted && errors->len < ERRORS_MAX_BYTES;

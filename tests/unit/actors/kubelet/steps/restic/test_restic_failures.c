@@ -282,3 +282,18 @@ Test(restic_failures, a_restore_says_if_its_restic_hides_errors)
     " reports no error if it cannot restore extended attributes, modes or times; 0.17.1 does\n"
     cr_expect_stdout_eq_str("# restic 0.9.6" HIDES "# restic 0.17.0" HIDES);
 }
+
+Test(restic_failures, a_file_that_was_deleted_and_made_anew_counts_as_deleted)
+{
+    static const struct {
+        const char *error;
+        err_t err;
+    } rows[] = {{"{\"Op\":\"lstat\",\"Err\":2}", ERR_NOT_FOUND},
+                {"{\"message\":\"lstat a: no such file or directory\"}", ERR_NOT_FOUND},
+                {"{\"message\":\"read a: input/output error\"}", ERR_IO}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        answer("backup", 3, "", TEXT("{\"error\":%s,\"item\":\"%s\"}", rows[i].error, dir));
+        cr_expect_eq(restic_run(&restic, RESTIC_WORDS("backup"), NULL, &why), rows[i].err,
+                     "row %zu", i);
+    }
+}
