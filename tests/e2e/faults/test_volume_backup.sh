@@ -309,6 +309,8 @@ check_text "a claim that was created again and copied does not hide the earlier 
     "$(t new restore --only shop/b --as newest --yes)"
 check "the first copy of a new volume is used" on w3 grep -qa newest "$WORK/w3/data/volumes/$(volume_of newest)/disk.img"
 volumes=$WORK/w3/data/volumes
+mkdir -p "$volumes/$VOLUME/bucket/troupe/volumes/$VOLUME/keys"
+check_text "a volume that holds its own repository is not copied" 'shop/a: FAILED: .*contains its own backup repository' "$(t new backup)"
 mv "$volumes/$VOLUME" "$volumes/.earlier"; mkdir "$volumes/$VOLUME"
 check_text "a folder that was replaced under its pod is not copied" 'shop/a: FAILED: .*was replaced' "$(t new backup)"
 check "and status names it" until_true 60 status_says 'still writes to the earlier folder'

@@ -12,6 +12,7 @@
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
+#include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/str_list.h"
@@ -104,6 +105,21 @@ static err_t add_volume(volume_copier_t *c, why_t *why) {
         err = fetch_mark_check(c->arena, folder, v->owner,
                                restic_snapshots_newest_ms(v->others, v->owner), why);
     if (!err) fetch_mark_remove(c->arena, folder);
+    return err;
+}
+
+// Each copy would contain all earlier ones. This finds the servers that store objects as files.
+static err_t check_not_location(const volume_copier_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v) {
+        err = volume_stage_show(v->files, why);
+        if (!err && volume_stage_has_folder(arena_printf(c->arena, "/%s/keys", v->restic.name)))
+            err = why_set(why, ERR_CONFLICT,
+                          "%s contains its own backup repository, so its copies would fill the "
+                          "disk. Type `troupectl annotate pv %s " BACKUP_OPT_OUT_KEY "=never`",
+                          v->owner, v->restic.volume ? v->restic.volume : v->name);
+    }
+    (void)!volume_stage_show(NULL, NULL);
     return err;
 }
 
@@ -318,6 +334,7 @@ err_t volume_step_copy(const node_step_t *step, why_t *why) {
     c.loops = volume_loops(c.arena, arena_printf(c.arena, "%s/" VOLUMES_FOLDER, step->node.data));
     while (!err && c.len < len) err = add_volume(&c, why);
     if (!err) err = volume_stage_enter(c.arena, &step->node, why);
+    if (!err) err = check_not_location(&c, why);
     if (!err) err = copy_all(&c, why);
     (void)!tree_remove(c.copies, TREE_MOUNTS_STAY, NULL);
     return err;

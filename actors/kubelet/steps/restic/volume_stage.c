@@ -21,6 +21,7 @@
 
 enum { PROGRESS_MS = 5 * 1000, EXIT_MS = 10 * 1000, POLL_MS = 100, NANOS_PER_MS = 1000 * 1000 };
 enum { NO_LINKS_FLAG = 0x2000, HOLE_MIN_BYTES = 64 << 10 }; // the first is ST_NOSYMFOLLOW
+enum { SEARCH_LEVELS_MAX = 8 };
 
 // A step that was killed for its repetition may not have exited yet.
 static err_t take_lock(const char *path, why_t *why) {
@@ -135,6 +136,21 @@ static int find_change(const FTSENT *file, stage_walk_t *state) {
 
 bool volume_stage_has_changed(int64_t since_wall_ms) {
     return walk_files(find_change, (stage_walk_t){since_wall_ms, .has_folders = true}, NULL);
+}
+
+// It calls stat only for folders, so it is much faster than walk_files.
+bool volume_stage_has_folder(const char *suffix) {
+    char top[] = VOLUME_STAGE;
+    FTS *walk = fts_open((char *const[]){top, NULL}, FTS_PHYSICAL | FTS_NOSTAT, NULL);
+    stage_walk_t state = {.reported_ms = clock_monotonic_ms()};
+    bool is_found = false;
+    for (FTSENT *e; walk && !is_found && (e = fts_read(walk)); state.files++) {
+        report_progress(&state);
+        is_found = e->fts_info == FTS_D && has_suffix(e->fts_path, suffix);
+        if (e->fts_level >= SEARCH_LEVELS_MAX) (void)fts_set(walk, e, FTS_SKIP);
+    }
+    if (walk) fts_close(walk);
+    return is_found;
 }
 
 static int dig_file(const FTSENT *file, stage_walk_t *state) {

@@ -25,6 +25,8 @@ err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes
 err_t volume_stage_mark_changed(int64_t since_wall_ms, why_t *why) MUST_USE;
 // Returns true if a file or folder was changed after that time.
 bool volume_stage_has_changed(int64_t since_wall_ms);
+// Returns true if the path of a folder ends with `suffix`. It searches only the upper levels.
+bool volume_stage_has_folder(const char *suffix);
 // Turns long runs of zeros into holes, which restic 0.14 does not restore.
 void volume_stage_dig_holes(void);
 // Deletes names until each file has only one.
