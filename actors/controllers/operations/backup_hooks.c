@@ -38,7 +38,7 @@ static const char *container_of(const Core__Pod *pod) {
 
 // Each pod has two commands. The limit 0 would mean that there is none.
 static int64_t command_ms(int64_t share_ms, int64_t pods) {
-    const int64_t part_ms = share_ms / (2 * pods);
+    const int64_t part_ms = share_ms / 2 / (pods > 1 ? pods : 1);
     return part_ms > COMMAND_MS ? COMMAND_MS : part_ms ? part_ms : 1;
 }
 
