@@ -246,7 +246,9 @@ bool restore_claims_release(operation_plan_t *p) {
                 p,
                 "%s: its data may be replaced already. If so, the trash of %s has the former ones",
                 name_of(p, claim), or_empty(claim->node));
-        if (err && err != ERR_NOT_FOUND) restore_note(p, "%s: %s", name_of(p, claim), why.text);
+        // A patch with the UID of a deleted claim is invalid for a later one.
+        const bool is_deleted = err == ERR_NOT_FOUND || (!has_data && err == ERR_INVALID);
+        if (err && !is_deleted) restore_note(p, "%s: %s", name_of(p, claim), why.text);
     }
     return true;
 }

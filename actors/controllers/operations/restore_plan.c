@@ -13,6 +13,7 @@
 #include "actors/controllers/restore/deleted_copies.h"
 #include "actors/controllers/restore/restore_consent.h"
 #include "actors/controllers/restore/restore_survey.h"
+#include "runtime/format/rfc3339.h"
 #include "runtime/problems/problem_table.h"
 
 enum {
@@ -34,15 +35,25 @@ static bool open_repository(operation_plan_t *p) {
     return plan_do(p, RESTORE_OPEN_STEP, (step_request_t){.step = step});
 }
 
-static bool has_work(const restore_batch_t *b) { return b->plan->n_objects || b->plan->n_claims; }
+// A restore that has failed leaves such a namespace, and the next backup has it.
+static bool is_empty_namespace(const restore_batch_t *b) {
+    for (size_t i = 0; i < b->all.len; i++) {
+        const restore_item_t *r = b->all.at[i];
+        if (r->object.kind->namespaced &&
+            (r->object.kind != &serviceaccount_kind || !streq(r->former.name, "default")))
+            return false;
+    }
+    return true;
+}
 
 static const char *earlier_namespace(const operation_plan_t *p) {
-    const char *time = step_result(plan_find(p, RESTORE_OPEN_STEP))->note;
-    return is_empty(time) ? NULL : time;
+    const int64_t wall_ms = step_result(plan_find(p, RESTORE_OPEN_STEP))->earliermillis;
+    char time[TIME_TEXT_MAX];
+    return wall_ms ? arena_strdup(p->arena, rfc3339_of_ms(wall_ms, time)) : NULL;
 }
 
 static bool check_plan(operation_plan_t *p, const restore_batch_t *b) {
-    if (!has_work(b) && earlier_namespace(p))
+    if (is_empty(b->spec->planhash) && earlier_namespace(p) && is_empty_namespace(b))
         return plan_fail(p, "nothing was changed: the " CREATED_AGAIN, earlier_namespace(p));
     if (!is_empty(b->spec->planhash) && !streq(b->spec->planhash, restore_batch_hash(b)))
         return plan_fail(p, "nothing was changed: the cluster has changed since the plan was "
@@ -63,7 +74,8 @@ static void accept_plan(operation_plan_t *p, const restore_batch_t *b) {
     if (!is_empty(b->spec->planhash)) return;
     p->status->plan->leftout += b->unreadable;
     p->status->plan->has_leftout = p->status->plan->leftout > 0;
-    if (!has_work(b)) restore_note(p, "All of them exist, so nothing was changed.");
+    if (!b->plan->n_objects && !b->plan->n_claims)
+        restore_note(p, "All of them exist, so nothing was changed.");
     if (earlier_namespace(p)) restore_note(p, "The " CREATED_AGAIN, earlier_namespace(p));
     for (size_t i = 0; i < b->warnings.len; i++) restore_note(p, "%s", b->warnings.at[i]);
     for (size_t i = 0; i < b->all.len; i++)

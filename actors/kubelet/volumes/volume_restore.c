@@ -164,9 +164,8 @@ err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_targ
                        volume_folder_path(all, present), volume_folder_path(all, folder));
     if (!err) err = volume_folder_move(all, folder, &place, why);
     if (err) return why_wrap(why, err, "the data are in %s", volume_folder_path(all, folder));
-    *ret = (volume_restored_t){.is_in_place = true, .replaced = present->name};
-    if (place.record.is_replicated)
-        (void)snprintf(ret->replica, sizeof ret->replica, "%s", place.name);
+    *ret = volume_restore_result(folder);
+    ret->replaced = present->name;
     return ERR_OK;
 }
 
@@ -178,4 +177,11 @@ volume_folder_t *volume_restore_find(const volume_folders_t *all, volume_target_
         if (found && streq(or_empty(found->record.origin), origin)) return found;
     }
     return NULL;
+}
+
+volume_restored_t volume_restore_result(const volume_folder_t *folder) {
+    volume_restored_t done = {.is_in_place = true};
+    if (folder->record.is_replicated)
+        (void)snprintf(done.replica, sizeof done.replica, "%s", folder->name);
+    return done;
 }

@@ -27,3 +27,5 @@ err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_targ
 // Returns the folder in which data of this origin are the claim's volume or wait for it, or NULL.
 volume_folder_t *volume_restore_find(const volume_folders_t *all, volume_target_t target,
                                      const char *origin);
+// Returns the result of the volume_restore that has made this folder the claim's volume.
+volume_restored_t volume_restore_result(const volume_folder_t *folder);

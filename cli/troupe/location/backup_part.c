@@ -51,25 +51,14 @@ err_t backup_part_find(backup_part_t *p, why_t *why) {
 
 // Returns a value of --before that selects this file and its volumes. These are copied after their
 // file, and before the next one.
-static const char *time_of_backup(const backup_part_t *p, size_t index) {
-    char time[TIME_TEXT_MAX];
+static int64_t time_of_backup_ms(const backup_part_t *p, size_t index) {
     const int64_t own_ms = p->files.at[index].wall_ms,
                   before_ms = p->files.at[index - 1].wall_ms - 1000;
-    return arena_strdup(p->location->arena,
-                        rfc3339_of_ms(before_ms < own_ms ? own_ms : before_ms, time));
-}
-
-err_t backup_part_limit(const backup_part_t *p, int64_t *before_ms, why_t *why) {
-    restic_snapshots_t now = {0};
-    const int64_t shown_ms = p->files.at[0].wall_ms;
-    const err_t err = location_files_list(p->location, p->before_ms, &now, why);
-    for (size_t i = 0; !err && i < now.len && now.at[i].wall_ms > shown_ms; i++)
-        *before_ms = now.at[i].wall_ms - 1000 < shown_ms ? shown_ms : now.at[i].wall_ms - 1000;
-    return err;
+    return before_ms < own_ms ? own_ms : before_ms;
 }
 
 // The newest backup may have only the empty namespace of a restore that has failed.
-const char *backup_part_earlier_namespace(const backup_part_t *p) {
+int64_t backup_part_earlier_namespace_ms(const backup_part_t *p) {
     const Meta__ObjectMeta *own = object_meta_read(find(p, p->index, &namespace_kind, p->ns));
     why_t why;
     for (size_t i = p->index + 1; i < p->files.len; i++) {
@@ -77,23 +66,25 @@ const char *backup_part_earlier_namespace(const backup_part_t *p) {
             read_file(p, i, &why) || !has_part(p, i) ||
             streq(object_meta_read(find(p, i, &namespace_kind, p->ns))->uid, own->uid))
             continue;
-        return time_of_backup(p, i);
+        return time_of_backup_ms(p, i);
     }
-    return NULL;
+    return 0;
 }
 
 void backup_part_offer_namespace(const backup_part_t *p) {
-    const char *time = backup_part_earlier_namespace(p);
-    if (time)
+    const int64_t earlier_ms = backup_part_earlier_namespace_ms(p);
+    char time[TIME_TEXT_MAX];
+    if (earlier_ms)
         printf("The namespace %s was created AGAIN before this backup. For the earlier one, add "
                "--before %s\n",
-               p->ns, time);
+               p->ns, rfc3339_of_ms(earlier_ms, time));
 }
 
 // A claim that was created again has a new volume, which may be empty or have no copy yet. The
 // earlier claim may have been that of another user, so its data are only offered.
 static void offer_data(const backup_part_t *p, const char *claim, const char *own,
                        int64_t until_wall_ms) {
+    char time[TIME_TEXT_MAX];
     why_t why;
     for (size_t i = p->index + 1; i < p->files.len; i++) {
         if (p->files.at[i].wall_ms > until_wall_ms) continue;
@@ -106,7 +97,7 @@ static void offer_data(const backup_part_t *p, const char *claim, const char *ow
             continue;
         printf("An earlier claim %s/%s had another volume, or had not opted out. For its data, add "
                "--before %s\n",
-               p->ns, claim, time_of_backup(p, i));
+               p->ns, claim, rfc3339_of_ms(time_of_backup_ms(p, i), time));
         return;
     }
 }

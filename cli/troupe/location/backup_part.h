@@ -16,10 +16,8 @@ typedef struct {
 } backup_part_t;
 
 err_t backup_part_find(backup_part_t *p, why_t *why) MUST_USE;
-// Returns a time that selects the last backup of an earlier namespace with this name, or NULL.
-const char *backup_part_earlier_namespace(const backup_part_t *p);
-// Lowers `*before_ms` if a backup was made since backup_part_find, so that its copies do not count.
-err_t backup_part_limit(const backup_part_t *p, int64_t *before_ms, why_t *why) MUST_USE;
+// Returns a time that selects the last backup of an earlier namespace with this name, or 0.
+int64_t backup_part_earlier_namespace_ms(const backup_part_t *p);
 // These print a line if an earlier backup has another namespace with the name; another volume of
 // this claim than `own`, which may be NULL.
 void backup_part_offer_namespace(const backup_part_t *p);

@@ -110,7 +110,7 @@ static err_t open_part(const node_step_t *step, const location_t *l,
     const err_t err = backup_part_find(&found, why);
     if (err) return err;
     step->result->timemillis = found.content->made_ms;
-    step->result->note = found.claim ? NULL : backup_part_earlier_namespace(&found);
+    step->result->earliermillis = found.claim ? 0 : backup_part_earlier_namespace_ms(&found);
     return write_content(step->arena, l->vars, part->name, found.content, why);
 }
 

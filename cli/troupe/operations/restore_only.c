@@ -78,11 +78,15 @@ static err_t restore(restore_verb_t *v, const location_t *l, const restore_order
             "The objects are of %s. The data of a claim are older if its copy failed then.",
             rfc3339_of_ms(backup.content->made_ms, time)),
         why);
-    // A backup may have copied the damage while the question was open.
-    restore_order_t shown = *order;
-    if (!err && !v->ops->yes) err = backup_part_limit(&backup, &shown.before_ms, why);
     if (err) return err;
-    shown.has_time |= shown.before_ms != order->before_ms;
+    // A backup may have copied the damage while the question was open. A clock that is behind the
+    // last backup cannot show that.
+    restore_order_t shown = *order;
+    const int64_t asked_ms = v->batch.now_wall_ms;
+    if (!v->ops->yes && asked_ms < shown.before_ms && asked_ms > backup.files.at[0].wall_ms) {
+        shown.before_ms = asked_ms;
+        shown.has_time = true;
+    }
     err = restore_verb_run_from(v, l, &shown, backup.content, why);
     if (err) advise_on_failed_fetch(v, &backup);
     return err;

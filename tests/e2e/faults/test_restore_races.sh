@@ -67,11 +67,14 @@ wait_s 1; touch "$WORK/fail"; restore first '{only: {namespace: shop}}'
 check_text "a failed download leaves an empty namespace" '^Failed' "$(outcome first)"
 rm "$WORK/fail"
 check "which the next backup has" t m1 backup
-restore second '{only: {namespace: shop}}'
+quiet delete namespace shop --timeout=90s; restore second '{only: {namespace: shop}}'
 check_text "a restore of that is no success" '^Failed.*created again.*spec.before to 2' "$(outcome second)"
 restore third "{only: {namespace: shop}, before: '$(outcome second | grep -o '[^ ]*$')'}"
 check_text "and its advice works" '^Succeeded' "$(outcome third)"
 check "with the claim" ctl get -n shop pvc/db
+check "a backup of the restored namespace" t m1 backup
+restore fourth '{only: {namespace: shop}}'
+check_text "lacks nothing" '^Succeeded' "$(outcome fourth)"
 
 # An undelete fails after it has made the data wait. Then the name of the namespace goes to another team.
 quiet create namespace team; claim team; on_claim team w1 'echo secret > /d/word'; delete_claim team
@@ -82,6 +85,10 @@ check_text "which finds its data again" 'is created, with .*data' "$(t m1 undele
 quiet delete namespace team --timeout=90s; quiet create namespace team
 claim team; on_claim team w2 'echo own > /d/word'; delete_claim team; rm -r "$WORK"/w2/data/volumes/.trash/pvc-*
 check_text "but the next team does not" 'is created EMPTY' "$(t m1 undelete pvc/db -n team --dry-run)"
+quiet create namespace gone; claim gone; on_claim gone w1 'echo secret > /d/word'; delete_claim gone
+await 30 t w1 volume restore "$(t w1 volume list | awk '$2 == "shop/db" && /^trash/ {print $1; exit}')" gone/db \
+    --namespace-uid "$(ctl get namespace gone -o 'jsonpath={.metadata.uid}')"
+check_text "a claim is not erased while other data wait for its name" 'waits for a claim of that name' "$(t m1 undelete pvc/db -n gone --erase --yes)"
 
 mkdir -p "$WORK/m1/config/manifests"
 echo '{apiVersion: troupe.io/v1, kind: Restore, metadata: {name: again}, spec: {missingVolumes: true}}' > "$WORK/m1/config/manifests/r.yaml"

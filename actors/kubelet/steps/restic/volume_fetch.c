@@ -129,6 +129,8 @@ static err_t resume(const node_step_t *step, why_t *why) {
     if (!err && !folder) err = ERR_NOT_FOUND;
     if (folder && folder->record.state == VOLUME_STATE_RESTORED)
         err = volume_restore(&all, folder, target, &done, why);
+    else if (folder)
+        done = volume_restore_result(folder);
     volume_folders_done(&all);
     return err ? err : volume_changed_await(&step->node, &done, why);
 }

@@ -125,18 +125,31 @@ static err_t act_find(volume_action_t *a, why_t *why) {
 
 static err_t act_undelete(volume_action_t *a, why_t *why) {
     volume_folder_t *folder = find_current(a);
-    volume_restored_t done;
-    if (!folder && find_given(a, VOLUME_STATE_BOUND)) return ERR_OK;
-    if (!folder) return why_set(why, ERR_NOT_FOUND, "they have just left the trash");
-    const err_t err = volume_restore(&a->all, folder, volume_step_target(a->step), &done, why);
+    const volume_folder_t *given = find_given(a, VOLUME_STATE_BOUND);
+    if (!folder && !given) return why_set(why, ERR_NOT_FOUND, "they have just left the trash");
+    volume_restored_t done = folder ? (volume_restored_t){0} : volume_restore_result(given);
+    const err_t err =
+        folder ? volume_restore(&a->all, folder, volume_step_target(a->step), &done, why) : ERR_OK;
     volume_folders_unlock(&a->all);
     return err ? err : volume_changed_await(&a->step->node, &done, why);
+}
+
+// Returns data of any origin that a restore has left for a claim of that name, or NULL.
+static const volume_folder_t *find_waiting(const volume_action_t *a) {
+    for (const volume_folder_t *f = a->all.at; f < a->all.at + a->all.len; f++) {
+        const volume_record_t *r = &f->record;
+        if (volume_record_names(r, a->ns, a->claim) &&
+            (r->state == VOLUME_STATE_RESTORED || (r->state == VOLUME_STATE_UNCLAIMED &&
+                                                   !is_empty(r->origin) && is_empty(r->claim_uid))))
+            return f;
+    }
+    return NULL;
 }
 
 // The trash may also have data of the claim that a restore or a move has replaced.
 static err_t act_erase(volume_action_t *a, why_t *why) {
     volume_folder_t *own = find_deleted(a);
-    const volume_folder_t *waiting = find_given(a, VOLUME_STATE_RESTORED);
+    const volume_folder_t *waiting = find_waiting(a);
     if (waiting)
         return why_set(why, ERR_CONFLICT,
                        "%s waits for a claim of that name, after an undelete or a restore. Delete "

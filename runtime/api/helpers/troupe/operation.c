@@ -122,6 +122,7 @@ void operation_complete_result(Operations__StepResult *r) {
     r->has_frozenmillis = r->frozenmillis != 0;
     r->has_timemillis = r->timemillis != 0;
     r->has_freshmillis = r->freshmillis != 0;
+    r->has_earliermillis = r->earliermillis != 0;
 }
 
 const char *operation_part_name(const operation_t *op) {
