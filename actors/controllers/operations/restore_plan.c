@@ -35,15 +35,14 @@ static bool open_repository(operation_plan_t *p) {
     return plan_do(p, RESTORE_OPEN_STEP, (step_request_t){.step = step});
 }
 
-// A restore that has failed leaves such a namespace, and the next backup has it.
-static bool is_empty_namespace(const restore_batch_t *b) {
+static bool creates_content(const restore_batch_t *b) {
     for (size_t i = 0; i < b->all.len; i++) {
         const restore_item_t *r = b->all.at[i];
-        if (r->object.kind->namespaced &&
+        if (r->object.kind->namespaced && !r->present &&
             (r->object.kind != &serviceaccount_kind || !streq(r->former.name, "default")))
-            return false;
+            return true;
     }
-    return true;
+    return false;
 }
 
 static const char *earlier_namespace(const operation_plan_t *p) {
@@ -53,7 +52,7 @@ static const char *earlier_namespace(const operation_plan_t *p) {
 }
 
 static bool check_plan(operation_plan_t *p, const restore_batch_t *b) {
-    if (is_empty(b->spec->planhash) && earlier_namespace(p) && is_empty_namespace(b))
+    if (is_empty(b->spec->planhash) && earlier_namespace(p) && !creates_content(b))
         return plan_fail(p, "nothing was changed: the " CREATED_AGAIN, earlier_namespace(p));
     if (!is_empty(b->spec->planhash) && !streq(b->spec->planhash, restore_batch_hash(b)))
         return plan_fail(p, "nothing was changed: the cluster has changed since the plan was "

@@ -65,9 +65,8 @@ static err_t examine(restore_batch_t *b, const char *name, const char **ret_uid,
     if (!mix.changes) return ERR_OK;
     err = ask_is_used(b, name, &is_used, why);
     if (err) return err;
-    text_addf(
-        &b->text,
-        "The namespace %s is ANOTHER one than these objects had, and may have another owner.\n",
+    restore_batch_warn(
+        b, "The namespace %s is ANOTHER one than these objects had, and may have another owner.\n",
         name);
     if (is_used)
         text_add(&b->text,

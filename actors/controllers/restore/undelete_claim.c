@@ -256,30 +256,52 @@ err_t undelete_claim_unreserve(restore_client_t *client, const Core__PersistentV
         json_printf(client->arena, "{'spec':{'claimRef':{'uid':'%s'}}}", meta->uid), why);
 }
 
-// Another node may have the copy from before a move.
+// Returns a volume of the user whose path lies in this folder of a built-in volume, or NULL.
+static err_t find_user_volume(restore_client_t *client, const char *folder, const char **ret_name,
+                              why_t *why) {
+    restore_list_t all = {0};
+    const err_t err = restore_list(client, &persistentvolume_kind, "", &all, why);
+    for (size_t i = 0; !err && i < all.len; i++) {
+        const Core__PersistentVolume *volume = (const void *)all.at[i];
+        const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
+        const char *path = !source            ? NULL
+                           : source->local    ? source->local->path
+                           : source->hostpath ? source->hostpath->path
+                                              : NULL;
+        if (strstr(arena_printf(client->arena, "%s/", or_empty(path)),
+                   arena_printf(client->arena, "/%s/", folder)))
+            *ret_name = volume->metadata->name;
+    }
+    return err;
+}
+
+// Another node may have the copy from before a move, or the data of a failed restore.
 err_t undelete_claim_erase(const undelete_claims_t *c, const Core__PersistentVolumeClaim *claim,
                            why_t *why) {
     Core__PersistentVolume *volume = NULL;
     restore_list_t nodes = {0};
     const char *name = claim->spec->volumename, *own = NULL;
     err_t err = get_volume(c->batch->client, name, &volume, why);
-    bool stays = !err && is_for(volume, claim->metadata);
-    if (stays && (volume->metadata->deletiontimestamp || !keeps_data(volume)))
+    if (!err && is_for(volume, claim->metadata) &&
+        (volume->metadata->deletiontimestamp || !keeps_data(volume)))
         return refuse_early(claim->metadata, name, why);
-    stays |= !err && volume; // it is free, or another claim has it
-    if (stays)
-        text_addf(&c->batch->text, "The retained volume %s keeps the data of claim %s.\n", name,
+    const char *keeper = volume ? name : NULL; // it may be free, or another claim may have it
+    if (err || is_empty(name)) return err;
+    if (!keeper) err = get_deleted_volume(c, name, &volume, why);
+    const char *folder = volume ? volume_local_folder(volume) : name; // its copy may be erased
+    if (!err && !keeper && folder) err = find_user_volume(c->batch->client, folder, &keeper, why);
+    if (keeper)
+        text_addf(&c->batch->text, "The retained volume %s keeps the data of claim %s.\n", keeper,
                   claim->metadata->name);
-    if (err || stays) return err;
-    err = get_deleted_volume(c, name, &volume, why);
-    if (!err) err = find_node(c, volume, &own, why);
-    if (!err && (own || (!volume && !is_empty(name)))) // the volume's copy may be erased already
-        err = restore_list(c->batch->client, &node_kind, "", &nodes, why);
+    if (err || keeper || !folder) return err;
+    err = find_node(c, volume, &own, why);
+    if (!err) err = restore_list(c->batch->client, &node_kind, "", &nodes, why);
     for (size_t i = 0; !err && i < nodes.len; i++) {
         const char *node = object_meta_read(nodes.at[i])->name;
         bool is_present;
         err = call(c, node, STEPS__STEP__ACTION__ERASE, claim->metadata, &is_present, why);
-        if (!err || streq(node, or_empty(own))) continue;
+        const bool has_refused = err == ERR_INVALID;
+        if (!err || has_refused || streq(node, or_empty(own))) continue;
         text_addf(&c->batch->text,
                   "The trash of %s is not examined; `troupe volume list` shows it there.\n", node);
         err = ERR_OK;

@@ -1,4 +1,5 @@
 #include "cli/troupe/location/backup_part.h"
+#include "actors/controllers/restore/namespace_owner.h"
 #include "actors/controllers/restore/restore_batch.h"
 #include "cli/troupe/backup/backup_age.h"
 #include "cli/troupe/backup/backup_objects.h"
@@ -57,16 +58,36 @@ static int64_t time_of_backup_ms(const backup_part_t *p, size_t index) {
     return before_ms < own_ms ? own_ms : before_ms;
 }
 
-// The newest backup may have only the empty namespace of a restore that has failed.
+// Returns true if the backup with this index has an object that the found one lacks.
+static bool has_further_object(const backup_part_t *p, size_t index) {
+    CLEANUP(map_done) map_t places = {0};
+    arena_t *arena = p->location->arena;
+    for (size_t i = 0; i < p->content->n_objects; i++)
+        map_put(&places, p->content->objects[i]->place, p->content->objects[i]);
+    for (size_t i = 0; i < p->read[index]->n_objects; i++) {
+        const Steps__PartObject *stored = p->read[index]->objects[i];
+        if (map_get(&places, stored->place)) continue;
+        const kind_t *kind = restore_object_kind(arena, &scheme_compiled, stored->place);
+        const restore_object_t o =
+            restore_object_decode(arena, kind, (bytes_t){stored->value.data, stored->value.len});
+        if (!o.message || (kind->namespaced && restore_turn(&o) != RESTORE_TURN_NEVER)) return true;
+    }
+    return false;
+}
+
+// The newest backup may have only the part of a namespace that a failed restore has left.
 int64_t backup_part_earlier_namespace_ms(const backup_part_t *p) {
-    const Meta__ObjectMeta *own = object_meta_read(find(p, p->index, &namespace_kind, p->ns));
+    const ProtobufCMessage *own = find(p, p->index, &namespace_kind, p->ns);
+    const Meta__ObjectMeta *meta = object_meta_read(own);
     why_t why;
     for (size_t i = p->index + 1; i < p->files.len; i++) {
-        if (p->files.at[i].wall_ms > time_wall_ms(own->creationtimestamp) + 1000 ||
-            read_file(p, i, &why) || !has_part(p, i) ||
-            streq(object_meta_read(find(p, i, &namespace_kind, p->ns))->uid, own->uid))
+        if (p->files.at[i].wall_ms > time_wall_ms(meta->creationtimestamp) + 1000 ||
+            read_file(p, i, &why) || !has_part(p, i))
             continue;
-        return time_of_backup_ms(p, i);
+        const ProtobufCMessage *earlier = find(p, i, &namespace_kind, p->ns);
+        if (streq(object_meta_read(earlier)->uid, meta->uid)) continue;
+        if (!namespace_owner_is_same(own, earlier) || has_further_object(p, i))
+            return time_of_backup_ms(p, i);
     }
     return 0;
 }

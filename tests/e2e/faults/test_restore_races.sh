@@ -40,7 +40,8 @@ outcome() { await 120 has_ended "$1"; ctl get restore "$1" -o 'jsonpath={.status
 hold_download() { rm -f "$WORK/held"; touch "$WORK/hold"; restore "$@"; await 60 test -e "$WORK/held"; }
 delete_claim() { quiet delete -n "$1" pvc/db; await 60 prints_no_line " $1/db " ctl get pv; }
 
-quiet create namespace shop; claim shop; on_claim shop w1 'echo good > /d/word'
+quiet create namespace shop; quiet create -n shop secret generic login
+claim shop; on_claim shop w1 'echo good > /d/word'
 check "a backup" t m1 backup
 
 on_claim shop w1 'echo damage > /d/word'
@@ -72,9 +73,14 @@ check_text "a restore of that is no success" '^Failed.*created again.*spec.befor
 restore third "{only: {namespace: shop}, before: '$(outcome second | grep -o '[^ ]*$')'}"
 check_text "and its advice works" '^Succeeded' "$(outcome third)"
 check "with the claim" ctl get -n shop pvc/db
-check "a backup of the restored namespace" t m1 backup
+quiet delete -n shop secret/login
+check "a backup of a part of that namespace" t m1 backup
 restore fourth '{only: {namespace: shop}}'
-check_text "lacks nothing" '^Succeeded' "$(outcome fourth)"
+check_text "is not taken for the whole" '^Failed.*created again' "$(outcome fourth)"
+quiet create -n shop secret generic login
+check "one of all its objects" t m1 backup
+restore fifth '{only: {namespace: shop}}'
+check_text "lacks nothing" '^Succeeded' "$(outcome fifth)"
 
 # An undelete fails after it has made the data wait. Then the name of the namespace goes to another team.
 quiet create namespace team; claim team; on_claim team w1 'echo secret > /d/word'; delete_claim team
@@ -85,10 +91,18 @@ check_text "which finds its data again" 'is created, with .*data' "$(t m1 undele
 quiet delete namespace team --timeout=90s; quiet create namespace team
 claim team; on_claim team w2 'echo own > /d/word'; delete_claim team; rm -r "$WORK"/w2/data/volumes/.trash/pvc-*
 check_text "but the next team does not" 'is created EMPTY' "$(t m1 undelete pvc/db -n team --dry-run)"
-quiet create namespace gone; claim gone; on_claim gone w1 'echo secret > /d/word'; delete_claim gone
+quiet create namespace gone; claim gone; on_claim gone w2 'echo secret > /d/word'; delete_claim gone
 await 30 t w1 volume restore "$(t w1 volume list | awk '$2 == "shop/db" && /^trash/ {print $1; exit}')" gone/db \
     --namespace-uid "$(ctl get namespace gone -o 'jsonpath={.metadata.uid}')"
-check_text "a claim is not erased while other data wait for its name" 'waits for a claim of that name' "$(t m1 undelete pvc/db -n gone --erase --yes)"
+check_text "a claim is not erased while other data wait for its name on any node" 'waits for a claim of that name' "$(t m1 undelete pvc/db -n gone --erase --yes)"
+quiet create namespace old; claim old; on_claim old w1 'echo kept > /d/word'
+volume=$(ctl get -n old pvc/db -o 'jsonpath={.spec.volumeName}')
+quiet patch pv "$volume" -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}'
+quiet delete namespace old --timeout=90s; quiet delete pv "$volume"
+quiet apply -f - <<< "{apiVersion: v1, kind: PersistentVolume, metadata: {name: own}, spec: {capacity: {storage: 1Mi},
+    accessModes: [ReadWriteOnce], hostPath: {path: $WORK/w1/data/volumes/$volume}}}"
+check_text "an erase names a volume of the user in the claim's folder" 'volume own keeps' "$(t m1 undelete namespace/old --erase --yes)"
+check "and leaves its data" grep -x kept "$WORK/w1/data/volumes/$volume/word"
 
 mkdir -p "$WORK/m1/config/manifests"
 echo '{apiVersion: troupe.io/v1, kind: Restore, metadata: {name: again}, spec: {missingVolumes: true}}' > "$WORK/m1/config/manifests/r.yaml"
