@@ -95,7 +95,9 @@ static bool survey(operation_plan_t *p, const char *moment) {
     err_t err = restore_learn_kinds(b.client, &why);
     if (!err && spec->only) err = restore_read_part(p, &b.part, &why);
     if (!err) err = (spec->only ? part_survey : undelete_survey)(&b, &why);
-    if (!restore_goes_on(p, err, &why) || !check_plan(p, &b)) return false;
+    if (!restore_goes_on(p, err, &why)) return false;
+    assert(b.plan);
+    if (!check_plan(p, &b)) return false;
     if (b.plan->n_claims && !has_found_data(p)) return plan_add_done(p, DATA_STEP);
     accept_plan(p, &b);
     return true;

@@ -147,6 +147,7 @@ static err_t run_step(const node_step_t *step, const topology_vars_t *vars, why_
     (void)backup_file_load_environment(step->arena, vars, variables_of(step->arena, name));
     err = open_location(step, vars, content->location, &location, why);
     if (err) return err;
+    assert(location.vars);
     if (action == STEPS__STEP__ACTION__OPEN_PART) return open_part(step, &location, content, why);
     if (action != STEPS__STEP__ACTION__GRANT_ACCESS)
         return why_set(why, ERR_UNHANDLED, "this release has no step %d", (int)action);
