@@ -115,6 +115,8 @@ static void on_pod(void *arg, const record_t *was, const record_t *is) {
     if (!is) tally->is_unsure |= !had_ended && informer_is_listing(b->pods);
     if (!has_ended || had_ended) return;
     const Core__Pod *pod = RECORD_AS(Core__Pod, is);
+    // A pod that is first seen as failed and counted may have been counted as a success before.
+    tally->is_unsure |= !was && !job_pod_is_tracked(pod);
     if (!pod->status || !streq(pod->status->phase, "Succeeded")) return;
     tally->is_unsure |=
         !was || informer_is_listing(b->pods) || object_meta_read(is->object)->deletiontimestamp;
