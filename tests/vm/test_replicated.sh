@@ -483,8 +483,8 @@ part_backup() {
     guest "$p" 'printf "#!/bin/sh\n[ \$2 != backup ] || exec sleep 9876\nexec /usr/bin/restic \"\$@\"\n" | install /dev/stdin /usr/local/bin/restic'
     master backup > "$WORK/slow.out" 2>&1 & local slow=$!
     check "a slow backup reads the volume" guest_until "$p" 'pgrep -xf "sleep 9876"'
-    check "it moves all the same" master volume move default/data-db-0 "$(second)" --yes
-    wait $slow
+    check "its node is drained all the same" ctl drain "$p" --timeout="${WAIT_S}s" # a move would wait for the backup
+    wait $slow; ctl uncordon "$p" > /dev/null
     check "that backup says why it has failed" grep 'volume was unmounted' "$WORK/slow.out"
     guest "$p" 'rm /usr/local/bin/restic'
     check_text "the other copy has the restored data" '^early$' "$(settles ctl exec db-0 -- true > /dev/null; ctl exec db-0 -- cat /data/word)"
