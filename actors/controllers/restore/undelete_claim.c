@@ -256,7 +256,8 @@ err_t undelete_claim_unreserve(restore_client_t *client, const Core__PersistentV
         json_printf(client->arena, "{'spec':{'claimRef':{'uid':'%s'}}}", meta->uid), why);
 }
 
-// Returns a volume of the user whose path lies in this folder of a built-in volume, or NULL.
+// Returns a volume that uses this folder of a deleted one, or NULL: a renamed copy, or one with a
+// path in it.
 static err_t find_user_volume(restore_client_t *client, const char *folder, const char **ret_name,
                               why_t *why) {
     restore_list_t all = {0};
@@ -268,7 +269,8 @@ static err_t find_user_volume(restore_client_t *client, const char *folder, cons
                            : source->local    ? source->local->path
                            : source->hostpath ? source->hostpath->path
                                               : NULL;
-        if (strstr(arena_printf(client->arena, "%s/", or_empty(path)),
+        if (streq(or_empty(volume_local_folder(volume)), folder) ||
+            strstr(arena_printf(client->arena, "%s/", or_empty(path)),
                    arena_printf(client->arena, "/%s/", folder)))
             *ret_name = volume->metadata->name;
     }

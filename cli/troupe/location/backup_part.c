@@ -79,13 +79,15 @@ static bool has_further_object(const backup_part_t *p, size_t index) {
 int64_t backup_part_earlier_namespace_ms(const backup_part_t *p) {
     const ProtobufCMessage *own = find(p, p->index, &namespace_kind, p->ns);
     const Meta__ObjectMeta *meta = object_meta_read(own);
+    const char *seen_uid = meta->uid; // only the last backup of each namespace counts
     why_t why;
     for (size_t i = p->index + 1; i < p->files.len; i++) {
         if (p->files.at[i].wall_ms > time_wall_ms(meta->creationtimestamp) + 1000 ||
             read_file(p, i, &why) || !has_part(p, i))
             continue;
         const ProtobufCMessage *earlier = find(p, i, &namespace_kind, p->ns);
-        if (streq(object_meta_read(earlier)->uid, meta->uid)) continue;
+        if (streq(object_meta_read(earlier)->uid, seen_uid)) continue;
+        seen_uid = object_meta_read(earlier)->uid;
         if (!namespace_owner_is_same(own, earlier) || has_further_object(p, i))
             return time_of_backup_ms(p, i);
     }

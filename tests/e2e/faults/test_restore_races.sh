@@ -98,6 +98,14 @@ check_text "a claim is not erased while other data wait for its name on any node
 quiet create namespace old; claim old; on_claim old w1 'echo kept > /d/word'
 volume=$(ctl get -n old pvc/db -o 'jsonpath={.spec.volumeName}')
 quiet patch pv "$volume" -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}'
+renamed=$(ctl get pv "$volume" -o json | jq 'del(.spec.claimRef, .status) | .metadata = {name: "renamed"}')
+quiet delete namespace old --timeout=90s; quiet delete pv "$volume"; quiet create -f - <<< "$renamed"
+check_text "an erase names a renamed copy of the claim's volume" 'volume renamed keeps' "$(t m1 undelete pvc/db -n old --erase --yes)"
+check "and leaves its data" grep -x kept "$WORK/w1/data/volumes/$volume/word"
+quiet delete pv renamed
+quiet create namespace old; claim old; on_claim old w1 'echo kept > /d/word'
+volume=$(ctl get -n old pvc/db -o 'jsonpath={.spec.volumeName}')
+quiet patch pv "$volume" -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}'
 quiet delete namespace old --timeout=90s; quiet delete pv "$volume"
 quiet apply -f - <<< "{apiVersion: v1, kind: PersistentVolume, metadata: {name: own}, spec: {capacity: {storage: 1Mi},
     accessModes: [ReadWriteOnce], hostPath: {path: $WORK/w1/data/volumes/$volume}}}"
