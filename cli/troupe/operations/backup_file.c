@@ -402,6 +402,7 @@ static err_t step_grant(backup_job_t *job, const node_step_t *step, why_t *why) 
     access->keep = keeps_all ? INT32_MAX : job->config.keep;
     access->keep_is_default = !keeps_all && !job->config.has_keep;
     access->freeze_ms = job->config.freeze_ms;
+    access->copies_locally = job->config.copies_locally;
     return ERR_OK;
 }
 

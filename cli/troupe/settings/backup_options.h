@@ -4,11 +4,17 @@
 
 #define BACKUP_FOLDER "backups" // below the data folder, unless `dir` is set
 
+enum { BACKUP_ANY_HOUR = -1 };
+
 typedef struct {
     int64_t interval_ms; // 0: no scheduled backups
-    int64_t keep;
+    int64_t hour;        // of the day, in local time; BACKUP_ANY_HOUR: only the interval counts
+    int64_t keep, keep_daily, keep_weekly, keep_monthly;
+    bool keeps_deleted;   // the last copies of a deleted volume outlast their backups
+    int64_t verify_bytes; // that one backup may read to verify earlier ones
     const char *dir, *hook, *location;
     int64_t freeze_ms;
+    bool copies_locally; // a volume without reflinks is copied on its node before the freeze
     config_strings_t recipients;
     bool has_own_file; // backup.yaml exists
     bool has_interval; // backup.yaml exists, or a setting gives the option

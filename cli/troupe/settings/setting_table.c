@@ -135,12 +135,19 @@ const setting_t setting_table[] = {
     {"storeReserve", "store-reserve", "disk", .option = "reserve"},
 
     {"backupInterval", "backup-interval", "backup", .option = "interval", .k3s = "etcd-snapshot-schedule-cron"},
+    {"backupHour", "backup-hour", "backup", .option = "hour"},
     {"backupKeep", "backup-keep", "backup", .option = "keep", .k3s = "etcd-snapshot-retention"},
+    {"backupKeepDaily", "backup-keep-daily", "backup", .option = "keepDaily"},
+    {"backupKeepWeekly", "backup-keep-weekly", "backup", .option = "keepWeekly"},
+    {"backupKeepMonthly", "backup-keep-monthly", "backup", .option = "keepMonthly"},
+    {"backupKeepDeleted", "backup-keep-deleted", "backup", .option = "keepDeleted"},
+    {"backupVerifySize", "backup-verify-size", "backup", .option = "verifySize"},
     {"backupDir", "backup-dir", "backup", SETTING_PATH, .option = "dir", .k3s = "etcd-snapshot-dir"},
     {"backupRecipients", "backup-recipients", "backup", .option = "recipients"},
     {"backupHook", "backup-hook", "backup", .option = "hook"},
     {"backupLocation", "backup-location", "backup", .option = "location"},
     {"backupFreezeTime", "backup-freeze-time", "backup", .option = "freezeTime"},
+    {"backupLocalCopy", "backup-local-copy", "backup", .option = "localCopy"},
     {NULL},
 };
 // clang-format on
