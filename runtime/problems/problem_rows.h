@@ -366,6 +366,17 @@ PROBLEM_ROW(BACKUP_DAMAGED, "BackupDamaged", WARNING, "node",
 PROBLEM_ROW(BACKUP_LOCATION_MISSING, "BackupLocationMissing", WARNING, "node",
             "volumes have copies, but this master has no backupLocation",
             "Copy backup.env and the settings of backups to it, or set backupLocation: \"\"")
+PROBLEM_ROW(COPIES_LOST, "CopiesLost", ERROR, "repository",
+            "The backup repository {name} {cause}",
+            "Put back what is missing, and type `sudo troupe backup`. If it is lost for good: sudo "
+            "troupe backup --accept-loss")
+PROBLEM_ROW(COPIES_UNREADABLE, "CopiesUnreadable", ERROR, "repository",
+            "The backup repository {name} cannot be read in full: {cause}",
+            "When the cause is gone, type `sudo troupe backup --verify`. If it stays damaged, move "
+            "that folder out of the backup repository, and type: sudo troupe backup --accept-loss")
+PROBLEM_ROW(VERIFICATION_LATE, "VerificationLate", WARNING, "cluster",
+            "Some data in the backup repository were not verified for over a month",
+            "Raise backupVerifySize, or type: sudo troupe backup --verify")
 PROBLEM_ROW(COPY_FAILED, "CopyFailed", WARNING, "claim",
             "The last copy of {name} failed: {cause}",
             "When the cause is gone, make a new one: sudo troupe backup")

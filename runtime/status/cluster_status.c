@@ -173,11 +173,13 @@ void status_find_problems(const cluster_status_t *s, problems_t *out) {
     problems_t of_volumes = {.arena = out->arena};
     problems_add_all(&of_volumes, &s->copies.problems);
     volume_coverage_find_problems(s->volumes, s->nodes, s->nodes_len, &of_volumes);
+    backup_summary_find_problems(&s->repository, s->now_wall_ms, &of_volumes);
     find_left_moves(s, &of_volumes);
     operations_status_find_problems(s->operations, &of_volumes);
     stuck_pods_find(s->pods, s->pods_len, s->nodes, s->nodes_len, s->now_wall_ms, &of_volumes);
     const bool copies_explain_backup =
-        s->backup_lacks_copies && problems_have(&of_volumes, PROBLEM_COPY_FAILED, NULL);
+        s->backup_lacks_copies &&
+        (s->repository.problems.len || problems_have(&of_volumes, PROBLEM_COPY_FAILED, NULL));
     if (s->store) member_problems_find(s, out);
     for (size_t i = 0; i < s->own.len; i++)
         if (!copies_explain_backup ||

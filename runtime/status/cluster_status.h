@@ -6,6 +6,7 @@
 #pragma once
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/problems/problem.h"
+#include "runtime/status/backup_summary.h"
 #include "runtime/status/copies_status.h"
 #include "runtime/status/covered_volumes.h"
 #include "runtime/status/member_links.h"
@@ -31,6 +32,7 @@ typedef struct {
     ProtobufCMessage *const *pods;
     size_t pods_len;
     covered_volumes_t volumes;
+    backup_summary_t repository; // of this master's backupLocation
     copies_status_t copies;
     open_operations_t operations;
     const char *const *api_ports; // for each of store->peers; an element NULL: not known
@@ -46,8 +48,8 @@ typedef struct {
     const char *reader;         // the master whose own reports are in `own`
     const char *command;        // describes a command that runs detached on that master
     bool is_importing;          // `troupe import --finish` is still due
-    bool backup_lacks_copies;   // the last backup has failed only because copies of volumes have
-    problems_t own;             // what the reader has found: sources that it cannot read, and files
+    bool backup_lacks_copies; // the last backup has failed only because of copies or their catalog
+    problems_t own;           // what the reader has found: sources that it cannot read, and files
 } cluster_status_t;
 
 // Appends all problems. A failure that several sources report stands once.

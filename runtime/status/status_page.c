@@ -96,6 +96,7 @@ void status_page_print(const cluster_status_t *s, const problems_t *problems, te
         add_line(arena, "faults:", arena_printf(arena, "%zu are active", s->faults->n_rules), out);
     add_line(arena, "timing:", s->timeouts, out);
     add_line(arena, "backup:", s->backup, out);
+    add_line(arena, "", backup_summary_describe(arena, &s->repository, s->now_wall_ms), out);
     add_line(arena, "volumes:",
              volume_coverage_describe(arena, s->volumes, s->backup_place, s->now_wall_ms), out);
     add_line(arena, "copies:", s->copies.summary, out);

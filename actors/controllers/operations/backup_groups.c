@@ -199,6 +199,21 @@ backup_group_t backup_groups_next(const operation_view_t *view,
     return group;
 }
 
+backup_group_t backup_groups_fresh(const operation_view_t *view,
+                                   const Operations__OperationStatus *status,
+                                   backup_scope_t scope) {
+    grouping_t g = {.view = view, .scope = scope};
+    add_volumes(&g);
+    join_by_status(&g, status);
+    backup_group_t fresh = {
+        .at = ARENA_ARRAY(view->arena, const Core__PersistentVolume *, g.len + 1)};
+    for (grouped_volume_t *v = g.at; v < g.at + g.len; v++)
+        if (!v->tried_in && is_fresh(&g, v->volume)) fresh.at[fresh.len++] = v->volume;
+    map_done(&g.by_name);
+    map_done(&g.by_claim);
+    return fresh;
+}
+
 static size_t count_waiting_namespaces(const operation_view_t *view,
                                        const Operations__OperationStatus *status,
                                        backup_scope_t scope, const char *except) {

@@ -21,6 +21,9 @@ typedef struct {
 // oldest copy goes first. Groups whose last copy has failed follow, then those of absent nodes.
 backup_group_t backup_groups_next(const operation_view_t *view,
                                   const Operations__OperationStatus *status, backup_scope_t scope);
+// Returns the volumes that were left out for their recent copies.
+backup_group_t backup_groups_fresh(const operation_view_t *view,
+                                   const Operations__OperationStatus *status, backup_scope_t scope);
 // Returns the time for the group of this "NAMESPACE/CLAIM". The namespaces that wait share the rest
 // of one day equally. It is at least an hour, or a part of that after failures in the namespace.
 int64_t backup_groups_share_ms(const operation_view_t *view,

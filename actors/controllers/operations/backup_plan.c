@@ -4,12 +4,16 @@
 //     Sending     it stores the file in the backup repository, and runs the hook
 //     Copying     for each group: before-backup ─► its node runs restic ─► after-backup ─►
 //                 finish the copy, if the commands have held ─► annotate
+//     Recording   the master reads the copies back, writes the catalog, and deletes old copies
+//     Verifying   it reads the data that are due, or all
 //     Releasing   the commands that are left; the master records the outcome
 #include "actors/controllers/operations/backup_groups.h"
 #include "actors/controllers/operations/backup_hooks.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/troupe/local_volume.h"
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/catalog/catalog.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/problems/problem_table.h"
@@ -29,6 +33,8 @@ enum {
 #define FINISH_STEP "finish the copy"
 #define ASK_STEP    "ask for the backup repository on "
 #define STOP_STEP   "stop the copy"
+#define RECORD_STEP "write the catalog"
+#define VERIFY_STEP "verify the copies"
 #define ANNOTATE    "annotate "
 
 static const Operations__BackupSpec *spec_of(const operation_plan_t *p) {
@@ -59,6 +65,10 @@ static Steps__Step *master_step(const operation_plan_t *p, const char *master,
     step->backup->is_scheduled = spec_of(p)->scheduled;
     step->backup->reuses_file = spec_of(p)->reusefile;
     step->backup->repository = repository_of(p);
+    step->backup->sent_name = or_empty(step_result(plan_find(p, UPLOAD_STEP))->backup);
+    step->backup->verifies_all = spec_of(p)->verifyonly;
+    step->backup->accepted_losses = spec_of(p)->acceptedlosses;
+    step->backup->n_accepted_losses = spec_of(p)->n_acceptedlosses;
     return step;
 }
 
@@ -140,12 +150,15 @@ static void begin_group(operation_plan_t *p, backup_group_t group) {
         own->group = number;
         own->state = OPERATION_RUNNING;
         own->message = NULL;
+        own->result = NULL;
+        own->folder = volume_local_folder(group.at[i]);
         own->node =
             group.node && node_is_ready(group.node->status) ? group.node->metadata->name : NULL;
     }
 }
 
-// A repository on the volume's own machine may be made again: the volume may have moved.
+// A repository on the volume's own machine may be made again: the volume may have moved. The master
+// adds those that its catalog has.
 static void add_running_volumes(const operation_plan_t *p, Steps__Step *step) {
     const char *repository = repository_of(p);
     PLAN_EACH_VOLUME(p, v) {
@@ -154,7 +167,9 @@ static void add_running_volumes(const operation_plan_t *p, Steps__Step *step) {
         if (!volume) continue;
         local_volume_add_to_step(p->arena, step, volume)->has_had_copies =
             streq(or_empty(object_annotation(&volume->base, BACKUP_PLACE_KEY)), repository) &&
-            !object_annotation(&volume->base, BACKUP_IS_NEAR_KEY);
+            !object_annotation(&volume->base, BACKUP_IS_NEAR_KEY) &&
+            !catalog_is_accepted(spec_of(p)->acceptedlosses, spec_of(p)->n_acceptedlosses,
+                                 PLAN_TEXT(p, CATALOG_VOLUMES "%s", or_empty(v->folder)));
     }
 }
 
@@ -246,6 +261,16 @@ static const char *describe_copy(const operation_plan_t *p, const Operations__St
     return text_str(&text);
 }
 
+// The status has one for each volume, so it keeps only what the catalog needs.
+static Operations__StepResult *essence_of(arena_t *arena, const Operations__StepResult *copy) {
+    Operations__StepResult *kept = msg_new(arena, &operations__step_result__descriptor);
+    kept->timemillis = copy->timemillis;
+    kept->ownmachine = copy->ownmachine;
+    kept->torn = copy->torn;
+    operation_complete_result(kept);
+    return kept;
+}
+
 static bool end_group(operation_plan_t *p, const Operations__StepResult *copy,
                       const char *failure) {
     PLAN_EACH_VOLUME(p, v)
@@ -257,6 +282,7 @@ static bool end_group(operation_plan_t *p, const Operations__StepResult *copy,
         const Operations__OperationStep *annotated =
             plan_find(p, PLAN_TEXT(p, ANNOTATE "%s", v->name));
         v->state = failure ? OPERATION_FAILED : OPERATION_SUCCEEDED;
+        v->result = failure ? NULL : essence_of(p->arena, copy);
         v->message =
             problem_escape(p->arena, failure ? PLAN_TEXT(p, "%.*s", FAILURE_MAX_BYTES, failure)
                                              : describe_copy(p, copy, annotated));
@@ -341,11 +367,69 @@ static bool copy_volumes(operation_plan_t *p) {
     return true;
 }
 
+// ---- the catalog --------------------------------------------------------------------------------
+static void add_outcomes(const operation_plan_t *p, Steps__Step *step) {
+    const backup_group_t fresh = backup_groups_fresh(p->view, p->status, scope_of(p));
+    step->volumes = ARENA_ARRAY(p->arena, Steps__Volume *, p->status->n_volumes + fresh.len + 1);
+    for (size_t i = 0; i < p->status->n_volumes + fresh.len; i++) {
+        Steps__Volume *volume = msg_new(p->arena, &steps__volume__descriptor);
+        Operations__OperationVolume *tried =
+            i < fresh.len ? NULL : p->status->volumes[i - fresh.len];
+        volume->outcome = tried;
+        volume->folder = or_empty(tried ? tried->folder : volume_local_folder(fresh.at[i]));
+        volume->claim = tried ? tried->claim : local_volume_claim(p->arena, fresh.at[i]);
+        if (*volume->folder) step->volumes[step->n_volumes++] = volume;
+    }
+}
+
+// Another master that stands in deletes nothing, since its settings may differ. If none does, the
+// next backup adopts the copies.
+static bool record_copies(operation_plan_t *p) {
+    const char *own = or_empty(p->status->node);
+    const char *other = cluster_ready_node(p->cluster, own) ? NULL : other_master(p, own);
+    if (!plan_find(p, RECORD_STEP) && waits_for_old_master(p)) return false;
+    Steps__Step *request = master_step(p, other ? other : own, STEPS__STEP__ACTION__RECORD_COPIES);
+    request->backup->keeps_all = other != NULL;
+    request->silence_ms = FILE_SILENCE_MS;
+    add_outcomes(p, request);
+    const Operations__OperationStep *step =
+        plan_try(p, RECORD_STEP, (step_request_t){.step = request});
+    if (step && !step_has_succeeded(step)) plan_note_failure(p, step->message);
+    return step;
+}
+
+static bool verifies_only(const operation_plan_t *p) { return spec_of(p)->verifyonly; }
+
+// A loss in one repository does not put off the verification of the others.
+static bool needs_no_verification(const operation_plan_t *p) {
+    const Operations__OperationStep *recorded = plan_find(p, RECORD_STEP);
+    const bool has_catalog =
+        step_has_succeeded(recorded) || step_has_failed_with(recorded, ERR_CORRUPT);
+    return !verifies_only(p) && !(has_catalog && step_result(recorded)->present &&
+                                  streq(or_empty(recorded->node), or_empty(p->status->node)));
+}
+
+static bool verify_copies(operation_plan_t *p) {
+    if (!plan_choose_master(p, spec_of(p)->node, "each master has its own settings for backups"))
+        return false;
+    const Operations__OperationStep *step =
+        try_on_master(p, VERIFY_STEP, STEPS__STEP__ACTION__VERIFY_COPIES);
+    if (step && !step_has_succeeded(step)) plan_note_failure(p, step->message);
+    return step;
+}
+
 // ---- the end ------------------------------------------------------------------------------------
 static bool is_sent(const operation_plan_t *p) {
     const Operations__StepResult *file = step_result(plan_find(p, WRITE_STEP));
     return (!file->hook || step_has_succeeded(plan_find(p, HOOK_STEP))) &&
            (is_empty(file->repository) || step_has_succeeded(plan_find(p, UPLOAD_STEP)));
+}
+
+// A verification that is given up takes nothing from the backup before it.
+static bool is_done(const operation_plan_t *p) {
+    PLAN_EACH_VOLUME(p, v) if (!streq(v->state, OPERATION_SUCCEEDED)) return false;
+    return streq(or_empty(p->status->outcome), OPERATION_CANCELLED) && is_sent(p) &&
+           step_has_succeeded(plan_find(p, RECORD_STEP));
 }
 
 // A typed backup that has written no file has changed nothing, and its user has seen that. Only the
@@ -362,11 +446,13 @@ static bool record_outcome(operation_plan_t *p) {
     Steps__Step *step = master_step(p, or_empty(file ? p->status->node : spec_of(p)->node),
                                     STEPS__STEP__ACTION__RECORD_BACKUP);
     step->backup->keeps_outcome = !counts;
-    step->backup->failure = *outcome ? p->status->message : "";
+    step->backup->failure = *outcome && !is_done(p) ? p->status->message : "";
     step->backup->is_sent = is_sent(p);
     step->backup->has_file = step_has_succeeded(file);
-    PLAN_EACH_VOLUME(p, v)
-    step->backup->lacks_copies |= has_failed && is_sent(p) && streq(v->state, OPERATION_FAILED);
+    bool lacks_copies = step_has_failed_with(plan_find(p, RECORD_STEP), ERR_CORRUPT) ||
+                        step_has_failed_with(plan_find(p, VERIFY_STEP), ERR_CORRUPT);
+    PLAN_EACH_VOLUME(p, v) lacks_copies |= streq(v->state, OPERATION_FAILED);
+    step->backup->lacks_copies = lacks_copies && has_failed && is_sent(p);
     const Operations__OperationStep *recorded =
         plan_try(p, "record the outcome", (step_request_t){.step = step, .patience_ms = RECORD_MS});
     if (recorded && !step_has_succeeded(recorded) && !step_was_unreachable(recorded))
@@ -375,7 +461,8 @@ static bool record_outcome(operation_plan_t *p) {
 }
 
 static bool release(operation_plan_t *p) {
-    if (!step_has_succeeded(plan_find(p, WRITE_STEP)) || !is_sent(p) || first_running(p))
+    if (!step_has_succeeded(plan_find(p, verifies_only(p) ? VERIFY_STEP : WRITE_STEP)) ||
+        !is_sent(p) || first_running(p))
         plan_note_failure(p, PLAN_STEPS_MISSING);
     PLAN_EACH_VOLUME(p, v) if (is_running(v)) v->state = OPERATION_CANCELLED;
     if (CANARY(BACKUP_SKIPS_UNLOCK)) return true;
@@ -393,9 +480,20 @@ static void report(const operation_plan_t *p, problems_t *out) {
 }
 
 static const operation_phase_t phases[] = {
-    {.name = "Writing", .run = write_file},
-    {.name = "Sending", .run = send_file, .locks = LOCK_REPOSITORY},
-    {.name = "Copying", .run = copy_volumes, .locks = LOCK_REPOSITORY | LOCK_VOLUMES},
+    {.name = "Writing", .run = write_file, .is_skipped = verifies_only},
+    {.name = "Sending", .run = send_file, .is_skipped = verifies_only, .locks = LOCK_REPOSITORY},
+    {.name = "Copying",
+     .run = copy_volumes,
+     .is_skipped = verifies_only,
+     .locks = LOCK_REPOSITORY | LOCK_VOLUMES},
+    {.name = "Recording",
+     .run = record_copies,
+     .is_skipped = verifies_only,
+     .locks = LOCK_REPOSITORY | LOCK_VOLUMES},
+    {.name = "Verifying",
+     .run = verify_copies,
+     .is_skipped = needs_no_verification,
+     .locks = LOCK_REPOSITORY},
     {.name = OPERATION_RELEASING, .run = release, .locks = LOCK_VOLUMES, .ignores_cancel = true},
     {0},
 };

@@ -111,6 +111,7 @@ void plan_take_progress(operation_plan_t *p) {
     step->result = msg_dup(p->arena, &known->result->base);
     step->result->note = problem_escape(p->arena, step->result->note);
     step->result->repository = problem_escape(p->arena, step->result->repository);
+    if (step->result->backup) step->result->backup = problem_escape(p->arena, step->result->backup);
     // A Restore drops its steps, so only its notes reach the user.
     if (p->view->op->base.descriptor == restore_type.type && !is_empty(known->result->note))
         restore_note(p, "Warning of node %s: %s", or_empty(step->node), known->result->note);

@@ -62,6 +62,7 @@ Steps__Step *restore_master_step(const operation_plan_t *p, Steps__Step__Action 
     step->part->namespace_ = or_empty(spec->only ? spec->only->namespace_ : NULL);
     step->part->claim = or_empty(spec->only ? spec->only->claim : NULL);
     step->part->before_ms = restore_before_ms(p);
+    step->part->backup = or_empty(spec->backup);
     step->part->repository = or_empty(step_result(plan_find(p, RESTORE_OPEN_STEP))->repository);
     return step;
 }

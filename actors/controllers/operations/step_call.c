@@ -1,4 +1,5 @@
 #include "actors/controllers/operations/step_call.h"
+#include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/format/human_bytes.h"
 
 enum {
@@ -143,7 +144,7 @@ static void use_access(step_caller_t *call, controller_t *c, Steps__Access *acce
     Steps__Step *step = msg_unpack_own(controller_arena(c), &steps__step__descriptor,
                                        blob_bytes(call->awaits_access));
     blob_unref(&call->awaits_access);
-    step->access = access;
+    local_volume_use_access(step, access);
     open_step(&call->streams[0], c, step);
 }
 

@@ -17,6 +17,7 @@
 #define BACKUP_LOCATION_ADVICE "Unless this cluster is a trial, type: sudo troupe backup"
 // This one names the location in which this master has last found or created the repository.
 #define BACKUP_LOCATION_USED   "last-backup.location"
+#define BACKUP_CATALOG_FILE    "last-backup.catalog" // see location_catalog.h
 #define BACKUP_RESTORES_FOLDER "restores" // what running restores have read from a backup
 
 // In the data folder, while the last backup is an encrypted one. Its line is "OPTION FILE".

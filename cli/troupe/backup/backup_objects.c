@@ -9,7 +9,7 @@
 typedef struct {
     arena_t *arena;
     const sealed_keys_t *keys;
-    const char *ns;
+    const char *ns; // NULL: all claims and volumes
     VEC(Steps__PartObject *) all;
 } object_reader_t;
 
@@ -20,21 +20,27 @@ static bool is_volume_of(arena_t *page, bytes_t value, const char *ns) {
     return claim && streq(or_empty(claim->namespace_), ns);
 }
 
+// `kind` is NULL for a custom one.
+static bool is_wanted(arena_t *page, const char *ns, const kind_t *kind, const char *key,
+                      const char *path) {
+    if (kind == &persistentvolume_kind) return true;
+    if (!ns) return kind == &persistentvolumeclaim_kind;
+    const char *part = arena_printf(page, "/%s/", ns), *name = strrchr(key, '/');
+    if (!kind) return has_suffix(arena_strndup(page, key, (size_t)(name + 1 - key)), part);
+    return kind->namespaced ? has_prefix(path - 1, part)
+                            : kind == &namespace_kind && streq(name + 1, ns);
+}
+
 static void add_value(object_reader_t *r, arena_t *page, const Store__KeyValue *kv) {
     const bytes_t place = {kv->key.data, kv->key.len};
     const char *key = arena_strndup(page, (const char *)place.at, place.len);
-    const char *part = arena_printf(page, "/%s/", r->ns), *name = strrchr(key, '/');
     if (!has_prefix(key, KEYS_REGISTRY)) return;
     bytes_t path;
     const kind_t *kind = keys_kind(&scheme_compiled, place, &path);
-    bool is_inside = kind ? kind->namespaced && has_prefix(key + (path.at - place.at) - 1, part)
-                          : has_suffix(arena_strndup(page, key, (size_t)(name + 1 - key)), part);
-    if (!is_inside && kind != &persistentvolume_kind &&
-        !(kind == &namespace_kind && streq(name + 1, r->ns)))
-        return;
+    if (!is_wanted(page, r->ns, kind, key, kind ? key + (path.at - place.at) : key)) return;
     const bytes_t value =
         sealed_open(page, r->keys, place, (bytes_t){kv->value.data, kv->value.len});
-    if (kind == &persistentvolume_kind && !is_volume_of(page, value, r->ns)) return;
+    if (r->ns && kind == &persistentvolume_kind && !is_volume_of(page, value, r->ns)) return;
     Steps__PartObject *object = msg_new(r->arena, &steps__part_object__descriptor);
     object->place = arena_strdup(r->arena, key + strlen(KEYS_REGISTRY));
     if (value.at)
@@ -66,4 +72,28 @@ err_t backup_objects_read(arena_t *arena, const char *path, const snapshot_conte
     snapshot_reader_destroy(&reader);
     sealed_keys_destroy(&keys);
     return err;
+}
+
+err_t backup_objects_read_volumes(arena_t *arena, const char *path, covered_volumes_t *ret,
+                                  why_t *why) {
+    snapshot_content_t file;
+    Steps__PartContent *all = NULL;
+    err_t err = snapshot_verify(arena, path, &file, why);
+    if (!err) err = backup_objects_read(arena, path, &file, NULL, &all, why);
+    if (err) return err;
+    ProtobufCMessage **volumes = ARENA_ARRAY(arena, ProtobufCMessage *, all->n_objects + 1);
+    ProtobufCMessage **claims = ARENA_ARRAY(arena, ProtobufCMessage *, all->n_objects + 1);
+    size_t volumes_len = 0, claims_len = 0;
+    for (size_t i = 0; i < all->n_objects; i++) {
+        const Steps__PartObject *o = all->objects[i];
+        const bool is_claim = has_prefix(o->place, persistentvolumeclaim_kind.plural);
+        ProtobufCMessage *object =
+            object_decode_stored(arena,
+                                 is_claim ? &persistentvolumeclaim_kind : &persistentvolume_kind,
+                                 (bytes_t){o->value.data, o->value.len});
+        if (!object) return why_set(why, ERR_CORRUPT, "%s cannot be read", o->place);
+        *(is_claim ? &claims[claims_len++] : &volumes[volumes_len++]) = object;
+    }
+    *ret = volume_coverage_of(arena, volumes, volumes_len, claims, claims_len);
+    return ERR_OK;
 }

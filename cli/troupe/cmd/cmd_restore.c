@@ -48,7 +48,7 @@
 
 typedef struct {
     store_ops_t ops;
-    const char *identity, *location, *before;
+    const char *identity, *location, *before, *backup;
     bool only_keys, only_volumes;
     restore_order_t order;
 } restore_flags_t;
@@ -70,6 +70,8 @@ static const option_t options[] = {
      "with --only: the node for its volumes"},
     {"namespace-uid", 0, OPTION_STRING, offsetof(restore_flags_t, order.namespace_uid), "UID",
      "with --only: " RESTORE_CONSENT_HELP},
+    {"backup", 0, OPTION_STRING, offsetof(restore_flags_t, backup), "NAME",
+     "take this one of `troupe backup --list`, and only its copies of volumes"},
     {"before", 0, OPTION_STRING, offsetof(restore_flags_t, before), "TIME",
      "use no copy in the location that is later than this, such as 2026-12-24T18:00:00Z"},
     VARS_NODE_OPTIONS(restore_flags_t, ops.vars),
@@ -496,36 +498,35 @@ static err_t read_order(arena_t *arena, restore_flags_t *flags, const char *path
     bool is_partial = order->part || flags->only_volumes;
     int64_t seconds = INT64_MAX / 1000 - 1;
     int32_t nanos;
-    if (!path && !is_partial && !flags->location)
-        return why_set(why, ERR_USAGE, "name the file of a backup, or --location");
-    if (path && (is_partial || flags->location || flags->before))
-        return why_set(why, ERR_USAGE, "--location, --volumes, --only and --before take no FILE");
+    if (!path && !is_partial && !flags->location && !flags->backup)
+        return why_set(why, ERR_USAGE, "name the file of a backup, --backup or --location");
+    if (path && (is_partial || flags->location || flags->before || flags->backup))
+        return why_set(why, ERR_USAGE,
+                       "--location, --volumes, --only, --backup and --before take no FILE");
+    if (flags->backup && !*flags->backup)
+        return why_set(why, ERR_USAGE, "--backup: want a name of `troupe backup --list`");
     if (!order->part && (order->as || order->node || order->namespace_uid))
         return why_set(why, ERR_USAGE, "--as, --to and --namespace-uid need --only");
     if (!!order->part + flags->only_volumes + flags->only_keys > 1)
         return why_set(why, ERR_USAGE, "choose one of --only, --volumes and --keys");
     if (flags->before && rfc3339_parse(flags->before, strlen(flags->before), &seconds, &nanos))
         return why_set(why, ERR_USAGE, "--before: want a time such as 2026-12-24T18:00:00Z");
-    order->before_ms = seconds * 1000 + 999;
+    order->choice =
+        (catalog_choice_t){.backup = or_empty(flags->backup), .before_ms = seconds * 1000 + 999};
     order->has_time = flags->before;
     order->has_location = flags->location;
     order->identity = flags->identity;
     order->ops = &flags->ops;
-    order->repeat = arena_printf(arena, "%s%s%s%s", flags->location ? " --location " : "",
-                                 or_empty(flags->location), flags->before ? " --before " : "",
+    order->repeat = arena_printf(arena, "%s%s%s%s%s%s", flags->location ? " --location " : "",
+                                 or_empty(flags->location), flags->backup ? " --backup " : "",
+                                 or_empty(flags->backup), flags->before ? " --before " : "",
                                  or_empty(flags->before));
     return ERR_OK;
 }
 
 static err_t restore_in_cluster(arena_t *arena, const restore_flags_t *flags, why_t *why) {
-    backup_config_t config = {.location = flags->location};
     location_t location;
-    err_t err =
-        flags->location ? ERR_OK : backup_config_read(arena, &flags->ops.vars, &config, why);
-    if (!err && is_empty(config.location))
-        err =
-            why_set(why, ERR_USAGE, "this machine has no backupLocation; name one with --location");
-    if (!err) err = location_open(arena, &flags->ops.vars, config.location, &location, why);
+    err_t err = location_files_find(arena, &flags->ops.vars, flags->location, &location, why);
     if (err) return err;
     if (flags->order.part) return restore_only(&location, &flags->order, why);
     err = restore_missing(&location, &flags->order, why);
@@ -542,8 +543,8 @@ static err_t fetch_backup(restore_job_t *job, const restore_flags_t *flags, int 
                           why_t *why) {
     location_t location;
     restic_snapshots_t files;
-    err_t err = location_open(job->arena, &flags->ops.vars, flags->location, &location, why);
-    if (!err) err = location_files_list(&location, flags->order.before_ms, &files, why);
+    err_t err = location_files_find(job->arena, &flags->ops.vars, flags->location, &location, why);
+    if (!err) err = location_files_list(&location, flags->order.choice, &files, why);
     if (!err) err = location_files_get(&location, files.at->id, ret_fd, why);
     job->path = arena_printf(job->arena, "/proc/self/fd/%d", *ret_fd);
     return err;
@@ -558,12 +559,14 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     if (err) return err;
     if (flags.ops.help)
         return cmd_help(
-            "troupe restore FILE | --location URL | --volumes | --only NAMESPACE[/CLAIM] [OPTIONS]",
+            "troupe restore FILE | --backup NAME | --location URL | --volumes | --only "
+            "NAMESPACE[/CLAIM] [OPTIONS]",
             "Brings the cluster back from a backup, and starts it. Type it on one of its "
             "masters, or on an\nempty machine. It says what will be lost and asks. "
             "After an interruption of a whole restore, type it\nagain.",
             options);
     const char *typed_node = flags.ops.vars.node;
+    const bool has_file = job.path;
     CLEANUP(close_fdp) int fetched = -1, plain = -1;
     err = read_order(&arena, &flags, job.path, why);
     if (!err) err = admin_vars_complete(&arena, &flags.ops.vars, why);
@@ -572,7 +575,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     if (!err && !flags.ops.dry_run) err = detached_begin(flags.ops.vars.run, argc, argv, why);
     if (!err) err = data_choice_check(&flags.ops.vars, false, why);
     if (!err) err = data_record_check_disks(&flags.ops.vars, why);
-    if (!err && flags.location) err = fetch_backup(&job, &flags, &fetched, why);
+    if (!err && !has_file) err = fetch_backup(&job, &flags, &fetched, why);
     if (!err) err = open_backup(&job, flags.identity, &plain, why);
     if (err) return err;
     if (flags.only_keys) return store_result(job.ops, restore_keys(&job, why), why);
@@ -582,9 +585,9 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     job.successor.backup_bytes = stat(job.path, &file) ? 0 : file.st_size;
     err = check_machine(&job, typed_node, why);
     if (!err) err = restore(&job, why);
-    if (!err && !flags.location) print_location_advice(&arena, &flags.ops.vars);
-    if (!err && !flags.location) successor_file_remove(&flags.ops.vars);
-    if (!err && flags.location) err = detached_phase("restoring the volumes", why);
-    if (!err && flags.location) err = restore_in_cluster(&arena, &flags, why);
+    if (!err && has_file) print_location_advice(&arena, &flags.ops.vars);
+    if (!err && has_file) successor_file_remove(&flags.ops.vars);
+    if (!err && !has_file) err = detached_phase("restoring the volumes", why);
+    if (!err && !has_file) err = restore_in_cluster(&arena, &flags, why);
     return store_result(job.ops, err, why);
 }

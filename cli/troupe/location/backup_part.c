@@ -38,7 +38,7 @@ static bool has_part(const backup_part_t *p, size_t index) {
 }
 
 err_t backup_part_find(backup_part_t *p, why_t *why) {
-    err_t err = location_files_list(p->location, p->before_ms, &p->files, why);
+    err_t err = location_files_list(p->location, p->choice, &p->files, why);
     p->read = ARENA_ARRAY(p->location->arena, Steps__PartContent *, p->files.len + 1);
     for (p->index = 0; !err && p->index < p->files.len; p->index++) {
         err = read_file(p, p->index, why);
@@ -107,7 +107,6 @@ void backup_part_offer_namespace(const backup_part_t *p) {
 // earlier claim may have been that of another user, so its data are only offered.
 static void offer_data(const backup_part_t *p, const char *claim, const char *own,
                        int64_t until_wall_ms) {
-    char time[TIME_TEXT_MAX];
     why_t why;
     for (size_t i = p->index + 1; i < p->files.len; i++) {
         if (p->files.at[i].wall_ms > until_wall_ms) continue;
@@ -119,8 +118,8 @@ static void offer_data(const backup_part_t *p, const char *claim, const char *ow
             streq(or_empty(own), volume->metadata->name))
             continue;
         printf("An earlier claim %s/%s had another volume, or had not opted out. For its data, add "
-               "--before %s\n",
-               p->ns, claim, rfc3339_of_ms(time_of_backup_ms(p, i), time));
+               "--backup %s\n",
+               p->ns, claim, catalog_backup_name(p->location->arena, p->files.at[i].label));
         return;
     }
 }

@@ -8,7 +8,7 @@ typedef struct {
     const location_t *location;
     const char *ns, *claim; // the claim is NULL for a whole namespace
     const char *identity;   // for encrypted files; may be NULL
-    int64_t before_ms;
+    catalog_choice_t choice;
     Steps__PartContent *content; // of the backup that was found
     size_t index;                // of that one
     restic_snapshots_t files;    // the newest first

@@ -1,6 +1,7 @@
 #include "cli/troupe/location/location_files.h"
 #include "actors/kubelet/steps/node_step.h"
 #include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/location/location_catalog.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
@@ -14,6 +15,16 @@
 
 enum { TRY_MS = 30 * 1000 };
 
+err_t location_files_find(arena_t *arena, const topology_vars_t *vars, const char *typed,
+                          location_t *ret, why_t *why) {
+    backup_config_t config = {.location = typed};
+    const err_t err = typed ? ERR_OK : backup_config_read(arena, vars, &config, why);
+    if (err) return err;
+    if (!is_empty(config.location)) return location_open(arena, vars, config.location, ret, why);
+    return why_set(why, ERR_USAGE,
+                   "this machine has no backupLocation; type it on a master, or add --location");
+}
+
 // The UID of kube-system outlasts restores and rotations.
 static err_t ask_cluster_uid(const location_t *l, const char **ret_uid, why_t *why) {
     CLEANUP(client_destroy) client_t *client = NULL;
@@ -24,13 +35,17 @@ static err_t ask_cluster_uid(const location_t *l, const char **ret_uid, why_t *w
     return err;
 }
 
-// A master that is new, or was restored, has no mark. But volumes go only to a location that has
-// the cluster's repository. A folder is left out, since it may be another one on each master.
-static err_t ask_volumes(const location_t *l, const char *place, bool *ret_is_used, why_t *why) {
+// A master that is new, or was restored, has no mark. But catalogs and volumes go only to a
+// location that has the cluster's repository. A folder is left out, since it may be another one on
+// each master.
+static err_t ask_cluster(const location_t *l, const char *place, bool *ret_is_used, why_t *why) {
     CLEANUP(client_destroy) client_t *client = NULL;
     admin_list_t volumes = {0};
+    backup_summary_t summary;
     if (*l->url == '/') return ERR_OK;
-    err_t err = admin_connect(l->vars, 0, &client, why);
+    err_t err = location_catalog_ask_summary(l, &summary, why);
+    *ret_is_used = summary.number;
+    if (!err) err = admin_connect(l->vars, 0, &client, why);
     if (!err) err = admin_list(client, l->arena, &persistentvolume_kind, NULL, "", &volumes, why);
     for (size_t i = 0; !err && i < volumes.len; i++)
         *ret_is_used |= volume_coverage_is_in((const Core__PersistentVolume *)volumes.at[i], place);
@@ -50,15 +65,16 @@ static err_t read_history(const location_t *l, restic_t *restic, bool *ret_is_ma
                     ? ERR_OK
                     : why_errno(why, errno, "%s", mark);
     *ret_is_marked = restic->has_had_copies = streq(marked, place);
-    return err || *ret_is_marked ? err : ask_volumes(l, place, &restic->has_had_copies, why);
+    return err || *ret_is_marked ? err : ask_cluster(l, place, &restic->has_had_copies, why);
 }
 
 // A full data disk must not stop the backup, so the mark may stay unwritten.
-static err_t open_repository(const location_t *l, restic_t *restic, restic_snapshots_t *ret,
-                             why_t *why) {
+static err_t open_repository(const location_t *l, bool accepts_loss, restic_t *restic,
+                             restic_snapshots_t *ret, why_t *why) {
     const char *place = volume_coverage_place(l->arena, l->url);
     bool is_marked;
     err_t err = read_history(l, restic, &is_marked, why);
+    restic->has_had_copies &= !accepts_loss;
     if (!err) err = restic_snapshots_open(restic, ret, why);
     if (!err && !is_marked) (void)!fs_replace(mark_of(l), place, strlen(place), 0600, NULL);
     return err;
@@ -80,14 +96,14 @@ err_t location_files_try(const location_t *l, why_t *why) {
 }
 
 // The label of a snapshot is "CLUSTER/FILE".
-err_t location_files_put(const location_t *l, const char *path, restic_retention_t keep,
-                         why_t *why) {
+err_t location_files_put(const location_t *l, const char *path, bool accepts_loss, why_t *why) {
+    const restic_retention_t keep = {.count = RESTIC_KEEP_ALL};
     restic_t restic;
     restic_snapshots_t all = {0};
     const char *uid = "", *id;
     err_t err = location_cluster(l, &restic, why);
     if (!err) err = ask_cluster_uid(l, &uid, why);
-    if (!err) err = open_repository(l, &restic, &all, why);
+    if (!err) err = open_repository(l, accepts_loss, &restic, &all, why);
     if (err) return err;
     if (l->mistake) node_step_warn("%s", l->mistake);
     const char *label = arena_printf(l->arena, "%s%s", uid, strrchr(path, '/'));
@@ -112,22 +128,22 @@ err_t location_files_put(const location_t *l, const char *path, restic_retention
     return err ? err : restic_snapshots_prune(&restic, l->vars->node, all, keep, why);
 }
 
-err_t location_files_list(const location_t *l, int64_t before_ms, restic_snapshots_t *ret,
+err_t location_files_list(const location_t *l, catalog_choice_t choice, restic_snapshots_t *ret,
                           why_t *why) {
-    restic_t restic;
-    restic_snapshots_t all = {0};
-    err_t err = location_cluster(l, &restic, why);
-    if (!err) err = restic_snapshots_list(&restic, &all, why);
-    if (!err) err = restic_snapshots_check_read(all, before_ms, why);
-    char oldest[TIME_TEXT_MAX] = "";
-    *ret = (restic_snapshots_t){.at = all.at};
-    for (size_t i = 0; !err && i < all.len; i++) {
-        if (all.at[i].is_whole) (void)rfc3339_of_ms(all.at[i].wall_ms, oldest);
-        if (all.at[i].is_whole && all.at[i].wall_ms <= before_ms) ret->at[ret->len++] = all.at[i];
-    }
-    if (err || ret->len) return err;
-    return why_set(why, ERR_NOT_FOUND, "%s has no such backup%s%s", l->name,
-                   *oldest ? "; the oldest was sent at " : "", oldest);
+    location_catalog_t c = {.location = l};
+    const Catalog__Copy **found;
+    err_t err = location_catalog_open(&c, why);
+    if (!err && !*choice.backup) err = restic_snapshots_check_read(c.files, choice.before_ms, why);
+    if (err) return err;
+    err = catalog_choice_backups(l->arena, c.at, choice, &found, why);
+    if (err) return why_wrap(why, err, "%s", l->name);
+    *ret = (restic_snapshots_t){.at = c.files.at};
+    for (; *found; found++)
+        ret->at[ret->len++] = (restic_snapshot_t){.id = (*found)->id,
+                                                  .label = (*found)->label,
+                                                  .wall_ms = (*found)->time_ms,
+                                                  .is_whole = true};
+    return ERR_OK;
 }
 
 err_t location_files_get(const location_t *l, const char *id, int *ret_fd, why_t *why) {

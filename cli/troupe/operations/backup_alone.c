@@ -2,6 +2,7 @@
 #include "actors/controllers/operations/operation_plan.h"
 #include "cli/troupe/operations/backup_file.h"
 #include "cli/troupe/steps/step_client.h"
+#include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/base/clock.h"
 #include "runtime/client/command_lease.h"
 #include "runtime/linux/spawn.h"
@@ -58,7 +59,7 @@ static err_t perform(const lone_backup_t *b, const step_request_t *r, const Step
     if (r->step->backup) return run_on_master(b, r->step, ret, why);
     const err_t err = r->grant ? run_on_master(b, r->grant, ret, why) : ERR_OK;
     if (err) return err;
-    if (r->grant) r->step->access = (*ret)->access;
+    if (r->grant) local_volume_use_access(r->step, (*ret)->access);
     r->step->operation = "";
     return step_client_call(b->client, r->step, ret, why);
 }

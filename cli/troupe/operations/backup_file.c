@@ -6,6 +6,7 @@
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/backup_secrets.h"
+#include "cli/troupe/location/catalog_steps.h"
 #include "cli/troupe/location/location_files.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/base/clock.h"
@@ -184,15 +185,13 @@ static const char *held_mark(const backup_job_t *job) {
     return arena_printf(job->arena, "%s/" BACKUP_LOCATION_HELD, job->ops->vars.data);
 }
 
-static err_t store_in_location(const backup_job_t *job, why_t *why) {
-    const restic_retention_t keep = {.count = job->config.keep,
-                                     .is_default = !job->config.has_keep};
+static err_t store_in_location(const backup_job_t *job, bool accepts_loss, why_t *why) {
     location_t location;
     err_t err =
         fs_is_missing(held_mark(job))
             ? location_open(job->arena, &job->ops->vars, job->config.location, &location, why)
             : why_set(why, ERR_CONFLICT, "this machine was restored. " BACKUP_LOCATION_ADVICE);
-    if (!err) err = location_files_put(&location, job->path, keep, why);
+    if (!err) err = location_files_put(&location, job->path, accepts_loss, why);
     return err ? why_wrap(why, err, "%s is written, but is not in backupLocation", job->path)
                : ERR_OK;
 }
@@ -389,20 +388,30 @@ static err_t step_upload(backup_job_t *job, const node_step_t *step, why_t *why)
             backup_last(job->arena, &job->ops->vars).made_wall_ms;
     else if (backup->is_scheduled && job->config.interval_ms)
         result->freshmillis = clock_wall_ms() - job->config.interval_ms / 2;
-    return store_in_location(job, why);
+    result->backup = catalog_backup_name(job->arena, job->path);
+    return store_in_location(job,
+                             catalog_is_accepted(backup->accepted_losses, backup->n_accepted_losses,
+                                                 CATALOG_CLUSTER),
+                             why);
 }
 
-static err_t step_grant(backup_job_t *job, const node_step_t *step, why_t *why) {
+static err_t step_with_catalog(backup_job_t *job, const node_step_t *step, why_t *why) {
+    const Steps__Step__Action action = step->request->action;
+    const bool is_held = !fs_is_missing(held_mark(job));
     location_t location;
     const err_t err =
         location_open(job->arena, &job->ops->vars, job->config.location, &location, why);
     if (err) return err;
+    if (action == STEPS__STEP__ACTION__RECORD_COPIES)
+        return catalog_step_record(step, &location, &job->config, why);
+    if (action == STEPS__STEP__ACTION__VERIFY_COPIES)
+        return catalog_step_verify(step, &location, &job->config, is_held, why);
+    if (action != STEPS__STEP__ACTION__GRANT_ACCESS)
+        return why_set(why, ERR_UNHANDLED, "this release has no step %d", (int)action);
     Steps__Access *access = step->report->access = location_access(&location, step->request);
-    const bool keeps_all = step->request->backup->keeps_all;
-    access->keep = keeps_all ? INT32_MAX : job->config.keep;
-    access->keep_is_default = !keeps_all && !job->config.has_keep;
     access->freeze_ms = job->config.freeze_ms;
     access->copies_locally = job->config.copies_locally;
+    catalog_step_grant_copy(step, &location, &job->config);
     return ERR_OK;
 }
 
@@ -431,8 +440,9 @@ static err_t run_step(const node_step_t *step, const topology_vars_t *vars, why_
     CLEANUP(close_fdp) int lock = -1;
     job.is_typed = backup_file_load_environment(job.arena, vars, step->request->backup->name) ||
                    step->request->backup->is_typed;
-    const bool uses_file =
-        action != STEPS__STEP__ACTION__GRANT_ACCESS && action != STEPS__STEP__ACTION__RECORD_BACKUP;
+    const bool uses_file = action == STEPS__STEP__ACTION__WRITE_BACKUP ||
+                           action == STEPS__STEP__ACTION__UPLOAD_BACKUP ||
+                           action == STEPS__STEP__ACTION__RUN_HOOK;
     err_t err = uses_file ? lock_backups(&job, true, &lock, why) : ERR_OK;
     job.path = backup_last(job.arena, vars).path;
     if (!err) err = backup_config_read(job.arena, vars, &job.config, why);
@@ -445,17 +455,20 @@ static err_t run_step(const node_step_t *step, const topology_vars_t *vars, why_
         return is_empty(job.config.hook)
                    ? why_set(why, ERR_NOT_FOUND, "backupHook is no longer set, so no hook has run")
                    : run_hook(&job, why);
-    if (!streq(repository_of(&job), step->request->backup->repository) ||
-        is_empty(job.config.location))
+    const Steps__Backup *backup = step->request->backup;
+    if (backup->verifies_all && is_empty(job.config.location))
+        return why_set(why, ERR_NOT_FOUND, "%s has no backupLocation", vars->node);
+    if (!backup->verifies_all &&
+        (is_empty(job.config.location) || !streq(repository_of(&job), backup->repository)))
         return why_set(why, ERR_CONFLICT, "%s has another backupLocation than this backup",
                        vars->node);
-    if (action == STEPS__STEP__ACTION__UPLOAD_BACKUP) return step_upload(&job, step, why);
-    if (action == STEPS__STEP__ACTION__GRANT_ACCESS) return step_grant(&job, step, why);
-    return why_set(why, ERR_UNHANDLED, "this release has no step %d", (int)action);
+    return action == STEPS__STEP__ACTION__UPLOAD_BACKUP ? step_upload(&job, step, why)
+                                                        : step_with_catalog(&job, step, why);
 }
 
 // After a refusal by a master that stands in for another, the plan asks the next one.
 err_t backup_file_step(const node_step_t *step, const topology_vars_t *vars, why_t *why) {
     const err_t err = run_step(step, vars, why);
-    return err && step->request->backup->keeps_all ? ERR_FORBIDDEN : err;
+    const bool is_grant = step->request->action == STEPS__STEP__ACTION__GRANT_ACCESS;
+    return err && is_grant && step->request->backup->keeps_all ? ERR_FORBIDDEN : err;
 }

@@ -4,7 +4,7 @@
 #include "actors/kubelet/steps/node_step.h"
 #include "cli/troupe/admin/store_ops.h"
 
-// Does one of the steps WRITE_BACKUP to GRANT_ACCESS. It waits while another backup of this master
+// Does one of the steps WRITE_BACKUP to VERIFY_COPIES. It waits while another backup of this master
 // is in such a step.
 err_t backup_file_step(const node_step_t *step, const topology_vars_t *vars, why_t *why) MUST_USE;
 // Writes one file, without hook, retention and repository. *ret_summary is in the arena.

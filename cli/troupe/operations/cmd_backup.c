@@ -1,8 +1,8 @@
 // cmd_backup - writes one file from which `troupe restore` brings the cluster back, or has the
 // cluster make a whole backup.
-#include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/location/location.h"
+#include "cli/troupe/location/backup_listing.h"
+#include "cli/troupe/location/location_files.h"
 #include "cli/troupe/operations/backup_alone.h"
 #include "cli/troupe/operations/backup_file.h"
 #include "cli/troupe/steps/step_client.h"
@@ -15,13 +15,22 @@ enum { WORDS_MAX = 256 };
 
 typedef struct {
     store_ops_t ops;
-    const char *repository;
-    bool is_scheduled, repeats_hook;
+    const char *repository, *location;
+    bool lists, verifies, accepts_loss, is_scheduled, repeats_hook;
 } backup_flags_t;
 
 static const option_t options[] = {
+    {"list", 0, OPTION_FLAG, offsetof(backup_flags_t, lists), NULL,
+     "only list the backups in backupLocation, or those of NAMESPACE[/CLAIM]"},
+    {"verify", 0, OPTION_FLAG, offsetof(backup_flags_t, verifies), NULL,
+     "only read all data in backupLocation, and verify them"},
+    {"accept-loss", 0, OPTION_FLAG, offsetof(backup_flags_t, accepts_loss), NULL,
+     "give up what is missing in backupLocation, and make a backup"},
+    {"yes", 'y', OPTION_FLAG, offsetof(backup_flags_t, ops.yes), NULL, "do not ask"},
     {"restic", 0, OPTION_STRING, offsetof(backup_flags_t, repository), "REPOSITORY",
      "only run restic on cluster or volumes/NAME in backupLocation, with its password"},
+    {"location", 0, OPTION_STRING, offsetof(backup_flags_t, location), "URL",
+     "with --list or --restic: this backupLocation, as on an empty machine"},
     VARS_FOLDER_OPTIONS(backup_flags_t, ops.vars),
     {"scheduled", 0, OPTION_FLAG, offsetof(backup_flags_t, is_scheduled), NULL, NULL},
     {"repeat-hook", 0, OPTION_FLAG, offsetof(backup_flags_t, repeats_hook), NULL, NULL},
@@ -77,6 +86,14 @@ static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const ch
     spec->node = flags->ops.vars.node;
     spec->has_scheduled = spec->scheduled = flags->is_scheduled;
     spec->has_reusefile = spec->reusefile = flags->repeats_hook;
+    spec->has_verifyonly = spec->verifyonly = flags->verifies;
+    location_t location;
+    err_t err = flags->accepts_loss || flags->verifies
+                    ? location_files_find(arena, &flags->ops.vars, NULL, &location, why)
+                    : ERR_OK;
+    if (!err && flags->accepts_loss)
+        err = backup_listing_confirm_loss(&location, &flags->ops, spec, why);
+    if (err) return err;
     operation_follower_t f = {.arena = arena,
                               .kind = &backup_kind,
                               .op = operation_follow_new(arena, &backup_kind, &spec->base,
@@ -84,7 +101,7 @@ static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const ch
                                                                              : "command"),
                               .is_quiet = flags->is_scheduled,
                               .start_within_ms = START_MS};
-    const err_t err = back_up(&f, flags, why);
+    err = back_up(&f, flags, why);
     const Operations__OperationStatus *status = operation_status(f.op);
     client_destroy(&f.client);
     if (operation_has_ended(f.op))
@@ -98,18 +115,29 @@ static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const ch
     return err;
 }
 
-static err_t run_restic(arena_t *arena, const backup_flags_t *flags, const char *const *words,
-                        size_t len, why_t *why) {
-    backup_config_t config;
+// These change nothing in the cluster, so they also work on an empty machine.
+static err_t read_location(arena_t *arena, const backup_flags_t *flags, const char *const *words,
+                           size_t len, why_t *why) {
     location_t location;
     restic_t restic;
-    if (!len) return why_set(why, ERR_USAGE, "--restic: add a command, such as `-- snapshots`");
-    err_t err = backup_config_read(arena, &flags->ops.vars, &config, why);
-    if (!err && is_empty(config.location))
-        err = why_set(why, ERR_USAGE, "this machine has no backupLocation; type it on a master");
-    if (!err) err = location_open(arena, &flags->ops.vars, config.location, &location, why);
+    if (!len && flags->repository)
+        return why_set(why, ERR_USAGE, "--restic: add a command, such as `-- snapshots`");
+    err_t err = location_files_find(arena, &flags->ops.vars, flags->location, &location, why);
+    if (!err && flags->lists) return backup_listing_print(&location, words[0], why);
     if (!err) err = location_repository(&location, flags->repository, &restic, why);
     return err ? err : restic_exec(&restic, words, len, why);
+}
+
+static err_t check_flags(const backup_flags_t *flags, const char *const *words, size_t len,
+                         why_t *why) {
+    const size_t allowed = flags->repository ? len : !flags->verifies && !flags->accepts_loss;
+    if (flags->lists + flags->verifies + flags->accepts_loss + !!flags->repository > 1)
+        return why_set(why, ERR_USAGE,
+                       "choose one of --list, --verify, --accept-loss and --restic");
+    if (flags->location && !flags->lists && !flags->repository)
+        return why_set(why, ERR_USAGE, "--location needs --list or --restic");
+    return len > allowed ? why_set(why, ERR_USAGE, "%s: unexpected argument", words[allowed])
+                         : ERR_OK;
 }
 
 // A word such as "list" may be meant as a command. A script gets no question.
@@ -119,7 +147,7 @@ static err_t confirm_name(arena_t *arena, const store_ops_t *ops, const char *na
                          arena_printf(arena,
                                       "\"%1$s\" is no command of `troupe backup`. This writes the "
                                       "cluster's keys and objects into the file ./%1$s.\n`troupe "
-                                      "status` shows the last backup.",
+                                      "backup --list` shows the backups.",
                                       name),
                          why);
 }
@@ -129,11 +157,11 @@ err_t cmd_backup(int argc, char **argv, why_t *why) {
     const char *words[WORDS_MAX] = {0}, *summary = NULL;
     size_t len;
     err_t err = options_parse(options, argc - 1, argv + 1, &flags, words, WORDS_MAX, &len, why);
+    if (!err) err = check_flags(&flags, words, len, why);
     if (err) return err;
-    if (len > 1 && !flags.repository)
-        return why_set(why, ERR_USAGE, "%s: unexpected argument", words[1]);
     if (flags.ops.help)
-        return cmd_help("troupe backup [FILE] [OPTIONS] | --restic REPOSITORY -- WORD...",
+        return cmd_help("troupe backup [FILE] [OPTIONS] | --list [NAMESPACE[/CLAIM]] | --restic "
+                        "REPOSITORY -- WORD...",
                         "Writes the cluster's objects with this master's keys and configuration "
                         "into one file, and\nverifies it. Without FILE it does what the schedule "
                         "does: it writes into the folder of\nbackups, deletes old ones and runs "
@@ -143,7 +171,8 @@ err_t cmd_backup(int argc, char **argv, why_t *why) {
                         options);
     CLEANUP(arena_done) arena_t arena = {0};
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
-    if (!err && flags.repository) return run_restic(&arena, &flags, words, len, why);
+    if (!err && (flags.lists || flags.repository))
+        return read_location(&arena, &flags, words, len, why);
     const char *named = words[0];
     if (!err && named) err = confirm_name(&arena, &flags.ops, named, why);
     if (err) return err;

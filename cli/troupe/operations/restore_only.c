@@ -55,7 +55,7 @@ static err_t restore(restore_verb_t *v, const location_t *l, const restore_order
                             .ns = v->spec->only->namespace_,
                             .claim = v->spec->only->claim,
                             .identity = order->identity,
-                            .before_ms = order->before_ms};
+                            .choice = order->choice};
     char time[TIME_TEXT_MAX];
     err_t err = backup_part_find(&backup, why);
     if (err) return err;
@@ -74,17 +74,19 @@ static err_t restore(restore_verb_t *v, const location_t *l, const restore_order
     err = restore_verb_confirm(
         v, order->namespace_uid,
         arena_printf(
-            l->arena,
-            "The objects are of %s. The data of a claim are older if its copy failed then.",
-            rfc3339_of_ms(backup.content->made_ms, time)),
+            l->arena, "The objects are of the backup %s, of %s.%s",
+            catalog_backup_name(l->arena, backup.files.at[backup.index].label),
+            rfc3339_of_ms(backup.content->made_ms, time),
+            *order->choice.backup ? "" : " The data of a claim are older if its copy failed then."),
         why);
     if (err) return err;
     // A backup may have copied the damage while the question was open. A clock that is behind the
     // last backup cannot show that.
     restore_order_t shown = *order;
     const int64_t asked_ms = v->batch.now_wall_ms;
-    if (!v->ops->yes && asked_ms < shown.before_ms && asked_ms > backup.files.at[0].wall_ms) {
-        shown.before_ms = asked_ms;
+    if (!v->ops->yes && asked_ms < shown.choice.before_ms &&
+        asked_ms > backup.files.at[0].wall_ms) {
+        shown.choice.before_ms = asked_ms;
         shown.has_time = true;
     }
     err = restore_verb_run_from(v, l, &shown, backup.content, why);

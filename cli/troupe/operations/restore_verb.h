@@ -5,13 +5,14 @@
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/location/location.h"
 #include "cli/troupe/operations/operation_follow.h"
+#include "runtime/catalog/catalog_choice.h"
 
 #define RESTORE_CONSENT_HELP "go on although the namespace with this UID may have another owner"
 
 // The options of `troupe restore` for a running cluster.
 typedef struct {
     const store_ops_t *ops;
-    int64_t before_ms;         // no later copy is used
+    catalog_choice_t choice;
     bool has_time;             // the user has chosen `before_ms`
     bool has_location;         // the user has named the location
     const char *identity;      // for encrypted files; may be NULL

@@ -90,6 +90,9 @@ static void read_backups(arena_t *arena, const topology_vars_t *vars, cluster_st
     has_failed |= err == ERR_INVALID;
     if (last.path) check_last_backup(vars, last, has_failed, out);
     if (err) return;
+    if (!streq(or_empty(status->repository.place),
+               volume_coverage_place(arena, or_empty(config.location))))
+        status->repository = (backup_summary_t){0};
     if (makes_backups && !has_failed &&
         backup_is_overdue(backup_interval_start_ms(arena, vars), config.interval_ms,
                           status->now_wall_ms))

@@ -155,6 +155,15 @@ static void ask_about_operations(client_t *client, arena_t *arena, cluster_statu
     }
 }
 
+static void ask_about_backups(client_t *client, arena_t *arena, cluster_status_t *status) {
+    void *map;
+    why_t why;
+    const err_t err = admin_get(client, arena, &configmap_kind, BACKUP_SUMMARY_NAMESPACE,
+                                BACKUP_SUMMARY_NAME, &map, &why);
+    if (err != ERR_NOT_FOUND && was_read(status, "state of the backup repository", err, &why))
+        status->repository = backup_summary_parse(arena, map);
+}
+
 static void ask_about_settings(client_t *client, arena_t *arena, cluster_status_t *status) {
     const char *timeouts = NULL;
     void *mark;
@@ -216,6 +225,7 @@ static void ask_api_server(const store_ops_t *o, arena_t *arena, cluster_status_
     ask_api_ports(client, arena, status);
     ask_about_volumes(client, arena, status);
     ask_about_operations(client, arena, status);
+    ask_about_backups(client, arena, status);
     ask_about_settings(client, arena, status);
 }
 

@@ -1,16 +1,15 @@
 #include "actors/kubelet/steps/restic/restic_snapshots.h"
 #include "actors/kubelet/steps/node_step.h"
+#include "actors/kubelet/steps/restic/restic_examine.h"
 #include "actors/kubelet/steps/restic/restic_locks.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
-#include "runtime/status/covered_volumes.h"
 
 enum { CLOCK_SKEW_MS = 60 * 60 * 1000 };
-#define YEAR_10000_MS INT64_C(253402300800000) // `--before` can name only an earlier time
-#define WHOLE         "whole"
-#define DRAFT         "draft"
+#define WHOLE "whole"
+#define DRAFT "draft"
 
 static int newest_first(const void *left, const void *right) {
     int64_t a = ((const restic_snapshot_t *)left)->wall_ms,
@@ -18,7 +17,13 @@ static int newest_first(const void *left, const void *right) {
     return (a < b) - (a > b);
 }
 
-// Returns false for a snapshot of the user.
+static int highest_first(const void *left, const void *right) {
+    int64_t a = ((const restic_snapshot_t *)left)->number,
+            b = ((const restic_snapshot_t *)right)->number;
+    return a == b ? newest_first(left, right) : a < b ? 1 : -1;
+}
+
+// Returns false for a catalog, and for a snapshot of the user.
 static bool read_snapshot(const node_t *n, restic_snapshot_t *ret) {
     const node_t *tags = node_get(n, "tags");
     const char *time = or_empty(node_get_str(n, "time"));
@@ -31,6 +36,8 @@ static bool read_snapshot(const node_t *n, restic_snapshot_t *ret) {
                                .draft_id = or_empty(node_get_str(n, "original")),
                                .label = "",
                                .wall_ms = seconds * 1000 + nanos / (1000 * 1000)};
+    const node_t *bytes = node_get(node_get(n, "summary"), "total_bytes_processed");
+    if (!bytes || !node_is_int(bytes, &ret->bytes)) ret->bytes = -1;
     for (const node_t *tag = tags && tags->type == NODE_LIST ? tags->first : NULL; tag;
          tag = tag->next) {
         if (tag->type != NODE_STRING) continue;
@@ -40,6 +47,8 @@ static bool read_snapshot(const node_t *n, restic_snapshot_t *ret) {
         else
             ret->label = tag->text;
     }
+    if (!is_own && has_prefix(ret->label, RESTIC_CATALOG_TAG))
+        ret->number = strtoll(ret->label + strlen(RESTIC_CATALOG_TAG), NULL, 10);
     return is_own;
 }
 
@@ -74,7 +83,13 @@ static err_t list(const restic_t *r, const char *option, restic_result_t *ret_re
     if (err) return err;
     const node_t *first = json->type == NODE_LIST ? json->first : NULL;
     ret->at = ARENA_ARRAY(r->arena, restic_snapshot_t, first ? node_len(json) : 1);
-    for (const node_t *n = first; n; n = n->next) ret->len += read_snapshot(n, &ret->at[ret->len]);
+    ret->catalogs = ARENA_ARRAY(r->arena, restic_snapshot_t, first ? node_len(json) : 1);
+    for (const node_t *n = first; n; n = n->next) {
+        restic_snapshot_t snapshot;
+        if (read_snapshot(n, &snapshot)) ret->at[ret->len++] = snapshot;
+        if (snapshot.number > 0) ret->catalogs[ret->catalogs_len++] = snapshot;
+    }
+    qsort(ret->catalogs, ret->catalogs_len, sizeof *ret->catalogs, highest_first);
     qsort(ret->at, ret->len, sizeof *ret->at, newest_first);
     ret->unread = line_from(r->arena, warnings, "could not load snapshot ");
     if (!ret->unread) ret->unread = line_from(r->arena, warnings, "Ignoring \"");
@@ -91,12 +106,6 @@ static bool is_folder_with_snapshots(const restic_t *r) {
            fs_has_content(arena_printf(r->arena, "%s/snapshots", r->repository));
 }
 
-static const char *advise_lost(const restic_t *r) {
-    if (!r->volume) return "name a new folder in backupLocation";
-    return arena_printf(r->arena, "%stype `troupectl annotate pv %s " BACKUP_PLACE_KEY "-`",
-                        is_folder_with_snapshots(r) ? "move its folder away, and " : "", r->volume);
-}
-
 // In 0.14, `restic init` replaces a `config` that it cannot read. No earlier snapshot can be
 // decrypted after that.
 err_t restic_snapshots_try(const restic_t *r, restic_snapshots_t *ret, bool *ret_is_new,
@@ -105,11 +114,13 @@ err_t restic_snapshots_try(const restic_t *r, restic_snapshots_t *ret, bool *ret
     const err_t err = list(r, NULL, &result, ret, why);
     *ret_is_new = err && result.lacks_repository;
     if (!*ret_is_new) return err;
-    if (r->has_had_copies || is_folder_with_snapshots(r))
+    if (r->has_had_copies || is_folder_with_snapshots(r)) {
+        *ret_is_new = false;
         return why_wrap(why, err,
                         "the repository has had copies, and is not found now. Put it back. If it "
-                        "is lost, %s. The error",
-                        advise_lost(r));
+                        "is lost, %stype " RESTIC_ACCEPT_LOSS ". The error",
+                        is_folder_with_snapshots(r) ? "move its folder away, and " : "");
+    }
     return r->mistake ? why_set(why, ERR_INVALID, "%s", r->mistake) : ERR_OK;
 }
 
@@ -120,9 +131,16 @@ err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *w
     return is_new ? restic_run(r, RESTIC_WORDS("init"), NULL, why) : restic_locks_clear(r, why);
 }
 
+err_t restic_snapshots_new_id(arena_t *arena, const char *output, const char **ret_id, why_t *why) {
+    static const char mark[] = "\"snapshot_id\":\"";
+    const char *id = strstr(output, mark);
+    id = id ? id + strlen(mark) : "";
+    *ret_id = arena_strndup(arena, id, strspn(id, "0123456789abcdef"));
+    return **ret_id ? ERR_OK : why_set(why, ERR_IO, "restic backup has made no snapshot");
+}
+
 err_t restic_snapshots_add(const restic_t *r, const char *host, const char *const *words,
                            const char **ret_id, why_t *why) {
-    static const char mark[] = "\"snapshot_id\":\"";
     const char *const start[] = {"backup", "--json", "--tag", DRAFT, "--host", host};
     restic_result_t result;
     VEC(const char *) all = {0};
@@ -131,14 +149,12 @@ err_t restic_snapshots_add(const restic_t *r, const char *host, const char *cons
     while (*words++);
     err_t err = restic_run(r, all.at, &result, why);
     vec_done(&all);
-    const char *id = strstr(result.output, mark);
-    id = id ? id + strlen(mark) : "";
-    *ret_id = arena_strndup(r->arena, id, strspn(id, "0123456789abcdef"));
-    return err || **ret_id ? err : why_set(why, ERR_IO, "restic backup has made no snapshot");
+    const err_t id_err = restic_snapshots_new_id(r->arena, result.output, ret_id, err ? NULL : why);
+    return err ? err : id_err;
 }
 
 err_t restic_snapshots_check_read(restic_snapshots_t all, int64_t before_ms, why_t *why) {
-    if (!all.unread || before_ms < YEAR_10000_MS) return ERR_OK;
+    if (!all.unread || before_ms < RESTIC_LAST_TIME_MS) return ERR_OK;
     return why_set(why, ERR_IO,
                    "a copy cannot be read, and may be the newest one (%.300s). Try again. To go on "
                    "without it, add --before with the present time",
@@ -240,11 +256,11 @@ err_t restic_snapshots_finish_one_of(const restic_t *r, const char *const *ids, 
 }
 
 // `restic forget` exits with 0 if it cannot read or delete a snapshot.
-static err_t check_forgotten(const restic_t *r, const char **ids, const char *warnings,
+static err_t check_forgotten(const restic_t *r, const char *const *ids, const char *warnings,
                              why_t *why) {
     restic_snapshots_t left = {0};
     const err_t err = restic_snapshots_list(r, &left, why);
-    for (const char **id = ids; *id; id++)
+    for (const char *const *id = ids; *id; id++)
         for (size_t i = 0; i < left.len; i++)
             if (streq(left.at[i].id, *id))
                 return why_set(why, ERR_IO, "restic forget has left the snapshot %.8s: %.300s", *id,
@@ -252,19 +268,10 @@ static err_t check_forgotten(const restic_t *r, const char **ids, const char *wa
     return err;
 }
 
-// A copy from a wrong clock counts as the newest, and would push out a true one.
-static err_t forget(const restic_t *r, restic_snapshots_t all, const char **ids, why_t *why) {
-    char time[TIME_TEXT_MAX];
-    for (const restic_snapshot_t *s = all.at; s < all.at + all.len; s++)
-        if (s->is_whole && s->wall_ms > clock_wall_ms() + CLOCK_SKEW_MS)
-            return why_set(why, ERR_CONFLICT,
-                           "a restore would prefer the copy of %s, which is in the future. Correct "
-                           "the clock, or delete that copy with %s",
-                           rfc3339_of_ms(s->wall_ms, time),
-                           restic_command(r, arena_printf(r->arena, "forget %.8s", s->id)));
+err_t restic_snapshots_forget(const restic_t *r, const char *const *ids, why_t *why) {
     VEC(const char *) words = {0};
     vec_push(&words, "forget");
-    for (const char **at = ids; *at; at++) vec_push(&words, *at);
+    for (const char *const *at = ids; *at; at++) vec_push(&words, *at);
     vec_push(&words, NULL);
     restic_result_t result = {.warnings = ""};
     err_t err = *ids ? restic_run(r, words.at, &result, why) : ERR_OK;
@@ -277,15 +284,30 @@ static err_t forget(const restic_t *r, restic_snapshots_t all, const char **ids,
                : ERR_OK;
 }
 
+// A copy from a wrong clock counts as the newest, and would push out a true one.
+static err_t forget(const restic_t *r, restic_snapshots_t all, restic_retention_t keep,
+                    const char **ids, why_t *why) {
+    char time[TIME_TEXT_MAX];
+    for (const restic_snapshot_t *s = all.at; keep.count != RESTIC_KEEP_ALL && s < all.at + all.len;
+         s++)
+        if (s->is_whole && s->wall_ms > clock_wall_ms() + CLOCK_SKEW_MS)
+            return why_set(why, ERR_CONFLICT,
+                           "a restore would prefer the copy of %s, which is in the future. Correct "
+                           "the clock, or delete that copy with %s",
+                           rfc3339_of_ms(s->wall_ms, time),
+                           restic_command(r, arena_printf(r->arena, "forget %.8s", s->id)));
+    return restic_snapshots_forget(r, ids, why);
+}
+
 err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,
                              restic_retention_t keep, why_t *why) {
-    return forget(r, others, restic_snapshots_expired(r->arena, others, host, keep), why);
+    return forget(r, others, keep, restic_snapshots_expired(r->arena, others, host, keep), why);
 }
 
 void restic_snapshots_tidy(const restic_t *r, const char *host, restic_snapshots_t all,
                            restic_retention_t keep) {
     why_t ignored;
-    (void)!forget(r, all, restic_snapshots_surplus(r->arena, all, host, keep), &ignored);
+    (void)!forget(r, all, keep, restic_snapshots_surplus(r->arena, all, host, keep), &ignored);
 }
 
 // Each node has its own labels of SELinux, and may refuse those of another one.

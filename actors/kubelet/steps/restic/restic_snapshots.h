@@ -6,18 +6,26 @@
 #include "actors/kubelet/steps/restic/restic.h"
 #include "runtime/base/vec.h"
 
+#define RESTIC_ACCEPT_LOSS  "`sudo troupe backup --accept-loss`"
+#define RESTIC_KEEP_ALL     INT32_MAX                // a master's catalog decides what expires
+#define RESTIC_LAST_TIME_MS INT64_C(253402300800000) // `--before` can name only an earlier time
+
 typedef struct {
     const char *id, *host;
     const char *draft_id; // the id that it had before it became whole, or ""
     const char *label;    // its other tag, or ""
     int64_t wall_ms;
+    int64_t bytes;  // of its files; -1: restic before 0.17 has made it
+    int64_t number; // of a catalog, else 0
     bool is_whole;
 } restic_snapshot_t;
 
 typedef struct {
     restic_snapshot_t *at; // the newest first
     size_t len;
-    const char *unread; // the warning about a snapshot that is not in the list; NULL: none
+    const char *unread;          // the warning about a snapshot that is not in the list; NULL: none
+    restic_snapshot_t *catalogs; // the highest number first; they are not in `at`
+    size_t catalogs_len;
 } restic_snapshots_t;
 
 typedef struct {
@@ -35,14 +43,19 @@ err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *w
 // Runs `restic backup` with these further words, and returns the id of the draft.
 err_t restic_snapshots_add(const restic_t *r, const char *host, const char *const *words,
                            const char **ret_id, why_t *why) MUST_USE;
+// Finds that id in the output of `restic backup --json`. Pure.
+err_t restic_snapshots_new_id(arena_t *arena, const char *output, const char **ret_id,
+                              why_t *why) MUST_USE;
 // Makes the draft whole, reads that back from the repository, and returns the other snapshots.
 err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshots_t *ret_others,
                               why_t *why) MUST_USE;
 // The same for that of the drafts which is in this repository. It may be whole already.
 err_t restic_snapshots_finish_one_of(const restic_t *r, const char *const *ids, size_t len,
                                      restic_snapshots_t *ret_others, why_t *why) MUST_USE;
-// Forgets the host's drafts among `others`, and its snapshots beyond `keep`. Fails if one is
-// dated in the future.
+// Deletes these snapshots and their data. `ids` end with NULL.
+err_t restic_snapshots_forget(const restic_t *r, const char *const *ids, why_t *why) MUST_USE;
+// Forgets the host's drafts among `others`, and its snapshots beyond `keep`. Their times give their
+// order, so it fails if one is dated in the future, unless all stay.
 err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,
                              restic_retention_t keep, why_t *why) MUST_USE;
 // Makes room for a new snapshot: forgets what failed attempts have left, and the snapshots beyond a

@@ -311,6 +311,7 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
     (void)!volume_stage_show(NULL, NULL); // a replicated volume cannot move while it is shown
     result->frozenmillis = c->frozen_ms;
     result->torn = c->has_changed;
+    result->timemillis = c->moment_wall_ms;
     if (c->step->request->leaves_drafts) {
         result->snapshots = ARENA_ARRAY(c->arena, const char *, c->len + 1);
         EACH_VOLUME(c, v) result->snapshots[result->n_snapshots++] = v->id;

@@ -21,8 +21,17 @@
 
 #define SIZE_KEY "\"total_size\":"
 
-static err_t choose_snapshot(const restic_t *restic, const Steps__Volume *volume, int64_t before_ms,
-                             restic_snapshots_t all, restic_snapshot_t *ret, why_t *why) {
+static err_t choose_snapshot(const restic_t *restic, const Steps__Volume *volume,
+                             const Steps__Fetch *fetch, restic_snapshots_t all,
+                             restic_snapshot_t *ret, why_t *why) {
+    const int64_t before_ms = fetch->before_ms;
+    if (*fetch->refusal) return why_set(why, ERR_NOT_FOUND, "%s", fetch->refusal);
+    for (size_t i = 0; i < all.len; i++)
+        if (streq(all.at[i].id, fetch->copy)) *ret = all.at[i];
+    if (*fetch->copy)
+        return ret->id ? ERR_OK
+                       : why_set(why, ERR_NOT_FOUND, "%s does not show this node the copy %.8s",
+                                 restic->name, fetch->copy);
     const err_t err = restic_snapshots_check_read(all, before_ms, why);
     if (err) return err;
     const restic_snapshot_t *own = restic_snapshots_find(all, volume->owner, before_ms);
@@ -168,8 +177,7 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) {
     const bool has_data = !step->request->fetch->is_empty;
     err_t err = has_data ? restic_snapshots_list(&restic, &all, why) : ERR_OK;
     if (!err && has_data)
-        err =
-            choose_snapshot(&restic, volume, step->request->fetch->before_ms, all, &snapshot, why);
+        err = choose_snapshot(&restic, volume, step->request->fetch, all, &snapshot, why);
     if (!err) err = volume_stage_lock(step->arena, &step->node, why);
     if (err) return err;
     step->result->timemillis = snapshot.wall_ms;

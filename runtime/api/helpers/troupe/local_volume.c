@@ -1,6 +1,6 @@
 #include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/api/helpers/volumes.h"
-#include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/format/rfc3339.h"
 
 // A node can give itself the host name of another one, but not its name.
@@ -68,4 +68,14 @@ Steps__Volume *local_volume_add_to_step(arena_t *arena, Steps__Step *step,
     for (size_t i = 0; i < step->n_volumes; i++) all[i] = step->volumes[i];
     step->volumes = all;
     return all[step->n_volumes++] = added;
+}
+
+void local_volume_use_access(Steps__Step *step, Steps__Access *access) {
+    step->access = access;
+    for (size_t i = 0; access && i < step->n_volumes; i++)
+        step->volumes[i]->has_had_copies |=
+            REPEATED_HAS(access, known_folders, step->volumes[i]->folder);
+    if (!access || !access->fetch || !step->fetch) return;
+    access->fetch->is_empty = step->fetch->is_empty;
+    step->fetch = access->fetch;
 }

@@ -36,3 +36,5 @@ const char *local_volume_claim(arena_t *arena, const Core__PersistentVolume *vol
 // Adds a built-in volume to a step, and returns it.
 Steps__Volume *local_volume_add_to_step(arena_t *arena, Steps__Step *step,
                                         const Core__PersistentVolume *volume);
+// Gives a step the result of GRANT_ACCESS, with what the master has taken from its catalog.
+void local_volume_use_access(Steps__Step *step, Steps__Access *access);

@@ -76,6 +76,8 @@ static void backup_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
     const Operations__BackupSpec *spec = ((const Operations__Backup *)obj)->spec;
     check_operation((const operation_t *)obj, (const operation_t *)old, e);
     check_name(e, "node", spec->node, spec->scheduled || spec->reusefile);
+    if (spec->verifyonly && (spec->scheduled || spec->reusefile || spec->n_acceptedlosses))
+        tell_forbidden(e, PATH(ROOT, "spec"), "`verifyOnly` goes only with `node`");
 }
 
 static void volumemove_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
@@ -115,8 +117,8 @@ static void restore_validate(const ProtobufCMessage *obj, const ProtobufCMessage
     if (!spec->deleted) return;
     require(e, PATH(path, "deleted"), "resource", spec->deleted->resource);
     require(e, PATH(path, "deleted"), "name", spec->deleted->name);
-    if (spec->before || !is_empty(spec->node))
-        tell_forbidden(e, path, "`deleted` has no `before` and no `node`");
+    if (spec->before || !is_empty(spec->node) || !is_empty(spec->backup))
+        tell_forbidden(e, path, "`deleted` has no `before`, no `backup` and no `node`");
 }
 
 static void upgrade_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,

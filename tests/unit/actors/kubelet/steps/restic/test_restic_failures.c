@@ -1,7 +1,6 @@
 // An error of restic is not taken for absence, and its exit code 0 is no proof. A script stands in
 // for restic, and prints the messages of the versions 0.14 and 0.18.
 #include "actors/kubelet/steps/restic/restic_snapshots.h"
-#include "actors/kubelet/steps/restic/volume_steps.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
@@ -90,21 +89,7 @@ Test(restic_failures, a_repository_that_has_had_copies_is_not_created_again)
     restic.has_had_copies = true;
     cr_expect_not(creates_repository("rest:x", 1, NO_CONFIG("<config/> does not exist")));
     cr_expect_not(creates_repository("s3:x", 10, "Fatal: repository does not exist"));
-    cr_expect(strstr(why.text, "has had copies"), "%s", why.text);
-}
-
-Test(restic_failures, the_error_for_a_lost_repository_of_a_volume_names_its_own_step)
-{
-    Steps__Step *step = node_step_request(&arena, "n", STEPS__STEP__ACTION__COPY_VOLUMES);
-    step->volumes[0]->name = "pv-1";
-    step->volumes[0]->has_had_copies = true;
-    step->access = &(Steps__Access){.location = "", .passwords = (const char *[]){""}};
-    restic =
-        volume_step_restic(&(node_step_t){.arena = &arena, .node.data = dir, .request = step}, 0);
-    cr_expect_not(creates_repository("s3:x", 10, "Fatal: repository does not exist"));
-    cr_expect(strstr(why.text, "`troupectl annotate pv pv-1 troupe.io/backup-location-`"), "%s",
-              why.text);
-    cr_expect_null(strstr(why.text, "new folder"), "%s", why.text);
+    cr_expect(strstr(why.text, "has had copies") && strstr(why.text, "--accept-loss"), "%s", why.text);
 }
 
 Test(restic_failures, a_list_that_has_failed_is_not_an_empty_one)

@@ -1,0 +1,61 @@
+#include "cli/troupe/location/backup_listing.h"
+#include "cli/troupe/location/location_catalog.h"
+#include "runtime/api/message/repeated.h"
+#include "runtime/base/fs.h"
+#include "runtime/catalog/catalog_report.h"
+
+// An empty machine has no cluster to ask.
+static err_t survey(location_catalog_t *c, why_t *why) {
+    const location_t *l = c->location;
+    if (!fs_is_missing(arena_printf(l->arena, "%s/troupe.sock", l->vars->run)))
+        (void)!location_catalog_ask_summary(l, &c->summary, NULL);
+    return location_catalog_survey_all(c, why);
+}
+
+err_t backup_listing_print(const location_t *l, const char *part, why_t *why) {
+    location_catalog_t c = {.location = l, .measures = true};
+    problems_t problems = {.arena = l->arena};
+    text_t out = {.arena = l->arena};
+    const err_t err = survey(&c, why);
+    if (err && !(catalog_cluster(c.at)->is_missing && c.at->number)) return err;
+    if (!catalog_report_table(l->arena, c.at, part, &out))
+        text_addf(&out, "%s has no backup%s%s.\n", l->name, part ? " of " : "", or_empty(part));
+    catalog_report_problems(c.at, &problems);
+    if (problems.len) text_add(&out, "\n");
+    problems_print(&problems, &out);
+    (void)fputs(text_str(&out), stdout);
+    return err;
+}
+
+// A volume may have had copies that no catalog has recorded.
+static const char *loss_of(arena_t *arena, const Catalog__Catalog *c,
+                           const Catalog__Repository *r) {
+    if (r->is_missing && !r->is_elsewhere && catalog_is_in_use(arena, c, r)) return "is missing";
+    return catalog_is_needed(r) ? catalog_report_loss(arena, c, r) : NULL;
+}
+
+err_t backup_listing_confirm_loss(const location_t *l, const store_ops_t *ops,
+                                  Operations__BackupSpec *spec, why_t *why) {
+    location_catalog_t c = {.location = l};
+    text_t text = {.arena = l->arena};
+    const err_t err = survey(&c, why);
+    const bool lacks_cluster = catalog_cluster(c.at)->is_missing;
+    if (err && !lacks_cluster) return err;
+    CATALOG_EACH(r, c.at, repositories) {
+        const char *loss = loss_of(l->arena, c.at, r), *name = catalog_report_name(l->arena, r);
+        if (!loss) continue;
+        text_addf(&text, "%s %s.\n", problem_escape(l->arena, name), loss);
+        REPEATED_ADD(l->arena, spec, acceptedlosses, r->name);
+    }
+    if (lacks_cluster) {
+        text_add(&text, "That includes whatever else is missing there.\n");
+        REPEATED_ADD(l->arena, spec, acceptedlosses, CATALOG_ALL);
+    }
+    if (!spec->n_acceptedlosses)
+        return why_set(why, ERR_NOT_FOUND,
+                       "nothing is missing in %s. `sudo troupe backup --list` names what cannot be "
+                       "read",
+                       l->name);
+    text_add(&text, "Those copies are given up, and a new backup is made. Nothing is deleted.");
+    return store_confirm(ops, text_str(&text), why);
+}

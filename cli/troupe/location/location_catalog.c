@@ -1,0 +1,233 @@
+#include "cli/troupe/location/location_catalog.h"
+#include "actors/kubelet/steps/node_step.h"
+#include "actors/kubelet/steps/restic/restic_examine.h"
+#include "cli/troupe/backup/backup_age.h"
+#include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/backup/backup_objects.h"
+#include "cli/troupe/location/location_files.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
+
+enum { CATALOG_MAX_BYTES = 1 << 30 };
+
+// ---- what the cluster remembers -----------------------------------------------------------------
+static const char *own_path(const location_t *l) {
+    return arena_printf(l->arena, "%s/" BACKUP_CATALOG_FILE, l->vars->data);
+}
+
+Catalog__Catalog *location_catalog_last(const location_t *l) {
+    text_t packed = {.arena = l->arena};
+    Catalog__Catalog *last;
+    if (fs_read(own_path(l), CATALOG_MAX_BYTES, &packed, NULL) ||
+        catalog_parse(l->arena, (bytes_t){(const uint8_t *)text_str(&packed), packed.len}, &last,
+                      NULL) ||
+        !streq(last->place, volume_coverage_place(l->arena, l->url)))
+        return catalog_new(l->arena);
+    return last;
+}
+
+err_t location_catalog_ask_summary(const location_t *l, backup_summary_t *ret, why_t *why) {
+    CLEANUP(client_destroy) client_t *client = NULL;
+    void *map;
+    *ret = (backup_summary_t){0};
+    err_t err = admin_connect(l->vars, 0, &client, why);
+    if (err) return err;
+    err = admin_get(client, l->arena, &configmap_kind, BACKUP_SUMMARY_NAMESPACE,
+                    BACKUP_SUMMARY_NAME, &map, why);
+    if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    const backup_summary_t summary = backup_summary_parse(l->arena, map);
+    if (streq(summary.place, volume_coverage_place(l->arena, l->url))) *ret = summary;
+    return ERR_OK;
+}
+
+// ---- listing ------------------------------------------------------------------------------------
+err_t location_catalog_restic(const location_catalog_t *c, const Catalog__Repository *r,
+                              restic_t *ret, why_t *why) {
+    const err_t err = location_repository(c->location, r->name, ret, why);
+    ret->subject = r->name;
+    ret->mistake = NULL;
+    return err;
+}
+
+static err_t list(const location_catalog_t *c, const Catalog__Repository *r, restic_t *ret_restic,
+                  restic_snapshots_t *ret_all, catalog_listing_t *ret, why_t *why) {
+    arena_t *arena = c->location->arena;
+    why_t cause;
+    *ret = (catalog_listing_t){.id = ""};
+    *ret_all = (restic_snapshots_t){0};
+    err_t err = location_catalog_restic(c, r, ret_restic, &cause);
+    if (!err) err = restic_snapshots_try(ret_restic, ret_all, &ret->is_missing, &cause);
+    if (err) ret->failure = arena_strdup(arena, cause.text);
+    Catalog__Copy **copies = ARENA_ARRAY(arena, Catalog__Copy *, ret_all->len + 1);
+    ret->at = copies;
+    ret->unread = ret_all->unread;
+    for (size_t i = ret_all->len; i-- > 0;) {
+        const restic_snapshot_t *s = &ret_all->at[i];
+        if (!s->is_whole) continue;
+        Catalog__Copy *copy = copies[ret->len++] = msg_new(arena, &catalog__copy__descriptor);
+        copy->id = s->id;
+        copy->host = s->host;
+        copy->label = s->label;
+        copy->time_ms = s->wall_ms;
+        copy->bytes = s->bytes;
+    }
+    return err ? why_set(why, err, "%s", cause.text) : ERR_OK;
+}
+
+static err_t observe(const location_catalog_t *c, Catalog__Repository *r, const restic_t *restic,
+                     catalog_listing_t *listing, why_t *why) {
+    why_t cause;
+    err_t err = listing->failure || listing->is_missing || !catalog_needs_id(r, listing)
+                    ? ERR_OK
+                    : restic_examine_id(restic, &listing->id, &cause);
+    if (err) listing->failure = arena_strdup(c->location->arena, cause.text);
+    catalog_observe(c->location->arena, c->at, r, listing);
+    CATALOG_EACH(copy, r, copies)
+    if (c->measures && copy->bytes < 0 && copy->state == CATALOG__COPY__STATE__PRESENT &&
+        !listing->failure && err != ERR_TIMEOUT)
+        err = restic_examine_size(restic, copy->id, &copy->bytes, &cause);
+    return err == ERR_TIMEOUT ? why_set(why, err, "%s", cause.text) : ERR_OK;
+}
+
+err_t location_catalog_survey(const location_catalog_t *c, Catalog__Repository *r, int64_t own_ms,
+                              const Catalog__Copy **ret_own, why_t *why) {
+    restic_t restic;
+    restic_snapshots_t all;
+    catalog_listing_t listing;
+    const err_t list_err = list(c, r, &restic, &all, &listing, why);
+    for (size_t i = 0; own_ms && i < listing.len; i++)
+        if (own_ms < 0 ? !catalog_copy(r, listing.at[i]->id) : listing.at[i]->time_ms == own_ms)
+            listing.own = listing.at[i];
+    const err_t err = observe(c, r, &restic, &listing, why);
+    if (ret_own) *ret_own = listing.own && !listing.failure ? listing.own : NULL;
+    return list_err == ERR_TIMEOUT ? list_err : err;
+}
+
+// ---- the catalog --------------------------------------------------------------------------------
+// This master's own one counts if it is later, or if another repository has taken the place.
+static err_t read_newest(location_catalog_t *c, const restic_t *restic, why_t *why) {
+    const Catalog__Catalog *own = c->at;
+    const restic_snapshot_t *newest = c->files.catalogs_len ? c->files.catalogs : NULL;
+    Catalog__Catalog *stored;
+    bytes_t packed;
+    if (!newest || newest->number < own->number ||
+        (*own->snapshot && has_prefix(newest->id, own->snapshot)))
+        return ERR_OK;
+    err_t err = restic_catalog_read(restic, newest->id, &packed, why);
+    if (!err) err = catalog_parse(restic->arena, packed, &stored, why);
+    if (err) return err;
+    const char *id = catalog_cluster(stored)->id;
+    if (!own->number || streq(id, catalog_cluster(own)->id) ||
+        streq(id, or_empty(c->summary.repository)))
+        c->at = stored;
+    return ERR_OK;
+}
+
+// A folder may be another one on each master.
+static int64_t expected_number(const location_catalog_t *c) {
+    const bool is_same = *c->location->url != '/' ||
+                         streq(or_empty(c->summary.repository), catalog_cluster(c->at)->id);
+    return is_same ? c->summary.number : 0;
+}
+
+err_t location_catalog_open(location_catalog_t *c, why_t *why) {
+    arena_t *arena = c->location->arena;
+    restic_t restic;
+    catalog_listing_t listing;
+    why_t cause;
+    c->at = location_catalog_last(c->location);
+    err_t err = list(c, catalog_cluster(c->at), &restic, &c->files, &listing, why);
+    if (listing.is_missing)
+        err = why_set(why, ERR_NOT_FOUND, "%s has no backups", c->location->name);
+    const err_t read_err = err ? ERR_OK : read_newest(c, &restic, &cause);
+    if (read_err && c->needs_catalog)
+        return why_set(why, read_err,
+                       "the catalog cannot be read: %s. If that lasts, type " RESTIC_ACCEPT_LOSS,
+                       cause.text);
+    if (read_err)
+        node_step_warn("the catalog cannot be read, so a loss may not show: %s", cause.text);
+    for (size_t i = 0; c->own_backup && i < listing.len; i++)
+        if (streq(catalog_backup_name(arena, listing.at[i]->label), c->own_backup))
+            listing.own = listing.at[i];
+    const err_t observe_err =
+        observe(c, catalog_cluster(c->at), &restic, &listing, err ? NULL : why);
+    const int64_t behind = expected_number(c) - c->at->number;
+    if (err || observe_err) return err ? err : observe_err;
+    if (behind > 0 && listing.unread && c->needs_catalog)
+        return why_set(why, ERR_IO, "the catalog cannot be read: %s", listing.unread);
+    if (behind > 0 || read_err) c->at->lost_writes += behind > 0 ? behind : 1;
+    return listing.failure ? why_set(why, ERR_IO, "%s", listing.failure) : ERR_OK;
+}
+
+static err_t read_file(const location_catalog_t *c, Catalog__Copy *backup, why_t *why) {
+    CLEANUP(arena_done) arena_t scratch = {0};
+    CLEANUP(close_fdp) int fd = -1;
+    arena_t *arena = c->location->arena;
+    covered_volumes_t all;
+    err_t err = location_files_get(c->location, backup->id, &fd, why);
+    const char *path = arena_printf(&scratch, "/proc/self/fd/%d", fd);
+    if (!err && backup_is_encrypted(path)) {
+        backup->source = CATALOG__COPY__SOURCE__ENCRYPTED;
+        return ERR_OK;
+    }
+    if (!err) err = backup_objects_read_volumes(&scratch, path, &all, why);
+    if (err) return err;
+    for (const covered_volume_t *v = all.at; v < all.at + all.len; v++) {
+        if (!v->is_wanted || !volume_local_folder(v->volume)) continue;
+        Catalog__Repository *r =
+            catalog_add_repository(arena, c->at,
+                                   arena_printf(arena, CATALOG_VOLUMES "%s",
+                                                volume_local_folder(v->volume)));
+        catalog_add_entry(arena, r, catalog_backup_name(arena, backup->label))->claim =
+            arena_strdup(arena, v->claim);
+    }
+    backup->source = CATALOG__COPY__SOURCE__FILE;
+    return ERR_OK;
+}
+
+void location_catalog_read_files(const location_catalog_t *c) {
+    CATALOG_EACH(backup, catalog_cluster(c->at), copies) {
+        why_t why;
+        if (backup->source || backup->state != CATALOG__COPY__STATE__PRESENT) continue;
+        const err_t err = read_file(c, backup, &why);
+        if (err)
+            node_step_warn("the backup %s cannot be read: %s",
+                           catalog_backup_name(c->location->arena, backup->label), why.text);
+        if (err == ERR_TIMEOUT) return;
+    }
+}
+
+err_t location_catalog_survey_all(location_catalog_t *c, why_t *why) {
+    const err_t open_err = location_catalog_open(c, why);
+    if (open_err && !catalog_cluster(c->at)->is_missing) return open_err;
+    err_t err = ERR_OK;
+    location_catalog_read_files(c);
+    for (size_t i = 1; !err && i < c->at->n_repositories; i++)
+        if (catalog_is_needed(c->at->repositories[i]))
+            err =
+                location_catalog_survey(c, c->at->repositories[i], 0, NULL, open_err ? NULL : why);
+    return open_err ? open_err : err;
+}
+
+// A full data disk must not stop the backup, so this master's own file may stay unwritten.
+err_t location_catalog_write(location_catalog_t *c, why_t *why) {
+    const location_t *l = c->location;
+    Catalog__Catalog next = *c->at;
+    restic_t restic;
+    if (next.number < expected_number(c)) next.number = expected_number(c);
+    if (c->files.catalogs_len && next.number < c->files.catalogs->number)
+        next.number = c->files.catalogs->number;
+    next.number++;
+    next.place = next.snapshot = "";
+    err_t err = location_catalog_restic(c, catalog_cluster(c->at), &restic, why);
+    if (!err)
+        err = restic_catalog_write(&restic, next.number, msg_pack(l->arena, &next.base),
+                                   &next.snapshot, why);
+    if (err) return why_wrap(why, err, "write the catalog");
+    next.place = volume_coverage_place(l->arena, l->url);
+    *c->at = next;
+    const bytes_t packed = msg_pack(l->arena, &next.base);
+    (void)!fs_replace(own_path(l), packed.at, packed.len, 0600, NULL);
+    return ERR_OK;
+}

@@ -1,0 +1,19 @@
+// catalog_choice - chooses the backups and the copies that a restore takes. Pure.
+//
+// A restore never passes over what is lost. It fails, and names the backup to take instead.
+#pragma once
+#include "runtime/catalog/catalog.h"
+
+typedef struct {
+    const char *backup; // a name; "": the newest one
+    int64_t before_ms;  // nothing later is taken; it does not count with a name
+} catalog_choice_t;
+
+// Returns the backups that the choice allows, the newest first, and NULL behind them.
+err_t catalog_choice_backups(arena_t *arena, const Catalog__Catalog *c, catalog_choice_t choice,
+                             const Catalog__Copy ***ret, why_t *why) MUST_USE;
+// Returns the copy of a volume. A retained volume may have gone to another claim, so the copy must
+// be of `claim`, unless that is "". *ret is NULL if only the volume's node can choose, by time.
+err_t catalog_choice_copy(arena_t *arena, const Catalog__Catalog *c, const Catalog__Repository *r,
+                          const char *claim, catalog_choice_t choice, const Catalog__Copy **ret,
+                          why_t *why) MUST_USE;

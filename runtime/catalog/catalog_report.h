@@ -1,0 +1,20 @@
+// catalog_report - says which backups of a catalog can be restored, and what is wrong. Pure.
+#pragma once
+#include "runtime/catalog/catalog.h"
+#include "runtime/problems/problem.h"
+
+// Returns why a restore cannot rely on the copy with this id, in a word or two, or NULL.
+const char *catalog_report_flaw(const Catalog__Repository *r, const char *id);
+// Returns true if the backup with this name has a sound copy of each of its volumes.
+bool catalog_report_is_complete(const Catalog__Catalog *c, const char *name);
+// Adds a table of the backups, the newest first. `part` is NULL, "NAMESPACE" or "NAMESPACE/CLAIM".
+// Returns the number of its rows.
+size_t catalog_report_table(arena_t *arena, const Catalog__Catalog *c, const char *part,
+                            text_t *out);
+
+// Returns what the repository has lost, as the end of a sentence about it, or NULL.
+const char *catalog_report_loss(arena_t *arena, const Catalog__Catalog *c,
+                                const Catalog__Repository *r);
+// Returns the repository's name, with its claim if it has one.
+const char *catalog_report_name(arena_t *arena, const Catalog__Repository *r);
+void catalog_report_problems(const Catalog__Catalog *c, problems_t *out);

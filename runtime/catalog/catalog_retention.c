@@ -1,0 +1,134 @@
+#include "runtime/catalog/catalog_retention.h"
+#include "runtime/base/map.h"
+#include "runtime/base/text.h"
+#include "runtime/catalog/catalog_report.h"
+#include <time.h>
+
+enum { DAY_S = 24 * 60 * 60, JUMP_MS = 2 * DAY_S * 1000, FIRST_MONDAY = 4 };
+
+typedef struct {
+    Catalog__Copy *copy;
+    size_t order;
+    int64_t period;
+    bool is_complete, stays;
+} retained_t;
+
+typedef struct {
+    retained_t *at; // the oldest first
+    size_t len;
+} retained_list_t;
+
+static int64_t day_of(int64_t local_s) { return local_s / DAY_S; }
+static int64_t week_of(int64_t local_s) { return (day_of(local_s) - FIRST_MONDAY) / 7; }
+static int64_t month_of(int64_t local_s) {
+    struct tm parts = {0};
+    (void)gmtime_r(&(time_t){local_s}, &parts);
+    return parts.tm_year * INT64_C(12) + parts.tm_mon;
+}
+
+static bool keeps_by_age(const catalog_retention_t *rule) {
+    return rule->daily || rule->weekly || rule->monthly;
+}
+
+// `host` may be NULL.
+static retained_list_t find_present(arena_t *arena, const Catalog__Repository *r, const char *host,
+                                    int64_t keep) {
+    retained_list_t all = {.at = ARENA_ARRAY(arena, retained_t, r->n_copies + 1)};
+    CATALOG_EACH(copy, r, copies) {
+        if (copy->state != CATALOG__COPY__STATE__PRESENT || (host && !streq(copy->host, host)))
+            continue;
+        all.at[all.len] = (retained_t){.copy = copy, .order = all.len};
+        all.len++;
+    }
+    for (size_t i = 0; i < all.len; i++) all.at[i].stays = (int64_t)(all.len - i) <= keep;
+    return all;
+}
+
+// Sorts the latest period first, and in it the backup that stands for it.
+static int best_first(const void *left, const void *right) {
+    const retained_t *a = *(retained_t *const *)left, *b = *(retained_t *const *)right;
+    if (a->period != b->period) return a->period < b->period ? 1 : -1;
+    if (a->is_complete != b->is_complete) return a->is_complete ? -1 : 1;
+    return (a->order < b->order) - (a->order > b->order);
+}
+
+// One of two clocks was wrong if a backup is dated after the newest one. Such a backup stays, and
+// fills no period. Neither does the newest one after a jump, since the next may undo that.
+static void keep_periods(arena_t *arena, retained_list_t all, const catalog_retention_t *rule,
+                         int64_t (*period_of)(int64_t), int64_t count) {
+    retained_t **sorted = ARENA_ARRAY(arena, retained_t *, all.len);
+    const int64_t newest_ms = all.at[all.len - 1].copy->time_ms;
+    const bool has_jumped = all.len > 1 && newest_ms - all.at[all.len - 2].copy->time_ms > JUMP_MS;
+    size_t len = 0;
+    for (retained_t *b = all.at; b < all.at + all.len - has_jumped; b++) {
+        b->period = period_of(b->copy->time_ms / 1000 + rule->utc_offset_s);
+        if (b->copy->time_ms > newest_ms)
+            b->stays = true;
+        else
+            sorted[len++] = b;
+    }
+    qsort(sorted, len, sizeof(retained_t *), best_first);
+    for (size_t i = 0; i < len; i++)
+        if (!i || sorted[i]->period != sorted[i - 1]->period) sorted[i]->stays |= count-- > 0;
+}
+
+static void expire_rest(const Catalog__Repository *r, retained_list_t all,
+                        const catalog_retention_t *rule) {
+    size_t allowed = rule->is_default ? (size_t)r->has_grown : all.len;
+    if (*r->failure || *r->damage || *r->data_damage) return;
+    for (retained_t *b = all.at; allowed && b < all.at + all.len; b++) {
+        if (b->stays) continue;
+        b->copy->state = CATALOG__COPY__STATE__EXPIRED;
+        allowed--;
+    }
+}
+
+static void expire_backups(arena_t *arena, const Catalog__Catalog *c,
+                           const catalog_retention_t *rule) {
+    const retained_list_t all = find_present(arena, catalog_cluster(c), rule->master, rule->keep);
+    if (all.len && keeps_by_age(rule)) {
+        for (retained_t *b = all.at; b < all.at + all.len; b++)
+            b->is_complete =
+                b->copy->source != CATALOG__COPY__SOURCE__NONE &&
+                catalog_report_is_complete(c, catalog_backup_name(arena, b->copy->label));
+        keep_periods(arena, all, rule, day_of, rule->daily);
+        keep_periods(arena, all, rule, week_of, rule->weekly);
+        keep_periods(arena, all, rule, month_of, rule->monthly);
+    }
+    expire_rest(catalog_cluster(c), all, rule);
+}
+
+static void remove_entries(const Catalog__Catalog *c, Catalog__Repository *r) {
+    size_t len = 0;
+    CATALOG_EACH(entry, r, entries) if (catalog_backup(c, entry->backup)) r->entries[len++] = entry;
+    r->n_entries = len;
+}
+
+static void expire_copies(arena_t *arena, const Catalog__Repository *r, bool is_in_use,
+                          const catalog_retention_t *rule) {
+    const retained_list_t all = find_present(arena, r, NULL, is_in_use ? rule->keep : 0);
+    CLEANUP(map_done) map_t needed = {0};
+    if (!is_in_use && rule->keeps_deleted) return;
+    CATALOG_EACH(entry, r, entries)
+    if (!is_in_use || keeps_by_age(rule)) map_put(&needed, entry->copy, entry);
+    for (retained_t *v = all.at; v < all.at + all.len; v++)
+        v->stays |= map_get(&needed, v->copy->id) != NULL;
+    catalog_retention_t own = *rule;
+    own.is_default &= is_in_use;
+    expire_rest(r, all, &own);
+}
+
+void catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_retention_t *rule) {
+    assert(rule->keep > 0);
+    expire_backups(arena, c, rule);
+    size_t len = 1;
+    for (size_t i = 1; i < c->n_repositories; i++) {
+        Catalog__Repository *r = c->repositories[i];
+        const bool is_in_use = catalog_is_in_use(arena, c, r);
+        if (!is_in_use && r->is_missing) catalog_accept_loss(c, r);
+        remove_entries(c, r);
+        expire_copies(arena, r, is_in_use, rule);
+        if (r->n_copies || r->n_entries) c->repositories[len++] = r;
+    }
+    c->n_repositories = len;
+}

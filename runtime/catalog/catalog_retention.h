@@ -1,0 +1,19 @@
+// catalog_retention - decides which backups and copies expire. Pure.
+//
+// The last `keep` stay, by their order. So does the last backup of each of the last days, weeks and
+// months that have one. Periods without a backup do not count, so no wait and no jump of the clock
+// makes all backups expire.
+#pragma once
+#include "runtime/catalog/catalog.h"
+
+typedef struct {
+    int64_t keep, daily, weekly, monthly;
+    int64_t utc_offset_s; // days begin at local midnight
+    const char *master;   // only its backups expire; NULL: those of all masters
+    bool is_default;      // a file with higher numbers may be lost, so one copy goes for a new one
+    bool keeps_deleted;   // the copies of a volume that is no longer in use stay
+} catalog_retention_t;
+
+// Marks copies as EXPIRED, and removes what no backup needs any more. A repository that may be
+// damaged loses no copy.
+void catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_retention_t *rule);

@@ -1,0 +1,25 @@
+// backup_summary - what the cluster remembers of its backup repository, in one ConfigMap. Pure.
+//
+// The catalog itself is too large for an object, and must outlast the cluster. Its number here
+// shows every master whether the repository has gone back in time.
+#pragma once
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/problems/problem.h"
+
+#define BACKUP_SUMMARY_NAMESPACE "kube-system"
+#define BACKUP_SUMMARY_NAME      "troupe-backups"
+
+typedef struct {
+    const char *place;            // see volume_coverage_place; NULL: there is no summary
+    const char *repository;       // the id of the cluster's repository
+    int64_t number;               // of the last catalog
+    int64_t read_ms, all_read_ms; // the last verification; since when all data were read. 0: never
+    int64_t due_ms;               // the next verification; 0: none is scheduled
+    problems_t problems;
+} backup_summary_t;
+
+const char *backup_summary_print(arena_t *arena, const backup_summary_t *s); // a ConfigMap as JSON
+backup_summary_t backup_summary_parse(arena_t *arena, const Core__ConfigMap *map);
+// Returns the line of `troupe status`, or NULL without a summary.
+const char *backup_summary_describe(arena_t *arena, const backup_summary_t *s, int64_t now_wall_ms);
+void backup_summary_find_problems(const backup_summary_t *s, int64_t now_wall_ms, problems_t *out);
