@@ -8,7 +8,6 @@ enum { DAY_S = 24 * 60 * 60, JUMP_MS = 2 * DAY_S * 1000, FIRST_MONDAY = 4 };
 
 typedef struct {
     Catalog__Copy *copy;
-    size_t order;
     int64_t period;
     bool is_complete, stays;
 } retained_t;
@@ -37,8 +36,7 @@ static retained_list_t find_present(arena_t *arena, const Catalog__Repository *r
     CATALOG_EACH(copy, r, copies) {
         if (copy->state != CATALOG__COPY__STATE__PRESENT || (host && !streq(copy->host, host)))
             continue;
-        all.at[all.len] = (retained_t){.copy = copy, .order = all.len};
-        all.len++;
+        all.at[all.len++] = (retained_t){.copy = copy};
     }
     for (size_t i = 0; i < all.len; i++) all.at[i].stays = (int64_t)(all.len - i) <= keep;
     return all;
@@ -49,7 +47,7 @@ static int best_first(const void *left, const void *right) {
     const retained_t *a = *(retained_t *const *)left, *b = *(retained_t *const *)right;
     if (a->period != b->period) return a->period < b->period ? 1 : -1;
     if (a->is_complete != b->is_complete) return a->is_complete ? -1 : 1;
-    return (a->order < b->order) - (a->order > b->order);
+    return (a->copy->time_ms < b->copy->time_ms) - (a->copy->time_ms > b->copy->time_ms);
 }
 
 // One of two clocks was wrong if a backup is dated after the newest one. Such a backup stays, and
@@ -125,10 +123,9 @@ void catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_
     for (size_t i = 1; i < c->n_repositories; i++) {
         Catalog__Repository *r = c->repositories[i];
         const bool is_in_use = catalog_is_in_use(arena, c, r);
-        if (!is_in_use && r->is_missing) catalog_accept_loss(c, r);
         remove_entries(c, r);
         expire_copies(arena, r, is_in_use, rule);
-        if (r->n_copies || r->n_entries) c->repositories[len++] = r;
+        if (r->n_entries || (r->n_copies && (is_in_use || !r->is_missing))) c->repositories[len++] = r;
     }
     c->n_repositories = len;
 }

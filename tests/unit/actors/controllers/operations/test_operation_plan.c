@@ -316,8 +316,50 @@ Test(operation_plan, the_master_learns_whether_only_copies_have_failed)
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         operation_view_t view = view_without_m1(
             arena_printf(&arena, BACKUP COPYING "status.volumes[0].state=Failed; %s", rows[i]));
-        cr_expect_eq(decide(&view).request.step->backup->lacks_copies, !i, "row %zu", i);
+        cr_expect_eq(next_after(&view, ERR_OK, "").step->backup->lacks_copies, !i, "row %zu", i);
     }
+}
+
+#define ACTION(name) STEPS__STEP__ACTION__##name
+
+Test(operation_plan, the_catalog_gets_the_time_of_each_copy_and_a_stand_in_deletes_nothing)
+{
+    operation_view_t view = view_without_m1(BACKUP COPYING "status.volumes[0].folder=f");
+    cr_expect_not_null(next_after(&view, ERR_OK, "timeMillis=7").patch);
+    const Steps__Step *record = next_after(&view, ERR_OK, "").step;
+    cr_assert(record && record->action == ACTION(RECORD_COPIES) && record->n_volumes == 1);
+    cr_expect(streq(record->node, "m2") && record->backup->keeps_all);
+    cr_expect_eq(record->volumes[0]->outcome->result->timemillis, 7);
+}
+
+Test(operation_plan, a_verification_follows_if_it_is_due_and_its_end_fails_no_backup)
+{
+#define RECORDING SENT "status.node=m2; status.phase=Recording"
+    static const struct {
+        err_t err;
+        const char *result;
+        bool verifies;
+    } rows[] = {{ERR_OK, "", false},
+                {ERR_IO, "present=true", false},
+                {ERR_CORRUPT, "present=true", true},
+                {ERR_OK, "present=true", true}};
+    operation_view_t view;
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        view = view_without_m1(BACKUP RECORDING);
+        cr_expect_eq(next_after(&view, rows[i].err, rows[i].result).step->action,
+                     rows[i].verifies ? ACTION(VERIFY_COPIES) : ACTION(RECORD_BACKUP), "row %zu", i);
+    }
+    ((Operations__BackupSpec *)view.op->spec)->cancel = true;
+    cr_expect_str_empty(next_after(&view, ERR_OK, "").step->backup->failure);
+}
+
+Test(operation_plan, a_verification_alone_writes_no_file_and_records_no_backup)
+{
+    operation_view_t view = view_without_m1(BACKUP "spec.node=m2; spec.verifyOnly=true");
+    const Steps__Step *step = decide(&view).request.step;
+    cr_expect(step->action == ACTION(VERIFY_COPIES) && step->backup->verifies_all);
+    cr_expect_null(next_after(&view, ERR_OK, "").step);
+    cr_expect_str_eq(operation_status(view.op)->phase, "Succeeded");
 }
 
 Test(operation_plan, a_typed_backup_without_a_file_has_its_environment_deleted)

@@ -96,7 +96,7 @@ Test(backup_file, a_master_that_stands_in_keeps_all_copies_or_refuses)
     put("backup.env", "RESTIC_PASSWORD=p\n");
     backup->repository = volume_coverage_place(&arena, "/nas");
     cr_assert_eq(run(STEPS__STEP__ACTION__GRANT_ACCESS), ERR_OK, "%s", why.text);
-    cr_expect_eq(report->access->keep, 2);
+    cr_expect_eq(report->access->keep, INT32_MAX, "the catalog decides");
     backup->keeps_all = true;
     put("config.yaml", "backupLocation: /nas\n");
     cr_assert_eq(run(STEPS__STEP__ACTION__GRANT_ACCESS), ERR_OK, "%s", why.text);

@@ -89,7 +89,8 @@ Test(restic_failures, a_repository_that_has_had_copies_is_not_created_again)
     restic.has_had_copies = true;
     cr_expect_not(creates_repository("rest:x", 1, NO_CONFIG("<config/> does not exist")));
     cr_expect_not(creates_repository("s3:x", 10, "Fatal: repository does not exist"));
-    cr_expect(strstr(why.text, "has had copies") && strstr(why.text, "--accept-loss"), "%s", why.text);
+    cr_expect(strstr(why.text, "has had copies") && strstr(why.text, "--accept-loss"), "%s",
+              why.text);
 }
 
 Test(restic_failures, a_list_that_has_failed_is_not_an_empty_one)

@@ -1,0 +1,29 @@
+# common - what the labs of backups share. Sourced after lab.sh.
+# shellcheck shell=bash disable=SC2154
+
+# Puts restic into the PATH, with cheap keys in each folder that it creates. RESTIC names another program.
+quick_restic() {
+    local real=${RESTIC:-$(command -v restic)}
+    mkdir "$WORK/quick"
+    cat > "$WORK/quick/restic" << END
+#!/bin/sh
+case "\$1 \$2 \${RESTIC_REPOSITORY:-}" in *" init /"* | "init  /"*) ;; *) exec $real "\$@" ;; esac
+$real "\$@" && exec $(command -v python3) $here/tests/e2e/backups/cheap_key.py $real "\$RESTIC_REPOSITORY"
+END
+    chmod +x "$WORK/quick/restic"; PATH=$WORK/quick:$PATH
+}
+t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST WORD…
+folder_of() { echo "$WORK/$CTL_HOST/data/volumes/$(ctl get pvc "$1" -o 'jsonpath={.spec.volumeName}')"; } # CLAIM
+apply_text() { ctl apply -f - <<< "$1"; }
+used_claim() { # NAME: a claim that a pod has used
+    await 30 apply_text "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1},
+        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}"
+    await 30 apply_text "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {restartPolicy: Never,
+        volumes: [{name: d, persistentVolumeClaim: {claimName: $1}}],
+        containers: [{name: c, image: busybox, command: ['true'], volumeMounts: [{name: d, mountPath: /d}]}]}}"
+    await 60 ctl wait "pod/$1" '--for=jsonpath={.status.phase}=Succeeded'
+    ctl delete "pod/$1" > /dev/null
+}
+last_name() { readlink "$WORK/$CTL_HOST/data/last-backup" | sed 's,.*/troupe-,,; s,\.backup.*,,'; }
+# Two backups of one second would have one name.
+next_second() { while [[ $(last_name) = *$(date -u +%Y%m%dT%H%M%SZ) ]]; do wait_s 0.1; done; }
