@@ -2,6 +2,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/text.h"
+#include "runtime/crypto/keyring_values.h"
 #include <inttypes.h>
 
 const Keys__Key *keyring_find(const Keys__Keyring *ring, Keys__Purpose purpose, Keys__Stage stage) {
@@ -16,13 +17,31 @@ void keyring_add(arena_t *arena, Keys__Keyring *ring, const Keys__Key *key) {
     REPEATED_ADD(arena, ring, keys, copy);
 }
 
-const char *keyring_version(arena_t *arena, const Keys__Keyring *ring) {
+static const char *keyring_version_of_keys(arena_t *arena, const Keys__Keyring *ring) {
     text_t text = {.arena = arena};
     text_addf(&text, "%020" PRIu64, ring->generation);
     for (size_t i = 0; i < ring->n_keys; i++)
         text_addf(&text, " %d:%s:%d", (int)ring->keys[i]->purpose, or_empty(ring->keys[i]->id),
                   (int)ring->keys[i]->stage);
     return text_str(&text);
+}
+
+const char *keyring_version(arena_t *arena, const Keys__Keyring *ring) {
+    text_t text = {.arena = arena};
+    text_add(&text, keyring_version_of_keys(arena, ring));
+    for (size_t i = 0; i < ring->n_values; i++)
+        text_addf(&text, " %s=%" PRIu64 ":%s", ring->values[i]->name, ring->values[i]->generation,
+                  ring->values[i]->origin);
+    return text_str(&text);
+}
+
+bool keyring_is_reported(arena_t *arena, const Keys__Keyring *ring,
+                         const Keys__MasterState *state) {
+    if (!state || !state->keyring) return false;
+    if (state->keeps_values)
+        return streq(keyring_version(arena, ring), keyring_version(arena, state->keyring));
+    return streq(keyring_version_of_keys(arena, ring),
+                 keyring_version_of_keys(arena, state->keyring));
 }
 
 static Keys__Keyring *keyring_new(arena_t *arena, uint64_t generation) {
@@ -40,6 +59,11 @@ Keys__Keyring *keyring_without_secrets(arena_t *arena, const Keys__Keyring *ring
         key.id = ring->keys[i]->id;
         key.since_wall_ms = ring->keys[i]->since_wall_ms;
         keyring_add(arena, shown, &key);
+    }
+    for (size_t i = 0; i < ring->n_values; i++) {
+        Keys__Value *value = arena_dup(arena, ring->values[i], sizeof *value);
+        value->text = "";
+        REPEATED_ADD(arena, shown, values, value);
     }
     return shown;
 }
@@ -75,6 +99,8 @@ err_t keyring_step(arena_t *arena, const Keys__Keyring *ring, const Keys__Step *
     Keys__Keyring *next =
         keyring_new(arena, is_later ? (uint64_t)now_wall_ms : ring->generation + 1);
     next->lost_lineage = ring->lost_lineage;
+    next->values = ring->values;
+    next->n_values = ring->n_values;
     for (size_t i = 0; i < ring->n_keys; i++) {
         Keys__Key key = *ring->keys[i];
         key.stage = keyring_stage_after(&key, step);
@@ -110,11 +136,13 @@ const Keys__Keyring *keyring_with_secrets(arena_t *arena, const Keys__Keyring *n
         if (key.purpose == KEYS__PURPOSE__SECRETS && !keyring_has(newer, key.id))
             keyring_add(arena, both, &key);
     }
-    return both->n_keys > newer->n_keys ? both : newer;
+    both->values = newer->values;
+    both->n_values = newer->n_values;
+    return keyring_values_merge(arena, both->n_keys > newer->n_keys ? both : newer, older);
 }
 
 const Keys__Keyring *keyring_merge(arena_t *arena, const Keys__Keyring *a, const Keys__Keyring *b) {
-    bool is_a_newer = strcmp(keyring_version(arena, a), keyring_version(arena, b)) >= 0;
+    bool is_a_newer = strcmp(keyring_version_of_keys(arena, a), keyring_version_of_keys(arena, b)) >= 0;
     return keyring_with_secrets(arena, is_a_newer ? a : b, is_a_newer ? b : a);
 }
 

@@ -17,8 +17,11 @@
 // Returns NULL if there is no such key. `ring` may be NULL.
 const Keys__Key *keyring_find(const Keys__Keyring *ring, Keys__Purpose purpose, Keys__Stage stage);
 void keyring_add(arena_t *arena, Keys__Keyring *ring, const Keys__Key *key); // texts are borrowed
-// Returns a text that is equal for equal keyrings. Of two texts the newer keyring's sorts later.
+// Returns a text that is equal for equal keys and values (keyring_values.h). It has no secret.
 const char *keyring_version(arena_t *arena, const Keys__Keyring *ring);
+// Returns true if that master has this keyring, as far as its release can keep it. `state` may be
+// NULL.
+bool keyring_is_reported(arena_t *arena, const Keys__Keyring *ring, const Keys__MasterState *state);
 Keys__Keyring *keyring_without_secrets(arena_t *arena, const Keys__Keyring *ring);
 
 // Returns the next generation. `added` is the new key of an ADD. ERR_CONFLICT: the step does not
@@ -27,7 +30,7 @@ err_t keyring_step(arena_t *arena, const Keys__Keyring *ring, const Keys__Step *
                    const Keys__Key *added, int64_t now_wall_ms, Keys__Keyring **ret_ring,
                    why_t *why) MUST_USE;
 // Returns the newer keyring. If only the older one has some keys of Secrets, as after a restore,
-// the result is a new generation with these keys, too.
+// the result is a new generation with these keys, too. It has the newer one of each value.
 const Keys__Keyring *keyring_merge(arena_t *arena, const Keys__Keyring *a, const Keys__Keyring *b);
 // The same if the caller has decided which one is newer.
 const Keys__Keyring *keyring_with_secrets(arena_t *arena, const Keys__Keyring *newer,

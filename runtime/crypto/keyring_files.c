@@ -2,6 +2,8 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/crypto/keyring_lineage.h"
+#include "runtime/crypto/keyring_values.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/file.h>
@@ -18,6 +20,23 @@ err_t keyring_parse(arena_t *arena, bytes_t packed, Keys__Keyring **ret_ring, wh
     return ERR_OK;
 }
 
+// The copy is a keyring without keys.
+Keys__Keyring *keyring_with_copy(arena_t *arena, const Keys__Keyring *ring, bytes_t packed) {
+    void *copy = NULL;
+    if (packed.len && !msg_unpack(arena, &keys__keyring__descriptor, packed, &copy, NULL) &&
+        keyring_is_of_lineage(ring, ((const Keys__Keyring *)copy)->lost_lineage))
+        ring = keyring_values_merge(arena, ring, copy);
+    return arena_dup(arena, ring, sizeof *ring);
+}
+
+static Keys__Keyring *with_copied_values(arena_t *arena, const char *dir,
+                                         const Keys__Keyring *ring) {
+    text_t text = {.arena = arena};
+    const char *path = arena_printf(arena, "%s/" KEYRING_VALUES_FILE, dir);
+    if (fs_read(path, KEYRING_FILE_MAX_BYTES, &text, NULL)) text.len = 0;
+    return keyring_with_copy(arena, ring, (bytes_t){(const uint8_t *)text.at, text.len});
+}
+
 err_t keyring_read(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, why_t *why) {
     const char *path = arena_printf(arena, "%s/" KEYRING_FILE, dir);
     text_t text = {.arena = arena};
@@ -25,10 +44,25 @@ err_t keyring_read(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, wh
     err_t err = fs_read(path, KEYRING_FILE_MAX_BYTES, &text, why);
     if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
     err = keyring_parse(arena, (bytes_t){(const uint8_t *)text.at, text.len}, ret_ring, why);
-    if (!err) return ERR_OK;
-    return why_set(
-        why, err,
-        "%s is damaged. The next start makes it anew: sudo troupe down; sudo troupe up -d", path);
+    if (err) return why_set(why, err, "%s is damaged. The next start makes it anew: sudo troupe down; sudo troupe up -d", path);
+    *ret_ring = with_copied_values(arena, dir, *ret_ring);
+    return ERR_OK;
+}
+
+err_t keyring_read_value(arena_t *arena, const char *dir, const char *name, const char **ret_text,
+                         why_t *why) {
+    Keys__Keyring *ring = NULL;
+    const err_t err = keyring_read(arena, dir, &ring, why);
+    *ret_text = err ? NULL : keyring_values_get(ring, name);
+    if (err || ring || fs_is_missing(arena_printf(arena, "%s/" KEYRING_VALUES_FILE, dir)))
+        return err;
+    // It may have been moved away on purpose, as for a CA of the user.
+    if (!keyring_from_files(arena, dir, &ring, NULL)) *ret_text = keyring_values_get(ring, name);
+    if (ring && ring->n_values) return ERR_OK;
+    return why_set(why, ERR_CORRUPT,
+                   "%1$s/" KEYRING_FILE " is missing, and %1$s/" KEYRING_VALUES_FILE
+                   " does not fit the other keys; see `troupe status`",
+                   dir);
 }
 
 // `name` may be NULL.
@@ -61,7 +95,7 @@ err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ri
         if (is_empty(copies.of[part].cert) || is_empty(copies.of[part].secret))
             return why_set(why, ERR_NOT_FOUND, "%s/%s or its key is missing or empty", dir,
                            key_copies_names.of[part].cert);
-    *ret_ring = key_copies_to_keyring(arena, &copies, false);
+    *ret_ring = with_copied_values(arena, dir, key_copies_to_keyring(arena, &copies, false));
     return ERR_OK;
 }
 
@@ -143,6 +177,20 @@ static err_t write_text(arena_t *arena, const char *dir, const char *name, const
                             why);
 }
 
+static err_t write_keyring(arena_t *arena, const char *dir, const Keys__Keyring *given,
+                           why_t *why) {
+    const Keys__Keyring *ring = with_copied_values(arena, dir, given);
+    Keys__Keyring copy = KEYS__KEYRING__INIT;
+    copy.lost_lineage = keyring_lineage(arena, ring);
+    copy.values = ring->values;
+    copy.n_values = ring->n_values;
+    const err_t err = write_if_changed(arena, arena_printf(arena, "%s/" KEYRING_FILE, dir),
+                                       msg_pack(arena, &ring->base), why);
+    if (err || !ring->n_values) return err;
+    return write_if_changed(arena, arena_printf(arena, "%s/" KEYRING_VALUES_FILE, dir),
+                            msg_pack(arena, &copy.base), why);
+}
+
 // `ring` may be NULL.
 static err_t write_all(arena_t *arena, const char *dir, const Keys__Keyring *ring,
                        const key_copies_t *copies, why_t *why) {
@@ -153,9 +201,7 @@ static err_t write_all(arena_t *arena, const char *dir, const Keys__Keyring *rin
     CLEANUP(close_fdp) int lock = open(front_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (lock < 0 || flock(lock, LOCK_EX)) return why_errno(why, errno, "lock %s", front_dir);
     err = keep_replaced(arena, dir, ring, copies, why);
-    if (!err && ring)
-        err = write_if_changed(arena, arena_printf(arena, "%s/" KEYRING_FILE, dir),
-                               msg_pack(arena, &ring->base), why);
+    if (!err && ring) err = write_keyring(arena, dir, ring, why);
     for (key_part_t part = 0; !err && part < KEY_PART_COUNT; part++) {
         const key_copy_t names = key_copies_names.of[part];
         err = write_text(arena, dir, names.cert, copies->of[part].cert, why);

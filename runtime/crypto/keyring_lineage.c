@@ -1,6 +1,7 @@
 #include "runtime/crypto/keyring_lineage.h"
 #include "runtime/base/text.h"
 #include "runtime/crypto/key_copies.h"
+#include "runtime/crypto/keyring_values.h"
 
 // Returns NULL for a key that does not count.
 static const char *mark_of(arena_t *arena, const Keys__Key *key) {
@@ -36,5 +37,6 @@ bool keyring_is_of_lineage(const Keys__Keyring *ring, const char *lineage) {
 const Keys__Keyring *keyring_after_offer(arena_t *arena, const Keys__Keyring *own, bool is_stored,
                                          const Keys__Keyring *offered) {
     if (!keyring_is_of_lineage(offered, keyring_lineage(arena, own))) return NULL;
-    return is_stored ? keyring_merge(arena, own, offered) : offered;
+    return is_stored ? keyring_merge(arena, own, offered)
+                     : keyring_values_merge(arena, offered, own);
 }

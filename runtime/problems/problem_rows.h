@@ -365,7 +365,10 @@ PROBLEM_ROW(BACKUP_DAMAGED, "BackupDamaged", WARNING, "node",
             "Make a new one: sudo troupe backup")
 PROBLEM_ROW(BACKUP_LOCATION_MISSING, "BackupLocationMissing", WARNING, "node",
             "volumes have copies, but this master has no backupLocation",
-            "Copy backup.env and the settings of backups to it, or set backupLocation: \"\"")
+            "Give the cluster one with `sudo troupe backup --set-up`, or set backupLocation: \"\"")
+PROBLEM_ROW(BACKUP_SET_UP_OVERRIDDEN, "BackupSetUpOverridden", WARNING, "node",
+            "{value} differs from the cluster's set-up of backups, and wins on this master",
+            "Remove it, or repeat `sudo troupe backup --set-up` with its values")
 PROBLEM_ROW(COPY_FAILED, "CopyFailed", WARNING, "claim",
             "The last copy of {name} failed: {cause}",
             "When the cause is gone, make a new one: sudo troupe backup")

@@ -1,5 +1,5 @@
 // shared_keys - keeps this master's keyring equal to those of the other masters, and takes the
-// steps of `troupe rotate` (runtime/crypto/keyring.h).
+// steps that change its keys and values (runtime/crypto/keyring.h, keyring_values.h).
 //
 //     command ──Step──► API server ──Report──► other API servers
 //                           │                       │
@@ -7,18 +7,19 @@
 //
 // The keyring travels only on the links between masters. It is not in the store, because it
 // decrypts the store, and because a master may need it before it can read the store.
-// Writing it waits for the disk. That happens a few times in a rotation, and never otherwise.
+// Writing it waits for the disk. That happens only for such a step.
 #include "actors/apiserver/startup/startup.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/keyring_lineage.h"
+#include "runtime/crypto/keyring_values.h"
 #include "runtime/crypto/new_key.h"
 
 enum { CHECK_MS = 250, RELOAD_TIMEOUT_MS = 5000 };
 
 typedef struct {
     arena_t arena;       // of `ring`
-    Keys__Keyring *ring; // NULL: there was no rotation yet
+    Keys__Keyring *ring; // NULL: there was no step yet
     map_t peers;         // address of an API server -> blob_t * of its last Keys__MasterState
     char *problem;       // why the last keyring was not applied; NULL: it was
     char *missing_key;   // why the store could not be read last; NULL: no key was missing
@@ -111,6 +112,7 @@ static Keys__MasterState *own_state(actor_t *me) {
         state->problem = arena_strdup(arena, why.text);
     else
         state->keyring = keyring_without_secrets(arena, ring);
+    state->keeps_values = true;
     state->is_applied = s->feed.is_ready && ca_map_is_current(me) && !is_gateway_behind(me);
     state->secrets_left = map_len(&s->encryption.old) + deleted_upkeep_must_seal(me);
     return state;
@@ -135,11 +137,8 @@ static Keys__MasterState *peer_state(actor_t *me, const char *address) {
 }
 
 static bool has_our_keyring(actor_t *me, const char *address) {
-    const Keys__MasterState *peer = peer_state(me, address);
     const Keys__Keyring *ring = state_of(me)->ring;
-    return !ring || (peer && peer->keyring &&
-                     streq(keyring_version(actor_arena(me), peer->keyring),
-                           keyring_version(actor_arena(me), ring)));
+    return !ring || keyring_is_reported(actor_arena(me), ring, peer_state(me, address));
 }
 
 bool shared_keys_are_agreed(actor_t *me) {
@@ -203,14 +202,25 @@ void shared_keys_on_report(actor_t *me, const message_t *msg, const void *body) 
 }
 
 // ---- steps --------------------------------------------------------------------------------------
-static err_t take_step(actor_t *me, const Keys__Step *step, why_t *why) {
+static err_t decide_step(actor_t *me, const Keys__Step *step, const Keys__Keyring **ret_next,
+                         why_t *why) {
     Keys__Keyring *ring = NULL, *next = NULL;
     Keys__Key added = KEYS__KEY__INIT;
     err_t err = current(me, &ring, why);
+    if (!err && step->action == KEYS__STEP__ACTION__SET_VALUE)
+        return keyring_values_step(actor_arena(me), ring, step, actor_name(me), actor_wall_ms(me),
+                                   ret_next, why);
     if (!err && step->action == KEYS__STEP__ACTION__ADD)
         err = new_key_make(actor_arena(me), ring, step, &added, why);
     if (!err)
         err = keyring_step(actor_arena(me), ring, step, &added, actor_wall_ms(me), &next, why);
+    *ret_next = next;
+    return err;
+}
+
+static err_t take_step(actor_t *me, const Keys__Step *step, why_t *why) {
+    const Keys__Keyring *next = NULL;
+    err_t err = decide_step(me, step, &next, why);
     if (err) return err;
     err = adopt(me, next, why);
     set_problem(me, NULL); // the command shows the error, and may be typed again

@@ -58,6 +58,7 @@ static Steps__Step *master_step(const operation_plan_t *p, const char *master,
     step->backup->name = p->view->op->metadata->name;
     step->backup->is_scheduled = spec_of(p)->scheduled;
     step->backup->reuses_file = spec_of(p)->reusefile;
+    step->backup->is_local = spec_of(p)->localonly;
     step->backup->repository = repository_of(p);
     return step;
 }

@@ -1,4 +1,5 @@
 #include "cli/troupe/backup/backup_config.h"
+#include "cli/troupe/backup/backup_set_up.h"
 #include "runtime/io/config_tree.h"
 
 const role_t backup_role = {.role = "backup",
@@ -25,39 +26,86 @@ static const char *file_of(const role_sources_t *sources, const char *option) {
 }
 
 static err_t read_sources(arena_t *arena, const topology_vars_t *vars, backup_config_t *c,
-                          why_t *why) {
-    role_sources_t sources;
-    err_t err = role_read(&backup_role, vars, arena, c, &sources, why);
+                          role_sources_t *sources, why_t *why) {
+    err_t err = role_read(&backup_role, vars, arena, c, sources, why);
     if (err) return err;
-    const node_t *recipients = role_place(&sources, "recipients").node;
-    c->has_own_file = sources.in_file;
-    c->has_interval = c->has_own_file || file_of(&sources, "interval");
-    c->has_keep = file_of(&sources, "keep");
-    c->dir_file = file_of(&sources, "dir");
-    c->hook_file = file_of(&sources, "hook");
-    c->location_file = file_of(&sources, "location");
-    c->recipients_file = file_of(&sources, "recipients");
+    const node_t *recipients = role_place(sources, "recipients").node;
+    c->has_own_file = sources->in_file;
+    c->has_interval = c->has_own_file || file_of(sources, "interval");
+    c->has_keep = file_of(sources, "keep");
+    c->dir_file = file_of(sources, "dir");
+    c->hook_file = file_of(sources, "hook");
+    c->location_file = file_of(sources, "location");
+    c->recipients_file = file_of(sources, "recipients");
     c->is_cut = recipients && recipients->type == NODE_NULL;
     if (!is_empty(c->dir) && *c->dir != '/')
-        return refuse(&sources, "dir", "a path that begins with /", why);
+        return refuse(sources, "dir", "a path that begins with /", why);
     if (!is_empty(c->hook) && *c->hook != '/')
-        return refuse(&sources, "hook", "a path that begins with /", why);
+        return refuse(sources, "hook", "a path that begins with /", why);
     if (!is_empty(c->location) && *c->location != '/' && !strchr(c->location, ':'))
-        return refuse(&sources, "location",
+        return refuse(sources, "location",
                       "a path that begins with /, or such as s3:https://HOST/BUCKET", why);
     for (size_t i = 0; i < c->recipients.len; i++)
         if (!has_prefix(c->recipients.at[i], "age1") && !has_prefix(c->recipients.at[i], "ssh-"))
-            return refuse(&sources, "recipients", "public keys that begin with age1 or ssh-", why);
+            return refuse(sources, "recipients", "public keys that begin with age1 or ssh-", why);
     return ERR_OK;
+}
+
+// Options of a later release are left out.
+static node_t *options_from_set_up(arena_t *arena, const role_sources_t *sources,
+                                   const backup_config_t *c, const backup_set_up_t *set_up) {
+    node_t *taken = node_new(arena, NODE_MAP);
+    for (const config_field_t *f = backup_options; f->key; f++) {
+        const node_t *value = streq(f->key, "location") ? node_str(arena, set_up->env.location)
+                                                        : node_get(set_up->options, f->key);
+        const bool is_recipients = streq(f->key, "recipients");
+        const bool is_own = role_place(sources, f->key).node && !(is_recipients && c->is_cut);
+        if (value && !is_own && (c->is_clusters_location || is_recipients))
+            node_put(arena, taken, f->key, node_dup(arena, value));
+    }
+    return taken;
+}
+
+static err_t add_set_up(arena_t *arena, const topology_vars_t *vars, const role_sources_t *sources,
+                        backup_config_t *c, why_t *why) {
+    backup_set_up_t set_up;
+    const err_t err = backup_set_up_read(arena, vars, &set_up, why);
+    c->has_set_up = set_up.was_made;
+    if (err || !set_up.env.location) return err;
+    const char *file = backup_set_up_file(arena, vars);
+    c->is_clusters_location =
+        !c->location_file ||
+        streq(backup_env_address(arena, or_empty(c->location)), set_up.env.location);
+    const node_t *taken = c->of_cluster = options_from_set_up(arena, sources, c, &set_up);
+    c->has_interval |= node_get(taken, "interval") != NULL;
+    c->has_keep |= node_get(taken, "keep") != NULL;
+    if (node_get(taken, "location")) c->location_file = file;
+    if (node_get(taken, "recipients")) {
+        c->recipients_file = file;
+        c->is_cut = false;
+    }
+    return config_read_map(arena, file, taken, backup_role.config_kind, backup_options, c, why);
+}
+
+static err_t read_config(arena_t *arena, const topology_vars_t *vars, bool reads_set_up,
+                         backup_config_t *ret, why_t *why) {
+    role_sources_t sources;
+    *ret = backup_options_default;
+    err_t err = read_sources(arena, vars, ret, &sources, why);
+    if (!err && reads_set_up) err = add_set_up(arena, vars, &sources, ret, why);
+    if (err) *ret = backup_options_default;
+    if (is_empty(ret->dir)) ret->dir = arena_printf(arena, "%s/" BACKUP_FOLDER, vars->data);
+    return err;
 }
 
 err_t backup_config_read(arena_t *arena, const topology_vars_t *vars, backup_config_t *ret,
                          why_t *why) {
-    *ret = backup_options_default;
-    err_t err = read_sources(arena, vars, ret, why);
-    if (err) *ret = backup_options_default;
-    if (is_empty(ret->dir)) ret->dir = arena_printf(arena, "%s/" BACKUP_FOLDER, vars->data);
-    return err;
+    return read_config(arena, vars, true, ret, why);
+}
+
+err_t backup_config_read_own(arena_t *arena, const topology_vars_t *vars, backup_config_t *ret,
+                             why_t *why) {
+    return read_config(arena, vars, false, ret, why);
 }
 
 // ---- public keys --------------------------------------------------------------------------------

@@ -207,7 +207,7 @@ static bool is_shared_key(const char *name) {
         if (streq(below, or_empty(key_copies_names.of[part].cert)) ||
             streq(below, key_copies_names.of[part].secret))
             return true;
-    return streq(below, KEYRING_FILE);
+    return streq(below, KEYRING_FILE) || streq(below, KEYRING_VALUES_FILE);
 }
 
 err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,

@@ -33,6 +33,10 @@ err_t backup_keys_read(arena_t *arena, const Store__SnapshotChunk *backup,
     const Store__SnapshotFile *ring = pki_file(arena, backup, KEYRING_FILE);
     key_folder_set_backup(ret_folder, &copies,
                           ring ? (bytes_t){ring->data.data, ring->data.len} : (bytes_t){0});
+    const Store__SnapshotFile *values = pki_file(arena, backup, KEYRING_VALUES_FILE);
+    if (values && ret_folder->saved.ring)
+        ret_folder->saved.ring = keyring_with_copy(arena, ret_folder->saved.ring,
+                                                   (bytes_t){values->data.data, values->data.len});
     return ERR_OK;
 }
 

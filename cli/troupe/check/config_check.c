@@ -331,7 +331,7 @@ static void check_backups(config_checker_t *c) {
     backup_config_t config;
     why_t why;
     if (first_of(c, "apiserver")->args &&
-        backup_config_read(c->arena, &c->topology->vars, &config, &why))
+        backup_config_read_own(c->arena, &c->topology->vars, &config, &why))
         add_once(&c->found.warnings, arena_printf(c->arena, "%s\n", why.text));
 }
 
@@ -348,7 +348,7 @@ static void check_flags(config_checker_t *c) {
         if (!role_is_in(c->topology, role))
             report(&c->found.errors, at, "has no effect, because this machine runs no %s", role);
         else if (role_or_backup(s->role) == &backup_role &&
-                 backup_config_read(c->arena, &c->topology->vars, &config, &why))
+                 backup_config_read_own(c->arena, &c->topology->vars, &config, &why))
             add_once(&c->found.errors, arena_printf(c->arena, "%s\n", why.text));
     }
 }

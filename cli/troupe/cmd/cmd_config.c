@@ -130,6 +130,25 @@ static err_t print_role(text_t *out, const char *name, why_t *why) {
     return ERR_OK;
 }
 
+// Adds the table of `show` as comments, so that the text can still be saved as backup.yaml.
+static void add_backup_values(arena_t *arena, config_options_t *o, text_t *out) {
+    enum { KEYS_MAX = 64 };
+    const char *keys[KEYS_MAX];
+    topology_t topology;
+    setting_view_t view = {.topology = &topology, .keys = keys};
+    text_t table = {.arena = arena};
+    for (const setting_t *s = setting_table; s->key && view.keys_len < KEYS_MAX; s++)
+        if (role_or_backup(s->role) == &backup_role) keys[view.keys_len++] = s->key;
+    if (admin_vars_complete(arena, &o->vars, NULL) ||
+        access(last_start_file(arena, o->vars.data), F_OK) ||
+        load_topology(arena, &o->vars, &topology, NULL) || !role_is_in(&topology, "apiserver") ||
+        setting_show(&table, &view, NULL))
+        return;
+    text_add(out, "\n# On this master:\n");
+    for (const char *line; (line = strsep(&table.at, "\n")) && *line;)
+        text_addf(out, "# %s\n", line);
+}
+
 static err_t run(arena_t *arena, config_options_t *o, const char *word, text_t *out, why_t *why) {
     if (word && streq(word, "set")) return set(arena, o, why);
     if (o->is_external) return why_set(why, ERR_USAGE, "--external is an option of `set`");
@@ -142,8 +161,9 @@ static err_t run(arena_t *arena, config_options_t *o, const char *word, text_t *
         setting_docs_schema(out);
     else if (streq(word, "reference"))
         setting_docs_reference(out);
-    else
-        return print_role(out, word, why);
+    else if (print_role(out, word, why))
+        return ERR_NOT_FOUND;
+    if (streq(word, backup_role.role)) add_backup_values(arena, o, out);
     return ERR_OK;
 }
 

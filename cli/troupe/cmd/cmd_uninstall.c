@@ -86,7 +86,7 @@ static err_t check_settings(arena_t *arena, const topology_vars_t *vars, why_t *
 static void print_kept(arena_t *arena, const topology_vars_t *vars) {
     backup_config_t backups = {0};
     bool has_own_folder =
-        !backup_config_read(arena, vars, &backups, NULL) && !is_empty(backups.dir);
+        !backup_config_read_own(arena, vars, &backups, NULL) && !is_empty(backups.dir);
     const char *const kept[][2] = {
         {"volumes", arena_printf(arena, "%s/volumes", vars->data)},
         {"store", arena_printf(arena, "%s/store", vars->data)},

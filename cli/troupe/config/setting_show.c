@@ -1,6 +1,7 @@
 #include "cli/troupe/config/setting_show.h"
 #include "actors/kubelet/kubelet.h"
 #include "cli/troupe/backup/backup_config.h"
+#include "cli/troupe/backup/backup_env.h"
 #include "cli/troupe/config/option_text.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/base/str_list.h"
@@ -100,10 +101,27 @@ static void add_setting(text_t *out, const setting_view_t *view, const role_sour
         option_text_value(&value, field, of_cluster ? of_cluster : at);
     const char *source =
         of_cluster && view->cluster ? "cluster" : source_of(&sources->settings, s, place);
+    if (sources->role == &backup_role &&
+        node_get(((const backup_config_t *)args)->of_cluster, field->key))
+        source = "the cluster's set-up";
     if (place.node && streq(s->key, "podRange"))
         source = arena_printf(arena, "%s%s", source,
                               note_kept_range(arena, view, *(const char *const *)at));
     add_row(out, view, s->key, text_str(&value), source);
+}
+
+// The address of the cluster's set-up may have a password, as in rest:https://USER:PASSWORD@HOST.
+static err_t read_backup_config(arena_t *arena, const topology_vars_t *vars, backup_config_t *ret,
+                                why_t *why) {
+    why_t unread;
+    if (!backup_config_read(arena, vars, ret, &unread)) {
+        if (node_get(ret->of_cluster, "location"))
+            ret->location = backup_env_hide_password(arena, ret->location);
+        return ERR_OK;
+    }
+    const err_t err = backup_config_read_own(arena, vars, ret, why);
+    if (!err) fprintf(stderr, "warning: %s\n", unread.text);
+    return err;
 }
 
 // Leaves *ret_args NULL if this machine does not run the role.
@@ -116,8 +134,9 @@ static err_t read_role(arena_t *arena, const topology_t *t, const role_t *role,
     if (role == &backup_role) {
         backup_config_t *config = ARENA_NEW(arena, backup_config_t);
         *ret_args = config;
-        err_t err = backup_config_read(arena, &t->vars, config, why);
-        return err ? err : role_read(role, &t->vars, arena, config, ret_sources, why);
+        const err_t err = read_backup_config(arena, &t->vars, config, why);
+        return err ? err
+                   : role_read(role, &t->vars, arena, &(backup_config_t){0}, ret_sources, why);
     }
     err_t err = role_args(role, t, actor, arena, ret_args, why);
     if (!err && streq(role->role, "kubelet")) {

@@ -1,65 +1,10 @@
 #include "cli/troupe/location/location.h"
+#include "cli/troupe/backup/backup_config.h"
+#include "cli/troupe/backup/backup_set_up.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/typed_file.h"
 #include <gnutls/crypto.h>
-
-#define PASSWORD "RESTIC_PASSWORD"
-
-enum { VARIABLES_MAX = 1000 };
-
-// The user would keep another password than the one that is used.
-static bool has_shell_syntax(const char *value, bool is_quoted) {
-    if (is_quoted && *value == '\'') return false;
-    return *(value + is_quoted) == '$' || strstr(value, "$(") || strstr(value, "${") ||
-           strchr(value, '`') || (!is_quoted && (strstr(value, " #") || strstr(value, "\t#")));
-}
-
-// Returns true if a shell or systemd would read another value. `quote` is 0 without quotes.
-static bool is_ambiguous(const char *value, char quote) {
-    if (quote == '\'') return strchr(value, quote);
-    if (!quote && (strspn(value, " \t") || strpbrk(value, "'\\"))) return true;
-    for (const char *at = value; *at; at++) {
-        const bool is_escape = *at == '\\' && (!at[1] || strchr("$\\", at[1]));
-        if (*at == '"' || is_escape || (*at == '$' && at[1])) return true;
-    }
-    return false;
-}
-
-// A line is NAME=VALUE. The value is taken as it is, but for one pair of quotes.
-static err_t read_variables(location_t *l, const char *path, node_t *variables, why_t *why) {
-    arena_t *arena = l->arena;
-    text_t text;
-    err_t err = typed_file_read(arena, path, &text, why);
-    char *rest = err ? NULL : text.at, *line;
-    for (int number = 1; (line = strsep(&rest, "\n")); number++) {
-        line += strspn(line, " \t");
-        if (!*line || *line == '#') continue;
-        if (has_prefix(line, "export ")) line += strlen("export ");
-        const char *name = strsep(&line, "=");
-        if (!line || !*name || strpbrk(name, " \t"))
-            return why_set(why, ERR_INVALID, "%s:%d: want NAME=VALUE", path, number);
-        size_t len = strlen(line);
-        while (len && strchr(" \t", line[len - 1])) len--;
-        size_t quotes = len > 1 && strchr("'\"", *line) && line[len - 1] == *line;
-        if (has_shell_syntax(line, quotes))
-            return why_set(why, ERR_INVALID,
-                           "%s:%d: no shell reads this file. Write the value itself, in single "
-                           "quotes and without a comment",
-                           path, number);
-        const char *value = arena_strndup(arena, line + quotes, len - 2 * quotes);
-        node_put(arena, variables, name, node_str(arena, value));
-        if (node_len(variables) > VARIABLES_MAX)
-            return why_set(why, ERR_INVALID, "%s has more than %d variables", path, VARIABLES_MAX);
-        if (streq(name, PASSWORD) && is_ambiguous(value, quotes ? *line : 0))
-            l->mistake = arena_printf(arena,
-                                      "%s:%d: a shell would read another password. Troupe takes "
-                                      "each space, quote, \\ and $ as a part of it. Write that "
-                                      "same password in one pair of single quotes",
-                                      path, number);
-    }
-    return err;
-}
 
 // ---- the address --------------------------------------------------------------------------------
 // Without a bucket, restic takes "cluster" and "volumes" for the names of two buckets.
@@ -88,36 +33,98 @@ const char *location_url_mistake(const char *url) {
            "sftp:USER@HOST:/FOLDER";
 }
 
-err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url, location_t *ret,
-                    why_t *why) {
-    const char *path = arena_printf(arena, "%s/" LOCATION_SECRETS_FILE, vars->config);
-    if (has_prefix(url, "local:")) url += strlen("local:"); // restic's other name for a folder
-    size_t len = strlen(url);
-    while (len > 1 && url[len - 1] == '/') len--;
-    *ret = (location_t){.arena = arena, .vars = vars, .url = arena_strndup(arena, url, len)};
-    const char *host = strrchr(ret->url, '@');
-    ret->name = host && *url != '/' ? host + 1 : ret->url;
-    if (*url != '/' && !strchr(url, ':'))
-        return why_set(
-            why, ERR_INVALID,
-            "the location \"%s\" is neither a path that begins with / nor one of restic, "
-            "such as s3:https://HOST/BUCKET",
-            url);
+// ---- the secrets --------------------------------------------------------------------------------
+location_t location_from_env(arena_t *arena, const topology_vars_t *vars, const backup_env_t *env) {
+    const char *url = env->location, *host = strrchr(url, '@');
     const char *mistake = location_url_mistake(url);
-    if (mistake) ret->mistake = arena_printf(arena, "backupLocation: %s", mistake);
-    bool has_file = !fs_is_missing(path);
-    node_t *variables = node_new(arena, NODE_MAP);
-    err_t err = has_file ? read_variables(ret, path, variables, why) : ERR_OK;
-    ret->password = has_file ? node_get_str(variables, PASSWORD) : getenv(PASSWORD);
-    node_remove(variables, PASSWORD);
-    ret->variables = ARENA_ARRAY(arena, const char *, node_len(variables) + 1);
-    for (const node_t *n = variables->first; n; n = n->next)
-        ret->variables[ret->variables_len++] = arena_printf(arena, "%s=%s", n->key, n->text);
-    if (err || !is_empty(ret->password)) return err;
-    return why_set(why, ERR_NOT_FOUND,
-                   "the location needs a password: write " PASSWORD "=… into %s", path);
+    return (location_t){.arena = arena,
+                        .vars = vars,
+                        .url = url,
+                        .name = host && *url != '/' ? host + 1 : url,
+                        .password = env->password,
+                        .variables = env->variables,
+                        .variables_len = env->variables_len,
+                        .mistake = env->mistake || !mistake
+                                       ? env->mistake
+                                       : arena_printf(arena, "backupLocation: %s", mistake)};
 }
 
+static const char *own_file(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s/" BACKUP_ENV_FILE, vars->config);
+}
+
+static err_t read_own_file(arena_t *arena, const topology_vars_t *vars, backup_env_t *ret,
+                           why_t *why) {
+    text_t text;
+    const char *path = own_file(arena, vars);
+    const err_t err = typed_file_read(arena, path, &text, why);
+    return err ? err : backup_env_parse(arena, path, text_str(&text), ret, why);
+}
+
+// Returns true if this machine has a backup.env, and gives it this address.
+static bool is_own_file_for(arena_t *arena, const topology_vars_t *vars, const char *url) {
+    backup_config_t own;
+    backup_env_t env;
+    if (fs_is_missing(own_file(arena, vars))) return false;
+    if (!read_own_file(arena, vars, &env, NULL) && env.location) return streq(env.location, url);
+    return !backup_config_read_own(arena, vars, &own, NULL) &&
+           streq(backup_env_address(arena, or_empty(own.location)), url);
+}
+
+// A restore from the location must also work while the keyring is damaged.
+static err_t find_secrets(arena_t *arena, const topology_vars_t *vars, const char *url,
+                          backup_env_t *ret, why_t *why) {
+    backup_set_up_t set_up;
+    why_t unread = {0};
+    if (is_own_file_for(arena, vars, url)) return read_own_file(arena, vars, ret, why);
+    const err_t err = backup_set_up_read(arena, vars, &set_up, &unread);
+    if (!err && streq(or_empty(set_up.env.location), url)) {
+        *ret = set_up.env;
+        return ERR_OK;
+    }
+    if (!fs_is_missing(own_file(arena, vars))) return read_own_file(arena, vars, ret, why);
+    *ret = (backup_env_t){.password = getenv(BACKUP_ENV_PASSWORD)};
+    return err && is_empty(ret->password) ? why_set(why, err, "%s", unread.text) : ERR_OK;
+}
+
+err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url, location_t *ret,
+                    why_t *why) {
+    backup_env_t env = {0};
+    const char *address = backup_env_address(arena, url);
+    err_t err = *address == '/' || strchr(address, ':')
+                    ? find_secrets(arena, vars, address, &env, why)
+                    : why_set(why, ERR_INVALID,
+                              "the location \"%s\" is neither a path that begins with / nor one of "
+                              "restic, such as s3:https://HOST/BUCKET",
+                              url);
+    env.location = address;
+    *ret = location_from_env(arena, vars, &env);
+    if (err || !is_empty(ret->password)) return err;
+    return why_set(why, ERR_NOT_FOUND,
+                   "the location needs a password: write " BACKUP_ENV_PASSWORD "=… into %s",
+                   own_file(arena, vars));
+}
+
+const char *location_find_override(arena_t *arena, const topology_vars_t *vars) {
+    backup_set_up_t set_up;
+    backup_config_t own;
+    backup_env_t env;
+    if (backup_set_up_read(arena, vars, &set_up, NULL) || !set_up.env.location ||
+        backup_config_read_own(arena, vars, &own, NULL))
+        return NULL;
+    if (own.recipients_file && !own.recipients.len && !own.is_cut &&
+        node_get(set_up.options, "recipients"))
+        return arena_printf(arena, "the empty backupRecipients in %s", own.recipients_file);
+    if (own.location_file && is_empty(own.location)) return NULL;
+    if (own.location_file && !streq(backup_env_address(arena, own.location), set_up.env.location))
+        return arena_printf(arena, "backupLocation in %s", own.location_file);
+    if (!is_own_file_for(arena, vars, set_up.env.location) ||
+        (!read_own_file(arena, vars, &env, NULL) && backup_env_has_same_secrets(&env, &set_up.env)))
+        return NULL;
+    return own_file(arena, vars);
+}
+
+// ---- the repositories ---------------------------------------------------------------------------
 err_t location_cluster(const location_t *l, restic_t *ret, why_t *why) {
     *ret =
         (restic_t){.arena = l->arena,

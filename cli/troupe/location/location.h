@@ -7,26 +7,34 @@
 #pragma once
 #include "actors/kubelet/steps/restic/restic.h"
 #include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/backup/backup_env.h"
 #include "k8s/core_v1.pb-c.h"
 #include "troupe/steps.pb-c.h"
-
-#define LOCATION_SECRETS_FILE "backup.env" // in the configuration folder
 
 typedef struct {
     arena_t *arena;
     const topology_vars_t *vars;
     const char *url, *password;
     const char *name;       // the URL for messages, without the password that it may have
-    const char **variables; // "NAME=VALUE", from the file, without the password
+    const char **variables; // "NAME=VALUE", without the password
     size_t variables_len;
     const char *mistake; // a likely one in the settings, or NULL. No repository is created with it
 } location_t;
 
 // Returns what is wrong with the form of a backupLocation, or NULL. Pure.
 const char *location_url_mistake(const char *url);
-// Reads the password. Without the file, this process's variables count.
+// Takes the password and the credentials from the first of these sources, and never from two:
+//
+//     backup.env, if it names this address, or names none and backupLocation of the machine does
+//     the cluster's set-up, if it has this address
+//     backup.env
+//     this process's variables
 err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url, location_t *ret,
                     why_t *why) MUST_USE;
+location_t location_from_env(arena_t *arena, const topology_vars_t *vars, const backup_env_t *env);
+// Returns the key or file of this machine that wins over the address, the secrets or the encryption
+// of the cluster's set-up, or NULL. An empty backupLocation is meant so, and does not count.
+const char *location_find_override(arena_t *arena, const topology_vars_t *vars);
 // Fails for a folder that is missing on this machine.
 err_t location_cluster(const location_t *l, restic_t *ret, why_t *why) MUST_USE;
 // The same for "cluster" or "volumes/NAME".

@@ -64,6 +64,7 @@ static const char *lost_from(const backup_job_t *job, const char *marked, const 
     if (!line || file) return NULL;
     line += strlen(key) + 1;
     const char *was = arena_strndup(job->arena, line, strcspn(line, "\n"));
+    if (has_suffix(was, "/pki/keyring") && job->config.has_set_up) return NULL; // it was changed
     return has_suffix(was, "/backup.yaml") && job->config.has_own_file ? NULL : was;
 }
 
@@ -367,6 +368,7 @@ static const char *repository_of(const backup_job_t *job) {
 // A new file at each attempt of a hook would push the older ones out of the folder.
 static err_t step_write(backup_job_t *job, const node_step_t *step, why_t *why) {
     const bool reuses = step->request->backup->reuses_file;
+    if (step->request->backup->is_local) job->config.location = "";
     if (reuses && !(job->path && sends_away(job)))
         return why_set(why, ERR_NOT_FOUND, "there is no hook to repeat; type `sudo troupe backup`");
     err_t err = reuses ? ERR_OK : prepare_file(job, why);

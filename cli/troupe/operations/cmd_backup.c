@@ -3,8 +3,10 @@
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/location/location.h"
+#include "cli/troupe/location/set_up_verb.h"
 #include "cli/troupe/operations/backup_alone.h"
 #include "cli/troupe/operations/backup_file.h"
+#include "cli/troupe/operations/backup_turn.h"
 #include "cli/troupe/steps/step_client.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -17,9 +19,12 @@ typedef struct {
     store_ops_t ops;
     const char *repository;
     bool is_scheduled, repeats_hook;
+    bool sets_up; // only for the help
 } backup_flags_t;
 
 static const option_t options[] = {
+    {"set-up", 0, OPTION_FLAG, offsetof(backup_flags_t, sets_up), NULL,
+     "only give the whole cluster a location for its backups; see --set-up --help"},
     {"restic", 0, OPTION_STRING, offsetof(backup_flags_t, repository), "REPOSITORY",
      "only run restic on cluster or volumes/NAME in backupLocation, with its password"},
     VARS_FOLDER_OPTIONS(backup_flags_t, ops.vars),
@@ -63,7 +68,9 @@ static err_t back_up(operation_follower_t *f, const backup_flags_t *flags, why_t
     if (!flags->is_scheduled) (void)operation_follow_signals();
     err = admin_connect(vars, 0, &f->client, why);
     if (!err && flags->repeats_hook && is_under_way(f, vars->node)) return ERR_OK;
+    if (!err && flags->is_scheduled && !backup_turn_take(f, vars)) return ERR_OK;
     if (!err) err = create(f, flags, why);
+    if (flags->is_scheduled) backup_turn_release(f, vars);
     if (!err && (err = operation_follow(f, why)) != ERR_TIMEOUT) return err;
     if (f->is_cancelled) return why_wrap(why, ERR_CANCELLED, "it was given up");
     printf("This command makes the backup itself, because the cluster cannot: %s\n", why->text);
@@ -87,6 +94,7 @@ static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const ch
     const err_t err = back_up(&f, flags, why);
     const Operations__OperationStatus *status = operation_status(f.op);
     client_destroy(&f.client);
+    if (flags->is_scheduled) backup_turn_record(&f, &flags->ops.vars);
     if (operation_has_ended(f.op))
         (void)unlink(backup_file_environment(arena, &flags->ops.vars, f.op->metadata->name));
     for (size_t i = status->n_steps; i-- > 0;) { // the first one has the summary
@@ -125,6 +133,7 @@ static err_t confirm_name(arena_t *arena, const store_ops_t *ops, const char *na
 }
 
 err_t cmd_backup(int argc, char **argv, why_t *why) {
+    if (set_up_verb_is_typed(argc, argv)) return set_up_verb_run(argc, argv, why);
     backup_flags_t flags = {0};
     const char *words[WORDS_MAX] = {0}, *summary = NULL;
     size_t len;

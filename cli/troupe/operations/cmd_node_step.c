@@ -1,5 +1,6 @@
 // cmd_node_step - does one step of steps.proto on this machine. actors/kubelet/steps starts it.
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/steps/restic/restic_probe.h"
 #include "actors/kubelet/steps/volume/volume_action.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
@@ -16,6 +17,7 @@ static err_t run(const node_step_t *step, const topology_vars_t *vars, why_t *wh
     if (s->action == STEPS__STEP__ACTION__SEND || s->action == STEPS__STEP__ACTION__RECEIVE)
         (void)dup2(STDOUT_FILENO, STDIN_FILENO);
     if (s->upgrade) return upgrade_steps_run(step, vars, why);
+    if (s->probe) return restic_probe_run(step, why);
     if (s->part) return part_steps_run(step, vars, why);
     if (!*s->old_node)
         return s->backup ? backup_file_step(step, vars, why) : volume_action_run(step, why);

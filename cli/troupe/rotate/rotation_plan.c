@@ -21,7 +21,7 @@ static const char *wait_for_master(arena_t *arena, const Keys__MasterState *own,
                                    const Keys__MasterState *m) {
     if (*m->problem || !m->keyring)
         return arena_printf(arena, "master %s: %s", m->name, m->problem);
-    if (!streq(keyring_version(arena, m->keyring), keyring_version(arena, own->keyring)))
+    if (!keyring_is_reported(arena, own->keyring, m))
         return arena_printf(arena,
                             own->keyring->generation || m->keyring->generation
                                 ? "master %s has not received the keys of %s; see its log"

@@ -22,6 +22,10 @@ typedef struct {
     bool is_cut;       // a file has `recipients:` without a value, as a half-written file can
     // The file that gives the option, or NULL.
     const char *dir_file, *hook_file, *location_file, *recipients_file;
+    bool is_clusters_location; // `location` is that of the cluster's set-up
+    bool has_set_up;           // the cluster has one, or has ended it
+    // The options that come from that set-up, by their keys in backup.yaml; may be NULL.
+    const struct node *of_cluster;
 } backup_config_t;
 
 extern const backup_config_t backup_options_default;

@@ -27,6 +27,7 @@ static const char *const own_names[] = {
     "backup-elsewhere",
     "backup-encrypted",
     "backup-failed",
+    "backup-password.next",
     "backup.new",
     "closed-master",
     "cluster-uid",

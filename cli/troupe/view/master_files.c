@@ -3,6 +3,8 @@
 #include "actors/machines/key_files.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/backup/backup_schedule.h"
+#include "cli/troupe/location/location.h"
 #include "cli/troupe/boot/start_wait.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/detach/detached.h"
@@ -90,14 +92,18 @@ static void read_backups(arena_t *arena, const topology_vars_t *vars, cluster_st
     has_failed |= err == ERR_INVALID;
     if (last.path) check_last_backup(vars, last, has_failed, out);
     if (err) return;
+    const char *override = location_find_override(arena, vars);
+    if (override)
+        PROBLEMS_REPORT(out, PROBLEM_BACKUP_SET_UP_OVERRIDDEN, .name = vars->node,
+                        .value = override);
     if (makes_backups && !has_failed &&
-        backup_is_overdue(backup_interval_start_ms(arena, vars), config.interval_ms,
+        backup_is_overdue(backup_interval_start_ms(arena, vars), backup_schedule_gap_ms(&config),
                           status->now_wall_ms))
         PROBLEMS_REPORT(out, PROBLEM_BACKUP_OVERDUE, .name = vars->node);
     if (!makes_backups || !volume_coverage_has_copies(status->volumes)) return;
     if (!is_empty(config.location))
         status->backup_place = volume_coverage_place(arena, config.location);
-    if (!config.location_file)
+    if (!config.location_file && !config.has_set_up)
         PROBLEMS_REPORT(out, PROBLEM_BACKUP_LOCATION_MISSING, .name = vars->node);
 }
 

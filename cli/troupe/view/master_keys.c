@@ -34,8 +34,7 @@ void master_keys_find_problems(const Keys__MasterStates *states, problems_t *out
         if (!m->keyring) continue;
         if (*m->problem)
             PROBLEMS_REPORT(out, PROBLEM_KEYS_MISSING, .name = m->name, .report = m->problem);
-        if (own->keyring && !streq(keyring_version(out->arena, m->keyring),
-                                   keyring_version(out->arena, own->keyring)))
+        if (own->keyring && !keyring_is_reported(out->arena, own->keyring, m))
             PROBLEMS_REPORT(out, PROBLEM_KEYS_DIFFER, .name = m->name, .node = own->name);
     }
 }

@@ -74,7 +74,7 @@ turn_green() { # one round of status on each master
         is_green "$said" && continue
         result=1; echo "$h: $said"
         [[ $said =~ node\ w1:\ not\ Ready:\ it\ sends\ no\ reports ]] && start w1
-        [[ $said = *'this master has no backupLocation. Copy'* ]] && give_location "$h"
+        [[ $said = *'this master has no backupLocation. Give'* ]] && give_location "$h"
         if [[ $said =~ node\ (..):\ not\ Ready[^$'\n']*troupe\ down\;\ sudo\ troupe\ up\ -d ]]; then
             h=${BASH_REMATCH[1]}; down "$h"; start "$h"; return 1
         fi

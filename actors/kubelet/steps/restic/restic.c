@@ -1,6 +1,7 @@
 #include "actors/kubelet/steps/restic/restic.h"
 #include "actors/kubelet/steps/node_step.h"
 #include "actors/kubelet/steps/restic/restic_absence.h"
+#include "actors/kubelet/steps/restic/restic_ssh.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -63,6 +64,22 @@ static restic_strings_t environment_of(const restic_t *r) {
     return all;
 }
 
+// Returns only after an error.
+static err_t execute(const restic_t *r, const char *const *argv, const char *const *environment,
+                     why_t *why) {
+    const char *option;
+    const err_t err = restic_ssh_option(r->arena, r->repository, environment, &option, why);
+    if (err) return err;
+    size_t len = 0;
+    while (argv[len]) len++;
+    const char **all = ARENA_ARRAY(r->arena, const char *, len + 2), **end = all;
+    *end++ = *argv;
+    if (option) *end++ = option;
+    for (size_t i = 1; i < len; i++) *end++ = argv[i];
+    execve(*all, (char *const *)all, (char *const *)environment);
+    return why_errno(why, errno, "%s", *all);
+}
+
 // The kernel kills restic before any pod when memory is short.
 static void become_restic(const restic_t *r, const char *const *argv,
                           const char *const *environment, const int outputs[static 2]) {
@@ -73,7 +90,8 @@ static void become_restic(const restic_t *r, const char *const *argv,
     (void)dup2(r->input_fd ? r->input_fd : open("/dev/null", O_RDONLY), STDIN_FILENO);
     (void)dup2(r->output_fd ? r->output_fd : outputs[0], STDOUT_FILENO);
     (void)dup2(outputs[1], STDERR_FILENO);
-    execve(*argv, (char *const *)argv, (char *const *)environment);
+    why_t why;
+    if (execute(r, argv, environment, &why)) (void)!write(STDERR_FILENO, why.text, strlen(why.text));
     _exit(1);
 }
 
@@ -258,8 +276,7 @@ err_t restic_exec(const restic_t *r, const char *const *words, size_t len, why_t
     for (size_t i = 0; i < len; i++) argv[i + 1] = words[i];
     restic_strings_t environment = environment_of(r);
     (void)signal(SIGPIPE, SIG_DFL);
-    execve(*argv, (char *const *)argv, (char *const *)environment.at);
-    err = why_errno(why, errno, "%s", *argv);
+    err = execute(r, argv, environment.at, why);
     vec_done(&environment);
     return err;
 }

@@ -1,0 +1,123 @@
+#!/usr/bin/env bash
+# `troupe backup --set-up` on three masters and a worker: the trials, the shared schedule, and a restore from its text.
+# shellcheck source=tests/e2e/lab.sh disable=SC2016
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/ledger.sh
+. "$here/tests/e2e/ledger.sh"
+lab_new
+host_add m1 11; host_add m2 12; host_add m3 13; host_add w1 21
+for h in "${HOSTS[@]}"; do lab_kubelet "$h"; lab_long_timeouts "$h"; done
+images || exit 1
+export CTL_HOST=m1
+NAS=$WORK/nas
+mkdir "$NAS"
+
+set_up() { t "$1" backup --set-up "${@:2}"; } # HOST WORD…
+down() { troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null; }
+voters_are() { [ "$(t m1 member list --timeout 3 | grep -cE 'voter +[0-9]+ +0 ')" = "$1" ]; }
+shows() { t "$1" config backup | grep -E "^# $2( |$)"; } # HOST REGEX
+snapshots() { # HOST REPOSITORY
+    troupe "$1" backup --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" --restic "$2" -- snapshots --json --no-lock 2>&1
+}
+sent() { snapshots m1 cluster | grep -o '"whole"' | wc -l; }
+files() { local h; for h in m1 m2 m3; do find "$WORK/$h/data/backups" -name '*.backup' | wc -l; done | xargs; }
+password() { sed -n "s/^RESTIC_PASSWORD='\(.*\)'$/\1/p" "$WORK/kept"; }
+
+read -ra line <<< "$(cluster m1 init | join_line)"
+cluster m2 join "${line[@]}" --master > /dev/null && cluster w1 join "${line[@]}" > /dev/null && await 60 voters_are 2 || exit 1
+ctl create namespace shop > /dev/null
+{ ledger_claim a local-path; cat << 'Y'; } | ctl apply -n shop -f - > /dev/null
+{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {nodeSelector: {kubernetes.io/hostname: w1}, terminationGracePeriodSeconds: 0,
+  volumes: [{name: a, persistentVolumeClaim: {claimName: a}}], containers: [{name: c, image: busybox, volumeMounts: [{name: a, mountPath: /a}], command: [sleep, '3600']}]}}
+Y
+await 60 ctl exec -n shop p -- sh -c 'echo rows > /a/table' || exit 1
+
+# ---- refusals
+check_text "S3 without credentials is refused" 'needs credentials' "$(echo A=b | set_up m1 s3:http://127.0.0.1:9/bucket --from -)"
+check_text "so is a wrong setting" 'backup-hour.*23' "$(set_up m1 "$NAS" --backup-hour 24)"
+on w1 mount -t tmpfs none "$NAS"
+check_text "a folder that is another one on a node is refused" 'nothing is stored: node w1: .* is not the folder' "$(set_up m1 "$NAS")"
+check "and no master has it" shows m1 'backupLocation +"" +default'
+on w1 umount "$NAS"
+
+# ---- the set-up
+set_up m1 "$NAS" --backup-keep-daily 9 > "$WORK/kept"
+check_text "the same command works when the cause is gone" '^[0-9a-f]{40}$' "$(password)"
+check "another master has the location" shows m2 "backupLocation +$NAS +the cluster's"
+check "and the settings" shows m2 "backupKeepDaily +9 +the cluster's"
+check "copies of deleted volumes expire" shows m2 "backupKeepDeleted +false +the cluster's"
+check_text "another password is refused" 'nothing is stored.*wrong password' "$(echo RESTIC_PASSWORD=other | set_up m2 --from -)"
+check "a master joins" cluster m3 join "${line[@]}" --master
+await 60 voters_are 3 || exit 1
+check "and gets the set-up" until_true 30 shows m3 "backupLocation +$NAS +the cluster's"
+
+# ---- the schedule
+for h in m1 m2 m3; do t "$h" backup --scheduled > "$WORK/$h.scheduled" & JOBS+=($!); done
+wait "${JOBS[@]: -3}"
+check_text "each master writes its own file" '^1 1 1$' "$(files)"
+check_text "only one sends it" '^1$' "$(sent)"
+check_text "with the volume" '"whole"' "$(snapshots m3 "volumes/$(volume_of a)")"
+for h in m1 m2 m3; do t "$h" backup --scheduled > /dev/null; done
+check_text "nothing more is due in this interval" '^1 1 1 1$' "$(files) $(sent)"
+check "status has no word on backups or keys" prints_no_line 'backupLocation|set-up|other keys|last backup' t m3 status
+
+# ---- a master is away, and loses its keyring
+down m3
+check_text "no change is made without a master" 'master m3 is not reachable' "$(set_up m1 --backup-keep-weekly 2)"
+check_text "unless it is forced" 'NOT tried: node m3' "$(set_up m1 --backup-keep-weekly 2 --force)"
+rm "$WORK/m3/data/pki/keyring"
+t m3 up -d > /dev/null
+check "that master gets the change" until_true 60 shows m3 "backupKeepWeekly +2"
+await 60 ctl_on m3 get namespace shop
+check "a rotation" t m2 rotate secrets --timeout "$(limit_s 30)"
+check "keeps the set-up" shows m3 "backupKeepWeekly +2"
+echo "backupLocation: $WORK/own" > "$WORK/m3/config/config.yaml"
+check_text "status names a master that has its own location" "backupLocation in .* differs from the cluster's set-up" "$(t m3 status)"
+check_text "it does not get the cluster's password" 'needs a password' "$(snapshots m3 cluster)"
+echo 'backupInterval: 20s' > "$WORK/m3/config/config.yaml"
+down m3; t m3 up -d > /dev/null
+has_sent_more() { [ "$(sent)" -gt 1 ]; }
+check "a master's timer sends when no other one has" until_true 90 has_sent_more
+down m3; echo '{}' > "$WORK/m3/config/config.yaml"; t m3 up -d > /dev/null
+await 60 ctl_on m3 get namespace shop && await 60 ctl wait --for=condition=Ready node --all --timeout=30s
+
+# ---- SFTP, with keys that only the set-up has
+if sshd=$(PATH=$PATH:/usr/sbin command -v sshd); then
+    server=$WORK/server
+    mkdir -p "$server/files"; chmod 711 "$WORK"
+    for key in host client other; do ssh-keygen -q -t ed25519 -N '' -f "$server/$key"; done
+    chown -R nobody "$server"
+    host_add nas 31
+    on nas setpriv --reuid nobody "$sshd" -f /dev/null -h "$server/host" -p 2222 -o PidFile=none -o StrictModes=no \
+        -o "AuthorizedKeysFile=$server/client.pub" -o 'Subsystem=sftp internal-sftp'
+    LOCATION=sftp://nobody@${IP_OF[nas]}:2222/$server/files
+    check_text "an unknown server is refused" 'Host key verification failed' "$(set_up m1 "$LOCATION" --ssh-key "$server/client" --ssh-host-key "$server/other.pub")"
+    check_text "a refused key is named" 'Permission denied' "$(set_up m1 "$LOCATION" --ssh-key "$server/other" --ssh-host-key "$server/host.pub")"
+    check "the earlier set-up stays" shows m2 "backupLocation +$NAS"
+    set_up m1 "$LOCATION" --ssh-key "$server/client" --ssh-host-key "$server/host.pub" > "$WORK/kept"
+    check "SFTP is set up" grep 'node w1 reaches' "$WORK/kept"
+else
+    skip "SFTP" "sshd is not installed"
+    LOCATION=$NAS
+fi
+check "a backup on another master" t m2 backup
+check_empty "no log has the password" sh -c '! grep -rlF "$0" "$@"' "$(password)" "$WORK"/{m1,m2,m3,w1}/data/troupe.log
+t m1 snapshot save "$WORK/snapshot" > /dev/null
+check_empty "nor has the store" sh -c 'test -s "$1" && ! grep -alF "$0" "$1"' "$(password)" "$WORK/snapshot"
+
+# ---- the end of a set-up
+check_text "the set-up ends" 'has ended' "$(set_up m1 --end --yes)"
+check "a backup is only a file then" t m2 backup
+check_empty "and no keyring has the password" sh -c '! grep -rlF "$0" "$@"' "$(password)" "$WORK"/{m1,m2,m3}/data/pki
+
+# ---- all masters and the volume are lost
+folder=$WORK/w1/data/volumes/$(volume_of a)
+for h in m1 m2 m3; do end_host $h; unplug $h; done
+down w1; end_host w1; rm -r "$folder"; host_power_on w1
+host_add new 12; lab_kubelet new; images
+install -m 600 "$WORK/kept" "$WORK/new/config/backup.env"
+t w1 up -d > /dev/null & JOBS+=($!)
+check "an empty machine restores with only the printed text" t new restore --location "$LOCATION" --node-ip "${IP_OF[new]}" --yes
+check "the volume is back" on w1 grep rows "$folder/table"
+rm "$WORK/new/config/backup.env"
+check "that machine has the set-up" t new backup
