@@ -142,7 +142,8 @@ const Keys__Keyring *keyring_with_secrets(arena_t *arena, const Keys__Keyring *n
 }
 
 const Keys__Keyring *keyring_merge(arena_t *arena, const Keys__Keyring *a, const Keys__Keyring *b) {
-    bool is_a_newer = strcmp(keyring_version_of_keys(arena, a), keyring_version_of_keys(arena, b)) >= 0;
+    bool is_a_newer =
+        strcmp(keyring_version_of_keys(arena, a), keyring_version_of_keys(arena, b)) >= 0;
     return keyring_with_secrets(arena, is_a_newer ? a : b, is_a_newer ? b : a);
 }
 

@@ -44,7 +44,11 @@ err_t keyring_read(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, wh
     err_t err = fs_read(path, KEYRING_FILE_MAX_BYTES, &text, why);
     if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
     err = keyring_parse(arena, (bytes_t){(const uint8_t *)text.at, text.len}, ret_ring, why);
-    if (err) return why_set(why, err, "%s is damaged. The next start makes it anew: sudo troupe down; sudo troupe up -d", path);
+    if (err)
+        return why_set(
+            why, err,
+            "%s is damaged. The next start makes it anew: sudo troupe down; sudo troupe up -d",
+            path);
     *ret_ring = with_copied_values(arena, dir, *ret_ring);
     return ERR_OK;
 }

@@ -75,10 +75,10 @@ err_t backup_env_parse(arena_t *arena, const char *path, const char *text, backu
             return why_set(why, ERR_INVALID, "%s has more than %d variables", path, VARIABLES_MAX);
         if (streq(name, BACKUP_ENV_PASSWORD) && is_ambiguous(value, quotes ? *line : 0))
             ret->mistake = arena_printf(arena,
-                                      "%s:%d: a shell would read another password. Troupe takes "
-                                      "each space, quote, \\ and $ as a part of it. Write that "
-                                      "same password in one pair of single quotes",
-                                      path, number);
+                                        "%s:%d: a shell would read another password. Troupe takes "
+                                        "each space, quote, \\ and $ as a part of it. Write that "
+                                        "same password in one pair of single quotes",
+                                        path, number);
     }
     take_variables(arena, variables, ret);
     return ERR_OK;

@@ -178,7 +178,8 @@ static void note_files(text_t *out, const topology_t *t) {
 static void note_backups(text_t *out, const topology_t *t) {
     backup_config_t config;
     role_sources_t sources;
-    if (!role_is_in(t, "apiserver") || backup_config_read_own(out->arena, &t->vars, &config, NULL) ||
+    if (!role_is_in(t, "apiserver") ||
+        backup_config_read_own(out->arena, &t->vars, &config, NULL) ||
         !read_sources(out->arena, t, &backup_role, &sources))
         return;
     why_t hang;

@@ -10,19 +10,30 @@
 static const char *const unused_variables[] = {"RESTIC_PASSWORD_FILE", "RESTIC_PASSWORD_COMMAND",
                                                "RESTIC_REPOSITORY", "RESTIC_REPOSITORY_FILE"};
 
-backup_env_t set_up_plan_from_environment(arena_t *arena, const char *const *environment) {
-    static const char *const prefixes[] = {
-        "AWS_", "AZURE_",  "B2_", "GOOGLE_",     "MINIO_",
-        "OS_",  "RCLONE_", "ST_", "TROUPE_SSH_", "RESTIC_", SET_UP_NODE_CREDENTIALS};
+// Each node gets the variables, so those for another kind of location stay out.
+static bool is_variable_for(const char *location, const char *name) {
+    static const struct {
+        const char *scheme, *prefix;
+    } rows[] = {{"", "RESTIC_"},          {"", SET_UP_NODE_CREDENTIALS}, {"s3:", "AWS_"},
+                {"sftp:", "TROUPE_SSH_"}, {"azure:", "AZURE_"},          {"b2:", "B2_"},
+                {"gs:", "GOOGLE_"},       {"rclone:", "RCLONE_"},        {"swift:", "OS_"},
+                {"swift:", "ST_"}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        if (has_prefix(location, rows[i].scheme) && has_prefix(name, rows[i].prefix)) return true;
+    return false;
+}
+
+backup_env_t set_up_plan_from_environment(arena_t *arena, const char *const *environment,
+                                          const char *location) {
     backup_env_t env = {0};
     for (; *environment; environment++) {
         char *value = arena_strdup(arena, *environment);
         const char *name = strsep(&value, "=");
         if (is_empty(value)) continue;
-        if (streq(name, BACKUP_ENV_LOCATION)) env.location = backup_env_address(arena, value);
-        if (streq(name, BACKUP_ENV_PASSWORD)) env.password = value;
-        for (size_t i = 0; i < LENGTH_OF(prefixes) && !streq(name, BACKUP_ENV_PASSWORD); i++)
-            if (has_prefix(name, prefixes[i])) backup_env_set(arena, &env, name, value);
+        if (streq(name, BACKUP_ENV_PASSWORD))
+            env.password = value;
+        else if (is_variable_for(location, name))
+            backup_env_set(arena, &env, name, value);
     }
     return env;
 }
@@ -189,8 +200,8 @@ err_t set_up_plan(arena_t *arena, const set_up_input_t *in, backup_set_up_t *ret
                        "sftp:USER@HOST:/FOLDER");
     if (in->location && !streq(backup_env_hide_password(arena, location), location))
         return why_set(why, ERR_USAGE,
-                       "other users can read a password in an argument. Write the address as "
-                       BACKUP_ENV_LOCATION " into the file of --from");
+                       "other users can read a password in an argument. Write the address "
+                       "as " BACKUP_ENV_LOCATION " into the file of --from");
     const char *mistake = in->given.mistake ? in->given.mistake : location_url_mistake(location);
     if (mistake) return why_set(why, ERR_USAGE, "%s", mistake);
     *ret = (backup_set_up_t){.was_made = true,

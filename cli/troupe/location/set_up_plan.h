@@ -16,8 +16,9 @@ typedef struct {
     config_strings_t own_recipients; // of this master
 } set_up_input_t;
 
-// Returns the variables of a process that belong to a backup repository.
-backup_env_t set_up_plan_from_environment(arena_t *arena, const char *const *environment);
+// Returns the variables of a process that belong to that location.
+backup_env_t set_up_plan_from_environment(arena_t *arena, const char *const *environment,
+                                          const char *location);
 // Lists the flags of the settings that a set-up can have, as the `family` of an option.
 bool set_up_plan_flag_at(size_t index, option_t *ret_option);
 // Secrets are kept only for the same address. The password is NULL if one must be made.

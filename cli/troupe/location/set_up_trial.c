@@ -11,8 +11,8 @@ enum { TRIAL_MS = 2 * 60 * 1000 };
 // The label of a snapshot begins with the UID of kube-system.
 static err_t check_owner(const set_up_trial_t *t, restic_snapshots_t all, why_t *why) {
     void *system;
-    const err_t err = admin_get(t->client, t->location->arena, &namespace_kind, "", "kube-system",
-                                &system, why);
+    const err_t err =
+        admin_get(t->client, t->location->arena, &namespace_kind, "", "kube-system", &system, why);
     for (size_t i = 0; !err && i < all.len; i++)
         if (!has_prefix(all.at[i].label, object_meta_read(system)->uid))
             return why_set(why, ERR_CONFLICT,

@@ -52,10 +52,6 @@ bool set_up_verb_is_typed(int argc, char **argv) {
 // ---- what the user gives ------------------------------------------------------------------------
 static err_t read_variables(arena_t *arena, const char *from, backup_env_t *ret, why_t *why) {
     text_t text = {.arena = arena};
-    if (!from) {
-        *ret = set_up_plan_from_environment(arena, (const char *const *)environ);
-        return ERR_OK;
-    }
     const char *name = streq(from, "-") ? "standard input" : from;
     const err_t err = streq(from, "-") ? fs_read_fd(STDIN_FILENO, name, INPUT_MAX_BYTES, &text, why)
                                        : fs_read(from, INPUT_MAX_BYTES, &text, why);
@@ -91,7 +87,11 @@ static err_t read_input(arena_t *arena, const set_up_flags_t *flags, set_up_inpu
     if (err && !in->present.was_made) return err;
     err = backup_config_read_own(arena, &flags->ops.vars, &own, why);
     in->own_recipients = own.recipients;
-    if (!err) err = read_variables(arena, flags->from, &in->given, why);
+    if (!err && flags->from) err = read_variables(arena, flags->from, &in->given, why);
+    if (!flags->from)
+        in->given = set_up_plan_from_environment(arena, (const char *const *)environ,
+                                                 or_empty(in->location ? in->location
+                                                                       : in->present.env.location));
     return err ? err : read_ssh_keys(arena, flags, &in->given, why);
 }
 

@@ -368,12 +368,12 @@ static const char *repository_of(const backup_job_t *job) {
 // A new file at each attempt of a hook would push the older ones out of the folder.
 static err_t step_write(backup_job_t *job, const node_step_t *step, why_t *why) {
     const bool reuses = step->request->backup->reuses_file;
-    if (step->request->backup->is_local) job->config.location = "";
     if (reuses && !(job->path && sends_away(job)))
         return why_set(why, ERR_NOT_FOUND, "there is no hook to repeat; type `sudo troupe backup`");
     err_t err = reuses ? ERR_OK : prepare_file(job, why);
     if (!err && !reuses) err = write_into_folder(job, why);
     if (err) return err;
+    if (step->request->backup->is_local) job->config.location = "";
     if (sends_away(job)) (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
     step->result->note = reuses ? "" : summary_of(job);
     step->result->hook = !is_empty(job->config.hook);

@@ -43,9 +43,9 @@ static int64_t read_sent(arena_t *arena, const topology_vars_t *vars,
 
 static void write_sent(arena_t *arena, const topology_vars_t *vars, const backup_config_t *config,
                        int64_t wall_ms) {
-    const char *line = arena_printf(arena, "%s %lld\n",
-                                    volume_coverage_place(arena, config->location),
-                                    (long long)wall_ms);
+    const char *line =
+        arena_printf(arena, "%s %lld\n", volume_coverage_place(arena, config->location),
+                     (long long)wall_ms);
     (void)!fs_replace(arena_printf(arena, "%s/" SENT_FILE, vars->data), line, strlen(line), 0600,
                       NULL);
 }

@@ -43,13 +43,13 @@ on w1 umount "$NAS"
 # ---- the set-up
 set_up m1 "$NAS" --backup-keep-daily 9 > "$WORK/kept"
 check_text "the same command works when the cause is gone" '^[0-9a-f]{40}$' "$(password)"
-check "another master has the location" shows m2 "backupLocation +$NAS +the cluster's"
+check "another master has the location" shows m2 "backupLocation +.$NAS. +the cluster's"
 check "and the settings" shows m2 "backupKeepDaily +9 +the cluster's"
 check "copies of deleted volumes expire" shows m2 "backupKeepDeleted +false +the cluster's"
 check_text "another password is refused" 'nothing is stored.*wrong password' "$(echo RESTIC_PASSWORD=other | set_up m2 --from -)"
 check "a master joins" cluster m3 join "${line[@]}" --master
 await 60 voters_are 3 || exit 1
-check "and gets the set-up" until_true 30 shows m3 "backupLocation +$NAS +the cluster's"
+check "and gets the set-up" until_true 30 shows m3 "backupLocation +.$NAS. +the cluster's"
 
 # ---- the schedule
 for h in m1 m2 m3; do t "$h" backup --scheduled > "$WORK/$h.scheduled" & JOBS+=($!); done
@@ -86,16 +86,16 @@ if sshd=$(PATH=$PATH:/usr/sbin command -v sshd); then
     server=$WORK/server
     mkdir -p "$server/files"; chmod 711 "$WORK"
     for key in host client other; do ssh-keygen -q -t ed25519 -N '' -f "$server/$key"; done
-    chown -R nobody "$server"
+    chown -R daemon "$server"
     host_add nas 31
-    on nas setpriv --reuid nobody "$sshd" -f /dev/null -h "$server/host" -p 2222 -o PidFile=none -o StrictModes=no \
+    on nas setpriv --reuid daemon "$sshd" -f /dev/null -h "$server/host" -p 2222 -o PidFile=none -o StrictModes=no \
         -o "AuthorizedKeysFile=$server/client.pub" -o 'Subsystem=sftp internal-sftp'
-    LOCATION=sftp://nobody@${IP_OF[nas]}:2222/$server/files
+    LOCATION=sftp://daemon@${IP_OF[nas]}:2222/$server/files
     check_text "an unknown server is refused" 'Host key verification failed' "$(set_up m1 "$LOCATION" --ssh-key "$server/client" --ssh-host-key "$server/other.pub")"
     check_text "a refused key is named" 'Permission denied' "$(set_up m1 "$LOCATION" --ssh-key "$server/other" --ssh-host-key "$server/host.pub")"
-    check "the earlier set-up stays" shows m2 "backupLocation +$NAS"
+    check "the earlier set-up stays" shows m2 "backupLocation +.$NAS."
     set_up m1 "$LOCATION" --ssh-key "$server/client" --ssh-host-key "$server/host.pub" > "$WORK/kept"
-    check "SFTP is set up" grep 'node w1 reaches' "$WORK/kept"
+    check_text "SFTP is set up" 'node w1 reaches' "$(cat "$WORK/kept")"
 else
     skip "SFTP" "sshd is not installed"
     LOCATION=$NAS

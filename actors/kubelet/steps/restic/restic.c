@@ -91,7 +91,8 @@ static void become_restic(const restic_t *r, const char *const *argv,
     (void)dup2(r->output_fd ? r->output_fd : outputs[0], STDOUT_FILENO);
     (void)dup2(outputs[1], STDERR_FILENO);
     why_t why;
-    if (execute(r, argv, environment, &why)) (void)!write(STDERR_FILENO, why.text, strlen(why.text));
+    if (execute(r, argv, environment, &why))
+        (void)!write(STDERR_FILENO, why.text, strlen(why.text));
     _exit(1);
 }
 
@@ -216,6 +217,8 @@ static const char *cause_of(arena_t *arena, const text_t *printed) {
         for (size_t i = 0; i < LENGTH_OF(helpers); i++)
             if (has_prefix(line, helpers[i].line_start) && strstr(cause, helpers[i].failure))
                 reason = line + strlen(helpers[i].line_start);
+    // restic may stop reading in the middle of this long warning.
+    if (reason && strstr(errors, "subprocess ssh: @@@@")) reason = "Host key verification failed.";
     return reason ? arena_printf(arena, "%s (%s)", first_line(arena, reason), cause) : cause;
 }
 

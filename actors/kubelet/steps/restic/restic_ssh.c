@@ -77,7 +77,8 @@ err_t restic_ssh_option(arena_t *arena, const char *repository, const char *cons
     const char *server = restic_ssh_server(arena, repository), *key_path = "", *hosts_path = "";
     const char *key = base64_decode(arena, encoded, strlen(encoded), &key_len);
     if (!server)
-        return why_set(why, ERR_INVALID, "want sftp:USER@HOST:/FOLDER or sftp://USER@HOST:PORT//FOLDER");
+        return why_set(why, ERR_INVALID,
+                       "want sftp:USER@HOST:/FOLDER or sftp://USER@HOST:PORT//FOLDER");
     if (!key || !key_len || !*host_keys)
         return why_set(why, ERR_INVALID,
                        "SFTP needs both " RESTIC_SSH_KEY ", in base64, and " RESTIC_SSH_HOST_KEY);

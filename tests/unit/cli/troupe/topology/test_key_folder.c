@@ -4,6 +4,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/keyring_lineage.h"
+#include "runtime/crypto/keyring_values.h"
 #include "runtime/crypto/new_key.h"
 #include "runtime/crypto/pki.h"
 #include "tests/support/leaks.h"
@@ -388,5 +389,80 @@ Test(key_folder, a_ca_may_get_another_certificate_for_its_key)
         cr_assert_eq(fs_write(at(&b, names[i]), text, strlen(text), NULL), ERR_OK);
     }
     cr_expect_eq(mend(&b, KEY_OCCASION_START_WITH_PEERS), ERR_OK, "%s", b.why.text);
+    bench_close(&b);
+}
+
+// ---- values -------------------------------------------------------------------------------------
+static void set_value(keys_bench_t *b, const char *text) {
+    const Keys__Keyring *next = ring(b);
+    Keys__Step change = KEYS__STEP__INIT;
+    Keys__Value value = KEYS__VALUE__INIT;
+    value.name = "v";
+    value.text = text;
+    change.value = &value;
+    change.version = keyring_version(&b->arena, next);
+    cr_assert_eq(keyring_values_step(&b->arena, next, &change, "m1", b->wall_ms, &next, NULL),
+                 ERR_OK);
+    cr_assert_eq(keyring_write(b->dir, next, NULL), ERR_OK);
+    cr_assert_eq(mend(b, KEY_OCCASION_START_ALONE), ERR_OK);
+}
+
+static const char *value(keys_bench_t *b) {
+    const char *text;
+    return keyring_read_value(&b->arena, b->dir, "v", &text, NULL) ? "error" : text ? text : "none";
+}
+
+Test(key_folder, a_value_outlasts_a_damaged_keyring_and_an_earlier_release)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    cr_expect_str_eq(value(&b), "none");
+    set_value(&b, "one");
+    cr_assert_eq(fs_write(at(&b, KEYRING_FILE), "x", 1, NULL), ERR_OK);
+    cr_expect_str_eq(value(&b), "error");
+    cr_assert_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK);
+    cr_expect_str_eq(value(&b), "one");
+    rotate(&b, KEYS__PURPOSE__CA);
+    Keys__Keyring *stripped = ring(&b);
+    stripped->n_values = 0;
+    const bytes_t packed = msg_pack(&b.arena, &stripped->base);
+    cr_assert_eq(fs_write(at(&b, KEYRING_FILE), packed.at, packed.len, NULL), ERR_OK);
+    cr_expect_str_eq(value(&b), "one");
+    bench_close(&b);
+}
+
+Test(key_folder, a_restore_keeps_the_newer_value)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    set_value(&b, "one");
+    const text_t first = content(&b, KEYRING_FILE);
+    back_up(&b);
+    set_value(&b, "two");
+    cr_assert_eq(mend(&b, KEY_OCCASION_RESTORE), ERR_OK);
+    cr_expect_str_eq(value(&b), "two");
+    back_up(&b);
+    lose(&b, KEYRING_VALUES_FILE);
+    cr_assert_eq(fs_write(at(&b, KEYRING_FILE), first.at, first.len, NULL), ERR_OK);
+    cr_expect_str_eq(value(&b), "one");
+    cr_assert_eq(mend(&b, KEY_OCCASION_RESTORE_KEYS), ERR_OK);
+    cr_expect_str_eq(value(&b), "two");
+    bench_close(&b);
+}
+
+Test(key_folder, the_values_of_another_cluster_do_not_count)
+{
+    keys_bench_t b, other;
+    bench_open(&b);
+    bench_open(&other);
+    set_value(&b, "own");
+    other.wall_ms *= 2;
+    set_value(&other, "foreign");
+    cr_assert_eq(rename(at(&other, KEYRING_VALUES_FILE), at(&b, KEYRING_VALUES_FILE)), 0);
+    cr_expect_str_eq(value(&b), "own");
+    lose(&b, KEYRING_FILE);
+    cr_expect_str_eq(value(&b), "error");
+    scratch_remove(other.dir);
+    arena_done(&other.arena);
     bench_close(&b);
 }
