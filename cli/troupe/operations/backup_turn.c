@@ -1,32 +1,15 @@
 #include "cli/troupe/operations/backup_turn.h"
+#include "cli/troupe/backup/backup_due.h"
 #include "cli/troupe/backup/backup_folder.h"
-#include "cli/troupe/backup/backup_schedule.h"
 #include "runtime/base/clock.h"
-#include "runtime/base/fs.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/command_lease.h"
 #include "runtime/retry/wait.h"
 #include "runtime/status/covered_volumes.h"
-#include <time.h>
 
-#define SENT_FILE  "last-backup.sent" // "PLACE WALL_MS": sent_wall_ms of backup_turn_view_t
 #define LEASE_NAME "troupe-backup-schedule"
 
 enum { LEASE_WAIT_MS = 20 * 1000, LEASE_POLL_MS = 100 };
-
-static int64_t utc_offset_ms(int64_t wall_ms) {
-    struct tm parts = {0};
-    tzset();
-    (void)localtime_r(&(time_t){wall_ms / 1000}, &parts);
-    return parts.tm_gmtoff * 1000LL;
-}
-
-static backup_schedule_t schedule_of(const backup_config_t *config) {
-    return (backup_schedule_t){.interval_ms = config->interval_ms,
-                               .hour = config->hour,
-                               .now_wall_ms = clock_wall_ms(),
-                               .utc_offset_ms = utc_offset_ms};
-}
 
 // Returns false unless the masters share a schedule.
 static bool read_shared(arena_t *arena, const topology_vars_t *vars, backup_config_t *ret) {
@@ -34,36 +17,6 @@ static bool read_shared(arena_t *arena, const topology_vars_t *vars, backup_conf
            ret->interval_ms;
 }
 
-// ---- what this master has seen ------------------------------------------------------------------
-static int64_t read_sent(arena_t *arena, const topology_vars_t *vars,
-                         const backup_config_t *config) {
-    return fs_number_after(arena_printf(arena, "%s/" SENT_FILE, vars->data),
-                           volume_coverage_place(arena, config->location));
-}
-
-static void write_sent(arena_t *arena, const topology_vars_t *vars, const backup_config_t *config,
-                       int64_t wall_ms) {
-    const char *line =
-        arena_printf(arena, "%s %lld\n", volume_coverage_place(arena, config->location),
-                     (long long)wall_ms);
-    (void)!fs_replace(arena_printf(arena, "%s/" SENT_FILE, vars->data), line, strlen(line), 0600,
-                      NULL);
-}
-
-int64_t backup_turn_file_in_ms(arena_t *arena, const topology_vars_t *vars,
-                               const backup_config_t *config) {
-    const backup_schedule_t schedule = schedule_of(config);
-    return backup_schedule_due_in_ms(&schedule, backup_last(arena, vars).made_wall_ms);
-}
-
-int64_t backup_turn_check_in_ms(arena_t *arena, const topology_vars_t *vars,
-                                const backup_config_t *config) {
-    if (!config->is_clusters_location) return INT64_MAX;
-    const backup_schedule_t schedule = schedule_of(config);
-    return backup_schedule_due_in_ms(&schedule, read_sent(arena, vars, config));
-}
-
-// ---- the decision -------------------------------------------------------------------------------
 // With backupHour, all masters decide in the same second. The Lease exists from the list of the
 // Backups until the new one is created. One that a killed command has left only delays the next.
 static void await_lease(const operation_follower_t *f) {
@@ -97,17 +50,17 @@ bool backup_turn_take(operation_follower_t *f, const topology_vars_t *vars) {
     if (!read_shared(f->arena, vars, &config)) return true;
     await_lease(f);
     if (admin_list(f->client, f->arena, &backup_kind, NULL, "", &all, NULL)) all.len = 0;
-    const backup_schedule_t schedule = schedule_of(&config);
+    const backup_schedule_t schedule = backup_due_schedule(&config);
     const backup_turn_view_t view = {.node = vars->node,
                                      .place = volume_coverage_place(f->arena, config.location),
                                      .file_wall_ms = backup_last(f->arena, vars).made_wall_ms,
-                                     .sent_wall_ms = read_sent(f->arena, vars, &config),
+                                     .sent_wall_ms = backup_due_read_sent(f->arena, vars, &config),
                                      .repeats = spec->reusefile,
                                      .backups = (const operation_t *const *)all.at,
                                      .backups_len = all.len};
     const backup_turn_t turn = backup_schedule_turn(&schedule, &view);
     if (turn.sent_wall_ms != view.sent_wall_ms)
-        write_sent(f->arena, vars, &config, turn.sent_wall_ms);
+        backup_due_write_sent(f->arena, vars, &config, turn.sent_wall_ms);
     if (turn.action == BACKUP_TURN_NONE) backup_turn_release(f, vars);
     if (turn.action != BACKUP_TURN_LOCAL) return turn.action == BACKUP_TURN_SEND;
     // Old objects are deleted by creator, and local ones must not push out those that were sent.
@@ -124,5 +77,5 @@ void backup_turn_record(const operation_follower_t *f, const topology_vars_t *va
     if (file && !is_empty(file->repository) && !spec->reusefile &&
         read_shared(f->arena, vars, &config) &&
         streq(file->repository, volume_coverage_place(f->arena, config.location)))
-        write_sent(f->arena, vars, &config, backup_last(f->arena, vars).made_wall_ms);
+        backup_due_write_sent(f->arena, vars, &config, backup_last(f->arena, vars).made_wall_ms);
 }

@@ -1,15 +1,7 @@
 // backup_turn - performs backup_schedule.h: with the cluster's location, one master sends the
 // scheduled backup, and each of the others only writes its file.
 #pragma once
-#include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/operations/operation_follow.h"
-
-// Return the time until this master's next file is due, and until it must check that the cluster
-// has sent a backup. The second one is INT64_MAX without the cluster's location.
-int64_t backup_turn_file_in_ms(arena_t *arena, const topology_vars_t *vars,
-                               const backup_config_t *config);
-int64_t backup_turn_check_in_ms(arena_t *arena, const topology_vars_t *vars,
-                                const backup_config_t *config);
 
 // Decides for a scheduled Backup, and may replace `f->op` by a local one. Returns false if there is
 // nothing to do. Otherwise the other masters wait with their decision until backup_turn_release.

@@ -1,6 +1,6 @@
 #include "cli/troupe/supervisor/backup_timer.h"
+#include "cli/troupe/backup/backup_due.h"
 #include "cli/troupe/backup/backup_folder.h"
-#include "cli/troupe/operations/backup_turn.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -65,8 +65,8 @@ static void start_if_due(backup_timer_t *t) {
     CLEANUP(arena_done) arena_t arena = {0};
     backup_config_t config = config_of(&arena, t->vars);
     if (!config.interval_ms) return pause_for(t, PAUSE_MS); // the user may turn them on again
-    const int64_t file_ms = backup_turn_file_in_ms(&arena, t->vars, &config);
-    const int64_t check_ms = backup_turn_check_in_ms(&arena, t->vars, &config);
+    const int64_t file_ms = backup_due_file_in_ms(&arena, t->vars, &config);
+    const int64_t check_ms = backup_due_check_in_ms(&arena, t->vars, &config);
     const int64_t left_ms = file_ms < check_ms ? file_ms : check_ms;
     const char *hook_mark = arena_printf(&arena, "%s/" BACKUP_HOOK_DUE, t->vars->data);
     const bool is_unsent =

@@ -81,6 +81,14 @@ check "a master's timer sends when no other one has" until_true 90 has_sent_more
 down m3; echo '{}' > "$WORK/m3/config/config.yaml"; t m3 up -d > /dev/null
 await 60 ctl_on m3 get namespace shop && await 60 ctl wait --for=condition=Ready node --all --timeout=30s
 
+# ---- encryption
+echo "backupRecipients: [$(age-keygen 2> /dev/null | age-keygen -y)]" > "$WORK/m1/config/config.yaml"
+check "the set-up takes this master's recipients" set_up m1
+check_text "so another master encrypts" 'backup.age: .*verified' "$(t m2 backup)"
+check "until the set-up ends that" set_up m2 --backup-recipients=
+check_text "and it writes plain files again" 'Z.backup: .*verified' "$(t m2 backup)"
+echo '{}' > "$WORK/m1/config/config.yaml"
+
 # ---- SFTP, with keys that only the set-up has
 if sshd=$(PATH=$PATH:/usr/sbin command -v sshd); then
     server=$WORK/server

@@ -70,7 +70,8 @@ static err_t execute(const restic_t *r, const char *const *argv, const char *con
     const char *option;
     const err_t err = restic_ssh_option(r->arena, r->repository, environment, &option, why);
     if (err) return err;
-    size_t len = 0;
+    assert(*argv);
+    size_t len = 1;
     while (argv[len]) len++;
     const char **all = ARENA_ARRAY(r->arena, const char *, len + 2), **end = all;
     *end++ = *argv;
