@@ -1,4 +1,4 @@
-#include "cli/troupe/location/set_up_verb.h"
+#include "cli/troupe/operations/set_up_verb.h"
 #include "actors/kubelet/steps/restic/restic_ssh.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
