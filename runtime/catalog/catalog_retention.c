@@ -125,7 +125,8 @@ void catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_
         const bool is_in_use = catalog_is_in_use(arena, c, r);
         remove_entries(c, r);
         expire_copies(arena, r, is_in_use, rule);
-        if (r->n_entries || (r->n_copies && (is_in_use || !r->is_missing))) c->repositories[len++] = r;
+        if (r->n_entries || (r->n_copies && (is_in_use || !r->is_missing)))
+            c->repositories[len++] = r;
     }
     c->n_repositories = len;
 }

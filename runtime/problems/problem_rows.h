@@ -365,7 +365,7 @@ PROBLEM_ROW(BACKUP_DAMAGED, "BackupDamaged", WARNING, "node",
             "Make a new one: sudo troupe backup")
 PROBLEM_ROW(BACKUP_LOCATION_MISSING, "BackupLocationMissing", WARNING, "node",
             "volumes have copies, but this master has no backupLocation",
-            "Copy backup.env and the settings of backups to it, or set backupLocation: \"\"")
+            "Give the cluster one with `sudo troupe backup --set-up`, or set backupLocation: \"\"")
 PROBLEM_ROW(COPIES_LOST, "CopiesLost", ERROR, "repository",
             "The backup repository {name} {cause}",
             "Put back what is missing, and type `sudo troupe backup`. If it is lost for good: sudo "
@@ -377,6 +377,9 @@ PROBLEM_ROW(COPIES_UNREADABLE, "CopiesUnreadable", ERROR, "repository",
 PROBLEM_ROW(VERIFICATION_LATE, "VerificationLate", WARNING, "cluster",
             "Some data in the backup repository were not verified for over a month",
             "Raise backupVerifySize, or type: sudo troupe backup --verify")
+PROBLEM_ROW(BACKUP_SET_UP_OVERRIDDEN, "BackupSetUpOverridden", WARNING, "node",
+            "{value} differs from the cluster's set-up of backups, and wins on this master",
+            "Remove it, or repeat `sudo troupe backup --set-up` with its values")
 PROBLEM_ROW(COPY_FAILED, "CopyFailed", WARNING, "claim",
             "The last copy of {name} failed: {cause}",
             "When the cause is gone, make a new one: sudo troupe backup")

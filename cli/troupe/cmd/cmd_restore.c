@@ -526,7 +526,7 @@ static err_t read_order(arena_t *arena, restore_flags_t *flags, const char *path
 
 static err_t restore_in_cluster(arena_t *arena, const restore_flags_t *flags, why_t *why) {
     location_t location;
-    err_t err = location_files_find(arena, &flags->ops.vars, flags->location, &location, why);
+    err_t err = location_find(arena, &flags->ops.vars, flags->location, &location, why);
     if (err) return err;
     if (flags->order.part) return restore_only(&location, &flags->order, why);
     err = restore_missing(&location, &flags->order, why);
@@ -543,7 +543,7 @@ static err_t fetch_backup(restore_job_t *job, const restore_flags_t *flags, int 
                           why_t *why) {
     location_t location;
     restic_snapshots_t files;
-    err_t err = location_files_find(job->arena, &flags->ops.vars, flags->location, &location, why);
+    err_t err = location_find(job->arena, &flags->ops.vars, flags->location, &location, why);
     if (!err) err = location_files_list(&location, flags->order.choice, &files, why);
     if (!err) err = location_files_get(&location, files.at->id, ret_fd, why);
     job->path = arena_printf(job->arena, "/proc/self/fd/%d", *ret_fd);

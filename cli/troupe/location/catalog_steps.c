@@ -120,7 +120,8 @@ static err_t record_repository(const catalog_job_t *job, Catalog__Repository *r,
     if (err) return err;
     if (accepts_loss(job->backup, r->name)) catalog_accept_loss(job->catalog.at, r);
     if (outcome && !copied) own.failure = or_empty(outcome->message);
-    if (copied && copied->ownmachine && !streq(or_empty(outcome->node), job->step->request->node))
+    if (copied && copied->ownmachine && !job->config->is_clusters_location &&
+        !streq(or_empty(outcome->node), job->step->request->node))
         own.near_node = outcome->node;
     own.is_torn = copied && copied->torn;
     if (volume) catalog_record(job->arena, r, volume->claim, &own);
@@ -155,7 +156,9 @@ static void apply_retention(const catalog_job_t *job) {
                                       .weekly = config->keep_weekly,
                                       .monthly = config->keep_monthly,
                                       .utc_offset_s = local.tm_gmtoff,
-                                      .master = job->step->request->node,
+                                      .master = config->is_clusters_location
+                                                    ? NULL
+                                                    : job->step->request->node,
                                       .is_default = !config->has_keep && !config->keep_daily &&
                                                     !config->keep_weekly && !config->keep_monthly,
                                       .keeps_deleted = config->keeps_deleted};
@@ -301,7 +304,7 @@ void catalog_step_grant_copy(const node_step_t *step, const location_t *l,
         const Catalog__Repository *r = catalog_repository(last, name);
         if (r && r->is_elsewhere && !backup->keeps_all) access->keep = config->keep;
         if (r && *r->id && !r->is_elsewhere && !accepts_loss(backup, name) &&
-            (*l->url != '/' || fs_is_missing(arena_printf(l->arena, "%s/%s", l->url, name))))
+            (location_is_shared(l) || fs_is_missing(arena_printf(l->arena, "%s/%s", l->url, name))))
             REPEATED_ADD(l->arena, access, known_folders, volume->folder);
     }
     access->keep_is_default = access->keep != RESTIC_KEEP_ALL && !config->has_keep;

@@ -124,9 +124,8 @@ static err_t read_newest(location_catalog_t *c, const restic_t *restic, why_t *w
     return ERR_OK;
 }
 
-// A folder may be another one on each master.
 static int64_t expected_number(const location_catalog_t *c) {
-    const bool is_same = *c->location->url != '/' ||
+    const bool is_same = location_is_shared(c->location) ||
                          streq(or_empty(c->summary.repository), catalog_cluster(c->at)->id);
     return is_same ? c->summary.number : 0;
 }

@@ -15,16 +15,6 @@
 
 enum { TRY_MS = 30 * 1000 };
 
-err_t location_files_find(arena_t *arena, const topology_vars_t *vars, const char *typed,
-                          location_t *ret, why_t *why) {
-    backup_config_t config = {.location = typed};
-    const err_t err = typed ? ERR_OK : backup_config_read(arena, vars, &config, why);
-    if (err) return err;
-    if (!is_empty(config.location)) return location_open(arena, vars, config.location, ret, why);
-    return why_set(why, ERR_USAGE,
-                   "this machine has no backupLocation; type it on a master, or add --location");
-}
-
 // The UID of kube-system outlasts restores and rotations.
 static err_t ask_cluster_uid(const location_t *l, const char **ret_uid, why_t *why) {
     CLEANUP(client_destroy) client_t *client = NULL;
@@ -36,13 +26,12 @@ static err_t ask_cluster_uid(const location_t *l, const char **ret_uid, why_t *w
 }
 
 // A master that is new, or was restored, has no mark. But catalogs and volumes go only to a
-// location that has the cluster's repository. A folder is left out, since it may be another one on
-// each master.
+// location that has the cluster's repository.
 static err_t ask_cluster(const location_t *l, const char *place, bool *ret_is_used, why_t *why) {
     CLEANUP(client_destroy) client_t *client = NULL;
     admin_list_t volumes = {0};
     backup_summary_t summary;
-    if (*l->url == '/') return ERR_OK;
+    if (!location_is_shared(l)) return ERR_OK;
     err_t err = location_catalog_ask_summary(l, &summary, why);
     *ret_is_used = summary.number;
     if (!err) err = admin_connect(l->vars, 0, &client, why);

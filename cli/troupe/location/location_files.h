@@ -4,9 +4,6 @@
 #include "cli/troupe/location/location.h"
 #include "runtime/catalog/catalog_choice.h"
 
-// Opens the location that the user has named, or with `typed` NULL that of this machine.
-err_t location_files_find(arena_t *arena, const topology_vars_t *vars, const char *typed,
-                          location_t *ret, why_t *why) MUST_USE;
 // Fails if this master cannot read the location, or if the settings have a likely mistake. It
 // writes nothing there.
 err_t location_files_try(const location_t *l, why_t *why) MUST_USE;

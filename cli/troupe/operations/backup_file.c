@@ -65,6 +65,7 @@ static const char *lost_from(const backup_job_t *job, const char *marked, const 
     if (!line || file) return NULL;
     line += strlen(key) + 1;
     const char *was = arena_strndup(job->arena, line, strcspn(line, "\n"));
+    if (has_suffix(was, "/pki/keyring") && job->config.has_set_up) return NULL; // it was changed
     return has_suffix(was, "/backup.yaml") && job->config.has_own_file ? NULL : was;
 }
 
@@ -371,6 +372,7 @@ static err_t step_write(backup_job_t *job, const node_step_t *step, why_t *why) 
     err_t err = reuses ? ERR_OK : prepare_file(job, why);
     if (!err && !reuses) err = write_into_folder(job, why);
     if (err) return err;
+    if (step->request->backup->is_local) job->config.location = "";
     if (sends_away(job)) (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
     step->result->note = reuses ? "" : summary_of(job);
     step->result->hook = !is_empty(job->config.hook);
@@ -378,15 +380,15 @@ static err_t step_write(backup_job_t *job, const node_step_t *step, why_t *why) 
     return ERR_OK;
 }
 
-// A scheduled backup leaves out what another master has just copied. A repeated one leaves out what
-// was copied after its file.
+// If each master has its own schedule, a backup leaves out what another one has just copied. A
+// repeated one leaves out what was copied after its file.
 static err_t step_upload(backup_job_t *job, const node_step_t *step, why_t *why) {
     const Steps__Backup *backup = step->request->backup;
     Operations__StepResult *result = step->result;
     if (backup->reuses_file)
         result->freshmillis = result->timemillis =
             backup_last(job->arena, &job->ops->vars).made_wall_ms;
-    else if (backup->is_scheduled && job->config.interval_ms)
+    else if (backup->is_scheduled && job->config.interval_ms && !job->config.is_clusters_location)
         result->freshmillis = clock_wall_ms() - job->config.interval_ms / 2;
     result->backup = catalog_backup_name(job->arena, job->path);
     return store_in_location(job,

@@ -2,9 +2,10 @@
 // cluster make a whole backup.
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/location/backup_listing.h"
-#include "cli/troupe/location/location_files.h"
 #include "cli/troupe/operations/backup_alone.h"
 #include "cli/troupe/operations/backup_file.h"
+#include "cli/troupe/operations/backup_turn.h"
+#include "cli/troupe/operations/set_up_verb.h"
 #include "cli/troupe/steps/step_client.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -17,9 +18,12 @@ typedef struct {
     store_ops_t ops;
     const char *repository, *location;
     bool lists, verifies, accepts_loss, is_scheduled, repeats_hook;
+    bool sets_up; // only for the help
 } backup_flags_t;
 
 static const option_t options[] = {
+    {"set-up", 0, OPTION_FLAG, offsetof(backup_flags_t, sets_up), NULL,
+     "only give the whole cluster a location for its backups; see --set-up --help"},
     {"list", 0, OPTION_FLAG, offsetof(backup_flags_t, lists), NULL,
      "only list the backups in backupLocation, or those of NAMESPACE[/CLAIM]"},
     {"verify", 0, OPTION_FLAG, offsetof(backup_flags_t, verifies), NULL,
@@ -72,7 +76,9 @@ static err_t back_up(operation_follower_t *f, const backup_flags_t *flags, why_t
     if (!flags->is_scheduled) (void)operation_follow_signals();
     err = admin_connect(vars, 0, &f->client, why);
     if (!err && flags->repeats_hook && is_under_way(f, vars->node)) return ERR_OK;
+    if (!err && flags->is_scheduled && !backup_turn_take(f, vars)) return ERR_OK;
     if (!err) err = create(f, flags, why);
+    if (flags->is_scheduled) backup_turn_release(f, vars);
     if (!err && (err = operation_follow(f, why)) != ERR_TIMEOUT) return err;
     if (f->is_cancelled) return why_wrap(why, ERR_CANCELLED, "it was given up");
     printf("This command makes the backup itself, because the cluster cannot: %s\n", why->text);
@@ -89,7 +95,7 @@ static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const ch
     spec->has_verifyonly = spec->verifyonly = flags->verifies;
     location_t location;
     err_t err = flags->accepts_loss || flags->verifies
-                    ? location_files_find(arena, &flags->ops.vars, NULL, &location, why)
+                    ? location_find(arena, &flags->ops.vars, NULL, &location, why)
                     : ERR_OK;
     if (!err && flags->accepts_loss)
         err = backup_listing_confirm_loss(&location, &flags->ops, spec, why);
@@ -104,6 +110,7 @@ static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const ch
     err = back_up(&f, flags, why);
     const Operations__OperationStatus *status = operation_status(f.op);
     client_destroy(&f.client);
+    if (flags->is_scheduled) backup_turn_record(&f, &flags->ops.vars);
     if (operation_has_ended(f.op))
         (void)unlink(backup_file_environment(arena, &flags->ops.vars, f.op->metadata->name));
     for (size_t i = status->n_steps; i-- > 0;) { // the first one has the summary
@@ -122,7 +129,7 @@ static err_t read_location(arena_t *arena, const backup_flags_t *flags, const ch
     restic_t restic;
     if (!len && flags->repository)
         return why_set(why, ERR_USAGE, "--restic: add a command, such as `-- snapshots`");
-    err_t err = location_files_find(arena, &flags->ops.vars, flags->location, &location, why);
+    err_t err = location_find(arena, &flags->ops.vars, flags->location, &location, why);
     if (!err && flags->lists) return backup_listing_print(&location, words[0], why);
     if (!err) err = location_repository(&location, flags->repository, &restic, why);
     return err ? err : restic_exec(&restic, words, len, why);
@@ -153,6 +160,7 @@ static err_t confirm_name(arena_t *arena, const store_ops_t *ops, const char *na
 }
 
 err_t cmd_backup(int argc, char **argv, why_t *why) {
+    if (set_up_verb_is_typed(argc, argv)) return set_up_verb_run(argc, argv, why);
     backup_flags_t flags = {0};
     const char *words[WORDS_MAX] = {0}, *summary = NULL;
     size_t len;

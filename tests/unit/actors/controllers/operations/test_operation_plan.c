@@ -347,7 +347,8 @@ Test(operation_plan, a_verification_follows_if_it_is_due_and_its_end_fails_no_ba
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         view = view_without_m1(BACKUP RECORDING);
         cr_expect_eq(next_after(&view, rows[i].err, rows[i].result).step->action,
-                     rows[i].verifies ? ACTION(VERIFY_COPIES) : ACTION(RECORD_BACKUP), "row %zu", i);
+                     rows[i].verifies ? ACTION(VERIFY_COPIES) : ACTION(RECORD_BACKUP), "row %zu",
+                     i);
     }
     ((Operations__BackupSpec *)view.op->spec)->cancel = true;
     cr_expect_str_empty(next_after(&view, ERR_OK, "").step->backup->failure);
