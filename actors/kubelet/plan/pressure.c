@@ -103,10 +103,24 @@ static int64_t threshold_of(const kubelet_args_t *args, pressure_signal_t signal
     return threshold;
 }
 
-int64_t pressure_disk_threshold(const kubelet_args_t *args, int64_t capacity) {
-    int64_t hard = threshold_of(args, SIGNAL_DISK, &signals[SIGNAL_DISK], capacity);
-    int64_t soft = largest_in(&args->eviction_soft, '<', &signals[SIGNAL_DISK], capacity);
+static int64_t first_threshold(const kubelet_args_t *args, pressure_signal_t signal,
+                               int64_t capacity) {
+    int64_t hard = threshold_of(args, signal, &signals[signal], capacity);
+    int64_t soft = largest_in(&args->eviction_soft, '<', &signals[signal], capacity);
     return hard > soft ? hard : soft;
+}
+
+int64_t pressure_disk_threshold(const kubelet_args_t *args, int64_t capacity) {
+    return first_threshold(args, SIGNAL_DISK, capacity);
+}
+
+int64_t pressure_spare(const kubelet_args_t *args, pressure_signal_t signal, int64_t available,
+                       int64_t capacity) {
+    enum { MARGIN_PART = 20, MARGIN_MS = 4000 };
+    const int64_t growth = signal == SIGNAL_DISK ? GROWTH_BYTES_PER_MS : GROWTH_INODES_PER_MS;
+    const int64_t part = capacity / MARGIN_PART;
+    const int64_t margin = part < growth * MARGIN_MS ? part : growth * MARGIN_MS;
+    return capacity ? available - first_threshold(args, signal, capacity) - margin : INT64_MAX;
 }
 
 // ---- conditions ---------------------------------------------------------------------------------

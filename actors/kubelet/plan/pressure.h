@@ -59,6 +59,10 @@ bool pressure_threshold_is_valid(const char *text);
 bool pressure_reclaim_is_valid(const char *text);
 // Returns the free bytes of the data disk below which pods are evicted, at once or after a while.
 int64_t pressure_disk_threshold(const kubelet_args_t *args, int64_t capacity);
+// Returns how much of SIGNAL_DISK or SIGNAL_INODES temporary files may take. It becomes negative
+// well before a threshold, so that they can be deleted in time. `capacity` 0: there is no limit.
+int64_t pressure_spare(const kubelet_args_t *args, pressure_signal_t signal, int64_t available,
+                       int64_t capacity);
 // Takes a new measurement. `args` are filled.
 void pressure_observe(pressure_t *p, const kubelet_args_t *args, const Node__HostSupplyReply *reply,
                       int64_t now_ms);

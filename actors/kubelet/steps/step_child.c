@@ -28,7 +28,12 @@ err_t step_child_start(step_child_t *child, actor_t *me, const Steps__Step *step
     const kubelet_t *self = actor_state(me);
     const char *const argv[] = {"troupe", KUBELET_STEP_VERB, self->args.data_dir,
                                 self->args.cgroup_root, NULL};
-    const bytes_t packed = msg_pack(actor_arena(me), &step->base);
+    Steps__Step own = *step;
+    own.eviction_hard = (const char **)self->args.eviction_hard.at;
+    own.n_eviction_hard = self->args.eviction_hard.len;
+    own.eviction_soft = (const char **)self->args.eviction_soft.at;
+    own.n_eviction_soft = self->args.eviction_soft.len;
+    const bytes_t packed = msg_pack(actor_arena(me), &own.base);
     CLEANUP(close_fdp) int request = above_own(memfd_create("step", MFD_CLOEXEC));
     CLEANUP(close_fdp) int reports = connect_child(me, &child->reports);
     CLEANUP(close_fdp) int data = step_has_data(step) ? connect_child(me, &child->data) : -1;

@@ -1,7 +1,6 @@
 // The part of a sweep that reports missing, replaced and damaged volumes, and their disks.
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/disk_use.h"
-#include "actors/kubelet/volumes/fetch_mark.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_image.h"
@@ -96,13 +95,17 @@ static void report_if_replaced(volume_sweep_t *s, const Node__LocalVolume *volum
         sweep_note_failure(s, &why);
 }
 
+// The advice is about the claim's present volume, which must be this folder.
 static bool report_if_outdated(volume_sweep_t *s, const Node__LocalVolume *volume) {
-    const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
-    const char *claim = arena_printf(s->arena, "%s/%s", volume->namespace_, volume->claim);
+    char advice[WHY_TEXT_MAX];
     why_t why;
-    const bool is_outdated = fetch_mark_check(s->arena, folder, claim, 0, &why);
-    if (is_outdated) sweep_note_failure(s, &why);
-    return is_outdated;
+    if (volume->state != NODE__LOCAL_VOLUME__STATE__BOUND ||
+        !fs_read_start(arena_printf(s->arena, VOLUME_OLDER, s->all.root, volume->folder), advice,
+                       sizeof advice))
+        return false;
+    why_set(&why, ERR_CONFLICT, "claim %s/%s: %s", volume->namespace_, volume->claim, advice);
+    sweep_note_failure(s, &why);
+    return true;
 }
 
 // A lookup on a replicated volume waits while its writes are held. A pod that needs the path puts

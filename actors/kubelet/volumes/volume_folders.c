@@ -167,6 +167,18 @@ static err_t sync_parent(volume_folders_t *all, bool in_trash, why_t *why) {
                                : ERR_OK;
 }
 
+// Without the new mark, the next backup refuses older data until a person confirms them.
+static void move_marks(volume_folders_t *all, const volume_folder_t *from,
+                       const volume_folder_t *to) {
+    arena_t *arena = &all->arena;
+    if (from->is_in_trash) return;
+    (void)unlink(arena_printf(arena, VOLUME_FETCHED, all->root, from->name));
+    (void)unlink(arena_printf(arena, VOLUME_CHOSEN, all->root, from->name));
+    (void)unlink(arena_printf(arena, VOLUME_OLDER, all->root, from->name));
+    if (from->record.state == VOLUME_STATE_RESTORED && to->record.state == VOLUME_STATE_BOUND)
+        (void)!fs_replace(arena_printf(arena, VOLUME_CHOSEN, all->root, to->name), "", 0, 0600, NULL);
+}
+
 err_t volume_folder_move(volume_folders_t *all, volume_folder_t *folder, const volume_folder_t *to,
                          why_t *why) {
     const char *path = volume_folder_path(all, folder);
@@ -187,8 +199,7 @@ err_t volume_folder_move(volume_folders_t *all, volume_folder_t *folder, const v
     }
     err = sync_parent(all, to->is_in_trash, why);
     if (!err) (void)unlink(record_path(all, folder));
-    if (!folder->is_in_trash)
-        (void)unlink(arena_printf(&all->arena, VOLUME_FETCHED, all->root, folder->name));
+    move_marks(all, folder, to);
     *folder = *to;
     return err;
 }

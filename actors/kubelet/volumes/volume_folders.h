@@ -6,7 +6,11 @@
 //     DATA/volumes/.claims/.NAME.disk    its folder is a mount point (needed_disks.h)
 //     DATA/volumes/.claims/.NAME.fence   it moves to another node, so no pod may start on it
 //     DATA/volumes/.claims/.NAME.fetched it is from a backup, and has not been copied since
+//     DATA/volumes/.claims/.NAME.copied  the number of the last copy from here (volume_history.h)
+//     DATA/volumes/.claims/.NAME.chosen  a person has put other data here since that copy
+//     DATA/volumes/.claims/.NAME.older   it is older than its copies; the file has the advice
 //     DATA/volumes/.claims/.NAME.inode   the inode of the folder that its pods have mounted
+//     DATA/volumes/.copies/local-NUMBER  a backup's local copy, which is locked while in use
 //     DATA/volumes/.trash/NAME           the data of a deleted volume
 //     DATA/volumes/.trash/.claims/NAME
 //
@@ -25,7 +29,12 @@
 #define VOLUME_DISK    "%s/" VOLUME_RECORDS "/.%s.disk"    // the same
 #define VOLUME_FENCE   "%s/" VOLUME_RECORDS "/.%s.fence"   // the same
 #define VOLUME_FETCHED "%s/" VOLUME_RECORDS "/.%s.fetched" // the same
+#define VOLUME_COPIED  "%s/" VOLUME_RECORDS "/.%s.copied"  // the same
+#define VOLUME_CHOSEN  "%s/" VOLUME_RECORDS "/.%s.chosen"  // the same
+#define VOLUME_OLDER   "%s/" VOLUME_RECORDS "/.%s.older"   // the same
 #define VOLUME_INODE   "%s/" VOLUME_RECORDS "/.%s.inode"   // the same
+
+#define VOLUME_LOCAL_COPY "local-"
 
 typedef struct {
     const char *name; // NULL: it has been deleted since the listing

@@ -148,6 +148,7 @@ static err_t delete_volume(volume_sweep_t *s, volume_folder_t *folder,
     err_t written = volume_folder_write(&s->all, folder, record, why);
     (void)unlink(arena_printf(s->arena, VOLUME_DISK, s->all.root, folder->name));
     (void)unlink(arena_printf(s->arena, VOLUME_INODE, s->all.root, folder->name));
+    (void)unlink(arena_printf(s->arena, VOLUME_COPIED, s->all.root, folder->name));
     if (has_user_volume(s, folder)) return written;
     err_t err = volume_trash_put(&s->all, folder, s->mounts_of, why);
     if (err == ERR_UNSUPPORTED) {

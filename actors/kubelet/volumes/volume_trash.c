@@ -7,6 +7,7 @@
 #include "runtime/base/map.h"
 #include "runtime/io/tree_remove.h"
 #include <fcntl.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -181,8 +182,28 @@ static bool delete_tree(const char *path, int64_t deadline_ms) {
     return has_more;
 }
 
+// Returns the path of a backup's local copy, which the caller frees, or NULL.
+static char *find_local_copy(const char *root) {
+    CLEANUP(free_charp) char *copies = str_printf("%s/.copies", root);
+    DIR *dir = opendir(copies);
+    char *path = NULL;
+    for (const struct dirent *entry; dir && !path && (entry = readdir(dir));)
+        if (has_prefix(entry->d_name, VOLUME_LOCAL_COPY))
+            path = str_printf("%s/%s", copies, entry->d_name);
+    if (dir) closedir(dir);
+    return path;
+}
+
+// Deletes the copy of a backup that was killed. Returns true if time ran out.
+static bool delete_local_copy(const char *root, int64_t deadline_ms) {
+    CLEANUP(free_charp) char *path = find_local_copy(root);
+    CLEANUP(close_fdp) int fd = path ? open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+    return fd >= 0 && !flock(fd, LOCK_EX | LOCK_NB) && delete_tree(path, deadline_ms);
+}
+
 bool volume_trash_delete(const char *root, int64_t budget_ms) {
     int64_t deadline_ms = clock_monotonic_ms() + budget_ms;
+    if (delete_local_copy(root, deadline_ms)) return true;
     char *trash CLEANUP(free_charp) = str_printf("%s/" VOLUME_TRASH, root);
     DIR *dir = opendir(trash);
     if (!dir) return false;
@@ -237,7 +258,8 @@ void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_o
                                 .age_ms = volume_record_age_ms(&folder->record, all->now),
                                 .namespace_bytes = sum};
     }
-    if (total < bytes) return;
+    CLEANUP(free_charp) char *local_copy = find_local_copy(all->root);
+    if (total < bytes || local_copy) return;
     for (trash_candidate_t *c; bytes > 0 && (c = next_to_go(candidates, len));) {
         bytes -= c->bytes;
         *c->namespace_bytes -= c->bytes;

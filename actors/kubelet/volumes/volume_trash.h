@@ -20,8 +20,9 @@ typedef struct {
 } volume_worth_t;
 // Gives up the oldest data that are worth it. Returns false if there are none.
 bool volume_trash_give_up_oldest(volume_folders_t *all, volume_worth_t worth, pid_t mounts_of);
-// Deletes for about this long what was given up. Needs no lock. Returns true if time ran out.
+// Deletes for about this long what was given up, and the local copy of a backup that was killed.
+// Needs no lock. Returns true if time ran out.
 bool volume_trash_delete(const char *root, int64_t budget_ms);
 // Frees `bytes`, always by the oldest data of the namespace that has the most in the trash. Deletes
-// nothing if all would not suffice.
+// nothing if all would not suffice, or while a backup's local copy takes room.
 void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_of);

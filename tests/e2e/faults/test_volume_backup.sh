@@ -21,7 +21,8 @@ tools=$("$here/tests/fetch_kubectl" 33) || { skip "backups" "kubectl cannot be d
 kubectl() { on m1 "$tools/kubectl" --kubeconfig "$WORK/m1/config/admin.conf" "$@" 2>&1; }
 lab_cluster 2
 t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST WORD…
-settings() { echo "{backupInterval: 0s, backupKeep: 9, backupLocation: $WORK/nas, ${1:-}}" > "$WORK/m1/config/config.yaml"; }
+# Without a local copy restic runs in the freeze, where it can be made to hang. test_volume_backup_local.sh has the other way.
+settings() { echo "{backupLocalCopy: false, backupInterval: 0s, backupKeep: 9, backupLocation: $WORK/nas, ${1:-}}" > "$WORK/m1/config/config.yaml"; }
 in_pod() { ctl exec -n "${NS:-shop}" deployment/ledger -- sh -ec "$1"; }
 claim() { # NAME CLASS [ANNOTATIONS]
     echo "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1, annotations: {${3:-}}},
@@ -282,10 +283,11 @@ check "the former cluster makes a copy, as after a trial" env RESTIC_PASSWORD="$
     restic --no-cache -r "$WORK/nas/volumes/$VOLUME" backup --host troupe --tag draft,whole,shop/a "$WORK/restore.out"
 check_text "the fetched folder is named as older" 'shop/a: FAILED: .*later copy.*restore --only shop/a' "$(t new restore --volumes)"
 status_says() { t new status | grep "$1"; }
-check "also by status" until_true 60 status_says 'shop/a is from an earlier restore'
+check "also by status" until_true 60 status_says 'shop/a: a later copy is not from this folder'
 refusal=$(t new backup)
 check_text "and does not become the newest copy" 'shop/a: FAILED: .*later copy' "$refusal"
-check "the advice keeps it" on w3 sh -c "$(grep -om 1 'sudo rm [^`]*' <<< "$refusal" | cut -c 6-)"
+# shellcheck disable=SC2046
+check "the advice keeps it" ctl $(grep -om 1 'annotate --overwrite pv [^`]*' <<< "$refusal")
 check_text "a typed backup goes to the location" 'shop/a: copied' "$(t new backup)"
 
 # ---- a claim that is being deleted; one that was created again ----------------------------------------------------------

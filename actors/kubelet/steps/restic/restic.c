@@ -99,6 +99,8 @@ static const char *check_child(const restic_t *r, restic_child_t *child) {
     if (r->deadline_ms && now_ms >= r->deadline_ms) return "its time is over";
     if (r->unmount_file && !access(r->unmount_file, F_OK))
         return "the volume was unmounted, as for a move to its other node; repeat the backup";
+    const char *reason = r->check ? r->check(r->check_arg) : NULL;
+    if (reason) return reason;
     if (restic_absence_is_retried(r->repository, text_str(&child->texts[1])))
         return "the repository is not found";
     if (now_ms < child->reported_ms + PROGRESS_MS) return NULL;

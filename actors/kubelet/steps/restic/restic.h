@@ -19,6 +19,8 @@ typedef struct {
     int64_t deadline_ms;      // monotonic; 0: none. With one, restic has the normal priority
     bool has_no_terminal;     // so ssh cannot ask, as in a backup
     const char *unmount_file; // it is killed when this file appears; may be NULL
+    const char *(*check)(void *arg); // it is killed when this returns a reason; may be NULL
+    void *check_arg;
     int input_fd, output_fd;  // 0: none, and the output is returned
     const char *volume;       // the PersistentVolume of the repository; NULL: none, or not known
     bool has_had_copies;      // the cluster has written to the repository before

@@ -37,6 +37,8 @@ static bool read_snapshot(const node_t *n, restic_snapshot_t *ret) {
         ret->is_whole |= streq(tag->text, WHOLE);
         if (streq(tag->text, WHOLE) || streq(tag->text, DRAFT))
             is_own = true;
+        else if (has_prefix(tag->text, RESTIC_HISTORY_TAG))
+            ret->history = tag->text;
         else
             ret->label = tag->text;
     }

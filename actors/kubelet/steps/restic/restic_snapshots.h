@@ -6,10 +6,13 @@
 #include "actors/kubelet/steps/restic/restic.h"
 #include "runtime/base/vec.h"
 
+#define RESTIC_HISTORY_TAG "history=" // see copy_history.h
+
 typedef struct {
     const char *id, *host;
     const char *draft_id; // the id that it had before it became whole, or ""
     const char *label;    // its other tag, or ""
+    const char *history;  // its tag that begins with RESTIC_HISTORY_TAG, or NULL
     int64_t wall_ms;
     bool is_whole;
 } restic_snapshot_t;

@@ -1,63 +1,27 @@
 // volume_copy - copies volumes of this node to their repositories, as they were at one moment.
 //
 //     with reflinks:  freeze ─► clone the folders ─► thaw ─► restic
-//     without:        restic ─► freeze ─► restic again, for the differences ─► thaw
+//     without:        volume_copy_local.c
+//     without room:   restic ─► freeze ─► restic again, for the differences ─► thaw
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/replicas/replica_files.h"
-#include "actors/kubelet/steps/restic/restic_snapshots.h"
+#include "actors/kubelet/steps/restic/volume_copier.h"
+#include "actors/kubelet/steps/restic/volume_history.h"
 #include "actors/kubelet/steps/restic/volume_stage.h"
 #include "actors/kubelet/steps/restic/volume_steps.h"
-#include "actors/kubelet/volumes/fetch_mark.h"
-#include "actors/kubelet/volumes/pod_freeze.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
-#include "runtime/base/str_list.h"
-#include "runtime/format/rfc3339.h"
 #include "runtime/io/needed_disks.h"
 #include "runtime/io/tree_remove.h"
 #include "runtime/linux/program.h"
 #include <fcntl.h>
-#include <glob.h>
 #include <linux/magic.h>
 #include <sys/statfs.h>
 #include <unistd.h>
-
-enum { LAST_PASSES_MAX = 3 };
-
-typedef struct {
-    restic_t restic;
-    const char *name, *files, *clone, *unmount_file;
-    const char *owner; // "NAMESPACE/CLAIM"
-    const char *id;    // the snapshot's
-    restic_snapshots_t others;
-} copied_volume_t;
-
-typedef struct {
-    const node_step_t *step;
-    arena_t *arena;
-    copied_volume_t *at;
-    size_t len;
-    const char *pods_cgroup, *copies;
-    volume_loops_t loops;
-    int64_t start_wall_ms, deadline_ms, frozen_ms;
-    int64_t moment_wall_ms; // the time of all snapshots, so that `--before` does not part them
-    bool has_changed;       // a file has changed during the last pass
-    bool has_frozen;        // a pod was frozen for that pass
-} volume_copier_t;
-
-#define EACH_VOLUME(c, v) \
-    for (copied_volume_t *v = (c)->at; !err && v < (c)->at + (c)->len; v++) // NOLINT
-
-static int64_t next_moment_ms(const volume_copier_t *c) {
-    int64_t moment_ms = clock_wall_ms();
-    for (size_t i = 0; i < c->len; i++)
-        moment_ms = restic_snapshots_next_ms(c->at[i].others, moment_ms);
-    return moment_ms;
-}
 
 // ---- preparing ----------------------------------------------------------------------------------
 // A folder that is missing may be on a disk that is not mounted.
@@ -100,11 +64,8 @@ static err_t add_volume(volume_copier_t *c, why_t *why) {
     if (!err) err = volume_folders_check_replaced(v->files, is_sized, why);
     if (!err && is_sized) err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
     if (!err) err = restic_snapshots_open(&v->restic, &v->others, why);
-    const char *folder = volume_step_folder(c->step, index);
-    if (!err)
-        err = fetch_mark_check(c->arena, folder, v->owner,
-                               restic_snapshots_newest_ms(v->others, v->owner), why);
-    if (!err) fetch_mark_remove(c->arena, folder);
+    if (!err) err = volume_history_check(c->step, index, v->files, v->others, why);
+    if (!err) v->history_tag = volume_history_advance(c->step, index, v->files, v->others);
     return err;
 }
 
@@ -123,72 +84,11 @@ static err_t check_not_location(const volume_copier_t *c, why_t *why) {
     return err;
 }
 
-// ---- the freeze ---------------------------------------------------------------------------------
-typedef VEC(const char *) pod_uids_t;
-
-// Adds the pods that use one of the volumes, and have no commands instead of the freeze.
-static void add_pods(const volume_copier_t *c, pod_uids_t *uids) {
-    const char *pods = arena_printf(c->arena, "%s/pods/", c->step->node.data);
-    const Steps__Step *request = c->step->request;
-    glob_t marks = {0};
-    for (size_t i = 0; i < c->len; i++)
-        (void)glob(arena_printf(c->arena, "%s*/" POD_CLAIMS_FOLDER "/%s", pods, c->at[i].name),
-                   i ? GLOB_APPEND : 0, NULL, &marks);
-    for (size_t i = 0; i < marks.gl_pathc; i++) {
-        const char *rest = marks.gl_pathv[i] + strlen(pods);
-        const char *uid = arena_strndup(c->arena, rest, strcspn(rest, "/"));
-        if (!str_list_has(request->unfrozen_pods, request->n_unfrozen_pods, uid) &&
-            !str_list_has(uids->at, uids->len, uid))
-            vec_push(uids, uid);
-    }
-    globfree(&marks);
-}
-
-static err_t while_frozen(volume_copier_t *c, err_t (*work)(volume_copier_t *, why_t *),
-                          why_t *why) {
-    int64_t start_ms = clock_monotonic_ms(), limit_ms = c->step->request->access->freeze_ms;
-    pod_freeze_t freeze = {.arena = c->arena,
-                           .run_dir = c->step->node.run,
-                           .parent = c->pods_cgroup,
-                           .deadline_ms = start_ms + limit_ms};
-    pod_uids_t uids = {0};
-    add_pods(c, &uids);
-    size_t len = uids.len;
-    err_t err = pod_freeze_begin(&freeze, uids.at, len, why);
-    c->moment_wall_ms = next_moment_ms(c);
-    bool has_pods = c->has_frozen = freeze.pods.len;
-    c->deadline_ms = has_pods ? freeze.deadline_ms : 0;
-    if (!err) err = work(c, why);
-    add_pods(c, &uids);
-    bool has_held = pod_freeze_end(&freeze) || !has_pods, has_new_pod = uids.len > len;
-    vec_done(&uids);
-    c->frozen_ms = has_pods ? clock_monotonic_ms() - start_ms : 0;
-    c->deadline_ms = 0;
-    if (c->frozen_ms >= limit_ms)
-        return why_set(
-            why, ERR_TIMEOUT,
-            "the copy took longer than its pods may be frozen. Raise backupFreezeTime, or let the "
-            "annotation troupe.io/before-backup lock or dump their data. Only the second helps if "
-            "the way to the location needs one of them");
-    if (err || (has_held && !has_new_pod)) return err;
-    return why_set(why, ERR_CONFLICT, "a pod has started or ended during the copy; try again");
-}
-
-// ---- the two ways -------------------------------------------------------------------------------
+// ---- the ways -----------------------------------------------------------------------------------
 static err_t run_restic(const volume_copier_t *c, copied_volume_t *v, const char *folder,
                         const char *option, why_t *why) {
-    restic_t restic = v->restic;
-    char utc[TIME_TEXT_MAX];
-    rfc3339_of_ms(c->moment_wall_ms, utc);
-    const char *time = arena_printf(c->arena, "--time=%.10s %.8s.%03d", utc, strchr(utc, 'T') + 1,
-                                    (int)(c->moment_wall_ms % 1000));
-    const char *tag = *v->owner ? arena_printf(c->arena, "--tag=%s", v->owner) : time;
-    restic.deadline_ms = c->deadline_ms;
-    restic.unmount_file = v->unmount_file;
-    err_t err = volume_stage_show(folder, why);
-    return err ? err
-               : restic_snapshots_add(&restic, VOLUME_HOST,
-                                      RESTIC_WORDS(VOLUME_STAGE, time, tag, option), &v->id, why);
+    const err_t err = volume_stage_show(folder, why);
+    return err ? err : volume_copier_send(c, v, option, why);
 }
 
 static err_t clone_tree(const volume_copier_t *c, const char *from, const char *to, why_t *why) {
@@ -201,14 +101,10 @@ static err_t clone_tree(const volume_copier_t *c, const char *from, const char *
     return why_set(why, ERR_UNSUPPORTED, "%.200s", text_str(&errors));
 }
 
-static bool has_unfrozen_pods(const volume_copier_t *c) {
-    return c->step->request->n_unfrozen_pods;
-}
-
 // Pods that are not frozen could put a link into the way of `cp`.
 static bool can_clone(const volume_copier_t *c) {
     const char *probe = arena_printf(c->arena, "%s/probe", c->copies);
-    bool can = !has_unfrozen_pods(c);
+    bool can = !volume_copier_has_unfrozen_pods(c);
     for (size_t i = 0; can && i < c->len; i++)
         can = needed_disks_device(c->at[i].files) == needed_disks_device(c->copies);
     return can && !fs_write(probe, "x", 1, NULL) &&
@@ -221,7 +117,7 @@ static void flush(const volume_copier_t *c) {
 }
 
 // The folder may be a link. A subvolume of btrfs in it has another device, and is cloned, too.
-static err_t clone_all(volume_copier_t *c, why_t *why) {
+static err_t clone_all(volume_copier_t *c, void *unused, why_t *why) {
     err_t err = ERR_OK;
     EACH_VOLUME(c, v) err = clone_tree(c, arena_printf(c->arena, "%s/.", v->files), v->clone, why);
     return err;
@@ -238,8 +134,8 @@ static err_t find_changes(volume_copier_t *c, int64_t since_wall_ms, why_t *why)
 
 static err_t copy_clones(volume_copier_t *c, why_t *why) {
     const int64_t began_wall_ms = clock_wall_ms();
-    err_t err = while_frozen(c, clone_all, why);
-    // A short pod may have written meanwhile. Then copy_twice takes over, which repeats its pass.
+    err_t err = volume_copier_freeze(c, clone_all, NULL, why);
+    // A short pod may have written meanwhile. Then a way takes over that repeats its pass.
     if (!err && !c->has_frozen) err = find_changes(c, began_wall_ms, why);
     if (!err && c->has_changed) return ERR_UNSUPPORTED;
     EACH_VOLUME(c, v) err = run_restic(c, v, v->clone, "--ignore-inode", why);
@@ -256,33 +152,40 @@ static err_t mark_changed(volume_copier_t *c, why_t *why) {
 }
 
 // The pod of a Job may start and end within the pass, so that no freeze has covered it.
-static err_t copy_differences(volume_copier_t *c, why_t *why) {
+static err_t copy_differences(volume_copier_t *c, void *unused, why_t *why) {
     err_t err = mark_changed(c, why);
     const int64_t began_wall_ms = clock_wall_ms();
     EACH_VOLUME(c, v) {
         v->id = NULL;
         err = run_restic(c, v, v->files, NULL, why);
-        if (err == ERR_NOT_FOUND && has_unfrozen_pods(c) && !is_empty(v->id)) err = ERR_OK;
+        if (err == ERR_NOT_FOUND && volume_copier_has_unfrozen_pods(c) && !is_empty(v->id)) err = ERR_OK;
     }
     if (!err) err = find_changes(c, began_wall_ms, why);
-    return err || !has_unfrozen_pods(c) ? err : mark_changed(c, why);
+    return err || !volume_copier_has_unfrozen_pods(c) ? err : mark_changed(c, why);
 }
 
-// Changes that go on in each pass are from a program that is no pod, or from a pod that is not
-// frozen. Its files are taken as they are.
 static err_t copy_twice(volume_copier_t *c, why_t *why) {
     err_t err = ERR_OK;
     EACH_VOLUME(c, v) {
         err = run_restic(c, v, v->files, NULL, why);
         if (!is_empty(v->id)) err = ERR_OK; // the second pass reads the files that are missing
     }
-    if (err) return err;
-    for (int pass = 0; pass < LAST_PASSES_MAX; pass++) {
-        c->has_changed = false;
-        err = while_frozen(c, copy_differences, why);
-        if (err ? err != ERR_CONFLICT : !c->has_changed || has_unfrozen_pods(c)) break;
-    }
-    return err;
+    return err ? err : volume_copier_freeze_until_still(c, copy_differences, NULL, why);
+}
+
+// Pods with commands are not frozen, so they need no local copy.
+static err_t copy_without_clones(volume_copier_t *c, why_t *why) {
+    why_t reason;
+    err_t err = why_set(&reason, ERR_UNSUPPORTED, "backupLocalCopy is off");
+    if (volume_copier_has_unfrozen_pods(c) && !volume_copier_has_pods_to_freeze(c))
+        return copy_twice(c, why);
+    if (c->step->request->access->copies_locally) err = volume_copy_local(c, &reason);
+    if (err != ERR_UNSUPPORTED) return err ? why_set(why, err, "%s", reason.text) : ERR_OK;
+    err = copy_twice(c, why);
+    if (!c->has_frozen) return err;
+    c->step->result->note = arena_printf(
+        c->arena, "the freeze waits for the location without a local copy (%.100s)", reason.text);
+    return err == ERR_TIMEOUT ? why_wrap(why, err, "%s", c->step->result->note) : err;
 }
 
 // ---- the step -----------------------------------------------------------------------------------
@@ -304,10 +207,10 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
     for (size_t i = 0; i < c->len; i++)
         restic_snapshots_tidy(&c->at[i].restic, VOLUME_HOST, c->at[i].others, retention_of(c));
     c->start_wall_ms = clock_wall_ms();
-    c->moment_wall_ms = next_moment_ms(c);
+    volume_copier_take_moment(c);
     flush(c);
     err_t err = can_clone(c) ? copy_clones(c, why) : ERR_UNSUPPORTED;
-    if (err == ERR_UNSUPPORTED) err = copy_twice(c, why);
+    if (err == ERR_UNSUPPORTED) err = copy_without_clones(c, why);
     (void)!volume_stage_show(NULL, NULL); // a replicated volume cannot move while it is shown
     result->frozenmillis = c->frozen_ms;
     result->torn = c->has_changed;

@@ -4,9 +4,9 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/steps/restic/restic_snapshots.h"
 #include "actors/kubelet/steps/restic/volume_changed.h"
+#include "actors/kubelet/steps/restic/volume_history.h"
 #include "actors/kubelet/steps/restic/volume_stage.h"
 #include "actors/kubelet/steps/restic/volume_steps.h"
-#include "actors/kubelet/volumes/fetch_mark.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/fs.h"
@@ -61,7 +61,7 @@ static err_t check_room(const node_step_t *step, const Steps__Volume *volume, co
 
 // Without `id` the volume stays empty.
 static err_t download(const node_step_t *step, const Steps__Volume *volume, const char *id,
-                      const char *folder, why_t *why) {
+                      restic_snapshots_t all, const char *folder, why_t *why) {
     const restic_t restic = volume_step_restic(step, 0);
     int64_t bytes = volume->bytes;
     const char *files = folder;
@@ -73,6 +73,7 @@ static err_t download(const node_step_t *step, const Steps__Volume *volume, cons
     if (err && bytes && strstr(why->text, "no space left"))
         err = why_wrap(why, err, "the files may need a larger claim than they had");
     if (!err && !id && chmod(VOLUME_STAGE, 0777)) err = why_errno(why, errno, "%s", files);
+    if (!err && id) volume_history_begin(step->arena, VOLUME_STAGE, all);
     if (!err) volume_stage_dig_holes();
     if (!err) err = fs_sync_disk(files, why);
     (void)!volume_stage_show(NULL, NULL);
@@ -135,17 +136,18 @@ static err_t resume(const node_step_t *step, why_t *why) {
     return err ? err : volume_changed_await(&step->node, &done, why);
 }
 
+// A trial restore leaves its folders, while the real cluster goes on making copies.
 static err_t check_present(const node_step_t *step, const Steps__Volume *volume, why_t *why) {
     const restic_t restic = volume_step_restic(step, 0);
     const char *place = volume_step_folder(step, 0);
-    const char *owner = volume->owner;
+    const char *files =
+        volume->bytes ? arena_printf(step->arena, "%s/" SIZED_VOLUME_MOUNT "/data", place) : place;
     restic_snapshots_t all = {0};
     err_t err = volume_folders_check_own_disk(place, why);
-    if (!err && fetch_mark_exists(step->arena, place))
+    if (!err && volume_history_is_fetched(step->arena, place)) {
         err = restic_snapshots_list(&restic, &all, why);
-    if (err) return err;
-    err = fetch_mark_check(step->arena, place, owner, restic_snapshots_newest_ms(all, owner), why);
-    if (err) volume_changed_notify(&step->node);
+        if (!err) err = volume_history_check(step, 0, files, all, why);
+    }
     step->result->present = !err;
     return err;
 }
@@ -177,10 +179,8 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) {
     if (err != ERR_NOT_FOUND) return err;
     err = check_room(step, volume, snapshot.id, why);
     if (err) return err;
-    err = download(step, volume, snapshot.id, hidden, why);
-    if (!err && has_data && !is_for_claim)
-        err = fetch_mark_write(step->arena, place, hidden,
-                               restic_snapshots_newest_ms(all, volume->owner), why);
+    err = download(step, volume, snapshot.id, all, hidden, why);
+    if (!err && has_data && !is_for_claim) err = volume_history_mark_fetched(step, hidden, all, why);
     if (!err)
         err = is_for_claim ? give_to_claim(step, volume, hidden, why)
                            : put_in_place(hidden, place, why);

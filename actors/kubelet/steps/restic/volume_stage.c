@@ -50,21 +50,38 @@ err_t volume_stage_enter(arena_t *arena, const step_node_t *node, why_t *why) {
     if (err) return err;
     if (unshare(CLONE_NEWNS) || mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL) || chdir(folder))
         return why_errno(why, errno, "make a mount namespace");
-    return fs_make_dirs(VOLUME_STAGE, 0700, why);
+    err = fs_make_dirs(VOLUME_SOURCE, 0700, why);
+    return err ? err : fs_make_dirs(VOLUME_STAGE, 0700, why);
 }
 
-err_t volume_stage_show(const char *folder, why_t *why) {
+static err_t show_at(const char *point, const char *folder, why_t *why) {
     const unsigned long flags =
         MS_REMOUNT | MS_BIND | MS_NOSYMFOLLOW | MS_NODEV | MS_NOSUID | MS_NOATIME;
     struct statvfs shown;
-    (void)umount2(VOLUME_STAGE, MNT_DETACH);
+    while (!umount2(point, MNT_DETACH)) continue;
     if (!folder) return ERR_OK;
-    if (mount(folder, VOLUME_STAGE, NULL, MS_BIND, NULL) ||
-        mount(NULL, VOLUME_STAGE, NULL, MS_PRIVATE, NULL) ||
-        mount(NULL, VOLUME_STAGE, NULL, flags, NULL) || statvfs(VOLUME_STAGE, &shown))
+    if (mount(folder, point, NULL, MS_BIND, NULL) ||
+        mount(NULL, point, NULL, MS_PRIVATE, NULL) ||
+        mount(NULL, point, NULL, flags, NULL) || statvfs(point, &shown))
         return why_errno(why, errno, "%s", folder);
     if (shown.f_flag & NO_LINKS_FLAG) return ERR_OK;
     return why_set(why, ERR_UNSUPPORTED, "copies of volumes need Linux 5.10");
+}
+
+err_t volume_stage_show(const char *folder, why_t *why) {
+    return show_at(VOLUME_STAGE, folder, why);
+}
+
+err_t volume_stage_show_source(const char *folder, why_t *why) {
+    return show_at(VOLUME_SOURCE, folder, why);
+}
+
+// The new mount has the flags of its source. A link at either end is refused.
+err_t volume_stage_lend(arena_t *arena, const char *path, why_t *why) {
+    if (!mount(arena_printf(arena, VOLUME_SOURCE "%s", path),
+               arena_printf(arena, VOLUME_STAGE "%s", path), NULL, MS_BIND, NULL))
+        return ERR_OK;
+    return why_errno(why, errno, "mount %.100s", path);
 }
 
 err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes,

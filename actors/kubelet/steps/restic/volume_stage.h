@@ -6,6 +6,7 @@
 #include "actors/kubelet/steps/node_step.h"
 
 #define VOLUME_STAGE  "data"
+#define VOLUME_SOURCE "source"
 #define VOLUME_COPIES "/volumes/.copies" // below the data folder, for unfinished work
 
 // Takes the node's lock, and empties VOLUME_COPIES. The lock ends with the process.
@@ -14,6 +15,10 @@ err_t volume_stage_lock(arena_t *arena, const step_node_t *node, why_t *why) MUS
 err_t volume_stage_enter(arena_t *arena, const step_node_t *node, why_t *why) MUST_USE;
 // Replaces what is shown. NULL: nothing.
 err_t volume_stage_show(const char *folder, why_t *why) MUST_USE;
+// The same at VOLUME_SOURCE, for a volume whose local copy is shown.
+err_t volume_stage_show_source(const char *folder, why_t *why) MUST_USE;
+// Shows a file or folder of the source in place of the entry with that path. "" is the top.
+err_t volume_stage_lend(arena_t *arena, const char *path, why_t *why) MUST_USE;
 // Mounts the file system of a sized volume, and returns the folder of its files. With `bytes`, a
 // missing one is made.
 err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes,

@@ -65,6 +65,7 @@ Steps__Volume *local_volume_add_to_step(arena_t *arena, Steps__Step *step,
     added->bytes = volume_is_sized(volume) ? quantity_value(volume_size(volume)) : 0;
     added->claim = added->owner = local_volume_claim(arena, volume);
     added->claim_uid = or_empty(volume->spec->claimref ? volume->spec->claimref->uid : NULL);
+    added->replaced_copy = or_empty(object_annotation(&volume->base, BACKUP_REPLACES_KEY));
     for (size_t i = 0; i < step->n_volumes; i++) all[i] = step->volumes[i];
     step->volumes = all;
     return all[step->n_volumes++] = added;

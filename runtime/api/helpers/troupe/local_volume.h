@@ -12,6 +12,8 @@
 #define BACKUP_FAILURE_KEY "troupe.io/backup-failure"
 #define BACKUP_IS_NEAR_KEY "troupe.io/backup-on-own-machine"
 #define BACKUP_IS_TORN_KEY "troupe.io/backup-not-of-one-moment"
+// A person sets it to the id of a snapshot, so that a folder that is older is copied again.
+#define BACKUP_REPLACES_KEY "troupe.io/backup-replaces"
 // The time of the copy from which a restore has filled the volume.
 #define RESTORED_TIME_KEY  "troupe.io/restored-from"
 

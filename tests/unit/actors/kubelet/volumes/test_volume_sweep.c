@@ -2,7 +2,7 @@
 // go to the wrong claim.
 #include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/replicas/replica_files.h"
-#include "actors/kubelet/volumes/fetch_mark.h"
+#include "actors/kubelet/steps/restic/volume_history.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/kubelet/volumes/volume_trash.h"
@@ -15,6 +15,7 @@
 #include <fcntl.h>
 #include <sched.h>
 #include <sys/mount.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -516,8 +517,10 @@ Test(volume_sweep, a_file_named_replica_does_not_make_a_plain_volume_a_copy)
 {
     use("a");
     put("a/replica", "");
-    cr_assert_eq(fetch_mark_write(&arena, path_of("a"), path_of("a"), 1, NULL), ERR_OK);
-    cr_expect(fetch_mark_exists(&arena, path_of("a")));
+    struct stat st;
+    cr_assert_eq(stat(path_of("a"), &st), 0);
+    put(".claims/.a.fetched", arena_printf(&arena, "inode %llu\n", (unsigned long long)st.st_ino));
+    cr_expect(volume_history_is_fetched(&arena, path_of("a")));
     cr_expect_eq(replica_files_list(&arena, data, data)->n_names, 0);
     Node__LocalVolume *replicated = volume("a", BOUND);
     replicated->is_sized = replicated->is_replicated = true;
@@ -525,6 +528,6 @@ Test(volume_sweep, a_file_named_replica_does_not_make_a_plain_volume_a_copy)
     cr_expect_eq(replica_files_list(&arena, data, data)->n_names, 1, "also without a record");
     const volume_record_t record = volume_record_with(&(volume_record_t){0}, replicated, 1);
     put(".claims/a", volume_record_print(&arena, &record));
-    cr_expect_not(fetch_mark_exists(&arena, path_of("a")));
+    cr_expect_not(volume_history_is_fetched(&arena, path_of("a")));
     cr_expect_eq(replica_files_list(&arena, data, data)->n_names, 1);
 }
