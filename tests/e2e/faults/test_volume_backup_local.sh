@@ -4,7 +4,7 @@
 . "$(dirname "$0")/../lab.sh"
 # shellcheck source=tests/e2e/ledger.sh
 . "$here/tests/e2e/ledger.sh"
-volumes=$WORK/w1/data/volumes
+volumes=$WORK/w1/data/volumes RESTIC=$(command -v restic)
 # restic notes its calls in a freeze, and the KiB of the local copy. It runs $WORK/meanwhile once, before it sends the claim a.
 mkdir "$WORK/bin" "$WORK/nas"
 cat > "$WORK/bin/restic" << END
@@ -13,9 +13,9 @@ for mark in $WORK/w1/run/frozen/*; do [ ! -e \$mark ] || flock -n \$mark true ||
 case "\$*" in *" backup "*--tag=shop/a*)
     du -sk $volumes/.copies | cut -f 1 >> $WORK/sizes
     [ ! -e $WORK/meanwhile ] || { mv $WORK/meanwhile $WORK/done; . $WORK/done; }
-    $(command -v restic) "\$@" > $WORK/summary; code=\$?; cat $WORK/summary; exit \$code
+    $RESTIC "\$@" > $WORK/summary; code=\$?; cat $WORK/summary; exit \$code
 esac
-exec $(command -v restic) "\$@"
+exec $RESTIC "\$@"
 END
 chmod +x "$WORK/bin/restic"; PATH=$WORK/bin:$PATH
 lab_cluster 2
@@ -40,8 +40,12 @@ check_text "one that changes after the freeze costs a second round" '^2 second$'
 check_empty "the local copy is gone" on w1 find "$volumes" -path '*/.copies/*'
 on w1 cp -a "$volumes/$VOLUME" "$WORK/older"
 
-in_pod 'ln -sf /dev/null /a/noise; ln -sf /dev/null /b/noise'; ledger_write
-echo "fallocate -l \$((\$(df --output=avail $volumes | tail -n 1) - 30000))KiB $volumes/.filler; exec sleep 60" > "$WORK/meanwhile"
+in_pod 'ln -sf /dev/null /a/noise; ln -sf /dev/null /b/noise; head -c 200000 /dev/urandom > /a/new'; ledger_write
+cat > "$WORK/meanwhile" << END
+(until ls $WORK/nas/volumes/$VOLUME/locks | grep -x '[0-9a-f]*'; do sleep 0.1; done
+    fallocate -l \$((\$(df --output=avail $volumes | tail -n 1) - 30000))KiB $volumes/.filler) > /dev/null 2>&1 &
+exec $RESTIC "\$@" --limit-upload 2
+END
 check_text "the copy gives way when the disk fills" 'shop/a: copied.*waits for the location.*too full' "$(backup)"
 check "so restic runs in that freeze" grep backup "$WORK/in-freeze"
 on w1 rm "$volumes/.filler"; wait_s 2
@@ -54,7 +58,7 @@ scale() { ctl scale -n shop statefulset/ledger --replicas="$1" > /dev/null; [ "$
 set_back() { on "$1" sh -ec 'rm -r "$0"; cp -a "$1" "$0"' "$WORK/$1/data/volumes/$VOLUME" "$WORK/older"; } # HOST
 scale 0; set_back w1
 check "the older folder moves to another node" t m1 volume move shop/a w2 --yes
-check_text "and is refused there" 'shop/a: FAILED: a later copy is not from this folder.*restore --only shop/a' "$(backup)"
+check_text "and is refused there" 'shop/a: FAILED: node w2: a later copy is not from this folder.*restore --only shop/a' "$(backup)"
 status_names_folder() { t m1 status | grep 'claim shop/a: a later copy'; }
 check "the node reports it" until_true 60 status_names_folder
 check "one advice takes the copy" until_true 30 t m1 restore --only shop/a --yes

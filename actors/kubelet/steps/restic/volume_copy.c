@@ -5,6 +5,7 @@
 //     without room:   restic ─► freeze ─► restic again, for the differences ─► thaw
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/replicas/replica_files.h"
+#include "actors/kubelet/steps/restic/restic_locks.h"
 #include "actors/kubelet/steps/restic/volume_copier.h"
 #include "actors/kubelet/steps/restic/volume_history.h"
 #include "actors/kubelet/steps/restic/volume_stage.h"
@@ -181,7 +182,9 @@ static err_t copy_without_clones(volume_copier_t *c, why_t *why) {
         return copy_twice(c, why);
     if (c->step->request->access->copies_locally) err = volume_copy_local(c, &reason);
     if (err != ERR_UNSUPPORTED) return err ? why_set(why, err, "%s", reason.text) : ERR_OK;
-    err = copy_twice(c, why);
+    err = ERR_OK; // a restic that was killed for room has left its lock
+    EACH_VOLUME(c, v) if (v->id) err = restic_locks_clear(&v->restic, why);
+    if (!err) err = copy_twice(c, why);
     if (!c->has_frozen) return err;
     c->step->result->note = arena_printf(
         c->arena, "the freeze waits for the location without a local copy (%.100s)", reason.text);

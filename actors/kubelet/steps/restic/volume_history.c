@@ -129,9 +129,9 @@ err_t volume_history_check(const node_step_t *step, size_t index, const char *fi
     }
     const char *text = arena_printf(
         arena,
-        "a later copy is not from this folder, as after a disk was set back. Compare: `sudo troupe "
-        "restore --only %s --as NAME`. Without --as, the copy replaces the folder, which goes to "
-        "the trash. To back up the folder instead: `troupectl annotate --overwrite pv "
+        "a later copy is not from this folder. Compare them: `sudo troupe restore --only %s --as "
+        "NAME`. If the copy is better, omit --as; the folder goes to the trash. If the folder is: "
+        "`troupectl annotate --overwrite pv "
         "%s " BACKUP_REPLACES_KEY "=%.8s`",
         volume->owner, volume->name, unknown->id);
     (void)!write_mark(mark, text, NULL);

@@ -210,3 +210,14 @@ Test(pressure, a_disk_for_images_has_its_own_signals)
     cr_expect(pressure_is_of_images(&p, SIGNAL_IMAGE_INODES));
     cr_expect_not(pressure_is_of_images(&p, SIGNAL_DISK) || pressure_is_of_images(&p, SIGNAL_PIDS));
 }
+
+Test(pressure, temporary_files_stay_away_from_the_first_threshold)
+{
+    const char *soft[] = {"nodefs.available<30%", "nodefs.inodesFree<500"};
+    const kubelet_args_t args = {.eviction_soft = {soft, 2}};
+    cr_expect_eq(pressure_spare(&(kubelet_args_t){0}, SIGNAL_DISK, 9 * GIB, 20 * GIB), 7 * GIB);
+    cr_expect_eq(pressure_spare(&args, SIGNAL_DISK, 6 * GIB, 20 * GIB), -GIB);
+    cr_expect_eq(pressure_spare(&args, SIGNAL_DISK, 300 * GIB, 1000 * GIB), -2000 * MIB);
+    cr_expect_eq(pressure_spare(&args, SIGNAL_INODES, 1000, 2000), 400);
+    cr_expect_eq(pressure_spare(&args, SIGNAL_INODES, 0, 0), INT64_MAX);
+}

@@ -531,3 +531,33 @@ Test(volume_sweep, a_file_named_replica_does_not_make_a_plain_volume_a_copy)
     cr_expect_not(volume_history_is_fetched(&arena, path_of("a")));
     cr_expect_eq(replica_files_list(&arena, data, data)->n_names, 1);
 }
+
+Test(volume_sweep, the_local_copy_of_a_backup_goes_when_it_is_no_longer_locked)
+{
+    use_and_delete("a");
+    enlarge(".trash/a/a");
+    cr_assert_eq(fs_make_dirs(path_of(".copies/local-1/0"), 0700, NULL), ERR_OK);
+    const int lock = open(path_of(".copies/local-1"), O_RDONLY | O_CLOEXEC);
+    cr_assert_eq(flock(lock, LOCK_EX), 0);
+    volume_folders_t all;
+    cr_assert_eq(volume_folders_init(&all, TEXT("%s/volumes", data), NULL), ERR_OK);
+    volume_trash_make_room(&all, 1, 0);
+    volume_folders_done(&all);
+    (void)sweep(NULL);
+    cr_expect(exists(".copies/local-1/0") && exists(".trash/a/a"));
+    close(lock);
+    (void)sweep(NULL);
+    cr_expect_not(exists(".copies/local-1"));
+}
+
+Test(volume_sweep, an_older_folder_gets_no_advice_while_its_claim_is_on_another_node)
+{
+    use("a");
+    put(".claims/.a.older", "advice");
+    (void)sweep(volume("a", NODE__LOCAL_VOLUME__STATE__ELSEWHERE));
+    Node__HostSweepReply *reply;
+    request.volumes = (Node__LocalVolume *[]){volume("a", BOUND)};
+    request.n_volumes = 1;
+    cr_assert_eq(volume_sweep_run(&arena, &request, data, 0, &reply, NULL), ERR_OK);
+    cr_expect_str_eq(reply->error, "claim shop/db: advice");
+}
