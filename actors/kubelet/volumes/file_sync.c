@@ -59,8 +59,8 @@ int file_sync_content(int from, int to, off_t size, bool (*goes_on)(void *arg), 
     return 0;
 }
 
-// Each file system has its own labels of SELinux. XFS lists each ACL once more.
-static bool is_copied(const char *name) {
+// The policy of SELinux may refuse a label. XFS lists each ACL once more.
+static bool is_needed(const char *name) {
     return !streq(name, "security.selinux") && !has_prefix(name, "trusted.SGI_ACL_");
 }
 
@@ -74,13 +74,13 @@ static int sync_xattrs(int from, int to) {
     static char names[XATTR_LIST_MAX], value[XATTR_SIZE_MAX];
     ssize_t len = list_xattrs(to, names);
     for (const char *name = names; len > 0 && name < names + len; name += strlen(name) + 1)
-        if (is_copied(name) && removexattr(beneath_path(to).text, name)) return errno;
+        if (is_needed(name) && removexattr(beneath_path(to).text, name)) return errno;
     if (len < 0 || (len = list_xattrs(from, names)) < 0) return errno;
     for (const char *name = names; name < names + len; name += strlen(name) + 1) {
-        if (!is_copied(name)) continue;
         const ssize_t size = getxattr(beneath_path(from).text, name, value, sizeof value);
-        if (size < 0 ? errno != ENODATA
-                     : setxattr(beneath_path(to).text, name, value, (size_t)size, 0))
+        if (size < 0 && errno == ENODATA) continue;
+        if ((size < 0 || setxattr(beneath_path(to).text, name, value, (size_t)size, 0)) &&
+            is_needed(name))
             return errno;
     }
     return 0;

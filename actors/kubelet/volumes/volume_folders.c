@@ -176,7 +176,8 @@ static void move_marks(volume_folders_t *all, const volume_folder_t *from,
     (void)unlink(arena_printf(arena, VOLUME_CHOSEN, all->root, from->name));
     (void)unlink(arena_printf(arena, VOLUME_OLDER, all->root, from->name));
     if (from->record.state == VOLUME_STATE_RESTORED && to->record.state == VOLUME_STATE_BOUND)
-        (void)!fs_replace(arena_printf(arena, VOLUME_CHOSEN, all->root, to->name), "", 0, 0600, NULL);
+        (void)!fs_replace(arena_printf(arena, VOLUME_CHOSEN, all->root, to->name), "", 0, 0600,
+                          NULL);
 }
 
 err_t volume_folder_move(volume_folders_t *all, volume_folder_t *folder, const volume_folder_t *to,

@@ -22,17 +22,17 @@
 #include "actors/kubelet/volumes/volume_record.h"
 #include "runtime/base/why.h"
 
-#define VOLUME_RECORDS ".claims"
-#define VOLUME_PARTIAL ".partial" // ends the name of a copy that `troupe volume move` writes
-#define VOLUME_TRASH   ".trash"
-#define VOLUME_UNSOUND "%s/" VOLUME_RECORDS "/.%s.unsound" // takes the root and a name
-#define VOLUME_DISK    "%s/" VOLUME_RECORDS "/.%s.disk"    // the same
-#define VOLUME_FENCE   "%s/" VOLUME_RECORDS "/.%s.fence"   // the same
-#define VOLUME_FETCHED "%s/" VOLUME_RECORDS "/.%s.fetched" // the same
-#define VOLUME_COPIED  "%s/" VOLUME_RECORDS "/.%s.copied"  // the same
-#define VOLUME_CHOSEN  "%s/" VOLUME_RECORDS "/.%s.chosen"  // the same
-#define VOLUME_OLDER   "%s/" VOLUME_RECORDS "/.%s.older"   // the same
-#define VOLUME_INODE   "%s/" VOLUME_RECORDS "/.%s.inode"   // the same
+#define VOLUME_RECORDS    ".claims"
+#define VOLUME_PARTIAL    ".partial" // ends the name of a copy that `troupe volume move` writes
+#define VOLUME_TRASH      ".trash"
+#define VOLUME_UNSOUND    "%s/" VOLUME_RECORDS "/.%s.unsound" // takes the root and a name
+#define VOLUME_DISK       "%s/" VOLUME_RECORDS "/.%s.disk"    // the same
+#define VOLUME_FENCE      "%s/" VOLUME_RECORDS "/.%s.fence"   // the same
+#define VOLUME_FETCHED    "%s/" VOLUME_RECORDS "/.%s.fetched" // the same
+#define VOLUME_COPIED     "%s/" VOLUME_RECORDS "/.%s.copied"  // the same
+#define VOLUME_CHOSEN     "%s/" VOLUME_RECORDS "/.%s.chosen"  // the same
+#define VOLUME_OLDER      "%s/" VOLUME_RECORDS "/.%s.older"   // the same
+#define VOLUME_INODE      "%s/" VOLUME_RECORDS "/.%s.inode"   // the same
 
 #define VOLUME_LOCAL_COPY "local-"
 

@@ -147,7 +147,8 @@ typedef struct {
 // so only files that the flush has cleaned are quiet.
 static int survey(mirror_walk_t *w, const mirror_entry_t *e, void *arg) {
     mirror_survey_t *sum = arg;
-    const int64_t seconds = w->m->quiet_wall_ms / 1000, nanos = w->m->quiet_wall_ms % 1000 * 1000000;
+    const int64_t seconds = w->m->quiet_wall_ms / 1000,
+                  nanos = w->m->quiet_wall_ms % 1000 * 1000000;
     if (e->st.st_mtime > seconds || (e->st.st_mtime == seconds && e->st.st_mtim.tv_nsec >= nanos) ||
         (S_ISREG(e->st.st_mode) && has_changed_since(&e->st, w->m->flush_wall_ms)))
         return CHANGED;
@@ -245,8 +246,9 @@ static int copy_file(mirror_walk_t *w, const mirror_entry_t *e, mirror_place_t t
     CLEANUP(close_fdp) int found = find(e->folder, e->name);
     CLEANUP(close_fdp) int from = found < 0 ? -1 : beneath_reopen(found, O_RDONLY);
     if (from < 0) return errno;
-    if (flushes && sync_file_range(from, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE |
-                                                   SYNC_FILE_RANGE_WAIT_AFTER))
+    if (flushes && sync_file_range(from, 0, 0,
+                                   SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE |
+                                       SYNC_FILE_RANGE_WAIT_AFTER))
         return errno;
     int code = make_entry(to, S_IFREG);
     if (code) return code;
@@ -260,7 +262,9 @@ static int link_file(mirror_walk_t *w, const mirror_entry_t *e, mirror_place_t t
     CLEANUP(free_charp)
     char *path = str_printf("%s/%llx", w->m->links,
                             (unsigned long long)stamp_with(is_old ? 0 : w->m->updates, &e->st));
-    int code = fs_is_missing(path) ? copy_file(w, e, (mirror_place_t){.folder = AT_FDCWD, .name = path}, is_old) : 0;
+    int code = fs_is_missing(path)
+                   ? copy_file(w, e, (mirror_place_t){.folder = AT_FDCWD, .name = path}, is_old)
+                   : 0;
     if (!code) code = remove_entry(to);
     return code || !linkat(AT_FDCWD, path, to.folder, to.name, 0) ? code : errno;
 }
@@ -310,8 +314,9 @@ static int copy_folder(mirror_walk_t *w, const mirror_entry_t *e, mirror_place_t
 }
 
 static int lend(mirror_walk_t *w, const mirror_entry_t *e, mirror_place_t to, uint64_t digest) {
-    const mirror_lent_t lent = {
-        .path = path_of(w->m->arena, e), .path_hash = e->path_hash, .digest = digest};
+    const mirror_lent_t lent = {.path = path_of(w->m->arena, e),
+                                .path_hash = e->path_hash,
+                                .digest = digest};
     vec_push(&w->m->lent, lent);
     return make_entry(to, e->st.st_mode & S_IFMT);
 }

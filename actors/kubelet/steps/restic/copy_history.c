@@ -62,7 +62,8 @@ uint32_t copy_history_last(restic_snapshots_t all) {
     return last;
 }
 
-copy_history_t copy_history_next(copy_history_t history, restic_snapshots_t all, uint32_t new_line) {
+copy_history_t copy_history_next(copy_history_t history, restic_snapshots_t all,
+                                 uint32_t new_line) {
     const uint32_t seen = greater(history.seen, copy_history_last(all));
     return (copy_history_t){.seen = seen,
                             .made = greater(history.made, seen) + 1,

@@ -15,16 +15,16 @@ typedef struct {
     const char *const *variables; // "NAME=VALUE": the credentials of the location
     size_t variables_len;
     const char *data_dir;
-    const char *subject;      // begins each report of progress; NULL: there are none
-    int64_t deadline_ms;      // monotonic; 0: none. With one, restic has the normal priority
-    bool has_no_terminal;     // so ssh cannot ask, as in a backup
-    const char *unmount_file; // it is killed when this file appears; may be NULL
+    const char *subject;             // begins each report of progress; NULL: there are none
+    int64_t deadline_ms;             // monotonic; 0: none. With one, restic has the normal priority
+    bool has_no_terminal;            // so ssh cannot ask, as in a backup
+    const char *unmount_file;        // it is killed when this file appears; may be NULL
     const char *(*check)(void *arg); // it is killed when this returns a reason; may be NULL
     void *check_arg;
-    int input_fd, output_fd;  // 0: none, and the output is returned
-    const char *volume;       // the PersistentVolume of the repository; NULL: none, or not known
-    bool has_had_copies;      // the cluster has written to the repository before
-    const char *mistake;      // why the repository must not be created; NULL: it may
+    int input_fd, output_fd; // 0: none, and the output is returned
+    const char *volume;      // the PersistentVolume of the repository; NULL: none, or not known
+    bool has_had_copies;     // the cluster has written to the repository before
+    const char *mistake;     // why the repository must not be created; NULL: it may
 } restic_t;
 
 typedef struct {

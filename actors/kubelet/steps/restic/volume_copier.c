@@ -94,10 +94,12 @@ err_t volume_copier_send(const volume_copier_t *c, copied_volume_t *v, const cha
     rfc3339_of_ms(c->moment_wall_ms, utc);
     const char *time = arena_printf(c->arena, "--time=%.10s %.8s.%03d", utc, strchr(utc, 'T') + 1,
                                     (int)(c->moment_wall_ms % 1000));
-    const char *history = v->history_tag ? arena_printf(c->arena, "--tag=%s", v->history_tag) : time;
+    const char *history =
+        v->history_tag ? arena_printf(c->arena, "--tag=%s", v->history_tag) : time;
     const char *tag = *v->owner ? arena_printf(c->arena, "--tag=%s", v->owner) : time;
     restic.deadline_ms = c->deadline_ms;
     restic.unmount_file = v->unmount_file;
     return restic_snapshots_add(&restic, VOLUME_HOST,
-                                RESTIC_WORDS(VOLUME_STAGE, time, history, tag, option), &v->id, why);
+                                RESTIC_WORDS(VOLUME_STAGE, time, history, tag, option), &v->id,
+                                why);
 }

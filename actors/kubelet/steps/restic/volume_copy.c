@@ -159,7 +159,8 @@ static err_t copy_differences(volume_copier_t *c, void *unused, why_t *why) {
     EACH_VOLUME(c, v) {
         v->id = NULL;
         err = run_restic(c, v, v->files, NULL, why);
-        if (err == ERR_NOT_FOUND && volume_copier_has_unfrozen_pods(c) && !is_empty(v->id)) err = ERR_OK;
+        if (err == ERR_NOT_FOUND && volume_copier_has_unfrozen_pods(c) && !is_empty(v->id))
+            err = ERR_OK;
     }
     if (!err) err = find_changes(c, began_wall_ms, why);
     return err || !volume_copier_has_unfrozen_pods(c) ? err : mark_changed(c, why);
@@ -186,8 +187,9 @@ static err_t copy_without_clones(volume_copier_t *c, why_t *why) {
     EACH_VOLUME(c, v) if (v->id) err = restic_locks_clear(&v->restic, why);
     if (!err) err = copy_twice(c, why);
     if (!c->has_frozen) return err;
-    c->step->result->note = arena_printf(
-        c->arena, "the freeze waits for the location without a local copy (%.100s)", reason.text);
+    c->step->result->note =
+        arena_printf(c->arena, "the freeze waits for the location without a local copy (%.100s)",
+                     reason.text);
     return err == ERR_TIMEOUT ? why_wrap(why, err, "%s", c->step->result->note) : err;
 }
 

@@ -24,9 +24,9 @@ enum { ROUNDS = 3, QUIET_MS = 60 * 60 * 1000, PROGRESS_MS = 5 * 1000 };
 typedef struct {
     volume_copier_t *c;
     const char *folder;
-    volume_mirror_t *mirrors; // one for each volume
+    volume_mirror_t *mirrors;      // one for each volume
     const copied_volume_t *source; // the volume that the stage shows as its source
-    bool is_given_up;         // the error is one of the local copy
+    bool is_given_up;              // the error is one of the local copy
     int64_t reported_ms;
 } local_copy_t;
 
@@ -55,11 +55,11 @@ static mirror_size_t find_room(const local_copy_t *l) {
         .eviction_soft = {.at = request->eviction_soft, .len = request->n_eviction_soft}};
     struct statvfs disk;
     if (statvfs(l->c->copies, &disk)) return (mirror_size_t){.bytes = -1};
-    return (mirror_size_t){
-        .bytes = pressure_spare(&args, SIGNAL_DISK, (int64_t)(disk.f_bavail * disk.f_frsize),
-                                (int64_t)(disk.f_blocks * disk.f_frsize)),
-        .inodes =
-            pressure_spare(&args, SIGNAL_INODES, (int64_t)disk.f_ffree, (int64_t)disk.f_files)};
+    return (mirror_size_t){.bytes = pressure_spare(&args, SIGNAL_DISK,
+                                                   (int64_t)(disk.f_bavail * disk.f_frsize),
+                                                   (int64_t)(disk.f_blocks * disk.f_frsize)),
+                           .inodes = pressure_spare(&args, SIGNAL_INODES, (int64_t)disk.f_ffree,
+                                                    (int64_t)disk.f_files)};
 }
 
 static const char *check_room(void *arg) {

@@ -180,7 +180,8 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) {
     err = check_room(step, volume, snapshot.id, why);
     if (err) return err;
     err = download(step, volume, snapshot.id, all, hidden, why);
-    if (!err && has_data && !is_for_claim) err = volume_history_mark_fetched(step, hidden, all, why);
+    if (!err && has_data && !is_for_claim)
+        err = volume_history_mark_fetched(step, hidden, all, why);
     if (!err)
         err = is_for_claim ? give_to_claim(step, volume, hidden, why)
                            : put_in_place(hidden, place, why);

@@ -97,9 +97,10 @@ err_t volume_history_mark_fetched(const node_step_t *step, const char *fetched,
                                   restic_snapshots_t all, why_t *why) {
     arena_t *arena = step->arena;
     const char *folder = volume_step_folder(step, 0), *owner = step->request->volumes[0]->owner;
-    const char *text = arena_printf(
-        arena, "inode %lld\nnewest %lld\nids%s\n", (long long)inode_of(fetched),
-        (long long)restic_snapshots_newest_ms(all, owner), ids_up_to(arena, all, INT64_MAX));
+    const char *text =
+        arena_printf(arena, "inode %lld\nnewest %lld\nids%s\n", (long long)inode_of(fetched),
+                     (long long)restic_snapshots_newest_ms(all, owner),
+                     ids_up_to(arena, all, INT64_MAX));
     remove_mark(MARK_OF(arena, VOLUME_OLDER, folder));
     err_t err =
         fs_make_dirs(arena_printf(arena, "%s/" VOLUME_RECORDS, root_of(arena, folder)), 0700, why);
@@ -121,8 +122,9 @@ err_t volume_history_check(const node_step_t *step, size_t index, const char *fi
     const Steps__Volume *volume = step->request->volumes[index];
     const char *folder = volume_step_folder(step, index);
     const char *mark = MARK_OF(arena, VOLUME_OLDER, folder);
-    const restic_snapshot_t *unknown = copy_history_find_unknown(
-        load(arena, folder, files), ids_at_fetch(arena, folder, all), all);
+    const restic_snapshot_t *unknown =
+        copy_history_find_unknown(load(arena, folder, files), ids_at_fetch(arena, folder, all),
+                                  all);
     if (!unknown || is_kept(volume, unknown)) {
         remove_mark(mark);
         return ERR_OK;

@@ -60,8 +60,7 @@ static err_t show_at(const char *point, const char *folder, why_t *why) {
     struct statvfs shown;
     while (!umount2(point, MNT_DETACH)) continue;
     if (!folder) return ERR_OK;
-    if (mount(folder, point, NULL, MS_BIND, NULL) ||
-        mount(NULL, point, NULL, MS_PRIVATE, NULL) ||
+    if (mount(folder, point, NULL, MS_BIND, NULL) || mount(NULL, point, NULL, MS_PRIVATE, NULL) ||
         mount(NULL, point, NULL, flags, NULL) || statvfs(point, &shown))
         return why_errno(why, errno, "%s", folder);
     if (shown.f_flag & NO_LINKS_FLAG) return ERR_OK;

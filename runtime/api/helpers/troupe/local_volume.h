@@ -5,19 +5,19 @@
 #include "runtime/api/kinds.h"
 #include "troupe/steps.pb-c.h"
 
-#define BACKUP_OPT_OUT_KEY "troupe.io/backup" // "false" on a claim, or on a volume without one
+#define BACKUP_OPT_OUT_KEY  "troupe.io/backup" // "false" on a claim, or on a volume without one
 // On a PersistentVolume:
-#define BACKUP_TIME_KEY    "troupe.io/backup-time"
-#define BACKUP_PLACE_KEY   "troupe.io/backup-location" // a hash of backupLocation
-#define BACKUP_FAILURE_KEY "troupe.io/backup-failure"
-#define BACKUP_IS_NEAR_KEY "troupe.io/backup-on-own-machine"
-#define BACKUP_IS_TORN_KEY "troupe.io/backup-not-of-one-moment"
+#define BACKUP_TIME_KEY     "troupe.io/backup-time"
+#define BACKUP_PLACE_KEY    "troupe.io/backup-location" // a hash of backupLocation
+#define BACKUP_FAILURE_KEY  "troupe.io/backup-failure"
+#define BACKUP_IS_NEAR_KEY  "troupe.io/backup-on-own-machine"
+#define BACKUP_IS_TORN_KEY  "troupe.io/backup-not-of-one-moment"
 // A person sets it to the id of a snapshot, so that a folder that is older is copied again.
 #define BACKUP_REPLACES_KEY "troupe.io/backup-replaces"
 // The time of the copy from which a restore has filled the volume.
-#define RESTORED_TIME_KEY  "troupe.io/restored-from"
+#define RESTORED_TIME_KEY   "troupe.io/restored-from"
 
-#define VOLUME_IN_TRASH    "trash/" // commands print it before the name of a folder in the trash
+#define VOLUME_IN_TRASH     "trash/" // commands print it before the name of a folder in the trash
 
 // Returns the node that has the volume. NULL: there is none, or it is not clear which.
 const Core__Node *local_volume_node(const Core__PersistentVolume *volume,
