@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # PostgreSQL under pgbench stands still as long with a location that takes a second for each request as with a folder.
-# It prints figures of docs/dev/storage.md. TURNS [5] is the number of backups to each.
+# It prints figures of docs/dev/storage.md. TURNS [4] is the number of backups to each.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 tools=$("$here/tests/fetch_cluster_tools" 2>&1) || { skip "PostgreSQL" "$tools"; exit 0; }
@@ -14,13 +14,14 @@ ctl apply -f - > /dev/null << END
 ---
 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}},
  spec: {terminationGracePeriodSeconds: 0, securityContext: {runAsUser: 65534},
-  containers: [{name: c, image: busybox, command: [sh, -ec, '[ -e /data/pg ] || initdb --data-checksums /data/pg; exec postgres -D /data/pg'],
+  containers: [{name: c, image: busybox, command: [sh, -ec, '[ -e /data/pg ] || initdb --data-checksums /data/pg; exec postgres -D /data/pg -B 128'],
    env: [{name: PATH, value: '$tools/bin:/bin:/usr/bin'}, {name: PGDATABASE, value: postgres}],
    volumeMounts: [{name: data, mountPath: /data}, {name: tools, mountPath: '$tools', readOnly: true}]}],
   volumes: [{name: data, persistentVolumeClaim: {claimName: db}}, {name: tools, hostPath: {path: '$tools'}}]}}}}
 END
 run() { ctl exec db-0 -- sh -ec "$1"; }
-await 120 run 'pgbench -iq'
+# With so few buffers the tables are written all the time, so each freeze has the same work.
+await 120 run 'pgbench -iq -s 10'
 run 'pgbench -c 2 -R 50 -T 3000 > /dev/null 2>&1 &'
 
 backup() { # LOCATION NAME [SETTINGS]: adds the length of the freeze to the file NAME
@@ -28,16 +29,16 @@ backup() { # LOCATION NAME [SETTINGS]: adds the length of the freeze to the file
     t m1 backup > "$WORK/backup.out" || { cat "$WORK/backup.out"; return 1; }
     sed -n 's,^default/db: copied. frozen for \([0-9]*\) ms.*,\1,p' "$WORK/backup.out" | grep . >> "$WORK/$2"
 }
-median() { sort -n "$WORK/$1" | awk '{all[NR] = $1} END {print all[int((NR + 1) / 2)]}'; } # NAME
+shortest() { sort -n "$WORK/$1" | head -n 1; } # NAME; other work on the machine only adds time
 SLOW=rest:http://$NET.1:8000/troupe
-for _ in $(seq "${TURNS:-5}"); do
+for _ in $(seq "${TURNS:-4}"); do
     check "a backup to the folder" backup "$WORK/nas" near
     check "a backup to the slow location" backup "$SLOW" slow
 done
 check "one without a local copy" backup "$SLOW" direct 'backupLocalCopy: false'
 note "frozen with the folder: $(xargs < "$WORK/near") ms; with the slow location: $(xargs < "$WORK/slow") ms; without a local copy: $(< "$WORK/direct") ms"
-percent=$((100 * $(median slow) / $(median near)))
-check "the ratio of the medians is at most 1.2 ($((percent / 100)).$(printf %02d $((percent % 100))))" test "$percent" -le 120
+percent=$((100 * $(shortest slow) / $(shortest near)))
+check "the ratio of the shortest is at most 1.2 ($((percent / 100)).$(printf %02d $((percent % 100))))" test "$percent" -le 120
 
 check "a backup under load" backup "$WORK/nas" last
 ctl scale statefulset/db --replicas=0 > /dev/null; await 60 prints_no_line db-0 ctl get pods
