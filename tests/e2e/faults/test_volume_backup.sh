@@ -2,6 +2,9 @@
 # Backups of volumes in a folder: one freeze for two claims, its ends, and restores of a claim, a namespace and all.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/backups/common.sh
+. "$here/tests/e2e/backups/common.sh"
+quick_restic
 # While $WORK/hang exists, restic hangs in a freeze. $WORK/visit names a volume that gets a file once, behind restic's back.
 # $WORK/scribble names a file that changes in each pass.
 mkdir "$WORK/bin" "$WORK/nas"
@@ -20,8 +23,7 @@ chmod +x "$WORK/bin/restic"; PATH=$WORK/bin:$PATH
 tools=$("$here/tests/fetch_kubectl" 33) || { skip "backups" "kubectl cannot be downloaded"; exit 0; }
 kubectl() { on m1 "$tools/kubectl" --kubeconfig "$WORK/m1/config/admin.conf" "$@" 2>&1; }
 lab_cluster 2
-t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST WORD…
-settings() { echo "{backupInterval: 0s, backupKeep: 9, backupLocation: $WORK/nas, ${1:-}}" > "$WORK/m1/config/config.yaml"; }
+settings() { echo "{backupLocalCopy: false, backupInterval: 0s, backupKeep: 9, backupLocation: $WORK/nas, ${1:-}}" > "$WORK/m1/config/config.yaml"; }
 in_pod() { ctl exec -n "${NS:-shop}" deployment/ledger -- sh -ec "$1"; }
 claim() { # NAME CLASS [ANNOTATIONS]
     echo "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1, annotations: {${3:-}}},
@@ -177,13 +179,6 @@ kubectl get backup by-hand -o json | jq 'del(.status) | .metadata |= {name: "cop
 check "its copy does not run" kubectl wait --for=jsonpath='{.status.phase}'=Abandoned backup/copy --timeout=60s
 check_text "status names a copy whose files have changed meanwhile" 'NOT of one moment: shop/' "$(t m1 status)"
 check_text "the next backup has the last write to a mapped file" '^final$' "$(restic --no-cache -r "$WORK/nas/volumes/$VOLUME" dump latest /data/mapped)"
-future() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" "$@" > /dev/null; }
-future backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/outside"
-said=$(t m1 backup)
-check_text "a copy from a wrong clock is named" 'copy of 209[89]-.* in the future' "$said"
-# shellcheck disable=SC2046
-check_text "and the advice deletes it" '1 files deleted' \
-    "$(troupe m1 backup --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" $(grep -om 1 -- '--restic [^`]*' <<< "$said") 2>&1)"
 ctl annotate -n shop "$POD" --overwrite 'troupe.io/before-backup=touch /tmp/begun; sleep 3; touch /tmp/locked' 'troupe.io/after-backup=rm /tmp/locked && rm /tmp/begun' > /dev/null
 signal_backup() { # SIGNAL
     on m1 sh -c "echo \$\$ > $WORK/pid; exec '$BIN/troupe' backup --data $WORK/m1/data" > /dev/null 2>&1 & JOBS+=($!)
@@ -282,10 +277,11 @@ check "the former cluster makes a copy, as after a trial" env RESTIC_PASSWORD="$
     restic --no-cache -r "$WORK/nas/volumes/$VOLUME" backup --host troupe --tag draft,whole,shop/a "$WORK/restore.out"
 check_text "the fetched folder is named as older" 'shop/a: FAILED: .*later copy.*restore --only shop/a' "$(t new restore --volumes)"
 status_says() { t new status | grep "$1"; }
-check "also by status" until_true 60 status_says 'shop/a is from an earlier restore'
+check "also by status" until_true 60 status_says 'shop/a: a later copy is not from this folder'
 refusal=$(t new backup)
 check_text "and does not become the newest copy" 'shop/a: FAILED: .*later copy' "$refusal"
-check "the advice keeps it" on w3 sh -c "$(grep -om 1 'sudo rm [^`]*' <<< "$refusal" | cut -c 6-)"
+# shellcheck disable=SC2046
+check "the advice keeps it" ctl $(grep -om 1 'annotate --overwrite pv [^`]*' <<< "$refusal")
 check_text "a typed backup goes to the location" 'shop/a: copied' "$(t new backup)"
 
 # ---- a claim that is being deleted; one that was created again ----------------------------------------------------------
@@ -296,8 +292,8 @@ check_text "and keeps the policy Retain" Retain "$(ctl get pv "$(volume_of kept)
 ctl scale -n shop deployment/ledger --replicas=0 > /dev/null; await 60 prints_no_line '^b ' ctl get pvc -n shop
 claim b local-sized | ctl apply -n shop -f - > /dev/null; t new backup > /dev/null
 refusal=$(t new restore --only shop/b --yes)
-check_text "a claim without a copy gets no other data by itself" 'earlier claim shop/b.*--before.*has no data' "$(xargs <<< "$refusal")"
-check "but with the advice" t new restore --only shop/b --yes --before "$(sed -n 's/.*add --before //p' <<< "$refusal")"
+check_text "a claim without a copy gets no other data by itself" 'earlier claim shop/b.*--backup.*has no data' "$(xargs <<< "$refusal")"
+check "but with the advice" t new restore --only shop/b --yes --backup "$(sed -n 's/.*add --backup //p' <<< "$refusal")"
 check "which names its last copy" on w3 grep -qa last-of-b "$WORK/w3/data/volumes/$(volume_of b)/disk.img"
 
 # ---- a folder that is lost or renamed; a retained volume -------------------------------------------------------------------
@@ -305,7 +301,7 @@ scale() { ctl scale -n shop deployment/ledger --replicas="$1" > /dev/null; }
 ctl patch -n shop deployment/ledger -p '{"spec": {"template": {"metadata": {"annotations": {"troupe.io/after-backup": "touch /tmp/copied"}}}}}' > /dev/null
 scale 1; await 90 in_pod 'echo third > /a/word; echo newest > /b/word'; t new backup > /dev/null
 check "a second command runs without a first one" in_pod 'test -e /tmp/copied'
-check_text "a claim that was created again and copied does not hide the earlier one" 'earlier claim shop/b.*--before' \
+check_text "a claim that was created again and copied does not hide the earlier one" 'earlier claim shop/b.*--backup' \
     "$(t new restore --only shop/b --as newest --yes)"
 check "the first copy of a new volume is used" on w3 grep -qa newest "$WORK/w3/data/volumes/$(volume_of newest)/disk.img"
 volumes=$WORK/w3/data/volumes

@@ -9,11 +9,13 @@
 #define RESTIC_ACCEPT_LOSS  "`sudo troupe backup --accept-loss`"
 #define RESTIC_KEEP_ALL     INT32_MAX                // a master's catalog decides what expires
 #define RESTIC_LAST_TIME_MS INT64_C(253402300800000) // `--before` can name only an earlier time
+#define RESTIC_HISTORY_TAG  "history="               // see copy_history.h
 
 typedef struct {
     const char *id, *host;
     const char *draft_id; // the id that it had before it became whole, or ""
     const char *label;    // its other tag, or ""
+    const char *history;  // its tag that begins with RESTIC_HISTORY_TAG, or NULL
     int64_t wall_ms;
     int64_t bytes;  // of its files; -1: restic before 0.17 has made it
     int64_t number; // of a catalog, else 0
