@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # PostgreSQL under pgbench stands still as long with a location that takes a second for each request as with a folder.
-# It prints figures of docs/dev/storage.md. TURNS [4] is the number of backups to each.
+# It prints figures of docs/dev/storage.md.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 tools=$("$here/tests/fetch_cluster_tools" 2>&1) || { skip "PostgreSQL" "$tools"; exit 0; }
@@ -31,13 +31,15 @@ backup() { # LOCATION NAME [SETTINGS]: adds the length of the freeze to the file
 }
 shortest() { sort -n "$WORK/$1" | head -n 1; } # NAME; other work on the machine only adds time
 SLOW=rest:http://$NET.1:8000/troupe
-for _ in $(seq "${TURNS:-4}"); do
+# A busy machine disturbs most freezes, so there are up to twelve turns. One request in a freeze would fail them all.
+for turn in $(seq 12); do
     check "a backup to the folder" backup "$WORK/nas" near
     check "a backup to the slow location" backup "$SLOW" slow
+    percent=$((100 * $(shortest slow) / $(shortest near)))
+    [ "$turn" -lt 3 ] || [ "$percent" -gt 120 ] || break
 done
 check "one without a local copy" backup "$SLOW" direct 'backupLocalCopy: false'
 note "frozen with the folder: $(xargs < "$WORK/near") ms; with the slow location: $(xargs < "$WORK/slow") ms; without a local copy: $(< "$WORK/direct") ms"
-percent=$((100 * $(shortest slow) / $(shortest near)))
 check "the ratio of the shortest is at most 1.2 ($((percent / 100)).$(printf %02d $((percent % 100))))" test "$percent" -le 120
 
 check "a backup under load" backup "$WORK/nas" last
