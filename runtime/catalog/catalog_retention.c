@@ -116,8 +116,16 @@ static void expire_copies(arena_t *arena, const Catalog__Repository *r, bool is_
     expire_rest(r, all, &own);
 }
 
-void catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_retention_t *rule) {
+static size_t count_expired(const Catalog__Catalog *c) {
+    size_t count = 0;
+    CATALOG_EACH(r, c, repositories)
+    CATALOG_EACH(copy, r, copies) count += copy->state == CATALOG__COPY__STATE__EXPIRED;
+    return count;
+}
+
+bool catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_retention_t *rule) {
     assert(rule->keep > 0);
+    const size_t expired = count_expired(c);
     expire_backups(arena, c, rule);
     size_t len = 1;
     for (size_t i = 1; i < c->n_repositories; i++) {
@@ -129,4 +137,5 @@ void catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_
             c->repositories[len++] = r;
     }
     c->n_repositories = len;
+    return count_expired(c) > expired;
 }

@@ -15,5 +15,5 @@ typedef struct {
 } catalog_retention_t;
 
 // Marks copies as EXPIRED, and removes what no backup needs any more. A repository that may be
-// damaged loses no copy.
-void catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_retention_t *rule);
+// damaged loses no copy. Returns true if it has marked one.
+bool catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_retention_t *rule);

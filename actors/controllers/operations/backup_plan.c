@@ -1,6 +1,7 @@
 // backup_plan - the phases of a Backup. Pure.
 //
 //     Writing     the master writes the file
+//     Pruning     after a change of the retention, it first deletes what has expired
 //     Sending     it stores the file in the backup repository, and runs the hook
 //     Copying     for each group: before-backup ─► its node runs restic ─► after-backup ─►
 //                 finish the copy, if the commands have held ─► annotate
@@ -26,6 +27,7 @@ enum {
 };
 
 #define WRITE_STEP  "write the file"
+#define ROOM_STEP   "delete expired copies"
 #define UPLOAD_STEP "upload the file"
 #define HOOK_STEP   "run the hook"
 #define COPY_STEP   "copy the volumes"
@@ -96,6 +98,16 @@ static bool write_file(operation_plan_t *p) {
 static bool waits_for_old_master(operation_plan_t *p) {
     if (p->view->old_master) plan_wait(p, PLAN_TEXT(p, "the backup of %s", p->view->old_master));
     return p->view->old_master;
+}
+
+static bool needs_no_room(const operation_plan_t *p) {
+    return !step_result(plan_find(p, WRITE_STEP))->present;
+}
+
+// After a failure the backup goes on, and its Recording reports what is wrong.
+static bool make_room(operation_plan_t *p) {
+    if (!plan_find(p, ROOM_STEP) && waits_for_old_master(p)) return false;
+    return try_on_master(p, ROOM_STEP, STEPS__STEP__ACTION__MAKE_ROOM);
 }
 
 static bool send_file(operation_plan_t *p) {
@@ -482,6 +494,10 @@ static void report(const operation_plan_t *p, problems_t *out) {
 
 static const operation_phase_t phases[] = {
     {.name = "Writing", .run = write_file, .is_skipped = verifies_only},
+    {.name = "Pruning",
+     .run = make_room,
+     .is_skipped = needs_no_room,
+     .locks = LOCK_REPOSITORY | LOCK_VOLUMES},
     {.name = "Sending", .run = send_file, .is_skipped = verifies_only, .locks = LOCK_REPOSITORY},
     {.name = "Copying",
      .run = copy_volumes,

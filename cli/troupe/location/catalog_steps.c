@@ -147,8 +147,9 @@ static err_t record_all(const catalog_job_t *job, why_t *why) {
     return err;
 }
 
-static void apply_retention(const catalog_job_t *job) {
-    const backup_config_t *config = job->config;
+// Returns true if a copy has expired.
+static bool apply_retention(const location_t *l, const backup_config_t *config,
+                            Catalog__Catalog *c) {
     struct tm local = {0};
     (void)localtime_r(&(time_t){time(NULL)}, &local);
     const catalog_retention_t rule = {.keep = config->keep,
@@ -156,13 +157,11 @@ static void apply_retention(const catalog_job_t *job) {
                                       .weekly = config->keep_weekly,
                                       .monthly = config->keep_monthly,
                                       .utc_offset_s = local.tm_gmtoff,
-                                      .master = config->is_clusters_location
-                                                    ? NULL
-                                                    : job->step->request->node,
+                                      .master = config->is_clusters_location ? NULL : l->vars->node,
                                       .is_default = !config->has_keep && !config->keep_daily &&
                                                     !config->keep_weekly && !config->keep_monthly,
                                       .keeps_deleted = config->keeps_deleted};
-    if (!job->backup->keeps_all) catalog_retention_apply(job->arena, job->catalog.at, &rule);
+    return catalog_retention_apply(l->arena, c, &rule);
 }
 
 // The catalog before the new one stays, for a reader that has just listed it.
@@ -214,7 +213,7 @@ err_t catalog_step_record(const node_step_t *step, const location_t *l,
     if (err) return err;
     err = location_catalog_open(&job.catalog, why);
     if (!err) err = record_all(&job, why);
-    if (!err) apply_retention(&job);
+    if (!err && !job.backup->keeps_all) (void)apply_retention(l, config, job.catalog.at);
     if (!err) err = location_catalog_write(&job.catalog, why);
     if (!err) err = delete_all_expired(&job, why);
     if (!err) err = check_read_back(&job, why);
@@ -222,6 +221,24 @@ err_t catalog_step_record(const node_step_t *step, const location_t *l,
         step->result->note =
             arena_printf(job.arena, "in the backup repository as %s", job.backup->sent_name);
     return end_job(&job, err, why);
+}
+
+bool catalog_step_can_make_room(const location_t *l, const backup_config_t *config) {
+    return apply_retention(l, config, location_catalog_last(l));
+}
+
+// No upload has checked the repository's owner yet, so it must be as it was recorded.
+err_t catalog_step_make_room(const node_step_t *step, const location_t *l,
+                             const backup_config_t *config, why_t *why) {
+    catalog_job_t job;
+    err_t err = begin_job(&job, step, l, config, why);
+    if (!err) err = location_catalog_survey_all(&job.catalog, why);
+    if (err) return err;
+    Catalog__Catalog *c = job.catalog.at;
+    if (catalog_report_loss(job.arena, c, catalog_cluster(c)) || !apply_retention(l, config, c))
+        return ERR_OK;
+    err = location_catalog_write(&job.catalog, why);
+    return err ? err : delete_all_expired(&job, why);
 }
 
 // ---- verifying ----------------------------------------------------------------------------------

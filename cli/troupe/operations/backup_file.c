@@ -364,6 +364,13 @@ static const char *repository_of(const backup_job_t *job) {
                                           : volume_coverage_place(job->arena, job->config.location);
 }
 
+static bool can_make_room(const backup_job_t *job) {
+    location_t location;
+    return fs_is_missing(held_mark(job)) &&
+           !location_open(job->arena, &job->ops->vars, job->config.location, &location, NULL) &&
+           catalog_step_can_make_room(&location, &job->config);
+}
+
 // A new file at each attempt of a hook would push the older ones out of the folder.
 static err_t step_write(backup_job_t *job, const node_step_t *step, why_t *why) {
     const bool reuses = step->request->backup->reuses_file;
@@ -377,6 +384,7 @@ static err_t step_write(backup_job_t *job, const node_step_t *step, why_t *why) 
     step->result->note = reuses ? "" : summary_of(job);
     step->result->hook = !is_empty(job->config.hook);
     step->result->repository = repository_of(job);
+    step->result->present = *step->result->repository && can_make_room(job);
     return ERR_OK;
 }
 
@@ -404,6 +412,8 @@ static err_t step_with_catalog(backup_job_t *job, const node_step_t *step, why_t
     const err_t err =
         location_open(job->arena, &job->ops->vars, job->config.location, &location, why);
     if (err) return err;
+    if (action == STEPS__STEP__ACTION__MAKE_ROOM)
+        return catalog_step_make_room(step, &location, &job->config, why);
     if (action == STEPS__STEP__ACTION__RECORD_COPIES)
         return catalog_step_record(step, &location, &job->config, why);
     if (action == STEPS__STEP__ACTION__VERIFY_COPIES)

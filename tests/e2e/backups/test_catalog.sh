@@ -71,6 +71,8 @@ in_db backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/pack"
 ctl delete pvc logs > /dev/null; await 60 prints_no_line default/logs ctl get pv
 settings 'backupKeep: 1'
 check "a copy from a wrong clock does not stop backups" back_up eleven
+check_text "a lower backupKeep has made room before the upload" 'delete expired copies=Succeeded upload' \
+    "$(ctl get backups -o 'jsonpath={range .items[*].status.steps[*]}{.name}={.state} {end}')"
 check_text "and is not the newest one" '^eleven$' "$(restored)"
 logs_copies() { find "$NAS/volumes/${LOGS##*/}/snapshots" -type f | wc -l; }
 check_text "the copies of a deleted volume stay" '^3$' "$(logs_copies)"

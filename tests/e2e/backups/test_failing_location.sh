@@ -27,9 +27,11 @@ for name in cluster "volumes/${DB##*/}"; do
 done
 if [ -n "$UPSTREAM" ]; then
     mkdir "$WORK/s3"; LOCATION=s3:http://$NET.1:8000/backups
-    ip netns exec "$LAB-lan" "$tools/bin/weed" server -dir "$WORK/s3" -ip "$NET.1" -s3 -volume.max 30 > "$WORK/s3.log" 2>&1 & JOBS+=($!)
+    jq -n '{identities: [{name: "anonymous"}, {name: "a", credentials: [{accessKey: "key", secretKey: "secret"}]}]} |
+        .identities[].actions = ["Admin", "Read", "Write", "List"]' > "$WORK/s3.json"
+    ip netns exec "$LAB-lan" "$tools/bin/weed" server -dir "$WORK/s3" -ip "$NET.1" -s3 -s3.config "$WORK/s3.json" -volume.max 30 > "$WORK/s3.log" 2>&1 & JOBS+=($!)
 fi
-await 120 load "$WORK/seed"
+await 60 load "$WORK/seed" || exit 1
 ip netns exec "$LAB-lan" "$SERVER" serve "$NET.1" 8000 "$WORK" "$UPSTREAM" 2> "$WORK/server.log" & JOBS+=($!)
 await 30 from_lan curl -s "http://$NET.1:8000/backups/cluster/config"
 echo "{backupInterval: 0s, backupKeep: 2, backupLocation: '$LOCATION'}" > "$WORK/m1/config/config.yaml"

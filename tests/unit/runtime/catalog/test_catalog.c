@@ -76,9 +76,10 @@ static const Catalog__Copy *survey(int shelf, const char *own_id) {
 }
 
 static void expire(void) {
-    catalog_retention_apply(&arena, c, &rule);
+    (void)catalog_retention_apply(&arena, c, &rule);
     c->number++;
     cr_assert_eq(catalog_parse(&arena, msg_pack(&arena, &c->base), &c, &why), ERR_OK);
+    cr_assert_not(catalog_retention_apply(&arena, c, &rule), "no more expires without a backup");
     for (int shelf = 0; shelf < SHELVES; shelf++) {
         const Catalog__Repository *r = catalog_repository(c, shelves[shelf].name);
         for (size_t i = shelves[shelf].len; r && i-- > 0;) {
