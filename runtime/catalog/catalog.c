@@ -39,12 +39,14 @@ Catalog__Repository *catalog_repository(const Catalog__Catalog *c, const char *n
 }
 
 Catalog__Copy *catalog_copy(const Catalog__Repository *r, const char *id) {
-    CATALOG_EACH(copy, r, copies) if (streq(copy->id, id)) return copy;
+    CATALOG_EACH(copy, r, copies)
+        if (streq(copy->id, id)) return copy;
     return NULL;
 }
 
 Catalog__Entry *catalog_entry(const Catalog__Repository *r, const char *backup) {
-    CATALOG_EACH(entry, r, entries) if (streq(entry->backup, backup)) return entry;
+    CATALOG_EACH(entry, r, entries)
+        if (streq(entry->backup, backup)) return entry;
     return NULL;
 }
 
@@ -80,7 +82,7 @@ Catalog__Copy *catalog_backup(const Catalog__Catalog *c, const char *name) {
 int64_t catalog_backup_end_ms(const Catalog__Catalog *c, const Catalog__Copy *backup) {
     int64_t end_ms = INT64_MAX;
     CATALOG_EACH(other, catalog_cluster(c), copies)
-    if (other->time_ms > backup->time_ms && other->time_ms < end_ms) end_ms = other->time_ms;
+        if (other->time_ms > backup->time_ms && other->time_ms < end_ms) end_ms = other->time_ms;
     return end_ms;
 }
 
@@ -96,7 +98,8 @@ bool catalog_is_in_use(arena_t *arena, const Catalog__Catalog *c, const Catalog_
 }
 
 bool catalog_is_needed(const Catalog__Repository *r) {
-    CATALOG_EACH(copy, r, copies) if (copy->state != CATALOG__COPY__STATE__PRESENT) return true;
+    CATALOG_EACH(copy, r, copies)
+        if (copy->state != CATALOG__COPY__STATE__PRESENT) return true;
     return r->n_entries || streq(r->name, CATALOG_CLUSTER);
 }
 
@@ -128,8 +131,8 @@ static bool is_listed(const catalog_listing_t *listing, const Catalog__Copy *cop
 
 bool catalog_needs_id(const Catalog__Repository *r, const catalog_listing_t *listing) {
     CATALOG_EACH(copy, r, copies)
-    if (copy->state == CATALOG__COPY__STATE__PRESENT && *r->id && is_listed(listing, copy))
-        return *r->other_id;
+        if (copy->state == CATALOG__COPY__STATE__PRESENT && *r->id && is_listed(listing, copy))
+            return *r->other_id;
     return true;
 }
 
@@ -173,8 +176,8 @@ static void match_by_time(arena_t *arena, const Catalog__Catalog *c, Catalog__Re
                           const Catalog__Copy *copy) {
     const Catalog__Copy *before = NULL;
     CATALOG_EACH(backup, catalog_cluster(c), copies)
-    if (backup->time_ms <= copy->time_ms && (!before || backup->time_ms >= before->time_ms))
-        before = backup;
+        if (backup->time_ms <= copy->time_ms && (!before || backup->time_ms >= before->time_ms))
+            before = backup;
     if (!before || before->source == CATALOG__COPY__SOURCE__CLUSTER) return;
     Catalog__Entry *entry = catalog_add_entry(arena, r, catalog_backup_name(arena, before->label));
     entry->copy = copy->id;
@@ -212,9 +215,9 @@ void catalog_observe(arena_t *arena, Catalog__Catalog *c, Catalog__Repository *r
     if (!*r->id) r->id = listing->id;
     r->other_id = streq(r->id, listing->id) ? "" : listing->id;
     CATALOG_EACH(copy, r, copies)
-    if (copy->state != CATALOG__COPY__STATE__EXPIRED)
-        copy->state =
-            is_listed(listing, copy) ? CATALOG__COPY__STATE__PRESENT : CATALOG__COPY__STATE__LOST;
+        if (copy->state != CATALOG__COPY__STATE__EXPIRED)
+            copy->state = is_listed(listing, copy) ? CATALOG__COPY__STATE__PRESENT
+                                                   : CATALOG__COPY__STATE__LOST;
     Catalog__Copy **more = ARENA_ARRAY(arena, Catalog__Copy *, r->n_copies + listing->len + 1);
     for (size_t i = 0; i < r->n_copies; i++) more[i] = r->copies[i];
     r->copies = more;

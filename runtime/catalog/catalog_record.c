@@ -7,7 +7,8 @@ static void share_last_copy(const Catalog__Repository *r, Catalog__Entry *entry)
     entry->copy = last && !r->is_elsewhere ? last->id : "";
     entry->note = r->is_elsewhere ? "only in the folder of its node" : "";
     CATALOG_EACH(other, r, entries)
-    if (*entry->copy && streq(other->copy, entry->copy) && *other->note) entry->note = other->note;
+        if (*entry->copy && streq(other->copy, entry->copy) && *other->note)
+            entry->note = other->note;
 }
 
 void catalog_record(arena_t *arena, Catalog__Repository *r, const char *claim,

@@ -100,7 +100,8 @@ static void add_backup(arena_t *arena, const Catalog__Catalog *c, const Catalog_
 }
 
 static bool has_backup(const Catalog__Repository *r, const Catalog__Copy *copy) {
-    CATALOG_EACH(entry, r, entries) if (streq(entry->copy, copy->id)) return true;
+    CATALOG_EACH(entry, r, entries)
+        if (streq(entry->copy, copy->id)) return true;
     return false;
 }
 

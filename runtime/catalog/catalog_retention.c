@@ -98,7 +98,8 @@ static void expire_backups(arena_t *arena, const Catalog__Catalog *c,
 
 static void remove_entries(const Catalog__Catalog *c, Catalog__Repository *r) {
     size_t len = 0;
-    CATALOG_EACH(entry, r, entries) if (catalog_backup(c, entry->backup)) r->entries[len++] = entry;
+    CATALOG_EACH(entry, r, entries)
+        if (catalog_backup(c, entry->backup)) r->entries[len++] = entry;
     r->n_entries = len;
 }
 
@@ -108,7 +109,7 @@ static void expire_copies(arena_t *arena, const Catalog__Repository *r, bool is_
     CLEANUP(map_done) map_t needed = {0};
     if (!is_in_use && rule->keeps_deleted) return;
     CATALOG_EACH(entry, r, entries)
-    if (!is_in_use || keeps_by_age(rule)) map_put(&needed, entry->copy, entry);
+        if (!is_in_use || keeps_by_age(rule)) map_put(&needed, entry->copy, entry);
     for (retained_t *v = all.at; v < all.at + all.len; v++)
         v->stays |= map_get(&needed, v->copy->id) != NULL;
     catalog_retention_t own = *rule;
@@ -119,7 +120,7 @@ static void expire_copies(arena_t *arena, const Catalog__Repository *r, bool is_
 static size_t count_expired(const Catalog__Catalog *c) {
     size_t count = 0;
     CATALOG_EACH(r, c, repositories)
-    CATALOG_EACH(copy, r, copies) count += copy->state == CATALOG__COPY__STATE__EXPIRED;
+        CATALOG_EACH(copy, r, copies) count += copy->state == CATALOG__COPY__STATE__EXPIRED;
     return count;
 }
 

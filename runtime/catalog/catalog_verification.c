@@ -6,7 +6,7 @@ enum { ROUND_DAYS = 25, PARTS_MAX = 256 };
 
 static bool has_data(const Catalog__Repository *r) {
     CATALOG_EACH(copy, r, copies)
-    if (copy->state == CATALOG__COPY__STATE__PRESENT) return catalog_is_needed(r);
+        if (copy->state == CATALOG__COPY__STATE__PRESENT) return catalog_is_needed(r);
     return false;
 }
 
@@ -62,7 +62,7 @@ void catalog_verification_end(Catalog__Catalog *c, Catalog__Repository *r, const
 int64_t catalog_verification_all_ms(const Catalog__Catalog *c) {
     int64_t oldest_ms = c->read_ms;
     CATALOG_EACH(r, c, repositories)
-    if (has_data(r) && r->verification->verified_ms < oldest_ms)
-        oldest_ms = r->verification->verified_ms;
+        if (has_data(r) && r->verification->verified_ms < oldest_ms)
+            oldest_ms = r->verification->verified_ms;
     return oldest_ms;
 }

@@ -12,7 +12,7 @@
 typedef struct {
     const char *place;            // see volume_coverage_place; NULL: there is no summary
     const char *repository;       // the id of the cluster's repository
-    int64_t number;               // of the last catalog
+    int64_t number;               // the last catalog has it
     int64_t read_ms, all_read_ms; // the last verification; since when all data were read. 0: never
     int64_t due_ms;               // the next verification; 0: none is scheduled
     problems_t problems;

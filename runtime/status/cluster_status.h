@@ -32,7 +32,7 @@ typedef struct {
     ProtobufCMessage *const *pods;
     size_t pods_len;
     covered_volumes_t volumes;
-    backup_summary_t repository; // of this master's backupLocation
+    backup_summary_t repository; // only for this master's backupLocation
     copies_status_t copies;
     open_operations_t operations;
     const char *const *api_ports; // for each of store->peers; an element NULL: not known

@@ -57,7 +57,7 @@ typedef struct {
 typedef struct {
     map_t runs;                // key -> operation_run_t, of those that have not ended
     char *acquirer;            // the key whose write for a lock has no known outcome yet, or NULL
-    int64_t acquirer_revision; // of its object before that write
+    int64_t acquirer_revision; // the revision of its object before that write
     command_lease_t old_backup;
 } operations_t;
 

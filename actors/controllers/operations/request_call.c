@@ -5,7 +5,7 @@ enum { ATTEMPT_MS = 250 };
 typedef struct {
     restore_answer_t answer; // first, for restore_client.h
     bool is_open;
-    uint64_t stream, ask; // of a step
+    uint64_t stream, ask; // these two are set for a step
     char *node;
     int64_t patience_ms, failing_since_ms, next_attempt_ms;
 } request_caller_t;

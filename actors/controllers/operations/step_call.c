@@ -73,7 +73,7 @@ void step_call_perform(step_caller_t *call, controller_t *c, int64_t number,
     call->number = number;
     if (!number || call->has_ended || call->streams[0].id || now_ms(c) < call->next_attempt_ms)
         return;
-    blob_unref(&call->result); // of an attempt in which only the sender has ended
+    blob_unref(&call->result); // only the sender has ended in the last attempt
     call->err = ERR_OK;
     call->is_command = r->command;
     call->is_writing = r->kind;

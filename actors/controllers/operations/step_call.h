@@ -9,7 +9,7 @@
 #include "actors/controllers/operations/operation_plan.h"
 
 typedef struct {
-    uint64_t id, ask;    // of the stream; 0: none is open
+    uint64_t id, ask;    // 0: no stream is open
     char *node;          // begins the text of its errors; NULL: nothing does
     VEC(blob_t *) input; // steps.Input that it has no room for yet
     bool has_answered, has_ended;
@@ -18,7 +18,7 @@ typedef struct {
 // Begins zeroed.
 typedef struct {
     int64_t number;
-    step_stream_t streams[2]; // of the step, its grant or its command; of its receiver
+    step_stream_t streams[2]; // for the step, its grant or its command; for its receiver
     blob_t *awaits_access;    // the step, while its grant runs
     bool is_command, is_writing, has_ended;
     err_t err;

@@ -17,7 +17,7 @@ enum {
 };
 
 typedef struct {
-    uint64_t id;     // of its timer
+    uint64_t id;     // tags its timer
     char *operation; // "": it ends with its stream
     int64_t number;
     uint64_t stream; // 0: none

@@ -33,7 +33,7 @@ typedef struct mirror_entry {
 typedef struct {
     volume_mirror_t *m;
     bool is_frozen;
-    mirror_stamps_t stamps; // of this update
+    mirror_stamps_t stamps; // this update has found them
     size_t entries;
     const char *stop, *failed_path;
 } mirror_walk_t;

@@ -13,7 +13,7 @@
 
 typedef struct {
     uint64_t stamp;  // a hash of the path, the inode, the size and the times
-    uint64_t digest; // of all stamps in a lent entry; 0: it is copied
+    uint64_t digest; // covers all stamps in a lent entry; 0: it is copied
     bool is_sure;    // each later write changes the stamp
 } mirror_stamp_t;
 typedef VEC(mirror_stamp_t) mirror_stamps_t;

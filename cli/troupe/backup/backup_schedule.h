@@ -12,7 +12,7 @@
 typedef struct {
     int64_t interval_ms, hour; // as in backup_config_t; the interval is not 0
     int64_t now_wall_ms;
-    int64_t (*utc_offset_ms)(int64_t wall_ms); // of the local time at that moment
+    int64_t (*utc_offset_ms)(int64_t wall_ms); // gives the time zone at that moment
 } backup_schedule_t;
 
 // Returns the time until the next backup; 0: it is due. `last_wall_ms` 0: there was none.
@@ -22,7 +22,7 @@ int64_t backup_schedule_gap_ms(const backup_config_t *config);
 
 typedef struct {
     const char *node, *place; // this master; volume_coverage_place of the cluster's location
-    int64_t file_wall_ms;     // of its last file; 0: none
+    int64_t file_wall_ms;     // the time of its last file; 0: none
     int64_t sent_wall_ms;     // its last attempt to send, or the last success that it has seen
     bool repeats;             // its last file lacks the hook or the location
     const operation_t *const *backups;

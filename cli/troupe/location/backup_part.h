@@ -9,8 +9,8 @@ typedef struct {
     const char *ns, *claim; // the claim is NULL for a whole namespace
     const char *identity;   // for encrypted files; may be NULL
     catalog_choice_t choice;
-    Steps__PartContent *content; // of the backup that was found
-    size_t index;                // of that one
+    Steps__PartContent *content; // the backup that was found
+    size_t index;                // its place in `files`
     restic_snapshots_t files;    // the newest first
     Steps__PartContent **read;   // one for each of them; NULL: it is not read yet
 } backup_part_t;

@@ -143,7 +143,7 @@ static err_t record_all(const catalog_job_t *job, why_t *why) {
     }
     err_t err = ERR_OK;
     CATALOG_EACH(r, job->catalog.at, repositories)
-    if (!err) err = record_repository(job, r, map_get(&volumes, r->name), why);
+        if (!err) err = record_repository(job, r, map_get(&volumes, r->name), why);
     return err;
 }
 
@@ -172,7 +172,7 @@ static err_t delete_expired(const catalog_job_t *job, const Catalog__Repository 
     size_t len = 0;
     restic_t restic;
     CATALOG_EACH(copy, r, copies)
-    if (copy->state == CATALOG__COPY__STATE__EXPIRED) ids[len++] = copy->id;
+        if (copy->state == CATALOG__COPY__STATE__EXPIRED) ids[len++] = copy->id;
     if ((!len && catalogs < CATALOGS_MAX) || *r->failure || r->is_missing) return ERR_OK;
     for (size_t i = 1; i < catalogs; i++) ids[len++] = files->catalogs[i].id;
     node_step_progress(0, "%s: deleting old copies", r->name);

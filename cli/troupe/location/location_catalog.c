@@ -84,9 +84,9 @@ static err_t observe(const location_catalog_t *c, Catalog__Repository *r, const 
     if (err) listing->failure = arena_strdup(c->location->arena, cause.text);
     catalog_observe(c->location->arena, c->at, r, listing);
     CATALOG_EACH(copy, r, copies)
-    if (c->measures && copy->bytes < 0 && copy->state == CATALOG__COPY__STATE__PRESENT &&
-        !listing->failure && err != ERR_TIMEOUT)
-        err = restic_examine_size(restic, copy->id, &copy->bytes, &cause);
+        if (c->measures && copy->bytes < 0 && copy->state == CATALOG__COPY__STATE__PRESENT &&
+            !listing->failure && err != ERR_TIMEOUT)
+            err = restic_examine_size(restic, copy->id, &copy->bytes, &cause);
     return err == ERR_TIMEOUT ? why_set(why, err, "%s", cause.text) : ERR_OK;
 }
 

@@ -18,7 +18,7 @@ typedef struct {
     bool needs_catalog;       // one that cannot be read is an error. Otherwise it is a warning
     bool measures;            // the size of each copy is read
     Catalog__Catalog *at;     // never NULL after location_catalog_open
-    restic_snapshots_t files; // of LOCATION/cluster
+    restic_snapshots_t files; // the snapshots in LOCATION/cluster
 } location_catalog_t;
 
 // Returns the catalog that this master has written last, or an empty one.

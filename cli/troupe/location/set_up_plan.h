@@ -12,8 +12,8 @@ typedef struct {
     backup_set_up_t present;
     const char *location;            // the argument, or NULL
     backup_env_t given;              // the file or the environment
-    const option_values_t *flags;    // of the settings
-    config_strings_t own_recipients; // of this master
+    const option_values_t *flags;    // the typed settings
+    config_strings_t own_recipients; // this master's setting
 } set_up_input_t;
 
 // Returns the variables of a process that belong to that location.

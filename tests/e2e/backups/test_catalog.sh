@@ -68,7 +68,7 @@ check_text "which has the data" '^ten$' "$(restored)"
 
 # ---- retention ----------------------------------------------------------------------------------------------------
 in_db backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/pack" > /dev/null
-ctl delete pvc logs > /dev/null; await 60 prints_no_line default/logs ctl get pv
+ctl delete pvc logs > /dev/null; await 60 prints_no_line default/logs ctl get pv; back_up deleted > /dev/null
 settings 'backupKeep: 1'
 check "a copy from a wrong clock does not stop backups" back_up eleven
 check_text "a lower backupKeep has made room before the upload" 'delete expired copies=Succeeded upload' \

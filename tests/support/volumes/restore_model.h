@@ -16,7 +16,7 @@ typedef struct {
 
 typedef struct {
     api_rig_t *rig;
-    double failure_chance; // of each step
+    double failure_chance; // for each step
     model_namespace_t all[RESTORE_MODEL_NAMESPACES];
     int len;
     const char *broken; // the first promise that was broken, or NULL

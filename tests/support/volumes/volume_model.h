@@ -10,7 +10,7 @@
 typedef struct {
     arena_t arena;
     rng_t rng;
-    double failure_chance; // of each step
+    double failure_chance; // for each step
     map_t folders;         // "NODE/FOLDER"
     map_t pods;            // those that run, by UID
     const char *volumes[2];

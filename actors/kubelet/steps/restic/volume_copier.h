@@ -25,7 +25,7 @@ typedef struct {
     const char *pods_cgroup, *copies;
     volume_loops_t loops;
     int64_t start_wall_ms;  // the file systems were flushed after it
-    int64_t deadline_ms;    // of the present freeze; 0: none
+    int64_t deadline_ms;    // ends the present freeze; 0: none
     int64_t frozen_ms;      // in all freezes
     int64_t moment_wall_ms; // the time of all snapshots, so that `--before` does not part them
     bool has_changed;       // a file has changed during the last pass

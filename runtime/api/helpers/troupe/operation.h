@@ -19,7 +19,7 @@
 #define OPERATION_RUNNING   "Running"
 #define OPERATION_RELEASING "Releasing" // the phase that each ending passes
 
-enum { UPGRADE_TIMEOUT_S = 180, UPGRADE_TIMEOUT_MIN_S = 10 }; // of a machine's trial
+enum { UPGRADE_TIMEOUT_S = 180, UPGRADE_TIMEOUT_MIN_S = 10 }; // for a machine's trial
 
 // The layout of all these kinds. Each spec begins with `cancel`.
 typedef struct {

@@ -16,7 +16,7 @@ static arena_t arena;
 static const ProtobufCMessage *volumes[OBJECTS_MAX], *claims[OBJECTS_MAX], *pods[OBJECTS_MAX],
     *node;
 static operation_view_t view;
-static int64_t limit_ms; // of the last copy or command
+static int64_t limit_ms; // for the last copy or command
 
 static void set_up(void) {
     node = build(&arena, node_kind.type,
