@@ -27,6 +27,7 @@ err_t catalog_parse(arena_t *arena, bytes_t packed, Catalog__Catalog **ret, why_
         is_sound =
             r->verification && (i ? is_volume_name(r->name) : streq(r->name, CATALOG_CLUSTER));
         r->has_grown = false;
+        r->n_drafts = 0;
     }
     if (!is_sound) return why_set(why, ERR_CORRUPT, "the catalog is damaged");
     *ret = c;
@@ -103,6 +104,12 @@ bool catalog_is_needed(const Catalog__Repository *r) {
     return r->n_entries || streq(r->name, CATALOG_CLUSTER);
 }
 
+bool catalog_may_delete(const Catalog__Repository *r) {
+    CATALOG_EACH(copy, r, copies)
+        if (copy->state == CATALOG__COPY__STATE__LOST) return false;
+    return !r->is_missing && !*r->other_id && !*r->failure && !*r->damage && !*r->data_damage;
+}
+
 // ---- changing -----------------------------------------------------------------------------------
 Catalog__Repository *catalog_add_repository(arena_t *arena, Catalog__Catalog *c, const char *name) {
     Catalog__Repository *r = catalog_repository(c, name);
@@ -162,7 +169,8 @@ static bool is_lost(const Catalog__Copy *copy, const void *unused) {
     return copy->state == CATALOG__COPY__STATE__LOST;
 }
 
-// A writer without this catalog deletes the oldest copy of its host when it adds one.
+// An earlier release deletes the oldest copy of its host when it adds one. So does a node in its
+// own folder.
 static void excuse_oldest(Catalog__Repository *r, const char *host) {
     CATALOG_EACH(copy, r, copies) {
         if (copy->state == CATALOG__COPY__STATE__EXPIRED || !streq(copy->host, host)) continue;
@@ -200,7 +208,7 @@ static void adopt(arena_t *arena, const Catalog__Catalog *c, Catalog__Repository
     const bool is_own = copy == listing->own;
     if (catalog_copy(r, copy->id)) return;
     r->has_grown = true;
-    if (insert_copy(r, copy, is_own) && (!is_own || r->is_elsewhere) && !*r->other_id &&
+    if (insert_copy(r, copy, is_own) && (!copy->is_numbered || r->is_elsewhere) && !*r->other_id &&
         !listing->unread)
         excuse_oldest(r, copy->host);
     if (!is_own && r != catalog_cluster(c)) match_by_time(arena, c, r, copy);
@@ -214,10 +222,12 @@ void catalog_observe(arena_t *arena, Catalog__Catalog *c, Catalog__Repository *r
     r->failure = or_empty(listing->unread);
     if (!*r->id) r->id = listing->id;
     r->other_id = streq(r->id, listing->id) ? "" : listing->id;
-    CATALOG_EACH(copy, r, copies)
-        if (copy->state != CATALOG__COPY__STATE__EXPIRED)
-            copy->state = is_listed(listing, copy) ? CATALOG__COPY__STATE__PRESENT
-                                                   : CATALOG__COPY__STATE__LOST;
+    CATALOG_EACH(copy, r, copies) {
+        if (copy->state == CATALOG__COPY__STATE__EXPIRED) continue;
+        const bool is_present = is_listed(listing, copy);
+        r->has_grown |= is_present && copy->state == CATALOG__COPY__STATE__LOST;
+        copy->state = is_present ? CATALOG__COPY__STATE__PRESENT : CATALOG__COPY__STATE__LOST;
+    }
     Catalog__Copy **more = ARENA_ARRAY(arena, Catalog__Copy *, r->n_copies + listing->len + 1);
     for (size_t i = 0; i < r->n_copies; i++) more[i] = r->copies[i];
     r->copies = more;
@@ -228,10 +238,27 @@ void catalog_observe(arena_t *arena, Catalog__Catalog *c, Catalog__Repository *r
     if (!listing->unread) remove_copies(r, was_deleted, listing, "expired");
 }
 
+void catalog_remove_entries(Catalog__Catalog *c, bool have_expired) {
+    CATALOG_EACH(r, c, repositories) {
+        size_t len = 0;
+        CATALOG_EACH(entry, r, entries) {
+            Catalog__Copy *copy = catalog_copy(r, entry->copy);
+            if (catalog_backup(c, entry->backup))
+                r->entries[len++] = entry;
+            else if (copy)
+                copy->had_backup |= have_expired;
+        }
+        r->n_entries = len;
+    }
+}
+
 void catalog_accept_loss(Catalog__Catalog *c, Catalog__Repository *r) {
     if (*r->failure) return;
-    if (r == catalog_cluster(c)) c->lost_writes = 0;
     remove_copies(r, is_lost, NULL, "lost");
+    if (r == catalog_cluster(c)) {
+        c->lost_writes = 0;
+        catalog_remove_entries(c, false);
+    }
     if (!r->is_missing && !*r->other_id) return;
     r->id = r->other_id;
     r->other_id = r->damage = r->data_damage = "";

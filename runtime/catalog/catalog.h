@@ -56,6 +56,10 @@ bool catalog_is_in_use(arena_t *arena, const Catalog__Catalog *c, const Catalog_
 // repositories are no longer examined.
 bool catalog_is_needed(const Catalog__Repository *r);
 
+// Returns false while a copy is lost or may be damaged. Deleting one copy also deletes the data of
+// those that restic does not see, so a lost one could no longer come back.
+bool catalog_may_delete(const Catalog__Repository *r);
+
 // ---- changing; texts are borrowed ---------------------------------------------------------------
 // These two return what exists, or add it.
 Catalog__Repository *catalog_add_repository(arena_t *arena, Catalog__Catalog *c, const char *name);
@@ -65,6 +69,8 @@ bool catalog_needs_id(const Catalog__Repository *r, const catalog_listing_t *lis
 // Marks the copies that are missing, and adopts those that are new.
 void catalog_observe(arena_t *arena, Catalog__Catalog *c, Catalog__Repository *r,
                      const catalog_listing_t *listing);
+// Removes the entries of backups that have just expired, or that were given up.
+void catalog_remove_entries(Catalog__Catalog *c, bool have_expired);
 // Forgets what the last survey has not found in this repository.
 void catalog_accept_loss(Catalog__Catalog *c, Catalog__Repository *r);
 bool catalog_is_accepted(const char *const *accepted, size_t len, const char *repository);

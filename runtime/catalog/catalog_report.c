@@ -110,9 +110,7 @@ static void add_single_copies(arena_t *arena, const Catalog__Repository *r, cons
                               catalog_cells_t *cells) {
     for (size_t i = r->n_copies; i-- > 0;) {
         const Catalog__Copy *copy = r->copies[i];
-        backup_row_t row = {.arena = arena,
-                            .notes.arena = arena,
-                            .is_unknown = !catalog_is_needed(r)};
+        backup_row_t row = {.arena = arena, .notes.arena = arena, .is_unknown = true};
         if (!streq(copy->label, claim) || copy->state == CATALOG__COPY__STATE__EXPIRED ||
             has_backup(r, copy))
             continue;

@@ -70,10 +70,17 @@ static void keep_periods(arena_t *arena, retained_list_t all, const catalog_rete
         if (!i || sorted[i]->period != sorted[i - 1]->period) sorted[i]->stays |= count-- > 0;
 }
 
+static void keep_all_periods(arena_t *arena, retained_list_t all, const catalog_retention_t *rule) {
+    if (!all.len || !keeps_by_age(rule)) return;
+    keep_periods(arena, all, rule, day_of, rule->daily);
+    keep_periods(arena, all, rule, week_of, rule->weekly);
+    keep_periods(arena, all, rule, month_of, rule->monthly);
+}
+
 static void expire_rest(const Catalog__Repository *r, retained_list_t all,
                         const catalog_retention_t *rule) {
     size_t allowed = rule->is_default ? (size_t)r->has_grown : all.len;
-    if (*r->failure || *r->damage || *r->data_damage) return;
+    if (!catalog_may_delete(r)) return;
     for (retained_t *b = all.at; allowed && b < all.at + all.len; b++) {
         if (b->stays) continue;
         b->copy->state = CATALOG__COPY__STATE__EXPIRED;
@@ -84,34 +91,40 @@ static void expire_rest(const Catalog__Repository *r, retained_list_t all,
 static void expire_backups(arena_t *arena, const Catalog__Catalog *c,
                            const catalog_retention_t *rule) {
     const retained_list_t all = find_present(arena, catalog_cluster(c), rule->master, rule->keep);
-    if (all.len && keeps_by_age(rule)) {
-        for (retained_t *b = all.at; b < all.at + all.len; b++)
-            b->is_complete =
-                b->copy->source != CATALOG__COPY__SOURCE__NONE &&
-                catalog_report_is_complete(c, catalog_backup_name(arena, b->copy->label));
-        keep_periods(arena, all, rule, day_of, rule->daily);
-        keep_periods(arena, all, rule, week_of, rule->weekly);
-        keep_periods(arena, all, rule, month_of, rule->monthly);
-    }
+    for (retained_t *b = all.at; keeps_by_age(rule) && b < all.at + all.len; b++)
+        b->is_complete = b->copy->source != CATALOG__COPY__SOURCE__NONE &&
+                         catalog_report_is_complete(c, catalog_backup_name(arena, b->copy->label));
+    keep_all_periods(arena, all, rule);
     expire_rest(catalog_cluster(c), all, rule);
 }
 
-static void remove_entries(const Catalog__Catalog *c, Catalog__Repository *r) {
-    size_t len = 0;
-    CATALOG_EACH(entry, r, entries)
-        if (catalog_backup(c, entry->backup)) r->entries[len++] = entry;
-    r->n_entries = len;
+// Returns the time before which a copy is older than all that the rule keeps, and than a month. One
+// backup with a clock that is ahead does not move it.
+static int64_t horizon_ms(const Catalog__Catalog *c, const catalog_retention_t *rule) {
+    const Catalog__Repository *cluster = catalog_cluster(c);
+    const int64_t days = rule->daily + rule->weekly * 7 + (rule->monthly + 1) * 31;
+    int64_t now_ms = cluster->n_copies > 1 ? INT64_MAX : 0;
+    for (size_t i = cluster->n_copies; i-- > 0 && i + 2 >= cluster->n_copies;)
+        if (cluster->copies[i]->time_ms < now_ms) now_ms = cluster->copies[i]->time_ms;
+    return now_ms - days * DAY_S * 1000;
 }
 
-static void expire_copies(arena_t *arena, const Catalog__Repository *r, bool is_in_use,
-                          const catalog_retention_t *rule) {
+// A copy goes with its last backup. One whose backup was lost, or never known, goes by its own age.
+static void expire_copies(arena_t *arena, const Catalog__Catalog *c, const Catalog__Repository *r,
+                          bool is_in_use, const catalog_retention_t *rule) {
     const retained_list_t all = find_present(arena, r, NULL, is_in_use ? rule->keep : 0);
+    const retained_list_t by_age = find_present(arena, r, NULL, 0);
     CLEANUP(map_done) map_t needed = {0};
     if (!is_in_use && rule->keeps_deleted) return;
-    CATALOG_EACH(entry, r, entries)
-        if (!is_in_use || keeps_by_age(rule)) map_put(&needed, entry->copy, entry);
-    for (retained_t *v = all.at; v < all.at + all.len; v++)
-        v->stays |= map_get(&needed, v->copy->id) != NULL;
+    if (is_in_use) keep_all_periods(arena, by_age, rule);
+    CATALOG_EACH(entry, r, entries) map_put(&needed, entry->copy, entry);
+    for (size_t i = 0; i < all.len; i++) {
+        const Catalog__Copy *copy = all.at[i].copy;
+        if (map_get(&needed, copy->id))
+            all.at[i].stays |= !is_in_use || keeps_by_age(rule);
+        else if (!copy->had_backup)
+            all.at[i].stays |= is_in_use ? by_age.at[i].stays : copy->time_ms > horizon_ms(c, rule);
+    }
     catalog_retention_t own = *rule;
     own.is_default &= is_in_use;
     expire_rest(r, all, &own);
@@ -127,13 +140,14 @@ static size_t count_expired(const Catalog__Catalog *c) {
 bool catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_retention_t *rule) {
     assert(rule->keep > 0);
     const size_t expired = count_expired(c);
+    if (c->lost_writes) return false; // the catalog may lack copies that will come back
     expire_backups(arena, c, rule);
+    catalog_remove_entries(c, true);
     size_t len = 1;
     for (size_t i = 1; i < c->n_repositories; i++) {
         Catalog__Repository *r = c->repositories[i];
         const bool is_in_use = catalog_is_in_use(arena, c, r);
-        remove_entries(c, r);
-        expire_copies(arena, r, is_in_use, rule);
+        expire_copies(arena, c, r, is_in_use, rule);
         if (r->n_entries || (r->n_copies && (is_in_use || !r->is_missing)))
             c->repositories[len++] = r;
     }

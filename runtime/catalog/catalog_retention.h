@@ -14,6 +14,6 @@ typedef struct {
     bool keeps_deleted;   // the copies of a volume that is no longer in use stay
 } catalog_retention_t;
 
-// Marks copies as EXPIRED, and removes what no backup needs any more. A repository that may be
-// damaged loses no copy. Returns true if it has marked one.
+// Marks copies as EXPIRED, and removes what no backup needs any more. See also
+// catalog_may_delete. Returns true if it has marked one.
 bool catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_retention_t *rule);

@@ -108,6 +108,26 @@ err_t backup_config_read_own(arena_t *arena, const topology_vars_t *vars, backup
     return read_config(arena, vars, false, ret, why);
 }
 
+const node_t *backup_config_retention(arena_t *arena, const backup_config_t *config,
+                                      const backup_config_t *other) {
+    const struct {
+        const char *key;
+        int64_t own, other;
+    } rows[] = {{"keep", config->keep, other->keep},
+                {"keepDaily", config->keep_daily, other->keep_daily},
+                {"keepWeekly", config->keep_weekly, other->keep_weekly},
+                {"keepMonthly", config->keep_monthly, other->keep_monthly}};
+    node_t *map = node_new(arena, NODE_MAP);
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        if (rows[i].own != rows[i].other)
+            node_put(arena, map, rows[i].key,
+                     node_str(arena, arena_printf(arena, "%lld", (long long)rows[i].own)));
+    if (config->keeps_deleted != other->keeps_deleted)
+        node_put(arena, map, "keepDeleted",
+                 node_str(arena, config->keeps_deleted ? "true" : "false"));
+    return map;
+}
+
 // ---- public keys --------------------------------------------------------------------------------
 static uint32_t bech32_step(uint32_t sum, uint32_t value) {
     static const uint32_t generator[] = {0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd,

@@ -17,5 +17,8 @@ err_t backup_config_read(arena_t *arena, const topology_vars_t *vars, backup_con
 // The same without the cluster's set-up. It needs no keyring, and so no root.
 err_t backup_config_read_own(arena_t *arena, const topology_vars_t *vars, backup_config_t *ret,
                              why_t *why) MUST_USE;
+// Returns the options of the retention in which `config` differs from `other`, as a map of texts.
+const node_t *backup_config_retention(arena_t *arena, const backup_config_t *config,
+                                      const backup_config_t *other);
 // Returns false for a recipient that is cut off, or whose checksum is wrong.
 bool backup_config_is_whole_key(const char *recipient);

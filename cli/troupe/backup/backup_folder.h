@@ -10,11 +10,6 @@
 
 // This file of the data folder exists until the hook and the location have the last backup.
 #define BACKUP_HOOK_DUE        "last-backup.hook-due"
-// This one exists from a restore on an empty machine until a backup is typed. That cluster may be a
-// trial, whose scheduled backups would replace those of the real one in the location, or in a
-// shared folder.
-#define BACKUP_LOCATION_HELD   "last-backup.location-held"
-#define BACKUP_LOCATION_ADVICE "Unless this cluster is a trial, type: sudo troupe backup"
 // This one names the location in which this master has last found or created the repository.
 #define BACKUP_LOCATION_USED   "last-backup.location"
 #define BACKUP_CATALOG_FILE    "last-backup.catalog" // see location_catalog.h

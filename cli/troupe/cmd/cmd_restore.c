@@ -14,6 +14,7 @@
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/backup/backup_files.h"
 #include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/backup/backup_hold.h"
 #include "cli/troupe/backup/backup_keys.h"
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/backup_secrets.h"
@@ -372,7 +373,7 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     const Store__SnapshotChunk wanted =
         job->successor.keeps_settings ? backup_files_without_settings(job->arena, all, vars) : *all;
     const Store__SnapshotChunk *files = &wanted;
-    const char *held = arena_printf(job->arena, "%s/" BACKUP_LOCATION_HELD, vars->data);
+    const char *held = arena_printf(job->arena, "%s/" BACKUP_HOLD_FILE, vars->data);
     err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
     // A trial may also begin with the configuration of the real master, or of an earlier trial.
     if (!err) err = fs_replace(held, "", 0, 0600, why);
@@ -392,9 +393,9 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
 
 static void print_location_advice(arena_t *arena, const topology_vars_t *vars) {
     backup_config_t config;
-    if (!fs_is_missing(arena_printf(arena, "%s/" BACKUP_LOCATION_HELD, vars->data)) &&
-        !backup_config_read(arena, vars, &config, NULL) && !is_empty(config.location))
-        puts("\nNo backup goes to backupLocation yet. " BACKUP_LOCATION_ADVICE);
+    if (backup_hold_is_here(arena, vars) && !backup_config_read(arena, vars, &config, NULL) &&
+        !is_empty(config.location))
+        puts("\nNo backup goes to backupLocation yet. " BACKUP_HOLD_ADVICE);
 }
 
 static err_t restore(const restore_job_t *job, why_t *why) {
@@ -416,6 +417,7 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     if (!err) err = s->is_new_machine ? write_machine(job, why) : write_store(job, why);
     close_fdp(&lock);
     if (!err) err = successor_start(s, job->topology, why);
+    if (!err) err = backup_hold_share(job->arena, vars, why);
     if (!err) print_key_advice(job);
     return err;
 }

@@ -56,6 +56,6 @@ err_t backup_listing_confirm_loss(const location_t *l, const store_ops_t *ops,
                        "nothing is missing in %s. `sudo troupe backup --list` names what cannot be "
                        "read",
                        l->name);
-    text_add(&text, "Those copies are given up, and a new backup is made. Nothing is deleted.");
+    text_add(&text, "Those copies are given up for good, and a new backup is made.");
     return store_confirm(ops, text_str(&text), why);
 }

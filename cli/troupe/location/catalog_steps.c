@@ -134,8 +134,11 @@ static err_t record_all(const catalog_job_t *job, why_t *why) {
     Catalog__Copy *own = catalog_backup(job->catalog.at, job->backup->sent_name);
     if (!own || own->state != CATALOG__COPY__STATE__PRESENT)
         return why_set(why, ERR_NOT_FOUND, "the backup repository no longer has the file");
-    own->source = CATALOG__COPY__SOURCE__CLUSTER;
+    // That also finds a volume that was deleted before its turn.
     location_catalog_read_files(&job->catalog);
+    if (!own->source)
+        return why_set(why, ERR_IO, "the file cannot be read back from the backup repository");
+    own->source = CATALOG__COPY__SOURCE__CLUSTER;
     for (size_t i = 0; i < request->n_volumes; i++) {
         const char *name = repository_name(job->arena, request->volumes[i]);
         map_put(&volumes, catalog_add_repository(job->arena, job->catalog.at, name)->name,
@@ -167,13 +170,16 @@ static bool apply_retention(const location_t *l, const backup_config_t *config,
 // The catalog before the new one stays, for a reader that has just listed it.
 static err_t delete_expired(const catalog_job_t *job, const Catalog__Repository *r, why_t *why) {
     const restic_snapshots_t *files = &job->catalog.files;
-    const char **ids = ARENA_ARRAY(job->arena, const char *, r->n_copies + files->catalogs_len + 1);
+    const char **ids =
+        ARENA_ARRAY(job->arena, const char *, r->n_copies + r->n_drafts + files->catalogs_len + 1);
     const size_t catalogs = r == catalog_cluster(job->catalog.at) ? files->catalogs_len : 0;
     size_t len = 0;
     restic_t restic;
     CATALOG_EACH(copy, r, copies)
         if (copy->state == CATALOG__COPY__STATE__EXPIRED) ids[len++] = copy->id;
-    if ((!len && catalogs < CATALOGS_MAX) || *r->failure || r->is_missing) return ERR_OK;
+    for (size_t i = 0; i < r->n_drafts; i++) ids[len++] = r->drafts[i];
+    if ((!len && catalogs < CATALOGS_MAX) || !catalog_may_delete(r) || job->catalog.at->lost_writes)
+        return ERR_OK;
     for (size_t i = 1; i < catalogs; i++) ids[len++] = files->catalogs[i].id;
     node_step_progress(0, "%s: deleting old copies", r->name);
     err_t err = location_catalog_restic(&job->catalog, r, &restic, why);
@@ -319,7 +325,10 @@ void catalog_step_grant_copy(const node_step_t *step, const location_t *l,
     CATALOG_EACH(volume, step->request, volumes) {
         const char *name = repository_name(l->arena, volume);
         const Catalog__Repository *r = catalog_repository(last, name);
-        if (r && r->is_elsewhere && !backup->keeps_all) access->keep = config->keep;
+        if (r && r->is_elsewhere && !backup->keeps_all) {
+            access->keep = config->keep;
+            REPEATED_ADD(l->arena, access, own_folders, volume->folder);
+        }
         if (r && *r->id && !r->is_elsewhere && !accepts_loss(backup, name) &&
             (location_is_shared(l) || fs_is_missing(arena_printf(l->arena, "%s/%s", l->url, name))))
             REPEATED_ADD(l->arena, access, known_folders, volume->folder);

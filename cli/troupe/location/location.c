@@ -125,6 +125,18 @@ bool location_is_shared(const location_t *l) {
                               streq(or_empty(set_up.env.location), l->url));
 }
 
+// Each master that sends a backup applies its retention to all of them.
+static const char *find_own_retention(arena_t *arena, const topology_vars_t *vars,
+                                      const backup_set_up_t *set_up) {
+    backup_config_t used, shared = backup_options_default;
+    if (backup_config_read(arena, vars, &used, NULL) ||
+        config_read_map(arena, "", set_up->options, backup_role.config_kind, backup_options,
+                        &shared, NULL))
+        return NULL;
+    const node_t *first = backup_config_retention(arena, &used, &shared)->first;
+    return first ? first->key : NULL;
+}
+
 const char *location_find_override(arena_t *arena, const topology_vars_t *vars) {
     backup_set_up_t set_up;
     backup_config_t own;
@@ -135,9 +147,12 @@ const char *location_find_override(arena_t *arena, const topology_vars_t *vars) 
     if (own.recipients_file && !own.recipients.len && !own.is_cut &&
         node_get(set_up.options, "recipients"))
         return arena_printf(arena, "the empty backupRecipients in %s", own.recipients_file);
-    if (own.location_file && is_empty(own.location)) return NULL;
+    if (own.location_file && is_empty(own.location))
+        return arena_printf(arena, "the empty backupLocation in %s", own.location_file);
     if (own.location_file && !streq(backup_env_address(arena, own.location), set_up.env.location))
         return arena_printf(arena, "backupLocation in %s", own.location_file);
+    const char *option = find_own_retention(arena, vars, &set_up);
+    if (option) return arena_printf(arena, "backupK%s", option + 1);
     if (!is_own_file_for(arena, vars, set_up.env.location) ||
         (!read_own_file(arena, vars, &env, NULL) && backup_env_has_same_secrets(&env, &set_up.env)))
         return NULL;

@@ -39,8 +39,8 @@ err_t location_find(arena_t *arena, const topology_vars_t *vars, const char *typ
 // out.
 bool location_is_shared(const location_t *l);
 location_t location_from_env(arena_t *arena, const topology_vars_t *vars, const backup_env_t *env);
-// Returns the key or file of this machine that wins over the address, the secrets or the encryption
-// of the cluster's set-up, or NULL. An empty backupLocation is meant so, and does not count.
+// Returns the key or file of this machine that wins over the address, the secrets, the retention
+// or the encryption of the cluster's set-up, or NULL.
 const char *location_find_override(arena_t *arena, const topology_vars_t *vars);
 // Fails for a folder that is missing on this machine.
 err_t location_cluster(const location_t *l, restic_t *ret, why_t *why) MUST_USE;

@@ -71,8 +71,18 @@ static err_t list(const location_catalog_t *c, const Catalog__Repository *r, res
         copy->label = s->label;
         copy->time_ms = s->wall_ms;
         copy->bytes = s->bytes;
+        copy->is_numbered = s->history != NULL;
     }
     return err ? why_set(why, err, "%s", cause.text) : ERR_OK;
+}
+
+// The last draft stays if no whole copy has followed, since the next attempt reads only what has
+// changed since.
+static void note_drafts(arena_t *arena, Catalog__Repository *r, restic_snapshots_t all) {
+    r->drafts = ARENA_ARRAY(arena, const char *, all.len + 1);
+    r->n_drafts = 0;
+    for (size_t i = 1; i < all.len; i++)
+        if (!all.at[i].is_whole) r->drafts[r->n_drafts++] = all.at[i].id;
 }
 
 static err_t observe(const location_catalog_t *c, Catalog__Repository *r, const restic_t *restic,
@@ -100,6 +110,7 @@ err_t location_catalog_survey(const location_catalog_t *c, Catalog__Repository *
         if (own_ms < 0 ? !catalog_copy(r, listing.at[i]->id) : listing.at[i]->time_ms == own_ms)
             listing.own = listing.at[i];
     const err_t err = observe(c, r, &restic, &listing, why);
+    note_drafts(c->location->arena, r, all);
     if (ret_own) *ret_own = listing.own && !listing.failure ? listing.own : NULL;
     return list_err == ERR_TIMEOUT ? list_err : err;
 }
@@ -151,6 +162,7 @@ err_t location_catalog_open(location_catalog_t *c, why_t *why) {
             listing.own = listing.at[i];
     const err_t observe_err =
         observe(c, catalog_cluster(c->at), &restic, &listing, err ? NULL : why);
+    note_drafts(arena, catalog_cluster(c->at), c->files);
     const int64_t behind = expected_number(c) - c->at->number;
     if (err || observe_err) return err ? err : observe_err;
     if (behind > 0 && listing.unread && c->needs_catalog)

@@ -84,9 +84,19 @@ err_t location_files_try(const location_t *l, why_t *why) {
     return err || !l->mistake ? err : why_set(why, ERR_INVALID, "%s", l->mistake);
 }
 
+bool location_files_are_missing(const location_t *l) {
+    restic_t restic;
+    restic_snapshots_t all;
+    bool is_new;
+    why_t why;
+    if (location_cluster(l, &restic, &why)) return false;
+    restic.has_no_terminal = true;
+    restic.deadline_ms = clock_monotonic_ms() + TRY_MS;
+    return !restic_snapshots_try(&restic, &all, &is_new, &why) && is_new;
+}
+
 // The label of a snapshot is "CLUSTER/FILE".
 err_t location_files_put(const location_t *l, const char *path, bool accepts_loss, why_t *why) {
-    const restic_retention_t keep = {.count = RESTIC_KEEP_ALL};
     restic_t restic;
     restic_snapshots_t all = {0};
     const char *uid = "", *id;
@@ -106,15 +116,14 @@ err_t location_files_put(const location_t *l, const char *path, bool accepts_los
     }
     CLEANUP(close_fdp) int file = open(path, O_RDONLY | O_CLOEXEC);
     if (file < 0) return why_errno(why, errno, "%s", path);
-    restic_snapshots_tidy(&restic, l->vars->node, all, keep);
+    const char *history = RESTIC_HISTORY_TAG "0"; // earlier releases write no such tag
     restic_t reading = restic;
     reading.input_fd = file;
-    err =
-        restic_snapshots_add(&reading, l->vars->node,
-                             RESTIC_WORDS("--stdin", "--stdin-filename", FILE_NAME, "--tag", label),
-                             &id, why);
-    if (!err) err = restic_snapshots_finish(&restic, id, &all, why);
-    return err ? err : restic_snapshots_prune(&restic, l->vars->node, all, keep, why);
+    err = restic_snapshots_add(&reading, l->vars->node,
+                               RESTIC_WORDS("--stdin", "--stdin-filename", FILE_NAME, "--tag",
+                                            history, "--tag", label),
+                               &id, why);
+    return err ? err : restic_snapshots_finish(&restic, id, &all, why);
 }
 
 err_t location_files_list(const location_t *l, catalog_choice_t choice, restic_snapshots_t *ret,

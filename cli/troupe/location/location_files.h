@@ -7,6 +7,8 @@
 // Fails if this master cannot read the location, or if the settings have a likely mistake. It
 // writes nothing there.
 err_t location_files_try(const location_t *l, why_t *why) MUST_USE;
+// Returns true after a definite "not found" for the cluster's repository.
+bool location_files_are_missing(const location_t *l);
 // It refuses a location that has the backups of another cluster. A file is stored only once.
 // With `accepts_loss` it creates the repository again if that is missing.
 err_t location_files_put(const location_t *l, const char *path, bool accepts_loss,

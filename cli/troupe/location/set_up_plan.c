@@ -141,6 +141,9 @@ static const char *flag_value(arena_t *arena, const option_values_t *flags, cons
 static node_t *next_options(arena_t *arena, const set_up_input_t *in) {
     node_t *options =
         in->present.options ? node_dup(arena, in->present.options) : first_options(arena);
+    for (const node_t *n = in->own_retention ? in->own_retention->first : NULL;
+         n && !in->present.options; n = n->next)
+        node_put(arena, options, n->key, node_str(arena, n->text));
     node_t *recipients = node_new(arena, NODE_LIST);
     for (size_t i = 0; i < in->own_recipients.len; i++)
         node_add(recipients, node_str(arena, in->own_recipients.at[i]));

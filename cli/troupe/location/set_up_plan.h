@@ -14,6 +14,7 @@ typedef struct {
     backup_env_t given;              // the file or the environment
     const option_values_t *flags;    // the typed settings
     config_strings_t own_recipients; // this master's setting
+    const node_t *own_retention;     // its options that differ from the defaults; may be NULL
 } set_up_input_t;
 
 // Returns the variables of a process that belong to that location.

@@ -4,6 +4,7 @@
 #include "cli/troupe/backup/backup_age.h"
 #include "cli/troupe/backup/backup_files.h"
 #include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/backup/backup_hold.h"
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/backup_secrets.h"
 #include "cli/troupe/location/catalog_steps.h"
@@ -183,15 +184,14 @@ static err_t run_hook(const backup_job_t *job, why_t *why) {
 }
 
 static const char *held_mark(const backup_job_t *job) {
-    return arena_printf(job->arena, "%s/" BACKUP_LOCATION_HELD, job->ops->vars.data);
+    return arena_printf(job->arena, "%s/" BACKUP_HOLD_FILE, job->ops->vars.data);
 }
 
 static err_t store_in_location(const backup_job_t *job, bool accepts_loss, why_t *why) {
     location_t location;
-    err_t err =
-        fs_is_missing(held_mark(job))
-            ? location_open(job->arena, &job->ops->vars, job->config.location, &location, why)
-            : why_set(why, ERR_CONFLICT, "this machine was restored. " BACKUP_LOCATION_ADVICE);
+    err_t err = backup_hold_check(job->arena, &job->ops->vars, why);
+    if (!err)
+        err = location_open(job->arena, &job->ops->vars, job->config.location, &location, why);
     if (!err) err = location_files_put(&location, job->path, accepts_loss, why);
     return err ? why_wrap(why, err, "%s is written, but is not in backupLocation", job->path)
                : ERR_OK;
@@ -254,6 +254,7 @@ static err_t write_into_folder(backup_job_t *job, why_t *why) {
                              backup_name(job->arena, node, now_ms, c->recipients.len));
     err_t err = prepare_folder(job, why);
     if (!err) err = check_room(job, backup_list(job->arena, c->dir, node, now_ms), why);
+    if (!err && job->is_typed) backup_hold_end_shared(job->arena, &job->ops->vars);
     if (!err) err = write_file(job, arena_printf(job->arena, "%s/.%s.new", c->dir, node), why);
     if (!err && c->recipients.len)
         err = backup_label(job->path, job->content.header.cluster_id, why);
@@ -366,7 +367,7 @@ static const char *repository_of(const backup_job_t *job) {
 
 static bool can_make_room(const backup_job_t *job) {
     location_t location;
-    return fs_is_missing(held_mark(job)) &&
+    return !backup_hold_check(job->arena, &job->ops->vars, NULL) &&
            !location_open(job->arena, &job->ops->vars, job->config.location, &location, NULL) &&
            catalog_step_can_make_room(&location, &job->config);
 }
@@ -407,7 +408,6 @@ static err_t step_upload(backup_job_t *job, const node_step_t *step, why_t *why)
 
 static err_t step_with_catalog(backup_job_t *job, const node_step_t *step, why_t *why) {
     const Steps__Step__Action action = step->request->action;
-    const bool is_held = !fs_is_missing(held_mark(job));
     location_t location;
     const err_t err =
         location_open(job->arena, &job->ops->vars, job->config.location, &location, why);
@@ -417,7 +417,9 @@ static err_t step_with_catalog(backup_job_t *job, const node_step_t *step, why_t
     if (action == STEPS__STEP__ACTION__RECORD_COPIES)
         return catalog_step_record(step, &location, &job->config, why);
     if (action == STEPS__STEP__ACTION__VERIFY_COPIES)
-        return catalog_step_verify(step, &location, &job->config, is_held, why);
+        return catalog_step_verify(step, &location, &job->config,
+                                   backup_hold_check(job->arena, &job->ops->vars, NULL) != ERR_OK,
+                                   why);
     if (action != STEPS__STEP__ACTION__GRANT_ACCESS)
         return why_set(why, ERR_UNHANDLED, "this release has no step %d", (int)action);
     Steps__Access *access = step->report->access = location_access(&location, step->request);

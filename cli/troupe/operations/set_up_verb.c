@@ -2,6 +2,7 @@
 #include "actors/kubelet/steps/restic/restic_ssh.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/location/location_files.h"
 #include "cli/troupe/location/set_up_plan.h"
 #include "cli/troupe/location/set_up_trial.h"
 #include "cli/troupe/rotate/shared_value.h"
@@ -87,6 +88,7 @@ static err_t read_input(arena_t *arena, const set_up_flags_t *flags, set_up_inpu
     if (err && !in->present.was_made) return err;
     err = backup_config_read_own(arena, &flags->ops.vars, &own, why);
     in->own_recipients = own.recipients;
+    in->own_retention = backup_config_retention(arena, &own, &backup_options_default);
     if (!err && flags->from) err = read_variables(arena, flags->from, &in->given, why);
     if (!flags->from)
         in->given = set_up_plan_from_environment(arena, (const char *const *)environ,
@@ -127,6 +129,16 @@ static err_t try_location(const shared_value_t *v, const set_up_input_t *in, bac
     const backup_env_t *present = &in->present.env;
     bool has_backups = false;
     const err_t err = set_up_trial_on_master(&trial, &has_backups, why);
+    // `--accept-loss` needs the new credentials first.
+    if (err && streq(or_empty(present->location), location.url) &&
+        !backup_env_has_same_secrets(present, &next->env) &&
+        location_files_are_missing(&location)) {
+        if (v->forces) puts("# The repository is missing. Type: sudo troupe backup --accept-loss");
+        return v->forces ? ERR_OK
+                         : why_set(why, err,
+                                   "these credentials do not find the cluster's repository. If it "
+                                   "is lost, add --force");
+    }
     if (err) return err;
     if (has_backups && streq(or_empty(present->location), location.url) &&
         !streq(present->password, location.password))

@@ -27,3 +27,12 @@ used_claim() { # NAME: a claim that a pod has used
 last_name() { readlink "$WORK/$CTL_HOST/data/last-backup" | sed 's,.*/troupe-,,; s,\.backup.*,,'; }
 # Two backups of one second would have one name.
 next_second() { while [[ $(last_name) = *$(date -u +%Y%m%dT%H%M%SZ) ]]; do wait_s 0.1; done; }
+# Starts SeaweedFS on the LAN, port 8333. Its sockets have fixed names in /tmp, so it gets a /tmp of its own.
+start_s3() { # PROGRAM IDENTITIES-AS-JSON
+    mkdir -p "$WORK/s3/data"; echo "$2" > "$WORK/s3/identities.json"
+    # shellcheck disable=SC2016
+    ip netns exec "$LAB-lan" unshare --mount sh -ec 'cd "$1"; exec 3< "$0"; mount -t tmpfs own /tmp; mkdir /tmp/s3; mount --no-canonicalize --bind . /tmp/s3
+        cd /tmp/s3; exec /proc/self/fd/3 server -dir data -ip "$2" -s3 -s3.config identities.json -volume.max 30' \
+        "$1" "$WORK/s3" "$NET.1" > "$WORK/s3.log" 2>&1 &
+    JOBS+=($!)
+}

@@ -50,6 +50,13 @@ check_text "status names it" 'volumes/pvc.*default/db\) is missing' "$(t m1 stat
 mv "$WORK/away" "$REPOSITORY"
 check "it is enough to put it back" back_up seven
 check_text "the failed copy is listed" '^good incomplete good$' "$(states default/db)"
+check_text "a copy that has outlasted its backup is restored by its time" '^four$' \
+    "$(restored --before "$(t m1 backup --list default/db | awk '$1 == "-" {print $3}')")"
+
+echo kept > "$DB/old"; back_up hidden > /dev/null; HIDDEN=$(last_name); rm "$DB/old"
+snapshot=$REPOSITORY/snapshots/$(in_db snapshots --json | jq -r '.[-1].id'); mv "$snapshot" "$WORK/snapshot"
+back_up beside > /dev/null; mv "$WORK/snapshot" "$snapshot"
+check_text "a copy that was away during a backup keeps its data" '^hidden$' "$(restored --backup "$HIDDEN")"
 
 # ---- damage -------------------------------------------------------------------------------------------------------
 head -c 100000 /dev/urandom > "$DB/random"; back_up eight > /dev/null
@@ -68,7 +75,12 @@ check_text "which has the data" '^ten$' "$(restored)"
 
 # ---- retention ----------------------------------------------------------------------------------------------------
 in_db backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/pack" > /dev/null
-ctl delete pvc logs > /dev/null; await 60 prints_no_line default/logs ctl get pv; back_up deleted > /dev/null
+# The hook waits until a claim is gone that the file still has.
+printf '#!/bin/sh\ntouch %s; while [ ! -e %s ]; do sleep 0.1; done\n' "$WORK/written" "$WORK/deleted" > "$WORK/hook"; chmod +x "$WORK/hook"
+settings "backupKeep: 3, backupHook: $WORK/hook"; back_up racing > /dev/null & JOBS+=($!)
+await 60 test -e "$WORK/written"; ctl delete pvc logs > /dev/null; await 60 prints_no_line default/logs ctl get pv; touch "$WORK/deleted"; wait "${JOBS[-1]}"
+check_text "a claim that is deleted during a backup is missing in it" "^$(last_name) .*incomplete +default/logs: no copy" "$(t m1 backup --list)"
+settings 'backupKeep: 3, backupHook: ""'; back_up deleted > /dev/null
 settings 'backupKeep: 1'
 check "a copy from a wrong clock does not stop backups" back_up eleven
 check_text "a lower backupKeep has made room before the upload" 'delete expired copies=Succeeded upload' \

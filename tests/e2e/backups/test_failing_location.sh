@@ -26,10 +26,9 @@ for name in cluster "volumes/${DB##*/}"; do
     troupe m1 backup --data "$WORK/m1/data" --config-dir "$WORK/m1/config" --location "$WORK/seed" --restic "$name" -- init > /dev/null
 done
 if [ -n "$UPSTREAM" ]; then
-    mkdir "$WORK/s3"; LOCATION=s3:http://$NET.1:8000/backups
-    jq -n '{identities: [{name: "anonymous"}, {name: "a", credentials: [{accessKey: "key", secretKey: "secret"}]}]} |
-        .identities[].actions = ["Admin", "Read", "Write", "List"]' > "$WORK/s3.json"
-    ip netns exec "$LAB-lan" "$tools/bin/weed" server -dir "$WORK/s3" -ip "$NET.1" -s3 -s3.config "$WORK/s3.json" -volume.max 30 > "$WORK/s3.log" 2>&1 & JOBS+=($!)
+    LOCATION=s3:http://$NET.1:8000/backups
+    start_s3 "$tools/bin/weed" "$(jq -n '{identities: [{name: "anonymous"}, {name: "a", credentials: [{accessKey: "key", secretKey: "secret"}]}]} |
+        .identities[].actions = ["Admin", "Read", "Write", "List"]')"
 fi
 await 60 load "$WORK/seed" || exit 1
 ip netns exec "$LAB-lan" "$SERVER" serve "$NET.1" 8000 "$WORK" "$UPSTREAM" 2> "$WORK/server.log" & JOBS+=($!)

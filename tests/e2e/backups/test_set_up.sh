@@ -2,6 +2,9 @@
 # `troupe backup --set-up` on three masters and a worker: the trials, the shared schedule, and a restore from its text.
 # shellcheck source=tests/e2e/lab.sh disable=SC2016
 . "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/backups/common.sh
+. "$here/tests/e2e/backups/common.sh"
+quick_restic
 # shellcheck source=tests/e2e/ledger.sh
 . "$here/tests/e2e/ledger.sh"
 lab_new
@@ -125,7 +128,20 @@ down w1; end_host w1; rm -r "$folder"; host_power_on w1
 host_add new 12; lab_kubelet new; images
 install -m 600 "$WORK/kept" "$WORK/new/config/backup.env"
 t w1 up -d > /dev/null & JOBS+=($!)
-check "an empty machine restores with only the printed text" t new restore --location "$LOCATION" --node-ip "${IP_OF[new]}" --yes
+name=$(t new backup --list | awk '$6 == "good" {print $1; exit}')
+check "an empty machine restores with only the printed text" t new restore --backup "$name" --node-ip "${IP_OF[new]}" --yes
 check "the volume is back" on w1 grep rows "$folder/table"
 rm "$WORK/new/config/backup.env"
-check "that machine has the set-up" t new backup
+host_add m4 14; lab_kubelet m4; images
+read -ra line <<< "$(troupe new token create --data "$WORK/new/data" --run-dir "$WORK/new/run" --config-dir "$WORK/new/config" | join_line | head -n 1)"
+cluster m4 join "${line[@]}" --master > /dev/null; await 60 shows m4 "backupLocation +.$LOCATION."
+ctl_on new delete backups --all > /dev/null
+check_text "a master that joins a restored cluster sends no backup" 'cluster was restored' "$(t m4 backup --scheduled)"
+check "until one is typed, with the set-up of the backup" t new backup
+
+# ---- the server is rebuilt, with new credentials
+rm -r "$NAS"/* "$WORK"/server/files/* 2> /dev/null; echo NEW_KEY=1 | cat "$WORK/kept" - > "$WORK/new.env"
+check_text "new credentials that find no repository need --force" 'add --force' "$(set_up new --from "$WORK/new.env")"
+check_text "and are stored then" 'backup --accept-loss' "$(set_up new --from "$WORK/new.env" --force)"
+check_text "a master that has never sent begins no repository" 'has had copies' "$(t m4 backup)"
+check "until the loss is accepted" t m4 backup --accept-loss --yes

@@ -3,22 +3,21 @@
 # It prints the figures of docs/dev/storage.md. BIG_MIB [1024] is the size of a file, and FILES [0] a number of small ones.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/backups/common.sh
+. "$here/tests/e2e/backups/common.sh"
 tools=$("$here/tests/fetch_cluster_tools" 2>&1) || { skip "PostgreSQL and S3" "$tools"; exit 0; }
 grep -qw xfs /proc/filesystems || modprobe xfs || { skip "reflinks" "the kernel lacks XFS"; exit 0; }
 lab_new; host_add m1 11; host_add w1 12; images || exit 1
 CTL_HOST=m1 LOCATION=s3:http://$NET.1:8333/backups/troupe
-mkdir -p "$WORK/s3" "$WORK/w1/data/volumes"
+mkdir -p "$WORK/w1/data/volumes"
 truncate -s 8G "$WORK/xfs.img"; mkfs.xfs -q "$WORK/xfs.img"; on w1 mount -o loop "$WORK/xfs.img" "$WORK/w1/data/volumes"
-echo '{"identities": [{"name": "a", "credentials": [{"accessKey": "key", "secretKey": "secret"}], "actions": ["Admin", "Read", "Write", "List"]}]}' > "$WORK/s3.json"
-ip netns exec "$LAB-lan" "$tools/bin/weed" server -dir "$WORK/s3" -ip "$NET.1" -s3 -s3.config "$WORK/s3.json" -volume.max 30 > "$WORK/s3.log" 2>&1 &
-JOBS+=($!)
+start_s3 "$tools/bin/weed" '{"identities": [{"name": "a", "credentials": [{"accessKey": "key", "secretKey": "secret"}], "actions": ["Admin", "Read", "Write", "List"]}]}'
 for h in m1 w1; do lab_kubelet $h; done; lab_long_timeouts m1
 secrets() { printf 'RESTIC_PASSWORD=sesame\nAWS_ACCESS_KEY_ID=key\nAWS_SECRET_ACCESS_KEY=secret\n' > "$WORK/$1/config/backup.env"; } # HOST
 secrets m1
 echo "{backupInterval: 0s, backupLocation: '$LOCATION', backupFreezeTime: 20m}" > "$WORK/m1/config/config.yaml"
 # shellcheck disable=SC2046
 check "a worker joins" cluster w1 join $(cluster m1 init --workload | join_line)
-t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST WORD…
 
 app() { # NAME NODE COMMAND
     ctl apply -f - > /dev/null << END

@@ -216,10 +216,15 @@ static const char *cause_of(arena_t *arena, const text_t *printed) {
     if (fatal && has_prefix(fatal, "Fatal: There were ")) fatal = NULL;
     const char *cause = first_line(arena, fatal ? fatal + strlen("Fatal: ") : errors);
     char *rest = arena_strdup(arena, errors);
-    for (const char *line; (line = strsep(&rest, "\n"));)
+    for (const char *line; (line = strsep(&rest, "\n"));) {
         for (size_t i = 0; i < LENGTH_OF(helpers); i++)
             if (has_prefix(line, helpers[i].line_start) && strstr(cause, helpers[i].failure))
                 reason = line + strlen(helpers[i].line_start);
+        // ssh ends the lines of its own log in this way (restic_ssh.c).
+        if (has_suffix(line, "\r") && strstr(cause, helpers->failure) &&
+            !has_prefix(line, helpers->line_start))
+            reason = line;
+    }
     // restic may stop reading in the middle of this long warning.
     if (reason && strstr(errors, "subprocess ssh: @@@@")) reason = "Host key verification failed.";
     return reason ? arena_printf(arena, "%s (%s)", first_line(arena, reason), cause) : cause;

@@ -290,8 +290,8 @@ err_t restic_snapshots_forget(const restic_t *r, const char *const *ids, why_t *
 static err_t forget(const restic_t *r, restic_snapshots_t all, restic_retention_t keep,
                     const char **ids, why_t *why) {
     char time[TIME_TEXT_MAX];
-    for (const restic_snapshot_t *s = all.at; keep.count != RESTIC_KEEP_ALL && s < all.at + all.len;
-         s++)
+    if (keep.count == RESTIC_KEEP_ALL) return ERR_OK;
+    for (const restic_snapshot_t *s = all.at; s < all.at + all.len; s++)
         if (s->is_whole && s->wall_ms > clock_wall_ms() + CLOCK_SKEW_MS)
             return why_set(why, ERR_CONFLICT,
                            "a restore would prefer the copy of %s, which is in the future. Correct "

@@ -57,7 +57,7 @@ err_t restic_snapshots_finish_one_of(const restic_t *r, const char *const *ids, 
 // Deletes these snapshots and their data. `ids` end with NULL.
 err_t restic_snapshots_forget(const restic_t *r, const char *const *ids, why_t *why) MUST_USE;
 // Forgets the host's drafts among `others`, and its snapshots beyond `keep`. Their times give their
-// order, so it fails if one is dated in the future, unless all stay.
+// order, so it fails if one is dated in the future. With RESTIC_KEEP_ALL it does nothing.
 err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,
                              restic_retention_t keep, why_t *why) MUST_USE;
 // Makes room for a new snapshot: forgets what failed attempts have left, and the snapshots beyond a

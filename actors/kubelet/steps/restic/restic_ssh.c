@@ -67,6 +67,7 @@ static err_t open_in_memory(arena_t *arena, const char *bytes, size_t len, const
     return ERR_OK;
 }
 
+// restic may exit before it has passed the reason of a failure on, so ssh writes that itself.
 err_t restic_ssh_option(arena_t *arena, const char *repository, const char *const *environment,
                         const char **ret_option, why_t *why) {
     const char *encoded = value_of(environment, RESTIC_SSH_KEY "=");
@@ -92,7 +93,7 @@ err_t restic_ssh_option(arena_t *arena, const char *repository, const char *cons
         "--option=sftp.command=ssh -F /dev/null -oBatchMode=yes -oIdentitiesOnly=yes "
         "-oIdentityAgent=none -oStrictHostKeyChecking=yes -oUpdateHostKeys=no "
         "-oGlobalKnownHostsFile=/dev/null -oUserKnownHostsFile=%s -oServerAliveInterval=60 -i %s "
-        "%s -s sftp",
-        hosts_path, key_path, server);
+        "-E /proc/%d/fd/2 %s -s sftp",
+        hosts_path, key_path, (int)getpid(), server);
     return ERR_OK;
 }

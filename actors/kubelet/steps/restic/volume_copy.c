@@ -14,6 +14,7 @@
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "runtime/api/helpers/troupe/local_volume.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/needed_disks.h"
@@ -194,8 +195,11 @@ static err_t copy_without_clones(volume_copier_t *c, why_t *why) {
 }
 
 // ---- the step -----------------------------------------------------------------------------------
-static restic_retention_t retention_of(const volume_copier_t *c) {
+static restic_retention_t retention_of(const volume_copier_t *c, const copied_volume_t *v) {
     const Steps__Access *access = c->step->request->access;
+    const char *folder = c->step->request->volumes[v - c->at]->folder;
+    if (access->n_own_folders && !REPEATED_HAS(access, own_folders, folder))
+        return (restic_retention_t){.count = RESTIC_KEEP_ALL};
     return (restic_retention_t){.count = access->keep, .is_default = access->keep_is_default};
 }
 
@@ -203,14 +207,15 @@ static restic_retention_t retention_of(const volume_copier_t *c) {
 static err_t prune_all(const volume_copier_t *c, why_t *why) {
     err_t err = ERR_OK;
     EACH_VOLUME(c, v)
-    err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, retention_of(c), why);
+    err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, retention_of(c, v), why);
     return err;
 }
 
 static err_t copy_all(volume_copier_t *c, why_t *why) {
     Operations__StepResult *result = c->step->result;
     for (size_t i = 0; i < c->len; i++)
-        restic_snapshots_tidy(&c->at[i].restic, VOLUME_HOST, c->at[i].others, retention_of(c));
+        restic_snapshots_tidy(&c->at[i].restic, VOLUME_HOST, c->at[i].others,
+                              retention_of(c, &c->at[i]));
     c->start_wall_ms = clock_wall_ms();
     volume_copier_take_moment(c);
     flush(c);

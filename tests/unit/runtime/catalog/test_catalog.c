@@ -51,6 +51,7 @@ static const char *put(int shelf, int64_t time_ms) {
     copy->label = shelf == CLUSTER ? TEXT("uid/troupe-b%d.backup", made) : "shop/db";
     copy->time_ms = time_ms;
     copy->bytes = 1024;
+    copy->is_numbered = true;
     return copy->id;
 }
 
@@ -225,9 +226,8 @@ Test(catalog, a_lost_copy_is_a_problem_until_it_is_back_or_given_up)
     (void)survey(DB, NULL);
     cr_expect_str_eq(problems(), "");
     drop(DB, 2);
-    back_up(1, COPIED);
-    cr_expect_eq(shelves[DB].len, 3, "a lost copy does not count for the retention");
-    back_up(5, COPIED);
+    back_up(6, COPIED);
+    cr_expect_eq(shelves[DB].len, 8, "a prune would delete the data of the lost one");
     cr_expect(strstr(problems(), "lacks 1"));
     catalog_accept_loss(c, db());
     cr_expect_str_eq(problems(), "");
@@ -284,11 +284,12 @@ Test(catalog, an_earlier_release_may_delete_the_oldest_copy_for_each_that_it_add
 {
     back_up(3, COPIED);
     (void)put(DB, START_MS + 9 * DAY_MS);
+    shelves[DB].at[3].is_numbered = false;
     drop(DB, 0);
     (void)survey(DB, NULL);
     cr_expect_str_eq(problems(), "");
-    (void)put(DB, START_MS + 10 * DAY_MS);
-    drop(DB, 1);
+    (void)put(DB, START_MS + 10 * DAY_MS); // as by an interrupted backup of this release
+    drop(DB, 0);
     (void)survey(DB, NULL);
     cr_expect(strstr(problems(), "lacks 1"));
 }
@@ -311,7 +312,9 @@ Test(catalog, the_copies_of_a_deleted_volume_stay_expire_or_may_go)
     cr_expect_str_eq(problems(), "");
     cr_expect_null(catalog_repository(c, "volumes/db"));
     shelves[DB] = kept;
-    back_up(1, DELETED);
+    back_up(20, DELETED);
+    cr_expect_eq(shelves[DB].len, 1, "it has no known backup now");
+    back_up(12, DELETED);
     cr_expect_eq(shelves[DB].len, 0);
 }
 
@@ -348,6 +351,24 @@ Test(catalog, a_year_keeps_days_weeks_and_months)
     cr_expect_str_eq(dates(CLUSTER), YEAR_END LAST_WEEK);
     cr_expect_str_eq(dates(DB), YEAR_END LAST_WEEK);
     cr_expect_null(strstr(listed(NULL), "incomplete"));
+}
+
+Test(catalog, the_loss_of_all_backups_costs_no_copy_of_a_volume)
+{
+    for (fate_t fate = COPIED; fate <= DELETED; fate += DELETED) {
+        set_up();
+        made = 0;
+        rule = new_set_up;
+        back_up(365, COPIED);
+        shelves[CLUSTER] = (shelf_t){.name = "cluster", .id = "new"};
+        (void)survey(CLUSTER, NULL);
+        catalog_accept_loss(c, catalog_cluster(c));
+        back_up(3, fate);
+        cr_expect(strstr(dates(DB), "26-08-31 26-09-30 26-10-31 26-11-30 26-12-13"), "%s",
+                  dates(DB));
+        back_up(365, fate);
+        cr_expect_null(strstr(dates(DB), "26-"), "%s", dates(DB));
+    }
 }
 
 Test(catalog, a_clock_that_jumps_costs_no_copy)

@@ -165,16 +165,29 @@ Test(set_up, keys_of_the_machine_win_and_only_the_recipients_count_for_another_l
     input.own_recipients = (config_strings_t){(const char *const[]){RECIPIENT}, 1};
     store(S3, SECRETS, false);
     put("config.yaml", "backupKeepDaily: 2\nbackupRecipients:\n");
-    cr_expect(config().keep_daily == 2 && config().keep_weekly == 4 && !*override());
+    cr_expect(config().keep_daily == 2 && config().keep_weekly == 4);
+    cr_expect_str_eq(override(), "backupKeepDaily");
     cr_expect(config().recipients.len == 1 && !config().is_cut);
     put("config.yaml", "backupLocation: /nas\n");
     const backup_config_t c = config();
     cr_expect(!c.is_clusters_location && c.keeps_deleted && !c.keep_daily && c.recipients.len);
     cr_expect(strstr(override(), "backupLocation"));
     put("config.yaml", "backupLocation: ''\n");
-    cr_expect(is_empty(config().location) && !config().is_clusters_location && !*override());
+    cr_expect(is_empty(config().location) && !config().is_clusters_location);
+    cr_expect(strstr(override(), "the empty backupLocation"));
     put("config.yaml", "backupRecipients: []\n");
     cr_expect(!config().recipients.len && strstr(override(), "backupRecipients"));
+}
+
+Test(set_up, the_first_set_up_takes_over_the_retention_of_its_master)
+{
+    put("config.yaml", "backupKeep: 20\n");
+    const backup_config_t own = config();
+    input.own_retention = backup_config_retention(&arena, &own, &backup_options_default);
+    store(S3, SECRETS, true);
+    cr_expect_str_eq(override(), "");
+    put("config.yaml", "{}");
+    cr_expect(config().keep == 20 && config().keep_daily == 7);
 }
 
 Test(set_up, an_address_gets_only_the_password_of_its_own_source)

@@ -169,6 +169,7 @@ Test(restic_failures, the_error_has_the_cause_and_the_last_line_of_ssh)
         {"subprocess ssh: Welcome\nsubprocess ssh: Host key verification failed.\r\n"
          "Fatal: " NO_SESSION,
          "Host key verification failed. (" NO_SESSION ")"},
+        {"Permission denied.\r\nFatal: " NO_SESSION, "Permission denied. (" NO_SESSION ")"},
         {"Fatal: " NO_SESSION, NO_SESSION},
         {"subprocess ssh: Welcome\nFatal: wrong password", "wrong password"},
         {"rclone: no such section\nFatal: error talking HTTP to rclone",
