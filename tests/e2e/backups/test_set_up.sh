@@ -132,15 +132,17 @@ name=$(t new backup --list | awk '$6 == "good" {print $1; exit}')
 check "an empty machine restores with only the printed text" t new restore --backup "$name" --node-ip "${IP_OF[new]}" --yes
 check "the volume is back" on w1 grep rows "$folder/table"
 rm "$WORK/new/config/backup.env"
+for h in m1 m3; do ctl_on new delete machine $h --timeout=60s > /dev/null; done
 host_add m4 14; lab_kubelet m4; images
 read -ra line <<< "$(troupe new token create --data "$WORK/new/data" --run-dir "$WORK/new/run" --config-dir "$WORK/new/config" | join_line | head -n 1)"
 cluster m4 join "${line[@]}" --master > /dev/null; await 60 shows m4 "backupLocation +.$LOCATION."
+await 60 ctl_on m4 get node m4
 ctl_on new delete backups --all > /dev/null
 check_text "a master that joins a restored cluster sends no backup" 'cluster was restored' "$(t m4 backup --scheduled)"
 check "until one is typed, with the set-up of the backup" t new backup
 
 # ---- the server is rebuilt, with new credentials
-rm -r "$NAS"/* "$WORK"/server/files/* 2> /dev/null; echo NEW_KEY=1 | cat "$WORK/kept" - > "$WORK/new.env"
+rm -r "${NAS:?}"/* "$WORK"/server/files/* 2> /dev/null; echo NEW_KEY=1 | cat "$WORK/kept" - > "$WORK/new.env"
 check_text "new credentials that find no repository need --force" 'add --force' "$(set_up new --from "$WORK/new.env")"
 check_text "and are stored then" 'backup --accept-loss' "$(set_up new --from "$WORK/new.env" --force)"
 check_text "a master that has never sent begins no repository" 'has had copies' "$(t m4 backup)"

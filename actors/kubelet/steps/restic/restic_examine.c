@@ -82,7 +82,7 @@ err_t restic_catalog_write(const restic_t *r, int64_t number, bytes_t packed, co
     CLEANUP(close_fdp) int file = memfd_create(CATALOG_NAME, MFD_CLOEXEC);
     restic_t reading = *r;
     restic_result_t result;
-    bytes_t stored = {0};
+    bytes_t stored = {(const uint8_t *)"", 0};
     if (file < 0 || pwrite(file, packed.at, packed.len, 0) != (ssize_t)packed.len)
         return why_errno(why, errno, "make a file in memory");
     reading.input_fd = file;
