@@ -37,6 +37,10 @@ typedef struct {
 Catalog__Catalog *catalog_new(arena_t *arena);
 err_t catalog_parse(arena_t *arena, bytes_t packed, Catalog__Catalog **ret, why_t *why) MUST_USE;
 
+static inline const char *catalog_name_of(arena_t *arena, const char *volume_folder) {
+    return arena_printf(arena, CATALOG_VOLUMES "%s", volume_folder);
+}
+
 // ---- finding; each returns NULL if there is none -------------------------------------------------
 static inline Catalog__Repository *catalog_cluster(const Catalog__Catalog *c) {
     return c->repositories[0];

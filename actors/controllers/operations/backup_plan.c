@@ -182,7 +182,7 @@ static void add_running_volumes(const operation_plan_t *p, Steps__Step *step) {
             streq(or_empty(object_annotation(&volume->base, BACKUP_PLACE_KEY)), repository) &&
             !object_annotation(&volume->base, BACKUP_IS_NEAR_KEY) &&
             !catalog_is_accepted(spec_of(p)->acceptedlosses, spec_of(p)->n_acceptedlosses,
-                                 PLAN_TEXT(p, CATALOG_VOLUMES "%s", or_empty(v->folder)));
+                                 catalog_name_of(p->arena, or_empty(v->folder)));
     }
 }
 

@@ -3,11 +3,8 @@
 #include "actors/kubelet/steps/restic/restic_locks.h"
 #include "cli/troupe/location/location_catalog.h"
 #include "runtime/api/helpers/troupe/operation.h"
-#include "runtime/api/message/repeated.h"
 #include "runtime/base/clock.h"
-#include "runtime/base/fs.h"
 #include "runtime/base/map.h"
-#include "runtime/catalog/catalog_choice.h"
 #include "runtime/catalog/catalog_record.h"
 #include "runtime/catalog/catalog_report.h"
 #include "runtime/catalog/catalog_retention.h"
@@ -24,10 +21,6 @@ typedef struct {
     const backup_config_t *config;
     location_catalog_t catalog;
 } catalog_job_t;
-
-static const char *repository_name(arena_t *arena, const Steps__Volume *volume) {
-    return arena_printf(arena, CATALOG_VOLUMES "%s", volume->folder);
-}
 
 static bool accepts_loss(const Steps__Backup *backup, const char *repository) {
     return catalog_is_accepted(backup->accepted_losses, backup->n_accepted_losses, repository);
@@ -140,7 +133,7 @@ static err_t record_all(const catalog_job_t *job, why_t *why) {
         return why_set(why, ERR_IO, "the file cannot be read back from the backup repository");
     own->source = CATALOG__COPY__SOURCE__CLUSTER;
     for (size_t i = 0; i < request->n_volumes; i++) {
-        const char *name = repository_name(job->arena, request->volumes[i]);
+        const char *name = catalog_name_of(job->arena, request->volumes[i]->folder);
         map_put(&volumes, catalog_add_repository(job->arena, job->catalog.at, name)->name,
                 request->volumes[i]);
     }
@@ -203,7 +196,7 @@ static err_t delete_all_expired(const catalog_job_t *job, why_t *why) {
 static err_t check_read_back(const catalog_job_t *job, why_t *why) {
     CATALOG_EACH(volume, job->step->request, volumes) {
         const Catalog__Repository *r =
-            catalog_repository(job->catalog.at, repository_name(job->arena, volume));
+            catalog_repository(job->catalog.at, catalog_name_of(job->arena, volume->folder));
         const Catalog__Entry *entry = r ? catalog_entry(r, job->backup->sent_name) : NULL;
         if (volume->outcome && volume->outcome->result && entry && !*entry->copy &&
             !entry->is_elsewhere)
@@ -311,70 +304,4 @@ err_t catalog_step_verify(const node_step_t *step, const location_t *l,
         step->result->note =
             arena_printf(job.arena, "%s: all data were read, and are sound", l->name);
     return err;
-}
-
-// ---- access for nodes ---------------------------------------------------------------------------
-// A folder that this master has may be missing on the volume's node, and the other way round. Only
-// that node can delete the copies in its own folder.
-void catalog_step_grant_copy(const node_step_t *step, const location_t *l,
-                             const backup_config_t *config) {
-    const Steps__Backup *backup = step->request->backup;
-    const Catalog__Catalog *last = location_catalog_last(l);
-    Steps__Access *access = step->report->access;
-    access->keep = RESTIC_KEEP_ALL;
-    CATALOG_EACH(volume, step->request, volumes) {
-        const char *name = repository_name(l->arena, volume);
-        const Catalog__Repository *r = catalog_repository(last, name);
-        if (r && r->is_elsewhere && !backup->keeps_all) {
-            access->keep = config->keep;
-            REPEATED_ADD(l->arena, access, own_folders, volume->folder);
-        }
-        if (r && *r->id && !r->is_elsewhere && !accepts_loss(backup, name) &&
-            (location_is_shared(l) || fs_is_missing(arena_printf(l->arena, "%s/%s", l->url, name))))
-            REPEATED_ADD(l->arena, access, known_folders, volume->folder);
-    }
-    access->keep_is_default = access->keep != RESTIC_KEEP_ALL && !config->has_keep;
-}
-
-static err_t choose_copy(const node_step_t *step, const location_t *l, Steps__Fetch *fetch,
-                         why_t *why) {
-    const Steps__Part *part = step->request->part;
-    const Steps__Volume *volume = step->request->volumes[0];
-    const catalog_choice_t choice = {.backup = part->backup, .before_ms = part->before_ms};
-    location_catalog_t c = {.location = l};
-    const Catalog__Copy *copy = NULL;
-    err_t err = location_catalog_open(&c, why);
-    if (err && !*choice.backup && choice.before_ms < RESTIC_LAST_TIME_MS) return ERR_OK;
-    if (err)
-        return why_wrap(why, err,
-                        "the catalog names the copy. To go on without it, add --before "
-                        "with the present time. The error");
-    Catalog__Repository *r =
-        catalog_add_repository(l->arena, c.at, repository_name(l->arena, volume));
-    err = location_catalog_survey(&c, r, 0, NULL, why);
-    if (!err && *r->failure && !*choice.backup && choice.before_ms >= RESTIC_LAST_TIME_MS)
-        err =
-            why_set(why, ERR_IO,
-                    "a copy cannot be read, and may be the newest one (%.300s). Try again, or name "
-                    "a backup with --backup",
-                    r->failure);
-    if (!err) err = catalog_choice_copy(l->arena, c.at, r, volume->owner, choice, &copy, why);
-    if (copy) fetch->copy = copy->id;
-    if (copy) fetch->before_ms = copy->time_ms;
-    if (!err && !copy && *choice.backup)
-        fetch->before_ms = catalog_backup_end_ms(c.at, catalog_backup(c.at, choice.backup)) - 1;
-    return err;
-}
-
-// Only the node knows whether it needs a copy, so it gets the refusal. A node of release 0.3 knows
-// only times, and finds no copy before the first millisecond.
-void catalog_step_grant_fetch(const node_step_t *step, const location_t *l) {
-    Steps__Fetch *fetch = msg_new(l->arena, &steps__fetch__descriptor);
-    why_t why;
-    if (step->request->n_volumes != 1) return;
-    step->report->access->fetch = fetch;
-    fetch->before_ms = step->request->part->before_ms;
-    if (!choose_copy(step, l, fetch, &why)) return;
-    fetch->refusal = problem_escape(l->arena, why.text);
-    fetch->before_ms = 1;
 }

@@ -1,4 +1,4 @@
-// catalog_steps - a master's steps that use the catalog of the backup repository.
+// catalog_steps - a master's steps that change the catalog of the backup repository.
 #pragma once
 #include "actors/kubelet/steps/node_step.h"
 #include "cli/troupe/location/location.h"
@@ -15,7 +15,3 @@ err_t catalog_step_record(const node_step_t *step, const location_t *l,
 // VERIFY_COPIES. With `is_held` it writes nothing to the repository.
 err_t catalog_step_verify(const node_step_t *step, const location_t *l,
                           const backup_config_t *config, bool is_held, why_t *why) MUST_USE;
-// These complete the result of GRANT_ACCESS, for a Backup and for a Restore.
-void catalog_step_grant_copy(const node_step_t *step, const location_t *l,
-                             const backup_config_t *config);
-void catalog_step_grant_fetch(const node_step_t *step, const location_t *l);

@@ -188,8 +188,7 @@ static err_t read_file(const location_catalog_t *c, Catalog__Copy *backup, why_t
         if (!v->is_wanted || !volume_local_folder(v->volume)) continue;
         Catalog__Repository *r =
             catalog_add_repository(arena, c->at,
-                                   arena_printf(arena, CATALOG_VOLUMES "%s",
-                                                volume_local_folder(v->volume)));
+                                   catalog_name_of(arena, volume_local_folder(v->volume)));
         catalog_add_entry(arena, r, catalog_backup_name(arena, backup->label))->claim =
             arena_strdup(arena, v->claim);
     }

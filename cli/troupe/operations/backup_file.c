@@ -7,6 +7,7 @@
 #include "cli/troupe/backup/backup_hold.h"
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/backup_secrets.h"
+#include "cli/troupe/location/catalog_access.h"
 #include "cli/troupe/location/catalog_steps.h"
 #include "cli/troupe/location/location_files.h"
 #include "cli/troupe/topology/lock.h"
@@ -425,7 +426,7 @@ static err_t step_with_catalog(backup_job_t *job, const node_step_t *step, why_t
     Steps__Access *access = step->report->access = location_access(&location, step->request);
     access->freeze_ms = job->config.freeze_ms;
     access->copies_locally = job->config.copies_locally;
-    catalog_step_grant_copy(step, &location, &job->config);
+    catalog_access_for_copy(step, &location, &job->config);
     return ERR_OK;
 }
 

@@ -2,7 +2,7 @@
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/location/backup_part.h"
-#include "cli/troupe/location/catalog_steps.h"
+#include "cli/troupe/location/catalog_access.h"
 #include "cli/troupe/operations/backup_file.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/message/msg.h"
@@ -153,7 +153,7 @@ static err_t run_step(const node_step_t *step, const topology_vars_t *vars, why_
     if (action != STEPS__STEP__ACTION__GRANT_ACCESS)
         return why_set(why, ERR_UNHANDLED, "this release has no step %d", (int)action);
     step->report->access = location_access(&location, step->request);
-    catalog_step_grant_fetch(step, &location);
+    catalog_access_for_fetch(step, &location);
     return ERR_OK;
 }
 
