@@ -14,10 +14,11 @@ static const char *print_state(arena_t *arena, const drbd_model_t *d) {
     static const char *const connections[] = {"off", "waiting", "syncing", "connected"};
     static const char *const disks[] = {"detached", "failing", "unknown", "partial", "good"};
     const Replicas__Device s = drbd_model_state(d);
-    return !d->exists ? "-"
-                      : arena_printf(arena, "%s %s %s%s", s.is_primary ? "P" : "S",
-                                     connections[s.connection], disks[s.disk],
-                                     s.is_suspended ? " held" : "");
+    return !d->exists
+               ? "-"
+               : arena_printf(arena, "%s %s %s%s%s", s.is_primary ? "P" : "S",
+                              connections[s.connection], disks[s.disk],
+                              s.is_suspended ? " held" : "", s.has_failed_flush ? " drain" : "");
 }
 
 static void run_on_pair(model_pair_t *p, const char *verb) {
@@ -46,6 +47,7 @@ static void run_on_side(model_pair_t *p, size_t side, const char *verb, const ch
     if (streq(verb, "detach")) drbd_model_detach(d);
     if (streq(verb, "down")) drbd_model_down(d);
     if (streq(verb, "slow-flush")) drbd_model_flush(d); // the last one that ends
+    if (streq(verb, "fail-flush")) drbd_model_fail_flush(d);
     if (streq(verb, "cut-power")) drbd_model_cut_power(d);
     if (streq(verb, "write")) {
         p->last_write[side] = ++p->writes;

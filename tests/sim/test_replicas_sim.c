@@ -2,8 +2,8 @@
 //
 // Each tick, one part does one thing, in a seeded order. Writes to the store are late, lost, or
 // lose their answer, and caches lag. The faults are power cuts, pauses, kills and shutdowns; cuts
-// between nodes, and from the store; disks that fail, are lost or lack room for a growth; failed
-// steps; restores and recoveries.
+// between nodes, and from the store; disks that fail a write or a flush, are lost or lack room for
+// a growth; failed steps; restores and recoveries.
 //
 //     each write that is confirmed is on a copy that has all earlier confirmed ones
 //     a second copy that is connected and counts as current has all confirmed writes
@@ -254,10 +254,13 @@ static bool begin_device(sim_node_t *n, const replica_plan_t *order) {
 static bool cannot_report(const replicas_world_t *w, const sim_node_t *n) {
     const bool has_no_store =
         n->memory.write_has_failed || !verdict_copy_on(stored(w), name_of(w, n));
-    return !replica_disk_is_lost(n->seen_device.disk) || (n->is_leaving && has_no_store);
+    return !replica_device_has_failed(&n->seen_device) || (n->is_leaving && has_no_store);
 }
 
-static bool is_secondary(const drbd_model_t *d) { return d->is_attached && !d->is_primary; }
+static bool is_secondary(const drbd_model_t *d) {
+    const Replicas__Device state = drbd_model_state(d);
+    return !d->is_primary && !replica_device_has_failed(&state);
+}
 
 // It follows actors/kubelet/host/replica_steps.c. With `is_cut_short` it ends in the middle.
 static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *order,
@@ -336,12 +339,14 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
 
 static void read_facts(replicas_world_t *w, sim_node_t *n) {
     const bool has_failed = n->has_setup && !n->setup.is_evicted && !n->drbd.is_attached;
-    if (has_failed && n->record.id && !happens(w, 0.8)) n->record.is_damaged = true;
+    n->seen_device = drbd_model_state(&n->drbd);
+    if ((has_failed || (n->drbd.is_attached && replica_device_has_failed(&n->seen_device))) &&
+        n->record.id && !happens(w, 0.8))
+        n->record.is_damaged = true;
     n->seen_record = n->record;
     n->seen_setup = n->setup;
     n->seen_link = n->link;
     if (n->setup.link) n->seen_setup.link = &n->seen_link;
-    n->seen_device = drbd_model_state(&n->drbd);
     n->facts = (Replicas__Facts){.record = n->record.id ? &n->seen_record : NULL,
                                  .setup = n->has_setup ? &n->seen_setup : NULL,
                                  .device = n->has_setup ? &n->seen_device : NULL,
@@ -450,6 +455,7 @@ static bool has_all(const replicas_world_t *w, const sim_node_t *n) {
 static void spare_last_cache(replicas_world_t *w, sim_node_t *n) {
     EACH_NODE(w, other)
     if (other != n && has_all(w, other) && !other->record.is_damaged &&
+        !other->drbd.has_failed_flush &&
         (!other->has_setup || other->setup.is_evicted || other->drbd.is_attached))
         return;
     drbd_model_flush(&n->drbd);
@@ -477,7 +483,9 @@ static bool may_lose_disk(replicas_world_t *w, const sim_node_t *n) {
     const sim_node_t *primary = node_named(w, v->primary.node);
     if (w->has_restored || v->is_doubted) return false;
     EACH_NODE(w, any)
-    if (any->has_setup ? !any->drbd.is_attached : any->record.is_damaged) return false;
+    if (any->drbd.has_failed_flush ||
+        (any->has_setup ? !any->drbd.is_attached : any->record.is_damaged))
+        return false;
     return n != primary
                ? !v->handover && has_all(w, primary) && v->primary.state == COPY_SERVING
                : v->is_whole && !is_cut_off(n) && !n->drbd.is_suspended && !n->memory.is_writing;
@@ -485,7 +493,7 @@ static bool may_lose_disk(replicas_world_t *w, const sim_node_t *n) {
 
 static void add_fault(replicas_world_t *w) {
     sim_node_t *n = &w->nodes[rng_below(&w->rng, NODES)];
-    const int fault = (int)rng_below(&w->rng, 19);
+    const int fault = (int)rng_below(&w->rng, 20);
     trace(w, n, "fault", fault);
     switch (fault) {
     case 0:
@@ -513,6 +521,9 @@ static void add_fault(replicas_world_t *w) {
         break;
     case 12: n->lacks_room = !n->lacks_room && n->file_bytes; break;
     case 13: n->seems_stalled = !n->seems_stalled; break;
+    case 14:
+        if (may_lose_disk(w, n)) drbd_model_fail_flush(&n->drbd);
+        break;
     default: n->is_off = n->is_paused = n->is_cut_from_store = n->is_cut_from_peers = false;
     }
 }
@@ -581,7 +592,7 @@ static void mend(sim_node_t *n) {
 
 static bool is_sound(const sim_node_t *n, const volume_copy_t *copy) {
     return n->record.id == copy->id && !n->record.is_damaged && copy->state != COPY_FAILED &&
-           (!n->has_setup || n->drbd.is_attached);
+           (!n->has_setup || (n->drbd.is_attached && !n->drbd.has_failed_flush));
 }
 
 // All nodes but one with a current copy lose power.
@@ -695,6 +706,9 @@ Test(replicas, a_failed_disk_that_is_trusted_is_found)
 
 Test(replicas, a_copy_that_is_trusted_after_a_power_cut_is_found)
 { must_be_found(CANARY_REPLICA_FORGETS_POWER); }
+
+Test(replicas, a_copy_that_is_trusted_after_a_failed_flush_is_found)
+{ must_be_found(CANARY_REPLICA_FORGETS_FLUSH); }
 
 Test(replicas, a_doubt_that_ends_with_the_restored_primary_is_found)
 { must_be_found(CANARY_DOUBT_TRUSTS_STORE); }

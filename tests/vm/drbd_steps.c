@@ -37,9 +37,9 @@ static const char *state_of(size_t side) {
     static const char *const kinds[] = {"detached", "failing", "unknown", "partial", "good"};
     const Replicas__Device *d = drbd_status_of(&arena, read_status(), (uint32_t)side);
     return !d ? "-"
-              : arena_printf(&arena, "%s %s %s%s", d->is_primary ? "P" : "S",
+              : arena_printf(&arena, "%s %s %s%s%s", d->is_primary ? "P" : "S",
                              connections[d->connection], kinds[d->disk],
-                             d->is_suspended ? " held" : "");
+                             d->is_suspended ? " held" : "", d->has_failed_flush ? " drain" : "");
 }
 
 // The states must also stay so.
@@ -75,6 +75,21 @@ static err_t slow_down_flush(size_t side, bool is_slow) {
                               "dmsetup table %1$s | sed 's/[0-9]*$/%2$s/' | dmsetup load %1$s && "
                               "dmsetup resume --nolockfs --noudevsync %1$s",
                               disks[side], is_slow ? "600000" : "0"))
+               ? ERR_OK
+               : ERR_IO;
+}
+
+// A flush goes to all targets of a table. So for one write of the peer, the table has a further
+// target behind the disk's end, which fails everything.
+static err_t fail_flush(size_t side) {
+    return shell(arena_printf(
+               &arena,
+               "disk=%1$s peer=/dev/drbd%2$zu; table=$(dmsetup table $disk); set -- $table; "
+               "swap() { dmsetup load $disk && dmsetup resume --nolockfs --noudevsync $disk; }; "
+               "printf '%%s\\n' \"$table\" \"$2 8 delay /dev/mapper/broken 0 0\" | swap && "
+               "dd if=/dev/zero of=$peer bs=4k count=1 oflag=direct conv=fdatasync && sleep 1 && "
+               "echo $table | swap",
+               disks[side], (size_t)!side))
                ? ERR_OK
                : ERR_IO;
 }
@@ -115,6 +130,7 @@ static err_t run_on_side(size_t side, const char *verb, const char *word, why_t 
     if (streq(verb, "detach")) return drbd_detach(d, why);
     if (streq(verb, "down")) return drbd_down(d, why);
     if (streq(verb, "slow-flush")) return slow_down_flush(side, true);
+    if (streq(verb, "fail-flush")) return fail_flush(side);
     if (streq(verb, "cut-power")) return cut_power(side, why);
     if (!streq(verb, "up")) return ERR_OK;
     const err_t err = drbd_up(d, disks[side], *word != 0, why);

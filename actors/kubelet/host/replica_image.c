@@ -43,6 +43,12 @@ static err_t loop_open(const replica_files_t *f, int image, replica_loop_t *ret,
     return why_errno(why, errno, "make a loop device for %s", f->image);
 }
 
+// The kernel goes without it if the file system has none, and reports no error.
+static bool has_direct_io(const replica_loop_t *loop) {
+    struct loop_info64 info = {0};
+    return !ioctl(loop->fd, LOOP_GET_STATUS64, &info) && info.lo_flags & LO_FLAGS_DIRECT_IO;
+}
+
 // ---- new copies ---------------------------------------------------------------------------------
 err_t replica_image_trash(const replica_files_t *f, bool is_spare, const char *claim_uid,
                           why_t *why) {
@@ -169,15 +175,16 @@ static err_t settle_size(const replica_files_t *f, int image, int64_t file_bytes
 }
 
 err_t replica_image_attach(const replica_files_t *f, drbd_t d, bool may_lack_writes,
-                           uint64_t *ret_inode, why_t *why) {
+                           Replicas__Setup *setup, why_t *why) {
     struct stat st;
     CLEANUP(loop_done) replica_loop_t loop = {.fd = -1};
     CLEANUP(close_fdp) int image = open(f->image, O_RDWR | O_CLOEXEC);
     if (image < 0 || fstat(image, &st)) return why_errno(why, errno, "%s", f->image);
-    *ret_inode = st.st_ino;
+    setup->inode = st.st_ino;
     err_t err = settle_size(f, image, st.st_size, why);
     if (!err) sized_volume_fill_holes(&(Node__HostStep){.path = f->folder});
     if (!err) err = loop_open(f, image, &loop, why);
+    if (!err) setup->is_buffered = !has_direct_io(&loop);
     return err ? err : drbd_up(d, loop.path, may_lack_writes, why);
 }
 

@@ -9,9 +9,9 @@
 // Performs CREATE, ADOPT or REBUILD.
 err_t replica_image_prepare(const replica_files_t *f, drbd_t d, const Replicas__Order *order,
                             why_t *why) MUST_USE;
-// Makes the device on the file, and stores the file's inode.
+// Makes the device on the file, and sets `inode` and `is_buffered` of `setup`.
 err_t replica_image_attach(const replica_files_t *f, drbd_t d, bool may_lack_writes,
-                           uint64_t *ret_inode, why_t *why) MUST_USE;
+                           Replicas__Setup *setup, why_t *why) MUST_USE;
 err_t replica_image_grow(const replica_files_t *f, drbd_t d, const Replicas__Record *wanted,
                          why_t *why) MUST_USE;
 // Moves the folder to the trash. A spare one may leave that early.

@@ -86,11 +86,12 @@ static err_t step_prepare(replica_job_t *j, why_t *why) {
     return err;
 }
 
-// A Setup may outlast a power cut, so only a device shows that the disk still has its cache.
+// A Setup may outlast a power cut, so only a device shows that the disk still has its cache. After
+// a failed flush, the next one may succeed without the data.
 static err_t find_secondary(const replica_job_t *j, bool *ret_exists, why_t *why) {
     Replicas__Device *d;
     const err_t err = drbd_status_read_one(j->files.arena, j->setup->minor, &d, why);
-    *ret_exists = d && !d->is_primary && !replica_disk_is_lost(d->disk);
+    *ret_exists = d && !d->is_primary && !replica_device_has_failed(d);
     return err;
 }
 
@@ -110,8 +111,7 @@ static err_t step_up(replica_job_t *j, why_t *why) {
     err_t err = volume_folders_check_disk(root, why);
     if (!err) err = take_minor(j, why);
     if (err) return err;
-    err = replica_image_attach(&j->files, drbd_of(j), j->order->may_lack_writes, &j->setup->inode,
-                               why);
+    err = replica_image_attach(&j->files, drbd_of(j), j->order->may_lack_writes, j->setup, why);
     j->setup->is_attached = true;
     if (!err) err = replica_setup_write(&j->files, j->setup, why);
     if (err) (void)!step_down(j, NULL);
@@ -243,8 +243,7 @@ static err_t step_read(replica_job_t *j, why_t *why) {
 // After a restart the disk may work again, and DRBD would not know of the writes that it lacks.
 static void record_lost_disk(const replica_job_t *j, Replicas__Facts *facts) {
     if (!facts->record || !facts->device || !facts->setup->is_attached ||
-        facts->setup->is_evicted || facts->is_replaced ||
-        !replica_disk_is_lost(facts->device->disk))
+        facts->setup->is_evicted || facts->is_replaced || !replica_device_has_failed(facts->device))
         return;
     facts->record->is_damaged = true;
     (void)!replica_record_write(&j->files, facts->record, NULL);

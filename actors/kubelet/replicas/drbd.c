@@ -196,7 +196,8 @@ err_t drbd_write_rules(drbd_t d, why_t *why) {
 }
 
 // A peer is lost after 3 s without traffic and 3 s without an answer, or when its disk has taken
-// 4 times 5 s for a write. A sync sends only blocks whose checksums differ.
+// 8 times 2.5 s for a write. DRBD wants that time below ping-int and connect-int. A sync sends only
+// blocks whose checksums differ.
 err_t drbd_connect(drbd_t d, const char *secret, why_t *why) {
     const Replicas__Link *link = d.link;
     CLEANUP(arena_done) arena_t arena = {0};
@@ -208,7 +209,7 @@ err_t drbd_connect(drbd_t d, const char *secret, why_t *why) {
     if (err) return err;
     return RUN(why, "drbdsetup", "connect", d.name, endpoint_of(&arena, link->address, link->port),
                endpoint_of(&arena, link->peer_address, link->port), "--protocol=C", "--ping-int=3",
-               "--ping-timeout=30", "--timeout=50", "--ko-count=4", "--connect-int=3",
+               "--ping-timeout=30", "--timeout=25", "--ko-count=8", "--connect-int=3",
                "--csums-alg=sha256", "--cram-hmac-alg=sha256",
                arena_printf(&arena, "--shared-secret=%s", secret));
 }

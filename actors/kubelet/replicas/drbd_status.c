@@ -1,4 +1,5 @@
-// A device has these lines in /proc/drbd. The "r" becomes an "s" while writes are held.
+// A device has these lines in /proc/drbd. The "r" becomes an "s" while writes are held, and
+// "wo:f" becomes "wo:d" after a failed flush.
 //
 //      0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----
 //         ns:0 nr:0 dw:0 dr:0 al:0 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:0
@@ -69,6 +70,8 @@ Replicas__Device *drbd_status_of(arena_t *arena, const char *status, uint32_t mi
     device->peer_disk = disk_of(peer_disk);
     device->is_suspended = strnlen(line + end, 4) == 4 && line[end + strlen(" C ")] == 's';
     device->behind_bytes = counter_of(line, " oos:") * KIB;
+    const char *ordering = strstr(line, " wo:");
+    device->has_failed_flush = !device->is_primary && ordering && !has_prefix(ordering, " wo:f");
     return device;
 }
 

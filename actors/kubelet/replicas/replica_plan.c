@@ -46,6 +46,11 @@ bool replica_disk_is_lost(Replicas__Device__Disk disk) {
     return disk == DISK(DETACHED) || disk == DISK(FAILING);
 }
 
+bool replica_device_has_failed(const Replicas__Device *device) {
+    return replica_disk_is_lost(device->disk) ||
+           (device->has_failed_flush && !CANARY(REPLICA_FORGETS_FLUSH));
+}
+
 bool replica_has_lost_power(const Replicas__Facts *facts) {
     if (CANARY(REPLICA_FORGETS_POWER)) return false;
     return !facts->device && facts->record && *facts->record->peer && !facts->record->is_flushed;
@@ -81,12 +86,12 @@ static bool has_lost_writes(const replica_work_t *w) {
     if (!is_up(w)) return false;
     if (w->is_primary)
         return w->device->disk != DISK(GOOD) || (w->facts->is_replaced && w->verdict->is_whole);
-    return replica_disk_is_lost(w->device->disk) || w->facts->is_replaced;
+    return replica_device_has_failed(w->device) || w->facts->is_replaced;
 }
 
 static bool has_lost_disk(const replica_work_t *w) {
     return w->device && w->facts->setup->is_attached && !w->facts->setup->is_evicted &&
-           replica_disk_is_lost(w->device->disk);
+           replica_device_has_failed(w->device);
 }
 
 // Only the device may show the failure, so the store gets it before the device goes. A
@@ -387,6 +392,11 @@ static const char *problem_of(const replica_work_t *w, replica_wish_t wish) {
     // An outdated second copy is made anew.
     if ((w->is_primary || w->verdict->is_whole) && is_made && (!w->record || w->facts->is_replaced))
         return VERDICT_FILES_MISSING;
+    // The controller would act on the problem of a copy that is stopped or outdated.
+    if (w->verdict->is_whole && is_up(w) && w->facts->setup->is_buffered &&
+        state_of(w) != COPY_STOPPED)
+        return "its file system for volumes has no direct I/O, so a failed write is noticed late. "
+               "Use ext4, XFS or btrfs there";
     // A step that is tried again keeps its problem until it has worked.
     return wish.step == STEP(CONNECT) || w->verdict->is_whole || m->connects < REFUSED_CONNECTS
                ? ""

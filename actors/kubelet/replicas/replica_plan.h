@@ -66,6 +66,8 @@ typedef struct {
 replica_plan_t replica_plan(const replica_view_t *view);
 bool replica_step_touches_files(replica_step_t step);
 bool replica_disk_is_lost(Replicas__Device__Disk disk);
+// Returns true if the device's own disk has failed a write or a flush.
+bool replica_device_has_failed(const Replicas__Device *device);
 // Returns true if the copy's device is gone without a flush after its last connection. A second
 // copy may then lack writes that it has answered.
 bool replica_has_lost_power(const Replicas__Facts *facts);

@@ -59,6 +59,7 @@ Replicas__Device drbd_model_state(const drbd_model_t *d) {
     state.is_suspended = d->is_suspended;
     state.connection = d->connection;
     state.disk = disk_of(d);
+    state.has_failed_flush = d->has_failed_flush && !d->is_primary;
     state.behind_bytes = d->is_attached && !model_writes_has_all(&NONE, &d->disk.marked);
     const bool was_partial = d->peer_was_partial || (d->peer && d->peer_was_incomplete);
     state.peer_disk = drbd_model_has_peer(d) ? disk_of(d->peer)
@@ -144,7 +145,13 @@ void drbd_model_detach(drbd_model_t *d) {
     if (peer && peer->is_primary && !peer->is_attached) peer->is_suspended = true;
 }
 
-void drbd_model_flush(drbd_model_t *d) { d->cached = NONE; }
+void drbd_model_flush(drbd_model_t *d) {
+    if (!d->has_failed_flush) d->cached = NONE;
+}
+
+void drbd_model_fail_flush(drbd_model_t *d) {
+    d->has_failed_flush |= d->is_attached && !d->is_primary && drbd_model_has_peer(d);
+}
 
 void drbd_model_cut_power(drbd_model_t *d) {
     leave_peer(d);
@@ -228,6 +235,6 @@ void drbd_model_end_sync(drbd_model_t *d) {
     d->disk.marked = NONE;
     d->peer->disk =
         (model_disk_t){.writes = writes, .generation = d->disk.generation, .is_complete = true};
-    drbd_model_flush(d->peer);
+    d->peer->cached = NONE;
     d->connection = d->peer->connection = CONNECTION(CONNECTED);
 }

@@ -31,6 +31,7 @@ typedef struct drbd_model drbd_model_t;
 struct drbd_model {
     model_disk_t disk;
     bool exists, is_attached, is_primary, is_suspended, is_fenced;
+    bool has_failed_flush;    // as a secondary; it sends no further one
     bool needs_generation;    // when it goes on alone
     bool peer_was_partial;    // when the connection ended
     bool peer_was_incomplete; // the same, also for a disk that had failed
@@ -56,6 +57,7 @@ void drbd_model_detach(drbd_model_t *d); // also by an error of the disk
 void drbd_model_down(drbd_model_t *d);
 void drbd_model_cut_power(drbd_model_t *d);
 void drbd_model_flush(drbd_model_t *d);
+void drbd_model_fail_flush(drbd_model_t *d); // the cache keeps its writes until the power goes
 
 // These add what is confirmed to `confirmed`. A write that `is_lost` meets a cut that has not been
 // noticed yet.

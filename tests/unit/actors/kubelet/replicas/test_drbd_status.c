@@ -32,6 +32,19 @@ Test(drbd_status, each_device_has_its_own_state)
     ASSERT_NO_LEAKS();
 }
 
+Test(drbd_status, a_failed_flush_counts_only_on_a_secondary)
+{
+#define DRAINS "    ns:0 nr:0 dw:0 dr:0 al:0 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:d oos:0\n"
+    static const char drains[] =
+        "\n 0: cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate C r-----\n" COUNTS "0\n"
+        " 1: cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate C r-----\n" DRAINS
+        " 2: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n" DRAINS;
+    arena_t arena = {0};
+    for (uint32_t minor = 0; minor < 3; minor++)
+        cr_expect_eq(replica_device_has_failed(drbd_status_of(&arena, drains, minor)), minor == 1);
+    arena_done(&arena);
+}
+
 Test(drbd_status, progress_counts_only_while_a_request_waits_for_the_disk)
 {
 #define BUSY "    ns:9 nr:9 dw:100 dr:20 al:3 bm:0 lo:7 pe:0 ua:0 ap:7 ep:1 wo:f oos:0\n"

@@ -393,3 +393,28 @@ Test(replica_plan, a_second_copy_is_flushed_before_it_takes_over)
     const replica_plan_t plan = plan_on("b", &verdict, &facts, false);
     cr_expect(plan.writes && streq(plan.next.primary.node, "b"));
 }
+
+Test(replica_plan, a_second_copy_that_has_failed_a_flush_does_not_take_over)
+{
+    const verdict_t verdict = failover_verdict();
+    Replicas__Record record = {.id = TERM, .term = TERM, .peer = "a", .is_flushed = true};
+    const Replicas__Facts facts = {.record = &record,
+                                   .setup = &(Replicas__Setup){.id = TERM, .is_attached = true},
+                                   .device = &(Replicas__Device){.disk = REPLICA_DISK(GOOD),
+                                                                 .has_failed_flush = true}};
+    const replica_plan_t plan = plan_on("b", &verdict, &facts, false);
+    cr_assert(plan.writes && !plan.next.is_whole);
+    cr_expect(streq(plan.next.primary.node, "a") && plan.next.second.state == COPY_FAILED);
+}
+
+Test(replica_plan, a_copy_without_direct_io_is_reported_and_stays_current)
+{
+    verdict_t verdict = failover_verdict();
+    verdict.handover = HANDOVER_NONE;
+    const Replicas__Facts facts = {
+        .record = &(Replicas__Record){.id = TERM, .term = TERM, .peer = "a"},
+        .setup = &(Replicas__Setup){.id = TERM, .is_attached = true, .is_buffered = true},
+        .device = &(Replicas__Device){.disk = REPLICA_DISK(GOOD)}};
+    const replica_plan_t plan = plan_on("b", &verdict, &facts, false);
+    cr_expect(plan.writes && plan.next.is_whole && strstr(plan.next.second.problem, "direct I/O"));
+}
