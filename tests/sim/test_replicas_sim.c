@@ -2,8 +2,8 @@
 //
 // Each tick, one part does one thing, in a seeded order. Writes to the store are late, lost, or
 // lose their answer, and caches lag. The faults are power cuts, pauses, kills and shutdowns; cuts
-// between nodes, and from the store; disks that fail a write or a flush, are lost or lack room for
-// a growth; failed steps; restores and recoveries.
+// between nodes, and from the store; disks that fail a write or a flush, are lost, go back to an
+// image, or lack room for a growth; failed steps; restores and recoveries.
 //
 //     each write that is confirmed is on a copy that has all earlier confirmed ones
 //     a second copy that is connected and counts as current has all confirmed writes
@@ -35,6 +35,12 @@ enum {
 static const char *const names[NODES] = {"a", "b", "c"};
 
 typedef struct {
+    model_disk_t disk;
+    Replicas__Record record;
+    int64_t file_bytes, device_bytes;
+} sim_image_t;
+
+typedef struct {
     drbd_model_t drbd;
     Replicas__Record record; // id 0: none
     Replicas__Setup setup;
@@ -57,6 +63,7 @@ typedef struct {
     bool is_off, is_paused, is_cut_from_store, is_cut_from_peers, lacks_room;
     bool has_lost_device; // by a power cut, and it has not connected since
     int64_t silent_ticks;
+    sim_image_t image;
 } sim_node_t;
 
 typedef struct {
@@ -80,7 +87,7 @@ typedef struct {
     sim_request_t requests[REQUESTS_MAX];
     size_t requests_len;
     model_writes_t confirmed;
-    size_t writes, takeovers, restores, choices;
+    size_t writes, takeovers, restores, choices, images;
     int64_t unwhole_ticks, file_system_bytes;
     bool is_calm, wants_move, has_confirmed, has_restored, is_traced;
     const char *fault;
@@ -154,6 +161,11 @@ static void run_store(replicas_world_t *w) {
     if (is_heard) r.node->answer = is_taken ? (int)w->last : -1;
 }
 
+static bool has_gone_back(const replicas_world_t *w, const sim_node_t *n) {
+    const volume_copy_t *copy = verdict_copy_on(stored(w), name_of(w, n));
+    return copy && copy->id == n->record.id && n->record.stamp && n->record.stamp < copy->stamp;
+}
+
 // A restore may erase the only record of a failed disk. As in cut_power, such a disk stays broken.
 static void restore(replicas_world_t *w) {
     EACH_NODE(w, n) {
@@ -161,6 +173,7 @@ static void restore(replicas_world_t *w) {
         if (copy && copy->state == COPY_FAILED && copy->id == n->record.id &&
             (!n->has_setup || n->setup.is_evicted || n->drbd.is_attached))
             n->record.is_damaged = true;
+        n->record.is_damaged |= has_gone_back(w, n);
     }
     const size_t span = rng_chance(&w->rng, 0.5) && w->last > 3 ? 3 : w->last;
     const size_t from = w->last - rng_below(&w->rng, span + 1);
@@ -257,9 +270,16 @@ static bool cannot_report(const replicas_world_t *w, const sim_node_t *n) {
     return !replica_device_has_failed(&n->seen_device) || (n->is_leaving && has_no_store);
 }
 
-static bool is_secondary(const drbd_model_t *d) {
+static bool has_sound_disk(const drbd_model_t *d) {
     const Replicas__Device state = drbd_model_state(d);
-    return !d->is_primary && !replica_device_has_failed(&state);
+    return !replica_device_has_failed(&state);
+}
+
+// As replica_record_write does.
+static void write_record(sim_node_t *n, const Replicas__Record *record) {
+    const int64_t stamp = n->record.id == record->id ? n->record.stamp : 0;
+    n->record = *record;
+    if (stamp > record->stamp) n->record.stamp = stamp;
 }
 
 // It follows actors/kubelet/host/replica_steps.c. With `is_cut_short` it ends in the middle.
@@ -273,7 +293,7 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
     const int64_t file_bytes = file_bytes_after(n, order);
     if (n->lacks_room && file_bytes > n->file_bytes) return false;
     if (step == STEP(PROMOTE) || (step == STEP(CONNECT) && order->record.bytes))
-        n->record = order->record;
+        write_record(n, &order->record);
     if (step == STEP(EVICT) && w->has_restored && !n->setup.is_evicted && !d->is_attached)
         n->record.is_damaged = true; // see `restore`
     if (step == STEP(EVICT)) n->setup.is_evicted = d->is_suspended = true;
@@ -291,11 +311,11 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
     case STEP(ADOPT):
     case STEP(REBUILD):
         drbd_model_format(d, step != STEP(REBUILD));
-        n->record = order->record;
+        write_record(n, &order->record);
         n->record.bytes = n->file_bytes = n->device_bytes = file_bytes;
         if (step != STEP(REBUILD)) w->file_system_bytes = smaller(w->file_system_bytes, file_bytes);
         return true;
-    case STEP(GROW): n->record = order->record; return true;
+    case STEP(GROW): write_record(n, &order->record); return true;
     case STEP(GROW_FILES):
         if (!n->is_mounted || n->setup.is_evicted || order->record.bytes > n->device_bytes)
             return false;
@@ -309,7 +329,8 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
         n->setup.link = &n->link;
         drbd_model_connect(d, n->link.term);
         return true;
-    case STEP(DISCONNECT): n->record.is_flushed |= is_secondary(d); return true;
+    case STEP(DISCONNECT): n->record.is_flushed |= has_sound_disk(d) && !d->is_primary; return true;
+    case STEP(STAMP): n->record.stamp = order->record.stamp; return true;
     case STEP(SUSPEND): drbd_model_suspend(d); return true;
     case STEP(RESUME):
         if (d->is_attached) resume(w, n);
@@ -323,7 +344,7 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
         if (n->is_mounted) return false;
         if (!d->is_attached && !n->setup.is_evicted && cannot_report(w, n))
             n->record.is_damaged = true; // see `cut_power`
-        n->record.is_flushed |= is_secondary(d) && n->setup.link;
+        n->record.is_flushed |= has_sound_disk(d) && (n->setup.link || d->is_primary);
         drbd_model_down(d);
         n->has_setup = false;
         return true;
@@ -455,7 +476,7 @@ static bool has_all(const replicas_world_t *w, const sim_node_t *n) {
 static void spare_last_cache(replicas_world_t *w, sim_node_t *n) {
     EACH_NODE(w, other)
     if (other != n && has_all(w, other) && !other->record.is_damaged &&
-        !other->drbd.has_failed_flush &&
+        !other->drbd.has_failed_flush && !has_gone_back(w, other) &&
         (!other->has_setup || other->setup.is_evicted || other->drbd.is_attached))
         return;
     drbd_model_flush(&n->drbd);
@@ -483,7 +504,7 @@ static bool may_lose_disk(replicas_world_t *w, const sim_node_t *n) {
     const sim_node_t *primary = node_named(w, v->primary.node);
     if (w->has_restored || v->is_doubted) return false;
     EACH_NODE(w, any)
-    if (any->drbd.has_failed_flush ||
+    if (any->drbd.has_failed_flush || has_gone_back(w, any) ||
         (any->has_setup ? !any->drbd.is_attached : any->record.is_damaged))
         return false;
     return n != primary
@@ -491,9 +512,39 @@ static bool may_lose_disk(replicas_world_t *w, const sim_node_t *n) {
                : v->is_whole && !is_cut_off(n) && !n->drbd.is_suspended && !n->memory.is_writing;
 }
 
+static void take_image(sim_node_t *n) {
+    drbd_model_t stopped = n->drbd;
+    stopped.peer = NULL;
+    drbd_model_cut_power(&stopped);
+    n->image = (sim_image_t){.disk = stopped.disk,
+                             .record = n->record,
+                             .file_bytes = n->file_bytes,
+                             .device_bytes = n->device_bytes};
+}
+
+// Only an image with an earlier stamp is recognized: docs/replicated-volumes.md names that limit.
+// A later one of a running second copy is a power cut that has lost more writes.
+static void go_back(replicas_world_t *w, sim_node_t *n) {
+    const volume_copy_t *copy = verdict_copy_on(stored(w), name_of(w, n));
+    const sim_image_t *image = &n->image;
+    if (!copy || !image->record.stamp || image->record.id != copy->id || !may_lose_disk(w, n))
+        return;
+    const bool is_power_cut = copy == &stored(w)->second && !image->record.is_flushed &&
+                              image->record.term == n->record.term &&
+                              image->disk.generation == n->drbd.disk.generation;
+    if (image->record.stamp >= copy->stamp && !is_power_cut) return;
+    cut_power(w, n);
+    n->drbd.disk = image->disk;
+    n->record = image->record;
+    n->file_bytes = image->file_bytes;
+    n->device_bytes = image->device_bytes;
+    n->has_lost_device |= !image->record.is_flushed;
+    w->images++;
+}
+
 static void add_fault(replicas_world_t *w) {
     sim_node_t *n = &w->nodes[rng_below(&w->rng, NODES)];
-    const int fault = (int)rng_below(&w->rng, 20);
+    const int fault = (int)rng_below(&w->rng, 22);
     trace(w, n, "fault", fault);
     switch (fault) {
     case 0:
@@ -524,6 +575,8 @@ static void add_fault(replicas_world_t *w) {
     case 14:
         if (may_lose_disk(w, n)) drbd_model_fail_flush(&n->drbd);
         break;
+    case 15: return take_image(n);
+    case 16: return go_back(w, n);
     default: n->is_off = n->is_paused = n->is_cut_from_store = n->is_cut_from_peers = false;
     }
 }
@@ -566,6 +619,7 @@ static void tick(replicas_world_t *w) {
         replica_memory_end_rest(&n->memory);
         replica_memory_poll(&n->memory);
     }
+    if (happens(w, 0.01)) n->memory.stamp_polls = 0; // an hour has passed
     if (rng_chance(&w->rng, 0.8)) run_kubelet(w, n);
     if (rng_chance(&w->rng, 0.5)) run_host(w, n, false);
     if (rng_chance(&w->rng, 0.5)) run_host(w, n, true);
@@ -591,7 +645,8 @@ static void mend(sim_node_t *n) {
 }
 
 static bool is_sound(const sim_node_t *n, const volume_copy_t *copy) {
-    return n->record.id == copy->id && !n->record.is_damaged && copy->state != COPY_FAILED &&
+    return n->record.id == copy->id && !n->record.is_damaged &&
+           (!n->record.stamp || n->record.stamp >= copy->stamp) && copy->state != COPY_FAILED &&
            (!n->has_setup || (n->drbd.is_attached && !n->drbd.has_failed_flush));
 }
 
@@ -664,7 +719,7 @@ static replicas_world_t world;
 
 Test(replicas, no_confirmed_write_is_lost_and_a_writer_comes_back)
 {
-    size_t takeovers = 0, restores = 0, choices = 0;
+    size_t takeovers = 0, restores = 0, choices = 0, images = 0;
     const uint64_t seeds = seeds_count(100);
     for (uint64_t seed = seed_first(1), n = seeds; n--; seed++) {
         play(&world, seed);
@@ -672,9 +727,11 @@ Test(replicas, no_confirmed_write_is_lost_and_a_writer_comes_back)
         takeovers += world.takeovers;
         restores += world.restores;
         choices += world.choices;
+        images += world.images;
     }
-    cr_log_info("%zu takeovers, %zu restores, %zu choices by a person", takeovers, restores,
-                choices);
+    cr_log_info("%zu takeovers, %zu restores, %zu choices by a person, %zu older images", takeovers,
+                restores, choices, images);
+    cr_expect(seeds < 100 || images > seeds / 2);
     cr_expect(seeds < 100 || (takeovers > seeds && restores > seeds && choices < restores / 2));
     ASSERT_NO_LEAKS();
 }
@@ -709,6 +766,9 @@ Test(replicas, a_copy_that_is_trusted_after_a_power_cut_is_found)
 
 Test(replicas, a_copy_that_is_trusted_after_a_failed_flush_is_found)
 { must_be_found(CANARY_REPLICA_FORGETS_FLUSH); }
+
+Test(replicas, an_older_image_that_is_trusted_is_found)
+{ must_be_found(CANARY_REPLICA_TRUSTS_IMAGE); }
 
 Test(replicas, a_doubt_that_ends_with_the_restored_primary_is_found)
 { must_be_found(CANARY_DOUBT_TRUSTS_STORE); }

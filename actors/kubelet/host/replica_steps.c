@@ -88,19 +88,20 @@ static err_t step_prepare(replica_job_t *j, why_t *why) {
 
 // A Setup may outlast a power cut, so only a device shows that the disk still has its cache. After
 // a failed flush, the next one may succeed without the data.
-static err_t find_secondary(const replica_job_t *j, bool *ret_exists, why_t *why) {
-    Replicas__Device *d;
-    const err_t err = drbd_status_read_one(j->files.arena, j->setup->minor, &d, why);
-    *ret_exists = d && !d->is_primary && !replica_device_has_failed(d);
+static err_t find_sound_device(const replica_job_t *j, Replicas__Device **ret_device, why_t *why) {
+    const err_t err = drbd_status_read_one(j->files.arena, j->setup->minor, ret_device, why);
+    if (*ret_device && replica_device_has_failed(*ret_device)) *ret_device = NULL;
     return err;
 }
 
-// Without the flush the copy only counts as one that has lost power.
+// Without the flush the copy only counts as one that has lost power. A device that has neither
+// connected nor served leaves that as it was.
 static err_t step_down(replica_job_t *j, why_t *why) {
-    bool is_secondary;
-    err_t err = find_secondary(j, &is_secondary, why);
+    Replicas__Device *sound;
+    err_t err = find_sound_device(j, &sound, why);
     if (!err) err = drbd_down(drbd_of(j), why);
-    if (!err && is_secondary && j->setup->link) (void)!replica_record_flush(&j->files, NULL);
+    if (!err && sound && (j->setup->link || sound->is_primary))
+        (void)!replica_record_flush(&j->files, NULL);
     if (!err) (void)unlink(j->files.setup);
     return err;
 }
@@ -161,10 +162,10 @@ static err_t step_connect(replica_job_t *j, why_t *why) {
 }
 
 static err_t step_disconnect(replica_job_t *j, why_t *why) {
-    bool is_secondary = false;
+    Replicas__Device *sound = NULL;
     err_t err = drbd_disconnect(drbd_of(j), why);
-    if (!err) err = find_secondary(j, &is_secondary, why);
-    return err || !is_secondary ? err : replica_record_flush(&j->files, why);
+    if (!err) err = find_sound_device(j, &sound, why);
+    return err || !sound || sound->is_primary ? err : replica_record_flush(&j->files, why);
 }
 
 static err_t step_suspend(replica_job_t *j, why_t *why) { return drbd_suspend(drbd_of(j), why); }
@@ -182,6 +183,14 @@ static err_t step_resume(replica_job_t *j, why_t *why) {
 
 static err_t step_grow(replica_job_t *j, why_t *why) {
     return replica_image_grow(&j->files, drbd_of(j), j->order->record, why);
+}
+
+static err_t step_stamp(replica_job_t *j, why_t *why) {
+    Replicas__Record *record = replica_record_read(&j->files);
+    if (!record || record->id != j->order->record->id)
+        return why_set(why, ERR_CONFLICT, "the folder has another copy");
+    record->stamp = j->order->record->stamp;
+    return replica_record_write(&j->files, record, why);
 }
 
 // ---- the file system ----------------------------------------------------------------------------
@@ -286,6 +295,7 @@ static err_t run_step(replica_job_t *j, why_t *why) {
         [STEP(EVICT)] = {step_evict, .needs_setup = true},
         [STEP(DOWN)] = {step_down, .needs_setup = true},
         [STEP(TRASH)] = {step_trash},
+        [STEP(STAMP)] = {step_stamp, .needs_record = true},
         [STEP(MOUNT)] = {step_mount, .needs_setup = true},
         [STEP(UNMOUNT)] = {step_unmount, .needs_setup = true},
         [STEP(GROW_FILES)] = {step_grow_files, .needs_setup = true, .needs_record = true},

@@ -79,6 +79,7 @@ Replicas__Record *replica_record_read(const replica_files_t *f) {
     r->leader = or_empty(node_get_str(map, "leader"));
     r->peer = or_empty(node_get_str(map, "peer"));
     r->bytes = number_at(map, "bytes");
+    r->stamp = number_at(map, "stamp");
     r->is_damaged = !damaged || damaged->is_true;
     r->is_flushed = flushed && flushed->type == NODE_BOOL && flushed->is_true;
     return r->id && r->term && r->bytes && *r->leader && node_get_str(map, "peer") ? r : NULL;
@@ -93,12 +94,16 @@ static bool overwrite(const char *path, text_t *text) {
     return pwrite(fd, text->at, text->len, 0) == (ssize_t)text->len && !fsync(fd);
 }
 
-err_t replica_record_write(const replica_files_t *f, const Replicas__Record *r, why_t *why) {
+// The step of a killed actor may come late, and a lower stamp would look like an older image.
+err_t replica_record_write(const replica_files_t *f, const Replicas__Record *record, why_t *why) {
     const Replicas__Record *old = replica_record_read(f);
+    Replicas__Record *r = arena_dup(f->arena, record, sizeof *record);
+    if (old && old->id == r->id && old->stamp > r->stamp) r->stamp = old->stamp;
     if (old && msg_equal(&old->base, &r->base)) return ERR_OK;
     text_t text = {.arena = f->arena};
     json_addf(&text, "{'volumeUID':'%s','id':%lld,'term':%lld,'leader':'%s','peer':'%s'",
               r->volume_uid, (long long)r->id, (long long)r->term, r->leader, r->peer);
+    json_addf(&text, ",'stamp':%lld", (long long)r->stamp);
     json_addf(&text, ",'bytes':%lld,'damaged':%s,'flushed':%s}\n", (long long)r->bytes,
               json_bool(r->is_damaged), json_bool(r->is_flushed));
     const err_t err = fs_replace(record_path(f), text.at, text.len, 0600, why);

@@ -10,6 +10,7 @@ enum {
     TOLERATED_BREAKS = 2,
     PAUSE_POLLS_PER_BREAK = 3,
     PAUSE_POLLS_MAX = 10,
+    STAMP_POLLS = 120, // an hour
     PERCENT_STEP = 5,
     MIB = 1 << 20,
     DEVICE_SLACK_BYTES = 2 * MIB, // a device is less than so much larger than its volume
@@ -40,7 +41,9 @@ static replica_wish_t after_write(replica_step_t step) {
 }
 
 // ---- questions ----------------------------------------------------------------------------------
-bool replica_step_touches_files(replica_step_t step) { return step >= STEP(MOUNT); }
+bool replica_step_touches_files(replica_step_t step) {
+    return step >= STEP(MOUNT) && step <= STEP(GROW_FILES);
+}
 
 bool replica_disk_is_lost(Replicas__Device__Disk disk) {
     return disk == DISK(DETACHED) || disk == DISK(FAILING);
@@ -79,10 +82,15 @@ static bool is_in_sync(const replica_work_t *w) {
            link->term == w->verdict->term && (!d->behind_bytes || replica_disk_is_lost(d->disk));
 }
 
-// A record with an earlier term than the node has reported is on a disk that has gone back.
+// Returns true if the node has reported a later record. Release 0.3 writes no stamp.
+static bool has_gone_back(const Replicas__Record *record, const volume_copy_t *own) {
+    if (!record || CANARY(REPLICA_TRUSTS_IMAGE)) return false;
+    return record->term < own->term || (record->stamp && record->stamp < own->stamp);
+}
+
 static bool has_lost_writes(const replica_work_t *w) {
     if (CANARY(REPLICA_FORGETS_FAILURE)) return false;
-    if (w->record && (w->record->is_damaged || w->record->term < w->own->term)) return true;
+    if (has_gone_back(w->record, w->own) || (w->record && w->record->is_damaged)) return true;
     if (!is_up(w)) return false;
     if (w->is_primary)
         return w->device->disk != DISK(GOOD) || (w->facts->is_replaced && w->verdict->is_whole);
@@ -171,6 +179,12 @@ static replica_wish_t keep_link(const replica_work_t *w) {
     return can_connect ? after_write(STEP(CONNECT)) : NOTHING;
 }
 
+// An image of a running machine has the present term, and for DRBD the present data. Only its stamp
+// is older. A new stamp follows a write, which shows that the verdict has no later one.
+static bool is_stamp_due(const replica_work_t *w) {
+    return w->record && !w->view->memory->stamp_polls && !has_failed(w);
+}
+
 // ---- the primary --------------------------------------------------------------------------------
 static replica_wish_t fence(replica_work_t *w) {
     if (CANARY(REPLICA_RESUMES_UNASKED) && !w->verdict->is_whole) return just(STEP(RESUME));
@@ -197,7 +211,8 @@ static replica_wish_t serve(replica_work_t *w) {
     if (link.step) return link;
     if (d->connection == CONNECTION(CONNECTED) && d->peer_disk == DISK(GOOD) && d->behind_bytes)
         return just(STEP(DISCONNECT)); // DRBD syncs only at a new connection
-    return w->facts->has_errors ? just(STEP(UNMOUNT)) : grow_primary(w);
+    if (w->facts->has_errors) return just(STEP(UNMOUNT));
+    return is_stamp_due(w) ? after_write(STEP(STAMP)) : grow_primary(w);
 }
 
 static replica_wish_t run_primary(replica_work_t *w, bool stops) {
@@ -317,7 +332,8 @@ static replica_wish_t plan_second(replica_work_t *w) {
     const replica_wish_t link = keep_link(w);
     const bool grows =
         w->record->bytes < wanted_bytes(w) && w->device->connection == CONNECTION(CONNECTED);
-    return !link.step && grows ? just(STEP(GROW)) : link;
+    if (link.step) return link;
+    return is_stamp_due(w) ? after_write(STEP(STAMP)) : grows ? just(STEP(GROW)) : NOTHING;
 }
 
 // ---- other cases --------------------------------------------------------------------------------
@@ -337,10 +353,11 @@ static replica_wish_t plan_doubt(replica_work_t *w) {
     }
     const Replicas__Record *any = w->facts->record;
     volume_copy_t *own = w->is_primary ? &w->next.primary : &w->next.second;
-    if (has_lost_disk(w) || (any && (any->is_damaged || any->term < own->term)))
+    if (has_lost_disk(w) || has_gone_back(any, own) || (any && any->is_damaged))
         own->state = COPY_FAILED;
     if (own->state == COPY_SERVING && w->view->is_ending) own->state = COPY_STOPPED;
     own->is_heard = true;
+    if (any && any->id != own->id) own->stamp = 0;
     own->id = any ? any->id : own->id;
     own->term = any ? any->term : 0;
     own->leader = any ? any->leader : "";
@@ -381,6 +398,7 @@ static copy_state_t state_of(const replica_work_t *w) {
 static const char *problem_of(const replica_work_t *w, replica_wish_t wish) {
     const replica_memory_t *m = w->view->memory;
     if (w->view->is_stalled) return VERDICT_DISK_HANGS;
+    if (has_gone_back(w->record, w->own) && w->is_primary) return VERDICT_GONE_BACK;
     if (m->failed_step && m->failed_step == wish.step) return m->problem;
     if (m->connects >= REFUSED_CONNECTS && wish.step == STEP(CONNECT))
         return "DRBD refuses the connection, and `dmesg` says why. If the copies have diverged, "
@@ -439,6 +457,7 @@ static void add_report(replica_work_t *w, replica_wish_t wish) {
         own->is_tunnelled = w->view->is_tunnelled;
     }
     if (w->record && w->record->term > own->term) own->term = w->record->term;
+    if (w->record && w->record->stamp > own->stamp) own->stamp = w->record->stamp;
     own->bytes = bytes_of(w, own->state);
     if (w->is_primary) w->next.percent = percent_of(w);
     if (w->is_primary) w->next.has_second_lost_power = false;
@@ -446,6 +465,13 @@ static void add_report(replica_work_t *w, replica_wish_t wish) {
 }
 
 // ---- the plan -----------------------------------------------------------------------------------
+// The epoch also grows over a restore. A copy that is made anew replaces one that has gone back.
+static int64_t next_stamp(const replica_work_t *w) {
+    const int64_t own = w->record ? w->record->stamp : 0;
+    const int64_t last = own > w->own->stamp ? own : w->own->stamp;
+    return last < w->verdict->epoch ? w->verdict->epoch : last + 1;
+}
+
 static replica_plan_t order(const replica_work_t *w, replica_step_t step) {
     replica_plan_t plan = {.step = step,
                            .record = REPLICAS__RECORD__INIT,
@@ -461,10 +487,11 @@ static replica_plan_t order(const replica_work_t *w, replica_step_t step) {
     if (is_new) plan.record.bytes = first_bytes(w);
     if (step == STEP(GROW)) plan.record.bytes = grown_bytes(w);
     if (step == STEP(CONNECT)) plan.record.peer = other_copy(w)->node;
+    if (is_new || step == STEP(CONNECT) || step == STEP(STAMP)) plan.record.stamp = next_stamp(w);
     plan.is_current = w->verdict->is_whole && w->record && !has_failed(w);
-    // DRBD's activity log covers the power cut of a primary.
+    // A primary is never repaired from its second copy. DRBD's activity log covers its power cut.
     plan.may_lack_writes = w->record && replica_has_lost_power(w->facts) &&
-                           !streq(or_empty(w->record->leader), w->view->node);
+                           !(w->is_primary && streq(or_empty(w->record->leader), w->view->node));
     plan.link.term = w->verdict->term;
     plan.link.address = w->view->address;
     plan.link.peer_address = other_copy(w)->address;
@@ -541,6 +568,7 @@ void replica_memory_end_step(replica_memory_t *m, replica_step_t step, const cha
     // DRBD may refuse a connection later, and a device may stay small. So these two always rest.
     if (problem || step == STEP(CONNECT) || step == STEP(GROW)) m->resting |= 1U << step;
     m->connects += step == STEP(CONNECT);
+    if (step == STEP(STAMP) || step == STEP(CONNECT)) m->stamp_polls = STAMP_POLLS;
     if (!problem && step == STEP(GROW_FILES)) m->files_bytes = bytes;
     if (step == STEP(DOWN)) m->files_bytes = 0;
     if (!problem && (step == m->failed_step || step == STEP(REBUILD))) m->failed_step = STEP(NONE);
@@ -574,4 +602,7 @@ void replica_memory_read(replica_memory_t *m, const Replicas__Facts *facts) {
 
 void replica_memory_end_rest(replica_memory_t *m) { m->resting = 0; }
 
-void replica_memory_poll(replica_memory_t *m) { m->pause_polls -= m->pause_polls > 0; }
+void replica_memory_poll(replica_memory_t *m) {
+    m->pause_polls -= m->pause_polls > 0;
+    m->stamp_polls -= m->stamp_polls > 0;
+}

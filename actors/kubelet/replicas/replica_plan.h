@@ -30,6 +30,7 @@ typedef struct {
     int64_t connects_term;
     unsigned breaks;      // connections lost in that term since the copies were last equal
     unsigned pause_polls; // until the next connection
+    unsigned stamp_polls; // until the next stamp
     replica_step_t device_step, files_step; // in progress
     replica_step_t failed_step;
     char problem[REPLICA_PROBLEM_BYTES]; // of `failed_step`
@@ -60,7 +61,7 @@ typedef struct {
     Replicas__Record record;
     Replicas__Link link;
     bool is_current;      // the copy has all writes
-    bool may_lack_writes; // it has lost power as a second copy
+    bool may_lack_writes; // it has lost power, and is a second copy
 } replica_plan_t;
 
 replica_plan_t replica_plan(const replica_view_t *view);
@@ -69,7 +70,7 @@ bool replica_disk_is_lost(Replicas__Device__Disk disk);
 // Returns true if the device's own disk has failed a write or a flush.
 bool replica_device_has_failed(const Replicas__Device *device);
 // Returns true if the copy's device is gone without a flush after its last connection. A second
-// copy may then lack writes that it has answered.
+// copy may then lack writes that it has answered, and any copy may be an older image.
 bool replica_has_lost_power(const Replicas__Facts *facts);
 
 // Call it for each plan, also for an empty one.

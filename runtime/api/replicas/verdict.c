@@ -95,6 +95,7 @@ static bool parse_copy(const node_t *map, volume_copy_t *ret) {
                            .is_tunnelled = is_true_at(map, "tunnelled"),
                            .bytes = number_at(map, "bytes", 0),
                            .term = number_at(map, "term", 0),
+                           .stamp = number_at(map, "stamp", 0),
                            .is_heard = is_true_at(map, "heard"),
                            .leader = or_empty(node_get_str(map, "leader")),
                            .peer = or_empty(node_get_str(map, "peer"))};
@@ -136,6 +137,7 @@ static void add_copy(text_t *out, const char *key, const volume_copy_t *c) {
     json_addf(out, ",'%s':{'node':'%s','state':'%s','id':%lld,'term':%lld,'bytes':%lld", key,
               c->node, copy_states[c->state], (long long)c->id, (long long)c->term,
               (long long)c->bytes);
+    if (c->stamp) json_addf(out, ",'stamp':%lld", (long long)c->stamp);
     if (*c->address) json_addf(out, ",'address':'%s'", c->address);
     if (c->is_tunnelled) json_addf(out, ",'tunnelled':true");
     if (*c->problem) json_addf(out, ",'problem':'%s'", c->problem);
@@ -171,7 +173,7 @@ static bool is_same_copy(const volume_copy_t *a, const volume_copy_t *b) {
     return streq(a->node, b->node) && a->id == b->id && a->state == b->state &&
            streq(a->address, b->address) && streq(a->problem, b->problem) &&
            a->is_tunnelled == b->is_tunnelled && a->bytes == b->bytes && a->term == b->term &&
-           a->is_heard == b->is_heard &&
+           a->stamp == b->stamp && a->is_heard == b->is_heard &&
            (!a->is_heard || (streq(a->leader, b->leader) && streq(a->peer, b->peer)));
 }
 

@@ -20,6 +20,7 @@
 // The problem of a copy that only a person can bring back.
 #define VERDICT_FILES_MISSING \
     "the files of its copy are missing or replaced; check the disk of the volumes"
+#define VERDICT_GONE_BACK "its disk has gone back to an older image"
 
 enum {
     VERDICT_FIRST_PORT = 23000,
@@ -47,6 +48,7 @@ typedef struct {
     const char *address, *problem;
     bool is_tunnelled; // the address is that of its WireGuard device
     int64_t bytes, term;
+    int64_t stamp;             // of its record. A disk with an earlier one has gone back
     bool is_heard;             // since the doubt began
     const char *leader, *peer; // of its record, during a doubt
 } volume_copy_t;

@@ -28,7 +28,9 @@ static const char *explain_doubt(arena_t *arena, const verdict_scene_t *s) {
 static const char *advise_on_primary(arena_t *arena, const verdict_scene_t *s) {
     const volume_copy_t *primary = &s->verdict->primary;
     const char *how = NULL;
-    if (primary->state == COPY_FAILED)
+    if (streq(primary->problem, VERDICT_GONE_BACK))
+        how = "To go on with that image, check that no copy is newer";
+    else if (primary->state == COPY_FAILED)
         how = "To go on with that copy, repair its disk";
     else if (streq(primary->problem, VERDICT_FILES_MISSING))
         how = "To go on with a backup, fetch it by `sudo troupe restore --volumes`";
@@ -40,8 +42,10 @@ static const char *advise_on_primary(arena_t *arena, const verdict_scene_t *s) {
 static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     const char *node = v->primary.node;
-    const char *cause = !s->primary_is_ready              ? "is not Ready"
-                        : v->primary.state == COPY_FAILED ? "has a copy that has lost writes"
+    const bool has_failed =
+        v->primary.state == COPY_FAILED && !streq(v->primary.problem, VERDICT_GONE_BACK);
+    const char *cause = !s->primary_is_ready  ? "is not Ready"
+                        : has_failed          ? "has a copy that has lost writes"
                         : *v->primary.problem ? arena_printf(arena, "says: %s", v->primary.problem)
                                               : NULL;
     if (!cause) return arena_printf(arena, "It starts on node %s.", node);

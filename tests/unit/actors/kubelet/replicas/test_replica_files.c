@@ -95,3 +95,19 @@ Test(replica_files, a_copy_counts_as_flushed_only_after_a_flush_that_has_worked)
     record = replica_record_read(&f);
     cr_expect(!record->is_flushed && record->is_damaged);
 }
+
+Test(replica_files, a_late_step_does_not_lower_the_stamp)
+{
+    const replica_files_t f = replica_files_of(&arena, root, root, "v");
+    Replicas__Record record = REPLICAS__RECORD__INIT;
+    record.id = record.term = record.bytes = 1;
+    record.leader = "a";
+    record.stamp = 9;
+    cr_assert(!fs_make_dirs(f.folder, 0700, NULL) && !replica_record_write(&f, &record, NULL));
+    record.stamp = 8;
+    cr_assert_not(replica_record_write(&f, &record, NULL));
+    cr_expect_eq(replica_record_read(&f)->stamp, 9);
+    record.id = 2;
+    cr_assert_not(replica_record_write(&f, &record, NULL));
+    cr_expect_eq(replica_record_read(&f)->stamp, 8, "another copy");
+}

@@ -185,7 +185,7 @@ Test(replica_plan, after_a_restore_a_primary_reports_its_device_and_keeps_its_fi
                                    .is_served = true};
     const replica_view_t view = {.node = "a",
                                  .facts = &facts,
-                                 .memory = &(replica_memory_t){0},
+                                 .memory = &(replica_memory_t){.stamp_polls = 1},
                                  .verdict = &verdict,
                                  .bytes = SMALL,
                                  .address = ""};
@@ -293,7 +293,9 @@ Test(replica_plan, a_sync_that_keeps_breaking_off_is_reported_and_waits)
                                    .device = &device,
                                    .device_bytes = SMALL,
                                    .is_served = true};
-    replica_memory_t memory = {.files_bytes = SMALL, .granted_epoch = verdict.epoch};
+    replica_memory_t memory = {.files_bytes = SMALL,
+                               .granted_epoch = verdict.epoch,
+                               .stamp_polls = 100};
     const replica_view_t view = {.node = "a",
                                  .facts = &facts,
                                  .memory = &memory,
@@ -358,7 +360,7 @@ Test(replica_plan, a_second_copy_that_has_lost_power_begins_a_term_before_it_get
         cr_expect(up.step == REPLICA_STEP(UP) && up.may_lack_writes);
     }
     record.leader = "b";
-    cr_expect_not(plan_on("b", &verdict, &facts, false).may_lack_writes, "a former primary");
+    cr_expect(plan_on("b", &verdict, &facts, false).may_lack_writes, "a former primary");
     const replica_plan_t plan = plan_on("a", &verdict, &(Replicas__Facts){0}, false);
     cr_expect(plan.writes && !plan.next.has_second_lost_power, "the primary may go on now");
 }
@@ -417,4 +419,21 @@ Test(replica_plan, a_copy_without_direct_io_is_reported_and_stays_current)
         .device = &(Replicas__Device){.disk = REPLICA_DISK(GOOD)}};
     const replica_plan_t plan = plan_on("b", &verdict, &facts, false);
     cr_expect(plan.writes && plan.next.is_whole && strstr(plan.next.second.problem, "direct I/O"));
+}
+
+Test(replica_plan, an_image_of_a_running_primary_does_not_serve)
+{
+    verdict_t verdict = failover_verdict();
+    verdict.primary.stamp = 20;
+    Replicas__Record record = {.id = TERM, .term = TERM, .leader = "a", .peer = "b", .stamp = 19};
+    const Replicas__Facts facts = {.record = &record};
+    verdict.handover = HANDOVER_NONE;
+    const replica_plan_t plan = plan_on("a", &verdict, &facts, false);
+    cr_assert(plan.writes && plan.next.is_whole && plan.next.primary.state == COPY_FAILED);
+    cr_expect_str_eq(plan.next.primary.problem, VERDICT_GONE_BACK);
+    record.stamp = 20;
+    cr_expect_eq(plan_on("a", &verdict, &facts, false).step, REPLICA_STEP(UP));
+    cr_expect_not(plan_on("a", &verdict, &facts, false).may_lack_writes);
+    record.stamp = 0;
+    cr_expect_eq(plan_on("a", &verdict, &facts, false).step, REPLICA_STEP(UP), "release 0.3");
 }
