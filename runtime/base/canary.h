@@ -58,6 +58,7 @@
     ROW(REPLICA_FORGETS_POWER, "replica-forgets-power", "a copy that lost power is trusted")       \
     ROW(REPLICA_FORGETS_FLUSH, "replica-forgets-flush", "a copy that failed a flush is trusted")   \
     ROW(REPLICA_TRUSTS_IMAGE, "replica-trusts-image", "an older image of a disk is trusted")       \
+    ROW(REPLICA_HIDES_DIFFERENCE, "replica-hides-difference", "copies that differ are synced")     \
     ROW(DOUBT_TRUSTS_STORE, "doubt-trusts-store", "a doubt ends with the restored primary")        \
     ROW(OPERATIONS_IGNORE_LOCKS, "operations-ignore-locks", "two operations work at once")         \
     ROW(MOVE_SKIPS_LAST_COPY, "move-skips-last-copy", "the copy made under writes is used")        \

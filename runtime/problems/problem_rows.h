@@ -340,6 +340,9 @@ PROBLEM_ROW(REPLICA_UNAVAILABLE, "ReplicaUnavailable", ERROR, "claim",
 PROBLEM_ROW(REPLICA_DEGRADED, "ReplicaDegraded", WARNING, "claim",
             "Claim {name}: {cause}",
             "`sudo troupe volume list` on its nodes shows the copies.")
+PROBLEM_ROW(COPIES_DIFFER, "CopiesDiffer", ERROR, "claim",
+            "Claim {name}: {cause}",
+            "Choose a copy with `sudo troupe volume promote`.")
 PROBLEM_ROW(DRBD_UNUSABLE, "DrbdUnusable", WARNING, "claim",
             "Claim {name} may stop at the next failure, because node {node} cannot use DRBD: "
             "{cause}",

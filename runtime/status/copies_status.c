@@ -38,7 +38,9 @@ static void add_worst_problem(const verdict_scene_t *s, const Core__Node *primar
     const verdict_t *v = s->verdict;
     const char *report = verdict_problem(out->arena, s);
     const bool serves = !v->is_doubted && primary && v->primary.state == COPY_SERVING;
-    if (report)
+    if (serves && v->different_bytes)
+        PROBLEMS_REPORT(out, PROBLEM_COPIES_DIFFER, .name = s->claim, .report = report);
+    else if (report)
         PROBLEMS_REPORT(out, serves ? PROBLEM_REPLICA_DEGRADED : PROBLEM_REPLICA_UNAVAILABLE,
                         .name = s->claim, .report = report);
     else if (!add_unusable_drbd(s->claim, primary, out) &&

@@ -23,9 +23,12 @@ static const char *print_state(arena_t *arena, const drbd_model_t *d) {
 
 static void run_on_pair(model_pair_t *p, const char *verb) {
     drbd_model_t *a = &p->sides[0], *b = &p->sides[1];
-    if (streq(verb, "equal") || streq(verb, "differ"))
+    if (streq(verb, "grow")) { // each disk keeps its former metadata
+        model_writes_add(&a->disk.rotten, ++p->writes);
+    } else if (streq(verb, "equal") || streq(verb, "differ"))
         cr_expect_eq(model_writes_has_all(&a->disk.writes, &b->disk.writes) &&
-                         model_writes_has_all(&b->disk.writes, &a->disk.writes),
+                         model_writes_has_all(&b->disk.writes, &a->disk.writes) &&
+                         !memcmp(&a->disk.rotten, &b->disk.rotten, sizeof a->disk.rotten),
                      streq(verb, "equal"));
     else if (!streq(verb, "end-sync"))
         p->is_cut = !streq(verb, "mend");
@@ -40,7 +43,13 @@ static void run_on_side(model_pair_t *p, size_t side, const char *verb, const ch
     if (has_prefix(verb, "format")) drbd_model_format(d, streq(verb, "format-complete"));
     if (streq(verb, "up")) drbd_model_up(d, *word != 0);
     if (streq(verb, "promote")) (void)drbd_model_promote(d);
-    if (streq(verb, "connect")) drbd_model_connect(d, *word);
+    if (has_prefix(verb, "connect")) drbd_model_connect(d, *word, streq(verb, "connect"));
+    if (streq(verb, "rot")) model_writes_add(&d->disk.rotten, ++p->writes);
+    if (streq(verb, "compare")) {
+        cr_expect(drbd_model_compare(d));
+        drbd_model_advance_comparison(d, true);
+        cr_expect_eq(drbd_model_state(d).behind_bytes > 0, streq(word, "marks"));
+    }
     if (streq(verb, "disconnect")) drbd_model_disconnect(d);
     if (streq(verb, "suspend")) drbd_model_suspend(d);
     if (streq(verb, "resume")) drbd_model_resume(d, &p->confirmed);

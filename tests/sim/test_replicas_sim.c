@@ -2,16 +2,18 @@
 //
 // Each tick, one part does one thing, in a seeded order. Writes to the store are late, lost, or
 // lose their answer, and caches lag. The faults are power cuts, pauses, kills and shutdowns; cuts
-// between nodes, and from the store; disks that fail a write or a flush, are lost, go back to an
-// image, or lack room for a growth; failed steps; restores and recoveries.
+// between nodes, and from the store; disks that fail a write or a flush, are lost, rot, go back to
+// an image, or lack room for a growth; failed steps; restores and recoveries.
 //
 //     each write that is confirmed is on a copy that has all earlier confirmed ones
 //     a second copy that is connected and counts as current has all confirmed writes
 //     two primaries never could confirm a write at the same time
+//     only copies that differ are reported so, and the second one then gets no sync
 //     a mounted device is as large as the file system
 //     with the store, and the primary or a current copy that has not lost power, a writer comes
 //         back
-//     with all nodes and room, the volume is whole and has the claimed size
+//     with all nodes and room, the volume is whole and has the claimed size, and after a
+//         comparison the copies are equal
 #include "actors/controllers/storage/copies_plan.h"
 #include "actors/kubelet/replicas/replica_plan.h"
 #include "runtime/base/canary.h"
@@ -30,6 +32,7 @@ enum {
     FAULT_TICKS = 900,
     CALM_TICKS = 30000,
     LOST_TICKS = 150, // until a node counts as lost
+    MONTH_S = 31 * 24 * 60 * 60,
     VOLUME_BYTES = 16 << 20,
 };
 static const char *const names[NODES] = {"a", "b", "c"};
@@ -87,8 +90,10 @@ typedef struct {
     sim_request_t requests[REQUESTS_MAX];
     size_t requests_len;
     model_writes_t confirmed;
-    size_t writes, takeovers, restores, choices, images;
-    int64_t unwhole_ticks, file_system_bytes;
+    size_t writes, takeovers, restores, choices, images, rots, differences;
+    int64_t unwhole_ticks, file_system_bytes, now_wall_s;
+    int64_t kept_id;     // of the second copy when a difference was stored
+    bool has_marked_rot; // the last comparison has met it
     bool is_calm, wants_move, has_confirmed, has_restored, is_traced;
     const char *fault;
 } replicas_world_t;
@@ -327,10 +332,14 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
         n->has_lost_device = false;
         n->link = order->link;
         n->setup.link = &n->link;
-        drbd_model_connect(d, n->link.term);
+        drbd_model_connect(d, n->link.term, n->link.can_compare);
         return true;
     case STEP(DISCONNECT): n->record.is_flushed |= has_sound_disk(d) && !d->is_primary; return true;
-    case STEP(STAMP): n->record.stamp = order->record.stamp; return true;
+    case STEP(STAMP):
+        n->record.stamp = order->record.stamp;
+        n->record.different_bytes = order->record.different_bytes;
+        return true;
+    case STEP(COMPARE): return drbd_model_compare(d);
     case STEP(SUSPEND): drbd_model_suspend(d); return true;
     case STEP(RESUME):
         if (d->is_attached) resume(w, n);
@@ -413,6 +422,7 @@ static void run_kubelet(replicas_world_t *w, sim_node_t *n) {
                                  .bytes = w->versions[n->version].claimed_bytes,
                                  .address = name_of(w, n),
                                  .has_secret = true,
+                                 .now_wall_s = w->now_wall_s,
                                  .is_leaving = n->is_leaving,
                                  .is_stalled = n->seems_stalled};
     const replica_plan_t plan = replica_plan(&view);
@@ -450,6 +460,10 @@ static void run_drbd(replicas_world_t *w, sim_node_t *n) {
     if (rng_chance(&w->rng, 0.1)) drbd_model_flush(&n->drbd);
     if (n->drbd.peer && is_cut_off(n)) drbd_model_time_out(&n->drbd);
     if (!is_cut_off(n) && rng_chance(&w->rng, 0.3)) drbd_model_end_sync(&n->drbd);
+    if (!is_cut_off(n) && n->drbd.is_comparing)
+        w->has_marked_rot =
+            memcmp(&n->drbd.disk.rotten, &n->drbd.peer->disk.rotten, sizeof n->drbd.disk.rotten);
+    if (!is_cut_off(n)) drbd_model_advance_comparison(&n->drbd, rng_chance(&w->rng, 0.3));
     if (n->drbd.connection != REPLICA_CONNECTION(WAITING)) return;
     sim_node_t *other = node_named(w, n->link.peer_address);
     model_writes_t confirmed = {0};
@@ -544,7 +558,7 @@ static void go_back(replicas_world_t *w, sim_node_t *n) {
 
 static void add_fault(replicas_world_t *w) {
     sim_node_t *n = &w->nodes[rng_below(&w->rng, NODES)];
-    const int fault = (int)rng_below(&w->rng, 22);
+    const int fault = (int)rng_below(&w->rng, 24);
     trace(w, n, "fault", fault);
     switch (fault) {
     case 0:
@@ -577,6 +591,11 @@ static void add_fault(replicas_world_t *w) {
         break;
     case 15: return take_image(n);
     case 16: return go_back(w, n);
+    case 17: w->now_wall_s += MONTH_S; break;
+    case 18:
+        if (n->record.id && rng_chance(&w->rng, 0.5))
+            model_writes_add(&n->drbd.disk.rotten, ++w->rots);
+        break;
     default: n->is_off = n->is_paused = n->is_cut_from_store = n->is_cut_from_peers = false;
     }
 }
@@ -594,6 +613,28 @@ static bool has_hidden_gap(replicas_world_t *w) {
            n->drbd.connection == REPLICA_CONNECTION(CONNECTED) && !has_all(w, n);
 }
 
+static bool are_rotten_alike(replicas_world_t *w) {
+    const sim_node_t *a = node_named(w, stored(w)->primary.node);
+    const sim_node_t *b = node_named(w, stored(w)->second.node);
+    return !memcmp(&a->drbd.disk.rotten, &b->drbd.disk.rotten, sizeof a->drbd.disk.rotten);
+}
+
+// A restore forgets a difference that the second node has not recorded yet.
+static void check_difference(replicas_world_t *w) {
+    const verdict_t *v = stored(w);
+    if (v->different_bytes && !w->has_restored && w->kept_id != v->second.id) {
+        w->kept_id = v->second.id;
+        w->differences++;
+        if (!w->has_marked_rot) w->fault = "equal copies are called different";
+    }
+    EACH_NODE(w, n) {
+        const bool is_kept = n->record.different_bytes || (v->different_bytes && !w->has_restored &&
+                                                           n->record.id == v->second.id);
+        if (is_kept && !n->drbd.is_primary && n->drbd.connection == REPLICA_CONNECTION(SYNCING))
+            w->fault = "a block that may be the sound one is lost";
+    }
+}
+
 static void tick(replicas_world_t *w) {
     size_t writers = 0;
     EACH_NODE(w, n) {
@@ -604,6 +645,7 @@ static void tick(replicas_world_t *w) {
         if (is_writer(n) && n->device_bytes < w->file_system_bytes)
             w->fault = "a device is smaller than its file system";
     }
+    check_difference(w);
     if (writers > 1) w->fault = "two writers";
     if (has_hidden_gap(w)) w->fault = "a write is lost on a connected copy that counts as current";
     w->unwhole_ticks = stored(w)->is_whole ? 0 : w->unwhole_ticks + 1;
@@ -627,14 +669,19 @@ static void tick(replicas_world_t *w) {
     run_pod(w, n);
 }
 
+static bool is_settled(const replicas_world_t *w) {
+    const verdict_t *v = stored(w);
+    return v->is_whole && !v->handover && !w->has_restored && w->has_confirmed &&
+           v->compared_wall_s == w->now_wall_s &&
+           v->primary.bytes >= w->versions[w->last].claimed_bytes;
+}
+
 static bool run_until(replicas_world_t *w, bool needs_whole) {
     w->has_confirmed = false;
     for (int i = 0; i < CALM_TICKS && !w->fault; i++) {
         tick(w);
-        const verdict_t *v = stored(w);
-        const bool is_settled = v->is_whole && !v->handover && !w->has_restored &&
-                                v->primary.bytes >= w->versions[w->last].claimed_bytes;
-        if (w->has_confirmed && (!needs_whole || is_settled)) return true;
+        if (needs_whole ? is_settled(w) : w->has_confirmed) return true;
+        if (needs_whole && stored(w)->different_bytes && i > FAULT_TICKS) break;
     }
     return false;
 }
@@ -672,13 +719,17 @@ static void check_one_survivor(replicas_world_t *w) {
 // A person chooses the newest copy if a doubt stays, or if the only current copy has failed.
 static void check_all_nodes(replicas_world_t *w) {
     EACH_NODE(w, n) mend(n), n->lacks_room = false;
-    if (run_until(w, true) || w->fault) return;
+    w->now_wall_s += MONTH_S;
+    EACH_NODE(w, n) kill_kubelet(w, n); // a comparison that has begun may be past the rot
+    if (run_until(w, true) && !are_rotten_alike(w)) w->fault = "a difference is not found";
+    if (w->fault || is_settled(w)) return;
     const verdict_t *v = stored(w);
     const sim_node_t *primary = node_named(w, v->primary.node), *best = NULL;
     EACH_NODE(w, n) if (has_all(w, n) && (!best || n->has_writer)) best = n;
-    if (!v->is_doubted && is_sound(primary, &v->primary)) w->fault = "it does not become whole";
+    if (!v->is_doubted && !v->different_bytes && is_sound(primary, &v->primary))
+        w->fault = "it does not become whole";
     if (w->fault) return;
-    w->choices++;
+    w->choices += !v->different_bytes;
     if (!best && w->writes) {
         w->fault = "no copy has all confirmed writes";
         return;
@@ -694,6 +745,7 @@ static void check_all_nodes(replicas_world_t *w) {
 
 static void play(replicas_world_t *w, uint64_t seed) {
     *w = (replicas_world_t){.file_system_bytes = VOLUME_BYTES,
+                            .now_wall_s = 1,
                             .is_traced = getenv("TROUPE_SIM_TRACE")};
     rng_init(&w->rng, seed);
     w->versions[0].verdict = verdict_new("a", COPY_NEW, 1);
@@ -719,7 +771,7 @@ static replicas_world_t world;
 
 Test(replicas, no_confirmed_write_is_lost_and_a_writer_comes_back)
 {
-    size_t takeovers = 0, restores = 0, choices = 0, images = 0;
+    size_t takeovers = 0, restores = 0, choices = 0, images = 0, differences = 0;
     const uint64_t seeds = seeds_count(100);
     for (uint64_t seed = seed_first(1), n = seeds; n--; seed++) {
         play(&world, seed);
@@ -728,10 +780,12 @@ Test(replicas, no_confirmed_write_is_lost_and_a_writer_comes_back)
         restores += world.restores;
         choices += world.choices;
         images += world.images;
+        differences += world.differences;
     }
-    cr_log_info("%zu takeovers, %zu restores, %zu choices by a person, %zu older images", takeovers,
-                restores, choices, images);
-    cr_expect(seeds < 100 || images > seeds / 2);
+    cr_log_info(
+        "%zu takeovers, %zu restores, %zu choices by a person, %zu older images, %zu differences",
+        takeovers, restores, choices, images, differences);
+    cr_expect(seeds < 100 || (images > seeds / 2 && differences > seeds / 4));
     cr_expect(seeds < 100 || (takeovers > seeds && restores > seeds && choices < restores / 2));
     ASSERT_NO_LEAKS();
 }
@@ -769,6 +823,9 @@ Test(replicas, a_copy_that_is_trusted_after_a_failed_flush_is_found)
 
 Test(replicas, an_older_image_that_is_trusted_is_found)
 { must_be_found(CANARY_REPLICA_TRUSTS_IMAGE); }
+
+Test(replicas, a_sync_of_copies_that_differ_is_found)
+{ must_be_found(CANARY_REPLICA_HIDES_DIFFERENCE); }
 
 Test(replicas, a_doubt_that_ends_with_the_restored_primary_is_found)
 { must_be_found(CANARY_DOUBT_TRUSTS_STORE); }

@@ -5,6 +5,7 @@
 //
 // The disks are devices of dm-delay.
 #include "actors/kubelet/replicas/drbd.h"
+#include "actors/kubelet/replicas/drbd_marks.h"
 #include "actors/kubelet/replicas/drbd_status.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/program.h"
@@ -104,7 +105,44 @@ static err_t cut_power(size_t side, why_t *why) {
     return err || shell(undo) ? err : ERR_IO;
 }
 
+static err_t rot(size_t side) {
+    return shell(arena_printf(&arena, "echo rot | dd of=%s bs=4k seek=3000 conv=sync oflag=direct",
+                              disks[side]))
+               ? ERR_OK
+               : ERR_IO;
+}
+
+static const Replicas__Device *device_of(size_t side) {
+    return drbd_status_of(&arena, read_status(), (uint32_t)side);
+}
+
+static err_t compare(size_t side, bool has_marks, why_t *why) {
+    const err_t err = drbd_compare(devices[side], why);
+    for (int i = 0; !err && i < TRIES && device_of(side)->is_comparing; i++)
+        (void)poll(NULL, 0, POLL_MS);
+    const Replicas__Device *d = device_of(side);
+    if (err || (!d->is_comparing && (d->behind_bytes > 0) == has_marks)) return err;
+    return why_set(why, ERR_IO, "the comparison has another result");
+}
+
+static err_t check_stale(size_t side, bool is_stale, why_t *why) {
+    const long long stale = drbd_marks_stale_bytes(disks[side]);
+    const long long marked = device_of(side)->behind_bytes;
+    return marked && (stale == marked) == is_stale
+               ? ERR_OK
+               : why_set(why, ERR_IO, "%lld of %lld marked bytes are stale", stale, marked);
+}
+
+static bool grow(size_t side) {
+    return shell(arena_printf(&arena,
+                              "dmsetup table %1$s | awk '{$2 += 2048; print}' | dmsetup load %1$s "
+                              "&& dmsetup resume --nolockfs --noudevsync %1$s",
+                              disks[side])) &&
+           !drbd_resize(devices[side], NULL);
+}
+
 static bool run_on_pair(const char *verb) {
+    if (streq(verb, "grow")) return grow(1) && grow(0);
     if (streq(verb, "equal") || streq(verb, "differ"))
         return shell(arena_printf(&arena,
                                   "blockdev --flushbufs %1$s %2$s && "
@@ -123,7 +161,13 @@ static err_t run_on_side(size_t side, const char *verb, const char *word, why_t 
     const drbd_t d = devices[side];
     if (has_prefix(verb, "format")) return drbd_format(d, disks[side], !streq(verb, "format"), why);
     if (streq(verb, "promote")) (void)!drbd_promote(d, why); // the state shows a refusal
-    if (streq(verb, "connect")) return drbd_connect(d, word, why);
+    if (has_prefix(verb, "connect")) {
+        links[side].can_compare = streq(verb, "connect");
+        return drbd_connect(d, word, why);
+    }
+    if (streq(verb, "compare")) return compare(side, streq(word, "marks"), why);
+    if (streq(verb, "rot")) return rot(side);
+    if (streq(verb, "marks-are")) return check_stale(side, streq(word, "stale"), why);
     if (streq(verb, "disconnect")) return drbd_disconnect(d, why);
     if (streq(verb, "suspend")) return drbd_suspend(d, why);
     if (streq(verb, "resume")) return drbd_resume(d, why);

@@ -17,7 +17,8 @@ enum {
 typedef bool move_goal_fn(const char *to, verdict_t *next);
 
 static bool has_copy(const char *to, verdict_t *next) {
-    if (!verdict_copy_on(next, to) && next->primary.state == COPY_SERVING && !next->is_doubted)
+    if (!verdict_copy_on(next, to) && next->primary.state == COPY_SERVING && !next->is_doubted &&
+        !next->different_bytes)
         verdict_set_second(next, to);
     return next->is_whole || streq(next->primary.node, to);
 }

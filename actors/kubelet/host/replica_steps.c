@@ -168,6 +168,8 @@ static err_t step_disconnect(replica_job_t *j, why_t *why) {
     return err || !sound || sound->is_primary ? err : replica_record_flush(&j->files, why);
 }
 
+static err_t step_compare(replica_job_t *j, why_t *why) { return drbd_compare(drbd_of(j), why); }
+
 static err_t step_suspend(replica_job_t *j, why_t *why) { return drbd_suspend(drbd_of(j), why); }
 
 // A handshake that has begun would miss the released writes.
@@ -190,6 +192,7 @@ static err_t step_stamp(replica_job_t *j, why_t *why) {
     if (!record || record->id != j->order->record->id)
         return why_set(why, ERR_CONFLICT, "the folder has another copy");
     record->stamp = j->order->record->stamp;
+    record->different_bytes = j->order->record->different_bytes;
     return replica_record_write(&j->files, record, why);
 }
 
@@ -296,6 +299,7 @@ static err_t run_step(replica_job_t *j, why_t *why) {
         [STEP(DOWN)] = {step_down, .needs_setup = true},
         [STEP(TRASH)] = {step_trash},
         [STEP(STAMP)] = {step_stamp, .needs_record = true},
+        [STEP(COMPARE)] = {step_compare, .needs_setup = true},
         [STEP(MOUNT)] = {step_mount, .needs_setup = true},
         [STEP(UNMOUNT)] = {step_unmount, .needs_setup = true},
         [STEP(GROW_FILES)] = {step_grow_files, .needs_setup = true, .needs_record = true},

@@ -12,6 +12,7 @@
 #define PARAMETERS    "/sys/module/drbd/parameters/"
 #define HELPER        "/bin/true" // DRBD takes the exit code 0 for a refusal to fence
 #define SET_FULL_SYNC "::::::::1" // set-gi keeps empty fields; the ninth marks all blocks
+#define VERIFY_ALG    "--verify-alg=sha256"
 #define RUN(why, ...) run(NULL, (const char *const[]){__VA_ARGS__, NULL}, why)
 
 enum {
@@ -211,7 +212,19 @@ err_t drbd_connect(drbd_t d, const char *secret, why_t *why) {
                endpoint_of(&arena, link->peer_address, link->port), "--protocol=C", "--ping-int=3",
                "--ping-timeout=30", "--timeout=25", "--ko-count=8", "--connect-int=3",
                "--csums-alg=sha256", "--cram-hmac-alg=sha256",
-               arena_printf(&arena, "--shared-secret=%s", secret));
+               arena_printf(&arena, "--shared-secret=%s", secret),
+               link->can_compare ? VERIFY_ALG : NULL);
+}
+
+// A connection from before an upgrade lacks the option. A connected peer takes it over.
+err_t drbd_compare(drbd_t d, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const Replicas__Link *link = d.link;
+    if (!link) return why_set(why, ERR_CONFLICT, "/dev/drbd%u is not connected", d.minor);
+    const err_t err =
+        RUN(why, "drbdsetup", "net-options", endpoint_of(&arena, link->address, link->port),
+            endpoint_of(&arena, link->peer_address, link->port), VERIFY_ALG);
+    return err ? err : RUN(why, "drbdsetup", "verify", minor_of(d).text, "--start=0");
 }
 
 // drbdsetup names a connection by its addresses. Without --force, DRBD would tell the primary that
@@ -252,7 +265,7 @@ err_t drbd_detach(drbd_t d, why_t *why) {
     return why_set(why, ERR_TIMEOUT, "the disk of /dev/drbd%u does not answer", d.minor);
 }
 
-// No file system has used the new part yet.
+// No file system has used the new part yet. See drbd_marks.h for what stays in it.
 err_t drbd_resize(drbd_t d, why_t *why) {
     return RUN(why, "drbdsetup", "resize", minor_of(d).text, "--assume-clean");
 }

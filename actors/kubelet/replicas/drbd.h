@@ -31,9 +31,13 @@ err_t drbd_format(drbd_t d, const char *disk, int64_t id, why_t *why) MUST_USE;
 // compares all blocks. It stays complete until that sync begins.
 err_t drbd_up(drbd_t d, const char *disk, bool may_lack_writes, why_t *why) MUST_USE;
 err_t drbd_promote(drbd_t d, why_t *why) MUST_USE;
+// DRBD refuses a peer whose link has another `can_compare`.
 err_t drbd_connect(drbd_t d, const char *secret, why_t *why) MUST_USE;
 // Keeps everything but the peer's kernel from the port.
 err_t drbd_write_rules(drbd_t d, why_t *why) MUST_USE;
+// Begins to compare all blocks with the peer's. It marks those that differ, and changes none. The
+// next sync would overwrite them.
+err_t drbd_compare(drbd_t d, why_t *why) MUST_USE;
 err_t drbd_disconnect(drbd_t d, why_t *why) MUST_USE;
 err_t drbd_suspend(drbd_t d, why_t *why) MUST_USE;
 // Held writes that have reached the disk succeed, also after drbd_detach.

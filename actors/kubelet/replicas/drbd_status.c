@@ -65,6 +65,7 @@ Replicas__Device *drbd_status_of(arena_t *arena, const char *status, uint32_t mi
                &end) != 4)
         return device; // unconnected and without a disk
     device->connection = connection_of(connection);
+    device->is_comparing = has_prefix(connection, "Verify");
     device->is_primary = streq(role, "Primary");
     device->disk = disk_of(disk);
     device->peer_disk = disk_of(peer_disk);

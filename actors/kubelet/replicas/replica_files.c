@@ -1,6 +1,7 @@
 #include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/replicas/drbd.h"
+#include "actors/kubelet/replicas/drbd_marks.h"
 #include "actors/kubelet/replicas/drbd_status.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/volumes/volume_folders.h"
@@ -15,7 +16,12 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
-enum { FILE_MAX_BYTES = 4096, RECORD_NODES_MAX = 32, SECTOR_BYTES = 512 };
+enum {
+    FILE_MAX_BYTES = 4096,
+    RECORD_NODES_MAX = 32,
+    SECTOR_BYTES = 512,
+    STALE_MAX_BYTES = 4 << 20
+};
 
 replica_files_t replica_files_of(arena_t *arena, const char *data_dir, const char *run_dir,
                                  const char *name) {
@@ -80,6 +86,7 @@ Replicas__Record *replica_record_read(const replica_files_t *f) {
     r->peer = or_empty(node_get_str(map, "peer"));
     r->bytes = number_at(map, "bytes");
     r->stamp = number_at(map, "stamp");
+    r->different_bytes = number_at(map, "differentBytes");
     r->is_damaged = !damaged || damaged->is_true;
     r->is_flushed = flushed && flushed->type == NODE_BOOL && flushed->is_true;
     return r->id && r->term && r->bytes && *r->leader && node_get_str(map, "peer") ? r : NULL;
@@ -104,6 +111,8 @@ err_t replica_record_write(const replica_files_t *f, const Replicas__Record *rec
     json_addf(&text, "{'volumeUID':'%s','id':%lld,'term':%lld,'leader':'%s','peer':'%s'",
               r->volume_uid, (long long)r->id, (long long)r->term, r->leader, r->peer);
     json_addf(&text, ",'stamp':%lld", (long long)r->stamp);
+    if (r->different_bytes)
+        json_addf(&text, ",'differentBytes':%lld", (long long)r->different_bytes);
     json_addf(&text, ",'bytes':%lld,'damaged':%s,'flushed':%s}\n", (long long)r->bytes,
               json_bool(r->is_damaged), json_bool(r->is_flushed));
     const err_t err = fs_replace(record_path(f), text.at, text.len, 0600, why);
@@ -151,6 +160,10 @@ static void read_device(const replica_files_t *f, Replicas__Facts *facts) {
         fs_number_after(arena_printf(f->arena, "/sys/block/drbd%u/size", minor), "") * SECTOR_BYTES;
     facts->has_errors =
         fs_number_after(arena_printf(f->arena, "/sys/fs/ext4/drbd%u/errors_count", minor), "") > 0;
+    const Replicas__Device *d = facts->device;
+    if (d->is_suspended && !d->connection && d->disk == REPLICAS__DEVICE__DISK__GOOD &&
+        d->behind_bytes && d->behind_bytes <= STALE_MAX_BYTES)
+        facts->stale_bytes = drbd_marks_stale_bytes(f->image);
     facts->is_served = mounts_has_device(0, device, f->mount);
     facts->is_mounted = mounts_has_device(0, device, NULL) ||
                         (f->mounts_of && mounts_has_device(f->mounts_of, device, NULL));

@@ -11,6 +11,7 @@ enum {
     PAUSE_POLLS_PER_BREAK = 3,
     PAUSE_POLLS_MAX = 10,
     STAMP_POLLS = 120, // an hour
+    COMPARE_EVERY_S = 30 * 24 * 60 * 60,
     PERCENT_STEP = 5,
     MIB = 1 << 20,
     DEVICE_SLACK_BYTES = 2 * MIB, // a device is less than so much larger than its volume
@@ -171,6 +172,9 @@ static bool keeps_breaking(const replica_work_t *w) {
 static replica_wish_t keep_link(const replica_work_t *w) {
     const replica_view_t *v = w->view;
     const volume_copy_t *other = other_copy(w);
+    // The sync of a new connection would overwrite the blocks that differ.
+    if (w->verdict->different_bytes && !CANARY(REPLICA_HIDES_DIFFERENCE))
+        return w->device->connection ? just(STEP(DISCONNECT)) : NOTHING;
     if (v->memory->pause_polls && keeps_breaking(w) && !is_connected(w->device))
         return w->device->connection ? just(STEP(DISCONNECT)) : NOTHING;
     if (w->device->connection) return has_wanted_link(w) ? NOTHING : just(STEP(DISCONNECT));
@@ -182,7 +186,10 @@ static replica_wish_t keep_link(const replica_work_t *w) {
 // An image of a running machine has the present term, and for DRBD the present data. Only its stamp
 // is older. A new stamp follows a write, which shows that the verdict has no later one.
 static bool is_stamp_due(const replica_work_t *w) {
-    return w->record && !w->view->memory->stamp_polls && !has_failed(w);
+    if (!w->record || has_failed(w)) return false;
+    return !w->view->memory->stamp_polls ||
+           (!w->is_primary && w->verdict->different_bytes && !w->record->different_bytes &&
+            w->view->memory->failed_step != STEP(STAMP));
 }
 
 // ---- the primary --------------------------------------------------------------------------------
@@ -197,10 +204,48 @@ static replica_wish_t grow_primary(const replica_work_t *w) {
     const int64_t bytes = w->record ? w->record->bytes : 0;
     const bool is_small = bytes < wanted_bytes(w) || w->facts->device_bytes < bytes;
     if (!w->record || w->facts->has_errors) return NOTHING;
-    if (is_small && w->verdict->is_whole && w->verdict->second.bytes >= grown_bytes(w))
+    if (is_small && w->verdict->is_whole && w->verdict->second.bytes >= grown_bytes(w) &&
+        !w->device->is_comparing)
         return just(STEP(GROW));
     const bool has_room = w->view->memory->files_bytes < bytes && w->facts->device_bytes >= bytes;
     return has_room ? just(STEP(GROW_FILES)) : NOTHING;
+}
+
+static bool is_comparison_due(const replica_work_t *w) {
+    const verdict_t *v = w->verdict;
+    return v->is_whole && is_in_sync(w) && verdict_can_compare(v) && !w->view->is_busy &&
+           (!v->compared_wall_s ||
+            llabs(w->view->now_wall_s - v->compared_wall_s) >= COMPARE_EVERY_S);
+}
+
+// DRBD does not say whether a comparison has reached the end, so each break begins it anew.
+static replica_wish_t compare(replica_work_t *w) {
+    const int64_t running = w->verdict->comparison;
+    if (w->device->is_comparing) return NOTHING;
+    if (running && running == w->view->memory->comparison && is_in_sync(w)) {
+        w->next.comparison = 0;
+        w->next.compared_wall_s = w->view->now_wall_s;
+        return WRITE;
+    }
+    if (!is_comparison_due(w)) return NOTHING;
+    if (!running) w->next.comparison = w->next.epoch;
+    return (replica_wish_t){.step = STEP(COMPARE), .needs_grant = true, .writes = !running};
+}
+
+// A write marks blocks only if it has not reached the peer's disk, and is confirmed all the same.
+static bool has_marks_of_comparison(const replica_work_t *w) {
+    const Replicas__Device *d = w->device;
+    return w->verdict->is_whole && (w->verdict->comparison || d->is_comparing) && d->behind_bytes &&
+           d->connection != CONNECTION(SYNCING) && !replica_disk_is_lost(d->peer_disk) &&
+           d->behind_bytes != w->facts->stale_bytes;
+}
+
+// The end of the connection holds the writes, and lets the host see which blocks are marked.
+static replica_wish_t report_difference(replica_work_t *w) {
+    if (w->device->connection) return after_write(STEP(DISCONNECT));
+    w->next.is_whole = false;
+    w->next.different_bytes = w->device->behind_bytes;
+    return WRITE;
 }
 
 // The first mount comes before the connection, so a failed check leaves the other copy as it is.
@@ -212,7 +257,11 @@ static replica_wish_t serve(replica_work_t *w) {
     if (d->connection == CONNECTION(CONNECTED) && d->peer_disk == DISK(GOOD) && d->behind_bytes)
         return just(STEP(DISCONNECT)); // DRBD syncs only at a new connection
     if (w->facts->has_errors) return just(STEP(UNMOUNT));
-    return is_stamp_due(w) ? after_write(STEP(STAMP)) : grow_primary(w);
+    if (is_stamp_due(w)) return after_write(STEP(STAMP));
+    const replica_wish_t growth = grow_primary(w);
+    if (growth.step && growth.step != w->view->memory->failed_step) return growth;
+    const replica_wish_t comparison = compare(w);
+    return comparison.step || comparison.writes ? comparison : growth;
 }
 
 static replica_wish_t run_primary(replica_work_t *w, bool stops) {
@@ -220,10 +269,14 @@ static replica_wish_t run_primary(replica_work_t *w, bool stops) {
     const bool in_sync = is_in_sync(w);
     // DRBD may still show a peer that has failed and was made anew since.
     const copy_state_t second = w->verdict->second.state;
-    if (in_sync && !d->is_suspended && second != COPY_FAILED && second != COPY_SYNCING)
+    if (in_sync && !d->is_suspended && second != COPY_FAILED && second != COPY_SYNCING &&
+        !w->verdict->different_bytes)
         w->next.is_whole = true;
     // Without a disk it writes only to the second copy, which must stay current.
     if (d->disk != DISK(GOOD)) return stops && !must_report_disk(w) ? stop(w, false) : NOTHING;
+    const bool must_end =
+        w->view->is_ending || (w->view->is_leaving && w->view->memory->write_has_failed);
+    if (has_marks_of_comparison(w) && !must_end) return report_difference(w);
     if (stops && (!w->facts->is_mounted ||
                   (d->is_suspended && w->view->is_leaving && w->view->memory->write_has_failed)))
         return stop(w, false);
@@ -258,6 +311,10 @@ static replica_wish_t plan_primary(replica_work_t *w) {
     if (is_unmade) return after_write(state == COPY_NEW ? STEP(CREATE) : STEP(ADOPT));
     if (!w->record || has_failed(w)) return NOTHING;
     if (w->facts->is_replaced) return stop(w, false);
+    if (replica_has_lost_power(w->facts) && w->verdict->compared_wall_s) {
+        verdict_request_comparison(&w->next);
+        return WRITE;
+    }
     return w->device ? promote(w) : just(STEP(UP));
 }
 
@@ -292,7 +349,8 @@ static replica_wish_t leave_ended_volume(replica_work_t *w) {
 static replica_wish_t rebuild(const replica_work_t *w) {
     if (w->facts->setup) return stop(w, false);
     const verdict_t *v = w->verdict;
-    const bool may_go = !v->is_whole && v->primary.state == COPY_SERVING && !v->is_primary_away;
+    const bool may_go = !v->is_whole && !v->different_bytes && v->primary.state == COPY_SERVING &&
+                        !v->is_primary_away;
     return may_go ? after_write(STEP(REBUILD)) : NOTHING;
 }
 
@@ -321,6 +379,11 @@ static replica_wish_t plan_second(replica_work_t *w) {
     if (w->record && w->record->term == w->verdict->term && replica_has_lost_power(w->facts))
         return report_power_cut(w);
     if (v->is_ending) return leave_ended_volume(w);
+    if (w->record && w->record->different_bytes && !w->verdict->different_bytes) {
+        w->next.different_bytes = w->record->different_bytes;
+        w->next.is_whole = false;
+        return WRITE;
+    }
     if (!w->record || has_failed(w)) return rebuild(w);
     // A current copy has all data, also if the primary's file is larger.
     if (!w->verdict->is_whole && w->record->bytes < w->verdict->primary.bytes) return rebuild(w);
@@ -330,8 +393,8 @@ static replica_wish_t plan_second(replica_work_t *w) {
                    : just(STEP(UP));
     if (is_asked_to_lead(w)) return take_over(w);
     const replica_wish_t link = keep_link(w);
-    const bool grows =
-        w->record->bytes < wanted_bytes(w) && w->device->connection == CONNECTION(CONNECTED);
+    const bool grows = w->record->bytes < wanted_bytes(w) &&
+                       w->device->connection == CONNECTION(CONNECTED) && !w->device->is_comparing;
     if (link.step) return link;
     return is_stamp_due(w) ? after_write(STEP(STAMP)) : grows ? just(STEP(GROW)) : NOTHING;
 }
@@ -357,7 +420,7 @@ static replica_wish_t plan_doubt(replica_work_t *w) {
         own->state = COPY_FAILED;
     if (own->state == COPY_SERVING && w->view->is_ending) own->state = COPY_STOPPED;
     own->is_heard = true;
-    if (any && any->id != own->id) own->stamp = 0;
+    if (any && any->id != own->id) own->stamp = w->next.different_bytes = 0;
     own->id = any ? any->id : own->id;
     own->term = any ? any->term : 0;
     own->leader = any ? any->leader : "";
@@ -452,6 +515,7 @@ static void add_report(replica_work_t *w, replica_wish_t wish) {
     if (w->next.is_doubted || own->id != w->own->id || !streq(own->node, w->own->node)) return;
     own->state = state_of(w);
     own->problem = problem_of(w, wish);
+    own->can_compare = true;
     if (*w->view->address) {
         own->address = w->view->address;
         own->is_tunnelled = w->view->is_tunnelled;
@@ -488,6 +552,9 @@ static replica_plan_t order(const replica_work_t *w, replica_step_t step) {
     if (step == STEP(GROW)) plan.record.bytes = grown_bytes(w);
     if (step == STEP(CONNECT)) plan.record.peer = other_copy(w)->node;
     if (is_new || step == STEP(CONNECT) || step == STEP(STAMP)) plan.record.stamp = next_stamp(w);
+    if (step == STEP(STAMP) && !w->is_primary)
+        plan.record.different_bytes = w->verdict->different_bytes;
+    plan.comparison = w->verdict->comparison;
     plan.is_current = w->verdict->is_whole && w->record && !has_failed(w);
     // A primary is never repaired from its second copy. DRBD's activity log covers its power cut.
     plan.may_lack_writes = w->record && replica_has_lost_power(w->facts) &&
@@ -495,6 +562,7 @@ static replica_plan_t order(const replica_work_t *w, replica_step_t step) {
     plan.link.term = w->verdict->term;
     plan.link.address = w->view->address;
     plan.link.peer_address = other_copy(w)->address;
+    plan.link.can_compare = other_copy(w)->can_compare;
     plan.link.port = (uint32_t)w->verdict->port;
     return plan;
 }
@@ -550,6 +618,7 @@ replica_plan_t replica_plan(const replica_view_t *view) {
 void replica_memory_begin(replica_memory_t *m, const replica_plan_t *plan) {
     m->granted_epoch = 0;
     m->is_writing |= plan->writes;
+    if (plan->step == STEP(COMPARE)) m->comparison = plan->comparison;
     if (plan->step)
         *(replica_step_touches_files(plan->step) ? &m->files_step : &m->device_step) = plan->step;
 }
@@ -570,6 +639,7 @@ void replica_memory_end_step(replica_memory_t *m, replica_step_t step, const cha
     m->connects += step == STEP(CONNECT);
     if (step == STEP(STAMP) || step == STEP(CONNECT)) m->stamp_polls = STAMP_POLLS;
     if (!problem && step == STEP(GROW_FILES)) m->files_bytes = bytes;
+    if (problem && step == STEP(COMPARE)) m->comparison = 0;
     if (step == STEP(DOWN)) m->files_bytes = 0;
     if (!problem && (step == m->failed_step || step == STEP(REBUILD))) m->failed_step = STEP(NONE);
     if (is_empty(problem)) return;
@@ -595,6 +665,7 @@ void replica_memory_read(replica_memory_t *m, const Replicas__Facts *facts) {
     if (link && link->term != m->connects_term) m->breaks = 0;
     if (link) m->connects_term = link->term;
     count_breaks(m, facts->device);
+    if (!is_connected(facts->device)) m->comparison = 0;
     if (!is_connected(facts->device)) return;
     m->connects = 0;
     m->resting &= ~(1U << STEP(CONNECT));

@@ -7,6 +7,8 @@
 //               CONNECT
 //     deposed:  EVICT ─► UNMOUNT ─► DOWN, and then as a second copy
 //     a second copy after a power cut: write: a new term, not whole ─► UP ─► a full sync
+//     a comparison: write ─► COMPARE ─┬─► write: compared
+//                                     └─► marks ─► DISCONNECT ─► write: different ─► RESUME
 //
 // A cache may be old, and an earlier write may still be on its way. So each step that could lose
 // data follows a write of this node directly. That write makes all earlier ones fail.
@@ -25,6 +27,7 @@ enum { REPLICA_PROBLEM_BYTES = 300 };
 typedef struct {
     int64_t granted_epoch; // set by this node's write; one step uses it up
     int64_t files_bytes;   // the file system is known to have this size
+    int64_t comparison;    // of the verdict: it has begun, and the connection has lasted since
     uint32_t resting;      // a bit for each step that is in back-off
     unsigned connects;     // since the last connection, in one term
     int64_t connects_term;
@@ -52,6 +55,8 @@ typedef struct {
     bool keeps_data; // its reclaim policy is Retain
     bool is_leaving; // the node shuts down
     bool is_stalled; // its disk has completed no request for a long time
+    bool is_busy;    // the node compares another volume
+    int64_t now_wall_s;
 } replica_view_t;
 
 typedef struct {
@@ -60,6 +65,7 @@ typedef struct {
     replica_step_t step; // else; with the next three
     Replicas__Record record;
     Replicas__Link link;
+    int64_t comparison;   // with COMPARE
     bool is_current;      // the copy has all writes
     bool may_lack_writes; // it has lost power, and is a second copy
 } replica_plan_t;

@@ -19,6 +19,7 @@
 
 enum {
     MIB = 1 << 20,
+    MS_PER_S = 1000,
     SIZE_MIN_MIB = 16,
     POLL_MS = 30 * 1000,  // for files, and for the rules
     STALL_MS = 25 * 1000, // less than POLL_MS, so two polls are enough
@@ -50,6 +51,7 @@ typedef struct {
     int64_t files_bytes;           // the size that the running step was given
     int64_t rest_ms;               // the last back-off
     int64_t progress, progress_ms; // the last drbd_status_progress, and when it last changed
+    bool is_comparing;             // by the facts
     bool is_stalled, is_dirty, needs_read, renews_rules, is_fetching, is_resting;
 } replica_t;
 
@@ -173,6 +175,18 @@ static void send_order(actor_t *me, replica_t *r, const record_t *volume, replic
               tag_of(r, touches_files ? TAG_FILES : TAG_DEVICE));
 }
 
+// Comparisons run one at a time, since they read the same disk.
+static bool is_comparing_another(actor_t *me, const replica_t *r) {
+    const kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
+    for (size_t i = 0; i < k->all.len; i++) {
+        const replica_t *other = k->all.at[i];
+        if (other != r &&
+            (other->is_comparing || other->memory.device_step == REPLICA_STEP(COMPARE)))
+            return true;
+    }
+    return false;
+}
+
 static replica_view_t view_of(actor_t *me, const replica_t *r, const record_t *record) {
     const kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
     const informer_t *volumes = kubelet_volumes(me);
@@ -184,7 +198,9 @@ static replica_view_t view_of(actor_t *me, const replica_t *r, const record_t *r
                            .is_gone = !record && informer_is_synced(volumes) &&
                                       !informer_is_listing(volumes),
                            .is_leaving = k->is_leaving,
-                           .is_stalled = r->is_stalled};
+                           .is_stalled = r->is_stalled,
+                           .is_busy = is_comparing_another(me, r),
+                           .now_wall_s = actor_wall_ms(me) / MS_PER_S};
     view.address = kubelet_private_address(me, &view.is_tunnelled);
     verdict_t *verdict = ARENA_NEW(actor_arena(me), verdict_t);
     const Core__PersistentVolume *volume =
@@ -349,6 +365,8 @@ static void on_facts(actor_t *me, const message_t *msg, const void *body) {
     if (touches_files) return;
     blob_unref(&r->facts);
     r->facts = blob_ref(msg->body);
+    const Replicas__Device *device = ((const Replicas__Facts *)body)->device;
+    r->is_comparing = device && device->is_comparing;
     replica_memory_read(&r->memory, body);
     keep_watch(me, body);
 }

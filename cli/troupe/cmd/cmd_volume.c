@@ -1,5 +1,5 @@
 // volume - lists the volumes and the trash of this node, gives data back to a claim, moves a claim,
-// and chooses a copy of a replicated one.
+// and compares or chooses the copies of a replicated one.
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/replicas/drbd.h"
 #include "actors/kubelet/replicas/replica_files.h"
@@ -218,7 +218,8 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
     if (args.ops.help)
         return cmd_help(
             "troupe volume list | restore NAME [NAMESPACE/CLAIM] [OPTIONS]\n"
-            "       troupe volume move | promote NAMESPACE/CLAIM NODE [OPTIONS]",
+            "       troupe volume move | promote NAMESPACE/CLAIM NODE [OPTIONS]\n"
+            "       troupe volume verify NAMESPACE/CLAIM [OPTIONS]",
             "list     shows this node's volumes of Troupe's own classes, its trash, and "
             "folders\n         without a claim\n"
             "restore  gives such data to a claim; default: the one that had them. The "
@@ -226,14 +227,18 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
             "move     takes a claim to another node, with a short stop of its pods. "
             "Type it on a master\n"
             "promote  goes on with that node's copy of a replicated claim, also if it "
-            "is outdated.\n         Type it on a master",
+            "is outdated.\n         Type it on a master\n"
+            "verify   compares the two copies of a replicated claim. Type it on a master",
             options);
     bool is_list = len == 1 && streq(words[0], "list");
     bool is_move = len == WORDS_MAX && streq(words[0], "move");
     bool is_promote = len == WORDS_MAX && streq(words[0], "promote");
-    if (!is_list && !is_move && !is_promote && (len < 2 || !streq(words[0], "restore")))
+    bool is_verify = len == 2 && streq(words[0], "verify");
+    if (!is_list && !is_move && !is_promote && !is_verify &&
+        (len < 2 || !streq(words[0], "restore")))
         return why_set(why, ERR_USAGE,
-                       "say `list`, `restore` and a name from that list, or `move` or `promote` "
+                       "say `list`, `restore` and a name from that list, `verify` and "
+                       "NAMESPACE/CLAIM, or `move` or `promote` "
                        "and NAMESPACE/CLAIM NODE");
     if (args.ops.dry_run && !is_move && !is_promote)
         return why_set(why, ERR_USAGE, "only `move` and `promote` have --dry-run");
@@ -243,6 +248,7 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
     if (err) return err;
     if (is_move) return volume_move(&args.ops, words[1], words[2], args.replicates, why);
     if (is_promote) return volume_promote(&args.ops, words[1], words[2], why);
+    if (is_verify) return volume_verify(&args.ops, words[1], why);
     if (words[2] && !args.namespace_uid)
         args.namespace_uid = ask_namespace_uid(&arena, &args.ops.vars, words[2]);
     volume_folders_t all CLEANUP(volume_folders_done);

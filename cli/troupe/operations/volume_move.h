@@ -1,4 +1,4 @@
-// volume_move - the verbs `troupe volume move` and `promote`.
+// volume_move - the verbs `troupe volume move`, `promote` and `verify`.
 #pragma once
 #include "cli/troupe/admin/store_ops.h"
 
@@ -9,3 +9,5 @@ err_t volume_move(const store_ops_t *ops, const char *claim, const char *to, boo
 // Goes on with the copy that this node has of a replicated volume, also if it is outdated.
 err_t volume_promote(const store_ops_t *ops, const char *claim, const char *node,
                      why_t *why) MUST_USE;
+// Has the two copies of a replicated volume compared. ERR_CORRUPT: they differ.
+err_t volume_verify(const store_ops_t *ops, const char *claim, why_t *why) MUST_USE;

@@ -1,46 +1,24 @@
 // volume_promote - makes a person's choice the current copy of a replicated volume.
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/operations/volume_move.h"
+#include "cli/troupe/operations/volume_verdict.h"
 #include "cli/troupe/steps/step_client.h"
 #include "runtime/api/print/table.h"
-#include "runtime/api/replicas/verdict.h"
 #include "runtime/client/api_client.h"
 
 typedef struct {
     const store_ops_t *ops;
     arena_t *arena;
-    client_t *client;
-    const char *claim, *node;
-    const Core__PersistentVolume *volume;
-    verdict_t verdict;
+    volume_verdict_t read;
+    const char *node;
     int64_t age_ms;      // since the node's file was last written, also by DRBD at a start
     int64_t id, term;    // the copy's record has these; 0: there is no record
     bool has_lost_power; // the verdict may not say so yet
 } promotion_t;
 
-static err_t read_volume(promotion_t *p, why_t *why) {
-    char *name = arena_strdup(p->arena, p->claim);
-    const char *ns = strsep(&name, "/");
-    void *claim, *volume;
-    if (is_empty(ns) || is_empty(name))
-        return why_set(why, ERR_USAGE, "name the claim as NAMESPACE/CLAIM");
-    err_t err = admin_get(p->client, p->arena, &persistentvolumeclaim_kind, ns, name, &claim, why);
-    if (!err && !claim_is_bound(claim))
-        return why_set(why, ERR_INVALID, "claim %s has no volume yet", p->claim);
-    if (!err)
-        err =
-            admin_get(p->client, p->arena, &persistentvolume_kind, "",
-                      ((const Core__PersistentVolumeClaim *)claim)->spec->volumename, &volume, why);
-    if (err) return err;
-    p->volume = volume;
-    return verdict_of(p->arena, volume, &p->verdict)
-               ? ERR_OK
-               : why_set(why, ERR_INVALID, "claim %s is not replicated", p->claim);
-}
-
 static err_t check_node(const promotion_t *p, why_t *why) {
     void *node;
-    const err_t err = admin_get(p->client, p->arena, &node_kind, "", p->node, &node, why);
+    const err_t err = admin_get(p->read.client, p->arena, &node_kind, "", p->node, &node, why);
     const char *offer = err ? NULL : object_label(node, LABEL_DRBD);
     if (err || !offer || streq(offer, "true")) return err;
     return why_set(why, ERR_UNSUPPORTED, "node %s cannot use DRBD: %s. Mend that first", p->node,
@@ -50,7 +28,7 @@ static err_t check_node(const promotion_t *p, why_t *why) {
 static err_t examine_copy(promotion_t *p, why_t *why) {
     Steps__Step *step = node_step_request(p->arena, p->node, STEPS__STEP__ACTION__EXAMINE_REPLICA);
     const Steps__Report *report;
-    step->volumes[0]->folder = p->volume->metadata->name;
+    step->volumes[0]->folder = p->read.volume->metadata->name;
     const err_t err = step_client_call((step_client_t){.arena = p->arena, .vars = &p->ops->vars},
                                        step, &report, why);
     if (err) return err;
@@ -60,8 +38,8 @@ static err_t examine_copy(promotion_t *p, why_t *why) {
     p->id = report->replica->id;
     p->term = report->replica->term;
     p->has_lost_power = report->replica->has_lost_power;
-    const volume_copy_t *copy = verdict_copy_on(&p->verdict, p->node);
-    if (copy && copy->state == COPY_SYNCING && !p->verdict.is_doubted)
+    const volume_copy_t *copy = verdict_copy_on(&p->read.verdict, p->node);
+    if (copy && copy->state == COPY_SYNCING && !p->read.verdict.is_doubted)
         return why_set(why, ERR_CONFLICT,
                        "the copy on %s is in the middle of a sync, and not usable. `sudo troupe "
                        "volume list` there may show an earlier one in the trash",
@@ -77,13 +55,13 @@ static void add_loss(text_t *text, const char *node) {
 }
 
 static const char *describe(const promotion_t *p) {
-    const verdict_t *v = &p->verdict;
+    const verdict_t *v = &p->read.verdict;
     const bool is_primary = streq(v->primary.node, p->node);
     const char *other = is_primary ? v->second.node : v->primary.node;
     const volume_copy_t *own = verdict_copy_on(v, p->node);
     text_t text = {.arena = p->arena};
     const bool is_recorded = own && own->id == p->id && own->term <= p->term;
-    text_addf(&text, "Claim %s goes on with the copy on %s", p->claim, p->node);
+    text_addf(&text, "Claim %s goes on with the copy on %s", p->read.claim, p->node);
     if (p->id)
         text_addf(
             &text,
@@ -98,8 +76,10 @@ static const char *describe(const promotion_t *p) {
         own == &v->second && (v->has_second_lost_power || (v->is_whole && p->has_lost_power));
     if (may_lack_writes)
         text_add(&text, "It has lost power, so it may lack the last confirmed writes.\n");
-    if (!v->is_doubted && is_recorded && own->state != COPY_FAILED && !may_lack_writes &&
-        (is_primary || v->is_whole))
+    if (v->different_bytes)
+        text_add(&text, "The two copies differ, and this one may be the damaged one.\n");
+    if (!v->is_doubted && !v->different_bytes && is_recorded && own->state != COPY_FAILED &&
+        !may_lack_writes && (is_primary || v->is_whole))
         text_add(&text, "That copy is current, so no confirmed write is lost.\n");
     else if (*other)
         add_loss(&text, other);
@@ -113,36 +93,27 @@ static const char *describe(const promotion_t *p) {
 }
 
 static err_t promote(promotion_t *p, why_t *why) {
-    err_t err = read_volume(p, why);
+    err_t err = volume_verdict_read(&p->read, p->arena, why);
     if (!err) err = check_node(p, why);
     if (!err) err = examine_copy(p, why);
     if (!err) err = store_confirm(p->ops, describe(p), why);
     if (err) return err;
-    const verdict_t *v = &p->verdict;
-    verdict_t next = verdict_next(v, object_revision(&p->volume->base));
+    const verdict_t *v = &p->read.verdict;
+    verdict_t next = verdict_next(v, object_revision(&p->read.volume->base));
     // In a doubt the nodes may have reported later terms than the store has had.
     if (next.epoch <= v->primary.term) next.epoch = v->primary.term + 1;
     if (next.epoch <= v->second.term) next.epoch = v->second.term + 1;
     verdict_choose(&next, p->node);
-    err = admin_patch(
-        p->client, p->arena, &persistentvolume_kind, p->volume->metadata->name,
-        json_printf(p->arena,
-                    "{'metadata':{'resourceVersion':'%s','annotations':{'" ANNOTATION_VERDICT
-                    "':'%s'}}}",
-                    p->volume->metadata->resourceversion, verdict_print(p->arena, &next)),
-        why);
-    if (err == ERR_CONFLICT)
-        return why_set(why, err,
-                       "the copies have changed meanwhile; see `troupe status`, and try again");
+    err = volume_verdict_write(&p->read, p->arena, &next, why);
     if (!err) printf("Node %s takes over. `troupe status` shows the progress.\n", p->node);
     return err;
 }
 
 err_t volume_promote(const store_ops_t *ops, const char *claim, const char *node, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    promotion_t p = {.ops = ops, .arena = &arena, .claim = claim, .node = node};
-    err_t err = admin_connect(&ops->vars, 0, &p.client, why);
+    promotion_t p = {.ops = ops, .arena = &arena, .read.claim = claim, .node = node};
+    err_t err = admin_connect(&ops->vars, 0, &p.read.client, why);
     if (!err) err = promote(&p, why);
-    client_destroy(&p.client);
+    client_destroy(&p.read.client);
     return store_result(ops, err, why);
 }

@@ -43,6 +43,7 @@ void verdict_begin_term(verdict_t *next) {
     next->is_whole = next->is_moving = next->has_second_lost_power = false;
     next->handover = HANDOVER_NONE;
     next->percent = -1;
+    next->comparison = 0;
 }
 
 void verdict_begin_doubt(verdict_t *next) {
@@ -55,6 +56,7 @@ void verdict_set_second(verdict_t *next, const char *node) {
     if (verdict_has_usable_second(next)) next->former = next->second.node;
     verdict_begin_term(next);
     next->second = volume_copy_new(node, next->epoch, COPY_NEW);
+    next->different_bytes = 0;
 }
 
 void verdict_choose(verdict_t *next, const char *node) {
@@ -62,6 +64,11 @@ void verdict_choose(verdict_t *next, const char *node) {
     verdict_set_second(next, other);
     next->primary = volume_copy_new(node, next->epoch, COPY_CHOSEN);
     next->is_doubted = false;
+}
+
+void verdict_request_comparison(verdict_t *next) {
+    next->compared_wall_s = 0;
+    if (next->comparison) next->comparison = next->epoch;
 }
 
 // ---- the text -----------------------------------------------------------------------------------
@@ -95,6 +102,7 @@ static bool parse_copy(const node_t *map, volume_copy_t *ret) {
                            .is_tunnelled = is_true_at(map, "tunnelled"),
                            .bytes = number_at(map, "bytes", 0),
                            .term = number_at(map, "term", 0),
+                           .can_compare = is_true_at(map, "compares"),
                            .stamp = number_at(map, "stamp", 0),
                            .is_heard = is_true_at(map, "heard"),
                            .leader = or_empty(node_get_str(map, "leader")),
@@ -117,6 +125,9 @@ bool verdict_parse(arena_t *arena, const char *text, verdict_t *ret) {
                        .is_moving = is_true_at(map, "moving"),
                        .is_primary_away = is_true_at(map, "primaryAway"),
                        .has_second_lost_power = is_true_at(map, "secondLostPower"),
+                       .compared_wall_s = number_at(map, "comparedAt", 0),
+                       .comparison = number_at(map, "comparison", 0),
+                       .different_bytes = number_at(map, "differentBytes", 0),
                        .handover = (handover_t)handover,
                        .percent = number_at(map, "percent", -1)};
     const bool has_port =
@@ -139,6 +150,7 @@ static void add_copy(text_t *out, const char *key, const volume_copy_t *c) {
               (long long)c->bytes);
     if (c->stamp) json_addf(out, ",'stamp':%lld", (long long)c->stamp);
     if (*c->address) json_addf(out, ",'address':'%s'", c->address);
+    if (c->can_compare) json_addf(out, ",'compares':true");
     if (c->is_tunnelled) json_addf(out, ",'tunnelled':true");
     if (*c->problem) json_addf(out, ",'problem':'%s'", c->problem);
     if (c->is_heard) json_addf(out, ",'heard':true,'leader':'%s','peer':'%s'", c->leader, c->peer);
@@ -154,6 +166,11 @@ const char *verdict_print(arena_t *arena, const verdict_t *v) {
     if (v->has_second_lost_power) json_addf(&out, ",'secondLostPower':true");
     if (v->handover) json_addf(&out, ",'handover':'%s'", handovers[v->handover]);
     if (v->percent >= 0) json_addf(&out, ",'percent':%lld", (long long)v->percent);
+    if (v->compared_wall_s) json_addf(&out, ",'comparedAt':%lld", (long long)v->compared_wall_s);
+    if (v->comparison && v->is_whole)
+        json_addf(&out, ",'comparison':%lld", (long long)v->comparison);
+    if (v->different_bytes)
+        json_addf(&out, ",'differentBytes':%lld", (long long)v->different_bytes);
     add_copy(&out, "primary", &v->primary);
     add_copy(&out, "second", &v->second);
     if (v->former && !v->is_whole && !verdict_copy_on(v, v->former))
@@ -173,7 +190,7 @@ static bool is_same_copy(const volume_copy_t *a, const volume_copy_t *b) {
     return streq(a->node, b->node) && a->id == b->id && a->state == b->state &&
            streq(a->address, b->address) && streq(a->problem, b->problem) &&
            a->is_tunnelled == b->is_tunnelled && a->bytes == b->bytes && a->term == b->term &&
-           a->stamp == b->stamp && a->is_heard == b->is_heard &&
+           a->stamp == b->stamp && a->can_compare == b->can_compare && a->is_heard == b->is_heard &&
            (!a->is_heard || (streq(a->leader, b->leader) && streq(a->peer, b->peer)));
 }
 
@@ -182,7 +199,9 @@ bool verdict_is_same(const verdict_t *a, const verdict_t *b) {
            is_same_copy(&a->second, &b->second) && a->is_whole == b->is_whole &&
            a->is_doubted == b->is_doubted && a->is_moving == b->is_moving &&
            a->is_primary_away == b->is_primary_away && a->handover == b->handover &&
-           a->has_second_lost_power == b->has_second_lost_power && a->percent == b->percent;
+           a->has_second_lost_power == b->has_second_lost_power && a->percent == b->percent &&
+           a->compared_wall_s == b->compared_wall_s && a->comparison == b->comparison &&
+           a->different_bytes == b->different_bytes;
 }
 
 const volume_copy_t *verdict_copy_on(const verdict_t *verdict, const char *node) {
@@ -192,6 +211,10 @@ const volume_copy_t *verdict_copy_on(const verdict_t *verdict, const char *node)
 
 bool verdict_has_usable_second(const verdict_t *verdict) {
     return verdict->second.state == COPY_READY || verdict->second.state == COPY_STOPPED;
+}
+
+bool verdict_can_compare(const verdict_t *verdict) {
+    return verdict->primary.can_compare && verdict->second.can_compare;
 }
 
 const char *verdict_find_third(const verdict_t *v) {

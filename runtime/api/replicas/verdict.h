@@ -47,6 +47,7 @@ typedef struct {
     copy_state_t state;
     const char *address, *problem;
     bool is_tunnelled; // the address is that of its WireGuard device
+    bool can_compare;  // its release compares copies. An earlier one drops this with each write
     int64_t bytes, term;
     int64_t stamp;             // of its record. A disk with an earlier one has gone back
     bool is_heard;             // since the doubt began
@@ -73,7 +74,10 @@ typedef struct {
     // verdict since. Only texts depend on it.
     bool has_second_lost_power;
     handover_t handover;
-    int64_t percent; // of a sync; -1: none runs
+    int64_t percent;         // of a sync; -1: none runs
+    int64_t compared_wall_s; // when a comparison last found the copies equal; 0: one is due
+    int64_t comparison;      // the epoch in which the running one began; 0: none. Needs `is_whole`
+    int64_t different_bytes; // that one has found. The copies stay apart until a person chooses
 } verdict_t;
 
 volume_copy_t volume_copy_new(const char *node, int64_t id, copy_state_t state);
@@ -86,6 +90,7 @@ void verdict_begin_term(verdict_t *next); // the second copy counts as outdated
 void verdict_begin_doubt(verdict_t *next);
 void verdict_set_second(verdict_t *next, const char *node);
 void verdict_choose(verdict_t *next, const char *node); // its data replace all others
+void verdict_request_comparison(verdict_t *next);       // a running one does not count
 
 // Returns false if the volume is not replicated, or if its verdict cannot be read.
 bool verdict_of(arena_t *arena, const Core__PersistentVolume *volume, verdict_t *ret) MUST_USE;
@@ -100,6 +105,7 @@ bool verdict_is_same(const verdict_t *a, const verdict_t *b);
 const volume_copy_t *verdict_copy_on(const verdict_t *verdict, const char *node);
 // Returns true if the second copy is a complete file system, though perhaps an outdated one.
 bool verdict_has_usable_second(const verdict_t *verdict);
+bool verdict_can_compare(const verdict_t *verdict); // both nodes do
 // During a doubt, returns a node that has had a copy by the nodes' records, and that the verdict
 // lacks. NULL: they name none.
 const char *verdict_find_third(const verdict_t *verdict);

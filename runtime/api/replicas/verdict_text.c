@@ -2,6 +2,8 @@
 
 #define PROMOTE "sudo troupe volume promote"
 
+enum { KIB = 1024 };
+
 static const char *explain_doubt(arena_t *arena, const verdict_scene_t *s) {
     const volume_copy_t *primary = &s->verdict->primary, *second = &s->verdict->second;
     const char *silent = !primary->is_heard                   ? primary->node
@@ -88,6 +90,15 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
                         start, older, s->claim, older, *own ? "\n" : "", own);
 }
 
+const char *verdict_explain_difference(arena_t *arena, const verdict_t *v, const char *claim) {
+    return arena_printf(arena,
+                        "Its copies differ in at least %lld KiB, and either one may be damaged. "
+                        "Only %s gets new writes, and %s keeps its data. Check the program's data "
+                        "and both disks. Then choose a copy: " PROMOTE " %s NODE",
+                        (long long)v->different_bytes / KIB, v->primary.node, v->second.node,
+                        claim);
+}
+
 static const char *explain_second(arena_t *arena, const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     const char *node = v->second.node;
@@ -120,6 +131,7 @@ const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     if (v->is_doubted) return explain_doubt(arena, s);
     if (!s->primary_is_ready || v->primary.state != COPY_SERVING) return explain_primary(arena, s);
+    if (v->different_bytes) return verdict_explain_difference(arena, v, s->claim);
     const char *only = v->is_whole ? ""
                                    : arena_printf(arena, "Only %s has its data: %s.",
                                                   v->primary.node, explain_second(arena, s));
@@ -146,7 +158,7 @@ bool verdict_has_two_copies(const verdict_scene_t *s) {
 
 bool verdict_is_catching_up(const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
-    return !v->is_whole && !v->is_doubted && s->primary_is_ready && s->second_is_ready &&
-           !*v->primary.problem && !*v->second.problem && v->primary.state != COPY_FAILED &&
-           v->second.state != COPY_FAILED;
+    return !v->is_whole && !v->is_doubted && !v->different_bytes && s->primary_is_ready &&
+           s->second_is_ready && !*v->primary.problem && !*v->second.problem &&
+           v->primary.state != COPY_FAILED && v->second.state != COPY_FAILED;
 }

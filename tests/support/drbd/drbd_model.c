@@ -59,6 +59,7 @@ Replicas__Device drbd_model_state(const drbd_model_t *d) {
     state.is_suspended = d->is_suspended;
     state.connection = d->connection;
     state.disk = disk_of(d);
+    state.is_comparing = d->is_comparing;
     state.has_failed_flush = d->has_failed_flush && !d->is_primary;
     state.behind_bytes = d->is_attached && !model_writes_has_all(&NONE, &d->disk.marked);
     const bool was_partial = d->peer_was_partial || (d->peer && d->peer_was_incomplete);
@@ -72,10 +73,11 @@ Replicas__Device drbd_model_state(const drbd_model_t *d) {
 // ---- commands -----------------------------------------------------------------------------------
 void drbd_model_format(drbd_model_t *d, bool is_complete) {
     assert(!d->exists);
-    const model_writes_t writes = d->disk.writes;
+    const model_writes_t writes = d->disk.writes, rotten = d->disk.rotten;
     d->disk = (model_disk_t){.is_complete = is_complete};
     if (!is_complete) return;
     d->disk.writes = writes;
+    d->disk.rotten = rotten;
     d->disk.generation = new_generation();
 }
 
@@ -92,13 +94,35 @@ bool drbd_model_promote(drbd_model_t *d) {
     return true;
 }
 
-void drbd_model_connect(drbd_model_t *d, int64_t secret) {
+void drbd_model_connect(drbd_model_t *d, int64_t secret, bool has_verify_alg) {
+    d->has_verify_alg = has_verify_alg;
     d->is_fenced = true;
     d->connection = CONNECTION(WAITING);
     d->secret = secret;
 }
 
+bool drbd_model_compare(drbd_model_t *d) {
+    if (!drbd_model_has_peer(d) || disk_of(d) != DISK(GOOD) || disk_of(d->peer) != DISK(GOOD))
+        return false;
+    d->has_verify_alg = d->peer->has_verify_alg = d->is_comparing = d->peer->is_comparing = true;
+    return true;
+}
+
+void drbd_model_advance_comparison(drbd_model_t *d, bool ends) {
+    if (!d->is_comparing || !drbd_model_has_peer(d)) return;
+    model_disk_t *a = &d->disk, *b = &d->peer->disk;
+    for (size_t i = 0; i < LENGTH_OF(a->marked.words); i++) {
+        const uint64_t different =
+            (a->writes.words[i] ^ b->writes.words[i]) | (a->rotten.words[i] ^ b->rotten.words[i]);
+        const uint64_t in_flight = d->logged.words[i] | d->peer->logged.words[i];
+        a->marked.words[i] |= different & ~in_flight;
+        b->marked.words[i] |= different & ~in_flight;
+    }
+    d->is_comparing = d->peer->is_comparing = !ends;
+}
+
 static void leave_peer(drbd_model_t *d) {
+    d->is_comparing = false;
     if (drbd_model_has_peer(d)) {
         d->peer_was_partial = disk_of(d->peer) == DISK(PARTIAL);
         d->peer->peer_was_partial = disk_of(d) == DISK(PARTIAL);
@@ -137,7 +161,8 @@ void drbd_model_detach(drbd_model_t *d) {
     drbd_model_t *peer = drbd_model_has_peer(d) ? d->peer : NULL;
     if (!d->is_attached) return;
     mark_logged(d);
-    d->is_attached = false;
+    d->is_attached = d->is_comparing = false;
+    if (peer) peer->is_comparing = false;
     if (peer && disk_of(peer) == DISK(GOOD) && (d->is_primary || peer->is_primary))
         begin_generation(peer);
     if (peer) d->connection = peer->connection = CONNECTION(CONNECTED);
@@ -200,8 +225,8 @@ void drbd_model_meet(drbd_model_t *a, drbd_model_t *b, model_writes_t *confirmed
     if (a->connection != CONNECTION(WAITING) || b->connection != CONNECTION(WAITING)) return;
     const int order = a->is_attached && b->is_attached ? compare_disks(a, b) : 0;
     drbd_model_t *target = order > 0 ? b : a;
-    if (a->secret != b->secret || order == 2 || (a->is_primary && b->is_primary) ||
-        (order && target->is_primary)) {
+    if (a->secret != b->secret || a->has_verify_alg != b->has_verify_alg || order == 2 ||
+        (a->is_primary && b->is_primary) || (order && target->is_primary)) {
         a->connection = b->connection = CONNECTION(OFF);
         return;
     }
@@ -225,16 +250,17 @@ void drbd_model_meet(drbd_model_t *a, drbd_model_t *b, model_writes_t *confirmed
 void drbd_model_end_sync(drbd_model_t *d) {
     if (!drbd_model_has_peer(d) || d->connection != CONNECTION(SYNCING) || !d->disk.is_complete)
         return;
-    model_writes_t writes = d->peer->disk.writes;
+    model_writes_t writes = d->peer->disk.writes, rotten = d->peer->disk.rotten;
     add_all(&d->disk.marked, &d->peer->disk.marked);
     for (size_t i = 0; i < LENGTH_OF(writes.words); i++) {
         const uint64_t marked = d->disk.marked.words[i];
         writes.words[i] = (writes.words[i] & ~marked) | (d->disk.writes.words[i] & marked);
+        rotten.words[i] = (rotten.words[i] & ~marked) | (d->disk.rotten.words[i] & marked);
     }
     d->disk.parent = 0;
     d->disk.marked = NONE;
-    d->peer->disk =
-        (model_disk_t){.writes = writes, .generation = d->disk.generation, .is_complete = true};
+    d->peer->disk = (model_disk_t){
+        .writes = writes, .rotten = rotten, .generation = d->disk.generation, .is_complete = true};
     d->peer->cached = NONE;
     d->connection = d->peer->connection = CONNECTION(CONNECTED);
 }

@@ -22,6 +22,7 @@ typedef struct {
 typedef struct {
     model_writes_t writes;
     model_writes_t marked; // DRBD's bitmap
+    model_writes_t rotten; // blocks whose content has changed without a write
     int64_t generation;    // 0: the metadata are new
     int64_t parent;        // the generation at which it lost its peer; 0: it has not
     bool is_complete, was_primary;
@@ -31,7 +32,8 @@ typedef struct drbd_model drbd_model_t;
 struct drbd_model {
     model_disk_t disk;
     bool exists, is_attached, is_primary, is_suspended, is_fenced;
-    bool has_failed_flush;    // as a secondary; it sends no further one
+    bool has_failed_flush; // as a secondary; it sends no further one
+    bool has_verify_alg, is_comparing;
     bool needs_generation;    // when it goes on alone
     bool peer_was_partial;    // when the connection ended
     bool peer_was_incomplete; // the same, also for a disk that had failed
@@ -50,7 +52,8 @@ Replicas__Device drbd_model_state(const drbd_model_t *d);
 void drbd_model_format(drbd_model_t *d, bool is_complete);
 void drbd_model_up(drbd_model_t *d, bool marks_all);
 bool drbd_model_promote(drbd_model_t *d);
-void drbd_model_connect(drbd_model_t *d, int64_t secret);
+void drbd_model_connect(drbd_model_t *d, int64_t secret, bool has_verify_alg);
+bool drbd_model_compare(drbd_model_t *d);
 void drbd_model_disconnect(drbd_model_t *d);
 void drbd_model_suspend(drbd_model_t *d);
 void drbd_model_detach(drbd_model_t *d); // also by an error of the disk
@@ -65,6 +68,8 @@ void drbd_model_write(drbd_model_t *d, size_t write, bool is_lost, model_writes_
 void drbd_model_resume(drbd_model_t *d, model_writes_t *confirmed);
 void drbd_model_meet(drbd_model_t *a, drbd_model_t *b, model_writes_t *confirmed);
 void drbd_model_end_sync(drbd_model_t *d);
+// Marks the blocks that differ, on both disks. The comparison goes on unless it `ends`.
+void drbd_model_advance_comparison(drbd_model_t *d, bool ends);
 // The device notices that its connection has ended. Its peer does so by a call of its own.
 void drbd_model_time_out(drbd_model_t *d);
 bool drbd_model_has_peer(const drbd_model_t *d); // both still count as connected

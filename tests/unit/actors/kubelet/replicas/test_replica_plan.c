@@ -437,3 +437,151 @@ Test(replica_plan, an_image_of_a_running_primary_does_not_serve)
     record.stamp = 0;
     cr_expect_eq(plan_on("a", &verdict, &facts, false).step, REPLICA_STEP(UP), "release 0.3");
 }
+
+enum { NOW_S = 1800000000, DAY_S = 24 * 60 * 60, BLOCK = 4096 };
+
+// Node a serves a whole volume.
+typedef struct {
+    verdict_t verdict;
+    Replicas__Record record;
+    Replicas__Link link;
+    Replicas__Setup setup;
+    Replicas__Device device;
+    Replicas__Facts facts;
+    replica_memory_t memory;
+    replica_view_t view;
+} served_t;
+
+static void served_init(served_t *s) {
+    *s = (served_t){
+        .verdict = failover_verdict(),
+        .record = {.id = TERM, .term = TERM, .leader = "a", .peer = "b", .bytes = SMALL},
+        .link = {.term = TERM, .port = 7700, .address = "10.0.0.1", .peer_address = "10.0.0.2"},
+        .setup = {.id = TERM, .is_attached = true, .link = &s->link},
+        .device = {.is_primary = true,
+                   .connection = REPLICA_CONNECTION(CONNECTED),
+                   .disk = REPLICA_DISK(GOOD),
+                   .peer_disk = REPLICA_DISK(GOOD)},
+        .facts = {.record = &s->record,
+                  .setup = &s->setup,
+                  .device = &s->device,
+                  .device_bytes = SMALL,
+                  .is_mounted = true,
+                  .is_served = true},
+        .memory = {.files_bytes = SMALL, .stamp_polls = 1},
+        .view = {.node = "a",
+                 .facts = &s->facts,
+                 .memory = &s->memory,
+                 .verdict = &s->verdict,
+                 .bytes = SMALL,
+                 .address = "10.0.0.1",
+                 .has_secret = true,
+                 .now_wall_s = NOW_S}};
+    s->verdict.handover = HANDOVER_NONE;
+    s->verdict.port = s->link.port;
+    s->verdict.second.address = s->link.peer_address;
+    s->verdict.primary.can_compare = s->verdict.second.can_compare = true;
+}
+
+// Stores each write, and returns the first plan without one.
+static replica_plan_t next_step(served_t *s) {
+    for (int i = 0; i < 4; i++) {
+        const replica_plan_t plan = replica_plan(&s->view);
+        replica_memory_begin(&s->memory, &plan);
+        if (plan.step) replica_memory_end_step(&s->memory, plan.step, NULL, 0);
+        if (!plan.writes) return plan;
+        s->verdict = plan.next;
+        replica_memory_end_write(&s->memory, plan.next.epoch);
+    }
+    cr_assert_fail("the verdict keeps changing");
+    return (replica_plan_t){0};
+}
+
+Test(replica_plan, copies_are_compared_once_a_month_and_one_at_a_time)
+{
+    served_t s;
+    served_init(&s);
+    s.verdict.compared_wall_s = NOW_S - 29 * DAY_S;
+    cr_expect_not(next_step(&s).step);
+    s.view.now_wall_s += DAY_S;
+    s.view.is_busy = true;
+    cr_expect_not(next_step(&s).step);
+    s.view.is_busy = false;
+    cr_assert_eq(next_step(&s).step, REPLICA_STEP(COMPARE));
+    s.device.is_comparing = true;
+    cr_expect(!next_step(&s).step && s.verdict.comparison && s.verdict.is_whole);
+    s.device.is_comparing = false;
+    cr_expect(!next_step(&s).step && !s.verdict.comparison);
+    cr_expect_eq(s.verdict.compared_wall_s, s.view.now_wall_s);
+}
+
+Test(replica_plan, a_comparison_that_was_interrupted_or_asked_for_again_does_not_count)
+{
+    served_t s;
+    served_init(&s);
+    cr_assert_eq(next_step(&s).step, REPLICA_STEP(COMPARE));
+    replica_memory_read(&s.memory, &(Replicas__Facts){0});
+    cr_assert_eq(next_step(&s).step, REPLICA_STEP(COMPARE));
+    s.verdict = verdict_next(&s.verdict, 0);
+    verdict_request_comparison(&s.verdict);
+    cr_expect(next_step(&s).step == REPLICA_STEP(COMPARE) && !s.verdict.compared_wall_s);
+}
+
+Test(replica_plan, a_pair_of_mixed_versions_keeps_the_old_options_and_is_compared_later)
+{
+    served_t s;
+    served_init(&s);
+    for (int is_new = 0; is_new < 2; is_new++) {
+        s.verdict.second.can_compare = is_new;
+        s.device.connection = REPLICA_CONNECTION(CONNECTED);
+        s.verdict.is_whole = true;
+        cr_expect_eq(next_step(&s).step, is_new ? REPLICA_STEP(COMPARE) : REPLICA_STEP(NONE));
+        s.device.connection = REPLICA_CONNECTION(OFF);
+        s.verdict.is_whole = false;
+        replica_memory_end_rest(&s.memory);
+        const replica_plan_t plan = next_step(&s);
+        cr_expect(plan.step == REPLICA_STEP(CONNECT) && plan.link.can_compare == is_new);
+    }
+}
+
+Test(replica_plan, copies_that_differ_stay_apart_unless_only_former_metadata_differ)
+{
+    for (int is_stale = 0; is_stale < 2; is_stale++) {
+        served_t s;
+        served_init(&s);
+        cr_assert_eq(next_step(&s).step, REPLICA_STEP(COMPARE));
+        s.device.behind_bytes = 2L * BLOCK;
+        cr_assert(next_step(&s).step == REPLICA_STEP(DISCONNECT) && !s.verdict.compared_wall_s);
+        s.device.connection = REPLICA_CONNECTION(OFF);
+        s.device.is_suspended = true;
+        s.facts.stale_bytes = is_stale ? 2L * BLOCK : BLOCK;
+        cr_assert(next_step(&s).step == REPLICA_STEP(RESUME) && !s.verdict.is_whole);
+        cr_expect_eq(s.verdict.different_bytes, is_stale ? 0 : 2L * BLOCK);
+        s.device.is_suspended = false;
+        cr_expect_eq(next_step(&s).step, is_stale ? REPLICA_STEP(CONNECT) : REPLICA_STEP(NONE));
+    }
+}
+
+Test(replica_plan, a_primary_asks_for_a_comparison_only_after_an_unclean_boot)
+{
+    for (int is_clean = 0; is_clean < 2; is_clean++) {
+        served_t s;
+        served_init(&s);
+        s.verdict.compared_wall_s = NOW_S;
+        s.record.is_flushed = is_clean;
+        s.facts = (Replicas__Facts){.record = &s.record};
+        cr_expect_eq(next_step(&s).step, REPLICA_STEP(UP));
+        cr_expect_eq(s.verdict.compared_wall_s, is_clean ? NOW_S : 0);
+    }
+}
+
+Test(replica_plan, the_second_copy_brings_back_a_difference_that_a_restore_has_removed)
+{
+    served_t s;
+    served_init(&s);
+    s.view.node = "b";
+    s.verdict.primary.address = "10.0.0.2";
+    s.device = (Replicas__Device){.disk = REPLICA_DISK(GOOD)};
+    s.record.different_bytes = BLOCK;
+    cr_expect(!next_step(&s).step && !s.verdict.is_whole && s.verdict.different_bytes == BLOCK);
+}

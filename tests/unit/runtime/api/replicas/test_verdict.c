@@ -31,12 +31,17 @@ Test(verdict, it_is_read_as_it_was_written)
                                .is_tunnelled = true,
                                .bytes = 7,
                                .term = 9,
+                               .stamp = 11,
+                               .can_compare = true,
                                .is_heard = true,
                                .leader = "a",
                                .peer = "c"};
     v.is_doubted = v.is_moving = v.is_primary_away = v.has_second_lost_power = true;
     v.handover = HANDOVER_URGENT;
     v.percent = 0;
+    v.compared_wall_s = 12;
+    v.comparison = 13;
+    v.different_bytes = 14;
     cr_assert(verdict_parse(&arena, verdict_print(&arena, &v), &read));
     cr_expect(verdict_is_same(&v, &read));
     cr_expect_eq(read.epoch, v.epoch);
@@ -189,4 +194,18 @@ Test(verdict, a_copy_that_has_lost_power_is_offered_with_what_it_may_lack)
     cr_expect(strstr(problem(&v, true), "b has lost power, and waits for Troupe on a"));
     verdict_set_second(&v, "c");
     cr_expect_not(strstr(problem(&v, false), "has lost power"));
+}
+
+Test(verdict, a_difference_waits_for_a_person_and_ends_with_a_choice)
+{
+    verdict_t v = whole();
+    v.is_whole = false;
+    v.different_bytes = 8192;
+    const verdict_scene_t scene = {
+        .claim = "ns/c", .verdict = &v, .primary_is_ready = true, .second_is_ready = true};
+    const char *text = verdict_problem(&arena, &scene);
+    cr_expect(strstr(text, "differ in at least 8 KiB") && strstr(text, "promote ns/c NODE"));
+    cr_expect_not(verdict_is_catching_up(&scene), "an upgrade would wait for ever");
+    verdict_choose(&v, "b");
+    cr_expect_not(v.different_bytes);
 }
