@@ -53,6 +53,7 @@ copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, 
                               const ProtobufCMessage *const *nodes, size_t nodes_len) {
     copies_status_t status = {.problems = {.arena = arena}};
     size_t all = 0, whole = 0;
+    const char *waits = NULL; // of the first volume without a problem
     for (size_t i = 0; i < len; i++) {
         const Core__PersistentVolume *volume = (const Core__PersistentVolume *)volumes[i];
         verdict_t verdict;
@@ -65,6 +66,10 @@ copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, 
                                        .second_is_ready = second};
         add_worst_problem(&scene, primary, second, &status.problems);
         all++;
+        const char *reasons = verdict_waits(arena, &scene);
+        if (!waits && reasons && !verdict_problem(arena, &scene))
+            waits =
+                arena_printf(arena, ". Claim %s: %s", scene.claim, problem_escape(arena, reasons));
         whole += verdict_has_two_copies(&scene);
         const char *pod = object_annotation(&volume->base, ANNOTATION_BOUND_POD);
         if (pod && verdict.is_whole) add_bound_pod(&scene, pod, &status.problems);
@@ -74,6 +79,7 @@ copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, 
             arena_printf(arena, "the second copy of claim %s is not current yet", scene.claim);
     }
     if (all)
-        status.summary = arena_printf(arena, "%zu of %zu replicated volumes are whole", whole, all);
+        status.summary = arena_printf(arena, "%zu of %zu replicated volumes are whole%s", whole,
+                                      all, or_empty(waits));
     return status;
 }

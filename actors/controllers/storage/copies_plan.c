@@ -70,9 +70,20 @@ static void change(const copies_view_t *view, verdict_t *next) {
         next->is_whole = true;
 }
 
+// These hold for any verdict.
+static void assert_change(const copies_view_t *view, const verdict_t *next) {
+    const verdict_t *old = view->verdict;
+    assert(old->is_whole || !next->is_whole || CANARY(REPLICA_OUTDATED_LEADS));
+    assert(old->is_doubted || streq(next->primary.node, old->primary.node));
+    assert(next->handover <= old->handover || (old->is_whole && old->second.state == COPY_READY));
+    if (!old->is_doubted && *old->second.node && !streq(next->second.node, old->second.node))
+        assert(!next->is_whole && (view->is_ending || old->primary.state == COPY_SERVING));
+}
+
 bool copies_plan(const copies_view_t *view, verdict_t *ret_next) {
     *ret_next = verdict_next(view->verdict, view->revision);
     change(view, ret_next);
+    assert_change(view, ret_next);
     ret_next->is_primary_away = !ret_next->is_whole && !view->primary_is_ready;
     return !verdict_is_same(view->verdict, ret_next) ||
            view->revision - view->verdict->epoch >= REFRESH_REVISIONS;

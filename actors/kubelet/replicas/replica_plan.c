@@ -28,14 +28,17 @@ typedef struct {
     verdict_t next;                 // the next write
 } replica_work_t;
 
-// A step, or a change of `next`.
+// A step, a change of `next`, or the reason for neither.
 typedef struct {
     replica_step_t step;
     bool needs_grant; // the step must follow a write
     bool writes;      // at once
+    const char *waits_for;
 } replica_wish_t;
 
-static const replica_wish_t NOTHING = {0}, WRITE = {.writes = true};
+// DONE: nothing is left to do, or a step or DRBD is doing it.
+static const replica_wish_t DONE = {0}, WRITE = {.writes = true};
+static replica_wish_t waits_for(const char *what) { return (replica_wish_t){.waits_for = what}; }
 static replica_wish_t just(replica_step_t step) { return (replica_wish_t){.step = step}; }
 static replica_wish_t after_write(replica_step_t step) {
     return (replica_wish_t){.step = step, .needs_grant = true};
@@ -141,18 +144,18 @@ static const volume_copy_t *other_copy(const replica_work_t *w) {
 // An unmount would wait for ever while writes are held.
 static replica_wish_t stop(const replica_work_t *w, bool at_once) {
     const Replicas__Device *d = w->device;
-    if (!w->facts->setup) return NOTHING;
+    if (!w->facts->setup) return DONE;
     const bool must_evict = at_once || w->facts->setup->is_evicted;
     if (d && d->is_primary && (d->is_suspended || (must_evict && d->disk != DISK(DETACHED))))
         return just(STEP(EVICT));
-    if (w->view->memory->files_step) return NOTHING;
+    if (w->view->memory->files_step) return DONE;
     return just(w->facts->is_mounted ? STEP(UNMOUNT) : STEP(DOWN));
 }
 
 // The primary goes first, so that its last writes are not held.
 static replica_wish_t stop_in_turn(const replica_work_t *w) {
     const bool waits = is_connected(w->device) && !w->device->is_primary && !w->view->is_leaving;
-    return waits ? NOTHING : stop(w, false);
+    return waits ? waits_for("the primary to stop first") : stop(w, false);
 }
 
 // ---- both roles ---------------------------------------------------------------------------------
@@ -174,13 +177,17 @@ static replica_wish_t keep_link(const replica_work_t *w) {
     const volume_copy_t *other = other_copy(w);
     // The sync of a new connection would overwrite the blocks that differ.
     if (w->verdict->different_bytes && !CANARY(REPLICA_HIDES_DIFFERENCE))
-        return w->device->connection ? just(STEP(DISCONNECT)) : NOTHING;
+        return w->device->connection ? just(STEP(DISCONNECT)) : DONE;
     if (v->memory->pause_polls && keeps_breaking(w) && !is_connected(w->device))
-        return w->device->connection ? just(STEP(DISCONNECT)) : NOTHING;
-    if (w->device->connection) return has_wanted_link(w) ? NOTHING : just(STEP(DISCONNECT));
-    const bool can_connect = v->has_secret && w->verdict->port && *v->address && *other->address &&
-                             other->is_tunnelled == v->is_tunnelled;
-    return can_connect ? after_write(STEP(CONNECT)) : NOTHING;
+        return w->device->connection ? just(STEP(DISCONNECT)) : waits_for("the end of a back-off");
+    if (w->device->connection) return has_wanted_link(w) ? DONE : just(STEP(DISCONNECT));
+    if (!*other->node || !w->verdict->port) return waits_for("a second node and a port");
+    if (!*v->address) return waits_for("its own address");
+    if (!*other->address) return waits_for("the first report of the other node");
+    if (other->is_tunnelled != v->is_tunnelled)
+        return waits_for("both nodes to have the same podNetwork");
+    if (!v->has_secret) return waits_for("the volume's Secret in " VERDICT_SECRET_NAMESPACE);
+    return after_write(STEP(CONNECT));
 }
 
 // An image of a running machine has the present term, and for DRBD the present data. Only its stamp
@@ -203,17 +210,19 @@ static replica_wish_t fence(replica_work_t *w) {
 static replica_wish_t grow_primary(const replica_work_t *w) {
     const int64_t bytes = w->record ? w->record->bytes : 0;
     const bool is_small = bytes < wanted_bytes(w) || w->facts->device_bytes < bytes;
-    if (!w->record || w->facts->has_errors) return NOTHING;
-    if (is_small && w->verdict->is_whole && w->verdict->second.bytes >= grown_bytes(w) &&
-        !w->device->is_comparing)
-        return just(STEP(GROW));
+    if (!w->record || w->facts->has_errors) return DONE;
+    const char *obstacle = !w->verdict->is_whole     ? "a current second copy, to grow"
+                           : w->device->is_comparing ? "the end of the comparison, to grow"
+                           : w->verdict->second.bytes < grown_bytes(w) ? "the second copy to grow"
+                                                                       : NULL;
+    if (is_small && !obstacle) return just(STEP(GROW));
     const bool has_room = w->view->memory->files_bytes < bytes && w->facts->device_bytes >= bytes;
-    return has_room ? just(STEP(GROW_FILES)) : NOTHING;
+    return has_room ? just(STEP(GROW_FILES)) : is_small ? waits_for(obstacle) : DONE;
 }
 
 static bool is_comparison_due(const replica_work_t *w) {
     const verdict_t *v = w->verdict;
-    return v->is_whole && is_in_sync(w) && verdict_can_compare(v) && !w->view->is_busy &&
+    return v->is_whole && is_in_sync(w) &&
            (!v->compared_wall_s ||
             llabs(w->view->now_wall_s - v->compared_wall_s) >= COMPARE_EVERY_S);
 }
@@ -221,13 +230,16 @@ static bool is_comparison_due(const replica_work_t *w) {
 // DRBD does not say whether a comparison has reached the end, so each break begins it anew.
 static replica_wish_t compare(replica_work_t *w) {
     const int64_t running = w->verdict->comparison;
-    if (w->device->is_comparing) return NOTHING;
+    if (w->device->is_comparing) return waits_for("the end of a comparison of the copies");
     if (running && running == w->view->memory->comparison && is_in_sync(w)) {
         w->next.comparison = 0;
         w->next.compared_wall_s = w->view->now_wall_s;
         return WRITE;
     }
-    if (!is_comparison_due(w)) return NOTHING;
+    if (!is_comparison_due(w)) return DONE;
+    if (!verdict_can_compare(w->verdict))
+        return waits_for("the upgrade of the other node, to compare the copies");
+    if (w->view->is_busy) return waits_for("the comparison of another volume, to begin this one's");
     if (!running) w->next.comparison = w->next.epoch;
     return (replica_wish_t){.step = STEP(COMPARE), .needs_grant = true, .writes = !running};
 }
@@ -261,7 +273,9 @@ static replica_wish_t serve(replica_work_t *w) {
     const replica_wish_t growth = grow_primary(w);
     if (growth.step && growth.step != w->view->memory->failed_step) return growth;
     const replica_wish_t comparison = compare(w);
-    return comparison.step || comparison.writes ? comparison : growth;
+    if (comparison.step || comparison.writes) return comparison;
+    if (growth.step || growth.waits_for) return growth;
+    return link.waits_for ? link : comparison;
 }
 
 static replica_wish_t run_primary(replica_work_t *w, bool stops) {
@@ -273,7 +287,9 @@ static replica_wish_t run_primary(replica_work_t *w, bool stops) {
         !w->verdict->different_bytes)
         w->next.is_whole = true;
     // Without a disk it writes only to the second copy, which must stay current.
-    if (d->disk != DISK(GOOD)) return stops && !must_report_disk(w) ? stop(w, false) : NOTHING;
+    if (d->disk != DISK(GOOD))
+        return stops && !must_report_disk(w) ? stop(w, false)
+                                             : waits_for("the second copy to take over");
     const bool must_end =
         w->view->is_ending || (w->view->is_leaving && w->view->memory->write_has_failed);
     if (has_marks_of_comparison(w) && !must_end) return report_difference(w);
@@ -309,7 +325,9 @@ static replica_wish_t plan_primary(replica_work_t *w) {
     if (w->device && w->device->is_primary) return run_primary(w, stops);
     if (stops) return stop(w, false);
     if (is_unmade) return after_write(state == COPY_NEW ? STEP(CREATE) : STEP(ADOPT));
-    if (!w->record || has_failed(w)) return NOTHING;
+    if (!w->record || has_failed(w))
+        return waits_for(w->verdict->is_whole ? "the second copy to take over"
+                                              : "your choice of a copy");
     if (w->facts->is_replaced) return stop(w, false);
     if (replica_has_lost_power(w->facts) && w->verdict->compared_wall_s) {
         verdict_request_comparison(&w->next);
@@ -349,9 +367,10 @@ static replica_wish_t leave_ended_volume(replica_work_t *w) {
 static replica_wish_t rebuild(const replica_work_t *w) {
     if (w->facts->setup) return stop(w, false);
     const verdict_t *v = w->verdict;
-    const bool may_go = !v->is_whole && !v->different_bytes && v->primary.state == COPY_SERVING &&
-                        !v->is_primary_away;
-    return may_go ? after_write(STEP(REBUILD)) : NOTHING;
+    if (v->different_bytes) return waits_for("your choice of a copy");
+    const bool may_go = !v->is_whole && v->primary.state == COPY_SERVING && !v->is_primary_away;
+    return may_go ? after_write(STEP(REBUILD))
+                  : waits_for("the primary to serve alone, before it makes its copy anew");
 }
 
 // DRBD answers a write before the disk has flushed it. So after a power cut this copy must not take
@@ -396,7 +415,7 @@ static replica_wish_t plan_second(replica_work_t *w) {
     const bool grows = w->record->bytes < wanted_bytes(w) &&
                        w->device->connection == CONNECTION(CONNECTED) && !w->device->is_comparing;
     if (link.step) return link;
-    return is_stamp_due(w) ? after_write(STEP(STAMP)) : grows ? just(STEP(GROW)) : NOTHING;
+    return is_stamp_due(w) ? after_write(STEP(STAMP)) : grows ? just(STEP(GROW)) : link;
 }
 
 // ---- other cases --------------------------------------------------------------------------------
@@ -409,7 +428,7 @@ static bool is_doubted(const replica_work_t *w) {
 static replica_wish_t plan_doubt(replica_work_t *w) {
     const bool stops = w->view->is_leaving || (w->view->is_ending && w->facts->setup);
     if (stops && !must_report_disk(w)) return stop(w, false);
-    if (!w->own) return NOTHING;
+    if (!w->own) return DONE;
     if (!w->verdict->is_doubted) {
         verdict_begin_doubt(&w->next);
         return WRITE;
@@ -425,12 +444,12 @@ static replica_wish_t plan_doubt(replica_work_t *w) {
     own->term = any ? any->term : 0;
     own->leader = any ? any->leader : "";
     own->peer = any ? any->peer : "";
-    return NOTHING;
+    return DONE; // verdict_problem says what the doubt waits for
 }
 
 static replica_wish_t plan_unnamed(const replica_work_t *w) {
     if (w->facts->setup) return stop(w, true);
-    return w->facts->record && w->verdict->is_whole ? just(STEP(TRASH)) : NOTHING;
+    return w->facts->record && w->verdict->is_whole ? just(STEP(TRASH)) : DONE;
 }
 
 static replica_wish_t decide(replica_work_t *w) {
@@ -438,7 +457,7 @@ static replica_wish_t decide(replica_work_t *w) {
     // DRBD holds writes when it loses its peer, but not when the peer loses its disk.
     if (is_connected(d) && d->is_primary && !d->is_suspended && replica_disk_is_lost(d->peer_disk))
         return just(STEP(SUSPEND));
-    if (!w->verdict) return w->view->is_gone || w->view->is_leaving ? stop_in_turn(w) : NOTHING;
+    if (!w->verdict) return w->view->is_gone || w->view->is_leaving ? stop_in_turn(w) : DONE;
     if (is_doubted(w)) return plan_doubt(w);
     if (!w->own) return plan_unnamed(w);
     return w->is_primary ? plan_primary(w) : plan_second(w);
@@ -516,6 +535,7 @@ static void add_report(replica_work_t *w, replica_wish_t wish) {
     own->state = state_of(w);
     own->problem = problem_of(w, wish);
     own->can_compare = true;
+    own->waits_for = wish.waits_for;
     if (*w->view->address) {
         own->address = w->view->address;
         own->is_tunnelled = w->view->is_tunnelled;
@@ -588,6 +608,30 @@ static replica_plan_t report_stall(replica_work_t *w) {
     return (replica_plan_t){.writes = !verdict_is_same(w->verdict, &w->next), .next = w->next};
 }
 
+// These hold for any verdict and any facts. A planted bug must reach the simulator's own checks.
+static void assert_step(const replica_work_t *w, replica_step_t step) {
+    const verdict_t *v = w->verdict;
+    const bool replaces = step == STEP(CREATE) || step == STEP(ADOPT) || step == STEP(REBUILD);
+    if (replaces || step == STEP(PROMOTE) || step == STEP(CONNECT) || step == STEP(STAMP))
+        assert(w->own && has_grant(w) && !is_doubted(w));
+    if (step == STEP(RESUME))
+        assert(w->is_primary && !v->is_whole && (has_grant(w) || CANARY(REPLICA_RESUMES_UNASKED)));
+    if (step == STEP(PROMOTE)) assert(w->is_primary && v->term == v->epoch && !has_failed(w));
+    if (step == STEP(REBUILD)) assert(!w->is_primary && !v->is_whole && !v->different_bytes);
+    if (step == STEP(CONNECT)) assert(!v->different_bytes || CANARY(REPLICA_HIDES_DIFFERENCE));
+    if (step == STEP(COMPARE)) assert(w->is_primary && v->is_whole && v->comparison);
+}
+
+static void assert_write(const replica_work_t *w) {
+    const verdict_t *old = w->verdict, *next = &w->next;
+    assert(next->epoch > old->epoch);
+    if (next->is_whole && !old->is_whole)
+        assert(w->is_primary && is_in_sync(w) && !next->different_bytes);
+    if (!streq(next->primary.node, old->primary.node))
+        assert(old->is_whole && old->handover && !next->is_whole && w->record->is_flushed &&
+               !w->device->connection && !has_failed(w));
+}
+
 replica_plan_t replica_plan(const replica_view_t *view) {
     const replica_memory_t *m = view->memory;
     replica_work_t w = {.view = view,
@@ -605,10 +649,14 @@ replica_plan_t replica_plan(const replica_view_t *view) {
     if (m->device_step) return report_stall(&w);
     const replica_wish_t wish = decide(&w);
     const bool begins = can_begin(m, wish.step);
-    if (begins && !wish.writes && (!wish.needs_grant || has_grant(&w))) return order(&w, wish.step);
+    if (begins && !wish.writes && (!wish.needs_grant || has_grant(&w))) {
+        assert_step(&w, wish.step);
+        return order(&w, wish.step);
+    }
     if (!can_write(&w)) return (replica_plan_t){0};
     if (wish.step == STEP(PROMOTE) && !begins) w.next = verdict_next(w.verdict, view->revision);
     add_report(&w, wish);
+    assert_write(&w);
     const bool is_needed = wish.step ? begins : wish.writes;
     return (replica_plan_t){.writes = is_needed || !verdict_is_same(w.verdict, &w.next),
                             .next = w.next};

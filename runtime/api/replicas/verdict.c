@@ -99,6 +99,7 @@ static bool parse_copy(const node_t *map, volume_copy_t *ret) {
                            .state = (copy_state_t)state,
                            .address = or_empty(node_get_str(map, "address")),
                            .problem = or_empty(node_get_str(map, "problem")),
+                           .waits_for = node_get_str(map, "waitsFor"),
                            .is_tunnelled = is_true_at(map, "tunnelled"),
                            .bytes = number_at(map, "bytes", 0),
                            .term = number_at(map, "term", 0),
@@ -153,6 +154,7 @@ static void add_copy(text_t *out, const char *key, const volume_copy_t *c) {
     if (c->can_compare) json_addf(out, ",'compares':true");
     if (c->is_tunnelled) json_addf(out, ",'tunnelled':true");
     if (*c->problem) json_addf(out, ",'problem':'%s'", c->problem);
+    if (c->waits_for) json_addf(out, ",'waitsFor':'%s'", c->waits_for);
     if (c->is_heard) json_addf(out, ",'heard':true,'leader':'%s','peer':'%s'", c->leader, c->peer);
     text_add(out, "}");
 }
@@ -189,6 +191,7 @@ const char *verdict_patch(arena_t *arena, const verdict_t *next) {
 static bool is_same_copy(const volume_copy_t *a, const volume_copy_t *b) {
     return streq(a->node, b->node) && a->id == b->id && a->state == b->state &&
            streq(a->address, b->address) && streq(a->problem, b->problem) &&
+           streq(or_empty(a->waits_for), or_empty(b->waits_for)) &&
            a->is_tunnelled == b->is_tunnelled && a->bytes == b->bytes && a->term == b->term &&
            a->stamp == b->stamp && a->can_compare == b->can_compare && a->is_heard == b->is_heard &&
            (!a->is_heard || (streq(a->leader, b->leader) && streq(a->peer, b->peer)));

@@ -39,15 +39,16 @@ typedef enum {
     COPY_FAILED,  // its disk has lost writes
 } copy_state_t;
 
-// No text is NULL.
+// No text is NULL, except for `waits_for`.
 typedef struct {
     const char *node; // "": there is no such copy
     int64_t id;       // another one means that the node's present data do not count
     // The node reports the rest.
     copy_state_t state;
     const char *address, *problem;
-    bool is_tunnelled; // the address is that of its WireGuard device
-    bool can_compare;  // its release compares copies. An earlier one drops this with each write
+    const char *waits_for; // why the node does not take its next step, if no other field says it
+    bool is_tunnelled;     // the address is that of its WireGuard device
+    bool can_compare;      // its release compares copies. An earlier one drops this with each write
     int64_t bytes, term;
     int64_t stamp;             // of its record. A disk with an earlier one has gone back
     bool is_heard;             // since the doubt began

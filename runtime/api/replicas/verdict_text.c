@@ -1,4 +1,5 @@
 #include "runtime/api/replicas/verdict_text.h"
+#include "runtime/base/text.h"
 
 #define PROMOTE "sudo troupe volume promote"
 
@@ -127,7 +128,7 @@ static const char *explain_second(arena_t *arena, const verdict_scene_t *s) {
                         (long long)v->port);
 }
 
-const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
+static const char *find_problem(arena_t *arena, const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     if (v->is_doubted) return explain_doubt(arena, s);
     if (!s->primary_is_ready || v->primary.state != COPY_SERVING) return explain_primary(arena, s);
@@ -148,6 +149,25 @@ const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
     return *v->second.problem
                ? arena_printf(arena, "Node %s says: %s.", v->second.node, v->second.problem)
                : NULL;
+}
+
+// The report of a node that is not Ready may be old.
+const char *verdict_waits(arena_t *arena, const verdict_scene_t *s) {
+    const volume_copy_t *const copies[] = {s->primary_is_ready ? &s->verdict->primary : NULL,
+                                           s->second_is_ready ? &s->verdict->second : NULL};
+    text_t out = {.arena = arena};
+    for (size_t i = 0; i < LENGTH_OF(copies); i++)
+        if (copies[i] && copies[i]->waits_for)
+            text_addf(&out, "%sNode %s waits for %s.", out.len ? " " : "", copies[i]->node,
+                      copies[i]->waits_for);
+    return out.len ? text_str(&out) : NULL;
+}
+
+// A command ends its line, so the reasons get a line of their own after one.
+const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
+    const char *problem = find_problem(arena, s), *waits = verdict_waits(arena, s);
+    if (!problem || !waits) return problem;
+    return arena_printf(arena, "%s%s%s", problem, has_suffix(problem, ".") ? " " : "\n", waits);
 }
 
 bool verdict_has_two_copies(const verdict_scene_t *s) {

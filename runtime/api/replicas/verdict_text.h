@@ -10,7 +10,9 @@ typedef struct {
 
 // Returns what is wrong and what to do, as sentences. NULL: the volume is served and whole.
 const char *verdict_problem(arena_t *arena, const verdict_scene_t *scene);
-// Returns that text for a verdict with `different_bytes`.
+// Returns what its nodes wait for, as sentences, or NULL. verdict_problem includes that.
+const char *verdict_waits(arena_t *arena, const verdict_scene_t *scene);
+// Returns the problem of a verdict with `different_bytes`.
 const char *verdict_explain_difference(arena_t *arena, const verdict_t *verdict, const char *claim);
 // Returns true if both copies are current and in use. The volume may have a problem all the same.
 bool verdict_has_two_copies(const verdict_scene_t *scene);

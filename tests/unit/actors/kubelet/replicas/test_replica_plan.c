@@ -585,3 +585,20 @@ Test(replica_plan, the_second_copy_brings_back_a_difference_that_a_restore_has_r
     s.record.different_bytes = BLOCK;
     cr_expect(!next_step(&s).step && !s.verdict.is_whole && s.verdict.different_bytes == BLOCK);
 }
+
+Test(replica_plan, a_node_reports_what_it_waits_for_until_that_is_there)
+{
+    served_t s;
+    served_init(&s);
+    s.verdict.compared_wall_s = NOW_S;
+    s.view.bytes = LARGE;
+    cr_assert_not(next_step(&s).step);
+    cr_expect_str_eq(s.verdict.primary.waits_for, "the second copy to grow");
+    s.view.bytes = SMALL;
+    s.verdict.is_whole = s.view.has_secret = false;
+    s.device.connection = REPLICA_CONNECTION(OFF);
+    cr_assert_not(next_step(&s).step);
+    cr_expect(strstr(s.verdict.primary.waits_for, "Secret"));
+    s.view.has_secret = true;
+    cr_expect(next_step(&s).step == REPLICA_STEP(CONNECT) && !s.verdict.primary.waits_for);
+}

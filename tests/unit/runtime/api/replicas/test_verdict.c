@@ -41,6 +41,7 @@ Test(verdict, it_is_read_as_it_was_written)
     v.percent = 0;
     v.compared_wall_s = 12;
     v.comparison = 13;
+    v.primary.waits_for = "its own address";
     v.different_bytes = 14;
     cr_assert(verdict_parse(&arena, verdict_print(&arena, &v), &read));
     cr_expect(verdict_is_same(&v, &read));
@@ -208,4 +209,17 @@ Test(verdict, a_difference_waits_for_a_person_and_ends_with_a_choice)
     cr_expect_not(verdict_is_catching_up(&scene), "an upgrade would wait for ever");
     verdict_choose(&v, "b");
     cr_expect_not(v.different_bytes);
+}
+
+Test(verdict, a_problem_has_the_reasons_of_the_nodes_that_are_ready)
+{
+    verdict_t v = whole();
+    v.second.waits_for = "its own address";
+    verdict_scene_t scene = {
+        .claim = "ns/c", .verdict = &v, .primary_is_ready = true, .second_is_ready = true};
+    cr_expect_null(verdict_problem(&arena, &scene), "a wait alone is no problem");
+    v.is_whole = false;
+    cr_expect(has_suffix(verdict_problem(&arena, &scene), ". Node b waits for its own address."));
+    scene.second_is_ready = false;
+    cr_expect_null(strstr(verdict_problem(&arena, &scene), "own address"));
 }
