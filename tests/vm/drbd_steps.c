@@ -157,14 +157,32 @@ static bool run_on_pair(const char *verb) {
                  "ip daddr 127.0.0.0/8 drop; }; }'");
 }
 
+static err_t connect_for_old(size_t side, const char *secret, why_t *why) {
+    links[side].can_compare = false;
+    const err_t err = drbd_connect(devices[side], secret, why);
+    links[side].can_compare = true;
+    return err;
+}
+
+static err_t connect_as_old(size_t side, const char *secret) {
+    return shell(
+               arena_printf(&arena,
+                            "drbdsetup connect %s ipv4:%s:%d ipv4:%s:%d --protocol=C --ping-int=3 "
+                            "--ping-timeout=30 --timeout=50 --ko-count=4 --connect-int=3 "
+                            "--csums-alg=sha256 --cram-hmac-alg=sha256 --shared-secret=%s",
+                            devices[side].name, links[side].address, PORT, links[side].peer_address,
+                            PORT, secret))
+               ? ERR_OK
+               : ERR_IO;
+}
+
 static err_t run_on_side(size_t side, const char *verb, const char *word, why_t *why) {
     const drbd_t d = devices[side];
     if (has_prefix(verb, "format")) return drbd_format(d, disks[side], !streq(verb, "format"), why);
     if (streq(verb, "promote")) (void)!drbd_promote(d, why); // the state shows a refusal
-    if (has_prefix(verb, "connect")) {
-        links[side].can_compare = streq(verb, "connect");
-        return drbd_connect(d, word, why);
-    }
+    if (streq(verb, "connect")) return drbd_connect(d, word, why);
+    if (streq(verb, "connect-for-old")) return connect_for_old(side, word, why);
+    if (streq(verb, "connect-old")) return connect_as_old(side, word);
     if (streq(verb, "compare")) return compare(side, streq(word, "marks"), why);
     if (streq(verb, "rot")) return rot(side);
     if (streq(verb, "marks-are")) return check_stale(side, streq(word, "stale"), why);
@@ -213,6 +231,7 @@ int main(int argc, char **argv) {
     for (size_t i = 0; i < SIDES; i++) {
         links[i] =
             (Replicas__Link){.address = addresses[i], .peer_address = addresses[!i], .port = PORT};
+        links[i].can_compare = true;
         devices[i].link = &links[i];
     }
     size_t number = 0;

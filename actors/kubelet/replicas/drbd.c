@@ -1,4 +1,5 @@
 #include "actors/kubelet/replicas/drbd.h"
+#include "actors/kubelet/replicas/drbd_netlink.h"
 #include "actors/kubelet/replicas/drbd_status.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/ip.h"
@@ -12,7 +13,7 @@
 #define PARAMETERS    "/sys/module/drbd/parameters/"
 #define HELPER        "/bin/true" // DRBD takes the exit code 0 for a refusal to fence
 #define SET_FULL_SYNC "::::::::1" // set-gi keeps empty fields; the ninth marks all blocks
-#define VERIFY_ALG    "--verify-alg=sha256"
+#define VERIFY_ALG    ("--verify-alg=" DRBD_CHECKSUM)
 #define RUN(why, ...) run(NULL, (const char *const[]){__VA_ARGS__, NULL}, why)
 
 enum {
@@ -196,24 +197,13 @@ err_t drbd_write_rules(drbd_t d, why_t *why) {
     return run(&rules, (const char *const[]){"nft", "-f", "-", NULL}, why);
 }
 
-// A peer is lost after 3 s without traffic and 3 s without an answer, or when its disk has taken
-// 8 times 2.5 s for a write. DRBD wants that time below ping-int and connect-int. A sync sends only
-// blocks whose checksums differ.
 err_t drbd_connect(drbd_t d, const char *secret, why_t *why) {
-    const Replicas__Link *link = d.link;
-    CLEANUP(arena_done) arena_t arena = {0};
     err_t err = set_helper(why);
     if (!err) err = drbd_write_rules(d, why);
     if (!err)
         err = RUN(why, "drbdsetup", "disk-options", minor_of(d).text,
                   "--fencing=resource-and-stonith");
-    if (err) return err;
-    return RUN(why, "drbdsetup", "connect", d.name, endpoint_of(&arena, link->address, link->port),
-               endpoint_of(&arena, link->peer_address, link->port), "--protocol=C", "--ping-int=3",
-               "--ping-timeout=30", "--timeout=25", "--ko-count=8", "--connect-int=3",
-               "--csums-alg=sha256", "--cram-hmac-alg=sha256",
-               arena_printf(&arena, "--shared-secret=%s", secret),
-               link->can_compare ? VERIFY_ALG : NULL);
+    return err ? err : drbd_netlink_connect(d.name, d.link, secret, why);
 }
 
 // A connection from before an upgrade lacks the option. A connected peer takes it over.

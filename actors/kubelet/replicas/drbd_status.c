@@ -6,10 +6,8 @@
 #include "actors/kubelet/replicas/drbd_status.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
-#include <libmnl/libmnl.h>
-#include <linux/genetlink.h>
 
-enum { STATUS_MAX_BYTES = 1 << 20, DECIMAL = 10, KIB = 1024, REPLY_BYTES = 8192 };
+enum { STATUS_MAX_BYTES = 1 << 20, DECIMAL = 10, KIB = 1024 };
 
 err_t drbd_status_read(arena_t *arena, const char **ret_status, why_t *why) {
     text_t text = {.arena = arena};
@@ -89,40 +87,4 @@ size_t drbd_status_count(const char *status) {
     size_t count = 0;
     for (const char *at = status; (at = strstr(at, ": cs:")); at++) count++;
     return count;
-}
-
-// ---- changes ------------------------------------------------------------------------------------
-// Returns the id of the family's only multicast group, or 0.
-static uint32_t group_in(const struct nlmsghdr *reply) {
-    const struct nlattr *groups, *group, *field;
-    mnl_attr_for_each(groups, reply, sizeof(struct genlmsghdr)) {
-        if (mnl_attr_get_type(groups) != CTRL_ATTR_MCAST_GROUPS) continue;
-        mnl_attr_for_each_nested(group, groups) {
-            mnl_attr_for_each_nested(field, group) {
-                if (mnl_attr_get_type(field) == CTRL_ATTR_MCAST_GRP_ID)
-                    return mnl_attr_get_u32(field);
-            }
-        }
-    }
-    return 0;
-}
-
-// The kernel answers before `send` returns.
-int drbd_status_watch(void) {
-    _Alignas(struct nlmsghdr) char buf[REPLY_BYTES];
-    struct nlmsghdr *header = mnl_nlmsg_put_header(buf);
-    header->nlmsg_type = GENL_ID_CTRL;
-    header->nlmsg_flags = NLM_F_REQUEST;
-    struct genlmsghdr *command = mnl_nlmsg_put_extra_header(header, sizeof *command);
-    *command = (struct genlmsghdr){.cmd = CTRL_CMD_GETFAMILY, .version = 1};
-    mnl_attr_put_strz(header, CTRL_ATTR_FAMILY_NAME, "drbd");
-    CLEANUP(close_fdp)
-    int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_GENERIC);
-    if (fd < 0 || send(fd, buf, header->nlmsg_len, 0) < 0) return -1;
-    const int len = (int)recv(fd, buf, sizeof buf, 0);
-    const uint32_t group =
-        mnl_nlmsg_ok(header, len) && header->nlmsg_type == GENL_ID_CTRL ? group_in(header) : 0;
-    if (!group || setsockopt(fd, SOL_NETLINK, NETLINK_ADD_MEMBERSHIP, &group, sizeof group))
-        return -1;
-    return x_steal_fd(&fd);
 }

@@ -15,6 +15,3 @@ Replicas__Device *drbd_status_of(arena_t *arena, const char *status, uint32_t mi
 // waits for that disk. Held writes may count as waiting. Pure.
 int64_t drbd_status_progress(arena_t *arena, const char *status, uint32_t minor);
 size_t drbd_status_count(const char *status); // Returns the number of devices. Pure.
-// Returns a socket that becomes readable at each change of a device, or -1. The caller closes it.
-// netlink_watch_read empties it.
-int drbd_status_watch(void) MUST_USE;

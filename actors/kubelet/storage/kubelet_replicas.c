@@ -6,6 +6,7 @@
 // Without such a volume it has no timer, no socket and no thread. It only keeps the Node's label.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/replicas/drbd_netlink.h"
 #include "actors/kubelet/replicas/drbd_status.h"
 #include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/replicas/replica_plan.h"
@@ -60,7 +61,7 @@ typedef struct {
     uint64_t last_number;
     char *offer;   // NULL: not known yet
     char *address; // as the plans have seen it
-    int fd;        // the socket from drbd_status_watch; valid with `has_fd`
+    int fd;        // the socket from drbd_netlink_watch; valid with `has_fd`
     bool has_fd, is_polling, is_labelling, is_leaving;
     bool is_listed; // the copies on the disk have been asked for
 } kubelet_replicas_t;
@@ -320,7 +321,7 @@ static void close_watch(actor_t *me) {
 // The module may be loaded anew while it has no device, which ends the notices.
 static void keep_watch(actor_t *me, const Replicas__Facts *facts) {
     kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
-    if (facts->device && !k->has_fd && (k->fd = drbd_status_watch()) >= 0) {
+    if (facts->device && !k->has_fd && (k->fd = drbd_netlink_watch()) >= 0) {
         k->has_fd = true;
         actor_watch_fd(me, k->fd, EPOLLIN);
         read_changed(me);
