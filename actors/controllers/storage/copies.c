@@ -91,11 +91,19 @@ static void on_volume(void *arg, const record_t *was, const record_t *is) {
         controller_touch_record(arg, is ? is : was);
 }
 
+static bool is_equally_ready(const Core__Node *a, const Core__Node *b) {
+    const Core__NodeCondition *x = node_condition(a->status, "Ready");
+    const Core__NodeCondition *y = node_condition(b->status, "Ready");
+    return x && y ? streq(or_empty(x->status), or_empty(y->status)) &&
+                        streq(or_empty(x->reason), or_empty(y->reason))
+                  : x == y;
+}
+
 static void on_node(void *arg, const record_t *was, const record_t *is) {
     const Core__Node *a = was ? RECORD_AS(Core__Node, was) : NULL;
     const Core__Node *b = is ? RECORD_AS(Core__Node, is) : NULL;
     if (!all_replicated(arg).len) return;
-    if (!a || !b || !a->spec || !b->spec || node_is_ready(a->status) != node_is_ready(b->status) ||
+    if (!a || !b || !a->spec || !b->spec || !is_equally_ready(a, b) ||
         !msg_equal(&a->spec->base, &b->spec->base) ||
         !object_labels_equal(a->metadata, b->metadata))
         touch_all(arg);
@@ -184,6 +192,10 @@ static bool is_failover_due(const copies_work_t *w) {
         const int64_t patience_ms = copies_pod_patience_ms(p->pod, taint);
         if (patience_ms == COPIES_NEVER) return false;
         if (patience_ms > wait_ms) wait_ms = patience_ms;
+        const int64_t shutdown_ms = w->verdict.primary.state == COPY_SERVING
+                                        ? copies_pod_shutdown_ms(p->pod, w->primary)
+                                        : 0;
+        if (shutdown_ms > wait_ms) wait_ms = shutdown_ms;
     }
     if (wait_ms == COPIES_NEVER) wait_ms = COPIES_FAILOVER_MS;
     if (lost_ms < wait_ms) controller_touch_after(w->c, w->record->key, wait_ms - lost_ms);

@@ -1,6 +1,7 @@
 #include "actors/controllers/storage/copies_pods.h"
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/format/number.h"
 
 // Admission gives this toleration to each pod that has none of its own.
 enum { DEFAULT_TOLERATION_S = 300, MS_PER_S = 1000 };
@@ -32,6 +33,21 @@ int64_t copies_pod_patience_ms(const Core__Pod *pod, const Core__Taint *taint) {
     }
     if (!tolerates || least_s == DEFAULT_TOLERATION_S) return COPIES_FAILOVER_MS;
     return least_s == INT32_MAX ? COPIES_NEVER : least_s > 0 ? least_s * MS_PER_S : 0;
+}
+
+// A node that is lost meanwhile gets another message.
+int64_t copies_pod_shutdown_ms(const Core__Pod *pod, const Core__Node *node) {
+    const Core__NodeCondition *ready = node_condition(node->status, "Ready");
+    if (!ready || !streq(or_empty(ready->status), "False") ||
+        !has_prefix(or_empty(ready->message), "node is shutting down"))
+        return 0;
+    bool runs = false;
+    for (size_t i = 0; pod->status && i < pod->status->n_containerstatuses; i++) {
+        const Core__ContainerState *state = pod->status->containerstatuses[i]->state;
+        runs |= state && state->running;
+    }
+    return runs ? number_duration_ms(pod->spec->terminationgraceperiodseconds) + COPIES_FAILOVER_MS
+                : 0;
 }
 
 bool copies_pod_accepts(const Core__Pod *pod, const Core__Node *node) {

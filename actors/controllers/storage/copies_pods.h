@@ -16,6 +16,8 @@ typedef struct {
 const Core__Taint *copies_lost_taint(const Core__Node *node);
 // Returns for how long the pod stays on a node with that taint, or COPIES_NEVER.
 int64_t copies_pod_patience_ms(const Core__Pod *pod, const Core__Taint *taint);
+// Returns the time that the pod may need to end, if its node shuts down; else 0.
+int64_t copies_pod_shutdown_ms(const Core__Pod *pod, const Core__Node *node);
 // Returns true if the pod's spec allows the node, and if the node is Ready and not cordoned.
 bool copies_pod_accepts(const Core__Pod *pod, const Core__Node *node);
 // Returns true if it also can have all its volumes there. `node` may be NULL.

@@ -478,3 +478,24 @@ Test(copies, a_claim_has_grown_only_if_the_larger_copy_serves)
     report_whole();
     cr_expect_str_eq(field("PersistentVolumeClaim", "v-db-0", "status.capacity[storage]"), "2Gi");
 }
+
+Test(copies, the_pod_of_a_node_that_shuts_down_gets_its_grace_period)
+{
+    Core__NodeCondition ready = {.type = "Ready",
+                                 .status = "False",
+                                 .message = "node is shutting down"};
+    Core__NodeCondition *conditions = &ready;
+    const Core__Node node = {.status =
+                                 &(Core__NodeStatus){.n_conditions = 1, .conditions = &conditions}};
+    Core__ContainerState state = {.running = &(Core__ContainerStateRunning){.startedat = NULL}};
+    Core__ContainerStatus *containers = &(Core__ContainerStatus){.state = &state};
+    const Core__Pod pod = {.spec = &(Core__PodSpec){.terminationgraceperiodseconds = 60},
+                           .status = &(Core__PodStatus){.n_containerstatuses = 1,
+                                                        .containerstatuses = &containers}};
+    cr_expect_eq(copies_pod_shutdown_ms(&pod, &node), 60000 + COPIES_FAILOVER_MS);
+    ready.status = "Unknown";
+    cr_expect_eq(copies_pod_shutdown_ms(&pod, &node), 0, "the node is lost meanwhile");
+    ready.status = "False";
+    state.running = NULL;
+    cr_expect_eq(copies_pod_shutdown_ms(&pod, &node), 0, "the pod has ended");
+}
