@@ -485,9 +485,7 @@ static const char *problem_of(const replica_work_t *w, replica_wish_t wish) {
     if (m->connects >= REFUSED_CONNECTS && wish.step == STEP(CONNECT))
         return "DRBD refuses the connection, and `dmesg` says why. If the copies have diverged, "
                "choose one with `troupe volume promote`";
-    if (keeps_breaking(w))
-        return "the sync of the second copy breaks off again and again, and is repeated within 5 "
-               "minutes. Check that copy's disk, and that large packets reach its node (MTU)";
+    if (keeps_breaking(w)) return VERDICT_SYNC_BREAKS;
     const bool is_made = w->own->state != COPY_NEW && w->own->state != COPY_CHOSEN;
     // An outdated second copy is made anew.
     if ((w->is_primary || w->verdict->is_whole) && is_made && (!w->record || w->facts->is_replaced))

@@ -20,6 +20,10 @@
 // The problem of a copy that only a person can bring back.
 #define VERDICT_FILES_MISSING \
     "the files of its copy are missing or replaced; check the disk of the volumes"
+// The primary's problem, of which the second copy's node is the likely cause.
+#define VERDICT_SYNC_BREAKS                                                                      \
+    "the sync of the second copy breaks off again and again, and is repeated within 5 minutes. " \
+    "Check that copy's disk, and that large packets reach its node (MTU)"
 #define VERDICT_GONE_BACK "its disk has gone back to an older image"
 
 enum {

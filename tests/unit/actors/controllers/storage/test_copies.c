@@ -499,3 +499,30 @@ Test(copies, the_pod_of_a_node_that_shuts_down_gets_its_grace_period)
     state.running = NULL;
     cr_expect_eq(copies_pod_shutdown_ms(&pod, &node), 0, "the pod has ended");
 }
+
+static void report_unwhole(const char *problem, int64_t different_bytes) {
+    start_database(BY_DEFAULT);
+    offer("node-3");
+    verdict_t next = next_verdict();
+    next.is_whole = false;
+    next.primary.problem = problem;
+    next.different_bytes = different_bytes;
+    cr_assert_str_empty(write_as("node-1", &next));
+}
+
+Test(copies, a_sync_that_keeps_breaking_moves_to_a_third_node)
+{
+    report_unwhole(VERDICT_SYNC_BREAKS, 0);
+    rig_run(rig, 590000);
+    cr_expect_str_eq(stored().second.node, "node-2");
+    rig_run(rig, 80000);
+    cr_expect_str_eq(stored().second.node, "node-3");
+}
+
+Test(copies, a_copy_that_differs_is_not_replaced_while_its_node_is_away)
+{
+    report_unwhole("", 4096);
+    sim_crash_process(rig->sim, "node-2");
+    rig_run(rig, 700000);
+    cr_expect(streq(stored().second.node, "node-2") && stored().different_bytes);
+}
