@@ -301,6 +301,7 @@ static copies_view_t view_of(const copies_work_t *w) {
                            .revision = informer_revision(controller_cache(w->c, VOLUMES)),
                            .primary_is_ready = w->primary && node_is_ready(w->primary->status),
                            .second_is_ready = w->second && node_is_ready(w->second->status),
+                           .second_is_stopped = w->second && node_is_restarting(w->second->status),
                            .second_is_gone = !w->second,
                            .is_failover_due = is_failover_due(w),
                            .is_second_wanted = is_second_wanted(w),

@@ -12,12 +12,13 @@ typedef struct {
     const verdict_t *verdict;
     int64_t revision;                                       // the latest known one of the store
     bool primary_is_ready, second_is_ready, second_is_gone; // their nodes
-    bool is_failover_due;  // the primary's node is lost, and its pods wait no longer
-    bool is_second_wanted; // no pod runs, and one can run only on the node of the second copy
-    bool is_ending;        // the volume is deleted
-    int64_t unwhole_ms;    // for how long it has not been whole
-    const char *spare;     // a node that could get the second copy; NULL: none
-    int64_t port;          // a free one, for a verdict without
+    bool second_is_stopped; // its node is still Ready, and Troupe does not run there
+    bool is_failover_due;   // the primary's node is lost, and its pods wait no longer
+    bool is_second_wanted;  // no pod runs, and one can run only on the node of the second copy
+    bool is_ending;         // the volume is deleted
+    int64_t unwhole_ms;     // for how long it has not been whole
+    const char *spare;      // a node that could get the second copy; NULL: none
+    int64_t port;           // a free one, for a verdict without
 } copies_view_t;
 
 // Returns false if the verdict stays as it is.

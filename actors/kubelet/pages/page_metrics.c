@@ -71,7 +71,8 @@ static void add_replicated(actor_t *me, metrics_sink_t *sink) {
         verdict_t v;
         if (!verdict_of(sink->arena, volume, &v) || !verdict_copy_on(&v, actor_name(me))) continue;
         const char *label = arena_printf(sink->arena, "persistentvolume=\"%s\"", all.at[i]->name);
-        metrics_add_gauge(sink, "troupe_replicated_volume_whole", label, v.is_whole);
+        metrics_add_gauge(sink, "troupe_replicated_volume_whole", label,
+                          v.is_whole && !v.is_second_away);
         metrics_add_gauge(sink, "troupe_replicated_volume_primary", label,
                           streq(v.primary.node, actor_name(me)));
         if (v.percent >= 0)

@@ -125,6 +125,7 @@ bool verdict_parse(arena_t *arena, const char *text, verdict_t *ret) {
                        .is_doubted = is_true_at(map, "doubted"),
                        .is_moving = is_true_at(map, "moving"),
                        .is_primary_away = is_true_at(map, "primaryAway"),
+                       .is_second_away = is_true_at(map, "secondAway"),
                        .has_second_lost_power = is_true_at(map, "secondLostPower"),
                        .compared_wall_s = number_at(map, "comparedAt", 0),
                        .comparison = number_at(map, "comparison", 0),
@@ -165,6 +166,7 @@ const char *verdict_print(arena_t *arena, const verdict_t *v) {
     if (v->is_doubted) json_addf(&out, ",'doubted':true");
     if (v->is_moving) json_addf(&out, ",'moving':true");
     if (v->is_primary_away) json_addf(&out, ",'primaryAway':true");
+    if (v->is_second_away) json_addf(&out, ",'secondAway':true");
     if (v->has_second_lost_power) json_addf(&out, ",'secondLostPower':true");
     if (v->handover) json_addf(&out, ",'handover':'%s'", handovers[v->handover]);
     if (v->percent >= 0) json_addf(&out, ",'percent':%lld", (long long)v->percent);
@@ -201,10 +203,10 @@ bool verdict_is_same(const verdict_t *a, const verdict_t *b) {
     return a->term == b->term && a->port == b->port && is_same_copy(&a->primary, &b->primary) &&
            is_same_copy(&a->second, &b->second) && a->is_whole == b->is_whole &&
            a->is_doubted == b->is_doubted && a->is_moving == b->is_moving &&
-           a->is_primary_away == b->is_primary_away && a->handover == b->handover &&
-           a->has_second_lost_power == b->has_second_lost_power && a->percent == b->percent &&
-           a->compared_wall_s == b->compared_wall_s && a->comparison == b->comparison &&
-           a->different_bytes == b->different_bytes;
+           a->is_primary_away == b->is_primary_away && a->is_second_away == b->is_second_away &&
+           a->handover == b->handover && a->has_second_lost_power == b->has_second_lost_power &&
+           a->percent == b->percent && a->compared_wall_s == b->compared_wall_s &&
+           a->comparison == b->comparison && a->different_bytes == b->different_bytes;
 }
 
 const volume_copy_t *verdict_copy_on(const verdict_t *verdict, const char *node) {

@@ -75,6 +75,7 @@ typedef struct {
     bool is_doubted;      // the store may have gone back; the nodes' records decide
     bool is_moving;       // a person wants the pods on the node of the second copy
     bool is_primary_away; // the volume is not whole, and the primary's node is not Ready
+    bool is_second_away;  // it is whole, but Troupe does not run on that copy's node to take over
     // The volume was whole until the second copy lost power, and the primary has not written the
     // verdict since. Only texts depend on it.
     bool has_second_lost_power;

@@ -315,10 +315,15 @@ Test(copies, an_eviction_waits_for_the_node_of_a_current_second_copy)
               "\"reason\":\"KubeletRestarting\"}]}}");
     cr_assert_not(rig->err);
     cr_expect(strstr(rig_create_below(rig, "Pod", "db-0", "eviction", eviction), "is stopped"));
+    rig_run(rig, 1000);
+    cr_expect(stored().is_second_away, "for the metric");
     rig_run(rig, 600000);
-    cr_assert(stored().is_whole);
+    cr_assert(stored().is_whole && stored().is_second_away);
     cr_assert_str_eq(field("Node", "node-2", "status.conditions[0].status"), "Unknown");
     cr_expect(strstr(rig_create_below(rig, "Pod", "db-0", "eviction", eviction), "not Ready"));
+    sim_restart_process(rig->sim, "node-2");
+    rig_run(rig, 10000);
+    cr_expect_not(stored().is_second_away);
 }
 
 Test(copies, the_verdict_says_when_the_only_current_copy_is_away)

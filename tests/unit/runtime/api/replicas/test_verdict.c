@@ -36,7 +36,8 @@ Test(verdict, it_is_read_as_it_was_written)
                                .is_heard = true,
                                .leader = "a",
                                .peer = "c"};
-    v.is_doubted = v.is_moving = v.is_primary_away = v.has_second_lost_power = true;
+    v.is_doubted = v.is_second_away = v.is_moving = v.is_primary_away = v.has_second_lost_power =
+        true;
     v.handover = HANDOVER_URGENT;
     v.percent = 0;
     v.compared_wall_s = 12;
