@@ -487,8 +487,9 @@ static const char *problem_of(const replica_work_t *w, replica_wish_t wish) {
                "choose one with `troupe volume promote`";
     if (keeps_breaking(w)) return VERDICT_SYNC_BREAKS;
     const bool is_made = w->own->state != COPY_NEW && w->own->state != COPY_CHOSEN;
-    // An outdated second copy is made anew.
-    if ((w->is_primary || w->verdict->is_whole) && is_made && (!w->record || w->facts->is_replaced))
+    // An outdated second copy is made anew, unless that must wait.
+    if ((w->is_primary || w->verdict->is_whole || wish.waits_for) && is_made &&
+        (!w->record || w->facts->is_replaced))
         return VERDICT_FILES_MISSING;
     // The controller would act on the problem of a copy that is stopped or outdated.
     if (w->verdict->is_whole && is_up(w) && w->facts->setup->is_buffered &&

@@ -65,7 +65,9 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
                             "and has not lost power, and if the pods can run there and do not "
                             "tolerate the loss.",
                             start, v->second.node);
-    const bool is_usable = verdict_has_usable_second(v);
+    // The primary may have been the last to report, or the second copy may be gone.
+    const bool is_usable = verdict_has_usable_second(v) && v->percent < 0 &&
+                           !streq(v->second.problem, VERDICT_FILES_MISSING);
     const char *older = is_usable ? v->second.node : v->former;
     const char *own = advise_on_primary(arena, s);
     // A node gives its earlier copy up only while the primary serves.
@@ -79,6 +81,11 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
             arena,
             "%s There is no other complete copy, unless a node has an older one in its trash.%s",
             start, own);
+    if (is_usable && !s->second_is_ready)
+        return arena_printf(arena,
+                            "%s Node %s has an outdated copy, which can be chosen only when that "
+                            "node is Ready.%s",
+                            start, older, own);
     if (v->has_second_lost_power && is_usable)
         return arena_printf(arena,
                             "%s The copy on %s has lost power, and may lack the last confirmed "

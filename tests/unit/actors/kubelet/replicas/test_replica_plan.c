@@ -602,3 +602,12 @@ Test(replica_plan, a_node_reports_what_it_waits_for_until_that_is_there)
     s.view.has_secret = true;
     cr_expect(next_step(&s).step == REPLICA_STEP(CONNECT) && !s.verdict.primary.waits_for);
 }
+
+Test(replica_plan, a_missing_second_copy_is_reported_while_it_cannot_be_made_anew)
+{
+    verdict_t verdict = failover_verdict();
+    verdict_begin_term(&verdict);
+    verdict.is_primary_away = true;
+    const replica_plan_t plan = plan_on("b", &verdict, &(Replicas__Facts){0}, false);
+    cr_expect(plan.writes && streq(plan.next.second.problem, VERDICT_FILES_MISSING));
+}

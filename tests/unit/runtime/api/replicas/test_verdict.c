@@ -224,3 +224,15 @@ Test(verdict, a_problem_has_the_reasons_of_the_nodes_that_are_ready)
     scene.second_is_ready = false;
     cr_expect_null(strstr(verdict_problem(&arena, &scene), "own address"));
 }
+
+Test(verdict, promote_is_not_advised_for_a_copy_that_it_would_refuse)
+{
+    for (int refusal = 0; refusal < 4; refusal++) {
+        verdict_t v = whole();
+        v.is_whole = false;
+        if (refusal == 1) v.percent = 40;
+        if (refusal == 2) v.second.problem = VERDICT_FILES_MISSING;
+        const verdict_scene_t s = {.claim = "ns/c", .verdict = &v, .second_is_ready = refusal != 3};
+        cr_expect_eq(!strstr(verdict_problem(&arena, &s), "promote"), refusal > 0, "%d", refusal);
+    }
+}
