@@ -94,7 +94,10 @@ static err_t confirm(volume_mover_t *m, why_t *why) {
     for (size_t i = 0; !err && i < m->set.items.len; i++)
         err = describe_volume(m, &survey, &m->set.items.at[i], why);
     for (size_t i = 0; i < m->set.pods.len; i++) describe_pod(m, m->set.pods.at[i], &text);
-    if (m->spec->replicate) text_add(&text, "The claims get the class " REPLICATED_CLASS ".\n");
+    if (m->spec->replicate)
+        text_add(&text, "The claims get the class " REPLICATED_CLASS
+                        ", and keep it if they move back. Its sectors have 4,096 bytes, so direct "
+                        "I/O in smaller units fails.\n");
     text_add(&text, "A copy that is no longer needed goes to the trash of its node.");
     return err ? err : store_confirm(m->ops, text.at, why);
 }
@@ -134,10 +137,11 @@ static void report_unplaced(const volume_mover_t *m) {
                wanted - count, wanted, m->spec->namespace_);
     if (pod)
         printf("Pod %1$s %6$s on %2$s; `troupectl describe pod -n %3$s %1$s` says why. To go "
-               "back: sudo troupe volume move %3$s/%4$s %5$s\n",
+               "back%7$s: sudo troupe volume move %3$s/%4$s %5$s\n",
                pod->metadata->name, m->spec->node, m->spec->namespace_, m->spec->claim,
                m->set.items.at->node,
-               is_empty(pod->spec->nodename) ? "CANNOT START" : "has NOT STARTED yet");
+               is_empty(pod->spec->nodename) ? "CANNOT START" : "has NOT STARTED yet",
+               m->spec->replicate ? " to that node, with the class " REPLICATED_CLASS : "");
 }
 
 // ---- the verb -----------------------------------------------------------------------------------
