@@ -4,6 +4,7 @@
 #include "cli/troupectl/objects/patch_diff.h"
 #include "cli/troupectl/objects/taints.h"
 #include "k8s/policy_v1.pb-c.h"
+#include "runtime/api/replicas/verdict_text.h"
 #include "runtime/base/clock.h"
 #include "runtime/format/number.h"
 #include "runtime/retry/wait.h"
@@ -123,6 +124,46 @@ static int wait_evicted(ctl_t *ctl, const node_drain_t *drain, const objects_t *
     return worst;
 }
 
+// Returns why a replicated volume still needs the node, or NULL. `ret_claims` gets the claims with
+// a copy there. Many users may drain, and may not list volumes.
+static const char *find_need(ctl_t *ctl, const char *node, text_t *ret_claims) {
+    objects_t all;
+    failure_t failure;
+    *ret_claims = (text_t){.arena = &ctl->arena};
+    if (ctl_list(ctl, kind_find("", "v1", "PersistentVolume"), "", NULL, NULL, &all, &failure))
+        return failure.err == ERR_FORBIDDEN ? NULL : failure.message;
+    for (size_t i = 0; i < all.len; i++) {
+        const Core__PersistentVolume *volume = (const Core__PersistentVolume *)all.at[i];
+        verdict_t v;
+        if (!verdict_of(&ctl->arena, volume, &v) || !verdict_copy_on(&v, node) ||
+            !volume->spec->claimref)
+            continue;
+        const char *claim =
+            arena_printf(&ctl->arena, "%s/%s", or_empty(volume->spec->claimref->namespace_),
+                         or_empty(volume->spec->claimref->name));
+        const char *need = verdict_need_of_node(&v, node);
+        if (need) return arena_printf(&ctl->arena, "claim %s needs it: %s", claim, need);
+        text_addf(ret_claims, "%s%s", ret_claims->len ? ", " : "", claim);
+    }
+    return NULL;
+}
+
+// No eviction asks for a copy whose pod runs elsewhere.
+static int wait_for_copies(ctl_t *ctl, const node_drain_t *drain, const char *node) {
+    text_t claims = {0};
+    for (const char *need; !ctl_is_dry(ctl) && (need = find_need(ctl, node, &claims));) {
+        if (drain->deadline_ms && clock_monotonic_ms() >= drain->deadline_ms)
+            return refuse("unable to drain node \"%s\": %s", node, need);
+        fprintf(stderr, "node %s is not drained yet (will retry after %ds): %s\n", node,
+                EVICT_AGAIN_S, need);
+        wait_for(EVICT_AGAIN_S * 1000);
+    }
+    if (claims.len)
+        fprintf(stderr, "Warning: while node %s is off, these claims lack its copy: %s\n", node,
+                text_str(&claims));
+    return 0;
+}
+
 static int drain_node(ctl_t *ctl, const target_t *t, ProtobufCMessage *obj, void *arg) {
     const node_drain_t *drain = arg;
     bool on = true;
@@ -144,6 +185,8 @@ static int drain_node(ctl_t *ctl, const target_t *t, ProtobufCMessage *obj, void
     code = evict_all(ctl, drain, &pods);
     int waited = wait_evicted(ctl, drain, &pods);
     if (code || waited) return code ? code : waited;
+    code = wait_for_copies(ctl, drain, t->name);
+    if (code) return code;
     printf("%s drained%s\n", object_ref(ctl, t->kind, t->name), ctl_dry_note(ctl));
     return 0;
 }

@@ -177,6 +177,15 @@ const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
     return arena_printf(arena, "%s%s%s", problem, has_suffix(problem, ".") ? " " : "\n", waits);
 }
 
+const char *verdict_need_of_node(const verdict_t *v, const char *node) {
+    if (!verdict_copy_on(v, node)) return NULL;
+    if (v->handover == HANDOVER_URGENT && streq(v->second.node, node))
+        return "its second copy is taking over";
+    return v->percent >= 0 && !v->is_primary_away && !*v->primary.problem
+               ? "its second copy is catching up"
+               : NULL;
+}
+
 bool verdict_has_two_copies(const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     return v->is_whole && !v->is_doubted && v->primary.state == COPY_SERVING &&

@@ -236,3 +236,17 @@ Test(verdict, promote_is_not_advised_for_a_copy_that_it_would_refuse)
         cr_expect_eq(!strstr(verdict_problem(&arena, &s), "promote"), refusal > 0, "%d", refusal);
     }
 }
+
+Test(verdict, a_node_is_needed_only_for_what_ends_without_a_person)
+{
+    verdict_t v = whole();
+    cr_expect_null(verdict_need_of_node(&v, "b"));
+    v.handover = HANDOVER_URGENT;
+    cr_expect(verdict_need_of_node(&v, "b") && !verdict_need_of_node(&v, "a"));
+    verdict_begin_term(&v);
+    cr_expect_null(verdict_need_of_node(&v, "b"), "a broken node can be repaired");
+    v.percent = 40;
+    cr_expect_not_null(verdict_need_of_node(&v, "b"));
+    v.is_primary_away = true;
+    cr_expect_null(verdict_need_of_node(&v, "b"));
+}
