@@ -182,6 +182,7 @@ static err_t run_on_side(size_t side, const char *verb, const char *word, why_t 
     if (streq(verb, "promote")) (void)!drbd_promote(d, why); // the state shows a refusal
     if (streq(verb, "connect")) return drbd_connect(d, word, why);
     if (streq(verb, "connect-for-old")) return connect_for_old(side, word, why);
+    if (streq(verb, "use-ipv6")) links[side].address = "::1", links[side].peer_address = "fd00::2";
     if (streq(verb, "connect-old")) return connect_as_old(side, word);
     if (streq(verb, "compare")) return compare(side, streq(word, "marks"), why);
     if (streq(verb, "rot")) return rot(side);

@@ -6,7 +6,8 @@
 # Only `synchronous = extra` makes SQLite's last commit outlast a power cut. A worker has its volumes on a second disk.
 declare -A GUEST_PID GUEST_IN GUEST_OUT GUEST_IP=([w1]=$NET.21 [w2]=$NET.22)
 LEDGER=$WORK/ledger WAIT_S=300
-SQLITE='/host/lib/x86_64-linux-gnu/ld-linux-x86-64.so.2 --library-path /host/lib/x86_64-linux-gnu /host/bin/sqlite3 -bail'
+HOST_PROGRAM='/host/lib/x86_64-linux-gnu/ld-linux-x86-64.so.2 --library-path /host/lib/x86_64-linux-gnu /host/bin'
+SQLITE="$HOST_PROGRAM/sqlite3 -bail"
 
 # ---- the machines -----------------------------------------------------------------------------------------------
 # shellcheck disable=SC2034
@@ -34,17 +35,14 @@ pair_done() { # EXIT-CODE
     done
 }
 
-pair_new() { # [OPTION…] of troupe init
-    local name line files=$WORK/vm/files
+# Boots both machines with Troupe's packages, and starts the ledger. /etc/mount-volumes mounts the second disk.
+pair_boot() {
+    local name files=$WORK/vm/files
     mkdir -p "$files/etc" "$files/var/lib/troupe/volumes"
     echo '/dev/vdb /var/lib/troupe/volumes ext4 defaults 0 0' > "$files/etc/volumes.fstab"
+    [ -e "$files/etc/mount-volumes" ] || echo 'mount -T /etc/volumes.fstab -a' > "$files/etc/mount-volumes"
     vm_new bookworm amd64 drbd-utils sqlite3 nftables e2fsprogs wireguard-tools rsync restic
     trap 'code=$?; pair_done $code; (exit $code); lab_done' EXIT
-    host_add m1 11; images || exit 1
-    # shellcheck disable=SC2034 # for lab.sh
-    CTL_HOST=m1
-    lab_kubelet m1
-    line=$(cluster m1 init "$@" | join_line)
     for name in w1 w2; do
         mkdir "$WORK/$name"
         cp --sparse=always "$WORK"/vm/{kernel,initrd,disk} "$WORK/$name"
@@ -55,9 +53,9 @@ pair_new() { # [OPTION…] of troupe init
         guest_boot "$name"
         vm_install
         # Without udev, systemd would wait for a device of /etc/fstab.
-        vm_needs "$name joins" vm "hostname $name && echo $name > /etc/hostname && mkdir -p /etc/systemd/system/troupe.service.d &&
-            printf '[Service]\nExecStartPre=-/bin/mount -T /etc/volumes.fstab -a\n' > /etc/systemd/system/troupe.service.d/disk.conf &&
-            systemctl daemon-reload && mount -T /etc/volumes.fstab -a && troupe join $line && sync"
+        vm_needs "$name has its name and its disk" vm "hostname $name && echo $name > /etc/hostname && mkdir -p /etc/systemd/system/troupe.service.d &&
+            printf '[Service]\nExecStartPre=-/bin/sh /etc/mount-volumes\n' > /etc/systemd/system/troupe.service.d/disk.conf &&
+            systemctl daemon-reload && sh /etc/mount-volumes"
     done
     : > "$LEDGER"
     ip netns exec "$LAB-lan" python3 -c 'import socketserver, sys
@@ -68,7 +66,18 @@ class Rows(socketserver.StreamRequestHandler):
                 with open(sys.argv[1], "ab") as ledger: ledger.write(row)
 socketserver.ThreadingTCPServer((sys.argv[2], 9000), Rows).serve_forever()' "$LEDGER" "$NET.1" 2> /dev/null &
     JOBS+=($!)
-    vm_needs "both workers offer DRBD" settles sh -c "[ \$('$BIN/troupectl' --socket $WORK/m1/run/troupe.sock get nodes -l troupe.io/drbd=true --no-headers | grep -cw Ready) = 2 ]"
+}
+offer_drbd() { [ "$(ctl get nodes -l troupe.io/drbd=true --no-headers | grep -cw Ready)" = 2 ]; }
+pair_new() { # [OPTION…] of troupe init
+    local name line
+    pair_boot
+    host_add m1 11; images || exit 1
+    # shellcheck disable=SC2034 # for lab.sh
+    CTL_HOST=m1
+    lab_kubelet m1
+    line=$(cluster m1 init "$@" | join_line)
+    for name in w1 w2; do vm_needs "$name joins" guest "$name" "troupe join $line && sync"; done
+    vm_needs "both workers offer DRBD" settles offer_drbd
 }
 ctl() { ctl_on m1 "$@"; }
 master() { troupe m1 "$@" --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config"; } # VERB…
@@ -141,3 +150,16 @@ check_served_on() { # NODE WHAT [NAME]
     check "$2: no confirmed row is missing" settles has_all_rows "${@:3}"
 }
 check_whole() { vm_needs "$1: both copies are current" settles is_whole "${@:2}"; } # WHAT [NAME]
+is_compared() { verdict '.whole and .comparedAt and (.comparison | not)'; }
+image() { echo "/var/lib/troupe/volumes/$(volume_of db)/disk.img"; }
+scale() { ctl scale statefulset "${2:-db}" --replicas "$1" && { [ "$1" != 0 ] || settles prints_no_line "^${2:-db}-0" ctl get pods; }; }
+
+# With the file system frozen, both files must be equal byte by byte.
+check_equal() { # WHAT [MIB]
+    local mount name sums=()
+    mount=$(dirname "$(image)")/mount
+    guest "$(primary)" "fsfreeze -f $mount" > /dev/null
+    for name in w1 w2; do sums+=("$(guest $name "dd if=$(image) iflag=direct bs=1M count=${2:-32} status=none | cksum")"); done
+    guest "$(primary)" "fsfreeze -u $mount" > /dev/null
+    check_text "$1: the copies are equal" "^${sums[0]:-none}$" "${sums[1]}"
+}

@@ -8,18 +8,6 @@
 
 says() { master status | grep -E -- "$1"; } # REGEX
 is_outdated() { verdict '.whole | not'; }
-image() { echo "/var/lib/troupe/volumes/$(volume_of db)/disk.img"; }
-scale() { ctl scale statefulset "${2:-db}" --replicas "$1" && { [ "$1" != 0 ] || settles prints_no_line "^${2:-db}-0" ctl get pods; }; }
-
-# With the file system frozen, both files must be equal byte by byte.
-check_equal() { # WHAT
-    local mount name sums=()
-    mount=$(dirname "$(image)")/mount
-    guest "$(primary)" "fsfreeze -f $mount" > /dev/null
-    for name in w1 w2; do sums+=("$(guest $name "dd if=$(image) iflag=direct bs=1M count=32 status=none | cksum")"); done
-    guest "$(primary)" "fsfreeze -u $mount" > /dev/null
-    check_text "$1: the copies are equal" "^${sums[0]:-none}$" "${sums[1]}"
-}
 
 # ---- faults -----------------------------------------------------------------------------------------------------
 part_power() {
@@ -125,6 +113,46 @@ part_blackout() {
     check_whole "both are back"
 }
 
+spoil() { guest "$1" "echo $2 | dd of=$(image) bs=4k seek=8000 conv=notrunc,sync oflag=direct status=none"; } # NODE WORD
+
+part_compare() {
+    local p s; p=$(primary) s=$(second)
+    check "a new volume is compared by itself" settles is_compared
+    check_text "the command finds equal copies while rows are written" 'are equal' "$(master volume verify default/data-db-0 2>&1)"
+    check "DRBD has the options" guest "$s" "drbdsetup show | tr -s ' \t\n' ' ' | grep -E 'timeout 25;.*ko-count 8;.*verify-alg .sha256'"
+    spoil "$s" SPOILED-BLOCK
+    check_text "a changed block is found" "differ in at least 4 KiB.*promote default/data-db-0 NODE" "$(master volume verify default/data-db-0 2>&1 | tr '\n' ' ')"
+    check "it is a problem" settles sh -c "'$BIN/troupe' status -o json --data $WORK/m1/data --run-dir $WORK/m1/run --config-dir $WORK/m1/config | grep CopiesDiffer"
+    check_served_on "$p" "with copies that differ"
+    check "the second node records it" guest_until "$s" "grep differentBytes $(dirname "$(image)")/replica"
+    guest_power_cut "$s"; guest_boot "$s"
+    check "after a power cut it does not connect" guest_until "$s" "grep 'cs:StandAlone.*UpToDate' /proc/drbd"
+    check "writes go on" writes_go_on
+    check_text "and it still has its block" '^1$' "$(count_in_copy "$s" SPOILED-BLOCK)"
+    check_text "promote chooses the primary" 'copies differ.*takes over' "$(master volume promote default/data-db-0 "$p" --yes 2>&1 | tr '\n' ' ')"
+    check_whole "after the choice"
+    check_served_on "$p" "after the choice"
+    check "the other copy is in the trash" guest "$s" "grep -aq SPOILED-BLOCK /var/lib/troupe/volumes/.trash/*/disk.img"
+    check_text "the copies are equal again" 'are equal' "$(master volume verify default/data-db-0 2>&1)"
+}
+
+# The cordon keeps the second copy from taking over before the image has booted.
+part_image() {
+    local p s stamp; p=$(primary) s=$(second) stamp=$(verdict .primary.stamp)
+    kill -STOP "${GUEST_PID[$p]}"; cp --sparse=always "$WORK/$p/second-disk" "$WORK/image"; kill -CONT "${GUEST_PID[$p]}"
+    guest "$p" 'systemctl restart troupe' > /dev/null # in place of an hour
+    check "the primary reports a later stamp" settles verdict ".primary.stamp > $stamp"
+    check_whole "after the image was taken"
+    check_served_on "$p" "after the image was taken"
+    ctl cordon "$s" > /dev/null
+    guest_power_cut "$p"; mv "$WORK/image" "$WORK/$p/second-disk"; guest_boot "$p"
+    check "the primary boots from the image: the second copy takes over" settles verdict ".primary.node == \"$s\""
+    ctl uncordon "$s" > /dev/null
+    check_served_on "$s" "after the image"
+    check_whole "the image is repaired"
+    check_equal "after the image"
+}
+
 part_cuts() {
     local p s; p=$(primary) s=$(second)
     cut_link "${GUEST_IP[w1]}" "${GUEST_IP[w2]}"
@@ -179,6 +207,8 @@ part_second_failure() {
     guest "$p" 'drbdsetup pause-sync 0' > /dev/null
     mend_link
     check "a sync begins" settles says "$s is catching up"
+    check_text "a drain of that node waits" 'data-db-0 needs it: its second copy is catching up' "$(ctl drain "$s" --timeout=2s 2>&1)"
+    ctl uncordon "$s" > /dev/null
     guest_power_cut "$p"
     check "the primary loses power in it: status says why nothing runs" settles says "Its node $p is not Ready. There is no other complete copy"
     check "no row is confirmed" writes_stand
@@ -343,6 +373,8 @@ part_growth() {
     check "the claim grows" settles sh -c "'$BIN/troupectl' --socket $WORK/m1/run/troupe.sock get pvc data-db-0 | grep 96Mi"
     check "60 MiB fit" ctl exec db-0 -- sh -c 'dd if=/dev/zero of=/data/large bs=1M count=60 conv=fsync && echo end >> /data/large'
     check_whole "after the growth"
+    check_text "its former metadata are no difference" 'are equal' "$(master volume verify default/data-db-0 2>&1)"
+    check_whole "after that comparison"
     local s; s=$(second)
     check "it moves" master volume move default/data-db-0 "$s" --yes
     check_served_on "$s" "after the growth"
@@ -512,5 +544,5 @@ pair_new --timeouts patient
 database db replicated | ctl create -f - > /dev/null
 check_whole "a new volume"
 check_served_on "$(primary)" "a new volume"
-[ $# -gt 0 ] || set -- cuts no_master disks power unflushed blackout second_failure restore deleted promote ports moves growth backup replicate deployment trash reset
+[ $# -gt 0 ] || set -- compare image cuts no_master disks power unflushed blackout second_failure restore deleted promote ports moves growth backup replicate deployment trash reset
 for part; do "part_$part"; done
