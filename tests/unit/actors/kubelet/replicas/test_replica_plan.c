@@ -611,3 +611,15 @@ Test(replica_plan, a_missing_second_copy_is_reported_while_it_cannot_be_made_ane
     const replica_plan_t plan = plan_on("b", &verdict, &(Replicas__Facts){0}, false);
     cr_expect(plan.writes && streq(plan.next.second.problem, VERDICT_FILES_MISSING));
 }
+
+Test(replica_plan, a_copy_that_replaces_an_older_image_gets_a_later_stamp)
+{
+    served_t s;
+    served_init(&s);
+    s.view.node = "b";
+    s.verdict.second.stamp = 20;
+    s.record.stamp = 19;
+    s.facts = (Replicas__Facts){.record = &s.record};
+    const replica_plan_t plan = next_step(&s);
+    cr_expect(plan.step == REPLICA_STEP(REBUILD) && plan.record.stamp > 20);
+}
