@@ -124,6 +124,7 @@ volume_of() { ctl get pvc "data-${1:-db}-0" -o 'jsonpath={.spec.volumeName}'; } 
 verdict() { # JQ-FILTER [NAME]
     ctl get pv "$(volume_of "${2:-}")" -o json | jq -er ".metadata.annotations[\"troupe.io/copies\"] | fromjson | $1"
 }
+# shellcheck disable=SC2120
 primary() { verdict .primary.node "$@"; }
 second() { verdict .second.node "$@"; }
 is_whole() { verdict 'if .whole and .primary.state == "Serving" and .second.state == "Ready" and (.handover | not) then . else (tojson | halt_error) end' "$@"; }

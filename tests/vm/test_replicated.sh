@@ -368,6 +368,30 @@ part_moves() {
     check_equal "after a reboot"
 }
 
+part_shutdown() {
+    ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-slow-0},
+        spec: {storageClassName: replicated, accessModes: [ReadWriteOnce], resources: {requests: {storage: 16Mi}}}}"
+    ctl create -f - > /dev/null <<< "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: slow}, spec: {selector: {matchLabels: {app: slow}},
+        template: {metadata: {labels: {app: slow}}, spec: {terminationGracePeriodSeconds: 200,
+        volumes: [{name: a, persistentVolumeClaim: {claimName: data-slow-0}}],
+        containers: [{name: c, image: busybox, volumeMounts: [{name: a, mountPath: /x}],
+        command: [sh, -c, 'trap \"[ -e /x/end ] || sleep 30; echo clean > /x/end; sync /x/end /x; exit\" TERM; sleep 9999 & wait']}]}}}}"
+    check_whole "a database that ends slowly" slow
+    local p s; p=$(primary slow) s=$(second slow)
+    check "it runs" settles runs_on "$p" slow
+    guest "$s" 'systemctl stop troupe' > /dev/null
+    check "the alert's metric is 0 while Troupe is stopped on the second node" \
+        settles sh -c "'$BIN/troupectl' --socket $WORK/m1/run/troupe.sock get --raw /api/v1/nodes/$p/proxy/metrics | grep '_whole.*$(volume_of slow).* 0$'"
+    guest "$s" 'systemctl start troupe' > /dev/null
+    check "that node is back" settles verdict '.secondAway | not' slow
+    guest_shut_down "$p"
+    check "its node shuts down: it starts on the other one" settles runs_on "$s" slow
+    check_text "it had the time to end" '^clean$' "$(ctl exec slow-0 -- cat /x/end)"
+    guest_boot "$p"
+    ctl delete statefulset/slow pvc/data-slow-0 > /dev/null
+    check_whole "after the shutdown"
+}
+
 part_growth() {
     ctl patch pvc data-db-0 -p '{"spec": {"resources": {"requests": {"storage": "96Mi"}}}}' > /dev/null
     check "the claim grows" settles sh -c "'$BIN/troupectl' --socket $WORK/m1/run/troupe.sock get pvc data-db-0 | grep 96Mi"
@@ -544,5 +568,5 @@ pair_new --timeouts patient
 database db replicated | ctl create -f - > /dev/null
 check_whole "a new volume"
 check_served_on "$(primary)" "a new volume"
-[ $# -gt 0 ] || set -- compare image cuts no_master disks power unflushed blackout second_failure restore deleted promote ports moves growth backup replicate deployment trash reset
+[ $# -gt 0 ] || set -- compare image cuts no_master disks power unflushed blackout second_failure restore deleted promote ports moves shutdown growth backup replicate deployment trash reset
 for part; do "part_$part"; done

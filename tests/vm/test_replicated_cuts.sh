@@ -22,6 +22,7 @@ SH
 VM_KERNEL_OPTIONS=flush_ms=0
 boot() { # NODE
     local times=(50 300 1000)
+    # shellcheck disable=SC2034 # for vm.sh
     VM_KERNEL_OPTIONS=flush_ms=${times[RANDOM % 3]}
     guest_boot "$1"
 }

@@ -5,6 +5,6 @@
 #pragma once
 #include <stdint.h>
 
-// Returns the size of the marked blocks at the place of former metadata; 0 if the disk cannot be read.
+// Returns the size of the marked blocks at the place of former metadata; 0 for an unreadable disk.
 // DRBD writes its marks to the disk when a connection ends.
 int64_t drbd_marks_stale_bytes(const char *disk);

@@ -627,8 +627,8 @@ static void assert_write(const replica_work_t *w) {
     if (next->is_whole && !old->is_whole)
         assert(w->is_primary && is_in_sync(w) && !next->different_bytes);
     if (!streq(next->primary.node, old->primary.node))
-        assert(old->is_whole && old->handover && !next->is_whole && w->record->is_flushed &&
-               !w->device->connection && !has_failed(w));
+        assert(old->is_whole && old->handover && !next->is_whole && w->record &&
+               w->record->is_flushed && w->device && !w->device->connection && !has_failed(w));
 }
 
 replica_plan_t replica_plan(const replica_view_t *view) {

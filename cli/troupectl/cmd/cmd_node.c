@@ -131,7 +131,7 @@ static const char *find_need(ctl_t *ctl, const char *node, text_t *ret_claims) {
     failure_t failure;
     *ret_claims = (text_t){.arena = &ctl->arena};
     if (ctl_list(ctl, kind_find("", "v1", "PersistentVolume"), "", NULL, NULL, &all, &failure))
-        return failure.err == ERR_FORBIDDEN ? NULL : failure.message;
+        return failure.err == ERR_FORBIDDEN ? NULL : arena_strdup(&ctl->arena, failure.message);
     for (size_t i = 0; i < all.len; i++) {
         const Core__PersistentVolume *volume = (const Core__PersistentVolume *)all.at[i];
         verdict_t v;

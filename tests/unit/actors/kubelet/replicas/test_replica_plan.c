@@ -450,10 +450,10 @@ typedef struct {
     Replicas__Facts facts;
     replica_memory_t memory;
     replica_view_t view;
-} served_t;
+} served_volume_t;
 
-static void served_init(served_t *s) {
-    *s = (served_t){
+static void served_init(served_volume_t *s) {
+    *s = (served_volume_t){
         .verdict = failover_verdict(),
         .record = {.id = TERM, .term = TERM, .leader = "a", .peer = "b", .bytes = SMALL},
         .link = {.term = TERM, .port = 7700, .address = "10.0.0.1", .peer_address = "10.0.0.2"},
@@ -484,7 +484,7 @@ static void served_init(served_t *s) {
 }
 
 // Stores each write, and returns the first plan without one.
-static replica_plan_t next_step(served_t *s) {
+static replica_plan_t next_step(served_volume_t *s) {
     for (int i = 0; i < 4; i++) {
         const replica_plan_t plan = replica_plan(&s->view);
         replica_memory_begin(&s->memory, &plan);
@@ -499,7 +499,7 @@ static replica_plan_t next_step(served_t *s) {
 
 Test(replica_plan, copies_are_compared_once_a_month_and_one_at_a_time)
 {
-    served_t s;
+    served_volume_t s;
     served_init(&s);
     s.verdict.compared_wall_s = NOW_S - 29 * DAY_S;
     cr_expect_not(next_step(&s).step);
@@ -517,7 +517,7 @@ Test(replica_plan, copies_are_compared_once_a_month_and_one_at_a_time)
 
 Test(replica_plan, a_comparison_that_was_interrupted_or_asked_for_again_does_not_count)
 {
-    served_t s;
+    served_volume_t s;
     served_init(&s);
     cr_assert_eq(next_step(&s).step, REPLICA_STEP(COMPARE));
     replica_memory_read(&s.memory, &(Replicas__Facts){0});
@@ -529,7 +529,7 @@ Test(replica_plan, a_comparison_that_was_interrupted_or_asked_for_again_does_not
 
 Test(replica_plan, a_pair_of_mixed_versions_keeps_the_old_options_and_is_compared_later)
 {
-    served_t s;
+    served_volume_t s;
     served_init(&s);
     for (int is_new = 0; is_new < 2; is_new++) {
         s.verdict.second.can_compare = is_new;
@@ -547,7 +547,7 @@ Test(replica_plan, a_pair_of_mixed_versions_keeps_the_old_options_and_is_compare
 Test(replica_plan, copies_that_differ_stay_apart_unless_only_former_metadata_differ)
 {
     for (int is_stale = 0; is_stale < 2; is_stale++) {
-        served_t s;
+        served_volume_t s;
         served_init(&s);
         cr_assert_eq(next_step(&s).step, REPLICA_STEP(COMPARE));
         s.device.behind_bytes = 2L * BLOCK;
@@ -565,7 +565,7 @@ Test(replica_plan, copies_that_differ_stay_apart_unless_only_former_metadata_dif
 Test(replica_plan, a_primary_asks_for_a_comparison_only_after_an_unclean_boot)
 {
     for (int is_clean = 0; is_clean < 2; is_clean++) {
-        served_t s;
+        served_volume_t s;
         served_init(&s);
         s.verdict.compared_wall_s = NOW_S;
         s.record.is_flushed = is_clean;
@@ -577,7 +577,7 @@ Test(replica_plan, a_primary_asks_for_a_comparison_only_after_an_unclean_boot)
 
 Test(replica_plan, the_second_copy_brings_back_a_difference_that_a_restore_has_removed)
 {
-    served_t s;
+    served_volume_t s;
     served_init(&s);
     s.view.node = "b";
     s.verdict.primary.address = "10.0.0.2";
@@ -588,7 +588,7 @@ Test(replica_plan, the_second_copy_brings_back_a_difference_that_a_restore_has_r
 
 Test(replica_plan, a_node_reports_what_it_waits_for_until_that_is_there)
 {
-    served_t s;
+    served_volume_t s;
     served_init(&s);
     s.verdict.compared_wall_s = NOW_S;
     s.view.bytes = LARGE;
@@ -614,7 +614,7 @@ Test(replica_plan, a_missing_second_copy_is_reported_while_it_cannot_be_made_ane
 
 Test(replica_plan, a_copy_that_replaces_an_older_image_gets_a_later_stamp)
 {
-    served_t s;
+    served_volume_t s;
     served_init(&s);
     s.view.node = "b";
     s.verdict.second.stamp = 20;
