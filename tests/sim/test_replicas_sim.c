@@ -92,8 +92,8 @@ typedef struct {
     model_writes_t confirmed;
     size_t writes, takeovers, restores, choices, images, rots, differences;
     int64_t unwhole_ticks, file_system_bytes, now_wall_s;
-    int64_t kept_id;     // of the second copy when a difference was stored
-    bool has_marked_rot; // the last comparison has met it
+    int64_t kept_id; // of the second copy when a difference was stored
+    bool has_cause;  // for a difference: the last comparison has met rot, or a failed disk
     bool is_calm, wants_move, has_confirmed, has_restored, is_traced;
     const char *fault;
 } replicas_world_t;
@@ -461,7 +461,7 @@ static void run_drbd(replicas_world_t *w, sim_node_t *n) {
     if (n->drbd.peer && is_cut_off(n)) drbd_model_time_out(&n->drbd);
     if (!is_cut_off(n) && rng_chance(&w->rng, 0.3)) drbd_model_end_sync(&n->drbd);
     if (!is_cut_off(n) && n->drbd.is_comparing)
-        w->has_marked_rot =
+        w->has_cause =
             memcmp(&n->drbd.disk.rotten, &n->drbd.peer->disk.rotten, sizeof n->drbd.disk.rotten);
     if (!is_cut_off(n)) drbd_model_advance_comparison(&n->drbd, rng_chance(&w->rng, 0.3));
     if (n->drbd.connection != REPLICA_CONNECTION(WAITING)) return;
@@ -620,12 +620,15 @@ static bool are_rotten_alike(replicas_world_t *w) {
 }
 
 // A restore forgets a difference that the second node has not recorded yet.
+// The marks of writes that a failed disk has missed look the same: known-issues.md names that.
 static void check_difference(replicas_world_t *w) {
     const verdict_t *v = stored(w);
+    const sim_node_t *second = node_named(w, v->second.node);
+    w->has_cause |= v->comparison && second && second->has_setup && !second->drbd.is_attached;
     if (v->different_bytes && !w->has_restored && w->kept_id != v->second.id) {
         w->kept_id = v->second.id;
         w->differences++;
-        if (!w->has_marked_rot) w->fault = "equal copies are called different";
+        if (!w->has_cause) w->fault = "equal copies are called different";
     }
     EACH_NODE(w, n) {
         const bool is_kept = n->record.different_bytes || (v->different_bytes && !w->has_restored &&

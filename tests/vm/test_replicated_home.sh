@@ -8,7 +8,7 @@ NEW=$BIN
 OLD=$("$here/tests/build_released" 769a3ab0) || { [ $? = 77 ] && skip "$0" "this copy of the source lacks release 0.3.0"; exit; }
 
 ctl() { from_lan "$NEW/troupectl" --config "$WORK/admin.cluster" --request-timeout=30s "$@"; }
-witness() { troupe v "$@" --data "$WORK/v/data" --run-dir "$WORK/v/run" --config-dir "$WORK/v/config"; } # VERB…
+witness_up() { troupe v up -d --data "$WORK/v/data" --run-dir "$WORK/v/run" --config-dir "$WORK/v/config"; }
 has_voters() { [ "$(guest w1 'troupe member list' | grep -cE 'leader|follower|voter|witness')" = "$1" ]; }
 check_database() { # WHAT
     check_whole "$1"
@@ -42,16 +42,16 @@ guest "$p" "drbdsetup disconnect ipv4:${GUEST_IP[$p]}:$(verdict .port) ipv4:${GU
 check "mixed versions connect anew, without verify-alg" guest_until "$p" "grep 'cs:Connected.*UpToDate/UpToDate C r' /proc/drbd && ! drbdsetup show | grep verify-alg"
 check_database "mixed versions"
 upgrade "$s"
-witness down > /dev/null
+troupe v down --run-dir "$WORK/v/run" > /dev/null
 BIN=$NEW
-vm_needs "the witness is upgraded" witness up -d
+vm_needs "the witness is upgraded" witness_up
 check "the volume is compared once, and its growth is no difference" settles is_compared
 check_database "after the upgrade"
 
 for order in 'w1 w2' 'w2 w1'; do
     for name in $order; do guest_shut_down "$name"; done
-    witness down > /dev/null
-    vm_needs "the witness starts again" witness up -d
+    troupe v down --run-dir "$WORK/v/run" > /dev/null
+    vm_needs "the witness starts again" witness_up
     for name in $order; do guest_boot "$name"; done
     check_database "all machines have rebooted ($order)"
 done
