@@ -84,7 +84,8 @@ bool copies_plan(const copies_view_t *view, verdict_t *ret_next) {
     *ret_next = verdict_next(view->verdict, view->revision);
     change(view, ret_next);
     assert_change(view, ret_next);
-    ret_next->is_primary_away = !ret_next->is_whole && !view->primary_is_ready;
+    // Also while it is whole: the second copy may clear that, and be made anew at once.
+    ret_next->is_primary_away = !view->primary_is_ready;
     ret_next->is_second_away =
         ret_next->is_whole && (!view->second_is_ready || view->second_is_stopped);
     return !verdict_is_same(view->verdict, ret_next) ||

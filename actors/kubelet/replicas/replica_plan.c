@@ -344,6 +344,7 @@ static replica_wish_t take_over(replica_work_t *w) {
     w->next.primary = w->verdict->second;
     w->next.second = w->verdict->primary;
     w->next.primary.state = COPY_STOPPED;
+    w->next.is_primary_away = false;
     if (w->next.second.state != COPY_FAILED) w->next.second.state = COPY_STOPPED;
     verdict_begin_term(&w->next);
     return WRITE;
@@ -368,7 +369,8 @@ static replica_wish_t rebuild(const replica_work_t *w) {
     if (w->facts->setup) return stop(w, false);
     const verdict_t *v = w->verdict;
     if (v->different_bytes) return waits_for("your choice of a copy");
-    const bool may_go = !v->is_whole && v->primary.state == COPY_SERVING && !v->is_primary_away;
+    const bool may_go = !v->is_whole && v->primary.state == COPY_SERVING && !v->is_primary_away &&
+                        !v->has_second_lost_power;
     return may_go ? after_write(STEP(REBUILD))
                   : waits_for("the primary to serve alone, before it makes its copy anew");
 }

@@ -74,10 +74,10 @@ typedef struct {
     bool is_whole;        // the second copy has every confirmed write
     bool is_doubted;      // the store may have gone back; the nodes' records decide
     bool is_moving;       // a person wants the pods on the node of the second copy
-    bool is_primary_away; // the volume is not whole, and the primary's node is not Ready
+    bool is_primary_away; // the primary's node is not Ready
     bool is_second_away;  // it is whole, but Troupe does not run on that copy's node to take over
     // The volume was whole until the second copy lost power, and the primary has not written the
-    // verdict since. Only texts depend on it.
+    // verdict since.
     bool has_second_lost_power;
     handover_t handover;
     int64_t percent;         // of a sync; -1: none runs

@@ -341,6 +341,14 @@ Test(copies, the_verdict_says_when_the_only_current_copy_is_away)
     cr_expect_not(stored().is_primary_away);
 }
 
+Test(copies, a_lost_primary_is_named_before_the_second_copy_can_give_itself_up)
+{
+    start_database(BY_DEFAULT);
+    sim_crash_process(rig->sim, "node-1");
+    rig_run(rig, 3000);
+    cr_expect(stored().is_whole && stored().is_primary_away);
+}
+
 Test(copies, an_eviction_waits_for_the_second_copy_and_then_moves_the_volume)
 {
     start_database(BY_DEFAULT);

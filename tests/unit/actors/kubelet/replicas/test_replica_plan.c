@@ -225,6 +225,9 @@ Test(replica_plan, no_second_copy_is_made_for_a_lost_primary)
     cr_expect_eq(replica_plan(&view).step, REPLICA_STEP(REBUILD));
     verdict.is_primary_away = true;
     cr_expect_not(replica_plan(&view).step);
+    verdict.is_primary_away = false;
+    verdict.has_second_lost_power = true;
+    cr_expect_not(replica_plan(&view).step, "the primary may have lost power, too");
 }
 
 Test(replica_plan, a_primary_whose_file_system_cannot_grow_asks_for_a_copy_of_its_whole_device)
