@@ -299,8 +299,9 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
     if (n->lacks_room && file_bytes > n->file_bytes) return false;
     if (step == STEP(PROMOTE) || (step == STEP(CONNECT) && order->record.bytes))
         write_record(n, &order->record);
-    if (step == STEP(EVICT) && w->has_restored && !n->setup.is_evicted && !d->is_attached)
-        n->record.is_damaged = true; // see `restore`
+    if (step == STEP(EVICT) && !n->setup.is_evicted && !d->is_attached &&
+        (w->has_restored || (n->is_leaving && n->memory.write_has_failed)))
+        n->record.is_damaged = true; // see `restore` and `cut_power`
     if (step == STEP(EVICT)) n->setup.is_evicted = d->is_suspended = true;
     if (step == STEP(RESUME) || step == STEP(EVICT) || step == STEP(CONNECT) ||
         step == STEP(DISCONNECT))
