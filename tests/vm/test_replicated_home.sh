@@ -57,4 +57,4 @@ for order in 'w1 w2' 'w2 w1'; do
 done
 check "the last comparison still holds" settles is_compared
 check_equal "at the end"
-ends_without_cluster
+ends_without_cluster "its nodes are virtual machines"
