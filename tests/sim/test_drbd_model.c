@@ -14,17 +14,21 @@ static const char *print_state(arena_t *arena, const drbd_model_t *d) {
     static const char *const connections[] = {"off", "waiting", "syncing", "connected"};
     static const char *const disks[] = {"detached", "failing", "unknown", "partial", "good"};
     const Replicas__Device s = drbd_model_state(d);
-    return !d->exists ? "-"
-                      : arena_printf(arena, "%s %s %s%s", s.is_primary ? "P" : "S",
-                                     connections[s.connection], disks[s.disk],
-                                     s.is_suspended ? " held" : "");
+    return !d->exists
+               ? "-"
+               : arena_printf(arena, "%s %s %s%s%s", s.is_primary ? "P" : "S",
+                              connections[s.connection], disks[s.disk],
+                              s.is_suspended ? " held" : "", s.has_failed_flush ? " drain" : "");
 }
 
 static void run_on_pair(model_pair_t *p, const char *verb) {
     drbd_model_t *a = &p->sides[0], *b = &p->sides[1];
-    if (streq(verb, "equal") || streq(verb, "differ"))
+    if (streq(verb, "grow")) { // each disk keeps its former metadata
+        model_writes_add(&a->disk.rotten, ++p->writes);
+    } else if (streq(verb, "equal") || streq(verb, "differ"))
         cr_expect_eq(model_writes_has_all(&a->disk.writes, &b->disk.writes) &&
-                         model_writes_has_all(&b->disk.writes, &a->disk.writes),
+                         model_writes_has_all(&b->disk.writes, &a->disk.writes) &&
+                         !memcmp(&a->disk.rotten, &b->disk.rotten, sizeof a->disk.rotten),
                      streq(verb, "equal"));
     else if (!streq(verb, "end-sync"))
         p->is_cut = !streq(verb, "mend");
@@ -39,13 +43,20 @@ static void run_on_side(model_pair_t *p, size_t side, const char *verb, const ch
     if (has_prefix(verb, "format")) drbd_model_format(d, streq(verb, "format-complete"));
     if (streq(verb, "up")) drbd_model_up(d, *word != 0);
     if (streq(verb, "promote")) (void)drbd_model_promote(d);
-    if (streq(verb, "connect")) drbd_model_connect(d, *word);
+    if (has_prefix(verb, "connect")) drbd_model_connect(d, *word, streq(verb, "connect"));
+    if (streq(verb, "rot")) model_writes_add(&d->disk.rotten, ++p->writes);
+    if (streq(verb, "compare")) {
+        cr_expect(drbd_model_compare(d));
+        drbd_model_advance_comparison(d, true);
+        cr_expect_eq(drbd_model_state(d).behind_bytes > 0, streq(word, "marks"));
+    }
     if (streq(verb, "disconnect")) drbd_model_disconnect(d);
     if (streq(verb, "suspend")) drbd_model_suspend(d);
     if (streq(verb, "resume")) drbd_model_resume(d, &p->confirmed);
     if (streq(verb, "detach")) drbd_model_detach(d);
     if (streq(verb, "down")) drbd_model_down(d);
     if (streq(verb, "slow-flush")) drbd_model_flush(d); // the last one that ends
+    if (streq(verb, "fail-flush")) drbd_model_fail_flush(d);
     if (streq(verb, "cut-power")) drbd_model_cut_power(d);
     if (streq(verb, "write")) {
         p->last_write[side] = ++p->writes;

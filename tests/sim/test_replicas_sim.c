@@ -2,16 +2,18 @@
 //
 // Each tick, one part does one thing, in a seeded order. Writes to the store are late, lost, or
 // lose their answer, and caches lag. The faults are power cuts, pauses, kills and shutdowns; cuts
-// between nodes, and from the store; disks that fail, are lost or lack room for a growth; failed
-// steps; restores and recoveries.
+// between nodes, and from the store; disks that fail a write or a flush, are lost, rot, go back to
+// an image, or lack room for a growth; failed steps; restores and recoveries.
 //
 //     each write that is confirmed is on a copy that has all earlier confirmed ones
 //     a second copy that is connected and counts as current has all confirmed writes
 //     two primaries never could confirm a write at the same time
+//     only copies that differ are reported so, and the second one then gets no sync
 //     a mounted device is as large as the file system
 //     with the store, and the primary or a current copy that has not lost power, a writer comes
 //         back
-//     with all nodes and room, the volume is whole and has the claimed size
+//     with all nodes and room, the volume is whole and has the claimed size, and after a
+//         comparison the copies are equal
 #include "actors/controllers/storage/copies_plan.h"
 #include "actors/kubelet/replicas/replica_plan.h"
 #include "runtime/base/canary.h"
@@ -30,9 +32,16 @@ enum {
     FAULT_TICKS = 900,
     CALM_TICKS = 30000,
     LOST_TICKS = 150, // until a node counts as lost
+    MONTH_S = 31 * 24 * 60 * 60,
     VOLUME_BYTES = 16 << 20,
 };
 static const char *const names[NODES] = {"a", "b", "c"};
+
+typedef struct {
+    model_disk_t disk;
+    Replicas__Record record;
+    int64_t file_bytes, device_bytes;
+} sim_image_t;
 
 typedef struct {
     drbd_model_t drbd;
@@ -57,6 +66,7 @@ typedef struct {
     bool is_off, is_paused, is_cut_from_store, is_cut_from_peers, lacks_room;
     bool has_lost_device; // by a power cut, and it has not connected since
     int64_t silent_ticks;
+    sim_image_t image;
 } sim_node_t;
 
 typedef struct {
@@ -80,8 +90,10 @@ typedef struct {
     sim_request_t requests[REQUESTS_MAX];
     size_t requests_len;
     model_writes_t confirmed;
-    size_t writes, takeovers, restores, choices;
-    int64_t unwhole_ticks, file_system_bytes;
+    size_t writes, takeovers, restores, choices, images, rots, differences;
+    int64_t unwhole_ticks, file_system_bytes, now_wall_s;
+    int64_t kept_id; // of the second copy when a difference was stored
+    bool has_cause;  // for a difference: the last comparison has met rot, or a failed disk
     bool is_calm, wants_move, has_confirmed, has_restored, is_traced;
     const char *fault;
 } replicas_world_t;
@@ -154,6 +166,11 @@ static void run_store(replicas_world_t *w) {
     if (is_heard) r.node->answer = is_taken ? (int)w->last : -1;
 }
 
+static bool has_gone_back(const replicas_world_t *w, const sim_node_t *n) {
+    const volume_copy_t *copy = verdict_copy_on(stored(w), name_of(w, n));
+    return copy && copy->id == n->record.id && n->record.stamp && n->record.stamp < copy->stamp;
+}
+
 // A restore may erase the only record of a failed disk. As in cut_power, such a disk stays broken.
 static void restore(replicas_world_t *w) {
     EACH_NODE(w, n) {
@@ -161,6 +178,7 @@ static void restore(replicas_world_t *w) {
         if (copy && copy->state == COPY_FAILED && copy->id == n->record.id &&
             (!n->has_setup || n->setup.is_evicted || n->drbd.is_attached))
             n->record.is_damaged = true;
+        n->record.is_damaged |= has_gone_back(w, n);
     }
     const size_t span = rng_chance(&w->rng, 0.5) && w->last > 3 ? 3 : w->last;
     const size_t from = w->last - rng_below(&w->rng, span + 1);
@@ -254,10 +272,20 @@ static bool begin_device(sim_node_t *n, const replica_plan_t *order) {
 static bool cannot_report(const replicas_world_t *w, const sim_node_t *n) {
     const bool has_no_store =
         n->memory.write_has_failed || !verdict_copy_on(stored(w), name_of(w, n));
-    return !replica_disk_is_lost(n->seen_device.disk) || (n->is_leaving && has_no_store);
+    return !replica_device_has_failed(&n->seen_device) || (n->is_leaving && has_no_store);
 }
 
-static bool is_secondary(const drbd_model_t *d) { return d->is_attached && !d->is_primary; }
+static bool has_sound_disk(const drbd_model_t *d) {
+    const Replicas__Device state = drbd_model_state(d);
+    return !replica_device_has_failed(&state);
+}
+
+// As replica_record_write does.
+static void write_record(sim_node_t *n, const Replicas__Record *record) {
+    const int64_t stamp = n->record.id == record->id ? n->record.stamp : 0;
+    n->record = *record;
+    if (stamp > record->stamp) n->record.stamp = stamp;
+}
 
 // It follows actors/kubelet/host/replica_steps.c. With `is_cut_short` it ends in the middle.
 static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *order,
@@ -270,9 +298,10 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
     const int64_t file_bytes = file_bytes_after(n, order);
     if (n->lacks_room && file_bytes > n->file_bytes) return false;
     if (step == STEP(PROMOTE) || (step == STEP(CONNECT) && order->record.bytes))
-        n->record = order->record;
-    if (step == STEP(EVICT) && w->has_restored && !n->setup.is_evicted && !d->is_attached)
-        n->record.is_damaged = true; // see `restore`
+        write_record(n, &order->record);
+    if (step == STEP(EVICT) && !n->setup.is_evicted && !d->is_attached &&
+        (w->has_restored || (n->is_leaving && n->memory.write_has_failed)))
+        n->record.is_damaged = true; // see `restore` and `cut_power`
     if (step == STEP(EVICT)) n->setup.is_evicted = d->is_suspended = true;
     if (step == STEP(RESUME) || step == STEP(EVICT) || step == STEP(CONNECT) ||
         step == STEP(DISCONNECT))
@@ -288,11 +317,11 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
     case STEP(ADOPT):
     case STEP(REBUILD):
         drbd_model_format(d, step != STEP(REBUILD));
-        n->record = order->record;
+        write_record(n, &order->record);
         n->record.bytes = n->file_bytes = n->device_bytes = file_bytes;
         if (step != STEP(REBUILD)) w->file_system_bytes = smaller(w->file_system_bytes, file_bytes);
         return true;
-    case STEP(GROW): n->record = order->record; return true;
+    case STEP(GROW): write_record(n, &order->record); return true;
     case STEP(GROW_FILES):
         if (!n->is_mounted || n->setup.is_evicted || order->record.bytes > n->device_bytes)
             return false;
@@ -304,9 +333,14 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
         n->has_lost_device = false;
         n->link = order->link;
         n->setup.link = &n->link;
-        drbd_model_connect(d, n->link.term);
+        drbd_model_connect(d, n->link.term, n->link.can_compare);
         return true;
-    case STEP(DISCONNECT): n->record.is_flushed |= is_secondary(d); return true;
+    case STEP(DISCONNECT): n->record.is_flushed |= has_sound_disk(d) && !d->is_primary; return true;
+    case STEP(STAMP):
+        n->record.stamp = order->record.stamp;
+        n->record.different_bytes = order->record.different_bytes;
+        return true;
+    case STEP(COMPARE): return drbd_model_compare(d);
     case STEP(SUSPEND): drbd_model_suspend(d); return true;
     case STEP(RESUME):
         if (d->is_attached) resume(w, n);
@@ -320,7 +354,7 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
         if (n->is_mounted) return false;
         if (!d->is_attached && !n->setup.is_evicted && cannot_report(w, n))
             n->record.is_damaged = true; // see `cut_power`
-        n->record.is_flushed |= is_secondary(d) && n->setup.link;
+        n->record.is_flushed |= has_sound_disk(d) && (n->setup.link || d->is_primary);
         drbd_model_down(d);
         n->has_setup = false;
         return true;
@@ -336,12 +370,14 @@ static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *or
 
 static void read_facts(replicas_world_t *w, sim_node_t *n) {
     const bool has_failed = n->has_setup && !n->setup.is_evicted && !n->drbd.is_attached;
-    if (has_failed && n->record.id && !happens(w, 0.8)) n->record.is_damaged = true;
+    n->seen_device = drbd_model_state(&n->drbd);
+    if ((has_failed || (n->drbd.is_attached && replica_device_has_failed(&n->seen_device))) &&
+        n->record.id && !happens(w, 0.8))
+        n->record.is_damaged = true;
     n->seen_record = n->record;
     n->seen_setup = n->setup;
     n->seen_link = n->link;
     if (n->setup.link) n->seen_setup.link = &n->seen_link;
-    n->seen_device = drbd_model_state(&n->drbd);
     n->facts = (Replicas__Facts){.record = n->record.id ? &n->seen_record : NULL,
                                  .setup = n->has_setup ? &n->seen_setup : NULL,
                                  .device = n->has_setup ? &n->seen_device : NULL,
@@ -387,6 +423,7 @@ static void run_kubelet(replicas_world_t *w, sim_node_t *n) {
                                  .bytes = w->versions[n->version].claimed_bytes,
                                  .address = name_of(w, n),
                                  .has_secret = true,
+                                 .now_wall_s = w->now_wall_s,
                                  .is_leaving = n->is_leaving,
                                  .is_stalled = n->seems_stalled};
     const replica_plan_t plan = replica_plan(&view);
@@ -424,6 +461,10 @@ static void run_drbd(replicas_world_t *w, sim_node_t *n) {
     if (rng_chance(&w->rng, 0.1)) drbd_model_flush(&n->drbd);
     if (n->drbd.peer && is_cut_off(n)) drbd_model_time_out(&n->drbd);
     if (!is_cut_off(n) && rng_chance(&w->rng, 0.3)) drbd_model_end_sync(&n->drbd);
+    if (!is_cut_off(n) && n->drbd.is_comparing)
+        w->has_cause =
+            memcmp(&n->drbd.disk.rotten, &n->drbd.peer->disk.rotten, sizeof n->drbd.disk.rotten);
+    if (!is_cut_off(n)) drbd_model_advance_comparison(&n->drbd, rng_chance(&w->rng, 0.3));
     if (n->drbd.connection != REPLICA_CONNECTION(WAITING)) return;
     sim_node_t *other = node_named(w, n->link.peer_address);
     model_writes_t confirmed = {0};
@@ -450,6 +491,7 @@ static bool has_all(const replicas_world_t *w, const sim_node_t *n) {
 static void spare_last_cache(replicas_world_t *w, sim_node_t *n) {
     EACH_NODE(w, other)
     if (other != n && has_all(w, other) && !other->record.is_damaged &&
+        !other->drbd.has_failed_flush && !has_gone_back(w, other) &&
         (!other->has_setup || other->setup.is_evicted || other->drbd.is_attached))
         return;
     drbd_model_flush(&n->drbd);
@@ -477,15 +519,47 @@ static bool may_lose_disk(replicas_world_t *w, const sim_node_t *n) {
     const sim_node_t *primary = node_named(w, v->primary.node);
     if (w->has_restored || v->is_doubted) return false;
     EACH_NODE(w, any)
-    if (any->has_setup ? !any->drbd.is_attached : any->record.is_damaged) return false;
+    if (any->drbd.has_failed_flush || has_gone_back(w, any) ||
+        (any->has_setup ? !any->drbd.is_attached : any->record.is_damaged))
+        return false;
     return n != primary
                ? !v->handover && has_all(w, primary) && v->primary.state == COPY_SERVING
                : v->is_whole && !is_cut_off(n) && !n->drbd.is_suspended && !n->memory.is_writing;
 }
 
+static void take_image(sim_node_t *n) {
+    drbd_model_t stopped = n->drbd;
+    stopped.peer = NULL;
+    drbd_model_cut_power(&stopped);
+    n->image = (sim_image_t){.disk = stopped.disk,
+                             .record = n->record,
+                             .file_bytes = n->file_bytes,
+                             .device_bytes = n->device_bytes};
+}
+
+// Only an image with an earlier stamp is recognized: docs/replicated-volumes.md names that limit.
+// A later one of a running second copy is a power cut that has lost more writes.
+static void go_back(replicas_world_t *w, sim_node_t *n) {
+    const volume_copy_t *copy = verdict_copy_on(stored(w), name_of(w, n));
+    const sim_image_t *image = &n->image;
+    if (!copy || !image->record.stamp || image->record.id != copy->id || !may_lose_disk(w, n))
+        return;
+    const bool is_power_cut = copy == &stored(w)->second && !image->record.is_flushed &&
+                              image->record.term == n->record.term &&
+                              image->disk.generation == n->drbd.disk.generation;
+    if (image->record.stamp >= copy->stamp && !is_power_cut) return;
+    cut_power(w, n);
+    n->drbd.disk = image->disk;
+    n->record = image->record;
+    n->file_bytes = image->file_bytes;
+    n->device_bytes = image->device_bytes;
+    n->has_lost_device |= !image->record.is_flushed;
+    w->images++;
+}
+
 static void add_fault(replicas_world_t *w) {
     sim_node_t *n = &w->nodes[rng_below(&w->rng, NODES)];
-    const int fault = (int)rng_below(&w->rng, 19);
+    const int fault = (int)rng_below(&w->rng, 24);
     trace(w, n, "fault", fault);
     switch (fault) {
     case 0:
@@ -513,6 +587,16 @@ static void add_fault(replicas_world_t *w) {
         break;
     case 12: n->lacks_room = !n->lacks_room && n->file_bytes; break;
     case 13: n->seems_stalled = !n->seems_stalled; break;
+    case 14:
+        if (may_lose_disk(w, n)) drbd_model_fail_flush(&n->drbd);
+        break;
+    case 15: return take_image(n);
+    case 16: return go_back(w, n);
+    case 17: w->now_wall_s += MONTH_S; break;
+    case 18:
+        if (n->record.id && rng_chance(&w->rng, 0.5))
+            model_writes_add(&n->drbd.disk.rotten, ++w->rots);
+        break;
     default: n->is_off = n->is_paused = n->is_cut_from_store = n->is_cut_from_peers = false;
     }
 }
@@ -530,6 +614,31 @@ static bool has_hidden_gap(replicas_world_t *w) {
            n->drbd.connection == REPLICA_CONNECTION(CONNECTED) && !has_all(w, n);
 }
 
+static bool are_rotten_alike(replicas_world_t *w) {
+    const sim_node_t *a = node_named(w, stored(w)->primary.node);
+    const sim_node_t *b = node_named(w, stored(w)->second.node);
+    return !memcmp(&a->drbd.disk.rotten, &b->drbd.disk.rotten, sizeof a->drbd.disk.rotten);
+}
+
+// A restore forgets a difference that the second node has not recorded yet.
+// The marks of writes that a failed disk has missed look the same: known-issues.md names that.
+static void check_difference(replicas_world_t *w) {
+    const verdict_t *v = stored(w);
+    const sim_node_t *second = node_named(w, v->second.node);
+    w->has_cause |= v->comparison && second && second->has_setup && !second->drbd.is_attached;
+    if (v->different_bytes && !w->has_restored && w->kept_id != v->second.id) {
+        w->kept_id = v->second.id;
+        w->differences++;
+        if (!w->has_cause) w->fault = "equal copies are called different";
+    }
+    EACH_NODE(w, n) {
+        const bool is_kept = n->record.different_bytes || (v->different_bytes && !w->has_restored &&
+                                                           n->record.id == v->second.id);
+        if (is_kept && !n->drbd.is_primary && n->drbd.connection == REPLICA_CONNECTION(SYNCING))
+            w->fault = "a block that may be the sound one is lost";
+    }
+}
+
 static void tick(replicas_world_t *w) {
     size_t writers = 0;
     EACH_NODE(w, n) {
@@ -540,6 +649,7 @@ static void tick(replicas_world_t *w) {
         if (is_writer(n) && n->device_bytes < w->file_system_bytes)
             w->fault = "a device is smaller than its file system";
     }
+    check_difference(w);
     if (writers > 1) w->fault = "two writers";
     if (has_hidden_gap(w)) w->fault = "a write is lost on a connected copy that counts as current";
     w->unwhole_ticks = stored(w)->is_whole ? 0 : w->unwhole_ticks + 1;
@@ -555,6 +665,7 @@ static void tick(replicas_world_t *w) {
         replica_memory_end_rest(&n->memory);
         replica_memory_poll(&n->memory);
     }
+    if (happens(w, 0.01)) n->memory.stamp_polls = 0; // an hour has passed
     if (rng_chance(&w->rng, 0.8)) run_kubelet(w, n);
     if (rng_chance(&w->rng, 0.5)) run_host(w, n, false);
     if (rng_chance(&w->rng, 0.5)) run_host(w, n, true);
@@ -562,14 +673,19 @@ static void tick(replicas_world_t *w) {
     run_pod(w, n);
 }
 
+static bool is_settled(const replicas_world_t *w) {
+    const verdict_t *v = stored(w);
+    return v->is_whole && !v->handover && !w->has_restored && w->has_confirmed &&
+           v->compared_wall_s == w->now_wall_s &&
+           v->primary.bytes >= w->versions[w->last].claimed_bytes;
+}
+
 static bool run_until(replicas_world_t *w, bool needs_whole) {
     w->has_confirmed = false;
     for (int i = 0; i < CALM_TICKS && !w->fault; i++) {
         tick(w);
-        const verdict_t *v = stored(w);
-        const bool is_settled = v->is_whole && !v->handover && !w->has_restored &&
-                                v->primary.bytes >= w->versions[w->last].claimed_bytes;
-        if (w->has_confirmed && (!needs_whole || is_settled)) return true;
+        if (needs_whole ? is_settled(w) : w->has_confirmed) return true;
+        if (needs_whole && stored(w)->different_bytes && i > FAULT_TICKS) break;
     }
     return false;
 }
@@ -580,8 +696,9 @@ static void mend(sim_node_t *n) {
 }
 
 static bool is_sound(const sim_node_t *n, const volume_copy_t *copy) {
-    return n->record.id == copy->id && !n->record.is_damaged && copy->state != COPY_FAILED &&
-           (!n->has_setup || n->drbd.is_attached);
+    return n->record.id == copy->id && !n->record.is_damaged &&
+           (!n->record.stamp || n->record.stamp >= copy->stamp) && copy->state != COPY_FAILED &&
+           (!n->has_setup || (n->drbd.is_attached && !n->drbd.has_failed_flush));
 }
 
 // All nodes but one with a current copy lose power.
@@ -606,13 +723,17 @@ static void check_one_survivor(replicas_world_t *w) {
 // A person chooses the newest copy if a doubt stays, or if the only current copy has failed.
 static void check_all_nodes(replicas_world_t *w) {
     EACH_NODE(w, n) mend(n), n->lacks_room = false;
-    if (run_until(w, true) || w->fault) return;
+    w->now_wall_s += MONTH_S;
+    EACH_NODE(w, n) kill_kubelet(w, n); // a comparison that has begun may be past the rot
+    if (run_until(w, true) && !are_rotten_alike(w)) w->fault = "a difference is not found";
+    if (w->fault || is_settled(w)) return;
     const verdict_t *v = stored(w);
     const sim_node_t *primary = node_named(w, v->primary.node), *best = NULL;
     EACH_NODE(w, n) if (has_all(w, n) && (!best || n->has_writer)) best = n;
-    if (!v->is_doubted && is_sound(primary, &v->primary)) w->fault = "it does not become whole";
+    if (!v->is_doubted && !v->different_bytes && is_sound(primary, &v->primary))
+        w->fault = "it does not become whole";
     if (w->fault) return;
-    w->choices++;
+    w->choices += !v->different_bytes;
     if (!best && w->writes) {
         w->fault = "no copy has all confirmed writes";
         return;
@@ -628,6 +749,7 @@ static void check_all_nodes(replicas_world_t *w) {
 
 static void play(replicas_world_t *w, uint64_t seed) {
     *w = (replicas_world_t){.file_system_bytes = VOLUME_BYTES,
+                            .now_wall_s = 1,
                             .is_traced = getenv("TROUPE_SIM_TRACE")};
     rng_init(&w->rng, seed);
     w->versions[0].verdict = verdict_new("a", COPY_NEW, 1);
@@ -653,7 +775,7 @@ static replicas_world_t world;
 
 Test(replicas, no_confirmed_write_is_lost_and_a_writer_comes_back)
 {
-    size_t takeovers = 0, restores = 0, choices = 0;
+    size_t takeovers = 0, restores = 0, choices = 0, images = 0, differences = 0;
     const uint64_t seeds = seeds_count(100);
     for (uint64_t seed = seed_first(1), n = seeds; n--; seed++) {
         play(&world, seed);
@@ -661,9 +783,13 @@ Test(replicas, no_confirmed_write_is_lost_and_a_writer_comes_back)
         takeovers += world.takeovers;
         restores += world.restores;
         choices += world.choices;
+        images += world.images;
+        differences += world.differences;
     }
-    cr_log_info("%zu takeovers, %zu restores, %zu choices by a person", takeovers, restores,
-                choices);
+    cr_log_info(
+        "%zu takeovers, %zu restores, %zu choices by a person, %zu older images, %zu differences",
+        takeovers, restores, choices, images, differences);
+    cr_expect(seeds < 100 || (images > seeds / 2 && differences > seeds / 4));
     cr_expect(seeds < 100 || (takeovers > seeds && restores > seeds && choices < restores / 2));
     ASSERT_NO_LEAKS();
 }
@@ -695,6 +821,15 @@ Test(replicas, a_failed_disk_that_is_trusted_is_found)
 
 Test(replicas, a_copy_that_is_trusted_after_a_power_cut_is_found)
 { must_be_found(CANARY_REPLICA_FORGETS_POWER); }
+
+Test(replicas, a_copy_that_is_trusted_after_a_failed_flush_is_found)
+{ must_be_found(CANARY_REPLICA_FORGETS_FLUSH); }
+
+Test(replicas, an_older_image_that_is_trusted_is_found)
+{ must_be_found(CANARY_REPLICA_TRUSTS_IMAGE); }
+
+Test(replicas, a_sync_of_copies_that_differ_is_found)
+{ must_be_found(CANARY_REPLICA_HIDES_DIFFERENCE); }
 
 Test(replicas, a_doubt_that_ends_with_the_restored_primary_is_found)
 { must_be_found(CANARY_DOUBT_TRUSTS_STORE); }

@@ -5,6 +5,7 @@
 //
 // The disks are devices of dm-delay.
 #include "actors/kubelet/replicas/drbd.h"
+#include "actors/kubelet/replicas/drbd_marks.h"
 #include "actors/kubelet/replicas/drbd_status.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/program.h"
@@ -37,9 +38,9 @@ static const char *state_of(size_t side) {
     static const char *const kinds[] = {"detached", "failing", "unknown", "partial", "good"};
     const Replicas__Device *d = drbd_status_of(&arena, read_status(), (uint32_t)side);
     return !d ? "-"
-              : arena_printf(&arena, "%s %s %s%s", d->is_primary ? "P" : "S",
+              : arena_printf(&arena, "%s %s %s%s%s", d->is_primary ? "P" : "S",
                              connections[d->connection], kinds[d->disk],
-                             d->is_suspended ? " held" : "");
+                             d->is_suspended ? " held" : "", d->has_failed_flush ? " drain" : "");
 }
 
 // The states must also stay so.
@@ -79,6 +80,21 @@ static err_t slow_down_flush(size_t side, bool is_slow) {
                : ERR_IO;
 }
 
+// A flush goes to all targets of a table. So for one write of the peer, the table has a further
+// target behind the disk's end, which fails everything.
+static err_t fail_flush(size_t side) {
+    return shell(arena_printf(
+               &arena,
+               "disk=%1$s peer=/dev/drbd%2$zu; table=$(dmsetup table $disk); set -- $table; "
+               "swap() { dmsetup load $disk && dmsetup resume --nolockfs --noudevsync $disk; }; "
+               "printf '%%s\\n' \"$table\" \"$2 8 delay /dev/mapper/broken 0 0\" | swap && "
+               "dd if=/dev/zero of=$peer bs=4k count=1 oflag=direct conv=fdatasync && sleep 1 && "
+               "echo $table | swap",
+               disks[side], (size_t)!side))
+               ? ERR_OK
+               : ERR_IO;
+}
+
 // Both devices are in one kernel, so the disk's loss of the last write is made by hand.
 static err_t cut_power(size_t side, why_t *why) {
     err_t err = slow_down_flush(side, false);
@@ -89,7 +105,44 @@ static err_t cut_power(size_t side, why_t *why) {
     return err || shell(undo) ? err : ERR_IO;
 }
 
+static err_t rot(size_t side) {
+    return shell(arena_printf(&arena, "echo rot | dd of=%s bs=4k seek=3000 conv=sync oflag=direct",
+                              disks[side]))
+               ? ERR_OK
+               : ERR_IO;
+}
+
+static const Replicas__Device *device_of(size_t side) {
+    return drbd_status_of(&arena, read_status(), (uint32_t)side);
+}
+
+static err_t compare(size_t side, bool has_marks, why_t *why) {
+    const err_t err = drbd_compare(devices[side], why);
+    for (int i = 0; !err && i < TRIES && device_of(side)->is_comparing; i++)
+        (void)poll(NULL, 0, POLL_MS);
+    const Replicas__Device *d = device_of(side);
+    if (err || (!d->is_comparing && (d->behind_bytes > 0) == has_marks)) return err;
+    return why_set(why, ERR_IO, "the comparison has another result");
+}
+
+static err_t check_stale(size_t side, bool is_stale, why_t *why) {
+    const long long stale = drbd_marks_stale_bytes(disks[side]);
+    const long long marked = device_of(side)->behind_bytes;
+    return marked && (stale == marked) == is_stale
+               ? ERR_OK
+               : why_set(why, ERR_IO, "%lld of %lld marked bytes are stale", stale, marked);
+}
+
+static bool grow(size_t side) {
+    return shell(arena_printf(&arena,
+                              "dmsetup table %1$s | awk '{$2 += 2048; print}' | dmsetup load %1$s "
+                              "&& dmsetup resume --nolockfs --noudevsync %1$s",
+                              disks[side])) &&
+           !drbd_resize(devices[side], NULL);
+}
+
 static bool run_on_pair(const char *verb) {
+    if (streq(verb, "grow")) return grow(1) && grow(0);
     if (streq(verb, "equal") || streq(verb, "differ"))
         return shell(arena_printf(&arena,
                                   "blockdev --flushbufs %1$s %2$s && "
@@ -104,17 +157,43 @@ static bool run_on_pair(const char *verb) {
                  "ip daddr 127.0.0.0/8 drop; }; }'");
 }
 
+static err_t connect_for_old(size_t side, const char *secret, why_t *why) {
+    links[side].can_compare = false;
+    const err_t err = drbd_connect(devices[side], secret, why);
+    links[side].can_compare = true;
+    return err;
+}
+
+static err_t connect_as_old(size_t side, const char *secret) {
+    return shell(
+               arena_printf(&arena,
+                            "drbdsetup connect %s ipv4:%s:%d ipv4:%s:%d --protocol=C --ping-int=3 "
+                            "--ping-timeout=30 --timeout=50 --ko-count=4 --connect-int=3 "
+                            "--csums-alg=sha256 --cram-hmac-alg=sha256 --shared-secret=%s",
+                            devices[side].name, links[side].address, PORT, links[side].peer_address,
+                            PORT, secret))
+               ? ERR_OK
+               : ERR_IO;
+}
+
 static err_t run_on_side(size_t side, const char *verb, const char *word, why_t *why) {
     const drbd_t d = devices[side];
     if (has_prefix(verb, "format")) return drbd_format(d, disks[side], !streq(verb, "format"), why);
     if (streq(verb, "promote")) (void)!drbd_promote(d, why); // the state shows a refusal
     if (streq(verb, "connect")) return drbd_connect(d, word, why);
+    if (streq(verb, "connect-for-old")) return connect_for_old(side, word, why);
+    if (streq(verb, "use-ipv6")) links[side].address = "::1", links[side].peer_address = "fd00::2";
+    if (streq(verb, "connect-old")) return connect_as_old(side, word);
+    if (streq(verb, "compare")) return compare(side, streq(word, "marks"), why);
+    if (streq(verb, "rot")) return rot(side);
+    if (streq(verb, "marks-are")) return check_stale(side, streq(word, "stale"), why);
     if (streq(verb, "disconnect")) return drbd_disconnect(d, why);
     if (streq(verb, "suspend")) return drbd_suspend(d, why);
     if (streq(verb, "resume")) return drbd_resume(d, why);
     if (streq(verb, "detach")) return drbd_detach(d, why);
     if (streq(verb, "down")) return drbd_down(d, why);
     if (streq(verb, "slow-flush")) return slow_down_flush(side, true);
+    if (streq(verb, "fail-flush")) return fail_flush(side);
     if (streq(verb, "cut-power")) return cut_power(side, why);
     if (!streq(verb, "up")) return ERR_OK;
     const err_t err = drbd_up(d, disks[side], *word != 0, why);
@@ -153,6 +232,7 @@ int main(int argc, char **argv) {
     for (size_t i = 0; i < SIDES; i++) {
         links[i] =
             (Replicas__Link){.address = addresses[i], .peer_address = addresses[!i], .port = PORT};
+        links[i].can_compare = true;
         devices[i].link = &links[i];
     }
     size_t number = 0;

@@ -39,8 +39,9 @@ static bool needs_other_second(const copies_view_t *view) {
     const verdict_t *v = view->verdict;
     if (!*v->second.node) return true;
     if (!view->primary_is_ready || v->primary.state != COPY_SERVING) return false;
-    const bool is_broken =
-        !view->second_is_ready || v->second.state == COPY_FAILED || *v->second.problem;
+    if (v->different_bytes) return view->second_is_gone; // it may be the sound copy
+    const bool is_broken = !view->second_is_ready || v->second.state == COPY_FAILED ||
+                           *v->second.problem || streq(v->primary.problem, VERDICT_SYNC_BREAKS);
     return view->second_is_gone || (is_broken && view->unwhole_ms >= COPIES_REPLACE_MS);
 }
 
@@ -69,10 +70,24 @@ static void change(const copies_view_t *view, verdict_t *next) {
         next->is_whole = true;
 }
 
+// These hold for any verdict.
+static void assert_change(const copies_view_t *view, const verdict_t *next) {
+    const verdict_t *old = view->verdict;
+    assert(old->is_whole || !next->is_whole || CANARY(REPLICA_OUTDATED_LEADS));
+    assert(old->is_doubted || streq(next->primary.node, old->primary.node));
+    assert(next->handover <= old->handover || (old->is_whole && old->second.state == COPY_READY));
+    if (!old->is_doubted && *old->second.node && !streq(next->second.node, old->second.node))
+        assert(!next->is_whole && (view->is_ending || old->primary.state == COPY_SERVING));
+}
+
 bool copies_plan(const copies_view_t *view, verdict_t *ret_next) {
     *ret_next = verdict_next(view->verdict, view->revision);
     change(view, ret_next);
-    ret_next->is_primary_away = !ret_next->is_whole && !view->primary_is_ready;
+    assert_change(view, ret_next);
+    // Also while it is whole: the second copy may clear that, and be made anew at once.
+    ret_next->is_primary_away = !view->primary_is_ready;
+    ret_next->is_second_away =
+        ret_next->is_whole && (!view->second_is_ready || view->second_is_stopped);
     return !verdict_is_same(view->verdict, ret_next) ||
            view->revision - view->verdict->epoch >= REFRESH_REVISIONS;
 }

@@ -10,6 +10,8 @@ enum {
     TOLERATED_BREAKS = 2,
     PAUSE_POLLS_PER_BREAK = 3,
     PAUSE_POLLS_MAX = 10,
+    STAMP_POLLS = 120, // an hour
+    COMPARE_EVERY_S = 30 * 24 * 60 * 60,
     PERCENT_STEP = 5,
     MIB = 1 << 20,
     DEVICE_SLACK_BYTES = 2 * MIB, // a device is less than so much larger than its volume
@@ -26,24 +28,34 @@ typedef struct {
     verdict_t next;                 // the next write
 } replica_work_t;
 
-// A step, or a change of `next`.
+// A step, a change of `next`, or the reason for neither.
 typedef struct {
     replica_step_t step;
     bool needs_grant; // the step must follow a write
     bool writes;      // at once
+    const char *waits_for;
 } replica_wish_t;
 
-static const replica_wish_t NOTHING = {0}, WRITE = {.writes = true};
+// DONE: nothing is left to do, or a step or DRBD is doing it.
+static const replica_wish_t DONE = {0}, WRITE = {.writes = true};
+static replica_wish_t waits_for(const char *what) { return (replica_wish_t){.waits_for = what}; }
 static replica_wish_t just(replica_step_t step) { return (replica_wish_t){.step = step}; }
 static replica_wish_t after_write(replica_step_t step) {
     return (replica_wish_t){.step = step, .needs_grant = true};
 }
 
 // ---- questions ----------------------------------------------------------------------------------
-bool replica_step_touches_files(replica_step_t step) { return step >= STEP(MOUNT); }
+bool replica_step_touches_files(replica_step_t step) {
+    return step >= STEP(MOUNT) && step <= STEP(GROW_FILES);
+}
 
 bool replica_disk_is_lost(Replicas__Device__Disk disk) {
     return disk == DISK(DETACHED) || disk == DISK(FAILING);
+}
+
+bool replica_device_has_failed(const Replicas__Device *device) {
+    return replica_disk_is_lost(device->disk) ||
+           (device->has_failed_flush && !CANARY(REPLICA_FORGETS_FLUSH));
 }
 
 bool replica_has_lost_power(const Replicas__Facts *facts) {
@@ -74,19 +86,24 @@ static bool is_in_sync(const replica_work_t *w) {
            link->term == w->verdict->term && (!d->behind_bytes || replica_disk_is_lost(d->disk));
 }
 
-// A record with an earlier term than the node has reported is on a disk that has gone back.
+// Returns true if the node has reported a later record. Release 0.3 writes no stamp.
+static bool has_gone_back(const Replicas__Record *record, const volume_copy_t *own) {
+    if (!record || CANARY(REPLICA_TRUSTS_IMAGE)) return false;
+    return record->term < own->term || (record->stamp && record->stamp < own->stamp);
+}
+
 static bool has_lost_writes(const replica_work_t *w) {
     if (CANARY(REPLICA_FORGETS_FAILURE)) return false;
-    if (w->record && (w->record->is_damaged || w->record->term < w->own->term)) return true;
+    if (has_gone_back(w->record, w->own) || (w->record && w->record->is_damaged)) return true;
     if (!is_up(w)) return false;
     if (w->is_primary)
         return w->device->disk != DISK(GOOD) || (w->facts->is_replaced && w->verdict->is_whole);
-    return replica_disk_is_lost(w->device->disk) || w->facts->is_replaced;
+    return replica_device_has_failed(w->device) || w->facts->is_replaced;
 }
 
 static bool has_lost_disk(const replica_work_t *w) {
     return w->device && w->facts->setup->is_attached && !w->facts->setup->is_evicted &&
-           replica_disk_is_lost(w->device->disk);
+           replica_device_has_failed(w->device);
 }
 
 // Only the device may show the failure, so the store gets it before the device goes. A
@@ -127,18 +144,18 @@ static const volume_copy_t *other_copy(const replica_work_t *w) {
 // An unmount would wait for ever while writes are held.
 static replica_wish_t stop(const replica_work_t *w, bool at_once) {
     const Replicas__Device *d = w->device;
-    if (!w->facts->setup) return NOTHING;
+    if (!w->facts->setup) return DONE;
     const bool must_evict = at_once || w->facts->setup->is_evicted;
     if (d && d->is_primary && (d->is_suspended || (must_evict && d->disk != DISK(DETACHED))))
         return just(STEP(EVICT));
-    if (w->view->memory->files_step) return NOTHING;
+    if (w->view->memory->files_step) return DONE;
     return just(w->facts->is_mounted ? STEP(UNMOUNT) : STEP(DOWN));
 }
 
 // The primary goes first, so that its last writes are not held.
 static replica_wish_t stop_in_turn(const replica_work_t *w) {
     const bool waits = is_connected(w->device) && !w->device->is_primary && !w->view->is_leaving;
-    return waits ? NOTHING : stop(w, false);
+    return waits ? waits_for("the primary to stop first") : stop(w, false);
 }
 
 // ---- both roles ---------------------------------------------------------------------------------
@@ -158,12 +175,28 @@ static bool keeps_breaking(const replica_work_t *w) {
 static replica_wish_t keep_link(const replica_work_t *w) {
     const replica_view_t *v = w->view;
     const volume_copy_t *other = other_copy(w);
+    // The sync of a new connection would overwrite the blocks that differ.
+    if (w->verdict->different_bytes && !CANARY(REPLICA_HIDES_DIFFERENCE))
+        return w->device->connection ? just(STEP(DISCONNECT)) : DONE;
     if (v->memory->pause_polls && keeps_breaking(w) && !is_connected(w->device))
-        return w->device->connection ? just(STEP(DISCONNECT)) : NOTHING;
-    if (w->device->connection) return has_wanted_link(w) ? NOTHING : just(STEP(DISCONNECT));
-    const bool can_connect = v->has_secret && w->verdict->port && *v->address && *other->address &&
-                             other->is_tunnelled == v->is_tunnelled;
-    return can_connect ? after_write(STEP(CONNECT)) : NOTHING;
+        return w->device->connection ? just(STEP(DISCONNECT)) : waits_for("the end of a back-off");
+    if (w->device->connection) return has_wanted_link(w) ? DONE : just(STEP(DISCONNECT));
+    if (!*other->node || !w->verdict->port) return waits_for("a second node and a port");
+    if (!*v->address) return waits_for("its own address");
+    if (!*other->address) return waits_for("the first report of the other node");
+    if (other->is_tunnelled != v->is_tunnelled)
+        return waits_for("both nodes to have the same podNetwork");
+    if (!v->has_secret) return waits_for("the volume's Secret in " VERDICT_SECRET_NAMESPACE);
+    return after_write(STEP(CONNECT));
+}
+
+// An image of a running machine has the present term, and for DRBD the present data. Only its stamp
+// is older. A new stamp follows a write, which shows that the verdict has no later one.
+static bool is_stamp_due(const replica_work_t *w) {
+    if (!w->record || has_failed(w)) return false;
+    return !w->view->memory->stamp_polls ||
+           (!w->is_primary && w->verdict->different_bytes && !w->record->different_bytes &&
+            w->view->memory->failed_step != STEP(STAMP));
 }
 
 // ---- the primary --------------------------------------------------------------------------------
@@ -177,11 +210,54 @@ static replica_wish_t fence(replica_work_t *w) {
 static replica_wish_t grow_primary(const replica_work_t *w) {
     const int64_t bytes = w->record ? w->record->bytes : 0;
     const bool is_small = bytes < wanted_bytes(w) || w->facts->device_bytes < bytes;
-    if (!w->record || w->facts->has_errors) return NOTHING;
-    if (is_small && w->verdict->is_whole && w->verdict->second.bytes >= grown_bytes(w))
-        return just(STEP(GROW));
+    if (!w->record || w->facts->has_errors) return DONE;
+    const char *obstacle = !w->verdict->is_whole     ? "a current second copy, to grow"
+                           : w->device->is_comparing ? "the end of the comparison, to grow"
+                           : w->verdict->second.bytes < grown_bytes(w) ? "the second copy to grow"
+                                                                       : NULL;
+    if (is_small && !obstacle) return just(STEP(GROW));
     const bool has_room = w->view->memory->files_bytes < bytes && w->facts->device_bytes >= bytes;
-    return has_room ? just(STEP(GROW_FILES)) : NOTHING;
+    return has_room ? just(STEP(GROW_FILES)) : is_small ? waits_for(obstacle) : DONE;
+}
+
+static bool is_comparison_due(const replica_work_t *w) {
+    const verdict_t *v = w->verdict;
+    return v->is_whole && is_in_sync(w) &&
+           (!v->compared_wall_s ||
+            llabs(w->view->now_wall_s - v->compared_wall_s) >= COMPARE_EVERY_S);
+}
+
+// DRBD does not say whether a comparison has reached the end, so each break begins it anew.
+static replica_wish_t compare(replica_work_t *w) {
+    const int64_t running = w->verdict->comparison;
+    if (w->device->is_comparing) return waits_for("the end of a comparison of the copies");
+    if (running && running == w->view->memory->comparison && is_in_sync(w)) {
+        w->next.comparison = 0;
+        w->next.compared_wall_s = w->view->now_wall_s;
+        return WRITE;
+    }
+    if (!is_comparison_due(w)) return DONE;
+    if (!verdict_can_compare(w->verdict))
+        return waits_for("the upgrade of the other node, to compare the copies");
+    if (w->view->is_busy) return waits_for("the comparison of another volume, to begin this one's");
+    if (!running) w->next.comparison = w->next.epoch;
+    return (replica_wish_t){.step = STEP(COMPARE), .needs_grant = true, .writes = !running};
+}
+
+// A write marks blocks only if it has not reached the peer's disk, and is confirmed all the same.
+static bool has_marks_of_comparison(const replica_work_t *w) {
+    const Replicas__Device *d = w->device;
+    return w->verdict->is_whole && (w->verdict->comparison || d->is_comparing) && d->behind_bytes &&
+           d->connection != CONNECTION(SYNCING) && !replica_disk_is_lost(d->peer_disk) &&
+           d->behind_bytes != w->facts->stale_bytes;
+}
+
+// The end of the connection holds the writes, and lets the host see which blocks are marked.
+static replica_wish_t report_difference(replica_work_t *w) {
+    if (w->device->connection) return after_write(STEP(DISCONNECT));
+    w->next.is_whole = false;
+    w->next.different_bytes = w->device->behind_bytes;
+    return WRITE;
 }
 
 // The first mount comes before the connection, so a failed check leaves the other copy as it is.
@@ -192,7 +268,14 @@ static replica_wish_t serve(replica_work_t *w) {
     if (link.step) return link;
     if (d->connection == CONNECTION(CONNECTED) && d->peer_disk == DISK(GOOD) && d->behind_bytes)
         return just(STEP(DISCONNECT)); // DRBD syncs only at a new connection
-    return w->facts->has_errors ? just(STEP(UNMOUNT)) : grow_primary(w);
+    if (w->facts->has_errors) return just(STEP(UNMOUNT));
+    if (is_stamp_due(w)) return after_write(STEP(STAMP));
+    const replica_wish_t growth = grow_primary(w);
+    if (growth.step && growth.step != w->view->memory->failed_step) return growth;
+    const replica_wish_t comparison = compare(w);
+    if (comparison.step || comparison.writes) return comparison;
+    if (growth.step || growth.waits_for) return growth;
+    return link.waits_for ? link : comparison;
 }
 
 static replica_wish_t run_primary(replica_work_t *w, bool stops) {
@@ -200,10 +283,16 @@ static replica_wish_t run_primary(replica_work_t *w, bool stops) {
     const bool in_sync = is_in_sync(w);
     // DRBD may still show a peer that has failed and was made anew since.
     const copy_state_t second = w->verdict->second.state;
-    if (in_sync && !d->is_suspended && second != COPY_FAILED && second != COPY_SYNCING)
+    if (in_sync && !d->is_suspended && second != COPY_FAILED && second != COPY_SYNCING &&
+        !w->verdict->different_bytes)
         w->next.is_whole = true;
     // Without a disk it writes only to the second copy, which must stay current.
-    if (d->disk != DISK(GOOD)) return stops && !must_report_disk(w) ? stop(w, false) : NOTHING;
+    if (d->disk != DISK(GOOD))
+        return stops && !must_report_disk(w) ? stop(w, false)
+                                             : waits_for("the second copy to take over");
+    const bool must_end =
+        w->view->is_ending || (w->view->is_leaving && w->view->memory->write_has_failed);
+    if (has_marks_of_comparison(w) && !must_end) return report_difference(w);
     if (stops && (!w->facts->is_mounted ||
                   (d->is_suspended && w->view->is_leaving && w->view->memory->write_has_failed)))
         return stop(w, false);
@@ -236,8 +325,14 @@ static replica_wish_t plan_primary(replica_work_t *w) {
     if (w->device && w->device->is_primary) return run_primary(w, stops);
     if (stops) return stop(w, false);
     if (is_unmade) return after_write(state == COPY_NEW ? STEP(CREATE) : STEP(ADOPT));
-    if (!w->record || has_failed(w)) return NOTHING;
+    if (!w->record || has_failed(w))
+        return waits_for(w->verdict->is_whole ? "the second copy to take over"
+                                              : "your choice of a copy");
     if (w->facts->is_replaced) return stop(w, false);
+    if (replica_has_lost_power(w->facts) && w->verdict->compared_wall_s) {
+        verdict_request_comparison(&w->next);
+        return WRITE;
+    }
     return w->device ? promote(w) : just(STEP(UP));
 }
 
@@ -249,6 +344,7 @@ static replica_wish_t take_over(replica_work_t *w) {
     w->next.primary = w->verdict->second;
     w->next.second = w->verdict->primary;
     w->next.primary.state = COPY_STOPPED;
+    w->next.is_primary_away = false;
     if (w->next.second.state != COPY_FAILED) w->next.second.state = COPY_STOPPED;
     verdict_begin_term(&w->next);
     return WRITE;
@@ -272,8 +368,11 @@ static replica_wish_t leave_ended_volume(replica_work_t *w) {
 static replica_wish_t rebuild(const replica_work_t *w) {
     if (w->facts->setup) return stop(w, false);
     const verdict_t *v = w->verdict;
-    const bool may_go = !v->is_whole && v->primary.state == COPY_SERVING && !v->is_primary_away;
-    return may_go ? after_write(STEP(REBUILD)) : NOTHING;
+    if (v->different_bytes) return waits_for("your choice of a copy");
+    const bool may_go = !v->is_whole && v->primary.state == COPY_SERVING && !v->is_primary_away &&
+                        !v->has_second_lost_power;
+    return may_go ? after_write(STEP(REBUILD))
+                  : waits_for("the primary to serve alone, before it makes its copy anew");
 }
 
 // DRBD answers a write before the disk has flushed it. So after a power cut this copy must not take
@@ -301,6 +400,11 @@ static replica_wish_t plan_second(replica_work_t *w) {
     if (w->record && w->record->term == w->verdict->term && replica_has_lost_power(w->facts))
         return report_power_cut(w);
     if (v->is_ending) return leave_ended_volume(w);
+    if (w->record && w->record->different_bytes && !w->verdict->different_bytes) {
+        w->next.different_bytes = w->record->different_bytes;
+        w->next.is_whole = false;
+        return WRITE;
+    }
     if (!w->record || has_failed(w)) return rebuild(w);
     // A current copy has all data, also if the primary's file is larger.
     if (!w->verdict->is_whole && w->record->bytes < w->verdict->primary.bytes) return rebuild(w);
@@ -310,9 +414,10 @@ static replica_wish_t plan_second(replica_work_t *w) {
                    : just(STEP(UP));
     if (is_asked_to_lead(w)) return take_over(w);
     const replica_wish_t link = keep_link(w);
-    const bool grows =
-        w->record->bytes < wanted_bytes(w) && w->device->connection == CONNECTION(CONNECTED);
-    return !link.step && grows ? just(STEP(GROW)) : link;
+    const bool grows = w->record->bytes < wanted_bytes(w) &&
+                       w->device->connection == CONNECTION(CONNECTED) && !w->device->is_comparing;
+    if (link.step) return link;
+    return is_stamp_due(w) ? after_write(STEP(STAMP)) : grows ? just(STEP(GROW)) : link;
 }
 
 // ---- other cases --------------------------------------------------------------------------------
@@ -325,27 +430,28 @@ static bool is_doubted(const replica_work_t *w) {
 static replica_wish_t plan_doubt(replica_work_t *w) {
     const bool stops = w->view->is_leaving || (w->view->is_ending && w->facts->setup);
     if (stops && !must_report_disk(w)) return stop(w, false);
-    if (!w->own) return NOTHING;
+    if (!w->own) return DONE;
     if (!w->verdict->is_doubted) {
         verdict_begin_doubt(&w->next);
         return WRITE;
     }
     const Replicas__Record *any = w->facts->record;
     volume_copy_t *own = w->is_primary ? &w->next.primary : &w->next.second;
-    if (has_lost_disk(w) || (any && (any->is_damaged || any->term < own->term)))
+    if (has_lost_disk(w) || has_gone_back(any, own) || (any && any->is_damaged))
         own->state = COPY_FAILED;
     if (own->state == COPY_SERVING && w->view->is_ending) own->state = COPY_STOPPED;
     own->is_heard = true;
+    if (any && any->id != own->id) own->stamp = w->next.different_bytes = 0;
     own->id = any ? any->id : own->id;
     own->term = any ? any->term : 0;
     own->leader = any ? any->leader : "";
     own->peer = any ? any->peer : "";
-    return NOTHING;
+    return DONE; // verdict_problem says what the doubt waits for
 }
 
 static replica_wish_t plan_unnamed(const replica_work_t *w) {
     if (w->facts->setup) return stop(w, true);
-    return w->facts->record && w->verdict->is_whole ? just(STEP(TRASH)) : NOTHING;
+    return w->facts->record && w->verdict->is_whole ? just(STEP(TRASH)) : DONE;
 }
 
 static replica_wish_t decide(replica_work_t *w) {
@@ -353,7 +459,7 @@ static replica_wish_t decide(replica_work_t *w) {
     // DRBD holds writes when it loses its peer, but not when the peer loses its disk.
     if (is_connected(d) && d->is_primary && !d->is_suspended && replica_disk_is_lost(d->peer_disk))
         return just(STEP(SUSPEND));
-    if (!w->verdict) return w->view->is_gone || w->view->is_leaving ? stop_in_turn(w) : NOTHING;
+    if (!w->verdict) return w->view->is_gone || w->view->is_leaving ? stop_in_turn(w) : DONE;
     if (is_doubted(w)) return plan_doubt(w);
     if (!w->own) return plan_unnamed(w);
     return w->is_primary ? plan_primary(w) : plan_second(w);
@@ -376,17 +482,22 @@ static copy_state_t state_of(const replica_work_t *w) {
 static const char *problem_of(const replica_work_t *w, replica_wish_t wish) {
     const replica_memory_t *m = w->view->memory;
     if (w->view->is_stalled) return VERDICT_DISK_HANGS;
+    if (has_gone_back(w->record, w->own) && w->is_primary) return VERDICT_GONE_BACK;
     if (m->failed_step && m->failed_step == wish.step) return m->problem;
     if (m->connects >= REFUSED_CONNECTS && wish.step == STEP(CONNECT))
         return "DRBD refuses the connection, and `dmesg` says why. If the copies have diverged, "
                "choose one with `troupe volume promote`";
-    if (keeps_breaking(w))
-        return "the sync of the second copy breaks off again and again, and is repeated within 5 "
-               "minutes. Check that copy's disk, and that large packets reach its node (MTU)";
+    if (keeps_breaking(w)) return VERDICT_SYNC_BREAKS;
     const bool is_made = w->own->state != COPY_NEW && w->own->state != COPY_CHOSEN;
-    // An outdated second copy is made anew.
-    if ((w->is_primary || w->verdict->is_whole) && is_made && (!w->record || w->facts->is_replaced))
+    // An outdated second copy is made anew, unless that must wait.
+    if ((w->is_primary || w->verdict->is_whole || wish.waits_for) && is_made &&
+        (!w->record || w->facts->is_replaced))
         return VERDICT_FILES_MISSING;
+    // The controller would act on the problem of a copy that is stopped or outdated.
+    if (w->verdict->is_whole && is_up(w) && w->facts->setup->is_buffered &&
+        state_of(w) != COPY_STOPPED)
+        return "its file system for volumes has no direct I/O, so a failed write is noticed late. "
+               "Use ext4, XFS or btrfs there";
     // A step that is tried again keeps its problem until it has worked.
     return wish.step == STEP(CONNECT) || w->verdict->is_whole || m->connects < REFUSED_CONNECTS
                ? ""
@@ -424,11 +535,14 @@ static void add_report(replica_work_t *w, replica_wish_t wish) {
     if (w->next.is_doubted || own->id != w->own->id || !streq(own->node, w->own->node)) return;
     own->state = state_of(w);
     own->problem = problem_of(w, wish);
+    own->can_compare = true;
+    own->waits_for = wish.waits_for;
     if (*w->view->address) {
         own->address = w->view->address;
         own->is_tunnelled = w->view->is_tunnelled;
     }
     if (w->record && w->record->term > own->term) own->term = w->record->term;
+    if (w->record && w->record->stamp > own->stamp) own->stamp = w->record->stamp;
     own->bytes = bytes_of(w, own->state);
     if (w->is_primary) w->next.percent = percent_of(w);
     if (w->is_primary) w->next.has_second_lost_power = false;
@@ -436,6 +550,13 @@ static void add_report(replica_work_t *w, replica_wish_t wish) {
 }
 
 // ---- the plan -----------------------------------------------------------------------------------
+// The epoch also grows over a restore. A copy that is made anew replaces one that has gone back.
+static int64_t next_stamp(const replica_work_t *w) {
+    const int64_t own = w->record ? w->record->stamp : 0;
+    const int64_t last = own > w->own->stamp ? own : w->own->stamp;
+    return last < w->verdict->epoch ? w->verdict->epoch : last + 1;
+}
+
 static replica_plan_t order(const replica_work_t *w, replica_step_t step) {
     replica_plan_t plan = {.step = step,
                            .record = REPLICAS__RECORD__INIT,
@@ -451,13 +572,18 @@ static replica_plan_t order(const replica_work_t *w, replica_step_t step) {
     if (is_new) plan.record.bytes = first_bytes(w);
     if (step == STEP(GROW)) plan.record.bytes = grown_bytes(w);
     if (step == STEP(CONNECT)) plan.record.peer = other_copy(w)->node;
+    if (is_new || step == STEP(CONNECT) || step == STEP(STAMP)) plan.record.stamp = next_stamp(w);
+    if (step == STEP(STAMP) && !w->is_primary)
+        plan.record.different_bytes = w->verdict->different_bytes;
+    plan.comparison = w->verdict->comparison;
     plan.is_current = w->verdict->is_whole && w->record && !has_failed(w);
-    // DRBD's activity log covers the power cut of a primary.
+    // A primary is never repaired from its second copy. DRBD's activity log covers its power cut.
     plan.may_lack_writes = w->record && replica_has_lost_power(w->facts) &&
-                           !streq(or_empty(w->record->leader), w->view->node);
+                           !(w->is_primary && streq(or_empty(w->record->leader), w->view->node));
     plan.link.term = w->verdict->term;
     plan.link.address = w->view->address;
     plan.link.peer_address = other_copy(w)->address;
+    plan.link.can_compare = other_copy(w)->can_compare;
     plan.link.port = (uint32_t)w->verdict->port;
     return plan;
 }
@@ -483,6 +609,30 @@ static replica_plan_t report_stall(replica_work_t *w) {
     return (replica_plan_t){.writes = !verdict_is_same(w->verdict, &w->next), .next = w->next};
 }
 
+// These hold for any verdict and any facts. A planted bug must reach the simulator's own checks.
+static void assert_step(const replica_work_t *w, replica_step_t step) {
+    const verdict_t *v = w->verdict;
+    const bool replaces = step == STEP(CREATE) || step == STEP(ADOPT) || step == STEP(REBUILD);
+    if (replaces || step == STEP(PROMOTE) || step == STEP(CONNECT) || step == STEP(STAMP))
+        assert(w->own && has_grant(w) && !is_doubted(w));
+    if (step == STEP(RESUME))
+        assert(w->is_primary && !v->is_whole && (has_grant(w) || CANARY(REPLICA_RESUMES_UNASKED)));
+    if (step == STEP(PROMOTE)) assert(w->is_primary && v->term == v->epoch && !has_failed(w));
+    if (step == STEP(REBUILD)) assert(!w->is_primary && !v->is_whole && !v->different_bytes);
+    if (step == STEP(CONNECT)) assert(!v->different_bytes || CANARY(REPLICA_HIDES_DIFFERENCE));
+    if (step == STEP(COMPARE)) assert(w->is_primary && v->is_whole && v->comparison);
+}
+
+static void assert_write(const replica_work_t *w) {
+    const verdict_t *old = w->verdict, *next = &w->next;
+    assert(next->epoch > old->epoch);
+    if (next->is_whole && !old->is_whole)
+        assert(w->is_primary && is_in_sync(w) && !next->different_bytes);
+    if (!streq(next->primary.node, old->primary.node))
+        assert(old->is_whole && old->handover && !next->is_whole && w->record &&
+               w->record->is_flushed && w->device && !w->device->connection && !has_failed(w));
+}
+
 replica_plan_t replica_plan(const replica_view_t *view) {
     const replica_memory_t *m = view->memory;
     replica_work_t w = {.view = view,
@@ -500,10 +650,14 @@ replica_plan_t replica_plan(const replica_view_t *view) {
     if (m->device_step) return report_stall(&w);
     const replica_wish_t wish = decide(&w);
     const bool begins = can_begin(m, wish.step);
-    if (begins && !wish.writes && (!wish.needs_grant || has_grant(&w))) return order(&w, wish.step);
+    if (begins && !wish.writes && (!wish.needs_grant || has_grant(&w))) {
+        assert_step(&w, wish.step);
+        return order(&w, wish.step);
+    }
     if (!can_write(&w)) return (replica_plan_t){0};
     if (wish.step == STEP(PROMOTE) && !begins) w.next = verdict_next(w.verdict, view->revision);
     add_report(&w, wish);
+    assert_write(&w);
     const bool is_needed = wish.step ? begins : wish.writes;
     return (replica_plan_t){.writes = is_needed || !verdict_is_same(w.verdict, &w.next),
                             .next = w.next};
@@ -513,6 +667,7 @@ replica_plan_t replica_plan(const replica_view_t *view) {
 void replica_memory_begin(replica_memory_t *m, const replica_plan_t *plan) {
     m->granted_epoch = 0;
     m->is_writing |= plan->writes;
+    if (plan->step == STEP(COMPARE)) m->comparison = plan->comparison;
     if (plan->step)
         *(replica_step_touches_files(plan->step) ? &m->files_step : &m->device_step) = plan->step;
 }
@@ -531,7 +686,9 @@ void replica_memory_end_step(replica_memory_t *m, replica_step_t step, const cha
     // DRBD may refuse a connection later, and a device may stay small. So these two always rest.
     if (problem || step == STEP(CONNECT) || step == STEP(GROW)) m->resting |= 1U << step;
     m->connects += step == STEP(CONNECT);
+    if (step == STEP(STAMP) || step == STEP(CONNECT)) m->stamp_polls = STAMP_POLLS;
     if (!problem && step == STEP(GROW_FILES)) m->files_bytes = bytes;
+    if (problem && step == STEP(COMPARE)) m->comparison = 0;
     if (step == STEP(DOWN)) m->files_bytes = 0;
     if (!problem && (step == m->failed_step || step == STEP(REBUILD))) m->failed_step = STEP(NONE);
     if (is_empty(problem)) return;
@@ -557,6 +714,7 @@ void replica_memory_read(replica_memory_t *m, const Replicas__Facts *facts) {
     if (link && link->term != m->connects_term) m->breaks = 0;
     if (link) m->connects_term = link->term;
     count_breaks(m, facts->device);
+    if (!is_connected(facts->device)) m->comparison = 0;
     if (!is_connected(facts->device)) return;
     m->connects = 0;
     m->resting &= ~(1U << STEP(CONNECT));
@@ -564,4 +722,7 @@ void replica_memory_read(replica_memory_t *m, const Replicas__Facts *facts) {
 
 void replica_memory_end_rest(replica_memory_t *m) { m->resting = 0; }
 
-void replica_memory_poll(replica_memory_t *m) { m->pause_polls -= m->pause_polls > 0; }
+void replica_memory_poll(replica_memory_t *m) {
+    m->pause_polls -= m->pause_polls > 0;
+    m->stamp_polls -= m->stamp_polls > 0;
+}

@@ -7,6 +7,8 @@
 //               CONNECT
 //     deposed:  EVICT ─► UNMOUNT ─► DOWN, and then as a second copy
 //     a second copy after a power cut: write: a new term, not whole ─► UP ─► a full sync
+//     a comparison: write ─► COMPARE ─┬─► write: compared
+//                                     └─► marks ─► DISCONNECT ─► write: different ─► RESUME
 //
 // A cache may be old, and an earlier write may still be on its way. So each step that could lose
 // data follows a write of this node directly. That write makes all earlier ones fail.
@@ -25,11 +27,13 @@ enum { REPLICA_PROBLEM_BYTES = 300 };
 typedef struct {
     int64_t granted_epoch; // set by this node's write; one step uses it up
     int64_t files_bytes;   // the file system is known to have this size
+    int64_t comparison;    // of the verdict: it has begun, and the connection has lasted since
     uint32_t resting;      // a bit for each step that is in back-off
     unsigned connects;     // since the last connection, in one term
     int64_t connects_term;
     unsigned breaks;      // connections lost in that term since the copies were last equal
     unsigned pause_polls; // until the next connection
+    unsigned stamp_polls; // until the next stamp
     replica_step_t device_step, files_step; // in progress
     replica_step_t failed_step;
     char problem[REPLICA_PROBLEM_BYTES]; // of `failed_step`
@@ -51,6 +55,8 @@ typedef struct {
     bool keeps_data; // its reclaim policy is Retain
     bool is_leaving; // the node shuts down
     bool is_stalled; // its disk has completed no request for a long time
+    bool is_busy;    // the node compares another volume
+    int64_t now_wall_s;
 } replica_view_t;
 
 typedef struct {
@@ -59,15 +65,18 @@ typedef struct {
     replica_step_t step; // else; with the next three
     Replicas__Record record;
     Replicas__Link link;
+    int64_t comparison;   // with COMPARE
     bool is_current;      // the copy has all writes
-    bool may_lack_writes; // it has lost power as a second copy
+    bool may_lack_writes; // it has lost power, and is a second copy
 } replica_plan_t;
 
 replica_plan_t replica_plan(const replica_view_t *view);
 bool replica_step_touches_files(replica_step_t step);
 bool replica_disk_is_lost(Replicas__Device__Disk disk);
+// Returns true if the device's own disk has failed a write or a flush.
+bool replica_device_has_failed(const Replicas__Device *device);
 // Returns true if the copy's device is gone without a flush after its last connection. A second
-// copy may then lack writes that it has answered.
+// copy may then lack writes that it has answered, and any copy may be an older image.
 bool replica_has_lost_power(const Replicas__Facts *facts);
 
 // Call it for each plan, also for an empty one.

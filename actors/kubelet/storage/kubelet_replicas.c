@@ -6,6 +6,7 @@
 // Without such a volume it has no timer, no socket and no thread. It only keeps the Node's label.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/replicas/drbd_netlink.h"
 #include "actors/kubelet/replicas/drbd_status.h"
 #include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/replicas/replica_plan.h"
@@ -19,6 +20,7 @@
 
 enum {
     MIB = 1 << 20,
+    MS_PER_S = 1000,
     SIZE_MIN_MIB = 16,
     POLL_MS = 30 * 1000,  // for files, and for the rules
     STALL_MS = 25 * 1000, // less than POLL_MS, so two polls are enough
@@ -50,6 +52,7 @@ typedef struct {
     int64_t files_bytes;           // the size that the running step was given
     int64_t rest_ms;               // the last back-off
     int64_t progress, progress_ms; // the last drbd_status_progress, and when it last changed
+    bool is_comparing;             // by the facts
     bool is_stalled, is_dirty, needs_read, renews_rules, is_fetching, is_resting;
 } replica_t;
 
@@ -58,7 +61,7 @@ typedef struct {
     uint64_t last_number;
     char *offer;   // NULL: not known yet
     char *address; // as the plans have seen it
-    int fd;        // the socket from drbd_status_watch; valid with `has_fd`
+    int fd;        // the socket from drbd_netlink_watch; valid with `has_fd`
     bool has_fd, is_polling, is_labelling, is_leaving;
     bool is_listed; // the copies on the disk have been asked for
 } kubelet_replicas_t;
@@ -173,6 +176,18 @@ static void send_order(actor_t *me, replica_t *r, const record_t *volume, replic
               tag_of(r, touches_files ? TAG_FILES : TAG_DEVICE));
 }
 
+// Comparisons run one at a time, since they read the same disk.
+static bool is_comparing_another(actor_t *me, const replica_t *r) {
+    const kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
+    for (size_t i = 0; i < k->all.len; i++) {
+        const replica_t *other = k->all.at[i];
+        if (other != r &&
+            (other->is_comparing || other->memory.device_step == REPLICA_STEP(COMPARE)))
+            return true;
+    }
+    return false;
+}
+
 static replica_view_t view_of(actor_t *me, const replica_t *r, const record_t *record) {
     const kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
     const informer_t *volumes = kubelet_volumes(me);
@@ -184,7 +199,9 @@ static replica_view_t view_of(actor_t *me, const replica_t *r, const record_t *r
                            .is_gone = !record && informer_is_synced(volumes) &&
                                       !informer_is_listing(volumes),
                            .is_leaving = k->is_leaving,
-                           .is_stalled = r->is_stalled};
+                           .is_stalled = r->is_stalled,
+                           .is_busy = is_comparing_another(me, r),
+                           .now_wall_s = actor_wall_ms(me) / MS_PER_S};
     view.address = kubelet_private_address(me, &view.is_tunnelled);
     verdict_t *verdict = ARENA_NEW(actor_arena(me), verdict_t);
     const Core__PersistentVolume *volume =
@@ -304,7 +321,7 @@ static void close_watch(actor_t *me) {
 // The module may be loaded anew while it has no device, which ends the notices.
 static void keep_watch(actor_t *me, const Replicas__Facts *facts) {
     kubelet_replicas_t *k = module_state(me, MODULE_REPLICAS);
-    if (facts->device && !k->has_fd && (k->fd = drbd_status_watch()) >= 0) {
+    if (facts->device && !k->has_fd && (k->fd = drbd_netlink_watch()) >= 0) {
         k->has_fd = true;
         actor_watch_fd(me, k->fd, EPOLLIN);
         read_changed(me);
@@ -349,6 +366,8 @@ static void on_facts(actor_t *me, const message_t *msg, const void *body) {
     if (touches_files) return;
     blob_unref(&r->facts);
     r->facts = blob_ref(msg->body);
+    const Replicas__Device *device = ((const Replicas__Facts *)body)->device;
+    r->is_comparing = device && device->is_comparing;
     replica_memory_read(&r->memory, body);
     keep_watch(me, body);
 }

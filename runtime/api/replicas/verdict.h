@@ -20,6 +20,11 @@
 // The problem of a copy that only a person can bring back.
 #define VERDICT_FILES_MISSING \
     "the files of its copy are missing or replaced; check the disk of the volumes"
+// The primary's problem, of which the second copy's node is the likely cause.
+#define VERDICT_SYNC_BREAKS                                                                      \
+    "the sync of the second copy breaks off again and again, and is repeated within 5 minutes. " \
+    "Check that copy's disk, and that large packets reach its node (MTU)"
+#define VERDICT_GONE_BACK "its disk has gone back to an older image"
 
 enum {
     VERDICT_FIRST_PORT = 23000,
@@ -38,15 +43,18 @@ typedef enum {
     COPY_FAILED,  // its disk has lost writes
 } copy_state_t;
 
-// No text is NULL.
+// No text is NULL, except for `waits_for`.
 typedef struct {
     const char *node; // "": there is no such copy
     int64_t id;       // another one means that the node's present data do not count
     // The node reports the rest.
     copy_state_t state;
     const char *address, *problem;
-    bool is_tunnelled; // the address is that of its WireGuard device
+    const char *waits_for; // why the node does not take its next step, if no other field says it
+    bool is_tunnelled;     // the address is that of its WireGuard device
+    bool can_compare;      // its release compares copies. An earlier one drops this with each write
     int64_t bytes, term;
+    int64_t stamp;             // of its record. A disk with an earlier one has gone back
     bool is_heard;             // since the doubt began
     const char *leader, *peer; // of its record, during a doubt
 } volume_copy_t;
@@ -66,12 +74,16 @@ typedef struct {
     bool is_whole;        // the second copy has every confirmed write
     bool is_doubted;      // the store may have gone back; the nodes' records decide
     bool is_moving;       // a person wants the pods on the node of the second copy
-    bool is_primary_away; // the volume is not whole, and the primary's node is not Ready
+    bool is_primary_away; // the primary's node is not Ready
+    bool is_second_away;  // it is whole, but Troupe does not run on that copy's node to take over
     // The volume was whole until the second copy lost power, and the primary has not written the
-    // verdict since. Only texts depend on it.
+    // verdict since.
     bool has_second_lost_power;
     handover_t handover;
-    int64_t percent; // of a sync; -1: none runs
+    int64_t percent;         // of a sync; -1: none runs
+    int64_t compared_wall_s; // when a comparison last found the copies equal; 0: one is due
+    int64_t comparison;      // the epoch in which the running one began; 0: none. Needs `is_whole`
+    int64_t different_bytes; // that one has found. The copies stay apart until a person chooses
 } verdict_t;
 
 volume_copy_t volume_copy_new(const char *node, int64_t id, copy_state_t state);
@@ -84,6 +96,7 @@ void verdict_begin_term(verdict_t *next); // the second copy counts as outdated
 void verdict_begin_doubt(verdict_t *next);
 void verdict_set_second(verdict_t *next, const char *node);
 void verdict_choose(verdict_t *next, const char *node); // its data replace all others
+void verdict_request_comparison(verdict_t *next);       // a running one does not count
 
 // Returns false if the volume is not replicated, or if its verdict cannot be read.
 bool verdict_of(arena_t *arena, const Core__PersistentVolume *volume, verdict_t *ret) MUST_USE;
@@ -98,6 +111,7 @@ bool verdict_is_same(const verdict_t *a, const verdict_t *b);
 const volume_copy_t *verdict_copy_on(const verdict_t *verdict, const char *node);
 // Returns true if the second copy is a complete file system, though perhaps an outdated one.
 bool verdict_has_usable_second(const verdict_t *verdict);
+bool verdict_can_compare(const verdict_t *verdict); // both nodes do
 // During a doubt, returns a node that has had a copy by the nodes' records, and that the verdict
 // lacks. NULL: they name none.
 const char *verdict_find_third(const verdict_t *verdict);

@@ -1,6 +1,9 @@
 #include "runtime/api/replicas/verdict_text.h"
+#include "runtime/base/text.h"
 
 #define PROMOTE "sudo troupe volume promote"
+
+enum { KIB = 1024 };
 
 static const char *explain_doubt(arena_t *arena, const verdict_scene_t *s) {
     const volume_copy_t *primary = &s->verdict->primary, *second = &s->verdict->second;
@@ -28,7 +31,9 @@ static const char *explain_doubt(arena_t *arena, const verdict_scene_t *s) {
 static const char *advise_on_primary(arena_t *arena, const verdict_scene_t *s) {
     const volume_copy_t *primary = &s->verdict->primary;
     const char *how = NULL;
-    if (primary->state == COPY_FAILED)
+    if (streq(primary->problem, VERDICT_GONE_BACK))
+        how = "To go on with that image, check that no copy is newer";
+    else if (primary->state == COPY_FAILED)
         how = "To go on with that copy, repair its disk";
     else if (streq(primary->problem, VERDICT_FILES_MISSING))
         how = "To go on with a backup, fetch it by `sudo troupe restore --volumes`";
@@ -40,8 +45,10 @@ static const char *advise_on_primary(arena_t *arena, const verdict_scene_t *s) {
 static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     const char *node = v->primary.node;
-    const char *cause = !s->primary_is_ready              ? "is not Ready"
-                        : v->primary.state == COPY_FAILED ? "has a copy that has lost writes"
+    const bool has_failed =
+        v->primary.state == COPY_FAILED && !streq(v->primary.problem, VERDICT_GONE_BACK);
+    const char *cause = !s->primary_is_ready  ? "is not Ready"
+                        : has_failed          ? "has a copy that has lost writes"
                         : *v->primary.problem ? arena_printf(arena, "says: %s", v->primary.problem)
                                               : NULL;
     if (!cause) return arena_printf(arena, "It starts on node %s.", node);
@@ -58,7 +65,9 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
                             "and has not lost power, and if the pods can run there and do not "
                             "tolerate the loss.",
                             start, v->second.node);
-    const bool is_usable = verdict_has_usable_second(v);
+    // The primary may have been the last to report, or the second copy may be gone.
+    const bool is_usable = verdict_has_usable_second(v) && v->percent < 0 &&
+                           !streq(v->second.problem, VERDICT_FILES_MISSING);
     const char *older = is_usable ? v->second.node : v->former;
     const char *own = advise_on_primary(arena, s);
     // A node gives its earlier copy up only while the primary serves.
@@ -72,6 +81,11 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
             arena,
             "%s There is no other complete copy, unless a node has an older one in its trash.%s",
             start, own);
+    if (is_usable && !s->second_is_ready)
+        return arena_printf(arena,
+                            "%s Node %s has an outdated copy, which can be chosen only when that "
+                            "node is Ready.%s",
+                            start, older, own);
     if (v->has_second_lost_power && is_usable)
         return arena_printf(arena,
                             "%s The copy on %s has lost power, and may lack the last confirmed "
@@ -82,6 +96,15 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
                         "%s The copy on %s is outdated. To go on with it, and LOSE the newer "
                         "writes: " PROMOTE " %s %s%s%s",
                         start, older, s->claim, older, *own ? "\n" : "", own);
+}
+
+const char *verdict_explain_difference(arena_t *arena, const verdict_t *v, const char *claim) {
+    return arena_printf(arena,
+                        "Its copies differ in at least %lld KiB, and either one may be damaged. "
+                        "Only %s gets new writes, and %s keeps its data. Check the program's data "
+                        "and both disks. Then choose a copy: " PROMOTE " %s NODE",
+                        (long long)v->different_bytes / KIB, v->primary.node, v->second.node,
+                        claim);
 }
 
 static const char *explain_second(arena_t *arena, const verdict_scene_t *s) {
@@ -112,10 +135,11 @@ static const char *explain_second(arena_t *arena, const verdict_scene_t *s) {
                         (long long)v->port);
 }
 
-const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
+static const char *find_problem(arena_t *arena, const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     if (v->is_doubted) return explain_doubt(arena, s);
     if (!s->primary_is_ready || v->primary.state != COPY_SERVING) return explain_primary(arena, s);
+    if (v->different_bytes) return verdict_explain_difference(arena, v, s->claim);
     const char *only = v->is_whole ? ""
                                    : arena_printf(arena, "Only %s has its data: %s.",
                                                   v->primary.node, explain_second(arena, s));
@@ -134,6 +158,34 @@ const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
                : NULL;
 }
 
+// The report of a node that is not Ready may be old.
+const char *verdict_waits(arena_t *arena, const verdict_scene_t *s) {
+    const volume_copy_t *const copies[] = {s->primary_is_ready ? &s->verdict->primary : NULL,
+                                           s->second_is_ready ? &s->verdict->second : NULL};
+    text_t out = {.arena = arena};
+    for (size_t i = 0; i < LENGTH_OF(copies); i++)
+        if (copies[i] && copies[i]->waits_for)
+            text_addf(&out, "%sNode %s waits for %s.", out.len ? " " : "", copies[i]->node,
+                      copies[i]->waits_for);
+    return out.len ? text_str(&out) : NULL;
+}
+
+// A command ends its line, so the reasons get a line of their own after one.
+const char *verdict_problem(arena_t *arena, const verdict_scene_t *s) {
+    const char *problem = find_problem(arena, s), *waits = verdict_waits(arena, s);
+    if (!problem || !waits) return problem;
+    return arena_printf(arena, "%s%s%s", problem, has_suffix(problem, ".") ? " " : "\n", waits);
+}
+
+const char *verdict_need_of_node(const verdict_t *v, const char *node) {
+    if (!verdict_copy_on(v, node)) return NULL;
+    if (v->handover == HANDOVER_URGENT && streq(v->second.node, node))
+        return "its second copy is taking over";
+    return v->percent >= 0 && !v->is_primary_away && !*v->primary.problem
+               ? "its second copy is catching up"
+               : NULL;
+}
+
 bool verdict_has_two_copies(const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     return v->is_whole && !v->is_doubted && v->primary.state == COPY_SERVING &&
@@ -142,7 +194,7 @@ bool verdict_has_two_copies(const verdict_scene_t *s) {
 
 bool verdict_is_catching_up(const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
-    return !v->is_whole && !v->is_doubted && s->primary_is_ready && s->second_is_ready &&
-           !*v->primary.problem && !*v->second.problem && v->primary.state != COPY_FAILED &&
-           v->second.state != COPY_FAILED;
+    return !v->is_whole && !v->is_doubted && !v->different_bytes && s->primary_is_ready &&
+           s->second_is_ready && !*v->primary.problem && !*v->second.problem &&
+           v->primary.state != COPY_FAILED && v->second.state != COPY_FAILED;
 }

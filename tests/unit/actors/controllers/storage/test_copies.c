@@ -315,10 +315,15 @@ Test(copies, an_eviction_waits_for_the_node_of_a_current_second_copy)
               "\"reason\":\"KubeletRestarting\"}]}}");
     cr_assert_not(rig->err);
     cr_expect(strstr(rig_create_below(rig, "Pod", "db-0", "eviction", eviction), "is stopped"));
+    rig_run(rig, 1000);
+    cr_expect(stored().is_second_away, "for the metric");
     rig_run(rig, 600000);
-    cr_assert(stored().is_whole);
+    cr_assert(stored().is_whole && stored().is_second_away);
     cr_assert_str_eq(field("Node", "node-2", "status.conditions[0].status"), "Unknown");
     cr_expect(strstr(rig_create_below(rig, "Pod", "db-0", "eviction", eviction), "not Ready"));
+    sim_restart_process(rig->sim, "node-2");
+    rig_run(rig, 10000);
+    cr_expect_not(stored().is_second_away);
 }
 
 Test(copies, the_verdict_says_when_the_only_current_copy_is_away)
@@ -334,6 +339,14 @@ Test(copies, the_verdict_says_when_the_only_current_copy_is_away)
     sim_restart_process(rig->sim, "node-1");
     rig_run(rig, 10000);
     cr_expect_not(stored().is_primary_away);
+}
+
+Test(copies, a_lost_primary_is_named_before_the_second_copy_can_give_itself_up)
+{
+    start_database(BY_DEFAULT);
+    sim_crash_process(rig->sim, "node-1");
+    rig_run(rig, 3000);
+    cr_expect(stored().is_whole && stored().is_primary_away);
 }
 
 Test(copies, an_eviction_waits_for_the_second_copy_and_then_moves_the_volume)
@@ -477,4 +490,52 @@ Test(copies, a_claim_has_grown_only_if_the_larger_copy_serves)
     cr_expect_str_eq(field("PersistentVolumeClaim", "v-db-0", "status.capacity[storage]"), "1Gi");
     report_whole();
     cr_expect_str_eq(field("PersistentVolumeClaim", "v-db-0", "status.capacity[storage]"), "2Gi");
+}
+
+Test(copies, the_pod_of_a_node_that_shuts_down_gets_its_grace_period)
+{
+    Core__NodeCondition ready = {.type = "Ready",
+                                 .status = "False",
+                                 .message = "node is shutting down"};
+    Core__NodeCondition *conditions = &ready;
+    const Core__Node node = {.status =
+                                 &(Core__NodeStatus){.n_conditions = 1, .conditions = &conditions}};
+    Core__ContainerState state = {.running = &(Core__ContainerStateRunning){.startedat = NULL}};
+    Core__ContainerStatus *containers = &(Core__ContainerStatus){.state = &state};
+    const Core__Pod pod = {.spec = &(Core__PodSpec){.terminationgraceperiodseconds = 60},
+                           .status = &(Core__PodStatus){.n_containerstatuses = 1,
+                                                        .containerstatuses = &containers}};
+    cr_expect_eq(copies_pod_shutdown_ms(&pod, &node), 60000 + COPIES_FAILOVER_MS);
+    ready.status = "Unknown";
+    cr_expect_eq(copies_pod_shutdown_ms(&pod, &node), 0, "the node is lost meanwhile");
+    ready.status = "False";
+    state.running = NULL;
+    cr_expect_eq(copies_pod_shutdown_ms(&pod, &node), 0, "the pod has ended");
+}
+
+static void report_unwhole(const char *problem, int64_t different_bytes) {
+    start_database(BY_DEFAULT);
+    offer("node-3");
+    verdict_t next = next_verdict();
+    next.is_whole = false;
+    next.primary.problem = problem;
+    next.different_bytes = different_bytes;
+    cr_assert_str_empty(write_as("node-1", &next));
+}
+
+Test(copies, a_sync_that_keeps_breaking_moves_to_a_third_node)
+{
+    report_unwhole(VERDICT_SYNC_BREAKS, 0);
+    rig_run(rig, 590000);
+    cr_expect_str_eq(stored().second.node, "node-2");
+    rig_run(rig, 80000);
+    cr_expect_str_eq(stored().second.node, "node-3");
+}
+
+Test(copies, a_copy_that_differs_is_not_replaced_while_its_node_is_away)
+{
+    report_unwhole("", 4096);
+    sim_crash_process(rig->sim, "node-2");
+    rig_run(rig, 700000);
+    cr_expect(streq(stored().second.node, "node-2") && stored().different_bytes);
 }

@@ -31,12 +31,19 @@ Test(verdict, it_is_read_as_it_was_written)
                                .is_tunnelled = true,
                                .bytes = 7,
                                .term = 9,
+                               .stamp = 11,
+                               .can_compare = true,
                                .is_heard = true,
                                .leader = "a",
                                .peer = "c"};
-    v.is_doubted = v.is_moving = v.is_primary_away = v.has_second_lost_power = true;
+    v.is_doubted = v.is_second_away = v.is_moving = v.is_primary_away = v.has_second_lost_power =
+        true;
     v.handover = HANDOVER_URGENT;
     v.percent = 0;
+    v.compared_wall_s = 12;
+    v.comparison = 13;
+    v.primary.waits_for = "its own address";
+    v.different_bytes = 14;
     cr_assert(verdict_parse(&arena, verdict_print(&arena, &v), &read));
     cr_expect(verdict_is_same(&v, &read));
     cr_expect_eq(read.epoch, v.epoch);
@@ -189,4 +196,57 @@ Test(verdict, a_copy_that_has_lost_power_is_offered_with_what_it_may_lack)
     cr_expect(strstr(problem(&v, true), "b has lost power, and waits for Troupe on a"));
     verdict_set_second(&v, "c");
     cr_expect_not(strstr(problem(&v, false), "has lost power"));
+}
+
+Test(verdict, a_difference_waits_for_a_person_and_ends_with_a_choice)
+{
+    verdict_t v = whole();
+    v.is_whole = false;
+    v.different_bytes = 8192;
+    const verdict_scene_t scene = {
+        .claim = "ns/c", .verdict = &v, .primary_is_ready = true, .second_is_ready = true};
+    const char *text = verdict_problem(&arena, &scene);
+    cr_expect(strstr(text, "differ in at least 8 KiB") && strstr(text, "promote ns/c NODE"));
+    cr_expect_not(verdict_is_catching_up(&scene), "an upgrade would wait for ever");
+    verdict_choose(&v, "b");
+    cr_expect_not(v.different_bytes);
+}
+
+Test(verdict, a_problem_has_the_reasons_of_the_nodes_that_are_ready)
+{
+    verdict_t v = whole();
+    v.second.waits_for = "its own address";
+    verdict_scene_t scene = {
+        .claim = "ns/c", .verdict = &v, .primary_is_ready = true, .second_is_ready = true};
+    cr_expect_null(verdict_problem(&arena, &scene), "a wait alone is no problem");
+    v.is_whole = false;
+    cr_expect(has_suffix(verdict_problem(&arena, &scene), ". Node b waits for its own address."));
+    scene.second_is_ready = false;
+    cr_expect_null(strstr(verdict_problem(&arena, &scene), "own address"));
+}
+
+Test(verdict, promote_is_not_advised_for_a_copy_that_it_would_refuse)
+{
+    for (int refusal = 0; refusal < 4; refusal++) {
+        verdict_t v = whole();
+        v.is_whole = false;
+        if (refusal == 1) v.percent = 40;
+        if (refusal == 2) v.second.problem = VERDICT_FILES_MISSING;
+        const verdict_scene_t s = {.claim = "ns/c", .verdict = &v, .second_is_ready = refusal != 3};
+        cr_expect_eq(!strstr(verdict_problem(&arena, &s), "promote"), refusal > 0, "%d", refusal);
+    }
+}
+
+Test(verdict, a_node_is_needed_only_for_what_ends_without_a_person)
+{
+    verdict_t v = whole();
+    cr_expect_null(verdict_need_of_node(&v, "b"));
+    v.handover = HANDOVER_URGENT;
+    cr_expect(verdict_need_of_node(&v, "b") && !verdict_need_of_node(&v, "a"));
+    verdict_begin_term(&v);
+    cr_expect_null(verdict_need_of_node(&v, "b"), "a broken node can be repaired");
+    v.percent = 40;
+    cr_expect_not_null(verdict_need_of_node(&v, "b"));
+    v.is_primary_away = true;
+    cr_expect_null(verdict_need_of_node(&v, "b"));
 }
