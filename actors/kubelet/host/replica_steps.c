@@ -261,13 +261,16 @@ static void record_lost_disk(const replica_job_t *j, Replicas__Facts *facts) {
     (void)!replica_record_write(&j->files, facts->record, NULL);
 }
 
-// An earlier release may have connected the copy, and left this field as it was.
+// An earlier release may have connected the copy, and left these fields as they were.
 static void record_connection(const replica_job_t *j, Replicas__Facts *facts) {
-    if (!facts->record || !facts->record->is_flushed || !facts->device ||
-        !facts->device->connection)
-        return;
-    facts->record->is_flushed = false;
-    (void)!replica_record_write(&j->files, facts->record, NULL);
+    Replicas__Record *record = facts->record;
+    if (!record || !facts->device || !facts->device->connection) return;
+    const bool has_synced = facts->device->connection == REPLICA_CONNECTION(CONNECTED) &&
+                            !facts->device->behind_bytes && record->different_bytes;
+    if (!record->is_flushed && !has_synced) return;
+    record->is_flushed = false;
+    if (has_synced) record->different_bytes = 0;
+    (void)!replica_record_write(&j->files, record, NULL);
 }
 
 // The thread of a killed actor may begin after steps of its successor.

@@ -11,6 +11,7 @@ enum {
     PAUSE_POLLS_PER_BREAK = 3,
     PAUSE_POLLS_MAX = 10,
     STAMP_POLLS = 120, // an hour
+    COMPARE_POLLS_MAX = 24 * STAMP_POLLS,
     COMPARE_EVERY_S = 30 * 24 * 60 * 60,
     PERCENT_STEP = 5,
     MIB = 1 << 20,
@@ -239,6 +240,8 @@ static replica_wish_t compare(replica_work_t *w) {
     if (!is_comparison_due(w)) return DONE;
     if (!verdict_can_compare(w->verdict))
         return waits_for("the upgrade of the other node, to compare the copies");
+    if (w->view->memory->compare_polls)
+        return waits_for("the end of a back-off, since comparisons keep breaking off");
     if (w->view->is_busy) return waits_for("the comparison of another volume, to begin this one's");
     if (!running) w->next.comparison = w->next.epoch;
     return (replica_wish_t){.step = STEP(COMPARE), .needs_grant = true, .writes = !running};
@@ -321,7 +324,9 @@ static replica_wish_t plan_primary(replica_work_t *w) {
     }
     const bool stops =
         v->is_leaving || v->is_ending || (w->verdict->handover && w->verdict->is_whole);
-    if (w->facts->setup && !is_up(w)) return stop(w, true);
+    // An image with the machine's memory also brings the device back. It must not meet the other
+    // copy.
+    if (w->facts->setup && (!is_up(w) || has_gone_back(w->record, w->own))) return stop(w, true);
     if (w->device && w->device->is_primary) return run_primary(w, stops);
     if (stops) return stop(w, false);
     if (is_unmade) return after_write(state == COPY_NEW ? STEP(CREATE) : STEP(ADOPT));
@@ -389,7 +394,10 @@ static replica_wish_t plan_second(replica_work_t *w) {
     const replica_view_t *v = w->view;
     if (w->facts->setup && (!is_up(w) || w->device->is_primary)) return stop(w, true);
     // After a restart a failed disk may work again, and only the store then knows of its gaps.
-    if (has_lost_writes(w) && w->own->state != COPY_FAILED) return WRITE;
+    if (has_lost_writes(w) && w->own->state != COPY_FAILED) {
+        w->next.has_second_lost_power |= w->verdict->is_whole && replica_has_lost_power(w->facts);
+        return WRITE;
+    }
     if (is_connected(w->device) && replica_disk_is_lost(w->device->peer_disk) &&
         w->verdict->primary.state != COPY_FAILED && has_wanted_link(w) &&
         !CANARY(REPLICA_FORGETS_FAILURE)) {
@@ -620,6 +628,8 @@ static void assert_step(const replica_work_t *w, replica_step_t step) {
     if (step == STEP(PROMOTE)) assert(w->is_primary && v->term == v->epoch && !has_failed(w));
     if (step == STEP(REBUILD)) assert(!w->is_primary && !v->is_whole && !v->different_bytes);
     if (step == STEP(CONNECT)) assert(!v->different_bytes || CANARY(REPLICA_HIDES_DIFFERENCE));
+    if (w->is_primary && (step == STEP(RESUME) || step == STEP(CONNECT)))
+        assert(!has_gone_back(w->record, w->own));
     if (step == STEP(COMPARE)) assert(w->is_primary && v->is_whole && v->comparison);
 }
 
@@ -708,12 +718,24 @@ static void count_breaks(replica_memory_t *m, const Replicas__Device *d) {
     if (d && d->connection == CONNECTION(CONNECTED) && d->peer_disk == DISK(GOOD)) m->breaks = 0;
 }
 
+// Each comparison begins at the first block, and its load may be what breaks the connection.
+static void count_broken_comparisons(replica_memory_t *m, const Replicas__Device *d) {
+    const bool is_comparing = is_connected(d) && d->is_comparing;
+    if (m->was_comparing && is_connected(d) && !is_comparing) m->broken_comparisons = 0;
+    if (m->was_comparing && !is_connected(d) && ++m->broken_comparisons > TOLERATED_BREAKS) {
+        const unsigned polls = (m->broken_comparisons - TOLERATED_BREAKS) * STAMP_POLLS;
+        m->compare_polls = polls < COMPARE_POLLS_MAX ? polls : COMPARE_POLLS_MAX;
+    }
+    m->was_comparing = is_comparing;
+}
+
 void replica_memory_read(replica_memory_t *m, const Replicas__Facts *facts) {
     const Replicas__Link *link = facts->setup ? facts->setup->link : NULL;
     if (link && link->term != m->connects_term && m->connects > 1) m->connects = 1;
     if (link && link->term != m->connects_term) m->breaks = 0;
     if (link) m->connects_term = link->term;
     count_breaks(m, facts->device);
+    count_broken_comparisons(m, facts->device);
     if (!is_connected(facts->device)) m->comparison = 0;
     if (!is_connected(facts->device)) return;
     m->connects = 0;
@@ -724,5 +746,6 @@ void replica_memory_end_rest(replica_memory_t *m) { m->resting = 0; }
 
 void replica_memory_poll(replica_memory_t *m) {
     m->pause_polls -= m->pause_polls > 0;
+    m->compare_polls -= m->compare_polls > 0;
     m->stamp_polls -= m->stamp_polls > 0;
 }

@@ -31,13 +31,15 @@ typedef struct {
     uint32_t resting;      // a bit for each step that is in back-off
     unsigned connects;     // since the last connection, in one term
     int64_t connects_term;
-    unsigned breaks;      // connections lost in that term since the copies were last equal
-    unsigned pause_polls; // until the next connection
-    unsigned stamp_polls; // until the next stamp
+    unsigned breaks;             // connections lost in that term since the copies were last equal
+    unsigned pause_polls;        // until the next connection
+    unsigned stamp_polls;        // until the next stamp
+    unsigned broken_comparisons; // since one has ended
+    unsigned compare_polls;      // until the next comparison
     replica_step_t device_step, files_step; // in progress
     replica_step_t failed_step;
     char problem[REPLICA_PROBLEM_BYTES]; // of `failed_step`
-    bool is_writing, write_has_failed, was_connected;
+    bool is_writing, write_has_failed, was_connected, was_comparing;
 } replica_memory_t;
 
 typedef struct {

@@ -39,7 +39,9 @@ static err_t follow(volume_verdict_t *v, why_t *why) {
         if (!err) err = check_difference(v, &arena, why);
         if (err || v->verdict.compared_wall_s) return err;
         const bool can_go_on = v->verdict.is_whole ? !v->verdict.handover : v->verdict.percent >= 0;
-        unwhole = can_go_on && !*v->verdict.primary.problem ? 0 : unwhole + 1;
+        const bool is_served = !v->verdict.is_primary_away && verdict_can_compare(&v->verdict) &&
+                               (v->verdict.comparison || !*v->verdict.primary.problem);
+        unwhole = can_go_on && is_served ? 0 : unwhole + 1;
     }
     return why_set(why, ERR_UNAVAILABLE,
                    "the copies of claim %s are compared later; `troupe status` says why", v->claim);

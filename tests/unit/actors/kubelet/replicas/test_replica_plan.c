@@ -626,3 +626,47 @@ Test(replica_plan, a_copy_that_replaces_an_older_image_gets_a_later_stamp)
     const replica_plan_t plan = next_step(&s);
     cr_expect(plan.step == REPLICA_STEP(REBUILD) && plan.record.stamp > 20);
 }
+
+Test(replica_plan, a_running_primary_that_has_gone_back_stops_and_leaves_the_volume_whole)
+{
+    served_volume_t s;
+    served_init(&s);
+    s.record.stamp = 1;
+    s.verdict.primary.stamp = 2;
+    s.device.connection = REPLICA_CONNECTION(OFF);
+    s.device.is_suspended = true;
+    cr_expect_eq(next_step(&s).step, REPLICA_STEP(EVICT));
+    cr_expect(s.verdict.is_whole);
+}
+
+Test(replica_plan, a_damaged_second_copy_outlasts_a_power_cut_of_both_nodes)
+{
+    served_volume_t s;
+    served_init(&s);
+    s.view.node = "b";
+    s.record.id = s.verdict.second.id;
+    s.record.is_damaged = true;
+    s.facts = (Replicas__Facts){.record = &s.record};
+    cr_expect_not(next_step(&s).step);
+    cr_expect(!s.verdict.is_whole && s.verdict.second.state == COPY_FAILED);
+    cr_expect_not(next_step(&s).step, "the primary may never return");
+    s.verdict.has_second_lost_power = false; // the primary has written
+    cr_expect_eq(next_step(&s).step, REPLICA_STEP(REBUILD));
+}
+
+Test(replica_plan, comparisons_that_keep_breaking_off_get_a_back_off)
+{
+    served_volume_t s;
+    served_init(&s);
+    for (int i = 0; i < 3; i++) {
+        cr_assert_eq(next_step(&s).step, REPLICA_STEP(COMPARE));
+        s.device.is_comparing = true;
+        replica_memory_read(&s.memory, &s.facts);
+        s.device.is_comparing = false;
+        replica_memory_read(&s.memory, &(Replicas__Facts){0});
+    }
+    cr_expect_not(next_step(&s).step);
+    while (s.memory.compare_polls) replica_memory_poll(&s.memory);
+    s.memory.stamp_polls = 1;
+    cr_expect_eq(next_step(&s).step, REPLICA_STEP(COMPARE));
+}
