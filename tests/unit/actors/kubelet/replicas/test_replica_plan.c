@@ -622,6 +622,7 @@ Test(replica_plan, a_copy_that_replaces_an_older_image_gets_a_later_stamp)
     s.view.node = "b";
     s.verdict.second.stamp = 20;
     s.record.stamp = 19;
+    s.record.is_flushed = true;
     s.facts = (Replicas__Facts){.record = &s.record};
     const replica_plan_t plan = next_step(&s);
     cr_expect(plan.step == REPLICA_STEP(REBUILD) && plan.record.stamp > 20);
