@@ -91,8 +91,7 @@ bool catalog_is_in_use(arena_t *arena, const Catalog__Catalog *c, const Catalog_
     const Catalog__Repository *cluster = catalog_cluster(c);
     for (size_t i = cluster->n_copies; r != cluster && i-- > 0;) {
         const Catalog__Copy *backup = cluster->copies[i];
-        if (backup->source == CATALOG__COPY__SOURCE__CLUSTER ||
-            backup->source == CATALOG__COPY__SOURCE__FILE)
+        if (catalog_knows_volumes(backup))
             return catalog_entry(r, catalog_backup_name(arena, backup->label));
     }
     return true;
@@ -104,10 +103,18 @@ bool catalog_is_needed(const Catalog__Repository *r) {
     return r->n_entries || streq(r->name, CATALOG_CLUSTER);
 }
 
-bool catalog_may_delete(const Catalog__Repository *r) {
+static bool is_sound(arena_t *arena, const Catalog__Catalog *c, const Catalog__Repository *r) {
+    if (!*r->id || !catalog_is_needed(r)) return true;
+    if (r->is_missing) return !catalog_is_in_use(arena, c, r);
     CATALOG_EACH(copy, r, copies)
         if (copy->state == CATALOG__COPY__STATE__LOST) return false;
-    return !r->is_missing && !*r->other_id && !*r->failure && !*r->damage && !*r->data_damage;
+    return !*r->other_id && !*r->failure && !*r->damage && !*r->data_damage;
+}
+
+bool catalog_may_delete(arena_t *arena, const Catalog__Catalog *c) {
+    CATALOG_EACH(r, c, repositories)
+        if (!is_sound(arena, c, r)) return false;
+    return !c->lost_writes;
 }
 
 // ---- changing -----------------------------------------------------------------------------------

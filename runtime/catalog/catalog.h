@@ -51,6 +51,10 @@ Catalog__Entry *catalog_entry(const Catalog__Repository *r, const char *backup);
 Catalog__Copy *catalog_backup(const Catalog__Catalog *c, const char *name); // unless it has expired
 // Returns the name of a backup, "NODE-YYYYMMDDThhmmssZ", from the path or the label of its file.
 const char *catalog_backup_name(arena_t *arena, const char *path);
+static inline bool catalog_knows_volumes(const Catalog__Copy *backup) {
+    return backup->source == CATALOG__COPY__SOURCE__CLUSTER ||
+           backup->source == CATALOG__COPY__SOURCE__FILE;
+}
 // Returns the time of the next backup by the clock, or INT64_MAX.
 int64_t catalog_backup_end_ms(const Catalog__Catalog *c, const Catalog__Copy *backup);
 // Returns true if the newest backup that knows its volumes has this one. Otherwise the volume was
@@ -60,9 +64,10 @@ bool catalog_is_in_use(arena_t *arena, const Catalog__Catalog *c, const Catalog_
 // repositories are no longer examined.
 bool catalog_is_needed(const Catalog__Repository *r);
 
-// Returns false while a copy is lost or may be damaged. Deleting one copy also deletes the data of
-// those that restic does not see, so a lost one could no longer come back.
-bool catalog_may_delete(const Catalog__Repository *r);
+// Returns false while anything is lost, unreadable or damaged. Nothing expires or is deleted then:
+// an old backup may be the only sound one, and restic deletes the data of each copy that it does
+// not see.
+bool catalog_may_delete(arena_t *arena, const Catalog__Catalog *c);
 
 // ---- changing; texts are borrowed ---------------------------------------------------------------
 // These two return what exists, or add it.

@@ -8,21 +8,14 @@
 
 enum { COLUMNS = 5, NOTES_MAX = 3, NOTE_BYTES_MAX = 100 };
 
-const char *catalog_report_flaw(const Catalog__Repository *r, const char *id) {
+// Returns why a restore cannot rely on the copy with this id, in a word or two, or NULL.
+static const char *find_flaw(const Catalog__Repository *r, const char *id) {
     const Catalog__Copy *copy = catalog_copy(r, id);
     if (!copy) return "no copy";
     if (copy->state == CATALOG__COPY__STATE__EXPIRED) return "expired";
     if (*r->failure) return "unreadable";
     if (copy->state == CATALOG__COPY__STATE__LOST) return "lost";
     return *r->damage || *r->data_damage ? "may be damaged" : NULL;
-}
-
-bool catalog_report_is_complete(const Catalog__Catalog *c, const char *name) {
-    CATALOG_EACH(r, c, repositories) {
-        const Catalog__Entry *entry = catalog_entry(r, name);
-        if (entry && !entry->is_elsewhere && catalog_report_flaw(r, entry->copy)) return false;
-    }
-    return true;
 }
 
 // ---- the table ----------------------------------------------------------------------------------
@@ -48,7 +41,7 @@ static void add_note(backup_row_t *row, const char *subject, const char *note) {
 
 static void add_copy(backup_row_t *row, const Catalog__Repository *r, const Catalog__Entry *entry) {
     const Catalog__Copy *copy = catalog_copy(r, entry->copy);
-    const char *flaw = entry->is_elsewhere ? NULL : catalog_report_flaw(r, entry->copy);
+    const char *flaw = entry->is_elsewhere ? NULL : find_flaw(r, entry->copy);
     row->is_incomplete |= flaw != NULL;
     row->is_unknown |= entry->is_elsewhere;
     if (flaw || *entry->note)
@@ -89,8 +82,7 @@ static void add_backup(arena_t *arena, const Catalog__Catalog *c, const Catalog_
         row.volumes++;
         add_copy(&row, r, entry);
     }
-    if (backup->source != CATALOG__COPY__SOURCE__CLUSTER &&
-        backup->source != CATALOG__COPY__SOURCE__FILE) {
+    if (!catalog_knows_volumes(backup)) {
         row.is_unknown = true;
         add_note(&row, "its volumes", "not recorded");
     } else if (part && strchr(part, '/') && !row.volumes) {

@@ -3,10 +3,6 @@
 #include "runtime/catalog/catalog.h"
 #include "runtime/problems/problem.h"
 
-// Returns why a restore cannot rely on the copy with this id, in a word or two, or NULL.
-const char *catalog_report_flaw(const Catalog__Repository *r, const char *id);
-// Returns true if the backup with this name has a sound copy of each of its volumes.
-bool catalog_report_is_complete(const Catalog__Catalog *c, const char *name);
 // Adds a table of the backups, the newest first. `part` is NULL, "NAMESPACE" or "NAMESPACE/CLAIM".
 // Returns the number of its rows.
 size_t catalog_report_table(arena_t *arena, const Catalog__Catalog *c, const char *part,

@@ -1,7 +1,6 @@
 #include "runtime/catalog/catalog_retention.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
-#include "runtime/catalog/catalog_report.h"
 #include <time.h>
 
 enum { DAY_S = 24 * 60 * 60, JUMP_MS = 2 * DAY_S * 1000, FIRST_MONDAY = 4 };
@@ -9,7 +8,8 @@ enum { DAY_S = 24 * 60 * 60, JUMP_MS = 2 * DAY_S * 1000, FIRST_MONDAY = 4 };
 typedef struct {
     Catalog__Copy *copy;
     int64_t period;
-    bool is_complete, stays;
+    size_t gaps; // the volumes that a backup lacks
+    bool stays;
 } retained_t;
 
 typedef struct {
@@ -46,7 +46,7 @@ static retained_list_t find_present(arena_t *arena, const Catalog__Repository *r
 static int best_first(const void *left, const void *right) {
     const retained_t *a = *(retained_t *const *)left, *b = *(retained_t *const *)right;
     if (a->period != b->period) return a->period < b->period ? 1 : -1;
-    if (a->is_complete != b->is_complete) return a->is_complete ? -1 : 1;
+    if (a->gaps != b->gaps) return a->gaps < b->gaps ? -1 : 1;
     return (a->copy->time_ms < b->copy->time_ms) - (a->copy->time_ms > b->copy->time_ms);
 }
 
@@ -80,7 +80,6 @@ static void keep_all_periods(arena_t *arena, retained_list_t all, const catalog_
 static void expire_rest(const Catalog__Repository *r, retained_list_t all,
                         const catalog_retention_t *rule) {
     size_t allowed = rule->is_default ? (size_t)r->has_grown : all.len;
-    if (!catalog_may_delete(r)) return;
     for (retained_t *b = all.at; allowed && b < all.at + all.len; b++) {
         if (b->stays) continue;
         b->copy->state = CATALOG__COPY__STATE__EXPIRED;
@@ -88,12 +87,23 @@ static void expire_rest(const Catalog__Repository *r, retained_list_t all,
     }
 }
 
+// A backup whose volumes are not known may have none.
+static size_t count_gaps(arena_t *arena, const Catalog__Catalog *c, const Catalog__Copy *backup) {
+    const char *name = catalog_backup_name(arena, backup->label);
+    size_t gaps = 0;
+    if (!catalog_knows_volumes(backup)) return SIZE_MAX;
+    CATALOG_EACH(r, c, repositories) {
+        const Catalog__Entry *entry = catalog_entry(r, name);
+        gaps += entry && !entry->is_elsewhere && !*entry->copy;
+    }
+    return gaps;
+}
+
 static void expire_backups(arena_t *arena, const Catalog__Catalog *c,
                            const catalog_retention_t *rule) {
     const retained_list_t all = find_present(arena, catalog_cluster(c), rule->master, rule->keep);
     for (retained_t *b = all.at; keeps_by_age(rule) && b < all.at + all.len; b++)
-        b->is_complete = b->copy->source != CATALOG__COPY__SOURCE__NONE &&
-                         catalog_report_is_complete(c, catalog_backup_name(arena, b->copy->label));
+        b->gaps = count_gaps(arena, c, b->copy);
     keep_all_periods(arena, all, rule);
     expire_rest(catalog_cluster(c), all, rule);
 }
@@ -109,21 +119,20 @@ static int64_t horizon_ms(const Catalog__Catalog *c, const catalog_retention_t *
     return now_ms - days * DAY_S * 1000;
 }
 
-// A copy goes with its last backup. One whose backup was lost, or never known, goes by its own age.
+// A volume in use keeps its own periods, whatever becomes of the backups. The copy of another
+// volume goes with its last backup, or by its age if that backup was lost or never known.
 static void expire_copies(arena_t *arena, const Catalog__Catalog *c, const Catalog__Repository *r,
                           bool is_in_use, const catalog_retention_t *rule) {
     const retained_list_t all = find_present(arena, r, NULL, is_in_use ? rule->keep : 0);
-    const retained_list_t by_age = find_present(arena, r, NULL, 0);
     CLEANUP(map_done) map_t needed = {0};
     if (!is_in_use && rule->keeps_deleted) return;
-    if (is_in_use) keep_all_periods(arena, by_age, rule);
+    if (is_in_use) keep_all_periods(arena, all, rule);
     CATALOG_EACH(entry, r, entries) map_put(&needed, entry->copy, entry);
-    for (size_t i = 0; i < all.len; i++) {
-        const Catalog__Copy *copy = all.at[i].copy;
-        if (map_get(&needed, copy->id))
-            all.at[i].stays |= !is_in_use || keeps_by_age(rule);
-        else if (!copy->had_backup)
-            all.at[i].stays |= is_in_use ? by_age.at[i].stays : copy->time_ms > horizon_ms(c, rule);
+    for (retained_t *v = all.at; v < all.at + all.len; v++) {
+        if (map_get(&needed, v->copy->id))
+            v->stays |= !is_in_use || keeps_by_age(rule);
+        else if (!is_in_use && !v->copy->had_backup)
+            v->stays = v->copy->time_ms > horizon_ms(c, rule);
     }
     catalog_retention_t own = *rule;
     own.is_default &= is_in_use;
@@ -140,7 +149,7 @@ static size_t count_expired(const Catalog__Catalog *c) {
 bool catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_retention_t *rule) {
     assert(rule->keep > 0);
     const size_t expired = count_expired(c);
-    if (c->lost_writes) return false; // the catalog may lack copies that will come back
+    if (!catalog_may_delete(arena, c)) return false;
     expire_backups(arena, c, rule);
     catalog_remove_entries(c, true);
     size_t len = 1;

@@ -1,8 +1,8 @@
 // catalog_retention - decides which backups and copies expire. Pure.
 //
 // The last `keep` stay, by their order. So does the last backup of each of the last days, weeks and
-// months that have one. Periods without a backup do not count, so no wait and no jump of the clock
-// makes all backups expire.
+// months that have one, and of several the one that lacks the fewest volumes. Periods without a
+// backup do not count, so no wait and no jump of the clock makes all backups expire.
 #pragma once
 #include "runtime/catalog/catalog.h"
 

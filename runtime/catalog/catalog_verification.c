@@ -13,7 +13,7 @@ static bool has_data(const Catalog__Repository *r) {
 // A round that begins in the future was dated by a wrong clock.
 bool catalog_verification_is_between(const Catalog__Repository *r, int64_t now_ms) {
     const Catalog__Verification *v = r->verification;
-    return v->parts_read >= v->parts || v->began_ms > now_ms;
+    return v->parts_read >= v->parts || (v->began_ms > now_ms && !*r->data_damage);
 }
 
 int64_t catalog_verification_due_ms(const Catalog__Repository *r, int64_t now_ms) {

@@ -33,6 +33,7 @@ typedef struct mirror_entry {
 typedef struct {
     volume_mirror_t *m;
     bool is_frozen;
+    int64_t began_wall_ms;  // one time for all names of a file, so that they stay links
     mirror_stamps_t stamps; // this update has found them
     size_t entries;
     const char *stop, *failed_path;
@@ -332,7 +333,7 @@ static int update(mirror_walk_t *w, const mirror_entry_t *e, void *place) {
     to.name = e->parent ? e->name : w->m->to;
     const mirror_stamp_t *last = find_stamp(w->m, stamp_of(e));
     const bool is_same = last && last->is_sure && is_present(to);
-    const bool is_old = !has_changed_since(&e->st, clock_wall_ms());
+    const bool is_old = !has_changed_since(&e->st, w->began_wall_ms);
     mirror_stamp_t next = {.stamp = stamp_of(e), .digest = is_same ? last->digest : 0};
     const bool was_copied = S_ISDIR(e->st.st_mode) && find_stamp(w->m, e->path_hash);
     int code = is_same || was_copied ? 0 : choose(w, e, &next.digest);
@@ -353,7 +354,7 @@ static int update(mirror_walk_t *w, const mirror_entry_t *e, void *place) {
 }
 
 err_t volume_mirror_update(volume_mirror_t *m, const char *from, bool is_frozen, why_t *why) {
-    mirror_walk_t w = {.m = m, .is_frozen = is_frozen};
+    mirror_walk_t w = {.m = m, .is_frozen = is_frozen, .began_wall_ms = clock_wall_ms()};
     m->updates++;
     vec_reset(&m->lent);
     err_t err = fs_make_dirs(m->links, 0700, why);

@@ -4,6 +4,7 @@
 #include "cli/troupe/location/location_catalog.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/map.h"
 #include "runtime/catalog/catalog_record.h"
 #include "runtime/catalog/catalog_report.h"
@@ -11,6 +12,7 @@
 #include "runtime/catalog/catalog_verification.h"
 #include "runtime/status/covered_volumes.h"
 #include <time.h>
+#include <unistd.h>
 
 enum { CATALOGS_MAX = 10 }; // older ones also go with each backup that expires
 
@@ -160,6 +162,22 @@ static bool apply_retention(const location_t *l, const backup_config_t *config,
     return catalog_retention_apply(l->arena, c, &rule);
 }
 
+// This file names the repository in which restic may have been killed with its lock. A node cannot
+// know that the lock of another machine is stale.
+static const char *pruning_mark(const location_t *l) {
+    return arena_printf(l->arena, "%s/last-backup.pruning", l->vars->data);
+}
+
+static void clear_left_lock(const location_t *l) {
+    char name[PATH_MAX];
+    restic_t restic;
+    why_t why;
+    if (fs_read_start(pruning_mark(l), name, sizeof name) &&
+        !location_repository(l, name, &restic, &why))
+        (void)!restic_locks_clear(&restic, &why);
+    (void)unlink(pruning_mark(l));
+}
+
 // The catalog before the new one stays, for a reader that has just listed it.
 static err_t delete_expired(const catalog_job_t *job, const Catalog__Repository *r, why_t *why) {
     const restic_snapshots_t *files = &job->catalog.files;
@@ -171,19 +189,22 @@ static err_t delete_expired(const catalog_job_t *job, const Catalog__Repository 
     CATALOG_EACH(copy, r, copies)
         if (copy->state == CATALOG__COPY__STATE__EXPIRED) ids[len++] = copy->id;
     for (size_t i = 0; i < r->n_drafts; i++) ids[len++] = r->drafts[i];
-    if ((!len && catalogs < CATALOGS_MAX) || !catalog_may_delete(r) || job->catalog.at->lost_writes)
-        return ERR_OK;
+    if ((!len && catalogs < CATALOGS_MAX) || r->is_missing || *r->failure) return ERR_OK;
     for (size_t i = 1; i < catalogs; i++) ids[len++] = files->catalogs[i].id;
     node_step_progress(0, "%s: deleting old copies", r->name);
     err_t err = location_catalog_restic(&job->catalog, r, &restic, why);
     if (!err) err = restic_locks_clear(&restic, why);
+    const char *mark = pruning_mark(job->catalog.location);
+    if (!err) (void)!fs_replace(mark, r->name, strlen(r->name), 0600, NULL);
     if (!err) err = restic_snapshots_forget(&restic, ids, why);
+    if (!err) (void)unlink(mark);
     return err ? why_wrap(why, err, "old copies stay in %s", r->name) : ERR_OK;
 }
 
 // One repository that fails does not stop the others.
 static err_t delete_all_expired(const catalog_job_t *job, why_t *why) {
     err_t first = ERR_OK;
+    if (!catalog_may_delete(job->arena, job->catalog.at)) return ERR_OK;
     CATALOG_EACH(r, job->catalog.at, repositories) {
         why_t cause;
         const err_t err = delete_expired(job, r, &cause);
@@ -223,19 +244,21 @@ err_t catalog_step_record(const node_step_t *step, const location_t *l,
 }
 
 bool catalog_step_can_make_room(const location_t *l, const backup_config_t *config) {
-    return apply_retention(l, config, location_catalog_last(l));
+    return !fs_is_missing(pruning_mark(l)) || apply_retention(l, config, location_catalog_last(l));
 }
 
-// No upload has checked the repository's owner yet, so it must be as it was recorded.
+// No upload has checked the repository's owner yet. But that of another cluster counts as replaced.
 err_t catalog_step_make_room(const node_step_t *step, const location_t *l,
                              const backup_config_t *config, why_t *why) {
     catalog_job_t job;
+    clear_left_lock(l);
+    if (!catalog_step_can_make_room(l, config)) return ERR_OK;
     err_t err = begin_job(&job, step, l, config, why);
     if (!err) err = location_catalog_survey_all(&job.catalog, why);
     if (err) return err;
-    Catalog__Catalog *c = job.catalog.at;
-    if (catalog_report_loss(job.arena, c, catalog_cluster(c)) || !apply_retention(l, config, c))
-        return ERR_OK;
+    CATALOG_EACH(r, job.catalog.at, repositories)
+        if (!err) err = check_structure(&job, r, why);
+    if (err || !apply_retention(l, config, job.catalog.at)) return err;
     err = location_catalog_write(&job.catalog, why);
     return err ? err : delete_all_expired(&job, why);
 }

@@ -4,7 +4,8 @@
 #include "cli/troupe/location/location.h"
 #include "cli/troupe/settings/backup_options.h"
 
-// Returns true if copies expire even without a new backup, by this master's last catalog.
+// Returns true if copies expire even without a new backup, by this master's last catalog, or if
+// its last prune was interrupted.
 bool catalog_step_can_make_room(const location_t *l, const backup_config_t *config);
 // MAKE_ROOM deletes those, since a full repository takes no new backup.
 err_t catalog_step_make_room(const node_step_t *step, const location_t *l,

@@ -47,6 +47,7 @@ err_t location_catalog_restic(const location_catalog_t *c, const Catalog__Reposi
     const err_t err = location_repository(c->location, r->name, ret, why);
     ret->subject = r->name;
     ret->mistake = NULL;
+    ret->skips_cache = true;
     return err;
 }
 

@@ -60,6 +60,9 @@ check_text "a copy that was away during a backup keeps its data" '^hidden$' "$(r
 
 # ---- damage -------------------------------------------------------------------------------------------------------
 head -c 100000 /dev/urandom > "$DB/random"; back_up eight > /dev/null
+index=$(find "$REPOSITORY/index" -type f -printf '%T@ %p\n' | sort -n | tail -n 1 | cut -d ' ' -f 2); cp "$index" "$WORK/index"; : > "$index"
+check_text "a backup notices a damaged index, although restic has it in its cache" 'cannot be read in full' "$(back_up eight)"
+cp "$WORK/index" "$index"
 pack=$(find "$REPOSITORY/data" -type f -size +90k); cp "$pack" "$WORK/pack"
 printf damage | dd of="$pack" bs=1 seek=5000 conv=notrunc status=none
 check_text "--verify finds changed bytes" 'default/db\) cannot be read in full: restic check finds errors' "$(t m1 backup --verify)"
@@ -72,6 +75,10 @@ check_text "and deletes no older copy" "^$((before + 1))$" "$(in_db snapshots --
 mv "$REPOSITORY" "$WORK/damaged"
 check "the advice begins that repository anew" back_up ten --accept-loss --yes
 check_text "which has the data" '^ten$' "$(restored)"
+
+rm "${LOGS%/*}/.claims/.${LOGS##*/}.copied" # as on a node to which it has just moved
+t m1 restore --only default/db --as logs --yes > /dev/null
+check_text "a folder that a person has chosen is not older than the copies of its claim" 'default/logs: copied' "$(back_up chosen)"
 
 # ---- retention ----------------------------------------------------------------------------------------------------
 in_db backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/pack" > /dev/null
@@ -98,7 +105,7 @@ check "but by one command" back_up fourteen --accept-loss --yes
 end_host m1; host_add new 21; images; lab_kubelet new
 CTL_HOST=new; export RESTIC_PASSWORD=sesame
 check_text "an empty machine lists the backups" '^m1-.* good' "$(t new backup --list --location "$NAS")"
-mkdir "$WORK/old"; tar -xzf "$here/tests/data/released/769a3ab0/location.tar.gz" -C "$WORK/old" --strip-components 1
+mkdir "$WORK/old"; tar -xzf "$here/tests/data/locations/769a3ab0.tar.gz" -C "$WORK/old" --strip-components 1
 RESTIC_PASSWORD=released
 list=$(t new backup --list --location "$WORK/old"); OLD=$(awk '/^m1-/ {print $1; exit}' <<< "$list")
 check_text "also those of release 0.3" '^m1-.* KiB +good' "$list"

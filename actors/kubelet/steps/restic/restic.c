@@ -12,9 +12,11 @@
 #include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -155,6 +157,18 @@ static const char *follow_child(const restic_t *r, restic_child_t *child) {
     return problem;
 }
 
+// A power cut may leave this file of a cache empty. restic then warns, and works without that
+// cache.
+static void mend_cache(const restic_t *r) {
+    glob_t all = {0};
+    (void)glob(arena_printf(r->arena, "%s/" RESTIC_CACHE "/*/version", r->data_dir), 0, NULL, &all);
+    for (size_t i = 0; i < all.gl_pathc; i++) {
+        struct stat file;
+        if (!stat(all.gl_pathv[i], &file) && !file.st_size) (void)unlink(all.gl_pathv[i]);
+    }
+    globfree(&all);
+}
+
 // Finds the program, and makes its cache.
 static err_t prepare_start(const restic_t *r, const char **ret_program, why_t *why) {
     CLEANUP(free_charp) char *program = program_find("restic");
@@ -273,6 +287,7 @@ err_t restic_run(const restic_t *r, const char *const *words, restic_result_t *r
                                  .lacks_repository =
                                      restic_absence_is_definite(r->repository, code, errors)};
     if (problem) return why_set(why, ERR_TIMEOUT, "restic %s: %s. %.300s", *words, problem, cause);
+    if (strstr(errors, "unable to open cache")) mend_cache(r);
     if (!code) print_warnings(r, *words, errors);
     if (!code) return ERR_OK;
     bool is_usable = code == EXIT_INCOMPLETE && lacks_only_deleted_files(r->arena, &child.texts[1]);

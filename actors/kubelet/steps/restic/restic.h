@@ -23,6 +23,7 @@ typedef struct {
     void *check_arg;
     int input_fd, output_fd; // 0: none, and the output is returned
     const char *volume;      // the PersistentVolume of the repository; NULL: none, or not known
+    bool skips_cache;        // restic_snapshots_try reads each snapshot from the repository
     bool has_had_copies;     // the cluster has written to the repository before
     const char *mistake;     // why the repository must not be created; NULL: it may
 } restic_t;

@@ -51,7 +51,12 @@ static err_t check(const restic_t *r, const char *option, why_t *why) {
 }
 
 err_t restic_examine_structure(const restic_t *r, why_t *why) {
-    return check(r, "--with-cache", why);
+    const err_t err = check(r, "--with-cache", why);
+    if (err) return err;
+    // One damaged file of the index makes all copies unreadable. This reads them all, and one
+    // folder.
+    return restic_run(r, RESTIC_WORDS("ls", "--no-lock", "--no-cache", "latest", "/none"), NULL,
+                      why);
 }
 
 err_t restic_examine_data(const restic_t *r, int64_t part, int64_t parts, why_t *why) {

@@ -9,7 +9,8 @@ err_t restic_examine_id(const restic_t *r, const char **ret_id, why_t *why) MUST
 // Returns the size of a snapshot's files. With `id` NULL it returns what the repository stores.
 err_t restic_examine_size(const restic_t *r, const char *id, int64_t *ret_bytes,
                           why_t *why) MUST_USE;
-// Fails unless the repository has each file that its snapshots need. It reads none of the data.
+// Fails unless the repository has each file that its snapshots need, and a sound index. It reads
+// none of the data.
 err_t restic_examine_structure(const restic_t *r, why_t *why) MUST_USE;
 // The same, and it reads one of so many parts of the data. `part` counts from 1.
 err_t restic_examine_data(const restic_t *r, int64_t part, int64_t parts, why_t *why) MUST_USE;

@@ -113,7 +113,7 @@ static bool is_folder_with_snapshots(const restic_t *r) {
 err_t restic_snapshots_try(const restic_t *r, restic_snapshots_t *ret, bool *ret_is_new,
                            why_t *why) {
     restic_result_t result;
-    const err_t err = list(r, NULL, &result, ret, why);
+    const err_t err = list(r, r->skips_cache ? "--no-cache" : NULL, &result, ret, why);
     *ret_is_new = err && result.lacks_repository;
     if (!*ret_is_new) return err;
     if (r->has_had_copies || is_folder_with_snapshots(r)) {

@@ -40,11 +40,15 @@ static int store(arena_t *arena, const char *files, copy_history_t history) {
 
 // A folder that a person has put there continues the history of its place. A tool may also have
 // copied the folder without its attributes.
-static copy_history_t load(arena_t *arena, const char *folder, const char *files) {
+static copy_history_t load(arena_t *arena, const char *folder, const char *files,
+                           restic_snapshots_t all) {
     char text[ATTRIBUTE_MAX_BYTES] = "";
     const bool has_own = getxattr(files, ATTRIBUTE, text, sizeof text - 1) > 0;
-    if (has_own && fs_is_missing(MARK_OF(arena, VOLUME_CHOSEN, folder)))
-        return copy_history_parse(text);
+    const bool is_chosen = !fs_is_missing(MARK_OF(arena, VOLUME_CHOSEN, folder));
+    if (has_own && !is_chosen) return copy_history_parse(text);
+    // The volume has come to this node since its last copy.
+    if (is_chosen && fs_is_missing(MARK_OF(arena, VOLUME_COPIED, folder)))
+        return copy_history_with(copy_history_parse(text), copy_history_last(all));
     return copy_history_with(copy_history_parse(text),
                              (uint32_t)fs_number_after(MARK_OF(arena, VOLUME_COPIED, folder), ""));
 }
@@ -123,7 +127,7 @@ err_t volume_history_check(const node_step_t *step, size_t index, const char *fi
     const char *folder = volume_step_folder(step, index);
     const char *mark = MARK_OF(arena, VOLUME_OLDER, folder);
     const restic_snapshot_t *unknown =
-        copy_history_find_unknown(load(arena, folder, files), ids_at_fetch(arena, folder, all),
+        copy_history_find_unknown(load(arena, folder, files, all), ids_at_fetch(arena, folder, all),
                                   all);
     if (!unknown || is_kept(volume, unknown)) {
         remove_mark(mark);
@@ -146,7 +150,7 @@ const char *volume_history_advance(const node_step_t *step, size_t index, const 
                                    restic_snapshots_t all) {
     arena_t *arena = step->arena;
     const char *folder = volume_step_folder(step, index);
-    copy_history_t history = load(arena, folder, files);
+    copy_history_t history = load(arena, folder, files, all);
     if (copy_history_find_unknown(history, NULL, all))
         history = copy_history_with(history, copy_history_last(all));
     history = copy_history_next(history, all, (uint32_t)rng_seed_from_kernel());

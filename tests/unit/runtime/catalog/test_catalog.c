@@ -256,7 +256,8 @@ Test(catalog, an_error_is_no_loss_and_cannot_be_accepted)
     rule.keep = 1;
     expire();
     cr_expect(has_suffix(problems(), "cannot be read in full: 503"), "%s", problems());
-    cr_expect_str_eq(listed(NULL), "b3 incomplete shop/db: unreadable");
+    cr_expect_str_eq(listed(NULL), "b3 incomplete shop/db: unreadable, b2 incomplete shop/db: "
+                                   "unreadable, b1 incomplete shop/db: unreadable");
     cr_expect_eq(shelves[DB].len, 3);
 }
 
@@ -396,6 +397,28 @@ Test(catalog, a_period_keeps_its_last_complete_backup)
     cr_expect_str_eq(dates(CLUSTER), "26-01-29 26-02-03");
     back_up(90, FAILED);
     cr_expect_str_eq(dates(DB), "26-01-29", "a volume that fails keeps its last copy");
+}
+
+Test(catalog, no_backup_expires_while_any_repository_has_a_problem)
+{
+    rule = (catalog_retention_t){.keep = 1, .daily = 7};
+    back_up_at(START_MS, COPIED);
+    shelves[DB].id = NULL;
+    back_up_at(START_MS + 1000, FAILED);
+    shelves[DB].id = "d";
+    back_up_at(START_MS + DAY_MS, COPIED);
+    cr_expect_str_eq(listed(NULL), "b3 good, b1 good");
+}
+
+Test(catalog, a_backup_that_does_not_know_its_volumes_displaces_no_other)
+{
+    rule = (catalog_retention_t){.keep = 1, .daily = 7};
+    back_up_at(START_MS, COPIED);
+    (void)put(CLUSTER, START_MS + 1000);
+    (void)survey(CLUSTER, NULL);
+    catalog_backup(c, "b2")->source = CATALOG__COPY__SOURCE__ENCRYPTED;
+    back_up_at(START_MS + DAY_MS, COPIED);
+    cr_expect_str_eq(listed(NULL), "b3 good, b1 good");
 }
 
 Test(catalog, a_day_begins_at_local_midnight)
