@@ -53,8 +53,8 @@ void catalog_verification_end(Catalog__Catalog *c, Catalog__Repository *r, const
     Catalog__Verification *v = r->verification;
     assert(v->parts_read < v->parts);
     r->data_damage = or_empty(failure);
+    r->damage = ""; // this check includes that one
     if (failure) return;
-    r->damage = "";
     c->read_ms = now_ms;
     if (++v->parts_read == v->parts) v->verified_ms = v->began_ms;
 }

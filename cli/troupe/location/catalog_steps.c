@@ -94,7 +94,7 @@ static err_t end_job(const catalog_job_t *job, err_t err, why_t *why) {
 // restic reports no error if a server has dropped a file that it has confirmed.
 static err_t check_structure(const catalog_job_t *job, Catalog__Repository *r, why_t *why) {
     restic_t restic;
-    if ((!r->has_grown && !*r->damage) || *r->failure || r->is_missing) return ERR_OK;
+    if (!catalog_is_needed(r) || *r->failure || r->is_missing) return ERR_OK;
     err_t err = location_catalog_restic(&job->catalog, r, &restic, why);
     if (!err) err = restic_examine_structure(&restic, why);
     r->damage = err ? arena_strdup(job->arena, why->text) : "";
@@ -120,7 +120,7 @@ static err_t record_repository(const catalog_job_t *job, Catalog__Repository *r,
         own.near_node = outcome->node;
     own.is_torn = copied && copied->torn;
     if (volume) catalog_record(job->arena, r, volume->claim, &own);
-    return check_structure(job, r, why);
+    return r->has_grown || *r->damage ? check_structure(job, r, why) : ERR_OK;
 }
 
 static err_t record_all(const catalog_job_t *job, why_t *why) {

@@ -180,3 +180,17 @@ Test(volume_mirror, a_folder_that_was_away_for_a_moment_is_copied_again)
     update(true);
     expect_equal();
 }
+
+static const char *pause_once(void *unused) {
+    if (++checks == 10) wait_for(AGE_MS);
+    return NULL;
+}
+
+Test(volume_mirror, links_stay_links_when_their_file_becomes_old_between_two_names)
+{
+    (void)shell("cd from; mkdir a b; for i in $(seq 30); do echo $i > a/$i; ln a/$i b/$i; done");
+    mirror.check = pause_once;
+    update(true);
+    cr_expect_geq(checks, 10);
+    (void)shell("for i in $(seq 30); do test to/a/$i -ef to/b/$i; done");
+}
