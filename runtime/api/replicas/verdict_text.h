@@ -14,7 +14,8 @@ const char *verdict_problem(arena_t *arena, const verdict_scene_t *scene);
 const char *verdict_waits(arena_t *arena, const verdict_scene_t *scene);
 // Returns the problem of a verdict with `different_bytes`.
 const char *verdict_explain_difference(arena_t *arena, const verdict_t *verdict, const char *claim);
-// Returns why the node should stay on for now, or NULL. Each such cause ends without a person.
+// Returns why the node should not be turned off yet, or NULL. Each such cause ends without a
+// person.
 const char *verdict_need_of_node(const verdict_t *verdict, const char *node);
 // Returns true if both copies are current and in use. The volume may have a problem all the same.
 bool verdict_has_two_copies(const verdict_scene_t *scene);

@@ -316,6 +316,7 @@ Test(operation_plan, the_master_learns_whether_only_copies_have_failed)
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         operation_view_t view = view_without_m1(
             arena_printf(&arena, BACKUP COPYING "status.volumes[0].state=Failed; %s", rows[i]));
+        (void)decide(&view); // it stores the step that writes the catalog
         cr_expect_eq(next_after(&view, ERR_OK, "").step->backup->lacks_copies, !i, "row %zu", i);
     }
 }
@@ -325,6 +326,7 @@ Test(operation_plan, the_master_learns_whether_only_copies_have_failed)
 Test(operation_plan, the_catalog_gets_the_time_of_each_copy_and_a_stand_in_deletes_nothing)
 {
     operation_view_t view = view_without_m1(BACKUP COPYING "status.volumes[0].folder=f");
+    (void)decide(&view);
     cr_expect_not_null(next_after(&view, ERR_OK, "timeMillis=7").patch);
     const Steps__Step *record = next_after(&view, ERR_OK, "").step;
     cr_assert(record && record->action == ACTION(RECORD_COPIES) && record->n_volumes == 1);
@@ -346,11 +348,13 @@ Test(operation_plan, a_verification_follows_if_it_is_due_and_its_end_fails_no_ba
     operation_view_t view;
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         view = view_without_m1(BACKUP RECORDING);
+        (void)decide(&view);
         cr_expect_eq(next_after(&view, rows[i].err, rows[i].result).step->action,
                      rows[i].verifies ? ACTION(VERIFY_COPIES) : ACTION(RECORD_BACKUP), "row %zu",
                      i);
     }
     ((Operations__BackupSpec *)view.op->spec)->cancel = true;
+    cr_expect_eq(decide(&view).request.step->action, ACTION(STOP));
     cr_expect_str_empty(next_after(&view, ERR_OK, "").step->backup->failure);
 }
 
