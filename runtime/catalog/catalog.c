@@ -10,7 +10,8 @@ Catalog__Catalog *catalog_new(arena_t *arena) {
     return c;
 }
 
-static bool is_volume_name(const char *name) {
+bool catalog_is_name(const char *name) {
+    if (streq(name, CATALOG_CLUSTER)) return true;
     if (!has_prefix(name, CATALOG_VOLUMES)) return false;
     name += strlen(CATALOG_VOLUMES);
     return *name && *name != '.' && !strchr(name, '/');
@@ -25,7 +26,7 @@ err_t catalog_parse(arena_t *arena, bytes_t packed, Catalog__Catalog **ret, why_
     for (size_t i = 0; is_sound && i < c->n_repositories; i++) {
         Catalog__Repository *r = c->repositories[i];
         is_sound =
-            r->verification && (i ? is_volume_name(r->name) : streq(r->name, CATALOG_CLUSTER));
+            r->verification && catalog_is_name(r->name) && streq(r->name, CATALOG_CLUSTER) == !i;
         r->has_grown = false;
         r->n_drafts = 0;
     }
@@ -195,6 +196,7 @@ static void match_by_time(arena_t *arena, const Catalog__Catalog *c, Catalog__Re
             before = backup;
     if (!before || before->source == CATALOG__COPY__SOURCE__CLUSTER) return;
     Catalog__Entry *entry = catalog_add_entry(arena, r, catalog_backup_name(arena, before->label));
+    if (*entry->copy) return; // a later copy may be of a backup whose file is gone
     entry->copy = copy->id;
     entry->note = "";
     if (!*entry->claim) entry->claim = copy->label;

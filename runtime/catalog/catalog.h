@@ -37,6 +37,7 @@ typedef struct {
 Catalog__Catalog *catalog_new(arena_t *arena);
 err_t catalog_parse(arena_t *arena, bytes_t packed, Catalog__Catalog **ret, why_t *why) MUST_USE;
 
+bool catalog_is_name(const char *name); // a repository may have it
 static inline const char *catalog_name_of(arena_t *arena, const char *volume_folder) {
     return arena_printf(arena, CATALOG_VOLUMES "%s", volume_folder);
 }

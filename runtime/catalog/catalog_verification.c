@@ -59,6 +59,12 @@ void catalog_verification_end(Catalog__Catalog *c, Catalog__Repository *r, const
     if (++v->parts_read == v->parts) v->verified_ms = v->began_ms;
 }
 
+void catalog_verification_doubt(Catalog__Repository *r) {
+    if (*r->data_damage) return;
+    r->data_damage = "an earlier verification has failed";
+    catalog_verification_begin(r, r->verification->bytes, 0, r->verification->began_ms);
+}
+
 int64_t catalog_verification_all_ms(const Catalog__Catalog *c) {
     int64_t oldest_ms = c->read_ms;
     CATALOG_EACH(r, c, repositories)

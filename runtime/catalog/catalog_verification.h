@@ -21,5 +21,7 @@ bool catalog_verification_fits(const Catalog__Repository *r, int64_t left_bytes,
 // Records the result of the next part. `failure` is NULL after a success.
 void catalog_verification_end(Catalog__Catalog *c, Catalog__Repository *r, const char *failure,
                               int64_t now_ms);
+// Marks a repository as damaged until all of it was read, unless it is marked already.
+void catalog_verification_doubt(Catalog__Repository *r);
 // Returns the time since which all data were read, or 0.
 int64_t catalog_verification_all_ms(const Catalog__Catalog *c);

@@ -17,9 +17,9 @@ const char *backup_summary_print(arena_t *arena, const backup_summary_t *s) {
         "{'apiVersion':'v1','kind':'ConfigMap','metadata':{'name':'" BACKUP_SUMMARY_NAME
         "','namespace':'" BACKUP_SUMMARY_NAMESPACE "'},'data':{'place':'%s',"
         "'repository':'%s','number':'%lld','readMillis':'%lld','allReadMillis':'%lld',"
-        "'dueMillis':'%lld','problems':'%s'}}",
+        "'dueMillis':'%lld','damaged':'%s','problems':'%s'}}",
         s->place, s->repository, (long long)s->number, (long long)s->read_ms,
-        (long long)s->all_read_ms, (long long)s->due_ms, text_str(&problems));
+        (long long)s->all_read_ms, (long long)s->due_ms, s->damaged, text_str(&problems));
 }
 
 static const char *text_in(const Core__ConfigMap *map, const char *key) {
@@ -38,6 +38,7 @@ backup_summary_t backup_summary_parse(arena_t *arena, const Core__ConfigMap *map
                           .read_ms = number_in(map, "readMillis"),
                           .all_read_ms = number_in(map, "allReadMillis"),
                           .due_ms = number_in(map, "dueMillis"),
+                          .damaged = text_in(map, "damaged"),
                           .problems.arena = arena};
     const char *text = text_in(map, "problems");
     node_t *all;

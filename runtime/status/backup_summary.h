@@ -15,6 +15,7 @@ typedef struct {
     int64_t number;               // the last catalog has it
     int64_t read_ms, all_read_ms; // the last verification; since when all data were read. 0: never
     int64_t due_ms;               // the next verification; 0: none is scheduled
+    const char *damaged; // the repositories whose data were not sound, with a space after each
     problems_t problems;
 } backup_summary_t;
 

@@ -76,10 +76,15 @@ static err_t end_job(const catalog_job_t *job, err_t err, why_t *why) {
     catalog_report_problems(c, &s.problems);
     if (err && c->number < s.number && !s.problems.len) return err;
     s.place = volume_coverage_place(job->arena, l->url);
-    if (c->number >= s.number || !err) {
+    if (c->number >= s.number) {
         s.repository = catalog_cluster(c)->id;
         s.number = c->number;
     }
+    text_t damaged = {.arena = job->arena};
+    CATALOG_EACH(r, c, repositories)
+        if (*r->data_damage && catalog_is_needed(r)) text_addf(&damaged, "%s ", r->name);
+    s.damaged = text_str(&damaged);
+    s.repository = or_empty(s.repository);
     s.read_ms = c->read_ms;
     s.all_read_ms = catalog_verification_all_ms(c);
     s.due_ms = has_data && job->config->verify_bytes && job->config->interval_ms ? due_ms : 0;
@@ -247,7 +252,7 @@ bool catalog_step_can_make_room(const location_t *l, const backup_config_t *conf
     return !fs_is_missing(pruning_mark(l)) || apply_retention(l, config, location_catalog_last(l));
 }
 
-// No upload has checked the repository's owner yet. But that of another cluster counts as replaced.
+// No upload has checked the repository's owner yet, so it must be the one that this master knows.
 err_t catalog_step_make_room(const node_step_t *step, const location_t *l,
                              const backup_config_t *config, why_t *why) {
     catalog_job_t job;
@@ -255,7 +260,9 @@ err_t catalog_step_make_room(const node_step_t *step, const location_t *l,
     if (!catalog_step_can_make_room(l, config)) return ERR_OK;
     err_t err = begin_job(&job, step, l, config, why);
     if (!err) err = location_catalog_survey_all(&job.catalog, why);
-    if (err) return err;
+    if (err ||
+        !streq(catalog_cluster(job.catalog.at)->id, catalog_cluster(location_catalog_last(l))->id))
+        return err;
     CATALOG_EACH(r, job.catalog.at, repositories)
         if (!err) err = check_structure(&job, r, why);
     if (err || !apply_retention(l, config, job.catalog.at)) return err;
@@ -321,7 +328,10 @@ err_t catalog_step_verify(const node_step_t *step, const location_t *l,
     err = job.backup->verifies_all ? location_catalog_survey_all(&job.catalog, why)
                                    : location_catalog_open(&job.catalog, why);
     if (!err) err = verify_due(&job, why);
-    if (!err && !is_held) err = location_catalog_write(&job.catalog, why);
+    // A later catalog in a repository that has gone back would outrank the one that is put back.
+    const bool has_loss =
+        catalog_report_loss(job.arena, job.catalog.at, catalog_cluster(job.catalog.at));
+    if (!err && !is_held && !has_loss) err = location_catalog_write(&job.catalog, why);
     err = end_job(&job, err, why);
     if (!err && job.backup->verifies_all)
         step->result->note =

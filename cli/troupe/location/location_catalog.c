@@ -8,6 +8,7 @@
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
+#include "runtime/catalog/catalog_verification.h"
 
 enum { CATALOG_MAX_BYTES = 1 << 30 };
 
@@ -117,7 +118,7 @@ err_t location_catalog_survey(const location_catalog_t *c, Catalog__Repository *
 }
 
 // ---- the catalog --------------------------------------------------------------------------------
-// This master's own one counts if it is later, or if another repository has taken the place.
+// The highest number counts. This master's own one has it if the repository has gone back in time.
 static err_t read_newest(location_catalog_t *c, const restic_t *restic, why_t *why) {
     const Catalog__Catalog *own = c->at;
     const restic_snapshot_t *newest = c->files.catalogs_len ? c->files.catalogs : NULL;
@@ -128,18 +129,23 @@ static err_t read_newest(location_catalog_t *c, const restic_t *restic, why_t *w
         return ERR_OK;
     err_t err = restic_catalog_read(restic, newest->id, &packed, why);
     if (!err) err = catalog_parse(restic->arena, packed, &stored, why);
-    if (err) return err;
-    const char *id = catalog_cluster(stored)->id;
-    if (!own->number || streq(id, catalog_cluster(own)->id) ||
-        streq(id, or_empty(c->summary.repository)))
-        c->at = stored;
-    return ERR_OK;
+    if (!err) c->at = stored;
+    return err;
 }
 
 static int64_t expected_number(const location_catalog_t *c) {
     const bool is_same = location_is_shared(c->location) ||
                          streq(or_empty(c->summary.repository), catalog_cluster(c->at)->id);
     return is_same ? c->summary.number : 0;
+}
+
+// A verification may have found damage without being able to write the catalog.
+static void add_known_damage(const location_catalog_t *c) {
+    arena_t *arena = c->location->arena;
+    char *rest = arena_strdup(arena, or_empty(c->summary.damaged));
+    for (const char *name; (name = strsep(&rest, " "));)
+        if (catalog_is_name(name))
+            catalog_verification_doubt(catalog_add_repository(arena, c->at, name));
 }
 
 err_t location_catalog_open(location_catalog_t *c, why_t *why) {
@@ -152,6 +158,7 @@ err_t location_catalog_open(location_catalog_t *c, why_t *why) {
     if (listing.is_missing)
         err = why_set(why, ERR_NOT_FOUND, "%s has no backups", c->location->name);
     const err_t read_err = err ? ERR_OK : read_newest(c, &restic, &cause);
+    add_known_damage(c);
     if (read_err && c->needs_catalog)
         return why_set(why, read_err,
                        "the catalog cannot be read: %s. If that lasts, type " RESTIC_ACCEPT_LOSS,
@@ -226,7 +233,7 @@ err_t location_catalog_write(location_catalog_t *c, why_t *why) {
     const location_t *l = c->location;
     Catalog__Catalog next = *c->at;
     restic_t restic;
-    if (next.number < expected_number(c)) next.number = expected_number(c);
+    if (next.number < c->summary.number) next.number = c->summary.number;
     if (c->files.catalogs_len && next.number < c->files.catalogs->number)
         next.number = c->files.catalogs->number;
     next.number++;

@@ -26,14 +26,13 @@ static err_t ask_cluster_uid(const location_t *l, const char **ret_uid, why_t *w
 }
 
 // A master that is new, or was restored, has no mark. But catalogs and volumes go only to a
-// location that has the cluster's repository.
+// location that has the cluster's repository. A folder counts only if it is known to be a share.
 static err_t ask_cluster(const location_t *l, const char *place, bool *ret_is_used, why_t *why) {
     CLEANUP(client_destroy) client_t *client = NULL;
     admin_list_t volumes = {0};
     backup_summary_t summary;
-    if (!location_is_shared(l)) return ERR_OK;
     err_t err = location_catalog_ask_summary(l, &summary, why);
-    *ret_is_used = summary.number;
+    *ret_is_used = summary.number && location_is_shared(l);
     if (!err) err = admin_connect(l->vars, 0, &client, why);
     if (!err) err = admin_list(client, l->arena, &persistentvolume_kind, NULL, "", &volumes, why);
     for (size_t i = 0; !err && i < volumes.len; i++)

@@ -34,6 +34,9 @@ mv "$NAS" "$WORK/later"; mv "$WORK/earlier" "$NAS"
 check_text "a repository that went back in time lists the loss" '^incomplete good good$' "$(states)"
 check_text "a restore does not pass over it" 'is lost.*--backup NAME' "$(restored)"
 rm "$WORK/m1/data/last-backup.catalog"
+t m1 backup --verify > /dev/null; mv "$NAS" "$WORK/earlier"; mv "$WORK/later" "$NAS"
+check "after a verification it is enough to put the later state back" prints_no_line 'gone back|incomplete' t m1 backup --list
+mv "$NAS" "$WORK/later"; mv "$WORK/earlier" "$NAS"
 check_text "a master without its own catalog notices it, too" 'cluster has gone back in time' "$(t m1 backup --list)"
 check_text "a backup reports it" 'gone back in time.*--accept-loss' "$(back_up four)"
 check_text "and so does status, once" '^1$' "$(t m1 status | grep -c 'gone back in time')"
@@ -67,6 +70,10 @@ pack=$(find "$REPOSITORY/data" -type f -size +90k); cp "$pack" "$WORK/pack"
 printf damage | dd of="$pack" bs=1 seek=5000 conv=notrunc status=none
 check_text "--verify finds changed bytes" 'default/db\) cannot be read in full: restic check finds errors' "$(t m1 backup --verify)"
 check "no backup is good then" prints_no_line good states
+cp "$WORK/pack" "$pack"; t m1 backup --verify > /dev/null
+printf damage | dd of="$pack" bs=1 seek=5000 conv=notrunc status=none
+touch "$WORK/m1/data/last-backup.location-held"; t m1 backup --verify > /dev/null; rm "$WORK/m1/data/last-backup.location-held"
+check "nor if the verification could not write the catalog" prints_no_line good states
 cp "$WORK/pack" "$pack"
 check_text "until the data are sound again" 'all data were read' "$(t m1 backup --verify)"
 rm "$pack"; before=$(in_db snapshots --json | jq length)
@@ -97,9 +104,11 @@ logs_copies() { find "$NAS/volumes/${LOGS##*/}/snapshots" -type f | wc -l; }
 check_text "the copies of a deleted volume stay" '^3$' "$(logs_copies)"
 settings 'backupKeep: 1, backupKeepDeleted: false'; back_up twelve > /dev/null
 check_text "but expire on request" '^0$' "$(logs_copies)"
-rm -r "${NAS:?}"/*
+rm -r "${NAS:?}"/*; cp "$WORK/m1/data/last-backup.catalog" "$WORK/old.catalog"
 check_text "an empty location is not begun anew" 'has had copies.*--accept-loss' "$(back_up thirteen)"
 check "but by one command" back_up fourteen --accept-loss --yes
+cp "$WORK/old.catalog" "$WORK/m1/data/last-backup.catalog"; ctl delete -n kube-system configmap troupe-backups > /dev/null
+check "a master with an earlier catalog takes the new one, also after a restore" back_up fifteen
 
 # ---- release 0.3, on an empty machine -------------------------------------------------------------------------------
 end_host m1; host_add new 21; images; lab_kubelet new

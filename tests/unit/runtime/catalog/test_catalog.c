@@ -211,6 +211,16 @@ Test(catalog, the_copies_of_an_earlier_release_are_matched_by_time)
     cr_expect_str_eq(listed("shop"), "b3 good, b2 incomplete shop/db: no copy, b1 good");
 }
 
+Test(catalog, a_backup_without_a_record_does_not_get_the_copy_of_a_later_one)
+{
+    (void)put(CLUSTER, START_MS);
+    const char *own = put(DB, START_MS + 9);
+    (void)put(DB, START_MS + DAY_MS);
+    (void)survey(CLUSTER, NULL);
+    (void)survey(DB, NULL);
+    cr_expect_str_eq(chosen("b1", INT64_MAX), own);
+}
+
 // ---- losses -------------------------------------------------------------------------------------
 Test(catalog, a_lost_copy_is_a_problem_until_it_is_back_or_given_up)
 {
