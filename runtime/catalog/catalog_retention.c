@@ -1,4 +1,5 @@
 #include "runtime/catalog/catalog_retention.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
 #include <time.h>
@@ -137,6 +138,28 @@ static void expire_copies(arena_t *arena, const Catalog__Catalog *c, const Catal
     catalog_retention_t own = *rule;
     own.is_default &= is_in_use;
     expire_rest(r, all, &own);
+}
+
+static int64_t larger(int64_t a, int64_t b) { return a > b ? a : b; }
+
+bool catalog_retention_agree(arena_t *arena, Catalog__Catalog *c, catalog_retention_t *rule) {
+    if (!rule->number) return false;
+    if (c->rule && c->rule->number > rule->number) {
+        rule->keep = larger(rule->keep, c->rule->keep);
+        rule->daily = larger(rule->daily, c->rule->daily);
+        rule->weekly = larger(rule->weekly, c->rule->weekly);
+        rule->monthly = larger(rule->monthly, c->rule->monthly);
+        rule->keeps_deleted |= c->rule->keeps_deleted;
+        return true;
+    }
+    c->rule = msg_new(arena, &catalog__rule__descriptor);
+    c->rule->number = rule->number;
+    c->rule->keep = rule->keep;
+    c->rule->daily = rule->daily;
+    c->rule->weekly = rule->weekly;
+    c->rule->monthly = rule->monthly;
+    c->rule->keeps_deleted = rule->keeps_deleted;
+    return false;
 }
 
 static size_t count_expired(const Catalog__Catalog *c) {

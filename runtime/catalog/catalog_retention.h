@@ -8,12 +8,16 @@
 
 typedef struct {
     int64_t keep, daily, weekly, monthly;
+    int64_t number;       // that of the set-up; 0: the rule is that of one master
     int64_t utc_offset_s; // days begin at local midnight
     const char *master;   // only its backups expire; NULL: those of all masters
     bool is_default;      // a file with higher numbers may be lost, so one copy goes for a new one
     bool keeps_deleted;   // the copies of a volume that is no longer in use stay
 } catalog_retention_t;
 
+// Records the rule of a set-up. If the catalog has that of a later one, it raises `rule` to those
+// numbers instead, and returns true.
+bool catalog_retention_agree(arena_t *arena, Catalog__Catalog *c, catalog_retention_t *rule);
 // Marks copies as EXPIRED, and removes what no backup needs any more. See also
 // catalog_may_delete. Returns true if it has marked one.
 bool catalog_retention_apply(arena_t *arena, Catalog__Catalog *c, const catalog_retention_t *rule);

@@ -60,7 +60,7 @@ void catalog_verification_end(Catalog__Catalog *c, Catalog__Repository *r, const
 }
 
 void catalog_verification_doubt(Catalog__Repository *r) {
-    if (*r->data_damage) return;
+    if (*r->data_damage || *r->damage) return;
     r->data_damage = "an earlier verification has failed";
     catalog_verification_begin(r, r->verification->bytes, 0, r->verification->began_ms);
 }

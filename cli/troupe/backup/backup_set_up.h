@@ -1,7 +1,8 @@
 // backup_set_up - the cluster's settings for backups, as one value of the keyring.
 //
-// The value is JSON: {"env": the text of a backup.env, "options": {keys of backup.yaml}}. It is one
-// value, so that no master has the address of one set-up with the password of another.
+// The value is JSON: {"number": N, "env": the text of a backup.env, "options": {keys of
+// backup.yaml}}. It is one value, so that no master has the address of one set-up with the password
+// of another.
 #pragma once
 #include "cli/troupe/backup/backup_env.h"
 #include "cli/troupe/topology/topology.h"
@@ -13,6 +14,7 @@ typedef struct {
     bool was_made;         // also if it was ended since
     backup_env_t env;      // `location` NULL: there is no set-up
     const node_t *options; // a map of texts and lists of texts; NULL without a set-up
+    int64_t number;        // grows with each change of the options, also over a restore
 } backup_set_up_t;
 
 // `text` is as keyring_values_get returns it. Pure.

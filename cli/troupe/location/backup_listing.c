@@ -1,14 +1,10 @@
 #include "cli/troupe/location/backup_listing.h"
 #include "cli/troupe/location/location_catalog.h"
 #include "runtime/api/message/repeated.h"
-#include "runtime/base/fs.h"
 #include "runtime/catalog/catalog_report.h"
 
-// An empty machine has no cluster to ask.
 static err_t survey(location_catalog_t *c, why_t *why) {
-    const location_t *l = c->location;
-    if (!fs_is_missing(arena_printf(l->arena, "%s/troupe.sock", l->vars->run)))
-        (void)!location_catalog_ask_summary(l, &c->summary, NULL);
+    location_catalog_try_summary(c);
     return location_catalog_survey_all(c, why);
 }
 

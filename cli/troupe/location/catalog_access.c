@@ -34,7 +34,7 @@ static err_t choose_copy(const node_step_t *step, const location_t *l, Steps__Fe
     const catalog_choice_t choice = {.backup = part->backup, .before_ms = part->before_ms};
     location_catalog_t c = {.location = l};
     const Catalog__Copy *copy = NULL;
-    err_t err = location_catalog_open(&c, why);
+    err_t err = location_catalog_open_for(&c, choice, why);
     if (err && !*choice.backup && choice.before_ms < RESTIC_LAST_TIME_MS) return ERR_OK;
     if (err)
         return why_wrap(why, err,

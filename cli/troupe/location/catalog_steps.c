@@ -82,7 +82,8 @@ static err_t end_job(const catalog_job_t *job, err_t err, why_t *why) {
     }
     text_t damaged = {.arena = job->arena};
     CATALOG_EACH(r, c, repositories)
-        if (*r->data_damage && catalog_is_needed(r)) text_addf(&damaged, "%s ", r->name);
+        if ((*r->data_damage || *r->damage) && catalog_is_needed(r))
+            text_addf(&damaged, "%s ", r->name);
     s.damaged = text_str(&damaged);
     s.repository = or_empty(s.repository);
     s.read_ms = c->read_ms;
@@ -151,19 +152,26 @@ static err_t record_all(const catalog_job_t *job, why_t *why) {
 }
 
 // Returns true if a copy has expired.
-static bool apply_retention(const location_t *l, const backup_config_t *config,
-                            Catalog__Catalog *c) {
+static bool apply_retention(const location_t *l, const backup_config_t *config, Catalog__Catalog *c,
+                            bool warns) {
     struct tm local = {0};
     (void)localtime_r(&(time_t){time(NULL)}, &local);
-    const catalog_retention_t rule = {.keep = config->keep,
-                                      .daily = config->keep_daily,
-                                      .weekly = config->keep_weekly,
-                                      .monthly = config->keep_monthly,
-                                      .utc_offset_s = local.tm_gmtoff,
-                                      .master = config->is_clusters_location ? NULL : l->vars->node,
-                                      .is_default = !config->has_keep && !config->keep_daily &&
-                                                    !config->keep_weekly && !config->keep_monthly,
-                                      .keeps_deleted = config->keeps_deleted};
+    catalog_retention_t rule = {.number = config->is_clusters_location ? config->set_up_number : 0,
+                                .keep = config->keep,
+                                .daily = config->keep_daily,
+                                .weekly = config->keep_weekly,
+                                .monthly = config->keep_monthly,
+                                .utc_offset_s = local.tm_gmtoff,
+                                .master = config->is_clusters_location ? NULL : l->vars->node,
+                                .is_default = !config->has_keep && !config->keep_daily &&
+                                              !config->keep_weekly && !config->keep_monthly,
+                                .keeps_deleted = config->keeps_deleted};
+    if (catalog_retention_agree(l->arena, c, &rule) && warns)
+        node_step_warn(
+            "a set-up after the restored one may keep more backups, and still counts. "
+            "Choose the retention again, as by `sudo troupe backup --set-up --backup-keep "
+            "%lld`",
+            (long long)rule.keep);
     return catalog_retention_apply(l->arena, c, &rule);
 }
 
@@ -238,7 +246,7 @@ err_t catalog_step_record(const node_step_t *step, const location_t *l,
     if (err) return err;
     err = location_catalog_open(&job.catalog, why);
     if (!err) err = record_all(&job, why);
-    if (!err && !job.backup->keeps_all) (void)apply_retention(l, config, job.catalog.at);
+    if (!err && !job.backup->keeps_all) (void)apply_retention(l, config, job.catalog.at, true);
     if (!err) err = location_catalog_write(&job.catalog, why);
     if (!err) err = delete_all_expired(&job, why);
     if (!err) err = check_read_back(&job, why);
@@ -249,7 +257,8 @@ err_t catalog_step_record(const node_step_t *step, const location_t *l,
 }
 
 bool catalog_step_can_make_room(const location_t *l, const backup_config_t *config) {
-    return !fs_is_missing(pruning_mark(l)) || apply_retention(l, config, location_catalog_last(l));
+    return !fs_is_missing(pruning_mark(l)) ||
+           apply_retention(l, config, location_catalog_last(l), false);
 }
 
 // No upload has checked the repository's owner yet, so it must be the one that this master knows.
@@ -265,7 +274,7 @@ err_t catalog_step_make_room(const node_step_t *step, const location_t *l,
         return err;
     CATALOG_EACH(r, job.catalog.at, repositories)
         if (!err) err = check_structure(&job, r, why);
-    if (err || !apply_retention(l, config, job.catalog.at)) return err;
+    if (err || !apply_retention(l, config, job.catalog.at, false)) return err;
     err = location_catalog_write(&job.catalog, why);
     return err ? err : delete_all_expired(&job, why);
 }

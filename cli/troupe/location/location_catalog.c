@@ -173,10 +173,28 @@ err_t location_catalog_open(location_catalog_t *c, why_t *why) {
     note_drafts(arena, catalog_cluster(c->at), c->files);
     const int64_t behind = expected_number(c) - c->at->number;
     if (err || observe_err) return err ? err : observe_err;
+    c->is_behind = behind > 0;
     if (behind > 0 && listing.unread && c->needs_catalog)
         return why_set(why, ERR_IO, "the catalog cannot be read: %s", listing.unread);
     if (behind > 0 || read_err) c->at->lost_writes += behind > 0 ? behind : 1;
     return listing.failure ? why_set(why, ERR_IO, "%s", listing.failure) : ERR_OK;
+}
+
+void location_catalog_try_summary(location_catalog_t *c) {
+    const location_t *l = c->location;
+    if (!fs_is_missing(arena_printf(l->arena, "%s/troupe.sock", l->vars->run)))
+        (void)!location_catalog_ask_summary(l, &c->summary, NULL);
+}
+
+err_t location_catalog_open_for(location_catalog_t *c, catalog_choice_t choice, why_t *why) {
+    const bool takes_newest = !*choice.backup && choice.before_ms >= RESTIC_LAST_TIME_MS;
+    if (takes_newest) location_catalog_try_summary(c);
+    const err_t err = location_catalog_open(c, why);
+    if (err || !c->is_behind) return err;
+    return why_set(why, ERR_CONFLICT,
+                   "%s has gone back in time, and lacks the newest backups. Choose one of `sudo "
+                   "troupe backup --list`, and add --backup NAME",
+                   c->location->name);
 }
 
 static err_t read_file(const location_catalog_t *c, Catalog__Copy *backup, why_t *why) {

@@ -7,7 +7,7 @@
 #pragma once
 #include "actors/kubelet/steps/restic/restic_snapshots.h"
 #include "cli/troupe/location/location.h"
-#include "runtime/catalog/catalog.h"
+#include "runtime/catalog/catalog_choice.h"
 #include "runtime/status/backup_summary.h"
 
 // The caller sets the first five fields.
@@ -19,6 +19,7 @@ typedef struct {
     bool measures;            // the size of each copy is read
     Catalog__Catalog *at;     // never NULL after location_catalog_open
     restic_snapshots_t files; // the snapshots in LOCATION/cluster
+    bool is_behind;           // the cluster has written a later catalog than this one
 } location_catalog_t;
 
 // Returns the catalog that this master has written last, or an empty one.
@@ -28,6 +29,12 @@ err_t location_catalog_ask_summary(const location_t *l, backup_summary_t *ret, w
 
 // Reads the catalog, and compares the backups with it. After an error it has what is known.
 err_t location_catalog_open(location_catalog_t *c, why_t *why) MUST_USE;
+// Takes the summary if the cluster answers. An empty machine has none to ask.
+void location_catalog_try_summary(location_catalog_t *c);
+// Opens it for a restore. Unless the user has chosen a backup or a time, it also fails if the
+// newest backups may be missing.
+err_t location_catalog_open_for(location_catalog_t *c, catalog_choice_t choice,
+                                why_t *why) MUST_USE;
 // Reads which volumes the backups have that no cluster has recorded.
 void location_catalog_read_files(const location_catalog_t *c);
 // Lists a volume's repository. It fails only if restic hangs; other errors are in `r`.

@@ -129,7 +129,7 @@ err_t location_files_list(const location_t *l, catalog_choice_t choice, restic_s
                           why_t *why) {
     location_catalog_t c = {.location = l};
     const Catalog__Copy **found;
-    err_t err = location_catalog_open(&c, why);
+    err_t err = location_catalog_open_for(&c, choice, why);
     if (!err && !*choice.backup) err = restic_snapshots_check_read(c.files, choice.before_ms, why);
     if (err) return err;
     err = catalog_choice_backups(l->arena, c.at, choice, &found, why);

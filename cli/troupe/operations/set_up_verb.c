@@ -6,6 +6,7 @@
 #include "cli/troupe/location/set_up_plan.h"
 #include "cli/troupe/location/set_up_trial.h"
 #include "cli/troupe/rotate/shared_value.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/base64.h"
 #include "runtime/io/typed_file.h"
@@ -175,6 +176,9 @@ static err_t set_up(shared_value_t *v, const set_up_flags_t *flags, const char *
     err_t err = read_input(v->arena, flags, &input, why);
     if (!err) err = set_up_plan(v->arena, &input, &next, why);
     if (err) return err;
+    next.number = input.present.number;
+    if (flags->settings.len || !next.number)
+        next.number = clock_wall_ms() > next.number ? clock_wall_ms() : next.number + 1;
     const bool makes_password = !next.env.password;
     if (makes_password) err = make_password(v, &next.env.password, why);
     if (!err) err = backup_env_print(v->arena, &next.env, &env, why);

@@ -38,6 +38,7 @@ t m1 backup --verify > /dev/null; mv "$NAS" "$WORK/earlier"; mv "$WORK/later" "$
 check "after a verification it is enough to put the later state back" prints_no_line 'gone back|incomplete' t m1 backup --list
 mv "$NAS" "$WORK/later"; mv "$WORK/earlier" "$NAS"
 check_text "a master without its own catalog notices it, too" 'cluster has gone back in time' "$(t m1 backup --list)"
+check_text "and restores no older backup unasked" 'gone back in time.*--backup NAME' "$(restored)"
 check_text "a backup reports it" 'gone back in time.*--accept-loss' "$(back_up four)"
 check_text "and so does status, once" '^1$' "$(t m1 status | grep -c 'gone back in time')"
 check_text "the loss is accepted only after a question" 'gone back.*nothing was changed' "$(t m1 backup --accept-loss < /dev/null | xargs -0 | tr '\n' ' ')"

@@ -112,6 +112,8 @@ else
     LOCATION=$NAS
 fi
 check "a backup on another master" t m2 backup
+name=$(t m2 backup --list | awk '$6 == "good" {print $1; exit}')
+set_up m1 --backup-keep 30 > /dev/null; t m1 backup > /dev/null
 check_empty "no log has the password" sh -c '! grep -rlF "$0" "$@"' "$(password)" "$WORK"/{m1,m2,m3,w1}/data/troupe.log
 t m1 snapshot save "$WORK/snapshot" > /dev/null
 check_empty "nor has the store" sh -c 'test -s "$1" && ! grep -alF "$0" "$1"' "$(password)" "$WORK/snapshot"
@@ -128,7 +130,7 @@ down w1; end_host w1; rm -r "$folder"; host_power_on w1
 host_add new 12; lab_kubelet new; images
 install -m 600 "$WORK/kept" "$WORK/new/config/backup.env"
 t w1 up -d > /dev/null & JOBS+=($!)
-name=$(t new backup --list | awk '$6 == "good" {print $1; exit}')
+check_text "an empty machine lists the backups with only the printed text" "^$name .* good" "$(t new backup --list)"
 check "an empty machine restores with only the printed text" t new restore --backup "$name" --node-ip "${IP_OF[new]}" --yes
 check "the volume is back" on w1 grep rows "$folder/table"
 rm "$WORK/new/config/backup.env"
@@ -139,7 +141,7 @@ cluster m4 join "${line[@]}" --master > /dev/null; await 60 shows m4 "backupLoca
 await 60 ctl_on m4 get node m4
 ctl_on new delete backups --all > /dev/null
 check_text "a master that joins a restored cluster sends no backup" 'cluster was restored' "$(t m4 backup --scheduled)"
-check "until one is typed, with the set-up of the backup" t new backup
+check_text "until one is typed, and the later retention still counts" 'backup-keep 30.*verified' "$(t new backup | tr '\n' ' ')"
 
 # ---- the server is rebuilt, with new credentials
 rm -r "${NAS:?}"/* "$WORK"/server/files/* 2> /dev/null; echo NEW_KEY=1 | cat "$WORK/kept" - > "$WORK/new.env"

@@ -431,6 +431,18 @@ Test(catalog, a_backup_that_does_not_know_its_volumes_displaces_no_other)
     cr_expect_str_eq(listed(NULL), "b3 good, b1 good");
 }
 
+Test(catalog, the_rule_of_a_restored_set_up_does_not_lower_that_of_a_later_one)
+{
+    catalog_retention_t later = {.number = 2, .keep = 30, .monthly = 6, .keeps_deleted = true};
+    cr_expect_not(catalog_retention_agree(&arena, c, &later));
+    back_up(1, COPIED);
+    rule = (catalog_retention_t){.number = 1, .keep = 2, .daily = 7};
+    cr_expect(catalog_retention_agree(&arena, c, &rule));
+    cr_expect(rule.keep == 30 && rule.daily == 7 && rule.monthly == 6 && rule.keeps_deleted);
+    rule = (catalog_retention_t){.number = 3, .keep = 2};
+    cr_expect(!catalog_retention_agree(&arena, c, &rule) && c->rule->keep == 2);
+}
+
 Test(catalog, a_day_begins_at_local_midnight)
 {
     rule = (catalog_retention_t){.keep = 1, .daily = 2, .utc_offset_s = -4 * 3600};
