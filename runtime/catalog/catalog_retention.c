@@ -140,26 +140,31 @@ static void expire_copies(arena_t *arena, const Catalog__Catalog *c, const Catal
     expire_rest(r, all, &own);
 }
 
-static int64_t larger(int64_t a, int64_t b) { return a > b ? a : b; }
+static bool raise_to(int64_t *value, int64_t recorded, bool is_typed) {
+    if (is_typed || *value >= recorded) return false;
+    *value = recorded;
+    return true;
+}
 
 bool catalog_retention_agree(arena_t *arena, Catalog__Catalog *c, catalog_retention_t *rule) {
-    if (!rule->number) return false;
-    if (c->rule && c->rule->number > rule->number) {
-        rule->keep = larger(rule->keep, c->rule->keep);
-        rule->daily = larger(rule->daily, c->rule->daily);
-        rule->weekly = larger(rule->weekly, c->rule->weekly);
-        rule->monthly = larger(rule->monthly, c->rule->monthly);
-        rule->keeps_deleted |= c->rule->keeps_deleted;
-        return true;
-    }
+    const Catalog__Rule old = c->rule ? *c->rule : (Catalog__Rule)CATALOG__RULE__INIT;
+    int64_t keeps_deleted = rule->keeps_deleted;
+    bool has_raised = raise_to(&rule->keep, old.keep, rule->typed_in.keep > old.number);
+    has_raised |= raise_to(&rule->daily, old.daily, rule->typed_in.daily > old.number);
+    has_raised |= raise_to(&rule->weekly, old.weekly, rule->typed_in.weekly > old.number);
+    has_raised |= raise_to(&rule->monthly, old.monthly, rule->typed_in.monthly > old.number);
+    has_raised |=
+        raise_to(&keeps_deleted, old.keeps_deleted, rule->typed_in.keeps_deleted > old.number);
+    rule->keeps_deleted = keeps_deleted;
+    if (!rule->number) return has_raised;
     c->rule = msg_new(arena, &catalog__rule__descriptor);
-    c->rule->number = rule->number;
+    c->rule->number = rule->number > old.number ? rule->number : old.number;
     c->rule->keep = rule->keep;
     c->rule->daily = rule->daily;
     c->rule->weekly = rule->weekly;
     c->rule->monthly = rule->monthly;
     c->rule->keeps_deleted = rule->keeps_deleted;
-    return false;
+    return has_raised;
 }
 
 static size_t count_expired(const Catalog__Catalog *c) {

@@ -13,10 +13,13 @@ typedef struct {
     const char *master;   // only its backups expire; NULL: those of all masters
     bool is_default;      // a file with higher numbers may be lost, so one copy goes for a new one
     bool keeps_deleted;   // the copies of a volume that is no longer in use stay
+    struct {
+        int64_t keep, daily, weekly, monthly, keeps_deleted;
+    } typed_in; // the number of the set-up in which a person has last typed each one, or 0
 } catalog_retention_t;
 
-// Records the rule of a set-up. If the catalog has that of a later one, it raises `rule` to those
-// numbers instead, and returns true.
+// Raises each number of `rule` to that of the catalog, unless a person has typed it since, and
+// records the rule of a set-up. Returns true if it has raised one.
 bool catalog_retention_agree(arena_t *arena, Catalog__Catalog *c, catalog_retention_t *rule);
 // Marks copies as EXPIRED, and removes what no backup needs any more. See also
 // catalog_may_delete. Returns true if it has marked one.

@@ -72,6 +72,7 @@ static err_t add_set_up(arena_t *arena, const topology_vars_t *vars, const role_
     const err_t err = backup_set_up_read(arena, vars, &set_up, why);
     c->has_set_up = set_up.was_made;
     c->set_up_number = set_up.number;
+    c->typed_flags = set_up.typed;
     if (err || !set_up.env.location) return err;
     const char *file = backup_set_up_file(arena, vars);
     c->is_clusters_location =

@@ -14,6 +14,7 @@ err_t backup_set_up_parse(arena_t *arena, const char *text, backup_set_up_t *ret
                        "you have kept: sudo troupe backup --set-up --from FILE");
     ret->env = env;
     ret->options = node_get(json, "options");
+    ret->typed = node_get(json, "typed");
     ret->number = strtoll(or_empty(node_get_str(json, "number")), NULL, 10);
     return ERR_OK;
 }
@@ -27,6 +28,7 @@ err_t backup_set_up_print(arena_t *arena, const backup_set_up_t *set_up, const c
     text_t text = {.arena = arena};
     node_put(arena, json, "number",
              node_str(arena, arena_printf(arena, "%lld", (long long)set_up->number)));
+    if (set_up->typed) node_put(arena, json, "typed", node_dup(arena, set_up->typed));
     node_put(arena, json, "env", node_str(arena, env));
     node_put(arena, json, "options", node_dup(arena, set_up->options));
     node_write_json(json, &text);

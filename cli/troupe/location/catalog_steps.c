@@ -3,6 +3,7 @@
 #include "actors/kubelet/steps/restic/restic_locks.h"
 #include "cli/troupe/location/location_catalog.h"
 #include "runtime/api/helpers/troupe/operation.h"
+#include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
@@ -151,6 +152,11 @@ static err_t record_all(const catalog_job_t *job, why_t *why) {
     return err;
 }
 
+static int64_t typed_in(const backup_config_t *config, const char *flag) {
+    const char *number = node_get_str(config->typed_flags, flag);
+    return number && config->is_clusters_location ? strtoll(number, NULL, 10) : 0;
+}
+
 // Returns true if a copy has expired.
 static bool apply_retention(const location_t *l, const backup_config_t *config, Catalog__Catalog *c,
                             bool warns) {
@@ -166,12 +172,17 @@ static bool apply_retention(const location_t *l, const backup_config_t *config, 
                                 .is_default = !config->has_keep && !config->keep_daily &&
                                               !config->keep_weekly && !config->keep_monthly,
                                 .keeps_deleted = config->keeps_deleted};
+    rule.typed_in.keep = typed_in(config, "backup-keep");
+    rule.typed_in.daily = typed_in(config, "backup-keep-daily");
+    rule.typed_in.weekly = typed_in(config, "backup-keep-weekly");
+    rule.typed_in.monthly = typed_in(config, "backup-keep-monthly");
+    rule.typed_in.keeps_deleted = typed_in(config, "backup-keep-deleted");
     if (catalog_retention_agree(l->arena, c, &rule) && warns)
-        node_step_warn(
-            "a set-up after the restored one may keep more backups, and still counts. "
-            "Choose the retention again, as by `sudo troupe backup --set-up --backup-keep "
-            "%lld`",
-            (long long)rule.keep);
+        node_step_warn("the retention of an earlier set-up still counts: %lld backups, %lld days, "
+                       "%lld weeks, %lld months%s. "
+                       "To lower one, give its flag to `sudo troupe backup --set-up`",
+                       (long long)rule.keep, (long long)rule.daily, (long long)rule.weekly,
+                       (long long)rule.monthly, rule.keeps_deleted ? ", and deleted volumes" : "");
     return catalog_retention_apply(l->arena, c, &rule);
 }
 

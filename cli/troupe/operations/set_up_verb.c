@@ -168,6 +168,18 @@ static void print_result(const shared_value_t *v, const set_up_input_t *in,
            node_get(next->options, "recipients") ? " --identity YOUR-PRIVATE-KEY" : "", env);
 }
 
+// Only a flag that is typed lowers the retention of a repository (catalog_retention.h).
+static void note_flags(arena_t *arena, const set_up_input_t *in, backup_set_up_t *next) {
+    const backup_set_up_t *present = &in->present;
+    node_t *typed = present->typed ? node_dup(arena, present->typed) : node_new(arena, NODE_MAP);
+    const int64_t now_ms = clock_wall_ms();
+    next->number = now_ms > present->number ? now_ms : present->number + 1;
+    for (size_t i = 0; i < in->flags->len; i++)
+        node_put(arena, typed, in->flags->at[i].name,
+                 node_str(arena, arena_printf(arena, "%lld", (long long)next->number)));
+    next->typed = typed;
+}
+
 static err_t set_up(shared_value_t *v, const set_up_flags_t *flags, const char *location,
                     why_t *why) {
     set_up_input_t input = {.location = location, .flags = &flags->settings};
@@ -176,9 +188,7 @@ static err_t set_up(shared_value_t *v, const set_up_flags_t *flags, const char *
     err_t err = read_input(v->arena, flags, &input, why);
     if (!err) err = set_up_plan(v->arena, &input, &next, why);
     if (err) return err;
-    next.number = input.present.number;
-    if (flags->settings.len || !next.number)
-        next.number = clock_wall_ms() > next.number ? clock_wall_ms() : next.number + 1;
+    note_flags(v->arena, &input, &next);
     const bool makes_password = !next.env.password;
     if (makes_password) err = make_password(v, &next.env.password, why);
     if (!err) err = backup_env_print(v->arena, &next.env, &env, why);

@@ -16,11 +16,12 @@ typedef struct {
     int64_t freeze_ms;
     bool copies_locally; // a volume without reflinks is copied on its node before the freeze
     config_strings_t recipients;
-    int64_t set_up_number; // see backup_set_up.h
-    bool has_own_file;     // backup.yaml exists
-    bool has_interval;     // backup.yaml exists, or a setting gives the option
-    bool has_keep;         // a file gives the option. Otherwise that file may be lost
-    bool is_cut;           // a file has `recipients:` without a value, as a half-written file can
+    int64_t set_up_number; // see backup_set_up.h for these two
+    const struct node *typed_flags;
+    bool has_own_file; // backup.yaml exists
+    bool has_interval; // backup.yaml exists, or a setting gives the option
+    bool has_keep;     // a file gives the option. Otherwise that file may be lost
+    bool is_cut;       // a file has `recipients:` without a value, as a half-written file can
     // The file that gives the option, or NULL.
     const char *dir_file, *hook_file, *location_file, *recipients_file;
     bool is_clusters_location; // `location` is that of the cluster's set-up

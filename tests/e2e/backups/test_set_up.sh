@@ -141,7 +141,7 @@ cluster m4 join "${line[@]}" --master > /dev/null; await 60 shows m4 "backupLoca
 await 60 ctl_on m4 get node m4
 ctl_on new delete backups --all > /dev/null
 check_text "a master that joins a restored cluster sends no backup" 'cluster was restored' "$(t m4 backup --scheduled)"
-check_text "until one is typed, and the later retention still counts" 'backup-keep 30.*verified' "$(t new backup | tr '\n' ' ')"
+check_text "until one is typed, and the later retention still counts" 'still counts: 30 backups.*verified' "$(t new backup | tr '\n' ' ')"
 
 # ---- the server is rebuilt, with new credentials
 rm -r "${NAS:?}"/* "$WORK"/server/files/* 2> /dev/null; echo NEW_KEY=1 | cat "$WORK/kept" - > "$WORK/new.env"

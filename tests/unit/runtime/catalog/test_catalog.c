@@ -439,8 +439,13 @@ Test(catalog, the_rule_of_a_restored_set_up_does_not_lower_that_of_a_later_one)
     rule = (catalog_retention_t){.number = 1, .keep = 2, .daily = 7};
     cr_expect(catalog_retention_agree(&arena, c, &rule));
     cr_expect(rule.keep == 30 && rule.daily == 7 && rule.monthly == 6 && rule.keeps_deleted);
-    rule = (catalog_retention_t){.number = 3, .keep = 2};
-    cr_expect(!catalog_retention_agree(&arena, c, &rule) && c->rule->keep == 2);
+    for (int64_t number = 0; number <= 3; number += 3) { // a master's own rule; a new set-up
+        rule = (catalog_retention_t){.number = number, .keep = 2, .typed_in.keep = !!number};
+        cr_expect(catalog_retention_agree(&arena, c, &rule) && rule.keep == 30);
+    }
+    rule = (catalog_retention_t){.number = 4, .keep = 2, .typed_in.keep = 4};
+    cr_expect(catalog_retention_agree(&arena, c, &rule));
+    cr_expect(rule.keep == 2 && c->rule->keep == 2 && rule.monthly == 6 && rule.keeps_deleted);
 }
 
 Test(catalog, a_day_begins_at_local_midnight)
