@@ -70,7 +70,10 @@ err_t lineage_read(files_t *files, const char *dir, lineage_t *ret_lineage, why_
                     parse_line(&at, "configured ", &lineage.configured);
     for (uint64_t id = 0; parse_line(&at, "replaces ", &id);) lineage_add(&lineage, id);
     if (!is_whole || *at)
-        return why_set(why, ERR_CORRUPT, "%s/" LINEAGE_FILE " is damaged: remove it", dir);
+        return why_set(why, ERR_CORRUPT,
+                       "%1$s/" LINEAGE_FILE
+                       " is damaged: sudo troupe accept loss %1$s/" LINEAGE_FILE,
+                       dir);
     *ret_lineage = lineage;
     return ERR_OK;
 }
@@ -92,6 +95,12 @@ err_t lineage_mark_replaced(files_t *files, const char *dir, uint64_t successor,
     char *text = str_printf("%016llx %s%s%s\n", (unsigned long long)successor, member,
                             host ? " " : "", or_empty(host));
     return write_text(files, dir, REPLACED_FILE, text, why);
+}
+
+err_t lineage_unmark_replaced(files_t *files, const char *dir, why_t *why) {
+    CLEANUP(free_charp) char *path = str_printf("%s/" REPLACED_FILE, dir);
+    const err_t err = files_remove(files, path, why);
+    return err == ERR_NOT_FOUND ? ERR_OK : err;
 }
 
 bool lineage_has_lost_name(files_t *files, const char *dir) {

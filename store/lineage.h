@@ -35,6 +35,7 @@ err_t lineage_write(files_t *files, const char *dir, const lineage_t *lineage, w
 // `host` is NULL, unless that machine has taken this member's place.
 err_t lineage_mark_replaced(files_t *files, const char *dir, uint64_t successor, const char *member,
                             const char *host, why_t *why) MUST_USE;
+err_t lineage_unmark_replaced(files_t *files, const char *dir, why_t *why) MUST_USE;
 // Returns true if the file `replaced` names a machine that has taken this member's place.
 bool lineage_has_lost_name(files_t *files, const char *dir);
 // Returns ERR_CONFLICT, with the cause and the next step, if the folder has the file `replaced`.

@@ -223,7 +223,7 @@ static err_t refuse_leftover(const made_t *m, why_t *why) {
     bool there = files_list(files_real(), m->dir, &arena, &names, &len, NULL) == ERR_OK;
     arena_done(&arena);
     if (!there) return ERR_OK;
-    return why_set(why, ERR_EXISTS, "%s is there, left by an earlier try: remove it first", m->dir);
+    return why_set(why, ERR_EXISTS, "%1$s is there, left by an earlier try. First type: sudo troupe accept loss %1$s", m->dir);
 }
 
 static err_t made_begin(made_t *m, const offline_anew_t *anew, why_t *why) {

@@ -99,24 +99,28 @@ void gateway_close_audit(actor_t *me, gateway_request_t *r) {
     r->audit = NULL;
 }
 
-static void report_log(actor_t *me) {
+static const char *audit_warning(actor_t *me) {
     const gateway_state_t *g = actor_state(me);
-    if (!g->auditor.log) return;
+    if (!g->auditor.log) return NULL;
     const line_log_state_t log = line_log_state(g->auditor.log);
-    const char *text =
-        log.error || log.is_dropping
-            ? arena_printf(actor_arena(me),
-                           "the audit log %s is not written: %s. %s. Make room on that disk, or "
-                           "repair it.",
-                           g->args.audit_log, log.error ? strerror(log.error) : "the disk is slow",
-                           log.is_dropping ? "Requests are served, but NOT recorded"
-                                           : "Its lines wait in memory")
-            : NULL;
-    actor_set_warning(me, text);
+    return log.error || log.is_dropping
+               ? arena_printf(actor_arena(me),
+                              "the audit log %s is not written: %s. %s. Make room on that disk, or "
+                              "repair it.",
+                              g->args.audit_log,
+                              log.error ? strerror(log.error) : "the disk is slow",
+                              log.is_dropping ? "Requests are served, but NOT recorded"
+                                              : "Its lines wait in memory")
+               : NULL;
+}
+
+void gateway_report_warnings(actor_t *me) {
+    const char *audit = audit_warning(me), *address = gateway_address_warning(me);
+    actor_set_warning(me, audit ? audit : address);
 }
 
 const gateway_module_t audit_module = {.on_message = on_decision,
-                                       .on_tick = report_log,
+                                       .on_tick = gateway_report_warnings,
                                        .tick_ms = GATEWAY_TICK_MS};
 
 // ---- requests of command lines ------------------------------------------------------------------

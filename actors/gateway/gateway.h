@@ -229,6 +229,8 @@ err_t gateway_listen(actor_t *me, why_t *why) MUST_USE;
 void gateway_renew_certificate(actor_t *me); // soon, because a name has changed
 const char *gateway_names(actor_t *me);      // those in the certificate, separated by commas
 const char *gateway_api_host(actor_t *me);   // the address of the API (virtual_address.c), or ""
+const char *gateway_address_warning(actor_t *me); // NULL: no other machine has that address
+void gateway_report_warnings(actor_t *me);        // that one, and that of the audit log
 
 // ---- answers (replies.c) ------------------------------------------------------------------------
 void gateway_send_text(gateway_request_t *r, int code, const char *content_type, const char *text);

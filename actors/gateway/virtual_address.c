@@ -1,6 +1,8 @@
 // virtual_address - gives this machine the API's address while its store member leads.
 //
-// Raft chooses the owner, so no further election can disagree with it. address_lease.h decides.
+// Raft chooses the owner, so no further election can disagree with it. address_lease.h decides,
+// and address_guard.h for an only master.
+#include "actors/gateway/address_guard.h"
 #include "actors/gateway/address_lease.h"
 #include "actors/gateway/tables.h"
 #include "runtime/api/helpers/api_address.h"
@@ -16,6 +18,8 @@ typedef struct {
     bool may_have, is_held; // it has tried to take the address; it has succeeded
     own_alias_t alias;
     address_lease_t lease;
+    bool is_alone; // the store has no other member
+    address_guard_t guard;
     int64_t asked_ms;
 } gateway_address_t;
 
@@ -54,13 +58,40 @@ static void hold(gateway_address_t *a, bool announces) {
     a->has_warned = err;
 }
 
+const char *gateway_address_warning(actor_t *me) {
+    const gateway_address_t *a = state_of(me);
+    if (!a->is_virtual || !a->is_alone || !address_guard_has_conflict(&a->guard, a->is_held))
+        return NULL;
+    return arena_printf(actor_arena(me),
+                        "another machine has answered for the API's address %s, as a clone of this "
+                        "master would. Stop that machine, or choose another apiAddress.%s",
+                        a->host,
+                        a->is_held ? ""
+                                   : " This master takes it within ten minutes then, or after a "
+                                     "restart.");
+}
+
+// Returns false while another machine may have the address.
+static bool guard(gateway_address_t *a) {
+    const int64_t now_ms = actor_now_ms(a->me);
+    why_t why;
+    if (!a->is_alone) return true;
+    if (address_guard_is_due(&a->guard, now_ms)) {
+        a->may_have = true;
+        address_guard_note(&a->guard, change(a, OWN_ALIAS_PROBE, &why) == ERR_EXISTS, now_ms);
+        gateway_report_warnings(a->me);
+    }
+    return a->is_held || a->guard.is_free;
+}
+
 // The HTTP server runs after this, so it sends no reply from an address whose lease has ended.
 static void settle(actor_t *me) {
     gateway_address_t *a = state_of(me);
     if (!a->is_virtual) return;
     address_step_t step = address_lease_step(&a->lease, actor_now_ms(me));
     if (step == ADDRESS_STEP_RELEASE) release(a);
-    if (step >= ADDRESS_STEP_RENEW) hold(a, step == ADDRESS_STEP_ANNOUNCE);
+    if (a->lease.is_held && guard(a) && step >= ADDRESS_STEP_RENEW)
+        hold(a, step == ADDRESS_STEP_ANNOUNCE || !a->is_held);
 }
 
 static void on_timer(actor_t *me, uint64_t number) {
@@ -82,6 +113,7 @@ static void on_message(actor_t *me, uint64_t number, const ProtobufCMessage *bod
     const Store__StatusReply *status =
         body->descriptor == &store__status_reply__descriptor ? (const void *)body : NULL;
     a->is_asking = false;
+    if (status) a->is_alone = status->n_peers <= 1;
     address_lease_update(&a->lease, status, a->asked_ms, actor_now_ms(me));
 }
 
@@ -95,6 +127,8 @@ static void on_setting(void *arg, const record_t *was, const record_t *is) {
     a->is_virtual = wanted.is_virtual;
     a->has_warned = false;
     a->lease = (address_lease_t){0};
+    a->guard = (address_guard_t){0};
+    gateway_report_warnings(a->me);
     gateway_renew_certificate(a->me);
     actor_timer(a->me, gateway_tag(&virtual_address_module, TAG_ASK), 0);
 }

@@ -50,7 +50,8 @@ static err_t read_public(const char *path, char ret[static MACHINE_KEY_SIZE], wh
                    strlen(ret) == MACHINE_KEY_SIZE - 1;
     explicit_bzero(text, sizeof text);
     return is_read ? ERR_OK
-                   : why_set(why, ERR_CORRUPT, "%s has no public key; delete it to get a new pair",
+                   : why_set(why, ERR_CORRUPT,
+                             "%1$s has no public key. For a new pair: sudo troupe accept loss %1$s",
                              path);
 }
 

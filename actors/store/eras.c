@@ -2,13 +2,10 @@
 // (runtime/eras/eras.h).
 //
 // The eras are the value of one ordinary key, so snapshots and earlier releases need nothing new.
-// After a restore or a recovery that value names the former cluster, and counts as empty.
 #include "actors/store/store_inner.h"
 #include "runtime/actor/link_cluster.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/rng.h"
-
-#define ERAS_KEY "/troupe/eras"
 
 static eras_t *eras_of(actor_t *me) { return link_cluster_eras(actor_cluster(me)); }
 
@@ -22,25 +19,10 @@ static bool read_eras(actor_t *me, era_list_t *ret_list, raft_term_t *ret_term) 
     const Store__RangeRequest range = {.base.descriptor = &store__range_request__descriptor,
                                        .key = eras_key()};
     Store__RangeReply *found;
-    void *value;
     why_t why;
-    ret_list->len = 0;
-    *ret_term = 0;
     if (mvcc_range(s->mvcc, actor_arena(me), &range, &found, &why)) return false;
-    const Store__KeyValue *kv = found->n_kvs ? found->kvs[0] : NULL;
-    if (!kv || msg_unpack(actor_arena(me), &store__eras__descriptor,
-                          (bytes_t){kv->value.data, kv->value.len}, &value, &why))
-        return true;
-    const Store__Eras *eras = value;
-    if (eras->cluster_id != mvcc_meta(s->mvcc)->cluster_id || eras->n_ids > ERAS_MAX ||
-        eras->n_ids != eras->n_starts + 1)
-        return true;
-    for (size_t i = 0; i < eras->n_ids; i++) {
-        ret_list->ids[i] = eras->ids[i];
-        ret_list->starts[i] = i < eras->n_starts ? eras->starts[i] : kv->mod_revision;
-    }
-    ret_list->len = eras->n_ids;
-    *ret_term = eras->term;
+    *ret_term = era_list_parse(actor_arena(me), found->n_kvs ? found->kvs[0] : NULL,
+                               mvcc_meta(s->mvcc)->cluster_id, ret_list);
     return true;
 }
 

@@ -23,6 +23,7 @@ err_t cmd_snapshot(int argc, char **argv, why_t *why);
 err_t cmd_manifests(int argc, char **argv, why_t *why);
 err_t cmd_backup(int argc, char **argv, why_t *why);
 err_t cmd_restore(int argc, char **argv, why_t *why);
+err_t cmd_accept(int argc, char **argv, why_t *why);
 err_t cmd_recover(int argc, char **argv, why_t *why);
 err_t cmd_store(int argc, char **argv, why_t *why);
 err_t cmd_simulate(int argc, char **argv, why_t *why);

@@ -52,6 +52,7 @@ static const cmd_t commands[] = {
     {NULL, "Repair"},
     {"undelete", "bring back an object or a namespace that was deleted", cmd_undelete},
     {"recover", "bring the cluster back from its last master", cmd_recover},
+    {"accept", "go on with what is there now, when a message advises it", cmd_accept},
     {"store", "store: status, check files, rebuild a member, recover from a lost quorum",
      cmd_store},
     {"snapshot", "save, verify or restore only the data of the store", cmd_snapshot},

@@ -1,4 +1,5 @@
 #include "runtime/eras/eras.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include <pthread.h>
@@ -23,6 +24,7 @@ struct eras {
     era_mark_t mark;
     era_list_t list;
     era_refusal_t refusals[REFUSALS_MAX];
+    uint64_t given_up_era, clone_era; // a worker's; 0: there is none
 };
 
 // A later revision may be of an era that this member has not received yet. But an era that has
@@ -36,6 +38,26 @@ bool era_list_excludes(const era_list_t *list, era_mark_t own, era_mark_t other)
         if (list->starts[i] <= other.revision) expected = list->ids[i];
     }
     return other.era != expected && (is_known || own.is_current || other.revision <= own.revision);
+}
+
+uint64_t era_list_parse(arena_t *arena, const Store__KeyValue *kv, uint64_t cluster_id,
+                        era_list_t *ret_list) {
+    void *value;
+    why_t why;
+    ret_list->len = 0;
+    if (!kv || msg_unpack(arena, &store__eras__descriptor, (bytes_t){kv->value.data, kv->value.len},
+                          &value, &why))
+        return 0;
+    const Store__Eras *eras = value;
+    if (eras->cluster_id != cluster_id || eras->n_ids > ERAS_MAX ||
+        eras->n_ids != eras->n_starts + 1)
+        return 0;
+    for (size_t i = 0; i < eras->n_ids; i++) {
+        ret_list->ids[i] = eras->ids[i];
+        ret_list->starts[i] = i < eras->n_starts ? eras->starts[i] : kv->mod_revision;
+    }
+    ret_list->len = eras->n_ids;
+    return eras->term;
 }
 
 eras_t *eras_new(void) {
@@ -112,13 +134,21 @@ bool eras_awaits(eras_t *e, const char *master, era_mark_t mark, bool is_refused
     pthread_mutex_lock(&e->lock);
     const bool awaits =
         e->role == ERAS_WORKER && mark.is_own && (is_refused || mark.revision < e->mark.revision);
-    const bool gives_up = awaits && mark.is_current && note_refusal(e, refusal) >= e->masters;
+    const bool gives_up = awaits && mark.is_current && mark.era != e->clone_era &&
+                          note_refusal(e, refusal) >= e->masters;
+    const bool returns = gives_up && mark.era == e->given_up_era;
     if (gives_up) {
+        if (returns) e->clone_era = e->mark.era;
+        e->given_up_era = e->mark.era;
         take_mark(e, mark);
         memset(e->refusals, 0, sizeof e->refusals);
     }
     pthread_mutex_unlock(&e->lock);
-    if (gives_up) log_warn("troupe", "all masters were set back; this worker follows them");
+    if (returns)
+        log_error("troupe", "a clone of the master uses its address; this worker returns to the "
+                            "original, and refuses the clone");
+    else if (gives_up)
+        log_warn("troupe", "all masters were set back; this worker follows them");
     return awaits;
 }
 

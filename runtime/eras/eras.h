@@ -14,14 +14,19 @@
 //     is a worker             the latest it has seen  a master whose data are older
 //     is a witness            the same                nothing; the masters check its mark
 //
-// A worker gives its mark up when all its masters lead or follow in one era that lacks it.
+// A worker gives its mark up when all its masters lead or follow in one era that lacks it. A
+// master that is set back begins a new era, so an era that returns has run all the time. Then the
+// other one is that of a clone: the worker goes back, and stays.
 // One per process; any thread may call.
 #pragma once
+#include "runtime/base/arena.h"
 #include "runtime/base/check.h"
+#include "troupe/store.pb-c.h"
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
+#define ERAS_KEY "/troupe/eras"
 enum { ERAS_MAX = 128 }; // a mark from before these counts as a part of the history
 
 typedef struct {
@@ -38,6 +43,10 @@ typedef struct {
     size_t len;
 } era_list_t;
 
+// Reads the value of ERAS_KEY, and returns the term of its last era. After a restore or a recovery
+// it names the former cluster, and the list is empty. `kv` may be NULL. Pure.
+uint64_t era_list_parse(arena_t *arena, const Store__KeyValue *kv, uint64_t cluster_id,
+                        era_list_t *ret_list);
 // Returns true if `other` cannot be in the history that has these eras and ends at `own`. Pure.
 bool era_list_excludes(const era_list_t *list, era_mark_t own, era_mark_t other);
 

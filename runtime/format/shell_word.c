@@ -12,3 +12,9 @@ void shell_word_add(text_t *out, const char *word) {
             text_addc(out, *word);
     text_add(out, quote);
 }
+
+const char *shell_word(arena_t *arena, const char *word) {
+    text_t out = {.arena = arena};
+    shell_word_add(&out, word);
+    return text_str(&out);
+}

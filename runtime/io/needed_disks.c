@@ -1,5 +1,6 @@
 #include "runtime/io/needed_disks.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/shell_word.h"
 #include <fcntl.h>
 #include <limits.h>
 #include <sys/stat.h>
@@ -114,24 +115,43 @@ void needed_disks_keep(arena_t *arena, const char *folder, needed_disks_t record
         if (streq(recorded.at[i].folder, folder)) return add_disk(arena, next, recorded.at[i]);
 }
 
-err_t needed_disks_check(needed_disks_t disks, const char *suffix, const char *record_paths,
-                         why_t *why) {
+err_t needed_disks_check(needed_disks_t disks, const char *suffix, bool may_give_up, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     text_t found = {.arena = &arena};
+    const char *first = NULL;
     for (size_t i = 0; i < disks.len; i++) {
         const needed_disk_t *disk = &disks.at[i];
         const char *where = arena_printf(&arena, " was on a disk at %s, which", disk->point);
-        if (has_suffix(arena_printf(&arena, "\t%s", disk->folder), suffix) &&
-            !strstr(text_str(&found), where) && is_missing(&arena, disk))
-            text_addf(&found, "%s%s is not mounted. ", disk->folder, where);
+        if (!has_suffix(arena_printf(&arena, "\t%s", disk->folder), suffix) ||
+            strstr(text_str(&found), where) || !is_missing(&arena, disk))
+            continue;
+        text_addf(&found, "%s%s is not mounted. ", disk->folder, where);
+        if (!first) first = disk->point;
     }
-    if (!found.len) return ERR_OK;
-    if (!record_paths) return why_set(why, ERR_NOT_FOUND, "%sMount it", text_str(&found));
+    if (!first) return ERR_OK;
+    if (!may_give_up) return why_set(why, ERR_NOT_FOUND, "%sMount it", text_str(&found));
     return why_set(why, ERR_NOT_FOUND,
                    "%sMount it. Or take it out of /etc/fstab, and use the files that are there "
-                   "now, which may be outdated or missing: "
-                   "sudo sed -i '/^" NEEDED_DISKS_WORD "/d' %s",
-                   text_str(&found), record_paths);
+                   "now, which may be outdated or missing: sudo troupe accept loss %s",
+                   text_str(&found), shell_word(&arena, first));
+}
+
+err_t needed_disks_give_up(const char *file, const char *point, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t text = {.arena = &arena}, kept = {.arena = &arena};
+    const err_t err = fs_read(file, MARK_MAX_BYTES, &text, why);
+    if (err) return err;
+    bool has_disk = false;
+    char *rest = arena_strdup(&arena, text_str(&text));
+    for (const char *line; (line = strsep(&rest, "\n"));) {
+        const needed_disks_t one = needed_disks_parse(&arena, line);
+        if (one.len && streq(one.at->point, point) && is_missing(&arena, one.at))
+            has_disk = true;
+        else
+            text_addf(&kept, "%s%s", line, rest ? "\n" : "");
+    }
+    return has_disk ? fs_replace(file, text_str(&kept), kept.len, FS_KEEP_MODE, why)
+                    : ERR_NOT_FOUND;
 }
 
 const char *needed_disks_find_missing(needed_disks_t disks) {
@@ -165,7 +185,7 @@ void needed_disks_mark(const char *const *paths, const char *mark) {
 err_t needed_disks_guard(const char *folder, const char *mark, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     err_t err = needed_disks_check(read_mark(&arena, mark), arena_printf(&arena, "\t%s", folder),
-                                   mark, why);
+                                   true, why);
     if (!err && needed_disks_device(folder))
         needed_disks_mark((const char *const[]){folder, NULL}, mark);
     return err;
@@ -177,7 +197,7 @@ err_t needed_disks_check_mark(const char *mark, dev_t *ret_device, why_t *why) {
     struct statx st;
     bool is_known = disks.len && read_status(disks.at[0].point, &st);
     *ret_device = is_known ? makedev(st.stx_dev_major, st.stx_dev_minor) : 0;
-    return needed_disks_check(disks, "", mark, why);
+    return needed_disks_check(disks, "", true, why);
 }
 
 err_t needed_disks_check_data(const char *run_dir, const char *data_dir, why_t *why) {

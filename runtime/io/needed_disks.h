@@ -49,10 +49,13 @@ void needed_disks_note(arena_t *arena, const char *folder, needed_disks_t record
 void needed_disks_keep(arena_t *arena, const char *folder, needed_disks_t recorded,
                        needed_disks_t *next);
 // Returns ERR_NOT_FOUND, with the next steps, if the disk of a folder whose name ends with `suffix`
-// is missing. A tab stands for the start of the name. `record_paths` names the files of the record;
-// NULL: the only advice is to mount it.
-err_t needed_disks_check(needed_disks_t disks, const char *suffix, const char *record_paths,
+// is missing. A tab stands for the start of the name. Without `may_give_up` the only advice is to
+// mount it.
+err_t needed_disks_check(needed_disks_t disks, const char *suffix, bool may_give_up,
                          why_t *why) MUST_USE;
+// Removes the lines of the missing disk at `point` from a record or a mark. ERR_NOT_FOUND: the file
+// has none.
+err_t needed_disks_give_up(const char *file, const char *point, why_t *why) MUST_USE;
 const char *needed_disks_find_missing(needed_disks_t disks);           // a folder, or NULL
 const char *needed_disks_identity(arena_t *arena, const char *folder); // "": it is missing
 // Returns the device of a folder, from cached attributes. 0: the folder is missing.

@@ -42,7 +42,7 @@ static void refuse_history(conn_t *c, const char *process) {
     conn_refuse_as(c, ERR_CONFLICT, process,
                    arena_printf(actor_arena(l->me),
                                 "%s and %s have different histories, so the disk of a master was "
-                                "set back; see `troupe status` on the masters",
+                                "set back or cloned; see `troupe status` on the masters",
                                 process, l->args->of.process));
 }
 

@@ -1,5 +1,4 @@
 #include "runtime/linux/neighbours.h"
-#include "runtime/base/clock.h"
 #include "runtime/format/ip.h"
 #include <errno.h>
 #include <ifaddrs.h>
@@ -10,7 +9,7 @@
 #include <poll.h>
 #include <sys/ioctl.h>
 
-enum { PROBES = 3, PROBE_WAIT_MS = 250 };
+enum { PROBES = 3, PROBE_WAIT_MS = 250, PACKETS_MAX = 1000 };
 
 // ---- the device ---------------------------------------------------------------------------------
 // DHCPv6 gives addresses without a prefix; their network is a /64.
@@ -66,10 +65,28 @@ static err_t send_arp(int fd, const char *device, ip_t sender, ip_t target, why_
     return is_sent ? ERR_OK : why_errno(why, errno, "ARP on %s", device);
 }
 
-static bool is_claimed_by_arp(int fd, ip_t ip) {
+// A second device of this machine on the same segment answers for all of its addresses.
+static bool is_own_mac(const uint8_t mac[static ETH_ALEN]) {
+    struct ifaddrs *all = NULL;
+    bool is_own = false;
+    if (getifaddrs(&all)) return false;
+    for (const struct ifaddrs *a = all; a; a = a->ifa_next)
+        is_own |= a->ifa_addr && a->ifa_addr->sa_family == AF_PACKET &&
+                  !memcmp(((const struct sockaddr_ll *)(const void *)a->ifa_addr)->sll_addr, mac,
+                          ETH_ALEN);
+    freeifaddrs(all);
+    return is_own;
+}
+
+// Reads one packet. ERR_EXISTS: another machine has the address. ERR_NOT_FOUND: none is waiting.
+static err_t read_arp(int fd, ip_t ip) {
     struct ether_arp got;
-    return recv(fd, &got, sizeof got, 0) == (ssize_t)sizeof got &&
-           !memcmp(got.arp_spa, ip.at, sizeof got.arp_spa);
+    const ssize_t len = recv(fd, &got, sizeof got, MSG_DONTWAIT);
+    if (len < 0) return ERR_NOT_FOUND;
+    return len == (ssize_t)sizeof got && !memcmp(got.arp_spa, ip.at, sizeof got.arp_spa) &&
+                   !is_own_mac(got.arp_sha)
+               ? ERR_EXISTS
+               : ERR_OK;
 }
 
 // ---- IPv6 ---------------------------------------------------------------------------------------
@@ -106,10 +123,15 @@ static err_t send_discovery(int fd, const char *device, uint8_t type, ip_t ip, w
     return is_sent ? ERR_OK : why_errno(why, errno, "neighbour discovery on %s", device);
 }
 
-static bool is_claimed_by_discovery(int fd, ip_t ip) {
+// As read_arp.
+static err_t read_discovery(int fd, ip_t ip) {
     struct nd_neighbor_advert got;
-    return recv(fd, &got, sizeof got, 0) == (ssize_t)sizeof got &&
-           got.nd_na_type == ND_NEIGHBOR_ADVERT && !memcmp(&got.nd_na_target, ip.at, sizeof ip.at);
+    const ssize_t len = recv(fd, &got, sizeof got, MSG_DONTWAIT);
+    if (len < 0) return ERR_NOT_FOUND;
+    return len == (ssize_t)sizeof got && got.nd_na_type == ND_NEIGHBOR_ADVERT &&
+                   !memcmp(&got.nd_na_target, ip.at, sizeof ip.at)
+               ? ERR_EXISTS
+               : ERR_OK;
 }
 
 // ---- both ---------------------------------------------------------------------------------------
@@ -123,21 +145,29 @@ err_t neighbours_announce(int *arp_fd, const char *device, const char *ip, why_t
     return send_arp(*arp_fd, device, own, own, why);
 }
 
-err_t neighbours_probe(const char *device, const char *ip, why_t *why) {
-    ip_t wanted = ip_parse(ip);
-    bool is_ipv6 = wanted.family == IP_V6;
-    CLEANUP(close_fdp)
-    int fd =
-        is_ipv6 ? open_discovery() : socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, htons(ETH_P_ARP));
-    for (int i = 0; i < PROBES; i++) {
-        err_t err = is_ipv6 ? send_discovery(fd, device, ND_NEIGHBOR_SOLICIT, wanted, why)
-                            : send_arp(fd, device, (ip_t){IP_V4}, wanted, why);
-        if (err) return err;
-        int64_t end_ms = clock_monotonic_ms() + PROBE_WAIT_MS, left_ms = PROBE_WAIT_MS;
-        for (; left_ms > 0 && poll(&(struct pollfd){fd, POLLIN, 0}, 1, (int)left_ms) > 0;
-             left_ms = end_ms - clock_monotonic_ms())
-            if (is_ipv6 ? is_claimed_by_discovery(fd, wanted) : is_claimed_by_arp(fd, wanted))
-                return why_set(why, ERR_EXISTS, "another machine has the address %s", ip);
+err_t neighbours_watch(int *fd, const char *device, const char *ip, why_t *why) {
+    const ip_t wanted = ip_parse(ip);
+    const bool is_ipv6 = wanted.family == IP_V6;
+    bool is_claimed = false;
+    if (*fd < 0)
+        *fd = is_ipv6 ? open_discovery()
+                      : socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, htons(ETH_P_ARP));
+    err_t err = ERR_OK;
+    for (int i = 0; *fd >= 0 && err != ERR_NOT_FOUND && i < PACKETS_MAX; i++) {
+        err = is_ipv6 ? read_discovery(*fd, wanted) : read_arp(*fd, wanted);
+        is_claimed |= err == ERR_EXISTS;
     }
-    return ERR_OK;
+    err = is_ipv6 ? send_discovery(*fd, device, ND_NEIGHBOR_SOLICIT, wanted, why)
+                  : send_arp(*fd, device, (ip_t){IP_V4}, wanted, why);
+    return is_claimed ? why_set(why, ERR_EXISTS, "another machine has the address %s", ip) : err;
+}
+
+err_t neighbours_probe(const char *device, const char *ip, why_t *why) {
+    CLEANUP(close_fdp) int fd = -1;
+    err_t err = neighbours_watch(&fd, device, ip, why);
+    for (int i = 0; !err && i < PROBES; i++) {
+        (void)poll(NULL, 0, PROBE_WAIT_MS);
+        err = neighbours_watch(&fd, device, ip, why);
+    }
+    return err;
 }

@@ -27,6 +27,8 @@ err_t own_alias_set_local(const char *label, const char *ip, why_t *why) {
 static void release(own_alias_t *a) {
     if (*a->device) (void)!netlink_hold_address(a->netlink, a->device, a->ip, 0, NULL);
     *a->device = *a->ip = 0; // after a failure it expires
+    close_fdp(&a->probe_fd);
+    a->probe_fd = -1;
 }
 
 static err_t choose(own_alias_t *a, const char *node_ip, const char *ip, why_t *why) {
@@ -46,7 +48,10 @@ void own_alias_op_held(void *arg, const keeper_request_t *request, keeper_reply_
     if (request->number == OWN_ALIAS_RELEASE || !streq(a->ip, request->other)) release(a);
     if (request->number == OWN_ALIAS_RELEASE) return;
     err_t err = *a->device ? ERR_OK : choose(a, request->subject, request->other, why);
-    if (!err) err = netlink_hold_address(a->netlink, a->device, a->ip, a->lifetime_s, why);
+    if (!err)
+        err = request->number == OWN_ALIAS_PROBE
+                  ? neighbours_watch(&a->probe_fd, a->device, a->ip, why)
+                  : netlink_hold_address(a->netlink, a->device, a->ip, a->lifetime_s, why);
     if (!err && request->number == OWN_ALIAS_ANNOUNCE)
         err = neighbours_announce(&a->arp_fd, a->device, a->ip, why);
     reply->err = err ? err : why_set(why, ERR_OK, "%s", a->device);
@@ -62,4 +67,5 @@ err_t own_alias_change(own_alias_t *alias, own_alias_step_t step, const char *no
 void own_alias_done(own_alias_t *alias) {
     netlink_destroy(&alias->netlink);
     close_fdp(&alias->arp_fd);
+    close_fdp(&alias->probe_fd);
 }

@@ -39,8 +39,8 @@ PROBLEM_ROW(MASTER_NOT_ADDED, "MasterNotAdded", ERROR, "cluster",
             "This master is no member of the store yet",
             "If that lasts, see `troupe status` on another master. If `troupectl get machines` "
             "there lacks this one, it was removed: type `troupe down` and `troupe reset`, and "
-            "join again. If all masters were rebuilt: `troupe down` on all, put the newest "
-            "store.before-TIME of each data folder in the place of its store, and start them. "
+            "join again. If all masters were rebuilt: `troupe down` on all, then `troupe accept "
+            "store PATH` with the newest store.before-TIME of each data folder, and start them. "
             "If no master has the data: `sudo troupe restore FILE`.")
 PROBLEM_ROW(MEMBER_EMPTY, "MemberEmpty", ERROR, "member",
             "{name} gets its data only from a majority without it",
@@ -85,7 +85,8 @@ PROBLEM_ROW(STORE_DAMAGED, "StoreDamaged", ERROR, "member",
             "that fails, too, restart Troupe here: the start names the next step.")
 PROBLEM_ROW(STORE_REPLACED, "StoreReplaced", WARNING, "member",
             "The store of {name} was replaced after damage",
-            "Check its disk. When all is well, delete the folder {path} there.")
+            "Check its disk. When all is well, delete the damaged data there: `sudo troupe accept "
+            "loss {path}`")
 PROBLEM_ROW(STORE_DISK_FULL, "StoreDiskFull", ERROR, "member",
             "disk full on {name}: {cause}",
             "Make room there.")
@@ -103,11 +104,11 @@ PROBLEM_ROW(FOREIGN_WORKER, "ForeignWorker", ERROR, "machine",
             "The worker {name} belongs to another cluster than these masters, and keeps its "
             "pods as they are",
             "If the masters have lost their data: `sudo troupe restore FILE`. To end its pods "
-            "instead, type there: `sudo troupe down; sudo rm /var/lib/troupe/cluster-uid; sudo "
-            "troupe up -d`")
+            "instead, type there: `sudo troupe down; sudo troupe accept cluster; sudo troupe "
+            "up -d`")
 PROBLEM_ROW(OTHER_HISTORY, "OtherHistory", ERROR, "machine",
             "{name} is refused, and keeps its pods as they are: it has seen another history, so "
-            "the disk of a master was set back",
+            "the disk of a master was set back or cloned",
             "If this master has the data to keep, type `sudo troupe token create --replace {name}` "
             "here, and its line there. Otherwise type `sudo troupe down` here, and see `troupe "
             "status` on another master.")
@@ -289,8 +290,9 @@ PROBLEM_ROW(KEYS_RETIRED, "KeysRetired", WARNING, "node",
             "Rotate them again with `sudo troupe rotate`.")
 PROBLEM_ROW(KEYS_DIFFER, "KeysDiffer", WARNING, "node",
             "The keys of master {name} differ from those of {node}",
-            "They may refuse each other's tokens and certificates. If that lasts, see \"Masters "
-            "with different keys\" in docs/rotation.md.")
+            "They may refuse each other's tokens and certificates. If that lasts, type `sudo "
+            "troupe token create --replace NAME` for the other one on the master that accepts "
+            "your kubeconfig, and its line there.")
 PROBLEM_ROW(ROTATION_INCOMPLETE, "RotationIncomplete", WARNING, "keys",
             "The rotation of {name} is not complete",
             "Continue it: sudo troupe rotate {name}")

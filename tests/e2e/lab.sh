@@ -222,6 +222,8 @@ cluster() { # HOST VERB…: init, join and others with the folders of the host
     local h=$1 verb=$2; shift 2
     troupe "$h" "$verb" --data "$WORK/$h/data" --run-dir "$WORK/$h/run" --config-dir "$WORK/$h/config" --node "$h" --node-ip "${IP_OF[$h]}" "$@"
 }
+# shellcheck disable=SC2016
+accept_words() { grep -oE 'troupe accept [a-z]+( /[^ `;]*)?' | head -n 1 | cut -d ' ' -f 2-; } # of the advice that it reads
 join_line() { sed -n '/ --replace /d; s/.*troupe join //p'; } # of what init or `token create` print
 replace_line() { grep -E -- " --replace $1( |$)" | sed -n 's/.*troupe join //p'; } # NAME
 # A master m1 that takes no pods, and workers w1, w2 …

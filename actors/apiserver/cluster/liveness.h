@@ -21,7 +21,7 @@ typedef struct {
     char *name;
     uint64_t incarnation;
     int64_t heard_ms;
-    int64_t excused_ms; // by a late check; once after each report, as a store may always be slow
+    int64_t excused_ms;   // by a late check; once after each report, as a store may always be slow
     int64_t allowance_ms; // replaces a shorter timeout (runtime/client/allowances.h)
 } node_life_t;
 
@@ -40,7 +40,7 @@ bool liveness_heard(liveness_t *l, const char *node, uint64_t incarnation, int64
 int64_t liveness_pause_ms(const liveness_t *l, const char *node, uint64_t incarnation,
                           int64_t heard_ms);
 
-void liveness_forget(liveness_t *l, const char *node); // it is no node of the cluster any more
+void liveness_forget(liveness_t *l, const char *node);    // it is no node of the cluster any more
 bool liveness_begin_check(liveness_t *l, int64_t now_ms); // false: one is under way
 void liveness_end_check(liveness_t *l, int64_t now_ms);   // the store has answered
 

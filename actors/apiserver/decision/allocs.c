@@ -121,7 +121,8 @@ static const char **keys_only_in(arena_t *arena, const holdings_t *h, const hold
     for (size_t i = 0; i < h->ips_len; i++)
         if (!other || !has_ip(other, h->ips[i])) keys[(*ret_len)++] = h->ips[i];
     for (size_t i = 0; i < h->ports_len; i++)
-        if (!other || !has_port(other, h->ports[i])) keys[(*ret_len)++] = keys_port(arena, h->ports[i]);
+        if (!other || !has_port(other, h->ports[i]))
+            keys[(*ret_len)++] = keys_port(arena, h->ports[i]);
     return keys;
 }
 
@@ -158,7 +159,8 @@ static holdings_t *held_by(arena_t *arena, const Core__Service *svc) {
     if (!svc || !svc->spec) return h;
     const Core__ServiceSpec *spec = svc->spec;
     if (has_cluster_ip(svc)) add_ip(h, ip_key(arena, spec->clusterip));
-    if (spec->n_clusterips > 1 && spec->n_ipfamilies > 1) add_ip(h, ip_key(arena, spec->clusterips[1]));
+    if (spec->n_clusterips > 1 && spec->n_ipfamilies > 1)
+        add_ip(h, ip_key(arena, spec->clusterips[1]));
     for (size_t i = 0; i < spec->n_ports; i++) add_port(h, spec->ports[i]->nodeport);
     add_port(h, spec->healthchecknodeport);
     return h;
@@ -384,11 +386,12 @@ err_t service_allocate(arena_t *arena, const alloc_ranges_t *ranges, const alloc
     ret_plan->take = keys_only_in(arena, a->want, a->own, &ret_plan->take_len);
     ret_plan->give = keys_only_in(arena, a->own, a->want, &ret_plan->give_len);
     if (ret_plan->take_len + ret_plan->give_len > ALLOC_CHANGES_MAX)
-        field_forbidden(errors, "spec.ports",
-                        arena_printf(arena,
-                                     "one write may take and release %d node ports together; change "
-                                     "them in two steps",
-                                     ALLOC_CHANGES_MAX));
+        field_forbidden(
+            errors, "spec.ports",
+            arena_printf(arena,
+                         "one write may take and release %d node ports together; change "
+                         "them in two steps",
+                         ALLOC_CHANGES_MAX));
     if (!errors->len) alloc_reserve_check(arena, ranges, held, svc->metadata, ret_plan, errors);
     return ERR_OK;
 }

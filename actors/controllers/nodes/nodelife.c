@@ -37,7 +37,7 @@ static const follow_t follows[] = {
 enum { JOIN_PAUSE_MS = 500, UNHEARD_MAX_MS = 10 * 1000, RANGE_WAIT_MS = 3 * 1000 };
 enum { RENEWAL_MAX_MS = 50 * 1000 }; // kube-controller-manager's node-monitor-grace-period
 enum { CUT_OFF_MS = RENEWAL_MAX_MS };
-enum { SKEW_MAX_MS = 240 * 1000 };   // between masters; further ahead: the clock was set back
+enum { SKEW_MAX_MS = 240 * 1000 }; // between masters; further ahead: the clock was set back
 
 typedef enum { VOICE_UNKNOWN, VOICE_HEARD, VOICE_SILENT } voice_t;
 // What is known of a node beside its object.
@@ -47,11 +47,11 @@ typedef struct {
     bool is_ready;
     bool is_away; // silent or not ready, as it is counted
     int64_t away_since_ms;
-    int64_t renewed_ms;   // when its Lease or its heartbeat changed last, or it was first seen
-    int64_t back_ms;      // when it posted its status although it counted as silent; 0: never
-    int64_t stopped_ms;   // since when its status announces a restart; 0: it does not
-    bool is_late;         // half of its timeout was over when another node timed out
-    bool has_timed_out;   // and held_until_ms is decided
+    int64_t renewed_ms;    // when its Lease or its heartbeat changed last, or it was first seen
+    int64_t back_ms;       // when it posted its status although it counted as silent; 0: never
+    int64_t stopped_ms;    // since when its status announces a restart; 0: it does not
+    bool is_late;          // half of its timeout was over when another node timed out
+    bool has_timed_out;    // and held_until_ms is decided
     int64_t held_until_ms; // its pods are left as they are until then
     bool has_turn;        // it may be given up; a write that fails is repeated without another turn
     int64_t turn_wall_ms; // since when
@@ -459,9 +459,9 @@ static void mark_unready(controller_t *c, const Core__Pod *pod) {
 }
 
 static void evict(controller_t *c, const Core__Pod *pod) {
-    static const pod_disruption_t cause = {
-        .reason = "DeletionByTaintManager",
-        .message = "Taint manager: deleting due to NoExecute taint"};
+    static const pod_disruption_t cause = {.reason = "DeletionByTaintManager",
+                                           .message =
+                                               "Taint manager: deleting due to NoExecute taint"};
     const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
     const Core__Pod *marked =
         pod_disruption_mark(controller_arena(c), pod, &cause, actor_wall_ms(controller_actor(c)));

@@ -75,8 +75,7 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
         log_error(actor_address(me),
                   "the masters run another cluster than this node's, so its pods and rules stay as "
                   "they are. Restore a backup on the masters. Or, to end the pods and serve the "
-                  "new cluster: sudo troupe down; sudo rm %s; sudo troupe up -d",
-                  record_path(me));
+                  "new cluster: sudo troupe down; sudo troupe accept cluster; sudo troupe up -d");
     k->is_confirmed = false;
     k->is_reported = true;
 }

@@ -15,39 +15,39 @@
 
 // Callbacks run in this order (runtime/actor/module.h). A module that marks entries as dirty in its
 // settle comes before PODS, so that they are handled in the same round.
-#define MODULES(ROW)                       \
-    ROW(STREAMS, kubelet_streams_module)   \
-    ROW(STEPS, kubelet_steps_module)       \
-    ROW(PORT, kubelet_port_module)         \
-    ROW(PORT_KEY, kubelet_port_key_module) \
-    ROW(ACCESS, kubelet_access_module)     \
-    ROW(PAGES, kubelet_pages_module)       \
-    ROW(METRICS, kubelet_metrics_module)   \
-    ROW(LINKS, kubelet_log_links_module)   \
-    ROW(RELAY, kubelet_relay_module)       \
-    ROW(CLIENTS, kubelet_clients_module)   \
-    ROW(NETWORK, kubelet_network_module)   \
-    ROW(CHECK, kubelet_check_module)       \
-    ROW(RUNTIME, kubelet_runtime_module)   \
+#define MODULES(ROW)                        \
+    ROW(STREAMS, kubelet_streams_module)    \
+    ROW(STEPS, kubelet_steps_module)        \
+    ROW(PORT, kubelet_port_module)          \
+    ROW(PORT_KEY, kubelet_port_key_module)  \
+    ROW(ACCESS, kubelet_access_module)      \
+    ROW(PAGES, kubelet_pages_module)        \
+    ROW(METRICS, kubelet_metrics_module)    \
+    ROW(LINKS, kubelet_log_links_module)    \
+    ROW(RELAY, kubelet_relay_module)        \
+    ROW(CLIENTS, kubelet_clients_module)    \
+    ROW(NETWORK, kubelet_network_module)    \
+    ROW(CHECK, kubelet_check_module)        \
+    ROW(RUNTIME, kubelet_runtime_module)    \
     ROW(TEST, kubelet_sandbox_check_module) \
-    ROW(CLUSTER, kubelet_cluster_module)   \
-    ROW(NODE, kubelet_node_module)         \
-    ROW(STATUSES, kubelet_statuses_module) \
-    ROW(STATIC, kubelet_static_module)     \
-    ROW(PLUGINS, kubelet_plugins_module)   \
-    ROW(VOLUMES, kubelet_volumes_module)   \
-    ROW(GROWTH, kubelet_growth_module)     \
-    ROW(SHUTDOWN, kubelet_shutdown_module) \
-    ROW(REPLICAS, kubelet_replicas_module) \
-    ROW(ADMIT, kubelet_admit_module)       \
-    ROW(PODS, kubelet_pods_module)         \
-    ROW(DEVICES, kubelet_devices_module)   \
-    ROW(CSI, kubelet_csi_module)           \
-    ROW(MOUNTS, kubelet_mounts_module)     \
-    ROW(WEIGHTS, kubelet_weights_module)   \
-    ROW(LOGS, kubelet_logs_module)         \
-    ROW(PRESSURE, kubelet_pressure_module) \
-    ROW(IMAGES, kubelet_images_module)     \
+    ROW(CLUSTER, kubelet_cluster_module)    \
+    ROW(NODE, kubelet_node_module)          \
+    ROW(STATUSES, kubelet_statuses_module)  \
+    ROW(STATIC, kubelet_static_module)      \
+    ROW(PLUGINS, kubelet_plugins_module)    \
+    ROW(VOLUMES, kubelet_volumes_module)    \
+    ROW(GROWTH, kubelet_growth_module)      \
+    ROW(SHUTDOWN, kubelet_shutdown_module)  \
+    ROW(REPLICAS, kubelet_replicas_module)  \
+    ROW(ADMIT, kubelet_admit_module)        \
+    ROW(PODS, kubelet_pods_module)          \
+    ROW(DEVICES, kubelet_devices_module)    \
+    ROW(CSI, kubelet_csi_module)            \
+    ROW(MOUNTS, kubelet_mounts_module)      \
+    ROW(WEIGHTS, kubelet_weights_module)    \
+    ROW(LOGS, kubelet_logs_module)          \
+    ROW(PRESSURE, kubelet_pressure_module)  \
+    ROW(IMAGES, kubelet_images_module)      \
     ROW(USAGE, kubelet_usage_module)
 
 enum { MODULE_NONE, MODULES(MODULE_ID) MODULES_END };
@@ -91,14 +91,14 @@ typedef struct {
     // An orphan's pod, made from its labels; a static pod's manifest; a deleted pod's last state.
     const record_t *own;
     record_t *written; // the reply to the last write of the status; NULL: none yet
-    blob_t *status; // to be written; NULL: nothing new
-    blob_t *sent;   // being written; becomes `status` again when that fails
+    blob_t *status;    // to be written; NULL: nothing new
+    blob_t *sent;      // being written; becomes `status` again when that fails
     bool writing, deleting, dirty, gone, done, spawned, up_seen;
     bool doubted;   // the API's record has changed: does it still say what we said?
     bool is_static; // defined by a file; `record` is its mirror then
     bool mirroring, mirror_dirty;
-    bool was_forced;    // a deletion has removed it from the API while it was terminating
-    bool was_set_aside; // so it may have containers, although it has no actor
+    bool was_forced;         // a deletion has removed it from the API while it was terminating
+    bool was_set_aside;      // so it may have containers, although it has no actor
     bool may_wait_for_claim; // it has not started, and an earlier pod uses one of its claims
     bool waits_for_vanished; // nothing of it runs yet, and kubelet_waits_for_vanished was true
     int64_t gone_since_ms;   // when it was found as an orphan; else 0
@@ -136,16 +136,16 @@ typedef struct {
     bool was_listing;        // the informer of pods, in the last round
     bool pods_changed;       // a pod has come, changed or gone since kubelet_weights.c ran
     bool known;              // the runtime's sandboxes have been listed once
-    bool stirred;     // some pod's entry wants a look in settle; most rounds are signs of life
+    bool stirred; // some pod's entry wants a look in settle; most rounds are signs of life
     bool registered, node_dirty;
     bool is_shutting_down;
     bool volumes_changed;     // a volume or a pod with a claim, since kubelet_growth.c ran
     bool told_network_ready;  // as last sent to the pods
     uint64_t token_key;       // hash of the Node's annotation ROTATION_TOKEN_KEY; 0: it has none
     bool container_has_ended; // since the machine was last measured
-    map_t on_runtime; // uids that the runtime has something of; value: not NULL
-    VEC(record_t *) orphans; // pods made of sandboxes' labels, until the API and files are read
-    blob_t *check;           // HostCheckReply: the last check of the machine; NULL: none yet
+    map_t on_runtime;         // uids that the runtime has something of; value: not NULL
+    VEC(record_t *) orphans;  // pods made of sandboxes' labels, until the API and files are read
+    blob_t *check;            // HostCheckReply: the last check of the machine; NULL: none yet
     pressure_t pressure;
     blob_t *image_status; // NodeStatus with only its images; NULL: not listed yet
 } kubelet_t;
@@ -253,7 +253,7 @@ void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *b
 const char *kubelet_sandbox_test_pending(actor_t *me);   // why it has not passed; NULL: it has
 Node__HostFinding *kubelet_list_finding(actor_t *me);    // NULL: the runtime's lists can be read
 Node__HostFinding *kubelet_sandbox_finding(actor_t *me); // NULL: no failure has lasted
-void kubelet_sandbox_check_reset(actor_t *me);            // the runtime is down: results are void
+void kubelet_sandbox_check_reset(actor_t *me);           // the runtime is down: results are void
 // Repeats a test that has passed. Without `at_once`, such tests are a minute apart.
 void kubelet_sandbox_check_again(actor_t *me, bool at_once);
 
@@ -270,9 +270,9 @@ const char *kubelet_ipv6(actor_t *me); // the node's second address; "": none
 void kubelet_find_ipv6(actor_t *me);   // reads the machine, if the node has an IPv6 pod range
 
 // ---- pressure and images (kubelet_pressure.c, kubelet_images.c) ---------------------------------
-void kubelet_pressure_measure(actor_t *me); // now, and again after a period
-void kubelet_images_changed(actor_t *me);   // lists them soon
-void kubelet_images_collect(actor_t *me); // after each measurement of the disk
+void kubelet_pressure_measure(actor_t *me);             // now, and again after a period
+void kubelet_images_changed(actor_t *me);               // lists them soon
+void kubelet_images_collect(actor_t *me);               // after each measurement of the disk
 Node__HostFinding *kubelet_images_finding(actor_t *me); // NULL: the images can be listed
 bool kubelet_images_are_busy(actor_t *me); // they are being listed, or one is being deleted
 
@@ -314,12 +314,12 @@ bool kubelet_offers_all(actor_t *me, const Core__NodeStatus *status); // node_of
 // ---- persistent volumes (kubelet_volumes.c) -----------------------------------------------------
 void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod);
 const char *kubelet_claims_in_use(actor_t *me, const entry_t *e); // for its PodWish
-informer_t *kubelet_volumes(actor_t *me); // NULL: no pod has used a claim yet
+informer_t *kubelet_volumes(actor_t *me);                  // NULL: no pod has used a claim yet
 Node__HostFinding *kubelet_unclaimed_finding(actor_t *me); // NULL: each folder has its claim
 Node__HostFinding *kubelet_damage_finding(actor_t *me);    // NULL: no sized volume has an error
 Node__HostFinding *kubelet_sweep_finding(actor_t *me);
-// Deletes data in the trash until `amount` of a disk signal is available. Returns false if the trash
-// cannot help, so that pods must be evicted.
+// Deletes data in the trash until `amount` of a disk signal is available. Returns false if the
+// trash cannot help, so that pods must be evicted.
 bool kubelet_trash_gives_room(actor_t *me, pressure_signal_t signal, int64_t amount);
 
 // ---- replicated volumes (kubelet_replicas.c) ----------------------------------------------------

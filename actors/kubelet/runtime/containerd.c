@@ -12,13 +12,13 @@
 #include "runtime/bundle/bundle.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/io/config_tree.h"
-#include "runtime/io/tree_remove.h"
 #include "runtime/io/needed_disks.h"
+#include "runtime/io/tree_remove.h"
 #include "runtime/linux/dev_machine.h"
 #include "runtime/linux/netlink.h"
 #include "runtime/linux/own_process.h"
-#include "runtime/linux/spawn.h"
 #include "runtime/linux/proc/mountinfo.h"
+#include "runtime/linux/spawn.h"
 #include <arpa/inet.h>
 #include <dirent.h>
 #include <errno.h>

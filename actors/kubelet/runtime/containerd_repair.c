@@ -118,9 +118,7 @@ static const char *find_obstacle(const containerd_repair_t *r, actor_t *me) {
     if (!has_room(data_path(r, me, "containerd")))
         return "its disk is full; it is replaced when you have freed some space";
     if (!last_s || llabs(actor_wall_ms(me) / 1000 - last_s) >= REPAIR_GAP_S) return NULL;
-    return arena_printf(actor_arena(me),
-                        "this is the second time in an hour; check the disk, then delete %s",
-                        aside_path(r, me, last_s));
+    return "this is the second time in an hour, so check the disk; it is replaced after that hour";
 }
 
 bool containerd_repair_is_due(containerd_repair_t *r, actor_t *me) {

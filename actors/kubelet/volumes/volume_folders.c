@@ -65,7 +65,7 @@ err_t volume_folders_check_disk(const char *root, why_t *why) {
     const char *path = arena_printf(arena, "%.*s/" NEEDED_DISKS_RECORD, (int)(name - root), root);
     if (fs_read(path, SIZE_MAX, &record, NULL)) return ERR_OK;
     const needed_disks_t disks = needed_disks_parse(arena, text_str(&record));
-    return needed_disks_check(disks, name, NULL, why) ? ERR_IO : ERR_OK;
+    return needed_disks_check(disks, name, false, why) ? ERR_IO : ERR_OK;
 }
 
 err_t volume_folders_check_own_disk(const char *path, why_t *why) {

@@ -160,8 +160,8 @@ err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, po
     if (action == PORT_WAIT_KEEP_FREE)
         return why_set(why, ERR_CONFLICT,
                        "another program had port 80 or 443, and has %d minutes to start again; to "
-                       "end this wait, run `sudo rm %s`",
-                       PORT_WAIT_FREE_MS / 60000, mark);
+                       "end this wait, run `sudo troupe accept ports`",
+                       PORT_WAIT_FREE_MS / 60000);
     if (action == PORT_WAIT_MARK && !has_process(folder))
         (void)!fs_replace_unsynced(mark, "", 0, 0644, NULL);
     return why_set(why, ERR_CONFLICT,

@@ -11,6 +11,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/rng.h"
+#include "runtime/format/shell_word.h"
 #include "store/damage.h"
 #include "store/lineage.h"
 #include "troupe/store.pb-c.h"
@@ -208,9 +209,8 @@ bool store_is_damaged(const topology_vars_t *vars, why_t *why) {
     if (is_alone && strstr(damage.reason, "/store/db") && offline_log_is_whole(dir))
         why_set(why, ERR_CORRUPT,
                 "the database is damaged, but the log has all changes. Type `sudo troupe down`, "
-                "`sudo mv %s/db* FOLDER` with a folder of your own, and `sudo troupe up -d`. The "
-                "damage: %s",
-                dir, damage.reason);
+                "`sudo troupe accept loss %s/db`, and `sudo troupe up -d`. The damage: %s",
+                shell_word(&arena, dir), damage.reason);
     else if (is_alone)
         why_set(why, ERR_CORRUPT,
                 "the store is damaged: %s. No other master has its data. Go back to a backup: "

@@ -26,6 +26,11 @@ err_t backup_source_write(const topology_vars_t *vars, int64_t backup_ms, uint64
     return err ? err : fs_replace(path, text, strlen(text), 0600, why);
 }
 
+err_t backup_source_forget(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(free_charp) char *path = backup_source_path(vars);
+    return unlink(path) ? why_errno(why, errno, "remove %s", path) : ERR_OK;
+}
+
 err_t backup_source_check(const topology_vars_t *vars, int64_t backup_ms, uint64_t cluster_id,
                           why_t *why) {
     CLEANUP(free_charp) char *path = backup_source_path(vars);
@@ -42,6 +47,6 @@ err_t backup_source_check(const topology_vars_t *vars, int64_t backup_ms, uint64
         "this machine has the settings and manifests of an earlier backup (%s), and they "
         "would undo later changes. Its volumes may be as old. Empty it first: `troupe down`, "
         "`troupe reset --keep-data`, then move %s and %s away. Put back only backup.env and the "
-        "folder images, if it has them. To keep all as it is: rm %s",
-        rfc3339_of_ms(source_ms, when), vars->data, vars->config, path);
+        "folder images, if it has them. To keep all as it is: sudo troupe accept settings",
+        rfc3339_of_ms(source_ms, when), vars->data, vars->config);
 }

@@ -136,9 +136,9 @@ err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) {
     const char *export = arena_printf(&arena, "%s/" IMPORT_EXPORT, vars->data);
     if (fs_is_missing(export)) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
-                   "an import has begun here; type `sudo troupe import` again. To give it up, "
-                   "delete %s",
-                   export);
+                   "an import has begun here; type `sudo troupe import` again. To give it up: "
+                   "sudo troupe accept loss %s/" IMPORT_FOLDER,
+                   shell_word(&arena, vars->data));
 }
 
 err_t former_k3s_check_founding(const topology_vars_t *vars, why_t *why) {
@@ -146,7 +146,7 @@ err_t former_k3s_check_founding(const topology_vars_t *vars, why_t *why) {
     if (fs_is_missing(folder)) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "this machine is prepared for an import, so type the line of `troupe join` that "
-                   "the server has printed. For a new cluster instead, delete %s",
+                   "the server has printed. For a new cluster instead: sudo troupe accept loss %s",
                    folder);
 }
 

@@ -34,7 +34,7 @@ static const option_t options[] = {
 // outdated. A typed command accepts them.
 static err_t check_disk(arena_t *arena, const topology_vars_t *vars, const char *dir,
                         const manifest_run_t *run, why_t *why) {
-    const char *mark = arena_printf(arena, "%s/manifests-disk", vars->data);
+    const char *mark = arena_printf(arena, "%s/" MANIFEST_DISK_FILE, vars->data);
     if (!run->needs_quiet) (void)unlink(mark);
     dev_t device;
     manifest_folder_t folder;

@@ -1,4 +1,5 @@
 #include "cli/troupe/location/backup_listing.h"
+#include "cli/troupe/location/backup_writer.h"
 #include "cli/troupe/location/location_catalog.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/catalog/catalog_report.h"
@@ -47,11 +48,22 @@ err_t backup_listing_confirm_loss(const location_t *l, const store_ops_t *ops,
         text_add(&text, "That includes whatever else is missing there.\n");
         REPEATED_ADD(l->arena, spec, acceptedlosses, CATALOG_ALL);
     }
+    store_history_t own;
+    if (store_history_read(l->arena, l->vars, &own, why)) return ERR_UNAVAILABLE;
+    const bool has_copies_lost = spec->n_acceptedlosses;
+    if (backup_writer_is_other(backup_writer_find_last(c.files), &own)) {
+        text_add(&text, "The last backup has changes that this cluster lacks. It stays until it "
+                        "expires, and its master can send no more.\n");
+        if (!catalog_is_accepted(spec->acceptedlosses, spec->n_acceptedlosses, CATALOG_CLUSTER))
+            REPEATED_ADD(l->arena, spec, acceptedlosses, CATALOG_CLUSTER);
+    }
     if (!spec->n_acceptedlosses)
         return why_set(why, ERR_NOT_FOUND,
                        "nothing is missing in %s. `sudo troupe backup --list` names what cannot be "
                        "read",
                        l->name);
-    text_add(&text, "Those copies are given up for good, and a new backup is made.");
+    text_add(&text, has_copies_lost
+                        ? "The lost copies are given up for good, and a new backup is made."
+                        : "A new backup is made.");
     return store_confirm(ops, text_str(&text), why);
 }

@@ -1,6 +1,7 @@
 #include "cli/troupe/location/location_files.h"
 #include "actors/kubelet/steps/node_step.h"
 #include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/location/backup_writer.h"
 #include "cli/troupe/location/location_catalog.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -103,6 +104,22 @@ static err_t check_encryption(restic_snapshots_t all, const char *path, why_t *w
                    "backup --set-up --backup-recipients=KEY");
 }
 
+// Returns the tag for the next backup.
+static err_t check_writer(const location_t *l, restic_snapshots_t all, bool accepts_loss,
+                          const char **ret_tag, why_t *why) {
+    const backup_writer_t last = backup_writer_find_last(all);
+    store_history_t own;
+    const err_t err = store_history_read(l->arena, l->vars, &own, why);
+    if (err) return err;
+    *ret_tag = backup_writer_next_tag(l->arena, last, &own);
+    if (accepts_loss || !backup_writer_is_other(last, &own)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "the last backup in %s has changes that this cluster lacks: its master is a "
+                   "clone of this one, or this one was cloned or set back. Stop the master that "
+                   "you do not keep. If this one stays, type " RESTIC_ACCEPT_LOSS,
+                   l->name);
+}
+
 // The label of a snapshot is "CLUSTER/FILE".
 err_t location_files_put(const location_t *l, const char *path, location_put_t how, why_t *why) {
     restic_t restic;
@@ -123,9 +140,11 @@ err_t location_files_put(const location_t *l, const char *path, location_put_t h
                            l->name);
         if (all.at[i].is_whole && streq(all.at[i].label, label)) return ERR_OK;
     }
+    const char *history;
+    err = check_writer(l, all, how.accepts_loss, &history, why);
+    if (err) return err;
     CLEANUP(close_fdp) int file = open(path, O_RDONLY | O_CLOEXEC);
     if (file < 0) return why_errno(why, errno, "%s", path);
-    const char *history = RESTIC_HISTORY_TAG "0"; // earlier releases write no such tag
     restic_t reading = restic;
     reading.input_fd = file;
     err = restic_snapshots_add(&reading, l->vars->node,

@@ -10,10 +10,11 @@ err_t location_files_try(const location_t *l, why_t *why) MUST_USE;
 // Returns true after a definite "not found" for the cluster's repository.
 bool location_files_are_missing(const location_t *l);
 typedef struct {
-    bool accepts_loss;     // the repository is created again if it is missing
+    bool accepts_loss;     // a missing repository is created again, and a clone may have used it
     bool keeps_encryption; // no plain file follows an encrypted one
 } location_put_t;
-// It refuses a location that has the backups of another cluster. A file is stored only once.
+// It refuses a location that has the backups of another cluster, or whose last one is from a clone
+// (backup_writer.h). A file is stored only once.
 err_t location_files_put(const location_t *l, const char *path, location_put_t how,
                          why_t *why) MUST_USE;
 // Returns those that the choice allows, the newest first. It fails if there is none.

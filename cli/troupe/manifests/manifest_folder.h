@@ -3,8 +3,9 @@
 #include "cli/troupe/topology/topology.h"
 #include "runtime/io/run_reports.h"
 
-#define MANIFEST_FOLDER   "manifests"         // below the configuration folder
-#define MANIFEST_OWN_LIST "manifests-applied" // in the data folder: what this machine has applied
+#define MANIFEST_FOLDER    "manifests"         // below the configuration folder
+#define MANIFEST_OWN_LIST  "manifests-applied" // in the data folder: what this machine has applied
+#define MANIFEST_DISK_FILE "manifests-disk"    // there, too: the disks that they were on
 
 typedef struct {
     const char **names; // relative to the folder, sorted

@@ -30,7 +30,7 @@ static const option_t options[] = {
     {"verify", 0, OPTION_FLAG, offsetof(backup_flags_t, verifies), NULL,
      "only read all data in backupLocation, and verify them"},
     {"accept-loss", 0, OPTION_FLAG, offsetof(backup_flags_t, accepts_loss), NULL,
-     "give up what is missing in backupLocation, and make a backup"},
+     "give up what backupLocation or this cluster lacks, and make a backup"},
     {"yes", 'y', OPTION_FLAG, offsetof(backup_flags_t, ops.yes), NULL, "do not ask"},
     {"restic", 0, OPTION_STRING, offsetof(backup_flags_t, repository), "REPOSITORY",
      "only run restic on cluster or volumes/NAME in backupLocation, with its password"},

@@ -3,6 +3,7 @@
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/record/data_record.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/shell_word.h"
 #include <dirent.h>
 #include <fnmatch.h>
 #include <sys/stat.h>
@@ -80,11 +81,12 @@ err_t data_choice_check_deletion(const topology_vars_t *vars, bool of_data, bool
         data, data, filled);
 }
 
-static err_t refuse(const char *data, const char *other, const char *record, why_t *why) {
+static err_t refuse(const char *data, const char *other, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
     return why_set(why, ERR_CONFLICT,
                    "this machine has its data in %s, not in %s. Type the command with `--data %s`. "
-                   "To go on without those data: rm %s",
-                   other, data, other, record);
+                   "To go on without those data: sudo troupe accept loss %s --data %s",
+                   other, data, other, shell_word(&arena, other), shell_word(&arena, data));
 }
 
 static bool is_default(arena_t *arena, const topology_vars_t *vars) {
@@ -94,7 +96,7 @@ static bool is_default(arena_t *arena, const topology_vars_t *vars) {
 err_t data_choice_check_outdated(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *record, *later = data_record_find_later(&arena, vars, &record);
-    return later ? refuse(vars->data, later, record, why) : ERR_OK;
+    return later ? refuse(vars->data, later, why) : ERR_OK;
 }
 
 err_t data_choice_check_copy(const topology_vars_t *vars, why_t *why) {
@@ -103,9 +105,9 @@ err_t data_choice_check_copy(const topology_vars_t *vars, why_t *why) {
     if (later && !data_record_exists(vars) && has_entry(vars->data, "last-start.yaml") &&
         has_entry(later, "store/log") && !has_entry(vars->data, "store/log") &&
         data_record_shares_run(&arena, record, vars))
-        return why_wrap(why, refuse(vars->data, later, record, why), "the folder lacks its store");
+        return why_wrap(why, refuse(vars->data, later, why), "the folder lacks its store");
     if (!later || !data_record_is_copy(vars, later)) return ERR_OK;
-    return why_wrap(why, refuse(vars->data, later, record, why), "the folder is an outdated copy");
+    return why_wrap(why, refuse(vars->data, later, why), "the folder is an outdated copy");
 }
 
 err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why) {
@@ -115,8 +117,7 @@ err_t data_choice_check(const topology_vars_t *vars, bool is_in_use, why_t *why)
         return is_doubtful ? data_choice_check_outdated(vars, why) : ERR_OK;
     const char *record, *other = data_record_find_later(&arena, vars, &record);
     if (!other) other = data_record_find_other(&arena, vars, &record);
-    return other && is_doubtful ? refuse(vars->data, other, record, why)
-                                : check_unshared(vars->data, why);
+    return other && is_doubtful ? refuse(vars->data, other, why) : check_unshared(vars->data, why);
 }
 
 // Returns the folder that the machine has used instead, and its record. Else NULL.
@@ -130,7 +131,7 @@ static const char *find_rival(arena_t *arena, const topology_vars_t *vars,
 err_t data_choice_check_default(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *record, *rival = find_rival(&arena, vars, &record);
-    return rival ? refuse(vars->data, rival, record, why) : ERR_OK;
+    return rival ? refuse(vars->data, rival, why) : ERR_OK;
 }
 
 static const char *notice_of_sharing(arena_t *arena, const char *data) {

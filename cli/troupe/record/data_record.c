@@ -267,6 +267,11 @@ err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
     return err || streq(before, after) ? err : write_key_lines(arena, vars, after, why);
 }
 
+err_t data_record_set_keys(const topology_vars_t *vars, key_record_t keys, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    return write_key_lines(&arena, vars, key_lines(&arena, keys), why);
+}
+
 // ---- removal ------------------------------------------------------------------------------------
 // Call it when the folder's record is gone, so that a link to it leads nowhere.
 static void release_last(const record_files_t *r) {
@@ -325,4 +330,35 @@ err_t data_record_forget(const topology_vars_t *vars, why_t *why) {
         if (!fs_is_missing(paths[i]) && unlink(paths[i]))
             return why_errno(why, errno, "remove %s", paths[i]);
     return ERR_OK;
+}
+
+err_t data_record_forget_counts(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_files_t r = record_files_load(&arena, vars);
+    const err_t err = replace_lines(&arena, r.path, RUN_COUNT_WORD, "", why);
+    return err ? err : replace_lines(&arena, r.copy, RUN_COUNT_WORD, "", why);
+}
+
+err_t data_record_give_up_disk(const topology_vars_t *vars, const char *point, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_files_t r = record_files_load(&arena, vars);
+    const char *const paths[] = {r.path, r.copy, r.kept};
+    bool has_disk = false;
+    for (size_t i = 0; i < LENGTH_OF(paths); i++) {
+        const err_t err = needed_disks_give_up(paths[i], point, why);
+        if (err && err != ERR_NOT_FOUND) return err;
+        has_disk |= !err;
+    }
+    return has_disk ? data_record_forget_counts(vars, why) : ERR_NOT_FOUND;
+}
+
+err_t data_record_give_up(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_files_t r = record_files_load(&arena, vars);
+    const char *const paths[] = {last_link(&arena, vars), r.path};
+    const bool are_own[] = {streq(or_empty(read_one(&arena, paths[0]).data), r.data),
+                            !fs_is_missing(r.path)};
+    for (size_t i = 0; i < LENGTH_OF(paths); i++)
+        if (are_own[i] && unlink(paths[i])) return why_errno(why, errno, "remove %s", paths[i]);
+    return are_own[0] || are_own[1] ? ERR_OK : ERR_NOT_FOUND;
 }

@@ -5,6 +5,7 @@
 // machine_record.h has its lines, and start_plan.h the decision at a start.
 #pragma once
 #include "cli/troupe/record/run_count.h"
+#include "cli/troupe/record/start_plan.h"
 #include "cli/troupe/topology/key_folder.h"
 #include "cli/troupe/topology/topology.h"
 
@@ -28,6 +29,8 @@ const char *data_record_find_unmounted(arena_t *arena, const topology_vars_t *va
 err_t data_record_check_volume_disk(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks the data folder and its stores, for a machine on which Troupe does not run.
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Returns why that fails, or that the folder is an outdated copy.
+start_cause_t data_record_find_cause(const topology_vars_t *vars);
 bool data_record_exists(const topology_vars_t *vars);       // also a damaged one
 bool data_record_is_in_config(const topology_vars_t *vars); // false: that folder may have been lost
 // If another data folder was started after this one, returns it and its record. Else NULL.
@@ -61,6 +64,8 @@ err_t data_record_read_keys(arena_t *arena, const topology_vars_t *vars, key_fol
 // Performs the plan for the keys, and records the result: a restore may bring older keys back.
 err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
                             key_occasion_t occasion, why_t *why) MUST_USE;
+// Replaces what the record says about the keys.
+err_t data_record_set_keys(const topology_vars_t *vars, key_record_t keys, why_t *why) MUST_USE;
 // What a reset leaves in the data folder.
 typedef struct {
     bool volumes, store;
@@ -72,6 +77,14 @@ typedef struct {
 err_t data_record_remove(const topology_vars_t *vars, data_kept_t kept, why_t *why) MUST_USE;
 // Removes the record and its copy, so the next start takes the data folder as it is.
 err_t data_record_forget(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Lets the next start accept an outdated copy.
+err_t data_record_forget_counts(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Lets the next start go on without the missing disk at `point`, and with the outdated copies below
+// it. ERR_NOT_FOUND: no such disk is recorded.
+err_t data_record_give_up_disk(const topology_vars_t *vars, const char *point, why_t *why) MUST_USE;
+// Lets the machine start without this data folder. The copy of the record stays in it.
+// ERR_NOT_FOUND: the configuration folder has no record of it.
+err_t data_record_give_up(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Counts a start or a stop (run_count.h).
 void data_record_count_run(const topology_vars_t *vars, run_count_event_t event);
 // Returns whether the folder has served the same node and cluster as the other one, and is not a

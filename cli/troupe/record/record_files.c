@@ -52,7 +52,6 @@ record_files_t record_files_load(arena_t *arena, const topology_vars_t *vars) {
     r.is_superseded = is_superseded(&r);
     if (r.is_superseded) r.is = (machine_record_t){0};
     r.exists &= !r.is_superseded;
-    r.is.keys.paths = arena_printf(arena, "%s %s", r.path, r.copy);
     return r;
 }
 

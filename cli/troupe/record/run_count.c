@@ -78,8 +78,7 @@ run_counts_t run_counts_raise(arena_t *arena, const char *data, const run_counts
     return next;
 }
 
-err_t run_counts_check(const char *data, const run_counts_t *recorded, const char *record_paths,
-                       why_t *why) {
+err_t run_counts_check(const char *data, const run_counts_t *recorded, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     for (const counted_folder_t *f = folders; f < folders + LENGTH_OF(folders); f++) {
         const run_count_t was = recorded->of[f - folders], is = read_folder(&arena, data, f);
@@ -88,8 +87,8 @@ err_t run_counts_check(const char *data, const run_counts_t *recorded, const cha
                 why, ERR_NOT_FOUND,
                 "%s%s is an outdated copy: Troupe has run on other data since. Put "
                 "those back, or unmount the disk that hides it. To use the copy, without "
-                "the later changes: sudo sed -i '/^" NEEDED_DISKS_WORD "/d' %s",
-                data, f->below_data, record_paths);
+                "the later changes: sudo troupe accept data",
+                data, f->below_data);
     }
     return ERR_OK;
 }

@@ -6,7 +6,7 @@
 //
 //     disk count NAME COUNT IDENTITY
 //
-// The identity and the first word are those of needed_disks.h, so one command ends both refusals.
+// The identity and the first word are those of needed_disks.h.
 // A folder that is missing at the start has a line until the stop, since it may be made meanwhile.
 // A folder that goes back in place, as by a snapshot, keeps its identity and is accepted.
 #pragma once
@@ -36,5 +36,4 @@ int64_t run_count_read(const char *data); // 0: the data folder has none
 run_counts_t run_counts_raise(arena_t *arena, const char *data, const run_counts_t *recorded,
                               run_count_event_t event);
 // Returns ERR_NOT_FOUND, with the next steps, for another folder with a lower count.
-err_t run_counts_check(const char *data, const run_counts_t *recorded, const char *record_paths,
-                       why_t *why) MUST_USE;
+err_t run_counts_check(const char *data, const run_counts_t *recorded, why_t *why) MUST_USE;

@@ -11,6 +11,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/crypto/keyring_files.h"
+#include "runtime/format/shell_word.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
 #include "store/offline.h"
@@ -26,22 +27,14 @@ typedef struct {
 } start_check_t;
 
 // ---- the view -----------------------------------------------------------------------------------
-static const char *present_paths(const record_files_t *r) {
-    const char *const paths[] = {r->path, r->copy};
-    text_t present = {.arena = r->arena};
-    for (size_t i = 0; i < LENGTH_OF(paths); i++)
-        if (!access(paths[i], F_OK)) text_addf(&present, "%s%s", present.len ? " " : "", paths[i]);
-    return text_str(&present);
-}
-
 static needed_disks_t kept_disks(const record_files_t *r) {
     return needed_disks_parse(r->arena, record_read_text(r->arena, r->kept));
 }
 
 // Checks the disks of the folders whose names end with `suffix`.
 static err_t check_disks(const record_files_t *r, const char *suffix, why_t *why) {
-    const err_t err = needed_disks_check(kept_disks(r), suffix, r->kept, why);
-    return err ? err : needed_disks_check(r->is.disks, suffix, present_paths(r), why);
+    const err_t err = needed_disks_check(kept_disks(r), suffix, true, why);
+    return err ? err : needed_disks_check(r->is.disks, suffix, true, why);
 }
 
 // The record may be behind a link to a disk that is not mounted. Returns NULL if it is not.
@@ -104,7 +97,7 @@ static start_check_t look(arena_t *arena, const topology_vars_t *vars, const top
     if (!t || !r->exists) return c;
     c.former_store = find_former_store(r, c.stores);
     c.view.has_former_store = c.former_store;
-    c.view.is_outdated_copy = run_counts_check(vars->data, &r->is.counts, "", NULL);
+    c.view.is_outdated_copy = run_counts_check(vars->data, &r->is.counts, NULL);
     c.view.lacks_needed_file = needed_files_check(t, &r->is.needs, NULL);
     return c;
 }
@@ -128,8 +121,9 @@ static err_t explain_missing_data(const record_files_t *r, why_t *why) {
     const bool has_other_name = r->is.node && !streq(r->is.node, or_empty(r->vars->node));
     return why_set(why, ERR_NOT_FOUND,
                    "%s had this machine's data, and is missing or empty. Is its disk mounted? To "
-                   "start without them, and without its volumes: rm %s%s%s",
-                   r->vars->data, r->path, has_other_name ? "; then start with --node " : "",
+                   "start without them, and without its volumes: sudo troupe accept loss %s%s%s",
+                   r->vars->data, shell_word(r->arena, r->data),
+                   has_other_name ? "; then start with --node " : "",
                    has_other_name ? r->is.node : "");
 }
 
@@ -147,20 +141,20 @@ static err_t decide(const start_check_t *c, why_t *why) {
     case START_CAUSE_DISK: (void)!check_disks(r, "", why); break;
     case START_CAUSE_NEEDED_FILE: (void)!needed_files_check(c->topology, &r->is.needs, why); break;
     case START_CAUSE_OUTDATED_COPY:
-        (void)!run_counts_check(r->vars->data, &r->is.counts, present_paths(r), why);
+        (void)!run_counts_check(r->vars->data, &r->is.counts, why);
         break;
     case START_CAUSE_STORE_MISSING: return explain_missing_store(c, store, why);
     case START_CAUSE_DATA_MISSING: return explain_missing_data(r, why);
     case START_CAUSE_LINK:
         return why_set(why, err,
-                       "%1$s is a link that leads nowhere. Is its disk mounted? To go on without "
-                       "that configuration: rm %1$s",
+                       "%s is a link that leads nowhere. Is its disk mounted? To go on without "
+                       "that configuration, remove your link",
                        or_empty(find_broken_link(r)));
     case START_CAUSE_STORE_OF_OTHER:
         return why_set(why, ERR_CONFLICT,
                        "%s has the data of another cluster than at the last start. Is the right "
-                       "disk mounted? To start this one all the same: rm -f %s %s",
-                       store, r->path, r->copy);
+                       "disk mounted? To start this one all the same: sudo troupe accept data",
+                       store);
     case START_CAUSE_SECOND_CLUSTER:
         return why_set(why, ERR_CONFLICT,
                        "this machine's cluster is in %s, and this topology would found another "
@@ -219,6 +213,13 @@ err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const start_check_t c = look(&arena, vars, NULL);
     return decide(&c, why);
+}
+
+start_cause_t data_record_find_cause(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    start_check_t c = look(&arena, vars, NULL);
+    c.view.is_outdated_copy = run_counts_check(vars->data, &c.record.is.counts, NULL);
+    return start_plan(&c.view).cause;
 }
 
 err_t data_record_check_settings(const topology_t *t, why_t *why) {

@@ -63,10 +63,11 @@ static err_t check_config_folder(arena_t *arena, const topology_vars_t *vars, wh
     if (err || !machine_setup_is_done(vars) ||
         streq(or_empty(closed_master_opened_data(arena, vars)), vars->data))
         return err;
-    return why_set(why, ERR_CONFLICT,
-                   "%s/topology.yaml belongs to another cluster. Start this one with another "
-                   "--config-dir, or delete that file if its cluster is gone",
-                   vars->config);
+    return why_set(
+        why, ERR_CONFLICT,
+        "%1$s/topology.yaml belongs to another cluster. Start this one with another "
+        "--config-dir. If that cluster is gone: sudo troupe accept loss %1$s/topology.yaml",
+        vars->config);
 }
 
 // A master that cannot listen on these ports does not start at all.

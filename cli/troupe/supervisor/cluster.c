@@ -435,8 +435,8 @@ static err_t check_files(const cluster_options_t *o, arena_t *arena, why_t *why)
         access(arena_printf(arena, "%s/machines", o->vars.config), F_OK) < 0)
         return e;
     return why_set(why, e,
-                   "%s. If `troupe init` or `troupe join` wrote this file, delete it and type that "
-                   "again",
+                   "%s. If `troupe init` or `troupe join` wrote this file, type `sudo troupe "
+                   "accept loss` with it, and type that again",
                    arena_strdup(arena, why->text));
 }
 

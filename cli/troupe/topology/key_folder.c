@@ -122,29 +122,24 @@ static const char *describe_fault(const key_folder_t *f, key_part_t part) {
         return arena_printf(f->arena, "%s is missing or empty",
                             path_of(f, lacks_cert ? names.cert : names.secret));
     if (!names.cert) return arena_printf(f->arena, "%s is damaged", path_of(f, names.secret));
-    return arena_printf(f->arena, "%s or its key is damaged, or they are no pair",
-                        path_of(f, names.cert));
+    return arena_printf(f->arena, "%s or %s is damaged, or they are no pair",
+                        path_of(f, names.cert), path_of(f, names.secret));
 }
 
 static const char *advise_last_way(const key_folder_t *f, key_occasion_t occasion,
                                    key_part_t part) {
-    const key_copy_t names = key_copies_names.of[part];
     if (occasion == KEY_OCCASION_START_ALONE && key_copy_is_sound(part, f->own.copies.of[part]))
         return ". If you have replaced it on purpose, or the whole data folder went back to before "
-               "a rotation, see docs/rotation.md";
+               "a rotation: `sudo troupe accept keys`. Repeat that rotation afterwards";
     if (part == KEY_PART_SECRETS)
         return ". No Secret can be read without it. If all backups are older than the last `troupe "
                "rotate secrets`, restore one without --keys";
     if (key_copy_is_sound(part, f->own.copies.of[part]))
-        return ". If you have replaced it on purpose, see docs/rotation.md";
+        return ". If you have replaced it on purpose: `sudo troupe accept keys`";
     // With a new key a master would refuse the tokens and certificates of its peers.
     if (occasion != KEY_OCCASION_START_ALONE) return "";
-    text_t text = {.arena = f->arena};
-    text_addf(&text, ". To make a new one, which locks out all who trust the old one: rm -f %s %s",
-              f->record.paths, path_of(f, names.secret));
-    if (names.cert) text_addf(&text, " %s", path_of(f, names.cert));
-    if (f->own.has_keyring_file) text_addf(&text, " %s", path_of(f, KEYRING_FILE));
-    return text_str(&text);
+    return ". To make a new one, which locks out all who trust the old one: `sudo troupe accept "
+           "keys`";
 }
 
 err_t key_folder_check(const key_folder_t *f, key_occasion_t occasion, why_t *why) {
@@ -221,15 +216,15 @@ static err_t write_keyring(key_folder_t *f, const key_plan_t *plan, why_t *why) 
     return err;
 }
 
-// The actors would read the file, and they do not have the record.
-static err_t set_keyring_aside(const key_folder_t *f, why_t *why) {
-    const char *path = path_of(f, KEYRING_FILE);
-    err_t err = keyring_keep_file(f->dir, KEYRING_FILE, why);
+static err_t set_aside(const key_folder_t *f, const char *name, why_t *why) {
+    const char *path = path_of(f, name);
+    err_t err = keyring_keep_file(f->dir, name, why);
     return err || !unlink(path) ? err : why_errno(why, errno, "remove %s", path);
 }
 
+// The actors would read an unfit keyring, since they do not have the record.
 static err_t write_copies(key_folder_t *f, const key_plan_t *plan, why_t *why) {
-    err_t err = has_unfit_keyring(f) ? set_keyring_aside(f, why) : ERR_OK;
+    err_t err = has_unfit_keyring(f) ? set_aside(f, KEYRING_FILE, why) : ERR_OK;
     key_record_t record = key_folder_record(f);
     key_copies_t taken = {0};
     bool takes_any = false;
@@ -253,5 +248,54 @@ err_t key_folder_mend(key_folder_t *f, key_occasion_t occasion, why_t *why) {
         f->record.generation = f->saved.ring ? f->saved.ring->generation : 1;
     err_t err = plan.keyring ? write_keyring(f, &plan, why) : write_copies(f, &plan, why);
     if (!err && plan.goes_back) key_record_note_loss(&f->record, &before, clock_wall_ms());
+    return err;
+}
+
+// ---- the user's choice --------------------------------------------------------------------------
+static bool has_same_keys(arena_t *arena, const Keys__Keyring *ring, const key_copies_t *files) {
+    const key_copies_t own = key_copies_from_keyring(arena, ring);
+    for (key_part_t part = 0; part < KEY_PART_SECRETS; part++)
+        if (key_copy_is_sound(part, files->of[part]) &&
+            !streq(key_copy_id(arena, part, files->of[part]),
+                   key_copy_id(arena, part, own.of[part])))
+            return false;
+    return true;
+}
+
+static err_t set_file_aside(const key_folder_t *f, const char *name, why_t *why) {
+    return name && !fs_is_missing(path_of(f, name)) ? set_aside(f, name, why) : ERR_OK;
+}
+
+// No keyring is made without both CAs, so a new CA begins a new record.
+err_t key_folder_accept(key_folder_t *f, bool may_make_keys, why_t *why) {
+    key_folder_t present;
+    key_copies_t files;
+    err_t err = key_folder_read(f->arena, f->dir, &(key_record_t){0}, &present, why);
+    if (!err) err = keyring_read_copies(f->arena, f->dir, &files, why);
+    if (err) return err;
+    if (present.own.ring && has_same_keys(f->arena, present.own.ring, &files)) {
+        f->record = key_folder_record(&present);
+        return ERR_OK;
+    }
+    present.own.copies = files;
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
+        if (f->record.ids[part] && !key_copy_is_sound(part, files.of[part]) &&
+            (!may_make_keys || part == KEY_PART_SECRETS))
+            return why_set(why, ERR_NOT_FOUND, "%s, and no new one can take its place",
+                           describe_fault(&present, part));
+    err = set_file_aside(f, KEYRING_FILE, why);
+    for (key_part_t part = 0; !err && part < KEY_PART_SECRETS; part++) {
+        if (key_copy_is_sound(part, files.of[part])) {
+            key_record_set_part(f->arena, &f->record, part, files.of[part]);
+            continue;
+        }
+        f->record.ids[part] = NULL;
+        if (part != KEY_PART_ACCOUNTS) f->record = (key_record_t){0};
+        err = set_file_aside(f, key_copies_names.of[part].secret, why);
+        if (!err) err = set_file_aside(f, key_copies_names.of[part].cert, why);
+    }
+    if (key_copy_is_sound(KEY_PART_SECRETS, files.of[KEY_PART_SECRETS]) &&
+        f->record.ids[KEY_PART_SECRETS])
+        key_record_set_part(f->arena, &f->record, KEY_PART_SECRETS, files.of[KEY_PART_SECRETS]);
     return err;
 }

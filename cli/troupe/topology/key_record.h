@@ -18,7 +18,6 @@ typedef struct {
     const char *lineage;             // keyring_lineage.h; NULL: not known
     const char *cas;                 // hashes of all keys of CAs that were active, the latest last
     const char *front_key;           // hash of the key of the gateway's CA
-    const char *paths;               // of the record's files, for advice
     key_loss_t loss;
 } key_record_t;
 

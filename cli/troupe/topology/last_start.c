@@ -6,6 +6,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/text.h"
+#include "runtime/format/shell_word.h"
 #include "runtime/io/files.h"
 #include "runtime/linux/own_address.h"
 
@@ -61,9 +62,9 @@ err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t
         e = why_set(why, ERR_INVALID, "%s: the values do not match their checksum", file);
     if (e)
         why_wrap(why, e,
-                 "the record of the last start is damaged. Type `sudo rm %s`, then `sudo troupe up "
-                 "-d` with the options of the first start",
-                 file);
+                 "the record of the last start is damaged. Type `sudo troupe accept loss %s`, then "
+                 "`sudo troupe up -d` with the options of the first start",
+                 shell_word(arena, file));
     ret->vars.node_ip_is_detected = !e && was_detected(arena, text, ret->vars.node_ip);
     ret->vars.node_ip_is_of_file = strstr(text, OF_FILE);
     const char *home = strstr(text, HOME);
@@ -89,8 +90,8 @@ err_t last_start_check(const char *data, why_t *why) {
     err = topology_load(&arena, last.topology, &last.vars, &topology, &cause);
     if (!err || err == ERR_PERMISSION) return ERR_OK;
     return why_set(why, err,
-                   "%s. If `troupe init` or `troupe join` wrote this file, delete it and type that "
-                   "again",
+                   "%s. If `troupe init` or `troupe join` wrote this file, type `sudo troupe "
+                   "accept loss` with it, and type that again",
                    cause.text);
 }
 

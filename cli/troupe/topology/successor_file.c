@@ -4,6 +4,7 @@
 #include "cli/troupe/topology/lock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/format/shell_word.h"
 #include "store/folder_link.h"
 #include "store/offline.h"
 #include <errno.h>
@@ -96,22 +97,13 @@ static const char *way_back(arena_t *arena, const topology_vars_t *vars,
                             const successor_file_t *file, bool lacks_files) {
     const char *dir = store_of(arena, vars);
     const char *kept = arena_printf(arena, "%s.before-%lld", dir, (long long)file->kept_ms);
-    CLEANUP(free_charp) char *path = successor_file_path(vars);
-    const bool is_in_place = successor_file_is_in_place(vars, file);
-    if (!is_in_place && !fs_is_missing(dir)) return arena_printf(arena, "`sudo rm %s`", path);
-    if (fs_is_missing(kept))
-        return lacks_files || (file->is_new_machine && !file->is_own_backup)
-                   ? "`sudo troupe reset`"
-                   : "`sudo troupe store rebuild`, if other masters serve";
-    const char *aside = is_in_place ? arena_printf(arena, "sudo mv -T %s %s && ", dir,
-                                                   successor_file_given_up(arena, vars, file))
-                                    : "";
-    // The backup's manifests would set the former store's objects back, and delete newer ones.
-    const char *manifests = arena_printf(arena, "%s/manifests", vars->config);
-    if (file->is_new_machine && !file->keeps_settings && !fs_is_missing(manifests))
-        aside = arena_printf(arena, "sudo mv -T %s %s.from-backup-%lld && %s", manifests, manifests,
-                             (long long)file->kept_ms, aside);
-    return arena_printf(arena, "`%ssudo mv -T %s %s && sudo rm %s`", aside, kept, dir, path);
+    const bool has_former = !successor_file_is_in_place(vars, file) && !fs_is_missing(dir);
+    if (has_former || !fs_is_missing(kept))
+        return arena_printf(arena, "`sudo troupe accept store %s`",
+                            shell_word(arena, has_former ? dir : kept));
+    return lacks_files || (file->is_new_machine && !file->is_own_backup)
+               ? "`sudo troupe reset`"
+               : "`sudo troupe store rebuild`, if other masters serve";
 }
 
 err_t successor_file_check_start(const topology_vars_t *vars, why_t *why) {

@@ -20,6 +20,7 @@
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/crypto/sealed.h"
+#include "runtime/format/shell_word.h"
 #include "runtime/io/path_probe.h"
 #include "runtime/problems/problem_table.h"
 #include "troupe/machines.pb-c.h"
@@ -205,8 +206,8 @@ static void find_foreign_key(arena_t *arena, const topology_vars_t *vars,
                 .cause = arena_printf(
                     arena, "%s/keys/%s.cert_secret is not the key that the other machines accept",
                     vars->config, vars->node),
-                .next_step = "Move it away, and type `sudo troupe restore FILE --keys` with a "
-                             "recent backup.");
+                .next_step = "Type `sudo troupe down`, `sudo troupe accept loss` with that file, "
+                             "and `sudo troupe restore FILE --keys` with a recent backup.");
     }
 }
 
@@ -285,8 +286,9 @@ static void find_in_manifests(arena_t *arena, const topology_vars_t *vars, probl
     else if (fs_read_start(list, first, sizeof first) && *first && fs_is_missing(dir))
         lines = arena_printf(
             arena,
-            "%s is missing, and its objects stay. Put it back. To go on without it: sudo rm %s",
-            dir, list);
+            "%s is missing, and its objects stay. Put it back. To go on without it: sudo troupe "
+            "accept loss %s",
+            dir, shell_word(arena, dir));
     else
         lines = read_report(vars, MANIFEST_PROBLEMS_FILE, out);
     while (!is_empty(lines))

@@ -48,12 +48,15 @@ for form in "${FORMS[@]}"; do
     rm -r "$WORK/m1/data/store"; cp -a "$WORK/sound" "$WORK/m1/data/store"
     damage m1 "$form" || not_ok "$form is made"
     said=$(t m1 up -d) advice='the store is damaged: .*troupe restore /.*\.backup`'
-    [[ $form = log-* ]] || advice='the database is damaged, but the log has all changes.*mv /.*/store/db\* FOLDER'
+    [[ $form = log-* ]] || advice='the database is damaged, but the log has all changes.*troupe accept loss /.*/store/db`'
     check_text "$form: the start names the damage and the next step" "$advice" "$said"
     check_text "$form: so does status" "$advice" "$(t m1 status)"
     down m1
-    [[ $form = log-* ]] && continue
-    mv "$WORK"/m1/data/store/db* "$(mktemp -d -p "$WORK")"; t m1 up -d > /dev/null
+    if [[ $form = log-* ]]; then
+        check_text "$form: the database is not given up" 'lacks changes' "$(t m1 accept loss "$WORK/m1/data/store/db")"; continue
+    fi
+    # shellcheck disable=SC2046
+    t m1 $(accept_words <<< "$said") > /dev/null; t m1 up -d > /dev/null
     check "$form: that step loses nothing" ctl get configmap first
     down m1
 done
@@ -90,7 +93,10 @@ is_repaired() { compgen -G "$WORK/$1/*/store.before-*/damaged" && [ ! -e "$WORK/
 await 60 is_whole || exit 1
 fill third; down m3; behind_link m3; damage m3 table-block; t m3 up -d > /dev/null
 check "a flipped byte on a follower is found and repaired" until_true 90 is_repaired m3
-check "status on another master names the folder that was set aside" says 'store of m3 .*Check its disk.*delete the folder /.*/m3/data/../ssd/store.before-' m1 status
+check "status on another master names the folder that was set aside" says 'store of m3 .*Check its disk.*accept loss /.*/m3/data/../ssd/store.before-' m1 status
+# shellcheck disable=SC2046
+check "that advice deletes it" t m3 $(t m1 status | accept_words)
+check "and status names it no more" until_true 30 prints_no_line 'store of m3' t m1 status
 check "its store is still behind its link" test -L "$WORK/m3/data/store"
 check "it can lead" t m1 member transfer m3
 check "with all data" until_true 30 ctl get configmap first second third

@@ -164,6 +164,7 @@ check_text "nor does a start" 'store had this cluster.s data, and is missing or 
 check_text "status gives the reason" 'is missing or empty.*troupe restore FILE' "$(t m1 status)"
 check_text "so does init" 'is missing or empty' "$(cluster m1 init 2>&1)"
 check_text "there is no other master to rebuild it from" 'only voting member' "$(t m1 store rebuild --yes)"
+check_text "nor can its loss be accepted" 'troupe restore FILE' "$(t m1 accept loss "$DATA")"
 check "no store was made" test ! -e "$DATA/store"
 mkdir -p "$WORK/www/log"
 check_text "a folder of another program is not rebuilt" 'www has other files, and no store' "$(t m1 store rebuild "$WORK/www" --yes)"
@@ -177,7 +178,7 @@ check "without its record the master starts an empty cluster" t m1 up -d
 check "the worker says that this is not its cluster" until_true 60 logs w1 'the masters run another cluster'
 down w1; : > "$WORK/w1/data/troupe.log"; t w1 up -d --wait 1 > /dev/null
 check "also after a restart" until_true 60 logs w1 'the masters run another cluster'
-check "status on the master names it" until_true 60 status_says m1 'The worker w1 belongs to another cluster.*troupe restore FILE.*cluster-uid'
+check "status on the master names it" until_true 60 status_says m1 'The worker w1 belongs to another cluster.*troupe restore FILE.*accept cluster'
 check_text "it does not register" NotFound "$(ctl get node w1 2>&1)"
 check "its pod and its service stay" serves 30080 good
 check_text "and so does its policy" "\\b$db\\b" "$(on w1 nft list table inet troupe_policy)"
@@ -212,8 +213,9 @@ check_text "a start with another data folder founds nothing" "has its data in $D
     "$(troupe m1 up -d --data "$WORK/m1/other" --run-dir "$WORK/m1/other-run" --config-dir "$WORK/m1/config" 2>&1)"
 check_text "nor does init" "has its data in $DATA, " "$(troupe m1 init --data "$WORK/m1/other" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" 2>&1)"
 : > "$WORK/w1/data/last-start.yaml"
-check_text "an empty record of the last start names its cure" 'sudo rm /.*/last-start.yaml., then .sudo troupe up -d' "$(t w1 up -d)"
-rm "$WORK/w1/data/last-start.yaml"
+check_text "an empty record of the last start names its cure" 'accept loss /.*/last-start.yaml., then .sudo troupe up -d' "$(t w1 up -d)"
+check "which sets it aside" t w1 accept loss "$WORK/w1/data/last-start.yaml"
+check_text "no other file is given up" 'nothing was changed' "$(t w1 accept loss "$WORK/w1/data/cluster-uid")"
 check "the worker starts" t w1 up -d
 check "and serves the cluster" until_true 60 db_is closed
 
@@ -254,13 +256,12 @@ check_text "a master with peers is not advised to make new keys" 'ca.crt is miss
 host_add x 30; lab_kubelet x; cluster x init > /dev/null && t x rotate secrets > /dev/null; down x
 cp -a "$WORK/x/data/pki" "$WORK/m3/data"; cp "$DATA/pki/keyring" "$WORK/keyring"
 check_text "it does not start with foreign keys" 'ca.key is not the key that this master has used last' "$(t m3 up -d)"
-forget_keys() { sed -i '/^key/d' "$WORK/m3/data/in-use" "$WORK"/m3/config/data-folders/*; }
-forget_keys; t m3 up -d --wait 1 > /dev/null
-check "without its record it does, and the others refuse its keyring" until_true 60 logs m1 'm3 has the keys of another cluster'
+t m3 accept keys > /dev/null; t m3 up -d --wait 1 > /dev/null
+check "once they are accepted it does, and the others refuse its keyring" until_true 60 logs m1 'm3 has the keys of another cluster'
 check "theirs stays" cmp "$WORK/keyring" "$DATA/pki/keyring"
 check "status names that master" until_true 60 status_says m1 'keys of master m3 differ'
-down m3; rm -r "$WORK/m3/data/pki"; cp -a "$DATA/pki" "$WORK/m3/data"; forget_keys
-check "it starts with the folder of another master" t m3 up -d
+# shellcheck disable=SC2046
+check "its line of join gives it the keys of the others" t m3 join $(t m1 token create --replace m3 | replace_line m3) --node-ip "${IP_OF[m3]}"
 check "no Secret was stored with the foreign key" ctl get secrets -A
 check "and status names it no more" prints_no_line 'keys of master' t m1 status
 

@@ -64,7 +64,8 @@ is_open() { on m1 ss -ltn | grep ":6440 "; }
 lose_data() { down; mv "$DATA"/{store,pki,last-start.yaml} "$(mktemp -d -p "$WORK")"; }
 down; mv "$CONFIG" "$WORK/real-config"; mkdir "$CONFIG"; echo '{kind: Kubelet, maxPodz: 3}' > "$CONFIG/kubelet.yaml"
 t restore "$WORK/open.backup" --yes > /dev/null
-check "a restore without the configuration fails, and is given up" bash -c "$(t up -d | grep -o 'sudo mv [^`]*' | sed 's/sudo //g')"
+# shellcheck disable=SC2046
+check "a restore without the configuration fails, and is given up" t $(t up -d | accept_words)
 check "the backup's manifests do not meet the former store" test ! -e "$CONFIG/manifests" -a ! -e "$DATA/unfinished"
 rm -r "$CONFIG"; mv "$WORK/real-config" "$CONFIG"
 lose_data; rm -r "$CONFIG/manifests"

@@ -195,9 +195,9 @@ t m1 up -d > /dev/null
 said=$(t m2 up -d)
 check_text "up does not finish it" 'a restore into .* is unfinished' "$said"
 check_text "nor does the command, while another master runs" 'the master m1 at .* still runs' "$(restore m2 plain)"
-give_up=$(grep -o 'sudo mv [^`]*' <<< "$said" | sed 's/sudo //g')
-check "the advice gives it up" bash -c "$give_up"
-check_text "typed again, it moves nothing" 'cannot (move|overwrite)' "$(bash -c "$give_up" 2>&1)"
+read -ra give_up < <(accept_words <<< "$said")
+check "the advice gives it up" t m2 "${give_up[@]}"
+check_text "typed again, it moves nothing" 'nothing was changed' "$(t m2 "${give_up[@]}")"
 t m2 up -d > /dev/null
 check "and later changes stay" until_true 60 ctl get configmap later
 down m1

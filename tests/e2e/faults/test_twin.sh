@@ -26,7 +26,7 @@ wait "${starts[@]}"
 for h in w1 m1; do
     check "the clone of $h stops by itself" until_true 90 has_stopped $h-clone
     troupe $h down --run-dir "$WORK/$h/run" > /dev/null
-    check_text "and does not start while $h is down" "linked already, from ${IP_OF[$h]}.*sudo rm $WORK/$h/data/twin" "$(as $h $h-clone up -d)"
+    check_text "and does not start while $h is down" "linked already, from ${IP_OF[$h]}.*troupe accept original" "$(as $h $h-clone up -d)"
     check "$h starts again" as $h $h up -d
     check_text "and is still the node" "^${IP_OF[$h]}$" "$(address_of $h)"
     check_text "a reset of the clone does not advise deleting $h" "Another one has the name $h" "$(as $h $h-clone reset --delete-data --yes)"

@@ -130,7 +130,7 @@ on m1 sh -c "mkdir -p $WORK/m1/data/volumes; mount -t tmpfs -o size=8m none $WOR
 check_text "a node without room is refused" 'node m1: it needs .* MiB, and the disk has room for' "$(t m1 volume move shop/a m1 --yes)"
 # The master records the new disk by itself. A record that is written after the unmount would stay.
 for record in "$WORK"/m1/{config/data-folders/*,data/in-use}; do await 90 grep '^disk .*/volumes$' "$record"; done
-on m1 umount "$WORK/m1/data/volumes"; sed -i '/^disk /d' "$WORK"/m1/{config/data-folders/*,data/in-use}
+on m1 umount "$WORK/m1/data/volumes"; troupe m1 accept loss "$WORK/m1/data/volumes" --data "$WORK/m1/data" --config-dir "$WORK/m1/config" > /dev/null
 t m1 backup "$WORK/before.backup" > /dev/null
 move again w2 > /dev/null
 check "an object moves the claims once more" kubectl wait --for=condition=Complete volumemove/again --timeout=120s

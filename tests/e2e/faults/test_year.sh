@@ -1,17 +1,20 @@
 #!/usr/bin/env bash
-# A year of a cluster in minutes. Three masters and a worker get commands, deletions, damage, power cuts and restores
-# from a seed. After each step only the advice that Troupe prints is typed. Then status must be green, the nodes must
-# agree with the API, and a ledger in objects and in a volume must be whole.
+# A year of a cluster in minutes. Three masters and a worker get commands, deletions, damage, power cuts, restores,
+# clones, older images and changing addresses from a seed. After each step only the three cures and the advice that
+# Troupe prints are typed. Then status must be green, the nodes must agree with the API, and a ledger in objects and in
+# a volume must be whole.
 #
 #   SEED=N [1]   YEAR_STEPS=N [25]   YEAR_SETTLE_S=N [150]: the time for the advice to work
 #   YEAR_ONLY=REGEX: only the steps with these names   YEAR_FILES=GLOB: damage only these
 [ "${LAB_SWITCHES:-}" = all ] || LAB_SWITCHES=link,${LAB_SWITCHES:-}
 . "$(dirname "$0")/../lab.sh"
 export DRAW_STATE=${SEED:-1}
-MASTERS=(m1 m2 m3)
+MASTERS=(m1 m2 m3) MACHINES=(m1 m2 m3 w1)
+SUSPECT='' SUSPECT_S=0 # the person knows that this machine was lost or set back, and replaces it from then on
 lab_new
-i=10; for h in "${MASTERS[@]}" w1; do host_add "$h" $((i += 1)); lab_kubelet "$h"; done
+i=10; for h in "${MACHINES[@]}"; do host_add "$h" $((i += 1)); lab_kubelet "$h"; done
 images && lab_tool kill_at || exit 1
+host_add copy 20
 export CTL_HOST=m1
 
 t() { # HOST VERB…; all commands and their output are in commands.log
@@ -34,26 +37,27 @@ join() { # HOST
     local words
     read -ra words < <(t "$(other_than "$1")" token create | join_line)
     [ "$1" = w1 ] || words+=(--master)
-    t "$1" join "${words[@]}" --node "$1" --node-ip "${IP_OF[$1]}" > /dev/null
+    t "$1" join "${words[@]}" --node "$1" > /dev/null
 }
 is_removed() { ctl_on "$(other_than "$1")" get machines -o name > "$WORK/machines" && ! grep -qx ".*/$1" "$WORK/machines"; }
 join_anew() { is_removed "$1" && { down "$1"; t "$1" reset --yes > /dev/null; join "$1"; }; }
-replace_key() { # HOST
-    [ "$1" != w1 ] && t "$1" restore "$WORK/last.backup" --keys > /dev/null && t "$1" up -d > /dev/null && return
-    ctl_on "$(other_than "$1")" delete machine "$1" > /dev/null; join_anew "$1"
+replace() { # HOST
+    local words
+    read -ra words < <(t "$(other_than "$1")" token create --replace "$1" | replace_line "$1")
+    [ ${#words[@]} -gt 0 ] && t "$1" join "${words[@]}" > /dev/null
 }
 obey() { # HOST TEXT: types what the text advises on that host
-    local h=$1 text=$2 removal='sudo rm (/[^`]*)`' rotation='sudo troupe (rotate [a-z-]+( --finish)?)'
-    local aside='delete the folder (/[^ ]*) there' data='node (..): the folder[^:]*: sudo troupe volume restore (pvc-[0-9a-f-]+)'
-    if [[ $text =~ $aside ]]; then rm -r "${BASH_REMATCH[1]}"
+    local h=$1 text=$2 rotation='sudo troupe (rotate [a-z-]+( --finish)?)' accepted
+    local aside='store of (..) was replaced' data='node (..): the folder[^:]*: sudo troupe volume restore (pvc-[0-9a-f-]+)'
+    read -ra accepted < <(accept_words <<< "$text")
+    if [[ $text =~ $aside ]]; then t "${BASH_REMATCH[1]}" "${accepted[@]}" > /dev/null
     elif [[ $text =~ $data ]]; then t "${BASH_REMATCH[1]}" volume restore "${BASH_REMATCH[2]}" > /dev/null
-    elif [[ $text = *'The worker w1 belongs to another cluster'* ]]; then down w1; rm -f "$WORK/w1/data/cluster-uid"; start w1
-    elif [[ $text =~ $removal ]]; then rm "${BASH_REMATCH[1]}"; start "$h"
-    elif [[ $text = *'the secret key of this machine'* ]]; then replace_key "$h"
-    elif [[ $text = *'type that again'* ]]; then rm -f "$WORK/$h/config/topology.yaml"; join "$h"
-    elif [[ $text = *'restore FILE --keys'* ]]; then cp -r "$WORK/$(other_than "$h")/data/pki" "$WORK/$h/data/"; start "$h"
+    elif [[ $text = *'The worker w1 belongs to another cluster'* ]]; then down w1; t w1 "${accepted[@]}" > /dev/null; start w1
+    elif [[ $text =~ the\ secret\ key\ of\ this\ machine|type\ that\ again|restore\ FILE\ --keys ]]; then replace "$h"
     elif [[ $text =~ (serves\ no\ more|missing\ or\ empty|lost\ its\ log|store\ of\ $h\ is\ damaged).*troupe\ store\ rebuild ]]; then down "$h"; rebuild "$h"
+    elif [ ${#accepted[@]} -gt 0 ]; then t "$h" "${accepted[@]}" > /dev/null; start "$h"
     elif [[ $text = *'and join again'* ]] && is_removed "$h"; then join_anew "$h"
+    elif [[ $text = *'this cluster lacks'*--accept-loss* ]]; then t "$h" backup --accept-loss --yes > /dev/null
     elif [[ $text =~ $rotation ]]; then
         # shellcheck disable=SC2086
         t "$h" ${BASH_REMATCH[1]} ${BASH_REMATCH[2]:+--force} > /dev/null
@@ -73,12 +77,15 @@ turn_green() { # one round of status on each master
         said=$(t "$h" status)
         is_green "$said" && continue
         result=1; echo "$h: $said"
+        if [[ $SUSPECT && $h != "$SUSPECT" && $said = *"--replace $SUSPECT"* ]] && ((SECONDS >= SUSPECT_S)); then
+            replace "$SUSPECT" && SUSPECT=; return 1
+        fi
         [[ $said =~ node\ w1:\ not\ Ready:\ it\ sends\ no\ reports ]] && start w1
         [[ $said = *'this master has no backupLocation. Give'* ]] && give_location "$h"
         if [[ $said =~ node\ (..):\ not\ Ready[^$'\n']*troupe\ down\;\ sudo\ troupe\ up\ -d ]]; then
             h=${BASH_REMATCH[1]}; down "$h"; start "$h"; return 1
         fi
-        [[ $said = *' does not answer. '*[Ss]'tart it there'* || $said = *'Start the missing ones'* ]] || obey "$h" "$said"
+        [[ $h = "$SUSPECT" || $said = *' does not answer. '*[Ss]'tart it there'* || $said = *'Start the missing ones'* ]] || obey "$h" "$said"
     done
     if is_removed w1; then join_anew w1; result=1; fi # a cluster without its worker is green
     return $result
@@ -96,7 +103,7 @@ Y
 agrees() {
     local port ip h reach wanted=open
     port=$(ctl get service shop -o 'jsonpath={.spec.ports[0].nodePort}') && ip=$(ctl get pod db -o 'jsonpath={.status.podIP}') || return 1
-    for h in "${HOSTS[@]}"; do [ "$(from_lan curl -s -m 1 "http://${IP_OF[$h]}:$port/")" = shop ] || { echo "port $port of $h"; return 1; }; done
+    for h in "${MACHINES[@]}"; do [ "$(from_lan curl -s -m 1 "http://${IP_OF[$h]}:$port/")" = shop ] || { echo "port $port of $h"; return 1; }; done
     [ "$(on w1 curl -s -m 1 "http://$ip/")" = db ] || { echo "db is not at $ip"; return 1; }
     [ -n "$(ctl get networkpolicy db -o 'jsonpath={.spec.ingress}')" ] || wanted=closed
     reach=$(ctl exec shop -- sh -c "timeout 1 wget -qO /dev/null http://$ip/ && echo open || echo closed")
@@ -122,13 +129,13 @@ Y
     done
     agrees
 }
-settles() { turn_green && pods && nodes_agree m1 "${HOSTS[@]}"; } # a node that has just stopped is still Ready
+settles() { turn_green && pods && nodes_agree m1 "${MACHINES[@]}"; } # a node that has just stopped is still Ready
 
 # ---- steps -------------------------------------------------------------------------------------------------------
 step_backup() { pick "${MASTERS[@]}"; t "$PICK" backup "$WORK/last.backup" && SAVED=("${ENTRIES[@]}"); }
 step_command() {
     local h words
-    pick "${HOSTS[@]}"; h=$PICK
+    pick "${MACHINES[@]}"; h=$PICK
     pick 'rotate ca' 'rotate service-accounts' 'rotate secrets' 'rotate secrets --off' 'rotate machine --all' 'rotate ca --finish' \
         'member transfer m1' 'member transfer m3' 'member promote m2' 'timeouts patient' 'network services=nftables' 'network services=iptables' \
         "api-address $NET.100" 'api-address --remove' 'token create' 'user anna' 'upgrade --check' backup manifests check 'store check' \
@@ -152,13 +159,13 @@ step_delete() {
     # shellcheck disable=SC2086
     ctl delete $PICK --wait=false
 }
-step_stop() { pick "${HOSTS[@]}"; echo "$PICK"; down "$PICK"; }
+step_stop() { pick "${MACHINES[@]}"; echo "$PICK"; down "$PICK"; }
 step_power() { pick m1 m2 m3 w1 'm1 m2' 'm1 m2 m3 w1'; echo "$PICK"; for h in $PICK; do cut_power "$h"; done; }
 step_reset_worker() { down w1; t w1 reset --yes --keep-data; }
-step_replace() { pick w1 "${HOSTS[@]}"; echo "$PICK"; ctl_on "$(other_than "$PICK")" delete machine "$PICK"; }
+step_replace() { pick w1 "${MACHINES[@]}"; echo "$PICK"; ctl_on "$(other_than "$PICK")" delete machine "$PICK"; }
 step_damage() {
     local h file files
-    pick "${MASTERS[@]}" "${HOSTS[@]}"; h=$PICK; down "$h"
+    pick "${MASTERS[@]}" "${MACHINES[@]}"; h=$PICK; down "$h"
     pick 'store/log/0*.seg' 'store/db/*.sst' 'store/db/[CM][UA]*' 'store' 'store/log' 'store/db' 'store/log/spare*' 'pki/[cs]a.*' 'pki/keyring' \
         'pki/front-proxy/*' 'last-start.yaml' 'in-use' 'cluster-uid' 'containerd/*bolt/meta.db' 'containerd/*overlayfs/metadata.db' 'containerd.toml' \
         'cni/*' 'registry/*/*' 'volumes/.claims/*' 'reserve' '../config/machines/*.cert' '../config/data-folders/*' '../config/admin.conf' \
@@ -203,12 +210,53 @@ step_short_log() {
     t "$2" up -d & local job=$!; t "$3" up -d; wait $job
 }
 step_unmount() { # the disk is missing at a start, and comes back
-    pick "${HOSTS[@]}"; echo "$PICK"; down "$PICK"
+    pick "${MACHINES[@]}"; echo "$PICK"; down "$PICK"
     on "$PICK" mount -t tmpfs -o mode=700 empty "$WORK/$PICK/data/"
     if t "$PICK" up -d; then echo "$PICK has started without its data" > "$WORK/wrong"; down "$PICK"; fi
     on "$PICK" umount -l "$WORK/$PICK/data/"
 }
 alone() { local h; pick "${MASTERS[@]}"; echo "$PICK"; for h in "${MASTERS[@]}"; do [ "$h" = "$PICK" ] || down "$h"; done; }
+# The machine is lost with its disks. The worker's ledger comes back from the backup repository.
+step_lose_machine() {
+    pick "${MACHINES[@]}"; echo "$PICK"; SUSPECT=$PICK SUSPECT_S=0
+    if [ "$PICK" = w1 ]; then mkdir -p "$WORK/nas"; give_location m1; back_up m1; fi
+    t "$PICK" node stop; down "$PICK"; cut_power "$PICK"
+    find "$WORK/$PICK/data/" "$WORK/$PICK/config" -mindepth 1 -maxdepth 1 ! -name images ! -name kubelet.yaml -exec rm -rf --one-file-system {} +
+}
+# An image has all but the containers and the volumes.
+IMAGED=(store pki in-use last-run last-start.yaml cluster-uid settings flags.yaml)
+take_image() { # HOST FOLDER
+    local name
+    rm -rf "$2"; mkdir -p "$2/data"; cp -a "$WORK/$1/config" "$2"
+    for name in "${IMAGED[@]}"; do [ ! -e "$WORK/$1/data/$name" ] || cp -a "$WORK/$1/data/$name" "$2/data"; done
+}
+step_image() { pick "${MACHINES[@]}"; echo "$PICK"; down "$PICK"; take_image "$PICK" "$WORK/$PICK/image"; }
+step_set_back() {
+    pick "${MACHINES[@]}"; echo "$PICK"; SUSPECT=$PICK
+    cut_power "$PICK"
+    (cd "$WORK/$PICK" && rm -rf config "${IMAGED[@]/#/data/}" && cp -a image/config . && cp -a image/data/* data/)
+    t "$PICK" up -d --wait 1; SUSPECT_S=$((SECONDS + 20))
+}
+has_clone_stopped() { [ ! -e "$WORK/copy/run/troupe.pid" ] || ! on copy kill -0 "$(cat "$WORK/copy/run/troupe.pid")"; }
+step_clone() {
+    pick "${MACHINES[@]}"; local h=$PICK; echo "$h"
+    down "$h"; take_image "$h" "$WORK/copy/image"; t "$h" up -d
+    until_true 60 settles || return 0
+    sed -i "s/$LAB-$h/$LAB-copy/; s|/$h/|/copy/|" "$WORK/copy/image/config/kubelet.yaml"; chmod 700 "$WORK/copy/image/data"
+    on copy sh -ec "mount --make-rslave /; mount --make-rshared /; cd $WORK/copy; mount --bind run ../$h/run
+        for f in config data; do mount --bind image/\$f ../$h/\$f/; done"
+    troupe copy up -d --wait 1 --data "$WORK/$h/data" --run-dir "$WORK/$h/run" --config-dir "$WORK/$h/config"
+    until_true 90 has_clone_stopped && [ -e "$WORK/copy/image/data/twin" ] || echo "the clone of $h is not stopped" > "$WORK/wrong"
+    cut_power copy
+}
+set_address() { printf 'addr flush dev eth0\naddr add %s/24 dev eth0\nroute replace default via %s\n' "${IP_OF[$1]}" "$NET.1" | ip -n "$LAB-$1" -batch -; } # HOST
+step_gap() { # a VPN has the only address for some seconds
+    pick "${MACHINES[@]}"; local h=$PICK; pick 2 5 40; echo "$h, $PICK s"
+    printf 'link add vpn type veth peer name far\naddr add 192.0.2.9/24 dev vpn\nlink set vpn up\nlink set far up\naddr flush dev eth0\nroute replace default dev vpn\n' |
+        ip -n "$LAB-$h" -batch -
+    wait_s "$PICK"; set_address "$h"; wait_s 3; ip -n "$LAB-$h" link del vpn
+}
+step_new_address() { pick "${MACHINES[@]}"; echo "$PICK"; IP_OF[$PICK]=$NET.$((${IP_OF[$PICK]##*.} ^ 32)); set_address "$PICK"; }
 step_restore() {
     alone; t "$PICK" restore "$WORK/last.backup" --yes && ENTRIES=("${SAVED[@]}")
 }
@@ -229,6 +277,7 @@ killed() { # HOST WORD…: the first kill comes before the end of any of these c
     until_true 60 is_killed_at $late "$@" || echo "troupe ${*:2} fails after a kill" > "$WORK/wrong"
 }
 must() { until_true 60 t "$@" || echo "troupe ${*:2} fails" > "$WORK/wrong"; } # HOST WORD…
+back_up() { [[ $(t "$1" backup) != *--accept-loss* ]] || must "$1" backup --accept-loss --yes; must "$1" backup; } # MASTER
 without_pods() { pick "${MASTERS[@]}"; echo "$PICK"; ctl delete pod db shop; }
 is_undeleted() { # The Restore of a killed command goes on.
     prints_no_line 'Pending|Planning|Reserving|Preparing|Fetching|Creating|Releasing|Finishing' ctl get restores || return
@@ -248,20 +297,22 @@ step_move() {
 step_lose_volume() {
     without_pods; mkdir -p "$WORK/nas"
     give_location "$PICK"
-    killed "$PICK" backup; must "$PICK" backup
+    back_up "$PICK"; killed "$PICK" backup; must "$PICK" backup
     local volume; volume=$(ctl get pvc ledger -o 'jsonpath={.spec.volumeName}'); rm -r "$WORK/w1/data/volumes/${volume:?}"
     killed "$PICK" restore --volumes; must "$PICK" restore --volumes
 }
 mapfile -t STEPS < <(printf '%s\n' backup command command command command delete delete stop power power reset_worker replace damage damage damage \
-    rot short_log unmount restore recover undelete move lose_volume | grep -E "${YEAR_ONLY:-.}")
+    rot short_log unmount restore recover undelete move lose_volume lose_machine image set_back clone gap new_address | grep -E "${YEAR_ONLY:-.}")
 
 # ---- the year ----------------------------------------------------------------------------------------------------
-read -ra line < <(cluster m1 init | join_line)
-for h in m2 m3; do check "master $h joins" cluster $h join "${line[@]}" --master; done
-check "the worker joins" cluster w1 join "${line[@]}"
+read -ra line < <(t m1 init --node m1 | join_line)
+for h in m2 m3; do check "master $h joins" t $h join "${line[@]}" --master --node $h; done
+check "the worker joins" t w1 join "${line[@]}" --node w1
 ctl create -f - > /dev/null <<< '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ledger}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}'
 desire 0 > /dev/null
 await 90 settles && await 30 write || exit 1
+for h in "${MACHINES[@]}"; do down "$h"; take_image "$h" "$WORK/$h/image"; start "$h"; done
+await 90 settles || exit 1
 ENTRIES=(0); step_backup > /dev/null
 while ((STEP < ${YEAR_STEPS:-25})); do
     pick "${STEPS[@]}"; name=$PICK
@@ -273,6 +324,6 @@ while ((STEP < ${YEAR_STEPS:-25})); do
     elif ! until_true 10 is_whole > /dev/null; then not_ok "$what: acknowledged data are gone"
     else ok "$what"; fi
     [ "$FAILURES" = 0 ] || exit 1
-    LINES=$((++STEP)); ENTRIES+=("$STEP")
+    SUSPECT='' LINES=$((++STEP)); ENTRIES+=("$STEP")
     await 60 write || exit 1
 done

@@ -128,8 +128,8 @@ await 15 test -e "$WORK/m1/run/ingress-port-taken"
 kill "$squatter"
 soon "a program that pauses keeps its port" is 'PortTaken node m1: another program had port' events_of main
 check "so nothing listens there" prints_no_line ':443 ' on m1 ss -ltn
-command=$(events_of main | grep -oE 'rm [^`]*' | head -n 1)
-check "the command that ends the wait runs" sh -c "${command:-false}"
+# shellcheck disable=SC2046
+check "the command that ends the wait runs" troupe m1 $(events_of main | accept_words) --data "$WORK/m1/data" --run-dir "$WORK/m1/run"
 check "the pods are ready" ctl rollout status deployment/echo --timeout="$(limit_s 30)s"
 soon "the worker serves an Ingress without a class" is '^8001 .* 200$' fetch http://exact/foo
 AT=$IP soon "so does the master, once its port is free" is '^8001 .* 200$' fetch http://exact/foo

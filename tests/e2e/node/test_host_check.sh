@@ -291,7 +291,8 @@ power_cut m1; host_power_on m1
 echo 'sandboxImage: lab.invalid/pause:1' >> "$WORK/m1/config/kubelet.yaml"
 refusal=$(m1_up 2>&1)
 check_text "without that mount it does not start" 'containerd, which is not mounted' "$refusal"
-check "the command of the message gives it up" sh -c "$(grep -o 'sed -i .*' <<< "$refusal")"
+# shellcheck disable=SC2046
+check "the command of the message gives it up" troupe m1 $(accept_words <<< "$refusal") --data "$WORK/m1/data" --config-dir "$WORK/m1/config"
 check "it starts on a plain disk, with an image for sandboxes that does not exist" m1_up
 eventually "the test sandbox fails" has_condition SandboxFails 'lab.invalid/pause:1.*troupe image import'
 check_text "and the node is not Ready for that" '^False pods cannot start' "$(condition Ready status) $(condition Ready)"

@@ -49,7 +49,8 @@ on m1 sh -c "mount --bind $M/disk $M/new; mount --bind $M/new/volumes $M/new/vol
 check_text "that copy of the data folder is refused" 'new is an outdated copy' "$(run_once)"
 on m1 sh -c "umount -l $M/new; mount --bind $M/volumes $M/new/volumes"
 refusal=$(run_once)
-type_advice() { on m1 sh -c "$(sed -n 's/.*: sudo //p' <<< "$refusal")"; }
+# shellcheck disable=SC2046
+type_advice() { on_data new $(accept_words <<< "$refusal") > /dev/null; }
 check_text "so is that of the volumes" 'volumes is an outdated copy' "$refusal"
 type_advice
 check "until the advice is typed" run_once
@@ -62,7 +63,9 @@ on m1 sh -c "umount $M/new/volumes $M/new/volumes; mkdir $M/new/volumes/pvc-old"
 check_text "a reset does not forget a disk that hides old volumes" 'volumes was on a disk' "$(on_data new reset --yes)"
 on m1 rmdir "$M/new/volumes/pvc-old"
 check_text "nor one with an empty mount point" 'volumes was on a disk' "$(on_data new reset --yes)"
-on m1 sh -c "cd $M/new; mount --bind volumes volumes"; type_advice
+check_text "another disk's loss does not count" 'nothing was changed' "$(on_data new accept loss "$M/new/pods")"
+check "its own loss is accepted" on_data new accept loss "$M/new/volumes"
+on m1 sh -c "cd $M/new; mount --bind volumes volumes"
 
 # ---- a configuration folder that has become read-only
 on_data new up -d > /dev/null; on m1 mount --bind -o ro "$M/config" "$M/config"
@@ -82,8 +85,8 @@ on_data new rotate service-accounts > /dev/null; on_data new rotate service-acco
 on_data new node stop > /dev/null; down
 on m1 sh -c "cd $M/new; rm -r store pki; cp -a $M/snapshot/* ."
 check_text "its earlier keys are refused" 'the whole data folder went back' "$(run_once)"
-rm "$M/new/in-use" "$M"/config/data-folders/new-*
-check "until the record is deleted" run_once
+on_data new accept keys > /dev/null
+check "until they are accepted" run_once
 
 # ---- a reset
 mv "$M"/new/store/* "$M/ssd"; chmod 700 "$M/ssd"; on m1 mount --bind "$M/ssd" "$M/new/store"

@@ -127,7 +127,7 @@ check_text "its finished container has run once" '^ran$' "$(xargs < "$WORK/out/h
 check "it can be deleted" ctl delete pod half --timeout=60s
 
 power_cut w1; zero "$META" 0; boot
-check "a second damage within an hour needs a person" until_true 60 says '^False .*second time in an hour'
+check "a second damage within an hour waits" until_true 60 says '^False .*second time in an hour'
 mv "$STATE"/damaged-* "$STATE/damaged-1000"
 check "a database that containerd refuses is set aside, too" until_true 90 work
 check "old state is deleted after a day" until_true 60 test ! -e "$STATE/damaged-1000"

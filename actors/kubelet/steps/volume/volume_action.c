@@ -16,6 +16,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/human_bytes.h"
+#include "runtime/format/shell_word.h"
 #include "runtime/io/tree_remove.h"
 #include "runtime/linux/proc/mountinfo.h"
 #include "runtime/problems/problem.h"
@@ -261,8 +262,9 @@ static const char *fence_of(const volume_action_t *a) {
 
 static err_t check_run(const volume_action_t *a, why_t *why) {
     if (fs_number_after(fence_of(a), "run:") <= a->move->fence) return ERR_OK;
-    return why_set(why, ERR_CONFLICT, "a later move has the volume. If none runs, delete %s",
-                   fence_of(a));
+    return why_set(why, ERR_CONFLICT,
+                   "a later move has the volume. If none runs: sudo troupe accept loss %s",
+                   shell_word(a->arena, fence_of(a)));
 }
 
 static err_t act_close(volume_action_t *a, why_t *why) {

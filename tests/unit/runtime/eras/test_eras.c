@@ -85,3 +85,20 @@ Test(eras, a_witness_waits_for_no_master)
     eras_destroy(&e);
     ASSERT_NO_LEAKS();
 }
+
+Test(eras, a_worker_returns_from_a_clone_and_stays)
+{
+    eras_t *e = eras_new();
+    eras_set_role(e, ERAS_WORKER, 1);
+    eras_learn(e, own(C, 100, true));
+    cr_expect(eras_awaits(e, "m1", own(D, 60, true), true, 1));
+    cr_expect_eq(eras_mark(e).era, D, "it looks like a master that was set back");
+    cr_expect(eras_awaits(e, "m1", own(C, 110, true), true, 2));
+    cr_expect_eq(eras_mark(e).era, C);
+    cr_expect(eras_awaits(e, "m1", own(D, 200, true), true, 3));
+    cr_expect_eq(eras_mark(e).era, C, "the clone gets no second turn");
+    cr_expect(eras_awaits(e, "m1", own(A, 60, true), true, 4));
+    cr_expect_eq(eras_mark(e).era, A, "a master may still be set back");
+    eras_destroy(&e);
+    ASSERT_NO_LEAKS();
+}

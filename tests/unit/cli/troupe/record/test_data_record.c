@@ -383,7 +383,9 @@ Test(data_record, an_old_copy_below_a_mount_point_is_used_only_on_request)
         data_record_write(&b.topology);
         cr_assert_eq(start(&b), ERR_NOT_FOUND, "%s", folders[i]);
         cr_expect(has_prefix(b.why.text, folder) && strstr(b.why.text, "is not mounted"));
-        run(strstr(b.why.text, "sed -i"));
+        cr_expect(strstr(b.why.text, "troupe accept loss") && has_suffix(b.why.text, folder));
+        cr_expect_eq(data_record_give_up_disk(&b.topology.vars, "/mnt", NULL), ERR_NOT_FOUND);
+        cr_assert_eq(data_record_give_up_disk(&b.topology.vars, folder, NULL), ERR_OK);
         cr_expect_eq(start(&b), ERR_OK, "%s", b.why.text);
         bench_close(&b);
     }

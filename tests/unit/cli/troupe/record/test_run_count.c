@@ -31,11 +31,11 @@ static void put_old_volumes(void) {
 Test(run_count, a_folder_that_was_made_before_a_power_cut_counts)
 {
     const run_counts_t *record = raised(&(run_counts_t){0}, RUN_COUNT_START);
-    cr_expect_eq(run_counts_check(data, record, "", NULL), ERR_OK);
+    cr_expect_eq(run_counts_check(data, record, NULL), ERR_OK);
     cr_assert_eq(fs_make_dirs(path_of("volumes"), 0700, NULL), ERR_OK);
-    cr_expect_eq(run_counts_check(data, record, "", NULL), ERR_OK);
+    cr_expect_eq(run_counts_check(data, record, NULL), ERR_OK);
     put_old_volumes();
-    cr_expect_eq(run_counts_check(data, record, "", NULL), ERR_NOT_FOUND);
+    cr_expect_eq(run_counts_check(data, record, NULL), ERR_NOT_FOUND);
 }
 
 Test(run_count, a_run_without_volumes_has_nothing_to_hide)
@@ -43,7 +43,7 @@ Test(run_count, a_run_without_volumes_has_nothing_to_hide)
     const run_counts_t *record =
         raised(raised(&(run_counts_t){0}, RUN_COUNT_START), RUN_COUNT_STOP);
     put_old_volumes();
-    cr_expect_eq(run_counts_check(data, record, "", NULL), ERR_OK);
+    cr_expect_eq(run_counts_check(data, record, NULL), ERR_OK);
 }
 
 Test(run_count, a_start_writes_its_count_into_the_folder)
@@ -62,5 +62,5 @@ Test(run_count, a_stop_does_not_accept_a_copy_that_has_taken_the_place_of_the_fo
     const run_counts_t *record = raised(&(run_counts_t){0}, RUN_COUNT_START);
     cr_assert_eq(rename(path_of("volumes"), path_of("lost-disk")), 0);
     put_old_volumes();
-    cr_expect_eq(run_counts_check(data, raised(record, RUN_COUNT_STOP), "", NULL), ERR_NOT_FOUND);
+    cr_expect_eq(run_counts_check(data, raised(record, RUN_COUNT_STOP), NULL), ERR_NOT_FOUND);
 }

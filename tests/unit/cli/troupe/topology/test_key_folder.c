@@ -92,7 +92,7 @@ static void back_up(keys_bench_t *b) {
 }
 
 static void bench_open(keys_bench_t *b) {
-    *b = (keys_bench_t){.record.paths = "RECORD", .wall_ms = 1000};
+    *b = (keys_bench_t){.wall_ms = 1000};
     scratch_make(b->dir);
     const char *const dirs[] = {b->dir, at(b, "front-proxy")};
     for (size_t i = 0; i < LENGTH_OF(dirs); i++) {
@@ -361,8 +361,8 @@ Test(key_folder, a_user_may_bring_a_new_ca_but_an_earlier_one_counts_as_lost)
     cr_assert_eq(keyring_write_copies(b.dir, &(key_copies_t){.of[KEY_PART_CA] = first}, NULL),
                  ERR_OK);
     cr_expect_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_NOT_FOUND);
-    cr_expect(strstr(b.why.text, "ca.key is not the key") && !strstr(b.why.text, "rm -f"), "%s",
-              b.why.text);
+    cr_expect(strstr(b.why.text, "ca.key is not the key") && !strstr(b.why.text, "make a new one"),
+              "%s", b.why.text);
     bench_close(&b);
 }
 
@@ -464,5 +464,65 @@ Test(key_folder, the_values_of_another_cluster_do_not_count)
     cr_expect_str_eq(value(&b), "error");
     scratch_remove(other.dir);
     arena_done(&other.arena);
+    bench_close(&b);
+}
+
+// ---- troupe accept keys -------------------------------------------------------------------------
+static err_t accept_files(keys_bench_t *b, bool may_make_keys) {
+    key_folder_t f = folder(b);
+    const err_t err = key_folder_accept(&f, may_make_keys, &b->why);
+    if (!err) b->record = f.record;
+    return err;
+}
+
+Test(key_folder, an_own_ca_is_accepted_and_secrets_stay_encrypted)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    rotate(&b, KEYS__PURPOSE__SECRETS);
+    const key_copy_t own = bring_own_ca(&b);
+    cr_assert_eq(accept_files(&b, false), ERR_OK, "%s", b.why.text);
+    cr_assert_eq(mend(&b, KEY_OCCASION_START_WITH_PEERS), ERR_OK, "%s", b.why.text);
+    cr_expect_str_eq(key_copies_from_keyring(&b.arena, ring(&b)).of[KEY_PART_CA].secret,
+                     own.secret);
+    cr_expect(keyring_find(ring(&b), KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE));
+    bench_close(&b);
+}
+
+Test(key_folder, a_folder_that_went_back_starts_only_when_it_is_accepted)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    rotate(&b, KEYS__PURPOSE__SECRETS);
+    const Keys__Keyring *earlier = ring(&b);
+    rotate(&b, KEYS__PURPOSE__SECRETS);
+    lose(&b, KEYRING_FILE);
+    lose(&b, "secrets.keys");
+    cr_assert_eq(keyring_write(b.dir, earlier, NULL), ERR_OK);
+    cr_assert_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_NOT_FOUND);
+    cr_expect(strstr(b.why.text, "troupe accept keys"), "%s", b.why.text);
+    cr_assert_eq(accept_files(&b, true), ERR_OK);
+    cr_expect_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK, "%s", b.why.text);
+    cr_expect_eq(ring(&b)->generation, earlier->generation);
+    bench_close(&b);
+}
+
+Test(key_folder, only_a_single_master_gives_up_a_lost_ca_and_none_a_key_of_secrets)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    rotate(&b, KEYS__PURPOSE__SECRETS);
+    const text_t secrets = content(&b, "secrets.keys");
+    lose(&b, KEYRING_FILE);
+    lose(&b, "ca.key");
+    cr_expect_eq(accept_files(&b, false), ERR_NOT_FOUND);
+    lose(&b, "secrets.keys");
+    cr_expect_eq(accept_files(&b, true), ERR_NOT_FOUND);
+    cr_expect_eq(access(at(&b, "ca.crt"), F_OK), 0, "a refusal changes nothing");
+    cr_assert_eq(fs_write(at(&b, "secrets.keys"), secrets.at, secrets.len, NULL), ERR_OK);
+    cr_assert_eq(accept_files(&b, true), ERR_OK, "%s", b.why.text);
+    cr_expect_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK, "%s", b.why.text);
+    cr_expect_neq(access(at(&b, "ca.crt"), F_OK), 0, "the start makes both files");
+    cr_expect_str_eq(content(&b, "secrets.keys").at, secrets.at);
     bench_close(&b);
 }

@@ -128,7 +128,7 @@ static bool start(key_model_t *w, model_master_t *m) {
     cr_assert_eq(keyring_read_copies(&w->arena, m->dir, &before, NULL), ERR_OK);
     record_keys(w, m); // the files may have changed while the master ran
     if (key_folder_mend(&f, KEY_OCCASION_START_WITH_PEERS, &why)) {
-        cr_assert_null(strstr(why.text, "rm -f"), "%s", why.text);
+        cr_assert_null(strstr(why.text, "make a new one"), "%s", why.text);
         return false;
     }
     m->record = f.record;
@@ -250,8 +250,7 @@ static size_t run_seed(uint64_t seed) {
     rng_init(&w->rng, seed);
     for (size_t i = 0; i <= MASTERS; i++)
         *(i < MASTERS ? &w->masters[i] : &w->stranger) =
-            (model_master_t){.dir = arena_printf(&w->arena, "%s/%zu", w->dir, i),
-                             .record.paths = "RECORD"};
+            (model_master_t){.dir = arena_printf(&w->arena, "%s/%zu", w->dir, i)};
     found_cluster(w, &w->stranger);
     w->wall_ms = 4 * ROUNDS * STEP_MS; // its generation is the highest
     for (size_t i = 0; i < 2; i++) step(w, &w->stranger, KEYS__PURPOSE__SECRETS);

@@ -47,7 +47,7 @@ Test(last_start, no_damaged_byte_changes_a_value_unnoticed)
         cr_assert(out && fwrite(text.at, text.len, 1, out) == 1 && fclose(out) == 0);
         text.at[i] ^= 1;
         if (last_start_load(&arena, data, &loaded, &why)) {
-            cr_assert(strstr(why.text, "sudo rm "), "byte %zu: %s", i, why.text);
+            cr_assert(strstr(why.text, "sudo troupe accept loss "), "byte %zu: %s", i, why.text);
             continue;
         }
         loaded.lacks_origin = loaded.is_of_earlier_release = false; // comments decide these three

@@ -1,0 +1,161 @@
+#include "cli/troupe/accept/accept_loss.h"
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/user_disk.h"
+#include "actors/kubelet/volumes/volume_folders.h"
+#include "actors/store/disk_actor.h"
+#include "cli/troupe/accept/accept_state.h"
+#include "cli/troupe/backup/backup_files.h"
+#include "cli/troupe/check/former_k3s.h"
+#include "cli/troupe/manifests/manifest_folder.h"
+#include "cli/troupe/record/data_record.h"
+#include "cli/troupe/record/record_files.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/io/tree_remove.h"
+#include "store/damage.h"
+#include "store/folder_link.h"
+#include "store/offline.h"
+#include <errno.h>
+#include <fnmatch.h>
+#include <unistd.h>
+
+typedef struct {
+    arena_t *arena;
+    const topology_vars_t *vars;
+    const char *path;
+    const char *store; // behind its link
+} loss_t;
+
+// Each returns ERR_NOT_FOUND, and changes nothing, if the path is not of its kind.
+typedef err_t loss_fn(const loss_t *l, why_t *why);
+
+// `pattern` is one of fnmatch(3) for the rest of the path.
+static bool is_at(const loss_t *l, const char *start, const char *pattern) {
+    const char *plain = record_plain_path(l->arena, start);
+    return has_prefix(l->path, plain) && !fnmatch(pattern, l->path + strlen(plain), FNM_PATHNAME);
+}
+
+// ---- a disk -------------------------------------------------------------------------------------
+// These files guard single folders (needed_disks.h).
+static const struct {
+    const char *folder, *pattern;
+} disk_marks[] = {
+    {"", BACKUP_DISK_FILE},
+    {"", MANIFEST_DISK_FILE},
+    {"/pods", ".static-*.disk"},
+    {"/" USER_DISKS_FOLDER, "*"},
+    {"/" VOLUMES_FOLDER "/" VOLUME_RECORDS, ".*.disk"},
+};
+
+static err_t lose_disk(const loss_t *l, why_t *why) {
+    err_t result = data_record_give_up_disk(l->vars, l->path, why);
+    for (size_t i = 0; i < LENGTH_OF(disk_marks) && (!result || result == ERR_NOT_FOUND); i++) {
+        const char *dir = arena_printf(l->arena, "%s%s", l->vars->data, disk_marks[i].folder);
+        const char **names = NULL;
+        size_t len = 0;
+        (void)!files_list(files_real(), dir, l->arena, &names, &len, NULL);
+        for (size_t k = 0; k < len; k++) {
+            if (fnmatch(disk_marks[i].pattern, names[k], 0)) continue;
+            const err_t err =
+                needed_disks_give_up(arena_printf(l->arena, "%s/%s", dir, names[k]), l->path, why);
+            if (err && err != ERR_NOT_FOUND) return err;
+            if (!err) result = ERR_OK;
+        }
+    }
+    if (!result) printf("Troupe no longer waits for a disk at %s.\n", l->path);
+    return result;
+}
+
+// ---- a folder -----------------------------------------------------------------------------------
+// Without its record, a master that has lost its store would found a new cluster.
+static err_t lose_data_folder(const loss_t *l, why_t *why) {
+    topology_vars_t lost = *l->vars;
+    lost.data = l->path;
+    if (is_at(l, l->vars->data, "") && data_record_find_cause(&lost) != START_CAUSE_DATA_MISSING)
+        return data_record_check_stopped(&lost, why) ? ERR_CONFLICT : ERR_NOT_FOUND;
+    const err_t err = data_record_give_up(&lost, why);
+    if (!err) printf("This machine goes on without the data that it had in %s.\n", l->path);
+    return err;
+}
+
+static err_t lose_manifests(const loss_t *l, why_t *why) {
+    const char *list = arena_printf(l->arena, "%s/" MANIFEST_OWN_LIST, l->vars->data);
+    if (!is_at(l, l->vars->config, "/" MANIFEST_FOLDER) || !fs_is_missing(l->path))
+        return ERR_NOT_FOUND;
+    if (unlink(list)) return why_errno(why, errno, "remove %s", list);
+    puts("The objects of those manifests stay in the cluster.");
+    return ERR_OK;
+}
+
+static err_t lose_damaged_store(const loss_t *l, why_t *why) {
+    if (!is_at(l, l->store, ".before-*") || !damage_read(l->path, NULL)) return ERR_NOT_FOUND;
+    if (!offline_has_log(l->store) || damage_read(l->store, NULL) ||
+        !fs_is_missing(arena_printf(l->arena, "%s/" DISK_REJOIN_MARK, l->store)))
+        return why_set(why, ERR_CONFLICT, "%s stays until %s has all data from the other masters",
+                       l->path, l->store);
+    const err_t err = tree_remove(l->path, TREE_MOUNTS_STAY, why);
+    if (!err) printf("%s is deleted.\n", l->path);
+    return err;
+}
+
+// ---- files that Troupe makes anew ---------------------------------------------------------------
+static err_t set_aside(const loss_t *l, const char *path, why_t *why) {
+    const char *kept = arena_printf(l->arena, "%s.given-up-%lld", path, (long long)clock_wall_ms());
+    const err_t err = files_rename(files_real(), path, kept, why);
+    if (!err) printf("%s is called %s now.\n", path, kept);
+    return err;
+}
+
+static bool is_in_store(const loss_t *l, const char *name) {
+    return is_at(l, l->store, name) ||
+           is_at(l, arena_printf(l->arena, "%s/store", l->vars->data), name);
+}
+
+static err_t lose_database(const loss_t *l, why_t *why) {
+    static const char *const parts[] = {"db", "db.new", "db.damaged"};
+    CLEANUP(close_fdp) int lock = -1;
+    if (!is_in_store(l, "/db")) return ERR_NOT_FOUND;
+    err_t err = accept_lock_stopped(l->arena, l->vars, &lock, why);
+    if (!err && !offline_log_is_whole(l->store))
+        err = why_set(why, ERR_CONFLICT,
+                      "the log of %s lacks changes that only the database has. See `sudo troupe "
+                      "status`",
+                      l->store);
+    for (size_t i = 0; !err && i < LENGTH_OF(parts); i++) {
+        const char *path = arena_printf(l->arena, "%s/%s", l->store, parts[i]);
+        if (!fs_is_missing(path)) err = set_aside(l, path, why);
+    }
+    return err;
+}
+
+static err_t lose_file(const loss_t *l, why_t *why) {
+    const char *data = l->vars->data, *config = l->vars->config;
+    const bool is_read_at_start =
+        is_at(l, data, "/last-start.yaml") || is_at(l, data, "/" IMPORT_FOLDER) ||
+        is_in_store(l, "/lineage") || is_in_store(l, ".new") ||
+        is_at(l, config, "/keys/*.cert_secret") || is_at(l, data, "/closed-master/keys/*");
+    // A command that rewrites the topology may be typed while Troupe runs.
+    const bool is_other = is_at(l, config, "/topology.yaml") ||
+                          is_at(l, data, "/" VOLUMES_FOLDER "/" VOLUME_RECORDS "/.*.fence");
+    CLEANUP(close_fdp) int lock = -1;
+    if (!(is_read_at_start || is_other) || fs_is_missing(l->path)) return ERR_NOT_FOUND;
+    const err_t err = is_other ? ERR_OK : accept_lock_stopped(l->arena, l->vars, &lock, why);
+    return err ? err : set_aside(l, l->path, why);
+}
+
+err_t accept_loss(arena_t *arena, const topology_vars_t *vars, const char *path, why_t *why) {
+    static loss_fn *const kinds[] = {lose_disk,          lose_data_folder, lose_manifests,
+                                     lose_damaged_store, lose_database,    lose_file};
+    const loss_t l = {.arena = arena,
+                      .vars = vars,
+                      .path = record_plain_path(arena, path),
+                      .store =
+                          folder_link_follow(arena, arena_printf(arena, "%s/store", vars->data))};
+    for (size_t i = 0; i < LENGTH_OF(kinds); i++) {
+        const err_t err = kinds[i](&l, why);
+        if (err != ERR_NOT_FOUND) return err;
+    }
+    return why_set(why, ERR_NOT_FOUND,
+                   "nothing was changed: the Troupe of %s neither misses %s nor can do without it",
+                   vars->data, l.path);
+}
