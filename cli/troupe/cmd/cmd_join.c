@@ -6,6 +6,7 @@
 //                  ──► the files (machine_setup.h) ──► start
 #include "actors/kubelet/kubelet.h"
 #include "actors/machines/key_files.h"
+#include "actors/machines/machine_files.h"
 #include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/admin/token_ops.h"
@@ -27,6 +28,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
+#include "runtime/format/ip.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/linux/own_address.h"
 #include "runtime/net/https_client.h"
@@ -155,6 +157,20 @@ static err_t fetch_ca(arena_t *arena, const char *master, const char *hash, cons
     return err;
 }
 
+// Returns true if this machine's folder of machines has another master at that HOST:PORT.
+static bool is_known_master(arena_t *arena, const topology_vars_t *vars, const char *master) {
+    const int port = (int)strtol(strrchr(master, ':') + 1, NULL, 10);
+    known_machine_t *files = NULL;
+    size_t len = 0;
+    (void)!machine_files_read(arena, arena_printf(arena, "%s/machines", vars->config), &files, &len,
+                              NULL);
+    for (size_t i = 0; i < len; i++)
+        if (!streq(files[i].name, vars->node) && !is_empty(files[i].address) &&
+            streq(ip_with_port(arena, files[i].address, port), master))
+            return true;
+    return false;
+}
+
 // A master of another cluster would lose its keys or its role. A worker leaves the files of a
 // stopped cluster of `troupe up` as they are.
 static err_t check_former_cluster(arena_t *arena, const join_args_t *a, const char *ca,
@@ -247,7 +263,9 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     if (!err) err = fetch_ca(arena, master, a->ca_hash, &ca, why);
     if (!err)
         err = former_k3s_check_join(&a->vars, a->ca_hash, !machine_setup_is_done(&a->vars), why);
-    if (!err) err = check_former_cluster(arena, a, ca, why);
+    // A master whose keys differ from those of its peers is replaced, too.
+    if (!err && !(a->replaced && is_known_master(arena, &a->vars, master)))
+        err = check_former_cluster(arena, a, ca, why);
     if (!err && !machine_setup_is_done(&a->vars) && !service_runs(&a->vars) &&
         !fs_is_missing(arena_printf(arena, "%s/" IMPORT_FOLDER, a->vars.data)))
         err = iptables_clean_former_cluster(arena, why);
