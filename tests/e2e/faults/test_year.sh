@@ -66,9 +66,9 @@ obey() { # HOST TEXT: types what the text advises on that host
 }
 start() { local said; said=$(t "$1" up -d) || obey "$1" "$said" after-start; }
 other_than() { [ "$1" = m1 ] && echo m2 || echo m1; }
-is_green() { # TEXT of status: it has no problem, except that a backup is late or gone
+is_green() { # TEXT of status: it has no problem, except that a backup is late or gone. Timeouts may have grown
     grep -q '1 of 3 members may fail' <<< "$1" && grep -q '4 of 4 are Ready' <<< "$1" &&
-        ! grep -vE '^((store|nodes|timing|backup|volumes): |MEMBER |m[123] +voter |$)|the next backup is|backup.s file is missing' <<< "$1"
+        ! grep -vE '^((store|nodes|timing|backup|volumes): |MEMBER |m[123] +voter |$)|the next backup is|backup.s file is missing| may pause for ' <<< "$1"
 }
 give_location() { echo RESTIC_PASSWORD=year > "$WORK/$1/config/backup.env"; echo "backupLocation: $WORK/nas" > "$WORK/$1/config/config.yaml"; } # MASTER
 turn_green() { # one round of status on each master
@@ -221,7 +221,7 @@ step_lose_machine() {
     pick "${MACHINES[@]}"; echo "$PICK"; SUSPECT=$PICK SUSPECT_S=0
     if [ "$PICK" = w1 ]; then mkdir -p "$WORK/nas"; give_location m1; back_up m1; fi
     t "$PICK" node stop; down "$PICK"; cut_power "$PICK"
-    find "$WORK/$PICK/data/" "$WORK/$PICK/config" -mindepth 1 -maxdepth 1 ! -name images ! -name kubelet.yaml -exec rm -rf --one-file-system {} +
+    find "$WORK/$PICK/data/" "$WORK/$PICK/config" -mindepth 1 -maxdepth 1 ! -name images ! -name nas ! -name kubelet.yaml -exec rm -rf --one-file-system {} +
 }
 # An image has all but the containers and the volumes.
 IMAGED=(store pki in-use last-run last-start.yaml cluster-uid settings flags.yaml)
