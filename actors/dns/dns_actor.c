@@ -514,7 +514,7 @@ const dns_args_t dns_args_default = {.cluster_domain = "cluster.local",
                                      .resolv_conf = "/etc/resolv.conf"};
 const config_field_t dns_config[] = {
     {"clusterDomain", CONFIG_STRING, offsetof(dns_args_t, cluster_domain), 0, 0,
-     "as in kubelet.yaml"},
+     "as that of the kubelet"},
     {"resolvConf", CONFIG_STRING, offsetof(dns_args_t, resolv_conf), 0, 0,
      "file that names the servers for all other names"},
     {NULL},

@@ -79,7 +79,7 @@ copies_status_t copies_status(arena_t *arena, ProtobufCMessage *const *volumes, 
             arena_printf(arena, "the second copy of claim %s is not current yet", scene.claim);
     }
     if (all)
-        status.summary = arena_printf(arena, "%zu of %zu replicated volumes are whole%s", whole,
+        status.summary = arena_printf(arena, "%zu of %zu replicated volumes are in sync%s", whole,
                                       all, or_empty(waits));
     return status;
 }

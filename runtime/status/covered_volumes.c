@@ -124,7 +124,8 @@ const char *volume_coverage_describe(arena_t *arena, covered_volumes_t all, cons
     if (near) text_addf(&line, "; copies on their volume's own machine: %zu", near);
     if (torn_len) text_addf(&line, "; copies that are NOT of one moment:%s", torn.at);
     if (elsewhere)
-        text_addf(&line, "; copies in ANOTHER location than this master's: %zu", elsewhere);
+        text_addf(&line, "; copies in ANOTHER backup repository than this master's: %zu",
+                  elsewhere);
     if (restored_len)
         text_addf(&line, "%s%zu restored from a backup, and not copied since:%s",
                   line.len ? "; " : "", restored_len, restored.at);

@@ -425,7 +425,7 @@ part_ports() {
 
 part_moves() {
     local p s; p=$(primary) s=$(second)
-    check_text "status counts the volume" '1 of 1 replicated volumes are whole' "$(master status)"
+    check_text "status counts the volume" '1 of 1 replicated volumes are in sync' "$(master status)"
     check_text "the node lists its copy" "replicated +second copy; in sync with $p; last primary $p" "$(guest "$s" troupe volume list)"
     check_text "it has a metric" '^troupe_replicated_volume_whole.* 1$' "$(ctl get --raw "/api/v1/nodes/$s/proxy/metrics")"
     ctl cordon "$s" > /dev/null

@@ -91,17 +91,19 @@ err_t location_open(arena_t *arena, const topology_vars_t *vars, const char *url
                     why_t *why) {
     backup_env_t env = {0};
     const char *address = backup_env_address(arena, url);
-    err_t err = *address == '/' || strchr(address, ':')
-                    ? find_secrets(arena, vars, address, &env, why)
-                    : why_set(why, ERR_INVALID,
-                              "the location \"%s\" is neither a path that begins with / nor one of "
-                              "restic, such as s3:https://HOST/BUCKET",
-                              url);
+    err_t err =
+        *address == '/' || strchr(address, ':')
+            ? find_secrets(arena, vars, address, &env, why)
+            : why_set(why, ERR_INVALID,
+                      "backupLocation \"%s\" is neither a path that begins with / nor one of "
+                      "restic, such as s3:https://HOST/BUCKET",
+                      url);
     env.location = address;
     *ret = location_from_env(arena, vars, &env);
     if (err || !is_empty(ret->password)) return err;
     return why_set(why, ERR_NOT_FOUND,
-                   "the location needs a password: write " BACKUP_ENV_PASSWORD "=… into %s",
+                   "the backup repository needs a password: write " BACKUP_ENV_PASSWORD
+                   "=… into %s",
                    own_file(arena, vars));
 }
 

@@ -60,18 +60,20 @@ static err_t check_credentials(arena_t *arena, const backup_env_t *env, why_t *w
     };
     for (size_t i = 0; i < LENGTH_OF(unused_variables); i++)
         if (backup_env_get(env, unused_variables[i]))
-            return why_set(why, ERR_USAGE,
-                           "%s would have no effect. Remove it; name the location in the command, "
-                           "and give the password itself as " BACKUP_ENV_PASSWORD,
-                           unused_variables[i]);
+            return why_set(
+                why, ERR_USAGE,
+                "%s would have no effect. Remove it; name the repository in the command, "
+                "and give the password itself as " BACKUP_ENV_PASSWORD,
+                unused_variables[i]);
     if (streq(or_empty(backup_env_get(env, SET_UP_NODE_CREDENTIALS)), "true")) return ERR_OK;
     for (size_t i = 0; i < LENGTH_OF(needs); i++)
         if (has_prefix(env->location, needs[i].scheme) && !has_one_of(arena, env, needs[i].one_of))
-            return why_set(why, ERR_USAGE,
-                           "the location needs credentials: %s. Variables come from --from FILE or "
-                           "the environment, which sudo drops. If each node has its own, "
-                           "give " SET_UP_NODE_CREDENTIALS "=true",
-                           needs[i].advice);
+            return why_set(
+                why, ERR_USAGE,
+                "the backup repository needs credentials: %s. Variables come from --from FILE or "
+                "the environment, which sudo drops. If each node has its own, "
+                "give " SET_UP_NODE_CREDENTIALS "=true",
+                needs[i].advice);
     return ERR_OK;
 }
 
@@ -199,7 +201,7 @@ err_t set_up_plan(arena_t *arena, const set_up_input_t *in, backup_set_up_t *ret
                                                 : in->present.env.location;
     if (is_empty(location))
         return why_set(why, ERR_USAGE,
-                       "name the location: /FOLDER, s3:https://HOST/BUCKET or "
+                       "name the backup repository: /FOLDER, s3:https://HOST/BUCKET or "
                        "sftp:USER@HOST:/FOLDER");
     if (in->location && !streq(backup_env_hide_password(arena, location), location))
         return why_set(why, ERR_USAGE,

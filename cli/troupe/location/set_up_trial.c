@@ -18,7 +18,7 @@ static err_t check_owner(const set_up_trial_t *t, restic_snapshots_t all, why_t 
         if (!has_prefix(all.at[i].label, object_meta_read(system)->uid))
             return why_set(why, ERR_CONFLICT,
                            "%s has the backups of another cluster. Restore that one, or choose "
-                           "another location",
+                           "another backup repository",
                            t->location->name);
     return err;
 }
@@ -51,7 +51,7 @@ static err_t try_node(const set_up_trial_t *t, const char *node, const char *mar
     step->probe->needs_age = str_list_ended_has(t->encrypting, node);
     const err_t err =
         step_client_call((step_client_t){.arena = l->arena, .vars = l->vars}, step, &report, why);
-    if (!err) printf(NODE_STEP_PROGRESS "node %s reaches the location\n", node);
+    if (!err) printf(NODE_STEP_PROGRESS "node %s reaches the backup repository\n", node);
     if (!err || err == ERR_INVALID) return err;
     if (!t->forces)
         return why_set(why, err, "%s. Start or upgrade it, or go on without its trial by --force",

@@ -24,7 +24,7 @@ typedef struct {
 
 static const option_t options[] = {
     {"set-up", 0, OPTION_FLAG, offsetof(backup_flags_t, sets_up), NULL,
-     "only give the whole cluster a location for its backups; see --set-up --help"},
+     "only give the whole cluster a backup repository; see --set-up --help"},
     {"list", 0, OPTION_FLAG, offsetof(backup_flags_t, lists), NULL,
      "only list the backups in backupLocation, or those of NAMESPACE[/CLAIM]"},
     {"verify", 0, OPTION_FLAG, offsetof(backup_flags_t, verifies), NULL,

@@ -36,7 +36,7 @@ static const option_t options[] = {
      "SFTP: the server's public key, or what ssh-keyscan prints"},
     {"force", 0, OPTION_FLAG, AT(forces), NULL,
      "go on without masters that are switched off, and nodes that cannot be asked"},
-    {"end", 0, OPTION_FLAG, AT(ends), NULL, "end the set-up; the location keeps its backups"},
+    {"end", 0, OPTION_FLAG, AT(ends), NULL, "end the set-up; the repository keeps its backups"},
     {"yes", 'y', OPTION_FLAG, AT(ops.yes), NULL, "with --end: do not ask"},
     VARS_FOLDER_OPTIONS(set_up_flags_t, ops.vars),
     {"help", 'h', OPTION_FLAG, AT(ops.help), NULL, "this text"},
@@ -145,7 +145,7 @@ static err_t try_location(const shared_value_t *v, const set_up_input_t *in, bac
         !streq(present->password, location.password))
         return why_set(why, ERR_CONFLICT,
                        "the passwords of the volumes are derived from the present one. For "
-                       "another password, name a new location");
+                       "another password, name a new repository");
     next->options = set_up_plan_options(v->arena, in, next, has_backups);
     return set_up_trial_on_nodes(&trial, why);
 }
@@ -155,7 +155,7 @@ static void print_result(const shared_value_t *v, const set_up_input_t *in,
                          const backup_set_up_t *next, const char *late, const char *env) {
     const char *override = location_find_override(v->arena, &v->ops->vars);
     const char *former = in->present.env.location;
-    puts("# The cluster has the location now. Make the first backup: sudo troupe backup");
+    puts("# The cluster has the backup repository now. Make the first backup: sudo troupe backup");
     if (late) printf("# Not all masters have confirmed that: %s\n", late);
     if (override) printf("# On this master, %s differs, and wins. Remove it.\n", override);
     if (former && !streq(former, next->env.location))
@@ -198,8 +198,8 @@ static err_t set_up(shared_value_t *v, const set_up_flags_t *flags, const char *
     if (!err) err = backup_set_up_print(v->arena, &next, &value, why);
     if (err && makes_password && strstr(why->text, "wrong password"))
         return why_set(why, err,
-                       "nothing is stored: the location has a repository already. Give its "
-                       "password as " BACKUP_ENV_PASSWORD ", or name a new location");
+                       "nothing is stored: a backup repository is there already. Give its "
+                       "password as " BACKUP_ENV_PASSWORD ", or name a new one");
     if (err) return why_wrap(why, err, "nothing is stored");
     err = shared_value_set(v, BACKUP_SET_UP_VALUE, value, &late, why);
     if (err) return why_wrap(why, err, "type the command again");
@@ -216,8 +216,8 @@ static err_t end_set_up(shared_value_t *v, why_t *why) {
     if (!err && !present.env.location)
         return why_set(why, ERR_NOT_FOUND, "the cluster has no set-up of backups");
     err = store_confirm(v->ops,
-                        "The masters delete the location's password, and go back to their own "
-                        "settings for backups, also for\nencryption. The backups in the location "
+                        "The masters delete the repository's password, and go back to their own "
+                        "settings for backups, also for\nencryption. The backups in the repository "
                         "then need the text that the set-up has printed.",
                         why);
     if (!err) err = shared_value_set(v, BACKUP_SET_UP_VALUE, "", &late, why);
@@ -235,7 +235,8 @@ err_t set_up_verb_run(int argc, char **argv, why_t *why) {
     if (flags.ops.help)
         return cmd_help(
             "troupe backup --set-up [LOCATION] [OPTIONS]",
-            "Tries a location from this master and from each node, and gives it to all masters: "
+            "Tries a backup repository from this master and from each node, and gives it to all "
+            "masters: "
             "/FOLDER,\ns3:https://HOST/BUCKET or sftp:USER@HOST:/FOLDER. The password and the "
             "credentials come from\n--from, or else from the environment; without a password it "
             "makes one. It prints what to keep\nelsewhere. Type it again to change something, or "
@@ -243,7 +244,7 @@ err_t set_up_verb_run(int argc, char **argv, why_t *why) {
             options);
     if (flags.ends &&
         (location || flags.from || flags.ssh_key || flags.ssh_host_key || flags.settings.len))
-        return why_set(why, ERR_USAGE, "--end takes no location, credentials or settings");
+        return why_set(why, ERR_USAGE, "--end takes no repository, credentials or settings");
     CLEANUP(arena_done) arena_t arena = {0};
     CLEANUP(client_destroy) client_t *client = NULL;
     err = admin_vars_complete(&arena, &flags.ops.vars, why);

@@ -327,7 +327,7 @@ ctl patch pv "$cache" -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}'
 t new backup > /dev/null
 check "a volume stays out of backups after its claim" test ! -e "$WORK/nas/volumes/$cache"
 mkdir "$WORK/nas2"; echo "backupLocation: $WORK/nas2" > "$WORK/new/config/config.yaml"
-check_text "status tells the copies of an earlier location apart" 'in ANOTHER location' "$(t new status)"
+check_text "status tells the copies of an earlier location apart" 'in ANOTHER backup repository' "$(t new status)"
 ctl apply -n shop -f - > /dev/null << 'Y'
 {apiVersion: batch/v1, kind: CronJob, metadata: {name: both}, spec: {schedule: '@yearly', suspend: true, jobTemplate: {spec: {template: {spec: {restartPolicy: Never,
  containers: [{name: c, image: busybox}], volumes: [{name: a, persistentVolumeClaim: {claimName: kept}}, {name: b, persistentVolumeClaim: {claimName: newest}}]}}}}}}

@@ -46,7 +46,7 @@ cat > "$WORK/meanwhile" << END
     fallocate -l \$((\$(df --output=avail $volumes | tail -n 1) - 30000))KiB $volumes/.filler) > /dev/null 2>&1 &
 exec $RESTIC "\$@" --limit-upload 2
 END
-check_text "the copy gives way when the disk fills" 'shop/a: copied.*waits for the location.*too full' "$(backup)"
+check_text "the copy gives way when the disk fills" 'shop/a: copied.*waits for the backup repository.*too full' "$(backup)"
 check "so restic runs in that freeze" grep backup "$WORK/in-freeze"
 on w1 rm "$volumes/.filler"; wait_s 2
 check_text "unchanged volumes are not frozen" '(shop/[ab]: copied, frozen for 0 ms .*){2}' "$(backup)"

@@ -189,7 +189,8 @@ static err_t copy_without_clones(volume_copier_t *c, why_t *why) {
     if (!err) err = copy_twice(c, why);
     if (!c->has_frozen) return err;
     c->step->result->note =
-        arena_printf(c->arena, "the freeze waits for the location without a local copy (%.100s)",
+        arena_printf(c->arena,
+                     "the freeze waits for the backup repository without a local copy (%.100s)",
                      reason.text);
     return err == ERR_TIMEOUT ? why_wrap(why, err, "%s", c->step->result->note) : err;
 }

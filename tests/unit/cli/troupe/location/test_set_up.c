@@ -101,7 +101,7 @@ Test(set_up, what_cannot_work_is_refused_before_any_request)
         {"rest:https://me:plum@host", "", "password in an argument"},
         {"/nas", "RESTIC_PASSWORD= plum", "another password"},
         {"/nas", "RESTIC_PASSWORD_FILE=/a", "no effect"},
-        {NULL, SECRETS, "name the location"}};
+        {NULL, SECRETS, "name the backup repository"}};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         cr_expect_eq(plan(rows[i][0], rows[i][1]), ERR_USAGE, "row %zu", i);
         cr_expect(strstr(why.text, rows[i][2]) && !strstr(why.text, "plum"), "%s", why.text);
