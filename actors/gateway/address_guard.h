@@ -9,12 +9,17 @@
 #include <stdint.h>
 
 typedef struct {
-    int64_t probed_ms;           // 0: never
-    int64_t taken_ms, unseen_ms; // the first answer of a conflict, or 0; no answer has come since
+    int64_t probed_ms;            // 0: never
+    int64_t taken_ms, claimed_ms; // the first and the last answer of a conflict; 0: there is none
+    int64_t unseen_ms;            // all probes since then were sent, and not answered
     bool is_free;
 } address_guard_t;
 
 bool address_guard_is_due(const address_guard_t *g, int64_t now_ms); // the next probe
-// Notes a probe, and whether another machine has answered since the one before.
-void address_guard_note(address_guard_t *g, bool is_claimed, int64_t now_ms);
+typedef enum {
+    ADDRESS_PROBE_UNANSWERED,
+    ADDRESS_PROBE_CLAIMED, // another machine has answered since the probe before
+    ADDRESS_PROBE_NO_LINK,
+} address_probe_t;
+void address_guard_note(address_guard_t *g, address_probe_t probe, int64_t now_ms);
 bool address_guard_has_conflict(const address_guard_t *g, bool is_held);

@@ -19,6 +19,7 @@ typedef struct {
     own_alias_t alias;
     address_lease_t lease;
     bool is_alone; // the store has no other member
+    bool was_held; // a pause ends the lease, and must not give the address to a clone
     address_guard_t guard;
     int64_t asked_ms;
 } gateway_address_t;
@@ -55,20 +56,21 @@ static void hold(gateway_address_t *a, bool announces) {
     if (err && !a->has_warned)
         log_warn("gateway", "the API's address %s is not served: %s", a->host, said.text);
     a->is_held |= !err;
+    a->was_held |= !err;
     a->has_warned = err;
 }
 
 const char *gateway_address_warning(actor_t *me) {
     const gateway_address_t *a = state_of(me);
-    if (!a->is_virtual || !a->is_alone || !address_guard_has_conflict(&a->guard, a->is_held))
+    if (!a->is_virtual || !a->is_alone || !address_guard_has_conflict(&a->guard, a->was_held))
         return NULL;
     return arena_printf(actor_arena(me),
                         "another machine has answered for the API's address %s, as a clone of this "
                         "master would. Stop that machine, or choose another apiAddress.%s",
                         a->host,
-                        a->is_held ? ""
-                                   : " This master takes it within ten minutes then, or after a "
-                                     "restart.");
+                        a->was_held ? ""
+                                    : " This master takes it within ten minutes then, or after a "
+                                      "restart.");
 }
 
 // Returns false while another machine may have the address.
@@ -78,10 +80,15 @@ static bool guard(gateway_address_t *a) {
     if (!a->is_alone) return true;
     if (address_guard_is_due(&a->guard, now_ms)) {
         a->may_have = true;
-        address_guard_note(&a->guard, change(a, OWN_ALIAS_PROBE, &why) == ERR_EXISTS, now_ms);
+        const err_t err = change(a, OWN_ALIAS_PROBE, &why); // `hold` reports other errors
+        address_guard_note(&a->guard,
+                           err == ERR_EXISTS        ? ADDRESS_PROBE_CLAIMED
+                           : err == ERR_UNAVAILABLE ? ADDRESS_PROBE_NO_LINK
+                                                    : ADDRESS_PROBE_UNANSWERED,
+                           now_ms);
         gateway_report_warnings(a->me);
     }
-    return a->is_held || a->guard.is_free;
+    return a->was_held || a->guard.is_free;
 }
 
 // The HTTP server runs after this, so it sends no reply from an address whose lease has ended.
@@ -125,7 +132,7 @@ static void on_setting(void *arg, const record_t *was, const record_t *is) {
     free(a->host);
     a->host = str_dup(wanted.host);
     a->is_virtual = wanted.is_virtual;
-    a->has_warned = false;
+    a->has_warned = a->was_held = false;
     a->lease = (address_lease_t){0};
     a->guard = (address_guard_t){0};
     gateway_report_warnings(a->me);

@@ -24,7 +24,7 @@ struct eras {
     era_mark_t mark;
     era_list_t list;
     era_refusal_t refusals[REFUSALS_MAX];
-    uint64_t given_up_era, clone_era; // a worker's; 0: there is none
+    uint64_t given_up_era, refused_era; // a worker's; 0: there is none
 };
 
 // A later revision may be of an era that this member has not received yet. But an era that has
@@ -134,19 +134,19 @@ bool eras_awaits(eras_t *e, const char *master, era_mark_t mark, bool is_refused
     pthread_mutex_lock(&e->lock);
     const bool awaits =
         e->role == ERAS_WORKER && mark.is_own && (is_refused || mark.revision < e->mark.revision);
-    const bool gives_up = awaits && mark.is_current && mark.era != e->clone_era &&
+    const bool gives_up = awaits && mark.is_current && mark.era != e->refused_era &&
                           note_refusal(e, refusal) >= e->masters;
-    const bool returns = gives_up && mark.era == e->given_up_era;
+    const bool returns = gives_up && mark.era == e->given_up_era && mark.era != e->mark.era;
     if (gives_up) {
-        if (returns) e->clone_era = e->mark.era;
+        if (returns) e->refused_era = e->mark.era;
         e->given_up_era = e->mark.era;
         take_mark(e, mark);
         memset(e->refusals, 0, sizeof e->refusals);
     }
     pthread_mutex_unlock(&e->lock);
     if (returns)
-        log_error("troupe", "a clone of the master uses its address; this worker returns to the "
-                            "original, and refuses the clone");
+        log_error("troupe", "a master and its clone use one address; this worker returns to the "
+                            "one that it has followed before, and refuses the other one");
     else if (gives_up)
         log_warn("troupe", "all masters were set back; this worker follows them");
     return awaits;

@@ -15,8 +15,8 @@
 //     is a witness            the same                nothing; the masters check its mark
 //
 // A worker gives its mark up when all its masters lead or follow in one era that lacks it. A
-// master that is set back begins a new era, so an era that returns has run all the time. Then the
-// other one is that of a clone: the worker goes back, and stays.
+// master that is set back begins a new era, so an era that returns has run all the time. Then one
+// of the two masters is a clone: the worker goes back, and stays.
 // One per process; any thread may call.
 #pragma once
 #include "runtime/base/arena.h"

@@ -145,15 +145,31 @@ err_t neighbours_announce(int *arp_fd, const char *device, const char *ip, why_t
     return send_arp(*arp_fd, device, own, own, why);
 }
 
+static bool has_carrier(int fd, const char *device) {
+    struct ifreq own = {0};
+    snprintf(own.ifr_name, sizeof own.ifr_name, "%s", device);
+    return ioctl(fd, SIOCGIFFLAGS, &own) || own.ifr_flags & IFF_RUNNING;
+}
+
+// Pods and other networks must not answer. The socket receives nothing before it is bound.
+static int bind_to_device(int fd, const char *device, bool is_ipv6) {
+    const struct sockaddr_ll own = {.sll_family = AF_PACKET,
+                                    .sll_protocol = htons(ETH_P_ARP),
+                                    .sll_ifindex = (int)if_nametoindex(device)};
+    return is_ipv6 ? setsockopt(fd, SOL_SOCKET, SO_BINDTODEVICE, device, (socklen_t)strlen(device))
+                   : bind(fd, (const struct sockaddr *)&own, sizeof own);
+}
+
 err_t neighbours_watch(int *fd, const char *device, const char *ip, why_t *why) {
     const ip_t wanted = ip_parse(ip);
     const bool is_ipv6 = wanted.family == IP_V6;
     bool is_claimed = false;
-    if (*fd < 0)
-        *fd = is_ipv6 ? open_discovery()
-                      : socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, htons(ETH_P_ARP));
+    if (*fd < 0) *fd = is_ipv6 ? open_discovery() : socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    if (*fd < 0 || bind_to_device(*fd, device, is_ipv6))
+        return why_errno(why, errno, "listen on %s", device);
+    if (!has_carrier(*fd, device)) return why_set(why, ERR_UNAVAILABLE, "%s has no link", device);
     err_t err = ERR_OK;
-    for (int i = 0; *fd >= 0 && err != ERR_NOT_FOUND && i < PACKETS_MAX; i++) {
+    for (int i = 0; err != ERR_NOT_FOUND && i < PACKETS_MAX; i++) {
         err = is_ipv6 ? read_discovery(*fd, wanted) : read_arp(*fd, wanted);
         is_claimed |= err == ERR_EXISTS;
     }

@@ -11,7 +11,7 @@ const char *neighbours_device_for(arena_t *arena, const char *own_ip, const char
 // first, and the caller closes it at its end: closing that socket takes some milliseconds.
 err_t neighbours_announce(int *arp_fd, const char *device, const char *ip, why_t *why) MUST_USE;
 // Sends one request for `ip`, and does not block. ERR_EXISTS: another machine has claimed it since
-// the last call. `*fd` is like `*arp_fd`.
+// the last call. ERR_UNAVAILABLE: the device has no link. `*fd` is like `*arp_fd`.
 err_t neighbours_watch(int *fd, const char *device, const char *ip, why_t *why) MUST_USE;
 // Sends requests for `ip`, for most of a second. ERR_EXISTS: another machine has it.
 err_t neighbours_probe(const char *device, const char *ip, why_t *why) MUST_USE;

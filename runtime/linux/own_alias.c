@@ -27,8 +27,6 @@ err_t own_alias_set_local(const char *label, const char *ip, why_t *why) {
 static void release(own_alias_t *a) {
     if (*a->device) (void)!netlink_hold_address(a->netlink, a->device, a->ip, 0, NULL);
     *a->device = *a->ip = 0; // after a failure it expires
-    close_fdp(&a->probe_fd);
-    a->probe_fd = -1;
 }
 
 static err_t choose(own_alias_t *a, const char *node_ip, const char *ip, why_t *why) {

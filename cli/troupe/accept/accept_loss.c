@@ -2,18 +2,23 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_folders.h"
+#include "actors/machines/key_files.h"
+#include "actors/machines/machine_files.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/accept/accept_state.h"
 #include "cli/troupe/backup/backup_files.h"
+#include "cli/troupe/check/config_check.h"
 #include "cli/troupe/check/former_k3s.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/record/data_record.h"
 #include "cli/troupe/record/record_files.h"
+#include "cli/troupe/topology/last_start.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/tree_remove.h"
 #include "store/damage.h"
 #include "store/folder_link.h"
+#include "store/lineage.h"
 #include "store/offline.h"
 #include <errno.h>
 #include <fnmatch.h>
@@ -128,24 +133,63 @@ static err_t lose_database(const loss_t *l, why_t *why) {
     return err;
 }
 
-static err_t lose_file(const loss_t *l, why_t *why) {
-    const char *data = l->vars->data, *config = l->vars->config;
-    const bool is_read_at_start =
-        is_at(l, data, "/last-start.yaml") || is_at(l, data, "/" IMPORT_FOLDER) ||
-        is_in_store(l, "/lineage") || is_in_store(l, ".new") ||
-        is_at(l, config, "/keys/*.cert_secret") || is_at(l, data, "/closed-master/keys/*");
-    // A command that rewrites the topology may be typed while Troupe runs.
-    const bool is_other = is_at(l, config, "/topology.yaml") ||
-                          is_at(l, data, "/" VOLUMES_FOLDER "/" VOLUME_RECORDS "/.*.fence");
+static err_t lose_lineage(const loss_t *l, why_t *why) {
     CLEANUP(close_fdp) int lock = -1;
-    if (!(is_read_at_start || is_other) || fs_is_missing(l->path)) return ERR_NOT_FOUND;
+    lineage_t lineage;
+    if (!is_in_store(l, "/lineage") || !lineage_read(files_real(), l->store, &lineage, NULL))
+        return ERR_NOT_FOUND;
+    err_t err = accept_lock_stopped(l->arena, l->vars, &lock, why);
+    if (!err) err = data_record_adopt_store(l->vars, why);
+    if (!err) printf("%s is written anew.\n", l->path);
+    return err;
+}
+
+// The other machines accept the key that the folder of machines has.
+static bool is_unfit_key(const loss_t *l) {
+    char own[MACHINE_KEY_SIZE];
+    known_machine_t listed;
+    const char *config = is_at(l, l->vars->config, "/keys/*.cert_secret") ? l->vars->config
+                         : is_at(l, l->vars->data, "/closed-master/keys/*.cert_secret")
+                             ? arena_printf(l->arena, "%s/closed-master", l->vars->data)
+                             : NULL;
+    if (!config) return false;
+    const char *file = strrchr(l->path, '/') + 1;
+    const char *name = arena_strndup(l->arena, file, (size_t)(strrchr(file, '.') - file));
+    key_files_public(arena_printf(l->arena, "%s/keys", config), name, own);
+    return !*own ||
+           machine_files_read_one(l->arena, arena_printf(l->arena, "%s/machines", config), name,
+                                  &listed, NULL) ||
+           !streq(own, listed.public_key);
+}
+
+static bool is_unfit_topology(const loss_t *l) {
+    last_start_t last;
+    why_t why;
+    return is_at(l, l->vars->config, "/topology.yaml") &&
+           (last_start_load(l->arena, l->vars->data, &last, NULL) ||
+            !streq(or_empty(last.topology), l->path) ||
+            config_check_start(l->path, &last.vars, 0, &why));
+}
+
+static err_t lose_file(const loss_t *l, why_t *why) {
+    const char *data = l->vars->data;
+    last_start_t last;
+    const bool needs_stop =
+        (is_at(l, data, "/last-start.yaml") && last_start_load(l->arena, data, &last, NULL)) ||
+        is_at(l, data, "/" IMPORT_FOLDER) || is_in_store(l, ".new") || is_unfit_key(l);
+    // A command that writes a topology may be typed while Troupe runs.
+    const bool is_other =
+        is_unfit_topology(l) || is_at(l, data, "/" VOLUMES_FOLDER "/" VOLUME_RECORDS "/.*.fence");
+    CLEANUP(close_fdp) int lock = -1;
+    if (!(needs_stop || is_other) || fs_is_missing(l->path)) return ERR_NOT_FOUND;
     const err_t err = is_other ? ERR_OK : accept_lock_stopped(l->arena, l->vars, &lock, why);
     return err ? err : set_aside(l, l->path, why);
 }
 
 err_t accept_loss(arena_t *arena, const topology_vars_t *vars, const char *path, why_t *why) {
     static loss_fn *const kinds[] = {lose_disk,          lose_data_folder, lose_manifests,
-                                     lose_damaged_store, lose_database,    lose_file};
+                                     lose_damaged_store, lose_database,    lose_lineage,
+                                     lose_file};
     const loss_t l = {.arena = arena,
                       .vars = vars,
                       .path = record_plain_path(arena, path),

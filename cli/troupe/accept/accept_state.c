@@ -1,6 +1,5 @@
 #include "cli/troupe/accept/accept_state.h"
 #include "actors/kubelet/kubelet.h"
-#include "actors/machines/mark_file.h"
 #include "actors/proxy/ingress/port_wait.h"
 #include "cli/troupe/backup/backup_source.h"
 #include "cli/troupe/boot/twin_mark.h"
@@ -13,6 +12,7 @@
 #include "cli/troupe/topology/successor_file.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/crypto/keyring_files.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
 #include "store/offline.h"
@@ -45,10 +45,10 @@ err_t accept_data(arena_t *arena, const topology_vars_t *vars, const char *path,
     if (cause == START_CAUSE_OUTDATED_COPY)
         return report(data_record_forget_counts(vars, why),
                       "The next start uses this copy, without the later changes.");
-    if (cause == START_CAUSE_STORE_OF_OTHER)
-        return report(data_record_forget(vars, why),
-                      "The next start serves the cluster that is in the data folder now.");
-    return ERR_NOT_FOUND;
+    if (cause != START_CAUSE_STORE_OF_OTHER) return ERR_NOT_FOUND;
+    const err_t err = data_record_set_keys(vars, (key_record_t){0}, why);
+    return report(err ? err : data_record_adopt_store(vars, why),
+                  "The next start serves the cluster that is in the data folder now.");
 }
 
 // With a new key a master would refuse the tokens and certificates of its peers.
@@ -64,9 +64,13 @@ err_t accept_keys(arena_t *arena, const topology_vars_t *vars, const char *path,
     if (data_record_check_disks(vars, why) || data_record_check_stopped(vars, why))
         return ERR_CONFLICT;
     if (!data_record_exists(vars) || data_record_is_of_worker(vars)) return ERR_NOT_FOUND;
-    if (data_record_read_keys(arena, vars, &folder, why) ||
-        key_folder_accept(&folder, is_only_master(arena, vars), why))
-        return ERR_CONFLICT;
+    if (data_record_read_keys(arena, vars, &folder, why)) return ERR_CONFLICT;
+    const bool lacks_values =
+        folder.record.generation && !folder.own.has_keyring_file &&
+        fs_is_missing(arena_printf(arena, "%s/" KEYRING_VALUES_FILE, folder.dir));
+    if (key_folder_accept(&folder, is_only_master(arena, vars), why)) return ERR_CONFLICT;
+    if (lacks_values)
+        puts("If you have used `troupe backup --set-up`, repeat it: the keyring had its values.");
     return report(data_record_set_keys(vars, folder.record, why),
                   arena_printf(arena, "The next start uses the keys that are in %s now.",
                                folder.dir));
@@ -113,6 +117,7 @@ err_t accept_store(arena_t *arena, const topology_vars_t *vars, const char *path
         return why_set(why, ERR_CONFLICT,
                        "only the unfinished command may start %s. See `sudo troupe status`", dir);
     err_t err = streq(former, dir) ? ERR_OK : put_in_place(arena, vars, former, dir, why);
+    if (!err) err = data_record_adopt_store(vars, why);
     if (!err) err = lineage_unmark_replaced(files_real(), dir, why);
     if (!err) successor_file_remove(vars);
     return report(err,
@@ -121,8 +126,6 @@ err_t accept_store(arena_t *arena, const topology_vars_t *vars, const char *path
 
 err_t accept_cluster(arena_t *arena, const topology_vars_t *vars, const char *path, why_t *why) {
     if (!data_record_is_of_worker(vars)) return ERR_NOT_FOUND;
-    const err_t err = remove_mark(arena, vars->config, "machines/" MARK_FILE, why);
-    if (err && err != ERR_NOT_FOUND) return err;
     return report(remove_mark(arena, vars->data, KUBELET_CLUSTER_FILE, why),
                   "At its next start this worker ends the pods that its masters do not have.");
 }

@@ -79,7 +79,8 @@ err_t backup_keys_check_machine(arena_t *arena, const Store__SnapshotChunk *back
     return why_set(
         why, ERR_CONFLICT,
         "the key of this machine is lost, and was rotated after this backup. Use a newer "
-        "backup, or remove the machine from the cluster and join again. On the only "
+        "backup, or replace it: `sudo troupe token create --replace NAME` on another master. On "
+        "the only "
         "master, move %s and %s away, and restore without --keys",
         vars->config, vars->data);
 }

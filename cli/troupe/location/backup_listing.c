@@ -51,7 +51,7 @@ err_t backup_listing_confirm_loss(const location_t *l, const store_ops_t *ops,
     store_history_t own;
     if (store_history_read(l->arena, l->vars, &own, why)) return ERR_UNAVAILABLE;
     const bool has_copies_lost = spec->n_acceptedlosses;
-    if (backup_writer_is_other(backup_writer_find_last(c.files), &own)) {
+    if (backup_writer_is_other(c.files, &own)) {
         text_add(&text, "The last backup has changes that this cluster lacks. It stays until it "
                         "expires, and its master can send no more.\n");
         if (!catalog_is_accepted(spec->acceptedlosses, spec->n_acceptedlosses, CATALOG_CLUSTER))

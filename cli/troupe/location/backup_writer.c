@@ -2,6 +2,11 @@
 
 enum { HEX = 16 };
 
+typedef struct {
+    uint64_t number, cluster_id; // 0: the backup has no such tag
+    era_mark_t mark;
+} backup_writer_t;
+
 static uint64_t next_number(const char **at) {
     char *end;
     const uint64_t number = strtoull(*at, &end, HEX);
@@ -18,22 +23,30 @@ static backup_writer_t writer_of(const restic_snapshot_t *s) {
     return writer;
 }
 
-backup_writer_t backup_writer_find_last(restic_snapshots_t all) {
+static backup_writer_t find_last(restic_snapshots_t all) {
     backup_writer_t last = {0};
     for (size_t i = 0; i < all.len; i++)
         if (writer_of(&all.at[i]).number > last.number) last = writer_of(&all.at[i]);
     return last;
 }
 
-bool backup_writer_is_other(backup_writer_t last, const store_history_t *own) {
-    return last.cluster_id == own->cluster_id && last.mark.era &&
-           (last.mark.revision > own->mark.revision ||
-            era_list_excludes(&own->eras, own->mark, last.mark));
+static bool has_written(restic_snapshots_t all, uint64_t cluster_id) {
+    for (size_t i = 0; i < all.len; i++)
+        if (writer_of(&all.at[i]).cluster_id == cluster_id) return true;
+    return false;
 }
 
-const char *backup_writer_next_tag(arena_t *arena, backup_writer_t last,
+bool backup_writer_is_other(restic_snapshots_t all, const store_history_t *own) {
+    const backup_writer_t last = find_last(all);
+    if (last.cluster_id != own->cluster_id) return has_written(all, own->cluster_id);
+    return last.mark.era && (last.mark.revision > own->mark.revision ||
+                             era_list_excludes(&own->eras, own->mark, last.mark));
+}
+
+const char *backup_writer_next_tag(arena_t *arena, restic_snapshots_t all,
                                    const store_history_t *own) {
     return arena_printf(arena, RESTIC_HISTORY_TAG "%llx.%llx.%llx.%llx",
-                        (unsigned long long)last.number + 1, (unsigned long long)own->cluster_id,
-                        (unsigned long long)own->mark.era, (unsigned long long)own->mark.revision);
+                        (unsigned long long)find_last(all).number + 1,
+                        (unsigned long long)own->cluster_id, (unsigned long long)own->mark.era,
+                        (unsigned long long)own->mark.revision);
 }

@@ -107,15 +107,14 @@ static err_t check_encryption(restic_snapshots_t all, const char *path, why_t *w
 // Returns the tag for the next backup.
 static err_t check_writer(const location_t *l, restic_snapshots_t all, bool accepts_loss,
                           const char **ret_tag, why_t *why) {
-    const backup_writer_t last = backup_writer_find_last(all);
     store_history_t own;
     const err_t err = store_history_read(l->arena, l->vars, &own, why);
     if (err) return err;
-    *ret_tag = backup_writer_next_tag(l->arena, last, &own);
-    if (accepts_loss || !backup_writer_is_other(last, &own)) return ERR_OK;
+    *ret_tag = backup_writer_next_tag(l->arena, all, &own);
+    if (accepts_loss || !backup_writer_is_other(all, &own)) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
-                   "the last backup in %s has changes that this cluster lacks: its master is a "
-                   "clone of this one, or this one was cloned or set back. Stop the master that "
+                   "the last backup in %s has changes that this cluster lacks: a master was "
+                   "cloned, set back, or restored elsewhere. Stop the master that "
                    "you do not keep. If this one stays, type " RESTIC_ACCEPT_LOSS,
                    l->name);
 }

@@ -332,6 +332,21 @@ err_t data_record_forget(const topology_vars_t *vars, why_t *why) {
     return ERR_OK;
 }
 
+err_t data_record_adopt_store(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_files_t r = record_files_load(&arena, vars);
+    const char *dir = arena_printf(&arena, "%s/store", r.data);
+    lineage_t lineage;
+    const bool is_damaged = lineage_read(files_real(), dir, &lineage, NULL);
+    lineage.cluster = offline_cluster_id(dir);
+    lineage.configured = 0;
+    if (!lineage.cluster) return ERR_OK; // the start reports what is wrong with the log
+    for (size_t i = r.is.stores_len; is_damaged && i-- > 0;)
+        if (streq(r.is.stores[i].dir, dir) && r.is.stores[i].id != lineage.cluster)
+            lineage_add(&lineage, r.is.stores[i].id);
+    return lineage_write(files_real(), dir, &lineage, why);
+}
+
 err_t data_record_forget_counts(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);

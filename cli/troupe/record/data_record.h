@@ -77,6 +77,9 @@ typedef struct {
 err_t data_record_remove(const topology_vars_t *vars, data_kept_t kept, why_t *why) MUST_USE;
 // Removes the record and its copy, so the next start takes the data folder as it is.
 err_t data_record_forget(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Lets the next start use the log in DATA/store, whichever cluster the record and the configuration
+// name. It writes a lineage (store/lineage.h); a damaged one gets the recorded ids.
+err_t data_record_adopt_store(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Lets the next start accept an outdated copy.
 err_t data_record_forget_counts(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Lets the next start go on without the missing disk at `point`, and with the outdated copies below

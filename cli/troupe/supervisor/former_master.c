@@ -144,7 +144,7 @@ static err_t begin(former_peer_t *f, const topology_t *t, const topology_process
                                        .may_speak_as_arg = (void *)t,
                                        .trace_hops_max = TRACE_HOPS_MAX};
     err_t err = lineage_read(files_real(), path_of(&f->arena, &t->vars, "store"), &f->lineage, why);
-    if (err || !f->lineage.cluster) return err; // the former store may be back in its place
+    if (err || !f->lineage.replaces_len) return err; // the former store may be back in its place
     err = process_new(&options, &f->process, why);
     if (!err) err = process_add_dispatcher(f->process, "moved", why);
     if (!err && streq(targets->at[0].name, node))

@@ -3,6 +3,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/keyring_lineage.h"
+#include "runtime/crypto/pki.h"
 #include <errno.h>
 #include <unistd.h>
 
@@ -266,7 +267,20 @@ static err_t set_file_aside(const key_folder_t *f, const char *name, why_t *why)
     return name && !fs_is_missing(path_of(f, name)) ? set_aside(f, name, why) : ERR_OK;
 }
 
-// No keyring is made without both CAs, so a new CA begins a new record.
+// The next start makes a key of tokens by itself, but makes no keyring without both CAs.
+static err_t replace_part(const key_folder_t *f, key_part_t part, why_t *why) {
+    const key_copy_t names = key_copies_names.of[part];
+    pki_ca_t *ca = NULL;
+    err_t err = set_file_aside(f, names.secret, why);
+    if (!err) err = set_file_aside(f, names.cert, why);
+    if (err || !names.cert) return err;
+    const char *path = path_of(f, names.cert);
+    err = pki_open_or_create(arena_strndup(f->arena, path, (size_t)(strrchr(path, '/') - path)),
+                             &ca, why);
+    pki_close(&ca);
+    return err;
+}
+
 err_t key_folder_accept(key_folder_t *f, bool may_make_keys, why_t *why) {
     key_folder_t present;
     key_copies_t files;
@@ -284,18 +298,13 @@ err_t key_folder_accept(key_folder_t *f, bool may_make_keys, why_t *why) {
             return why_set(why, ERR_NOT_FOUND, "%s, and no new one can take its place",
                            describe_fault(&present, part));
     err = set_file_aside(f, KEYRING_FILE, why);
-    for (key_part_t part = 0; !err && part < KEY_PART_SECRETS; part++) {
-        if (key_copy_is_sound(part, files.of[part])) {
-            key_record_set_part(f->arena, &f->record, part, files.of[part]);
-            continue;
-        }
-        f->record.ids[part] = NULL;
-        if (part != KEY_PART_ACCOUNTS) f->record = (key_record_t){0};
-        err = set_file_aside(f, key_copies_names.of[part].secret, why);
-        if (!err) err = set_file_aside(f, key_copies_names.of[part].cert, why);
-    }
-    if (key_copy_is_sound(KEY_PART_SECRETS, files.of[KEY_PART_SECRETS]) &&
-        f->record.ids[KEY_PART_SECRETS])
-        key_record_set_part(f->arena, &f->record, KEY_PART_SECRETS, files.of[KEY_PART_SECRETS]);
+    for (key_part_t part = 0; !err && may_make_keys && part < KEY_PART_SECRETS; part++)
+        if (!key_copy_is_sound(part, files.of[part])) err = replace_part(f, part, why);
+    if (!err) err = keyring_read_copies(f->arena, f->dir, &files, why);
+    for (key_part_t part = 0; !err && part < KEY_PART_COUNT; part++)
+        if (part != KEY_PART_SECRETS || f->record.ids[part])
+            key_record_set_part(f->arena, &f->record, part,
+                                key_copy_is_sound(part, files.of[part]) ? files.of[part]
+                                                                        : (key_copy_t){0});
     return err;
 }

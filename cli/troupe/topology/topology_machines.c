@@ -77,8 +77,8 @@ static err_t read_own_key(const char *file, char ret_key[static LINK_KEY_TEXT], 
     if (e != ERR_NOT_FOUND && e != ERR_INVALID) return e;
     return why_set(why, e,
                    "the secret key of this machine, %s, is %s. On a master, take it from a backup: "
-                   "`sudo troupe restore FILE --keys`. Otherwise, if another master runs, remove "
-                   "the machine from the cluster, type `troupe reset`, and join again",
+                   "`sudo troupe restore FILE --keys`. Otherwise, if another master runs, type "
+                   "`sudo troupe token create --replace NAME` there, and its line here",
                    file, e == ERR_INVALID ? "damaged" : "missing");
 }
 

@@ -39,6 +39,8 @@ check_empty "which it leaves alone" ip -n "$LAB-clone" -o addr show to "$VIP"
 before=$(snapshots)
 check_text "its backup is refused" 'has changes that this cluster lacks.*clone.*--accept-loss' "$(t clone backup)"
 check_same "and has changed no repository" "$before" "$(snapshots)"
+on m1 kill -STOP "$(pid_of m1)"; wait_s 3; on m1 kill -CONT "$(pid_of m1)"
+check "the original has it again after a pause" until_true 30 holds m1
 check "the original sends the next one" t m1 backup
 check "and its status is green" until_true 30 t m1 status
 
@@ -53,7 +55,7 @@ t clone up -d --node-ip "$IP" > /dev/null
 give_address m1 clone
 check "the worker takes it for a master that was set back" until_true 90 logs 'this worker follows them'
 give_address clone m1
-check "it notices the clone when the original is back" until_true 90 logs 'a clone of the master uses its address'
+check "it notices the clone when the original is back" until_true 90 logs 'a master and its clone use one address'
 check "and serves the original" until_true 60 ctl exec db -- true
 give_address m1 clone
 check "from then on it refuses the clone, whose status says so" until_true 90 says clone 'w1 is refused.*set back or cloned'

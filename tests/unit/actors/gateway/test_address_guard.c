@@ -11,13 +11,13 @@ typedef struct {
 } guard_bench_t;
 
 // Returns the time until the address counts as free, or `ms`.
-static int64_t run(guard_bench_t *b, bool is_claimed, int64_t ms) {
+static int64_t run(guard_bench_t *b, address_probe_t probe, int64_t ms) {
     const int64_t begin_ms = b->now_ms;
     const bool was_free = b->guard.is_free;
     while (b->now_ms < begin_ms + ms && (was_free || !b->guard.is_free)) {
         b->now_ms += ROUND_MS;
         if (!address_guard_is_due(&b->guard, b->now_ms)) continue;
-        address_guard_note(&b->guard, is_claimed, b->now_ms);
+        address_guard_note(&b->guard, probe, b->now_ms);
         b->probes++;
     }
     return b->now_ms - begin_ms;
@@ -26,7 +26,7 @@ static int64_t run(guard_bench_t *b, bool is_claimed, int64_t ms) {
 Test(address_guard, a_free_address_is_taken_within_a_second_after_three_probes)
 {
     guard_bench_t b = {0};
-    cr_expect_lt(run(&b, false, MINUTE), SECOND);
+    cr_expect_lt(run(&b, ADDRESS_PROBE_UNANSWERED, MINUTE), SECOND);
     cr_expect_eq(b.probes, 4, "the last one reads the answers to the third");
     cr_expect(!address_guard_has_conflict(&b.guard, true));
 }
@@ -34,27 +34,36 @@ Test(address_guard, a_free_address_is_taken_within_a_second_after_three_probes)
 Test(address_guard, a_former_leader_delays_it_by_seconds)
 {
     guard_bench_t b = {0};
-    (void)run(&b, true, 2 * (int64_t)SECOND);
-    cr_expect_leq(run(&b, false, MINUTE), 3 * (int64_t)SECOND);
+    (void)run(&b, ADDRESS_PROBE_CLAIMED, 2 * (int64_t)SECOND);
+    cr_expect_leq(run(&b, ADDRESS_PROBE_UNANSWERED, MINUTE), 3 * (int64_t)SECOND);
 }
 
 Test(address_guard, a_clone_leaves_it_to_an_original_that_reboots)
 {
     guard_bench_t b = {0};
-    cr_expect_eq(run(&b, true, 60 * (int64_t)MINUTE), 60 * (int64_t)MINUTE);
+    cr_expect_eq(run(&b, ADDRESS_PROBE_CLAIMED, 60 * (int64_t)MINUTE), 60 * (int64_t)MINUTE);
     cr_expect_lt(b.probes, 60 * 13);
-    cr_expect_eq(run(&b, false, 9 * (int64_t)MINUTE), 9 * (int64_t)MINUTE);
+    cr_expect_eq(run(&b, ADDRESS_PROBE_UNANSWERED, 9 * (int64_t)MINUTE), 9 * (int64_t)MINUTE);
     cr_expect(address_guard_has_conflict(&b.guard, false));
-    cr_expect_leq(run(&b, false, 9 * (int64_t)MINUTE), MINUTE + 5 * SECOND);
+    cr_expect_leq(run(&b, ADDRESS_PROBE_UNANSWERED, 9 * (int64_t)MINUTE), MINUTE + 5 * SECOND);
     cr_expect(!address_guard_has_conflict(&b.guard, false));
 }
 
 Test(address_guard, a_holder_reports_a_second_one_only_while_that_answers)
 {
     guard_bench_t b = {0};
-    (void)run(&b, false, MINUTE);
-    (void)run(&b, true, 5 * (int64_t)MINUTE);
+    (void)run(&b, ADDRESS_PROBE_UNANSWERED, MINUTE);
+    (void)run(&b, ADDRESS_PROBE_CLAIMED, 5 * (int64_t)MINUTE);
     cr_expect(address_guard_has_conflict(&b.guard, true));
-    (void)run(&b, false, 15 * (int64_t)SECOND);
+    (void)run(&b, ADDRESS_PROBE_UNANSWERED, 15 * (int64_t)SECOND);
     cr_expect(!address_guard_has_conflict(&b.guard, true));
+}
+
+Test(address_guard, a_probe_without_a_link_shows_nothing)
+{
+    guard_bench_t b = {0};
+    cr_expect_eq(run(&b, ADDRESS_PROBE_NO_LINK, MINUTE), MINUTE);
+    cr_expect(!address_guard_has_conflict(&b.guard, false));
+    cr_expect_geq(run(&b, ADDRESS_PROBE_UNANSWERED, MINUTE), SECOND / 2);
+    cr_expect(b.guard.is_free);
 }

@@ -18,13 +18,13 @@ static store_history_t history(uint64_t cluster_id, uint64_t era, int64_t revisi
 }
 
 static void back_up(writer_bench_t *b, store_history_t own) {
-    const char *tag = backup_writer_next_tag(&b->arena, backup_writer_find_last(b->all), &own);
+    const char *tag = backup_writer_next_tag(&b->arena, b->all, &own);
     b->all.at = b->at;
     b->at[b->all.len++] = (restic_snapshot_t){.history = tag, .is_whole = true};
 }
 
 static bool is_refused(const writer_bench_t *b, store_history_t own) {
-    return backup_writer_is_other(backup_writer_find_last(b->all), &own);
+    return backup_writer_is_other(b->all, &own);
 }
 
 Test(backup_writer, the_history_of_the_last_backup_owns_the_repository)
@@ -42,6 +42,8 @@ Test(backup_writer, the_history_of_the_last_backup_owns_the_repository)
     back_up(&b, history(STORE, CLONED, 70)); // a person has accepted the loss
     cr_expect(!is_refused(&b, history(STORE, CLONED, 80)));
     cr_expect(is_refused(&b, history(STORE, OWN, 1000)));
+    back_up(&b, history(STORE + 1, OWN, 5000));
+    cr_expect(is_refused(&b, history(STORE, CLONED, 80)), "a restore has replaced it");
     arena_done(&b.arena);
 }
 

@@ -522,7 +522,15 @@ Test(key_folder, only_a_single_master_gives_up_a_lost_ca_and_none_a_key_of_secre
     cr_assert_eq(fs_write(at(&b, "secrets.keys"), secrets.at, secrets.len, NULL), ERR_OK);
     cr_assert_eq(accept_files(&b, true), ERR_OK, "%s", b.why.text);
     cr_expect_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK, "%s", b.why.text);
-    cr_expect_neq(access(at(&b, "ca.crt"), F_OK), 0, "the start makes both files");
+    cr_expect(keyring_find(ring(&b), KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE));
     cr_expect_str_eq(content(&b, "secrets.keys").at, secrets.at);
+    for (const char *const *name = (const char *[]){"sa.key", "front-proxy/ca.key", NULL}; *name;
+         name++) {
+        lose(&b, KEYRING_FILE);
+        lose(&b, *name);
+        cr_assert_eq(accept_files(&b, true), ERR_OK, "%s", b.why.text);
+        cr_assert_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK, "%s", b.why.text);
+        cr_expect(keyring_find(ring(&b), KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE), "%s", *name);
+    }
     bench_close(&b);
 }

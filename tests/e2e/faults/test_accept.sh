@@ -1,0 +1,44 @@
+#!/usr/bin/env bash
+# The lines of `troupe accept` that messages and the manual advise have their effect, and leave sound files alone.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+lab_new
+for i in 1 2; do host_add "m$i" "1$i"; lab_kubelet "m$i"; lab_long_timeouts "m$i"; done
+images || exit 1
+export CTL_HOST=m1
+t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1 < /dev/null; } # HOST VERB…
+down() { local h; for h; do troupe "$h" down --run-dir "$WORK/$h/run" > /dev/null; done; }
+obey() { local words; read -ra words < <(t "$1" up -d | accept_words) && t "$1" "${words[@]}"; } # HOST: the advice of its start
+both_up() { t m1 up -d --wait 1; t m2 up -d --wait 1; until_true 60 t m2 status; }
+
+# ---- the only master loses its CA
+cluster m1 init > /dev/null
+t m1 rotate secrets > /dev/null; ctl create secret generic word --from-literal=a=b > /dev/null
+check_text "keys are not changed while Troupe runs" 'troupe down' "$(t m1 accept keys)"
+down m1
+for file in data/last-start.yaml config/topology.yaml config/keys/m1.cert_secret data/store data/pki data; do
+    check_text "a sound $file is not given up" 'nothing was changed' "$(t m1 accept loss "$WORK/m1/$file")"
+done
+for word in data cluster original settings ports; do check_text "there is no $word to accept" 'nothing was changed' "$(t m1 accept $word)"; done
+rm "$WORK"/m1/data/pki/{keyring,ca.key}
+check "a lost CA is given up as advised" obey m1
+check "the master starts" t m1 up -d
+check "with its Secrets" ctl get secret word
+
+# ---- a recovery was a mistake
+read -ra line < <(t m1 token create | join_line)
+check "a second master joins" cluster m2 join "${line[@]}" --master
+await 60 ctl wait --for=condition=StoreMember machine/m2 --timeout=10s
+down m1
+read -ra line < <(t m2 recover --yes | replace_line m1)
+ctl_on m2 create configmap recovered > /dev/null
+down m2; echo >> "$WORK/m2/data/store/lineage"
+check "a damaged lineage is given up as advised" obey m2
+check "the recovered master starts" t m2 up -d
+check "and still stops its predecessor" grep -q '^replaces ' "$WORK/m2/data/store/lineage"
+check "the other one is replaced" cluster m1 join "${line[@]}"
+down m1 m2
+for h in m1 m2; do check "$h goes back to its former store" t $h accept store "$WORK/$h"/data/store.before-*; done
+check "both serve" both_up
+check "the former cluster" prints_no_line recovered ctl get configmaps
+check "with its Secrets" ctl get secret word
