@@ -357,7 +357,8 @@ err_t pki_open_or_create(const char *dir, pki_ca_t **ret_ca, why_t *why) {
     if (has_key && !has_cert)
         return why_set(
             why, ERR_CORRUPT,
-            "%s has ca.key but no ca.crt; restore ca.crt, or get a new CA: sudo troupe accept keys", dir);
+            "%s has ca.key but no ca.crt; restore ca.crt, or get a new CA: sudo troupe accept keys",
+            dir);
     err_t err = has_cert ? ERR_OK : create(dir, why);
     if (!err) err = pki_open(dir, ret_ca, why);
     if (err || !has_wrong_dates((*ret_ca)->cert)) return err;

@@ -1,4 +1,5 @@
 #include "cli/troupe/check/config_check.h"
+#include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/apiserver_actor.h"
 #include "actors/controllers/controllers_actor.h"
 #include "actors/dns/dns_actor.h"
@@ -139,7 +140,14 @@ static void check_own_address(config_checker_t *c, config_place_t at) {
 
 // ---- options of one role ------------------------------------------------------------------------
 static void check_apiserver(config_checker_t *c, const checked_actor_t *a) {
+    const apiserver_args_t *args = a->args;
+    uint64_t bits = 0;
+    why_t why;
     check_named_file(c, place_of(c, a, "encryptionKeys"), sealed_keys_check);
+    if (admission_disable(args->disabled_plugins.at, args->disabled_plugins.len, &bits, &why))
+        report(&c->found.errors, place_of(c, a, "disabledAdmissionPlugins"), "%s", why.text);
+    if (admission_enable(args->enabled_plugins.at, args->enabled_plugins.len, &bits, &why))
+        report(&c->found.errors, place_of(c, a, "enabledAdmissionPlugins"), "%s", why.text);
 }
 
 static void check_controllers(config_checker_t *c, const checked_actor_t *a) {

@@ -4,6 +4,7 @@
 #include "actors/machines/timeouts_file.h"
 #include "actors/store/repair_actor.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/masters/shared_settings.h"
 #include "cli/troupe/record/data_record.h"
 #include "cli/troupe/supervisor/announcement.h"
 #include "cli/troupe/supervisor/child_status.h"
@@ -384,8 +385,9 @@ static err_t prepare(const child_options_t *o, arena_t *arena, topology_t *t,
     // The parent prepares a first start.
     bool is_later = o->restarts || o->is_renewed;
     if (!e && is_later) e = data_place_check_restart(&t->vars, why);
-    if (!e && is_later && ret_of->user != TOPOLOGY_USER_EDGE)
-        e = data_record_prepare_restart(t, why);
+    const bool mends_files = is_later && !e && ret_of->user != TOPOLOGY_USER_EDGE;
+    if (mends_files) e = data_record_prepare_restart(t, why);
+    if (!e && mends_files) e = shared_settings_restore(&t->vars, why);
     if (!e) e = open_signals(ret_signal_fd, why);
     if (!e && t->machines && access(t->machines, F_OK)) e = why_errno(why, errno, "%s", t->machines);
     return e ? e : confinement_enter(arena, t, ret_of, o->verb, why);

@@ -27,7 +27,7 @@ static err_t add_as_flags(arena_t *arena, const char *const *words, size_t len, 
                            "\"%.80s\": want KEY=VALUE, and the settings of masters in a command of "
                            "their own",
                            words[i]);
-        if (!value[1] && streq(s->key, "encryptionKeys"))
+        if (!value[1] && streq(s->key, SHARED_SETTINGS_KEYS))
             return why_set(
                 why, ERR_USAGE,
                 "stored Secrets need these keys. To end the encryption, give a file whose "
@@ -52,18 +52,19 @@ static err_t check_values(arena_t *arena, const topology_t *t, const topology_t 
                    text_str(found.errors.len ? &found.errors : &found.warnings));
 }
 
-// Masters that have joined keep what they were given until the cluster has a value. So the first
-// value of several masters begins with all that this one uses.
-static err_t read_base(const shared_value_t *v, const topology_t *t, bool takes_all, node_t **ret,
-                       why_t *why) {
+static err_t read_decided(arena_t *arena, const topology_t *t, node_t **ret, why_t *why) {
     const char *json;
-    const err_t err = keyring_read_value(v->arena, arena_printf(v->arena, "%s/pki", t->vars.data),
+    const err_t err = keyring_read_value(arena, arena_printf(arena, "%s/pki", t->vars.data),
                                          SHARED_SETTINGS_VALUE, &json, why);
     if (err) return err;
-    if (takes_all || (is_empty(json) && v->masters[1]))
-        return shared_settings_in_use(v->arena, t, ret, why);
     if (is_empty(json)) json = "{}";
-    return node_parse_json(v->arena, json, strlen(json), SIZE_MAX, ret, why);
+    return node_parse_json(arena, json, strlen(json), SIZE_MAX, ret, why);
+}
+
+// `value` NULL ends the key.
+static void decide(arena_t *arena, node_t *decided, const char *key, const node_t *value) {
+    if (value || !streq(key, SHARED_SETTINGS_KEYS))
+        node_put(arena, decided, key, value ? node_dup(arena, value) : node_new(arena, NODE_NULL));
 }
 
 static void print_own_values(arena_t *arena, const topology_t *t, const char *const *words,
@@ -75,24 +76,28 @@ static void print_own_values(arena_t *arena, const topology_t *t, const char *co
         if (!actor || role_sources(role_find(s->role), t, actor, arena, &sources, NULL)) continue;
         const config_place_t at = role_place(&sources, setting_option(s));
         if (at.node && at.file != sources.settings.shared_file)
-            printf("On this master, %s in %s wins. Remove it, and restart Troupe.\n", s->key,
-                   settings_place_text(arena, at));
+            printf("On this master, %s in %s wins. Remove it, and restart Troupe. A file without "
+                   "keys needs the line {}.\n",
+                   s->key, settings_place_text(arena, at));
     }
 }
 
 static err_t next_values(const shared_value_t *v, const topology_t *t, const char *const *words,
                          size_t len, node_t **ret, why_t *why) {
     topology_t typed = *t;
-    node_t *given = NULL;
+    node_t *given = NULL, *in_use = NULL;
     err_t err = add_as_flags(v->arena, words, len, &typed, why);
     if (!err) err = check_values(v->arena, &typed, t, why);
     if (!err) err = shared_settings_in_use(v->arena, &typed, &given, why);
-    if (!err) err = read_base(v, t, !len, ret, why);
+    // Its own files may be the reason for the command.
+    if (!err && !shared_settings_in_use(v->arena, t, &in_use, NULL))
+        err = shared_settings_check_keys(v->arena, in_use, given, why);
+    if (!err) err = read_decided(v->arena, t, ret, why);
+    for (const setting_t *s = setting_table; !err && !len && s->key; s++)
+        if (s->traits & SETTING_SHARED) decide(v->arena, *ret, s->key, node_get(given, s->key));
     for (size_t i = 0; !err && i < len; i++) {
         const char *key = setting_of(v->arena, words[i])->key;
-        node_remove(*ret, key);
-        if (strchr(words[i], '=')[1] && node_get(given, key))
-            node_put(v->arena, *ret, key, node_dup(v->arena, node_get(given, key)));
+        decide(v->arena, *ret, key, strchr(words[i], '=')[1] ? node_get(given, key) : NULL);
     }
     return err;
 }
@@ -112,10 +117,14 @@ err_t shared_change(arena_t *arena, const topology_t *t, const char *const *word
     node_write_json(values, &json);
     err = shared_value_set(&v, SHARED_SETTINGS_VALUE, text_str(&json), &late, why);
     if (err) return err;
-    for (const node_t *n = values->first; n; n = n->next) text_addf(&keys, " %s", n->key);
+    for (const node_t *n = values->first; n; n = n->next)
+        if (n->type != NODE_NULL) text_addf(&keys, " %s", n->key);
     printf("The masters share:%s\nThose that need it restart their processes, one after the other. "
            "Containers keep running.\n",
            keys.len ? keys.at : " nothing");
+    if (!len && keys.len)
+        puts("They stay when you remove them from config.yaml. To end one: sudo troupe config set "
+             "KEY=");
     if (late) printf("Not all masters have confirmed that: %s\n", late);
     print_own_values(arena, t, words, len);
     return ERR_OK;

@@ -9,8 +9,6 @@
 #include "runtime/crypto/keyring_values.h"
 #include "runtime/io/typed_file.h"
 
-#define SECRET_KEYS "encryptionKeys"
-
 static const char *folder_of(arena_t *arena, const topology_vars_t *vars) {
     return arena_printf(arena, "%s/" SETTINGS_SHARED_FOLDER, vars->data);
 }
@@ -44,7 +42,7 @@ static bool has_key_named(arena_t *arena, const char *keys, const char *name, si
 // Stored Secrets and backups may need a key that the new text lacks. Only the first line encrypts.
 static err_t write_secret_keys(arena_t *arena, const topology_vars_t *vars, const char *text,
                                why_t *why) {
-    const char *old = read_text(arena, path_of(arena, vars, SECRET_KEYS));
+    const char *old = read_text(arena, path_of(arena, vars, SHARED_SETTINGS_KEYS));
     typed_lines_t lines = {.rest = arena_strdup(arena, old)};
     text_t all = {.arena = arena};
     bool drops_key = false;
@@ -55,8 +53,8 @@ static err_t write_secret_keys(arena_t *arena, const topology_vars_t *vars, cons
         drops_key |= !strstr(text_str(&all), line);
     }
     const err_t err =
-        drops_key ? keyring_keep_file(folder_of(arena, vars), SECRET_KEYS, why) : ERR_OK;
-    return err ? err : write_text(arena, vars, SECRET_KEYS, text_str(&all), why);
+        drops_key ? keyring_keep_file(folder_of(arena, vars), SHARED_SETTINGS_KEYS, why) : ERR_OK;
+    return err ? err : write_text(arena, vars, SHARED_SETTINGS_KEYS, text_str(&all), why);
 }
 
 // The files come first, so that cluster.json never names one that is missing.
@@ -68,31 +66,69 @@ err_t shared_settings_store(const topology_vars_t *vars, const char *json, why_t
     for (const setting_t *s = setting_table; !err && s->key; s++) {
         const char *text = node_get_str(values, s->key);
         if (!text || !(s->traits & SETTING_SHARED) || !(s->traits & SETTING_PATH)) continue;
-        err = streq(s->key, SECRET_KEYS) ? write_secret_keys(&arena, vars, text, why)
-                                         : write_text(&arena, vars, s->key, text, why);
+        err = streq(s->key, SHARED_SETTINGS_KEYS) ? write_secret_keys(&arena, vars, text, why)
+                                                  : write_text(&arena, vars, s->key, text, why);
     }
     return err ? err : write_text(&arena, vars, SETTINGS_SHARED_FILE, json, why);
 }
 
-// Returns "" also for a keyring that cannot be read. The start mends that, and a sync follows.
-static const char *read_value(arena_t *arena, const topology_vars_t *vars) {
+// Returns what cluster.json should have, or "" if the keyring has no value. A keyring that cannot
+// be read has none: the start mends that, and a sync follows.
+static const char *merge_value(arena_t *arena, const topology_vars_t *vars, const char *stored) {
     const char *json = NULL;
+    node_t *decided, *given, *merged = node_new(arena, NODE_MAP);
+    text_t out = {.arena = arena};
     (void)!keyring_read_value(arena, arena_printf(arena, "%s/pki", vars->data),
                               SHARED_SETTINGS_VALUE, &json, NULL);
-    return or_empty(json);
+    if (is_empty(json) || node_parse_json(arena, json, strlen(json), SIZE_MAX, &decided, NULL))
+        return or_empty(json);
+    if (node_parse_json(arena, stored, strlen(stored), SIZE_MAX, &given, NULL)) given = NULL;
+    for (const setting_t *s = setting_table; s->key; s++) {
+        const node_t *value = node_get(node_get(decided, s->key) ? decided : given, s->key);
+        if (value && value->type != NODE_NULL)
+            node_put(arena, merged, s->key, node_dup(arena, value));
+    }
+    node_write_json(merged, &out);
+    return text_str(&out);
 }
 
 err_t shared_settings_sync(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const char *json = read_value(&arena, vars);
-    if (!*json) json = read_text(&arena, path_of(&arena, vars, SETTINGS_SHARED_FILE));
+    const char *stored = read_text(&arena, path_of(&arena, vars, SETTINGS_SHARED_FILE));
+    const char *json = merge_value(&arena, vars, stored);
+    if (!*json) json = stored;
     return *json ? shared_settings_store(vars, json, why) : ERR_OK;
+}
+
+err_t shared_settings_restore(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    return fs_is_missing(path_of(&arena, vars, SETTINGS_SHARED_FILE))
+               ? shared_settings_sync(vars, why)
+               : ERR_OK;
 }
 
 bool shared_settings_are_new(const topology_vars_t *vars) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const char *json = read_value(&arena, vars);
-    return *json && !streq(json, read_text(&arena, path_of(&arena, vars, SETTINGS_SHARED_FILE)));
+    const char *stored = read_text(&arena, path_of(&arena, vars, SETTINGS_SHARED_FILE));
+    const char *json = merge_value(&arena, vars, stored);
+    return *json && !streq(json, stored);
+}
+
+err_t shared_settings_check_keys(arena_t *arena, const node_t *in_use, const node_t *next,
+                                 why_t *why) {
+    const char *text = or_empty(node_get_str(next, SHARED_SETTINGS_KEYS));
+    typed_lines_t lines = {
+        .rest = arena_strdup(arena, or_empty(node_get_str(in_use, SHARED_SETTINGS_KEYS)))};
+    for (const char *line; (line = typed_lines_next(&lines));) {
+        const size_t name_len = strcspn(line, " \t");
+        const char *key = line + name_len + strspn(line + name_len, " \t");
+        if (*key && has_key_named(arena, text, line, name_len) && !strstr(text, key))
+            return why_set(why, ERR_CONFLICT,
+                           "nothing was changed: stored Secrets need the key \"%.*s\". Give the "
+                           "new one another name",
+                           (int)name_len, line);
+    }
+    return ERR_OK;
 }
 
 // ---- this master's values -----------------------------------------------------------------------
@@ -148,7 +184,8 @@ bool shared_settings_are_outdated(const topology_t *t) {
 static const char *hash_of(arena_t *arena, const node_t *value) {
     text_t json = {.arena = arena};
     typed_lines_t lines = {.rest = arena_strdup(arena, or_empty(value->text))};
-    if (streq(value->key, SECRET_KEYS)) return csi_hash(arena, or_empty(typed_lines_next(&lines)));
+    if (streq(value->key, SHARED_SETTINGS_KEYS))
+        return csi_hash(arena, or_empty(typed_lines_next(&lines)));
     node_write_json(value, &json);
     return csi_hash(arena, text_str(&json));
 }

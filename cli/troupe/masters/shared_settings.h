@@ -5,14 +5,17 @@
 //                                                                  │
 //     flags, topology, component files and config.yaml win over it ┴─► in-use.json, in-use.hashes
 //
-// The value maps keys of config.yaml to their values. A key that names a file has the file's text.
-// A master that joins gets `in-use.json` of the master that answers. That counts until the cluster
-// has a value. API servers compare `in-use.hashes`, which has " KEY=HASH" for each setting.
+// The value has the keys of config.yaml that a command has decided; null ends one. A key that names
+// a file has the file's text. A master that joins gets `in-use.json` of the master that answers,
+// and keeps the keys of it that the cluster has not decided. So a master's own key never becomes
+// the cluster's by itself. API servers compare `in-use.hashes`, which has " KEY=HASH" for each
+// setting.
 #pragma once
 #include "cli/troupe/topology/topology.h"
 #include "runtime/api/tree/node.h"
 
-#define SHARED_SETTINGS_VALUE "settings" // its name in the keyring
+#define SHARED_SETTINGS_VALUE "settings"       // its name in the keyring
+#define SHARED_SETTINGS_KEYS  "encryptionKeys" // this one is never ended
 
 // Returns the values with which this topology's API server starts, as a map in that form.
 err_t shared_settings_in_use(arena_t *arena, const topology_t *t, node_t **ret,
@@ -21,7 +24,12 @@ err_t shared_settings_in_use(arena_t *arena, const topology_t *t, node_t **ret,
 err_t shared_settings_store(const topology_vars_t *vars, const char *json, why_t *why) MUST_USE;
 // The same with the keyring's value. Without one, it only writes the files again.
 err_t shared_settings_sync(const topology_vars_t *vars, why_t *why) MUST_USE;
-// Returns true if the keyring has another value than cluster.json.
+// The same, but only if cluster.json is lost.
+err_t shared_settings_restore(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Refuses values that give another key of Secrets a name that is in use. Pure.
+err_t shared_settings_check_keys(arena_t *arena, const node_t *in_use, const node_t *next,
+                                 why_t *why) MUST_USE;
+// Returns true if the keyring's value changes cluster.json.
 bool shared_settings_are_new(const topology_vars_t *vars);
 // Returns true if a start would use other values than those that are published.
 bool shared_settings_are_outdated(const topology_t *t);

@@ -80,10 +80,12 @@ static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NE
     settings_t settings;
     (void)!settings_load(arena, vars_settings(&t->vars), &settings,
                          NULL); // config_check reports mistakes
+    (void)!settings_load_shared(&settings, vars_settings(&t->vars), NULL);
     static const char *const of_role[] = {"gateway", "apiserver", "kubelet"};
     for (size_t i = 0; i < LENGTH_OF(of_role); i++)
         ret[i].is_in_topology = ret[i].is_in_use && !has_protection(settings.in_file, of_role[i]) &&
-                                !has_protection(settings.in_flags, of_role[i]);
+                                !has_protection(settings.in_flags, of_role[i]) &&
+                                !has_protection(settings.in_shared, of_role[i]);
     ret[3] = settings_map(arena, settings.file, settings.in_file);
     ret[4] = settings_map(arena, settings.flags_file, settings.in_flags);
 }

@@ -16,9 +16,11 @@ const char *shared_value_find_obstacle(arena_t *arena, const Keys__MasterStates 
         if (!m->keeps_values)
             return arena_printf(arena, "master %s runs an earlier release; upgrade it first",
                                 m->name);
-        if (*m->problem || !m->keyring)
+        // A master that lacks a key of Secrets may need this very value.
+        const bool has_keyring = m->keyring && keyring_is_reported(arena, own->keyring, m);
+        if (!m->keyring || (*m->problem && !has_keyring))
             return arena_printf(arena, "master %s: %s", m->name, m->problem);
-        if (!keyring_is_reported(arena, own->keyring, m))
+        if (!has_keyring)
             return arena_printf(arena, "master %s has another keyring than %s; see `troupe status`",
                                 m->name, own->name);
     }

@@ -24,6 +24,11 @@ CTL_HOST=m1 MASTERS=(m1 m2)
 read -ra line < <(cluster m1 init | join_line)
 await 30 ctl create secret generic early --from-literal a=b
 
+# The cluster's first value must neither take the keys of config.yaml, nor keep them from a master that joins.
+check_text "a key is set for one master" 'share: nodePortRange$' "$(t m1 config set nodePortRange=30000-31000)"
+has_range() { ctl create service nodeport x --tcp=80 --node-port=32000 --dry-run=server 2>&1 | grep 30000-31000; }
+await 60 has_range && await 60 eval '[ "$(code m1 first)" = 200 ]'
+
 # ---- a master joins -----------------------------------------------------------------------------------------------
 check "m2 joins" cluster m2 join "${line[@]}" --master
 check "it knows the first master's users" until_true 30 all_answer 200 first
@@ -31,6 +36,7 @@ check "it logs their requests" until_true 10 grep anna "$WORK/m2/data/audit.log"
 check "it reads the Secrets" all_read early
 check "its certificate has the name" has_name m2 api.example
 check "status names no difference" agree
+check "after a restart, too" eval 'restart m2 && until_true 60 all_answer 200 first && until_true 30 all_read early'
 check_text "the source of a key is shown" 'tokenFile .* cluster$' "$(t m2 config show tokenFile)"
 check_empty "only root reads the copies" find "$WORK/m2/data/settings" -perm /077
 
@@ -52,6 +58,9 @@ check_text "a missing file is refused" 'nothing was changed: .*nowhere' "$(t m2 
 echo 'rules: [{level: Loud}]' > "$WORK/bad.yaml"
 check_text "so is a wrong one" 'nothing was changed' "$(t m2 config set "auditPolicy=$WORK/bad.yaml")"
 check_text "and a wrong value" 'nothing was changed' "$(t m2 config set nodePortRange=many)"
+check_text "and an unknown plugin" 'nothing was changed.*PodNodeSelector' "$(t m2 config set enabledAdmissionPlugins=PodNodeSelector)"
+new_key key1 > "$WORK/keys.txt"
+check_text "and another key with a known name" 'need the key "key1"' "$(t m2 config set "encryptionKeys=$WORK/keys.txt")"
 check_text "the keys of Secrets cannot be removed" 'Secrets need these keys' "$(t m2 config set encryptionKeys=)"
 printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata}]\n' > "$WORK/policy.yaml"
 new_key key2 > "$WORK/keys.txt"
@@ -59,6 +68,13 @@ check "a file that lacks the old key is taken" t m2 config set "encryptionKeys=$
 check "both masters restart" until_true 60 eval 'has_name m1 other.example && has_name m2 other.example'
 await 30 ctl create secret generic late --from-literal a=b
 check "old and new Secrets are read" until_true 60 eval 'all_read early && all_read late'
+
+rm "$WORK/m2/data/settings/cluster.json"; kill_actors m2
+check "a lost copy is written again before a process restarts" until_true 60 eval 'all_answer 200 third && all_read late'
+down_m2() { troupe m2 down --run-dir "$WORK/m2/run" > /dev/null; }
+echo '{kind: Gateway, address: 0.0.0.0}' > "$WORK/m2/config/gateway.yaml"; restart m2 > /dev/null; down_m2; mv "$WORK/m2/config/gateway.yaml" "$WORK"
+check_text "the cluster's values do not hide a lost file" 'gateway.yaml had the option' "$(t m2 up -d)"
+mv "$WORK/gateway.yaml" "$WORK/m2/config"; t m2 up -d > /dev/null
 
 # ---- all is lost --------------------------------------------------------------------------------------------------
 await 30 t m1 backup "$WORK/all.backup"

@@ -80,7 +80,7 @@ turn_green() { # one round of status on each master
         if [[ $SUSPECT && $h != "$SUSPECT" && $said = *"--replace $SUSPECT"* ]] && ((SECONDS >= SUSPECT_S)); then
             replace "$SUSPECT" && SUSPECT=; return 1
         fi
-        [[ $said =~ node\ w1:\ not\ Ready:\ it\ sends\ no\ reports ]] && start w1
+        [[ $SUSPECT != w1 && $said =~ node\ w1:\ not\ Ready:\ it\ sends\ no\ reports ]] && start w1
         [[ $said = *'this master has no backupLocation. Give'* ]] && give_location "$h"
         if [[ $said =~ node\ (..):\ not\ Ready[^$'\n']*troupe\ down\;\ sudo\ troupe\ up\ -d ]]; then
             h=${BASH_REMATCH[1]}; down "$h"; start "$h"; return 1
