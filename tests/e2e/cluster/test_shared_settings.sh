@@ -26,7 +26,7 @@ await 30 ctl create secret generic early --from-literal a=b
 
 # The cluster's first value must neither take the keys of config.yaml, nor keep them from a master that joins.
 check_text "a key is set for one master" 'share: nodePortRange$' "$(t m1 config set nodePortRange=30000-31000)"
-has_range() { ctl create service nodeport x --tcp=80 --node-port=32000 --dry-run=server 2>&1 | grep 30000-31000; }
+has_range() { grep 30000-31000 <(ctl create -f - 2>&1 <<< '{apiVersion: v1, kind: Service, metadata: {generateName: x}, spec: {type: NodePort, ports: [{port: 80, nodePort: 32000}]}}'); }
 await 60 has_range && await 60 eval '[ "$(code m1 first)" = 200 ]'
 
 # ---- a master joins -----------------------------------------------------------------------------------------------
