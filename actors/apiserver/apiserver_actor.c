@@ -66,7 +66,8 @@ const config_field_t apiserver_config[] = {
     FIELD("serviceAccountIssuer", CONFIG_STRING, token_issuer, 0, 0,
           "issuer in new tokens of service accounts; empty: https://kubernetes.default.svc"),
     FIELD("apiAudiences", CONFIG_STRINGS, audiences, 0, 0,
-          "audiences of tokens for the API, beside https://kubernetes.default.svc"),
+          "audiences of tokens for the API, beside https://kubernetes.default.svc with and without "
+          ".cluster.local"),
     FIELD("encryptionKeys", CONFIG_STRING, encryption_keys, 0, 0,
           "file of the keys that encrypt stored Secrets; empty: they are not encrypted"),
     FIELD("disabledAdmissionPlugins", CONFIG_STRINGS, disabled_plugins, 0, 0,

@@ -275,12 +275,12 @@ static bool find_api_user(deciding_t *d, const char *token, identity_t *ret_who)
 
 static token_check_t check_token(deciding_t *d, const Authentication__TokenReviewSpec *spec,
                                  token_claims_t *ret_claims, identity_t *ret_who) {
-    static const char *const api[] = {TOKEN_ISSUER};
     if (find_api_user(d, spec->token, ret_who)) {
-        *ret_claims = (token_claims_t){.audiences = api, .audiences_len = LENGTH_OF(api)};
+        const config_strings_t api = tokens_api_audiences(d->arena, d->world->tokens);
+        *ret_claims = (token_claims_t){.audiences = api.at, .audiences_len = api.len};
         bool is_for_api = !spec->n_audiences;
         for (size_t i = 0; i < spec->n_audiences; i++)
-            is_for_api |= streq(spec->audiences[i], TOKEN_ISSUER);
+            is_for_api |= str_list_has(api.at, api.len, spec->audiences[i]);
         return is_for_api ? TOKEN_OK : TOKEN_OTHER_AUDIENCE;
     }
     if (!d->world->tokens) return TOKEN_INVALID;
