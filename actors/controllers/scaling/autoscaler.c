@@ -14,7 +14,7 @@
 
 enum { AUTOSCALERS, PODS };
 static const follow_t follows[] = {
-    [AUTOSCALERS] = {"autoscaling", "v2", "HorizontalPodAutoscaler"},
+    [AUTOSCALERS] = {"autoscaling", "v2", "HorizontalPodAutoscaler", {index_by_namespace}},
     [PODS] = {"", "v1", "Pod", {index_by_namespace}},
     {0},
 };
@@ -24,6 +24,8 @@ enum { PERIOD_MS = 15 * 1000 };
 // ---- what is remembered of an autoscaler --------------------------------------------------------
 typedef struct {
     autoscaler_past_t past;
+    const selector_t *selector; // of its target at the last sync, in selector_arena; NULL: none
+    arena_t selector_arena;
     blob_t *target; // the answer about a custom object: a packed ListReply; NULL: none
     blob_t *usage;  // the answer about its pods: a packed ListReply; NULL: none
     char *no_usage; // or why there is none
@@ -53,6 +55,7 @@ static void forget_rescale(autoscaler_memory_t *m) {
 static void forget(void *memory) {
     autoscaler_memory_t *m = memory;
     autoscaler_past_done(&m->past);
+    arena_done(&m->selector_arena);
     forget_answers(m);
     forget_rescale(m);
 }
@@ -174,6 +177,37 @@ static void gather_pods(controller_t *c, const record_t *hpa, const char *select
     ret_load->pods = pods;
 }
 
+// ---- other autoscalers of these pods -------------------------------------------------------------
+static void remember_selector(autoscaler_memory_t *m, const char *selector) {
+    why_t why;
+    arena_done(&m->selector_arena);
+    m->selector_arena = (arena_t){0};
+    if (is_empty(selector) ||
+        selector_parse(&m->selector_arena, arena_strdup(&m->selector_arena, selector), &m->selector,
+                       &why))
+        m->selector = NULL;
+}
+
+static bool selects_any(const selector_t *selector, const load_view_t *load) {
+    for (size_t i = 0; selector && i < load->pods_len; i++)
+        if (selector_matches(selector, &load->pods[i].pod->base)) return true;
+    return false;
+}
+
+// Two of them would undo each other's changes, so neither acts. Returns NULL if there is only one.
+static const char *find_ambiguity(controller_t *c, const record_t *hpa, const char *selector,
+                                  const load_view_t *load) {
+    const records_t all = controller_by(c, AUTOSCALERS, index_by_namespace, hpa->namespace_);
+    for (size_t i = 0; i < all.len; i++) {
+        const autoscaler_memory_t *other = controller_memory(c, all.at[i]->key);
+        if (!streq(all.at[i]->key, hpa->key) && selects_any(other->selector, load))
+            return arena_printf(controller_arena(c),
+                                "pods by selector %s are controlled by multiple HPAs: [%s %s]",
+                                selector, hpa->key, all.at[i]->key);
+    }
+    return NULL;
+}
+
 // ---- sync ---------------------------------------------------------------------------------------
 static void perform(controller_t *c, const record_t *r, const autoscaler_plan_t *plan) {
     if (plan->status) controller_write_status(c, AUTOSCALERS, r->object, &plan->status->base);
@@ -228,10 +262,12 @@ static void scale(controller_t *c, const record_t *r, autoscaler_memory_t *m,
     autoscaler_target_t target = target_of(c, r, m);
     view->no_scale = target.why;
     if (!target.object && !target.why) return; // the outcome touches the key
+    const char *selector = target.object ? selector_of(c, &target) : "";
+    remember_selector(m, selector);
     if (target.object) {
-        const char *selector = selector_of(c, &target);
         view->lacks_selector = is_empty(selector);
         if (!view->lacks_selector && !gather_metrics(c, r, selector, m, view)) return;
+        view->ambiguity = find_ambiguity(c, r, selector, &view->load);
         view->load.replicas = replicas_at(&target, target.kind->scale->spec_replicas);
         view->load.status_replicas = replicas_at(&target, target.kind->scale->status_replicas);
     }

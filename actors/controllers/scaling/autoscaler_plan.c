@@ -278,6 +278,13 @@ static int32_t replicas_without_selector(draft_t *d) {
     return -1;
 }
 
+static int32_t replicas_of_shared_pods(draft_t *d) {
+    tell(d, "Warning", "AmbiguousSelector", d->v->ambiguity);
+    set_condition(d, "ScalingActive", false, "AmbiguousSelector", d->v->ambiguity);
+    tell(d, "Warning", "FailedComputeMetricsReplicas", d->v->ambiguity);
+    return -1;
+}
+
 // ---- the past -----------------------------------------------------------------------------------
 static void remember(scale_pasts_t *past, int64_t now_ms, int32_t number) {
     size_t old = 0;
@@ -402,8 +409,9 @@ static const char *rescale(draft_t *d, autoscaler_past_t *past, int32_t *ret_wan
         return "Current number of replicas below Spec.MinReplicas";
     }
     const char *metric = "";
-    int32_t wanted =
-        d->v->lacks_selector ? replicas_without_selector(d) : replicas_by_metrics(d, &metric);
+    int32_t wanted = d->v->lacks_selector ? replicas_without_selector(d)
+                     : d->v->ambiguity    ? replicas_of_shared_pods(d)
+                                          : replicas_by_metrics(d, &metric);
     if (wanted < 0) {
         *ret_wanted = -1;
         return NULL;

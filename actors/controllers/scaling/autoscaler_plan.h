@@ -22,6 +22,7 @@ typedef struct {
     const char *no_scale;   // why the target's scale cannot be read; NULL: it can
     const char *no_metrics; // why nothing was measured; NULL: it was
     bool lacks_selector;    // the target does not say which pods it has
+    const char *ambiguity;  // which autoscalers select its pods; NULL: only this one
     load_view_t load;
     // One for each metric of the spec; those of resources are not read. NULL: it has only
     // resources.

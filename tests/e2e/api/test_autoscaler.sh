@@ -38,3 +38,7 @@ check "the others run" ctl rollout status deployment/busy --timeout=40s
 for pod in $(ctl get pods -l app=busy -o name); do ctl exec "$pod" -- touch /quiet; done
 check "idle pods go" until_true 120 replicas 1
 check "an event tells that, too" until_true 5 told 'New size: 1; reason: All metrics below target'
+
+ctl autoscale deployment busy --name=second --min=1 --max=5 --cpu-percent=1 > /dev/null
+is_stopped() { [ "$(ctl get hpa "$1" -o 'jsonpath={.status.conditions[?(@.type=="ScalingActive")].reason}')" = AmbiguousSelector ]; }
+check "a second autoscaler of these pods does not act" until_true 30 is_stopped second
