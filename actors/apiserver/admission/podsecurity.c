@@ -18,33 +18,41 @@ bool security_level_parse(const char *text, security_level_t *ret_level) {
 }
 
 // ---- all checks ---------------------------------------------------------------------------------
-// In Kubernetes' order. A stricter check takes the place of the one that it includes.
+enum { USER_NAMESPACES_MINOR = 35 };
+
+// In Kubernetes' order. The numbers are minor versions of the standards, which a namespace may
+// name.
 static const struct {
-    security_level_t from, to;
+    security_level_t from;
     const char *reason;
     security_check_fn *check;
-    int since_minor; // a namespace that names an older version of the standards is not checked
+    int since;
+    bool is_replaced; // "restricted" has a stricter check in its place
+    int replaced_since;
+    security_level_t spares_up_to; // levels that a pod with a user namespace of its own passes
 } checks[] = {
-    {SECURITY_BASELINE, SECURITY_RESTRICTED, "forbidden AppArmor profile", security_apparmor},
-    {SECURITY_BASELINE, SECURITY_BASELINE, "non-default capabilities", security_capabilities},
-    {SECURITY_BASELINE, SECURITY_RESTRICTED, "host namespaces", security_host_namespaces},
-    {SECURITY_BASELINE, SECURITY_BASELINE, "hostPath volumes", security_host_paths},
-    {SECURITY_BASELINE, SECURITY_RESTRICTED, "hostPort", security_host_ports},
-    {SECURITY_BASELINE, SECURITY_RESTRICTED, "probe or lifecycle host", security_probe_hosts, 34},
-    {SECURITY_BASELINE, SECURITY_RESTRICTED, "privileged", security_privileged},
-    {SECURITY_BASELINE, SECURITY_RESTRICTED, "procMount", security_proc},
-    {SECURITY_BASELINE, SECURITY_RESTRICTED, "seLinuxOptions", security_selinux},
-    {SECURITY_BASELINE, SECURITY_BASELINE, "seccompProfile", security_seccomp},
-    {SECURITY_BASELINE, SECURITY_RESTRICTED, "forbidden sysctls", security_sysctls},
-    {SECURITY_BASELINE, SECURITY_RESTRICTED, "hostProcess", security_host_process},
-    {SECURITY_RESTRICTED, SECURITY_RESTRICTED, "allowPrivilegeEscalation != false",
-     security_escalation},
-    {SECURITY_RESTRICTED, SECURITY_RESTRICTED, "unrestricted capabilities",
-     security_capabilities_dropped},
-    {SECURITY_RESTRICTED, SECURITY_RESTRICTED, "restricted volume types", security_volumes},
-    {SECURITY_RESTRICTED, SECURITY_RESTRICTED, "runAsNonRoot != true", security_non_root},
-    {SECURITY_RESTRICTED, SECURITY_RESTRICTED, "runAsUser=0", security_user},
-    {SECURITY_RESTRICTED, SECURITY_RESTRICTED, "seccompProfile", security_seccomp_set},
+    {SECURITY_BASELINE, "forbidden AppArmor profile", security_apparmor},
+    {SECURITY_BASELINE, "non-default capabilities", security_capabilities, .is_replaced = true,
+     .replaced_since = 22},
+    {SECURITY_BASELINE, "host namespaces", security_host_namespaces},
+    {SECURITY_BASELINE, "hostPath volumes", security_host_paths, .is_replaced = true},
+    {SECURITY_BASELINE, "hostPort", security_host_ports},
+    {SECURITY_BASELINE, "probe or lifecycle host", security_probe_hosts, .since = 34},
+    {SECURITY_BASELINE, "privileged", security_privileged},
+    {SECURITY_BASELINE, "procMount", security_proc, .spares_up_to = SECURITY_BASELINE},
+    {SECURITY_BASELINE, "seLinuxOptions", security_selinux},
+    {SECURITY_BASELINE, "seccompProfile", security_seccomp, .is_replaced = true,
+     .replaced_since = 19},
+    {SECURITY_BASELINE, "forbidden sysctls", security_sysctls},
+    {SECURITY_BASELINE, "hostProcess", security_host_process},
+    {SECURITY_RESTRICTED, "allowPrivilegeEscalation != false", security_escalation, .since = 8},
+    {SECURITY_RESTRICTED, "unrestricted capabilities", security_capabilities_dropped, .since = 22},
+    {SECURITY_RESTRICTED, "restricted volume types", security_volumes},
+    {SECURITY_RESTRICTED, "runAsNonRoot != true", security_non_root,
+     .spares_up_to = SECURITY_RESTRICTED},
+    {SECURITY_RESTRICTED, "runAsUser=0", security_user, .since = 23,
+     .spares_up_to = SECURITY_RESTRICTED},
+    {SECURITY_RESTRICTED, "seccompProfile", security_seccomp_set, .since = 19},
 };
 
 // A level in a version, as the labels of a namespace name it.
@@ -62,9 +70,15 @@ static long minor_of(const char *version) {
 static const char *find_violations(const secured_t *pod, const security_policy_t *policy,
                                    bool has_details) {
     text_t out = {.arena = pod->arena};
+    const long minor = minor_of(policy->version);
+    const bool has_own_users =
+        minor >= USER_NAMESPACES_MINOR && pod->spec->has_hostusers && !pod->spec->hostusers;
     for (size_t i = 0; i < LENGTH_OF(checks); i++) {
-        if (policy->level < checks[i].from || policy->level > checks[i].to) continue;
-        if (minor_of(policy->version) < checks[i].since_minor) continue;
+        if (policy->level < checks[i].from || minor < checks[i].since) continue;
+        if (policy->level == SECURITY_RESTRICTED && checks[i].is_replaced &&
+            minor >= checks[i].replaced_since)
+            continue;
+        if (has_own_users && policy->level <= checks[i].spares_up_to) continue;
         const char *detail = checks[i].check(pod);
         if (detail) text_addf(&out, "%s%s", out.len ? ", " : "", checks[i].reason);
         if (detail && has_details) text_addf(&out, " (%s)", detail);

@@ -22,12 +22,12 @@ static const char *patch(api_rig_t *rig, const char *pod, const char *sub, const
     return rig_patch(rig, "v1", "Pod", "default", pod, sub, API__PATCH__TYPE__STRATEGIC, json);
 }
 
-static void enforce_baseline(api_rig_t *rig, const char *version) {
+static void enforce(api_rig_t *rig, const char *level, const char *version) {
     const char *json = arena_printf(&rig->arena,
                                     "{\"metadata\":{\"labels\":{\"pod-security.kubernetes.io/"
-                                    "enforce\":\"baseline\",\"pod-security.kubernetes.io/"
+                                    "enforce\":\"%s\",\"pod-security.kubernetes.io/"
                                     "enforce-version\":\"%s\"}}}",
-                                    version);
+                                    level, version);
     expect_text(rig_patch(rig, "v1", "Namespace", "", "default", "", API__PATCH__TYPE__MERGE, json),
                 "CONFIGURED");
 }
@@ -36,7 +36,7 @@ Test(podsecurity, checks_ephemeral_containers_and_new_images)
 {
     api_rig_t *rig = rig_new(1);
     expect_text(create(rig, "name: old", "hostPID: true,", ""), "CREATED");
-    enforce_baseline(rig, "latest");
+    enforce(rig, "baseline", "latest");
     expect_text(create(rig, "name: good", "", ""), "CREATED");
     static const char plain[] =
         "{\"spec\":{\"ephemeralContainers\":[{\"name\":\"a\",\"image\":\"i\"}]}}";
@@ -68,7 +68,7 @@ Test(podsecurity, baseline_refuses_apparmor_annotations_and_hosts_of_probes)
 {
     static const char probe[] = "startupProbe: {tcpSocket: {host: db, port: 1}}";
     api_rig_t *rig = rig_new(1);
-    enforce_baseline(rig, "latest");
+    enforce(rig, "baseline", "latest");
     expect_text(create(rig, "name: a, annotations: {" APPARMOR ": runtime/default}", "", ""),
                 "CREATED");
     expect_text(create(rig, "name: b, annotations: {" APPARMOR ": unconfined}", "", ""),
@@ -78,7 +78,7 @@ Test(podsecurity, baseline_refuses_apparmor_annotations_and_hosts_of_probes)
                          "\"db\")");
     expect_text(create(rig, "name: b", "", "lifecycle: {preStop: {httpGet: {host: db, port: 1}}}"),
                 BASELINE "probe or lifecycle host");
-    enforce_baseline(rig, "v1.33");
+    enforce(rig, "baseline", "v1.33");
     expect_text(create(rig, "name: b", "", probe), "CREATED");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
@@ -123,7 +123,6 @@ Test(podsecurity, each_check_refuses_a_pod_that_breaks_only_its_rule)
         {"baseline", "hostPath volumes", .spec = "volumes: [{name: v, hostPath: {path: /a}}],"},
         {"baseline", "hostPort", .container = "ports: [{containerPort: 1, hostPort: 1}]"},
         {"baseline", "privileged", .own = "privileged: true"},
-        {"baseline", "procMount", .spec = "hostUsers: false,", .own = "procMount: Unmasked"},
         {"baseline", "seLinuxOptions", "seLinuxOptions: {type: spc_t}"},
         {"baseline", "seccompProfile", "seccompProfile: {type: Unconfined}"},
         {"baseline", "forbidden sysctls", "sysctls: [{name: kernel.msgmax, value: '1'}]"},
@@ -198,5 +197,44 @@ Test(podsecurity, large_pods_do_not_prevent_a_stricter_level)
     cr_assert_eq(d.warnings.len, 1);
     expect_text(d.warnings.at[0], "not checked against all existing pods");
     arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+#define CONFINED                                                                       \
+    "securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, " \
+    "seccompProfile: {type: RuntimeDefault}, "
+
+Test(podsecurity, root_of_a_user_namespace_passes_from_version_35)
+{
+    static const char own[] = "hostUsers: false,", root[] = CONFINED "runAsUser: 0}";
+    static const char unmasked[] = CONFINED "procMount: Unmasked}";
+    api_rig_t *rig = rig_new(1);
+    enforce(rig, "restricted", "latest");
+    expect_text(create(rig, "name: a", own, root), "CREATED");
+    expect_text(create(rig, "name: b", "hostUsers: true,", root), "runAsUser=0");
+    expect_text(create(rig, "name: b", own, unmasked), "procMount");
+    enforce(rig, "restricted", "v1.34");
+    expect_text(create(rig, "name: b", own, root), "runAsNonRoot != true");
+    enforce(rig, "baseline", "v1.34");
+    expect_text(create(rig, "name: b", own, unmasked), "procMount");
+    enforce(rig, "baseline", "v1.35");
+    expect_text(create(rig, "name: b", own, unmasked), "CREATED");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+#define ADDS(capability)                                                                          \
+    "securityContext: {runAsNonRoot: true, allowPrivilegeEscalation: false, capabilities: {add: " \
+    "[" capability "]}}"
+
+Test(podsecurity, an_older_version_lacks_later_checks_and_keeps_those_of_baseline)
+{
+    api_rig_t *rig = rig_new(1);
+    enforce(rig, "restricted", "v1.18");
+    expect_text(create(rig, "name: a", "", ADDS("CHOWN")), "CREATED");
+    expect_text(create(rig, "name: b", "", ADDS("SYS_ADMIN")), "non-default capabilities");
+    enforce(rig, "restricted", "v1.22");
+    expect_text(create(rig, "name: b", "", ADDS("CHOWN")), "unrestricted capabilities");
+    rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
