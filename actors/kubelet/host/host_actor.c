@@ -265,6 +265,7 @@ static void on_count(actor_t *me, const message_t *msg, const void *body) {
     Node__HostCountReply reply = {.base.descriptor = &node__host_count_reply__descriptor,
                                   .disk_bytes = (int64_t)disk.f_blocks * block,
                                   .disk_used = (int64_t)(disk.f_blocks - disk.f_bfree) * block,
+                                  .disk_available = (int64_t)disk.f_bavail * block,
                                   .inodes = (int64_t)disk.f_files,
                                   .inodes_free = (int64_t)disk.f_ffree,
                                   .n_cgroups = wanted->n_cgroups,

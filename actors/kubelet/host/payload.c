@@ -192,6 +192,14 @@ static char *folder_name(void) {
     return str_printf("..%s.%06lld", time, (long long)(now_us % US_PER_S));
 }
 
+// An error that has the time in it would be a new event at each attempt.
+static void hide_folder_name(const char *name, why_t *why) {
+    for (char *at; why && (at = strstr(why->text, name));) {
+        memmove(at + strlen(DATA), at + strlen(name), strlen(at + strlen(name)) + 1);
+        memcpy(at, DATA, sizeof DATA - 1);
+    }
+}
+
 err_t payload_put(const Node__HostStep *s, why_t *why) {
     if (is_as_wanted(s)) return ERR_OK;
     char *data CLEANUP(free_charp) = str_printf("%s/" DATA, s->path);
@@ -202,6 +210,7 @@ err_t payload_put(const Node__HostStep *s, why_t *why) {
     if (!err) err = put_link(s->path, DATA, name, why);
     if (!err) err = link_files(s, why);
     if (!err) (void)drop_links(s, false, is_first_write);
+    if (err) hide_folder_name(name, why);
     drop_old_folders(s, data);
     return err;
 }

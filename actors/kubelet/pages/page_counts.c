@@ -208,6 +208,7 @@ void page_on_counts(actor_t *me, kubelet_page_t *p, const Node__HostCountReply *
                                   .facts = &self->facts,
                                   .now_ms = actor_wall_ms(me),
                                   .disk_used = reply->disk_used,
+                                  .disk_available = reply->disk_available,
                                   .disk_bytes = reply->disk_bytes,
                                   .inodes_free = reply->inodes_free,
                                   .inodes = reply->inodes,

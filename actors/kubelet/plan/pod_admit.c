@@ -254,7 +254,10 @@ pod_refusal_t pod_admit(const pod_admit_view_t *v, arena_t *arena) {
     if (sysctl)
         return (
             pod_refusal_t){"SysctlForbidden",
-                           arena_printf(arena, "forbidden sysctl: \"%s\" not allowlisted", sysctl)};
+                           arena_printf(arena,
+                                        "forbidden sysctl: \"%s\" not allowlisted; see the node's "
+                                        "allowedUnsafeSysctls",
+                                        sysctl)};
     // Kubernetes ends other pods to make room for these.
     if (spec->priority < POD_SYSTEM_PRIORITY_MIN && v->node->status) {
         quantities_t allocatable =

@@ -35,6 +35,7 @@ typedef struct {
     const node_facts_t *facts;
     int64_t now_ms;                                     // wall
     int64_t disk_used, disk_bytes, inodes_free, inodes; // of the file system with the data folder
+    int64_t disk_available;                             // as df shows it
     const node_part_t *parts; // those of a pod follow each other: PART_POD first
     size_t parts_len;
     const node_claim_t *claims;

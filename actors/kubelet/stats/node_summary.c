@@ -31,8 +31,8 @@ static void add_use(const node_counts_t *c, const node_part_t *part, text_t *out
     add_number(out, "usageCoreNanoSeconds", use->cpu_ns);
     text_addc(out, '}');
     open_part(out, "memory", c->now_ms);
-    if (use->memory_limit && use->memory_limit > set)
-        add_number(out, "availableBytes", use->memory_limit - set);
+    const int64_t limit = part->kind == PART_MACHINE ? c->facts->memory_bytes : use->memory_limit;
+    if (limit) add_number(out, "availableBytes", limit > set ? limit - set : 0);
     add_number(out, "usageBytes", use->memory_usage);
     add_number(out, "workingSetBytes", set);
     add_number(out, "rssBytes", use->memory_rss);
@@ -69,7 +69,7 @@ static void add_node(const node_counts_t *c, const node_part_t *machine, text_t 
     if (machine->use) add_use(c, machine, out);
     add_network(c, machine->use, out);
     open_part(out, "fs", c->now_ms);
-    add_number(out, "availableBytes", c->disk_bytes - c->disk_used);
+    add_number(out, "availableBytes", c->disk_available);
     add_number(out, "capacityBytes", c->disk_bytes);
     add_number(out, "usedBytes", c->disk_used);
     add_number(out, "inodesFree", c->inodes_free);

@@ -11,6 +11,8 @@ enum { FILES_MAX = 4 };
 
 static char root[] = "/tmp/kubelet-payload-XXXXXX";
 
+static why_t failure;
+
 static err_t try_put(const char *const *names_and_texts) {
     Node__HostFile files[FILES_MAX], *list[FILES_MAX];
     Node__HostStep step = {.base.descriptor = &node__host_step__descriptor,
@@ -23,8 +25,7 @@ static err_t try_put(const char *const *names_and_texts) {
         list[step.n_files] = &files[step.n_files];
         step.n_files++;
     }
-    why_t why;
-    return payload_put(&step, &why);
+    return payload_put(&step, &failure);
 }
 #define TRY_PUT(...) try_put((const char *const[]){__VA_ARGS__, NULL})
 #define PUT(...)     cr_assert_eq(TRY_PUT(__VA_ARGS__), ERR_OK)
@@ -156,4 +157,13 @@ Test(payload, a_write_that_fails_leaves_nothing_and_keeps_the_files)
     cr_expect_neq(TRY_PUT("conf", "1", "conf/extra", "2"), ERR_OK);
     cr_expect_eq(entries(), 3);
     expect_file("conf", "0");
+}
+
+Test(payload, a_repeated_error_has_the_same_text)
+{
+    cr_assert_neq(TRY_PUT("a", "1", "a/b", "2"), ERR_OK);
+    const why_t first = failure;
+    cr_assert_neq(TRY_PUT("a", "1", "a/b", "2"), ERR_OK);
+    cr_expect_str_eq(failure.text, first.text);
+    cr_expect(strstr(failure.text, "/..data/a"), "%s", failure.text);
 }

@@ -63,7 +63,8 @@ static const admit_row_t rows[] = {
     {"a safe sysctl, with slashes", "", SYSCTL("net/ipv4/tcp_syncookies"), "", ""},
     {"an unsafe sysctl that the node allows", "", SYSCTL("net.core.somaxconn"), "", ""},
     {"an unsafe sysctl", "", SYSCTL("kernel.msgmax"), "",
-     "SysctlForbidden: forbidden sysctl: \"kernel.msgmax\" not allowlisted"},
+     "SysctlForbidden: forbidden sysctl: \"kernel.msgmax\" not allowlisted; see the node's "
+     "allowedUnsafeSysctls"},
     {"a pod for another operating system", "", "os.name=windows;", "",
      "PodOSNotSupported: Failed to admit pod as the OS field doesn't match node OS"},
 };

@@ -49,6 +49,7 @@ static void set_stage(counted_node_t *s) {
                                 .now_ms = NOW_MS,
                                 .disk_bytes = 100,
                                 .disk_used = 40,
+                                .disk_available = 55,
                                 .parts = s->parts,
                                 .parts_len = LENGTH_OF(s->parts)};
 }
@@ -133,7 +134,8 @@ Test(node_pages, the_summary_is_json_with_a_pod)
                  "%s in %s", why.text, text_str(&page));
     static const char *const parts[] = {
         "\"nodeName\":\"n1\"",
-        "\"fs\":{\"time\":\"1970-01-01T00:16:40Z\",\"availableBytes\":60,",
+        "\"fs\":{\"time\":\"1970-01-01T00:16:40Z\",\"availableBytes\":55,",
+        "\"memory\":{\"time\":\"1970-01-01T00:16:40Z\",\"availableBytes\":9,",
         "\"podRef\":{\"name\":\"web\",\"namespace\":\"default\",\"uid\":\"u\"}",
         "\"containers\":[{\"name\":\"nginx\",\"startTime\":\"1970-01-01T00:00:05Z\",\"cpu\":",
         "\"workingSetBytes\":4000,",
