@@ -20,15 +20,12 @@ enum {
 };
 static const int64_t SECONDS_MAX = 1ll << 32;
 
-// k3s, kind and kubeadm use it, so public manifests name it in their projected tokens.
-#define USUAL_AUDIENCE TOKEN_ISSUER ".cluster.local"
-
 config_strings_t tokens_api_audiences(arena_t *arena, const tokens_t *tokens) {
     size_t len = tokens ? tokens->audiences.len : 0;
     const char **all = ARENA_ARRAY(arena, const char *, len + 2);
     for (size_t i = 0; i < len; i++) all[i] = tokens->audiences.at[i];
     if (!str_list_has(all, len, TOKEN_ISSUER)) all[len++] = TOKEN_ISSUER;
-    if (!str_list_has(all, len, USUAL_AUDIENCE)) all[len++] = USUAL_AUDIENCE;
+    if (!str_list_has(all, len, TOKEN_ALIAS)) all[len++] = TOKEN_ALIAS;
     return (config_strings_t){.at = all, .len = len};
 }
 

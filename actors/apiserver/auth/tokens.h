@@ -13,6 +13,8 @@
 #include "runtime/io/config.h"
 
 #define TOKEN_ISSUER JWT_ISSUER
+// The audience of k3s, kind and kubeadm. Public manifests name it in their projected tokens.
+#define TOKEN_ALIAS  TOKEN_ISSUER ".cluster.local"
 
 // The lifetime that the token volume of every pod asks for. Such a token is valid for a year,
 // because some programs read the file only once. The kubelet still renews it within the hour.

@@ -232,6 +232,7 @@ static void set_audiences(arena_t *arena, Authentication__TokenReviewStatus *sta
     names_t asked = names_of(arena, spec->audiences, spec->n_audiences, NAMES_ARE_ITEMS);
     for (size_t i = 0; i < claims->audiences_len; i++) {
         bool is_asked = !spec->n_audiences && str_list_has(api.at, api.len, claims->audiences[i]);
+        is_asked &= !status->n_audiences || !streq(claims->audiences[i], TOKEN_ALIAS);
         is_asked |= names_has(&asked, claims->audiences[i]);
         if (is_asked) status->audiences[status->n_audiences++] = claims->audiences[i];
     }

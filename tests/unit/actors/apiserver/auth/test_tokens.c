@@ -94,6 +94,17 @@ Test(tokens, end_with_their_time_and_with_what_they_name)
     ASSERT_NO_LEAKS();
 }
 
+Test(tokens, the_api_has_the_audience_of_k3s_and_kind_once)
+{
+    static const char *alias[] = {"https://kubernetes.default.svc.cluster.local"};
+    arena_t arena = {0};
+    const config_strings_t api = tokens_api_audiences(&arena, NULL);
+    cr_assert_eq(api.len, 2);
+    cr_expect_str_eq(api.at[1], alias[0]);
+    cr_expect_eq(tokens_api_audiences(&arena, &(tokens_t){.audiences = {alias, 1}}).len, 2);
+    arena_done(&arena);
+}
+
 Test(tokens, a_request_without_a_key_is_refused)
 {
     arena_t arena = {0};
