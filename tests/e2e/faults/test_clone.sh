@@ -63,6 +63,8 @@ check "its pod has run all the time" pod_runs
 
 # ---- a person keeps the clone
 down m1
+read -ra line < <(t clone token create --replace w1 | replace_line w1)
+check "the worker follows the clone by its line" cluster w1 join "${line[@]}"
 check "the clone takes the repository by a command" t clone backup --accept-loss --yes
 down clone; give_address clone m1; t m1 up -d > /dev/null
 check_text "and the original is refused there" 'has changes that this cluster lacks' "$(t m1 backup)"

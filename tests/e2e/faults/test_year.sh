@@ -64,7 +64,7 @@ obey() { # HOST TEXT: types what the text advises on that host
     elif [[ $text =~ (not\ running\ here|sudo\ troupe\ up\ -d) && -z ${3:-} ]]; then start "$h"
     fi
 }
-start() { local said; said=$(t "$1" up -d) || obey "$1" "$said" after-start; }
+start() { local said; [ "$1" = "$SUSPECT" ] || said=$(t "$1" up -d) || obey "$1" "$said" after-start; }
 other_than() { [ "$1" = m1 ] && echo m2 || echo m1; }
 is_green() { # TEXT of status: it has no problem, except that a backup is late or gone. Timeouts may have grown
     grep -q '1 of 3 members may fail' <<< "$1" && grep -q '4 of 4 are Ready' <<< "$1" &&
@@ -80,7 +80,7 @@ turn_green() { # one round of status on each master
         if [[ $SUSPECT && $h != "$SUSPECT" && $said = *"--replace $SUSPECT"* ]] && ((SECONDS >= SUSPECT_S)); then
             replace "$SUSPECT" && SUSPECT=; return 1
         fi
-        [[ $SUSPECT != w1 && $said =~ node\ w1:\ not\ Ready:\ it\ sends\ no\ reports ]] && start w1
+        [[ $said =~ node\ w1:\ not\ Ready:\ it\ sends\ no\ reports ]] && start w1
         [[ $said = *'this master has no backupLocation. Give'* ]] && give_location "$h"
         if [[ $said =~ node\ (..):\ not\ Ready[^$'\n']*troupe\ down\;\ sudo\ troupe\ up\ -d ]]; then
             h=${BASH_REMATCH[1]}; down "$h"; start "$h"; return 1
