@@ -1,6 +1,7 @@
 #include "actors/store/repair_actor.h"
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
+#include "runtime/actor/link_cluster.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
 #include "runtime/problems/problem_table.h"
@@ -37,6 +38,17 @@ typedef struct {
     why_t refusal;    // why the folder could not be set aside; empty: it was not tried
 } repairer_t;
 
+// A cluster that was made by hand has no eras, and no line of `join`.
+static const char *cure_of(actor_t *me) {
+    const repairer_t *self = actor_state(me);
+    if (!eras_role(link_cluster_eras(actor_cluster(me))))
+        return "there: `sudo troupe store rebuild`";
+    return arena_printf(actor_arena(me),
+                        "`sudo troupe token create --replace %s` on another master, and its line "
+                        "there",
+                        self->args->member);
+}
+
 // Returns a list with one problem.
 static problems_t alarm_of(actor_t *me) {
     static const char *const steps[] = {
@@ -45,19 +57,20 @@ static problems_t alarm_of(actor_t *me) {
             "It is rebuilt when a majority serves without it, so start the other masters. If too "
             "few are left: `sudo troupe down` there, then `sudo troupe recover` on a sound "
             "master. If none is sound: `sudo troupe restore FILE`",
-        [REPAIR_NEEDS_PERSON] = "Type there: `sudo troupe store rebuild`",
-        [REPAIR_TOO_OFTEN] = ("That is the second time within a day, so check its disk. Then type "
-                              "there: `sudo troupe store rebuild`")};
+        [REPAIR_NEEDS_PERSON] = "Type ",
+        [REPAIR_TOO_OFTEN] = "That is the second time within a day, so check its disk. Then type "};
     const repairer_t *self = actor_state(me);
     const char *obstacle =
         *self->refusal.text
             ? arena_printf(actor_arena(me), "It could not be set aside: %s. ", self->refusal.text)
             : "";
     problems_t alarm = {.arena = actor_arena(me)};
+    const bool needs_cure =
+        self->verdict == REPAIR_NEEDS_PERSON || self->verdict == REPAIR_TOO_OFTEN;
     PROBLEMS_REPORT(&alarm, PROBLEM_STORE_DAMAGED, .name = self->args->member,
                     .cause = self->damage.reason,
-                    .next_step =
-                        arena_printf(alarm.arena, "%s%s.", obstacle, steps[self->verdict]));
+                    .next_step = arena_printf(alarm.arena, "%s%s%s.", obstacle,
+                                              steps[self->verdict], needs_cure ? cure_of(me) : ""));
     return alarm;
 }
 

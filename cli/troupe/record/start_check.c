@@ -103,17 +103,27 @@ static start_check_t look(arena_t *arena, const topology_vars_t *vars, const top
 }
 
 // ---- the reasons --------------------------------------------------------------------------------
+// A cluster that was made by hand has no line of `join`.
+static const char *cure_with_peers(const start_check_t *c) {
+    const record_files_t *r = &c->record;
+    if (store_damage_count_machines(r->vars->config) > 1)
+        return arena_printf(r->arena,
+                            "type `troupe token create --replace %s` on one, and its line here",
+                            r->is.node ? r->is.node : r->vars->node);
+    return c->view.has_data ? "`troupe store rebuild`" : "`troupe reset`, and join again";
+}
+
 static err_t explain_missing_store(const start_check_t *c, const char *dir, why_t *why) {
     const bool has_db = !access(arena_printf(c->record.arena, "%s/db/CURRENT", dir), F_OK);
     return why_set(why, ERR_NOT_FOUND,
-                   "%s %s If the data are lost: %s; else `troupe restore FILE`. To found a new "
+                   "%s %s If the data are lost: with other masters %s; else `troupe restore FILE`. "
+                   "To found a new "
                    "cluster instead: `troupe reset`",
                    dir,
                    has_db
                        ? "has lost its log, the files log/*.seg. Put them back."
                        : "had this cluster's data, and is missing or empty. Is its disk mounted?",
-                   c->view.has_data ? "with other masters `troupe store rebuild`"
-                                    : "with other masters `troupe reset`, and join again");
+                   cure_with_peers(c));
 }
 
 // Without the data folder, only the record has a node name that was given with --node.

@@ -233,11 +233,9 @@ for i in 2 3; do
 done
 await 60 voters_are 3 || exit 1
 down m1; rm -r "$DATA/store"
-check_text "it founds no second cluster" 'with other masters .troupe store rebuild' "$(t m1 up -d)"
-t m1 store rebuild --yes > "$WORK/rebuild.out" & rebuild=$!; JOBS+=("$rebuild")
-await 30 test -e "$DATA/store/rejoin" && t m1 up -d > /dev/null
-wait "$rebuild"
-check_text "that advice brings it back" 'm1 has everything and votes' "$(cat "$WORK/rebuild.out")"
+check_text "it founds no second cluster" 'with other masters type .troupe token create --replace m1' "$(t m1 up -d)"
+read -ra words < <(t m2 token create --replace m1 | replace_line m1)
+check_text "that advice brings it back" 'm1 has everything and votes' "$(t m1 join "${words[@]}" --node-ip "$IP")"
 check "with the cluster's objects" until_true 60 ctl get pod db
 
 # ---- the worker starts while no API server is ready

@@ -99,6 +99,6 @@ go_back m1; unplug m1; t m1 up -d > /dev/null
 for i in $(seq 100); do echo "--- {apiVersion: v1, kind: ConfigMap, metadata: {name: own-$i}}"; done > "$WORK/own.yaml"
 await 60 ctl_on m1 apply -f "$WORK/own.yaml"
 plug m1
-check "it stops when it meets the other leader" until_true 60 says m2 'store of m1 is damaged: .*older copy.*troupe store rebuild'
-check "it can be rebuilt" rebuild m1
+check "it stops when it meets the other leader" until_true 60 says m2 'store of m1 is damaged: .*older copy.*--replace m1'
+check "it can be replaced" replace m1 m2
 check "and has the data of the others again" until_true 60 is_whole second

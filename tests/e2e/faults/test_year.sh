@@ -53,8 +53,8 @@ obey() { # HOST TEXT: types what the text advises on that host
     if [[ $text =~ $aside ]]; then t "${BASH_REMATCH[1]}" "${accepted[@]}" > /dev/null
     elif [[ $text =~ $data ]]; then t "${BASH_REMATCH[1]}" volume restore "${BASH_REMATCH[2]}" > /dev/null
     elif [[ $text = *'The worker w1 belongs to another cluster'* ]]; then down w1; t w1 "${accepted[@]}" > /dev/null; start w1
-    elif [[ $text =~ the\ secret\ key\ of\ this\ machine|type\ that\ again|restore\ FILE\ --keys ]]; then replace "$h"
-    elif [[ $text =~ (serves\ no\ more|missing\ or\ empty|lost\ its\ log|store\ of\ $h\ is\ damaged).*troupe\ store\ rebuild ]]; then down "$h"; rebuild "$h"
+    elif [[ $text =~ the\ secret\ key\ of\ this\ machine|type\ that\ again|restore\ FILE\ --keys|(data\ are\ lost|store\ of\ $h\ is\ damaged).*--replace\ $h ]]; then replace "$h"
+    elif [[ $text =~ serves\ no\ more.*troupe\ store\ rebuild ]]; then down "$h"; rebuild "$h"
     elif [ ${#accepted[@]} -gt 0 ]; then t "$h" "${accepted[@]}" > /dev/null; start "$h"
     elif [[ $text = *'and join again'* ]] && is_removed "$h"; then join_anew "$h"
     elif [[ $text = *'this cluster lacks'*--accept-loss* ]]; then t "$h" backup --accept-loss --yes > /dev/null
