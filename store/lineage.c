@@ -123,7 +123,8 @@ err_t lineage_check_replaced(files_t *files, const char *dir, why_t *why) {
                        host + 1);
     return why_set(why, ERR_CONFLICT,
                    "this master serves no more: its cluster was replaced by a recovery or restore "
-                   "(%s runs cluster %.16s). To join that cluster: sudo troupe store rebuild. If "
+                   "(%s runs cluster %.16s). To join that cluster, type the line of `troupe token "
+                   "create --replace NAME`; if it was made by hand: sudo troupe store rebuild. If "
                    "another machine has this one's name by now: sudo troupe reset",
                    member ? member + 1 : "another master", text);
 }

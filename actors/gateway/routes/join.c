@@ -5,8 +5,10 @@
 #include "actors/gateway/tables.h"
 #include "runtime/actor/link_cluster.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/tree/node.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/json_writer.h"
+#include "runtime/io/settings_folder.h"
 
 enum { PKI_FILE_MAX_BYTES = 64 * 1024, PKI_FILES = 5, SETTINGS_MAX_BYTES = 4 << 20 };
 
@@ -59,8 +61,18 @@ static err_t read_settings(const gateway_state_t *g, arena_t *arena, const char 
     text_t text = {.arena = arena};
     const char *path = g->args.settings_file;
     const err_t err = path ? fs_read(path, SETTINGS_MAX_BYTES, &text, why) : ERR_OK;
+    node_t *values;
     *ret = text.len ? text.at : NULL;
-    return err == ERR_NOT_FOUND ? ERR_OK : err;
+    if (err || !path) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    const bool is_damaged =
+        node_parse_json(arena, text_str(&text), text.len, SIZE_MAX, &values, why);
+    const node_t *unread = is_damaged ? NULL : values->first;
+    while (unread && unread->type != NODE_NULL) unread = unread->next;
+    if (!is_damaged && !unread) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "the master that answers could not read its setting %s at its start. Correct "
+                   "that, and restart Troupe there",
+                   unread ? unread->key : SETTINGS_IN_USE_FILE);
 }
 
 static void send_answer(actor_t *me, gateway_request_t *r, const join_state_t *join) {

@@ -171,12 +171,20 @@ static bool is_unfit_topology(const loss_t *l) {
             config_check_start(l->path, &last.vars, 0, &why));
 }
 
+static bool is_damaged_settings(const loss_t *l) {
+    settings_t settings = {.arena = l->arena};
+    why_t why;
+    return is_at(l, l->vars->data, "/" SETTINGS_SHARED_FOLDER "/" SETTINGS_SHARED_FILE) &&
+           settings_load_shared(&settings, vars_settings(l->vars), &why);
+}
+
 static err_t lose_file(const loss_t *l, why_t *why) {
     const char *data = l->vars->data;
     last_start_t last;
     const bool needs_stop =
         (is_at(l, data, "/last-start.yaml") && last_start_load(l->arena, data, &last, NULL)) ||
-        is_at(l, data, "/" IMPORT_FOLDER) || is_in_store(l, ".new") || is_unfit_key(l);
+        is_at(l, data, "/" IMPORT_FOLDER) || is_in_store(l, ".new") || is_unfit_key(l) ||
+        is_damaged_settings(l);
     // A command that writes a topology may be typed while Troupe runs.
     const bool is_other =
         is_unfit_topology(l) || is_at(l, data, "/" VOLUMES_FOLDER "/" VOLUME_RECORDS "/.*.fence");

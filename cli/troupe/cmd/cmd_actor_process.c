@@ -388,6 +388,7 @@ static err_t prepare(const child_options_t *o, arena_t *arena, topology_t *t,
     const bool mends_files = is_later && !e && ret_of->user != TOPOLOGY_USER_EDGE;
     if (mends_files) e = data_record_prepare_restart(t, why);
     if (!e && mends_files) e = shared_settings_restore(&t->vars, why);
+    if (!e) shared_settings_publish(t, ret_of);
     if (!e) e = open_signals(ret_signal_fd, why);
     if (!e && t->machines && access(t->machines, F_OK)) e = why_errno(why, errno, "%s", t->machines);
     return e ? e : confinement_enter(arena, t, ret_of, o->verb, why);

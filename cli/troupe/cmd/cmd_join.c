@@ -245,8 +245,11 @@ static err_t set_up(arena_t *arena, const join_args_t *a, const machine_entry_t 
                                    .machines_len = answer->machines_len + !stores,
                                    .pki = answer->files,
                                    .pki_len = answer->files_len};
-    err_t err = answer->settings ? fs_make_dirs(a->vars.data, 0700, why) : ERR_OK;
-    if (!err && answer->settings) err = shared_settings_store(&a->vars, answer->settings, why);
+    // The settings of this machine's former life must end, too.
+    const bool has_former = !fs_is_missing(settings_shared_file(arena, vars_settings(&a->vars)));
+    const char *settings = answer->settings ? answer->settings : has_former ? "{}" : NULL;
+    err_t err = settings ? fs_make_dirs(a->vars.data, 0700, why) : ERR_OK;
+    if (!err && settings) err = shared_settings_store(&a->vars, settings, why);
     return err ? err : machine_setup(&setup, ret_is_new, why);
 }
 
@@ -258,6 +261,7 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     bool is_new = true;
     err_t err = check_machine(a, why);
     const char *topology = arena_printf(arena, "@cluster-%s", machine_role_text(self.role));
+    if (!err && a->replaced) err = shared_settings_sync(&a->vars, why); // it writes lost copies
     if (!err && a->replaced) err = replacement_check_settings(topology, &a->vars, why);
     if (!err) err = config_check_start(topology, &a->vars, 0, why);
     if (!err) err = fetch_ca(arena, master, a->ca_hash, &ca, why);

@@ -5,6 +5,7 @@
 #include "cli/troupe/rotate/shared_value.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/crypto/keyring_files.h"
+#include <sys/stat.h>
 
 static const setting_t *setting_of(arena_t *arena, const char *assignment) {
     const setting_t *s = setting_find(arena_strndup(arena, assignment, strcspn(assignment, "=")));
@@ -32,6 +33,9 @@ static err_t add_as_flags(arena_t *arena, const char *const *words, size_t len, 
                 why, ERR_USAGE,
                 "stored Secrets need these keys. To end the encryption, give a file whose "
                 "first line is `identity`");
+        struct stat st; // the checks read it several times
+        if (s->traits & SETTING_PATH && !stat(value + 1, &st) && !S_ISREG(st.st_mode))
+            return why_set(why, ERR_USAGE, "%s: %.200s is no regular file", s->key, value + 1);
         flags->at[flags->len].name = s->flag;
         flags->at[flags->len++].value = value + 1;
     }
@@ -91,8 +95,9 @@ static err_t next_values(const shared_value_t *v, const topology_t *t, const cha
     if (!err) err = shared_settings_in_use(v->arena, &typed, &given, why);
     // Its own files may be the reason for the command.
     if (!err && !shared_settings_in_use(v->arena, t, &in_use, NULL))
-        err = shared_settings_check_keys(v->arena, in_use, given, why);
+        err = shared_settings_keep_keys(v->arena, in_use, given, why);
     if (!err) err = read_decided(v->arena, t, ret, why);
+    if (!err) err = shared_settings_keep_keys(v->arena, *ret, given, why);
     for (const setting_t *s = setting_table; !err && !len && s->key; s++)
         if (s->traits & SETTING_SHARED) decide(v->arena, *ret, s->key, node_get(given, s->key));
     for (size_t i = 0; !err && i < len; i++) {

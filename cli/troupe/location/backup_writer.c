@@ -50,3 +50,11 @@ const char *backup_writer_next_tag(arena_t *arena, restic_snapshots_t all,
                         (unsigned long long)own->cluster_id, (unsigned long long)own->mark.era,
                         (unsigned long long)own->mark.revision);
 }
+
+err_t backup_writer_refuse(const char *repository, why_t *why) {
+    return why_set(why, ERR_CONFLICT,
+                   "the last backup in %s has changes that this cluster lacks: a master was "
+                   "cloned, set back, or restored elsewhere. Stop the master that you do not keep. "
+                   "If this one stays, type " RESTIC_ACCEPT_LOSS,
+                   repository);
+}

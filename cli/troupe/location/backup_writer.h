@@ -13,3 +13,5 @@
 bool backup_writer_is_other(restic_snapshots_t all, const store_history_t *own);
 const char *backup_writer_next_tag(arena_t *arena, restic_snapshots_t all,
                                    const store_history_t *own);
+// Returns ERR_CONFLICT, with the next steps.
+err_t backup_writer_refuse(const char *repository, why_t *why) MUST_USE;

@@ -1,6 +1,7 @@
 #include "cli/troupe/location/catalog_steps.h"
 #include "actors/kubelet/steps/restic/restic_examine.h"
 #include "actors/kubelet/steps/restic/restic_locks.h"
+#include "cli/troupe/location/backup_writer.h"
 #include "cli/troupe/location/location_catalog.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/tree/node.h"
@@ -41,6 +42,16 @@ static err_t begin_job(catalog_job_t *job, const node_step_t *step, const locati
                                        .needs_catalog = !accepts_loss(backup, CATALOG_CLUSTER),
                                        .measures = true}};
     return location_catalog_ask_summary(l, &job->catalog.summary, why);
+}
+
+// Call it with an open catalog, before anything expires.
+static err_t check_writer(const catalog_job_t *job, why_t *why) {
+    const location_t *l = job->catalog.location;
+    store_history_t own;
+    const err_t err = store_history_read(job->arena, l->vars, &own, why);
+    return err || !backup_writer_is_other(job->catalog.files, &own)
+               ? err
+               : backup_writer_refuse(l->name, why);
 }
 
 // Returns the repository whose verification is due first, or NULL. `skipped` may be NULL.
@@ -261,6 +272,7 @@ err_t catalog_step_record(const node_step_t *step, const location_t *l,
     err_t err = begin_job(&job, step, l, config, why);
     if (err) return err;
     err = location_catalog_open(&job.catalog, why);
+    if (!err) err = check_writer(&job, why);
     if (!err) err = record_all(&job, why);
     if (!err && !job.backup->keeps_all) (void)apply_retention(l, config, job.catalog.at, true);
     if (!err) err = location_catalog_write(&job.catalog, why);
@@ -285,6 +297,7 @@ err_t catalog_step_make_room(const node_step_t *step, const location_t *l,
     if (!catalog_step_can_make_room(l, config)) return ERR_OK;
     err_t err = begin_job(&job, step, l, config, why);
     if (!err) err = location_catalog_survey_all(&job.catalog, why);
+    if (!err) err = check_writer(&job, why);
     if (err ||
         !streq(catalog_cluster(job.catalog.at)->id, catalog_cluster(location_catalog_last(l))->id))
         return err;

@@ -104,21 +104,6 @@ static err_t check_encryption(restic_snapshots_t all, const char *path, why_t *w
                    "backup --set-up --backup-recipients=KEY");
 }
 
-// Returns the tag for the next backup.
-static err_t check_writer(const location_t *l, restic_snapshots_t all, bool accepts_loss,
-                          const char **ret_tag, why_t *why) {
-    store_history_t own;
-    const err_t err = store_history_read(l->arena, l->vars, &own, why);
-    if (err) return err;
-    *ret_tag = backup_writer_next_tag(l->arena, all, &own);
-    if (accepts_loss || !backup_writer_is_other(all, &own)) return ERR_OK;
-    return why_set(why, ERR_CONFLICT,
-                   "the last backup in %s has changes that this cluster lacks: a master was "
-                   "cloned, set back, or restored elsewhere. Stop the master that "
-                   "you do not keep. If this one stays, type " RESTIC_ACCEPT_LOSS,
-                   l->name);
-}
-
 // The label of a snapshot is "CLUSTER/FILE".
 err_t location_files_put(const location_t *l, const char *path, location_put_t how, why_t *why) {
     restic_t restic;
@@ -131,17 +116,21 @@ err_t location_files_put(const location_t *l, const char *path, location_put_t h
     if (err) return err;
     if (l->mistake) node_step_warn("%s", l->mistake);
     const char *label = arena_printf(l->arena, "%s%s", uid, strrchr(path, '/'));
-    for (size_t i = 0; i < all.len; i++) {
+    for (size_t i = 0; i < all.len; i++)
         if (!has_prefix(all.at[i].label, uid))
             return why_set(why, ERR_CONFLICT,
                            "%s has the backups of another cluster. Restore that one, or choose "
                            "another backupLocation",
                            l->name);
-        if (all.at[i].is_whole && streq(all.at[i].label, label)) return ERR_OK;
-    }
-    const char *history;
-    err = check_writer(l, all, how.accepts_loss, &history, why);
+    // A clone that backs up in the same second has the same label.
+    store_history_t own;
+    err = store_history_read(l->arena, l->vars, &own, why);
     if (err) return err;
+    const bool is_taken = backup_writer_is_other(all, &own);
+    if (is_taken && !how.accepts_loss) return backup_writer_refuse(l->name, why);
+    for (size_t i = 0; !is_taken && i < all.len; i++)
+        if (all.at[i].is_whole && streq(all.at[i].label, label)) return ERR_OK;
+    const char *history = backup_writer_next_tag(l->arena, all, &own);
     CLEANUP(close_fdp) int file = open(path, O_RDONLY | O_CLOEXEC);
     if (file < 0) return why_errno(why, errno, "%s", path);
     restic_t reading = restic;

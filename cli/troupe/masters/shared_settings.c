@@ -8,6 +8,8 @@
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/keyring_values.h"
 #include "runtime/io/typed_file.h"
+#include <fcntl.h>
+#include <sys/file.h>
 
 static const char *folder_of(arena_t *arena, const topology_vars_t *vars) {
     return arena_printf(arena, "%s/" SETTINGS_SHARED_FOLDER, vars->data);
@@ -32,29 +34,39 @@ static err_t write_text(arena_t *arena, const topology_vars_t *vars, const char 
 }
 
 // ---- the cluster's values -----------------------------------------------------------------------
-static bool has_key_named(arena_t *arena, const char *keys, const char *name, size_t len) {
+#define LOST_KEY "lost"
+
+// Returns what follows that name in these lines, or NULL.
+static const char *key_named(arena_t *arena, const char *keys, const char *name, size_t len) {
     typed_lines_t lines = {.rest = arena_strdup(arena, keys)};
     for (const char *line; (line = typed_lines_next(&lines));)
-        if (strcspn(line, " \t") == len && !strncmp(line, name, len)) return true;
-    return false;
+        if (strcspn(line, " \t") == len && !strncmp(line, name, len))
+            return line + len + strspn(line + len, " \t");
+    return NULL;
 }
 
 // Stored Secrets and backups may need a key that the new text lacks. Only the first line encrypts.
+static const char *with_keys_of(arena_t *arena, const char *text, const char *old) {
+    typed_lines_t lines = {.rest = arena_strdup(arena, old)};
+    text_t all = {.arena = arena};
+    text_addf(&all, "%s%s", text, has_suffix(text, "\n") ? "" : "\n");
+    for (const char *line; (line = typed_lines_next(&lines));)
+        if (strpbrk(line, " \t") && !key_named(arena, text, line, strcspn(line, " \t")))
+            text_addf(&all, "%s\n", line);
+    return text_str(&all);
+}
+
 static err_t write_secret_keys(arena_t *arena, const topology_vars_t *vars, const char *text,
                                why_t *why) {
     const char *old = read_text(arena, path_of(arena, vars, SHARED_SETTINGS_KEYS));
+    const char *all = with_keys_of(arena, text, old);
     typed_lines_t lines = {.rest = arena_strdup(arena, old)};
-    text_t all = {.arena = arena};
     bool drops_key = false;
-    text_addf(&all, "%s%s", text, has_suffix(text, "\n") ? "" : "\n");
-    for (const char *line; (line = typed_lines_next(&lines));) {
-        if (!strpbrk(line, " \t")) continue;
-        if (!has_key_named(arena, text, line, strcspn(line, " \t"))) text_addf(&all, "%s\n", line);
-        drops_key |= !strstr(text_str(&all), line);
-    }
+    for (const char *line; (line = typed_lines_next(&lines));)
+        drops_key |= strpbrk(line, " \t") && !strstr(all, line);
     const err_t err =
         drops_key ? keyring_keep_file(folder_of(arena, vars), SHARED_SETTINGS_KEYS, why) : ERR_OK;
-    return err ? err : write_text(arena, vars, SHARED_SETTINGS_KEYS, text_str(&all), why);
+    return err ? err : write_text(arena, vars, SHARED_SETTINGS_KEYS, all, why);
 }
 
 // The files come first, so that cluster.json never names one that is missing.
@@ -62,7 +74,7 @@ err_t shared_settings_store(const topology_vars_t *vars, const char *json, why_t
     CLEANUP(arena_done) arena_t arena = {0};
     node_t *values;
     err_t err = node_parse_json(&arena, json, strlen(json), SIZE_MAX, &values, why);
-    if (err) return why_wrap(why, err, "the cluster's settings for masters are damaged");
+    if (err) return settings_refuse_shared(path_of(&arena, vars, SETTINGS_SHARED_FILE), err, why);
     for (const setting_t *s = setting_table; !err && s->key; s++) {
         const char *text = node_get_str(values, s->key);
         if (!text || !(s->traits & SETTING_SHARED) || !(s->traits & SETTING_PATH)) continue;
@@ -114,20 +126,22 @@ bool shared_settings_are_new(const topology_vars_t *vars) {
     return *json && !streq(json, stored);
 }
 
-err_t shared_settings_check_keys(arena_t *arena, const node_t *in_use, const node_t *next,
-                                 why_t *why) {
-    const char *text = or_empty(node_get_str(next, SHARED_SETTINGS_KEYS));
-    typed_lines_t lines = {
-        .rest = arena_strdup(arena, or_empty(node_get_str(in_use, SHARED_SETTINGS_KEYS)))};
+err_t shared_settings_keep_keys(arena_t *arena, const node_t *former, node_t *next, why_t *why) {
+    const char *text = node_get_str(next, SHARED_SETTINGS_KEYS);
+    const char *old = or_empty(node_get_str(former, SHARED_SETTINGS_KEYS));
+    typed_lines_t lines = {.rest = arena_strdup(arena, old)};
+    if (!text) return ERR_OK;
     for (const char *line; (line = typed_lines_next(&lines));) {
         const size_t name_len = strcspn(line, " \t");
-        const char *key = line + name_len + strspn(line + name_len, " \t");
-        if (*key && has_key_named(arena, text, line, name_len) && !strstr(text, key))
+        const char *key = key_named(arena, old, line, name_len);
+        const char *new_key = key_named(arena, text, line, name_len);
+        if (new_key && !streq(new_key, key) && !streq(new_key, LOST_KEY) && !streq(key, LOST_KEY))
             return why_set(why, ERR_CONFLICT,
                            "nothing was changed: stored Secrets need the key \"%.*s\". Give the "
                            "new one another name",
                            (int)name_len, line);
     }
+    node_put(arena, next, SHARED_SETTINGS_KEYS, node_str(arena, with_keys_of(arena, text, old)));
     return ERR_OK;
 }
 
@@ -150,34 +164,60 @@ static err_t add_value(arena_t *arena, const setting_t *s, const node_t *given, 
     return ERR_OK;
 }
 
+static err_t add_setting(arena_t *arena, const topology_t *t, const setting_t *s, node_t *values,
+                         why_t *why) {
+    const topology_actor_t *actor = role_first_actor(t, s->role);
+    role_sources_t sources;
+    if (!actor) return ERR_OK;
+    const err_t err = role_sources(role_find(s->role), t, actor, arena, &sources, why);
+    return err ? err
+               : add_value(arena, s, role_place(&sources, setting_option(s)).node, values, why);
+}
+
 err_t shared_settings_in_use(arena_t *arena, const topology_t *t, node_t **ret, why_t *why) {
     err_t err = ERR_OK;
     *ret = node_new(arena, NODE_MAP);
-    for (const setting_t *s = setting_table; !err && s->key; s++) {
-        const topology_actor_t *actor =
-            s->traits & SETTING_SHARED ? role_first_actor(t, s->role) : NULL;
-        role_sources_t sources;
-        if (!actor) continue;
-        err = role_sources(role_find(s->role), t, actor, arena, &sources, why);
-        if (!err)
-            err = add_value(arena, s, role_place(&sources, setting_option(s)).node, *ret, why);
-    }
+    for (const setting_t *s = setting_table; !err && s->key; s++)
+        if (s->traits & SETTING_SHARED) err = add_setting(arena, t, s, *ret, why);
     return err;
 }
 
-// Returns "" if there is no such value, or if the settings cannot be read.
-static const char *print_in_use(arena_t *arena, const topology_t *t, node_t **ret_values) {
+static bool has_role(const topology_process_t *process, const char *role) {
+    for (size_t i = 0; i < process->dispatchers_len; i++)
+        for (size_t k = 0; k < process->dispatchers[i].actors_len; k++)
+            if (streq(process->dispatchers[i].actors[k].role, role)) return true;
+    return false;
+}
+
+// Returns what is in use once `process` has started; with NULL, once all have.
+static node_t *next_in_use(arena_t *arena, const topology_t *t, const topology_process_t *process) {
+    const char *json = read_text(arena, path_of(arena, &t->vars, SETTINGS_IN_USE_FILE));
+    node_t *former, *values = node_new(arena, NODE_MAP);
+    why_t why;
+    if (node_parse_json(arena, json, strlen(json), SIZE_MAX, &former, NULL)) former = NULL;
+    for (const setting_t *s = setting_table; s->key; s++) {
+        if (!(s->traits & SETTING_SHARED)) continue;
+        if (process && !has_role(process, s->role)) {
+            const node_t *value = node_get(former, s->key);
+            if (value) node_put(arena, values, s->key, node_dup(arena, value));
+        } else if (add_setting(arena, t, s, values, &why)) {
+            node_put(arena, values, s->key, node_new(arena, NODE_NULL));
+        }
+    }
+    return values;
+}
+
+static const char *print_values(arena_t *arena, const node_t *values) {
     text_t json = {.arena = arena};
-    if (shared_settings_in_use(arena, t, ret_values, NULL)) *ret_values = node_new(arena, NODE_MAP);
-    if ((*ret_values)->first) node_write_json(*ret_values, &json);
+    node_write_json(values, &json);
     return text_str(&json);
 }
 
 bool shared_settings_are_outdated(const topology_t *t) {
     CLEANUP(arena_done) arena_t arena = {0};
-    node_t *values;
-    return !streq(print_in_use(&arena, t, &values),
-                  read_text(&arena, path_of(&arena, &t->vars, SETTINGS_IN_USE_FILE)));
+    const char *published = read_text(&arena, path_of(&arena, &t->vars, SETTINGS_IN_USE_FILE));
+    return !streq(print_values(&arena, next_in_use(&arena, t, NULL)),
+                  *published ? published : "{}");
 }
 
 // Masters may have kept different former keys of Secrets.
@@ -190,17 +230,22 @@ static const char *hash_of(arena_t *arena, const node_t *value) {
     return csi_hash(arena, text_str(&json));
 }
 
-void shared_settings_publish(const topology_t *t) {
+// Two processes may start at once, so each one changes the files under a lock on their folder.
+void shared_settings_publish(const topology_t *t, const topology_process_t *process) {
     CLEANUP(arena_done) arena_t arena = {0};
+    const char *folder = folder_of(&arena, &t->vars);
     text_t hashes = {.arena = &arena};
-    node_t *values;
     why_t why;
-    const char *json = print_in_use(&arena, t, &values);
-    if (!*json && fs_is_missing(path_of(&arena, &t->vars, SETTINGS_IN_USE_FILE))) return;
+    if (!has_role(process, "apiserver") && !has_role(process, "gateway")) return;
+    if (fs_is_missing(folder) && !next_in_use(&arena, t, process)->first) return;
+    (void)!fs_make_dirs(folder, 0700, NULL);
+    CLEANUP(close_fdp) int lock = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (lock >= 0) (void)flock(lock, LOCK_EX);
+    const node_t *values = next_in_use(&arena, t, process);
     for (const node_t *n = values->first; n; n = n->next)
         text_addf(&hashes, " %s=%.16s", n->key, hash_of(&arena, n));
     if (write_text(&arena, &t->vars, SETTINGS_HASHES_FILE, text_str(&hashes), &why) ||
-        write_text(&arena, &t->vars, SETTINGS_IN_USE_FILE, json, &why))
+        write_text(&arena, &t->vars, SETTINGS_IN_USE_FILE, print_values(&arena, values), &why))
         log_warn("troupe", "a master that joins may get other settings than this one has: %s",
                  why.text);
 }

@@ -26,12 +26,15 @@ err_t shared_settings_store(const topology_vars_t *vars, const char *json, why_t
 err_t shared_settings_sync(const topology_vars_t *vars, why_t *why) MUST_USE;
 // The same, but only if cluster.json is lost.
 err_t shared_settings_restore(const topology_vars_t *vars, why_t *why) MUST_USE;
-// Refuses values that give another key of Secrets a name that is in use. Pure.
-err_t shared_settings_check_keys(arena_t *arena, const node_t *in_use, const node_t *next,
-                                 why_t *why) MUST_USE;
+// Adds the keys of Secrets that only `former` has to those of `next`, if that has any. Refuses
+// another key under a known name. Pure.
+err_t shared_settings_keep_keys(arena_t *arena, const node_t *former, node_t *next,
+                                why_t *why) MUST_USE;
 // Returns true if the keyring's value changes cluster.json.
 bool shared_settings_are_new(const topology_vars_t *vars);
 // Returns true if a start would use other values than those that are published.
 bool shared_settings_are_outdated(const topology_t *t);
-// Writes the two files about what is in use. A failure is logged.
-void shared_settings_publish(const topology_t *t);
+// Writes the settings of this process into the two files about what is in use. Each process calls
+// it at its start, when it reads them. One that cannot be read is null, and no master can join
+// then. A failure is logged.
+void shared_settings_publish(const topology_t *t, const topology_process_t *process);

@@ -109,6 +109,14 @@ const char *settings_shared_file(arena_t *arena, settings_input_t input) {
     return arena_printf(arena, "%s/" SETTINGS_SHARED_FOLDER "/" SETTINGS_SHARED_FILE, input.data);
 }
 
+err_t settings_refuse_shared(const char *file, err_t err, why_t *why) {
+    return why_set(why, err,
+                   "%1$s is damaged. Type `sudo troupe accept loss %1$s`. If this master has got "
+                   "settings by its join, replace it then: `sudo troupe token create --replace "
+                   "NAME` on another one",
+                   file);
+}
+
 // Only root can read them. Other users can only look at the settings.
 err_t settings_load_shared(settings_t *settings, settings_input_t input, why_t *why) {
     enum { SHARED_MAX_BYTES = 4 << 20 };
@@ -119,8 +127,9 @@ err_t settings_load_shared(settings_t *settings, settings_input_t input, why_t *
     if (config_file_is_absent(settings->shared_file)) return ERR_OK;
     err_t err = fs_read(settings->shared_file, SHARED_MAX_BYTES, &json, why);
     if (err == ERR_PERMISSION && geteuid()) return ERR_OK;
-    if (!err) err = node_parse_json(arena, text_str(&json), json.len, SIZE_MAX, &all, why);
     if (err) return why_wrap(why, err, "%s", settings->shared_file);
+    err = node_parse_json(arena, text_str(&json), json.len, SIZE_MAX, &all, why);
+    if (err) return settings_refuse_shared(settings->shared_file, err, why);
     settings->in_shared = node_new(arena, NODE_MAP);
     for (const setting_t *s = setting_table; s->key; s++) {
         const node_t *value = s->traits & SETTING_SHARED ? node_get(all, s->key) : NULL;

@@ -36,6 +36,8 @@ err_t settings_load(arena_t *arena, settings_input_t input, settings_t *ret, why
 // Adds the cluster's values. A key that names a file gets the path of its copy.
 err_t settings_load_shared(settings_t *settings, settings_input_t input, why_t *why) MUST_USE;
 const char *settings_shared_file(arena_t *arena, settings_input_t input);
+// Returns `err`, with the next steps for such a file that cannot be parsed.
+err_t settings_refuse_shared(const char *file, err_t err, why_t *why) MUST_USE;
 // Returns the place in config.yaml, or else in the cluster's values.
 config_place_t settings_in_file(const settings_t *settings, const setting_t *setting);
 config_place_t settings_in_flags(const settings_t *settings, const setting_t *setting);

@@ -292,7 +292,6 @@ bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
     bool has_changed = has_new_address(w, now_ms) || has_jumped || has_opened;
     bool has_rotated = has_new_keyring(w);
     has_changed |= has_new_settings(w, has_rotated, now_ms);
-    if (has_changed) shared_settings_publish(w->topology);
     watch_keys(w);
     if (has_new_disk(w) || has_rotated || w->has_new_keys) data_record_write_keys(w->topology);
     w->has_new_keys = false;
@@ -363,7 +362,6 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char **topology_f
     if (topology->vars.node_ip_is_detected) watch_addresses(w);
     (void)has_new_keyring(w);
     (void)has_new_settings(w, true, clock_monotonic_ms()); // the start may have mended the keyring
-    shared_settings_publish(topology);
     (void)has_new_disk(w);
     run_reports_set(topology->vars.run, NO_RESTART_FILE, false);
     update_files(w);

@@ -207,7 +207,8 @@ static void find_foreign_key(arena_t *arena, const topology_vars_t *vars,
                     arena, "%s/keys/%s.cert_secret is not the key that the other machines accept",
                     vars->config, vars->node),
                 .next_step = "Type `sudo troupe down`, `sudo troupe accept loss` with that file, "
-                             "and `sudo troupe restore FILE --keys` with a recent backup.");
+                             "and `sudo troupe restore FILE --keys` with a backup that has the "
+                             "accepted key.");
     }
 }
 

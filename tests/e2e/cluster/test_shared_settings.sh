@@ -43,6 +43,9 @@ check_empty "only root reads the copies" find "$WORK/m2/data/settings" -perm /07
 # ---- one master's own file changes --------------------------------------------------------------------------------
 echo 'second,anna,1' > "$own/tokens"; restart m1 > /dev/null
 check "status names a difference" until_true 30 eval 't m2 status | tee /dev/stderr | grep "have different settings: tokenFile"'
+echo 'first,anna,1' > "$own/tokens"; kill_actors m1
+check "a process that restarts reads the file, and status follows" until_true 60 eval 'all_answer 200 first && agree'
+echo 'second,anna,1' > "$own/tokens"; restart m1 > /dev/null
 check "the cure that it names" t m1 config share
 check "gives the new token to all" until_true 60 all_answer 200 second
 check "and ends the old one" all_answer 401 first
@@ -74,7 +77,9 @@ check "a lost copy is written again before a process restarts" until_true 60 eva
 down_m2() { troupe m2 down --run-dir "$WORK/m2/run" > /dev/null; }
 echo '{kind: Gateway, address: 0.0.0.0}' > "$WORK/m2/config/gateway.yaml"; restart m2 > /dev/null; down_m2; mv "$WORK/m2/config/gateway.yaml" "$WORK"
 check_text "the cluster's values do not hide a lost file" 'gateway.yaml had the option' "$(t m2 up -d)"
-mv "$WORK/gateway.yaml" "$WORK/m2/config"; t m2 up -d > /dev/null
+mv "$WORK/gateway.yaml" "$WORK/m2/config"
+rm "$WORK/m2/data/settings/encryptionKeys"; t m2 up -d > /dev/null
+check "the cluster's value has the former key of Secrets" until_true 60 all_read early
 
 # ---- all is lost --------------------------------------------------------------------------------------------------
 await 30 t m1 backup "$WORK/all.backup"

@@ -28,11 +28,6 @@ pick() { local at=$((DRAW % $# + 1)); PICK=${!at}; } # WORD…: sets PICK
 cut_power() { power_cut "$1"; rm -rf "${WORK:?}/$1/run"/*; host_power_on "$1"; }
 
 # ---- advice ------------------------------------------------------------------------------------------------------
-rebuild() { # HOST: the command waits for the member
-    t "$1" store rebuild --yes > /dev/null & local job=$!
-    until_true 20 test -e "$WORK/$1/data/store/rejoin" > /dev/null 2>&1 && t "$1" up -d > /dev/null
-    wait $job
-}
 join() { # HOST
     local words
     read -ra words < <(t "$(other_than "$1")" token create | join_line)
@@ -41,9 +36,11 @@ join() { # HOST
 }
 is_removed() { ctl_on "$(other_than "$1")" get machines -o name > "$WORK/machines" && ! grep -qx ".*/$1" "$WORK/machines"; }
 join_anew() { is_removed "$1" && { down "$1"; t "$1" reset --yes > /dev/null; join "$1"; }; }
-replace() { # HOST
-    local words
-    read -ra words < <(t "$(other_than "$1")" token create --replace "$1" | replace_line "$1")
+replace() { # HOST; after a recovery only one master serves
+    local words=() h
+    for h in "${MASTERS[@]}"; do
+        [ "$h" = "$1" ] || [ ${#words[@]} -gt 0 ] || read -ra words < <(t "$h" token create --replace "$1" | replace_line "$1")
+    done
     [ ${#words[@]} -gt 0 ] && t "$1" join "${words[@]}" > /dev/null
 }
 obey() { # HOST TEXT: types what the text advises on that host
@@ -54,7 +51,7 @@ obey() { # HOST TEXT: types what the text advises on that host
     elif [[ $text =~ $data ]]; then t "${BASH_REMATCH[1]}" volume restore "${BASH_REMATCH[2]}" > /dev/null
     elif [[ $text = *'The worker w1 belongs to another cluster'* ]]; then down w1; t w1 "${accepted[@]}" > /dev/null; start w1
     elif [[ $text =~ the\ secret\ key\ of\ this\ machine|type\ that\ again|restore\ FILE\ --keys|(data\ are\ lost|store\ of\ $h\ is\ damaged).*--replace\ $h ]]; then replace "$h"
-    elif [[ $text =~ serves\ no\ more.*troupe\ store\ rebuild ]]; then down "$h"; rebuild "$h"
+    elif [[ $text =~ serves\ no\ more.*--replace ]]; then replace "$h"
     elif [ ${#accepted[@]} -gt 0 ]; then t "$h" "${accepted[@]}" > /dev/null; start "$h"
     elif [[ $text = *'and join again'* ]] && is_removed "$h"; then join_anew "$h"
     elif [[ $text = *'this cluster lacks'*--accept-loss* ]]; then t "$h" backup --accept-loss --yes > /dev/null
