@@ -8,6 +8,7 @@
 #define CRASH_LOOP_FILE          "process-failing"  // empty; on workers, too
 #define NO_RESTART_FILE          "would-not-start"  // the same; a start would be refused
 #define ADDRESS_AWAITED_FILE     "address-awaited"  // the same; the node uses 127.0.0.1 meanwhile
+#define MASTER_AWAITED_FILE      "master-awaited"   // the same; no API server has answered yet
 
 // BACKUP_FAILURE_FILE begins with this line if only copies of volumes have failed.
 #define BACKUP_FAILURE_OF_COPIES "CopyFailed\n"

@@ -12,6 +12,7 @@
 #include "runtime/base/log.h"
 #include "runtime/base/rng.h"
 #include "runtime/format/shell_word.h"
+#include "runtime/io/run_reports.h"
 #include "store/damage.h"
 #include "store/lineage.h"
 #include "troupe/store.pb-c.h"
@@ -84,6 +85,17 @@ err_t store_connect(const store_ops_t *o, client_t **ret_client, why_t *why) {
     return store_connect_to(o, "store", ret_client, why);
 }
 
+static const char *describe_worker(arena_t *arena, const char *run) {
+    const char *awaited = "";
+    if (!access(arena_printf(arena, "%s/" ADDRESS_AWAITED_FILE, run), F_OK))
+        awaited = ". This worker waits for its address";
+    else if (!access(arena_printf(arena, "%s/" MASTER_AWAITED_FILE, run), F_OK))
+        awaited = ". This worker waits for a master that serves";
+    return arena_printf(arena,
+                        "this machine is a worker and has no store: type the command on a master%s",
+                        awaited);
+}
+
 err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_client, why_t *why) {
     if (!getenv("TROUPE_LOG")) log_set_level(LOG_LEVEL_ERROR); // answers, not the links' diary
     if (o->socket) return connect_to(o, o->socket, peer, ret_client, why);
@@ -117,8 +129,7 @@ err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_cl
         why_set(why, ERR_UNAVAILABLE, "no store member answers in %s: %s", o->vars.run, last.text);
     else if (lock_holder(vars_pid_file(&arena, &o->vars), &pid, NULL) == ERR_OK)
         why_set(why, ERR_UNAVAILABLE, "%s",
-                client_why_no_socket(o->vars.run, "this machine is a worker and has no store: type "
-                                                  "the command on a master"));
+                client_why_no_socket(o->vars.run, describe_worker(&arena, o->vars.run)));
     else
         why_set(why, ERR_UNAVAILABLE,
                 "Troupe is not running here: no socket in %s. Start it, or name another folder "

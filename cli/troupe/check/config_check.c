@@ -123,6 +123,7 @@ static void check_named_file(config_checker_t *c, config_place_t at,
     err_t err = check(at.node->text, &warnings, &why);
     add_once(&c->found.warnings, text_str(&warnings));
     if (err) report(&c->found.errors, at, "%s", why.text);
+    c->found.lacks_file |= err == ERR_NOT_FOUND;
 }
 
 static void check_readable(config_checker_t *c, config_place_t at) {
@@ -399,7 +400,8 @@ static err_t judge(arena_t *arena, const topology_t *t, unsigned flags, why_t *w
     bool is_new = config_check_is_new(arena, t->vars.data);
     if (found.errors.len || is_new) add_once(&found.errors, text_str(&found.warnings));
     if (found.errors.len)
-        return why_set(why, ERR_INVALID, "%.*s", (int)found.errors.len - 1, found.errors.at);
+        return why_set(why, found.lacks_file ? ERR_UNAVAILABLE : ERR_INVALID, "%.*s",
+                       (int)found.errors.len - 1, found.errors.at);
     text_add(&found.warnings, text_str(&found.notes));
     for (char *rest = found.warnings.at; flags & CONFIG_CHECK_LOGS && !is_empty(rest);)
         log_warn("troupe", "%s", strsep(&rest, "\n"));

@@ -15,6 +15,7 @@
 // Each has one line for a mistake: "FILE:LINE: KEY: what is allowed".
 typedef struct {
     text_t errors, warnings, notes;
+    bool lacks_file; // one of the errors is that a named file is missing
 } config_findings_t;
 
 // Returns all mistakes in the configuration of the topology's actors. In the arena.
@@ -26,7 +27,8 @@ enum {
     CONFIG_CHECK_LOGS = 1,   // log the warnings and notes that are not refused
     CONFIG_CHECK_ROUTES = 2, // refuse a new cluster whose ranges overlap a network of this machine
 };
-// Refuses a start of the topology (a file or "@name") as described above.
+// Refuses a start of the topology (a file or "@name") as described above. ERR_UNAVAILABLE: a
+// named file is missing. At a boot its disk, or the program that writes it, may come later.
 err_t config_check_start(const char *topology, const topology_vars_t *vars, unsigned flags,
                          why_t *why) MUST_USE;
 // Returns true if cniBinDir is set, so that the machine needs no package of CNI plugins.

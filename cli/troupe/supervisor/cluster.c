@@ -133,14 +133,22 @@ static void print_kubeconfig(const cluster_options_t *o, arena_t *arena) {
     fflush(stdout);
 }
 
+static bool is_unit_start(const cluster_options_t *o) {
+    return !o->background && !o->status_fd && (unit_logs_to_journal() || unit_has_started_self());
+}
+
 // A board without a clock chip boots in 1970. In the foreground, as under systemd, the first start
 // waits until NTP has set the clock.
-static err_t await_clock(const cluster_options_t *o, const topology_t *t, why_t *why) {
-    if (!pki_check_clock(why) || !cluster_makes_ca(t)) return ERR_OK;
-    if (o->status_fd) return ERR_UNAVAILABLE;
+static err_t await_clock(const cluster_options_t *o, arena_t *arena, why_t *why) {
+    topology_t topology;
+    if (!pki_check_clock(why) || topology_load(arena, o->topology, &o->vars, &topology, NULL) ||
+        !cluster_makes_ca(&topology))
+        return ERR_OK;
+    if (o->background || o->status_fd) return ERR_UNAVAILABLE;
     log_warn("troupe", "waiting: %s", why->text);
     notify_send("STATUS=waiting for the clock to be set");
-    while (pki_check_clock(NULL)) wait_for(CLOCK_CHECK_MS);
+    for (; pki_check_clock(why); wait_for(CLOCK_CHECK_MS))
+        if (is_unit_start(o)) (void)start_wait_record(&o->vars, why->text);
     return ERR_OK;
 }
 
@@ -162,7 +170,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     if (!e && has_prefix(o->topology, "@all-in-one") && config_check_is_new(arena, o->vars.data))
         e = former_k3s_check_founding(&o->vars, why);
     notify_init();
-    if (!e) e = await_clock(o, &topology, why);
+    if (!e) e = await_clock(o, arena, why);
     if (e) return e;
     CLEANUP(close_fdp) int data_fd = -1;
     CLEANUP(close_fdp) int pid_fd = -1;
@@ -440,24 +448,41 @@ static err_t check_files(const cluster_options_t *o, arena_t *arena, why_t *why)
                    arena_strdup(arena, why->text));
 }
 
+static topology_vars_t folders_of(const cluster_options_t *o, arena_t *arena) {
+    return (topology_vars_t){.data = vars_data(arena, &o->vars),
+                             .run = vars_run(arena, &o->vars),
+                             .config = vars_config(arena, &o->vars)};
+}
+
+// Topology, name and address were chosen without the files of that disk, and must not be stored.
+static err_t refuse_new_disk(const topology_vars_t *folders, why_t *why) {
+    if (data_record_start_waits(folders)) return ERR_OK;
+    return why_set(why, ERR_UNAVAILABLE, "a disk of %s was mounted during the start; try again",
+                   folders->data);
+}
+
 err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     arena_t arena = {0};
+    const topology_vars_t named = folders_of(o, &arena);
+    const bool lacked_disk = data_record_start_waits(&named);
     err_t e = choose_topology(o, &arena, why);
     if (!e) e = vars_complete(&arena, &o->vars, why);
     if (!e && o->topology == o->builtin && !o->wants_builtin && closed_master_is_wanted(&o->vars))
         o->topology = BUILTIN_CLOSED_MASTER;
-    const bool is_unit = !o->background && unit_logs_to_journal();
-    if (!e && is_unit) log_copy_to(cluster_log(&arena, o));
+    const bool is_unit = is_unit_start(o);
+    if (!e && is_unit && unit_logs_to_journal()) log_copy_to(cluster_log(&arena, o));
     if (!e && is_unit) e = start_wait_check(&o->vars, why);
     if (!e) e = data_choice_check_copy(&o->vars, why);
     if (!e) e = twin_mark_check(o->vars.data, why);
     if (!e) e = check_record(o, &arena, why);
+    if (!e && lacked_disk) e = refuse_new_disk(&named, why);
     if (!e) e = check_node(o, &arena, why);
     if (!e) e = shared_settings_sync(&o->vars, why);
     if (!e) e = check_files(o, &arena, why);
     const char *notice = e || o->status_fd ? NULL : data_choice_notice(&arena, &o->vars);
     if (notice) e = data_place_check(&o->vars, why);
     if (notice && !e) fprintf(stderr, "warning: %s\n", notice);
+    if (!e && o->background) e = await_clock(o, &arena, why);
     if (!e && !is_unit && !(o->background && o->is_plain_up))
         e = service_end_wait(&arena, &o->vars, why);
     if (!e && !o->background)
@@ -467,9 +492,7 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     // The locks are free by now, so the next start may follow at once.
     if (e && o->status_fd) child_status_send((int)o->status_fd, "failed", why->text);
     if (e && is_unit) {
-        const topology_vars_t folders = {.data = vars_data(&arena, &o->vars),
-                                         .run = vars_run(&arena, &o->vars),
-                                         .config = vars_config(&arena, &o->vars)};
+        const topology_vars_t folders = folders_of(o, &arena);
         start_failure_report(&folders, e, why->text);
     }
     arena_done(&arena);

@@ -23,7 +23,7 @@ static bool resolves(const char *host) {
 }
 
 // "tcp://MASTER-1:6440": the files in configs/ have such names where an address belongs. A real
-// host may be called so as well: then it can be resolved.
+// host may be called so as well: then it can be resolved, at a boot perhaps only later.
 static err_t check_placeholder(const topology_t *t, const char *endpoint, why_t *why) {
     CLEANUP(free_charp) char *host = str_dup(strstr(endpoint, "://") + 3);
     host[strcspn(host, ":")] = 0;
@@ -31,7 +31,8 @@ static err_t check_placeholder(const topology_t *t, const char *endpoint, why_t 
     for (const char *c = host; *c; c++)
         if (!isupper((unsigned char)*c) && !isdigit((unsigned char)*c) && *c != '-') return ERR_OK;
     if (resolves(host)) return ERR_OK;
-    return why_set(why, ERR_INVALID, "%s: %s is a placeholder: put the machine's address there",
+    return why_set(why, ERR_UNAVAILABLE,
+                   "%s: %s is a placeholder or cannot be resolved: put the machine's address there",
                    t->file, host);
 }
 

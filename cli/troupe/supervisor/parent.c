@@ -14,6 +14,7 @@
 #include "runtime/base/log.h"
 #include "runtime/base/text.h"
 #include "runtime/io/logfile.h"
+#include "runtime/io/run_reports.h"
 #include "runtime/linux/spawn.h"
 #include "runtime/process/crash_report.h"
 #include "runtime/retry/backoff.h"
@@ -209,6 +210,7 @@ static void all_serve(parent_t *p) {
         if (!p->children[i].serves && !p->children[i].unwanted) return;
     if (p->has_served || !p->was_ready) return;
     p->has_served = true;
+    run_reports_set(p->options->topology->vars.run, MASTER_AWAITED_FILE, false);
     handover_note_serving(p->options->topology->vars.run);
     successor_file_note_serving(&p->options->topology->vars);
     notify_send("STATUS=" NOTIFY_SERVING);
@@ -622,6 +624,7 @@ err_t parent_run(const parent_options_t *options, why_t *why) {
     p.children = mem_new(TOPOLOGY_PROCESSES_MAX * sizeof *p.children);
     for (size_t i = 0; i < t->processes_len; i++) add_child(&p, &t->processes[i]);
     want_own_processes(&p);
+    run_reports_set(t->vars.run, MASTER_AWAITED_FILE, true);
     p.ping_ms = notify_watchdog_ms() ? clock_monotonic_ms() : INT64_MAX;
     backup_timer_t backups = backup_timer_init(t);
     manifest_watch_t manifests = manifest_watch_init(t);
@@ -655,6 +658,7 @@ err_t parent_run(const parent_options_t *options, why_t *why) {
     arena_done(&p.placed);
     arena_done(&p.owned);
     close(p.signal_fd);
+    run_reports_set(t->vars.run, MASTER_AWAITED_FILE, false);
     if (p.failed) return why_set(why, p.failed, "%s", p.why.text);
     log_info("troupe", "stopped");
     return ERR_OK;

@@ -158,6 +158,10 @@ err_t unit_stop(bool waits, why_t *why) {
     return systemctl("stop", "troupe", waits ? NULL : "--no-block", why);
 }
 
+bool unit_has_started_self(void) {
+    return strtol(or_empty(getenv("SYSTEMD_EXEC_PID")), NULL, 10) == getpid();
+}
+
 bool unit_logs_to_journal(void) {
     struct stat st;
     if (fstat(STDERR_FILENO, &st) < 0) return false;

@@ -27,6 +27,8 @@ err_t unit_stop(bool waits, why_t *why) MUST_USE;
 // Is systemd powering the machine off, or rebooting it?
 bool unit_machine_is_stopping(void);
 
+// Returns true if this process is a command of a unit. systemd reports that from version 248 on.
+bool unit_has_started_self(void);
 // Is this process's standard error connected to systemd's journal?
 bool unit_logs_to_journal(void);
 bool unit_has_systemd(void); // it is this machine's init

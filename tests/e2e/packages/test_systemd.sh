@@ -18,6 +18,33 @@ mkdir -p etc/troupe etc/systemd/system/troupe.service.d
 cp $WORK/m1/config/* etc/troupe; cp $WORK/m1/data/images/* var/lib/troupe/images
 printf '[Service]\nWatchdogSec=2s\n' > etc/systemd/system/troupe.service.d/soon.conf"
 
+attempts() { inside systemctl show --value -p NRestarts troupe; }
+passes_start_limit() { [ "$(attempts)" -ge 6 ]; }
+waits_for() { grep "the start of Troupe waits.*$1" <<< "$(inside troupe status 2>&1)"; } # REGEX
+boot_unit() { inside troupe down > /dev/null; inside sh -ec "$1; systemctl reset-failed; systemctl start --no-block troupe"; } # COMMANDS
+change_unit() { printf '%s\n' '[Service]' "$@" | inside sh -c 'cat > /etc/systemd/system/troupe.service.d/test.conf; systemctl daemon-reload'; } # LINE…
+
+# ---- what the first start waits for ------------------------------------------------------------------------------
+inside sh -c "rm -f /etc/resolv.conf; echo nameserver $NET.1 > /etc/resolv.conf; systemctl -q enable troupe"
+if faketime=$(ls /usr/lib/*/faketime/libfaketimeMT.so.1 2> /dev/null); then
+    in_1970=("LD_PRELOAD=$faketime" "FAKETIME=-$((EPOCHSECONDS - 86400))" FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 NO_FAKE_STAT=1)
+    change_unit "Environment=${in_1970[*]}"
+    boot_unit 'mount -t tmpfs shm /dev/shm' # libfaketime leaves files there
+    check "status names a clock that is not set" until_true 30 waits_for 'the clock shows 1970'
+    check_text "troupe up -d does not wait for it" 'the clock shows 1970' "$(inside timeout "$(limit_s 10)" env "${in_1970[@]}" troupe up -d 2>&1)"
+fi
+inside troupe down > /dev/null
+change_unit StandardOutput=append:/var/log/troupe.out
+boot_unit 'echo tokenFile: /mnt/tokens > /etc/troupe/config.yaml'
+check "and a missing file of a setting, also in a unit without the journal" until_true 30 waits_for /mnt/tokens
+inside troupe down > /dev/null
+change_unit ExecStart= 'ExecStart=troupe run -f /etc/named.yaml --data /tmp/named --node master-1'
+inside tee /etc/named.yaml < "$here/configs/three-masters.yaml" > /dev/null
+boot_unit 'rm /etc/troupe/config.yaml'
+check "and a master's name that cannot be resolved" until_true 30 waits_for MASTER-1
+inside troupe down > /dev/null
+change_unit
+
 # ---- the unit ----------------------------------------------------------------------------------------------------
 back() { ctl get node m1 --no-headers | grep -qw Ready && [ "$(containers)" = "$pods" ]; }
 check "systemctl enable --now troupe" inside systemctl enable --now troupe
@@ -74,10 +101,6 @@ check "its pods run on" back
 check_text "the node agrees with the API" 'm1: agrees with the API' "$(inside troupe check --no-traffic --wait "$(limit_s 30)" 2>&1)"
 
 # ---- what comes late at a boot -----------------------------------------------------------------------------------
-attempts() { inside systemctl show --value -p NRestarts troupe; }
-passes_start_limit() { [ "$(attempts)" -ge 6 ]; }
-waits_for() { grep "the start of Troupe waits.*$1" <<< "$(inside troupe status 2>&1)"; } # REGEX
-boot_unit() { inside troupe down > /dev/null; inside sh -ec "$1; systemctl reset-failed troupe; systemctl start --no-block troupe"; } # COMMANDS
 boot_unit "echo nodeIP: ${IP_OF[m1]} >> /etc/troupe/config.yaml; ip addr del ${IP_OF[m1]}/24 dev eth0"
 check "status names a fixed address that is missing" until_true 30 waits_for "does not have the address ${IP_OF[m1]}"
 check "systemd does not give up" until_true 60 passes_start_limit

@@ -104,6 +104,15 @@ Test(config_check, warnings_refuse_only_a_new_cluster)
     cr_expect_eq(config_check_start("@all-in-one", &vars, 0, &why), ERR_INVALID);
 }
 
+Test(config_check, a_named_file_that_is_missing_may_still_come)
+{
+    vars.data = folder;
+    write_role("apiserver", "encryptionKeys: /no/such");
+    cr_expect_eq(config_check_start("@all-in-one", &vars, 0, NULL), ERR_UNAVAILABLE);
+    write_role("apiserver", "encryptionKeys: apiserver.yaml");
+    cr_expect_eq(config_check_start("@all-in-one", &vars, 0, NULL), ERR_INVALID);
+}
+
 Test(config_check, the_dns_server_takes_domain_and_resolver_from_the_kubelet)
 {
     const topology_t t = topology();
