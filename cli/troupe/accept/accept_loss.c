@@ -29,13 +29,13 @@ typedef struct {
     const topology_vars_t *vars;
     const char *path;
     const char *store; // behind its link
-} loss_t;
+} accepted_loss_t;
 
 // Each returns ERR_NOT_FOUND, and changes nothing, if the path is not of its kind.
-typedef err_t loss_fn(const loss_t *l, why_t *why);
+typedef err_t loss_fn(const accepted_loss_t *l, why_t *why);
 
 // `pattern` is one of fnmatch(3) for the rest of the path.
-static bool is_at(const loss_t *l, const char *start, const char *pattern) {
+static bool is_at(const accepted_loss_t *l, const char *start, const char *pattern) {
     const char *plain = record_plain_path(l->arena, start);
     return has_prefix(l->path, plain) && !fnmatch(pattern, l->path + strlen(plain), FNM_PATHNAME);
 }
@@ -52,7 +52,7 @@ static const struct {
     {"/" VOLUMES_FOLDER "/" VOLUME_RECORDS, ".*.disk"},
 };
 
-static err_t lose_disk(const loss_t *l, why_t *why) {
+static err_t lose_disk(const accepted_loss_t *l, why_t *why) {
     err_t result = data_record_give_up_disk(l->vars, l->path, why);
     for (size_t i = 0; i < LENGTH_OF(disk_marks) && (!result || result == ERR_NOT_FOUND); i++) {
         const char *dir = arena_printf(l->arena, "%s%s", l->vars->data, disk_marks[i].folder);
@@ -73,7 +73,7 @@ static err_t lose_disk(const loss_t *l, why_t *why) {
 
 // ---- a folder -----------------------------------------------------------------------------------
 // Without its record, a master that has lost its store would found a new cluster.
-static err_t lose_data_folder(const loss_t *l, why_t *why) {
+static err_t lose_data_folder(const accepted_loss_t *l, why_t *why) {
     topology_vars_t lost = *l->vars;
     lost.data = l->path;
     if (is_at(l, l->vars->data, "") && data_record_find_cause(&lost) != START_CAUSE_DATA_MISSING)
@@ -83,7 +83,7 @@ static err_t lose_data_folder(const loss_t *l, why_t *why) {
     return err;
 }
 
-static err_t lose_manifests(const loss_t *l, why_t *why) {
+static err_t lose_manifests(const accepted_loss_t *l, why_t *why) {
     const char *list = arena_printf(l->arena, "%s/" MANIFEST_OWN_LIST, l->vars->data);
     if (!is_at(l, l->vars->config, "/" MANIFEST_FOLDER) || !fs_is_missing(l->path))
         return ERR_NOT_FOUND;
@@ -92,7 +92,7 @@ static err_t lose_manifests(const loss_t *l, why_t *why) {
     return ERR_OK;
 }
 
-static err_t lose_damaged_store(const loss_t *l, why_t *why) {
+static err_t lose_damaged_store(const accepted_loss_t *l, why_t *why) {
     if (!is_at(l, l->store, ".before-*") || !damage_read(l->path, NULL)) return ERR_NOT_FOUND;
     if (!offline_has_log(l->store) || damage_read(l->store, NULL) ||
         !fs_is_missing(arena_printf(l->arena, "%s/" DISK_REJOIN_MARK, l->store)))
@@ -104,19 +104,19 @@ static err_t lose_damaged_store(const loss_t *l, why_t *why) {
 }
 
 // ---- files that Troupe makes anew ---------------------------------------------------------------
-static err_t set_aside(const loss_t *l, const char *path, why_t *why) {
+static err_t set_aside(const accepted_loss_t *l, const char *path, why_t *why) {
     const char *kept = arena_printf(l->arena, "%s.given-up-%lld", path, (long long)clock_wall_ms());
     const err_t err = files_rename(files_real(), path, kept, why);
     if (!err) printf("%s is called %s now.\n", path, kept);
     return err;
 }
 
-static bool is_in_store(const loss_t *l, const char *name) {
+static bool is_in_store(const accepted_loss_t *l, const char *name) {
     return is_at(l, l->store, name) ||
            is_at(l, arena_printf(l->arena, "%s/store", l->vars->data), name);
 }
 
-static err_t lose_database(const loss_t *l, why_t *why) {
+static err_t lose_database(const accepted_loss_t *l, why_t *why) {
     static const char *const parts[] = {"db", "db.new", "db.damaged"};
     CLEANUP(close_fdp) int lock = -1;
     if (!is_in_store(l, "/db")) return ERR_NOT_FOUND;
@@ -133,7 +133,7 @@ static err_t lose_database(const loss_t *l, why_t *why) {
     return err;
 }
 
-static err_t lose_lineage(const loss_t *l, why_t *why) {
+static err_t lose_lineage(const accepted_loss_t *l, why_t *why) {
     CLEANUP(close_fdp) int lock = -1;
     lineage_t lineage;
     if (!is_in_store(l, "/lineage") || !lineage_read(files_real(), l->store, &lineage, NULL))
@@ -145,7 +145,7 @@ static err_t lose_lineage(const loss_t *l, why_t *why) {
 }
 
 // The other machines accept the key that the folder of machines has.
-static bool is_unfit_key(const loss_t *l) {
+static bool is_unfit_key(const accepted_loss_t *l) {
     char own[MACHINE_KEY_SIZE];
     known_machine_t listed;
     const char *config = is_at(l, l->vars->config, "/keys/*.cert_secret") ? l->vars->config
@@ -162,7 +162,7 @@ static bool is_unfit_key(const loss_t *l) {
            !streq(own, listed.public_key);
 }
 
-static bool is_unfit_topology(const loss_t *l) {
+static bool is_unfit_topology(const accepted_loss_t *l) {
     last_start_t last;
     why_t why;
     return is_at(l, l->vars->config, "/topology.yaml") &&
@@ -171,14 +171,14 @@ static bool is_unfit_topology(const loss_t *l) {
             config_check_start(l->path, &last.vars, 0, &why));
 }
 
-static bool is_damaged_settings(const loss_t *l) {
+static bool is_damaged_settings(const accepted_loss_t *l) {
     settings_t settings = {.arena = l->arena};
     why_t why;
     return is_at(l, l->vars->data, "/" SETTINGS_SHARED_FOLDER "/" SETTINGS_SHARED_FILE) &&
            settings_load_shared(&settings, vars_settings(l->vars), &why);
 }
 
-static err_t lose_file(const loss_t *l, why_t *why) {
+static err_t lose_file(const accepted_loss_t *l, why_t *why) {
     const char *data = l->vars->data;
     last_start_t last;
     const bool needs_stop =
@@ -198,11 +198,11 @@ err_t accept_loss(arena_t *arena, const topology_vars_t *vars, const char *path,
     static loss_fn *const kinds[] = {lose_disk,          lose_data_folder, lose_manifests,
                                      lose_damaged_store, lose_database,    lose_lineage,
                                      lose_file};
-    const loss_t l = {.arena = arena,
-                      .vars = vars,
-                      .path = record_plain_path(arena, path),
-                      .store =
-                          folder_link_follow(arena, arena_printf(arena, "%s/store", vars->data))};
+    const accepted_loss_t l = {.arena = arena,
+                               .vars = vars,
+                               .path = record_plain_path(arena, path),
+                               .store = folder_link_follow(arena, arena_printf(arena, "%s/store",
+                                                                               vars->data))};
     for (size_t i = 0; i < LENGTH_OF(kinds); i++) {
         const err_t err = kinds[i](&l, why);
         if (err != ERR_NOT_FOUND) return err;

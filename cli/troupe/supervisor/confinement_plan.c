@@ -2,7 +2,7 @@
 #include "actors/apiserver/apiserver_actor.h"
 #include "actors/controllers/controllers_actor.h"
 #include "actors/dns/dns_actor.h"
-#include "actors/gateway/address_lease.h"
+#include "actors/gateway/address/address_lease.h"
 #include "actors/gateway/gateway_actor.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/machines/machines_actor.h"

@@ -1,4 +1,4 @@
-#include "actors/gateway/address_lease.h"
+#include "actors/gateway/address/address_lease.h"
 #include "runtime/base/canary.h"
 
 enum {

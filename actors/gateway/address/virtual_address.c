@@ -2,8 +2,8 @@
 //
 // Raft chooses the owner, so no further election can disagree with it. address_lease.h decides,
 // and address_guard.h for an only master.
-#include "actors/gateway/address_guard.h"
-#include "actors/gateway/address_lease.h"
+#include "actors/gateway/address/address_guard.h"
+#include "actors/gateway/address/address_lease.h"
 #include "actors/gateway/tables.h"
 #include "runtime/api/helpers/api_address.h"
 #include "runtime/base/log.h"

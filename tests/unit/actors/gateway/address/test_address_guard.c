@@ -1,5 +1,5 @@
 // An only master and its clone do not both take the API's address.
-#include "actors/gateway/address_guard.h"
+#include "actors/gateway/address/address_guard.h"
 #include <criterion/criterion.h>
 
 enum { ROUND_MS = 50, SECOND = 1000, MINUTE = 60 * SECOND };

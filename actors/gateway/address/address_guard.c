@@ -1,4 +1,4 @@
-#include "actors/gateway/address_guard.h"
+#include "actors/gateway/address/address_guard.h"
 
 enum {
     FIRST_PROBES_MS = 250,
