@@ -63,9 +63,9 @@ obey() { # HOST TEXT: types what the text advises on that host
 }
 start() { local said; [ "$1" = "$SUSPECT" ] || said=$(t "$1" up -d) || obey "$1" "$said" after-start; }
 other_than() { [ "$1" = m1 ] && echo m2 || echo m1; }
-is_green() { # TEXT of status: it has no problem, except that a backup is late or gone. Timeouts may have grown
+is_green() { # TEXT of status: it has no problem, except that a backup is late or gone
     grep -q '1 of 3 members may fail' <<< "$1" && grep -q '4 of 4 are Ready' <<< "$1" &&
-        ! grep -vE '^((store|nodes|timing|backup|volumes): |MEMBER |m[123] +voter |$)|the next backup is|backup.s file is missing| may pause for ' <<< "$1"
+        ! grep -vE '^((store|nodes|timing|backup|volumes): | {9}|MEMBER |m[123] +voter |$)|the next backup is|backup.s file is missing' <<< "$1"
 }
 give_location() { echo RESTIC_PASSWORD=year > "$WORK/$1/config/backup.env"; echo "backupLocation: $WORK/nas" > "$WORK/$1/config/config.yaml"; } # MASTER
 turn_green() { # one round of status on each master
