@@ -85,7 +85,7 @@ PROBLEM_ROW(STORE_DAMAGED, "StoreDamaged", ERROR, "member",
             "that fails, too, restart Troupe here: the start names the next step.")
 PROBLEM_ROW(STORE_REPLACED, "StoreReplaced", WARNING, "member",
             "The store of {name} was replaced after damage",
-            "Check its disk. When all is well, delete the damaged data there: `sudo troupe accept "
+            "Check its disk. When all is well, delete the old data there: `sudo troupe accept "
             "loss {path}`")
 PROBLEM_ROW(STORE_DISK_FULL, "StoreDiskFull", ERROR, "member",
             "disk full on {name}: {cause}",
