@@ -145,8 +145,8 @@ on m1 umount "$WORK/static"; : > "$WORK/disk/.wake"
 names_disk() { status | grep "^Warning on node m1: static pods are left as they are: .* $WORK/static, which is not mounted"; }
 eventually "and a disk that is not mounted" names_disk
 check "its pod stays" ctl exec kept-m1 -- true
-command=$(condition StaticPodsUnreadable | grep -oE 'sudo .*')
-check "the command for an empty folder runs" on m1 sh -c "${command#sudo }"
+# shellcheck disable=SC2046
+check "the command for an empty folder runs" troupe m1 $(condition StaticPodsUnreadable | accept_words) --data "$WORK/m1/data" --config-dir "$WORK/m1/config"
 : > "$WORK/static/.wake"
 eventually "and ends the condition" lacks_condition StaticPodsUnreadable
 on m1 ip route flush proto 84

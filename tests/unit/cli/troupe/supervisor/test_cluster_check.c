@@ -50,9 +50,9 @@ Test(cluster_check, a_placeholder_is_named)
     connect_options_t o = {.endpoint = "tcp://MASTER-1:6441",
                            .key_file = w.key,
                            .server_key_file = w.key};
-    cr_assert_eq(check(&w, NULL, &o), ERR_INVALID);
-    cr_assert_str_eq(w.why.text,
-                     "three.yaml: MASTER-1 is a placeholder: put the machine's address there");
+    cr_assert_eq(check(&w, NULL, &o), ERR_UNAVAILABLE);
+    cr_assert_str_eq(w.why.text, "three.yaml: MASTER-1 is a placeholder or cannot be resolved: put "
+                                 "the machine's address there");
     const char *const fine[] = {"tcp://10.0.0.1:6441", "tcp://master-1:6441", "tcp://M1.example:1",
                                 "ipc:///run/troupe.sock"};
     for (size_t i = 0; i < LENGTH_OF(fine); i++) {
