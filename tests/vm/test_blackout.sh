@@ -23,7 +23,7 @@ vm_needs "the data folder has a disk of its own" vm 'mkdir -p /var/lib/troupe &&
 vm_install
 vm "echo nameserver $NET.1 > /etc/resolv.conf"
 host_add m1 12; images || exit 1; lab_kubelet m1; lab_long_timeouts m1
-CTL_HOST=m1
+export CTL_HOST=m1
 vm_needs "the worker joins" vm "troupe join $(cluster m1 init | join_line) && sync"
 ctl create -f - > /dev/null << 'Y'
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 16Mi}}}}

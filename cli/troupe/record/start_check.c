@@ -93,7 +93,7 @@ static start_check_t look(arena_t *arena, const topology_vars_t *vars, const top
     for (size_t i = 0; i < c.stores.len; i++) stores[i] = view_of_store(r, &c.stores.at[i]);
     c.view.stores = stores;
     c.view.stores_len = c.stores.len;
-    c.view.has_data = !access(r->copy, F_OK) || !access(last_start_file(arena, vars->data), F_OK);
+    c.view.has_data = !access(r->copy, F_OK) || !access(last_start_file(arena, r->data), F_OK);
     if (!t || !r->exists) return c;
     c.former_store = find_former_store(r, c.stores);
     c.view.has_former_store = c.former_store;

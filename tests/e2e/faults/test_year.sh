@@ -253,7 +253,10 @@ step_gap() { # a VPN has the only address for some seconds
         ip -n "$LAB-$h" -batch -
     wait_s "$PICK"; set_address "$h"; wait_s 3; ip -n "$LAB-$h" link del vpn
 }
-step_new_address() { pick "${MACHINES[@]}"; echo "$PICK"; IP_OF[$PICK]=$NET.$((${IP_OF[$PICK]##*.} ^ 32)); set_address "$PICK"; }
+step_new_address() {
+    pick "${MACHINES[@]}"; echo "$PICK"
+    IP_OF["$PICK"]=$NET.$((${IP_OF[$PICK]##*.} ^ 32)); set_address "$PICK"
+}
 step_restore() {
     alone; t "$PICK" restore "$WORK/last.backup" --yes && ENTRIES=("${SAVED[@]}")
 }
