@@ -169,9 +169,9 @@ static Meta__Status *make_exec(arena_t *arena, const rest_route_t *route, const 
     exec->stdin = query_bool(call, "stdin");
     exec->tty = query_bool(call, "tty");
     // A request that names neither gets both.
-    bool names_output = call->query(call->arg, "stdout") || call->query(call->arg, "stderr");
-    out->drops_stdout = names_output && !query_bool(call, "stdout");
-    out->drops_stderr = names_output && !query_bool(call, "stderr");
+    out->names_output = call->query(call->arg, "stdout") || call->query(call->arg, "stderr");
+    out->drops_stdout = out->names_output && !query_bool(call, "stdout");
+    out->drops_stderr = out->names_output && !query_bool(call, "stderr");
     exec->attach = streq(route->sub, "attach");
     const char **words = ARENA_ARRAY(arena, const char *, WORDS_MAX);
     exec->n_command = call->query_all(call->arg, "command", words, WORDS_MAX);

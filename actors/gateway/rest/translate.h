@@ -45,6 +45,7 @@ typedef struct {
     const char *reviewed_token; // set for a TokenReview
     // What the answer tells besides: what was passed over in the body, that the kind is deprecated.
     warnings_t warnings;
+    bool names_output;               // the request has the parameter stdout or stderr
     bool drops_stdout, drops_stderr; // the client of a command has not asked for this output
 } translated_t;
 

@@ -12,6 +12,8 @@ struct channels {
     // waits.
     uint32_t streams[CHANNELS_LEN];
     text_t waiting[CHANNELS_LEN];
+    bool is_awaited[CHANNELS_LEN];
+    bool has_ended[CHANNELS_LEN];  // by this side
     bool end_is_due[CHANNELS_LEN]; // the client has ended it, and `fn` could not take that yet
     bool is_closing;
 };
@@ -23,6 +25,26 @@ static int channel_of(const channels_t *c, uint32_t stream) {
     return -1;
 }
 
+static bool awaits_stream(const channels_t *c) {
+    for (int i = 0; i < CHANNELS_LEN; i++)
+        if (c->is_awaited[i] && !c->streams[i]) return true;
+    return false;
+}
+
+// Sends what has waited, and after channels_close the end of each stream.
+static void send_waiting(channels_t *c) {
+    if (awaits_stream(c)) return;
+    for (int i = 0; i < CHANNELS_LEN; i++) {
+        text_t *waiting = &c->waiting[i];
+        if (!c->streams[i] || c->has_ended[i] || !(waiting->len || c->is_closing)) continue;
+        spdy_link_send(c->spdy, c->streams[i],
+                       (bytes_t){(const uint8_t *)text_str(waiting), waiting->len}, c->is_closing);
+        c->has_ended[i] = c->is_closing;
+        text_done(waiting);
+        *waiting = TEXT_HEAP;
+    }
+}
+
 static void on_stream(void *arg, uint32_t stream, const spdy_header_t *headers) {
     static const char *const types[CHANNELS_LEN] = {"stdin", "stdout", "stderr", "error", "resize"};
     channels_t *c = arg;
@@ -30,12 +52,7 @@ static void on_stream(void *arg, uint32_t stream, const spdy_header_t *headers) 
     for (int i = 0; i < CHANNELS_LEN; i++) {
         if (!streq(type, types[i]) || c->streams[i]) continue;
         c->streams[i] = stream;
-        text_t *waiting = &c->waiting[i];
-        if (waiting->len || c->is_closing)
-            spdy_link_send(c->spdy, stream,
-                           (bytes_t){(const uint8_t *)text_str(waiting), waiting->len},
-                           c->is_closing);
-        text_done(waiting);
+        send_waiting(c);
         return;
     }
     spdy_link_reset(c->spdy, stream);
@@ -59,11 +76,6 @@ static void tell_ends(channels_t *c) {
         if (c->end_is_due[i] && c->fn(c->arg, CHANNEL_CLOSE, (bytes_t){&channel, 1}))
             c->end_is_due[i] = false;
     }
-}
-
-static void end_streams(channels_t *c) {
-    for (int i = 0; i < CHANNELS_LEN; i++)
-        if (c->streams[i]) spdy_link_send(c->spdy, c->streams[i], (bytes_t){0}, true);
 }
 
 // ---- both ---------------------------------------------------------------------------------------
@@ -115,10 +127,12 @@ uint32_t channels_events(const channels_t *c) {
     return c->spdy ? spdy_link_events(c->spdy) : websocket_events(c->websocket);
 }
 
+void channels_await(channels_t *c, uint8_t channel) { c->is_awaited[channel] = c->spdy; }
+
 void channels_send(channels_t *c, uint8_t channel, bytes_t payload) {
     if (!c->spdy)
         websocket_send(c->websocket, channel, payload);
-    else if (c->streams[channel])
+    else if (c->streams[channel] && !awaits_stream(c))
         spdy_link_send(c->spdy, c->streams[channel], payload, false);
     else
         text_addn(&c->waiting[channel], payload.at, payload.len);
@@ -127,11 +141,14 @@ void channels_send(channels_t *c, uint8_t channel, bytes_t payload) {
 void channels_close(channels_t *c) {
     c->is_closing = true;
     if (c->spdy)
-        end_streams(c);
+        send_waiting(c);
     else
         websocket_close(c->websocket);
 }
 
 size_t channels_queued(const channels_t *c) {
-    return c->spdy ? spdy_link_queued(c->spdy) : websocket_queued(c->websocket);
+    if (!c->spdy) return websocket_queued(c->websocket);
+    size_t queued = spdy_link_queued(c->spdy);
+    for (int i = 0; awaits_stream(c) && i < CHANNELS_LEN; i++) queued += c->waiting[i].len;
+    return queued;
 }

@@ -14,6 +14,9 @@ void channels_destroy(channels_t **channels);          // does not close the soc
 bool channels_run(channels_t *c);                      // false: the connection has ended
 bool channels_has_received_close(const channels_t *c); // WebSocket only
 uint32_t channels_events(const channels_t *c);         // of epoll, to wait for
+// SPDY: nothing is sent until the client has opened this stream, too. Go's client reads no data
+// before all its streams are accepted, and a reply behind 50 frames of data never reaches it.
+void channels_await(channels_t *c, uint8_t channel);
 void channels_send(channels_t *c, uint8_t channel, bytes_t payload);
 // Nothing more will be sent. A WebSocket is closed behind what is queued. A SPDY connection ends
 // its streams and is closed by the client, which would lose what it has not handled yet otherwise.

@@ -162,6 +162,13 @@ void remote_drop_output(remote_t *r, bool drops_stdout, bool drops_stderr) {
     r->drops_stderr = drops_stderr;
 }
 
+void remote_await_streams(remote_t *r) {
+    channels_await(r->channels, CHANNEL_ERROR);
+    if (!r->drops_stdout) channels_await(r->channels, CHANNEL_STDOUT);
+    if (!r->drops_stderr && !r->is_terminal) channels_await(r->channels, CHANNEL_STDERR);
+    if (r->is_terminal) channels_await(r->channels, CHANNEL_RESIZE);
+}
+
 void remote_log(remote_t *r, bytes_t lines) {
     if (lines.len) channels_send(r->channels, CHANNEL_STDOUT, lines);
     remote_run(r);

@@ -23,6 +23,8 @@ void remote_run(remote_t *remote); // the socket is ready, or there is credit fo
 bool remote_lingers(const remote_t *remote);
 void remote_output(remote_t *remote, const Api__ExecOutput *output);
 void remote_drop_output(remote_t *remote, bool drops_stdout, bool drops_stderr);
+// Holds the output until a SPDY client has opened the streams that it has asked for. Call it next.
+void remote_await_streams(remote_t *r);
 void remote_log(remote_t *remote, bytes_t lines);
 // The stream has ended. NULL: all is well.
 void remote_end(remote_t *remote, const Meta__Status *failure);
