@@ -24,7 +24,7 @@ enum { PERIOD_MS = 15 * 1000 };
 // ---- what is remembered of an autoscaler --------------------------------------------------------
 typedef struct {
     autoscaler_past_t past;
-    const selector_t *selector; // of its target at the last sync, in selector_arena; NULL: none
+    const selector_t *selector; // the target's at the last sync, in selector_arena; NULL: none
     arena_t selector_arena;
     blob_t *target; // the answer about a custom object: a packed ListReply; NULL: none
     blob_t *usage;  // the answer about its pods: a packed ListReply; NULL: none
