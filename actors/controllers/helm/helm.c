@@ -17,6 +17,8 @@
 #include "runtime/format/base64.h"
 #include "troupe/custom.pb-c.h"
 
+extern char **environ;
+
 #define SETUP "setup" // the key for the definitions
 
 enum { JOBS, SECRETS, CONFIGMAPS, PODS };
@@ -439,28 +441,77 @@ static void mark_due(controller_t *c, const kind_t *kind, const helm_release_t *
                      r->revision);
 }
 
-// Turns a successful repair into a failed installation of the same inputs, in one write.
+static bytes_t stored_revision(controller_t *c, const kind_t *kind, const record_t *r) {
+    helm_lookup_t lookup = {.c = c, .ns = r->namespace_};
+    return find_value(&lookup, kind == &secret_kind, r->name, "release");
+}
+
+// Gives the last revision the status "failed", and the label `inputs` unless that is NULL, in one
+// write. Returns false if the revision cannot be read.
+static bool fail_revision(controller_t *c, const kind_t *kind, const record_t *r,
+                          const char *inputs) {
+    arena_t *arena = controller_arena(c);
+    const char *failed = helm_revision_as_failed(arena, stored_revision(c, kind, r));
+    if (!failed) return false;
+    text_t patch = {.arena = arena};
+    json_addf(&patch, "{'metadata':{'labels':{'status':'failed'");
+    if (inputs) json_addf(&patch, ",'" HELM_INPUTS_KEY "':'%s'", inputs);
+    json_addf(&patch, "}},'data':{'release':'%s'}}",
+              kind == &secret_kind ? base64_encode(arena, failed, strlen(failed)) : failed);
+    controller_patch(c, kind, r->namespace_, r->name, "", patch.at, r->revision);
+    return true;
+}
+
+// Turns a successful repair into a failed installation of the same inputs.
 static void finish_repair(controller_t *c, const Custom__Object *chart, const kind_t *kind,
                           const helm_release_t *release) {
-    arena_t *arena = controller_arena(c);
     const record_t *r = release->last;
-    helm_lookup_t lookup = {.c = c, .ns = r->namespace_};
-    const char *failed = helm_revision_as_failed(arena, find_value(&lookup, kind == &secret_kind,
-                                                                   r->name, "release"));
-    if (!failed)
-        return controller_event(
-            c, helm_kind_of(c, HELM_CHARTS), &chart->base, EVENT_WARNING, "HelmFailed",
-            "the install hooks have not run, because %s %s/%s cannot be read. To "
-            "go on without them, remove its label " HELM_INPUTS_KEY,
-            kind->name, r->namespace_, r->name);
-    controller_patch(c, kind, r->namespace_, r->name, "",
-                     json_printf(arena,
-                                 "{'metadata':{'labels':{'status':'failed','" HELM_INPUTS_KEY
-                                 "':'%s'}},'data':{'release':'%s'}}",
-                                 release->inputs + strlen(HELM_DUE),
-                                 kind == &secret_kind ? base64_encode(arena, failed, strlen(failed))
-                                                      : failed),
-                     r->revision);
+    if (!fail_revision(c, kind, r, release->inputs + strlen(HELM_DUE)))
+        controller_event(c, helm_kind_of(c, HELM_CHARTS), &chart->base, EVENT_WARNING, "HelmFailed",
+                         "the install hooks have not run, because %s %s/%s cannot be read. To "
+                         "go on without them, remove its label " HELM_INPUTS_KEY,
+                         kind->name, r->namespace_, r->name);
+}
+
+// Returns true if a Helm of this Job has found a revision that another one had left pending.
+static bool was_refused(controller_t *c, const record_t *job) {
+    const records_t pods = controller_by(c, PODS, index_by_controller_uid, job->uid);
+    for (size_t i = 0; i < pods.len; i++) {
+        const Core__PodStatus *status = RECORD_AS(Core__Pod, pods.at[i])->status;
+        const Core__ContainerStatus *helm =
+            status && status->n_containerstatuses ? *status->containerstatuses : NULL;
+        const Core__ContainerState *state = helm ? helm->laststate : NULL;
+        const char *said = state && state->terminated ? or_empty(state->terminated->message) : "";
+        if (strstr(said, ") is in progress") || strstr(said, "name that is still in use"))
+            return true;
+    }
+    return false;
+}
+
+static bool has_pod_of(controller_t *c, const char *job) {
+    const records_t pods = informer_all(controller_cache(c, PODS));
+    for (size_t i = 0; i < pods.len; i++)
+        if (streq(pods.at[i]->namespace_, HELM_NAMESPACE) && has_prefix(pods.at[i]->name, job) &&
+            !pod_has_ended(RECORD_AS(Core__Pod, pods.at[i])))
+            return true;
+    return false;
+}
+
+// A Helm that was killed leaves its revision pending, and each later one refuses the release. The
+// revision fails when no Helm of the chart can run any more. Returns false if a Job is at work.
+static bool clear_pending(controller_t *c, const char *key, const Custom__Object *chart,
+                          const kind_t *kind, const record_t *pending) {
+    enum { POD_WAIT_MS = 1000 };
+    const char *name = helm_job_name(controller_arena(c), key);
+    const record_t *job = informer_get(controller_cache(c, JOBS), HELM_NAMESPACE, name);
+    if (job) return was_refused(c, job) && delete_job(c, key);
+    if (has_pod_of(c, name))
+        controller_touch_after(c, key, POD_WAIT_MS);
+    else if (!fail_revision(c, kind, pending, NULL))
+        controller_event(c, helm_kind_of(c, HELM_CHARTS), &chart->base, EVENT_WARNING, "HelmFailed",
+                         "%s %s/%s is pending, and cannot be read; delete it to go on", kind->name,
+                         pending->namespace_, pending->name);
+    return true;
 }
 
 // Starts a Job if the release is not as the chart says.
@@ -470,15 +521,23 @@ static void sync_release(controller_t *c, const char *key, const helm_found_t *f
     const Custom__Object *chart = found->chart;
     const Meta__ObjectMeta *meta = chart->metadata;
     helm_lookup_t lookup = {.c = c, .ns = meta->namespace_};
+    const kind_t *stored_in = helm_release_kind(spec);
+    const node_t *config = spec_of(arena, found->config);
+    const bool may_force = node_get(spec, "forceConflicts") || node_get(config, "forceConflicts");
+    const bool was_server_side =
+        may_force && release->last &&
+        helm_revision_is_server_side(arena, stored_revision(c, stored_in, release->last));
     const helm_chart_t input = {.namespace_name = meta->namespace_,
                                 .name = meta->name,
                                 .uid = meta->uid,
                                 .spec = spec,
-                                .config = spec_of(arena, found->config),
+                                .config = config,
                                 .is_deleted = meta->deletiontimestamp,
                                 .is_new = release->is_new,
                                 .failed_inputs = release->inputs,
+                                .was_server_side = was_server_side,
                                 .image = image_of(c),
+                                .environment = (const char *const *)environ,
                                 .find = find_value,
                                 .arg = &lookup};
     const helm_job_t wanted = helm_job_render(arena, &input);
@@ -490,8 +549,7 @@ static void sync_release(controller_t *c, const char *key, const helm_found_t *f
     bool is_last = !job || streq(or_empty(object_annotation(job->object, HELM_HASH_KEY)), done);
     const ProtobufCMessage *unapproved = lookup.unapproved ? lookup.unapproved->object : NULL;
     if (release->surplus)
-        controller_delete(c, helm_release_kind(spec), release->surplus->namespace_,
-                          release->surplus->name,
+        controller_delete(c, stored_in, release->surplus->namespace_, release->surplus->name,
                           &(api_delete_options_t){.uid = release->surplus->uid});
     if (unapproved)
         report_unapproved(c, chart,
@@ -505,9 +563,12 @@ static void sync_release(controller_t *c, const char *key, const helm_found_t *f
     else if (!is_last && *done)
         set_hash(c, chart, "");
     else if (release->is_repaired && !input.is_deleted) {
-        if (!release->surplus) finish_repair(c, chart, helm_release_kind(spec), release);
+        if (!release->surplus) finish_repair(c, chart, stored_in, release);
     } else if (!streq(done, wanted.hash)) {
-        if (wanted.is_repair && !job) mark_due(c, helm_release_kind(spec), release);
+        if (release->is_pending && !input.is_deleted &&
+            clear_pending(c, key, chart, stored_in, release->last))
+            return;
+        if (wanted.is_repair && !job) mark_due(c, stored_in, release);
         run_job(c, key, chart, &wanted, is_empty(own_image) ? input.image : own_image);
     }
 }

@@ -5,7 +5,8 @@
 #include "runtime/format/base64.h"
 #include <strings.h>
 
-#define FILES "/files" // where the Job mounts the Secret
+#define FILES  "/files"  // where the Job mounts the Secret
+#define STABLE "stable/" // without `repo`, a chart with this prefix is in Helm's former repository
 enum { RETRIES = 1000, FILES_MAX_BYTES = 1000 * 1000 };
 
 typedef struct {
@@ -16,6 +17,7 @@ typedef struct {
     text_t optional;         // the values with ignoreUpdates
     const char *label;       // for HELM_INPUTS_KEY; NULL: an ordinary upgrade, or an uninstall
     bool is_install;
+    bool is_for_hash; // the arguments follow only the chart, not the image or the release
     size_t files_len, files_bytes;
     const char *problem;
 } helm_renderer_t;
@@ -128,17 +130,45 @@ static void add_set(helm_renderer_t *r, const node_t *entry) {
 }
 
 // ---- the repository -----------------------------------------------------------------------------
-// The Job shows only the names of the variables.
-static void add_password(helm_renderer_t *r, const char *secret) {
-    static const char *const keys[] = {"username", "password"};
+// The Job shows only the name of the variable.
+static void add_variable(helm_renderer_t *r, const char *name, bytes_t value) {
     const char *job =
         helm_job_name(r->arena,
                       arena_printf(r->arena, "%s/%s", r->chart->namespace_name, r->chart->name));
+    json_addf(&r->env, ",{'name':'%s','valueFrom':{'secretKeyRef':{'name':'%s','key':'%s'}}}", name,
+              job, add_file(r, "", value, false));
+}
+
+static void add_password(helm_renderer_t *r, const char *secret) {
+    static const char *const keys[] = {"username", "password"};
     for (size_t i = 0; i < LENGTH_OF(keys); i++) {
-        json_addf(&r->env, ",{'name':'%s','valueFrom':{'secretKeyRef':{'name':'%s','key':'%s'}}}",
-                  keys[i], job, add_file(r, "", need(r, true, secret, keys[i]), false));
+        add_variable(r, keys[i], need(r, true, secret, keys[i]));
         json_addf(&r->args, ",'--%s=$(%s)'", keys[i], keys[i]);
     }
+}
+
+// Like Go, it takes the name in lower case, too.
+static const char *master_variable(const helm_chart_t *chart, const char *name) {
+    const size_t len = strlen(name);
+    for (const char *const *entry = chart->environment; entry && *entry; entry++)
+        if (!strncasecmp(*entry, name, len) && (*entry)[len] == '=' && (*entry)[len + 1])
+            return *entry + len + 1;
+    return "";
+}
+
+// The API and other Services are never behind the proxy.
+static void add_proxy(helm_renderer_t *r) {
+    static const char *const names[] = {"HTTP_PROXY", "HTTPS_PROXY"};
+    const size_t before = r->env.len;
+    for (size_t i = 0; i < LENGTH_OF(names); i++) {
+        const char *url = master_variable(r->chart, names[i]);
+        if (*url) add_variable(r, names[i], bytes_of_text(url));
+    }
+    if (r->env.len > before)
+        json_addf(
+            &r->env,
+            ",{'name':'NO_PROXY','value':'$(KUBERNETES_SERVICE_HOST),.svc,.cluster.local,%s'}",
+            master_variable(r->chart, "NO_PROXY"));
 }
 
 static void add_access(helm_renderer_t *r) {
@@ -153,7 +183,14 @@ static void add_access(helm_renderer_t *r) {
         text_addf(&cas, "\n%.*s", (int)found.len, (const char *)found.at);
     }
     if (cas.len) add_file_flag(r, "--ca-file", bytes_of_text(cas.at), false);
-    if (*password) add_password(r, password);
+    const helm_chart_t *chart = r->chart;
+    if (*password && !chart->find(chart->arg, true, password, "username").at &&
+        chart->find(chart->arg, true, password, "tls.crt").at) {
+        add_file_flag(r, "--cert-file", need(r, true, password, "tls.crt"), false);
+        add_file_flag(r, "--key-file", need(r, true, password, "tls.key"), false);
+    } else if (*password) {
+        add_password(r, password);
+    }
     if (*registry)
         add_file_flag(r, "--registry-config", need(r, true, registry, ".dockerconfigjson"), false);
 }
@@ -172,13 +209,51 @@ static const char *add_source(helm_renderer_t *r) {
     if (!*chart) r->problem = "it has neither chart nor chartContent";
     if (strstr(chart, "%{KUBERNETES_API}%"))
         r->problem = "Troupe serves no charts; put the archive into chartContent";
-    add_flag(r, "--repo", text_of(spec, "repo"));
+    const char *repo = text_of(spec, "repo");
+    if (!*repo && has_prefix(chart, STABLE) && !r->is_for_hash) {
+        repo = "https://charts.helm.sh/stable";
+        chart += strlen(STABLE);
+    }
+    add_flag(r, "--repo", repo);
     add_flag(r, "--version", text_of(spec, "version"));
     add_access(r);
     return chart;
 }
 
 // ---- the Job ------------------------------------------------------------------------------------
+static const char *image_of(const helm_chart_t *chart) {
+    const char *own = text_of(chart->spec, "jobImage");
+    return *own ? own : chart->image;
+}
+
+// Only the image's tag can tell. Any other counts as Helm 4.
+static bool has_helm_3(const helm_chart_t *chart) {
+    const char *image = image_of(chart), *name = strrchr(image, '/');
+    const char *tag = strchr(name ? name : image, ':');
+    if (!tag || (tag - image >= 7 && has_prefix(tag - 7, "@sha256"))) return false;
+    tag += 1 + (tag[1] == 'v');
+    return *tag == '3' && strchr(".-@", tag[1]);
+}
+
+// Helm 3 has neither flag. Helm 4 refuses --force-conflicts if it applies on the client's side, and
+// only an upgrade has the value "auto".
+static void add_apply_method(helm_renderer_t *r) {
+    const helm_chart_t *chart = r->chart;
+    const char *wanted = text_of(spec_with(chart, "serverSide"), "serverSide");
+    const bool is_auto = !*wanted || streq(wanted, "auto");
+    const bool is_server_side =
+        is_auto ? r->is_install || chart->was_server_side : streq(wanted, "true");
+    if (has_helm_3(chart) && !r->is_for_hash) {
+        if (streq(wanted, "true"))
+            r->problem = "serverSide needs Helm 4; set jobImage, or the setting helmImage";
+        return;
+    }
+    if (is_on(spec_with(chart, "forceConflicts"), "forceConflicts") &&
+        (is_server_side || r->is_for_hash))
+        add_word(r, "--force-conflicts");
+    if (!is_auto || r->is_for_hash) add_flag(r, "--server-side", wanted);
+}
+
 // `install --replace` adopts the objects of a failed installation.
 static void add_release(helm_renderer_t *r) {
     static const char *const switches[][2] = {{"createNamespace", "--create-namespace"},
@@ -186,10 +261,8 @@ static void add_release(helm_renderer_t *r) {
                                               {"plainHTTP", "--plain-http"},
                                               {"insecureSkipTLSVerify",
                                                "--insecure-skip-tls-verify"},
-                                              {"authPassCredentials", "--pass-credentials"},
-                                              {"forceConflicts", "--force-conflicts"}};
+                                              {"authPassCredentials", "--pass-credentials"}};
     const helm_chart_t *chart = r->chart;
-    const char *server_side = text_of(spec_with(chart, "serverSide"), "serverSide");
     add_word(r, r->is_install ? "--replace" : "--install");
     // Without any values, an upgrade would keep the former ones.
     if (!r->is_install) add_word(r, "--reset-values");
@@ -197,8 +270,7 @@ static void add_release(helm_renderer_t *r) {
     add_flag(r, "--labels=" HELM_INPUTS_KEY, or_empty(r->label));
     for (size_t i = 0; i < LENGTH_OF(switches); i++)
         if (is_on(spec_with(chart, switches[i][0]), switches[i][0])) add_word(r, switches[i][1]);
-    // Only an upgrade has the value "auto".
-    if (!r->is_install || !streq(server_side, "auto")) add_flag(r, "--server-side", server_side);
+    add_apply_method(r);
     add_values(r, chart->spec);
     add_values(r, chart->config);
     for (const node_t *n = first_of(chart->spec, "set"); n; n = n->next) add_set(r, n);
@@ -220,7 +292,7 @@ static int64_t count_retries(const helm_chart_t *chart) {
 // A chart for the network or the cloud must be installed before nodes and pod network are ready.
 static const char *pod_spec(const helm_renderer_t *r, const char *name) {
     const node_t *spec = r->chart->spec;
-    const char *image = text_of(spec, "jobImage"), *driver = text_of(spec, "driver");
+    const char *driver = text_of(spec, "driver");
     bool is_early = is_on(spec, "bootstrap");
     return json_printf(
         r->arena,
@@ -236,7 +308,7 @@ static const char *pod_spec(const helm_renderer_t *r, const char *name) {
         json_of(r->arena, node_get(spec, "podSecurityContext"),
                 json_printf(r->arena,
                             "{'runAsUser':1000,'seccompProfile':{'type':'RuntimeDefault'}}")),
-        *image ? image : r->chart->image, text_str(&r->args),
+        image_of(r->chart), text_str(&r->args),
         json_of(r->arena, node_get(spec, "securityContext"),
                 json_printf(r->arena,
                             "{'allowPrivilegeEscalation':false,'capabilities':{'drop':['ALL']}}")),
@@ -253,8 +325,8 @@ static const char *verb_of(const helm_renderer_t *r) {
     return r->chart->is_deleted ? "uninstall" : r->is_install ? "install" : "upgrade";
 }
 
-static helm_renderer_t render_command(arena_t *arena, const helm_chart_t *chart,
-                                      const char *label) {
+static helm_renderer_t render_command(arena_t *arena, const helm_chart_t *chart, const char *label,
+                                      bool is_for_hash) {
     const text_t empty = {.arena = arena};
     helm_renderer_t r = {.arena = arena,
                          .chart = chart,
@@ -264,6 +336,7 @@ static helm_renderer_t render_command(arena_t *arena, const helm_chart_t *chart,
                          .hashed = empty,
                          .optional = empty,
                          .label = label,
+                         .is_for_hash = is_for_hash,
                          .is_install = label && !has_prefix(label, HELM_DUE)};
     add_word(&r, verb_of(&r));
     add_flag(&r, "--namespace", helm_inputs_target(chart->spec, chart->namespace_name));
@@ -273,6 +346,7 @@ static helm_renderer_t render_command(arena_t *arena, const helm_chart_t *chart,
         add_word(&r, chart->name);
     } else {
         add_release(&r);
+        if (!is_for_hash) add_proxy(&r);
     }
     return r;
 }
@@ -293,10 +367,12 @@ static const char *label_of(const helm_renderer_t *r, const char *hash) {
 }
 
 helm_job_t helm_job_render(arena_t *arena, const helm_chart_t *chart) {
-    helm_renderer_t r = render_command(arena, chart, NULL);
+    helm_renderer_t r = render_command(arena, chart, NULL, true);
     if (r.problem) return (helm_job_t){.problem = r.problem};
     const char *hash = hash_of(&r);
-    if (chart->is_new && !chart->is_deleted) r = render_command(arena, chart, label_of(&r, hash));
+    const char *label = chart->is_new && !chart->is_deleted ? label_of(&r, hash) : NULL;
+    r = render_command(arena, chart, label, false);
+    if (r.problem) return (helm_job_t){.problem = r.problem};
     const bool is_repair = r.label && !r.is_install;
     const char *job_hash = is_repair ? arena_printf(arena, HELM_DUE "%s", hash) : hash;
     const char *key = arena_printf(arena, "%s/%s", chart->namespace_name, chart->name);

@@ -36,11 +36,12 @@ helm_release_t helm_release_of(records_t revisions, const char *namespace_name) 
         if (!last || number_of(r) > number_of(last)) last = r;
     }
     if (!last) return release;
+    release.last = last;
+    release.is_pending = has_status(last, "pending-install pending-upgrade pending-rollback");
     const char *inputs = or_empty(object_label(last->object, HELM_INPUTS_KEY));
     const bool is_due = has_prefix(inputs, HELM_DUE);
     release.is_new |= is_due && has_status(last, "failed pending-upgrade deployed superseded");
     if (!release.is_new) return release;
-    release.last = last;
     release.inputs = inputs;
     release.is_repaired = has_status(last, "deployed");
     if (len == 1) return release;

@@ -22,8 +22,9 @@ typedef struct {
     bool is_new;
     bool is_unapproved;      // helm_inputs.h
     bool is_repaired;        // `last` is a repair that has succeeded
-    const record_t *last;    // the newest revision of a new release, or NULL
-    const char *inputs;      // its label HELM_INPUTS_KEY, or ""; NULL without `last`
+    bool is_pending;         // a Helm has begun `last`, and has not finished it
+    const record_t *last;    // the newest revision, or NULL
+    const char *inputs;      // its label HELM_INPUTS_KEY, or ""; NULL unless the release is new
     const record_t *surplus; // a revision of a new release that shall be deleted, or NULL
 } helm_release_t;
 

@@ -22,7 +22,8 @@ status_says() { { cluster m1 status 2>&1 || true; } | grep -E -- "$1"; }
 
 chart inline "chartContent: $(base64 -w0 "$WORK/repo/shop-1.0.0.tgz"), targetNamespace: shop, createNamespace: true,
     valuesContent: '{a: 1, b: 1}', set: {c: 'x,\$(HOME)', d: 2}" > "$FOLDER/chart.yaml"
-check "troupe up starts a cluster" m1_up
+up_behind_proxy() { HTTPS_PROXY=http://anna:secret@$NET.1:9 m1_up; } # nothing listens there
+check "troupe up starts a cluster" up_behind_proxy
 check "without the setting, status points to it" until_true 60 status_says 'explain helmImage'
 cluster m1 network helmImage=helm > /dev/null
 await 30 ctl get helmcharts
@@ -128,8 +129,9 @@ ctl annotate helmchart kept helmcharts.helm.cattle.io/unmanaged=true > /dev/null
 chart kept "$content, targetNamespace: default, values: {stray: 1}" | ctl apply -n shop -f - > /dev/null
 waits_for_unmanaged() { ctl get events -n shop --field-selector involvedObject.name=kept | grep 'has this release'; }
 check "an unmanaged chart keeps its release from a second one" until_true 60 waits_for_unmanaged
-chart absent "repo: 'http://$NET.1:8080', chart: absent" | ctl apply -f - > /dev/null
+chart absent "repo: 'https://charts.invalid', chart: absent" | ctl apply -f - > /dev/null
 check "a Job that tries again gives an event" until_true 90 has_event absent 'HelmFailed.*tries again'
+check_text "it has used the master's proxy" "proxyconnect.*$NET.1:9" "$(ctl get pods -n kube-system -o yaml | tr -d '\n')"
 ctl delete helmchart absent --wait=false > /dev/null
 
 # The hook fails while its namespace is missing.
@@ -184,6 +186,18 @@ await 120 is_done fixed
 check "corrected values remove what a failed installation has left" lacks service debug
 check "and the install hook runs" ctl get configmap fixed-hook
 check_text "and the claim stays" "^$uid\$" "$(ctl get pvc fixed -o 'jsonpath={.metadata.uid}')"
+
+# The hook's pod finds no node, so Helm waits until it is killed.
+cp -r "$WORK/shop" "$WORK/slow"
+echo '{apiVersion: v1, kind: Pod, metadata: {name: slow, annotations: {helm.sh/hook: pre-upgrade}},
+ spec: {restartPolicy: Never, nodeSelector: {slow: "yes"}, containers: [{name: c, image: busybox, command: ["true"]}]}}' > "$WORK/slow/templates/hook.yaml"
+slow() { chart slow "chartContent: $(tar -C "$WORK" -cz slow | base64 -w0), forceConflicts: true, values: {step: $1}" | ctl apply -f -; }
+slow 1 > /dev/null; await 90 is_done slow
+slow 2 > /dev/null; await 90 ctl get pod slow
+check "a release that Helm 4 has applied gets --force-conflicts" on m1 pgrep -f '^helm upgrade .*--force-conflicts.* slow '
+on m1 kill -KILL "$(on m1 pgrep -f '^helm upgrade .* slow ')"
+ctl label node m1 slow=yes > /dev/null
+check "a release goes on after its Helm was killed" until_true 120 has_values slow '{"step":2}'
 
 ctl create secret generic guarded --from-literal=v='{by: admin}' > /dev/null
 guarded() { chart guarded "$content, valuesSecrets: [{name: guarded, keys: [v]}], set: {step: $1}" | ctl apply -f -; }

@@ -91,3 +91,53 @@ Test(helm_job, values_that_are_removed_leave_the_release)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+static bytes_t find_certificate(void *arg, bool is_secret, const char *name, const char *key) {
+    return has_prefix(key, "tls.") ? bytes_of_str(key) : (bytes_t){0};
+}
+
+Test(helm_job, each_helm_gets_only_the_flags_that_it_takes)
+{
+    static const struct {
+        const char *spec, *image;
+        bool was_server_side;
+        const char *args; // between --reset-values and the release's name; NULL: it is refused
+    } rows[] = {
+        {"{chart: c, forceConflicts: true}", "helm:4.1", true, "'--force-conflicts','--','b','c'"},
+        {"{chart: c, forceConflicts: true, serverSide: auto}", "helm:4.1", false, "'--','b','c'"},
+        {"{chart: c, forceConflicts: true, serverSide: 'false'}", "host:3/helm", true,
+         "'--server-side=false','--','b','c'"},
+        {"{chart: c, forceConflicts: true, serverSide: 'true'}", "helm@sha256:3", false,
+         "'--force-conflicts','--server-side=true','--','b','c'"},
+        {"{chart: c, forceConflicts: true, serverSide: 'false'}", "helm:v3.19", true,
+         "'--','b','c'"},
+        {"{chart: c, serverSide: 'true'}", "helm:3", false, NULL},
+        {"{chart: stable/c}", "helm", false, "'--repo=https://charts.helm.sh/stable','--','b','c'"},
+        {"{chart: c, authSecret: {name: s}}", "helm", false,
+         "'--cert-file=/files/0','--key-file=/files/1','--','b','c'"},
+    };
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        node_t *spec;
+        cr_assert_eq(config_tree_parse(&arena, "spec", rows[i].spec, strlen(rows[i].spec), &spec,
+                                       NULL),
+                     ERR_OK);
+        helm_chart_t chart = {.namespace_name = "a",
+                              .name = "b",
+                              .uid = "u",
+                              .spec = spec,
+                              .was_server_side = rows[i].was_server_side,
+                              .image = rows[i].image,
+                              .find = find_certificate};
+        const helm_job_t job = helm_job_render(&arena, &chart);
+        cr_assert_eq(!job.problem, !!rows[i].args, "%zu", i);
+        if (!rows[i].args) continue;
+        char *wanted = arena_printf(&arena, "'--reset-values',%s]", rows[i].args);
+        for (char *c = wanted; (c = strchr(c, '\''));) *c = '"';
+        cr_expect(strstr(job.job, wanted), "%zu: %s", i, job.job);
+        chart.was_server_side = !chart.was_server_side;
+        chart.image = "other";
+        chart.environment = (const char *const[]){"https_proxy=http://p", NULL};
+        cr_expect_str_eq(helm_job_render(&arena, &chart).hash, job.hash, "%zu", i);
+    }
+}

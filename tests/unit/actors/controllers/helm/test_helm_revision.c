@@ -15,11 +15,13 @@ static const char *revision(arena_t *arena, const char *status) {
     return base64_encode(arena, file.at, file.len);
 }
 
-Test(helm_revision, only_the_status_of_a_whole_deployed_revision_changes)
+Test(helm_revision, only_the_status_of_a_whole_deployed_or_pending_revision_changes)
 {
     arena_t arena = {0};
     const char *deployed = revision(&arena, "deployed"), *failed = revision(&arena, "failed");
     cr_expect_str_eq(helm_revision_as_failed(&arena, bytes_of_str(deployed)), failed);
+    const char *pending = revision(&arena, "pending-upgrade");
+    cr_expect_str_eq(helm_revision_as_failed(&arena, bytes_of_str(pending)), failed);
     const char *const refused[] = {failed, "", "*",
                                    "e30=", arena_strndup(&arena, deployed, strlen(deployed) - 8)};
     for (size_t i = 0; i < LENGTH_OF(refused); i++)
