@@ -172,6 +172,7 @@ static const handler_t handlers[] = {
     {&cri__list_container_stats_response__descriptor, modules_on_reply},
     {&node__host_supply_reply__descriptor, modules_on_reply},
     {&node__host_measure_reply__descriptor, modules_on_reply},
+    {&cri__image_fs_info_response__descriptor, modules_on_reply},
     {&cri__list_images_response__descriptor, modules_on_reply},
     {&cri__pull_image_response__descriptor, modules_on_reply},
     {&cri__remove_image_response__descriptor, modules_on_reply},

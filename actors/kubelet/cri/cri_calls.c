@@ -64,6 +64,7 @@ static const cri_route_t routes[] = {
     CRI("RuntimeService", "ReopenContainerLog", reopen_container_log, CALL_LIGHT),
     CRI("RuntimeService", "ContainerStats", container_stats, CALL_LIGHT),
     CRI("RuntimeService", "ListContainerStats", list_container_stats, CALL_LIGHT),
+    CRI("ImageService", "ImageFsInfo", image_fs_info, CALL_LIGHT),
     CRI("ImageService", "ListImages", list_images, CALL_LIGHT),
     CRI("ImageService", "ImageStatus", image_status, CALL_LIGHT),
     CRI("ImageService", "PullImage", pull_image, CALL_PULL),

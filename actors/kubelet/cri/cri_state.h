@@ -29,7 +29,7 @@ enum {
     STATUS_SOON_MS = 100, // while it is not ready
     START_DELAY_FIRST_MS = 100,
     CALL_TIMEOUT_MS = 10 * 1000,
-    CRI_ROUTES = 33, // kinds of calls that are passed on
+    CRI_ROUTES = 34, // kinds of calls that are passed on
 };
 enum {
     TAG_GRPC = 1,

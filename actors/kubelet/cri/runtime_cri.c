@@ -330,6 +330,7 @@ static const handler_t handlers[] = {
     PASS(reopen_container_log),
     PASS(container_stats),
     PASS(list_container_stats),
+    PASS(image_fs_info),
     PASS(list_images),
     PASS(image_status),
     PASS(pull_image),

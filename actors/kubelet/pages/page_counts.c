@@ -196,8 +196,8 @@ void page_count_claims(actor_t *me, kubelet_page_t *p) {
     actor_ask(me, self->host_address, &request.base, KUBELET_LOOK_TIMEOUT_MS, p->tag);
 }
 
-void page_on_counts(actor_t *me, kubelet_page_t *p, const Node__HostCountReply *reply,
-                    map_t *rates) {
+void page_on_counts(actor_t *me, kubelet_page_t *p, const Node__HostCountReply *reply, map_t *rates,
+                    const node_disks_t *disks) {
     const kubelet_t *self = actor_state(me);
     for (size_t i = 0; i < p->parts.len && i < reply->n_cgroups; i++)
         if (reply->cgroups[i]->is_found) p->parts.at[i].use = reply->cgroups[i];
@@ -215,7 +215,8 @@ void page_on_counts(actor_t *me, kubelet_page_t *p, const Node__HostCountReply *
                                   .parts = p->parts.at,
                                   .parts_len = p->parts.len,
                                   .claims = p->claims.at,
-                                  .claims_len = p->claims.len};
+                                  .claims_len = p->claims.len,
+                                  .disks = *disks};
     text_t body = TEXT_HEAP;
     if (p->def->write) p->def->write(me, &body);
     p->def->count(&counts, &body);

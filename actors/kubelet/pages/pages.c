@@ -5,12 +5,13 @@
 
 #define JSON       "application/json"
 #define PROMETHEUS "text/plain; version=0.0.4; charset=utf-8"
-enum { CHILDREN_MAX = 2 };
+enum { CHILDREN_MAX = 2, DISKS_WAIT_MS = 1000 };
 
 typedef struct {
     imap_t open; // id of its tag -> kubelet_page_t; the transports own them
     uint64_t last_id;
     map_t rates;
+    page_disks_t disks;
 } kubelet_pages_t;
 
 // ---- answers ------------------------------------------------------------------------------------
@@ -45,6 +46,25 @@ static void ask_refused_flows(actor_t *me, kubelet_page_t *p) {
               KUBELET_LOOK_TIMEOUT_MS, p->tag);
 }
 
+static void begin_summary(actor_t *me, kubelet_page_t *p) {
+    kubelet_pages_t *k = module_state(me, MODULE_PAGES);
+    p->awaits_disks = !p->awaits_disks && page_disks_renew(me, &k->disks);
+    if (p->awaits_disks)
+        actor_timer(me, p->tag, DISKS_WAIT_MS);
+    else
+        page_count_all(me, p);
+}
+
+static void on_disks(actor_t *me, const void *reply) {
+    kubelet_pages_t *k = module_state(me, MODULE_PAGES);
+    if (page_disks_go_on(me, &k->disks, reply)) return;
+    void *value;
+    for (size_t at = 0; imap_next(&k->open, &at, NULL, &value);) {
+        const kubelet_page_t *p = value;
+        if (p->awaits_disks) actor_timer(me, p->tag, 0);
+    }
+}
+
 // ---- the table ----------------------------------------------------------------------------------
 // The subresources are those of Kubernetes' kubelet. A path that ends with a slash has pages below.
 static const page_def_t pages[] = {
@@ -56,7 +76,7 @@ static const page_def_t pages[] = {
     {"/metrics/probes", PROMETHEUS, {"metrics"}, write_now, page_write_probes},
     {"/metrics/cadvisor", PROMETHEUS, {"metrics"}, page_count_all, NULL, page_cadvisor},
     {"/metrics/resource", PROMETHEUS, {"metrics"}, page_count_all, NULL, page_resource},
-    {"/stats/summary", JSON, {"stats"}, page_count_all, NULL, page_summary},
+    {"/stats/summary", JSON, {"stats"}, begin_summary, NULL, page_summary},
     {"/logs/", PAGE_TEXT, {"log"}, page_read_log},
     {POLICY_REFUSED_PAGE, PAGE_TEXT, {"proxy"}, ask_refused_flows},
     {KUBELET_STATE_PAGE, PAGE_TEXT, {"proxy"}, page_read_state},
@@ -159,13 +179,14 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     kubelet_pages_t *k = module_state(me, MODULE_PAGES);
     const ProtobufCMessageDescriptor *type = ((const ProtobufCMessage *)body)->descriptor;
     kubelet_page_t *p = page_of(me, tag_id(msg->tag));
+    if (msg->tag == PAGE_DISKS_TAG) on_disks(me, body);
     if (!p) return;
     if (type == &cri__list_pod_sandbox_response__descriptor) {
         page_on_sandboxes(me, p, body);
     } else if (type == &cri__list_containers_response__descriptor) {
         page_on_containers(me, p, body);
     } else if (type == &node__host_count_reply__descriptor) {
-        page_on_counts(me, p, body, &k->rates);
+        page_on_counts(me, p, body, &k->rates, &k->disks.last.disks);
     } else if (type == &node__host_read_log_reply__descriptor) {
         page_on_log(me, p, body);
     } else if (type == &netpol__refused__descriptor) {
@@ -177,6 +198,7 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
 
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     kubelet_page_t *p = page_of(me, tag_id(msg->tag));
+    if (msg->tag == PAGE_DISKS_TAG) on_disks(me, NULL);
     if (!p) return;
     if (p->def->begin == page_read_log) return page_on_log_failure(me, p, failure);
     page_refuse(me, p, 503,
@@ -191,6 +213,7 @@ static void stop(actor_t *me) {
     kubelet_pages_t *k = module_state(me, MODULE_PAGES);
     imap_done(&k->open);
     page_rates_done(&k->rates);
+    page_disks_done(&k->disks);
 }
 
 const module_t kubelet_pages_module = {.state_size = sizeof(kubelet_pages_t),

@@ -59,6 +59,7 @@ struct kubelet_page {
     const Cri__ListPodSandboxResponse *sandboxes;
     VEC(node_part_t) parts;
     VEC(node_claim_t) claims;
+    bool awaits_disks;
     // page_logs.c
     int64_t offset, size;
     uint64_t inode;
@@ -78,13 +79,31 @@ void page_write_config(actor_t *me, text_t *out);
 void page_write_metrics(actor_t *me, text_t *out);
 void page_write_probes(actor_t *me, text_t *out);
 
+#define PAGE_DISKS_TAG module_tag(MODULE_PAGES, 0) // no page has this id
+typedef struct {
+    arena_t arena;
+    node_disks_t disks;
+    VEC(node_disk_item_t) items; // the layers come first
+    size_t layers_len;
+    const char *image_folder; // NULL: not known
+} page_figures_t;
+typedef struct {
+    enum { DISKS_IDLE, DISKS_IMAGES, DISKS_LAYERS, DISKS_FILE_SYSTEMS, DISKS_FOLDERS } step;
+    page_figures_t last, next;
+    int64_t due_ms; // `last` is fresh until then
+} page_disks_t;
+// Both return true while a measurement runs. `reply` NULL: the step has failed.
+bool page_disks_renew(actor_t *me, page_disks_t *disks);
+bool page_disks_go_on(actor_t *me, page_disks_t *disks, const void *reply);
+void page_disks_done(page_disks_t *disks);
+
 void page_count_all(actor_t *me, kubelet_page_t *page);
 void page_count_claims(actor_t *me, kubelet_page_t *page); // needs no container runtime
 void page_on_sandboxes(actor_t *me, kubelet_page_t *page, const Cri__ListPodSandboxResponse *list);
 void page_on_containers(actor_t *me, kubelet_page_t *page, const Cri__ListContainersResponse *list);
 // `rates` keeps the last processor time of each cgroup; free it with page_rates_done.
 void page_on_counts(actor_t *me, kubelet_page_t *page, const Node__HostCountReply *reply,
-                    map_t *rates);
+                    map_t *rates, const node_disks_t *disks);
 void page_rates_done(map_t *rates);
 
 void page_read_log(actor_t *me, kubelet_page_t *page);

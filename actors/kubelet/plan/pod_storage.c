@@ -48,7 +48,8 @@ bool pod_is_never_evicted(const Core__Pod *pod) {
     return pod->spec->priority >= POD_SYSTEM_PRIORITY_MIN || pod_is_static(pod);
 }
 
-size_t pod_storage_folders(const pod_scene_t *scene, arena_t *arena,
+// Without `has_total` it lists only the volumes that have a limit.
+static size_t list_folders(const pod_scene_t *scene, bool has_total, arena_t *arena,
                            storage_folder_t **ret_folders) {
     const Core__PodSpec *spec = scene->pod->spec;
     const Meta__ObjectMeta *meta = scene->pod->metadata;
@@ -56,8 +57,6 @@ size_t pod_storage_folders(const pod_scene_t *scene, arena_t *arena,
         ARENA_ARRAY(arena, storage_folder_t,
                     spec->n_volumes + spec->n_initcontainers + spec->n_containers + 2);
     size_t len = 0;
-    if (pod_is_never_evicted(scene->pod)) return 0;
-    bool has_total = limit_of_pod(spec, arena) != NULL;
     for (size_t i = 0; i < spec->n_volumes; i++) {
         const Core__Volume *v = spec->volumes[i];
         if (is_on_disk(v) && (has_total || size_limit(v) > 0))
@@ -80,6 +79,18 @@ size_t pod_storage_folders(const pod_scene_t *scene, arena_t *arena,
     all[len++] = (storage_folder_t){.path = arena_printf(arena, "%s/containers", own)};
     all[len++] = (storage_folder_t){.path = arena_printf(arena, "%s/etc-hosts", own)};
     return len;
+}
+
+size_t pod_storage_folders(const pod_scene_t *scene, arena_t *arena,
+                           storage_folder_t **ret_folders) {
+    const bool has_total = limit_of_pod(scene->pod->spec, arena) != NULL;
+    const size_t len = list_folders(scene, has_total, arena, ret_folders);
+    return pod_is_never_evicted(scene->pod) ? 0 : len;
+}
+
+size_t pod_storage_all_folders(const pod_scene_t *scene, arena_t *arena,
+                               storage_folder_t **ret_folders) {
+    return list_folders(scene, true, arena, ret_folders);
 }
 
 // ---- limits ---------------------------------------------------------------------------------------

@@ -22,6 +22,9 @@ bool pod_has_lasting_data(const Core__Pod *pod);
 // evicted.
 size_t pod_storage_folders(const pod_scene_t *scene, arena_t *arena,
                            storage_folder_t **ret_folders);
+// The folders that count as its ephemeral storage, with or without a limit.
+size_t pod_storage_all_folders(const pod_scene_t *scene, arena_t *arena,
+                               storage_folder_t **ret_folders);
 // Must the writable layers of the containers be known, too?
 bool pod_limits_layers(const Core__PodSpec *spec, arena_t *arena);
 // `bytes`: used by each folder. `layers`: NULL if they need not be known.

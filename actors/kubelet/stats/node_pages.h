@@ -30,6 +30,24 @@ typedef struct {
     const Node__VolumeCounts *use; // NULL: not measured
 } node_claim_t;
 
+// What a part of a pod uses of a disk. At most one of the three names is not "".
+typedef struct {
+    const char *uid;
+    const char *layer;  // the id of the container that writes to it
+    const char *logs;   // the name of their container
+    const char *volume; // the name of an emptyDir
+    int64_t bytes, inodes;
+} node_disk_item_t;
+
+typedef struct {
+    int64_t at_ms;                           // wall
+    const Node__VolumeCounts *images, *logs; // their file systems; NULL: not measured
+    int64_t image_bytes, image_inodes;       // used by images and layers
+    bool has_folders;                        // false: the items are only layers
+    const node_disk_item_t *items;
+    size_t items_len;
+} node_disks_t;
+
 typedef struct {
     const char *node;
     const node_facts_t *facts;
@@ -40,6 +58,7 @@ typedef struct {
     size_t parts_len;
     const node_claim_t *claims;
     size_t claims_len;
+    node_disks_t disks; // only for the summary
 } node_counts_t;
 
 void page_claims(const node_counts_t *counts, text_t *out); // kubelet_volume_stats_*

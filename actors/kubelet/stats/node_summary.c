@@ -39,8 +39,78 @@ static void add_use(const node_counts_t *c, const node_part_t *part, text_t *out
     add_number(out, "pageFaults", use->page_faults);
     add_number(out, "majorPageFaults", use->major_page_faults);
     text_addc(out, '}');
+    open_part(out, "swap", c->now_ms);
+    add_number(out, "swapUsageBytes", use->memory_swap);
+    text_addc(out, '}');
 }
 
+// ---- disks --------------------------------------------------------------------------------------
+typedef struct {
+    int64_t bytes, inodes;
+} disk_share_t;
+
+// Ends an open part with the figures of a file system, of which `used` is counted.
+static void end_with_disk(text_t *out, const Node__VolumeCounts *disk, disk_share_t used) {
+    add_number(out, "availableBytes", disk->available);
+    add_number(out, "capacityBytes", disk->bytes);
+    add_number(out, "usedBytes", used.bytes);
+    add_number(out, "inodesFree", disk->inodes_free);
+    add_number(out, "inodes", disk->inodes);
+    add_number(out, "inodesUsed", used.inodes);
+    text_addc(out, '}');
+}
+
+static void end_with_whole_disk(text_t *out, const Node__VolumeCounts *disk) {
+    end_with_disk(out, disk, (disk_share_t){disk->used, disk->inodes - disk->inodes_free});
+}
+
+static Node__VolumeCounts data_disk(const node_counts_t *c) {
+    return (Node__VolumeCounts){.bytes = c->disk_bytes,
+                                .used = c->disk_used,
+                                .available = c->disk_available,
+                                .inodes = c->inodes,
+                                .inodes_free = c->inodes_free};
+}
+
+static void add_runtime(const node_disks_t *d, text_t *out) {
+    static const char *const names[] = {"imageFs", "containerFs"};
+    if (!d->images) return;
+    json_addf(out, ",'runtime':{");
+    for (size_t i = 0; i < LENGTH_OF(names); i++) {
+        open_part(out, names[i], d->at_ms);
+        end_with_disk(out, d->images, (disk_share_t){d->image_bytes, d->image_inodes});
+    }
+    text_addc(out, '}');
+}
+
+static void add_container_disks(const node_disks_t *d, const node_part_t *container, text_t *out) {
+    for (size_t i = 0; i < d->items_len; i++) {
+        const node_disk_item_t *item = &d->items[i];
+        if (!streq(item->uid, container->uid)) continue;
+        const bool is_layer = streq(item->layer, container->id);
+        const Node__VolumeCounts *disk = is_layer ? d->images : d->logs;
+        if (!disk || (!is_layer && !streq(item->logs, container->container))) continue;
+        open_part(out, is_layer ? "rootfs" : "logs", d->at_ms);
+        end_with_disk(out, disk, (disk_share_t){item->bytes, item->inodes});
+    }
+}
+
+static void add_ephemeral_storage(const node_counts_t *c, const char *uid, text_t *out) {
+    const Node__VolumeCounts disk = data_disk(c);
+    disk_share_t used = {0};
+    bool is_measured = false;
+    for (size_t i = 0; i < c->disks.items_len; i++) {
+        const node_disk_item_t *item = &c->disks.items[i];
+        if (!streq(item->uid, uid)) continue;
+        used = (disk_share_t){used.bytes + item->bytes, used.inodes + item->inodes};
+        is_measured = c->disks.has_folders;
+    }
+    if (!is_measured) return;
+    open_part(out, "ephemeral-storage", c->disks.at_ms);
+    end_with_disk(out, &disk, used);
+}
+
+// ---- the node and its pods ----------------------------------------------------------------------
 static void add_interface(text_t *out, const Node__InterfaceCounts *i) {
     add_string(out, "name", i->name);
     add_number(out, "rxBytes", i->received_bytes);
@@ -69,16 +139,13 @@ static void add_node(const node_counts_t *c, const node_part_t *machine, text_t 
     if (machine->use) add_use(c, machine, out);
     add_network(c, machine->use, out);
     open_part(out, "fs", c->now_ms);
-    add_number(out, "availableBytes", c->disk_available);
-    add_number(out, "capacityBytes", c->disk_bytes);
-    add_number(out, "usedBytes", c->disk_used);
-    add_number(out, "inodesFree", c->inodes_free);
-    add_number(out, "inodes", c->inodes);
-    add_number(out, "inodesUsed", c->inodes - c->inodes_free);
-    text_addc(out, '}');
+    const Node__VolumeCounts disk = data_disk(c);
+    end_with_whole_disk(out, &disk);
+    add_runtime(&c->disks, out);
 }
 
-static void add_claims(const node_counts_t *c, const char *uid, text_t *out) {
+static void add_volumes(const node_counts_t *c, const char *uid, text_t *out) {
+    const Node__VolumeCounts disk = data_disk(c);
     size_t written = 0;
     for (size_t i = 0; i < c->claims_len; i++) {
         const node_claim_t *claim = &c->claims[i];
@@ -87,13 +154,15 @@ static void add_claims(const node_counts_t *c, const char *uid, text_t *out) {
         json_addf(out, ",{'name':'%s','pvcRef':{'name':'%s','namespace':'%s'}", claim->volume,
                   claim->name, claim->ns);
         add_time(out, "time", c->now_ms);
-        add_number(out, "availableBytes", claim->use->available);
-        add_number(out, "capacityBytes", claim->use->bytes);
-        add_number(out, "usedBytes", claim->use->used);
-        add_number(out, "inodesFree", claim->use->inodes_free);
-        add_number(out, "inodes", claim->use->inodes);
-        add_number(out, "inodesUsed", claim->use->inodes - claim->use->inodes_free);
-        text_addc(out, '}');
+        end_with_whole_disk(out, claim->use);
+    }
+    for (size_t i = 0; i < c->disks.items_len; i++) {
+        const node_disk_item_t *item = &c->disks.items[i];
+        if (!*item->volume || !streq(item->uid, uid)) continue;
+        if (!written++) json_addf(out, ",'volume':[");
+        json_addf(out, ",{'name':'%s'", item->volume);
+        add_time(out, "time", c->disks.at_ms);
+        end_with_disk(out, &disk, (disk_share_t){item->bytes, item->inodes});
     }
     if (written) text_addc(out, ']');
 }
@@ -117,11 +186,18 @@ static size_t add_pod(const node_counts_t *c, size_t at, text_t *out) {
         add_string(out, "name", p->container);
         if (p->started_ms) add_time(out, "startTime", p->started_ms);
         add_use(c, p, out);
+        add_container_disks(&c->disks, p, out);
         text_addc(out, '}');
     }
     text_addc(out, ']');
     if (pod->use) add_use(c, pod, out);
-    add_claims(c, pod->uid, out);
+    add_volumes(c, pod->uid, out);
+    add_ephemeral_storage(c, pod->uid, out);
+    int64_t processes = 0;
+    for (size_t i = at + 1; i < end; i++)
+        if (c->parts[i].kind == PART_CONTAINER && c->parts[i].use)
+            processes += c->parts[i].use->processes;
+    json_addf(out, ",'process_stats':{'process_count':%lld}", (long long)processes);
     for (size_t i = at + 1; i < end; i++)
         if (c->parts[i].kind == PART_SANDBOX) add_network(c, c->parts[i].use, out);
     return end - at;

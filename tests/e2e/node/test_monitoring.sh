@@ -43,10 +43,10 @@ ctl create -f - > /dev/null << 'Y'
  spec: {storageClassName: local-sized, accessModes: [ReadWriteOnce], resources: {requests: {storage: 32Mi}}}}
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {terminationGracePeriodSeconds: 0,
- volumes: [{name: v, persistentVolumeClaim: {claimName: data}}],
- containers: [{name: c, image: busybox, volumeMounts: [{name: v, mountPath: /v}],
+ volumes: [{name: v, persistentVolumeClaim: {claimName: data}}, {name: scratch, emptyDir: {}}],
+ containers: [{name: c, image: busybox, volumeMounts: [{name: v, mountPath: /v}, {name: scratch, mountPath: /scratch}],
    readinessProbe: {exec: {command: ["true"]}, periodSeconds: 2, timeoutSeconds: 30},
-   command: [sh, -c, "echo hello; until rm /v/end 2> /dev/null; do sleep 0.2; done"]}]}}
+   command: [sh, -c, "head -c 500000 /dev/urandom > /scratch/a; echo hello; until rm /v/end 2> /dev/null; do sleep 0.2; done"]}]}}
 ---
 {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: frogs.example.com},
  spec: {group: example.com, scope: Cluster, names: {kind: Frog, plural: frogs},
@@ -108,6 +108,12 @@ for sample in 'kubelet_running_pods 1' 'kubelet_pod_start_duration_seconds_count
     check "the kubelet has ${sample%%[ .]*}" until_true 10 has "^$sample$" as metrics fetch "$W1/metrics"
 done
 check "the summary has rates and claims" until_true 10 has '"usageNanoCores":[0-9]+.*"pvcRef":\{"name":"data"' as_admin fetch "$W1/stats/summary"
+has_disks() {
+    as_admin fetch "$W1/stats/summary" | jq -e '.node.runtime.imageFs.usedBytes > 0 and (.pods[] | select(.podRef.name == "web") |
+        (.volume[] | select(.name == "scratch").usedBytes) as $scratch | .containers[0] as $c | $scratch >= 500000 and
+        $c.logs.usedBytes > 0 and $c.rootfs.capacityBytes > 0 and .["ephemeral-storage"].usedBytes >= $scratch + $c.logs.usedBytes)'
+}
+check "and what images, pods and containers use of the disk" until_true 40 has_disks
 as_admin fetch "$API"/api/v1/{namespaces/default/pods,namespaces/default/pods/none,invented,namespaces/default/pods/web/invented} > /dev/null
 fetch "$API/api/v1/secrets" > /dev/null
 page=$(as_admin fetch "$API/metrics")
