@@ -24,6 +24,7 @@
 #include "runtime/client/recorder.h"
 #include "runtime/client/workqueue.h"
 #include "troupe/pauses.pb-c.h"
+#include "troupe/webhook.pb-c.h"
 
 // A kind that a controller follows. There is one cache of a kind for all controllers; it has every
 // index that one of them names.
@@ -156,9 +157,9 @@ void controller_delete_all(controller_t *c, const kind_t *k, const char *ns); //
 // Store__MemberReply.
 void controller_ask_members(controller_t *c, const char *member, const ProtobufCMessage *wish);
 
-// Reads a path of the server of an APIService (webhook.proto). The outcome has the path as its name,
-// and the Webhook__Answer. A failure does not bring the key back.
-void controller_read(controller_t *c, const char *ns, const char *group, const char *path);
+// Sends a request to the server of an APIService; it sets `base` and `share`. The outcome has
+// `name`, and the Webhook__Answer. A failure does not bring the key back.
+void controller_read(controller_t *c, const char *ns, const char *name, Webhook__Read read);
 
 // Sends any request to the API server. The outcome has `name`, and the reply as it is. No cache
 // learns from it, and a failure does not bring the key back.

@@ -343,14 +343,12 @@ void controller_delete_all(controller_t *c, const kind_t *k, const char *ns) {
     remember(c, id, k, ns, "", WRITE_DELETE_ALL);
 }
 
-void controller_read(controller_t *c, const char *ns, const char *group, const char *path) {
+void controller_read(controller_t *c, const char *ns, const char *name, Webhook__Read read) {
     enum { READ_TIMEOUT_MS = 12 * 1000 }; // longer than the gateway waits
-    Webhook__Read read = WEBHOOK__READ__INIT;
-    read.group = group;
-    read.path = path;
+    read.base = (ProtobufCMessage){.descriptor = &webhook__read__descriptor};
     read.share = arena_printf(controller_arena(c), "system:controllers:%s", ns);
     uint64_t id = actor_ask(c->shell->me, "gateway", &read.base, READ_TIMEOUT_MS, TAG_WRITE);
-    remember(c, id, &apiservice_kind, ns, path, WRITE_READ);
+    remember(c, id, &apiservice_kind, ns, name, WRITE_READ);
     c->shell->reads++;
 }
 

@@ -80,7 +80,7 @@ void extension_reads_on_read(actor_t *me, const message_t *msg, const void *body
     err_t err = aggregator_connect(me, service, wanted->share, tag, &stream, &tls, &why);
     if (err) return actor_fail(me, msg, err, why.text);
     text_t request = TEXT_HEAP;
-    http_head_begin(&request, "GET",
+    http_head_begin(&request, wanted->is_delete ? "DELETE" : "GET",
                     arena_printf(arena, "/apis/%s/%s%s", wanted->group, spec_of(service)->version,
                                  wanted->path),
                     "localhost");
@@ -88,7 +88,9 @@ void extension_reads_on_read(actor_t *me, const message_t *msg, const void *body
     http_head_add(&request, "Accept", "application/json");
     // The server authorizes this user. Kubernetes' roles and the charts of adapters give it rights.
     http_head_add(&request, "X-Remote-User",
-                  "system:serviceaccount:kube-system:horizontal-pod-autoscaler");
+                  wanted->empties_namespace
+                      ? "system:serviceaccount:kube-system:namespace-controller"
+                      : "system:serviceaccount:kube-system:horizontal-pod-autoscaler");
     http_head_add(&request, "X-Remote-Group", "system:serviceaccounts");
     http_head_add(&request, "X-Remote-Group", "system:serviceaccounts:kube-system");
     http_head_add(&request, "X-Remote-Group", "system:authenticated");

@@ -1,6 +1,6 @@
 // extension_reads - reads a path of another API server for the controllers, which have no
-// certificate that such a server trusts. Autoscalers get their metrics so. Part of the gateway's
-// shell.
+// certificate that such a server trusts. Autoscalers get their metrics so, and deleted namespaces
+// are emptied. Part of the gateway's shell.
 #pragma once
 #include "actors/gateway/gateway.h"
 

@@ -1,6 +1,7 @@
 """A small API server behind an APIService: api_server.py PORT CERTIFICATE KEY CLIENT-CA [modern]
 
-Its group has one kind, Guest. There is one object of it: the client, as the gateway names it.
+Its group has the kind Guest. There is one object of it: the client, as the gateway names it.
+Its kind Coat has namespaces. The namespace "cloakroom" has one coat, until that is deleted.
 It also serves one external metric for autoscalers, and prints the user that reads it.
 The metric "held" has the same value, and is answered only after a request for /release.
 A modern server has aggregated discovery and OpenAPI documents, too.
@@ -25,6 +26,8 @@ KIND = {"group": GROUP, "version": "v1", "kind": "Guest"}
 QUEUE = "/apis/external.metrics.k8s.io/v1beta1/namespaces/default/queue"
 HELD = QUEUE.replace("queue", "held")
 RELEASED = threading.Event()
+COATS = f"{ROOT}/namespaces/cloakroom/coats"
+HUNG = {"red"}
 PAGE = b'<a href="/rewriteme">test</a>'
 RESOURCES = {
     "kind": "APIResourceList",
@@ -37,7 +40,8 @@ RESOURCES = {
             "namespaced": False,
             "kind": "Guest",
             "verbs": ["get", "list"],
-        }
+        },
+        {"name": "coats", "namespaced": True, "kind": "Coat", "verbs": ["list", "delete"]},
     ],
 }
 
@@ -107,12 +111,20 @@ def document(path: str, user: str, groups: list[str], proxy: str) -> dict[str, A
             "metadata": {},
             "items": [guest],
         },
+        COATS: {"items": [{"metadata": {"name": name}} for name in HUNG]},
         QUEUE: {"kind": "ExternalMetricValueList", "items": [{"metricName": "queue", "value": "30"}]},
     }
     return documents.get(path)
 
 
 class Server(http.server.BaseHTTPRequestHandler):
+    def do_DELETE(self) -> None:  # noqa: N802 (the name that http.server calls)
+        HUNG.discard(self.path.removeprefix(f"{COATS}/"))
+        print(self.path, "deleted by", self.headers.get("X-Remote-User"), flush=True)
+        self.send_response(200)
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
     def do_GET(self) -> None:  # noqa: N802 (the name that http.server calls)
         certificate = self.connection.getpeercert()
         names = dict(part[0] for part in (certificate or {}).get("subject", ()))

@@ -50,14 +50,13 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
     const gc_node_t *n = map_get(&state->graph.nodes, w->key);
     if (w->verb != WRITE_GET || !n || !n->record) return;
     if (failure && failure->err != ERR_NOT_FOUND) return;
+    state->graph.scheme = controller_scheme(c);
     const char *found = obj ? or_empty(object_meta_read(obj)->uid) : "";
     const Meta__ObjectMeta *meta = object_meta_read(n->record->object);
     for (size_t i = 0; i < meta->n_ownerreferences; i++) {
         const Meta__OwnerReference *ref = meta->ownerreferences[i];
-        bool is_meant = streq(or_empty(ref->name), w->name) &&
-                        w->kind == scheme_by_api_version(controller_scheme(c),
-                                                         or_empty(ref->apiversion),
-                                                         or_empty(ref->kind));
+        bool is_meant =
+            streq(or_empty(ref->name), w->name) && w->kind == gc_owner_kind(&state->graph, ref);
         if (!is_meant) continue;
         if (!streq(found, or_empty(ref->uid)))
             gc_graph_set_absent(&state->graph, n->record->namespace_, ref);

@@ -32,15 +32,17 @@ void gc_graph_done(gc_graph_t *g) {
     *g = (gc_graph_t){0};
 }
 
-static const kind_t *owner_kind(const gc_graph_t *g, const Meta__OwnerReference *ref) {
-    return scheme_by_api_version(g->scheme ? g->scheme : &scheme_compiled,
-                                 or_empty(ref->apiversion), or_empty(ref->kind));
+const kind_t *gc_owner_kind(const gc_graph_t *g, const Meta__OwnerReference *ref) {
+    const scheme_t *scheme = g->scheme ? g->scheme : &scheme_compiled;
+    const char *version = or_empty(ref->apiversion);
+    const kind_t *any = scheme_by_reference(scheme, version, or_empty(ref->kind));
+    return any ? scheme_by_api_version(scheme, version, any->name) : NULL;
 }
 
 static bool has_custom_owner(const gc_graph_t *g, const gc_node_t *n) {
     const Meta__ObjectMeta *meta = meta_of(n);
     for (size_t i = 0; i < meta->n_ownerreferences; i++) {
-        const kind_t *kind = owner_kind(g, meta->ownerreferences[i]);
+        const kind_t *kind = gc_owner_kind(g, meta->ownerreferences[i]);
         if (kind && kind_is_custom(kind)) return true;
     }
     return false;
@@ -211,7 +213,7 @@ typedef enum {
 
 static owner_state_t state_of(const planning_t *p, const gc_node_t *n,
                               const Meta__OwnerReference *ref, const kind_t **ret_kind) {
-    const kind_t *kind = owner_kind(p->g, ref);
+    const kind_t *kind = gc_owner_kind(p->g, ref);
     *ret_kind = kind;
     // A kind that nobody knows here cannot be looked for; nor can a namespaced owner of an object
     // that is in no namespace.

@@ -37,6 +37,8 @@ void gc_graph_change(gc_graph_t *g, const kind_t *kind, const record_t *was, con
 // Touches each object with an owner of a custom kind.
 void gc_graph_touch_custom(const gc_graph_t *g, void (*touch)(void *arg, const char *uid),
                            void *arg);
+// Returns NULL if the reference's version of its kind is not served. The kind may be in lower case.
+const kind_t *gc_owner_kind(const gc_graph_t *g, const Meta__OwnerReference *ref);
 // Notes that a live look did not find this owner of an object in namespace `ns`. That says nothing
 // about references with the same uid and another namespace, kind or name.
 void gc_graph_set_absent(gc_graph_t *g, const char *ns, const Meta__OwnerReference *ref);

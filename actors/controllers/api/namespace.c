@@ -1,22 +1,31 @@
 // namespace - performs namespace_plan. A key is a namespace's name.
-#include "actors/controllers/common/in_namespace.h"
 #include "actors/controllers/api/namespace_conditions.h"
 #include "actors/controllers/api/namespace_plan.h"
+#include "actors/controllers/api/namespace_served.h"
+#include "actors/controllers/common/in_namespace.h"
 #include "actors/controllers/rows.h"
+#include "k8s/apiregistration_v1.pb-c.h"
 
-enum { NAMESPACES, ACCOUNTS };
+enum { NAMESPACES, ACCOUNTS, API_SERVICES, SERVICES };
 static const follow_t follows[] = {
     [NAMESPACES] = {"", "v1", "Namespace"},
     [ACCOUNTS] = {"", "v1", "ServiceAccount"},
+    [API_SERVICES] = {"apiregistration.k8s.io", "v1", "APIService"},
+    [SERVICES] = {"", "v1", "Service"},
     {0},
 };
 
-enum { PASS_MS = 300 }; // from one pass to the next: pods take their time
+enum { PASS_MS = 300 };         // from one pass to the next: pods take their time
+enum { FAILED_PASS_MS = 5000 }; // the same after the server of an APIService has failed
 
 typedef struct {
     namespace_pass_t asked; // every collection of it was asked for
     int64_t found;          // objects that were still there, or collections that failed
+    served_pass_t served;
 } pass_t;
+
+static void forget(void *memory) { served_pass_done(&((pass_t *)memory)->served); }
+
 static void on_account(void *arg, const record_t *was, const record_t *is) {
     if (!is && streq(was->name, "default")) controller_touch(arg, was->namespace_);
 }
@@ -36,9 +45,39 @@ static void make_account(controller_t *c, const char *ns) {
     controller_create(c, controller_kind(c, ACCOUNTS), &account->base);
 }
 
+// A server is left out if it has been uninstalled, or if its pods were in this namespace.
+static void add_served_groups(controller_t *c, const char *ns, served_pass_t *served) {
+    const records_t all = informer_all(controller_cache(c, API_SERVICES));
+    for (size_t i = 0; i < all.len; i++) {
+        const Apiregistration__APIServiceSpec *spec =
+            RECORD_AS(Apiregistration__APIService, all.at[i])->spec;
+        const Apiregistration__ServiceReference *to = spec ? spec->service : NULL;
+        if (to && !streq(or_empty(to->namespace_), ns) &&
+            informer_get(controller_cache(c, SERVICES), or_empty(to->namespace_),
+                         or_empty(to->name)))
+            served_pass_add_group(served, or_empty(spec->group));
+    }
+}
+
+static void send_served_calls(controller_t *c, const char *ns, served_pass_t *served) {
+    enum { CALLS_AT_ONCE = 8 };
+    for (size_t n = 0; n < CALLS_AT_ONCE && served->sent < served->calls.len; n++) {
+        const served_call_t *call = &served->calls.at[served->sent];
+        controller_read(c, ns, arena_printf(controller_arena(c), "%zu", served->sent++),
+                        (Webhook__Read){.group = call->group,
+                                        .path = call->path,
+                                        .empties_namespace = true,
+                                        .is_delete = call->step == SERVED_DELETE});
+    }
+    controller_touch(c, ns);
+}
+
 static void delete_some(controller_t *c, const char *ns, namespace_pass_t pass) {
     const kind_t *kind;
-    *(pass_t *)controller_memory(c, ns) = (pass_t){pass, 0};
+    pass_t *memory = controller_memory(c, ns);
+    forget(memory);
+    *memory = (pass_t){.asked = pass};
+    if (pass == NAMESPACE_PASS_REST) add_served_groups(c, ns, &memory->served);
     for (size_t i = 0; (kind = scheme_at(controller_scheme(c), i)); i++)
         if (!kind->stored_as && kind->namespaced && kind_has_verb(kind, "deletecollection") &&
             (kind == &pod_kind) == (pass == NAMESPACE_PASS_PODS))
@@ -49,6 +88,7 @@ static void delete_some(controller_t *c, const char *ns, namespace_pass_t pass) 
 // Says what is left. False: it is said already.
 static bool tell_rest(controller_t *c, const Core__Namespace *ns) {
     arena_t *arena = controller_arena(c);
+    const pass_t *pass = controller_memory(c, ns->metadata->name);
     const kind_t *kind;
     size_t max = 0, len = 0;
     while (scheme_at(controller_scheme(c), max)) max++;
@@ -59,7 +99,8 @@ static bool tell_rest(controller_t *c, const Core__Namespace *ns) {
         len += rests[len].objects.len > 0;
     }
     const Core__NamespaceStatus *status =
-        namespace_conditions(ns, rests, len, actor_wall_ms(controller_actor(c)), arena);
+        namespace_conditions(ns, rests, len, pass->served.failure,
+                             actor_wall_ms(controller_actor(c)), arena);
     if (status) controller_write_status(c, NAMESPACES, &ns->base, &status->base);
     return status != NULL;
 }
@@ -83,11 +124,12 @@ static void sync(controller_t *c, const char *key) {
         return;
     }
     pass_t *pass = controller_memory(c, key);
+    if (pass->served.sent < pass->served.calls.len) return send_served_calls(c, key, &pass->served);
     namespace_view_t view = {
         .namespace_ = RECORD_AS(Core__Namespace, r),
         .has_account = informer_get(controller_cache(c, ACCOUNTS), key, "default"),
         .pass = pass->asked,
-        .pass_found = pass->found,
+        .pass_found = pass->found + pass->served.found,
     };
     switch (namespace_plan(&view)) {
     case NAMESPACE_NOTHING: break;
@@ -97,7 +139,7 @@ static void sync(controller_t *c, const char *key) {
     case NAMESPACE_WAIT:
         pass->asked = NAMESPACE_PASS_NONE;
         tell_rest(c, view.namespace_);
-        controller_touch_after(c, key, PASS_MS);
+        controller_touch_after(c, key, pass->served.failure ? FAILED_PASS_MS : PASS_MS);
         break;
     case NAMESPACE_FINALIZE:
         // Others wait, too: the namespace stays, and says that it is empty.
@@ -111,6 +153,13 @@ static void sync(controller_t *c, const char *key) {
 static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
                     const api_failure_t *failure) {
     pass_t *pass = controller_memory(c, w->key);
+    if (w->verb == WRITE_READ) {
+        const Webhook__Answer *answer = (const Webhook__Answer *)obj;
+        const size_t at = strtoul(w->name, NULL, 10);
+        if (failure) return served_pass_fail(&pass->served, at, failure->why);
+        return served_pass_answer(&pass->served, w->key, at, answer->code,
+                                  (bytes_t){answer->body.data, answer->body.len});
+    }
     if (w->verb != WRITE_DELETE_ALL) return;
     bool is_gone = failure && failure->err == ERR_NOT_FOUND; // a custom kind that was removed
     pass->found += !failure ? w->deleted : !is_gone;
@@ -120,6 +169,7 @@ const controller_def_t namespace_controller = {
     .name = "namespace-controller",
     .follows = follows,
     .memory_size = sizeof(pass_t),
+    .forget = forget,
     .start = start,
     .sync = sync,
     .outcome = outcome,

@@ -58,14 +58,18 @@ static void set(arena_t *arena, Core__NamespaceStatus *status, const char *type,
 
 Core__NamespaceStatus *namespace_conditions(const Core__Namespace *ns,
                                             const namespace_rest_t *rests, size_t len,
-                                            int64_t now_wall_ms, arena_t *arena) {
+                                            const char *failure, int64_t now_wall_ms,
+                                            arena_t *arena) {
     Core__NamespaceStatus *status =
         ns->status ? msg_dup(arena, &ns->status->base)
                    : MSG_NEW(arena, Core__NamespaceStatus, core__namespace_status__descriptor);
     const char *objects = count_objects(arena, rests, len);
     const char *finalizers = count_finalizers(arena, rests, len);
-    set(arena, status, "NamespaceDeletionDiscoveryFailure", false, "ResourcesDiscovered",
-        "All resources successfully discovered", now_wall_ms);
+    set(arena, status, "NamespaceDeletionDiscoveryFailure", failure,
+        failure ? "DiscoveryFailed" : "ResourcesDiscovered",
+        failure ? arena_printf(arena, "Repair or delete the APIService of the group %s", failure)
+                : "All resources successfully discovered",
+        now_wall_ms);
     set(arena, status, "NamespaceDeletionGroupVersionParsingFailure", false, "ParsedGroupVersions",
         "All legacy kube types successfully parsed", now_wall_ms);
     set(arena, status, "NamespaceDeletionContentFailure", false, "ContentDeleted",

@@ -10,7 +10,9 @@ typedef struct {
     records_t objects; // that are left
 } namespace_rest_t;
 
-// The status with its conditions; NULL: it says so already.
+// The status with its conditions; NULL: it says so already. `failure` is that of an APIService's
+// server (namespace_served.h), or NULL.
 Core__NamespaceStatus *namespace_conditions(const Core__Namespace *ns,
                                             const namespace_rest_t *rests, size_t len,
-                                            int64_t now_wall_ms, arena_t *arena);
+                                            const char *failure, int64_t now_wall_ms,
+                                            arena_t *arena);

@@ -45,6 +45,13 @@ const char *generated_name(arena_t *arena, const char *base, uint64_t *seed) {
     return arena_printf(arena, "%.*s-%s", base_max, base, suffix);
 }
 
+const char *hashed_name(arena_t *arena, const char *base, const char *hash) {
+    enum { SUBDOMAIN_MAX_BYTES = 253 };
+    size_t len = strnlen(base, SUBDOMAIN_MAX_BYTES - 1 - strlen(hash));
+    len -= len && base[len - 1] == '.'; // no label may begin with a dash
+    return arena_printf(arena, "%.*s-%s", (int)len, base, hash);
+}
+
 const char *template_hash(arena_t *arena, const Core__PodTemplateSpec *template,
                           int32_t collisions) {
     bytes_t packed = msg_pack(arena, &template->base);

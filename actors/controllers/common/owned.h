@@ -32,6 +32,8 @@ static inline bool owned_plan_is_full(const arena_t *arena, size_t used_before) 
 }
 // Names of generated objects: "base-" and five letters or digits that make no words.
 const char *generated_name(arena_t *arena, const char *base, uint64_t *seed);
+// Returns "BASE-HASH". The base is cut if the name would be too long.
+const char *hashed_name(arena_t *arena, const char *base, const char *hash);
 // Adds new collisions to the count of a status, which a client may have set to any number.
 static inline int32_t collisions_sum(int32_t counted, int32_t more) {
     return counted > INT32_MAX - more ? INT32_MAX : counted + more;

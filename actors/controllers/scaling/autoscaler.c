@@ -96,11 +96,13 @@ static autoscaler_target_t target_of(controller_t *c, const record_t *hpa,
         RECORD_AS(AutoscalingV2__HorizontalPodAutoscaler, hpa)->spec->scaletargetref;
     const char *version = or_empty(ref->apiversion), *name = or_empty(ref->name);
     const kind_t *kind = scheme_by_reference(controller_scheme(c), version, or_empty(ref->kind));
-    if (!kind || !kind_stored(kind)->scale)
+    // Each version of a custom kind may have its own scale, or none.
+    if (kind && !(kind_is_custom(kind) && kind->scale)) kind = kind_stored(kind);
+    if (!kind || !kind->scale)
         return (autoscaler_target_t){
             .why = arena_printf(arena, "no matches for kind \"%s\" in group \"%.*s\"",
                                 or_empty(ref->kind), (int)strcspn(version, "/"), version)};
-    autoscaler_target_t target = {.kind = kind_stored(kind)};
+    autoscaler_target_t target = {.kind = kind};
     if (kind_is_custom(target.kind) && !m->target) {
         controller_list(c, target.kind, hpa->namespace_, NULL,
                         arena_printf(arena, "metadata.name=%s", name));
@@ -244,7 +246,8 @@ static bool gather_metrics(controller_t *c, const record_t *r, const char *selec
         const metric_values_t *known = source.group ? map_get(&m->served, source.path) : NULL;
         values[i] = known ? *known : (metric_values_t){.failure = source.failure};
         if (source.group && !known) {
-            controller_read(c, r->namespace_, source.group, source.path);
+            controller_read(c, r->namespace_, source.path,
+                            (Webhook__Read){.group = source.group, .path = source.path});
             return false;
         }
         if (!source.group && !source.failure && !m->usage && !m->no_usage) {

@@ -282,7 +282,7 @@ static Apps__ReplicaSet *make_set(planning_t *p) {
     template->metadata->labels = with_label(p->arena, template->metadata->labels,
                                             &template->metadata->n_labels, HASH_LABEL, hash);
     set->metadata = MSG_NEW(p->arena, Meta__ObjectMeta, meta__object_meta__descriptor);
-    set->metadata->name = arena_printf(p->arena, "%s-%s", p->d->metadata->name, hash);
+    set->metadata->name = hashed_name(p->arena, p->d->metadata->name, hash);
     set->metadata->namespace_ = p->d->metadata->namespace_;
     set->metadata->n_labels = template->metadata->n_labels;
     set->metadata->labels = template->metadata->labels;

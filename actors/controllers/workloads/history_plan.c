@@ -34,7 +34,7 @@ static Apps__ControllerRevision *make(const history_view_t *view, arena_t *arena
     Apps__ControllerRevision *made =
         MSG_NEW(arena, Apps__ControllerRevision, apps__controller_revision__descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, &made->base);
-    meta->name = arena_printf(arena, "%s-%s", owner->name, hash);
+    meta->name = hashed_name(arena, owner->name, hash);
     meta->namespace_ = owner->namespace_;
     meta->labels = from->labels;
     meta->n_labels = from->n_labels;

@@ -116,6 +116,7 @@ static Meta__Status *read_since_time(arena_t *arena, const rest_call_t *call, co
                                 "parse \"%s\" as \"2006\"",
                                 text, text));
     int64_t age_ms = call->now_wall_ms - seconds * SECOND_MS;
+    logs->since_wall_ms = seconds * SECOND_MS;
     logs->since_seconds = age_ms <= 0 ? 1 : (age_ms + SECOND_MS - 1) / SECOND_MS;
     return NULL;
 }

@@ -200,7 +200,9 @@ void kubelet_on_logs(actor_t *me, const message_t *msg, const void *body) {
     s->limit = wanted->limit_bytes > 0 ? wanted->limit_bytes : INT64_MAX;
     s->offset = wanted->offset;
     s->filter.options.timestamps = wanted->timestamps;
-    if (wanted->since_seconds > 0)
+    if (wanted->since_wall_ms > 0)
+        s->filter.options.since_ms = wanted->since_wall_ms;
+    else if (wanted->since_seconds > 0)
         s->filter.options.since_ms = actor_wall_ms(me) - number_duration_ms(wanted->since_seconds);
 }
 

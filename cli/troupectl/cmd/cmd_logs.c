@@ -106,6 +106,7 @@ static bool read_flags(ctl_t *ctl, Api__PodLogs *request) {
                    false;
         int64_t age_s = clock_wall_ms() / 1000 - seconds;
         request->since_seconds = age_s < 1 ? 1 : age_s;
+        request->since_wall_ms = seconds * 1000;
     }
     return true;
 }

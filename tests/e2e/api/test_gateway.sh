@@ -242,6 +242,12 @@ check "the kinds of another API server are discovered" until_true 30 discovered 
 check "their group stands where its priority says" discovered '"name":"apps".*"name":"guests.example.com".*"name":"events.k8s.io"'
 openapi=$(as admin GET /openapi/v3 | grep -o '/openapi/v3/apis/guests.example.com/v1?hash=1')
 check_text "their fields are described by that server" 'Name of the gateway' "$(as admin GET "$openapi")"
+ctl create namespace cloakroom > /dev/null
+check "a namespace is deleted" ctl delete namespace cloakroom --timeout="$(limit_s 30)s"
+check_text "with its objects in that server" 'cloakroom/coats/red deleted by .*:namespace-controller$' "$(ctl logs guests)"
+since=$(ctl logs guests --timestamps | sed -n 's/\..* deleted by .*/Z/p')
+log_since() { as admin GET "/api/v1/namespaces/default/pods/guests/log?sinceTime=$(date -u -d "$since + $1 second" +%FT%TZ)"; }
+check_text "a log begins at sinceTime" '^1 0$' "$(log_since 0 | grep -c 'deleted by') $(log_since 1 | grep -c 'deleted by')"
 described() { as admin GET /openapi/v2 | grep -q 'Name of the gateway'; }
 check "and in the document that old clients read" until_true 10 described
 ctl apply -f - > /dev/null << Y
@@ -267,7 +273,9 @@ check_text "its user may list external metrics" '"allowed":true' "$(may_read_met
 check_text "and get custom metrics" '"allowed":true' "$(may_read_metric custom.metrics.k8s.io get)"
 ctl create -f - > /dev/null << Y
 {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: pools.scaled.test}, spec: {group: scaled.test, scope: Namespaced,
-  names: {kind: Pool, plural: pools}, versions: [{name: v1, served: true, storage: true,
+  names: {kind: Pool, plural: pools}, versions: [
+  {name: v2, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}},
+  {name: v1, served: true, storage: false,
   subresources: {scale: {specReplicasPath: .spec.replicas, statusReplicasPath: .status.replicas, labelSelectorPath: .status.selector}},
   schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}
 Y
@@ -283,6 +291,9 @@ ctl patch pool pool --type=merge -p '{"spec": {"replicas": 0}}' > /dev/null
 as admin GET /api/v1/namespaces/default/pods/https:guests:8443/proxy/release > /dev/null
 await 20 ctl wait --for=condition=AbleToScale hpa/pool
 check_text "a target that is scaled to 0 during the read of a metric stays there" '^0$' "$(ctl get pool pool -o 'jsonpath={.spec.replicas}')"
+ctl patch pool pool --type=merge -p '{"spec": {"replicas": 1}}' > /dev/null
+ctl patch hpa pool -p '{"spec": {"maxReplicas": 2}}' > /dev/null
+check "it is scaled by the version that has a scale" ctl wait --for=jsonpath='{.spec.replicas}'=2 pool/pool --timeout="$(limit_s 40)s"
 ctl delete hpa/pool crd/pools.scaled.test hpa/worker replicaset/worker apiservice/v1beta1.external.metrics.k8s.io > /dev/null
 ctl create configmap contested > /dev/null
 check_text "100 patches of one object at once all succeed" '^ *100 200$' "$(on m1 python3 - "$IP" "$WORK" << 'PYTHON' | sort | uniq -c
@@ -375,7 +386,10 @@ check "streams lose no data at their ends" on m1 python3 "$here/tests/e2e/api/st
 check_text "a proxy's path ends with a slash" "^location: $page/\?a=b" "$(as admin GET "$page?a=b" -i | tr -d '\r')"
 ctl delete pod guests --now > /dev/null
 check "a server that is gone makes its version stale" until_true 20 discovered '"guests.example.com"},[^]]*"freshness":"Stale"'
+ctl create namespace waiting > /dev/null; ctl delete namespace waiting --wait=false > /dev/null
+check "a deleted namespace waits for it" ctl wait namespace/waiting --for=condition=NamespaceDeletionDiscoveryFailure --timeout="$(limit_s 30)s"
 ctl delete apiservice v1.guests.example.com > /dev/null
+check "until its APIService is deleted" ctl wait namespace/waiting --for=delete --timeout="$(limit_s 30)s"
 check "without its APIService the group is gone" until_true 10 eval "! discovered guests.example.com"
 
 kubectl=$("$here/tests/fetch_kubectl" 33 2>&1) || { skip "kubectl" "$kubectl"; exit 0; }

@@ -72,3 +72,15 @@ Test(may_select, only_small_selectors_are_compared)
     arena_done(&scratch);
     arena_done(&arena);
 }
+
+Test(owned, a_long_name_is_cut_before_its_hash)
+{
+    arena_t arena = {0};
+    char *base = arena_printf(&arena, "%0253d", 0);
+    cr_expect_str_eq(hashed_name(&arena, "web", "abc"), "web-abc");
+    cr_expect_str_eq(hashed_name(&arena, base, "abc"), arena_printf(&arena, "%0249d-abc", 0));
+    base[248] = '.';
+    cr_expect_str_eq(hashed_name(&arena, base, "abc"), arena_printf(&arena, "%0248d-abc", 0));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
