@@ -68,6 +68,7 @@ void custom_validate(const kind_t *k, const custom_write_t *write, field_errors_
     if (k->scale) custom_scale_validate(k->scale, now, was, errors);
     field_errors_t tolerated = {.arena = arena};
     openapi_validate_rules(schema, now, was, has_right_types, errors, &tolerated);
+    openapi_warn(schema, now, was, &tolerated);
     for (size_t i = 0; i < tolerated.len; i++)
         warnings_add(warnings, "%s", field_error_text(arena, &tolerated.at[i]));
 }

@@ -94,8 +94,9 @@ cel_value_t cel_map(arena_t *arena, const char *const *names, const cel_value_t 
 cel_value_t cel_map_or(arena_t *arena, const char *const *names, const cel_value_t *values,
                        size_t len, cel_value_t missing);
 cel_value_t cel_list(arena_t *arena, const cel_value_t *at, size_t len); // `at` is borrowed
-// The same, for a list that equals others with its items in any order.
-cel_value_t cel_set(arena_t *arena, const cel_value_t *at, size_t len);
+// The same, for a list that equals others with its items in any order, and that `+` merges with
+// another. `keys` are the fields that identify an item, and end with NULL. NULL: the whole item.
+cel_value_t cel_set(arena_t *arena, const cel_value_t *at, size_t len, const char *const *keys);
 cel_value_t cel_optional(arena_t *arena, const cel_value_t *of); // `of` NULL: none
 // Returns whether the expression reads this one of the variables of cel_compile.
 bool cel_uses(const cel_t *cel, size_t variable);

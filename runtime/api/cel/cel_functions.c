@@ -72,11 +72,39 @@ static cel_value_t joined(cel_run_t *run, const cel_value_t *a, const cel_value_
     return (cel_value_t){.type = a->type, .text = text, .len = a->len + b->len};
 }
 
+static bool is_same_item(cel_run_t *run, const char *const *keys, const cel_value_t *a,
+                         const cel_value_t *b) {
+    if (!keys || a->type != CEL_MAP || b->type != CEL_MAP) return cel_is_equal(run, a, b);
+    for (; *keys; keys++) {
+        const cel_value_t key = cel_of_text(*keys);
+        cel_value_t x = {.type = CEL_NULL}, y = x;
+        (void)cel_map_get(run, a, &key, &x);
+        (void)cel_map_get(run, b, &key, &y);
+        if (!cel_is_equal(run, &x, &y)) return false;
+    }
+    return true;
+}
+
+// `at` has the items of `x`, and room for those of `y`. These take the place of the same item.
+static cel_value_t merged_lists(cel_run_t *run, cel_value_t *at, const cel_items_t *x,
+                                const cel_items_t *y) {
+    size_t len = x->len;
+    for (size_t i = 0; i < y->len; i++) {
+        size_t k = 0;
+        while (k < len && run->cost > 0 && !is_same_item(run, x->identity, &at[k], &y->at[i])) k++;
+        if (run->cost <= 0) return cel_error(run, CEL_COSTLY);
+        at[k] = y->at[i];
+        len += k == len;
+    }
+    return cel_set(run->arena, at, len, x->identity);
+}
+
 static cel_value_t joined_lists(cel_run_t *run, const cel_value_t *a, const cel_value_t *b) {
     const cel_items_t *x = cel_items(run, a), *y = cel_items(run, b);
     if (!cel_pay(run, (x->len + y->len) * 2)) return cel_error(run, CEL_COSTLY);
     cel_value_t *at = ARENA_ARRAY(run->arena, cel_value_t, x->len + y->len + 1);
     if (x->len) memcpy(at, x->at, x->len * sizeof *at);
+    if (x->is_unordered) return merged_lists(run, at, x, y);
     if (y->len) memcpy(at + x->len, y->at, y->len * sizeof *at);
     return cel_list(run->arena, at, x->len + y->len);
 }

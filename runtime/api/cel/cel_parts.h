@@ -95,7 +95,8 @@ struct cel_items {
     const cel_value_t *at;
     const cel_value_t *missing; // of a map: the value of all other keys; NULL: none
     size_t len;
-    bool is_unordered; // only for lists; see cel_set
+    bool is_unordered;           // only for lists; see cel_set
+    const char *const *identity; // its `keys`
 };
 cel_value_t cel_error(cel_run_t *run, const char *fmt, ...) PRINTF_LIKE(2, 3);
 cel_value_t cel_no_overload(cel_run_t *run);

@@ -238,36 +238,75 @@ static cel_value_t reverse(cel_run_t *run, const cel_value_t *a, size_t len) {
 }
 
 // ---- printing -----------------------------------------------------------------------------------
-static bool add_number(text_t *out, char verb, int precision, const cel_value_t *v) {
-    bool is_real = verb == 'f' || verb == 'e';
-    if (is_real && v->type == CEL_DOUBLE)
-        text_addf(out, verb == 'f' ? "%.*f" : "%.*e", precision < 0 ? 6 : precision, v->real);
-    else if (!is_real && v->type == CEL_INT && verb == 'd')
-        text_addf(out, "%lld", (long long)v->integer);
-    else if (!is_real && v->type == CEL_UINT && verb == 'd')
-        text_addf(out, "%llu", (unsigned long long)v->natural);
-    else if (!is_real && (v->type == CEL_INT || v->type == CEL_UINT) && v->integer >= 0)
-        text_addf(out,
-                  verb == 'x'   ? "%llx"
-                  : verb == 'X' ? "%llX"
-                                : "%llo",
-                  (unsigned long long)v->natural);
-    else
-        return false;
+static bool add_integer(text_t *out, char verb, const cel_value_t *v) {
+    const bool is_flag = v->type == CEL_BOOL && verb == 'b';
+    if (v->type != CEL_INT && v->type != CEL_UINT && !is_flag) return false;
+    const bool is_negative = v->type == CEL_INT && v->integer < 0;
+    uint64_t rest = is_flag ? v->is_true : is_negative ? -v->natural : v->natural;
+    const unsigned base = verb == 'b' ? 2 : verb == 'o' ? 8 : verb == 'd' ? 10 : 16;
+    char digits[64], *first = digits + sizeof digits;
+    do *--first = (verb == 'X' ? "0123456789ABCDEF" : "0123456789abcdef")[rest % base];
+    while (rest /= base);
+    if (is_negative) text_addc(out, '-');
+    text_addn(out, first, (size_t)(digits + sizeof digits - first));
     return true;
+}
+
+static bool add_number(text_t *out, char verb, int precision, const cel_value_t *v) {
+    const bool is_text = v->type == CEL_STRING || v->type == CEL_BYTES;
+    if (is_text && (verb == 'x' || verb == 'X')) {
+        for (size_t i = 0; i < v->len; i++)
+            text_addf(out, verb == 'x' ? "%02x" : "%02X", (unsigned char)v->text[i]);
+        return true;
+    }
+    if (verb != 'f' && verb != 'e') return add_integer(out, verb, v);
+    if (v->type == CEL_DOUBLE)
+        text_addf(out, verb == 'f' ? "%.*f" : "%.*e", precision < 0 ? 6 : precision, v->real);
+    return v->type == CEL_DOUBLE;
+}
+
+static void add_value(cel_run_t *run, text_t *out, const cel_value_t *v);
+
+// In a list or a map, a value is printed as in an expression.
+static void add_item(cel_run_t *run, text_t *out, const cel_value_t *v) {
+    const bool is_time = v->type == CEL_TIMESTAMP || v->type == CEL_DURATION;
+    if (v->type == CEL_BYTES) text_addc(out, 'b');
+    if (is_time) text_add(out, v->type == CEL_DURATION ? "duration(\"" : "timestamp(\"");
+    if (v->type == CEL_STRING || v->type == CEL_BYTES)
+        json_write_string(out, v->text, v->len);
+    else if (v->type == CEL_DOUBLE)
+        text_addf(out, "%f", v->real);
+    else
+        add_value(run, out, v);
+    if (is_time) text_add(out, "\")");
+}
+
+// Returns the entries of a map as texts, sorted.
+static const cel_items_t *printed_entries(cel_run_t *run, const cel_items_t *map) {
+    cel_value_t *entries = ARENA_ARRAY(run->arena, cel_value_t, map->len + 1);
+    size_t len = 0;
+    for (; len < map->len && cel_pay(run, 1); len++) {
+        text_t entry = {.arena = run->arena};
+        add_item(run, &entry, &map->keys[len]);
+        text_addc(&entry, ':');
+        add_item(run, &entry, &map->at[len]);
+        entries[len] = cel_string(text_str(&entry), entry.len);
+    }
+    const cel_value_t sorted = cel_sorted_by(run, entries, entries, len);
+    return sorted.type == CEL_LIST ? sorted.items : map;
 }
 
 static void add_value(cel_run_t *run, text_t *out, const cel_value_t *v) {
     if (v->type == CEL_LIST || v->type == CEL_MAP) {
-        const cel_items_t *items = cel_items(run, v);
-        text_addc(out, v->type == CEL_LIST ? '[' : '{');
+        const bool is_list = v->type == CEL_LIST;
+        const cel_items_t *items =
+            is_list ? cel_items(run, v) : printed_entries(run, cel_items(run, v));
+        text_addc(out, is_list ? '[' : '{');
         for (size_t i = 0; i < items->len && cel_pay(run, 1); i++) {
             if (i) text_add(out, ", ");
-            if (v->type == CEL_MAP) add_value(run, out, &items->keys[i]);
-            if (v->type == CEL_MAP) text_add(out, ": ");
-            add_value(run, out, &items->at[i]);
+            (is_list ? add_item : add_value)(run, out, &items->at[i]);
         }
-        text_addc(out, v->type == CEL_LIST ? ']' : '}');
+        text_addc(out, is_list ? ']' : '}');
         return;
     }
     enum { LOOKUP_STEPS = 8 };
@@ -297,7 +336,7 @@ static cel_value_t format(cel_run_t *run, const cel_value_t *a, size_t len) {
         const cel_value_t *v = &items->at[used++];
         if (*c == 's')
             add_value(run, &out, v);
-        else if (!*c || !strchr("dfexXo", *c) || precision > 100 ||
+        else if (!*c || !strchr("bdfexXo", *c) || precision > 100 ||
                  !add_number(&out, *c, precision, v))
             return cel_error(run,
                              "could not parse formatting clause: unrecognized formatting "

@@ -40,9 +40,10 @@ cel_value_t cel_list(arena_t *arena, const cel_value_t *at, size_t len) {
     return (cel_value_t){.type = CEL_LIST, .items = items};
 }
 
-cel_value_t cel_set(arena_t *arena, const cel_value_t *at, size_t len) {
+cel_value_t cel_set(arena_t *arena, const cel_value_t *at, size_t len, const char *const *keys) {
     cel_value_t list = cel_list(arena, at, len);
     list.items->is_unordered = true;
+    list.items->identity = keys;
     return list;
 }
 

@@ -1,10 +1,10 @@
 // x-kubernetes-validations: rules in CEL that a schema has for its values.
 #include "runtime/api/cel/cel.h"
+#include "runtime/api/cel/formats.h"
 #include "runtime/api/check.h"
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/schema/openapi_schema_parts.h"
 #include "runtime/format/base64.h"
-#include "runtime/format/duration.h"
 #include "runtime/format/rfc3339.h"
 #include <ctype.h>
 
@@ -120,7 +120,7 @@ static cel_value_t of_string(arena_t *arena, const openapi_t *s, const node_t *v
         if (base64_parse(v->text, v->text_len, bytes, &ret.len) == ERR_OK) return ret;
     } else if (streq(s->format, "duration")) {
         ret.type = CEL_DURATION;
-        if (duration_parse(v->text, v->text_len, &ret.integer) == ERR_OK) return ret;
+        if (format_read_duration(v->text, &ret.integer)) return ret;
     } else if (has_prefix(s->format, "date")) {
         bool is_day = streq(s->format, "date");
         const char *time = is_day ? arena_printf(arena, "%sT00:00:00Z", v->text) : v->text;
@@ -128,6 +128,15 @@ static cel_value_t of_string(arena_t *arena, const openapi_t *s, const node_t *v
         if (rfc3339_parse(time, strlen(time), &ret.seconds, &ret.nanos) == ERR_OK) return ret;
     }
     return cel_of_node(arena, v);
+}
+
+static const char *const *keys_in_cel(arena_t *arena, const openapi_t *s) {
+    if (!s->list_keys) return NULL;
+    size_t len = 0;
+    while (s->list_keys[len]) len++;
+    const char **keys = ARENA_ARRAY(arena, const char *, len + 1);
+    for (size_t i = 0; i < len; i++) keys[i] = openapi_name_in_cel(arena, s->list_keys[i]);
+    return keys;
 }
 
 static cel_value_t value_of(arena_t *arena, const openapi_t *s, const node_t *v) {
@@ -153,7 +162,8 @@ static cel_value_t value_of(arena_t *arena, const openapi_t *s, const node_t *v)
         names[len - 1] = openapi_name_in_cel(arena, c->key);
     }
     if (v->type == NODE_MAP) return cel_map(arena, names, values, len);
-    return is_unordered(s) ? cel_set(arena, values, len) : cel_list(arena, values, len);
+    return is_unordered(s) ? cel_set(arena, values, len, keys_in_cel(arena, s))
+                           : cel_list(arena, values, len);
 }
 
 // ---- running ------------------------------------------------------------------------------------
@@ -165,6 +175,7 @@ typedef struct {
 // A value and what it was; old NULL: there was none, or it is not known.
 typedef struct {
     const node_t *now, *old;
+    const openapi_t *schema;
 } openapi_rules_change_t;
 
 static void tell_steps(field_errors_t *e, const openapi_t *s, const path_t *path,
@@ -218,8 +229,8 @@ static void tell_broken(field_errors_t *e, const openapi_t *s, const path_t *pat
         tell_invalid(e, at, s->type, message);
 }
 
-static bool is_same(const openapi_rules_change_t *v) {
-    return v->old && node_equal(v->now, v->old);
+static bool is_same(arena_t *arena, const openapi_rules_change_t *v) {
+    return openapi_is_unchanged(arena, v->schema, v->now, v->old);
 }
 
 // A value that did not change may break a rule, unless the rule is about changes.
@@ -241,8 +252,8 @@ static void run_rules(openapi_rules_rules_t *r, const openapi_t *s, const openap
         if (evaluate(r, rule->holds, values, &holds, &why))
             tell_steps(e, s, path, rule, why.text);
         else if (!(holds.type == CEL_BOOL && holds.is_true))
-            tell_broken(rule->uses_old || !is_same(known) ? e : r->tolerated, s, path, rule,
-                        message_of(r, rule, values));
+            tell_broken(!rule->uses_old && is_same(e->arena, known) ? r->tolerated : e, s, path,
+                        rule, message_of(r, rule, values));
     }
 }
 
@@ -250,6 +261,7 @@ static void check(openapi_rules_rules_t *r, const openapi_t *s, openapi_rules_ch
                   const openapi_rules_change_t *known, const path_t *path) {
     if (!s->has_rules || v.now->type == NODE_NULL || r->steps <= 0) return;
     if (v.old && v.old->type == NODE_NULL) v.old = NULL;
+    v.schema = s;
     if (v.old) known = &v;
     if (s->rules_len) run_rules(r, s, &v, known, path);
     if (v.now->type != NODE_LIST && v.now->type != NODE_MAP) return;

@@ -64,6 +64,7 @@ static err_t parse_properties(parse_t *p, const node_t *tree, int depth, openapi
         err = parse_schema(p, c, depth, &one);
         at[len] = (openapi_property_t){c->key, c->key_len, one};
         s->has_rules |= one && one->has_rules;
+        s->has_warnings |= one && one->has_warnings;
     }
     if (err) return err;
     budget_sort(at, len, sizeof *at, property_order);
@@ -78,6 +79,7 @@ static err_t parse_one(parse_t *p, const node_t *tree, const char *key, int dept
     if (!n || n->type != NODE_MAP) return ERR_OK;
     err_t err = parse_schema(p, n, depth, ret);
     if (!err) s->has_rules |= (*ret)->has_rules;
+    if (!err) s->has_warnings |= (*ret)->has_warnings;
     return err;
 }
 
@@ -157,6 +159,8 @@ static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const opena
     s->int_or_string = node_get_true(tree, "x-kubernetes-int-or-string");
     s->is_embedded = node_get_true(tree, "x-kubernetes-embedded-resource");
     s->is_nullable = node_get_true(tree, "nullable");
+    s->warned_form = openapi_form_of(s->format);
+    s->has_warnings = s->warned_form || s->is_embedded;
     openapi_read_rules(p->arena, list_at(tree, "x-kubernetes-validations"), s);
     s->default_value = node_get(tree, "default");
     if (s->default_value) {
@@ -255,6 +259,20 @@ const node_t *const *openapi_old_parts(arena_t *arena, const openapi_t *s, const
     return ret;
 }
 
+bool openapi_is_unchanged(arena_t *arena, const openapi_t *s, const node_t *now,
+                          const node_t *old) {
+    if (!old) return false;
+    const node_t *const *olds = s ? openapi_old_parts(arena, s, now, old) : NULL;
+    if (!olds) return node_equal(now, old);
+    budget_spend(node_len(now));
+    size_t i = 0;
+    for (const node_t *c = now->first; c; c = c->next, i++)
+        if (!openapi_is_unchanged(arena, now->type == NODE_LIST ? s->items : openapi_value(s, c), c,
+                                  olds[i]))
+            return false;
+    return i == node_len(old);
+}
+
 // ---- unknown fields -----------------------------------------------------------------------------
 typedef struct prune_path {
     const struct prune_path *up;
@@ -334,6 +352,10 @@ static void drop_nulls(const openapi_t *s, node_t *map) {
 
 // *room is how many bytes of JSON may still be added.
 static void add_defaults(arena_t *arena, const openapi_t *s, node_t *value, int64_t *room) {
+    if (value->type == NODE_NULL && !s->is_nullable && s->default_value && *room > 0) {
+        node_assign(value, node_dup(arena, s->default_value));
+        *room -= (int64_t)strlen(s->default_json);
+    }
     if (value->type == NODE_LIST && s->items)
         for (node_t *c = value->first; c; c = c->next) add_defaults(arena, s->items, c, room);
     if (value->type != NODE_MAP) return;
@@ -350,7 +372,7 @@ static void add_defaults(arena_t *arena, const openapi_t *s, node_t *value, int6
         *room -= (int64_t)(p->len + strlen("\"\":") + strlen(p->schema->default_json));
     }
     for (node_t *c = value->first; c; c = c->next) {
-        if (c->type != NODE_MAP && c->type != NODE_LIST) continue;
+        if (c->type != NODE_MAP && c->type != NODE_LIST && c->type != NODE_NULL) continue;
         const openapi_t *inside = openapi_value(s, c);
         if (inside) add_defaults(arena, inside, c, room);
     }

@@ -39,6 +39,9 @@ bool openapi_validate_values(const openapi_t *schema, const node_t *object, cons
 void openapi_validate_rules(const openapi_t *schema, const node_t *object, const node_t *old,
                             bool has_right_types, field_errors_t *errors,
                             field_errors_t *tolerated);
+// Finds changed values that Kubernetes refuses, and that Troupe accepts with a warning.
+void openapi_warn(const openapi_t *schema, const node_t *object, const node_t *old,
+                  field_errors_t *tolerated);
 // Of the schema itself, which stands at `path`: defaults that it does not allow.
 typedef struct path path_t; // kinds/check.h
 void openapi_check_defaults(const openapi_t *schema, const path_t *path, field_errors_t *errors);

@@ -20,6 +20,7 @@ typedef struct {
 } openapi_limit_t;
 
 typedef struct openapi_rule openapi_rule_t; // openapi_rules.c
+typedef struct openapi_form openapi_form_t; // openapi_warn.c
 
 struct openapi {
     const char *type; // "object", "array", "string", …; "": any
@@ -30,9 +31,11 @@ struct openapi {
     bool is_atomic, is_set; // by x-kubernetes-list-type and -map-type
     bool is_unique;         // uniqueItems
     bool excludes_maximum, excludes_minimum;
-    bool has_rules;              // x-kubernetes-validations, here or below
-    bool differs_in_cel;         // values, here or below, are there not what JSON says
-    const openapi_rule_t *rules; // its own
+    bool has_rules;                    // x-kubernetes-validations, here or below
+    bool differs_in_cel;               // values, here or below, are there not what JSON says
+    bool has_warnings;                 // openapi_warn looks at something, here or below
+    const openapi_form_t *warned_form; // NULL: none
+    const openapi_rule_t *rules;       // its own
     size_t rules_len;
     const char *const *list_keys;         // NULL behind the last one; NULL: not a list by keys
     const openapi_property_t *properties; // sorted by name
@@ -56,6 +59,9 @@ const openapi_t *openapi_value(const openapi_t *s, const node_t *value);
 // unknown which they were: items have keys, or no past.
 const node_t *const *openapi_old_parts(arena_t *arena, const openapi_t *s, const node_t *now,
                                        const node_t *old);
+// Like node_equal, but lists by keys may be in another order.
+bool openapi_is_unchanged(arena_t *arena, const openapi_t *s, const node_t *now, const node_t *old);
+const openapi_form_t *openapi_form_of(const char *format); // NULL: it gives no warnings
 
 // ---- openapi_rules.c ----------------------------------------------------------------------------
 void openapi_read_rules(arena_t *arena, const node_t *list, openapi_t *s);

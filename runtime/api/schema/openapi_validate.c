@@ -7,7 +7,6 @@
 #include "runtime/api/values/pattern.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/utf8.h"
-#include "runtime/format/duration.h"
 #include <float.h>
 #include <math.h>
 
@@ -78,12 +77,12 @@ static bool has_type(const openapi_t *s, const node_t *v) {
     return streq(s->type, type_name(v));
 }
 
-// Formats that are not known are not checked.
+// openapi_warn.c has the other formats.
 static bool has_format(const char *format, const node_t *v) {
-    int64_t seconds;
+    int64_t nanos;
     if (streq(format, "date-time")) return format_is_time(v->text);
     if (streq(format, "date")) return format_is_date(v->text);
-    if (streq(format, "duration")) return duration_parse(v->text, v->text_len, &seconds) == ERR_OK;
+    if (streq(format, "duration")) return format_read_duration(v->text, &nanos);
     if (streq(format, "ipv4")) return ip_parse_sloppy(v->text).family == IP_V4;
     if (streq(format, "ipv6")) return ip_parse_sloppy(v->text).family == IP_V6;
     if (streq(format, "cidr")) return cidr_family(v->text) != IP_NONE;
@@ -326,7 +325,7 @@ static void validate(field_errors_t *e, const openapi_t *s, const node_t *v, con
     size_t len = e->len, dropped = e->dropped;
     validate_value(e, s, v, old, path, s->is_embedded);
     bool is_wrong = e->len > len || e->dropped > dropped;
-    if (!is_wrong || !old || !node_equal(v, old)) return;
+    if (!is_wrong || !openapi_is_unchanged(e->arena, s, v, old)) return;
     e->len = len;
     e->dropped = dropped;
 }

@@ -11,9 +11,31 @@ static const char object_text[] =
     "\"ratio\":0.5,\"ports\":[{\"name\":\"http\",\"port\":80},{\"name\":\"https\",\"port\":443}],"
     "\"empty\":null}}";
 
-// The value as string() prints it in a list, or "error: …".
+// Lists and maps keep their order, and their items get no quotes.
+static void print(cel_run_t *run, text_t *out, cel_value_t v) {
+    if (v.type != CEL_LIST && v.type != CEL_MAP) {
+        const cel_t *cel;
+        why_t why;
+        cr_assert_eq(cel_compile(run->arena, "'%s'.format([v])", (const char *[]){"v", NULL}, &cel,
+                                 &why),
+                     ERR_OK);
+        cr_assert_eq(cel_eval(run->arena, cel, &v, &v, &why), ERR_OK, "%s", why.text);
+        return text_add(out, v.text);
+    }
+    const cel_items_t *items = cel_items(run, &v);
+    text_add(out, v.type == CEL_LIST ? "[" : "{");
+    for (size_t i = 0; i < items->len; i++) {
+        text_add(out, i ? ", " : "");
+        if (v.type == CEL_MAP) print(run, out, items->keys[i]);
+        text_add(out, v.type == CEL_MAP ? ": " : "");
+        print(run, out, items->at[i]);
+    }
+    text_add(out, v.type == CEL_LIST ? "]" : "}");
+}
+
+// The printed value, or "error: …".
 static const char *value(arena_t *arena, const char *text) {
-    const cel_t *cel, *print;
+    const cel_t *cel;
     node_t *tree;
     cel_value_t result;
     why_t why;
@@ -25,10 +47,9 @@ static const char *value(arena_t *arena, const char *text) {
     cel_value_t values[] = {cel_of_node(arena, tree), cel_int(7)};
     if (cel_eval(arena, cel, values, &result, &why))
         return arena_printf(arena, "error: %s", why.text);
-    err = cel_compile(arena, "'%s'.format([v])", (const char *[]){"v", NULL}, &print, &why);
-    cr_assert_eq(err, ERR_OK);
-    cr_assert_eq(cel_eval(arena, print, &result, &result, &why), ERR_OK, "%s", why.text);
-    return result.text;
+    text_t out = {.arena = arena};
+    print(&(cel_run_t){.arena = arena, .cost = INT64_MAX}, &out, result);
+    return text_str(&out);
 }
 
 static void check(const char *const (*cases)[2]) {
@@ -172,7 +193,9 @@ Test(cel, strings)
           {"'hello hello'.replace('he', 'we', 1)", "wello hello"},
           {"' a '.trim() + 'B'.lowerAscii() + 'c'.upperAscii()", "abC"},
           {"'abcab'.indexOf('ab', 1)", "3"}, {"'abcab'.lastIndexOf('ab')", "3"},
-          {"'%d of %s: %.2f'.format([3, [1, 'a'], 0.5])", "3 of [1, a]: 0.50"},
+          {"'%d of %s: %.2f'.format([3, [1, 'a'], 0.5])", "3 of [1, \"a\"]: 0.50"},
+          {"'%b %x %X %x'.format([5, 'hi', b'\\xab', -26])", "101 6869 AB -1a"},
+          {"'%s'.format([{'b': [1.5], 'a': []}])", "{\"a\":[], \"b\":[1.500000]}"},
           {"'abc'.charAt(1) + 'abc'.reverse()", "bcba"}, {"strings.quote('a\"')", "\"a\\\"\""});
 }
 

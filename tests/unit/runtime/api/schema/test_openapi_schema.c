@@ -456,3 +456,49 @@ Test(openapi_schema, checks_null_properties_and_fractions_as_kubernetes)
         cr_expect_eq(errors.len, rows[i].errors, "%s", rows[i].object);
     }
 }
+
+static const char LIST_BY_ID[] =
+    "{'type':'array','x-kubernetes-list-type':'map','x-kubernetes-list-map-keys':['id'],"
+    "'maxItems':2,'items':{'type':'object','properties':{'id':{'type':'integer'},"
+    "'n':{'type':'integer'}}}}";
+
+Test(openapi_schema, takes_what_kubernetes_takes_and_warns_of_what_it_has_once_taken)
+{
+    static const struct {
+        const char *now, *old;
+        size_t errors, warnings;
+    } rows[] = {
+        {"{'period':'1d12h','host':'a.example.com','sevens':[null]}"},
+        {"{'period':'36 hours','inner':{'apiVersion':'v1','kind':'Pod'}}"},
+        {"{'period':'1 year'}", NULL, 2},
+        {"{'host':'a_b','inner':{'metadata':{'name':'a/b'}}}", NULL, 0, 4},
+        {"{'host':'a_b','sevens':[]}", "{'host':'a_b'}"},
+        {"{'parts':[{'id':3},{'id':2},{'id':1}]}", "{'parts':[{'id':1},{'id':2},{'id':3}]}"},
+        {"{'parts':[{'id':4},{'id':2},{'id':1}]}", "{'parts':[{'id':1},{'id':2},{'id':3}]}", 2},
+        {"{'parts':[{'id':1,'n':1},{'id':2,'n':2}],'more':[{'id':1,'n':3}]}"},
+    };
+    arena_t a = {0};
+    const openapi_t *schema = schema_of(
+        &a, arena_printf(
+                &a,
+                "{'type':'object','properties':{'parts':%s,'more':%s,"
+                "'period':{'type':'string','format':'duration','x-kubernetes-validations':"
+                "[{'rule':'self.getHours() == 36'}]},'host':{'type':'string','format':'hostname'},"
+                "'sevens':{'type':'array','items':{'type':'integer','default':7}},"
+                "'inner':{'type':'object','x-kubernetes-embedded-resource':true}},"
+                "'x-kubernetes-validations':[{'rule':"
+                "'!has(self.more) || (self.parts + self.more).map(p, p.n) == [3, 2]'}]}",
+                LIST_BY_ID, LIST_BY_ID));
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        node_t *now = tree_of(&a, rows[i].now);
+        const node_t *old = rows[i].old ? tree_of(&a, rows[i].old) : NULL;
+        field_errors_t errors = {.arena = &a}, warnings = {.arena = &a};
+        openapi_default(&a, schema, now);
+        validate(schema, now, old, &errors);
+        openapi_warn(schema, now, old, &warnings);
+        cr_expect_eq(errors.len, rows[i].errors, "%zu: %zu", i, errors.len);
+        cr_expect_eq(warnings.len, rows[i].warnings, "%zu: %zu", i, warnings.len);
+    }
+    arena_done(&a);
+    ASSERT_NO_LEAKS();
+}
