@@ -43,4 +43,10 @@ kube-apiserver --feature-gates="${gates%,}" --bind-address=127.0.0.1 --advertise
     --service-account-signing-key-file="$work/data/pki/sa.key" >> "$work/out" 2>&1 &
 real+=($!)
 
+# Another program may take the place of compare.py.
+if [ -n "${COMPARE_PROGRAM:-}" ]; then
+    python3 -B "$here/tests/e2e/compare/$COMPARE_PROGRAM" "$real_port" "$port" "$here/tests/data/compare_differences" "$@"
+    exit
+fi
+
 python3 -B "$here/tests/e2e/compare/compare.py" "$real_port" "$port" "$here/tests/data/compare_differences" ${COMPARE_SEED:+--seed "$COMPARE_SEED"}

@@ -211,7 +211,32 @@ check "also when an administrator changes the chart" until_true 60 is_held_again
 check "and the release stays" has_values guarded '{"by":"admin","step":1}'
 ctl annotate secret guarded troupe.io/helm-unapproved- > /dev/null
 check "until an administrator approves them" until_true 90 has_values guarded '{"by":"tenant","step":2}'
-check_text "that user may not write the Secret of its release" 'HelmChart default/guarded' "$(as_tenant label secret sh.helm.release.v1.guarded.v1 a=b)"
+
+# Everything that a Job reads, written by a user with the role edit and by the owner of the namespace.
+ctl create rolebinding editor --clusterrole=edit --user=editor > /dev/null
+for user in editor tenant; do
+    as_user() { on m1 "$tools/kubectl" --kubeconfig "$WORK/m1/run/kubeconfig" --as "$user" "$@" 2>&1; }
+    inputs=(secret/values:v secret/config:v secret/login:password secret/registry:.dockerconfigjson configmap/ca:ca.crt)
+    for input in "${inputs[@]}"; do
+        name=${input#*/}
+        echo "{apiVersion: v1, kind: $([[ $input = s* ]] && echo Secret, stringData || echo ConfigMap, data): {username: a, '${input#*:}': ''},
+            metadata: {name: $user-${name%:*}}}" | ctl create -f - > /dev/null
+    done
+    chart "$user" "valuesSecrets: [{name: $user-config, keys: [v]}]" HelmChartConfig | ctl apply -f - > /dev/null
+    chart "$user" "chart: absent, failurePolicy: abort, valuesSecrets: [{name: $user-values, keys: [v]}], authSecret: {name: $user-login},
+        dockerRegistrySecret: {name: $user-registry}, repoCAConfigMap: {name: $user-ca}" | ctl apply -f - > /dev/null
+    await 30 has_event "$user" HelmStarted
+    for input in "${inputs[@]}"; do
+        name=${input#*/}; name=$user-${name%:*}
+        as_user patch "${input%/*}" "$name" -p "{\"data\": {\"${input#*:}\": \"e30=\"}}" > /dev/null
+        check "$user's change of ${input%:*} holds the chart" until_true 30 has_event "$user" "HelmHeld.* default/$name,"
+        ctl annotate "${input%/*}" "$name" troupe.io/helm-unapproved- > /dev/null
+    done
+    job=$(ctl get secrets -n kube-system -o name | grep helm-guarded)
+    check_text "$user may not write the Secret of a Job" Forbidden "$(as_user patch -n kube-system "$job" -p '{"data": {"0": ""}}')"
+    check_text "nor a revision" 'HelmChart default/guarded' "$(as_user annotate secret sh.helm.release.v1.guarded.v2 a=b)"
+done
+check_text "the owner may not write the Secret of its release" 'HelmChart default/guarded' "$(as_tenant label secret sh.helm.release.v1.guarded.v1 a=b)"
 check "but may use Helm for other releases" on m1 "$tools/helm" --kubeconfig "$WORK/m1/run/kubeconfig" --kube-as-user tenant install planted "$WORK/shop"
 chart planted "$content" | ctl apply -f - > /dev/null
 check "a HelmChart for such a release is held" until_true 30 has_event planted 'HelmHeld.*owner=helm,name=planted'
