@@ -165,10 +165,12 @@ static bool is_unfit_key(const accepted_loss_t *l) {
 static bool is_unfit_topology(const accepted_loss_t *l) {
     last_start_t last;
     why_t why;
+    // A mistake in config.yaml fails a built-in topology, too.
     return is_at(l, l->vars->config, "/topology.yaml") &&
            (last_start_load(l->arena, l->vars->data, &last, NULL) ||
             !streq(or_empty(last.topology), l->path) ||
-            config_check_start(l->path, &last.vars, 0, &why));
+            (config_check_start(l->path, &last.vars, 0, &why) &&
+             !config_check_start("@cluster-master", &last.vars, 0, &why)));
 }
 
 static bool is_damaged_settings(const accepted_loss_t *l) {

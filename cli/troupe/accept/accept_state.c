@@ -1,11 +1,14 @@
 #include "cli/troupe/accept/accept_state.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/proxy/ingress/port_wait.h"
+#include "actors/store/disk_actor.h"
+#include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/backup/backup_source.h"
 #include "cli/troupe/boot/twin_mark.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/record/data_record.h"
 #include "cli/troupe/record/record_files.h"
+#include "cli/troupe/setup/former_keys.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/store_damage.h"
@@ -13,6 +16,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/keyring_files.h"
+#include "store/damage.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
 #include "store/offline.h"
@@ -70,7 +74,8 @@ err_t accept_keys(arena_t *arena, const topology_vars_t *vars, const char *path,
         fs_is_missing(arena_printf(arena, "%s/" KEYRING_VALUES_FILE, folder.dir));
     if (key_folder_accept(&folder, is_only_master(arena, vars), why)) return ERR_CONFLICT;
     if (lacks_values)
-        puts("If you have used `troupe backup --set-up`, repeat it: the keyring had its values.");
+        puts("If you have used `troupe backup --set-up`, repeat it: the keyring had its values. "
+             "After the start, `sudo troupe config share` puts the settings back into it.");
     return report(data_record_set_keys(vars, folder.record, why),
                   arena_printf(arena, "The next start uses the keys that are in %s now.",
                                folder.dir));
@@ -87,13 +92,33 @@ static err_t set_manifests_aside(arena_t *arena, const topology_vars_t *vars, wh
     return files_rename(files_real(), dir, kept, why);
 }
 
+// Other masters may count on each entry of a sound log. An earlier state of it would lose writes
+// that they have acknowledged.
+static err_t check_not_continued(arena_t *arena, const char *former, const char *dir, why_t *why) {
+    offline_report_t then, now;
+    if (damage_read(dir, NULL) ||
+        !fs_is_missing(arena_printf(arena, "%s/" DISK_REJOIN_MARK, dir)) ||
+        offline_look(dir, &now, NULL) || offline_look(former, &then, NULL) ||
+        now.cluster_id != then.cluster_id || now.last < then.last)
+        return ERR_OK;
+    return store_confirm(
+        &(store_ops_t){0},
+        arena_printf(arena,
+                     "%s is a sound and later state of the same cluster. Without it, the cluster "
+                     "may LOSE CHANGES that it has confirmed.",
+                     dir),
+        why);
+}
+
 // An interrupted command leaves no store, and can be typed again.
 static err_t put_in_place(arena_t *arena, const topology_vars_t *vars, const char *former,
                           const char *dir, why_t *why) {
     const char *kept =
         successor_file_given_up(arena, vars, &(successor_file_t){.kept_ms = clock_wall_ms()});
     err_t err = offline_check_replaceable(dir, why);
+    if (!err) err = check_not_continued(arena, former, dir, why);
     if (!err) err = set_manifests_aside(arena, vars, why);
+    if (!err) err = former_keys_bring_back(arena, vars, former, why);
     if (!err && !fs_is_missing(dir))
         err = report(files_rename(files_real(), dir, kept, why),
                      arena_printf(arena, "The store that is given up is in %s.", kept));

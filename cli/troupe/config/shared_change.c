@@ -3,9 +3,14 @@
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/masters/shared_settings.h"
 #include "cli/troupe/rotate/shared_value.h"
+#include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/topology/role.h"
+#include "runtime/base/str_list.h"
 #include "runtime/crypto/keyring_files.h"
+#include "runtime/link/machine_links.h"
 #include <sys/stat.h>
+
+#define PORT_KEY "apiPort"
 
 static const setting_t *setting_of(arena_t *arena, const char *assignment) {
     const setting_t *s = setting_find(arena_strndup(arena, assignment, strcspn(assignment, "=")));
@@ -86,6 +91,25 @@ static void print_own_values(arena_t *arena, const topology_t *t, const char *co
     }
 }
 
+static const char *port_of(const node_t *values) {
+    const char *port = node_get_str(values, PORT_KEY);
+    return is_empty(port) ? "6443" : port;
+}
+
+// A master whose API takes the port of the links cannot start, and so cannot get a better value.
+static err_t check_port(arena_t *arena, const node_t *in_use, const node_t *given,
+                        const char *const *words, size_t len, why_t *why) {
+    const char *port = port_of(str_list_has(words, len, PORT_KEY "=") ? NULL : given);
+    const long number = strtol(port, NULL, 10);
+    text_t taken = {.arena = arena};
+    if (streq(port, port_of(in_use))) return ERR_OK;
+    requirements_port_here(&taken, port);
+    if (!taken.len && number != MACHINES_PORT && number != MASTERS_PORT) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "nothing was changed: " PORT_KEY ": Troupe or another program has the port %s",
+                   port);
+}
+
 static err_t next_values(const shared_value_t *v, const topology_t *t, const char *const *words,
                          size_t len, node_t **ret, why_t *why) {
     topology_t typed = *t;
@@ -95,9 +119,11 @@ static err_t next_values(const shared_value_t *v, const topology_t *t, const cha
     if (!err) err = shared_settings_in_use(v->arena, &typed, &given, why);
     // Its own files may be the reason for the command.
     if (!err && !shared_settings_in_use(v->arena, t, &in_use, NULL))
-        err = shared_settings_keep_keys(v->arena, in_use, given, why);
+        err = shared_settings_keep_keys(v->arena, in_use, given, false, why);
+    if (!err) err = check_port(v->arena, in_use, given, words, len, why);
     if (!err) err = read_decided(v->arena, t, ret, why);
-    if (!err) err = shared_settings_keep_keys(v->arena, *ret, given, why);
+    const bool is_serving = !len && !shared_settings_are_outdated(t);
+    if (!err) err = shared_settings_keep_keys(v->arena, *ret, given, is_serving, why);
     for (const setting_t *s = setting_table; !err && !len && s->key; s++)
         if (s->traits & SETTING_SHARED) decide(v->arena, *ret, s->key, node_get(given, s->key));
     for (size_t i = 0; !err && i < len; i++) {

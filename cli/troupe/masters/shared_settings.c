@@ -114,9 +114,9 @@ err_t shared_settings_sync(const topology_vars_t *vars, why_t *why) {
 
 err_t shared_settings_restore(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    return fs_is_missing(path_of(&arena, vars, SETTINGS_SHARED_FILE))
-               ? shared_settings_sync(vars, why)
-               : ERR_OK;
+    const char *path = path_of(&arena, vars, SETTINGS_SHARED_FILE);
+    return fs_is_missing(path) ? shared_settings_sync(vars, why)
+                               : shared_settings_store(vars, read_text(&arena, path), why);
 }
 
 bool shared_settings_are_new(const topology_vars_t *vars) {
@@ -126,7 +126,8 @@ bool shared_settings_are_new(const topology_vars_t *vars) {
     return *json && !streq(json, stored);
 }
 
-err_t shared_settings_keep_keys(arena_t *arena, const node_t *former, node_t *next, why_t *why) {
+err_t shared_settings_keep_keys(arena_t *arena, const node_t *former, node_t *next, bool is_serving,
+                                why_t *why) {
     const char *text = node_get_str(next, SHARED_SETTINGS_KEYS);
     const char *old = or_empty(node_get_str(former, SHARED_SETTINGS_KEYS));
     typed_lines_t lines = {.rest = arena_strdup(arena, old)};
@@ -135,11 +136,16 @@ err_t shared_settings_keep_keys(arena_t *arena, const node_t *former, node_t *ne
         const size_t name_len = strcspn(line, " \t");
         const char *key = key_named(arena, old, line, name_len);
         const char *new_key = key_named(arena, text, line, name_len);
-        if (new_key && !streq(new_key, key) && !streq(new_key, LOST_KEY) && !streq(key, LOST_KEY))
-            return why_set(why, ERR_CONFLICT,
-                           "nothing was changed: stored Secrets need the key \"%.*s\". Give the "
-                           "new one another name",
-                           (int)name_len, line);
+        const bool is_lost = new_key && streq(key, LOST_KEY);
+        if (!new_key || streq(new_key, key) || streq(new_key, LOST_KEY) || (is_lost && is_serving))
+            continue;
+        return why_set(why, ERR_CONFLICT,
+                       "nothing was changed: stored Secrets need the key \"%.*s\". Give the new "
+                       "one another name%s",
+                       (int)name_len, line,
+                       is_lost ? ". If you have found the lost one, name its file in config.yaml, "
+                                 "restart, and type `sudo troupe config share`"
+                               : "");
     }
     node_put(arena, next, SHARED_SETTINGS_KEYS, node_str(arena, with_keys_of(arena, text, old)));
     return ERR_OK;

@@ -24,11 +24,12 @@ err_t shared_settings_in_use(arena_t *arena, const topology_t *t, node_t **ret,
 err_t shared_settings_store(const topology_vars_t *vars, const char *json, why_t *why) MUST_USE;
 // The same with the keyring's value. Without one, it only writes the files again.
 err_t shared_settings_sync(const topology_vars_t *vars, why_t *why) MUST_USE;
-// The same, but only if cluster.json is lost.
+// The same if cluster.json is lost. Otherwise it only writes the files again.
 err_t shared_settings_restore(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Adds the keys of Secrets that only `former` has to those of `next`, if that has any. Refuses
-// another key under a known name. Pure.
-err_t shared_settings_keep_keys(arena_t *arena, const node_t *former, node_t *next,
+// another key under a known name. Only keys with which a master serves may replace a lost one.
+// Pure.
+err_t shared_settings_keep_keys(arena_t *arena, const node_t *former, node_t *next, bool is_serving,
                                 why_t *why) MUST_USE;
 // Returns true if the keyring's value changes cluster.json.
 bool shared_settings_are_new(const topology_vars_t *vars);

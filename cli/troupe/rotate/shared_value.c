@@ -61,7 +61,7 @@ static err_t await_masters(shared_value_t *v, why_t *why) {
     }
 }
 
-err_t shared_value_begin(shared_value_t *v, why_t *why) {
+static err_t find_and_await_masters(shared_value_t *v, why_t *why) {
     cluster_status_t status;
     const err_t err = status_query(v->ops, v->arena, &status, why);
     if (err) return err;
@@ -76,6 +76,12 @@ err_t shared_value_begin(shared_value_t *v, why_t *why) {
         if (!v->forces || status_member_is_up(status.store, peer)) *awaited++ = peer->member;
     }
     return await_masters(v, why);
+}
+
+// A master that has just stopped still counts as up at first.
+err_t shared_value_begin(shared_value_t *v, why_t *why) {
+    const err_t err = find_and_await_masters(v, why);
+    return err == ERR_UNAVAILABLE && v->forces ? find_and_await_masters(v, why) : err;
 }
 
 err_t shared_value_set(shared_value_t *v, const char *name, const char *text, const char **ret_late,

@@ -4,6 +4,8 @@
 #include "cli/troupe/admin/rebuild_wait.h"
 #include "cli/troupe/boot/twin_mark.h"
 #include "cli/troupe/record/data_record.h"
+#include "cli/troupe/setup/former_keys.h"
+#include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/successor_file.h"
 #include "runtime/api/helpers/troupe/operation.h"
@@ -15,7 +17,6 @@
 #include "runtime/retry/wait.h"
 #include "store/folder_link.h"
 #include "store/offline.h"
-#include <errno.h>
 #include <unistd.h>
 
 enum {
@@ -58,7 +59,11 @@ static err_t ask(const replacement_t *r, arena_t *arena, const char *step, const
 err_t replacement_check_name(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *own = data_record_node(&arena, vars);
-    if (is_empty(own) || streq(own, vars->node)) return ERR_OK;
+    // A start after an interrupted replacement records the host's name.
+    const bool is_unfinished =
+        !machine_setup_is_done(vars) &&
+        !fs_is_missing(arena_printf(&arena, "%s/store/" DISK_REJOIN_MARK, vars->data));
+    if (is_empty(own) || streq(own, vars->node) || is_unfinished) return ERR_OK;
     return why_set(
         why, ERR_CONFLICT,
         "this machine is %s, and the line is for %s. `sudo troupe token create --replace "
@@ -107,16 +112,6 @@ err_t replacement_begin(const replacement_t *r, join_answer_t *ret_answer, why_t
 }
 
 // ---- this machine's past ------------------------------------------------------------------------
-// The keys of a folder that cannot be renamed stay, and the other masters bring them up to date.
-static err_t set_keys_aside(const replacement_t *r, why_t *why) {
-    const char *dir = folder_link_follow(r->arena, arena_printf(r->arena, "%s/pki", r->vars->data));
-    const char *kept = arena_printf(r->arena, "%s.before-%lld", dir, (long long)clock_wall_ms());
-    if (!fs_has_content(dir)) return ERR_OK;
-    if (rename(dir, kept)) return errno == EBUSY ? ERR_OK : why_errno(why, errno, "%s", dir);
-    printf("the old keys are in %s\n", kept);
-    return fs_make_dirs(dir, 0700, why);
-}
-
 // The store comes first: with its mark, no start founds a cluster.
 err_t replacement_set_aside(const replacement_t *r, why_t *why) {
     CLEANUP(free_charp) char *kept = NULL;
@@ -127,7 +122,7 @@ err_t replacement_set_aside(const replacement_t *r, why_t *why) {
                                                  arena_printf(r->arena, "%s/store", r->vars->data)),
                               DISK_REJOIN_MARK, &kept, why);
     if (kept) printf("the old data are in %s\n", kept);
-    return err ? err : set_keys_aside(r, why);
+    return err ? err : former_keys_set_aside(r->arena, r->vars, why);
 }
 
 err_t replacement_forget(const replacement_t *r, why_t *why) {

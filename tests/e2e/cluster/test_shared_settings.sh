@@ -62,18 +62,24 @@ echo 'rules: [{level: Loud}]' > "$WORK/bad.yaml"
 check_text "so is a wrong one" 'nothing was changed' "$(t m2 config set "auditPolicy=$WORK/bad.yaml")"
 check_text "and a wrong value" 'nothing was changed' "$(t m2 config set nodePortRange=many)"
 check_text "and an unknown plugin" 'nothing was changed.*PodNodeSelector' "$(t m2 config set enabledAdmissionPlugins=PodNodeSelector)"
+for port in 6440 6441 10250; do check_text "and the port $port for the API" 'nothing was changed: apiPort' "$(t m2 config set apiPort=$port)"; done
 new_key key1 > "$WORK/keys.txt"
 check_text "and another key with a known name" 'need the key "key1"' "$(t m2 config set "encryptionKeys=$WORK/keys.txt")"
 check_text "the keys of Secrets cannot be removed" 'Secrets need these keys' "$(t m2 config set encryptionKeys=)"
 printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata}]\n' > "$WORK/policy.yaml"
-new_key key2 > "$WORK/keys.txt"
+{ new_key key2; echo 'key0 lost'; } > "$WORK/keys.txt"
 check "a file that lacks the old key is taken" t m2 config set "encryptionKeys=$WORK/keys.txt" certSANs=other.example "auditPolicy=$WORK/policy.yaml"
 check "both masters restart" until_true 60 eval 'has_name m1 other.example && has_name m2 other.example'
 await 30 ctl create secret generic late --from-literal a=b
 check "old and new Secrets are read" until_true 60 eval 'all_read early && all_read late'
 
+new_key key0 > "$WORK/keys.txt"
+check_text "the name of a lost key is not used again" 'need the key "key0"' "$(t m2 config set "encryptionKeys=$WORK/keys.txt")"
+
+: > "$WORK/m2/data/settings/tokenFile"; kill_actors m2
+check "a damaged copy is written again before a process restarts" until_true 60 eval 'all_answer 200 third && all_read late'
 rm "$WORK/m2/data/settings/cluster.json"; kill_actors m2
-check "a lost copy is written again before a process restarts" until_true 60 eval 'all_answer 200 third && all_read late'
+check "so is a lost one" until_true 60 eval 'all_answer 200 third && all_read late'
 down_m2() { troupe m2 down --run-dir "$WORK/m2/run" > /dev/null; }
 echo '{kind: Gateway, address: 0.0.0.0}' > "$WORK/m2/config/gateway.yaml"; restart m2 > /dev/null; down_m2; mv "$WORK/m2/config/gateway.yaml" "$WORK"
 check_text "the cluster's values do not hide a lost file" 'gateway.yaml had the option' "$(t m2 up -d)"

@@ -19,6 +19,9 @@ down m1
 for file in data/last-start.yaml config/topology.yaml config/keys/m1.cert_secret data/store data/pki data; do
     check_text "a sound $file is not given up" 'nothing was changed' "$(t m1 accept loss "$WORK/m1/$file")"
 done
+mv "$WORK"/m1/config/config.yaml{,.right} 2> /dev/null; echo 'eventTTL: many' > "$WORK/m1/config/config.yaml"
+check_text "nor for a mistake in config.yaml" 'nothing was changed' "$(t m1 accept loss "$WORK/m1/config/topology.yaml")"
+rm "$WORK/m1/config/config.yaml"; mv "$WORK"/m1/config/config.yaml{.right,} 2> /dev/null
 for word in data cluster original settings ports; do check_text "there is no $word to accept" 'nothing was changed' "$(t m1 accept $word)"; done
 rm "$WORK"/m1/data/pki/{keyring,ca.key}
 check "a lost CA is given up as advised" obey m1
@@ -29,7 +32,13 @@ check "with its Secrets" ctl get secret word
 read -ra line < <(t m1 token create | join_line)
 check "a second master joins" cluster m2 join "${line[@]}" --master
 await 60 ctl wait --for=condition=StoreMember machine/m2 --timeout=10s
-down m1
+accepts() { [ "$(from_lan curl -sk -m 5 -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $2" "https://${IP_OF[$1]}:6443/apis")" = 200 ]; } # HOST TOKEN
+set_token() { echo "$2,anna,1" > "$WORK/tokens"; chmod 600 "$WORK/tokens"; t "$1" config set "tokenFile=$WORK/tokens" > /dev/null; } # HOST TOKEN
+down m1; cp -a "$WORK/m2/data/pki" "$WORK/older-pki"; t m1 up -d > /dev/null
+await 60 set_token m1 current; await 60 accepts m1 current
+down m1 m2
+# m2 has missed that change.
+rm -r "$WORK"/m2/data/{pki,settings}; mv "$WORK/older-pki" "$WORK/m2/data/pki"; t m2 accept keys > /dev/null
 read -ra line < <(t m2 recover --yes | replace_line m1)
 ctl_on m2 create configmap recovered > /dev/null
 down m2; echo >> "$WORK/m2/data/store/lineage"
@@ -42,3 +51,9 @@ for h in m1 m2; do check "$h goes back to its former store" t $h accept store "$
 check "both serve" both_up
 check "the former cluster" prints_no_line recovered ctl get configmaps
 check "with its Secrets" ctl get secret word
+check "and its settings, on both masters" until_true 60 eval 'accepts m1 current && accepts m2 current'
+
+# ---- an earlier state of a sound store
+down m2; cp -a "$WORK/m2/data/store" "$WORK/m2/data/store.before-1"; t m2 up -d > /dev/null
+await 60 ctl create configmap later; down m2
+check_text "is not taken without a question" 'LOSE CHANGES.*nothing was changed' "$(t m2 accept store "$WORK/m2/data/store.before-1" | tr '\n' ' ')"

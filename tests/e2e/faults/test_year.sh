@@ -53,6 +53,7 @@ obey() { # HOST TEXT: types what the text advises on that host
     elif [[ $text =~ the\ secret\ key\ of\ this\ machine|type\ that\ again|restore\ FILE\ --keys|(data\ are\ lost|store\ of\ $h\ is\ damaged).*--replace\ $h ]]; then replace "$h"
     elif [[ $text =~ serves\ no\ more.*--replace ]]; then replace "$h"
     elif [[ $text = *'and join again'* ]] && is_removed "$h"; then join_anew "$h"
+    elif [[ $text = *'without this master'*--replace* && $(< "$WORK/step.out") = *"--replace $h"* ]]; then replace "$h"
     elif [ ${#accepted[@]} -gt 0 ] && [[ $text != *'accept store PATH'* ]]; then t "$h" "${accepted[@]}" > /dev/null; start "$h"
     elif [[ $text = *'this cluster lacks'*--accept-loss* ]]; then t "$h" backup --accept-loss --yes > /dev/null
     elif [[ $text =~ $rotation ]]; then
