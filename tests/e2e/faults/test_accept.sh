@@ -57,3 +57,4 @@ check "and its settings, on both masters" until_true 60 eval 'accepts m1 current
 down m2; cp -a "$WORK/m2/data/store" "$WORK/m2/data/store.before-1"; t m2 up -d > /dev/null
 await 60 ctl create configmap later; down m2
 check_text "is not taken without a question" 'LOSE CHANGES.*nothing was changed' "$(t m2 accept store "$WORK/m2/data/store.before-1" | tr '\n' ' ')"
+check "and the present one still serves" both_up
