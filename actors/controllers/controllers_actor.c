@@ -346,6 +346,7 @@ void controller_delete_all(controller_t *c, const kind_t *k, const char *ns) {
 void controller_read(controller_t *c, const char *ns, const char *name, Webhook__Read read) {
     enum { READ_TIMEOUT_MS = 12 * 1000 }; // longer than the gateway waits
     read.base = (ProtobufCMessage){.descriptor = &webhook__read__descriptor};
+    read.version = or_empty(read.version);
     read.share = arena_printf(controller_arena(c), "system:controllers:%s", ns);
     uint64_t id = actor_ask(c->shell->me, "gateway", &read.base, READ_TIMEOUT_MS, TAG_WRITE);
     remember(c, id, &apiservice_kind, ns, name, WRITE_READ);

@@ -52,13 +52,14 @@ static const Apiregistration__APIServiceSpec *spec_of(const record_t *r) {
     return RECORD_AS(Apiregistration__APIService, r)->spec;
 }
 
-// Returns the APIService of the group's preferred version, or NULL.
-static const record_t *find_service(actor_t *me, const char *group) {
+// Returns the APIService of a version, or NULL. The version "" is the group's preferred one.
+static const record_t *find_service(actor_t *me, const char *group, const char *version) {
     records_t all = informer_all(aggregator_services(me));
     const record_t *best = NULL;
     for (size_t i = 0; i < all.len; i++) {
         const Apiregistration__APIServiceSpec *spec = spec_of(all.at[i]);
         if (spec && spec->service && streq(or_empty(spec->group), group) &&
+            (!*version || streq(or_empty(spec->version), version)) &&
             (!best || spec->versionpriority > spec_of(best)->versionpriority))
             best = all.at[i];
     }
@@ -68,7 +69,7 @@ static const record_t *find_service(actor_t *me, const char *group) {
 void extension_reads_on_read(actor_t *me, const message_t *msg, const void *body) {
     const Webhook__Read *wanted = body;
     arena_t *arena = actor_arena(me);
-    const record_t *service = find_service(me, wanted->group);
+    const record_t *service = find_service(me, wanted->group, wanted->version);
     if (!service)
         return actor_fail(me, msg, ERR_NOT_FOUND,
                           arena_printf(arena, "no APIService serves the group %s", wanted->group));

@@ -5,6 +5,7 @@
 #include "actors/controllers/common/in_namespace.h"
 #include "actors/controllers/rows.h"
 #include "k8s/apiregistration_v1.pb-c.h"
+#include "runtime/api/message/conditions.h"
 
 enum { NAMESPACES, ACCOUNTS, API_SERVICES, SERVICES };
 static const follow_t follows[] = {
@@ -45,17 +46,26 @@ static void make_account(controller_t *c, const char *ns) {
     controller_create(c, controller_kind(c, ACCOUNTS), &account->base);
 }
 
-// A server is left out if it has been uninstalled, or if its pods were in this namespace.
+// Returns false if the server has been uninstalled, if its pods were in this namespace, or if it is
+// outside the cluster. Troupe passes no request to such a server, so it has stored nothing there.
+static bool may_have_objects(controller_t *c, const Apiregistration__APIService *api,
+                             const char *ns) {
+    const Apiregistration__ServiceReference *to = api->spec ? api->spec->service : NULL;
+    if (!to || streq(or_empty(to->namespace_), ns)) return false;
+    const record_t *r =
+        informer_get(controller_cache(c, SERVICES), or_empty(to->namespace_), or_empty(to->name));
+    const Core__ServiceSpec *service = r ? RECORD_AS(Core__Service, r)->spec : NULL;
+    const Apiregistration__APIServiceCondition *available = CONDITION_OF(api->status, "Available");
+    return service && !streq(or_empty(service->type), "ExternalName") &&
+           !(available && streq(or_empty(available->reason), "EndpointsAccessError"));
+}
+
 static void add_served_groups(controller_t *c, const char *ns, served_pass_t *served) {
     const records_t all = informer_all(controller_cache(c, API_SERVICES));
     for (size_t i = 0; i < all.len; i++) {
-        const Apiregistration__APIServiceSpec *spec =
-            RECORD_AS(Apiregistration__APIService, all.at[i])->spec;
-        const Apiregistration__ServiceReference *to = spec ? spec->service : NULL;
-        if (to && !streq(or_empty(to->namespace_), ns) &&
-            informer_get(controller_cache(c, SERVICES), or_empty(to->namespace_),
-                         or_empty(to->name)))
-            served_pass_add_group(served, or_empty(spec->group));
+        const Apiregistration__APIService *api = RECORD_AS(Apiregistration__APIService, all.at[i]);
+        if (may_have_objects(c, api, ns))
+            served_pass_add(served, or_empty(api->spec->group), or_empty(api->spec->version));
     }
 }
 
@@ -65,6 +75,7 @@ static void send_served_calls(controller_t *c, const char *ns, served_pass_t *se
         const served_call_t *call = &served->calls.at[served->sent];
         controller_read(c, ns, arena_printf(controller_arena(c), "%zu", served->sent++),
                         (Webhook__Read){.group = call->group,
+                                        .version = call->version,
                                         .path = call->path,
                                         .empties_namespace = true,
                                         .is_delete = call->step == SERVED_DELETE});
@@ -99,8 +110,8 @@ static bool tell_rest(controller_t *c, const Core__Namespace *ns) {
         len += rests[len].objects.len > 0;
     }
     const Core__NamespaceStatus *status =
-        namespace_conditions(ns, rests, len, pass->served.failure,
-                             actor_wall_ms(controller_actor(c)), arena);
+        namespace_conditions(ns, rests, len, &pass->served, actor_wall_ms(controller_actor(c)),
+                             arena);
     if (status) controller_write_status(c, NAMESPACES, &ns->base, &status->base);
     return status != NULL;
 }

@@ -58,12 +58,16 @@ static void set(arena_t *arena, Core__NamespaceStatus *status, const char *type,
 
 Core__NamespaceStatus *namespace_conditions(const Core__Namespace *ns,
                                             const namespace_rest_t *rests, size_t len,
-                                            const char *failure, int64_t now_wall_ms,
+                                            const served_pass_t *served, int64_t now_wall_ms,
                                             arena_t *arena) {
     Core__NamespaceStatus *status =
         ns->status ? msg_dup(arena, &ns->status->base)
                    : MSG_NEW(arena, Core__NamespaceStatus, core__namespace_status__descriptor);
     const char *objects = count_objects(arena, rests, len);
+    const char *failure = served->failure;
+    if (served->rest)
+        objects = arena_printf(arena, "%s%s%s has resource instances", objects,
+                               *objects ? ", " : "", served->rest);
     const char *finalizers = count_finalizers(arena, rests, len);
     set(arena, status, "NamespaceDeletionDiscoveryFailure", failure,
         failure ? "DiscoveryFailed" : "ResourcesDiscovered",

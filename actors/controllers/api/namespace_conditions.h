@@ -1,6 +1,7 @@
 // namespace_conditions - what a namespace that is being deleted says about the objects that are
 // left in it. Pure.
 #pragma once
+#include "actors/controllers/api/namespace_served.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/kinds.h"
 #include "runtime/client/record.h"
@@ -10,9 +11,8 @@ typedef struct {
     records_t objects; // that are left
 } namespace_rest_t;
 
-// The status with its conditions; NULL: it says so already. `failure` is that of an APIService's
-// server (namespace_served.h), or NULL.
+// The status with its conditions; NULL: it says so already.
 Core__NamespaceStatus *namespace_conditions(const Core__Namespace *ns,
                                             const namespace_rest_t *rests, size_t len,
-                                            const char *failure, int64_t now_wall_ms,
+                                            const served_pass_t *served, int64_t now_wall_ms,
                                             arena_t *arena);

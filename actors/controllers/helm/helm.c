@@ -194,6 +194,15 @@ static bytes_t find_value(void *arg, bool is_secret, const char *name, const cha
     return (bytes_t){.at = (const uint8_t *)all.at, .len = all.len};
 }
 
+static bool is_service(void *arg, const char *host) {
+    controller_t *c = ((helm_lookup_t *)arg)->c;
+    arena_t *arena = controller_arena(c);
+    const char *ns = strchr(host, '.') + 1;
+    informer_t *services = controller_informer_of(c, &service_kind);
+    return services && informer_get(services, arena_strndup(arena, ns, strcspn(ns, ".")),
+                                    arena_strndup(arena, host, strcspn(host, ".")));
+}
+
 static const node_t *spec_of(arena_t *arena, const Custom__Object *object) {
     return helm_inputs_spec(arena, (const ProtobufCMessage *)object);
 }
@@ -539,6 +548,7 @@ static void sync_release(controller_t *c, const char *key, const helm_found_t *f
                                 .image = image_of(c),
                                 .environment = (const char *const *)environ,
                                 .find = find_value,
+                                .is_service = is_service,
                                 .arg = &lookup};
     const helm_job_t wanted = helm_job_render(arena, &input);
     const char *done = or_empty(object_annotation(&chart->base, HELM_HASH_KEY));

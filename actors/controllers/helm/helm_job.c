@@ -156,19 +156,37 @@ static const char *master_variable(const helm_chart_t *chart, const char *name) 
     return "";
 }
 
-// The API and other Services are never behind the proxy.
+// Returns the host of a URL; "" for another text.
+static const char *host_of(arena_t *arena, const char *url) {
+    const char *host = strstr(url, "://");
+    if (!host) return "";
+    host += strlen("://");
+    const char *user_end = memrchr(host, '@', strcspn(host, "/"));
+    if (user_end) host = user_end + 1;
+    return arena_strndup(arena, host, strcspn(host, ":/"));
+}
+
+// The API, other Services and private addresses are never behind the proxy. A pod cannot reach a
+// proxy on the master's loopback.
 static void add_proxy(helm_renderer_t *r) {
     static const char *const names[] = {"HTTP_PROXY", "HTTPS_PROXY"};
+    const helm_chart_t *chart = r->chart;
     const size_t before = r->env.len;
     for (size_t i = 0; i < LENGTH_OF(names); i++) {
-        const char *url = master_variable(r->chart, names[i]);
-        if (*url) add_variable(r, names[i], bytes_of_text(url));
+        const char *url = master_variable(chart, names[i]);
+        const char *host = strstr(url, "://") ? host_of(r->arena, url) : url;
+        if (*url && !has_prefix(host, "127.") && !has_prefix(host, "localhost"))
+            add_variable(r, names[i], bytes_of_text(url));
     }
-    if (r->env.len > before)
-        json_addf(
-            &r->env,
-            ",{'name':'NO_PROXY','value':'$(KUBERNETES_SERVICE_HOST),.svc,.cluster.local,%s'}",
-            master_variable(r->chart, "NO_PROXY"));
+    if (r->env.len == before) return;
+    const char *repo = text_of(chart->spec, "repo");
+    const char *source = host_of(r->arena, *repo ? repo : text_of(chart->spec, "chart"));
+    const bool is_inside =
+        !strchr(source, '.') || (chart->is_service && chart->is_service(chart->arg, source));
+    json_addf(&r->env,
+              ",{'name':'NO_PROXY','value':'$(KUBERNETES_SERVICE_HOST),.svc,.cluster.local,"
+              "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,%s,%s'}",
+              is_inside ? source : "", master_variable(chart, "NO_PROXY"));
 }
 
 static void add_access(helm_renderer_t *r) {

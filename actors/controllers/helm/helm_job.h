@@ -32,6 +32,7 @@ typedef struct {
     // Returns a value of a Secret or ConfigMap beside the chart. Its `at` is NULL if there is none.
     // The key "" stands for all values of a ConfigMap.
     bytes_t (*find)(void *arg, bool is_secret, const char *name, const char *key);
+    bool (*is_service)(void *arg, const char *host); // "NAME.NAMESPACE…"; may be NULL
     void *arg;
 } helm_chart_t;
 

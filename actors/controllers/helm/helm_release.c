@@ -37,7 +37,8 @@ helm_release_t helm_release_of(records_t revisions, const char *namespace_name) 
     }
     if (!last) return release;
     release.last = last;
-    release.is_pending = has_status(last, "pending-install pending-upgrade pending-rollback");
+    release.is_pending =
+        has_status(last, "pending-install pending-upgrade pending-rollback uninstalling");
     const char *inputs = or_empty(object_label(last->object, HELM_INPUTS_KEY));
     const bool is_due = has_prefix(inputs, HELM_DUE);
     release.is_new |= is_due && has_status(last, "failed pending-upgrade deployed superseded");

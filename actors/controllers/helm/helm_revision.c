@@ -41,7 +41,9 @@ const char *helm_revision_as_failed(arena_t *arena, bytes_t stored) {
     const char *status = strstr(text_str(&json), STATUS);
     if (!status) return NULL;
     status += strlen(STATUS);
-    if (!has_prefix(status, "deployed\"") && !has_prefix(status, "pending-")) return NULL;
+    if (!has_prefix(status, "deployed\"") && !has_prefix(status, "pending-") &&
+        !has_prefix(status, "uninstalling"))
+        return NULL;
     CLEANUP(pieces_done) pieces_t changed = {0};
     CLEANUP(text_done) text_t file = TEXT_HEAP;
     text_addn(&changed.own, json.at, (size_t)(status - json.at));

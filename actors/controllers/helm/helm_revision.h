@@ -7,7 +7,7 @@
 #include "runtime/base/arena.h"
 #include "runtime/base/bytes.h"
 
-// Returns the revision with the status "failed". NULL: it is neither deployed nor pending, or
+// Returns the revision with the status "failed". NULL: it is neither deployed nor unfinished, or
 // cannot be read.
 const char *helm_revision_as_failed(arena_t *arena, bytes_t stored);
 // Returns true if Helm 4 has applied it on the server's side.

@@ -97,13 +97,11 @@ static const char *port_of(const node_t *values) {
 }
 
 // A master whose API takes the port of the links cannot start, and so cannot get a better value.
-static err_t check_port(arena_t *arena, const node_t *in_use, const node_t *given,
-                        const char *const *words, size_t len, why_t *why) {
-    const char *port = port_of(str_list_has(words, len, PORT_KEY "=") ? NULL : given);
+static err_t check_port(arena_t *arena, const topology_t *t, const char *port, why_t *why) {
     const long number = strtol(port, NULL, 10);
     text_t taken = {.arena = arena};
-    if (streq(port, port_of(in_use))) return ERR_OK;
-    requirements_port_here(&taken, port);
+    if (!streq(port, port_of(shared_settings_published(arena, &t->vars))))
+        requirements_port_here(&taken, port);
     if (!taken.len && number != MACHINES_PORT && number != MASTERS_PORT) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "nothing was changed: " PORT_KEY ": Troupe or another program has the port %s",
@@ -120,7 +118,8 @@ static err_t next_values(const shared_value_t *v, const topology_t *t, const cha
     // Its own files may be the reason for the command.
     if (!err && !shared_settings_in_use(v->arena, t, &in_use, NULL))
         err = shared_settings_keep_keys(v->arena, in_use, given, false, why);
-    if (!err) err = check_port(v->arena, in_use, given, words, len, why);
+    const bool ends_port = str_list_has(words, len, PORT_KEY "=");
+    if (!err) err = check_port(v->arena, t, port_of(ends_port ? NULL : given), why);
     if (!err) err = read_decided(v->arena, t, ret, why);
     const bool is_serving = !len && !shared_settings_are_outdated(t);
     if (!err) err = shared_settings_keep_keys(v->arena, *ret, given, is_serving, why);

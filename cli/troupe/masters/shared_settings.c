@@ -195,12 +195,17 @@ static bool has_role(const topology_process_t *process, const char *role) {
     return false;
 }
 
+node_t *shared_settings_published(arena_t *arena, const topology_vars_t *vars) {
+    const char *json = read_text(arena, path_of(arena, vars, SETTINGS_IN_USE_FILE));
+    node_t *values;
+    return node_parse_json(arena, json, strlen(json), SIZE_MAX, &values, NULL) ? NULL : values;
+}
+
 // Returns what is in use once `process` has started; with NULL, once all have.
 static node_t *next_in_use(arena_t *arena, const topology_t *t, const topology_process_t *process) {
-    const char *json = read_text(arena, path_of(arena, &t->vars, SETTINGS_IN_USE_FILE));
-    node_t *former, *values = node_new(arena, NODE_MAP);
+    const node_t *former = shared_settings_published(arena, &t->vars);
+    node_t *values = node_new(arena, NODE_MAP);
     why_t why;
-    if (node_parse_json(arena, json, strlen(json), SIZE_MAX, &former, NULL)) former = NULL;
     for (const setting_t *s = setting_table; s->key; s++) {
         if (!(s->traits & SETTING_SHARED)) continue;
         if (process && !has_role(process, s->role)) {

@@ -33,6 +33,8 @@ err_t shared_settings_keep_keys(arena_t *arena, const node_t *former, node_t *ne
                                 why_t *why) MUST_USE;
 // Returns true if the keyring's value changes cluster.json.
 bool shared_settings_are_new(const topology_vars_t *vars);
+// Returns the values with which the processes have started, or NULL.
+node_t *shared_settings_published(arena_t *arena, const topology_vars_t *vars);
 // Returns true if a start would use other values than those that are published.
 bool shared_settings_are_outdated(const topology_t *t);
 // Writes the settings of this process into the two files about what is in use. Each process calls

@@ -57,6 +57,7 @@ static const char *const own_names[] = {
     "opt",
     "pki",
     "pki.before-*",
+    "pki.given-up-*",
     "placement.yaml*",
     "pods",
     "registry",

@@ -10,46 +10,54 @@
 #include <errno.h>
 #include <unistd.h>
 
-#define BEFORE ".before-"
+#define BEFORE   ".before-"
+#define GIVEN_UP ".given-up-"
 
 static const char *keys_folder(arena_t *arena, const topology_vars_t *vars) {
     return folder_link_follow(arena, arena_printf(arena, "%s/pki", vars->data));
+}
+
+// A machine is also replaced because its files cannot be read. It then gets no copy.
+static err_t copy_settings(arena_t *arena, const topology_vars_t *vars, const char *dir,
+                           why_t *why) {
+    const char *settings = settings_shared_file(arena, vars_settings(vars));
+    text_t json = {.arena = arena};
+    if (fs_is_missing(settings))
+        text_add(&json, "{}");
+    else if (fs_read(settings, KEYRING_FILE_MAX_BYTES, &json, NULL))
+        return ERR_OK;
+    return fs_replace(arena_printf(arena, "%s/" SETTINGS_SHARED_FILE, dir), text_str(&json),
+                      json.len, 0600, why);
 }
 
 // The keys of a folder that cannot be renamed stay, and the other masters bring them up to date.
 err_t former_keys_set_aside(arena_t *arena, const topology_vars_t *vars, why_t *why) {
     const char *dir = keys_folder(arena, vars);
     const char *kept = arena_printf(arena, "%s" BEFORE "%lld", dir, (long long)clock_wall_ms());
-    const char *settings = settings_shared_file(arena, vars_settings(vars));
-    text_t json = {.arena = arena};
     if (!fs_has_content(dir)) return ERR_OK;
     if (rename(dir, kept)) return errno == EBUSY ? ERR_OK : why_errno(why, errno, "%s", dir);
     printf("the old keys are in %s\n", kept);
     const err_t err = fs_make_dirs(dir, 0700, why);
-    if (err) return err;
-    if (fs_is_missing(settings))
-        text_add(&json, "{}");
-    else if (fs_read(settings, KEYRING_FILE_MAX_BYTES, &json, NULL))
-        return ERR_OK; // a machine is also replaced because its files cannot be read
-    return fs_replace(arena_printf(arena, "%s/" SETTINGS_SHARED_FILE, kept), text_str(&json),
-                      json.len, 0600, why);
+    return err ? err : copy_settings(arena, vars, kept, why);
 }
 
-// Returns 0 if the name has no time.
-static long long time_of(const char *path) {
+// Returns 0 if the name does not end with this word and a time.
+static long long time_of(const char *path, const char *word) {
     const char *dot = strrchr(path, '.');
-    return dot && has_prefix(dot, BEFORE) ? strtoll(dot + strlen(BEFORE), NULL, 10) : 0;
+    return dot && has_prefix(dot, word) ? strtoll(dot + strlen(word), NULL, 10) : 0;
 }
 
-static const char *first_since(arena_t *arena, const char *dir, long long since_ms) {
+// Returns the first folder of keys that was set aside like this store, and not before it; or NULL.
+static const char *keys_of(arena_t *arena, const char *dir, const char *store) {
+    const char *word = time_of(store, BEFORE) ? BEFORE : GIVEN_UP;
     const char *parent = arena_strndup(arena, dir, (size_t)(strrchr(dir, '/') + 1 - dir));
-    const char *prefix = arena_printf(arena, "%s" BEFORE, dir), *first = NULL, **names = NULL;
+    const char *prefix = arena_printf(arena, "%s%s", dir, word), *first = NULL, **names = NULL;
     size_t len = 0;
-    (void)!files_list(files_real(), parent, arena, &names, &len, NULL);
+    if (time_of(store, word)) (void)!files_list(files_real(), parent, arena, &names, &len, NULL);
     for (size_t i = 0; i < len; i++) {
         const char *path = arena_printf(arena, "%s%s", parent, names[i]);
-        if (has_prefix(path, prefix) && time_of(path) >= since_ms &&
-            (!first || time_of(path) < time_of(first)))
+        if (has_prefix(path, prefix) && time_of(path, word) >= time_of(store, word) &&
+            (!first || time_of(path, word) < time_of(first, word)))
             first = path;
     }
     return first;
@@ -58,19 +66,21 @@ static const char *first_since(arena_t *arena, const char *dir, long long since_
 // Each step can be repeated, and the last one takes the former keys' name away.
 err_t former_keys_bring_back(arena_t *arena, const topology_vars_t *vars, const char *store,
                              why_t *why) {
-    const char *dir = keys_folder(arena, vars);
-    const char *former = time_of(store) ? first_since(arena, dir, time_of(store)) : NULL;
+    const char *dir = keys_folder(arena, vars), *former = keys_of(arena, dir, store);
     if (!former) return ERR_OK;
     const char *settings = arena_printf(arena, "%s/" SETTINGS_SHARED_FILE, former);
-    const char *kept = arena_printf(arena, "%s.given-up-%lld", dir, (long long)clock_wall_ms());
+    const char *kept = arena_printf(arena, "%s" GIVEN_UP "%lld", dir, (long long)clock_wall_ms());
     text_t json = {.arena = arena};
     err_t err = data_record_set_keys(vars, (key_record_t){0}, why);
+    if (!err && !fs_is_missing(dir)) {
+        err = files_rename(files_real(), dir, kept, why);
+        if (!err) err = copy_settings(arena, vars, kept, why);
+    }
     if (!err && !fs_is_missing(settings)) {
         err = fs_read(settings, KEYRING_FILE_MAX_BYTES, &json, why);
         if (!err) err = shared_settings_store(vars, text_str(&json), why);
         if (!err) (void)unlink(settings);
     }
-    if (!err && !fs_is_missing(dir)) err = files_rename(files_real(), dir, kept, why);
     if (!err) err = files_rename(files_real(), former, dir, why);
     if (!err) printf("The keys and settings of %s are back. The others are in %s.\n", former, kept);
     return err;

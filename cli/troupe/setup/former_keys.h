@@ -2,6 +2,7 @@
 // aside. A store is of no use without them, so they come back with it.
 //
 //     DATA/store.before-TIME     DATA/pki.before-TIME, with a copy of cluster.json
+//     DATA/store.given-up-TIME   DATA/pki.given-up-TIME: the same for those that they displace
 #pragma once
 #include "cli/troupe/topology/vars.h"
 

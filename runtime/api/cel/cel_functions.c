@@ -2,6 +2,7 @@
 #include "runtime/api/cel/cel_net.h"
 #include "runtime/api/cel/cel_parts.h"
 #include "runtime/api/values/quantity.h"
+#include "runtime/base/hash.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/rfc3339.h"
 #include <errno.h>
@@ -85,16 +86,41 @@ static bool is_same_item(cel_run_t *run, const char *const *keys, const cel_valu
     return true;
 }
 
+// Equal items have equal hashes. Only texts and numbers count.
+static uint32_t item_hash(cel_run_t *run, const char *const *keys, const cel_value_t *v) {
+    uint32_t hash = 0;
+    for (; keys && v->type == CEL_MAP && *keys; keys++) {
+        const cel_value_t key = cel_of_text(*keys);
+        cel_value_t part;
+        if (cel_map_get(run, v, &key, &part)) hash = hash * 31 + item_hash(run, NULL, &part);
+    }
+    if (v->type == CEL_STRING && cel_pay(run, v->len / 64)) return hash_fnv32a(v->text, v->len);
+    if (v->type == CEL_INT || v->type == CEL_UINT) return (uint32_t)v->natural;
+    if (v->type == CEL_DOUBLE && fabs(v->real) < (double)INT64_MAX)
+        return (uint32_t)(int64_t)v->real;
+    return hash;
+}
+
 // `at` has the items of `x`, and room for those of `y`. These take the place of the same item.
 static cel_value_t merged_lists(cel_run_t *run, cel_value_t *at, const cel_items_t *x,
                                 const cel_items_t *y) {
-    size_t len = x->len;
-    for (size_t i = 0; i < y->len; i++) {
-        size_t k = 0;
-        while (k < len && run->cost > 0 && !is_same_item(run, x->identity, &at[k], &y->at[i])) k++;
+    const size_t all = x->len + y->len;
+    // Chains of the items with one hash. They hold places plus 1, and end with 0.
+    uint32_t *first = ARENA_ARRAY(run->arena, uint32_t, all + 1);
+    uint32_t *next = ARENA_ARRAY(run->arena, uint32_t, all + 1);
+    uint32_t len = 0;
+    for (size_t i = 0; i < all; i++) {
+        const cel_value_t item = i < x->len ? at[i] : y->at[i - x->len];
+        uint32_t *chain = &first[item_hash(run, x->identity, &item) % all];
+        uint32_t found = i < x->len ? 0 : *chain;
+        while (found && run->cost > 0 && !is_same_item(run, x->identity, &at[found - 1], &item))
+            found = next[found];
         if (run->cost <= 0) return cel_error(run, CEL_COSTLY);
-        at[k] = y->at[i];
-        len += k == len;
+        if (!found) {
+            next[found = ++len] = *chain;
+            *chain = found;
+        }
+        at[found - 1] = item;
     }
     return cel_set(run->arena, at, len, x->identity);
 }

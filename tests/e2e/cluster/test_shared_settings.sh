@@ -63,6 +63,9 @@ check_text "so is a wrong one" 'nothing was changed' "$(t m2 config set "auditPo
 check_text "and a wrong value" 'nothing was changed' "$(t m2 config set nodePortRange=many)"
 check_text "and an unknown plugin" 'nothing was changed.*PodNodeSelector' "$(t m2 config set enabledAdmissionPlugins=PodNodeSelector)"
 for port in 6440 6441 10250; do check_text "and the port $port for the API" 'nothing was changed: apiPort' "$(t m2 config set apiPort=$port)"; done
+echo 'apiPort: 10250' > "$own/config.yaml"
+check_text "also from a master's file" 'nothing was changed: apiPort' "$(t m1 config share)"
+echo '{}' > "$own/config.yaml"
 new_key key1 > "$WORK/keys.txt"
 check_text "and another key with a known name" 'need the key "key1"' "$(t m2 config set "encryptionKeys=$WORK/keys.txt")"
 check_text "the keys of Secrets cannot be removed" 'Secrets need these keys' "$(t m2 config set encryptionKeys=)"

@@ -58,3 +58,9 @@ down m2; cp -a "$WORK/m2/data/store" "$WORK/m2/data/store.before-1"; t m2 up -d 
 await 60 ctl create configmap later; down m2
 check_text "is not taken without a question" 'LOSE CHANGES.*nothing was changed' "$(t m2 accept store "$WORK/m2/data/store.before-1" | tr '\n' ' ')"
 check "and the present one still serves" both_up
+
+ends_without_cluster "m1 is reset"
+down m1 m2
+check_text "what was given up comes back with its keys" 'settings of .*pki.given-up' "$(t m1 accept store "$WORK"/m1/data/store.given-up-*)"
+t m1 reset --yes > /dev/null
+check "a reset leaves no keys" prints_no_line . find "$WORK/m1" -name ca.key

@@ -18,18 +18,22 @@ Test(namespace_conditions, tell_what_is_left)
                                      "metadata.name=a; metadata.finalizers[0]=x.org/hold")};
     record_t plain = {.object = build(&arena, &core__config_map__descriptor, "metadata.name=b")};
     const record_t *all[] = {&held, &plain};
+    served_pass_t served = {0};
     namespace_rest_t rest = {&configmap_kind, {.at = (void *)all, .len = 2}};
     Core__Namespace *ns = build(&arena, &core__namespace__descriptor, "metadata.name=n");
-    ns->status = namespace_conditions(ns, &rest, 1, NULL, 5000, &arena);
+    ns->status = namespace_conditions(ns, &rest, 1, &served, 5000, &arena);
     cr_assert_not_null(ns->status);
     cr_expect_str_eq(condition(ns->status, "NamespaceContentRemaining")->message,
                      "Some resources are remaining: configmaps. has 2 resource instances");
     cr_expect_str_eq(condition(ns->status, "NamespaceFinalizersRemaining")->message,
                      "Some content in the namespace has finalizers remaining: x.org/hold in 1 "
                      "resource instances");
-    cr_expect_null(namespace_conditions(ns, &rest, 1, NULL, 9000, &arena), "it says so already");
-    ns->status = namespace_conditions(ns, NULL, 0, NULL, 9000, &arena);
+    cr_expect_null(namespace_conditions(ns, &rest, 1, &served, 9000, &arena), "it says so already");
+    ns->status = namespace_conditions(ns, NULL, 0, &served, 9000, &arena);
     cr_expect_str_eq(condition(ns->status, "NamespaceContentRemaining")->status, "False");
+    served.rest = "hats.a.test";
+    ns->status = namespace_conditions(ns, NULL, 0, &served, 9000, &arena);
+    cr_expect_str_eq(condition(ns->status, "NamespaceContentRemaining")->status, "True");
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }

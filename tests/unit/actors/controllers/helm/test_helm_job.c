@@ -141,3 +141,29 @@ Test(helm_job, each_helm_gets_only_the_flags_that_it_takes)
         cr_expect_str_eq(helm_job_render(&arena, &chart).hash, job.hash, "%zu", i);
     }
 }
+
+static bool is_museum(void *arg, const char *host) { return streq(host, "museum.shop"); }
+
+Test(helm_job, the_proxy_is_not_used_for_what_is_inside)
+{
+    static const char *const rows[][3] = {
+        {"{chart: c, repo: 'http://anna@museum.shop:80/a'}", "http_proxy=http://p",
+         "/16,museum.shop,"},
+        {"{chart: 'oci://charts.example/c'}", "HTTPS_PROXY=p:3128", "/16,,"},
+        {"{chart: 'oci://charts.example/c'}", "HTTPS_PROXY=http://127.0.0.1:3128", NULL}};
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        node_t *spec;
+        cr_assert_eq(config_tree_parse(&arena, "spec", rows[i][0], strlen(rows[i][0]), &spec, NULL),
+                     ERR_OK);
+        const helm_chart_t chart = {.namespace_name = "a",
+                                    .name = "b",
+                                    .uid = "u",
+                                    .spec = spec,
+                                    .image = "i",
+                                    .environment = (const char *const[]){rows[i][1], NULL},
+                                    .is_service = is_museum};
+        const char *job = helm_job_render(&arena, &chart).job;
+        cr_expect(rows[i][2] ? !!strstr(job, rows[i][2]) : !strstr(job, "PROXY"), "%s", job);
+    }
+}

@@ -317,3 +317,21 @@ Test(cel, edge_cases_are_those_of_kubernetes)
           {"string(123456.0) + ' ' + string(0.5)", "123456 0.5"},
           {"isCIDR('10.0.0.0/08')", "false"});
 }
+
+Test(cel, large_sets_are_merged_within_the_budget)
+{
+    enum { LEN = 20000 };
+    arena_t arena = {0};
+    cel_value_t *numbers = ARENA_ARRAY(&arena, cel_value_t, LEN + 1), size;
+    for (int i = 0; i <= LEN; i++) numbers[i] = cel_int(i);
+    const cel_value_t sets[] = {cel_set(&arena, numbers, LEN, NULL),
+                                cel_set(&arena, numbers + 1, LEN, NULL)};
+    const cel_t *cel;
+    why_t why;
+    cr_assert_eq(cel_compile(&arena, "size(a + b)", (const char *[]){"a", "b", NULL}, &cel, &why),
+                 ERR_OK);
+    cr_assert_eq(cel_eval(&arena, cel, sets, &size, &why), ERR_OK, "%s", why.text);
+    cr_expect_eq(size.integer, LEN + 1);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
