@@ -1,6 +1,7 @@
 #include "actors/controllers/api/namespace_served.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/api/tree/node_map.h"
 
 enum { HTTP_OK = 200, HTTP_REDIRECTS = 300, HTTP_NOT_FOUND = 404, HTTP_NOT_ALLOWED = 405 };
 enum { CALLS_MAX = 2000 }; // in one pass; the next one finds the other objects
