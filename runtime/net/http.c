@@ -24,6 +24,7 @@ static void copy_subject(exchange_t *x, tls_subject_t subject) {
     x->face.is_certificate_refused = subject.is_refused;
     x->face.certificate_from_s = subject.from_s;
     x->face.certificate_until_s = subject.until_s;
+    x->face.certificate_uid = subject.uid ? arena_strdup(&x->arena, subject.uid) : NULL;
     x->face.common_name = arena_strdup(&x->arena, subject.common_name);
 }
 

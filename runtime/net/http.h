@@ -43,6 +43,7 @@ typedef struct {
     // The subject of the client's certificate, if the trusted CA signed it: "" if there is none.
     const char *common_name;
     const char *const *organizations; // ends with NULL
+    const char *certificate_uid;      // NULL: it has none
     bool is_certificate_refused;      // see tls_subject_t
     int64_t certificate_from_s, certificate_until_s;
     int code;    // of the answer; 0: none yet

@@ -90,6 +90,7 @@ static void on_upgrade(void *arg, struct MHD_Connection *mhd, void *state, const
     http1_exchange_t *x = arg;
     const http_owner_t *owner = x->base.owner;
     x->upgraded = handle;
+    if (x->connection) tls_cut_at_frames(x->connection->link);
     owner->handler.on_upgraded(owner->arg, &x->base.face, fd,
                                (bytes_t){(const uint8_t *)extra, extra_len});
 }

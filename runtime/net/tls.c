@@ -1,4 +1,5 @@
 #include "runtime/net/tls.h"
+#include "runtime/base/utf8.h"
 #include "runtime/base/vec.h"
 #include "runtime/confine/keeper_ops.h"
 #include "runtime/crypto/foreign_keys.h"
@@ -53,6 +54,7 @@ struct tls_link {
     int64_t since_ms;                        // it was accepted, or last seen to take bytes
     int64_t accepted_ms;
     bool has_received;
+    bool has_frames;     // see tls_cut_at_frames
     char *user;          // NULL: anonymous
     size_t *of_address;  // its counter in tls->by_address; NULL: it has a user, or is being closed
     size_t unsent_bytes; // its part of tls->unsent_bytes
@@ -339,6 +341,17 @@ void tls_receive(tls_t *t, int64_t now_ms) {
     }
 }
 
+// Returns the size of the WebSocket frame that begins here, or `len`. A wrong cut does no harm.
+static size_t frame_len(const uint8_t *at, size_t len) {
+    enum { TEXT = 0x81, BINARY = 0x82, SHORT_MAX = 125 };
+    if (len < 2 || (at[0] != TEXT && at[0] != BINARY)) return len;
+    const size_t digits = at[1] <= SHORT_MAX ? 0 : at[1] == SHORT_MAX + 1 ? 2 : 8;
+    if (len <= 2 + digits) return len;
+    size_t size = digits ? 0 : at[1];
+    for (size_t i = 0; i < digits; i++) size = size << 8 | at[2 + i];
+    return size < len - 2 - digits ? 2 + digits + size : len;
+}
+
 // Runs in the pool, and changes nothing but its turn and its link.
 static void send_turn(void *arg, size_t item, size_t thread) {
     tls_turn_t *turn = (tls_turn_t *)arg + item;
@@ -347,8 +360,14 @@ static void send_turn(void *arg, size_t item, size_t thread) {
     text_t *usual = l->sealed;
     l->sealed = &turn->sealed;
     text_reserve(l->sealed, plain->len + (plain->len / RECORD_BYTES + 1) * RECORD_OVERHEAD_BYTES);
+    enum { CUTS_MAX = 1024 }; // each record costs memory
+    size_t end = l->has_frames ? 0 : plain->len, cuts = 0;
     for (size_t at = 0; at < plain->len && !l->is_over;) {
-        ssize_t sent = gnutls_record_send(l->session, plain->at + at, plain->len - at);
+        if (at == end && cuts++ < CUTS_MAX)
+            end += frame_len((const uint8_t *)plain->at + at, plain->len - at);
+        else if (at == end)
+            end = plain->len;
+        ssize_t sent = gnutls_record_send(l->session, plain->at + at, end - at);
         l->is_over = sent <= 0;
         at += (size_t)sent;
     }
@@ -439,6 +458,8 @@ void tls_reap(tls_t *t, int64_t now_ms) {
 // ---- what a handler wants to know ---------------------------------------------------------------
 void tls_linger(tls_link_t *l, bool lingers) { l->lingers = lingers; }
 
+void tls_cut_at_frames(tls_link_t *l) { l->has_frames = true; }
+
 void tls_attach(tls_link_t *l, const tls_handler_t *handler, void *state) {
     l->handler = handler;
     l->state = state;
@@ -462,6 +483,20 @@ static const char *name_part(arena_t *arena, gnutls_x509_crt_t cert, const char 
     return code < 0 ? "" : or_empty(subject_name_unescape(arena, text, size));
 }
 
+// GnuTLS does not know this attribute, so it returns DER: a tag, a length, and the text.
+static const char *uid_of(arena_t *arena, gnutls_x509_crt_t cert) {
+    static const char oid[] = "1.3.6.1.4.1.57683.2";
+    enum { UTF8_STRING = 12, PRINTABLE_STRING = 19, LENGTH_FOLLOWS = 0x81 };
+    char der[UINT8_MAX];
+    size_t size = sizeof der;
+    if (gnutls_x509_crt_get_dn_by_oid(cert, oid, 0, 1, der, &size) < 0 || size < 3 ||
+        (der[0] != UTF8_STRING && der[0] != PRINTABLE_STRING) || name_part(arena, cert, oid, 1))
+        return NULL;
+    const size_t head = (uint8_t)der[1] == LENGTH_FOLLOWS ? 3 : 2;
+    const char *uid = arena_strndup(arena, der + head, size - head);
+    return strlen(uid) == size - head && utf8_is_valid(uid, size - head) ? uid : NULL;
+}
+
 static tls_subject_t subject_of(arena_t *arena, gnutls_x509_crt_t cert) {
     const char **names = ARENA_ARRAY(arena, const char *, ORGANIZATIONS_MAX + 1);
     size_t len = 0;
@@ -473,6 +508,7 @@ static tls_subject_t subject_of(arena_t *arena, gnutls_x509_crt_t cert) {
     return (tls_subject_t){.common_name =
                                or_empty(name_part(arena, cert, GNUTLS_OID_X520_COMMON_NAME, 0)),
                            .organizations = names,
+                           .uid = uid_of(arena, cert),
                            .from_s = gnutls_x509_crt_get_activation_time(cert),
                            .until_s = gnutls_x509_crt_get_expiration_time(cert)};
 }

@@ -79,6 +79,9 @@ void tls_wake(tls_link_t *link);
 // With `lingers`, TLS_OUTPUT_LAST ends only the server's direction, and input is still taken for up
 // to TLS_STALL_MS. Closing a socket with unread input would discard the output that is on its way.
 void tls_linger(tls_link_t *l, bool lingers);
+// From now on each WebSocket frame gets its own record. Python's client reads one frame, and then
+// waits for the socket although the record has further ones.
+void tls_cut_at_frames(tls_link_t *link);
 // Returns TLS_BATCH_BYTES, or less while much output waits for slow clients.
 size_t tls_batch_bytes(const tls_link_t *link);
 // Counts the connection for its first user. Returns false if that user has no share left.
@@ -93,6 +96,7 @@ typedef struct {
     const char *const *organizations; // ends with NULL
     bool is_refused;         // there is a certificate, but it has expired or is of another CA
     int64_t from_s, until_s; // the dates of an accepted certificate, on the wall clock
+    const char *uid;         // Kubernetes' attribute of the subject; NULL: it has none
 } tls_subject_t;
 // The subject of the client's certificate, *borrowed* until the next call. A check of the signature
 // costs more than most requests, so its result is kept for a second.

@@ -122,6 +122,29 @@ err_t tls_client_set_certificate(tls_client_t *c, const char *cert, const char *
     return why_set(why, ERR_MALFORMED, "the client's certificate: %s", gnutls_strerror(code));
 }
 
+static const char *flaw_of(gnutls_x509_crt_t cert) {
+    char text[256];
+    int type = 0;
+    if (!gnutls_x509_crt_check_key_purpose(cert, GNUTLS_KP_TLS_WWW_SERVER, 0))
+        return "the extended key usage of its certificate lacks serverAuth";
+    for (unsigned i = 0; type >= 0 || type == GNUTLS_E_SHORT_MEMORY_BUFFER; i++) {
+        size_t size = sizeof text;
+        type = gnutls_x509_crt_get_subject_alt_name(cert, i, text, &size, NULL);
+        if (type == GNUTLS_SAN_DNSNAME || type == GNUTLS_SAN_IPADDRESS) return "";
+    }
+    return "its certificate has the host only in the common name";
+}
+
+const char *tls_client_flaw(const tls_client_t *c) {
+    unsigned count = 0;
+    const gnutls_datum_t *sent = gnutls_certificate_get_peers(c->session, &count);
+    gnutls_x509_crt_t cert;
+    if (!sent || !count || gnutls_x509_crt_init(&cert) < 0) return "";
+    const char *flaw = gnutls_x509_crt_import(cert, sent, GNUTLS_X509_FMT_DER) ? "" : flaw_of(cert);
+    gnutls_x509_crt_deinit(cert);
+    return flaw;
+}
+
 void tls_client_destroy(tls_client_t **client) {
     tls_client_t *c = *client;
     if (!c) return;

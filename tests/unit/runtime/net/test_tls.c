@@ -115,6 +115,27 @@ Test(tls, a_client_that_reads_late_gets_all)
     finish(&t);
 }
 
+Test(tls, each_websocket_frame_gets_a_record)
+{
+    static const uint8_t frames[] = {0x82, 1, 1, 0x81, 126, 0, 2, 'a', 'b', 0x88, 0};
+    tls_test_t t;
+    start(&t);
+    visit(&t, &t.visitor, NULL);
+    tls_cut_at_frames(t.link);
+    byte_queue_add(&t.output, (bytes_t){frames, sizeof frames});
+    tls_wake(t.link);
+    run_until_blocked(&t);
+    static const ssize_t sizes[] = {3, 6, 2};
+    for (size_t i = 0; i < LENGTH_OF(sizes); i++) {
+        char record[sizeof frames];
+        ssize_t len;
+        do len = gnutls_record_recv(t.visitor.session, record, sizeof record);
+        while (len == GNUTLS_E_AGAIN);
+        cr_assert_eq(len, sizes[i]);
+    }
+    finish(&t);
+}
+
 Test(tls, a_handshake_may_take_32_seconds)
 {
     tls_test_t t;
