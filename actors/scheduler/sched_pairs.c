@@ -7,6 +7,7 @@
 // is in is looked up when nodes change, not then. Kubernetes: InterPodAffinity, PodTopologySpread.
 #include "actors/scheduler/sched_state.h"
 #include "runtime/api/kinds.h"
+#include "runtime/api/kinds/podspec/label_keys.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/selector.h"
 
@@ -22,13 +23,15 @@ static const char *namespace_of(const sched_class_t *c) {
     return or_empty(object_meta_read(&c->spec->base)->namespace_);
 }
 
-// Labels whose value must be that of the pod that has the rule (or must not).
+// Labels whose value must be that of the pod that has the rule (or must not). Only the pods of
+// earlier releases lack them in the selector.
 static bool keys_agree(const sched_class_t *owner, const sched_class_t *other,
-                       const char *const *keys, size_t len, bool equal) {
+                       const Meta__LabelSelector *selector, const char *const *keys, size_t len,
+                       bool equal) {
     for (size_t i = 0; i < len; i++) {
         const char *mine = label_of(owner, or_empty(keys[i])),
                    *theirs = label_of(other, or_empty(keys[i]));
-        if (!mine) continue;
+        if (!mine || label_keys_is_merged(selector, or_empty(keys[i]), equal)) continue;
         if ((theirs && streq(mine, theirs)) != equal) return false;
     }
     return true;
@@ -67,15 +70,18 @@ static bool term_means(arena_t *arena, const sched_class_t *owner, const sched_c
                        const Core__PodAffinityTerm *term) {
     return namespace_matches(arena, owner, other, term) &&
            labels_match(arena, term->labelselector, other) &&
-           keys_agree(owner, other, term->matchlabelkeys, term->n_matchlabelkeys, true) &&
-           keys_agree(owner, other, term->mismatchlabelkeys, term->n_mismatchlabelkeys, false);
+           keys_agree(owner, other, term->labelselector, term->matchlabelkeys,
+                      term->n_matchlabelkeys, true) &&
+           keys_agree(owner, other, term->labelselector, term->mismatchlabelkeys,
+                      term->n_mismatchlabelkeys, false);
 }
 
 static bool spread_means(arena_t *arena, const sched_class_t *owner, const sched_class_t *other,
                          const Core__TopologySpreadConstraint *rule) {
     return streq(namespace_of(owner), namespace_of(other)) &&
            labels_match(arena, rule->labelselector, other) &&
-           keys_agree(owner, other, rule->matchlabelkeys, rule->n_matchlabelkeys, true);
+           keys_agree(owner, other, rule->labelselector, rule->matchlabelkeys,
+                      rule->n_matchlabelkeys, true);
 }
 
 // ---- domains -----------------------------------------------------------------------------------

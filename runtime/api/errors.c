@@ -1,6 +1,7 @@
 #include "runtime/api/errors.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/text.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/utf8.h"
 
 // A text that quotes a client may be cut inside a character. No reader would take its message then.
@@ -170,7 +171,13 @@ void warnings_add(warnings_t *w, const char *fmt, ...) {
     va_start(args, fmt);
     text_addv(&out, fmt, args);
     va_end(args);
-    w->at[w->len++] = mended(w->arena, text_str(&out));
+    const char *text = mended(w->arena, text_str(&out));
+    if (!str_list_has(w->at, w->len, text)) w->at[w->len++] = text;
+}
+
+void warnings_tolerate(warnings_t *w, const field_errors_t *errors) {
+    for (size_t i = 0; i < errors->len; i++)
+        warnings_add(w, TOLERATED "%s", field_error_text(w->arena, &errors->at[i]));
 }
 
 // ---- Status -------------------------------------------------------------------------------------

@@ -97,7 +97,7 @@ static bool is_in_range(time_cursor_t *c, const char *name, unsigned v, unsigned
 
 static bool take_fraction(time_cursor_t *c, int32_t *ret_nanos) {
     *ret_nanos = 0;
-    if (!take_char(c, '.')) return true;
+    if (!take_char(c, '.') && !take_char(c, ',')) return true;
     int digits = 0;
     for (; c->at < c->end && *c->at >= '0' && *c->at <= '9'; c->at++, digits++)
         if (digits < 9) *ret_nanos = *ret_nanos * 10 + (*c->at - '0');

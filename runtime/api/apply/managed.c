@@ -443,7 +443,7 @@ void managed_update(arena_t *arena, const field_writer_t *w, const ProtobufCMess
     bool is_main = is_empty(w->subresource);
     if (is_main && is_reset(meta)) {
         meta->n_managedfields = 0;
-        return;
+        if (old) return;
     }
     // A client may send other managers than there were: kubectl does, to take over from client-side
     // apply.

@@ -7,6 +7,7 @@
 #include "k8s/runtime.pb-c.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/message/msg_walk.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/message/special.h"
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/schema/schema.h"
@@ -17,6 +18,7 @@
 #include "runtime/format/rfc3339.h"
 
 typedef const ProtobufCFieldDescriptor field_t;
+#define GO_ZERO_TIME_S INT64_C(-62135596800) // 0001-01-01T00:00:00Z
 
 // Where we are, as a chain on the stack.
 typedef struct path {
@@ -163,6 +165,16 @@ static const char *without_nul(read_t *r, const node_t *node, const path_t *path
     return "";
 }
 
+// The converter of a strategic merge patch also takes 2.0 for an integer.
+static bool read_int(read_t *r, const node_t *node, int64_t *ret) {
+    if (node_is_int(node, ret)) return true;
+    if (node->type != NODE_NUMBER || r->errors->words != READ_WORDS_CONVERTER) return false;
+    double number = strtod(or_empty(node_scalar_text(r->arena, node)), NULL);
+    if (number <= -0x1p53 || number >= 0x1p53) return false;
+    *ret = (int64_t)number;
+    return (double)*ret == number;
+}
+
 // ---- special types ------------------------------------------------------------------------------
 static void read_time(read_t *r, ProtobufCMessage *msg, const node_t *node, const path_t *path) {
     int64_t seconds;
@@ -178,6 +190,7 @@ static void read_time(read_t *r, ProtobufCMessage *msg, const node_t *node, cons
     // Time and MicroTime have the same fields; whole seconds and microseconds are what they keep.
     static_assert(offsetof(Meta__Time, nanos) == offsetof(Meta__MicroTime, nanos), "one shape");
     Meta__Time *t = (Meta__Time *)msg;
+    if (seconds == GO_ZERO_TIME_S && !nanos) seconds = 0; // both mean that it is not set
     t->has_seconds = true;
     t->seconds = seconds;
     bool micro = msg->descriptor == &meta__micro_time__descriptor;
@@ -221,7 +234,7 @@ static void read_int_or_string(read_t *r, ProtobufCMessage *msg, const node_t *n
     if (node->type == NODE_STRING) {
         v->type = 1;
         v->strval = without_nul(r, node, path, node->text);
-    } else if (node_is_int(node, &number) && number == (int32_t)number) {
+    } else if (read_int(r, node, &number) && number == (int32_t)number) {
         v->has_intval = true;
         v->intval = (int32_t)number;
     } else {
@@ -300,8 +313,25 @@ static void read_special(read_t *r, special_t special, ProtobufCMessage *msg, co
 }
 
 // ---- values -------------------------------------------------------------------------------------
+bool json_read_byte_list(arena_t *arena, const node_t *node, bytes_t *ret) {
+    text_t bytes = {.arena = arena};
+    if (node->type != NODE_LIST) return false;
+    for (const node_t *one = node->first; one; one = one->next) {
+        int64_t byte = 0;
+        if (!node_is_int(one, &byte) || byte < 0 || byte > UINT8_MAX) return false;
+        text_addc(&bytes, (char)byte);
+    }
+    *ret = (bytes_t){(const uint8_t *)text_str(&bytes), bytes.len};
+    return true;
+}
+
 static void read_bytes(read_t *r, ProtobufCBinaryData *to, const node_t *node, const path_t *path,
                        const char *owner) {
+    bytes_t listed;
+    if (json_read_byte_list(r->arena, node, &listed)) {
+        *to = (ProtobufCBinaryData){listed.len, (uint8_t *)listed.at};
+        return;
+    }
     if (node->type != NODE_STRING) {
         type_error(r, node, path, owner, "[]uint8");
         return;
@@ -327,7 +357,7 @@ static void read_number(read_t *r, field_t *f, void *to, const node_t *node, con
     if (f->type == PROTOBUF_C_TYPE_DOUBLE && node->type == NODE_NUMBER) {
         const char *text = node_scalar_text(r->arena, node);
         *(double *)to = text ? strtod(text, NULL) : 0;
-    } else if (!node_is_int(node, &v) || (f->type == PROTOBUF_C_TYPE_INT32 && v != (int32_t)v) ||
+    } else if (!read_int(r, node, &v) || (f->type == PROTOBUF_C_TYPE_INT32 && v != (int32_t)v) ||
                f->type == PROTOBUF_C_TYPE_DOUBLE) {
         type_error(r, node, path, owner, go_scalar(f));
     } else if (f->type == PROTOBUF_C_TYPE_INT32) {
@@ -514,21 +544,35 @@ static void read_fields(read_t *r, const api_type_t *type, ProtobufCMessage *msg
 }
 
 // ---- custom objects -----------------------------------------------------------------------------
-// What is kept as text must mean one thing: a key that stands twice is an error, strict or not.
-static void check_unique(read_t *r, const node_t *node, const path_t *path) {
+static bool find_repeated(read_t *r, const node_t *node, const path_t *path) {
     const node_t *again[CODEC_ERRORS_MAX];
     size_t len = node->type == NODE_MAP ? node_repeated(node, again, LENGTH_OF(again)) : 0;
-    for (size_t i = 0; i < len && i < LENGTH_OF(again) && !is_full(r); i++) {
-        path_t here = {path, again[i]->key, 0, false};
-        add_error(r, again[i], false,
-                  arena_printf(r->arena, "duplicate field \"%s\"", path_text(r, &here, true)));
-    }
-    if (node->type != NODE_MAP && node->type != NODE_LIST) return;
+    for (size_t i = 0; i < len && i < LENGTH_OF(again); i++)
+        strict_error(r, again[i], "duplicate", &(path_t){path, again[i]->key, 0, false});
+    if (node->type != NODE_MAP && node->type != NODE_LIST) return false;
     size_t index = 0;
     for (const node_t *c = node->first; c; c = c->next) {
         path_t here = {path, node->type == NODE_MAP ? c->key : NULL, index++, false};
-        check_unique(r, c, &here);
+        len += find_repeated(r, c, &here);
     }
+    return len > 0;
+}
+
+bool json_find_repeated(arena_t *arena, const node_t *node, read_errors_t *errors) {
+    return find_repeated(&(read_t){.arena = arena, .errors = errors, .strict = true}, node, NULL);
+}
+
+// What is kept as text must mean one thing. Of equal keys the last one counts, as in Go.
+static node_t *drop_repeated(arena_t *arena, node_t *node) {
+    if (node->type != NODE_MAP && node->type != NODE_LIST) return node;
+    const node_index_t index = node_index(arena, node);
+    for (node_t *c = node->first; c; c = c->next)
+        if (node->type == NODE_MAP && node_index_get(&index, c) != c)
+            c->removed = true;
+        else
+            drop_repeated(arena, c);
+    node_sweep(node);
+    return node;
 }
 
 static void tell_unknown(void *arg, const node_t *field, const char *path) {
@@ -538,13 +582,13 @@ static void tell_unknown(void *arg, const node_t *field, const char *path) {
 }
 
 static void read_custom(read_t *r, const kind_t *k, ProtobufCMessage *obj, const node_t *node) {
-    const node_t *metadata = node_get(node, "metadata");
     const path_t path = {NULL, "metadata", 0, false};
     if (node->type != NODE_MAP) {
         type_error(r, node, NULL, "", obj->descriptor->short_name);
         return;
     }
-    check_unique(r, node, NULL);
+    if (find_repeated(r, node, NULL)) node = drop_repeated(r->arena, node_dup(r->arena, node));
+    const node_t *metadata = node_get(node, "metadata");
     const openapi_t *schema = custom_schema(k);
     if (schema) {
         node_t *known = node_dup(r->arena, node);
@@ -567,6 +611,14 @@ void *json_read_kind(arena_t *arena, const kind_t *k, const node_t *node, bool s
     ProtobufCMessage *obj = msg_new(arena, k->type);
     if (obj) read_custom(&r, k, obj, node);
     return r.no_memory ? NULL : obj;
+}
+
+void json_read_reset(arena_t *arena, const node_t *node, ProtobufCMessage *obj) {
+    const node_t *list = node_get(node_get(node, "metadata"), "managedFields");
+    bool has_metadata = obj->descriptor->fields[0].descriptor == &meta__object_meta__descriptor;
+    if (!has_metadata || object_is_custom(obj) || !list || list->type != NODE_LIST || list->first) return;
+    Meta__ObjectMeta *meta = object_meta(arena, obj);
+    REPEATED_ADD(arena, meta, managedfields, msg_new(arena, &meta__managed_fields_entry__descriptor));
 }
 
 void *json_read_node(arena_t *arena, const ProtobufCMessageDescriptor *type, const node_t *node,

@@ -30,6 +30,13 @@ void *json_read_node(arena_t *arena, const ProtobufCMessageDescriptor *type, con
 // An object of this kind: of a custom one, only the fields that its schema has.
 void *json_read_kind(arena_t *arena, const kind_t *k, const node_t *node, bool strict,
                      read_errors_t *errors) MUST_USE;
+// Turns `managedFields: []` into `[{}]`, which clears the list: a message cannot tell an empty list
+// from none. As in Kubernetes, custom objects are left out.
+void json_read_reset(arena_t *arena, const node_t *node, ProtobufCMessage *obj);
+// Adds a strict error for each repeated key in the tree. Returns whether there is one.
+bool json_find_repeated(arena_t *arena, const node_t *node, read_errors_t *errors);
+// Reads bytes as Go does from a list of numbers. False: it is no such list.
+bool json_read_byte_list(arena_t *arena, const node_t *node, bytes_t *ret) MUST_USE;
 // One sentence as the API server says it: the first real error, or all strict ones.
 // ERR_BAD_REQUEST.
 err_t read_errors_why(const read_errors_t *errors, why_t *why) MUST_USE;

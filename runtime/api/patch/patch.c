@@ -48,6 +48,7 @@ static err_t object_of(arena_t *arena, const kind_t *k, const node_t *tree, read
     read_errors_t errors = {.words = words};
     ProtobufCMessage *obj = json_read_kind(arena, k, tree, true, &errors);
     if (!obj) return no_memory(why);
+    json_read_reset(arena, tree, obj);
     if (!errors.len) {
         *ret_obj = obj;
         return ERR_OK;

@@ -100,6 +100,7 @@ static void check_pod_ranges(field_errors_t *e, const Core__NodeSpec *spec) {
     for (size_t i = 0; i < spec->n_podcidrs; i++) {
         ip_family_t family = cidr_family(spec->podcidrs[i]);
         if (family == IP_NONE) tell_invalid(e, PATH_AT(path, i), spec->podcidrs[i], TEXT_CIDR);
+        check_ambiguous(e, PATH_AT(path, i), spec->podcidrs[i]);
         counts[family]++;
     }
     if (counts[IP_V4] > 1 || counts[IP_V6] > 1)

@@ -2,6 +2,7 @@
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/kinds/kind.h"
+#include "runtime/api/kinds/podspec/label_keys.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/repeated.h"
 
@@ -33,6 +34,7 @@ static void pod_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     FILL_MSG(arena, pod->spec, Core__PodSpec, core__pod_spec__descriptor);
     pod_admit_create(arena, pod);
     pod_copy_apparmor_annotations(arena, pod);
+    label_keys_merge(arena, pod->spec, obj);
     pod->status->phase = "Pending";
     pod->status->qosclass = pod_qos_class(pod->spec);
     if (pod->spec->n_schedulinggates) add_gated_condition(arena, pod);
@@ -50,6 +52,7 @@ static void pod_prepare_update(arena_t *arena, ProtobufCMessage *obj, const Prot
     Core__Pod *pod = (Core__Pod *)obj;
     FILL_MSG(arena, pod->spec, Core__PodSpec, core__pod_spec__descriptor);
     keep_stored_resources(arena, pod->spec, ((const Core__Pod *)old)->spec);
+    label_keys_keep(arena, pod->spec, (const Core__Pod *)old);
     workload_prepare_update(arena, obj, old);
 }
 
@@ -268,6 +271,7 @@ const kind_t pod_kind = {
     .prepare_update = pod_prepare_update,
     .prepare_status = pod_prepare_status,
     .selectable_fields = "spec.nodeName spec.restartPolicy spec.schedulerName "
+                         "spec.host=spec.nodeName "
                          "spec.serviceAccountName spec.hostNetwork status.phase "
                          "status.podIP status.podIPs status.nominatedNodeName",
     .columns = pod_columns,

@@ -210,9 +210,21 @@ static void describe_service(page_t *page, const ProtobufCMessage *obj) {
 static void service_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                          warnings_t *warnings) {
     const Core__ServiceSpec *spec = ((const Core__Service *)obj)->spec;
-    if (spec && !is_empty(spec->externalname) && !streq(or_empty(spec->type), "ExternalName"))
+    if (!spec) return;
+    const bool is_name = streq(or_empty(spec->type), "ExternalName");
+    const bool is_headless = streq(or_empty(spec->clusterip), "None");
+    if (!is_empty(spec->externalname) && !is_name)
         warnings_add(warnings,
                      "spec.externalName is ignored when spec.type is not \"ExternalName\"");
+    if (spec->n_externalips)
+        warnings_add(warnings, "spec.externalIPs is %s",
+                     is_name ? "ignored when spec.type is \"ExternalName\""
+                     : is_headless
+                         ? "ignored for headless services"
+                         : "deprecated and may no longer be implemented in some clusters");
+    if (streq(or_empty(spec->trafficdistribution), "PreferClose"))
+        warnings_add(warnings, "spec.trafficDistribution: \"PreferClose\" is deprecated; use "
+                               "\"PreferSameZone\"");
 }
 
 static const subresource_t service_subresources[] = {

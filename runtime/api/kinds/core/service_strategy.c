@@ -226,6 +226,13 @@ static void drop_second_family(Core__ServiceSpec *s, const Core__ServiceSpec *ol
         s->n_ipfamilies = 1;
 }
 
+// An invalid value is left for validation to refuse.
+static void drop_internal_policy(Core__ServiceSpec *s) {
+    if (type_is(s, "ExternalName") &&
+        kind_has_word("Cluster Local", or_empty(s->internaltrafficpolicy)))
+        s->internaltrafficpolicy = NULL;
+}
+
 // ---- the strategy -------------------------------------------------------------------------------
 void service_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     Core__Service *service = (Core__Service *)obj;
@@ -235,6 +242,7 @@ void service_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     Core__ServiceSpec *spec = service->spec;
     if (!is_empty(spec->clusterip) && !spec->n_clusterips)
         set_cluster_ips(arena, spec, spec->clusterip);
+    drop_internal_policy(spec);
     if (needs_cluster_ip(spec)) infer_families(arena, spec);
     fill_families(arena, spec);
 }
@@ -249,6 +257,7 @@ void service_prepare_update(arena_t *arena, ProtobufCMessage *obj, const Protobu
     follow_cluster_ip(arena, service->spec, before);
     drop_what_no_longer_applies(arena, service->spec, before);
     drop_balancer_status(arena, service);
+    drop_internal_policy(service->spec);
     if (!needs_cluster_ip(service->spec)) return;
     if (!service->spec->n_ipfamilies && needs_cluster_ip(before)) {
         service->spec->ipfamilies = before->ipfamilies;

@@ -201,10 +201,8 @@ static void check_external_ips(const service_check_t *c) {
     for (size_t i = 0; i < c->spec->n_externalips; i++) {
         const path_t *at = PATH_AT(PATH(c->path, "externalIPs"), i);
         const char *ip = c->spec->externalips[i];
-        if (ip_parse_sloppy(ip).family == IP_NONE)
-            check_ip(c->e, at, ip);
-        else
-            check_endpoint_ip(c->e, at, ip);
+        check_ip(c->e, at, ip);
+        if (ip_parse_sloppy(ip).family != IP_NONE) check_endpoint_ip(c->e, at, ip);
     }
 }
 
@@ -292,6 +290,8 @@ static void check_balancer(const service_check_t *c) {
     for (size_t i = 0; i < spec->n_loadbalancersourceranges && balanced; i++)
         if (cidr_family(trimmed.at[i]) == IP_NONE)
             tell_invalid(c->e, PATH_AT(ranges, i), spec->loadbalancersourceranges[i], TEXT_CIDR);
+        else
+            check_ambiguous(c->e, PATH_AT(ranges, i), trimmed.at[i]);
     if (balanced && !spec->has_allocateloadbalancernodeports)
         tell_required(c->e, PATH(ROOT, "allocateLoadBalancerNodePorts"), NULL);
     if (!balanced && spec->has_allocateloadbalancernodeports)
@@ -366,8 +366,9 @@ static void check_kept_families(const service_check_t *c) {
 static void check_kept_balancer(const service_check_t *c) {
     const Core__ServiceSpec *spec = c->spec, *old = c->old;
     if (!type_is(spec, "LoadBalancer") || !type_is(old, "LoadBalancer")) return;
-    if (old->loadbalancerclass && !streq(or_empty(spec->loadbalancerclass), old->loadbalancerclass))
-        tell_invalid(c->e, PATH(c->path, "loadBalancerClass"), spec->loadbalancerclass,
+    field_errors_t *e = old->loadbalancerclass ? c->e : c->e->tolerated;
+    if (e && !streq(or_empty(spec->loadbalancerclass), or_empty(old->loadbalancerclass)))
+        tell_invalid(e, PATH(c->path, "loadBalancerClass"), spec->loadbalancerclass,
                      "may not change once set");
     bool needed = streq(or_empty(spec->externaltrafficpolicy), "Local") &&
                   streq(or_empty(old->externaltrafficpolicy), "Local");

@@ -89,10 +89,8 @@ static void check_slice_address(field_errors_t *e, const path_t *list, size_t i,
         check_rule(e, at, text, rule_dns_subdomain);
         return;
     }
-    if (family == IP_NONE) {
-        check_ip(e, at, text);
-        return;
-    }
+    check_ip(e, at, text);
+    if (family == IP_NONE) return;
     if (streq(type, "IPv4") && family != IP_V4)
         tell_invalid(e, list, text, "must be an IPv4 address");
     if (streq(type, "IPv6") && family != IP_V6)

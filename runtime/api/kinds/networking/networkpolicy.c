@@ -70,8 +70,10 @@ static void check_ip_block(field_errors_t *e, const path_t *path, const Networki
         tell_invalid(e, cidr, b->cidr, TEXT_CIDR);
         return;
     }
+    check_ambiguous(e, cidr, b->cidr);
     for (size_t i = 0; i < b->n_except; i++) {
         const char *one = or_empty(b->except[i]);
+        check_ambiguous(e, PATH_AT(except, i), one);
         if (cidr_family(one) == IP_NONE)
             tell_invalid(e, PATH_AT(except, i), one, TEXT_CIDR);
         else if (!is_strict_part(b->cidr, one))

@@ -503,11 +503,16 @@ Test(sched_core, spreading_holds_the_skew)
 
 Test(sched_core, label_keys_divide_the_pods_that_a_rule_counts)
 {
-#define AVOID NEAR("podAntiAffinity", "host", "web") \
-    "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]."
+#define AVOID_TERM "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]."
+#define AVOID      NEAR("podAntiAffinity", "host", "web") AVOID_TERM
+#define MERGED     "labelSelector.matchExpressions[0]."
     static const char *const rules[][2] = {
         {AVOID "matchLabelKeys[0]=hash", "n2"},
         {AVOID "mismatchLabelKeys[0]=hash", "n1"},
+        // The label had another value when the pod was created.
+        {AVOID "matchLabelKeys[0]=hash; " AVOID_TERM MERGED "key=hash; " AVOID_TERM MERGED
+               "operator=In; " AVOID_TERM MERGED "values[0]=old",
+         "n1"},
         {SPREAD("host", "1") "spec.topologySpreadConstraints[0].matchLabelKeys[0]=hash", "n2"}};
     for (size_t i = 0; i < LENGTH_OF(rules); i++) {
         world_t w = new_world();

@@ -176,9 +176,14 @@ Test(scheme, a_key_that_stands_twice_in_a_custom_object_is_an_error)
     const kind_t *k;
     ProtobufCMessage *obj;
     why_t why;
-    cr_expect_eq(json_read_object(&arena, scheme, json, sizeof json - 1, false, &k, &obj, &why),
+    cr_expect_eq(json_read_object(&arena, scheme, json, sizeof json - 1, true, &k, &obj, &why),
                  ERR_BAD_REQUEST);
     cr_expect(strstr(why.text, "duplicate field \"spec.list[0].a\""), "%s", why.text);
+    cr_assert_eq(json_read_object(&arena, scheme, json, sizeof json - 1, false, &k, &obj, &why),
+                 ERR_OK);
+    text_t out = {.arena = &arena};
+    json_write_object(k, obj, &out);
+    cr_expect(strstr(text_str(&out), "[{\"a\":2}]"), "%s", text_str(&out));
     scheme_unref(&scheme);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
