@@ -119,6 +119,9 @@ const char *rig_ask(api_rig_t *rig, const ProtobufCMessage *request) {
                        &api__reply__descriptor, &body, &why);
     if (rig->err) return arena_strdup(&rig->arena, why.text);
     const Api__Reply *reply = body;
+    text_t warnings = {.arena = &rig->arena};
+    for (size_t i = 0; i < reply->n_warnings; i++) text_addf(&warnings, "%s\n", reply->warnings[i]);
+    rig->warnings = text_str(&warnings);
     rig->revision = reply->revision;
     rig->kind =
         scheme_by_api_version(rig_scheme(rig), reply->object->api_version, reply->object->kind);

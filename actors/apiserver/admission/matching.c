@@ -20,10 +20,20 @@ static const ProtobufCMessage *in_version(const deciding_t *d, const kind_t *k,
                                 : k->from_stored(d->arena, obj);
 }
 
+// The commit draws the same addresses from the same random numbers, and reports any failure.
+static ProtobufCMessage *with_addresses(const deciding_t *d) {
+    bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
+    if (!d->is_valid || !is_written || d->r->stored != &service_kind) return d->obj;
+    deciding_t trial = *d;
+    trial.out = &(decision_t){0};
+    trial.obj = msg_dup(d->arena, d->obj);
+    return decide_allocate(&trial, &(alloc_plan_t){0}) ? trial.obj : d->obj;
+}
+
 view_t view_in(const deciding_t *d, const kind_t *k) {
     if (d->body_kind) return (view_t){d->body_kind, d->obj, d->old, k};
     bool is_deleted = d->change == CHANGE_DELETE;
-    return (view_t){k, is_deleted ? NULL : in_version(d, k, d->obj),
+    return (view_t){k, is_deleted ? NULL : in_version(d, k, with_addresses(d)),
                     in_version(d, k, is_deleted ? d->obj : d->old), k};
 }
 

@@ -86,7 +86,7 @@ static const char *find_violations(const secured_t *pod, const security_policy_t
     return text_str(&out);
 }
 
-// `mode` is "enforce" or "warn". Without a label for it, `otherwise` holds.
+// `mode` is "enforce", "audit" or "warn". Without a label for it, `otherwise` holds.
 static security_policy_t policy_of(arena_t *arena, const ProtobufCMessage *ns, const char *mode,
                                    security_policy_t otherwise) {
     security_policy_t policy = otherwise;
@@ -263,6 +263,17 @@ static bool may_change_containers(const deciding_t *d) {
     return false;
 }
 
+static void audit_violations(const deciding_t *d, const ProtobufCMessage *ns,
+                             const secured_t *pod) {
+    security_policy_t audited =
+        policy_of(d->arena, ns, "audit",
+                  (security_policy_t){SECURITY_PRIVILEGED, "privileged", "latest"});
+    const char *found = judge(d, pod, &audited);
+    if (found)
+        decide_annotate(d, "pod-security.kubernetes.io", "audit-violations",
+                        arena_printf(d->arena, "would violate %s", found));
+}
+
 bool podsecurity_validate(deciding_t *d) {
     const request_t *r = d->r;
     if (!may_change_containers(d)) return true;
@@ -273,9 +284,14 @@ bool podsecurity_validate(deciding_t *d) {
     if (!ns) return true;
     security_policy_t enforced = enforced_policy(d->arena, ns);
     security_policy_t warned = policy_of(d->arena, ns, "warn", enforced);
+    if (d->annotations) audit_violations(d, ns, &pod);
     const char *refusal = r->stored == &pod_kind ? judge(d, &pod, &enforced) : NULL;
     if (refusal) return plugin_forbid(d, arena_printf(d->arena, "violates %s", refusal));
     const char *advice = judge(d, &pod, &warned);
     if (advice) warnings_add(&d->warnings, "would violate %s", advice);
+    const char *newer = security_too_new(&pod, minor_of(enforced.version));
+    if (newer && enforced.level != SECURITY_PRIVILEGED)
+        warnings_add(&d->warnings, TOLERATED "PodSecurity \"%s:%s\" does not allow %s",
+                     enforced.name, enforced.version, newer);
     return true;
 }

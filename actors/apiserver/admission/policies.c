@@ -1,8 +1,9 @@
 // policies - ValidatingAdmissionPolicy: conditions in CEL, put to work by their bindings.
 //
-//     binding ─► its policy ─► do both match? ─► variables ─► each validation ─► Deny or Warn
+//     binding ─► its policy ─► do both match? ─► variables ─► each validation ─► Deny, Warn, Audit
 #include "actors/apiserver/admission/bound_policy.h"
 #include "actors/apiserver/admission/plugins.h"
+#include "runtime/format/json_writer.h"
 
 typedef Admissionregistration__ValidatingAdmissionPolicy policy_t;
 typedef Admissionregistration__ValidatingAdmissionPolicyBinding policy_binding_t;
@@ -60,9 +61,22 @@ static bool deny(deciding_t *d, const policy_t *policy, const policy_binding_t *
     return decide_fail(d, status);
 }
 
+static void audit(deciding_t *d, const policy_binding_t *binding, size_t index,
+                  const char *message) {
+    text_t json = {.arena = d->arena};
+    json_addf(&json, "[{'message':'%s','policy':'%s','binding':'%s','expressionIndex':%lld",
+              message, binding->spec->policyname, binding->metadata->name, (long long)index);
+    json_addf(&json, ",'validationActions':[");
+    for (size_t i = 0; i < binding->spec->n_validationactions; i++)
+        json_addf(&json, ",'%s'", binding->spec->validationactions[i]);
+    json_addf(&json, "]}]");
+    decide_annotate(d, "validation.policy.admission.k8s.io", "validation_failure", text_str(&json));
+}
+
 // Performs the binding's actions for a failed check. Returns false if it denies the request.
 static bool enforce(deciding_t *d, const policy_t *policy, const policy_binding_t *binding,
-                    const char *reason, const char *message) {
+                    size_t index, const char *reason, const char *message) {
+    if (acts(binding, "Audit")) audit(d, binding, index, message);
     if (acts(binding, "Deny")) return deny(d, policy, binding, reason, message);
     if (acts(binding, "Warn"))
         warnings_add(&d->warnings,
@@ -74,10 +88,16 @@ static bool enforce(deciding_t *d, const policy_t *policy, const policy_binding_
 // False: it refuses.
 static bool validate(deciding_t *d, const policy_t *policy, const policy_binding_t *binding,
                      const cel_value_t *about) {
+    for (size_t i = 0; d->annotations && i < policy->spec->n_auditannotations; i++) {
+        const Admissionregistration__AuditAnnotation *note = policy->spec->auditannotations[i];
+        cel_value_t value = policy_evaluate(d->arena, or_empty(note->valueexpression), about);
+        if (value.type == CEL_STRING)
+            decide_annotate(d, policy->metadata->name, or_empty(note->key), value.text);
+    }
     for (size_t i = 0; i < policy->spec->n_validations; i++) {
         const Admissionregistration__Validation *v = policy->spec->validations[i];
         const char *message = refusal_of(d->arena, policy, v, about);
-        if (message && !enforce(d, policy, binding, v->reason, message)) return false;
+        if (message && !enforce(d, policy, binding, i, v->reason, message)) return false;
     }
     return true;
 }
@@ -98,7 +118,7 @@ static bool apply_binding(deciding_t *d, const policy_binding_t *binding) {
         if (policy_begin(d, &bound, params.at[i], &run, &fault) &&
             !validate(d, policy, binding, run.about))
             return false;
-        if (fault && !bound.ignores_faults && !enforce(d, policy, binding, "Invalid", fault))
+        if (fault && !bound.ignores_faults && !enforce(d, policy, binding, 0, "Invalid", fault))
             return false;
     }
     return true;
@@ -111,7 +131,7 @@ bool policies_validate(deciding_t *d) {
     Meta__Status *denial = NULL;
     for (size_t i = 0; i < bindings.len; i++) {
         const policy_binding_t *binding = (const policy_binding_t *)bindings.at[i];
-        if (!binding->spec || (denial && !acts(binding, "Warn"))) continue;
+        if (!binding->spec || (denial && !d->annotations && !acts(binding, "Warn"))) continue;
         if (!apply_binding(d, binding) && !denial) denial = d->out->status;
     }
     return !denial || decide_fail(d, denial);

@@ -1,7 +1,7 @@
 #include "actors/apiserver/admission/webhook_review.h"
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/webhooks/question.h"
-#include "runtime/api/codec/codec.h"
+#include "runtime/api/codec/json_read.h"
 #include "runtime/format/base64.h"
 #include "runtime/format/json_writer.h"
 #include <strings.h>
@@ -26,6 +26,14 @@ static void add_resource(const deciding_t *d, text_t *out, const char *key, cons
     if (*resource.sub) json_addf(out, ",'%s':'%s'", sub_key, resource.sub);
 }
 
+// Policies that are written for Kubernetes name the service account of each controller.
+static void add_account(text_t *out, const char *account) {
+    json_addf(out,
+              ",'userInfo':{'username':'" USER_ACCOUNT "kube-system:%s','groups':["
+              "'system:serviceaccounts','system:serviceaccounts:kube-system','%s']}",
+              account, GROUP_AUTHENTICATED);
+}
+
 static void add_user(text_t *out, const identity_t *who) {
     json_addf(out, ",'userInfo':{'username':'%s'", who->user);
     if (!is_empty(who->uid)) json_addf(out, ",'uid':'%s'", who->uid);
@@ -44,10 +52,27 @@ static void add_object(text_t *out, const char *key, const kind_t *k, const Prot
         json_addf(out, "null");
 }
 
-static void add_delete_options(text_t *out, const Api__Delete *options) {
+// Kubernetes shows the grace period that it has worked out, and for two kinds the UID.
+static Api__Delete completed_options(const deciding_t *d) {
+    Api__Delete options = *d->options;
+    const kind_t *k = d->r->stored;
+    const Meta__ObjectMeta *meta = object_meta_read(d->old);
+    if (k->strategy & STRATEGY_GRACEFUL_DELETE && !meta->deletiontimestamp) {
+        options.grace_seconds =
+            k->grace_s(d->old, options.has_grace ? &d->options->grace_seconds : NULL);
+        options.has_grace = true;
+    }
+    if (k == &namespace_kind || k == &customresourcedefinition_kind) options.uid = meta->uid;
+    return options;
+}
+
+static void add_delete_options(const deciding_t *d, text_t *out) {
+    const Api__Delete completed = completed_options(d), *options = &completed;
     if (options->has_grace)
         text_addf(out, ",\"gracePeriodSeconds\":%lld", (long long)options->grace_seconds);
-    if (!is_empty(options->propagation))
+    if (d->r->sent && d->r->sent->has_orphan_dependents)
+        json_addf(out, ",'orphanDependents':%s", json_bool(streq(options->propagation, "Orphan")));
+    else if (!is_empty(options->propagation))
         json_addf(out, ",'propagationPolicy':'%s'", options->propagation);
     if (is_empty(options->uid) && is_empty(options->resource_version)) return;
     json_addf(out, ",'preconditions':{");
@@ -76,7 +101,10 @@ static void add_about(const deciding_t *d, const view_t *view, text_t *out) {
     const char *ns = r->stored == &namespace_kind ? name : r->ns;
     if (*ns) json_addf(out, ",'namespace':'%s'", ns);
     json_addf(out, ",'operation':'%s'", operation);
-    add_user(out, &r->who);
+    if (is_empty(r->account))
+        add_user(out, &r->who);
+    else
+        add_account(out, r->account);
     json_addf(out, ",'dryRun':%s", json_bool(r->dry_run));
     static const char *const options[] = {"CreateOptions", "UpdateOptions", "DeleteOptions"};
     const char *kind = NULL;
@@ -87,8 +115,12 @@ static void add_about(const deciding_t *d, const view_t *view, text_t *out) {
         return;
     }
     json_addf(out, ",'options':{'kind':'%s','apiVersion':'meta.k8s.io/v1'", kind);
-    if (d->change == CHANGE_DELETE) add_delete_options(out, d->options);
-    if (r->verb == VERB_APPLY) json_addf(out, ",'fieldManager':'%s'", r->apply->field_manager);
+    if (d->change == CHANGE_DELETE) add_delete_options(d, out);
+    const char *manager = r->sent ? r->sent->field_manager : "";
+    if (r->verb == VERB_APPLY) manager = r->apply->field_manager;
+    if (!is_empty(manager)) json_addf(out, ",'fieldManager':'%s'", manager);
+    if (r->sent && !is_empty(r->sent->field_validation))
+        json_addf(out, ",'fieldValidation':'%s'", r->sent->field_validation);
     json_addf(out, r->dry_run ? ",'dryRun':['All']}" : "}");
 }
 
@@ -118,15 +150,7 @@ review_question_t webhook_review_ask(const deciding_t *d, const view_t *view, bo
 static bool read_bytes(arena_t *arena, const node_t *value, bytes_t *ret) {
     if (value->type == NODE_STRING)
         ret->at = (const uint8_t *)base64_decode(arena, value->text, value->text_len, &ret->len);
-    if (value->type != NODE_LIST) return ret->at != NULL;
-    text_t bytes = {.arena = arena};
-    for (const node_t *one = value->first; one; one = one->next) {
-        int64_t byte = 0;
-        if (!node_is_int(one, &byte) || byte < 0 || byte > UINT8_MAX) return false;
-        text_addc(&bytes, (char)byte);
-    }
-    *ret = (bytes_t){(const uint8_t *)text_str(&bytes), bytes.len};
-    return true;
+    return ret->at || json_read_byte_list(arena, value, ret);
 }
 
 static err_t read_patch(arena_t *arena, const node_t *response, bool is_beta, bytes_t *ret,
@@ -145,8 +169,16 @@ static void read_warnings(arena_t *arena, const node_t *warnings, review_answer_
     if (!warnings || warnings->type != NODE_LIST) return;
     const char **all = ARENA_ARRAY(arena, const char *, node_len(warnings) + 1);
     for (const node_t *one = warnings->first; one; one = one->next)
-        if (one->type == NODE_STRING) all[ret->warnings_len++] = one->text;
+        if (one->type == NODE_STRING)
+            all[ret->warnings_len++] = one->text + strspn(one->text, AUDIT_MARK);
     ret->warnings = all;
+}
+
+static Meta__StatusDetails *read_details(arena_t *arena, const node_t *details) {
+    read_errors_t errors = {0};
+    if (!details) return NULL;
+    void *read = json_read_node(arena, &meta__status_details__descriptor, details, false, &errors);
+    return errors.len ? NULL : read;
 }
 
 err_t webhook_review_read(arena_t *arena, bytes_t json, const review_question_t *question,
@@ -170,6 +202,11 @@ err_t webhook_review_read(arena_t *arena, bytes_t json, const review_question_t 
     ret->reason = or_empty(node_get_str(status, "reason"));
     const node_t *number = node_get(status, "code");
     if (number && node_is_int(number, &code) && code > 0 && code < 600) ret->code = (int32_t)code;
+    ret->details = read_details(arena, node_get(status, "details"));
+    ret->annotations = node_get(response, "auditAnnotations");
+    ret->lacks_kind = !question->is_beta &&
+                      (!streq(or_empty(node_get_str(root, "kind")), "AdmissionReview") ||
+                       !streq(or_empty(node_get_str(root, "apiVersion")), "admission.k8s.io/v1"));
     read_warnings(arena, node_get(response, "warnings"), ret);
     return read_patch(arena, response, question->is_beta, &ret->patch, why);
 }

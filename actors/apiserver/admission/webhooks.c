@@ -123,8 +123,10 @@ static hook_outcome_t refuse(deciding_t *d, const hook_t *hook, const review_ans
     const char *text =
         arena_printf(d->arena, "admission webhook \"%s\" denied the request%s%s",
                      or_empty(hook->of.name), *why ? ": " : " without explanation", why);
-    decide_fail(d, status_new(d->arena, answer->code >= 400 ? answer->code : 400, answer->reason,
-                              text));
+    Meta__Status *status =
+        status_new(d->arena, answer->code >= 400 ? answer->code : 400, answer->reason, text);
+    status->details = answer->details;
+    decide_fail(d, status);
     return HOOK_REFUSES;
 }
 
@@ -148,6 +150,21 @@ static bool concerns(deciding_t *d, const hook_t *hook, const view_t *view,
         *ret_outcome = HOOK_REFUSES;
     }
     return conditions == CONDITIONS_HOLD;
+}
+
+static void tolerate(deciding_t *d, const hook_t *hook, const char *flaw) {
+    warnings_add(&d->warnings, TOLERATED "webhook \"%s\": %s", or_empty(hook->of.name), flaw);
+}
+
+static void take_remarks(deciding_t *d, const hook_t *hook, const review_answer_t *answer) {
+    const node_t *notes = answer->annotations;
+    for (size_t i = 0; i < answer->warnings_len; i++)
+        warnings_add(&d->warnings, "%s", answer->warnings[i]);
+    for (const node_t *n = notes && notes->type == NODE_MAP ? notes->first : NULL; n; n = n->next)
+        if (n->type == NODE_STRING) decide_annotate(d, or_empty(hook->of.name), n->key, n->text);
+    if (answer->lacks_kind) tolerate(d, hook, "its answer is no AdmissionReview of v1");
+    if (answer->patch.len && hook->kind == &validatingwebhookconfiguration_kind)
+        tolerate(d, hook, "it may not return a patch");
 }
 
 // `ret`: what it answered, when it allows the change.
@@ -174,8 +191,8 @@ static hook_outcome_t consult(deciding_t *d, const hook_t *hook, const view_t *v
     why_t why;
     bytes_t body = {http->body.data, http->body.len};
     if (webhook_review_read(d->arena, body, &question, ret, &why)) return fail(d, hook, why.text);
-    for (size_t i = 0; i < ret->warnings_len; i++)
-        warnings_add(&d->warnings, "%s", ret->warnings[i]);
+    take_remarks(d, hook, ret);
+    if (!is_empty(http->flaw)) tolerate(d, hook, http->flaw);
     return ret->is_allowed ? HOOK_ALLOWS : refuse(d, hook, ret);
 }
 
@@ -192,6 +209,9 @@ static hook_outcome_t patch(deciding_t *d, const hook_t *hook, const view_t *vie
                                                "the patch of webhook \"%s\" does not fit: %s",
                                                or_empty(hook->of.name), why.text));
     if (err && err != ERR_MALFORMED) return fail(d, hook, why.text); // unknown fields are dropped
+    const char *ns = d->change == CHANGE_CONNECT ? "" : object_meta_read(patched)->namespace_;
+    if (*d->r->ns && !is_empty(ns) && !streq(ns, d->r->ns))
+        tolerate(d, hook, "it may not change the namespace");
     return view_replace(d, view, patched) ? HOOK_ALLOWS : HOOK_REFUSES;
 }
 

@@ -85,6 +85,11 @@ bool decide_fail_err(deciding_t *d, err_t err, const char *why) {
     return decide_fail(d, status_from_err(d->arena, err, why));
 }
 
+void decide_annotate(const deciding_t *d, const char *prefix, const char *key, const char *value) {
+    if (d->annotations && *value)
+        warnings_add(d->annotations, AUDIT_MARK "%s/%s=%.10240s", prefix, key, value);
+}
+
 bool decide_not_found(deciding_t *d) {
     return decide_fail(d, status_not_found(d->arena, d->r->asked->group, d->r->asked->plural,
                                            d->r->name));

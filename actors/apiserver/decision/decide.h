@@ -44,10 +44,12 @@ struct deciding {
     ProtobufCMessage *old; // as it is; NULL: it is made
     const Api__Delete *options;
     bool is_named; // mutating admission is over: the name of a new object is final
+    bool is_valid; // the kind's validation is over
     // Set while webhooks and policies check a body that is not stored, such as a Scale or an
     // Eviction: the kind of obj and old (admission/bodies.h). Else NULL.
     const kind_t *body_kind;
     warnings_t warnings;            // of the kind and of plugins (warnings_add)
+    warnings_t *annotations;        // for the audit log (decide_annotate); NULL: none are wanted
     const Meta__ObjectMeta *owners; // its managedFields are what the object gets; NULL: it has them
     also_t *also;
     size_t also_len;
@@ -76,6 +78,8 @@ bool decide_fail(deciding_t *d, Meta__Status *status);
 bool decide_fail_err(deciding_t *d, err_t err, const char *why);
 bool decide_reply(deciding_t *d, ProtobufCMessage *obj, Api__Outcome outcome);
 bool decide_not_found(deciding_t *d);
+// Adds an annotation to the request's events in the audit log.
+void decide_annotate(const deciding_t *d, const char *prefix, const char *key, const char *value);
 // The answer to this call. NULL: it must be asked first, the stage ends.
 const answer_t *decide_call(deciding_t *d, const call_t *call);
 

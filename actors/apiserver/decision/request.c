@@ -104,6 +104,13 @@ static bool is_dry_run(const request_t *r) {
     return false;
 }
 
+// Every write has them by the same name.
+static const Api__SentOptions *options_in(const ProtobufCMessage *body) {
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(body->descriptor, "sent");
+    return field ? *(Api__SentOptions *const *)((const char *)body + field->offset) : NULL;
+}
+
 Meta__Status *request_read(arena_t *arena, const scheme_t *scheme, const rights_t *rights,
                            const identity_t *who, const ProtobufCMessage *body, request_t *ret) {
     size_t v = 0;
@@ -121,6 +128,8 @@ Meta__Status *request_read(arena_t *arena, const scheme_t *scheme, const rights_
     r.name = or_empty(resource->name);
     r.sub = or_empty(resource->subresource);
     r.dry_run = is_dry_run(&r);
+    r.sent = options_in(body);
+    if (identity_is_role(who, "controllers")) r.account = resource->account;
     access_t creation = {.verb = "create",
                          .group = k->group,
                          .plural = k->plural,

@@ -45,6 +45,9 @@ typedef struct {
     const char *sent_name;  // the name in `made` before admission; "": none
     new_name_t naming;      // `name` follows from it
     identity_t who;
+    const char *account;          // see Api__Resource; NULL or "": none
+    const Api__SentOptions *sent; // NULL: the request is not from the gateway
+    const char *evicted_uid;      // the first write of this pod's eviction is done; NULL: it is not
     // Of an update or apply that may make what is missing: why this user may not; NULL: it may.
     Meta__Status *no_creation;
     bool dry_run;
@@ -154,6 +157,7 @@ typedef struct {
     Store__Op *copy;        // WRITE: keeps the deleted object; not in the txn yet; NULL: none
     bool changes_others;    // WRITE: changes other objects, too, as a quota that is charged
     bool removes_next;      // WRITE: the txn only marks the object; request_removal follows
+    bool evicts_next;       // WRITE: the txn sets a condition; decide again with `evicted_uid`
     bool conforms;          // WRITE: as in present_t
     const call_t *calls;
     size_t calls_len;

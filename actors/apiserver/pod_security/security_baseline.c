@@ -220,6 +220,32 @@ const char *security_sysctls(const secured_t *s) {
     return names.len ? terms_join(&names, "") : NULL;
 }
 
+static bool is_engine(const Core__SELinuxOptions *o) {
+    return o && streq(or_empty(o->type), "container_engine_t");
+}
+
+static bool runs_engine(const Core__Container *c, const Core__SecurityContext *sc,
+                        terms_t *values) {
+    return is_engine(sc->selinuxoptions);
+}
+
+const char *security_too_new(const secured_t *s, long minor) {
+    const Core__PodSecurityContext *pod = s->spec->securitycontext;
+    terms_t names = {.arena = s->arena};
+    for (size_t i = 0; pod && i < pod->n_sysctls; i++) {
+        const char *name = or_empty(pod->sysctls[i]->name);
+        long since = has_suffix(name, "mem")                                       ? 32
+                     : strstr(name, "_keepalive_") || has_suffix(name, "_timeout") ? 29
+                     : has_suffix(name, "_reserved_ports")                         ? 27
+                                                                                   : 0;
+        if (minor < since) terms_add(&names, name);
+    }
+    if (minor < 31 &&
+        ((pod && is_engine(pod->selinuxoptions)) || secured_offenders(s, runs_engine, NULL).len))
+        terms_add(&names, "container_engine_t");
+    return names.len ? terms_join(&names, "") : NULL;
+}
+
 static bool is_host_process(const Core__Container *c, const Core__SecurityContext *sc,
                             terms_t *values) {
     return sc->windowsoptions && sc->windowsoptions->hostprocess;

@@ -33,6 +33,9 @@ terms_t secured_offenders(const secured_t *s, offends_fn *offends, terms_t *valu
 // "pod and container "a"": those that set something wrong. NULL: none.
 const char *secured_setters(const secured_t *s, bool pod, const terms_t *containers);
 
+// Returns the sysctls and SELinux types that only versions after 1.`minor` allow, or NULL.
+const char *security_too_new(const secured_t *s, long minor);
+
 // The detail of what is wrong; NULL: nothing.
 typedef const char *security_check_fn(const secured_t *s);
 security_check_fn security_apparmor, security_capabilities, security_host_namespaces,

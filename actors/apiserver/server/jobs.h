@@ -59,6 +59,12 @@ typedef struct {
 typedef void (*job_told_fn)(actor_t *me, uint64_t arg, err_t err, const char *why,
                             int64_t revision);
 
+// Collects the answers of the requests that a job has started as its parts.
+typedef struct {
+    warnings_t warnings;
+    const Meta__Status *refusal; // the first one, in the arena of the warnings; NULL: none
+} job_parts_t;
+
 struct job {
     uint64_t id;
     const job_type_t *type;
@@ -69,6 +75,7 @@ struct job {
     uint64_t stream; // of a job that opens one; 0 once that has begun and needs the job no more
     job_told_fn told;
     uint64_t told_arg;
+    job_parts_t *parts; // in `work`; NULL: it collects none
 
     char *from, *principal;
     uint64_t epoch, trace_id;

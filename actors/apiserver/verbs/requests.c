@@ -37,6 +37,8 @@ typedef struct {
 
 typedef struct {
     bool removes_next;     // a pod that goes at once is marked first; `wrote` says that it is
+    bool evicts_next;      // the transaction under way is the first one of an eviction
+    char *evicted_uid;     // that one is done; NULL: it is not
     bool reads_ns;         // the second answer of the transaction under way is the namespace
     int64_t sent_after;    // the cache's revision when the last write was sent
     char *key;             // of the transaction under way
@@ -87,6 +89,7 @@ static void destroy(actor_t *me, job_t *job) {
     free(work->name);
     free(work->prefix);
     free(work->key);
+    free(work->evicted_uid);
     blob_unref(&work->value);
     blob_unref(&work->answer);
     fresh_reset(&work->fresh);
@@ -112,9 +115,22 @@ static void reply_packed(actor_t *me, job_t *job, const kind_t *k, bytes_t packe
     caller_reply(me, &job->caller, &reply.base);
 }
 
+// `refusal` may be NULL.
+static void report_to_sweep(actor_t *me, const job_t *job, const Meta__Status *refusal) {
+    const request_work_t *work = job->work;
+    const job_t *whole = job->type == &swept_job ? job_of(actor_state(me), job->told_arg) : NULL;
+    if (!whole) return;
+    job_parts_t *parts = whole->parts;
+    for (size_t i = 0; i < work->warnings_len; i++)
+        warnings_add(&parts->warnings, "%s", work->warnings[i]);
+    if (refusal && !parts->refusal && status_err(refusal) != ERR_NOT_FOUND)
+        parts->refusal = msg_dup(parts->warnings.arena, &refusal->base);
+}
+
 static void reply(actor_t *me, job_t *job, const request_t *r, ProtobufCMessage *obj,
                   int64_t revision, Api__Outcome outcome) {
     if (job->told) {
+        report_to_sweep(me, job, NULL);
         job->told(me, job->told_arg, ERR_OK, NULL, revision);
     } else {
         const kind_t *k;
@@ -206,6 +222,7 @@ static void write_txn(actor_t *me, job_t *job, const request_t *r, decision_t *d
                      r->stored->namespaced;
     work->outcome = decision->outcome;
     work->removes_next = decision->removes_next;
+    work->evicts_next = decision->evicts_next;
     // An update that ends a deletion writes nothing: its answer has the revision of before.
     bool is_end = decision->outcome == API__OUTCOME__DELETED && r->verb != VERB_DELETE;
     work->answers_as_of = is_end ? decision->revision : 0;
@@ -243,6 +260,7 @@ static bool read_request(actor_t *me, job_t *job, request_t *r) {
         r->is_large = job->body->len > LARGE_BYTES;
         status = request_name(actor_arena(me), r);
         const request_work_t *work = job->work;
+        r->evicted_uid = work->evicted_uid;
         if (!status && work->name)
             request_rename(actor_arena(me), r, (new_name_t){work->name, work->prefix});
         r->read_bytes = actor_arena(me)->used - used_before;
@@ -274,9 +292,22 @@ static bool finish_packed(actor_t *me, job_t *job, int64_t revision) {
     return true;
 }
 
+// The second write is decided as if the request had just come.
+static void continue_eviction(actor_t *me, job_t *job, int64_t revision) {
+    request_work_t *work = job->work;
+    bytes_t uid = fate_uid(work->value);
+    work->evicted_uid = str_printf("%.*s", (int)uid.len, (const char *)uid.at);
+    work->evicts_next = job->is_unknown = false;
+    work->wrote = 0;
+    blob_unref(&work->value);
+    fresh_reset(&work->fresh);
+    job_wait_cache(me, job, revision);
+}
+
 static void finish_write(actor_t *me, job_t *job, const request_t *r, int64_t revision) {
     request_work_t *work = job->work;
     arena_t *arena = actor_arena(me);
+    if (work->evicts_next) return continue_eviction(me, job, revision);
     if (work->answer && finish_packed(me, job, revision)) return;
     ProtobufCMessage *obj = object_decode_stored(arena, r->stored, blob_bytes(work->value));
     assert(obj);
@@ -416,7 +447,10 @@ static void on_decided(actor_t *me, job_t *job, const decision_input_t *input,
     keep_warnings(job->work, &decision->warnings);
     ((request_work_t *)job->work)->rests_on_cache = world_was_searched(&input->world);
     switch (decision->kind) {
-    case DECISION_FAIL: job_fail_warned(me, job, decision->status, &decision->warnings); break;
+    case DECISION_FAIL:
+        report_to_sweep(me, job, decision->status);
+        job_fail_warned(me, job, decision->status, &decision->warnings);
+        break;
     case DECISION_REPLY:
         reply(me, job, r, decision->obj, decision->revision, decision->outcome);
         break;
@@ -509,6 +543,7 @@ static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *answer) {
     if (was_marked || (answer->succeeded && !job->only_reads)) {
         request_t r;
         work->wrote = answer->revision;
+        if (work->evicts_next) return continue_eviction(me, job, answer->revision);
         if (work->removes_next && !was_marked) return run(me, job);
         if (work->conforms_to && s->feed.is_ready && answer->revision > s->cache.revision)
             // NOLINTNEXTLINE(performance-no-int-to-ptr): the map holds numbers

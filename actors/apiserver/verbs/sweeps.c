@@ -14,6 +14,8 @@ typedef struct {
     VEC(blob_t *) items; // borrowed from the records
     size_t bytes;
     int64_t deleted, revision;
+    int64_t listed_at; // the revision of the records
+    job_parts_t parts;
     err_t err; // the first refusal; the others go on
     char *why;
 } sweep_work_t;
@@ -70,7 +72,7 @@ static Api__ListReply *list_of(actor_t *me, const sweep_work_t *sweep, int64_t r
     if (sweep->at == 0 || sweep->at == sweep->records.len) return list;
     // The limit was reached.
     const char *last = sweep->records.at[sweep->at - 1]->path;
-    list->continue_ = keys_continue_print(arena, revision, last);
+    list->continue_ = keys_continue_print(arena, sweep->listed_at, last);
     if (!selection_has_selectors(&sweep->selection))
         list->remaining = (int64_t)(sweep->records.len - sweep->at);
     return list;
@@ -79,16 +81,45 @@ static Api__ListReply *list_of(actor_t *me, const sweep_work_t *sweep, int64_t r
 static void finish(actor_t *me, job_t *job) {
     sweep_work_t *sweep = job->work;
     if (sweep->err) {
-        job_fail(me, job, sweep->err, sweep->why);
+        const Meta__Status *refusal = sweep->parts.refusal;
+        if (!refusal) refusal = status_from_err(actor_arena(me), sweep->err, sweep->why);
+        job_fail_warned(me, job, refusal, &sweep->parts.warnings);
         return;
     }
     server_t *s = actor_state(me);
     Api__DeleteCollectionReply reply = API__DELETE_COLLECTION_REPLY__INIT;
     reply.deleted = sweep->deleted;
+    reply.warnings = sweep->parts.warnings.at;
+    reply.n_warnings = sweep->parts.warnings.len;
     reply.revision = sweep->revision ? sweep->revision : s->cache.revision;
     if (sweep->bytes <= LIST_REPLY_MAX_BYTES) reply.list = list_of(me, sweep, reply.revision);
     caller_reply(me, &job->caller, &reply.base);
     job_end(me, job);
+}
+
+// Selects the objects as they were at the revision of the token.
+static const Meta__Status *select_records(actor_t *me, sweep_work_t *sweep, const char *token) {
+    const cache_t *cache = &((const server_t *)actor_state(me))->cache;
+    arena_t *arena = actor_arena(me);
+    const char *colon = strchr(token, ':'), *after = NULL;
+    int64_t at = 0;
+    why_t why;
+    bool is_exact = colon && !colon[1] &&
+                    !revision_parse(arena_strndup(arena, token, (size_t)(colon - token)), &at);
+    if (*token && !is_exact && keys_continue_parse(&sweep->arena, token, &at, &after, &why))
+        return status_bad_request(arena, why.text);
+    sweep->listed_at = at ? at : cache->revision;
+    if (at <= cache->revision &&
+        !selection_snapshot(&sweep->selection, cache, after, at, 0, &sweep->records))
+        return NULL;
+    if (is_exact)
+        return status_new(arena, 410, "Expired", "The provided resourceVersion is not available.");
+    warnings_add(&sweep->parts.warnings,
+                 TOLERATED "the continue token is too old; the present objects are selected");
+    sweep->listed_at = cache->revision;
+    err_t err = selection_snapshot(&sweep->selection, cache, after, 0, 0, &sweep->records);
+    assert(err == ERR_OK); // the present is always there
+    return NULL;
 }
 
 static const Meta__Status *begin(actor_t *me, job_t *job, const Api__DeleteCollection *ask) {
@@ -101,19 +132,13 @@ static const Meta__Status *begin(actor_t *me, job_t *job, const Api__DeleteColle
                                   "deletecollection", ask->resource, ask->field_selector, &k);
     if (status) return status;
     sweep_work_t *sweep = job->work = NEW(sweep_work_t);
+    sweep->parts.warnings.arena = &sweep->arena;
+    job->parts = &sweep->parts;
     why_t why;
     if (selection_parse(&sweep->arena, k, ask->resource->namespace_, or_empty(ask->resource->name),
                         ask->label_selector, ask->field_selector, &sweep->selection, &why))
         return status_bad_request(actor_arena(me), why.text);
-    // The token gives only the place: objects are selected by their present labels.
-    const char *after = NULL;
-    int64_t listed_at;
-    if (!is_empty(ask->continue_) &&
-        keys_continue_parse(&sweep->arena, ask->continue_, &listed_at, &after, &why))
-        return status_bad_request(actor_arena(me), why.text);
-    err_t err = selection_snapshot(&sweep->selection, &s->cache, after, 0, 0, &sweep->records);
-    assert(err == ERR_OK); // the present is always there
-    return NULL;
+    return select_records(me, sweep, or_empty(ask->continue_));
 }
 
 // False: a webhook is asked for objects that the field selector cannot judge yet.

@@ -65,6 +65,7 @@ static void fail(actor_t *me, webhook_request_t *c, const char *why) {
 static void answer(actor_t *me, webhook_request_t *c) {
     Webhook__Answer answer = WEBHOOK__ANSWER__INIT;
     answer.code = c->http.reply.code;
+    answer.flaw = tls_client_flaw(c->http.tls);
     answer.body = (ProtobufCBinaryData){c->body.len, (uint8_t *)text_str(&c->body)};
     caller_reply(me, &c->caller, &answer.base);
     call_free(me, c);
@@ -193,6 +194,7 @@ static void add_request(const url_t *url, const Webhook__Call *call, text_t *out
     http_head_begin(out, "POST", url->path, host);
     http_head_add(out, "Content-Type", "application/json");
     http_head_add(out, "Accept", "application/json, */*");
+    http_head_add(out, "Accept-Encoding", "identity");
     http_head_add(out, "Connection", "close");
     http_head_end(out,
                   call->body.len ? (bytes_t){call->body.data, call->body.len} : bytes_of_str(""));

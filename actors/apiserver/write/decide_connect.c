@@ -61,8 +61,9 @@ static ProtobufCMessage *options_of(arena_t *arena, const kind_t *k, const Api__
     // Both begin with the same fields.
     Core__PodExecOptions *options = (Core__PodExecOptions *)obj;
     options->has_stdin = options->stdin = exec->stdin;
-    options->has_stdout = options->stdout = true;
-    options->has_stderr = options->stderr = !exec->tty;
+    const Api__QueryOutputs *named = exec->query_outputs;
+    options->has_stdout = options->stdout = !named || named->wants_stdout;
+    options->has_stderr = options->stderr = named ? named->wants_stderr : !exec->tty;
     options->has_tty = options->tty = exec->tty;
     options->container = exec->container;
     if (k == &exec_options) {

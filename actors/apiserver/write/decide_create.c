@@ -76,8 +76,9 @@ static bool check_free(deciding_t *d) {
 
 void commit_create(deciding_t *d) {
     alloc_plan_t allocs = {0};
+    const char *version = or_empty(object_meta_read(d->obj)->resourceversion);
     // In Kubernetes the store refuses it, so a dry run does not.
-    if (!is_empty(object_meta_read(d->obj)->resourceversion) && !d->r->dry_run)
+    if (*version && !streq(version, "0") && !d->r->dry_run)
         decide_fail(d, status_new(d->arena, 500, "",
                                   "resourceVersion should not be set on objects to be created"));
     else if (decide_allocate(d, &allocs) && check_free(d))

@@ -126,7 +126,7 @@ static bool must_wait(const kind_t *k, const ProtobufCMessage *obj) {
     return object_meta_read(obj)->n_finalizers > 0 || (k->has_finalizers && k->has_finalizers(obj));
 }
 
-// Controllers act on the first watch event with a deletionTimestamp, so that is stored first. A pod
+// Controllers act on the watch event that ends the grace period, so that is stored first. A pod
 // that has no room for it goes in one step.
 static void mark_and_remove(deciding_t *d) {
     decide_put(d, API__OUTCOME__DELETED, NULL);
@@ -143,16 +143,31 @@ static void remove_or_wait(deciding_t *d) {
     const Meta__ObjectMeta *meta = object_meta_read(d->obj);
     bool waits = must_wait(k, d->obj);
     bool is_sudden = !meta->deletiontimestamp && (k->strategy & STRATEGY_GRACEFUL_DELETE);
+    bool had_grace = meta->deletiontimestamp && meta->deletiongraceperiodseconds > 0;
     if (is_sudden || (!meta->deletiontimestamp && waits))
         decide_set_deletion(d, d->obj, 0);
-    else if (meta->deletiontimestamp && meta->deletiongraceperiodseconds > 0)
+    else if (had_grace)
         shrink_grace(d, d->obj, 0);
-    if (!waits) return is_sudden ? mark_and_remove(d) : decide_remove(d);
+    if (!waits) return is_sudden || had_grace ? mark_and_remove(d) : decide_remove(d);
     if (k->begin_deletion) k->begin_deletion(d->arena, d->obj);
     put_or_leave(d);
 }
 
+// An eviction first stores its condition, and takes from the budget. False: one write does all.
+static bool mark_evicted(deciding_t *d) {
+    if (!streq(d->r->sub, "eviction") || d->r->evicted_uid || d->r->dry_run ||
+        msg_equal(d->obj, d->old))
+        return false;
+    deciding_t first = *d;
+    first.change = CHANGE_STATUS;
+    decide_put(&first, API__OUTCOME__CONFIGURED, NULL);
+    if (d->out->kind != DECISION_WRITE) return false;
+    d->out->txn->frees_space = d->out->evicts_next = true;
+    return true;
+}
+
 void commit_delete(deciding_t *d) {
+    if (mark_evicted(d)) return;
     int64_t grace_s = 0;
     grace_step_t step = grace_step(d, &grace_s);
     if (step != GRACE_UNCHANGED)

@@ -1,9 +1,11 @@
 // Eviction: the deletion of a pod that its disruption budget allows.
 //
 //     no budget, or the pod does not count ──► deletion
-//     one budget ──► disruptionsAllowed > 0 ──► deletion, and one less is allowed: one transaction
+//     one budget ──► disruptionsAllowed > 0 ──► deletion, and one less is allowed
 //                ──► none is allowed        ──► 429, the client tries again later
 //     several    ──► 500, as in Kubernetes
+//
+// One transaction takes from the budget and sets DisruptionTarget. A second one deletes the pod.
 #include "actors/apiserver/admission/bodies.h"
 #include "actors/apiserver/write/stages.h"
 #include "k8s/policy_v1.pb-c.h"
@@ -136,7 +138,7 @@ static bool check_copies(deciding_t *d, const Core__Pod *pod) {
 }
 
 // ---- decode -------------------------------------------------------------------------------------
-static const Api__Delete *options_of(arena_t *arena, const Meta__DeleteOptions *given) {
+static Api__Delete *options_of(arena_t *arena, const Meta__DeleteOptions *given) {
     Api__Delete *options = MSG_NEW(arena, Api__Delete, api__delete__descriptor);
     if (!given) return options;
     options->has_grace = given->has_graceperiodseconds;
@@ -166,13 +168,15 @@ bool decode_eviction(deciding_t *d) {
     }
     if (!d->present->exists) return decide_not_found(d);
     Core__Pod *pod = msg_dup(d->arena, d->present->obj);
-    const Api__Delete *options = options_of(d->arena, eviction->deleteoptions);
+    Api__Delete *options = options_of(d->arena, eviction->deleteoptions);
+    const char *evicted = d->r->evicted_uid;
+    if (evicted && !streq(evicted, or_empty(pod->metadata->uid))) return decide_not_found(d);
+    if (evicted) options->resource_version = "";
     if (!decide_check_propagation(d, options->propagation) ||
         !decode_deletion(d, &pod->base, options))
         return false;
-    if (!check_copies(d, pod) || !check_budgets(d, pod)) return false;
-    if (!object_meta_read(&pod->base)->deletiontimestamp)
-        decide_set_condition(d, pod, "DisruptionTarget", "EvictionByEvictionAPI",
-                             "Eviction API: evicting");
+    if (!evicted && (!check_copies(d, pod) || !check_budgets(d, pod))) return false;
+    decide_set_condition(d, pod, "DisruptionTarget", "EvictionByEvictionAPI",
+                         "Eviction API: evicting");
     return true;
 }

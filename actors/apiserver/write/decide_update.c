@@ -3,6 +3,7 @@
 #include "actors/apiserver/decision/addresses.h"
 #include "actors/apiserver/write/stages.h"
 #include "k8s/autoscaling_v1.pb-c.h"
+#include "runtime/api/check.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/patch/patch.h"
@@ -17,8 +18,7 @@ static bool conflict(deciding_t *d, const char *cause) {
 
 static bool refuse_unconditional(deciding_t *d) {
     field_errors_t errors = {.arena = d->arena};
-    field_invalid_raw(&errors, "metadata.resourceVersion", "0",
-                      "must be specified for an update");
+    field_invalid_raw(&errors, "metadata.resourceVersion", "0", "must be specified for an update");
     return decide_fail(d, status_invalid(d->arena, d->r->asked->group, d->r->asked->plural,
                                          d->r->name, &errors));
 }
@@ -144,12 +144,15 @@ void prepare_update(deciding_t *d) {
     own_prepared(d);
 }
 
-// Takes only the spec: a mutating webhook may have changed more.
+// The namespace controller changes only the spec.
 void prepare_finalize(deciding_t *d) {
-    ProtobufCMessage *spec = *object_slot(d->obj, "spec");
-    d->obj = msg_dup(d->arena, d->old);
-    *object_slot(d->obj, "spec") = spec;
-    own_update(d, d->r->stored, d->old, d->obj);
+    keep_system_fields(d); // a mutating webhook may have changed them
+    ProtobufCMessage *old = msg_dup(d->arena, d->old);
+    *object_slot(d->obj, "status") = *object_slot(old, "status");
+    if (identity_is_role(&d->r->who, "controllers"))
+        *object_slot(d->obj, "metadata") = *object_slot(old, "metadata");
+    decide_defaults(d, d->r->stored, d->obj);
+    own_prepared(d);
 }
 
 void prepare_status(deciding_t *d) {
@@ -214,6 +217,12 @@ bool decode_replicas(deciding_t *d, ProtobufCMessage *wanted, int32_t *ret_repli
 
 static bool decode_scale(deciding_t *d, ProtobufCMessage *scale) {
     int32_t replicas;
+    field_errors_t tolerated = {.arena = d->arena};
+    if (d->r->who.is_client && !kind_is_custom(d->r->stored)) {
+        object_meta(d->arena, scale)->namespace_ = d->r->ns;
+        check_meta(&tolerated, scale, NULL, *d->r->ns, rule_dns_subdomain);
+    }
+    warnings_tolerate(&d->warnings, &tolerated);
     if (!check_preconditions(d, object_meta_read(scale)) || !decode_replicas(d, scale, &replicas))
         return false;
     const kind_t *k = decide_scaled_kind(d->r);
@@ -228,24 +237,19 @@ static bool decode_scale(deciding_t *d, ProtobufCMessage *scale) {
     return true;
 }
 
-static bool decode_finalize(deciding_t *d, ProtobufCMessage *wanted) {
-    d->change = CHANGE_FINALIZE;
-    d->obj = msg_dup(d->arena, d->old);
-    *object_slot(d->obj, "spec") = *object_slot(wanted, "spec");
-    return true;
-}
-
 // `wanted`: the asked version, as the client sent it or as a patch made it.
 bool decode_over(deciding_t *d, ProtobufCMessage *wanted, bool is_owned) {
     d->old = d->present->obj;
     if (streq(d->r->sub, "scale")) return decode_scale(d, wanted);
     if (!check_preconditions(d, object_meta_read(wanted))) return false;
     ProtobufCMessage *obj = decide_to_stored(d, wanted);
-    if (streq(d->r->sub, "finalize")) return decode_finalize(d, obj);
     const subresource_t *sub = *d->r->sub ? kind_subresource(decide_kind(d->r), d->r->sub) : NULL;
     bool is_status = streq(d->r->sub, "status") || (sub && sub->prepare);
     d->change = is_status ? CHANGE_STATUS : CHANGE_UPDATE;
+    if (streq(d->r->sub, "finalize")) d->change = CHANGE_FINALIZE;
     d->obj = obj;
+    if (d->change == CHANGE_FINALIZE) // so that its manager owns nothing of the status
+        *object_slot(obj, "status") = *object_slot(msg_dup(d->arena, d->old), "status");
     const kind_t *k;
     if (!is_owned)
         own_update(d, d->r->asked, decide_answer(d, d->old, &k), decide_completed(d, wanted, obj));
@@ -325,7 +329,8 @@ static bool patch_object(deciding_t *d, const kind_t *k, ProtobufCMessage *base,
                          ProtobufCMessage **ret) {
     why_t why;
     err_t err = patched(d, k, base, ret, &why);
-    if (err == ERR_MALFORMED) warn_of_fields(d, why.text);
+    bool is_quiet = d->r->sent && streq(or_empty(d->r->sent->field_validation), "Ignore");
+    if (err == ERR_MALFORMED && !is_quiet) warn_of_fields(d, why.text);
     if (err == ERR_INVALID && d->r->who.is_client && d->r->patch->type == API__PATCH__TYPE__JSON &&
         !has_prefix(why.text, "json: "))
         return fail_operation(d);

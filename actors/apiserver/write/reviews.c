@@ -5,6 +5,7 @@
 #include "actors/apiserver/auth/node_rights.h"
 #include "k8s/authorization_v1.pb-c.h"
 #include "runtime/api/check.h"
+#include "runtime/api/selector_clause.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
@@ -46,6 +47,27 @@ static void check_meta_is_empty(field_errors_t *e, const ProtobufCMessage *obj, 
     if (!is_empty_meta) field_invalid_raw(e, "metadata", "{}", "must be empty");
 }
 
+static void check_selector(deciding_t *d, const char *name, const char *raw, size_t requirements) {
+    if (is_empty(raw) == !requirements)
+        warnings_add(&d->warnings, TOLERATED "%s needs either rawSelector or requirements", name);
+}
+
+// Returns the node that the field selector demands, or NULL. No other right depends on a selector.
+static const char *read_selectors(deciding_t *d, const Authorization__ResourceAttributes *of) {
+    const Authorization__FieldSelectorAttributes *fields = of->fieldselector;
+    const Authorization__LabelSelectorAttributes *labels = of->labelselector;
+    if (labels) check_selector(d, "labelSelector", labels->rawselector, labels->n_requirements);
+    if (!fields) return NULL;
+    check_selector(d, "fieldSelector", fields->rawselector, fields->n_requirements);
+    for (size_t i = 0; i < fields->n_requirements; i++) {
+        const Meta__FieldSelectorRequirement *r = fields->requirements[i];
+        if (streq(or_empty(r->key), "spec.nodeName") && streq(or_empty(r->operator_), "In") &&
+            r->n_values == 1)
+            return r->values[0];
+    }
+    return field_selector_value(d->arena, fields->rawselector, "spec.nodeName");
+}
+
 static Authorization__SubjectAccessReviewStatus *
 decide_access(deciding_t *d, const identity_t *who,
               const Authorization__ResourceAttributes *resource,
@@ -57,7 +79,8 @@ decide_access(deciding_t *d, const identity_t *who,
                           .plural = or_empty(resource->resource),
                           .subresource = resource->subresource,
                           .ns = resource->namespace_,
-                          .name = resource->name};
+                          .name = resource->name,
+                          .on_node = read_selectors(d, resource)};
     else if (path)
         what = (access_t){.verb = or_empty(path->verb), .path = or_empty(path->path)};
     Authorization__SubjectAccessReviewStatus *status =

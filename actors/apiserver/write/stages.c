@@ -119,6 +119,7 @@ static bool fill_defaults(deciding_t *d) {
 static void apply_rules(const deciding_t *d, const ProtobufCMessage *obj, field_errors_t *errors) {
     const kind_t *k = decide_kind(d->r), *asked = d->r->asked;
     const subresource_t *sub = *d->r->sub ? kind_subresource(k, d->r->sub) : NULL;
+    if (d->change == CHANGE_FINALIZE) check_meta(errors, obj, d->old, false, rule_dns_label);
     if (d->change == CHANGE_FINALIZE) // only the rules for a new namespace check its finalizers
         k->validate(obj, NULL, strict(errors));
     else if (d->change == CHANGE_STATUS && sub && sub->validate)
@@ -131,11 +132,14 @@ static void apply_rules(const deciding_t *d, const ProtobufCMessage *obj, field_
         k->validate(obj, d->old, errors);
 }
 
-static void find_errors(const deciding_t *d, field_errors_t *errors) {
+static void find_errors(deciding_t *d, field_errors_t *errors) {
     field_errors_t found = {.arena = d->arena}, stored = {.arena = d->arena};
+    field_errors_t tolerated = {.arena = d->arena};
     errors->strict = &found;
+    errors->tolerated = found.tolerated = is_own_actor(&d->r->who) ? NULL : &tolerated;
     apply_rules(d, d->obj, errors);
-    errors->strict = NULL;
+    errors->strict = errors->tolerated = NULL;
+    if (!errors->len && !found.len) warnings_tolerate(&d->warnings, &tolerated);
     if (!found.len || is_own_actor(&d->r->who)) return;
     if (d->old) apply_rules(d, d->old, &(field_errors_t){.arena = d->arena, .strict = &stored});
     strict_add_new(errors, &found, &stored);
@@ -167,6 +171,7 @@ static bool validate(deciding_t *d) {
 // All that want to call others do so at once; a refusal ends it.
 static bool admit(deciding_t *d) {
     bool goes_on = true;
+    d->is_valid = true;
     for (const admission_plugin_t *p = d->world->plugins; p && p->name; p++) {
         if (!p->validate || !admission_is_enabled(d, p) || p->validate(d)) continue;
         if (d->out->kind != DECISION_CALL) return false;
@@ -191,6 +196,16 @@ static void make_sure(deciding_t *d) {
     if (is_final && !d->present->is_fresh) ask_for_state(d);
 }
 
+// The result may have more than WARNINGS_MAX, so that warnings cannot crowd out an annotation.
+static warnings_t with_annotations(const deciding_t *d) {
+    warnings_t all = d->warnings;
+    if (!d->annotations || !d->annotations->len) return all;
+    all.at = ARENA_ARRAY(d->arena, const char *, all.len + d->annotations->len);
+    if (all.len) memcpy(all.at, d->warnings.at, all.len * sizeof *all.at);
+    for (size_t i = 0; i < d->annotations->len; i++) all.at[all.len++] = d->annotations->at[i];
+    return all;
+}
+
 void request_decide(arena_t *arena, const request_t *r, const present_t *present,
                     const world_t *world, decision_t *ret) {
     static bool (*const stages[])(deciding_t * d) = {decode,   mutate, follow_name, fill_defaults,
@@ -206,6 +221,8 @@ void request_decide(arena_t *arena, const request_t *r, const present_t *present
         ask_for_state(&d);
         return;
     }
+    warnings_t annotations = {.arena = arena};
+    if (r->sent && r->sent->is_audited) d.annotations = &annotations;
     rng_init(&d.rng, r->seed + r->attempt);
     if (r->who.is_client && r->verb != VERB_GET && kind_is_removed(r->asked))
         warnings_add(&d.warnings, "Kubernetes no longer serves %s %s; use %s",
@@ -216,7 +233,7 @@ void request_decide(arena_t *arena, const request_t *r, const present_t *present
     for (size_t i = 0; stages[i](&d); i++) assert(i + 1 < LENGTH_OF(stages));
     convert_decision(&d);
     make_sure(&d);
-    ret->warnings = d.warnings;
+    ret->warnings = with_annotations(&d);
     assert(ret->kind != DECISION_FAIL || ret->status);
     assert(ret->kind != DECISION_WRITE || (ret->txn && ret->value));
     assert(ret->kind != DECISION_CALL || ret->calls_len > 0);

@@ -249,3 +249,27 @@ Test(policies, can_name_a_removed_version)
     expect_seen_as(rig, "apps/v1", "CREATED");
     done(&rig);
 }
+
+Test(policies, annotate_a_request_that_is_audited)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, MAP("v"));
+    make_policy(rig, "validations: [{expression: 'true'}, {expression: 'false', message: bad}], "
+                     "auditAnnotations: [{key: k, valueExpression: 'string(object.data.k)'}]");
+    bind(rig, "validationActions: [Audit]");
+    Api__Resource resource = rig_resource(rig, "v1", "ConfigMap", "default", "a");
+    Api__SentOptions sent = API__SENT_OPTIONS__INIT;
+    Api__Patch patch = API__PATCH__INIT;
+    patch.resource = &resource;
+    patch.sent = &sent;
+    patch.patch = (ProtobufCBinaryData){2, (uint8_t *)"[]"};
+    rig_ask(rig, &patch.base);
+    cr_expect_str_eq(rig->warnings, "");
+    sent.is_audited = true;
+    rig_ask(rig, &patch.base);
+    cr_expect_str_eq(rig->warnings, AUDIT_MARK
+                     "p/k=v\n" AUDIT_MARK "validation.policy.admission.k8s.io/validation_failure=[{"
+                     "\"message\":\"bad\",\"policy\":\"p\",\"binding\":\"p\",\"expressionIndex\":1,"
+                     "\"validationActions\":[\"Audit\"]}]\n");
+    done(&rig);
+}

@@ -18,6 +18,7 @@ static const char *word_after(arena_t *arena, const char *json, const char *key)
 static const char *response_to(arena_t *arena, const char *path) {
     if (has_prefix(path, "/deny"))
         return "\"allowed\":false,\"status\":{\"code\":403,\"message\":\"not today\"}";
+    if (has_prefix(path, "/show")) return "\"allowed\":true,\"auditAnnotations\":{\"k\":\"v\"}";
     if (has_prefix(path, "/null"))
         return "\"allowed\":true,\"patchType\":\"JSONPatch\",\"patch\":\"bnVsbA==\"";
     bool is_label = has_prefix(path, "/add/");
@@ -49,6 +50,7 @@ static void on_call(actor_t *me, const message_t *msg, const void *body) {
     const char *path = strchr(call->url + strlen("https://"), '/');
     text_addf(story, "%s %s %s\n", word_after(arena, json, "\"operation\":\""),
               word_after(arena, json, "\"resource\":\""), path);
+    if (has_prefix(path, "/show")) text_addf(story, "%s\n", json);
     if (has_prefix(path, "/silent")) {
         actor_fail(me, msg, ERR_UNAVAILABLE, "context deadline exceeded");
         return;
@@ -446,6 +448,62 @@ Test(webhooks, are_asked_about_the_events_of_a_kubelet)
         cr_expect_eq(rig->list->n_items, 2 - 2 * denies);
         done(&rig, &story);
     }
+}
+
+// ---- what a webhook sees ------------------------------------------------------------------------
+static void expect_part(const char *text, const char *part) {
+    cr_expect(strstr(text, part), "wanted %s in: %s", part, text);
+}
+
+Test(webhooks, a_validating_one_sees_the_address_of_a_new_service)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    rig_create(rig, HOOK_OF_ALL(VALIDATING, "/show"));
+    cr_assert_str_eq(rig_create(rig, "{kind: Service, apiVersion: v1, metadata: {name: s}, spec: "
+                                     "{ports: [{port: 1}]}}"),
+                     "CREATED");
+    expect_part(text_str(&story), arena_printf(&rig->arena, "\"clusterIP\":\"%s\"",
+                                               rig_field(rig, "spec.clusterIP")));
+    done(&rig, &story);
+}
+
+Test(webhooks, see_the_options_of_a_client_but_no_account_that_it_claims)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    rig_create(rig, MAP("x"));
+    configure(rig, VALIDATING, "a", "/show", "");
+    Api__Resource resource = rig_resource(rig, "v1", "ConfigMap", "default", "x");
+    resource.account = "job-controller";
+    Api__SentOptions sent = API__SENT_OPTIONS__INIT;
+    sent.field_manager = "m";
+    sent.field_validation = "Warn";
+    sent.is_audited = true;
+    Api__Patch patch = API__PATCH__INIT;
+    patch.resource = &resource;
+    patch.sent = &sent;
+    patch.dry_run = true;
+    patch.patch = (ProtobufCBinaryData){2, (uint8_t *)"[]"};
+    rig_ask(rig, &patch.base);
+    expect_part(text_str(&story), "\"fieldManager\":\"m\",\"fieldValidation\":\"Warn\"");
+    expect_part(text_str(&story), "\"username\":\"kubernetes-admin\""); // it is no controller
+    cr_expect_str_eq(rig->warnings,
+                     TOLERATED "webhook \"a.example.com\": its answer is no AdmissionReview of "
+                               "v1\n" AUDIT_MARK "a.example.com/k=v\n");
+    done(&rig, &story);
+}
+
+Test(webhooks, a_patch_that_has_no_effect_gives_a_warning)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    configure(rig, MUTATING, "a", "/meta/namespace/other", "");
+    configure(rig, VALIDATING, "b", "/add/k/v", "");
+    cr_assert_str_eq(rig_create(rig, MAP("x")), "CREATED");
+    expect_part(rig->warnings, "\"a.example.com\": it may not change the namespace");
+    expect_part(rig->warnings, "\"b.example.com\": it may not return a patch");
+    done(&rig, &story);
 }
 
 // ---- addresses ----------------------------------------------------------------------------------
