@@ -94,6 +94,8 @@ typedef struct controller_def {
 extern const controller_def_t *const controller_rows[]; // ends with NULL
 // Those of them that Kubernetes runs in kube-apiserver.
 extern const controller_def_t *const controller_api_rows[];
+// Returns the service account with which Kubernetes' controller writes this kind. "": there is none.
+const char *controller_account(const controller_def_t *def, const kind_t *k);
 
 // ---- for a controller's own functions ----------------------------------------------------------
 void *controller_state(controller_t *c);

@@ -53,6 +53,49 @@ const controller_def_t *const controller_api_rows[] = {&apiservices_controller,
                                                        &flowschemas_controller,
                                                        &gateways_controller, NULL};
 
+const char *controller_account(const controller_def_t *def, const kind_t *k) {
+    static const struct {
+        const controller_def_t *def;
+        const char *account;
+    } rows[] = {
+        {&nodeipam_controller, "node-controller"},
+        {&nodelife_controller, "node-controller"},
+        {&namespace_controller, "namespace-controller"},
+        {&deployment_controller, "deployment-controller"},
+        {&replicaset_controller, "replicaset-controller"},
+        {&replicationcontroller_controller, "replication-controller"},
+        {&statefulset_controller, "statefulset-controller"},
+        {&daemonset_controller, "daemon-set-controller"},
+        {&endpoints_controller, "endpointslice-controller"},
+        {&mirror_controller, "endpointslicemirroring-controller"},
+        {&job_controller, "job-controller"},
+        {&job_strays_controller, "job-controller"},
+        {&cronjob_controller, "cronjob-controller"},
+        {&gc_controller, "generic-garbage-collector"},
+        {&podgc_controller, "pod-garbage-collector"},
+        {&rootca_controller, "root-ca-cert-publisher"},
+        {&tokencleaner_controller, "token-cleaner"},
+        {&certificates_controller, "certificate-controller"},
+        {&aggregation_controller, "clusterrole-aggregation-controller"},
+        {&policy_types_controller, "validatingadmissionpolicy-status-controller"},
+        {&servicecidrs_controller, "service-cidrs-controller"},
+        {&volumes_controller, "persistent-volume-binder"},
+        {&ephemeral_controller, "ephemeral-volume-controller"},
+        {&podclaims_controller, "resource-claim-controller"},
+        {&deviceclaims_controller, "resource-claim-controller"},
+        {&devicetaints_controller, "device-taint-eviction-controller"},
+        {&attachments_controller, "attachdetach-controller"},
+        {&attribute_classes_controller, "volumeattributesclass-protection-controller"},
+        {&resourcequota_controller, "resourcequota-controller"},
+        {&disruption_controller, "disruption-controller"},
+        {&autoscaler_controller, "horizontal-pod-autoscaler"},
+    };
+    if (def == &endpoints_controller && k == &endpoints_kind) return "endpoint-controller";
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        if (rows[i].def == def) return rows[i].account;
+    return "";
+}
+
 bool object_owners_equal(const Meta__ObjectMeta *a, const Meta__ObjectMeta *b) {
     return REPEATED_EQUAL(a, b, ownerreferences);
 }

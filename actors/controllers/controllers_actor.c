@@ -263,6 +263,13 @@ static write_t *remember(controller_t *c, uint64_t ask_id, const kind_t *k, cons
     return w;
 }
 
+static Api__Resource target(const controller_t *c, const kind_t *k, const char *ns,
+                            const char *name, const char *subresource) {
+    Api__Resource resource = api_resource(k, ns, name, subresource);
+    resource.account = controller_account(c->def, k);
+    return resource;
+}
+
 void controller_get(controller_t *c, const kind_t *k, const char *ns, const char *name) {
     remember(c, api_get(c->shell->me, k, ns, name, TAG_WRITE), k, ns, name, WRITE_GET);
 }
@@ -280,7 +287,8 @@ void controller_create(controller_t *c, const kind_t *k, const ProtobufCMessage 
         controller_touch(c, c->key);
         return;
     }
-    uint64_t id = api_create(c->shell->me, k, obj, TAG_WRITE);
+    uint64_t id =
+        api_create_at(c->shell->me, target(c, k, meta->namespace_, meta->name, ""), obj, TAG_WRITE);
     write_t *w = remember(c, id, k, meta->namespace_, meta->name, WRITE_CREATE);
     w->bytes = msg_packed_size(obj);
     c->shell->creating_bytes += w->bytes;
@@ -290,7 +298,7 @@ void controller_create(controller_t *c, const kind_t *k, const ProtobufCMessage 
 void controller_try_create(controller_t *c, const kind_t *k, const ProtobufCMessage *obj) {
     const char *ns = object_meta_read(obj)->namespace_;
     const bytes_t packed = msg_pack(controller_arena(c), obj);
-    Api__Resource resource = api_resource(k, ns, "", "");
+    Api__Resource resource = target(c, k, ns, "", "");
     Api__Create request = API__CREATE__INIT;
     request.resource = &resource;
     request.object = (ProtobufCBinaryData){.len = packed.len, .data = (uint8_t *)packed.at};
@@ -302,7 +310,8 @@ void controller_try_create(controller_t *c, const kind_t *k, const ProtobufCMess
 void controller_update(controller_t *c, const kind_t *k, const char *subresource,
                        const ProtobufCMessage *obj) {
     const Meta__ObjectMeta *meta = object_meta_read(obj);
-    uint64_t id = api_update(c->shell->me, k, subresource, obj, TAG_WRITE);
+    uint64_t id = api_update_at(
+        c->shell->me, target(c, k, meta->namespace_, meta->name, subresource), obj, TAG_WRITE);
     remember(c, id, k, meta->namespace_, meta->name, WRITE_UPDATE);
 }
 
@@ -319,19 +328,19 @@ void controller_write_status(controller_t *c, size_t what, const ProtobufCMessag
 
 void controller_patch(controller_t *c, const kind_t *k, const char *ns, const char *name,
                       const char *subresource, const char *json, int64_t expected_revision) {
-    uint64_t id = api_patch(c->shell->me, k, ns, name, subresource, API__PATCH__TYPE__MERGE, json,
-                            expected_revision, TAG_WRITE);
+    uint64_t id = api_patch_at(c->shell->me, target(c, k, ns, name, subresource),
+                               API__PATCH__TYPE__MERGE, json, expected_revision, TAG_WRITE);
     remember(c, id, k, ns, name, WRITE_PATCH);
 }
 
 void controller_delete(controller_t *c, const kind_t *k, const char *ns, const char *name,
                        const api_delete_options_t *options) {
-    uint64_t id = api_delete(c->shell->me, k, ns, name, options, TAG_WRITE);
+    uint64_t id = api_delete_at(c->shell->me, target(c, k, ns, name, ""), options, TAG_WRITE);
     remember(c, id, k, ns, name, WRITE_DELETE);
 }
 
 void controller_delete_all(controller_t *c, const kind_t *k, const char *ns) {
-    Api__Resource resource = api_resource(k, ns, NULL, NULL);
+    Api__Resource resource = target(c, k, ns, NULL, NULL);
     Api__Delete options = {.base.descriptor = &api__delete__descriptor,
                            .propagation = "Background"};
     Api__DeleteCollection all = {

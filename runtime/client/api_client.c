@@ -14,6 +14,7 @@ Api__Resource api_resource(const kind_t *k, const char *ns, const char *name,
         .namespace_ = or_empty(ns),
         .name = or_empty(name),
         .subresource = or_empty(subresource),
+        .account = "",
     };
 }
 
@@ -57,7 +58,11 @@ uint64_t api_create(actor_t *me, const kind_t *k, const ProtobufCMessage *obj, u
 
 uint64_t api_create_sub(actor_t *me, const kind_t *k, const char *ns, const char *name,
                         const char *subresource, const ProtobufCMessage *body, uint64_t tag) {
-    Api__Resource resource = api_resource(k, ns, name, subresource);
+    return api_create_at(me, api_resource(k, ns, name, subresource), body, tag);
+}
+
+uint64_t api_create_at(actor_t *me, Api__Resource resource, const ProtobufCMessage *body,
+                       uint64_t tag) {
     Api__Create create = {
         .base.descriptor = &api__create__descriptor,
         .resource = &resource,
@@ -70,8 +75,12 @@ uint64_t api_create_sub(actor_t *me, const kind_t *k, const char *ns, const char
 uint64_t api_update(actor_t *me, const kind_t *k, const char *subresource,
                     const ProtobufCMessage *obj, uint64_t tag) {
     const Meta__ObjectMeta *meta = object_meta_read(obj);
-    assert(!is_empty(meta->name));
-    Api__Resource resource = api_resource(k, meta->namespace_, meta->name, subresource);
+    return api_update_at(me, api_resource(k, meta->namespace_, meta->name, subresource), obj, tag);
+}
+
+uint64_t api_update_at(actor_t *me, Api__Resource resource, const ProtobufCMessage *obj,
+                       uint64_t tag) {
+    assert(*resource.name);
     Api__Update update = {
         .base.descriptor = &api__update__descriptor,
         .resource = &resource,
@@ -84,7 +93,12 @@ uint64_t api_update(actor_t *me, const kind_t *k, const char *subresource,
 uint64_t api_patch(actor_t *me, const kind_t *k, const char *ns, const char *name,
                    const char *subresource, Api__Patch__Type type, const char *json,
                    int64_t expected_revision, uint64_t tag) {
-    Api__Resource resource = api_resource(k, ns, name, subresource);
+    return api_patch_at(me, api_resource(k, ns, name, subresource), type, json, expected_revision,
+                        tag);
+}
+
+uint64_t api_patch_at(actor_t *me, Api__Resource resource, Api__Patch__Type type, const char *json,
+                      int64_t expected_revision, uint64_t tag) {
     Api__Patch patch = {
         .base.descriptor = &api__patch__descriptor,
         .resource = &resource,
@@ -98,7 +112,11 @@ uint64_t api_patch(actor_t *me, const kind_t *k, const char *ns, const char *nam
 
 uint64_t api_delete(actor_t *me, const kind_t *k, const char *ns, const char *name,
                     const api_delete_options_t *options, uint64_t tag) {
-    Api__Resource resource = api_resource(k, ns, name, NULL);
+    return api_delete_at(me, api_resource(k, ns, name, NULL), options, tag);
+}
+
+uint64_t api_delete_at(actor_t *me, Api__Resource resource, const api_delete_options_t *options,
+                       uint64_t tag) {
     api_delete_options_t none = {0};
     if (!options) options = &none;
     Api__Delete delete = {

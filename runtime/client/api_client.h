@@ -59,6 +59,15 @@ typedef struct {
 // options NULL: the kind's own grace, no precondition.
 uint64_t api_delete(actor_t *me, const kind_t *k, const char *ns, const char *name,
                     const api_delete_options_t *options, uint64_t tag);
+// The same writes for a resource that the caller has built.
+uint64_t api_create_at(actor_t *me, Api__Resource resource, const ProtobufCMessage *body,
+                       uint64_t tag);
+uint64_t api_update_at(actor_t *me, Api__Resource resource, const ProtobufCMessage *obj,
+                       uint64_t tag);
+uint64_t api_patch_at(actor_t *me, Api__Resource resource, Api__Patch__Type type, const char *json,
+                      int64_t expected_revision, uint64_t tag);
+uint64_t api_delete_at(actor_t *me, Api__Resource resource, const api_delete_options_t *options,
+                       uint64_t tag);
 uint64_t api_current_revision(actor_t *me, uint64_t tag); // -> Api__CurrentRevisionReply
 // A kubelet's sign of life, to one of the API servers that this process knows, each in turn: they
 // tell each other, and a node that one of them cannot hear is not missed. `turn` is the caller's.
