@@ -53,7 +53,9 @@ const char *aggregator_identity(actor_t *me, gateway_request_t *r) {
     text_t out = {.arena = &r->arena};
     subject_t who = {user->name, user->uid, user->groups};
     if (user->token) who = gateway_subject(me, &r->arena, user);
+    if (user->token) who.uid = gateway_account_uid(me, &r->arena, user->token);
     http_head_add(&out, "X-Remote-User", who.name);
+    if (!is_empty(who.uid)) http_head_add(&out, "X-Remote-Uid", who.uid);
     bool is_known = streq(who.name, "system:anonymous");
     for (const char *const *group = who.groups; *group; group++) {
         http_head_add(&out, "X-Remote-Group", *group);

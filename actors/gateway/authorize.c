@@ -1,5 +1,6 @@
 // authorize - has the stages that find the user of a request and ask the API server for its rights.
 #include "actors/gateway/tables.h"
+#include "runtime/api/tree/node.h"
 
 typedef struct {
     users_t users;
@@ -15,6 +16,19 @@ static const char *account_of(actor_t *me, arena_t *arena, const char *token) {
     const jwt_verified_t *verified =
         jwt_verify_cached(arena, g->token_key, &state->verified, token);
     return verified ? verified->subject : "";
+}
+
+const char *gateway_account_uid(actor_t *me, arena_t *arena, const char *token) {
+    authorize_state_t *state = gateway_module_state(me, &authorize_module);
+    const jwt_verified_t *known = jwt_verify_cached(arena, NULL, &state->verified, token);
+    node_t *claims;
+    if (!known ||
+        node_parse_json(arena, known->claims, strlen(known->claims), JWT_MAX_BYTES, &claims, NULL))
+        return "";
+    const char *uid =
+        node_get_str(node_get(node_get(claims, "kubernetes.io"), "serviceaccount"), "uid");
+    return uid ? uid
+               : or_empty(node_get_str(claims, "kubernetes.io/serviceaccount/service-account.uid"));
 }
 
 void gateway_forget_tokens(actor_t *me) {

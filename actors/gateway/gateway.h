@@ -193,6 +193,8 @@ void gateway_add_step(actor_t *me, gateway_request_t *r, const gateway_step_t *s
 // ---- what modules do for others -----------------------------------------------------------------
 // Returns the name and groups of the user that has sent a request (authorize.c).
 subject_t gateway_subject(actor_t *me, arena_t *arena, const user_t *user);
+// Returns the UID of the service account in a token, or "".
+const char *gateway_account_uid(actor_t *me, arena_t *arena, const char *token);
 void gateway_forget_tokens(actor_t *me); // their signatures are checked again
 // Reads the CA and the key for tokens again, and renews the certificates (certificates.c).
 void gateway_on_reload(actor_t *me, const message_t *msg, const void *body);
@@ -243,6 +245,8 @@ void gateway_send_made(gateway_request_t *r, int code, err_t err, pieces_t *body
 void gateway_refuse_stream(gateway_request_t *r, const Meta__Status *status);
 // Returns the headers of an answer about objects, with room for `more`, and a last row of NULL.
 http_header_t *gateway_headers(gateway_request_t *r, size_t more, size_t *ret_len);
+// Keeps the API server's warnings for the answer, and its annotations for the audit log.
+void gateway_take_warnings(gateway_request_t *r, const char *const *texts, size_t len);
 bool gateway_takes_gzip(const gateway_request_t *r);
 // Begins an answer with objects, whose parts follow by http_write_pieces.
 void gateway_begin_made(gateway_request_t *r, bool is_gzip);

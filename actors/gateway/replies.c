@@ -30,6 +30,14 @@ static const char *warn_of_certificate(gateway_request_t *r) {
         rfc3339_of_ms(until_s * 1000, when));
 }
 
+void gateway_take_warnings(gateway_request_t *r, const char *const *texts, size_t len) {
+    for (size_t i = 0; i < len; i++)
+        if (!has_prefix(texts[i], AUDIT_MARK))
+            warnings_add(&r->translated.warnings, "%s", texts[i]);
+        else if (r->audit)
+            warnings_add(&r->audit->annotations, "%s", texts[i] + strlen(AUDIT_MARK));
+}
+
 http_header_t *gateway_headers(gateway_request_t *r, size_t more, size_t *ret_len) {
     const warnings_t *warnings = &r->translated.warnings;
     http_header_t *headers = ARENA_ARRAY(&r->arena, http_header_t, warnings->len + more + 2);
@@ -75,10 +83,8 @@ void gateway_pack(const gateway_request_t *r, pieces_t *body, http_header_t ret_
     name_gzip(ret_headers);
 }
 
-// Tables exist in JSON only.
 static const char *type_of_objects(const gateway_request_t *r) {
-    media_type_t type = r->form.media.shape == SHAPE_TABLE ? MEDIA_JSON : r->form.media.type;
-    return media_content_type(type, false);
+    return media_content_type(r->form.media.type, false);
 }
 
 void gateway_begin_made(gateway_request_t *r, bool is_gzip) {

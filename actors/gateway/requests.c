@@ -37,8 +37,7 @@ void gateway_hold_if_full(actor_t *me, gateway_request_t *r) {
 }
 
 const Meta__Status *gateway_failure(gateway_request_t *r, const Actor__Failure *failure) {
-    for (size_t i = 0; i < failure->n_warnings; i++)
-        warnings_add(&r->translated.warnings, "%s", failure->warnings[i]);
+    gateway_take_warnings(r, failure->warnings, failure->n_warnings);
     api_failure_t f = api_failure(&r->arena, failure);
     return f.status ? f.status : status_from_err(&r->arena, f.err, f.why);
 }

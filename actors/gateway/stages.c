@@ -44,6 +44,8 @@ static const Meta__Status *refuse_accept(gateway_request_t *r, bool is_discovery
 static bool check_headers(actor_t *me, gateway_request_t *r) {
     bool is_discovery = r->route.kind == ROUTE_CORE || r->route.kind == ROUTE_GROUPS;
     unsigned shapes = is_discovery ? MEDIA_SHAPES_OF_DISCOVERY : MEDIA_SHAPES_OF_OBJECTS;
+    if (r->route.kind == ROUTE_OBJECTS && !discovery_has_group(&scheme_compiled, r->route.group))
+        shapes |= MEDIA_TAKES_WILDCARD;
     bool has_own_types =
         r->handler->ignores_accept || streq(r->route.sub, "log") || streq(r->route.sub, "proxy");
     if (!has_own_types &&
@@ -113,12 +115,17 @@ static void translate_request(gateway_request_t *r, void *wall_ms) {
                               .user_agent = http_request_header(r->http, "User-Agent"),
                               .body = r->http->body,
                               .now_wall_ms = *(const int64_t *)wall_ms,
+                              .is_audited = r->audit && r->audit->level != AUDIT_NONE,
                               .query = gateway_query,
                               .query_all = query_all,
                               .arg = r->http};
     r->refusal = translate_within_budget(gateway_body_arena(r), &r->route, &call, &r->translated);
     if (r->refusal) return;
     const kind_t *k = r->translated.kind;
+    if (r->translated.answer == ANSWER_WATCH && r->form.media.type == MEDIA_YAML) {
+        warnings_add(&r->translated.warnings, TOLERATED "a watch in YAML, which is sent as JSON");
+        r->form.media.type = MEDIA_JSON;
+    }
     bool is_review = k->strategy & STRATEGY_ANSWERED;
     if ((is_review && r->form.media.shape != SHAPE_OBJECT) ||
         (kind_is_custom(k) && !choose_text(r)))

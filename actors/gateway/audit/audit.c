@@ -55,6 +55,7 @@ audit_t *audit_new(actor_t *me, const auditor_t *a, arena_t *arena, int64_t rece
     uint64_t x = rng_next(actor_rng(me)), y = rng_next(actor_rng(me));
     audit_t *audit = ARENA_NEW(arena, audit_t);
     *audit = (audit_t){.by = a, .arena = arena, .received_us = received_us};
+    audit->annotations.arena = arena;
     audit->id = arena_printf(arena, "%08x-%04x-4%03x-%04x-%012llx", (unsigned)(x >> 32),
                              (unsigned)(x >> 16 & 0xffff), (unsigned)(x & 0xfff),
                              (unsigned)(y >> 48 & 0x3fff) | 0x8000,
@@ -246,12 +247,20 @@ static void add_object(text_t *out, const audit_t *audit, const char *key, const
 
 static void add_annotations(text_t *out, const audit_t *audit) {
     bool is_cut = audit->is_request_cut || audit->is_reply_cut;
-    if (!is_cut && !audit->decision) return;
+    const warnings_t *notes = &audit->annotations;
+    if (!is_cut && !audit->decision && !notes->len) return;
     json_addf(out, ",'annotations':{");
     if (is_cut) json_addf(out, ",'audit.k8s.io/truncated':'true'");
     if (audit->decision)
         json_addf(out, ",'authorization.k8s.io/decision':'%s','authorization.k8s.io/reason':'%s'",
                   audit->decision, or_empty(audit->reason));
+    for (size_t i = 0; i < notes->len; i++) {
+        const char *note = notes->at[i];
+        size_t len = strcspn(note, "="), first = 0;
+        while (strncmp(notes->at[first], note, len + 1) != 0) first++;
+        if (first == i && note[len] && !has_prefix(note, "authorization.k8s.io/"))
+            json_addf(out, ",'%s':'%s'", arena_strndup(audit->arena, note, len), note + len + 1);
+    }
     text_addc(out, '}');
 }
 

@@ -32,6 +32,7 @@ typedef struct {
     const Api__Identity *user;     // that has sent it
     const Api__Identity *acted_as; // the impersonated user
     const char *decision, *reason; // "allow" or "forbid"
+    warnings_t annotations;        // from admission, each as KEY=VALUE
     bool is_classified;
     audit_level_t level;
     unsigned omitted;      // see audit_policy_level; also the stages that are written already

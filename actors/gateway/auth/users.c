@@ -52,7 +52,7 @@ static const user_t *user_of_certificate(arena_t *arena, const http_exchange_t *
     for (size_t i = 0; i < len; i++) groups[i] = arena_strdup(arena, x->organizations[i]);
     groups[len] = "system:authenticated";
     user_t *user = ARENA_NEW(arena, user_t);
-    *user = (user_t){.name = x->common_name, .uid = "", .groups = groups};
+    *user = (user_t){.name = x->common_name, .uid = or_empty(x->certificate_uid), .groups = groups};
     return user;
 }
 

@@ -110,14 +110,12 @@ static void add_object(arena_t *arena, const answer_form_t *form, const kind_t *
     }
 }
 
-// There is no Table in protobuf, and none in YAML.
+// There is no Table in protobuf.
 static bool is_protobuf(const answer_form_t *form) {
     return form->media.type == MEDIA_PROTOBUF && form->media.shape != SHAPE_TABLE;
 }
 
-static bool is_yaml(const answer_form_t *form) {
-    return form->media.type == MEDIA_YAML && form->media.shape != SHAPE_TABLE;
-}
+static bool is_yaml(const answer_form_t *form) { return form->media.type == MEDIA_YAML; }
 
 // *packed becomes what is sent. Metadata is field 1 of PartialObjectMetadata. False: corrupt.
 static bool make_protobuf(arena_t *arena, const answer_form_t *form, const kind_t *k,
@@ -185,9 +183,9 @@ err_t answer_object(arena_t *arena, const answer_form_t *form, const Api__Object
     if (is_yaml(form)) {
         ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
         if (!obj) return ERR_CORRUPT;
-        if (form->media.shape == SHAPE_METADATA) {
+        if (form->media.shape != SHAPE_OBJECT) {
             text_t json = {.arena = arena};
-            shapes_add_metadata(arena, form, k, obj, &json);
+            add_object(arena, form, k, obj, true, &json);
             return json_to_yaml(arena, &json, &out->own);
         }
         yaml_write_object(k, obj, &out->own);
@@ -362,8 +360,9 @@ static void end_list(list_items_t *items, const text_t *end, pieces_t *out) {
 bool answer_needs_length(const answer_form_t *form) { return is_protobuf(form); }
 
 // Converts a list with one placeholder as its item, and cuts the text there.
-static void frame_yaml(arena_t *arena, text_t *json, bool has_items, text_t *begin, text_t *end) {
-    static const char place[] = "\n" YAML_ITEMS "- 0\n";
+static void frame_yaml(arena_t *arena, text_t *json, const char *key, bool has_items, text_t *begin,
+                       text_t *end) {
+    const char *place = arena_printf(arena, "\n%s:\n- 0\n", key);
     text_t yaml = {.arena = arena};
     err_t err = json_to_yaml(arena, json, &yaml);
     assert(!err); // it is made here
@@ -371,7 +370,7 @@ static void frame_yaml(arena_t *arena, text_t *json, bool has_items, text_t *beg
     assert(at);
     text_addn(begin, yaml.at, (size_t)(at - yaml.at));
     if (!has_items) return;
-    text_add(begin, "\n" YAML_ITEMS);
+    text_addf(begin, "\n%s:\n", key);
     text_add(end, at + strlen(place));
 }
 
@@ -388,7 +387,8 @@ void answer_list_frame(arena_t *arena, const answer_form_t *form, const kind_t *
         text_t json = {.arena = arena};
         begin_list(arena, form, k, last, &json);
         text_add(&json, is_null ? "null}" : items_bytes ? "[0]}" : "[]}");
-        frame_yaml(arena, &json, items_bytes > 0, begin, end);
+        frame_yaml(arena, &json, form->media.shape == SHAPE_TABLE ? "rows" : "items",
+                   items_bytes > 0, begin, end);
         return;
     }
     begin_list(arena, form, k, last, begin);

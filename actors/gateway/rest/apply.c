@@ -1,6 +1,6 @@
 #include "actors/gateway/rest/apply.h"
 #include "actors/gateway/rest/yaml_words.h"
-#include "runtime/api/codec/codec.h"
+#include "runtime/api/codec/json_read.h"
 #include "runtime/api/patch/patch_text.h"
 #include "runtime/api/schema/schema.h"
 #include "runtime/base/utf8.h"
@@ -127,16 +127,26 @@ static void find_unknown(strict_t *c, const schema_t *schema, const node_t *v, c
     }
 }
 
-Meta__Status *apply_check_patch(arena_t *arena, const kind_t *k, const rest_call_t *call) {
+Meta__Status *apply_check_patch(arena_t *arena, const kind_t *k, const rest_call_t *call,
+                                translated_t *out) {
+    const char *validation = or_empty(call->query(call->arg, "fieldValidation"));
+    const bool is_strict = streq(validation, "Strict");
     node_t *patch;
-    if (!streq(or_empty(call->query(call->arg, "fieldValidation")), "Strict") ||
+    if (streq(validation, "Ignore") ||
         node_parse_json(arena, (const char *)call->body.at, call->body.len, CODEC_NODES_MAX, &patch,
-                        NULL) ||
-        patch->type != NODE_MAP)
+                        NULL))
         return NULL; // what is no patch, the API server refuses
     strict_t c = {arena, {.arena = arena}};
+    read_errors_t repeated = {0};
+    const char *prefix = patch->type == NODE_LIST ? "json patch " : "";
+    json_find_repeated(arena, patch, &repeated);
+    for (size_t i = 0; i < repeated.len; i++)
+        if (is_strict)
+            text_addf(&c.unknown, "%s%s%s", i ? ", " : "", prefix, repeated.at[i].text);
+        else
+            warnings_add(&out->warnings, "%s%s", prefix, repeated.at[i].text);
     schema_t schema = schema_of_kind(k);
-    find_unknown(&c, &schema, patch, "");
+    if (is_strict && patch->type == NODE_MAP) find_unknown(&c, &schema, patch, "");
     if (!c.unknown.len) return NULL;
     field_errors_t errors = {.arena = arena};
     field_invalid_str(&errors, "patch", patch_go_text(arena, patch),

@@ -120,6 +120,7 @@ static Meta__Status *read_tree(arena_t *arena, const kind_t *k, const rest_call_
         if (read_errors_why(&errors, &why))
             return cannot_be_handled(arena, k, k->name, k->version, why.text);
     }
+    if (streq(call->method, "PUT")) json_read_reset(arena, tree, obj);
     *ret_obj = obj;
     return NULL;
 }

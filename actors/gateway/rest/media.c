@@ -88,8 +88,9 @@ static bool negotiate(const char *accept, unsigned shapes, bool has_protobuf, me
         media_word_t range = trimmed(at, len);
         media_t one = {0};
         double q = quality(range);
-        bool is_read = q > best && read_type(range, &one.type) && read_shape(range, &one) &&
-                       (shapes & 1u << one.shape);
+        bool is_any = shapes & MEDIA_TAKES_WILDCARD && word_is(type_of(range), "application/*");
+        bool is_read = q > best && (is_any || read_type(range, &one.type)) &&
+                       read_shape(range, &one) && (shapes & 1u << one.shape);
         is_read &= one.type != MEDIA_PROTOBUF || one.shape != SHAPE_TABLE; // there is none
         bool is_text = is_read && (one.type != MEDIA_PROTOBUF || one.shape != SHAPE_OBJECT);
         if (is_read && (has_protobuf || is_text)) {
@@ -106,7 +107,7 @@ bool media_negotiate(const char *accept, unsigned shapes, media_t *ret_media) {
 }
 
 bool media_negotiate_text(const char *accept, media_t *ret_media) {
-    return negotiate(accept, MEDIA_SHAPES_OF_OBJECTS, false, ret_media);
+    return negotiate(accept, MEDIA_SHAPES_OF_OBJECTS | MEDIA_TAKES_WILDCARD, false, ret_media);
 }
 
 bool media_is_known(const char *accept) {

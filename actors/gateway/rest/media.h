@@ -16,6 +16,7 @@ typedef struct {
 // Which shapes the answer may have: 1 << SHAPE_TABLE …
 #define MEDIA_SHAPES_OF_OBJECTS   (1u << SHAPE_OBJECT | 1u << SHAPE_TABLE | 1u << SHAPE_METADATA)
 #define MEDIA_SHAPES_OF_DISCOVERY (1u << SHAPE_OBJECT | 1u << SHAPE_DISCOVERY)
+#define MEDIA_TAKES_WILDCARD      (1u << 16) // "application/*" means JSON, as for custom kinds
 
 // False: none of the wanted forms can be had (406). `accept` NULL or "": JSON.
 bool media_negotiate(const char *accept, unsigned shapes, media_t *ret_media);

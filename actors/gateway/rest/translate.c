@@ -6,6 +6,7 @@
 #include "k8s/policy_v1.pb-c.h"
 #include "runtime/api/codec/json_read.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/base/utf8.h"
 #include "troupe/apply.pb-c.h"
 
 static const char *query(const rest_call_t *call, const char *name) {
@@ -85,6 +86,19 @@ static ProtobufCBinaryData packed(arena_t *arena, const ProtobufCMessage *obj) {
     return (ProtobufCBinaryData){bytes.len, (uint8_t *)bytes.at};
 }
 
+static Api__SentOptions *sent_options(arena_t *arena, const rest_call_t *call, bool has_object) {
+    Api__SentOptions *sent = MSG_NEW(arena, Api__SentOptions, api__sent_options__descriptor);
+    sent->is_audited = call->is_audited;
+    if (!has_object) return sent;
+    sent->field_manager = apply_named_manager(arena, call);
+    sent->field_validation = query(call, "fieldValidation");
+    return sent;
+}
+
+static void tolerate(translated_t *out, const char *what) {
+    warnings_add(&out->warnings, TOLERATED "%s", what);
+}
+
 // ---- one function a verb ------------------------------------------------------------------------
 static Meta__Status *make_get(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                               translated_t *out) {
@@ -92,6 +106,7 @@ static Meta__Status *make_get(arena_t *arena, const rest_route_t *route, const r
     get->resource = translate_resource(arena, route);
     out->message = &get->base;
     out->answer = ANSWER_OBJECT;
+    if (query_bool(call, "export")) tolerate(out, "the option export, which is ignored");
     return query_revision(arena, call, &get->min_revision);
 }
 
@@ -172,6 +187,11 @@ static Meta__Status *make_exec(arena_t *arena, const rest_route_t *route, const 
     out->names_output = call->query(call->arg, "stdout") || call->query(call->arg, "stderr");
     out->drops_stdout = out->names_output && !query_bool(call, "stdout");
     out->drops_stderr = out->names_output && !query_bool(call, "stderr");
+    if (out->names_output) {
+        exec->query_outputs = MSG_NEW(arena, Api__QueryOutputs, api__query_outputs__descriptor);
+        exec->query_outputs->wants_stdout = !out->drops_stdout;
+        exec->query_outputs->wants_stderr = !out->drops_stderr;
+    }
     exec->attach = streq(route->sub, "attach");
     const char **words = ARENA_ARRAY(arena, const char *, WORDS_MAX);
     exec->n_command = call->query_all(call->arg, "command", words, WORDS_MAX);
@@ -244,6 +264,7 @@ static Meta__Status *make_create(arena_t *arena, const rest_route_t *route, cons
     create->object = packed(arena, obj);
     create->dry_run = *query(call, "dryRun") != 0 || is_dry_eviction(body, obj);
     create->field_manager = apply_manager(arena, call);
+    create->sent = sent_options(arena, call, true);
     out->message = &create->base;
     const Authentication__TokenReview *review = body == &tokenreview_kind ? (void *)obj : NULL;
     if (review && review->spec && !is_empty(review->spec->token))
@@ -271,6 +292,7 @@ static Meta__Status *make_update(arena_t *arena, const rest_route_t *route, cons
     update->object = packed(arena, obj);
     update->dry_run = *query(call, "dryRun") != 0;
     update->field_manager = apply_manager(arena, call);
+    update->sent = sent_options(arena, call, true);
     out->message = &update->base;
     out->answer = ANSWER_OBJECT;
     return NULL;
@@ -282,6 +304,7 @@ static Meta__Status *make_apply(arena_t *arena, const rest_route_t *route, const
     Apply__Manifest *apply = MSG_NEW(arena, Apply__Manifest, apply__manifest__descriptor);
     apply->resource = translate_resource(arena, route);
     apply->field_manager = apply_named_manager(arena, call);
+    apply->sent = sent_options(arena, call, true);
     apply->force = query_bool(call, "force");
     apply->dry_run = *query(call, "dryRun") != 0;
     out->message = &apply->base;
@@ -316,21 +339,38 @@ static Meta__Status *make_patch(arena_t *arena, const rest_route_t *route, const
     patch->patch = (ProtobufCBinaryData){call->body.len, (uint8_t *)call->body.at};
     patch->dry_run = *query(call, "dryRun") != 0;
     patch->field_manager = apply_manager(arena, call);
+    patch->sent = sent_options(arena, call, true);
+    if (kind_is_custom(out->kind) && patch->type == API__PATCH__TYPE__STRATEGIC)
+        tolerate(out, "a strategic merge patch of a custom kind");
     out->message = &patch->base;
     out->answer = ANSWER_OBJECT;
-    return apply_check_patch(arena, body, call);
+    return apply_check_patch(arena, body, call, out);
 }
 
 // ---- deletions ----------------------------------------------------------------------------------
-// Generated clients send this for options that are not set.
-static bool is_json_null(arena_t *arena, bytes_t body) {
-    node_t *root;
-    return !node_parse_json(arena, (const char *)body.at, body.len, 1, &root, &(why_t){0}) &&
-           root->type == NODE_NULL;
+// Generated clients send null for options that are not set.
+static err_t parse_delete_options(arena_t *arena, bytes_t body, bool is_yaml, void **ret_options,
+                                  translated_t *translated, why_t *why) {
+    const char *text = (const char *)body.at;
+    nodes_t documents = {0};
+    node_t *root = NULL;
+    err_t err = is_yaml
+                    ? node_parse_yaml(arena, text, body.len, CODEC_NODES_MAX, 1, &documents, why)
+                    : node_parse_json(arena, text, body.len, CODEC_NODES_MAX, &root, why);
+    if (documents.len) root = documents.at[0];
+    if (err || !root || root->type == NODE_NULL) return err;
+    const char *kind = node_get_str(root, "kind");
+    if (!is_empty(kind) && !streq(kind, "DeleteOptions"))
+        tolerate(translated, "the body of a deletion has another kind than DeleteOptions");
+    read_errors_t errors = {0};
+    *ret_options = json_read_node(arena, &meta__delete_options__descriptor, root, false, &errors);
+    if (!*ret_options) return why_set(why, ERR_TOO_LARGE, "needs too much memory");
+    return errors.len ? read_errors_why(&errors, why) : ERR_OK;
 }
 
 static Meta__Status *read_delete_options(arena_t *arena, const rest_call_t *call,
-                                         Meta__DeleteOptions **ret_options) {
+                                         Meta__DeleteOptions **ret_options,
+                                         translated_t *translated) {
     const ProtobufCMessageDescriptor *type = &meta__delete_options__descriptor;
     void *options = msg_new(arena, type);
     why_t why = {0};
@@ -339,19 +379,43 @@ static Meta__Status *read_delete_options(arena_t *arena, const rest_call_t *call
     if (!media_of_body(call->content_type, &media)) media = MEDIA_JSON;
     if (call->body.len && media == MEDIA_PROTOBUF)
         err = msg_unpack(arena, type, object_stored_packed(call->body), &options, &why);
-    else if (call->body.len && !is_json_null(arena, call->body))
-        err = json_read_msg(arena, type, (const char *)call->body.at, call->body.len, false,
-                            &options, &why);
+    else if (call->body.len)
+        err = parse_delete_options(arena, call->body, media == MEDIA_YAML, &options, translated,
+                                   &why);
     *ret_options = options;
     return err ? status_bad_request(arena, arena_strdup(arena, why.text)) : NULL;
 }
 
+static void warn_of_delete_options(const rest_call_t *call, const Meta__DeleteOptions *body,
+                                   translated_t *out) {
+    const Meta__Preconditions *only = body->preconditions;
+    const struct {
+        const char *name, *text;
+        bool is_in_body;
+    } rows[] = {{"gracePeriodSeconds", NULL, body->has_graceperiodseconds},
+                {"orphanDependents", NULL, body->has_orphandependents},
+                {"dryRun", body->n_dryrun ? body->dryrun[0] : NULL},
+                {"propagationPolicy", body->propagationpolicy},
+                {"uid", only ? only->uid : NULL}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const char *name = rows[i].name, *in_query = call->query(call->arg, name);
+        const char *text = call->body.len ? rows[i].text : in_query;
+        if (text && !*text && !streq(name, "orphanDependents"))
+            warnings_add(&out->warnings, TOLERATED "an empty %s, which is ignored", name);
+        if (call->body.len && in_query && !text && !rows[i].is_in_body)
+            warnings_add(&out->warnings,
+                         "Kubernetes ignores %s in the query of a deletion that has a body", name);
+    }
+}
+
 // Options may stand in the body or in the query.
-static Meta__Status *delete_of(arena_t *arena, const rest_call_t *call, Api__Delete *out) {
+static Meta__Status *delete_of(arena_t *arena, const rest_call_t *call, Api__Delete *out,
+                               translated_t *translated) {
     Meta__DeleteOptions *options;
-    Meta__Status *status = read_delete_options(arena, call, &options);
+    Meta__Status *status = read_delete_options(arena, call, &options, translated);
     if (!status) status = options_check_delete(arena, options, call);
     if (status) return status;
+    warn_of_delete_options(call, options, translated);
     status = options_int(arena, call, "gracePeriodSeconds", &out->grace_seconds,
                          (bool *)&out->has_grace);
     if (status) return status;
@@ -363,6 +427,9 @@ static Meta__Status *delete_of(arena_t *arena, const rest_call_t *call, Api__Del
     if (!*propagation) propagation = query(call, "propagationPolicy");
     bool orphans = options->orphandependents || query_bool(call, "orphanDependents");
     bool is_given = options->has_orphandependents || call->query(call->arg, "orphanDependents");
+    out->sent = sent_options(arena, call, false);
+    out->sent->has_orphan_dependents = is_given && !*propagation;
+    translated->may_be_pending = out->sent->has_orphan_dependents && !orphans;
     if (!*propagation) propagation = orphans ? "Orphan" : is_given ? "Background" : "";
     out->propagation = propagation;
     if (options->preconditions) {
@@ -390,9 +457,23 @@ static Meta__Status *make_delete(arena_t *arena, const rest_route_t *route, cons
     out->answer = ANSWER_DELETED;
     delete_->uid = query(call, "uid");
     delete_->resource_version = query(call, "resourceVersion");
-    Meta__Status *status = delete_of(arena, call, delete_);
+    Meta__Status *status = delete_of(arena, call, delete_, out);
     if (!status) warn_of_orphans(delete_, out);
     return status;
+}
+
+// An older API server refuses this token. It would ignore a new field, and delete newer objects.
+static Meta__Status *set_exact(arena_t *arena, const rest_call_t *call,
+                               Api__DeleteCollection *sweep) {
+    int64_t revision = 0;
+    Meta__Status *status = query_revision(arena, call, &revision);
+    field_errors_t errors = {.arena = arena};
+    if (!revision || *sweep->continue_)
+        field_forbidden(&errors, "resourceVersionMatch",
+                        "Exact needs a resourceVersion above 0, and no continue");
+    sweep->continue_ = arena_printf(arena, "%lld:", (long long)revision);
+    return status || !errors.len ? status
+                                 : status_invalid(arena, "meta.k8s.io", "ListOptions", "", &errors);
 }
 
 static Meta__Status *make_sweep(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
@@ -407,19 +488,18 @@ static Meta__Status *make_sweep(arena_t *arena, const rest_route_t *route, const
     sweep->options->uid = query(call, "uid");
     out->message = &sweep->base;
     out->answer = ANSWER_SWEPT;
-    if (streq(query(call, "resourceVersionMatch"), "Exact"))
-        return status_bad_request(arena, "a collection cannot be deleted as of an exact resource "
-                                         "version; list its objects, and delete each by name");
     bool given;
     Meta__Status *status = options_int(arena, call, "limit", &sweep->limit, &given);
-    if (!status) status = delete_of(arena, call, sweep->options);
+    if (!status && streq(query(call, "resourceVersionMatch"), "Exact"))
+        status = set_exact(arena, call, sweep);
+    if (!status) status = delete_of(arena, call, sweep->options, out);
     if (!status) warn_of_orphans(sweep->options, out);
     return status;
 }
 
 // ---- options of writes --------------------------------------------------------------------------
 static Meta__Status *check_options(arena_t *arena, const char *verb, const subresource_t *sub,
-                                   const rest_call_t *call) {
+                                   const rest_call_t *call, translated_t *out) {
     static const struct {
         const char *verb, *name;
     } rows[] = {{"create", "CreateOptions"},
@@ -427,9 +507,12 @@ static Meta__Status *check_options(arena_t *arena, const char *verb, const subre
                 {"patch", "PatchOptions"}};
     if (sub && sub->is_stream && !streq(sub->name, "log") && call->query(call->arg, "dryRun"))
         return status_bad_request(arena, "dryRun is not supported");
-    for (size_t i = 0; i < LENGTH_OF(rows); i++)
-        if (streq(verb, rows[i].verb) && !(sub && sub->is_stream))
-            return options_check_write(arena, rows[i].name, call);
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        if (!streq(verb, rows[i].verb) || (sub && sub->is_stream)) continue;
+        if (call->query(call->arg, "dryRun") && !*query(call, "dryRun"))
+            tolerate(out, "an empty dryRun, which is ignored");
+        return options_check_write(arena, rows[i].name, call);
+    }
     return NULL;
 }
 
@@ -437,6 +520,20 @@ static Meta__Status *check_options(arena_t *arena, const char *verb, const subre
 bool translate_reads_body(const rest_route_t *route, const char *verb) {
     return !kind_has_word("get list watch", verb) &&
            !kind_has_word("log exec attach portforward proxy", route->sub);
+}
+
+// Go reads a byte of JSON that is not UTF-8 as U+FFFD.
+static const rest_call_t *with_valid_json(arena_t *arena, const rest_call_t *call) {
+    const char *text = (const char *)call->body.at;
+    bool is_json = is_empty(call->content_type) || strstr(call->content_type, "json");
+    if (!call->body.len || !is_json || utf8_is_valid(text, call->body.len) ||
+        memchr(text, 0, call->body.len))
+        return call;
+    text_t mended = {.arena = arena};
+    utf8_add_mended(&mended, text, call->body.len);
+    rest_call_t *copy = arena_dup(arena, call, sizeof *call);
+    copy->body = (bytes_t){(const uint8_t *)mended.at, mended.len};
+    return copy;
 }
 
 Meta__Status *translate(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
@@ -464,9 +561,10 @@ Meta__Status *translate(arena_t *arena, const rest_route_t *route, const rest_ca
     out->kind = k;
     out->verb = verb;
     if (k->deprecated) warnings_add(&out->warnings, "%s", k->deprecated);
-    Meta__Status *status = check_options(arena, verb, sub, call);
+    Meta__Status *status = check_options(arena, verb, sub, call, out);
     if (status) return status;
     const kind_t *body = sub && sub->body ? sub->body : k;
+    if (translate_reads_body(route, verb)) call = with_valid_json(arena, call);
     if (streq(route->sub, "log")) return make_log(arena, route, call, out);
     if (streq(route->sub, "exec") || streq(route->sub, "attach"))
         return make_exec(arena, route, call, out);

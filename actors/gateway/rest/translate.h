@@ -12,6 +12,7 @@ typedef struct {
     const char *method, *content_type, *user_agent;
     bytes_t body;
     int64_t now_wall_ms;
+    bool is_audited; // the audit log has the request
     const char *(*query)(const void *arg, const char *name);
     // All values of one that may be repeated: how many there are; at most `max` are written.
     size_t (*query_all)(const void *arg, const char *name, const char **ret_values, size_t max);
@@ -45,6 +46,7 @@ typedef struct {
     const char *reviewed_token; // set for a TokenReview
     // What the answer tells besides: what was passed over in the body, that the kind is deprecated.
     warnings_t warnings;
+    bool may_be_pending;             // a deletion that has only begun gets 202
     bool names_output;               // the request has the parameter stdout or stderr
     bool drops_stdout, drops_stderr; // the client of a command has not asked for this output
 } translated_t;

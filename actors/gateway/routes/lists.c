@@ -319,6 +319,7 @@ static void begin_deletion(actor_t *me, gateway_request_t *r) {
 
 static void on_deleted(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
     const Api__DeleteCollectionReply *reply = body;
+    gateway_take_warnings(r, reply->warnings, reply->n_warnings);
     if (reply->list)
         send_whole(me, r, reply->list);
     else

@@ -52,8 +52,7 @@ static void send_written(actor_t *me, gateway_request_t *r, const Api__Object *o
 
 static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
     const Api__Reply *reply = body;
-    for (size_t i = 0; i < reply->n_warnings; i++)
-        warnings_add(&r->translated.warnings, "%s", reply->warnings[i]);
+    gateway_take_warnings(r, reply->warnings, reply->n_warnings);
     bool returns_object = kind_stored(r->translated.kind)->strategy & STRATEGY_RETURNS_DELETED;
     if (r->translated.answer == ANSWER_DELETED && reply->outcome == API__OUTCOME__DELETED &&
         !returns_object) {
@@ -68,14 +67,16 @@ static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag, const void
     if (r->audit) audit_set_reply(actor_arena(me), r->audit, r->form.scheme, reply->object);
     bool is_made =
         r->translated.answer == ANSWER_CREATED || reply->outcome == API__OUTCOME__CREATED;
+    bool is_pending = r->translated.may_be_pending && reply->outcome == API__OUTCOME__DELETING;
+    int code = is_made ? 201 : is_pending ? 202 : 200;
     if (r->form.media.type == MEDIA_YAML) r->form.written = NULL; // it is slow, and never cached
     if (reply->object && !r->form.written) {
-        send_written(me, r, reply->object, is_made ? 201 : 200);
+        send_written(me, r, reply->object, code);
         return;
     }
     pieces_t out = {0};
     err_t err = answer_object(actor_arena(me), &r->form, reply->object, &out);
-    gateway_send_made(r, is_made ? 201 : 200, err, &out, false);
+    gateway_send_made(r, code, err, &out, false);
 }
 
 static const gateway_handler_t object_handler = {.start = ask,

@@ -55,7 +55,7 @@ static void on_remote_upgraded(actor_t *me, gateway_request_t *r, bytes_t extra)
     }
     const Api__PodExec *exec = (const Api__PodExec *)r->translated.message;
     state_of(r)->remote = remote_new(me, r->http, r->ask, r->fd, extra, exec->tty);
-    remote_drop_output(state_of(r)->remote, r->translated.drops_stdout, r->translated.drops_stderr);
+    remote_set_outputs(state_of(r)->remote, r->translated.drops_stdout, r->translated.drops_stderr);
     if (r->translated.names_output) remote_await_streams(state_of(r)->remote);
 }
 

@@ -157,9 +157,14 @@ void remote_output(remote_t *r, const Api__ExecOutput *output) {
     remote_run(r);
 }
 
-void remote_drop_output(remote_t *r, bool drops_stdout, bool drops_stderr) {
+void remote_set_outputs(remote_t *r, bool drops_stdout, bool drops_stderr) {
     r->drops_stdout = drops_stdout;
     r->drops_stderr = drops_stderr;
+    if (upgrade_of(r->http) != UPGRADE_WEBSOCKET) return;
+    // Clients wait for an empty frame as the sign that the command's streams are open.
+    uint8_t first = !drops_stdout ? CHANNEL_STDOUT : !drops_stderr ? CHANNEL_STDERR : CHANNEL_ERROR;
+    channels_send(r->channels, first, bytes_of_str(""));
+    watch(r);
 }
 
 void remote_await_streams(remote_t *r) {

@@ -22,7 +22,8 @@ void remote_run(remote_t *remote); // the socket is ready, or there is credit fo
 // to deliver that input. The owner limits this time.
 bool remote_lingers(const remote_t *remote);
 void remote_output(remote_t *remote, const Api__ExecOutput *output);
-void remote_drop_output(remote_t *remote, bool drops_stdout, bool drops_stderr);
+// Call it first. A WebSocket gets an empty frame.
+void remote_set_outputs(remote_t *remote, bool drops_stdout, bool drops_stderr);
 // Holds the output until a SPDY client has opened the streams that it has asked for. Call it next.
 void remote_await_streams(remote_t *r);
 void remote_log(remote_t *remote, bytes_t lines);

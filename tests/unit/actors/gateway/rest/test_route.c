@@ -124,5 +124,7 @@ Test(media, the_best_form_that_is_served_is_taken)
         cr_expect_eq(media.shape, rows[i].media.shape, "%s", or_empty(rows[i].accept));
         cr_expect_eq(media.is_beta, rows[i].media.is_beta, "%s", or_empty(rows[i].accept));
     }
+    cr_expect(media_negotiate("application/*", MEDIA_SHAPES_OF_OBJECTS | MEDIA_TAKES_WILDCARD,
+                              &(media_t){0}));
     ASSERT_NO_LEAKS();
 }

@@ -340,3 +340,40 @@ Test(translate, the_query_of_a_deletion_may_forbid_orphans)
     arena_done(&asked.arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(translate, unusual_requests_pass_as_in_kubernetes_or_with_a_warning)
+{
+#define MERGE "application/merge-patch+json"
+    static const struct {
+        const char *method, *path, *type, *body, *warning;
+    } rows[] = {
+        {"POST", MAPS, NULL, "{\"data\":{\"a\":\"\xff\"},\"binaryData\":{\"b\":[1,255]}}"},
+        {"POST", MAPS, NULL, "{\"metadata\":{\"creationTimestamp\":\"2020-01-01T00:00:00,5Z\"}}"},
+        {"DELETE", MAPS "/m", "application/yaml", "gracePeriodSeconds: 1"},
+        {"DELETE", MAPS "?resourceVersion=5&resourceVersionMatch=Exact"},
+        {"PATCH", MAPS "/m", MERGE, "{\"data\":{\"a\":\"1\",\"a\":\"2\"}}",
+         "duplicate field \"data.a\""},
+        {"GET", MAPS "/m?export=true", .warning = TOLERATED "the option export"},
+        {"POST", MAPS "?dryRun=", NULL, "{}", TOLERATED "an empty dryRun"},
+        {"DELETE", MAPS "/m?gracePeriodSeconds=", .warning = TOLERATED "an empty gracePeriod"},
+        {"DELETE", MAPS "/m", NULL, "{\"kind\":\"ConfigMap\"}", TOLERATED "the body of a deletion"},
+        {"DELETE", MAPS "/m?dryRun=All", NULL, "{}", "Kubernetes ignores dryRun"}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        asked_t asked = {0};
+        translated_t out;
+        cr_assert_null(ask(&asked, rows[i].method, rows[i].path, rows[i].type, rows[i].body, &out),
+                       "row %zu", i);
+        cr_assert_eq(out.warnings.len, !!rows[i].warning, "row %zu", i);
+        if (rows[i].warning) cr_expect(has_prefix(out.warnings.at[0], rows[i].warning), "%zu", i);
+        arena_done(&asked.arena);
+    }
+    asked_t asked = {0};
+    translated_t out;
+    cr_expect_not_null(
+        ask(&asked, "PATCH", MAPS "/m?fieldValidation=Strict", MERGE, rows[4].body, &out));
+    cr_expect_not_null(ask(&asked, "DELETE", MAPS "?resourceVersionMatch=Exact", NULL, "", &out));
+    cr_assert_null(ask(&asked, "DELETE", MAPS "/m?orphanDependents=false", NULL, "", &out));
+    cr_expect(out.may_be_pending);
+    arena_done(&asked.arena);
+    ASSERT_NO_LEAKS();
+}
