@@ -141,6 +141,8 @@ class Server(http.server.BaseHTTPRequestHandler):
             self.headers.get_all("X-Remote-Group", []),
             names.get("commonName", "unknown"),
         )
+        if found and "X-Remote-Uid" in self.headers:
+            found = {**found, "uid": self.headers["X-Remote-Uid"]}
         if path == QUEUE:
             print("metric read by", self.headers.get("X-Remote-User"), flush=True)
         if not found and "modern" in sys.argv:

@@ -3,7 +3,8 @@
 # tests/e2e/compare has the requests. Neither server has controllers, and all sockets are on 127.0.0.1.
 #
 # It fails for a difference that is not in tests/data/compare_differences, and for an entry there that
-# matches no difference. COMPARE_SEED=N draws other random requests; then unused entries are no error.
+# matches no difference. COMPARE_SEED=N draws other random requests, and COMPARE_ONLY=REGEX selects parts
+# by their titles; then unused entries are no error.
 . "$(dirname "$0")/../recordings.sh"
 programs=$("$here/tests/fetch_kubernetes" 2>&1) || { echo "ok 1 - a real kube-apiserver # SKIP $programs"; echo 1..1; exit 0; }
 PATH=$programs:$PATH
@@ -49,4 +50,5 @@ if [ -n "${COMPARE_PROGRAM:-}" ]; then
     exit
 fi
 
-python3 -B "$here/tests/e2e/compare/compare.py" "$real_port" "$port" "$here/tests/data/compare_differences" ${COMPARE_SEED:+--seed "$COMPARE_SEED"}
+python3 -B "$here/tests/e2e/compare/compare.py" "$real_port" "$port" "$here/tests/data/compare_differences" \
+    --only "${COMPARE_ONLY:-}" ${COMPARE_SEED:+--seed "$COMPARE_SEED"}

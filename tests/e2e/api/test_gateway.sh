@@ -89,9 +89,9 @@ check_text "and no object is deleted" '^200$' "$(as admin GET /api/v1/namespaces
 check_text "a list of it has all namespaces" '"namespace":"default"' "$(as admin GET /api/v1/namespaces//configmaps)"
 paged='/api/v1/namespaces/configmaps/configmaps?labelSelector=paged&limit=1'
 for name in one two; do as admin POST "${paged%\?*}" "${json[@]}" -d '{"metadata":{"name":"'$name'","labels":{"paged":""}}}' > /dev/null; done
-check_text "a collection is not deleted as of an exact revision" '^400$' \
-    "$(as admin DELETE "$paged&dryRun=All&resourceVersion=1&resourceVersionMatch=Exact")"
-check_text "nor with an invalid token" '^400$' "$(as admin DELETE "$paged&dryRun=All&continue=x")"
+check_text "an exact deletion of a collection needs a revision that exists" '^410$' \
+    "$(as admin DELETE "$paged&dryRun=All&resourceVersion=99999999&resourceVersionMatch=Exact")"
+check_text "and a token must be valid" '^400$' "$(as admin DELETE "$paged&dryRun=All&continue=x")"
 as admin DELETE "$paged&continue=$(as admin GET "$paged" | sed -n 's/.*"continue":"\([^"]*\)".*/\1/p')" > /dev/null
 check_text "a deletion of a collection begins after its token" '^configmap/one$' "$(ctl get configmaps -n configmaps -l paged -o name)"
 waiting='{"kind":"Pod","apiVersion":"v1","metadata":{"name":"waiting"},"spec":{"schedulerName":"none",
@@ -239,6 +239,13 @@ spec:
   service: {namespace: default, name: guests}
 Y
 check "the kinds of another API server are discovered" until_true 30 discovered '"resource":"guests".*"shortNames":\["gst"\]'
+printf 'oid_section = oids\n[oids]\nkubeUID = 1.3.6.1.4.1.57683.2\n' > "$WORK/uid.cnf"
+openssl req -x509 -config "$WORK/uid.cnf" -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /O=system:masters/CN=u/kubeUID=u-1 \
+    -CA "$WORK/ca.crt" -CAkey "$WORK/m1/data/pki/ca.key" -keyout "$WORK/uid.key" -out "$WORK/uid.crt" 2> /dev/null
+check_text "that server gets the UID of a certificate" '"uid": "u-1"' "$(as uid GET /apis/guests.example.com/v1/guests)"
+token=$(as admin POST /api/v1/namespaces/default/serviceaccounts/default/token "${json[@]}" -d '{}' | sed -n 's/.*"token":"\([^"]*\)".*/\1/p')
+check_text "and that of a service account" "\"uid\": \"$(ctl get serviceaccount default -o 'jsonpath={.metadata.uid}')\"" \
+    "$(on m1 curl -sS --max-time 10 --cacert "$WORK/ca.crt" -H "Authorization: Bearer $token" "$URL/apis/guests.example.com/v1")"
 check "their group stands where its priority says" discovered '"name":"apps".*"name":"guests.example.com".*"name":"events.k8s.io"'
 openapi=$(as admin GET /openapi/v3 | grep -o '/openapi/v3/apis/guests.example.com/v1?hash=1')
 check_text "their fields are described by that server" 'Name of the gateway' "$(as admin GET "$openapi")"
@@ -374,6 +381,7 @@ PYTHON
 }
 command='/api/v1/namespaces/default/pods/guests/exec?command=head&command=-n1&stdin=true&stdout=true'
 answers=$(in_browser "$command" v4.base64.channel.k8s.io "0$(echo words | base64)" 2>&1)
+check_text "the first frame of a command is empty" '^1$' "$(head -n 1 <<< "$answers")"
 check_text "a command's input and output in base64" "^1$(echo words | base64)$" "$answers"
 check_text "and its Status" '"status":"Success"' "$(sed -n 's/^3//p' <<< "$answers" | base64 -d)"
 check_text "then the server ends the connection" '^ended$' "$answers"

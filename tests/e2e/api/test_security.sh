@@ -12,6 +12,7 @@ rules:
 - {level: Metadata, resources: [{group: "", resources: [secrets]}]}
 - {level: RequestResponse, verbs: [create, delete, list], resources: [{group: "", resources: [configmaps]}]}
 - {level: Metadata, verbs: [watch]}
+- {level: Metadata, verbs: [create], resources: [{group: "", resources: [pods]}]}
 - {level: Metadata, nonResourceURLs: [/apis, /troupe/*]}
 END
 printf 'kind: Gateway\nrequestsMax: 10\nauditPolicy: %s\nauditLog: %s\n' "$config/policy.yaml" "$WORK/audit.log" > "$config/gateway.yaml"
@@ -49,6 +50,10 @@ check "a list with its items" logged '"verb":"list".*"responseObject":{"kind":"C
 check_text "a request that no rule names is not there" '^0$' "$(logged '"verb":"get".*"resource":"configmaps"')"
 check_text "a watch has a line for its start and one for its end" '^2$' "$(logged '"verb":"watch".*"resource":"pods"')"
 has_line() { check "$1" until_true 10 logged "$2"; } # WHAT REGEX
+ctl label namespace default pod-security.kubernetes.io/audit=restricted > /dev/null
+check_text "a client does not see what admission writes for the audit log" '^0$' "$(api POST "$core/pods?dryRun=All" -i \
+    -d '{"metadata":{"name":"p"},"spec":{"containers":[{"name":"c","image":"i"}]}}' | grep -c violate)"
+has_line "but the log has it" '"pod-security.kubernetes.io/audit-violations":"would violate'
 as_token() { on m1 curl -sS --cacert "$WORK/ca.crt" -H "Authorization: Bearer $1" "${@:3}" "https://$IP:6443$2"; } # TOKEN PATH [CURL FLAGS]
 id=$(api POST $core/secrets -i -d '{"metadata":{"generateName":"made-"}}' | tr -d '\r' | sed -n 's/^audit-id: //p')
 has_line "a created object is named, under the id that its client got" "\"auditID\":\"${id:-none}\".*\"name\":\"made-[a-z0-9]"

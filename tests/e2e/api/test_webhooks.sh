@@ -36,6 +36,20 @@ configuration MutatingWebhookConfiguration label 'url: "https://127.0.0.1:8443/l
 check_text "a webhook gets the first version of reviews that both know" '^yes$' "$(ctl create configmap beta -o 'jsonpath={.metadata.labels.seen}' 2>&1)"
 configuration MutatingWebhookConfiguration label 'url: "https://hook.test:8443/label"' | ctl apply -f - > /dev/null
 check_text "the next address of a host is tried if the first refuses" '^yes$' "$(ctl create configmap by-name -o 'jsonpath={.metadata.labels.seen}' 2>&1)"
+flawed() { # PORT FLAW [OPENSSL FLAGS]
+    local port=$1 flaw=$2; shift 2
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=hook.test "$@" \
+        -keyout "$WORK/$port.key" -out "$WORK/$port.crt" 2> /dev/null
+    on m1 python3 "$WORK/webhook_server.py" "$port" "$WORK/$port.crt" "$WORK/$port.key" > "$WORK/$port.log" 2>&1 &
+    await 10 grep -q listening "$WORK/$port.log"
+    AUTHORITIES=$(base64 -w0 "$WORK/$port.crt") configuration ValidatingWebhookConfiguration flawed "url: 'https://hook.test:$port/check'" |
+        ctl apply -f - > /dev/null
+    check_text "a certificate that Kubernetes refuses for its $flaw gives a warning" "Kubernetes refuses this: .*$flaw" \
+        "$(ctl create configmap "flawed-$port" 2>&1)"
+}
+flawed 8444 'common name'
+flawed 8445 'key usage' -addext subjectAltName=DNS:hook.test -addext extendedKeyUsage=clientAuth
+ctl delete validatingwebhookconfiguration flawed > /dev/null
 
 configuration ValidatingWebhookConfiguration secrets 'url: "https://127.0.0.1:8443/check"' | sed s/configmaps/secrets/ | ctl apply -f - > /dev/null
 ctl create -f - > /dev/null <<< '{kind: Secret, apiVersion: v1, type: kubernetes.io/service-account-token, metadata: {name: t, annotations: {kubernetes.io/service-account.name: default}}}'
@@ -79,6 +93,16 @@ policy_object() { echo "{kind: ValidatingAdmissionPolicy$1, apiVersion: admissio
 check_text "the first denial is returned with the warnings of all policies" \
     "Validation failed .* with binding 'c'.*with binding 'a' denied request" "$(post_forbidden)"
 ctl delete validatingadmissionpolicybindings a b c > /dev/null
+
+{
+    policy_object "" writer "validations: [{expression: 'false', messageExpression: request.userInfo.username}],
+        matchConstraints: {resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [replicasets]}]}"
+    policy_object Binding writer "policyName: writer, validationActions: [Deny]"
+} | ctl apply -f - > /dev/null
+ctl create deployment refused --image=busybox > /dev/null
+names_account() { ctl get deployment refused -o yaml | grep 'system:serviceaccount:kube-system:deployment-controller'; }
+check "a policy sees a controller as its service account" until_true 20 names_account
+ctl delete deployment refused > /dev/null
 
 {
     policy_object "" doors "validations: [{expression: 'false', messageExpression: \"has(object.path) ? 'path ' + object.path : has(object.ports) ? 'ports ' + object.ports.map(p, string(p)).join('+') : 'nothing'\"}],

@@ -12,6 +12,7 @@ import guards
 import rights
 import schemas
 import transports
+import unusual
 import upgrades
 import webhooks
 from servers import Pair, Server
@@ -22,7 +23,7 @@ FIXED = (("the built-in roles", rights.compare_roles), ("every verb for every us
          ("what policies see", guards.compare_policies), ("what webhooks see", webhooks.compare_webhooks),
          ("guards", guards.compare_guards), ("transports", transports.compare_transports), ("watch events", events.compare_events),
          ("schemas of custom kinds", schemas.compare_schemas),
-         ("every field", every_field.compare_fields))
+         ("unusual requests", unusual.compare_unusual), ("every field", every_field.compare_fields))
 DRAWN = (("random objects and patches", drawn.compare_objects), ("random applies", drawn.compare_applies),
          ("random delete options", drawn.compare_deletes), ("a custom kind that is upgraded", upgrades.compare_gadgets),
          ("autoscalers in two versions", upgrades.compare_autoscalers))
@@ -44,6 +45,7 @@ def main() -> int:
     parser.add_argument("troupe_port", type=int)
     parser.add_argument("known", type=Path, help="the list of known differences")
     parser.add_argument("--seed", type=int, nargs="+", default=SEEDS)
+    parser.add_argument("--only", default="", help="a regular expression for the titles of the parts to run")
     args = parser.parse_args()
     known = [re.compile(line) for line in args.known.read_text().splitlines() if line and not line.startswith("#")]
     pair = Pair(Server("Kubernetes", args.real_port), Server("Troupe", args.troupe_port), known)
@@ -51,12 +53,13 @@ def main() -> int:
     passed = True
     parts = [(title, part, args.seed[0]) for title, part in FIXED]
     parts += [(f"{title}, seed {seed}", part, seed) for seed in args.seed for title, part in DRAWN]
+    parts = [part for part in parts if re.search(args.only, part[0])]
     for number, (title, part, seed) in enumerate(parts, 1):
         part(pair, resources, seed)
         new = [f"{line}\t{request[:1000]}" for line, request in pair.found]
         passed &= report(number, f"{title}: {pair.requests} requests, {pair.known_found} known differences", new)
         pair.requests, pair.known_found, pair.found = 0, 0, []
-    passed &= report(len(parts) + 1, "each known difference still exists", sorted(pair.unused) if args.seed == SEEDS else [])
+    passed &= report(len(parts) + 1, "each known difference still exists", sorted(pair.unused) if args.seed == SEEDS and not args.only else [])
     print(f"1..{len(parts) + 1}")
     return 0 if passed else 1
 

@@ -24,7 +24,7 @@ APPLY = "application/apply-patch+yaml"
 class Request:
     method: str
     path: str
-    body: Any = None  # a function gets the server, and returns the body for that server
+    body: Any = None  # bytes are sent as they are; a function gets the server, and returns the body for that server
     user: str = "root"
     content_type: str = "application/json"
     headers: dict[str, str] = field(default_factory=dict)
@@ -49,7 +49,7 @@ class Server:
         if token:
             headers["Authorization"] = "Bearer " + token
         body = request.body(self) if callable(request.body) else request.body
-        connection.request(request.method, request.path, None if body is None else json.dumps(body).encode(), headers)
+        connection.request(request.method, request.path, body if body is None or isinstance(body, bytes) else json.dumps(body).encode(), headers)
         return connection.getresponse()
 
     @contextmanager
@@ -122,7 +122,7 @@ class Pair:
 
     def compare(self, case: str, request: Request, reduce: Callable[[Answer, Answer], tuple[Answer, Answer]] = lambda a, b: (a, b)) -> bool:
         """Returns whether the codes agree, and all other differences are known."""
-        body = "" if request.body is None or callable(request.body) else json.dumps(request.body)
+        body = "" if request.body is None or callable(request.body) else json.dumps(request.body, default=repr)
         return self.record(case, *reduce(*self.send(request)), f"{request.method} {request.path} {body}")
 
     def must(self, request: Request) -> None:

@@ -73,7 +73,7 @@ def read(server: Server, request: Request) -> Answer:
             found["event"] = outline(response.read(int.from_bytes(response.read(4), "big")))
         else:
             found["event"] = outline(response.readline())
-        return Answer(response.status, found, [])
+        return Answer(response.status, found, response.headers.get_all("Warning", []))
 
 
 def curl(server: Server, version: str, path: str) -> Answer:

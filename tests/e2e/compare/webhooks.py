@@ -12,11 +12,22 @@ from typing import Any
 from answers import Answer
 from cluster import NS, Resource
 from rights import requests_on
-from servers import Pair, Request, Server
+from servers import MERGE, Pair, Request, Server
 
 CONFIGURATIONS = "/apis/admissionregistration.k8s.io/v1/{}webhookconfigurations"
 SORTS = ("mutating", "validating")
 REVIEWS: dict[str, list[Any]] = {}  # by the path of the webhook
+
+NAMESPACE_PATCH = base64.b64encode(b'[{"op": "add", "path": "/metadata/namespace", "value": "other"}]').decode()
+RESPONSES: dict[str, dict[str, Any]] = {  # by the name of the object
+    "denied": {"allowed": False, "status": {"code": 422, "reason": "Invalid", "message": "no", "details": {
+        "name": "denied", "kind": "ConfigMap", "causes": [{"reason": "FieldValueInvalid", "field": "data", "message": "no"}]}}},
+    "moved": {"patchType": "JSONPatch", "patch": NAMESPACE_PATCH}}
+WITH_OPTIONS = (Request("POST", NS + "/configmaps?dryRun=All&fieldManager=m&fieldValidation=Warn", {"metadata": {"name": "new"}}),
+                Request("PATCH", NS + "/configmaps/x?dryRun=All&fieldManager=m&fieldValidation=Ignore", {}, content_type=MERGE),
+                Request("DELETE", NS + "/configmaps/x", {"dryRun": ["All"], "orphanDependents": True}),
+                Request("GET", NS + "/pods/absent/exec?command=x&stdout=true"),
+                Request("GET", NS + "/pods/absent/attach?stderr=true&stdout=false&tty=true"))
 
 
 class Webhook(BaseHTTPRequestHandler):
@@ -27,8 +38,9 @@ class Webhook(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         review = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         REVIEWS.setdefault(self.path.split("?")[0], []).append(review)
-        body = json.dumps({"apiVersion": review["apiVersion"], "kind": review["kind"],
-                           "response": {"uid": review["request"]["uid"], "allowed": True}}).encode()
+        name = review["request"].get("name")
+        body = json.dumps({"apiVersion": review["apiVersion"], "kind": "" if name == "no-kind" else review["kind"],
+                           "response": {"uid": review["request"]["uid"], "allowed": True} | RESPONSES.get(name, {})}).encode()
         self.send_response(200)
         self.send_header("Content-Type", "application/json")
         self.send_header("Content-Length", str(len(body)))
@@ -77,15 +89,16 @@ def compare_webhooks(pair: Pair, resources: list[Resource], seed: int) -> None:
         for sort in SORTS:
             server.must(Request("POST", CONFIGURATIONS.format(sort), configuration(f"https://127.0.0.1:{webhook.server_port}/{server.name}/{sort}", bundle)))
         wait_for_calls(server, len(SORTS))
-    for r in resources:
-        for verb, request in requests_on(r, "root"):
-            if request.method == "GET" and r.sub not in ("attach", "exec", "portforward", "proxy"):
-                continue
-            pair.send(request)
-            for sort in SORTS:
-                real, troupe = (take(server, sort) for server in pair.both)
-                # A server may call a webhook again when it retries a write.
-                pair.record(f"{sort} webhook {verb} {r}", Answer(0, real[-1:], []), Answer(0, troupe[-1:], []), request.path)
+    cases = [(f"{verb} {r}", request) for r in resources for verb, request in requests_on(r, "root")
+             if request.method != "GET" or r.sub in ("attach", "exec", "portforward", "proxy")]
+    for case, request in cases + [("with options", request) for request in WITH_OPTIONS]:
+        pair.send(request)
+        for sort in SORTS:
+            real, troupe = (take(server, sort) for server in pair.both)
+            # A server may call a webhook again when it retries a write.
+            pair.record(f"{sort} webhook {case}", Answer(0, real[-1:], []), Answer(0, troupe[-1:], []), request.path)
+    for name in (*RESPONSES, "no-kind"):
+        pair.compare(f"webhook answers {name}", Request("POST", NS + "/configmaps?dryRun=All", {"metadata": {"name": name}}))
     for server in pair.both:
         for sort in SORTS:
             server.must(Request("DELETE", CONFIGURATIONS.format(sort) + "/all"))
