@@ -69,7 +69,7 @@ void health_sync_apply(health_sync_t *s, actor_t *me, const char *mode, bool has
         vec_push(&s->written, copy_check(&s->written_arena, s->planned.at[i]));
     s->is_known = true;
     health_set_written(s->health, mode, actor_wall_ms(me));
-    if (has_own_pages) health_open_own_pages(s->health);
+    has_own_pages ? health_open_own_pages(s->health) : health_close_own_pages(s->health);
     if (health_set(s->health, s->written.at, count_own(s), &why))
         log_warn(actor_address(me), "%s; trying again with the next change", why.text);
     send_checks(s, me);

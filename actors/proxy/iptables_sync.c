@@ -123,6 +123,7 @@ static void saved_arrived(iptables_sync_t *self, actor_t *me) {
         log_warn(actor_address(me), "another program has changed the rules: writing them again");
     keep_saved(self);
     self->has_rules = !saved.missing_jumps;
+    self->is_removed = false;
     self->applied = (chains_t){0};
 }
 
@@ -133,7 +134,7 @@ static void restored(iptables_sync_t *self, actor_t *me) {
     arena_clear(&self->next_arena);
     self->applied = self->next;
     self->phase = IPTABLES_IDLE;
-    self->has_rules = true;
+    self->has_rules = self->has_written = !self->is_removed;
     rule_program_succeed(&self->program);
     if (!self->other_cleanup.len) return;
     // Rules that stayed there would go on sending clients to the endpoints of that time.
@@ -178,8 +179,30 @@ static void print_all(iptables_sync_t *self, arena_t *arena, text_t *out) {
     chains_print(&self->next, &stale, saved.missing_jumps, transaction_max(self), out);
 }
 
+bool iptables_sync_remove(iptables_sync_t *self, actor_t *me) {
+    // Other programs use "KUBE-", too. Without its chain KUBE-PROXY-CANARY, a kube-proxy that
+    // already runs writes its rules again.
+    static const char *const prefixes[] = {"KUBE-SE",    "KUBE-SV",          "KUBE-EXT",
+                                           "KUBE-F",     "KUBE-NODEPORTS",   "KUBE-PROXY-",
+                                           "KUBE-MARK-", "KUBE-POSTROUTING", NULL};
+    if (self->phase != IPTABLES_IDLE || self->is_removed) return false;
+    if (self->applied.len) {
+        run(self, me, IPTABLES_SAVE, self->backend, NULL);
+        return false;
+    }
+    text_t input = {.arena = actor_arena(me)};
+    if (self->has_written || saved_has_own_rules(text_str(&self->saved)))
+        saved_remove_chains(actor_arena(me), text_str(&self->saved), prefixes, &input);
+    self->is_removed = true;
+    self->next = (chains_t){0};
+    input.len ? run(self, me, IPTABLES_RESTORE, self->backend, &input)
+              : rule_program_succeed(&self->program);
+    return input.len;
+}
+
 void iptables_sync_write(iptables_sync_t *self, actor_t *me, const proxy_view_t *view) {
     if (self->phase != IPTABLES_IDLE) return;
+    if (self->is_removed) return run(self, me, IPTABLES_SAVE, self->backend, NULL);
     text_t input = TEXT_HEAP;
     arena_clear(&self->next_arena);
     proxy_rules(view, &self->next_arena, &self->next);

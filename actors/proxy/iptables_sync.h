@@ -35,6 +35,8 @@ typedef struct {
     text_t saved;                      // the last iptables-save
     text_t other_cleanup;              // input that removes our rules from the other backend
     bool has_rules;                    // the kernel has some, even if they are out of date
+    bool has_written;                  // since the start or the last removal
+    bool is_removed;                   // since the last iptables-save
 } iptables_sync_t;
 
 // `args->backend` must be valid. Uses IPTABLES_SYNC_TAGS tags from `first_tag`.
@@ -49,8 +51,11 @@ static inline bool iptables_sync_is_busy(const iptables_sync_t *self) {
     return self->phase >= IPTABLES_PROBE;
 }
 static inline bool iptables_sync_needs_all(const iptables_sync_t *self) {
-    return self->phase == IPTABLES_IDLE && !self->applied.len;
+    return self->phase == IPTABLES_IDLE && !self->applied.len && !self->is_removed;
 }
-// These two do nothing unless the phase is idle.
+// These three do nothing unless the phase is idle. The first two may only read the present rules,
+// and then leave iptables_sync_needs_all true.
+// Removes the proxy's chains, but not those of kube-proxy. Returns true if there are some.
+bool iptables_sync_remove(iptables_sync_t *self, actor_t *me);
 void iptables_sync_write(iptables_sync_t *self, actor_t *me, const proxy_view_t *view);
 void iptables_sync_check(iptables_sync_t *self, actor_t *me);

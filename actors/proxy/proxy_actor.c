@@ -62,6 +62,7 @@ typedef struct {
     proxy_stage_t stage;
     bool rules_dirty;
     bool uses_nftables, writes_all; // in the present stage
+    bool is_off;                    // SERVICE_MODE_OFF: a write removes the rules
     bool is_large;                  // for SERVICE_MODE_AUTO
     int64_t write_begun_ms;
     bool untold; // the API server went away: the next one has not heard what is applied
@@ -83,7 +84,7 @@ typedef struct {
 // ---- changes of objects ------------------------------------------------------------------------
 
 static void rules_changed(proxy_t *self, const char *service, bool is_update) {
-    if (CANARY(PROXY_KEEPS_DEAD) && is_update) return;
+    if (self->is_off || (CANARY(PROXY_KEEPS_DEAD) && is_update)) return;
     self->rules_dirty = self->shares.is_dirty = true;
     nft_sync_touch(&self->nft, service);
 }
@@ -231,7 +232,24 @@ static int open_watch(actor_t *me, netlink_watch_t what) {
     return fd;
 }
 
+static void close_watch(actor_t *me, int *fd) {
+    if (*fd >= 0) actor_unwatch_fd(me, *fd);
+    close_fdp(fd);
+}
+
+static void log_repairs(actor_t *me, text_t *done) {
+    for (char *rest = done->at, *line; (line = strsep(&rest, "\n")) && *line;)
+        log_info(actor_address(me), "%s", line);
+}
+
+static void set_localnet(actor_t *me, const proxy_t *self, bool is_on) {
+    text_t done = {.arena = actor_arena(me)};
+    if (!self->args->fake) host_repair_localnet(is_on, &done);
+    log_repairs(me, &done);
+}
+
 static void watch_commits(actor_t *me, proxy_t *self) {
+    if (self->is_off) return close_watch(me, &self->rules_fd);
     bool has_nftables = self->nft.has_table;
     for (size_t i = 0; i < PROXY_FAMILIES; i++)
         has_nftables |= streq(or_empty(self->iptables[i].backend), "nft");
@@ -270,6 +288,7 @@ static void end_check(actor_t *me, proxy_t *self) {
     self->check_allowed_ms =
         actor_now_ms(me) + (pause_ms > CHECK_PAUSE_MS ? pause_ms : CHECK_PAUSE_MS);
     if (!self->is_check_soon) actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
+    if (self->iptables[0].applied.len) set_localnet(me, self, true);
 }
 
 // ---- writing the rules -------------------------------------------------------------------------
@@ -298,6 +317,7 @@ static bool needs_all(const proxy_t *self, bool uses_nftables) {
 
 // Each stage calls it, because services may change while nft runs.
 static void settle_shares(actor_t *me, proxy_t *self) {
+    if (self->is_off) return;
     bool is_left_to_iptables = self->nft.program.failures && !self->nft.has_table;
     const service_shares_input_t input = {.services = self->services,
                                           .slices = self->slices,
@@ -317,14 +337,25 @@ static void begin_write(actor_t *me, proxy_t *self, bool uses_nftables) {
     settle_shares(me, self);
     self->rules_dirty = false;
     self->writes_all |= needs_all(self, uses_nftables);
-    self->next_revision = informer_revision(self->slices);
+    // Without rules, no pod that ends must wait for this node.
+    self->next_revision = self->is_off ? INT64_MAX : informer_revision(self->slices);
     if (uses_nftables)
         nft_sync_write(&self->nft, me,
                        &(nft_sync_input_t){self->services, self->slices, families,
                                            families_of(self, families), &self->shares.left_out});
 }
 
+static void remove_iptables(actor_t *me, proxy_t *self) {
+    const int64_t api_port = self->args->own_ports.api.port;
+    self->stage = STAGE_IPTABLES;
+    if (iptables_sync_remove(&self->iptables[0], me)) set_localnet(me, self, false);
+    (void)iptables_sync_remove(&self->iptables[1], me);
+    health_sync_plan(&self->health, NULL, 0);
+    self->api_port = api_port > 0 ? (uint16_t)api_port : 0;
+}
+
 static void write_iptables(actor_t *me, proxy_t *self) {
+    if (self->is_off) return remove_iptables(me, self);
     arena_t *arena = actor_arena(me);
     settle_shares(me, self);
     records_t services = service_shares_served(&self->shares, arena, informer_all(self->services));
@@ -365,14 +396,16 @@ static bool has_failed(const proxy_t *self) {
 static void end_write(actor_t *me, proxy_t *self) {
     if (has_failed(self) || needs_all(self, false)) return;
     if (!self->uses_nftables) nft_sync_remove(&self->nft, me);
+    const bool has_rules = self->iptables[0].applied.len;
     // Flows that began while rules were missing are judged, too.
-    flow_sweep_written(&self->flows, me, self->writes_all);
-    if (self->writes_all && !self->is_check_soon)
+    if (has_rules) flow_sweep_written(&self->flows, me, self->writes_all);
+    if (has_rules && self->writes_all) set_localnet(me, self, true);
+    if (has_rules && self->writes_all && !self->is_check_soon)
         actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
     self->writes_all = false;
     // In a cluster from 0.1.0, a pod may expect the ports of kube-proxy's pages to be free.
     health_sync_apply(&self->health, me, self->nft.has_table ? "nftables" : "iptables",
-                      self->held.settings.has_proxy_pages);
+                      has_rules && self->held.settings.has_proxy_pages);
     if (balancer_node_end_rules(&self->balancer)) actor_settle_again(me);
     self->applied_revision = self->next_revision;
     actor_set_ready(me, true);
@@ -435,6 +468,14 @@ static bool choose_nftables(proxy_t *self, service_mode_t mode) {
     return self->is_large;
 }
 
+static void follow_mode(actor_t *me, proxy_t *self, service_mode_t mode) {
+    if (self->is_off == (mode == SERVICE_MODE_OFF)) return;
+    self->is_off = !self->is_off;
+    self->is_off ? informer_stop(self->slices, me) : informer_start(self->slices, me);
+    watch_commits(me, self);
+    touch_all_rules(self);
+}
+
 static void settle(actor_t *me) {
     proxy_t *self = actor_state(me);
     arena_t *arena = actor_arena(me);
@@ -444,6 +485,7 @@ static void settle(actor_t *me) {
     if (is_real) proxy_parts_resume(&self->parts, me, self->args);
     if (!network_follow_is_known(self->settings) || !informer_is_synced(self->services)) return;
     network_settings_t settings = network_follow_held(&self->held, self->settings);
+    follow_mode(me, self, settings.service_mode);
     bool uses_nftables = is_real && choose_nftables(self, settings.service_mode);
     if (is_real) start_ipv6(me, self, &settings);
     if (is_real) proxy_parts_settle(&self->parts, me, self->args, &settings, TAG_PARTS);
@@ -451,7 +493,9 @@ static void settle(actor_t *me) {
         route_sync_settle(&self->routes, me,
                           &(route_sync_input_t){self->node, own_ip(self, first_family(self)),
                                                 both_ranges(self, arena, pod_range),
-                                                both_ranges(self, arena, service_range),
+                                                self->is_off
+                                                    ? ""
+                                                    : both_ranges(self, arena, service_range),
                                                 self->nodes, &settings});
     compare_surroundings(self, arena, uses_nftables);
     self->balancer.serves_all_addresses = settings.balances_all_addresses;
@@ -459,7 +503,7 @@ static void settle(actor_t *me) {
                              informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY),
                              own_ip(self, IP_V4), own_ip(self, IP_V6)))
         touch_all_rules(self);
-    if (!informer_is_synced(self->slices)) return;
+    if (!self->is_off && !informer_is_synced(self->slices)) return;
     while (!is_busy(self) && advance(me, self, uses_nftables)) continue;
 }
 
@@ -534,6 +578,16 @@ static const host_finding_t *find_slow_write(actor_t *me, const proxy_t *self) {
     return is_slow ? &slow : NULL;
 }
 
+// Only a rule leads from port 53 to the port of the node's DNS server.
+static const host_finding_t *find_unreachable_dns(const proxy_t *self) {
+    static const host_finding_t unreachable = {
+        .name = "DnsUnreachable",
+        .severity = HOST_WARNING,
+        .message = "with services=off, pods cannot reach the DNS server of Troupe",
+        .cure = "install CoreDNS as the Service kube-dns in kube-system"};
+    return self->is_off && !is_empty(self->dns_ip) ? &unreachable : NULL;
+}
+
 static void on_check(actor_t *me, const message_t *msg, const void *body) {
     proxy_t *self = actor_state(me);
     const Node__NetworkCheck *request = body;
@@ -541,7 +595,8 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
     const host_finding_t *failure = self->iptables[0].program.problem;
     const host_finding_t *const problems[] = {failure ? failure : find_slow_write(me, self),
                                               self->iptables[1].program.problem,
-                                              self->nft.program.problem, self->routes.problem};
+                                              self->nft.program.problem, self->routes.problem,
+                                              find_unreachable_dns(self)};
     arena_t *arena = actor_arena(me);
     Node__NetworkCheckReply reply = {
         .base.descriptor = &node__network_check_reply__descriptor,
@@ -572,8 +627,7 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
 static void set_kernel_switches(actor_t *me) {
     text_t done = {.arena = actor_arena(me)};
     host_repair_switches(&done);
-    for (char *rest = done.at, *line; (line = strsep(&rest, "\n")) && *line;)
-        log_info(actor_address(me), "%s", line);
+    log_repairs(me, &done);
 }
 
 static informer_t *follow(proxy_t *self, informer_spec_t spec, informer_changed_fn changed) {
@@ -617,11 +671,6 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     informers_start(&self->informers, me);
     iptables_sync_start(&self->iptables[0], me, args, false, TAG_IPTABLES);
     return ERR_OK;
-}
-
-static void close_watch(actor_t *me, int *fd) {
-    if (*fd >= 0) actor_unwatch_fd(me, *fd);
-    close_fdp(fd);
 }
 
 static void stop(actor_t *me) {

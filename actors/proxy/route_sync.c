@@ -237,6 +237,11 @@ void route_sync_settle(route_sync_t *self, actor_t *me, const route_sync_input_t
     pod_network_t setting = input->settings->pod_network;
     route_pass_t pass = {0};
     why_t why;
+    const bool needs_no_check = input->settings->service_mode == SERVICE_MODE_OFF;
+    if (needs_no_check) actor_timer_cancel(me, self->first_tag + TAG_CHECK);
+    if (!needs_no_check && self->has_no_check)
+        actor_timer(me, self->first_tag + TAG_CHECK, self->args->check_interval_ms);
+    self->has_no_check = needs_no_check;
     self->is_dirty = false;
     err_t err = read_routes(self, input, arena, &pass.view, &why);
     bool is_read = !err;

@@ -20,6 +20,7 @@ typedef struct {
     int devices_fd;     // more of them, only with a tunnel or with IPv6
     bool is_dirty;      // the proxy sets it when a node, a range or a setting changes
     bool is_host_due;
+    bool has_no_check; // no route is wanted, so the timer of the check is not set
     bool is_check_due; // the programs run, even if the plan has not changed
     int64_t host_read_ms, retry_ms;
     int64_t unreachable_since_ms; // when the present problem with a peer began; 0: none

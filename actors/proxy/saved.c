@@ -144,6 +144,9 @@ static bool jumps_to_any(const char *line, size_t len, const char *const *prefix
     return false;
 }
 
+// Only the rules for the pod range have such a comment.
+bool saved_has_own_rules(const char *text) { return strstr(text, "--comment \"pods "); }
+
 void saved_cleanup(arena_t *arena, const char *text, text_t *out) {
     saved_remove_chains(arena, text, (const char *const[]){"KUBE-", NULL}, out);
 }

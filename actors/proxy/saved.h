@@ -21,6 +21,9 @@ bool saved_prefers_legacy(const char *nft, const char *legacy, bool is_default_l
 // Input for iptables-restore --noflush that takes every KUBE- chain and the jumps to them away;
 // empty when there is nothing of ours.
 void saved_cleanup(arena_t *arena, const char *text, text_t *out);
-// The same for the chains whose names begin with one of `prefixes`, which end with NULL.
+// Returns true if the proxy has written the chains. Those of kube-proxy have the same names.
+bool saved_has_own_rules(const char *text);
+// The same as saved_cleanup for the chains whose names begin with one of `prefixes`, which end
+// with NULL.
 void saved_remove_chains(arena_t *arena, const char *text, const char *const *prefixes,
                          text_t *out);

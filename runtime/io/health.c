@@ -181,12 +181,21 @@ err_t health_set(health_t *h, const health_check_t *checks, size_t len, why_t *w
     return err;
 }
 
+static const uint16_t own_ports[] = {STATUS_PORT, HEALTH_PORT};
+
 void health_open_own_pages(health_t *h) {
-    static const uint16_t ports[] = {STATUS_PORT, HEALTH_PORT};
-    for (size_t i = 0; i < LENGTH_OF(ports) && !h->has_own_pages; i++)
-        if (!imap_get(&h->checks, ports[i]))
-            (void)open_check(h, &(health_check_t){.port = ports[i]}, NULL);
+    for (size_t i = 0; i < LENGTH_OF(own_ports) && !h->has_own_pages; i++)
+        if (!imap_get(&h->checks, own_ports[i]))
+            (void)open_check(h, &(health_check_t){.port = own_ports[i]}, NULL);
     h->has_own_pages = true;
+}
+
+void health_close_own_pages(health_t *h) {
+    for (size_t i = 0; i < LENGTH_OF(own_ports); i++) {
+        proxy_check_t *check = imap_get(&h->checks, own_ports[i]);
+        if (check && !check->service) close_check(h, check);
+    }
+    h->has_own_pages = false;
 }
 
 void health_set_written(health_t *h, const char *mode, int64_t wall_ms) {

@@ -28,6 +28,7 @@ void health_destroy(health_t **health);
 err_t health_set(health_t *h, const health_check_t *checks, size_t len, why_t *why) MUST_USE;
 // Opens kube-proxy's ports on 127.0.0.1, once. A port that another program has is left to it.
 void health_open_own_pages(health_t *h);
+void health_close_own_pages(health_t *h);
 void health_set_written(health_t *h, const char *mode, int64_t wall_ms); // `mode` is a constant
 void health_set_working(health_t *h, bool is_working); // are rules written as they should be?
 

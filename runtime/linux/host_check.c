@@ -27,8 +27,6 @@ const host_switch_t host_switches[HOST_SWITCH_COUNT] = {
                              "packets of pods do not leave the node"},
     [HOST_SWITCH_BRIDGE] = {"net.bridge.bridge-nf-call-iptables", 1, HOST_ERROR,
                             "pods cannot reach services on their own node"},
-    [HOST_SWITCH_LOCALNET] = {"net.ipv4.conf.all.route_localnet", 1, HOST_WARNING,
-                              "node ports do not answer on 127.0.0.1"},
     [HOST_SWITCH_CONNTRACK_MAX] = {"net.netfilter.nf_conntrack_max", 131072, HOST_WARNING,
                                    "the kernel drops connections beyond that number"},
     [HOST_SWITCH_IPV6_FORWARD] = {"net.ipv6.conf.all.forwarding", 1, HOST_ERROR,

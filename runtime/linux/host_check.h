@@ -89,7 +89,6 @@ typedef struct {
 typedef enum {
     HOST_SWITCH_FORWARD,
     HOST_SWITCH_BRIDGE,
-    HOST_SWITCH_LOCALNET,
     HOST_SWITCH_CONNTRACK_MAX,
     HOST_SWITCH_IPV6_FORWARD, // from here on only with dual stack
     HOST_SWITCH_IPV6_BRIDGE,

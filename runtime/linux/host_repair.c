@@ -79,6 +79,11 @@ void host_repair_switches(text_t *done) {
                              done);
 }
 
+void host_repair_localnet(bool is_on, text_t *done) {
+    static const char name[] = "net.ipv4.conf.all.route_localnet";
+    if (host_switch_read(name) == !is_on) (void)set_switch(name, !is_on, is_on, done);
+}
+
 void host_repair_forwarding(const char *device, text_t *done) {
     char value[8];
     CLEANUP(free_charp) char *path = str_printf("/proc/sys/net/ipv4/conf/%s/forwarding", device);

@@ -12,6 +12,9 @@ void host_repair_all_bridges(bool with_ipv6, text_t *done);
 // Limits are only raised. Timeouts of connection tracking get the values of kube-proxy, unless an
 // administrator has changed them.
 void host_repair_switches(text_t *done);
+// Sets route_localnet, by which node ports answer on 127.0.0.1. Turn it on only while a rule keeps
+// other machines from that address.
+void host_repair_localnet(bool is_on, text_t *done);
 // Turns IPv4 forwarding on for packets that arrive on one device, which need not exist.
 void host_repair_forwarding(const char *device, text_t *done);
 // Turns IPv6 forwarding on. Devices that accept router advertisements go on doing so.

@@ -38,7 +38,7 @@ static size_t list_probes(arena_t *arena, const check_plan_t *plan, size_t targe
     out[len++] = (check_probe_t){"pod to a service with its pod on the same node",
                                  fetch(arena, own->service_ip, own),
                                  "Check that br_netfilter is loaded, and the proxy's lines in the "
-                                 "node's log"};
+                                 "node's log. With services=off, check your own proxy"};
     if (next != own)
         out[len++] = (check_probe_t){
             arena_printf(arena, "pod to a service with its pod on node %s", next->node),

@@ -95,7 +95,7 @@ void node_wanted_add(const node_wanted_t *w) {
     pod_facts_want(w);
     name_facts_want(w);
     if (!state_facts_given(w->real, GIVEN_POD_RANGE)) return;
-    service_facts_want(w);
+    if (w->world->settings.service_mode != SERVICE_MODE_OFF) service_facts_want(w);
     policy_facts_want(w);
     route_facts_want(w);
     ingress_facts_want(w);

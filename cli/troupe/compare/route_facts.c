@@ -57,7 +57,9 @@ void route_facts_want(const node_wanted_t *w) {
         .node = w->node->metadata->name,
         .node_ip = node_wanted_ip(w, *node_wanted_service_range(w, IP_V4) ? IP_V4 : IP_V6),
         .node_device = state_facts_given(w->real, GIVEN_DEVICE),
-        .service_cidr = both_ranges(w, node_wanted_service_range),
+        .service_cidr = w->world->settings.service_mode == SERVICE_MODE_OFF
+                            ? ""
+                            : both_ranges(w, node_wanted_service_range),
         .nodes = (const void *)w->world->nodes.at,
         .nodes_len = w->world->nodes.len,
         .pod_ranges = both_ranges(w, node_wanted_pod_range),

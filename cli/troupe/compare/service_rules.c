@@ -1,5 +1,6 @@
 #include "cli/troupe/compare/service_rules.h"
 #include "actors/proxy/host_ports.h"
+#include "actors/proxy/saved.h"
 #include "cli/troupe/compare/nft_listing.h"
 #include "runtime/base/str_list.h"
 #include "runtime/format/ip.h"
@@ -133,7 +134,10 @@ void service_rules_read_iptables(const char *saved, bool is_ipv6, state_facts_t 
     saved_table_t table = {.facts = facts, .is_ipv6 = is_ipv6};
     text_t of_pods = {.arena = &arena};
     const char *name = "";
-    for (char *rest = arena_strdup(&arena, saved), *line; (line = strsep(&rest, "\n"));) {
+    const bool is_of_kube_proxy =
+        strstr(saved, ":KUBE-PROXY-CANARY ") && !saved_has_own_rules(saved);
+    for (char *rest = is_of_kube_proxy ? NULL : arena_strdup(&arena, saved), *line;
+         (line = strsep(&rest, "\n"));) {
         if (*line == '*') name = line + 1;
         if (streq(line, "COMMIT")) read_table(&table, name);
         add_rule(&table, &arena, line);

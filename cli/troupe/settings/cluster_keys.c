@@ -38,6 +38,9 @@ const char *cluster_key_details(const network_option_t *option) {
     if (streq(option->key, CLUSTER_KEY_ADDRESS))
         return "\nThe leading master holds a free address of the masters' subnet. A name must lead "
                "to the\nmasters by itself. For the address of a load balancer add --external.\n";
+    if (streq(option->key, "services"))
+        return "\nWith off, a program such as Cilium routes them. That needs podNetwork=none,\n"
+               "loadBalancer=off, ingressAddress=none, and a DNS server such as CoreDNS.\n";
     if (strstr(option->values, "RANGE"))
         return "\nA RANGE has free addresses of the nodes' network: 192.168.1.240-192.168.1.250 "
                "or\n192.168.1.64/28. Commas separate several.\n";

@@ -28,7 +28,7 @@ const network_option_t network_options[] = {
     [POLICIES] = {"policies", "off on", "on", "nodes enforce NetworkPolicies"},
     [POD_NETWORK] = {"podNetwork", "routes auto wireguard none vxlan", "auto",
                      "how pods on different nodes reach each other"},
-    [SERVICES] = {"services", "iptables nftables auto", "auto",
+    [SERVICES] = {"services", "iptables nftables auto off", "auto",
                   "what routes services on each node"},
     [POD_RANGE] = {"podRangeIPv6", "none CIDR", "none", "dual stack: the IPv6 addresses of pods"},
     [SERVICE_RANGE] = {"serviceRangeIPv6", "none CIDR", "none",
@@ -233,6 +233,12 @@ err_t network_settings_check(const network_settings_t *settings, const network_s
         return why_set(why, ERR_INVALID, "set podRangeIPv6 and serviceRangeIPv6 together");
     if (pods.bits && cidr_overlaps(pods, services))
         return why_set(why, ERR_INVALID, "podRangeIPv6 and serviceRangeIPv6 must not overlap");
+    if (settings->service_mode == SERVICE_MODE_OFF &&
+        (settings->pod_network != POD_NETWORK_NONE || settings->has_load_balancer ||
+         settings->ingress.address.family))
+        return why_set(why, ERR_INVALID,
+                       "services=off needs podNetwork=none, loadBalancer=off and "
+                       "ingressAddress=none, because these features use the rules of services");
     return ERR_OK;
 }
 

@@ -28,6 +28,7 @@ typedef enum {
     SERVICE_MODE_IPTABLES,
     SERVICE_MODE_NFTABLES,
     SERVICE_MODE_AUTO, // a node changes to nftables when iptables would be slow
+    SERVICE_MODE_OFF,  // a program of the user routes them, and Troupe writes no rules
 } service_mode_t;
 
 enum { ADDRESS_POOL_RANGES_MAX = 16 };

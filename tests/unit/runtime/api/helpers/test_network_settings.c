@@ -87,3 +87,19 @@ Test(network_settings, a_wrong_value_is_refused_and_changes_nothing)
         cr_expect_not(settings.has_load_balancer || settings.has_policies || settings.pool.len);
     }
 }
+
+Test(network_settings, services_are_off_only_without_the_features_that_need_their_rules)
+{
+    static const char *const needing[][2] = {{"podNetwork", "auto"},
+                                             {"loadBalancer", "nodes"},
+                                             {"ingressAddress", "192.0.2.1"}};
+    const network_settings_t off = {.service_mode = SERVICE_MODE_OFF,
+                                    .pod_network = POD_NETWORK_NONE};
+    cr_expect_eq(network_settings_check(&off, &off, NULL), ERR_OK);
+    for (size_t i = 0; i < LENGTH_OF(needing); i++) {
+        network_settings_t settings = off;
+        cr_assert_eq(network_settings_set(&settings, needing[i][0], needing[i][1], NULL), ERR_OK);
+        cr_expect_eq(network_settings_check(&settings, &off, NULL), ERR_INVALID, "%s",
+                     needing[i][0]);
+    }
+}
